@@ -7,7 +7,7 @@ import { PLAYBOOK_EXPORTS, playbookPage } from './playbook-page.mjs';
 
 const NOTICE = '<!-- Written by `node scripts/docs.mjs` from the code. Do not edit. -->';
 const ENTRY = `${PLAYBOOK_EXPORTS}
-export { CODES } from './src/core/codes.ts';
+export { CODES } from './src/core/diagnostics.ts';
 export { EXIT_OF_FAULT } from './src/cli/exit-codes.ts';
 export { ACTIONS, CURATED, GENERIC_KINDS } from './src/providers/google/actions.ts';
 export { showPattern } from './src/providers/google/generic/names.ts';

@@ -1,10 +1,20 @@
-import { diagnostic, faultOf } from '../core/codes.ts';
-import { type Diagnostic, isError, onePerCause } from '../core/diagnostics.ts';
+import { type Diagnostic, diagnostic, faultOf, isError, onePerCause } from '../core/diagnostics.ts';
 import { type DigestEntry, type DigestInput, planDigest } from '../core/digest.ts';
 import type { Difference } from '../core/events.ts';
 import { closureOf, groupBy, reversed } from '../core/graph.ts';
-import { canonicalJson, isJsonObject, type Json, type JsonObject, jsonEquals } from '../core/json.ts';
-import { display, isKnown, isUnknown, knownAfterApply, referencesIn, type Value } from '../core/value.ts';
+import {
+  canonicalJson,
+  display,
+  isJsonObject,
+  isKnown,
+  isUnknown,
+  type Json,
+  type JsonObject,
+  jsonEquals,
+  knownAfterApply,
+  referencesIn,
+  type Value,
+} from '../core/value.ts';
 import { isUndecided, type PlanRun } from '../plan/planner.ts';
 import type { ApplyRequest, Refusal, VerbOptions } from '../plan/ports.ts';
 import { followPath } from '../plan/references.ts';

@@ -1,5 +1,4 @@
-import { diagnostic } from '../core/codes.ts';
-import type { Diagnostic } from '../core/diagnostics.ts';
+import { type Diagnostic, diagnostic } from '../core/diagnostics.ts';
 import type { Outcome } from '../core/plan.ts';
 import { readSessions } from '../ownership/readers.ts';
 import type { RunSettings } from '../plan/ports.ts';

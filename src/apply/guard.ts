@@ -1,8 +1,7 @@
 import { type Diagnostic, DiagnosticError, hasErrors, onePerCause } from '../core/diagnostics.ts';
 import { groupBy } from '../core/graph.ts';
-import { jsonEquals } from '../core/json.ts';
 import { isPending } from '../core/plan.ts';
-import { isKnown, type ValueObject } from '../core/value.ts';
+import { isKnown, jsonEquals, type ValueObject } from '../core/value.ts';
 import type { PlanRun } from '../plan/planner.ts';
 import type { StepRun } from '../plan/step-run.ts';
 import type { ReadSession } from '../providers/lifecycle-provider.ts';

@@ -1,5 +1,4 @@
-import { diagnostic } from '../core/codes.ts';
-import { causeOf, type Diagnostic, DiagnosticError } from '../core/diagnostics.ts';
+import { causeOf, type Diagnostic, DiagnosticError, diagnostic } from '../core/diagnostics.ts';
 import type { ProviderFact } from '../core/facts.ts';
 import type { WriteChange } from '../core/resource.ts';
 import type { LogRow, OpenIntent, OutcomeBody, RowBody } from '../eventlog/event-log.ts';

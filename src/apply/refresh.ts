@@ -1,8 +1,6 @@
-import { diagnostic } from '../core/codes.ts';
-import { type Diagnostic, DiagnosticError } from '../core/diagnostics.ts';
+import { type Diagnostic, DiagnosticError, diagnostic } from '../core/diagnostics.ts';
 import type { ProviderFact } from '../core/facts.ts';
-import { type JsonObject, jsonEquals } from '../core/json.ts';
-import { isKnown, type ValueObject } from '../core/value.ts';
+import { isKnown, type JsonObject, jsonEquals, type ValueObject } from '../core/value.ts';
 import { ownFact } from '../ownership/facts.ts';
 import { compareWithLive } from '../plan/decide.ts';
 import { clearObstacles } from '../plan/obstacles.ts';

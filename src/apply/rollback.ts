@@ -1,5 +1,4 @@
-import { diagnostic } from '../core/codes.ts';
-import { causeOf, type Diagnostic } from '../core/diagnostics.ts';
+import { causeOf, type Diagnostic, diagnostic } from '../core/diagnostics.ts';
 import type { ProviderFact } from '../core/facts.ts';
 import { closureOf } from '../core/graph.ts';
 import { retainedFromRollback } from '../ownership/retention.ts';

@@ -1,5 +1,4 @@
-import { diagnostic } from '../core/codes.ts';
-import { causeOf, type Diagnostic, diagnosticsOf } from '../core/diagnostics.ts';
+import { causeOf, type Diagnostic, diagnostic, diagnosticsOf } from '../core/diagnostics.ts';
 import type { ProviderFact } from '../core/facts.ts';
 import type { WriteChange } from '../core/resource.ts';
 import type { OpenIntent } from '../eventlog/event-log.ts';

@@ -1,5 +1,5 @@
-import { CODES, faultOf } from '../core/codes.ts';
-import { type Diagnostic, type Fault, hasErrors, isError } from '../core/diagnostics.ts';
+import type { Fault } from '../core/codes/entry.ts';
+import { CODES, type Diagnostic, faultOf, hasErrors, isError } from '../core/diagnostics.ts';
 import {
   type AppliedStep,
   type ApplyReport,

@@ -1,6 +1,5 @@
 import { Command, CommanderError } from 'commander';
-import { diagnostic } from '../core/codes.ts';
-import { DiagnosticError } from '../core/diagnostics.ts';
+import { DiagnosticError, diagnostic } from '../core/diagnostics.ts';
 import type { CommandEntry, CommandModule, Invocation } from './command.ts';
 import { COMMANDS } from './commands.ts';
 import { EXIT, type ExitCode } from './exit-codes.ts';

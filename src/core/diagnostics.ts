@@ -1,3 +1,13 @@
+import { COMMAND_LINE } from './codes/command-line.ts';
+import { CREDENTIALS } from './codes/credentials.ts';
+import type { CodeEntry, Fault, Severity } from './codes/entry.ts';
+import { GOOGLE } from './codes/google.ts';
+import { LOG } from './codes/log.ts';
+import { OUTCOMES } from './codes/outcomes.ts';
+import { PLANS } from './codes/plans.ts';
+import { PLAYBOOK } from './codes/playbook.ts';
+import { PROVIDERS } from './codes/providers.ts';
+import { REFUSALS } from './codes/refusals.ts';
 import { groupBy } from './graph.ts';
 
 /** A place in a file; lines and columns count from 1. */
@@ -6,8 +16,6 @@ export interface SourcePosition {
   readonly line: number;
   readonly column: number;
 }
-
-export type Severity = 'error' | 'warning' | 'note';
 
 /** An expected problem. The summary is fixed text without user data; the detail says what, where and why. */
 export interface Diagnostic {
@@ -23,18 +31,50 @@ export interface Diagnostic {
   readonly retryable: boolean | null;
 }
 
-/** The class of a failure, which decides the exit code. */
-export type Fault = 'usage' | 'auth' | 'refused' | 'provider' | 'uncertain' | 'bug';
+export type DiagnosticFields = Partial<Omit<Diagnostic, 'code' | 'summary' | 'detail'>>;
 
-export interface CodeEntry {
-  readonly summary: string;
-  readonly fault: Fault;
-  readonly severity: Severity;
-  /** Shown by `infra explain` and in docs/errors.md. */
-  readonly explanation: string;
+/** Every diagnostic code there is. docs/errors.md and `infra explain` are made from this table. */
+export const CODES = {
+  ...COMMAND_LINE,
+  ...PLAYBOOK,
+  ...CREDENTIALS,
+  ...REFUSALS,
+  ...PROVIDERS,
+  ...GOOGLE,
+  ...OUTCOMES,
+  ...LOG,
+  ...PLANS,
+} as const satisfies Record<string, CodeEntry>;
+
+export type Code = keyof typeof CODES;
+
+/** Severity and summary come from the code's entry. The detail says what happened, where and why. */
+export function diagnostic(code: Code, detail: string, fields: DiagnosticFields = {}): Diagnostic {
+  const { severity, summary } = CODES[code];
+  return {
+    code,
+    severity,
+    summary,
+    detail,
+    address: null,
+    urn: null,
+    source: null,
+    hint: null,
+    operation: null,
+    retryable: null,
+    ...fields,
+  };
 }
 
-export type DiagnosticFields = Partial<Omit<Diagnostic, 'code' | 'summary' | 'detail'>>;
+/** The fault of a diagnostic's code; a code that is not in the table is a bug. */
+export function faultOf(item: Diagnostic): Fault {
+  return (CODES as Record<string, CodeEntry>)[item.code]?.fault ?? 'bug';
+}
+
+/** An error that carries one diagnostic. */
+export function failure(code: Code, detail: string, hint: string | null = null): DiagnosticError {
+  return new DiagnosticError([diagnostic(code, detail, { hint })]);
+}
 
 export function isError(diagnostic: Diagnostic): boolean {
   return diagnostic.severity === 'error';

@@ -1,7 +1,7 @@
-import { isJsonObject, type Json, type JsonObject, jsonEquals } from './json.ts';
-import type { FieldDiff } from './plan.ts';
-import type { FieldRule } from './resource.ts';
-import { display, isKnown, type ValueObject } from './value.ts';
+import type { OwnershipModel } from './fold.ts';
+import type { FieldDiff, Verdict } from './plan.ts';
+import type { FieldRule, Observation } from './resource.ts';
+import { display, isJsonObject, isKnown, type Json, type JsonObject, jsonEquals, type ValueObject } from './value.ts';
 
 /**
  * Compares the desired fields, except `identity` ones. An unknown value always differs. In a `merged` map, only
@@ -10,7 +10,7 @@ import { display, isKnown, type ValueObject } from './value.ts';
 export function diffFields(
   desired: ValueObject,
   actual: JsonObject,
-  fields: Readonly<Record<string, FieldRule>>,
+  fields: FieldRules,
 ): Readonly<Record<string, FieldDiff>> {
   const diff: Record<string, FieldDiff> = {};
   for (const [field, wanted] of managedEntries(desired, fields)) {
@@ -23,10 +23,10 @@ export function diffFields(
   return diff;
 }
 
-type Rules = Readonly<Record<string, FieldRule>>;
+export type FieldRules = Readonly<Record<string, FieldRule>>;
 
 /** Marks the keys of merged maps that were last applied and are no longer desired, so that a diff removes them. */
-export function withDroppedKeys(fields: Rules, lastApplied: Json, desired: ValueObject): Rules {
+export function withDroppedKeys(fields: FieldRules, lastApplied: Json, desired: ValueObject): FieldRules {
   const dropped = Object.entries(isJsonObject(lastApplied) ? lastApplied : {}).flatMap(([field, before]) => {
     const now = fields[field] === 'merged' ? display(desired[field] ?? {}) : null;
     if (!isJsonObject(before) || !isJsonObject(now)) return [];
@@ -35,13 +35,13 @@ export function withDroppedKeys(fields: Rules, lastApplied: Json, desired: Value
   return dropped.length === 0 ? fields : { ...fields, ...Object.fromEntries(dropped) };
 }
 
-export function droppedKeys(fields: Rules, map: string): readonly string[] {
+export function droppedKeys(fields: FieldRules, map: string): readonly string[] {
   const paths = Object.keys(fields).filter((path) => fields[path] === 'dropped' && path.startsWith(`${map}.`));
   return paths.map((path) => path.slice(map.length + 1));
 }
 
 /** A map that is gone from desired counts as empty while it has keys to drop. */
-function managedEntries(desired: ValueObject, fields: Rules): readonly (readonly [string, ValueObject[string]])[] {
+function managedEntries(desired: ValueObject, fields: FieldRules): readonly (readonly [string, ValueObject[string]])[] {
   const emptied = Object.keys(fields).filter(
     (field) => desired[field] === undefined && droppedKeys(fields, field).length > 0,
   );
@@ -54,7 +54,7 @@ function sameValue(wanted: Json, found: Json, rule: FieldRule): boolean {
 }
 
 /** Narrows a merged map to its desired and dropped keys. Other values stay whole. */
-function managedPart(wanted: Json, found: Json, field: string, fields: Rules): Json {
+function managedPart(wanted: Json, found: Json, field: string, fields: FieldRules): Json {
   if (fields[field] !== 'merged' || !isJsonObject(wanted) || !isJsonObject(found)) return found;
   return Object.fromEntries(
     [...Object.keys(wanted), ...droppedKeys(fields, field)].flatMap((key) =>
@@ -64,11 +64,7 @@ function managedPart(wanted: Json, found: Json, field: string, fields: Rules): J
 }
 
 /** Only these fields enter a digest, so a change to any other field does not make a plan stale. */
-export function managedFields(
-  desired: ValueObject,
-  actual: JsonObject,
-  fields: Readonly<Record<string, FieldRule>>,
-): JsonObject {
+export function managedFields(desired: ValueObject, actual: JsonObject, fields: FieldRules): JsonObject {
   return Object.fromEntries(
     managedEntries(desired, fields).map(([field, wanted]) => [
       field,
@@ -80,7 +76,7 @@ export function managedFields(
 /** The change that a diff asks for; `fixed` names the fields that can't be changed in place. */
 export function changeOf(
   diff: Readonly<Record<string, FieldDiff>>,
-  fields: Readonly<Record<string, FieldRule>>,
+  fields: FieldRules,
 ): { readonly change: 'none' | 'update' | 'move'; readonly fixed: readonly string[] } {
   const names = Object.keys(diff);
   const fixed = names.filter((name) => isFixed(fields[name] ?? 'fixed', diff[name]));
@@ -93,4 +89,52 @@ function isFixed(rule: FieldRule, difference: FieldDiff | undefined): boolean {
   if (rule !== 'growing') return rule === 'fixed';
   const { desired, actual } = difference ?? {};
   return typeof desired === 'number' && typeof actual === 'number' && desired < actual;
+}
+
+/** How a live resource compares with the log. */
+export type Drift =
+  | { readonly kind: 'in_sync' }
+  /** Owned, and gone. */
+  | { readonly kind: 'missing' }
+  | { readonly kind: 'modified'; readonly fields: Readonly<Record<string, FieldDiff>> }
+  /** Live, and not owned. */
+  | { readonly kind: 'untracked' }
+  /** Neither live nor owned. */
+  | { readonly kind: 'not_managed' };
+
+/**
+ * The fields of `desired` that differ in `actual`, which must use the same keys. Without `rules`, maps are compared
+ * whole.
+ */
+export function driftBetween(
+  desired: Json,
+  actual: JsonObject,
+  rules: FieldRules = {},
+): Readonly<Record<string, FieldDiff>> {
+  return isJsonObject(desired) ? diffFields(desired, actual, rules) : {};
+}
+
+/** `actual` is null if the resource does not exist. @public */
+export function computeDrift(
+  model: OwnershipModel,
+  urn: string,
+  actual: JsonObject | null,
+  rules: FieldRules = {},
+): Drift {
+  return compareLive(model.owned.get(urn)?.lastDesired, actual, rules);
+}
+
+/** `recorded` is undefined if the resource is not owned. */
+function compareLive(recorded: Json | undefined, actual: JsonObject | null, rules: FieldRules): Drift {
+  if (recorded === undefined) return { kind: actual === null ? 'not_managed' : 'untracked' };
+  if (actual === null) return { kind: 'missing' };
+  const fields = driftBetween(recorded, actual, rules);
+  return Object.keys(fields).length === 0 ? { kind: 'in_sync' } : { kind: 'modified', fields };
+}
+
+/** `recorded` is the last desired state, or null if the resource is not owned. */
+export function driftVerdict(recorded: Json, seen: Observation, rules: FieldRules): Verdict {
+  if (seen.kind === 'unreadable' || seen.kind === 'not_visible') return 'unchecked';
+  const live = seen.kind === 'present' && seen.state !== 'DELETE_REQUESTED' ? seen.actual : null;
+  return compareLive(recorded ?? undefined, live, rules).kind;
 }

@@ -1,4 +1,4 @@
-import { canonicalJson, type Json, sha256Hex } from './json.ts';
+import { canonicalJson, type Json, sha256Hex } from './value.ts';
 
 /** The parts of a step that need a new review if they change. */
 export interface DigestEntry {

@@ -1,4 +1,4 @@
-import type { Json } from './json.ts';
+import type { Json } from './value.ts';
 
 export const UNSCOPED = '<unscoped>';
 

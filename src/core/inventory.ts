@@ -1,5 +1,5 @@
 import type { Diagnostic } from './diagnostics.ts';
-import type { Json, JsonObject } from './json.ts';
+import type { Json, JsonObject, ValueObject } from './value.ts';
 
 /** The status of a resource for which the cloud reports none. */
 export const UNKNOWN_STATUS = 'UNKNOWN';
@@ -97,3 +97,22 @@ export interface DraftedScope {
 export function byId(a: { readonly id: string }, b: { readonly id: string }): number {
   return a.id < b.id ? -1 : a.id > b.id ? 1 : 0;
 }
+
+export interface TranslationStep extends Pick<StepDraft, 'key' | 'names' | 'section'> {
+  /** The resource's address in Terraform. */
+  readonly origin: string;
+  /** References have the other step's key as their address. */
+  readonly tool: ValueObject;
+  /** For each block or module that the resource depends on, the keys of its instances. */
+  readonly after: readonly (readonly string[])[];
+}
+
+/** Terraform's resources as steps. */
+export interface Translation {
+  readonly source: 'state' | 'plan';
+  readonly steps: readonly TranslationStep[];
+  readonly leftOut: readonly LeftOut[];
+}
+
+/** `refused` has the keys of steps to leave out, each with the reason. */
+export type Translator = (refused: ReadonlyMap<string, string>) => Translation;

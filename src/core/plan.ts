@@ -1,8 +1,8 @@
 import type { Diagnostic, SourcePosition } from './diagnostics.ts';
 import type { ExecutionId, ProviderFact } from './facts.ts';
-import type { Json, JsonObject } from './json.ts';
 import type { PlannedRequest, Words } from './resource.ts';
 import type { Reconcile } from './step.ts';
+import type { Json, JsonObject } from './value.ts';
 
 /** The contract's JSON keys are snake_case; a Plan carries them as they are printed. */
 export const FORMAT_VERSION = '1.0';

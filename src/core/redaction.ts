@@ -1,4 +1,4 @@
-import { canonicalJson, type ExactJson, type Json, sha256Hex } from './json.ts';
+import { canonicalJson, type ExactJson, type Json, sha256Hex } from './value.ts';
 
 /** Replaces a secret in all printed and stored data. */
 export const REDACTED = '***redacted***';

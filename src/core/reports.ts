@@ -1,8 +1,8 @@
 import type { Diagnostic } from './diagnostics.ts';
 import type { ExecutionId, ProviderFact } from './facts.ts';
-import type { ExactJson, Json } from './json.ts';
 import type { FieldDiff, FORMAT_VERSION, UndeclaredEntry, Verdict } from './plan.ts';
 import type { WriteChange } from './resource.ts';
+import type { ExactJson, Json, JsonObject } from './value.ts';
 
 /** One resource of a drift report, with its printed keys. */
 export interface DriftEntry {
@@ -156,4 +156,13 @@ export interface RecoverReport {
   readonly abandoned: readonly RecoverEntry[];
   readonly head: string | null;
   readonly diagnostics: readonly Diagnostic[];
+}
+
+/** The result of `infra explain` for a provider, a service, a kind or a field. It is also the command's JSON. */
+export interface Explanation {
+  readonly name: string;
+  /** Lists by heading: `actions`, `names`, `versions`, `options`, `kinds`. */
+  readonly facts: Readonly<Record<string, readonly string[]>>;
+  readonly fields: readonly { readonly name: string; readonly type: string; readonly traits: readonly string[] }[];
+  readonly example: JsonObject | null;
 }

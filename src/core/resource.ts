@@ -1,9 +1,7 @@
-import type { Code } from './codes.ts';
-import type { Diagnostic } from './diagnostics.ts';
-import type { Json, JsonObject } from './json.ts';
+import type { Code, Diagnostic } from './diagnostics.ts';
 import type { ResultShape, ResultSources } from './result-shape.ts';
 import type { GuardSpec, Step, StepKind } from './step.ts';
-import type { ValueObject } from './value.ts';
+import type { Json, JsonObject, ValueObject } from './value.ts';
 
 /** The static description of a provider's action. */
 export interface ActionSpec extends ResultSources {

@@ -1,8 +1,7 @@
 import type { SourcePosition } from './diagnostics.ts';
 import { compareText } from './graph.ts';
-import type { JsonObject } from './json.ts';
 import type { ServiceUrls } from './services.ts';
-import type { Value, ValueObject } from './value.ts';
+import type { JsonObject, Value, ValueObject } from './value.ts';
 
 export type StepKind = 'read' | 'ensure' | 'delete';
 export type StepPositions = {

@@ -1,4 +1,50 @@
-import type { Json } from './json.ts';
+import { createHash } from 'node:crypto';
+
+/** A JSON value as `JSON.parse` gives it; treated as immutable everywhere. */
+export type Json = null | boolean | number | string | readonly Json[] | JsonObject;
+export interface JsonObject {
+  readonly [key: string]: Json;
+}
+
+/** JSON whose integers beyond 2^53 are bigint, so that they can be shown as they came. */
+export type ExactJson = Json | bigint | readonly ExactJson[] | { readonly [key: string]: ExactJson };
+
+export function isJsonObject(value: unknown): value is JsonObject {
+  return typeof value === 'object' && value !== null && !Array.isArray(value);
+}
+
+/**
+ * RFC 8785 canonical JSON: keys sorted by UTF-16 code units, no white space, numbers as ECMAScript prints them.
+ * `undefined` members are left out; a number that JSON can't carry is a bug and throws.
+ */
+export function canonicalJson(value: unknown): string {
+  if (value === null || typeof value === 'boolean' || typeof value === 'string') return JSON.stringify(value);
+  if (typeof value === 'number') {
+    if (!Number.isFinite(value)) throw new TypeError('canonical JSON has no NaN or Infinity');
+    return JSON.stringify(value);
+  }
+  if (Array.isArray(value)) return `[${value.map((item) => canonicalJson(item ?? null)).join(',')}]`;
+  if (typeof value === 'object') return canonicalObject(value as Record<string, unknown>);
+  throw new TypeError(`canonical JSON has no ${typeof value}`);
+}
+
+function canonicalObject(value: Record<string, unknown>): string {
+  const members = Object.keys(value)
+    .filter((key) => value[key] !== undefined)
+    .sort()
+    .map((key) => `${JSON.stringify(key)}:${canonicalJson(value[key])}`);
+  return `{${members.join(',')}}`;
+}
+
+/** Lower-case hex SHA-256 of a text (UTF-8) or bytes. */
+export function sha256Hex(data: string | Uint8Array): string {
+  return createHash('sha256').update(data).digest('hex');
+}
+
+/** Whether two JSON values are equal: key order doesn't matter, order in lists does. */
+export function jsonEquals(a: unknown, b: unknown): boolean {
+  return a === b || canonicalJson(a ?? null) === canonicalJson(b ?? null);
+}
 
 // A symbol, so that no text of a playbook can be taken for an unknown value.
 const UNKNOWN: unique symbol = Symbol('unknown');
@@ -58,15 +104,37 @@ export function isUnknown(value: Value | undefined): value is Unknown {
   return typeof value === 'object' && value !== null && UNKNOWN in value;
 }
 
-function isObject(value: Value): value is ValueObject {
+export function isMap(value: Value | undefined): value is ValueObject {
   return typeof value === 'object' && value !== null && !Array.isArray(value) && !isUnknown(value);
+}
+
+/** Empty where the value is missing, unknown or no text. */
+export function textAt(values: ValueObject, key: string): string {
+  const value = values[key];
+  return typeof value === 'string' ? value : '';
+}
+
+/** Empty where the value is missing, unknown or no map. */
+export function mapAt(values: ValueObject, key: string): ValueObject {
+  const value = values[key];
+  return isMap(value) ? value : {};
+}
+
+/** Empty where the value is missing, unknown or no list. */
+export function listAt(values: ValueObject, key: string): readonly Value[] {
+  const value = values[key];
+  return Array.isArray(value) ? value : [];
+}
+
+export function omit<T>(values: Readonly<Record<string, T>>, keys: readonly string[]): Record<string, T> {
+  return Object.fromEntries(Object.entries(values).filter(([key]) => !keys.includes(key)));
 }
 
 /** Every reference inside a value, in order of appearance. */
 export function referencesIn(value: Value): readonly Reference[] {
   if (isUnknown(value)) return value.refs;
   if (Array.isArray(value)) return value.flatMap((item: Value) => referencesIn(item));
-  if (isObject(value)) return Object.values(value).flatMap((item) => referencesIn(item));
+  if (isMap(value)) return Object.values(value).flatMap((item) => referencesIn(item));
   return [];
 }
 
@@ -85,7 +153,7 @@ export function undecidedIn(
 ): readonly { readonly template: DeferredTemplate; readonly refs: readonly Reference[] }[] {
   if (isUnknown(value)) return value.template === null ? [] : [{ template: value.template, refs: value.refs }];
   if (Array.isArray(value)) return value.flatMap((item: Value) => undecidedIn(item));
-  if (isObject(value)) return Object.values(value).flatMap((item) => undecidedIn(item));
+  if (isMap(value)) return Object.values(value).flatMap((item) => undecidedIn(item));
   return [];
 }
 
@@ -104,7 +172,7 @@ export function display(value: Value): Json {
     return parts.map((part) => (typeof part === 'string' ? part : knownAfterApply(part))).join('');
   }
   if (Array.isArray(value)) return value.map((item: Value) => display(item));
-  if (isObject(value)) return Object.fromEntries(Object.entries(value).map(([key, item]) => [key, display(item)]));
+  if (isMap(value)) return Object.fromEntries(Object.entries(value).map(([key, item]) => [key, display(item)]));
   return value as Json;
 }
 
@@ -121,7 +189,7 @@ export type TemplateEvaluator = (template: DeferredTemplate) => Json | undefined
 export function resolveValue(value: Value, lookup: ReferenceLookup, evaluate: TemplateEvaluator): Value {
   if (isUnknown(value)) return resolveUnknown(value, lookup, evaluate);
   if (Array.isArray(value)) return value.map((item: Value) => resolveValue(item, lookup, evaluate));
-  if (isObject(value)) {
+  if (isMap(value)) {
     return Object.fromEntries(Object.entries(value).map(([key, item]) => [key, resolveValue(item, lookup, evaluate)]));
   }
   return value;

@@ -1,7 +1,6 @@
 import type { FileHandle } from 'node:fs/promises';
 import { basename, dirname } from 'node:path';
-import { failure } from '../core/codes.ts';
-import { DiagnosticError } from '../core/diagnostics.ts';
+import { DiagnosticError, failure } from '../core/diagnostics.ts';
 import { readTail, type Tail } from './chain.ts';
 import { type EncodedRow, encodeRow } from './encode-row.ts';
 import type { LogRow, NoteBody, RowBody, RowContext } from './event-log.ts';

@@ -1,6 +1,5 @@
-import { diagnostic, failure } from '../core/codes.ts';
-import type { Diagnostic } from '../core/diagnostics.ts';
-import { sha256Hex } from '../core/json.ts';
+import { type Diagnostic, diagnostic, failure } from '../core/diagnostics.ts';
+import { sha256Hex } from '../core/value.ts';
 import { isDocument } from './document.ts';
 import { FIRST_PREV, linkOf, sealedHash, sealOf, withoutReturn } from './encode-row.ts';
 import { eachLine, type Line, type LogFile, linesFromEnd } from './lines.ts';

@@ -2,7 +2,7 @@ import { createHash, randomBytes } from 'node:crypto';
 import type { BigIntStats, Stats } from 'node:fs';
 import { type FileHandle, lstat, mkdir, open, realpath, rename, unlink } from 'node:fs/promises';
 import { join } from 'node:path';
-import { sha256Hex } from '../core/json.ts';
+import { sha256Hex } from '../core/value.ts';
 import { type Binding, CHECKPOINT_FORMAT, decodeBinding, decodeCheckpoint, encodeCheckpoint } from './checkpoint.ts';
 import type { LogFile } from './lines.ts';
 import { foldFile, type ReadOptions, type ReadResult, type Resumable } from './read-log.ts';

@@ -1,6 +1,6 @@
 import type { ProviderFact } from '../core/facts.ts';
 import type { Owned } from '../core/fold.ts';
-import type { Json } from '../core/json.ts';
+import type { Json } from '../core/value.ts';
 import type { OpenIntent } from './event-log.ts';
 import type { Folded, SequenceState } from './fold-log.ts';
 import type { LinePlace } from './lines.ts';

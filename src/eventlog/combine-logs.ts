@@ -1,6 +1,5 @@
-import { type Claims, contest, NO_CLAIMS } from '../core/claims.ts';
 import type { ProviderFact } from '../core/facts.ts';
-import type { Owned, OwnershipModel } from '../core/fold.ts';
+import { type Claims, contest, NO_CLAIMS, type Owned, type OwnershipModel } from '../core/fold.ts';
 import type { LogState } from './event-log.ts';
 import type { InspectableLog } from './history.ts';
 import type { Mark, MarkedModel, Marks } from './marked-fold.ts';

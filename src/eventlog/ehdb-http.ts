@@ -1,5 +1,4 @@
-import { failure } from '../core/codes.ts';
-import type { Diagnostic } from '../core/diagnostics.ts';
+import { type Diagnostic, failure } from '../core/diagnostics.ts';
 import { type EhdbAddress, eachPage, type PageSource } from './ehdb-pages.ts';
 import { EHDB_LIMITS, type EhdbLimits, type EhdbTiming, EhdbTransport, SYSTEM_TIMING } from './ehdb-transport.ts';
 import type { LogState } from './event-log.ts';

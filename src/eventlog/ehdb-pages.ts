@@ -1,4 +1,4 @@
-import { diagnostic, failure } from '../core/codes.ts';
+import { diagnostic, failure } from '../core/diagnostics.ts';
 import { readPage } from './ehdb-reply.ts';
 import type { EhdbLimits, EhdbTransport } from './ehdb-transport.ts';
 import { sortRows } from './fold-log.ts';

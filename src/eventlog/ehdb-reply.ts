@@ -1,5 +1,4 @@
-import { diagnostic } from '../core/codes.ts';
-import { DiagnosticError } from '../core/diagnostics.ts';
+import { DiagnosticError, diagnostic } from '../core/diagnostics.ts';
 import type { Exchange } from './ehdb-transport.ts';
 import { isLosslessObject, type LosslessJson, type LosslessObject, parseLossless } from './lossless.ts';
 import { countIn, isAnswer, recordsIn } from './replies.ts';

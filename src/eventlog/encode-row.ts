@@ -1,5 +1,5 @@
 import type { ProviderFact } from '../core/facts.ts';
-import { sha256Hex } from '../core/json.ts';
+import { sha256Hex } from '../core/value.ts';
 import type { LogRow, RowBody, RowContext } from './event-log.ts';
 
 /** `prev` of the first row. */

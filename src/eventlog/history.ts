@@ -1,6 +1,6 @@
 import type { Diagnostic } from '../core/diagnostics.ts';
 import type { ProviderFact } from '../core/facts.ts';
-import type { ExactJson } from '../core/json.ts';
+import type { ExactJson } from '../core/value.ts';
 import type { EventLog, LogState } from './event-log.ts';
 import { sortRows } from './fold-log.ts';
 import { withoutSecrets } from './lossless.ts';

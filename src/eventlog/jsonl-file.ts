@@ -1,7 +1,7 @@
 import { closeSync, constants, fstatSync, openSync, readSync } from 'node:fs';
 import { mkdir } from 'node:fs/promises';
 import { basename, dirname, resolve } from 'node:path';
-import { failure } from '../core/codes.ts';
+import { failure } from '../core/diagnostics.ts';
 import type { ProviderFact } from '../core/facts.ts';
 import { type AppendRequest, appendRows } from './append.ts';
 import { isOneDocument } from './document.ts';

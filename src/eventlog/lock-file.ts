@@ -1,6 +1,6 @@
 import { constants } from 'node:fs';
 import { link, open, unlink } from 'node:fs/promises';
-import { failure } from '../core/codes.ts';
+import { failure } from '../core/diagnostics.ts';
 import { LOST, type LockHolder, livenessOf, parseHolder, thisProcess } from './lock-holder.ts';
 import { reason, systemCode } from './problems.ts';
 import { writeNewFile } from './safe-file.ts';

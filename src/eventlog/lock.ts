@@ -1,8 +1,8 @@
 import { lstat, mkdir, readdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
-import { failure } from '../core/codes.ts';
-import { sha256Hex } from '../core/json.ts';
+import { failure } from '../core/diagnostics.ts';
+import { sha256Hex } from '../core/value.ts';
 import type { Actor, HeldLocks } from './event-log.ts';
 import { breakLockFile, dropLockFile, readLockFile, takeLockFile } from './lock-file.ts';
 import { describeHolder, type Liveness, type LockHolder, livenessOf, thisProcess } from './lock-holder.ts';

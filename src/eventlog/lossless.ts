@@ -1,6 +1,6 @@
 import { randomBytes } from 'node:crypto';
-import type { ExactJson, Json } from '../core/json.ts';
 import { REDACTED, redactRow } from '../core/redaction.ts';
+import type { ExactJson, Json } from '../core/value.ts';
 
 /** JSON with integers beyond 2^53 as bigint. */
 export type LosslessJson = null | boolean | number | bigint | string | readonly LosslessJson[] | LosslessObject;

@@ -1,6 +1,13 @@
-import { type Claims, foldClaims, NO_CLAIMS } from '../core/claims.ts';
 import type { ProviderFact } from '../core/facts.ts';
-import { assertsOwnership, endsOwnership, type OwnershipModel, startFold } from '../core/fold.ts';
+import {
+  assertsOwnership,
+  type Claims,
+  endsOwnership,
+  foldClaims,
+  NO_CLAIMS,
+  type OwnershipModel,
+  startFold,
+} from '../core/fold.ts';
 
 /** Times and claims of a URN in one log. Merging several logs needs them. */
 export interface Mark extends Claims {

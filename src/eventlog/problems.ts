@@ -1,5 +1,4 @@
-import { diagnostic, failure } from '../core/codes.ts';
-import { DiagnosticError, messageOf } from '../core/diagnostics.ts';
+import { DiagnosticError, diagnostic, failure, messageOf } from '../core/diagnostics.ts';
 
 /** Such as `ENOENT`; null if the error has no code. */
 export function systemCode(error: unknown): string | null {

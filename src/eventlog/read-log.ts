@@ -1,7 +1,6 @@
 import { isUtf8 } from 'node:buffer';
 import { readSync } from 'node:fs';
-import { diagnostic } from '../core/codes.ts';
-import type { Diagnostic } from '../core/diagnostics.ts';
+import { type Diagnostic, diagnostic } from '../core/diagnostics.ts';
 import { isTorn, sequenceIn, startsOurs } from './chain.ts';
 import { eachDocumentRow, isDocument } from './document.ts';
 import {

@@ -1,5 +1,4 @@
-import { diagnostic } from '../core/codes.ts';
-import type { Diagnostic } from '../core/diagnostics.ts';
+import { type Diagnostic, diagnostic } from '../core/diagnostics.ts';
 import { integerOf, isLosslessObject, type LosslessJson, type LosslessObject } from './lossless.ts';
 import { factIn } from './parse-fact.ts';
 

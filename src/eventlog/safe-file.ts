@@ -1,7 +1,7 @@
 import { constants } from 'node:fs';
 import { type FileHandle, open, unlink } from 'node:fs/promises';
 import { dirname } from 'node:path';
-import { failure } from '../core/codes.ts';
+import { failure } from '../core/diagnostics.ts';
 import { reason, systemCode } from './problems.ts';
 
 // Non-blocking, so that a pipe in the log's place is refused instead of waited for.

@@ -3,7 +3,7 @@ import { open, unlink } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Readable } from 'node:stream';
-import { failure } from '../core/codes.ts';
+import { failure } from '../core/diagnostics.ts';
 import type { RowBody, RowContext } from './event-log.ts';
 import { FileLog, type FileLogOptions } from './file-log.ts';
 import type { InspectableLog } from './history.ts';

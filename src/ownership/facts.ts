@@ -1,10 +1,9 @@
 import { managedFields, withDroppedKeys } from '../core/diff.ts';
 import type { Origin, ProviderFact } from '../core/facts.ts';
 import { altersFold, type Owned, originOf, stackName } from '../core/fold.ts';
-import { isJsonObject, type Json, type JsonObject } from '../core/json.ts';
 import type { RecordKind } from '../core/plan.ts';
 import { localAddress } from '../core/step.ts';
-import { display } from '../core/value.ts';
+import { display, isJsonObject, type Json, type JsonObject } from '../core/value.ts';
 import { type Ownership, placeOf } from './identity.ts';
 import type { LinkedStep } from './step-resources.ts';
 

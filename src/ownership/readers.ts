@@ -1,7 +1,7 @@
 import type { Diagnostic } from '../core/diagnostics.ts';
-import type { JsonObject } from '../core/json.ts';
 import type { Declaration, Observation, ProviderCatalogue } from '../core/resource.ts';
 import type { Step } from '../core/step.ts';
+import type { JsonObject } from '../core/value.ts';
 import type { CloudProvider, ProviderRequest, ReadSession } from '../providers/lifecycle-provider.ts';
 import type { AliasQuestion } from './aliases.ts';
 import type { Catalogues } from './identity.ts';

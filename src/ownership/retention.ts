@@ -1,5 +1,4 @@
-import { diagnostic } from '../core/codes.ts';
-import type { Diagnostic } from '../core/diagnostics.ts';
+import { type Diagnostic, diagnostic } from '../core/diagnostics.ts';
 import { type Owned, originOf } from '../core/fold.ts';
 import type { ResourceTraits } from '../core/resource.ts';
 import type { Containment, Placed, Uses } from './containment.ts';

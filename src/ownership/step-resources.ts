@@ -1,10 +1,16 @@
-import { diagnostic } from '../core/codes.ts';
-import type { Diagnostic } from '../core/diagnostics.ts';
+import { type Diagnostic, diagnostic } from '../core/diagnostics.ts';
 import { type Owned, stackName } from '../core/fold.ts';
-import { isJsonObject } from '../core/json.ts';
 import type { ActionSpec, Declaration, ProviderCatalogue } from '../core/resource.ts';
 import { localAddress, type Step } from '../core/step.ts';
-import { isKnown, type Reference, referencesIn, resolveValue, unknownsIn, type ValueObject } from '../core/value.ts';
+import {
+  isJsonObject,
+  isKnown,
+  type Reference,
+  referencesIn,
+  resolveValue,
+  unknownsIn,
+  type ValueObject,
+} from '../core/value.ts';
 import { isRenamable, type Ownership, placeOf } from './identity.ts';
 import { stepNameOf } from './orphans.ts';
 

@@ -1,5 +1,4 @@
-import { diagnostic } from '../core/codes.ts';
-import type { Diagnostic, SourcePosition } from '../core/diagnostics.ts';
+import { type Diagnostic, diagnostic, type SourcePosition } from '../core/diagnostics.ts';
 import type { Ordering } from '../core/graph.ts';
 import { didYouMean } from '../core/nearest.ts';
 import { type Misfit, misfit, type ResultShape } from '../core/result-shape.ts';

@@ -1,15 +1,12 @@
-import { type Code, diagnostic } from '../core/codes.ts';
-import { type Diagnostic, hasErrors, isError, quoteArgument } from '../core/diagnostics.ts';
+import { type Code, type Diagnostic, diagnostic, hasErrors, isError, quoteArgument } from '../core/diagnostics.ts';
 import { changeOf, diffFields } from '../core/diff.ts';
 import { groupBy } from '../core/graph.ts';
-import { isJsonObject, jsonEquals } from '../core/json.ts';
 import type { Observation, PresentObservation } from '../core/resource.ts';
-import { displayObject } from '../core/value.ts';
+import { displayObject, isJsonObject, jsonEquals } from '../core/value.ts';
 import { ownersOf, recordedDesired, withoutForeignLabels } from '../ownership/facts.ts';
 import { namesakeOf } from '../ownership/identity.ts';
 import { blockOnOtherOperation, noteOpenIntent, type Sight, settleIntent, unsettledIntent } from './open-intents.ts';
-import type { IntendedVerdict, Prepared, PreparedStep } from './prepare.ts';
-import { isNamed } from './prepare.ts';
+import { type IntendedVerdict, isNamed, type Prepared, type PreparedStep } from './prepare.ts';
 import { adoptedDesired } from './step-facts.ts';
 import type { PlanContext, StepRun } from './step-run.ts';
 

@@ -1,5 +1,4 @@
-import { diagnostic, faultOf } from '../core/codes.ts';
-import { type Diagnostic, DiagnosticError, diagnosticsOf } from '../core/diagnostics.ts';
+import { type Diagnostic, DiagnosticError, diagnostic, diagnosticsOf, faultOf } from '../core/diagnostics.ts';
 import { hasPendingWrite } from '../core/plan.ts';
 import type { PlannedRequest, WriteChange } from '../core/resource.ts';
 import { isKnown, knownAfterApply, referencesIn, undecidedIn } from '../core/value.ts';

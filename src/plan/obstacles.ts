@@ -1,5 +1,4 @@
-import { diagnostic } from '../core/codes.ts';
-import { type Diagnostic, isError, shortList } from '../core/diagnostics.ts';
+import { type Diagnostic, diagnostic, isError, shortList } from '../core/diagnostics.ts';
 import type { Owned, OwnershipModel } from '../core/fold.ts';
 import { closureOf, topologicalOrder } from '../core/graph.ts';
 import { displayObject } from '../core/value.ts';

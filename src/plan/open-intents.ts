@@ -1,11 +1,9 @@
-import { diagnostic } from '../core/codes.ts';
-import type { Diagnostic } from '../core/diagnostics.ts';
+import { type Diagnostic, diagnostic } from '../core/diagnostics.ts';
 import { diffFields } from '../core/diff.ts';
 import type { ProviderFact } from '../core/facts.ts';
 import { startFold } from '../core/fold.ts';
-import { isJsonObject, jsonEquals } from '../core/json.ts';
 import type { Declaration, Observation } from '../core/resource.ts';
-import { displayObject } from '../core/value.ts';
+import { displayObject, isJsonObject, jsonEquals } from '../core/value.ts';
 import type { OpenIntent } from '../eventlog/event-log.ts';
 import { withDroppedLabels, withRename } from '../ownership/facts.ts';
 import { Ownership } from '../ownership/identity.ts';

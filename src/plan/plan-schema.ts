@@ -1,7 +1,7 @@
 import * as z from 'zod/mini';
 import { planDigest } from '../core/digest.ts';
-import type { Json } from '../core/json.ts';
 import { CHANGES } from '../core/plan.ts';
+import type { Json } from '../core/value.ts';
 import type { PlanResult } from './ports.ts';
 
 /** The values come from `JSON.parse`, so any that is there is JSON. */

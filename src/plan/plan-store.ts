@@ -1,8 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import { mkdir, rename } from 'node:fs/promises';
 import { join } from 'node:path';
-import { diagnostic } from '../core/codes.ts';
-import { DiagnosticError } from '../core/diagnostics.ts';
+import { DiagnosticError, diagnostic } from '../core/diagnostics.ts';
 import type { PlanVerb } from '../core/plan.ts';
 import { isSensitiveKey } from '../core/redaction.ts';
 import type { Playbook } from '../core/step.ts';

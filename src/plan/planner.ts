@@ -1,5 +1,4 @@
-import { diagnostic } from '../core/codes.ts';
-import { type Diagnostic, shortList, throwErrors } from '../core/diagnostics.ts';
+import { type Diagnostic, diagnostic, shortList, throwErrors } from '../core/diagnostics.ts';
 import { type DigestEntry, planDigest } from '../core/digest.ts';
 import { compareText, groupBy } from '../core/graph.ts';
 import {
@@ -21,8 +20,7 @@ import { duplicateUrns, futureGrantUrn } from './checks.ts';
 import { planStep, wayToRead } from './observe.ts';
 import { settledOwnership } from './open-intents.ts';
 import type { EnginePorts, PlanResult } from './ports.ts';
-import type { Prepared, PreparedStep } from './prepare.ts';
-import { unknownTargets } from './prepare.ts';
+import { type Prepared, type PreparedStep, unknownTargets } from './prepare.ts';
 import { asDigested, digestEntry, showSkipped, showStep } from './show.ts';
 import { type LogView, type PlanContext, StepRun } from './step-run.ts';
 import { askAboutRenames, findUndeclared, isInLog, playbookOf } from './undeclared.ts';

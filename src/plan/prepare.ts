@@ -1,11 +1,17 @@
-import { diagnostic } from '../core/codes.ts';
-import { byPlace, type Diagnostic, DiagnosticError, hasErrors, isError, throwErrors } from '../core/diagnostics.ts';
+import {
+  byPlace,
+  type Diagnostic,
+  DiagnosticError,
+  diagnostic,
+  hasErrors,
+  isError,
+  throwErrors,
+} from '../core/diagnostics.ts';
 import { closureOf, type Edges, reversed, topologicalOrder } from '../core/graph.ts';
 import type { PlanVerb } from '../core/plan.ts';
 import type { ActionSpec, Declaration, FormatStrictness, LinkResult } from '../core/resource.ts';
 import { namedUrls } from '../core/services.ts';
-import type { PartialPlaybook, Playbook, Reconcile, Step } from '../core/step.ts';
-import { localAddress } from '../core/step.ts';
+import { localAddress, type PartialPlaybook, type Playbook, type Reconcile, type Step } from '../core/step.ts';
 import type { ValueObject } from '../core/value.ts';
 import type { Catalogues } from '../ownership/identity.ts';
 import { isAddressOf, type Selection } from '../ownership/orphans.ts';

@@ -1,14 +1,11 @@
-import { diagnostic } from '../core/codes.ts';
-import { type Diagnostic, DiagnosticError } from '../core/diagnostics.ts';
+import { type Diagnostic, DiagnosticError, diagnostic } from '../core/diagnostics.ts';
 import { isGrant } from '../core/facts.ts';
 import { type Owned, stackName } from '../core/fold.ts';
 import { closureOf, groupBy } from '../core/graph.ts';
-import { jsonEquals } from '../core/json.ts';
 import { hasPendingWrite, isHeldChange } from '../core/plan.ts';
 import type { Declaration } from '../core/resource.ts';
-import type { Step } from '../core/step.ts';
-import { localAddress } from '../core/step.ts';
-import { displayObject, isKnown } from '../core/value.ts';
+import { localAddress, type Step } from '../core/step.ts';
+import { displayObject, isKnown, jsonEquals } from '../core/value.ts';
 import { resolveAliases } from '../ownership/aliases.ts';
 import { Containment, type Placed, type Uses, usesAmong } from '../ownership/containment.ts';
 import type { Ownership, ResourceKey } from '../ownership/identity.ts';
@@ -18,8 +15,7 @@ import { type Reason, retainedFrom } from '../ownership/retention.ts';
 import { fullStepName, orderOf, type Prepared, type PreparedStep, targetsOfStep } from './prepare.ts';
 import { linkRemovals } from './removals.ts';
 import type { PlanContext, StepRun } from './step-run.ts';
-import type { Undeclared } from './undeclared.ts';
-import { playbookOf } from './undeclared.ts';
+import { playbookOf, type Undeclared } from './undeclared.ts';
 
 /** An undeclared resource and the step that would delete it. */
 interface Pruned {

@@ -1,11 +1,18 @@
-import { diagnostic } from '../core/codes.ts';
-import { type Diagnostic, DiagnosticError, diagnosticsOf, type SourcePosition } from '../core/diagnostics.ts';
-import { isJsonObject, type Json, type JsonObject } from '../core/json.ts';
+import {
+  type Diagnostic,
+  DiagnosticError,
+  diagnostic,
+  diagnosticsOf,
+  type SourcePosition,
+} from '../core/diagnostics.ts';
 import { didYouMean } from '../core/nearest.ts';
 import type { InputProblem } from '../core/resource.ts';
 import type { Step } from '../core/step.ts';
 import {
+  isJsonObject,
   isKnown,
+  type Json,
+  type JsonObject,
   type Reference,
   resolveValue,
   type Unknown,

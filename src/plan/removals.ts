@@ -1,7 +1,7 @@
 import { isError } from '../core/diagnostics.ts';
 import type { Owned } from '../core/fold.ts';
-import { isJsonObject, type JsonObject } from '../core/json.ts';
 import { BLANK_STEP, type Step } from '../core/step.ts';
+import { isJsonObject, type JsonObject } from '../core/value.ts';
 import type { Catalogues } from '../ownership/identity.ts';
 import { stepNameOf } from '../ownership/orphans.ts';
 import type { VerbOptions } from './ports.ts';

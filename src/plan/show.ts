@@ -1,15 +1,15 @@
-import { diagnostic } from '../core/codes.ts';
-import { managedFields } from '../core/diff.ts';
+import { diagnostic } from '../core/diagnostics.ts';
+import { driftVerdict, managedFields } from '../core/diff.ts';
 import { type DigestEntry, stepDigest } from '../core/digest.ts';
-import { driftVerdict } from '../core/drift.ts';
-import { isJsonObject, type JsonObject } from '../core/json.ts';
 import { hasPendingWrite, type PlanStep } from '../core/plan.ts';
 import { redact, redactForDigest } from '../core/redaction.ts';
 import type { Step } from '../core/step.ts';
 import {
   displayObject,
+  isJsonObject,
   isKnown,
   isUnknown,
+  type JsonObject,
   type Reference,
   resolveValue,
   type Value,

@@ -1,8 +1,7 @@
 import type { Origin, ProviderFact } from '../core/facts.ts';
 import { type Owned, originOf } from '../core/fold.ts';
-import type { Json, JsonObject } from '../core/json.ts';
 import type { RecordKind } from '../core/plan.ts';
-import { displayObject } from '../core/value.ts';
+import { displayObject, type Json, type JsonObject } from '../core/value.ts';
 import {
   type FactInput,
   factOf,

@@ -1,11 +1,10 @@
 import type { Diagnostic } from '../core/diagnostics.ts';
 import type { ProviderFact } from '../core/facts.ts';
 import { type Owned, type OwnershipModel, stackName } from '../core/fold.ts';
-import type { Json } from '../core/json.ts';
 import type { Change, FieldDiff, Outcome, RecordKind } from '../core/plan.ts';
 import type { Observation, PlannedRequest, PresentObservation } from '../core/resource.ts';
 import type { StepKind } from '../core/step.ts';
-import type { ValueObject } from '../core/value.ts';
+import type { Json, ValueObject } from '../core/value.ts';
 import type { OpenIntent } from '../eventlog/event-log.ts';
 import type { Ownership } from '../ownership/identity.ts';
 import type { LinkedStep } from '../ownership/step-resources.ts';

@@ -1,13 +1,10 @@
-import { diagnostic } from '../core/codes.ts';
-import { type Diagnostic, DiagnosticError, isError } from '../core/diagnostics.ts';
+import { type Diagnostic, DiagnosticError, diagnostic, isError } from '../core/diagnostics.ts';
 import { isGrant } from '../core/facts.ts';
 import { type Owned, stackName } from '../core/fold.ts';
 import { compareText, groupBy } from '../core/graph.ts';
-import { isJsonObject, type Json, jsonEquals } from '../core/json.ts';
 import type { UndeclaredEntry } from '../core/plan.ts';
-import type { Playbook } from '../core/step.ts';
-import { localAddress, playbooksIn } from '../core/step.ts';
-import { displayObject, isKnown } from '../core/value.ts';
+import { localAddress, type Playbook, playbooksIn } from '../core/step.ts';
+import { displayObject, isJsonObject, isKnown, type Json, jsonEquals } from '../core/value.ts';
 import { isRenamable, type Ownership } from '../ownership/identity.ts';
 import { isNameOf, isSelected, stepNameOf } from '../ownership/orphans.ts';
 import { type LinkedStep, StepResources } from '../ownership/step-resources.ts';

@@ -1,11 +1,10 @@
 // A tool's `auth` and `endpoint`: who calls, and where the calls go.
 
 import * as z from 'zod/mini';
-import type { Json } from '../core/json.ts';
-import { isJsonObject } from '../core/json.ts';
 import { didYouMean } from '../core/nearest.ts';
 import { allServicesAt, isGoogleHost, isShortName, NO_URLS, SHORT_NAMES, serviceAt } from '../core/services.ts';
 import type { AuthSpec, EndpointSpec } from '../core/step.ts';
+import { isJsonObject, type Json } from '../core/value.ts';
 import type { Findings } from './yaml/findings.ts';
 import { checkShape, lazily } from './yaml/shape.ts';
 import type { TreeNode } from './yaml/tree.ts';

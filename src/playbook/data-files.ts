@@ -1,7 +1,6 @@
 import { realpath, stat } from 'node:fs/promises';
 import { basename, dirname, isAbsolute, join, resolve } from 'node:path';
-import { diagnostic } from '../core/codes.ts';
-import { DiagnosticError } from '../core/diagnostics.ts';
+import { DiagnosticError, diagnostic } from '../core/diagnostics.ts';
 import { type DataFiles, type DataSource, isInside, MAX_BYTES, readPlaybookFile, type TextFile } from './files.ts';
 import { expandGlobs } from './globs.ts';
 import { isTemplate } from './template/compiler.ts';

@@ -1,5 +1,4 @@
 import * as z from 'zod/mini';
-import { isJsonObject, type Json, type JsonObject } from '../core/json.ts';
 import { didYouMean } from '../core/nearest.ts';
 import {
   type AuthSpec,
@@ -9,7 +8,7 @@ import {
   type Reconcile,
   type Step,
 } from '../core/step.ts';
-import { isUnknown, type Value, type ValueObject } from '../core/value.ts';
+import { isJsonObject, isUnknown, type Json, type JsonObject, type Value, type ValueObject } from '../core/value.ts';
 import { readAuth, readEndpoint } from './connection.ts';
 import type { Renderer } from './render.ts';
 import { isOneLine, readBoolean, readDryRun, readDuration } from './scalars.ts';

@@ -1,6 +1,5 @@
-import type { Json } from '../core/json.ts';
 import type { Skip } from '../core/step.ts';
-import { isKnown } from '../core/value.ts';
+import { isKnown, type Json } from '../core/value.ts';
 import { type RenderContext, Renderer } from './render.ts';
 import type { Route } from './routes.ts';
 import { isTemplate } from './template/compiler.ts';

@@ -17,7 +17,7 @@ import {
   type YAMLSeq,
 } from 'yaml';
 import { stringifyString, stringTag } from 'yaml/util';
-import { jsonEquals } from '../core/json.ts';
+import { jsonEquals } from '../core/value.ts';
 import { LOOP_KEYS, ROOT_KEYS, STEP_KEYS, TOOL_KEYS } from './keys.ts';
 import { Findings } from './yaml/findings.ts';
 import { readYaml } from './yaml/read.ts';

@@ -1,8 +1,7 @@
-import type { JsonObject } from '../core/json.ts';
 import { isSensitiveKey, REDACTED } from '../core/redaction.ts';
 import type { ActionSpec } from '../core/resource.ts';
 import { MODIFIER_KEYS, type Step } from '../core/step.ts';
-import { isUnknown, type Value, type ValueObject } from '../core/value.ts';
+import { isUnknown, type JsonObject, type Value, type ValueObject } from '../core/value.ts';
 import type { Renderer } from './render.ts';
 import type { MapNode } from './yaml/tree.ts';
 

@@ -1,8 +1,7 @@
 import type { Stats } from 'node:fs';
 import { readdir } from 'node:fs/promises';
 import { join } from 'node:path';
-import { diagnostic } from '../core/codes.ts';
-import { DiagnosticError } from '../core/diagnostics.ts';
+import { DiagnosticError, diagnostic } from '../core/diagnostics.ts';
 
 /** No repository of playbooks comes near this. */
 const MOST_FOLDERS = 20_000;

@@ -1,8 +1,7 @@
-import { diagnostic } from '../core/codes.ts';
-import type { Diagnostic } from '../core/diagnostics.ts';
-import { isJsonObject, type Json } from '../core/json.ts';
+import { type Diagnostic, diagnostic } from '../core/diagnostics.ts';
 import { REDACTED } from '../core/redaction.ts';
 import type { AuthSpec, Step } from '../core/step.ts';
+import { isJsonObject, type Json } from '../core/value.ts';
 import type { Findings } from './yaml/findings.ts';
 
 /** A shorter token could appear in other texts by chance. */

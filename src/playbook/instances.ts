@@ -1,7 +1,6 @@
-import type { JsonObject } from '../core/json.ts';
 import { didYouMean, nearest } from '../core/nearest.ts';
 import type { Skip } from '../core/step.ts';
-import type { ValueObject } from '../core/value.ts';
+import type { JsonObject, ValueObject } from '../core/value.ts';
 import { type Catalogues, type ChosenAction, chooseAction } from './actions.ts';
 import { readInput } from './fields.ts';
 import { checkToolKeys, onlyKeys, withDefaults } from './keys.ts';

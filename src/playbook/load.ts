@@ -1,6 +1,6 @@
 import type { Diagnostic } from '../core/diagnostics.ts';
-import { type JsonObject, sha256Hex } from '../core/json.ts';
 import { type GuardSpec, NO_GUARD, type PartialPlaybook, type Playbook, type Step } from '../core/step.ts';
+import { type JsonObject, sha256Hex } from '../core/value.ts';
 import type { Catalogues } from './actions.ts';
 import { StepBuilder, skippedStep } from './build.ts';
 import { defaultGuards, type ProjectDefaults, readDefaults } from './defaults.ts';

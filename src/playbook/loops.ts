@@ -1,5 +1,5 @@
-import { canonicalJson, isJsonObject, type Json } from '../core/json.ts';
 import type { Step } from '../core/step.ts';
+import { canonicalJson, isJsonObject, type Json } from '../core/value.ts';
 import { checkStepKeys, LOOP_KEYS } from './keys.ts';
 import { type LoopVariables, type RenderContext, Renderer } from './render.ts';
 import { isOneLine } from './scalars.ts';

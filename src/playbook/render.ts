@@ -1,11 +1,11 @@
-import { diagnostic } from '../core/codes.ts';
-import { DiagnosticError } from '../core/diagnostics.ts';
-import type { Json, JsonObject } from '../core/json.ts';
+import { DiagnosticError, diagnostic } from '../core/diagnostics.ts';
 import { didYouMean } from '../core/nearest.ts';
 import {
   DeferredTemplate,
   deferred,
   isKnown,
+  type Json,
+  type JsonObject,
   type Reference,
   type ReferenceLookup,
   readReference,

@@ -1,4 +1,4 @@
-import type { Json, JsonObject } from '../core/json.ts';
+import type { Json, JsonObject } from '../core/value.ts';
 import { Budget } from './template/budget.ts';
 import type { TemplateCompiler } from './template/compiler.ts';
 import { evaluateTemplate, type Names } from './template/evaluator.ts';

@@ -1,9 +1,8 @@
 import type { Diagnostic } from '../core/diagnostics.ts';
 import type { Discovery, DraftedScope, DraftRequest, ProviderResource, ResourceReference } from '../core/inventory.ts';
-import type { Json, JsonObject } from '../core/json.ts';
 import type { ChangeContext, Declaration, Observation } from '../core/resource.ts';
 import type { AuthSpec, EndpointSpec, GuardSpec, PollSpec } from '../core/step.ts';
-import type { ValueObject } from '../core/value.ts';
+import type { Json, JsonObject, ValueObject } from '../core/value.ts';
 
 /** The identity that a provider acts as. Holds no secrets. */
 export interface ProviderIdentity {

@@ -1,7 +1,7 @@
 import type { SourcePosition } from '../core/diagnostics.ts';
-import type { Json } from '../core/json.ts';
 import type { PlanStep } from '../core/plan.ts';
 import type { Playbook, Step } from '../core/step.ts';
+import type { Json } from '../core/value.ts';
 import type { EnginePorts } from '../plan/ports.ts';
 import type { Prepared, PreparedStep } from '../plan/prepare.ts';
 

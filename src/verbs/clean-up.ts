@@ -1,7 +1,7 @@
 import type { Owned } from '../core/fold.ts';
 import { type Edges, topologicalOrder } from '../core/graph.ts';
-import type { Json, JsonObject } from '../core/json.ts';
 import type { EndpointSpec } from '../core/step.ts';
+import type { Json, JsonObject } from '../core/value.ts';
 import { Containment, type Placed } from '../ownership/containment.ts';
 import type { Ownership } from '../ownership/identity.ts';
 import { retainedFrom } from '../ownership/retention.ts';

@@ -1,12 +1,18 @@
-import { diagnostic } from '../core/codes.ts';
-import { type Diagnostic, DiagnosticError, hasErrors } from '../core/diagnostics.ts';
+import { type Diagnostic, DiagnosticError, diagnostic, hasErrors } from '../core/diagnostics.ts';
 import type { ProviderFact } from '../core/facts.ts';
 import { type Owned, stackName } from '../core/fold.ts';
 import { type Edges, reversed } from '../core/graph.ts';
-import { isJsonObject, type Json, jsonEquals } from '../core/json.ts';
 import type { Declaration } from '../core/resource.ts';
 import { localAddress, type Step } from '../core/step.ts';
-import { displayObject, isKnown, type Reference, referencesIn } from '../core/value.ts';
+import {
+  displayObject,
+  isJsonObject,
+  isKnown,
+  type Json,
+  jsonEquals,
+  type Reference,
+  referencesIn,
+} from '../core/value.ts';
 import { Containment, usesAmong } from '../ownership/containment.ts';
 import { type Catalogues, isRenamable, type Ownership, type ResourceKey } from '../ownership/identity.ts';
 import { retainedFrom } from '../ownership/retention.ts';

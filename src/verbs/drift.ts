@@ -1,12 +1,11 @@
-import { diagnostic } from '../core/codes.ts';
-import { driftBetween, driftVerdict } from '../core/drift.ts';
+import { diagnostic } from '../core/diagnostics.ts';
+import { driftBetween, driftVerdict } from '../core/diff.ts';
 import { type Owned, stackName } from '../core/fold.ts';
-import type { Json } from '../core/json.ts';
 import { FORMAT_VERSION, type Verdict } from '../core/plan.ts';
 import type { DriftEntry, DriftReport, DriftSummary } from '../core/reports.ts';
 import type { Declaration, Observation } from '../core/resource.ts';
 import type { Playbook } from '../core/step.ts';
-import { displayObject } from '../core/value.ts';
+import { displayObject, type Json } from '../core/value.ts';
 import type { LogState } from '../eventlog/event-log.ts';
 import { resolveAliases } from '../ownership/aliases.ts';
 import { isNameTaken, isRenamable, namesakeOf, Ownership } from '../ownership/identity.ts';

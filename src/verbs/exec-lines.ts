@@ -1,11 +1,9 @@
 import { type Execution, hasFailed } from '../apply/execution.ts';
-import { diagnostic, faultOf } from '../core/codes.ts';
-import type { Diagnostic } from '../core/diagnostics.ts';
-import { driftBetween, driftVerdict } from '../core/drift.ts';
-import { isJsonObject, type Json, type JsonObject, jsonEquals } from '../core/json.ts';
+import { type Diagnostic, diagnostic, faultOf } from '../core/diagnostics.ts';
+import { driftBetween, driftVerdict } from '../core/diff.ts';
 import { redact } from '../core/redaction.ts';
 import type { PlannedRequest } from '../core/resource.ts';
-import { displayObject } from '../core/value.ts';
+import { displayObject, isJsonObject, type Json, type JsonObject, jsonEquals } from '../core/value.ts';
 import { ownFact, recordedDesired } from '../ownership/facts.ts';
 import { requestsOf, wayToRead } from '../plan/observe.ts';
 import type { PreparedStep } from '../plan/prepare.ts';

@@ -1,9 +1,8 @@
 import { Journal, requireWritable } from '../apply/journal.ts';
-import { type Code, diagnostic } from '../core/codes.ts';
-import { DiagnosticError } from '../core/diagnostics.ts';
+import { type Code, DiagnosticError, diagnostic } from '../core/diagnostics.ts';
 import type { ProviderFact } from '../core/facts.ts';
 import type { Owned } from '../core/fold.ts';
-import { canonicalJson, sha256Hex } from '../core/json.ts';
+import { canonicalJson, sha256Hex } from '../core/value.ts';
 import type { LogState } from '../eventlog/event-log.ts';
 import { Ownership } from '../ownership/identity.ts';
 import type { EnginePorts, RunSettings } from '../plan/ports.ts';

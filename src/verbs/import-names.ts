@@ -1,5 +1,5 @@
 import type { StepDraft } from '../core/inventory.ts';
-import { sha256Hex } from '../core/json.ts';
+import { sha256Hex } from '../core/value.ts';
 
 /** A longer name is cut and gets a hash. */
 const LONGEST = 80;

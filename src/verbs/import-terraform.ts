@@ -1,7 +1,6 @@
-import { diagnostic } from '../core/codes.ts';
-import { type Diagnostic, DiagnosticError, isError } from '../core/diagnostics.ts';
+import { type Diagnostic, DiagnosticError, diagnostic, isError } from '../core/diagnostics.ts';
 import { closureOf } from '../core/graph.ts';
-import type { Translation, TranslationStep, Translator } from '../core/translation.ts';
+import type { Translation, TranslationStep, Translator } from '../core/inventory.ts';
 import { isUnknown, unknownOf, type Value, type ValueObject } from '../core/value.ts';
 import type { Catalogues } from '../ownership/identity.ts';
 import { DEFAULT_OPTIONS } from '../plan/ports.ts';

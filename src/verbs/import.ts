@@ -1,9 +1,6 @@
-import { diagnostic } from '../core/codes.ts';
-import type { Diagnostic } from '../core/diagnostics.ts';
-import { DiagnosticError } from '../core/diagnostics.ts';
+import { type Diagnostic, DiagnosticError, diagnostic } from '../core/diagnostics.ts';
 import type { DraftedScope, LeftOut, StepDraft } from '../core/inventory.ts';
-import type { Json, JsonObject } from '../core/json.ts';
-import { unknownOf, type Value, type ValueObject } from '../core/value.ts';
+import { type Json, type JsonObject, unknownOf, type Value, type ValueObject } from '../core/value.ts';
 import { MAX_BYTES } from '../playbook/files.ts';
 import { MAX_STEPS } from '../playbook/loops.ts';
 import { type SectionText, type StepText, writePlaybook } from '../playbook/write-playbook.ts';

@@ -1,7 +1,5 @@
-import { type StackConflict, stackConflicts } from '../core/claims.ts';
-import { diagnostic } from '../core/codes.ts';
-import { type Diagnostic, DiagnosticError } from '../core/diagnostics.ts';
-import { forStack, type Owned, type OwnershipModel } from '../core/fold.ts';
+import { type Diagnostic, DiagnosticError, diagnostic } from '../core/diagnostics.ts';
+import { forStack, type Owned, type OwnershipModel, type StackConflict, stackConflicts } from '../core/fold.ts';
 import { FORMAT_VERSION } from '../core/plan.ts';
 import type { OrphansReport, UncoveredGrant } from '../core/reports.ts';
 import type { Playbook } from '../core/step.ts';
@@ -19,8 +17,7 @@ import {
   isNameOf,
   isSelected,
 } from '../ownership/orphans.ts';
-import type { Looking } from '../ownership/readers.ts';
-import { aliasQuestion } from '../ownership/readers.ts';
+import { aliasQuestion, type Looking } from '../ownership/readers.ts';
 import { shiftedPosition } from '../ownership/step-resources.ts';
 import type { EnginePorts, VerbOptions } from '../plan/ports.ts';
 import type { CleanUpRequest } from './clean-up.ts';

@@ -1,5 +1,4 @@
-import { diagnostic } from '../core/codes.ts';
-import { type Diagnostic, DiagnosticError } from '../core/diagnostics.ts';
+import { type Diagnostic, DiagnosticError, diagnostic } from '../core/diagnostics.ts';
 import { forStack, type Owned, type OwnershipModel, stacksOf } from '../core/fold.ts';
 import { FORMAT_VERSION } from '../core/plan.ts';
 import type { OrphanEntry, OwnedReport } from '../core/reports.ts';

@@ -1,5 +1,4 @@
-import { diagnostic } from '../core/codes.ts';
-import { type Diagnostic, quoteArgument } from '../core/diagnostics.ts';
+import { type Diagnostic, diagnostic, quoteArgument } from '../core/diagnostics.ts';
 import type { Plan, PlanVerb } from '../core/plan.ts';
 import type { Declaration } from '../core/resource.ts';
 import type { OpenIntent } from '../eventlog/event-log.ts';

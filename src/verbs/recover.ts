@@ -1,7 +1,6 @@
 import { Journal, requireWritable } from '../apply/journal.ts';
 import { type Undone, undoCreate } from '../apply/rollback.ts';
-import { diagnostic } from '../core/codes.ts';
-import { type Diagnostic, throwErrors } from '../core/diagnostics.ts';
+import { type Diagnostic, diagnostic, throwErrors } from '../core/diagnostics.ts';
 import type { ProviderFact } from '../core/facts.ts';
 import { FORMAT_VERSION } from '../core/plan.ts';
 import type { RecoverEntry, RecoverReport } from '../core/reports.ts';

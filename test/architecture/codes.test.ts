@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
-import { CODES } from '../../src/core/codes.ts';
+import { CODES } from '../../src/core/diagnostics.ts';
 
 const TABLES = 'src/core/codes';
 

@@ -7,9 +7,16 @@ import {
   exitOfPlan,
   strongest,
 } from '../../src/cli/exit-codes.ts';
-import { diagnostic } from '../../src/core/codes.ts';
-import type { AppliedStep, ApplyReport, Outcome, Plan, PlanStep } from '../../src/core/plan.ts';
-import { summarize, summarizeOutcomes } from '../../src/core/plan.ts';
+import { diagnostic } from '../../src/core/diagnostics.ts';
+import {
+  type AppliedStep,
+  type ApplyReport,
+  type Outcome,
+  type Plan,
+  type PlanStep,
+  summarize,
+  summarizeOutcomes,
+} from '../../src/core/plan.ts';
 import type { ExecLine } from '../../src/verbs/exec-lines.ts';
 
 const STEP: PlanStep = {

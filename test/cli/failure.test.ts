@@ -1,7 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { reportFailure } from '../../src/cli/output/failure.ts';
-import { diagnostic } from '../../src/core/codes.ts';
-import { DiagnosticError } from '../../src/core/diagnostics.ts';
+import { DiagnosticError, diagnostic } from '../../src/core/diagnostics.ts';
 import { fakeHost } from '../support/cli-host.ts';
 
 async function report(argv: readonly string[], error: unknown) {

@@ -1,6 +1,13 @@
 import { expect, test } from 'vitest';
-import { CODES, type Code, diagnostic, faultOf } from '../../src/core/codes.ts';
-import { DiagnosticError, hasErrors, isError } from '../../src/core/diagnostics.ts';
+import {
+  CODES,
+  type Code,
+  DiagnosticError,
+  diagnostic,
+  faultOf,
+  hasErrors,
+  isError,
+} from '../../src/core/diagnostics.ts';
 
 test('a diagnostic takes severity and summary from the table; every key is there', () => {
   expect(diagnostic('GUARD', 'why', { urn: 'u' })).toEqual({

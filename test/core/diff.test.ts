@@ -1,8 +1,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { changeOf, diffFields, managedFields } from '../../src/core/diff.ts';
-import type { JsonObject } from '../../src/core/json.ts';
-import { unknownOf } from '../../src/core/value.ts';
+import { type JsonObject, unknownOf } from '../../src/core/value.ts';
 
 const rules = { id: 'identity', name: 'mutable', parent: 'movable', labels: 'merged', kind: 'fixed' } as const;
 const objects = fc

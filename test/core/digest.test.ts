@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { planDigest, stepDigest } from '../../src/core/digest.ts';
-import { sha256Hex } from '../../src/core/json.ts';
+import { sha256Hex } from '../../src/core/value.ts';
 
 const input = {
   verb: 'apply',

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { computeDrift, driftBetween } from '../../src/core/drift.ts';
+import { computeDrift, driftBetween } from '../../src/core/diff.ts';
 import { foldFacts } from '../../src/core/fold.ts';
 import { fact } from './support/facts.ts';
 

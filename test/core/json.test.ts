@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { canonicalJson, isJsonObject, jsonEquals, sha256Hex } from '../../src/core/json.ts';
+import { canonicalJson, isJsonObject, jsonEquals, sha256Hex } from '../../src/core/value.ts';
 
 test('the examples of RFC 8785', () => {
   const numbers: unknown = JSON.parse('[333333333.33333329, 1E30, 4.50, 2e-3, 0.000000000000000000000000001, -0]');

@@ -1,6 +1,5 @@
 import { expect, test } from 'vitest';
-import { detectStackConflicts } from '../../src/core/claims.ts';
-import { foldFacts } from '../../src/core/fold.ts';
+import { detectStackConflicts, foldFacts } from '../../src/core/fold.ts';
 import { Ownership } from '../../src/ownership/identity.ts';
 import { detectAliases, detectOrphans, detectOrphansScoped } from '../../src/ownership/orphans.ts';
 import { googleCatalogue } from '../../src/providers/google/catalogue.ts';

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { canonicalJson, type Json, sha256Hex } from '../../src/core/json.ts';
 import { isSensitiveKey, REDACTED, redact, redactForDigest } from '../../src/core/redaction.ts';
+import { canonicalJson, type Json, sha256Hex } from '../../src/core/value.ts';
 
 const WORDS = [
   'token',

@@ -1,6 +1,5 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import type { Json } from '../../src/core/json.ts';
 import {
   DeferredTemplate,
   deferred,
@@ -8,6 +7,7 @@ import {
   displayObject,
   isKnown,
   isUnknown,
+  type Json,
   knownAfterApply,
   type Reference,
   referencesIn,

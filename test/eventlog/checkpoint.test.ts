@@ -15,7 +15,7 @@ import {
 import { join } from 'node:path';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { sha256Hex } from '../../src/core/json.ts';
+import { sha256Hex } from '../../src/core/value.ts';
 import type { CheckpointCache } from '../../src/eventlog/checkpoint-file.ts';
 import type { LogState, RowBody } from '../../src/eventlog/event-log.ts';
 import type { JsonlLog } from '../../src/eventlog/jsonl-file.ts';

@@ -1,8 +1,8 @@
 import { join } from 'node:path';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { detectStackConflicts, stackConflicts } from '../../src/core/claims.ts';
 import type { ProviderFact } from '../../src/core/facts.ts';
+import { detectStackConflicts, stackConflicts } from '../../src/core/fold.ts';
 import { combineModels } from '../../src/eventlog/combine-logs.ts';
 import { startMarkedFold } from '../../src/eventlog/marked-fold.ts';
 import { context, factOf } from './support/facts.ts';

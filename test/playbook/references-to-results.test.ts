@@ -1,8 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { diagnostic } from '../../src/core/codes.ts';
-import { DiagnosticError } from '../../src/core/diagnostics.ts';
-import type { Json } from '../../src/core/json.ts';
-import { display, isUnknown, type Reference, resolveValue, type Value } from '../../src/core/value.ts';
+import { DiagnosticError, diagnostic } from '../../src/core/diagnostics.ts';
+import { display, isUnknown, type Json, type Reference, resolveValue, type Value } from '../../src/core/value.ts';
 import { error, errors, load, playbook, projectStep, steps } from './support.ts';
 
 const FOLDER =

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { Json } from '../../src/core/json.ts';
+import type { Json } from '../../src/core/value.ts';
 import type { LoadRequest } from '../../src/playbook/load.ts';
 import { error, load, playbook, projectStep } from './support.ts';
 

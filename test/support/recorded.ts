@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { gunzipSync } from 'node:zlib';
-import type { JsonObject } from '../../src/core/json.ts';
+import type { JsonObject } from '../../src/core/value.ts';
 
 export interface Exchange {
   /** `absent` and `gone` are the reads before the create and after the delete; `own` is a method such as `setLabels`. */

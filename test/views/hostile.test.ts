@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { diagnostic } from '../../src/core/codes.ts';
+import { diagnostic } from '../../src/core/diagnostics.ts';
 import { renderApply, renderRefusal } from '../../src/views/human/apply.ts';
 import { renderDiagnostics } from '../../src/views/human/diagnostics.ts';
 import { renderPlan } from '../../src/views/human/plan.ts';

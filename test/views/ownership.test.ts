@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { diagnostic } from '../../src/core/codes.ts';
+import { diagnostic } from '../../src/core/diagnostics.ts';
 import type { HistoryEntry, OwnedReport } from '../../src/core/reports.ts';
 import { renderAcceptedLines } from '../../src/views/human/adopt.ts';
 import { renderDrift } from '../../src/views/human/drift.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { diagnostic } from '../../src/core/codes.ts';
+import { diagnostic } from '../../src/core/diagnostics.ts';
 import type { DoctorReport, RecoverEntry, RecoverReport } from '../../src/core/reports.ts';
 import { renderDoctor } from '../../src/views/human/doctor.ts';
 import { renderRecovery } from '../../src/views/human/recover.ts';

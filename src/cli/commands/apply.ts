@@ -1,5 +1,4 @@
-import { diagnostic, failure } from '../../core/codes.ts';
-import type { Diagnostic } from '../../core/diagnostics.ts';
+import { type Diagnostic, diagnostic, failure } from '../../core/diagnostics.ts';
 import { hasChanges, isPending, type Plan } from '../../core/plan.ts';
 import type { PlanResult } from '../../plan/ports.ts';
 import { applyPlaybook } from '../../verbs/apply.ts';

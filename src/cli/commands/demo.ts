@@ -1,8 +1,7 @@
 import { copyFile, mkdtemp, readdir, realpath, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { diagnostic } from '../../core/codes.ts';
-import { DiagnosticError, messageOf } from '../../core/diagnostics.ts';
+import { DiagnosticError, diagnostic, messageOf } from '../../core/diagnostics.ts';
 import { shellCommand } from '../../views/shell.ts';
 import type { CommandModule, Invocation } from '../command.ts';
 import { EXIT, type ExitCode } from '../exit-codes.ts';

@@ -1,4 +1,4 @@
-import { CODES, type Code, diagnostic } from '../../core/codes.ts';
+import { CODES, type Code, diagnostic } from '../../core/diagnostics.ts';
 import { UNSCOPED } from '../../core/facts.ts';
 import type { OwnAuthority } from '../../ownership/readers.ts';
 import type { InventoryProvider, ProviderStatus } from '../../providers/lifecycle-provider.ts';

@@ -1,7 +1,6 @@
 import { access, constants, stat } from 'node:fs/promises';
 import { dirname } from 'node:path';
-import { diagnostic } from '../../core/codes.ts';
-import { type Diagnostic, DiagnosticError } from '../../core/diagnostics.ts';
+import { type Diagnostic, DiagnosticError, diagnostic } from '../../core/diagnostics.ts';
 import { brokenChain } from '../../eventlog/chain.ts';
 import { listLocks } from '../../eventlog/lock.ts';
 import { describeHolder } from '../../eventlog/lock-holder.ts';

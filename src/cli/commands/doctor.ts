@@ -1,5 +1,5 @@
 import { Option } from 'commander';
-import { diagnostic } from '../../core/codes.ts';
+import { diagnostic } from '../../core/diagnostics.ts';
 import { FORMAT_VERSION } from '../../core/plan.ts';
 import type { DoctorReport } from '../../core/reports.ts';
 import { renderDoctor } from '../../views/human/doctor.ts';

@@ -1,8 +1,7 @@
 import { rm } from 'node:fs/promises';
 import { resolve } from 'node:path';
 import { Argument } from 'commander';
-import { failure } from '../../core/codes.ts';
-import { DiagnosticError, messageOf } from '../../core/diagnostics.ts';
+import { DiagnosticError, failure, messageOf } from '../../core/diagnostics.ts';
 import { FORMAT_VERSION } from '../../core/plan.ts';
 import type { FakeYcSeed } from '../../emulator/yc/options.ts';
 import { readTextFile } from '../../playbook/files.ts';

@@ -1,5 +1,5 @@
-import { CODES, diagnostic } from '../../core/codes.ts';
-import { type CodeEntry, DiagnosticError } from '../../core/diagnostics.ts';
+import type { CodeEntry } from '../../core/codes/entry.ts';
+import { CODES, DiagnosticError, diagnostic } from '../../core/diagnostics.ts';
 import { didYouMean } from '../../core/nearest.ts';
 import { FORMAT_VERSION } from '../../core/plan.ts';
 import { explanationText } from '../../views/human/explanation.ts';

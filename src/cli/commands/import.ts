@@ -1,5 +1,4 @@
-import { diagnostic } from '../../core/codes.ts';
-import { DiagnosticError } from '../../core/diagnostics.ts';
+import { DiagnosticError, diagnostic } from '../../core/diagnostics.ts';
 import { UNSCOPED } from '../../core/facts.ts';
 import { FORMAT_VERSION } from '../../core/plan.ts';
 import { type ImportResult, runImport } from '../../verbs/import.ts';

@@ -1,5 +1,4 @@
-import { diagnostic } from '../../core/codes.ts';
-import { DiagnosticError } from '../../core/diagnostics.ts';
+import { DiagnosticError, diagnostic } from '../../core/diagnostics.ts';
 import { readTime } from '../../playbook/scalars.ts';
 import { listOwned } from '../../verbs/owned.ts';
 import { renderOwned } from '../../views/human/owned.ts';

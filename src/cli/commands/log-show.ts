@@ -1,6 +1,6 @@
 import type { Diagnostic } from '../../core/diagnostics.ts';
-import type { ExactJson } from '../../core/json.ts';
 import type { HistoryEntry } from '../../core/reports.ts';
+import type { ExactJson } from '../../core/value.ts';
 import { type HasHistory, type HistoryRow, newestRows, startWindow, type Warn } from '../../eventlog/history.ts';
 import { renderDiagnostics } from '../../views/human/diagnostics.ts';
 import { renderHistory } from '../../views/human/history.ts';

@@ -1,5 +1,4 @@
-import { diagnostic } from '../../core/codes.ts';
-import { type Diagnostic, DiagnosticError } from '../../core/diagnostics.ts';
+import { type Diagnostic, DiagnosticError, diagnostic } from '../../core/diagnostics.ts';
 import { renderDiagnostics } from '../../views/human/diagnostics.ts';
 import { type VerifyReport, verifyDocument } from '../../views/json/log.ts';
 import { block, count, escapeText } from '../../views/text.ts';

@@ -1,5 +1,4 @@
-import { diagnostic } from '../../core/codes.ts';
-import { DiagnosticError } from '../../core/diagnostics.ts';
+import { DiagnosticError, diagnostic } from '../../core/diagnostics.ts';
 import { didYouMean } from '../../core/nearest.ts';
 import type { CommandModule } from '../command.ts';
 import { addExamples, addOutFlag, addOutputFlags, collect, stackName, wholeNumber } from '../flags.ts';

@@ -1,5 +1,5 @@
 import { dirname, resolve, sep } from 'node:path';
-import type { JsonObject } from '../../core/json.ts';
+import type { JsonObject } from '../../core/value.ts';
 import { writePlaybook } from '../../playbook/write-playbook.ts';
 import { type CleanUp, type CleanUpStep, planCleanUp } from '../../verbs/clean-up.ts';
 import type { FoundOrphans } from '../../verbs/orphans.ts';

@@ -1,5 +1,4 @@
-import { failure } from '../../core/codes.ts';
-import { type Diagnostic, DiagnosticError } from '../../core/diagnostics.ts';
+import { type Diagnostic, DiagnosticError, failure } from '../../core/diagnostics.ts';
 import { UNSCOPED } from '../../core/facts.ts';
 import type { OrphansReport } from '../../core/reports.ts';
 import { DEFAULT_OPTIONS } from '../../plan/ports.ts';

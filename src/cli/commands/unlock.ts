@@ -1,6 +1,5 @@
 import { dirname } from 'node:path';
-import { diagnostic } from '../../core/codes.ts';
-import { DiagnosticError } from '../../core/diagnostics.ts';
+import { DiagnosticError, diagnostic } from '../../core/diagnostics.ts';
 import { FORMAT_VERSION } from '../../core/plan.ts';
 import { listLocks, removeLock } from '../../eventlog/lock.ts';
 import { describeHolder } from '../../eventlog/lock-holder.ts';

@@ -1,8 +1,8 @@
-import type { Explanation } from '../../core/explanation.ts';
 import type { ProviderFact } from '../../core/facts.ts';
-import { isJsonObject, type Json } from '../../core/json.ts';
+import type { Translator } from '../../core/inventory.ts';
+import type { Explanation } from '../../core/reports.ts';
 import type { ProviderCatalogue } from '../../core/resource.ts';
-import type { Translator } from '../../core/translation.ts';
+import { isJsonObject, type Json } from '../../core/value.ts';
 import { googleCatalogue } from '../../providers/google/catalogue.ts';
 
 type Catalogues = ReadonlyMap<string, ProviderCatalogue>;

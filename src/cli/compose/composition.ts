@@ -1,6 +1,5 @@
 import { randomBytes } from 'node:crypto';
-import { diagnostic } from '../../core/codes.ts';
-import { DiagnosticError } from '../../core/diagnostics.ts';
+import { DiagnosticError, diagnostic } from '../../core/diagnostics.ts';
 import type { EngineEvent } from '../../core/events.ts';
 import type { HasHistory } from '../../eventlog/history.ts';
 import type { ReaderPool } from '../../ownership/readers.ts';

@@ -1,5 +1,4 @@
-import { diagnostic } from '../../core/codes.ts';
-import type { Diagnostic } from '../../core/diagnostics.ts';
+import { type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
 import type { GoogleClient } from '../../providers/google/transport/client.ts';
 import { once } from '../../providers/kit/reading.ts';
 import type { ProviderRequest } from '../../providers/lifecycle-provider.ts';

@@ -1,6 +1,6 @@
 import { lstat } from 'node:fs/promises';
 import { isAbsolute, join } from 'node:path';
-import { failure } from '../../core/codes.ts';
+import { failure } from '../../core/diagnostics.ts';
 import type { InspectableLog } from '../../eventlog/history.ts';
 import { type JsonlLog, openJsonlLog } from '../../eventlog/jsonl-file.ts';
 import { systemCode } from '../../eventlog/problems.ts';

@@ -1,6 +1,6 @@
 import { tmpdir } from 'node:os';
 import { dirname, resolve } from 'node:path';
-import { diagnostic } from '../../core/codes.ts';
+import { diagnostic } from '../../core/diagnostics.ts';
 import { playbookFiles } from '../../plan/plan-store.ts';
 import type { Program } from '../../providers/command-runner.ts';
 import { once } from '../../providers/kit/reading.ts';

@@ -1,7 +1,5 @@
-import { sha256Hex } from '../../core/json.ts';
 import type { Playbook, Step } from '../../core/step.ts';
-import type { ValueObject } from '../../core/value.ts';
-import { isUnknown, type Value } from '../../core/value.ts';
+import { isUnknown, sha256Hex, type Value, type ValueObject } from '../../core/value.ts';
 import type { EmulatorSeed } from '../../emulator/google/options.ts';
 import type { FakeYcImageSeed, FakeYcSeed } from '../../emulator/yc/options.ts';
 

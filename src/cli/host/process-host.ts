@@ -1,8 +1,7 @@
 import { fstatSync, writeSync } from 'node:fs';
 import { homedir, hostname, userInfo } from 'node:os';
 import { debuglog } from 'node:util';
-import { diagnostic } from '../../core/codes.ts';
-import type { Diagnostic } from '../../core/diagnostics.ts';
+import { type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
 import { childProcesses } from './child-process.ts';
 import type { Host, OutputStream, SignalName } from './host.ts';
 

@@ -1,5 +1,4 @@
-import { diagnostic } from '../../core/codes.ts';
-import { type Diagnostic, DiagnosticError } from '../../core/diagnostics.ts';
+import { type Diagnostic, DiagnosticError, diagnostic } from '../../core/diagnostics.ts';
 import { EXIT, type ExitCode, exitOfDiagnostics } from '../exit-codes.ts';
 import { type Host, styleOf } from '../host/host.ts';
 

@@ -1,7 +1,6 @@
 import { access, constants, lstat, open, stat, writeFile } from 'node:fs/promises';
 import { dirname, resolve } from 'node:path';
-import { diagnostic } from '../../core/codes.ts';
-import { type Diagnostic, DiagnosticError, messageOf } from '../../core/diagnostics.ts';
+import { type Diagnostic, DiagnosticError, diagnostic, messageOf } from '../../core/diagnostics.ts';
 import type { Difference, EngineEvent, StreamEvent } from '../../core/events.ts';
 import { FORMAT_VERSION } from '../../core/plan.ts';
 import { renderRefusal } from '../../views/human/apply.ts';

@@ -1,10 +1,9 @@
-import { diagnostic } from '../../core/codes.ts';
-import { type Diagnostic, DiagnosticError } from '../../core/diagnostics.ts';
+import { type Diagnostic, DiagnosticError, diagnostic } from '../../core/diagnostics.ts';
 import { UNSCOPED } from '../../core/facts.ts';
-import { isJsonObject, type JsonObject } from '../../core/json.ts';
 import { didYouMean } from '../../core/nearest.ts';
 import { allServicesAt } from '../../core/services.ts';
 import type { AuthSpec, EndpointSpec, Step } from '../../core/step.ts';
+import { isJsonObject, type JsonObject } from '../../core/value.ts';
 import type { OwnAuthority } from '../../ownership/readers.ts';
 import { prepare } from '../../plan/prepare.ts';
 import { literalValue } from '../../playbook/yaml/shape.ts';

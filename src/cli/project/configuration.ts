@@ -1,7 +1,6 @@
-import { diagnostic } from '../../core/codes.ts';
-import { type Diagnostic, DiagnosticError, hasErrors } from '../../core/diagnostics.ts';
-import type { JsonObject } from '../../core/json.ts';
+import { type Diagnostic, DiagnosticError, diagnostic, hasErrors } from '../../core/diagnostics.ts';
 import type { GuardSpec } from '../../core/step.ts';
+import type { JsonObject } from '../../core/value.ts';
 import { type CallerConfig, loadCallerConfig, NO_CALLER_CONFIG } from '../../playbook/config/caller.ts';
 import { type DriftIgnore, loadProjectConfig, type ProjectConfig } from '../../playbook/config/project.ts';
 import type { ProjectDefaults } from '../../playbook/defaults.ts';

@@ -1,5 +1,4 @@
-import { diagnostic } from '../../core/codes.ts';
-import type { Diagnostic, SourcePosition } from '../../core/diagnostics.ts';
+import { type Diagnostic, diagnostic, type SourcePosition } from '../../core/diagnostics.ts';
 import { didYouMean } from '../../core/nearest.ts';
 import type { Playbook } from '../../core/step.ts';
 import type { CallerConfig } from '../../playbook/config/caller.ts';

@@ -1,7 +1,6 @@
 import { lstat } from 'node:fs/promises';
 import { dirname, join, relative, resolve } from 'node:path';
-import { diagnostic } from '../../core/codes.ts';
-import { type Diagnostic, diagnosticsOf, throwErrors } from '../../core/diagnostics.ts';
+import { type Diagnostic, diagnostic, diagnosticsOf, throwErrors } from '../../core/diagnostics.ts';
 import type { Playbook } from '../../core/step.ts';
 import { type PlanSource, playbookFiles } from '../../plan/plan-store.ts';
 import { linkAll } from '../../plan/prepare.ts';

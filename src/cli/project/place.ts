@@ -1,8 +1,7 @@
 import { lstat, mkdir } from 'node:fs/promises';
 import { dirname, join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { diagnostic } from '../../core/codes.ts';
-import { type Diagnostic, DiagnosticError } from '../../core/diagnostics.ts';
+import { type Diagnostic, DiagnosticError, diagnostic } from '../../core/diagnostics.ts';
 import { checkInfraFolder, prepareInfraFolder } from '../../eventlog/folder.ts';
 import type { Host } from '../host/host.ts';
 import type { WorkflowFlags } from '../workflow/flags.ts';

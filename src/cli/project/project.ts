@@ -1,7 +1,6 @@
 import { realpath } from 'node:fs/promises';
 import { dirname, resolve } from 'node:path';
-import { diagnostic, failure } from '../../core/codes.ts';
-import { type Diagnostic, DiagnosticError, hasErrors } from '../../core/diagnostics.ts';
+import { type Diagnostic, DiagnosticError, diagnostic, failure, hasErrors } from '../../core/diagnostics.ts';
 import { type GuardSpec, NO_GUARD } from '../../core/step.ts';
 import {
   loadPlan,

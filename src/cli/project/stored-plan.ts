@@ -1,5 +1,4 @@
-import { diagnostic } from '../../core/codes.ts';
-import { DiagnosticError } from '../../core/diagnostics.ts';
+import { DiagnosticError, diagnostic } from '../../core/diagnostics.ts';
 import { loadPlan, type StoredPlan } from '../../plan/plan-store.ts';
 
 const DAMAGED: ReadonlySet<string> = new Set(['FILE_UNREADABLE', 'LOG_INVALID']);

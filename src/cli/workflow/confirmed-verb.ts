@@ -1,5 +1,4 @@
-import { diagnostic } from '../../core/codes.ts';
-import { type Diagnostic, DiagnosticError } from '../../core/diagnostics.ts';
+import { type Diagnostic, DiagnosticError, diagnostic } from '../../core/diagnostics.ts';
 import type { ApplyReport, Plan } from '../../core/plan.ts';
 import type { ApplyResult } from '../../plan/ports.ts';
 import { applyPlaybook } from '../../verbs/apply.ts';

@@ -1,6 +1,5 @@
 import { firstOf } from '../../apply/time-limit.ts';
-import { diagnostic } from '../../core/codes.ts';
-import type { Diagnostic } from '../../core/diagnostics.ts';
+import { type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
 import { forStack } from '../../core/fold.ts';
 import type { EventLog, LogState } from '../../eventlog/event-log.ts';
 import { count } from '../../views/text.ts';

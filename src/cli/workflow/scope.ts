@@ -1,9 +1,8 @@
 import { type Command, Option } from 'commander';
-import { diagnostic } from '../../core/codes.ts';
-import { DiagnosticError } from '../../core/diagnostics.ts';
+import { DiagnosticError, diagnostic } from '../../core/diagnostics.ts';
 import { UNSCOPED } from '../../core/facts.ts';
-import type { Json, JsonObject } from '../../core/json.ts';
 import type { AuthSpec, EndpointSpec } from '../../core/step.ts';
+import type { Json, JsonObject } from '../../core/value.ts';
 import { literalValue } from '../../playbook/yaml/shape.ts';
 import { child } from '../../playbook/yaml/tree.ts';
 import type { InventoryProvider } from '../../providers/lifecycle-provider.ts';

@@ -1,5 +1,4 @@
-import type { CodeEntry } from '../diagnostics.ts';
-import { entry } from './entry.ts';
+import { type CodeEntry, entry } from './entry.ts';
 
 export const COMMAND_LINE = {
   USAGE: entry(

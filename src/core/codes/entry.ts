@@ -1,4 +1,15 @@
-import type { CodeEntry, Fault, Severity } from '../diagnostics.ts';
+export type Severity = 'error' | 'warning' | 'note';
+
+/** The class of a failure, which decides the exit code. */
+export type Fault = 'usage' | 'auth' | 'refused' | 'provider' | 'uncertain' | 'bug';
+
+export interface CodeEntry {
+  readonly summary: string;
+  readonly fault: Fault;
+  readonly severity: Severity;
+  /** Shown by `infra explain` and in docs/errors.md. */
+  readonly explanation: string;
+}
 
 export function entry(fault: Fault, summary: string, explanation: string, severity: Severity = 'error'): CodeEntry {
   return { fault, summary, explanation, severity };

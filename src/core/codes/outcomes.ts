@@ -1,5 +1,4 @@
-import type { CodeEntry } from '../diagnostics.ts';
-import { entry, note } from './entry.ts';
+import { type CodeEntry, entry, note } from './entry.ts';
 
 /** Codes for writes that neither succeeded nor definitely failed. */
 export const OUTCOMES = {

@@ -1,5 +1,4 @@
-import type { CodeEntry } from '../diagnostics.ts';
-import { entry, note } from './entry.ts';
+import { type CodeEntry, entry, note } from './entry.ts';
 
 export const PLANS = {
   CONTENTS_GO: note(

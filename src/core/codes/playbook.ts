@@ -1,5 +1,4 @@
-import type { CodeEntry } from '../diagnostics.ts';
-import { entry, note, warn } from './entry.ts';
+import { type CodeEntry, entry, note, warn } from './entry.ts';
 
 export const PLAYBOOK = {
   YAML_INVALID: entry('usage', 'The YAML is not valid', 'The file must be exactly one valid YAML document.'),

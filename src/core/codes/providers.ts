@@ -1,5 +1,4 @@
-import type { CodeEntry } from '../diagnostics.ts';
-import { entry, warn } from './entry.ts';
+import { type CodeEntry, entry, warn } from './entry.ts';
 
 /** Codes that all providers share. */
 export const PROVIDERS = {

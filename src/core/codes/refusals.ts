@@ -1,5 +1,4 @@
-import type { CodeEntry } from '../diagnostics.ts';
-import { entry, note, warn } from './entry.ts';
+import { type CodeEntry, entry, note, warn } from './entry.ts';
 
 export const REFUSALS = {
   GUARD: entry(

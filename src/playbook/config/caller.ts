@@ -1,10 +1,9 @@
 import { stat } from 'node:fs/promises';
 import { isAbsolute, join } from 'node:path';
 import * as z from 'zod/mini';
-import { diagnostic } from '../../core/codes.ts';
-import type { Diagnostic } from '../../core/diagnostics.ts';
-import type { JsonObject } from '../../core/json.ts';
+import { type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
 import type { GuardSpec } from '../../core/step.ts';
+import type { JsonObject } from '../../core/value.ts';
 import { readTextFile } from '../files.ts';
 import { readGuard } from '../guard.ts';
 import { Findings } from '../yaml/findings.ts';

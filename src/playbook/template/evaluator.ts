@@ -1,5 +1,12 @@
-import type { Json } from '../../core/json.ts';
-import { isUnknown, type Reference, type Unknown, unknownOf, type Value, type ValueObject } from '../../core/value.ts';
+import {
+  isUnknown,
+  type Json,
+  type Reference,
+  type Unknown,
+  unknownOf,
+  type Value,
+  type ValueObject,
+} from '../../core/value.ts';
 import type { Budget } from './budget.ts';
 import type { Template } from './compiler.ts';
 import { type Expression, type FilterArguments, invalid, partsOf, TemplateError } from './expression.ts';

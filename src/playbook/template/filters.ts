@@ -1,5 +1,4 @@
-import type { Json, JsonObject } from '../../core/json.ts';
-import { isJsonObject } from '../../core/json.ts';
+import { isJsonObject, type Json, type JsonObject } from '../../core/value.ts';
 import type { Budget } from './budget.ts';
 import { invalid, TemplateError } from './expression.ts';
 import type { Apply, Arguments } from './list-filters.ts';

@@ -1,4 +1,4 @@
-import { canonicalJson, isJsonObject, type Json } from '../../core/json.ts';
+import { canonicalJson, isJsonObject, type Json } from '../../core/value.ts';
 import type { Budget } from './budget.ts';
 import { invalid, TemplateError } from './expression.ts';
 import { compare, contains, equal, textOf, truthy, typeName } from './operators.ts';

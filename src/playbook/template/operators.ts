@@ -1,5 +1,4 @@
-import { canonicalJson, type Json } from '../../core/json.ts';
-import { scalarText } from '../../core/value.ts';
+import { canonicalJson, type Json, scalarText } from '../../core/value.ts';
 import type { Budget } from './budget.ts';
 import { type BinaryOperator, invalid } from './expression.ts';
 

@@ -1,6 +1,6 @@
 import { parse, tokenize } from '@huggingface/jinja';
-import type { Json } from '../../core/json.ts';
 import { nearest } from '../../core/nearest.ts';
+import type { Json } from '../../core/value.ts';
 import {
   BINARY_OPERATORS,
   type BinaryOperator,

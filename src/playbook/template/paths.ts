@@ -1,5 +1,5 @@
-import { isJsonObject, type Json } from '../../core/json.ts';
 import { didYouMean } from '../../core/nearest.ts';
+import { isJsonObject, type Json } from '../../core/value.ts';
 import type { Place } from '../yaml/tree.ts';
 import { TemplateError } from './expression.ts';
 import { typeName } from './operators.ts';

@@ -1,5 +1,4 @@
-import { type Code, diagnostic } from '../../core/codes.ts';
-import { byPlace, type Diagnostic, type DiagnosticFields } from '../../core/diagnostics.ts';
+import { byPlace, type Code, type Diagnostic, type DiagnosticFields, diagnostic } from '../../core/diagnostics.ts';
 import { type Place, positionOf } from './tree.ts';
 
 /** More than anyone reads. Keeps a broken file from filling the memory. */

@@ -1,6 +1,6 @@
-import type { Code } from '../../core/codes.ts';
-import type { Json } from '../../core/json.ts';
+import type { Code } from '../../core/diagnostics.ts';
 import { didYouMean } from '../../core/nearest.ts';
+import type { Json } from '../../core/value.ts';
 import type { Findings } from './findings.ts';
 import { describe, type MapNode, nodeAt, type Place, type TreeNode } from './tree.ts';
 

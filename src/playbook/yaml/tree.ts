@@ -1,5 +1,5 @@
 import type { SourcePosition } from '../../core/diagnostics.ts';
-import type { Json } from '../../core/json.ts';
+import type { Json } from '../../core/value.ts';
 
 /** The file that nodes come from. Turns offsets into lines and columns (UTF-16 units), both from 1. */
 export class Origin {

@@ -1,7 +1,6 @@
 import { setImmediate } from 'node:timers/promises';
-import { diagnostic } from '../../core/codes.ts';
-import { isJsonObject, type Json, type JsonObject } from '../../core/json.ts';
-import { textAt } from '../kit/inputs.ts';
+import { diagnostic } from '../../core/diagnostics.ts';
+import { isJsonObject, type Json, type JsonObject, textAt } from '../../core/value.ts';
 import { once } from '../kit/reading.ts';
 import { nameSegments, segment } from './define-resource.ts';
 import { objectOf } from './inputs.ts';

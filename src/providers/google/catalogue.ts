@@ -1,6 +1,5 @@
 import { isGrant } from '../../core/facts.ts';
 import type { Owned } from '../../core/fold.ts';
-import { isJsonObject, type Json } from '../../core/json.ts';
 import type {
   Declaration,
   InputProblem,
@@ -12,10 +11,8 @@ import type {
 } from '../../core/resource.ts';
 import { baseUrlOf, cloudUrl } from '../../core/services.ts';
 import type { EndpointSpec } from '../../core/step.ts';
-import type { Value, ValueObject } from '../../core/value.ts';
-import { displayObject } from '../../core/value.ts';
-import type { FormatRule } from '../kit/fields.ts';
-import { isMap } from '../kit/inputs.ts';
+import { displayObject, isJsonObject, isMap, type Json, type Value, type ValueObject } from '../../core/value.ts';
+import type { FormatRule } from '../kit/inputs.ts';
 import {
   ACTIONS,
   actionNamed,

@@ -1,6 +1,4 @@
-import type { Code } from '../../core/codes.ts';
-import type { Diagnostic } from '../../core/diagnostics.ts';
-import type { Json, JsonObject } from '../../core/json.ts';
+import type { Code, Diagnostic } from '../../core/diagnostics.ts';
 import type {
   ActionSpec,
   ChangeContext,
@@ -13,7 +11,7 @@ import type {
 } from '../../core/resource.ts';
 import type { ResultShape, ResultSources } from '../../core/result-shape.ts';
 import type { Step, StepKind } from '../../core/step.ts';
-import type { Value, ValueObject } from '../../core/value.ts';
+import type { Json, JsonObject, Value, ValueObject } from '../../core/value.ts';
 import type { InputField, LinkProblem } from '../kit/inputs.ts';
 import type { Target, WriteHooks, WriteOperation, WriteResult } from '../lifecycle-provider.ts';
 import type { PolicyEdit } from './iam-policy.ts';

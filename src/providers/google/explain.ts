@@ -1,7 +1,6 @@
-import { diagnostic } from '../../core/codes.ts';
-import { DiagnosticError } from '../../core/diagnostics.ts';
-import type { Explanation } from '../../core/explanation.ts';
+import { DiagnosticError, diagnostic } from '../../core/diagnostics.ts';
 import { didYouMean } from '../../core/nearest.ts';
+import type { Explanation } from '../../core/reports.ts';
 import { ACTIONS, GENERIC_KINDS } from './actions.ts';
 import { type Collection, mayOmitName } from './generic/collections.ts';
 import type { GenericDefinition } from './generic/definition.ts';

@@ -1,22 +1,33 @@
-import { diagnostic } from '../../core/codes.ts';
+import { diagnostic } from '../../core/diagnostics.ts';
 import { byId } from '../../core/inventory.ts';
-import type { Json, JsonObject } from '../../core/json.ts';
-import { canonicalJson, isJsonObject, sha256Hex } from '../../core/json.ts';
-import type { Value, ValueObject } from '../../core/value.ts';
-import { display, isUnknown } from '../../core/value.ts';
-import { formatProblem, mapField, textField } from '../kit/fields.ts';
-import type { LinkProblem } from '../kit/inputs.ts';
-import { isMap, problem, readMembers, textAt } from '../kit/inputs.ts';
+import {
+  canonicalJson,
+  display,
+  isJsonObject,
+  isMap,
+  isUnknown,
+  type Json,
+  type JsonObject,
+  sha256Hex,
+  textAt,
+  type Value,
+  type ValueObject,
+} from '../../core/value.ts';
+import { formatProblem, type LinkProblem, mapField, problem, readMembers, textField } from '../kit/inputs.ts';
 import { ReadFailed } from '../kit/reading.ts';
 import type { Foreign, Permissions } from './define-resource.ts';
 import { projectUrn } from './hierarchy/urns.ts';
-import type { Grant, PlacedGrant } from './iam-policy.ts';
-import { grantKey, isDowngraded, policyDowngraded } from './iam-policy.ts';
+import { type Grant, grantKey, isDowngraded, type PlacedGrant, policyDowngraded } from './iam-policy.ts';
 import { objectOf, refuseWildcards } from './inputs.ts';
-import type { Listed, ListedStep, Omission, Survey } from './inventory/listing.ts';
-import { given } from './inventory/listing.ts';
-import type { PolicyHolder } from './members.ts';
-import { hasMemberWildcard, isBasicRole, memberProblem, normalizeMember, removableMemberProblem } from './members.ts';
+import { given, type Listed, type ListedStep, type Omission, type Survey } from './inventory/listing.ts';
+import {
+  hasMemberWildcard,
+  isBasicRole,
+  memberProblem,
+  normalizeMember,
+  type PolicyHolder,
+  removableMemberProblem,
+} from './members.ts';
 import { splitFullName } from './policy-requests.ts';
 import type { Answer } from './reads.ts';
 import { roleFormat } from './validation.ts';

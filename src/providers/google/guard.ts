@@ -1,10 +1,7 @@
-import { diagnostic } from '../../core/codes.ts';
-import type { Diagnostic } from '../../core/diagnostics.ts';
-import { isJsonObject, type Json } from '../../core/json.ts';
+import { type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
 import type { Declaration, InputProblem } from '../../core/resource.ts';
 import type { GuardSpec } from '../../core/step.ts';
-import type { Value, ValueObject } from '../../core/value.ts';
-import { isMap, textAt } from '../kit/inputs.ts';
+import { isJsonObject, isMap, type Json, textAt, type Value, type ValueObject } from '../../core/value.ts';
 import { actionNamed, isResource } from './actions.ts';
 import { nameSegments } from './define-resource.ts';
 import { present } from './inputs.ts';

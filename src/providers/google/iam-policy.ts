@@ -1,6 +1,5 @@
-import { diagnostic } from '../../core/codes.ts';
-import type { Diagnostic } from '../../core/diagnostics.ts';
-import { isJsonObject, type Json, type JsonObject } from '../../core/json.ts';
+import { type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
+import { isJsonObject, type Json, type JsonObject } from '../../core/value.ts';
 import { normalizeMember, sameMember } from './members.ts';
 
 export interface Grant {

@@ -1,11 +1,25 @@
-import type { JsonObject } from '../../core/json.ts';
-import { isJsonObject } from '../../core/json.ts';
-import type { Value, ValueObject } from '../../core/value.ts';
-import { isUnknown } from '../../core/value.ts';
-import type { TextOptions } from '../kit/fields.ts';
-import { booleanField, formatProblem, mapField, rejected, scalar, textField } from '../kit/fields.ts';
-import type { InputField, LinkProblem } from '../kit/inputs.ts';
-import { isMap, problem, readMembers, textAt } from '../kit/inputs.ts';
+import {
+  isJsonObject,
+  isMap,
+  isUnknown,
+  type JsonObject,
+  textAt,
+  type Value,
+  type ValueObject,
+} from '../../core/value.ts';
+import {
+  booleanField,
+  formatProblem,
+  type InputField,
+  type LinkProblem,
+  mapField,
+  problem,
+  readMembers,
+  rejected,
+  scalar,
+  type TextOptions,
+  textField,
+} from '../kit/inputs.ts';
 import { parentReference } from './hierarchy/folder-path.ts';
 import {
   billingAccountFormat,

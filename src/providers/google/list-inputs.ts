@@ -1,7 +1,5 @@
-import { jsonEquals } from '../../core/json.ts';
 import type { Expansion, InputProblem } from '../../core/resource.ts';
-import { display, isUnknown, type Value, type ValueObject } from '../../core/value.ts';
-import { isMap } from '../kit/inputs.ts';
+import { display, isMap, isUnknown, jsonEquals, type Value, type ValueObject } from '../../core/value.ts';
 import { normalizeMember } from './members.ts';
 
 /** Inputs that take a list or a map, and make one step of each element. */

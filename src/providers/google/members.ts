@@ -1,4 +1,4 @@
-import type { FormatProblem } from '../kit/fields.ts';
+import type { FormatProblem } from '../kit/inputs.ts';
 import { hasWildcard } from './validation.ts';
 
 export type PolicyHolder = 'organization' | 'folder' | 'project' | 'billing_account' | 'resource';

@@ -1,9 +1,7 @@
-import { diagnostic } from '../../core/codes.ts';
-import type { Json, JsonObject } from '../../core/json.ts';
+import { diagnostic } from '../../core/diagnostics.ts';
 import type { Observation, PresentObservation } from '../../core/resource.ts';
 import type { PollSpec } from '../../core/step.ts';
-import { display, isKnown } from '../../core/value.ts';
-import { textAt } from '../kit/inputs.ts';
+import { display, isKnown, type Json, type JsonObject, textAt } from '../../core/value.ts';
 import { about } from '../kit/linking.ts';
 import type { Target } from '../lifecycle-provider.ts';
 import type { Answer, Reads } from './reads.ts';

@@ -1,10 +1,6 @@
-import type { JsonObject } from '../../core/json.ts';
-import type { Value, ValueObject } from '../../core/value.ts';
-import { display, isUnknown, unknownOf } from '../../core/value.ts';
-import type { ApiRequest, LinkedStep } from './define-resource.ts';
-import { nameSegments } from './define-resource.ts';
-import type { PolicyMethods } from './generic/policies.ts';
-import { policyMethods } from './generic/policies.ts';
+import { display, isUnknown, type JsonObject, unknownOf, type Value, type ValueObject } from '../../core/value.ts';
+import { type ApiRequest, type LinkedStep, nameSegments } from './define-resource.ts';
+import { type PolicyMethods, policyMethods } from './generic/policies.ts';
 
 // A policy's resource is a container (`projects/p`) or a full name (`//pubsub.googleapis.com/projects/p/topics/t`).
 

@@ -1,5 +1,5 @@
-import { diagnostic } from '../../core/codes.ts';
-import { textAt } from '../kit/inputs.ts';
+import { diagnostic } from '../../core/diagnostics.ts';
+import { textAt } from '../../core/value.ts';
 import { ALL_CAPABILITIES } from '../kit/reading.ts';
 import type {
   LifecycleProvider,

@@ -1,4 +1,4 @@
-import { diagnostic } from '../../core/codes.ts';
+import { diagnostic } from '../../core/diagnostics.ts';
 import { READ_CAPABILITIES } from '../kit/reading.ts';
 import type { InventoryProvider } from '../lifecycle-provider.ts';
 import { openReads } from './cached-reads.ts';

@@ -1,5 +1,5 @@
 import type { Diagnostic } from '../../core/diagnostics.ts';
-import type { JsonObject } from '../../core/json.ts';
+import type { JsonObject } from '../../core/value.ts';
 import type { ApiCall } from './transport/client.ts';
 
 export type ReadRequest = Pick<ApiCall, 'service' | 'method' | 'path' | 'query' | 'body'>;

@@ -1,8 +1,6 @@
-import { diagnostic } from '../../core/codes.ts';
-import type { Json } from '../../core/json.ts';
-import type { ValueObject } from '../../core/value.ts';
-import { scalar } from '../kit/fields.ts';
-import { isMap, textAt } from '../kit/inputs.ts';
+import { diagnostic } from '../../core/diagnostics.ts';
+import { isMap, type Json, textAt, type ValueObject } from '../../core/value.ts';
+import { scalar } from '../kit/inputs.ts';
 import { about } from '../kit/linking.ts';
 import type { ReadSession, Resolution, Target } from '../lifecycle-provider.ts';
 import { actionNamed, isResource, kindOf } from './actions.ts';

@@ -1,9 +1,8 @@
 import type { Diagnostic } from '../../core/diagnostics.ts';
 import { isGrant } from '../../core/facts.ts';
 import { type OwnershipModel, urnsByResourceId } from '../../core/fold.ts';
-import { isJsonObject, type JsonObject } from '../../core/json.ts';
 import type { UncoveredGrant } from '../../core/reports.ts';
-import { textAt } from '../kit/inputs.ts';
+import { isJsonObject, type JsonObject, textAt } from '../../core/value.ts';
 import { ReadFailed } from '../kit/reading.ts';
 import { definitionOf } from './actions.ts';
 import { openReads } from './cached-reads.ts';

@@ -1,4 +1,4 @@
-import type { FormatProblem, FormatRule } from '../kit/fields.ts';
+import type { FormatProblem, FormatRule } from '../kit/inputs.ts';
 
 function matches(pattern: RegExp, detail: (value: string) => string): FormatRule {
   return (value) => (pattern.test(value) ? null : { detail: detail(value) });

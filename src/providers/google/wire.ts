@@ -1,5 +1,5 @@
 import * as z from 'zod/mini';
-import type { JsonObject } from '../../core/json.ts';
+import type { JsonObject } from '../../core/value.ts';
 
 /** The members that infra relies on. Google leaves out zero values. */
 const folder = z.looseObject({

@@ -1,5 +1,4 @@
-import { diagnostic } from '../../core/codes.ts';
-import type { Diagnostic, SourcePosition } from '../../core/diagnostics.ts';
+import { type Diagnostic, diagnostic, type SourcePosition } from '../../core/diagnostics.ts';
 import type { Declaration, InputProblem } from '../../core/resource.ts';
 import type { Step } from '../../core/step.ts';
 

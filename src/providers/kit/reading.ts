@@ -1,5 +1,4 @@
-import { diagnostic } from '../../core/codes.ts';
-import type { Diagnostic } from '../../core/diagnostics.ts';
+import { type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
 import type { Discovery } from '../../core/inventory.ts';
 import type { Capability } from '../lifecycle-provider.ts';
 

@@ -1,4 +1,3 @@
-import { isJsonObject, type Json } from '../../core/json.ts';
 import type {
   ChangeContext,
   Declaration,
@@ -8,8 +7,19 @@ import type {
   ProviderCatalogue,
 } from '../../core/resource.ts';
 import type { GuardSpec } from '../../core/step.ts';
-import { displayObject, isKnown, type ValueObject } from '../../core/value.ts';
-import { type InputReading, isMap, listAt, mapAt, omit, readInput, textAt } from '../kit/inputs.ts';
+import {
+  displayObject,
+  isJsonObject,
+  isKnown,
+  isMap,
+  type Json,
+  listAt,
+  mapAt,
+  omit,
+  textAt,
+  type ValueObject,
+} from '../../core/value.ts';
+import { type InputReading, readInput } from '../kit/inputs.ts';
 import { checkValues, type KindDefinition, type Labels, type Words } from './kind.ts';
 import { sendsUserData } from './kinds/instance.ts';
 import { ACTIONS, actionNamed, findKind, KINDS, peerIds } from './kinds.ts';

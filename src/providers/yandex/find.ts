@@ -1,9 +1,6 @@
-import { type Code, diagnostic } from '../../core/codes.ts';
-import type { Diagnostic } from '../../core/diagnostics.ts';
-import { isJsonObject, type Json } from '../../core/json.ts';
+import { type Code, type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
 import type { Declaration } from '../../core/resource.ts';
-import type { ValueObject } from '../../core/value.ts';
-import { textAt } from '../kit/inputs.ts';
+import { isJsonObject, type Json, textAt, type ValueObject } from '../../core/value.ts';
 import type { KindDefinition, Live } from './kind.ts';
 import { kindOf } from './kinds.ts';
 import { mayManage, type Owner, ownerOf, RESOURCE_LABEL, SPEC_LABEL, standingOf, urnOfLive } from './ownership.ts';

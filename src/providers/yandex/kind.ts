@@ -1,11 +1,9 @@
 import type { Diagnostic } from '../../core/diagnostics.ts';
 import { UNKNOWN_STATUS } from '../../core/inventory.ts';
-import type { JsonObject } from '../../core/json.ts';
 import type { FieldRule, InputProblem } from '../../core/resource.ts';
 import type { Step } from '../../core/step.ts';
-import type { ValueObject } from '../../core/value.ts';
-import { textField } from '../kit/fields.ts';
-import { type InputField, problem } from '../kit/inputs.ts';
+import type { JsonObject, ValueObject } from '../../core/value.ts';
+import { type InputField, problem, textField } from '../kit/inputs.ts';
 import { descriptionRule, nameRule, zoneRule } from './inputs/formats.ts';
 import type { BaseRow } from './yc/answers.ts';
 

@@ -1,8 +1,7 @@
 import type { ActionSpec } from '../../core/resource.ts';
 import type { StepKind } from '../../core/step.ts';
-import type { ValueObject } from '../../core/value.ts';
-import { textField } from '../kit/fields.ts';
-import { type InputField, inputKeysOf, isMap, listAt, textAt } from '../kit/inputs.ts';
+import { isMap, listAt, textAt, type ValueObject } from '../../core/value.ts';
+import { type InputField, inputKeysOf, textField } from '../kit/inputs.ts';
 import { idRule } from './inputs/formats.ts';
 import type { KindDefinition } from './kind.ts';
 import { address } from './kinds/address.ts';

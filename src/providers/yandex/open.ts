@@ -1,7 +1,6 @@
-import { diagnostic } from '../../core/codes.ts';
-import type { Diagnostic } from '../../core/diagnostics.ts';
-import type { JsonObject } from '../../core/json.ts';
+import { type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
 import type { AuthSpec } from '../../core/step.ts';
+import type { JsonObject } from '../../core/value.ts';
 import type { CommandRunner, Program } from '../command-runner.ts';
 import type { InventoryProvider, LifecycleProvider } from '../lifecycle-provider.ts';
 import { createYandexProvider, createYandexReader, versionProblem, type YandexOptions } from './provider.ts';

@@ -1,9 +1,6 @@
-import type { JsonObject } from '../../core/json.ts';
 import type { Declaration } from '../../core/resource.ts';
-import type { Step } from '../../core/step.ts';
-import { localAddress } from '../../core/step.ts';
-import type { ValueObject } from '../../core/value.ts';
-import { isMap, listAt, textAt } from '../kit/inputs.ts';
+import { localAddress, type Step } from '../../core/step.ts';
+import { isMap, type JsonObject, listAt, textAt, type ValueObject } from '../../core/value.ts';
 import type { Labels, Live } from './kind.ts';
 import { kindOf } from './kinds.ts';
 

@@ -1,4 +1,4 @@
-import { diagnostic } from '../../core/codes.ts';
+import { diagnostic } from '../../core/diagnostics.ts';
 import type { DraftedScope, DraftRequest, ProviderResource, ResourceReference } from '../../core/inventory.ts';
 import type { CommandResult, CommandRunner } from '../command-runner.ts';
 import { ALL_CAPABILITIES, discovery, READ_CAPABILITIES, ReadFailed, unknownKind } from '../kit/reading.ts';

@@ -1,11 +1,8 @@
-import { diagnostic } from '../../core/codes.ts';
-import type { Diagnostic } from '../../core/diagnostics.ts';
+import { type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
 import { UNKNOWN_STATUS } from '../../core/inventory.ts';
-import type { Json } from '../../core/json.ts';
 import type { Declaration, Observation } from '../../core/resource.ts';
 import type { GuardSpec } from '../../core/step.ts';
-import type { ValueObject } from '../../core/value.ts';
-import { textAt } from '../kit/inputs.ts';
+import { type Json, textAt, type ValueObject } from '../../core/value.ts';
 import { about } from '../kit/linking.ts';
 import { discovery } from '../kit/reading.ts';
 import type { ReadSession, Target } from '../lifecycle-provider.ts';

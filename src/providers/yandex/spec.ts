@@ -1,9 +1,16 @@
-import { diagnostic } from '../../core/codes.ts';
-import { canonicalJson, jsonEquals, sha256Hex } from '../../core/json.ts';
+import { diagnostic } from '../../core/diagnostics.ts';
 import type { Declaration, PresentObservation } from '../../core/resource.ts';
 import type { ResultShape } from '../../core/result-shape.ts';
-import { isKnown, type ValueObject } from '../../core/value.ts';
-import { mapAt, omit, textAt } from '../kit/inputs.ts';
+import {
+  canonicalJson,
+  isKnown,
+  jsonEquals,
+  mapAt,
+  omit,
+  sha256Hex,
+  textAt,
+  type ValueObject,
+} from '../../core/value.ts';
 import { fieldKey, type KindDefinition, type Live } from './kind.ts';
 import { kindOf } from './kinds.ts';
 import { managedLabels, SPEC_LABEL } from './ownership.ts';

@@ -1,5 +1,5 @@
 import type { SourcePosition } from '../../core/diagnostics.ts';
-import type { Json } from '../../core/json.ts';
+import type { Json } from '../../core/value.ts';
 import { block, escapeText } from '../text.ts';
 import { position } from './diagnostics.ts';
 import { valueText } from './values.ts';

@@ -1,7 +1,7 @@
 import type { Diagnostic } from '../../core/diagnostics.ts';
 import type { Difference } from '../../core/events.ts';
-import { isJsonObject } from '../../core/json.ts';
 import type { AppliedStep, ApplyReport, Outcome } from '../../core/plan.ts';
+import { isJsonObject } from '../../core/value.ts';
 import { block, columnWidth, count, displayWidth, escapeText, hanging, pad } from '../text.ts';
 import { diagnosticLines, diagnosticsSection, renderDiagnostics } from './diagnostics.ts';
 import { doneWords, isAbsentAdoption, isNotStarted, type OutcomeClass, outcomeClass } from './outcome.ts';

@@ -1,5 +1,6 @@
-import type { Diagnostic, Severity, SourcePosition } from '../../core/diagnostics.ts';
-import { jsonEquals } from '../../core/json.ts';
+import type { Severity } from '../../core/codes/entry.ts';
+import type { Diagnostic, SourcePosition } from '../../core/diagnostics.ts';
+import { jsonEquals } from '../../core/value.ts';
 import { block, count, escapeText, paragraph } from '../text.ts';
 import { type HumanOptions, type Ink, type Paint, painter } from './style.ts';
 

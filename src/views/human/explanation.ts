@@ -1,4 +1,4 @@
-import type { Explanation } from '../../core/explanation.ts';
+import type { Explanation } from '../../core/reports.ts';
 
 const MAX_LINE = 80;
 

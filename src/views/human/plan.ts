@@ -1,5 +1,4 @@
-import { faultOf } from '../../core/codes.ts';
-import { shortList } from '../../core/diagnostics.ts';
+import { faultOf, shortList } from '../../core/diagnostics.ts';
 import { hasChanges, isHeldChange, isPending, type Plan, type PlanStep } from '../../core/plan.ts';
 import { shellCommand } from '../shell.ts';
 import { block, count, escapeText, truncate, wrap } from '../text.ts';

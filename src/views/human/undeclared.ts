@@ -1,5 +1,5 @@
-import { isJsonObject } from '../../core/json.ts';
 import type { Plan, UndeclaredEntry } from '../../core/plan.ts';
+import { isJsonObject } from '../../core/value.ts';
 import { escapeText } from '../text.ts';
 import { type HumanOptions, painter } from './style.ts';
 

@@ -1,5 +1,5 @@
-import { isJsonObject, type Json, type JsonObject, jsonEquals } from '../../core/json.ts';
 import type { FieldDiff, PlanStep } from '../../core/plan.ts';
+import { isJsonObject, type Json, type JsonObject, jsonEquals } from '../../core/value.ts';
 import { escapeText } from '../text.ts';
 
 const BARE = /^[A-Za-z][\w./:@-]*$/;

@@ -1,5 +1,5 @@
 import { randomBytes } from 'node:crypto';
-import { isJsonObject, type Json } from '../../core/json.ts';
+import { isJsonObject, type Json } from '../../core/value.ts';
 
 // Characters that JSON allows unescaped but a terminal may act on: DEL, C1 controls, bidi and invisible characters,
 // line separators, lone surrogates.

@@ -1,4 +1,4 @@
-import type { Severity } from '../../core/diagnostics.ts';
+import type { Severity } from '../../core/codes/entry.ts';
 import type { StreamEvent } from '../../core/events.ts';
 import type { Outcome } from '../../core/plan.ts';
 import { appliedStepDocument } from '../json/apply.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { diagnostic } from '../../../src/core/codes.ts';
+import { diagnostic } from '../../../src/core/diagnostics.ts';
 import { at, codesOf, House, outcomesOf } from '../../support/in-memory/house.ts';
 import { box, boxUrn, grant, grantUrn, playbookOf, readBox } from '../../support/in-memory/playbooks.ts';
 

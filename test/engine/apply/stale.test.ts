@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { diagnostic } from '../../../src/core/codes.ts';
+import { diagnostic } from '../../../src/core/diagnostics.ts';
 import { at, boxFact, codesOf, House, outcomesOf } from '../../support/in-memory/house.ts';
 import { box, boxUrn, dropBox, playbookOf, ref, type StepMaker } from '../../support/in-memory/playbooks.ts';
 

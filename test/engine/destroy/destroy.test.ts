@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { diagnostic } from '../../../src/core/codes.ts';
+import { diagnostic } from '../../../src/core/diagnostics.ts';
 import {
   at,
   boxFact,

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { diagnostic } from '../../../src/core/codes.ts';
+import { diagnostic } from '../../../src/core/diagnostics.ts';
 import { boxFact, codesOf, House, lineOf, thrownBy } from '../../support/in-memory/house.ts';
 import { box, boxUrn, dropBox, grant, ORG_GUARD, playbookOf, readBox, ref } from '../../support/in-memory/playbooks.ts';
 

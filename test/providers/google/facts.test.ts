@@ -1,5 +1,5 @@
 import { describe, expect, it, test } from 'vitest';
-import type { Json } from '../../../src/core/json.ts';
+import type { Json } from '../../../src/core/value.ts';
 import { googleCatalogue } from '../../../src/providers/google/catalogue.ts';
 import { declared, guardOf, stepOf } from './support/steps.ts';
 

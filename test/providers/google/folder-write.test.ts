@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { Json } from '../../../src/core/json.ts';
+import type { Json } from '../../../src/core/value.ts';
 import { apply, cloudOf, make, ORG, operationOf, see, sent, writeAll } from './support/cloud.ts';
 import { stepOf } from './support/steps.ts';
 

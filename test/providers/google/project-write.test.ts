@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { Json } from '../../../src/core/json.ts';
+import type { Json } from '../../../src/core/value.ts';
 import type { WriteOperation } from '../../../src/providers/lifecycle-provider.ts';
 import { ACCOUNT, apply, type Cloud, cloudOf, ORG, operationOf, see, sent, writeAll } from './support/cloud.ts';
 import { stepOf } from './support/steps.ts';

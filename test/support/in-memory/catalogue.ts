@@ -1,8 +1,6 @@
-import { type Code, diagnostic } from '../../../src/core/codes.ts';
-import type { Diagnostic } from '../../../src/core/diagnostics.ts';
+import { type Code, type Diagnostic, diagnostic } from '../../../src/core/diagnostics.ts';
 import { diffFields } from '../../../src/core/diff.ts';
 import { isGrant } from '../../../src/core/facts.ts';
-import { isJsonObject, type Json, type JsonObject } from '../../../src/core/json.ts';
 import type {
   ChangeContext,
   Declaration,
@@ -15,6 +13,9 @@ import type { GuardSpec, Step } from '../../../src/core/step.ts';
 import {
   display,
   displayObject,
+  isJsonObject,
+  type Json,
+  type JsonObject,
   referencesIn,
   unknownOf,
   type Value,

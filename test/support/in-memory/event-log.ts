@@ -1,8 +1,7 @@
-import { diagnostic } from '../../../src/core/codes.ts';
-import { DiagnosticError } from '../../../src/core/diagnostics.ts';
+import { DiagnosticError, diagnostic } from '../../../src/core/diagnostics.ts';
 import type { ProviderFact } from '../../../src/core/facts.ts';
 import { startFold } from '../../../src/core/fold.ts';
-import { sha256Hex } from '../../../src/core/json.ts';
+import { sha256Hex } from '../../../src/core/value.ts';
 import type {
   EventLog,
   HeldLocks,

@@ -1,6 +1,5 @@
 import { expect } from 'vitest';
-import type { Code } from '../../../src/core/codes.ts';
-import { type Diagnostic, DiagnosticError } from '../../../src/core/diagnostics.ts';
+import { type Code, type Diagnostic, DiagnosticError } from '../../../src/core/diagnostics.ts';
 import type { EngineEvent } from '../../../src/core/events.ts';
 import type { ProviderFact } from '../../../src/core/facts.ts';
 import type { AppliedStep, ApplyReport, PlanStep, PlanVerb } from '../../../src/core/plan.ts';

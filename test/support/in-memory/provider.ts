@@ -1,6 +1,5 @@
-import { diagnostic } from '../../../src/core/codes.ts';
-import { isJsonObject, type Json, type JsonObject } from '../../../src/core/json.ts';
-import { displayObject } from '../../../src/core/value.ts';
+import { diagnostic } from '../../../src/core/diagnostics.ts';
+import { displayObject, isJsonObject, type Json, type JsonObject } from '../../../src/core/value.ts';
 import type {
   LifecycleProvider,
   OpenedProvider,

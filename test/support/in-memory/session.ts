@@ -1,9 +1,7 @@
-import { diagnostic } from '../../../src/core/codes.ts';
-import type { Diagnostic } from '../../../src/core/diagnostics.ts';
-import type { JsonObject } from '../../../src/core/json.ts';
+import { type Diagnostic, diagnostic } from '../../../src/core/diagnostics.ts';
 import type { Declaration, Observation } from '../../../src/core/resource.ts';
 import type { GuardSpec } from '../../../src/core/step.ts';
-import { displayObject, type ValueObject } from '../../../src/core/value.ts';
+import { displayObject, type JsonObject, type ValueObject } from '../../../src/core/value.ts';
 import type { ReadResult, ReadSession, Resolution, Target } from '../../../src/providers/lifecycle-provider.ts';
 import { memoryCatalogue } from './catalogue.ts';
 import type { Box, MemoryCloud, Shelf } from './cloud.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { diagnostic } from '../../../src/core/codes.ts';
+import { diagnostic } from '../../../src/core/diagnostics.ts';
 import { renderApply, renderRefusal } from '../../../src/views/human/apply.ts';
 import { appliedStep, DIGEST, PLAIN, planOf, reportOf } from '../support/plans.ts';
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { diagnostic } from '../../../src/core/codes.ts';
+import { diagnostic } from '../../../src/core/diagnostics.ts';
 import type { PlanStep } from '../../../src/core/plan.ts';
 import { renderPlan } from '../../../src/views/human/plan.ts';
 import { PLAIN, planOf, planStep } from '../support/plans.ts';

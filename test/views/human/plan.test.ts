@@ -1,6 +1,6 @@
 import { stripVTControlCharacters } from 'node:util';
 import { describe, expect, test } from 'vitest';
-import { diagnostic } from '../../../src/core/codes.ts';
+import { diagnostic } from '../../../src/core/diagnostics.ts';
 import type { PlanStep } from '../../../src/core/plan.ts';
 import { renderPlan } from '../../../src/views/human/plan.ts';
 import { DIGEST, foundationPlan, mixedPlan, PLAIN, planOf, planStep } from '../support/plans.ts';

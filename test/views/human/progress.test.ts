@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { diagnostic } from '../../../src/core/codes.ts';
+import { diagnostic } from '../../../src/core/diagnostics.ts';
 import type { EngineEvent } from '../../../src/core/events.ts';
 import { progressLine } from '../../../src/views/human/progress.ts';
 import { duration } from '../../../src/views/human/words.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { diagnostic } from '../../../src/core/codes.ts';
+import { diagnostic } from '../../../src/core/diagnostics.ts';
 import { applyDocument } from '../../../src/views/json/apply.ts';
 import { failureDocument } from '../../../src/views/json/diagnostic.ts';
 import { planDocument } from '../../../src/views/json/plan.ts';

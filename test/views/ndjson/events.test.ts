@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { diagnostic } from '../../../src/core/codes.ts';
+import { diagnostic } from '../../../src/core/diagnostics.ts';
 import type { StreamEvent } from '../../../src/core/events.ts';
 import type { ProviderFact } from '../../../src/core/facts.ts';
 import { ndjsonLine } from '../../../src/views/ndjson/events.ts';

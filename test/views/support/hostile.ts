@@ -1,5 +1,5 @@
 import fc from 'fast-check';
-import { diagnostic } from '../../../src/core/codes.ts';
+import { diagnostic } from '../../../src/core/diagnostics.ts';
 import type { EngineEvent } from '../../../src/core/events.ts';
 import type { ProviderFact } from '../../../src/core/facts.ts';
 import { CHANGES, OUTCOMES, type Plan, type PlanStep } from '../../../src/core/plan.ts';

@@ -1,4 +1,4 @@
-import { diagnostic } from '../../../src/core/codes.ts';
+import { diagnostic } from '../../../src/core/diagnostics.ts';
 import {
   type AppliedStep,
   type ApplyReport,

@@ -1,5 +1,5 @@
-import { canonicalJson, isJsonObject, type Json, type JsonObject } from '../../../core/json.ts';
 import { REDACTED } from '../../../core/redaction.ts';
+import { canonicalJson, isJsonObject, type Json, type JsonObject } from '../../../core/value.ts';
 import { objectOf } from '../inputs.ts';
 import type { Field } from './field.ts';
 import { relativeName } from './names.ts';

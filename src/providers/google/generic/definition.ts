@@ -1,11 +1,20 @@
-import { diagnostic } from '../../../core/codes.ts';
+import { diagnostic } from '../../../core/diagnostics.ts';
 import { droppedKeys } from '../../../core/diff.ts';
-import type { JsonObject } from '../../../core/json.ts';
 import { nearest } from '../../../core/nearest.ts';
 import type { ChangeContext, FieldRule } from '../../../core/resource.ts';
 import type { DeclaredResult, ResultShape } from '../../../core/result-shape.ts';
-import { displayObject, isKnown, isUnknown, type Value, type ValueObject } from '../../../core/value.ts';
-import { type InputField, mapAt, omit, textAt } from '../../kit/inputs.ts';
+import {
+  displayObject,
+  isKnown,
+  isUnknown,
+  type JsonObject,
+  mapAt,
+  omit,
+  textAt,
+  type Value,
+  type ValueObject,
+} from '../../../core/value.ts';
+import type { InputField } from '../../kit/inputs.ts';
 import type { WriteOperation, WriteResult } from '../../lifecycle-provider.ts';
 import type { ActionDefinition, ApiRequest, ResourceDefinition } from '../define-resource.ts';
 import { projectUrn } from '../hierarchy/urns.ts';

@@ -1,4 +1,4 @@
-import { isJsonObject, type Json } from '../../../core/json.ts';
+import { isJsonObject, type Json } from '../../../core/value.ts';
 import type { Collection } from './collections.ts';
 import type { Rules } from './refine.ts';
 

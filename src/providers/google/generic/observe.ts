@@ -1,10 +1,7 @@
-import { diagnostic } from '../../../core/codes.ts';
-import type { Diagnostic } from '../../../core/diagnostics.ts';
-import { isJsonObject, type Json, type JsonObject } from '../../../core/json.ts';
+import { type Diagnostic, diagnostic } from '../../../core/diagnostics.ts';
 import { REDACTED } from '../../../core/redaction.ts';
 import type { Observation, PresentObservation } from '../../../core/resource.ts';
-import { displayObject, isKnown } from '../../../core/value.ts';
-import { omit, textAt } from '../../kit/inputs.ts';
+import { displayObject, isJsonObject, isKnown, type Json, type JsonObject, omit, textAt } from '../../../core/value.ts';
 import type { Target } from '../../lifecycle-provider.ts';
 import { objectOf } from '../inputs.ts';
 import { ABSENT, found, invisible, isGoing, isInsidePending, placeUnknown, unreadable } from '../observing.ts';

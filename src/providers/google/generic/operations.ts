@@ -1,6 +1,5 @@
-import { diagnostic } from '../../../core/codes.ts';
-import { isJsonObject, type JsonObject } from '../../../core/json.ts';
-import { textAt } from '../../kit/inputs.ts';
+import { diagnostic } from '../../../core/diagnostics.ts';
+import { isJsonObject, type JsonObject, textAt } from '../../../core/value.ts';
 import { objectOf } from '../inputs.ts';
 import type { Reads } from '../reads.ts';
 import type { ApiFailure } from '../transport/client.ts';

@@ -1,7 +1,6 @@
 import { didYouMean } from '../../../core/nearest.ts';
-import { display, isKnown, isUnknown, unknownOf, type Value, type ValueObject } from '../../../core/value.ts';
-import { scalar } from '../../kit/fields.ts';
-import { isMap, type LinkProblem } from '../../kit/inputs.ts';
+import { display, isKnown, isMap, isUnknown, unknownOf, type Value, type ValueObject } from '../../../core/value.ts';
+import { type LinkProblem, scalar } from '../../kit/inputs.ts';
 import { type ApiKind, mayOmitName } from './collections.ts';
 import { Field } from './field.ts';
 import { showPattern } from './names.ts';

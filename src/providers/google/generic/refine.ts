@@ -1,6 +1,5 @@
-import type { Code } from '../../../core/codes.ts';
-import type { Json, JsonObject } from '../../../core/json.ts';
-import type { ValueObject } from '../../../core/value.ts';
+import type { Code } from '../../../core/diagnostics.ts';
+import type { Json, JsonObject, ValueObject } from '../../../core/value.ts';
 import type { LinkProblem } from '../../kit/inputs.ts';
 import type { ApiRequest, OrderRules, Permissions } from '../define-resource.ts';
 

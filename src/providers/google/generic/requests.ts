@@ -1,5 +1,4 @@
-import { isJsonObject, type Json, type JsonObject } from '../../../core/json.ts';
-import { displayObject, scalarText } from '../../../core/value.ts';
+import { displayObject, isJsonObject, type Json, type JsonObject, scalarText } from '../../../core/value.ts';
 import type { ApiRequest } from '../define-resource.ts';
 import { objectOf } from '../inputs.ts';
 import { isUnspecified, listOf } from './compare.ts';

@@ -1,6 +1,13 @@
-import { canonicalJson, type JsonObject, sha256Hex } from '../../../core/json.ts';
-import { displayObject, isKnown, scalarText, type ValueObject } from '../../../core/value.ts';
-import { textAt } from '../../kit/inputs.ts';
+import {
+  canonicalJson,
+  displayObject,
+  isKnown,
+  type JsonObject,
+  scalarText,
+  sha256Hex,
+  textAt,
+  type ValueObject,
+} from '../../../core/value.ts';
 import { objectOf } from '../inputs.ts';
 import type { ApiKind, Collection } from './collections.ts';
 import { Field } from './field.ts';

@@ -1,7 +1,6 @@
-import { diagnostic } from '../../../core/codes.ts';
-import type { Diagnostic } from '../../../core/diagnostics.ts';
-import { isJsonObject, type Json, type JsonObject, sha256Hex } from '../../../core/json.ts';
+import { type Diagnostic, diagnostic } from '../../../core/diagnostics.ts';
 import { REDACTED } from '../../../core/redaction.ts';
+import { isJsonObject, type Json, type JsonObject, sha256Hex } from '../../../core/value.ts';
 import type { WriteOperation } from '../../lifecycle-provider.ts';
 import type { ApiRequest, Writing } from '../define-resource.ts';
 import { objectOf } from '../inputs.ts';

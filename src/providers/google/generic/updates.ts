@@ -1,5 +1,5 @@
-import { isJsonObject, type Json, type JsonObject, jsonEquals } from '../../../core/json.ts';
 import { REDACTED } from '../../../core/redaction.ts';
+import { isJsonObject, type Json, type JsonObject, jsonEquals } from '../../../core/value.ts';
 import { objectOf } from '../inputs.ts';
 import { listOf, membersOf } from './compare.ts';
 import type { Field } from './field.ts';

@@ -1,9 +1,9 @@
-import type { Code } from '../../../core/codes.ts';
+import type { Code } from '../../../core/diagnostics.ts';
 import { didYouMean } from '../../../core/nearest.ts';
 import { REDACTED } from '../../../core/redaction.ts';
 import { MODIFIER_KEYS } from '../../../core/step.ts';
-import { isUnknown, type Value, type ValueObject } from '../../../core/value.ts';
-import { isMap, type LinkProblem } from '../../kit/inputs.ts';
+import { isMap, isUnknown, type Value, type ValueObject } from '../../../core/value.ts';
+import type { LinkProblem } from '../../kit/inputs.ts';
 import type { Field, FieldType } from './field.ts';
 
 type Path = readonly string[];

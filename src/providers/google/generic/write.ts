@@ -1,9 +1,7 @@
-import { diagnostic } from '../../../core/codes.ts';
-import type { Diagnostic } from '../../../core/diagnostics.ts';
-import { type JsonObject, jsonEquals } from '../../../core/json.ts';
+import { type Diagnostic, diagnostic } from '../../../core/diagnostics.ts';
 import { REDACTED } from '../../../core/redaction.ts';
 import type { PresentObservation } from '../../../core/resource.ts';
-import { displayObject } from '../../../core/value.ts';
+import { displayObject, type JsonObject, jsonEquals } from '../../../core/value.ts';
 import { about } from '../../kit/linking.ts';
 import type { WriteOperation, WriteResult } from '../../lifecycle-provider.ts';
 import type { Writing } from '../define-resource.ts';

@@ -1,8 +1,6 @@
-import { diagnostic } from '../../../core/codes.ts';
-import type { Diagnostic } from '../../../core/diagnostics.ts';
-import type { JsonObject } from '../../../core/json.ts';
+import { type Diagnostic, diagnostic } from '../../../core/diagnostics.ts';
 import type { Observation } from '../../../core/resource.ts';
-import { isMap, textAt } from '../../kit/inputs.ts';
+import { isMap, type JsonObject, textAt } from '../../../core/value.ts';
 import type { Target } from '../../lifecycle-provider.ts';
 import {
   ABSENT,

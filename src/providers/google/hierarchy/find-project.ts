@@ -1,8 +1,6 @@
-import { diagnostic } from '../../../core/codes.ts';
-import type { Diagnostic } from '../../../core/diagnostics.ts';
-import type { JsonObject } from '../../../core/json.ts';
+import { type Diagnostic, diagnostic } from '../../../core/diagnostics.ts';
 import type { Observation } from '../../../core/resource.ts';
-import { textAt } from '../../kit/inputs.ts';
+import { type JsonObject, textAt } from '../../../core/value.ts';
 import type { Target, WriteOperation, WriteResult } from '../../lifecycle-provider.ts';
 import type { Refusal } from '../define-resource.ts';
 import { objectOf } from '../inputs.ts';

@@ -1,7 +1,5 @@
-import { diagnostic } from '../../../core/codes.ts';
-import type { Diagnostic } from '../../../core/diagnostics.ts';
-import type { JsonObject } from '../../../core/json.ts';
-import { textAt } from '../../kit/inputs.ts';
+import { type Diagnostic, diagnostic } from '../../../core/diagnostics.ts';
+import { type JsonObject, textAt } from '../../../core/value.ts';
 import { isActive } from '../observing.ts';
 import type { Reads } from '../reads.ts';
 import { meantParent } from '../validation.ts';

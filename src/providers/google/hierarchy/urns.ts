@@ -1,5 +1,4 @@
-import type { JsonObject } from '../../../core/json.ts';
-import { textAt } from '../../kit/inputs.ts';
+import { type JsonObject, textAt } from '../../../core/value.ts';
 
 /** The URNs that the log has for a cloud id. */
 export type UrnsOf = (id: string) => readonly string[];

@@ -1,7 +1,6 @@
 import type { Diagnostic } from '../../../core/diagnostics.ts';
 import { compareText } from '../../../core/graph.ts';
-import type { JsonObject } from '../../../core/json.ts';
-import { textAt } from '../../kit/inputs.ts';
+import { type JsonObject, textAt } from '../../../core/value.ts';
 import { once } from '../../kit/reading.ts';
 import { GENERIC_KINDS } from '../actions.ts';
 import type { ApiKind, Collection } from '../generic/collections.ts';
@@ -11,8 +10,7 @@ import { listRequest } from '../generic/requests.ts';
 import { Resource } from '../generic/resource.ts';
 import { idOf } from '../hierarchy/urns.ts';
 import type { Answer, Reads } from '../reads.ts';
-import type { Finder, Survey } from './listing.ts';
-import { given, mapSome } from './listing.ts';
+import { type Finder, given, mapSome, type Survey } from './listing.ts';
 
 /** A live resource of a generic kind. */
 export interface Found {

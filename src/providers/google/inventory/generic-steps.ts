@@ -1,7 +1,5 @@
 import { UNKNOWN_STATUS } from '../../../core/inventory.ts';
-import type { Json, JsonObject } from '../../../core/json.ts';
-import { isJsonObject, jsonEquals } from '../../../core/json.ts';
-import { omit, textAt } from '../../kit/inputs.ts';
+import { isJsonObject, type Json, type JsonObject, jsonEquals, omit, textAt } from '../../../core/value.ts';
 import { GENERIC_KINDS } from '../actions.ts';
 import { mayOmitName } from '../generic/collections.ts';
 import type { GenericDefinition } from '../generic/definition.ts';
@@ -14,8 +12,15 @@ import { idOf } from '../hierarchy/urns.ts';
 import { objectOf } from '../inputs.ts';
 import { hasPolicy, policyResource } from '../policy-requests.ts';
 import type { Found, GenericFinder } from './generic-finder.ts';
-import type { Listed, ListedStep, Omission, Survey } from './listing.ts';
-import { labelsOf, mapSome, UNDECLARABLE } from './listing.ts';
+import {
+  type Listed,
+  type ListedStep,
+  labelsOf,
+  mapSome,
+  type Omission,
+  type Survey,
+  UNDECLARABLE,
+} from './listing.ts';
 
 /** Members that Google fills in, although the API documents don't mark them as output only. */
 const BOOKKEEPING = /^(?:etag|selfLink|(?:\w+F|f)ingerprint|effectiveTime)$/;

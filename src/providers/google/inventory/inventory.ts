@@ -1,6 +1,11 @@
-import { diagnostic } from '../../../core/codes.ts';
-import type { Discovery, DraftRequest, ProviderResource } from '../../../core/inventory.ts';
-import { byId, UNKNOWN_STATUS } from '../../../core/inventory.ts';
+import { diagnostic } from '../../../core/diagnostics.ts';
+import {
+  byId,
+  type Discovery,
+  type DraftRequest,
+  type ProviderResource,
+  UNKNOWN_STATUS,
+} from '../../../core/inventory.ts';
 import { didYouMean } from '../../../core/nearest.ts';
 import { discovery, ReadFailed } from '../../kit/reading.ts';
 import type { InventoryProvider } from '../../lifecycle-provider.ts';

@@ -1,5 +1,5 @@
 import type { ProviderResource, StepDraft } from '../../../core/inventory.ts';
-import type { JsonObject } from '../../../core/json.ts';
+import type { JsonObject } from '../../../core/value.ts';
 import { ReadFailed } from '../../kit/reading.ts';
 import { objectOf } from '../inputs.ts';
 import type { Answer, Reads } from '../reads.ts';

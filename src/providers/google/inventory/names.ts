@@ -1,5 +1,4 @@
-import type { JsonObject } from '../../../core/json.ts';
-import { textAt } from '../../kit/inputs.ts';
+import { type JsonObject, textAt } from '../../../core/value.ts';
 import { idOf } from '../hierarchy/urns.ts';
 import type { PlacedGrant } from '../iam-policy.ts';
 

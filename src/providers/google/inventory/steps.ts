@@ -1,13 +1,11 @@
 import type { DraftedScope, StepDraft } from '../../../core/inventory.ts';
-import type { JsonObject } from '../../../core/json.ts';
-import type { LinkProblem } from '../../kit/inputs.ts';
-import { readInput } from '../../kit/inputs.ts';
+import type { JsonObject } from '../../../core/value.ts';
+import { type LinkProblem, readInput } from '../../kit/inputs.ts';
 import { actionNamed } from '../actions.ts';
 import { idOf } from '../hierarchy/urns.ts';
 import { objectOf } from '../inputs.ts';
 import { append } from '../link/edges.ts';
-import type { Listed, ListedStep, Omission, Survey } from './listing.ts';
-import { UNDECLARABLE } from './listing.ts';
+import { type Listed, type ListedStep, type Omission, type Survey, UNDECLARABLE } from './listing.ts';
 
 /** Checks the listed steps and sorts them into sections: folders, each project, then the levels above projects. */
 export function draftScope(

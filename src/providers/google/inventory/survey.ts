@@ -1,16 +1,13 @@
-import { diagnostic } from '../../../core/codes.ts';
-import { DiagnosticError } from '../../../core/diagnostics.ts';
+import { DiagnosticError, diagnostic } from '../../../core/diagnostics.ts';
 import { byId } from '../../../core/inventory.ts';
-import type { JsonObject } from '../../../core/json.ts';
-import { textAt } from '../../kit/inputs.ts';
+import { type JsonObject, textAt } from '../../../core/value.ts';
 import { scopeReference } from '../hierarchy/folder-path.ts';
 import { idOf } from '../hierarchy/urns.ts';
 import { memberMatcher, SERVICE_AGENTS } from '../members.ts';
 import { isActive } from '../observing.ts';
 import type { Reads } from '../reads.ts';
 import { meantParent } from '../validation.ts';
-import type { Survey } from './listing.ts';
-import { given, mapSome } from './listing.ts';
+import { given, mapSome, type Survey } from './listing.ts';
 import { ScopeNames } from './names.ts';
 
 const SCOPE = /^(?:(?:organizations|folders)\/[0-9]{1,19}|projects\/(?:[a-z0-9.-]+:)?[a-z0-9-]{1,63})$/;

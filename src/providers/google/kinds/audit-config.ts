@@ -1,19 +1,23 @@
-import type { JsonObject } from '../../../core/json.ts';
-import { jsonEquals } from '../../../core/json.ts';
 import type { ChangeContext, Observation } from '../../../core/resource.ts';
-import type { Value, ValueObject } from '../../../core/value.ts';
-import { display, displayObject } from '../../../core/value.ts';
-import { accepted, choiceField, listField, mapField, textField } from '../../kit/fields.ts';
-import { listAt, omit, readMembers, textAt } from '../../kit/inputs.ts';
+import {
+  display,
+  displayObject,
+  type JsonObject,
+  jsonEquals,
+  listAt,
+  omit,
+  textAt,
+  type Value,
+  type ValueObject,
+} from '../../../core/value.ts';
+import { accepted, choiceField, listField, mapField, readMembers, textField } from '../../kit/inputs.ts';
 import type { Target } from '../../lifecycle-provider.ts';
-import type { ApiRequest, Declared, ResourceDefinition } from '../define-resource.ts';
-import { resultShape } from '../define-resource.ts';
+import { type ApiRequest, type Declared, type ResourceDefinition, resultShape } from '../define-resource.ts';
 import { onResource, policyPermissions, policyProject } from '../grants.ts';
 import { displayPath } from '../hierarchy/folder-path.ts';
 import type { PolicyEdit } from '../iam-policy.ts';
 import { objectOf, present, treeField } from '../inputs.ts';
-import type { Listed, Survey } from '../inventory/listing.ts';
-import { given, mapSome } from '../inventory/listing.ts';
+import { given, type Listed, mapSome, type Survey } from '../inventory/listing.ts';
 import { normalizeMember, removableMemberProblem } from '../members.ts';
 import { ABSENT, found, isInsidePending, knownPlace, placeUnknown, unreadable } from '../observing.ts';
 import { linkResource, policyWrite } from '../policy-requests.ts';

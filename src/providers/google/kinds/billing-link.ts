@@ -1,9 +1,6 @@
-import { diagnostic } from '../../../core/codes.ts';
-import type { Diagnostic } from '../../../core/diagnostics.ts';
-import { isJsonObject, type JsonObject } from '../../../core/json.ts';
+import { type Diagnostic, diagnostic } from '../../../core/diagnostics.ts';
 import type { ChangeContext, Observation } from '../../../core/resource.ts';
-import { display, type ValueObject } from '../../../core/value.ts';
-import { textAt } from '../../kit/inputs.ts';
+import { display, isJsonObject, type JsonObject, textAt, type ValueObject } from '../../../core/value.ts';
 import type { Target } from '../../lifecycle-provider.ts';
 import {
   type ApiRequest,
@@ -15,8 +12,7 @@ import {
 } from '../define-resource.ts';
 import { inProject } from '../hierarchy/urns.ts';
 import { billingAccountField, present, projectIdField, refuseWildcards, withCollection } from '../inputs.ts';
-import type { Listed, Survey } from '../inventory/listing.ts';
-import { given, mapSome } from '../inventory/listing.ts';
+import { given, type Listed, mapSome, type Survey } from '../inventory/listing.ts';
 import { ABSENT, found, invisible, isInsidePending, knownPlace } from '../observing.ts';
 import type { Reads } from '../reads.ts';
 

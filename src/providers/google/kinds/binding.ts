@@ -1,10 +1,7 @@
-import { diagnostic } from '../../../core/codes.ts';
-import type { Diagnostic } from '../../../core/diagnostics.ts';
-import type { JsonObject } from '../../../core/json.ts';
+import { type Diagnostic, diagnostic } from '../../../core/diagnostics.ts';
 import type { ChangeContext, Observation } from '../../../core/resource.ts';
-import { display, type ValueObject } from '../../../core/value.ts';
+import { display, type JsonObject, textAt, type ValueObject } from '../../../core/value.ts';
 import type { InputField } from '../../kit/inputs.ts';
-import { textAt } from '../../kit/inputs.ts';
 import type { Target } from '../../lifecycle-provider.ts';
 import { type ApiRequest, type Declared, type ResourceDefinition, resultShape } from '../define-resource.ts';
 import {
@@ -24,11 +21,18 @@ import {
   removalProblems,
   roleField,
 } from '../grants.ts';
-import type { Grant, PolicyEdit } from '../iam-policy.ts';
-import { addGrant, hasGrant, isDowngraded, isSettable, policyDowngraded, removeGrant } from '../iam-policy.ts';
+import {
+  addGrant,
+  type Grant,
+  hasGrant,
+  isDowngraded,
+  isSettable,
+  type PolicyEdit,
+  policyDowngraded,
+  removeGrant,
+} from '../iam-policy.ts';
 import { billingAccountField, folderField, organizationField, present, projectIdField, treeField } from '../inputs.ts';
-import type { Listed, Listing, Survey } from '../inventory/listing.ts';
-import { mapSome } from '../inventory/listing.ts';
+import { type Listed, type Listing, mapSome, type Survey } from '../inventory/listing.ts';
 import { GRANT_LISTS } from '../list-inputs.ts';
 import { normalizeMember, type PolicyHolder } from '../members.ts';
 import { ABSENT, found, isGoing, isInsidePending, knownPlace, placeUnknown, unreadable } from '../observing.ts';

@@ -1,4 +1,4 @@
-import { type Json, jsonEquals } from '../../../core/json.ts';
+import { type Json, jsonEquals } from '../../../core/value.ts';
 import { listOf } from '../generic/compare.ts';
 import { refine } from '../generic/refine.ts';
 import { objectOf } from '../inputs.ts';

@@ -1,4 +1,4 @@
-import type { JsonObject } from '../../../core/json.ts';
+import type { JsonObject } from '../../../core/value.ts';
 import { refine } from '../generic/refine.ts';
 import { sameProtocol } from './firewall-rule.ts';
 

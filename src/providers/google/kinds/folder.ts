@@ -1,10 +1,8 @@
 import { diffFields } from '../../../core/diff.ts';
-import type { JsonObject } from '../../../core/json.ts';
 import type { ChangeContext, FieldRule, Placed } from '../../../core/resource.ts';
 import { sameAsInput } from '../../../core/result-shape.ts';
-import { display } from '../../../core/value.ts';
-import { textField } from '../../kit/fields.ts';
-import { textAt } from '../../kit/inputs.ts';
+import { display, type JsonObject, textAt } from '../../../core/value.ts';
+import { textField } from '../../kit/inputs.ts';
 import {
   type ApiRequest,
   type Foreign,

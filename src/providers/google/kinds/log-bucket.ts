@@ -1,4 +1,4 @@
-import type { Json } from '../../../core/json.ts';
+import type { Json } from '../../../core/value.ts';
 import { refine } from '../generic/refine.ts';
 
 const onlyOn = (declared: Json) => declared === true;

@@ -1,5 +1,4 @@
-import type { ValueObject } from '../../../core/value.ts';
-import { textAt } from '../../kit/inputs.ts';
+import { textAt, type ValueObject } from '../../../core/value.ts';
 import { refine } from '../generic/refine.ts';
 
 export const refinement = refine('compute.networks', {

@@ -1,4 +1,4 @@
-import { textAt } from '../../kit/inputs.ts';
+import { textAt } from '../../../core/value.ts';
 import { refine, type Same, usualPermissions } from '../generic/refine.ts';
 
 const inBothSpecs = (...paths: string[]) => paths.flatMap((path) => [`spec.${path}`, `dryRunSpec.${path}`]);

@@ -1,4 +1,4 @@
-import { textAt } from '../../kit/inputs.ts';
+import { textAt } from '../../../core/value.ts';
 import { nameSegments, type ReadDefinition, resultShape } from '../define-resource.ts';
 import { organizationField, present } from '../inputs.ts';
 

@@ -1,10 +1,8 @@
 import { diffFields, droppedKeys } from '../../../core/diff.ts';
-import type { JsonObject } from '../../../core/json.ts';
 import type { ChangeContext, FieldRule } from '../../../core/resource.ts';
 import { sameAsInput } from '../../../core/result-shape.ts';
-import { display } from '../../../core/value.ts';
-import { booleanField, textField } from '../../kit/fields.ts';
-import { textAt } from '../../kit/inputs.ts';
+import { display, type JsonObject, textAt } from '../../../core/value.ts';
+import { booleanField, textField } from '../../kit/inputs.ts';
 import { type ApiRequest, type Foreign, type ResourceDefinition, resultShape, segment } from '../define-resource.ts';
 import { findProject, onProjectRefused, PROJECT_RETENTION_DAYS } from '../hierarchy/find-project.ts';
 import { inParent, projectUrn, PROJECT_URN as URN } from '../hierarchy/urns.ts';
@@ -19,8 +17,7 @@ import {
   treeField,
   undeleteField,
 } from '../inputs.ts';
-import type { Listed, ListedStep, Omission, Survey } from '../inventory/listing.ts';
-import { labelsOf } from '../inventory/listing.ts';
+import { type Listed, type ListedStep, labelsOf, type Omission, type Survey } from '../inventory/listing.ts';
 import { isActive, stateOf } from '../observing.ts';
 import { projectNameFormat } from '../validation.ts';
 

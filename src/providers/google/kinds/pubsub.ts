@@ -1,4 +1,4 @@
-import { textAt } from '../../kit/inputs.ts';
+import { textAt } from '../../../core/value.ts';
 import { projectOf } from '../generic/names.ts';
 import { refine } from '../generic/refine.ts';
 

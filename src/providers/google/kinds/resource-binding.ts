@@ -1,9 +1,7 @@
-import { diagnostic } from '../../../core/codes.ts';
+import { diagnostic } from '../../../core/diagnostics.ts';
 import type { Observation } from '../../../core/resource.ts';
-import type { ValueObject } from '../../../core/value.ts';
-import { textField } from '../../kit/fields.ts';
-import type { LinkProblem } from '../../kit/inputs.ts';
-import { textAt } from '../../kit/inputs.ts';
+import { textAt, type ValueObject } from '../../../core/value.ts';
+import { type LinkProblem, textField } from '../../kit/inputs.ts';
 import { about } from '../../kit/linking.ts';
 import type { Target } from '../../lifecycle-provider.ts';
 import type { ResourceDefinition } from '../define-resource.ts';

@@ -1,7 +1,5 @@
-import type { ValueObject } from '../../../core/value.ts';
-import { formatProblem } from '../../kit/fields.ts';
-import type { LinkProblem } from '../../kit/inputs.ts';
-import { textAt } from '../../kit/inputs.ts';
+import { textAt, type ValueObject } from '../../../core/value.ts';
+import { formatProblem, type LinkProblem } from '../../kit/inputs.ts';
 import { refine, usualPermissions } from '../generic/refine.ts';
 
 const SPELLINGS = new Map([

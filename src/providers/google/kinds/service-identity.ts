@@ -1,12 +1,14 @@
-import type { JsonObject } from '../../../core/json.ts';
 import type { Observation } from '../../../core/resource.ts';
-import type { ValueObject } from '../../../core/value.ts';
-import { displayObject } from '../../../core/value.ts';
-import { textField } from '../../kit/fields.ts';
-import { textAt } from '../../kit/inputs.ts';
+import { displayObject, type JsonObject, textAt, type ValueObject } from '../../../core/value.ts';
+import { textField } from '../../kit/inputs.ts';
 import type { Target, WriteOperation, WriteResult } from '../../lifecycle-provider.ts';
-import type { ApiRequest, ResourceDefinition, Writing } from '../define-resource.ts';
-import { nameSegments, resultShape } from '../define-resource.ts';
+import {
+  type ApiRequest,
+  nameSegments,
+  type ResourceDefinition,
+  resultShape,
+  type Writing,
+} from '../define-resource.ts';
 import { inProject } from '../hierarchy/urns.ts';
 import { projectIdField } from '../inputs.ts';
 import { ABSENT, found, isInsidePending } from '../observing.ts';

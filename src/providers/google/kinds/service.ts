@@ -1,10 +1,7 @@
-import { diagnostic } from '../../../core/codes.ts';
-import type { Diagnostic } from '../../../core/diagnostics.ts';
-import type { JsonObject } from '../../../core/json.ts';
+import { type Diagnostic, diagnostic } from '../../../core/diagnostics.ts';
 import type { ChangeContext, Observation } from '../../../core/resource.ts';
-import type { ValueObject } from '../../../core/value.ts';
-import { textField } from '../../kit/fields.ts';
-import { textAt } from '../../kit/inputs.ts';
+import { type JsonObject, textAt, type ValueObject } from '../../../core/value.ts';
+import { textField } from '../../kit/inputs.ts';
 import type { Target } from '../../lifecycle-provider.ts';
 import {
   type ApiRequest,
@@ -17,8 +14,7 @@ import {
 } from '../define-resource.ts';
 import { inProject } from '../hierarchy/urns.ts';
 import { present, projectIdField, refuseWildcards } from '../inputs.ts';
-import type { Listed, Survey } from '../inventory/listing.ts';
-import { given, mapSome, UNDECLARABLE } from '../inventory/listing.ts';
+import { given, type Listed, mapSome, type Survey, UNDECLARABLE } from '../inventory/listing.ts';
 import { SERVICE_LISTS } from '../list-inputs.ts';
 import { ABSENT, found, isGoing, isInsidePending, unreadable } from '../observing.ts';
 import { mapAnswer, type Reads } from '../reads.ts';

@@ -1,13 +1,11 @@
-import type { JsonObject } from '../../../core/json.ts';
 import type { Observation } from '../../../core/resource.ts';
-import { displayObject, type ValueObject } from '../../../core/value.ts';
-import { type InputField, textAt } from '../../kit/inputs.ts';
+import { displayObject, type JsonObject, textAt, type ValueObject } from '../../../core/value.ts';
+import type { InputField } from '../../kit/inputs.ts';
 import type { Target } from '../../lifecycle-provider.ts';
 import { type ApiRequest, type ResourceDefinition, resultShape, segment } from '../define-resource.ts';
 import { idOf, inProject } from '../hierarchy/urns.ts';
 import { projectIdField } from '../inputs.ts';
-import type { Finder, Listed, Survey } from '../inventory/listing.ts';
-import { mapSome } from '../inventory/listing.ts';
+import { type Finder, type Listed, mapSome, type Survey } from '../inventory/listing.ts';
 import { ABSENT, found, isGoing, isInsidePending, unreadable } from '../observing.ts';
 import type { Reads } from '../reads.ts';
 

@@ -1,5 +1,4 @@
-import type { Json } from '../../../core/json.ts';
-import { textAt } from '../../kit/inputs.ts';
+import { type Json, textAt } from '../../../core/value.ts';
 import { ignoreCase, refine } from '../generic/refine.ts';
 import { objectOf } from '../inputs.ts';
 

@@ -1,5 +1,4 @@
-import { display, type ValueObject } from '../../../core/value.ts';
-import { textAt } from '../../kit/inputs.ts';
+import { display, textAt, type ValueObject } from '../../../core/value.ts';
 import { refine, usualPermissions } from '../generic/refine.ts';
 
 /** Google refuses concurrent writes below one parent. */

@@ -1,4 +1,4 @@
-import { canonicalJson } from '../../../core/json.ts';
+import { canonicalJson } from '../../../core/value.ts';
 import { refine, usualPermissions } from '../generic/refine.ts';
 
 const POOLS = 'projects/{project}/locations/global/workloadIdentityPools';

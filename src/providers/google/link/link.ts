@@ -1,7 +1,6 @@
 import type { Declaration, FormatStrictness, LinkResult } from '../../../core/resource.ts';
 import type { Step } from '../../../core/step.ts';
-import type { ValueObject } from '../../../core/value.ts';
-import { isMap, textAt } from '../../kit/inputs.ts';
+import { isMap, textAt, type ValueObject } from '../../../core/value.ts';
 import { draftAll } from '../../kit/linking.ts';
 import { displayPath } from '../hierarchy/folder-path.ts';
 import { type Draft, draftOf, linkDiagnostic } from './drafts.ts';

@@ -1,4 +1,4 @@
-import { isMap, textAt } from '../../kit/inputs.ts';
+import { isMap, textAt } from '../../../core/value.ts';
 import type { Stage } from '../define-resource.ts';
 import type { Draft } from './drafts.ts';
 import { append, Edges } from './edges.ts';

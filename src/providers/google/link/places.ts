@@ -1,7 +1,5 @@
-import { display, isUnknown, type Unknown, unknownOf, type Value } from '../../../core/value.ts';
-import { notStatic } from '../../kit/fields.ts';
-import type { LinkProblem } from '../../kit/inputs.ts';
-import { problem, textAt } from '../../kit/inputs.ts';
+import { display, isUnknown, textAt, type Unknown, unknownOf, type Value } from '../../../core/value.ts';
+import { type LinkProblem, notStatic, problem } from '../../kit/inputs.ts';
 import { displayPath } from '../hierarchy/folder-path.ts';
 import type { Draft } from './drafts.ts';
 

@@ -1,4 +1,4 @@
-import type { JsonObject } from '../../../core/json.ts';
+import type { JsonObject } from '../../../core/value.ts';
 
 /** The reasons under which the playbook and `left_out` list things. */
 export const WHY = {

@@ -1,4 +1,4 @@
-import type { Json } from '../../../core/json.ts';
+import type { Json } from '../../../core/value.ts';
 import { append } from '../link/edges.ts';
 import { type Instance, memberAt, objectsIn, type TerraformDocument, textsIn } from './document.ts';
 

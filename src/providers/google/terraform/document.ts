@@ -1,8 +1,6 @@
-import { diagnostic } from '../../../core/codes.ts';
-import { DiagnosticError } from '../../../core/diagnostics.ts';
-import { isJsonObject, type Json, type JsonObject } from '../../../core/json.ts';
+import { DiagnosticError, diagnostic } from '../../../core/diagnostics.ts';
 import { REDACTED } from '../../../core/redaction.ts';
-import { textAt } from '../../kit/inputs.ts';
+import { isJsonObject, type Json, type JsonObject, textAt } from '../../../core/value.ts';
 import { objectOf } from '../inputs.ts';
 
 // Reads the output of `terraform show -json`.

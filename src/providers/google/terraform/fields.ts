@@ -1,4 +1,4 @@
-import { isJsonObject, type Json, type JsonObject } from '../../../core/json.ts';
+import { isJsonObject, type Json, type JsonObject } from '../../../core/value.ts';
 import { Field } from '../generic/field.ts';
 import { relativeName, singular } from '../generic/names.ts';
 import { mergePatch } from '../generic/tables.ts';

@@ -1,4 +1,4 @@
-import { canonicalJson, type JsonObject } from '../../../core/json.ts';
+import { canonicalJson, type JsonObject } from '../../../core/value.ts';
 import { grantProblems } from '../grants.ts';
 import { placeOf } from '../kinds/binding.ts';
 import { append } from '../link/edges.ts';

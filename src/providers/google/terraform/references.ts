@@ -1,6 +1,4 @@
-import type { Json } from '../../../core/json.ts';
-import { unknownOf, type Value, type ValueObject } from '../../../core/value.ts';
-import { textAt } from '../../kit/inputs.ts';
+import { type Json, textAt, unknownOf, type Value, type ValueObject } from '../../../core/value.ts';
 import { type Attributes, LATE, late, type TranslatedStep } from './attributes.ts';
 import type { Instance } from './document.ts';
 import { IAM_TYPE } from './iam.ts';

@@ -1,4 +1,4 @@
-import type { Translation, TranslationStep, Translator } from '../../../core/translation.ts';
+import type { Translation, TranslationStep, Translator } from '../../../core/inventory.ts';
 import { append } from '../link/edges.ts';
 import { type Attribute, Attributes, LATE, Untranslatable, WHY } from './attributes.ts';
 import { Configuration, type Target } from './configuration.ts';

@@ -1,7 +1,6 @@
-import { diagnostic } from '../../../core/codes.ts';
-import type { Diagnostic } from '../../../core/diagnostics.ts';
-import { isJsonObject, type Json, type JsonObject } from '../../../core/json.ts';
+import { type Diagnostic, diagnostic } from '../../../core/diagnostics.ts';
 import { REDACTED } from '../../../core/redaction.ts';
+import { isJsonObject, type Json, type JsonObject } from '../../../core/value.ts';
 import type { ApiCall, ApiFailure, ApiResult } from './client.ts';
 import type { Exchange, Trouble } from './exchange.ts';
 import { bareFailure, decodeFailure, type FailureContext } from './failures.ts';

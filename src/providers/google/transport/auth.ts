@@ -1,6 +1,5 @@
 import type { AuthClient } from 'google-auth-library';
-import { diagnostic } from '../../../core/codes.ts';
-import type { Diagnostic } from '../../../core/diagnostics.ts';
+import { type Diagnostic, diagnostic } from '../../../core/diagnostics.ts';
 import { safeId } from '../gcloud-command.ts';
 import type { CredentialFile } from './credential-files.ts';
 import { isUntrustedCertificate } from './exchange.ts';

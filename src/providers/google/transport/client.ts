@@ -1,5 +1,5 @@
 import type { Diagnostic } from '../../../core/diagnostics.ts';
-import type { Json, JsonObject } from '../../../core/json.ts';
+import type { Json, JsonObject } from '../../../core/value.ts';
 
 /** A short name from `core/services.ts`, or a host such as `pubsub.googleapis.com`. */
 export type GoogleService = string;

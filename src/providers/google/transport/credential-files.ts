@@ -2,8 +2,7 @@ import { open } from 'node:fs/promises';
 import { platform } from 'node:os';
 import path from 'node:path';
 import * as z from 'zod/mini';
-import { diagnostic } from '../../../core/codes.ts';
-import type { Diagnostic } from '../../../core/diagnostics.ts';
+import { type Diagnostic, diagnostic } from '../../../core/diagnostics.ts';
 import { decodeText } from '../../../core/text-encoding.ts';
 
 export type Environment = Readonly<Record<string, string | undefined>>;

@@ -1,9 +1,7 @@
-import { diagnostic } from '../../../core/codes.ts';
-import type { Diagnostic } from '../../../core/diagnostics.ts';
+import { type Diagnostic, diagnostic } from '../../../core/diagnostics.ts';
 import { CLOUD_ENDPOINTS, namedUrls } from '../../../core/services.ts';
 import type { AuthSpec, EndpointSpec } from '../../../core/step.ts';
 import { commandLine, safeId } from '../gcloud-command.ts';
-import type { TokenSource } from './auth.ts';
 import {
   bearerSource,
   DEFAULT_SCOPES,
@@ -11,10 +9,10 @@ import {
   googleSource,
   hasMetadataServer,
   type Login,
+  type TokenSource,
   tokenProblem,
 } from './auth.ts';
-import type { Environment } from './credential-files.ts';
-import { readDefaultCredentials, readKeyFile, readTokenFile } from './credential-files.ts';
+import { type Environment, readDefaultCredentials, readKeyFile, readTokenFile } from './credential-files.ts';
 import { baseUrlProblem, originOf } from './endpoints.ts';
 import { type HttpProxy, readProxy } from './proxy.ts';
 

@@ -1,4 +1,4 @@
-import type { Code } from '../../../core/codes.ts';
+import type { Code } from '../../../core/diagnostics.ts';
 import type { ApiCall, ApiFailure, GoogleService } from './client.ts';
 
 /** The parsed parts of a refusal. All texts are safe to print. */

@@ -1,6 +1,6 @@
 import * as z from 'zod/mini';
-import { diagnostic } from '../../../core/codes.ts';
-import { isJsonObject, type JsonObject } from '../../../core/json.ts';
+import { diagnostic } from '../../../core/diagnostics.ts';
+import { isJsonObject, type JsonObject } from '../../../core/value.ts';
 import type { ApiCall, ApiFailure, GoogleService } from './client.ts';
 import type { FailureFacts, FailureParts } from './failure-rule.ts';
 import { meaningOf } from './failure-table.ts';

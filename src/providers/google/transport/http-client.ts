@@ -1,19 +1,15 @@
 import { setMaxListeners } from 'node:events';
-import { diagnostic } from '../../../core/codes.ts';
-import type { Diagnostic } from '../../../core/diagnostics.ts';
+import { type Diagnostic, diagnostic } from '../../../core/diagnostics.ts';
 import { baseUrlOf, isGoogleHost } from '../../../core/services.ts';
 import type { EndpointSpec } from '../../../core/step.ts';
 import { conclude, readExchange } from './answer.ts';
 import type { TokenSource } from './auth.ts';
 import type { ApiCall, ApiResult, GoogleClient } from './client.ts';
 import { baseUrlProblem, callUrl, isCloud } from './endpoints.ts';
-import type { Limits } from './exchange.ts';
-import { DEFAULT_LIMITS, INTERRUPTED, isTimeUp, Transport } from './exchange.ts';
+import { DEFAULT_LIMITS, INTERRUPTED, isTimeUp, type Limits, Transport } from './exchange.ts';
 import type { HttpProxy } from './proxy.ts';
-import type { Attempts, Try } from './retry.ts';
-import { decide, isFolderQuota, NO_ATTEMPTS, refusalKind } from './retry.ts';
-import type { Timing } from './timing.ts';
-import { SYSTEM_TIMING } from './timing.ts';
+import { type Attempts, decide, isFolderQuota, NO_ATTEMPTS, refusalKind, type Try } from './retry.ts';
+import { SYSTEM_TIMING, type Timing } from './timing.ts';
 import { ConcurrencyLimit, TokenBucket } from './token-bucket.ts';
 import { scrubber } from './vendor-text.ts';
 

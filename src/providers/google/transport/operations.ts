@@ -1,13 +1,10 @@
-import { diagnostic } from '../../../core/codes.ts';
-import type { Diagnostic } from '../../../core/diagnostics.ts';
-import type { JsonObject } from '../../../core/json.ts';
-import { isJsonObject } from '../../../core/json.ts';
+import { type Diagnostic, diagnostic } from '../../../core/diagnostics.ts';
 import type { PollSpec } from '../../../core/step.ts';
+import { isJsonObject, type JsonObject } from '../../../core/value.ts';
 import type { ApiFailure, ApiResult, GoogleClient, GoogleService } from './client.ts';
 import { isTimeUp } from './exchange.ts';
 import { failureOfOperationError } from './failures.ts';
-import type { Timing } from './timing.ts';
-import { SYSTEM_TIMING } from './timing.ts';
+import { SYSTEM_TIMING, type Timing } from './timing.ts';
 
 export type OperationResult =
   /**

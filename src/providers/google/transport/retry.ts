@@ -1,5 +1,5 @@
 import type { Diagnostic } from '../../../core/diagnostics.ts';
-import type { JsonObject } from '../../../core/json.ts';
+import type { JsonObject } from '../../../core/value.ts';
 import type { ApiCall, ApiFailure } from './client.ts';
 import type { Trouble } from './exchange.ts';
 import { isZeroQuota } from './failure-access.ts';

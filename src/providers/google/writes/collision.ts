@@ -1,7 +1,7 @@
-import { diagnostic } from '../../../core/codes.ts';
+import { diagnostic } from '../../../core/diagnostics.ts';
 import { diffFields } from '../../../core/diff.ts';
-import { jsonEquals } from '../../../core/json.ts';
 import type { Observation, PresentObservation } from '../../../core/resource.ts';
+import { jsonEquals } from '../../../core/value.ts';
 import { about } from '../../kit/linking.ts';
 import type { WriteOperation, WriteResult } from '../../lifecycle-provider.ts';
 import type { ApiRequest } from '../define-resource.ts';

@@ -1,12 +1,16 @@
-import { diagnostic } from '../../../core/codes.ts';
-import type { Diagnostic } from '../../../core/diagnostics.ts';
-import { isJsonObject, type JsonObject } from '../../../core/json.ts';
-import { textAt } from '../../kit/inputs.ts';
+import { type Diagnostic, diagnostic } from '../../../core/diagnostics.ts';
+import { isJsonObject, type JsonObject, textAt } from '../../../core/value.ts';
 import type { WriteOperation, WriteResult } from '../../lifecycle-provider.ts';
 import { kindOf } from '../actions.ts';
 import type { Writing } from '../define-resource.ts';
-import type { PolicyEdit } from '../iam-policy.ts';
-import { type Grant, grantsSetting, isDowngraded, isSettable, policyDowngraded } from '../iam-policy.ts';
+import {
+  type Grant,
+  grantsSetting,
+  isDowngraded,
+  isSettable,
+  type PolicyEdit,
+  policyDowngraded,
+} from '../iam-policy.ts';
 import { policyWrite } from '../policy-requests.ts';
 import type { ApiFailure } from '../transport/client.ts';
 import { missingMember, unsupportedRole } from '../transport/failure-access.ts';

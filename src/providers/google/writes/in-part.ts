@@ -1,8 +1,7 @@
-import { diagnostic } from '../../../core/codes.ts';
+import { diagnostic } from '../../../core/diagnostics.ts';
 import { diffFields, managedFields } from '../../../core/diff.ts';
-import type { JsonObject } from '../../../core/json.ts';
 import type { Observation } from '../../../core/resource.ts';
-import { display } from '../../../core/value.ts';
+import { display, type JsonObject } from '../../../core/value.ts';
 import type { InPart, WriteOperation, WriteResult } from '../../lifecycle-provider.ts';
 import type { ApiRequest } from '../define-resource.ts';
 

@@ -1,6 +1,5 @@
-import { diagnostic } from '../../../core/codes.ts';
-import type { JsonObject } from '../../../core/json.ts';
-import { textAt } from '../../kit/inputs.ts';
+import { diagnostic } from '../../../core/diagnostics.ts';
+import { type JsonObject, textAt } from '../../../core/value.ts';
 import type { WriteOperation, WriteResult } from '../../lifecycle-provider.ts';
 import type { Writing } from '../define-resource.ts';
 import { LOOKS_MS, looksWithin } from '../observing.ts';

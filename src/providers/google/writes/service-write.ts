@@ -1,9 +1,7 @@
-import { diagnostic } from '../../../core/codes.ts';
-import { isJsonObject, type JsonObject } from '../../../core/json.ts';
-import { textAt } from '../../kit/inputs.ts';
+import { diagnostic } from '../../../core/diagnostics.ts';
+import { isJsonObject, type JsonObject, textAt } from '../../../core/value.ts';
 import type { WriteOperation, WriteResult } from '../../lifecycle-provider.ts';
-import type { Writing } from '../define-resource.ts';
-import { type ApiRequest, segment } from '../define-resource.ts';
+import { type ApiRequest, segment, type Writing } from '../define-resource.ts';
 import { ENABLE_BATCH } from '../kinds/service.ts';
 import type { Reads } from '../reads.ts';
 import type { ApiFailure } from '../transport/client.ts';

@@ -1,8 +1,7 @@
-import { diagnostic } from '../../../core/codes.ts';
+import { diagnostic } from '../../../core/diagnostics.ts';
 import { diffFields } from '../../../core/diff.ts';
-import { isJsonObject, type Json, type JsonObject } from '../../../core/json.ts';
 import type { Observation } from '../../../core/resource.ts';
-import { textAt } from '../../kit/inputs.ts';
+import { isJsonObject, type Json, type JsonObject, textAt } from '../../../core/value.ts';
 import { about } from '../../kit/linking.ts';
 import type { WriteOperation, WriteResult } from '../../lifecycle-provider.ts';
 import { kindOf } from '../actions.ts';

@@ -1,6 +1,5 @@
-import type { JsonObject } from '../../../core/json.ts';
-import type { ValueObject } from '../../../core/value.ts';
-import { type InputField, isMap, type LinkProblem, listAt, omit, readInput } from '../../kit/inputs.ts';
+import { isMap, type JsonObject, listAt, omit, type ValueObject } from '../../../core/value.ts';
+import { type InputField, type LinkProblem, readInput } from '../../kit/inputs.ts';
 import { checkValues, type KindDefinition, type Live } from '../kind.ts';
 import { SPEC_LABEL } from '../ownership.ts';
 import { specDigest } from '../spec.ts';

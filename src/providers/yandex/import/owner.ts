@@ -1,5 +1,5 @@
 import type { DraftRequest } from '../../../core/inventory.ts';
-import { isJsonObject, sha256Hex } from '../../../core/json.ts';
+import { isJsonObject, sha256Hex } from '../../../core/value.ts';
 import { labelValueProblem } from '../inputs/formats.ts';
 import type { Labels, Live } from '../kind.ts';
 import { claimOf, isLogicalId, type Owner, RESOURCE_LABEL } from '../ownership.ts';

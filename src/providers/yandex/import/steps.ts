@@ -1,7 +1,5 @@
 import type { DraftedScope, DraftLink, DraftRequest, LeftOut, StepDraft } from '../../../core/inventory.ts';
-import type { JsonObject } from '../../../core/json.ts';
-import { display } from '../../../core/value.ts';
-import { isMap, listAt, omit, textAt } from '../../kit/inputs.ts';
+import { display, isMap, type JsonObject, listAt, omit, textAt } from '../../../core/value.ts';
 import type { Dependency, KindDefinition, Live } from '../kind.ts';
 import { kindOf, peerIds } from '../kinds.ts';
 import { describeOwner, RESOURCE_LABEL, type Standing, standingOf } from '../ownership.ts';

@@ -1,5 +1,5 @@
 import { Buffer } from 'node:buffer';
-import type { Rule } from '../../kit/fields.ts';
+import type { Rule } from '../../kit/inputs.ts';
 
 const NAME = /^[a-z]([-a-z0-9]{0,61}[a-z0-9])?$/;
 const ID = /^[a-z0-9]{3,50}$/;

@@ -1,5 +1,5 @@
 import * as z from 'zod/mini';
-import { booleanField } from '../../kit/fields.ts';
+import { booleanField } from '../../kit/inputs.ts';
 import { defineKind, type Live, ZONE } from '../kind.ts';
 import { base, ipv4, word } from '../yc/answers.ts';
 

@@ -1,8 +1,6 @@
 import * as z from 'zod/mini';
-import type { JsonObject } from '../../../core/json.ts';
-import type { ValueObject } from '../../../core/value.ts';
-import { choiceField, numberField, textField } from '../../kit/fields.ts';
-import { problem, textAt } from '../../kit/inputs.ts';
+import { type JsonObject, textAt, type ValueObject } from '../../../core/value.ts';
+import { choiceField, numberField, problem, textField } from '../../kit/inputs.ts';
 import { idRule, slugRule } from '../inputs/formats.ts';
 import { defineKind, type Words, ZONE } from '../kind.ts';
 import { base, GIB, id, int, statusOf, word } from '../yc/answers.ts';

@@ -1,11 +1,8 @@
 import * as z from 'zod/mini';
-import { diagnostic } from '../../../core/codes.ts';
-import type { Diagnostic } from '../../../core/diagnostics.ts';
-import type { JsonObject } from '../../../core/json.ts';
+import { type Diagnostic, diagnostic } from '../../../core/diagnostics.ts';
 import type { InputProblem } from '../../../core/resource.ts';
-import type { ValueObject } from '../../../core/value.ts';
-import { booleanField, choiceField, listField, numberField, textField } from '../../kit/fields.ts';
-import { listAt, omit, problem, textAt } from '../../kit/inputs.ts';
+import { type JsonObject, listAt, omit, textAt, type ValueObject } from '../../../core/value.ts';
+import { booleanField, choiceField, listField, numberField, problem, textField } from '../../kit/inputs.ts';
 import { stepDiagnostic } from '../../kit/linking.ts';
 import { bareSshKey, digestRule, pathRule, slugRule, sshKeyRule, usernameRule } from '../inputs/formats.ts';
 import { genericProblem, PLATFORM_IDS, platformProblem } from '../inputs/platforms.ts';

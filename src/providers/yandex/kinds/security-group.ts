@@ -1,15 +1,27 @@
 import * as z from 'zod/mini';
-import { canonicalJson, isJsonObject, type JsonObject } from '../../../core/json.ts';
-import { isKnown, type Value, type ValueObject } from '../../../core/value.ts';
-import { accepted, choiceField, listField, mapField, numberField, rejected, textField } from '../../kit/fields.ts';
 import {
-  type InputPath,
-  type LinkProblem,
+  canonicalJson,
+  isJsonObject,
+  isKnown,
+  type JsonObject,
   listAt,
   omit,
+  type Value,
+  type ValueObject,
+} from '../../../core/value.ts';
+import {
+  accepted,
+  choiceField,
+  type InputPath,
+  type LinkProblem,
+  listField,
+  mapField,
+  numberField,
   problem,
   type Reading,
   readMembers,
+  rejected,
+  textField,
 } from '../../kit/inputs.ts';
 import { cidrRule, idRule, ruleDescriptionRule } from '../inputs/formats.ts';
 import { DESCRIPTION, defineKind, dependency, type LiveRule, type Words } from '../kind.ts';

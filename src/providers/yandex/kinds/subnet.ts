@@ -1,7 +1,7 @@
 import * as z from 'zod/mini';
 import type { Diagnostic } from '../../../core/diagnostics.ts';
-import { textField } from '../../kit/fields.ts';
-import { problem, textAt } from '../../kit/inputs.ts';
+import { textAt } from '../../../core/value.ts';
+import { problem, textField } from '../../kit/inputs.ts';
 import { stepDiagnostic } from '../../kit/linking.ts';
 import { overlaps, parseCidr, subnetCidrRule } from '../inputs/formats.ts';
 import { DESCRIPTION, defineKind, dependency, type LinkedStep, ZONE } from '../kind.ts';

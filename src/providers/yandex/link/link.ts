@@ -1,8 +1,17 @@
 import type { Diagnostic } from '../../../core/diagnostics.ts';
 import type { Declaration, LinkResult } from '../../../core/resource.ts';
 import type { Step } from '../../../core/step.ts';
-import { isUnknown, unknownOf, type Value, type ValueObject } from '../../../core/value.ts';
-import { isMap, listAt, omit, problem, textAt } from '../../kit/inputs.ts';
+import {
+  isMap,
+  isUnknown,
+  listAt,
+  omit,
+  textAt,
+  unknownOf,
+  type Value,
+  type ValueObject,
+} from '../../../core/value.ts';
+import { problem } from '../../kit/inputs.ts';
 import { draftAll, stepDiagnostic } from '../../kit/linking.ts';
 import { fieldKey } from '../kind.ts';
 import { ownerOptions, ownershipLabels, positionalIds, urnFor } from '../ownership.ts';

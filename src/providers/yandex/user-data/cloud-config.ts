@@ -1,9 +1,16 @@
 import { type Document, isScalar, isSeq, isMap as isYamlMap, parseDocument } from 'yaml';
-import type { Code } from '../../../core/codes.ts';
-import { isJsonObject, type JsonObject } from '../../../core/json.ts';
+import type { Code } from '../../../core/diagnostics.ts';
 import type { InputProblem } from '../../../core/resource.ts';
-import { display, type ValueObject } from '../../../core/value.ts';
-import { isMap, listAt, problem, textAt } from '../../kit/inputs.ts';
+import {
+  display,
+  isJsonObject,
+  isMap,
+  type JsonObject,
+  listAt,
+  textAt,
+  type ValueObject,
+} from '../../../core/value.ts';
+import { problem } from '../../kit/inputs.ts';
 
 export type Refused = { readonly kind: 'refused'; readonly problem: InputProblem };
 export type UserData =

@@ -1,9 +1,9 @@
 import { constants } from 'node:fs';
 import { mkdtemp, open, realpath, rm, writeFile } from 'node:fs/promises';
 import { dirname, isAbsolute, join, relative, resolve, sep } from 'node:path';
-import { sha256Hex } from '../../../core/json.ts';
 import type { Declaration, InputProblem } from '../../../core/resource.ts';
-import { problem, textAt } from '../../kit/inputs.ts';
+import { sha256Hex, textAt } from '../../../core/value.ts';
+import { problem } from '../../kit/inputs.ts';
 import { CLAIM_FILE, COPY_FILE, COPY_PREFIX } from '../../private-copy.ts';
 import { sendsUserData } from '../kinds/instance.ts';
 import { cloudConfig, MAX_BYTES, type Refused, refusedFile, tooLarge, type UserData } from './cloud-config.ts';

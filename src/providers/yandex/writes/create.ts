@@ -1,6 +1,5 @@
-import { type Code, diagnostic } from '../../../core/codes.ts';
-import type { Diagnostic } from '../../../core/diagnostics.ts';
-import { isMap, textAt } from '../../kit/inputs.ts';
+import { type Code, type Diagnostic, diagnostic } from '../../../core/diagnostics.ts';
+import { isMap, textAt } from '../../../core/value.ts';
 import type { WriteResult } from '../../lifecycle-provider.ts';
 import { find } from '../find.ts';
 import type { Dependency, Labels, Live } from '../kind.ts';

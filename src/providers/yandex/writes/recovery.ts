@@ -1,6 +1,5 @@
-import { diagnostic } from '../../../core/codes.ts';
-import type { ValueObject } from '../../../core/value.ts';
-import { textAt } from '../../kit/inputs.ts';
+import { diagnostic } from '../../../core/diagnostics.ts';
+import { textAt, type ValueObject } from '../../../core/value.ts';
 import type { Made, OperationFinding, Recovery, Target, WriteResult } from '../../lifecycle-provider.ts';
 import type { Live } from '../kind.ts';
 import { kindOf } from '../kinds.ts';

@@ -1,8 +1,6 @@
-import { type Code, diagnostic } from '../../../core/codes.ts';
-import type { Diagnostic } from '../../../core/diagnostics.ts';
-import type { JsonObject } from '../../../core/json.ts';
+import { type Code, type Diagnostic, diagnostic } from '../../../core/diagnostics.ts';
 import type { WriteChange } from '../../../core/resource.ts';
-import { displayObject, isKnown } from '../../../core/value.ts';
+import { displayObject, isKnown, type JsonObject } from '../../../core/value.ts';
 import { about } from '../../kit/linking.ts';
 import type { WriteOperation, WriteResult } from '../../lifecycle-provider.ts';
 import type { KindDefinition, Words } from '../kind.ts';

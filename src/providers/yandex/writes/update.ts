@@ -1,5 +1,5 @@
 import { diffFields } from '../../../core/diff.ts';
-import type { JsonObject } from '../../../core/json.ts';
+import type { JsonObject } from '../../../core/value.ts';
 import type { WriteResult } from '../../lifecycle-provider.ts';
 import type { Live, Words } from '../kind.ts';
 import { mayManage, ownershipLabels, SPEC_LABEL } from '../ownership.ts';

@@ -1,6 +1,5 @@
 import * as z from 'zod/mini';
-import { type Code, diagnostic } from '../../../core/codes.ts';
-import type { Diagnostic } from '../../../core/diagnostics.ts';
+import { type Code, type Diagnostic, diagnostic } from '../../../core/diagnostics.ts';
 import { byId } from '../../../core/inventory.ts';
 import type { CommandResult, CommandRunner } from '../../command-runner.ts';
 import { once, ReadFailed } from '../../kit/reading.ts';

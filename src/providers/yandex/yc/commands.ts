@@ -1,5 +1,5 @@
-import { type JsonObject, jsonEquals } from '../../../core/json.ts';
 import type { Interrupted } from '../../../core/resource.ts';
+import { type JsonObject, jsonEquals } from '../../../core/value.ts';
 import { isId } from '../inputs/formats.ts';
 import {
   type CreateExtras,

@@ -1,5 +1,4 @@
-import { type Code, diagnostic } from '../../../core/codes.ts';
-import type { Diagnostic } from '../../../core/diagnostics.ts';
+import { type Code, type Diagnostic, diagnostic } from '../../../core/diagnostics.ts';
 import type { CommandResult } from '../../command-runner.ts';
 import type { Words } from '../kind.ts';
 import { operationInError } from './answers.ts';

@@ -1,8 +1,7 @@
 import { constants } from 'node:fs';
 import { access, realpath, stat } from 'node:fs/promises';
 import { delimiter, dirname, isAbsolute, join, resolve, sep } from 'node:path';
-import { diagnostic } from '../../../core/codes.ts';
-import type { Diagnostic } from '../../../core/diagnostics.ts';
+import { type Diagnostic, diagnostic } from '../../../core/diagnostics.ts';
 import { CommandResult, type CommandRunner } from '../../command-runner.ts';
 
 export interface ExecutableRequest {

@@ -1,10 +1,8 @@
-import { type Code, diagnostic } from '../../../core/codes.ts';
-import type { Diagnostic } from '../../../core/diagnostics.ts';
+import { type Code, type Diagnostic, diagnostic } from '../../../core/diagnostics.ts';
 import type { InputProblem } from '../../../core/resource.ts';
 import type { AuthSpec } from '../../../core/step.ts';
 import type { ValueObject } from '../../../core/value.ts';
-import { numberField, textField } from '../../kit/fields.ts';
-import { type InputField, problem, readInput } from '../../kit/inputs.ts';
+import { type InputField, numberField, problem, readInput, textField } from '../../kit/inputs.ts';
 import { idRule } from '../inputs/formats.ts';
 
 /** A step's `settings`. */

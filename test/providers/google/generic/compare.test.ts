@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { Json } from '../../../../src/core/json.ts';
+import type { Json } from '../../../../src/core/value.ts';
 import { GENERIC_KINDS } from '../../../../src/providers/google/actions.ts';
 import { Comparison } from '../../../../src/providers/google/generic/compare.ts';
 import { Field } from '../../../../src/providers/google/generic/field.ts';

@@ -1,14 +1,13 @@
 import { expect, it } from 'vitest';
 import { diffFields } from '../../../../src/core/diff.ts';
-import { canonicalJson, isJsonObject, type Json, type JsonObject } from '../../../../src/core/json.ts';
 import { REDACTED } from '../../../../src/core/redaction.ts';
 import type { WriteChange } from '../../../../src/core/resource.ts';
 import { DEFAULT_POLL } from '../../../../src/core/step.ts';
+import { canonicalJson, isJsonObject, type Json, type JsonObject, omit } from '../../../../src/core/value.ts';
 import { Field } from '../../../../src/providers/google/generic/field.ts';
 import { mergePatch } from '../../../../src/providers/google/generic/tables.ts';
 import { objectOf } from '../../../../src/providers/google/inputs.ts';
 import { createGoogleProvider } from '../../../../src/providers/google/provider.ts';
-import { omit } from '../../../../src/providers/kit/inputs.ts';
 import { recordedKinds, type Sample } from '../../../support/recorded.ts';
 import { camelCase, pathOf, queryOf, Recording, sameTarget } from '../support/recording.ts';
 import { linked, stepOf } from '../support/steps.ts';

@@ -1,7 +1,7 @@
 import type { HttpResponseResolver } from 'msw';
 import { describe, expect, it } from 'vitest';
-import type { JsonObject } from '../../../../src/core/json.ts';
 import type { PollSpec } from '../../../../src/core/step.ts';
+import type { JsonObject } from '../../../../src/core/value.ts';
 import { awaitOperation, resumeOperation } from '../../../../src/providers/google/transport/operations.ts';
 import { clientFor, fakeTiming, interrupt, json, raw, refuse, reset, serve } from './loopback.ts';
 

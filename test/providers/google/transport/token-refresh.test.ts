@@ -1,7 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { diagnostic } from '../../../../src/core/codes.ts';
-import type { TokenSource } from '../../../../src/providers/google/transport/auth.ts';
-import { fixedToken } from '../../../../src/providers/google/transport/auth.ts';
+import { diagnostic } from '../../../../src/core/diagnostics.ts';
+import { fixedToken, type TokenSource } from '../../../../src/providers/google/transport/auth.ts';
 import { CREATE, clientFor, ENABLE, json, ok, READ, refuse, serve } from './loopback.ts';
 
 const expired = refuse(401, 'UNAUTHENTICATED', 'Request had invalid authentication credentials.');
