@@ -1,6 +1,6 @@
 import { mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { CLI, round, run } from './measure.mjs';
+import { round, run } from './measure.mjs';
 import { organisation } from './playbooks.mjs';
 
 const SERVICES = ['iam.googleapis.com', 'drive.googleapis.com'];
@@ -10,8 +10,8 @@ const REPORT_CPU =
   "process.on('exit', () => require('node:fs').writeFileSync('cpu.json', JSON.stringify(process.cpuUsage())));";
 
 /** How the CPU time of a first, guarded apply grows with its steps. The embedded emulator's time is included. */
-export async function apply(folder) {
-  const [small, large] = [await cpuOf(folder, 1000), await cpuOf(folder, 3000)];
+export async function apply(bench) {
+  const [small, large] = [await cpuOf(bench, 1000), await cpuOf(bench, 3000)];
   return [
     { name: 'CPU of an apply of 1,000 steps', value: round(small), unit: 's' },
     {
@@ -25,8 +25,8 @@ export async function apply(folder) {
   ];
 }
 
-async function cpuOf(parent, steps) {
-  const cwd = mkdtempSync(join(parent, 'apply-'));
+async function cpuOf({ folder, cli }, steps) {
+  const cwd = mkdtempSync(join(folder, 'apply-'));
   const folders = Array.from({ length: steps / 100 }, (_, index) => `team-${index}`);
   const playbook = organisation('http://127.0.0.1', folders, PROJECTS_PER_FOLDER, SERVICES);
   writeFileSync(join(cwd, 'org.yaml'), playbook);
@@ -40,8 +40,8 @@ async function cpuOf(parent, steps) {
     'json',
     '-q',
   ];
-  const { digest } = JSON.parse((await run([CLI, 'plan', ...args], { cwd })).stdout);
-  const applied = await run(['--require', './cpu.cjs', CLI, 'apply', ...args, '--confirm', digest], { cwd });
+  const { digest } = JSON.parse((await run([cli, 'plan', ...args], { cwd })).stdout);
+  const applied = await run(['--require', './cpu.cjs', cli, 'apply', ...args, '--confirm', digest], { cwd });
   const { changed, noop } = JSON.parse(applied.stdout).summary;
   if (changed + noop !== steps) throw new Error(`${changed + noop} of ${steps} steps were applied`);
   const { user, system } = JSON.parse(readFileSync(join(cwd, 'cpu.json'), 'utf8'));

@@ -1,29 +1,30 @@
-import { writeFileSync } from 'node:fs';
+import { mkdtempSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { withEmulator } from './emulated.mjs';
-import { CLI, round, run } from './measure.mjs';
+import { median, round, run } from './measure.mjs';
 import { grants, organisationSeed } from './playbooks.mjs';
 
 const GRANTS = 100;
+const ROUNDS = 9;
 
-/** An apply of 100 grants on one policy: the calls of its writing phase, beside the re-plan's. */
-export async function bindings(folder) {
-  return await withEmulator(folder, organisationSeed([], 0, []), 0, async ({ origin, requests, env }) => {
+export async function bindings({ folder, cli }) {
+  const runs = [];
+  for (let index = 0; index < ROUNDS; index += 1)
+    runs.push(await applyGrants(mkdtempSync(join(folder, 'grants-')), cli));
+  const value = round(median(runs.map(({ ms }) => ms)), 0);
+  const name = `apply of ${GRANTS} grants on one policy`;
+  return [{ name, value, unit: 'ms', target: 'one read, one write', note: runs[0].note }];
+}
+
+async function applyGrants(folder, cli) {
+  return await withEmulator({ folder, cli }, organisationSeed([], 0, []), 0, async ({ origin, requests, env }) => {
     const file = join(folder, 'grants.yaml');
     writeFileSync(file, grants(origin, GRANTS));
-    const planned = JSON.parse((await run([CLI, 'plan', file, '--format', 'json', '-q'], { cwd: folder, env })).stdout);
+    const planned = JSON.parse((await run([cli, 'plan', file, '--format', 'json', '-q'], { cwd: folder, env })).stdout);
     const plan = await requests();
-    const { ms } = await run([CLI, 'apply', file, '--confirm', planned.digest, '-q'], { cwd: folder, env });
+    const { ms } = await run([cli, 'apply', file, '--confirm', planned.digest, '-q'], { cwd: folder, env });
     const apply = await requests();
     const note = `plan ${plan.reads} read; apply ${apply.reads - plan.reads} read and ${apply.writes} write beside its re-plan`;
-    return [
-      {
-        name: `apply of ${GRANTS} grants on one policy`,
-        value: round(ms, 0),
-        unit: 'ms',
-        target: 'one read, one write',
-        note,
-      },
-    ];
+    return { ms, note };
   });
 }

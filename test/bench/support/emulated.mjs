@@ -1,25 +1,26 @@
 import { spawn } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { CLI } from './measure.mjs';
+import { inTurn } from './measure.mjs';
 
 /** Runs the emulator in a process of its own for as long as `body` needs it. */
-export async function withEmulator(folder, seed, latencyMs, body) {
+export async function withEmulator({ folder, cli }, seed, latencyMs, body) {
   const file = join(folder, 'seed.json');
   writeFileSync(file, JSON.stringify(seed));
-  const child = spawn(process.execPath, [CLI, 'emulator', 'google', '--seed', file, '--latency', String(latencyMs)], {
-    cwd: folder,
-    stdio: ['ignore', 'pipe', 'ignore'],
-  });
+  const args = [cli, 'emulator', 'google', '--seed', file, '--latency', String(latencyMs)];
+  let child;
   try {
-    const origin = await firstLine(child);
+    const origin = await inTurn(() => {
+      child = spawn(process.execPath, args, { cwd: folder, stdio: ['ignore', 'pipe', 'ignore'] });
+      return firstLine(child);
+    });
     return await body({
       origin,
       requests: () => requestsOf(origin),
       env: { INFRA_BENCH_TOKEN: 'bench', INFRA_ALLOW_ENDPOINT: origin },
     });
   } finally {
-    child.kill('SIGTERM');
+    child?.kill('SIGTERM');
   }
 }
 

@@ -1,21 +1,21 @@
 import { createReadStream } from 'node:fs';
 import { join } from 'node:path';
 import { rolldown } from 'rolldown';
-import { median, ROOT, round, run } from './measure.mjs';
+import { inTurn, median, round, run } from './measure.mjs';
 
-const COLD_ROUNDS = 3;
-const WARM_ROUNDS = 5;
+const COLD_ROUNDS = 5;
+const WARM_ROUNDS = 15;
 
 /** A log of a million facts: read cold, read on from the checkpoint, and beside it the file itself. */
-export async function fold(folder) {
-  const program = await bundleReader(folder);
+export async function fold({ folder, checkout }) {
+  const program = await bundleReader(folder, checkout);
   const log = join(folder, 'eventlog.jsonl');
   const cache = join(folder, 'cache');
   const { bytes, owned } = JSON.parse((await run([program, 'generate', log])).stdout);
   const cold = await rounds(COLD_ROUNDS, [program, 'fold', log]);
   await run([program, 'fold', log, cache]);
   const warm = await rounds(WARM_ROUNDS, [program, 'fold', log, cache]);
-  const reading = median(await timesOf(COLD_ROUNDS, () => readThrough(log)));
+  const reading = median(await inTurn(() => timesOf(COLD_ROUNDS, () => readThrough(log))));
   const against = 'reading the file';
   const size = `${round(bytes / 1e6, 0)} MB, ${owned} owned`;
   return [
@@ -40,8 +40,12 @@ export async function fold(folder) {
   ];
 }
 
-async function bundleReader(folder) {
-  const build = await rolldown({ cwd: ROOT, input: { reader: 'test/bench/support/fold-log.ts' }, platform: 'node' });
+async function bundleReader(folder, checkout) {
+  const build = await rolldown({
+    cwd: checkout,
+    input: { reader: 'test/bench/support/fold-log.ts' },
+    platform: 'node',
+  });
   await build.write({ dir: folder, format: 'esm', entryFileNames: '[name].mjs', chunkFileNames: '[name].mjs' });
   await build.close();
   return join(folder, 'reader.mjs');

@@ -1,6 +1,6 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { CLI, median, round, run } from './measure.mjs';
+import { median, round, run } from './measure.mjs';
 
 const ROUNDS = 21;
 const BUILT_IN = ['cloudresourcemanager.folders', { parent: 'organizations/123456789012', display_name: 'team' }];
@@ -11,7 +11,7 @@ const GENERIC = [
 ];
 
 /** What an offline plan of one generic step takes beyond a plan of one folder. */
-export async function genericStep(folder) {
+export async function genericStep({ folder, cli }) {
   const plan = async ([kind, input]) => {
     const workflow = [{ step: 'one', tool: { kind: 'provider', action: `google.${kind}.ensure`, input } }];
     const file = join(folder, 'one-step.yaml');
@@ -19,7 +19,7 @@ export async function genericStep(folder) {
       file,
       JSON.stringify({ apiVersion: 'infra/v1', kind: 'Playbook', metadata: { name: 'one' }, workflow }),
     );
-    return (await run([CLI, 'plan', file, '--offline', '--no-save'], { cwd: folder })).ms;
+    return (await run([cli, 'plan', file, '--offline', '--no-save'], { cwd: folder })).ms;
   };
   const figures = [];
   for (const step of GENERIC) {

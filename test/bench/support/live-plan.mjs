@@ -1,7 +1,7 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { withEmulator } from './emulated.mjs';
-import { CLI, median, round, run } from './measure.mjs';
+import { median, round, run } from './measure.mjs';
 import { organisation, organisationSeed } from './playbooks.mjs';
 
 const LATENCY_MS = 50;
@@ -12,9 +12,9 @@ const PROJECTS_EACH = 50;
 const SERVICES = ['dns', 'run', 'logging', 'monitoring', 'pubsub'].map((name) => `${name}.googleapis.com`);
 
 /** A plan of 500 projects with five services each that has nothing to do, at 50 ms a call. */
-export async function livePlan(folder) {
+export async function livePlan({ folder, cli }) {
   return await withEmulator(
-    folder,
+    { folder, cli },
     organisationSeed(FOLDERS, PROJECTS_EACH, SERVICES),
     LATENCY_MS,
     async ({ origin, requests, env }) => {
@@ -26,7 +26,7 @@ export async function livePlan(folder) {
         await requests();
         times.push(
           (
-            await run([CLI, 'plan', file, '--no-save', '-q', '--parallelism', String(PARALLELISM)], {
+            await run([cli, 'plan', file, '--no-save', '-q', '--parallelism', String(PARALLELISM)], {
               cwd: folder,
               env,
             })

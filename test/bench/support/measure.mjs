@@ -1,19 +1,26 @@
 import { spawn } from 'node:child_process';
 import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
-import { fileURLToPath } from 'node:url';
 
-export const ROOT = fileURLToPath(new URL('../../..', import.meta.url));
-export const CLI = join(ROOT, 'bin/infra.js');
-
-/** What users have: without it Node reads a bundle of certificates at every start. */
+// With this variable, Node reads a bundle of certificates at every start.
 const { NODE_EXTRA_CA_CERTS: _ca, ...environment } = process.env;
+
+let lastTurn = Promise.resolve();
+
+/** Runs one piece of work at a time, so that the runs of two checkouts alternate and never overlap. */
+export function inTurn(work) {
+  lastTurn = lastTurn.then(work, work);
+  return lastTurn;
+}
 
 /**
  * Runs a Node program to its end. Milliseconds are wall-clock, memory is the peak resident set in MB, looked up from the
  * outside while it runs (Linux; null elsewhere).
  */
-export function run(args, { cwd, env = {}, expect = [0] } = {}) {
+export function run(args, options) {
+  return inTurn(() => timed(args, options));
+}
+
+function timed(args, { cwd, env = {}, expect = [0] } = {}) {
   return new Promise((done, fail) => {
     const start = performance.now();
     const child = spawn(process.execPath, args, {
@@ -58,7 +65,7 @@ export function round(value, digits = 2) {
   return Number(value.toFixed(digits));
 }
 
-/** Runs two programs in turn, so that whatever else the machine does meets both; the medians and their ratio. */
+/** Alternates two programs. Gives the first one's median, and its ratio to the second one's. */
 export async function compare(args, base, rounds, options) {
   const own = [];
   const other = [];

@@ -1,18 +1,18 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { CLI, median, round, run } from './measure.mjs';
+import { median, round, run } from './measure.mjs';
 import { looped, writtenOut } from './playbooks.mjs';
 
 const SIZES = [100, 1000, 10_000];
-const ROUNDS = 5;
+const ROUNDS = 9;
 const TARGETS = { 'written out 10000': '2000 ms, 300 MB', 'looped 10000': '1000 ms' };
 
-export async function plans(folder) {
+export async function plans(bench) {
   const figures = [];
   for (const [kind, make] of Object.entries({ 'written out': writtenOut, looped })) {
     let before = null;
     for (const size of SIZES) {
-      const figure = await planOf(folder, kind, make, size);
+      const figure = await planOf(bench, kind, make, size);
       const growth =
         before === null
           ? undefined
@@ -27,12 +27,12 @@ export async function plans(folder) {
   return figures;
 }
 
-async function planOf(folder, kind, make, size) {
+async function planOf({ folder, cli }, kind, make, size) {
   const file = join(folder, `${kind.replace(' ', '-')}-${size}.yaml`);
   writeFileSync(file, make(size));
   const runs = [];
   for (let index = 0; index < ROUNDS; index += 1)
-    runs.push(await run([CLI, 'plan', file, '--offline', '--no-save', '--format', 'json', '-q'], { cwd: folder }));
+    runs.push(await run([cli, 'plan', file, '--offline', '--no-save', '--format', 'json', '-q'], { cwd: folder }));
   const value = round(median(runs.map(({ ms }) => ms)), 0);
   const target = TARGETS[`${kind} ${size}`];
   return {

@@ -1,15 +1,15 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { CLI, compare } from './measure.mjs';
+import { compare } from './measure.mjs';
 import { writtenOut } from './playbooks.mjs';
 
 const NOTHING = ['-e', '0'];
 const ROUNDS = 25;
 
-export async function startUp(folder) {
+export async function startUp({ folder, cli }) {
   writeFileSync(join(folder, 'ten.yaml'), writtenOut(10));
-  const version = await compare([CLI, '--version'], NOTHING, ROUNDS, { cwd: folder });
-  const ten = await compare([CLI, 'plan', 'ten.yaml', '--offline', '--no-save'], NOTHING, ROUNDS, { cwd: folder });
+  const version = await compare([cli, '--version'], NOTHING, ROUNDS, { cwd: folder });
+  const ten = await compare([cli, 'plan', 'ten.yaml', '--offline', '--no-save'], NOTHING, ROUNDS, { cwd: folder });
   const against = 'node -e 0';
   return [
     { name: 'infra --version', unit: 'ms', against, target: '1.3 x', ...version },
