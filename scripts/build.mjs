@@ -82,14 +82,7 @@ let offline;
 /** The ids of all modules in the bundles. */
 const bundled = [];
 await bundle();
-const playbook = join(root, 'scripts/warm-up.yaml');
-const yandex = join(root, 'fixtures/playbooks/yandex-gateway/playbook.yaml');
-warmCodeCache([
-  ['plan', playbook, '--offline', '--no-save'],
-  ['plan', playbook, '--emulator', '--format', 'json'],
-  ['plan', yandex, '--emulator', '--no-save'],
-  ['explain', 'BUG'],
-]);
+warmCodeCache();
 
 /**
  * Opening a file costs about as much as running it. So one chunk has the code of every command, and one the code of
@@ -149,16 +142,22 @@ async function write(input, output, plugins) {
   for (const file of files) if (file.type === 'chunk') bundled.push(...file.moduleIds);
 }
 
-/** List the command that loads the most code first. Output and exit codes are ignored. */
-function warmCodeCache(commands) {
+/** The first command that loads a chunk decides which of its functions are cached. A failure only costs speed. */
+function warmCodeCache() {
   const preload =
     nodeModule.enableCompileCache === undefined ? ['--require', join(root, 'scripts/record-code-cache.cjs')] : [];
-  const folder = mkdtempSync(join(tmpdir(), 'infra-build-'));
-  for (const command of commands) {
-    spawnSync(process.execPath, [...preload, join(dist, 'entry.cjs'), ...command], {
-      cwd: folder,
-      stdio: 'ignore',
-    });
-  }
-  rmSync(folder, { recursive: true, force: true });
+  const cwd = mkdtempSync(join(tmpdir(), 'infra-build-'));
+  // The builder's own log, configuration and cache stay out of reach.
+  const options = { cwd, env: { PATH: process.env.PATH, HOME: cwd }, encoding: 'utf8' };
+  const infra = (flags, ...command) =>
+    spawnSync(process.execPath, [...flags, join(dist, 'entry.cjs'), ...command], options).stdout;
+  const playbook = join(root, 'scripts/warm-up.yaml');
+  const emulated = [playbook, '--emulator', '--set', 'action=apply'];
+  infra(preload, 'plan', playbook, '--offline', '--no-save');
+  const [digest = ''] = /\b[0-9a-f]{64}\b/.exec(infra([], 'plan', ...emulated)) ?? [];
+  infra(preload, 'apply', ...emulated, '--confirm', digest);
+  infra(preload, 'drift', '--emulator');
+  infra(preload, 'plan', join(root, 'fixtures/playbooks/yandex-gateway/playbook.yaml'), '--emulator', '--no-save');
+  infra(preload, 'explain', 'BUG');
+  rmSync(cwd, { recursive: true, force: true });
 }
