@@ -24,6 +24,12 @@ export function isSensitiveKey(key: string): boolean {
   return SENSITIVE.some((part) => name.includes(part));
 }
 
+/** Whether a text, or an object's JSON, contains one of the secrets, plain or escaped for JSON. */
+export function containsSecret(value: string | object, secrets: Iterable<string>): boolean {
+  const text = typeof value === 'string' ? value : JSON.stringify(value);
+  return [...secrets].some((secret) => text.includes(secret) || text.includes(JSON.stringify(secret).slice(1, -1)));
+}
+
 /** The value with `***redacted***` in place of every value whose key names a secret. */
 export function redact(value: Json): Json {
   return replaceSecrets(value, { secret: () => REDACTED }) as Json;

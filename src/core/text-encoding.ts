@@ -35,7 +35,8 @@ export function encodingOf(bytes: Uint8Array): Encoding {
   // Without a byte order mark, rely on the first character being ASCII: in UTF-16, one of its bytes is zero.
   const [first = 0, second = 0] = bytes;
   if (bytes.length % 2 === 1 || (first !== 0 && second !== 0)) return 'utf-8';
-  return isAscii(first) ? 'utf-16le' : isAscii(second) ? 'utf-16be' : 'utf-8';
+  if (isAscii(first)) return 'utf-16le';
+  return isAscii(second) ? 'utf-16be' : 'utf-8';
 }
 
 function isAscii(byte: number): boolean {
@@ -59,7 +60,7 @@ function firstBadLine(bytes: Uint8Array): number {
 }
 
 /** The text without a byte order mark; a carriage return alone ends a line, as in YAML 1.2. */
-export function plainText(text: string): string {
+function plainText(text: string): string {
   const unmarked = text.startsWith('\uFEFF') ? text.slice(1) : text;
   return unmarked.includes('\r') ? unmarked.replace(/\r(?!\n)/g, '\n') : unmarked;
 }

@@ -105,11 +105,12 @@ export function parseStoredPlan(text: string, digest: string) {
 }
 
 function decode(file: z.infer<typeof storedPlan>) {
-  const decodeFile = <T extends { full_path: string }>({ full_path, ...rest }: T) => ({ ...rest, fullPath: full_path });
+  const { sets, workload, others = [], ...first } = file.source;
+  const files = [first, ...others].map(({ full_path, ...rest }) => ({ ...rest, fullPath: full_path }));
   return {
     verb: file.verb,
     options: file.options,
-    source: { ...decodeFile(file.source), others: file.source.others?.map(decodeFile) },
+    source: { files, sets, workload },
     savedAt: file.saved_at,
     // The unchecked keys are only printed.
     plan: file.plan as unknown as PlanResult['plan'],

@@ -3,33 +3,9 @@ import { mkdir, rename } from 'node:fs/promises';
 import { join } from 'node:path';
 import { DiagnosticError, diagnostic } from '../core/diagnostics.ts';
 import type { PlanVerb } from '../core/plan.ts';
-import { isSensitiveKey } from '../core/redaction.ts';
-import type { Playbook } from '../core/step.ts';
 import { openForReading, writeNewFile } from '../eventlog/safe-file.ts';
-import type { DataFiles } from '../playbook/files.ts';
+import type { PlanSource } from '../playbook/files.ts';
 import type { PlanResult, VerbOptions } from './ports.ts';
-
-/** What a stored plan's playbook is loaded from. */
-export interface PlanSource {
-  /** As given on the command line. */
-  readonly path: string;
-  readonly fullPath: string;
-  /** Null if it contains a secret. The playbook must then be given again. */
-  readonly text: string | null;
-  readonly sets: readonly string[];
-  /** The text of the `--workload` file. */
-  readonly workload: string | null;
-  /** The files of the playbook's `data`, once they have been read. */
-  readonly data?: DataFiles | undefined;
-  /** The plan's further playbooks, which share `sets` and `workload`. */
-  readonly others?: readonly PlaybookFile[] | undefined;
-}
-
-export type PlaybookFile = Pick<PlanSource, 'path' | 'fullPath' | 'text' | 'data'>;
-
-export function playbookFiles(source: PlanSource): readonly PlaybookFile[] {
-  return [source, ...(source.others ?? [])];
-}
 
 /** Nothing trusts a stored plan: `apply` always plans again and compares digests. */
 export interface StoredPlan extends PlanResult {
@@ -77,51 +53,16 @@ export async function loadPlan(folder: string, digest: string): Promise<StoredPl
 }
 
 function encode({ verb, options: given, source, savedAt, plan: shown, digestInput: input }: StoredPlan): object {
-  const encodeFile = ({ fullPath, ...rest }: PlaybookFile) => ({ ...rest, full_path: fullPath });
+  const { files, sets, workload } = source;
+  const [first, ...others] = files.map(({ fullPath, ...rest }) => ({ ...rest, full_path: fullPath }));
   return {
     verb,
     options: given,
-    source: { ...encodeFile(source), others: source.others?.map(encodeFile) },
+    source: { ...first, sets, workload, others: others.length === 0 ? undefined : others },
     saved_at: savedAt,
     plan: shown,
     digest_input: input,
   };
-}
-
-/** Drops all texts from the source if any of them may contain a secret. */
-export function storableSource(source: PlanSource, playbook: Playbook, tokens: ReadonlySet<string>): PlanSource {
-  const files = playbookFiles(source).flatMap(({ text, data = {} }) => [
-    text ?? '',
-    ...Object.values(data)
-      .flat()
-      .map((file) => file.text),
-  ]);
-  const whole = [...files, source.workload, ...source.sets].join('\n');
-  const token =
-    [...tokens].some((known) => whole.includes(known) || whole.includes(JSON.stringify(known).slice(1, -1))) ||
-    [...playbook.steps, ...(playbook.defaults ?? [])].some((item) => item.auth !== null && item.auth.token !== null);
-  const texts = [...files, source.workload ?? '', ...source.sets.map((set) => set.replace(/^.*?([^.[\]=]+)=/, '$1: '))];
-  return token || texts.some(spellsSecret)
-    ? {
-        ...source,
-        text: null,
-        sets: [],
-        workload: null,
-        data: undefined,
-        others: source.others?.map(({ path, fullPath }) => ({ path, fullPath, text: null })),
-      }
-    : source;
-}
-
-/** A YAML key whose value is not a template. */
-const MEMBER = /(?:^|[\s{,])["']?([A-Za-z_][\w-]*)["']?\s*:[ \t]*(?!["']?\{\{)[^\s,}#]/gm;
-/** These keys hold the name or location of a secret, not its value. */
-const NAMES_ONLY = /^credentials?$|_(?:env|file|name|id)$/;
-
-/** Searches the whole text, including steps that infra skips. */
-function spellsSecret(text: string): boolean {
-  for (const [, key = ''] of text.matchAll(MEMBER)) if (isSensitiveKey(key) && !NAMES_ONLY.test(key)) return true;
-  return false;
 }
 
 function planPath(folder: string, digest: string): string {

@@ -1,8 +1,8 @@
 import { realpath, stat } from 'node:fs/promises';
 import { basename, dirname, isAbsolute, join, resolve } from 'node:path';
 import { DiagnosticError, diagnostic } from '../core/diagnostics.ts';
-import { type DataFiles, type DataSource, isInside, MAX_BYTES, readPlaybookFile, type TextFile } from './files.ts';
-import { expandGlobs } from './globs.ts';
+import { type DataFiles, MAX_BYTES, type ParsedFile, readNonEmptyFile, type TextFile } from './files.ts';
+import { expandGlobs, isInside } from './globs.ts';
 import { isTemplate } from './template/compiler.ts';
 import type { Findings } from './yaml/findings.ts';
 import { readYaml } from './yaml/read.ts';
@@ -11,6 +11,8 @@ import { type Entry, type MapNode, mapNode, positionOf, type TreeNode } from './
 
 const ENDING = /\.(?:ya?ml|json)$/;
 const WILDCARD = /[*?]/;
+
+type DataSource = Pick<ParsedFile, 'fullPath' | 'data'> & { readonly allowedFolders: readonly string[] };
 
 /** Reads the files that a playbook names under `data`. */
 export class DataReader {
@@ -80,14 +82,16 @@ export class DataReader {
   /** `shownFolder` is the playbook's folder as the caller wrote it. Messages name files from there. */
   async #fetch(pattern: string, shownFolder: string): Promise<readonly TextFile[]> {
     const source = this.#source;
-    if ('stored' in source) return new Map(Object.entries(source.stored)).get(pattern) ?? [];
+    if (source.data !== undefined) return new Map(Object.entries(source.data)).get(pattern) ?? [];
     const files: TextFile[] = [];
-    for (const found of await findFiles(pattern, source.folder, source.allowedFolders)) {
-      const [full, path] = [resolve(source.folder, found), isAbsolute(found) ? found : join(shownFolder, found)];
+    for (const found of await findFiles(pattern, dirname(source.fullPath), source.allowedFolders)) {
+      const [full, path] = [
+        resolve(dirname(source.fullPath), found),
+        isAbsolute(found) ? found : join(shownFolder, found),
+      ];
       if (!ENDING.test(path))
         throw refusal(`${path} is not a .yaml, .yml or .json file.`, 'write a pattern such as data/*.yaml');
-      const file = await readPlaybookFile(full);
-      if (file.kind === 'unreadable') throw refusal(file.why.detail.replace(full, path), file.why.hint);
+      const file = await readNonEmptyFile(full, path);
       this.#bytes += file.bytes.length;
       if (this.#bytes > MAX_BYTES)
         throw refusal('The data files together are larger than 64 MiB.', 'split the playbook');

@@ -1,11 +1,18 @@
+// The texts of a run: read from disk, parsed, and stored with a plan unless they hold a secret.
+import { isAscii } from 'node:buffer';
 import { createReadStream, type Stats } from 'node:fs';
-import { readFile, stat } from 'node:fs/promises';
-import { isAbsolute, relative, sep } from 'node:path';
-import { type Diagnostic, diagnostic } from '../core/diagnostics.ts';
-import { decodeText, plainText } from '../core/text-encoding.ts';
-import type { Findings } from './yaml/findings.ts';
+import { readFile, realpath, stat } from 'node:fs/promises';
+import { resolve } from 'node:path';
+import { failure } from '../core/diagnostics.ts';
+import { containsSecret, isSensitiveKey } from '../core/redaction.ts';
+import type { Playbook } from '../core/step.ts';
+import { decodeText } from '../core/text-encoding.ts';
+import { sha256Hex } from '../core/value.ts';
+import { Findings } from './yaml/findings.ts';
+import { readYaml } from './yaml/read.ts';
 
 export const MAX_BYTES = 64 * 1024 * 1024;
+const TOO_LARGE = 'is larger than 64 MiB';
 
 export interface TextFile {
   readonly path: string;
@@ -15,77 +22,56 @@ export interface TextFile {
 /** The files of a playbook's `data`, by the path or pattern that named them. */
 export type DataFiles = Readonly<Record<string, readonly TextFile[]>>;
 
-/** Data files come from the playbook's folder and those of `--allow-path` (all absolute), or from a stored plan. */
-export type DataSource =
-  | { readonly folder: string; readonly allowedFolders: readonly string[] }
-  | { readonly stored: DataFiles };
-
-interface Unreadable {
-  readonly kind: 'unreadable';
-  readonly why: Diagnostic;
+export interface PlaybookFile {
+  /** As given on the command line. */
+  readonly path: string;
+  readonly fullPath: string;
+  /** Null if the source holds a secret. The playbook must then be given again. */
+  readonly text: string | null;
+  /** Set once the data files have been read. They are never read from disk again. */
+  readonly data?: DataFiles | undefined;
 }
 
-export type FileResult =
-  | { readonly kind: 'text'; readonly path: string; readonly bytes: Uint8Array; readonly text: string }
-  | Unreadable;
-
-/** Reads a playbook, a workload file or a configuration: text of at most 64 MiB. */
-export async function readPlaybookFile(path: string): Promise<FileResult> {
-  const result = await readTextFile(path);
-  return result.kind === 'text' && result.text.trim() === '' ? unreadable(path, 'is empty') : result;
+/** The playbooks of one plan, with the caller's changes to their workload. */
+export interface PlanSource {
+  readonly files: readonly PlaybookFile[];
+  /** Each `--set` as typed: `a.b=value`. */
+  readonly sets: readonly string[];
+  /** The text of the `--workload` file. */
+  readonly workload: string | null;
 }
 
-/** Like `readPlaybookFile`, but accepts an empty file. */
-export async function readTextFile(path: string): Promise<FileResult> {
-  try {
-    const info = await stat(path);
-    if (info.isDirectory()) return unreadable(path, 'is a folder');
-    if (!info.isFile() && !isShellPipe(path)) return unreadable(path, `is a ${kindOf(info)}, not a file`);
-    if (info.size > MAX_BYTES) return tooLarge(path);
-    const bytes = info.isFile() ? await readFile(path) : await readPipe(path);
-    return bytes === null ? tooLarge(path) : decoded(path, bytes);
-  } catch (error) {
-    return unreadable(path, reasonOf(error));
+/** A file that is given twice, under whatever path, counts once. */
+export async function readPlaybookFiles(cwd: string, paths: readonly string[]): Promise<readonly PlaybookFile[]> {
+  const files = new Map<string, PlaybookFile>();
+  for (const path of paths) {
+    const fullPath = resolve(cwd, path);
+    const key = paths.length === 1 ? fullPath : await realpath(fullPath).catch(() => fullPath);
+    if (!files.has(key)) files.set(key, { path, fullPath, text: (await readNonEmptyFile(fullPath, path)).text });
   }
+  return [...files.values()];
 }
 
-/** Pipes that the shell has opened: `<(...)` and /dev/stdin. Any other pipe may have no writer, and would block. */
-function isShellPipe(path: string): boolean {
-  return /^\/dev\/(stdin|fd\/\d+)$|^\/proc\/(self|\d+)\/fd\/\d+$/.test(path);
+export async function readNonEmptyFile(path: string, shownAs: string): ReturnType<typeof readTextFile> {
+  const file = await readTextFile(path, shownAs);
+  if (file.text.trim() === '') throw failure('FILE_UNREADABLE', `${shownAs} is empty.`);
+  return file;
 }
 
-function kindOf(info: Stats): string {
-  return info.isFIFO() ? 'named pipe' : info.isSocket() ? 'socket' : 'device';
+/** Throws DiagnosticError, which calls the file `shownAs`. */
+export async function readTextFile(path: string, shownAs = path): Promise<{ bytes: Buffer; text: string }> {
+  const bytes = await readBytes(path).catch(
+    ({ code = 'unknown reason' }: NodeJS.ErrnoException) => READ_ERRORS[code] ?? `could not be read (${code})`,
+  );
+  if (typeof bytes === 'string') throw failure('FILE_UNREADABLE', `${shownAs} ${bytes}.`);
+  // ASCII with Unix line ends needs no conversion.
+  if (isAscii(bytes) && !bytes.includes(0) && !bytes.includes('\r')) return { bytes, text: bytes.toString() };
+  const decoded = decodeText(bytes);
+  if (decoded.kind === 'text') return { bytes, text: decoded.text };
+  throw failure('FILE_UNREADABLE', `${shownAs} ${decoded.problem}.`, decoded.hint);
 }
 
-/** Null if the pipe delivers more than the size limit. */
-async function readPipe(path: string): Promise<Buffer | null> {
-  const chunks: Buffer[] = [];
-  let size = 0;
-  for await (const chunk of createReadStream(path) as AsyncIterable<Buffer>) {
-    size += chunk.length;
-    if (size > MAX_BYTES) return null;
-    chunks.push(chunk);
-  }
-  return Buffer.concat(chunks);
-}
-
-function tooLarge(path: string): Unreadable {
-  return unreadable(path, `is larger than ${MAX_BYTES / 1024 / 1024} MiB`);
-}
-
-function decoded(path: string, bytes: Uint8Array): FileResult {
-  const result = decodeText(bytes);
-  return result.kind === 'text'
-    ? { kind: 'text', path, bytes, text: result.text }
-    : unreadable(path, result.problem, result.hint);
-}
-
-function unreadable(path: string, reason: string, hint: string | null = null): Unreadable {
-  return { kind: 'unreadable', why: diagnostic('FILE_UNREADABLE', `${path} ${reason}.`, { hint }) };
-}
-
-const REASONS: Readonly<Record<string, string>> = {
+const READ_ERRORS: Readonly<Record<string, string>> = {
   ENOENT: 'does not exist',
   ENOTDIR: 'does not exist',
   EACCES: 'may not be read (permission denied)',
@@ -95,27 +81,71 @@ const REASONS: Readonly<Record<string, string>> = {
   ENAMETOOLONG: 'has a name that is too long',
 };
 
-function reasonOf(error: unknown): string {
-  const code = error instanceof Error && 'code' in error ? String(error.code) : '';
-  return REASONS[code] ?? `could not be read (${code === '' ? 'unknown reason' : code})`;
+/** Pipes that the shell has opened: `<(...)` and /dev/stdin. Any other pipe may have no writer, and would block. */
+const SHELL_PIPE = /^\/dev\/(stdin|fd\/\d+)$|^\/proc\/(self|\d+)\/fd\/\d+$/;
+
+/** The bytes, or the reason why they are not read. */
+async function readBytes(path: string): Promise<Buffer | string> {
+  const info = await stat(path);
+  if (info.isDirectory()) return 'is a folder';
+  if (info.isFile()) return info.size > MAX_BYTES ? TOO_LARGE : readFile(path);
+  if (!SHELL_PIPE.test(path)) return `is a ${specialKind(info)}, not a file`;
+  const chunks: Buffer[] = [];
+  const pipe = createReadStream(path);
+  for await (const chunk of pipe) {
+    if (pipe.bytesRead > MAX_BYTES) return TOO_LARGE;
+    chunks.push(chunk);
+  }
+  return Buffer.concat(chunks);
 }
 
-/** Decodes a playbook that is already in memory. Null: an error was reported. */
-export function textOf(content: string | Uint8Array, path: string, findings: Findings): string | null {
-  const size = typeof content === 'string' ? Buffer.byteLength(content) : content.length;
-  if (size > MAX_BYTES) return refuse(tooLarge(path), findings);
-  const result = typeof content === 'string' ? null : decoded(path, content);
-  if (result?.kind === 'unreadable') return refuse(result, findings);
-  const text = result?.text ?? plainText(String(content));
-  return text.trim() === '' ? refuse(unreadable(path, 'is empty'), findings) : text;
+function specialKind(info: Stats): string {
+  if (info.isFIFO()) return 'named pipe';
+  return info.isSocket() ? 'socket' : 'device';
 }
 
-function refuse(result: Unreadable, findings: Findings): null {
-  findings.push(result.why);
-  return null;
+/** A playbook as a YAML tree. If `tree` is null, the findings say why. */
+export type ParsedFile = ReturnType<typeof parseFile>;
+
+export function parseFile({ text: stored, ...file }: PlaybookFile) {
+  const text = stored ?? '';
+  const findings = new Findings();
+  // The text of a stored plan has not passed `readNonEmptyFile`.
+  if (Buffer.byteLength(text) > MAX_BYTES) findings.add('FILE_UNREADABLE', `${file.path} ${TOO_LARGE}.`, null);
+  else if (text.trim() === '') findings.add('FILE_UNREADABLE', `${file.path} is empty.`, null);
+  const tree = findings.failed ? null : readYaml(text, file.path, findings);
+  return { ...file, sha256: sha256Hex(text), tree, findings };
 }
 
-export function isInside(path: string, folder: string): boolean {
-  const way = relative(folder, path);
-  return way !== '' && way !== '..' && !way.startsWith(`..${sep}`) && !isAbsolute(way);
+export function mentions({ files, sets, workload }: PlanSource, word: string): boolean {
+  return [...files.map(({ text }) => text), workload, ...sets].some((text) => text?.includes(word));
+}
+
+/** False if `storableSource` has dropped the texts. */
+export function hasTexts({ files }: PlanSource): boolean {
+  return files[0]?.text !== null;
+}
+
+/** A YAML key whose value is not a template. */
+const MEMBER = /(?:^|[\s{,])["']?([A-Za-z_][\w-]*)["']?\s*:[ \t]*(?!["']?\{\{)[^\s,}#]/gm;
+/** These keys hold the name or location of a secret, not its value. */
+const NAMES_ONLY = /^credentials?$|_(?:env|file|name|id)$/;
+
+/** Drops all texts from the source if any of them may contain a secret, even in a step that infra skips. */
+export function storableSource(source: PlanSource, playbook: Playbook, tokens: ReadonlySet<string>): PlanSource {
+  const files = source.files.flatMap((file) => [file, ...Object.values(file.data ?? {}).flat()]);
+  const texts = [...files.map(({ text }) => text ?? ''), source.workload ?? ''];
+  const setsAsYaml = source.sets.map((set) => set.replace(/^.*?([^.[\]=]+)=/, '$1: '));
+  const isSecret =
+    containsSecret([...texts, ...source.sets].join('\n'), tokens) ||
+    [...playbook.steps, ...(playbook.defaults ?? [])].some(({ auth }) => auth !== null && auth.token !== null) ||
+    [...texts, ...setsAsYaml].some(hasSecretKey);
+  if (!isSecret) return source;
+  const withoutTexts = source.files.map(({ path, fullPath }) => ({ path, fullPath, text: null }));
+  return { files: withoutTexts, sets: [], workload: null };
+}
+
+function hasSecretKey(text: string): boolean {
+  for (const [, key = ''] of text.matchAll(MEMBER)) if (isSensitiveKey(key) && !NAMES_ONLY.test(key)) return true;
+  return false;
 }

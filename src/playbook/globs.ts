@@ -1,6 +1,6 @@
 import type { Stats } from 'node:fs';
 import { readdir } from 'node:fs/promises';
-import { join } from 'node:path';
+import { isAbsolute, join, relative, sep } from 'node:path';
 import { DiagnosticError, diagnostic } from '../core/diagnostics.ts';
 
 /** No repository of playbooks comes near this. */
@@ -77,4 +77,9 @@ function matches(pattern: string, name: string): boolean {
     reached = closed(next);
   }
   return reached.has(pattern.length);
+}
+
+export function isInside(path: string, folder: string): boolean {
+  const way = relative(folder, path);
+  return way !== '' && way !== '..' && !way.startsWith(`..${sep}`) && !isAbsolute(way);
 }

@@ -1,11 +1,11 @@
 import type { Diagnostic } from '../core/diagnostics.ts';
 import { type GuardSpec, NO_GUARD, type PartialPlaybook, type Playbook, type Step } from '../core/step.ts';
-import { type JsonObject, sha256Hex } from '../core/value.ts';
+import type { JsonObject } from '../core/value.ts';
 import type { Catalogues } from './actions.ts';
 import { StepBuilder, skippedStep } from './build.ts';
 import { defaultGuards, type ProjectDefaults, readDefaults } from './defaults.ts';
 import { type Envelope, readEnvelope } from './envelope.ts';
-import { type DataFiles, type DataSource, textOf } from './files.ts';
+import { type DataFiles, type ParsedFile, type PlanSource, parseFile } from './files.ts';
 import { decideFlow } from './flow.ts';
 import { InlineTokens, type TokenOf } from './inline-tokens.ts';
 import { type PlaybookContext, type SharedSteps, StepIndex, WorkflowEntry } from './instances.ts';
@@ -16,22 +16,21 @@ import { checkTargets } from './routes.ts';
 import { ParserNeeded, TemplateCompiler } from './template/compiler.ts';
 import { type VariableSources, Variables } from './variables.ts';
 import { readWorkflow, type WrittenStep } from './workflow.ts';
-import { readWorkload, type WorkloadOverrides } from './workload.ts';
-import { Findings } from './yaml/findings.ts';
-import { readYaml } from './yaml/read.ts';
+import { readWorkload } from './workload.ts';
+import type { Findings } from './yaml/findings.ts';
 
-export interface LoadRequest extends WorkloadOverrides {
-  /** As given on the command line. */
-  readonly path: string;
-  readonly text: string | Uint8Array;
-  readonly data: DataSource;
+export interface LoadSettings {
   readonly catalogues: Catalogues;
+  /** The absolute folders of `--allow-path`. */
+  readonly allowedFolders?: readonly string[];
+  /** The name of the `--workload` file in messages. */
+  readonly workloadPath?: string | null;
   /** The variables that the caller exposes. */
-  readonly env: JsonObject;
-  readonly project: ProjectDefaults | null;
-  readonly callerGuard: GuardSpec | null;
-  /** Null outside of `infra exec`. */
-  readonly executionId: number | null;
+  readonly env?: JsonObject;
+  readonly project?: ProjectDefaults | null;
+  readonly callerGuard?: GuardSpec | null;
+  /** Set only by `infra exec`. */
+  readonly executionId?: number | null;
   /** Finds the caller's tokens, so that a step that would send or record one is refused. */
   readonly tokenOf?: TokenOf;
 }
@@ -50,7 +49,7 @@ export interface LoadResult {
 
 /** A playbook before any template is rendered. */
 interface Parsed {
-  readonly request: LoadRequest;
+  readonly request: LoadSettings & ParsedFile;
   readonly findings: Findings;
   readonly envelope: Envelope;
   readonly written: readonly WrittenStep[];
@@ -58,21 +57,15 @@ interface Parsed {
   readonly files: DataFiles | undefined;
 }
 
-/** Turns a playbook's text into typed steps with positions, or reports all its errors at once. */
-export async function loadPlaybook(request: LoadRequest): Promise<LoadResult> {
-  const [result] = await loadPlaybooks([request]);
-  return result as LoadResult;
-}
-
 /** Loads the playbooks of one plan, which can refer to each other's steps. Results are in the order of the requests. */
-export async function loadPlaybooks(requests: readonly LoadRequest[]): Promise<readonly LoadResult[]> {
-  const attempts = requests.map((request) => ({ request, findings: new Findings() }));
+export async function loadPlaybooks(source: PlanSource, settings: LoadSettings): Promise<readonly LoadResult[]> {
+  const attempts = source.files.map(parseFile);
   const parsed: Parsed[] = [];
-  for (const { request, findings } of attempts) {
-    const one = await parse(request, findings);
+  for (const file of attempts) {
+    const one = await parse({ ...settings, ...file }, source);
     if (one !== null && hasOwnName(one, parsed)) parsed.push(one);
   }
-  if (parsed.length < requests.length)
+  if (parsed.length < attempts.length)
     return attempts.map(({ findings }) => ({ playbook: null, partial: null, diagnostics: findings.list() }));
   const compiler = new TemplateCompiler();
   try {
@@ -85,20 +78,23 @@ export async function loadPlaybooks(requests: readonly LoadRequest[]): Promise<r
   return render(parsed, compiler);
 }
 
-async function parse(request: LoadRequest, findings: Findings): Promise<Parsed | null> {
-  const text = textOf(request.text, request.path, findings);
-  const tree = text === null ? null : readYaml(text, request.path, findings);
+async function parse(request: Parsed['request'], source: PlanSource): Promise<Parsed | null> {
+  const { tree, findings } = request;
   const envelope = tree && readEnvelope(tree, findings);
   if (envelope === null) return null;
   if (envelope.defaults !== null) checkDefaultsKeys(envelope.defaults, findings);
   const written = readWorkflow(envelope.workflow, envelope.data !== null, findings);
   checkTargets(written, findings);
-  const workload = readWorkload(envelope.workload, request, findings);
+  const workloadFile =
+    source.workload === null ? null : { path: request.workloadPath ?? 'the workload file', text: source.workload };
+  const action = request.executionId == null ? 'apply' : null;
+  const workload = readWorkload(envelope.workload, { action, workloadFile, sets: source.sets }, findings);
   const before = findings.reports;
-  const reader = envelope.data && new (await import('./data-files.ts')).DataReader(request.data, findings);
+  const reader =
+    envelope.data && new (await import('./data-files.ts')).DataReader({ allowedFolders: [], ...request }, findings);
   const data = envelope.data && reader && (await reader.read(envelope.data));
   if (findings.reports > before) return null;
-  const sources = { origin: envelope.workflow.origin, workload, data, env: request.env };
+  const sources = { origin: envelope.workflow.origin, workload, data, env: request.env ?? {} };
   return { request, findings, envelope, written, sources, files: reader?.files };
 }
 
@@ -142,9 +138,9 @@ function openPlaybook(
     findings,
     variables: new Variables(parsed.sources, compiler),
     results: new StepIndex(envelope.name, shared),
-    executionId: request.executionId,
+    executionId: request.executionId ?? null,
     catalogues: request.catalogues,
-    env: request.env,
+    env: request.env ?? {},
     defaults: mergeDefaults(request.project?.defaults ?? null, envelope.defaults),
   };
   const entries = parsed.written.map(
@@ -152,7 +148,7 @@ function openPlaybook(
   );
   for (const entry of entries) context.results.add(entry);
   const before = findings.reports;
-  const guards = defaultGuards(envelope.defaults, request.project, request.callerGuard, findings);
+  const guards = defaultGuards(envelope.defaults, request.project ?? null, request.callerGuard ?? null, findings);
   return {
     ...parsed,
     context,
@@ -177,7 +173,7 @@ function finish(open: OpenPlaybook, order: Order, tokens: InlineTokens): LoadRes
   context.variables.hideTokens = (value) => tokens.hideIn(value);
   const common = { diagnostics: tokens.scrub(findings.list()), data: open.files, scope: context };
   if (findings.failed) return { ...common, playbook: null, partial: partialOf(built, open, tokens) };
-  const playbook = { path: request.path, name: envelope.name, sha256: sha256Hex(request.text), steps, ...defaults };
+  const playbook = { path: request.path, name: envelope.name, sha256: request.sha256, steps, ...defaults };
   return { ...common, playbook, partial: null };
 }
 

@@ -5,7 +5,7 @@ import { isUnknown, unknownOf, type Value, type ValueObject } from '../core/valu
 import type { Catalogues } from '../ownership/identity.ts';
 import { DEFAULT_OPTIONS } from '../plan/ports.ts';
 import { type Prepared, prepare } from '../plan/prepare.ts';
-import { loadPlaybook } from '../playbook/load.ts';
+import { loadPlaybooks } from '../playbook/load.ts';
 import { RESERVED_NAMES } from '../playbook/render.ts';
 import { type StepText, writePlaybook } from '../playbook/write-playbook.ts';
 import type { ImportResult } from './import.ts';
@@ -50,19 +50,9 @@ export async function importTerraform(request: TerraformImport): Promise<ImportR
 }
 
 async function check(text: string, catalogues: Catalogues): Promise<Prepared | readonly Diagnostic[]> {
-  const { playbook, diagnostics } = await loadPlaybook({
-    path: 'playbook',
-    text,
-    catalogues,
-    data: { stored: {} },
-    sets: [],
-    workloadFile: null,
-    action: 'apply',
-    env: {},
-    project: null,
-    callerGuard: null,
-    executionId: null,
-  });
+  const files = [{ path: 'playbook', fullPath: 'playbook', text, data: {} }];
+  const [loaded] = await loadPlaybooks({ files, sets: [], workload: null }, { catalogues });
+  const { playbook = null, diagnostics = [] } = loaded ?? {};
   try {
     return playbook === null ? diagnostics : prepare({ catalogues }, playbook, DEFAULT_OPTIONS, 'plan');
   } catch (error) {

@@ -4,7 +4,7 @@ import { styleOf } from '../../src/cli/host/host.ts';
 import { listenForInterrupts } from '../../src/cli/host/signals.ts';
 import { applyCommandFor } from '../../src/cli/output/next-command.ts';
 import { eventlogSource } from '../../src/cli/project/place.ts';
-import type { PlanSource } from '../../src/plan/plan-store.ts';
+import type { PlanSource } from '../../src/playbook/files.ts';
 import { fakeHost } from '../support/cli-host.ts';
 
 describe('durations', () => {
@@ -132,7 +132,7 @@ describe('the command that applies a plan', () => {
     yc: null,
     allowPaths: [],
   } as const;
-  const source = { path: '-p.yaml', fullPath: '/x/-p.yaml', text: 'text', sets: [], workload: null };
+  const source = { files: [{ path: '-p.yaml', fullPath: '/x/-p.yaml', text: 'text' }], sets: [], workload: null };
 
   const context = (change: Partial<PlanSource> = {}, file: string | null = null) => ({
     flags,
@@ -152,7 +152,9 @@ describe('the command that applies a plan', () => {
   });
 
   it('leaves values out where a token is among them', () => {
-    expect(applyCommandFor('apply', context({ text: null }), true)).toContain('--set a=...');
+    expect(
+      applyCommandFor('apply', context({ files: [{ path: '-p.yaml', fullPath: '/x/-p.yaml', text: null }] }), true),
+    ).toContain('--set a=...');
   });
 });
 

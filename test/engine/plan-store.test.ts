@@ -4,8 +4,9 @@ import { beforeEach, describe, expect, it } from 'vitest';
 import { planDigest } from '../../src/core/digest.ts';
 import { type Plan, summarize } from '../../src/core/plan.ts';
 import type { AuthSpec, Playbook } from '../../src/core/step.ts';
-import { loadPlan, type PlanSource, type StoredPlan, savePlan, storableSource } from '../../src/plan/plan-store.ts';
+import { loadPlan, type StoredPlan, savePlan } from '../../src/plan/plan-store.ts';
 import { DEFAULT_OPTIONS } from '../../src/plan/ports.ts';
+import { type PlanSource, storableSource } from '../../src/playbook/files.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 
 let folder = '';
@@ -31,13 +32,12 @@ const plan: Plan = {
   batches: [],
   diagnostics: [],
 };
-const source: PlanSource = {
-  path: 'p.yaml',
-  fullPath: '/x/p.yaml',
-  text: 'metadata: {}\n',
+const sourceWith = (text: string | null): PlanSource => ({
+  files: [{ path: 'p.yaml', fullPath: '/x/p.yaml', text }],
   sets: ['a=b'],
   workload: null,
-};
+});
+const source = sourceWith('metadata: {}\n');
 const stored: StoredPlan = {
   verb: 'plan',
   options: { ...DEFAULT_OPTIONS, stack: 'prod' },
@@ -113,20 +113,19 @@ describe('the source of a plan', () => {
 
   it('is kept where nothing in it is secret', () => {
     const text = 'auth: { type: bearer, token_env: INFRA_TOKEN, credential: admin }\nnext: "{{ workload.password }}"\n';
-    expect(storableSource({ ...source, text }, playbook(auth), new Set(['0123456789']))).toMatchObject({ text });
+    expect(storableSource(sourceWith(text), playbook(auth), new Set(['0123456789']))).toEqual(sourceWith(text));
   });
 
   it.each([
     ['a step with a token', source, { ...auth, token: 'abc' }],
-    ['a token in a step of another kind', { ...source, text: 'headers:\n  Authorization: Bearer abc\n' }, null],
-    ['a token in one line', { ...source, text: 'auth: {type: bearer, "token": abc}' }, null],
+    ['a token in a step of another kind', sourceWith('headers:\n  Authorization: Bearer abc\n'), null],
+    ['a token in one line', sourceWith('auth: {type: bearer, "token": abc}'), null],
     ['a password in the workload file', { ...source, workload: 'db_password: hunter2\n' }, null],
-    ['a token of the caller in a comment', { ...source, text: '# 0123456789\n' }, auth],
+    ['a token of the caller in a comment', sourceWith('# 0123456789\n'), auth],
     ['a secret in a --set', { ...source, sets: ['db.secret=hunter2'] }, null],
   ])('is left out with %s', (_name, given, used) => {
     expect(storableSource(given, playbook(used), new Set(['0123456789']))).toEqual({
-      ...given,
-      text: null,
+      ...sourceWith(null),
       sets: [],
       workload: null,
     });

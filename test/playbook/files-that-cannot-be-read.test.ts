@@ -5,7 +5,8 @@ import { createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { readPlaybookFile } from '../../src/playbook/files.ts';
+import { causeOf } from '../../src/core/diagnostics.ts';
+import { readNonEmptyFile, readTextFile } from '../../src/playbook/files.ts';
 
 let folder = '';
 beforeAll(async () => {
@@ -14,23 +15,22 @@ beforeAll(async () => {
 afterAll(() => rm(folder, { recursive: true, force: true }));
 
 async function reason(name: string): Promise<string> {
-  const result = await readPlaybookFile(join(folder, name));
-  if (result.kind === 'text') throw new Error('it was read');
-  expect(result.why.code).toBe('FILE_UNREADABLE');
-  return result.why.detail;
+  const why = await readNonEmptyFile(join(folder, name), name).then(() => expect.unreachable('it was read'), causeOf);
+  expect(why.code).toBe('FILE_UNREADABLE');
+  return why.detail;
 }
 
 describe('a file', () => {
   it('is read as UTF-8 without its byte order mark; its bytes stay as they are', async () => {
     await writeFile(join(folder, 'good.yaml'), '\uFEFFä: 1\n');
-    const result = await readPlaybookFile(join(folder, 'good.yaml'));
-    expect(result).toMatchObject({ kind: 'text', text: 'ä: 1\n' });
-    expect(result.kind === 'text' && result.bytes.length).toBe(9);
+    const result = await readTextFile(join(folder, 'good.yaml'));
+    expect(result).toMatchObject({ text: 'ä: 1\n' });
+    expect(result.bytes.length).toBe(9);
   });
 
   it('is read from UTF-16, as PowerShell writes it', async () => {
     await writeFile(join(folder, 'utf16.yaml'), '\uFEFFä: 1\r\n', 'utf16le');
-    expect(await readPlaybookFile(join(folder, 'utf16.yaml'))).toMatchObject({ kind: 'text', text: 'ä: 1\r\n' });
+    expect(await readTextFile(join(folder, 'utf16.yaml'))).toMatchObject({ text: 'ä: 1\r\n' });
   });
 
   it('that is missing, a folder, a circle of links, empty, binary, not UTF-8 or too large says so', async () => {
@@ -59,8 +59,7 @@ describe('a file', () => {
     expect(await reason('fifo')).toContain('is a named pipe, not a file');
     expect(await reason('sock')).toContain('is a socket, not a file');
     server.close();
-    for (const path of ['/dev/zero', '/dev/null'])
-      expect(await readPlaybookFile(path)).toMatchObject({ kind: 'unreadable', why: { code: 'FILE_UNREADABLE' } });
+    for (const path of ['/dev/zero', '/dev/null']) await expect(readTextFile(path)).rejects.toThrow('FILE_UNREADABLE');
   });
 
   it.skipIf(process.getuid?.() === 0)('that may not be read says so', async () => {

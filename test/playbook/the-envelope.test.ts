@@ -40,15 +40,12 @@ describe('the envelope', () => {
     ['# only a comment\n', 'YAML_INVALID: The file has no content'],
     ['just text', 'INVALID_VALUE: A playbook must be a mapping'],
     ['[]', 'INVALID_VALUE: A playbook must be a mapping, not a list'],
-    [new Uint8Array([0x61, 0, 0x62]), 'FILE_UNREADABLE: playbook.yaml is binary'],
-    [new Uint8Array([0x61, 0xff, 0xfe]), 'FILE_UNREADABLE: playbook.yaml is not UTF-8'],
   ])('is not %j', async (text, expected) => {
-    expect(await error(text as string)).toContain(expected);
+    expect(await error(text)).toContain(expected);
   });
 
-  it('may start with a byte order mark; the digest is of the bytes', async () => {
-    const bytes = new TextEncoder().encode(`\uFEFF${playbook(STEP)}`);
-    const { playbook: loaded } = await load('', { text: bytes });
+  it('may start with a byte order mark', async () => {
+    const { playbook: loaded } = await load(`\uFEFF${playbook(STEP)}`);
     expect(loaded?.steps).toHaveLength(1);
     expect(loaded?.sha256).toMatch(/^[0-9a-f]{64}$/);
   });

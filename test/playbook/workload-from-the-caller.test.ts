@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { Json } from '../../src/core/value.ts';
-import type { LoadRequest } from '../../src/playbook/load.ts';
+import type { LoadRequest } from '../support/load-request.ts';
 import { error, load, playbook, projectStep } from './support.ts';
 
 const WORKLOAD = '{ action: plan, a: { b: 1, c: [1, { d: x }] }, list: [x] }';
@@ -14,7 +14,7 @@ async function workload(changes: Partial<LoadRequest>): Promise<Json> {
 describe('the workload', () => {
   it("has the verb's action, unless a file or --set says otherwise, and its own under exec", async () => {
     expect(await workload({})).toMatchObject({ action: 'apply' });
-    expect(await workload({ action: null })).toMatchObject({ action: 'plan' });
+    expect(await workload({ executionId: 1 })).toMatchObject({ action: 'plan' });
     expect(await workload({ sets: ['action=plan'] })).toMatchObject({ action: 'plan' });
     expect(await workload({ workloadFile: { path: 'w.yaml', text: 'action: other\n' } })).toMatchObject({
       action: 'other',

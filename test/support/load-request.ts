@@ -1,24 +1,23 @@
-import type { LoadRequest } from '../../src/playbook/load.ts';
+import type { TextFile } from '../../src/playbook/files.ts';
+import { type LoadResult, type LoadSettings, loadPlaybooks } from '../../src/playbook/load.ts';
 
-/** What loading a playbook needs where nothing but its text and the catalogues matters. */
+/** One playbook in memory, with the settings to load it. */
+export interface LoadRequest extends LoadSettings, TextFile {
+  readonly sets?: readonly string[];
+  readonly workloadFile?: TextFile;
+}
+
 export function loadRequest(
   path: string,
   text: string,
   catalogues: LoadRequest['catalogues'],
   changes: Partial<LoadRequest> = {},
 ): LoadRequest {
-  return {
-    path,
-    text,
-    catalogues,
-    data: { stored: {} },
-    sets: [],
-    workloadFile: null,
-    action: 'apply',
-    env: {},
-    project: null,
-    callerGuard: null,
-    executionId: null,
-    ...changes,
-  };
+  return { path, text, catalogues, ...changes };
+}
+
+export async function loadPlaybook({ path, text, sets = [], workloadFile, ...settings }: LoadRequest) {
+  const source = { files: [{ path, fullPath: path, text, data: {} }], sets, workload: workloadFile?.text ?? null };
+  const [result] = await loadPlaybooks(source, { ...settings, workloadPath: workloadFile?.path ?? null });
+  return result as LoadResult;
 }

@@ -118,8 +118,8 @@ async function runGoogle(host: Host, { options }: Invocation, flags: OutputFlags
 
 async function readSeed<T>(host: Host, path: string | undefined, parseSeed: (value: unknown) => T): Promise<T | null> {
   if (path === undefined) return null;
-  const [{ parse }, file] = await Promise.all([import('yaml'), readTextFile(resolve(host.cwd, path))]);
-  if (file.kind === 'unreadable') throw new DiagnosticError([{ ...file.why, detail: `--seed ${file.why.detail}` }]);
+  const fullPath = resolve(host.cwd, path);
+  const [{ parse }, file] = await Promise.all([import('yaml'), readTextFile(fullPath, `--seed ${fullPath}`)]);
   try {
     return parseSeed(parse(file.text));
   } catch (error) {

@@ -1,8 +1,8 @@
 import { randomUUID } from 'node:crypto';
 import { chmod, realpath, rename, rm, stat, writeFile } from 'node:fs/promises';
 import { resolve } from 'node:path';
-import { DiagnosticError } from '../../core/diagnostics.ts';
-import { readPlaybookFile } from '../../playbook/files.ts';
+import { causeOf, DiagnosticError } from '../../core/diagnostics.ts';
+import { readNonEmptyFile } from '../../playbook/files.ts';
 import { formatPlaybook } from '../../playbook/format.ts';
 import { Findings } from '../../playbook/yaml/findings.ts';
 import { escapeText } from '../../views/text.ts';
@@ -42,11 +42,8 @@ export const fmtCommand: CommandModule = {
 
 /** Null if the file stays as it is. */
 async function changedText(fullPath: string, path: string, findings: Findings): Promise<string | null> {
-  const file = await readPlaybookFile(fullPath);
-  if (file.kind === 'unreadable') {
-    findings.push({ ...file.why, detail: file.why.detail.replace(fullPath, path) });
-    return null;
-  }
+  const file = await readNonEmptyFile(fullPath, path).catch((error: unknown) => findings.push(causeOf(error)));
+  if (!file) return null;
   const text = file.text.replaceAll('\r\n', '\n');
   const formatted = formatPlaybook(text, path, findings);
   // Formatting would turn a JSON file into YAML.

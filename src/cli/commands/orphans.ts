@@ -170,7 +170,7 @@ function refuseSeveralLogs(projects: readonly Project[], first: Project): void {
   if (other === undefined) return;
   throw failure(
     'USAGE',
-    `${first.source.path} and ${other.source.path} belong to different event logs.`,
+    `${first.playbook.path} and ${other.playbook.path} belong to different event logs.`,
     'give --eventlog or --config, or the playbooks of one folder',
   );
 }

@@ -1,7 +1,6 @@
 import { tmpdir } from 'node:os';
 import { dirname, resolve } from 'node:path';
 import { diagnostic } from '../../core/diagnostics.ts';
-import { playbookFiles } from '../../plan/plan-store.ts';
 import type { Program } from '../../providers/command-runner.ts';
 import { once } from '../../providers/kit/reading.ts';
 import type { InventoryProvider, LifecycleProvider, ProviderRequest } from '../../providers/lifecycle-provider.ts';
@@ -75,7 +74,7 @@ async function nothing(): Promise<void> {}
 
 /** The folders of the playbooks and of their infra.yaml. Anyone may have put a `yc` there. */
 function foldersOf({ project, further = [], place }: FamilyContext): readonly string[] {
-  const pathsOf = ({ source }: Pick<Project, 'source'>) => playbookFiles(source).map(({ fullPath }) => fullPath);
+  const pathsOf = ({ source }: Pick<Project, 'source'>) => source.files.map(({ fullPath }) => fullPath);
   const own = [...(project === null ? [] : pathsOf(project)), place.config.file];
   const others = further.flatMap((other) => [...pathsOf(other), other.config.file]);
   return [...new Set([...own, ...others].flatMap((file) => (file === null ? [] : [dirname(file)])))];
@@ -100,10 +99,10 @@ function partsOf(context: FamilyContext) {
 
 function placeOf({ call: { host, flags }, project }: FamilyContext): UserDataPlace {
   return {
-    folder: project === null ? null : dirname(project.source.fullPath),
+    folder: project?.source.files.map(({ fullPath }) => dirname(fullPath))[0] ?? null,
     folderOf: (address) => {
       const index = project?.playbook.parts?.findIndex(({ steps }) => steps.some((step) => step.address === address));
-      const file = project && playbookFiles(project.source)[index ?? 0];
+      const file = project?.source.files[index ?? 0];
       return file ? dirname(file.fullPath) : null;
     },
     allowed: flags.allowPaths.map((path) => resolve(host.cwd, path)),

@@ -1,7 +1,6 @@
 import { dirname, sep } from 'node:path';
 import { DiagnosticError } from '../../core/diagnostics.ts';
-import type { PlanSource } from '../../plan/plan-store.ts';
-import { playbookFiles } from '../../plan/plan-store.ts';
+import { hasTexts, type PlanSource } from '../../playbook/files.ts';
 import { shellCommand, shellQuote } from '../../views/shell.ts';
 import { COMMAND } from '../../views/text.ts';
 import type { WorkflowFlags } from '../workflow/flags.ts';
@@ -70,7 +69,7 @@ export function placeWords({ flags, host, project }: RunPlace, verb: string, has
   const playbook =
     project == null || hasOperand
       ? []
-      : [...pathWords(project.source), ...workloadWords(flags, project.source.text !== null)];
+      : [...pathWords(project.source), ...workloadWords(flags, hasTexts(project.source))];
   if (['plan', 'apply', 'adopt', 'destroy'].includes(verb)) {
     const allowEndpoints = [...new Set([...flags.allowEndpoints, ...originsOf([flags.endpoint])])];
     const stack = playbook.length === 0 ? [] : value('--stack', flags.stack);
@@ -112,7 +111,7 @@ export function applyCommandFor(
   { flags, project, host }: ApplyContext,
   saved: boolean,
 ): string {
-  const complete = project.source.text !== null;
+  const complete = hasTexts(project.source);
   // Only `apply` can run without a playbook.
   const found = verb === 'apply' && saved && complete && isFoundFrom(project.config.file, host.cwd);
   const words = found ? [] : playbookWords(flags, project.source, complete);
@@ -166,7 +165,7 @@ function workloadWords(flags: WorkflowFlags, complete: boolean): readonly string
 }
 
 export function pathWords(source: PlanSource): readonly string[] {
-  return playbookFiles(source).map(({ path }) => pathWord(path));
+  return source.files.map(({ path }) => pathWord(path));
 }
 
 export function pathWord(path: string): string {

@@ -1,67 +1,45 @@
-import { dirname, resolve } from 'node:path';
+import { resolve } from 'node:path';
 import { byPlace, DiagnosticError } from '../../core/diagnostics.ts';
 import { combinePlaybooks } from '../../core/step.ts';
-import type { PlanSource } from '../../plan/plan-store.ts';
-import { playbookFiles } from '../../plan/plan-store.ts';
-import type { VerbOptions } from '../../plan/ports.ts';
 import { partialErrors } from '../../plan/prepare.ts';
+import { mentions } from '../../playbook/files.ts';
 import type { TokenOf } from '../../playbook/inline-tokens.ts';
-import { type LoadRequest, loadPlaybooks } from '../../playbook/load.ts';
+import { type LoadSettings, loadPlaybooks } from '../../playbook/load.ts';
 import { CATALOGUES, loadAllCatalogues } from '../compose/catalogues.ts';
-import type { WorkflowCall } from '../workflow/types.ts';
-import type { Configuration } from './configuration.ts';
+import type { Project, WorkflowCall } from '../workflow/types.ts';
 
-/** Loads the source's playbooks as one. The returned source has their data files. Throws DiagnosticError with every error. */
-export async function load(
-  { host, flags, command }: WorkflowCall,
-  config: Configuration,
-  source: PlanSource,
-  options: VerbOptions,
-  tokenOf: TokenOf,
-) {
-  const isExec = command === 'exec';
-  const allowedFolders = flags.allowPaths.map((path) => resolve(host.cwd, path));
-  const files = playbookFiles(source);
-  const requests = files.map(
-    ({ path, fullPath, text, data }): LoadRequest => ({
-      path,
-      text: text ?? '',
-      data: data === undefined ? { folder: dirname(fullPath), allowedFolders } : { stored: data },
-      catalogues: CATALOGUES,
-      sets: source.sets,
-      workloadFile:
-        source.workload === null ? null : { path: flags.workload ?? 'the workload file', text: source.workload },
-      action: isExec ? null : 'apply',
-      env: config.env,
-      project: config.project,
-      callerGuard: options.guard,
-      executionId: isExec ? host.now() : null,
-      tokenOf,
-    }),
-  );
-  if ([...files.map(({ text }) => text), source.workload, ...source.sets].some((text) => text?.includes('yandex')))
-    await loadAllCatalogues();
-  let results = await loadPlaybooks(requests);
+export type ProjectInputs = Pick<Project, 'config' | 'source' | 'options'>;
+
+/** Loads the source's playbooks as one, and adds their data files to it. Throws DiagnosticError with every error. */
+export async function loadPlaybook(call: WorkflowCall, { config, source, options }: ProjectInputs, tokenOf: TokenOf) {
+  const { host, flags, command } = call;
+  const settings: LoadSettings = {
+    catalogues: CATALOGUES,
+    allowedFolders: flags.allowPaths.map((path) => resolve(host.cwd, path)),
+    workloadPath: flags.workload,
+    env: config.env,
+    project: config.project,
+    callerGuard: options.guard,
+    executionId: command === 'exec' ? host.now() : null,
+    tokenOf,
+  };
+  if (mentions(source, 'yandex')) await loadAllCatalogues();
+  let results = await loadPlaybooks(source, settings);
   // A template or a data file may have given the provider's name.
   if (results.some(({ diagnostics }) => diagnostics.some(({ code }) => code === 'PROVIDER_NOT_IMPLEMENTED'))) {
     await loadAllCatalogues();
-    results = await loadPlaybooks(requests);
+    results = await loadPlaybooks(source, settings);
   }
   // Every playbook reports the problems of infra.yaml's defaults.
-  const diagnostics = [
-    ...new Map(results.flatMap((result) => result.diagnostics).map((found) => [JSON.stringify(found), found])).values(),
-  ];
-  const [first, ...rest] = results;
-  if (first?.playbook != null && first.scope !== undefined && rest.every(({ playbook }) => playbook !== null)) {
-    const playbook = combinePlaybooks(
-      first.playbook,
-      rest.flatMap((result) => result.playbook ?? []),
-    );
-    const others = source.others?.map((file, index) => ({ ...file, data: rest[index]?.data }));
-    return { playbook, diagnostics, scope: first.scope, source: { ...source, data: first.data, others } };
+  const repeated = results.flatMap((result) => result.diagnostics);
+  const diagnostics = [...new Map(repeated.map((found) => [JSON.stringify(found), found])).values()];
+  const [first, ...others] = results.flatMap((result) => result.playbook ?? []);
+  const scope = results[0]?.scope;
+  if (first && scope && results.every(({ playbook }) => playbook !== null)) {
+    const files = source.files.map((file, index) => ({ ...file, data: results[index]?.data }));
+    return { playbook: combinePlaybooks(first, others), diagnostics, scope, source: { ...source, files } };
   }
-  const more = results.flatMap(({ partial }) =>
-    partial === null ? [] : partialErrors(CATALOGUES, partial, options, isExec ? 'exec' : 'plan'),
-  );
+  const verb = command === 'exec' ? 'exec' : 'plan';
+  const more = results.flatMap(({ partial }) => (partial ? partialErrors(CATALOGUES, partial, options, verb) : []));
   throw new DiagnosticError(byPlace([...diagnostics, ...more]));
 }

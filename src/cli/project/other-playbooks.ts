@@ -2,15 +2,14 @@ import { lstat } from 'node:fs/promises';
 import { dirname, join, relative, resolve } from 'node:path';
 import { type Diagnostic, diagnostic, diagnosticsOf, throwErrors } from '../../core/diagnostics.ts';
 import type { Playbook } from '../../core/step.ts';
-import { type PlanSource, playbookFiles } from '../../plan/plan-store.ts';
 import { linkAll } from '../../plan/prepare.ts';
+import { hasTexts, type PlaybookFile, readPlaybookFiles } from '../../playbook/files.ts';
 import { expandGlobs } from '../../playbook/globs.ts';
 import { CATALOGUES } from '../compose/catalogues.ts';
 import type { Project, WorkflowCall } from '../workflow/types.ts';
 import type { Configuration } from './configuration.ts';
 import { knownTokens } from './credentials.ts';
-import { load } from './load-playbook.ts';
-import { readPlaybookFiles } from './project.ts';
+import { loadPlaybook } from './load-playbook.ts';
 
 /** The files that `playbooks:` of infra.yaml names, relative to the current folder. */
 export async function configuredPaths(cwd: string, { file, playbooks }: Configuration): Promise<readonly string[]> {
@@ -44,21 +43,21 @@ export async function loadOtherPlaybooks(
 ): Promise<readonly Playbook[]> {
   const { cwd } = call.host;
   await refuseMissedPlaybooks(config);
-  const own = new Set(playbookFiles(source).map(({ fullPath }) => fullPath));
+  const own = new Set(source.files.map(({ fullPath }) => fullPath));
   const paths = (await configuredPaths(cwd, config)).filter((path) => !own.has(resolve(cwd, path)));
-  const files = await readPlaybookFiles(call.host, paths);
+  const files = await readPlaybookFiles(cwd, paths);
   const tokenOf = await knownTokens(call, config.credentials);
-  const loadFrom = async (from: PlanSource) => (await load(call, config, from, options, tokenOf)).playbook;
   // `--set` and `--workload` go to every playbook.
-  const { sets, workload } = source;
+  const loadTogether = async (together: readonly PlaybookFile[]) =>
+    (await loadPlaybook(call, { config, source: { ...source, files: together }, options }, tokenOf)).playbook;
   try {
-    const playbooks = await Promise.all(files.map((file) => loadFrom({ ...file, sets, workload })));
+    const playbooks = await Promise.all(files.map((file) => loadTogether([file])));
     for (const playbook of playbooks) requireComplete({ playbook, options });
     return playbooks;
   } catch (error) {
     if (!diagnosticsOf(error).some(mayNeedOtherPlaybook)) throw error;
-    const given = source.text === null ? await readPlaybookFiles(call.host, [...own]) : playbookFiles(source);
-    return [await loadFrom({ ...source, ...given[0], others: [...given.slice(1), ...files] })];
+    const given = hasTexts(source) ? source.files : await readPlaybookFiles(cwd, [...own]);
+    return [await loadTogether([...given, ...files])];
   }
 }
 

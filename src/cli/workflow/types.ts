@@ -1,7 +1,7 @@
 import type { Diagnostic } from '../../core/diagnostics.ts';
 import type { Playbook } from '../../core/step.ts';
-import type { PlanSource } from '../../plan/plan-store.ts';
 import type { EnginePorts, PlanRequest, VerbOptions } from '../../plan/ports.ts';
+import type { PlanSource } from '../../playbook/files.ts';
 import type { RenderContext } from '../../playbook/render.ts';
 import type { Invocation } from '../command.ts';
 import type { Host, SignalName } from '../host/host.ts';

@@ -1,7 +1,7 @@
 import { stat } from 'node:fs/promises';
 import { isAbsolute, join } from 'node:path';
 import * as z from 'zod/mini';
-import { type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
+import { type Diagnostic, diagnostic, diagnosticsOf } from '../../core/diagnostics.ts';
 import type { GuardSpec } from '../../core/step.ts';
 import type { JsonObject } from '../../core/value.ts';
 import { readTextFile } from '../files.ts';
@@ -84,8 +84,10 @@ export async function loadCallerConfig(request: CallerConfigRequest): Promise<Ca
     const unsafe = refuseUnsafe(path, info as { readonly uid: number; readonly mode: number }, request.uid);
     if (unsafe !== null) return { config: null, diagnostics: [unsafe] };
   }
-  const file = await readTextFile(path);
-  return file.kind === 'unreadable' ? { config: null, diagnostics: [file.why] } : parseCallerConfig(path, file.text);
+  return readTextFile(path).then(
+    ({ text }) => parseCallerConfig(path, text),
+    (error: unknown) => ({ config: null, diagnostics: diagnosticsOf(error) }),
+  );
 }
 
 const OTHERS_WRITE = 0o022;

@@ -2,9 +2,10 @@ import { realpath, stat } from 'node:fs/promises';
 import { dirname, join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import * as z from 'zod/mini';
-import { type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
+import { type Diagnostic, diagnostic, diagnosticsOf } from '../../core/diagnostics.ts';
 import type { ProjectDefaults } from '../defaults.ts';
-import { isInside, readTextFile } from '../files.ts';
+import { readTextFile } from '../files.ts';
+import { isInside } from '../globs.ts';
 import { type GuardLevel, readGuard } from '../guard.ts';
 import { checkDefaultsKeys } from '../keys.ts';
 import { readTime } from '../scalars.ts';
@@ -62,9 +63,10 @@ export async function loadProjectConfig(request: ProjectConfigRequest): Promise<
   if (path === null) return { config: null, diagnostics: [] };
   const foreign = named === null ? await refuseForeign(path, request) : null;
   if (foreign !== null) return { config: null, diagnostics: [foreign] };
-  const file = await readTextFile(path);
-  if (file.kind === 'unreadable') return { config: null, diagnostics: [file.why] };
-  return parseProjectConfig(path, file.text);
+  return readTextFile(path).then(
+    ({ text }) => parseProjectConfig(path, text),
+    (error: unknown) => ({ config: null, diagnostics: diagnosticsOf(error) }),
+  );
 }
 
 function startOf({ cwd, playbook }: ProjectConfigRequest): string {

@@ -12,7 +12,6 @@ import {
 } from '../../../src/emulator/google/server.ts';
 import { openJsonlLog } from '../../../src/eventlog/jsonl-file.ts';
 import { DEFAULT_OPTIONS, type EnginePorts, type RunSettings, type VerbOptions } from '../../../src/plan/ports.ts';
-import { loadPlaybook } from '../../../src/playbook/load.ts';
 import { googleCatalogue } from '../../../src/providers/google/catalogue.ts';
 import { createGoogleProvider } from '../../../src/providers/google/provider.ts';
 import { createGoogleReader } from '../../../src/providers/google/reader.ts';
@@ -23,7 +22,7 @@ import type { InventoryProvider } from '../../../src/providers/lifecycle-provide
 import { applyPlaybook } from '../../../src/verbs/apply.ts';
 import { type ImportResult, runImport } from '../../../src/verbs/import.ts';
 import { planPlaybook } from '../../../src/verbs/plan.ts';
-import { loadRequest } from '../../support/load-request.ts';
+import { loadPlaybook, loadRequest } from '../../support/load-request.ts';
 
 export const ORG = 'organizations/123456789012';
 export const ACCOUNT = 'billingAccounts/0A1B2C-3D4E5F-6A7B8C';

@@ -1,11 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import type { DraftedScope, DraftRequest } from '../../../src/core/inventory.ts';
-import { loadPlaybook } from '../../../src/playbook/load.ts';
 import { CommandResult, type CommandRunner } from '../../../src/providers/command-runner.ts';
 import { yandexCatalogue } from '../../../src/providers/yandex/catalogue.ts';
 import { createYandexReader } from '../../../src/providers/yandex/provider.ts';
 import { runImport } from '../../../src/verbs/import.ts';
-import { loadRequest } from '../../support/load-request.ts';
+import { loadPlaybook, loadRequest } from '../../support/load-request.ts';
 import { FOLDER, IMAGE, linked, said, ZONE } from './support/steps.ts';
 
 const SETTINGS = { folderId: FOLDER, commandTimeout: 45, mutationTimeout: 300, inventoryLimit: 10_000 };

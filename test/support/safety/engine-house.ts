@@ -19,7 +19,6 @@ import {
   type PlanResult,
   type RunSettings,
 } from '../../../src/plan/ports.ts';
-import { loadPlaybook } from '../../../src/playbook/load.ts';
 import { googleCatalogue } from '../../../src/providers/google/catalogue.ts';
 import { createGoogleProvider } from '../../../src/providers/google/provider.ts';
 import { fixedToken } from '../../../src/providers/google/transport/auth.ts';
@@ -29,7 +28,7 @@ import type { Timing } from '../../../src/providers/google/transport/timing.ts';
 import type { OpenedProvider } from '../../../src/providers/lifecycle-provider.ts';
 import { applyPlaybook } from '../../../src/verbs/apply.ts';
 import { planPlaybook } from '../../../src/verbs/plan.ts';
-import { loadRequest } from '../load-request.ts';
+import { loadPlaybook, loadRequest } from '../load-request.ts';
 import { FOUNDATION_SEED, foundationPlaybook } from './foundation.ts';
 
 /** Only a name: the client is given the emulator's own address. */

@@ -1,10 +1,9 @@
 import { readFile } from 'node:fs/promises';
 import type { Playbook } from '../../../../src/core/step.ts';
-import { loadPlaybook } from '../../../../src/playbook/load.ts';
 import type { ProviderPool } from '../../../../src/providers/lifecycle-provider.ts';
 import { yandexCatalogue } from '../../../../src/providers/yandex/catalogue.ts';
 import { House, type Providers } from '../../../support/in-memory/house.ts';
-import { loadRequest } from '../../../support/load-request.ts';
+import { loadPlaybook, loadRequest } from '../../../support/load-request.ts';
 import type { Cloud } from './cloud.ts';
 import { GATEWAY, said } from './steps.ts';
 

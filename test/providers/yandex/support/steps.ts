@@ -3,9 +3,8 @@ import type { Diagnostic } from '../../../../src/core/diagnostics.ts';
 import type { Declaration, LinkResult } from '../../../../src/core/resource.ts';
 import { DEFAULT_POLL, type Step } from '../../../../src/core/step.ts';
 import type { ValueObject } from '../../../../src/core/value.ts';
-import { loadPlaybook } from '../../../../src/playbook/load.ts';
 import { yandexCatalogue } from '../../../../src/providers/yandex/catalogue.ts';
-import { loadRequest } from '../../../support/load-request.ts';
+import { loadPlaybook, loadRequest } from '../../../support/load-request.ts';
 
 export const FOLDER = 'b1gexamplefolder0001';
 export const IMAGE = 'fd8example0000000000';
