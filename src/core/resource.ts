@@ -16,6 +16,8 @@ export interface ActionSpec extends ResultSources {
   readonly converge: string;
   /** Left out: views take the noun from the action's name. */
   readonly words?: Words;
+  /** As in the traits of its resource type. */
+  readonly isGrant?: boolean | undefined;
   /** Every spelling that `input` accepts. */
   readonly inputKeys: readonly string[];
   /** The inputs that `expandInput` reads. */
@@ -163,6 +165,8 @@ export interface ResourceTraits {
   readonly isContainer: boolean;
   /** It is deleted with its container. */
   readonly endsWithContainer: boolean;
+  /** It gives someone access. The provider reads the policy as part of every write. */
+  readonly isGrant?: boolean;
 }
 
 /** A part of a URN that has two spellings, such as a project's id and its number. */

@@ -45,6 +45,7 @@ function actionsOf(definition: Kind): readonly (readonly [string, GoogleAction])
       service: definition.service,
       resourceType: definition.type,
       converge: action.converge,
+      isGrant: isResource(definition) ? definition.traits?.isGrant : undefined,
       ...(action.generic === undefined ? {} : { generic: action.generic }),
       words: action.words ?? { noun: definition.noun, ...(action.kind === 'read' ? {} : definition.words) },
       inputKeys: action.expand === undefined ? keys : [...new Set([...keys, ...action.expand.keys])],

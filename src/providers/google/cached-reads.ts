@@ -1,9 +1,8 @@
 import { setImmediate } from 'node:timers/promises';
 import { diagnostic } from '../../core/diagnostics.ts';
-import { isJsonObject, type Json, type JsonObject, textAt } from '../../core/value.ts';
+import { isJsonObject, type Json, type JsonObject, objectOf, textAt } from '../../core/value.ts';
 import { once } from '../kit/reading.ts';
 import { nameSegments, segment } from './define-resource.ts';
-import { objectOf } from './inputs.ts';
 import { stateOf } from './observing.ts';
 import { policyRead } from './policy-requests.ts';
 import type { Answer, Reads } from './reads.ts';

@@ -1,4 +1,3 @@
-import { isGrant } from '../../core/facts.ts';
 import type { Owned } from '../../core/fold.ts';
 import type {
   Declaration,
@@ -11,7 +10,15 @@ import type {
 } from '../../core/resource.ts';
 import { baseUrlOf, cloudUrl } from '../../core/services.ts';
 import type { EndpointSpec } from '../../core/step.ts';
-import { displayObject, isJsonObject, isMap, type Json, type Value, type ValueObject } from '../../core/value.ts';
+import {
+  displayObject,
+  isJsonObject,
+  isMap,
+  type Json,
+  objectOf,
+  type Value,
+  type ValueObject,
+} from '../../core/value.ts';
 import type { FormatRule } from '../kit/inputs.ts';
 import {
   ACTIONS,
@@ -28,7 +35,6 @@ import { BINDING_URN } from './grants.ts';
 import { checkGuardOffline, placesOf } from './guard.ts';
 import { displayPath } from './hierarchy/folder-path.ts';
 import { PROJECT_URN, projectIdOf, projectIn, type UrnsOf } from './hierarchy/urns.ts';
-import { objectOf } from './inputs.ts';
 import { link } from './link/link.ts';
 import { type Named, usageIndex } from './link/name-order.ts';
 import { removableMemberProblem } from './members.ts';
@@ -78,7 +84,7 @@ export const googleCatalogue: ProviderCatalogue = {
     if (declaration.action.generic !== undefined) return kind?.order.name?.(desired) ?? null;
     return kind?.traits?.isContainer ? (kind.policyOf?.(displayObject(desired), null) ?? null) : null;
   },
-  readsBeforeWrite: ({ action }) => isGrant(action),
+  readsBeforeWrite: ({ action }) => action.isGrant === true,
   checkGuard: checkGuardOffline,
   batchLimit: (declaration, change) => resourceOf(declaration)?.batchLimit?.(change) ?? Number.POSITIVE_INFINITY,
   requests: (context, step) =>

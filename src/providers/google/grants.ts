@@ -8,6 +8,7 @@ import {
   isUnknown,
   type Json,
   type JsonObject,
+  objectOf,
   sha256Hex,
   textAt,
   type Value,
@@ -18,7 +19,7 @@ import { ReadFailed } from '../kit/reading.ts';
 import type { Foreign, Permissions } from './define-resource.ts';
 import { projectUrn } from './hierarchy/urns.ts';
 import { type Grant, grantKey, isDowngraded, type PlacedGrant, policyDowngraded } from './iam-policy.ts';
-import { objectOf, refuseWildcards } from './inputs.ts';
+import { refuseWildcards } from './inputs.ts';
 import { given, type Listed, type ListedStep, type Omission, type Survey } from './inventory/listing.ts';
 import {
   hasMemberWildcard,

@@ -1,12 +1,4 @@
-import {
-  isJsonObject,
-  isMap,
-  isUnknown,
-  type JsonObject,
-  textAt,
-  type Value,
-  type ValueObject,
-} from '../../core/value.ts';
+import { isMap, isUnknown, textAt, type Value, type ValueObject } from '../../core/value.ts';
 import {
   booleanField,
   formatProblem,
@@ -183,9 +175,4 @@ export function present(values: Readonly<Record<string, Value | undefined>>): Va
     if (value !== undefined) there[key] = value;
   }
   return there;
-}
-
-/** A JSON object, or an empty one for anything else. */
-export function objectOf(value: unknown): JsonObject {
-  return isJsonObject(value) ? value : {};
 }

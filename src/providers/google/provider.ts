@@ -1,4 +1,5 @@
 import { diagnostic } from '../../core/diagnostics.ts';
+import { append } from '../../core/graph.ts';
 import { textAt } from '../../core/value.ts';
 import { ALL_CAPABILITIES } from '../kit/reading.ts';
 import type {
@@ -11,7 +12,6 @@ import type {
 import { kindOf } from './actions.ts';
 import { openReads } from './cached-reads.ts';
 import type { Writer, Writing } from './define-resource.ts';
-import { append } from './link/edges.ts';
 import { openGoogleSession } from './session.ts';
 import type { GoogleClient } from './transport/client.ts';
 import { SYSTEM_TIMING, type Timing } from './transport/timing.ts';

@@ -1,5 +1,4 @@
 import type { Diagnostic } from '../../core/diagnostics.ts';
-import { isGrant } from '../../core/facts.ts';
 import { type OwnershipModel, urnsByResourceId } from '../../core/fold.ts';
 import type { UncoveredGrant } from '../../core/reports.ts';
 import { isJsonObject, type JsonObject, textAt } from '../../core/value.ts';
@@ -76,7 +75,8 @@ function scopesOf({ owned }: OwnershipModel, urnsOf: UrnsOf): readonly string[] 
 
 function coveredGrants({ owned }: OwnershipModel, urnsOf: UrnsOf): ReadonlySet<string> {
   const keys = [...owned.values()].flatMap(({ provider, resourceType, lastDesired }) => {
-    if (provider !== 'google' || !isGrant({ resourceType }) || !isJsonObject(lastDesired)) return [];
+    if (provider !== 'google' || !definitionOf(resourceType, '')?.traits?.isGrant || !isJsonObject(lastDesired))
+      return [];
     const condition = lastDesired['condition'];
     const grant = {
       role: textAt(lastDesired, 'role'),

@@ -1,6 +1,5 @@
 import { REDACTED } from '../../../core/redaction.ts';
-import { canonicalJson, isJsonObject, type Json, type JsonObject } from '../../../core/value.ts';
-import { objectOf } from '../inputs.ts';
+import { canonicalJson, isJsonObject, type Json, type JsonObject, objectOf } from '../../../core/value.ts';
 import type { Field } from './field.ts';
 import { relativeName } from './names.ts';
 

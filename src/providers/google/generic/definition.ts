@@ -9,6 +9,7 @@ import {
   isUnknown,
   type JsonObject,
   mapAt,
+  objectOf,
   omit,
   textAt,
   type Value,
@@ -18,7 +19,6 @@ import type { InputField } from '../../kit/inputs.ts';
 import type { WriteOperation, WriteResult } from '../../lifecycle-provider.ts';
 import type { ActionDefinition, ApiRequest, ResourceDefinition } from '../define-resource.ts';
 import { projectUrn } from '../hierarchy/urns.ts';
-import { objectOf } from '../inputs.ts';
 import type { Answer, Reads } from '../reads.ts';
 import { ApiKind, type Collection, kindNames, mayOmitName } from './collections.ts';
 import { Field } from './field.ts';

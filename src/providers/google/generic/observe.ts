@@ -1,9 +1,17 @@
 import { type Diagnostic, diagnostic } from '../../../core/diagnostics.ts';
 import { REDACTED } from '../../../core/redaction.ts';
 import type { Observation, PresentObservation } from '../../../core/resource.ts';
-import { displayObject, isJsonObject, isKnown, type Json, type JsonObject, omit, textAt } from '../../../core/value.ts';
+import {
+  displayObject,
+  isJsonObject,
+  isKnown,
+  type Json,
+  type JsonObject,
+  objectOf,
+  omit,
+  textAt,
+} from '../../../core/value.ts';
 import type { Target } from '../../lifecycle-provider.ts';
-import { objectOf } from '../inputs.ts';
 import { ABSENT, found, invisible, isGoing, isInsidePending, placeUnknown, unreadable } from '../observing.ts';
 import type { Answer, Reads } from '../reads.ts';
 import { Comparison, listOf } from './compare.ts';

@@ -1,6 +1,5 @@
 import { diagnostic } from '../../../core/diagnostics.ts';
-import { isJsonObject, type JsonObject, textAt } from '../../../core/value.ts';
-import { objectOf } from '../inputs.ts';
+import { isJsonObject, type JsonObject, objectOf, textAt } from '../../../core/value.ts';
 import type { Reads } from '../reads.ts';
 import type { ApiFailure } from '../transport/client.ts';
 import { bareFailure, failureOfOperationError } from '../transport/failures.ts';

@@ -1,6 +1,5 @@
-import { displayObject, isJsonObject, type Json, type JsonObject, scalarText } from '../../../core/value.ts';
+import { displayObject, isJsonObject, type Json, type JsonObject, objectOf, scalarText } from '../../../core/value.ts';
 import type { ApiRequest } from '../define-resource.ts';
-import { objectOf } from '../inputs.ts';
 import { isUnspecified, listOf } from './compare.ts';
 import type { Field } from './field.ts';
 import { encodeName, fill, hostOf } from './names.ts';

@@ -3,12 +3,12 @@ import {
   displayObject,
   isKnown,
   type JsonObject,
+  objectOf,
   scalarText,
   sha256Hex,
   textAt,
   type ValueObject,
 } from '../../../core/value.ts';
-import { objectOf } from '../inputs.ts';
 import type { ApiKind, Collection } from './collections.ts';
 import { Field } from './field.ts';
 import { idsIn, projectOf, relativeName } from './names.ts';

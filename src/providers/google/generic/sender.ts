@@ -1,9 +1,8 @@
 import { type Diagnostic, diagnostic } from '../../../core/diagnostics.ts';
 import { REDACTED } from '../../../core/redaction.ts';
-import { isJsonObject, type Json, type JsonObject, sha256Hex } from '../../../core/value.ts';
+import { isJsonObject, type Json, type JsonObject, objectOf, sha256Hex } from '../../../core/value.ts';
 import type { WriteOperation } from '../../lifecycle-provider.ts';
 import type { ApiRequest, Writing } from '../define-resource.ts';
-import { objectOf } from '../inputs.ts';
 import { looksWithin } from '../observing.ts';
 import type { ApiFailure } from '../transport/client.ts';
 import type { OperationReader } from '../transport/operations.ts';

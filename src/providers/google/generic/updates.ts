@@ -1,6 +1,5 @@
 import { REDACTED } from '../../../core/redaction.ts';
-import { isJsonObject, type Json, type JsonObject, jsonEquals } from '../../../core/value.ts';
-import { objectOf } from '../inputs.ts';
+import { isJsonObject, type Json, type JsonObject, jsonEquals, objectOf } from '../../../core/value.ts';
 import { listOf, membersOf } from './compare.ts';
 import type { Field } from './field.ts';
 import {

@@ -1,11 +1,10 @@
 import { type Diagnostic, diagnostic } from '../../../core/diagnostics.ts';
 import { REDACTED } from '../../../core/redaction.ts';
 import type { PresentObservation } from '../../../core/resource.ts';
-import { displayObject, type JsonObject, jsonEquals } from '../../../core/value.ts';
+import { displayObject, type JsonObject, jsonEquals, objectOf } from '../../../core/value.ts';
 import { about } from '../../kit/linking.ts';
 import type { WriteOperation, WriteResult } from '../../lifecycle-provider.ts';
 import type { Writing } from '../define-resource.ts';
-import { objectOf } from '../inputs.ts';
 import { LOOKS_MS, looksWithin } from '../observing.ts';
 import type { Reads } from '../reads.ts';
 import type { ApiFailure } from '../transport/client.ts';

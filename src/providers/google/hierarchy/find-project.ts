@@ -1,9 +1,8 @@
 import { type Diagnostic, diagnostic } from '../../../core/diagnostics.ts';
 import type { Observation } from '../../../core/resource.ts';
-import { type JsonObject, textAt } from '../../../core/value.ts';
+import { type JsonObject, objectOf, textAt } from '../../../core/value.ts';
 import type { Target, WriteOperation, WriteResult } from '../../lifecycle-provider.ts';
 import type { Refusal } from '../define-resource.ts';
-import { objectOf } from '../inputs.ts';
 import {
   ABSENT,
   etagOf,

@@ -1,5 +1,5 @@
 import { UNKNOWN_STATUS } from '../../../core/inventory.ts';
-import { isJsonObject, type Json, type JsonObject, jsonEquals, omit, textAt } from '../../../core/value.ts';
+import { isJsonObject, type Json, type JsonObject, jsonEquals, objectOf, omit, textAt } from '../../../core/value.ts';
 import { GENERIC_KINDS } from '../actions.ts';
 import { mayOmitName } from '../generic/collections.ts';
 import type { GenericDefinition } from '../generic/definition.ts';
@@ -9,7 +9,6 @@ import { filtered } from '../generic/requests.ts';
 import { Resource } from '../generic/resource.ts';
 import { grantsIn, listedGrants } from '../grants.ts';
 import { idOf } from '../hierarchy/urns.ts';
-import { objectOf } from '../inputs.ts';
 import { hasPolicy, policyResource } from '../policy-requests.ts';
 import type { Found, GenericFinder } from './generic-finder.ts';
 import {

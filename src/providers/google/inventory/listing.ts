@@ -1,7 +1,6 @@
 import type { ProviderResource, StepDraft } from '../../../core/inventory.ts';
-import type { JsonObject } from '../../../core/value.ts';
+import { type JsonObject, objectOf } from '../../../core/value.ts';
 import { ReadFailed } from '../../kit/reading.ts';
-import { objectOf } from '../inputs.ts';
 import type { Answer, Reads } from '../reads.ts';
 import type { ScopeNames } from './names.ts';
 

@@ -5,6 +5,7 @@ import {
   type JsonObject,
   jsonEquals,
   listAt,
+  objectOf,
   omit,
   textAt,
   type Value,
@@ -16,7 +17,7 @@ import { type ApiRequest, type Declared, type ResourceDefinition, resultShape } 
 import { onResource, policyPermissions, policyProject } from '../grants.ts';
 import { displayPath } from '../hierarchy/folder-path.ts';
 import type { PolicyEdit } from '../iam-policy.ts';
-import { objectOf, present, treeField } from '../inputs.ts';
+import { present, treeField } from '../inputs.ts';
 import { given, type Listed, mapSome, type Survey } from '../inventory/listing.ts';
 import { normalizeMember, removableMemberProblem } from '../members.ts';
 import { ABSENT, found, isInsidePending, knownPlace, placeUnknown, unreadable } from '../observing.ts';

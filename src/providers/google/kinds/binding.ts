@@ -133,6 +133,13 @@ export function defineBinding(place: BindingPlace): ResourceDefinition {
     places: ({ resource }) => ({ resource }),
     policyOf: (desired) => textAt(desired, 'resource'),
     policyEdit,
+    traits: {
+      protectedByDefault: false,
+      takesContents: false,
+      isContainer: false,
+      endsWithContainer: true,
+      isGrant: true,
+    },
     fields: { resource: 'identity', role: 'identity', member: 'identity', condition: 'identity' },
     ...(place.placeKey === undefined ? {} : { placeKey: place.placeKey }),
     actions: [

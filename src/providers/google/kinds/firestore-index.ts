@@ -1,7 +1,6 @@
-import { type Json, jsonEquals } from '../../../core/value.ts';
+import { type Json, jsonEquals, objectOf } from '../../../core/value.ts';
 import { listOf } from '../generic/compare.ts';
 import { refine } from '../generic/refine.ts';
-import { objectOf } from '../inputs.ts';
 
 /** Google adds the document's name to the fields of an index. */
 const withoutName = (fields: Json | undefined) =>

@@ -1,7 +1,7 @@
 import { diffFields } from '../../../core/diff.ts';
 import type { ChangeContext, FieldRule, Placed } from '../../../core/resource.ts';
 import { sameAsInput } from '../../../core/result-shape.ts';
-import { display, type JsonObject, textAt } from '../../../core/value.ts';
+import { display, type JsonObject, objectOf, textAt } from '../../../core/value.ts';
 import { textField } from '../../kit/inputs.ts';
 import {
   type ApiRequest,
@@ -15,7 +15,7 @@ import { FOLDER_RETENTION_DAYS, findFolder } from '../hierarchy/find-folder.ts';
 import { onFolderRefused } from '../hierarchy/folder-clash.ts';
 import { displayPath } from '../hierarchy/folder-path.ts';
 import { FOLDER_URN, folderTail, folderUrn, inParent } from '../hierarchy/urns.ts';
-import { objectOf, parentField, present, refuseWildcards, treeField, undeleteField, wasField } from '../inputs.ts';
+import { parentField, present, refuseWildcards, treeField, undeleteField, wasField } from '../inputs.ts';
 import type { Listed, ListedStep, Omission, Survey } from '../inventory/listing.ts';
 import { stateOf } from '../observing.ts';
 import { listAnswer } from '../reads.ts';

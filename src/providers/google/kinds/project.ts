@@ -1,7 +1,7 @@
 import { diffFields, droppedKeys } from '../../../core/diff.ts';
 import type { ChangeContext, FieldRule } from '../../../core/resource.ts';
 import { sameAsInput } from '../../../core/result-shape.ts';
-import { display, type JsonObject, textAt } from '../../../core/value.ts';
+import { display, type JsonObject, objectOf, textAt } from '../../../core/value.ts';
 import { booleanField, textField } from '../../kit/inputs.ts';
 import { type ApiRequest, type Foreign, type ResourceDefinition, resultShape, segment } from '../define-resource.ts';
 import { findProject, onProjectRefused, PROJECT_RETENTION_DAYS } from '../hierarchy/find-project.ts';
@@ -9,7 +9,6 @@ import { inParent, projectUrn, PROJECT_URN as URN } from '../hierarchy/urns.ts';
 import {
   labelsField,
   newProjectIdField,
-  objectOf,
   parentField,
   present,
   projectIdField,

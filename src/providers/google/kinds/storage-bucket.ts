@@ -1,6 +1,5 @@
-import { type Json, textAt } from '../../../core/value.ts';
+import { type Json, objectOf, textAt } from '../../../core/value.ts';
 import { ignoreCase, refine } from '../generic/refine.ts';
-import { objectOf } from '../inputs.ts';
 
 export const refinement = refine('storage.buckets', {
   example: {

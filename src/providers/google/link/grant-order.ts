@@ -1,5 +1,6 @@
+import { append } from '../../../core/graph.ts';
 import type { Draft } from './drafts.ts';
-import { append, type Edges } from './edges.ts';
+import type { Edges } from './edges.ts';
 import { declaredTree, type Places } from './places.ts';
 
 export interface Surroundings {

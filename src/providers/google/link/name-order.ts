@@ -1,5 +1,6 @@
+import { append } from '../../../core/graph.ts';
 import type { Draft } from './drafts.ts';
-import { append, type Edges } from './edges.ts';
+import type { Edges } from './edges.ts';
 
 /** A step, or an owned resource with its cloud id. */
 export type Named = Pick<Draft, 'resource' | 'desired'> & { readonly resourceId?: string | null };

@@ -1,7 +1,8 @@
+import { append } from '../../../core/graph.ts';
 import { isMap, textAt } from '../../../core/value.ts';
 import type { Stage } from '../define-resource.ts';
 import type { Draft } from './drafts.ts';
-import { append, Edges } from './edges.ts';
+import { Edges } from './edges.ts';
 import { orderGrants } from './grant-order.ts';
 import { orderByNames } from './name-order.ts';
 import { isFolder, type Places } from './places.ts';

@@ -1,5 +1,5 @@
+import { append } from '../../../core/graph.ts';
 import type { Json } from '../../../core/value.ts';
-import { append } from '../link/edges.ts';
 import { type Instance, memberAt, objectsIn, type TerraformDocument, textsIn } from './document.ts';
 
 // A plan's `configuration` has the references of each expression, but neither its text nor any `locals`.

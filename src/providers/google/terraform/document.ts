@@ -1,7 +1,6 @@
 import { DiagnosticError, diagnostic } from '../../../core/diagnostics.ts';
 import { REDACTED } from '../../../core/redaction.ts';
-import { isJsonObject, type Json, type JsonObject, textAt } from '../../../core/value.ts';
-import { objectOf } from '../inputs.ts';
+import { isJsonObject, type Json, type JsonObject, objectOf, textAt } from '../../../core/value.ts';
 
 // Reads the output of `terraform show -json`.
 

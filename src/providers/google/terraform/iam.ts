@@ -1,7 +1,7 @@
+import { append } from '../../../core/graph.ts';
 import { canonicalJson, type JsonObject } from '../../../core/value.ts';
 import { grantProblems } from '../grants.ts';
 import { placeOf } from '../kinds/binding.ts';
-import { append } from '../link/edges.ts';
 import { normalizeMember } from '../members.ts';
 import { policyResource } from '../policy-requests.ts';
 import {

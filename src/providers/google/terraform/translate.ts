@@ -1,5 +1,5 @@
+import { append } from '../../../core/graph.ts';
 import type { Translation, TranslationStep, Translator } from '../../../core/inventory.ts';
-import { append } from '../link/edges.ts';
 import { type Attribute, Attributes, LATE, Untranslatable, WHY } from './attributes.ts';
 import { Configuration, type Target } from './configuration.ts';
 import { type Instance, readDocument, type TerraformDocument } from './document.ts';

@@ -1,9 +1,8 @@
 import { REDACTED } from '../../../../src/core/redaction.ts';
-import { isJsonObject, type Json, type JsonObject, omit } from '../../../../src/core/value.ts';
+import { isJsonObject, type Json, type JsonObject, objectOf, omit } from '../../../../src/core/value.ts';
 import { GENERIC_KINDS } from '../../../../src/providers/google/actions.ts';
 import type { Collection } from '../../../../src/providers/google/generic/collections.ts';
 import { Field } from '../../../../src/providers/google/generic/field.ts';
-import { objectOf } from '../../../../src/providers/google/inputs.ts';
 import type { ApiCall, ApiResult, GoogleClient } from '../../../../src/providers/google/transport/client.ts';
 import { bareFailure } from '../../../../src/providers/google/transport/failures.ts';
 import type { Exchange, Sample } from '../../../support/recorded.ts';
