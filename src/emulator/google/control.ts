@@ -1,9 +1,9 @@
+import type { Json, JsonObject } from '../json.ts';
+import { isList, isObject, stringAt } from '../json.ts';
 import type { Faults } from './faults.ts';
 import type { EmulatorKnobs, EmulatorSeed, Fault } from './options.ts';
 import type { RequestLog } from './request-log.ts';
 import { type Answer, jsonAnswer, notFoundPage } from './wire/http.ts';
-import type { Json, JsonObject } from './wire/json.ts';
-import { isList, isObject, stringAt } from './wire/json.ts';
 import { applySeed } from './world/seed.ts';
 import type { World } from './world/world.ts';
 

@@ -1,3 +1,4 @@
+import { isObject, type Json, type JsonObject } from '../json.ts';
 import { authenticate, checkQuotaProject } from './authentication.ts';
 import { billingAccountRoutes } from './billing/accounts.ts';
 import { billingLinkRoutes } from './billing/project-links.ts';
@@ -15,7 +16,6 @@ import { parsePath } from './store/request.ts';
 import { serveStored, serviceOfHost, serviceOfPath } from './store/serve.ts';
 import { badRequest, invalidArgument, UnknownUrl } from './wire/errors.ts';
 import { applyFields } from './wire/field-mask.ts';
-import { isObject, type Json, type JsonObject } from './wire/json.ts';
 import { decodeQuery, parameter, type Query } from './wire/query-parameters.ts';
 import { camelCase, decodeMessage } from './wire/request-decoder.ts';
 import { type ApiService, type Call, Router } from './wire/route.ts';

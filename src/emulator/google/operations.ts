@@ -1,6 +1,6 @@
+import type { Json, JsonObject } from '../json.ts';
 import type { RpcStatus } from './options.ts';
 import { ApiError, invalidArgument } from './wire/errors.ts';
-import type { Json, JsonObject } from './wire/json.ts';
 import { type ApiService, type Call, param, type Route } from './wire/route.ts';
 import type { Operation } from './world/state.ts';
 import type { World } from './world/world.ts';

@@ -1,5 +1,6 @@
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
 import type { Socket } from 'node:net';
+import type { Json } from '../json.ts';
 import { CONTROL_PREFIX, type ControlTargets, control } from './control.ts';
 import { dispatch } from './dispatch.ts';
 import { type DueFaults, Faults, type MainAction } from './faults.ts';
@@ -7,7 +8,6 @@ import type { EmulatorKnobs, EmulatorSeed, Fault, Principal, RecordedRequest, Rp
 import { RequestLog } from './request-log.ts';
 import { ApiError, UnknownUrl } from './wire/errors.ts';
 import { type Answer, htmlAnswer, jsonAnswer, notFoundPage, readBody, send, sendTruncated } from './wire/http.ts';
-import type { Json } from './wire/json.ts';
 import { parameter, parseQuery, type Query } from './wire/query-parameters.ts';
 import { StoredWorld } from './world/stored-world.ts';
 import { World } from './world/world.ts';

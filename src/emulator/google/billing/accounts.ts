@@ -1,6 +1,6 @@
+import { type Json, stringAt } from '../../json.ts';
 import { holds, requirePermission } from '../access.ts';
 import { invalidArgument } from '../wire/errors.ts';
-import { type Json, stringAt } from '../wire/json.ts';
 import { compareText, page } from '../wire/paging.ts';
 import { PAGING, parameter } from '../wire/query-parameters.ts';
 import { message } from '../wire/request-decoder.ts';

@@ -1,5 +1,5 @@
+import type { Json } from '../../json.ts';
 import { invalidArgument } from '../wire/errors.ts';
-import type { Json } from '../wire/json.ts';
 import { page } from '../wire/paging.ts';
 import { parameter } from '../wire/query-parameters.ts';
 import { type Call, pageSizeOf } from '../wire/route.ts';

@@ -1,6 +1,6 @@
+import { type Json, type JsonObject, stringAt } from '../../json.ts';
 import { requirePermission } from '../access.ts';
 import { lockedAmong, startOperation, statusJson } from '../operations.ts';
-import { type Json, type JsonObject, stringAt } from '../wire/json.ts';
 import { parameter } from '../wire/query-parameters.ts';
 import type { Call } from '../wire/route.ts';
 import type { Folder } from '../world/state.ts';

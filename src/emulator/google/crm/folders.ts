@@ -1,5 +1,5 @@
+import { type Json, type JsonObject, numberAt, stringAt } from '../../json.ts';
 import { denied, holds, isHidden, requirePermission } from '../access.ts';
-import { type Json, type JsonObject, numberAt, stringAt } from '../wire/json.ts';
 import { compareText } from '../wire/paging.ts';
 import { parameter } from '../wire/query-parameters.ts';
 import { type Call, param } from '../wire/route.ts';

@@ -1,6 +1,6 @@
+import type { JsonObject } from '../../json.ts';
 import type { RpcStatus } from '../options.ts';
 import { type ApiError, precondition, preconditionFailure } from '../wire/errors.ts';
-import type { JsonObject } from '../wire/json.ts';
 import type { Folder } from '../world/state.ts';
 import type { World } from '../world/world.ts';
 

@@ -1,6 +1,6 @@
+import { type Json, stringAt, stringsAt } from '../../json.ts';
 import { denied, requireProject } from '../access.ts';
 import { ApiError, fieldIssue, invalidArgument } from '../wire/errors.ts';
-import { type Json, stringAt, stringsAt } from '../wire/json.ts';
 import { compareText } from '../wire/paging.ts';
 import { PAGING, parameter } from '../wire/query-parameters.ts';
 import { list, message } from '../wire/request-decoder.ts';

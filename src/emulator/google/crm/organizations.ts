@@ -1,5 +1,5 @@
+import { type Json, numberAt, stringAt } from '../../json.ts';
 import { holds, requirePermission } from '../access.ts';
-import { type Json, numberAt, stringAt } from '../wire/json.ts';
 import { compareText } from '../wire/paging.ts';
 import { PAGING, parameter } from '../wire/query-parameters.ts';
 import { message } from '../wire/request-decoder.ts';

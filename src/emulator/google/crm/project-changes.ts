@@ -1,8 +1,8 @@
+import { type Json, type JsonObject, stringAt, stringMapAt } from '../../json.ts';
 import { denied, exists, holds, requirePermission, requireProject } from '../access.ts';
 import { startOperation } from '../operations.ts';
 import type { RpcStatus } from '../options.ts';
 import { ApiError, fieldIssue, help, precondition, preconditionFailure } from '../wire/errors.ts';
-import { type Json, type JsonObject, stringAt, stringMapAt } from '../wire/json.ts';
 import { parameter } from '../wire/query-parameters.ts';
 import { type Call, param } from '../wire/route.ts';
 import type { Project } from '../world/state.ts';

@@ -1,7 +1,7 @@
+import { type Json, type JsonObject, objectAt, stringAt, stringMapAt } from '../../json.ts';
 import { requireProject } from '../access.ts';
 import { startOperation } from '../operations.ts';
 import { invalidArgument, precondition } from '../wire/errors.ts';
-import { type Json, type JsonObject, objectAt, stringAt, stringMapAt } from '../wire/json.ts';
 import { PAGING, parameter } from '../wire/query-parameters.ts';
 import { message } from '../wire/request-decoder.ts';
 import { type Call, param, type Route } from '../wire/route.ts';

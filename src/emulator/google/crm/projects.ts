@@ -1,6 +1,6 @@
+import type { Json, JsonObject } from '../../json.ts';
 import { holds, isHidden, requirePermission, requireProject } from '../access.ts';
 import { invalidArgument } from '../wire/errors.ts';
-import type { Json, JsonObject } from '../wire/json.ts';
 import { compareText } from '../wire/paging.ts';
 import { parameter } from '../wire/query-parameters.ts';
 import { type Call, param } from '../wire/route.ts';

@@ -1,5 +1,5 @@
+import { stringAt } from '../../json.ts';
 import { ApiError, fieldIssue, invalidArgument } from '../wire/errors.ts';
-import { stringAt } from '../wire/json.ts';
 import type { Call } from '../wire/route.ts';
 
 const RESTRICTED_WORDS = ['google', 'ssl', 'null', 'undefined'];

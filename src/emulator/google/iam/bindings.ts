@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
+import { type JsonObject, objectAt, objectsAt, stringAt, stringsAt } from '../../json.ts';
 import type { EmulatorKnobs } from '../options.ts';
 import { invalidArgument } from '../wire/errors.ts';
-import { type JsonObject, objectAt, objectsAt, stringAt, stringsAt } from '../wire/json.ts';
 import { compareText } from '../wire/paging.ts';
 import type { Binding } from '../world/state.ts';
 import { acceptMember } from './members.ts';

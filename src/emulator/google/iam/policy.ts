@@ -1,5 +1,5 @@
+import { type Json, type JsonObject, numberAt, objectsAt, stringAt } from '../../json.ts';
 import { ApiError, invalidArgument } from '../wire/errors.ts';
-import { type Json, type JsonObject, numberAt, objectsAt, stringAt } from '../wire/json.ts';
 import type { StoredPolicy } from '../world/state.ts';
 import type { World } from '../world/world.ts';
 import { acceptBindings, hideCondition } from './bindings.ts';

@@ -1,6 +1,6 @@
+import { type Json, numberAt, objectAt, stringAt, stringsAt } from '../../json.ts';
 import { denied, exists, holds, isHidden, requirePermission, requireProject } from '../access.ts';
 import { invalidArgument, precondition } from '../wire/errors.ts';
-import { type Json, numberAt, objectAt, stringAt, stringsAt } from '../wire/json.ts';
 import { parameter } from '../wire/query-parameters.ts';
 import { list, type MessageShape, message } from '../wire/request-decoder.ts';
 import { type ApiService, type Call, param, type Route } from '../wire/route.ts';

@@ -1,7 +1,7 @@
+import { booleanAt, type Json, type JsonObject, stringAt, stringsAt } from '../../json.ts';
 import { holds } from '../access.ts';
 import { lockedAmong, startOperation } from '../operations.ts';
 import { invalidArgument, precondition } from '../wire/errors.ts';
-import { booleanAt, type Json, type JsonObject, stringAt, stringsAt } from '../wire/json.ts';
 import { compareText } from '../wire/paging.ts';
 import { list, message } from '../wire/request-decoder.ts';
 import { type Call, param, type Route } from '../wire/route.ts';

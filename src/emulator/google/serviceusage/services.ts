@@ -1,6 +1,6 @@
+import type { Json, JsonObject } from '../../json.ts';
 import { holds } from '../access.ts';
 import { type ApiError, errorInfo, invalidArgument } from '../wire/errors.ts';
-import type { Json, JsonObject } from '../wire/json.ts';
 import { compareText, page } from '../wire/paging.ts';
 import { PAGING, parameter } from '../wire/query-parameters.ts';
 import { type Call, pageSizeOf, param, type Route } from '../wire/route.ts';

@@ -1,5 +1,5 @@
+import { type Json, type JsonObject, objectAt, objectsAt, stringAt, stringsAt } from '../../json.ts';
 import { ApiError, invalidArgument, precondition } from '../wire/errors.ts';
-import { type Json, type JsonObject, objectAt, objectsAt, stringAt, stringsAt } from '../wire/json.ts';
 import { answerWrite, linkTo } from './operations.ts';
 import { type Habits, type Host, type StoreRequest, store, stored, storedBelow } from './request.ts';
 import { checkGuard, read } from './resources.ts';

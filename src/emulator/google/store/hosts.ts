@@ -1,5 +1,5 @@
+import { type JsonObject, objectAt, stringAt } from '../../json.ts';
 import { ApiError } from '../wire/errors.ts';
-import { type JsonObject, objectAt, stringAt } from '../wire/json.ts';
 import { COMPUTE } from './compute.ts';
 import {
   escapeId,

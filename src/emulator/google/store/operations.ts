@@ -1,6 +1,6 @@
+import type { Json, JsonObject } from '../../json.ts';
 import { advance, keepOperation, operationJson } from '../operations.ts';
 import { ApiError } from '../wire/errors.ts';
-import type { Json, JsonObject } from '../wire/json.ts';
 import type { Operation } from '../world/state.ts';
 import type { StoreRequest } from './request.ts';
 

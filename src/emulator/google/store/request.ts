@@ -1,6 +1,6 @@
+import type { Json, JsonObject } from '../../json.ts';
 import type { Principal, RpcStatus } from '../options.ts';
 import { ApiError, invalidArgument } from '../wire/errors.ts';
-import type { Json, JsonObject } from '../wire/json.ts';
 import type { World } from '../world/world.ts';
 
 /** How one collection departs from plain HTTP. A host's habits hold for all its collections. */

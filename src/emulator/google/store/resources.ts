@@ -1,5 +1,5 @@
+import { isList, isObject, type Json, type JsonObject, objectAt, stringAt } from '../../json.ts';
 import { ApiError, invalidArgument, precondition } from '../wire/errors.ts';
-import { isList, isObject, type Json, type JsonObject, objectAt, stringAt } from '../wire/json.ts';
 import { compareText, page } from '../wire/paging.ts';
 import { camelCase } from '../wire/request-decoder.ts';
 import { answerWrite } from './operations.ts';

@@ -1,8 +1,8 @@
+import { type Json, objectAt, stringAt } from '../../json.ts';
 import { exists, holds } from '../access.ts';
 import { serviceDisabled } from '../authentication.ts';
 import { readPolicy, writePolicy } from '../iam/policy.ts';
 import { ApiError } from '../wire/errors.ts';
-import { type Json, objectAt, stringAt } from '../wire/json.ts';
 import { HOSTS } from './hosts.ts';
 import { pollOperation } from './operations.ts';
 import { keyOf, notEmulated, ownerNumber, type ResourcePath, type StoreRequest, withNumber } from './request.ts';

@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto';
-import type { Json, JsonObject } from './json.ts';
+import type { Json, JsonObject } from '../../json.ts';
 
 const HTTP_STATUS = {
   INVALID_ARGUMENT: 400,

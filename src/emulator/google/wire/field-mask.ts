@@ -1,5 +1,5 @@
+import { isList, isObject, type Json } from '../../json.ts';
 import { invalidArgument } from './errors.ts';
-import { isList, isObject, type Json } from './json.ts';
 
 /** A partial response (`fields=services(name,state),nextPageToken`): member name to the mask below it. */
 type Mask = Map<string, Mask>;

@@ -1,5 +1,5 @@
 import type { IncomingMessage, ServerResponse } from 'node:http';
-import type { Json } from './json.ts';
+import type { Json } from '../../json.ts';
 
 const LARGEST_BODY = 10 * 1024 * 1024;
 

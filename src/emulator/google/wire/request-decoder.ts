@@ -1,5 +1,5 @@
+import { isList, isObject, type Json, type JsonObject } from '../../json.ts';
 import { ApiError, badRequest } from './errors.ts';
-import { isList, isObject, type Json, type JsonObject } from './json.ts';
 
 /** What a request message accepts, in proto3 JSON terms. */
 export type Shape = 'string' | 'bool' | 'int32' | 'bytes' | 'stringMap' | 'ignored' | MessageShape | ListShape;

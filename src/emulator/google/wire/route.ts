@@ -1,7 +1,7 @@
+import type { Json, JsonObject } from '../../json.ts';
 import type { Principal, RpcStatus } from '../options.ts';
 import type { World } from '../world/world.ts';
 import { invalidArgument } from './errors.ts';
-import type { Json, JsonObject } from './json.ts';
 import type { ParameterTypes, Query } from './query-parameters.ts';
 import type { MessageShape } from './request-decoder.ts';
 

@@ -1,3 +1,4 @@
+import { isObject, objectAt, objectsAt, stringAt, stringsAt } from '../../json.ts';
 import type {
   BillingAccountSeed,
   EmulatorSeed,
@@ -6,7 +7,6 @@ import type {
   PolicySeed,
   ProjectSeed,
 } from '../options.ts';
-import { isObject, objectAt, objectsAt, stringAt, stringsAt } from '../wire/json.ts';
 import type { Binding } from './state.ts';
 import type { World } from './world.ts';
 

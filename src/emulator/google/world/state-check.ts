@@ -1,4 +1,4 @@
-import { isObject } from '../wire/json.ts';
+import { isObject } from '../../json.ts';
 import type { WorldState } from './state.ts';
 
 type Check = (value: unknown) => boolean;

@@ -1,19 +1,9 @@
 import { randomUUID } from 'node:crypto';
-import {
-  closeSync,
-  constants,
-  fstatSync,
-  openSync,
-  readFileSync,
-  readSync,
-  renameSync,
-  rmSync,
-  writeFileSync,
-} from 'node:fs';
+import { closeSync, constants, fstatSync, openSync, readFileSync, readSync, writeFileSync } from 'node:fs';
+import { errorCode, replaceFile, withLock } from '../../files.ts';
 import { type Changes, emptyState, type WorldState } from './state.ts';
 import { isState } from './state-check.ts';
 import { StateFileError } from './state-file-error.ts';
-import { withLock } from './state-lock.ts';
 
 /** `same`: the file has not changed since this process last read or wrote it. */
 export type Kept =
@@ -44,7 +34,12 @@ export class StateFile {
 
   /** Runs the function while no other process changes the file. */
   locked<T>(run: () => T): T {
-    return withLock(`${this.path}.lock`, run);
+    const lock = `${this.path}.lock`;
+    try {
+      return withLock(lock, (message) => new StateFileError('unwritable', lock, message), run);
+    } catch (error) {
+      throw errorCode(error) === undefined ? error : StateFileError.from('unwritable', lock, error);
+    }
   }
 
   read(): Kept {
@@ -96,12 +91,9 @@ export class StateFile {
   }
 
   private rewrite(state: WorldState): void {
-    const temporary = `${this.path}.${process.pid}.tmp`;
     const beginning = `{"revision":"${randomUUID()}",`;
     const bytes = Buffer.from(beginning + JSON.stringify(state).slice(1));
-    rmSync(temporary, { force: true });
-    writeFileSync(temporary, bytes, { mode: 0o600, flag: 'wx' });
-    renameSync(temporary, this.path);
+    replaceFile(this.path, bytes);
     this.known = { beginning, snapshotSize: bytes.length, size: bytes.length };
     this.hasAppended = false;
   }
@@ -121,7 +113,7 @@ function openNoFollow(path: string): number | undefined {
   try {
     return openSync(path, constants.O_RDONLY | constants.O_NOFOLLOW | constants.O_NONBLOCK);
   } catch (error) {
-    const code = error instanceof Error && 'code' in error ? error.code : undefined;
+    const code = errorCode(error);
     if (code === 'ENOENT') return undefined;
     if (code === 'ELOOP')
       throw new StateFileError('link', path, `${path} is a symbolic link, which the emulator doesn't follow`);

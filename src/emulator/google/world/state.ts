@@ -1,5 +1,5 @@
+import type { Json, JsonObject } from '../../json.ts';
 import type { LifecycleState, RpcStatus } from '../options.ts';
-import type { Json, JsonObject } from '../wire/json.ts';
 
 /** Everything the emulator remembers; plain JSON, because a state file carries it between processes. */
 export interface WorldState {

@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
+import type { JsonObject } from '../../json.ts';
 import type { EmulatorKnobs } from '../options.ts';
-import type { JsonObject } from '../wire/json.ts';
 import { type Changes, emptyState, type Folder, type Project, type Table, type WorldState } from './state.ts';
 import { TableIndex } from './table-index.ts';
 

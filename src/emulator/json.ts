@@ -1,4 +1,4 @@
-/** JSON as the emulator reads and writes it; an undefined member is left out on the wire. */
+/** JSON as the emulators read and write it; an undefined member is left out on the wire. */
 export type Json = null | boolean | number | string | readonly Json[] | JsonObject;
 export interface JsonObject {
   readonly [key: string]: Json | undefined;
