@@ -1,9 +1,10 @@
 import { type Diagnostic, diagnostic, faultOf, isError, onePerCause } from '../core/diagnostics.ts';
-import { type DigestEntry, type DigestInput, planDigest } from '../core/digest.ts';
 import type { Difference } from '../core/events.ts';
 import { closureOf, groupBy, reversed } from '../core/graph.ts';
+import type { DigestEntry, DigestInput } from '../core/plan.ts';
 import {
   canonicalJson,
+  digestOf,
   display,
   isJsonObject,
   isKnown,
@@ -35,7 +36,7 @@ export function checkConfirmation(
   const undecided = runs.filter(isUndecided).map(whyUndecided);
   if (undecided.length > 0) return refused(onePerCause(undecided));
 
-  const then = reviewed !== null && planDigest(reviewed.digestInput) === confirm ? reviewed.digestInput : null;
+  const then = reviewed !== null && digestOf(reviewed.digestInput) === confirm ? reviewed.digestInput : null;
   const differences = then === null ? [] : unexplainedDifferences(then.steps, now, begun, options);
   const frame = ({ verb, target, stacks }: DigestInput) => [verb, target, stacks];
   if (then !== null && begun.size > 0 && differences.length === 0 && jsonEquals(frame(then), frame(now.digestInput)))

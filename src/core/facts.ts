@@ -39,8 +39,3 @@ export interface ProviderFact {
   readonly renamed_to?: string;
   readonly renamed_from?: string;
 }
-
-/** Facts call an IAM grant a binding. */
-export function isGrant({ resourceType }: { readonly resourceType: string }): boolean {
-  return resourceType === 'binding';
-}

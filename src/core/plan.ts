@@ -196,3 +196,18 @@ export function summarizeOutcomes(steps: readonly AppliedStep[]): Readonly<Recor
   for (const step of steps) counts[step.outcome] += 1;
   return counts;
 }
+
+/** The parts of a step that need a new review if they change. */
+export interface DigestEntry {
+  readonly address: string;
+  readonly [key: string]: unknown;
+}
+
+export interface DigestInput {
+  /** plan and apply share one verb, `apply`. */
+  readonly verb: string;
+  readonly target: string;
+  readonly stacks: readonly string[];
+  /** In topological order, ties by address. */
+  readonly steps: readonly DigestEntry[];
+}

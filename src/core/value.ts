@@ -46,6 +46,21 @@ export function sha256Hex(data: string | Uint8Array): string {
   return createHash('sha256').update(data).digest('hex');
 }
 
+/** The digest that a user confirms: of a plan, of one step under `exec`, or of a `forget`. */
+export function digestOf(reviewed: object): string {
+  return sha256Hex(canonicalJson({ v: 1, ...reviewed }));
+}
+
+/** Calls `make` once for each key. */
+export function once<T, Key = string>(make: (key: Key) => T): (key: Key) => T {
+  const known = new Map<Key, T>();
+  return (key) => {
+    const found = known.get(key) ?? make(key);
+    known.set(key, found);
+    return found;
+  };
+}
+
 /** Whether two JSON values are equal: key order doesn't matter, order in lists does. */
 export function jsonEquals(a: unknown, b: unknown): boolean {
   return a === b || canonicalJson(a ?? null) === canonicalJson(b ?? null);

@@ -1,6 +1,12 @@
 import type { ProviderFact } from '../core/facts.ts';
 import { type Owned, type OwnershipFold, type OwnershipModel, startFold, urnsByResourceId } from '../core/fold.ts';
-import type { Declaration, Observation, PresentObservation, ProviderCatalogue } from '../core/resource.ts';
+import type {
+  Declaration,
+  Observation,
+  PresentObservation,
+  ProviderCatalogue,
+  ResourceTraits,
+} from '../core/resource.ts';
 import { isKnown, type ValueObject } from '../core/value.ts';
 
 export type Catalogues = ReadonlyMap<string, ProviderCatalogue>;
@@ -191,12 +197,12 @@ export class Ownership {
   }
 
   /** The newest `protect` in the facts, else the default of the resource's kind. */
-  isProtected({ urn, provider, resourceType }: Pick<Owned, 'urn' | 'provider' | 'resourceType'>): boolean {
-    return (
-      this.model.protection.get(urn) ??
-      this.catalogues.get(provider)?.traitsOf(resourceType).protectedByDefault ??
-      false
-    );
+  isProtected(resource: Pick<Owned, 'urn' | 'provider' | 'resourceType'>): boolean {
+    return this.model.protection.get(resource.urn) ?? this.hasTrait(resource, 'protectedByDefault');
+  }
+
+  hasTrait({ provider, resourceType }: Pick<Owned, 'provider' | 'resourceType'>, trait: keyof ResourceTraits): boolean {
+    return this.catalogues.get(provider)?.traitsOf(resourceType)[trait] === true;
   }
 
   /** The declaration that an entry's facts amount to; null for a kind that this version does not know. */

@@ -1,7 +1,6 @@
 import * as z from 'zod/mini';
-import { planDigest } from '../core/digest.ts';
 import { CHANGES } from '../core/plan.ts';
-import type { Json } from '../core/value.ts';
+import { digestOf, type Json } from '../core/value.ts';
 import type { PlanResult } from './ports.ts';
 
 /** The values come from `JSON.parse`, so any that is there is JSON. */
@@ -100,7 +99,7 @@ const storedPlan = z.object({
 /** Reads a stored plan; null where the text is not the plan of that digest. */
 export function parseStoredPlan(text: string, digest: string) {
   const parsed = storedPlan.safeParse(parseJson(text));
-  const valid = parsed.success && parsed.data.plan.digest === digest && planDigest(parsed.data.digest_input) === digest;
+  const valid = parsed.success && parsed.data.plan.digest === digest && digestOf(parsed.data.digest_input) === digest;
   return valid ? decode(parsed.data) : null;
 }
 

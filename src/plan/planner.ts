@@ -1,7 +1,7 @@
 import { type Diagnostic, diagnostic, shortList, throwErrors } from '../core/diagnostics.ts';
-import { type DigestEntry, planDigest } from '../core/digest.ts';
 import { compareText, groupBy } from '../core/graph.ts';
 import {
+  type DigestEntry,
   FORMAT_VERSION,
   hasPendingWrite,
   type Plan,
@@ -12,6 +12,7 @@ import {
 } from '../core/plan.ts';
 import type { WriteChange } from '../core/resource.ts';
 import { playbooksIn } from '../core/step.ts';
+import { digestOf } from '../core/value.ts';
 import { withDroppedLabels } from '../ownership/facts.ts';
 import { Ownership } from '../ownership/identity.ts';
 import { readSessions } from '../ownership/readers.ts';
@@ -91,7 +92,7 @@ export async function runPlan(ports: EnginePorts, prepared: Prepared, verb: Plan
     command: verb,
     mode: modeOf(runs),
     target,
-    digest: runs.some(isUndecided) ? null : planDigest(digestInput),
+    digest: runs.some(isUndecided) ? null : digestOf(digestInput),
     stack: stacks.length === 1 ? (stacks[0] ?? null) : null,
     stacks,
     playbook: { path: playbook.path, name: playbook.name, sha256: playbook.sha256 },

@@ -1,7 +1,6 @@
 import type { Diagnostic } from '../core/diagnostics.ts';
-import type { DigestInput } from '../core/digest.ts';
 import type { Difference, EngineEvent } from '../core/events.ts';
-import type { ApplyReport, Plan, PlanVerb } from '../core/plan.ts';
+import type { ApplyReport, DigestInput, Plan, PlanVerb } from '../core/plan.ts';
 import type { Declaration, InputProblem, ProviderCatalogue } from '../core/resource.ts';
 import type { GuardSpec, Playbook, Reconcile } from '../core/step.ts';
 import type { Actor, EventLog } from '../eventlog/event-log.ts';
@@ -93,7 +92,7 @@ export interface PlanRequest {
 /** A plan and the input of its digest. The store keeps both, to explain a stale digest and to resume a partial apply. */
 export interface PlanResult {
   readonly plan: Plan;
-  /** `planDigest(digestInput)` is the plan's digest. */
+  /** `digestOf(digestInput)` is the plan's digest. */
   readonly digestInput: DigestInput;
 }
 

@@ -1,5 +1,4 @@
 import { type Diagnostic, DiagnosticError, diagnostic } from '../core/diagnostics.ts';
-import { isGrant } from '../core/facts.ts';
 import { type Owned, stackName } from '../core/fold.ts';
 import { closureOf, groupBy } from '../core/graph.ts';
 import { hasPendingWrite, isHeldChange } from '../core/plan.ts';
@@ -252,7 +251,7 @@ function dependantsFirst(
         verdict: { kind: 'within', container },
         dependsOn: addresses.has(container) ? [container] : [],
       };
-    if (isGrant(owned)) return item;
+    if (item.spec.isGrant) return item;
     const { dependsOn, after = [] } = item.declaration;
     const first = new Set([
       ...dependsOn.filter(isSent),
@@ -315,11 +314,11 @@ function withSuccessors(deletions: readonly PreparedStep[], planned: readonly St
   const creates = planned.filter((run) => run.change === 'create' && hasPendingWrite(run));
   const byStep = groupBy(creates, (run) => fullStepName(run.item));
   const byPolicy = groupBy(
-    creates.filter(({ item }) => isGrant(item.spec)),
+    creates.filter(({ item }) => item.spec.isGrant),
     policyOf,
   );
   return deletions.map((item) => {
-    const gains = isGrant(item.spec) ? (byPolicy.get(item.declaration.batchKey) ?? []) : [];
+    const gains = item.spec.isGrant ? (byPolicy.get(item.declaration.batchKey) ?? []) : [];
     const near = gains.filter((run) => fullStepName(run.item) === fullStepName(item));
     const successors = (near.length > 0 ? near : (byStep.get(fullStepName(item)) ?? [])).map((run) => run.address);
     return {
@@ -336,11 +335,11 @@ function withSuccessors(deletions: readonly PreparedStep[], planned: readonly St
 export function schedulePruning(planned: readonly StepRun[]): readonly PreparedStep[] {
   const writes = planned.filter((run) => hasPendingWrite(run));
   const own = writes.flatMap(({ item }) => (item.isPruned ? [] : [item.step.address]));
-  const late = writes.filter(({ item }) => item.isPruned && !isGrant(item.spec));
+  const late = writes.filter(({ item }) => item.isPruned && !item.spec.isGrant);
   const scheduled: PreparedStep[] = late.map(({ item }) => ({ ...item, after: [...item.after, ...own] }));
   const edges = new Map(planned.map(({ item }) => [item.step.address, [...item.dependsOn, ...item.after]]));
   for (const [batchKey, policy] of groupBy(
-    writes.filter(({ item }) => isGrant(item.spec)),
+    writes.filter(({ item }) => item.spec.isGrant),
     policyOf,
   )) {
     const items = policy.map(({ item }) => item);

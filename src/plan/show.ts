@@ -1,10 +1,10 @@
 import { diagnostic } from '../core/diagnostics.ts';
 import { driftVerdict, managedFields } from '../core/diff.ts';
-import { type DigestEntry, stepDigest } from '../core/digest.ts';
-import { hasPendingWrite, type PlanStep } from '../core/plan.ts';
+import { type DigestEntry, hasPendingWrite, type PlanStep } from '../core/plan.ts';
 import { redact, redactForDigest } from '../core/redaction.ts';
 import type { Step } from '../core/step.ts';
 import {
+  digestOf,
   displayObject,
   isJsonObject,
   isKnown,
@@ -104,7 +104,7 @@ export function ownDigest(run: StepRun): string | null {
   const { item, live, change } = run;
   if ((run.kind !== 'delete' && item.reconcile !== 'adopt') || run.observation === null || change === 'blocked')
     return null;
-  return stepDigest({
+  return digestOf({
     action: item.step.action,
     urn: run.urn,
     change,

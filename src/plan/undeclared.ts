@@ -1,12 +1,11 @@
 import { type Diagnostic, DiagnosticError, diagnostic, isError } from '../core/diagnostics.ts';
-import { isGrant } from '../core/facts.ts';
 import { type Owned, stackName } from '../core/fold.ts';
 import { compareText, groupBy } from '../core/graph.ts';
 import type { UndeclaredEntry } from '../core/plan.ts';
 import { localAddress, type Playbook, playbooksIn } from '../core/step.ts';
 import { displayObject, isJsonObject, isKnown, type Json, jsonEquals } from '../core/value.ts';
 import { isRenamable, type Ownership } from '../ownership/identity.ts';
-import { isNameOf, isSelected, stepNameOf } from '../ownership/orphans.ts';
+import { byUrn, isNameOf, isSelected, stepNameOf } from '../ownership/orphans.ts';
 import { type LinkedStep, StepResources } from '../ownership/step-resources.ts';
 import type { EnginePorts, VerbOptions } from './ports.ts';
 import { edgesOf, fullStepName, linkAll, orderOf, type Prepared } from './prepare.ts';
@@ -69,7 +68,8 @@ export async function findUndeclared(
     if (!(error instanceof DiagnosticError)) throw error;
     errors = error.diagnostics.filter(isError);
   }
-  const all = left.sort(grantsFirst);
+  const rank = (owned: Owned) => (ownership.hasTrait(owned, 'isGrant') ? 0 : 1);
+  const all = left.sort((a, b) => rank(a) - rank(b) || byUrn(a, b));
   const selected = all.filter((owned) => isSelected(options, (word) => isNameOf(ownership, owned, word)));
   const entries = selected.map((owned) => entryOf(owned, ownership.isProtected(owned)));
   return { all, selected, entries, declaredUrns, errors, diagnostics: errors.slice(0, 1).map(unreadPlaybook) };
@@ -183,10 +183,6 @@ function mayDeclare({ spec, declaration }: LinkedStep, { resourceType, lastDesir
   if (isRenamable(declaration)) return differing.every(([field]) => fields[field] === 'movable');
   // Known inputs without a URN mean that one field is a path of display names. The log has an id there.
   return differing.filter(([field]) => fields[field] === 'identity').length <= (isKnown(desired) ? 1 : 0);
-}
-
-function grantsFirst(a: Owned, b: Owned): number {
-  return Number(isGrant(b)) - Number(isGrant(a)) || compareText(a.urn, b.urn);
 }
 
 function entryOf(

@@ -2,7 +2,7 @@ import { Journal, requireWritable } from '../apply/journal.ts';
 import { type Code, DiagnosticError, diagnostic } from '../core/diagnostics.ts';
 import type { ProviderFact } from '../core/facts.ts';
 import type { Owned } from '../core/fold.ts';
-import { canonicalJson, sha256Hex } from '../core/value.ts';
+import { digestOf } from '../core/value.ts';
 import type { LogState } from '../eventlog/event-log.ts';
 import { Ownership } from '../ownership/identity.ts';
 import type { EnginePorts, RunSettings } from '../plan/ports.ts';
@@ -40,7 +40,7 @@ export async function forget(ports: ForgetPorts, request: ForgetRequest): Promis
   const journal = new Journal(ports, { target, settings, digest: confirm });
   return await journal.locked([preview.owned.stack], async () => {
     const owned = ownedEntry(ports, await log.read(target), request);
-    if (digestOf(target, owned) !== confirm) throw stale(owned);
+    if (forgetDigest(target, owned) !== confirm) throw stale(owned);
     const fact = forgottenFact(owned, journal.executionId, confirm);
     await journal.record([fact]);
     return { digest: confirm, owned, fact, head: await log.head(), already: false };
@@ -65,7 +65,7 @@ async function look(ports: ForgetPorts, request: ForgetRequest): Promise<ForgetR
     return { digest: fact.digest, owned, fact, head, already: true };
   }
   const owned = ownedEntry(ports, state, request);
-  return { digest: digestOf(request.target, owned), owned, fact: null, head, already: false };
+  return { digest: forgetDigest(request.target, owned), owned, fact: null, head, already: false };
 }
 
 function ownedEntry({ catalogues }: ForgetPorts, state: LogState, request: ForgetRequest): Owned {
@@ -95,20 +95,9 @@ function refusal(code: Code, { urn }: { readonly urn: string }, detail: string, 
   return new DiagnosticError([diagnostic(code, detail, { urn, hint })]);
 }
 
-/** The digest covers the verb, the target and the resource. */
-function digestOf(target: string, { urn, stack, lastDesired, resourceId, lastExecutionId }: Owned): string {
-  return sha256Hex(
-    canonicalJson({
-      v: 1,
-      verb: 'forget',
-      target,
-      urn,
-      stack,
-      resource_id: resourceId,
-      desired: lastDesired,
-      execution_id: String(lastExecutionId),
-    }),
-  );
+function forgetDigest(target: string, { urn, stack, lastDesired, resourceId, lastExecutionId }: Owned): string {
+  const newestFact = { resource_id: resourceId, desired: lastDesired, execution_id: String(lastExecutionId) };
+  return digestOf({ verb: 'forget', target, urn, stack, ...newestFact });
 }
 
 function forgottenFact(owned: Owned, executionId: number, digest: string): ProviderFact {

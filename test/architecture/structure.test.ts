@@ -22,8 +22,7 @@ test('only the journal appends to the log', () => {
 test('no file outside the kinds switches on a kind', () => {
   const kind = "'(project|folder|binding|service|billing-link|network|subnet|security.group|address|disk|instance)'";
   const outside = PATHS.filter((path) => !/\/(kinds|terraform)\/|^src\/emulator/.test(path));
-  // `isGrant` is the one exception: every report lists grants first.
-  expect(matching(new RegExp(`(case|([tT]ype|kind) [=!]==) ${kind}`), outside)).toEqual(['src/core/facts.ts']);
+  expect(matching(new RegExp(`(case|([tT]ype|kind) [=!]==) ${kind}`), outside)).toEqual([]);
 });
 
 test('no list of Google kinds has to be edited for a new one', () => {

@@ -1,6 +1,5 @@
 import { expect, test } from 'vitest';
-import { planDigest, stepDigest } from '../../src/core/digest.ts';
-import { sha256Hex } from '../../src/core/value.ts';
+import { digestOf, sha256Hex } from '../../src/core/value.ts';
 
 const input = {
   verb: 'apply',
@@ -15,21 +14,19 @@ const input = {
 test("a plan's digest is the SHA-256 of its canonical JSON", () => {
   const text =
     '{"stacks":["prod"],"steps":[{"address":"a","change":"create"},{"address":"b","change":"none"}],"target":"cloud","v":1,"verb":"apply"}';
-  expect(planDigest(input)).toBe(sha256Hex(text));
+  expect(digestOf(input)).toBe(sha256Hex(text));
 });
 
 test('key order does not count, the order of steps and every value do', () => {
   const { steps, ...rest } = input;
-  expect(planDigest({ steps: steps.map(({ address, change }) => ({ change, address })), ...rest })).toBe(
-    planDigest(input),
-  );
+  expect(digestOf({ steps: steps.map(({ address, change }) => ({ change, address })), ...rest })).toBe(digestOf(input));
   for (const other of [
     { ...input, steps: steps.toReversed() },
     { ...input, target: 'emulator' },
     { ...input, verb: 'destroy' },
     { ...input, stacks: [] },
   ]) {
-    expect(planDigest(other)).not.toBe(planDigest(input));
+    expect(digestOf(other)).not.toBe(digestOf(input));
   }
 });
 
@@ -55,7 +52,7 @@ test("a step's digest changes with everything that was seen of it", () => {
     { urn: null },
     { change: 'adopt' },
   ];
-  const digests = [step, ...others.map((fields) => ({ ...step, ...fields }))].map(stepDigest);
+  const digests = [step, ...others.map((fields) => ({ ...step, ...fields }))].map(digestOf);
   expect(new Set(digests).size).toBe(digests.length);
   expect(digests[0]).toMatch(/^[0-9a-f]{64}$/);
 });

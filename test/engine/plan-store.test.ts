@@ -1,9 +1,9 @@
 import { readdirSync, readFileSync, statSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeEach, describe, expect, it } from 'vitest';
-import { planDigest } from '../../src/core/digest.ts';
 import { type Plan, summarize } from '../../src/core/plan.ts';
 import type { AuthSpec, Playbook } from '../../src/core/step.ts';
+import { digestOf } from '../../src/core/value.ts';
 import { loadPlan, type StoredPlan, savePlan } from '../../src/plan/plan-store.ts';
 import { DEFAULT_OPTIONS } from '../../src/plan/ports.ts';
 import { type PlanSource, storableSource } from '../../src/playbook/files.ts';
@@ -15,7 +15,7 @@ beforeEach(() => {
 });
 
 const digestInput = { verb: 'apply', target: 'cloud', stacks: ['prod'], steps: [{ address: 'a', change: 'create' }] };
-const digest = planDigest(digestInput);
+const digest = digestOf(digestInput);
 const plan: Plan = {
   format_version: '1.0',
   command: 'plan',

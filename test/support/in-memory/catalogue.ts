@@ -1,6 +1,5 @@
 import { type Code, type Diagnostic, diagnostic } from '../../../src/core/diagnostics.ts';
 import { diffFields } from '../../../src/core/diff.ts';
-import { isGrant } from '../../../src/core/facts.ts';
 import type {
   ChangeContext,
   Declaration,
@@ -76,7 +75,7 @@ export const memoryCatalogue: ProviderCatalogue = {
     [desired['parent'], desired['resource'], isJsonObject(actual) ? actual['parent'] : null].filter(
       (place): place is string => typeof place === 'string' && /^(folders|organizations)\/\d+$/.test(place),
     ),
-  readsBeforeWrite: ({ action }) => isGrant(action),
+  readsBeforeWrite: ({ action }) => action.resourceType === 'binding',
   requests,
   readRequests: (declaration, desired) => [request('GET', declaration.action.resourceType, desired, null)],
   fromForeign: (_resourceType, urn, desired) => ({ urn, desired: withOurKeys(desired) }),
