@@ -38,48 +38,58 @@ export interface OwnershipModel {
   readonly learned?: ReadonlyMap<string, readonly string[]>;
 }
 
-export interface OwnershipFold {
-  add(fact: ProviderFact): void;
-  readonly model: OwnershipModel & { readonly protection: Map<string, boolean> };
+/** A model that facts can be folded into. */
+export interface MutableModel extends OwnershipModel {
+  readonly owned: Map<string, Owned>;
+  readonly tombstones: Map<string, ProviderFact>;
+  readonly protection: Map<string, boolean>;
 }
 
-const ASSERTING: ReadonlySet<string> = new Set(['ensure/changed', 'ensure/noop', 'adopt/adopted']);
-const ENDING: ReadonlySet<string> = new Set(['delete/deleted', 'delete/absent']);
+export interface OwnershipFold {
+  add(fact: ProviderFact): void;
+  readonly model: MutableModel;
+}
 
 /** Applied ensures and adoptions make their stack the owner; a planned fact is intent, not ownership. */
-export function assertsOwnership(fact: ProviderFact): boolean {
-  return ASSERTING.has(`${fact.verb}/${fact.outcome}`);
+export function assertsOwnership({ verb, outcome }: ProviderFact): boolean {
+  return verb === 'ensure' ? outcome === 'changed' || outcome === 'noop' : verb === 'adopt' && outcome === 'adopted';
 }
 
 /** True for deletions, and also for forgetting and for the old URN of a rename. */
-export function endsOwnership(fact: ProviderFact): boolean {
-  return ENDING.has(`${fact.verb}/${fact.outcome}`);
+export function endsOwnership({ verb, outcome }: ProviderFact): boolean {
+  return verb === 'delete' && (outcome === 'deleted' || outcome === 'absent');
+}
+
+/** A stack can't forget another stack's resource, so such a fact ends nothing. */
+export function forgetsAnother(fact: ProviderFact, owned: Owned | undefined): boolean {
+  return fact.forgotten === true && owned !== undefined && owned.stack !== fact.stack;
 }
 
 /** Folds facts in log order. `from` is copied, not changed. */
 export function startFold(from?: OwnershipModel): OwnershipFold {
-  const owned = new Map<string, Owned>(from?.owned);
-  const tombstones = new Map<string, ProviderFact>(from?.tombstones);
-  const protection = new Map<string, boolean>(from?.protection);
-  const add = (fact: ProviderFact): void => {
-    if (fact.outcome === 'planned') return;
-    if (assertsOwnership(fact)) assertOwnership(fact, owned, tombstones);
-    else if (endsOwnership(fact)) endOwnership(fact, owned, tombstones);
-    const protect = fact.protect ?? inheritedProtection(fact, protection);
-    if (protect === undefined) return;
-    protection.delete(fact.urn);
-    protection.set(fact.urn, protect);
-  };
-  const learned = from?.learned;
-  return { add, model: { owned, tombstones, protection, ...(learned === undefined ? {} : { learned }) } };
+  const { owned, tombstones, protection } = from ?? {};
+  const model = { ...from, owned: new Map(owned), tombstones: new Map(tombstones), protection: new Map(protection) };
+  return { add: (fact) => foldFact(model, fact), model };
 }
 
-/** A resource under its new URN is as protected as under the old one. */
-function inheritedProtection(fact: ProviderFact, protection: ReadonlyMap<string, boolean>): boolean | undefined {
-  return fact.renamed_from === undefined || !assertsOwnership(fact) ? undefined : protection.get(fact.renamed_from);
+export function foldFact(model: MutableModel, fact: ProviderFact): void {
+  if (fact.outcome === 'planned') return;
+  const { owned, tombstones, protection } = model;
+  let { protect } = fact;
+  if (assertsOwnership(fact)) {
+    assertOwnership(model, fact);
+    // A resource under its new URN is as protected as under the old one.
+    if (fact.renamed_from !== undefined) protect ??= protection.get(fact.renamed_from);
+  } else if (endsOwnership(fact) && !forgetsAnother(fact, owned.get(fact.urn))) {
+    owned.delete(fact.urn);
+    tombstones.set(fact.urn, fact);
+  }
+  if (protect === undefined) return;
+  protection.delete(fact.urn);
+  protection.set(fact.urn, protect);
 }
 
-function assertOwnership(fact: ProviderFact, owned: Map<string, Owned>, tombstones: Map<string, ProviderFact>): void {
+function assertOwnership({ owned, tombstones }: MutableModel, fact: ProviderFact): void {
   const before = owned.get(fact.urn);
   tombstones.delete(fact.urn);
   owned.set(fact.urn, {
@@ -104,14 +114,6 @@ function beganBy({ origin, verb, outcome }: ProviderFact, before: Owned | undefi
   return before?.began ?? (outcome === 'noop' ? 'noop' : 'changed');
 }
 
-function endOwnership(fact: ProviderFact, owned: Map<string, Owned>, tombstones: Map<string, ProviderFact>): void {
-  const before = owned.get(fact.urn);
-  // A stack can't forget another stack's resource.
-  if (before !== undefined && fact.forgotten === true && before.stack !== fact.stack) return;
-  owned.delete(fact.urn);
-  tombstones.set(fact.urn, fact);
-}
-
 export function foldFacts(facts: Iterable<ProviderFact>): OwnershipModel {
   const fold = startFold();
   for (const fact of facts) fold.add(fact);
@@ -122,7 +124,7 @@ export function foldFacts(facts: Iterable<ProviderFact>): OwnershipModel {
 export function altersFold(model: OwnershipModel, fact: ProviderFact): boolean {
   if (fact.protect !== undefined && model.protection.get(fact.urn) !== fact.protect) return true;
   const owned = model.owned.get(fact.urn);
-  if (fact.verb === 'delete') return owned !== undefined && !(fact.forgotten === true && owned.stack !== fact.stack);
+  if (fact.verb === 'delete') return owned !== undefined && !forgetsAnother(fact, owned);
   if (owned === undefined || owned.stack !== fact.stack) return true;
   if (fact.resource_id !== undefined && owned.resourceId !== fact.resource_id) return true;
   // Record a move to another playbook, but write no fact only to add a missing name.
@@ -182,12 +184,12 @@ export const NO_CLAIMS: Claims = { claims: [], contested: [] };
 
 /** Updates a URN's claims with its next fact. A transfer (one stack forgets, the next adopts) is no conflict. */
 export function foldClaims(before: Claims, fact: ProviderFact): Claims {
-  if (endsOwnership(fact)) {
-    // Forgetting ends one stack's claim; a deletion, whoever did it, ends all of them.
-    return { ...before, claims: fact.forgotten === true ? before.claims.filter((stack) => stack !== fact.stack) : [] };
-  }
-  if (!assertsOwnership(fact)) return before;
-  return contest(before.claims.includes(fact.stack) ? before : { ...before, claims: [...before.claims, fact.stack] });
+  const { claims, contested } = before;
+  if (assertsOwnership(fact))
+    return contest(claims.includes(fact.stack) ? before : { claims: claims.concat(fact.stack), contested });
+  if (!endsOwnership(fact)) return before;
+  // Forgetting ends one stack's claim; a deletion, whoever did it, ends all of them.
+  return { claims: fact.forgotten === true ? claims.filter((stack) => stack !== fact.stack) : [], contested };
 }
 
 /** Marks stacks that claim the URN at the same time as contested. */

@@ -3,25 +3,12 @@ import { canonicalJson, type ExactJson, type Json, sha256Hex } from './value.ts'
 /** Replaces a secret in all printed and stored data. */
 export const REDACTED = '***redacted***';
 
-const SENSITIVE = [
-  'token',
-  'authorization',
-  'secret',
-  'password',
-  'passwd',
-  'credential',
-  'private_key',
-  'client_secret',
-  'api_key',
-  'apikey',
-  'access_key',
-];
+const SENSITIVE = /token|authorization|secret|password|passwd|credential|private_key|api_key|apikey|access_key/;
 /** Nothing below these keys is redacted, whatever its name. */
 const PUBLIC_SUBTREES: ReadonlySet<string> = new Set(['labels', 'condition', 'conditions', 'description', 'desc']);
 
 export function isSensitiveKey(key: string): boolean {
-  const name = key.toLowerCase();
-  return SENSITIVE.some((part) => name.includes(part));
+  return SENSITIVE.test(key.toLowerCase());
 }
 
 /** Whether a text, or an object's JSON, contains one of the secrets, plain or escaped for JSON. */
@@ -52,28 +39,18 @@ interface Replacements {
 
 type ExactObject = Readonly<Record<string, ExactJson>>;
 
-function isObject(value: ExactJson): value is ExactObject {
-  return typeof value === 'object' && value !== null && !Array.isArray(value);
-}
-
-function replaceSecrets(value: ExactJson, replace: Replacements): ExactJson {
-  const walk = (item: ExactJson, parentKey?: string): ExactJson => {
-    if (typeof item === 'string') return replace.text?.(item) ?? item;
-    if (Array.isArray(item)) return item.map((entry: ExactJson) => walk(entry));
-    if (!isObject(item)) return item;
-    return Object.fromEntries(
-      Object.entries(item).map(([key, entry]) => [
-        key,
-        namesCredential(item, key, parentKey) ? entry : member(key, entry),
-      ]),
-    );
-  };
-  const member = (key: string, entry: ExactJson): ExactJson => {
-    if (PUBLIC_SUBTREES.has(key)) return entry;
+function replaceSecrets(value: ExactJson, replace: Replacements, parentKey?: string): ExactJson {
+  if (typeof value === 'string') return replace.text?.(value) ?? value;
+  if (typeof value !== 'object' || value === null) return value;
+  if (Array.isArray(value)) return value.map((item: ExactJson) => replaceSecrets(item, replace));
+  const copy = { ...(value as ExactObject) };
+  for (const key of Object.keys(copy)) {
+    const item = copy[key] as ExactJson;
     // A null is no secret.
-    return isSensitiveKey(key) && entry !== null ? replace.secret(entry) : walk(entry, key);
-  };
-  return walk(value);
+    if (item === null || PUBLIC_SUBTREES.has(key) || namesCredential(copy, key, parentKey)) continue;
+    copy[key] = isSensitiveKey(key) ? replace.secret(item) : replaceSecrets(item, replace, key);
+  }
+  return copy;
 }
 
 /** In an auth block or a fact, `credential` is only the credential's name. */

@@ -1,12 +1,22 @@
 import { type Diagnostic, diagnostic, failure } from '../core/diagnostics.ts';
 import { sha256Hex } from '../core/value.ts';
-import { isDocument } from './document.ts';
-import { FIRST_PREV, linkOf, sealedHash, sealOf, withoutReturn } from './encode-row.ts';
-import { eachLine, type Line, type LogFile, linesFromEnd } from './lines.ts';
-import { isLosslessObject, parseLossless } from './lossless.ts';
-import { sequenceOf } from './parse-row.ts';
+import { bytesOf, eachLine, type Line, type LogFile, linesFromEnd } from './lines.ts';
+import { sequenceOf, tryParse } from './lossless.ts';
 
-/** The result of verifying the chain. */
+/** `prev` of the first row. */
+export const FIRST_PREV = '0'.repeat(64);
+
+// A row of ours ends with its seal: ,"prev":"<64 hex digits>","hash":"<64 hex digits>"}
+const PREV_KEY = Buffer.from(',"prev":"');
+const HASH_KEY = Buffer.from('","hash":"');
+const ROW_END = Buffer.from('"}');
+export const SEAL_BYTES = PREV_KEY.length + 64 + HASH_KEY.length + 64 + ROW_END.length;
+
+/** Only rows that infra wrote begin like this. */
+export const OWN_ROW_START =
+  /^\{"global_sequence":\d+,"type":"[a-z.]+","recorded_at":"[^"]*","execution_id":\d+,"actor":\{/;
+const HEAD_BYTES = 256;
+
 export interface ChainReport {
   readonly rows: number;
   /** Rows without a hash of their own. */
@@ -21,145 +31,135 @@ export interface ChainReport {
 
 /** Walks the chain from the first row. Other tools' unsealed lines are links too. `head` is `<sequence>:<hash>`. */
 export async function walkChain(file: LogFile, head: string | null = null): Promise<ChainReport> {
-  const wanted = head === null ? null : { sequence: head.split(':')[0] ?? '', hash: head.slice(head.indexOf(':') + 1) };
-  let rows = 0;
-  let torn = 0;
-  let unsealed = 0;
+  const [headSequence, headHash = ''] = head?.split(':') ?? [];
+  const report = { ...emptyChain(head) };
   let links = [FIRST_PREV];
   /** The previous line, if it is not JSON. It takes the blame when the next row does not follow it. */
-  let noJson: number | null = null;
-  let firstBad: ChainReport['firstBad'] = null;
-  let headFound = head === null ? null : false;
+  let notJson: ChainReport['firstBad'] = null;
+  const faultIn = (line: Line, seal: Seal | null): ChainReport['firstBad'] => {
+    const bad = (why: string) => ({ line: line.number, sequence: sequenceIn(line) ?? null, why });
+    if (seal === null) return OWN_ROW_START.test(startOf(line, HEAD_BYTES)) ? bad('its seal is damaged') : null;
+    if (!links.includes(seal.prev)) return notJson ?? bad('it does not follow the row before it');
+    return seal.isIntact ? null : bad('its content does not match its hash');
+  };
   await eachLine(file, (line) => {
-    if (firstBad !== null) return;
+    if (report.firstBad !== null) return;
     if (isTorn(line)) {
-      torn = line.bytes.length;
-      if (rows === 0 && !startsOurs(line))
-        firstBad = { line: line.number, sequence: null, why: 'it holds no whole row' };
+      report.torn = line.end - line.start;
+      if (report.rows === 0 && !startsOurLog(line))
+        report.firstBad = { line: line.number, sequence: null, why: 'it holds no whole row' };
       return;
     }
-    const seal = sealOf(line.bytes);
-    const why = seal === null ? lostSeal(line.bytes) : misfit(line.bytes, seal, links);
-    if (why === DOES_NOT_FOLLOW && noJson !== null) firstBad = { line: noJson, sequence: null, why: 'it is not JSON' };
-    else if (why !== null) firstBad = { line: line.number, sequence: sequenceIn(line), why };
-    noJson = seal === null && parseOrNull(line.bytes) === null ? line.number : null;
-    rows += 1;
-    if (seal === null) unsealed += 1;
-    links = seal === null ? foreignLinks(line.bytes) : [seal.hash];
-    if (
-      wanted !== null &&
-      links.includes(wanted.hash) &&
-      wanted.sequence === String(sequenceIn(line) ?? wanted.sequence)
-    )
-      headFound = true;
+    const seal = sealOf(line);
+    report.firstBad = faultIn(line, seal);
+    report.rows += 1;
+    if (seal === null) report.unsealed += 1;
+    const isJson = seal !== null || sequenceIn(line) !== undefined;
+    notJson = isJson ? null : { line: line.number, sequence: null, why: 'it is not JSON' };
+    links = seal === null ? foreignLinks(line) : [seal.hash];
+    if (links.includes(headHash) && headSequence === String(sequenceIn(line) ?? headSequence)) report.headFound = true;
   });
-  return { rows, unsealed, torn, firstBad, headFound };
+  return report;
+}
+
+export function emptyChain(head: string | null): ChainReport {
+  return { rows: 0, unsealed: 0, torn: 0, firstBad: null, headFound: head === null ? null : false };
 }
 
 export function brokenChain(bad: NonNullable<ChainReport['firstBad']>, log: string): Diagnostic {
   const row = bad.sequence === null ? '' : ` (row ${bad.sequence})`;
-  return diagnostic('CHAIN_BROKEN', `Line ${bad.line}${row} of ${log} does not fit: ${bad.why}.`, { hint: RESTORE });
-}
-
-const RESTORE =
-  'restore the log from a backup, and check it with the head that the last apply printed: `infra log verify --head <sequence>:<hash>`';
-
-const DOES_NOT_FOLLOW = 'it does not follow the row before it';
-
-/** Only rows that infra wrote begin like this. */
-export const OWN_ROW_START =
-  /^\{"global_sequence":\d+,"type":"[a-z.]+","recorded_at":"[^"]*","execution_id":\d+,"actor":\{/;
-const HEAD_BYTES = 256;
-
-/** Only other tools' rows may lack a seal. */
-function lostSeal(bytes: Buffer): string | null {
-  return OWN_ROW_START.test(bytes.toString('latin1', 0, HEAD_BYTES)) ? 'its seal is damaged' : null;
-}
-
-function misfit(
-  bytes: Buffer,
-  seal: { readonly prev: string; readonly hash: string },
-  links: readonly string[],
-): string | null {
-  if (!links.includes(seal.prev)) return DOES_NOT_FOLLOW;
-  return sealedHash(bytes) === seal.hash ? null : 'its content does not match its hash';
-}
-
-/** An unsealed line was hashed as it stood when the next row was written, with either kind of line end. */
-function foreignLinks(line: Buffer): string[] {
-  const bare = withoutReturn(line);
-  return [sha256Hex(bare), sha256Hex(Buffer.concat([bare, Buffer.from('\r')]))];
-}
-
-export function sequenceIn(line: Line): number | null {
-  return parseOrNull(line.bytes)?.sequence ?? null;
+  return diagnostic('CHAIN_BROKEN', `Line ${bad.line}${row} of ${log} does not fit: ${bad.why}.`, {
+    hint: 'restore the log from a backup, and check it with the head that the last apply printed: `infra log verify --head <sequence>:<hash>`',
+  });
 }
 
 /** The end of a log, as an append needs it. */
 export interface Tail {
   /** The last sequence number; 0 if there is none. */
-  readonly sequence: number;
+  sequence: number;
   /** The `prev` that the next row must have. */
-  readonly prev: string;
-  readonly empty: boolean;
-  /** Whether the last row lacks its `\n`. */
-  readonly unterminated: boolean;
-  /** An unfinished last line: where it starts, its bytes. */
-  readonly torn: { readonly offset: number; readonly bytes: Buffer } | null;
+  prev: string;
+  lastRow: Line | null;
+  /** An unfinished line after the last row. */
+  torn: Line | null;
 }
 
-/** Reads a log's end. With `isStrict`, a last line that is ended but not JSON throws DiagnosticError (LOG_INVALID). */
+/** With `isStrict`, a last line that is terminated but not JSON throws DiagnosticError (LOG_INVALID). */
 export async function readTail(file: LogFile, isStrict: boolean): Promise<Tail> {
-  let torn: Tail['torn'] = null;
-  let last: { readonly prev: string; readonly unterminated: boolean } | null = null;
+  const tail: Tail = { sequence: 0, prev: FIRST_PREV, lastRow: null, torn: null };
   for await (const line of linesFromEnd(file)) {
-    const value = parseOrNull(line.bytes);
-    if (value === null && !line.terminated) {
-      torn = { offset: line.offset, bytes: line.bytes };
-      continue;
+    const sequence = sequenceIn(line);
+    if (sequence === undefined && !line.terminated) tail.torn = line;
+    else if (tail.lastRow === null) {
+      if (sequence === undefined && isStrict)
+        throw failure('LOG_INVALID', `The last line of ${file.path} is not a row, so infra will not append to it.`);
+      tail.lastRow = line;
+      tail.prev = sealOf(line)?.hash ?? sha256Hex(bytesOf(line));
     }
-    if (value === null && last === null && isStrict) {
-      throw failure('LOG_INVALID', `The last line of ${file.path} is not a row, so infra will not append to it.`);
-    }
-    last ??= { prev: linkOf(line.bytes), unterminated: !line.terminated };
-    const sequence = value === null ? null : value.sequence;
-    if (sequence !== null) return { sequence, ...last, empty: false, torn };
+    if (typeof sequence === 'number') return { ...tail, sequence };
   }
-  return {
-    sequence: 0,
-    prev: last?.prev ?? FIRST_PREV,
-    unterminated: last?.unterminated ?? false,
-    empty: last === null,
-    torn,
-  };
+  return tail;
 }
 
-/** `<sequence>:<hash>` of a log's last row; null for a log without rows, and for a document, which has no chain. */
-export async function readHead(file: LogFile): Promise<string | null> {
-  if (await isDocument(file)) return null;
-  const { empty, sequence, prev } = await readTail(file, false);
-  return empty ? null : `${sequence}:${prev}`;
+/** Null for a row without a sequence number; undefined for a line that is no row. An intact seal saves the parsing. */
+export function sequenceIn(line: Line): number | null | undefined {
+  const sealed = sealOf(line)?.isIntact && /^\{"global_sequence":(\d{1,15}),/.exec(startOf(line, 40));
+  if (sealed) return Number(sealed[1]);
+  const value = tryParse(bytesOf(line).toString());
+  return typeof value === 'object' && value !== null ? sequenceOf(value) : undefined;
 }
 
 /** Whether a crash cut this last line short. Valid JSON counts as a complete row. */
 export function isTorn(line: Line): boolean {
-  return !line.terminated && parseOrNull(line.bytes) === null;
+  return !line.terminated && sequenceIn(line) === undefined;
 }
 
-const FIRST_ROW = '{"global_sequence":1,"type":"';
-
-/** Whether a piece of a line is the start of infra's own first row, cut off while it was written. */
-export function startsOurs({ bytes, terminated }: Line): boolean {
-  const start = bytes.toString('latin1', 0, FIRST_ROW.length);
-  return !terminated && FIRST_ROW.startsWith(start);
+/** Whether a torn line is the beginning of infra's own first row. */
+export function startsOurLog(line: Line): boolean {
+  const firstRow = '{"global_sequence":1,"type":"';
+  return firstRow.startsWith(startOf(line, firstRow.length));
 }
 
-function parseOrNull(bytes: Buffer): { readonly sequence: number | null } | null {
-  try {
-    const value = parseLossless(bytes.toString('utf8'));
-    if (isLosslessObject(value)) return { sequence: sequenceOf(value) };
-    return Array.isArray(value) ? { sequence: null } : null;
-  } catch {
-    return null;
-  }
+function startOf(line: Line, bytes: number): string {
+  return bytesOf(line).toString('latin1', 0, bytes);
+}
+
+interface Seal {
+  readonly prev: string;
+  readonly hash: string;
+  readonly isIntact: boolean;
+}
+
+/** Null for a line that another tool wrote. The hash covers the row as it was before `hash` was added. */
+function sealOf(line: Line): Seal | null {
+  const { buffer, start } = line;
+  const end = endWithoutReturn(line);
+  if (!endsWithSeal(line, end)) return null;
+  const hashes = buffer.toString('latin1', end - SEAL_BYTES + PREV_KEY.length, end - ROW_END.length);
+  const covered = Buffer.concat([buffer.subarray(start, end - SEAL_BYTES + PREV_KEY.length + 64), ROW_END]);
+  const hash = hashes.slice(-64);
+  return { prev: hashes.slice(0, 64), hash, isIntact: sha256Hex(covered) === hash };
+}
+
+export function endsWithSeal({ buffer, start }: Line, end: number): boolean {
+  const seal = end - SEAL_BYTES;
+  const hasKeys = seal > start && isAt(buffer, seal, PREV_KEY) && isAt(buffer, seal + PREV_KEY.length + 64, HASH_KEY);
+  return hasKeys && isAt(buffer, end - ROW_END.length, ROW_END);
+}
+
+/** For a few bytes, a loop is much faster than `Buffer.compare`. */
+function isAt(buffer: Buffer, at: number, part: Buffer): boolean {
+  for (let index = 0; index < part.length; index += 1) if (buffer[at + index] !== part[index]) return false;
+  return true;
+}
+
+/** An unsealed line was hashed as it stood when the next row was written, with either kind of line end. */
+function foreignLinks(line: Line): string[] {
+  const bare = line.buffer.subarray(line.start, endWithoutReturn(line));
+  return [sha256Hex(bare), sha256Hex(Buffer.concat([bare, Buffer.from('\r')]))];
+}
+
+/** Git and editors convert line ends, so the hash ignores a carriage return. */
+function endWithoutReturn({ buffer, end }: Line): number {
+  return buffer[end - 1] === 0x0d ? end - 1 : end;
 }

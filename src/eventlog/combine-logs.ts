@@ -1,15 +1,18 @@
 import type { ProviderFact } from '../core/facts.ts';
-import { type Claims, contest, NO_CLAIMS, type Owned, type OwnershipModel } from '../core/fold.ts';
-import type { LogState } from './event-log.ts';
+import { contest, type Owned, startFold } from '../core/fold.ts';
+import type { LogState, Mark } from './event-log.ts';
+import { NO_MARK } from './fold-log.ts';
 import type { InspectableLog } from './history.ts';
-import type { Mark, MarkedModel, Marks } from './marked-fold.ts';
 
 /** Presents several logs as one. Ownership and history come from all of them, everything else from the writable one. */
 export function combineLogs(writable: InspectableLog, others: readonly InspectableLog[]): InspectableLog {
   if (others.length === 0) return writable;
   const readAll = async (read: (log: InspectableLog) => Promise<LogState>): Promise<LogState> => {
     const [own, ...further] = await Promise.all([read(writable), ...others.map(read)]);
-    return combined(own, further);
+    const states = [...further, own];
+    const diagnostics = states.flatMap((state) => state.diagnostics);
+    const targets = [...new Set(states.flatMap((state) => state.targets))].sort();
+    return { ...own, ...combineModels(states), targets, diagnostics };
   };
   return {
     url: writable.url,
@@ -26,61 +29,41 @@ export function combineLogs(writable: InspectableLog, others: readonly Inspectab
   };
 }
 
-function combined(own: LogState, others: readonly LogState[]): LogState {
-  const { model, marks } = combineModels([...others, own]);
-  const diagnostics = [...others, own].flatMap((state) => state.diagnostics);
-  const targets = [...new Set([...others, own].flatMap((state) => state.targets))].sort();
-  return { ...own, model, marks, targets, diagnostics };
-}
+type MarkedModel = Pick<LogState, 'model' | 'marks'>;
 
-/** A log's ownership; without marks nothing is known about its times. */
-export interface ModelOfLog {
-  readonly model: OwnershipModel;
-  readonly marks?: Marks;
-}
-
-/** What one log, or several together, say about a URN. */
+/** The state of one URN, according to one log or several together. */
 interface Statement {
-  readonly owned: Owned | null;
-  readonly tombstone: ProviderFact | null;
+  readonly owned: Owned | undefined;
+  readonly tombstone: ProviderFact | undefined;
   readonly mark: Mark;
 }
 
 /** For a store without marks: its statement replaces older ones. */
-const UNKNOWN: Mark = {
-  ownedSince: null,
-  decidedAt: null,
-  protectedAt: null,
-  asserted: true,
-  ended: false,
-  forgottenBy: [],
-  protectedLike: [],
-  ...NO_CLAIMS,
-};
+const UNTIMED: Mark = { ...NO_MARK, asserted: true };
 
 /** Merges the ownership of several logs, URN by URN. The newer statement wins; without times, the later log does. */
-export function combineModels(logs: readonly ModelOfLog[]): MarkedModel {
+export function combineModels(logs: readonly MarkedModel[]): Required<MarkedModel> {
   const statements = new Map<string, Statement>();
-  const protection = startProtection();
-  for (const log of logs) {
-    for (const urn of new Set([...log.model.owned.keys(), ...log.model.tombstones.keys()])) {
-      const statement = statementOf(log, urn);
-      const before = statements.get(urn);
-      statements.set(urn, before === undefined ? statement : inOrder(before, statement));
+  for (const { model, marks } of logs) {
+    const { owned, tombstones } = model;
+    for (const urn of new Set([...owned.keys(), ...tombstones.keys()])) {
+      const next = { owned: owned.get(urn), tombstone: tombstones.get(urn), mark: marks?.get(urn) ?? UNTIMED };
+      const known = statements.get(urn);
+      if (known === undefined) statements.set(urn, next);
+      else if (isNewer(known.mark.decidedAt, next.mark.decidedAt)) statements.set(urn, compose(next, known));
+      else statements.set(urn, compose(known, next));
     }
-    protection.add(log);
   }
-  return { model: modelOf(statements, inTime(protection)), marks: marksOf(statements, protection.times) };
-}
-
-function statementOf({ model, marks }: ModelOfLog, urn: string): Statement {
-  const owned = model.owned.get(urn) ?? null;
-  return { owned, tombstone: model.tombstones.get(urn) ?? null, mark: marks?.get(urn) ?? UNKNOWN };
-}
-
-/** `given` comes from the log that is later in the list. */
-function inOrder(first: Statement, given: Statement): Statement {
-  return isNewer(first.mark.decidedAt, given.mark.decidedAt) ? compose(given, first) : compose(first, given);
+  const protection = combineProtection(logs);
+  const { model } = startFold();
+  const marks = new Map<string, Mark>();
+  for (const [urn, { owned, tombstone, mark }] of statements) {
+    if (owned !== undefined) model.owned.set(urn, owned);
+    else if (tombstone !== undefined) model.tombstones.set(urn, tombstone);
+    marks.set(urn, { ...mark, protectedAt: protection.get(urn)?.at ?? mark.protectedAt });
+  }
+  for (const [urn, { isProtected }] of protection) model.protection.set(urn, isProtected);
+  return { model, marks };
 }
 
 function isNewer(at: number | null, than: number | null): boolean {
@@ -89,33 +72,29 @@ function isNewer(at: number | null, than: number | null): boolean {
 
 /** The result of folding the newer log's facts after the older log's. */
 function compose(older: Statement, newer: Statement): Statement {
-  const asserted = older.mark.asserted || newer.mark.asserted;
-  const ended = older.mark.ended || newer.mark.ended;
-  const forgottenBy = older.mark.asserted ? older.mark.forgottenBy : bothOf(older.mark, newer.mark);
-  const mark = { ...newer.mark, ...claimsOf(older.mark, newer.mark), asserted, ended, forgottenBy };
-  if (ownerRemains(older, newer)) {
-    const { ownedSince, decidedAt } = older.mark;
-    if (newer.owned === null) return { ...older, mark: { ...mark, ownedSince, decidedAt } };
-    const owned = inheriting(newer.owned, older.owned);
-    return { ...newer, owned, mark: owned.stack === older.owned.stack ? { ...mark, ownedSince } : mark };
-  }
-  return { ...newer, mark };
+  const mark = composeMarks(older.mark, newer.mark);
+  if (older.owned === undefined || endsClaimOf(older.owned.stack, newer.mark)) return { ...newer, mark };
+  const { ownedSince, decidedAt } = older.mark;
+  if (newer.owned === undefined) return { ...older, mark: { ...mark, ownedSince, decidedAt } };
+  const owned = inheriting(newer.owned, older.owned);
+  return { ...newer, owned, mark: owned.stack === older.owned.stack ? { ...mark, ownedSince } : mark };
 }
 
-/** The older log's claims remain unless the newer log ended them. */
-function claimsOf(older: Mark, newer: Mark): Claims {
-  const kept = newer.ended ? [] : older.claims.filter((stack) => !newer.forgottenBy.includes(stack));
-  const claims = [...new Set([...kept, ...newer.claims])];
-  return contest({ claims, contested: [...new Set([...older.contested, ...newer.contested])] });
+function composeMarks(older: Mark, newer: Mark): Mark {
+  const union = (first: readonly string[], second: readonly string[]) => [...new Set([...first, ...second])];
+  const standing = older.claims.filter((stack) => !endsClaimOf(stack, newer));
+  return {
+    ...newer,
+    ...contest({ claims: union(standing, newer.claims), contested: union(older.contested, newer.contested) }),
+    asserted: older.asserted || newer.asserted,
+    ended: older.ended || newer.ended,
+    forgottenBy: older.asserted || older.ended ? older.forgottenBy : union(older.forgottenBy, newer.forgottenBy),
+  };
 }
 
-function bothOf(older: Mark, newer: Mark): readonly string[] {
-  return older.ended ? older.forgottenBy : [...new Set([...older.forgottenBy, ...newer.forgottenBy])];
-}
-
-/** The older owner remains unless the newer log ended ownership, or that same stack forgot the resource. */
-function ownerRemains(older: Statement, newer: Statement): older is Statement & { readonly owned: Owned } {
-  return older.owned !== null && !newer.mark.ended && !newer.mark.forgottenBy.includes(older.owned.stack);
+/** An older log's claim stands unless the newer log ended ownership, or that same stack forgot the resource. */
+function endsClaimOf(stack: string, newer: Mark): boolean {
+  return newer.ended || newer.forgottenBy.includes(stack);
 }
 
 function inheriting(newer: Owned, older: Owned): Owned {
@@ -128,53 +107,23 @@ function inheriting(newer: Owned, older: Owned): Owned {
   };
 }
 
-/** Tracks the newest `protect` value of each URN. Protection outlives ownership. */
-function startProtection() {
-  const said = new Map<string, boolean>();
-  const times = new Map<string, number | null>();
-  const say = (urn: string, isProtected: boolean, at: number | null): void => {
-    if (said.has(urn) && isNewer(times.get(urn) ?? null, at)) return;
-    said.delete(urn);
-    said.set(urn, isProtected);
-    times.set(urn, at);
+/** The newest `protect` value of each URN. Sorted by time if every value has one, else in the order of the logs. */
+function combineProtection(logs: readonly MarkedModel[]) {
+  const newest = new Map<string, { readonly isProtected: boolean; readonly at: number | null }>();
+  const record = (urn: string, isProtected: boolean, at: number | null): void => {
+    if (isNewer(newest.get(urn)?.at ?? null, at)) return;
+    newest.delete(urn);
+    newest.set(urn, { isProtected, at });
   };
-  const add = ({ model, marks = new Map() }: ModelOfLog): void => {
-    const inherited = inheritedProtection(marks, said);
-    for (const [urn, isProtected] of model.protection) say(urn, isProtected, marks.get(urn)?.protectedAt ?? null);
-    for (const [urn, isProtected] of inherited) say(urn, isProtected, marks.get(urn)?.decidedAt ?? null);
-  };
-  return { add, said, times };
-}
-
-/** Sorts by time if every entry has one; otherwise keeps the order of the logs. */
-function inTime({ said, times }: ReturnType<typeof startProtection>): ReadonlyMap<string, boolean> {
-  const timed = [...said].map(([urn, statement]) => ({ urn, statement, at: times.get(urn) ?? null }));
-  if (timed.some(({ at }) => at === null)) return said;
-  return new Map(timed.sort((a, b) => Number(a.at) - Number(b.at)).map(({ urn, statement }) => [urn, statement]));
-}
-
-/** A renamed resource inherits the protection that an older log records for its old URN. */
-function inheritedProtection(marks: Marks, said: ReadonlyMap<string, boolean>): ReadonlyMap<string, boolean> {
-  const inherited = new Map<string, boolean>();
-  for (const [urn, { protectedLike }] of marks) {
-    const isProtected = said.get(protectedLike.find((name) => said.has(name)) ?? '');
-    if (isProtected !== undefined) inherited.set(urn, isProtected);
+  for (const { model, marks = new Map<string, Mark>() } of logs) {
+    // A renamed resource inherits the protection that an older log records for its old URN.
+    const inherited = [...marks].flatMap(([urn, { protectedLike, decidedAt }]) => {
+      const [former] = protectedLike.flatMap((name) => newest.get(name) ?? []);
+      return former === undefined ? [] : [{ urn, isProtected: former.isProtected, decidedAt }];
+    });
+    for (const [urn, isProtected] of model.protection) record(urn, isProtected, marks.get(urn)?.protectedAt ?? null);
+    for (const { urn, isProtected, decidedAt } of inherited) record(urn, isProtected, decidedAt);
   }
-  return inherited;
-}
-
-function modelOf(statements: ReadonlyMap<string, Statement>, protection: ReadonlyMap<string, boolean>): OwnershipModel {
-  const owned = new Map<string, Owned>();
-  const tombstones = new Map<string, ProviderFact>();
-  for (const [urn, statement] of statements) {
-    if (statement.owned !== null) owned.set(urn, statement.owned);
-    else if (statement.tombstone !== null) tombstones.set(urn, statement.tombstone);
-  }
-  return { owned, tombstones, protection };
-}
-
-function marksOf(statements: ReadonlyMap<string, Statement>, times: ReadonlyMap<string, number | null>): Marks {
-  return new Map(
-    [...statements].map(([urn, { mark }]) => [urn, { ...mark, protectedAt: times.get(urn) ?? mark.protectedAt }]),
-  );
+  if ([...newest.values()].some(({ at }) => at === null)) return newest;
+  return new Map([...newest].sort(([, a], [, b]) => Number(a.at) - Number(b.at)));
 }

@@ -1,9 +1,5 @@
-import { encodingOf } from '../core/text-encoding.ts';
-import { checkRowSize, Line, type LogFile, markBytes } from './lines.ts';
+import { checkRowSize, eachChunk, type Line, type LogFile, lineOf, markBytes } from './lines.ts';
 import { UnreadableLog } from './problems.ts';
-
-const READ_BYTES = 1 << 20;
-const PEEK_BYTES = 1 << 16;
 
 const QUOTE = 0x22;
 const BACKSLASH = 0x5c;
@@ -15,82 +11,26 @@ const CLOSE_LIST = 0x5d;
 const OPEN_MAP = 0x7b;
 const CLOSE_MAP = 0x7d;
 
+/** An envelope is the reply around the preceding rows, with its list emptied. */
+type OnValue = (value: Line, isEnvelope: boolean) => void;
+
 /**
- * Whether the log is one JSON document, over several lines or on one long line. The second line tells a document from
- * JSON lines whose first row is broken.
+ * Streams the rows of a JSON document: the items of a list, of `records`, `result.records` or the `rows` of `log show`,
+ * else whole top-level values.
  */
-export async function isDocument(file: LogFile): Promise<boolean> {
-  const { first, second, isAll } = await startOf(file);
-  if (!/^[[{]/.test(first)) return false;
-  if (second === undefined) return !isAll && wrapsRows(first);
-  return !isJson(first) && (first.length === 1 || !isJson(second));
-}
-
-/** Like isDocument, but also true for a short document on one line. */
-export async function isOneDocument(file: LogFile): Promise<boolean> {
-  if (await isDocument(file)) return true;
-  const { first, second = '', isAll } = await startOf(file);
-  return isAll && second === '' && isJson(first) && wrapsRows(first);
-}
-
-/** Peeks at the first two lines, and refuses encodings that can't be read. `isAll`: the peek covered the file. */
-async function startOf({ handle, size, path }: LogFile) {
-  const { buffer, bytesRead } = await handle.read(Buffer.alloc(PEEK_BYTES), 0, PEEK_BYTES, 0);
-  if (encodingOf(buffer.subarray(0, Math.min(2, bytesRead))) !== 'utf-8')
-    throw new UnreadableLog(path, null, 'it is UTF-16 text', 'convert it: iconv -f UTF-16 -t UTF-8');
-  const [first = '', second] = buffer
-    .toString('utf8', 0, bytesRead)
-    .trimStart()
-    .split('\n', 2)
-    .map((line) => line.trim());
-  if (/\}\r+\{/.test(first))
-    throw new UnreadableLog(path, null, 'its lines end with a carriage return alone', "convert it: tr '\\r' '\\n'");
-  return { first, second, isAll: bytesRead === size };
+export async function eachDocumentRow(file: LogFile, onValue: OnValue): Promise<void> {
+  const splitter = new RowSplitter(file.path, onValue);
+  await eachChunk(file, 0, (chunk, position) => splitter.push(chunk, position));
+  if (!splitter.complete)
+    throw new UnreadableLog(file.path, null, 'it is one JSON document, and it ends early', 'fetch it again');
 }
 
 /** Whether a line begins a list of rows or a reply with records. */
-function wrapsRows(start: string): boolean {
-  const splitter = new RowSplitter(
-    '',
-    () => undefined,
-    () => undefined,
-  );
+export function wrapsRows(start: string): boolean {
+  const splitter = new RowSplitter('', () => undefined);
   splitter.push(Buffer.from(start), 0);
   return splitter.hasList;
 }
-
-function isJson(text: string): boolean {
-  try {
-    JSON.parse(text);
-    return true;
-  } catch {
-    return false;
-  }
-}
-
-/**
- * Streams the rows of a document: the items of a list, of `records`, `result.records` or the `rows` of `log show`, else
- * whole top-level values. After the rows of a reply, `onEnvelope` gets the reply itself with its list emptied.
- */
-export async function eachDocumentRow(
-  { handle, size, path }: LogFile,
-  onRow: OnLine,
-  onEnvelope: OnLine,
-): Promise<void> {
-  const splitter = new RowSplitter(path, onRow, onEnvelope);
-  const block = Buffer.allocUnsafe(READ_BYTES);
-  for (let position = 0; position < size; ) {
-    const { bytesRead } = await handle.read(block, 0, Math.min(READ_BYTES, size - position), position);
-    if (bytesRead === 0) break;
-    const mark = position === 0 ? markBytes(block.subarray(0, bytesRead)) : 0;
-    splitter.push(block.subarray(mark, bytesRead), position + mark);
-    position += bytesRead;
-  }
-  if (!splitter.complete)
-    throw new UnreadableLog(path, null, 'it is one JSON document, and it ends early', 'fetch it again');
-}
-
-type OnLine = (line: Line) => void;
 
 /** A row or envelope whose end has not been seen yet. */
 interface Unfinished {
@@ -104,8 +44,7 @@ class RowSplitter {
   /** Whether a list of rows has begun. */
   hasList = false;
   readonly #path: string;
-  readonly #onRow: OnLine;
-  readonly #onEnvelope: OnLine;
+  readonly #onValue: OnValue;
   #depth = 0;
   #inString = false;
   #escaped = false;
@@ -121,13 +60,12 @@ class RowSplitter {
   /** The top-level object around the list of rows. */
   #envelope: Unfinished | null = null;
   #block: Buffer = Buffer.alloc(0);
-  /** Where in the block the current value's uncollected bytes begin. */
+  /** The index in the block of the current value's first uncollected byte. */
   #start = 0;
 
-  constructor(path: string, onRow: OnLine, onEnvelope: OnLine) {
+  constructor(path: string, onValue: OnValue) {
     this.#path = path;
-    this.#onRow = onRow;
-    this.#onEnvelope = onEnvelope;
+    this.#onValue = onValue;
   }
 
   get complete(): boolean {
@@ -137,7 +75,7 @@ class RowSplitter {
   push(block: Buffer, position: number): void {
     this.#block = block;
     this.#start = 0;
-    for (let index = 0; index < block.length; index += 1) {
+    for (let index = position === 0 ? markBytes(block) : 0; index < block.length; index += 1) {
       const byte = block[index] ?? 0;
       if (byte === NEWLINE) this.#line += 1;
       if (this.#inString) {
@@ -234,8 +172,6 @@ class RowSplitter {
     this.#current = null;
     const last = this.#block.subarray(this.#start, end);
     const bytes = value.pieces.length === 0 ? last : Buffer.concat([...value.pieces, last]);
-    const line = new Line(bytes, { number: value.number, offset: value.offset, terminated: true });
-    if (value === this.#envelope) this.#onEnvelope(line);
-    else this.#onRow(line);
+    this.#onValue(lineOf(bytes, value.number, value.offset), value === this.#envelope);
   }
 }

@@ -1,26 +1,16 @@
 import { type Diagnostic, failure } from '../core/diagnostics.ts';
-import { type EhdbAddress, eachPage, type PageSource } from './ehdb-pages.ts';
-import { EHDB_LIMITS, type EhdbLimits, type EhdbTiming, EhdbTransport, SYSTEM_TIMING } from './ehdb-transport.ts';
+import { eachPage } from './ehdb-pages.ts';
+import { EHDB_LIMITS, type EhdbServer } from './ehdb-transport.ts';
 import type { LogState } from './event-log.ts';
-import { startCutoff, startLogFold } from './fold-log.ts';
-import { type HistoryRow, historyRow, type InspectableLog, type WantsUrn, type Warn } from './history.ts';
-import type { LosslessJson } from './lossless.ts';
-import { type Entry, type ForeignMap, parseRecord } from './parse-row.ts';
+import { LogFold } from './fold-log.ts';
+import { historyRow, type InspectableLog } from './history.ts';
 import { refuseWriting } from './problems.ts';
-import { foldNotes, RowWarnings, SKIP_INVALID, whyBroken } from './read-log.ts';
+import { type ParsedRow, parseRow, type ReadOptions, RowWarnings, SKIP_INVALID, whyBroken } from './read-log.ts';
 
-export interface EhdbLogOptions {
+export interface EhdbLogOptions extends ReadOptions, Omit<EhdbServer, 'endpoint' | 'limits'> {
   /** `http(s)://server`, with the optional query parameters `execution`, `tenant` and `namespace`. */
   readonly url: string;
-  /** Sent as bearer to this server only; never printed. */
-  readonly token: string | null;
-  /** `infra/<version>`. */
-  readonly userAgent: string;
-  readonly mapForeign?: ForeignMap;
-  readonly skipInvalid?: boolean;
-  readonly timing?: EhdbTiming;
-  readonly limits?: Partial<EhdbLimits>;
-  readonly signal?: AbortSignal | undefined;
+  readonly limits?: Partial<EhdbServer['limits']>;
 }
 
 /**
@@ -28,111 +18,57 @@ export interface EhdbLogOptions {
  * DiagnosticError (USAGE, AUTHENTICATION, CREDENTIAL_MISDIRECTED) for an unusable URL or token.
  */
 export function openEhdbLog(options: EhdbLogOptions): InspectableLog {
-  return new EhdbLog(options);
+  const server = { ...options, endpoint: endpointOf(options), limits: { ...EHDB_LIMITS, ...options.limits } };
+  const url = server.endpoint.href;
+  const read = async (target: string, until?: Date): Promise<LogState> => {
+    const fold = new LogFold({ target, until });
+    const warnings = await eachRow(server, ({ entry }) => fold.add(entry));
+    return fold.finish(url, warnings);
+  };
+  return {
+    url,
+    writable: false,
+    read,
+    readAt: read,
+    async history(onRow, _wants, warn) {
+      const warnings = await eachRow(server, (row, number) => onRow(historyRow(number, row)));
+      for (const item of warnings) warn?.(item);
+    },
+    // Success would suggest that a chain was checked.
+    async verify() {
+      throw failure('NOT_AVAILABLE', `The event log ${url} is on a server, so it has no hash chain to check.`);
+    },
+    head: async () => null,
+    lock: () => refuseWriting(`The event log ${url}`),
+    append: () => refuseWriting(`The event log ${url}`),
+  };
 }
 
-type OnEntry = (entry: Entry, record: LosslessJson, number: number) => void;
-
-class EhdbLog implements InspectableLog {
-  readonly url: string;
-  readonly writable = false;
-  readonly #options: EhdbLogOptions;
-  readonly #address: EhdbAddress;
-
-  constructor(options: EhdbLogOptions) {
-    this.#options = options;
-    this.#address = ehdbAddress(options.url, options.token);
-    this.url = this.#address.shown;
-  }
-
-  read(target: string): Promise<LogState> {
-    return this.#fold(target, undefined);
-  }
-
-  readAt(target: string, at: Date): Promise<LogState> {
-    return this.#fold(target, at.getTime());
-  }
-
-  async history(onRow: (row: HistoryRow) => void, _wants?: WantsUrn, warn?: Warn): Promise<void> {
-    const warnings = await this.#eachEntry((entry, json, number) => onRow(historyRow(number, { json, entry })));
-    for (const item of warnings) warn?.(item);
-  }
-
-  /** Always refuses: the server has no chain, and success would suggest that one was checked. */
-  verify(): Promise<never> {
-    const detail = `The event log ${this.url} is on a server, so it has no hash chain to check.`;
-    return Promise.reject(failure('NOT_AVAILABLE', detail));
-  }
-
-  /** Null: without a chain there is no head. */
-  head(): Promise<null> {
-    return Promise.resolve(null);
-  }
-
-  lock(): Promise<never> {
-    return refuseWriting(`The event log ${this.url}`);
-  }
-
-  append(): Promise<never> {
-    return refuseWriting(`The event log ${this.url}`);
-  }
-
-  async #fold(target: string, until: number | undefined): Promise<LogState> {
-    const fold = startLogFold(target, () => {
-      throw new TypeError('no row of a server is deferred');
-    });
-    const cutoff = startCutoff(until);
-    const warnings = await this.#eachEntry((entry) => {
-      if (cutoff.isWithin(entry.recordedAt)) fold.add(entry);
-    });
-    const folded = fold.finish();
-    const { model, marks, openIntents, targets } = folded;
-    const diagnostics = [...warnings, ...foldNotes(cutoff, folded, this.url)];
-    return { model, marks, openIntents, targets, factsOf: () => [], head: null, diagnostics };
-  }
-
-  async #eachEntry(onEntry: OnEntry): Promise<readonly Diagnostic[]> {
-    const { token, userAgent, timing = SYSTEM_TIMING, signal } = this.#options;
-    const limits = { ...EHDB_LIMITS, ...this.#options.limits };
-    const transport = new EhdbTransport({ token, userAgent, limits, timing, signal });
-    const incomplete: Diagnostic[] = [];
-    const source: PageSource = {
-      address: this.#address,
-      token,
-      transport,
-      limits,
-      warn: (item) => incomplete.push(item),
-    };
-    let number = 0;
-    const warnings = new RowWarnings('Row');
-    try {
-      for await (const records of eachPage(source)) {
-        for (const record of records) {
-          number += 1;
-          const entry = this.#parse(record, number);
-          if (entry === null) warnings.skipped += 1;
-          else {
-            warnings.add(entry, number);
-            onEntry(entry, record, number);
-          }
-        }
+/** Returns the warnings of the pass. */
+async function eachRow(
+  server: EhdbServer & ReadOptions,
+  onRow: (row: ParsedRow, number: number) => void,
+): Promise<readonly Diagnostic[]> {
+  const { endpoint, skipInvalid } = server;
+  const incomplete: Diagnostic[] = [];
+  const warnings = new RowWarnings();
+  let number = 0;
+  for await (const page of eachPage(server, (item) => incomplete.push(item))) {
+    for (const { record } of page) {
+      number += 1;
+      let row: ParsedRow;
+      try {
+        row = parseRow(record, server);
+      } catch (error) {
+        warnings.skipped += 1;
+        if (skipInvalid) continue;
+        throw failure('LOG_INVALID', `Row ${number} of ${endpoint} is broken: ${whyBroken(error)}.`, SKIP_INVALID);
       }
-    } finally {
-      await transport.close();
-    }
-    return [...warnings.list(this.url), ...incomplete];
-  }
-
-  /** Null for a broken row under --skip-invalid. */
-  #parse(record: LosslessJson, number: number): Entry | null {
-    const { mapForeign = (fact) => fact, skipInvalid = false } = this.#options;
-    try {
-      return parseRecord(record, mapForeign);
-    } catch (error) {
-      if (skipInvalid) return null;
-      throw failure('LOG_INVALID', `Row ${number} of ${this.url} is broken: ${whyBroken(error)}.`, SKIP_INVALID);
+      warnings.add(row.entry, number);
+      onRow(row, number);
     }
   }
+  return [...warnings.list('Row', endpoint.href), ...incomplete];
 }
 
 const TIER_PATH = '/api/ehdb/tiers/eventlog';
@@ -143,8 +79,8 @@ const LOOPBACK = /^(?:localhost|127(?:\.\d{1,3}){3}|\[::1\])$/;
 const TOKEN = /^[\x21-\x7e]+$/;
 
 /** Reads `http(s)://server[/prefix][?filters]`, with or without the tier's path. */
-function ehdbAddress(text: string, token: string | null): EhdbAddress {
-  const endpoint = URL.canParse(text) ? new URL(text) : null;
+function endpointOf({ url, token }: EhdbLogOptions): URL {
+  const endpoint = URL.canParse(url) ? new URL(url) : null;
   if (endpoint === null || !/^https?:$/.test(endpoint.protocol))
     throw failure('USAGE', 'The URL of the event log must be a valid http or https URL, without a user or a password.');
   if (endpoint.username !== '' || endpoint.password !== '')
@@ -158,7 +94,7 @@ function ehdbAddress(text: string, token: string | null): EhdbAddress {
   checkToken(token, endpoint);
   const path = endpoint.pathname.replace(/\/+$/, '');
   endpoint.pathname = path.endsWith(TIER_PATH) ? path : `${path}${TIER_PATH}`;
-  return { endpoint, shown: endpoint.href };
+  return endpoint;
 }
 
 function checkKey(key: string, { host, searchParams }: URL): void {

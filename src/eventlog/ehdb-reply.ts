@@ -1,14 +1,15 @@
-import { DiagnosticError, diagnostic } from '../core/diagnostics.ts';
-import type { Exchange } from './ehdb-transport.ts';
-import { isLosslessObject, type LosslessJson, type LosslessObject, parseLossless } from './lossless.ts';
+import { isUtf8 } from 'node:buffer';
+import { type Code, DiagnosticError, diagnostic } from '../core/diagnostics.ts';
+import type { EhdbServer, Exchange } from './ehdb-transport.ts';
+import { isLosslessObject, type LosslessJson, type LosslessObject, tryParse } from './lossless.ts';
 import { countIn, isAnswer, recordsIn } from './replies.ts';
 
-/** The server that answered, and the token to redact from its messages. */
-export interface ReplySource {
-  /** The log's address, for diagnostics. */
-  readonly shown: string;
-  readonly token: string | null;
-}
+const REDIRECTS = [301, 302, 303, 307, 308];
+const STATUS_MEANINGS: Readonly<Record<number, string>> = {
+  400: ': it does not know this tier or this request',
+  404: ': nothing is served at this address',
+  501: ': its relay to the event log is not configured',
+};
 
 /**
  * Throws DiagnosticError for every refusal, whatever the HTTP status. Only `absent` and an empty list mean "no rows".
@@ -16,101 +17,55 @@ export interface ReplySource {
  */
 export function readPage(
   exchange: Exchange,
-  source: ReplySource,
+  { endpoint, token }: EhdbServer,
 ): { readonly reply: LosslessObject; readonly records: readonly LosslessJson[] } {
-  if (exchange.kind === 'lost') throw refusal(source, `can't be read: ${exchange.why}`, true);
-  const reply = parseReply(exchange.body);
-  if (exchange.status !== 200) throw statusRefusal(exchange, reply, source);
-  if (reply === null) throw refusal(source, `answered with ${kindOf(exchange)}, not with JSON`);
-  if (!isLosslessObject(reply)) throw refusal(source, 'answered with JSON that is not a reply of the tier');
-  if (reply['outcome'] !== undefined && !isAnswer(reply['outcome'])) {
-    throw refusal(source, `refused: its outcome is ${quoted(reply['outcome'], source)}${reasonIn(reply, source)}`);
+  const error = (what: string, retryable = false, code: Code = 'LOG_INVALID', hint: string | null = null) =>
+    new DiagnosticError([diagnostic(code, `The event log ${endpoint} ${what}.`, { hint, retryable })]);
+  if (exchange.kind === 'lost') throw error(`can't be read: ${exchange.why}`, true);
+  const { status, headers, body } = exchange;
+  const json = isUtf8(body) ? tryParse(new TextDecoder().decode(body)) : null;
+  const reply = isLosslessObject(json) ? json : {};
+  const { outcome } = reply;
+
+  if (status !== 200) {
+    const named = outcome === undefined ? '' : ` and the outcome ${quoted(outcome, token)}`;
+    const meaning = REDIRECTS.includes(status) ? ', a redirect, which is not followed' : STATUS_MEANINGS[status];
+    const what = `refused with HTTP ${status}${named}${meaning ?? ''}${reasonIn(reply, token)}`;
+    if (status === 401) throw error(what, false, 'AUTHENTICATION', token === null ? 'set INFRA_EVENTLOG_TOKEN' : null);
+    if (status === 403 && outcome === undefined) throw error(what, false, 'PERMISSION_DENIED');
+    throw error(what, status === 429 || (status >= 500 && status !== 501));
   }
+  if (json == null) throw error(`answered with ${describeBody(body, headers['content-type'])}, not with JSON`);
+  if (!isLosslessObject(json)) throw error('answered with JSON that is not a reply of the tier');
+  if (outcome !== undefined && !isAnswer(outcome))
+    throw error(`refused: its outcome is ${quoted(outcome, token)}${reasonIn(reply, token)}`);
+
   const records = recordsIn(reply);
-  if (records !== null && reply['outcome'] === undefined && !Array.isArray(reply['records'])) {
-    throw refusal(source, 'answered with records and without an outcome: it may be a refusal');
-  }
-  if (records !== null) return { reply, records: complete(reply, records, source) };
-  if (reply['outcome'] === 'absent') return { reply, records: [] };
-  throw refusal(source, 'answered without records: that is another protocol, not an empty log');
-}
-
-function complete(
-  reply: LosslessObject,
-  records: readonly LosslessJson[],
-  source: ReplySource,
-): readonly LosslessJson[] {
+  if (records === null && outcome === 'absent') return { reply, records: [] };
+  if (records === null) throw error('answered without records: that is another protocol, not an empty log');
+  if (outcome === undefined && !Array.isArray(reply['records']))
+    throw error('answered with records and without an outcome: it may be a refusal');
   const returned = countIn(reply, 'returned');
-  if (returned === null || returned === records.length) return records;
-  throw refusal(source, `says that it returned ${returned} rows and has ${records.length}: the answer was cut`, true);
+  if (returned === null || returned === records.length) return { reply, records };
+  throw error(`says that it returned ${returned} rows and has ${records.length}: the answer was cut`, true);
 }
 
-function parseReply(body: Buffer): LosslessJson | null {
-  try {
-    return parseLossless(new TextDecoder('utf-8', { fatal: true }).decode(body));
-  } catch {
-    return null;
-  }
-}
-
-type Answered = Extract<Exchange, { kind: 'answered' }>;
-
-function statusRefusal({ status }: Answered, reply: LosslessJson | null, source: ReplySource): DiagnosticError {
-  const said = isLosslessObject(reply) ? reply : {};
-  const isOutcome = said['outcome'] !== undefined;
-  const outcome = isOutcome ? ` and the outcome ${quoted(said['outcome'], source)}` : '';
-  const detail = `The event log ${source.shown} refused with HTTP ${status}${outcome}${STATUS[status] ?? ''}${reasonIn(said, source)}.`;
-  const retryable = status === 429 || status >= 500;
-  if (status === 401) return coded('AUTHENTICATION', detail, source.token === null ? SET_TOKEN : null);
-  if (status === 403 && !isOutcome) return coded('PERMISSION_DENIED', detail, null);
-  return coded('LOG_INVALID', detail, null, retryable && status !== 501);
-}
-
-const SET_TOKEN = 'set INFRA_EVENTLOG_TOKEN';
-const STATUS: Readonly<Record<number, string>> = {
-  301: ', a redirect, which is not followed',
-  302: ', a redirect, which is not followed',
-  303: ', a redirect, which is not followed',
-  307: ', a redirect, which is not followed',
-  308: ', a redirect, which is not followed',
-  400: ': it does not know this tier or this request',
-  404: ': nothing is served at this address',
-  501: ': its relay to the event log is not configured',
-};
-
-function refusal({ shown }: ReplySource, what: string, retryable = false): DiagnosticError {
-  return coded('LOG_INVALID', `The event log ${shown} ${what}.`, null, retryable);
-}
-
-function coded(
-  code: 'AUTHENTICATION' | 'PERMISSION_DENIED' | 'LOG_INVALID',
-  detail: string,
-  hint: string | null,
-  retryable = false,
-): DiagnosticError {
-  return new DiagnosticError([diagnostic(code, detail, { hint, retryable })]);
-}
-
-function kindOf({ headers, body }: Answered): string {
+function describeBody(body: Buffer, contentType = ''): string {
   if (body.length === 0) return 'an empty body';
-  const type = /^[a-z]+\/[a-z0-9.+-]+/i.exec(String(headers['content-type'] ?? ''))?.[0];
+  const type = /^[a-z]+\/[a-z0-9.+-]+/i.exec(String(contentType))?.[0];
   return type === undefined || type === 'application/json' ? 'a broken or unfinished body' : type.toLowerCase();
 }
 
-function reasonIn(reply: LosslessObject, source: ReplySource): string {
-  const nested = reply['error'];
-  const places = [reply, isLosslessObject(nested) ? nested : {}];
-  for (const place of places) {
-    for (const key of ['reason', 'message', 'detail', 'error']) {
-      const text = place[key];
-      if (typeof text === 'string' && text !== '') return ` (it says ${quoted(text, source)})`;
-    }
-  }
-  return '';
+function reasonIn(reply: LosslessObject, token: string | null): string {
+  const text = [reply, reply['error']]
+    .filter(isLosslessObject)
+    .flatMap(({ reason, message, detail, error }) => [reason, message, detail, error])
+    .find((value) => typeof value === 'string' && value !== '');
+  return text === undefined ? '' : ` (it says ${quoted(text, token)})`;
 }
 
 /** A server's text as it can be shown: short, on one line, without control characters or the token. */
-function quoted(value: LosslessJson | undefined, { token }: ReplySource): string {
+function quoted(value: LosslessJson, token: string | null): string {
   const text = typeof value === 'string' ? value : 'of another type';
   const safe = token === null ? text : text.replaceAll(token, '***');
   return JSON.stringify(safe.replace(/[\p{Cc}\p{Cf}\u2028\u2029]+/gu, ' ').slice(0, 200));

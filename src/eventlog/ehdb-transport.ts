@@ -3,43 +3,31 @@ import { setTimeout as pause } from 'node:timers/promises';
 import type { Dispatcher } from 'undici';
 import { systemCode } from './problems.ts';
 
-/** The clock and randomness of retries; tests replace them. */
-export interface EhdbTiming {
-  /** Ends early, without an error, when the signal aborts. */
-  sleep(ms: number, signal: AbortSignal | undefined): Promise<void>;
-  /** In [0, 1). */
-  random(): number;
-}
-
-export interface EhdbLimits {
-  /** Milliseconds to connect, TLS included. */
-  readonly connectMs: number;
-  /** Milliseconds for one request as a whole. */
-  readonly requestMs: number;
-  /** Bytes of a page. */
-  readonly bodyBytes: number;
-  /** Rows asked for at once; the server gives 1000 at most. */
-  readonly pageRows: number;
-}
-
-export const EHDB_LIMITS: EhdbLimits = {
+export const EHDB_LIMITS = {
+  /** To connect, TLS included. */
   connectMs: 10_000,
+  /** For one request as a whole. */
   requestMs: 60_000,
   bodyBytes: 64 * 1024 * 1024,
+  /** The server gives 1000 at most. */
   pageRows: 1000,
 };
-export const SYSTEM_TIMING: EhdbTiming = {
-  sleep: (ms, signal) => pause(ms, undefined, { signal }).catch(() => undefined),
+
+/** The clock and randomness of retries; tests replace them. A sleep ends early when the signal aborts. */
+const SYSTEM_TIMING = {
+  sleep: (ms: number, signal?: AbortSignal): Promise<void> => pause(ms, undefined, { signal }).catch(() => undefined),
   random: Math.random,
 };
 
-export interface TransportOptions {
-  /** Sent as bearer; null: none is sent. */
+export interface EhdbServer {
+  /** The URL of the log, without `after` and `limit`. Nothing secret is in it. */
+  readonly endpoint: URL;
+  /** Sent as bearer to this server only; never printed. */
   readonly token: string | null;
   readonly userAgent: string;
-  readonly limits: EhdbLimits;
-  readonly timing: EhdbTiming;
-  readonly signal: AbortSignal | undefined;
+  readonly limits: Readonly<typeof EHDB_LIMITS>;
+  readonly timing?: typeof SYSTEM_TIMING;
+  readonly signal?: AbortSignal | undefined;
 }
 
 export type Exchange =
@@ -52,87 +40,57 @@ const BASE_MS = 500;
 const CAP_MS = 30_000;
 const TRANSIENT_STATUS: ReadonlySet<number> = new Set([429, 500, 502, 503, 504]);
 
-/** Sends GETs to one server. Redirects are not followed: the token goes nowhere else. */
-export class EhdbTransport {
-  readonly #headers: Readonly<Record<string, string>>;
-  readonly #options: TransportOptions;
-  #agent: Promise<Dispatcher> | null = null;
-
-  constructor(options: TransportOptions) {
-    const { token, userAgent } = options;
-    const authorization: Record<string, string> = token === null ? {} : { authorization: `Bearer ${token}` };
-    this.#headers = { accept: 'application/json', 'user-agent': userAgent, ...authorization };
-    this.#options = options;
-  }
-
-  /** Retries transient failures. */
-  async get(url: URL): Promise<Exchange> {
-    const { timing, signal } = this.#options;
-    for (let tries = 1; ; tries += 1) {
-      if (signal?.aborted === true) return interruptedBy(signal);
-      const exchange = await this.#once(url);
-      const isTransient = exchange.kind === 'lost' ? exchange.isTransient : TRANSIENT_STATUS.has(exchange.status);
-      if (!isTransient || tries === MAX_TRIES) return exchange;
-      // Full jitter: between 0 and the exponential bound.
-      const backoff = timing.random() * Math.min(CAP_MS, BASE_MS * 2 ** tries);
-      await timing.sleep(Math.max(askedDelay(exchange), backoff), signal);
-    }
-  }
-
-  async close(): Promise<void> {
-    const agent = await this.#agent;
-    this.#agent = null;
-    await agent?.destroy();
-  }
-
-  async #once(url: URL): Promise<Exchange> {
-    const { limits, signal: interrupt } = this.#options;
-    this.#agent ??= openAgent(limits);
-    const agent = await this.#agent;
-    // Not AbortSignal.any with AbortSignal.timeout: Node 20 may collect the timeout, and a silent server would hang us.
-    const controller = new AbortController();
-    const { signal } = controller;
-    const abort = (): void => controller.abort();
-    const timer = setTimeout(abort, limits.requestMs);
-    interrupt?.addEventListener('abort', abort);
-    if (interrupt?.aborted) abort();
-    try {
-      const { origin, pathname, search } = url;
-      const request = { origin, path: pathname + search, method: 'GET' as const, headers: this.#headers, signal };
-      const { statusCode: status, headers, body } = await agent.request(request);
-      const bytes = await readBounded(body, limits.bodyBytes);
-      if (bytes !== null) return { kind: 'answered', status, headers, body: bytes };
-      return lost(`the answer is longer than ${limits.bodyBytes} bytes`, false);
-    } catch (error) {
-      if (interrupt?.aborted === true) return interruptedBy(interrupt);
-      return signal.aborted ? lost(`no whole answer came within ${limits.requestMs} ms`, false) : troubleOf(error);
-    } finally {
-      clearTimeout(timer);
-      interrupt?.removeEventListener('abort', abort);
-    }
-  }
-}
-
-/** Loads undici only here: verbs that read a file don't pay for it. */
-async function openAgent(limits: EhdbLimits): Promise<Dispatcher> {
+/** Loads undici only here: verbs that read a file don't pay for it. The caller destroys the agent. */
+export async function openAgent({ limits }: EhdbServer): Promise<Dispatcher> {
   const { Agent } = await import('undici');
-  return new Agent({
-    headersTimeout: 0,
-    bodyTimeout: 0,
-    connect: { timeout: limits.connectMs, rejectUnauthorized: true },
-  });
+  const connect = { timeout: limits.connectMs, rejectUnauthorized: true };
+  return new Agent({ headersTimeout: 0, bodyTimeout: 0, connect });
 }
 
-/** Null as soon as the body exceeds `most` bytes. */
-async function readBounded(body: AsyncIterable<Buffer>, most: number): Promise<Buffer | null> {
-  const chunks: Buffer[] = [];
-  let size = 0;
-  for await (const chunk of body) {
-    size += chunk.length;
-    if (size > most) return null;
-    chunks.push(chunk);
+/** Retries transient failures. Redirects are not followed: the token goes nowhere else. */
+export async function getPage(server: EhdbServer, agent: Dispatcher, after: number): Promise<Exchange> {
+  const { endpoint, limits, timing = SYSTEM_TIMING, signal } = server;
+  const url = new URL(endpoint);
+  url.searchParams.set('after', String(after));
+  url.searchParams.set('limit', String(limits.pageRows));
+  for (let tries = 1; ; tries += 1) {
+    if (signal?.aborted === true) return interruptedBy(signal);
+    const exchange = await getOnce(server, agent, url);
+    const isTransient = exchange.kind === 'lost' ? exchange.isTransient : TRANSIENT_STATUS.has(exchange.status);
+    if (!isTransient || tries === MAX_TRIES) return exchange;
+    // Full jitter: between 0 and the exponential bound.
+    const backoff = timing.random() * Math.min(CAP_MS, BASE_MS * 2 ** tries);
+    await timing.sleep(Math.max(askedDelay(exchange), backoff), signal);
   }
-  return Buffer.concat(chunks);
+}
+
+async function getOnce(server: EhdbServer, agent: Dispatcher, { origin, pathname, search }: URL): Promise<Exchange> {
+  const { token, userAgent, limits, signal: interrupt } = server;
+  const headers: Record<string, string> = { accept: 'application/json', 'user-agent': userAgent };
+  if (token !== null) headers['authorization'] = `Bearer ${token}`;
+  // Not AbortSignal.any with AbortSignal.timeout: Node 20 may collect the timeout, and a silent server would hang us.
+  const controller = new AbortController();
+  const { signal } = controller;
+  const abort = (): void => controller.abort();
+  const timer = setTimeout(abort, limits.requestMs);
+  interrupt?.addEventListener('abort', abort);
+  try {
+    const answer = await agent.request({ origin, path: pathname + search, method: 'GET', headers, signal });
+    const chunks: Buffer[] = [];
+    let size = 0;
+    for await (const chunk of answer.body) {
+      size += chunk.length;
+      if (size > limits.bodyBytes) return lost(`the answer is longer than ${limits.bodyBytes} bytes`, false);
+      chunks.push(chunk);
+    }
+    return { kind: 'answered', status: answer.statusCode, headers: answer.headers, body: Buffer.concat(chunks) };
+  } catch (error) {
+    if (interrupt?.aborted === true) return interruptedBy(interrupt);
+    return signal.aborted ? lost(`no whole answer came within ${limits.requestMs} ms`, false) : troubleOf(error);
+  } finally {
+    clearTimeout(timer);
+    interrupt?.removeEventListener('abort', abort);
+  }
 }
 
 function interruptedBy({ reason }: AbortSignal): Exchange {

@@ -1,15 +1,15 @@
 import type { Diagnostic } from '../core/diagnostics.ts';
 import type { ProviderFact } from '../core/facts.ts';
-import type { OwnershipModel } from '../core/fold.ts';
-import type { Marks } from './marked-fold.ts';
+import type { Claims, OwnershipModel } from '../core/fold.ts';
 
-/** Who writes: `--actor`, else the user; and the host. */
+/** The writer of a row or holder of a lock. `--actor` overrides the user. */
 export interface Actor {
   readonly user: string;
   readonly host: string;
 }
 
-export type OperationKind = 'create' | 'update' | 'move' | 'undelete' | 'delete';
+export const OPERATIONS = ['create', 'update', 'move', 'undelete', 'delete'] as const;
+export const STATUSES = ['done', 'failed', 'uncertain', 'pending', 'abandoned'] as const;
 
 /** A request that is about to be sent. */
 export interface IntentBody {
@@ -17,7 +17,7 @@ export interface IntentBody {
   readonly address: string;
   readonly urn: string;
   readonly stack: string;
-  readonly operation: OperationKind;
+  readonly operation: (typeof OPERATIONS)[number];
   /** The nonce: 32 hex digits. */
   readonly operation_id: string;
   readonly digest: string | null;
@@ -29,7 +29,7 @@ export interface IntentBody {
 export interface OutcomeBody {
   readonly type: 'provider.outcome';
   readonly intent_sequence: number;
-  readonly status: 'done' | 'failed' | 'uncertain' | 'pending' | 'abandoned';
+  readonly status: (typeof STATUSES)[number];
   readonly code: string | null;
   readonly operation_name: string | null;
 }
@@ -47,7 +47,7 @@ export interface NoteBody {
 
 export type RowBody = IntentBody | OutcomeBody | FactBody | NoteBody;
 
-/** What every row of a run carries beside its payload. */
+/** The fields that all rows of a run share. */
 export interface RowContext {
   readonly execution_id: number;
   readonly actor: Actor;
@@ -78,6 +78,26 @@ export interface OpenIntent {
   readonly namedOperation: string | null;
 }
 
+/** Times and claims of a URN in one log. Merging several logs needs them. */
+export interface Mark extends Claims {
+  /** When the current owner took it, in milliseconds. Null if unowned or unknown. */
+  readonly ownedSince: number | null;
+  /** The time of the fact that decides the URN's owner, in milliseconds. Null if unknown. */
+  readonly decidedAt: number | null;
+  /** When `protect` was last recorded. */
+  readonly protectedAt: number | null;
+  /** Whether a fact of this log gave the URN an owner. */
+  readonly asserted: boolean;
+  /** Whether ownership ended in this log, which overrides older logs. */
+  readonly ended: boolean;
+  /** Stacks that forgot the resource before this log knew an owner. An older log may name one of them as the owner. */
+  readonly forgottenBy: readonly string[];
+  /** Former URNs. The resource inherits the protection of the first one that an older log knows. */
+  readonly protectedLike: readonly string[];
+}
+
+export type Marks = ReadonlyMap<string, Mark>;
+
 /** The result of reading the whole log. */
 export interface LogState {
   readonly model: OwnershipModel;
@@ -85,7 +105,7 @@ export interface LogState {
   /** All targets in the log, sorted, whichever one was read. */
   readonly targets: readonly string[];
   /** The facts written under a digest. They prove which steps of that plan are done. Empty for a read-only log. */
-  factsOf(digest: string): readonly ProviderFact[];
+  factsOf(digest: string): Promise<readonly ProviderFact[]>;
   /** `<sequence>:<hash>`; null while the log is empty. */
   readonly head: string | null;
   readonly diagnostics: readonly Diagnostic[];

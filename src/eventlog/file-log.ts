@@ -1,24 +1,16 @@
 import { type Diagnostic, DiagnosticError } from '../core/diagnostics.ts';
-import type { ProviderFact } from '../core/facts.ts';
-import { startFold } from '../core/fold.ts';
-import { brokenChain, type ChainReport, OWN_ROW_START, readHead, walkChain } from './chain.ts';
-import { type CheckpointCache, foldCheckpointed } from './checkpoint-file.ts';
-import { isDocument } from './document.ts';
+import { brokenChain, type ChainReport, emptyChain, OWN_ROW_START, readTail, walkChain } from './chain.ts';
+import { type CheckpointCache, foldCached } from './checkpoint-file.ts';
 import type { LogState } from './event-log.ts';
-import { scanFact } from './fold-log.ts';
-import { type HistoryRow, historyRow, type WantsUrn, type Warn } from './history.ts';
+import { type FoldOptions, LogFold } from './fold-log.ts';
+import { type HistoryRow, historyRow, type OnRow, type WantsUrn, type Warn } from './history.ts';
 import { type Line, type LogFile, linesFromEnd } from './lines.ts';
-import type { ForeignMap } from './parse-row.ts';
+import { scanFact } from './own-rows.ts';
 import { UnreadableLog } from './problems.ts';
-import { type ReadOptions, RowReader, tornNote } from './read-log.ts';
+import { isDocument, type ReadOptions, RowReader, tornNote } from './read-log.ts';
 
-export interface FileLogOptions {
-  /** Translates the facts of other tools. By default they stay as they are. */
-  readonly mapForeign?: ForeignMap;
-  /** `--skip-invalid`: broken lines are counted instead of refused. */
-  readonly skipInvalid?: boolean;
-  /** Where the fold of a long log is kept for the next read. */
-  readonly cache?: CheckpointCache | null;
+export interface FileLogOptions extends ReadOptions {
+  readonly cache?: CheckpointCache;
 }
 
 export interface CheckedLog extends ChainReport {
@@ -26,46 +18,28 @@ export interface CheckedLog extends ChainReport {
   readonly diagnostics: readonly Diagnostic[];
 }
 
-const EMPTY: LogState = {
-  model: startFold().model,
-  marks: new Map(),
-  openIntents: [],
-  targets: [],
-  factsOf: () => [],
-  head: null,
-  diagnostics: [],
-};
-
 /** Every way to read a log that is in a file: a named one, or standard input after it was spooled. */
-export abstract class FileLog {
-  readonly #options: FileLogOptions;
+export abstract class FileLog<Options extends FileLogOptions> {
+  protected readonly options: Options;
 
-  constructor(options: FileLogOptions) {
-    this.#options = options;
+  constructor(options: Options) {
+    this.options = options;
   }
 
   /** Runs `body` on the open file. Returns `missing` when the file does not exist. */
   protected abstract withFile<T>(missing: T, body: (file: LogFile) => Promise<T>): Promise<T>;
 
-  protected abstract factsOf(digest: string, file: LogFile, options: ReadOptions): readonly ProviderFact[];
-
-  protected readOptions(target = ''): ReadOptions {
-    const { mapForeign = (fact) => fact, skipInvalid = false } = this.#options;
-    return { target, mapForeign, skipInvalid };
+  protected async fold(file: LogFile, options: FoldOptions): Promise<LogState> {
+    return { ...(await foldCached(file, options, this.options.cache)), head: await readHead(file) };
   }
 
   read(target: string): Promise<LogState> {
     return this.readAt(target);
   }
 
-  readAt(target: string, at?: Date): Promise<LogState> {
-    const options = { ...this.readOptions(target), until: at?.getTime() };
-    return this.withFile(EMPTY, async (file) => {
-      const folded = await foldCheckpointed(file, options, this.#options.cache ?? null);
-      const { model, marks, openIntents, targets, diagnostics } = folded;
-      const factsOf = (digest: string) => this.factsOf(digest, file, options);
-      return { model, marks, openIntents, targets, factsOf, head: await readHead(file), diagnostics };
-    });
+  readAt(target: string, until?: Date): Promise<LogState> {
+    const options = { ...this.options, target, until };
+    return this.withFile(new LogFold(options).finish(''), (file) => this.fold(file, options));
   }
 
   head(): Promise<string | null> {
@@ -81,9 +55,8 @@ export abstract class FileLog {
 
   /** Checks the chain and that every row can be read. Looks for `head` (`<sequence>:<hash>`) on the way. */
   walk(head: string | null): Promise<CheckedLog> {
-    const empty = { rows: 0, unsealed: 0, torn: 0, firstBad: null, headFound: head === null ? null : false };
-    return this.withFile<CheckedLog>({ ...empty, diagnostics: [] }, async (file) => {
-      let chain: ChainReport = empty;
+    let chain = emptyChain(head);
+    return this.withFile<CheckedLog>({ ...chain, diagnostics: [] }, async (file) => {
       try {
         const hasChain = !(await isDocument(file));
         if (hasChain) chain = await walkChain(file, head);
@@ -100,7 +73,7 @@ export abstract class FileLog {
 
   /** The chain says nothing about unsealed lines: they may hold many rows, or not be JSON at all. */
   async #parseAll(file: LogFile, chain: ChainReport): Promise<CheckedLog> {
-    const reader = new RowReader(file, this.readOptions());
+    const reader = new RowReader(file, this.options);
     let rows = 0;
     await reader.each((line) => {
       rows += reader.parse(line).length;
@@ -108,7 +81,7 @@ export abstract class FileLog {
     return { ...chain, rows, unsealed: rows - (chain.rows - chain.unsealed), diagnostics: reader.diagnostics() };
   }
 
-  history(onRow: (row: HistoryRow) => void, wants?: WantsUrn, warn?: Warn): Promise<void> {
+  history(onRow: OnRow, wants?: WantsUrn, warn?: Warn): Promise<void> {
     const isWanted = (line: Line): boolean => {
       const scanned = wants === undefined ? null : scanFact(line);
       return scanned === null || wants?.(scanned.urn, scanned.stack) !== false;
@@ -116,16 +89,16 @@ export abstract class FileLog {
     return this.#eachRow(onRow, isWanted, warn);
   }
 
-  search(onRow: (row: HistoryRow) => void, mayMatter: (text: string) => boolean): Promise<void> {
-    return this.#eachRow(onRow, ({ within, start, end }) => {
-      const text = within.slice(start, end);
+  search(onRow: OnRow, mayMatter: (text: string) => boolean): Promise<void> {
+    return this.#eachRow(onRow, ({ buffer, start, end }) => {
+      const text = buffer.toString('latin1', start, end);
       return !OWN_ROW_START.test(text) || mayMatter(text);
     });
   }
 
-  #eachRow(onRow: (row: HistoryRow) => void, isWanted: (line: Line) => boolean, warn?: Warn): Promise<void> {
+  #eachRow(onRow: OnRow, isWanted: (line: Line) => boolean, warn?: Warn): Promise<void> {
     return this.withFile(undefined, async (file) => {
-      const reader = new RowReader(file, this.readOptions());
+      const reader = new RowReader(file, this.options);
       await reader.each((line) => {
         if (!isWanted(line)) return;
         for (const row of reader.parse(line)) onRow(historyRow(line.number, row));
@@ -138,7 +111,7 @@ export abstract class FileLog {
   newest(limit: number): Promise<readonly HistoryRow[] | null> {
     return this.withFile<readonly HistoryRow[] | null>([], async (file) => {
       if (await isDocument(file)) return null;
-      const reader = new RowReader(file, this.readOptions());
+      const reader = new RowReader(file, this.options);
       const rows: HistoryRow[] = [];
       try {
         for await (const line of linesFromEnd(file)) {
@@ -153,4 +126,11 @@ export abstract class FileLog {
       return rows.length === 0 || reader.hasReplies || hasWarnings ? null : rows.slice(0, limit).reverse();
     });
   }
+}
+
+/** `<sequence>:<hash>` of a log's last row; null for a log without rows, and for a document, which has no chain. */
+async function readHead(file: LogFile): Promise<string | null> {
+  if (await isDocument(file)) return null;
+  const { lastRow, sequence, prev } = await readTail(file, false);
+  return lastRow === null ? null : `${sequence}:${prev}`;
 }

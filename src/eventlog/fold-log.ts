@@ -1,121 +1,179 @@
+import { type Diagnostic, diagnostic, shortList } from '../core/diagnostics.ts';
 import type { ProviderFact } from '../core/facts.ts';
-import { hashIn, SEAL_BYTES } from './encode-row.ts';
-import type { OpenIntent } from './event-log.ts';
-import type { Line } from './lines.ts';
-import { type MarkedModel, startMarkedFold, timeOf } from './marked-fold.ts';
-import { startOpenIntents } from './open-intents.ts';
-import type { Entry } from './parse-row.ts';
+import {
+  assertsOwnership,
+  endsOwnership,
+  foldClaims,
+  foldFact,
+  forgetsAnother,
+  type MutableModel,
+  NO_CLAIMS,
+  startFold,
+} from '../core/fold.ts';
+import type { IntentBody, LogState, Mark, OpenIntent, OutcomeBody } from './event-log.ts';
+import type { Line, LinePlace, LogFile } from './lines.ts';
+import { type Entry, type ScannedFact, scanFact } from './own-rows.ts';
+import { type ReadOptions, RowReader } from './read-log.ts';
+import { RowOrder, type SequenceState, sortRows, timeOf } from './row-order.ts';
 
-/** The result of folding rows. */
-export interface Folded extends MarkedModel {
-  readonly openIntents: readonly OpenIntent[];
-  /** All targets that rows name, sorted. */
-  readonly targets: readonly string[];
+export interface FoldOptions extends ReadOptions {
+  /** Rows of other targets are left out. */
+  readonly target: string;
+  /** Later rows are left out. A row without a time is as old as the row before it. */
+  readonly until?: Date | undefined;
+}
+
+/** A fold of a log's first lines, from which a later read can go on. */
+export interface Checkpoint extends Pick<LogState, 'openIntents' | 'targets'> {
+  readonly place: LinePlace;
+  readonly sequence: SequenceState;
+  readonly model: MutableModel;
+  readonly marks: Map<string, Mark>;
   /** Whether every row carries a seal. */
   readonly sealed: boolean;
   /** Unknown fields in other tools' facts, as `<resource type>.<key>`, sorted. */
   readonly dropped: readonly string[];
 }
 
-export interface RecordedFact {
-  readonly fact: ProviderFact;
-  readonly recordedAt: string | null;
+/** Streams a log into a fold, and uses up `from`. Throws DiagnosticError (LOG_INVALID) on a broken line. */
+export async function foldFile(
+  file: LogFile,
+  options: FoldOptions,
+  from?: Checkpoint,
+): Promise<{ readonly state: LogState; readonly checkpoint?: Checkpoint }> {
+  const reader = new RowReader(file, options);
+  const fold = new LogFold(options, from);
+  const order = new RowOrder(from?.sequence);
+  const end = await reader.each((line) => {
+    // Only parsing finds the broken lines that --skip-invalid has to count.
+    const fact = options.skipInvalid ? null : scanFact(line);
+    if (fact === null) {
+      for (const { entry } of reader.parse(line)) if (order.admits(entry.sequence, entry.key)) fold.add(entry);
+    } else if (order.admits(fact.sequence, fact.key)) fold.defer(fact, line, reader);
+  }, from?.place);
+  if (!order.isSorted) return { state: await foldSorted(file, options) };
+  const warnings = reader.diagnostics();
+  const state = fold.finish(file.path, warnings);
+  // A checkpoint must end after a whole line, and would hide the warnings from the next read.
+  if (end?.offset !== file.size || warnings.length > 0) return { state };
+  return { state, checkpoint: { place: end, sequence: order.state, ...fold.contents() } };
 }
 
-/** Takes rows in log order. Its memory grows with resources and open intents, not with the log. */
-export interface LogFold {
-  add(entry: Entry): void;
-  /** Postpones parsing a fact, because a later fact of its URN may replace it. */
-  defer(fact: ScannedFact): void;
-  /** Call it after the last row. */
-  finish(): Folded;
+/** For rows out of order, as after a merge. This is the only reader that holds every row in memory. */
+async function foldSorted(file: LogFile, options: FoldOptions): Promise<LogState> {
+  const entries: Entry[] = [];
+  const reader = new RowReader(file, options);
+  await reader.each((line) => {
+    for (const { entry } of reader.parse(line)) entries.push(entry);
+  });
+  const fold = new LogFold(options);
+  for (const entry of sortRows(entries, (row) => row)) fold.add(entry);
+  return fold.finish(file.path, reader.diagnostics());
 }
 
 /** The position of an unparsed fact. A later fact replaces it only with the same stack and at least its fields. */
-export interface Deferred extends Pick<ScannedFact, 'stack'> {
+interface Deferred {
+  readonly reader: RowReader;
+  readonly stack: string;
+  /** The time of the earliest fact that this one replaced. */
+  readonly firstAt: number | null;
+  fields: number;
+  number: number;
   offset: number;
   length: number;
-  fields: number;
-  line: number;
-  /** The time of the earliest fact that this one replaced. */
-  readonly firstAt: string;
 }
 
-/** Folds the rows of one target and those without a target, resuming `from`. `reread` parses a deferred row. */
-export function startLogFold(target: string, reread: (row: Deferred) => RecordedFact, from?: Folded): LogFold {
-  const facts = startMarkedFold(from);
-  const open = startOpenIntents(from?.openIntents);
-  const targets = new Set<string>(from?.targets);
-  const dropped = new Set<string>(from?.dropped);
-  let sealed = from?.sealed ?? true;
-  let lastTarget: string | null = null;
-  const deferrals = startDeferrals((row) => {
-    const { fact, recordedAt } = reread(row);
-    facts.add(fact, recordedAt, row.firstAt);
-  });
-  const add = ({ item, sequence, target: named, isSealed, recordedAt }: Entry): void => {
-    if (!isSealed) sealed = false;
-    if (named !== null) targets.add(named);
-    if (named !== null && named !== target) return;
-    if (item.kind === 'outcome') open.outcome(item.outcome);
-    if (item.kind === 'intent' && sequence !== null) open.intent(sequence, item.intent, target);
+/** Takes rows in log order. Its memory grows with resources and open intents, not with the log. */
+export class LogFold {
+  readonly #options: FoldOptions;
+  readonly #facts: ReturnType<typeof startMarkedFold>;
+  readonly #intents: ReturnType<typeof startOpenIntents>;
+  readonly #targets: Set<string>;
+  readonly #dropped: Set<string>;
+  readonly #deferred = new Map<string, Deferred>();
+  #sealed: boolean;
+  #isInTime = true;
+  #untimedRows = 0;
+
+  constructor(options: FoldOptions, from?: Checkpoint) {
+    this.#options = options;
+    this.#facts = startMarkedFold(from?.model, from?.marks);
+    this.#intents = startOpenIntents(from?.openIntents);
+    this.#targets = new Set(from?.targets);
+    this.#dropped = new Set(from?.dropped);
+    this.#sealed = from?.sealed ?? true;
+  }
+
+  add({ item, sequence, target, isSealed, recordedAt }: Entry): void {
+    this.#sealed &&= isSealed;
+    if (!this.#admits(target, recordedAt)) return;
+    if (item.kind === 'outcome') this.#intents.outcome(item.outcome);
+    if (item.kind === 'intent' && sequence !== null) this.#intents.intent(sequence, item.intent, this.#options.target);
     if (item.kind !== 'fact') return;
-    for (const key of item.dropped ?? []) dropped.add(`${item.fact.resource_type}.${key}`);
-    open.fact(item.fact.urn);
-    deferrals.flush(item.fact.urn);
-    facts.add(item.fact, recordedAt);
-  };
-  const defer = (fact: ScannedFact): void => {
-    if (fact.target === target) {
-      deferrals.put(fact);
-      open.fact(fact.urn);
-    }
-    if (fact.target === lastTarget) return;
-    lastTarget = fact.target;
-    if (!targets.has(lastTarget)) targets.add(ownCopy(lastTarget));
-  };
-  const finish = () => {
-    deferrals.flushAll();
-    const { model, marks } = facts;
-    return {
-      model,
-      marks,
-      openIntents: open.list(),
-      targets: [...targets].sort(),
-      sealed,
-      dropped: [...dropped].sort(),
-    };
-  };
-  return { add, defer, finish };
-}
+    for (const key of item.dropped ?? []) this.#dropped.add(`${item.fact.resource_type}.${key}`);
+    this.#intents.fact(item.fact.urn);
+    this.#parseDeferred(item.fact.urn);
+    this.#facts.add(item.fact, recordedAt);
+  }
 
-/** Holds the newest unparsed fact of each URN, and hands it to `onNeeded` when flushed. */
-function startDeferrals(onNeeded: (row: Deferred) => void) {
-  const waiting = new Map<string, Deferred>();
-  const flush = (urn: string): void => {
-    const row = waiting.get(urn);
-    if (row === undefined) return;
-    waiting.delete(urn);
-    onNeeded(row);
-  };
-  const put = ({ urn, stack, recordedAt, offset, length, fields, line }: ScannedFact): void => {
-    const before = waiting.get(urn);
-    if (before === undefined || (before.fields & ~fields) !== 0 || before.stack !== stack) {
-      flush(urn);
-      const firstAt = ownCopy(recordedAt);
-      waiting.set(ownCopy(urn), { stack: ownCopy(stack), firstAt, offset, length, fields, line });
-    } else {
-      // Mutated in place: an allocation per row would dominate the time of a long log.
-      before.offset = offset;
-      before.length = length;
-      before.fields = fields;
-      before.line = line;
+  /** Postpones parsing a fact, because a later fact of its URN may replace it. */
+  defer({ target, recordedAt, urn, stack, fields }: ScannedFact, line: Line, reader: RowReader): void {
+    if (!this.#admits(target, recordedAt)) return;
+    this.#intents.fact(urn);
+    let row = this.#deferred.get(urn);
+    if (row === undefined || (row.fields & ~fields) !== 0 || row.stack !== stack) {
+      this.#parseDeferred(urn);
+      row = { reader, stack: ownCopy(stack), firstAt: timeOf(recordedAt), fields, number: 0, offset: 0, length: 0 };
+      this.#deferred.set(ownCopy(urn), row);
     }
-  };
-  const flushAll = (): void => {
-    for (const urn of [...waiting.keys()]) flush(urn);
-  };
-  return { put, flush, flushAll };
+    // Changed in place: a lasting allocation per row would dominate the time of a long log.
+    row.fields = fields;
+    row.number = line.number;
+    row.offset = line.offset;
+    row.length = line.end - line.start;
+  }
+
+  /** Call it after the last row. A store that has a head and digests adds them to the result. */
+  finish(log: string, warnings: readonly Diagnostic[] = []): LogState {
+    for (const urn of this.#deferred.keys()) this.#parseDeferred(urn);
+    const { model, marks, openIntents, targets, dropped } = this.contents();
+    const diagnostics = [...warnings];
+    const untimed = `${this.#untimedRows} rows of ${log} have no recorded_at; each was taken to be as old as the row before it.`;
+    if (this.#untimedRows > 0) diagnostics.push(diagnostic('LOG_INVALID', untimed, { severity: 'note' }));
+    if (dropped.length > 0)
+      diagnostics.push(diagnostic('FOREIGN_KEYS', `infra ignores these fields in ${log}: ${shortList(dropped)}.`));
+    return { model, marks, openIntents, targets, factsOf: async () => [], head: null, diagnostics };
+  }
+
+  contents(): Omit<Checkpoint, 'place' | 'sequence'> {
+    const { model, marks } = this.#facts;
+    const [targets, dropped] = [[...this.#targets].sort(), [...this.#dropped].sort()];
+    return { model, marks, openIntents: this.#intents.list(), targets, sealed: this.#sealed, dropped };
+  }
+
+  #admits(rowTarget: string | null, recordedAt: string | null): boolean {
+    const { target, until } = this.#options;
+    if (until !== undefined) {
+      const at = timeOf(recordedAt);
+      if (at !== null) this.#isInTime = at <= until.getTime();
+      if (!this.#isInTime) return false;
+      if (at === null) this.#untimedRows += 1;
+    }
+    if (rowTarget === null) return true;
+    const isWanted = rowTarget === target;
+    // V8 has the hash of our own string already.
+    this.#targets.add(isWanted ? target : rowTarget);
+    return isWanted;
+  }
+
+  #parseDeferred(urn: string): void {
+    const row = this.#deferred.get(urn);
+    if (row === undefined) return;
+    this.#deferred.delete(urn);
+    const entry = row.reader.reread(row.number, row.offset, row.length);
+    if (entry?.item.kind !== 'fact') throw new TypeError('a deferred row is a fact');
+    this.#facts.add(entry.item.fact, entry.recordedAt, row.firstAt);
+  }
 }
 
 /** V8 keeps a whole string alive for any slice of it. */
@@ -123,159 +181,90 @@ function ownCopy(text: string): string {
   return Buffer.from(text, 'utf8').toString('utf8');
 }
 
-/** `disorder`: the whole log has to be sorted first. */
-export type Placement = 'fold' | 'duplicate' | 'disorder';
+export const NO_MARK: Mark = {
+  ownedSince: null,
+  decidedAt: null,
+  protectedAt: null,
+  asserted: false,
+  ended: false,
+  forgottenBy: [],
+  protectedLike: [],
+  ...NO_CLAIMS,
+};
 
-/** The last sequence number, and the rows seen with that number. */
-export interface SequenceState {
-  /** Null before the first row that has one. */
-  readonly last: number | null;
-  readonly keys: readonly string[];
-}
-
-export interface Sequence {
-  place(row: Pick<Entry, 'sequence' | 'key'>): Placement;
-  state(): SequenceState;
-}
-
-/** Detects rows out of order, and duplicates among ordered rows, without remembering earlier sequence numbers. */
-export function startSequence(from: SequenceState = { last: null, keys: [] }): Sequence {
-  let last = from.last ?? Number.NEGATIVE_INFINITY;
-  // A Set per row would be slow, so one is made only when rows share a number.
-  let key: string | null = from.keys[0] ?? null;
-  let more: Set<string> | null = from.keys.length > 1 ? new Set(from.keys.slice(1)) : null;
-  const place: Sequence['place'] = (row) => {
-    if (row.sequence === null) return 'fold';
-    if (row.sequence < last) return 'disorder';
-    if (row.sequence > last) {
-      last = row.sequence;
-      key = row.key;
-      more = null;
-      return 'fold';
+/** Folds facts into `model`, and keeps each URN's mark up to date. */
+export function startMarkedFold(model = startFold().model, marks = new Map<string, Mark>()) {
+  /** `firstAt` is the time of the earliest skipped fact that this one replaces. */
+  const add = (fact: ProviderFact, recordedAt: string | null, firstAt = timeOf(recordedAt)): void => {
+    if (fact.outcome === 'planned') return;
+    const at = timeOf(recordedAt);
+    const before = model.owned.get(fact.urn);
+    foldFact(model, fact);
+    const mark = { ...(marks.get(fact.urn) ?? NO_MARK) };
+    Object.assign(mark, foldClaims(mark, fact));
+    if (assertsOwnership(fact)) {
+      if (before?.stack !== fact.stack) mark.ownedSince = firstAt;
+      mark.decidedAt = at;
+      mark.asserted = true;
+    } else if (endsOwnership(fact) && !forgetsAnother(fact, before)) {
+      mark.ownedSince = null;
+      mark.decidedAt = at;
+      mark.ended ||= mark.asserted || fact.forgotten !== true;
+      if (!mark.ended) mark.forgottenBy = [...new Set([...mark.forgottenBy, fact.stack])];
     }
-    if (row.key === null) return 'fold';
-    if (row.key === key || more?.has(row.key) === true) return 'duplicate';
-    if (key === null) key = row.key;
-    else more = (more ?? new Set()).add(row.key);
-    return 'fold';
+    marks.set(fact.urn, withProtection(mark, fact, at));
   };
-  const state = () => ({
-    last: last === Number.NEGATIVE_INFINITY ? null : last,
-    keys: [...(key === null ? [] : [key]), ...(more ?? [])],
-  });
-  return { place, state };
-}
-
-/** Sorts by sequence and drops duplicates. A row without a sequence stays after the row that it followed. */
-export function sortRows<T>(rows: readonly T[], entryOf: (row: T) => Pick<Entry, 'sequence' | 'key'>): readonly T[] {
-  let last = Number.NEGATIVE_INFINITY;
-  const placed = rows.map((row) => {
-    last = entryOf(row).sequence ?? last;
-    return { row, place: last };
-  });
-  const seen = new Set<string>();
-  return placed
-    .sort((a, b) => (a.place === b.place ? 0 : a.place - b.place))
-    .map(({ row }) => row)
-    .filter((row) => {
-      const { sequence, key } = entryOf(row);
-      if (sequence === null || key === null) return true;
-      const id = `${sequence}:${key}`;
-      return !seen.has(id) && seen.add(id);
-    });
-}
-
-/**
- * A plain ownership fact of ours, recognised without parsing: it has an origin, and no protection or rename. It is
- * parsed only if no later fact of its URN replaces it.
- */
-export interface ScannedFact {
-  readonly sequence: number;
-  /** Its hash. */
-  readonly key: string;
-  readonly target: string;
-  readonly recordedAt: string;
-  readonly urn: string;
-  readonly stack: string;
-  /** One bit for each inheritable field that it has: resource_id, credential. */
-  readonly fields: number;
-  /** The byte offset of the row's line. */
-  readonly offset: number;
-  readonly length: number;
-  /** From 1. */
-  readonly line: number;
-}
-
-const CLOSING_BRACE = 0x7d;
-
-// Only plain ASCII without escapes. Other rows go through the JSON parser.
-const TEXT = '"[ !#-\\[\\]-~]*"';
-const CAPTURED = '"([ !#-\\[\\]-~]*)"';
-/** Our ids are below 2^53, so one of 16 digits never starts with 9. */
-const EXECUTION_ID = '(?:\\d{1,15}|[1-8]\\d{15})';
-const OWN_FACT = new RegExp(
-  `\\{"global_sequence":(\\d{1,15}),"type":"provider\\.fact","recorded_at":${CAPTURED},"execution_id":${EXECUTION_ID},` +
-    `"actor":\\{"user":${TEXT},"host":${TEXT}\\},"infra":${TEXT},"target":${CAPTURED},` +
-    `"provider_fact":\\{"urn":${CAPTURED},"provider":${TEXT},"service":${TEXT},"resource_type":${TEXT},` +
-    '"verb":"(?:ensure","outcome":"(?:changed|noop)|adopt","outcome":"adopted)",' +
-    `"stack":${CAPTURED},"execution_id":${EXECUTION_ID}(,"resource_id":${TEXT})?,"origin":"(?:created|adopted|found)"` +
-    `(?:,"step":${TEXT})?(?:,"digest":${TEXT})?(,"credential":${TEXT})?(?:,"playbook":${TEXT})?,"desired":`,
-  'y',
-);
-
-/** Null: the line must be parsed. Copy a returned string before keeping it, because it pins the whole block. */
-export function scanFact({ within, start, end, length, offset, number }: Line): ScannedFact | null {
-  OWN_FACT.lastIndex = start;
-  const found = OWN_FACT.exec(within);
-  if (found === null) return null;
-  const key = hashIn(within, start, end);
-  const [, sequence, recordedAt, target, urn, stack, resourceId, credential] = found;
-  if (
-    key === null ||
-    within.charCodeAt(end - SEAL_BYTES - 1) !== CLOSING_BRACE ||
-    recordedAt === undefined ||
-    target === undefined ||
-    urn === undefined ||
-    stack === undefined
-  )
-    return null;
-  const fields = (resourceId === undefined ? 0 : 1) | (credential === undefined ? 0 : 2);
-  return {
-    sequence: Number(sequence),
-    key,
-    target,
-    recordedAt,
-    urn,
-    stack,
-    fields,
-    offset,
-    length,
-    line: number,
+  const withProtection = (mark: Mark, fact: ProviderFact, at: number | null): Mark => {
+    if (fact.protect !== undefined) return { ...mark, protectedAt: at, protectedLike: [] };
+    const from = fact.renamed_from;
+    if (from === undefined || !assertsOwnership(fact)) return mark;
+    const like = marks.get(from)?.protectedLike ?? [];
+    if (model.protection.has(from)) return { ...mark, protectedAt: at, protectedLike: like };
+    return { ...mark, protectedLike: [...new Set([...like, from, ...mark.protectedLike])] };
   };
+  return { model, marks, add };
 }
 
-/** Selects the rows that were recorded up to a given time. */
-export interface Cutoff {
-  /** A row without a time takes the time of the nearest earlier row. */
-  isWithin(recordedAt: string | null): boolean;
-  /** How many of the included rows had no time. */
-  readonly untimed: number;
-}
-
-/** `until` is in milliseconds since the epoch. Without it, every row is included. */
-export function startCutoff(until: number | undefined): Cutoff {
-  if (until === undefined) return { isWithin: () => true, untimed: 0 };
-  let within = true;
-  let untimed = 0;
+/** Tracks intents without a final outcome. */
+export function startOpenIntents(from: readonly OpenIntent[] = []) {
+  const open = new Map<number, OpenIntent>();
+  const byUrn = new Map<string, Set<number>>();
+  const put = (one: OpenIntent): void => {
+    open.set(one.sequence, one);
+    const { urn } = one.intent;
+    byUrn.set(urn, (byUrn.get(urn) ?? new Set()).add(one.sequence));
+  };
+  const close = ({ sequence, intent: { urn } }: OpenIntent): void => {
+    open.delete(sequence);
+    const others = byUrn.get(urn);
+    others?.delete(sequence);
+    if (others?.size === 0) byUrn.delete(urn);
+  };
+  /** A crash can separate a `done` outcome from its fact, so only both together close the intent. */
+  const record = (one: OpenIntent, recorded: 'outcome' | 'fact'): void => {
+    if (one.recorded === null) put({ ...one, recorded });
+    else if (one.recorded !== recorded) close(one);
+  };
+  for (const one of from) put(one);
   return {
-    isWithin: (recordedAt) => {
-      const at = timeOf(recordedAt);
-      if (at !== null) within = at <= until;
-      else if (within) untimed += 1;
-      return within;
+    intent(sequence: number, intent: IntentBody, target: string): void {
+      put({ sequence, intent, target, recorded: null, operationName: null, namedOperation: null });
     },
-    get untimed() {
-      return untimed;
+    outcome({ intent_sequence, status, operation_name }: OutcomeBody): void {
+      const one = open.get(intent_sequence);
+      if (one === undefined) return;
+      if (status === 'done') record(one, 'outcome');
+      else if (status === 'uncertain') put({ ...one, namedOperation: operation_name ?? one.namedOperation });
+      else if (status === 'pending') put({ ...one, operationName: operation_name ?? one.operationName });
+      else close(one);
     },
+    fact(urn: string): void {
+      if (byUrn.size === 0) return;
+      for (const sequence of byUrn.get(urn) ?? []) {
+        const one = open.get(sequence);
+        if (one !== undefined) record(one, 'fact');
+      }
+    },
+    list: (): readonly OpenIntent[] => [...open.values()],
   };
 }

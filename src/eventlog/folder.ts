@@ -53,11 +53,9 @@ export function refuseOthers({ uid, mode }: Stats, path: string): void {
 async function isTracked(path: string): Promise<boolean> {
   const parent = dirname(resolve(path));
   const repository = await repositoryOf(parent);
-  if (repository === null) return false;
-  const git = await findGit(repository);
+  const git = repository === null ? null : await findGit(repository);
   if (git === null) return false;
-  const listed = await runGit(git, parent, ['ls-files', '-z', '--', `:(literal)${relative(parent, resolve(path))}`]);
-  return listed !== '';
+  return (await runGit(git, parent, ['ls-files', '-z', '--', `:(literal)${relative(parent, resolve(path))}`])) !== '';
 }
 
 async function repositoryOf(start: string): Promise<string | null> {

@@ -2,10 +2,10 @@ import type { Diagnostic } from '../core/diagnostics.ts';
 import type { ProviderFact } from '../core/facts.ts';
 import type { ExactJson } from '../core/value.ts';
 import type { EventLog, LogState } from './event-log.ts';
-import { sortRows } from './fold-log.ts';
 import { withoutSecrets } from './lossless.ts';
-import { timeOf } from './marked-fold.ts';
-import type { Entry, ParsedRow } from './parse-row.ts';
+import type { Entry } from './own-rows.ts';
+import type { ParsedRow } from './read-log.ts';
+import { sortByRank, sortRows, timeOf } from './row-order.ts';
 
 /** A row for display. */
 export interface HistoryRow {
@@ -19,14 +19,15 @@ export interface HistoryRow {
 /** Lets a reader skip infra's plain facts without parsing them. All other rows are always delivered. */
 export type WantsUrn = (urn: string, stack: string) => boolean;
 
+export type OnRow = (row: HistoryRow) => void;
 export type Warn = (diagnostic: Diagnostic) => void;
 
 /** Anything whose rows can be walked. */
 export interface HasHistory {
   /** Streams the rows of all targets in stored order. */
-  history(onRow: (row: HistoryRow) => void, wants?: WantsUrn, warn?: Warn): Promise<void>;
+  history(onRow: OnRow, wants?: WantsUrn, warn?: Warn): Promise<void>;
   /** A faster `history`: rows that infra wrote are parsed only if their raw text (as Latin-1) passes `mayMatter`. */
-  search?(onRow: (row: HistoryRow) => void, mayMatter: (text: string) => boolean): Promise<void>;
+  search?(onRow: OnRow, mayMatter: (text: string) => boolean): Promise<void>;
   /** A shortcut to the last rows. Null: only a full pass can find them. */
   newest?(limit: number): Promise<readonly HistoryRow[] | null>;
 }
@@ -48,16 +49,14 @@ export function historyRow(line: number, { json, entry }: ParsedRow): HistoryRow
 export async function historyOf(logs: readonly HasHistory[], names: readonly string[]): Promise<readonly HistoryRow[]> {
   const urns = new Set(names);
   const renames = new Map<string, string[]>();
-  const histories: (readonly TimedRow[])[] = [];
-  for (const log of logs) histories.push(withTimes(await rowsAbout(log, urns, renames)));
+  const histories: (readonly HistoryRow[])[] = [];
+  for (const log of logs) histories.push(await rowsAbout(log, urns, renames));
   const known = urns.size;
   for (const urn of urns) for (const other of renames.get(urn) ?? []) urns.add(other);
   // Only a renamed resource needs a second pass, for the rows under its other URNs.
   if (urns.size > known) return historyOf(logs, [...urns]);
-  return histories
-    .flat()
-    .sort((a, b) => (a.at === b.at ? 0 : a.at - b.at))
-    .map(({ row }) => row);
+  // The rank never decreases within a log, so each log keeps its order.
+  return sortByRank(histories, ({ entry }, before) => Math.max(before, timeOf(entry.recordedAt) ?? before));
 }
 
 async function rowsAbout(
@@ -82,31 +81,10 @@ async function rowsAbout(
   return sortRows(rows, ({ entry }) => entry);
 }
 
-interface TimedRow {
-  readonly row: HistoryRow;
-  /** The latest time up to this row, in milliseconds. It never decreases, so sorting by it keeps the log's order. */
-  readonly at: number;
-}
-
-function withTimes(rows: readonly HistoryRow[]): readonly TimedRow[] {
-  let at = Number.NEGATIVE_INFINITY;
-  return rows.map((row) => {
-    at = Math.max(at, timeOf(row.entry.recordedAt) ?? at);
-    return { row, at };
-  });
-}
-
 function isAbout({ item }: Entry, urns: ReadonlySet<string>, intents: ReadonlySet<number>): boolean {
-  switch (item.kind) {
-    case 'fact':
-      return urns.has(item.fact.urn);
-    case 'intent':
-      return urns.has(item.intent.urn);
-    case 'outcome':
-      return intents.has(item.outcome.intent_sequence);
-    case 'nothing':
-      return false;
-  }
+  if (item.kind === 'fact') return urns.has(item.fact.urn);
+  if (item.kind === 'intent') return urns.has(item.intent.urn);
+  return item.kind === 'outcome' && intents.has(item.outcome.intent_sequence);
 }
 
 function noteRenames({ urn, renamed_from, renamed_to }: ProviderFact, renames: Map<string, string[]>): void {
@@ -127,8 +105,10 @@ export async function newestRows(
   for (const log of logs.toReversed()) {
     const wanted = limit - rows.length;
     if (wanted === 0) break;
-    const older = (await log.newest?.(wanted)) ?? (await newestOf(log, wanted, warn));
-    rows = [...older, ...rows];
+    const newest = await log.newest?.(wanted);
+    const window = startWindow(wanted);
+    if (!newest) await log.history(window.add, undefined, warn);
+    rows = [...(newest ?? window.rows()), ...rows];
   }
   return rows;
 }
@@ -141,12 +121,6 @@ export function startWindow(limit: number | null) {
     if (limit !== null && rows.length >= 2 * limit) rows.splice(0, rows.length - limit);
   };
   return { add, rows: (): readonly HistoryRow[] => (limit === null ? rows : rows.slice(-limit)) };
-}
-
-async function newestOf(log: HasHistory, limit: number, warn?: Warn): Promise<readonly HistoryRow[]> {
-  const window = startWindow(limit);
-  await log.history(window.add, undefined, warn);
-  return window.rows();
 }
 
 /** A log that can be read row by row, for `log show`, `log owned --at` and `why`. */

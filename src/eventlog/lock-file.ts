@@ -8,14 +8,14 @@ import { writeNewFile } from './safe-file.ts';
 // Our lock files have a few hundred bytes.
 const MAX_BYTES = 4096;
 
-/** The current holder; null when the caller got the lock. */
-export type Blocker = { readonly holder: LockHolder } | null;
-
-/** Takes a lock atomically, by linking a finished draft into place. No fsync: a system crash ends the holder too. */
-export async function takeLockFile(path: string, holder: LockHolder): Promise<Blocker> {
+/**
+ * Takes a lock atomically, by linking a finished draft into place. No fsync: a system crash ends the holder too.
+ * Returns the current holder, or null if the caller got the lock.
+ */
+export async function takeLockFile(path: string, holder: LockHolder): Promise<LockHolder | null> {
   const draft = `${path}.${holder.id}.new`;
   const current = await readLockFile(path);
-  if (current !== null) return { holder: current };
+  if (current !== null) return current;
   await writeNewFile(draft, Buffer.from(`${JSON.stringify(holder)}\n`), false);
   try {
     await link(draft, path);
@@ -26,21 +26,30 @@ export async function takeLockFile(path: string, holder: LockHolder): Promise<Bl
   } finally {
     await unlink(draft);
   }
-  const winner = await readLockFile(path);
-  return winner === null ? takeLockFile(path, holder) : { holder: winner };
+  return takeLockFile(path, holder);
 }
 
-/** Releases the lock if `id` still holds it. */
-export async function dropLockFile(path: string, id: string): Promise<void> {
-  const current = await readLockFile(path);
-  if (current?.id === id) await remove(path);
+/** Removes the lock if `id` still holds it, and returns whether it did. */
+export async function dropLockFile(path: string, id: string): Promise<boolean> {
+  if ((await readLockFile(path))?.id !== id) return false;
+  await unlink(path).catch((error: unknown) => {
+    if (systemCode(error) !== 'ENOENT')
+      throw failure('LOG_WRITE', `The lock ${path} can't be removed: ${reason(error)}.`);
+  });
+  return true;
 }
 
-/** Who holds a lock; null when it is free. Throws UNSAFE_PATH for anything but a lock file of ours. */
+/** The holder of a lock; null when it is free. Throws UNSAFE_PATH for anything but a lock file of ours. */
 export async function readLockFile(path: string): Promise<LockHolder | null> {
-  const content = await readSmallFile(path);
-  if (content === null) return null;
-  const holder = content === '' ? LOST : parseHolder(content);
+  const flags = constants.O_RDONLY | constants.O_NOFOLLOW | constants.O_NONBLOCK;
+  const handle = await open(path, flags).catch((error: unknown) => {
+    if (systemCode(error) === 'ENOENT') return null;
+    throw failure('UNSAFE_PATH', `The lock ${path} can't be read: ${reason(error)}.`);
+  });
+  if (handle === null) return null;
+  const buffer = Buffer.alloc(MAX_BYTES);
+  const { bytesRead } = await handle.read(buffer, 0, MAX_BYTES, 0).finally(() => handle.close());
+  const holder = bytesRead === 0 ? LOST : parseHolder(buffer.toString('utf8', 0, bytesRead));
   if (holder === null)
     throw failure('UNSAFE_PATH', `${path} is not one of infra's lock files. Check it, then remove it.`);
   return holder;
@@ -54,39 +63,7 @@ export async function breakLockFile(path: string, dead: LockHolder, host: string
   const marker = `${path}.${dead.id}.break`;
   const me = thisProcess('break', { user: dead.user, host });
   const blocker = await takeLockFile(marker, me);
-  if (blocker !== null) {
-    if (livenessOf(blocker.holder, host) === 'dead') await breakLockFile(marker, blocker.holder, host);
-    return false;
-  }
-  try {
-    const current = await readLockFile(path);
-    if (current?.id !== dead.id) return false;
-    await remove(path);
-    return true;
-  } finally {
-    await dropLockFile(marker, me.id);
-  }
-}
-
-async function remove(path: string): Promise<void> {
-  await unlink(path).catch((error: unknown) => {
-    if (systemCode(error) !== 'ENOENT')
-      throw failure('LOG_WRITE', `The lock ${path} can't be removed: ${reason(error)}.`);
-  });
-}
-
-async function readSmallFile(path: string): Promise<string | null> {
-  const handle = await open(path, constants.O_RDONLY | constants.O_NOFOLLOW | constants.O_NONBLOCK).catch(
-    (error: unknown) => {
-      if (systemCode(error) === 'ENOENT') return null;
-      throw failure('UNSAFE_PATH', `The lock ${path} can't be read: ${reason(error)}.`);
-    },
-  );
-  if (handle === null) return null;
-  try {
-    const { buffer, bytesRead } = await handle.read(Buffer.alloc(MAX_BYTES), 0, MAX_BYTES, 0);
-    return buffer.toString('utf8', 0, bytesRead);
-  } finally {
-    await handle.close();
-  }
+  if (blocker === null) return dropLockFile(path, dead.id).finally(() => dropLockFile(marker, me.id));
+  if (livenessOf(blocker, host) === 'dead') await breakLockFile(marker, blocker, host);
+  return false;
 }

@@ -20,10 +20,7 @@ function lockHolder() {
   });
 }
 
-/**
- * The content of a lock file. `started` is in clock ticks since boot, `since` is RFC 3339. Unavailable values are
- * null.
- */
+/** The content of a lock file. `started` is in clock ticks since boot, `since` is RFC 3339. Null means unknown. */
 export type LockHolder = z.infer<ReturnType<typeof lockHolder>>;
 
 /** `dead` and `alive` are proven. `elsewhere`: the process is on another host or in another namespace. */
@@ -58,11 +55,7 @@ export function thisProcess(locks: string, actor: { readonly user: string; reado
 }
 
 export function parseHolder(content: string): LockHolder | null {
-  try {
-    return lockHolder().parse(JSON.parse(content));
-  } catch {
-    return null;
-  }
+  return attempt(() => lockHolder().parse(JSON.parse(content)));
 }
 
 /** Whether the holder's process still runs, as far as `host` can prove it. */

@@ -1,4 +1,4 @@
-import { lstat, mkdir, readdir } from 'node:fs/promises';
+import { lstat, readdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import { failure } from '../core/diagnostics.ts';
@@ -7,6 +7,7 @@ import type { Actor, HeldLocks } from './event-log.ts';
 import { breakLockFile, dropLockFile, readLockFile, takeLockFile } from './lock-file.ts';
 import { describeHolder, type Liveness, type LockHolder, livenessOf, thisProcess } from './lock-holder.ts';
 import { reason, systemCode } from './problems.ts';
+import { makeFolder } from './safe-file.ts';
 
 const STACK_POLL_MS = 100;
 const APPEND_POLL_MS = 5;
@@ -19,7 +20,6 @@ export interface ListedLock {
   readonly liveness: Liveness;
 }
 
-/** `<folder>/locks`, where the locks of a log in `folder` are. */
 export function locksFolder(folder: string): string {
   return join(folder, 'locks');
 }
@@ -37,10 +37,8 @@ export async function lockStacks(
     for (const held of taken.splice(0).reverse()) await held.release();
   };
   try {
-    for (const stack of [...new Set(stacks)].sort()) {
-      const path = join(await makeLocksFolder(folder), `stack-${sha256Hex(stack).slice(0, 32)}.lock`);
-      taken.push(await takeStackLock(path, thisProcess(`stack ${stack}`, actor), deadline));
-    }
+    for (const name of [...new Set(stacks)].sort())
+      taken.push(await takeLock({ folder, kind: 'stack', name }, actor, deadline));
   } catch (error) {
     await release();
     throw error;
@@ -49,22 +47,35 @@ export async function lockStacks(
 }
 
 /** Takes a log's append lock, and breaks it if its holder is provably dead. Throws DiagnosticError (LOCK_HELD). */
-export async function lockAppend(
-  folder: string,
-  logName: string,
+export function lockAppend(folder: string, name: string, actor: Actor, waitMs = APPEND_TIMEOUT_MS): Promise<HeldLocks> {
+  return takeLock({ folder, kind: 'append', name }, actor, performance.now() + waitMs);
+}
+
+async function takeLock(
+  { folder, kind, name }: { readonly folder: string; readonly kind: 'stack' | 'append'; readonly name: string },
   actor: Actor,
-  timeoutMs = APPEND_TIMEOUT_MS,
+  deadline: number,
 ): Promise<HeldLocks> {
-  const path = join(await makeLocksFolder(folder), `append-${sha256Hex(logName).slice(0, 32)}.lock`);
-  const me = thisProcess(`append ${logName}`, actor);
-  const deadline = performance.now() + timeoutMs;
-  for (;;) {
-    const blocker = await takeLockFile(path, me);
-    if (blocker === null) return heldLock(path, me.id);
-    if (livenessOf(blocker.holder, actor.host) === 'dead') await breakLockFile(path, blocker.holder, actor.host);
-    else if (performance.now() >= deadline) throw held(blocker.holder, actor.host);
-    else await pause(APPEND_POLL_MS * (0.5 + Math.random()));
+  const locks = locksFolder(folder);
+  await makeFolder(locks);
+  if ((await lstat(locks)).isSymbolicLink())
+    throw failure('UNSAFE_PATH', `${locks} is a symbolic link; infra doesn't follow it.`);
+  const path = join(locks, `${kind}-${sha256Hex(name).slice(0, 32)}.lock`);
+  const me = thisProcess(`${kind} ${name}`, actor);
+  for (let holder = await takeLockFile(path, me); holder !== null; holder = await takeLockFile(path, me)) {
+    const isDead = livenessOf(holder, me.host) === 'dead';
+    const left = deadline - performance.now();
+    if (isDead && kind === 'stack') throw staleError(holder);
+    if (isDead) await breakLockFile(path, holder, me.host);
+    else if (left <= 0) throw heldError(holder, me.host);
+    else await pause(kind === 'stack' ? Math.min(left, STACK_POLL_MS) : APPEND_POLL_MS * (0.5 + Math.random()));
   }
+  let dropped: Promise<boolean> | undefined;
+  const release = async (): Promise<void> => {
+    dropped ??= dropLockFile(path, me.id);
+    await dropped;
+  };
+  return { release };
 }
 
 /** Every lock in a log's folder. */
@@ -78,7 +89,7 @@ export async function removeLock(folder: string, id: string, host: string, force
   const found = (await lockFiles(folder)).find(({ holder }) => holder.id === id);
   if (found === undefined) return null;
   const liveness = livenessOf(found.holder, host);
-  if (liveness === 'alive') throw held(found.holder, host);
+  if (liveness === 'alive') throw heldError(found.holder, host);
   if (liveness === 'elsewhere' && !force) {
     throw failure(
       'LOCK_HELD',
@@ -87,38 +98,6 @@ export async function removeLock(folder: string, id: string, host: string, force
     );
   }
   return (await breakLockFile(found.path, found.holder, host)) ? found.holder : null;
-}
-
-async function takeStackLock(path: string, me: LockHolder, deadline: number): Promise<HeldLocks> {
-  for (;;) {
-    const blocker = await takeLockFile(path, me);
-    if (blocker === null) return heldLock(path, me.id);
-    if (livenessOf(blocker.holder, me.host) === 'dead') throw stale(blocker.holder);
-    const left = deadline - performance.now();
-    if (left <= 0) throw held(blocker.holder, me.host);
-    await pause(Math.min(left, STACK_POLL_MS));
-  }
-}
-
-function heldLock(path: string, id: string): HeldLocks {
-  let released: Promise<void> | null = null;
-  return {
-    release: () => {
-      released ??= dropLockFile(path, id);
-      return released;
-    },
-  };
-}
-
-async function makeLocksFolder(folder: string): Promise<string> {
-  const path = locksFolder(folder);
-  await mkdir(path, { recursive: true, mode: 0o700 }).catch((error: unknown) => {
-    throw failure('LOG_WRITE', `The folder ${path} can't be made: ${reason(error)}.`);
-  });
-  if ((await lstat(path)).isSymbolicLink()) {
-    throw failure('UNSAFE_PATH', `${path} is a symbolic link; infra doesn't follow it.`);
-  }
-  return path;
 }
 
 async function lockFiles(folder: string): Promise<readonly { readonly path: string; readonly holder: LockHolder }[]> {
@@ -131,7 +110,7 @@ async function lockFiles(folder: string): Promise<readonly { readonly path: stri
   return holders.flatMap(({ path, holder }) => (holder === null ? [] : [{ path, holder }]));
 }
 
-function held(holder: LockHolder, host: string): Error {
+function heldError(holder: LockHolder, host: string): Error {
   const hint =
     livenessOf(holder, host) === 'alive'
       ? 'wait for that run to end, or give --lock-timeout'
@@ -139,10 +118,8 @@ function held(holder: LockHolder, host: string): Error {
   return failure('LOCK_HELD', `The lock of ${holder.locks} is held by ${describeHolder(holder)}.`, hint);
 }
 
-function stale(holder: LockHolder): Error {
-  return failure(
-    'LOCK_STALE',
-    `The lock of ${holder.locks} is held by ${describeHolder(holder)}, and that process is dead. Remove it with: infra unlock ${holder.id}`,
-    `infra unlock ${holder.id}`,
-  );
+function staleError(holder: LockHolder): Error {
+  const unlock = `infra unlock ${holder.id}`;
+  const detail = `The lock of ${holder.locks} is held by ${describeHolder(holder)}, and that process is dead.`;
+  return failure('LOCK_STALE', `${detail} Remove it with: ${unlock}`, unlock);
 }

@@ -1,6 +1,6 @@
 import { randomBytes } from 'node:crypto';
 import { REDACTED, redactRow } from '../core/redaction.ts';
-import type { ExactJson, Json } from '../core/value.ts';
+import type { Json } from '../core/value.ts';
 
 /** JSON with integers beyond 2^53 as bigint. */
 export type LosslessJson = null | boolean | number | bigint | string | readonly LosslessJson[] | LosslessObject;
@@ -19,23 +19,28 @@ const MARK = `integer ${randomBytes(16).toString('hex')} `;
 const BACKSLASH = 0x5c;
 
 /** An escaped surrogate, which may be unpaired. */
-const HALF = /\\u[dD][89a-fA-F]/;
+const SURROGATE = /\\u[dD][89a-fA-F]/;
 
 /** Parses JSON with integers beyond 2^53 as bigint. Unpaired surrogates, which break URLs, become U+FFFD. */
 export function parseLossless(text: string): LosslessJson {
   const marked = LONG_INTEGER.test(text) ? markLongIntegers(text) : null;
-  const value: unknown = JSON.parse(marked ?? text, HALF.test(text) ? wellFormed : undefined);
-  return marked === null ? (value as LosslessJson) : restore(value);
+  const value: LosslessJson = JSON.parse(marked ?? text, SURROGATE.test(text) ? wellFormed : undefined);
+  return marked === null ? value : restore(value);
 }
 
-function wellFormed(_key: string, value: unknown): unknown {
-  if (typeof value === 'string') return whole(value);
-  if (typeof value !== 'object' || value === null || Array.isArray(value)) return value;
-  return Object.fromEntries(Object.entries(value).map(([key, item]) => [whole(key), item]));
+/** Undefined for a text that is not JSON. */
+export function tryParse(text: string): LosslessJson | undefined {
+  try {
+    return parseLossless(text);
+  } catch {
+    return undefined;
+  }
 }
 
-function whole(text: string): string {
-  return Buffer.from(text, 'utf8').toString('utf8');
+function wellFormed(_key: string, value: LosslessJson): LosslessJson {
+  if (typeof value === 'string') return Buffer.from(value).toString();
+  if (!isLosslessObject(value)) return value;
+  return Object.fromEntries(Object.entries(value).map(([key, item]) => [Buffer.from(key).toString(), item]));
 }
 
 /** Quotes and marks every integer beyond 2^53, in linear time. Null if there is none. */
@@ -45,22 +50,15 @@ function markLongIntegers(text: string): string | null {
   for (let start = 0; start < text.length; ) {
     const quote = text.indexOf('"', start);
     const end = quote === -1 ? text.length : quote;
-    for (const { index, token } of longIntegers(text, start, end)) {
-      marked += `${text.slice(copied, index)}"${MARK}${token}"`;
-      copied = index + token.length;
+    const numbers = end - start < SHORTEST ? [] : text.slice(start, end).matchAll(NUMBERS);
+    for (const { index, 0: token } of numbers) {
+      if (!INTEGER.test(token) || Number.isSafeInteger(Number(token))) continue;
+      marked += `${text.slice(copied, start + index)}"${MARK}${token}"`;
+      copied = start + index + token.length;
     }
     start = quote === -1 ? end : endOfString(text, quote);
   }
   return copied === 0 ? null : marked + text.slice(copied);
-}
-
-/** The range must lie outside of JSON strings. */
-function* longIntegers(text: string, start: number, end: number): Generator<{ index: number; token: string }> {
-  if (end - start < SHORTEST) return;
-  for (const { index, 0: token } of text.slice(start, end).matchAll(NUMBERS)) {
-    const isLong = token.length >= SHORTEST && INTEGER.test(token) && !Number.isSafeInteger(Number(token));
-    if (isLong) yield { index: start + index, token };
-  }
 }
 
 /** The index after the closing quote, or the text's length. */
@@ -73,24 +71,19 @@ function endOfString(text: string, quote: number): number {
   return text.length;
 }
 
-/** Turns marked strings back into integers, in place. */
-function restore(value: unknown): LosslessJson {
+/** Turns marked strings back into integers. Objects are changed in place. */
+function restore(value: LosslessJson): LosslessJson {
   if (typeof value === 'string') return value.startsWith(MARK) ? integerOf(value.slice(MARK.length)) : value;
-  if (Array.isArray(value)) {
-    for (let index = 0; index < value.length; index += 1) value[index] = restore(value[index]);
-  } else if (typeof value === 'object' && value !== null) {
-    for (const key of Object.keys(value)) {
-      const item = (value as Record<string, unknown>)[key];
-      if (key.startsWith(MARK)) throw new SyntaxError('an integer is no key');
-      const restored = restore(item);
-      // A key may be `__proto__`: it is defined, not assigned.
-      if (restored !== item) Object.defineProperty(value, key, { ...PLAIN, value: restored });
-    }
+  if (Array.isArray(value)) return value.map(restore);
+  if (!isLosslessObject(value)) return value;
+  const members: Record<string, LosslessJson> = value;
+  for (const key of Object.keys(members)) {
+    if (key.startsWith(MARK)) throw new SyntaxError('an integer is no key');
+    // Safe for `__proto__` too, because JSON.parse made it an own property.
+    members[key] = restore(members[key] ?? null);
   }
-  return value as LosslessJson;
+  return members;
 }
-
-const PLAIN = { configurable: true, enumerable: true, writable: true };
 
 /** An integer as exports write it: a number, or digits in a text, with or without `.0`. Null for anything else. */
 export function integerOf(value: LosslessJson | undefined): number | bigint | null {
@@ -99,6 +92,11 @@ export function integerOf(value: LosslessJson | undefined): number | bigint | nu
   const digits = typeof value === 'string' ? INTEGER.exec(value.trim())?.[1] : value;
   if (typeof digits !== 'string' && typeof digits !== 'number') return null;
   return Number.isSafeInteger(Number(digits)) ? Number(digits) : BigInt(digits);
+}
+
+export function sequenceOf(row: LosslessJson): number | null {
+  const sequence = isLosslessObject(row) ? integerOf(row['global_sequence']) : null;
+  return typeof sequence === 'number' ? sequence : null;
 }
 
 export function isLosslessObject(value: LosslessJson | undefined): value is LosslessObject {
@@ -110,33 +108,28 @@ function losslessText(value: LosslessJson): string {
   if (typeof value === 'bigint') return value.toString();
   if (Array.isArray(value)) return `[${value.map((item: LosslessJson) => losslessText(item)).join(',')}]`;
   if (!isLosslessObject(value)) return JSON.stringify(value);
-  return `{${Object.entries(value)
-    .map(([key, item]) => `${JSON.stringify(key)}:${losslessText(item)}`)
-    .join(',')}}`;
+  const members = Object.entries(value).map(([key, item]) => `${JSON.stringify(key)}:${losslessText(item)}`);
+  return `{${members.join(',')}}`;
 }
 
 /** Plain JSON. A number that a double can't hold becomes decimal text. */
 export function toJson(value: LosslessJson): Json {
-  if (typeof value === 'bigint') return integerJson(value);
+  if (typeof value === 'bigint') return String(Number(value)) === String(value) ? Number(value) : String(value);
   if (typeof value === 'number' && !Number.isFinite(value)) return String(value);
-  if (Array.isArray(value)) return value.map((item: LosslessJson) => toJson(item));
-  if (isLosslessObject(value) && Object.values(value).some((item) => typeof item !== 'string'))
-    return Object.fromEntries(Object.entries(value).map(([key, item]) => [key, toJson(item)]));
-  return value as Json;
-}
-
-function integerJson(value: bigint): number | string {
-  const double = Number(value);
-  return String(double) === value.toString() ? double : value.toString();
+  if (Array.isArray(value)) return value.map(toJson);
+  if (!isLosslessObject(value)) return value as Json;
+  const copy = { ...value };
+  for (const key of Object.keys(copy)) copy[key] = toJson(copy[key] ?? null);
+  return copy as Json;
 }
 
 /** Redacts secrets, also in JSON that is nested in a string. */
-export function withoutSecrets(value: LosslessJson): ExactJson {
+export function withoutSecrets(value: LosslessJson): LosslessJson {
   return redactRow(value, (text) => {
     if (!/^\s*[[{]/.test(text)) return text;
     try {
       const inner = parseLossless(text);
-      const [before, after] = [losslessText(inner), losslessText(withoutSecrets(inner) as LosslessJson)];
+      const [before, after] = [losslessText(inner), losslessText(withoutSecrets(inner))];
       return before === after ? text : after;
     } catch (error) {
       return error instanceof SyntaxError ? text : REDACTED;

@@ -11,15 +11,10 @@ export function reason(error: unknown): string {
   return systemCode(error) ?? messageOf(error);
 }
 
-/** Refuses to write: `what` is how the log is named to the user. */
-export function refuseWriting(what: string): Promise<never> {
-  return Promise.reject(
-    failure(
-      'LOG_READ_ONLY',
-      `${what} can only be read: nothing was locked, written or sent.`,
-      'name a file with --eventlog',
-    ),
-  );
+/** `log` is the subject of the sentence. */
+export async function refuseWriting(log: string): Promise<never> {
+  const detail = `${log} can only be read: nothing was locked, written or sent.`;
+  throw failure('LOG_READ_ONLY', detail, 'name a file with --eventlog');
 }
 
 /** A log file that can't be read, with the place and cause that `log verify` reports. */

@@ -1,63 +1,47 @@
 import { type Diagnostic, diagnostic } from '../core/diagnostics.ts';
+import { factIn } from './foreign-rows.ts';
 import { integerOf, isLosslessObject, type LosslessJson, type LosslessObject } from './lossless.ts';
-import { factIn } from './parse-fact.ts';
 
 /** The `action` of a reply from NoETL's event-log tier. */
 const TIER_QUERY = 'ehdb.tier.query';
-const ANSWERS: ReadonlySet<string> = new Set(['served', 'absent']);
-const REFUSALS: ReadonlySet<string> = new Set([
-  'disabled',
-  'unavailable',
-  'guard_refused',
-  'invalid',
-  'rejected',
-  'error',
-]);
+const REFUSALS = new Set<unknown>(['disabled', 'unavailable', 'guard_refused', 'invalid', 'rejected', 'error']);
 /** Keys that tell a row from a reply. A row's `outcome` is not a refusal. */
 const ROW_KEYS = ['urn', 'type', 'provider_fact', 'payload', 'global_sequence', 'execution_id'];
 
-/** The rows of a list, a server's reply or `log show`. Null if the value is itself a row. Throws RefusalError. */
+/** The rows of a list, a server's reply or `log show`. Null if the value is itself a row. Throws NotALog. */
 export function wrappedRecords(value: LosslessJson): readonly LosslessJson[] | null {
   if (Array.isArray(value)) return value as readonly LosslessJson[];
   if (!isLosslessObject(value) || value['event_type'] !== undefined) return null;
+  const { action, outcome, command } = value;
   const rows = recordsIn(value);
-  const refused = refusalOf(value['action'], value['outcome']);
-  const isRow = ROW_KEYS.some((key) => value[key] !== undefined);
-  if (!isRow && value['format_version'] !== undefined && value['command'] !== undefined) {
-    if (value['command'] === 'log show' && Array.isArray(value['rows'])) return value['rows'];
-    throw new RefusalError('it is the output of another command, or of a failed `log show`');
+  if (ROW_KEYS.every((key) => value[key] === undefined)) {
+    if (value['format_version'] !== undefined && command !== undefined) {
+      if (command === 'log show' && Array.isArray(value['rows'])) return value['rows'];
+      throw new NotALog('it is the output of another command, or of a failed `log show`');
+    }
+    const isRefusal = action === TIER_QUERY ? !isAnswer(outcome) : REFUSALS.has(outcome);
+    if (isRefusal) throw new NotALog(`the server refused: its outcome is ${String(outcome)}`);
+    if (rows !== null) return rows;
+    if ('records' in value || memberOf(value, 'records') !== undefined) throw new NotALog('its records are no list');
+    if (outcome === 'served' && factIn(value).fact === null) throw new NotALog('the reply has no records');
   }
-  if (refused !== null && !isRow) throw new RefusalError(refused);
-  if (rows === null && !isRow && recordsMember(value) !== undefined) throw new RefusalError('its records are no list');
-  const isEmptyAnswer = rows === null && !isRow && value['outcome'] === 'served' && factIn(value).fact === null;
-  if (isEmptyAnswer) throw new RefusalError('the reply has no records');
-  if (value['action'] !== TIER_QUERY) return rows;
-  if (rows === null && value['outcome'] !== 'absent') throw new RefusalError('the reply has no records');
-  return rows ?? [];
+  if (rows !== null || action !== TIER_QUERY) return rows;
+  if (outcome !== 'absent') throw new NotALog('the reply has no records');
+  return [];
 }
 
 /** The input is not a log at all, so --skip-invalid must not skip it. */
-export class RefusalError extends Error {}
-
-function refusalOf(action: LosslessJson | undefined, outcome: LosslessJson | undefined): string | null {
-  const refuses = action === TIER_QUERY ? !isAnswer(outcome) : typeof outcome === 'string' && REFUSALS.has(outcome);
-  return refuses ? `the server refused: its outcome is ${String(outcome)}` : null;
-}
+export class NotALog extends Error {}
 
 /** `result.records`, or `records` of older servers. */
 export function recordsIn(reply: LosslessObject): readonly LosslessJson[] | null {
-  const records = recordsMember(reply);
+  const records = memberOf(reply, 'records');
   return Array.isArray(records) ? (records as readonly LosslessJson[]) : null;
-}
-
-function recordsMember({ result, records }: LosslessObject): LosslessJson | undefined {
-  const inner = isLosslessObject(result) ? result['records'] : undefined;
-  return records ?? inner ?? (records === undefined ? inner : records);
 }
 
 /** Whether a reply's outcome is an answer; every other one is a refusal. */
 export function isAnswer(outcome: LosslessJson | undefined): boolean {
-  return typeof outcome === 'string' && ANSWERS.has(outcome);
+  return outcome === 'served' || outcome === 'absent';
 }
 
 /** A member of a reply, at its top or under `result`. */
@@ -85,7 +69,7 @@ function pointsToMore(reply: LosslessObject): boolean {
   return countIn(reply, 'record_count') === null && CURSORS.some((key) => Boolean(memberOf(reply, key)));
 }
 
-/** Collects what the pages of a NoETL server, live or saved, reveal about rows that they lack. */
+/** Collects signs of missing rows from the pages of a NoETL server, live or saved. */
 export class Coverage {
   /** Row counts by the page's first sequence number, so that a repeated page counts once. */
   readonly #pages = new Map<number | null, number>();
@@ -121,21 +105,16 @@ export class Coverage {
   /** `isFiltered`: the caller asked for a part of the log, so other rows are expected to be missing. */
   warnings(log: string, isFiltered = false): readonly Diagnostic[] {
     const found: Diagnostic[] = [];
-    const warn = (what: string, hint: string) => found.push(diagnostic('LOG_INCOMPLETE', `${log} ${what}.`, { hint }));
+    const warn = (what: string, hint = USE_EXPORT) =>
+      found.push(diagnostic('LOG_INCOMPLETE', `${log} ${what}.`, { hint }));
     if (this.#isLocal)
-      warn(
-        'comes from the local store of one worker. If there are several workers, it is only a fragment of the log',
-        USE_EXPORT,
-      );
+      warn('comes from the local store of one worker. If there are several workers, it is only a fragment of the log');
     if (isFiltered) return found;
-    if ((this.#first ?? 1) > 1)
-      warn(
-        `starts at row ${this.#first}: the oldest rows are missing`,
-        'add an export of the older rows with --read-eventlog FILE',
-      );
-    else if (this.shortfall !== null) warn(`served only ${this.shortfall}`, USE_EXPORT);
+    if ((this.#first ?? 1) > 1) warn(`starts at row ${this.#first}: the oldest rows are missing`, ADD_OLDER_ROWS);
+    else if (this.shortfall !== null) warn(`served only ${this.shortfall}`);
     return found;
   }
 }
 
+const ADD_OLDER_ROWS = 'add an export of the older rows with --read-eventlog FILE';
 export const USE_EXPORT = "read a complete export instead, such as the file that NoETL's --facts-out writes";

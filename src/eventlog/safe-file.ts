@@ -1,5 +1,5 @@
 import { constants } from 'node:fs';
-import { type FileHandle, open, unlink } from 'node:fs/promises';
+import { type FileHandle, mkdir, open, unlink } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import { failure } from '../core/diagnostics.ts';
 import { reason, systemCode } from './problems.ts';
@@ -40,14 +40,17 @@ export async function writeNewFile(path: string, bytes: Uint8Array, sync: boolea
   }
 }
 
+/** Creates a folder (0700) if it is missing. */
+export async function makeFolder(path: string): Promise<void> {
+  await mkdir(path, { recursive: true, mode: 0o700 }).catch((error: unknown) => {
+    throw failure('LOG_WRITE', `The folder ${path} can't be made: ${reason(error)}.`);
+  });
+}
+
 /** Makes a folder's entries durable. */
 export async function syncFolder(path: string): Promise<void> {
   const handle = await open(path, constants.O_RDONLY | constants.O_DIRECTORY);
-  try {
-    await handle.sync();
-  } finally {
-    await handle.close();
-  }
+  await handle.sync().finally(() => handle.close());
 }
 
 async function createGuarded(path: string, flags: number): Promise<FileHandle | null> {
@@ -64,14 +67,10 @@ async function openGuarded(path: string, flags: number): Promise<FileHandle | nu
     const code = systemCode(error);
     if (code === 'ENOENT') return null;
     if (code !== null && NOT_A_FILE.has(code)) throw unsafe(path);
-    throw failure(
-      flags === constants.O_RDONLY ? 'LOG_INVALID' : 'LOG_WRITE',
-      `${path} can't be opened: ${reason(error)}.`,
-    );
+    const isRead = flags === constants.O_RDONLY;
+    throw failure(isRead ? 'LOG_INVALID' : 'LOG_WRITE', `${path} can't be opened: ${reason(error)}.`);
   });
-  if (handle === null) return null;
-  const stats = await handle.stat();
-  if (stats.isFile()) return handle;
+  if (handle === null || (await handle.stat()).isFile()) return handle;
   await handle.close();
   throw unsafe(path);
 }

@@ -4,20 +4,19 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Readable } from 'node:stream';
 import { failure } from '../core/diagnostics.ts';
-import type { RowBody, RowContext } from './event-log.ts';
-import { FileLog, type FileLogOptions } from './file-log.ts';
+import { FileLog } from './file-log.ts';
 import type { InspectableLog } from './history.ts';
 import type { LogFile } from './lines.ts';
 import { reason, refuseWriting } from './problems.ts';
+import type { ReadOptions } from './read-log.ts';
 
-export interface StreamLogOptions extends Omit<FileLogOptions, 'cache'> {
+export interface StreamLogOptions extends ReadOptions {
   /** Read to its end once, when the log is first asked for. */
   readonly input: Readable;
-  /** Where the input is spooled; the system's temporary folder by default. */
+  /** The folder for a copy of the input; the system's temporary folder by default. */
   readonly spoolFolder?: string;
 }
 
-/** How diagnostics name it. */
 const NAME = 'standard input';
 
 /** A log from a stream (`--eventlog -`), of any shape that a file may have. It can only be read. */
@@ -25,24 +24,12 @@ export function openStreamLog(options: StreamLogOptions): StreamLog {
   return new StreamLog(options);
 }
 
-export class StreamLog extends FileLog implements InspectableLog {
+export class StreamLog extends FileLog<StreamLogOptions> implements InspectableLog {
   readonly url = '-';
   readonly writable = false;
-  readonly #options: StreamLogOptions;
+  readonly lock: InspectableLog['lock'] = () => refuseWriting(`An event log on ${NAME}`);
+  readonly append: InspectableLog['append'] = () => refuseWriting(`An event log on ${NAME}`);
   #spool: Promise<LogFile> | null = null;
-
-  constructor(options: StreamLogOptions) {
-    super(options);
-    this.#options = options;
-  }
-
-  lock(_stacks: readonly string[], _timeoutMs: number): Promise<never> {
-    return refuseWriting('An event log on standard input');
-  }
-
-  append(_context: RowContext, _rows: readonly RowBody[]): Promise<never> {
-    return refuseWriting('An event log on standard input');
-  }
 
   async close(): Promise<void> {
     const spool = this.#spool;
@@ -51,13 +38,8 @@ export class StreamLog extends FileLog implements InspectableLog {
   }
 
   protected async withFile<T>(_missing: T, body: (file: LogFile) => Promise<T>): Promise<T> {
-    this.#spool ??= spool(this.#options.input, this.#options.spoolFolder ?? tmpdir());
+    this.#spool ??= spool(this.options.input, this.options.spoolFolder ?? tmpdir());
     return body(await this.#spool);
-  }
-
-  /** No plan is applied on a read-only log. */
-  protected factsOf(): readonly never[] {
-    return [];
   }
 }
 

@@ -41,13 +41,14 @@ async function applyLocked(
 ): Promise<ApplyResult> {
   const { confirm, settings } = request;
   const log = await ports.log.read(prepared.target);
-  const planned = await planVerb(ports, prepared, request.verb, { ...log, isResumed: log.factsOf(confirm).length > 0 });
+  const written = await log.factsOf(confirm);
+  const planned = await planVerb(ports, prepared, request.verb, { ...log, isResumed: written.length > 0 });
   const { plan, digestInput, steps } = planned;
   const settlements = [...steps.values()].flatMap(({ settlement }) => settlement ?? []);
   await journal.settle(settlements);
 
   const begun = new Set([
-    ...log.factsOf(confirm).flatMap(({ step, playbook }) => (step === undefined ? [] : [step, `${playbook}/${step}`])),
+    ...written.flatMap(({ step, playbook }) => (step === undefined ? [] : [step, `${playbook}/${step}`])),
     ...settlements.flatMap(({ open: { intent } }) => (intent.digest === confirm ? [intent.address] : [])),
   ]);
   const refusal = checkConfirmation(request, planned, begun);

@@ -91,7 +91,7 @@ test('a read that goes on from a checkpoint sees what one from the start sees', 
           const warm = await log.read('cloud');
           const fresh = await cold();
           expect(seenBy(warm)).toEqual(seenBy(fresh));
-          expect(warm.factsOf(DIGEST)).toEqual(fresh.factsOf(DIGEST));
+          expect(await warm.factsOf(DIGEST)).toEqual(await fresh.factsOf(DIGEST));
           expect(seenBy(await log.read('cloud'))).toEqual(seenBy(fresh));
         }
       },

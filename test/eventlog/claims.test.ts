@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import type { ProviderFact } from '../../src/core/facts.ts';
 import { detectStackConflicts, stackConflicts } from '../../src/core/fold.ts';
 import { combineModels } from '../../src/eventlog/combine-logs.ts';
-import { startMarkedFold } from '../../src/eventlog/marked-fold.ts';
+import { startMarkedFold } from '../../src/eventlog/fold-log.ts';
 import { context, factOf } from './support/facts.ts';
 import { facts } from './support/histories.ts';
 import { openLog, temporaryFolder } from './support/log.ts';

@@ -5,8 +5,8 @@ import { expect, test } from 'vitest';
 import type { ProviderFact } from '../../src/core/facts.ts';
 import { foldFacts } from '../../src/core/fold.ts';
 import { combineLogs, combineModels } from '../../src/eventlog/combine-logs.ts';
+import { startMarkedFold } from '../../src/eventlog/fold-log.ts';
 import type { InspectableLog } from '../../src/eventlog/history.ts';
-import { startMarkedFold } from '../../src/eventlog/marked-fold.ts';
 import { startEhdbServer } from '../support/ehdb/server.ts';
 import { MemoryLog } from '../support/in-memory/event-log.ts';
 import { made, openServerLog } from './support/ehdb.ts';
@@ -164,7 +164,7 @@ test('open intents, facts under a digest, head, chain and rows are the writable 
   const state = await both.read('cloud');
   expect([...state.model.owned.keys()]).toEqual([factOf('theirs').urn, factOf('ours').urn]);
   expect(state.openIntents.map(({ intent }) => intent.address)).toEqual(['ensure_mine']);
-  expect(state.factsOf(DIGEST).map(({ urn }) => urn)).toEqual([factOf('ours').urn]);
+  expect((await state.factsOf(DIGEST)).map(({ urn }) => urn)).toEqual([factOf('ours').urn]);
   expect([state.head, await both.head()]).toEqual([`2:${mine?.hash}`, `2:${mine?.hash}`]);
   expect([both.url, both.writable]).toEqual([writable.url, true]);
   await both.verify();

@@ -18,7 +18,7 @@ test.each(['result', 'top'] as const)('rows under %s fold with their 64-bit ids'
     [factOf('a').urn, SNOWFLAKE],
     [factOf('b').urn, SNOWFLAKE],
   ]);
-  expect([openIntents, head, factsOf('d'.repeat(64))]).toEqual([[], null, []]);
+  expect([openIntents, head, await factsOf('d'.repeat(64))]).toEqual([[], null, []]);
 });
 
 test('the next page is asked from before the last row, until one brings nothing new', async () => {

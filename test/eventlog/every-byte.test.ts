@@ -2,8 +2,8 @@ import { writeFileSync } from 'node:fs';
 import { open } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { walkChain } from '../../src/eventlog/chain.ts';
-import { encodeRow, FIRST_PREV } from '../../src/eventlog/encode-row.ts';
+import { encodeRow } from '../../src/eventlog/append.ts';
+import { FIRST_PREV, walkChain } from '../../src/eventlog/chain.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 
 const CONTEXT = { execution_id: 7, actor: { user: 'u', host: 'h' }, infra: '0.1.0', target: 'cloud' };

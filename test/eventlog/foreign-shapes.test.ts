@@ -1,12 +1,12 @@
 import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { type LosslessJson, parseLossless } from '../../src/eventlog/lossless.ts';
 import {
   extractFactsFromEventlog,
   extractFactsFromTierRecords,
   foldTierRecords,
-} from '../../src/eventlog/parse-fact.ts';
+} from '../../src/eventlog/foreign-rows.ts';
+import { type LosslessJson, parseLossless } from '../../src/eventlog/lossless.ts';
 import { context, factOf, factRow } from './support/facts.ts';
 import { openLog, temporaryFolder } from './support/log.ts';
 

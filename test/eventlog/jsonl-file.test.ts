@@ -24,7 +24,7 @@ test('a missing file is an empty log, and reading does not make it', async () =>
   const state = await log.read('cloud');
   expect(state.model.owned.size).toBe(0);
   expect(state.head).toBeNull();
-  expect(state.factsOf(DIGEST)).toEqual([]);
+  expect(await state.factsOf(DIGEST)).toEqual([]);
   await log.verify();
   expect(await readdir(folder)).toEqual([]);
 });
@@ -104,7 +104,7 @@ test('facts, open intents and their operation names come back', async () => {
     [4, null, 'enp00000000000000001'],
   ]);
   expect(state.openIntents[0]?.intent).toEqual(intentRow('c'));
-  expect(state.factsOf(DIGEST)).toEqual([factOf('a', { digest: DIGEST, resource_id: 'projects/1' })]);
+  expect(await state.factsOf(DIGEST)).toEqual([factOf('a', { digest: DIGEST, resource_id: 'projects/1' })]);
 });
 
 test('what is done stays open until its fact is there, whatever cut them apart and whichever came first', async () => {
@@ -133,7 +133,7 @@ test('what another target recorded is kept apart', async () => {
   const cloud = await log.read('cloud');
   expect(cloud.model.owned.size).toBe(0);
   expect(cloud.openIntents).toEqual([]);
-  expect(cloud.factsOf(DIGEST)).toEqual([]);
+  expect(await cloud.factsOf(DIGEST)).toEqual([]);
   const emulator = await log.read('emulator');
   expect(emulator.model.owned.size).toBe(1);
   expect(emulator.openIntents).toHaveLength(1);

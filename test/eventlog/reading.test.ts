@@ -19,7 +19,7 @@ test('what is read back is the fold of what was written, whichever way a row is 
       );
       const state = await log.read('cloud');
       expect(plain(state.model)).toEqual(plain(foldFacts(written)));
-      expect(state.factsOf(DIGEST)).toEqual(written.filter((fact) => fact.digest === DIGEST));
+      expect(await state.factsOf(DIGEST)).toEqual(written.filter((fact) => fact.digest === DIGEST));
       await log.verify();
     }),
     { numRuns: 60 },
@@ -40,7 +40,7 @@ test('a log copied behind itself reads as the log', async () => {
   const state = await log.read('cloud');
   expect(state.model.owned.size).toBe(0);
   expect(state.openIntents).toEqual([]);
-  expect(state.factsOf(DIGEST)).toHaveLength(1);
+  expect(await state.factsOf(DIGEST)).toHaveLength(1);
   await expect(log.verify()).rejects.toThrow(/CHAIN_BROKEN: Line 5 \(row 1\)/);
 });
 
@@ -180,6 +180,6 @@ test('rows and digests larger than a block are read and found', async () => {
   );
   const state = await log.read('cloud');
   expect(state.model.owned.size).toBe(6);
-  expect(state.factsOf(DIGEST)).toHaveLength(6);
-  expect(state.factsOf('not a digest')).toEqual([]);
+  expect(await state.factsOf(DIGEST)).toHaveLength(6);
+  expect(await state.factsOf('not a digest')).toEqual([]);
 });

@@ -1,6 +1,7 @@
 import { open } from 'node:fs/promises';
 import type { ProviderFact } from '../../../src/core/facts.ts';
-import { encodeRow, FIRST_PREV } from '../../../src/eventlog/encode-row.ts';
+import { encodeRow } from '../../../src/eventlog/append.ts';
+import { FIRST_PREV } from '../../../src/eventlog/chain.ts';
 import type { RowContext } from '../../../src/eventlog/event-log.ts';
 
 /** A log to measure with: the same options give the same bytes. */

@@ -12,7 +12,7 @@ import type {
   RowBody,
   RowContext,
 } from '../../../src/eventlog/event-log.ts';
-import { startOpenIntents } from '../../../src/eventlog/open-intents.ts';
+import { startOpenIntents } from '../../../src/eventlog/fold-log.ts';
 
 export type StoredRow = LogRow & RowContext & RowBody;
 
@@ -71,7 +71,7 @@ export class MemoryLog implements EventLog {
       model: fold.model,
       openIntents: open.list(),
       targets: [...new Set(this.rows.map((row) => row.target))].sort(),
-      factsOf: (digest) => facts.filter((fact) => fact.digest === digest),
+      factsOf: async (digest) => facts.filter((fact) => fact.digest === digest),
       head: await this.head(),
       diagnostics: [],
     };

@@ -1,11 +1,4 @@
-import {
-  type ExecutionId,
-  type FactOutcome,
-  type FactVerb,
-  type Origin,
-  type ProviderFact,
-  UNSCOPED,
-} from '../core/facts.ts';
+import { type ProviderFact, UNSCOPED } from '../core/facts.ts';
 import { foldFacts, type OwnershipModel } from '../core/fold.ts';
 import {
   integerOf,
@@ -13,42 +6,59 @@ import {
   type LosslessJson,
   type LosslessObject,
   parseLossless,
-  toJson,
-  withoutSecrets,
+  sequenceOf,
+  tryParse,
 } from './lossless.ts';
+import { acceptFact, type Entry, invalidField, OPTIONAL_FLAGS } from './own-rows.ts';
 
-/** How deep below an event's top a fact is looked for. */
+/** The deepest level of an event that is searched for a fact. */
 const MAX_DEPTH = 12;
 const FACT_KEY = /^provider_?fact$/i;
 const BARE_FACT_KEY = /^(?:urn|verb)$/i;
-const VERBS: ReadonlySet<string> = new Set<FactVerb>(['ensure', 'delete', 'adopt']);
-const OUTCOMES: ReadonlySet<string> = new Set<FactOutcome>([
-  'planned',
-  'changed',
-  'noop',
-  'deleted',
-  'absent',
-  'adopted',
-]);
-const ORIGINS: ReadonlySet<string> = new Set<Origin>(['created', 'adopted', 'found']);
-const OPTIONAL_TEXTS = [
-  'resource_id',
-  'step',
-  'playbook',
-  'digest',
-  'credential',
-  'renamed_to',
-  'renamed_from',
-] as const;
-const OPTIONAL_FLAGS = ['protect', 'forgotten'] as const;
-const MIN_INT64 = -(2n ** 63n);
-const MAX_INT64 = 2n ** 63n - 1n;
-
+/** Other tools use `target` for other things, so only values of our form count. */
+const TARGET = /^(?:cloud|emulator|https?:\/\/[^/?#\s]+)$/;
 const FACT_AS_TEXT = /^\s*[[{].*"provider_fact"/s;
 const SEVERAL_FACTS = 'the row lists several facts, and only the first is read. Export one event a line';
 const INSIDE_TEXT = 'a provider_fact inside a text is ignored. Export that field as JSON';
 
-/** What a search passed over: values that only resemble a fact, and why other facts are not read. */
+/** Translates another tool's URN and `desired` to ours. `onDropped` gets each unknown field. */
+export type ForeignMap = (fact: ProviderFact, onDropped: (key: string) => void) => ProviderFact;
+
+/** Reads a row that another tool wrote. Throws an Error if the row is invalid. */
+export function foreignEntry(row: LosslessJson, mapForeign: ForeignMap = (fact) => fact): Entry {
+  if (!isLosslessObject(row)) throw new Error('it is not a JSON object');
+  const { payload, target, recorded_at: time } = row;
+  // A decoded event has `event_type`. A raw tier row has its event in `payload`.
+  const isRaw = 'payload' in row && 'global_sequence' in row && 'transaction_id' in row && !('event_type' in row);
+  if (isRaw && typeof payload !== 'string' && !isLosslessObject(payload)) throw new Error('its payload is not a text');
+  const { fact, warning } = factIn(row);
+  const dropped: string[] = [];
+  const ours = fact === null ? null : mapForeign(fact, (key) => dropped.push(key));
+  return {
+    sequence: sequenceOf(row),
+    key: tierKey(row),
+    target: typeof target === 'string' && TARGET.test(target) ? target : null,
+    isSealed: false,
+    recordedAt: typeof time === 'string' ? time : null,
+    item: ours === null ? { kind: 'nothing' } : { kind: 'fact', fact: ours, ...(dropped.length > 0 && { dropped }) },
+    warning,
+  };
+}
+
+/** Distinguishes rows that share a sequence number. Null if an id is missing. */
+export function tierKey(value: LosslessObject): string | null {
+  const ids = [value['execution_id'], value['transaction_id']];
+  return ids.includes(undefined) ? null : ids.map(String).join(':');
+}
+
+/** The fact of a row of ours that another tool has exported. Throws an Error where a repair would have to guess. */
+export function exportedFact(row: LosslessObject): ProviderFact {
+  const { fact, warning } = factIn(row);
+  if (fact !== null && warning === undefined) return fact;
+  throw new Error('its provider_fact lacks a field or has one of another type');
+}
+
+/** Collected during a search: values that only resemble a fact, and signs of facts that are not read. */
 interface Leftovers {
   readonly candidates: LosslessJson[];
   hasSeveral?: boolean;
@@ -137,14 +147,6 @@ function repairFact(candidate: LosslessJson): FoundFact {
   return hasStack ? found : { ...found, warning: `a fact has no stack, so it counts for ${UNSCOPED}` };
 }
 
-function invalidField(fields: LosslessObject): string {
-  const texts = ['urn', 'provider', 'service', 'resource_type', 'stack', 'verb', 'outcome'];
-  const missing = texts.find((key) => typeof fields[key] !== 'string');
-  if (missing !== undefined) return missing;
-  if (!VERBS.has(String(fields['verb']))) return 'verb';
-  return OUTCOMES.has(String(fields['outcome'])) ? 'execution_id' : 'outcome';
-}
-
 function lower(word: string): string {
   return (/^\s*[A-Z]/.test(word) ? word.toLowerCase() : word).trim();
 }
@@ -154,11 +156,8 @@ function snakeCase(key: string): string {
 }
 
 function fromText(value: LosslessJson): LosslessJson {
-  try {
-    return typeof value === 'string' ? parseLossless(value) : value;
-  } catch {
-    return value;
-  }
+  const parsed = typeof value === 'string' ? tryParse(value) : undefined;
+  return parsed === undefined ? value : parsed;
 }
 
 /** `Google` and `PROJECT` become lower case. A kind such as `serviceAccount` and the resource's own name keep theirs. */
@@ -173,58 +172,4 @@ function withLowerCaseKind(fact: ProviderFact): ProviderFact {
     service: lower(service),
     resource_type: lower(resource_type),
   };
-}
-
-/** Null unless every required field has its exact type. Optional fields of a wrong type are left out. */
-export function acceptFact(value: LosslessJson | undefined): ProviderFact | null {
-  if (!isLosslessObject(value)) return null;
-  const { urn, provider, service, resource_type, stack, verb, outcome } = value;
-  const executionId = integer(value['execution_id']);
-  if (typeof urn !== 'string' || typeof provider !== 'string' || typeof service !== 'string') return null;
-  if (typeof resource_type !== 'string' || typeof stack !== 'string' || executionId === null) return null;
-  if (typeof verb !== 'string' || !VERBS.has(verb) || typeof outcome !== 'string' || !OUTCOMES.has(outcome))
-    return null;
-  return {
-    urn,
-    provider,
-    service,
-    resource_type,
-    verb: verb as FactVerb,
-    stack,
-    // Other tools may have recorded secrets.
-    desired: toJson(desiredOf(value)),
-    execution_id: executionId,
-    outcome: outcome as FactOutcome,
-    ...optionalFields(value),
-  };
-}
-
-function optionalFields(value: LosslessObject): Partial<ProviderFact> {
-  const fields: Record<string, string | boolean> = {};
-  for (const key of OPTIONAL_TEXTS) {
-    const text = value[key];
-    if (typeof text === 'string') fields[key] = text;
-  }
-  for (const key of OPTIONAL_FLAGS) {
-    const flag = value[key];
-    if (typeof flag === 'boolean') fields[key] = flag;
-  }
-  const origin = value['origin'];
-  if (typeof origin === 'string' && ORIGINS.has(origin)) fields['origin'] = origin;
-  return fields;
-}
-
-/** A 64-bit id; beyond 2^53 as decimal text. */
-function integer(value: LosslessJson | undefined): ExecutionId | null {
-  if (typeof value === 'number') return Number.isSafeInteger(value) ? value : null;
-  return typeof value === 'bigint' && value >= MIN_INT64 && value <= MAX_INT64 ? value.toString() : null;
-}
-
-/** A generic kind (`run.services`) records no secret, and has public fields with names such as `secretKeyRef`. */
-function desiredOf({
-  provider,
-  resource_type: type,
-  desired = null,
-}: Readonly<Record<string, LosslessJson>>): LosslessJson {
-  return provider === 'google' && String(type).includes('.') ? desired : (withoutSecrets(desired) as LosslessJson);
 }

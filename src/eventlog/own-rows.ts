@@ -1,0 +1,169 @@
+import type { FactOutcome, FactVerb, Origin, ProviderFact } from '../core/facts.ts';
+import { endsWithSeal, SEAL_BYTES } from './chain.ts';
+import { type IntentBody, OPERATIONS, type OutcomeBody, STATUSES } from './event-log.ts';
+import type { Line } from './lines.ts';
+import {
+  integerOf,
+  isLosslessObject,
+  type LosslessJson,
+  type LosslessObject,
+  sequenceOf,
+  toJson,
+  withoutSecrets,
+} from './lossless.ts';
+import type { RowId } from './row-order.ts';
+
+/** One row, as a fold takes it. */
+export interface Entry extends RowId {
+  /** Null: the row counts for every target. */
+  readonly target: string | null;
+  /** Whether it carries a seal, as rows of ours do. */
+  readonly isSealed: boolean;
+  /** The row's time as written (RFC 3339), or null. */
+  readonly recordedAt: string | null;
+  readonly item: RowItem;
+  /** Why the row's fact is ignored, or what was assumed about it. */
+  readonly warning?: string | undefined;
+}
+
+type RowItem =
+  /** `dropped`: fields of another tool's `desired` that infra does not know. */
+  | { readonly kind: 'fact'; readonly fact: ProviderFact; readonly dropped?: readonly string[] }
+  | { readonly kind: 'intent'; readonly intent: IntentBody }
+  | { readonly kind: 'outcome'; readonly outcome: OutcomeBody }
+  /** A note, or an event without a fact. */
+  | { readonly kind: 'nothing' };
+
+const ROW_TEXTS = ['type', 'recorded_at', 'target', 'infra', 'prev', 'hash'] as const;
+type OwnRow = LosslessObject & Readonly<Record<(typeof ROW_TEXTS)[number], string>>;
+
+/** Restores the fact of a row that an export has respelled. */
+type Repair = (row: LosslessObject) => ProviderFact;
+
+export function isOwnRow(value: LosslessJson): value is OwnRow {
+  return isLosslessObject(value) && ROW_TEXTS.every((key) => typeof value[key] === 'string');
+}
+
+/** Throws an Error if the row is invalid. */
+export function ownEntry(row: OwnRow, repair: Repair): Entry {
+  const { hash: key, target, recorded_at: recordedAt } = row;
+  return { sequence: sequenceOf(row), key, target, isSealed: true, recordedAt, item: itemOf(row, repair) };
+}
+
+function itemOf(row: OwnRow, repair: Repair): RowItem {
+  const { type } = row;
+  const fact = () => acceptFact(row['provider_fact']) ?? repair(row);
+  const textOrNull = (key: string) => (row[key] == null ? null : requiredText(row, key));
+  if (type === 'provider.fact') return { kind: 'fact', fact: fact() };
+  if (type === 'provider.intent') {
+    const operation = requiredWord(row, 'operation', OPERATIONS);
+    const intent: IntentBody = {
+      type,
+      address: requiredText(row, 'address'),
+      urn: requiredText(row, 'urn'),
+      stack: requiredText(row, 'stack'),
+      operation,
+      operation_id: requiredText(row, 'operation_id'),
+      digest: textOrNull('digest'),
+      provider_fact: fact(),
+    };
+    return { kind: 'intent', intent };
+  }
+  if (type !== 'provider.outcome') return { kind: 'nothing' };
+  const status = requiredWord(row, 'status', STATUSES);
+  const intent_sequence = integerOf(row['intent_sequence']);
+  if (typeof intent_sequence !== 'number') throw new Error('its intent_sequence is not a number');
+  return {
+    kind: 'outcome',
+    outcome: { type, intent_sequence, status, code: textOrNull('code'), operation_name: textOrNull('operation_name') },
+  };
+}
+
+function requiredText(row: LosslessObject, key: string): string {
+  const found = row[key];
+  if (typeof found !== 'string') throw new Error(`its ${key} is not a text`);
+  return found;
+}
+
+function requiredWord<Word extends string>(row: LosslessObject, key: string, words: readonly Word[]): Word {
+  const found = requiredText(row, key) as Word;
+  if (!words.includes(found)) throw new Error(`its ${key} ${found} is not known`);
+  return found;
+}
+
+const FACT_TEXTS = ['urn', 'provider', 'service', 'resource_type', 'stack', 'verb', 'outcome'];
+const OPTIONAL_TEXTS = ['resource_id', 'step', 'playbook', 'digest', 'credential', 'renamed_to', 'renamed_from'];
+export const OPTIONAL_FLAGS = ['protect', 'forgotten'];
+const VERBS = new Set<unknown>(['ensure', 'delete', 'adopt'] satisfies FactVerb[]);
+const OUTCOMES = new Set<unknown>([
+  'planned',
+  'changed',
+  'noop',
+  'deleted',
+  'absent',
+  'adopted',
+] satisfies FactOutcome[]);
+const ORIGINS = new Set<unknown>(['created', 'adopted', 'found'] satisfies Origin[]);
+
+/** The first required field of a fact that is missing or invalid; null if all are right. */
+export function invalidField(fields: LosslessObject): string | null {
+  const { verb, outcome, execution_id: id } = fields;
+  for (const key of FACT_TEXTS) if (typeof fields[key] !== 'string') return key;
+  if (!VERBS.has(verb)) return 'verb';
+  if (!OUTCOMES.has(outcome)) return 'outcome';
+  const isInt64 = typeof id === 'bigint' ? BigInt.asIntN(64, id) === id : Number.isSafeInteger(id);
+  return isInt64 ? null : 'execution_id';
+}
+
+/** Null unless every required field has its exact type. Optional fields of a wrong type are left out. */
+export function acceptFact(value: LosslessJson | undefined): ProviderFact | null {
+  if (!isLosslessObject(value) || invalidField(value) !== null) return null;
+  const { urn, provider, service, resource_type, verb, stack, outcome, execution_id: id, desired: raw = null } = value;
+  // Other tools may have recorded secrets. A generic kind records none, and has public fields such as `secretKeyRef`.
+  const desired = toJson(provider === 'google' && String(resource_type).includes('.') ? raw : withoutSecrets(raw));
+  const execution_id = typeof id === 'bigint' ? String(id) : id;
+  const fact = { urn, provider, service, resource_type, verb, stack, desired, execution_id, outcome };
+  const fields: Record<string, unknown> = fact;
+  for (const key of OPTIONAL_TEXTS) if (typeof value[key] === 'string') fields[key] = value[key];
+  for (const key of OPTIONAL_FLAGS) if (typeof value[key] === 'boolean') fields[key] = value[key];
+  if (ORIGINS.has(value['origin'])) fields['origin'] = value['origin'];
+  return fact as ProviderFact;
+}
+
+/** A plain ownership fact of ours, recognised without parsing: it has an origin, and no protection or rename. */
+export interface ScannedFact extends RowId {
+  readonly target: string;
+  readonly recordedAt: string;
+  readonly urn: string;
+  readonly stack: string;
+  /** One bit for each inheritable field that it has: resource_id, credential. */
+  readonly fields: number;
+}
+
+const CLOSING_BRACE = 0x7d;
+
+// Only plain ASCII without escapes. Other rows go through the JSON parser.
+const TEXT = '"[ !#-\\[\\]-~]*"';
+const CAPTURED = '"([ !#-\\[\\]-~]*)"';
+/** Our ids are below 2^53, so one of 16 digits never starts with 9. */
+const EXECUTION_ID = '(?:\\d{1,15}|[1-8]\\d{15})';
+const OWN_FACT = new RegExp(
+  `^\\{"global_sequence":(\\d{1,15}),"type":"provider\\.fact","recorded_at":${CAPTURED},"execution_id":${EXECUTION_ID},` +
+    `"actor":\\{"user":${TEXT},"host":${TEXT}\\},"infra":${TEXT},"target":${CAPTURED},` +
+    `"provider_fact":\\{"urn":${CAPTURED},"provider":${TEXT},"service":${TEXT},"resource_type":${TEXT},` +
+    '"verb":"(?:ensure","outcome":"(?:changed|noop)|adopt","outcome":"adopted)",' +
+    `"stack":${CAPTURED},"execution_id":${EXECUTION_ID}(,"resource_id":${TEXT})?,"origin":"(?:created|adopted|found)"` +
+    `(?:,"step":${TEXT})?(?:,"digest":${TEXT})?(,"credential":${TEXT})?(?:,"playbook":${TEXT})?,"desired":`,
+);
+
+/** Null: the line must be parsed. Copy a returned string before keeping it, because it pins the whole line. */
+export function scanFact(line: Line): ScannedFact | null {
+  const { buffer, start, end } = line;
+  if (!endsWithSeal(line, end) || buffer[end - SEAL_BYTES - 1] !== CLOSING_BRACE) return null;
+  const text = buffer.toString('latin1', start, end);
+  const found = OWN_FACT.exec(text);
+  if (found === null) return null;
+  const { 1: sequence, 2: recordedAt = '', 3: target = '', 4: urn = '', 5: stack = '', 6: id, 7: credential } = found;
+  const fields = (id === undefined ? 0 : 1) | (credential === undefined ? 0 : 2);
+  return { sequence: Number(sequence), key: text.slice(-66, -2), target, recordedAt, urn, stack, fields };
+}
