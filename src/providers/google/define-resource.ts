@@ -187,10 +187,7 @@ export interface LinkedStep extends Declared {
   readonly resource: ResourceDefinition | null;
 }
 
-export type Writer = (
-  operations: readonly WriteOperation[],
-  writing: Writing,
-) => Promise<ReadonlyMap<WriteOperation, WriteResult>>;
+export type Writer = (operation: WriteOperation, writing: Writing) => Promise<WriteResult>;
 
 export interface Refusal {
   readonly operation: WriteOperation;

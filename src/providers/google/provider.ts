@@ -11,14 +11,14 @@ import type {
 } from '../lifecycle-provider.ts';
 import { kindOf } from './actions.ts';
 import { openReads } from './cached-reads.ts';
-import type { Writer, Writing } from './define-resource.ts';
+import type { Writing } from './define-resource.ts';
 import { openGoogleSession } from './session.ts';
 import type { GoogleClient } from './transport/client.ts';
 import { SYSTEM_TIMING, type Timing } from './transport/timing.ts';
 import { writePolicy } from './writes/iam-write.ts';
-import { writeServices } from './writes/service-write.ts';
-import { writeSingle } from './writes/single-write.ts';
-import { failed } from './writes/writing.ts';
+import { failed, type Results } from './writes/results.ts';
+import { ServiceWrite } from './writes/service-write.ts';
+import { SingleWrite } from './writes/single-write.ts';
 
 export interface GoogleProviderOptions {
   /** Shown by `doctor`: `application default credentials (authorized_user)`. */
@@ -105,21 +105,18 @@ async function write(
   );
 }
 
-const writeBatch: Writer = async (operations, writing) => {
-  const results = new Map<WriteOperation, WriteResult>();
+async function writeBatch(operations: readonly WriteOperation[], writing: Writing): Promise<Results> {
+  const results: Results = new Map();
   const [first] = operations;
   if (first === undefined) return results;
   const { write, policyEdit } = kindOf(first.declaration);
   if (policyEdit !== undefined) return writePolicy(textAt(first.desired, 'resource'), operations, writing);
-  if (write === 'services') return writeServices(operations, writing);
+  if (write === 'services') return new ServiceWrite(textAt(first.desired, 'project_id'), writing).apply(operations);
   // Steps of different kinds share a batch key when they must not run at once.
   for (const operation of operations) {
     const own = kindOf(operation.declaration).write;
-    const result =
-      typeof own === 'function'
-        ? (await own([operation], writing)).get(operation)
-        : await writeSingle(operation, writing);
-    if (result !== undefined) results.set(operation, result);
+    const result = typeof own === 'function' ? own(operation, writing) : new SingleWrite(operation, writing).apply();
+    results.set(operation, await result);
   }
   return results;
-};
+}

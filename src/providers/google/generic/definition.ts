@@ -16,7 +16,6 @@ import {
   type ValueObject,
 } from '../../../core/value.ts';
 import type { InputField } from '../../kit/inputs.ts';
-import type { WriteOperation, WriteResult } from '../../lifecycle-provider.ts';
 import type { ActionDefinition, ApiRequest, ResourceDefinition } from '../define-resource.ts';
 import { projectUrn } from '../hierarchy/urns.ts';
 import type { Answer, Reads } from '../reads.ts';
@@ -140,12 +139,9 @@ function define(api: ApiKind): GenericDefinition {
       return key === null ? null : `${service}:${key}`;
     },
     batchLimit: () => 1,
-    write: async (operations, writing) => {
+    write: async (operation, writing) => {
       const { Change } = await import('./write.ts');
-      const results = new Map<WriteOperation, WriteResult>();
-      for (const operation of operations)
-        results.set(operation, await new Change(of(withDroppedLabels(operation)), operation, writing).apply());
-      return results;
+      return new Change(of(withDroppedLabels(operation)), operation, writing).apply();
     },
   };
 }

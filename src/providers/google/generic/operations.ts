@@ -1,9 +1,8 @@
-import { diagnostic } from '../../../core/diagnostics.ts';
 import { isJsonObject, type JsonObject, objectOf, textAt } from '../../../core/value.ts';
 import type { Reads } from '../reads.ts';
 import type { ApiFailure } from '../transport/client.ts';
-import { bareFailure, failureOfOperationError } from '../transport/failures.ts';
-import type { OperationReader } from '../transport/operations.ts';
+import { failureOf, failureOfOperationError } from '../transport/failures.ts';
+import { NAMELESS, type OperationReader } from '../transport/operations.ts';
 import { listOf } from './compare.ts';
 import { encodeName } from './names.ts';
 import { getRequest } from './requests.ts';
@@ -30,18 +29,13 @@ export function operationReader(resource: Changed): OperationReader {
     const status = textAt(body, 'status').toUpperCase();
     const isUnderWay = ['PENDING', 'RUNNING', 'ABORTING'].includes(status);
     if (!isUnderWay && Object.keys(objectOf(error)).length > 0)
-      return { kind: 'failed', failure: failureOf(service, body) };
-    if (done === true) return { kind: 'done', response: isJsonObject(response) ? response : null };
-    if (status === 'DONE') return { kind: 'done', response: { selfLink: textAt(body, 'targetLink') } };
+      return { kind: 'refused', failure: errorOf(service, body) };
+    if (done === true) return { kind: 'ok', body: isJsonObject(response) ? response : null };
+    if (status === 'DONE') return { kind: 'ok', body: { selfLink: textAt(body, 'targetLink') } };
     const path = pollPath(resource, body, isUnderWay);
     if (isOperationPath(path)) return { kind: 'running', name: path };
-    if (!isUnderWay && done === undefined)
-      return { kind: 'done', response: Object.keys(body).length === 0 ? null : body };
-    const why = diagnostic(
-      'INVALID_RESPONSE',
-      "The operation is not done and has no usable name, so infra can't wait for it.",
-    );
-    return { kind: 'unknown', name: null, why };
+    if (isUnderWay || done !== undefined) return NAMELESS;
+    return { kind: 'ok', body: Object.keys(body).length === 0 ? null : body };
   };
 }
 
@@ -65,11 +59,11 @@ function pollPath({ collection, name, collectionName }: Changed, operation: Json
   );
 }
 
-function failureOf(service: string, operation: JsonObject): ApiFailure {
+function errorOf(service: string, operation: JsonObject): ApiFailure {
   const error = objectOf(operation['error']);
   const errors = listOf(error['errors']).map(objectOf);
   if (errors.length === 0) return failureOfOperationError(service, error);
   const message = errors.map((one) => `${textAt(one, 'code')}: ${textAt(one, 'message')}`).join(' | ');
-  const context = { service, call: null, quotaProject: null, scrub: (said: string) => said };
-  return bareFailure(Number(operation['httpErrorStatusCode'] ?? 400), message, context);
+  const context = { service, call: null, quotaProject: null, secrets: [] };
+  return failureOf(Number(operation['httpErrorStatusCode'] ?? 400), { message }, context);
 }

@@ -5,18 +5,18 @@ import type { WriteOperation } from '../../lifecycle-provider.ts';
 import type { ApiRequest, Writing } from '../define-resource.ts';
 import { looksWithin } from '../observing.ts';
 import type { ApiFailure } from '../transport/client.ts';
-import type { OperationReader } from '../transport/operations.ts';
-import { scrubber } from '../transport/vendor-text.ts';
-import { resume, type Sent, send, waitToResend } from '../writes/writing.ts';
+import type { OperationReader, Sent } from '../transport/operations.ts';
+import { scrub } from '../transport/vendor-text.ts';
+import { resume, send, waitToResend } from '../writes/writing.ts';
 import { isOperationPath, operationReader } from './operations.ts';
 import { getRequest, type Live, type Write } from './requests.ts';
 import type { Resource } from './resource.ts';
 
 /** Waits while something that this run made is not ready yet. */
-const PROPAGATION_MS = [1_000, 2_000, 5_000, 10_000, 20_000, 30_000, 30_000];
+const NOT_READY_WAITS_MS = [1_000, 2_000, 5_000, 10_000, 20_000, 30_000, 30_000];
 const NOT_READY = /not ?_?ready|retry this operation|operation in progress|service account \S+ does not exist/i;
 
-const answeredAtOnce: OperationReader = (_, body) => ({ kind: 'done', response: body });
+const answeredAtOnce: OperationReader = (_, body) => ({ kind: 'ok', body });
 
 /** Sends the requests of one step and waits for their operations. It alone knows the step's secrets. */
 export class Sender {
@@ -48,33 +48,28 @@ export class Sender {
   /** Google's refusals may quote a value. A long one is cut short and rewrapped, so its lines count as secrets too. */
   scrub(why: Diagnostic): Diagnostic {
     const secrets = Object.values(this.#secrets).map(String);
-    const clean = scrubber(() =>
-      secrets.flatMap((secret) => [secret, JSON.stringify(secret).slice(1, -1), ...secret.split(/\s+/)]),
-    );
-    return { ...why, detail: clean(why.detail), hint: why.hint && clean(why.hint) };
+    const forms = secrets.flatMap((secret) => [secret, JSON.stringify(secret).slice(1, -1), ...secret.split(/\s+/)]);
+    return { ...why, detail: scrub(why.detail, forms), hint: why.hint && scrub(why.hint, forms) };
   }
 
   async send({ method, build }: Write, live: Live, isCreate = false): Promise<Sent> {
     const planned = build(live);
-    if (JSON.stringify(planned).includes(REDACTED))
-      return {
-        kind: 'unsent',
-        why: diagnostic('INVALID_VALUE', `The step has ${REDACTED} in place of a secret.`, {
-          hint: 'write "{{ env.NAME }}"',
-        }),
-      };
+    if (JSON.stringify(planned).includes(REDACTED)) {
+      const detail = `The step has ${REDACTED} in place of a secret.`;
+      return { kind: 'unsent', why: diagnostic('INVALID_VALUE', detail, { hint: 'write "{{ env.NAME }}"' }) };
+    }
     const takesId = isCreate && method.options?.['requestId'] !== undefined;
     const repeatability = !takesId && (isCreate || planned.method === 'POST') ? 'once' : 'decided';
-    const reader = method.operation === true ? operationReader(this.#resource) : answeredAtOnce;
-    const delays = looksWithin(PROPAGATION_MS, this.#operation.poll);
+    const read = method.operation === true ? operationReader(this.#resource) : answeredAtOnce;
+    const delays = looksWithin(NOT_READY_WAITS_MS, this.#operation.poll);
     for (let attempt = 0; ; attempt += 1) {
       const request = takesId
         ? { ...planned, query: { requestId: this.#requestId(attempt), ...planned.query } }
         : planned;
-      const sent = await send(this.#writing, [this.#operation], request, { repeatability }, reader);
+      const sent = await send(this.#writing, [this.#operation], request, { repeatability, read });
       if (sent.kind === 'ok') this.done.push(planned);
       const delay = delays[attempt];
-      if (sent.kind !== 'refused' || !this.#passes(sent.failure) || delay === undefined) return sent;
+      if (sent.kind !== 'refused' || !this.#isTransient(sent.failure) || delay === undefined) return sent;
       await waitToResend(this.#writing, [this.#operation], delay);
       if (this.#writing.hooks.signal.aborted) return sent;
     }
@@ -88,13 +83,6 @@ export class Sender {
     return await resume(this.#writing, [this.#operation], service, path, operationReader(this.#resource));
   }
 
-  /** False if the run was interrupted. */
-  async wait(ms: number): Promise<boolean> {
-    const { timing, hooks } = this.#writing;
-    if (ms > 0) await timing.sleep(ms, hooks.signal);
-    return !hooks.signal.aborted;
-  }
-
   /** The intent's nonce as a UUID. Google repeats a refusal for the same id, so each new attempt gets its own. */
   #requestId(attempt: number): string {
     const { nonce, declaration } = this.#operation;
@@ -103,12 +91,12 @@ export class Sender {
     return digits.replace(/^(.{8})(.{4})(.{4})(.{4})(.{12}).*/, '$1-$2-$3-$4-$5');
   }
 
-  #passes({ status, message, diagnostic: { code } }: ApiFailure): boolean {
+  #isTransient({ status, message, diagnostic: { code } }: ApiFailure): boolean {
     const { freshDependencies, change } = this.#operation;
     if (!freshDependencies && this.done.length === 0) return false;
     if (status === 404) return change === 'create';
     // The transport has already waited for permissions.
-    const passing = ['BILLING_REQUIRED', ...(this.#resource.rules.passesWhenFresh ?? [])];
-    return NOT_READY.test(message) || (code !== 'PERMISSION_DENIED' && passing.includes(code));
+    const codes = ['BILLING_REQUIRED', ...(this.#resource.rules.passesWhenFresh ?? [])];
+    return NOT_READY.test(message) || (code !== 'PERMISSION_DENIED' && codes.includes(code));
   }
 }

@@ -8,8 +8,10 @@ import type { Writing } from '../define-resource.ts';
 import { LOOKS_MS, looksWithin } from '../observing.ts';
 import type { Reads } from '../reads.ts';
 import type { ApiFailure } from '../transport/client.ts';
+import type { Unfinished } from '../transport/operations.ts';
 import { backoff } from '../transport/retry.ts';
-import { failed, freshReads, pending, type Sent, uncertain } from '../writes/writing.ts';
+import { done, failed, noop, partlyDone, uncertain, unfinished } from '../writes/results.ts';
+import { freshReads, SHORT_LOOKS_MS, sleep } from '../writes/writing.ts';
 import { canRestore, inOtherProject, type Lookup, lookUp, present, withProjectNumber } from './observe.ts';
 import { createWrite, deleteWrite, type Live, ownWrite } from './requests.ts';
 import { REVISION, Resource } from './resource.ts';
@@ -18,8 +20,6 @@ import { differingFields, updateWrites, writeOnlyFields } from './updates.ts';
 
 /** How often a write is sent when it meets other people's changes or gets no answer. */
 const MAX_TRIES = 4;
-/** Waits before the reads that look for the effect of an update or of a lost write. */
-const SHORT_LOOKS_MS = LOOKS_MS.slice(0, 3);
 
 type Read = Exclude<Lookup, { live: Live }> | { readonly kind: 'deleted'; readonly live: Live } | Found;
 type Found = { readonly kind: 'found'; readonly live: Live; readonly seen: PresentObservation };
@@ -53,15 +53,11 @@ export class Change {
   async apply(): Promise<WriteResult> {
     const result = await this.#run();
     if (result.kind === 'done' || result.kind === 'noop') return result;
-    const why = about(this.#operation.declaration, this.#sender.scrub(result.why));
-    const sent = this.#sender.done.map(({ method, path }) => `${method} ${path}`);
-    if (sent.length === 0 || this.#lastSeen === null || this.#operation.change === 'delete') return { ...result, why };
-    // The log gets a fact about the part that is done, so the stack owns a resource that it has half made.
-    const partly = diagnostic('PARTLY_DONE', `These requests are done: ${sent.join(', ')}.`, {
-      hint: 'Plan again: the plan shows what is left.',
-    });
-    const ended = result.kind === 'stale' ? ({ kind: 'failed' } as const) : result;
-    return { ...ended, why, partly: about(this.#operation.declaration, partly), reached: this.#lastSeen.actual };
+    const stopped = { ...result, why: about(this.#operation.declaration, this.#sender.scrub(result.why)) };
+    if (this.#sender.done.length === 0 || this.#lastSeen === null || this.#operation.change === 'delete')
+      return stopped;
+    // The stack owns a resource that it has half made.
+    return partlyDone(stopped, this.#sender.done, this.#lastSeen.actual);
   }
 
   async #run(): Promise<WriteResult> {
@@ -69,7 +65,7 @@ export class Change {
     const resumed = await this.#sender.resume();
     if (resumed?.kind === 'pending' || resumed?.kind === 'refused') return this.#ended(resumed);
     if (change === 'create') return resumed?.kind === 'ok' ? this.#afterCreate(resumed.body) : this.#create();
-    if (observation === null) return { kind: 'noop', id: null, resource: null };
+    if (observation === null) return noop();
     // The plan's read will do, unless it lacks the holder of a part or the secrets that an update has to keep.
     const isEnough =
       resumed === null &&
@@ -118,7 +114,7 @@ export class Change {
   /** The plan showed a create, so a resource that somebody else has made is not changed. */
   #existing({ seen }: Found): WriteResult {
     const differing = this.#differing(seen);
-    if (differing.length === 0) return { kind: 'noop', id: seen.id, resource: seen.resource };
+    if (differing.length === 0) return noop(seen);
     const detail = `${seen.id} exists already, with other values of ${differing.join(', ')}.`;
     return failed(this.#operation, diagnostic('ALREADY_EXISTS', detail, { hint: 'Plan again to see the update.' }));
   }
@@ -138,17 +134,13 @@ export class Change {
       inARow = kind === 'found' ? inARow + 1 : 0;
       return inARow >= needed;
     };
-    const read = await this.#readUntil(
-      isSettled,
-      LOOKS_MS.flatMap((delay) => [delay, ...Array<number>(needed - 1).fill(0)]),
-    );
+    const delays = LOOKS_MS.flatMap((delay) => [delay, ...Array<number>(needed - 1).fill(0)]);
+    const read = await this.#readUntil(isSettled, delays);
     if (read.kind === 'found') return this.#update(read, 1);
     const isRenamed = given !== '' && given !== this.#name;
     const hint = isRenamed ? `Google named it ${given}. Write that "name", or declare it by "parent".` : null;
-    return uncertain(
-      this.#operation,
-      diagnostic('OUTCOME_UNKNOWN', 'Google accepted the create, but a read does not show the resource.', { hint }),
-    );
+    const detail = 'Google accepted the create, but a read does not show the resource.';
+    return uncertain(this.#operation, diagnostic('OUTCOME_UNKNOWN', detail, { hint }));
   }
 
   /** Sends the differing fields and reads. If a field is still missing, it is sent again while `rounds` last. */
@@ -178,14 +170,13 @@ export class Change {
       if (now.kind !== 'found') return uncertain(this.#operation, UNCONFIRMED);
       [read, isRevised, round] = [now, false, round + 1];
     }
-    const { id, resource } = read.seen;
     const isUntouched =
       read === first && this.#operation.change === 'update' && this.#operation.pendingOperation === null;
-    return isUntouched ? { kind: 'noop', id, resource } : { kind: 'done', id, resource, warnings: [] };
+    return isUntouched ? noop(read.seen) : done(read.seen);
   }
 
   /** Null if all were carried out. Each write moves the guard, so the next one needs a new read. */
-  async #sendUpdates(first: Found): Promise<Exclude<Sent, { kind: 'ok' }> | null> {
+  async #sendUpdates(first: Found): Promise<Unfinished | null> {
     for (const [index, write] of updateWrites(this.#toSend, this.#sender.withSecrets(first.seen.actual)).entries()) {
       const read = index === 0 ? first : await this.#read();
       if (read.kind !== 'found') return { kind: 'lost', accepted: true, why: UNCONFIRMED };
@@ -205,7 +196,7 @@ export class Change {
           now.kind === 'failed' ? now.status === 403 && sent.kind === 'ok' : now.kind !== 'found';
         if (sent.kind === 'lost') this.#name = this.#resource.name;
         const now = await this.#readUntil(isGone, sent.kind === 'ok' ? LOOKS_MS : SHORT_LOOKS_MS);
-        if (isGone(now)) return { kind: 'done', id: read.live.name, resource: null, warnings: [] };
+        if (isGone(now)) return done({ id: read.live.name });
         return uncertain(this.#operation, sent.kind === 'ok' ? UNCONFIRMED : sent.why);
       }
       if (sent.kind !== 'refused' || !(isConflict(sent.failure) || sent.failure.status === 404))
@@ -218,7 +209,7 @@ export class Change {
         return STALE;
       read = now;
     }
-    return { kind: 'noop', id: this.#name, resource: null };
+    return noop({ id: this.#name });
   }
 
   #differing({ actual }: PresentObservation): string[] {
@@ -252,16 +243,16 @@ export class Change {
   async #readUntil(isEnough: (read: Read) => boolean, delays: readonly number[]): Promise<Read> {
     let read: Read | null = null;
     for (const delay of looksWithin(delays, this.#operation.poll)) {
-      if (!(await this.#sender.wait(delay))) break;
+      if (delay > 0) await sleep(this.#writing, delay);
+      if (this.#writing.hooks.signal.aborted) break;
       read = await this.#read();
       if (isEnough(read)) break;
     }
     return read ?? this.#read();
   }
 
-  #ended(sent: Exclude<Sent, { kind: 'ok' }>, updated: readonly string[] = []): WriteResult {
-    if (sent.kind === 'pending') return pending(this.#operation, sent.operation, sent.why);
-    if (sent.kind !== 'refused') return (sent.kind === 'lost' ? uncertain : failed)(this.#operation, sent.why);
+  #ended(sent: Unfinished, updated: readonly string[] = []): WriteResult {
+    if (sent.kind !== 'refused') return unfinished(this.#operation, sent);
     const { status, diagnostic: why } = sent.failure;
     if (status !== 400 || updated.length === 0 || why.hint !== null) return failed(this.#operation, why);
     const hint = `If Google can't change ${updated.join(', ')} in place, keep the live value or list the field under create_only. To have plans block the change, add the field to \`fixed\` in the kind's refinement (docs/any-resource.md).`;
@@ -281,11 +272,7 @@ const STALE: WriteResult = {
 const UNCONFIRMED = diagnostic('OUTCOME_UNKNOWN', 'Google accepted the request, but a read does not confirm it.');
 
 function notKept(fields: readonly string[]): Diagnostic {
-  return diagnostic(
-    'VALUE_NOT_KEPT',
-    `Google accepted the request, but answers another value for ${fields.join(', ')}.`,
-    {
-      hint: 'Plan again to see the live value. Declare it as Google spells it, or list the field under create_only.',
-    },
-  );
+  const detail = `Google accepted the request, but answers another value for ${fields.join(', ')}.`;
+  const hint = 'Plan again to see the live value. Declare it as Google spells it, or list the field under create_only.';
+  return diagnostic('VALUE_NOT_KEPT', detail, { hint });
 }

@@ -13,6 +13,7 @@ import { inProject } from '../hierarchy/urns.ts';
 import { projectIdField } from '../inputs.ts';
 import { ABSENT, found, isInsidePending } from '../observing.ts';
 import { serviceNameFormat } from '../validation.ts';
+import { failed, uncertain } from '../writes/results.ts';
 
 const URN = 'google:serviceusage:serviceIdentities:';
 
@@ -57,8 +58,7 @@ export const kind: ResourceDefinition = {
   removal: (input) => ({ action: 'google.serviceusage.serviceIdentities.delete', input }),
   observe,
   requests: ({ change, desired }) => (change === 'delete' ? [] : [generation(desired)]),
-  write: async (operations, writing) =>
-    new Map(await Promise.all(operations.map(async (one) => [one, await generate(one, writing)] as const))),
+  write: generate,
 };
 
 function nameOf(desired: ValueObject): string {
@@ -87,7 +87,7 @@ async function observe(target: Target): Promise<Observation> {
 }
 
 async function generate(operation: WriteOperation, writing: Writing): Promise<WriteResult> {
-  const { failed, send, uncertain } = await import('../writes/writing.ts');
+  const { send } = await import('../writes/writing.ts');
   const sent = await send(writing, [operation], { ...generation(operation.desired), polledAt: 'serviceusage' });
   if (sent.kind === 'refused') return failed(operation, sent.failure.diagnostic);
   if (sent.kind === 'unsent') return failed(operation, sent.why);

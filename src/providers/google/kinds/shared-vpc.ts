@@ -110,8 +110,10 @@ function define(role: Role): ResourceDefinition {
     requests: (change) => [request(change)],
     batchKey: hostName,
     batchLimit: () => 1,
-    write: async (operations, writing) =>
-      (await import('../writes/compute-call.ts')).callCompute(operations, writing, request, name),
+    write: async (operation, writing) => {
+      const { callCompute } = await import('../writes/compute-call.ts');
+      return callCompute(operation, writing, request(operation), name(operation.desired));
+    },
   };
 }
 

@@ -1,10 +1,29 @@
 import type { AuthClient } from 'google-auth-library';
 import { type Diagnostic, diagnostic } from '../../../core/diagnostics.ts';
+import { isJsonObject } from '../../../core/value.ts';
 import { safeId } from '../gcloud-command.ts';
 import type { CredentialFile } from './credential-files.ts';
+import type { Reach } from './endpoints.ts';
 import { isUntrustedCertificate } from './exchange.ts';
 import { CERTIFICATE_HINT, type HttpProxy, PROXY_HINT } from './proxy.ts';
-import { scrubber, vendorText } from './vendor-text.ts';
+import { vendorText } from './vendor-text.ts';
+
+export type TokenResult =
+  | { readonly kind: 'token'; readonly token: string }
+  | { readonly kind: 'failed'; readonly why: Diagnostic };
+
+/** Supplies access tokens. It never throws, and its diagnostics never contain a token. */
+export interface TokenSource {
+  readonly reach: Reach;
+  /** In words, for `doctor`: `bearer token`, `application default credentials (authorized_user)`. Nothing secret. */
+  readonly description: string;
+  /** The current token, renewed shortly before it expires. */
+  token(): Promise<TokenResult>;
+  /** Replaces a refused token, or fails if there is no new one. Concurrent callers share one refresh. */
+  refresh(refused: string): Promise<TokenResult>;
+  /** Every token handed out so far, for redaction. */
+  issued(): readonly string[];
+}
 
 export const DEFAULT_SCOPES: readonly string[] = ['https://www.googleapis.com/auth/cloud-platform'];
 
@@ -13,23 +32,25 @@ const EXCHANGE_MS = 30_000;
 const PROBE_MS = 4_000;
 
 /** Why a token can't be sent in a header, or null. Never quotes the token. */
-export function tokenProblem(token: string): string | null {
+function tokenProblem(token: string): string | null {
   if (token === '') return 'it is empty';
   return /^[\x21-\x7e]{1,16384}$/.test(token) ? null : 'it contains spaces, control or non-ASCII characters';
 }
 
-/** A ready-made token. After a 401, `read` is called again in case the token file was rotated. */
-export function bearerSource(
-  reach: TokenSource['reach'],
-  description: string,
-  read: () => Promise<TokenResult>,
-): TokenSource {
+/** A ready-made token. `read` gives null for an unreadable file. After a 401 it is called again, to see a rotated token. */
+export function bearerSource(reach: Reach, description: string, read: () => Promise<string | null>): TokenSource {
   const issued = new Set<string>();
   let current: Promise<TokenResult> | null = null;
+  const failed = (problem: string): TokenResult => ({
+    kind: 'failed',
+    why: diagnostic('AUTHENTICATION', `The ${description} ${problem}.`, { retryable: false }),
+  });
   const load = async (): Promise<TokenResult> => {
-    const result = await read();
-    if (result.kind === 'token') issued.add(result.token);
-    return result;
+    const text = await read();
+    const problem = text === null ? "the file can't be read" : tokenProblem(text);
+    if (text === null || problem !== null) return failed(`can't be used: ${problem}`);
+    issued.add(text);
+    return { kind: 'token', token: text };
   };
   const token = (): Promise<TokenResult> => {
     current ??= load();
@@ -41,28 +62,14 @@ export function bearerSource(
     if (before.kind === 'token' && before.token !== refused) return before;
     if (current === known) current = null;
     const after = await token();
-    if (after.kind === 'token' && after.token === refused) return { kind: 'failed', why: rejected(description) };
-    return after;
+    if (after.kind === 'failed' || after.token !== refused) return after;
+    return failed("was refused (HTTP 401), and infra can't refresh it: it has expired or is not valid");
   };
   return { reach, description, issued: () => [...issued], token, refresh };
 }
 
-/** A token known by value. */
-export function fixedToken(reach: TokenSource['reach'], description: string, token: string): TokenSource {
-  const problem = tokenProblem(token);
-  const result: TokenResult =
-    problem === null
-      ? { kind: 'token', token }
-      : { kind: 'failed', why: diagnostic('AUTHENTICATION', `The ${description} can't be used: ${problem}.`) };
-  return bearerSource(reach, description, () => Promise.resolve(result));
-}
-
-function rejected(description: string): Diagnostic {
-  return diagnostic(
-    'AUTHENTICATION',
-    `The ${description} was refused (HTTP 401), and infra can't refresh it: it has expired or is not valid.`,
-    { retryable: false },
-  );
+export function fixedToken(reach: Reach, description: string, token: string): TokenSource {
+  return bearerSource(reach, description, async () => token);
 }
 
 /** Who signs in. With neither a file nor a bearer token, it is the account of the metadata server. */
@@ -79,7 +86,7 @@ interface GoogleCredential extends Login {
   /** For the call that asks for the impersonated account's token. */
   readonly quotaProject: string | null;
   readonly proxy: HttpProxy | null;
-  /** How token exchanges are sent; tests hand in their own. */
+  /** Sends token exchanges. Only tests set it. */
   readonly exchange: typeof fetch | undefined;
 }
 
@@ -155,7 +162,7 @@ async function signIn({ file, bearer, proxy, exchange }: GoogleCredential, scope
     },
   };
   if (file !== undefined)
-    return new GoogleAuth({ credentials: { ...file.json }, scopes, projectId: NO_PROJECT, clientOptions }).getClient();
+    return new GoogleAuth({ credentials: { ...file }, scopes, projectId: NO_PROJECT, clientOptions }).getClient();
   if (bearer === undefined) return new Compute({ scopes, ...clientOptions });
   const result = await bearer.token();
   if (result.kind === 'failed') throw new Error(result.why.detail);
@@ -188,18 +195,14 @@ async function within<T>(ms: number, promise: Promise<T>): Promise<T> {
 
 /** A gaxios error carries the request with its secrets, so only its status, code and scrubbed message are kept. */
 function exchangeFailure(error: unknown, credential: GoogleCredential, issued: readonly string[]): Diagnostic {
-  const scrub = scrubber(() => [
-    ...issued,
-    ...(credential.bearer?.issued() ?? []),
-    ...secretsOf(credential.file?.json ?? null),
-  ]);
-  const message = vendorText(error instanceof Error ? error.message : 'unknown failure', scrub, 300);
+  const secrets = [...issued, ...(credential.bearer?.issued() ?? []), ...secretsOf(credential.file ?? {})];
+  const message = vendorText(error instanceof Error ? error.message : 'unknown failure', secrets, 300);
   const status = statusOf(error);
-  const passing = error instanceof OutOfTime || status === null ? isNetwork(error) : status >= 500 || status === 429;
+  const isTransient = status === null ? isNetwork(error) : status >= 500 || status === 429;
   const head = `No access token could be obtained (${credential.description})`;
   return diagnostic('AUTHENTICATION', `${head}: ${status === null ? '' : `HTTP ${status}: `}${message}`, {
     hint: hintFor(error, message, credential),
-    retryable: passing && !isUntrustedCertificate(error),
+    retryable: isTransient && !isUntrustedCertificate(error),
   });
 }
 
@@ -211,8 +214,7 @@ function isNetwork(error: unknown): boolean {
 }
 
 function statusOf(error: unknown): number | null {
-  if (!(error instanceof Error)) return null;
-  const status = 'status' in error ? error.status : undefined;
+  const status = error instanceof Error && 'status' in error ? error.status : undefined;
   return typeof status === 'number' && status >= 300 && status < 600 ? status : null;
 }
 
@@ -229,31 +231,12 @@ function hintFor(error: unknown, message: string, { proxy, impersonate, file }: 
   return file?.type === 'authorized_user' ? 'gcloud auth application-default login' : null;
 }
 
+const PUBLIC_KEYS = ['type', 'universe_domain', 'project_id', 'quota_project_id', 'client_email'];
+
 /** The strings of a credential file that could be secrets. */
-function secretsOf(file: Readonly<Record<string, unknown>> | null): readonly string[] {
-  const public_ = new Set(['type', 'universe_domain', 'project_id', 'quota_project_id', 'client_email']);
-  return Object.entries(file ?? {}).flatMap(([key, value]) => {
-    if (typeof value === 'object' && value !== null && !Array.isArray(value)) return secretsOf({ ...value });
-    return typeof value === 'string' && value.length >= 8 && !public_.has(key) && !value.startsWith('https://')
-      ? [value]
-      : [];
+function secretsOf(file: object): readonly string[] {
+  return Object.entries(file).flatMap(([key, value]) => {
+    if (typeof value !== 'string') return isJsonObject(value) ? secretsOf(value) : [];
+    return value.length >= 8 && !PUBLIC_KEYS.includes(key) && !value.startsWith('https://') ? [value] : [];
   });
-}
-
-export type TokenResult =
-  | { readonly kind: 'token'; readonly token: string }
-  | { readonly kind: 'failed'; readonly why: Diagnostic };
-
-/** Supplies access tokens. It never throws, and its diagnostics never contain a token. */
-export interface TokenSource {
-  /** `cloud`: a real credential, for Google's API hosts only. `anywhere`: a token that the caller meant for an endpoint. */
-  readonly reach: 'cloud' | 'anywhere';
-  /** In words, for `doctor`: `bearer token`, `application default credentials (authorized_user)`. Nothing secret. */
-  readonly description: string;
-  /** The current token, taken anew shortly before it expires. */
-  token(): Promise<TokenResult>;
-  /** Replaces a refused token, or fails if there is no new one. Concurrent callers share one refresh. */
-  refresh(refused: string): Promise<TokenResult>;
-  /** Every token handed out so far: to be scrubbed from texts. */
-  issued(): readonly string[];
 }

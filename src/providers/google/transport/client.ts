@@ -10,22 +10,21 @@ export type GoogleService = string;
  */
 export type Repeatability = 'read' | 'idempotent' | 'decided' | 'once';
 
-/** One call of an API. */
 export interface ApiCall {
   readonly service: GoogleService;
   readonly method: 'GET' | 'POST' | 'PUT' | 'PATCH' | 'DELETE';
   /** Below the service's base URL, slashes kept, each segment already encoded: `projects/p1:move`. */
   readonly path: string;
-  readonly query?: Readonly<Record<string, string | readonly string[]>>;
-  readonly body?: Json;
+  readonly query?: Readonly<Record<string, string | readonly string[]>> | undefined;
+  readonly body?: Json | undefined;
   readonly repeatability: Repeatability;
   /** The call depends on a resource from this run, so permission and "API disabled" refusals are retried. */
   readonly fresh?: boolean;
   /** Leave x-goog-user-project out (calls on a project created in this run). */
   readonly omitQuotaProject?: boolean;
-  readonly signal?: AbortSignal;
-  /** Milliseconds for the call with all its repetitions; default 120,000. */
-  readonly budgetMs?: number;
+  readonly signal?: AbortSignal | undefined;
+  /** Milliseconds for the call with all its retries; default 120,000. */
+  readonly budgetMs?: number | undefined;
 }
 
 /** A decoded refusal of the API. */
@@ -40,7 +39,9 @@ export interface ApiFailure {
   readonly metadata: Readonly<Record<string, string>>;
   /** PreconditionFailure and QuotaFailure violations. */
   readonly violations: readonly { readonly type: string; readonly subject: string; readonly description: string }[];
-  /** Decoded: cause, hint, retryable. The address is filled in by the caller. */
+  /** The wait that RetryInfo or Retry-After asks for, else 0. */
+  readonly retryDelayMs: number;
+  /** The caller adds the step's address. */
   readonly diagnostic: Diagnostic;
 }
 

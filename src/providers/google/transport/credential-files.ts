@@ -2,27 +2,20 @@ import { open } from 'node:fs/promises';
 import { platform } from 'node:os';
 import path from 'node:path';
 import * as z from 'zod/mini';
-import { type Diagnostic, diagnostic } from '../../../core/diagnostics.ts';
+import { type Code, DiagnosticError, diagnostic } from '../../../core/diagnostics.ts';
 import { decodeText } from '../../../core/text-encoding.ts';
+import { isJsonObject, type JsonObject } from '../../../core/value.ts';
+import { parseUrl } from './endpoints.ts';
 
 export type Environment = Readonly<Record<string, string | undefined>>;
 
 /** A credential file's JSON for google-auth-library. Only its `type` may be shown. */
-export interface CredentialFile {
-  readonly type: string;
-  readonly quotaProject: string | null;
-  readonly json: Readonly<Record<string, unknown>>;
-}
-
-export type FileResult =
-  | { readonly kind: 'read'; readonly file: CredentialFile }
-  | { readonly kind: 'missing' }
-  | { readonly kind: 'unusable'; readonly why: Diagnostic };
+export type CredentialFile = JsonObject & { readonly type: string; readonly quota_project_id?: string };
 
 const MAX_BYTES = 256 * 1024;
 
 /** Tokens are exchanged with Google over TLS only; a file that names another place is refused. */
-const googleUrl = z.string().check(z.refine((text) => isGoogleUrl(text), 'not an https URL of googleapis.com'));
+const googleUrl = z.string().check(z.refine(isGoogleUrl, 'not an https URL of googleapis.com'));
 const universe = z.optional(z.literal('googleapis.com'));
 const secret = z.string().check(z.minLength(1));
 const common = { universe_domain: universe, quota_project_id: z.optional(z.string()) };
@@ -56,85 +49,69 @@ const externalUser = z.looseObject({
   token_url: googleUrl,
   refresh_token: secret,
 });
+const logins = [serviceAccount, authorizedUser, externalAccount, externalUser] as const;
 const impersonated = z.looseObject({
   ...common,
   type: z.literal('impersonated_service_account'),
   service_account_impersonation_url: googleUrl,
-  source_credentials: z.discriminatedUnion('type', [serviceAccount, authorizedUser, externalAccount, externalUser]),
+  source_credentials: z.discriminatedUnion('type', logins),
 });
-const anyCredential = z.discriminatedUnion('type', [
-  serviceAccount,
-  authorizedUser,
-  externalAccount,
-  externalUser,
-  impersonated,
-]);
+const anyCredential = z.discriminatedUnion('type', [...logins, impersonated]);
 
 function isGoogleUrl(text: string): boolean {
-  try {
-    const url = new URL(text);
-    return (
-      url.protocol === 'https:' &&
-      url.username === '' &&
-      url.password === '' &&
-      (url.hostname === 'googleapis.com' || url.hostname.endsWith('.googleapis.com'))
-    );
-  } catch {
-    return false;
-  }
+  const url = parseUrl(text);
+  if (url?.protocol !== 'https:' || url.username !== '' || url.password !== '') return false;
+  return url.hostname === 'googleapis.com' || url.hostname.endsWith('.googleapis.com');
 }
 
-/** Reads the configured key file. Accepts only a service account in the googleapis.com universe. */
-export function readKeyFile(file: string): Promise<FileResult> {
-  return readCredentialFile(file, 'key_file', serviceAccount);
+/** The error of a credential that no retry can fix. */
+export function unusable(code: Code, detail: string, hint: string | null = null): DiagnosticError {
+  return new DiagnosticError([diagnostic(code, detail, { hint, retryable: false })]);
 }
 
-/**
- * The caller's application default credentials: GOOGLE_APPLICATION_CREDENTIALS, else the file that
- * `gcloud auth application-default login` writes. Null where there is no such file.
- */
-export async function readDefaultCredentials(environment: Environment): Promise<FileResult> {
-  const named = environment['GOOGLE_APPLICATION_CREDENTIALS'] ?? '';
-  if (named !== '') {
-    const result = await readCredentialFile(named, 'GOOGLE_APPLICATION_CREDENTIALS', anyCredential);
-    if (result.kind !== 'missing') return result;
-    return unusable('GOOGLE_APPLICATION_CREDENTIALS', 'the file does not exist');
+/** Accepts only a service account in the googleapis.com universe. Throws DiagnosticError. */
+export async function readKeyFile(name: string): Promise<CredentialFile> {
+  const file = await readCredentialFile(name, 'key_file', serviceAccount);
+  if (file === null) throw unusable('AUTHENTICATION', 'The credential file (key_file) does not exist.');
+  return file;
+}
+
+/** Reads GOOGLE_APPLICATION_CREDENTIALS, else gcloud's login. Null if there is neither. Throws DiagnosticError. */
+export async function readDefaultCredentials(environment: Environment): Promise<CredentialFile | null> {
+  const variable = 'GOOGLE_APPLICATION_CREDENTIALS';
+  if (environment[variable]) {
+    const file = await readCredentialFile(environment[variable], variable, anyCredential);
+    if (file === null) throw badFile(variable, 'the file does not exist');
+    return file;
   }
   const folder = gcloudFolder(environment);
-  if (folder === null) return { kind: 'missing' };
-  return readCredentialFile(
-    path.join(folder, 'application_default_credentials.json'),
-    'application default credentials',
-    anyCredential,
-  );
+  if (folder === null) return null;
+  const name = path.join(folder, 'application_default_credentials.json');
+  return readCredentialFile(name, 'application default credentials', anyCredential);
 }
 
-function gcloudFolder(environment: Environment): string | null {
-  const { CLOUDSDK_CONFIG, APPDATA, HOME } = environment;
-  if (CLOUDSDK_CONFIG !== undefined && CLOUDSDK_CONFIG !== '') return CLOUDSDK_CONFIG;
+function gcloudFolder({ CLOUDSDK_CONFIG, APPDATA, HOME }: Environment): string | null {
+  if (CLOUDSDK_CONFIG) return CLOUDSDK_CONFIG;
   if (platform() === 'win32') return APPDATA === undefined ? null : path.join(APPDATA, 'gcloud');
-  return HOME === undefined || HOME === '' ? null : path.join(HOME, '.config', 'gcloud');
+  return HOME ? path.join(HOME, '.config', 'gcloud') : null;
 }
 
 /** The trimmed text of a token file, or null if it can't be read. */
-export async function readTokenFile(file: string): Promise<string | null> {
-  const text = await readSmallFile(file);
-  return text === null || text === 'missing' ? null : text.text.trim();
+export async function readTokenFile(name: string): Promise<string | null> {
+  const content = await readSmallFile(name);
+  return content === null || content === 'missing' ? null : content.text.trim();
 }
 
-async function readCredentialFile(
-  file: string,
-  what: string,
-  schema: z.ZodMiniType<{ type: string; quota_project_id?: string | undefined }>,
-): Promise<FileResult> {
-  const content = await readSmallFile(file);
-  if (content === 'missing') return { kind: 'missing' };
-  if (content === null) return unusable(what, "the file can't be read, is not a regular file, or is too large");
+/** Null if the file does not exist. `role` names it in diagnostics. */
+async function readCredentialFile(name: string, role: string, schema: z.ZodMiniType): Promise<CredentialFile | null> {
+  const content = await readSmallFile(name);
+  if (content === 'missing') return null;
+  if (content === null) throw badFile(role, "the file can't be read, is not a regular file, or is too large");
   const json = parseJson(content.text);
-  if (json === null) return unusable(what, 'the file is not a JSON object');
+  if (!isJsonObject(json)) throw badFile(role, 'the file is not a JSON object');
   const parsed = schema.safeParse(json);
-  if (!parsed.success) return unusable(what, explain(parsed.error));
-  return { kind: 'read', file: { type: parsed.data.type, quotaProject: parsed.data.quota_project_id ?? null, json } };
+  if (!parsed.success) throw badFile(role, explain(parsed.error));
+  return parsed.data as CredentialFile;
 }
 
 async function readSmallFile(file: string): Promise<{ readonly text: string } | 'missing' | null> {
@@ -153,10 +130,9 @@ async function readSmallFile(file: string): Promise<{ readonly text: string } | 
   }
 }
 
-function parseJson(text: string): Readonly<Record<string, unknown>> | null {
+function parseJson(text: string): unknown {
   try {
-    const parsed = z.looseObject({}).safeParse(JSON.parse(text));
-    return parsed.success ? parsed.data : null;
+    return JSON.parse(text);
   } catch {
     return null;
   }
@@ -171,13 +147,7 @@ function explain(error: z.core.$ZodError): string {
   return `these keys are missing or not valid: ${keys.slice(0, 10).join(', ')}`;
 }
 
-function unusable(what: string, why: string): FileResult {
-  const hint = what === 'key_file' ? null : 'gcloud auth application-default login';
-  return {
-    kind: 'unusable',
-    why: diagnostic('AUTHENTICATION', `The credential file (${what}) can't be used: ${why}.`, {
-      hint,
-      retryable: false,
-    }),
-  };
+function badFile(role: string, problem: string): DiagnosticError {
+  const hint = role === 'key_file' ? null : 'gcloud auth application-default login';
+  return unusable('AUTHENTICATION', `The credential file (${role}) can't be used: ${problem}.`, hint);
 }

@@ -1,167 +1,77 @@
 import type { IncomingHttpHeaders } from 'node:http';
 import type { buildConnector, Dispatcher } from 'undici';
+import { isJsonObject, type Json, type JsonObject } from '../../../core/value.ts';
+import type { ApiCall } from './client.ts';
 import { CERTIFICATE_HINT, type HttpProxy, openTunnel, PROXY_HINT, ProxyError, proxyFor } from './proxy.ts';
+import { scrub } from './vendor-text.ts';
 
-/** What stopped an exchange, in words without user data. */
+/** The reason why an exchange failed, without user data. A `garbled` answer is worth a retry, an `invalid` one is not. */
 export interface Trouble {
-  readonly kind: 'connection' | 'timeout' | 'interrupted' | 'invalid';
+  readonly kind: 'connection' | 'timeout' | 'interrupted' | 'garbled' | 'invalid';
   readonly text: string;
   readonly hint?: string;
   /** Retrying can't help: the caller's setup has to change. */
   readonly isPermanent?: boolean;
 }
 
-export type Exchange =
-  | { readonly kind: 'answered'; readonly status: number; readonly headers: IncomingHttpHeaders; readonly body: Buffer }
-  /** No byte of the request left this machine. */
-  | { readonly kind: 'unsent'; readonly trouble: Trouble }
-  /** At least part of the request was sent, but no complete answer came. */
-  | { readonly kind: 'lost'; readonly trouble: Trouble };
-
-export interface WireRequest {
-  readonly url: URL;
-  readonly method: Dispatcher.HttpMethod;
-  readonly headers: Readonly<Record<string, string>>;
-  readonly body: string | null;
-  readonly signal: AbortSignal | undefined;
+export interface Unanswered {
+  /** `unsent`: no byte of the request left this machine. `lost`: some may have. */
+  readonly kind: 'unsent' | 'lost';
+  readonly trouble: Trouble;
 }
 
-export interface Limits {
-  /** Milliseconds to connect, TLS included. */
-  readonly connectMs: number;
-  /** Milliseconds for one exchange as a whole. */
-  readonly requestMs: number;
-  /** Bytes of an answer's body. */
-  readonly bodyBytes: number;
-  /** Connections to one host. */
-  readonly connections: number;
+export interface Answered<Body = JsonObject | null> {
+  readonly kind: 'answered';
+  readonly status: number;
+  readonly headers: IncomingHttpHeaders;
+  readonly body: Body;
 }
 
-export const DEFAULT_LIMITS: Limits = {
+const DEFAULT_LIMITS = {
+  /** TLS included. */
   connectMs: 10_000,
+  /** For a whole exchange. */
   requestMs: 60_000,
   bodyBytes: 64 * 1024 * 1024,
+  /** To one host. */
   connections: 32,
 };
 
-/** Collects one answer, and tracks whether any of the request may have been sent. */
-class Collector implements Dispatcher.DispatchHandler {
-  readonly #settle: (exchange: Exchange) => void;
-  readonly #bodyBytes: number;
-  readonly #chunks: Buffer[] = [];
-  #controller: Dispatcher.DispatchController | null = null;
-  #status = 0;
-  #headers: IncomingHttpHeaders = {};
-  #size = 0;
-  #settled = false;
+export type Limits = Readonly<typeof DEFAULT_LIMITS>;
 
-  constructor(bodyBytes: number, settle: (exchange: Exchange) => void) {
-    this.#bodyBytes = bodyBytes;
-    this.#settle = settle;
-  }
+/** Google's own limit for protobuf messages. A deeper answer could overflow the stack. */
+const MAX_DEPTH = 100;
+/** Shorter tokens could be ordinary words, so they are not redacted from bodies. */
+const MIN_SECRET_IN_BODY = 12;
 
-  /** undici calls this just before writing to the socket, so an abort here sends nothing. */
-  onRequestStart(controller: Dispatcher.DispatchController): void {
-    this.#controller = controller;
-    if (this.#settled) controller.abort(new Error('given up before sending'));
-  }
-
-  onResponseStart(_controller: Dispatcher.DispatchController, status: number, headers: IncomingHttpHeaders): void {
-    this.#status = status;
-    this.#headers = headers;
-  }
-
-  onResponseData(_controller: Dispatcher.DispatchController, chunk: Buffer): void {
-    this.#size += chunk.length;
-    if (this.#size <= this.#bodyBytes) this.#chunks.push(chunk);
-    else this.giveUp({ kind: 'invalid', text: `the answer is longer than ${this.#bodyBytes} bytes` });
-  }
-
-  onResponseEnd(): void {
-    const body = Buffer.concat(this.#chunks);
-    this.#finish({ kind: 'answered', status: this.#status, headers: this.#headers, body });
-  }
-
-  onResponseError(_controller: Dispatcher.DispatchController, error: Error): void {
-    this.#stop(troubleOf(error));
-  }
-
-  giveUp(trouble: Trouble): void {
-    this.#stop(trouble);
-    this.#controller?.abort(new Error(trouble.text));
-  }
-
-  #stop(trouble: Trouble): void {
-    this.#finish({ kind: this.#controller === null ? 'unsent' : 'lost', trouble });
-  }
-
-  #finish(exchange: Exchange): void {
-    if (this.#settled) return;
-    this.#settled = true;
-    this.#settle(exchange);
-  }
-}
-
-const KNOWN_CAUSES: Readonly<Record<string, string>> = {
-  UND_ERR_CONNECT_TIMEOUT: 'connecting timed out',
-  ABORT_ERR: 'connecting timed out',
-  ECONNREFUSED: 'the connection was refused',
-  ECONNRESET: 'the connection was reset',
-  ENOTFOUND: 'the host name is not known (DNS)',
-  EAI_AGAIN: 'the host name could not be resolved (DNS)',
-  UND_ERR_SOCKET: 'the connection was closed before the answer was complete',
-  EPIPE: 'the connection was closed while sending',
-};
-
-/** Reports only the error's code, because a library's message may quote the request. */
-function troubleOf(error: Error): Trouble {
-  const code = codeOf(error);
-  if (isUntrustedCertificate(error)) {
-    const text = `the TLS certificate is not trusted (${code})`;
-    return { kind: 'connection', text, hint: CERTIFICATE_HINT, isPermanent: true };
-  }
-  if (error instanceof ProxyError) {
-    const text = code === '' ? error.message : `${error.message}: ${KNOWN_CAUSES[code] ?? code}`;
-    return {
-      kind: 'connection',
-      text,
-      hint: PROXY_HINT,
-      isPermanent: [401, 403, 405, 407].includes(error.status ?? 0),
-    };
-  }
-  const text = KNOWN_CAUSES[code] ?? (code === '' ? 'the connection failed' : `the connection failed (${code})`);
-  return { kind: code.endsWith('_TIMEOUT') ? 'timeout' : 'connection', text };
-}
-
-export function isUntrustedCertificate(error: unknown): boolean {
-  return error instanceof Error && /CERT|^UNABLE_TO_VERIFY/.test(codeOf(error));
-}
-
-function codeOf(error: Error): string {
-  const code = 'code' in error ? error.code : undefined;
-  if (typeof code === 'string' && /^[A-Z0-9_]{1,64}$/.test(code)) return code;
-  const first = error instanceof AggregateError ? error.errors[0] : error.cause;
-  return first instanceof Error ? codeOf(first) : '';
-}
-
-/** A keep-alive pool. Redirects are not followed, certificates are verified whatever the environment says. */
+/** Exchanges JSON over a keep-alive pool. It follows no redirect, and always verifies certificates. */
 export class Transport {
   readonly #limits: Limits;
   readonly #proxy: HttpProxy | null;
+  readonly #secrets: () => readonly string[];
   /** By origin. */
   readonly #agents = new Map<string, Promise<Dispatcher>>();
   readonly #openingTunnels = new Set<AbortController>();
 
-  constructor(limits: Limits, proxy: HttpProxy | null) {
-    this.#limits = limits;
+  constructor(limits: Partial<Limits>, proxy: HttpProxy | null, secrets: () => readonly string[]) {
+    this.#limits = { ...DEFAULT_LIMITS, ...limits };
     this.#proxy = proxy;
+    this.#secrets = secrets;
   }
 
-  async send(request: WireRequest): Promise<Exchange> {
-    if (request.signal?.aborted === true) return { kind: 'unsent', trouble: INTERRUPTED };
-    const agent = this.#agents.get(request.url.origin) ?? this.#openAgent(request.url);
-    this.#agents.set(request.url.origin, agent);
-    return exchange(await agent, request, this.#limits);
+  async send(call: ApiCall, url: URL, headers: IncomingHttpHeaders): Promise<Answered | Unanswered> {
+    const { method, signal } = call;
+    if (signal?.aborted === true) return { kind: 'unsent', trouble: INTERRUPTED };
+    const { origin, pathname } = url;
+    const agent = this.#agents.get(origin) ?? this.#openAgent(url);
+    this.#agents.set(origin, agent);
+    const query = new URLSearchParams();
+    for (const [key, values] of Object.entries(call.query ?? {}))
+      for (const value of [values].flat()) query.append(key, value);
+    const path = query.size === 0 ? pathname : `${pathname}?${query}`;
+    const body = call.body === undefined ? null : JSON.stringify(call.body);
+    const result = await exchange(await agent, { origin, path, method, headers, body }, this.#limits, signal);
+    return result.kind === 'answered' ? { ...result, body: parseBody(result.body, this.#secrets()) } : result;
   }
 
   /** Aborts the requests that are still in flight. */
@@ -211,18 +121,123 @@ export function isTimeUp(signal: AbortSignal | undefined): boolean {
   return signal?.aborted === true && signal.reason instanceof Error && signal.reason.name === 'TimeoutError';
 }
 
-function exchange(agent: Dispatcher, request: WireRequest, limits: Limits): Promise<Exchange> {
-  return new Promise((resolve) => {
-    const collector = new Collector(limits.bodyBytes, (result) => {
+function exchange(agent: Dispatcher, request: Dispatcher.DispatchOptions, limits: Limits, signal?: AbortSignal) {
+  return new Promise<Answered<Buffer> | Unanswered>((resolve) => {
+    const chunks: Buffer[] = [];
+    let size = 0;
+    let head: Pick<Answered, 'status' | 'headers'> = { status: 0, headers: {} };
+    let started: Dispatcher.DispatchController | null = null;
+    let isOver = false;
+
+    const finish: typeof resolve = (result) => {
+      isOver = true;
       clearTimeout(timer);
-      request.signal?.removeEventListener('abort', interrupt);
+      signal?.removeEventListener('abort', interrupt);
       resolve(result);
-    });
-    const interrupt = () => collector.giveUp(isTimeUp(request.signal) ? TIME_UP : INTERRUPTED);
-    const expire = () => collector.giveUp({ kind: 'timeout', text: `no answer within ${limits.requestMs} ms` });
+    };
+    const fail = (trouble: Trouble) => finish({ kind: started === null ? 'unsent' : 'lost', trouble });
+    const giveUp = (trouble: Trouble) => {
+      fail(trouble);
+      started?.abort(new Error(trouble.text));
+    };
+    const interrupt = () => giveUp(isTimeUp(signal) ? TIME_UP : INTERRUPTED);
+    const expire = () => giveUp({ kind: 'timeout', text: `no answer within ${limits.requestMs} ms` });
     const timer = setTimeout(expire, limits.requestMs);
-    request.signal?.addEventListener('abort', interrupt, { once: true });
-    const { url, method, headers, body } = request;
-    agent.dispatch({ origin: url.origin, path: url.pathname + url.search, method, headers, body }, collector);
+    signal?.addEventListener('abort', interrupt, { once: true });
+
+    agent.dispatch(request, {
+      // undici calls this just before writing to the socket, so an abort here sends nothing.
+      onRequestStart: (controller) => {
+        started = controller;
+        if (isOver) controller.abort(new Error('given up before sending'));
+      },
+      onResponseStart: (_controller, status, headers) => {
+        head = { status, headers };
+      },
+      onResponseData: (_controller, chunk) => {
+        size += chunk.length;
+        if (size <= limits.bodyBytes) chunks.push(chunk);
+        else giveUp({ kind: 'invalid', text: `the answer is longer than ${limits.bodyBytes} bytes` });
+      },
+      onResponseEnd: () => finish({ kind: 'answered', body: Buffer.concat(chunks), ...head }),
+      onResponseError: (_controller, error) => fail(troubleOf(error)),
+    });
   });
+}
+
+const KNOWN_CAUSES: Readonly<Record<string, string>> = {
+  UND_ERR_CONNECT_TIMEOUT: 'connecting timed out',
+  ABORT_ERR: 'connecting timed out',
+  ECONNREFUSED: 'the connection was refused',
+  ECONNRESET: 'the connection was reset',
+  ENOTFOUND: 'the host name is not known (DNS)',
+  EAI_AGAIN: 'the host name could not be resolved (DNS)',
+  UND_ERR_SOCKET: 'the connection was closed before the answer was complete',
+  EPIPE: 'the connection was closed while sending',
+};
+
+/** Reports only the error's code, because a library's message may quote the request. */
+function troubleOf(error: Error): Trouble {
+  const code = codeOf(error);
+  if (isUntrustedCertificate(error)) {
+    const text = `the TLS certificate is not trusted (${code})`;
+    return { kind: 'connection', text, hint: CERTIFICATE_HINT, isPermanent: true };
+  }
+  if (error instanceof ProxyError) {
+    const text = code === '' ? error.message : `${error.message}: ${KNOWN_CAUSES[code] ?? code}`;
+    const isPermanent = [401, 403, 405, 407].includes(error.status ?? 0);
+    return { kind: 'connection', text, hint: PROXY_HINT, isPermanent };
+  }
+  const text = KNOWN_CAUSES[code] ?? (code === '' ? 'the connection failed' : `the connection failed (${code})`);
+  return { kind: code.endsWith('_TIMEOUT') ? 'timeout' : 'connection', text };
+}
+
+export function isUntrustedCertificate(error: unknown): boolean {
+  return error instanceof Error && /CERT|^UNABLE_TO_VERIFY/.test(codeOf(error));
+}
+
+function codeOf(error: Error): string {
+  const code = 'code' in error ? error.code : undefined;
+  if (typeof code === 'string' && /^[A-Z0-9_]{1,64}$/.test(code)) return code;
+  const first = error instanceof AggregateError ? error.errors[0] : error.cause;
+  return first instanceof Error ? codeOf(first) : '';
+}
+
+/** Null unless the body is a complete JSON object of acceptable depth. */
+function parseBody(body: Buffer, secrets: readonly string[]): JsonObject | null {
+  if (tooDeep(body)) return null;
+  const text = body.toString('utf8');
+  const long = secrets.filter((secret) => secret.length >= MIN_SECRET_IN_BODY);
+  // Escapes may hide a secret in the raw text, so the parsed strings and keys are scrubbed.
+  const mayHoldSecret = long.some((secret) => text.includes(secret) || text.includes('\\'));
+  const clean = (value: Json): Json => {
+    if (typeof value === 'string') return scrub(value, long);
+    if (Array.isArray(value)) return value.map(clean);
+    if (!isJsonObject(value)) return value;
+    return Object.fromEntries(Object.entries(value).map(([key, item]) => [scrub(key, long), clean(item)]));
+  };
+  try {
+    const value: Json = mayHoldSecret ? clean(JSON.parse(text)) : JSON.parse(text);
+    return isJsonObject(value) ? value : null;
+  } catch {
+    return null;
+  }
+}
+
+const [QUOTE, BACKSLASH, OPEN_LIST, CLOSE_LIST, OPEN_MAP, CLOSE_MAP] = [0x22, 0x5c, 0x5b, 0x5d, 0x7b, 0x7d];
+
+function tooDeep(body: Buffer): boolean {
+  let depth = 0;
+  let inString = false;
+  for (let index = 0; index < body.length; index += 1) {
+    const byte = body[index];
+    if (inString) {
+      if (byte === BACKSLASH) index += 1;
+      else if (byte === QUOTE) inString = false;
+    } else if (byte === QUOTE) inString = true;
+    else if (byte === OPEN_LIST || byte === OPEN_MAP) depth += 1;
+    else if (byte === CLOSE_LIST || byte === CLOSE_MAP) depth -= 1;
+    if (depth > MAX_DEPTH) return true;
+  }
+  return false;
 }

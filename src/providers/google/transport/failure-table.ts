@@ -1,98 +1,370 @@
-import { accessRules, iamRules } from './failure-access.ts';
-import { hierarchyRules } from './failure-hierarchy.ts';
-import type { FailureFacts, Meaning, Rule } from './failure-rule.ts';
-import { final, matches, passing, violationOf } from './failure-rule.ts';
-import { serviceUsageRules } from './failure-services.ts';
+import type { Code } from '../../../core/diagnostics.ts';
+import { isShortName } from '../../../core/services.ts';
+import { grantCommand, safeId } from '../gcloud-command.ts';
+import {
+  consumerOf,
+  type Details,
+  deniedPermission,
+  deniedResource,
+  isActivationBusy,
+  isZeroQuota,
+  lacksQuotaProject,
+  mayNotExist,
+  missingGrant,
+  missingMember,
+  servicesNamed,
+  unbilledProject,
+  unsupportedRole,
+} from './failure-details.ts';
 
-const policyRules: readonly Rule[] = [
-  {
-    when: { reason: ['SECURITY_POLICY_VIOLATED'] },
-    means: (facts) =>
-      final(
-        'ORG_POLICY',
-        'A VPC Service Controls perimeter forbids the call.',
-        `give the perimeter's administrators this id: ${facts.metadata['uid'] ?? 'not given'}`,
-      ),
-  },
-  {
-    when: {
-      reason: [
-        'RESOURCE_USAGE_RESTRICTION_VIOLATED',
-        'ORG_RESTRICTION_VIOLATION',
-        'ORG_RESTRICTION_HEADER_INVALID',
-        'LOCATION_POLICY_VIOLATED',
-      ],
-    },
-    means: orgPolicy,
-  },
-  { when: { violation: /^constraints\// }, means: orgPolicy },
-  { when: { text: /\bconstraints\/[A-Za-z.]+|organization policy|VPC Service Controls/i }, means: orgPolicy },
-];
-
-function orgPolicy(facts: FailureFacts): Meaning {
-  const constraint = violationOf(facts, /^constraints\//)?.type ?? /\bconstraints\/[A-Za-z.]+/.exec(facts.message)?.[0];
-  return final(
-    'ORG_POLICY',
-    `An organisation policy${constraint === undefined ? '' : ` (${constraint})`} forbids this; its administrators can make an exception.`,
-  );
+interface Meaning {
+  readonly code: Code;
+  readonly cause: string | ((details: Details) => string);
+  readonly hint?: string | ((details: Details) => string | null);
 }
 
-/** Compute answers a used-up quota with 403. */
-const quotaRule: Rule = {
-  when: { status: [403], text: /^QUOTA_EXCEEDED:|Quota '\w+' exceeded/ },
-  means: () => final('REQUEST_REFUSED', 'A quota is used up.', 'ask Google for a higher quota, or delete resources'),
+/** Every given field must match. */
+interface Match extends Partial<Pick<Details, 'service' | 'status' | 'canonical'>> {
+  readonly reason?: RegExp;
+  /** The type of any violation. */
+  readonly violation?: RegExp;
+  /** Only for refusals without structured details. */
+  readonly text?: RegExp;
+  readonly test?: (details: Details) => unknown;
+}
+
+/** The first rule of the table that has a match decides. */
+export function meaningOf(details: Details): Meaning {
+  const matches = ({ service, status, canonical, reason, violation, text, test }: Match) =>
+    (service === undefined || service === details.service) &&
+    (status === undefined || status === details.status) &&
+    (canonical === undefined || canonical === details.canonical) &&
+    (reason === undefined || reason.test(details.reason ?? '')) &&
+    (violation === undefined || details.violations.some(({ type }) => violation.test(type))) &&
+    (text === undefined || text.test(details.message)) &&
+    (test === undefined || test(details));
+  const rule = TABLE.find(({ when }) => when.some(matches));
+  return rule ?? { code: 'REQUEST_REFUSED', cause: `The service refused the request (HTTP ${details.status}).` };
+}
+
+const NO_QUOTA_PROJECT: Meaning = {
+  code: 'QUOTA_PROJECT',
+  cause: 'No quota project is set: Google needs one for calls with user credentials.',
+  hint: 'gcloud auth application-default set-quota-project PROJECT_ID',
+};
+const API_DISABLED: Meaning = {
+  code: 'API_DISABLED',
+  cause: (details) => {
+    const consumer = consumerOf(details);
+    // Most other APIs must be enabled in the resource's own project.
+    const isQuotaProject = isShortName(details.service) || consumer === details.quotaProject;
+    const role = isQuotaProject ? ', which is the quota project of this credential' : '';
+    return `The API ${details.metadata['service'] ?? ''} is disabled in the project ${consumer ?? '(not named)'}${role}. If it was enabled just now, it takes a few minutes.`;
+  },
+  hint: (details) =>
+    `gcloud services enable ${safeId('service', details.metadata['service'])} --project=${safeId('project', consumerOf(details))}`,
+};
+const ZERO_QUOTA: Meaning = {
+  code: 'RATE_NEVER_GRANTED',
+  cause: ({ metadata }) =>
+    `The quota ${metadata['quota_metric'] ?? ''} is zero: it was never granted, waiting does not help.`,
+  hint: 'ask for it at https://console.cloud.google.com/iam-admin/quotas',
+};
+const THROTTLED: Meaning = {
+  code: 'THROTTLED',
+  cause: ({ metadata: { quota_limit: limit, consumer } }) => {
+    const which = consumer === undefined ? limit : `${limit}, ${consumer}`;
+    return `A rate limit is reached${limit === undefined ? '' : ` (${which})`}; it clears within minutes.`;
+  },
+};
+const DENIED: Meaning = {
+  code: 'PERMISSION_DENIED',
+  cause: (details) =>
+    `${deniedPermission(details) ?? 'A permission (not named)'} is missing on ${deniedResource(details) ?? 'the resource'}, or the resource does not exist: Google answers both alike.`,
+  hint: missingGrant,
 };
 
-const generalRules: readonly Rule[] = [
+const NAME_TAKEN = 'A sibling folder has this name; names are unique under a parent.';
+const PARENT_DELETED = 'The parent is pending deletion; undelete it or name another one.';
+const DISABLED_TEXT = /has not been used in project \S+ before or it is disabled/i;
+const RATE_TEXT = /quota exceeded for quota metric|resource has been exhausted|rate ?limit exceeded|too many requests/i;
+
+const TABLE: readonly (Meaning & { readonly when: readonly Match[] })[] = [
+  // The caller's identity, quota project and rate, where Google gives a reason.
+  { when: [{ reason: /^SERVICE_DISABLED$/, test: lacksQuotaProject }], ...NO_QUOTA_PROJECT },
+  { when: [{ reason: /^SERVICE_DISABLED$/ }], ...API_DISABLED },
   {
-    when: { canonical: ['ALREADY_EXISTS'] },
-    means: () => final('ALREADY_EXISTS', 'A resource with this identity exists already.'),
+    when: [{ reason: /^USER_PROJECT_DENIED$/ }],
+    code: 'QUOTA_PROJECT',
+    cause: (details) =>
+      `The identity may not use ${consumerOf(details) ?? 'the quota project'} as its quota project (serviceusage.services.use is missing).`,
+    hint: (details) => grantCommand(`projects/${consumerOf(details) ?? ''}`, 'roles/serviceusage.serviceUsageConsumer'),
   },
   {
-    when: { canonical: ['ABORTED'] },
-    means: () => passing('CONFLICT', 'Someone else changed the resource at the same time.'),
+    when: [{ reason: /^CONSUMER_(INVALID|SUSPENDED)$/ }],
+    code: 'QUOTA_PROJECT',
+    cause: (details) =>
+      `The quota project ${consumerOf(details) ?? '(not named)'} was deleted, is suspended or is not valid; name another quota project.`,
   },
   {
-    when: { status: [412] },
-    means: () => passing('CONFLICT', 'The resource changed since it was read (its etag does not match).'),
+    when: [{ reason: /^ACCESS_TOKEN_SCOPE_INSUFFICIENT$/ }],
+    code: 'AUTHENTICATION',
+    cause: 'The access token lacks a scope; https://www.googleapis.com/auth/cloud-platform covers all calls.',
+    hint: 'gcloud auth application-default login --scopes=openid,https://www.googleapis.com/auth/userinfo.email,https://www.googleapis.com/auth/cloud-platform',
+  },
+  { when: [{ reason: /^(RATE_LIMIT|RESOURCE_QUOTA)_EXCEEDED$/, test: isZeroQuota }], ...ZERO_QUOTA },
+  { when: [{ reason: /^(RATE_LIMIT|CONCURRENT_OPERATIONS_QUOTA)_EXCEEDED$/ }], ...THROTTLED },
+  { when: [{ reason: /^(AUTH|IAM)_PERMISSION_DENIED$/, test: mayNotExist }], ...DENIED, code: 'NOT_VISIBLE' },
+  { when: [{ reason: /^(AUTH|IAM)_PERMISSION_DENIED$/ }], ...DENIED },
+
+  // Folders.
+  { when: [{ violation: /^FOLDER_NAME_UNIQUENESS_VIOLATION$/ }], code: 'FOLDER_NAME_TAKEN', cause: NAME_TAKEN },
+  {
+    when: [{ violation: /^(ACTIVE|DELETED)_FOLDER_HEIGHT_VIOLATION$/ }],
+    code: 'FOLDER_LIMIT',
+    cause: 'The folder would be nested deeper than the limit (10 levels, 20 with deleted ones).',
   },
   {
-    when: { status: [409] },
-    means: () => passing('CONFLICT', 'Another change is under way, or the resource exists already.'),
+    when: [{ violation: /^MAX_CHILD_FOLDERS_VIOLATION$/ }],
+    code: 'FOLDER_LIMIT',
+    cause: 'The parent has the most child folders that are allowed (300).',
   },
-  { when: { status: [404] }, means: () => final('NOT_FOUND', 'The resource does not exist.') },
+  { when: [{ violation: /^PARENT_DELETED_VIOLATION$/ }], code: 'PARENT_DELETED', cause: PARENT_DELETED },
   {
-    when: { canonical: ['INVALID_ARGUMENT', 'OUT_OF_RANGE'] },
-    means: (facts) =>
-      final('REQUEST_REFUSED', facts.fields.length === 0 ? 'A value is not accepted.' : 'Values are not accepted.'),
+    when: [{ violation: /^RESOURCE_DELETED_VIOLATION$/ }],
+    code: 'PENDING_DELETION',
+    cause: 'The folder is pending deletion; set undelete: true to get it back.',
   },
   {
-    when: { canonical: ['FAILED_PRECONDITION'] },
-    means: () => final('REQUEST_REFUSED', 'The state of the resource does not allow this.'),
+    when: [{ violation: /^FOLDER_BEING_MOVED_VIOLATION$/ }],
+    code: 'CONFLICT',
+    cause: 'The folder, or one above it, is being moved right now; try again when that is over.',
   },
-  { when: { status: [501] }, means: () => final('UNSUPPORTED', 'The API does not have this method.') },
-  { when: { status: [504, 408] }, means: () => passing('TIMEOUT', 'The service did not finish in time.') },
   {
-    when: { status: [500, 502, 503] },
-    means: () => passing('UNAVAILABLE', 'The service answered with a server error.'),
+    when: [{ violation: /^CYCLE_INTRODUCED_VIOLATION$/ }],
+    code: 'REQUEST_REFUSED',
+    cause: 'The folder would end up below itself; choose another parent.',
+  },
+  {
+    when: [{ violation: /^FOLDER_TO_DELETE_NON_EMPTY_VIOLATION$/ }],
+    code: 'FOLDER_NOT_EMPTY',
+    cause: 'The folder holds active folders or projects, or a firewall policy is attached.',
+  },
+  {
+    when: [{ violation: /^FOLDER_TO_DELETE_CONFIGURED_CAPABILITY_VIOLATION$/ }],
+    code: 'REQUEST_REFUSED',
+    cause: 'The folder has a capability configured (such as app management); remove it first.',
+  },
+  { when: [{ text: /violates display name uniqueness/i }], code: 'FOLDER_NAME_TAKEN', cause: NAME_TAKEN },
+  { when: [{ text: /destination resource has been deleted/i }], code: 'PARENT_DELETED', cause: PARENT_DELETED },
+
+  // Projects.
+  {
+    when: [{ violation: /^LIEN$/ }],
+    code: 'LIEN',
+    cause: 'A lien protects the project against deletion; to delete the project, remove the lien first.',
+    hint: ({ violations }) => {
+      const name = /^(?:liens\/)?(p(\d+)-.+)$/.exec(violations.find(({ type }) => type === 'LIEN')?.subject ?? '');
+      if (name === null) return 'gcloud alpha resource-manager liens list --project=PROJECT_ID';
+      return `gcloud alpha resource-manager liens delete ${safeId('lien', name[1])} --project=${safeId('number', name[2])}`;
+    },
+  },
+  {
+    when: [{ service: 'crm', text: /active child resource/i }],
+    code: 'REQUEST_REFUSED',
+    cause: ({ violations }) =>
+      `The project still has an active resource (${violations[0]?.subject ?? 'not named'}); delete it first.`,
+  },
+  {
+    when: [{ text: /project quota/i }, { service: 'crm', canonical: 'RESOURCE_EXHAUSTED', test: ({ call }) => !call }],
+    code: 'PROJECT_QUOTA',
+    cause:
+      'The identity has used up its number of projects; deleted projects count until they are purged after 30 days.',
+    hint: 'ask for more at https://support.google.com/code/contact/project_quota_increase',
+  },
+  {
+    when: [{ service: 'crm', canonical: 'ALREADY_EXISTS', test: isProjectCreate }],
+    code: 'PROJECT_ID_TAKEN',
+    cause: 'Someone has a project with this id, or it was deleted within 30 days: project ids can never be reused.',
+    hint: 'choose another project_id',
+  },
+
+  // Billing.
+  {
+    when: [{ reason: /^UREQ_PROJECT_BILLING_NOT_OPEN$/ }],
+    code: 'BILLING_CLOSED',
+    cause: 'The billing account that the project is linked to is closed; reopen it or link an open one.',
+    hint: 'gcloud billing accounts list --filter=open=true',
+  },
+  {
+    when: [
+      { reason: /^(UREQ_PROJECT_BILLING_NOT_FOUND|BILLING_DISABLED)$/ },
+      { violation: /^googleapis\.com\/billing-enabled$/ },
+      { text: /billing must be enabled for activation/i },
+    ],
+    code: 'BILLING_REQUIRED',
+    cause: (details) => {
+      const project = `the project ${unbilledProject(details) ?? ''}`.trim();
+      return `${servicesNamed(details).join(', ') || 'This'} needs billing, and ${project} has no open billing account linked.`;
+    },
+    hint: (details) =>
+      `gcloud billing projects link ${safeId('project', unbilledProject(details))} --billing-account=BILLING_ACCOUNT_ID`,
+  },
+  {
+    when: [{ canonical: 'FAILED_PRECONDITION', test: isBillingQuota }],
+    code: 'BILLING_CAP',
+    cause: ({ violations }) =>
+      `The billing account (${violations[0]?.subject ?? 'not named'}) has reached its limit of linked projects.`,
+    hint: 'unlink a project, or ask for more at https://support.google.com/code/contact/billing_quota_increase',
+  },
+
+  // Services.
+  {
+    when: [{ reason: /^UREQ_TOS_NOT_ACCEPTED$/ }, { violation: /(^|_)TOS(_|$)/ }, { text: /terms of service/i }],
+    code: 'TERMS_OF_SERVICE',
+    cause: 'Terms of service are not accepted yet, and only a person can accept them.',
+    hint: 'sign in at https://console.cloud.google.com/apis/library as a person with rights on the project and enable the API once',
+  },
+  {
+    when: [
+      { reason: /^SERVICE_CONFIG_NOT_FOUND_OR_PERMISSION_DENIED$/ },
+      { service: 'serviceusage', text: /^not found or permission denied for service/i },
+    ],
+    code: 'SERVICE_NOT_FOUND',
+    cause: (details) =>
+      `${servicesNamed(details).join(', ') || 'The service'} does not exist, or is not shared with this identity. A project that is seconds old can cause this too.`,
+    hint: (details) =>
+      `gcloud services list --available --filter=config.name:${safeId('service', servicesNamed(details)[0])}`,
+  },
+  {
+    when: [
+      { reason: /^COMMON_SU_SERVICE_HAS_DEPENDENT_SERVICES$/ },
+      { text: /is depended on by the following active service/i },
+    ],
+    code: 'SERVICE_HAS_DEPENDENTS',
+    cause: (details) =>
+      `Enabled services depend on it: ${servicesNamed(details).join(', ') || 'not named'}. infra never cascades silently; disable them first.`,
+  },
+  {
+    when: [
+      { service: 'serviceusage', reason: /SERVICES?_HA(S|VE)_USAGE/i },
+      { service: 'serviceusage', text: /SERVICES?_HA(S|VE)_USAGE|usage in the last/i },
+    ],
+    code: 'SERVICE_IN_USE',
+    cause: 'Google refuses to disable the service, because it was used in the last 30 days.',
+    hint: 'If nothing needs it any more, plan and apply again with --allow-used-services.',
+  },
+  {
+    when: [{ service: 'serviceusage', test: isActivationBusy }],
+    code: 'CONFLICT',
+    cause: 'Another activation or deactivation of the same service is in progress; it is over within a minute or two.',
+  },
+
+  // Organisation policies.
+  {
+    when: [{ reason: /^SECURITY_POLICY_VIOLATED$/ }],
+    code: 'ORG_POLICY',
+    cause: 'A VPC Service Controls perimeter forbids the call.',
+    hint: ({ metadata }) => `give the perimeter's administrators this id: ${metadata['uid'] ?? 'not given'}`,
+  },
+  {
+    when: [
+      { reason: /^(RESOURCE_USAGE_RESTRICTION|LOCATION_POLICY)_VIOLATED$/ },
+      { reason: /^ORG_RESTRICTION_(VIOLATION|HEADER_INVALID)$/ },
+      { violation: /^constraints\// },
+      { text: /\bconstraints\/[A-Za-z.]+|organization policy|VPC Service Controls/i },
+    ],
+    code: 'ORG_POLICY',
+    cause: ({ violations, message }) => {
+      const violation = violations.find(({ type }) => type.startsWith('constraints/'));
+      const constraint = violation?.type ?? /\bconstraints\/[A-Za-z.]+/.exec(message)?.[0];
+      return `An organisation policy${constraint === undefined ? '' : ` (${constraint})`} forbids this; its administrators can make an exception.`;
+    },
+  },
+
+  // Compute answers a used-up quota with 403.
+  {
+    when: [{ status: 403, text: /^QUOTA_EXCEEDED:|Quota '\w+' exceeded/ }],
+    code: 'REQUEST_REFUSED',
+    cause: 'A quota is used up.',
+    hint: 'ask Google for a higher quota, or delete resources',
+  },
+
+  // IAM policies.
+  {
+    when: [{ violation: /^(SOLO|ORG)_MUST_INVITE_(EXTERNAL_)?OWNERS$/ }],
+    code: 'REQUEST_REFUSED',
+    cause: ({ violations }) =>
+      `${violations.find(({ type }) => type.endsWith('_OWNERS'))?.subject} can be made an owner by an invitation in the console only, not through the API.`,
+    hint: 'invite the owner at https://console.cloud.google.com/iam-admin/iam',
+  },
+  {
+    when: [{ test: missingMember }],
+    code: 'MEMBER_NOT_FOUND',
+    cause: (details) =>
+      `${missingMember(details)} does not exist. Google refuses a policy that names an unknown or deleted member.`,
+    hint: 'correct the member, or remove the stale entry from the policy',
+  },
+  {
+    when: [{ test: unsupportedRole }],
+    code: 'ROLE_INVALID',
+    cause: (details) =>
+      `The role ${unsupportedRole(details)} does not exist or can't be granted on this kind of resource.`,
+  },
+
+  // The caller's identity, quota project and rate, where Google gives no reason.
+  { when: [{ text: /requires a quota project, which is not set by default/i }], ...NO_QUOTA_PROJECT },
+  { when: [{ status: 403, text: DISABLED_TEXT, test: lacksQuotaProject }], ...NO_QUOTA_PROJECT },
+  { when: [{ status: 403, text: DISABLED_TEXT }], ...API_DISABLED },
+  {
+    when: [{ status: 401 }],
+    code: 'AUTHENTICATION',
+    cause: ({ reason }) =>
+      `The access token ${reason === 'ACCESS_TOKEN_EXPIRED' ? 'has expired' : 'was not accepted'}.`,
+    hint: 'gcloud auth application-default login',
+  },
+  { when: [{ status: 429, test: isZeroQuota }], ...ZERO_QUOTA },
+  { when: [{ status: 429 }, { text: RATE_TEXT }], ...THROTTLED },
+  { when: [{ status: 403, test: mayNotExist }], ...DENIED, code: 'NOT_VISIBLE' },
+  { when: [{ status: 403 }], ...DENIED },
+
+  // By status alone.
+  {
+    when: [{ canonical: 'ALREADY_EXISTS' }],
+    code: 'ALREADY_EXISTS',
+    cause: 'A resource with this identity exists already.',
+  },
+  { when: [{ canonical: 'ABORTED' }], code: 'CONFLICT', cause: 'Someone else changed the resource at the same time.' },
+  {
+    when: [{ status: 412 }],
+    code: 'CONFLICT',
+    cause: 'The resource changed since it was read (its etag does not match).',
+  },
+  { when: [{ status: 409 }], code: 'CONFLICT', cause: 'Another change is under way, or the resource exists already.' },
+  { when: [{ status: 404 }], code: 'NOT_FOUND', cause: 'The resource does not exist.' },
+  {
+    when: [{ canonical: 'INVALID_ARGUMENT' }, { canonical: 'OUT_OF_RANGE' }],
+    code: 'REQUEST_REFUSED',
+    cause: ({ fields }) => (fields.length === 0 ? 'A value is not accepted.' : 'Values are not accepted.'),
+  },
+  {
+    when: [{ canonical: 'FAILED_PRECONDITION' }],
+    code: 'REQUEST_REFUSED',
+    cause: 'The state of the resource does not allow this.',
+  },
+  { when: [{ status: 501 }], code: 'UNSUPPORTED', cause: 'The API does not have this method.' },
+  { when: [{ status: 504 }, { status: 408 }], code: 'TIMEOUT', cause: 'The service did not finish in time.' },
+  {
+    when: [{ status: 500 }, { status: 502 }, { status: 503 }],
+    code: 'UNAVAILABLE',
+    cause: 'The service answered with a server error.',
   },
 ];
 
-/** The one decode table: structure first (reason, violation), texts only where Google gives nothing else. */
-const TABLE: readonly Rule[] = [
-  ...accessRules.filter((rule) => rule.when.reason !== undefined),
-  ...hierarchyRules,
-  ...serviceUsageRules,
-  ...policyRules,
-  quotaRule,
-  ...iamRules,
-  ...accessRules.filter((rule) => rule.when.reason === undefined),
-  ...generalRules,
-];
+function isProjectCreate({ call }: Details): boolean {
+  return call?.method === 'POST' && call.path === 'projects';
+}
 
-export function meaningOf(facts: FailureFacts): Meaning {
-  const rule = TABLE.find((item) => matches(item.when, facts));
-  return rule === undefined
-    ? final('REQUEST_REFUSED', `The service refused the request (HTTP ${facts.status}).`)
-    : rule.means(facts);
+function isBillingQuota({ hasQuotaFailure, violations }: Details): boolean {
+  return hasQuotaFailure && violations.some(({ subject, description }) => /billing/i.test(`${subject} ${description}`));
 }

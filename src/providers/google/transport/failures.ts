@@ -1,20 +1,23 @@
-import * as z from 'zod/mini';
-import { diagnostic } from '../../../core/diagnostics.ts';
-import { isJsonObject, type JsonObject } from '../../../core/value.ts';
-import type { ApiCall, ApiFailure, GoogleService } from './client.ts';
-import type { FailureFacts, FailureParts } from './failure-rule.ts';
+import { type Code, type Diagnostic, diagnostic } from '../../../core/diagnostics.ts';
+import { isJsonObject, type Json, type JsonObject, mapAt, textAt } from '../../../core/value.ts';
+import type { ApiFailure, GoogleService } from './client.ts';
+import type { Details, FailureSource } from './failure-details.ts';
 import { meaningOf } from './failure-table.ts';
-import { type Scrub, vendorText } from './vendor-text.ts';
+import { vendorText } from './vendor-text.ts';
 
-/** Where a failure came from. */
-export interface FailureContext {
-  readonly service: GoogleService;
-  readonly call: Pick<ApiCall, 'method' | 'path'> | null;
-  readonly quotaProject: string | null;
-  readonly scrub: Scrub;
+export interface FailureContext extends FailureSource {
+  /** Redacted from Google's texts. */
+  readonly secrets: readonly string[];
 }
 
-/** gRPC code -> canonical name and the HTTP status it maps to (google/rpc/code.proto). */
+const MAX_DETAILS = 20;
+const MAX_VIOLATIONS = 20;
+const MAX_METADATA = 40;
+const MAX_PART = 300;
+
+const RETRYABLE: readonly Code[] = ['CONFLICT', 'THROTTLED', 'TIMEOUT', 'UNAVAILABLE'];
+
+/** The canonical name and HTTP status of each gRPC code (google/rpc/code.proto). */
 const GRPC: Readonly<Record<number, readonly [string, number]>> = {
   1: ['CANCELLED', 499],
   2: ['UNKNOWN', 500],
@@ -34,170 +37,81 @@ const GRPC: Readonly<Record<number, readonly [string, number]>> = {
   16: ['UNAUTHENTICATED', 401],
 };
 
-/** A refusal and how long its RetryInfo asks to wait (milliseconds, null where it doesn't). */
-interface DecodedFailure {
-  readonly failure: ApiFailure;
-  readonly retryDelayMs: number | null;
-}
-
-/** Decodes an answer of HTTP `status`; null where the body is not Google's error envelope. */
-export function decodeFailure(status: number, body: unknown, context: FailureContext): DecodedFailure | null {
-  const wire = readEnvelope(body);
-  if (wire === null) return null;
-  const canonical = wire.status !== null && /^[A-Z_]{2,40}$/.test(wire.status) ? wire.status : null;
-  const parts = takeApart(wire, status, canonical, context.scrub);
-  return { failure: withMeaning(parts, context), retryDelayMs: parts.retryDelayMs };
-}
-
-/**
- * Decodes the google.rpc.Status inside an operation: a numeric gRPC code, message and details. The HTTP status is the
- * one that the code maps to; an unknown code counts as UNKNOWN.
- */
-export function failureOfOperationError(service: GoogleService, status: JsonObject): ApiFailure {
-  const wire = readStatus(status) ?? {
-    code: 2,
-    message: 'the operation failed without saying why',
-    status: null,
-    details: [],
-  };
-  const [canonical, http] = GRPC[wire.code] ?? ['UNKNOWN', 500];
-  const scrub: Scrub = (text) => text;
-  return withMeaning(takeApart(wire, http, canonical, scrub), { service, call: null, quotaProject: null, scrub });
-}
-
-/** Decodes a refusal by its HTTP status alone. */
-export function bareFailure(status: number, message: string, context: FailureContext): ApiFailure {
-  const parts = takeApart({ code: status, message, status: null, details: [] }, status, null, context.scrub);
-  return withMeaning(parts, context);
-}
-
-function withMeaning(parts: FailureParts, context: FailureContext): ApiFailure {
-  const facts: FailureFacts = {
-    ...parts,
-    service: context.service,
-    call: context.call,
-    quotaProject: context.quotaProject,
-  };
-  const { code, cause, hint, retryable } = meaningOf(facts);
-  const { status, canonical, reason, message, metadata, violations } = parts;
-  return {
-    status,
-    canonical,
-    reason,
-    message,
-    metadata,
-    violations,
-    diagnostic: diagnostic(code, `${cause} ${quote(parts)}`.trim(), { hint, retryable }),
-  };
-}
-
-/** What Google said, with every violation: the message alone is often just "Precondition check failed." */
-function quote(parts: FailureParts): string {
-  const head = [parts.canonical ?? `HTTP ${parts.status}`, parts.reason].filter((item) => item !== null).join('/');
-  const violations = parts.violations.map((item) =>
-    [item.type, item.subject, item.description].filter((text) => text !== '').join(': '),
-  );
-  const fields = parts.fields.map((item) => `${item.field}: ${item.description}`);
-  return `Google says: ${[`${head}: ${parts.message}`, ...violations, ...fields].join(' | ')}`;
-}
-
-const text = z.catch(z.string(), '');
-const list = <T extends z.ZodMiniType>(item: T) => z.catch(z.array(item), []);
-const strings = z.catch(z.record(z.string(), z.catch(z.string(), '')), {});
-
-/** google.rpc.Status, from an error response (with `status`) or from an operation (with a numeric `code`). */
-const statusSchema = z.object({
-  code: z.catch(z.number(), 0),
-  message: text,
-  status: z.catch(z.nullable(z.string()), null),
-  details: z.catch(z.array(z.unknown()), []),
-});
-type WireStatus = z.infer<typeof statusSchema>;
-
-const detailSchema = z.object({
-  '@type': text,
-  reason: text,
-  metadata: strings,
-  violations: list(z.object({ type: text, subject: text, description: text })),
-  fieldViolations: list(z.object({ field: text, description: text })),
-  retryDelay: text,
-  /** ProjectIamPolicyError. */
-  type: text,
-  member: text,
-  role: text,
-});
-type Detail = z.infer<typeof detailSchema>;
-
-const MAX_DETAILS = 20;
-const MAX_VIOLATIONS = 20;
-const MAX_METADATA = 40;
-const MAX_PART = 300;
-
-/** The `error` of Google's envelope; null where the body isn't that envelope. */
-function readEnvelope(body: unknown): WireStatus | null {
-  if (!isJsonObject(body) || !isJsonObject(body['error'])) return null;
-  const { errors, details } = body['error'];
+/** Null unless the body is Google's error envelope. */
+export function decodeFailure(status: number, body: unknown, context: FailureContext): ApiFailure | null {
+  const error = isJsonObject(body) ? body['error'] : null;
+  if (!isJsonObject(error) || !hasCodeOrMessage(error)) return null;
   // Compute and Cloud Storage name a rate limit in an older form, and answer it with 403.
+  const { errors } = error;
   const isLimited = Array.isArray(errors) && errors.some((one) => /^(userR|r)ateLimitExceeded$/.test(one?.reason));
-  const info = { '@type': 'google.rpc.ErrorInfo', reason: 'RATE_LIMIT_EXCEEDED' };
-  return readStatus(isLimited && details === undefined ? { ...body['error'], details: [info] } : body['error']);
+  const details = isLimited ? [{ '@type': 'google.rpc.ErrorInfo', reason: 'RATE_LIMIT_EXCEEDED' }] : [];
+  return failureOf(status, { details, ...error }, context);
 }
 
-function readStatus(status: JsonObject): WireStatus | null {
-  const parsed = statusSchema.safeParse(status);
-  return parsed.success && (parsed.data.code !== 0 || parsed.data.message !== '') ? parsed.data : null;
+/** Decodes an operation's error, which has a gRPC code in place of an HTTP status. */
+export function failureOfOperationError(service: GoogleService, error: JsonObject): ApiFailure {
+  const [status, http] = GRPC[typeof error['code'] === 'number' ? error['code'] : 0] ?? ['UNKNOWN', 500];
+  const given = hasCodeOrMessage(error) ? error : { message: 'the operation failed without saying why' };
+  return failureOf(http, { ...given, status }, { service, call: null, quotaProject: null, secrets: [] });
 }
 
-function takeApart(wire: WireStatus, http: number, canonical: string | null, scrub: Scrub): FailureParts {
-  const raw = wire.details.filter(isJsonObject).slice(0, MAX_DETAILS);
-  const details = raw.map((item) => detailSchema.parse(item));
-  const show = (value: string) => vendorText(value, scrub, MAX_PART);
-  const info = details.find((item) => typeOf(item) === 'ErrorInfo');
-  return {
-    status: http,
-    canonical,
-    reason: info === undefined || info.reason === '' ? null : show(info.reason),
-    message: vendorText(wire.message, scrub),
-    metadata: showMetadata(info?.metadata ?? {}, show),
-    violations: details.flatMap((item) => showViolations(item, show)).slice(0, MAX_VIOLATIONS),
-    fields: details
-      .flatMap((item) => item.fieldViolations)
-      .slice(0, MAX_VIOLATIONS)
-      .map((item) => ({
-        field: show(item.field),
-        description: show(item.description),
-      })),
-    quotaFailure: details.some((item) => typeOf(item) === 'QuotaFailure'),
-    retryDelayMs: retryDelayOf(details),
+function hasCodeOrMessage(error: JsonObject): boolean {
+  return (Number.isFinite(error['code']) && error['code'] !== 0) || textAt(error, 'message') !== '';
+}
+
+/** Decodes a google.rpc.Status. Any member of it may be missing or malformed. */
+export function failureOf(status: number, error: JsonObject, { secrets, ...source }: FailureContext): ApiFailure {
+  const show = (text: unknown) => (typeof text === 'string' ? vendorText(text, secrets, MAX_PART) : '');
+  const entries = (Array.isArray(error['details']) ? error['details'] : []).filter(isJsonObject).slice(0, MAX_DETAILS);
+  const entryOf = (type: string) => entries.find((entry) => typeOf(entry) === type);
+  const info = entryOf('ErrorInfo') ?? {};
+  const metadata = Object.entries(mapAt(info, 'metadata')).slice(0, MAX_METADATA);
+  const retrySeconds = /^(\d{1,6}(?:\.\d{1,9})?)s$/.exec(textAt(entryOf('RetryInfo') ?? {}, 'retryDelay'))?.[1];
+  const parsed = {
+    status,
+    canonical: /^[A-Z_]{2,40}$/.exec(textAt(error, 'status'))?.[0] ?? null,
+    reason: show(info['reason']) || null,
+    message: vendorText(textAt(error, 'message'), secrets),
+    metadata: Object.fromEntries(metadata.map(([key, value]) => [show(key), show(value)])),
+    violations: entries.flatMap((entry) => violationsIn(entry, show)).slice(0, MAX_VIOLATIONS),
+    retryDelayMs: Number(retrySeconds ?? 0) * 1000,
   };
+  const fields = entries
+    .flatMap(({ fieldViolations }) => objectsIn(fieldViolations))
+    .slice(0, MAX_VIOLATIONS)
+    .map(({ field, description }) => `${show(field)}: ${show(description)}`);
+  const hasQuotaFailure = entryOf('QuotaFailure') !== undefined;
+  return { diagnostic: explain({ fields, hasQuotaFailure, ...parsed, ...source }), ...parsed };
 }
 
-function typeOf(detail: Detail): string {
-  return detail['@type'].split('.').at(-1) ?? '';
+function typeOf(entry: JsonObject): string | undefined {
+  return textAt(entry, '@type').split('.').at(-1);
 }
 
-function showMetadata(metadata: Record<string, string>, show: (value: string) => string): Record<string, string> {
-  return Object.fromEntries(
-    Object.entries(metadata)
-      .slice(0, MAX_METADATA)
-      .map(([key, value]) => [show(key), show(value)]),
-  );
+function objectsIn(list: Json | undefined): readonly JsonObject[] {
+  return Array.isArray(list) && list.every(isJsonObject) ? list : [];
 }
 
-function showViolations(detail: Detail, show: (value: string) => string): ApiFailure['violations'] {
-  if (typeOf(detail) === 'ProjectIamPolicyError') {
-    return [{ type: show(detail.type), subject: show(detail.member), description: show(detail.role) }];
-  }
-  const fallback = typeOf(detail) === 'QuotaFailure' ? 'QUOTA' : '';
-  return detail.violations.map((item) => ({
-    type: show(item.type === '' ? fallback : item.type),
-    subject: show(item.subject),
-    description: show(item.description),
+function violationsIn(entry: JsonObject, show: (text: unknown) => string): ApiFailure['violations'] {
+  if (typeOf(entry) === 'ProjectIamPolicyError')
+    return [{ type: show(entry['type']), subject: show(entry['member']), description: show(entry['role']) }];
+  return objectsIn(entry['violations']).map(({ type, subject, description }) => ({
+    type: show(type) || (typeOf(entry) === 'QuotaFailure' ? 'QUOTA' : ''),
+    subject: show(subject),
+    description: show(description),
   }));
 }
 
-function retryDelayOf(details: readonly Detail[]): number | null {
-  const delay = details.find((item) => typeOf(item) === 'RetryInfo')?.retryDelay ?? '';
-  const seconds = /^(\d{1,6}(?:\.\d{1,9})?)s$/.exec(delay)?.[1];
-  return seconds === undefined ? null : Number(seconds) * 1000;
+/** Quotes every violation, because Google's message alone is often just "Precondition check failed." */
+function explain(details: Details): Diagnostic {
+  const { code, cause, hint = null } = meaningOf(details);
+  const head = [details.canonical ?? `HTTP ${details.status}`, details.reason].filter(Boolean).join('/');
+  const violations = details.violations.map((one) =>
+    [one.type, one.subject, one.description].filter(Boolean).join(': '),
+  );
+  const quote = [`${head}: ${details.message}`, ...violations, ...details.fields].join(' | ');
+  return diagnostic(code, `${typeof cause === 'function' ? cause(details) : cause} Google says: ${quote}`.trim(), {
+    hint: typeof hint === 'function' ? hint(details) : hint,
+    retryable: RETRYABLE.includes(code),
+  });
 }

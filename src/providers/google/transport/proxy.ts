@@ -1,7 +1,7 @@
 import { once } from 'node:events';
 import { isIP, type Socket } from 'node:net';
 import { unescape as percentDecode } from 'node:querystring';
-import { type Diagnostic, diagnostic } from '../../../core/diagnostics.ts';
+import { failure } from '../../../core/diagnostics.ts';
 import type { Environment } from './credential-files.ts';
 
 /** The caller's proxy, for sign-in and API calls alike. */
@@ -19,13 +19,13 @@ export const CERTIFICATE_HINT =
   'If a proxy or a private authority signs the certificate, set NODE_EXTRA_CA_CERTS to the PEM file of that authority.';
 export const PROXY_HINT = 'Check HTTPS_PROXY (http://user:password@host:port), or list the host in NO_PROXY.';
 
-export function readProxy(environment: Environment): HttpProxy | Diagnostic | null {
+export function readProxy(environment: Environment): HttpProxy | null {
   const name = VARIABLES.find((variable) => environment[variable]);
   if (name === undefined) return null;
   const value = environment[name]?.trim() ?? '';
   const address = value.includes('://') ? value : `http://${value}`;
   if (!/^https?:/i.test(address) || !URL.canParse(address))
-    return diagnostic('USAGE', `${name} is not an http:// or https:// URL.`, { hint: PROXY_HINT });
+    throw failure('USAGE', `${name} is not an http:// or https:// URL.`, PROXY_HINT);
   const entries = (environment['NO_PROXY'] || environment['no_proxy'] || '').split(/[\s,]+/);
   return { url: new URL(address), exempt: entries.filter((entry) => entry !== '').map(exemption) };
 }
@@ -34,7 +34,7 @@ export function readProxy(environment: Environment): HttpProxy | Diagnostic | nu
 function exemption(entry: string): RegExp {
   if (entry === '*') return /^/;
   const [host = '', port] = entry.replace(/^https?:\/\/|^\*?\.|\/$/g, '').split(/:(?=\d+$)/);
-  const ports = port === undefined ? '(:\\d+)?' : port === '443' ? '' : `:${port}`;
+  const ports = port === undefined ? '(:\\d+)?' : `:${port}`.replace(/^:443$/, '');
   return new RegExp(`^https?://([^/]*\\.)?${host.replace(/\W/g, '\\$&')}${ports}/`, 'i');
 }
 

@@ -1,183 +1,156 @@
-import type { Diagnostic } from '../../../core/diagnostics.ts';
-import type { JsonObject } from '../../../core/value.ts';
-import type { ApiCall, ApiFailure } from './client.ts';
-import type { Trouble } from './exchange.ts';
-import { isZeroQuota } from './failure-access.ts';
-import { isActivationBusy } from './failure-services.ts';
+import { type Diagnostic, diagnostic } from '../../../core/diagnostics.ts';
+import type { ApiCall, ApiFailure, ApiResult } from './client.ts';
+import { isTimeUp, type Unanswered } from './exchange.ts';
+import { isActivationBusy, isZeroQuota } from './failure-details.ts';
 
-/** The outcome of one attempt. */
-export type Try =
-  | { readonly kind: 'ok'; readonly body: JsonObject }
-  /** `floorMs`: what Retry-After or RetryInfo asks for. */
-  | { readonly kind: 'refused'; readonly failure: ApiFailure; readonly floorMs: number }
-  /** Sent, without an answer of the API. `passing`: sending again may help. */
-  | { readonly kind: 'lost'; readonly trouble: Trouble; readonly passing: boolean }
-  | { readonly kind: 'unsent'; readonly trouble: Trouble }
-  /** Nothing can be sent at all. */
-  | { readonly kind: 'unusable'; readonly diagnostic: Diagnostic };
-
-/** How often each kind of waiting was used so far. */
-export interface Attempts {
-  /** Resends after lost answers, server errors and failed connections. */
-  readonly faults: number;
-  readonly limits: number;
-  /** Waits for propagation. */
-  readonly fresh: number;
-  readonly busy: number;
-  readonly refreshed: boolean;
-  readonly unavailable: boolean;
-}
-
-export const NO_ATTEMPTS: Attempts = { faults: 0, limits: 0, fresh: 0, busy: 0, refreshed: false, unavailable: false };
-
-export type Decision =
-  | { readonly kind: 'final' }
-  | {
-      readonly kind: 'resend';
-      readonly delayMs: number;
-      readonly next: Attempts;
-      /** Take a new token first. */
-      readonly refresh: boolean;
-      /** The refusal was a rate limit: slow the service down. */
-      readonly limited: boolean;
-    };
+/** The outcome of sending a call once. */
+export type Attempt =
+  | Extract<ApiResult, { kind: 'ok' | 'refused' }>
+  | Unanswered
+  | { readonly kind: 'no_token'; readonly why: Diagnostic };
 
 const BASE_MS = 500;
 const CAP_MS = 30_000;
 const MAX_TRIES = 6;
-const PROPAGATION_MS = [5_000, 10_000, 20_000, 30_000] as const;
+/** The first waits for a new resource or grant to give access. Later ones take CAP_MS. */
+const ACCESS_WAITS_MS = [5_000, 10_000, 20_000];
 /** Folder creates and moves have a quota of six a minute. */
 const FOLDER_FLOOR_MS = 10_000;
 const BUSY_MS = { least: 5_000, most: 60_000 } as const;
+
+/** Codes that a newly created resource or grant can cause for a while. */
+const NO_ACCESS_YET = ['API_DISABLED', 'PERMISSION_DENIED', 'NOT_VISIBLE', 'QUOTA_PROJECT', 'SERVICE_NOT_FOUND'];
+
+/** Decides when one call is sent again, and what its attempts add up to. */
+export class Retries {
+  readonly #call: ApiCall;
+  readonly #random: () => number;
+  /** The waits so far, by cause. Faults are lost answers, server errors and failed connections. */
+  readonly #waits = { fault: 0, rateLimit: 0, access: 0, busy: 0, token: 0, unavailable: 0 };
+  /** Describes an earlier attempt of a write that may have taken effect. */
+  #uncertain: string | null = null;
+
+  constructor(call: ApiCall, random: () => number) {
+    this.#call = call;
+    this.#random = random;
+  }
+
+  /** Milliseconds until the next attempt. Null: this one is final. */
+  delayAfter(attempt: Attempt): number | null {
+    if (attempt.kind === 'ok' || attempt.kind === 'no_token') return null;
+    if (attempt.kind === 'refused') return this.#afterRefusal(attempt.failure);
+    const { kind, isPermanent } = attempt.trouble;
+    const isFinal = attempt.kind === 'unsent' ? isPermanent : kind === 'invalid' || this.#call.repeatability === 'once';
+    return isFinal || kind === 'interrupted' ? null : this.#afterFault(0);
+  }
+
+  #afterRefusal(failure: ApiFailure): number | null {
+    const { status, canonical, retryDelayMs } = failure;
+    const { repeatability, fresh, path } = this.#call;
+    const waits = this.#waits;
+    if (isQuotaUsedUp(failure)) return null;
+    // Bounded by the call's budget alone: a rate limit slows a run down and doesn't fail it.
+    if (isRateLimit(failure)) {
+      const floor = isFolderQuota(this.#call) ? FOLDER_FLOOR_MS : 0;
+      return Math.max(retryDelayMs, floor, backoff(waits.rateLimit++, this.#random));
+    }
+    if (status === 401) return waits.token++ === 0 ? 0 : null;
+    if (status === 403 && fresh && NO_ACCESS_YET.includes(failure.diagnostic.code))
+      return ACCESS_WAITS_MS[waits.access++] ?? CAP_MS;
+    if (status === 400 && isActivationBusy(failure)) {
+      waits.busy += 1;
+      const bound = Math.min(BUSY_MS.most, BUSY_MS.least * 2 ** waits.busy);
+      return Math.max(retryDelayMs, BUSY_MS.least + this.#random() * (bound - BUSY_MS.least));
+    }
+    if (status === 408 || (isCollision(failure) && ['read', 'idempotent'].includes(repeatability)))
+      return this.#afterFault(retryDelayMs);
+    if (repeatability !== 'once') return [500, 502, 503, 504].includes(status) ? this.#afterFault(retryDelayMs) : null;
+    // After 503 UNAVAILABLE the request most likely never ran, so a custom verb (`:move`) is sent once more. A create
+    // is not: if it did run, the retry's "already exists" would look like someone else's resource.
+    const mayRepeat = status === 503 && canonical === 'UNAVAILABLE' && path.includes(':');
+    return mayRepeat && waits.unavailable++ === 0 ? this.#afterFault(retryDelayMs) : null;
+  }
+
+  #afterFault(floorMs: number): number | null {
+    const earlier = this.#waits.fault++;
+    return earlier + 1 < MAX_TRIES ? Math.max(floorMs, backoff(earlier, this.#random)) : null;
+  }
+
+  /** Call this for every attempt but the last. */
+  remember(attempt: Attempt): void {
+    if (this.#call.repeatability === 'read') return;
+    if (attempt.kind === 'lost') this.#uncertain = attempt.trouble.text;
+    if (attempt.kind === 'refused' && attempt.failure.status >= 500) this.#uncertain = `HTTP ${attempt.failure.status}`;
+  }
+
+  /** After an uncertain attempt, neither "nothing was sent" nor a conflict proves that the write did not happen. */
+  result(last: Attempt): ApiResult {
+    const isRead = this.#call.repeatability === 'read';
+    const unlessUncertain = (result: ApiResult, why: string) =>
+      this.#uncertain === null ? result : outcomeUnknown(`${this.#uncertain}, then ${why}`);
+    switch (last.kind) {
+      case 'ok':
+        return last;
+      case 'lost':
+        return isRead ? { kind: 'lost', diagnostic: this.#explain(last) } : outcomeUnknown(last.trouble.text);
+      case 'unsent':
+        return unlessUncertain({ kind: 'unsent', diagnostic: this.#explain(last) }, last.trouble.text);
+      case 'no_token':
+        return unlessUncertain({ kind: 'unsent', diagnostic: last.why }, last.why.detail);
+      case 'refused': {
+        const { status, canonical, message } = last.failure;
+        if (!isRead && status >= 500 && status !== 501) return outcomeUnknown(`HTTP ${status}: ${message}`);
+        const mayBeOwnEffect = [404, 409, 412].includes(status) || canonical === 'FAILED_PRECONDITION';
+        return mayBeOwnEffect ? unlessUncertain(last, last.failure.diagnostic.detail) : last;
+      }
+    }
+  }
+
+  #explain({ kind, trouble }: Unanswered): Diagnostic {
+    if (trouble.kind === 'interrupted') {
+      const when = kind === 'lost' ? 'while it waited for an answer' : 'before the request was sent';
+      return isTimeUp(this.#call.signal)
+        ? diagnostic('TIMEOUT', 'The time given by --timeout was over before the answer came.', { retryable: true })
+        : diagnostic('INTERRUPTED', `The run was interrupted ${when}.`);
+    }
+    if (kind === 'unsent') {
+      const detail = `The service can't be reached: ${trouble.text}. Nothing was sent.`;
+      return diagnostic('UNAVAILABLE', detail, { hint: trouble.hint ?? null, retryable: !trouble.isPermanent });
+    }
+    const detail = `No usable answer: ${trouble.text}.`;
+    if (trouble.kind === 'timeout') return diagnostic('TIMEOUT', detail, { retryable: true });
+    if (trouble.kind === 'connection') return diagnostic('UNAVAILABLE', detail, { retryable: true });
+    return diagnostic('INVALID_RESPONSE', detail, { retryable: false });
+  }
+}
+
+function outcomeUnknown(why: string): ApiResult {
+  const detail = `The write was sent, and it is not known whether it was carried out (${why}).`;
+  return { kind: 'lost', diagnostic: diagnostic('OUTCOME_UNKNOWN', detail) };
+}
 
 /** Full jitter: between 0 and the exponential bound. */
 export function backoff(attempt: number, random: () => number): number {
   return random() * Math.min(CAP_MS, BASE_MS * 2 ** attempt);
 }
 
-/** Refusals, grouped by how they are retried. */
-type RefusalKind =
-  | 'rate_limit'
-  | 'unauthenticated'
-  | 'propagation'
-  | 'busy'
-  | 'aborted'
-  | 'request_timeout'
-  | 'server'
-  | 'final';
-
-/** Codes that a newly created resource or grant can cause for a while. */
-const PROPAGATING: readonly string[] = [
-  'API_DISABLED',
-  'PERMISSION_DENIED',
-  'NOT_VISIBLE',
-  'QUOTA_PROJECT',
-  'SERVICE_NOT_FOUND',
-];
-
-export function refusalKind(failure: ApiFailure): RefusalKind {
-  const { status, canonical, diagnostic } = failure;
-  if (diagnostic.code === 'PROJECT_QUOTA' || isZeroQuota(failure)) return 'final';
-  if (status === 429 || (diagnostic.code === 'THROTTLED' && status < 500)) return 'rate_limit';
-  if (status === 401) return 'unauthenticated';
-  if (status === 403 && PROPAGATING.includes(diagnostic.code)) return 'propagation';
-  if (status === 400 && isActivationBusy(failure)) return 'busy';
-  if (canonical === 'ABORTED' && status === 409) return 'aborted';
-  if (status === 408) return 'request_timeout';
-  return status === 500 || (status >= 502 && status <= 504) ? 'server' : 'final';
+function isQuotaUsedUp(failure: ApiFailure): boolean {
+  return failure.diagnostic.code === 'PROJECT_QUOTA' || isZeroQuota(failure);
 }
 
-/** Folder creates and moves: their quota is their own, and small. */
+export function isRateLimit(failure: ApiFailure): boolean {
+  if (isQuotaUsedUp(failure)) return false;
+  return failure.status === 429 || (failure.diagnostic.code === 'THROTTLED' && failure.status < 500);
+}
+
+/** Whether Google refused because of a concurrent change. */
+export function isCollision({ status, canonical }: ApiFailure): boolean {
+  return status === 409 && canonical === 'ABORTED';
+}
+
+/** Folder creates and moves have a small quota of their own. */
 export function isFolderQuota(call: ApiCall): boolean {
   return call.service === 'crm' && call.method === 'POST' && /^folders(\/[^/]+:move)?$/.test(call.path);
-}
-
-/**
- * After 503 UNAVAILABLE the request most likely never ran, so a custom verb (`:move`) is sent once more. A create is
- * not: if it did run, the retry's "already exists" would look like someone else's resource.
- */
-function mayRepeatUnavailable(call: ApiCall, failure: ApiFailure): boolean {
-  return failure.status === 503 && failure.canonical === 'UNAVAILABLE' && call.path.includes(':');
-}
-
-/** Decides whether a call is sent again, and when. */
-export function decide(call: ApiCall, attempts: Attempts, outcome: Try, random: () => number): Decision {
-  switch (outcome.kind) {
-    case 'ok':
-    case 'unusable':
-      return FINAL;
-    case 'unsent':
-      return outcome.trouble.kind === 'interrupted' || outcome.trouble.isPermanent ? FINAL : fault(attempts, 0, random);
-    case 'lost':
-      if (!outcome.passing || outcome.trouble.kind === 'interrupted' || call.repeatability === 'once') return FINAL;
-      return fault(attempts, 0, random);
-    case 'refused':
-      return decideRefusal(call, attempts, outcome.failure, outcome.floorMs, random);
-  }
-}
-
-const FINAL: Decision = { kind: 'final' };
-
-function resend(delayMs: number, next: Attempts, extra: { refresh?: boolean; limited?: boolean } = {}): Decision {
-  return { kind: 'resend', delayMs, next, refresh: extra.refresh === true, limited: extra.limited === true };
-}
-
-function fault(attempts: Attempts, floorMs: number, random: () => number): Decision {
-  if (attempts.faults + 1 >= MAX_TRIES) return FINAL;
-  const delay = Math.max(floorMs, backoff(attempts.faults, random));
-  return resend(delay, { ...attempts, faults: attempts.faults + 1 });
-}
-
-function decideRefusal(
-  call: ApiCall,
-  attempts: Attempts,
-  failure: ApiFailure,
-  floorMs: number,
-  random: () => number,
-): Decision {
-  switch (refusalKind(failure)) {
-    case 'rate_limit':
-      return rateLimit(call, attempts, floorMs, random);
-    case 'unauthenticated':
-      return attempts.refreshed ? FINAL : resend(0, { ...attempts, refreshed: true }, { refresh: true });
-    case 'propagation':
-      return call.fresh === true ? propagation(attempts) : FINAL;
-    case 'busy':
-      return busy(attempts, floorMs, random);
-    case 'request_timeout':
-      return fault(attempts, floorMs, random);
-    case 'aborted':
-      return ['read', 'idempotent'].includes(call.repeatability) ? fault(attempts, floorMs, random) : FINAL;
-    case 'server':
-      if (call.repeatability !== 'once') return fault(attempts, floorMs, random);
-      if (attempts.unavailable || !mayRepeatUnavailable(call, failure)) return FINAL;
-      return fault({ ...attempts, unavailable: true }, floorMs, random);
-    case 'final':
-      return FINAL;
-  }
-}
-
-/** Bounded by the call's budget alone: a rate limit slows a run down and doesn't fail it. */
-function rateLimit(call: ApiCall, attempts: Attempts, floorMs: number, random: () => number): Decision {
-  const floor = Math.max(floorMs, isFolderQuota(call) ? FOLDER_FLOOR_MS : 0);
-  const delay = Math.max(floor, backoff(attempts.limits, random));
-  return resend(delay, { ...attempts, limits: attempts.limits + 1 }, { limited: true });
-}
-
-function propagation(attempts: Attempts): Decision {
-  const delay = PROPAGATION_MS[Math.min(attempts.fresh, PROPAGATION_MS.length - 1)] ?? CAP_MS;
-  return resend(delay, { ...attempts, fresh: attempts.fresh + 1 });
-}
-
-function busy(attempts: Attempts, floorMs: number, random: () => number): Decision {
-  const bound = Math.min(BUSY_MS.most, BUSY_MS.least * 2 ** (attempts.busy + 1));
-  const delay = Math.max(floorMs, BUSY_MS.least + random() * (bound - BUSY_MS.least));
-  return resend(delay, { ...attempts, busy: attempts.busy + 1 });
-}
-
-/** Whether an earlier, unanswered attempt of the same call could have caused this refusal. */
-export function maybeOwnEffect(failure: ApiFailure): boolean {
-  return [404, 409, 412].includes(failure.status) || failure.canonical === 'FAILED_PRECONDITION';
 }
 
 /** Retry-After in milliseconds: seconds or an HTTP date, at most an hour; 0 where there is none. */

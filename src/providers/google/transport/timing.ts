@@ -1,3 +1,5 @@
+import { setTimeout } from 'node:timers/promises';
+
 /** The clock and the source of jitter. Tests pass their own, so that they never wait. */
 export interface Timing {
   /** Milliseconds; only differences count. */
@@ -8,17 +10,8 @@ export interface Timing {
   random(): number;
 }
 
-function sleep(ms: number, signal?: AbortSignal): Promise<void> {
-  if (ms <= 0 || signal?.aborted === true) return Promise.resolve();
-  return new Promise((resolve) => {
-    const finish = () => {
-      clearTimeout(timer);
-      signal?.removeEventListener('abort', finish);
-      resolve();
-    };
-    const timer = setTimeout(finish, ms);
-    signal?.addEventListener('abort', finish, { once: true });
-  });
+async function sleep(ms: number, signal?: AbortSignal): Promise<void> {
+  if (ms > 0) await setTimeout(ms, undefined, { signal }).catch(() => {});
 }
 
 export const SYSTEM_TIMING: Timing = { now: () => performance.now(), sleep, random: Math.random };

@@ -1,251 +1,205 @@
 import { diagnostic } from '../../../core/diagnostics.ts';
-import { diffFields } from '../../../core/diff.ts';
+import { diffFields, managedFields } from '../../../core/diff.ts';
 import type { Observation } from '../../../core/resource.ts';
-import { isJsonObject, type Json, type JsonObject, textAt } from '../../../core/value.ts';
+import { display, isJsonObject, type JsonObject, jsonEquals, omit, textAt } from '../../../core/value.ts';
 import { about } from '../../kit/linking.ts';
 import type { WriteOperation, WriteResult } from '../../lifecycle-provider.ts';
 import { kindOf } from '../actions.ts';
 import type { ApiRequest, Writing } from '../define-resource.ts';
 import { LOOKS_MS, looksWithin } from '../observing.ts';
 import type { ApiFailure } from '../transport/client.ts';
-import { backoff } from '../transport/retry.ts';
-import { type Collision, decideAnew, isCollision, MAX_COLLISIONS, mayResend } from './collision.ts';
-import { inPart, isWhole } from './in-part.ts';
+import type { Sent, Unfinished } from '../transport/operations.ts';
+import { isCollision } from '../transport/retry.ts';
+import { done, failed, noop, partlyDone, uncertain, unfinished } from './results.ts';
 import {
-  bare,
-  failed,
+  backOff,
   freshReads,
   PROPAGATION_MS,
-  pending,
+  repeatabilityOf,
   resume,
-  type Sent,
+  SHORT_LOOKS_MS,
   send,
-  uncertain,
+  sleep,
   waitToResend,
 } from './writing.ts';
 
-/** How many reads check whether an unanswered write took effect. */
-const LOST_LOOKS = 3;
 /** How often one create is sent at most. */
 const MAX_CREATES = 6;
+/** Attempts at a resource that others keep changing. */
+const MAX_COLLISIONS = 6;
 
-/** Folders, projects and billing links: one resource, its requests one after the other. */
-export async function writeSingle(operation: WriteOperation, writing: Writing): Promise<WriteResult> {
-  if (operation.change === 'delete' && operation.observation === null)
-    return { kind: 'noop', id: null, resource: null };
-  const resumed = await resumePending(operation, writing);
-  if (resumed !== null) return resumed;
-  return sendAll(operation, writing);
-}
+/** Writes a folder, a project or a billing link: one resource, its requests one after the other. */
+export class SingleWrite {
+  readonly #writing: Writing;
+  /** After a collision, it carries the newer observation. */
+  #operation: WriteOperation;
+  readonly #succeeded: ApiRequest[] = [];
+  /** Google's answer to the last of those. */
+  #answer: JsonObject | null = null;
+  #collisions = 0;
 
-/** How far the requests of one step have got. */
-interface Progress {
-  operation: WriteOperation;
-  queue: readonly ApiRequest[];
-  /** The requests that succeeded. */
-  readonly before: ApiRequest[];
-  body: JsonObject | null;
-  collisions: number;
-}
+  constructor(operation: WriteOperation, writing: Writing) {
+    this.#operation = operation;
+    this.#writing = writing;
+  }
 
-/** Sends a change's requests in order. After a conflict, re-reads the resource and recomputes them. */
-async function sendAll(operation: WriteOperation, writing: Writing): Promise<WriteResult> {
-  const progress: Progress = { operation, queue: inSendingOrder(operation), before: [], body: null, collisions: 0 };
-  for (;;) {
-    const [request, ...rest] = progress.queue;
-    if (request === undefined)
-      return progress.before.length === 0
-        ? unneeded(progress.operation)
-        : done(progress.operation, progress.body, writing);
-    const sent = await sendPatiently(progress.operation, withEtag(progress, request), writing);
-    if (sent.kind === 'ok') {
-      progress.before.push(request);
-      progress.body = sent.body;
-      progress.queue = rest;
-      continue;
+  async apply(): Promise<WriteResult> {
+    const planned = this.#operation;
+    if (planned.change === 'delete' && planned.observation === null) return noop();
+    const result = (await this.#resume()) ?? (await this.#sendAll());
+    if (result === null) return this.#confirm();
+    if (this.#succeeded.length === 0 || !('why' in result)) return result;
+    const reached = reachedFields(planned, await this.#read());
+    const hint = reached === null ? undefined : 'Confirm the same plan again to do the rest.';
+    return partlyDone(result, this.#succeeded, reached, hint);
+  }
+
+  /** Waits for an earlier run's operation. Null if the write still has to be sent. */
+  async #resume(): Promise<WriteResult | null> {
+    const name = this.#operation.pendingOperation;
+    if (!name) return null;
+    const sent = await resume(this.#writing, [this.#operation], 'crm', name);
+    if (sent.kind === 'pending' || sent.kind === 'refused') return this.#conclude(null, sent);
+    return this.#doneIfShown(await this.#read(sent.kind === 'ok' ? SHORT_LOOKS_MS : [0]));
+  }
+
+  /** Sends the kind's requests, an undelete first. Null if Google carried them all out. */
+  async #sendAll(): Promise<WriteResult | null> {
+    const { declaration, change, observation } = this.#operation;
+    const rank = ({ path }: ApiRequest) => Number(!path.endsWith(':undelete'));
+    const requests = kindOf(declaration).requests(this.#operation);
+    for (const request of requests.toSorted((a, b) => rank(a) - rank(b))) {
+      const sent = await this.#send(this.#withEtag(request));
+      if (sent.kind === 'lost' && change === 'create') return this.#createAgain(request, sent);
+      const mayResend = repeatabilityOf(request) !== 'once';
+      if (sent.kind === 'refused' && isCollision(sent.failure) && (change !== 'create' || mayResend))
+        return (await this.#afterCollision(sent.failure, mayResend)) ?? this.#sendAll();
+      if (sent.kind !== 'ok') return this.#conclude(request, sent);
     }
-    if (sent.kind === 'lost' && operation.change === 'create')
-      return createAgain({ operation, request, writing, sent, until: boundOf(operation, writing) });
-    const end = isCollision(progress.operation, request, sent)
-      ? await lookAfterCollision(progress, request, sent, writing)
-      : await conclude(progress.operation, request, sent, writing);
-    if (end !== null)
-      return isWhole(end, progress.before)
-        ? end
-        : inPart(end, operation, progress.before, await look(operation, writing, 1));
+    return this.#succeeded.length === 0 ? noop(observation) : null;
   }
-}
 
-/** Returns null after queueing new requests, else the step's result. */
-async function lookAfterCollision(
-  progress: Progress,
-  request: ApiRequest,
-  sent: Collision,
-  writing: Writing,
-): Promise<WriteResult | null> {
-  await writing.timing.sleep(backoff(progress.collisions, writing.timing.random), writing.hooks.signal);
-  const { operation } = progress;
-  const seen = await look(operation, writing, 1);
-  if (isAsDesired(operation, seen))
-    return progress.before.length === 0 ? alreadySo(operation, seen) : doneAsRead(operation, seen);
-  const decided = decideAnew(operation, seen, sent);
-  if ('end' in decided) return decided.end;
-  progress.collisions += 1;
-  const goesOn = mayResend(request) && progress.collisions < MAX_COLLISIONS && !writing.hooks.signal.aborted;
-  if (!goesOn) return failed(operation, sent.failure.diagnostic);
-  progress.operation = decided.anew;
-  progress.queue = inSendingOrder(decided.anew);
-  return null;
-}
-
-function alreadySo(operation: WriteOperation, seen: Observation): WriteResult {
-  return unneeded({ ...operation, observation: seen.kind === 'present' ? seen : operation.observation });
-}
-
-function unneeded({ observation }: WriteOperation): WriteResult {
-  return { kind: 'noop', id: observation?.id ?? null, resource: observation?.resource ?? null };
-}
-
-/** A create whose answer was lost. */
-interface LostCreate {
-  readonly operation: WriteOperation;
-  readonly request: ApiRequest;
-  readonly writing: Writing;
-  readonly sent: Extract<Sent, { kind: 'lost' }>;
-  /** When to give up, by the clock of the run. */
-  readonly until: number;
-}
-
-function boundOf({ poll, timeoutMs }: WriteOperation, { timing }: Writing): number {
-  return timing.now() + Math.min(poll.maxWaitSecs * 1000, timeoutMs ?? Number.POSITIVE_INFINITY);
-}
-
-/**
- * Reads after a lost create, and resends it if the resource is absent. Project ids and sibling folder names are
- * unique, so this makes no duplicate.
- */
-async function createAgain({ operation, request, writing, sent, until }: LostCreate): Promise<WriteResult> {
-  const repeat = { ...operation, repeat: true };
-  let lost = sent;
-  for (let tries = 1; ; tries += 1) {
-    const seen = await look(operation, writing, LOST_LOOKS);
-    if (isAsDesired(operation, seen)) return doneAsRead(operation, seen);
-    const isGone = !lost.accepted && (seen.kind === 'absent' || seen.kind === 'not_visible');
-    if (!isGone || tries >= MAX_CREATES) return uncertain(operation, lost.why);
-    await writing.timing.sleep(backoff(tries, writing.timing.random), writing.hooks.signal);
-    if (writing.hooks.signal.aborted || writing.timing.now() >= until) return uncertain(operation, lost.why);
-    const next = await sendPatiently(repeat, request, writing);
-    if (next.kind === 'ok') return done(repeat, next.body, writing);
-    // The first attempt may still have taken effect.
-    if (next.kind === 'unsent') return uncertain(operation, lost.why);
-    if (next.kind !== 'lost') return conclude(repeat, request, next, writing);
-    lost = next;
+  /** A PATCH carries the latest etag: from the read, or from the answer to the previous request. */
+  #withEtag(request: ApiRequest): ApiRequest {
+    if (request.method !== 'PATCH' || !isJsonObject(request.body)) return request;
+    const etag = this.#succeeded.length === 0 ? this.#operation.observation?.etag : textAt(this.#answer ?? {}, 'etag');
+    return etag ? { ...request, body: { ...request.body, etag } } : request;
   }
-}
 
-/** An undelete goes first. */
-function inSendingOrder(operation: WriteOperation): readonly ApiRequest[] {
-  const requests = kindOf(operation.declaration).requests(operation);
-  const first = requests.filter((request) => request.path.endsWith(':undelete'));
-  return [...first, ...requests.filter((request) => !first.includes(request))];
-}
-
-/** A PATCH carries the latest etag: from the read, or from the step's previous request. */
-function withEtag({ operation, before, body }: Progress, request: ApiRequest): ApiRequest {
-  const etag = before.length === 0 ? (operation.observation?.etag ?? null) : textAt(body ?? {}, 'etag') || null;
-  return request.method === 'PATCH' && etag !== null && isJsonObject(request.body)
-    ? { ...request, body: { ...request.body, etag } }
-    : request;
-}
-
-/** Retries refusals that this run's own changes cause while they propagate. */
-async function sendPatiently(operation: WriteOperation, request: ApiRequest, writing: Writing): Promise<Sent> {
-  const passing = operation.freshDependencies ? (kindOf(operation.declaration).passesWhenFresh ?? []) : [];
-  for (const delay of PROPAGATION_MS) {
-    const sent = await send(writing, [operation], request);
-    const passes = sent.kind === 'refused' && passing.some((code) => code === sent.failure.diagnostic.code);
-    if (!passes || writing.hooks.signal.aborted) return sent;
-    await waitToResend(writing, [operation], delay);
-  }
-  return send(writing, [operation], request);
-}
-
-/** Null if the write still has to be sent. */
-async function resumePending(operation: WriteOperation, writing: Writing): Promise<WriteResult | null> {
-  const name = operation.pendingOperation;
-  if (name === null || name === '') return null;
-  const sent = await resume(writing, [operation], 'crm', name);
-  if (sent.kind === 'pending') return pending(operation, name, sent.why);
-  if (sent.kind === 'refused') return handleRefusedWrite(operation, null, sent.failure, writing);
-  const seen = await look(operation, writing, sent.kind === 'ok' ? LOST_LOOKS : 1);
-  return isAsDesired(operation, seen) ? doneAsRead(operation, seen) : null;
-}
-
-async function conclude(
-  operation: WriteOperation,
-  request: ApiRequest,
-  sent: Exclude<Sent, { kind: 'ok' }>,
-  writing: Writing,
-): Promise<WriteResult> {
-  switch (sent.kind) {
-    case 'unsent':
-      return failed(operation, sent.why);
-    case 'pending':
-      return pending(operation, sent.operation, sent.why);
-    case 'refused':
-      return handleRefusedWrite(operation, request, sent.failure, writing);
-    case 'lost': {
-      const seen = await look(operation, writing, LOST_LOOKS);
-      return isAsDesired(operation, seen) ? doneAsRead(operation, seen) : uncertain(operation, sent.why);
+  /** Waits out refusals that this run's own changes cause while they propagate. */
+  async #send(request: ApiRequest): Promise<Sent> {
+    const { declaration, freshDependencies } = this.#operation;
+    const transient: readonly string[] = kindOf(declaration).passesWhenFresh ?? [];
+    for (let attempt = 0; ; attempt += 1) {
+      const sent = await send(this.#writing, [this.#operation], request);
+      if (sent.kind === 'ok') {
+        this.#succeeded.push(request);
+        this.#answer = sent.body;
+      }
+      const delay = PROPAGATION_MS[attempt];
+      const mayPass = freshDependencies && sent.kind === 'refused' && transient.includes(sent.failure.diagnostic.code);
+      if (!mayPass || delay === undefined || this.#writing.hooks.signal.aborted) return sent;
+      await waitToResend(this.#writing, [this.#operation], delay);
     }
   }
-}
 
-async function handleRefusedWrite(
-  operation: WriteOperation,
-  request: ApiRequest | null,
-  failure: ApiFailure,
-  writing: Writing,
-): Promise<WriteResult> {
-  const explained = await kindOf(operation.declaration).onRefused?.({
-    operation,
-    request,
-    failure,
-    reads: () => freshReads(writing, []),
-    sleep: (ms) => writing.timing.sleep(ms, writing.hooks.signal),
-  });
-  if (explained !== undefined && explained !== null) return explained;
-  const isGone = operation.change === 'delete' && (failure.status === 404 || failure.status === 403);
-  if (isGone && isAsDesired(operation, await look(operation, writing, 1)))
-    return { kind: 'noop', id: operation.observation?.id ?? null, resource: null };
-  if (failure.canonical === 'ABORTED' && failure.status === 409 && operation.change !== 'create') {
-    const why = diagnostic(
-      'STALE',
-      `The resource was changed by someone else since it was read: ${failure.diagnostic.detail}`,
-      { hint: 'Plan again.' },
-    );
-    return { kind: 'stale', why: about(operation.declaration, why) };
+  /** Reads again. Null if the plan still holds, so that the requests can be built anew. */
+  async #afterCollision(failure: ApiFailure, mayResend: boolean): Promise<WriteResult | null> {
+    const operation = this.#operation;
+    await backOff(this.#writing, this.#collisions);
+    const seen = await this.#read();
+    const observation = seen.kind === 'present' ? seen : null;
+    if (isAsDesired(operation, seen))
+      return this.#succeeded.length === 0 ? noop(observation ?? operation.observation) : this.#doneIfShown(seen);
+    if (seen.kind === 'unreadable' || (seen.kind === 'not_visible' && operation.observation !== null))
+      return failed(operation, seen.why);
+    if (changedSincePlan(operation, seen)) return stale(operation, failure);
+    this.#collisions += 1;
+    if (!mayResend || this.#collisions >= MAX_COLLISIONS || this.#writing.hooks.signal.aborted)
+      return failed(operation, failure.diagnostic);
+    this.#operation = { ...operation, observation };
+    return null;
   }
-  return failed(operation, failure.diagnostic);
-}
 
-/** Reads the resource up to `looks` times, until it is as desired. */
-async function look(operation: WriteOperation, writing: Writing, looks: number): Promise<Observation> {
-  const { declaration, desired, observation } = operation;
-  let seen: Observation = { kind: 'absent' };
-  for (const delay of looksWithin(LOOKS_MS.slice(0, looks), operation.poll)) {
-    await writing.timing.sleep(delay, writing.hooks.signal);
-    const target = {
-      declaration,
-      desired,
-      resourceId: observation?.id ?? null,
-      pending: new Set<string>(),
-      forDelete: false,
-    };
-    seen = await kindOf(operation.declaration).observe(target, freshReads(writing, []));
-    if (isAsDesired(operation, seen)) break;
+  /**
+   * Reads after a lost create, and resends it if the resource is absent. Project ids and sibling folder names are
+   * unique, so this makes no duplicate. Null if Google carried a resent create out.
+   */
+  async #createAgain(request: ApiRequest, first: Sent): Promise<WriteResult | null> {
+    const { timing, hooks } = this.#writing;
+    const { poll, timeoutMs } = this.#operation;
+    const deadline = timing.now() + Math.min(poll.maxWaitSecs * 1000, timeoutMs ?? Number.POSITIVE_INFINITY);
+    this.#operation = { ...this.#operation, repeat: true };
+    let sent = first;
+    for (let tries = 1; sent.kind === 'lost'; tries += 1) {
+      const unknown = uncertain(this.#operation, sent.why);
+      const seen = await this.#read(SHORT_LOOKS_MS);
+      const isAbsent = !sent.accepted && (seen.kind === 'absent' || seen.kind === 'not_visible');
+      if (!isAbsent || tries >= MAX_CREATES) return this.#doneIfShown(seen) ?? unknown;
+      await backOff(this.#writing, tries);
+      if (hooks.signal.aborted || timing.now() >= deadline) return unknown;
+      sent = await this.#send(request);
+      // The first attempt may still have taken effect.
+      if (sent.kind === 'unsent') return unknown;
+    }
+    return sent.kind === 'ok' ? null : this.#conclude(request, sent);
   }
-  return seen;
+
+  async #conclude(request: ApiRequest | null, sent: Unfinished): Promise<WriteResult> {
+    const operation = this.#operation;
+    if (sent.kind === 'lost') return this.#doneIfShown(await this.#read(SHORT_LOOKS_MS)) ?? unfinished(operation, sent);
+    if (sent.kind !== 'refused') return unfinished(operation, sent);
+    const { failure } = sent;
+    const explained = await kindOf(operation.declaration).onRefused?.({
+      operation,
+      request,
+      failure,
+      reads: () => freshReads(this.#writing),
+      sleep: (ms) => sleep(this.#writing, ms),
+    });
+    if (explained) return explained;
+    const mayBeGone = operation.change === 'delete' && (failure.status === 404 || failure.status === 403);
+    if (mayBeGone && isAsDesired(operation, await this.#read())) return noop({ id: operation.observation?.id ?? null });
+    if (isCollision(failure) && operation.change !== 'create') return stale(operation, failure);
+    return failed(operation, failure.diagnostic);
+  }
+
+  /** Takes the resource from the last answer, or reads it if the answer has none. */
+  async #confirm(): Promise<WriteResult> {
+    const operation = this.#operation;
+    const answer = this.#answer ?? {};
+    const name = textAt(answer, 'name');
+    if (name === '') {
+      const why = diagnostic('OUTCOME_UNKNOWN', 'The API said that it is done, but a read does not show it yet.');
+      return this.#doneIfShown(await this.#read(LOOKS_MS)) ?? uncertain(operation, why);
+    }
+    const { answerProblem, answerWarnings } = kindOf(operation.declaration);
+    const problem = answerProblem?.(operation, answer);
+    if (problem) return failed(operation, diagnostic('INVALID_RESPONSE', problem));
+    const id = /^(folders|projects)\/\d+$/.test(name) ? name : (operation.observation?.id ?? null);
+    // An operation's response adds `@type` to the resource.
+    return { kind: 'done', id, resource: omit(answer, ['@type']), warnings: answerWarnings?.(operation, answer) ?? [] };
+  }
+
+  /** Reads the resource after each delay, until it is as desired. */
+  async #read(delays: readonly number[] = [0]): Promise<Observation> {
+    const { declaration, desired, observation, poll } = this.#operation;
+    const resourceId = observation?.id ?? null;
+    const target = { declaration, desired, resourceId, pending: new Set<string>(), forDelete: false };
+    let seen: Observation = { kind: 'absent' };
+    for (const delay of looksWithin(delays, poll)) {
+      await sleep(this.#writing, delay);
+      seen = await kindOf(declaration).observe(target, freshReads(this.#writing));
+      if (isAsDesired(this.#operation, seen)) break;
+    }
+    return seen;
+  }
+
+  #doneIfShown(seen: Observation): WriteResult | null {
+    if (!isAsDesired(this.#operation, seen)) return null;
+    if (seen.kind !== 'present') return done({ id: this.#operation.observation?.id ?? null });
+    return { kind: 'done', id: seen.id, resource: seen.resource, warnings: seen.warnings };
+  }
 }
 
 function isAsDesired({ change, desired, declaration }: WriteOperation, seen: Observation): boolean {
@@ -254,24 +208,28 @@ function isAsDesired({ change, desired, declaration }: WriteOperation, seen: Obs
   return isThere && Object.keys(diffFields(desired, seen.actual, declaration.fields)).length === 0;
 }
 
-function doneAsRead(operation: WriteOperation, seen: Observation): WriteResult {
-  const resource: Json = seen.kind === 'present' ? seen.resource : null;
-  const id = seen.kind === 'present' ? seen.id : (operation.observation?.id ?? null);
-  return { kind: 'done', id, resource, warnings: seen.kind === 'present' ? seen.warnings : [] };
+function changedSincePlan({ change, desired, declaration, observation }: WriteOperation, seen: Observation): boolean {
+  if (observation === null) return seen.kind === 'present';
+  if (seen.kind !== 'present' || observation.id !== seen.id || observation.state !== seen.state) return true;
+  if (change === 'delete') return observation.etag !== seen.etag || !jsonEquals(observation.actual, seen.actual);
+  // The remaining diff must be part of the confirmed one, with the same old values.
+  const confirmed = diffFields(desired, observation.actual, declaration.fields);
+  const left = Object.entries(diffFields(desired, seen.actual, declaration.fields));
+  return left.some(([key, { actual }]) => confirmed[key] === undefined || !jsonEquals(confirmed[key].actual, actual));
 }
 
-/** Takes the resource from the answer, or reads it if the answer has none. */
-async function done(operation: WriteOperation, body: JsonObject | null, writing: Writing): Promise<WriteResult> {
-  const { answerProblem, answerWarnings } = kindOf(operation.declaration);
-  if (body !== null && textAt(body, 'name') !== '') {
-    const problem = answerProblem?.(operation, body) ?? null;
-    if (problem !== null) return failed(operation, diagnostic('INVALID_RESPONSE', problem));
-    const id = /^(folders|projects)\/\d+$/.test(textAt(body, 'name'))
-      ? textAt(body, 'name')
-      : (operation.observation?.id ?? null);
-    return { kind: 'done', id, resource: bare(body), warnings: answerWarnings?.(operation, body) ?? [] };
-  }
-  const seen = await look(operation, writing, LOOKS_MS.length);
-  const why = diagnostic('OUTCOME_UNKNOWN', 'The API said that it is done, but a read does not show it yet.');
-  return isAsDesired(operation, seen) ? doneAsRead(operation, seen) : uncertain(operation, why);
+function stale({ declaration }: WriteOperation, failure: ApiFailure): WriteResult {
+  const detail = `The resource was changed by someone else since it was read: ${failure.diagnostic.detail}`;
+  const why = diagnostic('STALE', detail, { hint: 'Plan again and review what changed.' });
+  return { kind: 'stale', why: about(declaration, why) };
+}
+
+/** The fields after the partial write, or null if unknown. A field that someone else changed keeps its old value. */
+function reachedFields({ desired, declaration, observation }: WriteOperation, seen: Observation): JsonObject | null {
+  if (seen.kind !== 'present' || observation === null || seen.id !== observation.id) return null;
+  const then = managedFields(desired, observation.actual, declaration.fields);
+  const left = diffFields(desired, seen.actual, declaration.fields);
+  return Object.fromEntries(
+    Object.entries(desired).map(([field, wanted]) => [field, field in left ? (then[field] ?? null) : display(wanted)]),
+  );
 }

@@ -1,181 +1,92 @@
-import { type Diagnostic, diagnostic } from '../../../core/diagnostics.ts';
-import { isJsonObject, type Json, type JsonObject } from '../../../core/value.ts';
-import { about } from '../../kit/linking.ts';
-import type { WriteOperation, WriteResult } from '../../lifecycle-provider.ts';
+import type { WriteOperation } from '../../lifecycle-provider.ts';
 import { openReads } from '../cached-reads.ts';
 import type { ApiRequest, Writing } from '../define-resource.ts';
+import { LOOKS_MS } from '../observing.ts';
 import { isPolicyWrite } from '../policy-requests.ts';
 import type { Reads } from '../reads.ts';
-import type { ApiCall, ApiFailure, ApiResult, Repeatability } from '../transport/client.ts';
-import {
-  awaitOperation,
-  type OperationReader,
-  type OperationResult,
-  resumeOperation,
-} from '../transport/operations.ts';
+import type { ApiCall, Repeatability } from '../transport/client.ts';
+import { awaitOperation, type Polling, resumeOperation, type Sent } from '../transport/operations.ts';
+import { backoff } from '../transport/retry.ts';
 
-/** What became of one request and the operation it started. */
-export type Sent =
-  /** `body` is null if the operation finished without a response. */
-  | { readonly kind: 'ok'; readonly body: JsonObject | null }
-  | { readonly kind: 'refused'; readonly failure: ApiFailure }
-  /**
-   * Only a read can tell whether it took effect. `accepted`: the API started an operation, whose outcome is unknown.
-   */
-  | { readonly kind: 'lost'; readonly accepted: boolean; readonly why: Diagnostic }
-  | { readonly kind: 'unsent'; readonly why: Diagnostic }
-  | { readonly kind: 'pending'; readonly operation: string; readonly why: Diagnostic };
+/** The steps that share a request. */
+export type Batch = readonly WriteOperation[];
 
-/** Reads with an empty cache. */
-export function freshReads(writing: Writing, operations: readonly WriteOperation[]): Reads {
-  const fresh = operations.some((operation) => operation.freshDependencies);
-  return openReads(writing.client, { signal: writing.hooks.signal, ...(fresh ? { fresh } : {}) });
-}
+/** Waits for this run's changes to propagate: two minutes in all. */
+export const PROPAGATION_MS: readonly number[] = [5_000, 10_000, 20_000, 30_000, 30_000, 25_000];
+/** Waits before the reads that look for the effect of an update or of a lost write. */
+export const SHORT_LOOKS_MS = LOOKS_MS.slice(0, 3);
+const ANNOUNCED_WAIT_MS = 3_000;
 
-/** Sends one request for one or more steps, and polls its operation within the steps' limits. */
-export async function send(
-  writing: Writing,
-  operations: readonly WriteOperation[],
-  request: ApiRequest,
-  overrides: Pick<ApiCall, 'fresh'> & { readonly repeatability?: Repeatability } = {},
-  read?: OperationReader,
-): Promise<Sent> {
-  const answer = await writing.client.call({ ...callOf(writing, operations, request), ...overrides });
-  if (answer.kind !== 'ok') return notSent(answer);
-  const linked = /^projects\/(.+)\/billingInfo$/.exec(request.path)?.[1];
+type SendOptions = Partial<Pick<ApiCall, 'fresh' | 'repeatability'>> & Pick<Polling, 'read'>;
+
+/** Sends one request, and polls its operation within the steps' limits. */
+export async function send(writing: Writing, batch: Batch, request: ApiRequest, how: SendOptions = {}): Promise<Sent> {
+  const { client, hooks, quotaProject } = writing;
+  const { service, path, polledAt = service } = request;
+  const fresh = batch.some((operation) => operation.freshDependencies);
+  const budgets = batch.flatMap(({ timeoutMs }) => timeoutMs ?? []);
+  const answer = await client.call({
+    repeatability: how.repeatability ?? repeatabilityOf(request),
+    fresh: how.fresh ?? fresh,
+    omitQuotaProject: fresh && quotaProject !== null && new RegExp(`^projects/${quotaProject}([/:]|$)`).test(path),
+    budgetMs: budgets.length === 0 ? undefined : Math.min(...budgets),
+    signal: hooks.signal,
+    ...request,
+  });
+  if (answer.kind === 'refused') return answer;
+  if (answer.kind === 'lost') return { kind: 'lost', accepted: false, why: answer.diagnostic };
+  if (answer.kind === 'unsent') return { kind: 'unsent', why: answer.diagnostic };
+  const linked = /^projects\/(.+)\/billingInfo$/.exec(path)?.[1];
   if (linked !== undefined && answer.body['billingEnabled'] === true) writing.linkedProjects.add(linked);
-  if (request.service === 'billing' || isPolicyWrite(request.path)) return { kind: 'ok', body: answer.body };
-  return settled(
-    await awaitOperation(writing.client, request.polledAt ?? request.service, answer.body, pollOf(operations), {
-      ...hooksOf(writing, operations),
-      read,
-    }),
-  );
+  if (service === 'billing' || isPolicyWrite(path)) return answer;
+  return awaitOperation(answer.body, pollingOf(writing, batch, polledAt, how.read));
 }
 
 /** Goes on waiting for an operation of an earlier run. */
-export async function resume(
-  writing: Writing,
-  operations: readonly WriteOperation[],
-  service: ApiRequest['service'],
-  name: string,
-  read?: OperationReader,
-): Promise<Sent> {
-  return settled(
-    await resumeOperation(writing.client, service, name, pollOf(operations), { ...hooksOf(writing, operations), read }),
-  );
-}
-
-function callOf(
-  writing: Writing,
-  operations: readonly WriteOperation[],
-  { service, method, path, query, body }: ApiRequest,
-): ApiCall {
-  const fresh = operations.some((operation) => operation.freshDependencies);
-  const budgets = operations.flatMap(({ timeoutMs }) => (timeoutMs === null ? [] : [timeoutMs]));
-  const ownProject =
-    fresh && writing.quotaProject !== null && new RegExp(`^projects/${writing.quotaProject}([/:]|$)`).test(path);
-  return {
-    service,
-    method,
-    path,
-    repeatability: repeatabilityOf(method, path),
-    signal: writing.hooks.signal,
-    ...(query === undefined ? {} : { query }),
-    ...(body === undefined ? {} : { body }),
-    ...(fresh ? { fresh } : {}),
-    ...(ownProject ? { omitQuotaProject: true } : {}),
-    ...(budgets.length === 0 ? {} : { budgetMs: Math.min(...budgets) }),
-  };
+export function resume(writing: Writing, batch: Batch, service: string, name: string, read?: Polling['read']) {
+  return resumeOperation(name, pollingOf(writing, batch, service, read));
 }
 
 /** Creates, moves and policy writes are never resent blindly. */
-export function repeatabilityOf(method: ApiCall['method'], path: string): Repeatability {
+export function repeatabilityOf({ method, path }: ApiRequest): Repeatability {
   const isOnce = method === 'POST' && (path === 'folders' || path === 'projects' || path.endsWith(':move'));
   if (isOnce || isPolicyWrite(path)) return 'once';
   return path.includes('/services') ? 'idempotent' : 'decided';
 }
 
-function notSent(answer: Exclude<ApiResult, { kind: 'ok' }>): Sent {
-  if (answer.kind === 'refused') return answer;
-  return answer.kind === 'lost'
-    ? { kind: 'lost', accepted: false, why: answer.diagnostic }
-    : { kind: 'unsent', why: answer.diagnostic };
-}
-
-function settled(result: OperationResult): Sent {
-  switch (result.kind) {
-    case 'done':
-      return { kind: 'ok', body: result.response };
-    case 'failed':
-      return { kind: 'refused', failure: result.failure };
-    case 'pending':
-      return { kind: 'pending', operation: result.name, why: result.why };
-    case 'unknown':
-      return { kind: 'lost', accepted: true, why: result.why };
-  }
-}
-
-/** The longest polling limits among the steps, each capped by its own timeout. */
-function pollOf(operations: readonly WriteOperation[]) {
-  const bounds = operations.map(({ poll, timeoutMs }) =>
-    timeoutMs === null ? poll : { ...poll, maxWaitSecs: Math.min(poll.maxWaitSecs, timeoutMs / 1000) },
-  );
-  return {
-    maxAttempts: Math.max(...bounds.map((poll) => poll.maxAttempts)),
-    intervalMs: Math.min(...bounds.map((poll) => poll.intervalMs)),
-    maxWaitSecs: Math.max(...bounds.map((poll) => poll.maxWaitSecs)),
+/** Takes the longest polling limits among the steps, each capped by its own timeout. */
+function pollingOf({ client, timing, hooks }: Writing, batch: Batch, service: string, read: Polling['read']): Polling {
+  const waits = batch.map(({ poll, timeoutMs }) => Math.min(poll.maxWaitSecs, (timeoutMs ?? Infinity) / 1000));
+  const poll = {
+    maxAttempts: Math.max(...batch.map((operation) => operation.poll.maxAttempts)),
+    intervalMs: Math.min(...batch.map((operation) => operation.poll.intervalMs)),
+    maxWaitSecs: Math.max(...waits),
   };
-}
-
-function hooksOf(writing: Writing, operations: readonly WriteOperation[]) {
-  return {
-    signal: writing.hooks.signal,
-    timing: writing.timing,
-    onOperation: (name: string, attempt: number) => {
-      for (const { declaration } of operations) writing.hooks.onOperation(declaration.address, name, attempt);
-    },
+  const onOperation = (name: string, attempt: number) => {
+    for (const { declaration } of batch) hooks.onOperation(declaration.address, name, attempt);
   };
+  return { client, service, poll, timing, signal: hooks.signal, onOperation, read };
 }
 
-export function failed(operation: WriteOperation, why: Diagnostic): WriteResult {
-  return { kind: 'failed', why: about(operation.declaration, why) };
+/** Reads with an empty cache. They wait for access if this run has changed a dependency of the batch. */
+export function freshReads({ client, hooks }: Writing, batch: Batch = []): Reads {
+  return openReads(client, { signal: hooks.signal, fresh: batch.some((operation) => operation.freshDependencies) });
 }
 
-export function uncertain(operation: WriteOperation, why: Diagnostic): WriteResult {
-  const unknown = why.code === 'OUTCOME_UNKNOWN' ? why : diagnostic('OUTCOME_UNKNOWN', why.detail, { hint: why.hint });
-  return { kind: 'uncertain', why: about(operation.declaration, unknown) };
+export function sleep({ timing, hooks }: Writing, ms: number): Promise<void> {
+  return timing.sleep(ms, hooks.signal);
 }
 
-export function pending(operation: WriteOperation, name: string, why: Diagnostic): WriteResult {
-  return { kind: 'pending', operation: name, why: about(operation.declaration, why) };
+export function backOff(writing: Writing, attempt: number): Promise<void> {
+  return sleep(writing, backoff(attempt, writing.timing.random));
 }
-
-/** Removes the `@type` that an operation's response adds to a resource. */
-export function bare(resource: Json): Json {
-  if (!isJsonObject(resource)) return resource;
-  const { '@type': _type, ...rest } = resource;
-  return rest;
-}
-
-/** Waits for this run's changes to propagate: two minutes in all. */
-export const PROPAGATION_MS: readonly number[] = [5_000, 10_000, 20_000, 30_000, 30_000, 25_000];
-
-const ANNOUNCED_WAIT_MS = 3_000;
 
 /** Waits before a refused write is sent again. A long wait gets a progress line, so that the run does not seem to hang. */
-export function waitToResend(
-  { hooks, timing }: Writing,
-  refused: readonly WriteOperation[],
-  ms: number,
-): Promise<void> {
-  const [first, ...others] = refused;
+export function waitToResend(writing: Writing, [first, ...others]: Batch, ms: number): Promise<void> {
   if (first !== undefined && ms >= ANNOUNCED_WAIT_MS) {
     const steps = others.length === 0 ? 'this step' : `this step and ${others.length} more`;
-    hooks.onProgress?.(
-      first.declaration.address,
-      `Google refused ${steps}; a recent change may need time. Trying again in ${Math.round(ms / 1000)} s`,
-    );
+    const message = `Google refused ${steps}; a recent change may need time. Trying again in ${Math.round(ms / 1000)} s`;
+    writing.hooks.onProgress?.(first.declaration.address, message);
   }
-  return timing.sleep(ms, hooks.signal);
+  return sleep(writing, ms);
 }

@@ -4,7 +4,7 @@ import { GENERIC_KINDS } from '../../../../src/providers/google/actions.ts';
 import type { Collection } from '../../../../src/providers/google/generic/collections.ts';
 import { Field } from '../../../../src/providers/google/generic/field.ts';
 import type { ApiCall, ApiResult, GoogleClient } from '../../../../src/providers/google/transport/client.ts';
-import { bareFailure } from '../../../../src/providers/google/transport/failures.ts';
+import { failureOf } from '../../../../src/providers/google/transport/failures.ts';
 import type { Exchange, Sample } from '../../../support/recorded.ts';
 
 const CONTAINERS = /^(projects|folders|organizations|billingAccounts|locations|regions|zones)$/;
@@ -84,10 +84,10 @@ export class Recording implements GoogleClient {
     const path = decodeURIComponent(call.path);
     const body = call.method === 'GET' ? this.#read(call, path) : this.#write(call, path);
     if (body !== null) return { kind: 'ok', body };
-    const context = { service: call.service, call, quotaProject: null, scrub: (text: string) => text };
+    const context = { service: call.service, call, quotaProject: null, secrets: [] };
     return {
       kind: 'refused',
-      failure: bareFailure(call.method === 'GET' ? 404 : 501, `${call.method} ${path}`, context),
+      failure: failureOf(call.method === 'GET' ? 404 : 501, { message: `${call.method} ${path}` }, context),
     };
   }
 

@@ -1,17 +1,18 @@
 import { describe, expect, it } from 'vitest';
+import { REDACTED } from '../../../../src/core/redaction.ts';
 import { commandLine, grantCommand, safeId } from '../../../../src/providers/google/gcloud-command.ts';
 import type { ApiCall, ApiFailure } from '../../../../src/providers/google/transport/client.ts';
-import { missingMember, unsupportedRole } from '../../../../src/providers/google/transport/failure-access.ts';
+import { missingMember, unsupportedRole } from '../../../../src/providers/google/transport/failure-details.ts';
 import {
-  bareFailure,
   decodeFailure,
+  failureOf,
   failureOfOperationError,
 } from '../../../../src/providers/google/transport/failures.ts';
 import { vendorText } from '../../../../src/providers/google/transport/vendor-text.ts';
 import type { ErrorDetail } from './loopback.ts';
 import { CREATE, ENABLE, errorBody, errorInfo, precondition, READ } from './loopback.ts';
 
-const scrub = (text: string) => text;
+const secrets: string[] = [];
 
 function decode(
   call: ApiCall,
@@ -20,10 +21,10 @@ function decode(
   message: string,
   ...details: readonly ErrorDetail[]
 ): ApiFailure {
-  const context = { service: call.service, call, quotaProject: null, scrub };
+  const context = { service: call.service, call, quotaProject: null, secrets };
   const decoded = decodeFailure(code, errorBody(code, status, message, ...details), context);
   if (decoded === null) throw new Error('not decoded');
-  return decoded.failure;
+  return decoded;
 }
 
 const FAILED = 'Precondition check failed.';
@@ -556,7 +557,7 @@ const CASES: readonly Case[] = [
   },
   {
     what: '409 without a status',
-    failure: bareFailure(409, 'x', { service: 'crm', call: null, quotaProject: null, scrub }),
+    failure: failureOf(409, { message: 'x' }, { service: 'crm', call: null, quotaProject: null, secrets }),
     code: 'CONFLICT',
     says: ['under way'],
     retryable: true,
@@ -682,7 +683,7 @@ describe('failures, decoded', () => {
   it.each([[null], ['text'], [[]], [{}], [{ error: 'invalid_token' }], [{ error: {} }]])(
     "does not take %j for an API's refusal",
     (body) => {
-      expect(decodeFailure(404, body, { service: 'crm', call: READ, quotaProject: null, scrub })).toBeNull();
+      expect(decodeFailure(404, body, { service: 'crm', call: READ, quotaProject: null, secrets })).toBeNull();
     },
   );
 
@@ -695,8 +696,8 @@ describe('failures, decoded', () => {
         details: ['x', { '@type': 5, violations: 'no', metadata: [] }, null],
       },
     };
-    const decoded = decodeFailure(403, body, { service: 'crm', call: READ, quotaProject: null, scrub });
-    expect(decoded?.failure).toMatchObject({
+    const decoded = decodeFailure(403, body, { service: 'crm', call: READ, quotaProject: null, secrets });
+    expect(decoded).toMatchObject({
       status: 403,
       canonical: null,
       reason: null,
@@ -705,7 +706,7 @@ describe('failures, decoded', () => {
     });
   });
 
-  it('names the member and the role for who must drop the culprit', () => {
+  it('names the member and the role that Google blames', () => {
     expect(missingMember({ message: 'User a@b.c does not exist.' })).toBe('a@b.c');
     expect(missingMember({ message: 'x' })).toBeNull();
     expect(unsupportedRole({ message: 'Role roles/x is not supported for this resource.' })).toBe('roles/x');
@@ -723,14 +724,13 @@ it("does not call a resource's own project the quota project", () => {
 
 describe('vendor texts', () => {
   it('are one line, bounded, and free of control and direction characters', () => {
-    expect(vendorText('a\u0000b\n\tc\u202ed\u001b[31m', scrub)).toBe('ab cd[31m');
-    expect(vendorText('x'.repeat(3000), scrub)).toHaveLength(1000);
-    expect(vendorText('m\nHelp Token: Ab_c-1\nmore', scrub)).toBe('m more');
+    expect(vendorText('a\u0000b\n\tc\u202ed\u001b[31m', secrets)).toBe('ab cd[31m');
+    expect(vendorText('x'.repeat(3000), secrets)).toHaveLength(1000);
+    expect(vendorText('m\nHelp Token: Ab_c-1\nmore', secrets)).toBe('m more');
   });
 
   it('hide a secret that control characters had split', () => {
-    const hide = (text: string) => text.replaceAll('secret', '***');
-    expect(vendorText('sec\u200bret', hide)).toBe('***');
+    expect(vendorText('sec\u200bret', ['secret'])).toBe(REDACTED);
   });
 });
 

@@ -6,11 +6,7 @@ it.each([
   ['is cut short', '-----BEGIN PRIVATE KEY-----\nMIIEvQ==\n-----END PRIVATE KEY-----\n'],
 ])('a private key that %s is not worth another try', async (_, key) => {
   const source = googleSource({
-    file: {
-      type: 'service_account',
-      quotaProject: null,
-      json: { type: 'service_account', client_email: 'a@b.iam.gserviceaccount.com', private_key: key },
-    },
+    file: { type: 'service_account', client_email: 'a@b.iam.gserviceaccount.com', private_key: key },
     description: 'service account key',
     scopes: ['https://www.googleapis.com/auth/cloud-platform'],
     impersonate: [],

@@ -21,14 +21,14 @@ async function run(
   const polls: [string, number][] = [];
   const client = clientFor(server, { timing });
   const hooks = { timing, onOperation: (name: string, attempt: number) => polls.push([name, attempt]) };
-  const result = await awaitOperation(client, service, operation, poll, hooks);
+  const result = await awaitOperation(operation, { client, service, poll, ...hooks });
   return { result, slept: timing.slept, urls: server.seen.map((request) => request.url), polls };
 }
 
 describe('an operation that is over at once', () => {
   it('has no name at all (folders.delete)', async () => {
     const { result, urls } = await run({ done: true, response: { name: 'folders/1', state: 'DELETE_REQUESTED' } });
-    expect(result).toEqual({ kind: 'done', response: { name: 'folders/1', state: 'DELETE_REQUESTED' } });
+    expect(result).toEqual({ kind: 'ok', body: { name: 'folders/1', state: 'DELETE_REQUESTED' } });
     expect(urls).toEqual([]);
   });
 
@@ -37,29 +37,29 @@ describe('an operation that is over at once', () => {
     { name: 'operations/noop.DONE_OPERATION', response: { service: { state: 'ENABLED' } } },
   ])('had nothing to change: %j', async (operation) => {
     const { result, urls } = await run(operation, [], POLL, 'serviceusage');
-    expect(result).toEqual({ kind: 'done', response: { service: { state: 'ENABLED' } } });
+    expect(result).toEqual({ kind: 'ok', body: { service: { state: 'ENABLED' } } });
     expect(urls).toEqual([]);
   });
 
   it('has a name and is done', async () => {
     expect((await run({ name: NAME, done: true, response: { a: 1 } })).result).toEqual({
-      kind: 'done',
-      response: { a: 1 },
+      kind: 'ok',
+      body: { a: 1 },
     });
   });
 
   it('is done without a response', async () => {
-    expect((await run({ name: NAME, done: true })).result).toEqual({ kind: 'done', response: null });
+    expect((await run({ name: NAME, done: true })).result).toEqual({ kind: 'ok', body: null });
   });
 
   it('is the resource itself', async () => {
     const project = { name: 'projects/1', projectId: 'p1', state: 'ACTIVE' };
-    expect((await run(project)).result).toEqual({ kind: 'done', response: project });
-    expect((await run({ billingEnabled: true })).result).toEqual({ kind: 'done', response: { billingEnabled: true } });
+    expect((await run(project)).result).toEqual({ kind: 'ok', body: project });
+    expect((await run({ billingEnabled: true })).result).toEqual({ kind: 'ok', body: { billingEnabled: true } });
   });
 
   it('is an empty body', async () => {
-    expect((await run({})).result).toEqual({ kind: 'done', response: null });
+    expect((await run({})).result).toEqual({ kind: 'ok', body: null });
   });
 
   it.each([
@@ -69,7 +69,7 @@ describe('an operation that is over at once', () => {
   ])('failed: the error wins over all else: %j', async (operation) => {
     const { result, urls } = await run(operation);
     expect(result).toMatchObject({
-      kind: 'failed',
+      kind: 'refused',
       failure: { status: 400, canonical: 'FAILED_PRECONDITION', diagnostic: { code: 'FOLDER_NAME_TAKEN' } },
     });
     expect(urls).toEqual([]);
@@ -82,7 +82,7 @@ describe('an operation that is over at once', () => {
     { name: 5, done: false },
   ])('is not one that can be waited for: %j', async (operation) => {
     const { result, urls } = await run(operation);
-    expect(result).toMatchObject({ kind: 'unknown', name: null, why: { code: 'INVALID_RESPONSE' } });
+    expect(result).toMatchObject({ kind: 'lost', accepted: true, why: { code: 'INVALID_RESPONSE' } });
     expect(urls).toEqual([]);
   });
 });
@@ -98,7 +98,7 @@ describe('polling', () => {
       PENDING,
       DONE,
     ]);
-    expect(result).toEqual({ kind: 'done', response: { '@type': 'x.Project', name: 'projects/1' } });
+    expect(result).toEqual({ kind: 'ok', body: { '@type': 'x.Project', name: 'projects/1' } });
     expect(slept).toEqual([500, 750, 1125, 1688, 2000, 2000, 2000]);
     expect(new Set(urls)).toEqual(new Set([`/v3/${NAME}`]));
     expect(polls.slice(0, 3)).toEqual([
@@ -125,7 +125,7 @@ describe('polling', () => {
       PENDING,
       json(200, { name: NAME, error: { code: 8, message: 'quota' } }),
     ]);
-    expect(result).toMatchObject({ kind: 'failed', failure: { status: 429, diagnostic: { code: 'PROJECT_QUOTA' } } });
+    expect(result).toMatchObject({ kind: 'refused', failure: { status: 429, diagnostic: { code: 'PROJECT_QUOTA' } } });
   });
 
   it.each([
@@ -137,36 +137,44 @@ describe('polling', () => {
     ['an HTML 200', raw(200, '<html></html>')],
     ['a reset', reset],
     ['an empty object', json(200, {})],
-  ])('E3: outlasts %s', async (_what, act) => {
+  ])('outlasts %s', async (_what, act) => {
     const { result } = await run({ name: NAME }, [act, act, act, DONE]);
-    expect(result.kind).toBe('done');
+    expect(result.kind).toBe('ok');
   });
 
-  it.each([500, 503, 404])('E3: ends with its bound under a lasting %i', async (status) => {
+  it.each([500, 503, 404])('ends with its bound under a lasting %i', async (status) => {
     const { result } = await run({ name: NAME }, [refuse(status, 'X', 'x')]);
-    expect(result).toMatchObject({ kind: 'pending', name: NAME });
+    expect(result).toMatchObject({ kind: 'pending', operation: NAME });
   });
 
-  it('stops asking where it may not ask', async () => {
+  it('stops when polling is forbidden', async () => {
     const { result, urls } = await run({ name: NAME }, [
       refuse(403, 'PERMISSION_DENIED', 'The caller does not have permission'),
     ]);
-    expect(result).toMatchObject({ kind: 'unknown', name: NAME, why: { code: 'PERMISSION_DENIED' } });
+    expect(result).toMatchObject({ kind: 'lost', accepted: true, why: { code: 'PERMISSION_DENIED' } });
     expect(urls).toHaveLength(1);
   });
 
   it('is left pending without a token', async () => {
     const { result } = await run({ name: NAME }, [refuse(401, 'UNAUTHENTICATED', 'x')]);
-    expect(result).toMatchObject({ kind: 'pending', name: NAME, why: { code: 'OPERATION_PENDING', operation: NAME } });
+    expect(result).toMatchObject({
+      kind: 'pending',
+      operation: NAME,
+      why: { code: 'OPERATION_PENDING', operation: NAME },
+    });
   });
 
-  it('E2: is pending after so many attempts, with its name', async () => {
+  it('is pending after so many attempts, with its name', async () => {
     const { result, urls } = await run({ name: NAME }, [PENDING], { ...POLL, maxAttempts: 4 });
-    expect(result).toMatchObject({ kind: 'pending', name: NAME, why: { code: 'OPERATION_PENDING', operation: NAME } });
+    expect(result).toMatchObject({
+      kind: 'pending',
+      operation: NAME,
+      why: { code: 'OPERATION_PENDING', operation: NAME },
+    });
     expect(urls).toHaveLength(4);
   });
 
-  it('E2: is pending after so many seconds', async () => {
+  it('is pending after so many seconds', async () => {
     const { result, slept } = await run({ name: NAME }, [PENDING], { ...POLL, maxWaitSecs: 5 });
     expect(result.kind).toBe('pending');
     expect(Math.round(slept.reduce((sum, ms) => sum + ms, 0) / 10)).toBe(500);
@@ -176,32 +184,35 @@ describe('polling', () => {
     const server = await serve(PENDING);
     const controller = new AbortController();
     const timing = { ...fakeTiming(), sleep: async () => controller.abort() };
-    const result = await awaitOperation(clientFor(server), 'crm', { name: NAME }, POLL, {
-      timing,
-      signal: controller.signal,
-    });
-    expect(result).toMatchObject({ kind: 'pending', name: NAME });
+    const result = await awaitOperation(
+      { name: NAME },
+      { client: clientFor(server), service: 'crm', poll: POLL, timing, signal: controller.signal },
+    );
+    expect(result).toMatchObject({ kind: 'pending', operation: NAME });
     expect(server.seen).toHaveLength(0);
   });
 
   it.each([
     ['an interrupt', new DOMException('x', 'AbortError'), 'Interrupted while waiting'],
     ['the end of its time', new DOMException('x', 'TimeoutError'), 'The time given by --timeout was over'],
-  ])('says of %s what it was', async (_, reason, said) => {
+  ])('names %s as the cause', async (_, reason, said) => {
     const signal = AbortSignal.abort(reason);
     const client = clientFor(await serve(PENDING));
-    const result = await awaitOperation(client, 'crm', { name: NAME }, POLL, { timing: fakeTiming(), signal });
+    const result = await awaitOperation(
+      { name: NAME },
+      { client, service: 'crm', poll: POLL, timing: fakeTiming(), signal },
+    );
     expect(JSON.stringify(result)).toContain(said);
   });
 
   it('is pending when interrupted while asking', async () => {
     const controller = new AbortController();
     const server = await serve(interrupt(controller));
-    const result = await awaitOperation(clientFor(server), 'crm', { name: NAME }, POLL, {
-      timing: fakeTiming(),
-      signal: controller.signal,
-    });
-    expect(result).toMatchObject({ kind: 'pending', name: NAME });
+    const result = await awaitOperation(
+      { name: NAME },
+      { client: clientFor(server), service: 'crm', poll: POLL, timing: fakeTiming(), signal: controller.signal },
+    );
+    expect(result).toMatchObject({ kind: 'pending', operation: NAME });
   });
 });
 
@@ -209,27 +220,27 @@ describe('an operation of an earlier run', () => {
   async function resume(name: string, ...script: readonly HttpResponseResolver[]) {
     const server = await serve(...script);
     const timing = fakeTiming();
-    return resumeOperation(clientFor(server, { timing }), 'crm', name, POLL, { timing });
+    return resumeOperation(name, { client: clientFor(server, { timing }), service: 'crm', poll: POLL, timing });
   }
 
   it('is picked up', async () => {
-    expect(await resume(NAME, PENDING, DONE)).toMatchObject({ kind: 'done' });
+    expect(await resume(NAME, PENDING, DONE)).toMatchObject({ kind: 'ok' });
   });
 
   it('may be gone: then only the resource tells', async () => {
     expect(await resume(NAME, refuse(404, 'NOT_FOUND', 'x'))).toMatchObject({
-      kind: 'unknown',
-      name: NAME,
+      kind: 'lost',
+      accepted: true,
       why: { code: 'OUTCOME_UNKNOWN' },
     });
   });
 
   it('may be missing for a moment', async () => {
-    expect(await resume(NAME, refuse(404, 'NOT_FOUND', 'x'), PENDING, DONE)).toMatchObject({ kind: 'done' });
+    expect(await resume(NAME, refuse(404, 'NOT_FOUND', 'x'), PENDING, DONE)).toMatchObject({ kind: 'ok' });
   });
 
-  it('is not asked for under a name that is none', async () => {
-    expect(await resume('projects/p1', DONE)).toMatchObject({ kind: 'unknown', name: null });
-    expect(await resume('operations/noop.DONE_OPERATION', DONE)).toEqual({ kind: 'done', response: null });
+  it('is not polled without a valid name', async () => {
+    expect(await resume('projects/p1', DONE)).toMatchObject({ kind: 'lost', accepted: true });
+    expect(await resume('operations/noop.DONE_OPERATION', DONE)).toEqual({ kind: 'ok', body: null });
   });
 });

@@ -3,7 +3,6 @@ import { proxyFor, readProxy } from '../../../../src/providers/google/transport/
 
 function routeOf(url: string, NO_PROXY: string): string {
   const proxy = readProxy({ https_proxy: 'proxy.test:3128', NO_PROXY });
-  if (proxy !== null && 'code' in proxy) throw new Error(proxy.detail);
   return proxyFor(new URL(url), proxy)?.origin ?? 'direct';
 }
 
@@ -23,7 +22,7 @@ it('plain http never goes through a proxy', () => {
 });
 
 it('names a variable that is no proxy URL, without its value', () => {
-  expect(readProxy({ HTTPS_PROXY: 'socks5://me:secret@proxy.test' })).toMatchObject({
-    detail: 'HTTPS_PROXY is not an http:// or https:// URL.',
-  });
+  expect(() => readProxy({ HTTPS_PROXY: 'socks5://me:secret@proxy.test' })).toThrow(
+    /^USAGE: HTTPS_PROXY is not an http:\/\/ or https:\/\/ URL\.$/,
+  );
 });

@@ -1,0 +1,130 @@
+import { grantCommand } from '../gcloud-command.ts';
+import type { ApiCall, ApiFailure, GoogleService } from './client.ts';
+
+// Google names a project, a service or a permission in a refusal's metadata, in a violation or only in its message.
+
+export interface FailureSource {
+  readonly service: GoogleService;
+  /** Null for an operation's error. */
+  readonly call: Pick<ApiCall, 'method' | 'path'> | null;
+  /** The x-goog-user-project that was sent. */
+  readonly quotaProject: string | null;
+}
+
+/** A parsed refusal, with the call that got it. All texts are safe to print. */
+export interface Details extends Omit<ApiFailure, 'diagnostic'>, FailureSource {
+  /** BadRequest.fieldViolations, each as `field: description`. */
+  readonly fields: readonly string[];
+  readonly hasQuotaFailure: boolean;
+}
+
+const MEMBER_TEXT = /^(?:Service account|User|Group|Domain|Principal) (\S+) does not exist/i;
+const ROLE_TEXT =
+  /^Role \(?(\S+?)\)? (?:is not supported for this resource|does not exist in the resource's hierarchy)/i;
+
+/** The address of the member that Google says does not exist, or null. */
+export function missingMember(failure: { readonly message: string }): string | null {
+  return MEMBER_TEXT.exec(failure.message)?.[1] ?? null;
+}
+
+/** The role that Google says can't be granted, or null. */
+export function unsupportedRole(failure: { readonly message: string }): string | null {
+  return ROLE_TEXT.exec(failure.message)?.[1] ?? null;
+}
+
+/** Whether another change of the same service is in progress. Google gives no reason for it, only this text. */
+export function isActivationBusy({ message }: Pick<Details, 'message'>): boolean {
+  return /another activation or deactivation is in progress/i.test(message);
+}
+
+export function isZeroQuota({ metadata }: Pick<Details, 'metadata'>): boolean {
+  return metadata['quota_limit_value'] === '0';
+}
+
+/** Google answers a read of a missing resource with 403. */
+export function mayNotExist({ call, message }: Details): boolean {
+  const isRead = call?.method === 'GET' || call?.path.endsWith(':getIamPolicy') === true;
+  return isRead && /may not exist|not found or permission denied/i.test(message);
+}
+
+/** The project that Google counted the call against. */
+export function consumerOf({ metadata, quotaProject }: Details): string | undefined {
+  return metadata['consumer']?.replace(/^projects\//, '') ?? metadata['containerInfo'] ?? quotaProject ?? undefined;
+}
+
+/** Without a quota project, calls are counted against the projects of gcloud's own client ids. */
+export function lacksQuotaProject(details: Details): boolean {
+  return ['764086051850', '32555940559'].includes(consumerOf(details) ?? '');
+}
+
+export function unbilledProject(details: Details): string | undefined {
+  return parameter(details, 'project')[0] ?? details.metadata['consumer']?.replace(/^projects\//, '');
+}
+
+export function servicesNamed(details: Details): readonly string[] {
+  const listed = parameter(details, 'services').flatMap((item) => item.split(','));
+  const fromText = /service\(s\)[:\s]+'?([a-z0-9.,\s-]+\.[a-z]+)/i.exec(details.message)?.[1]?.split(',') ?? [];
+  const names = listed.length > 0 ? listed : fromText;
+  return [...new Set(names.map((name) => name.trim()).filter((name) => name !== ''))];
+}
+
+export function deniedPermission(details: Details): string | undefined {
+  return parameter(details, 'permission')[0] ?? /^Permission '([A-Za-z0-9.]+)' denied/.exec(details.message)?.[1];
+}
+
+export function deniedResource(details: Details): string | undefined {
+  const resource =
+    parameter(details, 'resource')[0] ??
+    /resource '?\/\/[a-z.]+\/([A-Za-z]+\/[^\s']+)'?/.exec(details.message)?.[1] ??
+    /^((?:projects|folders|organizations|billingAccounts)\/[^/:]+)/.exec(details.call?.path ?? '')?.[1];
+  return details.service === 'serviceusage' ? resource?.replace(/^\d+$/, 'projects/$&') : resource;
+}
+
+/** From the metadata, else from violations whose subject is a query: `?project=1&services=a&services=b`. */
+function parameter({ metadata, violations }: Details, key: string): readonly string[] {
+  if (metadata[key] !== undefined) return [metadata[key]];
+  return violations.flatMap(({ subject }) => (subject.startsWith('?') ? new URLSearchParams(subject).getAll(key) : []));
+}
+
+/** The command that grants the denied permission, if its role is known. */
+export function missingGrant(details: Details): string | null {
+  const role = ROLES[deniedPermission(details) ?? ''];
+  return role === undefined ? null : grantCommand(deniedResource(details) ?? '', role);
+}
+
+/** The smallest predefined role that carries a permission. */
+const ROLES: Readonly<Record<string, string>> = {
+  'resourcemanager.projects.create': 'roles/resourcemanager.projectCreator',
+  'resourcemanager.projects.get': 'roles/browser',
+  'resourcemanager.projects.list': 'roles/browser',
+  'resourcemanager.projects.getIamPolicy': 'roles/browser',
+  'resourcemanager.projects.update': 'roles/resourcemanager.projectMover',
+  'resourcemanager.projects.move': 'roles/resourcemanager.projectMover',
+  'resourcemanager.projects.delete': 'roles/resourcemanager.projectDeleter',
+  'resourcemanager.projects.undelete': 'roles/resourcemanager.projectDeleter',
+  'resourcemanager.projects.setIamPolicy': 'roles/resourcemanager.projectIamAdmin',
+  'resourcemanager.projects.createBillingAssignment': 'roles/billing.projectManager',
+  'resourcemanager.projects.deleteBillingAssignment': 'roles/billing.projectManager',
+  'resourcemanager.folders.create': 'roles/resourcemanager.folderCreator',
+  'resourcemanager.folders.get': 'roles/resourcemanager.folderViewer',
+  'resourcemanager.folders.list': 'roles/resourcemanager.folderViewer',
+  'resourcemanager.folders.update': 'roles/resourcemanager.folderEditor',
+  'resourcemanager.folders.delete': 'roles/resourcemanager.folderEditor',
+  'resourcemanager.folders.undelete': 'roles/resourcemanager.folderEditor',
+  'resourcemanager.folders.move': 'roles/resourcemanager.folderMover',
+  'resourcemanager.folders.getIamPolicy': 'roles/resourcemanager.folderAdmin',
+  'resourcemanager.folders.setIamPolicy': 'roles/resourcemanager.folderIamAdmin',
+  'resourcemanager.organizations.get': 'roles/resourcemanager.organizationViewer',
+  'resourcemanager.organizations.getIamPolicy': 'roles/iam.securityReviewer',
+  'resourcemanager.organizations.setIamPolicy': 'roles/resourcemanager.organizationAdmin',
+  'serviceusage.services.use': 'roles/serviceusage.serviceUsageConsumer',
+  'serviceusage.services.get': 'roles/serviceusage.serviceUsageViewer',
+  'serviceusage.services.list': 'roles/serviceusage.serviceUsageViewer',
+  'serviceusage.services.enable': 'roles/serviceusage.serviceUsageAdmin',
+  'serviceusage.services.disable': 'roles/serviceusage.serviceUsageAdmin',
+  'billing.accounts.get': 'roles/billing.viewer',
+  'billing.resourceAssociations.create': 'roles/billing.user',
+  'billing.resourceAssociations.list': 'roles/billing.viewer',
+  'billing.accounts.getIamPolicy': 'roles/billing.viewer',
+  'billing.accounts.setIamPolicy': 'roles/billing.admin',
+};

@@ -1,0 +1,47 @@
+import { type Diagnostic, diagnostic } from '../../../core/diagnostics.ts';
+import type { Json, JsonObject } from '../../../core/value.ts';
+import { about } from '../../kit/linking.ts';
+import type { WriteOperation, WriteResult } from '../../lifecycle-provider.ts';
+import type { ApiRequest } from '../define-resource.ts';
+import type { Unfinished } from '../transport/operations.ts';
+
+export type Results = Map<WriteOperation, WriteResult>;
+type Written = { readonly id?: string | null; readonly resource?: Json };
+
+export function done({ id = null, resource = null }: Written = {}): WriteResult {
+  return { kind: 'done', id, resource, warnings: [] };
+}
+
+export function noop(found: Written | null = null): WriteResult {
+  return { kind: 'noop', id: found?.id ?? null, resource: found?.resource ?? null };
+}
+
+export function failed(operation: WriteOperation, why: Diagnostic): WriteResult {
+  return { kind: 'failed', why: about(operation.declaration, why) };
+}
+
+export function uncertain(operation: WriteOperation, why: Diagnostic): WriteResult {
+  const unknown = why.code === 'OUTCOME_UNKNOWN' ? why : diagnostic('OUTCOME_UNKNOWN', why.detail, { hint: why.hint });
+  return { kind: 'uncertain', why: about(operation.declaration, unknown) };
+}
+
+/** The result of a step whose request did not succeed. A lost request is uncertain, never failed. */
+export function unfinished(operation: WriteOperation, sent: Unfinished): WriteResult {
+  if (sent.kind === 'pending') return { ...sent, why: about(operation.declaration, sent.why) };
+  if (sent.kind === 'lost') return uncertain(operation, sent.why);
+  return failed(operation, sent.kind === 'refused' ? sent.failure.diagnostic : sent.why);
+}
+
+/** Adds the requests that succeeded before a step stopped. The log gets a fact with the fields that were `reached`. */
+export function partlyDone(
+  result: Extract<WriteResult, { why: Diagnostic }>,
+  succeeded: readonly ApiRequest[],
+  reached: JsonObject | null,
+  hint = 'Plan again: the plan shows what is left.',
+): WriteResult {
+  const requests = succeeded.map(({ method, path }) => `${method} ${path}`).join(', ');
+  const detail = `These requests succeeded before the failure: ${requests}.`;
+  const partly = diagnostic('PARTLY_DONE', detail, { address: result.why.address, urn: result.why.urn, hint });
+  const stopped = result.kind === 'stale' ? { kind: 'failed' as const, why: result.why } : result;
+  return { ...stopped, partly, ...(reached === null ? {} : { reached }) };
+}
