@@ -22,10 +22,6 @@ export function numberAt(object: JsonObject, key: string): number | undefined {
   return typeof value === 'number' ? value : undefined;
 }
 
-export function booleanAt(object: JsonObject, key: string): boolean {
-  return object[key] === true;
-}
-
 export function objectAt(object: JsonObject, key: string): JsonObject | undefined {
   const value = object[key];
   return isObject(value) ? value : undefined;
@@ -41,10 +37,13 @@ export function objectsAt(object: JsonObject, key: string): readonly JsonObject[
   return isList(value) ? value.filter(isObject) : [];
 }
 
-export function stringMapAt(object: JsonObject, key: string): Readonly<Record<string, string>> | undefined {
-  const value = objectAt(object, key);
-  if (value === undefined) return undefined;
-  return Object.fromEntries(
-    Object.entries(value).filter((entry): entry is [string, string] => typeof entry[1] === 'string'),
-  );
+/** Undefined for an empty list or object, so that an answer leaves the member out. */
+export function nonEmpty<T extends object>(value: T): T | undefined {
+  const members = isList(value) ? value : Object.keys(value);
+  return members.length > 0 ? value : undefined;
+}
+
+/** Looks up a key that a client chose, which may be `constructor` or `__proto__`. */
+export function ownEntry<T>(table: Readonly<Record<string, T>>, key: string): T | undefined {
+  return Object.hasOwn(table, key) ? table[key] : undefined;
 }

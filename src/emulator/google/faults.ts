@@ -1,50 +1,30 @@
 import type { Fault, FaultAction } from './options.ts';
+import type { Answer, HttpRequest } from './wire/http.ts';
 
-type Delay = Extract<FaultAction, { kind: 'delay' }>;
-export type MainAction = Exclude<FaultAction, Delay>;
-
-export interface DueFaults {
-  readonly delayMs: number;
-  /** The first due fault that is not a delay. */
-  readonly main: MainAction | undefined;
-}
-
-interface ArmedFault {
+/** An injected fault, with its count of matching requests. */
+export interface ArmedFault {
   readonly fault: Fault;
   readonly path: RegExp;
   seen: number;
 }
 
-/** The injected faults, each with its count of matching requests. */
-export class Faults {
-  private armed: ArmedFault[] = [];
-
-  add(fault: Fault): void {
-    this.armed.push({ fault, path: new RegExp(fault.path ?? ''), seen: 0 });
-  }
-
-  clear(): void {
-    this.armed = [];
-  }
-
-  /** Counts the request and returns the faults that apply to it. */
-  next(method: string, url: string): DueFaults {
-    const due = this.armed
-      .filter((armed) => matches(armed, method, url) && isDue(armed))
-      .map((armed) => armed.fault.action);
-    const delayMs = due.reduce((sum, action) => sum + (action.kind === 'delay' ? action.delayMs : 0), 0);
-    return { delayMs, main: due.find((action): action is MainAction => action.kind !== 'delay') };
-  }
+export function arm(fault: Fault): ArmedFault {
+  return { fault, path: new RegExp(fault.path ?? ''), seen: 0 };
 }
 
-function matches(armed: ArmedFault, method: string, url: string): boolean {
-  const { fault, path } = armed;
-  return (fault.method === undefined || fault.method.toUpperCase() === method) && path.test(url);
+/** Counts the request against each fault that matches it, and returns the actions that are due. */
+export function dueActions(faults: readonly ArmedFault[], request: HttpRequest): readonly FaultAction[] {
+  return faults.flatMap((armed) => {
+    const { method = request.method, nth, times, action } = armed.fault;
+    if (method.toUpperCase() !== request.method || !armed.path.test(request.url)) return [];
+    armed.seen += 1;
+    const first = nth ?? 1;
+    const count = times ?? (nth === undefined ? Number.POSITIVE_INFINITY : 1);
+    return armed.seen >= first && armed.seen < first + count ? [action] : [];
+  });
 }
 
-function isDue(armed: ArmedFault): boolean {
-  armed.seen += 1;
-  const first = armed.fault.nth ?? 1;
-  const times = armed.fault.times ?? (armed.fault.nth === undefined ? Number.POSITIVE_INFINITY : 1);
-  return armed.seen >= first && armed.seen < first + times;
+export function cannedAnswer({ status, body, headers = {} }: Extract<FaultAction, { kind: 'respond' }>): Answer {
+  if (typeof body === 'string') return { status, contentType: 'text/html', body, headers };
+  return { status, contentType: 'application/json', body: body === undefined ? '' : JSON.stringify(body), headers };
 }

@@ -61,41 +61,44 @@ export interface EmulatorSeed {
 }
 
 /** Behaviours of the real services that vary or could not be verified, and limits worth lowering in a test. */
-export interface EmulatorKnobs {
+export const KNOBS = {
   /** Answer SERVICE_DISABLED when the quota project lacks the called API. */
-  readonly enforceQuotaProject?: boolean;
+  enforceQuotaProject: 'boolean',
   /** A resource needs its API enabled in its project, and its parent and network to exist. */
-  readonly strictResources?: boolean;
+  strictResources: 'boolean',
   /** Projects that one billing account may pay for. */
-  readonly billingProjectCap?: number;
+  billingProjectCap: 'number',
   /** Project creations beyond this many projects (deleted ones included) end in an operation error. */
-  readonly projectQuota?: number;
+  projectQuota: 'number',
   /** batchEnable refuses a list of one. */
-  readonly rejectSingleBatchEnable?: boolean;
+  rejectSingleBatchEnable: 'boolean',
   /** Disabling a service that is not enabled fails instead of answering the no-op operation. */
-  readonly strictDisable?: boolean;
+  strictDisable: 'boolean',
   /** `projects/ID/services/NAME` entries that `checkIfServiceHasUsage: CHECK` refuses to disable. */
-  readonly servicesInUse?: readonly string[];
+  servicesInUse: 'texts',
   /** Members (`serviceAccount:x@y`) that do not exist, so that a policy naming one is refused. */
-  readonly missingMembers?: readonly string[];
+  missingMembers: 'texts',
   /** Roles that no policy may grant. */
-  readonly unknownRoles?: readonly string[];
+  unknownRoles: 'texts',
   /** Services of Google's form that no project can enable. */
-  readonly unknownServices?: readonly string[];
-  readonly rejectEmptyProjectPolicy?: boolean;
+  unknownServices: 'texts',
+  rejectEmptyProjectPolicy: 'boolean',
   /** How many searches miss a new or changed folder or project. */
-  readonly searchLagReads?: number;
+  searchLagReads: 'number',
   /** How many reads of a changed billing link still show the previous account. */
-  readonly billingLagReads?: number;
+  billingLagReads: 'number',
   /** How many reads after an enable or disable still show the previous state. */
-  readonly serviceLagReads?: number;
-  readonly caseInsensitiveFolderNames?: boolean;
-  readonly deletedFoldersBlockNames?: boolean;
+  serviceLagReads: 'number',
+  caseInsensitiveFolderNames: 'boolean',
+  deletedFoldersBlockNames: 'boolean',
   /** 10 when absent. */
-  readonly folderDepth?: number;
+  folderDepth: 'number',
   /** 300 when absent. */
-  readonly folderFanOut?: number;
-}
+  folderFanOut: 'number',
+} as const;
+
+type KnobValues = { boolean: boolean; number: number; texts: readonly string[] };
+export type EmulatorKnobs = { readonly [Name in keyof typeof KNOBS]?: KnobValues[(typeof KNOBS)[Name]] };
 
 /** The identity behind a bearer token. */
 export interface Principal {
@@ -110,11 +113,11 @@ export interface Principal {
 }
 
 /** google.rpc.Status, as an operation carries it: `code` is the gRPC number. */
-export interface RpcStatus {
+export type RpcStatus = {
   readonly code: number;
   readonly message: string;
   readonly details?: readonly JsonObject[];
-}
+};
 
 export type FaultAction =
   /** An answer instead of handling the request: an object or list goes out as JSON, a string as HTML. */
@@ -158,13 +161,13 @@ export interface RecordedRequest {
   readonly query: Readonly<Record<string, readonly string[]>>;
   /** Parsed JSON, the raw text when it is not JSON, undefined when empty. */
   readonly body: unknown;
-  /** 0: no answer was sent (yet). */
-  readonly status: number;
+  /** 0 until the answer is sent. */
+  status: number;
   readonly headers: {
     readonly authorized: boolean;
     /** First 12 hex digits of the SHA-256 of the Authorization header. */
-    readonly authorizationDigest?: string;
-    readonly 'x-goog-user-project'?: string;
-    readonly 'user-agent'?: string;
+    readonly authorizationDigest: string | undefined;
+    readonly 'x-goog-user-project': string | undefined;
+    readonly 'user-agent': string | undefined;
   };
 }

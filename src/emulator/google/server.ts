@@ -1,15 +1,13 @@
-import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
-import type { Socket } from 'node:net';
-import type { Json } from '../json.ts';
-import { CONTROL_PREFIX, type ControlTargets, control } from './control.ts';
-import { dispatch } from './dispatch.ts';
-import { type DueFaults, Faults, type MainAction } from './faults.ts';
-import type { EmulatorKnobs, EmulatorSeed, Fault, Principal, RecordedRequest, RpcStatus } from './options.ts';
-import { RequestLog } from './request-log.ts';
-import { ApiError, UnknownUrl } from './wire/errors.ts';
-import { type Answer, htmlAnswer, jsonAnswer, notFoundPage, readBody, send, sendTruncated } from './wire/http.ts';
-import { parameter, parseQuery, type Query } from './wire/query-parameters.ts';
-import { StoredWorld } from './world/stored-world.ts';
+import { once } from 'node:events';
+import { createServer, type IncomingMessage, type ServerResponse } from 'node:http';
+import type { AddressInfo } from 'node:net';
+import { CONTROL_PREFIX, control } from './control.ts';
+import { dispatch, errorAnswer } from './dispatch.ts';
+import { arm, cannedAnswer, dueActions } from './faults.ts';
+import type { EmulatorKnobs, EmulatorSeed, Fault, FaultAction, Principal, RecordedRequest } from './options.ts';
+import { recordOf } from './request-log.ts';
+import { type Answer, type HttpRequest, htmlAnswer, readRequest, send, sendTruncated } from './wire/http.ts';
+import { keepInFile, keepInMemory } from './world/storage.ts';
 import { World } from './world/world.ts';
 
 export interface GoogleEmulatorOptions {
@@ -19,7 +17,7 @@ export interface GoogleEmulatorOptions {
   readonly stateFile?: string;
   /** The initial state. An existing state file takes only missing organisations and billing accounts from it. */
   readonly seed?: EmulatorSeed;
-  /** Waited before every API request is handled. */
+  /** The delay before each API request is handled. */
   readonly latencyMs?: number;
   /** How many polls an operation needs to finish. Default: 1. With 0 it is done in the first answer. */
   readonly operationPolls?: number;
@@ -42,202 +40,85 @@ export interface GoogleEmulator {
   resetRequests(): void;
 }
 
-export async function startGoogleEmulator(options: GoogleEmulatorOptions): Promise<GoogleEmulator> {
-  const emulator = new Emulator(options);
-  await emulator.listen(options.port ?? 0);
-  return emulator;
-}
-
+/** As long as Google's, so that a pooled connection is not closed between two requests. */
 const KEEP_ALIVE_MS = 240_000;
+const TOO_LARGE = htmlAnswer(413, 'Request Entity Too Large', 'Your client issued a request that was too large.');
 
-interface Received {
-  readonly method: string;
-  readonly url: string;
-  readonly path: string;
-  readonly query: Query;
-  readonly bodyText: string | undefined;
-  readonly headers: IncomingMessage['headers'];
-}
+/** Throws StateFileError if the state file can't be used. */
+export async function startGoogleEmulator(options: GoogleEmulatorOptions): Promise<GoogleEmulator> {
+  const { seed = {}, knobs = {}, operationPolls = 1, latencyMs = 0, tokens } = options;
+  const world = new World({ knobs, operationPolls, forcedPageSize: options.pageSize });
+  const storage =
+    options.stateFile === undefined ? keepInMemory(world, seed) : keepInFile(world, seed, options.stateFile);
+  const faults = (options.faults ?? []).map(arm);
+  const requests: RecordedRequest[] = [];
+  const timers = new Set<NodeJS.Timeout>();
 
-class Emulator implements GoogleEmulator {
-  url = '';
-  private readonly options: GoogleEmulatorOptions;
-  private readonly world: World;
-  private readonly stored: StoredWorld;
-  private readonly faults = new Faults();
-  private readonly log = new RequestLog();
-  private readonly server: Server;
-  private readonly sockets = new Set<Socket>();
-  private readonly timers = new Set<NodeJS.Timeout>();
-  private readonly controlTargets: ControlTargets;
-
-  constructor(options: GoogleEmulatorOptions) {
-    this.options = options;
-    this.world = new World({
-      knobs: options.knobs ?? {},
-      operationPolls: options.operationPolls ?? 1,
-      forcedPageSize: options.pageSize,
-    });
-    this.stored = new StoredWorld(this.world, options.seed ?? {}, options.stateFile);
-    for (const fault of options.faults ?? []) this.faults.add(fault);
-    this.controlTargets = { world: this.world, faults: this.faults, log: this.log, reset: () => this.reset() };
-    this.server = createServer((request, response) => void this.serve(request, response));
-    // As long as Google's, so that a pooled connection is not closed between two requests.
-    this.server.keepAliveTimeout = KEEP_ALIVE_MS;
-    this.server.on('connection', (socket) => this.track(socket));
+  async function serve(incoming: IncomingMessage, response: ServerResponse): Promise<void> {
+    const request = await readRequest(incoming);
+    if (request === 'tooLarge') return send(response, TOO_LARGE);
+    if (!request.path.startsWith(CONTROL_PREFIX)) return serveApi(request, response);
+    const answer = storage.exchange(request, () => control(request, { world, faults, requests, seed }));
+    send(response, answer);
   }
 
-  get requests(): readonly RecordedRequest[] {
-    return this.log.entries;
-  }
-
-  listen(port: number): Promise<void> {
-    return new Promise((resolve, reject) => {
-      this.server.once('error', reject);
-      this.server.listen(port, '127.0.0.1', () => {
-        const address = this.server.address();
-        if (address === null || typeof address === 'string') return reject(new Error('no TCP address'));
-        this.url = `http://127.0.0.1:${address.port}`;
-        resolve();
-      });
-    });
-  }
-
-  snapshot(): unknown {
-    return structuredClone(this.world.state);
-  }
-
-  addFault(fault: Fault): void {
-    this.faults.add(fault);
-  }
-
-  clearFaults(): void {
-    this.faults.clear();
-  }
-
-  resetRequests(): void {
-    this.log.clear();
-  }
-
-  close(): Promise<void> {
-    for (const timer of this.timers) clearTimeout(timer);
-    const closed = new Promise<void>((resolve) => this.server.close(() => resolve()));
-    for (const socket of this.sockets) socket.destroy();
-    this.stored.close();
-    return closed;
-  }
-
-  private track(socket: Socket): void {
-    this.sockets.add(socket);
-    socket.once('close', () => this.sockets.delete(socket));
-  }
-
-  private reset(): void {
-    this.stored.startAfresh();
-    this.faults.clear();
-  }
-
-  private async serve(request: IncomingMessage, response: ServerResponse): Promise<void> {
-    try {
-      const body = await readBody(request);
-      if (body.kind === 'tooLarge')
-        return send(
-          response,
-          htmlAnswer(413, 'Request Entity Too Large', 'Your client issued a request that was too large.'),
-        );
-      const received = receive(request, body.text);
-      if (received.path.startsWith(CONTROL_PREFIX)) return this.serveControl(received, response);
-      await this.serveApi(received, response);
-    } catch {
-      // The client disconnected before the answer.
-      response.destroy();
-    }
-  }
-
-  private serveControl(received: Received, response: ServerResponse): void {
-    const handle = () => control(received.method, received.path, received.bodyText, this.controlTargets);
-    send(response, this.stored.exchange(received, handle));
-  }
-
-  private async serveApi(received: Received, response: ServerResponse): Promise<void> {
-    const entry = this.log.add(received);
-    const due: DueFaults = this.faults.next(received.method, received.url);
-    await this.wait((this.options.latencyMs ?? 0) + due.delayMs);
-    const action = due.main;
+  async function serveApi(request: HttpRequest, response: ServerResponse): Promise<void> {
+    const record = recordOf(request);
+    requests.push(record);
+    const due = dueActions(faults, request);
+    await wait(due.reduce((sum, action) => sum + (action.kind === 'delay' ? action.delayMs : 0), latencyMs));
+    const action = due.find(({ kind }) => kind !== 'delay');
     if (action?.kind === 'hang') return;
     if (action?.kind === 'reset') return void response.destroy();
-    const answer = action?.kind === 'respond' ? cannedAnswer(action) : this.answer(received, action);
+    const answer = action?.kind === 'respond' ? cannedAnswer(action) : handle(request, action);
     if (action?.kind === 'hangAfter') return;
     if (action?.kind === 'resetAfter') return void response.destroy();
-    entry.status = answer.status;
+    record.status = answer.status;
     if (action?.kind === 'truncate') sendTruncated(response, answer);
     else send(response, answer);
   }
 
   /** Saves the state before answering, so that a confirmed change survives a kill. */
-  private answer(received: Received, action: MainAction | undefined): Answer {
-    const pretty =
-      parameter(received.query, 'prettyPrint') !== 'false' && parameter(received.query, '$prettyPrint') !== 'false';
-    const lroError: RpcStatus | undefined = action?.kind === 'lroError' ? action.error : undefined;
-    const handle = () => dispatch(wireRequest(received), { world: this.world, tokens: this.options.tokens, lroError });
+  function handle(request: HttpRequest, action: FaultAction | undefined): Answer {
+    const lroError = action?.kind === 'lroError' ? action.error : undefined;
     try {
-      return this.stored.exchange(received, () => answerOf(handle, received, pretty));
+      return storage.exchange(request, () => dispatch(request, { world, tokens, lroError }));
     } catch (error) {
-      return refusal(error, pretty);
+      return errorAnswer(request, error);
     }
   }
 
-  private wait(milliseconds: number): Promise<void> {
+  function wait(milliseconds: number): Promise<void> {
     if (milliseconds <= 0) return Promise.resolve();
     return new Promise((resolve) => {
       const timer = setTimeout(() => {
-        this.timers.delete(timer);
+        timers.delete(timer);
         resolve();
       }, milliseconds);
-      this.timers.add(timer);
+      timers.add(timer);
     });
   }
-}
 
-function answerOf(handle: () => Json, received: Received, pretty: boolean): Answer {
-  try {
-    return jsonAnswer(200, handle(), pretty);
-  } catch (error) {
-    return error instanceof UnknownUrl ? notFoundPage(received.path) : refusal(error, pretty);
-  }
-}
+  // `serve` rejects when the client disconnects before the answer.
+  const server = createServer((request, response) => void serve(request, response).catch(() => response.destroy()));
+  server.keepAliveTimeout = KEEP_ALIVE_MS;
+  await once(server.listen(options.port ?? 0, '127.0.0.1'), 'listening');
+  // A failed accept must not end the process.
+  server.on('error', () => undefined);
 
-function refusal(error: unknown, pretty: boolean): Answer {
-  const known =
-    error instanceof ApiError ? error : new ApiError('INTERNAL', `Internal error encountered. ${String(error)}`);
-  return jsonAnswer(known.httpStatus, known.toJson(), pretty);
-}
-
-function receive(request: IncomingMessage, bodyText: string | undefined): Received {
-  const url = request.url ?? '/';
-  const split = url.indexOf('?');
-  const path = split < 0 ? url : url.slice(0, split);
-  const query = parseQuery(new URLSearchParams(split < 0 ? '' : url.slice(split + 1)));
-  return { method: request.method ?? 'GET', url, path, query, bodyText, headers: request.headers };
-}
-
-function wireRequest(received: Received) {
-  const quotaProject = received.headers['x-goog-user-project'];
   return {
-    method: received.method,
-    host: String(received.headers['x-forwarded-host'] ?? received.headers.host),
-    path: received.path,
-    query: received.query,
-    authorization: received.headers.authorization,
-    quotaProject: typeof quotaProject === 'string' ? quotaProject : undefined,
-    bodyText: received.bodyText,
+    url: `http://127.0.0.1:${(server.address() as AddressInfo).port}`,
+    requests,
+    snapshot: () => structuredClone(world.state),
+    addFault: (fault) => faults.push(arm(fault)),
+    clearFaults: () => faults.splice(0),
+    resetRequests: () => requests.splice(0),
+    close() {
+      for (const timer of timers) clearTimeout(timer);
+      const closed = new Promise<void>((resolve) => server.close(() => resolve()));
+      server.closeAllConnections();
+      storage.close();
+      return closed;
+    },
   };
-}
-
-function cannedAnswer(action: Extract<MainAction, { kind: 'respond' }>): Answer {
-  const headers = action.headers ?? {};
-  if (typeof action.body === 'string')
-    return { status: action.status, contentType: 'text/html; charset=UTF-8', body: action.body, headers };
-  const body = action.body === undefined ? '' : JSON.stringify(action.body);
-  return { status: action.status, contentType: 'application/json; charset=UTF-8', body, headers };
 }

@@ -1,113 +1,57 @@
-import { type Json, numberAt, stringAt } from '../../json.ts';
-import { holds, requirePermission } from '../access.ts';
-import { compareText } from '../wire/paging.ts';
-import { PAGING, parameter } from '../wire/query-parameters.ts';
-import { message } from '../wire/request-decoder.ts';
-import { type Call, param, type Route } from '../wire/route.ts';
-import { type FieldReader, parseSearchQuery } from '../wire/search-query.ts';
+import type { Json, JsonObject } from '../../json.ts';
+import { requireEntry } from '../access.ts';
+import { policyRoutes } from '../iam/routes.ts';
+import { PAGING } from '../wire/paging.ts';
+import type { Query } from '../wire/request-decoder.ts';
+import { type Call, route } from '../wire/route.ts';
 import type { Organization } from '../world/state.ts';
-import { crmPage, pagingOf } from './collection.ts';
+import { type Collection, crmApi, search } from './methods.ts';
 import { checkNumber } from './validation.ts';
 
-const GET = 'resourcemanager.organizations.get';
-const RPC = 'google.cloud.resourcemanager.v3.Organizations';
-const RPC_V1 = 'google.cloudresourcemanager.v1.Organizations';
-
-function organizationV3(organization: Organization): Json {
-  return { ...organization, state: 'ACTIVE' };
-}
-
-function organizationV1(organization: Organization): Json {
+function organizationJson(call: Call, organization: Organization): JsonObject {
+  if (call.api.version === 'v3') return { ...organization, state: 'ACTIVE' };
   const { name, displayName, directoryCustomerId, createTime } = organization;
   return { name, displayName, owner: { directoryCustomerId }, creationTime: createTime, lifecycleState: 'ACTIVE' };
 }
 
+const ORGANIZATIONS: Collection<Organization> = {
+  name: 'organizations',
+  entries: (world) => world.state.organizations,
+  toJson: organizationJson,
+  searchFields: {
+    domain: ({ displayName }) => [displayName],
+    displayName: ({ displayName }) => [displayName],
+    directoryCustomerId: ({ directoryCustomerId }) => [directoryCustomerId],
+    directorycustomerid: ({ directoryCustomerId }) => [directoryCustomerId],
+    'owner.directoryCustomerId': ({ directoryCustomerId }) => [directoryCustomerId],
+    lifecycleState: () => ['ACTIVE'],
+    state: () => ['ACTIVE'],
+  },
+};
+
 function getOrganization(call: Call): Json {
-  const name = `organizations/${checkNumber(param(call, 'organization'))}`;
-  requirePermission(call, name, GET);
-  const organization = call.world.state.organizations[name];
-  if (organization === undefined) throw new Error(`${name} passed its permission check but is missing`);
-  return call.version === 'v1' ? organizationV1(organization) : organizationV3(organization);
+  checkNumber(call.id);
+  const { organizations } = call.world.state;
+  return organizationJson(call, requireEntry(call, organizations, call.name, 'resourcemanager.organizations.get'));
 }
 
-function fieldsOf(organization: Organization): FieldReader {
-  return (field) => {
-    switch (field) {
-      case 'domain':
-      case 'displayName':
-        return [organization.displayName];
-      case 'directoryCustomerId':
-      case 'directorycustomerid':
-      case 'owner.directoryCustomerId':
-        return [organization.directoryCustomerId];
-      case 'lifecycleState':
-      case 'state':
-        return ['ACTIVE'];
-      default:
-        return undefined;
-    }
-  };
-}
+const searchV3 = (call: Call) => search(call, ORGANIZATIONS, []);
+const searchV1 = (call: Call<Query>) => searchV3({ ...call, query: call.body });
 
-function search(
-  call: Call,
-  query: string,
-  paging: { pageSize: number | undefined; pageToken: string | undefined },
-  toJson: (organization: Organization) => Json,
-): Json {
-  const matches = parseSearchQuery(query, 'AND');
-  const found = Object.values(call.world.state.organizations)
-    .filter(
-      (organization) => holds(call.world, call.principal, organization.name, GET) && matches(fieldsOf(organization)),
-    )
-    .sort((left, right) => compareText(left.name, right.name));
-  return crmPage(call, found, {
-    member: 'organizations',
-    keyOf: (item) => item.name,
-    toJson,
-    scope: [query],
-    ...paging,
-  });
-}
+const COMMON_ROUTES = [
+  route('GetOrganization', 'GET organizations/{id}', getOrganization),
+  ...policyRoutes('organizations'),
+];
 
-function searchV3(call: Call): Json {
-  return search(call, parameter(call.query, 'query') ?? '', pagingOf(call), organizationV3);
-}
-
-function searchV1(call: Call): Json {
-  const paging = { pageSize: numberAt(call.body, 'pageSize'), pageToken: stringAt(call.body, 'pageToken') };
-  return search(call, stringAt(call.body, 'filter') ?? '', paging, organizationV1);
-}
-
-export const organizationRoutes: readonly Route[] = [
-  {
-    service: 'cloudresourcemanager',
-    method: 'GET',
-    path: '/v3/organizations/{organization}',
-    rpc: `${RPC}.GetOrganization`,
-    handle: getOrganization,
-  },
-  {
-    service: 'cloudresourcemanager',
-    method: 'GET',
-    path: '/v3/organizations:search',
-    rpc: `${RPC}.SearchOrganizations`,
-    query: { query: 'string', ...PAGING },
-    handle: searchV3,
-  },
-  {
-    service: 'cloudresourcemanager',
-    method: 'GET',
-    path: '/v1/organizations/{organization}',
-    rpc: `${RPC_V1}.GetOrganization`,
-    handle: getOrganization,
-  },
-  {
-    service: 'cloudresourcemanager',
-    method: 'POST',
-    path: '/v1/organizations:search',
-    rpc: `${RPC_V1}.SearchOrganizations`,
-    body: message({ filter: 'string', pageSize: 'int32', pageToken: 'string' }),
-    handle: searchV1,
-  },
+export const ORGANIZATION_APIS = [
+  crmApi('v3', 'Organizations', [
+    ...COMMON_ROUTES,
+    route('SearchOrganizations', 'GET organizations:search', searchV3, { query: ['query', ...PAGING] }),
+  ]),
+  crmApi('v1', 'Organizations', [
+    ...COMMON_ROUTES,
+    route('SearchOrganizations', 'POST organizations:search', searchV1, {
+      body: { filter: 'string', pageSize: 'int32', pageToken: 'string' },
+    }),
+  ]),
 ];

@@ -1,53 +1,39 @@
-import { stringAt } from '../../json.ts';
 import { ApiError, fieldIssue, invalidArgument } from '../wire/errors.ts';
-import type { Call } from '../wire/route.ts';
 
 const RESTRICTED_WORDS = ['google', 'ssl', 'null', 'undefined'];
 const MOST_LABELS = 64;
 
-export function checkProjectId(projectId: string | undefined): string {
-  const issue = projectIdIssue(projectId ?? '');
-  if (projectId === undefined || issue !== undefined) throw fieldIssue('project_id', issue ?? 'project_id must be set');
-  return projectId;
-}
-
-function projectIdIssue(projectId: string): string | undefined {
-  if (projectId.length < 6) return 'project_id must be at least 6 characters long';
-  if (projectId.length > 30) return 'project_id must be at most 30 characters long';
+export function checkProjectId(projectId: string): void {
+  const issue = (text: string) => fieldIssue('project_id', `project_id ${text}`);
+  if (projectId.length < 6) throw issue('must be at least 6 characters long');
+  if (projectId.length > 30) throw issue('must be at most 30 characters long');
   if (!/^[a-z][a-z0-9-]*[a-z0-9]$/.test(projectId)) {
-    return 'project_id must start with a lowercase letter, followed by lowercase letters, digits or hyphens, and must not end with a hyphen';
+    throw issue(
+      'must start with a lowercase letter, followed by lowercase letters, digits or hyphens, and must not end with a hyphen',
+    );
   }
-  if (RESTRICTED_WORDS.some((word) => projectId.includes(word))) return 'project_id contains a restricted word';
-  return undefined;
+  if (RESTRICTED_WORDS.some((word) => projectId.includes(word))) throw issue('contains a restricted word');
 }
 
-export function checkProjectName(displayName: string): string {
-  const issue = projectNameIssue(displayName);
-  if (issue !== undefined) throw fieldIssue('display_name', issue);
-  return displayName;
-}
-
-function projectNameIssue(displayName: string): string | undefined {
-  if (displayName.length < 4) return 'project display name must be at least 4 characters';
-  if (displayName.length > 30) return 'project display name must be at most 30 characters';
-  if (!/^[A-Za-z0-9\-'" !]+$/.test(displayName)) return 'project display name contains invalid characters';
-  return undefined;
+export function checkProjectName(displayName: string): void {
+  const issue = (text: string) => fieldIssue('display_name', `project display name ${text}`);
+  if (displayName.length < 4) throw issue('must be at least 4 characters');
+  if (displayName.length > 30) throw issue('must be at most 30 characters');
+  if (!/^[A-Za-z0-9\-'" !]+$/.test(displayName)) throw issue('contains invalid characters');
 }
 
 /** 1 to 30 letters, digits, spaces, hyphens and underscores, with a letter or digit at both ends. */
-export function checkFolderName(displayName: string | undefined): string {
-  if (displayName === undefined || !/^[\p{L}\p{N}]([\p{L}\p{N}_\- ]{0,28}[\p{L}\p{N}])?$/u.test(displayName)) {
-    throw invalidArgument('Request contains an invalid argument.', [
-      {
-        '@type': 'type.googleapis.com/google.rpc.DebugInfo',
-        detail: `[ORIGINAL ERROR] generic::invalid_argument: invalid folder display name: "${displayName ?? ''}"`,
-      },
-    ]);
+export function checkFolderName(displayName = ''): string {
+  if (!/^[\p{L}\p{N}]([\p{L}\p{N}_\- ]{0,28}[\p{L}\p{N}])?$/u.test(displayName)) {
+    throw invalidArgument('Request contains an invalid argument.', {
+      '@type': 'type.googleapis.com/google.rpc.DebugInfo',
+      detail: `[ORIGINAL ERROR] generic::invalid_argument: invalid folder display name: "${displayName}"`,
+    });
   }
   return displayName;
 }
 
-export function checkLabels(labels: Readonly<Record<string, string>>): Readonly<Record<string, string>> {
+export function checkLabels(labels: Readonly<Record<string, string>>): void {
   const entries = Object.entries(labels);
   if (entries.length > MOST_LABELS) throw fieldIssue('labels', `at most ${MOST_LABELS} labels are allowed`);
   for (const [key, value] of entries) {
@@ -56,20 +42,18 @@ export function checkLabels(labels: Readonly<Record<string, string>>): Readonly<
     if (!/^[\p{Ll}\p{Lo}\p{Lm}\p{M}\p{N}_-]{0,63}$/u.test(value))
       throw fieldIssue('labels', `label value "${value}" is invalid`);
   }
-  return labels;
 }
 
-export function checkParent(parent: string | undefined): string {
-  if (parent === undefined || !/^(organizations|folders)\/\d+$/.test(parent)) {
+export function checkParent(parent = ''): string {
+  if (!/^(organizations|folders)\/\d+$/.test(parent)) {
     throw fieldIssue('parent', 'parent must be of the form organizations/{number} or folders/{number}');
   }
   return parent;
 }
 
-/** The numeric id of a folder or organisation in a path. */
-export function checkNumber(id: string): string {
+/** Checks the id of a folder or organisation in a path. */
+export function checkNumber(id: string): void {
   if (!/^\d{1,19}$/.test(id)) throw invalidArgument();
-  return id;
 }
 
 /** Undefined if the caller sent no mask. */
@@ -85,12 +69,8 @@ export function parseUpdateMask(mask: string | undefined, allowed: readonly stri
 }
 
 /** Throws a 409 if the caller's etag is out of date. */
-export function checkResourceEtag(call: Call, current: string): void {
-  const sent = stringAt(call.body, 'etag');
-  if (sent !== undefined && sent !== '' && sent !== current) {
-    throw new ApiError(
-      'ABORTED',
-      'There were concurrent changes to the resource. Please retry the whole read-modify-write.',
-    );
-  }
+export function checkResourceEtag(sent: string | undefined, current: string): void {
+  if (!sent || sent === current) return;
+  const message = 'There were concurrent changes to the resource. Please retry the whole read-modify-write.';
+  throw new ApiError('ABORTED', message);
 }

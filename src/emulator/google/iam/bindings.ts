@@ -2,14 +2,14 @@ import { createHash } from 'node:crypto';
 import { type JsonObject, objectAt, objectsAt, stringAt, stringsAt } from '../../json.ts';
 import type { EmulatorKnobs } from '../options.ts';
 import { invalidArgument } from '../wire/errors.ts';
-import { compareText } from '../wire/paging.ts';
+import { sortedBy } from '../wire/paging.ts';
 import type { Binding } from '../world/state.ts';
-import { acceptMember } from './members.ts';
+import { acceptMember, PUBLIC_MEMBERS } from './members.ts';
 
 const BASIC_ROLES = new Set(['roles/owner', 'roles/editor', 'roles/viewer']);
 const MOST_MEMBERS = 1500;
 const MOST_GROUPS = 250;
-/** How many conditional bindings may grant one role to one member. */
+/** The most conditional bindings that may grant one role to one member. */
 const MOST_CONDITIONS = 20;
 
 /** Validates bindings for storage: merges them by role and condition, sorts members and drops empty bindings. */
@@ -19,12 +19,12 @@ export function acceptBindings(policy: JsonObject, resource: string, knobs: Emul
     const binding = acceptBinding(sent, resource, knobs);
     const key = bindingKey(binding);
     const members = [...(merged.get(key)?.members ?? []), ...binding.members];
-    merged.set(key, { ...binding, members: [...new Set(members)].sort(compareText) });
+    merged.set(key, { ...binding, members: [...new Set(members)].sort() });
   }
   const bindings = [...merged.values()].filter((binding) => binding.members.length > 0);
   checkSize(bindings);
   checkConditionCount(bindings);
-  return bindings.sort((left, right) => compareText(bindingKey(left), bindingKey(right)));
+  return sortedBy(bindings, bindingKey);
 }
 
 function acceptBinding(sent: JsonObject, resource: string, knobs: EmulatorKnobs): Binding {
@@ -32,10 +32,7 @@ function acceptBinding(sent: JsonObject, resource: string, knobs: EmulatorKnobs)
   const condition = objectAt(sent, 'condition');
   if (condition !== undefined) checkCondition(condition, role);
   const members = stringsAt(sent, 'members').map((member) => acceptMember(member, resource, knobs));
-  if (
-    condition !== undefined &&
-    members.some((member) => member === 'allUsers' || member === 'allAuthenticatedUsers')
-  ) {
+  if (condition !== undefined && members.some((member) => PUBLIC_MEMBERS.has(member))) {
     throw invalidArgument('Conditions cannot be set on bindings with public members.');
   }
   return { role, members, ...(condition === undefined ? {} : { condition }) };

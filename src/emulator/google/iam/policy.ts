@@ -1,6 +1,6 @@
-import { type Json, type JsonObject, numberAt, objectsAt, stringAt } from '../../json.ts';
+import { type Json, type JsonObject, nonEmpty, numberAt, objectsAt, stringAt } from '../../json.ts';
 import { ApiError, invalidArgument } from '../wire/errors.ts';
-import type { StoredPolicy } from '../world/state.ts';
+import type { Binding, StoredPolicy } from '../world/state.ts';
 import type { World } from '../world/world.ts';
 import { acceptBindings, hideCondition } from './bindings.ts';
 
@@ -15,12 +15,8 @@ export function readPolicy(world: World, resource: string, requestedVersion: num
   const etag = etagOf(policy?.micros).toString('base64');
   if (policy === undefined) return { etag };
   const bindings = requestedVersion < 3 ? policy.bindings.map(hideCondition) : policy.bindings;
-  return {
-    version: bindings.some((binding) => binding.condition !== undefined) ? 3 : 1,
-    etag,
-    ...(bindings.length > 0 ? { bindings: bindings.map((binding) => ({ ...binding })) } : {}),
-    ...(policy.auditConfigs.length > 0 ? { auditConfigs: policy.auditConfigs } : {}),
-  };
+  const version = hasConditions(bindings) ? 3 : 1;
+  return { version, etag, bindings: nonEmpty(bindings), auditConfigs: nonEmpty(policy.auditConfigs) };
 }
 
 /** setIamPolicy: answers the stored policy with its new etag. */
@@ -32,24 +28,27 @@ export function writePolicy(world: World, resource: string, sent: JsonObject, up
   const etag = mask.has('etag') ? stringAt(sent, 'etag') : undefined;
   if (etag !== undefined && etag !== '') {
     checkEtag(etag, current);
-    checkKeepsConditions(current, version, mask);
+    // A write below version 3 may drop conditions only if it has no etag.
+    if (version < 3 && mask.has('bindings') && hasConditions(current?.bindings ?? []))
+      throw invalidArgument('The policy has conditional bindings: it can only be changed with policy version 3.');
   }
   const bindings = mask.has('bindings') ? newBindings(world, resource, sent, version) : (current?.bindings ?? []);
   const auditConfigs = mask.has('auditConfigs') ? objectsAt(sent, 'auditConfigs') : (current?.auditConfigs ?? []);
   if (world.knobs.rejectEmptyProjectPolicy === true && resource.startsWith('projects/') && bindings.length === 0) {
     throw invalidArgument('Policy must contain at least one binding.');
   }
-  world.state.policies[resource] = { bindings, auditConfigs, micros: world.nextMicros() };
-  world.touch('policies', resource);
+  world.put('policies', resource, { bindings, auditConfigs, micros: world.nextMicros() });
   return readPolicy(world, resource, 3);
 }
 
-function newBindings(world: World, resource: string, sent: JsonObject, version: number): StoredPolicy['bindings'] {
+function newBindings(world: World, resource: string, sent: JsonObject, version: number): readonly Binding[] {
   const bindings = acceptBindings(sent, resource, world.knobs);
-  if (version < 3 && bindings.some((binding) => binding.condition !== undefined)) {
-    throw invalidArgument('Conditional bindings require policy version 3.');
-  }
+  if (version < 3 && hasConditions(bindings)) throw invalidArgument('Conditional bindings require policy version 3.');
   return bindings;
+}
+
+function hasConditions(bindings: readonly Binding[]): boolean {
+  return bindings.some((binding) => binding.condition !== undefined);
 }
 
 function parseMask(updateMask: string | undefined): ReadonlySet<string> {
@@ -63,7 +62,8 @@ function parseMask(updateMask: string | undefined): ReadonlySet<string> {
 }
 
 function checkEtag(etag: string, current: StoredPolicy | undefined): void {
-  const sent = decodeEtag(etag);
+  // gcloud sends the etag back in the URL-safe alphabet. Node decodes both.
+  const sent = Buffer.from(etag, 'base64');
   const stored = etagOf(current?.micros);
   if (sent.equals(stored)) return;
   throw new ApiError(
@@ -71,14 +71,6 @@ function checkEtag(etag: string, current: StoredPolicy | undefined): void {
     'There were concurrent policy changes. Please retry the whole read-modify-write with exponential backoff. ' +
       `The request's ETag '${quoteEtag(sent)}' did not match the current policy's ETag '${quoteEtag(stored)}'.`,
   );
-}
-
-/** A write below version 3 may drop conditions only if it has no etag. */
-function checkKeepsConditions(current: StoredPolicy | undefined, version: number, mask: ReadonlySet<string>): void {
-  const conditional = current?.bindings.some((binding) => binding.condition !== undefined) === true;
-  if (conditional && version < 3 && mask.has('bindings')) {
-    throw invalidArgument('The policy has conditional bindings: it can only be changed with policy version 3.');
-  }
 }
 
 /** The etag of a policy that was never set: bytes 00 20 01. */
@@ -93,12 +85,7 @@ function etagOf(micros: number | undefined): Buffer {
   return bytes;
 }
 
-/** Decodes either base64 alphabet: gcloud sends back the URL-safe one. */
-function decodeEtag(text: string): Buffer {
-  return Buffer.from(text.replaceAll('-', '+').replaceAll('_', '/'), 'base64');
-}
-
-/** Bytes as the conflict message quotes them: C escapes, octal for what is not printable. */
+/** Bytes as the conflict message quotes them: C escapes, octal for unprintable ones. */
 function quoteEtag(bytes: Buffer): string {
   let text = '';
   for (const byte of bytes) {

@@ -35,7 +35,7 @@ youtubeanalytics youtubereporting
 `;
 
 /** The services that enabling a service also enables. */
-const DEPENDENCIES: Readonly<Record<string, readonly string[]>> = named({
+const DEPENDENCIES: Readonly<Record<string, readonly string[]>> = withSuffixes({
   appengineflex: ['compute'],
   bigquerystorage: ['bigquery'],
   cloudapis: [
@@ -82,7 +82,7 @@ const TITLES: Readonly<Record<string, string>> = {
   'run.googleapis.com': 'Cloud Run Admin API',
 };
 
-function named(short: Readonly<Record<string, readonly string[]>>): Readonly<Record<string, readonly string[]>> {
+function withSuffixes(short: Readonly<Record<string, readonly string[]>>): Readonly<Record<string, readonly string[]>> {
   return Object.fromEntries(
     Object.entries(short).map(([service, needs]) => [service + SUFFIX, needs.map((need) => need + SUFFIX)]),
   );
@@ -91,7 +91,7 @@ function named(short: Readonly<Record<string, readonly string[]>>): Readonly<Rec
 const LABEL = '[a-z0-9](?:[a-z0-9-]{0,61}[a-z0-9])?';
 const GOOGLE_NAME = new RegExp(`^(?:${LABEL}\\.)+googleapis\\.com$`);
 
-/** Google has thousands of services and adds more every month: every name of the right form is taken for one. */
+/** Google has thousands of services and adds more every month, so the emulator accepts any well-formed name. */
 export function isKnownService({ state, knobs }: World, service: string): boolean {
   if (knobs.unknownServices?.includes(service)) return false;
   return GOOGLE_NAME.test(service) || state.knownServices.includes(service);

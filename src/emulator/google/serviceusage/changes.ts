@@ -1,20 +1,20 @@
-import { booleanAt, type Json, type JsonObject, stringAt, stringsAt } from '../../json.ts';
+import type { Json, JsonObject } from '../../json.ts';
 import { holds } from '../access.ts';
 import { lockedAmong, startOperation } from '../operations.ts';
 import { invalidArgument, precondition } from '../wire/errors.ts';
-import { compareText } from '../wire/paging.ts';
-import { list, message } from '../wire/request-decoder.ts';
-import { type Call, param, type Route } from '../wire/route.ts';
-import type { EnabledState, Project } from '../world/state.ts';
+import type { Decoded } from '../wire/request-decoder.ts';
+import { type Call, route } from '../wire/route.ts';
+import { type EnabledState, isActive, isEnabled, numberOf, type Project } from '../world/state.ts';
+import type { World } from '../world/world.ts';
 import { dependsOn, isKnownService, needsBilling, withDependencies } from './catalog.ts';
 import {
   billingMissing,
-  changeDenied,
   changeInProgress,
   hasDependents,
   hasUsage,
   notEnabled,
   projectNotFound,
+  serviceDenied,
   serviceNotFound,
 } from './errors.ts';
 
@@ -22,25 +22,19 @@ const MOST_SERVICES = 20;
 const RESPONSE = 'type.googleapis.com/google.api.serviceusage.v1';
 const EMPTY_METADATA: JsonObject = { '@type': 'type.googleapis.com/google.protobuf.Empty', value: {} };
 
-function numberOf(project: Project): string {
-  return project.name.slice('projects/'.length);
-}
+const BATCH = { serviceIds: ['string'] } as const;
+const DISABLE = { disableDependentServices: 'bool', checkIfServiceHasUsage: 'string' } as const;
 
 /** A caller who can't see the project gets the same error as for a missing one. */
 function requireChangeable(call: Call, verb: 'enable' | 'disable', service: string): Project {
-  const id = param(call, 'project');
-  const project = call.world.findProject(id);
-  const may = (permission: string) =>
-    project !== undefined && holds(call.world, call.principal, project.name, permission);
-  if (project === undefined || !(may(`serviceusage.services.${verb}`) || may('resourcemanager.projects.get')))
-    throw projectNotFound(id);
-  if (!may(`serviceusage.services.${verb}`)) throw changeDenied(verb, service, numberOf(project));
-  if (project.state !== 'ACTIVE') throw precondition();
+  const project = call.world.findProject(call.id);
+  if (project === undefined) throw projectNotFound(call.id);
+  if (!holds(call, project.name, `serviceusage.services.${verb}`)) {
+    const isVisible = holds(call, project.name, 'resourcemanager.projects.get');
+    throw isVisible ? serviceDenied(verb, service, numberOf(project)) : projectNotFound(call.id);
+  }
+  if (!isActive(project)) throw precondition();
   return project;
-}
-
-function isEnabled(project: Project, service: string): boolean {
-  return project.services[service]?.state === 'ENABLED';
 }
 
 function setState(call: Call, project: Project, service: string, state: EnabledState): void {
@@ -65,10 +59,8 @@ function resourceOf(project: Project, service: string): string {
 }
 
 function checkNotChanging(call: Call, project: Project, services: readonly string[]): void {
-  const busy = lockedAmong(
-    call.world,
-    services.map((service) => resourceOf(project, service)),
-  );
+  const resources = services.map((service) => resourceOf(project, service));
+  const busy = lockedAmong(call.world, resources);
   if (busy.length > 0) throw changeInProgress(busy.map((resource) => resource.replace(/^.*\//, '')));
 }
 
@@ -91,7 +83,6 @@ function activate(call: Call, project: Project, services: readonly string[], res
   checkBilling(call, project, missing);
   return startOperation(call, {
     name: `operations/acf.p2-${numberOf(project)}-${call.world.nextUuid()}`,
-    service: 'serviceusage',
     doneMetadata: EMPTY_METADATA,
     quietStart: true,
     locks: missing.map((service) => resourceOf(project, service)),
@@ -103,7 +94,7 @@ function activate(call: Call, project: Project, services: readonly string[], res
 }
 
 function enableService(call: Call): Json {
-  const service = param(call, 'service');
+  const service = call.childId;
   const project = requireChangeable(call, 'enable', service);
   return activate(call, project, [service], {
     '@type': `${RESPONSE}.EnableServiceResponse`,
@@ -111,8 +102,8 @@ function enableService(call: Call): Json {
   });
 }
 
-function batchEnableServices(call: Call): Json {
-  const services = [...new Set(stringsAt(call.body, 'serviceIds'))];
+function batchEnableServices(call: Call<Decoded<typeof BATCH>>): Json {
+  const services = [...new Set(call.body.serviceIds)];
   const project = requireChangeable(call, 'enable', services.join(','));
   if (services.length === 0) throw invalidArgument('Request must name at least one service.');
   if (services.length > MOST_SERVICES)
@@ -126,8 +117,8 @@ function batchEnableServices(call: Call): Json {
   });
 }
 
-function disableService(call: Call): Json {
-  const service = param(call, 'service');
+function disableService(call: Call<Decoded<typeof DISABLE>>): Json {
+  const service = call.childId;
   const project = requireChangeable(call, 'disable', service);
   const response = {
     '@type': `${RESPONSE}.DisableServiceResponse`,
@@ -139,13 +130,15 @@ function disableService(call: Call): Json {
     if (call.world.knobs.strictDisable === true) throw notEnabled(service);
     return noop(response);
   }
-  const dependents = dependentsToDisable(call, project, service);
+  const dependents = Object.keys(project.services)
+    .filter((other) => isEnabled(project, other) && dependsOn(other, service))
+    .sort();
+  if (dependents.length > 0 && !call.body.disableDependentServices) throw hasDependents(service, dependents);
   checkNotChanging(call, project, dependents);
   const services = [service, ...dependents];
-  checkUsage(call, project, service);
+  if (call.body.checkIfServiceHasUsage === 'CHECK' && isInUse(call.world, project, service)) throw hasUsage(service);
   return startOperation(call, {
     name: `operations/acat.p17-${numberOf(project)}-${call.world.nextUuid()}`,
-    service: 'serviceusage',
     pendingMetadata: EMPTY_METADATA,
     doneMetadata: EMPTY_METADATA,
     locks: services.map((name) => resourceOf(project, name)),
@@ -156,49 +149,13 @@ function disableService(call: Call): Json {
   });
 }
 
-function dependentsToDisable(call: Call, project: Project, service: string): readonly string[] {
-  const dependents = Object.keys(project.services)
-    .filter((other) => isEnabled(project, other) && dependsOn(other, service))
-    .sort(compareText);
-  if (dependents.length > 0 && !booleanAt(call.body, 'disableDependentServices'))
-    throw hasDependents(service, dependents);
-  return dependents;
+function isInUse({ knobs }: World, project: Project, service: string): boolean {
+  const ids = [project.projectId, numberOf(project)];
+  return ids.some((id) => knobs.servicesInUse?.includes(`projects/${id}/services/${service}`));
 }
 
-function checkUsage(call: Call, project: Project, service: string): void {
-  if (stringAt(call.body, 'checkIfServiceHasUsage') !== 'CHECK') return;
-  const used = call.world.knobs.servicesInUse ?? [];
-  if ([project.projectId, numberOf(project)].some((id) => used.includes(`projects/${id}/services/${service}`)))
-    throw hasUsage(service);
-}
-
-const service = 'serviceusage' as const;
-const rpc = 'google.api.serviceusage.v1.ServiceUsage';
-const services = '/v1/projects/{project}/services';
-
-export const serviceChangeRoutes: readonly Route[] = [
-  {
-    service,
-    method: 'POST',
-    path: `${services}/{service}:enable`,
-    rpc: `${rpc}.EnableService`,
-    body: message({}),
-    handle: enableService,
-  },
-  {
-    service,
-    method: 'POST',
-    path: `${services}/{service}:disable`,
-    rpc: `${rpc}.DisableService`,
-    body: message({ disableDependentServices: 'bool', checkIfServiceHasUsage: 'string' }),
-    handle: disableService,
-  },
-  {
-    service,
-    method: 'POST',
-    path: `${services}:batchEnable`,
-    rpc: `${rpc}.BatchEnableServices`,
-    body: message({ serviceIds: list('string') }),
-    handle: batchEnableServices,
-  },
+export const SERVICE_CHANGE_ROUTES = [
+  route('EnableService', 'POST projects/{id}/services/{childId}:enable', enableService, { body: {} }),
+  route('DisableService', 'POST projects/{id}/services/{childId}:disable', disableService, { body: DISABLE }),
+  route('BatchEnableServices', 'POST projects/{id}/services:batchEnable', batchEnableServices, { body: BATCH }),
 ];

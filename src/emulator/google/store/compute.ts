@@ -1,7 +1,7 @@
 import { type Json, type JsonObject, objectAt, objectsAt, stringAt, stringsAt } from '../../json.ts';
 import { ApiError, invalidArgument, precondition } from '../wire/errors.ts';
 import { answerWrite, linkTo } from './operations.ts';
-import { type Habits, type Host, type StoreRequest, store, stored, storedBelow } from './request.ts';
+import { type Habits, type Host, type StoreRequest, stored, storedBelow, storeKey } from './request.ts';
 import { checkGuard, read } from './resources.ts';
 
 /** Compute answers references as full URLs, and takes the labels of global addresses through `setLabels` only. */
@@ -37,12 +37,8 @@ function elementSetters(noun: string, field: string, key: string, wrapper = ''):
       const old = elements.find((element) => String(element[key]) === id);
       if ((old === undefined) !== (mode === 'add'))
         throw invalidArgument(`${noun} ${id} ${mode === 'add' ? 'already exists' : 'does not exist'}.`);
-      return {
-        [field]: [
-          ...elements.filter((element) => element !== old),
-          ...(mode === 'remove' ? [] : [{ ...old, ...sent }]),
-        ],
-      };
+      const others = elements.filter((element) => element !== old);
+      return { [field]: mode === 'remove' ? others : [...others, { ...old, ...sent }] };
     };
   return {
     [`add${noun}`]: edit('add'),
@@ -59,7 +55,7 @@ function sharedVpc(request: StoreRequest): Json | undefined {
   const others = attached.filter((other) => other !== service);
   const write = (fields: JsonObject) =>
     answerWrite({ ...request, name: `${request.name}/global/` }, 'u', () => {
-      store(request, { ...project, ...fields });
+      request.world.put('resources', storeKey(request), { ...project, ...fields });
       return {};
     });
   if (verb?.includes('XpnResource') && project['xpnProjectStatus'] !== 'HOST')

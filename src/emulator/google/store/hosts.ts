@@ -1,4 +1,4 @@
-import { type JsonObject, objectAt, stringAt } from '../../json.ts';
+import { type JsonObject, objectAt, ownEntry, stringAt } from '../../json.ts';
 import { ApiError } from '../wire/errors.ts';
 import { COMPUTE } from './compute.ts';
 import {
@@ -13,7 +13,8 @@ import {
 } from './request.ts';
 import { create, read } from './resources.ts';
 
-// Written from recorded traffic (fixtures/recorded), never from the provider's API tables, so that both can't err alike.
+// Written from recorded traffic (fixtures/recorded), never from the provider's API tables,
+// so that the two can't share a mistake.
 
 const AT_ONCE: Habits = { operations: '' };
 const LONG: Habits = { operations: 'cud' };
@@ -96,7 +97,7 @@ const LOGGING: Host = {
     sinks: {
       names: 'short',
       defaults: (_, { world, name }) => {
-        const level = name.startsWith('organizations/') ? 'org-' : name.startsWith('folders/') ? 'folder-' : '';
+        const level = ownEntry({ organizations: 'org-', folders: 'folder-' }, name.split('/')[0] ?? '') ?? '';
         const account = `service-${level}${ownerNumber(world, name)}@gcp-sa-logging.iam.gserviceaccount.com`;
         return { writerIdentity: `serviceAccount:${account}` };
       },

@@ -1,6 +1,5 @@
 import type { Json, JsonObject } from '../../json.ts';
-import { advance, keepOperation, operationJson } from '../operations.ts';
-import { ApiError } from '../wire/errors.ts';
+import { keepOperation, operationJson, poll } from '../operations.ts';
 import type { Operation } from '../world/state.ts';
 import type { StoreRequest } from './request.ts';
 
@@ -23,10 +22,7 @@ export function answerWrite(request: StoreRequest, write: 'c' | 'u' | 'd', chang
 }
 
 export function pollOperation(request: StoreRequest): Json {
-  const operation = request.world.state.operations[request.name];
-  if (operation === undefined) throw new ApiError('NOT_FOUND', `Operation ${request.name} not found.`);
-  advance(request.world, operation);
-  return show(operation, request);
+  return show(poll(request.world, request.name), request);
 }
 
 export function linkTo({ service, root }: StoreRequest, name: string): string {

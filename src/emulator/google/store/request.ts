@@ -1,15 +1,15 @@
 import type { Json, JsonObject } from '../../json.ts';
-import type { Principal, RpcStatus } from '../options.ts';
-import { ApiError, invalidArgument } from '../wire/errors.ts';
+import { ApiError } from '../wire/errors.ts';
+import { type Call, decodeSegment } from '../wire/route.ts';
 import type { World } from '../world/world.ts';
 
-/** How one collection departs from plain HTTP. A host's habits hold for all its collections. */
+/** The ways in which a collection departs from plain HTTP. A host's habits apply to all its collections. */
 export interface Habits {
   /** The writes that answer an operation: `c` create, `u` update, `d` delete. */
   readonly operations?: string;
   /** `status`: operations have a `status` and a `selfLink` instead of `done`. */
   readonly operationForm?: 'status';
-  /** How `name` is answered. The default is `id`: in full, with the project's id. */
+  /** The form of `name` in answers. The default is `id`: in full, with the project's id. */
   readonly names?: 'id' | 'number' | 'short' | 'none';
   /** The id of a new resource, where neither the query nor `name` has it. */
   readonly id?: (resource: JsonObject, request: StoreRequest) => string | undefined;
@@ -55,16 +55,14 @@ export interface ResourcePath {
   readonly verb: string | undefined;
 }
 
-export interface StoreRequest extends ResourcePath {
-  readonly world: World;
-  readonly principal: Principal;
+export interface StoreRequest
+  extends ResourcePath,
+    Pick<Call<JsonObject>, 'world' | 'principal' | 'body' | 'lroError'> {
   readonly service: string;
   readonly habits: Habits;
   readonly method: string;
   /** Keys in camel case. */
   readonly query: Readonly<Record<string, string>>;
-  readonly body: JsonObject;
-  readonly lroError: RpcStatus | undefined;
 }
 
 const PATH = /^(\/(?:[a-z]+\/)?(?:v\d\w*|beta)\/(?:admin\/)?)(.+?)(?::([a-z][A-Za-z]+))?$/;
@@ -74,12 +72,12 @@ const VERB_SEGMENT = /^(?:iam|resize|wait|(?:set|get|add|remove|patch|update|exp
 export function parsePath(path: string, world: World): ResourcePath | undefined {
   const [, root, rest, colonVerb] = PATH.exec(path) ?? [];
   if (root === undefined || rest === undefined) return undefined;
-  const segments = rest.split('/').map((segment) => escapeId(decode(segment)));
+  const segments = rest.split('/').map((segment) => escapeId(decodeSegment(segment)));
   if (segments[0] === 'projects' && segments[1] !== undefined) {
     const project = segments[1] === '-' ? /@([^.]+)\./.exec(segments[3] ?? '')?.[1] : segments[1];
     segments[1] = world.findProject(project ?? '')?.projectId ?? segments[1];
   }
-  // Collections and ids alternate, but for Compute's `global` and `aggregated`, and the type of a DNS record.
+  // Collections and ids alternate, except for Compute's `global` and `aggregated`, and the type of a DNS record.
   const unpaired = /^projects\/[^/]+\/(global|aggregated)\/|\/rrsets\/[^/]+\//.test(rest) ? 1 : 0;
   const isOdd = () => (segments.length - unpaired) % 2 === 1;
   const verb = isOdd() && VERB_SEGMENT.test(segments.at(-1) ?? '') ? segments.pop() : colonVerb;
@@ -87,37 +85,22 @@ export function parsePath(path: string, world: World): ResourcePath | undefined 
   return { root, name: segments.join('/'), collection, id: isOdd() ? undefined : segments.at(-1), verb };
 }
 
-function decode(segment: string): string {
-  try {
-    return decodeURIComponent(segment);
-  } catch {
-    throw invalidArgument();
-  }
-}
-
 export function escapeId(id: string): string {
   return id.replaceAll('/', '%2F');
 }
 
-export function keyOf({ service, name }: Pick<StoreRequest, 'service' | 'name'>): string {
-  return `//${service}/${name}`;
+/** The key of a resource in the state's tables. */
+export function storeKey(request: StoreRequest, name = request.name): string {
+  return `//${request.service}/${name}`;
 }
 
 export function stored(request: StoreRequest, name = request.name): JsonObject | undefined {
-  return request.world.state.resources[keyOf({ service: request.service, name })];
-}
-
-/** Replaces a resource; undefined removes it. */
-export function store(request: StoreRequest, resource: JsonObject | undefined): void {
-  const { resources } = request.world.state;
-  if (resource === undefined) delete resources[keyOf(request)];
-  else resources[keyOf(request)] = resource;
-  request.world.touch('resources', keyOf(request));
+  return request.world.state.resources[storeKey(request, name)];
 }
 
 /** The service's resources whose name begins with `prefix`, by name. */
 export function storedBelow(request: StoreRequest, prefix: string): readonly (readonly [string, JsonObject])[] {
-  const start = keyOf({ service: request.service, name: '' });
+  const start = storeKey(request, '');
   return request.world
     .resourcesStartingWith(start + prefix)
     .map(([key, resource]) => [key.slice(start.length), resource]);
@@ -125,7 +108,7 @@ export function storedBelow(request: StoreRequest, prefix: string): readonly (re
 
 /** `projects/ID/...` as `projects/NUMBER/...`. */
 export function withNumber(world: World, name: string): string {
-  return name.replace(/(?<=^|\/)projects\/([^/]+)/, (whole, id: string) => world.findProject(id)?.name ?? whole);
+  return name.replace(/(?<=^|\/)projects\/[^/]+/, (project) => world.canonicalName(project));
 }
 
 /** The number of the project, folder or organisation that a name begins with. */

@@ -1,17 +1,16 @@
-import { isList, isObject, type Json, type JsonObject, objectAt, stringAt } from '../../json.ts';
+import { isList, isObject, type Json, type JsonObject, objectAt, ownEntry, stringAt } from '../../json.ts';
 import { ApiError, invalidArgument, precondition } from '../wire/errors.ts';
-import { compareText, page } from '../wire/paging.ts';
+import { page } from '../wire/paging.ts';
 import { camelCase } from '../wire/request-decoder.ts';
 import { answerWrite } from './operations.ts';
 import {
   escapeId,
-  keyOf,
   notEmulated,
   ownerNumber,
   type StoreRequest,
-  store,
   stored,
   storedBelow,
+  storeKey,
   withNumber,
 } from './request.ts';
 
@@ -20,14 +19,10 @@ export function read(request: StoreRequest): JsonObject {
   const resource = stored(request);
   if (resource !== undefined) return resource;
   if (habits.builtIn?.includes(id)) return { ...habits.defaults?.({}, request), ...nameField(request) };
-  throw habits.hidesAbsence
-    ? new ApiError('PERMISSION_DENIED', `Permission denied on resource '${name}' (or it may not exist).`)
-    : new ApiError(
-        'NOT_FOUND',
-        `The resource '${name}' was not found.`,
-        [],
-        habits.legacyErrors ? 'notFound' : undefined,
-      );
+  if (habits.hidesAbsence)
+    throw new ApiError('PERMISSION_DENIED', `Permission denied on resource '${name}' (or it may not exist).`);
+  const legacyReason = habits.legacyErrors ? 'notFound' : undefined;
+  throw new ApiError('NOT_FOUND', `The resource '${name}' was not found.`, [], legacyReason);
 }
 
 /** `-` in the path stands for any id. Collections at an API's root take their parent from the query. */
@@ -44,15 +39,9 @@ export function list(request: StoreRequest): Json {
     if (project !== undefined && resource['projectNumber'] !== ownerNumber(world, `projects/${project}`)) return false;
     return query['showDeleted'] === 'true' || !isDeleted(resource, request);
   });
-  const { items, nextPageToken } = page(
-    members.toSorted(([a], [b]) => compareText(a, b)),
-    ([member]) => member,
-    {
-      scope: [name, parent, project],
-      pageSize: world.forcedPageSize ?? (Number(query['pageSize'] ?? query['maxResults']) || 100),
-      pageToken: query['pageToken'],
-    },
-  );
+  const size = world.forcedPageSize ?? (Number(query['pageSize'] ?? query['maxResults']) || 100);
+  const scope = [name, parent, project];
+  const { items, nextPageToken } = page({ items: members, keyOf: ([key]) => key, scope }, size, query['pageToken']);
   return items.length === 0 ? {} : { [habits.items ?? collection]: items.map(([, item]) => item), nextPageToken };
 }
 
@@ -90,28 +79,25 @@ function unwrap({ body, collection, habits }: StoreRequest): JsonObject {
   return objectAt(body, habits.wrapper ?? collection.replace(/ies$/, 'y').replace(/s$/, '')) ?? body;
 }
 
-/** PATCH writes the fields of its mask, or merges where it has none; PUT replaces all but the server's fields. */
 export function update(request: StoreRequest): Json {
-  const { habits, query, body } = request;
   const live = read(request);
   if (isDeleted(live, request)) throw precondition([], `The resource '${request.name}' is deleted.`);
   const sent = unwrap(request);
-  checkGuard(habits.guard, sent, live);
+  checkGuard(request.habits.guard, sent, live);
+  return answerWrite(request, 'u', () => save(request, updated(request, live, sent)));
+}
+
+/** PATCH writes the fields of its mask, or merges if it has none. PUT replaces all but the server's fields. */
+function updated(request: StoreRequest, live: JsonObject, sent: JsonObject): JsonObject {
+  const { habits, query, body } = request;
   const mask = query['updateMask'] ?? stringAt(body, 'updateMask') ?? '';
-  return answerWrite(request, 'u', () => {
-    if (mask !== '' && mask !== '*') {
-      const paths = mask
-        .split(',')
-        .map((path) => path.split('.').filter((key, at) => at > 0 || key !== habits.wrapper));
-      return save(
-        request,
-        paths.reduce((resource, path) => copyPath(resource, sent, path), live),
-      );
-    }
-    if (request.method === 'PATCH') return save(request, merge(live, sent));
-    const kept = Object.keys(habits.defaults?.(live, request) ?? {}).map((key) => [key, live[key]]);
-    return save(request, { ...Object.fromEntries(kept), ...sent });
-  });
+  if (mask !== '' && mask !== '*') {
+    const paths = mask.split(',').map((path) => path.split('.').filter((key, at) => at > 0 || key !== habits.wrapper));
+    return paths.reduce((resource, path) => copyPath(resource, sent, path), live);
+  }
+  if (request.method === 'PATCH') return merge(live, sent);
+  const kept = Object.keys(habits.defaults?.(live, request) ?? {}).map((key) => [key, live[key]]);
+  return { ...Object.fromEntries(kept), ...sent };
 }
 
 export function checkGuard(field: string | undefined, sent: JsonObject, live: JsonObject): void {
@@ -127,21 +113,23 @@ export function remove(request: StoreRequest): Json {
     return answerWrite(request, 'd', () => save(request, { ...live, ...habits.softDelete }));
   return answerWrite(request, 'd', () => {
     for (const gone of [name, ...storedBelow(request, `${name}/`).map(([child]) => child)]) {
-      store({ ...request, name: gone }, undefined);
-      delete world.state.policies[keyOf({ ...request, name: gone })];
-      world.touch('policies', keyOf({ ...request, name: gone }));
+      world.remove('resources', storeKey(request, gone));
+      world.remove('policies', storeKey(request, gone));
     }
     return {};
   });
 }
 
-/** Runs a custom method. `setX` without a habit of its own copies its body into the resource. */
+/** The setter of a custom method that has no habit of its own. `setX` copies its body into the resource. */
+function defaultSetter(request: StoreRequest, verb: string): ((live: JsonObject) => JsonObject) | undefined {
+  const { softDelete, defaults } = request.habits;
+  if (/^set[A-Z]/.test(verb)) return () => request.body;
+  if (verb !== 'undelete' || softDelete === undefined) return undefined;
+  return (live) => Object.fromEntries(Object.keys(softDelete).map((key) => [key, defaults?.(live, request)[key]]));
+}
+
 export function callMethod(request: StoreRequest, verb: string): Json {
-  const { setters = {}, softDelete, defaults } = request.habits;
-  const undelete = (live: JsonObject) =>
-    Object.fromEntries(Object.keys(softDelete ?? {}).map((key) => [key, defaults?.(live, request)[key]]));
-  const usual = verb === 'undelete' && softDelete ? undelete : /^set[A-Z]/.test(verb) ? () => request.body : undefined;
-  const setter = Object.hasOwn(setters, verb) ? setters[verb] : usual;
+  const setter = ownEntry(request.habits.setters ?? {}, verb) ?? defaultSetter(request, verb);
   if (setter === undefined) throw notEmulated(`the method ${verb} of ${request.service} ${request.collection}`);
   if (request.method === 'GET') throw invalidArgument();
   const live = read(request);
@@ -157,7 +145,7 @@ function save(request: StoreRequest, fields: JsonObject): JsonObject {
   const guard = habits.guard === undefined ? {} : { [habits.guard]: world.nextEtag() };
   const named = { ...fields, ...nameField(request) };
   const resource = withoutZeros({ ...named, ...habits.rewrites?.(named, request), ...guard }, request);
-  store(request, resource);
+  world.put('resources', storeKey(request), resource);
   return resource;
 }
 
@@ -174,8 +162,10 @@ function withoutZeros(resource: JsonObject, request: StoreRequest): JsonObject {
     (typeof value === 'string' && /^$|^[A-Z_]+_UNSPECIFIED$/.test(value)) ||
     (isList(value) && value.length === 0) ||
     (!request.habits.keepsZeros && (value === false || value === 0));
-  const inner = (value: Json): Json =>
-    isList(value) ? value.map(inner) : isObject(value) ? withoutZeros(value, request) : value;
+  const inner = (value: Json): Json => {
+    if (isList(value)) return value.map(inner);
+    return isObject(value) ? withoutZeros(value, request) : value;
+  };
   return Object.fromEntries(
     Object.entries(resource).flatMap(([key, value = null]) =>
       isZero(value) ? [] : [[key, /labels$|annotations$/i.test(key) ? value : inner(value)]],

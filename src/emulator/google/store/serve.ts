@@ -1,16 +1,17 @@
-import { type Json, objectAt, stringAt } from '../../json.ts';
-import { exists, holds } from '../access.ts';
+import { type Json, objectAt, ownEntry, stringAt } from '../../json.ts';
+import { holds } from '../access.ts';
 import { serviceDisabled } from '../authentication.ts';
 import { readPolicy, writePolicy } from '../iam/policy.ts';
 import { ApiError } from '../wire/errors.ts';
+import { isEnabled } from '../world/state.ts';
 import { HOSTS } from './hosts.ts';
 import { pollOperation } from './operations.ts';
-import { keyOf, notEmulated, ownerNumber, type ResourcePath, type StoreRequest, withNumber } from './request.ts';
+import { notEmulated, ownerNumber, type ResourcePath, type StoreRequest, storeKey, withNumber } from './request.ts';
 import { callMethod, create, list, read, remove, update } from './resources.ts';
 
 /** `pubsub.googleapis.com`, `us-central1-aiplatform.googleapis.com`, `secretmanager.us-east1.rep.googleapis.com`. */
-export function serviceOfHost(host: string | undefined): string | undefined {
-  const service = /^(?:[\w-]+-)?(\w+)\.(?:.+\.)?googleapis\.com$/.exec(host ?? '')?.[1];
+export function serviceOfHost(host: string): string | undefined {
+  const service = /^(?:[\w-]+-)?(\w+)\.(?:.+\.)?googleapis\.com$/.exec(host)?.[1];
   return service === 'www' ? undefined : service;
 }
 
@@ -27,7 +28,7 @@ export function serviceOfPath({ root, name, verb }: ResourcePath): string | unde
 /** Answers a request from the store keyed by URL, which serves every API that has no routes of its own. */
 export function serveStored(asked: Omit<StoreRequest, 'habits'>): Json {
   const { service, collection, method, verb, id } = asked;
-  const host = Object.hasOwn(HOSTS, service) ? HOSTS[service] : undefined;
+  const host = ownEntry(HOSTS, service);
   if (host === undefined) throw notEmulated(`${service}.googleapis.com`);
   const request = { ...asked, habits: { ...host, ...host.collections?.[collection] } };
   if (collection === 'operations') return pollOperation(request);
@@ -44,25 +45,25 @@ type Handlers = Readonly<Record<string, (request: StoreRequest) => Json>>;
 const ON_COLLECTION: Handlers = { GET: list, POST: create };
 const ON_RESOURCE: Handlers = { GET: read, PATCH: update, PUT: update, DELETE: remove };
 
-const ACTS: Readonly<Record<string, string>> = { GET: 'get', POST: 'create', DELETE: 'delete' };
+const PERMISSION_VERBS: Readonly<Record<string, string>> = { GET: 'get', POST: 'create', DELETE: 'delete' };
 /** Services that work in a project where nobody enabled them. */
 const ALWAYS_ON = /^(essentialcontacts|iam|logging|orgpolicy|serviceusage|storage)$/;
 
 function checkAccess({ world, principal, service, name, collection, method, verb, id, query }: StoreRequest): void {
   const path = query['project'] === undefined ? name : `projects/${query['project']}`;
   const owner = /^(projects\/[^/]+|(folders|organizations)\/\d+|billingAccounts\/[^/]+)/.exec(path)?.[0];
-  const act = verb ?? (method === 'GET' && id === undefined ? 'list' : (ACTS[method] ?? 'update'));
+  const act = verb ?? (method === 'GET' && id === undefined ? 'list' : (PERMISSION_VERBS[method] ?? 'update'));
   const permission = `${service.replace('cloudresource', 'resource')}.${collection === 'b' ? 'buckets' : collection}.${act}`;
   const resource = withNumber(world, owner ?? name);
   const project = owner === undefined ? undefined : world.state.projects[resource];
-  const isMissing = owner !== undefined && (!exists(world, owner) || project?.state === 'DELETE_REQUESTED');
-  if (isMissing || !holds(world, principal, resource, permission))
+  const isMissing = owner !== undefined && (!world.exists(owner) || project?.state === 'DELETE_REQUESTED');
+  if (isMissing || !holds({ world, principal }, resource, permission))
     throw new ApiError(
       'PERMISSION_DENIED',
       `Permission '${permission}' denied on resource '${path}' (or it may not exist).`,
     );
   const api = `${service}.googleapis.com`;
-  if (world.knobs.strictResources && project && !ALWAYS_ON.test(service) && project.services[api]?.state !== 'ENABLED')
+  if (world.knobs.strictResources && project && !ALWAYS_ON.test(service) && !isEnabled(project, api))
     throw serviceDisabled(ownerNumber(world, path), api);
 }
 
@@ -70,10 +71,10 @@ function policy(request: StoreRequest): Json {
   const { world, verb, method, body, query } = request;
   read(request);
   if (verb === 'setIamPolicy' || method === 'PUT')
-    return writePolicy(world, keyOf(request), objectAt(body, 'policy') ?? body, stringAt(body, 'updateMask'));
+    return writePolicy(world, storeKey(request), objectAt(body, 'policy') ?? body, stringAt(body, 'updateMask'));
   const version =
     query['options.requestedPolicyVersion'] ??
     query['optionsRequestedPolicyVersion'] ??
     objectAt(body, 'options')?.['requestedPolicyVersion'];
-  return readPolicy(world, keyOf(request), Number(version ?? 0));
+  return readPolicy(world, storeKey(request), Number(version ?? 0));
 }

@@ -1,5 +1,4 @@
-import { createHash } from 'node:crypto';
-import type { Json, JsonObject } from '../../json.ts';
+import { type Json, type JsonObject, nonEmpty } from '../../json.ts';
 
 const HTTP_STATUS = {
   INVALID_ARGUMENT: 400,
@@ -15,9 +14,9 @@ const HTTP_STATUS = {
   UNIMPLEMENTED: 501,
 } as const;
 
-export type CanonicalStatus = keyof typeof HTTP_STATUS;
+type CanonicalStatus = keyof typeof HTTP_STATUS;
 
-/** A refusal in the envelope that Google's APIs share. */
+/** An error in the envelope that Google's APIs share. */
 export class ApiError extends Error {
   readonly status: CanonicalStatus;
   readonly details: readonly JsonObject[];
@@ -38,23 +37,18 @@ export class ApiError extends Error {
   toJson(): Json {
     const { message, status, details, legacyReason: reason } = this;
     const errors = reason === undefined ? undefined : [{ message, domain: 'global', reason }];
-    return {
-      error: { code: this.httpStatus, message, errors, status, ...(details.length > 0 ? { details } : {}) },
-    };
+    return { error: { code: this.httpStatus, message, errors, status, details: nonEmpty(details) } };
   }
 }
-
-/** The front end's answer to a URL that no service has: HTML, not JSON. */
-export class UnknownUrl extends Error {}
 
 export function errorInfo(reason: string, domain: string, metadata: JsonObject): JsonObject {
   return { '@type': 'type.googleapis.com/google.rpc.ErrorInfo', reason, domain, metadata };
 }
 
-export function preconditionFailure(type: string, subject: string, description: string): JsonObject {
+export function preconditionFailure(type: string, subject: string, description?: string): JsonObject {
   return {
     '@type': 'type.googleapis.com/google.rpc.PreconditionFailure',
-    violations: [{ type, subject, ...(description === '' ? {} : { description }) }],
+    violations: [{ type, subject, description }],
   };
 }
 
@@ -78,19 +72,10 @@ export function fieldIssue(field: string, issue: string): ApiError {
   ]);
 }
 
-export function invalidArgument(
-  message = 'Request contains an invalid argument.',
-  details: readonly JsonObject[] = [],
-) {
+export function invalidArgument(message = 'Request contains an invalid argument.', ...details: JsonObject[]): ApiError {
   return new ApiError('INVALID_ARGUMENT', message, details);
 }
 
 export function precondition(details: readonly JsonObject[] = [], message = 'Precondition check failed.'): ApiError {
   return new ApiError('FAILED_PRECONDITION', message, details);
-}
-
-/** Service Usage ends its messages with a support token. */
-export function withHelpToken(message: string): string {
-  const token = createHash('sha256').update(message).digest('base64url');
-  return `${message}\nHelp Token: A${token}`;
 }

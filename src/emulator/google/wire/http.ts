@@ -1,19 +1,27 @@
-import type { IncomingMessage, ServerResponse } from 'node:http';
-import type { Json } from '../../json.ts';
+import type { IncomingHttpHeaders, IncomingMessage, ServerResponse } from 'node:http';
 
 const LARGEST_BODY = 10 * 1024 * 1024;
 
 export interface Answer {
   readonly status: number;
-  readonly contentType: string;
+  readonly contentType: 'application/json' | 'text/html';
   readonly headers?: Readonly<Record<string, string>>;
   readonly body: string;
 }
 
-export type BodyText = { readonly kind: 'text'; readonly text: string | undefined } | { readonly kind: 'tooLarge' };
+export interface HttpRequest {
+  readonly method: string;
+  /** The path with its query. */
+  readonly url: string;
+  readonly path: string;
+  readonly query: Readonly<Record<string, readonly string[]>>;
+  readonly headers: IncomingHttpHeaders;
+  /** Undefined when empty. */
+  readonly bodyText: string | undefined;
+}
 
-/** The whole request body; beyond the limit the rest is read and dropped, so that the refusal can be sent. */
-export async function readBody(request: IncomingMessage): Promise<BodyText> {
+/** An oversize body is still read to its end, so that the client can receive the error. */
+export async function readRequest(request: IncomingMessage): Promise<HttpRequest | 'tooLarge'> {
   const chunks: Buffer[] = [];
   let size = 0;
   for await (const chunk of request) {
@@ -21,21 +29,28 @@ export async function readBody(request: IncomingMessage): Promise<BodyText> {
     size += chunk.length;
     if (size <= LARGEST_BODY) chunks.push(chunk);
   }
-  if (size > LARGEST_BODY) return { kind: 'tooLarge' };
-  return { kind: 'text', text: size === 0 ? undefined : Buffer.concat(chunks).toString('utf8') };
+  if (size > LARGEST_BODY) return 'tooLarge';
+  const bodyText = size === 0 ? undefined : Buffer.concat(chunks).toString('utf8');
+
+  const { method = 'GET', url = '/', headers } = request;
+  const [path = ''] = url.split('?', 1);
+  const query: Record<string, string[]> = {};
+  for (const [key, value] of new URLSearchParams(url.slice(path.length + 1)))
+    query[key] = [...(query[key] ?? []), value];
+  return { method, url, path, query, headers, bodyText };
 }
 
-export function jsonAnswer(status: number, value: Json, pretty: boolean): Answer {
+export function jsonAnswer(status: number, value: unknown, pretty: boolean): Answer {
   const body = pretty ? `${JSON.stringify(value, null, 2)}\n` : JSON.stringify(value);
-  return { status, contentType: 'application/json; charset=UTF-8', body };
+  return { status, contentType: 'application/json', body };
 }
 
-/** The front end's own pages: unknown URLs, oversize bodies, gateway trouble. */
+/** An error page of Google's front end. */
 export function htmlAnswer(status: number, title: string, text: string): Answer {
   const body =
     `<!DOCTYPE html>\n<html lang=en>\n  <meta charset=utf-8>\n  <title>Error ${status} (${title})!!1</title>\n` +
     `  <p><b>${status}.</b> <ins>That’s an error.</ins>\n  <p>${text}  <ins>That’s all we know.</ins>\n`;
-  return { status, contentType: 'text/html; charset=UTF-8', body };
+  return { status, contentType: 'text/html', body };
 }
 
 export function notFoundPage(path: string): Answer {
@@ -45,7 +60,7 @@ export function notFoundPage(path: string): Answer {
 
 function writeHead(response: ServerResponse, answer: Answer): void {
   response.writeHead(answer.status, {
-    'Content-Type': answer.contentType,
+    'Content-Type': `${answer.contentType}; charset=UTF-8`,
     Vary: ['Origin', 'X-Origin', 'Referer'],
     Server: 'ESF',
     'Cache-Control': 'private',

@@ -1,45 +1,56 @@
 import { createHash } from 'node:crypto';
+import { type Json, nonEmpty } from '../../json.ts';
 import { invalidArgument } from './errors.ts';
+import type { Call } from './route.ts';
 
-export interface PageRequest {
-  /** A page token is valid only with these values: the method and the other parameters. */
-  readonly scope: readonly (string | undefined)[];
-  readonly pageSize: number;
-  readonly pageToken: string | undefined;
-}
+export const PAGING = ['pageSize', 'pageToken'] as const;
 
-export interface Page<T> {
+export const PAGE_SIZES = {
+  cloudresourcemanager: { usual: 50, most: 500 },
+  cloudbilling: { usual: 100, most: 100 },
+  serviceusage: { usual: 50, most: 200 },
+} as const;
+
+interface Listing<T> {
   readonly items: readonly T[];
-  readonly nextPageToken: string | undefined;
+  /** The sort key, unique for each item. */
+  readonly keyOf: (item: T) => string;
+  /** A page token is valid only with these values: the method and its other parameters. */
+  readonly scope: readonly (string | undefined)[];
 }
 
-/**
- * A page of `items`, which must be sorted by `keyOf`. The token holds the last key instead of an offset. So a create or
- * delete between two pages neither repeats nor hides an item.
- */
-export function page<T>(items: readonly T[], keyOf: (item: T) => string, request: PageRequest): Page<T> {
-  const after = request.pageToken ? readToken(request.pageToken, request.scope) : undefined;
-  const rest = after === undefined ? items : items.filter((item) => compareText(keyOf(item), after) > 0);
-  const selected = rest.slice(0, request.pageSize);
+/** A token holds the last key, not an offset. So a write between two pages neither repeats nor hides an item. */
+export function page<T>({ items, keyOf, scope }: Listing<T>, pageSize: number, pageToken: string | undefined) {
+  const scopeDigest = () => createHash('sha256').update(JSON.stringify(scope)).digest('base64url').slice(0, 12);
+  let rest = items;
+  if (pageToken) {
+    const token = Buffer.from(pageToken, 'base64url').toString();
+    if (!token.startsWith(scopeDigest())) throw invalidArgument('The page token is invalid for this request.');
+    const lastKey = token.slice(12);
+    rest = items.filter((item) => keyOf(item) > lastKey);
+  }
+  const selected = sortedBy(rest, keyOf).slice(0, pageSize);
   const last = selected.at(-1);
-  const more = rest.length > selected.length && last !== undefined;
-  return { items: selected, nextPageToken: more ? writeToken(keyOf(last), request.scope) : undefined };
+  if (last === undefined || selected.length === rest.length) return { items: selected };
+  return { items: selected, nextPageToken: Buffer.from(scopeDigest() + keyOf(last)).toString('base64url') };
 }
 
-export function compareText(left: string, right: string): number {
-  return left < right ? -1 : left > right ? 1 : 0;
+/** One page as `{<member>: [...], nextPageToken}`. */
+export function pageAnswer<T>(call: Call, member: string, listing: Listing<T>, toJson: (item: T) => Json): Json {
+  const { pageSize = 0, pageToken } = call.query;
+  if (pageSize < 0) throw invalidArgument('The page size must not be negative.');
+  const { usual, most } = PAGE_SIZES[call.api.service];
+  const size = Math.min(pageSize || usual, most, call.world.forcedPageSize ?? most);
+  const { items, nextPageToken } = page({ ...listing, scope: [member, ...listing.scope] }, size, pageToken);
+  const shown = items.map(toJson);
+  // Billing writes empty members out, unlike the other two services.
+  if (call.api.service === 'cloudbilling') return { [member]: shown, nextPageToken: nextPageToken ?? '' };
+  return { [member]: nonEmpty(shown), nextPageToken };
 }
 
-function scopeDigest(scope: readonly (string | undefined)[]): string {
-  return createHash('sha256').update(JSON.stringify(scope)).digest('base64url').slice(0, 12);
-}
+export const byName = (item: { readonly name: string }) => item.name;
 
-function writeToken(key: string, scope: readonly (string | undefined)[]): string {
-  return Buffer.from(scopeDigest(scope) + key).toString('base64url');
-}
-
-function readToken(token: string, scope: readonly (string | undefined)[]): string {
-  const text = Buffer.from(token, 'base64url').toString();
-  if (!text.startsWith(scopeDigest(scope))) throw invalidArgument('The page token is invalid for this request.');
-  return text.slice(12);
+/** The keys must be unique. */
+export function sortedBy<T>(items: readonly T[], keyOf: (item: T) => string): readonly T[] {
+  return items.toSorted((left, right) => (keyOf(left) < keyOf(right) ? -1 : 1));
 }

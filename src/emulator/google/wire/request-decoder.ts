@@ -1,103 +1,159 @@
-import { isList, isObject, type Json, type JsonObject } from '../../json.ts';
-import { ApiError, badRequest } from './errors.ts';
+import { isList, isObject, type Json, type JsonObject, ownEntry } from '../../json.ts';
+import { type ApiError, badRequest, invalidArgument } from './errors.ts';
+import type { HttpRequest } from './http.ts';
 
-/** What a request message accepts, in proto3 JSON terms. */
-export type Shape = 'string' | 'bool' | 'int32' | 'bytes' | 'stringMap' | 'ignored' | MessageShape | ListShape;
-export interface MessageShape {
-  readonly kind: 'message';
-  readonly fields: Readonly<Record<string, Shape>>;
-}
-export interface ListShape {
-  readonly kind: 'list';
-  readonly of: Shape;
-}
-
-export function message(fields: Readonly<Record<string, Shape>>): MessageShape {
-  return { kind: 'message', fields };
+interface Scalars {
+  string: string;
+  bool: boolean;
+  int32: number;
+  bytes: string;
+  stringMap: Readonly<Record<string, string>>;
+  ignored: Json;
 }
 
-export function list(of: Shape): ListShape {
-  return { kind: 'list', of };
+/** The type of a request field in proto3 JSON: a scalar, a list such as `['string']`, or a message. */
+type Shape = keyof Scalars | readonly [Shape] | MessageShape;
+export type MessageShape = { readonly [field: string]: Shape };
+
+/** The value that a handler gets for a shape. */
+export type Decoded<S> = S extends keyof Scalars
+  ? Scalars[S]
+  : S extends readonly [infer Item]
+    ? readonly Decoded<Item>[]
+    : { readonly [Field in keyof S]?: Decoded<S[Field]> };
+
+/** The query parameters of all routes. Each route names the ones that it accepts. */
+const PARAMETERS = {
+  filter: 'string',
+  names: ['string'],
+  'options.requestedPolicyVersion': 'int32',
+  pageSize: 'int32',
+  pageToken: 'string',
+  parent: 'string',
+  query: 'string',
+  showDeleted: 'bool',
+  updateMask: 'string',
+} as const;
+
+export type Query = Decoded<typeof PARAMETERS>;
+
+/** Accepted by every Google API beside the method's own parameters. */
+const STANDARD_PARAMETERS = new Set([
+  'alt',
+  '$alt',
+  '$.xgafv',
+  'access_token',
+  'callback',
+  'fields',
+  '$fields',
+  'key',
+  'oauth_token',
+  'prettyPrint',
+  '$prettyPrint',
+  'quotaUser',
+  '$userProject',
+  'uploadType',
+  'upload_protocol',
+  '$httpMethod',
+]);
+
+export function decodeQuery(accepted: readonly (keyof Query)[], query: HttpRequest['query']): Query {
+  const decoded: Record<string, Json | undefined> = {};
+  for (const [key, texts] of Object.entries(query)) {
+    if (STANDARD_PARAMETERS.has(key)) continue;
+    const name = accepted.find((candidate) => candidate === camelCase(key));
+    if (name === undefined)
+      throw invalidPayload(
+        `Unknown name "${key}": Cannot bind query parameter. Field '${key}' could not be found in request message.`,
+      );
+    const values = texts.map((text) => decodeParameter(name, text));
+    // The last value of a singular field wins.
+    decoded[name] = isList(PARAMETERS[name]) ? values : values.at(-1);
+  }
+  return decoded;
 }
 
-/** The request as the service sees it: camel-case names, nulls dropped. Throws at the first invalid field. */
-export function decodeMessage(shape: MessageShape, value: JsonObject, path: string): JsonObject {
+function decodeParameter(name: keyof Query, text: string): Json {
+  switch (PARAMETERS[name]) {
+    case 'int32':
+      if (!/^-?\d{1,10}$/.test(text)) throw invalidValue(name, 'TYPE_INT32', text);
+      return Number(text);
+    case 'bool':
+      if (text !== 'true' && text !== 'false') throw invalidValue(name, 'TYPE_BOOL', text);
+      return text === 'true';
+    default:
+      return text;
+  }
+}
+
+export function parseBody(text = '{}'): JsonObject {
+  let value: unknown;
+  try {
+    value = JSON.parse(text);
+  } catch {
+    throw invalidPayload('Unable to parse the body.');
+  }
+  if (!isObject(value)) throw invalidPayload('Root element must be a message.');
+  return value;
+}
+
+/** Gives the fields camel-case names and drops nulls. Throws at the first invalid field. */
+export function decodeMessage(shape: MessageShape, value: Json, path = ''): JsonObject {
+  if (!isObject(value)) throw invalidValue(path, 'MESSAGE', value);
   const decoded: Record<string, Json> = {};
-  for (const [key, member] of Object.entries(value)) {
+  for (const [key, member = null] of Object.entries(value)) {
     const name = camelCase(key);
-    const memberShape = Object.hasOwn(shape.fields, name) ? shape.fields[name] : undefined;
-    if (memberShape === undefined) throw unknownField(key, path);
-    if (member === null || member === undefined) continue;
+    const memberShape = ownEntry(shape, name);
+    if (memberShape === undefined)
+      throw invalidPayload(`Unknown name "${key}"${path === '' ? '' : ` at '${path}'`}: Cannot find field.`, path);
+    if (member === null) continue;
     decoded[name] = decodeValue(memberShape, member, path === '' ? snakeCase(name) : `${path}.${snakeCase(name)}`);
   }
   return decoded;
 }
 
 function decodeValue(shape: Shape, value: Json, path: string): Json {
-  if (shape === 'ignored') return value;
-  if (typeof shape === 'string') return decodeScalar(shape, value, path);
-  if (shape.kind === 'list') {
-    if (!isList(value)) throw invalidValue(path, 'LIST', value);
-    return value.map((item, index) => decodeValue(shape.of, item, `${path}[${index}]`));
-  }
-  if (!isObject(value)) throw invalidValue(path, 'MESSAGE', value);
-  return decodeMessage(shape, value, path);
-}
-
-function decodeScalar(shape: 'string' | 'bool' | 'int32' | 'bytes' | 'stringMap', value: Json, path: string): Json {
   switch (shape) {
+    case 'ignored':
+      return value;
     case 'string':
       if (typeof value !== 'string') throw invalidValue(path, 'TYPE_STRING', value);
       return value;
     case 'bool':
       if (typeof value !== 'boolean') throw invalidValue(path, 'TYPE_BOOL', value);
       return value;
-    case 'int32':
-      return decodeInteger(value, path);
+    case 'int32': {
+      const number = typeof value === 'string' ? Number(value) : value;
+      if (!Number.isInteger(number)) throw invalidValue(path, 'TYPE_INT32', value);
+      return number;
+    }
     case 'bytes':
-      if (typeof value !== 'string' || !isBase64(value))
-        throw invalidValue(path, 'TYPE_BYTES', value, 'Base64 decoding failed');
+      if (!isBase64(value)) throw invalidValue(path, 'TYPE_BYTES', value, 'Base64 decoding failed for ');
       return value;
     case 'stringMap':
-      return decodeStringMap(value, path);
+      if (!isObject(value)) throw invalidValue(path, 'MAP', value);
+      for (const [key, member = null] of Object.entries(value)) decodeValue('string', member, `${path}[${key}]`);
+      return value;
+    default:
+      if (!isList(shape)) return decodeMessage(shape, value, path);
+      if (!isList(value)) throw invalidValue(path, 'LIST', value);
+      return value.map((item, index) => decodeValue(shape[0], item, `${path}[${index}]`));
   }
-}
-
-function decodeInteger(value: Json, path: string): number {
-  const number = typeof value === 'string' ? Number(value) : value;
-  if (typeof number !== 'number' || !Number.isInteger(number)) throw invalidValue(path, 'TYPE_INT32', value);
-  return number;
-}
-
-function decodeStringMap(value: Json, path: string): JsonObject {
-  if (!isObject(value)) throw invalidValue(path, 'MAP', value);
-  for (const [key, member] of Object.entries(value)) {
-    if (typeof member !== 'string') throw invalidValue(`${path}[${key}]`, 'TYPE_STRING', member ?? null);
-  }
-  return value;
 }
 
 /** Both alphabets, with or without padding: clients send either. */
-function isBase64(text: string): boolean {
-  return /^[A-Za-z0-9+/_-]*={0,2}$/.test(text) && text.replace(/=+$/, '').length % 4 !== 1;
+function isBase64(text: Json): boolean {
+  return typeof text === 'string' && /^[A-Za-z0-9+/_-]*={0,2}$/.test(text) && text.replace(/=+$/, '').length % 4 !== 1;
 }
 
-function unknownField(key: string, path: string): ApiError {
-  const where = path === '' ? '' : ` at '${path}'`;
-  const text = `Invalid JSON payload received. Unknown name "${key}"${where}: Cannot find field.`;
-  return new ApiError('INVALID_ARGUMENT', text, [badRequest(path, text)]);
+function invalidPayload(reason: string, path = ''): ApiError {
+  const text = `Invalid JSON payload received. ${reason}`;
+  return invalidArgument(text, badRequest(path, text));
 }
 
-export function unknownParameter(key: string): ApiError {
-  const text =
-    `Invalid JSON payload received. Unknown name "${key}": Cannot bind query parameter. ` +
-    `Field '${key}' could not be found in request message.`;
-  return new ApiError('INVALID_ARGUMENT', text, [badRequest('', text)]);
-}
-
-export function invalidValue(path: string, type: string, value: Json, reason?: string): ApiError {
-  const text = `Invalid value at '${path}' (${type}), ${reason === undefined ? '' : `${reason} for `}${JSON.stringify(value)}`;
-  return new ApiError('INVALID_ARGUMENT', text, [badRequest(path, text)]);
+function invalidValue(path: string, type: string, value: Json, reason = ''): ApiError {
+  const text = `Invalid value at '${path}' (${type}), ${reason}${JSON.stringify(value)}`;
+  return invalidArgument(text, badRequest(path, text));
 }
 
 export function camelCase(name: string): string {

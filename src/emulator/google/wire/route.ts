@@ -1,104 +1,103 @@
-import type { Json, JsonObject } from '../../json.ts';
+import type { Json } from '../../json.ts';
 import type { Principal, RpcStatus } from '../options.ts';
 import type { World } from '../world/world.ts';
 import { invalidArgument } from './errors.ts';
-import type { ParameterTypes, Query } from './query-parameters.ts';
-import type { MessageShape } from './request-decoder.ts';
+import type { Decoded, MessageShape, Query } from './request-decoder.ts';
 
-export type ApiService = 'cloudresourcemanager' | 'cloudbilling' | 'serviceusage';
+/** One version of a gRPC service. */
+export interface Api {
+  readonly service: 'cloudresourcemanager' | 'cloudbilling' | 'serviceusage';
+  readonly version: 'v1' | 'v2' | 'v3';
+  /** The full gRPC name, which the details of a 401 show. */
+  readonly rpcService: string;
+}
 
 /** One decoded request, as a handler gets it. */
-export interface Call {
+export interface Call<Body = unknown> {
   readonly world: World;
   readonly principal: Principal;
-  readonly service: ApiService;
-  /** The URL named the service, by a prefix. */
-  readonly pinned: boolean;
-  readonly version: 'v1' | 'v2' | 'v3';
-  /** Variables of the path, percent-decoded. */
-  readonly params: Readonly<Record<string, string>>;
+  readonly api: Api;
+  /** The URL named the service by a prefix, such as `/crm`. */
+  readonly hasPrefix: boolean;
+  /** The first resource in the path: `projects/a` in `/v1/projects/a/services/b`. */
+  readonly name: string;
+  /** `a` in that path. Empty if the path has no id. */
+  readonly id: string;
+  /** `b` in that path. */
+  readonly childId: string;
   readonly query: Query;
-  readonly body: JsonObject;
-  /** Injected: the operation of this write fails with it. */
+  readonly body: Body;
+  /** An injected fault: the operation of this write ends with this error. */
   readonly lroError: RpcStatus | undefined;
 }
 
-export interface Route {
-  readonly service: ApiService;
-  readonly method: 'GET' | 'POST' | 'PUT' | 'PATCH' | 'DELETE';
-  /** `/v3/folders/{folder}:move`; a variable spans one segment. */
-  readonly path: string;
-  /** The gRPC method, which 401 details name. */
-  readonly rpc: string;
-  readonly query?: ParameterTypes;
-  readonly body?: MessageShape;
+interface Accepts<Body> {
+  readonly query?: readonly (keyof Query)[];
+  readonly body?: Body;
   /** The request field that the HTTP body maps to. Messages about unknown fields name it. */
   readonly bodyField?: string;
+}
+
+export interface Route {
+  readonly rpc: string;
+  /** `POST folders/{id}:move`. A variable spans one segment. */
+  readonly template: `${'GET' | 'POST' | 'PUT' | 'PATCH' | 'DELETE'} ${string}`;
   readonly handle: (call: Call) => Json;
+  readonly accepts: Accepts<MessageShape>;
 }
 
-interface CompiledRoute {
-  readonly route: Route;
-  readonly verb: string | undefined;
-  readonly pattern: RegExp;
+export interface ApiRoutes {
+  readonly api: Api;
+  readonly routes: readonly Route[];
 }
 
-export interface RouteMatch {
-  readonly route: Route;
-  readonly params: Readonly<Record<string, string>>;
+/** Ties the type of a handler's body to the shape that decodes it. */
+export function route<const Body extends MessageShape = Record<never, never>>(
+  rpc: string,
+  template: Route['template'],
+  handle: (call: Call<NoInfer<Decoded<Body>>>) => Json,
+  accepts: Accepts<Body> = {},
+): Route {
+  return { rpc, template, handle: handle as Route['handle'], accepts };
 }
 
-export class Router {
-  private readonly compiled: readonly CompiledRoute[];
-  private readonly verbs: ReadonlySet<string>;
+type RouteMatch = Pick<Call, 'api' | 'name' | 'id' | 'childId'> & { readonly route: Route };
+type Router = (method: string, path: string, service: Api['service'] | undefined) => RouteMatch | undefined;
 
-  constructor(routes: readonly Route[]) {
-    this.compiled = routes.map((route) => ({ route, verb: verbOf(route.path), pattern: compile(route.path) }));
-    this.verbs = new Set(this.compiled.flatMap(({ verb }) => (verb === undefined ? [] : [verb])));
-  }
+export function createRouter(apis: readonly ApiRoutes[]): Router {
+  const compiled = apis.flatMap(({ api, routes }) =>
+    routes.map((route) => {
+      const [method, path = ''] = route.template.split(' ');
+      const pattern = new RegExp(`^/${api.version}/${path.replace(/\{\w+\}/g, '([^/]+?)')}$`);
+      return { api, route, method, pattern, verb: verbOf(path), collection: path.split('/')[0] };
+    }),
+  );
+  const verbs = new Set(compiled.map(({ verb }) => verb));
 
-  match(method: string, path: string, service: ApiService | undefined): RouteMatch | undefined {
-    const asked = verbOf(path);
+  return (askedMethod, path, service) => {
     // Old project ids contain a colon too, so a suffix is a verb only if some route has it.
-    const verb = asked !== undefined && this.verbs.has(asked) ? asked : undefined;
-    for (const { route, verb: routeVerb, pattern } of this.compiled) {
-      if (route.method !== method || routeVerb !== verb || (service !== undefined && route.service !== service))
-        continue;
+    const suffix = verbOf(path);
+    const askedVerb = verbs.has(suffix) ? suffix : undefined;
+    for (const { api, route, method, pattern, verb, collection } of compiled) {
+      if (method !== askedMethod || verb !== askedVerb || (service !== undefined && service !== api.service)) continue;
       const match = pattern.exec(path);
-      if (match !== null) return { route, params: decodeParams(match.groups ?? {}) };
+      if (match === null) continue;
+      const [id = '', childId = ''] = match.slice(1).map(decodeSegment);
+      return { api, route, name: `${collection}/${id}`, id, childId };
     }
     return undefined;
-  }
+  };
 }
 
-/** The custom verb that ends a path such as `/v3/folders/{folder}:move`. */
+/** The custom verb that ends a path such as `/v3/folders/1:move`. */
 function verbOf(path: string): string | undefined {
   return /:([a-zA-Z]+)$/.exec(path)?.[1];
 }
 
-function compile(path: string): RegExp {
-  const source = path.replace(/\{(\w+)\}/g, (_, name: string) => `(?<${name}>[^/]+?)`);
-  return new RegExp(`^${source}$`);
-}
-
-function decodeParams(groups: Readonly<Record<string, string>>): Readonly<Record<string, string>> {
+export function decodeSegment(segment: string): string {
   try {
-    return Object.fromEntries(Object.entries(groups).map(([name, value]) => [name, decodeURIComponent(value)]));
+    return decodeURIComponent(segment);
   } catch {
     throw invalidArgument();
   }
-}
-
-/** A variable of the matched path. */
-export function param(call: Call, name: string): string {
-  const value = call.params[name];
-  if (value === undefined) throw new Error(`the route has no variable ${name}`);
-  return value;
-}
-
-/** The requested page size, capped at the maximum. */
-export function pageSizeOf(call: Call, asked: number | undefined, limits: { usual: number; most: number }): number {
-  if (asked !== undefined && asked < 0) throw invalidArgument('The page size must not be negative.');
-  const size = asked === undefined || asked === 0 ? limits.usual : Math.min(asked, limits.most);
-  return Math.min(size, call.world.forcedPageSize ?? size);
 }

@@ -1,4 +1,4 @@
-import { isObject, objectAt, objectsAt, stringAt, stringsAt } from '../../json.ts';
+import { objectAt, objectsAt, stringAt, stringsAt } from '../../json.ts';
 import type {
   BillingAccountSeed,
   EmulatorSeed,
@@ -7,17 +7,24 @@ import type {
   PolicySeed,
   ProjectSeed,
 } from '../options.ts';
-import type { Binding } from './state.ts';
+import { type Binding, emptyState } from './state.ts';
 import type { World } from './world.ts';
 
-/** Adds what is missing; changes and removes nothing. */
+/** Keeps the counters, so that no id is reused. */
+export function resetToSeed(world: World, seed: EmulatorSeed): void {
+  const { counter, lastMicros } = world.state;
+  world.state = { ...emptyState(), counter, lastMicros };
+  applySeed(world, seed);
+}
+
+/** Adds the resources that are missing. Existing ones stay as they are. */
 export function applySeed(world: World, seed: EmulatorSeed): void {
   world.touchAll();
   applyRoots(world, seed);
   for (const folder of seed.folders ?? []) addFolder(world, folder);
   for (const project of seed.projects ?? []) addProject(world, project);
   for (const policy of seed.policies ?? []) addPolicy(world, policy);
-  for (const service of seed.knownServices ?? []) addKnownService(world, service);
+  world.state.knownServices = [...new Set([...world.state.knownServices, ...(seed.knownServices ?? [])])];
 }
 
 /** The part of a seed that also extends a state file from an earlier run. */
@@ -28,7 +35,7 @@ export function applyRoots(world: World, seed: EmulatorSeed): void {
 
 function addOrganization(world: World, seed: OrganizationSeed): void {
   const name = `organizations/${seed.id}`;
-  if (world.hasOrganization(name)) return;
+  if (world.exists(name)) return;
   world.touchAll();
   const time = world.now();
   world.state.organizations[name] = {
@@ -43,7 +50,7 @@ function addOrganization(world: World, seed: OrganizationSeed): void {
 
 function addBillingAccount(world: World, seed: BillingAccountSeed): void {
   const name = `billingAccounts/${seed.id}`;
-  if (Object.hasOwn(world.state.billingAccounts, name)) return;
+  if (world.exists(name)) return;
   world.touchAll();
   world.state.billingAccounts[name] = {
     name,
@@ -57,7 +64,7 @@ function addBillingAccount(world: World, seed: BillingAccountSeed): void {
 
 function addFolder(world: World, seed: FolderSeed): void {
   const name = `folders/${seed.id}`;
-  if (world.findFolder(name) !== undefined) return;
+  if (world.exists(name)) return;
   const time = world.now();
   world.state.folders[name] = {
     name,
@@ -93,7 +100,7 @@ function addProject(world: World, seed: ProjectSeed): void {
 }
 
 function addPolicy(world: World, seed: PolicySeed): void {
-  const name = canonicalName(world, seed.resource);
+  const name = world.canonicalName(seed.resource);
   if (Object.hasOwn(world.state.policies, name)) return;
   world.state.policies[name] = {
     bindings: objectsAt(seed.policy, 'bindings').map((entry): Binding => {
@@ -101,21 +108,10 @@ function addPolicy(world: World, seed: PolicySeed): void {
       return {
         role: stringAt(entry, 'role') ?? '',
         members: stringsAt(entry, 'members'),
-        ...(isObject(condition) ? { condition } : {}),
+        ...(condition === undefined ? {} : { condition }),
       };
     }),
     auditConfigs: objectsAt(seed.policy, 'auditConfigs'),
     micros: world.nextMicros(),
   };
-}
-
-function canonicalName(world: World, resource: string): string {
-  if (!resource.startsWith('projects/')) return resource;
-  return world.findProject(resource.slice('projects/'.length))?.name ?? resource;
-}
-
-function addKnownService(world: World, service: string): void {
-  if (world.state.knownServices.includes(service)) return;
-  world.touchAll();
-  world.state.knownServices.push(service);
 }

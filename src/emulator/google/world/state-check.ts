@@ -5,9 +5,13 @@ type Check = (value: unknown) => boolean;
 
 const isText: Check = (value) => typeof value === 'string';
 const isNumber: Check = (value) => typeof value === 'number' && Number.isFinite(value);
-const isTexts: Check = (value) => Array.isArray(value) && value.every(isText);
-const isObjects: Check = (value) => Array.isArray(value) && value.every(isObject);
 const isFlag: Check = (value) => typeof value === 'boolean';
+const isTexts = listOf(isText);
+const isObjects = listOf(isObject);
+
+function listOf(check: Check): Check {
+  return (value) => Array.isArray(value) && value.every(check);
+}
 
 function optional(check: Check): Check {
   return (value) => value === undefined || check(value);
@@ -22,6 +26,8 @@ function shape(members: Readonly<Record<string, Check>>): Check {
   return (value) => isObject(value) && checks.every(([key, check]) => check(value[key]));
 }
 
+const tableOf = (members: Readonly<Record<string, Check>>) => mapOf(shape(members));
+
 const times = { createTime: isText, updateTime: isText, etag: isText };
 const resource = { ...times, name: isText, displayName: isText, state: isText, searchLag: optional(isNumber) };
 
@@ -29,61 +35,49 @@ const resource = { ...times, name: isText, displayName: isText, state: isText, s
 const MEMBERS: Readonly<Record<Exclude<keyof WorldState, 'format'>, Check>> = {
   counter: isNumber,
   lastMicros: isNumber,
-  organizations: mapOf(shape({ ...times, name: isText, displayName: isText, directoryCustomerId: isText })),
-  folders: mapOf(shape({ ...resource, parent: isText, deleteTime: optional(isText) })),
-  projects: mapOf(
-    shape({
-      ...resource,
-      projectId: isText,
-      parent: optional(isText),
-      labels: mapOf(isText),
-      deleteTime: optional(isText),
-      billingAccountName: isText,
-      billingLag: optional(shape({ shown: isText, reads: isNumber })),
-      services: mapOf(shape({ state: isText, lag: optional(shape({ shown: optional(isText), reads: isNumber })) })),
-    }),
-  ),
+  organizations: tableOf({ ...times, name: isText, displayName: isText, directoryCustomerId: isText }),
+  folders: tableOf({ ...resource, parent: isText, deleteTime: optional(isText) }),
+  projects: tableOf({
+    ...resource,
+    projectId: isText,
+    parent: optional(isText),
+    labels: mapOf(isText),
+    deleteTime: optional(isText),
+    billingAccountName: isText,
+    billingLag: optional(shape({ shown: isText, reads: isNumber })),
+    services: tableOf({ state: isText, lag: optional(shape({ shown: optional(isText), reads: isNumber })) }),
+  }),
   projectIds: mapOf(isText),
-  billingAccounts: mapOf(
-    shape({
-      name: isText,
-      displayName: isText,
-      open: isFlag,
-      parent: isText,
-      masterBillingAccount: isText,
-      projectCap: optional(isNumber),
-    }),
-  ),
-  policies: mapOf(
-    shape({
-      bindings: (value) =>
-        Array.isArray(value) &&
-        value.every(shape({ role: isText, members: isTexts, condition: optional((item) => isObject(item)) })),
-      auditConfigs: isObjects,
-      micros: isNumber,
-    }),
-  ),
-  liens: mapOf(
-    shape({
-      name: isText,
-      parent: isText,
-      restrictions: isTexts,
-      reason: isText,
-      origin: isText,
-      createTime: isText,
-    }),
-  ),
-  operations: mapOf(
-    shape({
-      name: isText,
-      service: isText,
-      pollsLeft: isNumber,
-      locks: isTexts,
-      pendingMetadata: optional((value) => isObject(value)),
-      doneMetadata: optional((value) => isObject(value)),
-      error: optional(shape({ code: isNumber, message: isText, details: optional(isObjects) })),
-    }),
-  ),
+  billingAccounts: tableOf({
+    name: isText,
+    displayName: isText,
+    open: isFlag,
+    parent: isText,
+    masterBillingAccount: isText,
+    projectCap: optional(isNumber),
+  }),
+  policies: tableOf({
+    bindings: listOf(shape({ role: isText, members: isTexts, condition: optional(isObject) })),
+    auditConfigs: isObjects,
+    micros: isNumber,
+  }),
+  liens: tableOf({
+    name: isText,
+    parent: isText,
+    restrictions: isTexts,
+    reason: isText,
+    origin: isText,
+    createTime: isText,
+  }),
+  operations: tableOf({
+    name: isText,
+    service: isText,
+    pollsLeft: isNumber,
+    locks: isTexts,
+    pendingMetadata: optional(isObject),
+    doneMetadata: optional(isObject),
+    error: optional(shape({ code: isNumber, message: isText, details: optional(isObjects) })),
+  }),
   knownServices: isTexts,
   resources: mapOf(isObject),
 };

@@ -5,12 +5,6 @@ import { type Changes, emptyState, type WorldState } from './state.ts';
 import { isState } from './state-check.ts';
 import { StateFileError } from './state-file-error.ts';
 
-/** `same`: the file has not changed since this process last read or wrote it. */
-export type Kept =
-  | { readonly kind: 'state'; readonly state: WorldState }
-  | { readonly kind: 'none' }
-  | { readonly kind: 'same' };
-
 const BEGINNING = /^\{"revision":"[0-9a-f-]{36}",/;
 
 /** Starts each appended record, as in RFC 7464. JSON text never contains it. */
@@ -42,23 +36,24 @@ export class StateFile {
     }
   }
 
-  read(): Kept {
+  /** `unchanged`: the file is as this process last read or wrote it. */
+  read(): WorldState | 'missing' | 'unchanged' {
     const file = openNoFollow(this.path);
-    if (file === undefined) return { kind: 'none' };
+    if (file === undefined) return 'missing';
     try {
       const stats = fstatSync(file);
       if (!stats.isFile())
-        throw new StateFileError('unreadable', this.path, `${this.path} is not a state file: it is no regular file`);
+        throw new StateFileError('unreadable', this.path, `${this.path} is not a state file: it is not a regular file`);
       const { known } = this;
       if (known?.size === stats.size && beginningOf(file, known.beginning.length) === known.beginning)
-        return { kind: 'same' };
+        return 'unchanged';
       const bytes = readFileSync(file);
       const [snapshot = '', ...records] = bytes.toString().split(SEPARATOR);
       const state = parseState(this.path, snapshot, records);
       const beginning = BEGINNING.exec(snapshot)?.[0];
       this.known =
         beginning === undefined ? undefined : { beginning, snapshotSize: snapshot.length, size: bytes.length };
-      return { kind: 'state', state };
+      return state;
     } finally {
       closeSync(file);
     }

@@ -12,7 +12,7 @@ export interface WorldState {
   folders: Record<string, Folder>;
   /** By number. */
   projects: Record<string, Project>;
-  /** The number of every project id ever used. */
+  /** `projects/NUMBER` for every project id ever used. */
   projectIds: Record<string, string>;
   billingAccounts: Record<string, BillingAccount>;
   /** By canonical resource name. */
@@ -55,7 +55,7 @@ export interface Project {
   /** `projects/NUMBER`. */
   readonly name: string;
   readonly projectId: string;
-  parent?: string;
+  parent?: string | undefined;
   displayName: string;
   labels: Readonly<Record<string, string>>;
   state: LifecycleState;
@@ -96,20 +96,20 @@ export interface StoredPolicy {
   readonly micros: number;
 }
 
-export interface Binding {
+export type Binding = {
   readonly role: string;
   readonly members: readonly string[];
   readonly condition?: JsonObject;
-}
+};
 
-export interface Lien {
+export type Lien = {
   readonly name: string;
   readonly parent: string;
   readonly restrictions: readonly string[];
   readonly reason: string;
   readonly origin: string;
   readonly createTime: string;
-}
+};
 
 export interface Operation {
   readonly name: string;
@@ -141,4 +141,16 @@ export function emptyState(): WorldState {
     knownServices: [],
     resources: {},
   };
+}
+
+export function numberOf(project: Project): string {
+  return project.name.slice('projects/'.length);
+}
+
+export function isEnabled(project: Project, service: string): boolean {
+  return project.services[service]?.state === 'ENABLED';
+}
+
+export function isActive(resource: Folder | Project): boolean {
+  return resource.state === 'ACTIVE';
 }

@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto';
-import type { JsonObject } from '../../json.ts';
+import { type JsonObject, ownEntry } from '../../json.ts';
 import type { EmulatorKnobs } from '../options.ts';
 import { type Changes, emptyState, type Folder, type Project, type Table, type WorldState } from './state.ts';
 import { TableIndex } from './table-index.ts';
@@ -8,9 +8,9 @@ import { TableIndex } from './table-index.ts';
 export class World {
   state: WorldState = emptyState();
   knobs: EmulatorKnobs;
-  /** Polls that a new operation needs; 0 = done in the first answer. */
+  /** How many polls a new operation needs. With 0 it is done in the first answer. */
   readonly operationPolls: number;
-  /** Caps every page; undefined = as asked. */
+  /** Caps every page of every list. */
   readonly forcedPageSize: number | undefined;
   /** Null when there is nothing to save. Every save includes the counters. */
   unsaved: Changes | null = null;
@@ -28,7 +28,18 @@ export class World {
     this.forcedPageSize = settings.forcedPageSize;
   }
 
-  /** Call this for each entry that is added, changed or deleted, or the change is neither saved nor indexed. */
+  put<Name extends Table>(table: Name, key: string, entry: WorldState[Name][string]): void {
+    const entries: Record<string, unknown> = this.state[table];
+    entries[key] = entry;
+    this.touch(table, key);
+  }
+
+  remove(table: Table, key: string): void {
+    delete this.state[table][key];
+    this.touch(table, key);
+  }
+
+  /** Call this for an entry that was changed in place, or the change is neither saved nor indexed. */
   touch(table: Table, key: string): void {
     this.unsaved ??= [];
     if (this.unsaved !== 'all') this.unsaved.push([table, key]);
@@ -53,14 +64,8 @@ export class World {
   /** A twelve-digit number, never given twice. The prime step keeps neighbours from looking sequential. */
   nextNumber(): string {
     const number = String(100_000_000_000 + ((this.count() * 7_368_787) % 899_999_999_981));
-    return this.isNumberTaken(number) ? this.nextNumber() : number;
-  }
-
-  private isNumberTaken(number: string): boolean {
-    const { folders, projects, organizations } = this.state;
-    return (
-      `folders/${number}` in folders || `projects/${number}` in projects || `organizations/${number}` in organizations
-    );
+    const tables = ['folders', 'projects', 'organizations'] as const;
+    return tables.some((table) => `${table}/${number}` in this.state[table]) ? this.nextNumber() : number;
   }
 
   /** Nineteen digits, as operation names carry them. */
@@ -92,44 +97,51 @@ export class World {
 
   findProject(idOrNumber: string): Project | undefined {
     const { projects, projectIds } = this.state;
-    const name = Object.hasOwn(projectIds, idOrNumber) ? projectIds[idOrNumber] : `projects/${idOrNumber}`;
-    return name !== undefined && Object.hasOwn(projects, name) ? projects[name] : undefined;
+    return ownEntry(projects, ownEntry(projectIds, idOrNumber) ?? `projects/${idOrNumber}`);
   }
 
-  findFolder(name: string): Folder | undefined {
-    return Object.hasOwn(this.state.folders, name) ? this.state.folders[name] : undefined;
+  /** Finds `projects/ID` or `projects/NUMBER`. Undefined for any other name. */
+  projectNamed(name: string): Project | undefined {
+    return name.startsWith('projects/') ? this.findProject(name.slice('projects/'.length)) : undefined;
   }
 
-  hasOrganization(name: string): boolean {
-    return Object.hasOwn(this.state.organizations, name);
+  /** Spells a project's name with its number. Other names stay as they are. */
+  canonicalName(name: string): string {
+    return this.projectNamed(name)?.name ?? name;
   }
 
-  parentOf(name: string): string | undefined {
-    if (name.startsWith('folders/')) return this.findFolder(name)?.parent;
-    if (name.startsWith('projects/')) return this.findProject(name.slice('projects/'.length))?.parent;
-    return undefined;
+  private folderOrProject(name: string): Folder | Project | undefined {
+    return this.projectNamed(name) ?? ownEntry(this.state.folders, name);
+  }
+
+  exists(name: string): boolean {
+    const { organizations, billingAccounts } = this.state;
+    return Boolean(this.folderOrProject(name) ?? ownEntry(organizations, name) ?? ownEntry(billingAccounts, name));
+  }
+
+  isDeleted(name: string): boolean {
+    return this.folderOrProject(name)?.state === 'DELETE_REQUESTED';
   }
 
   /** The resource itself first, the organisation last. */
   lineage(name: string): readonly string[] {
     const chain = [name];
-    let parent = this.parentOf(name);
+    let parent = this.folderOrProject(name)?.parent;
     // A seed may hold a cycle; no request can make one.
     while (parent !== undefined && !chain.includes(parent)) {
       chain.push(parent);
-      parent = this.parentOf(parent);
+      parent = this.folderOrProject(parent)?.parent;
     }
     return chain;
   }
 
   /** Removes a deleted resource, as Google does after 30 days. A project's id stays taken. */
   purge(name: string): boolean {
-    const project = name.startsWith('projects/') ? this.findProject(name.slice('projects/'.length)) : undefined;
-    if ((project ?? this.findFolder(name))?.state !== 'DELETE_REQUESTED') return false;
+    if (!this.isDeleted(name)) return false;
+    const key = this.canonicalName(name);
+    this.remove('policies', key);
+    this.remove(key.startsWith('projects/') ? 'projects' : 'folders', key);
     this.touchAll();
-    delete this.state.policies[project?.name ?? name];
-    if (project === undefined) delete this.state.folders[name];
-    else delete this.state.projects[project.name];
     return true;
   }
 
