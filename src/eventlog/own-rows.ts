@@ -145,8 +145,8 @@ const CLOSING_BRACE = 0x7d;
 // Only plain ASCII without escapes. Other rows go through the JSON parser.
 const TEXT = '"[ !#-\\[\\]-~]*"';
 const CAPTURED = '"([ !#-\\[\\]-~]*)"';
-/** Our ids are below 2^53, so one of 16 digits never starts with 9. */
-const EXECUTION_ID = '(?:\\d{1,15}|[1-8]\\d{15})';
+/** Our ids have 16 digits and are below 2^53. The digits are spelled out, because V8 is slow at `\d{15}`. */
+const EXECUTION_ID = `(?:[1-8]${'\\d'.repeat(15)}|\\d{1,15})`;
 const OWN_FACT = new RegExp(
   `^\\{"global_sequence":(\\d{1,15}),"type":"provider\\.fact","recorded_at":${CAPTURED},"execution_id":${EXECUTION_ID},` +
     `"actor":\\{"user":${TEXT},"host":${TEXT}\\},"infra":${TEXT},"target":${CAPTURED},` +

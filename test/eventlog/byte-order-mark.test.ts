@@ -2,7 +2,7 @@ import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { newestRows } from '../../src/eventlog/history.ts';
-import { context, factOf, factRow } from './support/facts.ts';
+import { context, DIGEST, factOf, factRow } from './support/facts.ts';
 import { openLog, temporaryFolder } from './support/log.ts';
 
 const row = (project: string) => JSON.stringify({ provider_fact: factOf(project) });
@@ -28,4 +28,12 @@ test('a log of ours that was given one keeps its chain and goes on', async () =>
   await log.append(context(), [factRow('b')]);
   await log.verify();
   expect((await log.read('cloud')).model.owned.size).toBe(2);
+});
+
+test('a fact behind a byte order mark is found by its digest', async () => {
+  const path = join(await temporaryFolder(), 'log');
+  const fact = factOf('a', { digest: DIGEST });
+  await writeFile(path, `\ufeff${JSON.stringify({ provider_fact: fact })}\n`);
+  const { factsOf } = await openLog(path).read('cloud');
+  expect(await factsOf(DIGEST)).toEqual([fact]);
 });
