@@ -22,7 +22,10 @@ const EXPRESSIONS = [
 
 export function playbookPage(code, page) {
   const example = (text) => {
-    const value = code.evaluateTemplate({ parts: [code.parseExpression(text)], whole: true }, {}, new code.Budget());
+    const value = code.evaluateTemplate(
+      { parts: [code.parseExpression(text)], whole: true },
+      { budget: new code.Budget() },
+    );
     return [codeSpan(text), codeSpan(JSON.stringify(value))];
   };
   const filters = [
@@ -33,7 +36,7 @@ export function playbookPage(code, page) {
       ...example(text),
     ]),
   ];
-  const tests = [...code.ITEM_TESTS.keys()].map(codeSpan).join(', ');
+  const tests = code.ITEM_TESTS.map(codeSpan).join(', ');
   const parts = {
     EXPRESSIONS: table(
       ['syntax', 'example', 'value'],

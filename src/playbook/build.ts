@@ -1,30 +1,25 @@
 import { didYouMean } from '../core/nearest.ts';
 import type { ExpandedInput } from '../core/resource.ts';
-import { BLANK_STEP, type GuardSpec, type Step } from '../core/step.ts';
-import { display, scalarText, type ValueObject } from '../core/value.ts';
-import { readFields, readInput } from './fields.ts';
-import { readModifiers, withoutSecrets } from './generic-step.ts';
-import { addGuards, type GuardLevel, readGuard } from './guard.ts';
-import { brackets, type ChosenTool, type WorkflowEntry } from './instances.ts';
+import { BLANK_STEP, type GuardSpec, type Playbook, type Step } from '../core/step.ts';
+import { display, omit, scalarText, type ValueObject } from '../core/value.ts';
+import { readFields, readFlag, readModifiers, renderField } from './fields.ts';
+import { addGuards, readGuard } from './guard.ts';
+import { brackets, type ChosenTool, type PlaybookContext, type WorkflowEntry } from './instances.ts';
+import { PROVIDERS, withDefaults } from './keys.ts';
 import { elementOf, type Iteration, MAX_STEPS, SPLIT_HINT } from './loops.ts';
 import { Positions } from './positions.ts';
 import { Renderer } from './render.ts';
-import { child, nodeAt, positionOf } from './yaml/tree.ts';
+import { withoutSecrets } from './secrets.ts';
+import { child, entryOf, filled, type MapNode, mapNode, nodeAt, positionOf, scalarOf } from './yaml/tree.ts';
 
-/** What `desc` shows for an execution that does not exist yet. */
+/** Stands for `execution_id` in a `desc` outside of `infra exec`. */
 const FUTURE_EXECUTION = '(known after apply: execution_id)';
 
 /** Renders the workflow entries of one playbook into steps. `Order` adds `depends_on` and `next` afterwards. */
 export class StepBuilder {
   /** The names of the entries that have an error. */
   readonly broken = new Set<string>();
-  /** The guards of defaults, infra.yaml and the caller. */
-  readonly #guards: readonly GuardLevel[];
   #count = 0;
-
-  constructor(guards: readonly GuardLevel[]) {
-    this.#guards = guards;
-  }
 
   /** One step for each iteration, and for each service or grant of a list input. */
   build(entry: WorkflowEntry): readonly Step[] {
@@ -33,7 +28,7 @@ export class StepBuilder {
     const { name, node } = entry.written;
     const before = findings.reports;
     const iterations = entry.iterations() ?? [];
-    const guard = iterations.length === 0 ? null : this.#guardOf(entry);
+    const guard = iterations.length === 0 ? null : guardOf(entry);
     const steps = new Map<string, Step>();
     for (const iteration of iterations) {
       for (const step of this.#instance(entry, iteration, guard)) {
@@ -43,22 +38,35 @@ export class StepBuilder {
         steps.set(address, step);
       }
       if (this.#count <= MAX_STEPS) continue;
-      findings.add('YAML_LIMIT', `The playbook has more than ${MAX_STEPS} steps after loops.`, node, {
-        hint: SPLIT_HINT,
-      });
+      const detail = `The playbook has more than ${MAX_STEPS} steps after loops.`;
+      findings.add('YAML_LIMIT', detail, node, { hint: SPLIT_HINT });
       return [];
     }
     if (findings.reports > before) this.broken.add(name);
     return [...steps.values()];
   }
 
+  /** A step that the plan lists and never runs. */
+  skipped(entry: WorkflowEntry, index: number): Step {
+    const { address, written, skip, context } = entry;
+    const text = scalarOf(child(written.node, 'desc'));
+    const desc = typeof text === 'string' ? text : null;
+    const step = { ...blankStep(written.name, written.node), address, index, desc, skip };
+    if (skip?.kind !== 'unreachable') return step;
+    // It still declares its resources. It need not render: its variables may exist only when it runs.
+    context.results.allowsSkipped = true;
+    const declares = context.findings.tentatively(() => this.build(entry)) ?? [];
+    context.results.allowsSkipped = false;
+    return declares.length === 0 ? step : { ...step, declares };
+  }
+
   #instance(entry: WorkflowEntry, iteration: Iteration, guard: GuardSpec | null): readonly Step[] {
     const chosen = entry.toolOf(iteration);
     if (chosen === null) return [];
-    const { tool, provider, action } = chosen;
+    const { tool, catalogue, action } = chosen;
     const { name, node } = entry.written;
     const renderer = new Renderer(entry.context, iteration);
-    const given = readInput(child(tool, 'input'), name, renderer) ?? {};
+    const given = renderer.input(child(tool, 'input'), name) ?? {};
     const input = action.generic === undefined ? checkInputKeys(entry, chosen, renderer, given) : given;
     const { parts, writtenAs } = expand(entry, chosen, renderer, input);
     this.#count += Math.max(1, parts.length);
@@ -68,10 +76,10 @@ export class StepBuilder {
       desc: descriptionOf(entry, iteration),
       source: positionOf(node),
       skip: null,
-      provider,
+      provider: catalogue.provider,
       action: action.name,
       guard,
-      ...readFields(tool, provider, child(node, 'timeout'), renderer),
+      ...readFields(tool, catalogue.provider, node, renderer),
       ...readModifiers(tool, action, renderer),
       ...(renderer.usesDeclared ? digestedFields(entry, iteration, chosen) : {}),
       ...(iteration.isPositional ? { isPositional: true } : {}),
@@ -84,35 +92,27 @@ export class StepBuilder {
     return parts.map((part) => ({
       address: address + brackets(part.keys),
       ...shared,
-      ...withoutSecrets(part.input, action, entry.context.env),
+      ...(action.generic ? withoutSecrets(part.input, action.generic, entry.context.env) : { input: part.input }),
       positions: new Positions(rendered, part.input),
     }));
   }
-
-  #guardOf({ written: { name, node, tool }, context: { findings } }: WorkflowEntry): GuardSpec | null {
-    const written = tool.kind === 'provider' ? child(tool.node, 'guard') : null;
-    const own = written === null ? null : readGuard(written, 'the step', findings);
-    return addGuards(own === null ? this.#guards : [own, ...this.#guards], name, node, findings);
-  }
 }
 
-function expand(
-  { address }: WorkflowEntry,
-  { catalogue, action, tool }: ChosenTool,
-  renderer: Renderer,
-  input: ValueObject,
-): ExpandedInput {
+function guardOf({ written: { name, node, tool }, context: { guards, findings } }: WorkflowEntry): GuardSpec | null {
+  const own = tool.kind === 'provider' ? readGuard(tool.node, 'the step', findings) : null;
+  return addGuards(own === null ? guards : [own, ...guards], name, node, findings);
+}
+
+function expand({ address }: WorkflowEntry, chosen: ChosenTool, renderer: Renderer, input: ValueObject): ExpandedInput {
+  const { catalogue, action, tool } = chosen;
   const expansion = catalogue.expandInput(action, input);
   if (expansion !== null && 'parts' in expansion) return expansion;
   if (expansion !== null) {
     const { code, detail, hint = null } = expansion.problem;
     const path = ['input', ...expansion.problem.path];
-    const source = new Positions({ tool, dataReads: renderer.dataReads, writtenAs: {} }, input).get(path.join('.'));
-    renderer.findings.add(code, detail, renderer.sourceOf(nodeAt(tool, path)), {
-      address,
-      hint,
-      ...(source && { source }),
-    });
+    const positions = new Positions({ tool, dataReads: renderer.dataReads, writtenAs: {} }, input);
+    const source = positions.get(path.join('.')) ?? positionOf(renderer.sourceOf(nodeAt(tool, path)));
+    renderer.findings.add(code, detail, null, { address, hint, source });
   }
   return { parts: [{ keys: [], input }], writtenAs: {} };
 }
@@ -123,7 +123,7 @@ function digestedFields({ context }: WorkflowEntry, iteration: Iteration, { acti
   if (!isProject && action.provider !== 'yandex' && action.kind !== 'read') return {};
   const renderer = new Renderer(context, iteration);
   renderer.keepsReferences = true;
-  const input = context.findings.tentatively(() => readInput(child(tool, 'input'), '', renderer)) ?? {};
+  const input = context.findings.tentatively(() => renderer.input(child(tool, 'input'), '')) ?? {};
   if (action.provider === 'yandex') return { digestedFields: input };
   const { labels = null, displayName = null, display_name = displayName, parent = null } = input;
   const resource = input['folder'] ?? input['folder_id'] ?? null;
@@ -131,53 +131,50 @@ function digestedFields({ context }: WorkflowEntry, iteration: Iteration, { acti
 }
 
 /** NoETL passes every input on, so `infra exec` refuses only keys that look like a typo, and drops the others. */
-function checkInputKeys(
-  entry: WorkflowEntry,
-  { action, tool }: ChosenTool,
-  renderer: Renderer,
-  input: ValueObject,
-): ValueObject {
+function checkInputKeys(entry: WorkflowEntry, { action, tool }: ChosenTool, renderer: Renderer, input: ValueObject) {
   const node = child(tool, 'input');
   if (node === null) return input;
   const ignored: string[] = [];
-  const source = renderer.sourceOf(node);
   for (const key of node.kind === 'map' ? node.entries.keys() : Object.keys(input)) {
     if (action.inputKeys.includes(key)) continue;
-    const place = (source.kind === 'map' ? source.entries.get(key) : undefined) ?? node;
+    const place = entryOf(renderer.sourceOf(node), key) ?? node;
     const near = didYouMean(key, action.inputKeys);
     const isIgnored = near === null && entry.context.executionId !== null;
     if (isIgnored) ignored.push(key);
     const detail = `The input of ${action.name} has no key "${key}"${isIgnored ? ': it has no effect' : ''}.`;
-    renderer.findings.add(isIgnored ? 'KEY_IGNORED' : 'UNKNOWN_KEY', detail, place, {
-      hint: near ?? `keys: ${action.inputKeys.join(', ')}`,
-      address: entry.address,
-    });
+    const hint = near ?? `keys: ${action.inputKeys.join(', ')}`;
+    renderer.findings.add(isIgnored ? 'KEY_IGNORED' : 'UNKNOWN_KEY', detail, place, { hint, address: entry.address });
   }
-  if (ignored.length === 0) return input;
-  return Object.fromEntries(Object.entries(input).filter(([key]) => !ignored.includes(key)));
+  return ignored.length === 0 ? input : omit(input, ignored);
 }
 
 /** Uses a renderer of its own, because a reference in `desc` gives no order. */
 function descriptionOf({ written, context }: WorkflowEntry, iteration: Iteration): string | null {
-  const node = child(written.node, 'desc');
-  if (node === null || (node.kind === 'scalar' && node.value === null)) return null;
+  const node = filled(written.node, 'desc');
+  if (node === null) return null;
   const executionId = context.executionId ?? FUTURE_EXECUTION;
   const value = new Renderer({ ...context, executionId }, iteration).value(node);
   return value === undefined ? null : scalarText(display(value));
 }
 
-/** A step that the plan lists and never runs. */
-export function skippedStep({ address, written, skip }: WorkflowEntry): Step {
-  const desc = child(written.node, 'desc');
+function blankStep(name: string, node: MapNode): Step {
+  return { ...BLANK_STEP, address: name, name, source: positionOf(node), provider: '', action: '', input: {} };
+}
+
+/** Reads `defaults` on their own, for resources that have no step any more. */
+export function buildDefaults(context: PlaybookContext): Pick<Playbook, 'prune' | 'defaults'> {
+  const { defaults, guards, findings } = context;
+  if (defaults === null) return {};
+  const renderer = new Renderer(context);
+  const stepFor = (provider: string): Step => ({
+    ...blankStep('defaults', defaults),
+    ...readFields(withDefaults(mapNode([], defaults), defaults, { provider, inputKeys: [] }), provider, null, renderer),
+    guard: addGuards(guards, 'defaults', defaults, findings),
+    provider,
+  });
   return {
-    ...BLANK_STEP,
-    address,
-    name: written.name,
-    desc: desc?.kind === 'scalar' && typeof desc.value === 'string' ? desc.value : null,
-    source: positionOf(written.node),
-    skip,
-    provider: '',
-    action: '',
-    input: {},
+    prune: readFlag(renderField(defaults, 'prune', renderer)) === true,
+    // Defaults may suit only one provider, or need a loop's `iter`. The real steps report real mistakes.
+    defaults: PROVIDERS.flatMap((provider) => findings.tentatively(() => stepFor(provider)) ?? []),
   };
 }

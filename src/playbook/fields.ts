@@ -1,172 +1,125 @@
+// The keys of a tool, except provider, action, input and guard.
 import * as z from 'zod/mini';
 import { didYouMean } from '../core/nearest.ts';
-import {
-  type AuthSpec,
-  DEFAULT_POLL,
-  type EndpointSpec,
-  type PollSpec,
-  type Reconcile,
-  type Step,
-} from '../core/step.ts';
-import { isJsonObject, isUnknown, type Json, type JsonObject, type Value, type ValueObject } from '../core/value.ts';
+import type { ActionSpec } from '../core/resource.ts';
+import { DEFAULT_POLL, MODIFIER_KEYS, type PollSpec, type Reconcile, type Step } from '../core/step.ts';
+import { isJsonObject, type JsonObject, type Value } from '../core/value.ts';
 import { readAuth, readEndpoint } from './connection.ts';
 import type { Renderer } from './render.ts';
-import { isOneLine, readBoolean, readDryRun, readDuration } from './scalars.ts';
-import { checkShape, lazily } from './yaml/shape.ts';
-import { child, describe, describeValue, type MapNode, type TreeNode } from './yaml/tree.ts';
+import { isOneLine } from './scalars.ts';
+import { checkShape, type Field } from './yaml/shape.ts';
+import { child, describeValue, type MapNode, type TreeNode } from './yaml/tree.ts';
 
-export type ToolFields = Pick<
-  Step,
-  | 'stack'
-  | 'reconcile'
-  | 'dryRun'
-  | 'auth'
-  | 'endpoint'
-  | 'poll'
-  | 'timeoutMs'
-  | 'protect'
-  | 'confirm'
-  | 'knownDesired'
-  | 'settings'
-  | 'identity'
-  | 'logicalId'
-  | 'resourceId'
->;
+interface RenderedField extends Field {
+  /** The node of a data file that gave the value, else the field's own. */
+  readonly source: TreeNode;
+}
 
-const RECONCILE: readonly Reconcile[] = ['report', 'enforce', 'adopt'];
-const POLL_KEYS = ['max_attempts', 'interval_ms', 'max_wait_secs'];
-const pollSchema = lazily(() => {
-  const positive = z.int().check(z.gte(1), z.lte(1_000_000));
-  return z.strictObject({
-    max_attempts: z.optional(positive),
-    interval_ms: z.optional(z.int().check(z.gte(0), z.lte(3_600_000))),
-    max_wait_secs: z.optional(z.number().check(z.gt(0), z.lte(86_400))),
-  });
-});
-
-/**
- * Reads a tool's keys except provider, action, input and guard. An invalid key is reported and read as missing. It
- * marks the step as broken only if checking the input depends on it.
- */
-export function readFields(
-  tool: MapNode,
-  provider: string,
-  stepTimeout: TreeNode | null,
-  renderer: Renderer,
-): ToolFields {
-  const read = <T>(key: string, reader: Reader<T>): T | null => readStatic(child(tool, key), key, renderer, reader);
-  const beside = renderer.findings.uncounted(() => ({
+/** An invalid key is reported and read as missing. */
+export function readFields(tool: MapNode, provider: string, step: MapNode | null, renderer: Renderer) {
+  const read = <T>(key: string, reader: (field: RenderedField) => T | null, owner: MapNode | null = tool): T | null => {
+    const field = renderField(owner, key, renderer);
+    return field === null || field.value === null ? null : reader(field);
+  };
+  const readAny = (node: TreeNode | null) => node && (renderer.value(node) ?? null);
+  // An error in these keys does not keep the provider from checking the step's input.
+  const independent = renderer.findings.uncounted(() => ({
     reconcile: read('reconcile', readReconcile),
-    dryRun: readDry(child(tool, 'dry_run'), renderer),
-    auth: read<AuthSpec>('auth', (value, node) => readAuth(value, node, provider, renderer.findings)),
+    dryRun: readDryRun(renderField(tool, 'dry_run', renderer)),
+    auth: read('auth', (field) => readAuth(field, provider)),
     poll: read('poll', readPoll) ?? DEFAULT_POLL,
-    timeoutMs: read('timeout', readTimeout) ?? readStatic(stepTimeout, 'timeout', renderer, readTimeout),
-    protect: readFlag(tool, 'protect', renderer),
-    confirm: readAny(child(tool, 'confirm'), renderer),
-    knownDesired: readAny(child(tool, 'known_desired'), renderer),
+    timeoutMs: read('timeout', readTimeout) ?? read('timeout', readTimeout, step),
+    protect: readFlag(renderField(tool, 'protect', renderer)),
+    confirm: readAny(child(tool, 'confirm')),
+    knownDesired: readAny(child(tool, 'known_desired')),
   }));
   return {
-    ...beside,
     stack: read('stack', readName),
-    endpoint: read<EndpointSpec>('endpoint', (value, node) => readEndpoint(value, node, renderer.findings)),
+    endpoint: read('endpoint', readEndpoint),
     settings: read('settings', readObject),
     identity: read('identity', readObject),
     logicalId: read('logical_id', readName),
     resourceId: read('resource_id', readName),
-  };
+    ...independent,
+  } satisfies Partial<Step>;
 }
 
-/** Reports an invalid value and returns null. */
-type Reader<T> = (value: Json, node: TreeNode, key: string, renderer: Renderer) => T | null;
-
-function readStatic<T>(node: TreeNode | null, key: string, renderer: Renderer, reader: Reader<T>): T | null {
-  if (node === null) return null;
-  const value = renderer.static(node, key);
-  return value === undefined || value === null ? null : reader(value, node, key, renderer);
+/** Null if the key is missing, or an error was reported. */
+export function renderField(owner: MapNode | null, key: string, renderer: Renderer): RenderedField | null {
+  const node = child(owner, key);
+  const value = node && renderer.static(node, key);
+  if (node === null || value === undefined) return null;
+  return { key, value, node, findings: renderer.findings, source: renderer.sourceOf(node) };
 }
 
-function invalid(
-  key: string,
-  expected: string,
-  value: Json,
-  node: TreeNode,
-  renderer: Renderer,
-  hint: string | null = null,
-): null {
-  renderer.findings.add(
-    'INVALID_VALUE',
-    `${key} must be ${expected}, not ${describeValue(value)}.`,
-    renderer.sourceOf(node),
-    { hint },
-  );
-  return null;
+function mustBe({ key, value, source, findings }: RenderedField, expected: string, hint: string | null = null): null {
+  return findings.invalid(`${key} must be ${expected}, not ${describeValue(value)}.`, source, hint);
 }
 
-const MAX_NAME = 300;
-
-const readName: Reader<string> = (value, node, key, renderer) => {
-  const text = typeof value === 'object' ? '' : String(value);
-  return isOneLine(text, MAX_NAME) ? text : invalid(key, 'a text of one line', value, node, renderer);
-};
-
-const readReconcile: Reader<Reconcile> = (value, node, key, renderer) => {
-  const found = RECONCILE.find((known) => known === value);
-  if (found !== undefined) return found;
-  return invalid(
-    key,
-    'report, enforce or adopt',
-    value,
-    node,
-    renderer,
-    typeof value === 'string' ? didYouMean(value, RECONCILE) : null,
-  );
-};
-
-const readTimeout: Reader<number> = (value, node, key, renderer) =>
-  readDuration(value) ?? invalid(key, 'a duration up to a day: seconds, or 500ms, 30s, 5m, 1h', value, node, renderer);
-
-const readObject: Reader<JsonObject> = (value, node, key, renderer) =>
-  isJsonObject(value) ? value : invalid(key, 'a mapping', value, node, renderer);
-
-const readPoll: Reader<PollSpec> = (value, node, key, renderer) => {
-  const poll = checkShape(pollSchema, value, node, POLL_KEYS, key, renderer.findings);
-  if (poll === null) return null;
-  return {
-    maxAttempts: poll.max_attempts ?? DEFAULT_POLL.maxAttempts,
-    intervalMs: poll.interval_ms ?? DEFAULT_POLL.intervalMs,
-    maxWaitSecs: poll.max_wait_secs ?? DEFAULT_POLL.maxWaitSecs,
-  };
-};
-
-function readDry(node: TreeNode | null, renderer: Renderer): boolean | null {
-  if (node === null) return null;
-  const value = renderer.static(node, 'dry_run');
-  if (value === undefined) return null;
-  return (
-    readDryRun(value) ?? invalid('dry_run', 'a boolean or one of true, false, 1, 0, yes, no', value, node, renderer)
-  );
+/** Empty for a list, a mapping or null. */
+function textIn({ value }: Field): string {
+  return typeof value === 'object' ? '' : String(value);
 }
 
-export function readFlag(tool: MapNode, key: string, renderer: Renderer): boolean | null {
-  const node = child(tool, key);
-  if (node === null) return null;
-  const value = renderer.static(node, key);
-  if (value === undefined) return null;
-  return readBoolean(value) ?? invalid(key, 'true or false', value, node, renderer);
+function readName(field: RenderedField): string | null {
+  return isOneLine(textIn(field), 300) ? textIn(field) : mustBe(field, 'a text of one line');
 }
 
-function readAny(node: TreeNode | null, renderer: Renderer): Value | null {
-  return node === null ? null : (renderer.value(node) ?? null);
+function readObject(field: RenderedField): JsonObject | null {
+  return isJsonObject(field.value) ? field.value : mustBe(field, 'a mapping');
 }
 
-/** Undefined: an error was reported. */
-export function readInput(node: TreeNode | null, step: string, renderer: Renderer): ValueObject | undefined {
-  if (node === null || (node.kind === 'scalar' && node.value === null)) return {};
-  const value = renderer.value(node);
-  if (value === undefined) return undefined;
-  if (isUnknown(value) || typeof value !== 'object' || value === null || Array.isArray(value)) {
-    renderer.findings.add('INVALID_VALUE', `input of step "${step}" must be a mapping, not ${describe(node)}.`, node);
-    return undefined;
+const RECONCILE: readonly Reconcile[] = ['report', 'enforce', 'adopt'];
+
+function readReconcile(field: RenderedField): Reconcile | null {
+  const mode = RECONCILE.find((known) => known === field.value);
+  return mode ?? mustBe(field, 'report, enforce or adopt', didYouMean(textIn(field), RECONCILE));
+}
+
+export function readFlag(field: RenderedField | null, expected = 'true or false'): boolean | null {
+  if (field === null) return null;
+  const text = textIn(field).trim();
+  if (/^(true|1|yes)$/i.test(text)) return true;
+  return /^(false|0|no)$/i.test(text) ? false : mustBe(field, expected);
+}
+
+/** An empty `dry_run` is true, so that a slip never causes a write. */
+function readDryRun(field: RenderedField | null): boolean | null {
+  if (field?.value === null || (typeof field?.value === 'string' && field.value.trim() === '')) return true;
+  return readFlag(field, 'a boolean or one of true, false, 1, 0, yes, no');
+}
+
+const UNIT_MS: Readonly<Record<string, number>> = { ms: 1, s: 1000, m: 60_000, h: 3_600_000 };
+const DAY_MS = 24 * 3_600_000;
+
+function readTimeout(field: RenderedField): number | null {
+  const [, amount = '0', unit = 's'] = /^(\d{1,9}(?:\.\d{1,3})?)\s*(ms|s|m|h)?$/.exec(textIn(field).trim()) ?? [];
+  const milliseconds = Math.round(Number(amount) * (UNIT_MS[unit] ?? 0));
+  if (milliseconds > 0 && milliseconds <= DAY_MS) return milliseconds;
+  return mustBe(field, 'a duration up to a day: seconds, or 500ms, 30s, 5m, 1h');
+}
+
+const pollSchema = z.core.util.cached(() =>
+  z.strictObject({
+    max_attempts: z._default(z.int().check(z.gte(1), z.lte(1_000_000)), DEFAULT_POLL.maxAttempts),
+    interval_ms: z._default(z.int().check(z.gte(0), z.lte(3_600_000)), DEFAULT_POLL.intervalMs),
+    max_wait_secs: z._default(z.number().check(z.gt(0), z.lte(86_400)), DEFAULT_POLL.maxWaitSecs),
+  }),
+);
+
+function readPoll(field: Field): PollSpec | null {
+  const poll = checkShape(pollSchema.value, field, Object.keys(pollSchema.value.shape));
+  return poll && { maxAttempts: poll.max_attempts, intervalMs: poll.interval_ms, maxWaitSecs: poll.max_wait_secs };
+}
+
+/** Renders the keys beside `input` that only a generic kind takes. The provider checks their values. */
+export function readModifiers(tool: MapNode, action: ActionSpec, renderer: Renderer): Pick<Step, 'modifiers'> {
+  const modifiers: Record<string, Value> = {};
+  for (const key of action.provider === 'google' ? MODIFIER_KEYS : []) {
+    const entry = tool.entries.get(key);
+    if (entry === undefined) continue;
+    if (action.generic !== undefined) modifiers[key] = renderer.value(entry.value) ?? null;
+    else renderer.findings.add('UNKNOWN_KEY', `${action.name} takes no "${key}".`, entry, { hint: 'remove it' });
   }
-  return value as ValueObject;
+  return action.generic === undefined ? {} : { modifiers };
 }

@@ -1,21 +1,5 @@
-import {
-  type Document,
-  isAlias,
-  isMap,
-  isNode,
-  isPair,
-  isScalar,
-  isSeq,
-  Lexer,
-  type Pair,
-  parseDocument,
-  type Scalar,
-  type ScalarTag,
-  Schema,
-  visit,
-  type YAMLMap,
-  type YAMLSeq,
-} from 'yaml';
+import type { Document, Pair, Scalar, ScalarTag, YAMLMap, YAMLSeq } from 'yaml';
+import { isAlias, isMap, isNode, isPair, isScalar, isSeq, Lexer, parseDocument, Schema, visit } from 'yaml';
 import { stringifyString, stringTag } from 'yaml/util';
 import { jsonEquals } from '../core/value.ts';
 import { LOOP_KEYS, ROOT_KEYS, STEP_KEYS, TOOL_KEYS } from './keys.ts';
@@ -43,10 +27,8 @@ export function formatPlaybook(text: string, path: string, findings: Findings): 
   const keepsValues = after !== null && jsonEquals(literalValue(before), literalValue(after));
   if (keepsValues && commentsOf(text).every((comment) => formatted.includes(comment))) return formatted;
   const detail = `Formatting would ${keepsValues ? 'lose a comment' : 'change a value'}, so the file is left as it is.`;
-  findings.add('YAML_INVALID', detail, before, {
-    hint: 'give each anchor its own name, and put comments on their own lines',
-  });
-  return null;
+  const hint = 'give each anchor its own name, and put comments on their own lines';
+  return findings.add('YAML_INVALID', detail, before, { hint });
 }
 
 function commentsOf(text: string): readonly string[] {
@@ -79,15 +61,10 @@ function sourceOf({ range }: Scalar | YAMLMap | YAMLSeq, text: string): string {
 }
 
 function scalarWriter(text: string): ScalarTag {
-  const stringify: ScalarTag['stringify'] = (node, context, onComment, onChompKeep) => {
+  const stringify: ScalarTag['stringify'] = (node, context, ...callbacks) => {
     const value = String(node.value);
     if (node.type === 'BLOCK_LITERAL' || node.type === 'BLOCK_FOLDED')
-      return stringifyString(
-        node,
-        { ...context, options: { ...context.options, lineWidth: 120 } },
-        onComment,
-        onChompKeep,
-      );
+      return stringifyString(node, { ...context, options: { ...context.options, lineWidth: 120 } }, ...callbacks);
     if (node.type === 'PLAIN' && !value.includes('\n')) return value;
     // Escapes such as \u00a0 make a character visible on purpose.
     if (/^".*\\[^"\\].*"$/.test(sourceOf(node, text))) return sourceOf(node, text);
@@ -108,7 +85,7 @@ function styleFlow(node: YAMLMap | YAMLSeq, text: string): void {
   node.toString = (context, ...callbacks) => write(context && { ...context, flowCollectionPadding }, ...callbacks);
 }
 
-/** The library gives a collection both the comment after its key and the one over its first entry. This parts them. */
+/** The library gives a collection both the comment after its key and the one over its first entry. This splits them. */
 function attachComments({ key, value }: Pair, text: string): void {
   if (!isScalar(key) || !(isMap(value) || isSeq(value)) || value.flow === true || !value.commentBefore) return;
   const lines = value.commentBefore.split('\n');
@@ -182,10 +159,8 @@ function sortMaps(node: unknown, order: readonly string[]): readonly YAMLMap[] {
   };
   const maps = (isSeq(node) ? node.items : [node]).filter((item) => isMap(item));
   for (const map of maps) {
-    map.items = anchorsFirst(
-      map.items,
-      map.items.toSorted((a, b) => rank(a) - rank(b)),
-    );
+    const sorted = map.items.toSorted((a, b) => rank(a) - rank(b));
+    map.items = anchorsFirst(map.items, sorted);
     const first = map.items[0]?.key;
     if (!isNode(first)) continue;
     first.spaceBefore = false;

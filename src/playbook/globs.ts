@@ -1,7 +1,7 @@
 import type { Stats } from 'node:fs';
 import { readdir } from 'node:fs/promises';
 import { isAbsolute, join, relative, sep } from 'node:path';
-import { DiagnosticError, diagnostic } from '../core/diagnostics.ts';
+import { failure } from '../core/diagnostics.ts';
 
 /** No repository of playbooks comes near this. */
 const MOST_FOLDERS = 20_000;
@@ -10,11 +10,7 @@ const MOST_FOLDERS = 20_000;
  * The files that patterns match, sorted, relative to `folder`. `*` and `?` match within a name and `**` any folders;
  * none matches a leading dot. Symbolic links are skipped unless `followLink` is given. Throws DiagnosticError.
  */
-export async function expandGlobs(
-  folder: string,
-  globs: readonly string[],
-  followLink?: Walk['followLink'],
-): Promise<readonly string[]> {
+export async function expandGlobs(folder: string, globs: readonly string[], followLink?: Walk['followLink']) {
   const walk = { found: new Set<string>(), seen: new Set<string>(), followLink };
   for (const glob of globs) await expand(folder, '', segmentsOf(glob), walk);
   return [...walk.found].sort();
@@ -31,7 +27,7 @@ function segmentsOf(glob: string): readonly string[] {
   const segments = glob.split('/').filter((segment) => segment !== '' && segment !== '.');
   if (!glob.startsWith('/') && segments.length > 0 && !segments.includes('..')) return segments;
   const detail = `The pattern ${JSON.stringify(glob)} must name files inside the folder: no leading "/" and no "..".`;
-  throw new DiagnosticError([diagnostic('CONFIG_INVALID', detail)]);
+  throw failure('CONFIG_INVALID', detail);
 }
 
 async function expand(folder: string, at: string, segments: readonly string[], walk: Walk): Promise<void> {
@@ -40,14 +36,12 @@ async function expand(folder: string, at: string, segments: readonly string[], w
   if (segment === undefined || walk.seen.has(key)) return;
   walk.seen.add(key);
   if (walk.seen.size > MOST_FOLDERS)
-    throw new DiagnosticError([
-      diagnostic('CONFIG_INVALID', `The patterns lead through more than ${MOST_FOLDERS} folders.`),
-    ]);
+    throw failure('CONFIG_INVALID', `The patterns lead through more than ${MOST_FOLDERS} folders.`);
   if (segment === '**') await expand(folder, at, rest, walk);
   const entries = await readdir(join(folder, at), { withFileTypes: true }).catch(({ code }: NodeJS.ErrnoException) => {
     if (code === 'ENOENT' || code === 'ENOTDIR' || walk.followLink === undefined) return [];
     // Leaving data files out would leave their resources undeclared.
-    throw new DiagnosticError([diagnostic('FILE_UNREADABLE', `${join(folder, at)} can't be listed (${code}).`)]);
+    throw failure('FILE_UNREADABLE', `${join(folder, at)} can't be listed (${code}).`);
   });
   for (const entry of entries) {
     const path = at === '' ? entry.name : `${at}/${entry.name}`;
@@ -61,20 +55,16 @@ async function expand(folder: string, at: string, segments: readonly string[], w
 
 /** Does not backtrack, so no pattern can make it slow. */
 function matches(pattern: string, name: string): boolean {
-  let reached = new Set([0]);
-  const closed = (places: Iterable<number>): Set<number> => {
-    const all = new Set(places);
-    for (const place of all) if (pattern[place] === '*') all.add(place + 1);
+  // The positions in the pattern that the name so far can have reached. A `*` may match nothing.
+  const skippingStars = (positions: readonly number[]): ReadonlySet<number> => {
+    const all = new Set(positions);
+    for (const at of all) if (pattern[at] === '*') all.add(at + 1);
     return all;
   };
-  reached = closed(reached);
+  let reached = skippingStars([0]);
   for (const character of name) {
-    const next: number[] = [];
-    for (const place of reached) {
-      if (pattern[place] === '*') next.push(place);
-      else if (pattern[place] === '?' || pattern[place] === character) next.push(place + 1);
-    }
-    reached = closed(next);
+    const matching = [...reached].filter((at) => ['*', '?', character].includes(pattern.charAt(at)));
+    reached = skippingStars(matching.map((at) => (pattern[at] === '*' ? at : at + 1)));
   }
   return reached.has(pattern.length);
 }

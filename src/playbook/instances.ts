@@ -1,22 +1,25 @@
 import { didYouMean, nearest } from '../core/nearest.ts';
-import type { Skip } from '../core/step.ts';
+import type { Skip, Step } from '../core/step.ts';
 import type { JsonObject, ValueObject } from '../core/value.ts';
 import { type Catalogues, type ChosenAction, chooseAction } from './actions.ts';
-import { readInput } from './fields.ts';
+import type { GuardLevel } from './guard.ts';
 import { checkToolKeys, onlyKeys, withDefaults } from './keys.ts';
 import { type Iteration, iterationsOf } from './loops.ts';
 import { type RenderContext, Renderer, type ResolvedReference, type StepResults } from './render.ts';
+import type { Route } from './routes.ts';
 import { isTemplate } from './template/compiler.ts';
 import { TemplateError } from './template/expression.ts';
-import { formatPath, type Segment } from './template/paths.ts';
+import { formatPath, type Path } from './template/paths.ts';
 import type { WrittenStep } from './workflow.ts';
-import { child, type MapNode } from './yaml/tree.ts';
+import { child, type MapNode, scalarOf } from './yaml/tree.ts';
 
 export interface PlaybookContext extends RenderContext {
   readonly results: StepIndex;
   readonly catalogues: Catalogues;
   readonly env: JsonObject;
   readonly defaults: MapNode | null;
+  /** The guards of defaults, infra.yaml and the caller, most specific first. */
+  readonly guards: readonly GuardLevel[];
 }
 
 export interface ChosenTool extends ChosenAction {
@@ -24,7 +27,7 @@ export interface ChosenTool extends ChosenAction {
   readonly tool: MapNode;
 }
 
-export function brackets(keys: readonly Segment[]): string {
+export function brackets(keys: Path): string {
   return keys.map((key) => `[${key}]`).join('');
 }
 
@@ -39,6 +42,10 @@ export class WorkflowEntry {
   readonly prefix: string;
   readonly address: string;
   skip: Skip | null = null;
+  /** The arcs that give an order: those that neither a condition nor `mode: exclusive` has ruled out. */
+  routes: readonly Route[];
+  /** Empty until the entry is built, and if it is skipped. */
+  steps: readonly Step[] = [];
   readonly #cache = new Map<string, unknown>();
 
   constructor(written: WrittenStep, context: PlaybookContext, prefix: string) {
@@ -46,31 +53,31 @@ export class WorkflowEntry {
     this.context = context;
     this.prefix = prefix;
     this.address = prefix + written.name;
+    this.routes = written.routes;
   }
 
   iterations(): readonly Iteration[] | null {
-    return this.#once('loop', () => iterationsOf(this.written, this.context.defaults, this.context));
+    return this.#once('loop', () => iterationsOf(this.written, this.context));
   }
 
   /** Iterations share one tool, unless a template chooses the action. */
   toolOf(iteration: Iteration): ChosenTool | null {
-    const { defaults, catalogues, findings } = this.context;
+    const { defaults, findings } = this.context;
     const { name, tool } = this.written;
     if (tool.kind !== 'provider') return null;
-    const varies = ['action', 'provider', 'service', 'runtime'].some((key) => {
-      const node = child(tool.node, key) ?? child(defaults, key);
-      return node?.kind === 'scalar' && isTemplate(String(node.value));
-    });
+    const varies = ['action', 'provider', 'service', 'runtime'].some((key) =>
+      isTemplate(String(scalarOf(child(tool.node, key) ?? child(defaults, key)))),
+    );
     return this.#once(varies ? `tool${brackets(iteration.keys)}` : 'tool', () => {
-      const chosen = chooseAction(tool.node, defaults, name, new Renderer(this.context, iteration), catalogues);
+      const chosen = chooseAction(tool.node, name, this.context, new Renderer(this.context, iteration));
       if (chosen === null) return null;
-      checkToolKeys(tool.node, chosen.provider, name, findings);
+      checkToolKeys(tool.node, chosen.catalogue.provider, name, findings);
       return { ...chosen, tool: withDefaults(tool.node, defaults, chosen.action) };
     });
   }
 
   /** Splits what follows the step's name in a template into an instance and a path in its result. */
-  resolve(path: readonly Segment[], toResultPath: (rest: readonly Segment[]) => string): ResolvedReference {
+  resolve(path: Path, toResultPath: (rest: Path) => string): ResolvedReference {
     const iterations = this.iterations();
     const iteration = iterations && pick(iterations, path, this.address, 'loop');
     const tool = iteration && this.toolOf(iteration);
@@ -96,7 +103,7 @@ export class WorkflowEntry {
   /** Renders some keys of the input. The other keys may refer back to the step that asks. */
   #inputs(iteration: Iteration, { tool }: ChosenTool, keys: readonly string[]): ValueObject | null {
     const input = child(tool, 'input');
-    return readInput(input && onlyKeys(input, keys), this.written.name, new Renderer(this.context, iteration)) ?? null;
+    return new Renderer(this.context, iteration).input(input && onlyKeys(input, keys), this.written.name);
   }
 
   /** Memoises `work`. A call from within `work` itself gets null. */
@@ -114,7 +121,7 @@ const POSITIONS = new WeakMap<readonly Keyed[], ReadonlyMap<string, number>>();
 const SHOWN_KEYS = 8;
 
 /** The item whose keys `path` begins with. Throws TemplateError, naming the first key that is wrong. */
-function pick<T extends Keyed>(items: readonly T[], path: readonly Segment[], address: string, what: string): T {
+function pick<T extends Keyed>(items: readonly T[], path: Path, address: string, what: string): T {
   const positions = POSITIONS.get(items) ?? new Map(items.map(({ keys }, index) => [brackets(keys), index]));
   POSITIONS.set(items, positions);
   const found = items[positions.get(brackets(path.slice(0, items[0]?.keys.length))) ?? -1];
@@ -129,11 +136,8 @@ function pick<T extends Keyed>(items: readonly T[], path: readonly Segment[], ad
   if (known.length > SHOWN_KEYS) shown.push(`... (${known.length})`);
   const problem = wrong === undefined ? ': say which one' : ` without ${JSON.stringify(wrong)}`;
   const hint = near === null ? `keys: ${shown.join(', ') || 'none'}` : `did you mean '${near}'?`;
-  throw new TemplateError(
-    'UNKNOWN_STEP',
-    `"${address}${brackets(path.slice(0, depth))}" is a ${what}${problem}.`,
-    hint,
-  );
+  const matched = address + brackets(path.slice(0, depth));
+  throw new TemplateError('UNKNOWN_STEP', `"${matched}" is a ${what}${problem}.`, hint);
 }
 
 /** The workflow entries of every playbook in a plan, by step name and by `<playbook>/<step>`. */
@@ -178,7 +182,7 @@ export class StepIndex implements StepResults {
     throw new TemplateError('UNKNOWN_STEP', `Several other playbooks have a step "${name}".`, hint);
   }
 
-  resolve(root: string, path: readonly Segment[]): ResolvedReference {
+  resolve(root: string, path: Path): ResolvedReference {
     const [name, ...rest] = root === 'steps' ? path : [root, ...path];
     if (name === undefined)
       throw new TemplateError('TEMPLATE_INVALID', '`steps` alone is not a value.', 'write steps.<step>.<path>');
@@ -190,7 +194,7 @@ export class StepIndex implements StepResults {
 }
 
 /** NoETL writes `<step>.data.<path>` or `<step>.result.<path>`. */
-function noetlPath(step: string, path: readonly Segment[]): string {
+function noetlPath(step: string, path: Path): string {
   if (path[0] === 'data' || path[0] === 'result') return formatPath(path.slice(1));
   const detail = `"${step}" is a step; its result is \`steps.${step}\` or \`${step}.data\`.`;
   throw new TemplateError('TEMPLATE_UNDEFINED', detail, `write steps.${step}.${formatPath(path) || '<path>'}`);

@@ -1,6 +1,9 @@
 // The keys of a playbook. `infra fmt` writes them in this order, and docs/playbook.md prints the descriptions.
+
+import { didYouMean } from '../core/nearest.ts';
 import type { ActionSpec } from '../core/resource.ts';
 import { MODIFIER_KEYS } from '../core/step.ts';
+import { omit } from '../core/value.ts';
 import type { Findings } from './yaml/findings.ts';
 import { checkKeys } from './yaml/shape.ts';
 import { type Entry, type MapNode, mergeMaps, type TreeNode } from './yaml/tree.ts';
@@ -69,36 +72,42 @@ export const TOOL_KEYS: KeyTable = {
   input: "The action's input: `{ project_id: acme-web }`.",
 };
 
-function without(table: KeyTable, keys: readonly string[]): KeyTable {
-  return Object.fromEntries(Object.entries(table).filter(([key]) => !keys.includes(key)));
-}
-
 const PROVIDER_KEYS: Readonly<Record<string, KeyTable>> = {
-  google: without(TOOL_KEYS, ['settings', 'identity', 'logical_id', 'resource_id']),
-  yandex: without(TOOL_KEYS, ['runtime', 'service', 'endpoint', ...MODIFIER_KEYS]),
+  google: omit(TOOL_KEYS, ['settings', 'identity', 'logical_id', 'resource_id']),
+  yandex: omit(TOOL_KEYS, ['runtime', 'service', 'endpoint', ...MODIFIER_KEYS]),
 };
 export const PROVIDERS = Object.keys(PROVIDER_KEYS);
-const DEFAULTS_KEYS = new Set([...Object.keys(without(TOOL_KEYS, ['kind', ...MODIFIER_KEYS])), 'prune']);
+const DEFAULTS_KEYS = [...Object.keys(omit(TOOL_KEYS, ['kind', ...MODIFIER_KEYS])), 'prune'];
 /** Merging two of these would give a third that nobody wrote. */
 const REPLACED_WHOLE = new Set(['auth', 'endpoint']);
+
+const hasNoEffect = (key: string) => `\`${key}\` belongs to NoETL and has no effect here.`;
+
+export function checkRootKeys(root: MapNode, findings: Findings): void {
+  for (const [key, entry] of root.entries) {
+    if (ROOT_KEYS[key] === null) findings.add('KEY_IGNORED', hasNoEffect(key), entry);
+    if (Object.hasOwn(ROOT_KEYS, key) || key.startsWith('x-')) continue;
+    const hint = didYouMean(key, Object.keys(ROOT_KEYS)) ?? 'start keys of your own with `x-`';
+    findings.add('UNKNOWN_KEY', `A playbook has no key "${key}".`, entry, { hint });
+  }
+}
 
 /** Reports unknown keys in a part of a step, and notes NoETL's. `what` names the part. */
 export function checkStepKeys(map: MapNode, table: KeyTable, what: string, address: string, findings: Findings): void {
   let hasUnknown = false;
   for (const [key, entry] of map.entries) {
     hasUnknown ||= !Object.hasOwn(table, key);
-    if (table[key] === null)
-      findings.add('KEY_IGNORED', `\`${key}\` belongs to NoETL and has no effect here.`, entry, { address });
+    if (table[key] === null) findings.add('KEY_IGNORED', hasNoEffect(key), entry, { address });
   }
-  if (hasUnknown) checkKeys(map, new Set(Object.keys(table)), what, findings);
+  if (hasUnknown) checkKeys(map, Object.keys(table), what, findings);
 }
 
 export function checkToolKeys(tool: MapNode, provider: string, step: string, findings: Findings): void {
   checkStepKeys(tool, PROVIDER_KEYS[provider] ?? TOOL_KEYS, `The tool of step "${step}" (${provider})`, step, findings);
 }
 
-export function checkDefaultsKeys(defaults: MapNode, findings: Findings): void {
-  checkKeys(defaults, DEFAULTS_KEYS, 'defaults', findings);
+export function checkDefaultsKeys(defaults: MapNode | null, findings: Findings): void {
+  if (defaults !== null) checkKeys(defaults, DEFAULTS_KEYS, 'defaults', findings);
 }
 
 /** The playbook's defaults override those of infra.yaml. */

@@ -2,22 +2,21 @@ import type { Diagnostic } from '../core/diagnostics.ts';
 import { type GuardSpec, NO_GUARD, type PartialPlaybook, type Playbook, type Step } from '../core/step.ts';
 import type { JsonObject } from '../core/value.ts';
 import type { Catalogues } from './actions.ts';
-import { StepBuilder, skippedStep } from './build.ts';
-import { defaultGuards, type ProjectDefaults, readDefaults } from './defaults.ts';
-import { type Envelope, readEnvelope } from './envelope.ts';
+import { buildDefaults, StepBuilder } from './build.ts';
+import type { ProjectConfig } from './config/project.ts';
 import { type DataFiles, type ParsedFile, type PlanSource, parseFile } from './files.ts';
 import { decideFlow } from './flow.ts';
-import { InlineTokens, type TokenOf } from './inline-tokens.ts';
+import { readGuard } from './guard.ts';
 import { type PlaybookContext, type SharedSteps, StepIndex, WorkflowEntry } from './instances.ts';
-import { checkDefaultsKeys, mergeDefaults } from './keys.ts';
+import { mergeDefaults } from './keys.ts';
 import { Order } from './order.ts';
 import type { RenderContext } from './render.ts';
-import { checkTargets } from './routes.ts';
+import { StepTokens, type TokenOf } from './secrets.ts';
 import { ParserNeeded, TemplateCompiler } from './template/compiler.ts';
-import { type VariableSources, Variables } from './variables.ts';
-import { readWorkflow, type WrittenStep } from './workflow.ts';
+import { Variables } from './variables.ts';
+import { readPlaybook } from './workflow.ts';
 import { readWorkload } from './workload.ts';
-import type { Findings } from './yaml/findings.ts';
+import { nodeAt } from './yaml/tree.ts';
 
 export interface LoadSettings {
   readonly catalogues: Catalogues;
@@ -27,7 +26,7 @@ export interface LoadSettings {
   readonly workloadPath?: string | null;
   /** The variables that the caller exposes. */
   readonly env?: JsonObject;
-  readonly project?: ProjectDefaults | null;
+  readonly project?: ProjectConfig | null;
   readonly callerGuard?: GuardSpec | null;
   /** Set only by `infra exec`. */
   readonly executionId?: number | null;
@@ -43,162 +42,129 @@ export interface LoadResult {
   readonly diagnostics: readonly Diagnostic[];
   /** The files that `data:` named. */
   readonly data?: DataFiles | undefined;
-  /** What the playbook's templates see, for `infra console`. */
+  /** The variables of the playbook's templates, for `infra console`. */
   readonly scope?: RenderContext;
 }
 
 /** A playbook before any template is rendered. */
-interface Parsed {
-  readonly request: LoadSettings & ParsedFile;
-  readonly findings: Findings;
-  readonly envelope: Envelope;
-  readonly written: readonly WrittenStep[];
-  readonly sources: VariableSources;
-  readonly files: DataFiles | undefined;
-}
+type Unrendered = NonNullable<Awaited<ReturnType<typeof readInputs>>>;
 
-/** Loads the playbooks of one plan, which can refer to each other's steps. Results are in the order of the requests. */
+/** Turns the playbooks of one plan into steps, or reports all their errors at once. They can refer to each other. */
 export async function loadPlaybooks(source: PlanSource, settings: LoadSettings): Promise<readonly LoadResult[]> {
-  const attempts = source.files.map(parseFile);
-  const parsed: Parsed[] = [];
-  for (const file of attempts) {
-    const one = await parse({ ...settings, ...file }, source);
-    if (one !== null && hasOwnName(one, parsed)) parsed.push(one);
+  const files = source.files.map(parseFile);
+  const playbooks: Unrendered[] = [];
+  for (const file of files) {
+    const playbook = await readInputs(file, source, settings);
+    if (playbook !== null && hasOwnName(playbook, playbooks)) playbooks.push(playbook);
   }
-  if (parsed.length < attempts.length)
-    return attempts.map(({ findings }) => ({ playbook: null, partial: null, diagnostics: findings.list() }));
+  if (playbooks.length < files.length)
+    return files.map(({ findings }) => ({ playbook: null, partial: null, diagnostics: findings.list() }));
   const compiler = new TemplateCompiler();
   try {
-    return render(parsed, compiler);
+    return render(playbooks, compiler);
   } catch (error) {
     if (!(error instanceof ParserNeeded)) throw error;
   }
   // Findings ignore repetitions, so starting over reports nothing twice.
   await compiler.loadParser();
-  return render(parsed, compiler);
+  return render(playbooks, compiler);
 }
 
-async function parse(request: Parsed['request'], source: PlanSource): Promise<Parsed | null> {
-  const { tree, findings } = request;
-  const envelope = tree && readEnvelope(tree, findings);
-  if (envelope === null) return null;
-  if (envelope.defaults !== null) checkDefaultsKeys(envelope.defaults, findings);
-  const written = readWorkflow(envelope.workflow, envelope.data !== null, findings);
-  checkTargets(written, findings);
-  const workloadFile =
-    source.workload === null ? null : { path: request.workloadPath ?? 'the workload file', text: source.workload };
-  const action = request.executionId == null ? 'apply' : null;
-  const workload = readWorkload(envelope.workload, { action, workloadFile, sets: source.sets }, findings);
-  const before = findings.reports;
-  const reader =
-    envelope.data && new (await import('./data-files.ts')).DataReader({ allowedFolders: [], ...request }, findings);
-  const data = envelope.data && reader && (await reader.read(envelope.data));
-  if (findings.reports > before) return null;
-  const sources = { origin: envelope.workflow.origin, workload, data, env: request.env ?? {} };
-  return { request, findings, envelope, written, sources, files: reader?.files };
+async function readInputs(file: ParsedFile, source: PlanSource, settings: LoadSettings) {
+  const { findings } = file;
+  const written = readPlaybook(file.tree, findings);
+  if (written === null) return null;
+  const { allowedFolders = [], workloadPath = null, executionId = null, env = {} } = settings;
+  const workload = readWorkload(written.workload, { ...source, workloadPath, isExec: executionId !== null }, findings);
+  const data = written.data && (await (await import('./data-files.ts')).readData(written.data, file, allowedFolders));
+  if (written.data !== null && data === null) return null;
+  const variables = { origin: written.root.origin, workload, data: data?.tree ?? null, env };
+  return { file, written, settings, variables, dataFiles: data?.files };
 }
 
-function hasOwnName({ envelope, request, findings }: Parsed, others: readonly Parsed[]): boolean {
-  const namesake = others.find((other) => other.envelope.name === envelope.name);
+function hasOwnName({ file, written: { name, root } }: Unrendered, others: readonly Unrendered[]): boolean {
+  const namesake = others.find((other) => other.written.name === name);
   if (namesake === undefined) return true;
-  const detail = `${namesake.request.path} and ${request.path} have the same metadata.name "${envelope.name}".`;
-  findings.add('INVALID_VALUE', detail, envelope.namePlace, {
-    hint: 'rename one: the event log knows a playbook by its name',
-  });
+  const detail = `${namesake.file.path} and ${file.path} have the same metadata.name "${name}".`;
+  const hint = 'rename one: the event log knows a playbook by its name';
+  file.findings.invalid(detail, nodeAt(root, ['metadata', 'name']), hint);
   return false;
 }
 
 /** Each phase covers every playbook before the next one starts, because references cross playbooks. */
-function render(parsed: readonly Parsed[], compiler: TemplateCompiler): readonly LoadResult[] {
+function render(unrendered: readonly Unrendered[], compiler: TemplateCompiler): readonly LoadResult[] {
   const uses = new Map<string, number>();
-  for (const { written } of parsed) for (const { name } of written) uses.set(name, (uses.get(name) ?? 0) + 1);
+  for (const { name } of unrendered.flatMap(({ written }) => written.steps)) uses.set(name, (uses.get(name) ?? 0) + 1);
   const shared: SharedSteps = new Map();
-  const playbooks = parsed.map((one) => openPlaybook(one, compiler, shared, uses));
-  const untaken = playbooks.flatMap(({ written, context, entries }) => {
-    const flow = decideFlow(written, context);
-    for (const entry of entries) entry.skip = flow.skips.get(entry.written) ?? null;
-    return [...flow.untaken];
-  });
-  const built = new Map<WorkflowEntry, readonly Step[]>();
-  for (const { entries, builder } of playbooks)
-    for (const entry of entries) built.set(entry, entry.skip === null ? builder.build(entry) : []);
-  const order = new Order(built, new Set(untaken));
-  const tokens = new InlineTokens([...built.values()].flat(), parsed[0]?.request.tokenOf ?? (() => null));
-  return playbooks.map((playbook) => finish(playbook, order, tokens));
+  const playbooks = unrendered.map((playbook) => openPlaybook(playbook, compiler, shared));
+  for (const { written, context } of playbooks)
+    for (const step of written.steps)
+      context.results.add(new WorkflowEntry(step, context, uses.get(step.name) === 1 ? '' : `${written.name}/`));
+  for (const { context } of playbooks) decideFlow(context.results.own, context.findings);
+  for (const { context, builder } of playbooks)
+    for (const entry of context.results.own.values()) if (entry.skip === null) entry.steps = builder.build(entry);
+  const entries = playbooks.flatMap(({ context }) => [...context.results.own.values()]);
+  const order = new Order(entries);
+  const steps = entries.flatMap((entry) => entry.steps);
+  const tokens = new StepTokens(steps, unrendered[0]?.settings.tokenOf);
+  const results = playbooks.map((playbook) => finish(playbook, order, tokens));
+  // The entries live as long as the run, which needs only the ordered copies of their steps.
+  for (const entry of entries) entry.steps = [];
+  return results;
 }
 
-function openPlaybook(
-  parsed: Parsed,
-  compiler: TemplateCompiler,
-  shared: SharedSteps,
-  uses: ReadonlyMap<string, number>,
-) {
-  const { request, envelope, findings } = parsed;
+function openPlaybook(playbook: Unrendered, compiler: TemplateCompiler, shared: SharedSteps) {
+  const { written, variables } = playbook;
+  const { catalogues, project, callerGuard, executionId = null } = playbook.settings;
+  const { findings } = playbook.file;
+  const before = findings.reports;
+  const guards = [
+    readGuard(written.defaults, 'defaults', findings),
+    readGuard(project?.defaults ?? null, 'defaults of infra.yaml', findings),
+    project?.guard,
+    callerGuard && { source: 'the caller', spec: callerGuard, node: null },
+  ];
   const context: PlaybookContext = {
     findings,
-    variables: new Variables(parsed.sources, compiler),
-    results: new StepIndex(envelope.name, shared),
-    executionId: request.executionId ?? null,
-    catalogues: request.catalogues,
-    env: request.env ?? {},
-    defaults: mergeDefaults(request.project?.defaults ?? null, envelope.defaults),
+    variables: new Variables(variables, compiler),
+    results: new StepIndex(written.name, shared),
+    executionId,
+    catalogues,
+    env: variables.env,
+    defaults: mergeDefaults(project?.defaults ?? null, written.defaults),
+    guards: guards.flatMap((level) => level ?? []),
   };
-  const entries = parsed.written.map(
-    (step) => new WorkflowEntry(step, context, uses.get(step.name) === 1 ? '' : `${envelope.name}/`),
-  );
-  for (const entry of entries) context.results.add(entry);
-  const before = findings.reports;
-  const guards = defaultGuards(envelope.defaults, request.project ?? null, request.callerGuard ?? null, findings);
-  return {
-    ...parsed,
-    context,
-    entries,
-    guards,
-    hasBrokenGuard: findings.reports > before,
-    builder: new StepBuilder(guards),
-  };
+  return { ...playbook, context, hasBrokenGuard: findings.reports > before, builder: new StepBuilder() };
 }
 
 type OpenPlaybook = ReturnType<typeof openPlaybook>;
 
-function finish(open: OpenPlaybook, order: Order, tokens: InlineTokens): LoadResult {
-  const { request, envelope, findings, context } = open;
-  const defaults = readDefaults(context, open.guards);
+function finish(open: OpenPlaybook, order: Order, tokens: StepTokens): LoadResult {
+  const { written, context, builder } = open;
+  const { path, sha256, findings } = open.file;
+  const defaults = buildDefaults(context);
   const built: Step[] = [];
-  for (const entry of open.entries) {
-    if (entry.skip !== null) built.push({ ...skippedStep(entry), ...declarationsOf(entry, open), index: built.length });
+  for (const entry of context.results.own.values()) {
+    if (entry.skip !== null) built.push(builder.skipped(entry, built.length));
     else for (const step of order.stepsOf(entry, built.length)) built.push(step);
   }
-  const steps = tokens.hide(built, findings);
+  const steps = built.map((step) => tokens.check(step, findings));
   context.variables.hideTokens = (value) => tokens.hideIn(value);
-  const common = { diagnostics: tokens.scrub(findings.list()), data: open.files, scope: context };
-  if (findings.failed) return { ...common, playbook: null, partial: partialOf(built, open, tokens) };
-  const playbook = { path: request.path, name: envelope.name, sha256: request.sha256, steps, ...defaults };
-  return { ...common, playbook, partial: null };
+  const diagnostics = findings.list().map((item) => tokens.scrub(item));
+  if (findings.failed) return { playbook: null, partial: partialOf(built, open, tokens), diagnostics };
+  const playbook = { path, name: written.name, sha256, steps, ...defaults };
+  return { playbook, partial: null, diagnostics, data: open.dataFiles, scope: context };
 }
 
-/** A skipped step still declares its resources. It need not render: its variables may exist only when it runs. */
-function declarationsOf(entry: WorkflowEntry, { findings, context, builder }: OpenPlaybook): Pick<Step, 'declares'> {
-  if (entry.skip?.kind !== 'unreachable') return {};
-  context.results.allowsSkipped = true;
-  const declares = findings.tentatively(() => builder.build(entry));
-  context.results.allowsSkipped = false;
-  return declares === null || declares.length === 0 ? {} : { declares };
-}
-
-function partialOf(
-  built: readonly Step[],
-  { builder, hasBrokenGuard }: OpenPlaybook,
-  tokens: InlineTokens,
-): PartialPlaybook {
+function partialOf(built: readonly Step[], open: OpenPlaybook, tokens: StepTokens): PartialPlaybook {
   const running = built.filter(({ skip }) => skip === null);
   // Folder paths start at the guard's organisation. A placeholder keeps a broken guard from causing further errors.
   const pinned = (step: Step): Step => ({
     ...step,
     guard: { ...NO_GUARD, ...step.guard, requireOrg: step.guard?.requireOrg ?? '0' },
   });
-  const steps = hasBrokenGuard ? running.map(pinned) : running;
-  const valid = steps.filter((step) => !builder.broken.has(step.name) && !tokens.leakFrom(step));
+  const steps = open.hasBrokenGuard ? running.map(pinned) : running;
+  const valid = steps.filter((step) => !open.builder.broken.has(step.name) && !tokens.leakFrom(step));
   const addresses = new Set(valid.map(({ address }) => address));
   const sound = valid.filter(({ dependsOn }) => dependsOn.every((address) => addresses.has(address)));
   return { steps, sound: new Set(sound.map(({ address }) => address)) };

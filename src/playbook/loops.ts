@@ -6,7 +6,7 @@ import { isOneLine } from './scalars.ts';
 import { TemplateError } from './template/expression.ts';
 import type { WrittenStep } from './workflow.ts';
 import type { Findings } from './yaml/findings.ts';
-import { asMap, literalText, literalValue, missingKey } from './yaml/shape.ts';
+import { asMap, literalText, literalValue } from './yaml/shape.ts';
 import { child, describeValue, type MapNode, nodeAt, type TreeNode } from './yaml/tree.ts';
 
 /** The most steps in a playbook after loops and list inputs. */
@@ -42,15 +42,15 @@ const ONCE: readonly Iteration[] = [
   { keys: [], keyExpressions: [], iter: null, sources: [], isPositional: false, dependencies: [] },
 ];
 
+interface LoopContext extends RenderContext {
+  readonly defaults: MapNode | null;
+}
+
 /** A step without a loop has one iteration. Null: an error was reported. */
-export function iterationsOf(
-  step: WrittenStep,
-  defaults: MapNode | null,
-  context: RenderContext,
-): readonly Iteration[] | null {
+export function iterationsOf(step: WrittenStep, context: LoopContext): readonly Iteration[] | null {
   const node = child(step.node, 'loop');
   if (node === null) return ONCE;
-  const loops = readLoops(node, step, defaults, context.findings);
+  const loops = readLoops(node, step, context);
   if (loops === null) return null;
   let iterations = ONCE;
   let isValid = true;
@@ -58,37 +58,29 @@ export function iterationsOf(
     const inner: Iteration[] = [];
     for (const outer of iterations) {
       const found = iterate(loop, outer, context);
-      isValid &&= found !== undefined;
+      isValid &&= found !== null;
       for (const iteration of found ?? []) inner.push(iteration);
       if (inner.length <= MAX_STEPS) continue;
       const detail = `The loop of "${step.name}" has more than ${MAX_STEPS} elements.`;
-      context.findings.add('YAML_LIMIT', detail, node, { hint: SPLIT_HINT });
-      return null;
+      return context.findings.add('YAML_LIMIT', detail, node, { hint: SPLIT_HINT });
     }
     iterations = inner;
   }
   return isValid ? iterations : null;
 }
 
-function readLoops(
-  node: TreeNode,
-  step: WrittenStep,
-  defaults: MapNode | null,
-  findings: Findings,
-): readonly Loop[] | null {
+function readLoops(node: TreeNode, step: WrittenStep, { defaults, findings }: LoopContext): readonly Loop[] | null {
   const what = `The loop of step "${step.name}"`;
   const items = node.kind === 'list' && node.items.length > 0 ? node.items : [node];
-  const usesIndex = [step.node, defaults].some(
-    (map) => map !== null && USES_INDEX.test(JSON.stringify(literalValue(map))),
-  );
+  const usesIndex = [step.node, defaults].some((map) => map && USES_INDEX.test(JSON.stringify(literalValue(map))));
   const loops: Loop[] = [];
   for (const item of items) {
     const map = asMap(item, what, findings);
     if (map === null) return null;
     checkStepKeys(map, LOOP_KEYS, what, step.name, findings);
     const [list, name] = [child(map, 'in'), child(map, 'iterator')];
-    if (list === null) missingKey(findings, what, 'in', map, 'in: "{{ workload.<list> }}"');
-    if (name === null) missingKey(findings, what, 'iterator', map, 'iterator: <name>, used as {{ iter.<name> }}');
+    if (list === null) findings.missing(what, 'in', map, 'in: "{{ workload.<list> }}"');
+    if (name === null) findings.missing(what, 'iterator', map, 'iterator: <name>, used as {{ iter.<name> }}');
     const iterator = name === null ? null : readIterator(name, loops, findings);
     if (list !== null && iterator !== null) loops.push({ step: step.name, iterator, list, usesIndex });
   }
@@ -103,51 +95,44 @@ function readIterator(node: TreeNode, outer: readonly Loop[], findings: Findings
   const detail = isTaken
     ? `An outer loop already has the iterator "${name}". Each loop needs its own.`
     : `loop.iterator must be a name of letters, digits and _ (and not "index"), not ${describeValue(name)}.`;
-  findings.add('INVALID_VALUE', detail, node);
-  return null;
+  return findings.invalid(detail, node);
 }
 
 /** The iterations of one loop within one iteration of the loops around it. */
-function iterate(loop: Loop, outer: Iteration, context: RenderContext): readonly Iteration[] | undefined {
+function iterate(loop: Loop, outer: Iteration, context: RenderContext): readonly Iteration[] | null {
   const renderer = new Renderer(context, outer);
   const value = renderer.lazy(loop.list, "A loop's list");
-  if (value === undefined) return undefined;
+  if (value === undefined) return null;
   if (typeof value !== 'object' || value === null) {
     const detail = `loop.in must be a list or a map, not ${JSON.stringify(value).slice(0, 60)}.`;
     const hint = value === null ? 'write [] or add `| default([], true)`' : null;
-    context.findings.add('INVALID_VALUE', detail, renderer.sourceOf(loop.list), { hint });
-    return undefined;
+    return context.findings.invalid(detail, renderer.sourceOf(loop.list), hint);
   }
   const sources = [...[...renderer.dataReads.values()].flat(), ...outer.sources];
   const dependencies = [...outer.dependencies, ...renderer.dependencies];
-  return renderer.attempt(loop.list, () => {
+  const elements = renderer.attempt(loop.list, () => {
     const list = isJsonObject(value) ? Object.entries(value).map(([key, item]) => ({ key, value: item })) : value;
-    return distinctElements(list, loop, context)?.map(({ key, element, index }) => ({
-      keys: [...outer.keys, key ?? String(index)],
-      keyExpressions: [
-        ...outer.keyExpressions,
-        key === null ? INDEX : ['iter', loop.iterator, ...keyField(element)].join('.'),
-      ],
-      iter: { ...outer.iter, [loop.iterator]: element, index },
-      isPositional: outer.isPositional || key === null,
-      sources,
-      dependencies,
-    }));
+    return distinctElements(list, loop, context);
   });
+  if (!elements) return null;
+  return elements.map(({ key, element, index }) => ({
+    keys: [...outer.keys, key?.text ?? String(index)],
+    keyExpressions: [...outer.keyExpressions, key === null ? INDEX : `iter.${loop.iterator}${key.path}`],
+    iter: { ...outer.iter, [loop.iterator]: element, index },
+    isPositional: outer.isPositional || key === null,
+    sources,
+    dependencies,
+  }));
 }
 
 interface Element {
-  readonly key: string | null;
+  readonly key: { readonly text: string; readonly path: string } | null;
   readonly element: Json;
   readonly index: number;
 }
 
-/** Drops repeated elements. Undefined: a key is not valid or belongs to two different elements. */
-function distinctElements(
-  list: readonly Json[],
-  loop: Loop,
-  { variables, findings }: RenderContext,
-): readonly Element[] | undefined {
+/** Drops repeated elements. Null: a key is not valid or belongs to two different elements. */
+function distinctElements(list: readonly Json[], loop: Loop, { variables, findings }: RenderContext): Element[] | null {
   const byKey = new Map<string, Element>();
   const keyless = new Set<string | symbol>();
   const placeOf = (index: number) => variables.dataNodeAt(list, [index]) ?? nodeAt(loop.list, [index]);
@@ -168,34 +153,27 @@ function distinctElements(
       if (keyless.has(content)) continue;
       keyless.add(content);
     }
-    if (key !== null && !isOneLine(key, MAX_KEY)) {
-      const detail = `Element ${index} of the loop has the key ${JSON.stringify(key.slice(0, 60))}: a key has 1 to 300 characters, none of them invisible.`;
-      findings.add('INVALID_VALUE', detail, placeOf(index));
-      return undefined;
+    const text = key?.text ?? String(index);
+    if (!isOneLine(text, MAX_KEY)) {
+      const detail = `Element ${index} of the loop has the key ${JSON.stringify(text.slice(0, 60))}: a key has 1 to 300 characters, none of them invisible.`;
+      return findings.invalid(detail, placeOf(index));
     }
-    const earlier = byKey.get(key ?? String(index));
-    if (earlier === undefined) byKey.set(key ?? String(index), { key, element, index });
+    const earlier = byKey.get(text);
+    if (earlier === undefined) byKey.set(text, { key, element, index });
     else if (contentOf(earlier.element) !== contentOf(element)) {
-      const detail = `Elements ${earlier.index} and ${index} of the loop of "${loop.step}" differ but have the same key "${key ?? index}".`;
+      const detail = `Elements ${earlier.index} and ${index} of the loop of "${loop.step}" differ but have the same key "${text}".`;
       const hint = 'give the elements distinct `key`, `id` or `name`';
-      findings.add('DUPLICATE_STEP', detail, placeOf(index), { hint, address: loop.step });
-      return undefined;
+      return findings.add('DUPLICATE_STEP', detail, placeOf(index), { hint, address: loop.step });
     }
   }
   return [...byKey.values()];
 }
 
 /** The element if it is a scalar, else its `key`, `id` or `name`. */
-function keyOf(element: Json): string | null {
-  if (!isJsonObject(element)) return typeof element === 'object' ? null : String(element);
-  const [field] = keyField(element);
-  return field === undefined ? null : String(element[field]);
-}
-
-function keyField(element: Json): readonly [string] | readonly [] {
-  const field =
-    isJsonObject(element) && ['key', 'id', 'name'].find((name) => typeof (element[name] ?? null) !== 'object');
-  return field ? [field] : [];
+function keyOf(element: Json): Element['key'] {
+  if (!isJsonObject(element)) return typeof element === 'object' ? null : { text: String(element), path: '' };
+  const field = ['key', 'id', 'name'].find((name) => typeof (element[name] ?? null) !== 'object');
+  return field === undefined ? null : { text: String(element[field]), path: `.${field}` };
 }
 
 /** Empty if an outer loop is keyed by position, which no template can read. */

@@ -1,7 +1,6 @@
 import { didYouMean } from '../core/nearest.ts';
 import type { Step } from '../core/step.ts';
 import type { WorkflowEntry } from './instances.ts';
-import type { Route } from './routes.ts';
 import { TemplateError } from './template/expression.ts';
 
 /** A dependency between two loops counts as the product of their lengths. */
@@ -12,35 +11,29 @@ type Dependency = WorkflowEntry | string;
 
 /** Adds the dependencies of `depends_on` and `next` to steps. */
 export class Order {
-  readonly #steps: ReadonlyMap<WorkflowEntry, readonly Step[]>;
   readonly #addresses = new Set<string>();
   readonly #before = new Map<WorkflowEntry, Set<Dependency>>();
   #edges = 0;
 
-  /** `steps` has every entry of every playbook; a skipped entry has no steps. */
-  constructor(steps: ReadonlyMap<WorkflowEntry, readonly Step[]>, untaken: ReadonlySet<Route>) {
-    this.#steps = steps;
-    for (const built of steps.values()) for (const { address } of built) this.#addresses.add(address);
-    for (const entry of steps.keys()) {
+  /** Takes the built entries of every playbook. */
+  constructor(entries: readonly WorkflowEntry[]) {
+    for (const { steps } of entries) for (const { address } of steps) this.#addresses.add(address);
+    for (const entry of entries) {
       this.#addDependsOn(entry);
-      for (const route of entry.written.routes) {
-        const later = entry.context.results.own.get(route.to);
-        if (later !== undefined && !untaken.has(route)) this.#add(later, entry);
-      }
+      for (const later of entry.routes.flatMap(({ to }) => entry.context.results.own.get(to) ?? []))
+        this.#add(later, entry);
     }
   }
 
   /** An entry's steps with all their dependencies, numbered from `firstIndex`. */
   stepsOf(entry: WorkflowEntry, firstIndex: number): readonly Step[] {
     if (this.#edges > MAX_EDGES) return [];
-    const steps = this.#steps.get(entry) ?? [];
+    const { steps, context, written } = entry;
     const shared = this.#addressesBefore(entry);
     for (const { dependsOn } of steps) this.#edges += shared.length + dependsOn.length;
     if (this.#edges > MAX_EDGES) {
       const detail = `depends_on and next give more than ${MAX_EDGES} dependencies between steps.`;
-      entry.context.findings.add('YAML_LIMIT', detail, entry.written.node, {
-        hint: 'put a smaller step between two long loops',
-      });
+      context.findings.add('YAML_LIMIT', detail, written.node, { hint: 'put a smaller step between two long loops' });
       return [];
     }
     return steps.map((step, offset) => ({
@@ -73,7 +66,7 @@ export class Order {
     if (stepName === name) return [entry];
     const address = entry.address + name.slice(stepName.length);
     if (this.#addresses.has(address)) return [address];
-    const all = (this.#steps.get(entry) ?? []).map((step) => step.address);
+    const all = entry.steps.map((step) => step.address);
     const inner = all.filter((other) => other.startsWith(`${address}[`));
     if (inner.length > 0) return inner;
     throw new TemplateError('UNKNOWN_STEP', `There is no step "${name}".`, didYouMean(address, all));
@@ -88,9 +81,8 @@ export class Order {
       if (typeof earlier === 'string') found.add(earlier);
       else if (!visited.has(earlier)) {
         visited.add(earlier);
-        const steps = this.#steps.get(earlier) ?? [];
-        for (const { address } of steps) found.add(address);
-        if (steps.length === 0) for (const further of this.#before.get(earlier) ?? []) open.push(further);
+        for (const { address } of earlier.steps) found.add(address);
+        if (earlier.steps.length === 0) for (const further of this.#before.get(earlier) ?? []) open.push(further);
       }
     }
     return [...found];

@@ -2,14 +2,11 @@ import type { SourcePosition } from '../core/diagnostics.ts';
 import type { StepPositions } from '../core/step.ts';
 import { displayObject, type ValueObject } from '../core/value.ts';
 import { valueAt } from './template/paths.ts';
-import { childrenOf, type MapNode, nodeAt, positionOf, scalarNode, type TreeNode } from './yaml/tree.ts';
-
-/** For each template node, the nodes of data files that it read. */
-export type DataReads = ReadonlyMap<TreeNode, readonly TreeNode[]>;
+import { childrenOf, entryOf, type MapNode, nodeAt, positionOf, scalarNode, type TreeNode } from './yaml/tree.ts';
 
 export interface RenderedTool {
   readonly tool: MapNode;
-  readonly dataReads: DataReads;
+  readonly dataReads: ReadonlyMap<TreeNode, readonly TreeNode[]>;
   /** For an input that was taken out of a list or map, the key it was written under: `{ role: 'roles' }`. */
   readonly writtenAs: Readonly<Record<string, string>>;
 }
@@ -42,7 +39,7 @@ export class Positions implements StepPositions {
 
   keyAt(path: readonly string[]): SourcePosition | undefined {
     const map = nodesByPath(this.#rendered.tool).get(path.slice(0, -1).join('.'));
-    const entry = map?.kind === 'map' ? map.entries.get(path.at(-1) ?? '') : undefined;
+    const entry = entryOf(map ?? null, path.at(-1) ?? '');
     return entry && positionOf(entry);
   }
 

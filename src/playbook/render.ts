@@ -1,25 +1,16 @@
-import { DiagnosticError, diagnostic } from '../core/diagnostics.ts';
+import { DiagnosticError, failure } from '../core/diagnostics.ts';
 import { didYouMean } from '../core/nearest.ts';
-import {
-  DeferredTemplate,
-  deferred,
-  isKnown,
-  type Json,
-  type JsonObject,
-  type Reference,
-  type ReferenceLookup,
-  readReference,
-  unknownOf,
-  type Value,
-} from '../core/value.ts';
-import { type DataReads, findText } from './positions.ts';
+import type { Json, JsonObject, Reference, ReferenceLookup, Value, ValueObject } from '../core/value.ts';
+import { DeferredTemplate, deferred, isKnown, isMap, readReference, unknownOf } from '../core/value.ts';
+import { findText } from './positions.ts';
+import type { Budget } from './template/budget.ts';
 import { isTemplate } from './template/compiler.ts';
-import { evaluateTemplate, type Names, NeedsResult, type Operand, visitPaths } from './template/evaluator.ts';
+import { evaluateTemplate, NeedsResult, type Operand, type Scope, visitPaths } from './template/evaluator.ts';
 import { TemplateError } from './template/expression.ts';
-import { Missing, type Segment } from './template/paths.ts';
+import { Missing, type Path } from './template/paths.ts';
 import type { Variables } from './variables.ts';
 import type { Findings } from './yaml/findings.ts';
-import { positionText, type TreeNode } from './yaml/tree.ts';
+import { positionText, scalarOf, type TreeNode } from './yaml/tree.ts';
 
 /** Variables of every playbook. No step can have these names. */
 export const RESERVED_NAMES: ReadonlySet<string> = new Set(['workload', 'iter', 'env', 'steps', 'execution_id']);
@@ -35,7 +26,7 @@ export interface StepResults {
   has(name: string): boolean;
   names(): Iterable<string>;
   /** `root` is `steps` or a step's name. Throws TemplateError. */
-  resolve(root: string, path: readonly Segment[]): ResolvedReference;
+  resolve(root: string, path: Path): ResolvedReference;
 }
 
 export interface RenderContext {
@@ -54,8 +45,11 @@ export interface LoopVariables {
 }
 
 /** Renders the YAML nodes of one step instance. Methods report errors to `findings` and return undefined. */
-export class Renderer implements Names {
+export class Renderer implements Scope {
   readonly findings: Findings;
+  readonly budget: Budget;
+  /** For each template node, the nodes of data files that it read. */
+  readonly dataReads = new Map<TreeNode, readonly TreeNode[]>();
   /** The addresses of the steps that the rendered templates refer to. */
   readonly dependencies = new Set<string>();
   /** A template has used a result that is known beforehand. */
@@ -65,21 +59,25 @@ export class Renderer implements Names {
   readonly #context: RenderContext;
   readonly #loop: LoopVariables;
   readonly #unknown: Reference[] = [];
-  readonly #dataReads = new Map<TreeNode, readonly TreeNode[]>();
   #reads = new Set<TreeNode>();
 
   constructor(context: RenderContext, loop: LoopVariables = { iter: null, sources: [] }) {
     this.findings = context.findings;
+    this.budget = context.variables.budget;
     this.#context = context;
     this.#loop = loop;
   }
 
-  get dataReads(): DataReads {
-    return this.#dataReads;
-  }
-
   value(node: TreeNode): Value | undefined {
     return this.#render(node, true);
+  }
+
+  /** A missing `input` is empty. Null: an error was reported. */
+  input(node: TreeNode | null, step: string): ValueObject | null {
+    if (node === null || scalarOf(node) === null) return {};
+    const value = this.value(node);
+    if (value === undefined) return null;
+    return isMap(value) ? value : this.findings.mustBe(`input of step "${step}"`, 'a mapping', node);
   }
 
   /** A value that must be known before anything runs. */
@@ -95,9 +93,9 @@ export class Renderer implements Names {
     return value === undefined || this.#unknown.length === before ? (value as Json) : this.#refuseUnknown(node, what);
   }
 
-  /** Where a rendered node got its value: in a data file, or at the node itself. */
+  /** The node of a data file that gave a rendered node its value, else that node itself. */
   sourceOf(node: TreeNode): TreeNode {
-    return this.#dataReads.get(node)?.at(-1) ?? node;
+    return this.dataReads.get(node)?.at(-1) ?? node;
   }
 
   /** Runs `work` as the template at `node`, and reports its TemplateError. */
@@ -105,7 +103,7 @@ export class Renderer implements Names {
     this.#reads = new Set();
     try {
       const result = this.#context.variables.run(this.#reads, work);
-      if (this.#reads.size > 0) this.#dataReads.set(node, [...this.#reads]);
+      if (this.#reads.size > 0) this.dataReads.set(node, [...this.#reads]);
       return result;
     } catch (error) {
       if (!(error instanceof TemplateError)) throw error;
@@ -117,7 +115,7 @@ export class Renderer implements Names {
     }
   }
 
-  lookup(name: string, path: readonly Segment[]): Operand {
+  lookup(name: string, path: Path): Operand {
     if (!this.#isResult(name)) return this.#variable(name, path);
     const { reference, declared } = this.#context.results.resolve(name, path);
     this.dependencies.add(reference.address);
@@ -148,41 +146,33 @@ export class Renderer implements Names {
   }
 
   #template(text: string, isUsedWhole: boolean): Value {
-    const { compiler, budget } = this.#context.variables;
-    const template = compiler.compile(text);
+    const template = this.#context.variables.compiler.compile(text);
     try {
-      const value = evaluateTemplate(template, this, budget);
-      if (isUsedWhole) budget.charge(value);
+      const value = evaluateTemplate(template, this);
+      if (isUsedWhole) this.budget.charge(value);
       return value;
     } catch (error) {
       if (!(error instanceof NeedsResult)) throw error;
     }
     const from = this.#unknown.length;
-    visitPaths(template, (name) => this.#isResult(name), this, budget);
-    return deferred(
-      new DeferredTemplate(text, (results) => this.#evaluateLater(text, results)),
-      this.#unknown.slice(from),
-    );
+    visitPaths(template, (name) => this.#isResult(name), this);
+    const later = new DeferredTemplate(text, (results) => this.#evaluateLater(text, results));
+    return deferred(later, this.#unknown.slice(from));
   }
 
   #evaluateLater(text: string, results: ReferenceLookup): Json | undefined {
     const { variables } = this.#context;
-    const lookup: Names['lookup'] = (name, path) => {
+    const lookup: Scope['lookup'] = (name, path) => {
       if (this.#isResult(name)) return resultOf(this.#context.results.resolve(name, path), results);
       const value = this.#variable(name, path);
       return value instanceof Missing ? value : variables.hideTokens(value);
     };
     try {
-      return variables.run(new Set(), () => {
-        const value = evaluateTemplate(variables.compiler.compile(text), { lookup }, variables.budget);
-        variables.budget.charge(value);
-        return value as Json;
-      });
+      return variables.run(new Set(), () => variables.evaluate(text, { lookup, budget: this.budget }));
     } catch (error) {
       if (error instanceof NeedsResult) return undefined;
       if (!(error instanceof TemplateError)) throw error;
-      const detail = String(variables.hideTokens(error.message));
-      throw new DiagnosticError([diagnostic(error.code, detail, { hint: error.hint })]);
+      throw failure(error.code, String(variables.hideTokens(error.message)), error.hint);
     }
   }
 
@@ -190,7 +180,7 @@ export class Renderer implements Names {
     return name === 'steps' || (!this.#context.variables.has(name) && this.#context.results.has(name));
   }
 
-  #variable(name: string, path: readonly Segment[]): Json | Missing {
+  #variable(name: string, path: Path): Json | Missing {
     const { variables, results, executionId } = this.#context;
     const { iter, sources } = this.#loop;
     if (variables.has(name)) return variables.lookup(name, path);

@@ -1,9 +1,9 @@
 import type { Json, JsonObject } from '../core/value.ts';
 import { Budget } from './template/budget.ts';
 import type { TemplateCompiler } from './template/compiler.ts';
-import { evaluateTemplate, type Names } from './template/evaluator.ts';
+import { evaluateTemplate, type Scope } from './template/evaluator.ts';
 import { TemplateError } from './template/expression.ts';
-import { childOf, follow, formatPath, type Missing, type Segment } from './template/paths.ts';
+import { childOf, follow, formatPath, type Missing, type Path } from './template/paths.ts';
 import { childrenOf, type MapNode, nodeAt, type Origin, type TreeNode } from './yaml/tree.ts';
 
 export interface VariableSources {
@@ -23,7 +23,7 @@ const USES_VARIABLE = /(?<![\w.])(?:workload|data|env)\s*[.[|}]/;
  * A template in the workload becomes a getter, so it is evaluated only if something reads it. Reading a workload value
  * can therefore throw a TemplateError.
  */
-export class Variables implements Names {
+export class Variables implements Scope {
   readonly compiler: TemplateCompiler;
   readonly budget = new Budget();
   /** Removes tokens from the values that deferred templates read. The loader sets it once it knows the tokens. */
@@ -48,7 +48,7 @@ export class Variables implements Names {
     return this.#roots.has(name);
   }
 
-  lookup(name: string, path: readonly Segment[]): Json | Missing {
+  lookup(name: string, path: Path): Json | Missing {
     const root = this.#roots.get(name);
     if (root !== undefined) return this.read(root, name, path);
     const hint = 'a workload value can use workload, env, and data if the playbook has `data:`';
@@ -56,14 +56,14 @@ export class Variables implements Names {
   }
 
   /** Follows a path from a variable's value, and notes the node if it leads into a data file. */
-  read(root: Json, name: string, path: readonly Segment[]): Json | Missing {
+  read(root: Json, name: string, path: Path): Json | Missing {
     const node = this.dataNodeAt(root, path);
     if (node !== null) this.#reads.add(node);
     return follow(root, path, name, node);
   }
 
   /** The last node of a data file along a path. */
-  dataNodeAt(value: Json | undefined, path: readonly Segment[]): TreeNode | null {
+  dataNodeAt(value: Json | undefined, path: Path): TreeNode | null {
     if (value === undefined || !this.has('data')) return null;
     const node = this.#dataNodes.get(value);
     if (node !== undefined) return nodeAt(node, path);
@@ -81,6 +81,13 @@ export class Variables implements Names {
     }
   }
 
+  /** Evaluates a template in a scope that has no unknown values. */
+  evaluate(text: string, scope: Scope): Json {
+    const value = evaluateTemplate(this.compiler.compile(text), scope);
+    this.budget.charge(value);
+    return value as Json;
+  }
+
   /** Aliases share one value, as they share one node. */
   #dataValue(node: TreeNode): Json {
     if (node.kind === 'scalar') return node.value;
@@ -93,17 +100,14 @@ export class Variables implements Names {
     return value;
   }
 
-  #workloadValue(node: TreeNode, path: readonly Segment[]): Json {
+  #workloadValue(node: TreeNode, path: Path): Json {
     if (node.kind === 'scalar') return node.value;
     const value = node.kind === 'list' ? [] : {};
     for (const [key, item] of childrenOf(node)) {
       const text = item.kind === 'scalar' && item.origin === this.#origin ? String(item.value) : '';
-      if (!text.includes('{{')) Reflect.set(value, key, this.#workloadValue(item, [...path, key]));
-      else
-        Object.defineProperty(value, key, {
-          enumerable: true,
-          get: this.#getter(text, item, formatPath([...path, key])),
-        });
+      const get = text.includes('{{') && this.#getter(text, item, formatPath([...path, key]));
+      if (get) Object.defineProperty(value, key, { enumerable: true, get });
+      else Reflect.set(value, key, this.#workloadValue(item, [...path, key]));
     }
     return value;
   }
@@ -112,13 +116,13 @@ export class Variables implements Names {
     const reads = new Set<TreeNode>();
     let value: Json | undefined;
     return () => {
-      if (value === undefined) value = this.run(reads, () => this.#evaluate(text, node, name));
+      if (value === undefined) value = this.run(reads, () => this.#workloadTemplate(text, node, name));
       for (const read of reads) this.#reads.add(read);
       return value;
     };
   }
 
-  #evaluate(text: string, node: TreeNode, name: string): Json {
+  #workloadTemplate(text: string, node: TreeNode, name: string): Json {
     if (this.#open.includes(name)) {
       const circle = [...this.#open.slice(this.#open.indexOf(name)), name].join(' -> ');
       const detail = `Workload values refer to each other in a circle: ${circle}.`;
@@ -126,9 +130,7 @@ export class Variables implements Names {
     }
     this.#open.push(name);
     try {
-      const value = evaluateTemplate(this.compiler.compile(text), this, this.budget);
-      this.budget.charge(value);
-      return value as Json;
+      return this.evaluate(text, this);
     } catch (error) {
       if (!(error instanceof TemplateError)) throw error;
       // A template for another tool (NoETL's keychain, cloud-init) stays text.

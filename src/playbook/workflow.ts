@@ -1,15 +1,12 @@
-import { editDistance } from '../core/nearest.ts';
-import { checkStepKeys, STEP_KEYS } from './keys.ts';
+// Reads a playbook as it is written, before any template is rendered.
+import { didYouMean, editDistance } from '../core/nearest.ts';
+import { checkDefaultsKeys, checkRootKeys, checkStepKeys, STEP_KEYS } from './keys.ts';
 import { RESERVED_NAMES } from './render.ts';
 import { type Routing, readRouting } from './routes.ts';
 import { isOneLine } from './scalars.ts';
 import type { Findings } from './yaml/findings.ts';
-import { asMap, literalText, missingKey } from './yaml/shape.ts';
-import { child, describe, type Entry, type ListNode, type MapNode, positionOf, type TreeNode } from './yaml/tree.ts';
-
-/** Names appear in addresses and plans, so they have no brackets and no invisible characters. */
-const MAX_NAME = 200;
-const PROVIDER = 'provider';
+import { asMap, literalText } from './yaml/shape.ts';
+import { child, entryOf, filled, type MapNode, positionOf, scalarOf, type TreeNode } from './yaml/tree.ts';
 
 export type StepTool =
   | { readonly kind: 'provider'; readonly node: MapNode }
@@ -25,141 +22,124 @@ export interface WrittenStep extends Routing {
   readonly dependsOn: readonly { readonly name: string; readonly node: TreeNode }[];
 }
 
-/** Reports invalid steps and returns the others. */
-export function readWorkflow(list: ListNode, hasData: boolean, findings: Findings): readonly WrittenStep[] {
-  if (list.items.length === 0) findings.add('INVALID_VALUE', 'workflow has no steps.', list);
-  const seen = new Map<string, TreeNode>();
-  const steps: WrittenStep[] = [];
-  for (const item of list.items) {
-    const step = readStep(item, hasData, findings);
-    if (step !== null && isNew(step, seen, findings)) steps.push(step);
-  }
-  return steps;
+/** Null if the playbook has no usable workflow. */
+export function readPlaybook(tree: TreeNode | null, findings: Findings) {
+  const root = asMap(tree, 'A playbook', findings);
+  if (root === null) return null;
+  checkRootKeys(root, findings);
+  checkVersion(root, findings);
+  const workflow = child(root, 'workflow');
+  if (workflow === null) findings.missing('The playbook', 'workflow', root, 'workflow: a list of steps');
+  else if (workflow.kind !== 'list') findings.mustBe('workflow', 'a list of steps', workflow);
+  const part = (key: string) => asMap(filled(root, key), key, findings);
+  const [workload, defaults, data, metadata] = [part('workload'), part('defaults'), part('data'), part('metadata')];
+  const nameNode = child(metadata, 'name');
+  const name = nameNode
+    ? literalText(nameNode, 'metadata.name', findings)
+    : findings.missing('The playbook', 'metadata.name', metadata ?? root, 'metadata: { name: <name> }');
+  if (workflow?.kind !== 'list') return null;
+  checkDefaultsKeys(defaults, findings);
+  if (workflow.items.length === 0) findings.invalid('workflow has no steps.', workflow);
+  const steps = readSteps(workflow.items, data !== null, findings);
+  return { root, name: name ?? '', workload, defaults, data, steps };
 }
 
-function isNew(step: WrittenStep, seen: Map<string, TreeNode>, findings: Findings): boolean {
-  const earlier = seen.get(step.name);
-  if (earlier === undefined) {
-    seen.set(step.name, step.node);
-    return true;
+function checkVersion(root: MapNode, findings: Findings): void {
+  const [version, kind] = [child(root, 'apiVersion'), child(root, 'kind')];
+  if (version === null) {
+    findings.missing('The playbook', 'apiVersion', root, 'apiVersion: noetl.io/v2 (with kind: Playbook) or infra/v1');
+    return;
   }
-  const { line, column } = positionOf(earlier);
-  findings.add(
-    'DUPLICATE_STEP',
-    `The step "${step.name}" is already defined at ${line}:${column}.`,
-    child(step.node, 'step') ?? step.node,
-    { address: step.name },
-  );
-  return false;
+  const isNoetl = scalarOf(version) === 'noetl.io/v2';
+  if (!isNoetl && scalarOf(version) !== 'infra/v1') findings.mustBe('apiVersion', 'noetl.io/v2 or infra/v1', version);
+  if (kind !== null && scalarOf(kind) !== 'Playbook') findings.mustBe('kind', 'Playbook', kind);
+  if (kind === null && isNoetl) findings.missing('A noetl.io/v2 playbook', 'kind', root, 'kind: Playbook');
+}
+
+/** Reports invalid steps and returns the others. */
+function readSteps(items: readonly TreeNode[], hasData: boolean, findings: Findings): readonly WrittenStep[] {
+  const steps = new Map<string, WrittenStep>();
+  for (const item of items) {
+    const step = readStep(item, hasData, findings);
+    if (step === null) continue;
+    const earlier = steps.get(step.name);
+    if (earlier !== undefined) {
+      const { line, column } = positionOf(earlier.node);
+      const detail = `The step "${step.name}" is already defined at ${line}:${column}.`;
+      findings.add('DUPLICATE_STEP', detail, child(item, 'step'), { address: step.name });
+    } else steps.set(step.name, step);
+  }
+  for (const { name, routes } of steps.values()) {
+    // NoETL's own `end` may be left out.
+    for (const { to, node } of routes.filter((route) => !steps.has(route.to) && route.to !== 'end')) {
+      const detail = `next of "${name}" names a step "${to}" that does not exist.`;
+      findings.add('UNKNOWN_STEP', detail, node, { address: name, hint: didYouMean(to, steps.keys()) });
+    }
+  }
+  return [...steps.values()];
 }
 
 function readStep(item: TreeNode, hasData: boolean, findings: Findings): WrittenStep | null {
   const node = asMap(item, 'A step', findings);
-  if (node === null) return null;
-  const name = readName(node, hasData, findings);
-  if (name === null) return null;
+  const name = node && readName(node, hasData, findings);
+  if (node === null || name === null) return null;
   const tool = readTool(node, name, findings);
   if (tool === null) return null;
   // infra never runs other tools, so it reads only their routing.
   if (tool.kind !== 'other') checkStepKeys(node, STEP_KEYS, `The step "${name}"`, name, findings);
-  const routing = readRouting(node, name, findings);
-  return { name, node, tool, ...routing, dependsOn: readDependsOn(child(node, 'depends_on'), findings) };
+  return { name, node, tool, ...readRouting(node, name, findings), dependsOn: readDependsOn(node, findings) };
 }
 
-function readName(node: MapNode, hasData: boolean, findings: Findings): string | null {
-  const written = child(node, 'step');
-  if (written === null) {
-    missingKey(findings, 'A step', 'step', node, 'step: <a unique name>');
-    return null;
-  }
-  const name = literalText(written, 'step', findings);
+/** Names appear in addresses and plans, so they have no brackets and no invisible characters. */
+function readName(step: MapNode, hasData: boolean, findings: Findings): string | null {
+  const node = child(step, 'step');
+  if (node === null) return findings.missing('A step', 'step', step, 'step: <a unique name>');
+  const name = literalText(node, 'step', findings);
   if (name === null) return null;
-  if (RESERVED_NAMES.has(name) || (hasData && name === 'data')) {
-    findings.add(
-      'INVALID_VALUE',
-      `A step can't be named "${name}": templates use the name for something else.`,
-      written,
-    );
-    return null;
-  }
-  if (isOneLine(name, MAX_NAME) && !/[[\]]/.test(name) && name.trim() === name) return name;
-  findings.add(
-    'INVALID_VALUE',
-    "A step's name has 1 to 200 characters, no brackets and no control characters.",
-    written,
-  );
-  return null;
+  if (RESERVED_NAMES.has(name) || (hasData && name === 'data'))
+    return findings.invalid(`A step can't be named "${name}": templates use the name for something else.`, node);
+  if (isOneLine(name, 200) && !/[[\]]/.test(name) && name.trim() === name) return name;
+  return findings.invalid("A step's name has 1 to 200 characters, no brackets and no control characters.", node);
 }
 
-function readDependsOn(node: TreeNode | null, findings: Findings): WrittenStep['dependsOn'] {
-  if (node === null || (node.kind === 'scalar' && node.value === null)) return [];
-  if (node.kind === 'map') {
-    findings.add('INVALID_VALUE', "depends_on must be a step's name or a list of them, not a mapping.", node);
-    return [];
-  }
-  const items = node.kind === 'list' ? node.items : [node];
-  return items.flatMap((item) => {
-    const name = literalText(item, 'depends_on', findings);
-    return name === null ? [] : [{ name, node: item }];
+function readDependsOn(step: MapNode, findings: Findings): WrittenStep['dependsOn'] {
+  const given = filled(step, 'depends_on');
+  if (given?.kind === 'map') findings.mustBe('depends_on', "a step's name or a list of them", given);
+  if (given === null || given.kind === 'map') return [];
+  return (given.kind === 'list' ? given.items : [given]).flatMap((node) => {
+    const name = literalText(node, 'depends_on', findings);
+    return name === null ? [] : [{ name, node }];
   });
 }
 
-function readTool(node: MapNode, name: string, findings: Findings): StepTool | null {
-  const entry = node.entries.get('tool');
-  if (entry === undefined || (entry.value.kind === 'scalar' && entry.value.value === null)) return { kind: 'routing' };
-  const tool = entry.value;
-  if (tool.kind === 'map') return readToolMap(tool, name, findings);
-  if (tool.kind === 'list') return readToolList(tool, entry, name, findings);
-  return typeof tool.value === 'string' ? toolOfKind(tool.value, tool, null, findings) : refuseTool(tool, findings);
-}
-
-function refuseTool(tool: TreeNode, findings: Findings): null {
-  findings.add('INVALID_VALUE', `tool must be a mapping with \`kind: provider\`, not ${describe(tool)}.`, tool);
-  return null;
-}
-
-function readToolMap(tool: MapNode, name: string, findings: Findings): StepTool | null {
-  const kind = child(tool, 'kind');
-  if (kind === null) {
-    missingKey(findings, `The tool of step "${name}"`, 'kind', tool, 'kind: provider');
-    return null;
-  }
-  if (kind.kind === 'scalar' && typeof kind.value === 'string') return toolOfKind(kind.value, kind, tool, findings);
-  findings.add('INVALID_VALUE', `tool.kind must be a text such as provider, not ${describe(kind)}.`, kind);
-  return null;
-}
-
-/** A misspelt `provider` is an error. Otherwise the step would be skipped as some other kind of tool. */
-function toolOfKind(kind: string, place: TreeNode, tool: MapNode | null, findings: Findings): StepTool | null {
-  if (kind === PROVIDER) return tool === null ? refuseTool(place, findings) : { kind: 'provider', node: tool };
-  if (editDistance(kind.toLowerCase().slice(0, 20), PROVIDER) > 2) return { kind: 'other', what: kind };
-  findings.add('INVALID_VALUE', `There is no tool kind "${kind}".`, place, { hint: 'did you mean "provider"?' });
-  return null;
-}
-
-function readToolList(list: ListNode, entry: Entry, name: string, findings: Findings): StepTool | null {
-  const tasks = list.items.map(unlabelled);
-  const provider = tasks.find((task) => task !== null && isProviderTask(task));
-  if (tasks.length === 1 && tasks[0] !== null && tasks[0] !== undefined) return readToolMap(tasks[0], name, findings);
-  if (provider === undefined && tasks.length > 0) return { kind: 'other', what: 'a list of tasks' };
-  findings.add(
-    'INVALID_VALUE',
-    `A tool that is a list holds exactly one task with \`kind: provider\`, not ${list.items.length} tasks.`,
-    entry,
-    { hint: 'make each provider task a step of its own' },
-  );
-  return null;
-}
-
-function isProviderTask(task: MapNode): boolean {
-  const kind = child(task, 'kind');
-  return kind?.kind === 'scalar' && kind.value === PROVIDER;
+function readTool(step: MapNode, name: string, findings: Findings): StepTool | null {
+  const tool = filled(step, 'tool');
+  if (tool === null) return { kind: 'routing' };
+  if (tool.kind !== 'list') return readTask(tool, name, findings);
+  const tasks = tool.items.map(withoutLabel);
+  if (tasks.length === 1 && tasks[0]?.kind === 'map') return readTask(tasks[0], name, findings);
+  const hasProvider = tasks.some((task) => scalarOf(child(task, 'kind')) === 'provider');
+  if (!hasProvider && tasks.length > 0) return { kind: 'other', what: 'a list of tasks' };
+  const detail = `A tool that is a list holds exactly one task with \`kind: provider\`, not ${tasks.length} tasks.`;
+  return findings.invalid(detail, entryOf(step, 'tool') ?? tool, 'make each provider task a step of its own');
 }
 
 /** NoETL also writes a task as `- label: { kind: ... }`. */
-function unlabelled(item: TreeNode): MapNode | null {
-  if (item.kind !== 'map') return null;
-  const [only] = [...item.entries.values()];
-  const labelled = item.entries.size === 1 && only?.value.kind === 'map' && only.value.entries.has('kind');
-  return labelled && only.value.kind === 'map' ? only.value : item;
+function withoutLabel(task: TreeNode): TreeNode {
+  const [only] = task.kind === 'map' && task.entries.size === 1 ? task.entries.values() : [];
+  return only && child(only.value, 'kind') ? only.value : task;
+}
+
+/** A task is a mapping with a `kind`, or for other tools only the kind's name. */
+function readTask(task: TreeNode, step: string, findings: Findings): StepTool | null {
+  const node = task.kind === 'map' ? child(task, 'kind') : task;
+  if (node === null) return findings.missing(`The tool of step "${step}"`, 'kind', task, 'kind: provider');
+  const kind = scalarOf(node);
+  if (typeof kind === 'string' && kind !== 'provider') {
+    // A misspelt `provider` is an error. Otherwise the step would be skipped as some other kind of tool.
+    if (editDistance(kind.toLowerCase().slice(0, 20), 'provider') > 2) return { kind: 'other', what: kind };
+    return findings.invalid(`There is no tool kind "${kind}".`, node, 'did you mean "provider"?');
+  }
+  if (task.kind !== 'map') return findings.mustBe('tool', 'a mapping with `kind: provider`', task);
+  return kind === 'provider' ? { kind, node: task } : findings.mustBe('tool.kind', 'a text such as provider', node);
 }

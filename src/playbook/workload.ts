@@ -1,40 +1,34 @@
-import type { TextFile } from './files.ts';
-import type { Segment } from './template/paths.ts';
+import type { PlanSource } from './files.ts';
+import type { Path } from './template/paths.ts';
 import { Findings } from './yaml/findings.ts';
 import { readYaml } from './yaml/read.ts';
 import { asMap } from './yaml/shape.ts';
-import { child, type MapNode, mapNode, mergeMaps, Origin, scalarNode, type TreeNode } from './yaml/tree.ts';
+import { child, filled, type MapNode, mapNode, mergeMaps, Origin, scalarNode, type TreeNode } from './yaml/tree.ts';
 
-/** What the caller adds to a playbook's workload. */
-export interface WorkloadOverrides {
-  /** The verb's value for `workload.action`. Null (exec) keeps the playbook's. */
-  readonly action: 'apply' | null;
-  readonly workloadFile: TextFile | null;
-  /** Each `--set` as typed: `a.b=value`. */
-  readonly sets: readonly string[];
+interface WorkloadOverrides extends PlanSource {
+  readonly workloadPath: string | null;
+  /** Only `infra exec` keeps the playbook's `workload.action`. */
+  readonly isExec: boolean;
 }
 
 const COMMAND_LINE = { origin: new Origin('--set', ''), offset: 0 };
 
 /** Overrides the playbook's workload with the verb's action, then `--workload`, then each `--set`. */
 export function readWorkload(own: MapNode | null, overrides: WorkloadOverrides, findings: Findings): TreeNode {
-  const { action, workloadFile: file, sets } = overrides;
+  const { isExec, workload: text, workloadPath, sets } = overrides;
   let workload = own ?? mapNode([], COMMAND_LINE);
-  if (action !== null) workload = withEntry(workload, 'action', scalarNode(action, COMMAND_LINE));
-  const tree = file === null ? null : readYaml(file.text, file.path, findings);
-  const map = tree === null ? null : asMap(tree, 'A workload file', findings);
+  if (!isExec) workload = withEntry(workload, 'action', scalarNode('apply', COMMAND_LINE));
+  const tree = text === null ? null : readYaml(text, workloadPath ?? 'the workload file', findings);
+  const map = asMap(tree, 'A workload file', findings);
   if (map !== null) workload = mergeMaps(workload, map);
   return sets.reduce<TreeNode>((before, set) => applySet(before, set, findings) ?? before, workload);
 }
 
 function applySet(workload: TreeNode, set: string, findings: Findings): TreeNode | null {
-  const refuse = (why: string): null => {
-    findings.add('USAGE', `--set ${set} ${why}.`, null);
-    return null;
-  };
+  const refuse = (why: string) => findings.add('USAGE', `--set ${set} ${why}.`, null);
   const equals = set.indexOf('=');
   const path = equals === -1 ? null : parseSetPath(set.slice(0, equals).trim());
-  if (path === null || path.length === 0) return refuse('is not path=value, such as projects[0].id=acme');
+  if (path === null) return refuse('is not path=value, such as projects[0].id=acme');
   const inside = path[0] === 'workload' ? path.slice(1) : path;
   if (inside.length === 0) return refuse('names no key of the workload');
   const value = parseSetValue(set.slice(equals + 1), set, findings);
@@ -51,42 +45,29 @@ function parseSetValue(text: string, set: string, findings: Findings): TreeNode 
   for (const item of own.list()) if (item.severity === 'warning') findings.push(item);
   if (tree !== null && !own.failed) return tree;
   const first = own.list().find((item) => item.severity === 'error');
-  findings.add('USAGE', `--set ${set}: the value is not valid YAML. ${first?.detail ?? ''}`.trim(), null, {
-    hint: 'quote it as YAML wants it: --set \'a="x: y"\'',
-  });
-  return null;
+  const detail = `--set ${set}: the value is not valid YAML. ${first?.detail ?? ''}`.trim();
+  return findings.add('USAGE', detail, null, { hint: 'quote it as YAML wants it: --set \'a="x: y"\'' });
 }
 
-const SEGMENT = /([^.[\]]+)|\[(\d{1,6})\]/y;
+/** A key at the start or after a dot, or a position in brackets. */
+const SEGMENT = /(?:^|\.)([^.[\]]+)|\.?\[(\d{1,6})\]/g;
 
 /** Parses `a.b` or `list[0].c`. */
-function parseSetPath(text: string): readonly Segment[] | null {
-  const segments: Segment[] = [];
-  let position = 0;
-  while (position < text.length) {
-    if (text[position] === '.') {
-      if (segments.length === 0) return null;
-      position += 1;
-    } else if (segments.length > 0 && text[position] !== '[') return null;
-    SEGMENT.lastIndex = position;
-    const match = SEGMENT.exec(text);
-    if (match === null || match[1] === '__proto__') return null;
-    segments.push(match[1] ?? Number(match[2]));
-    position = SEGMENT.lastIndex;
-  }
-  return segments;
+function parseSetPath(text: string): Path | null {
+  if (text === '' || text.startsWith('.') || text.replace(SEGMENT, '') !== '') return null;
+  const path = [...text.matchAll(SEGMENT)].map(([, key, position]) => key ?? Number(position));
+  return path.includes('__proto__') ? null : path;
 }
 
 /** A copy of `target` with `value` at `path`, creating missing maps. Null if the path can't be followed. */
-function put(target: TreeNode | null, [head, ...rest]: readonly Segment[], value: TreeNode): TreeNode | null {
+function put(target: TreeNode | null, [head, ...rest]: Path, value: TreeNode): TreeNode | null {
   if (head === undefined) return value;
   if (typeof head === 'number') {
     if (target?.kind !== 'list' || head >= target.items.length) return null;
     const item = put(target.items[head] ?? null, rest, value);
     return item === null ? null : { ...target, items: target.items.with(head, item) };
   }
-  const map =
-    target === null || (target.kind === 'scalar' && target.value === null) ? mapNode([], COMMAND_LINE) : target;
+  const map = filled(target) ?? mapNode([], COMMAND_LINE);
   if (map.kind !== 'map') return null;
   const item = put(child(map, head), rest, value);
   return item === null ? null : withEntry(map, head, item);

@@ -1,4 +1,4 @@
-import { Document, isScalar, Scalar, visit } from 'yaml';
+import { Document, Scalar, visit } from 'yaml';
 import { isUnknown, type Reference, type Unknown, type Value, type ValueObject } from '../core/value.ts';
 
 /** A step to write. Unknown values become references. */
@@ -43,53 +43,33 @@ export function writePlaybook({ comment, name, defaults, sections }: PlaybookTex
   return `${parts.join('\n')}\n`;
 }
 
-function entry({ step, desc, dependsOn, tool }: StepText): ValueObject {
-  return {
-    step,
-    ...(desc === undefined ? {} : { desc }),
-    ...(dependsOn === undefined ? {} : { depends_on: dependsOn }),
-    tool: { kind: 'provider', ...tool },
-  };
+function entry({ step, desc, dependsOn, tool }: StepText): object {
+  // The library leaves out keys whose value is undefined.
+  return { step, desc, depends_on: dependsOn, tool: { kind: 'provider', ...tool } };
 }
 
 function commentLines(lines: readonly string[], indent: string): readonly string[] {
-  return lines.map((line) => {
-    const shown = line.replace(UNSAFE_ALL, escapeCharacter).replace(RUNNER, '#\\x23');
-    return `${indent}# ${shown}`.trimEnd();
-  });
+  return lines.map((line) => `${indent}# ${escapeLine(line)}`.trimEnd());
 }
 
 /** Writes every text on one line, so that indenting the lines changes no value. */
-function yamlLines(value: ValueObject | readonly ValueObject[], indent: string): readonly string[] {
-  const document = new Document(written(value as Value), {
-    version: '1.2',
-    compat: 'yaml-1.1',
-    aliasDuplicateObjects: false,
-  });
+function yamlLines(value: object, indent: string): readonly string[] {
+  const options = { version: '1.2', compat: 'yaml-1.1', aliasDuplicateObjects: false } as const;
+  const document = new Document(written(value as Value), options);
   visit(document, {
     Scalar: (_key, node) => {
-      if (isScalar(node) && typeof node.value === 'string' && needsEscapes(node.value)) node.type = Scalar.QUOTE_DOUBLE;
+      // Escapes are valid only in double quotes.
+      const text = String(node.value);
+      if (UNSAFE.test(text) || text.includes('##')) node.type = Scalar.QUOTE_DOUBLE;
     },
   });
-  const text = document.toString({
-    lineWidth: 0,
-    blockQuote: false,
-    indent: 2,
-    doubleQuotedMinMultiLineLength: Number.POSITIVE_INFINITY,
-  });
-  // These characters occur only in double-quoted scalars, where escapes are valid.
-  const harmless = text.replace(UNSAFE_ALL, (character) =>
-    character === '\n' ? character : escapeCharacter(character),
-  );
-  return harmless
-    .replace(RUNNER, '#\\x23')
-    .trimEnd()
-    .split('\n')
-    .map((line) => (line === '' ? line : `${indent}${line}`));
+  const text = document.toString({ lineWidth: 0, blockQuote: false, doubleQuotedMinMultiLineLength: Infinity });
+  const lines = text.trimEnd().split('\n');
+  return lines.map((line) => (line === '' ? line : indent + escapeLine(line)));
 }
 
-function needsEscapes(text: string): boolean {
-  return UNSAFE.test(text) || text.includes('##');
+function escapeLine(line: string): string {
+  return line.replace(UNSAFE_ALL, escapeCharacter).replace(RUNNER, '#\\x23');
 }
 
 function escapeCharacter(character: string): string {

@@ -5,7 +5,10 @@ import { TemplateError } from '../../src/playbook/template/expression.ts';
 import { parseExpression } from '../../src/playbook/template/parser.ts';
 
 function run(text: string): unknown {
-  return evaluateTemplate({ parts: [parseExpression(text)], whole: true }, { lookup: () => null }, new Budget());
+  return evaluateTemplate(
+    { parts: [parseExpression(text)], whole: true },
+    { lookup: () => null, budget: new Budget() },
+  );
 }
 
 describe('an expression', () => {

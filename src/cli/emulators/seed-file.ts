@@ -1,6 +1,7 @@
 import * as z from 'zod/mini';
 import type { EmulatorSeed } from '../../emulator/google/options.ts';
 import type { FakeYcSeed } from '../../emulator/yc/options.ts';
+import { expectationOf, NO_MESSAGE } from '../../playbook/yaml/shape.ts';
 
 const id = z.string().check(z.regex(/^\d{1,25}$/, 'digits only'));
 const state = z.optional(z.enum(['ACTIVE', 'DELETE_REQUESTED']));
@@ -82,46 +83,23 @@ const ycSeed = z.strictObject({
 
 /** Checks a `--seed` file. Throws an Error that names the invalid keys. */
 export function parseSeed(value: unknown): EmulatorSeed {
-  return parsed(seed.safeParse(value)) as EmulatorSeed;
+  return parse(seed, value) as EmulatorSeed;
 }
 
 export function parseYcSeed(value: unknown): FakeYcSeed {
-  return parsed(ycSeed.safeParse(value)) as FakeYcSeed;
+  return parse(ycSeed, value) as FakeYcSeed;
 }
 
-function parsed<T>(result: z.core.util.SafeParseResult<T>): T {
+function parse<T>(schema: z.ZodMiniType<T>, value: unknown): T {
+  const result = schema.safeParse(value, { error: () => NO_MESSAGE });
   if (result.success) return result.data;
   throw new Error(result.error.issues.map(issueText).join('; '));
 }
 
-/** zod/mini has no messages of its own. */
 function issueText(issue: z.core.$ZodIssue): string {
   const at = (keys: readonly PropertyKey[]) => keys.map(String).join('.');
   if (issue.code === 'unrecognized_keys')
     return `${issue.keys.map((key) => at([...issue.path, key])).join(', ')}: no such key`;
   const place = issue.path.length === 0 ? 'the seed' : at(issue.path);
-  return `${place}: ${whyOf(issue)}`;
-}
-
-const NAMES: Readonly<Record<string, string>> = {
-  object: 'a mapping',
-  record: 'a mapping',
-  array: 'a list',
-  string: 'a text',
-  number: 'a number',
-  int: 'a whole number',
-  boolean: 'true or false',
-};
-
-function whyOf(issue: z.core.$ZodIssue): string {
-  switch (issue.code) {
-    case 'invalid_type':
-      return `must be ${NAMES[issue.expected] ?? issue.expected}`;
-    case 'invalid_value':
-      return `must be ${issue.values.map((value) => JSON.stringify(value)).join(' or ')}`;
-    case 'too_small':
-      return `must be at least ${issue.minimum}`;
-    default:
-      return issue.message === 'Invalid input' ? 'is not accepted here' : issue.message;
-  }
+  return issue.message === NO_MESSAGE ? `${place}: must be ${expectationOf(issue)}` : `${place}: ${issue.message}`;
 }

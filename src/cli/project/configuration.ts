@@ -3,7 +3,6 @@ import type { GuardSpec } from '../../core/step.ts';
 import type { JsonObject } from '../../core/value.ts';
 import { type CallerConfig, loadCallerConfig, NO_CALLER_CONFIG } from '../../playbook/config/caller.ts';
 import { type DriftIgnore, loadProjectConfig, type ProjectConfig } from '../../playbook/config/project.ts';
-import type { ProjectDefaults } from '../../playbook/defaults.ts';
 import type { Host } from '../host/host.ts';
 
 /** infra.yaml, the caller's config.yaml and the environment, combined. */
@@ -13,7 +12,7 @@ export interface Configuration {
   readonly stack: string | null;
   readonly parallelism: number | null;
   readonly eventlog: string | null;
-  readonly project: ProjectDefaults | null;
+  readonly project: ProjectConfig | null;
   readonly credentials: CallerConfig['credentials'];
   /** Environment variables that playbooks may see, with their values. */
   readonly env: JsonObject;

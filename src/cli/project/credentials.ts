@@ -2,7 +2,7 @@ import { type Diagnostic, diagnostic, type SourcePosition } from '../../core/dia
 import { didYouMean } from '../../core/nearest.ts';
 import type { Playbook } from '../../core/step.ts';
 import type { CallerConfig } from '../../playbook/config/caller.ts';
-import type { TokenOf } from '../../playbook/inline-tokens.ts';
+import type { TokenOf } from '../../playbook/secrets.ts';
 import { isSet } from '../command.ts';
 import { tokenInFile } from '../compose/google.ts';
 import type { WorkflowCall } from '../workflow/types.ts';

@@ -3,8 +3,8 @@ import { byPlace, DiagnosticError } from '../../core/diagnostics.ts';
 import { combinePlaybooks } from '../../core/step.ts';
 import { partialErrors } from '../../plan/prepare.ts';
 import { mentions } from '../../playbook/files.ts';
-import type { TokenOf } from '../../playbook/inline-tokens.ts';
 import { type LoadSettings, loadPlaybooks } from '../../playbook/load.ts';
+import type { TokenOf } from '../../playbook/secrets.ts';
 import { CATALOGUES, loadAllCatalogues } from '../compose/catalogues.ts';
 import type { Project, WorkflowCall } from '../workflow/types.ts';
 

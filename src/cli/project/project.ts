@@ -4,7 +4,7 @@ import { type GuardSpec, NO_GUARD } from '../../core/step.ts';
 import { loadPlan, type StoredPlan, savePlan } from '../../plan/plan-store.ts';
 import type { PlanResult, VerbOptions } from '../../plan/ports.ts';
 import { hasTexts, readNonEmptyFile, readPlaybookFiles, storableSource } from '../../playbook/files.ts';
-import { writtenTokens } from '../../playbook/inline-tokens.ts';
+import { writtenTokens } from '../../playbook/secrets.ts';
 import { shellCommand } from '../../views/shell.ts';
 import { text } from '../command.ts';
 import type { Host } from '../host/host.ts';

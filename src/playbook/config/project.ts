@@ -1,18 +1,16 @@
+import { existsSync } from 'node:fs';
 import { realpath, stat } from 'node:fs/promises';
 import { dirname, join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import * as z from 'zod/mini';
-import { type Diagnostic, diagnostic, diagnosticsOf } from '../../core/diagnostics.ts';
-import type { ProjectDefaults } from '../defaults.ts';
+import { failure } from '../../core/diagnostics.ts';
 import { readTextFile } from '../files.ts';
 import { isInside } from '../globs.ts';
 import { type GuardLevel, readGuard } from '../guard.ts';
 import { checkDefaultsKeys } from '../keys.ts';
 import { readTime } from '../scalars.ts';
-import { Findings } from '../yaml/findings.ts';
-import { asMap, checkShape, literalValue } from '../yaml/shape.ts';
-import { child, type MapNode, type TreeNode } from '../yaml/tree.ts';
-import { parseConfig, readSetting } from './settings.ts';
+import { child, entryOf, type MapNode } from '../yaml/tree.ts';
+import { ConfigFile, type ConfigResult, someText, textThat, unreadableConfig } from './config-file.ts';
 
 const CONFIG_NAME = 'infra.yaml';
 
@@ -28,13 +26,15 @@ export interface DriftIgnore {
 }
 
 /** infra.yaml. It may be untrusted, so it can't choose credentials. */
-export interface ProjectConfig extends ProjectDefaults {
+export interface ProjectConfig {
   /** Absolute. */
   readonly path: string;
   /** The folder that `.infra` and relative paths belong to; absolute. */
   readonly folder: string;
   readonly playbooks: readonly string[];
   readonly stack: string | null;
+  readonly defaults: MapNode | null;
+  readonly guard: GuardLevel | null;
   readonly ignore: readonly DriftIgnore[];
   readonly parallelism: number | null;
   /** An absolute path inside the folder. */
@@ -50,129 +50,84 @@ export interface ProjectConfigRequest {
   readonly override: string | null;
 }
 
-export interface ProjectConfigResult {
-  /** Null when there is none, or when a diagnostic is an error. */
-  readonly config: ProjectConfig | null;
-  readonly diagnostics: readonly Diagnostic[];
-}
-
-/** Finds and reads infra.yaml: beside the playbook or above it, up to the repository's root. */
-export async function loadProjectConfig(request: ProjectConfigRequest): Promise<ProjectConfigResult> {
-  const named = request.override === null ? null : resolve(request.cwd, request.override);
-  const path = named ?? (await findConfig(startOf(request)));
+/** Reads infra.yaml from beside the playbook or above it, up to the repository's root. No config if there is none. */
+export async function loadProjectConfig(request: ProjectConfigRequest): Promise<ConfigResult<ProjectConfig>> {
+  const { cwd, playbook, override } = request;
+  const start = playbook === null ? cwd : dirname(resolve(cwd, playbook));
+  const path = override === null ? findConfig(start) : resolve(cwd, override);
   if (path === null) return { config: null, diagnostics: [] };
-  const foreign = named === null ? await refuseForeign(path, request) : null;
-  if (foreign !== null) return { config: null, diagnostics: [foreign] };
-  return readTextFile(path).then(
-    ({ text }) => parseProjectConfig(path, text),
-    (error: unknown) => ({ config: null, diagnostics: diagnosticsOf(error) }),
-  );
-}
-
-function startOf({ cwd, playbook }: ProjectConfigRequest): string {
-  return playbook === null ? cwd : dirname(resolve(cwd, playbook));
-}
-
-/** Outside a repository, parent folders are not searched: other people may control them. */
-async function findConfig(start: string): Promise<string | null> {
-  const found: string[] = [];
-  for (let folder = start; ; folder = dirname(folder)) {
-    if (await exists(join(folder, CONFIG_NAME))) found.push(join(folder, CONFIG_NAME));
-    if (await exists(join(folder, '.git'))) return found[0] ?? null;
-    if (folder === dirname(folder)) return found.find((path) => dirname(path) === start) ?? null;
+  try {
+    if (override === null) await requireSameOwner(path, request);
+    return await parseProjectConfig(path, (await readTextFile(path)).text);
+  } catch (error) {
+    return unreadableConfig(error);
   }
 }
 
-async function exists(path: string): Promise<boolean> {
-  return stat(path).then(
-    () => true,
-    () => false,
-  );
+/** Outside a repository, parent folders don't count: other people may control them. */
+function findConfig(start: string): string | null {
+  let nearest: string | null = null;
+  for (let folder = start; ; folder = dirname(folder)) {
+    if (existsSync(join(folder, CONFIG_NAME))) nearest ??= join(folder, CONFIG_NAME);
+    if (existsSync(join(folder, '.git'))) return nearest;
+    if (folder === dirname(folder)) return nearest === join(start, CONFIG_NAME) ? nearest : null;
+  }
 }
 
-async function refuseForeign(path: string, request: ProjectConfigRequest): Promise<Diagnostic | null> {
-  const beside = request.playbook === null ? request.cwd : resolve(request.cwd, request.playbook);
-  const [config, owner] = await Promise.all([stat(path), stat(beside).catch(() => null)]);
-  if (owner === null || owner.uid === config.uid) return null;
-  const what = request.playbook === null ? 'the current folder' : 'the playbook';
-  return diagnostic('CONFIG_INVALID', `${path} and ${what} belong to different users.`, {
-    hint: 'pass it with --config if you trust it',
+async function requireSameOwner(path: string, { cwd, playbook }: ProjectConfigRequest): Promise<void> {
+  const [config, owner] = await Promise.all([stat(path), stat(resolve(cwd, playbook ?? '.')).catch(() => null)]);
+  if (owner === null || owner.uid === config.uid) return;
+  const detail = `${path} and the ${playbook === null ? 'current folder' : 'playbook'} belong to different users.`;
+  throw failure('CONFIG_INVALID', detail, 'pass it with --config if you trust it');
+}
+
+const KEYS = ['playbooks', 'stack', 'defaults', 'ignore', 'guard', 'parallelism', 'eventlog'];
+
+export async function parseProjectConfig(path: string, text: string): Promise<ConfigResult<ProjectConfig>> {
+  const file = new ConfigFile(CONFIG_NAME, KEYS, path, text);
+  return file.result({
+    path,
+    folder: dirname(path),
+    playbooks: file.setting('playbooks', z.array(someText())) ?? [],
+    stack: file.setting('stack', someText()),
+    defaults: readDefaults(file),
+    ignore: readIgnores(file),
+    guard: readGuard(file.root, CONFIG_NAME, file.findings),
+    parallelism: file.setting('parallelism', z.int().check(z.gte(1), z.lte(1000))),
+    eventlog: await readEventlog(file, dirname(path)),
   });
 }
 
-const KEYS = new Set(['playbooks', 'stack', 'defaults', 'ignore', 'guard', 'parallelism', 'eventlog']);
-const IGNORE_KEYS = ['urn', 'field', 'reason', 'until'];
-// Schemas are built when a file needs them: building them all slows every start.
-const text = () => z.string().check(z.minLength(1));
-const date = () =>
-  z
-    .string()
-    .check(z.refine((value) => readTime(value) !== null, 'must be a date such as 2030-12-31 that the calendar has'));
-const ignoreSchema = () =>
-  z.array(z.strictObject({ urn: text(), field: z.optional(text()), reason: text(), until: z.optional(date()) }));
-
-export async function parseProjectConfig(path: string, content: string): Promise<ProjectConfigResult> {
-  const findings = new Findings();
-  const root = parseConfig({ path, text: content }, CONFIG_NAME, KEYS, findings);
-  if (root === null) return { config: null, diagnostics: findings.list() };
-  const folder = dirname(path);
-  const config: ProjectConfig = {
-    path,
-    folder,
-    playbooks: readSetting(root, 'playbooks', z.array(text()), findings) ?? [],
-    stack: readSetting(root, 'stack', text(), findings),
-    defaults: readDefaults(child(root, 'defaults'), findings),
-    ignore: readIgnores(root, findings),
-    guard: readProjectGuard(child(root, 'guard'), findings),
-    parallelism: readSetting(root, 'parallelism', z.int().check(z.gte(1), z.lte(1000)), findings),
-    eventlog: await readEventlog(child(root, 'eventlog'), folder, findings),
-  };
-  return { config: findings.failed ? null : config, diagnostics: findings.list() };
-}
-
-function readIgnores(root: MapNode, findings: Findings): readonly DriftIgnore[] {
-  const ignores = readSetting(root, 'ignore', ignoreSchema(), findings, IGNORE_KEYS) ?? [];
-  return ignores.map(({ urn, field, reason, until }) => ({ urn, field: field ?? null, reason, until: until ?? null }));
+function readIgnores(file: ConfigFile): readonly DriftIgnore[] {
+  const date = textThat((text) => readTime(text) !== null, 'must be a date such as 2030-12-31 that the calendar has');
+  const keys = { urn: someText(), field: z.optional(someText()), reason: someText(), until: z.optional(date) };
+  const ignores = file.setting('ignore', z.array(z.strictObject(keys)), Object.keys(keys)) ?? [];
+  return ignores.map(({ urn, field = null, reason, until = null }) => ({ urn, field, reason, until }));
 }
 
 /** Refuses auth and endpoint: a file that is picked up automatically must not choose where credentials go. */
-function readDefaults(node: TreeNode | null, findings: Findings): MapNode | null {
-  const defaults = node === null ? null : asMap(node, 'defaults', findings, 'CONFIG_INVALID');
-  if (defaults === null) return null;
-  for (const key of ['auth', 'endpoint']) {
-    const entry = defaults.entries.get(key);
-    if (entry === undefined) continue;
-    findings.add('CONFIG_INVALID', `defaults.${key} is not accepted in ${CONFIG_NAME}.`, entry, {
-      hint: 'it belongs in the playbook or in your own config.yaml',
-    });
-  }
-  checkDefaultsKeys(defaults, findings);
+function readDefaults(file: ConfigFile): MapNode | null {
+  const defaults = file.map(child(file.root, 'defaults'), 'defaults');
+  const hint = 'it belongs in the playbook or in your own config.yaml';
+  for (const entry of ['auth', 'endpoint'].flatMap((key) => entryOf(defaults, key) ?? []))
+    file.findings.add('CONFIG_INVALID', `defaults.${entry.key} is not accepted in ${CONFIG_NAME}.`, entry, { hint });
+  checkDefaultsKeys(defaults, file.findings);
   return defaults;
 }
 
-function readProjectGuard(node: TreeNode | null, findings: Findings): GuardLevel | null {
-  return node === null ? null : readGuard(node, CONFIG_NAME, findings);
-}
-
 /** Accepts only a file inside the folder, so that infra.yaml can't send the log elsewhere. */
-async function readEventlog(node: TreeNode | null, folder: string, findings: Findings): Promise<string | null> {
-  if (node === null) return null;
-  const value = checkShape(text(), literalValue(node), node, [], 'eventlog', findings, 'CONFIG_INVALID');
+async function readEventlog(file: ConfigFile, folder: string): Promise<string | null> {
+  const value = file.setting('eventlog', someText());
   if (value === null) return null;
   const path = eventlogPath(value, folder);
   if (path !== null && isInside(path, folder) && (await staysInside(path, folder))) return path;
   const detail = `eventlog in ${CONFIG_NAME} must be a file inside its folder.`;
-  findings.add('CONFIG_INVALID', detail, node, {
-    hint: 'give other logs with --eventlog, INFRA_EVENTLOG or your own config.yaml',
-  });
-  return null;
+  const hint = 'give other logs with --eventlog, INFRA_EVENTLOG or your own config.yaml';
+  return file.findings.add('CONFIG_INVALID', detail, child(file.root, 'eventlog'), { hint });
 }
 
 function eventlogPath(value: string, folder: string): string | null {
-  if (value.startsWith('file:')) {
-    if (!URL.canParse(value) || new URL(value).host !== '') return null;
-    return fileURLToPath(value);
-  }
+  if (value.startsWith('file:')) return URL.canParse(value) && new URL(value).host === '' ? fileURLToPath(value) : null;
   return /^[a-z][a-z0-9+.-]*:/i.test(value) || value === '-' ? null : resolve(folder, value);
 }
 

@@ -1,7 +1,7 @@
 import type { Value } from '../../core/value.ts';
-import { TemplateError } from './expression.ts';
+import { exceeded } from './expression.ts';
 
-/** For one template. An operation is a node evaluated or a list element touched. */
+/** For one template. A step is a node evaluated or a list element touched. */
 const MAX_STEPS = 200_000;
 const MAX_OUTPUT = 1 << 20;
 /** For a whole playbook: a few seconds of work. */
@@ -69,8 +69,4 @@ export class Budget {
     this.#sizes.set(value, size);
     return size;
   }
-}
-
-function exceeded(detail: string): TemplateError {
-  return new TemplateError('TEMPLATE_LIMIT', detail);
 }

@@ -1,7 +1,8 @@
-import { type Expression, invalid, parsePath, TemplateError } from './expression.ts';
+import { type Expression, exceeded, invalid, parsePath, TemplateError } from './expression.ts';
 
 /** Longest expression, in UTF-16 units; the library's tokenizer is quadratic in white space. */
 const MAX_EXPRESSION = 1024;
+const TOO_LONG = `An expression is longer than ${MAX_EXPRESSION} characters`;
 
 export interface Template {
   readonly parts: readonly (string | Expression)[];
@@ -43,45 +44,32 @@ export class TemplateCompiler {
   }
 }
 
+/** As in Jinja, `{{-` and `-}}` remove the white space beside them. */
 function splitTemplate(text: string, parse: (expression: string) => Expression): Template {
-  const parts: (string | Expression)[] = [];
-  let position = 0;
-  let trimNext = false;
-  while (position < text.length) {
-    const start = findOpening(text, position);
-    const end = start === -1 ? text.length : start;
-    let literal = text.slice(position, end);
-    if (trimNext) literal = literal.trimStart();
-    if (start === -1) {
-      if (literal !== '') parts.push(literal);
-      break;
-    }
-    const close = findClosing(text, start + 2);
-    const { expression, trimBefore, trimAfter } = dashes(text.slice(start + 2, close));
-    if (trimBefore) literal = literal.trimEnd();
-    if (literal !== '') parts.push(literal);
-    parts.push(parse(checked(expression)));
-    trimNext = trimAfter;
-    position = close + 2;
+  const pieces: (string | Expression)[] = [];
+  let rest = text;
+  for (let start = findOpening(rest); start !== -1; start = findOpening(rest)) {
+    const end = findClosing(rest, start + 2);
+    const [before, inside, after] = [rest.slice(0, start), rest.slice(start + 2, end), rest.slice(end + 2)];
+    const expression = inside.replace(/^-|-$/g, '');
+    if (expression.length > MAX_EXPRESSION) throw exceeded(`${TOO_LONG}.`);
+    if (expression.trim() === '') throw invalid('An expression is empty.');
+    pieces.push(inside.startsWith('-') ? before.trimEnd() : before, parse(expression));
+    rest = inside.endsWith('-') ? after.trimStart() : after;
   }
+  const parts = [...pieces, rest].filter((part) => part !== '');
   // Ignores the line break that ends a YAML block scalar.
   if (parts.length === 2 && parts[1] === '\n') parts.pop();
   return { parts, whole: parts.length === 1 && typeof parts[0] === 'object' };
 }
 
-function findOpening(source: string, from: number): number {
-  for (let index = source.indexOf('{', from); index !== -1; index = source.indexOf('{', index + 1)) {
-    const next = source[index + 1];
-    if (next === '{') return index;
-    if (next === '%')
-      throw invalid(
-        'Statements `{% %}` are not accepted, only expressions `{{ }}`.',
-        "write {{ '{%' }} for the literal text",
-      );
-    if (next === '#')
-      throw invalid('Comments `{# #}` are not accepted in templates.', "write {{ '{#' }} for the literal text");
-  }
-  return -1;
+function findOpening(source: string): number {
+  const match = /\{[{%#]/.exec(source);
+  if (match === null) return -1;
+  if (match[0] === '{{') return match.index;
+  const hint = `write {{ '${match[0]}' }} for the literal text`;
+  if (match[0] === '{#') throw invalid('Comments `{# #}` are not accepted in templates.', hint);
+  throw invalid('Statements `{% %}` are not accepted, only expressions `{{ }}`.', hint);
 }
 
 /** The `}}` that ends an expression: not inside a string and not inside a map literal. */
@@ -99,23 +87,6 @@ function findClosing(source: string, from: number): number {
     else if (char === '}' && depth > 0) depth -= 1;
     else if (char === '}' && source[index + 1] === '}') return index;
   }
-  if (limit < source.length)
-    throw new TemplateError(
-      'TEMPLATE_LIMIT',
-      `An expression is longer than ${MAX_EXPRESSION} characters or not closed by \`}}\`.`,
-    );
+  if (limit < source.length) throw exceeded(`${TOO_LONG} or not closed by \`}}\`.`);
   throw invalid('An expression is not closed by `}}`.');
-}
-
-function dashes(raw: string): { expression: string; trimBefore: boolean; trimAfter: boolean } {
-  const trimBefore = raw.startsWith('-');
-  const trimAfter = raw.endsWith('-');
-  return { expression: raw.slice(trimBefore ? 1 : 0, trimAfter ? -1 : undefined), trimBefore, trimAfter };
-}
-
-function checked(expression: string): string {
-  if (expression.length > MAX_EXPRESSION)
-    throw new TemplateError('TEMPLATE_LIMIT', `An expression is longer than ${MAX_EXPRESSION} characters.`);
-  if (expression.trim() === '') throw invalid('An expression is empty.');
-  return expression;
 }

@@ -1,10 +1,6 @@
 import type { Json } from '../../core/value.ts';
 import type { Place } from '../yaml/tree.ts';
 
-const COMPARISONS = ['==', '!=', '<', '<=', '>', '>=', 'in', 'not in'] as const;
-export const BINARY_OPERATORS = [...COMPARISONS, '+', '-', '*', '/', '//', '%', '~', 'and', 'or'] as const;
-export type BinaryOperator = (typeof BINARY_OPERATORS)[number];
-
 /** All the syntax that a template can use. */
 export type Expression =
   | { readonly kind: 'literal'; readonly value: Json }
@@ -13,20 +9,10 @@ export type Expression =
   | { readonly kind: 'name'; readonly name: string }
   | { readonly kind: 'member'; readonly object: Expression; readonly property: Expression }
   | { readonly kind: 'unary'; readonly operator: '+' | '-' | 'not'; readonly operand: Expression }
-  | {
-      readonly kind: 'binary';
-      readonly operator: BinaryOperator;
-      readonly left: Expression;
-      readonly right: Expression;
-    }
+  | { readonly kind: 'binary'; readonly operator: string; readonly left: Expression; readonly right: Expression }
   | { readonly kind: 'filter'; readonly name: string; readonly operand: Expression; readonly args: FilterArguments }
   | { readonly kind: 'test'; readonly test: 'defined' | 'none'; readonly negate: boolean; readonly operand: Expression }
-  | {
-      readonly kind: 'conditional';
-      readonly condition: Expression;
-      readonly then: Expression;
-      readonly otherwise: Expression | null;
-    };
+  | { readonly kind: 'if'; readonly condition: Expression; readonly then: Expression; readonly otherwise?: Expression };
 
 export interface FilterArguments {
   readonly positional: readonly Expression[];
@@ -51,6 +37,10 @@ export class TemplateError extends Error {
 
 export function invalid(detail: string, hint: string | null = null): TemplateError {
   return new TemplateError('TEMPLATE_INVALID', detail, hint);
+}
+
+export function exceeded(detail: string): TemplateError {
+  return new TemplateError('TEMPLATE_LIMIT', detail);
 }
 
 /** Jinja's keywords and constants. */
@@ -83,8 +73,8 @@ export function partsOf(expression: Expression): readonly Expression[] {
       return [expression.left, expression.right];
     case 'filter':
       return [expression.operand, ...expression.args.positional, ...expression.args.named.values()];
-    case 'conditional':
-      return [expression.condition, expression.then, ...(expression.otherwise === null ? [] : [expression.otherwise])];
+    case 'if':
+      return [expression.condition, expression.then, ...(expression.otherwise ? [expression.otherwise] : [])];
     default:
       return [];
   }

@@ -3,7 +3,7 @@ import type { Budget } from './budget.ts';
 import { invalid, TemplateError } from './expression.ts';
 import type { Apply, Arguments } from './list-filters.ts';
 import * as lists from './list-filters.ts';
-import { exact, textOf, typeName } from './operators.ts';
+import { exact, numberOf, toText, typeName } from './operators.ts';
 
 export interface Filter {
   /** docs/playbook.md prints the example and its value. */
@@ -25,13 +25,13 @@ export const FILTERS: ReadonlyMap<string, Filter> = new Map(
   Object.entries({
     int: filter("'42' | int", (value, args) => toInteger(value) ?? fallback(value, args, 'whole number'), ['default']),
     float: filter("'1.5' | float", (value, args) => toFloat(value) ?? fallback(value, args, 'number'), ['default']),
-    string: filter('42 | string', (value, _args, budget) => textOf(value, budget)),
+    string: filter('42 | string', (value, _args, budget) => toText(value, budget)),
     bool: filter("'yes' | bool", toBoolean),
     tojson: filter('[1, 2] | tojson', toJson, ['indent']),
     abs: filter('(-3) | abs', (value) => Math.abs(numberOf(value, 'abs'))),
     round: filter("1.25 | round(1, 'ceil')", round, ['precision', 'method']),
-    lower: filter("'Web' | lower", (value, _args, budget) => spent(textArgument(value, 'lower').toLowerCase(), budget)),
-    upper: filter("'Web' | upper", (value, _args, budget) => spent(textArgument(value, 'upper').toUpperCase(), budget)),
+    lower: filter("'Web' | lower", (value, _, budget) => toText(textArgument(value, 'lower').toLowerCase(), budget)),
+    upper: filter("'Web' | upper", (value, _, budget) => toText(textArgument(value, 'upper').toUpperCase(), budget)),
     trim: filter("' web ' | trim", trim, ['chars']),
     replace: filter("'a.b' | replace('.', '-')", replace, ['old', 'new', 'count']),
     split: filter("'folders/12' | split('/')", split, ['sep', 'maxsplit']),
@@ -78,17 +78,13 @@ function attributeOr(item: Json, attribute: Json, otherwise: Json | undefined): 
   const found = lists.attributeOf(item, attribute);
   if (otherwise !== undefined) return found ?? otherwise;
   if (found !== undefined) return found;
-  throw new TemplateError(
-    'TEMPLATE_UNDEFINED',
-    `An item has no attribute ${JSON.stringify(attribute)}.`,
-    'add default=... to map',
-  );
+  const detail = `An item has no attribute ${JSON.stringify(attribute)}.`;
+  throw new TemplateError('TEMPLATE_UNDEFINED', detail, 'add default=... to map');
 }
 
 function textArgument(value: Json | undefined, what: string): string {
-  if (typeof value !== 'string')
-    throw invalid(`${what} needs a text, not ${value === undefined ? 'nothing' : typeName(value)}.`);
-  return value;
+  if (typeof value === 'string') return value;
+  throw invalid(`${what} needs a text, not ${value === undefined ? 'nothing' : typeName(value)}.`);
 }
 
 function integerArgument(value: Json | undefined, fallback: number, what: string): number {
@@ -107,16 +103,6 @@ function fallback(value: Json, args: Arguments, expected: string): Json {
   return given;
 }
 
-function spent(text: string, budget: Budget): string {
-  budget.output(text.length);
-  return text;
-}
-
-function numberOf(value: Json, filter: string): number {
-  if (typeof value !== 'number') throw invalid(`${filter} needs a number, not ${typeName(value)}.`);
-  return value;
-}
-
 function mapOf(value: Json, filter: string): JsonObject {
   if (!isJsonObject(value)) throw invalid(`${filter} needs a map, not ${typeName(value)}.`);
   return value;
@@ -131,20 +117,13 @@ function toInteger(value: Json): number | null {
 
 function toFloat(value: Json): number | null {
   if (typeof value === 'number') return value;
-  if (typeof value !== 'string' || value.trim() === '') return null;
-  return /^[+-]?(\d{1,400}(\.\d{0,400})?|\.\d{1,400})([eE][+-]?\d{1,3})?$/.test(value.trim())
-    ? exact(Number(value))
-    : null;
+  const decimal = /^[+-]?(\d{1,400}(\.\d{0,400})?|\.\d{1,400})([eE][+-]?\d{1,3})?$/;
+  return typeof value === 'string' && decimal.test(value.trim()) ? exact(Number(value)) : null;
 }
 
-const TRUE = new Set(['true', '1', 'yes', 'on']);
-const FALSE = new Set(['false', '0', 'no', 'off', '']);
-
 function toBoolean(value: Json): boolean {
-  if (typeof value === 'boolean') return value;
-  const text = String(value).toLowerCase();
-  if ((typeof value === 'string' || typeof value === 'number') && TRUE.has(text)) return true;
-  if ((typeof value === 'string' || typeof value === 'number') && FALSE.has(text)) return false;
+  if (typeof value !== 'object' && /^(true|1|yes|on)$/i.test(String(value))) return true;
+  if (typeof value !== 'object' && /^(false|0|no|off|)$/i.test(String(value))) return false;
   throw invalid(`${shown(value)} is neither true nor false.`);
 }
 
@@ -191,26 +170,19 @@ function split(value: Json, args: Arguments, budget: Budget): Json {
   const text = textArgument(value, 'split');
   budget.output(text.length);
   const separator = args.get('sep') ?? null;
+  if (separator === '') throw invalid('split needs a separator that is not empty.');
   const pieces =
     separator === null
-      ? text
-          .trim()
-          .split(/\s+/)
-          .filter((piece) => piece !== '')
-      : splitText(text, separator, args);
+      ? (text.match(/\S+/g) ?? [])
+      : splitAtMost(text, textArgument(separator, 'split'), integerArgument(args.get('maxsplit'), -1, 'split'));
   budget.steps(pieces.length);
   return pieces;
-}
-
-function splitText(text: string, separator: Json, args: Arguments): readonly string[] {
-  if (separator === '') throw invalid('split needs a separator that is not empty.');
-  return splitAtMost(text, textArgument(separator, 'split'), integerArgument(args.get('maxsplit'), -1, 'split'));
 }
 
 function toJson(value: Json, args: Arguments, budget: Budget): Json {
   const indent = integerArgument(args.get('indent') ?? undefined, 0, 'tojson');
   if (indent < 0 || indent > 10) throw invalid('tojson indents by at most 10.');
-  return spent(JSON.stringify(value, null, indent), budget);
+  return toText(JSON.stringify(value, null, indent), budget);
 }
 
 function round(value: Json, args: Arguments): Json {
@@ -228,7 +200,6 @@ function round(value: Json, args: Arguments): Json {
 /** As Python rounds, and so Jinja. */
 function roundHalfEven(value: number): number {
   const floor = Math.floor(value);
-  const rest = value - floor;
-  if (rest !== 0.5) return Math.round(value);
+  if (value - floor !== 0.5) return Math.round(value);
   return floor % 2 === 0 ? floor : floor + 1;
 }

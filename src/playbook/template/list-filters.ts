@@ -1,7 +1,7 @@
 import { canonicalJson, isJsonObject, type Json } from '../../core/value.ts';
 import type { Budget } from './budget.ts';
 import { invalid, TemplateError } from './expression.ts';
-import { compare, contains, equal, textOf, truthy, typeName } from './operators.ts';
+import { compare, operatorNamed, toText, truthy, typeName } from './operators.ts';
 import { valueAt } from './paths.ts';
 
 /** A filter's arguments by parameter name. */
@@ -45,13 +45,12 @@ export function dict(value: Json, args: Arguments, budget: Budget): Json {
   if (args.has('0')) throw invalid('dict takes one list of pairs, and named values.', "dict([['a', 1]], b=2)");
   const pairs = [...(isJsonObject(value) ? Object.entries(value) : listOf(value, 'dict')), ...args];
   budget.steps(pairs.length);
-  return Object.fromEntries(
-    pairs.map((pair) => {
-      if (Array.isArray(pair) && pair.length === 2 && typeof pair[0] !== 'object' && pair[0] !== '__proto__')
-        return pair;
-      throw invalid('dict needs pairs of a text and a value.', "dict([['a', 1], ['b', 2]])");
-    }),
-  );
+  if (pairs.every(isPair)) return Object.fromEntries(pairs);
+  throw invalid('dict needs pairs of a text and a value.', "dict([['a', 1], ['b', 2]])");
+}
+
+function isPair(pair: Json): pair is [string, Json] {
+  return Array.isArray(pair) && pair.length === 2 && typeof pair[0] !== 'object' && pair[0] !== '__proto__';
 }
 
 export function listOf(value: Json, filter: string): readonly Json[] {
@@ -79,26 +78,22 @@ function keyOf(item: Json, args: Arguments): Json {
   return typeof value === 'string' && args.get('case_sensitive') !== true ? value.toLowerCase() : value;
 }
 
-function sorted(list: readonly Json[], args: Arguments, budget: Budget): readonly Json[] {
+export function sort(value: Json, args: Arguments, budget: Budget): Json {
+  const list = listOf(value, 'sort');
   budget.steps(list.length * (1 + Math.ceil(Math.log2(list.length + 1))));
   const keyed = list.map((item) => ({ item, key: keyOf(item, args) }));
-  return keyed.sort((a, b) => compare(a.key, b.key)).map(({ item }) => item);
-}
-
-export function sort(value: Json, args: Arguments, budget: Budget): Json {
-  const list = sorted(listOf(value, 'sort'), args, budget);
-  return args.get('reverse') === true ? [...list].reverse() : list;
+  const sorted = keyed.sort((a, b) => compare(a.key, b.key)).map(({ item }) => item);
+  return args.get('reverse') === true ? sorted.reverse() : sorted;
 }
 
 export function unique(value: Json, args: Arguments, budget: Budget): Json {
-  const seen = new Set<string>();
-  return listOf(value, 'unique').filter((item) => {
+  const firstByKey = new Map<string, Json>();
+  for (const item of listOf(value, 'unique')) {
     const key = canonicalJson(keyOf(item, args));
     budget.steps(1 + key.length / 16);
-    if (seen.has(key)) return false;
-    seen.add(key);
-    return true;
-  });
+    if (!firstByKey.has(key)) firstByKey.set(key, item);
+  }
+  return [...firstByKey.values()];
 }
 
 function extreme(value: Json, args: Arguments, budget: Budget, filter: string, sign: number): Json {
@@ -116,60 +111,38 @@ export function join(value: Json, args: Arguments, budget: Budget): Json {
   budget.steps(list.length);
   budget.output(separator.length * list.length);
   const items = attribute === undefined ? list : list.map((item) => attributeOf(item, attribute) ?? null);
-  return items.map((item) => textOf(item, budget)).join(separator);
+  return items.map((item) => toText(item, budget)).join(separator);
 }
 
-type ItemTest = (item: Json | undefined, argument: Json, budget: Budget) => boolean;
-
-const EQUAL: ItemTest = (item, argument, budget) => equal(item ?? null, argument, budget);
-const UNEQUAL: ItemTest = (item, argument, budget) => !equal(item ?? null, argument, budget);
-const BELOW: ItemTest = (item, argument) => compare(item ?? null, argument) < 0;
-const AT_MOST: ItemTest = (item, argument) => compare(item ?? null, argument) <= 0;
-const ABOVE: ItemTest = (item, argument) => compare(item ?? null, argument) > 0;
-const AT_LEAST: ItemTest = (item, argument) => compare(item ?? null, argument) >= 0;
-
+/** Each operator that is also a test, followed by its other names. */
+const COMPARISONS: readonly (readonly string[])[] = [
+  ['in'],
+  ['==', 'eq', 'equalto'],
+  ['!=', 'ne'],
+  ['<', 'lt', 'lessthan'],
+  ['<=', 'le'],
+  ['>', 'gt', 'greaterthan'],
+  ['>=', 'ge'],
+];
 /** The tests of select, reject, selectattr and rejectattr. */
-export const ITEM_TESTS: ReadonlyMap<string, ItemTest> = new Map<string, ItemTest>([
-  ['defined', (item) => item !== undefined],
-  ['undefined', (item) => item === undefined],
-  ['none', (item) => item === null],
-  ['in', (item, argument, budget) => contains(item ?? null, argument, budget)],
-  ['==', EQUAL],
-  ['eq', EQUAL],
-  ['equalto', EQUAL],
-  ['!=', UNEQUAL],
-  ['ne', UNEQUAL],
-  ['<', BELOW],
-  ['lt', BELOW],
-  ['lessthan', BELOW],
-  ['<=', AT_MOST],
-  ['le', AT_MOST],
-  ['>', ABOVE],
-  ['gt', ABOVE],
-  ['greaterthan', ABOVE],
-  ['>=', AT_LEAST],
-  ['ge', AT_LEAST],
-]);
-const WITHOUT_ARGUMENT = new Set(['defined', 'undefined', 'none']);
+export const ITEM_TESTS = ['defined', 'undefined', 'none', ...COMPARISONS.flat()];
 
 function choose(value: Json, args: Arguments, budget: Budget, keep: boolean): Json {
   const list = listOf(value, 'select');
   const attribute = args.get('attribute');
-  const matches = itemTest(args.get('test'), args.get('argument'), budget);
+  const matches = itemTest(args, budget);
   budget.steps(list.length);
   return list.filter((item) => matches(attribute === undefined ? item : attributeOf(item, attribute)) === keep);
 }
 
-function itemTest(
-  name: Json | undefined,
-  argument: Json | undefined,
-  budget: Budget,
-): (item: Json | undefined) => boolean {
-  if (name === undefined) return (item) => item !== undefined && truthy(item);
-  const test = typeof name === 'string' ? ITEM_TESTS.get(name) : undefined;
-  if (test === undefined)
-    throw invalid(`There is no test ${JSON.stringify(name)}.`, `tests: ${[...ITEM_TESTS.keys()].join(', ')}`);
-  if (argument === undefined && !WITHOUT_ARGUMENT.has(String(name)))
-    throw invalid(`The test ${String(name)} needs a value to compare with.`);
-  return (item) => test(item, argument ?? null, budget);
+function itemTest(args: Arguments, budget: Budget): (item: Json | undefined) => Json {
+  const [name, argument] = [args.get('test'), args.get('argument')];
+  if (name === undefined) return (item) => truthy(item ?? null);
+  if (name === 'defined') return (item) => item !== undefined;
+  if (name === 'undefined') return (item) => item === undefined;
+  if (name === 'none') return (item) => item === null;
+  const [operator] = COMPARISONS.find((names) => names.some((known) => known === name)) ?? [];
+  if (!operator) throw invalid(`There is no test ${JSON.stringify(name)}.`, `tests: ${ITEM_TESTS.join(', ')}`);
+  if (argument === undefined) throw invalid(`The test ${name} needs a value to compare with.`);
+  return (item) => operatorNamed(operator)(item ?? null, argument, budget);
 }

@@ -1,6 +1,6 @@
 import { canonicalJson, type Json, scalarText } from '../../core/value.ts';
 import type { Budget } from './budget.ts';
-import { type BinaryOperator, invalid } from './expression.ts';
+import { invalid } from './expression.ts';
 
 /** A value's type as messages name it. */
 export function typeName(value: Json): string {
@@ -19,14 +19,14 @@ export function truthy(value: Json): boolean {
 }
 
 /** Refuses none, which would silently give a name such as "web-null". */
-export function textOf(value: Json, budget: Budget): string {
+export function toText(value: Json, budget: Budget): string {
   if (value === null) throw invalid("None can't be part of a text.", 'use `| default(..., true)`');
   const text = scalarText(value);
   budget.output(text.length);
   return text;
 }
 
-export function equal(a: Json, b: Json, budget: Budget): boolean {
+function equal(a: Json, b: Json, budget: Budget): boolean {
   if (typeof a !== 'object' || typeof b !== 'object' || a === null || b === null) return a === b;
   const [left, right] = [canonicalJson(a), canonicalJson(b)];
   budget.steps(left.length + right.length);
@@ -42,7 +42,7 @@ export function compare(a: Json, b: Json): number {
   return a < b ? -1 : 1;
 }
 
-export function contains(item: Json, container: Json, budget: Budget): boolean {
+function contains(item: Json, container: Json, budget: Budget): boolean {
   if (Array.isArray(container)) {
     budget.steps(container.length);
     return container.some((element: Json) => equal(element, item, budget));
@@ -56,72 +56,48 @@ export function contains(item: Json, container: Json, budget: Budget): boolean {
   throw invalid(`\`in\` looks into lists, maps and texts, not for ${typeName(item)} in ${typeName(container)}.`);
 }
 
-export function negate(value: Json): number {
-  if (typeof value !== 'number') throw invalid(`\`-\` needs a number, not ${typeName(value)}.`);
-  return -value;
+type Operator = (left: Json, right: Json, budget: Budget) => Json;
+
+const sum = arithmetic('+', (a, b) => a + b);
+
+/** The operators that need both operands known. The evaluator has `and`, `or`, `~`, and `+` on lists. */
+const OPERATORS: Readonly<Record<string, Operator>> = {
+  '==': equal,
+  '!=': (a, b, budget) => !equal(a, b, budget),
+  '<': (a, b) => compare(a, b) < 0,
+  '<=': (a, b) => compare(a, b) <= 0,
+  '>': (a, b) => compare(a, b) > 0,
+  '>=': (a, b) => compare(a, b) >= 0,
+  in: contains,
+  'not in': (a, b, budget) => !contains(a, b, budget),
+  '+': (a, b, budget) => (typeof a === 'string' && typeof b === 'string' ? toText(a + b, budget) : sum(a, b, budget)),
+  '-': arithmetic('-', (a, b) => a - b),
+  '*': arithmetic('*', (a, b) => a * b),
+  '/': arithmetic('/', (a, b) => a / b),
+  '//': arithmetic('//', (a, b) => Math.floor(a / b)),
+  '%': arithmetic('%', (a, b) => a - b * Math.floor(a / b)),
+};
+
+export function operatorNamed(name: string): Operator {
+  const operator = OPERATORS[name];
+  if (operator === undefined) throw invalid(`The operator ${name} is not accepted.`);
+  return operator;
 }
 
-/** The operators that need both operands known. The evaluator handles the others. */
-export function applyBinary(
-  operator: Exclude<BinaryOperator, 'and' | 'or' | '~'>,
-  left: Json,
-  right: Json,
-  budget: Budget,
-): Json {
-  switch (operator) {
-    case '==':
-      return equal(left, right, budget);
-    case '!=':
-      return !equal(left, right, budget);
-    case '<':
-      return compare(left, right) < 0;
-    case '<=':
-      return compare(left, right) <= 0;
-    case '>':
-      return compare(left, right) > 0;
-    case '>=':
-      return compare(left, right) >= 0;
-    case 'in':
-      return contains(left, right, budget);
-    case 'not in':
-      return !contains(left, right, budget);
-    case '+':
-      if (typeof left === 'string' && typeof right === 'string') return textOf(left, budget) + textOf(right, budget);
-      return arithmetic('+', left, right);
-    default:
-      return arithmetic(operator, left, right);
-  }
+function arithmetic(operator: string, compute: (left: number, right: number) => number): Operator {
+  const joinHint = '`+` also joins two lists or two texts; `~` joins anything into a text';
+  const hint = operator === '+' ? joinHint : 'use `| int` or `| float`';
+  return (left, right) => {
+    if (typeof left !== 'number' || typeof right !== 'number')
+      throw invalid(`\`${operator}\` needs two numbers, not ${typeName(left)} and ${typeName(right)}.`, hint);
+    if (right === 0 && ['/', '//', '%'].includes(operator)) throw invalid('Division by zero.');
+    return exact(compute(left, right));
+  };
 }
 
-type Arithmetic = '+' | '-' | '*' | '/' | '//' | '%';
-
-function arithmetic(operator: Arithmetic, left: Json, right: Json): number {
-  if (typeof left !== 'number' || typeof right !== 'number') {
-    const hint =
-      operator === '+'
-        ? '`+` also joins two lists or two texts; `~` joins anything into a text'
-        : 'use `| int` or `| float`';
-    throw invalid(`\`${operator}\` needs two numbers, not ${typeName(left)} and ${typeName(right)}.`, hint);
-  }
-  if (right === 0 && (operator === '/' || operator === '//' || operator === '%')) throw invalid('Division by zero.');
-  return exact(compute(operator, left, right));
-}
-
-function compute(operator: Arithmetic, left: number, right: number): number {
-  switch (operator) {
-    case '+':
-      return left + right;
-    case '-':
-      return left - right;
-    case '*':
-      return left * right;
-    case '/':
-      return left / right;
-    case '//':
-      return Math.floor(left / right);
-    case '%':
-      return left - right * Math.floor(left / right);
-  }
+export function numberOf(value: Json, what: string): number {
+  if (typeof value !== 'number') throw invalid(`${what} needs a number, not ${typeName(value)}.`);
+  return value;
 }
 
 /** Refuses a number that a double can't represent exactly. */

@@ -6,6 +6,7 @@ import { typeName } from './operators.ts';
 
 /** A key of a map or a position in a list. */
 export type Segment = string | number;
+export type Path = readonly Segment[];
 
 /** An undefined value. Using it is an error, except with `default` and `is defined`. */
 export class Missing {
@@ -22,12 +23,7 @@ export class Missing {
 }
 
 /** Follows a path from a variable, or from the value of an expression if `variable` is null. */
-export function follow(
-  base: Json,
-  path: readonly Segment[],
-  variable: string | null,
-  place: Place | null,
-): Json | Missing {
+export function follow(base: Json, path: Path, variable: string | null, place: Place | null): Json | Missing {
   const upTo = (length: number) => formatPath([variable ?? 'value', ...path.slice(0, length)]);
   let current = base;
   for (const [index, key] of path.entries()) {
@@ -59,14 +55,14 @@ export function childOf(value: Json | undefined, key: Segment): Json | undefined
   return isJsonObject(value) && Object.hasOwn(value, key) ? value[key] : undefined;
 }
 
-export function valueAt(value: Json, path: readonly Segment[]): Json | undefined {
+export function valueAt(value: Json, path: Path): Json | undefined {
   return path.reduce<Json | undefined>(childOf, value);
 }
 
 const PLAIN = /^[A-Za-z_][A-Za-z0-9_-]*$/;
 
 /** Writes a path such as `resource.labels["a.b"][0]`. */
-export function formatPath(segments: readonly Segment[]): string {
+export function formatPath(segments: Path): string {
   return segments
     .map((segment, index) => {
       if (typeof segment === 'number') return `[${segment}]`;

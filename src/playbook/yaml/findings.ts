@@ -1,5 +1,5 @@
 import { byPlace, type Code, type Diagnostic, type DiagnosticFields, diagnostic } from '../../core/diagnostics.ts';
-import { type Place, positionOf } from './tree.ts';
+import { describe, type Place, positionOf, type TreeNode } from './tree.ts';
 
 /** More than anyone reads. Keeps a broken file from filling the memory. */
 const MAX_FINDINGS = 1000;
@@ -10,8 +10,22 @@ export class Findings {
   #failed = false;
   #reports = 0;
 
-  add(code: Code, detail: string, place: Place | null, fields: DiagnosticFields = {}): void {
-    this.push(diagnostic(code, detail, { source: place === null ? null : positionOf(place), ...fields }));
+  /** Returns null, which is how readers answer after an error. */
+  add(code: Code, detail: string, place: Place | null, fields: DiagnosticFields = {}): null {
+    this.push(diagnostic(code, detail, { source: place && positionOf(place), ...fields }));
+    return null;
+  }
+
+  invalid(detail: string, place: Place, hint: string | null = null): null {
+    return this.add('INVALID_VALUE', detail, place, { hint });
+  }
+
+  mustBe(what: string, expected: string, node: TreeNode, hint: string | null = null): null {
+    return this.invalid(`${what} must be ${expected}, not ${describe(node)}.`, node, hint);
+  }
+
+  missing(what: string, key: string, place: Place, hint: string | null = null): null {
+    return this.add('MISSING_KEY', `${what} lacks the key "${key}".`, place, { hint });
   }
 
   push(item: Diagnostic): void {

@@ -18,7 +18,6 @@ const MAX_WARNINGS = 10;
 
 /** Warns of characters that look like others: the error that they cause would name a key or value that looks right. */
 export function warnOfLookAlikes(text: string, origin: Origin, findings: Findings): void {
-  if (!/[\u00a0-\uffff]/.test(text)) return;
   let start = 0;
   let warnings = 0;
   for (const line of text.split('\n')) {

@@ -1,9 +1,8 @@
-import { Composer, Lexer, type ParsedNode, Parser, type YAMLError } from 'yaml';
+import { Composer, type CST, isAlias, isMap, isNode, isScalar, isSeq, Lexer, type Node, type Pair, Parser } from 'yaml';
 import { Findings } from './findings.ts';
 import { warnOfLookAlikes } from './look-alikes.ts';
-import { cutWorkflow, type Range, type Slices } from './slices.ts';
-import { type MapNode, Origin, type TreeNode } from './tree.ts';
-import { QUOTE_TEMPLATES, TreeBuilder } from './tree-builder.ts';
+import { readInSlices } from './slices.ts';
+import { type Entry, Origin, type Place, type ScalarNode, scalarNode, type TreeNode } from './tree.ts';
 
 /** Checked while parsing, before the library's recursion can overflow the stack. */
 const MAX_DEPTH = 64;
@@ -14,143 +13,187 @@ const SHOWN_ERRORS = 20;
 const MAX_LEXEMES = 5_000_000;
 /** If a slice of a longer text is invalid, the text is not parsed again whole. */
 const TOO_LONG_FOR_WHOLE = 8 * 1024 * 1024;
+const SLICED_FROM_LENGTH = 64 * 1024;
+/** The most nodes that aliases may repeat in one file. */
+const MAX_ALIAS_NODES = 200_000;
 
 const TOO_DEEP = `The text nests deeper than ${MAX_DEPTH} levels.`;
 const TOO_MANY = `The text has more than ${MAX_LEXEMES} tokens in one piece. Write the workflow in block style, one step an entry.`;
 
-type CstToken = ReturnType<Parser['next']> extends Generator<infer T> ? T : never;
+const OPTIONS = { uniqueKeys: false, version: '1.2', merge: false, prettyErrors: false, logLevel: 'silent' } as const;
+const TAG_PREFIX = 'tag:yaml.org,2002:';
+const JSON_TAGS = ['str', 'int', 'float', 'bool', 'null', 'map', 'seq'].map((name) => TAG_PREFIX + name);
 
 /** Reads one YAML document. Null when it can't be read or is empty; the findings say why. */
 export function readYaml(text: string, file: string, findings: Findings): TreeNode | null {
   const origin = new Origin(file, text);
-  warnOfLookAlikes(text, origin, findings);
-  const slices = cutWorkflow(text);
-  const own = new Findings();
-  const sliced = slices === null ? null : readSlices(text, slices, origin, own);
-  if (sliced !== null) return sliced;
-  if (own.failed && text.length > TOO_LONG_FOR_WHOLE) {
-    for (const item of own.list()) findings.push(item);
-    return null;
+  if (/[\u00a0-\uffff]/.test(text)) warnOfLookAlikes(text, origin, findings);
+  if (text.length >= SLICED_FROM_LENGTH) {
+    const ofSlices = new Findings();
+    const reader = new YamlReader(origin, ofSlices);
+    const tree = readInSlices(text, ({ start, end }) => reader.read(text.slice(start, end), start));
+    if (tree !== null) return tree;
+    if (ofSlices.failed && text.length > TOO_LONG_FOR_WHOLE) {
+      for (const item of ofSlices.list()) findings.push(item);
+      return null;
+    }
   }
-  const root = readPart(text, 0, origin, findings);
-  return root === null ? null : new TreeBuilder(origin, findings).build(root, 0);
+  return new YamlReader(origin, findings).read(text, 0);
 }
 
-/** Null if a slice is not valid on its own. */
-function readSlices(text: string, slices: Slices, origin: Origin, findings: Findings): TreeNode | null {
-  const builder = new TreeBuilder(origin, findings);
-  const read = ({ start, end }: Range): TreeNode | null => {
-    const root = readPart(text.slice(start, end), start, origin, findings);
-    return root === null ? null : builder.build(root, start);
-  };
-  const head = read(slices.head);
-  if (head?.kind !== 'map') return null;
-  const items: TreeNode[] = [];
-  for (const range of slices.items) {
-    const part = read(range);
-    if (part?.kind !== 'list') return null;
-    for (const item of part.items) items.push(item);
+/** The slices of a file share one reader, and so their anchors. */
+class YamlReader {
+  readonly #origin: Origin;
+  readonly #findings: Findings;
+  readonly #anchors = new Map<string, TreeNode>();
+  readonly #reportedLimits = new Set<string>();
+  #aliasNodes = 0;
+  #base = 0;
+
+  constructor(origin: Origin, findings: Findings) {
+    this.#origin = origin;
+    this.#findings = findings;
   }
-  const tail = text.slice(slices.tail.start).trim() === '' ? undefined : read(slices.tail);
-  if (tail === null || (tail !== undefined && tail.kind !== 'map')) return null;
-  return joined(head, items, tail);
-}
 
-function joined(head: MapNode, items: readonly TreeNode[], tail: MapNode | undefined): MapNode | null {
-  const workflow = head.entries.get('workflow');
-  const twice = [...(tail?.entries.keys() ?? [])].some((key) => head.entries.has(key));
-  if (workflow === undefined || workflow.value.kind !== 'scalar' || twice) return null;
-  const list: TreeNode = { ...workflow.value, kind: 'list', items };
-  return {
-    ...head,
-    entries: new Map([...head.entries, ['workflow', { ...workflow, value: list }], ...(tail?.entries ?? [])]),
-  };
-}
-
-function readPart(text: string, base: number, origin: Origin, findings: Findings): ParsedNode | null {
-  const tokens = readTokens(text, base, origin, findings);
-  return tokens === null ? null : compose(tokens, text, base, origin, findings);
-}
-
-/** Stops as soon as the depth or the token limit is exceeded. */
-function readTokens(text: string, base: number, origin: Origin, findings: Findings): readonly CstToken[] | null {
-  const parser = new Parser();
-  const tokens: CstToken[] = [];
-  let lexemes = 0;
-  for (const lexeme of new Lexer().lex(text)) {
-    lexemes += 1;
-    for (const token of parser.next(lexeme)) tokens.push(token);
-    const limit = parser.stack.length > MAX_STACK ? TOO_DEEP : lexemes > MAX_LEXEMES ? TOO_MANY : null;
-    if (limit === null) continue;
-    findings.add('YAML_LIMIT', limit, { origin, offset: base + parser.offset });
-    return null;
+  /** `base` is the text's offset in the file. Null: an error was reported. */
+  read(text: string, base: number): TreeNode | null {
+    const before = this.#findings.reports;
+    this.#base = base;
+    const root = this.#compose(text);
+    const tree = root && this.#convert(root);
+    return this.#findings.reports > before ? null : tree;
   }
-  for (const token of parser.end()) tokens.push(token);
-  return tokens;
-}
 
-function compose(
-  tokens: readonly CstToken[],
-  text: string,
-  base: number,
-  origin: Origin,
-  findings: Findings,
-): ParsedNode | null {
-  const composer = new Composer({
-    uniqueKeys: false,
-    version: '1.2',
-    merge: false,
-    prettyErrors: false,
-    logLevel: 'silent',
-  });
-  const documents = [...composer.compose(tokens, true, text.length)];
-  const [first, second] = documents;
-  if (first === undefined) return null;
-  const troubles = documents.flatMap((document) => [...document.errors, ...document.warnings]);
-  const places = onePerPlace(troubles);
-  for (const trouble of places.slice(0, SHOWN_ERRORS)) addTrouble(trouble, text, base, origin, findings);
-  if (troubles.length > 0 || refuseStream(first, second, origin, findings)) return null;
-  if (first.contents === null) findings.add('YAML_INVALID', 'The file has no content.', { origin, offset: 0 });
-  return first.contents;
-}
-
-interface Parsed {
-  readonly range: readonly number[];
-  readonly directives: { readonly yaml: { readonly version: string } };
-}
-
-function refuseStream(first: Parsed, second: Parsed | undefined, origin: Origin, findings: Findings): boolean {
-  if (first.directives.yaml.version !== '1.2') {
-    const detail = `%YAML ${first.directives.yaml.version} is not supported: under YAML 1.2, \`no\` is a text and 0123 is not an octal number.`;
-    findings.add('YAML_INVALID', detail, { origin, offset: 0 });
-    return true;
+  #tokenize(text: string): readonly CST.Token[] | null {
+    const parser = new Parser();
+    const tokens: CST.Token[] = [];
+    let lexemes = 0;
+    for (const lexeme of new Lexer().lex(text)) {
+      lexemes += 1;
+      for (const token of parser.next(lexeme)) tokens.push(token);
+      if (parser.stack.length > MAX_STACK) return this.#limit(TOO_DEEP, this.#at(parser.offset));
+      if (lexemes > MAX_LEXEMES) return this.#limit(TOO_MANY, this.#at(parser.offset));
+    }
+    return [...tokens, ...parser.end()];
   }
-  if (second === undefined) return false;
-  const detail = 'A second document starts here; a playbook is one document. Remove the `---` or split the file.';
-  findings.add('YAML_INVALID', detail, { origin, offset: second.range[0] ?? 0 });
-  return true;
-}
 
-/** Keeps the first error at each position; later ones follow from it. */
-function onePerPlace(troubles: readonly YAMLError[]): readonly YAMLError[] {
-  const seen = new Set<number>();
-  return troubles.filter(({ pos: [start] }) => !seen.has(start) && seen.add(start));
-}
-
-function addTrouble(trouble: YAMLError, text: string, base: number, origin: Origin, findings: Findings): void {
-  const start = text.lastIndexOf('\n', trouble.pos[0] - 1) + 1;
-  const [line = ''] = text.slice(start).split('\n', 1);
-  const template = line.replace(/"[^"]*"?|'[^']*'?/g, (quoted) => ' '.repeat(quoted.length)).search(/\{\{ *\w/);
-  if (template !== -1 && trouble.code !== 'TAB_AS_INDENT') {
-    const { detail, hint } = QUOTE_TEMPLATES;
-    findings.add('YAML_INVALID', detail, { origin, offset: base + start + template }, { hint });
-    return;
+  #compose(text: string): Node | null {
+    const tokens = this.#tokenize(text);
+    const documents = tokens === null ? [] : [...new Composer(OPTIONS).compose(tokens, true, text.length)];
+    const reported = new Set<number>();
+    for (const { pos, code, message } of documents.flatMap(({ errors, warnings }) => [...errors, ...warnings])) {
+      // Further errors at one position follow from the first.
+      if (reported.has(pos[0]) || reported.size >= SHOWN_ERRORS) continue;
+      reported.add(pos[0]);
+      this.#syntaxError(text, pos[0], code, message);
+    }
+    const [first, second] = documents;
+    if (first === undefined || reported.size > 0) return null;
+    if (first.directives.yaml.version !== '1.2') {
+      const detail = `%YAML ${first.directives.yaml.version} is not supported: under YAML 1.2, \`no\` is a text and 0123 is not an octal number.`;
+      return this.#invalid(detail, this.#at(0));
+    }
+    if (second === undefined) return first.contents ?? this.#invalid('The file has no content.', this.#at(0));
+    const detail = 'A second document starts here; a playbook is one document. Remove the `---` or split the file.';
+    return this.#invalid(detail, this.#at(second.range[0]));
   }
-  const hint = trouble.code === 'TAB_AS_INDENT' ? 'indent with spaces' : null;
-  findings.add('YAML_INVALID', sentence(trouble.message), { origin, offset: base + trouble.pos[0] }, { hint });
+
+  #syntaxError(text: string, offset: number, code: string, message: string): null {
+    const [summary = ''] = message.split('\n', 1);
+    const detail = /[.!?]$/.test(summary) ? summary : `${summary}.`;
+    if (code === 'TAB_AS_INDENT') return this.#invalid(detail, this.#at(offset), 'indent with spaces');
+    const start = text.lastIndexOf('\n', offset - 1) + 1;
+    const [line = ''] = text.slice(start).split('\n', 1);
+    const column = line.replace(/"[^"]*"?|'[^']*'?/g, (quoted) => ' '.repeat(quoted.length)).search(/\{\{ *\w/);
+    return column === -1 ? this.#invalid(detail, this.#at(offset)) : this.#unquotedTemplate(this.#at(start + column));
+  }
+
+  #convert(node: unknown): TreeNode {
+    if (!isNode(node)) return scalarNode(null, this.#at(0));
+    const place = this.#at(node.range?.[0]);
+    if (isAlias(node)) return this.#resolveAlias(node.source, place) ?? scalarNode(null, place);
+    if (node.tag !== undefined && !JSON_TAGS.includes(node.tag))
+      this.#invalid(`The tag ${node.tag.replace(TAG_PREFIX, '!!')} is not accepted.`, place);
+    let tree: TreeNode;
+    if (isMap(node)) tree = this.#convertMap(node.items, place);
+    else if (isSeq(node)) tree = this.#convertList(node.items, place);
+    else tree = scalarNode(scalarValue(node.value, node.source), place);
+    // Registered only now: an alias inside its own anchor finds nothing and is refused.
+    if (node.anchor !== undefined) this.#anchors.set(node.anchor, tree);
+    return tree;
+  }
+
+  #convertList(nodes: readonly unknown[], place: Place): TreeNode {
+    const items = nodes.map((item) => this.#convert(item));
+    const { size, depth } = this.#measure(items, place);
+    return { kind: 'list', items, origin: place.origin, offset: place.offset, size, depth };
+  }
+
+  #convertMap(pairs: readonly Pair[], place: Place): TreeNode {
+    const entries = new Map<string, Entry>();
+    const values: TreeNode[] = [];
+    for (const pair of pairs) {
+      const keyPlace = isScalar(pair.key) ? this.#at(pair.key.range?.[0]) : place;
+      const key = this.#keyOf(pair, keyPlace);
+      if (key === null) continue;
+      const value = pair.value === null ? scalarNode(null, keyPlace) : this.#convert(pair.value);
+      if (entries.has(key)) {
+        const detail = `The key ${JSON.stringify(key)} appears here for the second time.`;
+        this.#findings.add('DUPLICATE_KEY', detail, keyPlace);
+      }
+      entries.set(key, { key, origin: place.origin, offset: keyPlace.offset, value });
+      values.push(value);
+    }
+    const { size, depth } = this.#measure(values, place);
+    return { kind: 'map', entries, origin: place.origin, offset: place.offset, size, depth };
+  }
+
+  #keyOf({ key, value }: Pair, place: Place): string | null {
+    if (isMap(key) && value === null) return this.#unquotedTemplate(place);
+    if (!isScalar(key) || typeof key.value === 'object')
+      return this.#invalid('A key must be a plain text or number.', place);
+    const text = typeof key.value === 'string' ? key.value : (key.source ?? String(key.value));
+    if (text === '<<')
+      return this.#invalid('Merge keys `<<` are not part of YAML 1.2.', place, 'use `defaults`, or write the keys out');
+    // Assigning this key would set an object's prototype.
+    return text === '__proto__' ? this.#invalid('The key "__proto__" is not accepted.', place) : text;
+  }
+
+  #resolveAlias(name: string, place: Place): TreeNode | null {
+    const target = this.#anchors.get(name);
+    if (!target) return this.#invalid(`The alias *${name} refers to no anchor that ends before it.`, place);
+    this.#aliasNodes += target.size;
+    if (this.#aliasNodes <= MAX_ALIAS_NODES) return target;
+    return this.#limit(`Aliases expand to more than ${MAX_ALIAS_NODES} nodes.`, place);
+  }
+
+  #measure(children: readonly TreeNode[], place: Place): Pick<TreeNode, 'size' | 'depth'> {
+    const depth = children.reduce((deepest, item) => Math.max(deepest, item.depth), 0);
+    if (depth > MAX_DEPTH) this.#limit(TOO_DEEP, place);
+    return { size: children.reduce((sum, item) => sum + item.size, 1), depth: depth + 1 };
+  }
+
+  #at(offset = 0): Place {
+    return { origin: this.#origin, offset: this.#base + offset };
+  }
+
+  #invalid(detail: string, place: Place, hint: string | null = null): null {
+    return this.#findings.add('YAML_INVALID', detail, place, { hint });
+  }
+
+  #unquotedTemplate(place: Place): null {
+    const detail = 'This template is not quoted, so YAML reads its {{ as the start of a mapping.';
+    return this.#invalid(detail, place, 'put the whole value in quotes: "{{ workload.name }}"');
+  }
+
+  #limit(detail: string, place: Place): null {
+    if (this.#reportedLimits.has(detail)) return null;
+    this.#reportedLimits.add(detail);
+    return this.#findings.add('YAML_LIMIT', detail, place);
+  }
 }
 
-function sentence(message: string): string {
-  const first = message.split('\n', 1)[0] ?? '';
-  return /[.!?]$/.test(first) ? first : `${first}.`;
+function scalarValue(value: unknown, source = String(value)): ScalarNode['value'] {
+  if (value === null || typeof value === 'boolean' || typeof value === 'string') return value;
+  return typeof value === 'number' && String(value) === source ? value : source;
 }

@@ -1,80 +1,58 @@
-/** A shorter text is parsed whole. */
-const MIN_LENGTH = 64 * 1024;
-/** Entries of the workflow that are read together. */
-const ITEMS_PER_SLICE = 50;
-const HEADING = /^workflow:[ \t]*(?:#.*)?\r?$/;
-const MARKER = /^(?:---|\.\.\.)/;
+import type { MapNode, TreeNode } from './tree.ts';
 
-export interface Range {
+const STEPS_PER_SLICE = 50;
+const HEADING = /^workflow:[ \t]*(?:#.*)?\r?$/;
+const DOCUMENT_MARKER = /^(?:---|\.\.\.)/;
+const BLANK = /^(?:#|\r?$)/;
+const LIST_ITEM = /^-(?: |\r?$)/;
+
+interface Range {
   readonly start: number;
   readonly end: number;
 }
 
-/** A long playbook cut between entries of its workflow. */
-export interface Slices {
-  readonly head: Range;
-  readonly items: readonly Range[];
-  readonly tail: Range;
-}
-
 /**
- * Cuts a block-style `workflow:` list into slices, which parse in a third of the memory. Null if the text is short or
- * has another shape; the caller then parses it whole.
+ * Reads a block-style `workflow:` list in slices, which takes a third of the memory. Null if the text has another
+ * shape, or a slice is not valid on its own; the caller then reads it whole.
  */
-export function cutWorkflow(text: string): Slices | null {
-  if (text.length < MIN_LENGTH) return null;
-  const section = findSection(text);
-  if (section === null) return null;
-  const { starts, end } = section;
-  const items: Range[] = [];
-  for (let index = 0; index < starts.length; index += ITEMS_PER_SLICE) {
-    items.push({ start: starts[index] ?? end, end: starts[index + ITEMS_PER_SLICE] ?? end });
+export function readInSlices(text: string, read: (range: Range) => TreeNode | null): MapNode | null {
+  const slices = cutWorkflow(text);
+  const head = slices && read(slices.head);
+  if (slices === null || head?.kind !== 'map') return null;
+  const items: TreeNode[] = [];
+  for (const range of slices.items) {
+    const part = read(range);
+    if (part?.kind !== 'list') return null;
+    for (const item of part.items) items.push(item);
   }
-  return { head: { start: 0, end: starts[0] ?? end }, items, tail: { start: end, end: text.length } };
+  const workflow = head.entries.get('workflow');
+  if (workflow?.value.kind !== 'scalar') return null;
+  const list: TreeNode = { ...workflow.value, kind: 'list', items };
+  const entries = new Map(head.entries).set('workflow', { ...workflow, value: list });
+  if (text.slice(slices.tail.start).trim() === '') return { ...head, entries };
+  const tail = read(slices.tail);
+  if (tail?.kind !== 'map' || [...tail.entries.keys()].some((key) => entries.has(key))) return null;
+  return { ...head, entries: new Map([...entries, ...tail.entries]) };
 }
 
-interface Line {
-  readonly start: number;
-  readonly indent: number;
-  readonly text: string;
-}
-
-function* linesOf(text: string, from: number): Generator<Line> {
-  let start = from;
-  while (start < text.length) {
-    const newline = text.indexOf('\n', start);
-    const end = newline === -1 ? text.length : newline;
-    let indent = 0;
-    while (start + indent < end && text.charCodeAt(start + indent) === 0x20) indent += 1;
-    yield { start, indent, text: text.slice(start + indent, Math.min(end, start + indent + 80)) };
-    start = end + 1;
-  }
-}
-
-function isBlank(line: Line): boolean {
-  return line.text === '' || line.text === '\r' || line.text.startsWith('#');
-}
-
-function isItem(line: Line): boolean {
-  return line.text.startsWith('- ') || line.text === '-' || line.text === '-\r';
-}
-
-/** Where each workflow entry starts, and where the list ends. Null if the text may hold several documents. */
-function findSection(text: string): { starts: readonly number[]; end: number } | null {
+/** Cuts between the workflow's entries. Null if there are too few, or the text may hold several documents. */
+export function cutWorkflow(text: string): { head: Range; items: readonly Range[]; tail: Range } | null {
   const starts: number[] = [];
-  let indent = -1;
-  let open = false;
+  let section: 'head' | 'workflow' | 'tail' = 'head';
+  let listIndent: number | undefined;
   let end = text.length;
-  for (const line of linesOf(text, 0)) {
-    if (line.indent === 0 && MARKER.test(line.text) && starts.length > 0) return null;
-    if (!open) {
-      open = end === text.length && line.indent === 0 && HEADING.test(line.text);
-    } else if (!isBlank(line)) {
-      if (indent === -1 && !isItem(line)) return null;
-      if (indent === -1) indent = line.indent;
-      if (line.indent === indent && isItem(line)) starts.push(line.start);
-      else if (line.indent <= indent) [open, end] = [false, line.start];
+  for (const match of text.matchAll(/( *)([^\n]{0,80})[^\n]*\n?/g)) {
+    const [, indent = '', line = ''] = match;
+    if (indent === '' && DOCUMENT_MARKER.test(line) && starts.length > 0) return null;
+    if (section === 'head' && indent === '' && HEADING.test(line)) section = 'workflow';
+    else if (section === 'workflow' && !BLANK.test(line)) {
+      listIndent ??= indent.length;
+      if (indent.length === listIndent && LIST_ITEM.test(line)) starts.push(match.index);
+      else if (indent.length <= listIndent) [section, end] = ['tail', match.index];
     }
   }
-  return starts.length > ITEMS_PER_SLICE ? { starts, end } : null;
+  if (starts.length <= STEPS_PER_SLICE) return null;
+  const cuts = starts.filter((_, index) => index % STEPS_PER_SLICE === 0);
+  const items = cuts.map((start, index) => ({ start, end: cuts[index + 1] ?? end }));
+  return { head: { start: 0, end: cuts[0] ?? end }, items, tail: { start: end, end: text.length } };
 }

@@ -73,14 +73,8 @@ export function scalarNode(value: ScalarNode['value'], { origin, offset }: Place
 }
 
 export function mapNode(entries: readonly Entry[], { origin, offset }: Place): MapNode {
-  return {
-    kind: 'map',
-    entries: new Map(entries.map((entry) => [entry.key, entry])),
-    origin,
-    offset,
-    size: 1,
-    depth: 1,
-  };
+  const byKey = new Map(entries.map((entry) => [entry.key, entry]));
+  return { kind: 'map', entries: byKey, origin, offset, size: 1, depth: 1 };
 }
 
 export function childrenOf(node: TreeNode): readonly (readonly [string | number, TreeNode])[] {
@@ -95,11 +89,26 @@ export function nodeAt(node: TreeNode, [key, ...rest]: readonly (string | number
   return next ? nodeAt(next, rest) : node;
 }
 
-export function child(map: MapNode | null, key: string): TreeNode | null {
-  return map?.entries.get(key)?.value ?? null;
+/** Null if the node is no mapping, or lacks the key. */
+export function child(node: TreeNode | null, key: string): TreeNode | null {
+  return entryOf(node, key)?.value ?? null;
 }
 
-/** What a node is, for messages: `a list`, `the text "x"`. */
+export function entryOf(node: TreeNode | null, key: string): Entry | undefined {
+  return node?.kind === 'map' ? node.entries.get(key) : undefined;
+}
+
+/** The node at a path of keys. Unlike with `child`, an empty value counts as missing. */
+export function filled(node: TreeNode | null, ...path: readonly string[]): TreeNode | null {
+  const found = path.reduce(child, node);
+  return scalarOf(found) === null ? null : found;
+}
+
+export function scalarOf(node: TreeNode | null): ScalarNode['value'] | undefined {
+  return node?.kind === 'scalar' ? node.value : undefined;
+}
+
+/** Describes a node for messages: `a list`, `the text "x"`. */
 export function describe(node: TreeNode): string {
   if (node.kind === 'scalar') return describeValue(node.value);
   return node.kind === 'map' ? 'a mapping' : 'a list';
@@ -108,13 +117,8 @@ export function describe(node: TreeNode): string {
 export function describeValue(value: Json): string {
   if (value === null) return 'nothing';
   if (typeof value === 'object') return Array.isArray(value) ? 'a list' : 'a mapping';
-  return typeof value === 'string' ? `the text ${JSON.stringify(shorten(value))}` : `${value}`;
-}
-
-const SHOWN = 60;
-
-function shorten(text: string): string {
-  return text.length <= SHOWN ? text : `${text.slice(0, SHOWN)}...`;
+  if (typeof value !== 'string') return String(value);
+  return `the text ${JSON.stringify(value.length <= 60 ? value : `${value.slice(0, 60)}...`)}`;
 }
 
 /** `over` wins. Nested maps are merged, except under the top-level keys in `whole`. */
