@@ -156,6 +156,7 @@ export interface LinkResult {
 /** A bad format is an error for the real cloud and its emulator, and a warning for an endpoint or a dry run. */
 export type FormatStrictness = 'error' | 'warning';
 
+/** The rules of `destroy` and `--prune` for a resource type. */
 export interface ResourceTraits {
   /** Counts as protected as long as no fact says otherwise. */
   readonly protectedByDefault: boolean;
@@ -185,6 +186,10 @@ export interface Placed {
   readonly urn: string;
   readonly lastDesired: Json;
 }
+
+export type Identified = Placed & { readonly resourceId: string | null };
+
+export type RemovalStep = { readonly action: string; readonly input: JsonObject; readonly tool?: JsonObject };
 
 /** Another tool's fact, translated to our URN and keys. `dropped` lists the keys without a translation. */
 export interface MappedForeign {
@@ -232,21 +237,15 @@ export interface ProviderCatalogue {
   /** Instructions for checking an interrupted request by hand. */
   lookupOf?(declaration: Declaration, interrupted: Interrupted): string | null;
   /** The step that deletes an owned resource. Null for an unknown type. */
-  removalOf(
-    resourceType: string,
-    urn: string,
-    desired: Json,
-  ): { readonly action: string; readonly input: JsonObject; readonly tool?: JsonObject } | null;
+  removalOf(resourceType: string, urn: string, desired: Json): RemovalStep | null;
   /** The URNs or cloud ids of a resource's containers and dependencies, as far as its fact shows them. */
   containersOf(resourceType: string, urn: string, desired: Json): readonly string[];
   /** Indexes `candidates`. The result gives the URNs of those that a resource uses: its API, and what its fields name. */
-  usesAmong?(
-    candidates: readonly (Placed & { readonly resourceId: string | null })[],
-  ): (user: Placed) => readonly string[];
+  usesAmong?(candidates: readonly Identified[]): (user: Placed) => readonly string[];
   /** The resource's name with its scope, if that name must be unique. */
   soleName?(resource: Placed): string | null;
   /** Whether `inner` may be inside `outer` although `containersOf` does not list it. Default: false. */
-  mayLieIn?(inner: Placed, outer: Placed & { readonly resourceId: string | null }): boolean;
+  mayLieIn?(inner: Placed, outer: Identified): boolean;
   /**
    * The canonical spelling of a URN, such as with the project's id for its number. `urnsOf` looks a cloud id up in the
    * log.
@@ -254,9 +253,8 @@ export interface ProviderCatalogue {
   oneUrn?(urn: string, urnsOf: (id: string) => readonly string[]): string;
   /** Null if the URN has only one spelling. */
   namedWithin?(urn: string): NamedWithin | null;
-  /** How many steps of one batch key fit into one request. Default: all. */
+  /** The most steps of one batch key in one request. Default: all. */
   batchLimit?(declaration: Declaration, change: WriteChange): number;
-  /** How `destroy` and `--prune` treat resources of this type. */
   traitsOf(resourceType: string): ResourceTraits;
   /** Checks values that were unknown when linked, once they are known. */
   settle(declaration: Declaration, desired: ValueObject): readonly InputProblem[];
@@ -280,7 +278,7 @@ export interface ProviderCatalogue {
   fromForeign(resourceType: string, urn: string, desired: Json): MappedForeign;
 }
 
-/** How a plan speaks of a kind. */
+/** A plan's words for a kind. */
 export interface Words {
   readonly noun: string;
   /** Follows the noun; `{field}` stands for a desired value. Default: the resource's id and name. */

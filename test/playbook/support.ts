@@ -4,7 +4,7 @@ import type { Step } from '../../src/core/step.ts';
 import type { ValueObject } from '../../src/core/value.ts';
 import type { ActionCatalogue } from '../../src/playbook/actions.ts';
 import type { LoadResult } from '../../src/playbook/load.ts';
-import { SERVICE_LISTS } from '../../src/providers/google/list-inputs.ts';
+import { SERVICE_LISTS } from '../../src/providers/google/kinds/service.ts';
 import { type LoadRequest, loadPlaybook, loadRequest } from '../support/load-request.ts';
 
 function action(name: string, kind: ActionSpec['kind'], inputKeys: readonly string[]): ActionSpec {

@@ -1,6 +1,7 @@
 /// <reference types="vite/types/importMeta.d.ts" />
 
 import type { ActionSpec, Declaration } from '../../core/resource.ts';
+import type { StepKind } from '../../core/step.ts';
 import { inputKeysOf } from '../kit/inputs.ts';
 import type { ActionDefinition, ReadDefinition, ResourceDefinition } from './define-resource.ts';
 import { GenericKinds } from './generic/definition.ts';
@@ -10,10 +11,7 @@ type Kind = ReadDefinition | ResourceDefinition;
 
 /** A file in `kinds/` exports a kind, its variants, or a refinement. The bundler finds the files. */
 const FILES = Object.values(
-  import.meta.glob<{
-    kind?: Kind | readonly Kind[];
-    refinement?: Refinement | readonly Refinement[];
-  }>('./kinds/*.ts', { eager: true }),
+  import.meta.glob<{ kind?: Kind | Kind[]; refinement?: Refinement | Refinement[] }>('./kinds/*.ts', { eager: true }),
 );
 const KINDS = FILES.flatMap(({ kind }) => kind ?? []);
 export const GENERIC_KINDS = new GenericKinds(FILES.flatMap(({ refinement }) => refinement ?? []));
@@ -29,31 +27,35 @@ export interface GoogleAction {
   readonly spec: ActionSpec;
   readonly action: ActionDefinition;
   readonly definition: Kind;
+  /** The definition, unless the kind can only be read. */
+  readonly resource: ResourceDefinition | null;
 }
 
-export function isResource(definition: Kind): definition is ResourceDefinition {
+const USUAL_CONVERGE = { ensure: 'ensure_resource', delete: 'destroy', read: 'single' };
+
+function isResource(definition: Kind): definition is ResourceDefinition {
   return 'observe' in definition;
 }
 
 function actionsOf(definition: Kind): readonly (readonly [string, GoogleAction])[] {
+  const resource = isResource(definition) ? definition : null;
   return definition.actions.map((action) => {
-    const keys = inputKeysOf(action.input);
     const spec: ActionSpec = {
       name: `google.${action.name}`,
       provider: 'google',
       kind: action.kind,
       service: definition.service,
       resourceType: definition.type,
-      converge: action.converge,
-      isGrant: isResource(definition) ? definition.traits?.isGrant : undefined,
+      converge: action.converge ?? USUAL_CONVERGE[action.kind],
+      isGrant: resource?.traits?.isGrant,
       ...(action.generic === undefined ? {} : { generic: action.generic }),
       words: action.words ?? { noun: definition.noun, ...(action.kind === 'read' ? {} : definition.words) },
-      inputKeys: action.expand === undefined ? keys : [...new Set([...keys, ...action.expand.keys])],
+      inputKeys: [...new Set([...inputKeysOf(action.input), ...(action.expand?.keys ?? [])])],
       listKeys: action.expand?.keys,
       declaredResults: action.declaredResults,
       derivedResults: action.derivedResults,
     };
-    return [spec.name, { spec, action, definition }];
+    return [spec.name, { spec, action, definition, resource }];
   });
 }
 
@@ -79,9 +81,9 @@ export function findAction(action: string, service: string | null): GoogleAction
 
 /** The kind that a step ensures or deletes. */
 export function kindOf({ action }: Declaration): ResourceDefinition {
-  const definition = actionNamed(action.name)?.definition;
-  if (definition === undefined || !isResource(definition)) throw new TypeError(`${action.name} manages no resource`);
-  return definition;
+  const resource = actionNamed(action.name)?.resource;
+  if (resource == null) throw new TypeError(`${action.name} manages no resource`);
+  return resource;
 }
 
 /** The kind of a fact. Variants of one type are told apart by the URN. */
@@ -91,7 +93,7 @@ export function definitionOf(resourceType: string, urn: string): ResourceDefinit
   return variants[0] ?? GENERIC_KINDS.byFact(resourceType);
 }
 
-export function ensureAction(definition: ResourceDefinition): GoogleAction | null {
-  const action = definition.actions.find((item) => item.kind === 'ensure');
-  return action === undefined ? null : actionNamed(`google.${action.name}`);
+export function actionOf({ actions }: ResourceDefinition, kind: StepKind): ActionSpec | undefined {
+  const action = actions.find((one) => one.kind === kind);
+  return action && actionNamed(`google.${action.name}`)?.spec;
 }

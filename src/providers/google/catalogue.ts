@@ -1,9 +1,9 @@
-import type { Owned } from '../../core/fold.ts';
 import type {
   Declaration,
   InputProblem,
   MappedForeign,
   NamedWithin,
+  Placed,
   PlannedRequest,
   ProviderCatalogue,
   ResourceTraits,
@@ -13,32 +13,20 @@ import type { EndpointSpec } from '../../core/step.ts';
 import {
   displayObject,
   isJsonObject,
-  isMap,
   type Json,
+  type JsonObject,
+  mapAt,
   objectOf,
-  type Value,
   type ValueObject,
 } from '../../core/value.ts';
-import type { FormatRule } from '../kit/inputs.ts';
-import {
-  ACTIONS,
-  actionNamed,
-  definitionOf,
-  ensureAction,
-  findAction,
-  GENERIC_KINDS,
-  isResource,
-  RESOURCES,
-} from './actions.ts';
-import type { ApiRequest, ResourceDefinition } from './define-resource.ts';
-import { BINDING_URN } from './grants.ts';
+import { ACTIONS, actionNamed, actionOf, definitionOf, findAction, GENERIC_KINDS, RESOURCES } from './actions.ts';
+import type { ApiRequest, LinkedStep, ResourceDefinition } from './define-resource.ts';
 import { checkGuardOffline, placesOf } from './guard.ts';
-import { displayPath } from './hierarchy/folder-path.ts';
-import { PROJECT_URN, projectIdOf, projectIn, type UrnsOf } from './hierarchy/urns.ts';
+import { displayPath } from './inputs.ts';
+import { kind as projectKind } from './kinds/project.ts';
 import { link } from './link/link.ts';
-import { type Named, usageIndex } from './link/name-order.ts';
-import { removableMemberProblem } from './members.ts';
-import { billingAccountFormat, labelProblem, parentFormat, projectNameFormat } from './validation.ts';
+import { usageIndex } from './link/order.ts';
+import { projectIdOf, projectUrn, type UrnsOf } from './names.ts';
 
 /** The offline half of the Google provider. Start-up depends on what this file imports. */
 export const googleCatalogue: ProviderCatalogue = {
@@ -47,36 +35,34 @@ export const googleCatalogue: ProviderCatalogue = {
   identifiers: ['name', 'id', 'projectId', 'selfLink', 'email', 'uniqueId', 'namespacedName', 'writerIdentity'],
   findAction: (action, service) => findAction(action, service)?.spec ?? null,
   actionNames: (near) => [...ACTIONS.keys(), ...(near === undefined ? [] : GENERIC_KINDS.actionsNear(near))],
-  resultOf: ({ name }) => actionNamed(name)?.action.result ?? 'any',
+  resultOf: ({ name }) => actionNamed(name)?.action.result ?? actionNamed(name)?.definition.result ?? 'any',
   expandInput: ({ name }, input) => actionNamed(name)?.action.expand?.split(input) ?? null,
   link: (steps, strictness, _stackOf, isDry) => link(steps, strictness, isDry),
   urnOf: (declaration, desired) => declaration.urn ?? resourceOf(declaration)?.urn(desired) ?? null,
   declarationOf,
-  removalOf: (resourceType, urn, desired) => {
-    const ours = definitionOf(resourceType, urn)?.fromForeign(urn, objectOf(desired)) ?? null;
-    return ours === null ? null : (definitionOf(resourceType, urn)?.removal(ours.desired) ?? null);
+  removalOf: (resourceType, urn, lastDesired) => {
+    const { resource, desired } = readFact({ resourceType, urn, lastDesired });
+    if (resource === null) return null;
+    return { action: actionOf(resource, 'delete')?.name ?? '', input: desired, ...resource.removal?.(desired) };
   },
-  containersOf: (resourceType, urn, desired) => {
-    const definition = definitionOf(resourceType, urn);
-    const ours = definition?.fromForeign(urn, objectOf(desired)) ?? null;
-    return ours === null ? [] : (definition?.containers(ours.urn, ours.desired) ?? []);
+  containersOf: (resourceType, urn, lastDesired) => {
+    const { resource, desired } = readFact({ resourceType, urn, lastDesired });
+    return resource?.containers(urn, desired) ?? [];
   },
   usesAmong: (candidates) => {
-    const usedBy = usageIndex(candidates.map((one) => ({ ...one, ...namedOf(one) })));
-    return (user) => usedBy(namedOf(user)).map(({ urn }) => urn);
+    const usedBy = usageIndex(candidates.map((one) => ({ ...one, ...readFact(one) })));
+    return (user) => usedBy(readFact(user)).map(({ urn }) => urn);
   },
   mayLieIn: (inner, outer) => {
     const nesting = definitionOf(outer.resourceType, outer.urn)?.nesting;
     if (nesting === undefined || definitionOf(inner.resourceType, inner.urn)?.placeKey !== 'parent') return false;
-    return nesting.mayHold(outer, {
-      ...inner,
-      lastDesired: fromForeign(inner.resourceType, inner.urn, inner.lastDesired).desired,
-    });
+    const { desired } = fromForeign(inner.resourceType, inner.urn, inner.lastDesired);
+    return nesting.mayHold(outer, { ...inner, lastDesired: desired });
   },
   oneUrn,
   namedWithin,
-  traitsOf: (resourceType) => definitionOf(resourceType, '')?.traits ?? NO_TRAITS,
-  settle: (declaration, desired) => reparsed(declaration, desired)?.problems ?? settle(declaration, desired),
+  traitsOf: (resourceType) => ({ ...USUAL_TRAITS, ...definitionOf(resourceType, '')?.traits }),
+  settle: (declaration, desired) => reparsed(declaration, desired)?.problems ?? lateProblems(declaration, desired),
   complete: (declaration, desired) => reparsed(declaration, desired)?.desired ?? desired,
   placesOf,
   createdPlace: (declaration, desired) => {
@@ -90,21 +76,14 @@ export const googleCatalogue: ProviderCatalogue = {
   requests: (context, step) =>
     (resourceOf(context.declaration)?.requests(context) ?? []).map((request) => plannedRequest(request, step.endpoint)),
   readRequests: (declaration, desired, step) => {
-    const request = actionNamed(declaration.action.name)?.action.request?.(desired, declaration.options);
+    const request = actionNamed(declaration.action.name)?.action.request?.(desired);
     if (request === undefined) throw new TypeError(`${declaration.action.name} is no read`);
     return [plannedRequest(request, step.endpoint)];
   },
   fromForeign,
 };
 
-function namedOf({ resourceType, urn, lastDesired }: Pick<Owned, 'resourceType' | 'urn' | 'lastDesired'>): Named {
-  const resource = definitionOf(resourceType, urn) ?? null;
-  const ours = resource?.fromForeign(urn, objectOf(lastDesired));
-  return ours == null ? { resource: null, desired: {} } : { resource, desired: ours.desired };
-}
-
-const BEFORE_PROJECT = RESOURCES.flatMap(({ beforeProject }) => (beforeProject === undefined ? [] : [beforeProject]));
-const NO_TRAITS: ResourceTraits = {
+const USUAL_TRAITS: ResourceTraits = {
   protectedByDefault: false,
   takesContents: false,
   isContainer: false,
@@ -115,16 +94,15 @@ function reparsed({ action }: Declaration, desired: ValueObject) {
   return actionNamed(action.name)?.action.reparse?.(desired);
 }
 
-function resourceOf(declaration: Declaration): ResourceDefinition | null {
-  const definition = declaration.action.kind === 'read' ? undefined : actionNamed(declaration.action.name)?.definition;
-  return definition !== undefined && isResource(definition) ? definition : null;
+function resourceOf({ action }: Declaration): ResourceDefinition | null {
+  return action.kind === 'read' ? null : (actionNamed(action.name)?.resource ?? null);
 }
 
-/** The canonical URN: a project's id instead of its number, and our form of a grant instead of NoETL's. */
-function oneUrn(urn: string, urnsOf: UrnsOf): string {
-  const ours = urn.startsWith(BINDING_URN) ? fromForeign('binding', urn, null).urn : urn;
-  const named = projectIn(ours, BEFORE_PROJECT);
-  return named === null || !named.isNumber ? ours : named.before + projectIdOf(named.project, urnsOf) + named.after;
+/** A fact's kind and its fields in our spelling. No kind if the fact is not understood. */
+function readFact({ resourceType, urn, lastDesired }: Placed): LinkedStep & { readonly desired: JsonObject } {
+  const resource = definitionOf(resourceType, urn);
+  const ours = resource?.fromForeign(urn, objectOf(lastDesired));
+  return ours == null ? { resource: null, desired: {} } : { resource, desired: ours.desired };
 }
 
 /** Keys that NoETL records beside the inputs of services and grants. */
@@ -134,28 +112,20 @@ function fromForeign(resourceType: string, urn: string, desired: Json): MappedFo
   const definition = definitionOf(resourceType, urn);
   const ours = definition?.fromForeign(urn, objectOf(desired)) ?? null;
   if (definition === null || ours === null) return { urn, desired };
-  const inputs = ensureAction(definition)?.spec.inputKeys ?? [];
+  const inputs = actionOf(definition, 'ensure')?.inputKeys ?? [];
   const isKnown = (key: string) =>
     inputs.includes(key) || key in (definition.fieldsOf?.(ours.desired) ?? definition.fields) || NOETL_KEYS.has(key);
   return { ...ours, dropped: Object.keys(objectOf(desired)).filter((key) => !isKnown(key)) };
 }
 
-function namedWithin(urn: string): NamedWithin | null {
-  const named = projectIn(urn, BEFORE_PROJECT);
-  if (named === null) return null;
-  const { before, project, isNumber, after } = named;
-  const declaration = declarationOf('project', PROJECT_URN + project, { project_id: project });
-  return declaration === null ? null : { before, after, isNumber, declaration };
-}
-
 function declarationOf(resourceType: string, urn: string, desired: Json): Declaration | null {
   const definition = definitionOf(resourceType, urn);
-  const action = definition === null ? null : ensureAction(definition);
-  if (definition === null || action === null || !isJsonObject(desired)) return null;
+  const action = definition && actionOf(definition, 'ensure');
+  if (definition === null || action == null || !isJsonObject(desired)) return null;
   if (definition.fieldsOf !== undefined && definition.fromForeign(urn, desired)?.desired !== desired) return null;
   return {
     address: urn,
-    action: action.spec,
+    action,
     urn,
     desired,
     options: {},
@@ -166,32 +136,46 @@ function declarationOf(resourceType: string, urn: string, desired: Json): Declar
   };
 }
 
-const LATE_FORMATS: Readonly<Record<string, FormatRule>> = {
-  parent: parentFormat,
-  member: removableMemberProblem,
-  billing_account: billingAccountFormat,
-  display_name: projectNameFormat,
-};
+const URN_TRANSLATIONS = [...new Set(RESOURCES.flatMap(({ canonicalUrn }) => canonicalUrn ?? []))];
+const BEFORE_PROJECT = RESOURCES.flatMap(({ beforeProject }) => beforeProject ?? []);
 
-/** Checks the values that came from other steps' results. Linking has checked the rest. */
-function settle(declaration: Declaration, desired: ValueObject): readonly InputProblem[] {
-  const late = Object.entries(desired).filter(
-    ([key, value]) => typeof declaration.desired[key] !== 'string' && typeof value === 'string',
-  );
-  const problems = late.flatMap(([key, value]): readonly InputProblem[] => {
-    const isLive = typeof value === 'string' && displayPath(value) !== null;
-    const problem = isLive || typeof value !== 'string' ? null : (LATE_FORMATS[key]?.(value) ?? null);
-    return problem === null ? [] : [{ path: [key], code: 'INVALID_VALUE', ...problem }];
-  });
-  return [...problems, ...lateLabels(declaration.desired['labels'], desired['labels'])];
+/** The canonical URN: our form instead of another tool's, and a project's id instead of its number. */
+function oneUrn(urn: string, urnsOf: UrnsOf): string {
+  const ours = URN_TRANSLATIONS.reduce((text, translate) => translate(text), urn);
+  const parts = splitAtProject(ours);
+  return parts?.isNumber ? parts.before + projectIdOf(parts.project, urnsOf) + parts.after : ours;
 }
 
-function lateLabels(before: Value | undefined, now: Value | undefined): readonly InputProblem[] {
-  if (!isMap(now)) return [];
-  return Object.entries(now).flatMap(([key, value]): readonly InputProblem[] => {
-    const isEarly = isMap(before) && typeof before[key] === 'string';
-    const problem = isEarly || typeof value !== 'string' ? null : labelProblem(key, value);
-    return problem === null ? [] : [{ path: ['labels', key], code: 'INVALID_VALUE', ...problem }];
+function namedWithin(urn: string): NamedWithin | null {
+  const parts = splitAtProject(urn);
+  if (parts === null) return null;
+  const { before, project, isNumber, after } = parts;
+  const declaration = declarationOf(projectKind.type, projectUrn(project), { project_id: project });
+  return declaration && { before, after, isNumber, declaration };
+}
+
+function splitAtProject(urn: string) {
+  const before =
+    BEFORE_PROJECT.find((start) => urn.startsWith(start)) ?? /^google:\w+:[\w.]+:projects\//.exec(urn)?.[0];
+  const [, project, after = ''] = /^([^/]+)(.*)$/s.exec(urn.slice(before?.length)) ?? [];
+  if (before === undefined || project === undefined) return null;
+  return { before, project, isNumber: /^\d+$/.test(project), after };
+}
+
+/** Checks the texts that came from other steps' results. Linking has checked the rest. */
+function lateProblems(declaration: Declaration, desired: ValueObject): readonly InputProblem[] {
+  const formats = actionNamed(declaration.action.name)?.resource?.lateFormats ?? {};
+  return Object.entries(formats).flatMap(([field, format]) => {
+    const path = field.split('.').slice(0, -1);
+    const [linked, now] = [path.reduce(mapAt, declaration.desired), path.reduce(mapAt, desired)];
+    return (path.length === 0 ? [field] : Object.keys(now)).flatMap((key): readonly InputProblem[] => {
+      const text = now[key];
+      // A path of display names is checked when it is looked up.
+      if (typeof text !== 'string' || typeof linked[key] === 'string' || (key === field && displayPath(text)))
+        return [];
+      const wrong = format(text, key);
+      return wrong === null ? [] : [{ path: [...path, key], code: 'INVALID_VALUE', ...wrong }];
+    });
   });
 }
 
@@ -199,19 +183,16 @@ function lateLabels(before: Value | undefined, now: Value | undefined): readonly
 function plannedRequest(request: ApiRequest, endpoint: EndpointSpec | null): PlannedRequest {
   const { service, method, path, query, body } = request;
   const base = (endpoint && baseUrlOf(endpoint, service)) ?? cloudUrl(service);
+  const pairs = Object.entries(query ?? {}).map(([key, value]) => `${key}=${shownValue(value)}`);
+  const url = pairs.length === 0 ? `${base}/${path}` : `${base}/${path}?${pairs.join('&')}`;
   const logical = request.logical ?? {
     service,
     method,
     path,
-    ...(query === undefined ? {} : { query }),
-    ...(body === undefined ? {} : { body }),
+    ...(query && { query }),
+    ...(body !== undefined && { body }),
   };
-  return { logical: logical as Json, call: { method, url: `${base}/${path}${shownQuery(query)}`, body: body ?? null } };
-}
-
-function shownQuery(query: ApiRequest['query']): string {
-  const pairs = Object.entries(query ?? {}).map(([key, value]) => `${key}=${shownValue(value)}`);
-  return pairs.length === 0 ? '' : `?${pairs.join('&')}`;
+  return { logical, call: { method, url, body: body ?? null } };
 }
 
 /** Leaves slashes, colons and commas unescaped: a query allows them, and they read better. */

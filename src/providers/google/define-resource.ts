@@ -2,9 +2,12 @@ import type { Code, Diagnostic } from '../../core/diagnostics.ts';
 import type {
   ActionSpec,
   ChangeContext,
-  FieldRule,
+  Declaration,
+  Expansion,
+  Identified,
   Observation,
   Placed,
+  RemovalStep,
   ResourceTraits,
   Words,
   WriteChange,
@@ -12,11 +15,12 @@ import type {
 import type { ResultShape, ResultSources } from '../../core/result-shape.ts';
 import type { Step, StepKind } from '../../core/step.ts';
 import type { Json, JsonObject, Value, ValueObject } from '../../core/value.ts';
-import type { InputField, LinkProblem } from '../kit/inputs.ts';
+import type { FormatProblem, InputField, LinkProblem } from '../kit/inputs.ts';
 import type { Target, WriteHooks, WriteOperation, WriteResult } from '../lifecycle-provider.ts';
 import type { PolicyEdit } from './iam-policy.ts';
+import { projectIdIn } from './inputs.ts';
 import type { Listing } from './inventory/listing.ts';
-import type { ListInputs } from './list-inputs.ts';
+import { projectUrn } from './names.ts';
 import type { Answer, Reads } from './reads.ts';
 import type { ApiCall, ApiFailure, GoogleClient, GoogleService } from './transport/client.ts';
 import type { Timing } from './transport/timing.ts';
@@ -36,41 +40,47 @@ export interface ApiRequest {
 }
 
 /** A step's input, split into the resource's fields and the options that steer the change. */
-export interface Declared {
-  readonly desired: ValueObject;
-  readonly options: ValueObject;
-  /** Replaces the kind's `fields` for this step. */
-  readonly fields?: Readonly<Record<string, FieldRule>>;
+export interface ParsedInput extends Pick<Declaration, 'desired' | 'options' | 'fields'> {
+  readonly problems: readonly LinkProblem[];
 }
 
 /** One verb of a kind. */
-export type ActionDefinition = ResultSources & {
+export interface ActionDefinition extends ResultSources {
   /** Without `google.`: `cloudresourcemanager.projects.ensure`. */
   readonly name: string;
   readonly kind: StepKind;
-  readonly converge: string;
+  /** Default: `ensure_resource`, `destroy` or `single`, by `kind`. */
+  readonly converge?: string;
   /** Replaces the kind's words. */
   readonly words?: Words;
-  /** The shape of `steps.<step>.resource`. */
-  readonly result: ResultShape;
+  /** Replaces the kind's `result`. */
+  readonly result?: ResultShape;
   readonly input: readonly InputField[];
   readonly generic?: ActionSpec['generic'];
   readonly expand?: ListInputs;
+  /** Makes the resource's fields from the inputs that are not options. Default: they are the same. */
+  readonly desired?: (values: ValueObject) => ValueObject;
+  /** Replaces the kind's `fields`. */
+  readonly fields?: (options: ValueObject) => Declaration['fields'];
+  /** Reads the whole step itself; `input` then only documents it. */
+  readonly parse?: (step: Step) => ParsedInput;
   /** Checks and normalises a desired value again after other steps' results were filled in. */
-  readonly reparse?: (desired: ValueObject) => {
-    readonly desired: ValueObject;
-    readonly problems: readonly LinkProblem[];
-  };
+  readonly reparse?: (desired: ValueObject) => Pick<ParsedInput, 'desired' | 'problems'>;
   /** Finds problems that involve several inputs. */
   readonly check?: (values: ValueObject) => readonly LinkProblem[];
   /** The request that the plan shows for a read. */
-  readonly request?: (desired: ValueObject, options: ValueObject) => ApiRequest;
-  readonly read?: (desired: ValueObject, reads: Reads, options: ValueObject) => Promise<Answer<JsonObject>>;
-} & (
-    | { readonly declare: (values: ValueObject) => Declared }
-    /** Reads the whole step itself; `input` then only documents it. */
-    | { readonly parse: (step: Step) => Declared & { readonly problems: readonly LinkProblem[] } }
-  );
+  readonly request?: (desired: ValueObject) => ApiRequest;
+  readonly read?: (desired: ValueObject, reads: Reads) => Promise<Answer<JsonObject>>;
+}
+
+/** Inputs that take a list or a map, and make one step of each element. */
+export interface ListInputs {
+  readonly keys: readonly string[];
+  /** A sentence for docs/actions.md. */
+  readonly description: string;
+  /** Null: the input is one step as it stands. */
+  split(input: ValueObject): Expansion | null;
+}
 
 export type Permissions = Readonly<Record<'create' | 'update' | 'delete' | 'read', readonly string[]>>;
 
@@ -93,6 +103,8 @@ export interface OrderRules {
   readonly name?: (desired: ValueObject) => string;
   /** Other texts that refer to the resource, such as `serviceAccount:<email>`. */
   readonly aliases?: (desired: ValueObject) => readonly string[];
+  /** A prefix that people put before its name: `gs://`. */
+  readonly scheme?: string;
   /** The name of the resource that this one is part of. Default: the longest prefix of `name` that a step declares. */
   readonly parent?: (desired: ValueObject) => string;
   /** Texts that may name resources of other steps. Those steps run first. */
@@ -110,26 +122,32 @@ export interface ReadDefinition {
   /** Type and service as facts carry them. */
   readonly type: string;
   readonly service: string;
-  /** What people call it: `billing link`. */
+  /** Its name for people: `billing link`. */
   readonly noun: string;
   readonly words?: Omit<Words, 'noun'>;
   /** An `input` of its first action, for the docs. */
   readonly example?: JsonObject;
   /** A paragraph for the docs. */
   readonly notes?: string;
+  /** The shape of `steps.<step>.resource`. */
+  readonly result?: ResultShape;
   readonly actions: readonly ActionDefinition[];
 }
 
 /** Everything about one kind of resource. It never decides that nothing has changed: the planner compares. */
 export interface ResourceDefinition extends ReadDefinition {
-  readonly fields: Readonly<Record<string, FieldRule>>;
+  readonly fields: Declaration['fields'];
   /** Replaces `fields` where they depend on the declaration. */
-  readonly fieldsOf?: (desired: ValueObject) => Readonly<Record<string, FieldRule>>;
+  readonly fieldsOf?: (desired: ValueObject) => Declaration['fields'];
+  /** Checks the fields whose text came from another step's result. `labels.*` is each entry of that map. */
+  readonly lateFormats?: Readonly<Record<string, (text: string, key: string) => FormatProblem | null>>;
+  /** Gives fields from a result or a fact the form of written ones. Returns only those fields. */
+  readonly normalize?: (desired: ValueObject) => ValueObject;
   readonly order: OrderRules;
   readonly permissions: Permissions;
   /** Default: unprotected, without contents, and gone when its container is deleted. */
-  readonly traits?: ResourceTraits;
-  /** How long a deleted resource can be restored. */
+  readonly traits?: Partial<ResourceTraits>;
+  /** The time in which a deleted resource can be restored. */
   readonly retention?: { readonly days: number; readonly undelete: boolean };
 
   /** Null while a part of the name is unknown. */
@@ -142,33 +160,32 @@ export interface ResourceDefinition extends ReadDefinition {
   readonly linkSteps?: (desired: ValueObject, stepAt: (address: string) => LinkedStep | undefined) => ValueObject;
   /** Set for the kind that `placeKey` refers to. */
   readonly nesting?: {
-    readonly urnInside: (outerUrn: string, desired: ValueObject) => string;
-    readonly mayHold: (outer: Placed & { readonly resourceId: string | null }, inner: Placed) => boolean;
+    /** The resource's segment in a path of display names, and in its URN. */
+    readonly nameOf: (desired: ValueObject) => string;
+    readonly mayHold: (outer: Identified, inner: Placed) => boolean;
   };
   /** The organisations, folders, projects and billing accounts that a guard checks, by the input that names each. */
   readonly places: (desired: ValueObject) => Readonly<Record<string, Value | undefined>>;
 
   /** Reads a fact, which another tool may have written. */
   readonly fromForeign: (urn: string, desired: JsonObject) => Foreign;
+  /** Translates another tool's URN of this kind, and leaves any other URN alone. */
+  readonly canonicalUrn?: (urn: string) => string;
   /** The containers of a recorded resource, as URNs or Google's ids. */
   readonly containers: (urn: string, desired: JsonObject) => readonly string[];
-  /** The step that deletes a recorded resource. */
-  readonly removal: (desired: JsonObject) => {
-    readonly action: string;
-    readonly input: JsonObject;
-    readonly tool?: JsonObject;
-  };
+  /** The step that deletes a recorded resource. Default: the delete action, with the recorded fields as its input. */
+  readonly removal?: (desired: JsonObject) => Partial<RemovalStep>;
   /** The resource whose policy `orphans --grants` checks when a stack owns this one. */
   readonly policyOf?: (desired: JsonObject, resourceId: string | null) => string | null;
 
-  /** How `inventory` and `import` find resources of this kind. */
+  /** Finds resources of this kind for `inventory` and `import`. */
   readonly listing?: Listing;
   readonly observe: (target: Target, reads: Reads) => Promise<Observation>;
   /** The writes of a change, the primary one last. */
   readonly requests: (context: ChangeContext) => readonly ApiRequest[];
   /** Steps with the same key are written together, and never at the same time as other steps with that key. */
   readonly batchKey?: (desired: ValueObject) => string | null;
-  /** How many steps fit into one request. Default: all. */
+  /** The most steps in one request. Default: all. */
   readonly batchLimit?: (change: WriteChange) => number;
   /** A writer from `writes/`, or the kind's own. Default: `requests` are sent one by one. */
   readonly write?: 'services' | Writer;
@@ -183,7 +200,9 @@ export interface ResourceDefinition extends ReadDefinition {
   readonly answerWarnings?: (operation: WriteOperation, resource: JsonObject) => readonly Diagnostic[];
 }
 
-export interface LinkedStep extends Declared {
+export interface LinkedStep {
+  readonly desired: ValueObject;
+  /** Null if the kind can only be read. */
   readonly resource: ResourceDefinition | null;
 }
 
@@ -210,25 +229,13 @@ export interface Writing {
   readonly linkedProjects: Set<string>;
 }
 
-/** Encodes one path segment. A placeholder for an unknown value is only shown, so it stays readable. */
-export function segment(value: Value | undefined): string {
-  const text = typeof value === 'string' ? value : String(value);
-  return text.startsWith('(known after apply') || text.startsWith('<')
-    ? text
-    : encodeURIComponent(text).replaceAll('%3A', ':');
-}
-
-/** A name with its collection, such as `folders/12`: the slash stays. */
-export function nameSegments(value: Value | undefined): string {
-  const text = typeof value === 'string' ? value : String(value);
-  return text.startsWith('(known after apply') ? text : text.split('/').map(segment).join('/');
-}
+/** For a kind whose resources are in the project `project_id`. */
+export const IN_PROJECT: Pick<ResourceDefinition, 'places' | 'containers'> = {
+  places: (desired) => ({ project_id: `projects/${projectIdIn(desired)}` }),
+  containers: (_urn, desired) => [projectUrn(projectIdIn(desired))],
+};
 
 /** The shape of a resource with these plain members, and others whose contents are not checked. */
 export function resultShape(values: readonly string[], open: readonly string[] = []): ResultShape {
   return { keys: Object.fromEntries([...values.map((key) => [key, 'value']), ...open.map((key) => [key, 'any'])]) };
-}
-
-export function listOf(member: string, items: ResultShape): ResultShape {
-  return { keys: { [member]: { items } } };
 }

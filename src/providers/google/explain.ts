@@ -1,4 +1,4 @@
-import { DiagnosticError, diagnostic } from '../../core/diagnostics.ts';
+import { type DiagnosticError, failure } from '../../core/diagnostics.ts';
 import { didYouMean } from '../../core/nearest.ts';
 import type { Explanation } from '../../core/reports.ts';
 import { ACTIONS, GENERIC_KINDS } from './actions.ts';
@@ -33,7 +33,7 @@ function withoutVerb(action: string): string {
 }
 
 function unknown(detail: string, name: string, known: readonly string[]): DiagnosticError {
-  return new DiagnosticError([diagnostic('USAGE', detail, { hint: didYouMean(name, known) })]);
+  return failure('USAGE', detail, didYouMean(name, known));
 }
 
 function explainBuiltIn(name: string): Explanation {
@@ -44,12 +44,8 @@ function explainBuiltIn(name: string): Explanation {
     type: 'input',
     traits: [...(required ? ['required'] : []), ...aliases.map((alias) => `or ${alias}`)],
   }));
-  return {
-    name: main?.spec.name ?? name,
-    facts: { actions: actions.map(({ spec }) => spec.name) },
-    fields,
-    example: null,
-  };
+  const facts = { actions: actions.map(({ spec }) => spec.name) };
+  return { name: main?.spec.name ?? name, facts, fields, example: null };
 }
 
 function explainGeneric({ api, actions }: GenericDefinition, path: readonly string[], version: string): Explanation {
@@ -93,12 +89,14 @@ function explainGeneric({ api, actions }: GenericDefinition, path: readonly stri
 }
 
 function innermost(field: Field): Field {
-  return field.type === 'list' ? innermost(field.item) : field.type === 'map' ? innermost(field.at('*')) : field;
+  if (field.type === 'list') return innermost(field.item);
+  return field.type === 'map' ? innermost(field.at('*')) : field;
 }
 
 function typeOf(field: Field): string {
   if (field.type === 'list') return `list of ${typeOf(field.item)}`;
-  return field.type === 'map' ? `map of ${typeOf(field.at('*'))}` : field.isOutputOnly ? '' : field.type;
+  if (field.type === 'map') return `map of ${typeOf(field.at('*'))}`;
+  return field.isOutputOnly ? '' : field.type;
 }
 
 function traitsOf(field: Field, { update, own = {}, rules }: Collection): string[] {

@@ -1,5 +1,5 @@
 import { type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
-import { isJsonObject, type Json, type JsonObject } from '../../core/value.ts';
+import { isJsonObject, type Json, type JsonObject, objectOf, textAt } from '../../core/value.ts';
 import { normalizeMember, sameMember } from './members.ts';
 
 export interface Grant {
@@ -20,16 +20,12 @@ function membersOf(binding: JsonObject): readonly Json[] {
 /** Conditions are compared by title, description and expression. Their `location` does not count. */
 function conditionKey(condition: Json | undefined): string {
   if (!isJsonObject(condition)) return '';
-  const part = (key: string) => (typeof condition[key] === 'string' ? condition[key] : '');
-  return JSON.stringify([part('title'), part('description'), part('expression')]);
+  return JSON.stringify(['title', 'description', 'expression'].map((key) => textAt(condition, key)));
 }
 
 function fits(binding: Json, grant: Grant): binding is JsonObject {
-  return (
-    isJsonObject(binding) &&
-    binding['role'] === grant.role &&
-    conditionKey(binding['condition']) === conditionKey(grant.condition ?? undefined)
-  );
+  if (!isJsonObject(binding) || binding['role'] !== grant.role) return false;
+  return conditionKey(binding['condition']) === conditionKey(grant.condition);
 }
 
 function holds(binding: JsonObject, member: string): boolean {
@@ -45,19 +41,12 @@ export function hasGrant(policy: JsonObject, grant: Grant): boolean {
 export function addGrant(policy: JsonObject, grant: Grant): JsonObject {
   if (hasGrant(policy, grant)) return policy;
   const bindings = bindingsOf(policy);
-  const at = bindings.findIndex((binding) => fits(binding, grant));
-  const fresh = {
-    role: grant.role,
-    members: [grant.member],
-    ...(grant.condition === null ? {} : { condition: grant.condition }),
-  };
-  if (at === -1) return { ...policy, bindings: [...bindings, fresh] };
-  return {
-    ...policy,
-    bindings: bindings.map((binding, index) =>
-      index === at && isJsonObject(binding) ? { ...binding, members: [...membersOf(binding), grant.member] } : binding,
-    ),
-  };
+  const shared = bindings.find((binding) => fits(binding, grant));
+  const { role, member, condition } = grant;
+  if (shared === undefined)
+    return { ...policy, bindings: [...bindings, { role, members: [member], ...(condition && { condition }) }] };
+  const grown = { ...shared, members: [...membersOf(shared), member] };
+  return { ...policy, bindings: bindings.with(bindings.indexOf(shared), grown) };
 }
 
 /** Removes the grant from every binding, and drops bindings that become empty. */
@@ -73,50 +62,38 @@ export function removeGrant(policy: JsonObject, grant: Grant): JsonObject {
 
 /** Below version 3, Google replaces conditions with made-up role names. Writing such a policy back would lose them. */
 export function isDowngraded(policy: JsonObject): boolean {
-  return bindingsOf(policy).some(
-    (binding) => isJsonObject(binding) && typeof binding['role'] === 'string' && binding['role'].includes('_withcond_'),
-  );
+  return bindingsOf(policy).some((binding) => textAt(objectOf(binding), 'role').includes('_withcond_'));
 }
 
 export function policyDowngraded(resource: string): Diagnostic {
-  return diagnostic(
-    'POLICY_DOWNGRADED',
-    `The policy of ${resource} came with roles named *_withcond_*: its conditions were lost on the way, and writing it back would erase them.`,
-  );
+  const detail = `The policy of ${resource} came with roles named *_withcond_*: its conditions were lost on the way, and writing it back would erase them.`;
+  return diagnostic('POLICY_DOWNGRADED', detail);
 }
 
-/** Roles that let their holder set a policy, by the kind of resource. */
+/** The roles that let their holder set a container's policy, beside those in `SET_ANY_POLICY`. */
 const SETTERS: Readonly<Record<string, readonly string[]>> = {
-  organizations: ['roles/owner', 'roles/resourcemanager.organizationAdmin', 'roles/iam.securityAdmin'],
-  folders: [
-    'roles/owner',
-    'roles/resourcemanager.folderAdmin',
-    'roles/resourcemanager.folderIamAdmin',
-    'roles/iam.securityAdmin',
-  ],
-  projects: ['roles/owner', 'roles/resourcemanager.projectIamAdmin', 'roles/iam.securityAdmin'],
-  billingAccounts: ['roles/billing.admin', 'roles/owner', 'roles/iam.securityAdmin'],
+  organizations: ['roles/resourcemanager.organizationAdmin'],
+  folders: ['roles/resourcemanager.folderAdmin', 'roles/resourcemanager.folderIamAdmin'],
+  projects: ['roles/resourcemanager.projectIamAdmin'],
+  billingAccounts: ['roles/billing.admin'],
 };
+const SET_ANY_POLICY = ['roles/owner', 'roles/iam.securityAdmin'];
 
-/** Whether any binding still lets someone set the policy. The permissions of custom roles are not known here. */
-export function isSettable(policy: JsonObject, resource: string): boolean {
-  const setters = SETTERS[resource.split('/')[0] ?? ''] ?? [];
-  return bindingsOf(policy).some(
-    (binding) =>
-      isJsonObject(binding) &&
-      setters.includes(String(binding['role'])) &&
-      membersOf(binding).some((item) => typeof item === 'string' && !item.startsWith('deleted:')),
-  );
+/** Whether the grant lets its member set a container's policy. The permissions of custom roles are not known here. */
+export function grantsSetting({ role }: { readonly role?: Json }, resource: string): boolean {
+  return SETTERS[resource.split('/')[0] ?? '']?.concat(SET_ANY_POLICY).includes(String(role)) ?? false;
 }
 
-/** Whether the grant lets its member set the policy. */
-export function grantsSetting(grant: Grant, resource: string): boolean {
-  return (SETTERS[resource.split('/')[0] ?? ''] ?? []).includes(grant.role);
+/** Whether any binding still lets someone set the policy. */
+export function isSettable(policy: JsonObject, resource: string): boolean {
+  const isAlive = (member: Json) => typeof member === 'string' && !member.startsWith('deleted:');
+  const bindings = bindingsOf(policy).map(objectOf);
+  return bindings.some((binding) => grantsSetting(binding, resource) && membersOf(binding).some(isAlive));
 }
 
 /** Two grants have the same key if Google treats them as one. */
 export function grantKey(grant: Grant): string {
-  return JSON.stringify([grant.role, normalizeMember(grant.member), conditionKey(grant.condition ?? undefined)]);
+  return JSON.stringify([grant.role, normalizeMember(grant.member), conditionKey(grant.condition)]);
 }
 
 export interface PlacedGrant extends Grant {

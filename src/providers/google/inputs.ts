@@ -1,145 +1,126 @@
-import { isMap, isUnknown, textAt, type Value, type ValueObject } from '../../core/value.ts';
+import type { Code } from '../../core/diagnostics.ts';
+import type { InputProblem } from '../../core/resource.ts';
+import { display, isMap, isUnknown, textAt, type Value, type ValueObject } from '../../core/value.ts';
 import {
   booleanField,
-  formatProblem,
+  type FormatProblem,
   type InputField,
+  type InputPath,
   type LinkProblem,
-  mapField,
   problem,
-  readMembers,
-  rejected,
   scalar,
   type TextOptions,
   textField,
 } from '../kit/inputs.ts';
-import { parentReference } from './hierarchy/folder-path.ts';
-import {
-  billingAccountFormat,
-  folderFormat,
-  hasWildcard,
-  labelCountProblem,
-  labelProblem,
-  newProjectIdFormat,
-  organizationFormat,
-  parentFormat,
-  projectIdFormat,
-} from './validation.ts';
+import { withCollection } from './names.ts';
 
-type Spelling = Pick<TextOptions, 'required' | 'isStatic' | 'format'>;
+// The inputs that several kinds have. An input of one kind is in that kind's file.
 
-/** Turns the id `1` into `organizations/1`, and leaves a full name alone. */
-export function withCollection(collection: string, text: string): string {
-  return text.includes('/') ? text : `${collection}/${text}`;
+const BY_DISPLAY_NAME = 'folders/by-display-name/';
+const FIND_ORGANIZATION = '`gcloud organizations list` shows the number.';
+
+/** A text that is part of the resource's URN, so it must be there before anything runs. */
+export function identityField(key: string, options: TextOptions = {}): InputField {
+  return textField(key, { required: true, isStatic: true, ...options });
 }
 
-const organization = (options: Spelling): InputField =>
-  textField('organization', {
-    ...options,
-    aliases: ['org_id', 'organization_id'],
-    normalize: (text) => withCollection('organizations', text),
-    format: organizationFormat,
-  });
-
-export const organizationField = organization({ required: true, isStatic: true });
-
-/** Where `folders/by-display-name/` is looked up. */
-export const treeField = organization({ isStatic: true });
-
-export const projectIdField = textField('project_id', {
-  aliases: ['projectId'],
-  required: true,
-  isStatic: true,
-  format: projectIdFormat,
-});
-
-export const newProjectIdField = textField('project_id', {
-  aliases: ['projectId'],
-  required: true,
-  isStatic: true,
-  format: newProjectIdFormat,
-});
-
-const BILLING_SPELLINGS = ['billingAccount', 'billingAccountName', 'billing_account_name'];
-
-export function billingAccountField(options: Spelling): InputField {
-  return textField('billing_account', {
-    ...options,
-    aliases: BILLING_SPELLINGS,
-    normalize: (text) => withCollection('billingAccounts', text),
-    format: billingAccountFormat,
-  });
+export function asOption(field: InputField): InputField {
+  return { ...field, required: false, isOption: true };
 }
 
-export const parentField = textField('parent', {
-  required: true,
-  normalize: parentReference,
-  format: (value) => (isFolderPath(value) ? null : parentFormat(value)),
-});
+export const undeleteField = asOption(booleanField('undelete'));
 
-export const folderField = textField('folder', {
-  aliases: ['folder_id'],
-  required: true,
-  normalize: parentReference,
-  format: (value) => (isFolderPath(value) ? null : folderFormat(value)),
-});
+export const projectIdField = identityField('project_id', { aliases: ['projectId'], format: projectIdFormat });
 
-function isFolderPath(value: string): boolean {
-  return /^folders\/by-display-name\/[^/]+(\/[^/]+)*$/.test(value);
+/** Old projects may start with a digit or carry a domain (`example.com:id`), and any project has a number. */
+export function projectIdFormat(id: string): FormatProblem | null {
+  const detail = `The project id "${id}" must have 6 to 30 lower-case letters, digits and hyphens, start with a letter and not end with a hyphen.`;
+  return /^(?:[a-z0-9][a-z0-9-]{4,28}[a-z0-9]|[a-z0-9.-]+:[a-z0-9-]+|[0-9]+)$/.test(id) ? null : { detail };
 }
 
-export const undeleteField = booleanField('undelete');
+export function projectIdIn(values: ValueObject): string {
+  return textAt(values, 'project_id');
+}
 
-/** The map, or single values, may come from another step's result. */
-export const labelsField = mapField(
-  'labels',
-  (labels, path) => {
-    const value = Object.fromEntries(
-      Object.entries(labels).map(([key, written]) => [key, written === null ? null : (scalar(written) ?? written)]),
-    );
-    const count = labelCountProblem(Object.keys(labels).length);
-    const problems = Object.entries(value).flatMap(([key, text]) => labelProblems(key, text, [...path, key]));
-    return { value, problems: count === null ? problems : [formatProblem(path, count), ...problems] };
+export function serviceNameFormat(name: string): FormatProblem | null {
+  if (/^[a-z0-9]([a-z0-9-]*[a-z0-9])?(\.[a-z0-9]([a-z0-9-]*[a-z0-9])?)+$/.test(name)) return null;
+  return { detail: `"${name}" is not a service name; expected a DNS name such as run.googleapis.com.` };
+}
+
+export const BILLING_ACCOUNT = {
+  aliases: ['billingAccount', 'billingAccountName', 'billing_account_name'],
+  normalize: (text) => withCollection('billingAccounts', text),
+  format: (name) => {
+    const detail = `"${name}" is not a billing account; expected billingAccounts/XXXXXX-XXXXXX-XXXXXX with upper-case hexadecimal digits.`;
+    return /^billingAccounts\/[0-9A-F]{6}-[0-9A-F]{6}-[0-9A-F]{6}$/.test(name) ? null : { detail };
   },
-  false,
-);
+} satisfies TextOptions;
 
-function labelProblems(key: string, value: Value, path: readonly string[]): readonly LinkProblem[] {
-  if (isUnknown(value)) return [];
-  if (value === null)
-    return [
-      problem(
-        path,
-        `The label "${key}" has no value.`,
-        'INVALID_VALUE',
-        "Write '' for an empty value, or add | default('') to the template.",
-      ),
-    ];
-  if (typeof value !== 'string') return [problem(path, `The label "${key}" must be text.`)];
-  const wrong = labelProblem(key, value);
-  return wrong === null ? [] : [formatProblem(path, wrong)];
+export const organizationField = identityField('organization', {
+  aliases: ['org_id', 'organization_id'],
+  normalize: (text) => withCollection('organizations', text),
+  format: (name) => {
+    if (/^organizations\/[0-9]+$/.test(name)) return null;
+    const meant = meantParent(name);
+    const hint = meant?.startsWith('organizations/') ? `Write ${meant}.` : FIND_ORGANIZATION;
+    return { detail: `"${name}" is not an organisation; expected organizations/<number>.`, hint };
+  },
+});
+
+/** The organisation in which a path of display names is looked up. */
+export const treeField = asOption(organizationField);
+
+export const parentField = textField('parent', { required: true, normalize: parentReference, format: parentFormat });
+
+/** Normalises a bare number (a folder), a console URL, and a path such as `A/B`. Other text stays as written. */
+export function parentReference(written: string): string {
+  const text = written.trim();
+  const query = consoleQuery(text);
+  if (query?.has('folder')) return `folders/${query.get('folder')}`;
+  if (query?.has('organizationId')) return `organizations/${query.get('organizationId')}`;
+  if (/^[0-9]+$/.test(text)) return `folders/${text}`;
+  const isName = /^(organizations|folders|projects|billingAccounts)\//.test(text) || meantParent(text) !== null;
+  return isName || !text.includes('/') || text.includes('://') ? text : `${BY_DISPLAY_NAME}${text}`;
 }
 
-const WAS_FIELDS = [
-  textField('display_name', { aliases: ['displayName'], isStatic: true }),
-  textField('parent', { normalize: parentReference }),
-];
+/** Like `parentReference`, and takes a project's console URL too. */
+export function scopeReference(written: string): string {
+  const project = consoleQuery(written.trim())?.get('project') ?? null;
+  return project === null ? parentReference(written) : `projects/${project}`;
+}
 
-/** The name or place that a folder had when it was last applied. */
-export const wasField: InputField = {
-  key: 'was',
-  aliases: [],
-  required: false,
-  read: (value, path) => {
-    if (isMap(value)) return readMembers(WAS_FIELDS, value, path);
-    const old = scalar(value) ?? 'old-name';
-    return rejected(
-      path,
-      '"was" renames or moves an existing folder. It is a map of the former display_name, the former parent, or both.',
-      'INVALID_VALUE',
-      `Write was: { ${old.includes('/') ? 'parent' : 'display_name'}: ${old} }`,
-    );
-  },
-};
+function consoleQuery(text: string): URLSearchParams | null {
+  const isConsole = text.startsWith('https://console.cloud.google.com/') && URL.canParse(text);
+  return isConsole ? new URL(text).searchParams : null;
+}
+
+/** The display names from the organisation down; null for a reference by id. */
+export function displayPath(reference: string): readonly string[] | null {
+  return reference.startsWith(BY_DISPLAY_NAME) ? reference.slice(BY_DISPLAY_NAME.length).split('/') : null;
+}
+
+export function parentFormat(name: string): FormatProblem | null {
+  if (/^(?:(?:organizations|folders)\/[0-9]+|folders\/by-display-name(?:\/[^/]+)+)$/.test(name)) return null;
+  const detail = `"${name}" is not a parent; expected organizations/<number> or folders/<number>.`;
+  return { detail, hint: parentHint(name), certain: meantParent(name) !== null };
+}
+
+function parentHint(name: string): string {
+  const meant = meantParent(name);
+  if (meant !== null) return `Write ${meant}.`;
+  const names = name.replace(/^folders\/(by-display-name\b)?/, '').match(/[^/]+/g);
+  if (names === null || /^(organizations|projects|billingAccounts)\/|[.:]/.test(name)) return FIND_ORGANIZATION;
+  return `To refer to a folder by its name write ${BY_DISPLAY_NAME}${names.join('/')} and add "organization: <number>" to the input, unless guard.require_org pins it.`;
+}
+
+const MISSPELT_PARENT =
+  /^(?:\/\/cloudresourcemanager\.googleapis\.com)?\/?(?:(org(?:ani[sz]ation)?s?)|folders?)[/:] ?([0-9]+)\/?$/i;
+
+/** The name meant by a slip such as `organization/1` or `Folders/2`. */
+export function meantParent(text: string): string | null {
+  const [, organization, number] = MISSPELT_PARENT.exec(text) ?? [];
+  return number === undefined ? null : `${organization === undefined ? 'folders' : 'organizations'}/${number}`;
+}
 
 /** A bare number as `parent` is a folder's, unless it is the organisation that the step or its guard names. */
 export function withOrganizationAsParent(input: ValueObject, pinned: string | null): ValueObject {
@@ -154,25 +135,39 @@ export function withOrganizationAsParent(input: ValueObject, pinned: string | nu
   return mend(isMap(input['was']) ? { ...input, was: mend(input['was']) } : input);
 }
 
-export function refuseWildcards(keys: readonly string[]): (values: ValueObject) => readonly LinkProblem[] {
-  return (values) =>
-    keys
-      .filter((key) => hasWildcard(textAt(values, key)))
-      .map((key) =>
-        problem(
-          [key],
-          `"${key}" is "${textAt(values, key)}", which looks like a pattern. A delete needs the exact name.`,
-          'WILDCARD',
-        ),
-      );
+export function hasWildcard(value: string): boolean {
+  return /[*?[\]]/.test(value);
 }
 
-/** Drops the undefined members. */
-export function present(values: Readonly<Record<string, Value | undefined>>): ValueObject {
-  const there: Record<string, Value> = {};
-  for (const key in values) {
-    const value = values[key];
-    if (value !== undefined) there[key] = value;
-  }
-  return there;
+export function refuseWildcards(keys: readonly string[]): (values: ValueObject) => readonly LinkProblem[] {
+  return (values) =>
+    keys.flatMap((key) => {
+      const detail = `"${key}" is "${textAt(values, key)}", which looks like a pattern. A delete needs the exact name.`;
+      return hasWildcard(textAt(values, key)) ? problem([key], detail, 'WILDCARD') : [];
+    });
+}
+
+export type BadList = { readonly problem: InputProblem };
+
+/** Refuses an input that makes one step of each element. */
+export function badList(path: InputProblem['path'], detail: string, hint: string, code: Code = 'INVALID_VALUE') {
+  return { problem: { path, code, detail, hint } };
+}
+
+/** Checks one name, or a list of names. */
+export function checkNames(value: Value, path: InputPath): BadList | null {
+  const items = [value].flat();
+  const index = items.findIndex((item) => item === '' || (typeof item === 'object' && !isUnknown(item)));
+  const wrong = items[index];
+  if (wrong === undefined) return null;
+  const detail = `"${path[0]}" has ${JSON.stringify(display(wrong)).slice(0, 60)} where a name is expected.`;
+  const hint = Array.isArray(wrong)
+    ? 'Join lists with `+` or `| flatten`.'
+    : 'Write each name in quotes, or [] for none.';
+  return badList(Array.isArray(value) ? [...path, index] : path, detail, hint);
+}
+
+/** An element's key in its step's address. An unknown value is named by its reference, so the address never changes. */
+export function elementKey(value: Value): string {
+  return (isUnknown(value) ? value.template?.text : undefined) ?? String(display(value));
 }

@@ -1,10 +1,10 @@
 import { diagnostic } from '../../core/diagnostics.ts';
 import type { Observation, PresentObservation } from '../../core/resource.ts';
 import type { PollSpec } from '../../core/step.ts';
-import { display, isKnown, type Json, type JsonObject, textAt } from '../../core/value.ts';
+import { display, type JsonObject, textAt } from '../../core/value.ts';
 import { about } from '../kit/linking.ts';
-import type { Target } from '../lifecycle-provider.ts';
-import type { Answer, Reads } from './reads.ts';
+import type { Target, WriteOperation, WriteResult } from '../lifecycle-provider.ts';
+import type { FailedRead } from './reads.ts';
 
 const DAY_MS = 86_400_000;
 
@@ -20,23 +20,19 @@ export function found(
     etag: null,
     state: null,
     purgeTime: null,
-    resource: resource as Json,
+    resource,
     warnings: [],
     blockers: [],
     ...seen,
   };
 }
 
-export function unreadable(answer: Extract<Answer<unknown>, { kind: 'failed' }>, target: Target): Observation {
-  return { kind: 'unreadable', why: about(target.declaration, answer.why) };
+export function unreadable({ why }: Pick<FailedRead, 'why'>, target: Target): Observation {
+  return { kind: 'unreadable', why: about(target.declaration, why) };
 }
 
 /** A 403 or 404 may mean that the resource does not exist. Any other failure leaves it unreadable. */
-export function invisible(
-  answer: Extract<Answer<unknown>, { kind: 'failed' }>,
-  target: Target,
-  name: string,
-): Observation {
+export function invisible(answer: FailedRead, target: Target, name: string): Observation {
   if (answer.status !== 403 && answer.status !== 404) return unreadable(answer, target);
   const { detail, hint } = answer.why;
   const why = diagnostic('NOT_VISIBLE', `${name}: ${detail}`, { severity: 'warning', hint });
@@ -48,20 +44,14 @@ export function isInsidePending(target: Target): boolean {
   return target.declaration.needs.some((address) => target.pending.has(address));
 }
 
-/** Whether a project is pending deletion. Google still lists its contents for a while. */
-export async function isGoing(projectId: string, reads: Reads): Promise<boolean> {
-  return (await reads.projectState(projectId)) === 'DELETE_REQUESTED';
-}
-
 export function knownPlace(target: Target, key: string): string | null {
   const value = target.desired[key];
-  return typeof value === 'string' && isKnown(value) ? value : null;
+  return typeof value === 'string' ? value : null;
 }
 
 export function placeUnknown(target: Target, key: string): Observation {
   const shown = JSON.stringify(display(target.desired[key] ?? null));
-  const why = diagnostic('BLOCKED', `The parent or resource is not known yet: ${shown}.`);
-  return { kind: 'unreadable', why: about(target.declaration, why) };
+  return unreadable({ why: diagnostic('BLOCKED', `The parent or resource is not known yet: ${shown}.`) }, target);
 }
 
 /** Some answers leave the state of an active resource out. */
@@ -73,15 +63,32 @@ export function isActive(resource: JsonObject): boolean {
   return stateOf(resource) === 'ACTIVE';
 }
 
-/** When a deleted resource is purged, as ISO time. */
-export function purgeTimeOf(resource: JsonObject, retentionDays: number): string | null {
-  const deleted = Date.parse(textAt(resource, 'deleteTime'));
-  return isActive(resource) || Number.isNaN(deleted) ? null : new Date(deleted + retentionDays * DAY_MS).toISOString();
+/** Of folders and projects. */
+export const CONTAINER_RETENTION = { days: 30, undelete: true };
+
+/** The observation of a live folder or project. */
+export function foundContainer(resource: JsonObject, actual: JsonObject): PresentObservation {
+  const purged = Date.parse(textAt(resource, 'deleteTime')) + CONTAINER_RETENTION.days * DAY_MS;
+  return found(resource, {
+    id: textAt(resource, 'name'),
+    actual,
+    etag: textAt(resource, 'etag') || null,
+    state: stateOf(resource),
+    purgeTime: isActive(resource) || Number.isNaN(purged) ? null : new Date(purged).toISOString(),
+  });
 }
 
-export function etagOf(resource: JsonObject): string | null {
-  return textAt(resource, 'etag') || null;
+/** Google refused a repeated create, and no read shows the resource: the first attempt is still running. */
+export function stillCreating({ declaration, pendingOperation }: WriteOperation, what: string): WriteResult {
+  const why = diagnostic(
+    'OPERATION_PENDING',
+    `An earlier attempt to create ${what} is under way, and not visible yet.`,
+  );
+  return { kind: 'pending', operation: pendingOperation ?? '', why: about(declaration, why) };
 }
+
+/** Waits before each read for a resource that an earlier attempt may have created. */
+export const CLASH_LOOKS_MS: readonly number[] = [0, 1_000, 3_000, 8_000];
 
 /** Waits before each read of a resource whose reads lag behind its writes. */
 export const LOOKS_MS: readonly number[] = [0, 1_000, 3_000, 8_000, 21_000];

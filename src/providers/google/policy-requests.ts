@@ -1,6 +1,11 @@
-import { display, isUnknown, type JsonObject, unknownOf, type Value, type ValueObject } from '../../core/value.ts';
-import { type ApiRequest, type LinkedStep, nameSegments } from './define-resource.ts';
+import type { Observation } from '../../core/resource.ts';
+import { display, isUnknown, type JsonObject, textAt, unknownOf, type ValueObject } from '../../core/value.ts';
+import type { Target } from '../lifecycle-provider.ts';
+import type { ApiRequest, LinkedStep, ResourceDefinition } from './define-resource.ts';
 import { type PolicyMethods, policyMethods } from './generic/policies.ts';
+import { nameSegments, projectUrn } from './names.ts';
+import { ABSENT, isInsidePending, knownPlace, placeUnknown, unreadable } from './observing.ts';
+import type { Answer, Reads } from './reads.ts';
 
 // A policy's resource is a container (`projects/p`) or a full name (`//pubsub.googleapis.com/projects/p/topics/t`).
 
@@ -38,8 +43,9 @@ function methodsOf(resource: string): PolicyMethods {
   const known = parts && policyMethods(parts.service, parts.name);
   if (known !== null) return known;
   const isBilling = resource.startsWith('billingAccounts/');
+  const ofContainer = isBilling ? 'billing' : 'crm';
   // A full name gets here only while it is unknown, and that request is shown but never sent.
-  const service = parts !== null ? `${parts.service}.googleapis.com` : isBilling ? 'billing' : 'crm';
+  const service = parts === null ? ofContainer : `${parts.service}.googleapis.com`;
   const path = nameSegments(parts?.name ?? resource);
   return {
     get: { service, method: isBilling ? 'GET' : 'POST', path: `${path}:getIamPolicy` },
@@ -48,10 +54,15 @@ function methodsOf(resource: string): PolicyMethods {
   };
 }
 
-export function policyRead(resource: Value | undefined): ApiRequest {
-  const { get, versionParameter } = methodsOf(String(display(resource ?? null)));
+export function policyRead(resource: string): ApiRequest {
+  const { get, versionParameter } = methodsOf(resource);
   if (versionParameter !== null) return { ...get, query: { [versionParameter]: String(POLICY_VERSION) } };
   return get.method === 'GET' ? get : { ...get, body: { options: { requestedPolicyVersion: POLICY_VERSION } } };
+}
+
+export function readPolicy(resource: string, reads: Reads): Promise<Answer<JsonObject>> {
+  const shape = { etag: 'string', version: 'number', bindings: 'list' } as const;
+  return reads.cached(`policy ${resource}`, () => reads.get(policyRead(resource), shape));
 }
 
 /** Only containers get a mask of `fields`: many other APIs refuse one. */
@@ -67,6 +78,37 @@ export function isPolicyWrite(path: string): boolean {
   return /[:/]setIamPolicy$|^storage\/\w+\/b\/.+\/iam$/.test(path);
 }
 
+type EntryReader = (policy: JsonObject, target: Target, reads: Reads) => Observation | Promise<Observation>;
+
+/** The common part of the kinds that are entries in the policy of `desired.resource`. */
+export function policyEntry(permissionPrefix: string, observeEntry: EntryReader) {
+  const read = [`${permissionPrefix}.getIamPolicy`];
+  const write = [...read, `${permissionPrefix}.setIamPolicy`];
+  return {
+    service: 'iam',
+    permissions: { create: write, update: write, delete: write, read },
+    places: ({ resource }) => ({ resource }),
+    batchKey: ({ resource = null }) => `iam:${display(resource)}`,
+    containers: (_urn, desired) => {
+      const [resource, project] = [textAt(desired, 'resource'), policyProject(desired)];
+      const holder = resource.startsWith('folders/') ? resource : splitFullName(resource)?.name;
+      return [holder, project === '' ? undefined : projectUrn(project)].filter((name) => name !== undefined);
+    },
+    observe: async (target, reads) => {
+      if (isInsidePending(target)) return ABSENT;
+      const resource = knownPlace(target, 'resource');
+      if (resource === null) return placeUnknown(target, 'resource');
+      const policy = await readPolicy(resource, reads);
+      return policy.kind === 'failed' ? unreadable(policy, target) : observeEntry(policy.value, target, reads);
+    },
+  } satisfies Partial<ResourceDefinition>;
+}
+
+/** The id of the project that has the resource with this policy, or ''. */
+export function policyProject(desired: ValueObject): string {
+  return /^(?:\/\/[^/]+\/)?projects\/([a-z0-9][^/]*)/.exec(textAt(desired, 'resource'))?.[1] ?? '';
+}
+
 const NAMING_PATH = /^resource(?:\.(?:name|selfLink|id|email))?$/;
 
 /** Turns `resource: "{{ steps.x.resource }}"` into the name of that step's resource. */
@@ -77,7 +119,7 @@ export function linkResource(desired: ValueObject, stepAt: (address: string) => 
   const step = ref !== undefined && NAMING_PATH.test(ref.path) ? stepAt(ref.address) : undefined;
   if (ref === undefined || step?.resource == null) return desired;
   const { order, service, nesting } = step.resource;
-  if (String(display(resource ?? null)).startsWith('gs://') && step.resource.type !== 'storage.buckets') return desired;
+  if (String(display(resource ?? null)).startsWith('gs://') && order.scheme !== 'gs://') return desired;
   if (nesting !== undefined) return { ...desired, resource: unknownOf([{ ...ref, path: 'resource.name' }]) };
   if (order.stage === 'creation') return { ...desired, resource: `projects/${order.project?.(step.desired)}` };
   const host = `//${service}.googleapis.com/`;

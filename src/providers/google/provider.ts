@@ -10,8 +10,8 @@ import type {
   WriteResult,
 } from '../lifecycle-provider.ts';
 import { kindOf } from './actions.ts';
-import { openReads } from './cached-reads.ts';
 import type { Writing } from './define-resource.ts';
+import { Reads } from './reads.ts';
 import { openGoogleSession } from './session.ts';
 import type { GoogleClient } from './transport/client.ts';
 import { SYSTEM_TIMING, type Timing } from './transport/timing.ts';
@@ -45,7 +45,7 @@ export function createGoogleProvider(client: GoogleClient, options: GoogleProvid
     capabilities: ALL_CAPABILITIES,
     checkAvailability: () => checkStatus(client, identity),
     checkAuthentication: () => checkStatus(client, identity),
-    openSession: () => openGoogleSession(openReads(client)),
+    openSession: () => openGoogleSession(new Reads(client)),
     write: (operations, hooks) =>
       write(operations, { client, timing, hooks, linkedProjects, quotaProject: options.quotaProject ?? null }, turns),
     close: () => client.close(),

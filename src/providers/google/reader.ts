@@ -1,11 +1,11 @@
 import { diagnostic } from '../../core/diagnostics.ts';
 import { READ_CAPABILITIES } from '../kit/reading.ts';
 import type { InventoryProvider } from '../lifecycle-provider.ts';
-import { openReads } from './cached-reads.ts';
 import { discoverer } from './inventory/inventory.ts';
 import { createGoogleProvider, type GoogleProviderOptions } from './provider.ts';
+import { Reads } from './reads.ts';
 import { openGoogleSession } from './session.ts';
-import type { ApiCall, GoogleClient } from './transport/client.ts';
+import type { GoogleClient } from './transport/client.ts';
 
 export interface GoogleReaderOptions extends Pick<GoogleProviderOptions, 'authenticationSource' | 'scopeId'> {
   readonly signal?: AbortSignal;
@@ -16,10 +16,9 @@ const READING_POST = /^[^?#]+[:/](?:getIamPolicy|testIamPermissions)$/;
 
 /** The Google provider for drift, inventory, import and adopt. Its client refuses every write. */
 export function createGoogleReader(client: GoogleClient, options: GoogleReaderOptions = {}): InventoryProvider {
-  const { signal, ...about } = options;
   const readOnly = readOnlyClient(client);
-  const open = () => openReads(readOnly, { looksAtProjects: true, ...(signal === undefined ? {} : { signal }) });
-  const { identity, checkAvailability, checkAuthentication, close } = createGoogleProvider(readOnly, about);
+  const open = () => new Reads(readOnly, { looksAtProjects: true, signal: options.signal });
+  const { identity, checkAvailability, checkAuthentication, close } = createGoogleProvider(readOnly, options);
   return {
     identity,
     capabilities: READ_CAPABILITIES,
@@ -35,14 +34,10 @@ export function createGoogleReader(client: GoogleClient, options: GoogleReaderOp
 export function readOnlyClient(client: GoogleClient): GoogleClient {
   return {
     call: async (call) => {
-      if (isRead(call)) return client.call(call);
+      if (call.method === 'GET' || (call.method === 'POST' && READING_POST.test(call.path))) return client.call(call);
       const detail = `${call.method} ${call.path} was refused: this command only reads.`;
       return { kind: 'unsent', diagnostic: diagnostic('BUG', detail, { retryable: false }) };
     },
     close: () => client.close(),
   };
-}
-
-function isRead({ method, path }: ApiCall): boolean {
-  return method === 'GET' || (method === 'POST' && READING_POST.test(path));
 }

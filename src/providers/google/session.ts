@@ -1,12 +1,11 @@
 import { diagnostic } from '../../core/diagnostics.ts';
-import { isMap, type Json, textAt, type ValueObject } from '../../core/value.ts';
-import { scalar } from '../kit/inputs.ts';
+import { textAt } from '../../core/value.ts';
 import { about } from '../kit/linking.ts';
 import type { ReadSession, Resolution, Target } from '../lifecycle-provider.ts';
-import { actionNamed, isResource, kindOf } from './actions.ts';
+import { actionNamed, kindOf } from './actions.ts';
+import { lookUpFolder } from './folder-path.ts';
 import { checkGuardLive } from './guard.ts';
-import { displayPath, lookUpFolder, parentReference } from './hierarchy/folder-path.ts';
-import { withCollection } from './inputs.ts';
+import { displayPath } from './inputs.ts';
 import { noTree } from './link/places.ts';
 import type { Reads } from './reads.ts';
 
@@ -17,10 +16,9 @@ export function openGoogleSession(reads: Reads): ReadSession {
     read: async (declaration, desired) => {
       const read = actionNamed(declaration.action.name)?.action.read;
       if (read === undefined) throw new TypeError(`${declaration.action.name} is no read`);
-      const answer = await read(desired, reads, declaration.options);
-      return answer.kind === 'ok'
-        ? { kind: 'done', resource: answer.value as Json }
-        : { kind: 'failed', why: about(declaration, answer.why) };
+      const answer = await read(desired, reads);
+      if (answer.kind === 'failed') return { kind: 'failed', why: about(declaration, answer.why) };
+      return { kind: 'done', resource: answer.value };
     },
     checkGuard: (guard, parents) => checkGuardLive(guard, parents, reads),
   };
@@ -30,9 +28,9 @@ export function openGoogleSession(reads: Reads): ReadSession {
 async function resolve(target: Target, reads: Reads): Promise<Resolution> {
   const { declaration } = target;
   if (declaration.action.generic !== undefined) return { kind: 'resolved', desired: target.desired };
-  const desired = inOurForm(target.desired);
-  const definition = actionNamed(declaration.action.name)?.definition;
-  const key = definition !== undefined && isResource(definition) ? definition.placeKey : undefined;
+  const resource = actionNamed(declaration.action.name)?.resource;
+  const desired = { ...target.desired, ...resource?.normalize?.(target.desired) };
+  const key = resource?.placeKey;
   const names = key === undefined ? null : displayPath(textAt(desired, key));
   if (key === undefined || names === null) return { kind: 'resolved', desired };
   const tree = textAt(declaration.options, 'organization');
@@ -40,23 +38,7 @@ async function resolve(target: Target, reads: Reads): Promise<Resolution> {
     const { code, detail, hint = null } = noTree(key, textAt(desired, key));
     return { kind: 'failed', why: about(declaration, diagnostic(code, detail, { hint })) };
   }
-  const found = await lookUpFolder(tree, names, reads);
-  return found.kind === 'found'
-    ? { kind: 'resolved', desired: { ...desired, [key]: found.name } }
-    : { kind: 'failed', why: about(declaration, found.why) };
-}
-
-function inOurForm(desired: ValueObject): ValueObject {
-  const { parent, billing_account, display_name, labels } = desired;
-  return {
-    ...desired,
-    ...(typeof parent === 'string' ? { parent: parentReference(parent) } : {}),
-    ...(display_name === undefined ? {} : { display_name: scalar(display_name) ?? display_name }),
-    ...(isMap(labels)
-      ? { labels: Object.fromEntries(Object.entries(labels).map(([key, value]) => [key, scalar(value) ?? value])) }
-      : {}),
-    ...(typeof billing_account === 'string'
-      ? { billing_account: withCollection('billingAccounts', billing_account) }
-      : {}),
-  };
+  const folder = await lookUpFolder(tree, names, reads);
+  if (folder.kind === 'failed') return { kind: 'failed', why: about(declaration, folder.why) };
+  return { kind: 'resolved', desired: { ...desired, [key]: folder.value } };
 }

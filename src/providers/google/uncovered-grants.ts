@@ -1,16 +1,16 @@
 import type { Diagnostic } from '../../core/diagnostics.ts';
-import { type OwnershipModel, urnsByResourceId } from '../../core/fold.ts';
+import { type Owned, type OwnershipModel, urnsByResourceId } from '../../core/fold.ts';
 import type { UncoveredGrant } from '../../core/reports.ts';
-import { isJsonObject, type JsonObject, textAt } from '../../core/value.ts';
-import { ReadFailed } from '../kit/reading.ts';
+import { objectOf, textAt } from '../../core/value.ts';
+import { discovery } from '../kit/reading.ts';
 import { definitionOf } from './actions.ts';
-import { openReads } from './cached-reads.ts';
-import { grantsIn } from './grants.ts';
-import { byProjectId, type UrnsOf } from './hierarchy/urns.ts';
 import { grantKey } from './iam-policy.ts';
+import { grantOf, grantsIn } from './kinds/binding.ts';
 import { memberMatcher, SERVICE_AGENTS } from './members.ts';
-import { hasPolicy } from './policy-requests.ts';
+import { projectIdOf } from './names.ts';
+import { hasPolicy, readPolicy } from './policy-requests.ts';
 import { readOnlyClient } from './reader.ts';
+import { Reads } from './reads.ts';
 import type { GoogleClient } from './transport/client.ts';
 
 export interface GrantsRequest {
@@ -29,61 +29,37 @@ export interface GrantsFound {
 
 /** Finds the live grants that no stack owns. An unreadable policy is reported, and the others are still checked. */
 export async function findUncoveredGrants(client: GoogleClient, request: GrantsRequest): Promise<GrantsFound> {
-  const reads = openReads(readOnlyClient(client));
+  const reads = new Reads(readOnlyClient(client));
   const urns = urnsByResourceId(request.all);
-  const urnsOf: UrnsOf = (id) => urns.get(id) ?? [];
-  const covered = coveredGrants(request.all, urnsOf);
+  const withProjectId = (name: string) =>
+    name.replace(/(?<=^projects\/)\d+$/, (number) => projectIdOf(number, (id) => urns.get(id) ?? []));
+  const covered = new Set<string>();
+  for (const { provider, resourceType, lastDesired } of request.all.owned.values()) {
+    if (provider !== 'google' || !definitionOf(resourceType, '')?.traits?.isGrant) continue;
+    const desired = objectOf(lastDesired);
+    covered.add(`${withProjectId(textAt(desired, 'resource'))} ${grantKey(grantOf(desired))}`);
+  }
   const isLeftOut = memberMatcher(request.leaveOut ?? SERVICE_AGENTS);
-  const found = await Promise.all(
-    scopesOf(request.mine, urnsOf).map(async (resource) => {
-      try {
-        const policy = await reads.policy(resource);
-        if (policy.kind === 'failed') return { grants: [], diagnostics: [unchecked(resource, policy.why)] };
-        const grants = grantsIn(resource, policy);
-        const open = grants.filter(
-          (grant) => !isLeftOut(grant.member) && !covered.has(`${resource} ${grantKey(grant)}`),
-        );
-        const shown = open.map(({ role, member, condition }) => ({ resource, role, member, condition }));
-        return { grants: shown, diagnostics: [] };
-      } catch (error) {
-        if (!(error instanceof ReadFailed)) throw error;
-        return { grants: [], diagnostics: [unchecked(resource, error.why)] };
-      }
-    }),
-  );
+  const names = new Set([...request.mine.owned.values()].map(policyOf).map(withProjectId));
+  const resources = [...names].filter((name) => /^[a-zA-Z]+\/[^/]+$/.test(name) || hasPolicy(name)).sort();
+  const results = await Promise.all(resources.map((resource) => liveGrants(resource, reads)));
+  const live = results.flatMap(({ grants }) => grants);
   return {
-    grants: found.flatMap(({ grants }) => grants),
-    diagnostics: found.flatMap(({ diagnostics }) => diagnostics),
+    grants: live.filter((grant) => !isLeftOut(grant.member) && !covered.has(`${grant.resource} ${grantKey(grant)}`)),
+    diagnostics: results.flatMap(({ diagnostics }) => diagnostics),
   };
 }
 
-function unchecked(resource: string, why: Diagnostic): Diagnostic {
-  return { ...why, severity: 'error', detail: `The grants on ${resource} are unchecked: ${why.detail}` };
+/** The resource whose policy concerns the owner of this one, or ''. */
+function policyOf({ provider, resourceType, resourceId, urn, lastDesired }: Owned): string {
+  const kind = provider === 'google' ? definitionOf(resourceType, urn) : null;
+  return kind?.policyOf?.(objectOf(lastDesired), resourceId) ?? '';
 }
 
-/** Resources whose policy is partly this stack's business, sorted. */
-function scopesOf({ owned }: OwnershipModel, urnsOf: UrnsOf): readonly string[] {
-  const scopes = [...owned.values()].flatMap(({ provider, resourceType, resourceId, urn, lastDesired }) => {
-    if (provider !== 'google') return [];
-    const desired: JsonObject = isJsonObject(lastDesired) ? lastDesired : {};
-    return definitionOf(resourceType, urn)?.policyOf?.(desired, resourceId) ?? [];
-  });
-  return [...new Set(scopes.map((scope) => byProjectId(scope, urnsOf)))]
-    .filter((scope) => /^[a-zA-Z]+\/[^/]+$/.test(scope) || hasPolicy(scope))
-    .sort();
-}
-
-function coveredGrants({ owned }: OwnershipModel, urnsOf: UrnsOf): ReadonlySet<string> {
-  const keys = [...owned.values()].flatMap(({ provider, resourceType, lastDesired }) => {
-    if (provider !== 'google' || !definitionOf(resourceType, '')?.traits?.isGrant || !isJsonObject(lastDesired))
-      return [];
-    const condition = lastDesired['condition'];
-    const grant = {
-      role: textAt(lastDesired, 'role'),
-      member: textAt(lastDesired, 'member'),
-      condition: isJsonObject(condition) ? condition : null,
-    };
-    return [`${byProjectId(textAt(lastDesired, 'resource'), urnsOf)} ${grantKey(grant)}`];
-  });
-  return new Set(keys);
+async function liveGrants(resource: string, reads: Reads) {
+  const policy = await readPolicy(resource, reads);
+  const read = policy.kind === 'failed' ? policy : await discovery(async () => grantsIn(resource, policy));
+  if (read.kind === 'complete') return { grants: read.found, diagnostics: [] };
+  const detail = `The grants on ${resource} are unchecked: ${read.why.detail}`;
+  return { grants: [], diagnostics: [{ ...read.why, severity: 'error' as const, detail }] };
 }

@@ -22,6 +22,8 @@ export interface InputField {
   readonly key: string;
   readonly aliases: readonly string[];
   readonly required: boolean;
+  /** It steers the change, and is not a field of the resource. */
+  readonly isOption?: boolean;
   readonly read: (value: Value, path: InputPath) => Reading;
 }
 

@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it, test } from 'vitest';
+import { limitsOf } from '../../../src/providers/google/kinds/binding.ts';
 import {
   hasMemberWildcard,
   memberProblem,
@@ -73,34 +74,34 @@ describe('members that can be granted a role', () => {
     'principal://iam.googleapis.com/locations/global/workforcePools/p/subject/s',
     'principalSet://iam.googleapis.com/projects/1/locations/global/workloadIdentityPools/p/*',
   ])('%s', (member) => {
-    expect(memberProblem(member, 'project')).toBeNull();
+    expect(memberProblem(member, limitsOf('projects/p'))).toBeNull();
   });
 
   test.each([
-    ['allUsers', 'project'],
-    ['allAuthenticatedUsers', 'project'],
-    ['deleted:user:a@example.com?uid=1', 'organization'],
-    ['projectOwner:p', 'project'],
-    ['User:a@example.com', 'organization'],
-    ['serviceaccount:sa@p.iam.gserviceaccount.com', 'organization'],
-    ['a@example.com', 'organization'],
-    ['user:', 'organization'],
-    ['user:nomail', 'project'],
-    ['user:a b@c.d', 'project'],
-    ['user:a@b@c.d', 'project'],
-    ['user:@c.d', 'project'],
-    ['user:a@', 'project'],
-    ['user:a@c.d\n', 'project'],
-    ['group:team', 'folder'],
-    ['group: team@example.com', 'folder'],
-    ['serviceAccount:sa', 'billing_account'],
-    ['serviceAccount:p.svc.id.goog[ns]', 'project'],
-    ['domain:bob@example.com', 'organization'],
-    ['domain:example .com', 'organization'],
-    ['user:sa@p.iam.gserviceaccount.com', 'organization'],
-    ['user:team@googlegroups.com', 'organization'],
-  ] as const)('%s on a %s never is', (member, holder) => {
-    expect(memberProblem(member, holder)).toMatchObject({ certain: true });
+    ['allUsers', 'projects/p'],
+    ['allAuthenticatedUsers', 'projects/p'],
+    ['deleted:user:a@example.com?uid=1', 'organizations/1'],
+    ['projectOwner:p', 'projects/p'],
+    ['User:a@example.com', 'organizations/1'],
+    ['serviceaccount:sa@p.iam.gserviceaccount.com', 'organizations/1'],
+    ['a@example.com', 'organizations/1'],
+    ['user:', 'organizations/1'],
+    ['user:nomail', 'projects/p'],
+    ['user:a b@c.d', 'projects/p'],
+    ['user:a@b@c.d', 'projects/p'],
+    ['user:@c.d', 'projects/p'],
+    ['user:a@', 'projects/p'],
+    ['user:a@c.d\n', 'projects/p'],
+    ['group:team', 'folders/1'],
+    ['group: team@example.com', 'folders/1'],
+    ['serviceAccount:sa', 'billingAccounts/A'],
+    ['serviceAccount:p.svc.id.goog[ns]', 'projects/p'],
+    ['domain:bob@example.com', 'organizations/1'],
+    ['domain:example .com', 'organizations/1'],
+    ['user:sa@p.iam.gserviceaccount.com', 'organizations/1'],
+    ['user:team@googlegroups.com', 'organizations/1'],
+  ] as const)('%s is refused on %s', (member, holder) => {
+    expect(memberProblem(member, limitsOf(holder))).toMatchObject({ certain: true });
   });
 
   test.each([
@@ -114,18 +115,18 @@ describe('members that can be granted a role', () => {
     'domain:*.example.com',
     'principal:x',
   ])('%s breaks a format', (member) => {
-    expect(memberProblem(member, 'organization')).toMatchObject({ certain: false });
+    expect(memberProblem(member, limitsOf('organizations/1'))).toMatchObject({ certain: false });
   });
 
   it('allUsers may stand on other resources than projects', () => {
-    expect(memberProblem('allUsers', 'organization')).toBeNull();
+    expect(memberProblem('allUsers', limitsOf('organizations/1'))).toBeNull();
   });
 
   it('names the prefix that was meant', () => {
-    expect(memberProblem('serviceaccount:x@p.iam.gserviceaccount.com', 'project')?.hint).toBe(
+    expect(memberProblem('serviceaccount:x@p.iam.gserviceaccount.com', limitsOf('projects/p'))?.hint).toBe(
       'Write serviceAccount:x@p.iam.gserviceaccount.com.',
     );
-    expect(memberProblem('user:sa@p.iam.gserviceaccount.com', 'project')?.hint).toBe(
+    expect(memberProblem('user:sa@p.iam.gserviceaccount.com', limitsOf('projects/p'))?.hint).toBe(
       'Write serviceAccount:sa@p.iam.gserviceaccount.com.',
     );
   });

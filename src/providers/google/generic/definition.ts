@@ -17,7 +17,7 @@ import {
 } from '../../../core/value.ts';
 import type { InputField } from '../../kit/inputs.ts';
 import type { ActionDefinition, ApiRequest, ResourceDefinition } from '../define-resource.ts';
-import { projectUrn } from '../hierarchy/urns.ts';
+import { projectUrn } from '../names.ts';
 import type { Answer, Reads } from '../reads.ts';
 import { ApiKind, type Collection, kindNames, mayOmitName } from './collections.ts';
 import { Field } from './field.ts';

@@ -12,7 +12,7 @@ import {
   textAt,
 } from '../../../core/value.ts';
 import type { Target } from '../../lifecycle-provider.ts';
-import { ABSENT, found, invisible, isGoing, isInsidePending, placeUnknown, unreadable } from '../observing.ts';
+import { ABSENT, found, invisible, isInsidePending, placeUnknown, unreadable } from '../observing.ts';
 import type { Answer, Reads } from '../reads.ts';
 import { Comparison, listOf } from './compare.ts';
 import type { Field } from './field.ts';
@@ -149,7 +149,8 @@ export async function observe(resource: Resource, target: Target, reads: Reads):
       return absent(resource, target, canRestore(resource) ? [RESTORED] : []);
     case 'failed':
       if (lookup.why.code === 'API_DISABLED' && waits) return absent(resource, target);
-      if (lookup.status === 403 && resource.project !== '' && (await isGoing(resource.project, reads))) return ABSENT;
+      if (lookup.status === 403 && resource.project !== '' && (await reads.isBeingDeleted(resource.project)))
+        return ABSENT;
       if (lookup.why.code !== 'NOT_VISIBLE' || resource.name === '') return unreadable(lookup, target);
       return invisible(lookup, target, resource.name);
     case 'found': {

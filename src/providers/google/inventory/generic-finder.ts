@@ -8,7 +8,8 @@ import { idsIn, kindsOfPath, relativeName } from '../generic/names.ts';
 import { isGone, listResources } from '../generic/observe.ts';
 import { listRequest } from '../generic/requests.ts';
 import { Resource } from '../generic/resource.ts';
-import { idOf } from '../hierarchy/urns.ts';
+import { enabledServices } from '../kinds/service.ts';
+import { idOf } from '../names.ts';
 import type { Answer, Reads } from '../reads.ts';
 import { type Finder, given, mapSome, type Survey } from './listing.ts';
 
@@ -103,7 +104,7 @@ export class GenericFinder implements Finder {
   readonly containersFor = once(async (service: string): Promise<readonly Parent[]> => {
     const { containers, reads } = this.#survey;
     const asked = await mapSome(containers, async (name) => {
-      const enabled = this.#asksAll || !name.startsWith('projects/') ? null : await reads.enabledServices(idOf(name));
+      const enabled = this.#asksAll || !name.startsWith('projects/') ? null : await enabledServices(idOf(name), reads);
       return enabled?.kind === 'ok' && !enabled.value.has(`${service}.googleapis.com`) ? [] : [{ name, home: name }];
     });
     return asked.flat();

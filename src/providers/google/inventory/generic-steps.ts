@@ -7,9 +7,9 @@ import type { Field } from '../generic/field.ts';
 import { parseStep, writtenAs } from '../generic/parse.ts';
 import { filtered } from '../generic/requests.ts';
 import { Resource } from '../generic/resource.ts';
-import { grantsIn, listedGrants } from '../grants.ts';
-import { idOf } from '../hierarchy/urns.ts';
-import { hasPolicy, policyResource } from '../policy-requests.ts';
+import { grantsIn, listedGrants } from '../kinds/binding.ts';
+import { idOf } from '../names.ts';
+import { hasPolicy, policyResource, readPolicy } from '../policy-requests.ts';
 import type { Found, GenericFinder } from './generic-finder.ts';
 import {
   type Listed,
@@ -151,7 +151,7 @@ export async function grantsOn(kinds: readonly string[], finder: GenericFinder, 
     found.map(({ name, list, home }) => [policyResource(`//${list.collection.service}.googleapis.com/${name}`), home]),
   );
   const grants = await mapSome([...homes.keys()].filter(hasPolicy), async (resource) => {
-    const policy = await survey.reads.policy(resource);
+    const policy = await readPolicy(resource, survey.reads);
     return finder.accept(policy, 'grants', resource) === null ? [] : grantsIn(resource, policy);
   });
   return listedGrants(grants.flat(), survey, (resource) => ({

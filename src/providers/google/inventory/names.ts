@@ -1,6 +1,6 @@
 import { type JsonObject, textAt } from '../../../core/value.ts';
-import { idOf } from '../hierarchy/urns.ts';
 import type { PlacedGrant } from '../iam-policy.ts';
+import { idOf } from '../names.ts';
 
 /** Suggests step names for the folders and grants of a scope, the shortest first. */
 export class ScopeNames {

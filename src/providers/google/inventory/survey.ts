@@ -1,12 +1,11 @@
 import { DiagnosticError, diagnostic } from '../../../core/diagnostics.ts';
 import { byId } from '../../../core/inventory.ts';
 import { type JsonObject, textAt } from '../../../core/value.ts';
-import { scopeReference } from '../hierarchy/folder-path.ts';
-import { idOf } from '../hierarchy/urns.ts';
+import { meantParent, scopeReference } from '../inputs.ts';
 import { memberMatcher, SERVICE_AGENTS } from '../members.ts';
+import { idOf } from '../names.ts';
 import { isActive } from '../observing.ts';
 import type { Reads } from '../reads.ts';
-import { meantParent } from '../validation.ts';
 import { given, mapSome, type Survey } from './listing.ts';
 import { ScopeNames } from './names.ts';
 

@@ -1,6 +1,5 @@
 import type { ChangeContext, Observation } from '../../../core/resource.ts';
 import {
-  display,
   displayObject,
   type JsonObject,
   jsonEquals,
@@ -9,24 +8,18 @@ import {
   omit,
   textAt,
   type Value,
-  type ValueObject,
 } from '../../../core/value.ts';
 import { accepted, choiceField, listField, mapField, readMembers, textField } from '../../kit/inputs.ts';
 import type { Target } from '../../lifecycle-provider.ts';
-import { type ApiRequest, type Declared, type ResourceDefinition, resultShape } from '../define-resource.ts';
-import { onResource, policyPermissions, policyProject } from '../grants.ts';
-import { displayPath } from '../hierarchy/folder-path.ts';
+import { type ApiRequest, type ResourceDefinition, resultShape } from '../define-resource.ts';
 import type { PolicyEdit } from '../iam-policy.ts';
-import { present, treeField } from '../inputs.ts';
+import { displayPath, identityField, serviceNameFormat, treeField } from '../inputs.ts';
 import { given, type Listed, mapSome, type Survey } from '../inventory/listing.ts';
 import { normalizeMember, removableMemberProblem } from '../members.ts';
-import { ABSENT, found, isInsidePending, knownPlace, placeUnknown, unreadable } from '../observing.ts';
-import { linkResource, policyWrite } from '../policy-requests.ts';
-import type { Reads } from '../reads.ts';
-import { serviceNameFormat } from '../validation.ts';
+import { ABSENT, found } from '../observing.ts';
+import { linkResource, policyEntry, policyProject, policyWrite, readPolicy } from '../policy-requests.ts';
 
 const URN = 'google:iam:auditConfigs:';
-const RESULT = resultShape(['resource', 'service'], ['auditLogConfigs']);
 
 const resourceField = textField('resource', {
   required: true,
@@ -37,19 +30,14 @@ const resourceField = textField('resource', {
       : `"${text}" must be organizations/<number>, folders/<number> or projects/<id>.`,
 });
 
-const serviceField = textField('service', {
-  required: true,
-  isStatic: true,
+const serviceField = identityField('service', {
   format: (name) => (name === 'allServices' ? null : serviceNameFormat(name)),
 });
 
+const memberField = textField('exemptedMembers', { isStatic: true, format: removableMemberProblem });
 const LOG_FIELDS = [
   choiceField('logType', ['ADMIN_READ', 'DATA_READ', 'DATA_WRITE'], { required: true, isStatic: true }),
-  listField(textField('exemptedMembers', { isStatic: true, format: removableMemberProblem }), {
-    min: 0,
-    max: 1500,
-    isStatic: true,
-  }),
+  listField(memberField, { min: 0, max: 1500, isStatic: true }),
 ];
 const logsField = listField(
   mapField('auditLogConfigs', (log, path) => readMembers(LOG_FIELDS, log, path)),
@@ -57,15 +45,10 @@ const logsField = listField(
   (logs) => accepted(canonical(logs)),
 );
 
-const declare = ({ organization, ...desired }: ValueObject): Declared => ({
-  desired,
-  options: present({ organization }),
-});
-
 /** The data access logs of one service: an entry of `auditConfigs` in an IAM policy. */
 export const kind: ResourceDefinition = {
+  ...policyEntry('resourcemanager.<collection>', observe),
   type: 'auditConfigs',
-  service: 'iam',
   noun: 'audit configuration',
   notes:
     'The data access logs of one service, or of `allServices`, on an organisation, folder or project. The entries of other services stay.',
@@ -79,42 +62,33 @@ export const kind: ResourceDefinition = {
     ],
   },
   fields: { resource: 'identity', service: 'identity', auditLogConfigs: 'mutable' },
+  result: resultShape(['resource', 'service'], ['auditLogConfigs']),
   actions: [
     {
       name: 'iam.auditConfigs.ensure',
       kind: 'ensure',
       converge: 'ensure_audit_config',
-      result: RESULT,
       input: [resourceField, serviceField, logsField, treeField],
-      declare,
     },
     {
       name: 'iam.auditConfigs.delete',
       kind: 'delete',
-      converge: 'destroy',
-      result: RESULT,
       input: [resourceField, serviceField, { ...logsField, required: false }, treeField],
-      declare,
     },
   ],
   order: {
     stage: 'access',
-    project: (desired) => policyProject(textAt(desired, 'resource')),
+    project: policyProject,
     references: (desired) => listAt(desired, 'auditLogConfigs').flatMap(exempted),
   },
-  permissions: policyPermissions('resourcemanager.<collection>'),
   linkSteps: linkResource,
   placeKey: 'resource',
-  places: ({ resource }) => ({ resource }),
   urn: ({ resource, service }) =>
     typeof resource === 'string' && displayPath(resource) === null ? `${URN}${resource}/auditConfigs/${service}` : null,
   beforeProject: `${URN}projects/`,
   fromForeign: (urn, desired) => (urn.startsWith(URN) ? { urn, desired } : null),
-  containers: onResource,
-  removal: (desired) => ({ action: 'google.iam.auditConfigs.delete', input: omit(desired, ['auditLogConfigs']) }),
-  batchKey: ({ resource = null }) => `iam:${display(resource)}`,
+  removal: (desired) => ({ input: omit(desired, ['auditLogConfigs']) }),
   listing: { name: 'iam.auditConfigs', list },
-  observe,
   requests,
   policyEdit,
 };
@@ -137,19 +111,13 @@ function configsIn(policy: JsonObject): readonly JsonObject[] {
 }
 
 function logsOf(policy: JsonObject, service: string): readonly JsonObject[] {
-  return canonical(
-    configsIn(policy).flatMap((config) => (config['service'] === service ? listAt(config, 'auditLogConfigs') : [])),
-  );
+  const configs = configsIn(policy).filter((config) => config['service'] === service);
+  return canonical(configs.flatMap((config) => listAt(config, 'auditLogConfigs')));
 }
 
-async function observe(target: Target, reads: Reads): Promise<Observation> {
-  if (isInsidePending(target)) return ABSENT;
-  const resource = knownPlace(target, 'resource');
-  if (resource === null) return placeUnknown(target, 'resource');
-  const policy = await reads.policy(resource);
-  if (policy.kind === 'failed') return unreadable(policy, target);
-  const service = textAt(target.desired, 'service');
-  const actual = { resource, service, auditLogConfigs: logsOf(policy.value, service) };
+function observe(policy: JsonObject, { desired }: Target): Observation {
+  const service = textAt(desired, 'service');
+  const actual = { resource: textAt(desired, 'resource'), service, auditLogConfigs: logsOf(policy, service) };
   return actual.auditLogConfigs.length === 0 ? ABSENT : found(actual, { actual });
 }
 
@@ -177,7 +145,7 @@ function policyEdit({ change, desired }: ChangeContext): PolicyEdit {
 
 async function list({ containers, reads }: Survey): Promise<Listed> {
   const byContainer = await mapSome(containers, async (resource) => {
-    const policy = given(await reads.policy(resource), `The policy of ${resource}`);
+    const policy = given(await readPolicy(resource, reads), `The policy of ${resource}`);
     const services = new Set(configsIn(policy).map((config) => textAt(config, 'service')));
     return [...services].map((service) => ({ resource, service, auditLogConfigs: logsOf(policy, service) }));
   });

@@ -1,234 +1,280 @@
 import { type Diagnostic, diagnostic } from '../../../core/diagnostics.ts';
+import { byId } from '../../../core/inventory.ts';
 import type { ChangeContext, Observation } from '../../../core/resource.ts';
-import { display, type JsonObject, textAt, type ValueObject } from '../../../core/value.ts';
-import type { InputField } from '../../kit/inputs.ts';
-import type { Target } from '../../lifecycle-provider.ts';
-import { type ApiRequest, type Declared, type ResourceDefinition, resultShape } from '../define-resource.ts';
 import {
-  BINDING_URN,
-  bindingUrn,
-  conditionField,
-  grantedMemberField,
-  grantOf,
-  grantOfFact,
+  canonicalJson,
+  display,
+  displayObject,
+  isJsonObject,
+  isMap,
+  isUnknown,
+  type JsonObject,
+  listAt,
+  objectOf,
+  sha256Hex,
+  textAt,
+  type ValueObject,
+} from '../../../core/value.ts';
+import { type FormatProblem, type InputField, textField } from '../../kit/inputs.ts';
+import { ReadFailed } from '../../kit/reading.ts';
+import type { Target } from '../../lifecycle-provider.ts';
+import { type ApiRequest, type Foreign, type ResourceDefinition, resultShape } from '../define-resource.ts';
+import {
+  CONDITION_FIELDS,
+  GRANT_INPUT,
+  GRANT_LISTS,
   grantProblems,
-  grantsIn,
-  listedGrants,
-  memberField,
-  onResource,
-  policyPermissions,
-  policyProject,
+  REMOVAL_INPUT,
   removalProblems,
-  roleField,
-} from '../grants.ts';
+} from '../grant-inputs.ts';
 import {
   addGrant,
   type Grant,
+  grantKey,
   hasGrant,
   isDowngraded,
   isSettable,
+  type PlacedGrant,
   type PolicyEdit,
   policyDowngraded,
   removeGrant,
 } from '../iam-policy.ts';
-import { billingAccountField, folderField, organizationField, present, projectIdField, treeField } from '../inputs.ts';
-import { type Listed, type Listing, mapSome, type Survey } from '../inventory/listing.ts';
-import { GRANT_LISTS } from '../list-inputs.ts';
-import { normalizeMember, type PolicyHolder } from '../members.ts';
-import { ABSENT, found, isGoing, isInsidePending, knownPlace, placeUnknown, unreadable } from '../observing.ts';
-import { policyRead, policyWrite } from '../policy-requests.ts';
-import type { Reads } from '../reads.ts';
+import {
+  BILLING_ACCOUNT,
+  displayPath,
+  identityField,
+  meantParent,
+  organizationField,
+  parentFormat,
+  parentReference,
+  projectIdField,
+  treeField,
+} from '../inputs.ts';
+import { given, type Listed, type ListedStep, type Listing, mapSome, type Survey } from '../inventory/listing.ts';
+import { normalizeMember, type PolicyLimits, removableMemberProblem } from '../members.ts';
+import { idOf } from '../names.ts';
+import { ABSENT, found, unreadable } from '../observing.ts';
+import { policyEntry, policyProject, policyRead, policyWrite, readPolicy } from '../policy-requests.ts';
+import type { Answer, Reads } from '../reads.ts';
 
-const GRANT = resultShape(['resource', 'role', 'member'], ['condition']);
-const POLICY = resultShape(['version', 'etag'], ['bindings', 'auditConfigs']);
+const URN = 'google:iam:binding:';
 
-/** What differs between grants on organisations, folders, projects and billing accounts. */
-interface BindingPlace {
-  readonly holder: PolicyHolder;
-  /** How the resource's name begins. */
+/** The differences between grants on organisations, folders, projects and billing accounts. */
+interface Holder extends PolicyLimits {
+  /** The start of the resource's name. */
   readonly start: string;
-  /** Below `google.`: `cloudresourcemanager.organizations`. */
-  readonly prefix: string;
-  /** The inputs that name the resource. */
-  readonly input: readonly InputField[];
-  readonly resource: (values: ValueObject) => ValueObject[string] | undefined;
-  /** The reverse of `resource`. */
-  readonly inputOf: (resource: string) => JsonObject;
-  /** What `getIamPolicy` and `setIamPolicy` permissions start with. */
-  readonly permission: string;
-  readonly placeKey?: string;
+  /** The start of its actions' names, and of its permissions. */
+  readonly actions: string;
+  readonly permissions: string;
+  /** The input that names the resource. */
+  readonly field: InputField;
+  /** That input has the project's id, without `start`. */
+  readonly isProjectId?: boolean;
+  /** That input may refer to a folder's step, or be a path of display names. */
+  readonly takesFolder?: boolean;
 }
 
-const PLACES: readonly BindingPlace[] = [
+const HOLDERS: readonly Holder[] = [
   {
-    holder: 'organization',
     start: 'organizations/',
-    prefix: 'cloudresourcemanager.organizations',
-    permission: 'resourcemanager.organizations',
-    input: [organizationField],
-    resource: (values) => values['organization'],
-    inputOf: (resource) => ({ organization: resource }),
+    actions: 'cloudresourcemanager.organizations',
+    permissions: 'resourcemanager.organizations',
+    field: organizationField,
   },
   {
-    holder: 'folder',
     start: 'folders/',
-    prefix: 'cloudresourcemanager.folders',
-    permission: 'resourcemanager.folders',
-    input: [folderField, treeField],
-    resource: (values) => values['folder'],
-    inputOf: (resource) => ({ folder: resource }),
-    placeKey: 'resource',
+    actions: 'cloudresourcemanager.folders',
+    permissions: 'resourcemanager.folders',
+    field: textField('folder', {
+      aliases: ['folder_id'],
+      required: true,
+      normalize: parentReference,
+      format: folderFormat,
+    }),
+    takesFolder: true,
   },
   {
-    holder: 'project',
     start: 'projects/',
-    prefix: 'cloudresourcemanager.projects',
-    permission: 'resourcemanager.projects',
-    input: [projectIdField],
-    resource: (values) => `projects/${textAt(values, 'project_id')}`,
-    inputOf: (resource) => ({ project_id: resource.slice('projects/'.length) }),
+    actions: 'cloudresourcemanager.projects',
+    permissions: 'resourcemanager.projects',
+    field: projectIdField,
+    isProjectId: true,
+    refusesPublic: true,
   },
   {
-    holder: 'billing_account',
     start: 'billingAccounts/',
-    prefix: 'cloudbilling.billing_accounts',
-    permission: 'billing.accounts',
-    input: [billingAccountField({ required: true, isStatic: true })],
-    resource: (values) => values['billing_account'],
-    inputOf: (resource) => ({ billing_account: resource }),
+    actions: 'cloudbilling.billing_accounts',
+    permissions: 'billing.accounts',
+    field: identityField('billing_account', BILLING_ACCOUNT),
+    conditionWarning: 'The Cloud Billing API has a field for conditions, but billing accounts may not support them.',
   },
 ];
 
 const LISTING: Listing = { name: 'binding', list };
 
-export const kind = PLACES.map(defineBinding);
-
-export function placeOf(resource: string): BindingPlace | undefined {
-  return PLACES.find(({ start }) => resource.startsWith(start));
-}
+export const kind = HOLDERS.map(defineBinding);
 
 /** A grant of one role to one member on one resource, with or without a condition; always additive. */
-export function defineBinding(place: BindingPlace): ResourceDefinition {
-  const named = (values: ValueObject): Declared => ({
-    desired: present({
-      resource: place.resource(values),
-      role: values['role'],
-      member: values['member'],
-      condition: values['condition'],
-    }),
-    options: present({ organization: place.placeKey === undefined ? undefined : values['organization'] }),
+export function defineBinding(holder: Holder): ResourceDefinition {
+  const { start, field, isProjectId, takesFolder } = holder;
+  const input = takesFolder ? [field, treeField] : [field];
+  const desired = ({ [field.key]: name = '', ...grant }: ValueObject) => ({
+    resource: isProjectId ? start + name : name,
+    ...grant,
   });
   return {
+    ...policyEntry(holder.permissions, observe),
     type: 'binding',
-    service: 'iam',
     noun: 'grant',
     notes: 'Grants are additive: the other entries of a policy stay.',
     words: { subject: 'of {role} to {member} on {resource}', verbs: ['add', 'remove'] },
-    order: {
-      stage: 'access',
-      project: (desired) => policyProject(textAt(desired, 'resource')),
-      policy: (desired) => textAt(desired, 'resource'),
-      references: (desired) => [textAt(desired, 'role'), textAt(desired, 'member'), ...poolOf(desired)],
-    },
-    places: ({ resource }) => ({ resource }),
-    policyOf: (desired) => textAt(desired, 'resource'),
-    policyEdit,
-    traits: {
-      protectedByDefault: false,
-      takesContents: false,
-      isContainer: false,
-      endsWithContainer: true,
-      isGrant: true,
-    },
     fields: { resource: 'identity', role: 'identity', member: 'identity', condition: 'identity' },
-    ...(place.placeKey === undefined ? {} : { placeKey: place.placeKey }),
+    result: resultShape(['resource', 'role', 'member'], ['condition']),
     actions: [
       {
-        name: `${place.prefix}.iam.ensure_binding`,
+        name: `${holder.actions}.iam.ensure_binding`,
         kind: 'ensure',
         converge: 'ensure_iam_binding',
-        result: GRANT,
-        input: [...place.input, roleField, grantedMemberField, conditionField],
+        input: [...input, ...GRANT_INPUT],
         expand: GRANT_LISTS,
-        check: (values) => grantProblems(values, place.holder),
-        declare: named,
+        check: (values) => grantProblems(values, holder),
+        desired,
       },
       {
-        name: `${place.prefix}.iam.remove_binding`,
+        name: `${holder.actions}.iam.remove_binding`,
         kind: 'delete',
-        converge: 'destroy',
-        result: GRANT,
-        input: [...place.input, roleField, memberField, conditionField],
+        input: [...input, ...REMOVAL_INPUT],
         check: removalProblems,
-        declare: named,
+        desired,
       },
       {
-        name: `${place.prefix}.iam.get_policy`,
+        name: `${holder.actions}.iam.get_policy`,
         kind: 'read',
-        converge: 'single',
         words: { noun: 'access policy' },
-        result: POLICY,
-        input: place.input,
-        declare: named,
-        request: (desired) => policyRead(desired['resource']),
-        read: (desired, reads) => reads.policy(textAt(desired, 'resource')),
+        result: resultShape(['version', 'etag'], ['bindings', 'auditConfigs']),
+        input,
+        desired,
+        request: ({ resource = null }) => policyRead(String(display(resource))),
+        read: (values, reads) => readPolicy(resourceOf(values), reads),
       },
     ],
-    urn: (desired) => bindingUrn(desired),
-    ...(place.holder === 'project' ? { beforeProject: `${BINDING_URN}projects/` } : {}),
-    batchKey: (desired) => `iam:${display(desired['resource'] ?? null)}`,
-    requests,
-    fromForeign: (urn, desired) => {
-      const ours = grantOfFact(urn, desired);
-      return ours !== null && textAt(ours.desired, 'resource').startsWith(place.start) ? ours : null;
+    lateFormats: { member: removableMemberProblem },
+    order: { stage: 'access', project: policyProject, policy: resourceOf, references },
+    traits: { isGrant: true },
+    urn: bindingUrn,
+    ...(takesFolder && { placeKey: 'resource' }),
+    ...(isProjectId && { beforeProject: URN + start }),
+    canonicalUrn,
+    fromForeign: (urn, recorded) => {
+      const ours = fromForeign(urn, recorded);
+      return ours !== null && resourceOf(ours.desired).startsWith(start) ? ours : null;
     },
-    containers: onResource,
-    removal: (desired) => ({
-      action: `google.${place.prefix}.iam.remove_binding`,
-      input: {
-        ...place.inputOf(textAt(desired, 'resource')),
-        role: textAt(desired, 'role'),
-        member: textAt(desired, 'member'),
-        ...(desired['condition'] === undefined ? {} : { condition: desired['condition'] }),
-      },
-    }),
-    permissions: policyPermissions(place.permission),
-    observe,
+    removal: ({ resource, ...grant }) => ({ input: { ...inputOf(holder, String(resource)), ...grant } }),
+    policyOf: resourceOf,
     listing: LISTING,
+    requests,
+    policyEdit,
   };
 }
 
-/** The plan shows only our grant. The writer sends the whole policy. */
-function requests({ change, desired }: ChangeContext): readonly ApiRequest[] {
-  const { resource = null, role = null, member = null, condition } = desired;
-  const binding = {
-    role: display(role),
-    members: [display(member)],
-    ...(condition === undefined ? {} : { condition: display(condition) }),
-  };
-  const isRemoval = change === 'delete';
-  const bindings = isRemoval ? `(as read, without ${String(display(role))} for ${String(display(member))})` : [binding];
-  const grant = {
-    resource: display(resource),
-    role: display(role),
-    member: typeof member === 'string' ? normalizeMember(member) : display(member),
-    ...(condition === undefined ? {} : { condition: display(condition) }),
-  };
-  return [
-    {
-      ...policyWrite(String(display(resource)), { bindings }),
-      logical: isRemoval ? { remove: grant } : { add: grant },
-    },
-  ];
+const holderOf = (resource: string) => HOLDERS.find(({ start }) => resource.startsWith(start));
+
+export function limitsOf(resource: string): PolicyLimits {
+  return holderOf(resource) ?? { takesConvenience: true };
+}
+
+function resourceOf(desired: ValueObject): string {
+  return textAt(desired, 'resource');
+}
+
+function inputOf({ field, isProjectId }: Holder, resource: string): JsonObject {
+  return { [field.key]: isProjectId ? idOf(resource) : resource };
+}
+
+function folderFormat(name: string): FormatProblem | null {
+  const detail = `"${name}" is not a folder; expected folders/<number>.`;
+  const hint = 'For an organisation, use the actions google.cloudresourcemanager.organizations.iam.*.';
+  if (meantParent(name)?.startsWith('organizations/')) return { detail, hint, certain: true };
+  const asParent = parentFormat(name);
+  return asParent && { ...asParent, detail };
 }
 
 /** A pool's members name its project by number, so only the pool's id can match a step. */
-function poolOf({ member = null }: ValueObject): readonly string[] {
-  return /work(?:loadIdentity|force)Pools\/[^/]+/.exec(String(display(member))) ?? [];
+function references(desired: ValueObject): readonly string[] {
+  const pool = /work(?:loadIdentity|force)Pools\/[^/]+/.exec(String(display(desired['member'] ?? null))) ?? [];
+  return [textAt(desired, 'role'), textAt(desired, 'member'), ...pool];
+}
+
+export function grantOf(desired: ValueObject): Grant {
+  const condition = isMap(desired['condition']) ? displayObject(desired['condition']) : null;
+  return { role: textAt(desired, 'role'), member: textAt(desired, 'member'), condition };
+}
+
+/** `<resource>/<role>/<member>`, followed by a hash of the condition if there is one. */
+export function bindingUrn(desired: ValueObject): string | null {
+  const { resource, member, condition } = desired;
+  if (typeof resource !== 'string' || displayPath(resource) !== null || isUnknown(member)) return null;
+  const urn = `${URN}${resource}/${textAt(desired, 'role')}/${normalizeMember(textAt(desired, 'member'))}`;
+  if (!isMap(condition)) return urn;
+  return `${urn}/condition:${sha256Hex(canonicalJson(Object.fromEntries(partsOf(condition)))).slice(0, 32)}`;
+}
+
+function partsOf(condition: ValueObject): readonly (readonly [key: string, text: string])[] {
+  return CONDITION_FIELDS.map(({ key }) => [key, textAt(condition, key)]);
+}
+
+const FOREIGN_URL =
+  /^google:iam:binding:https?:\/\/[^/]+(?:\/[^/]+)*?\/((?:organizations|folders|projects|billingAccounts)\/[^/:]+):getIamPolicy\/(.+)$/;
+const PARTS =
+  /^((?:organizations|folders|projects|billingAccounts)\/[^/]+|\/\/.+?)\/(roles\/[^/]+|(?:projects|organizations)\/[^/]+\/roles\/[^/]+)\/(.+?)(?:\/condition:[0-9a-f]{32})?$/;
+
+/** NoETL puts the whole getIamPolicy URL into the URN of an ensure, and only the resource into that of a delete. */
+function fromForeign(urn: string, desired: JsonObject): Foreign {
+  if (!urn.startsWith(URN)) return null;
+  const [, ofUrl, rest] = FOREIGN_URL.exec(urn) ?? [];
+  const [, resource, role, member] = PARTS.exec(ofUrl === undefined ? urn.slice(URN.length) : `${ofUrl}/${rest}`) ?? [];
+  if (resource === undefined || role === undefined || member === undefined) return null;
+  const { condition } = desired;
+  const ours = { resource, role, member: textAt(desired, 'member') || member, ...(condition != null && { condition }) };
+  return { urn: /\/condition:[0-9a-f]{32}$/.test(urn) ? urn : (bindingUrn(ours) ?? urn), desired: ours };
+}
+
+function canonicalUrn(urn: string): string {
+  return fromForeign(urn, {})?.urn ?? urn;
+}
+
+async function observe(policy: JsonObject, target: Target, reads: Reads): Promise<Observation> {
+  const [resource, grant] = [resourceOf(target.desired), grantOf(target.desired)];
+  if (isDowngraded(policy)) return unreadable({ why: policyDowngraded(resource) }, target);
+  if (!hasGrant(policy, grant)) return ABSENT;
+  if (resource.startsWith('projects/') && (await reads.isBeingDeleted(idOf(resource)))) return ABSENT;
+  const actual = resultOf(resource, grant);
+  return found(actual, { actual, state: 'bound', blockers: target.forDelete ? lockout(policy, resource, target) : [] });
+}
+
+/** The plan only warns. The writer refuses, unless --allow-self-lockout is given. */
+function lockout(policy: JsonObject, resource: string, target: Target): readonly Diagnostic[] {
+  const grant = grantOf(target.desired);
+  const after = (target.declaration.alongside ?? []).map(grantOf).reduce(addGrant, removeGrant(policy, grant));
+  if (!isSettable(policy, resource) || isSettable(after, resource)) return [];
+  const detail = `${grant.role} for ${grant.member} is the last grant that lets anyone set the policy of ${resource}, so apply refuses to remove it.`;
+  const hint = 'Grant it to someone else first, or pass --allow-self-lockout.';
+  return [diagnostic('SELF_LOCKOUT', detail, { address: target.declaration.address, severity: 'warning', hint })];
 }
 
 function resultOf(resource: string, { role, member, condition }: Grant): JsonObject {
   return { resource, role, member, ...(condition === null ? {} : { condition }) };
+}
+
+/** The plan shows only our grant. The writer sends the whole policy. */
+function requests({ change, desired }: ChangeContext): readonly ApiRequest[] {
+  const { resource = null, role = null, member = null, condition } = displayObject(desired);
+  const conditional = condition === undefined ? {} : { condition };
+  const normalized = typeof desired['member'] === 'string' ? normalizeMember(desired['member']) : member;
+  const grant = { resource, role, member: normalized, ...conditional };
+  const removes = change === 'delete';
+  const bindings = removes ? `(as read, without ${role} for ${member})` : [{ role, members: [member], ...conditional }];
+  return [{ logical: removes ? { remove: grant } : { add: grant }, ...policyWrite(String(resource), { bindings }) }];
 }
 
 function policyEdit({ change, desired }: ChangeContext): PolicyEdit {
@@ -243,49 +289,51 @@ function policyEdit({ change, desired }: ChangeContext): PolicyEdit {
   };
 }
 
-async function observe(target: Target, reads: Reads): Promise<Observation> {
-  if (isInsidePending(target)) return ABSENT;
-  const resource = knownPlace(target, 'resource');
-  if (resource === null) return placeUnknown(target, 'resource');
-  const policy = await reads.policy(resource);
-  if (policy.kind === 'failed') return unreadable(policy, target);
-  const { address, urn } = target.declaration;
-  if (isDowngraded(policy.value)) return { kind: 'unreadable', why: { ...policyDowngraded(resource), address, urn } };
-  const grant = grantOf(target.desired);
-  if (!hasGrant(policy.value, grant)) return ABSENT;
-  if (resource.startsWith('projects/') && (await isGoing(resource.slice('projects/'.length), reads))) return ABSENT;
-  const actual = resultOf(resource, grant);
-  return found(actual, {
-    actual,
-    state: 'bound',
-    blockers: target.forDelete ? lockout(policy.value, resource, target) : [],
-  });
-}
-
-/** The plan only warns. The writer refuses, unless --allow-self-lockout is given. */
-function lockout(policy: JsonObject, resource: string, target: Target): readonly Diagnostic[] {
-  const grant = grantOf(target.desired);
-  const after = (target.declaration.alongside ?? []).map(grantOf).reduce(addGrant, removeGrant(policy, grant));
-  if (!isSettable(policy, resource) || isSettable(after, resource)) return [];
-  const detail = `${grant.role} for ${grant.member} is the last grant that lets anyone set the policy of ${resource}, so apply refuses to remove it.`;
-  return [
-    diagnostic('SELF_LOCKOUT', detail, {
-      address: target.declaration.address,
-      severity: 'warning',
-      hint: 'Grant it to someone else first, or pass --allow-self-lockout.',
-    }),
-  ];
-}
-
 async function list(survey: Survey): Promise<Listed> {
-  const policies = await mapSome(survey.containers, async (name) => grantsIn(name, await survey.reads.policy(name)));
-  return listedGrants(policies.flat(), survey, (resource) => {
-    const place = placeOf(resource);
+  const grants = await mapSome(survey.containers, async (name) => grantsIn(name, await readPolicy(name, survey.reads)));
+  return listedGrants(grants.flat(), survey, (resource) => {
+    const holder = holderOf(resource);
     return {
       home: resource,
-      action: `google.${place?.prefix}.iam.ensure_binding`,
-      input: place?.inputOf(resource) ?? {},
-      within: place?.placeKey === undefined ? {} : { folder: { key: resource, by: 'result' } },
+      action: `google.${holder?.actions}.iam.ensure_binding`,
+      input: holder === undefined ? {} : inputOf(holder, resource),
+      within: holder?.takesFolder ? { folder: { key: resource, by: 'result' } } : {},
     };
   });
+}
+
+/** Throws ReadFailed if the policy is unreadable or malformed. */
+export function grantsIn(resource: string, answer: Answer<JsonObject>): readonly PlacedGrant[] {
+  const policy = given(answer, `The policy of ${resource}`);
+  if (isDowngraded(policy)) throw new ReadFailed(policyDowngraded(resource));
+  const grants = listAt(policy, 'bindings').flatMap((binding) => {
+    const { role, members = [], condition = null } = objectOf(binding);
+    const hasMembers = Array.isArray(members) && members.every((member) => typeof member === 'string');
+    if (typeof role === 'string' && hasMembers && (condition === null || isJsonObject(condition)))
+      return members.map((member) => ({ resource, role, member, condition }));
+    const detail = `The policy of ${resource} has a malformed binding, so nothing is listed.`;
+    throw new ReadFailed(diagnostic('INVALID_RESPONSE', detail, { retryable: false }));
+  });
+  return [...new Map(grants.map((grant) => [grantKey(grant), grant])).values()];
+}
+
+/** `stepOn` gives the part of a step that names the resource. */
+export function listedGrants(
+  grants: readonly PlacedGrant[],
+  survey: Survey,
+  stepOn: (resource: string) => Pick<ListedStep, 'home' | 'action' | 'input' | 'within'>,
+): Listed {
+  const idFor = (grant: PlacedGrant) => bindingUrn({ ...grant })?.slice(URN.length) ?? '';
+  const resources = grants.map((grant) => ({ grant, id: idFor(grant), name: `${grant.role} ${grant.member}` }));
+  const steps = resources.sort(byId).map(({ id, grant }) => {
+    const { resource, role, member, condition } = grant;
+    const what = `${role} for ${member} on ${resource}`;
+    if (member.startsWith('deleted:')) return { why: 'grants to deleted members', what };
+    if (survey.isLeftOut(member, resource)) return { why: "grants to Google's service agents", what };
+    const step = stepOn(resource);
+    const parts = partsOf(condition ?? {}).filter(([, text]) => text !== '');
+    const input = { ...step.input, role, member, ...(condition && { condition: Object.fromEntries(parts) }) };
+    return { ...step, key: `binding:${id}`, names: survey.names.grant(grant), shown: what, input, droppable: [] };
+  });
+  return { resources, steps };
 }

@@ -1,17 +1,9 @@
 import { textAt } from '../../../core/value.ts';
-import { nameSegments, type ReadDefinition, resultShape } from '../define-resource.ts';
-import { organizationField, present } from '../inputs.ts';
+import { type ReadDefinition, resultShape } from '../define-resource.ts';
+import { organizationField } from '../inputs.ts';
+import { nameSegments } from '../names.ts';
 
-const ORGANIZATION = resultShape([
-  'name',
-  'state',
-  'etag',
-  'displayName',
-  'createTime',
-  'updateTime',
-  'deleteTime',
-  'directoryCustomerId',
-]);
+const TIMES = ['createTime', 'updateTime', 'deleteTime'];
 
 /** Organisations are only read: they come with a Cloud Identity account and can't be made by this API. */
 export const kind: ReadDefinition = {
@@ -22,11 +14,9 @@ export const kind: ReadDefinition = {
     {
       name: 'cloudresourcemanager.organizations.get',
       kind: 'read',
-      converge: 'single',
-      result: ORGANIZATION,
+      result: resultShape(['name', 'state', 'etag', 'displayName', ...TIMES, 'directoryCustomerId']),
       input: [organizationField],
-      declare: (values) => ({ desired: present({ organization: values['organization'] }), options: {} }),
-      request: (desired) => ({ service: 'crm', method: 'GET', path: nameSegments(desired['organization']) }),
+      request: (desired) => ({ service: 'crm', method: 'GET', path: nameSegments(textAt(desired, 'organization')) }),
       read: (desired, reads) => reads.organization(textAt(desired, 'organization')),
     },
   ],

@@ -2,15 +2,13 @@ import { diagnostic } from '../../../core/diagnostics.ts';
 import type { Observation } from '../../../core/resource.ts';
 import { textAt, type ValueObject } from '../../../core/value.ts';
 import { type LinkProblem, textField } from '../../kit/inputs.ts';
-import { about } from '../../kit/linking.ts';
 import type { Target } from '../../lifecycle-provider.ts';
 import type { ResourceDefinition } from '../define-resource.ts';
-import { grantProblems } from '../grants.ts';
-import { treeField } from '../inputs.ts';
-import { ABSENT, isInsidePending, knownPlace, placeUnknown } from '../observing.ts';
-import { hasPolicy, linkResource, policyResource, splitFullName } from '../policy-requests.ts';
+import { grantProblems } from '../grant-inputs.ts';
+import { ABSENT, isInsidePending, knownPlace, placeUnknown, unreadable } from '../observing.ts';
+import { hasPolicy, linkResource, policyResource, readPolicy, splitFullName } from '../policy-requests.ts';
 import type { Reads } from '../reads.ts';
-import { defineBinding, placeOf } from './binding.ts';
+import { defineBinding, limitsOf } from './binding.ts';
 
 const CONTAINER =
   /^(?:(?:organizations|folders)\/\d+|(?:projects|billingAccounts)\/[\w.:-]+|folders\/by-display-name\/.+)$/;
@@ -23,14 +21,11 @@ function resourceProblem(resource: string): string | null {
 }
 
 const grant = defineBinding({
-  holder: 'resource',
   start: '//',
-  prefix: 'iam',
-  permission: '<service>.<collection>',
-  input: [textField('resource', { required: true, normalize: policyResource, rule: resourceProblem }), treeField],
-  resource: (values) => values['resource'],
-  inputOf: (resource) => ({ resource }),
-  placeKey: 'resource',
+  actions: 'iam',
+  permissions: '<service>.<collection>',
+  field: textField('resource', { required: true, normalize: policyResource, rule: resourceProblem }),
+  takesFolder: true,
 });
 
 /** A grant on any resource with an IAM policy. On a container it has the same URN as that container's own action. */
@@ -52,12 +47,11 @@ export const kind: ResourceDefinition = {
     resource: typeof resource === 'string' ? (splitFullName(resource)?.name ?? resource) : resource,
   }),
   linkSteps: linkResource,
-  removal: (desired) => ({ ...grant.removal(desired), action: 'google.iam.bindings.delete' }),
   observe,
 };
 
 function check(values: ValueObject): readonly LinkProblem[] {
-  return grantProblems(values, placeOf(textAt(values, 'resource'))?.holder ?? 'resource');
+  return grantProblems(values, limitsOf(textAt(values, 'resource')));
 }
 
 async function observe(target: Target, reads: Reads): Promise<Observation> {
@@ -65,8 +59,8 @@ async function observe(target: Target, reads: Reads): Promise<Observation> {
   if (resource === null) return target.pending.size > 0 ? ABSENT : placeUnknown(target, 'resource');
   // The name may have come from another step.
   const wrong = resourceProblem(resource);
-  if (wrong !== null) return { kind: 'unreadable', why: about(target.declaration, diagnostic('INVALID_VALUE', wrong)) };
-  const policy = CONTAINER.test(resource) || isInsidePending(target) ? null : await reads.policy(resource);
+  if (wrong !== null) return unreadable({ why: diagnostic('INVALID_VALUE', wrong) }, target);
+  const policy = CONTAINER.test(resource) || isInsidePending(target) ? null : await readPolicy(resource, reads);
   if (policy?.kind !== 'failed' || policy.status !== 404) return grant.observe(target, reads);
   const detail = `${resource} does not exist, so Google will refuse the grant unless the resource is created first.`;
   return { kind: 'absent', warnings: [diagnostic('NOT_FOUND', detail, { severity: 'warning' })] };

@@ -40,12 +40,8 @@ function check(desired: ValueObject): readonly LinkProblem[] {
   const [id = '', host] = email.split('@');
   const expected = `${project.split(':').reverse().join('.')}.iam.gserviceaccount.com`;
   // A create takes only the id, so any other address would make a different account than the plan names.
-  if (host !== expected)
-    return [
-      formatProblem(['name'], {
-        detail: `A service account of ${project} is named projects/${project}/serviceAccounts/${id}@${expected}.`,
-      }),
-    ];
+  const misnamed = `A service account of ${project} is named projects/${project}/serviceAccounts/${id}@${expected}.`;
+  if (host !== expected) return [formatProblem(['name'], { detail: misnamed })];
   const detail = `The account id "${id}" must have 6 to 30 lower-case letters, digits and hyphens, start with a letter and not end with a hyphen.`;
   return /^[a-z][a-z0-9-]{4,28}[a-z0-9]$/.test(id) ? [] : [formatProblem(['account_id'], { detail })];
 }

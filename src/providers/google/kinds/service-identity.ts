@@ -1,30 +1,18 @@
 import type { Observation } from '../../../core/resource.ts';
 import { displayObject, type JsonObject, textAt, type ValueObject } from '../../../core/value.ts';
-import { textField } from '../../kit/inputs.ts';
 import type { Target, WriteOperation, WriteResult } from '../../lifecycle-provider.ts';
-import {
-  type ApiRequest,
-  nameSegments,
-  type ResourceDefinition,
-  resultShape,
-  type Writing,
-} from '../define-resource.ts';
-import { inProject } from '../hierarchy/urns.ts';
-import { projectIdField } from '../inputs.ts';
+import { type ApiRequest, IN_PROJECT, type ResourceDefinition, resultShape, type Writing } from '../define-resource.ts';
+import { identityField, projectIdField, projectIdIn, serviceNameFormat } from '../inputs.ts';
+import { nameSegments } from '../names.ts';
 import { ABSENT, found, isInsidePending } from '../observing.ts';
-import { serviceNameFormat } from '../validation.ts';
 import { failed, uncertain } from '../writes/results.ts';
 
 const URN = 'google:serviceusage:serviceIdentities:';
 
-const ACTION = {
-  result: resultShape(['name', 'email', 'member']),
-  input: [
-    { ...projectIdField, aliases: [...projectIdField.aliases, 'project'] },
-    textField('service', { aliases: ['service_name'], required: true, isStatic: true, format: serviceNameFormat }),
-  ],
-  declare: (desired: ValueObject) => ({ desired, options: {} }),
-};
+const input = [
+  { ...projectIdField, aliases: [...projectIdField.aliases, 'project'] },
+  identityField('service', { aliases: ['service_name'], format: serviceNameFormat }),
+];
 
 /**
  * The service agent of an API in a project. Google creates many agents only on first use, and refuses grants to them
@@ -39,23 +27,22 @@ export const kind: ResourceDefinition = {
   words: { subject: 'of {service} in project {project_id}' },
   example: { project_id: 'acme-logs', service: 'pubsub.googleapis.com' },
   fields: { project_id: 'identity', service: 'identity' },
+  result: resultShape(['name', 'email', 'member']),
   actions: [
-    { name: 'serviceusage.serviceIdentities.ensure', kind: 'ensure', converge: 'ensure_service_identity', ...ACTION },
-    { name: 'serviceusage.serviceIdentities.delete', kind: 'delete', converge: 'destroy', ...ACTION },
+    { name: 'serviceusage.serviceIdentities.ensure', kind: 'ensure', converge: 'ensure_service_identity', input },
+    { name: 'serviceusage.serviceIdentities.delete', kind: 'delete', input },
   ],
   order: {
     stage: 'apis',
     api: 'serviceusage.googleapis.com',
-    project: (desired) => textAt(desired, 'project_id'),
+    project: projectIdIn,
     references: (desired) => [nameOf(desired)],
   },
   permissions: { create: [], update: [], delete: [], read: [] },
-  places: (desired) => ({ project_id: `projects/${textAt(desired, 'project_id')}` }),
+  ...IN_PROJECT,
   urn: (desired) => URN + nameOf(desired),
   beforeProject: `${URN}projects/`,
   fromForeign: (urn, desired) => (urn.startsWith(URN) ? { urn, desired } : null),
-  containers: inProject,
-  removal: (input) => ({ action: 'google.serviceusage.serviceIdentities.delete', input }),
   observe,
   requests: ({ change, desired }) => (change === 'delete' ? [] : [generation(desired)]),
   write: generate,
@@ -66,11 +53,8 @@ function nameOf(desired: ValueObject): string {
 }
 
 function generation(desired: ValueObject): ApiRequest {
-  return {
-    service: 'serviceusage.googleapis.com',
-    method: 'POST',
-    path: `v1beta1/${nameSegments(nameOf(desired))}:generateServiceIdentity`,
-  };
+  const path = `v1beta1/${nameSegments(nameOf(desired))}:generateServiceIdentity`;
+  return { service: 'serviceusage.googleapis.com', method: 'POST', path };
 }
 
 /** The id is `<name>/<email>`. Some services don't answer with their agent's address. */

@@ -1,105 +1,105 @@
 import { type Diagnostic, diagnostic } from '../../../core/diagnostics.ts';
 import type { ChangeContext, Observation } from '../../../core/resource.ts';
-import { type JsonObject, textAt, type ValueObject } from '../../../core/value.ts';
-import { textField } from '../../kit/inputs.ts';
+import { isMap, type JsonObject, textAt, type Value, type ValueObject } from '../../../core/value.ts';
 import type { Target } from '../../lifecycle-provider.ts';
 import {
   type ApiRequest,
-  type Declared,
   type Foreign,
-  listOf,
+  IN_PROJECT,
+  type ListInputs,
   type ResourceDefinition,
   resultShape,
-  segment,
 } from '../define-resource.ts';
-import { inProject } from '../hierarchy/urns.ts';
-import { present, projectIdField, refuseWildcards } from '../inputs.ts';
+import {
+  badList,
+  checkNames,
+  elementKey,
+  identityField,
+  projectIdField,
+  projectIdIn,
+  refuseWildcards,
+  serviceNameFormat,
+} from '../inputs.ts';
 import { given, type Listed, mapSome, type Survey, UNDECLARABLE } from '../inventory/listing.ts';
-import { SERVICE_LISTS } from '../list-inputs.ts';
-import { ABSENT, found, isGoing, isInsidePending, unreadable } from '../observing.ts';
-import { mapAnswer, type Reads } from '../reads.ts';
-import { serviceNameFormat } from '../validation.ts';
+import { segment } from '../names.ts';
+import { ABSENT, found, isInsidePending, unreadable } from '../observing.ts';
+import { type Answer, mapAnswer, NOT_EMPTY, type Reads } from '../reads.ts';
 
 const SERVICE = resultShape(['name', 'parent', 'state'], ['config']);
 const URN = 'google:serviceusage:service:';
-const PAGE_SIZE = '200';
 /** Services that one request may enable. */
 export const ENABLE_BATCH = 20;
 
-const serviceField = textField('service_name', {
-  aliases: ['service'],
-  required: true,
-  isStatic: true,
-  format: serviceNameFormat,
-});
+const input = [projectIdField, identityField('service_name', { aliases: ['service'], format: serviceNameFormat })];
+const fromInput = ({ project_id = '', service_name = '' }: ValueObject) => ({ project_id, service: service_name });
 
-const declare = ({ project_id, service_name }: ValueObject): Declared => ({
-  desired: present({ project_id, service: service_name }),
-  options: {},
-});
+export const SERVICE_LISTS: ListInputs = {
+  keys: ['services'],
+  description: '`services` takes a list in place of `service_name` and makes one step of each element.',
+  split: ({ services, ...rest }) => {
+    if (services === undefined) return null;
+    const path = ['services'];
+    const single = ['service_name', 'service'].find((key) => key in rest);
+    if (single) return badList(path, `"services" can't be used together with "${single}".`, 'Keep one of them.');
+    const names = isMap(services) && Object.keys(services).length === 0 ? [] : services;
+    const hint = 'services: [dns.googleapis.com]';
+    if (!Array.isArray(names))
+      return badList(path, '"services" must be a list that is known before anything runs.', hint);
+    const distinct = new Map(names.map((name: Value) => [elementKey(name), name]));
+    const parts = [...distinct].map(([key, name]) => ({ keys: [key], input: { ...rest, service_name: name } }));
+    return checkNames(names, path) ?? { parts, writtenAs: { service_name: 'services' } };
+  },
+};
 
 export const kind: ResourceDefinition = {
   type: 'service',
   service: 'serviceusage',
   noun: 'service',
   example: { project_id: 'acme-logs', services: ['pubsub.googleapis.com', 'dns.googleapis.com'] },
-
   words: { subject: '{service} of project {project_id}', verbs: ['enable', 'disable'] },
   order: {
     stage: 'apis',
-    project: (desired) => textAt(desired, 'project_id'),
+    project: projectIdIn,
     name: (desired) => nameOf(desired, textAt(desired, 'service')),
-    dependants: (desired) => dependantsOf(textAt(desired, 'service')).map((other) => nameOf(desired, other)),
+    dependants: (desired) => (NEEDED_BY[textAt(desired, 'service')] ?? []).map((other) => nameOf(desired, other)),
   },
-  places: (desired) => ({ project_id: `projects/${textAt(desired, 'project_id')}` }),
+  ...IN_PROJECT,
   write: 'services',
   fields: { project_id: 'identity', service: 'identity' },
+  result: SERVICE,
   actions: [
     {
       name: 'serviceusage.services.enable',
       kind: 'ensure',
       converge: 'ensure_service',
-      result: SERVICE,
-      input: [projectIdField, serviceField],
+      input,
       expand: SERVICE_LISTS,
-      declare,
+      desired: fromInput,
     },
     {
       name: 'serviceusage.services.disable',
       kind: 'delete',
-      converge: 'destroy',
-      result: SERVICE,
-      input: [projectIdField, serviceField],
+      input,
       check: refuseWildcards(['project_id', 'service_name']),
-      declare,
+      desired: fromInput,
     },
     {
       name: 'serviceusage.services.list_enabled',
       kind: 'read',
-      converge: 'single',
-      result: listOf('services', SERVICE),
+      result: { keys: { services: { items: SERVICE } } },
       input: [projectIdField],
-      declare: ({ project_id }) => ({ desired: present({ project_id }), options: {} }),
-      request: ({ project_id }) => ({
-        service: 'serviceusage',
-        method: 'GET',
-        path: `projects/${segment(project_id)}/services`,
-        query: { filter: 'state:ENABLED', pageSize: PAGE_SIZE },
-      }),
-      read: async (desired, reads) => mapAnswer('services', await reads.enabledServices(textAt(desired, 'project_id'))),
+      request: (desired) => enabledList(projectIdIn(desired)),
+      read: async (desired, reads) =>
+        mapAnswer(await enabledServices(projectIdIn(desired), reads), (byName) => ({ services: [...byName.values()] })),
     },
   ],
-  urn: (desired) => `${URN}${textAt(desired, 'project_id')}/${textAt(desired, 'service')}`,
+  urn: (desired) => `${URN}${projectIdIn(desired)}/${textAt(desired, 'service')}`,
   beforeProject: URN,
   batchLimit: (change) => (change === 'delete' ? 1 : ENABLE_BATCH),
-  batchKey: (desired) => `services:projects/${textAt(desired, 'project_id')}`,
+  batchKey: (desired) => `services:projects/${projectIdIn(desired)}`,
   requests,
   fromForeign,
-  containers: inProject,
-  removal: (desired) => ({
-    action: 'google.serviceusage.services.disable',
-    input: { project_id: desired['project_id'] ?? null, service_name: desired['service'] ?? null },
-  }),
+  removal: ({ project_id = null, service = null }) => ({ input: { project_id, service_name: service } }),
   permissions: {
     create: ['serviceusage.services.enable'],
     update: ['serviceusage.services.enable'],
@@ -111,90 +111,74 @@ export const kind: ResourceDefinition = {
 };
 
 function nameOf(desired: ValueObject, service: string): string {
-  return `projects/${textAt(desired, 'project_id')}/services/${service}`;
+  return `projects/${projectIdIn(desired)}/services/${service}`;
 }
 
 /** The writer batches the enables of a project. A disable never cascades. */
 function requests({ change, desired, allowUsedServices }: ChangeContext): readonly ApiRequest[] {
-  const [projectId, name] = [textAt(desired, 'project_id'), textAt(desired, 'service')];
-  const path = `projects/${segment(projectId)}/services/${segment(name)}`;
-  if (change === 'delete') {
-    const body = { disableDependentServices: false, checkIfServiceHasUsage: allowUsedServices ? 'SKIP' : 'CHECK' };
-    return [
-      {
-        service: 'serviceusage',
-        method: 'POST',
-        path: `${path}:disable`,
-        body,
-        logical: { disable: name, project: projectId, ...(allowUsedServices ? { allowUsedServices } : {}) },
-      },
-    ];
-  }
-  return [
-    {
-      service: 'serviceusage',
-      method: 'POST',
-      path: `${path}:enable`,
-      body: {},
-      logical: { enable: name, project: projectId },
-    },
-  ];
+  const [project, name] = [projectIdIn(desired), textAt(desired, 'service')];
+  const verb = change === 'delete' ? 'disable' : 'enable';
+  const path = `projects/${segment(project)}/services/${segment(name)}:${verb}`;
+  const service = 'serviceusage';
+  if (verb === 'enable') return [{ service, method: 'POST', path, body: {}, logical: { enable: name, project } }];
+  const body = { disableDependentServices: false, checkIfServiceHasUsage: allowUsedServices ? 'SKIP' : 'CHECK' };
+  const logical = { disable: name, project, ...(allowUsedServices && { allowUsedServices }) };
+  return [{ service, method: 'POST', path, body, logical }];
+}
+
+function enabledList(project: string): ApiRequest {
+  const query = { filter: 'state:ENABLED', pageSize: '200' };
+  return { service: 'serviceusage', method: 'GET', path: `projects/${segment(project)}/services`, query };
+}
+
+/** By service name. */
+export function enabledServices(project: string, reads: Reads): Promise<Answer<ReadonlyMap<string, JsonObject>>> {
+  return reads.cached(`services ${project}`, async () => {
+    const listed = await reads.list(enabledList(project), 'services', { name: NOT_EMPTY, state: 'string' });
+    return mapAnswer(listed, (services) => {
+      const enabled = services.filter(({ state }) => !state || state === 'ENABLED');
+      return new Map(enabled.map((service) => [textAt(service, 'name').split('/').at(-1) ?? '', service]));
+    });
+  });
 }
 
 async function observe(target: Target, reads: Reads): Promise<Observation> {
   if (isInsidePending(target)) return ABSENT;
-  const [projectId, name] = [textAt(target.desired, 'project_id'), textAt(target.desired, 'service')];
-  const enabled = await reads.enabledServices(projectId);
+  const [project, name] = [projectIdIn(target.desired), textAt(target.desired, 'service')];
+  const enabled = await enabledServices(project, reads);
   if (enabled.kind === 'failed') return unreadable(enabled, target);
   const resource = enabled.value.get(name);
-  return resource === undefined || (await isGoing(projectId, reads))
-    ? ABSENT
-    : found(resource, {
-        actual: { project_id: projectId, service: name },
-        state: 'ENABLED',
-        warnings: target.forDelete ? [stopsWorkloads(target), dependantsUnknown(target)] : [],
-        blockers: target.forDelete ? knownDependants(target, enabled.value) : [],
-      });
+  if (resource === undefined || (await reads.isBeingDeleted(project))) return ABSENT;
+  const seen = found(resource, { actual: { project_id: project, service: name }, state: 'ENABLED' });
+  if (!target.forDelete) return seen;
+  const dependants = (NEEDED_BY[name] ?? []).filter((dependant) => enabled.value.has(dependant));
+  return { ...seen, warnings: disableWarnings(target), blockers: dependants.map((one) => neededBy(one, target)) };
 }
 
-function stopsWorkloads({ desired, declaration: { address } }: Target): Diagnostic {
-  const detail =
-    `Disabling ${textAt(desired, 'service')} stops the workloads in ${textAt(desired, 'project_id')} that use it. ` +
+function disableWarnings({ desired: { service, project_id }, declaration: { address, urn } }: Target): Diagnostic[] {
+  const stops =
+    `Disabling ${service} stops the workloads in ${project_id} that use it. ` +
     'Google may refuse if the service was used in the last 30 days; --allow-used-services skips that check.';
-  return diagnostic('STOPS_WORKLOADS', detail, { address });
+  // Service Usage v1 names a service's dependants only when it refuses to disable it.
+  const mayBeNeeded = 'Google refuses this if an enabled service depends on it; nothing is cascaded.';
+  return [
+    diagnostic('STOPS_WORKLOADS', stops, { address }),
+    diagnostic('SERVICE_HAS_DEPENDENTS', mayBeNeeded, { address, urn, severity: 'note' }),
+  ];
 }
 
-/** Only warnings: our table may be out of date, and Google decides. */
-function knownDependants(target: Target, enabled: ReadonlyMap<string, JsonObject>): readonly Diagnostic[] {
-  const [projectId, name] = [textAt(target.desired, 'project_id'), textAt(target.desired, 'service')];
-  return dependantsOf(name)
-    .filter((dependant) => enabled.has(dependant))
-    .map((dependant) =>
-      diagnostic(
-        'SERVICE_HAS_DEPENDENTS',
-        `${dependant} needs ${name} and is enabled in ${projectId}; Google refuses to disable a dependency of an enabled service.`,
-        {
-          address: target.declaration.address,
-          urn: `${URN}${projectId}/${dependant}`,
-          severity: 'warning',
-          hint: `Disable ${dependant} as well, in this plan or before.`,
-        },
-      ),
-    );
-}
-
-/** Service Usage v1 names a service's dependants only when it refuses to disable it. */
-function dependantsUnknown({ declaration: { address, urn } }: Target): Diagnostic {
-  const detail = 'Google refuses this if an enabled service depends on it; nothing is cascaded.';
-  return diagnostic('SERVICE_HAS_DEPENDENTS', detail, { address, urn, severity: 'note' });
+/** Only a warning: our table may be out of date, and Google decides. */
+function neededBy(dependant: string, { desired: { service, project_id }, declaration }: Target): Diagnostic {
+  const detail = `${dependant} needs ${service} and is enabled in ${project_id}; Google refuses to disable a dependency of an enabled service.`;
+  const hint = `Disable ${dependant} as well, in this plan or before.`;
+  const urn = `${URN}${project_id}/${dependant}`;
+  return diagnostic('SERVICE_HAS_DEPENDENTS', detail, { address: declaration.address, urn, severity: 'warning', hint });
 }
 
 /** NoETL's adopt facts have only `{state}`, so the URN is read instead. */
-function fromForeign(urn: string, _desired: JsonObject): Foreign {
-  const [, projectId, name] = /^google:serviceusage:service:([^/]+)\/(.+)$/.exec(urn) ?? [];
-  return projectId === undefined || name === undefined
-    ? null
-    : { urn, desired: { project_id: projectId, service: name } };
+function fromForeign(urn: string): Foreign {
+  const [, project_id, service] = /^google:serviceusage:service:([^/]+)\/(.+)$/.exec(urn) ?? [];
+  return project_id === undefined || service === undefined ? null : { urn, desired: { project_id, service } };
 }
 
 /**
@@ -217,32 +201,21 @@ const NEEDED_BY: Readonly<Record<string, readonly string[]>> = {
   'iamcredentials.googleapis.com': ['container.googleapis.com'],
 };
 
-function dependantsOf(service: string): readonly string[] {
-  return NEEDED_BY[service] ?? [];
-}
-
 async function list({ projectIds, reads }: Survey): Promise<Listed> {
   const projects = await mapSome(projectIds, async (id) => {
-    const enabled = given(await reads.enabledServices(id), `The list of services of ${id}`);
-    return { id, names: [...enabled.keys()].sort() };
+    const enabled = given(await enabledServices(id, reads), `The list of services of ${id}`);
+    const names = [...enabled.keys()].sort();
+    const services = names.filter((name) => serviceNameFormat(name) === null);
+    const resources = names.map((name) => ({ id: `${id}/${name}`, name, status: 'ENABLED' }));
+    const odd = resources.flatMap((one) => (services.includes(one.name) ? [] : { why: UNDECLARABLE, what: one.id }));
+    const step = {
+      key: `services:${id}`,
+      names: [`services ${id}`],
+      home: `projects/${id}`,
+      action: 'google.serviceusage.services.enable',
+      input: { project_id: id, services },
+    };
+    return { resources, steps: services.length === 0 ? odd : [step, ...odd] };
   });
-  return {
-    resources: projects.flatMap(({ id, names }) =>
-      names.map((name) => ({ id: `${id}/${name}`, name, status: 'ENABLED' })),
-    ),
-    steps: projects.flatMap(({ id, names }) => {
-      const services = names.filter((name) => serviceNameFormat(name) === null);
-      const odd = names
-        .filter((name) => !services.includes(name))
-        .map((name) => ({ why: UNDECLARABLE, what: `${id}/${name}` }));
-      const step = {
-        key: `services:${id}`,
-        names: [`services ${id}`],
-        home: `projects/${id}`,
-        action: 'google.serviceusage.services.enable',
-        input: { project_id: id, services },
-      };
-      return services.length === 0 ? odd : [step, ...odd];
-    }),
-  };
+  return { resources: projects.flatMap(({ resources }) => resources), steps: projects.flatMap(({ steps }) => steps) };
 }

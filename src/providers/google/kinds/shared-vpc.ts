@@ -2,11 +2,11 @@ import type { Observation } from '../../../core/resource.ts';
 import { displayObject, type JsonObject, textAt, type ValueObject } from '../../../core/value.ts';
 import type { InputField } from '../../kit/inputs.ts';
 import type { Target } from '../../lifecycle-provider.ts';
-import { type ApiRequest, type ResourceDefinition, resultShape, segment } from '../define-resource.ts';
-import { idOf, inProject } from '../hierarchy/urns.ts';
-import { projectIdField } from '../inputs.ts';
+import { type ApiRequest, type ResourceDefinition, resultShape } from '../define-resource.ts';
+import { projectIdField, projectIdIn } from '../inputs.ts';
 import { type Finder, type Listed, mapSome, type Survey } from '../inventory/listing.ts';
-import { ABSENT, found, isGoing, isInsidePending, unreadable } from '../observing.ts';
+import { idOf, projectUrn, segment } from '../names.ts';
+import { ABSENT, found, isInsidePending, unreadable } from '../observing.ts';
 import type { Reads } from '../reads.ts';
 
 /** A project's role in a Shared VPC. Compute switches it on and off by methods of the host project. */
@@ -28,8 +28,7 @@ interface Role {
 }
 
 const project = { ...projectIdField, aliases: [...projectIdField.aliases, 'project'] };
-const projectOf = (desired: ValueObject) => textAt(desired, 'project_id');
-const hostOf = (desired: ValueObject) => textAt(desired, 'host_project') || projectOf(desired);
+const hostOf = (desired: ValueObject) => textAt(desired, 'host_project') || projectIdIn(desired);
 const hostName = (desired: ValueObject) => `projects/${hostOf(desired)}/xpnHost`;
 
 const HOST: Role = {
@@ -56,8 +55,8 @@ const SERVICE_PROJECT: Role = {
     { ...project, aliases: [...project.aliases, 'service_project'] },
   ],
   method: 'XpnResource',
-  name: (desired) => `${hostName(desired)}/${projectOf(desired)}`,
-  body: (desired) => ({ body: { xpnResource: { id: projectOf(desired), type: 'PROJECT' } } }),
+  name: (desired) => `${hostName(desired)}/${projectIdIn(desired)}`,
+  body: (desired) => ({ body: { xpnResource: { id: projectIdIn(desired), type: 'PROJECT' } } }),
   read: '/getXpnHost',
   isOn: ({ name }, desired) => name === hostOf(desired),
   inputOf: ({ name = '' }) => ({ host_project: name }),
@@ -69,11 +68,6 @@ const pathOf = (projectId: string) => `compute/v1/projects/${segment(projectId)}
 function define(role: Role): ResourceDefinition {
   const { type, noun, subject, example, input, method, name } = role;
   const urn = `google:compute:${type}:`;
-  const action = {
-    input,
-    result: resultShape(['name']),
-    declare: (desired: ValueObject) => ({ desired, options: {} }),
-  };
   const request = ({ change, desired }: { change: string; desired: ValueObject }): ApiRequest => ({
     service,
     method: 'POST',
@@ -87,13 +81,14 @@ function define(role: Role): ResourceDefinition {
     service: 'compute',
     words: { subject, verbs: ['enable', 'disable'] },
     fields: Object.fromEntries(input.map(({ key }) => [key, 'identity'])),
+    result: resultShape(['name']),
     actions: [
-      { name: `compute.${type}.ensure`, kind: 'ensure', converge: 'ensure_resource', ...action },
-      { name: `compute.${type}.delete`, kind: 'delete', converge: 'destroy', ...action },
+      { name: `compute.${type}.ensure`, kind: 'ensure', input },
+      { name: `compute.${type}.delete`, kind: 'delete', input },
     ],
     // A host project has a lien, so the roles are switched off before a project is deleted.
-    traits: { protectedByDefault: false, takesContents: false, isContainer: true, endsWithContainer: false },
-    order: { stage: 'resource', api: service, project: projectOf, name },
+    traits: { isContainer: true, endsWithContainer: false },
+    order: { stage: 'resource', api: service, project: projectIdIn, name },
     permissions: {
       create: [`compute.organizations.enable${method}`],
       update: [],
@@ -103,8 +98,7 @@ function define(role: Role): ResourceDefinition {
     places: (desired) => Object.fromEntries(input.map(({ key }) => [key, `projects/${textAt(desired, key)}`])),
     urn: (desired) => urn + name(desired),
     fromForeign: (recorded, desired) => (recorded.startsWith(urn) ? { urn: recorded, desired } : null),
-    containers: (recorded, desired) => [...inProject(recorded, desired), ...(role === HOST ? [] : [hostName(desired)])],
-    removal: (desired) => ({ action: `google.compute.${type}.delete`, input: desired }),
+    containers: (_urn, desired) => [projectUrn(projectIdIn(desired)), ...(role === HOST ? [] : [hostName(desired)])],
     listing: { name: `compute.${type}`, list: (survey, finder) => list(role, survey, finder) },
     observe: (target, reads) => observe(role, target, reads),
     requests: (change) => [request(change)],
@@ -120,10 +114,10 @@ function define(role: Role): ResourceDefinition {
 async function observe(role: Role, target: Target, reads: Reads): Promise<Observation> {
   const { desired } = target;
   if (isInsidePending(target)) return ABSENT;
-  const answer = await reads.get({ service, method: 'GET', path: pathOf(projectOf(desired)) + role.read });
+  const answer = await reads.get({ service, method: 'GET', path: pathOf(projectIdIn(desired)) + role.read });
   if (answer.kind === 'failed') {
     const awaitsApi = answer.why.code === 'API_DISABLED' && target.pending.size > 0;
-    return awaitsApi || (await isGoing(projectOf(desired), reads)) ? ABSENT : unreadable(answer, target);
+    return awaitsApi || (await reads.isBeingDeleted(projectIdIn(desired))) ? ABSENT : unreadable(answer, target);
   }
   const id = role.name(desired);
   return role.isOn(answer.value, desired) ? found({ name: id }, { id, actual: displayObject(desired) }) : ABSENT;
@@ -135,14 +129,9 @@ async function list(role: Role, { reads }: Survey, finder: Finder): Promise<List
     const read = await reads.get({ service, method: 'GET', path: pathOf(idOf(home)) + role.read });
     const answer = finder.accept(read, `compute.${role.type}`, home) ?? {};
     const input = { ...role.inputOf(answer), project_id: idOf(home) };
-    const step = {
-      key: role.name(input),
-      names: [`${role.noun} ${idOf(home)}`],
-      home,
-      action: `google.compute.${role.type}.ensure`,
-      input,
-    };
-    return role.isOn(answer, input) ? [step] : [];
+    if (!role.isOn(answer, input)) return [];
+    const action = `google.compute.${role.type}.ensure`;
+    return [{ key: role.name(input), names: [`${role.noun} ${idOf(home)}`], home, action, input }];
   });
   const steps = byProject.flat();
   return { steps, resources: steps.map(({ key, input }) => ({ id: key, name: input.project_id })) };

@@ -28,6 +28,7 @@ export const refinement = refine('storage.buckets', {
       ? { ...request, query: { projection: 'full', ...request.query } }
       : request,
   order: {
+    scheme: 'gs://',
     aliases: (desired) => {
       const bucket = textAt(desired, 'name').slice('b/'.length);
       return bucket === '' ? [] : [bucket, `gs://${bucket}`, `projects/_/buckets/${bucket}`];

@@ -1,11 +1,14 @@
+import type { Diagnostic } from '../../../core/diagnostics.ts';
 import type { Declaration, FormatStrictness, LinkResult } from '../../../core/resource.ts';
 import type { Step } from '../../../core/step.ts';
-import { isMap, textAt, type ValueObject } from '../../../core/value.ts';
-import { draftAll } from '../../kit/linking.ts';
-import { displayPath } from '../hierarchy/folder-path.ts';
-import { type Draft, draftOf, linkDiagnostic } from './drafts.ts';
-import { orderOf } from './order.ts';
-import { declaredTree, Places, placeKey } from './places.ts';
+import { isUnknown, mapAt, textAt, type Value } from '../../../core/value.ts';
+import { type LinkProblem, readInput } from '../../kit/inputs.ts';
+import { type DraftResult, draftAll, stepDiagnostic } from '../../kit/linking.ts';
+import { actionNamed, type GoogleAction } from '../actions.ts';
+import type { LinkedStep, ParsedInput } from '../define-resource.ts';
+import { displayPath, withOrganizationAsParent } from '../inputs.ts';
+import { Order } from './order.ts';
+import { type Draft, declaredTree, folderName, isFolder, Places } from './places.ts';
 
 /** Reads the inputs of all steps and ties them together: places, URNs, order. */
 export function link(
@@ -13,84 +16,87 @@ export function link(
   strictness: (step: Step) => FormatStrictness,
   isDry?: (step: Step) => boolean,
 ): LinkResult {
-  const { drafts: parsed, diagnostics } = draftAll('google', steps, (step) => draftOf(step, strictness(step)));
-  const byAddress = new Map(parsed.map((draft) => [draft.address, draft]));
-  const drafts = parsed.map((draft) => {
-    const desired = draft.resource?.linkSteps?.(draft.desired, (address) => byAddress.get(address));
-    return desired === undefined ? draft : { ...draft, desired };
-  });
+  const { drafts: parsed, diagnostics } = draftAll('google', steps, (step) => parseStep(step, strictness(step)));
+  const byAddress = new Map(parsed.map((one) => [one.step.address, one]));
+  const drafts = parsed.map((one) => draftOf(one, (address) => byAddress.get(address)));
   const places = new Places(drafts);
   for (const draft of drafts) {
-    const problem = places.of(draft)?.problem ?? null;
-    if (problem !== null)
-      diagnostics.push(linkDiagnostic(problem, draft.step, isDry?.(draft.step) ? 'warning' : 'error'));
+    const { problem } = places.resolve(draft);
+    if (problem) diagnostics.push(linkDiagnostic(problem, draft.step, isDry?.(draft.step) ? 'warning' : 'error'));
   }
-  return { declarations: declare(drafts, places), diagnostics };
+  const order = new Order(drafts, places);
+  return { declarations: new Map(drafts.map((draft) => [draft.address, declare(draft, places, order)])), diagnostics };
 }
 
-function declare(drafts: readonly Draft[], places: Places): ReadonlyMap<string, Declaration> {
-  const order = orderOf(drafts, places);
-  const urns = new Urns(places);
-  const declarations = new Map<string, Declaration>();
-  for (const draft of drafts) {
-    const { address, resource, spec, step } = draft;
-    const desired = desiredOf(draft, places);
-    const dependsOn = order.dependsOn(address);
-    declarations.set(address, {
-      address,
-      action: spec,
-      urn: urns.of(draft),
-      desired,
-      options: optionsOf(draft, places),
-      fields: draft.fields,
-      dependsOn: step.dependsOn.length === 0 ? dependsOn : dependsOn.filter((other) => !step.dependsOn.includes(other)),
-      needs: order.needs(address),
-      batchKey: spec.kind === 'read' ? null : (resource?.batchKey?.(desired) ?? null),
-    });
+type ParsedStep = Omit<Draft, 'project' | 'folderReference'>;
+
+function parseStep(step: Step, strictness: FormatStrictness): DraftResult<ParsedStep> | null {
+  const named = actionNamed(step.action);
+  if (named === null) return null;
+  const { action, spec, resource } = named;
+  const { problems, desired, options, fields } = action.parse?.(step) ?? parseInput(named, step);
+  const diagnostics = problems.map((problem) => linkDiagnostic(problem, step, strictness));
+  if (problems.some((problem) => !problem.isFormat)) return { draft: null, diagnostics };
+  return { draft: { step, address: step.address, spec, resource, desired, options, fields }, diagnostics };
+}
+
+function parseInput({ action, resource }: GoogleAction, { input, guard }: Step): ParsedInput {
+  const { values, problems } = readInput(action.input, withOrganizationAsParent(input, guard?.requireOrg ?? null));
+  const desired: Record<string, Value> = {};
+  const options: Record<string, Value> = {};
+  for (const { key, isOption } of action.input) {
+    const value = values[key];
+    if (value !== undefined) (isOption ? options : desired)[key] = value;
   }
-  return declarations;
+  return {
+    desired: action.desired?.(desired) ?? desired,
+    options,
+    fields: action.fields?.(options) ?? resource?.fields ?? {},
+    problems: [...problems, ...(action.check?.(values) ?? [])],
+  };
 }
 
-function desiredOf(draft: Draft, places: Places): ValueObject {
-  const key = placeKey(draft);
-  const place = places.of(draft);
-  return key === null || place === null ? draft.desired : { ...draft.desired, [key]: place.value };
+/** A problem at its place in the playbook. A wrong format is only a warning if the real cloud is not called. */
+function linkDiagnostic(problem: LinkProblem, step: Step, strictness: FormatStrictness): Diagnostic {
+  const [first, besideInput, ...rest] = problem.path;
+  const key = problem.code === 'UNKNOWN_KEY' && step.modifiers && step.positions.keyAt?.(['input', ...problem.path]);
+  if (key) return { ...stepDiagnostic(step, problem), source: key };
+  if (first === '..') return stepDiagnostic(step, { ...problem, path: rest }, besideInput);
+  const code = problem.isFormat && strictness !== 'error' ? 'FORMAT_WARNING' : problem.code;
+  return stepDiagnostic(step, { ...problem, code: problem.isDoubt === true ? 'DOUBTFUL_VALUE' : code });
 }
 
-/** Adds the organisation in which a path of display names is looked up. */
-function optionsOf(draft: Draft, places: Places): ValueObject {
-  const key = placeKey(draft);
-  const was = draft.options['was'];
-  const paths = [key === null ? '' : textAt(desiredOf(draft, places), key), isMap(was) ? textAt(was, 'parent') : ''];
-  const tree = paths.some((path) => displayPath(path) !== null) ? declaredTree(draft) : null;
-  return tree === null ? draft.options : { ...draft.options, organization: tree };
+function draftOf(parsed: ParsedStep, stepAt: (address: string) => LinkedStep | undefined): Draft {
+  const { resource } = parsed;
+  const desired = resource?.linkSteps?.(parsed.desired, stepAt) ?? parsed.desired;
+  const place = desired[resource?.placeKey ?? ''];
+  const folderReference = isUnknown(place) ? place : displayPath(String(place));
+  return { project: resource?.order.project?.(desired) ?? '', folderReference, ...parsed, desired };
+}
+
+function declare(draft: Draft, places: Places, order: Order): Declaration {
+  const { address, resource, spec, options, fields } = draft;
+  const desired = places.resolve(draft).desired ?? draft.desired;
+  const parents = [textAt(desired, resource?.placeKey ?? ''), textAt(mapAt(options, 'was'), 'parent')];
+  const tree = parents.some((parent) => displayPath(parent) !== null) ? declaredTree(draft) : null;
+  return {
+    address,
+    action: spec,
+    urn: spec.kind === 'read' ? null : urnOf(draft, places),
+    desired,
+    options: tree === null ? options : { ...options, organization: tree },
+    fields,
+    dependsOn: order.inferredFor(draft),
+    needs: order.containersOf(draft),
+    batchKey: spec.kind === 'read' ? null : (resource?.batchKey?.(desired) ?? null),
+  };
 }
 
 /** A folder inside another declared folder extends that folder's URN, so no id is needed. */
-class Urns {
-  private readonly places: Places;
-  private readonly known = new Map<Draft, string | null>();
-
-  constructor(places: Places) {
-    this.places = places;
-  }
-
-  of(draft: Draft): string | null {
-    const known = this.known.get(draft);
-    if (known !== undefined) return known;
-    this.known.set(draft, null);
-    const urn = this.make(draft);
-    this.known.set(draft, urn);
-    return urn;
-  }
-
-  private make(draft: Draft): string | null {
-    if (draft.spec.kind === 'read' || draft.resource === null) return null;
-    const place = this.places.of(draft);
-    const within = place?.container ?? place?.leaving ?? null;
-    const { nesting } = draft.resource;
-    if (nesting === undefined || within === null) return draft.resource.urn(desiredOf(draft, this.places));
-    const outer = this.of(within);
-    return outer === null ? null : nesting.urnInside(outer, draft.desired);
-  }
+function urnOf(draft: Draft, places: Places): string | null {
+  if (!isFolder(draft)) return draft.resource?.urn(places.resolve(draft).desired ?? draft.desired) ?? null;
+  const [outermost = draft, ...inner] = places.lineOf(draft);
+  const isCycle = places.resolve(outermost).folder !== undefined;
+  const outerUrn = isCycle ? null : outermost.resource?.urn(outermost.desired);
+  return outerUrn == null ? null : [outerUrn, ...inner.map(folderName)].join('/');
 }

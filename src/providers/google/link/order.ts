@@ -1,142 +1,284 @@
-import { append } from '../../../core/graph.ts';
+import { append, groupBy } from '../../../core/graph.ts';
 import { isMap, textAt } from '../../../core/value.ts';
-import type { Stage } from '../define-resource.ts';
-import type { Draft } from './drafts.ts';
-import { Edges } from './edges.ts';
-import { orderGrants } from './grant-order.ts';
-import { orderByNames } from './name-order.ts';
-import { isFolder, type Places } from './places.ts';
-
-export interface Order {
-  /** The addresses that a step needs, each once. */
-  dependsOn(address: string): readonly string[];
-  /** The dependencies that ensure its containers. */
-  needs(address: string): readonly string[];
-}
+import type { LinkedStep, Stage } from '../define-resource.ts';
+import { type Draft, declaredTree, isEnsure, isFolder, type Places } from './places.ts';
 
 const PROJECT_STAGES: readonly Stage[] = ['creation', 'billing', 'apis', 'access'];
 
-export function orderOf(drafts: readonly Draft[], places: Places): Order {
-  const written = [...drafts].sort((a, b) => a.step.index - b.step.index);
-  const edges = new Edges(drafts);
-  const containers = new Map<Draft, Draft>();
-  orderFolders(written, places, edges, containers);
-  const inProjects = orderProjects(written, edges, containers);
-  const parents = orderByNames(written, edges);
-  orderGrants(written, {
-    places,
-    edges,
-    projectOf: (draft) => inProjects.projects.get(projectOf(draft)) ?? null,
-    neededAnyway: (draft) => [containers.get(draft), inProjects.before.get(draft)].filter((one) => one !== undefined),
-  });
-  orderReads(written, places, edges);
-  const makers = new Map([...containers].map(([draft, container]) => [draft.address, container.address]));
-  return {
-    dependsOn: (address) => edges.of(address),
-    needs: (address) => [makers.get(address), parents.get(address)].filter((maker) => maker !== undefined),
-  };
-}
+const isDelete = ({ spec }: Draft) => spec.kind === 'delete';
+const isRead = ({ spec }: Draft) => spec.kind === 'read';
+const stageOf = ({ resource }: Draft) => resource?.order.stage;
 
-/** A folder is created before its contents and deleted after them. */
-function orderFolders(drafts: readonly Draft[], places: Places, edges: Edges, containers: Map<Draft, Draft>): void {
-  const outer = new Set<Draft>();
-  for (const draft of drafts) {
-    const place = places.of(draft);
-    if (place === null) continue;
-    if (place.container !== null) {
-      containers.set(draft, place.container);
-      edges.need(draft, place.container);
-    }
-    if (place.leaving === null || draft.spec.kind !== 'delete') continue;
-    edges.need(place.leaving, draft);
-    if (isFolder(draft)) outer.add(place.leaving);
-  }
-  // A project's delete step names no parent, so all of them run before the innermost folders are deleted.
-  const deletes = drafts.filter((draft) => draft.spec.kind === 'delete');
-  const projects = deletes.filter((draft) => stageOf(draft) === 'creation');
-  for (const folder of deletes) {
-    if (!isFolder(folder) || outer.has(folder)) continue;
-    for (const project of projects) edges.needUnlessContrary(folder, project);
-  }
-}
-
-interface InProjects {
-  /** The steps that make projects, by project id. */
-  readonly projects: ReadonlyMap<string, Draft>;
+/** Infers the dependencies between steps from their kinds' `order` rules. */
+export class Order {
+  readonly #places: Places;
+  readonly #edges: Edges;
+  /** The step that ensures each project, by project id. */
+  readonly #projects = new Map<string, Draft>();
+  /** For each step, the one that ensures its project or else its folder. */
+  readonly #containers = new Map<Draft, Draft>();
+  /** For each step, the one that ensures the resource that it is part of. */
+  readonly #parents = new Map<Draft, Draft>();
   /** For each step, one step of the previous stage in its project. */
-  readonly before: ReadonlyMap<Draft, Draft>;
-}
+  readonly #previous = new Map<Draft, Draft>();
+  readonly #ancestors = new Map<Draft, readonly string[]>();
 
-function orderProjects(drafts: readonly Draft[], edges: Edges, containers: Map<Draft, Draft>): InProjects {
-  const projects = new Map<string, Draft>();
-  const before = new Map<Draft, Draft>();
-  const groups = new Map<string, Draft[]>();
-  for (const draft of drafts)
-    if (draft.spec.kind !== 'read' && projectOf(draft) !== '') append(groups, projectOf(draft), draft);
-  for (const [projectId, members] of groups) {
-    const ensures = members.filter((draft) => draft.spec.kind === 'ensure');
-    const deletes = members.filter((draft) => draft.spec.kind === 'delete');
-    chain(ensures, PROJECT_STAGES, edges, before);
-    chain(deletes, PROJECT_STAGES.toReversed(), edges, before);
-    chain(ensures, ['billing', 'resource'], edges, before);
-    if (deletes.some((draft) => stageOf(draft) === 'resource'))
-      for (const stage of ['apis', 'billing', 'creation'] as const) chain(deletes, ['resource', stage], edges, before);
-    const project = ensures.find((draft) => stageOf(draft) === 'creation');
-    if (project === undefined) continue;
-    projects.set(projectId, project);
-    for (const draft of members) {
-      if (stageOf(draft) === 'creation') continue;
-      containers.set(draft, project);
-      edges.need(draft, project);
+  constructor(drafts: readonly Draft[], places: Places) {
+    this.#places = places;
+    this.#edges = new Edges(drafts);
+    const written = drafts.toSorted((a, b) => a.step.index - b.step.index);
+    const inProjects = written.filter((draft) => draft.project !== '' && !isRead(draft));
+    this.#orderFolders(written);
+    for (const members of groupBy(inProjects, ({ project }) => project).values()) this.#orderProject(members);
+    this.#orderEnsuresByName(written.filter(isEnsure));
+    this.#orderDeletesByName(written.filter(isDelete));
+    if (written.some(isGrantAboveProjects)) this.#orderGrants(written);
+    if (written.some(isRead)) this.#orderReads(written);
+  }
+
+  /** The addresses that a step needs, without those that it names itself. */
+  inferredFor({ address, step }: Draft): readonly string[] {
+    const needed = this.#edges.of(address);
+    return step.dependsOn.length === 0 ? needed : needed.filter((other) => !step.dependsOn.includes(other));
+  }
+
+  containersOf(draft: Draft): readonly string[] {
+    return [this.#containers.get(draft)?.address, this.#parents.get(draft)?.address].filter((one) => one !== undefined);
+  }
+
+  /** A folder is created before its contents and deleted after them. */
+  #orderFolders(drafts: readonly Draft[]): void {
+    const innermost = new Set(drafts.filter((draft) => isDelete(draft) && isFolder(draft)));
+    for (const draft of drafts) {
+      const { folder } = this.#places.resolve(draft);
+      if (folder !== undefined && isEnsure(folder)) {
+        this.#containers.set(draft, folder);
+        this.#edges.add(draft, folder);
+      } else if (folder !== undefined && isDelete(draft)) {
+        this.#edges.add(folder, draft);
+        if (isFolder(draft)) innermost.delete(folder);
+      }
+    }
+    // A project's delete step names no parent, so all of them run before the innermost folders are deleted.
+    const projects = drafts.filter((draft) => isDelete(draft) && stageOf(draft) === 'creation');
+    for (const folder of innermost) for (const project of projects) this.#edges.addUnlessCyclic(folder, project);
+  }
+
+  #orderProject(members: readonly Draft[]): void {
+    const ensures = groupBy(members.filter(isEnsure), stageOf);
+    const deletes = groupBy(members.filter(isDelete), stageOf);
+    this.#chain(ensures, PROJECT_STAGES);
+    this.#chain(deletes, PROJECT_STAGES.toReversed());
+    this.#chain(ensures, ['billing', 'resource']);
+    for (const stage of ['apis', 'billing', 'creation'] as const) this.#chain(deletes, ['resource', stage]);
+    const [creation] = ensures.get('creation') ?? [];
+    if (creation === undefined) return;
+    this.#projects.set(creation.project, creation);
+    for (const draft of members.filter((member) => stageOf(member) !== 'creation')) {
+      this.#containers.set(draft, creation);
+      this.#edges.add(draft, creation);
     }
   }
-  return { projects, before };
-}
 
-/** Each step needs all steps of the nearest earlier stage that has any. */
-function chain(members: readonly Draft[], stages: readonly Stage[], edges: Edges, before: Map<Draft, Draft>): void {
-  let earlier: readonly Draft[] = [];
-  for (const stage of stages) {
-    const level = members.filter((draft) => stageOf(draft) === stage);
-    if (level.length === 0) continue;
-    const [first] = earlier;
-    for (const draft of level) {
-      for (const one of earlier) edges.need(draft, one);
-      if (first !== undefined) before.set(draft, first);
+  /** Each step needs all steps of the nearest earlier stage that has any. */
+  #chain(byStage: ReadonlyMap<Stage | undefined, readonly Draft[]>, stages: readonly Stage[]): void {
+    let earlier: readonly Draft[] = [];
+    for (const stage of stages) {
+      for (const draft of byStage.get(stage) ?? []) {
+        for (const one of earlier) this.#edges.add(draft, one);
+        if (earlier[0] !== undefined) this.#previous.set(draft, earlier[0]);
+      }
+      earlier = byStage.get(stage) ?? earlier;
     }
-    earlier = level;
+  }
+
+  /** A resource comes after its parent, its API and everything that it refers to. */
+  #orderEnsuresByName(ensures: readonly Draft[]): void {
+    if (!ensures.some((draft) => stageOf(draft) === 'resource' || draft.resource?.order.api !== undefined)) return;
+    const index = byName(ensures);
+    for (const draft of ensures) {
+      const parent = parentOf(draft, index);
+      if (parent === undefined) continue;
+      this.#edges.add(draft, parent);
+      this.#parents.set(draft, parent);
+    }
+    for (const draft of ensures) for (const used of usedBy(draft, index)) this.#edges.addUnlessCyclic(draft, used);
+  }
+
+  #orderDeletesByName(deletes: readonly Draft[]): void {
+    const index = byName(deletes);
+    for (const draft of deletes) {
+      const parent = parentOf(draft, index);
+      if (parent !== undefined) this.#edges.addUnlessCyclic(parent, draft);
+      for (const used of usedBy(draft, index)) this.#edges.addUnlessCyclic(used, draft);
+      for (const name of draft.resource?.order.dependants?.(draft.desired) ?? [])
+        for (const dependant of index.get(name) ?? []) this.#edges.addUnlessCyclic(draft, dependant);
+    }
+  }
+
+  /**
+   * The caller may need a grant on an organisation, folder or billing account to act below it. So the grant runs before
+   * the later steps below that resource, and its removal runs after the earlier deletes there.
+   */
+  #orderGrants(drafts: readonly Draft[]): void {
+    const grantsOn = new Map<string, Draft[]>();
+    const deletesBelow = new Map<string, Draft[]>();
+    for (const draft of drafts) {
+      // Edits of a policy don't wait for its grants, so that they share one write.
+      const edited = draft.resource?.policyEdit === undefined || isRead(draft) ? null : this.#scopeOf(draft);
+      for (const ancestor of this.#ancestorsOf(draft).filter((name) => name !== edited)) {
+        this.#waitForGrants(draft, grantsOn.get(ancestor) ?? []);
+        if (isDelete(draft)) append(deletesBelow, ancestor, draft);
+      }
+      if (edited === null || !isGrantAboveProjects(draft)) continue;
+      if (isEnsure(draft)) append(grantsOn, edited, draft);
+      else for (const earlier of deletesBelow.get(edited) ?? []) this.#edges.addUnlessCyclic(draft, earlier);
+    }
+  }
+
+  /** Skips the grants that the step's container or previous stage already waits for. */
+  #waitForGrants(draft: Draft, grants: readonly Draft[]): void {
+    const indexOf = (before?: Draft) => (before && isEnsure(before) ? before.step.index : Number.NEGATIVE_INFINITY);
+    const inherited = Math.max(indexOf(this.#containers.get(draft)), indexOf(this.#previous.get(draft)));
+    const later = grants.slice(grants.findLastIndex(({ step }) => step.index < inherited) + 1);
+    for (const grant of later.reverse()) this.#edges.addUnlessCyclic(draft, grant);
+  }
+
+  /** A step's folders, organisation and billing account, the nearest first. */
+  #ancestorsOf(draft: Draft): readonly string[] {
+    if (draft.resource === null) return [];
+    const start = this.#projects.get(draft.project) ?? draft;
+    let names = this.#ancestors.get(start);
+    if (names === undefined) {
+      const folders = this.#places.lineOf(start).map((at) => this.#places.keyOf(at));
+      const tree = this.#places.treeOf(start) ?? declaredTree(draft);
+      names = [...new Set([...folders.reverse(), tree])].filter((name) => name !== null);
+      this.#ancestors.set(start, names);
+    }
+    const account = draft.resource.order.needsAccessTo?.(draft.desired) ?? '';
+    return account === '' ? names : [...names, account];
+  }
+
+  /** A read waits for the earlier steps that change its project, or its own kind in the same scope. */
+  #orderReads(drafts: readonly Draft[]): void {
+    const changers = new Map<string, Draft[]>();
+    for (const draft of drafts) {
+      const { spec, options } = draft;
+      const project = `projects/${draft.project}`;
+      const topic = stageOf(draft) === 'creation' ? project : `${spec.resourceType}:${this.#scopeOf(draft)}`;
+      if (!isRead(draft)) append(changers, topic, draft);
+      else
+        for (const changer of [project, topic].flatMap((key) => changers.get(key) ?? []))
+          this.#edges.addUnlessCyclic(draft, changer);
+      // A move also changes the list of the former parent.
+      if (isMap(options['was'])) append(changers, `${spec.resourceType}:${textAt(options['was'], 'parent')}`, draft);
+    }
+  }
+
+  /** The step's folder, policy or project. */
+  #scopeOf(draft: Draft): string {
+    return this.#places.keyOf(draft) ?? draft.resource?.order.policy?.(draft.desired) ?? draft.project;
   }
 }
 
-/** A read waits for the earlier steps that change its result. */
-function orderReads(drafts: readonly Draft[], places: Places, edges: Edges): void {
-  if (!drafts.some((draft) => draft.spec.kind === 'read')) return;
-  const changers = new Map<string, Draft[]>();
+function isGrantAboveProjects(draft: Draft): boolean {
+  return draft.resource?.order.policy !== undefined && !isRead(draft) && draft.project === '';
+}
+
+/** Short lists never get duplicates. Longer ones lose them when they are read, which is cheaper. */
+const SHORT = 8;
+
+/** The inferred dependencies, by address. */
+class Edges {
+  readonly #needed = new Map<string, string[]>();
+  readonly #written: ReadonlyMap<string, readonly string[]>;
+  readonly #reached = new Map<Draft, ReadonlySet<string>>();
+  /** A new edge from one of these steps makes `#reached` stale. */
+  readonly #visited = new Set<string>();
+
+  constructor(drafts: readonly Draft[]) {
+    this.#written = new Map(drafts.map(({ address, step }) => [address, step.dependsOn]));
+  }
+
+  of(address: string): readonly string[] {
+    const list = this.#needed.get(address) ?? [];
+    return list.length <= SHORT ? list : [...new Set(list)];
+  }
+
+  add({ address }: Draft, needed: Draft): void {
+    if (address === needed.address) return;
+    if (this.#visited.has(address)) {
+      this.#reached.clear();
+      this.#visited.clear();
+    }
+    const list = this.#needed.get(address);
+    if (list === undefined) this.#needed.set(address, [needed.address]);
+    else if (list.length > SHORT || !list.includes(needed.address)) list.push(needed.address);
+  }
+
+  addUnlessCyclic(draft: Draft, needed: Draft): void {
+    const reached = this.#reached.get(needed) ?? this.#walkFrom(needed);
+    if (!reached.has(draft.address)) this.add(draft, needed);
+  }
+
+  #walkFrom(draft: Draft): ReadonlySet<string> {
+    const reached = new Set([draft.address]);
+    for (const address of reached) {
+      this.#visited.add(address);
+      for (const edges of [this.#written, this.#needed]) for (const next of edges.get(address) ?? []) reached.add(next);
+    }
+    this.#reached.set(draft, reached);
+    return reached;
+  }
+}
+
+/** A step, or an owned resource with its cloud id. */
+type Named = LinkedStep & { readonly resourceId?: string | null };
+type Index<T = Draft> = ReadonlyMap<string, readonly T[]>;
+
+/** Finds the candidates that a resource uses. A name without a project means one in the user's own project. */
+export function usageIndex<T extends Named>(candidates: readonly T[]): (user: Named) => readonly T[] {
+  const index = byName(candidates);
+  const projectOf = ({ resource, desired }: Named) => resource?.order.project?.(desired) ?? '';
+  return (user) =>
+    usedBy(user, index).filter(
+      (used) => ['', projectOf(user)].includes(projectOf(used)) || usedBy(user, byName([used], false)).length > 0,
+    );
+}
+
+/** A resource is also listed under its last collection and id (`networks/main`), for references without a project. */
+function byName<T extends Named>(drafts: readonly T[], withShortNames = true): Index<T> {
+  const index = new Map<string, T[]>();
   for (const draft of drafts) {
-    if (draft.spec.kind !== 'read')
-      for (const topic of [topicOf(draft, places), ...formerTopic(draft)]) append(changers, topic, draft);
-    else
-      for (const topic of [`projects/${projectOf(draft)}`, topicOf(draft, places)])
-        for (const changer of changers.get(topic) ?? []) edges.needUnlessContrary(draft, changer);
+    const order = draft.resource?.order;
+    const name = order?.name?.(draft.desired) ?? '';
+    const short = withShortNames ? name.split('/').slice(-2).join('/') : '';
+    const names = new Set([name, short, draft.resourceId ?? '', ...(order?.aliases?.(draft.desired) ?? [])]);
+    for (const one of names) if (one !== '') append(index, one, draft);
   }
+  return index;
 }
 
-/** A read sees the changes to its own kind in the same policy, project or folder. */
-function topicOf(draft: Draft, places: Places): string {
-  if (stageOf(draft) === 'creation') return `projects/${projectOf(draft)}`;
-  const scope = places.nameOf(draft) ?? draft.resource?.order.policy?.(draft.desired) ?? projectOf(draft);
-  return `${draft.spec.resourceType}:${scope}`;
+function parentOf(draft: Draft, index: Index): Draft | undefined {
+  const order = draft.resource?.order;
+  if (order?.parent !== undefined) return index.get(order.parent(draft.desired))?.find((other) => other !== draft);
+  const segments = (order?.name?.(draft.desired) ?? '').split('/');
+  for (let length = segments.length - 1; length > 1; length -= 1) {
+    const named = index.get(segments.slice(0, length).join('/'));
+    const parent = named?.find(({ spec }) => spec.service === draft.spec.service);
+    if (parent !== undefined) return parent;
+  }
+  return undefined;
 }
 
-/** A move also changes the list of the former parent. */
-function formerTopic({ options: { was }, spec }: Draft): readonly string[] {
-  return isMap(was) ? [`${spec.resourceType}:${textAt(was, 'parent')}`] : [];
+function usedBy<T>({ resource, desired }: Named, index: Index<T>): readonly T[] {
+  const order = resource?.order;
+  const api = order?.api === undefined ? [] : [`projects/${order.project?.(desired)}/services/${order.api}`];
+  const texts = [...api, ...(order?.references?.(desired) ?? [])];
+  return texts.flatMap((text) => index.get(text) ?? index.get(withoutHost(text)) ?? []);
 }
 
-function stageOf({ resource }: Draft): Stage | undefined {
-  return resource?.order.stage;
-}
-
-function projectOf({ resource, desired }: Draft): string {
-  return resource?.order.project?.(desired) ?? '';
+/** Takes scheme, host and version off a link or a full resource name. */
+function withoutHost(text: string): string {
+  return text.replace(/^(?:(?:https:)?\/\/)?[\w.-]+\.googleapis\.com\/(?:(?:\w+\/)?(?:v\d\w*|beta)\/)?|^global\//, '');
 }

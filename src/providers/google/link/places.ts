@@ -1,171 +1,128 @@
-import { display, isUnknown, textAt, type Unknown, unknownOf, type Value } from '../../../core/value.ts';
+import { groupBy } from '../../../core/graph.ts';
+import type { ActionSpec, Declaration } from '../../../core/resource.ts';
+import type { Step } from '../../../core/step.ts';
+import { display, isUnknown, textAt, type Unknown, unknownOf, type ValueObject } from '../../../core/value.ts';
 import { type LinkProblem, notStatic, problem } from '../../kit/inputs.ts';
-import { displayPath } from '../hierarchy/folder-path.ts';
-import type { Draft } from './drafts.ts';
+import type { LinkedStep } from '../define-resource.ts';
+import { displayPath } from '../inputs.ts';
 
-/** A step's folder or organisation, as far as the playbook shows it. */
-export interface Place {
-  /** A reference to the folder's step, or the text as written. */
-  readonly value: Value;
-  /** The step that ensures the folder. */
-  readonly container: Draft | null;
-  /** The step that deletes the folder. */
-  readonly leaving: Draft | null;
-  readonly problem: LinkProblem | null;
+/** A step whose input was read, before it has its place and order. */
+export interface Draft extends LinkedStep, Pick<Declaration, 'address' | 'options' | 'fields'> {
+  readonly step: Step;
+  readonly spec: ActionSpec;
+  /** The id of its project, or ''. */
+  readonly project: string;
+  /** Its place, if that is another step's result or a path of display names. */
+  readonly folderReference: Unknown | readonly string[] | null;
 }
 
-const FOLDER_PATHS = new Set(['resource.name', 'resource_id']);
+interface Place {
+  /** The step that ensures or deletes the folder. */
+  readonly folder?: Draft;
+  /** Set if a path of display names became a reference to that step. */
+  readonly desired?: ValueObject;
+  readonly problem?: LinkProblem;
+}
+
+/** Ends the recursion where folders contain each other. */
+const RESOLVING: Place = {};
 
 /** Resolves references to folders that the playbook declares. Other folders are looked up live, later. */
 export class Places {
-  private readonly byAddress: ReadonlyMap<string, Draft>;
-  private readonly folders = new Map<string, Draft[]>();
-  private readonly places = new Map<Draft, Place | null>();
+  readonly #byAddress: ReadonlyMap<string, Draft>;
+  readonly #byName: ReadonlyMap<string, readonly Draft[]>;
+  readonly #places = new Map<Draft, Place>();
 
   constructor(drafts: readonly Draft[]) {
-    this.byAddress = new Map(drafts.map((draft) => [draft.address, draft]));
-    for (const draft of drafts) {
-      if (!isFolder(draft)) continue;
-      const name = textAt(draft.desired, 'display_name');
-      this.folders.set(name, [...(this.folders.get(name) ?? []), draft]);
+    const folders = drafts.filter(isFolder);
+    this.#byAddress = new Map(folders.map((folder) => [folder.address, folder]));
+    this.#byName = groupBy(folders, folderName);
+  }
+
+  resolve(draft: Draft): Place {
+    const { folderReference: to } = draft;
+    if (to !== null && !this.#places.has(draft)) {
+      this.#places.set(draft, RESOLVING);
+      this.#places.set(draft, isUnknown(to) ? this.#byResult(draft, to) : this.#byPath(draft, to));
     }
+    return this.#places.get(draft) ?? {};
   }
 
-  /** Null if the kind has no `placeKey`, or if folders contain each other. */
-  of(draft: Draft): Place | null {
-    const known = this.places.get(draft);
-    if (known !== undefined) return known;
-    this.places.set(draft, null);
-    const key = placeKey(draft);
-    const place = key === null ? null : this.resolve(draft, draft.desired[key] ?? null, key);
-    this.places.set(draft, place);
-    return place;
-  }
-
-  /** The steps of the enclosing folders, the nearest first. */
-  around(draft: Draft): readonly Draft[] {
-    const found: Draft[] = [];
-    for (let at = this.within(draft); at !== null && at !== draft && !found.includes(at); at = this.within(at))
-      found.push(at);
-    return found;
+  /** The steps of the enclosing folders, the outermost first, and then the step itself. */
+  lineOf(draft: Draft): readonly Draft[] {
+    const line = [draft];
+    for (let at = this.resolve(draft).folder; at && !line.includes(at); at = this.resolve(at).folder) line.unshift(at);
+    return line;
   }
 
   /** A key for the step's place: the folder's step, or the text as written. */
-  nameOf(draft: Draft): string | null {
-    const step = this.within(draft);
-    if (step !== null) return `step:${step.address}`;
-    const value = this.of(draft)?.value;
-    return typeof value === 'string' ? value : null;
-  }
-
-  private within(draft: Draft): Draft | null {
-    const place = this.of(draft);
-    return place?.container ?? place?.leaving ?? null;
+  keyOf(draft: Draft): string | null {
+    const { folder } = this.resolve(draft);
+    return folder === undefined ? textAt(draft.desired, placeKey(draft)) || null : `step:${folder.address}`;
   }
 
   /** The step's organisation, if the playbook or the guard names it. */
   treeOf(draft: Draft): string | null {
-    const outermost = this.around(draft).at(-1) ?? draft;
-    const above = this.of(outermost)?.value;
-    return typeof above === 'string' && above.startsWith('organizations/') ? above : declaredTree(outermost);
+    const root = this.#rootOf(draft);
+    return root.startsWith('organizations/') ? root : declaredTree(this.lineOf(draft)[0] ?? draft);
   }
 
-  private resolve(draft: Draft, value: Value, key: string): Place {
-    const as = (found: Partial<Place>): Place => ({ value, container: null, leaving: null, problem: null, ...found });
-    if (isUnknown(value)) return as(this.byReference(draft, value, key));
-    const names = typeof value === 'string' ? displayPath(value) : null;
-    if (names === null) return as({});
-    const tree = declaredTree(draft);
-    if (tree === null) return as({ problem: noTree(key, String(value)) });
-    const matches = this.matching(draft, names, tree);
-    const [match] = matches;
-    if (match === undefined) return as({});
-    if (matches.length > 1) return as({ problem: ambiguous(key, String(value), matches) });
-    if (match.spec.kind === 'delete') return as({ leaving: match });
-    return as({ value: unknownOf([{ address: match.address, path: 'resource.name' }]), container: match });
+  /** The place of the outermost declared folder, as written; '' if it is not known. */
+  #rootOf(draft: Draft): string {
+    const [outermost = draft] = this.lineOf(draft);
+    const place = this.resolve(outermost);
+    return place === RESOLVING ? '' : textAt(place.desired ?? outermost.desired, placeKey(outermost));
   }
 
-  private byReference(draft: Draft, value: Unknown, key: string): Partial<Place> {
+  #byResult(draft: Draft, value: Unknown): Place {
     if (String(display(value)).startsWith('//')) return {};
-    const [only, ...more] = value.refs;
-    const target = only === undefined ? undefined : this.byAddress.get(only.address);
-    const isFolderName =
-      value.parts?.length === 1 && more.length === 0 && only !== undefined && FOLDER_PATHS.has(only.path);
-    if (target !== undefined && isFolder(target) && target.spec.kind === 'ensure' && isFolderName)
-      return { container: target };
+    const [ref] = value.parts?.length === 1 ? value.refs : [];
+    const isId = ref?.path === 'resource.name' || ref?.path === 'resource_id';
+    const folder = isId ? this.#byAddress.get(ref.address) : undefined;
+    if (folder?.spec.kind === 'ensure') return { folder };
     // A place that is part of the URN has to be known before anything runs.
-    return draft.resource?.urn(draft.desired) !== null || draft.spec.kind === 'read'
-      ? {}
-      : { problem: notStatic(key, [key]) };
+    const isInUrn = draft.spec.kind !== 'read' && draft.resource?.urn(draft.desired) === null;
+    return isInUrn ? { problem: notStatic(placeKey(draft), [placeKey(draft)]) } : {};
+  }
+
+  #byPath(draft: Draft, names: readonly string[]): Place {
+    const [key, tree] = [placeKey(draft), declaredTree(draft)];
+    if (tree === null) return { problem: noTree(key, textAt(draft.desired, key)) };
+    const matches = this.#matching(draft, names, tree);
+    const [folder] = matches;
+    if (folder === undefined) return {};
+    if (matches.length > 1) return { problem: ambiguous(key, textAt(draft.desired, key), matches) };
+    if (folder.spec.kind === 'delete') return { folder };
+    const id = unknownOf([{ address: folder.address, path: 'resource.name' }]);
+    return { folder, desired: { ...draft.desired, [key]: id } };
   }
 
   /** The folder steps whose path ends in these names. A match from the top of the organisation wins. */
-  private matching(draft: Draft, names: readonly string[], tree: string): readonly Draft[] {
-    const last = names.at(-1) ?? '';
-    const candidates = (this.folders.get(last) ?? []).filter(
-      (folder) => folder !== draft && this.isWithin(folder, tree) && this.endsWith(folder, names),
+  #matching(draft: Draft, names: readonly string[], tree: string): readonly Draft[] {
+    const candidates = (this.#byName.get(names.at(-1) ?? '') ?? []).filter((folder) => {
+      if (folder === draft || (this.treeOf(folder) ?? tree) !== tree) return false;
+      const path = [...(displayPath(this.#rootOf(folder)) ?? []), ...this.lineOf(folder).map(folderName)];
+      return names.every((name, index) => path.at(index - names.length) === name);
+    });
+    // A folder may have both an ensure and a delete step, one of them held. The ensure counts.
+    const byParent = groupBy(candidates, (folder) => JSON.stringify(folder.desired[placeKey(folder)]));
+    const distinct = [...byParent.values()].flatMap((same) => same.find(isEnsure) ?? same.slice(0, 1));
+    const atTop = distinct.filter(
+      (folder) => this.#rootOf(folder).startsWith('organizations/') && this.lineOf(folder).length === names.length,
     );
-    const distinct = onePerFolder(candidates);
-    const atTop = distinct.filter((folder) => this.depthOf(folder) === names.length);
     return atTop.length > 0 ? atTop : distinct;
   }
-
-  private isWithin(folder: Draft, tree: string): boolean {
-    const own = this.treeOf(folder);
-    return own === null || own === tree;
-  }
-
-  private endsWith(folder: Draft, names: readonly string[]): boolean {
-    const path = this.pathOf(folder);
-    return (
-      names.length <= path.length && names.every((name, index) => path[path.length - names.length + index] === name)
-    );
-  }
-
-  private depthOf(folder: Draft): number | null {
-    const around = this.around(folder);
-    const above = this.of(around.at(-1) ?? folder)?.value;
-    return typeof above === 'string' && above.startsWith('organizations/') ? around.length + 1 : null;
-  }
-
-  /** The folder's path of display names, starting at the highest ancestor that the playbook names. */
-  private pathOf(folder: Draft): readonly string[] {
-    const around = this.around(folder);
-    const above = this.of(around.at(-1) ?? folder)?.value;
-    const live = typeof above === 'string' ? displayPath(above) : null;
-    return [...(live ?? []), ...[...around].reverse().map(displayName), displayName(folder)];
-  }
 }
 
-function displayName(folder: Draft): string {
-  return textAt(folder.desired, 'display_name');
-}
-
-export function isFolder(draft: Draft): boolean {
-  return draft.resource?.nesting !== undefined && draft.spec.kind !== 'read';
-}
-
-export function placeKey(draft: Draft): string | null {
-  const key = draft.resource?.placeKey;
-  return key !== undefined && draft.desired[key] !== undefined ? key : null;
-}
+export const isEnsure = ({ spec }: Draft) => spec.kind === 'ensure';
+export const isFolder = ({ resource, spec }: Draft) => resource?.nesting !== undefined && spec.kind !== 'read';
+export const folderName = ({ resource, desired }: Draft) => resource?.nesting?.nameOf(desired) ?? '';
+const placeKey = ({ resource }: Draft) => resource?.placeKey ?? '';
 
 /** The organisation that the step itself or its guard names. */
-export function declaredTree(draft: Draft): string | null {
-  const own = textAt(draft.options, 'organization');
-  const pinned = draft.step.guard?.requireOrg ?? null;
-  return own !== '' ? own : pinned === null ? null : `organizations/${pinned}`;
-}
-
-/** A folder may have both an ensure and a delete step, one of them held. The ensure counts. */
-function onePerFolder(candidates: readonly Draft[]): readonly Draft[] {
-  const seen = new Map<string, Draft>();
-  for (const folder of candidates) {
-    const key = JSON.stringify(folder.desired['parent'] ?? null) + textAt(folder.desired, 'display_name');
-    const other = seen.get(key);
-    if (other === undefined || (other.spec.kind === 'delete' && folder.spec.kind === 'ensure')) seen.set(key, folder);
-  }
-  return [...seen.values()];
+export function declaredTree({ options, step }: Draft): string | null {
+  const pinned = step.guard?.requireOrg ?? null;
+  return textAt(options, 'organization') || (pinned === null ? null : `organizations/${pinned}`);
 }
 
 /** Counts as a format problem, so that a dry step of `exec` only warns. */

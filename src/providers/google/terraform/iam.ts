@@ -1,7 +1,7 @@
 import { append } from '../../../core/graph.ts';
 import { canonicalJson, type JsonObject } from '../../../core/value.ts';
-import { grantProblems } from '../grants.ts';
-import { placeOf } from '../kinds/binding.ts';
+import { grantProblems } from '../grant-inputs.ts';
+import { limitsOf } from '../kinds/binding.ts';
 import { normalizeMember } from '../members.ts';
 import { policyResource } from '../policy-requests.ts';
 import {
@@ -56,9 +56,7 @@ export function iamSteps(type: string, attributes: Attributes, declared: Set<str
     grantsIn(one, attributes),
   )) {
     const key = canonicalJson([resource, role, normalizeMember(member), extra]);
-    const problems = member.includes(LATE)
-      ? []
-      : grantProblems({ role, member, ...extra }, placeOf(resource)?.holder ?? 'resource');
+    const problems = member.includes(LATE) ? [] : grantProblems({ role, member, ...extra }, limitsOf(resource));
     const problem = problems.find(({ isDoubt }) => isDoubt !== true);
     if (problem !== undefined) attributes.omit(WHY.invalid, `${role}: ${problem.detail}`);
     else if (declared.has(key)) attributes.omit(WHY.repeated, `${role} for ${member}`);

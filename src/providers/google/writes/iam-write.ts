@@ -11,7 +11,7 @@ import {
   type PolicyEdit,
   policyDowngraded,
 } from '../iam-policy.ts';
-import { policyWrite } from '../policy-requests.ts';
+import { policyWrite, readPolicy } from '../policy-requests.ts';
 import type { ApiFailure } from '../transport/client.ts';
 import { missingMember, unsupportedRole } from '../transport/failure-details.ts';
 import { done, failed, noop, type Results, uncertain } from './results.ts';
@@ -56,7 +56,7 @@ export async function writePolicy(resource: string, batch: Batch, writing: Writi
 async function settle(progress: Progress): Promise<void> {
   const { resource, writing } = progress;
   while (openEntries(progress).length > 0) {
-    const answer = await freshReads(writing, batchOf(openEntries(progress))).policy(resource);
+    const answer = await readPolicy(resource, freshReads(writing, batchOf(openEntries(progress))));
     if (answer.kind === 'failed') return giveUp(progress, answer.why);
     const policy = answer.value;
     const danger = unsafeToWrite(policy, resource);

@@ -2,8 +2,9 @@ import { diagnostic } from '../../../core/diagnostics.ts';
 import { groupBy } from '../../../core/graph.ts';
 import { type Json, listAt, objectOf, omit, textAt } from '../../../core/value.ts';
 import type { WriteOperation } from '../../lifecycle-provider.ts';
-import { type ApiRequest, segment, type Writing } from '../define-resource.ts';
-import { ENABLE_BATCH } from '../kinds/service.ts';
+import type { ApiRequest, Writing } from '../define-resource.ts';
+import { ENABLE_BATCH, enabledServices } from '../kinds/service.ts';
+import { segment } from '../names.ts';
 import { LOOKS_MS, looksWithin } from '../observing.ts';
 import type { Reads } from '../reads.ts';
 import type { ApiFailure } from '../transport/client.ts';
@@ -93,7 +94,7 @@ export class ServiceWrite {
     // Google refuses a batch of one.
     const request =
       batch.length === 1
-        ? this.#request(`/${segment(serviceIds[0])}:enable`, {})
+        ? this.#request(`/${segment(serviceIds[0] ?? '')}:enable`, {})
         : this.#request(':batchEnable', { serviceIds });
     const sent = await send(this.#writing, batch, request, { fresh: false });
     if (sent.kind === 'refused') return this.#enableOthers(batch, sent.failure);
@@ -137,7 +138,7 @@ export class ServiceWrite {
       checkIfServiceHasUsage: operation.allowUsedServices ? 'SKIP' : 'CHECK',
     });
     const sent = await send(this.#writing, [operation], request);
-    const list = sent.kind === 'refused' ? await freshReads(this.#writing).enabledServices(this.#project) : null;
+    const list = sent.kind === 'refused' ? await enabledServices(this.#project, freshReads(this.#writing)) : null;
     if (list?.kind === 'ok' && !list.value.has(serviceOf(operation))) this.#results.set(operation, noop());
     else await this.#conclude([operation], sent);
   }
@@ -159,7 +160,7 @@ export class ServiceWrite {
     for (const delay of batch[0] === undefined ? [] : looksWithin(delays, batch[0].poll)) {
       if (this.#open(batch).length === 0) break;
       await sleep(this.#writing, delay);
-      const list = await freshReads(this.#writing, batch).enabledServices(this.#project);
+      const list = await enabledServices(this.#project, freshReads(this.#writing, batch));
       if (list.kind === 'failed') return false;
       for (const operation of this.#open(batch)) {
         const resource = list.value.get(serviceOf(operation)) ?? null;

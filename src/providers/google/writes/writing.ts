@@ -1,9 +1,8 @@
 import type { WriteOperation } from '../../lifecycle-provider.ts';
-import { openReads } from '../cached-reads.ts';
 import type { ApiRequest, Writing } from '../define-resource.ts';
 import { LOOKS_MS } from '../observing.ts';
 import { isPolicyWrite } from '../policy-requests.ts';
-import type { Reads } from '../reads.ts';
+import { Reads } from '../reads.ts';
 import type { ApiCall, Repeatability } from '../transport/client.ts';
 import { awaitOperation, type Polling, resumeOperation, type Sent } from '../transport/operations.ts';
 import { backoff } from '../transport/retry.ts';
@@ -70,7 +69,7 @@ function pollingOf({ client, timing, hooks }: Writing, batch: Batch, service: st
 
 /** Reads with an empty cache. They wait for access if this run has changed a dependency of the batch. */
 export function freshReads({ client, hooks }: Writing, batch: Batch = []): Reads {
-  return openReads(client, { signal: hooks.signal, fresh: batch.some((operation) => operation.freshDependencies) });
+  return new Reads(client, { signal: hooks.signal, fresh: batch.some((operation) => operation.freshDependencies) });
 }
 
 export function sleep({ timing, hooks }: Writing, ms: number): Promise<void> {

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { DiagnosticError } from '../../../../src/core/diagnostics.ts';
-import { bindingUrn } from '../../../../src/providers/google/grants.ts';
+import { bindingUrn } from '../../../../src/providers/google/kinds/binding.ts';
 import { ACCOUNT, failure, found, isWrite, ORG, SEED, survey } from './support.ts';
 
 const IDS = {

@@ -1,6 +1,7 @@
 import { HttpResponse, http } from 'msw';
 import { expect, it } from 'vitest';
-import { openReads } from '../../../../src/providers/google/cached-reads.ts';
+import { readLink } from '../../../../src/providers/google/kinds/billing-link.ts';
+import { Reads } from '../../../../src/providers/google/reads.ts';
 import { clientFor, json, refuse, serve, serveHandlers } from './loopback.ts';
 
 const ORG = 'organizations/1';
@@ -16,13 +17,13 @@ it('follows page tokens past an empty page, and retries only the page that faile
     refuse(503, 'UNAVAILABLE', 'later'),
     json(200, { folders: [folder(2)], nextPageToken: '' }),
   );
-  expect(await openReads(clientFor(server)).foldersIn(ORG)).toEqual({ kind: 'ok', value: [folder(1), folder(2)] });
+  expect(await new Reads(clientFor(server)).foldersIn(ORG)).toEqual({ kind: 'ok', value: [folder(1), folder(2)] });
   expect(server.seen.map(({ url }) => /pageToken=(\w)/.exec(url)?.[1])).toEqual([undefined, 'a', 'b', 'b']);
 });
 
 it('fails the whole list when a later page is refused', async () => {
   const server = await serve(FIRST_PAGE, refuse(400, 'INVALID_ARGUMENT', 'expired token'));
-  expect(await openReads(clientFor(server)).foldersIn(ORG)).toMatchObject({ kind: 'failed', status: 400 });
+  expect(await new Reads(clientFor(server)).foldersIn(ORG)).toMatchObject({ kind: 'failed', status: 400 });
 });
 
 it.each([
@@ -41,9 +42,9 @@ it.each([
       });
     }),
   );
-  const reads = openReads(clientFor(server));
+  const reads = new Reads(clientFor(server));
   const wanted = links(first, count);
-  const answers = await Promise.all(wanted.map(({ projectId }) => reads.billingInfo(projectId, ACCOUNT)));
+  const answers = await Promise.all(wanted.map(({ projectId }) => readLink(projectId, ACCOUNT, reads)));
   expect(answers).toEqual(wanted.map((value) => ({ kind: 'ok', value })));
   expect(server.seen).toHaveLength(requests);
 });

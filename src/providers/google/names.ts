@@ -1,0 +1,37 @@
+export const PROJECT_URN = 'google:cloudresourcemanager:project:';
+
+export function projectUrn(projectId: string): string {
+  return `${PROJECT_URN}${projectId}`;
+}
+
+/** `p` of `projects/p`. */
+export function idOf(name: string): string {
+  return name.slice(name.indexOf('/') + 1);
+}
+
+/** Turns the id `1` into `organizations/1`, and leaves a full name alone. */
+export function withCollection(collection: string, text: string): string {
+  return text.includes('/') ? text : `${collection}/${text}`;
+}
+
+/** The URNs that the log has for a cloud id. */
+export type UrnsOf = (id: string) => readonly string[];
+
+/** Turns a project's number into its id, if the log knows it. */
+export function projectIdOf(number: string, urnsOf: UrnsOf): string {
+  const urns = urnsOf(`projects/${number}`).filter((urn) => urn.startsWith(PROJECT_URN));
+  const [id, ...others] = new Set(urns.map((urn) => urn.slice(PROJECT_URN.length)).filter((id) => !/^\d+$/.test(id)));
+  // A log that gives one number to several projects can't be trusted on this.
+  return id === undefined || others.length > 0 ? number : id;
+}
+
+/** Encodes one path segment. A placeholder for an unknown value is only shown, so it stays readable. */
+export function segment(text: string): string {
+  const isPlaceholder = text.startsWith('(known after apply') || text.startsWith('<');
+  return isPlaceholder ? text : encodeURIComponent(text).replaceAll('%3A', ':');
+}
+
+/** Encodes a name such as `folders/12`, and keeps its slashes. */
+export function nameSegments(name: string): string {
+  return name.startsWith('(known after apply') ? name : name.split('/').map(segment).join('/');
+}
