@@ -8,7 +8,7 @@ import { PLAYBOOK_EXPORTS, playbookPage } from './playbook-page.mjs';
 const NOTICE = '<!-- Written by `node scripts/docs.mjs` from the code. Do not edit. -->';
 const ENTRY = `${PLAYBOOK_EXPORTS}
 export { CODES } from './src/core/diagnostics.ts';
-export { EXIT_OF_FAULT } from './src/cli/exit-codes.ts';
+export { EXIT } from './src/cli/exit-codes.ts';
 export { ACTIONS, CURATED, GENERIC_KINDS } from './src/providers/google/actions.ts';
 export { showPattern } from './src/providers/google/generic/names.ts';
 export { ACTIONS as YANDEX_ACTIONS } from './src/providers/yandex/kinds.ts';
@@ -41,7 +41,7 @@ function page(title, intro, sections) {
   return `${[NOTICE, `# ${title}`, ...intro, ...sections].join('\n\n')}\n`;
 }
 
-function errorsPage({ CODES, EXIT_OF_FAULT }) {
+function errorsPage({ CODES, EXIT }) {
   const titles = {
     usage: 'Usage, playbook or configuration',
     auth: 'Authentication and permission',
@@ -53,7 +53,7 @@ function errorsPage({ CODES, EXIT_OF_FAULT }) {
   const entries = Object.entries(CODES);
   const sections = Object.entries(titles).map(([fault, title]) => {
     const errors = entries.filter(([, entry]) => entry.fault === fault && entry.severity === 'error');
-    return [`## ${title} (exit code ${EXIT_OF_FAULT[fault]})`, ...errors.map(codeText)].join('\n\n');
+    return [`## ${title} (exit code ${EXIT[fault]})`, ...errors.map(codeText)].join('\n\n');
   });
   const milder = ['warning', 'note'].map((severity) => {
     const items = entries.filter(([, entry]) => entry.severity === severity);

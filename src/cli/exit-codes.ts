@@ -12,7 +12,7 @@ import type { ExecReport } from '../verbs/exec.ts';
 import type { ExecLine } from '../verbs/exec-lines.ts';
 import type { SignalName } from './host/host.ts';
 
-/** Scripts depend on these numbers. */
+/** Scripts depend on these numbers. Each fault of a diagnostic code is a key. */
 export const EXIT = {
   done: 0,
   bug: 1,
@@ -30,15 +30,6 @@ export type ExitCode = (typeof EXIT)[keyof typeof EXIT];
 
 /** The first of these that applies is the exit code. */
 const PRECEDENCE: readonly ExitCode[] = [1, 7, 130, 143, 5, 4, 6, 3, 8, 2, 0];
-
-export const EXIT_OF_FAULT: Readonly<Record<Fault, ExitCode>> = {
-  usage: EXIT.usage,
-  auth: EXIT.auth,
-  refused: EXIT.refused,
-  provider: EXIT.provider,
-  uncertain: EXIT.uncertain,
-  bug: EXIT.bug,
-};
 
 const FAULTS: ReadonlyMap<string, Fault> = new Map(Object.entries(CODES).map(([code, { fault }]) => [code, fault]));
 
@@ -63,7 +54,7 @@ export function exitOfDiagnostics(diagnostics: readonly Diagnostic[], signal: Si
 }
 
 function exitOfCode(code: string, fault: Fault, signal: SignalName | null): ExitCode {
-  return code === 'INTERRUPTED' && signal !== null ? interruptedBy(signal) : EXIT_OF_FAULT[fault];
+  return code === 'INTERRUPTED' && signal !== null ? interruptedBy(signal) : EXIT[fault];
 }
 
 /** A blocked step is a valid result of planning, so it counts as pending, not as a failure. */
@@ -106,9 +97,13 @@ function exitOfStep(step: AppliedStep, signal: SignalName | null): ExitCode {
       return hasErrors(step.diagnostics) ? exitOfDiagnostics(step.diagnostics, signal) : EXIT.provider;
     case 'refused':
       return EXIT.refused;
-    case 'blocked':
+    case 'blocked': {
       // A step that is blocked only by a failed dependency adds no exit code.
-      return step.change === 'blocked' ? strongest([EXIT.refused, exitOfUncertain(step, signal)]) : EXIT.done;
+      if (step.change !== 'blocked') return EXIT.done;
+      // It may be blocked by an earlier request whose outcome is unknown.
+      const uncertain = step.diagnostics.filter((item) => faultOf(item) === 'uncertain');
+      return strongest([EXIT.refused, exitOfDiagnostics(uncertain, signal)]);
+    }
     case 'held':
       return step.change === 'read' ? EXIT.done : EXIT.pending;
     case 'changed':
@@ -123,29 +118,17 @@ function exitOfStep(step: AppliedStep, signal: SignalName | null): ExitCode {
   }
 }
 
-/** A step may be blocked by an earlier request whose outcome is unknown. */
-function exitOfUncertain({ diagnostics }: AppliedStep, signal: SignalName | null): ExitCode {
-  return exitOfDiagnostics(
-    diagnostics.filter((item) => faultOf(item) === 'uncertain'),
-    signal,
-  );
-}
-
 /** Like apply, but report and dry steps don't count as held. */
 export function exitOfExec(report: ExecReport, signal: SignalName | null = null): ExitCode {
   const failed = report.lines.filter((line) => line.status === 'error' && !report.notStarted.has(line.step));
   const isChanged = ({ step, data }: ExecLine) =>
     data['changed'] === true && data['dry_run'] !== true && !report.rolledBack.has(step);
-  const partial = failed.some(isDefiniteFailure) && report.lines.some(isChanged);
+  const partial = failed.some((line) => exitOfLine(line, null) === EXIT.provider) && report.lines.some(isChanged);
   return strongest([
     exitOfDiagnostics(report.diagnostics, signal),
     partial ? EXIT.uncertain : EXIT.done,
     ...failed.map((line) => exitOfLine(line, signal)),
   ]);
-}
-
-function isDefiniteFailure(line: ExecLine): boolean {
-  return exitOfLine(line, null) === EXIT.provider;
 }
 
 function exitOfLine(line: ExecLine, signal: SignalName | null): ExitCode {

@@ -1,146 +1,255 @@
-import { type Command, InvalidArgumentError, Option } from 'commander';
-import { DiagnosticError, diagnostic } from '../core/diagnostics.ts';
-import { didYouMean } from '../core/nearest.ts';
-import { isSet, list, type Options, text } from './command.ts';
+import { type Command, Option } from 'commander';
+import {
+  digest,
+  FORMATS,
+  parseDuration,
+  REPORT_FORMATS,
+  serviceAccounts,
+  stackName,
+  wholeNumber,
+} from './flag-values.ts';
 
-export type Format = 'human' | 'json' | 'ndjson' | 'markdown';
-const FORMATS: readonly Format[] = ['human', 'json', 'ndjson'];
-/** For reports that people post in pull requests and issues. */
-export const REPORT_FORMATS: readonly Format[] = [...FORMATS, 'markdown'];
-const LATER_FORMATS = ['markdown', 'github', 'sarif', 'junit', 'html', 'dot', 'mermaid'];
-
-export interface OutputFile {
-  readonly format: Format;
-  readonly path: string;
+export interface Flag<Value = unknown> {
+  /** As commander reads it: `-q, --quiet`, `--stack <stack>`. */
+  readonly syntax: string;
+  readonly help: string;
+  /** The value when the flag is not given. The help shows it if it is a text. */
+  readonly unset: Value;
+  readonly choices?: readonly string[];
+  parse?(text: string, previous?: Value): Value;
 }
 
-/** The output flags, which every verb has. */
-export interface OutputFlags {
-  readonly format: Format;
-  readonly files: readonly OutputFile[];
-  readonly color: boolean;
-  readonly quiet: boolean;
-  readonly verbose: boolean;
-  readonly showReads: boolean;
-  readonly logFormat: 'pretty' | 'json';
+function toggle(syntax: string, help: string): Flag<boolean> {
+  return { syntax, help, unset: syntax.startsWith('--no-') };
 }
 
-export function addOutputFlags(command: Command, formats: readonly Format[] = FORMATS): Command {
-  return command
-    .option('--format <format>', `the output format: ${formats.join(', ')}`, 'human')
-    .option('-q, --quiet', 'no progress on stderr')
-    .option('-v, --verbose', 'more detail, including unchanged steps')
-    .addOption(
-      new Option('--log-format <format>', 'the format of stderr').choices(['pretty', 'json']).default('pretty'),
-    )
-    .option('--no-color', 'no colour (also with NO_COLOR, or if stdout is not a terminal)');
+function single<Value = string>(syntax: string, help: string, parse?: (text: string) => Value): Flag<Value | null> {
+  return { syntax, help, unset: null, ...(parse && { parse }) };
 }
 
-export function addOutFlag(command: Command): Command {
-  return command.option(
+function repeated(syntax: string, help: string): Flag<readonly string[]> {
+  return { syntax, help, unset: [], parse: (text, previous = []) => [...previous, text] };
+}
+
+function oneOf<Value extends string>(syntax: string, choices: readonly Value[], help: string): Flag<Value | null> {
+  return { syntax, help, unset: null, choices };
+}
+
+const PRUNE: Flag<boolean | undefined> = {
+  syntax: '--prune',
+  help: 'also delete owned resources that the playbook no longer declares',
+  unset: undefined,
+};
+export const PRUNE_FLAGS = [PRUNE, toggle('--no-prune', "don't, even if the playbook's defaults say prune: true")];
+
+/** A verb that lacks one of these says that it has no meaning there, not that it is unknown. */
+const COMMON_FLAGS = {
+  sets: repeated('--set <path=value>', 'set a workload value, such as projects[0].id=p1 (repeatable)'),
+  workload: single('--workload <file>', 'a YAML file that is merged into workload'),
+  stack: single('--stack <stack>', 'the stack for steps that set none', stackName),
+  reconcile: oneOf(
+    '--reconcile <mode>',
+    ['report', 'enforce', 'adopt'],
+    'the mode for steps that set none; report holds every ensure step',
+  ),
+  targets: repeated('--target <address>', 'only this address, step or URN, and its dependencies (repeatable)'),
+  /** `readFlags` adds these to `targets`. */
+  steps: repeated('--step <address>', 'the same as --target'),
+  excludes: repeated('--exclude <address>', 'not this address, step or URN (repeatable)'),
+  prune: PRUNE,
+
+  config: single('--config <file>', 'use this infra.yaml instead of the nearest one'),
+  eventlog: single('--eventlog <url>', 'the event log (env INFRA_EVENTLOG; default .infra/eventlog.jsonl)'),
+  readEventlogs: repeated('--read-eventlog <url>', 'also read ownership from this log (repeatable)'),
+  skipInvalid: toggle('--skip-invalid', 'skip broken lines of the event log instead of failing'),
+  actor: single('--actor <name>', 'the name to record in the log'),
+  lockTimeoutMs: single('--lock-timeout <duration>', "wait for another run's lock (default 0s)", parseDuration),
+
+  offline: toggle('--offline', 'no network and no credential'),
+  untrusted: toggle(
+    '--untrusted',
+    "for a playbook that you don't trust: plan offline, and hide your environment from it",
+  ),
+  emulator: toggle('--emulator', 'use the embedded emulator, with its own log and plans'),
+  credential: single(
+    '--credential <name>',
+    "a credential from your config.yaml (default: the stack's, or the playbook's)",
+  ),
+  impersonate: single(
+    '--impersonate <account>',
+    'act as this Google service account; delegates go before it, comma-separated (env GOOGLE_IMPERSONATE_SERVICE_ACCOUNT)',
+    serviceAccounts,
+  ),
+  endpoint: single('--endpoint <url>', "the base URL of the cloud's APIs; implies --allow-endpoint"),
+  yc: single('--yc <path>', 'the executable yc (env INFRA_YC; default: the first one in PATH)'),
+  parallelism: single('--parallelism <n>', 'requests at once (default 10)', wholeNumber(1, 1000)),
+  timeoutMs: single('--timeout <duration>', 'the time limit of the whole run, such as 30s, 5m or 1h', parseDuration),
+  failFast: toggle('--fail-fast', 'start nothing new after a failure'),
+  rollback: toggle('--no-rollback', 'after a failure, keep the resources that this run created'),
+
+  allowEndpoints: repeated(
+    '--allow-endpoint <origin>',
+    "allow a playbook's endpoint at this origin (repeatable; env INFRA_ALLOW_ENDPOINT)",
+  ),
+  allowPaths: repeated('--allow-path <dir>', 'let the playbook read files in this folder too (repeatable)'),
+  allowSelfLockout: toggle('--allow-self-lockout', 'allow removing your own last grant on a policy'),
+  allowUsedServices: toggle('--allow-used-services', 'disable services without the check for recent use'),
+  takeOver: single('--take-over <stack>', 'take over resources that this other stack owns'),
+  includeFound: toggle('--include-found', 'also delete resources that existed before the stack declared them'),
+  guardOrg: single('--guard-org <org>', 'refuse any other organisation, whatever the playbook says'),
+  maxAgeMs: single('--max-age <duration>', 'refuse a plan older than this', parseDuration),
+
+  out: repeated(
     '--out <[format=]file>',
     'also write the result to a file, in the format of --format or of its extension (repeatable)',
-    collect,
-  );
+  ),
+  detailedExitcode: toggle('--detailed-exitcode', 'exit with 2 if changes are pending'),
+  showReads: toggle('--show-reads', 'list read steps, too'),
+  grants: toggle('--grants', 'also list IAM grants on managed scopes that the log does not record'),
+  planDestroy: single('--plan-destroy <file>', 'write a playbook that would delete the orphans, to be reviewed'),
+};
+
+/** Every flag, under the name by which the code reads it. */
+export const FLAGS = {
+  ...COMMON_FLAGS,
+  format: { syntax: '--format <format>', help: `the output format: ${FORMATS.join(', ')}`, unset: 'human' },
+  quiet: toggle('-q, --quiet', 'no progress on stderr'),
+  verbose: toggle('-v, --verbose', 'more detail, including unchanged steps'),
+  logFormat: { ...oneOf('--log-format <format>', ['pretty', 'json'], 'the format of stderr'), unset: 'pretty' },
+  color: toggle('--no-color', 'no colour (also with NO_COLOR, or if stdout is not a terminal)'),
+  confirm: single('--confirm <digest>', 'the digest of the reviewed plan', digest),
+  save: toggle('--no-save', "don't keep the plan in .infra/plans"),
+
+  // inventory, import, doctor
+  provider: oneOf('--provider <family>', ['google', 'yandex'], 'the cloud to read'),
+  from: single(
+    '--from <scope>',
+    "organizations/N, folders/N, projects/p, a console URL, a folder's number, or the id of a Yandex folder",
+  ),
+  folder: single('--folder <id>', 'the same as --from folders/<id>, or --from <id> for Yandex'),
+  kinds: repeated('--kind <kind>', 'only this Google kind, such as project or storage.buckets (repeatable)'),
+  leaveOut: repeated(
+    '--leave-out <member>',
+    "members whose grants to leave out instead of Google's service agents; # is a number, * any text (repeatable)",
+  ),
+  fromTerraform: single(
+    '--from-terraform <file>',
+    'translate the output of terraform show -json (a state or a plan); needs no credential',
+  ),
+
+  // recover, log, unlock
+  rollbackInterrupted: toggle('--rollback', 'delete the resources that interrupted runs created'),
+  abandon: repeated('--abandon <urn>', 'close the open request of this URN by hand (repeatable)'),
+  limit: single('--limit <n>', 'show: only the newest rows', wholeNumber(1, 999_999_999)),
+  head: single('--head <sequence:hash>', 'verify: require this row, as an apply printed it'),
+  at: single('--at <time>', 'owned: at this time (RFC 3339), or at the end of this day'),
+  force: toggle('--force', "remove the lock even if this host can't tell whether its holder is alive"),
+
+  // emulator, explain, fmt
+  port: single('--port <n>', 'port on 127.0.0.1 (default: any free one)', wholeNumber(0, 65_535)),
+  state: single('--state <file>', 'keep the state in this file'),
+  seed: single(
+    '--seed <file>',
+    'JSON or YAML: organizations, billingAccounts, folders, projects, policies; for yc: folders, images, profiles, knobs',
+  ),
+  latencyMs: single('--latency <ms>', 'wait this long before each answer', wholeNumber(0, 60_000)),
+  apiVersion: single('--api-version <version>', 'the API version of a kind (default: the newest stable one)'),
+  check: toggle('--check', 'write nothing; list the files that would change, and exit 2 if there are any'),
+};
+
+export type FlagName = keyof typeof FLAGS;
+/** The values of a command line. Flags that the verb does not have are unset. */
+export type Flags = { readonly [Name in FlagName]: (typeof FLAGS)[Name]['unset'] };
+/** In the order of `--help`. */
+export type FlagList = readonly (FlagName | Flag)[];
+
+/** A flag with a verb's own help text. */
+export function reworded(name: FlagName, help: string, syntax = FLAGS[name].syntax): Flag {
+  return { ...FLAGS[name], help, syntax };
 }
 
-export function readOutputFlags(options: Options, formats: readonly Format[] = FORMATS): OutputFlags {
-  const format = parseFormat(text(options, 'format') ?? 'human', formats);
-  return {
-    format,
-    files: list(options, 'out').map((value) => parseOut(value, format, formats)),
-    color: options['color'] !== false,
-    quiet: isSet(options, 'quiet'),
-    verbose: isSet(options, 'verbose'),
-    showReads: isSet(options, 'showReads'),
-    logFormat: text(options, 'logFormat') === 'json' ? 'json' : 'pretty',
-  };
-}
+const TERMINAL_FLAGS: FlagList = ['quiet', 'verbose', 'logFormat', 'color'];
+export const OUTPUT_FLAGS: FlagList = ['format', ...TERMINAL_FLAGS];
+export const LOG_FLAGS: FlagList = ['eventlog', 'readEventlogs', 'skipInvalid'];
+/** The workload of a playbook, and the logs that it is compared with. */
+export const INPUT_FLAGS: FlagList = ['sets', 'workload', ...LOG_FLAGS];
+const ACCESS_FLAGS: FlagList = ['allowEndpoints', 'impersonate', 'yc'];
+const STEP_FLAGS: FlagList = ['stack', 'reconcile', 'targets', 'steps', 'excludes'];
+const RUN_FLAGS: FlagList = ['timeoutMs', 'offline', 'emulator', 'parallelism', 'failFast', 'lockTimeoutMs'];
+/** Each lifts a safety check. A stored plan keeps them. */
+export const OVERRIDE_FLAGS = ['allowSelfLockout', 'allowUsedServices', 'takeOver', 'includeFound'] as const;
 
-function parseFormat(value: string, formats: readonly Format[]): Format {
-  const known = formats.find((format) => format === value);
-  if (known !== undefined) return known;
-  if (LATER_FORMATS.includes(value)) {
-    throw new DiagnosticError([
-      diagnostic('NOT_AVAILABLE', `--format ${value} is not in this version; the formats are ${formats.join(', ')}.`),
-    ]);
-  }
-  throw new DiagnosticError([
-    diagnostic('USAGE', `--format ${value}: the formats are ${formats.join(', ')}.`, {
-      hint: didYouMean(value, formats),
-    }),
-  ]);
-}
-
-/** `json=plan.json` or `plan.json`; a file whose name holds `=` needs its format in front. */
-function parseOut(value: string, format: Format, formats: readonly Format[]): OutputFile {
-  const match = /^([a-z]+)=(.+)$/.exec(value);
-  const [, name, path] = match ?? [];
-  return name === undefined || path === undefined
-    ? { format: formatOfFile(value, format, formats), path: value }
-    : { format: parseFormat(name, formats), path };
-}
-
-const ENDINGS: readonly (readonly [string, Format])[] = [
-  ['.json', 'json'],
-  ['.ndjson', 'ndjson'],
-  ['.jsonl', 'ndjson'],
-  ['.md', 'markdown'],
+/** For plan, apply, adopt, destroy and exec. */
+export const PLAYBOOK_FLAGS: FlagList = [
+  ...INPUT_FLAGS,
+  ...STEP_FLAGS,
+  'config',
+  ...RUN_FLAGS,
+  'detailedExitcode',
+  'showReads',
+  'actor',
+  'rollback',
+  ...ACCESS_FLAGS,
+  'allowPaths',
+  'guardOrg',
+  ...OVERRIDE_FLAGS,
 ];
 
-/**
- * A `--format` other than `human` applies to every file, because scripts rely on that. Otherwise the extension
- * decides.
- */
-function formatOfFile(path: string, format: Format, formats: readonly Format[]): Format {
-  if (format !== 'human') return format;
-  const named = ENDINGS.find(([ending]) => path.toLowerCase().endsWith(ending))?.[1];
-  return named !== undefined && formats.includes(named) ? named : format;
+/** For verbs that can reach a cloud without a playbook. */
+export const CONNECTION_FLAGS: FlagList = [
+  ...ACCESS_FLAGS,
+  'timeoutMs',
+  'credential',
+  'endpoint',
+  reworded('emulator', 'use the embedded emulator and its own log'),
+  'parallelism',
+];
+
+/** For drift and orphans. */
+export const REPORT_FLAGS: FlagList = [
+  ...INPUT_FLAGS,
+  ...CONNECTION_FLAGS,
+  'allowPaths',
+  'guardOrg',
+  reworded('offline', 'use only the log: no network and no credential'),
+  'config',
+  reworded('format', `the output format: ${REPORT_FORMATS.join(', ')}`),
+  ...TERMINAL_FLAGS,
+  'out',
+];
+
+function longName({ syntax }: Flag): string {
+  return /--[a-z-]+/.exec(syntax)?.[0] ?? syntax;
 }
 
-export function addExamples(command: Command, examples: readonly string[]): Command {
-  const title = examples.length === 1 ? 'Example:' : 'Examples:';
-  return command.addHelpText('after', `\n${title}\n${examples.map((line) => `  $ ${line}`).join('\n')}\n`);
+export function isCommonFlag(word: string): boolean {
+  return [...Object.values(COMMON_FLAGS), ...PRUNE_FLAGS].some((flag) => longName(flag) === word);
 }
 
-export function collect(value: string, previous: unknown): string[] {
-  return [...(Array.isArray(previous) ? previous.filter((item) => typeof item === 'string') : []), value];
+export function addFlags(command: Command, flags: FlagList): void {
+  for (const flag of flags) {
+    const { syntax, help, unset, choices, parse }: Flag = typeof flag === 'string' ? FLAGS[flag] : flag;
+    const option = new Option(syntax, help);
+    if (choices !== undefined) option.choices(choices);
+    if (parse !== undefined) option.argParser(parse);
+    if (typeof unset === 'string') option.default(unset);
+    command.addOption(option);
+  }
 }
 
-/** Milliseconds of a duration flag. */
-export function duration(value: string): number {
-  const milliseconds = parseDuration(value);
-  if (milliseconds === null) throw new InvalidArgumentError('Write a duration such as 30s, 5m or 1h.');
-  return milliseconds;
+export function readFlags(command: Command): Flags {
+  const given = new Map(command.options.map((option) => [option.long, command.getOptionValue(option.attributeName())]));
+  const values = Object.entries(FLAGS).map(([name, flag]) => [name, given.get(longName(flag)) ?? flag.unset]);
+  const flags: Flags = Object.fromEntries(values);
+  return { ...flags, targets: [...flags.targets, ...flags.steps] };
 }
 
-export function wholeNumber(least: number, most: number): (value: string) => number {
-  return (value) => {
-    const parsed = /^\d{1,9}$/.test(value) ? Number(value) : Number.NaN;
-    if (!(parsed >= least && parsed <= most))
-      throw new InvalidArgumentError(`Write a whole number from ${least} to ${most}.`);
-    return parsed;
-  };
-}
-
-export function digest(value: string): string {
-  if (!/^[0-9a-fA-F]{64}$/.test(value))
-    throw new InvalidArgumentError('A digest has 64 hex digits; give it whole, as the plan printed it.');
-  return value.toLowerCase();
-}
-
-export function stackName(text: string): string {
-  if (text.trim() === '') throw new InvalidArgumentError('Name a stack, or leave --stack out.');
-  return text;
-}
-
-const UNITS: Readonly<Record<string, number>> = { ms: 1, s: 1000, m: 60_000, h: 3_600_000, d: 86_400_000 };
-const LONGEST_MS = 365 * 86_400_000;
-
-/** Milliseconds of `250ms`, `30s`, `5m`, `1h`, `7d` or a bare number of seconds; null for anything else. */
-export function parseDuration(text: string): number | null {
-  const match = /^(\d{1,9}(?:\.\d{1,3})?)(ms|s|m|h|d)?$/.exec(text.trim());
-  if (match === null) return null;
-  const milliseconds = Math.round(Number(match[1]) * (UNITS[match[2] ?? 's'] ?? 1000));
-  return milliseconds <= LONGEST_MS ? milliseconds : null;
+/** Turns flags back into the words of a command line. Unset flags give none. */
+export function flagWords(flags: Flags, ...names: readonly FlagName[]): readonly string[] {
+  return names.flatMap((name) => {
+    const [word, value] = [longName(FLAGS[name]), flags[name]];
+    if (value === FLAGS[name].unset) return [];
+    if (typeof value === 'boolean') return value ? word : word.replace(/^--(no-)?/, '--no-');
+    return [value].flat().flatMap((item) => [word, String(item)]);
+  });
 }

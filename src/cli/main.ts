@@ -9,8 +9,9 @@ export async function main(): Promise<void> {
   const host = processHost();
   const argv = process.argv.slice(2);
   const end = async (code: ExitCode): Promise<void> => {
-    await host.flush();
-    const failure = host.failure();
+    await host.stdout.flush();
+    await host.stderr.flush();
+    const failure = host.stdout.failure();
     if (failure !== null) host.stderr.write(`infra: the result can't be written to stdout: ${failure}\n`);
     process.exit(failure !== null && code === EXIT.done ? EXIT.provider : code);
   };

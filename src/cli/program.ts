@@ -1,64 +1,74 @@
-import { Command, CommanderError } from 'commander';
-import { DiagnosticError, diagnostic } from '../core/diagnostics.ts';
-import type { CommandEntry, CommandModule, Invocation } from './command.ts';
-import { COMMANDS } from './commands.ts';
+import { Argument, Command, CommanderError } from 'commander';
+import { type DiagnosticError, failure } from '../core/diagnostics.ts';
+import type { CommandSpec } from './command.ts';
 import { EXIT, type ExitCode } from './exit-codes.ts';
-import { addExamples } from './flags.ts';
+import { addFlags, isCommonFlag, readFlags } from './flags.ts';
 import type { Host } from './host/host.ts';
 import { reportFailure } from './output/failure.ts';
 import { VERSION } from './version.ts';
 
+type Verb = readonly [name: string, summary: string, load: () => Promise<{ readonly command: CommandSpec }>];
+
+/** In the order of `--help`. Only the verb that is called is loaded. */
+export const VERBS: readonly Verb[] = [
+  ['plan', 'show what apply would do, and its digest', () => import('./commands/plan.ts')],
+  ['apply', 'apply a reviewed plan, if it still holds', () => import('./commands/apply.ts')],
+  ['drift', 'compare owned resources with the cloud', () => import('./commands/drift.ts')],
+  ['orphans', 'list owned resources that no playbook declares', () => import('./commands/orphans.ts')],
+  ['adopt', 'take ownership of live resources as they are', () => import('./commands/adopt.ts')],
+  ['destroy', "delete the playbook's resources that its stack owns", () => import('./commands/destroy.ts')],
+  ['forget', 'stop owning a resource, without touching it', () => import('./commands/forget.ts')],
+  ['recover', 'settle or roll back interrupted runs', () => import('./commands/recover.ts')],
+  ['exec', "run the steps one by one with NoETL's own per-step semantics", () => import('./commands/exec.ts')],
+  ['inventory', 'list the resources in an organisation, folder or project', () => import('./commands/inventory.ts')],
+  ['import', 'write a playbook from live resources', () => import('./commands/import.ts')],
+  ['fmt', 'format playbooks, keeping their comments', () => import('./commands/fmt.ts')],
+  ['console', 'evaluate expressions against a playbook', () => import('./commands/console.ts')],
+  ['log', 'show the event log, verify its chain, or list owned resources', () => import('./commands/log.ts')],
+  ['why', 'show the history of a resource', () => import('./commands/why.ts')],
+  ['unlock', "remove a dead process's lock", () => import('./commands/unlock.ts')],
+  ['doctor', 'check credentials, permissions, the log and locks', () => import('./commands/doctor.ts')],
+  ['explain', 'explain an error code, or the fields of a Google kind', () => import('./commands/explain.ts')],
+  ['emulator', 'run or reset the emulators of the clouds', () => import('./commands/emulator.ts')],
+  ['demo', 'plan and apply two example playbooks on the emulators', () => import('./commands/demo.ts')],
+];
+
 const ABOUT =
   'Declarative cloud infrastructure without a state file: plan a playbook against the live cloud, apply exactly what was reviewed.';
+const EXAMPLES = ['infra plan org.yaml', 'infra apply org.yaml --confirm <digest>', 'infra plan org.yaml --emulator'];
 
 /** Runs one command line, given without the program's name. Never throws. */
 export async function runCli(given: readonly string[], host: Host): Promise<ExitCode> {
   const argv = given[0] === 'help' ? [...given.slice(1), '--help'] : given;
-  const entry = COMMANDS.find(({ name }) => name === argv.find((word) => !word.startsWith('-')));
+  const verb = VERBS.find(([name]) => name === argv.find((word) => !word.startsWith('-')))?.[0];
   try {
-    const module = entry === undefined ? null : await entry.load();
-    const invocation = parse(argv, host, entry ?? null, module);
-    return module === null || invocation === null ? EXIT.done : await module.run(host, invocation);
+    let code: ExitCode = EXIT.done;
+    const program = rootCommand(host);
+    for (const [name, summary, load] of VERBS) {
+      const parser = program.command(name).description(summary).helpOption('-h, --help', 'show this help');
+      if (name !== verb) continue;
+      const { command } = await load();
+      configure(parser, command).action(async () => {
+        const operands = parser.processedArgs.flat().filter((item) => typeof item === 'string');
+        code = await command.run({ host, operands, flags: readFlags(parser), runOther: runCli });
+      });
+    }
+    await program.parseAsync(argv, { from: 'user' });
+    return code;
   } catch (error) {
-    return reportFailure(host, argv, entry?.name ?? 'infra', error);
+    // Commander also throws after it has printed the help or the version.
+    if (error instanceof CommanderError && error.exitCode === 0) return EXIT.done;
+    const cause = error instanceof CommanderError ? usageError(error, verb) : error;
+    return reportFailure(host, argv, verb ?? 'infra', cause);
   }
-}
-
-/** Null after printing help or the version. Throws DiagnosticError (USAGE). */
-function parse(
-  argv: readonly string[],
-  host: Host,
-  entry: CommandEntry | null,
-  module: CommandModule | null,
-): Invocation | null {
-  let invocation: Invocation | null = null;
-  const program = rootCommand(host);
-  for (const { name, summary } of COMMANDS) {
-    const command = program.command(name).description(summary).helpOption('-h, --help', 'show this help');
-    if (name !== entry?.name || module === null) continue;
-    module.configure(command);
-    command.action(() => {
-      invocation = {
-        operands: command.processedArgs.flat().filter((item): item is string => typeof item === 'string'),
-        options: command.opts(),
-        runOther: runCli,
-      };
-    });
-  }
-  try {
-    program.parse([...argv], { from: 'user' });
-  } catch (error) {
-    if (!(error instanceof CommanderError)) throw error;
-    if (error.exitCode !== 0) throw usageError(error, entry);
-  }
-  return invocation;
 }
 
 function rootCommand(host: Host): Command {
-  const program = new Command('infra')
+  return new Command('infra')
     .description(ABOUT)
     .version(VERSION, '--version', 'print the version')
     .helpOption('-h, --help', 'show this help')
+    .addHelpText('after', examplesText(EXAMPLES))
     .helpCommand(false)
     .exitOverride()
     .configureOutput({
@@ -68,59 +78,38 @@ function rootCommand(host: Host): Command {
       getOutHelpWidth: () => host.stdout.columns ?? 100,
       getOutHasColors: () => false,
     });
-  return addExamples(program, [
-    'infra plan org.yaml',
-    'infra apply org.yaml --confirm <digest>',
-    'infra plan org.yaml --emulator',
-  ]);
 }
 
-/** Reserved for a later version. */
-const LATER_FLAGS: ReadonlySet<string> = new Set(['--preflight', '--record', '--replay']);
-/** A verb that lacks one of these says that it has no meaning there, not that it is unknown. */
-const COMMON_FLAGS: ReadonlySet<string> = new Set(
-  (
-    'set workload stack eventlog read-eventlog reconcile target exclude step offline untrusted emulator credential ' +
-    'endpoint yc config parallelism timeout fail-fast lock-timeout out detailed-exitcode show-reads actor ' +
-    'allow-endpoint allow-path allow-self-lockout allow-used-services take-over guard-org max-age no-rollback ' +
-    'include-found skip-invalid plan-destroy impersonate grants prune no-prune'
-  )
-    .split(' ')
-    .map((name) => `--${name}`),
-);
-const LATER_COMMANDS: ReadonlySet<string> = new Set(['graph', 'schema', 'completion', 'init', 'fleet']);
+function configure(parser: Command, { operands, flags, examples }: CommandSpec): Command {
+  for (const [syntax, help, choices] of operands) {
+    const operand = new Argument(syntax, help);
+    parser.addArgument(choices === undefined ? operand : operand.choices(choices));
+  }
+  addFlags(parser, flags);
+  return parser.addHelpText('after', examplesText(examples));
+}
 
-function notAvailable({ code, message }: CommanderError): DiagnosticError | null {
+function examplesText(examples: readonly string[]): string {
+  return `\n${examples.length === 1 ? 'Example' : 'Examples'}:\n${examples.map((line) => `  $ ${line}\n`).join('')}`;
+}
+
+// Reserved for a later version.
+const LATER_FLAGS = ['--preflight', '--record', '--replay'];
+const LATER_VERBS = ['graph', 'schema', 'completion', 'init', 'fleet'];
+
+/** Commander's message becomes the detail, and its suggestion the hint. */
+function usageError({ code, message }: CommanderError, verb: string | undefined): DiagnosticError {
+  const help = verb === undefined ? 'infra --help' : `infra ${verb} --help`;
   const word = /'([^'=]+)/.exec(message)?.[1] ?? '';
-  const known =
-    (code === 'commander.unknownOption' && LATER_FLAGS.has(word)) ||
-    (code === 'commander.unknownCommand' && LATER_COMMANDS.has(word));
-  const shown = word.startsWith('-') ? word : `infra ${word}`;
-  return known ? new DiagnosticError([diagnostic('NOT_AVAILABLE', `${shown} is not in this version.`)]) : null;
-}
-
-function inapplicableFlag(
-  { code, message }: CommanderError,
-  entry: CommandEntry | null,
-  help: string,
-): DiagnosticError | null {
-  const word = /'([^'=]+)/.exec(message)?.[1] ?? '';
-  if (entry === null || code !== 'commander.unknownOption' || !COMMON_FLAGS.has(word)) return null;
-  const detail = `${word} has no meaning for infra ${entry.name}.`;
-  return new DiagnosticError([diagnostic('USAGE', detail, { hint: `see ${help}` })]);
-}
-
-/** Commander's message without its prefix, its suggestion as the hint. */
-function usageError(error: CommanderError, entry: CommandEntry | null): DiagnosticError {
-  const help = `infra ${entry === null ? '' : `${entry.name} `}--help`;
-  if (error.code === 'commander.help')
-    return new DiagnosticError([diagnostic('USAGE', `A command is missing. \`${help}\` lists them.`)]);
-  const later = notAvailable(error) ?? inapplicableFlag(error, entry, help);
-  if (later !== null) return later;
-  const [message = '', suggestion] = error.message.replace(/^error: /, '').split('\n');
-  const meant = /\(Did you mean (?:one of )?(.+)\?\)/.exec(suggestion ?? '')?.[1];
+  if (code === 'commander.help') return failure('USAGE', `A command is missing. \`${help}\` lists them.`);
+  if (code === 'commander.unknownCommand' && LATER_VERBS.includes(word))
+    return failure('NOT_AVAILABLE', `infra ${word} is not in this version.`);
+  if (code === 'commander.unknownOption' && LATER_FLAGS.includes(word))
+    return failure('NOT_AVAILABLE', `${word} is not in this version.`);
+  if (code === 'commander.unknownOption' && verb !== undefined && isCommonFlag(word))
+    return failure('USAGE', `${word} has no meaning for infra ${verb}.`, `see ${help}`);
+  const [problem = '', suggestion = ''] = message.replace(/^error: /, '').split('\n');
+  const meant = /\(Did you mean (?:one of )?(.+)\?\)/.exec(suggestion)?.[1];
   const hint = meant === undefined ? `see ${help}` : `did you mean ${meant}?`;
-  return new DiagnosticError([
-    diagnostic('USAGE', `${message.charAt(0).toUpperCase()}${message.slice(1).replace(/\.$/, '')}.`, { hint }),
-  ]);
+  return failure('USAGE', `${problem.charAt(0).toUpperCase()}${problem.slice(1).replace(/\.$/, '')}.`, hint);
 }

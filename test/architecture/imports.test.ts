@@ -23,11 +23,11 @@ const MAY_IMPORT: Readonly<Record<string, readonly string[]>> = {
 
 /** The only files that name concrete providers and stores. */
 const COMPOSITION = [
-  'src/cli/compose/catalogues.ts',
-  'src/cli/compose/composition.ts',
-  'src/cli/compose/google.ts',
-  'src/cli/compose/logs.ts',
-  'src/cli/compose/yandex.ts',
+  'src/cli/wiring/catalogues.ts',
+  'src/cli/wiring/providers.ts',
+  'src/cli/wiring/google.ts',
+  'src/cli/wiring/logs.ts',
+  'src/cli/wiring/yandex.ts',
 ];
 
 function layerOf(path: string): string {

@@ -1,11 +1,12 @@
+import { Command } from 'commander';
 import { expect, it } from 'vitest';
+import { readFlags } from '../../src/cli/flags.ts';
 import { completeCommands } from '../../src/cli/output/next-command.ts';
-import { readWorkflowFlags } from '../../src/cli/workflow/flags.ts';
 import { wrap } from '../../src/views/text.ts';
 import { expectExit, ORG, openCloudInside } from '../support/e2e/cloud.ts';
 import { google, grant } from '../support/e2e/playbooks.ts';
 
-const run = { host: { cwd: '/' }, flags: readWorkflowFlags({ emulator: true, eventlog: 'my log' }) };
+const run = { host: { cwd: '/' }, flags: { ...readFlags(new Command()), emulator: true, eventlog: 'my log' } };
 const FLAGS = "--emulator --eventlog 'my log'";
 
 it.each([

@@ -1,9 +1,11 @@
+import { Command } from 'commander';
 import { describe, expect, it } from 'vitest';
-import { parseDuration } from '../../src/cli/flags.ts';
+import { parseDuration } from '../../src/cli/flag-values.ts';
+import { readFlags } from '../../src/cli/flags.ts';
 import { styleOf } from '../../src/cli/host/host.ts';
 import { listenForInterrupts } from '../../src/cli/host/signals.ts';
 import { applyCommandFor } from '../../src/cli/output/next-command.ts';
-import { eventlogSource } from '../../src/cli/project/place.ts';
+import { eventlogSource } from '../../src/cli/workspace/workspace.ts';
 import type { PlanSource } from '../../src/playbook/files.ts';
 import { fakeHost } from '../support/cli-host.ts';
 
@@ -21,8 +23,8 @@ describe('durations', () => {
     expect(parseDuration(text)).toBe(expected);
   });
 
-  it.each(['', 's', '-1s', '1 s', '1w', '1h30m', '1e3s', '9999d', 'Infinity'])('%j is none', (text) => {
-    expect(parseDuration(text)).toBeNull();
+  it.each(['', 's', '-1s', '1 s', '1w', '1h30m', '1e3s', '9999d', 'Infinity'])('%j is refused', (text) => {
+    expect(() => parseDuration(text)).toThrow('Write a duration');
   });
 });
 
@@ -101,43 +103,13 @@ describe('interrupts', () => {
 });
 
 describe('the command that applies a plan', () => {
-  const flags = {
-    sets: ['a=b c'],
-    workload: null,
-    stack: 'prod',
-    eventlog: null,
-    readEventlogs: [],
-    credential: null,
-    endpoint: null,
-    reconcile: null,
-    targets: ['x[1]'],
-    excludes: [],
-    offline: false,
-    emulator: true,
-    config: null,
-    parallelism: null,
-    timeoutMs: null,
-    failFast: false,
-    lockTimeoutMs: 0,
-    actor: null,
-    allowEndpoints: [],
-    allowSelfLockout: false,
-    allowUsedServices: false,
-    impersonate: null,
-    takeOver: null,
-    guardOrg: null,
-    includeFound: false,
-    skipInvalid: false,
-    rollback: true,
-    yc: null,
-    allowPaths: [],
-  } as const;
+  const flags = { ...readFlags(new Command()), sets: ['a=b c'], stack: 'prod', targets: ['x[1]'], emulator: true };
   const source = { files: [{ path: '-p.yaml', fullPath: '/x/-p.yaml', text: 'text' }], sets: [], workload: null };
 
   const context = (change: Partial<PlanSource> = {}, file: string | null = null) => ({
     flags,
     host: { cwd: '/repo/deep' },
-    project: { source: { ...source, ...change }, config: { file } },
+    loaded: { source: { ...source, ...change }, config: { file } },
   });
 
   it('is short where the plan is kept and found', () => {
@@ -159,7 +131,7 @@ describe('the command that applies a plan', () => {
 });
 
 it('narrow terminals still get lines', () => {
-  const style = (columns: number) => styleOf({ isTTY: true, columns, write: () => {} }, {}, { color: true });
+  const style = (columns: number) => styleOf({ isTTY: true, columns }, {}, { color: true });
   expect(style(10)).toEqual({ color: true, width: 40 });
   expect(style(200)).toEqual({ color: true, width: 200 });
 });

@@ -1,14 +1,16 @@
 import { chmodSync, cpSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { Command } from 'commander';
 import { afterEach, expect, it } from 'vitest';
-import { composeReaders } from '../../src/cli/compose/composition.ts';
 import { EXIT } from '../../src/cli/exit-codes.ts';
-import { readOutputFlags } from '../../src/cli/flags.ts';
+import { FORMATS } from '../../src/cli/flag-values.ts';
+import { readFlags } from '../../src/cli/flags.ts';
 import { openOutput } from '../../src/cli/output/output.ts';
-import { openPlaybook } from '../../src/cli/project/project.ts';
-import { readWorkflowFlags } from '../../src/cli/workflow/flags.ts';
-import type { Project, WorkflowCall } from '../../src/cli/workflow/types.ts';
+import { openPlaybook } from '../../src/cli/playbooks/open.ts';
+import type { Call } from '../../src/cli/run/call.ts';
+import { withReaders } from '../../src/cli/wiring/providers.ts';
+import type { LoadedPlaybook } from '../../src/cli/workspace/workspace.ts';
 import { fakeHost } from '../support/cli-host.ts';
 import { ROOT } from '../support/cli-process.ts';
 
@@ -29,27 +31,22 @@ function repository(): { readonly playbook: string; readonly yc: string } {
   return { playbook: join(folder, 'infra/playbook.yaml'), yc };
 }
 
-async function callWith(yc: string): Promise<WorkflowCall> {
-  const host = fakeHost({ cwd: '/' });
-  const invocation = { operands: [], options: {}, runOther: async () => EXIT.done };
-  const output = await openOutput(host, readOutputFlags({}), 'orphans');
-  const deadline = new AbortController().signal;
-  return { host, command: 'orphans', invocation, flags: readWorkflowFlags({ yc }), output, deadline };
+async function callWith(yc: string): Promise<Call> {
+  const flags = { ...readFlags(new Command()), yc };
+  const invocation = { host: fakeHost({ cwd: '/' }), operands: [], flags, runOther: async () => EXIT.done };
+  const output = await openOutput(invocation, 'orphans', FORMATS);
+  return { ...invocation, command: 'orphans', output, deadline: new AbortController().signal };
 }
 
 it('a yc in the repository of any of the playbooks is refused, not only of the first', async () => {
   const [one, other] = [repository(), repository()];
   const call = await callWith(other.yc);
-  const open = (path: string): Promise<Project> => openPlaybook(call, path, 'trusted');
+  const open = (path: string) => openPlaybook(call, [path]);
   const [first, second] = [await open(one.playbook), await open(other.playbook)];
   const auth = { type: 'yc_profile', credential: null, scopes: [], token: null, tokenEnv: null };
   const request = { provider: 'yandex', auth, endpoint: null, settings: { folder_id: 'b1gexamplefolder0001' } };
-  const opened = async (projects: readonly Project[]) => {
-    const readers = composeReaders(call, first, projects, new AbortController().signal);
-    const result = await readers.open(request);
-    await readers.close();
-    return result;
-  };
+  const opened = (playbooks: readonly LoadedPlaybook[]) =>
+    withReaders(call, first, playbooks, (readers) => readers.open(request));
   expect(await opened([first])).toMatchObject({ kind: 'open' });
   expect(await opened([first, second])).toMatchObject({ kind: 'unusable', why: { code: 'UNSAFE_PATH' } });
 });

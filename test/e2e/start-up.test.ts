@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeAll, describe, expect, it } from 'vitest';
-import { COMMANDS } from '../../src/cli/commands.ts';
+import { VERBS } from '../../src/cli/program.ts';
 import { ensureBuilt, infra, ROOT } from '../support/cli-process.ts';
 
 beforeAll(ensureBuilt);
@@ -15,8 +15,7 @@ describe('infra', () => {
   it('lists its commands', async () => {
     const { code, stdout, stderr } = await infra(['--help']);
     expect({ code, stderr }).toEqual({ code: 0, stderr: '' });
-    for (const { name, summary } of COMMANDS)
-      expect(stdout).toMatch(new RegExp(`^  ${name} +${summary.slice(0, 20)}`, 'm'));
+    for (const [name, summary] of VERBS) expect(stdout).toMatch(new RegExp(`^  ${name} +${summary.slice(0, 20)}`, 'm'));
   });
 
   it('without a command says where to look', async () => {
@@ -25,7 +24,7 @@ describe('infra', () => {
     expect(stderr).toContain('infra --help');
   });
 
-  it.each(COMMANDS.map(({ name }) => name))('%s --help has an example', async (name) => {
+  it.each(VERBS.map(([name]) => name))('%s --help has an example', async (name) => {
     const { code, stdout, stderr } = await infra([name, '--help']);
     expect({ code, stderr }).toEqual({ code: 0, stderr: '' });
     expect(stdout).toMatch(new RegExp(`Examples?:\n  \\$ infra ${name}`));

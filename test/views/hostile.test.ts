@@ -5,9 +5,8 @@ import { renderApply, renderRefusal } from '../../src/views/human/apply.ts';
 import { renderDiagnostics } from '../../src/views/human/diagnostics.ts';
 import { renderPlan } from '../../src/views/human/plan.ts';
 import { progressLine } from '../../src/views/human/progress.ts';
-import { applyDocument } from '../../src/views/json/apply.ts';
 import { failureDocument } from '../../src/views/json/diagnostic.ts';
-import { planDocument } from '../../src/views/json/plan.ts';
+import { applyDocument, planDocument } from '../../src/views/json/plan.ts';
 import { renderJson } from '../../src/views/json/render.ts';
 import { ndjsonLine } from '../../src/views/ndjson/events.ts';
 import {

@@ -2,8 +2,8 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Inventory, ProviderResource } from '../../src/core/inventory.ts';
 import { renderInventory } from '../../src/views/human/inventory.ts';
-import { inventoryDocument } from '../../src/views/json/inventory.ts';
 import { renderJson } from '../../src/views/json/render.ts';
+import { inventoryDocument } from '../../src/views/json/reports.ts';
 import { anyName, HOSTILE_NAMES, whyUnprintable } from './support/hostile.ts';
 
 const resource = (more: Partial<ProviderResource>): ProviderResource => ({
@@ -92,8 +92,8 @@ describe('the table of an inventory', () => {
 
 describe('the JSON of an inventory', () => {
   it('has the keys of the contract and no others', () => {
-    const document = JSON.parse(renderJson(inventoryDocument(inventory))) as Record<string, unknown>;
-    expect(Object.keys(document)).toEqual(['format_version', 'command', 'resources']);
+    const document = JSON.parse(renderJson(inventoryDocument(inventory, []))) as Record<string, unknown>;
+    expect(Object.keys(document)).toEqual(['format_version', 'command', 'resources', 'diagnostics']);
     expect(document['command']).toBe('inventory');
     expect(document['resources']).toEqual(inventory.resources);
     expect(Object.keys((document['resources'] as object[])[0] ?? {})).toEqual([

@@ -8,10 +8,8 @@ import { renderForget } from '../../src/views/human/forget.ts';
 import { renderHistory } from '../../src/views/human/history.ts';
 import { renderOrphans } from '../../src/views/human/orphans.ts';
 import { renderOwned } from '../../src/views/human/owned.ts';
-import { driftDocument } from '../../src/views/json/drift.ts';
-import { rowsDocument, verifyDocument } from '../../src/views/json/log.ts';
-import { orphansDocument } from '../../src/views/json/orphans.ts';
 import { renderJson } from '../../src/views/json/render.ts';
+import { driftDocument, orphansDocument, rowsDocument, verifyDocument } from '../../src/views/json/reports.ts';
 import { failureMarkdown } from '../../src/views/markdown/diagnostics.ts';
 import { driftMarkdown } from '../../src/views/markdown/drift.ts';
 import { orphansMarkdown } from '../../src/views/markdown/orphans.ts';
@@ -137,7 +135,7 @@ const FORMATS: Readonly<Record<string, (name: string) => string>> = {
     ]),
   'json drift': (name) => renderJson(driftDocument(hostileDrift(name))),
   'json orphans': (name) => renderJson(orphansDocument(hostileOrphans(name))),
-  'json rows': (name) => renderJson(rowsDocument(hostileHistory(name))),
+  'json rows': (name) => renderJson(rowsDocument(hostileHistory(name), [])),
   'markdown drift': (name) => driftMarkdown(hostileDrift(name)),
   'markdown orphans': (name) => orphansMarkdown(hostileOrphans(name)),
   'markdown failure': (name) => failureMarkdown('drift', [diagnostic('BUG', name, { hint: name, address: name })]),

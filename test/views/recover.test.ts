@@ -3,9 +3,8 @@ import { diagnostic } from '../../src/core/diagnostics.ts';
 import type { DoctorReport, RecoverEntry, RecoverReport } from '../../src/core/reports.ts';
 import { renderDoctor } from '../../src/views/human/doctor.ts';
 import { renderRecovery } from '../../src/views/human/recover.ts';
-import { doctorDocument } from '../../src/views/json/doctor.ts';
-import { recoverDocument } from '../../src/views/json/recover.ts';
 import { renderJson } from '../../src/views/json/render.ts';
+import { doctorDocument, recoverDocument } from '../../src/views/json/reports.ts';
 import { HOSTILE_NAMES, whyUnprintable } from './support/hostile.ts';
 import { PLAIN } from './support/plans.ts';
 

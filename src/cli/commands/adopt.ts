@@ -1,53 +1,43 @@
-import type { ApplyReport, Plan, PlanStep } from '../../core/plan.ts';
+import type { PlanStep } from '../../core/plan.ts';
 import { acceptedLines } from '../../verbs/adopt.ts';
 import { renderAcceptedLines } from '../../views/human/adopt.ts';
-import type { CommandModule } from '../command.ts';
-import { CATALOGUES } from '../compose/catalogues.ts';
-import { EXIT } from '../exit-codes.ts';
-import { addExamples, addOutFlag, addOutputFlags, digest } from '../flags.ts';
-import type { Addition } from '../output/output.ts';
-import { runConfirmed, type VerbView } from '../workflow/confirmed-verb.ts';
-import { addWorkflowFlags } from '../workflow/flags.ts';
-import type { Workflow } from '../workflow/types.ts';
-import { withOutput } from '../workflow/workflow.ts';
+import type { CommandSpec } from '../command.ts';
+import { EXIT, type ExitCode } from '../exit-codes.ts';
+import { type Flags, OUTPUT_FLAGS, PLAYBOOK_FLAGS, reworded } from '../flags.ts';
+import { planOrApply } from '../run/apply-plan.ts';
+import { withOutput } from '../run/call.ts';
+import type { Appendix, PlaybookRun } from '../run/playbook-run.ts';
+import { CATALOGUES } from '../wiring/catalogues.ts';
 
-export const adoptCommand: CommandModule = {
-  configure(command) {
-    command
-      .argument('<playbook...>', 'the playbooks; every selected ensure step is taken as reconcile: adopt')
-      .option('--confirm <digest>', 'the digest of the reviewed adoption', digest);
-    addWorkflowFlags(command).option('--no-save', "don't keep the plan in .infra/plans");
-    addOutFlag(addOutputFlags(command));
-    addExamples(command, [
-      'infra adopt org.yaml',
-      'infra adopt org.yaml --target shared_folder --confirm <digest>',
-      'infra adopt org.yaml --take-over old-stack',
-    ]);
-  },
-
-  run: (host, invocation) => withOutput(host, 'adopt', invocation, (call) => runConfirmed(call, VIEW)),
+export const command: CommandSpec = {
+  operands: [['<playbook...>', 'the playbooks; every selected ensure step is taken as reconcile: adopt']],
+  flags: [
+    reworded('confirm', 'the digest of the reviewed adoption'),
+    ...PLAYBOOK_FLAGS,
+    'save',
+    ...OUTPUT_FLAGS,
+    'out',
+  ],
+  examples: [
+    'infra adopt org.yaml',
+    'infra adopt org.yaml --target shared_folder --confirm <digest>',
+    'infra adopt org.yaml --take-over old-stack',
+  ],
+  run: withOutput('adopt', (call) => planOrApply(call, differingLines)),
 };
-
-const VIEW: VerbView = {
-  exitOfPlan: (plan, detailed) => {
-    const absent = plan.steps.filter(isAbsent);
-    // An absent resource is refused when it is the only one selected, and pending otherwise.
-    if (absent.some((step) => step.change === 'blocked')) return EXIT.refused;
-    return detailed && absent.length > 0 ? EXIT.pending : EXIT.done;
-  },
-  exitOfReport: ({ steps }) => (steps.some(isAbsent) ? EXIT.pending : EXIT.done),
-  more: differingLines,
-};
-
-function isAbsent(step: PlanStep): boolean {
-  return step.diagnostics.some(({ code }) => code === 'ADOPT_ABSENT');
-}
 
 /** Lists the playbook lines that differ from the adopted values. */
-function differingLines({ project }: Workflow, shown: Plan | ApplyReport): Addition {
-  const adopted = shown.steps.filter((step) =>
-    'outcome' in step ? step.outcome === 'adopted' : step.change === 'adopt',
-  );
-  const lines = acceptedLines(project.playbook, adopted, CATALOGUES);
-  return { human: () => renderAcceptedLines(lines), document: () => ({ differs: lines }) };
+function differingLines({ loaded, flags }: PlaybookRun): Appendix {
+  return ({ steps }) => {
+    const adopted = steps.filter((step) => ('outcome' in step ? step.outcome === 'adopted' : step.change === 'adopt'));
+    const differs = acceptedLines(loaded.playbook, adopted, CATALOGUES);
+    return { text: renderAcceptedLines(differs), keys: { differs }, exit: exitOfAbsent(steps, flags) };
+  };
+}
+
+function exitOfAbsent(steps: readonly PlanStep[], { confirm, detailedExitcode }: Flags): ExitCode {
+  const absent = steps.filter(({ diagnostics }) => diagnostics.some(({ code }) => code === 'ADOPT_ABSENT'));
+  // An absent resource is blocked when it is the only one selected.
+  if (confirm === null && absent.some(({ change }) => change === 'blocked')) return EXIT.refused;
+  return absent.length > 0 && (confirm !== null || detailedExitcode) ? EXIT.pending : EXIT.done;
 }

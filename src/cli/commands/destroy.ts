@@ -1,22 +1,13 @@
-import type { CommandModule } from '../command.ts';
-import { EXIT } from '../exit-codes.ts';
-import { addExamples, addOutFlag, addOutputFlags, digest } from '../flags.ts';
-import { runConfirmed, type VerbView } from '../workflow/confirmed-verb.ts';
-import { addWorkflowFlags } from '../workflow/flags.ts';
-import { withOutput } from '../workflow/workflow.ts';
+import type { CommandSpec } from '../command.ts';
+import { OUTPUT_FLAGS, PLAYBOOK_FLAGS, reworded } from '../flags.ts';
+import { planOrApply } from '../run/apply-plan.ts';
+import { withOutput } from '../run/call.ts';
 
-export const destroyCommand: CommandModule = {
-  configure(command) {
-    command
-      .argument('<playbook...>', 'the playbooks whose resources to delete')
-      .option('--confirm <digest>', 'the digest of the reviewed destruction', digest);
-    addWorkflowFlags(command).option('--no-save', "don't keep the plan in .infra/plans");
-    addOutFlag(addOutputFlags(command));
-    addExamples(command, ['infra destroy org.yaml', 'infra destroy org.yaml --confirm <digest>']);
-  },
+const CONFIRM = reworded('confirm', 'the digest of the reviewed destruction');
 
-  run: (host, invocation) => withOutput(host, 'destroy', invocation, (call) => runConfirmed(call, VIEW)),
+export const command: CommandSpec = {
+  operands: [['<playbook...>', 'the playbooks whose resources to delete']],
+  flags: [CONFIRM, ...PLAYBOOK_FLAGS, 'save', ...OUTPUT_FLAGS, 'out'],
+  examples: ['infra destroy org.yaml', 'infra destroy org.yaml --confirm <digest>'],
+  run: withOutput('destroy', planOrApply),
 };
-
-/** Kept resources are held steps, which already give exit 2. */
-const VIEW: VerbView = { exitOfPlan: () => EXIT.done, exitOfReport: () => EXIT.done, more: () => null };

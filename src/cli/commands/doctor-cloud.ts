@@ -1,37 +1,31 @@
 import { CODES, type Code, diagnostic } from '../../core/diagnostics.ts';
-import { UNSCOPED } from '../../core/facts.ts';
-import type { OwnAuthority } from '../../ownership/readers.ts';
-import type { InventoryProvider, ProviderStatus } from '../../providers/lifecycle-provider.ts';
-import { text } from '../command.ts';
-import type { Readers } from '../compose/composition.ts';
-import { googleScopeName } from '../compose/google.ts';
-import { authorityOf } from '../project/authority.ts';
-import type { Place } from '../project/place.ts';
-import { withReaders } from '../workflow/reading.ts';
-import type { WorkflowCall } from '../workflow/types.ts';
+import type { InventoryProvider, ProviderRequest, ProviderStatus } from '../../providers/lifecycle-provider.ts';
+import type { Flags } from '../flags.ts';
+import type { Call } from '../run/call.ts';
+import { googleScopeName } from '../wiring/google.ts';
+import { type Readers, withReaders } from '../wiring/providers.ts';
+import { stackAuthority } from '../workspace/authority.ts';
+import type { Workspace } from '../workspace/workspace.ts';
 import { type Finding, failed, ok, skipped, warned } from './doctor-finding.ts';
 
-type ProviderName = 'google' | 'yandex';
+interface Probe {
+  readonly readers: Readers;
+  readonly request: ProviderRequest;
+  readonly scope: string | null;
+  readonly hasAuth: boolean;
+}
 
 /** Checks the connection, identity and permissions with a few reads. Throws DiagnosticError for a bad `--from`. */
-export async function checkCloud(
-  call: WorkflowCall,
-  place: Place,
-  provider: ProviderName,
-): Promise<readonly Finding[]> {
-  const { flags, invocation } = call;
-  const isForGoogle = /^(organizations|folders|projects)\//.test(text(invocation.options, 'from') ?? '');
-  if (isForGoogle && provider === 'yandex' && text(invocation.options, 'provider') === undefined)
+export async function checkCloud(call: Call, workspace: Workspace, provider: string): Promise<readonly Finding[]> {
+  const { flags } = call;
+  if (provider === 'yandex' && flags.provider === null && /^(organizations|folders|projects)\//.test(flags.from ?? ''))
     return [skipped('yandex availability', '--from names a scope of Google Cloud.')];
-  const stack = flags.stack ?? place.config.stack ?? UNSCOPED;
-  const own = authorityOf(flags, place, []).authOf(stack, provider);
-  const scope = await scopeOf(call, place, provider, own);
-  const hasAuth = own.auth !== null || flags.emulator;
-  if (!hasAuth && text(invocation.options, 'provider') !== provider)
-    return [skipped(`${provider} availability`, NO_CREDENTIAL)];
-  return await withReaders(call, place, [], (readers) =>
-    provider === 'google' ? checkGoogle(readers, own, scope, hasAuth) : checkYandex(readers, own, scope, hasAuth),
-  );
+  const request = { ...stackAuthority(flags, workspace, provider), provider };
+  const scope = await scopeOf(flags, workspace, request);
+  const hasAuth = request.auth !== null || flags.emulator;
+  if (!hasAuth && flags.provider !== provider) return [skipped(`${provider} availability`, NO_CREDENTIAL)];
+  const check = provider === 'google' ? checkGoogle : checkYandex;
+  return withReaders(call, workspace, [], (readers) => check({ readers, request, scope, hasAuth }));
 }
 
 const NO_CREDENTIAL =
@@ -39,15 +33,10 @@ const NO_CREDENTIAL =
 const NO_FOLDER = 'No folder: give --folder, or stacks.<stack>.settings.folder_id of your config.yaml.';
 
 /** Without a credential, not even the connection can be checked. */
-async function checkGoogle(
-  readers: Readers,
-  own: Required<OwnAuthority>,
-  scope: string | null,
-  hasAuth: boolean,
-): Promise<readonly Finding[]> {
+async function checkGoogle(probe: Probe): Promise<readonly Finding[]> {
+  const { readers, request, scope, hasAuth } = probe;
   const what = 'google availability';
   if (!hasAuth) return [failed(what, diagnostic('AUTH_REQUIRED', NO_CREDENTIAL))];
-  const request = { ...own, provider: 'google' };
   const opened = await readers.openOn(scope ?? '', request);
   if (opened.kind === 'unusable') return [failed(what, opened.why)];
   const available = await opened.provider.checkAvailability();
@@ -56,54 +45,42 @@ async function checkGoogle(
     return [failed(what, diagnostic(code, `Google's APIs: ${identityReason(code)}`, { hint: available.hint ?? null }))];
   }
   const who = await identityOf('google', opened.provider);
-  return [ok(what, "Google's APIs answer."), who, ...(await checkGoogleAccess(readers, request, scope))];
+  return [ok(what, "Google's APIs answer."), who, ...(await checkGoogleAccess(probe))];
 }
 
 /** Checks the `yc` program even without a credential. */
-async function checkYandex(
-  readers: Readers,
-  own: Required<OwnAuthority>,
-  scope: string | null,
-  hasAuth: boolean,
-): Promise<readonly Finding[]> {
+async function checkYandex({ readers, request, scope, hasAuth }: Probe): Promise<readonly Finding[]> {
   const who = 'yandex identity';
   const program = await checkYc(readers);
   if (!hasAuth) return [program, failed(who, diagnostic('AUTH_REQUIRED', NO_CREDENTIAL))];
   // A program that is not yc gets no further command.
-  if (program.why !== null) return [program];
+  if (program.status === 'fail') return [program];
   if (scope === null) return [program, skipped(who, NO_FOLDER)];
-  const settings = { ...own.settings, folder_id: scope };
-  const opened = await readers.openOn(scope, { ...own, provider: 'yandex', settings });
+  const opened = await readers.openOn(scope, { ...request, settings: { ...request.settings, folder_id: scope } });
   if (opened.kind === 'unusable') return [program, failed(who, opened.why)];
-  return [program, await identityOf('yandex', opened.provider), ...(await checkYandexAccess(opened.provider))];
+  return [program, await identityOf('yandex', opened.provider), await checkYandexAccess(opened.provider)];
 }
 
 async function checkYc(readers: Readers): Promise<Finding> {
   const what = 'yandex availability';
-  const checked = await readers.checkYc();
+  const checked = await readers.yandex.checkYc();
   if (checked.kind === 'unusable') return failed(what, checked.why);
   if (checked.errorCode === null) return ok(what, 'yc runs.');
   const code = codeOf(checked.errorCode, 'UNAVAILABLE');
-  return failed(what, diagnostic(code, availabilityReason(code)));
+  return failed(what, diagnostic(code, YC_REASONS[code] ?? 'yc --version failed. The other checks are skipped.'));
 }
 
-async function scopeOf({ invocation }: WorkflowCall, { config }: Place, provider: ProviderName, own: OwnAuthority) {
-  const folder = text(invocation.options, 'folder') ?? null;
-  const from = text(invocation.options, 'from') ?? null;
+async function scopeOf(flags: Flags, { config }: Workspace, { provider, settings }: ProviderRequest) {
   if (provider === 'yandex') {
-    const named = text(invocation.options, 'provider') === 'yandex' ? from : null;
-    return folder ?? named ?? textIn(own.settings?.['folder_id']);
+    const folder = flags.folder ?? (flags.provider === 'yandex' ? flags.from : null) ?? settings?.['folder_id'];
+    return typeof folder === 'string' ? folder : null;
   }
-  if (from !== null) return googleScopeName(from);
+  if (flags.from !== null) return googleScopeName(flags.from);
   const organization = config.guard?.requireOrg ?? null;
   return organization === null ? null : `organizations/${organization}`;
 }
 
-function textIn(value: unknown): string | null {
-  return typeof value === 'string' ? value : null;
-}
-
-async function identityOf(provider: ProviderName, reader: InventoryProvider): Promise<Finding> {
+async function identityOf(provider: string, reader: InventoryProvider): Promise<Finding> {
   const { authenticationSource, scopeId } = reader.identity;
   const who = `${provider} identity`;
   const status = await reader.checkAuthentication();
@@ -118,41 +95,24 @@ function codeOf(errorCode: ProviderStatus['errorCode'], fallback: Code): Code {
 }
 
 // Fixed texts: the output of a cloud or program may hold secrets.
-
-function availabilityReason(code: Code): string {
-  switch (code) {
-    case 'INVALID_RESPONSE':
-      return 'The program is not yc: its --version output is unexpected. The other checks are skipped.';
-    case 'UNAVAILABLE':
-      return 'yc could not be started.';
-    default:
-      return 'yc --version failed. The other checks are skipped.';
-  }
-}
+const YC_REASONS: Partial<Record<Code, string>> = {
+  INVALID_RESPONSE: 'The program is not yc: its --version output is unexpected. The other checks are skipped.',
+  UNAVAILABLE: 'yc could not be started.',
+};
+const IDENTITY_REASONS: Partial<Record<Code, string>> = {
+  AUTHENTICATION: 'the credentials are not accepted.',
+  PERMISSION_DENIED: 'these credentials may not read it, or it is not there.',
+  NOT_FOUND: 'it is not there.',
+  CONFLICT: 'it answers, but is not active: it is being deleted or blocked.',
+  TIMEOUT: 'no answer came in time.',
+  THROTTLED: 'a rate limit is reached.',
+  SCOPE_MISMATCH: 'the answer is about a different resource.',
+  INVALID_RESPONSE: 'the answer has an unexpected shape.',
+  COMMAND_FAILED: 'the command ended with an error that infra does not recognise.',
+};
 
 function identityReason(code: Code): string {
-  switch (code) {
-    case 'AUTHENTICATION':
-      return 'the credentials are not accepted.';
-    case 'PERMISSION_DENIED':
-      return 'these credentials may not read it, or it is not there.';
-    case 'NOT_FOUND':
-      return 'it is not there.';
-    case 'CONFLICT':
-      return 'it answers, but is not active: it is being deleted or blocked.';
-    case 'TIMEOUT':
-      return 'no answer came in time.';
-    case 'THROTTLED':
-      return 'a rate limit is reached.';
-    case 'SCOPE_MISMATCH':
-      return 'the answer is about a different resource.';
-    case 'INVALID_RESPONSE':
-      return 'the answer has an unexpected shape.';
-    case 'COMMAND_FAILED':
-      return 'the command ended with an error that infra does not recognise.';
-    default:
-      return `${CODES[code].summary.toLowerCase()}.`;
-  }
+  return IDENTITY_REASONS[code] ?? `${CODES[code].summary.toLowerCase()}.`;
 }
 
 /** Google refuses the whole test if one permission does not apply to the kind of resource. */
@@ -171,12 +131,8 @@ const PARENT_PERMISSIONS = [
   'resourcemanager.projects.list',
 ];
 
-async function checkGoogleAccess(
-  readers: Readers,
-  request: Parameters<Readers['openGoogle']>[0],
-  scope: string | null,
-): Promise<readonly Finding[]> {
-  const opened = await readers.openGoogle(request);
+async function checkGoogleAccess({ readers, request, scope }: Probe): Promise<readonly Finding[]> {
+  const opened = await readers.google.connect(request);
   if (opened.kind === 'unusable') return [];
   const { quotaProject } = opened.about;
   const quota =
@@ -202,10 +158,8 @@ async function checkGoogleAccess(
 }
 
 /** Listing networks is the cheapest read that every run needs. */
-async function checkYandexAccess(reader: InventoryProvider): Promise<readonly Finding[]> {
+async function checkYandexAccess(reader: InventoryProvider): Promise<Finding> {
   const listed = await reader.listResources('network');
-  const name = 'yandex permissions';
-  return listed.kind === 'failed'
-    ? [failed(name, listed.why)]
-    : [ok(name, `Networks of the folder can be listed (${listed.found.length}).`)];
+  if (listed.kind === 'failed') return failed('yandex permissions', listed.why);
+  return ok('yandex permissions', `Networks of the folder can be listed (${listed.found.length}).`);
 }

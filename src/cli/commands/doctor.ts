@@ -1,73 +1,127 @@
-import { Option } from 'commander';
-import { diagnostic } from '../../core/diagnostics.ts';
+import { access, constants, stat } from 'node:fs/promises';
+import { dirname } from 'node:path';
+import { causeOf, diagnostic } from '../../core/diagnostics.ts';
 import { FORMAT_VERSION } from '../../core/plan.ts';
 import type { DoctorReport } from '../../core/reports.ts';
+import { brokenChain } from '../../eventlog/chain.ts';
+import { listLocks } from '../../eventlog/lock.ts';
+import { describeHolder } from '../../eventlog/lock-holder.ts';
 import { renderDoctor } from '../../views/human/doctor.ts';
-import { doctorDocument } from '../../views/json/doctor.ts';
-import { type CommandModule, text } from '../command.ts';
-import { loadAllCatalogues } from '../compose/catalogues.ts';
+import { doctorDocument } from '../../views/json/reports.ts';
+import { count } from '../../views/text.ts';
+import type { CommandSpec } from '../command.ts';
 import { type ExitCode, exitOfDiagnostics } from '../exit-codes.ts';
-import { addExamples, addOutFlag, addOutputFlags, stackName } from '../flags.ts';
+import { CONNECTION_FLAGS, LOG_FLAGS, OUTPUT_FLAGS, reworded } from '../flags.ts';
 import { completeCommands, completeHints } from '../output/next-command.ts';
-import { authorityOf } from '../project/authority.ts';
-import { locate } from '../project/place.ts';
-import { addConfigFlag, addLogFlags, addReadingFlags } from '../workflow/flags.ts';
-import type { WorkflowCall } from '../workflow/types.ts';
-import { withOutput } from '../workflow/workflow.ts';
+import { type Call, withOutput } from '../run/call.ts';
+import { readTargetState } from '../run/log-target.ts';
+import { loadAllCatalogues } from '../wiring/catalogues.ts';
+import { type OpenedLogs, withLogs } from '../wiring/logs.ts';
+import { authorityOf } from '../workspace/authority.ts';
+import { localLogWarning, openWorkspace, type Workspace } from '../workspace/workspace.ts';
 import { checkCloud } from './doctor-cloud.ts';
-import { type Finding, failed, ok } from './doctor-finding.ts';
-import { checkLog } from './doctor-log.ts';
+import { type Finding, failed, ok, skipped, warned } from './doctor-finding.ts';
 
-const OLDEST_NODE = 20;
-
-export const doctorCommand: CommandModule = {
-  configure(command) {
-    command
-      .addOption(new Option('--provider <family>', 'only this cloud').choices(['google', 'yandex']))
-      .option('--from <scope>', 'check permissions on organizations/N, folders/N, projects/p, or a Yandex folder id')
-      .option('--folder <id>', 'a folder of Yandex Cloud')
-      .option('--stack <stack>', "use this stack's credential (stacks.<stack> in your config.yaml)", stackName);
-    addConfigFlag(addReadingFlags(addLogFlags(command)));
-    addOutFlag(addOutputFlags(command));
-    addExamples(command, [
-      'infra doctor',
-      'infra doctor --provider google --credential admin --from organizations/123456789012',
-      'infra doctor --provider yandex --stack gateway --format json',
-    ]);
-  },
-
-  run: (host, invocation) => withOutput(host, 'doctor', invocation, doctor),
+export const command: CommandSpec = {
+  operands: [],
+  flags: [
+    reworded('provider', 'only this cloud'),
+    reworded('from', 'check permissions on organizations/N, folders/N, projects/p, or a Yandex folder id'),
+    reworded('folder', 'a folder of Yandex Cloud'),
+    reworded('stack', "use this stack's credential (stacks.<stack> in your config.yaml)"),
+    ...LOG_FLAGS,
+    ...CONNECTION_FLAGS,
+    'config',
+    ...OUTPUT_FLAGS,
+    'out',
+  ],
+  examples: [
+    'infra doctor',
+    'infra doctor --provider google --credential admin --from organizations/123456789012',
+    'infra doctor --provider yandex --stack gateway --format json',
+  ],
+  run: withOutput('doctor', doctor),
 };
 
-async function doctor(call: WorkflowCall): Promise<ExitCode> {
-  const { host, flags, invocation, output } = call;
+async function doctor(call: Call): Promise<ExitCode> {
   await loadAllCatalogues();
-  const place = await locate(host, flags, false);
-  const { target } = authorityOf(flags, place, []);
-  const only = text(invocation.options, 'provider');
-  const providers = (['google', 'yandex'] as const).filter((name) => only === undefined || only === name);
-  const findings: Finding[] = [checkNode(), ...(await checkLog(call, place, target))];
-  for (const provider of providers) findings.push(...(await checkCloud(call, place, provider)));
-  const report: DoctorReport = {
-    format_version: FORMAT_VERSION,
-    command: 'doctor',
-    checks: findings.map(({ check }) => ({ ...check, detail: completeCommands(call, check.detail) })),
-    diagnostics: [
-      ...place.config.notices,
-      ...findings.flatMap(({ why }) => (why === null ? [] : [completeHints(call, why)])),
-    ],
-  };
-  await output.result({
-    diagnostics: report.diagnostics,
+  const workspace = await openWorkspace(call);
+  // Throws for a mistyped --endpoint or --credential, which is a usage error and no finding.
+  authorityOf(call.flags, workspace);
+  const findings = [checkNode(), ...(await checkLog(call, workspace))];
+  const providers = call.flags.provider === null ? ['google', 'yandex'] : [call.flags.provider];
+  for (const provider of providers) findings.push(...(await checkCloud(call, workspace, provider)));
+  const checks = findings.map(({ name, status, detail }) => ({ name, status, detail: completeCommands(call, detail) }));
+  const problems = findings.flatMap(({ why }) => why ?? []);
+  const diagnostics = [...workspace.config.notices, ...completeHints(call, problems)];
+  const report: DoctorReport = { format_version: FORMAT_VERSION, command: 'doctor', checks, diagnostics };
+  await call.output.result(report, {
     human: (options) => renderDoctor(report, options),
-    document: () => doctorDocument(report),
+    json: () => doctorDocument(report),
   });
-  return exitOfDiagnostics(report.diagnostics);
+  return exitOfDiagnostics(diagnostics);
 }
+
+const OLDEST_NODE = 20;
 
 function checkNode(): Finding {
   const { node } = process.versions;
   return Number.parseInt(node, 10) >= OLDEST_NODE
     ? ok('node', node)
     : failed('node', diagnostic('USAGE', `Node ${node} is older than ${OLDEST_NODE}.`));
+}
+
+function checkLog(call: Call, workspace: Workspace): Promise<readonly Finding[]> {
+  const [notKept] = localLogWarning(call.host, workspace, call.flags.emulator);
+  return withLogs(call, workspace, async ({ log, chained }) => [
+    await checkReadable(call, log).catch((error: unknown) => failed('log readable', causeOf(error))),
+    await checkWriteAccess(workspace),
+    await checkChain(chained).catch((error: unknown) => failed('log chain', causeOf(error))),
+    await checkLocks(call, workspace),
+    notKept === undefined ? ok('log kept', `Facts go to ${logName(workspace)}.`) : warned('log kept', notKept),
+  ]);
+}
+
+function logName({ eventlog }: Workspace): string {
+  if (eventlog.kind === 'stdin') return 'stdin';
+  return eventlog.kind === 'file' ? eventlog.path : eventlog.url;
+}
+
+async function checkReadable(call: Call, log: OpenedLogs['log']): Promise<Finding> {
+  const { model, openIntents } = (await readTargetState(call, log)).state;
+  if (openIntents.length === 0) return ok('log readable', `${model.owned.size} owned, nothing open.`);
+  const { length } = openIntents;
+  const detail = `${count(length, 'request')} of interrupted runs ${length === 1 ? 'is' : 'are'} open.`;
+  return warned('log readable', diagnostic('OUTCOME_UNKNOWN', detail, { hint: 'infra recover' }));
+}
+
+async function checkWriteAccess({ eventlog }: Workspace): Promise<Finding> {
+  if (eventlog.kind !== 'file') return skipped('log writable', 'The log is read-only; apply needs a writable one.');
+  // The log and its folders are created when they are needed.
+  let { path } = eventlog;
+  while ((await stat(path).catch(() => null)) === null && path !== dirname(path)) path = dirname(path);
+  return await access(path, constants.W_OK).then(
+    () => ok('log writable', eventlog.path),
+    () => failed('log writable', diagnostic('LOG_WRITE', `${path} may not be written to.`)),
+  );
+}
+
+async function checkChain(chained: OpenedLogs['chained']): Promise<Finding> {
+  if (chained === null) return skipped('log chain', 'A log on a server has no chain.');
+  const { rows, firstBad } = await chained.walk(null);
+  if (firstBad === null) return ok('log chain', rows === 0 ? 'The log is empty.' : `${rows} rows, each as written.`);
+  return failed('log chain', brokenChain(firstBad, chained.url));
+}
+
+async function checkLocks({ host }: Call, { eventlog }: Workspace): Promise<Finding> {
+  if (eventlog.kind !== 'file') return skipped('locks', 'Only file logs have locks.');
+  const locks = await listLocks(dirname(eventlog.path), host.hostname);
+  if (locks.length === 0) return ok('locks', 'Nothing is locked.');
+  const dead = locks.find(({ liveness }) => liveness === 'dead');
+  const text = locks
+    .map(({ holder, liveness }) => `${holder.locks}: ${describeHolder(holder)}, ${liveness}`)
+    .join('; ');
+  if (dead === undefined) return warned('locks', diagnostic('LOCK_HELD', `${text}.`));
+  const hint = `infra unlock ${dead.holder.id}`;
+  return failed('locks', diagnostic('LOCK_STALE', `${text}.`, { hint }));
 }

@@ -1,37 +1,26 @@
 import { execPlaybook } from '../../verbs/exec.ts';
 import type { ExecLine } from '../../verbs/exec-lines.ts';
 import { jsonLine } from '../../views/json/render.ts';
-import type { CommandModule } from '../command.ts';
+import type { CommandSpec } from '../command.ts';
 import { type ExitCode, exitOfExec } from '../exit-codes.ts';
-import { addExamples, addOutFlag, addOutputFlags } from '../flags.ts';
+import { OUTPUT_FLAGS, PLAYBOOK_FLAGS } from '../flags.ts';
 import { completeCommands, completeHints } from '../output/next-command.ts';
-import { openPlaybook } from '../project/project.ts';
-import { addWorkflowFlags } from '../workflow/flags.ts';
-import type { Workflow } from '../workflow/types.ts';
-import { withOutput, withPorts } from '../workflow/workflow.ts';
+import { openPlaybook } from '../playbooks/open.ts';
+import { withOutput } from '../run/call.ts';
+import { type PlaybookRun, runPlaybook } from '../run/playbook-run.ts';
 
-export const execCommand: CommandModule = {
-  configure(command) {
-    command.argument('<playbook>', 'the playbook');
-    addOutFlag(addOutputFlags(addWorkflowFlags(command)));
-    addExamples(command, ['infra exec steps.yaml', 'infra exec steps.yaml --set action=apply']);
-  },
-
-  run: (host, invocation) =>
-    withOutput(host, 'exec', invocation, async (call) => {
-      const project = await openPlaybook(call, invocation.operands[0] ?? '', 'trusted');
-      return withPorts(call, project, exec);
-    }),
+export const command: CommandSpec = {
+  operands: [['<playbook>', 'the playbook']],
+  flags: [...PLAYBOOK_FLAGS, ...OUTPUT_FLAGS, 'out'],
+  examples: ['infra exec steps.yaml', 'infra exec steps.yaml --set action=apply'],
+  run: withOutput('exec', async (call) => runPlaybook(call, await openPlaybook(call), exec)),
 };
 
-async function exec(workflow: Workflow): Promise<ExitCode> {
-  const { ports, request, output, project, interruptedBy } = workflow;
-  const textOf = ({ error, ...line }: ExecLine) =>
-    jsonLine(
-      error === undefined ? line : { ...line, error: { ...error, message: completeCommands(workflow, error.message) } },
-    );
-  const report = await execPlaybook(ports, request, (line) => output.write(textOf(line)));
-  await output.keep(() => report.lines.map(textOf).join(''));
-  output.log.diagnostics([...project.notices, ...completeHints(workflow, report.diagnostics)]);
-  return exitOfExec(report, interruptedBy());
+async function exec(run: PlaybookRun): Promise<ExitCode> {
+  const render = ({ error, ...line }: ExecLine) =>
+    jsonLine({ ...line, error: error && { ...error, message: completeCommands(run, error.message) } });
+  const report = await execPlaybook(run.ports, run.request, (line) => run.host.stdout.write(render(line)));
+  await run.output.writeFiles(() => report.lines.map(render).join(''));
+  run.output.log.diagnostics([...run.loaded.notices, ...completeHints(run, report.diagnostics)]);
+  return exitOfExec(report, run.interruptedBy());
 }

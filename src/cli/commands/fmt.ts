@@ -6,39 +6,35 @@ import { readNonEmptyFile } from '../../playbook/files.ts';
 import { formatPlaybook } from '../../playbook/format.ts';
 import { Findings } from '../../playbook/yaml/findings.ts';
 import { escapeText } from '../../views/text.ts';
-import { type CommandModule, isSet } from '../command.ts';
-import { EXIT } from '../exit-codes.ts';
-import { addExamples } from '../flags.ts';
+import type { CommandSpec, Invocation } from '../command.ts';
+import { EXIT, type ExitCode } from '../exit-codes.ts';
+import { reworded } from '../flags.ts';
 
-export const fmtCommand: CommandModule = {
-  configure(command) {
-    command
-      .argument('<file...>', 'playbooks, or YAML files of their data')
-      .option('--check', 'write nothing; list the files that would change, and exit 2 if there are any')
-      .option('--no-color', 'no colour');
-    addExamples(command, ['infra fmt org.yaml', 'infra fmt --check org/*.yaml']);
-  },
-
-  async run(host, { operands, options }) {
-    const isCheck = isSet(options, 'check');
-    const findings = new Findings();
-    let hasChanges = false;
-    for (const [fullPath, path] of new Map(operands.map((given) => [resolve(host.cwd, given), given]))) {
-      const text = await changedText(fullPath, path, findings);
-      if (text === null) continue;
-      try {
-        if (!isCheck) await replaceFile(await realpath(fullPath), text);
-        host.stdout.write(`${escapeText(path)}\n`);
-        hasChanges = true;
-      } catch (error) {
-        if (!(error instanceof Error && 'code' in error)) throw error;
-        findings.add('OUTPUT_WRITE', `${path} can't be written (${error.code}).`, null);
-      }
-    }
-    if (findings.failed) throw new DiagnosticError(findings.list());
-    return isCheck && hasChanges ? EXIT.pending : EXIT.done;
-  },
+export const command: CommandSpec = {
+  operands: [['<file...>', 'playbooks, or YAML files of their data']],
+  flags: ['check', reworded('color', 'no colour')],
+  examples: ['infra fmt org.yaml', 'infra fmt --check org/*.yaml'],
+  run: formatFiles,
 };
+
+async function formatFiles({ host, operands, flags }: Invocation): Promise<ExitCode> {
+  const findings = new Findings();
+  let hasChanges = false;
+  for (const [fullPath, path] of new Map(operands.map((given) => [resolve(host.cwd, given), given]))) {
+    const text = await changedText(fullPath, path, findings);
+    if (text === null) continue;
+    try {
+      if (!flags.check) await replaceFile(await realpath(fullPath), text);
+      host.stdout.write(`${escapeText(path)}\n`);
+      hasChanges = true;
+    } catch (error) {
+      if (!(error instanceof Error && 'code' in error)) throw error;
+      findings.add('OUTPUT_WRITE', `${path} can't be written (${error.code}).`, null);
+    }
+  }
+  if (findings.failed) throw new DiagnosticError(findings.list());
+  return flags.check && hasChanges ? EXIT.pending : EXIT.done;
+}
 
 /** Null if the file stays as it is. */
 async function changedText(fullPath: string, path: string, findings: Findings): Promise<string | null> {

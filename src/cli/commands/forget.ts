@@ -1,74 +1,58 @@
-import { randomBytes } from 'node:crypto';
-import { type ForgetResult, forget } from '../../verbs/forget.ts';
+import { forget } from '../../verbs/forget.ts';
 import { renderForget } from '../../views/human/forget.ts';
-import { forgetDocument } from '../../views/json/forget.ts';
+import { forgetDocument } from '../../views/json/reports.ts';
 import { shellCommand } from '../../views/shell.ts';
-import { type CommandModule, text } from '../command.ts';
-import { CATALOGUES } from '../compose/catalogues.ts';
+import type { CommandSpec } from '../command.ts';
 import { EXIT, type ExitCode } from '../exit-codes.ts';
-import { addExamples, addOutFlag, addOutputFlags, digest, duration, stackName } from '../flags.ts';
+import { flagWords, LOG_FLAGS, OUTPUT_FLAGS, reworded } from '../flags.ts';
 import { listenForInterrupts } from '../host/signals.ts';
-import { placeWords } from '../output/next-command.ts';
-import { authorityOf } from '../project/authority.ts';
-import { localLogWarning, locate } from '../project/place.ts';
-import { addConfigFlag, addLogFlags, addTimeoutFlag } from '../workflow/flags.ts';
-import { readTargetState, withLogs } from '../workflow/reading.ts';
-import type { WorkflowCall } from '../workflow/types.ts';
-import { settingsOf, withOutput } from '../workflow/workflow.ts';
+import { contextWords } from '../output/next-command.ts';
+import { type Call, runSettings, withOutput } from '../run/call.ts';
+import { readTargetState } from '../run/log-target.ts';
+import { withLogs } from '../wiring/logs.ts';
+import { logPorts } from '../wiring/providers.ts';
+import { localLogWarning, openWorkspace } from '../workspace/workspace.ts';
 
-/** Never calls a cloud. */
-export const forgetCommand: CommandModule = {
-  configure(command) {
-    command
-      .argument('<urn>', 'the resource to stop owning')
-      .option('--stack <stack>', 'refuse if another stack owns it', stackName)
-      .option('--confirm <digest>', 'the digest that this command prints without --confirm', digest)
-      .option('--endpoint <url>', 'the endpoint at which it is owned')
-      .option('--emulator', "use the emulator's log")
-      .option('--actor <name>', 'the name to record in the log')
-      .option('--lock-timeout <duration>', "wait for another run's lock (default 0s)", duration);
-    addTimeoutFlag(addConfigFlag(addLogFlags(command)));
-    addOutFlag(addOutputFlags(command));
-    addExamples(command, [
-      'infra forget google:cloudresourcemanager:project:acme-dns-prod',
-      'infra forget google:cloudresourcemanager:project:acme-dns-prod --confirm <digest>',
-    ]);
-  },
-
-  run: (host, invocation) => withOutput(host, 'forget', invocation, runForget),
+export const command: CommandSpec = {
+  operands: [['<urn>', 'the resource to stop owning']],
+  flags: [
+    reworded('stack', 'refuse if another stack owns it'),
+    reworded('confirm', 'the digest that this command prints without --confirm'),
+    reworded('endpoint', 'the endpoint at which it is owned'),
+    reworded('emulator', "use the emulator's log"),
+    'actor',
+    'lockTimeoutMs',
+    ...LOG_FLAGS,
+    'config',
+    'timeoutMs',
+    ...OUTPUT_FLAGS,
+    'out',
+  ],
+  examples: [
+    'infra forget google:cloudresourcemanager:project:acme-dns-prod',
+    'infra forget google:cloudresourcemanager:project:acme-dns-prod --confirm <digest>',
+  ],
+  run: withOutput('forget', runForget),
 };
 
-async function runForget(call: WorkflowCall): Promise<ExitCode> {
-  const { host, flags, invocation, output } = call;
-  const urn = invocation.operands[0] ?? '';
-  const confirm = text(invocation.options, 'confirm') ?? null;
-  const place = await locate(host, flags, confirm !== null);
-  const notices = confirm === null ? [] : localLogWarning(host, place, flags.emulator);
-  const interrupts = listenForInterrupts(host, confirm !== null, () => []);
-  const forgotten = await withLogs(call, place, async ({ log }) => {
-    const { target: selected } = authorityOf(flags, place, []);
-    const { target } = await readTargetState(call, { selected, readsCloud: false, read: (one) => log.read(one) });
-    const result = await forget(
-      {
-        catalogues: CATALOGUES,
-        log,
-        clock: { now: () => host.now() },
-        randomHex: (bytes) => randomBytes(bytes).toString('hex'),
-        emit: (event) => output.emit(event),
-      },
-      { urn, target, stack: flags.stack, confirm, settings: settingsOf(call, place, interrupts) },
-    );
-    return { ...result, target, command: confirmCommand(call, urn, result) };
-  }).finally(() => interrupts.dispose());
-  await output.result({
-    diagnostics: notices,
-    human: (options) => renderForget(forgotten, options),
-    document: () => forgetDocument(forgotten, notices),
+async function runForget(call: Call): Promise<ExitCode> {
+  const { host, flags, output } = call;
+  const { confirm, stack } = flags;
+  const [urn = ''] = call.operands;
+  const mustWrite = confirm !== null;
+  const workspace = await openWorkspace(call, { mustWrite });
+  const diagnostics = mustWrite ? localLogWarning(host, workspace, flags.emulator) : [];
+  const interrupts = listenForInterrupts(host, mustWrite);
+  const report = await withLogs(call, workspace, async ({ log }) => {
+    const { target } = await readTargetState(call, log);
+    const settings = runSettings(call, workspace, interrupts);
+    const result = await forget(logPorts(call, log), { urn, target, stack, confirm, settings });
+    const words = [urn, ...contextWords(call, 'forget'), ...flagWords(flags, 'stack'), '--confirm', result.digest];
+    return { ...result, target, diagnostics, command: shellCommand(['infra', 'forget', ...words]) };
+  }).finally(interrupts.dispose);
+  await output.result(report, {
+    human: (options) => renderForget(report, options),
+    json: () => forgetDocument(report, diagnostics),
   });
   return EXIT.done;
-}
-
-function confirmCommand(call: WorkflowCall, urn: string, { digest }: ForgetResult): string {
-  const stack = call.flags.stack === null ? [] : ['--stack', call.flags.stack];
-  return shellCommand(['infra', 'forget', urn, ...placeWords(call, 'forget'), ...stack, '--confirm', digest]);
 }

@@ -1,34 +1,30 @@
 import { runInventory } from '../../verbs/inventory.ts';
 import { renderInventory } from '../../views/human/inventory.ts';
-import { diagnosticDocument } from '../../views/json/diagnostic.ts';
-import { inventoryDocument } from '../../views/json/inventory.ts';
-import type { CommandModule } from '../command.ts';
-import { EXIT } from '../exit-codes.ts';
-import { addExamples, addOutFlag, addOutputFlags } from '../flags.ts';
-import { addConfigFlag, addReadingFlags } from '../workflow/flags.ts';
-import { addScopeFlags, withScope } from '../workflow/scope.ts';
-import { withOutput } from '../workflow/workflow.ts';
+import { inventoryDocument } from '../../views/json/reports.ts';
+import type { CommandSpec } from '../command.ts';
+import { EXIT, type ExitCode } from '../exit-codes.ts';
+import { OUTPUT_FLAGS } from '../flags.ts';
+import { type Call, withOutput } from '../run/call.ts';
+import { SCOPE_FLAGS, withScope } from '../run/cloud-scope.ts';
 
-export const inventoryCommand: CommandModule = {
-  configure(command) {
-    addConfigFlag(addReadingFlags(addScopeFlags(command)));
-    addOutFlag(addOutputFlags(command));
-    addExamples(command, [
-      'infra inventory --from folders/123456789012 --credential reader',
-      'infra inventory --provider yandex --folder b1gexamplefolder0001 --credential sandbox',
-    ]);
-  },
-
-  run: (host, invocation) =>
-    withOutput(host, 'inventory', invocation, async (call) => {
-      const found = await withScope(call, runInventory);
-      for (const resource of found.resources) call.output.stream({ type: 'inventory_result', resource });
-      call.output.stream({ type: 'summary', summary: { resources: found.resources.length } });
-      await call.output.result({
-        diagnostics: found.warnings,
-        human: (options) => renderInventory(found, options),
-        document: () => ({ ...inventoryDocument(found), diagnostics: found.warnings.map(diagnosticDocument) }),
-      });
-      return EXIT.done;
-    }),
+export const command: CommandSpec = {
+  operands: [],
+  flags: [...SCOPE_FLAGS, ...OUTPUT_FLAGS, 'out'],
+  examples: [
+    'infra inventory --from folders/123456789012 --credential reader',
+    'infra inventory --provider yandex --folder b1gexamplefolder0001 --credential sandbox',
+  ],
+  run: withOutput('inventory', inventory),
 };
+
+async function inventory(call: Call): Promise<ExitCode> {
+  const { warnings, ...found } = await withScope(call, runInventory);
+  const report = { ...found, diagnostics: warnings };
+  for (const resource of report.resources) call.output.stream({ type: 'inventory_result', resource });
+  call.output.streamCounts({ resources: report.resources });
+  await call.output.result(report, {
+    human: (options) => renderInventory(report, options),
+    json: () => inventoryDocument(report, warnings),
+  });
+  return EXIT.done;
+}

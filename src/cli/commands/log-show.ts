@@ -1,47 +1,40 @@
 import type { Diagnostic } from '../../core/diagnostics.ts';
 import type { HistoryEntry } from '../../core/reports.ts';
-import type { ExactJson } from '../../core/value.ts';
+import { type ExactJson, isJsonObject } from '../../core/value.ts';
 import { type HasHistory, type HistoryRow, newestRows, startWindow, type Warn } from '../../eventlog/history.ts';
 import { renderDiagnostics } from '../../views/human/diagnostics.ts';
 import { renderHistory } from '../../views/human/history.ts';
-import { rowsDocument } from '../../views/json/log.ts';
-import { block } from '../../views/text.ts';
-import { number } from '../command.ts';
+import { rowsDocument } from '../../views/json/reports.ts';
 import { EXIT, type ExitCode } from '../exit-codes.ts';
-import { locate } from '../project/place.ts';
-import { withLogs } from '../workflow/reading.ts';
-import type { WorkflowCall } from '../workflow/types.ts';
+import type { Flags } from '../flags.ts';
+import type { Call } from '../run/call.ts';
+import { withLogs } from '../wiring/logs.ts';
+import { openWorkspace } from '../workspace/workspace.ts';
 
 /** `infra log show`: the rows of all targets, in stored order. */
-export async function showRows(call: WorkflowCall): Promise<ExitCode> {
-  const { host, flags, invocation, output } = call;
-  const limit = number(invocation.options, 'limit') ?? null;
-  const place = await locate(host, flags, false);
+export async function showRows(call: Call): Promise<ExitCode> {
+  const { flags, output } = call;
+  const { limit } = flags;
+  const workspace = await openWorkspace(call);
   const diagnostics: Diagnostic[] = [];
   const warn: Warn = (item) => diagnostics.push(item);
-  const rows = await withLogs(call, place, ({ log, parts }) => {
+  const rows = await withLogs(call, workspace, ({ log, parts }) => {
     const isFiltered = flags.stack !== null || flags.targets.length > 0;
-    return limit === null || isFiltered ? filtered(log, flags, limit, warn) : newestRows(parts, limit, warn);
+    return limit === null || isFiltered ? filtered(log, flags, warn) : newestRows(parts, limit, warn);
   });
   const entries: readonly HistoryEntry[] = rows.map(historyEntry);
   for (const { item, target } of rows.map(({ entry }) => entry))
     if (item.kind === 'fact') output.stream({ type: 'fact', provider_fact: item.fact, ...(target && { target }) });
-  await output.result({
-    diagnostics,
-    human: (options) =>
-      (entries.length === 0 ? block(['There is no such row.']) : renderHistory(entries, options)) +
-      renderDiagnostics(diagnostics, options),
-    document: () => rowsDocument(entries, diagnostics),
+  const title = entries.length === 0 ? 'There is no such row.\n' : '';
+  const report = { diagnostics };
+  await output.result(report, {
+    human: (options) => title + renderHistory(entries, options) + renderDiagnostics(diagnostics, options),
+    json: () => rowsDocument(entries, diagnostics),
   });
   return EXIT.done;
 }
 
-async function filtered(
-  log: HasHistory,
-  { stack, targets }: Pick<WorkflowCall['flags'], 'stack' | 'targets'>,
-  limit: number | null,
-  warn: Warn,
-): Promise<readonly HistoryRow[]> {
+async function filtered(log: HasHistory, { stack, targets, limit }: Flags, warn: Warn): Promise<readonly HistoryRow[]> {
   const isWanted = rowFilter(stack, targets);
   const window = startWindow(limit);
   const areUrns = targets.length > 0 && targets.every((target) => URN.test(target));
@@ -87,7 +80,8 @@ function isNamed({ urn, address }: { readonly urn: string; readonly address: str
 
 export function historyEntry({ json, entry }: HistoryRow): HistoryEntry {
   const { item, sequence, recordedAt } = entry;
-  return { sequence, recordedAt, actor: actorOf(json), item: shownItem(item, json), json };
+  const actor = textMember(isJsonObject(json) ? json['actor'] : null, 'user');
+  return { sequence, recordedAt, actor, item: shownItem(item, json), json };
 }
 
 function shownItem(item: HistoryRow['entry']['item'], json: ExactJson): HistoryEntry['item'] {
@@ -103,19 +97,10 @@ function shownItem(item: HistoryRow['entry']['item'], json: ExactJson): HistoryE
       return { kind: 'outcome', intentSequence: intent_sequence, status, code, operationName: operation_name };
     }
     case 'nothing':
-      return { kind: 'other', type: textAt(json, 'type') ?? textAt(json, 'event_type') ?? 'row' };
+      return { kind: 'other', type: textMember(json, 'type') ?? textMember(json, 'event_type') ?? 'row' };
   }
 }
 
-function actorOf(json: ExactJson): string | null {
-  return textAt(memberOf(json, 'actor'), 'user');
-}
-
-function textAt(json: ExactJson | undefined, key: string): string | null {
-  const value = memberOf(json, key);
-  return typeof value === 'string' ? value : null;
-}
-
-function memberOf(json: ExactJson | undefined, key: string): ExactJson | undefined {
-  return Object.entries(json !== null && typeof json === 'object' ? json : {}).find(([name]) => name === key)?.[1];
+function textMember(json: unknown, key: string): string | null {
+  return isJsonObject(json) && typeof json[key] === 'string' ? json[key] : null;
 }

@@ -1,56 +1,100 @@
-import { DiagnosticError, diagnostic } from '../../core/diagnostics.ts';
+import { diagnostic, failure } from '../../core/diagnostics.ts';
 import { didYouMean } from '../../core/nearest.ts';
-import type { CommandModule } from '../command.ts';
-import { addExamples, addOutFlag, addOutputFlags, collect, stackName, wholeNumber } from '../flags.ts';
-import { addConfigFlag, addLogFlags, addTimeoutFlag } from '../workflow/flags.ts';
-import { withOutput } from '../workflow/workflow.ts';
-import { listOwnedResources } from './log-owned.ts';
+import { readTime } from '../../playbook/scalars.ts';
+import { listOwned } from '../../verbs/owned.ts';
+import { renderOwned, renderVerification, type VerifyReport } from '../../views/human/owned.ts';
+import { ownedDocument, verifyDocument } from '../../views/json/reports.ts';
+import type { CommandSpec, Invocation } from '../command.ts';
+import { EXIT, type ExitCode, exitOfDiagnostics } from '../exit-codes.ts';
+import { LOG_FLAGS, OUTPUT_FLAGS, reworded } from '../flags.ts';
+import { type Call, withOutput } from '../run/call.ts';
+import { readTargetState } from '../run/log-target.ts';
+import { CATALOGUES } from '../wiring/catalogues.ts';
+import { withLogs } from '../wiring/logs.ts';
+import { openWorkspace } from '../workspace/workspace.ts';
 import { showRows } from './log-show.ts';
-import { verifyChain } from './log-verify.ts';
 
-const PARTS = ['show', 'verify', 'owned'] as const;
-
-export const logCommand: CommandModule = {
-  configure(command) {
-    command
-      .argument('<show|verify|owned>', 'print the rows, check the hash chain, or list the owned resources')
-      .option('--stack <stack>', 'show, owned: only this stack', stackName)
-      .option('--target <address>', 'show: only about this URN, address or step (repeatable)', collect)
-      .option('--step <address>', 'the same as --target', collect)
-      .option('--limit <n>', 'show: only the newest rows', wholeNumber(1, 999_999_999))
-      .option('--head <sequence:hash>', 'verify: require this row, as an apply printed it')
-      .option('--at <time>', 'owned: at this time (RFC 3339), or at the end of this day')
-      .option('--endpoint <url>', 'owned: the resources at this endpoint')
-      .option('--emulator', "the emulator's log");
-    addTimeoutFlag(addConfigFlag(addLogFlags(command)));
-    addOutFlag(addOutputFlags(command));
-    addExamples(command, [
-      'infra log show --stack prod --limit 20',
-      'infra log verify --head 42:<hash>',
-      'infra log owned --at 2026-01-31T12:00:00Z --format json',
-    ]);
-  },
-
-  run: (host, invocation) => {
-    switch (invocation.operands[0]) {
-      case 'show':
-        return withOutput(host, 'log show', invocation, showRows);
-      case 'verify':
-        return withOutput(host, 'log verify', invocation, verifyChain);
-      case 'owned':
-        return withOutput(host, 'log owned', invocation, listOwnedResources);
-      default:
-        throw unknownPart(invocation.operands[0] ?? '');
-    }
-  },
+export const command: CommandSpec = {
+  operands: [['<show|verify|owned>', 'print the rows, check the hash chain, or list the owned resources']],
+  flags: [
+    reworded('stack', 'show, owned: only this stack'),
+    reworded('targets', 'show: only about this URN, address or step (repeatable)'),
+    'steps',
+    'limit',
+    'head',
+    'at',
+    reworded('endpoint', 'owned: the resources at this endpoint'),
+    reworded('emulator', "the emulator's log"),
+    ...LOG_FLAGS,
+    'config',
+    'timeoutMs',
+    ...OUTPUT_FLAGS,
+    'out',
+  ],
+  examples: [
+    'infra log show --stack prod --limit 20',
+    'infra log verify --head 42:<hash>',
+    'infra log owned --at 2026-01-31T12:00:00Z --format json',
+  ],
+  run: runSubcommand,
 };
 
-function unknownPart(part: string): DiagnosticError {
-  if (part === 'copy')
-    return new DiagnosticError([diagnostic('NOT_AVAILABLE', 'infra log copy is not part of this version.')]);
-  return new DiagnosticError([
-    diagnostic('USAGE', `infra log ${part}: the subcommands are ${PARTS.join(', ')}.`, {
-      hint: didYouMean(part, PARTS),
-    }),
-  ]);
+const SUBCOMMANDS = new Map([
+  ['show', withOutput('log show', showRows)],
+  ['verify', withOutput('log verify', verifyChain)],
+  ['owned', withOutput('log owned', showOwned)],
+]);
+
+function runSubcommand(invocation: Invocation): Promise<ExitCode> {
+  const [name = ''] = invocation.operands;
+  const run = SUBCOMMANDS.get(name);
+  if (run !== undefined) return run(invocation);
+  if (name === 'copy') throw failure('NOT_AVAILABLE', 'infra log copy is not part of this version.');
+  const names = [...SUBCOMMANDS.keys()];
+  throw failure('USAGE', `infra log ${name}: the subcommands are ${names.join(', ')}.`, didYouMean(name, names));
+}
+
+async function verifyChain(call: Call): Promise<ExitCode> {
+  const wanted = call.flags.head;
+  if (wanted !== null && !/^\d{1,16}:[0-9a-f]{64}$/.test(wanted))
+    throw failure('USAGE', `--head ${wanted}: a head is written <sequence>:<64 hex digits>, as an apply prints it.`);
+  const report = await withLogs(call, await openWorkspace(call), async ({ log, chained }): Promise<VerifyReport> => {
+    if (chained === null) {
+      // A server's log rejects `verify` with its own diagnostic.
+      await log.verify();
+      throw new TypeError('a log without a chain can not be verified');
+    }
+    const checked = await chained.walk(wanted);
+    const { firstBad, headFound } = checked;
+    // The head of a broken log proves nothing.
+    const head = firstBad === null ? await chained.head() : null;
+    const detail = `No row of ${log.url} is ${wanted}: the log was truncated or rewritten since that head was taken.`;
+    const diagnostics = checked.diagnostics.concat(headFound === false ? diagnostic('CHAIN_BROKEN', detail) : []);
+    return { ...checked, ok: firstBad === null && headFound !== false, head, diagnostics };
+  });
+  await call.output.result(report, {
+    human: (options) => renderVerification(report, options),
+    json: () => verifyDocument(report),
+  });
+  return report.ok ? EXIT.done : exitOfDiagnostics(report.diagnostics);
+}
+
+async function showOwned(call: Call): Promise<ExitCode> {
+  const { flags, output } = call;
+  const at = flags.at === null ? null : readTime(flags.at);
+  if (flags.at !== null && at === null) {
+    const detail = `--at ${flags.at}: a time is written 2026-01-31T12:00:00Z, a day 2026-01-31, and the calendar must have that day.`;
+    throw failure('USAGE', detail);
+  }
+  const { target, state } = await withLogs(call, await openWorkspace(call), ({ log }) =>
+    readTargetState(call, at === null ? log : { read: (name) => log.readAt(name, at) }),
+  );
+  const report = listOwned({ catalogues: CATALOGUES, state, target, stack: flags.stack, at });
+  for (const resource of report.owned) output.stream({ type: 'owned_result', resource });
+  output.stream({ type: 'summary', summary: { owned: report.owned.length, tombstoned: report.tombstoned } });
+  await output.result(report, {
+    human: (options) => renderOwned(report, options),
+    json: () => ownedDocument(report),
+  });
+  return exitOfDiagnostics(report.diagnostics);
 }

@@ -1,13 +1,14 @@
 import { dirname, resolve, sep } from 'node:path';
+import { UNSCOPED } from '../../core/facts.ts';
 import type { JsonObject } from '../../core/value.ts';
 import { writePlaybook } from '../../playbook/write-playbook.ts';
 import { type CleanUp, type CleanUpStep, planCleanUp } from '../../verbs/clean-up.ts';
 import type { FoundOrphans } from '../../verbs/orphans.ts';
 import type { WrittenRemoval } from '../../views/human/orphans.ts';
 import { shellCommand } from '../../views/shell.ts';
-import { pathWord, placeWords, type RunPlace } from '../output/next-command.ts';
-import { writeNew } from '../output/output.ts';
-import { type Authority, authText, endpointText } from '../project/authority.ts';
+import { writeNew } from '../output/files.ts';
+import { contextWords, type HintContext, pathWord } from '../output/next-command.ts';
+import { type Authority, authText, endpointText } from '../workspace/authority.ts';
 
 export interface RemovalToWrite extends FoundOrphans {
   /** As given with `--plan-destroy`. */
@@ -16,7 +17,7 @@ export interface RemovalToWrite extends FoundOrphans {
 }
 
 /** Writes no file if there is nothing to delete. */
-export async function writeRemoval(call: RunPlace, request: RemovalToWrite): Promise<WrittenRemoval> {
+export async function writeRemoval(call: HintContext, request: RemovalToWrite): Promise<WrittenRemoval> {
   const { file, report, authority } = request;
   const { includeFound, emulator } = call.flags;
   const removal = planCleanUp({
@@ -25,11 +26,11 @@ export async function writeRemoval(call: RunPlace, request: RemovalToWrite): Pro
     endpointOf: (provider) => (emulator ? null : authority.authOf(report.stack, provider).endpoint),
   });
   // The new file may lie outside the folder of infra.yaml.
-  const config = call.flags.config ?? call.project?.config.file ?? null;
+  const config = call.flags.config ?? call.loaded?.config.file ?? null;
   const isBelow = config === null || resolve(call.host.cwd, file).startsWith(dirname(config) + sep);
   const words = shellCommand([
     pathWord(file),
-    ...placeWords(isBelow ? call : { ...call, flags: { ...call.flags, config } }, 'plan'),
+    ...contextWords(isBelow ? call : { ...call, flags: { ...call.flags, config } }, 'plan'),
   ]);
   const written = { file, command: `infra plan ${words}`, steps: removal.steps.length, kept: removal.kept };
   if (removal.steps.length === 0) return written;
@@ -61,7 +62,7 @@ function defaultsOf({ report, authority }: RemovalToWrite, { steps }: CleanUp): 
   const { auth, endpoint } = authority.authOf(report.stack, providers.size === 1 ? only : undefined);
   const isGoogle = only === 'google' && providers.size === 1;
   return {
-    ...(report.stack === '<unscoped>' ? {} : { stack: report.stack }),
+    ...(report.stack === UNSCOPED ? {} : { stack: report.stack }),
     ...(endpoint === null ? {} : { endpoint: endpointText(endpoint) }),
     ...(auth === null && !isGoogle ? {} : { auth: authText(auth) }),
   };
@@ -71,21 +72,12 @@ const MAX_NAMED = 10;
 
 /** A comment that names the credentials in the orphans' facts. */
 function credentialLines({ steps }: CleanUp): readonly string[] {
-  const names = new Set(
-    steps.flatMap(({ owned }) => {
-      const name = (owned.credential ?? '').replaceAll(/[^A-Za-z0-9._-]+/g, '');
-      return name === '' ? [] : [name.slice(0, 64)];
-    }),
-  );
+  const recorded = steps.map(({ owned }) => (owned.credential ?? '').replaceAll(/[^A-Za-z0-9._-]+/g, '').slice(0, 64));
+  const names = new Set(recorded.filter((name) => name !== ''));
   if (names.size === 0) return [];
   return ['', `The log says they were made with: ${[...names].sort().slice(0, MAX_NAMED).join(', ')}`];
 }
 
 function stepText({ name, owned, tool, dependsOn }: CleanUpStep) {
-  return {
-    comment: [owned.urn],
-    step: name,
-    ...(dependsOn.length === 0 ? {} : { dependsOn }),
-    tool,
-  };
+  return { comment: [owned.urn], step: name, ...(dependsOn.length === 0 ? {} : { dependsOn }), tool };
 }

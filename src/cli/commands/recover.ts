@@ -2,107 +2,81 @@ import { hasErrors } from '../../core/diagnostics.ts';
 import type { RecoverReport } from '../../core/reports.ts';
 import { recover } from '../../verbs/recover.ts';
 import { renderRecovery } from '../../views/human/recover.ts';
-import { recoverDocument } from '../../views/json/recover.ts';
-import { type CommandModule, isSet, list } from '../command.ts';
-import { loadAllCatalogues } from '../compose/catalogues.ts';
-import { compose } from '../compose/composition.ts';
+import { recoverDocument } from '../../views/json/reports.ts';
+import type { CommandSpec } from '../command.ts';
 import { EXIT, type ExitCode, exitOfDiagnostics, strongest } from '../exit-codes.ts';
-import { addExamples, addOutFlag, addOutputFlags, collect, duration, stackName } from '../flags.ts';
+import { CONNECTION_FLAGS, INPUT_FLAGS, OUTPUT_FLAGS, reworded } from '../flags.ts';
 import { removeLeftCopies } from '../host/left-copies.ts';
 import { listenForInterrupts } from '../host/signals.ts';
-import { completeHints } from '../output/next-command.ts';
-import { localLogWarning, locate, type Place } from '../project/place.ts';
-import { openPlaybook } from '../project/project.ts';
-import { addConfigFlag, addLogFlags, addReadingFlags, addWorkloadFlags } from '../workflow/flags.ts';
-import { authorityAt, withLogs } from '../workflow/reading.ts';
-import type { Project, WorkflowCall } from '../workflow/types.ts';
-import { settingsOf, withOutput } from '../workflow/workflow.ts';
+import { completeHints, type HintContext } from '../output/next-command.ts';
+import { openPlaybook } from '../playbooks/open.ts';
+import { type Call, runSettings, withOutput } from '../run/call.ts';
+import { authorityAt } from '../run/log-target.ts';
+import { loadAllCatalogues } from '../wiring/catalogues.ts';
+import { withLogs } from '../wiring/logs.ts';
+import { withPorts } from '../wiring/providers.ts';
+import { localLogWarning, openWorkspace } from '../workspace/workspace.ts';
 
-/** Only reads, unless `--rollback` is given. That deletes only resources that carry the interrupted run's nonce. */
-export const recoverCommand: CommandModule = {
-  configure(command) {
-    command
-      .argument('[playbook...]', 'playbooks whose auth is used')
-      .option('--stack <stack>', "only this stack's open requests", stackName)
-      .option('--rollback', 'delete the resources that interrupted runs created')
-      .option('--abandon <urn>', 'close the open request of this URN by hand (repeatable)', collect)
-      .option('--lock-timeout <duration>', "wait for another run's lock (default 0s)", duration)
-      .option('--actor <name>', 'the name to record in the log');
-    addConfigFlag(addReadingFlags(addLogFlags(addWorkloadFlags(command))));
-    addOutFlag(addOutputFlags(command));
-    addExamples(command, [
-      'infra recover',
-      'infra recover --stack gateway --credential sandbox --rollback',
-      'infra recover --abandon yandex:vpc:network:b1gexamplefolder0001/acme/gateway/network',
-    ]);
-  },
-
-  run: (host, invocation) => withOutput(host, 'recover', invocation, settle),
+export const command: CommandSpec = {
+  operands: [['[playbook...]', 'playbooks whose auth is used']],
+  flags: [
+    reworded('stack', "only this stack's open requests"),
+    'rollbackInterrupted',
+    'abandon',
+    'lockTimeoutMs',
+    'actor',
+    ...INPUT_FLAGS,
+    ...CONNECTION_FLAGS,
+    'config',
+    ...OUTPUT_FLAGS,
+    'out',
+  ],
+  examples: [
+    'infra recover',
+    'infra recover --stack gateway --credential sandbox --rollback',
+    'infra recover --abandon yandex:vpc:network:b1gexamplefolder0001/acme/gateway/network',
+  ],
+  run: withOutput('recover', settle),
 };
 
-async function settle(call: WorkflowCall): Promise<ExitCode> {
-  const { host, flags, invocation, output } = call;
+/** Only reads, unless `--rollback` is given. That deletes only resources that carry the interrupted run's nonce. */
+async function settle(call: Call): Promise<ExitCode> {
+  const { host } = call;
+  const { stack, abandon, emulator, rollbackInterrupted: rollback } = call.flags;
   await loadAllCatalogues();
   await removeLeftCopies(host);
-  const paths = invocation.operands;
-  const project = paths.length === 0 ? null : await openPlaybook(call, paths, 'trusted');
-  const place = project ?? (await locate(host, flags, true));
-  const interrupts = listenForInterrupts(host, true, () => []);
+  const loaded = call.operands.length === 0 ? null : await openPlaybook(call);
+  const workspace = loaded ?? (await openWorkspace(call, { mustWrite: true }));
+  const interrupts = listenForInterrupts(host, true);
   try {
-    const report = await recoverAt(call, place, project, settingsOf(call, place, interrupts));
-    const notices = [...(project?.notices ?? place.config.notices), ...localLogWarning(host, place, flags.emulator)];
-    const shown = completeHints({ ...call, project }, { ...report, diagnostics: [...notices, ...report.diagnostics] });
-    const { resolved, unresolved, rolled_back, abandoned } = shown;
-    const summary = {
-      resolved: resolved.length,
-      unresolved: unresolved.length,
-      rolled_back: rolled_back.length,
-      abandoned: abandoned.length,
-    };
-    output.stream({ type: 'summary', summary });
-    await output.result({
-      diagnostics: shown.diagnostics,
-      human: (options) => renderRecovery(shown, options),
-      document: () => recoverDocument(shown),
-    });
-    return exitOfRecovery(shown, interrupts.received());
+    const settings = runSettings(call, workspace, interrupts);
+    const { authOf, target } = await withLogs(call, workspace, ({ log }) => authorityAt(call, workspace, loaded, log));
+    const access = { mayWrite: true, readOnly: !rollback, signal: settings.abort };
+    const report = await withPorts(
+      { call, workspace, playbooks: loaded === null ? [] : [loaded], ...access },
+      (ports) => recover(ports, { target, stack, abandon, rollback, settings, authOf, history: ports.log }),
+    );
+    const { notices } = loaded ?? workspace.config;
+    const diagnostics = [...notices, ...localLogWarning(host, workspace, emulator), ...report.diagnostics];
+    await printReport({ ...call, loaded }, { ...report, diagnostics });
+    const failed = hasErrors(diagnostics) ? exitOfDiagnostics(diagnostics, interrupts.received()) : EXIT.done;
+    return strongest([failed, report.unresolved.length > 0 ? EXIT.uncertain : EXIT.done]);
   } finally {
     interrupts.dispose();
   }
 }
 
-async function recoverAt(
-  call: WorkflowCall,
-  place: Place,
-  project: Project | null,
-  settings: ReturnType<typeof settingsOf>,
-): Promise<RecoverReport> {
-  const { flags, invocation } = call;
-  const { emulator } = flags;
-  const rollback = isSet(invocation.options, 'rollback');
-  const { authority } = await withLogs(call, place, ({ log }) =>
-    authorityAt(call, place, project, (one) => log.read(one)),
-  );
-  const { authOf, target } = authority;
-  const context = { call, place, project, offline: false, emulator, mayWrite: true, readOnly: !rollback };
-  const composition = await compose({ ...context, signal: settings.abort }, (event) => call.output.emit(event));
-  try {
-    return await recover(composition.ports, {
-      target,
-      stack: flags.stack,
-      abandon: list(invocation.options, 'abandon'),
-      rollback,
-      settings,
-      authOf,
-      history: composition.history,
-    });
-  } finally {
-    await composition.close();
-  }
-}
-
-/** Any request that stays open gives exit 7. */
-function exitOfRecovery({ unresolved, diagnostics }: RecoverReport, signal: Parameters<typeof exitOfDiagnostics>[1]) {
-  const left = unresolved.length > 0 ? EXIT.uncertain : EXIT.done;
-  return strongest([left, hasErrors(diagnostics) ? exitOfDiagnostics(diagnostics, signal) : EXIT.done]);
+async function printReport(run: Call & HintContext, found: RecoverReport): Promise<void> {
+  const lists = {
+    resolved: completeHints(run, found.resolved),
+    unresolved: completeHints(run, found.unresolved),
+    rolled_back: completeHints(run, found.rolled_back),
+    abandoned: completeHints(run, found.abandoned),
+  };
+  const report = { ...found, ...lists, diagnostics: completeHints(run, found.diagnostics) };
+  run.output.streamCounts(lists);
+  await run.output.result(report, {
+    human: (options) => renderRecovery(report, options),
+    json: () => recoverDocument(report),
+  });
 }

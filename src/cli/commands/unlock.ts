@@ -1,57 +1,50 @@
 import { dirname } from 'node:path';
-import { DiagnosticError, diagnostic } from '../../core/diagnostics.ts';
+import { DiagnosticError, diagnosticsOf, failure } from '../../core/diagnostics.ts';
 import { FORMAT_VERSION } from '../../core/plan.ts';
 import { listLocks, removeLock } from '../../eventlog/lock.ts';
 import { describeHolder } from '../../eventlog/lock-holder.ts';
 import { renderJson } from '../../views/json/render.ts';
 import { block, escapeText } from '../../views/text.ts';
-import { type CommandModule, type Invocation, isSet } from '../command.ts';
-import { EXIT } from '../exit-codes.ts';
-import { addExamples, addOutputFlags, readOutputFlags } from '../flags.ts';
+import type { CommandSpec, Invocation } from '../command.ts';
+import { EXIT, type ExitCode } from '../exit-codes.ts';
+import { parseFormat } from '../flag-values.ts';
+import { OUTPUT_FLAGS, reworded } from '../flags.ts';
 import type { Host } from '../host/host.ts';
 import { removeLeftCopies } from '../host/left-copies.ts';
-import { completeError } from '../output/next-command.ts';
-import { locate } from '../project/place.ts';
-import { readWorkflowFlags } from '../workflow/flags.ts';
+import { completeHints } from '../output/next-command.ts';
+import { openWorkspace } from '../workspace/workspace.ts';
 
-export const unlockCommand: CommandModule = {
-  configure(command) {
-    command
-      .argument('<id>', "the lock's id, from the error message")
-      .option('--eventlog <url>', 'the log that is locked (env INFRA_EVENTLOG; default .infra/eventlog.jsonl)')
-      .option('--emulator', "the emulator's log")
-      .option('--config <file>', 'use this infra.yaml instead of the nearest one')
-      .option('--force', "remove the lock even if this host can't tell whether its holder is alive");
-    addExamples(addOutputFlags(command), ['infra unlock 0123456789ab']);
-  },
-
-  async run(host, { operands: [id = ''], options }) {
-    const { format } = readOutputFlags(options);
-    const folder = await lockedFolder(host, options);
-    const flags = readWorkflowFlags(options);
-    const holder = await removeLock(folder, id, host.hostname, isSet(options, 'force')).catch((error: unknown) => {
-      throw completeError({ host, flags }, error);
-    });
-    if (holder === null) throw await unknownLock(folder, id, host);
-    await removeLeftCopies(host);
-    const { locks, user, pid, since, host: where } = holder;
-    if (format !== 'human')
-      host.stdout.write(
-        renderJson({
-          format_version: FORMAT_VERSION,
-          command: 'unlock',
-          unlocked: { id, locks, user, host: where, pid, since },
-        }),
-      );
-    else host.stdout.write(block([escapeText(`Unlocked ${locks}, which was held by ${describeHolder(holder)}.`)]));
-    return EXIT.done;
-  },
+export const command: CommandSpec = {
+  operands: [['<id>', "the lock's id, from the error message"]],
+  flags: [
+    reworded('eventlog', 'the log that is locked (env INFRA_EVENTLOG; default .infra/eventlog.jsonl)'),
+    reworded('emulator', "the emulator's log"),
+    'config',
+    'force',
+    ...OUTPUT_FLAGS,
+  ],
+  examples: ['infra unlock 0123456789ab'],
+  run: unlock,
 };
 
-async function lockedFolder(host: Host, options: Invocation['options']): Promise<string> {
-  const { eventlog } = await locate(host, readWorkflowFlags(options), true);
+async function unlock(invocation: Invocation): Promise<ExitCode> {
+  const { host, flags } = invocation;
+  const [id = ''] = invocation.operands;
+  const format = parseFormat(flags.format);
+  const { eventlog } = await openWorkspace(invocation, { mustWrite: true });
   // Only a file log is writable, so no other kind has locks.
-  return eventlog.kind === 'file' ? dirname(eventlog.path) : '';
+  const folder = eventlog.kind === 'file' ? dirname(eventlog.path) : '';
+  const holder = await removeLock(folder, id, host.hostname, flags.force).catch((error: unknown) => {
+    throw new DiagnosticError(completeHints(invocation, diagnosticsOf(error)));
+  });
+  if (holder === null) throw await unknownLock(folder, id, host);
+  await removeLeftCopies(host);
+  const { locks, user, pid, since } = holder;
+  const unlocked = { id, locks, user, host: holder.host, pid, since };
+  const text = block([escapeText(`Unlocked ${locks}, which was held by ${describeHolder(holder)}.`)]);
+  const document = { format_version: FORMAT_VERSION, command: 'unlock', unlocked };
+  host.stdout.write(format === 'human' ? text : renderJson(document));
+  return EXIT.done;
 }
 
 async function unknownLock(folder: string, id: string, host: Host): Promise<DiagnosticError> {
@@ -61,5 +54,5 @@ async function unknownLock(folder: string, id: string, host: Host): Promise<Diag
     locks.length === 0
       ? 'nothing is locked there; choose another log with --emulator, --eventlog or --config'
       : `these are held: ${held}`;
-  return new DiagnosticError([diagnostic('USAGE', `There is no lock ${id} in ${folder}.`, { hint })]);
+  return failure('USAGE', `There is no lock ${id} in ${folder}.`, hint);
 }

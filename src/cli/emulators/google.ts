@@ -1,46 +1,19 @@
-import { randomBytes } from 'node:crypto';
 import { lstat } from 'node:fs/promises';
-import { DiagnosticError, diagnostic } from '../../core/diagnostics.ts';
-import { allServicesAt } from '../../core/services.ts';
-import type { EndpointSpec, Playbook } from '../../core/step.ts';
+import { type Code, failure } from '../../core/diagnostics.ts';
+import type { Playbook, Step } from '../../core/step.ts';
+import { isUnknown, type Value } from '../../core/value.ts';
+import type { EmulatorSeed } from '../../emulator/google/options.ts';
 import { type GoogleEmulator, type GoogleEmulatorOptions, startGoogleEmulator } from '../../emulator/google/server.ts';
-import { StateFileError, type StateFileTrouble } from '../../emulator/google/world/state-file-error.ts';
-import type { Project } from '../workflow/types.ts';
-import { seedOf } from './playbook-seed.ts';
+import { StateFileError } from '../../emulator/google/world/state-file-error.ts';
+import type { CloudContext } from '../wiring/cloud.ts';
 
-/** The emulator inside this process, for one run. */
-export interface EmulatedCloud {
-  readonly endpoints: EndpointSpec;
-  /** Random, and valid only for this emulator. */
-  readonly token: string;
-  close(): Promise<void>;
-}
-
-/** Without a playbook, the emulator has only the state of earlier runs. */
-interface EmulatedFor extends Pick<Project, 'folder' | 'mayWrite'> {
-  readonly playbook: Playbook | null;
-}
-
-/** Seeds the emulator from the playbook. Only a run that may write creates the state file. */
-export async function startEmulatedCloud({ folder, playbook, mayWrite }: EmulatedFor): Promise<EmulatedCloud> {
-  const kept = mayWrite || (await exists(folder.emulatorState));
-  if (mayWrite) await folder.prepare();
-  else await folder.check();
-  const options = {
-    seed: playbook === null ? {} : seedOf(playbook),
-    operationPolls: 0,
-    ...(kept ? { stateFile: folder.emulatorState } : {}),
-  };
-  const emulator = await startEmulator(options, 'infra emulator reset');
-  return {
-    endpoints: allServicesAt(emulator.url),
-    token: randomBytes(24).toString('base64url'),
-    close: () => emulator.close(),
-  };
-}
-
-async function exists(path: string): Promise<boolean> {
-  return (await lstat(path).catch(() => null)) !== null;
+/** Starts the emulator in this process, seeded from the playbook. Only a run that may write creates the state file. */
+export async function startEmbeddedEmulator({ workspace: { folder }, playbooks: [loaded], mayWrite }: CloudContext) {
+  const stateFile = folder.emulatorState;
+  const hasState = mayWrite || (await lstat(stateFile).catch(() => null)) !== null;
+  await (mayWrite ? folder.prepare() : folder.check());
+  const seed = loaded === undefined ? {} : seedOf(loaded.playbook);
+  return startEmulator({ seed, operationPolls: 0, ...(hasState && { stateFile }) }, 'infra emulator reset');
 }
 
 /** Throws DiagnosticError, with `hint` as its hint, if the state file is unusable. */
@@ -48,22 +21,53 @@ export async function startEmulator(options: GoogleEmulatorOptions, hint: string
   try {
     return await startGoogleEmulator(options);
   } catch (error) {
-    throw error instanceof StateFileError ? stateFileError(error, hint) : error;
+    if (!(error instanceof StateFileError)) throw error;
+    throw failure(stateFileCode(error), `The emulator can't start: ${error.message}.`, hint);
   }
 }
 
-function stateFileError(error: StateFileError, hint: string): DiagnosticError {
-  const detail = `The emulator can't start: ${error.message}.`;
-  return new DiagnosticError([diagnostic(codeOf(error), detail, { hint })]);
+function stateFileCode({ trouble, path }: StateFileError): Code {
+  if (trouble === 'unreadable') return 'FILE_UNREADABLE';
+  // A symlink inside `.infra` may be planted. Elsewhere the caller chose the path.
+  return trouble === 'link' && /[\\/]\.infra[\\/]/.test(path) ? 'UNSAFE_PATH' : 'USAGE';
 }
 
-const STATE_FILE_CODES = {
-  link: 'USAGE',
-  unreadable: 'FILE_UNREADABLE',
-  unwritable: 'USAGE',
-} as const satisfies Readonly<Record<StateFileTrouble, string>>;
+const ORGANIZATION = /^organizations\/(\d{1,25})(?:\/|$)/;
+const BILLING_ACCOUNT = /^(?:billingAccounts\/)?([0-9A-F]{6}-[0-9A-F]{6}-[0-9A-F]{6})(?:\/|$)/;
+const DEFAULT_DISPLAY_NAME = 'emulator.example';
 
-/** A symlink inside `.infra` may be planted. Elsewhere the caller chose the path. */
-function codeOf({ trouble, path }: StateFileError) {
-  return trouble === 'link' && /[\\/]\.infra[\\/]/.test(path) ? 'UNSAFE_PATH' : STATE_FILE_CODES[trouble];
+/** The organisations and billing accounts that the playbook names, since no step can create them. */
+function seedOf(playbook: Playbook): EmulatorSeed {
+  const organizations = new Map<string, string>();
+  const accounts = new Set<string>();
+  for (const step of playbook.steps) {
+    const name = step.guard?.requireOrgDisplayName ?? null;
+    for (const text of namesIn(step)) {
+      const id = ORGANIZATION.exec(text)?.[1];
+      if (id !== undefined && (name !== null || !organizations.has(id)))
+        organizations.set(id, name ?? DEFAULT_DISPLAY_NAME);
+      const account = BILLING_ACCOUNT.exec(text)?.[1];
+      if (account !== undefined) accounts.add(account);
+    }
+  }
+  const [first] = organizations.keys();
+  return {
+    organizations: [...organizations].map(([id, displayName]) => ({ id, displayName })),
+    billingAccounts: [...accounts].map((id) => ({
+      id,
+      open: true,
+      ...(first && { parent: `organizations/${first}` }),
+    })),
+  };
+}
+
+function namesIn(step: Step): readonly string[] {
+  const { requireOrg = null, requireBillingAccount = null } = step.guard ?? {};
+  return strings([requireOrg && `organizations/${requireOrg}`, requireBillingAccount, step.input]);
+}
+
+function strings(value: Value): readonly string[] {
+  if (typeof value === 'string') return [value];
+  if (typeof value !== 'object' || value === null || isUnknown(value)) return [];
+  return Object.values(value).flatMap((item: Value) => strings(item));
 }

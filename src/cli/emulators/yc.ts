@@ -3,12 +3,13 @@ import { copyFile, mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { DiagnosticError, diagnostic } from '../../core/diagnostics.ts';
+import { failure } from '../../core/diagnostics.ts';
 import type { Playbook } from '../../core/step.ts';
+import { sha256Hex, type ValueObject } from '../../core/value.ts';
 import { installFakeYc } from '../../emulator/yc/install.ts';
+import type { FakeYcImageSeed, FakeYcSeed } from '../../emulator/yc/options.ts';
 import { packageRoot } from '../host/package-root.ts';
-import type { Project } from '../workflow/types.ts';
-import { ycSeedOf } from './playbook-seed.ts';
+import type { CloudContext } from '../wiring/cloud.ts';
 
 /** A fake `yc` on disk, for one run. */
 export interface EmulatedYc {
@@ -17,14 +18,10 @@ export interface EmulatedYc {
   close(): Promise<void>;
 }
 
-/** Without a playbook, the emulator has only the state of earlier runs. */
-interface EmulatedFor extends Pick<Project, 'folder' | 'mayWrite'> {
-  readonly playbook: Playbook | null;
-}
-
 /** Installs the fake `yc`, seeded from the playbook. A read-only run gets a temporary copy of the state. */
-export async function installEmulatedYc({ folder, playbook, mayWrite }: EmulatedFor): Promise<EmulatedYc> {
-  const seed = playbook === null ? {} : ycSeedOf(playbook);
+export async function installEmulatedYc({ workspace, playbooks: [loaded], mayWrite }: CloudContext) {
+  const { folder } = workspace;
+  const seed = loaded === undefined ? {} : ycSeedOf(loaded.playbook);
   const program = fakeYcProgram();
   if (mayWrite) {
     await folder.prepare();
@@ -46,5 +43,26 @@ export function fakeYcProgram(): string {
   const program = existsSync(beside) ? beside : join(packageRoot(), 'dist', name);
   if (existsSync(program)) return program;
   const hint = 'Build it: npm run build.';
-  throw new DiagnosticError([diagnostic('UNAVAILABLE', 'The fake yc is not part of this installation.', { hint })]);
+  throw failure('UNAVAILABLE', 'The fake yc is not part of this installation.', hint);
+}
+
+/** The folders and images that the playbook names, since no step can create them. */
+function ycSeedOf(playbook: Playbook): FakeYcSeed {
+  const folders = new Map<string, string | null>();
+  const images: FakeYcImageSeed[] = [];
+  for (const { provider, settings, guard, input } of playbook.steps) {
+    const folder = provider === 'yandex' ? settings?.['folder_id'] : undefined;
+    if (typeof folder === 'string') folders.set(folder, guard?.requireCloudId ?? folders.get(folder) ?? null);
+    if (provider === 'yandex') images.push(...imagesOf(input));
+  }
+  return {
+    folders: [...folders].map(([id, cloudId]) => ({ id, ...(cloudId === null ? {} : { cloudId }) })),
+    images,
+  };
+}
+
+function imagesOf({ image_id: id, image_family: family, image_folder_id: folder }: ValueObject): FakeYcImageSeed[] {
+  if (typeof family !== 'string') return typeof id === 'string' ? [{ id }] : [];
+  const folderId = typeof folder === 'string' ? folder : 'standard-images';
+  return [{ id: `fd8${sha256Hex(`${folderId}/${family}`).slice(0, 17)}`, family, folderId }];
 }

@@ -1,5 +1,4 @@
 import { Buffer } from 'node:buffer';
-import { kill } from 'node:process';
 import type { Readable } from 'node:stream';
 import { type CommandEnd, CommandResult, type CommandRunner, type Program } from '../../providers/command-runner.ts';
 
@@ -33,7 +32,7 @@ async function runCommand(options: Options, command: readonly string[], timeoutM
     return unstarted('not_started');
   }
   void child.catch(() => null);
-  return await new Watch(child, child.pid, options, timeoutMs).result;
+  return watch(child, child.pid, options, timeoutMs);
 }
 
 /** Null if the system rejects the arguments. */
@@ -64,108 +63,72 @@ function unstarted(end: 'not_started' | 'prevented'): CommandResult {
   return new CommandResult({ end, exitCode: null, stdout: '', stderr: '', elapsedMs: 0 });
 }
 
-interface Child {
-  readonly stdout: Readable;
-  readonly stderr: Readable;
-  once(event: 'exit', listener: (code: number | null, signal: NodeJS.Signals | null) => void): unknown;
-  once(event: 'close', listener: () => void): unknown;
-}
+type Child = NonNullable<ReturnType<typeof start>>;
 
 /** Waits for a child, and kills it on a timeout, an abort or too much output. */
-class Watch {
-  readonly result: Promise<CommandResult>;
-  readonly #pid: number;
-  readonly #options: Options;
-  readonly #child: Child;
-  readonly #started = Date.now();
-  readonly #timers: NodeJS.Timeout[] = [];
-  readonly #out: Collector;
-  readonly #err: Collector;
-  #stopped: CommandEnd | null = null;
-  #exit: { readonly code: number | null } | null = null;
-  #finish: (result: CommandResult) => void = () => undefined;
+function watch(child: Child, pid: number, options: Options, timeoutMs: number): Promise<CommandResult> {
+  const { signal, graceMs = GRACE_MS, maxBytes = MAX_BYTES } = options;
+  const started = Date.now();
+  const timers: NodeJS.Timeout[] = [];
+  const later = (ms: number, action: () => void) => timers.push(setTimeout(action, ms));
+  let stoppedBy: CommandEnd | null = null;
+  let exit: { readonly code: number | null } | null = null;
 
-  constructor(child: Child, pid: number, options: Options, timeoutMs: number) {
-    this.#child = child;
-    this.#pid = pid;
-    this.#options = options;
-    this.result = new Promise((resolve) => {
-      this.#finish = resolve;
+  return new Promise((resolve) => {
+    const stdout = collect(child.stdout, maxBytes, () => stop('overflow'));
+    const stderr = collect(child.stderr, maxBytes, () => stop('overflow'));
+    const onAbort = () => stop('aborted');
+    later(timeoutMs, () => stop('timeout'));
+    signal?.addEventListener('abort', onAbort, { once: true });
+    child.once('exit', (code) => {
+      exit = { code };
+      if (stoppedBy !== null) killGroup(pid, 'SIGKILL');
+      later(DRAIN_MS, finish);
     });
-    const limit = options.maxBytes ?? MAX_BYTES;
-    this.#out = new Collector(child.stdout, limit, () => this.#stop('overflow'));
-    this.#err = new Collector(child.stderr, limit, () => this.#stop('overflow'));
-    this.#later(timeoutMs, () => this.#stop('timeout'));
-    options.signal?.addEventListener('abort', this.#onAbort, { once: true });
-    child.once('exit', (code) => this.#exited(code));
-    child.once('close', () => this.#end());
+    child.once('close', finish);
     // It may have been aborted while the child was being started.
-    if (options.signal?.aborted === true) this.#onAbort();
-  }
+    if (signal?.aborted === true) onAbort();
 
-  readonly #onAbort = () => this.#stop('aborted');
-
-  #later(ms: number, run: () => void): void {
-    this.#timers.push(setTimeout(run, ms));
-  }
-
-  /** Sends SIGTERM to the process group, then SIGKILL after the grace period. */
-  #stop(why: CommandEnd): void {
-    if (this.#stopped !== null || this.#exit !== null) return;
-    this.#stopped = why;
-    this.#kill('SIGTERM');
-    this.#later(this.#options.graceMs ?? GRACE_MS, () => {
-      this.#kill('SIGKILL');
-      this.#later(DRAIN_MS, () => this.#end());
-    });
-  }
-
-  #exited(code: number | null): void {
-    this.#exit = { code };
-    if (this.#stopped !== null) this.#kill('SIGKILL');
-    this.#later(DRAIN_MS, () => this.#end());
-  }
-
-  #kill(signal: NodeJS.Signals): void {
-    try {
-      kill(-this.#pid, signal);
-    } catch {
-      // The group has already exited.
+    function stop(why: CommandEnd): void {
+      if (stoppedBy !== null || exit !== null) return;
+      stoppedBy = why;
+      killGroup(pid, 'SIGTERM');
+      later(graceMs, () => {
+        killGroup(pid, 'SIGKILL');
+        later(DRAIN_MS, finish);
+      });
     }
-  }
 
-  #end(): void {
-    for (const timer of this.#timers) clearTimeout(timer);
-    this.#options.signal?.removeEventListener('abort', this.#onAbort);
-    this.#child.stdout.destroy();
-    this.#child.stderr.destroy();
-    const exitCode = this.#stopped === null ? (this.#exit?.code ?? null) : null;
-    this.#finish(
-      new CommandResult({
-        end: this.#stopped ?? (exitCode === null ? 'signal' : 'exited'),
-        exitCode,
-        stdout: this.#out.text(),
-        stderr: this.#err.text(),
-        elapsedMs: Date.now() - this.#started,
-      }),
-    );
+    function finish(): void {
+      for (const timer of timers) clearTimeout(timer);
+      signal?.removeEventListener('abort', onAbort);
+      child.stdout.destroy();
+      child.stderr.destroy();
+      const exitCode = stoppedBy === null ? (exit?.code ?? null) : null;
+      const end = stoppedBy ?? (exitCode === null ? 'signal' : 'exited');
+      const elapsedMs = Date.now() - started;
+      resolve(new CommandResult({ end, exitCode, stdout: stdout(), stderr: stderr(), elapsedMs }));
+    }
+  });
+}
+
+function killGroup(pid: number, signal: NodeJS.Signals): void {
+  try {
+    process.kill(-pid, signal);
+  } catch {
+    // The group has already exited.
   }
 }
 
-class Collector {
-  readonly #chunks: Buffer[] = [];
-  #size = 0;
-
-  constructor(stream: Readable, limit: number, onOverflow: () => void) {
-    stream.on('error', () => undefined);
-    stream.on('data', (chunk: Buffer) => {
-      this.#size += chunk.length;
-      if (this.#size <= limit) this.#chunks.push(chunk);
-      else onOverflow();
-    });
-  }
-
-  text(): string {
-    return Buffer.concat(this.#chunks).toString('utf8');
-  }
+/** Returns a function that gives the text received so far. */
+function collect(stream: Readable, limit: number, onOverflow: () => void): () => string {
+  const chunks: Buffer[] = [];
+  let size = 0;
+  stream.on('error', () => undefined);
+  stream.on('data', (chunk: Buffer) => {
+    size += chunk.length;
+    if (size <= limit) chunks.push(chunk);
+    else onOverflow();
+  });
+  return () => Buffer.concat(chunks).toString('utf8');
 }

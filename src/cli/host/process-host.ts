@@ -11,10 +11,8 @@ const SIGNALS: readonly SignalName[] = ['SIGINT', 'SIGTERM'];
 const RETRY_MS = 2;
 
 export interface ProcessHost extends Host {
-  /** Resolves once all output has left the process. */
-  flush(): Promise<void>;
-  /** Why writing to stdout failed, or null. A closed pipe is not a failure. */
-  failure(): string | null;
+  readonly stdout: ProcessStream;
+  readonly stderr: ProcessStream;
 }
 
 /** `process.cwd()` throws if the folder was deleted. Each file is then reported as missing. */
@@ -27,8 +25,6 @@ function currentFolder(): string {
 }
 
 export function processHost(): ProcessHost {
-  const stdout = openStream(1);
-  const stderr = openStream(2);
   return {
     cwd: currentFolder(),
     env: process.env,
@@ -40,29 +36,51 @@ export function processHost(): ProcessHost {
       return isDevice(0) && process.stdin.isTTY === true;
     },
     openStdin: () => process.stdin,
-    stdout,
-    stderr,
+    stdout: openStream(1),
+    stderr: openStream(2),
     ask,
     runnerOf: (program) => childProcesses(program),
     onSignal,
     quit: (code) => process.exit(code),
     now: () => Date.now(),
-    flush: async () => {
-      await stdout.flush();
-      await stderr.flush();
-    },
-    failure: () => stdout.failure(),
   };
 }
 
 interface ProcessStream extends OutputStream {
+  /** Resolves once all output has left the process. */
   flush(): Promise<void>;
+  /** Why writing failed, or null. A reader that closes the pipe (`| head`) is no failure. */
   failure(): string | null;
 }
 
-/** Only a terminal needs Node's streams, which take milliseconds to load. */
+const CLOSED_BY_READER: readonly unknown[] = ['EPIPE', 'ECONNRESET', 'EBADF'];
+
+/** After the first error, further output is dropped. */
 function openStream(fd: 1 | 2): ProcessStream {
-  return isDevice(fd) ? terminalStream(fd === 1 ? process.stdout : process.stderr) : fileStream(fd);
+  let errorCode: string | null = null;
+  const fail = (error: unknown): void => {
+    errorCode = error instanceof Error && 'code' in error ? String(error.code) : String(error);
+  };
+  // Only a terminal needs Node's streams, which take milliseconds to load.
+  const name = fd === 1 ? 'stdout' : 'stderr';
+  const device = isDevice(fd) ? process[name].on('error', fail) : null;
+  return {
+    isTTY: device?.isTTY === true,
+    columns: device?.isTTY === true ? device.columns : null,
+    write: (text) => {
+      if (errorCode !== null || text === '') return;
+      try {
+        if (device === null) writeAll(fd, Buffer.from(text));
+        else device.write(text);
+      } catch (error) {
+        fail(error);
+      }
+    },
+    flush: async () => {
+      if (errorCode === null && device?.writableLength) await new Promise((done) => device.write('', done));
+    },
+    failure: () => (CLOSED_BY_READER.includes(errorCode) ? null : errorCode),
+  };
 }
 
 function isDevice(fd: number): boolean {
@@ -72,54 +90,6 @@ function isDevice(fd: number): boolean {
     // Closed from the start.
     return false;
   }
-}
-
-function terminalStream(stream: NodeJS.WriteStream): ProcessStream {
-  const state = writing();
-  stream.on('error', state.fail);
-  return {
-    isTTY: stream.isTTY === true,
-    columns: stream.isTTY === true ? stream.columns : null,
-    write: (text) => {
-      if (state.open && text !== '') stream.write(text);
-    },
-    flush: () =>
-      new Promise((resolve) =>
-        state.open && stream.writableLength > 0 ? stream.write('', () => resolve()) : resolve(),
-      ),
-    failure: () => state.failure,
-  };
-}
-
-function fileStream(fd: number): ProcessStream {
-  const state = writing();
-  return {
-    isTTY: false,
-    columns: null,
-    write: (text) => {
-      try {
-        if (state.open && text !== '') writeAll(fd, Buffer.from(text));
-      } catch (error) {
-        state.fail(error);
-      }
-    },
-    flush: () => Promise.resolve(),
-    failure: () => state.failure,
-  };
-}
-
-/** After the reader closes the pipe (`| head`), further output is dropped silently. */
-function writing() {
-  const state: { open: boolean; failure: string | null; fail(error: unknown): void } = {
-    open: true,
-    failure: null,
-    fail: (error) => {
-      state.open = false;
-      const code = error instanceof Error && 'code' in error ? String(error.code) : String(error);
-      if (code !== 'EPIPE' && code !== 'ECONNRESET' && code !== 'EBADF') state.failure = code;
-    },
-  };
-  return state;
 }
 
 function writeAll(fd: number, bytes: Buffer): void {

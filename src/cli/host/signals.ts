@@ -19,7 +19,11 @@ export interface Interrupts {
  * The first SIGINT or SIGTERM stops new work, the second aborts requests, the third quits. Without `settles`, the
  * first one quits. `waitingFor` lists the running steps.
  */
-export function listenForInterrupts(host: Host, settles: boolean, waitingFor: () => readonly string[]): Interrupts {
+export function listenForInterrupts(
+  host: Host,
+  settles: boolean,
+  waitingFor = (): readonly string[] => [],
+): Interrupts {
   const stop = new AbortController();
   const abort = new AbortController();
   let first: SignalName | null = null;

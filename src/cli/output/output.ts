@@ -1,6 +1,6 @@
-import { access, constants, lstat, open, stat, writeFile } from 'node:fs/promises';
-import { dirname, resolve } from 'node:path';
-import { type Diagnostic, DiagnosticError, diagnostic, messageOf } from '../../core/diagnostics.ts';
+import { writeFile } from 'node:fs/promises';
+import { resolve } from 'node:path';
+import { type Diagnostic, diagnostic, messageOf } from '../../core/diagnostics.ts';
 import type { Difference, EngineEvent, StreamEvent } from '../../core/events.ts';
 import { FORMAT_VERSION } from '../../core/plan.ts';
 import { renderRefusal } from '../../views/human/apply.ts';
@@ -9,223 +9,149 @@ import { failureDocument } from '../../views/json/diagnostic.ts';
 import { renderJson } from '../../views/json/render.ts';
 import { failureMarkdown } from '../../views/markdown/diagnostics.ts';
 import { ndjsonLine } from '../../views/ndjson/events.ts';
-import type { Format, OutputFlags } from '../flags.ts';
-import { type Host, styleOf } from '../host/host.ts';
+import type { Invocation } from '../command.ts';
+import { type ExitCode, exitOfDiagnostics } from '../exit-codes.ts';
+import { type Format, parseFormat } from '../flag-values.ts';
+import { type StreamTraits, styleOf } from '../host/host.ts';
 import { VERSION } from '../version.ts';
+import { checkWritable, type OutputFile, parseOut, refuseExisting, writeNew } from './files.ts';
 import { openStderrLog, type StderrLog } from './stderr-log.ts';
 
-export interface Addition {
+/** A verb's result in each format. NDJSON is written as events instead. */
+interface Renderers {
   human(options: HumanOptions): string;
-  document(): object;
-}
-
-/** A verb's result, with a renderer for each format. */
-export interface Result {
-  readonly diagnostics: readonly Diagnostic[];
-  readonly steps?: readonly { readonly diagnostics: readonly Diagnostic[] }[];
-  human(options: HumanOptions): string;
-  document(): object;
-  /** For reports that people post in pull requests and issues. */
+  json(): object;
   markdown?(): string;
 }
 
-type Forms = Readonly<Record<Exclude<Format, 'ndjson'>, () => string>>;
+type Diagnosed = { readonly diagnostics: readonly Diagnostic[]; readonly steps?: readonly Diagnosed[] };
 
-const FILE_WIDTH = 100;
-
-export async function openOutput(host: Host, flags: OutputFlags, command: string): Promise<Output> {
-  for (const file of flags.files) {
-    if (writesPlaybook(command)) await refuseExisting(host.cwd, file.path, '--out');
-    await checkWritable(resolve(host.cwd, file.path), file.path);
+/** Checks `--format` and `--out`. Throws DiagnosticError. */
+export async function openOutput(invocation: Invocation, command: string, formats: readonly Format[]): Promise<Output> {
+  const { host, flags } = invocation;
+  const asked = parseFormat(flags.format, formats);
+  const files = flags.out.map((value) => parseOut(value, asked, formats));
+  // `exec` prints its own JSON lines in every format.
+  const format = command === 'exec' && asked === 'ndjson' ? 'human' : asked;
+  const isPlaybook = command === 'import';
+  for (const { path } of files) {
+    if (isPlaybook) await refuseExisting(host.cwd, path, '--out');
+    await checkWritable(resolve(host.cwd, path), path);
   }
-  return new Output(host, flags, command, await openStderrLog(host, flags));
+  return new Output({ ...invocation, command, format, files, isPlaybook }, await openStderrLog(host, flags));
 }
 
-/** A report may be overwritten, but not a playbook, which may have been edited. */
-function writesPlaybook(command: string): boolean {
-  return command === 'import';
+interface OutputSettings extends Invocation {
+  readonly command: string;
+  readonly format: Format;
+  readonly files: readonly OutputFile[];
+  /** A report may overwrite a file. A playbook may not, because the file may have been edited. */
+  readonly isPlaybook: boolean;
 }
 
 /** Sends a verb's result to stdout and the `--out` files, and everything else to stderr. */
 export class Output {
   readonly log: StderrLog;
-  readonly #host: Host;
-  readonly #flags: OutputFlags;
-  readonly #command: string;
-  readonly #stream: string[] = [];
-  #unwritten = false;
+  /** Whether stdout or a file takes NDJSON. */
+  readonly isStreaming: boolean;
+  /** The error is already printed. */
+  hasUnwrittenFile = false;
+  readonly #settings: OutputSettings;
+  /** Null if no `--out` file takes NDJSON. */
+  readonly #lines: string[] | null;
 
-  constructor(host: Host, flags: OutputFlags, command: string, log: StderrLog) {
-    this.#host = host;
-    this.#flags = flags;
-    this.#command = command;
+  constructor(settings: OutputSettings, log: StderrLog) {
     this.log = log;
-    this.#push({ type: 'version', infra: VERSION, format_version: FORMAT_VERSION });
+    this.#settings = settings;
+    this.#lines = settings.files.some(({ format }) => format === 'ndjson') ? [] : null;
+    this.isStreaming = settings.format === 'ndjson' || this.#lines !== null;
+    this.stream({ type: 'version', infra: VERSION, format_version: FORMAT_VERSION });
   }
 
   /** Writes the event to the NDJSON stream and as a progress line. */
   emit(event: EngineEvent): void {
-    this.#push(event);
+    this.stream(event);
     this.log.progress(event);
   }
 
   stream(event: StreamEvent): void {
-    this.#push(event);
+    if (!this.isStreaming) return;
+    const { host, format } = this.#settings;
+    const line = ndjsonLine(event, new Date(host.now()).toISOString());
+    if (format === 'ndjson') host.stdout.write(line);
+    this.#lines?.push(line);
   }
 
-  /** Writes part of the result while the verb is running. */
-  write(text: string): void {
-    this.#host.stdout.write(text);
-  }
-
-  /** An `--out` file could not be written. The error is already printed. */
-  get unwritten(): boolean {
-    return this.#unwritten;
-  }
-
-  /** The options for human output on stdout. */
-  get human(): HumanOptions {
-    const style = styleOf(this.#host.stdout, this.#host.env, this.#flags);
-    return { ...style, verbose: this.#flags.verbose, showReads: this.#flags.showReads };
+  /** Streams a summary that has the length of each list. */
+  streamCounts(lists: Readonly<Record<string, readonly unknown[]>>): void {
+    const counts = Object.entries(lists).map(([key, { length }]) => [key, length]);
+    this.stream({ type: 'summary', summary: Object.fromEntries(counts) });
   }
 
   /** Shows a plan before the prompt. With a machine format it goes to stderr. */
-  preview(result: Result): void {
-    if (this.#flags.format === 'human') this.write(result.human(this.human));
-    else
-      this.#host.stderr.write(
-        result.human({ ...this.human, ...styleOf(this.#host.stderr, this.#host.env, this.#flags) }),
-      );
+  preview(human: Renderers['human']): void {
+    const { host, format } = this.#settings;
+    const stream = format === 'human' ? host.stdout : host.stderr;
+    stream.write(human(this.#optionsFor(stream)));
   }
 
-  async result(result: Result): Promise<void> {
-    for (const item of result.diagnostics) this.#push({ type: 'diagnostic', diagnostic: item });
-    const forms: Forms = {
-      json: () => renderJson(result.document()),
-      markdown: () => result.markdown?.() ?? '',
-      human: () => result.human({ ...this.human, color: false, width: FILE_WIDTH }),
-    };
-    this.#answer({ ...forms, human: () => result.human(this.human) });
-    this.#repeatOnStderr(result);
-    await this.#writeFiles(forms);
+  async result(report: Diagnosed, renderers: Renderers): Promise<void> {
+    const { host, format } = this.#settings;
+    for (const diagnostic of report.diagnostics) this.stream({ type: 'diagnostic', diagnostic });
+    if (format !== 'ndjson') host.stdout.write(this.#render(renderers, format, host.stdout));
+    // Nobody may be reading a result that goes to a program or a file, so its problems go to stderr too.
+    if (format !== 'human' || !host.stdout.isTTY) {
+      const repeated = format === 'human' ? ['warning'] : ['warning', 'error'];
+      const all = [report, ...(report.steps ?? [])].flatMap(({ diagnostics }) => diagnostics);
+      this.log.diagnostics(all.filter(({ severity }) => repeated.includes(severity)));
+    }
+    await this.writeFiles((wanted) => this.#render(renderers, wanted));
   }
 
-  /** Nobody may be reading a result that goes to a program or a file, so its warnings and errors go to stderr too. */
-  #repeatOnStderr(result: Result): void {
-    if (this.#flags.format === 'human' && this.#host.stdout.isTTY) return;
-    const all = [result, ...(result.steps ?? [])].flatMap(({ diagnostics }) => diagnostics);
-    const isRepeated = ({ severity }: Diagnostic) =>
-      severity === 'warning' || (severity === 'error' && this.#flags.format !== 'human');
-    this.log.diagnostics(all.filter(isRepeated));
-  }
-
-  /** The reasons go to stderr in every format. */
-  async failure(diagnostics: readonly Diagnostic[], differences: readonly Difference[] | null = null): Promise<void> {
-    const document = failureDocument(this.#command, diagnostics, differences);
-    for (const [index, diagnostic] of diagnostics.entries()) {
+  /** The reasons go to stderr in every format. Returns their exit code. */
+  async failure(reasons: readonly Diagnostic[], differences: readonly Difference[] | null = null): Promise<ExitCode> {
+    const { host, flags, format, command, isPlaybook } = this.#settings;
+    for (const [index, diagnostic] of reasons.entries()) {
       const extra = index === 0 && differences !== null && differences.length > 0 ? { differences } : {};
-      this.#push({ type: 'diagnostic', diagnostic, ...extra });
+      this.stream({ type: 'diagnostic', diagnostic, ...extra });
     }
-    const forms: Forms = {
-      json: () => renderJson(document),
-      markdown: () => failureMarkdown(this.#command, diagnostics),
-      human: () => renderRefusal(diagnostics, differences ?? [], { ...this.human, color: false, width: FILE_WIDTH }),
+    const renderers: Renderers = {
+      human: (options) => renderRefusal(reasons, differences ?? [], options),
+      json: () => failureDocument(command, reasons, differences),
+      markdown: () => failureMarkdown(command, reasons),
     };
-    this.#answer({ ...forms, human: () => '' });
-    if (differences === null || this.#flags.logFormat === 'json') this.log.diagnostics(diagnostics);
-    else
-      this.#host.stderr.write(
-        renderRefusal(diagnostics, differences, {
-          ...this.human,
-          ...styleOf(this.#host.stderr, this.#host.env, this.#flags),
-        }),
-      );
-    await this.#writeFiles(forms, writesPlaybook(this.#command));
+    if (format === 'json' || format === 'markdown') host.stdout.write(this.#render(renderers, format));
+    if (flags.logFormat === 'json') this.log.diagnostics(reasons);
+    else host.stderr.write(this.#render(renderers, 'human', host.stderr));
+    // A failed import writes no playbook file, which would block the next attempt.
+    await this.writeFiles((wanted) => (isPlaybook && wanted === 'human' ? null : this.#render(renderers, wanted)));
+    return exitOfDiagnostics(reasons);
   }
 
-  #answer(forms: Forms): void {
-    const { format } = this.#flags;
-    if (format !== 'ndjson') this.write(forms[format]());
-  }
-
-  #push(event: StreamEvent): void {
-    const wanted = this.#flags.format === 'ndjson';
-    const kept = this.#flags.files.some(({ format }) => format === 'ndjson');
-    if (!wanted && !kept) return;
-    const line = ndjsonLine(event, new Date(this.#host.now()).toISOString());
-    if (wanted) this.write(line);
-    if (kept) this.#stream.push(line);
-  }
-
-  /** A failed import writes no playbook file, which would block the next attempt. */
-  async #writeFiles(forms: Forms, isWithoutPlaybook = false): Promise<void> {
-    await this.keep((format) => {
-      if (format === 'human' && isWithoutPlaybook) return null;
-      return format === 'ndjson' ? this.#stream.join('') : forms[format]();
-    });
-  }
-
-  /**
-   * Writes the `--out` files, skipping null texts. A failure is printed, not thrown, because the run's changes remain.
-   */
-  async keep(textOf: (format: Format) => string | null): Promise<void> {
-    for (const { format, path } of this.#flags.files) {
-      const text = textOf(format);
+  /** Writes the `--out` files, skipping null texts. A failure is printed, not thrown: the run's changes remain. */
+  async writeFiles(render: (format: Format) => string | null): Promise<void> {
+    const { host, files, isPlaybook } = this.#settings;
+    for (const { format, path } of files) {
+      const text = render(format);
       if (text === null) continue;
-      const written = writesPlaybook(this.#command)
-        ? writeNew(this.#host.cwd, path, '--out', text)
-        : writeFile(resolve(this.#host.cwd, path), text);
-      const error = await written.catch((thrown: unknown) => thrown);
-      if (error === undefined) continue;
-      this.#unwritten = true;
-      this.log.diagnostics([
-        diagnostic('OUTPUT_WRITE', `The result can't be written to ${path}: ${messageOf(error)}.`),
-      ]);
+      try {
+        await (isPlaybook ? writeNew(host.cwd, path, '--out', text) : writeFile(resolve(host.cwd, path), text));
+      } catch (error) {
+        this.hasUnwrittenFile = true;
+        const detail = `The result can't be written to ${path}: ${messageOf(error)}.`;
+        this.log.diagnostics([diagnostic('OUTPUT_WRITE', detail)]);
+      }
     }
   }
-}
 
-/** Fails before the run, so that its result is not lost. */
-async function checkWritable(path: string, given: string): Promise<void> {
-  try {
-    const stats = await stat(path).catch(() => null);
-    if (stats?.isDirectory() === true) throw new Error('it is a folder');
-    await access(stats === null ? dirname(path) : path, constants.W_OK);
-  } catch (error) {
-    throw unwritable(given, error);
+  #render(renderers: Renderers, format: Format, stream: StreamTraits = { isTTY: false, columns: null }): string {
+    if (format === 'human') return renderers.human(this.#optionsFor(stream));
+    if (format === 'json') return renderJson(renderers.json());
+    return (format === 'markdown' ? renderers.markdown?.() : this.#lines?.join('')) ?? '';
   }
-}
 
-function unwritable(path: string, error: unknown): DiagnosticError {
-  return new DiagnosticError([diagnostic('USAGE', `--out ${path} can't be written: ${messageOf(error)}.`)]);
-}
-
-const CREATE_ONLY = constants.O_WRONLY | constants.O_CREAT | constants.O_EXCL | constants.O_NOFOLLOW;
-
-/** Fails early, before any work is done. Throws DiagnosticError (USAGE). */
-export async function refuseExisting(cwd: string, file: string, flag: string): Promise<void> {
-  const stats = await lstat(resolve(cwd, file)).catch(() => null);
-  if (stats !== null) throw alreadyExists(file, flag);
-}
-
-/** Never overwrites a file or follows a symlink. Throws DiagnosticError (USAGE). */
-export async function writeNew(cwd: string, file: string, flag: string, text: string): Promise<void> {
-  try {
-    const handle = await open(resolve(cwd, file), CREATE_ONLY, 0o600);
-    try {
-      await handle.writeFile(text);
-    } finally {
-      await handle.close();
-    }
-  } catch (error) {
-    if (error instanceof Error && 'code' in error && error.code === 'EEXIST') throw alreadyExists(file, flag);
-    throw new DiagnosticError([diagnostic('USAGE', `${flag} ${file} can't be written: ${messageOf(error)}.`)]);
+  #optionsFor(stream: StreamTraits): HumanOptions {
+    const { host, flags } = this.#settings;
+    return { ...styleOf(stream, host.env, flags), verbose: flags.verbose, showReads: flags.showReads };
   }
-}
-
-function alreadyExists(file: string, flag: string): DiagnosticError {
-  const detail = `${flag} ${file} already exists, and a playbook is never written over another file.`;
-  return new DiagnosticError([
-    diagnostic('USAGE', detail, { hint: 'choose another name, or move that file away first' }),
-  ]);
 }

@@ -3,7 +3,7 @@ import type { EngineEvent } from '../../core/events.ts';
 import { renderDiagnostics } from '../../views/human/diagnostics.ts';
 import { progressLine } from '../../views/human/progress.ts';
 import { block, escapeText } from '../../views/text.ts';
-import type { OutputFlags } from '../flags.ts';
+import type { Flags } from '../flags.ts';
 import { type Host, styleOf } from '../host/host.ts';
 
 /** Progress and diagnostics on stderr. */
@@ -15,11 +15,8 @@ export interface StderrLog {
 }
 
 /** Text for people, or JSON lines for machines (`--log-format json`). */
-export async function openStderrLog(host: Host, flags: OutputFlags): Promise<StderrLog> {
-  return flags.logFormat === 'json' ? openJsonLog(host, flags) : openTextLog(host, flags);
-}
-
-function openTextLog(host: Host, flags: OutputFlags): StderrLog {
+export async function openStderrLog(host: Host, flags: Flags): Promise<StderrLog> {
+  if (flags.logFormat === 'json') return openJsonLog(host, flags);
   const style = styleOf(host.stderr, host.env, flags);
   return {
     progress: (event) => {
@@ -34,20 +31,16 @@ function openTextLog(host: Host, flags: OutputFlags): StderrLog {
 
 const LEVELS = { error: 'error', warning: 'warn', note: 'info' } as const;
 
-async function openJsonLog(host: Host, flags: OutputFlags): Promise<StderrLog> {
+async function openJsonLog(host: Host, flags: Flags): Promise<StderrLog> {
   const { pino } = await import('pino');
   const logger = pino(
-    {
-      level: flags.quiet ? 'warn' : flags.verbose ? 'debug' : 'info',
-      base: null,
-      timestamp: pino.stdTimeFunctions.isoTime,
-    },
+    { level: flags.quiet ? 'warn' : 'info', base: null, timestamp: pino.stdTimeFunctions.isoTime },
     { write: (line: string) => host.stderr.write(line) },
   );
   return {
     progress: (event) => {
       const text = progressLine(event, flags)?.trimEnd();
-      if (text !== undefined) logger.info({ type: event.type, ...subjectOf(event) }, text);
+      if (text !== undefined) logger.info({ type: event.type, ...loggedFields(event) }, text);
     },
     diagnostics: (diagnostics) => {
       for (const { severity, code, summary, detail, address, urn, hint } of diagnostics) {
@@ -59,7 +52,7 @@ async function openJsonLog(host: Host, flags: OutputFlags): Promise<StderrLog> {
 }
 
 /** Only selected fields are logged, because a whole event may contain sensitive data. */
-function subjectOf(event: EngineEvent): object {
+function loggedFields(event: EngineEvent): object {
   switch (event.type) {
     case 'step_start':
     case 'step_progress':
@@ -70,12 +63,7 @@ function subjectOf(event: EngineEvent): object {
       return { address: event.step.address, outcome: event.step.outcome, duration_ms: event.step.duration_ms };
     case 'lock_acquired':
       return { stacks: event.stacks };
-    case 'plan_start':
-    case 'step_planned':
-    case 'plan_summary':
-    case 'fact':
-    case 'diagnostic':
-    case 'summary':
+    default:
       return {};
   }
 }

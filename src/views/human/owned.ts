@@ -1,6 +1,7 @@
+import type { Diagnostic } from '../../core/diagnostics.ts';
 import type { OwnedReport } from '../../core/reports.ts';
 import { block, count, escapeText } from '../text.ts';
-import { diagnosticsSection } from './diagnostics.ts';
+import { diagnosticsSection, renderDiagnostics } from './diagnostics.ts';
 import { targetWords } from './plan.ts';
 import { type HumanOptions, painter } from './style.ts';
 
@@ -29,4 +30,34 @@ function stackLines({ owned }: OwnedReport, stack: string, options: HumanOptions
     return [`  ${escapeText(item.urn)}`, ...(facts.length === 0 ? [] : [`      ${escapeText(facts.join(', '))}`])];
   });
   return [painter(options.color)('bold', `Stack ${escapeText(stack)} (${items.length})`), ...lines, ''];
+}
+
+export interface VerifyReport {
+  readonly ok: boolean;
+  readonly rows: number;
+  /** How many rows have no hash. */
+  readonly unsealed: number;
+  readonly firstBad: { readonly line: number; readonly sequence: number | null; readonly why: string } | null;
+  /** `<sequence>:<hash>`; null while the log is empty. */
+  readonly head: string | null;
+  /** Whether the log contains the row named by `--head`. Null without that flag. */
+  readonly headFound: boolean | null;
+  readonly diagnostics: readonly Diagnostic[];
+}
+
+export function renderVerification(report: VerifyReport, options: HumanOptions): string {
+  const { ok, rows, unsealed, head, diagnostics } = report;
+  const verified = `${count(rows, 'row')}${sealWords(rows, unsealed)} Head: ${escapeText(head ?? 'none')}`;
+  const verdict = rows === 0 ? 'The log is empty.' : verified;
+  return block(ok ? [verdict] : []) + renderDiagnostics(diagnostics, options);
+}
+
+function sealWords(rows: number, unsealed: number): string {
+  if (unsealed === 0) return ', and each is as it was written.';
+  const proof =
+    unsealed === 1
+      ? 'carries no seal, so changes to it cannot be detected'
+      : 'carry no seal, so changes to them cannot be detected';
+  if (unsealed === rows) return `: ${rows === 1 ? 'it' : 'they'} ${proof}.`;
+  return `: ${unsealed} ${proof}; the others are unchanged.`;
 }

@@ -3,19 +3,14 @@ import type { Difference } from '../../core/events.ts';
 import { FORMAT_VERSION } from '../../core/plan.ts';
 
 export function diagnosticDocument(item: Diagnostic): object {
-  return {
-    code: item.code,
-    severity: item.severity,
-    summary: item.summary,
-    detail: item.detail,
-    address: item.address,
-    urn: item.urn,
-    source:
-      item.source === null ? null : { file: item.source.file, line: item.source.line, column: item.source.column },
-    hint: item.hint,
-    operation: item.operation,
-    retryable: item.retryable,
-  };
+  const { code, severity, summary, detail, address, urn, hint, operation, retryable } = item;
+  const source = item.source && { file: item.source.file, line: item.source.line, column: item.source.column };
+  return { code, severity, summary, detail, address, urn, source, hint, operation, retryable };
+}
+
+/** Puts a verb's own keys between those that every report has. */
+export function envelope(command: string, keys: object, diagnostics: readonly Diagnostic[]): object {
+  return { format_version: FORMAT_VERSION, command, ...keys, diagnostics: diagnostics.map(diagnosticDocument) };
 }
 
 /** `differences` is set when a digest is stale and the reviewed plan is in the store. */
@@ -24,13 +19,8 @@ export function failureDocument(
   diagnostics: readonly Diagnostic[],
   differences: readonly Difference[] | null = null,
 ): object {
-  return {
-    format_version: FORMAT_VERSION,
-    command,
-    error: true,
-    diagnostics: diagnostics.map(diagnosticDocument),
-    ...(differences === null ? {} : { differences: differences.map(differenceDocument) }),
-  };
+  const document = envelope(command, { error: true }, diagnostics);
+  return differences === null ? document : { ...document, differences: differences.map(differenceDocument) };
 }
 
 export function differenceDocument({ address, field, then, now }: Difference): object {

@@ -1,5 +1,12 @@
-import { type Plan, type PlannedBatch, type PlanStep, SUMMARY_KEYS } from '../../core/plan.ts';
-import { diagnosticDocument } from './diagnostic.ts';
+import {
+  type AppliedStep,
+  type ApplyReport,
+  OUTCOMES,
+  type Plan,
+  type PlanStep,
+  SUMMARY_KEYS,
+} from '../../core/plan.ts';
+import { diagnosticDocument, envelope } from './diagnostic.ts';
 
 /** Key order is part of the output format: add new keys at the end. */
 export function stepDocument(step: PlanStep): object {
@@ -37,23 +44,9 @@ export function stepDocument(step: PlanStep): object {
   };
 }
 
-/** The leading keys of both a plan and an apply report. */
-export function planHead(plan: Omit<Plan, 'steps' | 'summary'>): object {
-  return {
-    format_version: plan.format_version,
-    command: plan.command,
-    mode: plan.mode,
-    target: plan.target,
-    digest: plan.digest,
-    stack: plan.stack,
-    stacks: plan.stacks,
-    playbook: { path: plan.playbook.path, name: plan.playbook.name, sha256: plan.playbook.sha256 },
-    playbooks: plan.playbooks,
-  };
-}
-
-export function batchDocument(batch: PlannedBatch): object {
-  return { request: batch.request, addresses: batch.addresses };
+export function appliedStepDocument(step: AppliedStep): object {
+  const { outcome, resource, provider_fact, operation, duration_ms } = step;
+  return Object.assign(stepDocument(step), { outcome, resource, provider_fact, operation, duration_ms });
 }
 
 export function planSummary({ summary, undeclared }: Pick<Plan, 'summary' | 'undeclared'>): object {
@@ -62,12 +55,21 @@ export function planSummary({ summary, undeclared }: Pick<Plan, 'summary' | 'und
 
 /** The JSON of plan, and of adopt and destroy without `--confirm`. */
 export function planDocument(plan: Plan): object {
-  return {
-    ...planHead(plan),
-    summary: planSummary(plan),
-    steps: plan.steps.map(stepDocument),
-    diagnostics: plan.diagnostics.map(diagnosticDocument),
-    batches: plan.batches.map(batchDocument),
-    undeclared: plan.undeclared,
-  };
+  return { ...sharedKeys(plan, planSummary(plan), plan.steps.map(stepDocument)), undeclared: plan.undeclared };
+}
+
+/** The JSON of apply, and of adopt and destroy with `--confirm`: the plan's, each step with its outcome. */
+export function applyDocument(report: ApplyReport): object {
+  const { execution_id, head, undeclared } = report;
+  const counts = Object.fromEntries(OUTCOMES.map((outcome) => [outcome, report.summary[outcome]]));
+  const summary = { ...counts, undeclared: undeclared.length };
+  return { ...sharedKeys(report, summary, report.steps.map(appliedStepDocument)), execution_id, head, undeclared };
+}
+
+function sharedKeys(plan: Plan | ApplyReport, summary: object, steps: readonly object[]): object {
+  const { mode, target, digest, stack, stacks, playbooks } = plan;
+  const { path, name, sha256 } = plan.playbook;
+  const keys = { mode, target, digest, stack, stacks, playbook: { path, name, sha256 }, playbooks, summary, steps };
+  const batches = plan.batches.map(({ request, addresses }) => ({ request, addresses }));
+  return { ...envelope(plan.command, keys, plan.diagnostics), batches };
 }

@@ -1,9 +1,8 @@
 import type { Severity } from '../../core/codes/entry.ts';
 import type { StreamEvent } from '../../core/events.ts';
 import type { Outcome } from '../../core/plan.ts';
-import { appliedStepDocument } from '../json/apply.ts';
 import { diagnosticDocument, differenceDocument } from '../json/diagnostic.ts';
-import { planSummary, stepDocument } from '../json/plan.ts';
+import { appliedStepDocument, planSummary, stepDocument } from '../json/plan.ts';
 import { jsonLine } from '../json/render.ts';
 
 type Level = 'info' | 'warn' | 'error';

@@ -1,8 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { diagnostic } from '../../../src/core/diagnostics.ts';
-import { applyDocument } from '../../../src/views/json/apply.ts';
 import { failureDocument } from '../../../src/views/json/diagnostic.ts';
-import { planDocument } from '../../../src/views/json/plan.ts';
+import { applyDocument, planDocument } from '../../../src/views/json/plan.ts';
 import { jsonLine, renderJson } from '../../../src/views/json/render.ts';
 import { appliedStep, mixedPlan, planOf, planStep, reportOf } from '../support/plans.ts';
 

@@ -5,13 +5,14 @@ import { partialErrors } from '../../plan/prepare.ts';
 import { mentions } from '../../playbook/files.ts';
 import { type LoadSettings, loadPlaybooks } from '../../playbook/load.ts';
 import type { TokenOf } from '../../playbook/secrets.ts';
-import { CATALOGUES, loadAllCatalogues } from '../compose/catalogues.ts';
-import type { Project, WorkflowCall } from '../workflow/types.ts';
+import type { Call } from '../run/call.ts';
+import { CATALOGUES, loadAllCatalogues } from '../wiring/catalogues.ts';
+import type { LoadedPlaybook } from '../workspace/workspace.ts';
 
-export type ProjectInputs = Pick<Project, 'config' | 'source' | 'options'>;
+export type PlaybookInputs = Pick<LoadedPlaybook, 'config' | 'source' | 'options'>;
 
 /** Loads the source's playbooks as one, and adds their data files to it. Throws DiagnosticError with every error. */
-export async function loadPlaybook(call: WorkflowCall, { config, source, options }: ProjectInputs, tokenOf: TokenOf) {
+export async function loadPlaybook(call: Call, { config, source, options }: PlaybookInputs, tokenOf: TokenOf) {
   const { host, flags, command } = call;
   const settings: LoadSettings = {
     catalogues: CATALOGUES,

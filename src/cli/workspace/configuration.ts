@@ -1,8 +1,11 @@
-import { type Diagnostic, DiagnosticError, diagnostic, hasErrors } from '../../core/diagnostics.ts';
+import { type Diagnostic, failure, throwErrors } from '../../core/diagnostics.ts';
 import type { GuardSpec } from '../../core/step.ts';
-import type { JsonObject } from '../../core/value.ts';
+import type { Json, JsonObject } from '../../core/value.ts';
 import { type CallerConfig, loadCallerConfig, NO_CALLER_CONFIG } from '../../playbook/config/caller.ts';
 import { type DriftIgnore, loadProjectConfig, type ProjectConfig } from '../../playbook/config/project.ts';
+import { literalValue } from '../../playbook/yaml/shape.ts';
+import { child } from '../../playbook/yaml/tree.ts';
+import type { Invocation } from '../command.ts';
 import type { Host } from '../host/host.ts';
 
 /** infra.yaml, the caller's config.yaml and the environment, combined. */
@@ -27,31 +30,20 @@ export interface Configuration {
   readonly notices: readonly Diagnostic[];
 }
 
-export interface ConfigurationRequest {
-  readonly host: Host;
-  /** `--config`. */
-  readonly file: string | null;
-  /** The search for infra.yaml starts beside this playbook, or in the current folder if null. */
-  readonly playbook: string | null;
-}
-
-/** Throws DiagnosticError with the problems of both files. */
-export async function readConfiguration({ host, file, playbook }: ConfigurationRequest): Promise<Configuration> {
+/** Looks for infra.yaml from the playbook's folder, or else the current one. Throws the problems of both files. */
+export async function readConfiguration({ host, flags }: Invocation, playbook?: string): Promise<Configuration> {
   const [project, caller] = await Promise.all([
-    loadProjectConfig({ cwd: host.cwd, playbook, override: file }),
+    loadProjectConfig({ cwd: host.cwd, playbook: playbook ?? null, override: flags.config }),
     loadCallerConfig({ env: host.env, home: host.home, uid: host.uid }),
   ]);
   const notices = [...project.diagnostics, ...caller.diagnostics];
-  if (hasErrors(notices)) throw new DiagnosticError(notices);
-  return combine(host, project.config, caller.config ?? NO_CALLER_CONFIG, notices);
+  throwErrors(notices);
+  return { ...combine(host.env, project.config, caller.config ?? NO_CALLER_CONFIG), notices };
 }
 
-function combine(
-  host: Host,
-  project: ProjectConfig | null,
-  caller: CallerConfig,
-  notices: readonly Diagnostic[],
-): Configuration {
+function combine(env: Host['env'], project: ProjectConfig | null, caller: CallerConfig) {
+  const allowed = env['INFRA_ALLOW_ENDPOINT']?.match(/[^\s,]+/g) ?? [];
+  const origins = allowed.map((word) => endpointOrigin(word, 'INFRA_ALLOW_ENDPOINT'));
   return {
     file: project?.path ?? null,
     stack: project?.stack ?? null,
@@ -60,38 +52,24 @@ function combine(
     eventlog: caller.eventlog ?? project?.eventlog ?? null,
     project,
     credentials: caller.credentials,
-    env: Object.fromEntries(
-      caller.exposeEnv.flatMap((name) => {
-        const value = host.env[name];
-        return value === undefined ? [] : [[name, value]];
-      }),
-    ),
-    allowedEndpoints: [...caller.allowEndpoints, ...endpointsOf(host.env)],
+    env: Object.fromEntries(caller.exposeEnv.flatMap((name) => (env[name] === undefined ? [] : [[name, env[name]]]))),
+    allowedEndpoints: [...caller.allowEndpoints, ...origins],
     guard: caller.guard,
     stacks: caller.stacks,
     playbooks: project?.playbooks ?? [],
     ignore: project?.ignore ?? [],
-    notices,
   };
 }
 
-function endpointsOf(env: Host['env']): readonly string[] {
-  return (env['INFRA_ALLOW_ENDPOINT'] ?? '')
-    .split(/[\s,]+/)
-    .filter((word) => word !== '')
-    .map((word) => endpointOrigin(word, 'INFRA_ALLOW_ENDPOINT'));
+/** A value under `defaults` of infra.yaml, without rendering its templates. */
+export function literalDefault({ project }: Configuration, key: string): Json {
+  const node = child(project?.defaults ?? null, key);
+  return node === null ? null : literalValue(node);
 }
 
 /** Throws DiagnosticError (USAGE) unless `word` is an http(s) URL without credentials. */
 export function endpointOrigin(word: string, where: string): string {
   const url = URL.canParse(word) ? new URL(word) : null;
-  const bare =
-    url !== null &&
-    url.username === '' &&
-    url.password === '' &&
-    (url.protocol === 'http:' || url.protocol === 'https:');
-  if (url !== null && bare) return url.origin;
-  throw new DiagnosticError([
-    diagnostic('USAGE', `${where}: an origin is written like http://127.0.0.1:8089, without user and password.`),
-  ]);
+  if (url?.username === '' && url.password === '' && ['http:', 'https:'].includes(url.protocol)) return url.origin;
+  throw failure('USAGE', `${where}: an origin is written like http://127.0.0.1:8089, without user and password.`);
 }

@@ -1,11 +1,10 @@
-import { type Diagnostic, diagnostic, type SourcePosition } from '../../core/diagnostics.ts';
+import { type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
 import { didYouMean } from '../../core/nearest.ts';
 import type { Playbook } from '../../core/step.ts';
 import type { CallerConfig } from '../../playbook/config/caller.ts';
 import type { TokenOf } from '../../playbook/secrets.ts';
-import { isSet } from '../command.ts';
-import { tokenInFile } from '../compose/google.ts';
-import type { WorkflowCall } from '../workflow/types.ts';
+import type { Call } from '../run/call.ts';
+import { tokenInFile } from '../wiring/google.ts';
 
 /** An unknown credential name is an error. If the caller has no credentials at all, it is reported once as unused. */
 export function checkCredentialNames({ steps }: Playbook, configured: readonly string[]): readonly Diagnostic[] {
@@ -14,25 +13,17 @@ export function checkCredentialNames({ steps }: Playbook, configured: readonly s
     if (skip !== null || name === null || configured.includes(name)) return [];
     return [{ name, address, source: positions.get('auth.credential') ?? positions.get('auth') ?? source }];
   });
-  if (configured.length > 0) return named.map((found) => unknownName(found, configured));
-  const first = new Map([...named].reverse().map((found) => [found.name, found]));
-  return [...first.values()].reverse().map(unusedName);
-}
-
-interface Named {
-  readonly name: string;
-  readonly address: string;
-  readonly source: SourcePosition;
-}
-
-function unknownName({ name, address, source }: Named, configured: readonly string[]): Diagnostic {
-  const detail = `The credential ${name} is not in your config.yaml: there are ${configured.join(', ')}.`;
-  return diagnostic('UNKNOWN_CREDENTIAL', detail, { address, source, hint: didYouMean(name, configured) });
-}
-
-function unusedName({ name, source }: Named): Diagnostic {
-  const detail = `Your own config.yaml has no credentials, so the name ${name} has no effect: the rest of the auth block is used.`;
-  return diagnostic('CREDENTIAL_NAME_UNUSED', detail, { source });
+  if (configured.length > 0) {
+    return named.map(({ name, address, source }) => {
+      const detail = `The credential ${name} is not in your config.yaml: there are ${configured.join(', ')}.`;
+      return diagnostic('UNKNOWN_CREDENTIAL', detail, { address, source, hint: didYouMean(name, configured) });
+    });
+  }
+  const firstUses = new Map(named.toReversed().map(({ name, source }) => [name, source]));
+  return [...firstUses].reverse().map(([name, source]) => {
+    const detail = `Your own config.yaml has no credentials, so the name ${name} has no effect: the rest of the auth block is used.`;
+    return diagnostic('CREDENTIAL_NAME_UNUSED', detail, { source });
+  });
 }
 
 /** The variables that a playbook's `token_env` may name. */
@@ -42,11 +33,8 @@ const TOKEN_VARIABLES = /^(?:INFRA_[A-Z0-9_]+|GOOGLE_OAUTH_ACCESS_TOKEN)$/;
  * The caller's bearer tokens, so that the loader can refuse an input that contains one. An untrusted playbook gets
  * none, because a refusal would confirm a guess.
  */
-export async function knownTokens(
-  { host, invocation }: WorkflowCall,
-  credentials: CallerConfig['credentials'],
-): Promise<TokenOf> {
-  if (isSet(invocation.options, 'untrusted')) return () => null;
+export async function knownTokens({ host, flags }: Call, credentials: CallerConfig['credentials']): Promise<TokenOf> {
+  if (flags.untrusted) return () => null;
   const own = new Map<string, string | null>();
   for (const [name, { token_env: variable, token_file: file }] of Object.entries(credentials)) {
     if (file !== undefined) own.set(name, await tokenInFile(file));

@@ -5,9 +5,10 @@ import type { Playbook } from '../../core/step.ts';
 import { linkAll } from '../../plan/prepare.ts';
 import { hasTexts, type PlaybookFile, readPlaybookFiles } from '../../playbook/files.ts';
 import { expandGlobs } from '../../playbook/globs.ts';
-import { CATALOGUES } from '../compose/catalogues.ts';
-import type { Project, WorkflowCall } from '../workflow/types.ts';
-import type { Configuration } from './configuration.ts';
+import type { Call } from '../run/call.ts';
+import { CATALOGUES } from '../wiring/catalogues.ts';
+import type { Configuration } from '../workspace/configuration.ts';
+import type { LoadedPlaybook } from '../workspace/workspace.ts';
 import { knownTokens } from './credentials.ts';
 import { loadPlaybook } from './load-playbook.ts';
 
@@ -38,8 +39,8 @@ async function refuseMissedPlaybooks({ file, playbooks }: Configuration): Promis
 
 /** Loads the playbooks of infra.yaml that are not part of this run. Throws DiagnosticError. */
 export async function loadOtherPlaybooks(
-  call: WorkflowCall,
-  { config, source, options }: Project,
+  call: Call,
+  { config, source, options }: LoadedPlaybook,
 ): Promise<readonly Playbook[]> {
   const { cwd } = call.host;
   await refuseMissedPlaybooks(config);
@@ -62,7 +63,7 @@ export async function loadOtherPlaybooks(
 }
 
 /** Throws DiagnosticError if an input names a step that the playbook does not have. */
-export function requireComplete({ playbook, options }: Pick<Project, 'playbook' | 'options'>): void {
+export function requireComplete({ playbook, options }: Pick<LoadedPlaybook, 'playbook' | 'options'>): void {
   const steps = playbook.steps.filter(({ skip }) => skip === null);
   throwErrors(linkAll(CATALOGUES, steps, options, 'plan').diagnostics.filter(mayNeedOtherPlaybook));
 }

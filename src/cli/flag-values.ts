@@ -1,0 +1,54 @@
+import { InvalidArgumentError } from 'commander';
+import { failure } from '../core/diagnostics.ts';
+import { didYouMean } from '../core/nearest.ts';
+
+export type Format = 'human' | 'json' | 'ndjson' | 'markdown';
+export const FORMATS: readonly Format[] = ['human', 'json', 'ndjson'];
+/** For reports that people post in pull requests and issues. */
+export const REPORT_FORMATS: readonly Format[] = [...FORMATS, 'markdown'];
+const LATER_FORMATS = ['markdown', 'github', 'sarif', 'junit', 'html', 'dot', 'mermaid'];
+
+export function parseFormat(value: string, formats = FORMATS): Format {
+  const known = formats.find((format) => format === value);
+  if (known !== undefined) return known;
+  if (LATER_FORMATS.includes(value)) {
+    throw failure('NOT_AVAILABLE', `--format ${value} is not in this version; the formats are ${formats.join(', ')}.`);
+  }
+  throw failure('USAGE', `--format ${value}: the formats are ${formats.join(', ')}.`, didYouMean(value, formats));
+}
+
+export function wholeNumber(least: number, most: number): (value: string) => number {
+  return (value) => {
+    const parsed = /^\d{1,9}$/.test(value) ? Number(value) : Number.NaN;
+    if (!(parsed >= least && parsed <= most))
+      throw new InvalidArgumentError(`Write a whole number from ${least} to ${most}.`);
+    return parsed;
+  };
+}
+
+export function digest(value: string): string {
+  if (!/^[0-9a-fA-F]{64}$/.test(value))
+    throw new InvalidArgumentError('A digest has 64 hex digits; give it whole, as the plan printed it.');
+  return value.toLowerCase();
+}
+
+export function stackName(text: string): string {
+  if (text.trim() === '') throw new InvalidArgumentError('Name a stack, or leave --stack out.');
+  return text;
+}
+
+export function serviceAccounts(value: string): string {
+  if (value.split(',').every((account) => /^[a-z0-9-]+@[a-z0-9.-]+$/.test(account.trim()))) return value;
+  throw new InvalidArgumentError('Expected the e-mail addresses of service accounts, separated by commas.');
+}
+
+const UNITS: Readonly<Record<string, number>> = { ms: 1, s: 1000, m: 60_000, h: 3_600_000, d: 86_400_000 };
+const LONGEST_MS = 365 * 86_400_000;
+
+/** Milliseconds of `250ms`, `30s`, `5m`, `1h`, `7d` or a bare number of seconds. */
+export function parseDuration(text: string): number {
+  const [, amount, unit = 's'] = /^(\d{1,9}(?:\.\d{1,3})?)(ms|s|m|h|d)?$/.exec(text.trim()) ?? [];
+  const milliseconds = Math.round(Number(amount) * (UNITS[unit] ?? 1000));
+  if (amount !== undefined && milliseconds <= LONGEST_MS) return milliseconds;
+  throw new InvalidArgumentError('Write a duration such as 30s, 5m or 1h.');
+}

@@ -1,0 +1,81 @@
+import { causeOf, DiagnosticError, diagnostic, failure } from '../../core/diagnostics.ts';
+import { loadPlan, type StoredPlan, savePlan } from '../../plan/plan-store.ts';
+import type { PlanResult } from '../../plan/ports.ts';
+import type { Call } from '../run/call.ts';
+import type { Configuration } from '../workspace/configuration.ts';
+import { infraFolder } from '../workspace/infra-folder.ts';
+import type { LoadedPlaybook } from '../workspace/workspace.ts';
+
+const DAMAGED: ReadonlySet<string> = new Set(['FILE_UNREADABLE', 'LOG_INVALID']);
+
+function isDamage(error: unknown): error is DiagnosticError {
+  return error instanceof DiagnosticError && error.diagnostics.every(({ code }) => DAMAGED.has(code));
+}
+
+/** The stored plan only explains a refusal here, so a damaged file counts as missing. */
+export async function reviewedPlan({ folder }: LoadedPlaybook, digest: string): Promise<StoredPlan | null> {
+  await folder.check();
+  return loadPlan(folder.plans, digest).catch((error: unknown) => {
+    if (isDamage(error)) return null;
+    throw error;
+  });
+}
+
+/** Throws DiagnosticError (DIGEST_STALE) if the plan is not stored, or damaged. */
+export async function planToApply(call: Call, config: Configuration, digest: string): Promise<StoredPlan> {
+  const folder = infraFolder(call.host.cwd, config.file, call.flags.emulator);
+  await folder.check();
+  const stored = await loadPlan(folder.plans, digest).catch((error: unknown) => {
+    throw isDamage(error) ? new DiagnosticError([damaged(digest, causeOf(error).detail)]) : error;
+  });
+  if (stored !== null) return stored;
+  const detail = `No plan with the digest ${digest} is kept in ${folder.plans}. Nothing was sent.`;
+  throw failure('DIGEST_STALE', detail, await missingPlanHint(call, config, digest));
+}
+
+/** The playbook was valid when the plan was stored, so an error now means that the file was changed. */
+export function asDamagedPlan(error: unknown, digest: string): unknown {
+  if (!(error instanceof DiagnosticError)) return error;
+  const why = 'The playbook stored with this plan has errors.';
+  return new DiagnosticError([damaged(digest, why), ...error.diagnostics]);
+}
+
+function damaged(digest: string, why: string) {
+  const detail = `${why} The stored plan of ${digest} was changed or damaged. Nothing was sent.`;
+  return diagnostic('DIGEST_STALE', detail, { hint: 'give the playbook as well, or plan again' });
+}
+
+/** Stores a plan, so that `apply` needs only its digest. Throws DiagnosticError (OUTPUT_WRITE, UNSAFE_PATH). */
+export async function keepPlan(
+  { folder, options, source }: LoadedPlaybook,
+  result: PlanResult,
+  now: number,
+): Promise<void> {
+  if (result.plan.digest === null) return;
+  try {
+    await folder.prepare();
+    const savedAt = new Date(now).toISOString();
+    await savePlan(folder.plans, { ...result, verb: result.plan.command, options, source, savedAt });
+  } catch (error) {
+    throw planWriteError(error, folder.plans);
+  }
+}
+
+/** `folder.prepare` reports LOG_WRITE, but here the plan could not be written. */
+function planWriteError(error: unknown, plans: string): unknown {
+  const known = error instanceof DiagnosticError ? error.diagnostics : [];
+  if (error instanceof DiagnosticError && known.every(({ code }) => code !== 'LOG_WRITE')) return error;
+  if (!(error instanceof Error && (known.length > 0 || 'code' in error))) return error;
+  const why = known[0]?.detail ?? `${error.message}.`;
+  const hint = 'infra plan --no-save shows a plan without keeping it';
+  return failure('OUTPUT_WRITE', `The plan can't be kept in ${plans}. ${why}`, hint);
+}
+
+async function missingPlanHint({ host, flags }: Call, config: Configuration, digest: string): Promise<string> {
+  const other = infraFolder(host.cwd, config.file, !flags.emulator);
+  if ((await loadPlan(other.plans, digest).catch(() => null)) === null)
+    return 'give the playbook as well, or plan again';
+  return flags.emulator
+    ? 'that plan was not made for the emulator: leave --emulator out'
+    : 'that plan was made for the emulator: add --emulator';
+}

@@ -1,0 +1,79 @@
+import { lstat } from 'node:fs/promises';
+import { isAbsolute, join } from 'node:path';
+import { failure } from '../../core/diagnostics.ts';
+import type { InspectableLog } from '../../eventlog/history.ts';
+import { type JsonlLog, openJsonlLog } from '../../eventlog/jsonl-file.ts';
+import { systemCode } from '../../eventlog/problems.ts';
+import type { StreamLog } from '../../eventlog/stdin.ts';
+import type { Host } from '../host/host.ts';
+import type { Call } from '../run/call.ts';
+import { AGENT, VERSION } from '../version.ts';
+import type { LogSource, Workspace } from '../workspace/workspace.ts';
+import { toOurs } from './catalogues.ts';
+
+export interface OpenedLogs {
+  /** All logs, folded as one. */
+  readonly log: InspectableLog;
+  /** The `--read-eventlog` logs, then the main log. */
+  readonly parts: readonly InspectableLog[];
+  /** The main log, if it has a hash chain. */
+  readonly chained: JsonlLog | StreamLog | null;
+}
+
+/** Opens the main log and those of `--read-eventlog`, runs `body`, and closes them. */
+export async function withLogs<T>(call: Call, workspace: Workspace, body: (logs: OpenedLogs) => Promise<T>) {
+  await checkLogsExist(call, workspace);
+  const main = await openLog(call, workspace, workspace.eventlog);
+  const others = await Promise.all(workspace.readEventlogs.map((source) => openLog(call, workspace, source)));
+  const parts = [...others, main];
+  const log = others.length === 0 ? main : (await import('../../eventlog/combine-logs.ts')).combineLogs(main, others);
+  try {
+    return await body({ log, parts, chained: 'walk' in main ? main : null });
+  } finally {
+    for (const part of parts) if ('close' in part) await part.close();
+  }
+}
+
+/** Verbs that may start a new log. */
+const STARTERS: ReadonlySet<string> = new Set(['plan', 'apply', 'adopt', 'destroy', 'exec']);
+
+/** A mistyped path would look like "nothing is owned", so only STARTERS accept a missing log. */
+async function checkLogsExist({ command, output }: Call, workspace: Workspace): Promise<void> {
+  // `doctor` must go on to its other checks.
+  if (command === 'doctor') return;
+  for (const source of [...workspace.readEventlogs, workspace.eventlog]) {
+    // The default log is missing until the first apply, which is no mistake.
+    if (source.kind !== 'file' || source.path === workspace.folder.eventlog) continue;
+    if ((await lstat(source.path).catch(systemCode)) !== 'ENOENT') continue;
+    if (source !== workspace.eventlog || !STARTERS.has(command))
+      throw failure('FILE_UNREADABLE', `There is no event log at ${source.path}.`);
+    output.log.note(`There is no event log at ${source.path} yet: a new log is started there.`);
+  }
+}
+
+type AnyLog = JsonlLog | StreamLog | InspectableLog;
+
+async function openLog({ host, flags, deadline }: Call, { folder }: Workspace, source: LogSource): Promise<AnyLog> {
+  const common = { mapForeign: toOurs, skipInvalid: flags.skipInvalid };
+  if (source.kind === 'stdin')
+    return (await import('../../eventlog/stdin.ts')).openStreamLog({ ...common, input: host.openStdin() });
+  if (source.kind === 'server') {
+    const { openEhdbLog } = await import('../../eventlog/ehdb-http.ts');
+    const token = host.env['INFRA_EVENTLOG_TOKEN'] || null;
+    return openEhdbLog({ ...common, url: source.url, token, userAgent: AGENT, signal: deadline });
+  }
+  return openJsonlLog({
+    ...common,
+    path: source.path,
+    infraFolder: source.path.startsWith(`${folder.root}/`) ? folder.root : null,
+    actor: { user: flags.actor ?? host.user, host: host.hostname },
+    now: () => new Date(host.now()),
+    cache: { folder: cacheFolder(host), version: VERSION },
+  });
+}
+
+/** The XDG specification says to ignore a relative XDG_CACHE_HOME. */
+function cacheFolder({ env, home }: Pick<Host, 'env' | 'home'>): string {
+  const base = env['XDG_CACHE_HOME'];
+  return join(base !== undefined && isAbsolute(base) ? base : join(home, '.cache'), 'infra');
+}

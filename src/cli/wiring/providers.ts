@@ -1,0 +1,94 @@
+import { randomBytes } from 'node:crypto';
+import { firstOf } from '../../apply/time-limit.ts';
+import { diagnostic } from '../../core/diagnostics.ts';
+import type { Declaration } from '../../core/resource.ts';
+import type { InspectableLog } from '../../eventlog/history.ts';
+import type { ReaderPool } from '../../ownership/readers.ts';
+import type { EnginePorts } from '../../plan/ports.ts';
+import type { ProviderRequest } from '../../providers/lifecycle-provider.ts';
+import { listenForInterrupts } from '../host/signals.ts';
+import type { Call } from '../run/call.ts';
+import { noAuth } from '../workspace/authority.ts';
+import type { LoadedPlaybook, Workspace } from '../workspace/workspace.ts';
+import { CATALOGUES } from './catalogues.ts';
+import { type Cloud, type CloudContext, type OpenedInventory, openOnce, type Unusable } from './cloud.ts';
+import { type GoogleCloud, googleCloud } from './google.ts';
+import { withLogs } from './logs.ts';
+import { type YandexCloud, yandexCloud } from './yandex.ts';
+
+type Ports = EnginePorts & { readonly log: InspectableLog };
+
+/** Connects the engine to concrete providers and logs, runs `body`, and closes them. */
+export function withPorts<T>(context: CloudContext, body: (ports: Ports) => Promise<T>): Promise<T> {
+  const { named, close } = cloudsOf(context);
+  const open = async (request: ProviderRequest) =>
+    missingAuth(context, request) ?? named(request.provider).open(request);
+  const checkFiles = async (step: Declaration) => named(step.action.provider).checkFiles?.(step) ?? [];
+  return withLogs(context.call, context.workspace, ({ log }) =>
+    body({ ...logPorts(context.call, log), pool: { open, close }, checkFiles }).finally(close),
+  );
+}
+
+/** The ports of a verb that calls no cloud. */
+export function logPorts({ host, output }: Call, log: InspectableLog): Omit<Ports, 'pool'> {
+  return {
+    catalogues: CATALOGUES,
+    log,
+    clock: { now: () => host.now() },
+    randomHex: (bytes) => randomBytes(bytes).toString('hex'),
+    emit: (event) => output.emit(event),
+  };
+}
+
+/** Read-only providers. */
+export interface Readers extends ReaderPool, Pick<Cloud, 'openOn'> {
+  readonly google: GoogleCloud;
+  readonly yandex: YandexCloud;
+}
+
+/** The first interrupt ends the verb, because reads leave nothing to settle. */
+export async function withReaders<T>(
+  call: Call,
+  workspace: Workspace,
+  playbooks: readonly LoadedPlaybook[],
+  body: (readers: Readers) => Promise<T>,
+): Promise<T> {
+  const interrupts = listenForInterrupts(call.host, false);
+  const signal = firstOf(interrupts.abort, call.deadline);
+  const context = { call, workspace, playbooks, mayWrite: false, readOnly: true, signal };
+  const { google, yandex, named, close } = cloudsOf(context);
+  const opened = new Map<string, Promise<OpenedInventory>>();
+  const openOn: Cloud['openOn'] = (scopeId, request) => named(request.provider).openOn(scopeId, request);
+  const open = (request: ProviderRequest) =>
+    openOnce(opened, request, async () => missingAuth(context, request) ?? openOn('', request));
+  try {
+    return await body({ google, yandex, open, openOn });
+  } finally {
+    interrupts.dispose();
+    await close();
+  }
+}
+
+function cloudsOf(context: CloudContext) {
+  const clouds = { google: googleCloud(context), yandex: yandexCloud(context) };
+  const byName = new Map<string, Cloud>(Object.entries(clouds));
+  return {
+    ...clouds,
+    named: (provider: string) => byName.get(provider) ?? unknownCloud(provider),
+    close: async () => {
+      for (const cloud of byName.values()) await cloud.close();
+    },
+  };
+}
+
+function unknownCloud(provider: string): Cloud {
+  const why = diagnostic('PROVIDER_NOT_IMPLEMENTED', `The provider ${provider} is not part of this version.`);
+  const refuse = async (): Promise<Unusable> => ({ kind: 'unusable', why });
+  return { open: refuse, openOn: refuse, close: async () => {} };
+}
+
+/** Without a playbook, missing auth gets its own error: the provider's would tell the user to edit a step. */
+function missingAuth({ call, playbooks }: CloudContext, { auth }: ProviderRequest): Unusable | null {
+  if (auth !== null || playbooks.length > 0 || call.flags.offline || call.flags.emulator) return null;
+  return { kind: 'unusable', why: noAuth(call.command, 'stacks.<stack>.credential there, or the playbook') };
+}

@@ -1,0 +1,108 @@
+import type { Diagnostic } from '../../core/diagnostics.ts';
+import type { Inventory, ProviderResource } from '../../core/inventory.ts';
+import type {
+  DoctorReport,
+  DriftEntry,
+  DriftReport,
+  HistoryEntry,
+  OrphanEntry,
+  OrphansReport,
+  OwnedEntry,
+  OwnedReport,
+  RecoverEntry,
+  RecoverReport,
+} from '../../core/reports.ts';
+import type { Forgotten } from '../human/forget.ts';
+import type { VerifyReport } from '../human/owned.ts';
+import { envelope } from './diagnostic.ts';
+
+// The JSON of verbs without a plan. Each key is named here, so that no internal field is printed and the order stays.
+
+export function driftDocument(report: DriftReport): object {
+  const { target, stack, undeclared, diagnostics } = report;
+  const { in_sync, missing, modified, untracked, not_managed, unchecked, ignored } = report.summary;
+  const counts = { in_sync, missing, modified, untracked, not_managed, unchecked, ignored };
+  const summary = { ...counts, undeclared: undeclared.length };
+  const resources = report.resources.map(driftEntryDocument);
+  return { ...envelope('drift', { target, stack, resources, summary }, diagnostics), undeclared };
+}
+
+function driftEntryDocument(entry: DriftEntry): object {
+  const { urn, stack, drift, fields, diff, desired, actual, why, ignored, ignored_fields, purge_time } = entry;
+  return { urn, stack, drift, fields, diff, desired, actual, why, ignored, ignored_fields, purge_time };
+}
+
+export function orphansDocument({ target, stack, diagnostics, ...report }: OrphansReport): object {
+  const orphans = report.orphans.map(orphanDocument);
+  const conflicts = report.conflicts.map(({ urn, stacks }) => ({ urn, stacks }));
+  const aliases = report.aliases.map(({ resource_id, urns }) => ({ resource_id, urns }));
+  const grants = report.grants.map(({ resource, role, member, condition }) => ({ resource, role, member, condition }));
+  return envelope('orphans', { target, stack, orphans, conflicts, aliases, grants }, diagnostics);
+}
+
+function orphanDocument(entry: OrphanEntry): object {
+  const { urn, stack, resource_type, last_desired, last_execution_id, since } = entry;
+  return { urn, stack, resource_type, last_desired, last_execution_id, since, protected: entry.protected };
+}
+
+export function ownedDocument({ target, stack, at, owned, tombstoned, diagnostics }: OwnedReport): object {
+  return envelope('log owned', { target, stack, at, owned: owned.map(ownedEntryDocument), tombstoned }, diagnostics);
+}
+
+function ownedEntryDocument(entry: OwnedEntry): object {
+  const { urn, stack, resource_type, provider, resource_id } = entry;
+  return { urn, stack, resource_type, provider, resource_id, ...orphanDocument(entry) };
+}
+
+export function verifyDocument({ ok, rows, unsealed, firstBad, head, headFound, diagnostics }: VerifyReport): object {
+  const first_bad = firstBad && { line: firstBad.line, sequence: firstBad.sequence, why: firstBad.why };
+  return envelope('log verify', { ok, rows, unsealed, first_bad, head, head_found: headFound }, diagnostics);
+}
+
+export function rowsDocument(entries: readonly HistoryEntry[], diagnostics: readonly Diagnostic[]): object {
+  return envelope('log show', { rows: entries.map(({ json }) => json) }, diagnostics);
+}
+
+export function whyDocument(urn: string, entries: readonly HistoryEntry[], diagnostics: readonly Diagnostic[]): object {
+  return envelope('why', { urn, history: entries.map(({ json }) => json) }, diagnostics);
+}
+
+/** `provider_fact` is null in a preview. */
+export function forgetDocument({ target, digest, owned, fact, head }: Forgotten, notices: readonly Diagnostic[]) {
+  const resource = {
+    urn: owned.urn,
+    stack: owned.stack,
+    resource_type: owned.resourceType,
+    resource_id: owned.resourceId,
+    last_desired: owned.lastDesired,
+    last_execution_id: owned.lastExecutionId,
+  };
+  const outcome = { forgotten: fact !== null, provider_fact: fact, head };
+  return envelope('forget', { target, digest, ...resource, ...outcome }, notices);
+}
+
+export function recoverDocument({ target, head, diagnostics, ...report }: RecoverReport): object {
+  const resolved = report.resolved.map(requestDocument);
+  const unresolved = report.unresolved.map(requestDocument);
+  const rolled_back = report.rolled_back.map(requestDocument);
+  const abandoned = report.abandoned.map(requestDocument);
+  return envelope('recover', { target, resolved, unresolved, rolled_back, abandoned, head }, diagnostics);
+}
+
+function requestDocument({ urn, address, operation_id, verdict, resource_id, hint }: RecoverEntry): object {
+  return { urn, address, operation_id, verdict, resource_id, hint };
+}
+
+export function inventoryDocument({ resources }: Inventory, diagnostics: readonly Diagnostic[]): object {
+  return envelope('inventory', { resources: resources.map(resourceDocument) }, diagnostics);
+}
+
+function resourceDocument(resource: ProviderResource): object {
+  const { provider_id, scope_id, kind, id, name, status, zone_id, labels, public_addresses } = resource;
+  return { provider_id, scope_id, kind, id, name, status, zone_id, labels, public_addresses };
+}
+
+export function doctorDocument(report: DoctorReport): object {
+  const checks = report.checks.map(({ name, status, detail }) => ({ name, status, detail }));
+  return envelope('doctor', { checks }, report.diagnostics);
+}
