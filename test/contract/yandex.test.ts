@@ -1,5 +1,5 @@
 import type { ValueObject } from '../../src/core/value.ts';
-import { KINDS } from '../../src/providers/yandex/kinds.ts';
+import { KINDS } from '../../src/providers/yandex/actions.ts';
 import { cloudOf } from '../providers/yandex/support/cloud.ts';
 import { providersOn } from '../providers/yandex/support/house.ts';
 import { FOLDER, gateway } from '../providers/yandex/support/steps.ts';
@@ -21,10 +21,11 @@ function neededBy(input: ValueObject): readonly string[] {
     .flatMap((step) => [step.address, ...neededBy(step.input)]);
 }
 
-for (const { service, kind, command } of KINDS)
+for (const { service, kind } of KINDS)
   providerContract(`Yandex ${kind}`, async () => {
     const cloud = await cloudOf();
     const providers = providersOn(cloud);
+    const command = [service, kind.replaceAll('_', '-')];
     const action = `yandex.${service}.${kind}`;
     const input = gateway().find((step) => step.action === `${action}.ensure`)?.input ?? {};
     const name = String(input['name']);

@@ -1,4 +1,4 @@
-import { type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
+import { type Diagnostic, DiagnosticError, diagnostic } from '../../core/diagnostics.ts';
 import type { Discovery } from '../../core/inventory.ts';
 import type { Capability } from '../lifecycle-provider.ts';
 
@@ -21,11 +21,11 @@ export function once<T, Key = string>(make: (key: Key) => T): (key: Key) => T {
 }
 
 /** Ends a discovery: one failed read fails all of it. */
-export class ReadFailed extends Error {
+export class ReadFailed extends DiagnosticError {
   readonly why: Diagnostic;
 
   constructor(why: Diagnostic) {
-    super(why.detail);
+    super([why]);
     this.why = why;
   }
 }

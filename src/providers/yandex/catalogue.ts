@@ -3,11 +3,11 @@ import type {
   Declaration,
   InputProblem,
   PlannedRequest,
-  PresentObservation,
   ProviderCatalogue,
 } from '../../core/resource.ts';
-import type { GuardSpec } from '../../core/step.ts';
+import type { GuardSpec, Step } from '../../core/step.ts';
 import {
+  display,
   displayObject,
   isJsonObject,
   isKnown,
@@ -15,27 +15,19 @@ import {
   type Json,
   listAt,
   mapAt,
+  objectOf,
   omit,
   textAt,
   type ValueObject,
 } from '../../core/value.ts';
 import { type InputReading, readInput } from '../kit/inputs.ts';
-import { checkValues, type KindDefinition, type Labels, type Words } from './kind.ts';
-import { sendsUserData } from './kinds/instance.ts';
-import { ACTIONS, actionNamed, findKind, KINDS, peerIds } from './kinds.ts';
+import { ACTIONS, actionName, actionNamed, findKind, KINDS } from './actions.ts';
+import { checkValues, peerIds, sendsUserData, type Words } from './kind.ts';
 import { link } from './link/link.ts';
 import { NONCE_LABEL, ownerOf, ownerOfUrn, ownerOptions, ownershipLabels, SPEC_LABEL } from './ownership.ts';
-import { LIST_RESULT, RESULT, specOf, withSpec } from './spec.ts';
+import { LIST_RESULT, RESULT, specLabel, withSpec } from './spec.ts';
 import { createWords, deleteWords, getWords, listWords, lookupCommands, suffix, updateWords } from './yc/commands.ts';
-import { listLimit, readSettings } from './yc/settings.ts';
-
-/** A plan shows and digests these in place of values that only an apply has. */
-const PLACEHOLDERS = {
-  nonce: '<nonce>',
-  profile: '<profile>',
-  userData: '<private copy of the user data>',
-  spec: '<digest of the spec>',
-};
+import { readSettings } from './yc/settings.ts';
 
 /** The offline half of the Yandex provider. Start-up depends on what this file imports. */
 export const yandexCatalogue: ProviderCatalogue = {
@@ -50,18 +42,11 @@ export const yandexCatalogue: ProviderCatalogue = {
   urnOf: (declaration) => declaration.urn,
   declarationOf,
   settingsOf: ({ options }) => ({ folder_id: textAt(options, 'folder_id') }),
-  lookupOf: (declaration, interrupted) => {
-    const definition = findKind(declaration.action.resourceType);
-    return definition === null ? null : lookupCommands(definition, ownerOf(declaration), interrupted);
-  },
-  removalOf: (resourceType, urn, desired) => {
-    const definition = findKind(resourceType);
-    return definition === null ? null : removalOf(definition, urn, desired);
-  },
+  lookupOf: lookupCommands,
+  removalOf,
   containersOf,
   soleName: ({ resourceType, urn, lastDesired }) => {
-    const owner = isJsonObject(lastDesired) ? ownerOfUrn(urn, lastDesired) : null;
-    const name = isJsonObject(lastDesired) ? textAt(lastDesired, 'name') : '';
+    const [owner, name] = [ownerOfUrn(urn, {}), textAt(objectOf(lastDesired), 'name')];
     return owner === null || name === '' ? null : [owner.folderId, resourceType, name].join('/');
   },
   traitsOf: (resourceType) => ({
@@ -73,13 +58,9 @@ export const yandexCatalogue: ProviderCatalogue = {
   settle,
   complete,
   defer,
-  checkGuard: checkGuardOffline,
-  requests: requestsOf,
-  readRequests: (declaration, desired, step) => {
-    const settings = readSettings(step.settings);
-    const limit = settings.kind === 'ok' ? listLimit(settings.settings) : 0;
-    return readRequests(declaration, displayObject(desired), limit);
-  },
+  checkGuard,
+  requests,
+  readRequests,
   fromForeign: (_resourceType, urn, desired) => ({ urn, desired }),
 };
 
@@ -91,7 +72,7 @@ function declarationOf(resourceType: string, urn: string, desired: Json): Declar
   if (owner === null) return null;
   return {
     address: urn,
-    action: actionNamed(`yandex.${definition.service}.${definition.kind}.ensure`).spec,
+    action: actionNamed(actionName(definition, 'ensure')).spec,
     urn,
     desired,
     options: ownerOptions(owner),
@@ -102,16 +83,14 @@ function declarationOf(resourceType: string, urn: string, desired: Json): Declar
   };
 }
 
-function removalOf({ service, kind }: KindDefinition, urn: string, desired: Json) {
-  const action = `yandex.${service}.${kind}.delete`;
-  const owner = ownerOfUrn(urn, isJsonObject(desired) ? desired : {});
-  if (owner === null) return { action, input: {} };
-  const tool = {
-    settings: { folder_id: owner.folderId },
-    identity: { project: owner.project, owner: owner.owner },
-    logical_id: owner.logicalId,
-  };
-  return { action, input: {}, tool };
+function removalOf(resourceType: string, urn: string, desired: Json) {
+  const definition = findKind(resourceType);
+  if (definition === null) return null;
+  const step = { action: actionName(definition, 'delete'), input: {} };
+  const found = ownerOfUrn(urn, objectOf(desired));
+  if (found === null) return step;
+  const { folderId, project, owner, logicalId } = found;
+  return { ...step, tool: { settings: { folder_id: folderId }, identity: { project, owner }, logical_id: logicalId } };
 }
 
 /** Reads the inputs that were unknown when the step was linked. */
@@ -155,76 +134,52 @@ function containersOf(resourceType: string, _urn: string, desired: Json): readon
 }
 
 /** The session checks the folder's cloud, which needs a read. */
-function checkGuardOffline(guard: GuardSpec, declaration: Declaration): readonly InputProblem[] {
+function checkGuard(guard: GuardSpec, declaration: Declaration): readonly InputProblem[] {
   const folderId = textAt(declaration.options, 'folder_id');
   if (guard.requireFolder === null || guard.requireFolder === folderId) return [];
-  return [
-    {
-      path: [],
-      code: 'GUARD',
-      detail: `The step uses the folder ${folderId}, but the guard pins ${guard.requireFolder}.`,
-      hint: 'Correct settings.folder_id, or use the guard of that folder.',
-    },
-  ];
+  const detail = `The step uses the folder ${folderId}, but the guard pins ${guard.requireFolder}.`;
+  return [{ path: [], code: 'GUARD', detail, hint: 'Correct settings.folder_id, or use the guard of that folder.' }];
 }
 
 /** The profile is left out, so that a digest is the same for every caller. */
 function plannedRequest(words: Words, { options }: Declaration, logical = words): PlannedRequest {
   const folderId = textAt(options, 'folder_id');
-  const argv = ['yc', ...words, ...suffix(PLACEHOLDERS.profile, folderId)];
+  const argv = ['yc', ...words, ...suffix('<profile>', folderId)];
   return { logical: [...logical, '--folder-id', folderId], call: { argv } };
 }
 
-function requestsOf(context: ChangeContext): readonly PlannedRequest[] {
-  const { declaration, desired, change, observation } = context;
+/** Texts in angle brackets stand for values that only an apply has. They are part of the digest. */
+function requests({ declaration, desired, change, observation }: ChangeContext): readonly PlannedRequest[] {
   const definition = findKind(declaration.action.resourceType);
   if (definition === null) return [];
   const id = observation?.id ?? '<resolved id>';
   if (change === 'delete') return [plannedRequest(deleteWords(definition, id), declaration)];
-  const spec = { [SPEC_LABEL]: specOf(desired) || PLACEHOLDERS.spec };
-  if (change === 'create') return [plannedRequest(createOf(definition, declaration, desired, spec), declaration)];
-  return observation === null ? [] : updatesOf(definition, declaration, desired, spec, observation);
-}
-
-function createOf(definition: KindDefinition, declaration: Declaration, desired: ValueObject, spec: Labels): Words {
-  const shown = displayObject(desired);
-  const extras = {
-    publicAddress: `<public address of ${String(shown['address_id'])}>`,
-    userDataPath: sendsUserData(desired) ? PLACEHOLDERS.userData : null,
+  if (change === 'create') {
+    const shown = displayObject(desired);
+    const words = createWords(definition, shown, {
+      labels: { ...ownershipLabels(ownerOf(declaration)), ...specLabel(desired), [NONCE_LABEL]: '<nonce>' },
+      publicAddress: `<public address of ${shown['address_id']}>`,
+      userDataPath: sendsUserData(desired) ? '<private copy of the user data>' : null,
+    });
+    return [plannedRequest(words, declaration)];
+  }
+  if (observation === null) return [];
+  // Other tools' labels are sent back but not digested: a change to them does not make the plan stale.
+  const base = {
+    id,
+    actual: observation.actual,
+    labels: objectOf(objectOf(observation.resource)['labels']),
+    rules: null,
   };
-  const labels = { ...ownershipLabels(ownerOf(declaration)), ...spec, [NONCE_LABEL]: PLACEHOLDERS.nonce };
-  return createWords(definition, shown, labels, extras);
+  const logical = updateWords(declaration, desired, { ...base, labels: {} });
+  return updateWords(declaration, desired, base).map((words, at) => plannedRequest(words, declaration, logical[at]));
 }
 
-/** Other tools' labels are sent back but not digested: a change to them does not make the plan stale. */
-function updatesOf(
-  definition: KindDefinition,
-  declaration: Declaration,
-  desired: ValueObject,
-  spec: Labels,
-  { id, actual, resource }: PresentObservation,
-): readonly PlannedRequest[] {
-  const ownership = ownershipLabels(ownerOf(declaration));
-  const ours = labelsOf(actual);
-  const wordsFrom = (labels: Labels) =>
-    updateWords(definition, displayObject(desired), ownership, spec, { id: id ?? '', labels, actual, rules: null });
-  const logical = wordsFrom(ours);
-  return wordsFrom({ ...labelsOf(resource), ...ours }).map((words, index) =>
-    plannedRequest(words, declaration, logical[index]),
-  );
-}
-
-function labelsOf(resource: Json): Labels {
-  const labels = isJsonObject(resource) ? resource['labels'] : undefined;
-  return isJsonObject(labels)
-    ? Object.fromEntries(Object.entries(labels).map(([key, value]) => [key, String(value)]))
-    : {};
-}
-
-function readRequests(declaration: Declaration, desired: Json, limit: number): readonly PlannedRequest[] {
+function readRequests(declaration: Declaration, desired: ValueObject, step: Step): readonly PlannedRequest[] {
   const { definition, verb } = actionNamed(declaration.action.name);
-  const id = isJsonObject(desired) ? String(desired['id'] ?? '') : '';
-  if (definition !== null && verb === 'get') return [plannedRequest(getWords(definition, id), declaration)];
-  const kinds = definition === null ? KINDS : [definition];
-  return kinds.map((kind) => plannedRequest(listWords(kind, limit), declaration));
+  const id = String(display(desired['id'] ?? ''));
+  const { settings } = readSettings(step.settings);
+  return (definition === null ? KINDS : [definition]).map((kind) =>
+    plannedRequest(verb === 'get' ? getWords(kind, id) : listWords(kind, settings), declaration),
+  );
 }

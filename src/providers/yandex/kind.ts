@@ -2,7 +2,7 @@ import type { Diagnostic } from '../../core/diagnostics.ts';
 import { UNKNOWN_STATUS } from '../../core/inventory.ts';
 import type { FieldRule, InputProblem } from '../../core/resource.ts';
 import type { Step } from '../../core/step.ts';
-import type { JsonObject, ValueObject } from '../../core/value.ts';
+import { type JsonObject, listAt, objectOf, textAt, type ValueObject } from '../../core/value.ts';
 import { type InputField, problem, textField } from '../kit/inputs.ts';
 import { descriptionRule, nameRule, zoneRule } from './inputs/formats.ts';
 import type { BaseRow } from './yc/answers.ts';
@@ -41,7 +41,7 @@ export interface Live {
   readonly deletionObstacle: { readonly detail: string; readonly isUse: boolean } | null;
 }
 
-/** What happens when a field differs from the live resource. A refusal continues a sentence after the field's name. */
+/** The ways in which a field changes. A refusal continues a sentence that starts with the field's name. */
 const CHANGES = {
   'in place': { rule: 'mutable' },
   grow: { rule: 'growing', refusal: 'can grow in place, but not shrink: keep the live value, or make another NOUN' },
@@ -64,8 +64,9 @@ const CHANGES = {
   'create only': { rule: 'identity' },
 } as const;
 
-/** What a create knows beside the desired fields. A plan shows placeholders for both. */
+/** The arguments of a create that are not desired fields. */
 export interface CreateExtras {
+  readonly labels: Labels;
   /** The IP address of the dependency that `isUsedByIp`. */
   readonly publicAddress: string;
   readonly userDataPath: string | null;
@@ -86,7 +87,7 @@ export interface Field {
   readonly onlyIfSet?: true;
 }
 
-export interface Dependency {
+interface Dependency {
   readonly input: string;
   readonly required: boolean;
   readonly kind: KindDefinition;
@@ -107,10 +108,8 @@ interface KindTraits {
   /** As in messages. */
   readonly noun: string;
   readonly plural: string;
-  /** Its place in an imported playbook: after the kinds that it depends on. */
-  readonly importOrder: number;
-  /** Lower numbers are deleted first. */
-  readonly deleteOrder: number;
+  /** Lower numbers come first. A kind is imported after its dependencies, and deleted before them. */
+  readonly order: { readonly inventory: number; readonly import: number; readonly delete: number };
   /** The status in which other resources can use it. */
   readonly readyStatus?: string;
   /** Its dependants are its contents: protecting it protects them. */
@@ -123,7 +122,7 @@ interface KindTraits {
   readonly together?: readonly (readonly [string, string])[];
   /** A step needs one of these inputs, unless `resource_id` says that the resource exists. */
   readonly neededToCreate?: readonly string[];
-  /** What messages call its `create only` fields. */
+  /** Names its `create only` fields in messages. */
   readonly hiddenNoun?: string;
   /** Items of the input `list` may name another step of this kind. `self` replaces a step's own name. */
   readonly peers?: { readonly list: string; readonly input: string; readonly field: string; readonly self: JsonObject };
@@ -134,7 +133,7 @@ interface KindTraits {
   readonly checkLinks?: (steps: readonly LinkedStep[]) => readonly Diagnostic[];
   /** Flags of `create` that combine several fields. They follow the fields' own flags. */
   readonly createFlags?: (desired: JsonObject, extras: CreateExtras) => Words;
-  /** What a plan says beside a create. */
+  /** Notes that a plan shows with a create. */
   readonly createNotes?: (desired: ValueObject) => readonly Diagnostic[];
   /** A verb with flags, for changes that `update` can't make. Live rules are null in a plan. */
   readonly updateVerb?: (changed: JsonObject, actual: JsonObject, rules: readonly LiveRule[] | null) => Words | null;
@@ -146,14 +145,12 @@ interface KindTraits {
 
 interface KindSpec<Row> extends KindTraits {
   /** The members of `yc`'s JSON that are read. */
-  readonly row: { safeParse(value: unknown): { success: true; data: Row } | { success: false } };
+  readonly row: { safeParse(value: unknown): { data?: Row | undefined } };
   readonly live: (row: Row) => Partial<Live>;
 }
 
 /** A kind with the tables that follow from its fields. */
 export interface KindDefinition extends KindTraits {
-  /** The words of its commands before the verb. */
-  readonly command: Words;
   readonly dependencies: readonly Dependency[];
   /** Keys of its options, and of its `create only` fields. */
   readonly options: readonly string[];
@@ -187,9 +184,11 @@ export const ZONE: Field = {
 export function dependency(
   name: string,
   kind: KindDefinition,
+  change: Field['change'],
   { required = true } = {},
-): Pick<Field, 'input' | 'needs'> {
-  return { input: textField(`${name}_dependency`, { required, isStatic: true }), needs: { kind, field: `${name}_id` } };
+): Field {
+  const input = textField(`${name}_dependency`, { required, isStatic: true });
+  return { input, change, needs: { kind, field: `${name}_id` } };
 }
 
 /** The field's key in a desired state. */
@@ -210,7 +209,6 @@ export function defineKind<Row extends BaseRow>({ row, live, ...traits }: KindSp
   return {
     ...traits,
     fields,
-    command: [traits.service, traits.kind.replaceAll('_', '-')],
     dependencies: fields.flatMap(({ input: { key, required }, needs }) =>
       needs === undefined ? [] : [{ input: key, required, ...needs }],
     ),
@@ -219,8 +217,8 @@ export function defineKind<Row extends BaseRow>({ row, live, ...traits }: KindSp
     fieldRules: { ...fieldRules, labels: 'merged' },
     hindrances,
     parse: (value) => {
-      const parsed = row.safeParse(value);
-      return parsed.success ? liveOf(traits.kind, parsed.data, live(parsed.data)) : null;
+      const { data } = row.safeParse(value);
+      return data === undefined ? null : liveOf(traits.kind, data, live(data));
     },
   };
 }
@@ -245,7 +243,7 @@ function liveOf(kind: string, { id, folder_id: folderId, name, labels }: BaseRow
   };
 }
 
-/** The problems that only several valid inputs together show. */
+/** Checks valid inputs against each other. */
 export function checkValues({ together = [], check }: KindDefinition, values: ValueObject): readonly InputProblem[] {
   const unpaired = together
     .filter(([one, other]) => (values[one] === undefined) !== (values[other] === undefined))
@@ -255,4 +253,17 @@ export function checkValues({ together = [], check }: KindDefinition, values: Va
 
 export function withArticle({ noun }: KindDefinition): string {
   return /^[aeiou]/.test(noun) ? `an ${noun}` : `a ${noun}`;
+}
+
+export function canUse(user: KindDefinition, used: KindDefinition): boolean {
+  return user === used ? user.peers !== undefined : user.dependencies.some(({ kind }) => kind === used);
+}
+
+/** For each item of the kind's `peers` list, the id that it refers to, or the empty text. */
+export function peerIds({ peers }: KindDefinition, fields: ValueObject): readonly string[] {
+  return peers === undefined ? [] : listAt(fields, peers.list).map((item) => textAt(objectOf(item), peers.field));
+}
+
+export function sendsUserData(desired: ValueObject): boolean {
+  return 'user_data_sha256' in desired || 'ssh_public_keys' in desired;
 }

@@ -1,20 +1,25 @@
-import { type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
+import type { Code } from '../../core/diagnostics.ts';
 import type { AuthSpec } from '../../core/step.ts';
 import type { JsonObject } from '../../core/value.ts';
 import type { CommandRunner, Program } from '../command-runner.ts';
 import type { InventoryProvider, LifecycleProvider } from '../lifecycle-provider.ts';
-import { createYandexProvider, createYandexReader, versionProblem, type YandexOptions } from './provider.ts';
+import { checkVersion, createYandexProvider, createYandexReader, type YandexOptions } from './provider.ts';
 import type { UserDataPlace } from './user-data/file.ts';
-import type { YcFailure } from './yc/errors.ts';
-import { type ResolvedExecutable, readOnlyRunner, reducedEnvironment } from './yc/executable.ts';
-import { COMMAND_TIMEOUT, type ProfileCredential, readSettings, resolveProfile } from './yc/settings.ts';
+import {
+  type ResolvedExecutable,
+  readOnlyRunner,
+  reducedEnvironment,
+  type Unusable,
+  unusable,
+} from './yc/executable.ts';
+import { COMMAND_TIMEOUT, readSettings } from './yc/settings.ts';
 
 export interface OpenYandexRequest {
   readonly auth: AuthSpec | null;
   /** From the step, or from the stack in the caller's configuration. */
   readonly settings: JsonObject | null;
   /** The caller's configured credentials by name. */
-  readonly credentials: Readonly<Record<string, ProfileCredential>>;
+  readonly credentials: Readonly<Record<string, { readonly type: string; readonly profile?: string | undefined }>>;
   /** Called only once auth and settings are valid. */
   executable(): Promise<ResolvedExecutable>;
   runnerOf(program: Program): CommandRunner;
@@ -27,63 +32,63 @@ export interface OpenYandexRequest {
   readonly readOnly: boolean;
 }
 
-type Unusable = { readonly kind: 'unusable'; readonly why: Diagnostic; readonly isStated?: boolean };
+type ProgramRequest = Pick<OpenYandexRequest, 'executable' | 'runnerOf' | 'environment' | 'signal'>;
+type Opened<Provider> = { readonly kind: 'open'; readonly provider: Provider } | Unusable;
+export type ProgramCheck = { readonly kind: 'checked'; readonly errorCode: Code | null } | Unusable;
 
-export type OpenedYandex =
-  | { readonly kind: 'open'; readonly provider: LifecycleProvider & InventoryProvider }
-  | Unusable;
+const DEFAULT_PROFILE = 'default';
+const PROFILE = /^[A-Za-z0-9_][A-Za-z0-9_.-]{0,99}$/;
+
+export function openYandex(request: OpenYandexRequest): Promise<Opened<LifecycleProvider & InventoryProvider>> {
+  return open(request, createYandexProvider);
+}
+
+export function openYandexReader(request: Omit<OpenYandexRequest, 'readOnly'>): Promise<Opened<InventoryProvider>> {
+  return open({ ...request, readOnly: true }, createYandexReader);
+}
+
+export async function checkProgram(request: ProgramRequest): Promise<ProgramCheck> {
+  const runner = await findRunner(request);
+  return 'why' in runner ? runner : { kind: 'checked', errorCode: await checkVersion(runner, COMMAND_TIMEOUT) };
+}
 
 /** Chooses profile, folder and executable. Runs no command. */
-export async function openYandex(request: OpenYandexRequest): Promise<OpenedYandex> {
-  const found = await optionsFor(request);
-  return 'kind' in found ? found : { kind: 'open', provider: createYandexProvider(found) };
+async function open<T>(request: OpenYandexRequest, providerOf: (options: YandexOptions) => T): Promise<Opened<T>> {
+  const profile = resolveProfile(request);
+  if (typeof profile !== 'string') return profile;
+  const { settings, problems } = readSettings(request.settings);
+  if (problems.length > 0)
+    return unusable('INVALID_VALUE', problems.map(({ detail }) => `settings: ${detail}`).join(' '));
+  const found = await findRunner(request);
+  if ('why' in found) return found;
+  const runner = request.readOnly ? readOnlyRunner(found) : found;
+  return { kind: 'open', provider: providerOf({ runner, settings, profile, userData: request.userData }) };
 }
 
-/** Opens a provider that can only read. */
-export async function openYandexReader(
-  request: Omit<OpenYandexRequest, 'readOnly'>,
-): Promise<{ readonly kind: 'open'; readonly provider: InventoryProvider } | Unusable> {
-  const found = await optionsFor({ ...request, readOnly: true });
-  return 'kind' in found ? found : { kind: 'open', provider: createYandexReader(found) };
+async function findRunner(request: ProgramRequest): Promise<CommandRunner | Unusable> {
+  const found = await request.executable();
+  if (found.kind === 'unusable') return found;
+  const environment = reducedEnvironment(request.environment);
+  return request.runnerOf({ executable: found.path, environment, signal: request.signal });
 }
 
-export type ProgramCheck =
-  | { readonly kind: 'checked'; readonly errorCode: YcFailure['code'] | null }
-  | Extract<ResolvedExecutable, { kind: 'unusable' }>;
-
-/** Checks that the executable is a `yc`. Needs no profile and no network. */
-export async function checkProgram(
-  request: Pick<OpenYandexRequest, 'executable' | 'runnerOf' | 'environment' | 'signal'>,
-): Promise<ProgramCheck> {
-  const executable = await request.executable();
-  if (executable.kind === 'unusable') return executable;
-  const runner = runnerFor(request, executable.path);
-  return { kind: 'checked', errorCode: versionProblem(await runner.run(['--version'], COMMAND_TIMEOUT)) };
-}
-
-function runnerFor(
-  { environment, runnerOf, signal }: Pick<OpenYandexRequest, 'runnerOf' | 'environment' | 'signal'>,
-  executable: string,
-): CommandRunner {
-  return runnerOf({ executable, environment: reducedEnvironment(environment), signal });
-}
-
-async function optionsFor(request: OpenYandexRequest): Promise<YandexOptions | Unusable> {
-  const profile = resolveProfile(request.auth, request.credentials);
-  if (profile.kind === 'unusable') return profile;
-  const reading = readSettings(request.settings);
-  if (reading.kind === 'invalid') {
-    const detail = reading.problems.map((problem) => `settings: ${problem.detail}`).join(' ');
-    return { kind: 'unusable', why: diagnostic('INVALID_VALUE', detail, { retryable: false }) };
+/** Only the caller's configuration can name a profile, never a playbook. */
+function resolveProfile({ auth, credentials }: OpenYandexRequest): string | Unusable {
+  if (auth === null) {
+    const detail = 'The step has no auth block, and there is no ambient fallback: add auth to the step or to defaults.';
+    return unusable('AUTH_REQUIRED', detail, 'auth: { type: yc_profile }');
   }
-  const executable = await request.executable();
-  if (executable.kind === 'unusable') return executable;
-  const { userData, readOnly } = request;
-  const runner = runnerFor(request, executable.path);
-  return {
-    runner: readOnly ? readOnlyRunner(runner) : runner,
-    settings: reading.settings,
-    profile: profile.profile,
-    userData,
-  };
+  if (auth.type !== 'yc_profile')
+    return unusable('AUTH_REQUIRED', `Yandex Cloud is reached with auth of type yc_profile, not ${auth.type}.`);
+  const [name, known] = [auth.credential, Object.keys(credentials)];
+  if (name === null || known.length === 0) return DEFAULT_PROFILE;
+  const invalid = (detail: string) => unusable('UNKNOWN_CREDENTIAL', detail);
+  const credential = known.includes(name) ? credentials[name] : undefined;
+  if (credential === undefined)
+    return invalid(`The credential ${name} is not among the configured ones: ${known.join(', ')}.`);
+  const { type, profile = DEFAULT_PROFILE } = credential;
+  if (type !== 'yc_profile') return invalid(`The credential ${name} is of type ${type}, not yc_profile.`);
+  return PROFILE.test(profile)
+    ? profile
+    : invalid(`The profile of the credential ${name} is not a valid profile name.`);
 }

@@ -1,8 +1,8 @@
 import type { Declaration } from '../../core/resource.ts';
-import { localAddress, type Step } from '../../core/step.ts';
-import { isMap, type JsonObject, listAt, textAt, type ValueObject } from '../../core/value.ts';
-import type { Labels, Live } from './kind.ts';
-import { kindOf } from './kinds.ts';
+import type { Step } from '../../core/step.ts';
+import { type JsonObject, listAt, mapAt, textAt, type ValueObject } from '../../core/value.ts';
+import { kindOf } from './actions.ts';
+import type { KindDefinition, Labels, Live } from './kind.ts';
 
 /** The parts of a resource's URN and ownership labels. */
 export interface Owner {
@@ -18,8 +18,7 @@ export const SPEC_LABEL = 'infra-spec';
 export const NONCE_LABEL = 'infra-operation';
 export const RESOURCE_LABEL = 'infra-resource';
 const MANAGER = 'managed-by';
-const OWNER_LABELS = [MANAGER, 'infra-project', 'infra-stack', 'infra-owner', RESOURCE_LABEL] as const;
-const OUR_LABELS: ReadonlySet<string> = new Set([...OWNER_LABELS, SPEC_LABEL, NONCE_LABEL]);
+const OWNER_LABELS = [MANAGER, 'infra-project', 'infra-stack', 'infra-owner', RESOURCE_LABEL];
 
 export function ownershipLabels({ project, stack, owner, logicalId }: Owner): Labels {
   return {
@@ -32,36 +31,44 @@ export function ownershipLabels({ project, stack, owner, logicalId }: Owner): La
 }
 
 /** False for an empty `wanted`. */
-export function hasLabels(live: Labels, wanted: Labels): boolean {
+export function hasLabels(live: JsonObject, wanted: Labels): boolean {
   const entries = Object.entries(wanted);
   return entries.length > 0 && entries.every(([key, value]) => live[key] === value);
 }
 
 /**
- * How a resource's labels match an owner. `partly`: some are missing, none differs. `sibling`: another logical id of
- * the same stack. `foreign`: another stack or tool.
+ * The match of a resource's labels with an owner. `partly`: some are missing, none differs. `sibling`: another logical
+ * id of the same stack. `foreign`: another stack or tool.
  */
 export type Standing = 'ours' | 'partly' | 'unlabelled' | 'sibling' | 'foreign';
 
 export function standingOf(live: Labels, owner: Owner): Standing {
   const wanted = ownershipLabels(owner);
-  const there = OWNER_LABELS.filter((key) => live[key] !== undefined);
-  if (there.length === 0) return 'unlabelled';
-  const differing = there.filter((key) => live[key] !== wanted[key] && !(key === 'infra-owner' && owner.owner === ''));
-  if (differing.length === 0) return there.length === OWNER_LABELS.length ? 'ours' : 'partly';
-  return differing.length === 1 && differing[0] === RESOURCE_LABEL && there.length === OWNER_LABELS.length
-    ? 'sibling'
-    : 'foreign';
+  const carried = OWNER_LABELS.filter((key) => live[key] !== undefined);
+  if (carried.length === 0) return 'unlabelled';
+  const differing = carried.filter(
+    (key) => live[key] !== wanted[key] && !(key === 'infra-owner' && owner.owner === ''),
+  );
+  const isComplete = carried.length === OWNER_LABELS.length;
+  if (differing.length === 0) return isComplete ? 'ours' : 'partly';
+  return isComplete && differing.every((key) => key === RESOURCE_LABEL) ? 'sibling' : 'foreign';
+}
+
+export function lacksLabels({ labels }: Live, owner: Owner): boolean {
+  return ['partly', 'unlabelled'].includes(standingOf(labels, owner));
 }
 
 /** The labels that a plan compares: infra's own, without the nonce. */
 export function managedLabels(live: Labels): JsonObject {
-  return Object.fromEntries(Object.entries(live).filter(([key]) => OUR_LABELS.has(key) && key !== NONCE_LABEL));
+  return Object.fromEntries(Object.entries(live).filter(([key]) => OWNER_LABELS.includes(key) || key === SPEC_LABEL));
 }
 
-export function urnFor(service: string, kind: string, owner: Owner): string {
-  const { folderId, project, stack, logicalId } = owner;
-  return `yandex:${service}:${kind}:${folderId}/${project}/${stack}/${logicalId}`;
+export function stackPath({ folderId, project, stack }: Owner): string {
+  return `${folderId}/${project}/${stack}`;
+}
+
+export function urnFor({ service, kind }: KindDefinition, owner: Owner): string {
+  return `yandex:${service}:${kind}:${stackPath(owner)}/${owner.logicalId}`;
 }
 
 const URN = /^yandex:[a-z]+:[a-z_]+:([a-z0-9]{3,50})\/([-_0-9a-z]{1,63})\/([-_0-9a-z]{1,63})\/([-_0-9a-z]{1,63})$/;
@@ -70,8 +77,7 @@ const URN = /^yandex:[a-z]+:[a-z_]+:([a-z0-9]{3,50})\/([-_0-9a-z]{1,63})\/([-_0-
 export function ownerOfUrn(urn: string, desired: ValueObject): Owner | null {
   const [, folderId, project, stack, logicalId] = URN.exec(urn) ?? [];
   if (folderId === undefined || project === undefined || stack === undefined || logicalId === undefined) return null;
-  const labels = desired['labels'];
-  return { folderId, project, stack, logicalId, owner: isMap(labels) ? textAt(labels, 'infra-owner') : '' };
+  return { folderId, project, stack, logicalId, owner: textAt(mapAt(desired, 'labels'), 'infra-owner') };
 }
 
 /** Null if the ownership labels are incomplete. */
@@ -79,7 +85,7 @@ export function urnOfLive({ kind, folderId, labels }: Live): string | null {
   const [project, stack, logicalId] = [labels['infra-project'], labels['infra-stack'], labels[RESOURCE_LABEL]];
   if (labels[MANAGER] !== 'infra' || project === undefined || stack === undefined || logicalId === undefined)
     return null;
-  return urnFor(kindOf(kind).service, kind, { folderId, project, stack, logicalId, owner: '' });
+  return urnFor(kindOf(kind), { folderId, project, stack, logicalId, owner: '' });
 }
 
 /** Null if the ownership labels are incomplete. */
@@ -108,46 +114,15 @@ export function ownerOptions({ folderId, project, stack, owner, logicalId }: Own
   return { folder_id: folderId, project, stack, owner, logical_id: logicalId };
 }
 
-const WRITTEN = /^[a-z][-_a-z0-9]{0,62}$/;
-const MAX = 63;
-
-export type LogicalId =
-  | { readonly kind: 'ok'; readonly id: string; readonly isWritten: boolean }
-  | { readonly kind: 'invalid'; readonly detail: string; readonly hint: string };
-
-/** The step's `logical_id`, else a slug of its address. */
-export function logicalIdOf(step: Step): LogicalId {
-  const { logicalId, address } = step;
-  if (logicalId !== null) {
-    if (isLogicalId(logicalId)) return { kind: 'ok', id: logicalId, isWritten: true };
-    const detail = `logical_id ${JSON.stringify(logicalId.slice(0, 80))} must have 1 to 63 lower-case letters, digits, "-" and "_", and start with a letter.`;
-    return { kind: 'invalid', detail, hint: 'logical_id: my-network' };
-  }
-  const slug = slugOf(localAddress(step));
-  const hint = 'Set logical_id beside input.';
-  if (slug === '')
-    return { kind: 'invalid', detail: `No logical id can be made of the address ${JSON.stringify(address)}.`, hint };
-  if (slug.length > MAX)
-    return {
-      kind: 'invalid',
-      detail: `The logical id made of the address ${JSON.stringify(address)} has ${slug.length} characters; a label holds ${MAX}.`,
-      hint,
-    };
-  return { kind: 'ok', id: slug, isWritten: false };
-}
-
-export function isLogicalId(text: string): boolean {
-  return WRITTEN.test(text);
-}
-
-function slugOf(address: string): string {
+/** The logical id of a step that sets none. */
+export function slugOf(address: string): string {
   return address
     .toLowerCase()
     .replace(/[^a-z0-9]+/g, '-')
     .replace(/^-+|-+$/g, '');
 }
 
-/** The logical ids that a loop's element had while a bracket was its position, with `#` for the number: `disk-#`. */
+/** The logical ids that a loop's element had before it got a key, with `#` for its position: `disk-#`. */
 export function positionalIds({ name, address }: Step): readonly string[] {
   if (!address.endsWith(']')) return [];
   const keys = address
@@ -157,22 +132,13 @@ export function positionalIds({ name, address }: Step): readonly string[] {
   return keys.map((_, at) => [slugOf(name), ...keys.map((key, index) => (index === at ? '#' : key))].join('-'));
 }
 
-/** Whether the step made this resource under a position of its loop, which no step has any more. */
-function isFromPosition(live: Live, declaration: Declaration): boolean {
-  const { options, desired } = declaration;
-  const label = live.labels[RESOURCE_LABEL] ?? '';
-  return (
-    live.name === desired['name'] &&
-    standingOf(live.labels, ownerOf(declaration)) === 'sibling' &&
-    listAt(options, 'positional_ids').some((form) =>
-      new RegExp(`^${String(form).replace('#', '\\d+')}$`).test(label),
-    ) &&
-    !listAt(options, 'declared_ids').includes(label)
-  );
-}
-
 /** False where the labels give the resource to another step or another owner. */
 export function mayManage(live: Live, declaration: Declaration): boolean {
   const standing = standingOf(live.labels, ownerOf(declaration));
-  return standing === 'sibling' ? isFromPosition(live, declaration) : standing !== 'foreign';
+  if (standing !== 'sibling') return standing !== 'foreign';
+  // The step may have made the resource under a position of its loop, which no step has any more.
+  const { options, desired } = declaration;
+  const label = live.labels[RESOURCE_LABEL] ?? '';
+  if (live.name !== desired['name'] || listAt(options, 'declared_ids').includes(label)) return false;
+  return listAt(options, 'positional_ids').some((form) => new RegExp(`^${form}$`.replace('#', '\\d+')).test(label));
 }

@@ -1,57 +1,50 @@
-import { type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
+import { causeOf, type Diagnostic, diagnostic, diagnosticsOf, failure } from '../../core/diagnostics.ts';
 import { UNKNOWN_STATUS } from '../../core/inventory.ts';
 import type { Declaration, Observation } from '../../core/resource.ts';
 import type { GuardSpec } from '../../core/step.ts';
 import { type Json, textAt, type ValueObject } from '../../core/value.ts';
 import { about } from '../kit/linking.ts';
-import { discovery } from '../kit/reading.ts';
 import type { ReadSession, Target } from '../lifecycle-provider.ts';
-import { find, renameBlockers } from './find.ts';
+import { actionNamed, KINDS, kindOf } from './actions.ts';
 import { isId } from './inputs/formats.ts';
-import type { Live } from './kind.ts';
-import { actionNamed, dependantKinds, KINDS, kindOf } from './kinds.ts';
-import { ownerOf, standingOf, urnOfLive } from './ownership.ts';
+import { canUse, type Live } from './kind.ts';
+import { lacksLabels, type Owner, ownerOf, standingOf, urnOfLive } from './ownership.ts';
+import { NameTaken, Search } from './search.ts';
 import { compare, resourceOf } from './spec.ts';
-import { getOne, listAll, listProblem, type Reads } from './yc/client.ts';
-import { failureDiagnostic } from './yc/errors.ts';
+import { listAll, nullIfGone, openReads, type Reads, type Yc } from './yc/reads.ts';
 
-export function openSession(reads: Reads, folderId: string): ReadSession {
+export function openSession(yc: Yc): ReadSession {
+  const reads = openReads(yc);
   return {
     resolve: async ({ desired }) => ({ kind: 'resolved', desired }),
-    observe: async (target) => {
-      const seen = await observe(target, reads);
-      return seen.kind === 'unreadable' ? { ...seen, why: about(target.declaration, seen.why) } : seen;
-    },
-    read: async (declaration, desired) => {
-      const result = await discovery(() => read(declaration, desired, reads));
-      if (result.kind === 'complete') return { kind: 'done', resource: result.found };
-      return { kind: 'failed', why: about(declaration, result.why) };
-    },
-    checkGuard: (guard) => checkGuard(guard, reads, folderId),
+    observe: (target) =>
+      observe(target, reads).catch((error: unknown) => ({
+        kind: 'unreadable',
+        why: about(target.declaration, causeOf(error)),
+        ...(error instanceof NameTaken ? { takenBy: urnOfLive(error.holder) } : {}),
+      })),
+    read: (declaration, desired) =>
+      read(declaration, desired, reads).then(
+        (resource) => ({ kind: 'done', resource }),
+        (error: unknown) => ({ kind: 'failed', why: about(declaration, causeOf(error)) }),
+      ),
+    checkGuard: (guard) => checkGuard(guard, reads, yc.settings.folderId),
   };
 }
 
-async function observe(
-  { declaration, desired, resourceId, forDelete, recorded }: Target,
-  reads: Reads,
-): Promise<Observation> {
-  const definition = kindOf(declaration.action.resourceType);
-  const wanted = { definition, declaration, desired, recordedId: resourceId, recorded };
-  const found = await find(wanted, reads);
-  if (found.kind === 'absent') {
-    const warnings = definition.createNotes?.(desired) ?? [];
-    return warnings.length === 0 ? found : { ...found, warnings };
+async function observe(target: Target, reads: Reads): Promise<Observation> {
+  const { declaration, desired, forDelete } = target;
+  const { noun, createNotes } = kindOf(declaration.action.resourceType);
+  const search = new Search(reads, target);
+  const found = await search.find();
+  if (found === null) {
+    const warnings = createNotes?.(desired) ?? [];
+    return warnings.length === 0 ? { kind: 'absent' } : { kind: 'absent', warnings };
   }
-  if (found.kind === 'unclear') {
-    const { why, holder } = found;
-    return { kind: 'unreadable', why, ...(holder === undefined ? {} : { takenBy: urnOfLive(holder) }) };
-  }
-  if (found.live.status === 'DELETING' && !forDelete) {
-    const detail = `The ${definition.noun} ${found.live.id} is being deleted.`;
-    return { kind: 'unreadable', why: diagnostic('CONFLICT', detail, { hint: 'Plan again when it is gone.' }) };
-  }
-  const live = await withAddressId(found.live, desired, reads);
-  if ('code' in live) return { kind: 'unreadable', why: live };
+  if (found.status === 'DELETING' && !forDelete)
+    throw failure('CONFLICT', `The ${noun} ${found.id} is being deleted.`, 'Plan again when it is gone.');
+  const live = await withAddressId(found, desired, reads);
+  const owner = ownerOf(declaration);
   return {
     kind: 'present',
     id: live.id,
@@ -60,24 +53,21 @@ async function observe(
     state: live.status === UNKNOWN_STATUS ? null : live.status,
     purgeTime: null,
     resource: resourceOf(live),
-    blockers: await (forDelete ? deletionBlockers(live, declaration, reads) : renameBlockers(live, wanted, reads)),
-    byName: ['unlabelled', 'partly'].includes(standingOf(live.labels, ownerOf(declaration))),
+    blockers: await (forDelete ? deletionBlockers(live, owner, reads) : search.renameBlockers(live)).catch(
+      diagnosticsOf,
+    ),
+    byName: lacksLabels(live, owner),
   };
 }
 
 /** A machine shows only its IP address. This adds the id of the address resource, where the step declares one. */
-async function withAddressId(live: Live, desired: ValueObject, reads: Reads): Promise<Live | Diagnostic> {
+async function withAddressId(live: Live, desired: ValueObject, reads: Reads): Promise<Live> {
   const needed = kindOf(live.kind).dependencies.find(({ kind, field }) => kind.isUsedByIp && field in desired);
   if (needed === undefined) return live;
-  const listed = await reads.list(needed.kind);
-  if (listed.kind === 'failed') return listProblem(needed.kind, listed);
-  const addresses = [...listed.value.found];
+  const { found, cutOff } = await reads.list(needed.kind);
   const declared = textAt(desired, needed.field);
-  if (!listed.value.isComplete && isId(declared)) {
-    const answer = await reads.get(needed.kind, declared);
-    if (answer.kind === 'ok') addresses.push(answer.value);
-    else if (answer.failure.code !== 'NOT_FOUND') return failureDiagnostic(answer.failure, `The address ${declared}`);
-  }
+  const unlisted = cutOff !== null && isId(declared) ? await reads.get(needed.kind, declared).catch(nullIfGone) : null;
+  const addresses = unlisted === null ? found : [...found, unlisted];
   return { ...live, fields: { ...live.fields, [needed.field]: addressIdOf(live, addresses) } };
 }
 
@@ -88,38 +78,34 @@ export function addressIdOf({ publicAddresses }: Live, addresses: readonly Live[
 }
 
 /** The resources of the folder that use this one, and the lists that could not be read in full. */
-export async function dependantsOf(live: Live, reads: Reads): Promise<{ found: Live[]; problems: Diagnostic[] }> {
+export async function usersOf(live: Live, reads: Reads): Promise<{ users: Live[]; problems: Diagnostic[] }> {
   const definition = kindOf(live.kind);
   const isUser = (other: Live) =>
     definition.isUsedByIp ? addressIdOf(other, [live]) !== '' : other.uses.includes(live.id);
-  const found: Live[] = [];
+  const users: Live[] = [];
   const problems: Diagnostic[] = [];
-  for (const kind of dependantKinds(definition)) {
-    const listed = await reads.list(kind);
-    if (listed.kind === 'failed' || !listed.value.isComplete) {
-      const why = listProblem(kind, listed);
-      problems.push({ ...why, detail: `infra can't tell what uses ${live.id}. ${why.detail}` });
-    }
-    if (listed.kind === 'ok')
-      found.push(...listed.value.found.filter((other) => other.id !== live.id && isUser(other)));
+  for (const kind of KINDS.filter((other) => canUse(other, definition))) {
+    const { found, cutOff } = await reads.list(kind).catch((error: unknown) => ({ found: [], cutOff: causeOf(error) }));
+    if (cutOff !== null)
+      problems.push({ ...cutOff, detail: `infra can't tell what uses ${live.id}. ${cutOff.detail}` });
+    users.push(...found.filter((other) => other.id !== live.id && isUser(other)));
   }
   // A container takes its built-in contents along.
-  return { found: found.filter(({ isBuiltIn }) => !(isBuiltIn && definition.isContainer)), problems };
+  return { users: users.filter(({ isBuiltIn }) => !(isBuiltIn && definition.isContainer)), problems };
 }
 
-async function deletionBlockers(live: Live, declaration: Declaration, reads: Reads): Promise<readonly Diagnostic[]> {
-  const { found, problems } = await dependantsOf(live, reads);
+async function deletionBlockers(live: Live, owner: Owner, reads: Reads): Promise<readonly Diagnostic[]> {
+  const { users, problems } = await usersOf(live, reads);
   const blockers: Diagnostic[] = [];
-  if (standingOf(live.labels, ownerOf(declaration)) !== 'ours') {
+  if (standingOf(live.labels, owner) !== 'ours') {
     const detail = `The ${live.kind} ${live.id} lacks the ownership labels of this step.`;
-    blockers.push(
-      diagnostic('NOT_OURS', detail, { hint: 'Apply its ensure step under enforce first: that adds the labels.' }),
-    );
+    const hint = 'Apply its ensure step under enforce first: that adds the labels.';
+    blockers.push(diagnostic('NOT_OURS', detail, { hint }));
   }
   const obstacle = live.deletionObstacle;
-  if (obstacle !== null && !(obstacle.isUse && found.length > 0))
+  if (obstacle !== null && !(obstacle.isUse && users.length > 0))
     blockers.push(diagnostic('CONFLICT', obstacle.detail));
-  for (const other of found) {
+  for (const other of users) {
     const detail = `The ${other.kind} ${other.name} (${other.id}) uses it.`;
     blockers.push(diagnostic('CONFLICT', detail, { urn: urnOfLive(other), hint: 'Delete that first.' }));
   }
@@ -128,7 +114,7 @@ async function deletionBlockers(live: Live, declaration: Declaration, reads: Rea
 
 async function read(declaration: Declaration, desired: ValueObject, reads: Reads): Promise<Json> {
   const { definition, verb } = actionNamed(declaration.action.name);
-  if (definition !== null && verb === 'get') return resourceOf(await getOne(reads, definition, textAt(desired, 'id')));
+  if (definition !== null && verb === 'get') return resourceOf(await reads.get(definition, textAt(desired, 'id')));
   return { resources: (await listAll(reads, definition === null ? KINDS : [definition])).map(resourceOf) };
 }
 
@@ -136,15 +122,12 @@ async function checkGuard(guard: GuardSpec, reads: Reads, folderId: string): Pro
   if (guard.requireFolder !== null && guard.requireFolder !== folderId)
     return [diagnostic('GUARD', `The folder is ${folderId}, but the guard pins ${guard.requireFolder}.`)];
   if (guard.requireCloudId === null) return [];
-  const answer = await reads.folder();
-  if (answer.kind === 'failed') {
-    const why = failureDiagnostic(answer.failure, `The cloud of the folder ${folderId}`);
-    return [diagnostic('GUARD', `The guard can't be verified. ${why.detail}`, { hint: why.hint })];
+  try {
+    if ((await reads.folder()).cloud_id === guard.requireCloudId) return [];
+  } catch (error) {
+    const { detail, hint } = causeOf(error);
+    return [diagnostic('GUARD', `The guard can't be verified. ${detail}`, { hint })];
   }
-  if (answer.value.cloudId === guard.requireCloudId) return [];
-  return [
-    diagnostic('GUARD', `The folder ${folderId} is not in the cloud ${guard.requireCloudId} that the guard pins.`, {
-      hint: 'Correct settings.folder_id, or use the guard of that folder.',
-    }),
-  ];
+  const detail = `The folder ${folderId} is not in the cloud ${guard.requireCloudId} that the guard pins.`;
+  return [diagnostic('GUARD', detail, { hint: 'Correct settings.folder_id, or use the guard of that folder.' })];
 }

@@ -11,12 +11,12 @@ import {
   textAt,
   type ValueObject,
 } from '../../core/value.ts';
-import { fieldKey, type KindDefinition, type Live } from './kind.ts';
-import { kindOf } from './kinds.ts';
+import { kindOf } from './actions.ts';
+import { fieldKey, type KindDefinition, type Labels, type Live } from './kind.ts';
 import { managedLabels, SPEC_LABEL } from './ownership.ts';
 
 const DIGITS = 40;
-/** How many positions of a loop are tried to recognise a digest from before its elements had keys. */
+/** The number of loop positions to try for a digest that was made before the elements had keys. */
 const POSITIONS = 100;
 
 /**
@@ -31,6 +31,11 @@ export function specDigest({ kind }: KindDefinition, desired: ValueObject, logic
 /** Empty while the digest is unknown. */
 export function specOf(desired: ValueObject): string {
   return textAt(mapAt(desired, 'labels'), SPEC_LABEL);
+}
+
+/** The label to write. A plan shows a placeholder while the digest is unknown. */
+export function specLabel(desired: ValueObject): Labels {
+  return { [SPEC_LABEL]: specOf(desired) || '<digest of the spec>' };
 }
 
 /** Adds the label `infra-spec` once every input is known. */
@@ -69,21 +74,17 @@ export function compare(
   };
 }
 
-/**
- * Whether the `create only` inputs are unchanged. Hashed with the live fields, they must give the digest in the label.
- */
-function hiddenState(
-  live: Live,
-  declaration: Declaration,
-  desired: ValueObject,
-): 'same' | 'changed' | 'assumed' | 'undeclared' {
+type HiddenState = 'same' | 'changed' | 'assumed' | 'undeclared';
+
+/** Checks the `create only` inputs: hashed with the live fields, they must give the digest in the label. */
+function hiddenState(live: Live, { options }: Declaration, desired: ValueObject): HiddenState {
   const definition = kindOf(live.kind);
-  const { options } = declaration;
   const label = live.labels[SPEC_LABEL];
   if (!definition.hidden.some((key) => key in desired)) {
     // An imported step, and its fact, can't know the digest: they accept any while the fields agree.
     const mayOmit = definition.hidden.length > 0 && ('resource_id' in options || !('dependencies' in options));
-    return mayOmit && label !== undefined && fieldsAgree(desired, live) ? 'undeclared' : 'same';
+    const agrees = (key: string) => key === 'labels' || jsonEquals(desired[key], live.fields[key]);
+    return mayOmit && label !== undefined && Object.keys(desired).every(agrees) ? 'undeclared' : 'same';
   }
   if (label === undefined) return 'assumed';
   if (specOf(desired) === '' || specOf(desired) === label) return 'same';
@@ -109,11 +110,7 @@ function logicalIdHistory(options: ValueObject): readonly ValueObject[] {
   return history;
 }
 
-function fieldsAgree(desired: ValueObject, { fields }: Live): boolean {
-  return Object.entries(omit(desired, ['labels'])).every(([key, value]) => jsonEquals(value, fields[key] ?? null));
-}
-
-/** What `steps.<step>.resource` holds. */
+/** The value of `steps.<step>.resource`. */
 export function resourceOf({ id, name, kind, status, zoneId, labels, publicAddresses }: Live) {
   return { id, name, kind, status, zone_id: zoneId, labels, public_addresses: publicAddresses };
 }

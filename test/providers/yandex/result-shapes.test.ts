@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
+import { ACTIONS } from '../../../src/providers/yandex/actions.ts';
 import { yandexCatalogue } from '../../../src/providers/yandex/catalogue.ts';
-import { ACTIONS } from '../../../src/providers/yandex/kinds.ts';
 import { LIST_RESULT, RESULT } from '../../../src/providers/yandex/spec.ts';
 
 test('lists hold many of what the other actions give', () => {

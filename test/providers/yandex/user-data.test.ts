@@ -3,6 +3,7 @@ import { chmod, mkdir, readdir, symlink, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { describe, expect, it, test } from 'vitest';
 import { sha256Hex } from '../../../src/core/value.ts';
+import type { UserDataError } from '../../../src/providers/yandex/user-data/cloud-config.ts';
 import { type UserDataPlace, userDataOf, userDataProblems } from '../../../src/providers/yandex/user-data/file.ts';
 import { type Cloud, cloudOf, HOOKS, mutations, operationOf, results, run } from './support/cloud.ts';
 import { gateway, instance } from './support/steps.ts';
@@ -22,7 +23,10 @@ function place(cloud: Cloud, more: Partial<UserDataPlace> = {}): UserDataPlace {
 }
 
 function readUserData(file: string, sha256: string, where: UserDataPlace) {
-  return userDataOf({ desired: { user_data_sha256: sha256 }, options: { user_data_file: file } }, where);
+  return userDataOf({ desired: { user_data_sha256: sha256 }, options: { user_data_file: file } }, where).then(
+    () => 'ok',
+    ({ problem }: UserDataError) => `${problem.code} ${problem.detail} ${problem.hint ?? ''}`.trimEnd(),
+  );
 }
 
 function withData(sha256: string, file = 'user-data.json') {
@@ -116,14 +120,13 @@ test.each(CONTENTS)('%s', async (_what, content, word) => {
   const cloud = await cloudOf();
   const { sha256 } = await fileIn(cloud, content);
   const data = await readUserData('user-data.json', sha256, place(cloud));
-  if (word === null) expect(data.kind).toBe('ok');
-  else expect(JSON.stringify(data)).toContain(JSON.stringify(word).slice(1, -1));
+  if (word === null) expect(data).toBe('ok');
+  else expect(data).toContain(word);
 });
 
 describe('a file of user data', () => {
   async function refusal(cloud: Cloud, file: string, more: Partial<UserDataPlace> = {}) {
-    const data = await readUserData(file, sha256Hex(Buffer.from(DATA)), place(cloud, more));
-    return data.kind === 'ok' ? 'ok' : `${data.problem.code} ${data.problem.detail}`;
+    return await readUserData(file, sha256Hex(Buffer.from(DATA)), place(cloud, more));
   }
 
   it('may lie below the folder of the playbook, and nowhere else', async () => {

@@ -1,34 +1,37 @@
-import { isMap, type JsonObject, listAt, omit, type ValueObject } from '../../../core/value.ts';
+import { isMap, type JsonObject, listAt, omit } from '../../../core/value.ts';
 import { type InputField, type LinkProblem, readInput } from '../../kit/inputs.ts';
+import { kindOf } from '../actions.ts';
 import { checkValues, type KindDefinition, type Live } from '../kind.ts';
 import { SPEC_LABEL } from '../ownership.ts';
 import { specDigest } from '../spec.ts';
 
 /** The input that declares a live resource, without its dependencies. */
-export type Declarable =
-  | { readonly kind: 'declarable'; readonly input: JsonObject; readonly notes: readonly string[] }
-  | { readonly kind: 'undeclarable'; readonly why: string };
+export interface ImportedInput {
+  readonly input: JsonObject;
+  readonly notes: readonly string[];
+}
 
-/** An optional input whose live value infra would refuse is left out, with a note. */
-export function inputOf(definition: KindDefinition, live: Live): Declarable {
+/** The input, or the reason why there is none. An optional value that infra would refuse is left out, with a note. */
+export function inputOf(definition: KindDefinition, { fields }: Live): ImportedInput | string {
   const inputs = visibleInputs(definition);
   const required = inputs.filter((field) => field.required).map(({ key }) => key);
-  let input = shownInputs(inputs, live);
+  const shown = inputs.map(({ key }) => [key, fields[key] ?? ''] as const);
+  let input: JsonObject = Object.fromEntries(shown.filter(([, value]) => value !== '' && value !== false));
   const lacking = required.find((key) => !(key in input));
-  if (lacking !== undefined) return { kind: 'undeclarable', why: `it has no ${lacking}.` };
+  if (lacking !== undefined) return `it has no ${lacking}.`;
   const notes: string[] = [];
   for (const problem of readInput(inputs, input).problems) {
     const key = String(problem.path[0] ?? '');
-    if (required.includes(key)) return { kind: 'undeclarable', why: detailOf(problem, input) };
+    if (required.includes(key)) return detailOf(problem, input);
     notes.push(`Left as it is: ${problem.detail}`);
     input = omit(input, togetherWith(definition, key));
   }
   const [misfit] = checkValues(definition, input);
-  if (misfit === undefined) return { kind: 'declarable', input, notes };
+  if (misfit === undefined) return { input, notes };
   input = omit(input, definition.together?.flat() ?? []);
   const [left] = checkValues(definition, input);
-  if (left !== undefined) return { kind: 'undeclarable', why: left.detail };
-  return { kind: 'declarable', input, notes: [...notes, `Left as it is: ${misfit.detail}`] };
+  if (left !== undefined) return left.detail;
+  return { input, notes: [...notes, `Left as it is: ${misfit.detail}`] };
 }
 
 /** The inputs whose live values `yc` shows. */
@@ -36,12 +39,6 @@ function visibleInputs({ fields }: KindDefinition): readonly InputField[] {
   return fields
     .filter(({ needs, change }) => needs === undefined && change !== null && change !== 'create only')
     .map(({ input }) => input);
-}
-
-/** Empty texts and switches that are off are left out. */
-function shownInputs(inputs: readonly InputField[], { fields }: Live): JsonObject {
-  const entries = inputs.map(({ key }) => [key, fields[key] ?? ''] as const);
-  return Object.fromEntries(entries.filter(([, value]) => value !== '' && value !== false));
 }
 
 function togetherWith({ together = [] }: KindDefinition, key: string): readonly string[] {
@@ -55,18 +52,12 @@ function detailOf({ path: [key = '', index], detail }: LinkProblem, input: JsonO
 }
 
 /** Finds the choice of optional inputs that gives the live `infra-spec`, so that a plan leaves the label alone. */
-export function asSpecified(
-  definition: KindDefinition,
-  live: Live,
-  input: JsonObject,
-  logicalIds: Readonly<Record<string, string>>,
-): JsonObject | null {
-  const recorded = live.labels[SPEC_LABEL];
-  const fits = (candidate: JsonObject) => {
-    const values: ValueObject = readInput(visibleInputs(definition), candidate).values;
-    return specDigest(definition, values, logicalIds) === recorded;
-  };
-  return candidates(definition, live, input).find(fits) ?? null;
+export function asSpecified(live: Live, input: JsonObject, logicalIds: JsonObject): JsonObject | undefined {
+  const definition = kindOf(live.kind);
+  return candidates(definition, live, input).find((candidate) => {
+    const { values } = readInput(visibleInputs(definition), candidate);
+    return specDigest(definition, values, logicalIds) === live.labels[SPEC_LABEL];
+  });
 }
 
 /** Every combination of writing and omitting the optional inputs. */

@@ -1,110 +1,95 @@
-import { Buffer } from 'node:buffer';
+import { isIPv4 } from 'node:net';
 import type { Rule } from '../../kit/inputs.ts';
 
-const NAME = /^[a-z]([-a-z0-9]{0,61}[a-z0-9])?$/;
-const ID = /^[a-z0-9]{3,50}$/;
-const ZONE = /^[a-z]{2}[a-z0-9-]{0,40}-[a-z]$/;
-const LABEL_VALUE = /^[-_0-9a-z]{1,63}$/;
-const USERNAME = /^[a-z_][-a-z0-9_]{0,31}$/;
-const PLAIN = /^[^\p{Cc}\p{Cf}\p{Cs}\p{Zl}\p{Zp}]{0,256}$/u;
-const PROPERTY = /^[^,[\]{}"']*$/;
+export const LABEL_LENGTH = 63;
 
-function matches(pattern: RegExp, detail: (value: string) => string): Rule {
-  return (value) => (pattern.test(value) ? null : detail(JSON.stringify(value.slice(0, 80))));
+/** Quotes the start of a user's text for a message. */
+export function quoted(text: string): string {
+  return JSON.stringify(text.slice(0, 80));
+}
+
+/** `%s` in the detail stands for the value. */
+function matches(pattern: RegExp, detail: string): Rule {
+  return (value) => (pattern.test(value) ? null : detail.replace('%s', () => quoted(value)));
 }
 
 /** Valid for every kind: compute is stricter than vpc. */
 export const nameRule = matches(
-  NAME,
-  (value) =>
-    `The name ${value} must have 1 to 63 lower-case letters, digits and hyphens, start with a letter and not end with a hyphen.`,
+  /^[a-z]([-a-z0-9]{0,61}[a-z0-9])?$/,
+  'The name %s must have 1 to 63 lower-case letters, digits and hyphens, start with a letter and not end with a hyphen.',
 );
+export const slugRule = matches(
+  /^[a-z]([-_a-z0-9]{0,61}[a-z0-9])?$/,
+  '%s must have 1 to 63 lower-case letters, digits, "-" and "_", start with a letter and end with a letter or digit.',
+);
+export const logicalIdRule = matches(
+  /^[a-z][-_a-z0-9]{0,62}$/,
+  'logical_id %s must have 1 to 63 lower-case letters, digits, "-" and "_", and start with a letter.',
+);
+export const usernameRule = matches(
+  /^[a-z_][-a-z0-9_]{0,31}$/,
+  'The user name %s must have 1 to 32 lower-case letters, digits, "_" and "-".',
+);
+export const zoneRule = matches(
+  /^[a-z]{2}[a-z0-9-]{0,40}-[a-z]$/,
+  '%s is not a zone; expected one such as ru-central1-a.',
+);
+export const descriptionRule = matches(
+  /^[^\p{Cc}\p{Cf}\p{Cs}\p{Zl}\p{Zp}]{0,256}$/u,
+  'A description has at most 256 characters on one line, without control characters.',
+);
+export const digestRule = matches(/^[0-9a-f]{64}$/, 'A SHA-256 has 64 lower-case hexadecimal digits.');
 
 /** Ids are opaque, but never have a character that means something to a command line. */
-export const idRule = matches(ID, (value) => `${value} is not an id; expected 3 to 50 lower-case letters and digits.`);
+export const idRule = matches(/^[a-z0-9]{3,50}$/, '%s is not an id; expected 3 to 50 lower-case letters and digits.');
 
 export function isId(value: string): boolean {
-  return ID.test(value);
+  return idRule(value) === null;
 }
 
-export const zoneRule = matches(ZONE, (value) => `${value} is not a zone; expected one such as ru-central1-a.`);
-
-export const descriptionRule = matches(
-  PLAIN,
-  () => 'A description has at most 256 characters on one line, without control characters.',
-);
+export function labelRule(subject: string): Rule {
+  const detail = `${subject} %s does not fit a label: 1 to 63 lower-case letters, digits, "-" and "_".`;
+  return matches(/^[-_0-9a-z]{1,63}$/, detail);
+}
 
 /** A rule is passed as one argument, in which these characters separate the properties. */
-export const ruleDescriptionRule: Rule = (value) => {
-  if (!PROPERTY.test(value)) return "A rule's description can't hold commas, brackets, braces and quotes.";
+export function ruleDescriptionRule(value: string): string | null {
+  if (/[,[\]{}"']/.test(value)) return "A rule's description can't hold commas, brackets, braces and quotes.";
   return descriptionRule(value);
-};
-
-export const usernameRule = matches(
-  USERNAME,
-  (value) => `The user name ${value} must have 1 to 32 lower-case letters, digits, "_" and "-".`,
-);
-
-export const digestRule = matches(/^[0-9a-f]{64}$/, () => 'A SHA-256 has 64 lower-case hexadecimal digits.');
-
-export function labelValueProblem(what: string, value: string): string | null {
-  if (LABEL_VALUE.test(value)) return null;
-  return `${what} ${JSON.stringify(value.slice(0, 80))} does not fit a label: 1 to 63 lower-case letters, digits, "-" and "_".`;
 }
 
-/** An IPv4 network: the first address as a number, and the length of its prefix. */
-export interface Cidr {
-  readonly first: number;
-  readonly prefix: number;
+/** An IPv4 network, with its first and last address as numbers. Null if it has leading zeros or host bits. */
+export function parseCidr(text: string): { first: number; last: number; prefix: number } | null {
+  const [, address = '', bits] = /^([\d.]+)\/([12]?\d|3[0-2])$/.exec(text) ?? [];
+  if (!isIPv4(address)) return null;
+  const first = address.split('.').reduce((sum, octet) => sum * 256 + Number(octet), 0);
+  const size = 2 ** (32 - Number(bits));
+  return first % size === 0 ? { first, last: first + size - 1, prefix: Number(bits) } : null;
 }
 
-const CIDR = /^(\d{1,3})\.(\d{1,3})\.(\d{1,3})\.(\d{1,3})\/(\d{1,2})$/;
-
-/** Strict: no leading zeros, no host bits. */
-export function parseCidr(text: string): Cidr | null {
-  const match = CIDR.exec(text);
-  if (match === null) return null;
-  const parts = match.slice(1);
-  if (parts.some((part) => part.length > 1 && part.startsWith('0'))) return null;
-  const [a = 0, b = 0, c = 0, d = 0, prefix = 0] = parts.map(Number);
-  if ([a, b, c, d].some((octet) => octet > 255) || prefix > 32) return null;
-  const first = ((a * 256 + b) * 256 + c) * 256 + d;
-  return first % sizeOf(prefix) === 0 ? { first, prefix } : null;
+export function cidrRule(text: string): string | null {
+  if (parseCidr(text) !== null) return null;
+  return `${quoted(text)} is not an IPv4 network such as 10.42.0.0/24; the host bits must be zero.`;
 }
 
-function sizeOf(prefix: number): number {
-  return 2 ** (32 - prefix);
-}
-
-export function overlaps(one: Cidr, other: Cidr): boolean {
-  return one.first < other.first + sizeOf(other.prefix) && other.first < one.first + sizeOf(one.prefix);
-}
-
-function notStrict(text: string): string {
-  return `${JSON.stringify(text.slice(0, 80))} is not an IPv4 network such as 10.42.0.0/24; the host bits must be zero.`;
-}
-
-export const cidrRule: Rule = (text) => (parseCidr(text) === null ? notStrict(text) : null);
-
-export const subnetCidrRule: Rule = (text) => {
+export function subnetCidrRule(text: string): string | null {
   const cidr = parseCidr(text);
-  if (cidr === null) return notStrict(text);
+  if (cidr === null) return cidrRule(text);
   return cidr.prefix >= 16 && cidr.prefix <= 28 ? null : `A subnet has a prefix from /16 to /28, not /${cidr.prefix}.`;
-};
+}
 
 const RSA_BITS = { min: 2048, max: 16384 };
 const MAX_TEXT = 16_384;
-const BASE64 = /^[A-Za-z0-9+/]+={0,2}$/;
 
 /** An OpenSSH public key without its comment; null if it is invalid. */
 export function bareSshKey(text: string): string | null {
   if (text.length > MAX_TEXT || /[\r\n\0]/.test(text.trim())) return null;
   const [type = '', encoded = ''] = text.trim().split(/[ \t]+/);
-  if (!BASE64.test(encoded) || Buffer.from(encoded, 'base64').toString('base64') !== encoded) return null;
-  const fields = fieldsOf(Buffer.from(encoded, 'base64'));
-  if (fields?.[0]?.toString('latin1') !== type) return null;
-  const valid = type === 'ssh-ed25519' ? isEd25519(fields) : type === 'ssh-rsa' && isRsa(fields);
-  return valid ? `${type} ${encoded}` : null;
+  const bytes = Buffer.from(encoded, 'base64');
+  const [name, ...fields] = fieldsOf(bytes) ?? [];
+  if (bytes.toString('base64') !== encoded || name?.toString('latin1') !== type) return null;
+  const isEd25519 = type === 'ssh-ed25519' && fields.length === 1 && fields[0]?.length === 32;
+  return isEd25519 || (type === 'ssh-rsa' && isRsa(fields)) ? `${type} ${encoded}` : null;
 }
 
 export function sshKeyRule(text: string): string | null {
@@ -127,24 +112,16 @@ function fieldsOf(bytes: Buffer): readonly Buffer[] | null {
   return fields;
 }
 
-function isEd25519(fields: readonly Buffer[]): boolean {
-  return fields.length === 2 && fields[1]?.length === 32;
-}
-
 function isRsa(fields: readonly Buffer[]): boolean {
-  const [, exponent, modulus] = fields;
-  if (fields.length !== 3 || exponent === undefined || modulus === undefined) return false;
-  const bits = bitsOf(modulus);
-  const isOdd = ((exponent.at(-1) ?? 0) & 1) === 1;
-  return bits !== null && bits >= RSA_BITS.min && bits <= RSA_BITS.max && isOdd && (bitsOf(exponent) ?? 0) > 1;
+  const [exponent = 0n, modulus = 0n] = fields.map(positiveInteger);
+  const bits = modulus.toString(2).length;
+  return fields.length === 2 && bits >= RSA_BITS.min && bits <= RSA_BITS.max && exponent > 1n && exponent % 2n === 1n;
 }
 
-/** The bit length of an SSH mpint; null if it is negative or has a needless leading zero. */
-function bitsOf(bytes: Buffer): number | null {
-  const [first, second] = bytes;
-  if (first === undefined || first > 127 || (first === 0 && (second ?? 0) < 128)) return null;
-  const digits = bytes.toString('hex').replace(/^0+/, '');
-  return digits === '' ? null : (digits.length - 1) * 4 + Number.parseInt(digits.charAt(0), 16).toString(2).length;
+/** The value of an SSH mpint; 0 if it is negative or has a needless leading zero. */
+function positiveInteger(bytes: Buffer): bigint {
+  const [first = 0, second = 0] = bytes;
+  return first > 127 || (first === 0 && second < 128) ? 0n : BigInt(`0x${bytes.toString('hex')}`);
 }
 
 /** The file itself is checked when it is read. */
@@ -152,9 +129,3 @@ export function pathRule(value: string): string | null {
   const isPlain = !/[\p{Cc},]/u.test(value) && value.length <= 1024 && !value.split('/').includes('..');
   return isPlain ? null : 'user_data_file is a path without "..", commas and control characters.';
 }
-
-export const slugRule = matches(
-  /^[a-z]([-_a-z0-9]{0,61}[a-z0-9])?$/,
-  (value) =>
-    `${value} must have 1 to 63 lower-case letters, digits, "-" and "_", start with a letter and end with a letter or digit.`,
-);

@@ -1,15 +1,15 @@
 import * as z from 'zod/mini';
 import { booleanField } from '../../kit/inputs.ts';
 import { defineKind, type Live, ZONE } from '../kind.ts';
-import { base, ipv4, word } from '../yc/answers.ts';
+import { base, bool, ipv4, word } from '../yc/answers.ts';
 
 const row = z.object({
   ...base,
   external_ipv4_address: z.optional(z.object({ address: z.optional(ipv4), zone_id: z.optional(word) })),
   internal_ipv4_address: z.optional(z.object({ address: z.optional(ipv4) })),
-  reserved: z._default(z.boolean(), false),
-  used: z._default(z.boolean(), false),
-  deletion_protection: z._default(z.boolean(), false),
+  reserved: bool,
+  used: bool,
+  deletion_protection: bool,
 });
 
 export const address = defineKind({
@@ -17,8 +17,7 @@ export const address = defineKind({
   service: 'vpc',
   noun: 'address',
   plural: 'addresses',
-  importOrder: 4,
-  deleteOrder: 2,
+  order: { inventory: 5, import: 4, delete: 2 },
   isUsedByIp: true,
   replacesLabels: true,
   fields: [

@@ -3,7 +3,7 @@ import { type JsonObject, textAt, type ValueObject } from '../../../core/value.t
 import { choiceField, numberField, problem, textField } from '../../kit/inputs.ts';
 import { idRule, slugRule } from '../inputs/formats.ts';
 import { defineKind, type Words, ZONE } from '../kind.ts';
-import { base, GIB, id, int, statusOf, word } from '../yc/answers.ts';
+import { base, GIB, id, int, listOf, statusOf, word } from '../yc/answers.ts';
 
 const PUBLIC_IMAGES = 'standard-images';
 const ATTACHED = { detail: 'It is attached to a machine: delete the machine first.', isUse: true };
@@ -16,7 +16,7 @@ const row = z.object({
   size: int,
   status: z.optional(word),
   source_image_id: z.optional(id),
-  instance_ids: z._default(z.array(id), []),
+  instance_ids: listOf(id),
 });
 
 export const disk = defineKind({
@@ -24,8 +24,7 @@ export const disk = defineKind({
   service: 'compute',
   noun: 'disk',
   plural: 'disks',
-  importOrder: 5,
-  deleteOrder: 2,
+  order: { inventory: 2, import: 5, delete: 2 },
   readyStatus: 'READY',
   hiddenNoun: 'image family',
   fields: [
@@ -65,12 +64,6 @@ function checkImage({ image_id: image, image_family: family, image_folder_id: fo
     return [problem([], 'A disk needs "image_id" or "image_family".', 'MISSING_KEY', 'image_family: ubuntu-2404-lts')];
   if (image === undefined || (family ?? folder) === undefined) return [];
   const key = family === undefined ? 'image_folder_id' : 'image_family';
-  return [
-    problem(
-      [key],
-      `"image_id" names one image, so "${key}" can't stand beside it.`,
-      'INPUT_CONFLICT',
-      'Keep one of them.',
-    ),
-  ];
+  const detail = `"image_id" names one image, so "${key}" can't stand beside it.`;
+  return [problem([key], detail, 'INPUT_CONFLICT', 'Keep one of them.')];
 }

@@ -7,29 +7,23 @@ import { stepDiagnostic } from '../../kit/linking.ts';
 import { bareSshKey, digestRule, pathRule, slugRule, sshKeyRule, usernameRule } from '../inputs/formats.ts';
 import { genericProblem, PLATFORM_IDS, platformProblem } from '../inputs/platforms.ts';
 import { type CreateExtras, defineKind, dependency, type LinkedStep, type Words, ZONE } from '../kind.ts';
-import { base, GIB, id, int, ipv4, statusOf, word } from '../yc/answers.ts';
+import { base, bool, GIB, id, int, ipv4, listOf, statusOf, word } from '../yc/answers.ts';
 import { address } from './address.ts';
 import { disk } from './disk.ts';
 import { securityGroup } from './security-group.ts';
 import { subnet } from './subnet.ts';
 
 const DEFAULT_USER = 'ubuntu';
-const STATUSES = [
-  'PROVISIONING',
-  'RUNNING',
-  'STOPPING',
-  'STOPPED',
-  'STARTING',
-  'RESTARTING',
-  'UPDATING',
-  'ERROR',
-  'CRASHED',
-  'DELETING',
-];
-
+const SETTLED = ['RUNNING', 'STOPPED', 'ERROR', 'CRASHED'];
+const STATUSES = [...SETTLED, 'PROVISIONING', 'STOPPING', 'STARTING', 'RESTARTING', 'UPDATING', 'DELETING'];
 const SSH_KEY = { rule: sshKeyRule, normalize: (key: string) => bareSshKey(key) ?? key };
 
-const attached = z.object({ disk_id: id, auto_delete: z._default(z.boolean(), false) });
+const attached = z.object({ disk_id: id, auto_delete: bool });
+const nic = z.object({
+  subnet_id: id,
+  security_group_ids: listOf(id),
+  primary_v4_address: z.optional(z.object({ one_to_one_nat: z.optional(z.object({ address: z.optional(ipv4) })) })),
+});
 const row = z.object({
   ...base,
   zone_id: word,
@@ -38,19 +32,8 @@ const row = z.object({
   fqdn: z._default(z.string().check(z.regex(/^[\w.-]{0,255}$/)), ''),
   resources: z.object({ memory: int, cores: int, core_fraction: z._default(int, 0) }),
   boot_disk: z.optional(attached),
-  secondary_disks: z._default(z.array(attached), []),
-  network_interfaces: z._default(
-    z.array(
-      z.object({
-        subnet_id: id,
-        security_group_ids: z._default(z.array(id), []),
-        primary_v4_address: z.optional(
-          z.object({ one_to_one_nat: z.optional(z.object({ address: z.optional(ipv4) })) }),
-        ),
-      }),
-    ),
-    [],
-  ),
+  secondary_disks: listOf(attached),
+  network_interfaces: listOf(nic),
 });
 
 export const instance = defineKind({
@@ -58,8 +41,7 @@ export const instance = defineKind({
   service: 'compute',
   noun: 'machine',
   plural: 'machines',
-  importOrder: 6,
-  deleteOrder: 1,
+  order: { inventory: 1, import: 6, delete: 1 },
   readyStatus: 'RUNNING',
   hiddenNoun: 'SSH key, SSH user or user data',
   fields: [
@@ -74,13 +56,12 @@ export const instance = defineKind({
       flag: (gib) => ['--memory', Number(gib) % 1 > 0 ? `${Number(gib) * 1024}M` : `${gib}G`],
     },
     {
-      ...dependency('boot_disk', disk),
-      change: 'replace',
+      ...dependency('boot_disk', disk, 'replace'),
       flag: (diskId) => ['--use-boot-disk', `disk-id=${diskId},auto-delete=false`],
     },
-    { ...dependency('subnet', subnet), change: 'stop' },
-    { ...dependency('security_group', securityGroup, { required: false }), change: 'interface' },
-    { ...dependency('address', address, { required: false }), change: 'interface' },
+    dependency('subnet', subnet, 'stop'),
+    dependency('security_group', securityGroup, 'interface', { required: false }),
+    dependency('address', address, 'interface', { required: false }),
     { input: booleanField('nat'), change: 'interface', onlyIfSet: true },
     { input: textField('ssh_username', { rule: usernameRule }), change: 'create only' },
     { input: textField('ssh_public_key', SSH_KEY), change: 'create only' },
@@ -102,14 +83,14 @@ export const instance = defineKind({
   forImport: (input, linked) => (linked.includes('address_id') ? omit(input, ['nat']) : input),
   row,
   live: (found) => {
-    const [first] = found.network_interfaces;
+    const interfaces = found.network_interfaces;
+    const [first] = interfaces;
+    const diskIds = [found.boot_disk, ...found.secondary_disks].flatMap((item) => item?.disk_id ?? []);
     return {
       status: statusOf(found.status, STATUSES),
       zoneId: found.zone_id,
-      publicAddresses: found.network_interfaces.flatMap(
-        (item) => item.primary_v4_address?.one_to_one_nat?.address ?? [],
-      ),
-      uses: usesOf(found),
+      publicAddresses: interfaces.flatMap((item) => item.primary_v4_address?.one_to_one_nat?.address ?? []),
+      uses: [...diskIds, ...interfaces.flatMap((item) => [item.subnet_id, ...item.security_group_ids])],
       importNotes: importNotes(found),
       fields: {
         zone_id: found.zone_id,
@@ -129,12 +110,10 @@ export const instance = defineKind({
 
 function interfaceFlags(desired: JsonObject, { publicAddress }: CreateExtras): Words {
   const isReserved = 'address_id' in desired;
-  const properties = [
-    `subnet-id=${desired['subnet_id']}`,
-    ...(isReserved || desired['nat'] === true ? ['nat-ip-version=ipv4'] : []),
-    ...(isReserved ? [`nat-address=${publicAddress}`] : []),
-    ...('security_group_id' in desired ? [`security-group-ids=[${desired['security_group_id']}]`] : []),
-  ];
+  const properties = [`subnet-id=${desired['subnet_id']}`];
+  if (isReserved || desired['nat'] === true) properties.push('nat-ip-version=ipv4');
+  if (isReserved) properties.push(`nat-address=${publicAddress}`);
+  if ('security_group_id' in desired) properties.push(`security-group-ids=[${desired['security_group_id']}]`);
   return ['--network-interface', properties.join(',')];
 }
 
@@ -181,12 +160,6 @@ function checkNetwork({ step, needs }: LinkedStep): readonly Diagnostic[] {
   return [stepDiagnostic(step, problem(['security_group_dependency'], detail))];
 }
 
-function usesOf(found: z.infer<typeof row>): readonly string[] {
-  const disks = [...(found.boot_disk === undefined ? [] : [found.boot_disk]), ...found.secondary_disks];
-  const networks = found.network_interfaces.flatMap((item) => [item.subnet_id, ...item.security_group_ids]);
-  return [...disks.map((item) => item.disk_id), ...networks];
-}
-
 function importNotes({ boot_disk, secondary_disks, network_interfaces }: z.infer<typeof row>): readonly string[] {
   const [disks, interfaces] = [secondary_disks.length, network_interfaces.length];
   return [
@@ -196,8 +169,4 @@ function importNotes({ boot_disk, secondary_disks, network_interfaces }: z.infer
     ...(disks === 0 ? [] : [`It has ${disks} more disk(s) than its boot disk, which this step leaves alone.`]),
     ...(interfaces < 2 ? [] : [`It has ${interfaces} network interfaces; this step declares the first one.`]),
   ];
-}
-
-export function sendsUserData(desired: ValueObject): boolean {
-  return 'user_data_sha256' in desired || 'ssh_public_keys' in desired;
 }

@@ -1,9 +1,11 @@
 import * as z from 'zod/mini';
+import { compareText } from '../../../core/graph.ts';
 import {
   canonicalJson,
   isJsonObject,
   isKnown,
   type JsonObject,
+  jsonEquals,
   listAt,
   omit,
   type Value,
@@ -13,7 +15,6 @@ import {
   accepted,
   choiceField,
   type InputPath,
-  type LinkProblem,
   listField,
   mapField,
   numberField,
@@ -25,14 +26,13 @@ import {
 } from '../../kit/inputs.ts';
 import { cidrRule, idRule, ruleDescriptionRule } from '../inputs/formats.ts';
 import { DESCRIPTION, defineKind, dependency, type LiveRule, type Words } from '../kind.ts';
-import { base, id, int, statusOf, word, words } from '../yc/answers.ts';
+import { base, bool, freeText, id, int, listOf, statusOf, word } from '../yc/answers.ts';
 import { network } from './network.ts';
 
 const STATUSES = ['CREATING', 'ACTIVE', 'UPDATING', 'DELETING'];
 const PROTOCOLS: Readonly<Record<number, string>> = { [-1]: 'any', 1: 'icmp', 6: 'tcp', 17: 'udp' };
-const ALL_PORTS = { from: 0, to: 65_535 };
-
-const PORT = { min: ALL_PORTS.from, max: ALL_PORTS.to };
+const PORT = { min: 0, max: 65_535 };
+const ALL_PORTS = { from_port: PORT.min, to_port: PORT.max };
 const SELF = 'self_security_group';
 const ANY_CASE = { required: true, normalize: (text: string) => text.toLowerCase() };
 
@@ -55,10 +55,10 @@ const RULE_FIELDS = [
   textField('description', { rule: ruleDescriptionRule }),
 ];
 
-const cidrs = z._default(z.array(z.string().check(z.regex(/^[0-9a-fA-F:./]{2,50}$/))), []);
+const cidrs = listOf(z.string().check(z.regex(/^[0-9a-fA-F:./]{2,50}$/)));
 const ruleRow = z.object({
   id,
-  description: z._default(words, ''),
+  description: freeText,
   direction: word,
   protocol_name: z.optional(word),
   protocol_number: z.optional(int),
@@ -72,8 +72,8 @@ const row = z.object({
   ...base,
   network_id: id,
   status: z.optional(word),
-  rules: z._default(z.array(ruleRow), []),
-  default_for_network: z._default(z.boolean(), false),
+  rules: listOf(ruleRow),
+  default_for_network: bool,
 });
 
 type RuleRow = z.infer<typeof ruleRow>;
@@ -85,12 +85,11 @@ export const securityGroup = defineKind({
   service: 'vpc',
   noun: 'security group',
   plural: 'security groups',
-  importOrder: 3,
-  deleteOrder: 2,
+  order: { inventory: 6, import: 3, delete: 2 },
   readyStatus: 'ACTIVE',
   fields: [
     DESCRIPTION,
-    { ...dependency('network', network), change: 'replace', flag: '--network-id' },
+    { ...dependency('network', network, 'replace'), flag: '--network-id' },
     { input: listField(mapField('rules', readRule), { required: true, min: 1, max: 50 }, asSet), change: 'in place' },
   ],
   peers: { list: 'rules', input: 'security_group_dependency', field: 'security_group_id', self: { predefined: SELF } },
@@ -134,7 +133,7 @@ function readRule(given: ValueObject, path: InputPath): Reading {
 /** Accepts the ports as `yc` takes them: a single `port`, and the full range for `any`. */
 function withPortRange({ port, ...rule }: ValueObject): ValueObject {
   if (port !== undefined) return { ...rule, from_port: port, to_port: port };
-  const isAll = rule['from_port'] === ALL_PORTS.from && rule['to_port'] === ALL_PORTS.to;
+  const isAll = rule['from_port'] === PORT.min && rule['to_port'] === PORT.max;
   return isAll && rule['protocol'] === 'any' ? omit(rule, ['from_port', 'to_port']) : rule;
 }
 
@@ -145,7 +144,7 @@ function rangesOf(ranges: readonly string[]): JsonObject {
   return more.length === 0 ? { cidr: first } : { cidrs: [first, ...more] };
 }
 
-function portProblems(rule: ValueObject, path: InputPath): readonly LinkProblem[] {
+function portProblems(rule: ValueObject, path: InputPath): Reading['problems'] {
   const { protocol, from_port: from, to_port: to } = rule;
   if (protocol !== 'tcp' && protocol !== 'udp') {
     if (typeof protocol !== 'string' || (from === undefined && to === undefined)) return [];
@@ -165,10 +164,8 @@ function asSet(rules: readonly Value[], path: InputPath): Reading {
 
 /** Rules are a set: sorting makes equal sets compare equal. */
 function sortRules<T extends Value>(rules: readonly T[]): readonly T[] {
-  return rules
-    .map((rule) => ({ rule, key: canonicalJson(rule) }))
-    .sort((a, b) => (a.key < b.key ? -1 : a.key > b.key ? 1 : 0))
-    .map(({ rule }) => rule);
+  const keyed = rules.map((rule) => ({ rule, key: canonicalJson(rule) }));
+  return keyed.sort((a, b) => compareText(a.key, b.key)).map(({ rule }) => rule);
 }
 
 function rulesOf({ rules }: JsonObject): readonly JsonObject[] {
@@ -177,15 +174,11 @@ function rulesOf({ rules }: JsonObject): readonly JsonObject[] {
 
 /** A rule as one argument. The command line asks for a port with every protocol but icmp. */
 function ruleArgument(rule: JsonObject): string {
-  const { description, direction, protocol, from_port: from, to_port: to } = rule;
-  const ports = from !== undefined ? { from, to } : protocol === 'any' ? ALL_PORTS : null;
-  return [
-    ...(description === undefined ? [] : [`description=${String(description)}`]),
-    `direction=${String(direction)}`,
-    ...(ports === null ? [] : [`from-port=${String(ports.from)}`, `to-port=${String(ports.to)}`]),
-    `protocol=${String(protocol)}`,
-    targetArgument(rule),
-  ].join(',');
+  const { description, direction, protocol } = rule;
+  const { from_port: from, to_port: to } = protocol === 'any' ? { ...ALL_PORTS, ...rule } : rule;
+  const described = description === undefined ? '' : `description=${description},`;
+  const ports = from === undefined ? '' : `from-port=${from},to-port=${to},`;
+  return `${described}direction=${direction},${ports}protocol=${protocol},${targetArgument(rule)}`;
 }
 
 function targetArgument({ cidr, cidrs: ranges, security_group_id: group, predefined }: JsonObject): string {
@@ -207,24 +200,23 @@ function updateRules(changed: JsonObject, actual: JsonObject, live: readonly Liv
 }
 
 function describeRule(rule: JsonObject): string {
-  const ports = rule['from_port'] === undefined ? '' : ` ${String(rule['from_port'])}-${String(rule['to_port'])}`;
+  const ports = rule['from_port'] === undefined ? '' : ` ${rule['from_port']}-${rule['to_port']}`;
   const targets = ['cidr', 'cidrs', 'security_group_id', 'predefined'].flatMap((key) => rule[key] ?? []);
-  return `${String(rule['direction'])} ${String(rule['protocol'])}${ports} ${targets.map(String).join(' and ')}`;
+  return `${rule['direction']} ${rule['protocol']}${ports} ${targets.map(String).join(' and ')}`;
 }
 
 /** Keeps values that no playbook can declare, so that such a rule shows as a difference. */
 function liveRule(rule: RuleRow): LiveRule {
   const protocol = protocolOf(rule);
-  return {
-    id: rule.id,
-    content: {
-      direction: rule.direction.toLowerCase(),
-      protocol,
-      ...portsOf(protocol, rule),
-      ...targetOf(rule),
-      ...(rule.description === '' ? {} : { description: rule.description }),
-    },
+  const { ports = ALL_PORTS } = rule;
+  const content = {
+    direction: rule.direction.toLowerCase(),
+    protocol,
+    ...(protocol === 'tcp' || protocol === 'udp' || !jsonEquals(ports, ALL_PORTS) ? ports : {}),
+    ...targetOf(rule),
+    ...(rule.description === '' ? {} : { description: rule.description }),
   };
+  return { id: rule.id, content };
 }
 
 /** A name and a number that disagree are both kept, so that they match no declared protocol. */
@@ -234,13 +226,6 @@ function protocolOf({ protocol_name: shown, protocol_number: number }: RuleRow):
   const known = PROTOCOLS[number] ?? null;
   if (name === null) return known ?? String(number);
   return name === known ? known : `${name} (${number})`;
-}
-
-function portsOf(protocol: string, { ports }: RuleRow) {
-  const { from, to } = ports === undefined ? ALL_PORTS : { from: ports.from_port, to: ports.to_port };
-  const isAll = from === ALL_PORTS.from && to === ALL_PORTS.to;
-  if (protocol !== 'tcp' && protocol !== 'udp' && (ports === undefined || isAll)) return {};
-  return { from_port: from, to_port: to };
 }
 
 /** A rule with several targets, or none, matches no declared rule. */

@@ -3,16 +3,16 @@ import type { Diagnostic } from '../../../core/diagnostics.ts';
 import { textAt } from '../../../core/value.ts';
 import { problem, textField } from '../../kit/inputs.ts';
 import { stepDiagnostic } from '../../kit/linking.ts';
-import { overlaps, parseCidr, subnetCidrRule } from '../inputs/formats.ts';
+import { parseCidr, subnetCidrRule } from '../inputs/formats.ts';
 import { DESCRIPTION, defineKind, dependency, type LinkedStep, ZONE } from '../kind.ts';
-import { base, id, word } from '../yc/answers.ts';
+import { base, id, listOf, word } from '../yc/answers.ts';
 import { network } from './network.ts';
 
 const row = z.object({
   ...base,
   network_id: id,
   zone_id: word,
-  v4_cidr_blocks: z._default(z.array(z.string().check(z.regex(/^[0-9./]{9,18}$/))), []),
+  v4_cidr_blocks: listOf(z.string().check(z.regex(/^[0-9./]{9,18}$/))),
 });
 
 export const subnet = defineKind({
@@ -20,12 +20,11 @@ export const subnet = defineKind({
   service: 'vpc',
   noun: 'subnet',
   plural: 'subnets',
-  importOrder: 2,
-  deleteOrder: 2,
+  order: { inventory: 4, import: 2, delete: 2 },
   fields: [
     DESCRIPTION,
     ZONE,
-    { ...dependency('network', network), change: 'replace', flag: '--network-id' },
+    { ...dependency('network', network, 'replace'), flag: '--network-id' },
     { input: textField('ipv4_cidr', { required: true, rule: subnetCidrRule }), change: 'replace', flag: '--range' },
   ],
   checkLinks: overlappingRanges,
@@ -49,7 +48,7 @@ function overlappingRanges(subnets: readonly LinkedStep[]): readonly Diagnostic[
   const found: Diagnostic[] = [];
   for (const range of ranges) {
     const other = last.get(range.parent);
-    if (other !== undefined && overlaps(other.cidr, range.cidr)) {
+    if (other !== undefined && range.cidr.first <= other.cidr.last) {
       const detail = `${range.text} overlaps ${other.text} of ${other.step.address}; both are in the network ${range.parent}.`;
       found.push(stepDiagnostic(range.step, problem(['ipv4_cidr'], detail)));
     } else last.set(range.parent, range);

@@ -1,123 +1,111 @@
 import type { Diagnostic } from '../../../core/diagnostics.ts';
 import type { InputProblem } from '../../../core/resource.ts';
-import type { Step } from '../../../core/step.ts';
-import type { ValueObject } from '../../../core/value.ts';
+import { localAddress, type Step } from '../../../core/step.ts';
+import { textAt, type ValueObject } from '../../../core/value.ts';
 import { type InputField, problem, readInput, textField } from '../../kit/inputs.ts';
 import { type DraftResult, stepDiagnostic } from '../../kit/linking.ts';
-import { isId, labelValueProblem } from '../inputs/formats.ts';
-import { checkValues } from '../kind.ts';
-import { ACTIONS, type YandexAction } from '../kinds.ts';
-import { logicalIdOf, type Owner } from '../ownership.ts';
-import { readSettings, type YandexSettings } from '../yc/settings.ts';
+import { ACTIONS, kindOf, type YandexAction } from '../actions.ts';
+import { isId, LABEL_LENGTH, labelRule, logicalIdRule } from '../inputs/formats.ts';
+import { checkValues, type KindDefinition } from '../kind.ts';
+import { type Owner, slugOf } from '../ownership.ts';
+import { readSettings } from '../yc/settings.ts';
 
+/** A step whose own keys are valid. */
 export interface Draft {
   readonly step: Step;
   readonly action: YandexAction;
-  readonly settings: YandexSettings;
-  /** Null for reads. */
-  readonly owner: Owner | null;
-  /** Whether the step sets `logical_id`. */
-  readonly hasWrittenId: boolean;
+  readonly folderId: string;
   readonly values: ValueObject;
-  /**
-   * The steps named by its dependency inputs (`needs`, by field) and by its list items (`peers`). Linking fills both.
-   */
-  readonly needs: Map<string, Draft>;
-  readonly peers: Draft[];
 }
 
+/** An ensure or delete step. Linking fills `needs` and `peers`. */
+export interface ResourceDraft extends Draft {
+  readonly definition: KindDefinition;
+  readonly owner: Owner;
+  /** The steps that its dependency inputs name, by field. */
+  readonly needs: Map<string, ResourceDraft>;
+  /** The steps that its list items name, by written address. It may be one of them. */
+  readonly peers: Map<string, ResourceDraft>;
+}
+
+export function hasResource(draft: Draft): draft is ResourceDraft {
+  return 'owner' in draft;
+}
+
+/** Reports problems with a key of the step's tool. */
+type Report = (key: string, ...problems: readonly InputProblem[]) => void;
+
 const IDENTITY: readonly InputField[] = ['project', 'owner'].map((key) =>
-  textField(key, { required: true, isStatic: true, rule: (value) => labelValueProblem(`identity.${key}`, value) }),
+  textField(key, { required: true, isStatic: true, rule: labelRule(`identity.${key}`) }),
 );
 
-export function draftOf(step: Step, stack: string | null): DraftResult<Draft> | null {
+export function draftOf(step: Step, stack: string | null): DraftResult<Draft | ResourceDraft> | null {
   const action = ACTIONS.get(step.action);
   if (action === undefined) return null;
   const diagnostics: Diagnostic[] = [];
-  const settings = readSettings(step.settings);
-  if (settings.kind === 'invalid') diagnostics.push(...placed(step, 'settings', settings.problems));
-  const input = inputOf(action, step);
-  diagnostics.push(...placed(step, 'input', input.problems));
-  const unused = step.endpoint === null ? [] : placed(step, 'endpoint', [NO_ENDPOINT]);
-  const folderId = settings.kind === 'ok' ? settings.settings.folderId : '';
-  const named = action.spec.kind === 'read' ? null : ownerOfStep(step, stack, folderId);
-  if (named !== null) diagnostics.push(...named.diagnostics, ...resourceIdProblem(step));
-  if (diagnostics.length > 0 || settings.kind === 'invalid') return { draft: null, diagnostics };
-  const owner = named?.owner ?? null;
-  const hasWrittenId = named?.hasWrittenId ?? false;
-  return {
-    draft: {
-      step,
-      action,
-      settings: settings.settings,
-      owner,
-      hasWrittenId,
-      values: input.values,
-      needs: new Map(),
-      peers: [],
-    },
-    diagnostics: unused,
-  };
+  const report: Report = (key, ...found) => diagnostics.push(...found.map((one) => stepDiagnostic(step, one, key)));
+
+  const { settings, problems } = readSettings(step.settings);
+  report('settings', ...problems);
+  const draft = { step, action, folderId: settings.folderId, values: readValues(step, action, report) };
+  const owner = action.spec.kind === 'read' ? null : readOwner(draft, stack, report);
+  if (diagnostics.length > 0) return { draft: null, diagnostics };
+
+  if (step.endpoint !== null)
+    report('endpoint', problem([], 'A step of Yandex Cloud has no endpoint: yc has its own.', 'KEY_IGNORED'));
+  if (owner === null) return { draft, diagnostics };
+  const definition = kindOf(action.spec.resourceType);
+  return { draft: { definition, owner, needs: new Map(), peers: new Map(), ...draft }, diagnostics };
 }
 
-const NO_ENDPOINT = problem([], 'A step of Yandex Cloud has no endpoint: yc has its own.', 'KEY_IGNORED');
-
-function inputOf({ verb, input, definition }: YandexAction, step: Step) {
+function readValues(step: Step, { verb, input, definition }: YandexAction, report: Report): ValueObject {
   const { values, problems } = readInput(input, step.input);
-  if (verb !== 'ensure' || definition === null) return { values, problems };
-  const found = [...(problems.length > 0 ? problems : checkValues(definition, values))];
-  const needed = step.resourceId === null ? definition.neededToCreate : undefined;
-  if (needed?.every((key) => (step.input[key] ?? '') === '')) {
+  report('input', ...problems);
+  if (verb !== 'ensure' || definition === null) return values;
+  if (problems.length === 0) report('input', ...checkValues(definition, values));
+  const needed = definition.neededToCreate;
+  if (step.resourceId === null && needed?.every((key) => (step.input[key] ?? '') === '')) {
     const hint = `A new ${definition.noun} needs one of ${needed.join(', ')}.`;
-    found.push(problem([], `The input "${needed[0]}" is missing.`, 'MISSING_KEY', hint));
+    report('input', problem([], `The input "${needed[0]}" is missing.`, 'MISSING_KEY', hint));
   }
-  return { values: { ...values, ...definition.defaults?.(values) }, problems: found };
+  return { ...values, ...definition.defaults?.(values) };
 }
 
-interface Named {
-  readonly owner: Owner | null;
-  readonly hasWrittenId: boolean;
-  readonly diagnostics: readonly Diagnostic[];
-}
-
-function ownerOfStep(step: Step, stack: string | null, folderId: string): Named {
-  const diagnostics: Diagnostic[] = [];
-  const identity = readInput(IDENTITY, step.identity ?? {}, 'identity key');
-  const hint = 'identity: { project: <name>, owner: <name> }';
-  const problems = identity.problems.map((found) => ({ hint, ...found }));
-  diagnostics.push(...placed(step, 'identity', problems));
-  const stackProblem = stack === null ? MISSING_STACK : labelProblem(stack);
-  if (stackProblem !== null) diagnostics.push(...placed(step, 'stack', [stackProblem]));
-  const logical = logicalIdOf(step);
-  if (logical.kind === 'invalid')
-    diagnostics.push(...placed(step, 'logical_id', [problem([], logical.detail, 'INVALID_VALUE', logical.hint)]));
-  if (diagnostics.length > 0 || stack === null || logical.kind === 'invalid')
-    return { owner: null, hasWrittenId: false, diagnostics };
-  const { project, owner } = identity.values;
+function readOwner({ step, folderId }: Draft, stack: string | null, report: Report): Owner {
+  const { values, problems } = readInput(IDENTITY, step.identity ?? {}, 'identity key');
+  for (const found of problems) report('identity', { hint: 'identity: { project: <name>, owner: <name> }', ...found });
+  report('stack', ...stackProblems(stack));
+  const logicalId = step.logicalId ?? slugOf(localAddress(step));
+  report('logical_id', ...logicalIdProblems(step, logicalId));
+  if (step.resourceId !== null && !isId(step.resourceId))
+    report('resource_id', problem([], 'resource_id must be the id of a resource.'));
   return {
-    owner: { folderId, project: String(project), stack, owner: String(owner), logicalId: logical.id },
-    hasWrittenId: logical.isWritten,
-    diagnostics,
+    folderId,
+    project: textAt(values, 'project'),
+    stack: stack ?? '',
+    owner: textAt(values, 'owner'),
+    logicalId,
   };
 }
 
-const MISSING_STACK = problem(
-  [],
-  'The stack is missing: a resource of Yandex Cloud carries the name of its stack as a label.',
-  'MISSING_KEY',
-  'Set stack on the step or in defaults, or pass --stack.',
-);
-
-function labelProblem(stack: string): InputProblem | null {
-  const detail = labelValueProblem('The stack', stack);
-  return detail === null ? null : problem([], detail);
+function stackProblems(stack: string | null): readonly InputProblem[] {
+  if (stack === null) {
+    const detail = 'The stack is missing: a resource of Yandex Cloud carries the name of its stack as a label.';
+    return [problem([], detail, 'MISSING_KEY', 'Set stack on the step or in defaults, or pass --stack.')];
+  }
+  const detail = labelRule('The stack')(stack);
+  return detail === null ? [] : [problem([], detail)];
 }
 
-function resourceIdProblem(step: Step): readonly Diagnostic[] {
-  if (step.resourceId === null || isId(step.resourceId)) return [];
-  return placed(step, 'resource_id', [problem([], 'resource_id must be the id of a resource.')]);
-}
-
-function placed(step: Step, root: string, problems: readonly InputProblem[]): readonly Diagnostic[] {
-  return problems.map((found) => stepDiagnostic(step, found, root));
+function logicalIdProblems(step: Step, id: string): readonly InputProblem[] {
+  if (step.logicalId !== null) {
+    const detail = logicalIdRule(id);
+    return detail === null ? [] : [problem([], detail, 'INVALID_VALUE', 'logical_id: my-network')];
+  }
+  if (id !== '' && id.length <= LABEL_LENGTH) return [];
+  const detail =
+    id === ''
+      ? `No logical id can be made of the address ${JSON.stringify(step.address)}.`
+      : `The logical id made of the address ${JSON.stringify(step.address)} has ${id.length} characters; a label holds ${LABEL_LENGTH}.`;
+  return [problem([], detail, 'INVALID_VALUE', 'Set logical_id beside input.')];
 }

@@ -13,7 +13,8 @@ export const int = z.pipe(
 );
 export const ipv4 = z.string().check(z.refine((value) => isIPv4(value)));
 export const word = z.string().check(z.maxLength(100), z.regex(/^[\w./-]*$/));
-export const words = z.string().check(z.maxLength(1024));
+export const freeText = z._default(z.string().check(z.maxLength(1024)), '');
+export const bool = z._default(z.boolean(), false);
 
 export const GIB = 2 ** 30;
 
@@ -21,16 +22,15 @@ export const base = {
   id,
   folder_id: id,
   name: z._default(name, ''),
-  description: z._default(words, ''),
+  description: freeText,
   labels: z._default(z.record(label, label), {}),
 };
 
-export interface BaseRow {
-  readonly id: string;
-  readonly folder_id: string;
-  readonly name: string;
-  readonly description: string;
-  readonly labels: Readonly<Record<string, string>>;
+export type BaseRow = z.infer<z.ZodMiniObject<typeof base>>;
+
+/** `yc` leaves an empty list out. */
+export function listOf<Item extends z.ZodMiniType>(item: Item) {
+  return z._default(z.array(item), []);
 }
 
 /** A status that is known, or UNKNOWN. */
@@ -42,44 +42,31 @@ export function statusOf(status: string | undefined, known: readonly string[]): 
 export function oneDocument(text: string): unknown {
   try {
     const value: unknown = JSON.parse(text);
-    return hasDuplicateKey(text) ? undefined : value;
+    return countKeys(value) === countWrittenKeys(text) ? value : undefined;
   } catch {
     return undefined;
   }
 }
 
-function hasDuplicateKey(text: string): boolean {
-  const open: (Set<string> | null)[] = [];
-  let last = '';
+function countKeys(value: unknown): number {
+  if (typeof value !== 'object' || value === null) return 0;
+  const members: unknown[] = Object.values(value);
+  return members.reduce((sum: number, member) => sum + countKeys(member), Array.isArray(value) ? 0 : members.length);
+}
+
+/** In valid JSON, each colon outside a string follows a key. */
+function countWrittenKeys(text: string): number {
+  let count = 0;
+  let isInString = false;
   for (let at = 0; at < text.length; at += 1) {
-    const char = text[at];
-    if (char === '"') {
-      const end = endOfString(text, at);
-      last = text.slice(at, end + 1);
-      at = end;
-    } else if (char === '{') open.push(new Set());
-    else if (char === '[') open.push(null);
-    else if (char === '}' || char === ']') open.pop();
-    else if (char === ':' && isDuplicate(open.at(-1) ?? null, last)) return true;
+    if (text[at] === '\\') at += 1;
+    else if (text[at] === '"') isInString = !isInString;
+    else if (text[at] === ':' && !isInString) count += 1;
   }
-  return false;
+  return count;
 }
 
-function isDuplicate(keys: Set<string> | null, written: string): boolean {
-  const key = written.includes('\\') ? String(JSON.parse(written)) : written.slice(1, -1);
-  if (keys?.has(key) === true) return true;
-  keys?.add(key);
-  return false;
-}
-
-function endOfString(text: string, start: number): number {
-  let at = start + 1;
-  while (text[at] !== '"') at += text[at] === '\\' ? 2 : 1;
-  return at;
-}
-
-const OPERATION_ID = /^[a-z0-9]{20}$/;
-const IN_ERROR = /\boperation \(id=([a-z0-9]{20})\)/;
+export const OPERATION_ID = /^[a-z0-9]{20}$/;
 
 /** An operation in place of a result: the cloud accepted the request and is still working. */
 const operationSchema = z.object({
@@ -87,15 +74,6 @@ const operationSchema = z.object({
   metadata: z.object({ '@type': z.string().check(z.regex(/^type\.googleapis\.com\/yandex\.cloud\./)) }),
 });
 
-export function isOperationId(text: string): boolean {
-  return OPERATION_ID.test(text);
-}
-
-export function operationInError(text: string): string | null {
-  return IN_ERROR.exec(text)?.[1] ?? null;
-}
-
 export function operationInAnswer(document: unknown): string | null {
-  const parsed = operationSchema.safeParse(document);
-  return parsed.success ? parsed.data.id : null;
+  return operationSchema.safeParse(document).data?.id ?? null;
 }

@@ -1,34 +1,40 @@
-import { type Code, type Diagnostic, diagnostic } from '../../../core/diagnostics.ts';
+import { type Code, diagnostic } from '../../../core/diagnostics.ts';
 import type { CommandResult } from '../../command-runner.ts';
+import { ReadFailed } from '../../kit/reading.ts';
 import type { Words } from '../kind.ts';
-import { operationInError } from './answers.ts';
 
 /** Why a command failed. It never quotes the output, which may hold secrets. */
-export interface YcFailure {
-  readonly code: Code;
-  readonly detail: string;
-  readonly hint: string | null;
-  readonly retryable: boolean;
-  /** The operation that an error named; it can be looked up. */
-  readonly operationId: string | null;
-  /** Nothing was sent: it never ran, or its own parser refused its arguments. */
-  readonly isDefinite: boolean;
-}
-
-interface Marker {
-  /** The outermost gRPC status, in lower case without "_". Left out: any. */
-  readonly status?: readonly string[];
-  /** Matched anywhere in the output of `yc`. */
-  readonly pattern?: RegExp;
+interface YcFailure {
   readonly code: Code;
   readonly detail: string;
   readonly hint?: string;
   readonly retryable?: boolean;
+  /** Nothing was sent: it never ran, or its own parser refused its arguments. */
+  readonly isDefinite?: boolean;
 }
 
-const LOG_IN = 'Renew the session of the profile outside of infra (yc init, or a service account key), then run again.';
-const MISSING = 'the folder, or something else that it needs, does not exist.';
-const REFUSED = 'Yandex Cloud refused the request';
+export class YcError extends ReadFailed {
+  readonly failure: YcFailure;
+
+  constructor(subject: string, failure: YcFailure) {
+    const { code, detail, hint = null, retryable = false } = failure;
+    super(diagnostic(code, `${subject}: ${detail}`, { hint, retryable }));
+    this.failure = failure;
+  }
+}
+
+interface Marker extends YcFailure {
+  /** The outermost gRPC status, in lower case without "_". Left out: any. */
+  readonly status?: readonly string[];
+  /** Matched anywhere in the output of `yc`. */
+  readonly pattern?: RegExp;
+}
+
+const MISSING: YcFailure = {
+  code: 'NOT_FOUND',
+  detail: 'the folder, or something else that it needs, does not exist.',
+};
+const DEADLINE: YcFailure = { code: 'TIMEOUT', detail: 'Yandex Cloud did not answer in time.', retryable: true };
 
 /** The known errors of `yc`. The first match wins, so authentication comes first. */
 const MARKERS: readonly Marker[] = [
@@ -43,7 +49,7 @@ const MARKERS: readonly Marker[] = [
       /iam token create failed|OAuth token is invalid|token is invalid|does not registered in Yandex|service account token from instance metadata|code = UNAUTHENTICATED|code = Unauthenticated/,
     code: 'AUTHENTICATION',
     detail: "Yandex Cloud does not accept the profile's credentials.",
-    hint: LOG_IN,
+    hint: 'Renew the session of the profile outside of infra (yc init, or a service account key), then run again.',
   },
   {
     status: ['permissiondenied'],
@@ -58,7 +64,7 @@ const MARKERS: readonly Marker[] = [
     hint: 'Delete unused resources, or ask for a higher quota in the console.',
   },
   { status: ['resourceexhausted'], code: 'THROTTLED', detail: 'Yandex Cloud throttles.', retryable: true },
-  { status: ['notfound'], code: 'NOT_FOUND', detail: MISSING },
+  { status: ['notfound'], ...MISSING },
   {
     status: ['alreadyexists'],
     code: 'CONFLICT',
@@ -70,35 +76,14 @@ const MARKERS: readonly Marker[] = [
     code: 'CONFLICT',
     detail: 'the resource is in use, not empty, protected, or being changed.',
   },
-  {
-    status: ['deadlineexceeded'],
-    code: 'TIMEOUT',
-    detail: 'Yandex Cloud did not answer in time.',
-    retryable: true,
-  },
-  { status: ['invalidargument'], code: 'COMMAND_FAILED', detail: `${REFUSED} as invalid.` },
+  { status: ['deadlineexceeded'], ...DEADLINE },
+  { status: ['invalidargument'], code: 'COMMAND_FAILED', detail: 'Yandex Cloud refused the request as invalid.' },
   { status: ['unavailable'], code: 'COMMAND_FAILED', detail: 'Yandex Cloud could not be reached.' },
-  { status: [''], pattern: /with (id or )?name ".*" not found/i, code: 'NOT_FOUND', detail: MISSING },
-  {
-    status: [''],
-    pattern: /context deadline exceeded/i,
-    code: 'TIMEOUT',
-    detail: 'Yandex Cloud did not answer in time.',
-    retryable: true,
-  },
+  { status: [''], pattern: /with (id or )?name ".*" not found/i, ...MISSING },
+  { status: [''], pattern: /context deadline exceeded/i, ...DEADLINE },
 ];
 
 const STATUS = /rpc error: code = ([A-Za-z_]{1,40}) desc = /;
-
-function statusIn(text: string): string {
-  return (STATUS.exec(text)?.[1] ?? '').toLowerCase().replaceAll('_', '');
-}
-
-function markerOf(text: string): Marker | undefined {
-  const status = statusIn(text);
-  return MARKERS.find((marker) => (marker.status?.includes(status) ?? true) && (marker.pattern?.test(text) ?? true));
-}
-
 /** Strict, because the match is shown to the user and other text might be a secret. */
 const QUOTA_NAME = /Quota limit ((?:vpc|compute)(?:\.[a-z][a-zA-Z]{0,40}){1,3}) exceeded/;
 const UNKNOWN_FLAG = /^ERROR: (?:execute command: )?unknown flag: (--[a-z0-9-]+)$/;
@@ -107,67 +92,48 @@ const RULE_FLAGS: readonly string[] = ['--rule', '--add-rule'];
 /** The error is at the start of stderr. */
 const MAX_SEARCHED = 65_536;
 
-export function failure(code: Code, detail: string, more: Partial<YcFailure> = {}): YcFailure {
-  return { code, detail, hint: null, retryable: false, operationId: null, isDefinite: false, ...more };
-}
-
-export const GONE = failure('NOT_FOUND', 'it does not exist.');
-
-/** A "not found" about something else than the requested resource. */
-export function otherNotFound({ operationId }: YcFailure): YcFailure {
-  const detail =
-    'yc reports "not found", but not for this resource. The folder, the profile or another resource may be missing.';
-  return failure('COMMAND_FAILED', detail, { operationId, hint: 'infra doctor' });
-}
+export const GONE: YcFailure = { code: 'NOT_FOUND', detail: 'it does not exist.' };
+export const OTHER_NOT_FOUND: YcFailure = {
+  code: 'COMMAND_FAILED',
+  detail:
+    'yc reports "not found", but not for this resource. The folder, the profile or another resource may be missing.',
+  hint: 'infra doctor',
+};
 
 export function failureOf(result: CommandResult, words: Words): YcFailure {
+  if (result.end === 'exited') return exitFailure(result, words);
   const seconds = `${(result.elapsedMs / 1000).toFixed(1)} s`;
-  switch (result.end) {
-    case 'not_started':
-      return failure('UNAVAILABLE', 'yc could not be started.', { isDefinite: true, hint: 'infra doctor' });
-    case 'prevented':
-      return failure('COMMAND_FAILED', 'the run was interrupted before yc started; nothing was sent.', {
-        isDefinite: true,
-      });
-    case 'timeout':
-      return failure('TIMEOUT', `yc timed out and was stopped after ${seconds}.`, {
-        retryable: true,
-      });
-    case 'overflow':
-      return failure('INVALID_RESPONSE', 'yc exceeded the output limit, and was stopped.');
-    case 'aborted':
-      return failure('COMMAND_FAILED', `the run was interrupted; yc was stopped after ${seconds}.`);
-    case 'signal':
-      return failure('COMMAND_FAILED', `yc was ended by a signal after ${seconds}.`);
-    case 'exited':
-      return result.exitCode === 0
-        ? failure('INVALID_RESPONSE', 'the answer of yc is not one JSON document of the expected shape.')
-        : exitFailure(result, words);
-  }
+  const byEnd: Record<typeof result.end, YcFailure> = {
+    not_started: { code: 'UNAVAILABLE', detail: 'yc could not be started.', isDefinite: true, hint: 'infra doctor' },
+    prevented: notSent('the run was interrupted before yc started'),
+    timeout: { code: 'TIMEOUT', detail: `yc timed out and was stopped after ${seconds}.`, retryable: true },
+    overflow: { code: 'INVALID_RESPONSE', detail: 'yc exceeded the output limit, and was stopped.' },
+    aborted: { code: 'COMMAND_FAILED', detail: `the run was interrupted; yc was stopped after ${seconds}.` },
+    signal: { code: 'COMMAND_FAILED', detail: `yc was ended by a signal after ${seconds}.` },
+  };
+  return byEnd[result.end];
+}
+
+function notSent(reason: string): YcFailure {
+  return { code: 'COMMAND_FAILED', detail: `${reason}; nothing was sent.`, isDefinite: true };
 }
 
 function exitFailure(result: CommandResult, words: Words): YcFailure {
-  const stderr = result.stderr.slice(0, MAX_SEARCHED);
+  if (result.isSuccess)
+    return { code: 'INVALID_RESPONSE', detail: 'the answer of yc is not one JSON document of the expected shape.' };
   const refusal = parserRefusal(result, words);
-  if (refusal !== null) return failure('COMMAND_FAILED', refusal, { isDefinite: true });
-  const operationId = operationInError(stderr);
-  const marker = markerOf(stderr);
-  if (marker === undefined)
-    return failure(
-      'COMMAND_FAILED',
-      `yc ended with exit code ${result.exitCode} for a reason that infra does not know.`,
-      {
-        operationId,
-        hint: 'See the log of yc in ~/.config/yandex-cloud/logs.',
-      },
-    );
+  if (refusal !== null) return notSent(refusal);
+  const stderr = result.stderr.slice(0, MAX_SEARCHED);
+  const status = (STATUS.exec(stderr)?.[1] ?? '').toLowerCase().replaceAll('_', '');
+  const marker = MARKERS.find(
+    (each) => (each.status?.includes(status) ?? true) && (each.pattern?.test(stderr) ?? true),
+  );
+  if (marker === undefined) {
+    const detail = `yc ended with exit code ${result.exitCode} for a reason that infra does not know.`;
+    return { code: 'COMMAND_FAILED', detail, hint: 'See the log of yc in ~/.config/yandex-cloud/logs.' };
+  }
   const quota = QUOTA_NAME.exec(stderr)?.[1];
-  const detail = quota === undefined ? marker.detail : `the quota ${quota} is used up.`;
-  return failure(marker.code, detail, {
-    operationId,
-    hint: marker.hint ?? null,
-    retryable: marker.retryable ?? false,
-  });
+  return quota === undefined ? marker : { ...marker, detail: `the quota ${quota} is used up.` };
 }
 
 /** Only an exact match proves that the local parser refused the command and nothing was sent. */
@@ -175,18 +141,18 @@ function parserRefusal({ exitCode, stdout, stderr }: CommandResult, words: Words
   if (exitCode !== 1 || stdout !== '') return null;
   const text = stderr.trim();
   const unknown = UNKNOWN_FLAG.exec(text)?.[1];
-  if (unknown !== undefined && words.includes(unknown))
-    return `this version of yc does not know ${unknown}; nothing was sent.`;
+  if (unknown !== undefined && words.includes(unknown)) return `this version of yc does not know ${unknown}`;
   const hasRule = words.some((word) => RULE_FLAGS.includes(word));
-  return hasRule && text === MISSING_PORT ? 'yc asks for a port in a rule that has none; nothing was sent.' : null;
+  return hasRule && text === MISSING_PORT ? 'yc asks for a port in a rule that has none' : null;
 }
 
-export function failureDiagnostic({ code, detail, hint, retryable }: YcFailure, what: string): Diagnostic {
-  return diagnostic(code, `${what}: ${detail}`, { hint, retryable });
+export function operationInError({ end, stderr }: CommandResult): string | null {
+  if (end !== 'exited') return null;
+  return /\boperation \(id=([a-z0-9]{20})\)/.exec(stderr.slice(0, MAX_SEARCHED))?.[1] ?? null;
 }
 
-/** The resource that a `get` asked for. */
-export type Asked = { readonly kind: string } & ({ readonly id: string } | { readonly name: string });
+/** The resource that a `get` asked for, by id or by name. */
+export type Asked = { readonly kind: string; readonly id?: string; readonly name?: string };
 
 const ERROR = /^ERROR: /gm;
 const LINE = /^ERROR: (?:execute command: )?(?:run command: )?(?:rpc error: code = not_?found desc = )?(.*?)\s*$/im;

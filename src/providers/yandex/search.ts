@@ -1,0 +1,179 @@
+import { type Diagnostic, DiagnosticError, diagnostic, failure } from '../../core/diagnostics.ts';
+import { isJsonObject, textAt, type ValueObject } from '../../core/value.ts';
+import type { OperationFinding, Target } from '../lifecycle-provider.ts';
+import { kindOf } from './actions.ts';
+import type { KindDefinition, Live } from './kind.ts';
+import {
+  lacksLabels,
+  mayManage,
+  NONCE_LABEL,
+  type Owner,
+  ownerOf,
+  RESOURCE_LABEL,
+  SPEC_LABEL,
+  type Standing,
+  standingOf,
+  urnOfLive,
+} from './ownership.ts';
+import { resourceOf, specOf } from './spec.ts';
+import { listWithName, nullIfGone, type Reads } from './yc/reads.ts';
+
+type Wanted = Pick<Target, 'declaration' | 'desired' | 'resourceId' | 'recorded'>;
+
+/** The only obstacle is another resource with the desired name. */
+export class NameTaken extends DiagnosticError {
+  readonly holder: Live;
+
+  constructor(holder: Live, why: Diagnostic) {
+    super([why]);
+    this.holder = holder;
+  }
+}
+
+/** The search for a declaration's live resource. A conflict or a failed read throws DiagnosticError. */
+export class Search {
+  readonly #reads: Reads;
+  readonly #wanted: Wanted;
+  readonly #definition: KindDefinition;
+  readonly #owner: Owner;
+  /** Empty for a delete step. */
+  readonly #name: string;
+  readonly #isPositional: boolean;
+
+  constructor(reads: Reads, wanted: Wanted) {
+    this.#reads = reads;
+    this.#wanted = wanted;
+    this.#definition = kindOf(wanted.declaration.action.resourceType);
+    this.#owner = ownerOf(wanted.declaration);
+    this.#name = textAt(wanted.desired, 'name');
+    this.#isPositional = wanted.declaration.options['is_positional'] === true;
+  }
+
+  /** By id, else by labels, else by name. Null if the resource is absent. */
+  async find(): Promise<Live | null> {
+    const { desired } = this.#wanted;
+    const live = (await this.#byId()) ?? (await this.#inList());
+    if (live === null || !isInOtherZone(live, desired)) return live;
+    const detail = `The ${live.kind} ${live.id} is in ${live.zoneId}, not in ${desired['zone_id']}, and infra moves nothing between zones.`;
+    throw failure('CONFLICT', detail, 'Keep its zone, or delete it explicitly and create it anew.');
+  }
+
+  /** Finds the result of an interrupted create. All creates of a run share one nonce; ownership tells them apart. */
+  async findByNonce(nonce: string): Promise<OperationFinding> {
+    const { found } = await listWithName(this.#reads, this.#definition, this.#name);
+    const ofRun = found.filter((live) => live.labels[NONCE_LABEL] === nonce);
+    const ours = this.#ours(ofRun);
+    const [live] = ours;
+    if (live !== undefined && ours.length === 1) return { kind: 'found', id: live.id, resource: resourceOf(live) };
+    const isMislabelled = (item: Live) => lacksLabels(item, this.#owner) || item.name === this.#wanted.desired['name'];
+    const suspects = ours.length > 1 ? ours : ofRun.filter(isMislabelled);
+    if (suspects.length === 0) return { kind: 'not_found' };
+    const detail = `These resources carry the run's nonce, but their labels don't identify exactly one as this step's: ${kindsAndIds(suspects)}.`;
+    return { kind: 'conflict', why: diagnostic('CONFLICT', detail) };
+  }
+
+  async renameBlockers(live: Live): Promise<readonly Diagnostic[]> {
+    if (!this.#hasOtherName(live)) return [];
+    const { found } = await listWithName(this.#reads, this.#definition, this.#name);
+    const holder = found.find((item) => item.name === this.#name && item.id !== live.id);
+    return holder === undefined ? [] : [{ ...nameConflict(holder, this.#owner), urn: urnOfLive(holder) }];
+  }
+
+  /** The resource may be renamed or have lost its labels, but must not have another owner's. */
+  async #byId(): Promise<Live | null> {
+    const { declaration, resourceId, recorded } = this.#wanted;
+    const { kind } = this.#definition;
+    const given = textAt(declaration.options, 'resource_id') || null;
+    const id = given ?? resourceId;
+    if (id === null) return null;
+    if (resourceId !== null && id !== resourceId)
+      throw failure('CONFLICT', `resource_id is ${id}, but the log knows this resource as ${resourceId}.`);
+    const { found } = await this.#reads.list(this.#definition);
+    const live =
+      found.find((item) => item.id === id) ?? (await this.#reads.get(this.#definition, id).catch(nullIfGone));
+    if (live === null && given === null) return null;
+    if (live === null) throw failure('NOT_FOUND', `resource_id names ${id}, but there is no such ${kind}.`);
+    if (!mayManage(live, declaration)) {
+      const detail = `The ${kind} ${id} has labels of another owner (infra-resource: ${live.labels[RESOURCE_LABEL] ?? 'nothing'}), not those of ${this.#owner.logicalId} in stack ${this.#owner.stack}.`;
+      throw failure('CONFLICT', detail, 'Check who manages it. infra leaves it alone.');
+    }
+    this.#atMostOne([live, ...this.#ours(found).filter((item) => item.id !== id)]);
+    // A position has shifted only if it asks for a new name. A rename by hand is drift.
+    const isNewName = this.#hasOtherName(live) && isJsonObject(recorded) && this.#name !== recorded['name'];
+    if (given === null && this.#isPositional && isNewName) throw this.#shifted(live);
+    return live;
+  }
+
+  async #inList(): Promise<Live | null> {
+    const { found, cutOff } = await listWithName(this.#reads, this.#definition, this.#name);
+    const live = this.#byLabels(found) ?? this.#byName(found);
+    if (live !== null || cutOff === null || this.#name !== '' || this.#wanted.resourceId !== null) return live;
+    // Without a name or an id to look up, a list that is cut off proves no absence.
+    throw new DiagnosticError([{ ...cutOff, hint: 'Set resource_id beside input.' }]);
+  }
+
+  #byLabels(list: readonly Live[]): Live | null {
+    const live = this.#atMostOne(this.#ours(list));
+    if (live === null || !this.#hasOtherName(live)) return live;
+    if (this.#isPositional) throw this.#shifted(live);
+    const detail = `The ${live.kind} ${live.id} has the labels of ${this.#owner.logicalId}, but the name ${live.name}, and the log does not know it.`;
+    throw failure('CONFLICT', detail, `To go on with it, set resource_id: ${live.id} beside input.`);
+  }
+
+  /** Names are unique in a folder, so a match is either our resource or blocks its creation. */
+  #byName(list: readonly Live[]): Live | null {
+    const live = this.#atMostOne(
+      list.filter(({ name, isBuiltIn }) => name !== '' && name === this.#name && !isBuiltIn),
+    );
+    if (live === null || mayManage(live, this.#wanted.declaration)) return live;
+    const why = nameConflict(live, this.#owner);
+    if (standingOf(live.labels, this.#owner) !== 'sibling') throw new NameTaken(live, why);
+    if (this.#isPositional) throw new NameTaken(live, { ...why, hint: keyHint(live) });
+    const isSameSpec = specOf(this.#wanted.desired) === live.labels[SPEC_LABEL];
+    const guess = isSameSpec ? 'It is exactly what this step declares: was the step renamed?' : 'Was the step renamed?';
+    const hint = `If so, set logical_id: ${live.labels[RESOURCE_LABEL]} beside input.`;
+    throw new NameTaken(live, { ...why, detail: `${why.detail} ${guess}`, hint });
+  }
+
+  #ours(list: readonly Live[]): readonly Live[] {
+    return list.filter((live) => standingOf(live.labels, this.#owner) === 'ours');
+  }
+
+  #hasOtherName(live: Live): boolean {
+    return this.#name !== '' && this.#name !== live.name;
+  }
+
+  #atMostOne(candidates: readonly Live[]): Live | null {
+    if (candidates.length < 2) return candidates[0] ?? null;
+    const ids = candidates.map(({ id }) => id).join(', ');
+    const detail = `More than one resource could be ${this.#owner.logicalId} of stack ${this.#owner.stack}: ${ids}.`;
+    throw failure('CONFLICT', detail, 'Keep one. Delete the others, or remove their infra labels.');
+  }
+
+  #shifted(live: Live): DiagnosticError {
+    const detail = `This loop element has no key, so its position identifies it. That position owns the ${this.#definition.noun} ${live.name} (${live.id}), not ${this.#name}.`;
+    return failure('CONFLICT', detail, keyHint(live));
+  }
+}
+
+function keyHint({ name }: Live): string {
+  return `Give every element a key, such as "key: ${name}", or loop over a map without "| items". infra finds the resources again by their names.`;
+}
+
+function nameConflict({ name, id, labels }: Live, owner: Owner): Diagnostic {
+  const holders: Partial<Record<Standing, string>> = {
+    foreign: `${id}, whose labels say that someone else manages it`,
+    sibling: `${id}, which is ${labels[RESOURCE_LABEL]} of this stack`,
+  };
+  const detail = `The name ${name} belongs to ${holders[standingOf(labels, owner)] ?? id}.`;
+  return diagnostic('CONFLICT', detail, { hint: 'Choose another name, or rename the other resource.' });
+}
+
+export function isInOtherZone({ zoneId }: Live, desired: ValueObject): boolean {
+  const zone = textAt(desired, 'zone_id');
+  return zone !== '' && zoneId !== null && zoneId !== zone;
+}
+
+export function kindsAndIds(lives: readonly Live[]): string {
+  return lives.map(({ kind, id }) => `${kind} ${id}`).join(', ');
+}
