@@ -58,7 +58,7 @@ describe('infra emulator google --state', () => {
   it.each([
     ['lies nowhere', 'none/x.json', 'ENOENT'],
     ['is a link', 'link.json', 'symbolic link'],
-    ['is a folder', '.infra', 'no regular file'],
+    ['is a folder', '.infra', 'not a regular file'],
     ['is no JSON', 'p.yaml', 'is not a state file'],
   ])('refuses a file that %s', async (_name, path, expected) => {
     symlinkSync(join(cwd, 'p.yaml'), join(cwd, 'link.json'));

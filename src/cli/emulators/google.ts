@@ -4,7 +4,7 @@ import type { Playbook, Step } from '../../core/step.ts';
 import { isUnknown, type Value } from '../../core/value.ts';
 import type { EmulatorSeed } from '../../emulator/google/options.ts';
 import { type GoogleEmulator, type GoogleEmulatorOptions, startGoogleEmulator } from '../../emulator/google/server.ts';
-import { StateFileError } from '../../emulator/google/world/state-file-error.ts';
+import { StateFileError } from '../../emulator/google/world/state-file.ts';
 import type { CloudContext } from '../wiring/cloud.ts';
 
 /** Starts the emulator in this process, seeded from the playbook. Only a run that may write creates the state file. */

@@ -39,7 +39,7 @@ export interface BillingAccountSeed {
   readonly open?: boolean;
   readonly parent?: string;
   readonly masterBillingAccount?: string;
-  /** How many projects may be linked; the knob `billingProjectCap` when absent. */
+  /** The most projects that may be linked. Default: the knob `billingProjectCap`. */
   readonly projectCap?: number;
 }
 
@@ -56,7 +56,7 @@ export interface EmulatorSeed {
   readonly folders?: readonly FolderSeed[];
   readonly projects?: readonly ProjectSeed[];
   readonly policies?: readonly PolicySeed[];
-  /** Service names known beside those of Google. */
+  /** Services that exist in addition to Google's. */
   readonly knownServices?: readonly string[];
 }
 
@@ -83,11 +83,11 @@ export const KNOBS = {
   /** Services of Google's form that no project can enable. */
   unknownServices: 'texts',
   rejectEmptyProjectPolicy: 'boolean',
-  /** How many searches miss a new or changed folder or project. */
+  /** The number of searches that miss a new or changed folder or project. */
   searchLagReads: 'number',
-  /** How many reads of a changed billing link still show the previous account. */
+  /** The number of reads of a changed billing link that still show the previous account. */
   billingLagReads: 'number',
-  /** How many reads after an enable or disable still show the previous state. */
+  /** The number of reads after an enable or disable that still show the previous state. */
   serviceLagReads: 'number',
   caseInsensitiveFolderNames: 'boolean',
   deletedFoldersBlockNames: 'boolean',
@@ -149,7 +149,7 @@ export interface Fault {
   readonly path?: string;
   /** The first matching request to affect, counted from 1. */
   readonly nth?: number;
-  /** For how many matching requests: 1 when `nth` is given, else all. */
+  /** The number of matching requests to affect. Default: 1 if `nth` is given, else all. */
   readonly times?: number;
   readonly action: FaultAction;
 }

@@ -19,7 +19,7 @@ export interface GoogleEmulatorOptions {
   readonly seed?: EmulatorSeed;
   /** The delay before each API request is handled. */
   readonly latencyMs?: number;
-  /** How many polls an operation needs to finish. Default: 1. With 0 it is done in the first answer. */
+  /** The number of polls that an operation needs to finish. Default: 1. With 0 it is done in the first answer. */
   readonly operationPolls?: number;
   /** Caps every page of every list. */
   readonly pageSize?: number;

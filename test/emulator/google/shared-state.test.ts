@@ -3,7 +3,7 @@ import { mkdir, mkdtemp, readdir, readFile, rm, symlink, writeFile } from 'node:
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { StateFileError } from '../../../src/emulator/google/world/state-file-error.ts';
+import { StateFileError } from '../../../src/emulator/google/world/state-file.ts';
 import { ORG, startEmulator } from './support.ts';
 
 let folder: string;
@@ -96,7 +96,7 @@ describe('a state file is refused', () => {
     expect(await readFile(join(folder, 'elsewhere.json'), 'utf8')).toBe('{"format":1}');
   });
 
-  it('that is no regular file', async () => {
+  it('that is not a regular file', async () => {
     await mkdir(stateFile);
     expect(await trouble(stateFile)).toBe('unreadable');
   });

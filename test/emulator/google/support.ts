@@ -28,7 +28,7 @@ export const PEOPLED: EmulatorSeed = {
   projects: [{ projectId: 'acme-web', number: '555000111222', displayName: 'Acme Web', parent: 'folders/1001' }],
 };
 
-/** A decoded answer whose members a test picks at will. */
+/** An answer with its body parsed. */
 export interface Answer {
   readonly status: number;
   readonly headers: Headers;
@@ -36,7 +36,7 @@ export interface Answer {
   readonly json: Tree;
 }
 
-/** JSON of unknown shape: every member is there for the asking, and a missing one is undefined. */
+/** JSON of unknown shape: any member can be read, and a missing one is undefined. */
 export interface Tree {
   readonly [key: string]: Tree;
 }

@@ -3,7 +3,6 @@ import { closeSync, constants, fstatSync, openSync, readFileSync, readSync, writ
 import { errorCode, replaceFile, withLock } from '../../files.ts';
 import { type Changes, emptyState, type WorldState } from './state.ts';
 import { isState } from './state-check.ts';
-import { StateFileError } from './state-file-error.ts';
 
 const BEGINNING = /^\{"revision":"[0-9a-f-]{36}",/;
 
@@ -144,4 +143,27 @@ function parseState(path: string, snapshot: string, records: readonly string[]):
     throw new StateFileError('unreadable', path, `${path} is not a state file of the Google emulator`);
   const { revision: _, ...state } = parsed;
   return { ...emptyState(), ...state };
+}
+
+/** `link`: the path has a symbolic link. `unreadable`: the file holds no valid state. `unwritable`: saving failed. */
+export type StateFileTrouble = 'link' | 'unreadable' | 'unwritable';
+
+/** Why a state file can't be used. */
+export class StateFileError extends Error {
+  readonly trouble: StateFileTrouble;
+  readonly path: string;
+
+  constructor(trouble: StateFileTrouble, path: string, message: string) {
+    super(message);
+    this.name = 'StateFileError';
+    this.trouble = trouble;
+    this.path = path;
+  }
+
+  static from(trouble: StateFileTrouble, path: string, error: unknown): StateFileError {
+    if (error instanceof StateFileError) return error;
+    const why = error instanceof Error ? error.message : String(error);
+    const verb = trouble === 'unwritable' ? 'written' : 'read';
+    return new StateFileError(trouble, path, `${path} can't be ${verb}: ${why}`);
+  }
 }

@@ -47,7 +47,7 @@ export interface Folder {
   updateTime: string;
   deleteTime?: string;
   etag: string;
-  /** How many more searches will miss this folder. */
+  /** The number of searches that will still miss this folder. */
   searchLag?: number;
 }
 
@@ -117,7 +117,6 @@ export interface Operation {
   /** Shown until done. */
   readonly pendingMetadata?: JsonObject;
   readonly doneMetadata?: JsonObject;
-  /** How many more polls it needs to finish. */
   pollsLeft: number;
   readonly response?: Json;
   readonly error?: RpcStatus;

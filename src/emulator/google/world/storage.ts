@@ -1,8 +1,7 @@
 import type { EmulatorSeed } from '../options.ts';
 import type { Answer, HttpRequest } from '../wire/http.ts';
 import { applyRoots, applySeed, resetToSeed } from './seed.ts';
-import { StateFile } from './state-file.ts';
-import { StateFileError } from './state-file-error.ts';
+import { StateFile, StateFileError } from './state-file.ts';
 import type { World } from './world.ts';
 
 interface Storage {

@@ -8,7 +8,7 @@ import { TableIndex } from './table-index.ts';
 export class World {
   state: WorldState = emptyState();
   knobs: EmulatorKnobs;
-  /** How many polls a new operation needs. With 0 it is done in the first answer. */
+  /** The number of polls that a new operation needs. With 0 it is done in the first answer. */
   readonly operationPolls: number;
   /** Caps every page of every list. */
   readonly forcedPageSize: number | undefined;
