@@ -13,6 +13,9 @@ import {
   type JsonObject,
   jsonEquals,
   knownAfterApply,
+  listAt,
+  objectOf,
+  omit,
   referencesIn,
   type Value,
 } from '../core/value.ts';
@@ -26,15 +29,12 @@ import type { StepRun } from '../plan/step-run.ts';
  * Returns null if the confirmed digest covers the new plan. It does if it is the new plan's digest, or if the reviewed
  * plan was applied in part and the two differ only by that progress. `begun`: the steps logged under the digest.
  */
-export function checkConfirmation(
-  { confirm, reviewed, options }: ApplyRequest,
-  now: PlanRun,
-  begun: ReadonlySet<string>,
-): Refusal | null {
+export function checkConfirmation(request: ApplyRequest, now: PlanRun, begun: ReadonlySet<string>): Refusal | null {
+  const { confirm, reviewed, options } = request;
   if (now.plan.digest === confirm) return null;
   const runs = [...now.steps.values()];
   const undecided = runs.filter(isUndecided).map(whyUndecided);
-  if (undecided.length > 0) return refused(onePerCause(undecided));
+  if (undecided.length > 0) return refusal(onePerCause(undecided));
 
   const then = reviewed !== null && digestOf(reviewed.digestInput) === confirm ? reviewed.digestInput : null;
   const differences = then === null ? [] : unexplainedDifferences(then.steps, now, begun, options);
@@ -43,14 +43,14 @@ export function checkConfirmation(
     return null;
 
   const unread = runs.flatMap(failedReads);
-  if (unread.length > 0) return refused(onePerCause(unread));
+  if (unread.length > 0) return refusal(onePerCause(unread));
   const detail = `the confirmed digest ${confirm.slice(0, 12)}... does not match: the plan's digest is now ${now.plan.digest}. The playbook, the cloud or the log changed since the review, or it was another plan. Nothing was sent.`;
   const lacksPrune = now.plan.undeclared.length > 0 && !runs.some(({ item }) => item.isPruned);
   const hint = `Plan again, review what differs, and confirm the new digest.${lacksPrune ? ' If you planned with --prune, apply needs it too.' : ''}`;
-  return refused([diagnostic('DIGEST_STALE', detail, { hint }), ...logMismatch(differences)], differences);
+  return refusal([diagnostic('DIGEST_STALE', detail, { hint }), ...logMismatch(differences)], differences);
 }
 
-export function refused(diagnostics: readonly Diagnostic[], differences: readonly Difference[] = []): Refusal {
+export function refusal(diagnostics: readonly Diagnostic[], differences: readonly Difference[] = []): Refusal {
   return { kind: 'refused', diagnostics, differences };
 }
 
@@ -62,10 +62,8 @@ function whyUndecided(run: StepRun): Diagnostic {
 /** A failed read explains a differing digest. A conflict does not: that resource was read, and it has changed. */
 function failedReads({ change, present, diagnostics }: StepRun): readonly Diagnostic[] {
   if (change !== 'blocked' || present !== 'unknown') return [];
-  return diagnostics.filter(
-    (found) =>
-      isError(found) && found.code !== 'CONFLICT' && ['provider', 'auth', 'uncertain'].includes(faultOf(found)),
-  );
+  const errors = diagnostics.filter((found) => isError(found) && found.code !== 'CONFLICT');
+  return errors.filter((found) => ['provider', 'auth', 'uncertain'].includes(faultOf(found)));
 }
 
 /** Steps that differ only in `record` point to the log, not to the cloud or the playbook. */
@@ -87,12 +85,8 @@ function unexplainedDifferences(
   const byAddress = (entries: readonly DigestEntry[]) =>
     new Map(entries.map((entry) => [entry.address, entry as JsonObject]));
   const [before, after] = [byAddress(reviewed), byAddress(plan.digestInput.steps)];
-  const edges = new Map(
-    [...plan.steps].map(([address, { item }]) => [
-      address,
-      [...item.dependsOn, ...listAt(before.get(address), 'depends_on').map(String)],
-    ]),
-  );
+  const formerNeeds = (address: string) => listAt(before.get(address) ?? {}, 'depends_on').map(String);
+  const edges = new Map([...plan.steps].map(([key, { item }]) => [key, [...item.dependsOn, ...formerNeeds(key)]]));
   const affected = closureOf(begun, reversed(edges));
   return [...new Set([...before.keys(), ...after.keys()])].flatMap((address) => {
     const [then, now] = [before.get(address), after.get(address)];
@@ -101,32 +95,27 @@ function unexplainedDifferences(
     if (now === undefined && then['urn'] === address && begun.has(address)) return [];
     if (now === undefined) return [{ address, field: 'step', then: 'planned', now: '(none)' }];
     if (isSameButForDependencies(then, now, affected) || (affected.has(address) && isFinished(then, now))) return [];
-    const filled = {
-      ...(fillIn(then, lateValues(plan, address)) as JsonObject),
-      ...(then['urn'] === null ? { urn: now['urn'] ?? null } : {}),
-    };
+    const late = lateValues(plan, address);
+    const filled = { ...objectOf(fillIn(then, late)), ...(then['urn'] === null ? { urn: now['urn'] ?? null } : {}) };
     if (jsonEquals(filled, now) || (begun.has(address) && isHalfDone(filled, now))) return [];
-    if (affected.has(address) && jsonEquals(filled, asReviewed(plan, address, then, options))) return [];
+    if (affected.has(address) && jsonEquals(filled, fillIn(asReviewed(plan, address, then, options), late))) return [];
     return fieldDifferences(address, flatten(then), flatten(now));
   });
 }
 
-/** A step's entry without what the provider derives from values that the reviewed entry has only as references. */
+/** A step's entry with the references that the reviewed entry had, and without the fields derived from their values. */
 function asReviewed(plan: PlanRun, address: string, then: JsonObject, options: VerbOptions): Json {
   const run = plan.steps.get(address);
   if (run === undefined) return null;
   const reviewed = canonicalJson(then);
   const digested = asDigested(run, plan.steps, options, (ref) => reviewed.includes(knownAfterApply(ref)));
-  return fillIn(digestEntry(digested, options) as JsonObject, lateValues(plan, address));
+  return digestEntry(digested, options) as JsonObject;
 }
 
 /** A step stops depending on an obstacle once that is deleted or renamed. */
-function isSameButForDependencies(then: JsonObject, now: JsonObject, affected: ReadonlySet<Json>): boolean {
-  const without = (entry: JsonObject) => ({
-    ...entry,
-    depends_on: listAt(entry, 'depends_on').filter((address) => !affected.has(address)),
-  });
-  return jsonEquals(without(then), without(now));
+function isSameButForDependencies(then: JsonObject, now: JsonObject, affected: ReadonlySet<Value>): boolean {
+  const unaffected = (entry: JsonObject) => listAt(entry, 'depends_on').filter((address) => !affected.has(address));
+  return jsonEquals({ ...then, depends_on: unaffected(then) }, { ...now, depends_on: unaffected(now) });
 }
 
 /** Nothing is left to do, except perhaps the fact that was reviewed. */
@@ -142,25 +131,14 @@ function isHalfDone(then: JsonObject, now: JsonObject): boolean {
   if (!MULTI_REQUEST.has(then['change']) || !MULTI_REQUEST.has(now['change']) || !isJsonObject(now['actual']))
     return false;
   const states = [then['actual'], then['desired']].filter(isJsonObject);
-  const progress = {
-    change: null,
-    record: null,
-    actual: null,
-    requests: null,
-    ...(then['change'] === 'undelete' ? { state: null } : {}),
-  };
+  const isExpected = ([field, value]: [string, Json]) =>
+    states.some((state) => field in state && jsonEquals(state[field], value));
+  const progress = ['change', 'record', 'actual', 'requests', ...(then['change'] === 'undelete' ? ['state'] : [])];
   return (
-    Object.entries(now['actual']).every(([field, value]) =>
-      states.some((state) => field in state && jsonEquals(state[field], value)),
-    ) &&
+    Object.entries(now['actual']).every(isExpected) &&
     listAt(now, 'requests').every((request) => listAt(then, 'requests').some((known) => jsonEquals(known, request))) &&
-    jsonEquals({ ...then, ...progress }, { ...now, ...progress })
+    jsonEquals(omit(then, progress), omit(now, progress))
   );
-}
-
-function listAt(entry: JsonObject | undefined, key: string): readonly Json[] {
-  const value = entry?.[key];
-  return Array.isArray(value) ? value : [];
 }
 
 /** Each "(known after apply: ...)" text of a step with the value that it has by now, longest text first. */
@@ -204,12 +182,8 @@ function fieldDifferences(address: string, then: JsonObject, now: JsonObject): r
   const fields = Object.keys({ ...then, ...now }).filter(
     (field) => field !== 'requests' && field !== 'etag' && !jsonEquals(then[field], now[field]),
   );
-  return (fields.length > 0 ? fields : ['etag']).map((field) => ({
-    address,
-    field,
-    then: textOf(then[field]),
-    now: textOf(now[field]),
-  }));
+  const named = fields.length > 0 ? fields : ['etag'];
+  return named.map((field) => ({ address, field, then: shortText(then[field]), now: shortText(now[field]) }));
 }
 
 const NESTED: ReadonlySet<string> = new Set(['actual', 'desired', 'fields', 'guard', 'flags']);
@@ -227,7 +201,7 @@ function flatten(entry: JsonObject): JsonObject {
 
 const LONGEST_TEXT = 160;
 
-function textOf(value: Json | undefined): string {
+function shortText(value: Json | undefined): string {
   if (value == null) return '(none)';
   const text = typeof value === 'string' ? value : canonicalJson(value);
   return text.length > LONGEST_TEXT ? `${text.slice(0, LONGEST_TEXT)}...` : text;

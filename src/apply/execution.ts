@@ -1,20 +1,18 @@
 import { type Diagnostic, diagnostic } from '../core/diagnostics.ts';
 import type { Outcome } from '../core/plan.ts';
-import { readSessions } from '../ownership/readers.ts';
+import { readSessions, type Sessions } from '../ownership/readers.ts';
+import type { PlanContext } from '../plan/context.ts';
 import type { RunSettings } from '../plan/ports.ts';
-import type { PlanContext, StepEnd, StepRun } from '../plan/step-run.ts';
-import type { CloudProvider, ReadSession } from '../providers/lifecycle-provider.ts';
-import { newPlaces } from './guard.ts';
+import type { StepEnd, StepRun } from '../plan/step-run.ts';
+import type { LifecycleProvider } from '../providers/lifecycle-provider.ts';
 import type { Journal } from './journal.ts';
 import { withTimeLimit } from './time-limit.ts';
 
 /** A write may rely on a read that is at most this old. */
 export const FRESH_MS = 5000;
 
-const FAILURES: ReadonlySet<Outcome | undefined> = new Set(['blocked', 'failed', 'uncertain', 'pending', 'refused']);
-
 export function hasFailed(run: StepRun): boolean {
-  return FAILURES.has(run.end?.outcome);
+  return run.endedAs('blocked', 'failed', 'uncertain', 'pending', 'refused');
 }
 
 export interface ExecutionRequest extends Pick<PlanContext, 'ports' | 'prepared'> {
@@ -22,6 +20,8 @@ export interface ExecutionRequest extends Pick<PlanContext, 'ports' | 'prepared'
   readonly journal: Journal;
   /** By address. `exec` adds its steps one by one. */
   readonly steps: ReadonlyMap<string, StepRun>;
+  /** See `newPlaces` in guard.ts. */
+  readonly newPlaces: ReadonlyMap<string, StepRun>;
   /** Called when a step ends, and again if a rollback changes its outcome. */
   onEnd?(run: StepRun, end: StepEnd): void;
 }
@@ -34,11 +34,9 @@ export interface Execution extends ExecutionRequest {
   /** Stacks that will be rolled back, so that nothing new starts in them, with the reason. */
   readonly stoppedStacks: Map<string, Diagnostic>;
   readonly deletedUrns: Set<string>;
-  /** See `newPlaces`. */
-  readonly newPlaces: ReadonlyMap<string, StepRun>;
   firstFailed: string | null;
   /** A session whose cached reads are younger than `FRESH_MS`. */
-  freshSession(provider: CloudProvider): ReadSession;
+  readonly freshSession: Sessions;
 }
 
 export function startExecution(request: ExecutionRequest): Execution {
@@ -51,7 +49,6 @@ export function startExecution(request: ExecutionRequest): Execution {
     abort: withTimeLimit(settings.abort, settings.timeoutMs),
     stoppedStacks: new Map(),
     deletedUrns: new Set(),
-    newPlaces: newPlaces(request.steps.values()),
     firstFailed: null,
     freshSession: (provider) => {
       const now = ports.clock.now();
@@ -90,7 +87,12 @@ export function dependenciesOf({ steps }: Execution, run: StepRun): readonly Ste
 }
 
 export function dependencyFailure({ address, end }: StepRun): Diagnostic {
-  const state =
-    end?.outcome === 'failed' ? 'failed' : end?.outcome === 'skipped' ? 'was not started' : `is ${end?.outcome}`;
+  const states: Record<string, string> = { failed: 'failed', skipped: 'was not started' };
+  const state = states[end?.outcome ?? ''] ?? `is ${end?.outcome}`;
   return diagnostic('BLOCKED', `it depends on ${address}, which ${state}.`);
+}
+
+export function providerOf({ provider, address }: StepRun): LifecycleProvider {
+  if (provider === null) throw new TypeError(`${address} was planned without a provider, and can't run`);
+  return provider;
 }

@@ -1,17 +1,19 @@
-import { type Diagnostic, DiagnosticError, hasErrors, onePerCause } from '../core/diagnostics.ts';
+import { type Diagnostic, onePerCause, throwErrors } from '../core/diagnostics.ts';
 import { groupBy } from '../core/graph.ts';
 import { isPending } from '../core/plan.ts';
 import { isKnown, jsonEquals, type ValueObject } from '../core/value.ts';
 import type { PlanRun } from '../plan/planner.ts';
 import type { StepRun } from '../plan/step-run.ts';
 import type { ReadSession } from '../providers/lifecycle-provider.ts';
+import { dependenciesOf, type Execution, providerOf } from './execution.ts';
 
 // The guard's live pass. A place is a container or an account that a step acts on or refers to. The provider names
 // a step's places, and asks the cloud whether they are inside the guard.
 
+type NewPlaces = Execution['newPlaces'];
+
 /** Checks a whole plan before its first write. Each refusal names the steps that it concerns. */
-export async function guardPlan({ steps, sessionOf }: PlanRun): Promise<readonly Diagnostic[]> {
-  const created = newPlaces(steps.values());
+export async function guardPlan({ steps, sessionOf }: PlanRun, created: NewPlaces): Promise<readonly Diagnostic[]> {
   const groups = groupBy([...steps.values()].filter(isGuarded), ({ item: { step } }) =>
     JSON.stringify([step.provider, step.auth, step.endpoint, step.settings, step.guard]),
   );
@@ -27,10 +29,7 @@ export async function guardPlan({ steps, sessionOf }: PlanRun): Promise<readonly
         .filter(({ detail }) => !general.some((found) => found.detail === detail))
         .flatMap((found) => users.map(({ run }) => run.locate(found))),
     );
-    return [
-      ...general.flatMap((found) => runs.map((run) => run.locate(found))),
-      ...(await Promise.all(specific)).flat(),
-    ];
+    return [general.flatMap((found) => runs.map((run) => run.locate(found))), ...(await Promise.all(specific))].flat();
   });
   return onePerCause((await Promise.all(refusals)).flat());
 }
@@ -39,13 +38,13 @@ export async function guardPlan({ steps, sessionOf }: PlanRun): Promise<readonly
 export async function guardStep(run: StepRun, session: ReadSession): Promise<void> {
   const { guard } = run.item.step;
   if (guard === null) return;
-  const found = await session.checkGuard(guard, [...new Set(existingPlaces(run, newPlaces([run])))].sort());
-  if (hasErrors(found)) throw new DiagnosticError(found);
+  throwErrors(await session.checkGuard(guard, [...new Set(existingPlaces(run, newPlaces([run])))].sort()));
 }
 
 /** The places that the plan creates, each with its step. They can't be read yet, so their parents are checked instead. */
-export function newPlaces(runs: Iterable<StepRun>): ReadonlyMap<string, StepRun> {
+export function newPlaces(runs: readonly StepRun[]): NewPlaces {
   const places = new Map<string, StepRun>();
+  if (runs.every(({ item }) => item.step.guard === null)) return places;
   for (const run of runs) {
     const place = run.change === 'create' ? run.item.catalogue.createdPlace?.(run.item.declaration, run.desired) : null;
     if (place != null) places.set(place, run);
@@ -53,25 +52,23 @@ export function newPlaces(runs: Iterable<StepRun>): ReadonlyMap<string, StepRun>
   return places;
 }
 
-/** The places that `guardPlan` could not check, except those that this run has written under the same guard. */
-export function latePlaces(
-  run: StepRun,
-  desired: ValueObject,
-  created: ReadonlyMap<string, StepRun>,
-  dependencies: readonly StepRun[],
-): readonly string[] {
+/** Checks the places that `guardPlan` could not, except those that this run has written under the same guard. */
+export async function guardLatePlaces(execution: Execution, run: StepRun, desired: ValueObject) {
   const { catalogue, declaration, step } = run.item;
+  if (step.guard === null) return [];
   const hasSameGuard = (other: StepRun) => jsonEquals(other.item.step.guard, step.guard);
-  return (catalogue.placesOf?.(declaration, desired, null) ?? []).filter((place) => {
-    const creator = created.get(place);
+  const written = dependenciesOf(execution, run).filter((other) => other.endedAs('changed'));
+  const places = (catalogue.placesOf?.(declaration, desired, null) ?? []).filter((place) => {
+    const creator = execution.newPlaces.get(place);
     if (creator !== undefined) return !hasSameGuard(creator);
     if (isKnown(run.desired)) return false;
-    const writer = dependencies.find(({ end }) => end?.outcome === 'changed' && end.fact?.resource_id === place);
+    const writer = written.find(({ end }) => end?.fact?.resource_id === place);
     return writer === undefined || !hasSameGuard(writer);
   });
+  return places.length === 0 ? [] : await execution.freshSession(providerOf(run)).checkGuard(step.guard, places);
 }
 
-function existingPlaces({ item, desired, live }: StepRun, created: ReadonlyMap<string, StepRun>): readonly string[] {
+function existingPlaces({ item, desired, live }: StepRun, created: NewPlaces): readonly string[] {
   const places = item.catalogue.placesOf?.(item.declaration, desired, live?.actual ?? null) ?? [];
   return places.filter((place) => !created.has(place));
 }

@@ -1,13 +1,13 @@
-import { causeOf, type Diagnostic, DiagnosticError, diagnostic } from '../core/diagnostics.ts';
+import { causeOf, type Diagnostic, failure } from '../core/diagnostics.ts';
 import type { ProviderFact } from '../core/facts.ts';
 import type { WriteChange } from '../core/resource.ts';
-import type { LogRow, OpenIntent, OutcomeBody, RowBody } from '../eventlog/event-log.ts';
+import type { LogRow, OpenIntent, RowBody } from '../eventlog/event-log.ts';
 import { isCertain } from '../plan/open-intents.ts';
 import type { EnginePorts, RunSettings } from '../plan/ports.ts';
 import type { Settlement } from '../plan/step-run.ts';
 import type { WriteResult } from '../providers/lifecycle-provider.ts';
 
-type JournalPorts = Pick<EnginePorts, 'log' | 'clock' | 'randomHex' | 'emit'>;
+export type JournalPorts = Pick<EnginePorts, 'log' | 'clock' | 'randomHex' | 'emit'>;
 
 export interface JournalRequest {
   readonly target: string;
@@ -27,7 +27,7 @@ export interface Intent {
   readonly replaces?: OpenIntent | undefined;
 }
 
-/** How a write ended. */
+/** The result of a write, and the sequence number of its intent. */
 export interface Conclusion {
   readonly sequence: number;
   readonly result: WriteResult;
@@ -35,9 +35,8 @@ export interface Conclusion {
 }
 
 export function requireWritable({ log }: JournalPorts, verb: string): void {
-  if (log.writable) return;
-  const detail = `${log.url} can only be read, and ${verb} must record what it does.`;
-  throw new DiagnosticError([diagnostic('LOG_READ_ONLY', detail)]);
+  if (!log.writable)
+    throw failure('LOG_READ_ONLY', `${log.url} can only be read, and ${verb} must record what it does.`);
 }
 
 const STATUS = {
@@ -95,12 +94,7 @@ export class Journal {
 
   /** If a crash separates an outcome from its facts, readers treat the intent as still open. */
   async conclude(conclusions: readonly Conclusion[]): Promise<void> {
-    await this.#append(
-      conclusions.flatMap(({ sequence, result, facts }) => [
-        outcomeRow(sequence, STATUS[result.kind], 'why' in result ? result.why.code : null, openOperation(result)),
-        ...facts.map(factRow),
-      ]),
-    );
+    await this.#append(conclusions.flatMap((conclusion) => [outcomeRow(conclusion), ...conclusion.facts.map(factRow)]));
   }
 
   /** Records facts that needed no cloud write. */
@@ -110,14 +104,11 @@ export class Journal {
 
   /** Closes the earlier intents whose outcome is certain by now. Their facts keep the earlier run's id and digest. */
   async settle(settlements: readonly Settlement[]): Promise<void> {
-    await this.#append(
-      settlements
-        .filter(isCertain)
-        .flatMap(({ open, verdict, facts }) => [
-          closing(open, verdict === 'done' ? 'done' : 'failed'),
-          ...facts.map(factRow),
-        ]),
-    );
+    const rowsOf = ({ open, verdict, facts }: Settlement) => [
+      closing(open, verdict === 'done' ? 'done' : 'failed'),
+      ...facts.map(factRow),
+    ];
+    await this.#append(settlements.filter(isCertain).flatMap(rowsOf));
   }
 
   /** Closes an earlier intent because the user says so. */
@@ -153,17 +144,15 @@ function intentRow({ address, operation, nonce, fact }: Intent): RowBody {
   return { type: 'provider.intent', address, urn, stack, operation, operation_id: nonce, digest, provider_fact: fact };
 }
 
-function outcomeRow(
-  sequence: number,
-  status: OutcomeBody['status'],
-  code: string | null,
-  operation: string | null,
-): RowBody {
-  return { type: 'provider.outcome', intent_sequence: sequence, status, code, operation_name: operation };
+function outcomeRow({ sequence, result }: Conclusion): RowBody {
+  const [status, code] = [STATUS[result.kind], 'why' in result ? result.why.code : null];
+  return { type: 'provider.outcome', intent_sequence: sequence, status, code, operation_name: openOperation(result) };
 }
 
+/** The outcome of an intent that an earlier run left open. */
 function closing({ sequence, operationName }: OpenIntent, status: 'done' | 'failed' | 'abandoned'): RowBody {
-  return outcomeRow(sequence, status, status === 'failed' ? 'NOT_APPLIED' : null, operationName);
+  const code = status === 'failed' ? 'NOT_APPLIED' : null;
+  return { type: 'provider.outcome', intent_sequence: sequence, status, code, operation_name: operationName };
 }
 
 function factRow(fact: ProviderFact): RowBody {

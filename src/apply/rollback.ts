@@ -1,7 +1,7 @@
 import { causeOf, type Diagnostic, diagnostic } from '../core/diagnostics.ts';
 import type { ProviderFact } from '../core/facts.ts';
 import { closureOf } from '../core/graph.ts';
-import { retainedFromRollback } from '../ownership/retention.ts';
+import { Retention } from '../ownership/retention.ts';
 import type { StepRun } from '../plan/step-run.ts';
 import type { LifecycleProvider, Target, WriteResult } from '../providers/lifecycle-provider.ts';
 import { type Execution, finish } from './execution.ts';
@@ -19,49 +19,34 @@ export async function rollBack(execution: Execution): Promise<readonly Diagnosti
       .filter(({ change, end }) => change === 'create' && end?.outcome === 'changed')
       .sort((a, b) => (b.intent?.sequence ?? 0) - (a.intent?.sequence ?? 0));
     if (execution.abort.aborted) created.reverse();
-    else await undoAll(execution, created);
+    else await undoSteps(execution, created);
     const kept = created.filter(({ end }) => end?.outcome !== 'rolled_back');
     if (kept.length > 0) incomplete.push(incompleteRollback(execution, stack, kept));
   }
   return incomplete;
 }
 
-async function undoAll(execution: Execution, created: readonly StepRun[]): Promise<void> {
+async function undoSteps(execution: Execution, created: readonly StepRun[]): Promise<void> {
   const runs = [...execution.steps.values()];
   const edges = new Map(runs.map(({ address, item }) => [address, item.dependsOn]));
-  const named = ({ address }: StepRun) => ({ key: address, name: address });
-  const retained = retainedFromRollback({
-    created: created.map((run) => ({ ...named(run), isProtected: isProtected(run) })),
-    uncertain: runs
-      .filter(({ kind, end }) => kind === 'ensure' && (end?.outcome === 'uncertain' || end?.outcome === 'pending'))
-      .map(named),
-    needsOf: (address) => closureOf(edges.get(address) ?? [], edges),
+  const creates = created.flatMap((run) => {
+    const { address, item, end, intent, provider, target } = run;
+    if (end?.fact == null || intent === null || provider === null) return [];
+    const isProtected = item.step.protect ?? run.ownership.isProtected({ ...item.spec, urn: end.fact.urn });
+    const access = async () => ({ provider, target, timeoutMs: item.step.timeoutMs });
+    return [{ run, end, key: address, address, fact: end.fact, nonce: intent.nonce, isProtected, access }];
   });
-  for (const run of created) {
-    const { address, end, intent, provider, target } = run;
-    if (end?.fact == null || intent === null || provider === null) continue;
-    const why = retained.whyKept(address);
-    const create = {
-      address,
-      fact: end.fact,
-      nonce: intent.nonce,
-      provider,
-      target,
-      timeoutMs: run.item.step.timeoutMs,
-    };
-    const undone: Undone = why === null ? await undoCreate(execution, create) : { kind: 'kept', why };
+  const unsettled = runs.filter((run) => run.kind === 'ensure' && run.endedAs('uncertain', 'pending'));
+  const uncertain = unsettled.map(({ address }) => ({ key: address, address }));
+  const needsOf = (address: string) => closureOf(edges.get(address) ?? [], edges);
+  for await (const [{ run, end }, undone] of undoCreates(execution, { creates, uncertain, needsOf })) {
     if ('fact' in undone) finish(execution, run, { ...end, outcome: 'rolled_back', fact: undone.fact });
     else {
-      retained.stays(address);
       const reason = { ...undone.why, detail: `Made by this run and not undone: ${undone.why.detail}` };
       const outcome = undone.kind === 'uncertain' ? 'uncertain' : end.outcome;
       finish(execution, run, { ...end, outcome, diagnostics: [...end.diagnostics, reason] });
     }
   }
-}
-
-function isProtected({ item: { step, spec }, ownership, urn }: StepRun): boolean {
-  return step.protect ?? ownership.isProtected({ ...spec, urn: urn ?? '' });
 }
 
 function incompleteRollback({ abort, steps }: Execution, stack: string, kept: readonly StepRun[]): Diagnostic {
@@ -74,29 +59,57 @@ function incompleteRollback({ abort, steps }: Execution, stack: string, kept: re
 }
 
 /** A create that succeeded, in this run or in an interrupted one. */
-interface Create {
+export interface Create {
+  /** Its name in `Rollback.needsOf`. */
+  readonly key: string;
   readonly address: string;
   readonly fact: ProviderFact;
   readonly nonce: string;
-  readonly provider: LifecycleProvider;
-  readonly target: Target;
-  readonly timeoutMs: number | null;
+  readonly isProtected: boolean;
+  /** The means to delete it, or why there are none. */
+  access(): Promise<{ provider: LifecycleProvider; target: Target; timeoutMs: number | null } | Diagnostic>;
+}
+
+interface Rollback<T extends Create> {
+  /** Newest first. */
+  readonly creates: readonly T[];
+  /** Creates and updates whose outcome is unknown. */
+  readonly uncertain: readonly Pick<Create, 'key' | 'address'>[];
+  /** Direct and indirect needs. */
+  needsOf(key: string): Iterable<string>;
 }
 
 export type Undone =
-  | { readonly kind: 'deleted'; readonly fact: ProviderFact }
-  /** It was gone already, so nothing was sent. */
-  | { readonly kind: 'absent'; readonly fact: ProviderFact }
-  | { readonly kind: 'kept'; readonly why: Diagnostic }
+  /** `absent`: it was gone already, so nothing was sent. */
+  | { readonly kind: 'deleted' | 'absent'; readonly fact: ProviderFact }
+  /** `retained`: it is protected or needed. `kept`: it could not be deleted. */
+  | { readonly kind: 'retained' | 'kept'; readonly why: Diagnostic }
   /** The delete was sent, and its intent stays open under this nonce. */
   | { readonly kind: 'uncertain'; readonly why: Diagnostic; readonly nonce: string };
 
+type Recorder = Pick<Execution, 'ports' | 'journal'>;
+
+/** Deletes the resources one by one. Protected ones stay, and so do the needs of any that stays or may exist. */
+export async function* undoCreates<T extends Create>(recorder: Recorder, { creates, uncertain, needsOf }: Rollback<T>) {
+  const retention = new Retention(new Map(creates.map(({ key, address }) => [key, address])), needsOf);
+  for (const { key } of creates.filter((one) => one.isProtected))
+    retention.keep(key, 'protected', 'protected (protect: true)');
+  for (const { key, address } of uncertain) retention.keepNeedsOf(key, `${address}, whose outcome is uncertain`);
+  for (const create of creates) {
+    const reason = retention.reasons.get(create.key);
+    const why = reason && diagnostic(reason.kind === 'protected' ? 'PROTECTED' : 'CONFLICT', `it is ${reason.text}.`);
+    const undone: Undone = why === undefined ? await undoCreate(recorder, create) : { kind: 'retained', why };
+    if ('why' in undone) retention.keepNeedsOf(create.key, `${create.address}, which is kept`);
+    yield [create, undone] as const;
+  }
+}
+
 /** Deletes a resource if it carries the create's nonce. The delete is logged under the create's digest. */
-export async function undoCreate(
-  { ports, journal }: Pick<Execution, 'ports' | 'journal'>,
-  create: Create,
-): Promise<Undone> {
-  const { address, provider } = create;
+async function undoCreate({ ports, journal }: Recorder, create: Create): Promise<Undone> {
+  const { address } = create;
+  const access = await create.access();
+  if ('code' in access) return { kind: 'kept', why: access };
+  const { provider, timeoutMs } = access;
   const { protect: _protect, origin: _origin, renamed_from: _from, ...created } = create.fact;
   const id = created.resource_id;
   if (provider.recovery === undefined || id === undefined) {
@@ -109,8 +122,8 @@ export async function undoCreate(
   if ('code' in sequences) return { kind: 'kept', why: sequences };
 
   ports.emit({ type: 'step_progress', address, message: 'undoing what the run made' });
-  const target = { ...create.target, resourceId: id, forDelete: true };
-  let result = await provider.recovery.rollBack(target, { id, nonce: create.nonce }, create.timeoutMs);
+  const target = { ...access.target, resourceId: id, forDelete: true };
+  let result = await provider.recovery.rollBack(target, { id, nonce: create.nonce }, timeoutMs);
   // No apply resumes a rollback's operation, so it must not be logged as pending.
   if (result.kind === 'pending') result = { kind: 'uncertain', why: { ...result.why, operation: result.operation } };
 
@@ -123,7 +136,6 @@ export async function undoCreate(
 function undoneBy(result: WriteResult, fact: ProviderFact, nonce: string): Undone {
   if (result.kind === 'done') return { kind: 'deleted', fact: { ...fact, outcome: 'deleted' } };
   if (result.kind === 'noop') return { kind: 'absent', fact: { ...fact, outcome: 'absent' } };
-  return result.kind === 'uncertain'
-    ? { kind: 'uncertain', why: result.why, nonce }
-    : { kind: 'kept', why: result.why };
+  if (result.kind === 'uncertain') return { kind: 'uncertain', why: result.why, nonce };
+  return { kind: 'kept', why: result.why };
 }

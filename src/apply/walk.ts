@@ -1,8 +1,9 @@
-import { causeOf, diagnosticsOf } from '../core/diagnostics.ts';
-import { type Edges, reversed } from '../core/graph.ts';
+import { causeOf } from '../core/diagnostics.ts';
+import { append, type Edges, reversed } from '../core/graph.ts';
 import { hasPendingWrite } from '../core/plan.ts';
-import { ownFact } from '../ownership/facts.ts';
+import { graphOf } from '../plan/link.ts';
 import { batchOf } from '../plan/planner.ts';
+import { ownFact } from '../plan/step-facts.ts';
 import type { StepEnd, StepRun } from '../plan/step-run.ts';
 import {
   dependenciesOf,
@@ -14,8 +15,7 @@ import {
   notStarted,
   whyStopped,
 } from './execution.ts';
-import { readLate } from './refresh.ts';
-import { writeBatch } from './write.ts';
+import { failedWith, readLate, writeBatch } from './write.ts';
 
 /** Carries out planned steps, each after those that it waits for. A failure stops only its dependants. */
 export function walk(execution: Execution, runs: readonly StepRun[]): Promise<void> {
@@ -30,7 +30,7 @@ class Walker {
   readonly #waiting: Map<string, number>;
   #ready: StepRun[];
   /** Writes that wait for a free slot, by `batchOf`. */
-  readonly #queued = new Map<string, [StepRun, ...StepRun[]]>();
+  readonly #queued = new Map<string, StepRun[]>();
   /** The batch keys and addresses in flight. Writes with one batch key never overlap. */
   readonly #active = new Map<string, Promise<void>>();
   /** A held step stays held when its dependency fails, and passes the failure on to its dependants. */
@@ -39,9 +39,7 @@ class Walker {
   #wake = (): void => undefined;
 
   constructor(execution: Execution, runs: readonly StepRun[]) {
-    const addresses = new Set(runs.map(({ address }) => address));
-    const earlier = ({ item }: StepRun) => [...item.dependsOn, ...item.after].filter((other) => addresses.has(other));
-    const edges = new Map(runs.map((run) => [run.address, earlier(run)]));
+    const edges = graphOf(runs.map(({ item }) => item));
     this.#execution = execution;
     this.#dependants = reversed(edges);
     this.#waiting = new Map([...edges].map(([address, { length }]) => [address, length]));
@@ -76,7 +74,7 @@ class Walker {
         finish(this.#execution, run, end);
         this.#release([run]);
       } else if (run.change === 'read') this.#start(run.address, [run], readStep(this.#execution, run));
-      else if (hasPendingWrite(run)) this.#queue(run);
+      else if (hasPendingWrite(run)) append(this.#queued, batchOf(run), run);
       else unwritten.push(run);
     }
     await recordUnwritten(this.#execution, unwritten);
@@ -99,17 +97,10 @@ class Walker {
     return dependencies.find(({ end }) => end?.outcome === 'skipped')?.end ?? null;
   }
 
-  #queue(run: StepRun): void {
-    const key = batchOf(run);
-    const batch = this.#queued.get(key);
-    if (batch === undefined) this.#queued.set(key, [run]);
-    else batch.push(run);
-  }
-
   #startWrites(): void {
     for (const [key, batch] of this.#queued) {
       if (this.#active.size >= this.#execution.settings.parallelism) return;
-      const slot = batch[0].item.declaration.batchKey ?? batch[0].address;
+      const slot = batch[0]?.item.declaration.batchKey ?? key;
       if (this.#active.has(slot)) continue;
       this.#queued.delete(key);
       this.#start(slot, batch, writeBatch(this.#execution, batch));
@@ -121,13 +112,11 @@ class Walker {
       () => this.#release(runs),
       (bug: unknown) => void this.#bugs.push(bug),
     );
-    this.#active.set(
-      slot,
-      settled.then(() => {
-        this.#active.delete(slot);
-        this.#wake();
-      }),
-    );
+    const freed = settled.then(() => {
+      this.#active.delete(slot);
+      this.#wake();
+    });
+    this.#active.set(slot, freed);
   }
 
   #release(runs: readonly StepRun[]): void {
@@ -147,12 +136,13 @@ async function recordUnwritten(execution: Execution, runs: readonly StepRun[]): 
   const failure = await journal.record(facts.flat()).then(() => null, causeOf);
   for (const [index, run] of runs.entries()) {
     const fact = ownFact(facts[index] ?? []);
-    const outcome = run.change === 'adopt' ? 'adopted' : run.kind === 'delete' ? 'absent' : 'noop';
+    const unchanged = run.kind === 'delete' ? 'absent' : 'noop';
+    const outcome = run.change === 'adopt' ? 'adopted' : unchanged;
     if (failure !== null && fact !== null) finish(execution, run, ended('failed', failure));
-    else finish(execution, run, { ...ended(outcome), fact, resource: run.live?.resource ?? null });
+    else finish(execution, run, { outcome, diagnostics: [], fact, resource: run.live?.resource ?? null });
   }
 }
 
 async function readStep(execution: Execution, run: StepRun): Promise<void> {
-  finish(execution, run, await readLate(execution, run).catch((error) => ended('failed', ...diagnosticsOf(error))));
+  finish(execution, run, await readLate(execution, run).catch(failedWith));
 }

@@ -1,6 +1,6 @@
 import type { Diagnostic, SourcePosition } from './diagnostics.ts';
 import type { ExecutionId, ProviderFact } from './facts.ts';
-import type { PlannedRequest, Words } from './resource.ts';
+import type { PlannedRequest, Words, WriteChange } from './resource.ts';
 import type { Reconcile } from './step.ts';
 import type { Json, JsonObject } from './value.ts';
 
@@ -40,7 +40,9 @@ export const OUTCOMES = [
 ] as const;
 export type Outcome = (typeof OUTCOMES)[number];
 
-export type Verdict = 'in_sync' | 'missing' | 'modified' | 'untracked' | 'not_managed' | 'unchecked';
+export const VERDICTS = ['in_sync', 'missing', 'modified', 'untracked', 'not_managed', 'unchecked'] as const;
+export type Verdict = (typeof VERDICTS)[number];
+
 /** A fact that a step records without writing to the cloud. */
 export type RecordKind = 'own' | 'protect' | 'tombstone' | 'rename';
 export type PlanVerb = 'plan' | 'apply' | 'adopt' | 'destroy';
@@ -159,9 +161,13 @@ export interface ApplyReport extends Omit<Plan, 'steps' | 'summary'> {
 
 const WRITES: ReadonlySet<Change> = new Set(['create', 'update', 'move', 'undelete', 'delete']);
 
+export function isWrite(change: Change): change is WriteChange {
+  return WRITES.has(change);
+}
+
 /** Whether the step sends a write to the cloud when applied. */
 export function hasPendingWrite(step: Pick<PlanStep, 'change' | 'held'>): boolean {
-  return step.held === null && WRITES.has(step.change);
+  return step.held === null && isWrite(step.change);
 }
 
 /** Whether applying the step would do anything at all: a write, an adoption, or a fact. */
@@ -184,17 +190,22 @@ export function isHeldChange(step: Pick<PlanStep, 'change' | 'held'>): boolean {
   return step.held !== null && step.change !== 'none' && step.change !== 'read' && step.change !== 'skipped';
 }
 
-/** Counts steps by change; a held step counts under `held` alone. */
-export function summarize(steps: readonly PlanStep[]): PlanSummary {
-  const counts = Object.fromEntries(SUMMARY_KEYS.map((key) => [key, 0])) as Record<keyof PlanSummary, number>;
-  for (const step of steps) counts[step.held === null ? step.change : 'held'] += 1;
+/** Counts how often each of `keys` occurs in `found`. The result has the order of `keys`. */
+export function countEach<Key extends string>(keys: readonly Key[], found: readonly Key[]): Record<Key, number> {
+  const counts = Object.fromEntries(keys.map((key) => [key, 0])) as Record<Key, number>;
+  for (const key of found) counts[key] += 1;
   return counts;
 }
 
+/** Counts steps by change; a held step counts under `held` alone. */
+export function summarize(steps: readonly PlanStep[]): PlanSummary {
+  const changes = steps.map(({ held, change }) => (held === null ? change : 'held'));
+  return countEach(SUMMARY_KEYS, changes);
+}
+
 export function summarizeOutcomes(steps: readonly AppliedStep[]): Readonly<Record<Outcome, number>> {
-  const counts = Object.fromEntries(OUTCOMES.map((outcome) => [outcome, 0])) as Record<Outcome, number>;
-  for (const step of steps) counts[step.outcome] += 1;
-  return counts;
+  const outcomes = steps.map(({ outcome }) => outcome);
+  return countEach(OUTCOMES, outcomes);
 }
 
 /** The parts of a step that need a new review if they change. */

@@ -3,18 +3,17 @@ import { urnsByResourceId } from '../core/fold.ts';
 import { groupBy } from '../core/graph.ts';
 import type { Declaration, NamedWithin, Observation } from '../core/resource.ts';
 import { Ownership } from './identity.ts';
+import { declaredTarget, type OpenedReader, readSessions, readTarget } from './readers.ts';
 
 // A URN may name its container by number or by id. Usually a fact ties the two together; this module asks the cloud
 // where none does.
-
-type Read = (container: Declaration) => Promise<Observation>;
 
 /** A URN whose aliases matter to the caller. */
 export interface AliasQuestion {
   readonly urn: string;
   /** It would be deleted with its contents, so protected resources that may be inside matter too. */
   readonly isDeleted?: boolean;
-  readonly read: Read;
+  open(container: Declaration): Promise<OpenedReader>;
 }
 
 /** Two URNs that may be one resource, or one inside the other, and the failed read that would have told. */
@@ -29,31 +28,28 @@ export interface Aliases {
   readonly unresolved: readonly UnresolvedAlias[];
 }
 
-interface Name extends NamedWithin, Partial<AliasQuestion> {
-  readonly urn: string;
-}
+type Name = NamedWithin & { readonly urn: string };
 
-interface Pair {
+interface Pair extends Pick<AliasQuestion, 'open'> {
   readonly number: Name;
   readonly id: Name;
-  readonly read: Read;
 }
 
 export async function resolveAliases(ownership: Ownership, questions: readonly AliasQuestion[]): Promise<Aliases> {
-  const pairs = openPairs(ownership, questions);
+  const pairs = ownership.hasNumberedUrn(questions) ? unlinkedPairs(ownership, questions) : [];
   if (pairs.length === 0) return { ownership, unresolved: [] };
   const answers = new Map<string, Observation>();
   const learned = new Map(ownership.model.learned);
   const answerOf = ({ declaration }: Name) => answers.get(declaration.address);
-  const isOpen = ({ number, id }: Pair) =>
+  const isUnlinked = ({ number, id }: Pair) =>
     [answerOf(number), answerOf(id)].every((answer) => answer?.kind !== 'present' && answer?.kind !== 'absent');
   const toRead = (side: 'number' | 'id') =>
-    new Map(pairs.filter(isOpen).map((pair) => [pair[side].declaration.address, { read: pair.read, ...pair[side] }]));
+    new Map(pairs.filter(isUnlinked).map((pair) => [pair[side].declaration.address, pair]));
   // One read gives both names, so start with the side that needs fewer.
   const sides = toRead('number').size <= toRead('id').size ? (['number', 'id'] as const) : (['id', 'number'] as const);
   for (const side of sides) {
-    const reads = [...toRead(side).values()].map(async ({ urn, declaration, read }) => {
-      const answer = await read(declaration);
+    const reads = [...toRead(side).values()].map(async ({ [side]: { urn, declaration }, open }) => {
+      const answer = await readTarget(await open(declaration), declaredTarget(declaration), readSessions());
       answers.set(declaration.address, answer);
       if (answer.kind !== 'present' || answer.id === null) return;
       const byId = ownership.catalogueOf(urn)?.urnOf({ ...declaration, urn: null }, answer.actual);
@@ -61,7 +57,7 @@ export async function resolveAliases(ownership: Ownership, questions: readonly A
     });
     await Promise.all(reads);
   }
-  const unresolved = pairs.filter(isOpen).flatMap(({ number, id }): UnresolvedAlias[] => {
+  const unresolved = pairs.filter(isUnlinked).flatMap(({ number, id }): UnresolvedAlias[] => {
     const answer = answerOf(number);
     return answer !== undefined && 'why' in answer ? [{ urns: [number.urn, id.urn], why: answer.why }] : [];
   });
@@ -69,27 +65,23 @@ export async function resolveAliases(ownership: Ownership, questions: readonly A
 }
 
 /** Each asked URN, paired with the URNs that differ from it only in a number for an id. */
-function openPairs(ownership: Ownership, questions: readonly AliasQuestion[]): readonly Pair[] {
-  const hasNumber = (urn: string) =>
-    /[:/]\d+(?![\w-])/.test(urn) && ownership.catalogueOf(urn)?.namedWithin?.(urn)?.isNumber;
-  if (![...ownership.model.owned.keys(), ...questions.map(({ urn }) => urn)].some(hasNumber)) return [];
+function unlinkedPairs(ownership: Ownership, questions: readonly AliasQuestion[]): readonly Pair[] {
   const parse = <T extends { readonly urn: string }>(item: T) => {
     const within = ownership.catalogueOf(item.urn)?.namedWithin?.(item.urn);
     return within == null ? [] : [{ ...item, ...within }];
   };
   const asked = questions.flatMap(parse);
   const owned = [...ownership.model.owned.keys()].flatMap((urn) => parse({ urn }));
-  const names: readonly Name[] = [...owned, ...asked];
-  const isOpen = lacksOtherName(ownership);
+  const isUnlinked = lacksOtherName(ownership);
   const shapeOf = ({ before, after }: Name) => `${before} ${after}`;
-  const alike = groupBy(names.filter(isOpen), shapeOf);
-  const guarded = owned.filter((name) => isOpen(name) && ownership.model.protection.get(name.urn) === true);
+  const alike = groupBy([...owned, ...asked].filter(isUnlinked), shapeOf);
+  const guarded = owned.filter((name) => isUnlinked(name) && ownership.model.protection.get(name.urn) === true);
   const pairs = new Map<string, Pair>();
-  for (const one of asked.filter(isOpen)) {
+  for (const one of asked.filter(isUnlinked)) {
     const others = [...(alike.get(shapeOf(one)) ?? []), ...(one.isDeleted === true ? guarded : [])];
     for (const other of others.filter(({ isNumber }) => isNumber !== one.isNumber)) {
       const [number, id] = one.isNumber ? [one, other] : [other, one];
-      pairs.set(`${number.urn} ${id.urn}`, { number, id, read: one.read });
+      pairs.set(`${number.urn} ${id.urn}`, { number, id, open: one.open });
     }
   }
   return [...pairs.values()];

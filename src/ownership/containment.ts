@@ -1,11 +1,9 @@
 import type { Owned } from '../core/fold.ts';
 import { closureOf, type Edges, groupBy, reversed } from '../core/graph.ts';
-import type { Ownership, ResourceKey } from './identity.ts';
+import { once } from '../core/value.ts';
+import type { Ownership, Placed, ResourceKey } from './identity.ts';
 
-/** A resource, owned or only declared, with the fields that say where it is. */
-export type Placed = Pick<Owned, 'urn' | 'provider' | 'resourceType' | 'lastDesired'>;
-
-/** Which owned resource contains or is needed by which, across all stacks. Here both count as a parent. */
+/** The parents of the owned resources, across all stacks. A parent is a container or a dependency. */
 export class Containment {
   readonly #ownership: Ownership;
   readonly #parents = new Map<ResourceKey, readonly ResourceKey[]>();
@@ -38,7 +36,7 @@ export class Containment {
     );
   }
 
-  /** Where the facts don't identify a resource's parent: every owned resource that could be it. */
+  /** Every owned resource that could be the parent, if the facts name none. */
   possibleParents(placed: Placed): readonly ResourceKey[] {
     const { catalogues, model } = this.#ownership;
     const mayLieIn = catalogues.get(placed.provider)?.mayLieIn;
@@ -52,14 +50,13 @@ export class Containment {
     return [...closureOf(keys, this.#parents)] as ResourceKey[];
   }
 
-  #namedParents({ urn, provider, resourceType, lastDesired }: Placed): readonly ResourceKey[] {
+  #namedParents(placed: Placed): readonly ResourceKey[] {
     const ownership = this.#ownership;
-    const names =
-      ownership.catalogues.get(provider)?.containersOf(resourceType, ownership.canonicalUrn(urn), lastDesired) ?? [];
-    const parents = names.flatMap((name) => [...ownership.withId(name), ...ownership.ownedAs(name)]);
-    return [...new Set(parents.map((parent) => ownership.keyOf(parent.urn)))].filter(
-      (key) => key !== ownership.keyOf(urn),
-    );
+    const parents = ownership
+      .containersOf(placed)
+      .flatMap((name) => [...ownership.withId(name), ...ownership.ownedAs(name)]);
+    const keys = new Set(parents.map(({ urn }) => ownership.keyOf(urn)));
+    return [...keys].filter((key) => key !== ownership.keyOf(placed.urn));
   }
 }
 
@@ -67,12 +64,10 @@ export type Uses = (user: Placed) => readonly ResourceKey[];
 
 /** Finds which of `resources` another one uses without being inside them, such as its API or a grant's service account. */
 export function usesAmong(ownership: Ownership, resources: readonly Owned[]): Uses {
-  const byProvider = [...groupBy(resources, ({ provider }) => provider)];
-  const finders = new Map(
-    byProvider.map(([name, group]) => [name, ownership.catalogues.get(name)?.usesAmong?.(group)]),
-  );
-  return (user) =>
-    finders
-      .get(user.provider)?.(user)
-      .map((urn) => ownership.keyOf(urn)) ?? [];
+  const byProvider = groupBy(resources, ({ provider }) => provider);
+  const finderOf = once((provider) => ownership.catalogues.get(provider)?.usesAmong?.(byProvider.get(provider) ?? []));
+  return (user) => {
+    const urns = byProvider.has(user.provider) ? finderOf(user.provider)?.(user) : [];
+    return urns?.map((urn) => ownership.keyOf(urn)) ?? [];
+  };
 }

@@ -14,15 +14,8 @@ export type Catalogues = ReadonlyMap<string, ProviderCatalogue>;
 /** Equal for all URNs of one real resource. Only `Ownership.keyOf` makes one; it is never printed or stored. */
 export type ResourceKey = string & { readonly brand: 'ResourceKey' };
 
-/** What a step or a fact knows about which resource it means. */
-export interface Identity {
-  readonly resourceType: string;
-  readonly urn: string;
-  /** The cloud's id, where the resource was read. */
-  readonly id: ProviderFact['resource_id'];
-  /** See `placeOf`. */
-  readonly place: string | null;
-}
+/** A resource, owned or only declared, with the fields that say where it is. */
+export type Placed = Pick<Owned, 'urn' | 'provider' | 'resourceType' | 'lastDesired'>;
 
 /** Items grouped by keys. An item's keys must not change between `add` and `remove`. */
 class Index<Key, Item> {
@@ -121,6 +114,14 @@ export class Ownership {
     return this;
   }
 
+  /** The ownership after these facts. This object stays as it is. */
+  withFacts(facts: readonly ProviderFact[]): Ownership {
+    if (facts.length === 0) return this;
+    const fold = startFold(this.model);
+    for (const fact of facts) fold.add(fact);
+    return new Ownership(this.catalogues, fold.model);
+  }
+
   keyOf(urn: string): ResourceKey {
     const canonical = this.canonicalUrn(urn);
     return (this.#idKeys.get(canonical) ?? canonical) as ResourceKey;
@@ -141,10 +142,14 @@ export class Ownership {
 
   /** Every spelling of this URN in the log, owned or given up. */
   spellingsOf(urn: string): readonly string[] {
-    const { owned, tombstones } = this.model;
-    return [...owned.keys(), ...tombstones.keys()].filter(
-      (other) => this.canonicalUrn(other) === this.canonicalUrn(urn),
-    );
+    const logged = [...this.model.owned.keys(), ...this.model.tombstones.keys()];
+    return logged.filter((other) => this.canonicalUrn(other) === this.canonicalUrn(urn));
+  }
+
+  /** Whether an owned URN, or one of `others`, names its container by number. Only such a URN can hide an alias. */
+  hasNumberedUrn(others: readonly { readonly urn: string }[]): boolean {
+    const urns = [...this.model.owned.keys(), ...others.map(({ urn }) => urn)];
+    return urns.some((urn) => /[:/]\d+(?![\w-])/.test(urn) && this.catalogueOf(urn)?.namedWithin?.(urn)?.isNumber);
   }
 
   catalogueOf(urn: string): ProviderCatalogue | undefined {
@@ -154,6 +159,10 @@ export class Ownership {
   /** The log's entries for each resource: more than one where it is owned under several URNs. */
   get resources(): ReadonlyMap<ResourceKey, readonly Owned[]> {
     return this.#byKey.groups;
+  }
+
+  urnsOf(key: ResourceKey): readonly string[] {
+    return this.#byKey.get(key).map(({ urn }) => urn);
   }
 
   ownedAs(urn: string): readonly Owned[] {
@@ -178,22 +187,22 @@ export class Ownership {
 
   /** The owned resources that are deleted along with a container, given by its URN or its cloud id. */
   deletedWith(container: string): readonly Owned[] {
-    this.#byContainer ??= new Index(this.model.owned.values(), ({ provider, resourceType, urn, lastDesired }) => {
-      const catalogue = this.catalogues.get(provider);
-      if (catalogue?.traitsOf(resourceType).endsWithContainer !== true) return [];
-      return catalogue
-        .containersOf(resourceType, this.canonicalUrn(urn), lastDesired)
-        .map((one) => this.canonicalUrn(one));
-    });
+    this.#byContainer ??= new Index(this.model.owned.values(), (item) =>
+      this.hasTrait(item, 'endsWithContainer') ? this.containersOf(item).map((one) => this.canonicalUrn(one)) : [],
+    );
     return this.#byContainer.get(this.canonicalUrn(container));
   }
 
+  /** The URNs or cloud ids of a resource's containers and dependencies. */
+  containersOf({ provider, resourceType, urn, lastDesired }: Placed): readonly string[] {
+    return this.catalogues.get(provider)?.containersOf(resourceType, this.canonicalUrn(urn), lastDesired) ?? [];
+  }
+
   /** Every entry for a resource that was just read or written. Its live id outranks the ids in the log. */
-  entriesFor({ resourceType, urn, id, place }: Identity): readonly Owned[] {
+  entriesFor(urn: string, id: string | null | undefined, place: string | null): readonly Owned[] {
     const placed = place === null ? undefined : this.model.owned.get(place);
     const spelled = this.ownedAs(urn).filter((item) => this.canonicalUrn(item.urn) === this.canonicalUrn(urn));
-    const all = new Set([...this.withId(id), ...(placed?.resourceId === null ? [placed] : []), ...spelled]);
-    return [...all].filter((item) => item.resourceType === resourceType);
+    return [...new Set([...this.withId(id), ...(placed?.resourceId === null ? [placed] : []), ...spelled])];
   }
 
   /** The newest `protect` in the facts, else the default of the resource's kind. */
@@ -215,9 +224,8 @@ export class Ownership {
 
   placeOfOwned(owned: Owned): string | null {
     const [catalogue, declaration] = [this.catalogues.get(owned.provider), this.declarationOf(owned)];
-    return catalogue === undefined || declaration === null
-      ? null
-      : placeOf(catalogue, declaration, declaration.desired);
+    if (catalogue === undefined || declaration === null) return null;
+    return placeOf(catalogue, declaration, declaration.desired);
   }
 
   #keyById({ urn, provider, service, resourceType, resourceId }: Owned): void {
@@ -258,7 +266,7 @@ export class Ownership {
   }
 }
 
-/** Whether the URN is made of things that can change: a parent and a name. */
+/** Whether the URN consists of a parent and a name, both of which can change. */
 export function isRenamable({ fields }: Pick<Declaration, 'fields'>): boolean {
   return !Object.values(fields).includes('identity');
 }
@@ -269,10 +277,7 @@ export function placeOf(catalogue: ProviderCatalogue, declaration: Declaration, 
 }
 
 /** A namesake is a live resource that has the name of an owned one, but another id: the owned one is gone. */
-export function namesakeOf(
-  owned: Pick<Owned, 'resourceId'> | null | undefined,
-  seen: Observation | null,
-): PresentObservation | null {
+export function namesakeOf(owned: Owned | undefined, seen: Observation | null): PresentObservation | null {
   const known = owned?.resourceId ?? null;
   if (known === null || seen?.kind !== 'present' || seen.byName !== true) return null;
   return seen.id === null || seen.id === known ? null : seen;

@@ -2,13 +2,13 @@ import type { Owned } from '../core/fold.ts';
 import { compareText } from '../core/graph.ts';
 import type { Ownership } from './identity.ts';
 
-/** What playbooks declare: URNs, and cloud ids where a step's resource was read. */
+/** The URNs that playbooks declare, and the cloud ids of the resources that were read. */
 export interface Declared {
   readonly urns: Iterable<string>;
   readonly resourceIds?: Iterable<string>;
 }
 
-/** What is owned and declared under none of its names, in every stack, by URN. */
+/** The owned resources of all stacks that are declared under none of their names, sorted by URN. */
 export function detectOrphans(ownership: Ownership, { urns, resourceIds = [] }: Declared): readonly Owned[] {
   const byId = [...resourceIds].flatMap((id) => ownership.withId(id).map(({ urn }) => urn));
   const declared = new Set([...urns, ...byId].map((urn) => ownership.keyOf(urn)));
@@ -42,15 +42,12 @@ export function isSelected({ targets, excludes }: Selection, matches: (word: str
   return (targets.length === 0 || targets.some(matches)) && !excludes.some(matches);
 }
 
+type Named = Pick<Owned, 'urn'> & Partial<Pick<Owned, 'step' | 'playbook'>>;
+
 /** Whether a word of a selection is one of the resource's URNs, or the step or address that declared it last. */
-export function isNameOf(
-  ownership: Ownership,
-  { urn, step, playbook }: { readonly urn: string; readonly playbook?: string | null; readonly step?: string | null },
-  word: string,
-): boolean {
-  return (
-    isAddressOf(playbook && step ? `${playbook}/${step}` : step, word) || ownership.keyOf(word) === ownership.keyOf(urn)
-  );
+export function isNameOf(ownership: Ownership, { urn, step, playbook }: Named, word: string): boolean {
+  const address = playbook && step ? `${playbook}/${step}` : step;
+  return isAddressOf(address, word) || ownership.keyOf(word) === ownership.keyOf(urn);
 }
 
 /** Whether `word` is this address, perhaps with fewer loop keys or without its `<playbook>/`. */

@@ -1,9 +1,8 @@
-import type { Diagnostic } from '../core/diagnostics.ts';
-import type { Declaration, Observation, ProviderCatalogue } from '../core/resource.ts';
+import { type Diagnostic, diagnostic } from '../core/diagnostics.ts';
+import type { Declaration, Observation } from '../core/resource.ts';
 import type { Step } from '../core/step.ts';
-import type { JsonObject } from '../core/value.ts';
-import type { CloudProvider, ProviderRequest, ReadSession } from '../providers/lifecycle-provider.ts';
-import type { AliasQuestion } from './aliases.ts';
+import { once } from '../core/value.ts';
+import type { CloudProvider, ProviderRequest, ReadSession, Target } from '../providers/lifecycle-provider.ts';
 import type { Catalogues } from './identity.ts';
 
 export type OpenedReader =
@@ -15,77 +14,67 @@ export interface ReaderPool {
   open(request: ProviderRequest): Promise<OpenedReader>;
 }
 
-/** Whose authority is used, where, and with which settings. */
+/** The credential, endpoint and settings to reach a cloud with. */
 export type OwnAuthority = Pick<ProviderRequest, 'auth' | 'endpoint' | 'settings'>;
 
-/** How a verb that does not plan reaches the clouds. */
-export interface Looking {
+/** Lets a verb read the clouds without planning. */
+export interface CloudAccess {
+  readonly catalogues: Catalogues;
   readonly readers: ReaderPool;
-  /** The credential, endpoint and settings for a stack's resources; `step` is the one that declares the resource. */
+  /** `step` is the one that declares the resource, if any does. */
   authOf(stack: string, provider: string, step?: Pick<Step, 'auth' | 'endpoint' | 'settings'>): OwnAuthority;
 }
 
 /** One session per provider, so that resources share their reads. */
-export function readSessions(): (provider: CloudProvider) => ReadSession {
-  const sessions = new Map<CloudProvider, ReadSession>();
-  return (provider) => {
-    const session = sessions.get(provider) ?? provider.openSession();
-    sessions.set(provider, session);
-    return session;
-  };
+export type Sessions = (provider: CloudProvider) => ReadSession;
+
+export function readSessions(): Sessions {
+  return once((provider: CloudProvider) => provider.openSession());
 }
 
-/** The caller's settings, overridden by the scope that the resource's URN names. */
-export function settingsFor(
-  catalogue: ProviderCatalogue | null | undefined,
-  declaration: Declaration | null,
-  settings: JsonObject | null | undefined,
-): JsonObject | null {
-  const own = declaration === null ? undefined : catalogue?.settingsOf?.(declaration);
-  return own === undefined ? (settings ?? null) : { ...settings, ...own };
-}
-
-export function openReader(
-  looking: Looking & { readonly catalogues: Catalogues },
-  stack: string,
+/** The scope that the resource's URN names overrides the caller's settings. */
+export function providerRequest(
+  catalogues: Catalogues,
   declaration: Declaration,
-): Promise<OpenedReader> {
+  given: OwnAuthority,
+): ProviderRequest {
   const { provider } = declaration.action;
-  const { auth, endpoint, settings } = looking.authOf(stack, provider);
-  return looking.readers.open({
-    provider,
-    auth,
-    endpoint,
-    settings: settingsFor(looking.catalogues.get(provider), declaration, settings),
-  });
+  const { auth, endpoint, settings = null } = given;
+  const scope = catalogues.get(provider)?.settingsOf?.(declaration);
+  return { provider, auth, endpoint, settings: scope === undefined ? settings : { ...settings, ...scope } };
 }
 
-/** Reads a resource whose declaration refers to no other step. */
-export async function readDeclared(
+export function openReader(access: CloudAccess, stack: string, declaration: Declaration, step?: Step) {
+  const authority = access.authOf(stack, declaration.action.provider, step);
+  return access.readers.open(providerRequest(access.catalogues, declaration, authority));
+}
+
+export function declaredTarget(declaration: Declaration, resourceId: string | null = null): Target {
+  return { declaration, desired: declaration.desired, resourceId, pending: new Set(), forDelete: false };
+}
+
+export type Unreadable = Extract<Observation, { kind: 'unreadable' }>;
+
+/** A target whose display names are replaced by ids, and the session to read it with. */
+export type ReadyToRead = { readonly kind: 'ready'; readonly session: ReadSession; readonly target: Target };
+
+export async function resolveTarget(
   opened: OpenedReader,
-  declaration: Declaration,
-  resourceId: string | null = null,
-  sessionOf = readSessions(),
-): Promise<Observation> {
+  target: Target,
+  sessionOf: Sessions,
+): Promise<ReadyToRead | Unreadable> {
   if (opened.kind === 'unusable') return { kind: 'unreadable', why: opened.why };
   const session = sessionOf(opened.provider);
-  const target = {
-    declaration,
-    desired: declaration.desired,
-    resourceId,
-    pending: new Set<string>(),
-    forDelete: false,
-  };
   const resolved = await session.resolve(target);
   if (resolved.kind === 'failed') return { kind: 'unreadable', why: resolved.why };
-  return await session.observe({ ...target, desired: resolved.desired });
+  return { kind: 'ready', session, target: { ...target, desired: resolved.desired } };
 }
 
-/** Asks about a URN's aliases with the stack's credential. */
-export function aliasQuestion(
-  looking: Looking & { readonly catalogues: Catalogues },
-  stack: string,
-  urn: string,
-): AliasQuestion {
-  return { urn, read: async (container) => readDeclared(await openReader(looking, stack, container), container) };
+export async function readTarget(opened: OpenedReader, target: Target, sessionOf: Sessions): Promise<Observation> {
+  const resolved = await resolveTarget(opened, target, sessionOf);
+  return resolved.kind === 'ready' ? await resolved.session.observe(resolved.target) : resolved;
+}
+
+export function unknownKind(urn: string): Diagnostic {
+  return diagnostic('UNSUPPORTED', 'this version does not know how to read a resource of this kind.', { urn });
 }

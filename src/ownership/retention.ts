@@ -1,19 +1,18 @@
-import { type Diagnostic, diagnostic } from '../core/diagnostics.ts';
 import { type Owned, originOf } from '../core/fold.ts';
 import type { ResourceTraits } from '../core/resource.ts';
-import type { Containment, Placed, Uses } from './containment.ts';
-import type { Ownership, ResourceKey } from './identity.ts';
+import type { Containment, Uses } from './containment.ts';
+import type { Ownership, Placed, ResourceKey } from './identity.ts';
 
-/** Why a resource stays. */
+/** The reason that a resource stays. */
 export interface Reason {
-  readonly kind: 'protected' | 'found' | 'refused' | 'contained' | 'part' | 'needed';
+  readonly kind: 'protected' | 'found' | 'undeletable' | 'contained' | 'part' | 'needed';
   /** Shown as a step's `held`. It is part of digests, so the wording must not change. */
   readonly text: string;
 }
 
 /** The rule behind destroy, prune, clean-up and rollback: a resource that stays keeps everything that it needs. */
 export class Retention<Key> {
-  readonly #reasons = new Map<Key, Reason>();
+  readonly reasons = new Map<Key, Reason>();
   readonly #names: ReadonlyMap<Key, string>;
   readonly #needsOf: (key: Key) => Iterable<Key>;
 
@@ -23,13 +22,9 @@ export class Retention<Key> {
     this.#needsOf = needsOf;
   }
 
-  get reasons(): ReadonlyMap<Key, Reason> {
-    return this.#reasons;
-  }
-
   /** The first reason stands. */
   keep(key: Key, kind: Reason['kind'], text: string): void {
-    if (!this.#reasons.has(key)) this.#reasons.set(key, { kind, text });
+    if (!this.reasons.has(key)) this.reasons.set(key, { kind, text });
   }
 
   /** `user` completes "needed by ...". */
@@ -40,7 +35,7 @@ export class Retention<Key> {
   keepNeeded(needed: Iterable<Key>, user: string): void {
     for (const key of needed) {
       const name = this.#names.get(key);
-      if (name === undefined || this.#reasons.has(key)) continue;
+      if (name === undefined || this.reasons.has(key)) continue;
       this.keep(key, 'needed', `needed by ${user}`);
       this.keepNeedsOf(key, `${name}, which is kept (needed by ${user})`);
     }
@@ -56,9 +51,9 @@ export interface Candidate {
   readonly isForeign?: boolean;
   /** Its step says `protect: true`. */
   readonly isProtected?: boolean;
-  /** Why it can't be deleted at all. */
-  readonly refused?: string | undefined;
-  /** What its step needs, beside what the facts say. */
+  /** Set if it can't be deleted at all. */
+  readonly whyUndeletable?: string | undefined;
+  /** The resources that its step needs, in addition to those that its facts name. */
   readonly needs?: readonly ResourceKey[];
 }
 
@@ -71,7 +66,7 @@ export interface Deletion {
   readonly excluded?: readonly Placed[];
   /** Why `excluded` stay, if not only because of `--exclude`. */
   readonly whyExcluded?: string;
-  /** What a resource uses stays with it. */
+  /** A resource that stays keeps the resources that it uses. */
   readonly uses?: Uses;
   readonly includeFound: boolean;
   /** Whether a container that is no candidate, and is protected only by default, keeps its own stack's contents. */
@@ -80,7 +75,7 @@ export interface Deletion {
 
 const FOUND = 'found as declared, not made by this stack';
 
-/** What destroy, prune and a clean-up leave in place. The order of the rules decides which reason a resource gets. */
+/** The resources that a destroy, prune or clean-up keeps. The first rule that applies gives the reason. */
 export function retainedFrom(deletion: Deletion): ReadonlyMap<ResourceKey, Reason> {
   const rules = new DeletionRules(deletion);
   rules.keepProtectedAndFound();
@@ -111,11 +106,11 @@ class DeletionRules {
 
   keepProtectedAndFound(): void {
     const { ownership, candidates, includeFound } = this.#deletion;
-    for (const { owned, isProtected, refused } of candidates.filter(({ isForeign }) => !isForeign)) {
+    for (const { owned, isProtected, whyUndeletable } of candidates.filter(({ isForeign }) => !isForeign)) {
       const key = ownership.keyOf(owned.urn);
       if (isProtected || ownership.isProtected(owned)) this.retention.keep(key, 'protected', 'protected');
       else if (!includeFound && originOf(owned) === 'found') this.retention.keep(key, 'found', FOUND);
-      else if (refused !== undefined) this.retention.keep(key, 'refused', refused);
+      else if (whyUndeletable !== undefined) this.retention.keep(key, 'undeletable', whyUndeletable);
     }
   }
 
@@ -196,10 +191,7 @@ class DeletionRules {
   }
 
   #has(key: ResourceKey, trait: keyof ResourceTraits): boolean {
-    const { catalogues } = this.#deletion.ownership;
-    return this.#entriesOf(key).some(
-      ({ provider, resourceType }) => catalogues.get(provider)?.traitsOf(resourceType)[trait],
-    );
+    return this.#entriesOf(key).some((entry) => this.#deletion.ownership.hasTrait(entry, trait));
   }
 
   #nameOf(key: ResourceKey): string {
@@ -217,31 +209,4 @@ class DeletionRules {
   #stepNeeds(key: ResourceKey): readonly ResourceKey[] {
     return this.#candidates.get(key)?.needs ?? [];
   }
-}
-
-export interface Rollback<Key> {
-  /** What the run created. */
-  readonly created: readonly { readonly key: Key; readonly name: string; readonly isProtected: boolean }[];
-  /** Creates and updates whose outcome is unknown. */
-  readonly uncertain: readonly { readonly key: Key; readonly name: string }[];
-  /** Direct and indirect needs. */
-  needsOf(key: Key): Iterable<Key>;
-}
-
-/** What a rollback leaves in place. It goes newest first, and calls `stays` for each resource that it did not delete. */
-export function retainedFromRollback<Key>({ created, uncertain, needsOf }: Rollback<Key>) {
-  const names = new Map(created.map(({ key, name }) => [key, name]));
-  const retention = new Retention(names, needsOf);
-  for (const { key, isProtected } of created)
-    if (isProtected) retention.keep(key, 'protected', 'protected (protect: true)');
-  for (const { key, name } of uncertain) retention.keepNeedsOf(key, `${name}, whose outcome is uncertain`);
-  return {
-    stays: (key: Key): void => retention.keepNeedsOf(key, `${names.get(key)}, which is kept`),
-    whyKept: (key: Key): Diagnostic | null => {
-      const reason = retention.reasons.get(key);
-      return reason === undefined
-        ? null
-        : diagnostic(reason.kind === 'protected' ? 'PROTECTED' : 'CONFLICT', `it is ${reason.text}.`);
-    },
-  };
 }

@@ -3,8 +3,8 @@ import { type Owned, stackName } from '../core/fold.ts';
 import type { ActionSpec, Declaration, ProviderCatalogue } from '../core/resource.ts';
 import { localAddress, type Step } from '../core/step.ts';
 import {
-  isJsonObject,
   isKnown,
+  objectOf,
   type Reference,
   referencesIn,
   resolveValue,
@@ -23,7 +23,7 @@ export interface LinkedStep {
   readonly stack: string | null;
 }
 
-/** Which owned resource each step means, by the log alone. References to other steps are filled with recorded ids. */
+/** Finds each step's owned resource by the log alone. References to other steps are filled with recorded ids. */
 export class StepResources {
   readonly #ownership: Ownership;
   readonly #steps: ReadonlyMap<string, LinkedStep>;
@@ -123,10 +123,10 @@ function nameAt(ref: Reference, desired: ValueObject, id: string): string {
   return followsCollection ? id.slice(id.lastIndexOf('/') + 1) : id;
 }
 
-/** Where a loop's position is the identity and now has another name, the log can't tell which resource is meant. */
+/** Refuses a loop element that only its position identifies, if that position owns a resource of another name. */
 export function shiftedPosition({ step, declaration }: LinkedStep, owned: Owned | null): Diagnostic | null {
-  if (declaration.options['is_positional'] !== true || owned === null || !isJsonObject(owned.lastDesired)) return null;
-  const [recorded, declared] = [owned.lastDesired['name'], declaration.desired['name']];
+  if (declaration.options['is_positional'] !== true) return null;
+  const [recorded, declared] = [objectOf(owned?.lastDesired)['name'], declaration.desired['name']];
   if (typeof recorded !== 'string' || typeof declared !== 'string' || recorded === declared) return null;
   const detail = `This loop element has no key, so its position identifies it. That position owns ${recorded}, not ${declared}.`;
   const hint = `Give every element a key, such as "key: ${recorded}", and apply that first.`;

@@ -10,9 +10,9 @@ import { pathKeys, positionOf } from './references.ts';
 
 // Mistakes that involve several steps of a playbook. All are found before any request is sent.
 
-export function cycles(ordering: Ordering, steps: readonly Step[]): readonly Diagnostic[] {
+export function cycles(ordering: Ordering, nodes: readonly { readonly step: Step }[]): readonly Diagnostic[] {
   if (ordering.kind === 'ordered') return [];
-  const sources = new Map(steps.map((step) => [step.address, step.source]));
+  const sources = new Map(nodes.map(({ step }) => [step.address, step.source]));
   return ordering.cycles.map((cycle) => {
     const path = cycle.map((address) => `${address} (${place(sources.get(address))})`).join(' -> ');
     const detail = `each of these steps waits for the next one: ${path}. Remove one of the dependencies.`;
@@ -49,10 +49,9 @@ export function futureGrantUrn({ catalogue, declaration }: LinkedStep, desired: 
   const { member } = desired;
   if (!isUnknown(member) || member.parts === null) return null;
   const urn = catalogue.urnOf(declaration, displayObject(desired));
+  if (urn === null) return null;
   // A URN has its member in lower case, but the addresses of two steps may differ by case alone.
-  return (
-    urn && member.refs.map(knownAfterApply).reduce((text, late) => text.replace(late.toLowerCase(), () => late), urn)
-  );
+  return member.refs.map(knownAfterApply).reduce((text, late) => text.replace(late.toLowerCase(), () => late), urn);
 }
 
 function place(source: SourcePosition | undefined): string {
@@ -98,18 +97,17 @@ export function impossibleReferences(
 ): readonly Diagnostic[] {
   const byAddress = new Map(steps.map((step) => [step.address, step]));
   const found: Diagnostic[] = [];
-  for (const step of steps)
+  // Every reference is a dependency too.
+  for (const step of steps.filter(({ dependsOn }) => dependsOn.length > 0))
     for (const { path, unknown } of unknownsIn(step.input))
       for (const ref of (unknown.parts ?? []).filter((part) => typeof part !== 'string')) {
         const other = byAddress.get(ref.address);
-        const wrong =
-          other === undefined ? null : misfit(resultShape(catalogues, other, mayUseExecKeys(step)), pathKeys(ref.path));
+        if (other === undefined) continue;
+        const wrong = misfit(resultShape(catalogues, other, mayUseExecKeys(step)), pathKeys(ref.path));
         if (wrong === null) continue;
         const detail = `the result of step ${ref.address} never has ${JSON.stringify(ref.path)}${EXEC_KEYS.includes(ref.path) ? ' outside of infra exec' : ''}.`;
-        const source = positionOf(step, `input.${path}`);
-        found.push(
-          diagnostic('TEMPLATE_UNDEFINED', detail, { address: step.address, source, hint: misfitHint(wrong) }),
-        );
+        const at = { address: step.address, source: positionOf(step, `input.${path}`) };
+        found.push(diagnostic('TEMPLATE_UNDEFINED', detail, { ...at, hint: misfitHint(wrong) }));
       }
   return found;
 }

@@ -2,24 +2,25 @@ import { type Code, type Diagnostic, diagnostic, hasErrors, isError, quoteArgume
 import { changeOf, diffFields } from '../core/diff.ts';
 import { groupBy } from '../core/graph.ts';
 import type { Observation, PresentObservation } from '../core/resource.ts';
-import { displayObject, isJsonObject, jsonEquals } from '../core/value.ts';
-import { ownersOf, recordedDesired, withoutForeignLabels } from '../ownership/facts.ts';
+import { isJsonObject } from '../core/value.ts';
 import { namesakeOf } from '../ownership/identity.ts';
+import type { PlanContext } from './context.ts';
+import type { IntendedVerdict, PreparedStep } from './link.ts';
 import { blockOnOtherOperation, noteOpenIntent, type Sight, settleIntent, unsettledIntent } from './open-intents.ts';
-import { type IntendedVerdict, isNamed, type Prepared, type PreparedStep } from './prepare.ts';
-import { adoptedDesired } from './step-facts.ts';
-import type { PlanContext, StepRun } from './step-run.ts';
+import { isNamed, type Prepared } from './prepare.ts';
+import { isAdopted, owningStacks } from './step-facts.ts';
+import type { StepRun } from './step-run.ts';
 
 /** The `held` reason of a protected deletion. It enters digests. */
 export const PROTECTED = 'protected';
 
-/** Decides a step's change from what was read and from what the log says. */
+/** Decides a step's change from the live resource and the log. */
 export function decideStep({ prepared, openIntents, ownershipAfter }: PlanContext, run: StepRun, sight: Sight): void {
   const { item } = run;
   const { seen } = sight;
   run.observation = seen;
   const open = openIntents.get(run.urn ?? '');
-  if (open !== undefined) run.settlement ??= settleIntent(item, open, sight, run.ownership);
+  if (open !== undefined) run.settlement ??= settleIntent(run, open, sight);
   if (run.settlement !== null) run.ownership = ownershipAfter(run.settlement);
   const unsettled = unsettledIntent(run);
   if (unsettled !== null) {
@@ -62,10 +63,8 @@ function compareFields(run: StepRun, live: PresentObservation): void {
   // A soft-deleted resource still holds its name.
   run.present = true;
   if (isDeleted && options['undelete'] !== true) {
-    run.block(
-      softDeleted('PENDING_DELETION', live, "Its name can't be used for a new one until then."),
-      ...live.warnings,
-    );
+    const why = softDeleted('PENDING_DELETION', live, "Its name can't be used for a new one until then.");
+    run.block(why, ...live.warnings);
     return;
   }
   run.diff = diffFields(run.desired, live.actual, fields);
@@ -87,10 +86,7 @@ function compareForDelete(run: StepRun, seen: Observation): void {
 }
 
 /** A delete step names only the identity, so the guard checks the live fields. apply/guard.ts checks the ancestry. */
-function liveOutsideGuard(
-  { step, catalogue, declaration }: PreparedStep,
-  live: PresentObservation,
-): readonly Diagnostic[] {
+function liveOutsideGuard({ step, catalogue, declaration }: PreparedStep, live: PresentObservation): Diagnostic[] {
   if (step.guard === null) return [];
   const guard = { ...step.guard, requireOrg: null, requireOrgDisplayName: null };
   return catalogue
@@ -123,20 +119,15 @@ function decideDelete({ verb, options }: Prepared, run: StepRun, seen: Observati
   const other = owners.find((stack) => stack !== options.takeOver);
   if (run.change !== 'delete' || other === undefined || owners.includes(run.stack)) return;
   const hint = `Delete it in that stack, or give it up there (infra forget). --take-over ${quoteArgument(other)} deletes it from here.`;
-  run.block(
-    diagnostic('NOT_OURS', `stack ${JSON.stringify(other)} owns it, so this one does not delete it.`, { hint }),
-  );
+  const detail = `stack ${JSON.stringify(other)} owns it, so this one does not delete it.`;
+  run.block(diagnostic('NOT_OURS', detail, { hint }));
 }
 
-/** How clouds answer a read of something that was deleted. */
+/** Clouds answer a read of a deleted resource with one of these. */
 const DENIED: ReadonlySet<string> = new Set(['PERMISSION_DENIED', 'NOT_FOUND', 'NOT_VISIBLE']);
 
 /** `destroy` meets a declared resource that the stack does not own: fine if it is absent, blocked if it exists. */
-function decideUnowned(
-  run: StepRun,
-  seen: Observation,
-  { why, wasOurs }: Extract<IntendedVerdict, { kind: 'unowned' }>,
-): void {
+function decideUnowned(run: StepRun, seen: Observation, { why, wasOurs }: IntendedVerdict & { kind: 'unowned' }): void {
   run.present = presence(seen);
   if (run.present === true) run.block(why);
   else if (seen.kind === 'unreadable' && !(wasOurs && DENIED.has(seen.why.code))) run.block(seen.why);
@@ -146,7 +137,7 @@ function decideUnowned(
 }
 
 function decideAdopt(prepared: Prepared, run: StepRun, seen: Observation): void {
-  const { item, owned } = run;
+  const { item } = run;
   const other = owningStacks(run).find((stack) => stack !== run.stack && stack !== prepared.options.takeOver);
   run.present = presence(seen);
   if (seen.kind === 'unreadable' || seen.kind === 'not_visible') run.block(seen.why);
@@ -158,33 +149,19 @@ function decideAdopt(prepared: Prepared, run: StepRun, seen: Observation): void 
       run.decide('none', { ...absent, severity: 'warning' });
     else run.block(absent);
   } else if (other !== undefined) {
-    run.block(
-      diagnostic(
-        'NOT_OURS',
-        `stack ${JSON.stringify(other)} owns it. Pass --take-over ${quoteArgument(other)} to take it over.`,
-      ),
-    );
+    const detail = `stack ${JSON.stringify(other)} owns it. Pass --take-over ${quoteArgument(other)} to take it over.`;
+    run.block(diagnostic('NOT_OURS', detail));
   } else {
-    const known = item.step.knownDesired === null ? null : recordedDesired(item, run.urn, run.ownership);
+    const known = item.step.knownDesired === null ? null : run.recorded;
     run.diff = diffFields(isJsonObject(known) ? known : run.desired, seen.actual, item.declaration.fields);
-    const live = adoptedDesired(run);
-    const isAdopted =
-      owned?.stack === run.stack &&
-      namesakeOf(owned, seen) === null &&
-      [live, withoutForeignLabels(item, live)].some((one) => jsonEquals(owned.lastDesired, one));
     // An exec step keeps its change, so that its `confirm` still matches when it runs again.
-    run.decide(isAdopted && prepared.verb !== 'exec' ? 'none' : 'adopt', ...seen.warnings);
+    run.decide(isAdopted(run) && prepared.verb !== 'exec' ? 'none' : 'adopt', ...seen.warnings);
   }
 }
 
 function isOnlyTarget({ steps, options: { targets } }: Prepared, item: PreparedStep): boolean {
   const isTarget = (other: PreparedStep) => targets.some((word) => isNamed(other, word));
   return steps.size === 1 || (isTarget(item) && [...steps.values()].filter(isTarget).length === 1);
-}
-
-function owningStacks({ ownership, item, urn, desired, live }: StepRun): readonly string[] {
-  const subject = { urn, desired: displayObject(desired), ...(live?.id == null ? {} : { resource_id: live.id }) };
-  return ownersOf(ownership, item, subject).map(({ stack }) => stack);
 }
 
 /** Only an explicit `protect: true` holds a delete step. A kind's default protection applies to `destroy` alone. */

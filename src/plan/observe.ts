@@ -1,18 +1,18 @@
-import { type Diagnostic, DiagnosticError, diagnostic, diagnosticsOf, faultOf } from '../core/diagnostics.ts';
-import { hasPendingWrite } from '../core/plan.ts';
-import type { PlannedRequest, WriteChange } from '../core/resource.ts';
-import { isKnown, knownAfterApply, referencesIn, undecidedIn } from '../core/value.ts';
+import { type Diagnostic, diagnostic, diagnosticsOf, faultOf, throwErrors } from '../core/diagnostics.ts';
+import { hasPendingWrite, isWrite } from '../core/plan.ts';
+import type { WriteChange } from '../core/resource.ts';
+import { isKnown, knownAfterApply, type Reference, referencesIn, undecidedIn } from '../core/value.ts';
 import { StepResources } from '../ownership/step-resources.ts';
 import type { OpenedProvider, ReadSession, Target } from '../providers/lifecycle-provider.ts';
+import type { PlanContext } from './context.ts';
 import { decideStep } from './decide.ts';
-import { lookAtDeclared } from './live-steps.ts';
+import { readAsDeclared } from './live-steps.ts';
 import { addDeletionRisks, clearObstacles } from './obstacles.ts';
 import { findByNonce, noteOpenIntent } from './open-intents.ts';
 import type { VerbOptions } from './ports.ts';
 import { checkGuardOffline } from './prepare.ts';
-import { resolveDesired } from './references.ts';
 import { factsWithoutWrite, recordKind } from './step-facts.ts';
-import type { PlanContext, StepRun } from './step-run.ts';
+import type { StepRun } from './step-run.ts';
 
 /** Plans one step, once the steps that it depends on are planned. A problem blocks the step and is not thrown. */
 export async function planStep(context: PlanContext, run: StepRun): Promise<void> {
@@ -21,8 +21,8 @@ export async function planStep(context: PlanContext, run: StepRun): Promise<void
   const opened = await context.open(item);
   if (opened.kind === 'open') run.provider = opened.provider;
   try {
-    if (item.verdict === null) await observe(context, run, opened, dependencies);
-    else await followVerdict(context, run, opened, dependencies);
+    if (item.verdict === null) await observe(context, run, { opened, dependencies });
+    else await followVerdict(context, run, { opened, dependencies });
   } catch (error) {
     run.desired = item.declaration.desired;
     run.block(...diagnosticsOf(error));
@@ -34,6 +34,7 @@ export async function planStep(context: PlanContext, run: StepRun): Promise<void
 }
 
 type Dependencies = ReadonlyMap<string, StepRun>;
+type Inputs = { readonly opened: OpenedProvider; readonly dependencies: Dependencies };
 
 async function plannedSteps(context: PlanContext, addresses: readonly string[]): Promise<Dependencies> {
   const found = new Map<string, StepRun>();
@@ -45,22 +46,15 @@ async function plannedSteps(context: PlanContext, addresses: readonly string[]):
 }
 
 /** Resolves references and names, reads the resource, and decides. A step that can't be read stays `unknown`. */
-async function observe(
-  context: PlanContext,
-  run: StepRun,
-  opened: OpenedProvider,
-  dependencies: Dependencies,
-): Promise<void> {
+async function observe(context: PlanContext, run: StepRun, { opened, dependencies }: Inputs): Promise<void> {
   const { item } = run;
-  run.desired = resolveDesired(item, run.desired, (address) => dependencies.get(address)?.result);
+  run.desired = run.desiredWith((address) => dependencies.get(address)?.result);
   const blocker = blockingDependency(run, dependencies);
   if (blocker !== null) return run.block(blocker);
-  refuseLogicOnUnknown(run);
+  if (item.held === null) refuseLogicOnUnknown(run);
   if (opened.kind === 'unusable') return planUnread(run, opened);
-  const refersToUnread = referencesIn(run.desired).some(
-    ({ address }) => dependencies.get(address)?.change === 'unknown',
-  );
-  if (run.kind === 'ensure' && refersToUnread) return;
+  const isUnread = ({ address }: Reference) => dependencies.get(address)?.change === 'unknown';
+  if (run.kind === 'ensure' && referencesIn(run.desired).some(isUnread)) return;
 
   const session = context.sessionOf(opened.provider);
   const named = targetOf(context, run, dependencies);
@@ -84,18 +78,13 @@ async function observe(
 }
 
 /** The verb has decided this step from the log. Only a resource that is not owned is read, to say whether it exists. */
-async function followVerdict(
-  context: PlanContext,
-  run: StepRun,
-  opened: OpenedProvider,
-  dependencies: Dependencies,
-): Promise<void> {
+async function followVerdict(context: PlanContext, run: StepRun, { opened, dependencies }: Inputs): Promise<void> {
   const { verdict } = run.item;
   if (verdict?.kind === 'blocked') return run.block(verdict.why);
   if (verdict?.kind === 'kept' && verdict.why !== undefined) return run.decide('delete', verdict.why);
   if (verdict?.kind === 'unowned') {
     if (opened.kind === 'unusable') return planUnread(run, opened);
-    const { desired, seen } = await lookAtDeclared(context, run.item);
+    const { desired, seen } = await readAsDeclared(context, run.address);
     run.desired = desired;
     decideStep(context, run, { seen, finding: null });
   } else {
@@ -123,18 +112,14 @@ function blockingDependency({ item, desired }: StepRun, dependencies: Dependenci
 }
 
 /** A plan can't show what a filter or a condition will make of a value that is known only after apply. */
-function refuseLogicOnUnknown({ item, desired }: StepRun): void {
-  const undecided = item.held === null ? undecidedIn(desired) : [];
-  if (undecided.length === 0) return;
+function refuseLogicOnUnknown({ desired }: StepRun): void {
   const hint = 'pass the result on whole or inside a text, or take the value from workload';
-  throw new DiagnosticError(
-    undecided.map(({ template, refs }) => {
-      const waiting = [...new Set(refs.map(knownAfterApply))].join(', ');
-      return diagnostic('TEMPLATE_DECIDES', `The template ${JSON.stringify(template.text)} decides on ${waiting}.`, {
-        hint,
-      });
-    }),
-  );
+  const errors = undecidedIn(desired).map(({ template, refs }) => {
+    const waiting = [...new Set(refs.map(knownAfterApply))].join(', ');
+    const detail = `The template ${JSON.stringify(template.text)} decides on ${waiting}.`;
+    return diagnostic('TEMPLATE_DECIDES', detail, { hint });
+  });
+  throwErrors(errors);
 }
 
 /** Offline or without auth: reads are held, deletes and adoptions are blocked, and ensure steps stay `unknown`. */
@@ -162,11 +147,8 @@ function isRejectedAuth({ kind, item }: StepRun, why: Diagnostic): boolean {
   return why.code === 'AUTHENTICATION' && kind === 'ensure' && item.reconcile !== 'adopt';
 }
 
-function targetOf(
-  { prepared, ownership, openIntents, readsAlone }: PlanContext,
-  run: StepRun,
-  dependencies: Dependencies,
-): Target {
+function targetOf(context: PlanContext, run: StepRun, dependencies: Dependencies): Target {
+  const { prepared, ownership, openIntents, readsAlone } = context;
   const hasFormerName = run.item.declaration.options['was'] !== undefined;
   const resources = hasFormerName ? new StepResources(ownership, prepared.declared) : null;
   const owned = resources?.awaitingRename(run.item) ?? run.owned ?? resources?.ownedOf(run.item);
@@ -174,7 +156,9 @@ function targetOf(
   const { intent, operationName } = openIntents.get(run.urn ?? '') ?? {};
   const updated = intent?.operation === 'create' || intent?.operation === 'delete' ? undefined : intent?.provider_fact;
   return {
-    ...run.target,
+    declaration: run.item.declaration,
+    desired: run.desired,
+    forDelete: run.kind === 'delete',
     readsAlone,
     resourceId: owned?.resourceId ?? updated?.resource_id ?? null,
     pending: new Set([...dependencies.values()].filter(isNotThereYet).map(({ address }) => address)),
@@ -199,18 +183,12 @@ async function planRead(run: StepRun, session: ReadSession, dependencies: Depend
 }
 
 /** The requests for a change. For `unknown`, those that a create or a delete would send. */
-export function requestsOf(
-  run: StepRun,
-  { allowUsedServices }: VerbOptions,
-  change = run.change,
-): readonly PlannedRequest[] {
+export function requestsOf(run: StepRun, { allowUsedServices }: VerbOptions, planned = run.change) {
   const { catalogue, declaration, step } = run.item;
   const { desired, kind } = run;
   if (kind === 'read') return catalogue.readRequests(declaration, desired, step);
-  if (change !== 'unknown' && !hasPendingWrite({ change, held: null })) return [];
-  const write =
-    change === 'unknown'
-      ? ({ change: kind === 'delete' ? 'delete' : 'create', observation: null } as const)
-      : { change: change as WriteChange, observation: run.live };
-  return catalogue.requests({ declaration, desired, allowUsedServices, ...write }, step);
+  const requests = (change: WriteChange, observation: StepRun['live']) =>
+    catalogue.requests({ declaration, desired, allowUsedServices, change, observation }, step);
+  if (planned === 'unknown') return requests(kind === 'delete' ? 'delete' : 'create', null);
+  return isWrite(planned) ? requests(planned, run.live) : [];
 }

@@ -2,10 +2,12 @@ import { type Diagnostic, diagnostic, isError, shortList } from '../core/diagnos
 import type { Owned, OwnershipModel } from '../core/fold.ts';
 import { closureOf, topologicalOrder } from '../core/graph.ts';
 import { displayObject } from '../core/value.ts';
-import type { Prepared, PreparedStep } from './prepare.ts';
-import type { PlanContext, StepRun } from './step-run.ts';
+import type { PlanContext } from './context.ts';
+import { graphOf, type PreparedStep } from './link.ts';
+import type { Prepared } from './prepare.ts';
+import type { StepRun } from './step-run.ts';
 
-// How resources get in each other's way: a unique name that is taken, contents that block a deletion, and contents
+// Resources get in each other's way by a unique name that is taken, contents that block a deletion, and contents
 // that a deletion takes along.
 
 /** Runs a step that needs a unique name after the step that frees it. Two steps that swap names end up blocked. */
@@ -18,12 +20,7 @@ export function orderByFreedNames(prepared: Prepared, model: OwnershipModel): Pr
   }
   if (freedBy.size === 0) return prepared;
   const steps = new Map(prepared.steps);
-  const edges = new Map(
-    [...steps].map(([address, item]) => [
-      address,
-      [...item.dependsOn, ...item.after].filter((other) => steps.has(other)),
-    ]),
-  );
+  const edges = graphOf([...steps.values()]);
   for (const [address, item] of steps) {
     const first = item.spec.kind === 'ensure' ? freedBy.get(uniqueName(item)) : undefined;
     if (first === undefined || edges.get(address)?.includes(first) || closureOf([first], edges).has(address)) continue;
@@ -70,9 +67,8 @@ function urnsOf({ urn, ownership, live }: StepRun): readonly string[] {
 function givesWay(other: StepRun, run: StepRun): boolean {
   if (other.held !== null) return false;
   if (other.change === 'delete' || (other.change === 'move' && run.item.isPruned)) return true;
-  return (
-    run.kind === 'ensure' && other.change === 'update' && uniqueName(other.item, other.desired) !== uniqueName(run.item)
-  );
+  if (run.kind !== 'ensure' || other.change !== 'update') return false;
+  return uniqueName(other.item, other.desired) !== uniqueName(run.item);
 }
 
 /** Makes a self-lockout an error unless the caller allows it, and warns of owned contents that have no step here. */
@@ -80,10 +76,8 @@ export function addDeletionRisks(context: PlanContext, run: StepRun): void {
   const { live } = run;
   if (live === null) return;
   const { allowSelfLockout } = context.prepared.options;
-  const blockers = live.blockers.map(
-    (found): Diagnostic =>
-      found.code === 'SELF_LOCKOUT' && !allowSelfLockout ? { ...found, severity: 'error' } : found,
-  );
+  const isRefused = ({ code }: Diagnostic) => code === 'SELF_LOCKOUT' && !allowSelfLockout;
+  const blockers = live.blockers.map((one): Diagnostic => (isRefused(one) ? { ...one, severity: 'error' } : one));
   if (run.kind === 'delete') blockers.push(...contentsWarnings(context, run));
   if (blockers.length > 0) run.observation = { ...live, blockers };
 }
@@ -93,9 +87,7 @@ function contentsWarnings(context: PlanContext, { urn, live, stack }: StepRun): 
   const { ownership } = context;
   const contents = [...new Set([urn, live?.id ?? ''].flatMap((name) => ownership.deletedWith(name)))];
   const theirs = contents.filter((owned) => owned.stack !== stack);
-  const ours = contents.filter(
-    (owned) => owned.stack === stack && !declaredUrns(context).has(ownership.canonicalUrn(owned.urn)),
-  );
+  const ours = contents.filter((owned) => owned.stack === stack && !hasStep(context, owned));
   const listed = (all: readonly Owned[]) => shortList(all.map((owned) => `${owned.urn} (stack ${owned.stack})`));
   const warnings: Diagnostic[] = [];
   if (theirs.length > 0) {
@@ -113,14 +105,10 @@ function contentsWarnings(context: PlanContext, { urn, live, stack }: StepRun): 
 /** Built once per plan, and only if it deletes something. */
 const DECLARED = new WeakMap<Prepared, ReadonlySet<string>>();
 
-function declaredUrns({ ownership, prepared }: PlanContext): ReadonlySet<string> {
-  const urns =
-    DECLARED.get(prepared) ??
-    new Set(
-      [...prepared.declared.values(), ...prepared.steps.values()].map(({ declaration }) =>
-        ownership.canonicalUrn(declaration.urn ?? ''),
-      ),
-    );
-  DECLARED.set(prepared, urns);
-  return urns;
+function hasStep({ ownership, prepared }: PlanContext, { urn }: Owned): boolean {
+  if (!DECLARED.has(prepared)) {
+    const items = [...prepared.declared.values(), ...prepared.steps.values()];
+    DECLARED.set(prepared, new Set(items.map(({ declaration }) => ownership.canonicalUrn(declaration.urn ?? ''))));
+  }
+  return DECLARED.get(prepared)?.has(ownership.canonicalUrn(urn)) === true;
 }

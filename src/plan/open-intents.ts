@@ -1,56 +1,46 @@
 import { type Diagnostic, diagnostic } from '../core/diagnostics.ts';
 import { diffFields } from '../core/diff.ts';
 import type { ProviderFact } from '../core/facts.ts';
-import { startFold } from '../core/fold.ts';
 import type { Declaration, Observation } from '../core/resource.ts';
 import { displayObject, isJsonObject, jsonEquals } from '../core/value.ts';
 import type { OpenIntent } from '../eventlog/event-log.ts';
-import { withDroppedLabels, withRename } from '../ownership/facts.ts';
-import { Ownership } from '../ownership/identity.ts';
-import type { LinkedStep } from '../ownership/step-resources.ts';
+import type { Ownership } from '../ownership/identity.ts';
 import type { LifecycleProvider, OperationFinding, Target } from '../providers/lifecycle-provider.ts';
-import type { PlanContext, Settlement, StepRun } from './step-run.ts';
+import type { PlanContext } from './context.ts';
+import { type Author, withDroppedLabels, withRename } from './step-facts.ts';
+import type { Settlement, StepRun } from './step-run.ts';
 
 // An intent stays open when a run ends between sending a request and recording its outcome. This module works out
 // from a read what happened, and what that means for the step's plan. apply/journal.ts records it.
 
-/** What a read saw. `finding` is set where the cloud keeps a create's nonce, and then it alone counts. */
+/** The result of a read. `finding` is set if the cloud keeps a create's nonce, and then it alone counts. */
 export interface Sight {
   readonly seen: Observation;
   readonly finding: OperationFinding | null;
 }
 
 /** Null unless the intent is a create and the provider can search by nonce. */
-export async function findByNonce(
-  open: OpenIntent | undefined,
-  provider: LifecycleProvider,
-  target: Target,
-): Promise<OperationFinding | null> {
-  if (open?.intent.operation !== 'create' || provider.recovery === undefined) return null;
-  return await provider.recovery.findOperation(target, open.intent.operation_id);
+export async function findByNonce(open: OpenIntent | undefined, { recovery }: LifecycleProvider, target: Target) {
+  if (open?.intent.operation !== 'create' || recovery === undefined) return null;
+  return await recovery.findOperation(target, open.intent.operation_id);
 }
 
-export function settleIntent(
-  item: Pick<LinkedStep, 'declaration' | 'stack' | 'spec'>,
-  open: OpenIntent,
-  { seen, finding }: Sight,
-  ownership: Ownership,
-): Settlement {
-  const done = (id: string | null): Settlement => ({
-    open,
-    verdict: 'done',
-    facts: withRename(ownership, item, fulfilledFact(open, id)),
-  });
+export function settleIntent(author: Author, open: OpenIntent, sight: Sight): Settlement {
+  const verdict = verdictOn(author, open, sight);
+  const answer = sight.finding ?? sight.seen;
+  const fact = fulfilledFact(open, 'id' in answer ? answer.id : null);
+  return { open, verdict, facts: verdict === 'done' ? withRename(author, fact) : [] };
+}
+
+function verdictOn(author: Author, open: OpenIntent, { seen, finding }: Sight): Settlement['verdict'] {
   // The nonce proves a create. Its absence proves nothing: the resource may still appear.
-  if (finding !== null) return finding.kind === 'found' ? done(finding.id) : { open, verdict: 'unresolved', facts: [] };
-  const happened =
-    open.intent.operation === 'delete'
-      ? isGone(seen)
-      : isAsIntended(withDroppedLabels(ownership, item).declaration, open, seen);
-  if (happened === null) return { open, verdict: 'unresolved', facts: [] };
-  if (happened) return done(seen.kind === 'present' ? seen.id : null);
-  if (open.operationName !== null) return { open, verdict: 'pending', facts: [] };
-  return { open, verdict: seen.kind === 'not_visible' ? 'hidden' : 'not_applied', facts: [] };
+  if (finding !== null) return finding.kind === 'found' ? 'done' : 'unresolved';
+  const isDone =
+    open.intent.operation === 'delete' ? isGone(seen) : isAsIntended(withDroppedLabels(author), open, seen);
+  if (isDone === null) return 'unresolved';
+  if (isDone) return 'done';
+  if (open.operationName !== null) return 'pending';
+  return seen.kind === 'not_visible' ? 'hidden' : 'not_applied';
 }
 
 /** Whether the settlement closes its intent. */
@@ -82,13 +72,6 @@ export function fulfilledFact({ intent }: OpenIntent, id: string | null): Provid
   return { ...intent.provider_fact, outcome, ...(id === null ? {} : { resource_id: id }) };
 }
 
-export function withFacts(ownership: Ownership, facts: readonly ProviderFact[]): Ownership {
-  if (facts.length === 0) return ownership;
-  const fold = startFold(ownership.model);
-  for (const fact of facts) fold.add(fact);
-  return new Ownership(ownership.catalogues, fold.model);
-}
-
 /**
  * Gives a step the ownership that includes its settlement. An interrupted batch can leave thousands of intents open, so
  * its steps share one copy: a single fact without a cloud id says nothing about another step's resource.
@@ -97,8 +80,8 @@ export function settledOwnership(logged: Ownership): PlanContext['ownershipAfter
   let shared: Ownership | undefined;
   return ({ facts }) => {
     const [fact] = facts;
-    if (fact === undefined || facts.length > 1 || fact.resource_id !== undefined) return withFacts(logged, facts);
-    shared = shared?.advance(fact) ?? withFacts(logged, facts);
+    if (fact === undefined || facts.length > 1 || fact.resource_id !== undefined) return logged.withFacts(facts);
+    shared = shared?.advance(fact) ?? logged.withFacts(facts);
     return shared;
   };
 }
@@ -125,9 +108,8 @@ export function blockOnOtherOperation(run: StepRun): void {
   const isSameWay = (intent.operation === 'delete') === (change === 'delete');
   if (isSameWay && jsonEquals(intent.provider_fact.desired, displayObject(run.desired))) return;
   const hint = 'Plan again when it has ended, or settle it with `infra recover`.';
-  run.block(
-    diagnostic('BLOCKED', `${stillRunning(settlement.open)}, and the step has changed since.`, { hint, operation }),
-  );
+  const detail = `${stillRunning(settlement.open)}, and the step has changed since.`;
+  run.block(diagnostic('BLOCKED', detail, { hint, operation }));
 }
 
 export function noteOpenIntent(run: StepRun): void {

@@ -1,7 +1,6 @@
 import { type Diagnostic, diagnostic, shortList, throwErrors } from '../core/diagnostics.ts';
-import { compareText, groupBy } from '../core/graph.ts';
+import { groupBy } from '../core/graph.ts';
 import {
-  type DigestEntry,
   FORMAT_VERSION,
   hasPendingWrite,
   type Plan,
@@ -13,45 +12,38 @@ import {
 import type { WriteChange } from '../core/resource.ts';
 import { playbooksIn } from '../core/step.ts';
 import { digestOf } from '../core/value.ts';
-import { withDroppedLabels } from '../ownership/facts.ts';
-import { Ownership } from '../ownership/identity.ts';
-import { readSessions } from '../ownership/readers.ts';
-import type { OpenedProvider } from '../providers/lifecycle-provider.ts';
+import type { Ownership } from '../ownership/identity.ts';
 import { duplicateUrns, futureGrantUrn } from './checks.ts';
+import type { PlanContext, Planning } from './context.ts';
+import type { PreparedStep } from './link.ts';
 import { planStep, wayToRead } from './observe.ts';
 import { settledOwnership } from './open-intents.ts';
-import type { EnginePorts, PlanResult } from './ports.ts';
-import { type Prepared, type PreparedStep, unknownTargets } from './prepare.ts';
-import { asDigested, digestEntry, showSkipped, showStep } from './show.ts';
-import { type LogView, type PlanContext, StepRun } from './step-run.ts';
-import { askAboutRenames, findUndeclared, isInLog, playbookOf } from './undeclared.ts';
+import type { PlanResult } from './ports.ts';
+import { isConverging, type Prepared } from './prepare.ts';
+import { digestInputOf, showSkipped, showStep } from './show.ts';
+import { withDroppedLabels } from './step-facts.ts';
+import { StepRun } from './step-run.ts';
+import { askAboutRenames, findUndeclared, playbookOf } from './undeclared.ts';
 
-/** A plan, with what applying it needs. */
+/** A plan, with the steps and sessions that applying it needs. */
 export interface PlanRun extends PlanResult, Pick<PlanContext, 'sessionOf'> {
   /** By address, dependencies first. */
   readonly steps: ReadonlyMap<string, StepRun>;
 }
 
 /** Plans every step, as parallel as the dependencies allow, and makes the plan and its digest. Writes nothing. */
-export async function runPlan(ports: EnginePorts, prepared: Prepared, verb: PlanVerb, log: LogView): Promise<PlanRun> {
-  const ownership = new Ownership(ports.catalogues, log.model);
-  if (!log.isResumed) refuseUnknownTargets(prepared, ownership);
+export async function runPlan(planning: Planning, verb: PlanVerb): Promise<PlanRun> {
+  const { ports, prepared, ownership, sessionOf } = planning;
   const started = new Map<string, Promise<StepRun>>();
-  const context: PlanContext = {
-    ports,
-    prepared,
-    ownership,
-    openIntents: new Map(log.openIntents.map((open) => [open.intent.urn, open])),
-    ownershipAfter: settledOwnership(ownership),
-    open: providerOpener(ports, prepared),
-    sessionOf: readSessions(),
-    planned: (address) => started.get(address),
-  };
+  const planned = (address: string) => started.get(address);
+  const context: PlanContext = { ...planning, planned, ownershipAfter: settledOwnership(ownership) };
   const shown = new Map<StepRun, PlanStep>();
   const planOne = async (within: PlanContext, item: PreparedStep) => {
-    const converges = item.reconcile === 'enforce' || item.reconcile === 'report';
-    const run = new StepRun(converges ? withDroppedLabels(ownership, item) : item, ownership);
-    run.settlement = log.settledBefore?.get(run.address) ?? null;
+    const run = new StepRun(item, ownership);
+    const dropsLabels = item.reconcile === 'enforce' || item.reconcile === 'report';
+    const declaration = dropsLabels ? withDroppedLabels(run) : item.declaration;
+    if (declaration !== item.declaration) run.item = { ...item, declaration };
+    run.settlement = planning.settledBefore?.get(run.address) ?? null;
     await planStep(within, run);
     const step = showStep(run);
     shown.set(run, step);
@@ -64,25 +56,17 @@ export async function runPlan(ports: EnginePorts, prepared: Prepared, verb: Plan
   };
 
   const playbooks = playbooksIn(prepared.playbook).map(({ path, name, sha256 }) => ({ path, name, sha256 }));
-  ports.emit({
-    type: 'plan_start',
-    playbook: shortList(playbooks.map(({ path }) => path)),
-    steps: prepared.order.length,
-  });
-  const own = await planAll(
-    context,
-    prepared.order.flatMap((address) => prepared.steps.get(address) ?? []),
-  );
-  const isConverging = verb === 'plan' || verb === 'apply';
-  if (!isConverging) await requireProviders(context, own);
+  const items = prepared.order.flatMap((address) => prepared.steps.get(address) ?? []);
+  ports.emit({ type: 'plan_start', playbook: shortList(playbooks.map(({ path }) => path)), steps: items.length });
+  const own = await planAll(context, items);
+  if (!isConverging(prepared)) await requireProviders(context, own);
   refuseDuplicates(own, ownership);
   refuseDoubleRenames(own);
-  const { runs, ...undeclared } = isConverging
-    ? await planUndeclared(context, own, planAll)
-    : { runs: own, entries: [], diagnostics: [] };
+  const { runs, entries, diagnostics } = await planUndeclared(context, own, planAll);
 
   const { target, stacks, playbook, skipped } = prepared;
-  const digestInput = { verb: isConverging ? 'apply' : verb, target, stacks, steps: digestEntries(prepared, runs) };
+  const byAddress = new Map(runs.map((run) => [run.address, run]));
+  const digestInput = digestInputOf(prepared, byAddress);
   const steps = [
     ...runs.flatMap((run) => shown.get(run) ?? []),
     ...skipped.map(({ step, reason }) => showSkipped(step, reason, ports.catalogues)),
@@ -99,26 +83,21 @@ export async function runPlan(ports: EnginePorts, prepared: Prepared, verb: Plan
     playbooks,
     summary: summarize(steps),
     steps,
-    undeclared: undeclared.entries,
+    undeclared: entries,
     batches: batchesOf(runs),
-    diagnostics: [
-      ...prepared.diagnostics,
-      ...undeclared.diagnostics,
-      ...undecidedNote(runs),
-      ...rollbackNotes(prepared, runs),
-    ],
+    diagnostics: [...prepared.diagnostics, ...diagnostics, ...undecidedNote(runs), ...rollbackNotes(prepared, runs)],
   };
   ports.emit({ type: 'plan_summary', summary: plan.summary, digest: plan.digest, undeclared: plan.undeclared });
-  const { sessionOf } = context;
-  return { plan, digestInput, sessionOf, steps: new Map(runs.map((run) => [run.address, run])) };
+  return { plan, digestInput, sessionOf, steps: byAddress };
 }
 
 /** Plans more steps, given dependencies first. Returns all that are planned so far. */
 type PlanAll = (context: PlanContext, items: readonly PreparedStep[]) => Promise<readonly StepRun[]>;
 
-/** Lists what the playbook no longer declares, and under `--prune` plans its deletion. */
+/** Lists the resources that the playbook no longer declares, and under `--prune` plans their deletion. */
 async function planUndeclared(context: PlanContext, own: readonly StepRun[], planAll: PlanAll) {
   const { ports, prepared, ownership } = context;
+  if (!isConverging(prepared)) return { runs: own, entries: [], diagnostics: [] };
   const { playbook, declared, options } = prepared;
   const read = own.filter(({ present }) => present !== 'unknown');
   const resolved = new Map(read.map(({ address, urn, live }) => [address, { urn, id: live?.id ?? null }]));
@@ -130,28 +109,8 @@ async function planUndeclared(context: PlanContext, own: readonly StepRun[], pla
   const { steps, diagnostics } = await pruneSteps(context, { ...undeclared, selected }, own);
   const widened = new Map([...declared, ...steps.map((item) => [item.step.address, item] as const)]);
   const runs = await planAll({ ...context, prepared: { ...prepared, declared: widened } }, steps);
-  const scheduled = new Map(schedulePruning(runs).map((item) => [item.step.address, item]));
-  for (const run of runs) run.item = scheduled.get(run.address) ?? run.item;
+  schedulePruning(runs);
   return { ...undeclared, diagnostics, runs };
-}
-
-/** Opens one provider for each combination of auth, endpoint and settings. */
-export function providerOpener(ports: EnginePorts, { options }: Prepared): PlanContext['open'] {
-  const opened = new Map<string, Promise<OpenedProvider>>();
-  return ({ step: { provider, auth, endpoint, settings } }) => {
-    if (options.offline)
-      return Promise.resolve({ kind: 'unusable', why: diagnostic('UNDECIDED', 'planned offline: nothing was read.') });
-    const key = JSON.stringify([provider, auth, endpoint, settings]);
-    const found = opened.get(key) ?? ports.pool.open({ provider, auth, endpoint, settings });
-    opened.set(key, found);
-    return found;
-  };
-}
-
-/** A target may name a step that has left the playbook, so this check needs the log. */
-function refuseUnknownTargets({ declared, options }: Prepared, ownership: Ownership): void {
-  const words = [...options.targets, ...options.excludes].filter((word) => !isInLog(ownership, word));
-  throwErrors(unknownTargets([...declared.values()], words));
 }
 
 /** Names that only the log or the cloud could resolve may turn out to mean one resource. */
@@ -169,17 +128,13 @@ function refuseDuplicates(runs: readonly StepRun[], ownership: Ownership): void 
 function refuseDoubleRenames(runs: readonly StepRun[]): void {
   const renames = runs.filter((run) => 'was' in run.item.step.input && run.live?.id != null && hasPendingWrite(run));
   const hint = 'Remove was: and plan again. The plan prints a line that tells the elements of a loop apart.';
-  throwErrors(
-    [...groupBy(renames, ({ live }) => live?.id)].flatMap(([id, [first, ...others]]) =>
-      others.map((run) =>
-        run.locate(
-          diagnostic('DUPLICATE_URN', `${first?.address} and ${run.address} would both rename or move ${id}.`, {
-            hint,
-          }),
-        ),
-      ),
-    ),
+  const errors = [...groupBy(renames, ({ liveId }) => liveId)].flatMap(([id, [first, ...others]]) =>
+    others.map((run) => {
+      const detail = `${first?.address} and ${run.address} would both rename or move ${id}.`;
+      return run.locate(diagnostic('DUPLICATE_URN', detail, { hint }));
+    }),
   );
+  throwErrors(errors);
 }
 
 /** `adopt` and `destroy` decide on live resources, so they can't plan without auth. */
@@ -192,20 +147,10 @@ async function requireProviders(context: PlanContext, runs: readonly StepRun[]):
   throwErrors(missing);
 }
 
-function digestEntries({ options, skipped }: Prepared, runs: readonly StepRun[]): readonly DigestEntry[] {
-  const steps = new Map(runs.map((run) => [run.address, run]));
-  const unplanned = skipped.map(({ step: { address }, reason }) => ({ address, why: `skipped: ${reason}` }));
-  return [
-    ...runs.map((run) => digestEntry(asDigested(run, steps, options), options)),
-    ...unplanned.sort((a, b) => compareText(a.address, b.address)),
-  ];
-}
-
 /** Equal for writes that can share a request: same batch key, credential and endpoint. */
 export function batchOf({ item: { declaration, step } }: StepRun): string {
-  return declaration.batchKey === null
-    ? step.address
-    : JSON.stringify([declaration.batchKey, step.auth, step.endpoint]);
+  if (declaration.batchKey === null) return step.address;
+  return JSON.stringify([declaration.batchKey, step.auth, step.endpoint]);
 }
 
 /** The requests that serve more than one step. */
@@ -223,7 +168,8 @@ function batchesOf(runs: readonly StepRun[]): readonly PlannedBatch[] {
 
 function modeOf(runs: readonly StepRun[]): Plan['mode'] {
   const live = runs.filter(({ provider }) => provider !== null).length;
-  return live === 0 ? 'offline' : live === runs.length ? 'live' : 'mixed';
+  if (live === 0) return 'offline';
+  return live === runs.length ? 'live' : 'mixed';
 }
 
 /** The step would write, but could not be read. A plan with such a step has no digest. */
@@ -242,9 +188,7 @@ function undecidedNote(runs: readonly StepRun[]): readonly Diagnostic[] {
 /** The reviewer should know what a failure would delete. */
 function rollbackNotes({ options }: Prepared, runs: readonly StepRun[]): readonly Diagnostic[] {
   if (!options.rollback) return [];
-  const creates = runs.filter(
-    ({ provider, change, held }) => provider?.recovery !== undefined && change === 'create' && held === null,
-  );
+  const creates = runs.filter((run) => run.provider?.recovery && run.change === 'create' && run.held === null);
   return [...new Set(creates.map(({ stack }) => stack))].sort().map((stack) => {
     const detail = `If a step of stack ${stack} fails, the resources that the run created in it are deleted again, newest first.`;
     return diagnostic('ROLLBACK_ON_FAILURE', detail, { hint: '--no-rollback keeps them' });

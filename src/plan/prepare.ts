@@ -7,53 +7,28 @@ import {
   isError,
   throwErrors,
 } from '../core/diagnostics.ts';
-import { closureOf, type Edges, reversed, topologicalOrder } from '../core/graph.ts';
-import type { PlanVerb } from '../core/plan.ts';
-import type { ActionSpec, Declaration, FormatStrictness, LinkResult } from '../core/resource.ts';
+import { closureOf, reversed, topologicalOrder } from '../core/graph.ts';
+import type { Declaration } from '../core/resource.ts';
 import { namedUrls } from '../core/services.ts';
-import { localAddress, type PartialPlaybook, type Playbook, type Reconcile, type Step } from '../core/step.ts';
-import type { ValueObject } from '../core/value.ts';
-import type { Catalogues } from '../ownership/identity.ts';
-import { isAddressOf, type Selection } from '../ownership/orphans.ts';
+import { localAddress, type PartialPlaybook, type Playbook, type Step } from '../core/step.ts';
+import { isAddressOf } from '../ownership/orphans.ts';
 import type { LinkedStep } from '../ownership/step-resources.ts';
 import { cycles, duplicateUrns, impossibleReferences } from './checks.ts';
+import {
+  graphOf,
+  type Linked,
+  type LinkRequest,
+  linkSteps,
+  nodeOf,
+  type PreparedStep,
+  type StepNode,
+  whyHeld,
+} from './link.ts';
 import type { EnginePorts, VerbOptions } from './ports.ts';
 import { inputDiagnostic } from './references.ts';
 
-/** A step with all that is known about it before anything is read. */
-export interface PreparedStep extends LinkedStep {
-  /** `metadata.name` of its playbook. */
-  readonly playbook: string;
-  /** After flags and defaults; null for reads and deletes. */
-  readonly reconcile: Reconcile | null;
-  /** Why it is held whatever the cloud says. The text enters digests. */
-  readonly held: string | null;
-  /** Steps that must succeed first, sorted. */
-  readonly dependsOn: readonly string[];
-  /** Steps that must only have ended first, sorted. */
-  readonly after: readonly string[];
-  readonly verdict: IntendedVerdict | null;
-  /** `--prune` added it for a resource that is no longer declared. */
-  readonly isPruned?: true;
-}
-
-/** What `destroy` or `--prune` decided about a deletion from the log alone. */
-export type IntendedVerdict =
-  /** It stays: it is protected, was only found, or is needed by a resource that stays. */
-  | { readonly kind: 'kept'; readonly why?: Diagnostic }
-  | { readonly kind: 'blocked'; readonly why: Diagnostic }
-  /** The stack does not own it. If it exists, `why` blocks the step. `wasOurs`: the log has its tombstone. */
-  | { readonly kind: 'unowned'; readonly why: Diagnostic; readonly wasOurs: boolean }
-  /** It is deleted together with its container. */
-  | { readonly kind: 'within'; readonly container: string };
-
-type Verb = PlanVerb | 'exec';
-type Declarations = LinkResult['declarations'];
-
-export interface Prepared {
-  readonly verb: Verb;
+export interface Prepared extends LinkRequest {
   readonly playbook: Playbook;
-  readonly options: VerbOptions;
   /** `cloud`, `emulator`, or the origins of the steps' endpoints. */
   readonly target: string;
   /** The named stacks of the selected steps, sorted. */
@@ -73,64 +48,34 @@ export function prepare(
   { catalogues }: Pick<EnginePorts, 'catalogues'>,
   playbook: Playbook,
   options: VerbOptions,
-  verb: Verb,
+  verb: Prepared['verb'],
 ): Prepared {
+  const request = { catalogues, options, verb };
   const runnable = playbook.steps.filter((step) => step.skip === null);
-  const linked = linkAll(catalogues, runnable, options, verb);
-  const { declarations } = linked;
-  const items = runnable.map((step) => ({
-    step,
+  const linked = linkSteps(request, runnable, playbook.name);
+  const { items: declared } = linked;
+  const addresses = new Set(runnable.map(({ address }) => address));
+  const unlinked = (step: Step) => ({
+    ...nodeOf(step, undefined, addresses),
     playbook: step.playbook ?? playbook.name,
-    declaration: declarations.get(step.address),
-  }));
-  const edges = edgesOf(runnable, declarations);
-  // A deletion waits for the resource's dependants, so targeting it selects them too.
-  const selection = selectSteps(items, verb === 'destroy' ? reversed(edges) : edges, options);
-  const ordering = topologicalOrder(withAfter(edges, declarations));
-  const duplicates = duplicatesIn(
-    runnable.filter(({ address }) => selection.has(address)),
-    linked,
-    options,
-    verb,
-  );
-  const mistakes = [
-    ...linked.diagnostics,
-    ...badReferences(catalogues, runnable, options, verb),
-    ...cycles(ordering, runnable),
-  ];
+  });
+  const nodes = runnable.map((step) => declared.get(step.address) ?? unlinked(step));
+  const selection = selectSteps(request, nodes);
+  const steps = new Map([...declared].filter(([address]) => selection.has(address)));
+  const ordering = topologicalOrder(graphOf(nodes));
+  const duplicates = duplicatesIn(request, { ...linked, items: steps });
+  const mistakes = [...linked.diagnostics, ...badReferences(request, runnable), ...cycles(ordering, nodes)];
   // A plan may also target a step that has left the playbook. The planner checks that against the log.
-  if (hasErrors(mistakes) || (verb !== 'plan' && verb !== 'apply'))
-    mistakes.push(...unknownTargets(items, [...options.targets, ...options.excludes]));
+  if (hasErrors(mistakes) || !isConverging(request))
+    mistakes.push(...unknownTargets(nodes, [...options.targets, ...options.excludes]));
   if (ordering.kind === 'cycles' || hasErrors(mistakes))
     throw new DiagnosticError(byPlace([...mistakes, ...duplicates]));
 
-  const declared = new Map<string, PreparedStep>();
-  for (const { step, declaration, playbook: name } of items) {
-    const catalogue = catalogues.get(step.provider);
-    if (declaration === undefined || catalogue === undefined) continue;
-    const spec = declaration.action;
-    declared.set(step.address, {
-      step,
-      playbook: name,
-      catalogue,
-      spec,
-      declaration,
-      stack: spec.kind === 'read' ? null : (step.stack ?? options.stack),
-      reconcile: reconcileOf(step, spec, options),
-      held: whyHeld(step, spec, options),
-      dependsOn: edges.get(step.address) ?? [],
-      after: afterOf(edges, declarations, step.address),
-      verdict: null,
-    });
-  }
-  const steps = new Map([...declared].filter(([address]) => selection.has(address)));
-  const outside = [...steps.values()].flatMap((item) => checkGuardOffline(item, item.declaration.desired));
-  const diagnostics = [...mistakes, ...duplicates, ...outside];
+  const diagnostics = [...mistakes, ...duplicates, ...[...steps.values()].flatMap((item) => checkGuardOffline(item))];
   throwErrors(diagnostics);
   return {
-    verb,
+    ...request,
     playbook,
-    options,
     target: targetOf(steps.size === 0 ? declared : steps, playbook, options),
     stacks: [...new Set([...steps.values()].flatMap(({ stack }) => stack ?? []))].sort(),
     steps,
@@ -144,38 +89,40 @@ export function prepare(
   };
 }
 
-/** Has each provider check its steps' inputs and turn them into declarations. */
-export function linkAll(catalogues: Catalogues, steps: readonly Step[], options: VerbOptions, verb: Verb): LinkResult {
-  const isDry = (step: Step) => verb === 'exec' && step.dryRun !== false;
-  const strictnessOf = (step: Step): FormatStrictness =>
-    !options.emulator && (step.endpoint !== null || isDry(step)) ? 'warning' : 'error';
-  const linked = [...catalogues].flatMap(([provider, catalogue]) => {
-    const own = steps.filter((step) => step.provider === provider);
-    return own.length === 0 ? [] : [catalogue.link(own, strictnessOf, (step) => step.stack ?? options.stack, isDry)];
-  });
-  return {
-    declarations: new Map(linked.flatMap(({ declarations }) => [...declarations])),
-    diagnostics: linked.flatMap(({ diagnostics }) => diagnostics),
-  };
-}
-
 /** Further errors in a playbook that failed to load, so that one run reports them all. */
-export function partialErrors(
-  catalogues: Catalogues,
-  { steps, sound }: PartialPlaybook,
-  options: VerbOptions,
-  verb: Verb,
-): readonly Diagnostic[] {
+export function partialErrors(request: LinkRequest, { steps, sound }: PartialPlaybook): readonly Diagnostic[] {
   const loaded = steps.filter(({ address }) => sound.has(address));
-  const linked = linkAll(catalogues, loaded, options, verb);
-  const edges = withAfter(edgesOf(steps, linked.declarations), linked.declarations);
+  const linked = linkSteps(request, loaded);
+  const addresses = new Set(steps.map(({ address }) => address));
+  const nodes = steps.map((step) => nodeOf(step, linked.items.get(step.address)?.declaration, addresses));
   return [
     // A step that seems to be missing may be one that failed to load.
     ...linked.diagnostics.filter((item) => isError(item) && item.code !== 'UNKNOWN_STEP'),
-    ...badReferences(catalogues, steps, options, verb),
-    ...cycles(topologicalOrder(edges), steps),
-    ...duplicatesIn(loaded, linked, options, verb),
+    ...badReferences(request, steps),
+    ...cycles(topologicalOrder(graphOf(nodes)), nodes),
+    ...duplicatesIn(request, linked),
   ];
+}
+
+/** A held step runs under `exec` or not at all, so it may refer to the keys of `exec`. */
+function badReferences({ catalogues, options, verb }: LinkRequest, steps: readonly Step[]): readonly Diagnostic[] {
+  return impossibleReferences(catalogues, steps, (step) => {
+    const spec = catalogues.get(step.provider)?.findAction(step.action, null);
+    return verb === 'exec' || (spec != null && whyHeld(step, spec, options) !== null);
+  });
+}
+
+/** Under `exec`, a dry step and the step that confirms it name one resource on purpose. */
+function duplicatesIn({ verb }: LinkRequest, { items, diagnostics }: Linked): readonly Diagnostic[] {
+  if (verb === 'exec') return [];
+  const broken = new Set(diagnostics.filter(isError).map(({ address }) => address));
+  const sound = [...items.values()].filter(({ step }) => !broken.has(step.address));
+  return duplicateUrns(sound.map(({ step, held, declaration }) => ({ step, held, urn: declaration.urn })));
+}
+
+/** `plan` and `apply` take the steps as written, and share one digest. */
+export function isConverging({ verb }: LinkRequest): boolean {
+  return verb === 'plan' || verb === 'apply';
 }
 
 /** Checks the local files that the selected steps would send. Returns warnings, and throws DiagnosticError on errors. */
@@ -190,70 +137,9 @@ export async function checkFiles(ports: EnginePorts, { steps, verb }: Prepared):
 }
 
 /** The guard's offline pass, over the known part of a step's input. */
-export function checkGuardOffline(
-  { step, catalogue, declaration }: LinkedStep,
-  desired: ValueObject,
-): readonly Diagnostic[] {
+export function checkGuardOffline({ step, catalogue, declaration }: LinkedStep, desired = declaration.desired) {
   if (step.guard === null) return [];
   return catalogue.checkGuard(step.guard, declaration, desired).map((problem) => inputDiagnostic(step, problem));
-}
-
-/** A held step runs under `exec` or not at all, so it may refer to the keys of `exec`. */
-function badReferences(catalogues: Catalogues, steps: readonly Step[], options: VerbOptions, verb: Verb) {
-  return impossibleReferences(catalogues, steps, (step) => {
-    const spec = catalogues.get(step.provider)?.findAction(step.action, null);
-    return verb === 'exec' || (spec != null && whyHeld(step, spec, options) !== null);
-  });
-}
-
-/** Under `exec`, a dry step and the step that confirms it name one resource on purpose. */
-function duplicatesIn(steps: readonly Step[], linked: LinkResult, options: VerbOptions, verb: Verb) {
-  if (verb === 'exec') return [];
-  const broken = new Set(linked.diagnostics.filter(isError).map(({ address }) => address));
-  return duplicateUrns(
-    steps.flatMap((step) => {
-      const declaration = linked.declarations.get(step.address);
-      if (declaration === undefined || broken.has(step.address)) return [];
-      return [{ step, urn: declaration.urn, held: whyHeld(step, declaration.action, options) }];
-    }),
-  );
-}
-
-function whyHeld(step: Step, spec: ActionSpec, options: VerbOptions): string | null {
-  if (step.dryRun === true) return 'dry_run';
-  return reconcileOf(step, spec, options) === 'report' ? 'reconcile is report' : null;
-}
-
-function reconcileOf(step: Step, spec: ActionSpec, { reconcile: flag }: VerbOptions): Reconcile | null {
-  if (spec.kind !== 'ensure') return null;
-  return flag === 'report' ? flag : (step.reconcile ?? flag ?? 'report');
-}
-
-/** The dependencies that the playbook states, and those that the providers found. */
-export function edgesOf(steps: readonly Step[], declarations: Declarations): Edges {
-  const known = new Set(steps.map((step) => step.address));
-  return new Map(
-    steps.map((step) => {
-      const needs = new Set([...step.dependsOn, ...(declarations.get(step.address)?.dependsOn ?? [])]);
-      return [step.address, [...needs].filter((address) => known.has(address)).sort()];
-    }),
-  );
-}
-
-export function withAfter(edges: Edges, declarations: Declarations): Edges {
-  return new Map([...edges].map(([address, needs]) => [address, [...needs, ...afterOf(edges, declarations, address)]]));
-}
-
-/** The steps that this one follows without depending on them. */
-export function afterOf(edges: Edges, declarations: Declarations, address: string): readonly string[] {
-  const after = declarations.get(address)?.after ?? [];
-  return after.filter((other) => edges.has(other) && !edges.get(address)?.includes(other)).sort();
-}
-
-export function orderOf(edges: Edges, steps: readonly Step[]): readonly string[] {
-  const ordering = topologicalOrder(edges);
-  if (ordering.kind === 'ordered') return ordering.order;
-  throw new DiagnosticError(cycles(ordering, steps));
 }
 
 function targetOf(items: Prepared['steps'], { defaults = [] }: Playbook, options: VerbOptions): string {
@@ -266,24 +152,15 @@ export function targetsOfStep({ endpoint }: Step): readonly string[] {
   return endpoint === null ? ['cloud'] : namedUrls(endpoint).map((url) => new URL(url).origin);
 }
 
-/** Equal for all instances of one written step, and different between playbooks. */
-export function fullStepName({ playbook, step }: PreparedStep): string {
-  return `${playbook}/${step.name}`;
-}
-
 /** A step whose input is wrong has no declaration. */
-interface Selectable {
-  readonly step: Step;
-  readonly playbook: string;
-  readonly declaration: Declaration | undefined;
-}
+type Selectable = StepNode & { readonly playbook: string; readonly declaration?: Declaration };
 
 /** The targets with their dependencies, without the excluded steps and their dependants. */
-function selectSteps(
-  steps: readonly Selectable[],
-  edges: Edges,
-  { targets, excludes }: Selection,
-): ReadonlySet<string> {
+function selectSteps({ verb, options }: LinkRequest, steps: readonly Selectable[]): ReadonlySet<string> {
+  const { targets, excludes } = options;
+  const dependencies = new Map(steps.map(({ step, dependsOn }) => [step.address, dependsOn]));
+  // A deletion waits for the resource's dependants, so targeting it selects them too.
+  const edges = verb === 'destroy' ? reversed(dependencies) : dependencies;
   const named = (words: readonly string[]) =>
     steps.filter((item) => words.some((word) => isNamed(item, word))).map(({ step }) => step.address);
   const wanted = targets.length === 0 ? new Set(edges.keys()) : closureOf(named(targets), edges);
@@ -293,13 +170,11 @@ function selectSteps(
 }
 
 export function unknownTargets(steps: readonly Selectable[], words: readonly string[]): readonly Diagnostic[] {
-  return [...new Set(words)]
-    .filter((word) => !steps.some((item) => isNamed(item, word)))
-    .map((word) =>
-      diagnostic('UNKNOWN_STEP', `no step has the address, name or URN ${JSON.stringify(word)}.`, {
-        hint: `The steps are: ${[...new Set(steps.map(({ step }) => step.name))].slice(0, 20).join(', ')}`,
-      }),
-    );
+  const unknown = [...new Set(words)].filter((word) => !steps.some((item) => isNamed(item, word)));
+  return unknown.map((word) => {
+    const hint = `The steps are: ${[...new Set(steps.map(({ step }) => step.name))].slice(0, 20).join(', ')}`;
+    return diagnostic('UNKNOWN_STEP', `no step has the address, name or URN ${JSON.stringify(word)}.`, { hint });
+  });
 }
 
 /** A word of `--target` or `--exclude` is an address, a step's name (all its instances) or a URN. */

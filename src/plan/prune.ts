@@ -1,58 +1,43 @@
-import { type Diagnostic, DiagnosticError, diagnostic } from '../core/diagnostics.ts';
+import { diagnostic, throwErrors } from '../core/diagnostics.ts';
+import { UNSCOPED } from '../core/facts.ts';
 import { type Owned, stackName } from '../core/fold.ts';
-import { closureOf, groupBy } from '../core/graph.ts';
+import { append, closureOf, groupBy } from '../core/graph.ts';
 import { hasPendingWrite, isHeldChange } from '../core/plan.ts';
-import type { Declaration } from '../core/resource.ts';
 import { localAddress, type Step } from '../core/step.ts';
 import { displayObject, isKnown, jsonEquals } from '../core/value.ts';
 import { resolveAliases } from '../ownership/aliases.ts';
-import { Containment, type Placed, type Uses, usesAmong } from '../ownership/containment.ts';
-import type { Ownership, ResourceKey } from '../ownership/identity.ts';
+import { Containment, type Uses, usesAmong } from '../ownership/containment.ts';
+import type { Ownership, Placed, ResourceKey } from '../ownership/identity.ts';
 import { stepNameOf } from '../ownership/orphans.ts';
-import { readDeclared } from '../ownership/readers.ts';
 import { type Reason, retainedFrom } from '../ownership/retention.ts';
-import { fullStepName, orderOf, type Prepared, type PreparedStep, targetsOfStep } from './prepare.ts';
-import { linkRemovals } from './removals.ts';
-import type { PlanContext, StepRun } from './step-run.ts';
+import type { Planning } from './context.ts';
+import { fullStepName, graphOf, linkRemovals, orderOf, type PreparedStep, type Removal, reconcileOf } from './link.ts';
+import { type Prepared, targetsOfStep } from './prepare.ts';
+import type { StepRun } from './step-run.ts';
 import { playbookOf, type Undeclared } from './undeclared.ts';
-
-/** An undeclared resource and the step that would delete it. */
-interface Pruned {
-  readonly owned: Owned;
-  readonly item: PreparedStep;
-}
 
 const UNNAMED = 'no fact names its playbook';
 
 /** `--prune`: a delete step for each undeclared resource, dependants first. The playbook's own steps are planned already. */
-export async function pruneSteps(
-  context: PlanContext,
-  undeclared: Undeclared,
-  planned: readonly StepRun[],
-): Promise<{ readonly steps: readonly PreparedStep[]; readonly diagnostics: readonly Diagnostic[] }> {
+export async function pruneSteps(context: Planning, undeclared: Undeclared, planned: readonly StepRun[]) {
   // A playbook that does not load may declare any of them.
-  if (undeclared.errors.length > 0) throw new DiagnosticError(undeclared.errors);
-  const { pruned, refused, diagnostics } = deleteSteps(context, undeclared.selected);
-  const ownership = await refuseAliases(context, pruned, undeclared.declaredUrns, refused);
-  refuseUnsafe(context, undeclared.selected, planned, refused);
+  throwErrors(undeclared.errors);
+  const { pruned, undeletable, diagnostics } = deleteSteps(context.prepared, undeclared.selected);
+  const { ownership, doubtful } = await findAliases(context, pruned, undeclared.declaredUrns);
+  for (const { owned } of doubtful) undeletable.set(owned.urn, 'it may be declared or owned under another name');
+  for (const [urn, why] of unsafeToPrune(context, undeclared.selected, planned)) undeletable.set(urn, why);
   const leaving = leavingSteps(ownership, planned);
   const unlisted = new Set(undeclared.all);
   const selected = new Set(undeclared.selected);
   const uses = usesAmong(ownership, undeclared.selected);
   // After an update, the step says what the resource needs; its fact is out of date.
-  const updated = new Set(
-    planned.filter((run) => run.change === 'update' && hasPendingWrite(run)).map(({ urn }) => urn),
-  );
+  const updated = new Set(planned.filter((run) => run.change === 'update' && run.held === null).map(({ urn }) => urn));
+  const staysPut = (owned: Owned) => !unlisted.has(owned) && !leaving.has(ownership.keyOf(owned.urn));
   const retained = retainedFrom({
     ownership,
     containment: new Containment(ownership, new Set(leaving.keys())),
-    candidates: undeclared.selected.map((owned) => ({ owned, name: owned.urn, refused: refused.get(owned.urn) })),
-    declared: [
-      ...[...ownership.model.owned.values()].filter(
-        (owned) => !unlisted.has(owned) && !leaving.has(ownership.keyOf(owned.urn)),
-      ),
-      ...planned.flatMap(placeAfterApply),
-    ],
+    candidates: [...selected].map((owned) => ({ owned, name: owned.urn, whyUndeletable: undeletable.get(owned.urn) })),
+    declared: [...[...ownership.model.owned.values()].filter(staysPut), ...planned.flatMap(placeAfterApply)],
     excluded: undeclared.all.filter((owned) => !selected.has(owned)),
     whyExcluded: 'this run does not prune',
     uses: (user) => (updated.has(user.urn) && user === ownership.model.owned.get(user.urn) ? [] : uses(user)),
@@ -61,48 +46,36 @@ export async function pruneSteps(
   });
   const kept = pruned.flatMap(({ owned, item }) => {
     const reason = retained.get(ownership.keyOf(owned.urn));
-    return reason === undefined ? [] : [held(item, reason, refused.get(owned.urn) === UNNAMED)];
+    return reason === undefined ? [] : [keptStep(item, reason, undeletable.get(owned.urn) === UNNAMED)];
   });
   const going = pruned.filter(({ owned }) => !retained.has(ownership.keyOf(owned.urn)));
-  return {
-    steps: [...withSuccessors(dependantsFirst(ownership, going, leaving, uses), planned), ...kept],
-    diagnostics,
-  };
+  const deletions = withSuccessors(dependantsFirst(ownership, going, leaving, uses), planned);
+  return { steps: [...deletions, ...kept], diagnostics };
 }
 
-function deleteSteps({ ports, prepared }: PlanContext, resources: readonly Owned[]) {
-  const accessOf = accessIn(prepared);
-  const { removals, declarations, refused } = linkRemovals(ports.catalogues, resources, prepared.options, accessOf);
-  const pruned = new Map<string, Pruned>();
-  for (const { owned, step } of removals) {
-    const [catalogue, linked] = [ports.catalogues.get(owned.provider), declarations.get(owned.urn)];
-    if (catalogue === undefined || linked === undefined) continue;
-    const { reconcile: flag, emulator } = prepared.options;
-    if (!emulator && targetsOfStep(step).some((target) => !prepared.target.split(' ').includes(target)))
-      refused.set(owned.urn, 'the playbook has no step or defaults for its cloud');
-    const mode = flag === 'report' ? flag : (step.reconcile ?? flag ?? 'report');
+function deleteSteps(prepared: Prepared, resources: readonly Owned[]) {
+  const { options } = prepared;
+  const { removals, undeletable } = linkRemovals(prepared, resources, accessIn(prepared));
+  const pruned = removals.map(({ owned, item: linked, tool }): Removal => {
+    if (!options.emulator && targetsOfStep(linked.step).some((target) => !prepared.target.split(' ').includes(target)))
+      undeletable.set(owned.urn, 'the playbook has no step or defaults for its cloud');
+    const mode = reconcileOf(linked.step, options);
     const item: PreparedStep = {
-      step,
+      ...linked,
       playbook: playbookOf(prepared, owned).name,
-      catalogue,
-      spec: linked.action,
-      declaration: { ...linked, urn: owned.urn },
-      stack: owned.stack === stackName(null) ? null : owned.stack,
-      reconcile: null,
-      held: step.dryRun === true ? 'dry_run' : mode === 'enforce' ? null : `reconcile is ${mode}`,
+      declaration: { ...linked.declaration, urn: owned.urn },
+      stack: owned.stack === UNSCOPED ? null : owned.stack,
+      held: linked.held ?? (mode === 'enforce' ? null : `reconcile is ${mode}`),
       dependsOn: [],
       after: [],
-      verdict: null,
       isPruned: true,
     };
-    pruned.set(owned.urn, { owned, item });
-  }
-  const diagnostics = resources
-    .filter(({ urn }) => !pruned.has(urn))
-    .map(({ urn }) =>
-      diagnostic('NOT_PRUNED', refused.get(urn) ?? '', { urn, hint: `Delete it by hand, then: infra forget ${urn}` }),
-    );
-  return { pruned: [...pruned.values()], refused, diagnostics };
+    return { owned, item, tool };
+  });
+  const withStep = new Set(pruned.map(({ owned }) => owned));
+  const notPruned = ({ urn }: Owned) =>
+    diagnostic('NOT_PRUNED', undeletable.get(urn) ?? '', { urn, hint: `Delete it by hand, then: infra forget ${urn}` });
+  return { pruned, undeletable, diagnostics: resources.filter((owned) => !withStep.has(owned)).map(notPruned) };
 }
 
 /** A deletion borrows auth, endpoint and guard from the step that declared the resource, else from a like step or `defaults`. */
@@ -122,31 +95,14 @@ function accessIn(prepared: Prepared): (owned: Owned) => Partial<Step> {
     if (lender === undefined) return { source };
     const { auth, endpoint, guard, poll, timeoutMs, settings } = lender;
     const { dryRun } = defaults ?? lender;
-    return {
-      source,
-      auth,
-      endpoint,
-      guard,
-      poll,
-      timeoutMs,
-      settings,
-      dryRun,
-      reconcile: defaults?.reconcile ?? lender.reconcile,
-    };
+    const reconcile = defaults?.reconcile ?? lender.reconcile;
+    return { source, auth, endpoint, guard, poll, timeoutMs, settings, dryRun, reconcile };
   };
 }
 
-/** The list was made without requests. Before anything is deleted, the cloud must rule out that it is an alias. */
-async function refuseAliases(
-  context: PlanContext,
-  pruned: readonly Pruned[],
-  declaredUrns: readonly string[],
-  refused: Map<string | null, string>,
-): Promise<Ownership> {
-  const ask = (urn: string, item: PreparedStep) => ({
-    urn,
-    read: async (container: Declaration) => readDeclared(await context.open(item), container),
-  });
+/** The undeclared resources were found without requests. The cloud must rule out that one is an alias of another. */
+async function findAliases(context: Planning, pruned: readonly Removal[], declaredUrns: readonly string[]) {
+  const ask = (urn: string, item: PreparedStep) => ({ urn, open: () => context.open(item) });
   const lenders = new Map(pruned.map(({ item }) => [item.catalogue, item]));
   const { ownership, unresolved } = await resolveAliases(context.ownership, [
     ...pruned.map(({ owned, item }) => ({ ...ask(owned.urn, item), isDeleted: true })),
@@ -154,50 +110,41 @@ async function refuseAliases(
       declaredUrns.filter((urn) => context.ownership.catalogueOf(urn) === catalogue).map((urn) => ask(urn, item)),
     ),
   ]);
-  const doubtful = new Set(
-    [...declaredUrns, ...unresolved.flatMap(({ urns }) => urns)].map((urn) => ownership.keyOf(urn)),
-  );
-  for (const { urn, stack } of pruned.map(({ owned }) => owned))
-    if (doubtful.has(ownership.keyOf(urn)) || ownership.ownedAs(urn).some((entry) => entry.stack !== stack))
-      refused.set(urn, 'it may be declared or owned under another name');
-  return ownership;
+  const keys = new Set([...declaredUrns, ...unresolved.flatMap(({ urns }) => urns)].map((urn) => ownership.keyOf(urn)));
+  const isDoubtful = ({ owned: { urn, stack } }: Removal) =>
+    keys.has(ownership.keyOf(urn)) || ownership.ownedAs(urn).some((entry) => entry.stack !== stack);
+  return { ownership, doubtful: pruned.filter(isDoubtful) };
 }
 
-function refuseUnsafe(
-  { ports, prepared }: PlanContext,
-  resources: readonly Owned[],
-  planned: readonly StepRun[],
-  refused: Map<string | null, string>,
-): void {
+/** Reasons to keep a resource, by URN. The texts enter digests. */
+function unsafeToPrune({ ports, prepared }: Planning, resources: readonly Owned[], planned: readonly StepRun[]) {
+  const reasons = new Map<string, string>();
   // Usually a renamed step, which still needs its old resource.
   for (const { observation: seen, address } of planned)
-    if (seen?.kind === 'unreadable' && seen.takenBy != null) refused.set(seen.takenBy, `${address} declares its name`);
+    if (seen?.kind === 'unreadable' && seen.takenBy != null) reasons.set(seen.takenBy, `${address} declares its name`);
   const active = new Set(planned.filter(({ held }) => held === null).map(({ item }) => fullStepName(item)));
   const isStuck = (run: StepRun) =>
     run.change === 'blocked' || isHeldChange(run) || !active.has(fullStepName(run.item));
   const stuck = new Map(planned.filter(isStuck).map((run) => [fullStepName(run.item), run]));
   for (const owned of resources) {
     const successor = stuck.get(`${playbookOf(prepared, owned).name}/${stepNameOf(owned)}`);
-    if (successor !== undefined) refused.set(owned.urn, successor.held ?? `${successor.address} is blocked`);
-    if (owned.playbook === null && ports.otherPlaybooks === undefined) refused.set(owned.urn, UNNAMED);
+    if (successor !== undefined) reasons.set(owned.urn, successor.held ?? `${successor.address} is blocked`);
+    if (owned.playbook === null && ports.otherPlaybooks === undefined) reasons.set(owned.urn, UNNAMED);
   }
+  return reasons;
 }
 
 /** The steps that take an owned resource out of its container, by moving or deleting it. */
 function leavingSteps(ownership: Ownership, planned: readonly StepRun[]): ReadonlyMap<ResourceKey, PreparedStep> {
   const leaving = planned.filter((run) => hasPendingWrite(run) && ['move', 'delete'].includes(run.change));
-  return new Map(
-    leaving.map(({ item, live, urn }) => [ownership.keyOf(ownership.withId(live?.id)[0]?.urn ?? urn ?? ''), item]),
-  );
+  const keyOf = ({ liveId, urn }: StepRun) => ownership.keyOf(ownership.withId(liveId)[0]?.urn ?? urn ?? '');
+  return new Map(leaving.map((run) => [keyOf(run), run.item]));
 }
 
 /** A parent that is not known yet is one that this plan creates, so it keeps nothing. */
 function placeAfterApply({ item: { spec, declaration }, urn, address, desired }: StepRun): readonly Placed[] {
-  if (
-    spec.kind !== 'ensure' ||
-    Object.entries(desired).some(([field, value]) => !isKnown(value) && declaration.fields[field] === 'movable')
-  )
-    return [];
+  const parents = Object.entries(desired).filter(([field]) => declaration.fields[field] === 'movable');
+  if (spec.kind !== 'ensure' || !parents.every(([, value]) => isKnown(value))) return [];
   return [{ ...spec, urn: urn ?? address, lastDesired: displayObject(desired) }];
 }
 
@@ -211,65 +158,43 @@ const RELEASE: Partial<Record<Reason['kind'], string>> = {
 };
 const NAME_PLAYBOOKS = 'List every playbook of the stack in infra.yaml, such as';
 
-function held(item: PreparedStep, { kind, text }: Reason, isUnnamed: boolean): PreparedStep {
+function keptStep(item: PreparedStep, { kind, text }: Reason, isUnnamed: boolean): PreparedStep {
   const { address, source } = item.step;
   const hints = [RELEASE[kind] ?? [], isUnnamed ? `${NAME_PLAYBOOKS} playbooks: [${source.file}]` : []].flat();
-  const why = diagnostic('NOT_PRUNED', `It stays: ${text}.`, {
-    address,
-    urn: address,
-    source,
-    hint: hints.join(' ') || null,
-  });
+  const hint = hints.join(' ') || null;
+  const why = diagnostic('NOT_PRUNED', `It stays: ${text}.`, { address, urn: address, source, hint });
   return { ...item, held: text, verdict: { kind: 'kept', why } };
 }
 
 function dependantsFirst(
   ownership: Ownership,
-  going: readonly Pruned[],
+  going: readonly Removal[],
   leaving: ReadonlyMap<ResourceKey, PreparedStep>,
   uses: Uses,
 ): readonly PreparedStep[] {
   const containment = new Containment(ownership);
-  const removers = new Map([
-    ...going.map(({ owned, item }) => [ownership.keyOf(owned.urn), item] as const),
-    ...leaving,
-  ]);
+  const removers = new Map(going.map(({ owned, item }) => [ownership.keyOf(owned.urn), item]));
+  for (const [key, item] of leaving) removers.set(key, item);
   const carriers = new Map(going.map((one) => [one.owned.urn, carrierOf(one, ownership, containment, removers)]));
   const isSent = (address: string) => carriers.get(address) === null;
-  const inside = [...removers].flatMap(([key, { step }]) =>
-    leaving.has(key) || isSent(step.address)
-      ? containment.ancestorsOf(key).map((outer) => ({ outer, address: step.address }))
-      : [],
-  );
-  const contents = groupBy(inside, ({ outer }) => outer);
+  const contents = new Map<ResourceKey, string[]>();
+  for (const [key, { step }] of removers)
+    if (leaving.has(key) || isSent(step.address))
+      for (const outer of containment.ancestorsOf(key)) append(contents, outer, step.address);
   const addresses = new Set([...removers.values()].map(({ step }) => step.address));
   const steps = going.map(({ owned, item }): PreparedStep => {
     const container = carriers.get(owned.urn) ?? null;
-    if (container !== null)
-      return {
-        ...item,
-        verdict: { kind: 'within', container },
-        dependsOn: addresses.has(container) ? [container] : [],
-      };
+    if (container !== null) {
+      const dependsOn = addresses.has(container) ? [container] : [];
+      return { ...item, verdict: { kind: 'within', container }, dependsOn };
+    }
     if (item.spec.isGrant) return item;
     const { dependsOn, after = [] } = item.declaration;
-    const first = new Set([
-      ...dependsOn.filter(isSent),
-      ...(contents.get(ownership.keyOf(owned.urn)) ?? []).map(({ address }) => address),
-    ]);
-    return {
-      ...item,
-      dependsOn: [...first].sort(),
-      after: after.filter((other) => isSent(other) && !first.has(other)),
-    };
+    const first = new Set([...dependsOn.filter(isSent), ...(contents.get(ownership.keyOf(owned.urn)) ?? [])]);
+    return { ...item, dependsOn: [...first].sort(), after: after.filter((one) => isSent(one) && !first.has(one)) };
   });
   const byAddress = new Map(steps.map((item) => [item.step.address, item]));
-  const edges = new Map(
-    [...byAddress].map(([address, item]) => [
-      address,
-      [...item.dependsOn, ...item.after].filter((other) => byAddress.has(other)),
-    ]),
-  );
+  const edges = graphOf(steps);
   // Delete steps have only names. The facts also tell what a resource uses.
   for (const { owned } of going.filter(({ owned }) => isSent(owned.urn)))
     for (const address of uses(owned).flatMap((key) => removers.get(key)?.step.address ?? [])) {
@@ -279,15 +204,12 @@ function dependantsFirst(
       edges.get(address)?.push(owned.urn);
       byAddress.set(address, { ...used, dependsOn: [...used.dependsOn, owned.urn].sort() });
     }
-  return orderOf(
-    edges,
-    steps.map(({ step }) => step),
-  ).flatMap((address) => byAddress.get(address) ?? []);
+  return orderOf(steps, edges).flatMap((address) => byAddress.get(address) ?? []);
 }
 
 /** The deletion that takes this resource along: of its alias, or of its container, in this plan or an earlier one. */
 function carrierOf(
-  { owned, item }: Pruned,
+  { owned, item }: Removal,
   ownership: Ownership,
   containment: Containment,
   removers: ReadonlyMap<ResourceKey, PreparedStep>,
@@ -313,55 +235,47 @@ function carrierOf(
 function withSuccessors(deletions: readonly PreparedStep[], planned: readonly StepRun[]): readonly PreparedStep[] {
   const creates = planned.filter((run) => run.change === 'create' && hasPendingWrite(run));
   const byStep = groupBy(creates, (run) => fullStepName(run.item));
-  const byPolicy = groupBy(
-    creates.filter(({ item }) => item.spec.isGrant),
-    policyOf,
-  );
+  const byPolicy = grantsByPolicy(creates);
   return deletions.map((item) => {
     const gains = item.spec.isGrant ? (byPolicy.get(item.declaration.batchKey) ?? []) : [];
     const near = gains.filter((run) => fullStepName(run.item) === fullStepName(item));
     const successors = (near.length > 0 ? near : (byStep.get(fullStepName(item)) ?? [])).map((run) => run.address);
-    return {
-      ...item,
-      declaration: { ...item.declaration, successors, alongside: gains.map(({ desired }) => desired) },
-    };
+    const alongside = gains.map(({ desired }) => desired);
+    return { ...item, declaration: { ...item.declaration, successors, alongside } };
   });
 }
 
 /**
  * Pruned resources go after the playbook's own writes. Grants go earlier, in the request that adds their policy's new
- * grants. Returns the steps whose `after` or batch changes; neither is part of the digest.
+ * grants. This changes only the steps' `after` and batch keys, which are not part of the digest.
  */
-export function schedulePruning(planned: readonly StepRun[]): readonly PreparedStep[] {
-  const writes = planned.filter((run) => hasPendingWrite(run));
-  const own = writes.flatMap(({ item }) => (item.isPruned ? [] : [item.step.address]));
-  const late = writes.filter(({ item }) => item.isPruned && !item.spec.isGrant);
-  const scheduled: PreparedStep[] = late.map(({ item }) => ({ ...item, after: [...item.after, ...own] }));
-  const edges = new Map(planned.map(({ item }) => [item.step.address, [...item.dependsOn, ...item.after]]));
-  for (const [batchKey, policy] of groupBy(
-    writes.filter(({ item }) => item.spec.isGrant),
-    policyOf,
-  )) {
-    const items = policy.map(({ item }) => item);
-    if (!items.some(({ isPruned }) => isPruned)) continue;
+export function schedulePruning(planned: readonly StepRun[]): void {
+  const edges = graphOf(planned.map(({ item }) => item));
+  const writes = planned.filter(hasPendingWrite);
+  const own = writes.flatMap(({ item, address }) => (item.isPruned ? [] : [address]));
+  for (const run of writes.filter(({ item }) => item.isPruned && !item.spec.isGrant))
+    run.item = { ...run.item, after: [...run.item.after, ...own] };
+  for (const [batchKey, grants] of grantsByPolicy(writes)) {
+    if (!grants.some(({ item }) => item.isPruned)) continue;
     // Steps that wait for the same steps become ready together, and the walker batches them.
-    const members = new Set(items.map(({ step }) => step.address));
-    const elsewhere = items
-      .flatMap(({ declaration }) => declaration.successors ?? [])
-      .filter((address) => !members.has(address));
-    const after = [...new Set([...elsewhere, ...[...members].flatMap((address) => edges.get(address) ?? [])])];
+    const members = new Set(grants.map(({ address }) => address));
+    const successors = grants.flatMap(({ item }) => item.declaration.successors ?? []);
+    const elsewhere = successors.filter((address) => !members.has(address));
+    const after = [...new Set([...elsewhere, ...grants.flatMap(({ address }) => edges.get(address) ?? [])])];
     // A new grant that another one depends on has to be written on its own, earlier.
     const earlier = closureOf(after, edges);
-    for (const item of items.filter(({ step }) => !earlier.has(step.address))) {
-      edges.set(item.step.address, after);
-      scheduled.push({ ...item, after, declaration: { ...item.declaration, batchKey } });
+    for (const run of grants.filter(({ address }) => !earlier.has(address))) {
+      edges.set(run.address, after);
+      run.item = { ...run.item, after, declaration: { ...run.item.declaration, batchKey } };
     }
   }
-  return scheduled;
 }
 
-/** The batch key with references resolved, as a step made from a fact has it. */
-function policyOf({ item: { catalogue, spec, declaration }, urn, desired }: StepRun): string | null {
-  const resolved = urn === null ? null : catalogue.declarationOf(spec.resourceType, urn, displayObject(desired));
-  return (resolved ?? declaration).batchKey;
+/** Groups grants by their batch key with references resolved, as a step made from a fact has it. */
+function grantsByPolicy(runs: readonly StepRun[]): ReadonlyMap<string | null, readonly StepRun[]> {
+  const grants = runs.filter(({ item }) => item.spec.isGrant);
+  return groupBy(grants, ({ item: { catalogue, spec, declaration }, urn, desired }) => {
+    const resolved = urn === null ? null : catalogue.declarationOf(spec.resourceType, urn, displayObject(desired));
+    return (resolved ?? declaration).batchKey;
+  });
 }

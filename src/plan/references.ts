@@ -3,26 +3,25 @@ import {
   DiagnosticError,
   diagnostic,
   diagnosticsOf,
+  failure,
   type SourcePosition,
 } from '../core/diagnostics.ts';
 import { didYouMean } from '../core/nearest.ts';
 import type { InputProblem } from '../core/resource.ts';
 import type { Step } from '../core/step.ts';
 import {
+  type DeferredTemplate,
   isJsonObject,
-  isKnown,
   type Json,
   type JsonObject,
+  objectOf,
   type Reference,
   resolveValue,
-  type Unknown,
   unknownsIn,
   type Value,
-  type ValueObject,
 } from '../core/value.ts';
-import type { LinkedStep } from '../ownership/step-resources.ts';
 
-/** What other steps can refer to as `steps.<address>`. */
+/** The data that other steps can refer to as `steps.<address>`. */
 export interface StepResult {
   readonly data: JsonObject;
   /** False while a write or a read is still to come, which may add to `data`. */
@@ -31,45 +30,29 @@ export interface StepResult {
 
 export const NO_RESULT: StepResult = { data: {}, complete: false };
 
-type Results = (address: string) => StepResult | undefined;
-
-export function resultData({ step, catalogue }: LinkedStep, urn: string | null, resource: Json): JsonObject {
-  return { provider: step.provider, action: step.action, backend: catalogue.backend, urn, resource };
-}
-
-/** Fills in the results that are known by now, and has the provider check them. Throws DiagnosticError. */
-export function resolveDesired(item: LinkedStep, desired: ValueObject, results: Results): ValueObject {
-  if (isKnown(desired)) return desired;
-  const resolved = resolveReferences(item.step, desired, results) as ValueObject;
-  const problems = item.catalogue.settle(item.declaration, resolved);
-  if (problems.length > 0) throw new DiagnosticError(problems.map((problem) => inputDiagnostic(item.step, problem)));
-  return item.catalogue.complete?.(item.declaration, resolved) ?? resolved;
-}
+export type Results = (address: string) => StepResult | undefined;
 
 /** Fills in the results that are known by now. Throws DiagnosticError, at the position of the reference. */
 export function resolveReferences(step: Step, value: Value, results: Results): Value {
   const lookup = (ref: Reference) => lookUp(results(ref.address), ref);
-  const located = (work: () => Json | undefined, isCause: (unknown: Unknown) => boolean) => {
+  const resolve = (part: Reference | DeferredTemplate) => {
     try {
-      return work();
+      return 'text' in part ? part.evaluate(lookup) : lookup(part);
     } catch (error) {
-      const place = { address: step.address, source: positionOfUnknown(step, isCause) };
+      const place = { address: step.address, source: positionOfPart(step, part) };
       throw new DiagnosticError(diagnosticsOf(error).map((found) => ({ ...found, ...place })));
     }
   };
-  return resolveValue(
-    value,
-    (ref) =>
-      located(
-        () => lookup(ref),
-        ({ refs }) => refs.some(({ address, path }) => address === ref.address && path === ref.path),
-      ),
-    (template) =>
-      located(
-        () => template.evaluate(lookup),
-        (unknown) => unknown.template?.text === template.text,
-      ),
-  );
+  return resolveValue(value, resolve, resolve);
+}
+
+function positionOfPart(step: Step, part: Reference | DeferredTemplate): SourcePosition {
+  const tool = { input: step.input, known_desired: step.knownDesired, confirm: step.confirm };
+  const found = unknownsIn(tool).find(({ unknown: { template, refs } }) => {
+    if ('text' in part) return template?.text === part.text;
+    return refs.some(({ address, path }) => address === part.address && path === part.path);
+  });
+  return positionOf(step, found?.path ?? '');
 }
 
 /** Undefined while the value is not known. Throws if it never will be. */
@@ -79,13 +62,11 @@ function lookUp(result: StepResult | undefined, { address, path }: Reference): J
   const found = followKeys(result.data, keys);
   if (found !== undefined || !result.complete) return found;
   const depth = keys.findIndex((_, index) => followKeys(result.data, keys.slice(0, index + 1)) === undefined);
-  const parent = followKeys(result.data, keys.slice(0, depth));
-  const known = isJsonObject(parent) ? Object.keys(parent) : [];
+  const known = Object.keys(objectOf(followKeys(result.data, keys.slice(0, depth))));
   const listed = known.length === 0 ? '' : `it has ${known.join(', ')}; `;
   // The hint does not suggest `default`: a plan refuses filters on results that only the apply will know.
   const hint = didYouMean(keys[depth] ?? '', known) ?? `${listed}take optional values from workload instead`;
-  const detail = `the result of step ${address} has no ${JSON.stringify(path)}.`;
-  throw new DiagnosticError([diagnostic('TEMPLATE_UNDEFINED', detail, { hint })]);
+  throw failure('TEMPLATE_UNDEFINED', `the result of step ${address} has no ${JSON.stringify(path)}.`, hint);
 }
 
 /** Follows a path such as `resource.items[0].name`. */
@@ -121,9 +102,4 @@ export function positionOf(step: Step, path: string): SourcePosition {
     if (found !== undefined) return found;
   }
   return step.source;
-}
-
-function positionOfUnknown(step: Step, matches: (unknown: Unknown) => boolean): SourcePosition {
-  const tool = { input: step.input, known_desired: step.knownDesired, confirm: step.confirm };
-  return positionOf(step, [...unknownsIn(tool)].find(({ unknown }) => matches(unknown))?.path ?? '');
 }

@@ -1,6 +1,7 @@
 import { diagnostic } from '../core/diagnostics.ts';
 import { driftVerdict, managedFields } from '../core/diff.ts';
-import { type DigestEntry, hasPendingWrite, type PlanStep } from '../core/plan.ts';
+import { compareText } from '../core/graph.ts';
+import { type DigestEntry, type DigestInput, hasPendingWrite, type PlanStep } from '../core/plan.ts';
 import { redact, redactForDigest } from '../core/redaction.ts';
 import type { Step } from '../core/step.ts';
 import {
@@ -15,10 +16,10 @@ import {
   type Value,
   type ValueObject,
 } from '../core/value.ts';
-import { recordedDesired } from '../ownership/facts.ts';
 import type { Catalogues } from '../ownership/identity.ts';
 import { requestsOf } from './observe.ts';
 import type { VerbOptions } from './ports.ts';
+import type { Prepared } from './prepare.ts';
 import { followPath, resolveReferences } from './references.ts';
 import { StepRun } from './step-run.ts';
 
@@ -27,7 +28,7 @@ import { StepRun } from './step-run.ts';
 export function showStep(run: StepRun): PlanStep {
   const { item, desired, urn, live, observation } = run;
   const { step } = item;
-  const recorded = run.kind === 'read' ? null : recordedDesired(item, urn, run.ownership);
+  const recorded = run.kind === 'read' ? null : run.recorded;
   const isReport = item.reconcile === 'report' && observation !== null;
   // No spread here: with this many keys V8 would build a dictionary, which slows large plans.
   return {
@@ -51,7 +52,7 @@ export function showStep(run: StepRun): PlanStep {
     actual: live?.actual ?? null,
     recorded,
     diff: run.diff,
-    unknown: Object.keys(desired).filter((field) => !isKnown(desired[field] as Value)),
+    unknown: Object.keys(desired).filter((field) => !isKnown(desired[field] ?? null)),
     would_call: run.requests.map((request) => request.call),
     converge: item.spec.converge,
     plan_digest: ownDigest(run),
@@ -115,6 +116,14 @@ export function ownDigest(run: StepRun): string | null {
     actual: live?.actual ?? null,
     requests: run.requests.map((request) => request.logical),
   });
+}
+
+export function digestInputOf(prepared: Prepared, steps: ReadonlyMap<string, StepRun>): DigestInput {
+  const { verb, target, stacks, options } = prepared;
+  const planned = [...steps.values()].map((run) => digestEntry(asDigested(run, steps, options), options));
+  const skipped = prepared.skipped.map(({ step: { address }, reason }) => ({ address, why: `skipped: ${reason}` }));
+  skipped.sort((a, b) => compareText(a.address, b.address));
+  return { verb: verb === 'plan' ? 'apply' : verb, target, stacks, steps: [...planned, ...skipped] };
 }
 
 /** Stored digests must stay valid across versions, so a new flag or key may enter only where it is set. */

@@ -1,39 +1,47 @@
-import type { Origin, ProviderFact } from '../core/facts.ts';
-import { type Owned, originOf } from '../core/fold.ts';
+import { managedFields, withDroppedKeys } from '../core/diff.ts';
+import type { FactOutcome, Origin, ProviderFact } from '../core/facts.ts';
+import { altersFold, type Owned, originOf, stackName } from '../core/fold.ts';
 import type { RecordKind } from '../core/plan.ts';
-import { displayObject, type Json, type JsonObject } from '../core/value.ts';
-import {
-  type FactInput,
-  factOf,
-  ownedElsewhere,
-  ownFact,
-  recordOf,
-  renamedFrom,
-  withoutForeignLabels,
-  withRename,
-} from '../ownership/facts.ts';
-import { namesakeOf } from '../ownership/identity.ts';
+import type { Declaration } from '../core/resource.ts';
+import { localAddress } from '../core/step.ts';
+import { displayObject, isJsonObject, type Json, type JsonObject, jsonEquals } from '../core/value.ts';
+import { namesakeOf, type Ownership, placeOf } from '../ownership/identity.ts';
+import type { LinkedStep } from '../ownership/step-resources.ts';
 import type { WriteResult } from '../providers/lifecycle-provider.ts';
 import type { StepRun } from './step-run.ts';
 
-// Which facts a step leads to. apply/journal.ts adds the run's id and digest, and writes them.
+// Builds the facts that a step leads to. apply/journal.ts adds the run's id and digest, and writes them.
 
-export function stepFact(run: StepRun, outcome: ProviderFact['outcome'], more: Partial<FactInput> = {}): ProviderFact {
-  return factOf(run.item, {
-    verb: run.kind === 'delete' ? 'delete' : 'ensure',
+interface FactOverrides extends Partial<Pick<ProviderFact, 'verb' | 'urn' | 'desired'>> {
+  readonly resourceId?: string | null;
+  readonly origin?: Origin | null;
+}
+
+/** Keys without a value are left out. */
+export function stepFact(run: StepRun, outcome: FactOutcome, overrides: FactOverrides = {}): ProviderFact {
+  const { step, spec, playbook } = run.item;
+  const { desired = displayObject(run.desired), resourceId = run.liveId, origin = null } = overrides;
+  return {
+    urn: overrides.urn ?? run.urn ?? '',
+    provider: spec.provider,
+    service: spec.service,
+    resource_type: spec.resourceType,
+    verb: overrides.verb ?? (run.kind === 'delete' ? 'delete' : 'ensure'),
+    stack: run.stack,
+    desired,
+    execution_id: 0,
     outcome,
-    urn: run.urn ?? '',
-    desired: displayObject(run.desired),
-    resourceId: run.live?.id ?? null,
-    origin: null,
-    executionId: 0,
-    digest: null,
-    ...more,
-  });
+    ...(resourceId === null ? {} : { resource_id: resourceId }),
+    ...(origin === null ? {} : { origin }),
+    ...(step.protect === null || run.kind === 'delete' ? {} : { protect: step.protect }),
+    step: localAddress(step),
+    ...(step.auth?.credential == null ? {} : { credential: step.auth.credential }),
+    ...(playbook === '' ? {} : { playbook }),
+  };
 }
 
 /** The fact that a write will lead to if it succeeds. Its intent carries it, so that a later run can record it. */
-export function intendedFact(run: StepRun, resourceId = run.live?.id ?? null): ProviderFact {
+export function intendedFact(run: StepRun, resourceId = run.liveId): ProviderFact {
   if (run.change === 'delete') return stepFact(run, 'deleted', { resourceId });
   return stepFact(run, 'changed', { resourceId, origin: originAfterWrite(run) });
 }
@@ -52,18 +60,17 @@ function ownEntry({ owned, stack, observation }: StepRun): Owned | null {
 }
 
 export function factsOfWrite(run: StepRun, result: WriteResult): readonly ProviderFact[] {
-  const renamed = (fact: ProviderFact) => withRename(run.ownership, run.item, fact);
   if (result.kind === 'stale') return [];
   // If only some of a step's requests succeeded, the next run needs their effect to find the resource.
   if (result.kind !== 'done' && result.kind !== 'noop')
-    return result.reached === undefined ? [] : renamed({ ...intendedFact(run), desired: result.reached });
-  const fact = intendedFact(run, result.id ?? undefined);
-  if (result.kind === 'done') return renamed(fact);
-  if (fact.verb === 'delete') return renamed({ ...fact, outcome: 'absent' });
-  return renamed({ ...fact, outcome: 'noop', ...(fact.origin === 'created' ? { origin: 'found' } : {}) });
+    return result.reached === undefined ? [] : withRename(run, { ...intendedFact(run), desired: result.reached });
+  const fact = intendedFact(run, result.id ?? run.liveId);
+  if (result.kind === 'done') return withRename(run, fact);
+  if (fact.verb === 'delete') return withRename(run, { ...fact, outcome: 'absent' });
+  return withRename(run, { ...fact, outcome: 'noop', ...(fact.origin === 'created' ? { origin: 'found' } : {}) });
 }
 
-/** What the log learns without a cloud write: ownership, protection, a tombstone, a new URN, or an adoption. */
+/** The facts that need no cloud write: ownership, protection, a tombstone, a new URN, or an adoption. */
 export function factsWithoutWrite(run: StepRun): readonly ProviderFact[] {
   const { item, ownership } = run;
   if (run.urn === null || run.held !== null || item.held !== null) return [];
@@ -72,49 +79,41 @@ export function factsWithoutWrite(run: StepRun): readonly ProviderFact[] {
   if (run.kind === 'delete') return tombstone(run);
   if (item.reconcile === 'adopt') return newProtection(run);
   const fact = stepFact(run, 'noop', { origin: ownEntry(run) === null ? 'found' : null });
-  return recordOf(ownership, item, fact) === null ? [] : withRename(ownership, item, fact);
+  return altersFold(ownership.model, fact) || formerEntries(run, fact).length > 0 ? withRename(run, fact) : [];
 }
 
-export function recordKind({ facts, change, ownership, item }: StepRun): RecordKind | null {
-  const own = ownFact(facts);
-  if (own === null) return null;
-  if (own.verb === 'delete') return 'tombstone';
-  if (own.renamed_from !== undefined) return 'rename';
-  return change === 'adopt' ? 'own' : recordOf(ownership, item, own);
+export function recordKind(run: StepRun): RecordKind | null {
+  const fact = ownFact(run.facts);
+  if (fact === null) return null;
+  if (fact.verb === 'delete') return 'tombstone';
+  if (formerEntries(run, fact).length > 0) return 'rename';
+  const { protect: _protect, ...rest } = fact;
+  return run.change === 'adopt' || altersFold(run.ownership.model, rest) ? 'own' : 'protect';
 }
 
-/** What an adoption records as desired: the identity, and the live values of the fields that the step manages. */
-export function adoptedDesired({ item, desired, live }: StepRun): JsonObject {
-  const actual = live?.actual ?? {};
-  const fields = Object.keys(desired).filter(
-    (field) => item.declaration.fields[field] === 'identity' || Object.hasOwn(actual, field),
-  );
-  return Object.fromEntries(fields.map((field) => [field, actual[field] ?? (desired[field] as Json)]));
-}
-
-/** Under `--take-over`, the other stack gives the resource up first. */
-function adoption(run: StepRun): readonly ProviderFact[] {
-  const adopted = stepFact(run, 'adopted', {
-    verb: 'adopt',
-    desired: withoutForeignLabels(run.item, adoptedDesired(run)),
-    origin: 'adopted',
-  });
-  const givenUp = ownedElsewhere(run.ownership, run.item, adopted).map(
-    ({ urn, stack, resourceId, lastDesired }): ProviderFact => {
-      const desired = urn === adopted.urn ? displayObject(run.desired) : lastDesired;
-      const { protect: _protect, ...fact } = stepFact(run, 'absent', { verb: 'delete', urn, resourceId, desired });
-      return { ...fact, stack, forgotten: true };
-    },
-  );
-  return [...givenUp, ...withRename(run.ownership, run.item, adopted)];
+/** The fact about the step's own URN, among those that give up a former URN or another stack's claim. */
+export function ownFact(facts: readonly ProviderFact[]): ProviderFact | null {
+  return facts.findLast((fact) => fact.renamed_to === undefined && fact.forgotten !== true) ?? facts.at(-1) ?? null;
 }
 
 /** The tombstone keeps the recorded id, because other facts may refer to the resource by it. */
 function tombstone(run: StepRun): readonly ProviderFact[] {
-  const { owned, live, ownership, item } = run;
-  const liveId = namesakeOf(owned, live) === null ? live?.id : null;
+  const { owned, live } = run;
+  const liveId = namesakeOf(owned, live) === null ? run.liveId : null;
   const fact = stepFact(run, 'absent', { resourceId: liveId ?? owned?.resourceId ?? null });
-  return owned !== undefined || renamedFrom(ownership, item, fact).length > 0 ? withRename(ownership, item, fact) : [];
+  return owned !== undefined || formerEntries(run, fact).length > 0 ? withRename(run, fact) : [];
+}
+
+/** Under `--take-over`, the other stack gives the resource up first. */
+function adoption(run: StepRun): readonly ProviderFact[] {
+  const adopted = stepFact(run, 'adopted', { verb: 'adopt', desired: adoptedDesired(run), origin: 'adopted' });
+  const foreign = entriesOf(run, adopted).filter(({ stack }) => stack !== run.stack);
+  const givenUp = foreign.map(({ urn, stack, resourceId, lastDesired }): ProviderFact => {
+    const desired = urn === adopted.urn ? displayObject(run.desired) : lastDesired;
+    const { protect: _protect, ...fact } = stepFact(run, 'absent', { verb: 'delete', urn, resourceId, desired });
+    return { ...fact, stack, forgotten: true };
+  });
+  return [...givenUp, ...withRename(run, adopted)];
 }
 
 /** A resource that is adopted already gets a fact only if the step's `protect` is new. */
@@ -124,4 +123,93 @@ function newProtection(run: StepRun): readonly ProviderFact[] {
   if (owned === undefined || protect === null || ownership.model.protection.get(owned.urn) === protect) return [];
   const { lastDesired: desired, resourceId } = owned;
   return [stepFact(run, 'adopted', { verb: 'adopt', desired, resourceId, origin: originOf(owned) })];
+}
+
+/** Whether the step's stack has adopted the resource with the values that it has now. */
+export function isAdopted(run: StepRun): boolean {
+  const ours = ownEntry(run);
+  return ours !== null && [liveValues(run), adoptedDesired(run)].some((values) => jsonEquals(ours.lastDesired, values));
+}
+
+/** The identity, and the live values of the fields that the step manages. */
+export function liveValues({ item, desired, live }: StepRun): JsonObject {
+  const actual = live?.actual ?? {};
+  const { fields } = item.declaration;
+  const managed = Object.keys(desired).filter((field) => fields[field] === 'identity' || Object.hasOwn(actual, field));
+  return Object.fromEntries(managed.map((field) => [field, actual[field] ?? (desired[field] as Json)]));
+}
+
+/** An adoption takes on the declared keys of a merged map, and leaves other people's alone. */
+function adoptedDesired(run: StepRun): JsonObject {
+  const live = liveValues(run);
+  if (run.item.catalogue.marks !== undefined) return live;
+  const { desired, fields } = run.item.declaration;
+  const maps = Object.entries(desired).filter(([field]) => fields[field] === 'merged' && field in live);
+  return { ...live, ...managedFields(Object.fromEntries(maps), live, fields) };
+}
+
+/** The step behind a fact, and the log before it. `recover` gives no catalogue, and goes by ids and URNs alone. */
+export interface Author {
+  readonly item: Pick<LinkedStep, 'stack' | 'declaration'> & Partial<Pick<LinkedStep, 'catalogue'>>;
+  readonly ownership: Ownership;
+}
+
+/** The stacks that own the step's resource, under any URN. */
+export function owningStacks(run: StepRun): readonly string[] {
+  const { urn, desired, liveId } = run;
+  if (urn === null) return [];
+  return entriesOf(run, { urn, desired: displayObject(desired), resource_id: liveId }).map(({ stack }) => stack);
+}
+
+type Subject = Pick<ProviderFact, 'urn' | 'desired'> & { readonly resource_id?: string | null };
+
+function entriesOf({ ownership, item }: Author, { urn, desired, resource_id: id }: Subject): readonly Owned[] {
+  const { catalogue, declaration } = item;
+  const place = catalogue !== undefined && isJsonObject(desired) ? placeOf(catalogue, declaration, desired) : null;
+  return ownership.entriesFor(urn, id, place).filter((entry) => entry.resourceType === declaration.action.resourceType);
+}
+
+/** The entries by which the step's own stack owns the resource under other URNs. */
+function formerEntries(author: Author, fact: ProviderFact): readonly Owned[] {
+  return entriesOf(author, fact).filter(({ urn, stack }) => urn !== fact.urn && stack === stackName(author.item.stack));
+}
+
+/**
+ * The fact, with the facts that give up the resource's former URNs. The new URN is written first, so a log that is cut
+ * between them still owns the resource.
+ */
+export function withRename(author: Author, fact: ProviderFact): readonly ProviderFact[] {
+  const former = formerEntries(author, fact);
+  if (fact.verb === 'delete')
+    return [...former.map(({ urn, lastDesired }) => ({ ...fact, urn, desired: lastDesired })), fact];
+  const [first] = former;
+  if (first === undefined) return [fact];
+  // If the new URN is owned already, its protection and origin outrank those of the former one.
+  const { model } = author.ownership;
+  const own = model.owned.get(fact.urn);
+  const protect = fact.protect ?? (own === undefined ? undefined : model.protection.get(fact.urn));
+  const origin = (own?.stack === fact.stack ? originOf(own) : null) ?? originOf(first);
+  const renamed: ProviderFact = {
+    ...fact,
+    ...(protect === undefined ? {} : { protect }),
+    ...(fact.verb === 'adopt' ? {} : { outcome: 'changed', ...(origin === null ? {} : { origin }) }),
+    renamed_from: first.urn,
+  };
+  return [renamed, ...former.map((owned) => renamedAway(owned, fact))];
+}
+
+function renamedAway({ urn, lastDesired }: Owned, fact: ProviderFact): ProviderFact {
+  const { protect: _protect, origin: _origin, ...rest } = fact;
+  return { ...rest, urn, verb: 'delete', outcome: 'absent', desired: lastDesired, renamed_to: fact.urn };
+}
+
+/** The declaration, set to remove the labels that its stack applied last and that it no longer has. */
+export function withDroppedLabels({ ownership, item: { declaration, catalogue, stack } }: Author): Declaration {
+  const owned = declaration.urn === null ? null : ownership.entryOf(declaration.urn, stack);
+  // A provider's ownership marks are not the playbook's to remove.
+  if (owned?.stack !== stackName(stack) || catalogue?.marks !== undefined) return declaration;
+  // An adoption that names no playbook is from a version that recorded other people's labels too.
+  if (owned.playbook === null && owned.origin === 'adopted') return declaration;
+  const fields = withDroppedKeys(declaration.fields, owned.lastDesired, declaration.desired);
+  return fields === declaration.fields ? declaration : { ...declaration, fields };
 }

@@ -1,25 +1,17 @@
-import type { Diagnostic } from '../core/diagnostics.ts';
+import { type Diagnostic, DiagnosticError } from '../core/diagnostics.ts';
 import type { ProviderFact } from '../core/facts.ts';
-import { type Owned, type OwnershipModel, stackName } from '../core/fold.ts';
+import { type Owned, stackName } from '../core/fold.ts';
 import type { Change, FieldDiff, Outcome, RecordKind } from '../core/plan.ts';
 import type { Observation, PlannedRequest, PresentObservation } from '../core/resource.ts';
 import type { StepKind } from '../core/step.ts';
-import type { Json, ValueObject } from '../core/value.ts';
+import { display, isKnown, type Json, type ValueObject } from '../core/value.ts';
 import type { OpenIntent } from '../eventlog/event-log.ts';
 import type { Ownership } from '../ownership/identity.ts';
-import type { LinkedStep } from '../ownership/step-resources.ts';
-import type {
-  CloudProvider,
-  LifecycleProvider,
-  OpenedProvider,
-  ReadSession,
-  Target,
-} from '../providers/lifecycle-provider.ts';
-import type { EnginePorts } from './ports.ts';
-import type { Prepared, PreparedStep } from './prepare.ts';
-import { NO_RESULT, resultData, type StepResult } from './references.ts';
+import type { LifecycleProvider, Target } from '../providers/lifecycle-provider.ts';
+import type { PreparedStep } from './link.ts';
+import { inputDiagnostic, NO_RESULT, type Results, resolveReferences, type StepResult } from './references.ts';
 
-/** What reading says about an open intent: a request that an earlier run sent without recording how it ended. */
+/** The verdict of a read on an open intent: a request that an earlier run sent without recording how it ended. */
 export interface Settlement {
   readonly open: OpenIntent;
   /**
@@ -50,7 +42,7 @@ export class StepRun {
   item: PreparedStep;
   desired: ValueObject;
 
-  // Seen: set by observe.ts, and again by apply/refresh.ts.
+  // Seen: set by observe.ts, and again by apply/write.ts.
   /** Null offline, or without a usable auth. */
   provider: LifecycleProvider | null = null;
   observation: Observation | null = null;
@@ -98,7 +90,8 @@ export class StepRun {
 
   /** Null for reads, and while part of the identity is unknown. */
   get urn(): string | null {
-    return urnOf(this.item, this.desired);
+    const { catalogue, declaration } = this.item;
+    return declaration.urn ?? catalogue.urnOf(declaration, this.desired);
   }
 
   /** The log's entry under exactly this URN. */
@@ -111,17 +104,43 @@ export class StepRun {
     return this.observation?.kind === 'present' ? this.observation : null;
   }
 
+  get liveId(): string | null {
+    return this.live?.id ?? null;
+  }
+
+  /** The step's `known_desired`, else the last desired in the log. */
+  get recorded(): Json {
+    const { urn, item } = this;
+    if (item.step.knownDesired === null)
+      return urn === null ? null : (this.ownership.entryOf(urn)?.lastDesired ?? null);
+    return item.catalogue.fromForeign(item.spec.resourceType, urn ?? '', display(item.step.knownDesired)).desired;
+  }
+
   /** The step as a provider's session reads it. */
   get target(): Target {
     const { owned } = this;
     return {
       declaration: this.item.declaration,
       desired: this.desired,
-      resourceId: this.live?.id ?? owned?.resourceId ?? null,
+      resourceId: this.liveId ?? owned?.resourceId ?? null,
       pending: new Set(),
       forDelete: this.kind === 'delete',
       recorded: owned?.lastDesired,
     };
+  }
+
+  /** `desired` with the results that are known by now, checked by the provider. Throws DiagnosticError. */
+  desiredWith(results: Results): ValueObject {
+    if (isKnown(this.desired)) return this.desired;
+    const { step, catalogue, declaration } = this.item;
+    const resolved = resolveReferences(step, this.desired, results) as ValueObject;
+    const problems = catalogue.settle(declaration, resolved);
+    if (problems.length > 0) throw new DiagnosticError(problems.map((problem) => inputDiagnostic(step, problem)));
+    return catalogue.complete?.(declaration, resolved) ?? resolved;
+  }
+
+  endedAs(...outcomes: readonly Outcome[]): boolean {
+    return this.end !== null && outcomes.includes(this.end.outcome);
   }
 
   decide(change: Change, ...diagnostics: readonly Diagnostic[]): void {
@@ -141,47 +160,14 @@ export class StepRun {
 
   /** Gives a diagnostic this step's address, URN and position. */
   locate(found: Diagnostic): Diagnostic {
-    return {
-      ...found,
-      address: this.address,
-      urn: found.urn ?? this.urn,
-      source: found.source ?? this.item.step.source,
-    };
+    const { address, source } = this.item.step;
+    return { ...found, address, urn: found.urn ?? this.urn, source: found.source ?? source };
   }
 
   /** Makes the resource available to references from other steps. */
   publish(resource: Json, complete = true): void {
-    this.result = { data: resultData(this.item, this.kind === 'read' ? null : this.urn, resource), complete };
+    const { provider, action } = this.item.step;
+    const urn = this.kind === 'read' ? null : this.urn;
+    this.result = { data: { provider, action, backend: this.item.catalogue.backend, urn, resource }, complete };
   }
-}
-
-export function urnOf({ catalogue, declaration }: LinkedStep, desired: ValueObject): string | null {
-  return declaration.urn ?? catalogue.urnOf(declaration, desired);
-}
-
-/** What the log contributes to a plan. */
-export interface LogView {
-  readonly model: OwnershipModel;
-  readonly openIntents: readonly OpenIntent[];
-  /** The confirmed digest was applied before, and may have pruned what `--target` names. */
-  readonly isResumed?: boolean;
-  /** By address: intents that `destroy` settled before it chose its steps. */
-  readonly settledBefore?: ReadonlyMap<string, Settlement>;
-}
-
-/** What the steps of one plan share. */
-export interface PlanContext {
-  readonly ports: EnginePorts;
-  readonly prepared: Prepared;
-  readonly ownership: Ownership;
-  /** By URN. */
-  readonly openIntents: ReadonlyMap<string, OpenIntent>;
-  ownershipAfter(settlement: Settlement): Ownership;
-  open(item: PreparedStep): Promise<OpenedProvider>;
-  /** A session sends each distinct read once. */
-  sessionOf(provider: CloudProvider): ReadSession;
-  /** See `Target.readsAlone`. */
-  readonly readsAlone?: boolean;
-  /** An earlier step, once it is planned. */
-  planned(address: string): Promise<StepRun> | StepRun | undefined;
 }

@@ -1,17 +1,25 @@
-import { type Diagnostic, DiagnosticError, diagnostic, isError } from '../core/diagnostics.ts';
+import {
+  type Diagnostic,
+  DiagnosticError,
+  diagnostic,
+  diagnosticsOf,
+  isError,
+  throwErrors,
+} from '../core/diagnostics.ts';
 import { type Owned, stackName } from '../core/fold.ts';
 import { compareText, groupBy } from '../core/graph.ts';
 import type { UndeclaredEntry } from '../core/plan.ts';
-import { localAddress, type Playbook, playbooksIn } from '../core/step.ts';
-import { displayObject, isJsonObject, isKnown, type Json, jsonEquals } from '../core/value.ts';
+import { localAddress, type Playbook, playbooksIn, type Step } from '../core/step.ts';
+import { displayObject, isJsonObject, isKnown, type Json, jsonEquals, objectOf } from '../core/value.ts';
 import { isRenamable, type Ownership } from '../ownership/identity.ts';
 import { byUrn, isNameOf, isSelected, stepNameOf } from '../ownership/orphans.ts';
 import { type LinkedStep, StepResources } from '../ownership/step-resources.ts';
+import { fullStepName, linkSteps, orderOf } from './link.ts';
 import type { EnginePorts, VerbOptions } from './ports.ts';
-import { edgesOf, fullStepName, linkAll, orderOf, type Prepared } from './prepare.ts';
+import type { Prepared } from './prepare.ts';
 import type { StepRun } from './step-run.ts';
 
-type Ports = Pick<EnginePorts, 'catalogues' | 'otherPlaybooks'>;
+type Ports = Pick<EnginePorts, 'otherPlaybooks'>;
 
 /** The resource that a step turned out to mean when the cloud was read. */
 export interface Resolved {
@@ -19,7 +27,7 @@ export interface Resolved {
   readonly id: string | null;
 }
 
-export interface UndeclaredRequest {
+export interface UndeclaredQuery {
   readonly playbooks: readonly Playbook[];
   /** The steps of those playbooks, selected or not, where the caller has linked them. */
   readonly declared?: ReadonlyMap<string, LinkedStep>;
@@ -40,61 +48,48 @@ export interface Undeclared {
   readonly diagnostics: readonly Diagnostic[];
 }
 
-/** What the playbooks' stacks own and no playbook declares any more. Sends no request. */
-export async function findUndeclared(
-  ports: Ports,
-  ownership: Ownership,
-  request: UndeclaredRequest,
-): Promise<Undeclared> {
-  const { playbooks, resolved, options } = request;
+/** The resources that the playbooks' stacks own and no playbook declares any more. Sends no request. */
+export async function findUndeclared(ports: Ports, ownership: Ownership, query: UndeclaredQuery): Promise<Undeclared> {
+  const { playbooks, options } = query;
   const names = new Set(playbooks.flatMap(playbooksIn).map(({ name }) => name));
   const stacks = stacksOfPlaybooks(playbooks, options);
   const isOurs = ({ stack, playbook }: Owned) => stacks.has(stack) && (playbook === null || names.has(playbook));
   let left = [...ownership.resources.values()].filter((entries) => entries.every(isOurs)).flat();
   const declaredUrns: string[] = [];
-  const subtract = (from: readonly Playbook[], linked: Linked, seen: UndeclaredRequest['resolved']) => {
-    const steps = from.flatMap((playbook) => playbook.steps);
-    const { urns, covers } = declaredBy(ownership, from, withSkipped(ports, steps, options, linked), seen);
+  const subtract = (from: UndeclaredQuery) => {
+    const { urns, covers } = declaredBy(ownership, from);
     for (const urn of urns) declaredUrns.push(urn);
     left = left.filter((owned) => !covers(owned));
   };
-  const steps = playbooks.flatMap((playbook) => playbook.steps);
-  if (left.length > 0) subtract(playbooks, request.declared ?? link(ports, steps, options), resolved);
+  if (left.length > 0) subtract(query);
   let errors: readonly Diagnostic[] = [];
   try {
     const others = left.length === 0 ? [] : ((await ports.otherPlaybooks?.()) ?? []);
-    for (const other of others) subtract([other], link(ports, other.steps, options), new Map());
+    for (const other of others) subtract({ playbooks: [other], resolved: new Map(), options });
   } catch (error) {
-    if (!(error instanceof DiagnosticError)) throw error;
-    errors = error.diagnostics.filter(isError);
+    errors = diagnosticsOf(error).filter(isError);
   }
   const rank = (owned: Owned) => (ownership.hasTrait(owned, 'isGrant') ? 0 : 1);
   const all = left.sort((a, b) => rank(a) - rank(b) || byUrn(a, b));
   const selected = all.filter((owned) => isSelected(options, (word) => isNameOf(ownership, owned, word)));
-  const entries = selected.map((owned) => entryOf(owned, ownership.isProtected(owned)));
-  return { all, selected, entries, declaredUrns, errors, diagnostics: errors.slice(0, 1).map(unreadPlaybook) };
+  const entries = selected.map((owned): UndeclaredEntry => {
+    const { urn, stack, resourceType: resource_type, step, playbook, lastDesired: last_desired } = owned;
+    return { urn, stack, resource_type, step, playbook, last_desired, protected: ownership.isProtected(owned) };
+  });
+  return { all, selected, entries, declaredUrns, errors, diagnostics: errors.slice(0, 1).map(invalidPlaybook) };
 }
 
-/** Whether a word of `--target` or `--exclude` is a URN, step or address that the log has. */
-export function isInLog(ownership: Ownership, word: string): boolean {
-  const { owned, tombstones } = ownership.model;
-  return [...owned.values(), ...tombstones.values()].some((entry) => isNameOf(ownership, entry, word));
+function invalidPlaybook(error: Diagnostic): Diagnostic {
+  const detail = `It may declare resources that are listed as no longer declared. Its first error: ${error.detail}`;
+  const hint = 'Fix that playbook, or remove it from playbooks: in infra.yaml.';
+  return diagnostic('OTHER_PLAYBOOK_INVALID', detail, { source: error.source, hint });
 }
 
 /** The playbook that a resource's fact names. If it names none, the stack's alphabetically first playbook. */
 export function playbookOf({ playbook, options }: Prepared, owned: Owned): Playbook {
-  const { parts = [] } = playbook;
-  return (
-    parts.find(({ name }) => name === owned.playbook) ??
-    parts
-      .toSorted((a, b) => compareText(a.name, b.name))
-      .find((part) => stacksOfPlaybooks([part], options).has(owned.stack)) ??
-    playbook
-  );
-}
-
-export function isPruning({ verb, playbook, options }: Prepared): boolean {
-  return (verb === 'plan' || verb === 'apply') && (options.prune ?? playbook.prune ?? false);
+  const parts = (playbook.parts ?? []).toSorted((a, b) => compareText(a.name, b.name));
+  const named = parts.find(({ name }) => name === owned.playbook);
+  return named ?? parts.find((part) => stacksOfPlaybooks([part], options).has(owned.stack)) ?? playbook;
 }
 
 /** The stacks of all steps, selected or not, and that of `defaults`, even if no step uses it any more. */
@@ -107,65 +102,45 @@ export function stacksOfPlaybooks(playbooks: readonly Playbook[], options: VerbO
   return new Set(stacks.map((stack) => stackName(stack ?? options.stack)));
 }
 
-type Linked = ReadonlyMap<string, LinkedStep>;
-
-function link({ catalogues }: Ports, all: Playbook['steps'], options: VerbOptions): Linked {
-  const steps = all.filter(({ skip }) => skip === null);
-  const { declarations, diagnostics } = linkAll(catalogues, steps, options, 'plan');
-  if (diagnostics.some(isError)) throw new DiagnosticError(diagnostics);
-  // Refuses steps that refer to each other in a circle.
-  orderOf(edgesOf(steps, declarations), steps);
-  const linked = new Map<string, LinkedStep>();
-  for (const step of steps) {
-    const [catalogue, declaration] = [catalogues.get(step.provider), declarations.get(step.address)];
-    if (catalogue !== undefined && declaration !== undefined)
-      linked.set(step.address, {
-        step,
-        catalogue,
-        declaration,
-        spec: declaration.action,
-        stack: step.stack ?? options.stack,
-      });
-  }
-  return linked;
-}
-
-/** Adds what skipped steps would declare, if all of it is valid. */
-function withSkipped(ports: Ports, steps: Playbook['steps'], options: VerbOptions, linked: Linked): Linked {
+/** The playbooks' steps, with those that skipped steps would run as if all of these are valid. Throws DiagnosticError. */
+function linkedSteps({ catalogues }: Ownership, query: UndeclaredQuery): ReadonlyMap<string, LinkedStep> {
+  const link = (all: readonly Step[]) => {
+    const runnable = all.filter(({ skip }) => skip === null);
+    const { items, diagnostics } = linkSteps({ catalogues, options: query.options, verb: 'plan' }, runnable);
+    throwErrors(diagnostics);
+    // Refuses steps that refer to each other in a circle.
+    orderOf([...items.values()].map(({ step, dependsOn }) => ({ step, dependsOn, after: [] })));
+    return items;
+  };
+  const steps = query.playbooks.flatMap((playbook) => playbook.steps);
+  const linked = query.declared ?? link(steps);
   const skipped = steps.flatMap(({ declares }) => declares ?? []);
   try {
-    return skipped.length === 0 ? linked : new Map([...link(ports, [...steps, ...skipped], options), ...linked]);
+    return skipped.length === 0 ? linked : new Map([...link([...steps, ...skipped]), ...linked]);
   } catch (error) {
     if (error instanceof DiagnosticError) return linked;
     throw error;
   }
 }
 
-/** The resources that ensure steps, delete steps and `was:` speak of. */
-function declaredBy(
-  ownership: Ownership,
-  playbooks: readonly Playbook[],
-  linked: Linked,
-  resolved: UndeclaredRequest['resolved'],
-) {
+/** The resources that ensure steps, delete steps and `was:` name. */
+function declaredBy(ownership: Ownership, query: UndeclaredQuery) {
+  const linked = linkedSteps(ownership, query);
   const resources = new StepResources(ownership, linked);
   const urns = new Set<string>();
   const unresolved: LinkedStep[] = [];
   for (const [address, item] of [...linked].filter(([, { spec }]) => spec.kind !== 'read')) {
-    const [urn, owned, live] = [resources.urnOf(item), resources.ownedOf(item), resolved.get(address)];
+    const [urn, owned, live] = [resources.urnOf(item), resources.ownedOf(item), query.resolved.get(address)];
     for (const named of [{ urn }, owned, live, resources.formerOf(item), ...ownership.withId(live?.id)])
       if (named?.urn != null) urns.add(named.urn);
     if (owned === null && live === undefined && (urn === null || isRenamable(item.declaration))) unresolved.push(item);
   }
   const keys = new Set([...urns].map((urn) => ownership.keyOf(urn)));
   // A skipped step may render differently now, or not at all. So the resources that it last declared are kept too.
-  const skipped = playbooks
+  const isSkipped = ({ skip }: Step) => skip !== null && skip.kind !== 'routing' && skip.kind !== 'not_provider';
+  const skipped = query.playbooks
     .flatMap(playbooksIn)
-    .flatMap(({ name: playbook, steps }) =>
-      steps.flatMap(({ skip, name }) =>
-        skip === null || ['routing', 'not_provider'].includes(skip.kind) ? [] : [{ playbook, name }],
-      ),
-    );
+    .flatMap(({ name: playbook, steps }) => steps.filter(isSkipped).map(({ name }) => ({ playbook, name })));
   const covers = (owned: Owned) =>
     keys.has(ownership.keyOf(owned.urn)) ||
     skipped.some(({ playbook, name }) => name === stepNameOf(owned) && playbook === (owned.playbook ?? playbook)) ||
@@ -185,30 +160,10 @@ function mayDeclare({ spec, declaration }: LinkedStep, { resourceType, lastDesir
   return differing.filter(([field]) => fields[field] === 'identity').length <= (isKnown(desired) ? 1 : 0);
 }
 
-function entryOf(
-  { urn, stack, resourceType, step, playbook, lastDesired }: Owned,
-  isProtected: boolean,
-): UndeclaredEntry {
-  return { urn, stack, resource_type: resourceType, step, playbook, last_desired: lastDesired, protected: isProtected };
-}
-
-function unreadPlaybook({ detail, source }: Diagnostic): Diagnostic {
-  return diagnostic(
-    'OTHER_PLAYBOOK_INVALID',
-    `It may declare resources that are listed as no longer declared. Its first error: ${detail}`,
-    {
-      source,
-      hint: 'Fix that playbook, or remove it from playbooks: in infra.yaml.',
-    },
-  );
-}
-
 /** Asks whether a resource that a step would create is one that it declared under another name. */
 export function askAboutRenames(prepared: Prepared, planned: readonly StepRun[], undeclared: readonly Owned[]): void {
-  const former = groupBy(
-    undeclared,
-    (owned) => `${playbookOf(prepared, owned).name}/${stepNameOf(owned)} ${owned.resourceType}`,
-  );
+  const stepOf = (owned: Owned) => `${playbookOf(prepared, owned).name}/${stepNameOf(owned)}`;
+  const former = groupBy(undeclared, (owned) => `${stepOf(owned)} ${owned.resourceType}`);
   const renamable = planned
     .filter(({ item }) => item.spec.inputKeys.includes('was'))
     .sort((a, b) => a.item.step.index - b.item.step.index);
@@ -217,8 +172,8 @@ export function askAboutRenames(prepared: Prepared, planned: readonly StepRun[],
     const pairs = likeliestPairs(created, former.get(key) ?? []);
     // `was:` holds for every element of a loop, so several new elements need a value each.
     const [expression, ...others] = new Set(instances.map(({ item }) => item.step.element?.expression));
-    const isKeyed = expression !== undefined && others.length === 0;
-    const shared = created.length === 1 ? wasLine(pairs) : isKeyed ? wasLine(pairs, expression) : null;
+    const keyed = expression !== undefined && others.length === 0 ? wasLine(pairs, expression) : null;
+    const shared = created.length === 1 ? wasLine(pairs) : keyed;
     for (const [step, owned] of pairs) {
       const detail = `This step declared ${owned.urn} before. If that was renamed or moved, say so; otherwise a new, empty ${owned.resourceType} is created.`;
       const line = shared ?? wasLine(new Map([[step, owned]]));
@@ -238,24 +193,22 @@ function likeliestPairs(created: readonly StepRun[], former: readonly Owned[]): 
   return pairs;
 }
 
-/** How many characters the URNs share at both ends; the same address outweighs that. */
+/** Counts the characters that the URNs share at both ends. The same address outweighs that. */
 function likeness({ item, urn }: StepRun, owned: Owned): number {
   const shared = (a: readonly string[], b: readonly string[]) =>
     [...a, ''].findIndex((character, index) => character !== b[index]);
   const [now, then] = [[...(urn ?? '')], [...owned.urn]];
-  return (
-    (localAddress(item.step) === owned.step ? 1000 : 0) +
-    shared(now, then) +
-    shared(now.toReversed(), then.toReversed())
-  );
+  const sameAddress = localAddress(item.step) === owned.step ? 1000 : 0;
+  return sameAddress + shared(now, then) + shared(now.toReversed(), then.toReversed());
 }
 
 /** With the `expression` of a loop's key, each former value is looked up by element. */
 function wasLine(pairs: ReadonlyMap<StepRun, Owned>, expression?: string): string {
+  const fieldText = (values: Json, field: string) => String(objectOf(values)[field] ?? '');
   const changes = [...pairs].flatMap(([{ desired, item }, { lastDesired }]) =>
     Object.keys(desired)
-      .map((field) => ({ field, key: item.step.element?.key ?? '', former: textAt(lastDesired, field) }))
-      .filter(({ field, former }) => former !== textAt(displayObject(desired), field)),
+      .map((field) => ({ field, key: item.step.element?.key ?? '', former: fieldText(lastDesired, field) }))
+      .filter(({ field, former }) => former !== fieldText(displayObject(desired), field)),
   );
   const quoted = (text: string) => `'${text.replace(/['\\]/g, '\\$&')}'`;
   const fields = [...groupBy(changes, ({ field }) => field)].map(([field, group]) => {
@@ -264,10 +217,6 @@ function wasLine(pairs: ReadonlyMap<StepRun, Owned>, expression?: string): strin
     return `${field}: ${yamlText(expression === undefined ? (group[0]?.former ?? '') : lookup)}`;
   });
   return `was: { ${fields.join(', ')} }`;
-}
-
-function textAt(desired: Json, field: string): string {
-  return isJsonObject(desired) ? String(desired[field] ?? '') : '';
 }
 
 function yamlText(text: string): string {

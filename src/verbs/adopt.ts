@@ -2,8 +2,9 @@ import type { SourcePosition } from '../core/diagnostics.ts';
 import type { PlanStep } from '../core/plan.ts';
 import type { Playbook, Step } from '../core/step.ts';
 import type { Json } from '../core/value.ts';
+import type { PreparedStep } from '../plan/link.ts';
 import type { EnginePorts } from '../plan/ports.ts';
-import type { Prepared, PreparedStep } from '../plan/prepare.ts';
+import type { Prepared } from '../plan/prepare.ts';
 
 /**
  * `infra adopt`: runs only the selected ensure steps, each as `reconcile: adopt`. A step that `dry_run` or `--reconcile

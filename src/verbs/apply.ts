@@ -1,18 +1,19 @@
-import { checkConfirmation, refused } from '../apply/confirmation.ts';
+import { checkConfirmation, refusal } from '../apply/confirmation.ts';
 import { ended, startExecution } from '../apply/execution.ts';
-import { guardPlan } from '../apply/guard.ts';
+import { guardPlan, newPlaces } from '../apply/guard.ts';
 import { Journal, requireWritable } from '../apply/journal.ts';
 import { rollBack } from '../apply/rollback.ts';
 import { walk } from '../apply/walk.ts';
 import { hasErrors } from '../core/diagnostics.ts';
 import { UNSCOPED } from '../core/facts.ts';
 import { stackName } from '../core/fold.ts';
-import { type AppliedStep, type ApplyReport, type Plan, type PlanStep, summarizeOutcomes } from '../core/plan.ts';
+import { type AppliedStep, type ApplyReport, type PlanStep, summarizeOutcomes } from '../core/plan.ts';
+import { startPlanning } from '../plan/context.ts';
 import type { ApplyRequest, ApplyResult, EnginePorts } from '../plan/ports.ts';
-import { checkFiles, type Prepared, prepare } from '../plan/prepare.ts';
+import { checkFiles, isConverging, type Prepared, prepare } from '../plan/prepare.ts';
 import type { StepEnd, StepRun } from '../plan/step-run.ts';
-import { isPruning, stacksOfPlaybooks } from '../plan/undeclared.ts';
-import { planVerb } from './plan.ts';
+import { stacksOfPlaybooks } from '../plan/undeclared.ts';
+import { planVerb, refuseUnknownTargets } from './plan.ts';
 
 /**
  * `infra apply`, and `adopt` and `destroy` with `--confirm`: locks, plans again, compares digests, and does what was
@@ -28,47 +29,50 @@ export async function applyPlaybook(ports: EnginePorts, request: ApplyRequest): 
 
 function stacksToLock(prepared: Prepared): readonly string[] {
   const { steps, playbook, options } = prepared;
-  if (isPruning(prepared)) return [...stacksOfPlaybooks([playbook], options)];
+  if (isConverging(prepared) && (options.prune ?? playbook.prune)) return [...stacksOfPlaybooks([playbook], options)];
   const stacks = [...steps.values()].flatMap(({ spec, stack }) => (spec.kind === 'read' ? [] : [stackName(stack)]));
   return stacks.length === 0 ? [UNSCOPED] : stacks;
 }
 
-async function applyLocked(
-  ports: EnginePorts,
-  request: ApplyRequest,
-  prepared: Prepared,
-  journal: Journal,
-): Promise<ApplyResult> {
+async function applyLocked(ports: EnginePorts, request: ApplyRequest, prepared: Prepared, journal: Journal) {
   const { confirm, settings } = request;
   const log = await ports.log.read(prepared.target);
-  const written = await log.factsOf(confirm);
-  const planned = await planVerb(ports, prepared, request.verb, { ...log, isResumed: written.length > 0 });
+  const planning = await startPlanning(ports, prepared, log);
+  const earlierFacts = await log.factsOf(confirm);
+  // An earlier apply of this digest may have pruned the resource that `--target` names.
+  if (earlierFacts.length === 0) refuseUnknownTargets(planning);
+  const planned = await planVerb(planning, request.verb);
   const { plan, digestInput, steps } = planned;
-  const settlements = [...steps.values()].flatMap(({ settlement }) => settlement ?? []);
+  const runs = [...steps.values()];
+  const settlements = runs.flatMap(({ settlement }) => settlement ?? []);
   await journal.settle(settlements);
 
   const begun = new Set([
-    ...written.flatMap(({ step, playbook }) => (step === undefined ? [] : [step, `${playbook}/${step}`])),
+    ...earlierFacts.flatMap(({ step, playbook }) => (step === undefined ? [] : [step, `${playbook}/${step}`])),
     ...settlements.flatMap(({ open: { intent } }) => (intent.digest === confirm ? [intent.address] : [])),
   ]);
-  const refusal = checkConfirmation(request, planned, begun);
-  if (refusal !== null) return refusal;
-  const outside = await guardPlan(planned);
-  if (hasErrors(outside)) return refused(outside);
+  const stale = checkConfirmation(request, planned, begun);
+  if (stale !== null) return stale;
+  const created = newPlaces(runs);
+  const outside = await guardPlan(planned, created);
+  if (hasErrors(outside)) return refusal(outside);
   if (plan.digest === confirm) await request.keepPlan({ plan, digestInput });
 
-  const execution = startExecution({
-    ports,
-    prepared,
-    settings,
-    journal,
-    steps,
-    onEnd: announcer(ports, plan),
-  });
-  await walk(execution, [...steps.values()]);
+  const shown = new Map(plan.steps.map((step) => [step.address, step]));
+  const outcomes = new Map<string, AppliedStep>();
+  const onEnd = ({ address, urn }: StepRun, end: StepEnd) => {
+    for (const found of end.diagnostics) ports.emit({ type: 'diagnostic', diagnostic: { ...found, address } });
+    const asPlanned = shown.get(address);
+    if (asPlanned === undefined) return;
+    const step = showApplied(asPlanned, end, urn);
+    outcomes.set(address, step);
+    ports.emit({ type: 'step_outcome', step });
+  };
+  const execution = startExecution({ ports, prepared, settings, journal, steps, newPlaces: created, onEnd });
+  await walk(execution, runs);
   const incomplete = await rollBack(execution);
 
-  const applied = plan.steps.map((shown) => showApplied(shown, steps.get(shown.address)));
+  const applied = plan.steps.map((step) => outcomes.get(step.address) ?? showApplied(step, ended('skipped'), null));
   const report: ApplyReport = {
     ...plan,
     command: plan.command === 'plan' ? 'apply' : plan.command,
@@ -81,25 +85,14 @@ async function applyLocked(
     head: await ports.log.head(),
   };
   ports.emit({ type: 'summary', summary: report.summary, execution_id: journal.executionId });
-  return { kind: 'applied', report };
+  return { kind: 'applied', report } as const;
 }
 
-function announcer(ports: EnginePorts, plan: Plan): (run: StepRun, end: StepEnd) => void {
-  const byAddress = new Map(plan.steps.map((shown) => [shown.address, shown]));
-  return (run, { diagnostics }) => {
-    const { address } = run;
-    for (const found of diagnostics) ports.emit({ type: 'diagnostic', diagnostic: { ...found, address } });
-    const shown = byAddress.get(address);
-    if (shown !== undefined) ports.emit({ type: 'step_outcome', step: showApplied(shown, run) });
-  };
-}
-
-/** A step that the plan skipped has no run. */
-function showApplied(shown: PlanStep, run: StepRun | undefined): AppliedStep {
-  const end = run?.end ?? ended('skipped');
+/** `urn` fills in for one that the plan did not know yet. */
+function showApplied(shown: PlanStep, end: StepEnd, urn: string | null): AppliedStep {
   return {
     ...shown,
-    urn: shown.urn ?? run?.urn ?? null,
+    urn: shown.urn ?? urn,
     outcome: end.outcome,
     resource: end.resource ?? null,
     provider_fact: end.fact ?? null,

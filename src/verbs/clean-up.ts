@@ -2,12 +2,11 @@ import type { Owned } from '../core/fold.ts';
 import { type Edges, topologicalOrder } from '../core/graph.ts';
 import type { EndpointSpec } from '../core/step.ts';
 import type { Json, JsonObject } from '../core/value.ts';
-import { Containment, type Placed } from '../ownership/containment.ts';
-import type { Ownership } from '../ownership/identity.ts';
+import { Containment } from '../ownership/containment.ts';
+import type { Ownership, Placed } from '../ownership/identity.ts';
 import { retainedFrom } from '../ownership/retention.ts';
+import { graphOf, type LinkRequest, linkRemovals, type Removal } from '../plan/link.ts';
 import { DEFAULT_OPTIONS } from '../plan/ports.ts';
-import { edgesOf, withAfter } from '../plan/prepare.ts';
-import { linkRemovals, type Removal } from '../plan/removals.ts';
 import { nameSteps } from './import-names.ts';
 
 export interface CleanUpRequest {
@@ -37,32 +36,20 @@ export interface CleanUp {
 /** `infra orphans --plan-destroy`: the steps of a playbook that deletes the orphans, dependants first. */
 export function planCleanUp(request: CleanUpRequest): CleanUp {
   const { ownership, orphans, endpointOf } = request;
-  const { removals, declarations, refused } = linkRemovals(
-    ownership.catalogues,
-    orphans,
-    DEFAULT_OPTIONS,
-    ({ provider }) => ({ endpoint: endpointOf(provider) }),
-  );
+  const linking: LinkRequest = { catalogues: ownership.catalogues, options: DEFAULT_OPTIONS, verb: 'plan' };
+  const { removals, undeletable } = linkRemovals(linking, orphans, (one) => ({ endpoint: endpointOf(one.provider) }));
   const containment = new Containment(ownership);
-  const candidates = orphans.map((owned) => ({ owned, name: owned.urn, refused: refused.get(owned.urn) }));
+  const candidates = orphans.map((owned) => ({ owned, name: owned.urn, whyUndeletable: undeletable.get(owned.urn) }));
   const retained = retainedFrom({ ...request, containment, candidates, shieldsByDefault: () => false });
   const going = removals.filter(({ owned }) => !retained.has(ownership.keyOf(owned.urn)));
-  const providerOrder = withAfter(
-    edgesOf(
-      going.map(({ step }) => step),
-      declarations,
-    ),
-    declarations,
-  );
   return {
-    steps: namedInOrder(going, providerOrder, containment.contentsAmong(going.map(({ owned }) => owned))),
-    kept: [...retained].flatMap(([key, { text }]) =>
-      (ownership.resources.get(key) ?? []).map(({ urn }) => ({ urn, why: text })),
-    ),
+    steps: namedInOrder(going, containment.contentsAmong(going.map(({ owned }) => owned))),
+    kept: [...retained].flatMap(([key, { text }]) => ownership.urnsOf(key).map((urn) => ({ urn, why: text }))),
   };
 }
 
-function namedInOrder(removals: readonly Removal[], providerOrder: Edges, contents: Edges): readonly CleanUpStep[] {
+function namedInOrder(removals: readonly Removal[], contents: Edges): readonly CleanUpStep[] {
+  const providerOrder = graphOf(removals.map(({ item }) => item));
   const names = nameSteps(
     removals.map(({ owned, tool }) => ({
       key: owned.urn,

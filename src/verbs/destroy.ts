@@ -1,8 +1,8 @@
-import { type Diagnostic, DiagnosticError, diagnostic, hasErrors } from '../core/diagnostics.ts';
+import { type Diagnostic, diagnostic, throwErrors } from '../core/diagnostics.ts';
 import type { ProviderFact } from '../core/facts.ts';
 import { type Owned, stackName } from '../core/fold.ts';
 import { type Edges, reversed } from '../core/graph.ts';
-import type { Declaration } from '../core/resource.ts';
+import type { ActionSpec, Declaration } from '../core/resource.ts';
 import { localAddress, type Step } from '../core/step.ts';
 import {
   displayObject,
@@ -13,23 +13,20 @@ import {
   type Reference,
   referencesIn,
 } from '../core/value.ts';
+import type { OpenIntent } from '../eventlog/event-log.ts';
 import { Containment, usesAmong } from '../ownership/containment.ts';
-import { type Catalogues, isRenamable, type Ownership, type ResourceKey } from '../ownership/identity.ts';
+import { isRenamable, type Ownership, type ResourceKey } from '../ownership/identity.ts';
+import { readSessions } from '../ownership/readers.ts';
 import { retainedFrom } from '../ownership/retention.ts';
 import { StepResources, shiftedPosition } from '../ownership/step-resources.ts';
-import {
-  afterOf,
-  edgesOf,
-  type IntendedVerdict,
-  linkAll,
-  orderOf,
-  type Prepared,
-  type PreparedStep,
-  withAfter,
-} from '../plan/prepare.ts';
-import type { Settlement } from '../plan/step-run.ts';
+import type { Planning } from '../plan/context.ts';
+import { type IntendedVerdict, type Linked, linkSteps, nodeOf, orderOf, type PreparedStep } from '../plan/link.ts';
+import { readAsDeclared } from '../plan/live-steps.ts';
+import { findByNonce, settleIntent } from '../plan/open-intents.ts';
+import type { Prepared } from '../plan/prepare.ts';
+import { type Settlement, StepRun } from '../plan/step-run.ts';
 
-/** An ensure step, what the log says about its resource, and what destroy decided to do with it. */
+/** An ensure step, its resource in the log, and destroy's decision about it. */
 interface Teardown {
   readonly item: PreparedStep;
   readonly urn: string | null;
@@ -44,11 +41,10 @@ interface Teardown {
 type Teardowns = ReadonlyMap<string, Teardown>;
 
 /** `infra destroy`: a delete step for each resource that the playbook ensures and the stack created or adopted. */
-export function intendDestroy(
-  ownership: Ownership,
-  base: Prepared,
-  settled: ReadonlyMap<string, Settlement>,
-): Prepared {
+export async function intendDestroy(planning: Planning): Promise<Planning> {
+  const { prepared: base } = planning;
+  const settled = await settleEnsures({ ...planning, sessionOf: readSessions() });
+  const ownership = planning.ownership.withFacts([...settled.values()].flatMap(({ facts }) => facts));
   const all = ensuredResources(ownership, base);
   const containment = new Containment(ownership);
   holdRetained(all, ownership, containment, base.options.includeFound);
@@ -60,7 +56,27 @@ export function intendDestroy(
     const isUnrecorded = one.owned === null && one.tombstone === null && !settled.has(address);
     if (verdict?.kind !== 'within' || !isUnrecorded) taking.set(address, { ...one, verdict });
   }
-  return asDeleteSteps(ownership.catalogues, base, taking);
+  return { ...planning, ownership, settledBefore: settled, prepared: asDeleteSteps(base, taking) };
+}
+
+/** An interrupted create may have made a resource that `destroy` must delete too. Returns settlements by address. */
+async function settleEnsures(planning: Planning): Promise<ReadonlyMap<string, Settlement>> {
+  const { prepared, ownership, openIntents } = planning;
+  const resources = new StepResources(ownership, prepared.declared);
+  const settle = async (run: StepRun, open: OpenIntent): Promise<Settlement> => {
+    const opened = await planning.open(run.item);
+    if (opened.kind === 'unusable') return { open, verdict: 'unresolved', facts: [] };
+    const finding = await findByNonce(open, opened.provider, run.target);
+    const seen = finding === null ? (await readAsDeclared(planning, run.address)).seen : ({ kind: 'absent' } as const);
+    return settleIntent(run, open, { seen, finding });
+  };
+  const settling = [...prepared.steps].flatMap(([address, item]) => {
+    if (item.spec.kind !== 'ensure' || item.held !== null) return [];
+    const open = openIntents.get(resources.urnOf(item) ?? '');
+    if (open === undefined || open.intent.operation === 'delete') return [];
+    return [settle(new StepRun(item, ownership), open).then((settlement) => [address, settlement] as const)];
+  });
+  return new Map(await Promise.all(settling));
 }
 
 function ensuredResources(ownership: Ownership, base: Prepared): Teardowns {
@@ -106,18 +122,9 @@ function holdRetained(all: Teardowns, ownership: Ownership, containment: Contain
     isProtected: one.item.step.protect === true,
     needs: ownedNeeds(one, all, ownership),
   }));
-  const uses = usesAmong(
-    ownership,
-    candidates.map(({ owned }) => owned),
-  );
-  const retained = retainedFrom({
-    ownership,
-    containment,
-    candidates,
-    uses,
-    includeFound,
-    shieldsByDefault: () => true,
-  });
+  const resources = candidates.map(({ owned }) => owned);
+  const rules = { uses: usesAmong(ownership, resources), includeFound, shieldsByDefault: () => true };
+  const retained = retainedFrom({ ownership, containment, candidates, ...rules });
   for (const one of ownedOnes(all)) one.held = retained.get(ownership.keyOf(one.owned.urn))?.text ?? null;
 }
 
@@ -154,10 +161,8 @@ function verdictFor(one: Teardown, all: Teardowns, settled: Settlement | undefin
 function takesContentsAlong(outer: Teardown | undefined): boolean {
   if (outer === undefined || outer.held !== null) return false;
   const { item, owned, tombstone } = outer;
-  return (
-    (owned ?? tombstone)?.stack === stackName(item.stack) &&
-    item.catalogue.traitsOf(item.spec.resourceType).takesContents
-  );
+  const isOurs = (owned ?? tombstone)?.stack === stackName(item.stack);
+  return isOurs && item.catalogue.traitsOf(item.spec.resourceType).takesContents;
 }
 
 /** The owned resources that a step needs, looking through steps whose resources are not owned. */
@@ -181,11 +186,8 @@ function isForeign({ item, owned }: Teardown): boolean {
 }
 
 function unowned({ item, tombstone }: Teardown): IntendedVerdict {
-  const why = notOurs(
-    item,
-    'the log does not show that this stack created or adopted it',
-    'Adopt it first, or delete it with an explicit delete step.',
-  );
+  const hint = 'Adopt it first, or delete it with an explicit delete step.';
+  const why = notOurs(item, 'the log does not show that this stack created or adopted it', hint);
   return { kind: 'unowned', why, wasOurs: tombstone !== null };
 }
 
@@ -198,58 +200,42 @@ function at({ step, declaration }: PreparedStep, hint: string) {
 }
 
 /** Mirrors ensure steps as delete steps under the same addresses, dependants first. */
-function asDeleteSteps(catalogues: Catalogues, base: Prepared, all: ReadonlyMap<string, Teardown>): Prepared {
+function asDeleteSteps(base: Prepared, all: Teardowns): Prepared {
   const dependants = reversed(new Map([...base.steps].map(([address, { dependsOn }]) => [address, dependsOn])));
   const mirrored = [...all.values()].map((one) => ({ ...one, step: deleteStep(one, waitsFor(one, all, dependants)) }));
-  const { declarations, problems } = link(
-    catalogues,
-    base,
-    mirrored.filter(({ owned }) => owned !== null),
-  );
-  const deletes = mirrored.map(({ step }) => step);
-  const edges = edgesOf(deletes, declarations);
-  const steps = new Map<string, PreparedStep>();
-  for (const { item, step, urn, held, verdict } of mirrored) {
-    const declaration = declarations.get(step.address) ?? unownedDeclaration(item, step);
-    steps.set(step.address, {
-      ...item,
-      step,
-      spec: declaration.action,
-      declaration: { ...declaration, urn: urn ?? declaration.urn },
-      reconcile: null,
-      held,
-      dependsOn: edges.get(step.address) ?? [],
-      after: afterOf(edges, declarations, step.address),
-      verdict,
-    });
-  }
-  const left = [...base.steps.values()].filter(({ step }) => !steps.has(step.address));
+  const { items, diagnostics } = linkOwned(base, mirrored);
+  const addresses = new Set(all.keys());
+  const deletes = mirrored.map(({ item, step, urn, held, verdict }): PreparedStep => {
+    const linked = items.get(step.address)?.declaration;
+    const deletion = linked ?? unownedDeclaration(item, step);
+    const declaration = { ...deletion, urn: urn ?? deletion.urn };
+    const { dependsOn, after } = nodeOf(step, linked, addresses);
+    return { ...item, step, spec: declaration.action, declaration, reconcile: null, held, dependsOn, after, verdict };
+  });
+  const left = [...base.steps.values()].filter(({ step }) => !all.has(step.address));
   return {
     ...base,
-    steps,
-    order: orderOf(withAfter(edges, declarations), deletes),
+    steps: new Map(deletes.map((item) => [item.step.address, item])),
+    order: orderOf(deletes),
     skipped: [...base.skipped, ...left.map((item) => ({ step: item.step, reason: skipReason(item) }))],
-    diagnostics: [...base.diagnostics, ...problems],
+    diagnostics: [...base.diagnostics, ...diagnostics],
   };
 }
 
 /** A resource that is deleted with its container is linked alone. Otherwise the provider would order it first. */
-function link(catalogues: Catalogues, { options }: Prepared, owned: readonly (Teardown & { readonly step: Step })[]) {
+function linkOwned(base: Prepared, mirrored: readonly (Teardown & { readonly step: Step })[]): Linked {
+  const owned = mirrored.filter((one) => one.owned !== null);
   const together = owned.flatMap(({ step, verdict }) => (verdict?.kind === 'within' ? [] : [step]));
   const alone = owned.flatMap(({ step, verdict }) => (verdict?.kind === 'within' ? [[step]] : []));
-  const linked = [together, ...alone].map((steps) => linkAll(catalogues, steps, options, 'destroy'));
+  const linked = [together, ...alone].map((steps) => linkSteps(base, steps));
   // Format warnings were reported for the ensure steps already.
-  const problems = linked.flatMap(({ diagnostics }) => diagnostics).filter(({ code }) => code !== 'FORMAT_WARNING');
-  if (hasErrors(problems)) throw new DiagnosticError(problems);
-  return { declarations: new Map(linked.flatMap(({ declarations }) => [...declarations])), problems };
+  const diagnostics = linked.flatMap((one) => one.diagnostics).filter(({ code }) => code !== 'FORMAT_WARNING');
+  throwErrors(diagnostics);
+  return { items: new Map(linked.flatMap(({ items }) => [...items])), diagnostics };
 }
 
 /** A deletion waits for its dependants, and for the dependants of the contents that it takes along. */
-function waitsFor(
-  { item, verdict }: Teardown,
-  all: ReadonlyMap<string, Teardown>,
-  dependants: Edges,
-): readonly string[] {
+function waitsFor({ item, verdict }: Teardown, all: Teardowns, dependants: Edges): readonly string[] {
   if (verdict?.kind === 'within') return [verdict.container];
   const first = new Set<string>();
   const together = new Set([item.step.address]);
@@ -260,17 +246,9 @@ function waitsFor(
 }
 
 function deleteStep(one: Teardown, dependsOn: readonly string[]): Step {
-  const { action, input } = removalOf(one) ?? one.item.step;
-  return {
-    ...one.item.step,
-    action,
-    input,
-    dependsOn,
-    reconcile: null,
-    dryRun: null,
-    confirm: null,
-    knownDesired: null,
-  };
+  const { step } = one.item;
+  const { action, input } = removalOf(one) ?? step;
+  return { ...step, action, input, dependsOn, reconcile: null, dryRun: null, confirm: null, knownDesired: null };
 }
 
 /** A resource with a pending rename is deleted under its recorded name; a mere alias is spelt as the playbook has it. */
@@ -286,13 +264,10 @@ function removalOf({ item: { catalogue, spec, declaration }, urn, owned, tombsto
 }
 
 /** An unowned resource is only read, so its declaration stays as the playbook has it. */
-function unownedDeclaration({ catalogue, declaration, spec }: PreparedStep, { action }: Step): Declaration {
-  const removal = catalogue.findAction(action, null);
-  return {
-    ...declaration,
-    action: removal?.kind === 'delete' ? removal : { ...spec, kind: 'delete', converge: 'destroy' },
-    dependsOn: [],
-  };
+function unownedDeclaration({ catalogue, declaration, spec }: PreparedStep, step: Step): Declaration {
+  const removal = catalogue.findAction(step.action, null);
+  const action: ActionSpec = removal?.kind === 'delete' ? removal : { ...spec, kind: 'delete', converge: 'destroy' };
+  return { ...declaration, action, dependsOn: [] };
 }
 
 /** These texts are part of digests. */

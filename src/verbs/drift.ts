@@ -1,35 +1,32 @@
-import { diagnostic } from '../core/diagnostics.ts';
 import { driftBetween, driftVerdict } from '../core/diff.ts';
 import { type Owned, stackName } from '../core/fold.ts';
-import { FORMAT_VERSION, type Verdict } from '../core/plan.ts';
-import type { DriftEntry, DriftReport, DriftSummary } from '../core/reports.ts';
+import { countEach, FORMAT_VERSION, VERDICTS, type Verdict } from '../core/plan.ts';
+import type { DriftEntry, DriftReport } from '../core/reports.ts';
 import type { Declaration, Observation } from '../core/resource.ts';
 import type { Playbook } from '../core/step.ts';
 import { displayObject, type Json } from '../core/value.ts';
-import type { LogState } from '../eventlog/event-log.ts';
 import { resolveAliases } from '../ownership/aliases.ts';
 import { isNameTaken, isRenamable, namesakeOf, Ownership } from '../ownership/identity.ts';
 import { byUrn, isNameOf, isSelected } from '../ownership/orphans.ts';
-import { aliasQuestion, type Looking, openReader, readDeclared, readSessions } from '../ownership/readers.ts';
-import type { EnginePorts, VerbOptions } from '../plan/ports.ts';
+import {
+  declaredTarget,
+  openReader,
+  readSessions,
+  readTarget,
+  type Sessions,
+  unknownKind,
+} from '../ownership/readers.ts';
+import { type DeclaredResource, declaredResources } from '../plan/live-steps.ts';
+import type { EnginePorts } from '../plan/ports.ts';
 import { findUndeclared, type Resolved } from '../plan/undeclared.ts';
 import { readTime } from '../playbook/scalars.ts';
-import { type DeclaredResource, declaredResources } from './declared.ts';
-import { refuseUnknown, stackNotice } from './owned.ts';
+import { type ReportRequest, refuseUnknown, stackNotice } from './owned.ts';
 
-export interface DriftRequest extends Looking, Pick<EnginePorts, 'otherPlaybooks'> {
-  readonly state: LogState;
-  readonly catalogues: EnginePorts['catalogues'];
-  readonly target: string;
+export interface DriftRequest extends ReportRequest, Pick<EnginePorts, 'otherPlaybooks'> {
   /** Null: every stack. */
   readonly stack: string | null;
-  /** URNs, or addresses and step names of the playbook; empty: all. */
-  readonly targets: readonly string[];
-  /** The same, to be left out. */
-  readonly excludes: readonly string[];
   /** Its resources are checked too, even where no stack owns them. */
   readonly playbook: Playbook | null;
-  readonly options: VerbOptions;
   readonly ignores: readonly DriftIgnore[];
   /** Milliseconds since the epoch, for ignores that expire. */
   readonly now: number;
@@ -50,8 +47,6 @@ interface Subject {
   observe(): Promise<Observation>;
 }
 
-type Sessions = ReturnType<typeof readSessions>;
-
 /** `infra drift`: compares the owned resources in the log with the live ones. It writes nothing. */
 export async function findDrift(request: DriftRequest): Promise<DriftReport> {
   const { state, stack, playbook, options } = request;
@@ -64,10 +59,12 @@ export async function findDrift(request: DriftRequest): Promise<DriftReport> {
   const owned = [...state.model.owned.values()]
     .filter(isOfStack)
     .map((item) => ownedSubject(request, logged, item, sessions));
-  const { ownership } = await resolveAliases(logged, [
-    ...[...owned, ...declared].map((subject) => aliasQuestion(request, subject.stack, subject.urn)),
-    ...[...request.targets, ...request.excludes].map((word) => aliasQuestion(request, stackName(stack), word)),
-  ]);
+  const selectors = [...request.targets, ...request.excludes].map((urn) => ({ urn, stack: stackName(stack) }));
+  const questions = [...owned, ...declared, ...selectors].map((subject) => ({
+    urn: subject.urn,
+    open: (container: Declaration) => openReader(request, subject.stack, container),
+  }));
+  const { ownership } = await resolveAliases(logged, questions);
 
   const resolved = new Map<string, Resolved>();
   const checks = select(request, ownership, merge(ownership, owned, declared)).map(async (subject) => {
@@ -80,6 +77,8 @@ export async function findDrift(request: DriftRequest): Promise<DriftReport> {
   });
   const resources = (await Promise.all(checks)).flat();
   const undeclared = await findUndeclared(request, ownership, { playbooks, resolved, options });
+  const verdicts = resources.map(({ ignored, drift }) => (ignored === null ? drift : 'ignored'));
+  const notice = stackNotice(state.model, declared.length > 0 ? null : stack);
   return {
     format_version: FORMAT_VERSION,
     command: 'drift',
@@ -87,12 +86,8 @@ export async function findDrift(request: DriftRequest): Promise<DriftReport> {
     stack,
     resources,
     undeclared: undeclared.entries.filter(isOfStack),
-    summary: summaryOf(resources),
-    diagnostics: [
-      ...state.diagnostics,
-      ...undeclared.diagnostics,
-      ...stackNotice(state.model, declared.length > 0 ? null : stack),
-    ],
+    summary: countEach([...VERDICTS, 'ignored'], verdicts),
+    diagnostics: [...state.diagnostics, ...undeclared.diagnostics, ...notice],
   };
 }
 
@@ -100,16 +95,15 @@ function ownedSubject(request: DriftRequest, ownership: Ownership, owned: Owned,
   const { urn, stack, step, resourceId } = owned;
   const declaration = ownership.declarationOf(owned);
   const observe = async (): Promise<Observation> => {
-    if (declaration === null) return { kind: 'unreadable', why: diagnostic('UNSUPPORTED', UNKNOWN_KIND, { urn }) };
-    const seen = await readDeclared(await openReader(request, stack, declaration), declaration, resourceId, sessions);
+    if (declaration === null) return { kind: 'unreadable', why: unknownKind(urn) };
+    const opened = await openReader(request, stack, declaration);
+    const seen = await readTarget(opened, declaredTarget(declaration, resourceId), sessions);
     const isReplaced = namesakeOf(owned, seen) !== null || (isNameTaken(seen) && resourceId !== null);
     return isReplaced ? { kind: 'absent' } : seen;
   };
   const desired = declaration === null ? owned.lastDesired : displayObject(declaration.desired);
   return { urn, stack, step, declaredUrn: null, desired, isOwned: true, fields: declaration?.fields ?? {}, observe };
 }
-
-const UNKNOWN_KIND = 'this version does not know how to read a resource of this kind.';
 
 async function declaredSubject({ item, urn, owned, locate, observe }: DeclaredResource): Promise<Subject> {
   const { catalogue, declaration, step } = item;
@@ -149,15 +143,11 @@ function select(request: DriftRequest, ownership: Ownership, subjects: readonly 
   return subjects.filter((subject) => isSelected(request, (word) => matches(subject, word)));
 }
 
-function compare(
-  request: DriftRequest,
-  { urn, stack, desired, isOwned, fields }: Subject,
-  seen: Observation,
-): DriftEntry {
+function compare(request: DriftRequest, subject: Subject, seen: Observation): DriftEntry {
+  const { urn, stack, desired, isOwned, fields } = subject;
   const drift = driftVerdict(isOwned ? desired : null, seen, fields);
-  const present = seen.kind === 'present' ? seen : null;
-  const diff = drift === 'modified' && present !== null ? driftBetween(desired, present.actual, fields) : {};
-  const ignored = ignoredOf(request.ignores, urn, drift, Object.keys(diff), request.now);
+  const live = seen.kind === 'present' ? seen : null;
+  const diff = drift === 'modified' && live !== null ? driftBetween(desired, live.actual, fields) : {};
   const entry: DriftEntry = {
     urn,
     stack,
@@ -165,28 +155,13 @@ function compare(
     fields: Object.keys(diff),
     diff,
     desired,
-    actual: present?.actual ?? null,
+    actual: live?.actual ?? null,
     why: 'why' in seen ? seen.why.detail : null,
-    ignored: ignored.whole,
-    ignored_fields: ignored.fields,
-    purge_time: present?.purgeTime ?? null,
+    ...ignoredOf(request, urn, drift, Object.keys(diff)),
+    purge_time: live?.purgeTime ?? null,
   };
   request.onResult(entry);
   return entry;
-}
-
-function summaryOf(entries: readonly DriftEntry[]): DriftSummary {
-  const counts: Record<Verdict | 'ignored', number> = {
-    in_sync: 0,
-    missing: 0,
-    modified: 0,
-    untracked: 0,
-    not_managed: 0,
-    unchecked: 0,
-    ignored: 0,
-  };
-  for (const entry of entries) counts[entry.ignored === null ? entry.drift : 'ignored'] += 1;
-  return counts;
 }
 
 /** A known deviation that drift shows as ignored; from infra.yaml. */
@@ -200,56 +175,35 @@ export interface DriftIgnore {
   readonly until: string | null;
 }
 
-const IGNORABLE: ReadonlySet<Verdict> = new Set<Verdict>(['modified', 'missing', 'untracked', 'not_managed']);
-
-/** The reasons that infra.yaml gives for ignoring a deviation. */
-export interface Ignored {
-  /** Set when unexpired ignores cover the whole deviation. A failed read is never ignored. */
-  readonly whole: string | null;
-  /** By ignored field. */
-  readonly fields: Readonly<Record<string, string>>;
-}
-
-const NOTHING: Ignored = { whole: null, fields: {} };
-
+/** The reasons that infra.yaml gives for ignoring a deviation. A failed read is never ignored. */
 export function ignoredOf(
-  ignores: readonly DriftIgnore[],
+  { ignores, now }: Pick<DriftRequest, 'ignores' | 'now'>,
   urn: string,
   drift: Verdict,
   differing: readonly string[],
-  now: number,
-): Ignored {
-  if (!IGNORABLE.has(drift)) return NOTHING;
-  const valid = ignores.filter((ignore) => matches(ignore.urn, urn) && !isExpired(ignore.until, now));
-  const whole = valid.find((ignore) => ignore.field === null);
-  if (whole !== undefined) return { whole: whole.reason, fields: {} };
-  if (drift !== 'modified') return NOTHING;
-  const reasons = differing.flatMap((field) => {
-    const reason = valid.find((ignore) => ignore.field === field)?.reason;
-    return reason === undefined ? [] : [[field, reason] as const];
-  });
-  const isWhole = reasons.length > 0 && reasons.length === differing.length;
-  const all = [...new Set(reasons.map(([, reason]) => reason))].join('; ');
-  return { whole: isWhole ? all : null, fields: Object.fromEntries(reasons) };
+): Pick<DriftEntry, 'ignored' | 'ignored_fields'> {
+  const isCurrent = ({ until }: DriftIgnore) => until === null || (readTime(until)?.getTime() ?? Number.NaN) >= now;
+  const isDeviation = drift !== 'in_sync' && drift !== 'unchecked';
+  const valid = isDeviation ? ignores.filter((ignore) => matchesPattern(ignore.urn, urn) && isCurrent(ignore)) : [];
+  const whole = valid.find(({ field }) => field === null);
+  if (whole !== undefined || drift !== 'modified') return { ignored: whole?.reason ?? null, ignored_fields: {} };
+  const used = differing.flatMap((field) => valid.find((ignore) => ignore.field === field) ?? []);
+  const isCovered = used.length > 0 && used.length === differing.length;
+  return {
+    ignored: isCovered ? [...new Set(used.map(({ reason }) => reason))].join('; ') : null,
+    ignored_fields: Object.fromEntries(used.map(({ field, reason }) => [field, reason])),
+  };
 }
 
-function matches(pattern: string, urn: string): boolean {
-  const parts = pattern.split('*');
-  const [first = '', ...rest] = parts;
-  if (rest.length === 0) return pattern === urn;
-  const last = rest.pop() ?? '';
-  if (!urn.startsWith(first) || !urn.endsWith(last) || urn.length < first.length + last.length) return false;
+function matchesPattern(pattern: string, urn: string): boolean {
+  const [first = '', ...middle] = pattern.split('*');
+  const last = middle.pop();
+  if (last === undefined) return pattern === urn;
   let at = first.length;
-  for (const part of rest) {
+  for (const part of middle) {
     const found = urn.indexOf(part, at);
     if (found < 0) return false;
     at = found + part.length;
   }
-  return at <= urn.length - last.length;
-}
-
-function isExpired(until: string | null, now: number): boolean {
-  if (until === null) return false;
-  const end = readTime(until)?.getTime() ?? Number.NaN;
-  return Number.isNaN(end) || end < now;
+  return urn.startsWith(first) && urn.slice(at).endsWith(last);
 }

@@ -3,13 +3,12 @@ import { type Diagnostic, diagnostic, faultOf } from '../core/diagnostics.ts';
 import { driftBetween, driftVerdict } from '../core/diff.ts';
 import { redact } from '../core/redaction.ts';
 import type { PlannedRequest } from '../core/resource.ts';
-import { displayObject, isJsonObject, type Json, type JsonObject, jsonEquals } from '../core/value.ts';
-import { ownFact, recordedDesired } from '../ownership/facts.ts';
+import { displayObject, isJsonObject, type Json, type JsonObject, jsonEquals, objectOf } from '../core/value.ts';
+import type { PreparedStep } from '../plan/link.ts';
 import { requestsOf, wayToRead } from '../plan/observe.ts';
-import type { PreparedStep } from '../plan/prepare.ts';
 import { NO_RESULT, type StepResult } from '../plan/references.ts';
 import { ownDigest } from '../plan/show.ts';
-import { adoptedDesired, stepFact } from '../plan/step-facts.ts';
+import { liveValues, ownFact, stepFact } from '../plan/step-facts.ts';
 import type { StepRun } from '../plan/step-run.ts';
 
 // The view of an ended StepRun that `infra exec` prints. Scripts rely on its keys.
@@ -47,7 +46,7 @@ export function execLine(run: StepRun, execution: Execution): ExecLine {
   return { step: run.address, status: 'error', data: common, error: { kind: errorKind(why), code: why.code, message } };
 }
 
-/** What later steps can refer to. It is incomplete where only a real run would give the resource. */
+/** The result that later steps can refer to. It is incomplete where only a real run would give the resource. */
 export function resultOfLine({ item, live }: StepRun, line: ExecLine): StepResult {
   if (line.status === 'error') return NO_RESULT;
   const data = line.data as JsonObject;
@@ -55,7 +54,7 @@ export function resultOfLine({ item, live }: StepRun, line: ExecLine): StepResul
   return live === null ? { data, complete: false } : { data: { ...data, resource: live.resource }, complete: true };
 }
 
-/** What goes to stderr beside the line. */
+/** The diagnostics for stderr, beside the line. */
 export function diagnosticsOfLine(run: StepRun): readonly Diagnostic[] {
   const { end } = run;
   const why = errorOf(run);
@@ -70,14 +69,13 @@ function errorOf(run: StepRun): Diagnostic | null {
   return run.end?.diagnostics[0] ?? diagnostic('BLOCKED', `the step ended as ${run.end?.outcome}.`);
 }
 
+const HTTP_CODES = ['UNAVAILABLE', 'TIMEOUT', 'INVALID_RESPONSE'];
+const CONFIGURATION_CODES = ['AUTH_REQUIRED', 'CONFIRM_REQUIRED', 'GUARD', 'ENDPOINT_NOT_ALLOWED', 'WILDCARD'];
+
 function errorKind(why: Diagnostic): ErrorKind {
   const fault = faultOf(why);
-  if (['UNAVAILABLE', 'TIMEOUT', 'INVALID_RESPONSE'].includes(why.code)) return 'Http';
-  if (
-    fault === 'usage' ||
-    ['AUTH_REQUIRED', 'CONFIRM_REQUIRED', 'GUARD', 'ENDPOINT_NOT_ALLOWED', 'WILDCARD'].includes(why.code)
-  )
-    return 'Configuration';
+  if (HTTP_CODES.includes(why.code)) return 'Http';
+  if (fault === 'usage' || CONFIGURATION_CODES.includes(why.code)) return 'Configuration';
   return fault === 'refused' || fault === 'uncertain' ? 'ExecutionFailed' : 'Provider';
 }
 
@@ -89,19 +87,13 @@ function dataOf(run: StepRun, execution: Execution): Data {
   if (isDry(item)) return dryDeleteData(run, execution);
   const resource = end?.resource ?? null;
   if (run.kind === 'read') return { dry_run: false, changed: false, converge: 'single', resource };
-  const changed = end?.outcome === 'changed' || end?.outcome === 'deleted';
+  const changed = run.endedAs('changed', 'deleted');
   // A line has a fact even if the log had nothing to learn.
   const unwritten = run.kind === 'delete' ? stepFact(run, 'absent', { resourceId: null }) : stepFact(run, 'noop');
   const result = { resource, provider_fact: end?.fact ?? execution.journal.stamp(unwritten) };
   if (run.kind === 'ensure') return { dry_run: false, converge: item.spec.converge, changed, ...result };
-  return {
-    dry_run: false,
-    destroy: true,
-    converge: 'destroy',
-    changed,
-    ...(changed ? {} : { already_absent: true }),
-    ...result,
-  };
+  const absent = changed ? {} : { already_absent: true };
+  return { dry_run: false, destroy: true, converge: 'destroy', changed, ...absent, ...result };
 }
 
 function previewData(run: StepRun): Data {
@@ -119,8 +111,7 @@ function previewData(run: StepRun): Data {
 }
 
 function reportData(run: StepRun): Data {
-  const { item, urn, observation: seen } = run;
-  const desired = recordedDesired(item, urn, run.ownership);
+  const { item, urn, observation: seen, recorded: desired } = run;
   const head = { reconcile: 'report', converge: item.spec.converge, urn };
   const unread = (why: string) => ({
     note: `the live resource could not be read, so its drift is unknown. ${why} A report never changes anything.`,
@@ -144,9 +135,8 @@ function reportData(run: StepRun): Data {
 }
 
 function adoptData(run: StepRun, { journal }: Execution): Data {
-  const { item, urn } = run;
-  const desired = recordedDesired(item, urn, run.ownership);
-  const accepted = adoptedDesired(run);
+  const { item, urn, recorded: desired } = run;
+  const accepted = liveValues(run);
   // The last desired may have fields that the step no longer names.
   const formerFields = Object.entries(run.live?.actual ?? {}).filter(
     ([key]) => isJsonObject(desired) && key in desired,
@@ -212,11 +202,8 @@ function driftOf({ item, observation, live }: StepRun, desired: Json): JsonObjec
 
 /** The managed fields that differ; all live fields if nothing is managed yet. */
 function diffOf(desired: Json, actual: JsonObject): JsonObject {
-  const wanted = isJsonObject(desired) ? desired : {};
-  return Object.fromEntries(
-    Object.keys(isJsonObject(desired) ? desired : actual)
-      .sort()
-      .filter((key) => !jsonEquals(wanted[key] ?? null, actual[key] ?? null))
-      .map((key) => [key, { desired: wanted[key] ?? null, actual: actual[key] ?? null }]),
-  );
+  const wanted = objectOf(desired);
+  const fields = Object.keys(isJsonObject(desired) ? desired : actual).sort();
+  const changed = fields.filter((key) => !jsonEquals(wanted[key], actual[key]));
+  return Object.fromEntries(changed.map((key) => [key, { desired: wanted[key] ?? null, actual: actual[key] ?? null }]));
 }

@@ -12,25 +12,24 @@ import { guardStep } from '../apply/guard.ts';
 import { Journal, requireWritable } from '../apply/journal.ts';
 import { rollBack } from '../apply/rollback.ts';
 import { walk } from '../apply/walk.ts';
-import { causeOf, type Diagnostic, DiagnosticError, diagnostic, faultOf, isError } from '../core/diagnostics.ts';
+import { causeOf, type Diagnostic, diagnostic, failure, faultOf, isError } from '../core/diagnostics.ts';
 import { altersFold, stackName } from '../core/fold.ts';
 import type { Outcome } from '../core/plan.ts';
 import type { Step } from '../core/step.ts';
 import { display, isKnown, type Value, type ValueObject } from '../core/value.ts';
-import type { OpenIntent } from '../eventlog/event-log.ts';
-import { Ownership } from '../ownership/identity.ts';
+import type { Ownership } from '../ownership/identity.ts';
 import { readSessions } from '../ownership/readers.ts';
+import { blockUnresolved, type PlanContext, type Planning, startPlanning } from '../plan/context.ts';
 import { PROTECTED } from '../plan/decide.ts';
+import type { PreparedStep } from '../plan/link.ts';
 import { planStep, requestsOf } from '../plan/observe.ts';
-import { isCertain, settledOwnership } from '../plan/open-intents.ts';
-import { providerOpener } from '../plan/planner.ts';
+import { isCertain } from '../plan/open-intents.ts';
 import type { EnginePorts, PlanRequest } from '../plan/ports.ts';
-import { checkFiles, type Prepared, type PreparedStep, prepare } from '../plan/prepare.ts';
-import { resolveDesired, resolveReferences, type StepResult } from '../plan/references.ts';
+import { checkFiles, type Prepared, prepare } from '../plan/prepare.ts';
+import { resolveReferences, type StepResult } from '../plan/references.ts';
 import { ownDigest } from '../plan/show.ts';
-import { type PlanContext, type StepEnd, StepRun } from '../plan/step-run.ts';
+import { type Settlement, type StepEnd, StepRun } from '../plan/step-run.ts';
 import { diagnosticsOfLine, type ExecLine, execLine, isDry, isPreview, onlyLooks, resultOfLine } from './exec-lines.ts';
-import { aliasesOfSteps, blockUnresolved } from './plan.ts';
 
 export interface ExecReport {
   readonly lines: readonly ExecLine[];
@@ -41,78 +40,68 @@ export interface ExecReport {
   readonly rolledBack: ReadonlySet<string>;
 }
 
+type OnLine = (line: ExecLine) => void;
+
 /** `infra exec`: plans and applies one step at a time, and hands out a line for each. Dry steps write nothing. */
-export async function execPlaybook(
-  ports: EnginePorts,
-  request: PlanRequest,
-  onLine: (line: ExecLine) => void,
-): Promise<ExecReport> {
+export async function execPlaybook(ports: EnginePorts, request: PlanRequest, onLine: OnLine): Promise<ExecReport> {
   const { settings } = request;
-  const prepared = prepare(ports, request.playbook, request.options, 'exec');
-  await checkFiles(ports, prepared);
-  const journal = new Journal(ports, { target: prepared.target, settings, digest: null });
-  const work = () => execSteps({ ports, prepared, settings, journal }, onLine);
-  const stacks = [...prepared.steps.values()].filter(writes).map(({ stack }) => stackName(stack));
+  const base = prepare(ports, request.playbook, request.options, 'exec');
+  await checkFiles(ports, base);
+  const journal = new Journal(ports, { target: base.target, settings, digest: null });
+  const work = async () => {
+    const log = await ports.log.read(base.target);
+    const planning = await startPlanning(ports, base, log);
+    const prepared = blockUnresolved(base, planning);
+    const steps = new Map<string, StepRun>();
+    const execution = startExecution({ ports, prepared, settings, journal, steps, newPlaces: new Map() });
+    const report = await execSteps({ ...planning, ...execution, steps, results: new Map() }, onLine);
+    return { ...report, diagnostics: [...prepared.diagnostics, ...log.diagnostics, ...report.diagnostics] };
+  };
+  const stacks = [...base.steps.values()].filter(writes).map(({ stack }) => stackName(stack));
   if (stacks.length === 0) return await work();
   requireWritable(ports, 'a step with dry_run: false');
   return await journal.locked(stacks, work);
 }
 
-interface Exec {
-  readonly execution: Execution;
-  readonly open: PlanContext['open'];
-  readonly openIntents: Map<string, OpenIntent>;
+interface Exec extends Planning, Execution {
+  readonly steps: Map<string, StepRun>;
   /** Under exec, a reference means the `data` of a step's line. */
   readonly results: Map<string, StepResult>;
+  /** The log so far. */
+  ownership: Ownership;
+  /** One copy of it for all steps whose open intent succeeded. It has their facts, which a dry step does not record. */
+  settled?: Ownership | undefined;
 }
 
-async function execSteps(
-  request: Pick<Execution, 'ports' | 'prepared' | 'settings' | 'journal'>,
-  onLine: (line: ExecLine) => void,
-): Promise<ExecReport> {
-  const { ports, journal, prepared: base } = request;
-  const log = await ports.log.read(base.target);
-  const open = providerOpener(ports, base);
-  const aliases = await aliasesOfSteps(new Ownership(ports.catalogues, log.model), base, open);
-  const prepared = blockUnresolved(base, aliases);
-  const steps = new Map<string, StepRun>();
-  const execution = startExecution({ ...request, prepared, steps });
-  const openIntents = new Map(log.openIntents.map((one) => [one.intent.urn, one]));
-  const exec: Exec = { execution, open, openIntents, results: new Map() };
+async function execSteps(exec: Exec, onLine: OnLine): Promise<ExecReport> {
+  const { prepared, journal, steps } = exec;
   const lines: ExecLine[] = [];
-  let { ownership } = aliases;
   for (const item of inWrittenOrder(prepared)) {
-    const run = new StepRun(item.reconcile === 'report' ? item : { ...item, held: null }, ownership);
+    const run = new StepRun(item.reconcile === 'report' ? item : { ...item, held: null }, exec.ownership);
     steps.set(run.address, run);
     const written = journal.facts.length;
-    run.end =
-      whyNotStarted(execution, run) ?? (await execStep(exec, run).catch((error) => ended('failed', causeOf(error))));
-    if (hasFailed(run)) execution.firstFailed ??= run.address;
-    const line = execLine(run, execution);
+    run.end = whyNotStarted(exec, run) ?? (await execStep(exec, run).catch((error) => ended('failed', causeOf(error))));
+    if (hasFailed(run)) exec.firstFailed ??= run.address;
+    const line = execLine(run, exec);
     exec.results.set(run.address, resultOfLine(run, line));
     lines.push(line);
     onLine(line);
-    for (const fact of journal.facts.slice(written)) ownership = ownership.advance(fact);
+    for (const fact of journal.facts.slice(written)) {
+      exec.ownership = exec.ownership.advance(fact);
+      exec.settled = exec.settled?.advance(fact);
+    }
   }
   const runs = [...steps.values()];
-  const diagnostics = [
-    ...prepared.diagnostics,
-    ...log.diagnostics,
-    ...runs.flatMap(diagnosticsOfLine),
-    ...(await rollBackAndTell(execution)),
-  ];
-  const endedAs = (outcome: Outcome) =>
-    new Set(runs.filter(({ end }) => end?.outcome === outcome).map(({ address }) => address));
+  const diagnostics = [...runs.flatMap(diagnosticsOfLine), ...(await rollBackAndTell(exec))];
+  const endedAs = (outcome: Outcome) => new Set(runs.filter((run) => run.endedAs(outcome)).map((run) => run.address));
   return { lines, diagnostics, notStarted: endedAs('skipped'), rolledBack: endedAs('rolled_back') };
 }
 
 /** Dry steps and reports end as `held`. Throws DiagnosticError. */
 async function execStep(exec: Exec, run: StepRun): Promise<StepEnd> {
-  const { execution } = exec;
-  const { journal } = execution;
   bindResults(exec, run);
   if (isPreview(run.item)) {
-    run.requests = requestsOf(run, execution.prepared.options);
+    run.requests = requestsOf(run, exec.prepared.options);
     return ended('held');
   }
   const opened = await exec.open(run.item);
@@ -125,7 +114,7 @@ async function execStep(exec: Exec, run: StepRun): Promise<StepEnd> {
   if (run.kind === 'read') await guardStep(run, session);
   await planStep(context, run);
   if (writes(run.item) && run.settlement !== null && isCertain(run.settlement)) {
-    await journal.settle([run.settlement]);
+    await exec.journal.settle([run.settlement]);
     exec.openIntents.delete(run.settlement.open.intent.urn);
   }
   const why = run.diagnostics.find(isError) ?? run.diagnostics[0] ?? diagnostic('BLOCKED', "the step can't be done.");
@@ -139,8 +128,8 @@ async function execStep(exec: Exec, run: StepRun): Promise<StepEnd> {
   if (run.kind === 'delete' || run.change === 'adopt') requireConfirm(exec, run);
   const isAdopted = run.change === 'adopt' && !run.facts.some((fact) => altersFold(run.ownership.model, fact));
   if (isAdopted) return ended('adopted');
-  await walk(execution, [run]);
-  return run.end === null || run.end.outcome === 'skipped' ? ended('failed', whyStopped(execution) ?? why) : run.end;
+  await walk(exec, [run]);
+  return run.end === null || run.end.outcome === 'skipped' ? ended('failed', whyStopped(exec) ?? why) : run.end;
 }
 
 function writes(item: PreparedStep): boolean {
@@ -153,40 +142,39 @@ function isStuck({ item, observation: seen, change, held }: StepRun): boolean {
   return change === 'blocked' || change === 'unknown' || held === PROTECTED;
 }
 
-/** Up to here, steps read as they do in a plan. Beyond it, listing each step's siblings anew costs too much. */
+/** Up to this many steps read as they do in a plan. With more, listing each step's siblings anew costs too much. */
 const FEW_STEPS = 25;
 
 /** Each step gets new sessions, so that it sees what earlier steps changed. */
-function planContext({ execution, open, openIntents }: Exec, { item, ownership }: StepRun): PlanContext {
-  const { ports, prepared, steps } = execution;
+function planContext(exec: Exec, { item, ownership }: StepRun): PlanContext {
+  const { ports, prepared, steps, unresolved, openIntents, open } = exec;
   // A report must know that an earlier report found its container missing.
   const planned = (address: string) => {
     const other = steps.get(address);
     return item.reconcile === 'report' && other?.observation != null && onlyLooks(other.item) ? other : undefined;
   };
-  return {
-    ports,
-    prepared,
-    ownership,
-    openIntents,
-    ownershipAfter: settledOwnership(ownership),
-    open,
-    planned,
-    sessionOf: readSessions(),
-    readsAlone: prepared.steps.size > FEW_STEPS,
+  const ownershipAfter = ({ facts }: Settlement) => {
+    let after = ownership;
+    for (const fact of facts) {
+      after = exec.settled?.advance(fact) ?? ownership.withFacts([fact]);
+      exec.settled = after;
+    }
+    return after;
   };
+  const [sessionOf, readsAlone] = [readSessions(), prepared.steps.size > FEW_STEPS];
+  return { ports, prepared, ownership, unresolved, openIntents, open, planned, ownershipAfter, sessionOf, readsAlone };
 }
 
 /** Puts the data of earlier lines into the step. Only previews and reports may be left with unknown values. */
 function bindResults(exec: Exec, run: StepRun): void {
   const { item } = run;
   const { step, declaration } = item;
-  const desired = resolveDesired(item, run.desired, (address) => exec.results.get(address));
+  const desired = run.desiredWith((address) => exec.results.get(address));
   const unknown = Object.entries(desired).find(([, value]) => !isKnown(value));
   if (unknown !== undefined && !isPreview(item) && item.reconcile !== 'report') {
     const detail = `${unknown[0]} is ${JSON.stringify(display(unknown[1]))}: the step that gives it ran dry or only reported, so its result is not known.`;
     const hint = 'Let that step make it (reconcile: enforce, dry_run: false), or leave this one dry.';
-    throw new DiagnosticError([diagnostic('TEMPLATE_UNDEFINED', detail, { hint })]);
+    throw failure('TEMPLATE_UNDEFINED', detail, hint);
   }
   const input = isPreview(item) ? (resolve(exec, step, step.input) as ValueObject) : step.input;
   const knownDesired = onlyLooks(item) ? resolve(exec, step, step.knownDesired) : step.knownDesired;
@@ -204,12 +192,11 @@ function requireConfirm(exec: Exec, run: StepRun): void {
   const done = run.kind === 'delete' ? 'deleted' : 'adopted';
   if (confirm === null || confirm === '') {
     const detail = `${urn} is ${done} only with confirm: <plan_digest> of a reviewed dry run. Nothing was ${done}.`;
-    throw new DiagnosticError([diagnostic('CONFIRM_REQUIRED', detail)]);
+    throw failure('CONFIRM_REQUIRED', detail);
   }
   if (confirm === ownDigest(run)) return;
   const detail = `the confirmed plan_digest does not match ${urn}: the live resource changed since the review, or the value is wrong. Nothing was ${done}.`;
-  const hint = 'Run the dry step again, review it, and confirm its new digest.';
-  throw new DiagnosticError([diagnostic('DIGEST_STALE', detail, { hint })]);
+  throw failure('DIGEST_STALE', detail, 'Run the dry step again, review it, and confirm its new digest.');
 }
 
 function whyNotStarted(execution: Execution, run: StepRun): StepEnd | null {

@@ -1,13 +1,13 @@
-import { type Diagnostic, DiagnosticError, diagnostic } from '../core/diagnostics.ts';
+import { type Diagnostic, DiagnosticError, diagnostic, throwErrors } from '../core/diagnostics.ts';
 import { forStack, type Owned, type OwnershipModel, type StackConflict, stackConflicts } from '../core/fold.ts';
 import { FORMAT_VERSION } from '../core/plan.ts';
 import type { OrphansReport, UncoveredGrant } from '../core/reports.ts';
+import type { Declaration } from '../core/resource.ts';
 import type { Playbook } from '../core/step.ts';
 import { displayObject, isKnown } from '../core/value.ts';
-import type { LogState, Marks } from '../eventlog/event-log.ts';
+import type { Marks } from '../eventlog/event-log.ts';
 import { resolveAliases } from '../ownership/aliases.ts';
-import type { Placed } from '../ownership/containment.ts';
-import { isRenamable, Ownership } from '../ownership/identity.ts';
+import { isRenamable, Ownership, type Placed } from '../ownership/identity.ts';
 import {
   byUrn,
   detectAliases,
@@ -16,12 +16,11 @@ import {
   isNameOf,
   isSelected,
 } from '../ownership/orphans.ts';
-import { aliasQuestion, type Looking } from '../ownership/readers.ts';
+import { openReader } from '../ownership/readers.ts';
 import { shiftedPosition } from '../ownership/step-resources.ts';
-import type { EnginePorts, VerbOptions } from '../plan/ports.ts';
+import { type DeclaredResource, declaredResources } from '../plan/live-steps.ts';
 import type { CleanUpRequest } from './clean-up.ts';
-import { type DeclaredResource, declaredResources } from './declared.ts';
-import { refuseUnknown, reportEntry, stackNotice } from './owned.ts';
+import { type ReportRequest, refuseUnknown, reportEntry, stackNotice } from './owned.ts';
 
 /** The diagnostics name the policies that could not be read. */
 export interface FoundGrants {
@@ -29,17 +28,11 @@ export interface FoundGrants {
   readonly diagnostics: readonly Diagnostic[];
 }
 
-export interface OrphansRequest extends Looking {
-  readonly catalogues: EnginePorts['catalogues'];
-  readonly state: LogState;
-  readonly target: string;
+export interface OrphansRequest extends ReportRequest {
   readonly stack: string;
   /** Whether the caller named the stack; one taken from the playbooks may simply be new. */
   readonly isStackGiven: boolean;
   readonly playbooks: readonly Playbook[];
-  readonly targets: readonly string[];
-  readonly excludes: readonly string[];
-  readonly options: VerbOptions;
   /** `--grants`: finds the grants on the stack's resources that no stack owns. */
   readonly grants: ((mine: OwnershipModel, all: OwnershipModel) => Promise<FoundGrants>) | null;
 }
@@ -49,24 +42,24 @@ export interface FoundOrphans extends Pick<CleanUpRequest, 'ownership' | 'orphan
   readonly report: OrphansReport;
 }
 
+/** The playbooks' resources, and the names under which the log may have them. */
 interface Declarations {
+  readonly resources: readonly DeclaredResource[];
   readonly urns: Set<string>;
   readonly resourceIds: Set<string>;
   readonly places: Placed[];
 }
 
-/** `infra orphans`: what the stack owns and none of the playbooks declares. */
+/** `infra orphans`: the resources that the stack owns and none of the playbooks declares. */
 export async function findOrphans(request: OrphansRequest): Promise<FoundOrphans> {
   const { state, stack } = request;
   const logged = new Ownership(request.catalogues, state.model);
   const resources = request.playbooks.flatMap((playbook) => declaredResources(request, logged, playbook));
-  const shifted = resources.flatMap(
-    ({ item, owned }) => (owned?.stack === stack && shiftedPosition(item, owned)) || [],
-  );
-  if (shifted.length > 0) throw new DiagnosticError(shifted);
+  const ofStack = resources.filter(({ owned }) => owned?.stack === stack);
+  throwErrors(ofStack.flatMap(({ item, owned }) => shiftedPosition(item, owned) ?? []));
   const declared = await declarationsOf(resources);
-  addNewlyKeyed(declared, resources, logged, stack);
-  await addRenamed(declared, resources, logged, stack);
+  addNewlyKeyed(declared, logged, stack);
+  await addRenamed(declared, logged, stack);
   const ownership = await withAliases(request, logged, declared);
   const { model } = ownership;
   const owned = [...model.owned.values()];
@@ -77,6 +70,7 @@ export async function findOrphans(request: OrphansRequest): Promise<FoundOrphans
   const excluded = all.filter((item) => request.excludes.some((word) => isNameOf(ownership, item, word)));
   const aliases = detectAliases(ownership).filter((group) => group.some((item) => item.stack === stack));
   const found = await request.grants?.(forStack(model, stack), model);
+  const notice = stackNotice(model, request.isStackGiven ? stack : null);
   const report: OrphansReport = {
     format_version: FORMAT_VERSION,
     command: 'orphans',
@@ -86,11 +80,7 @@ export async function findOrphans(request: OrphansRequest): Promise<FoundOrphans
     conflicts: conflictsOf(state.marks ?? new Map(), aliases, stack),
     aliases: aliases.map((group) => aliasEntry(ownership, group)),
     grants: found?.grants ?? [],
-    diagnostics: [
-      ...state.diagnostics,
-      ...stackNotice(model, request.isStackGiven ? stack : null),
-      ...(found?.diagnostics ?? []),
-    ],
+    diagnostics: [...state.diagnostics, ...notice, ...(found?.diagnostics ?? [])],
   };
   const undeclared = new Set(detectOrphans(ownership, declared));
   const staying = [...owned.filter((item) => !undeclared.has(item)), ...declared.places];
@@ -105,7 +95,7 @@ async function declarationsOf(resources: readonly DeclaredResource[]): Promise<D
     if (urn === null) throw unidentified(resource, why);
     return { ...resource, urn };
   });
-  const declared: Declarations = { urns: new Set(), resourceIds: new Set(), places: [] };
+  const declared: Declarations = { resources, urns: new Set(), resourceIds: new Set(), places: [] };
   for (const { item, urn, owned } of await Promise.all(located)) {
     if (owned !== null) declared.urns.add(owned.urn);
     if (urn === null) continue;
@@ -117,18 +107,11 @@ async function declarationsOf(resources: readonly DeclaredResource[]): Promise<D
   return declared;
 }
 
-/** A step that the log does not know may mean a seeming orphan under another parent or name. Its live id tells. */
-async function addRenamed(
-  declared: Declarations,
-  resources: readonly DeclaredResource[],
-  ownership: Ownership,
-  stack: string,
-): Promise<void> {
-  const suspects = detectOrphansScoped(ownership, stack, declared).filter(
-    (item) => ownership.placeOfOwned(item) !== null,
-  );
+/** A step that the log does not know may declare a moved or renamed resource that looks orphaned. Compares live ids. */
+async function addRenamed(declared: Declarations, ownership: Ownership, stack: string): Promise<void> {
+  const suspects = detectOrphansScoped(ownership, stack, declared).filter((one) => ownership.placeOfOwned(one));
   const types = new Set(suspects.map(({ resourceType }) => resourceType));
-  const reads = resources
+  const reads = declared.resources
     .filter(({ item, owned }) => owned === null && types.has(item.spec.resourceType))
     .map(async (resource) => {
       const seen = await resource.observe();
@@ -140,15 +123,10 @@ async function addRenamed(
   await Promise.all(reads);
 }
 
-/** A loop element that has gained a key still declares the resource of its name that a position owns. */
-function addNewlyKeyed(
-  declared: Declarations,
-  resources: readonly DeclaredResource[],
-  ownership: Ownership,
-  stack: string,
-): void {
+/** A loop element that has gained a key still declares the resource that the log has under its position. */
+function addNewlyKeyed(declared: Declarations, ownership: Ownership, stack: string): void {
   const names = new Set(
-    resources.flatMap(({ item: { spec, declaration, catalogue }, urn, owned }) => {
+    declared.resources.flatMap(({ item: { spec, declaration, catalogue }, urn, owned }) => {
       if (owned !== null || urn === null || declaration.options['positional_ids'] === undefined) return [];
       return catalogue.soleName?.({ ...spec, urn, lastDesired: displayObject(declaration.desired) }) ?? [];
     }),
@@ -166,17 +144,16 @@ function unidentified({ item: { step } }: DeclaredResource, why: Diagnostic | nu
   return new DiagnosticError([diagnostic('BLOCKED', detail, { address: step.address, source: step.source, hint })]);
 }
 
-/** Refuses where a seeming orphan may be an alias of a resource that must stay. */
+/** Throws DiagnosticError if a resource that looks orphaned may be an alias of one that must stay. */
 async function withAliases(request: OrphansRequest, logged: Ownership, declared: Declarations): Promise<Ownership> {
   const { stack, targets, excludes } = request;
   const selected = detectOrphans(logged, declared).filter(
     (item) => item.stack === stack && isSelected(request, (word) => isNameOf(logged, item, word)),
   );
   const suspects = new Set(selected.map(({ urn }) => urn));
-  const questions = [...declared.urns, ...targets, ...excludes, ...suspects].map((urn) => ({
-    ...aliasQuestion(request, stack, urn),
-    isDeleted: suspects.has(urn),
-  }));
+  const open = (container: Declaration) => openReader(request, stack, container);
+  const asked = [...declared.urns, ...targets, ...excludes, ...suspects];
+  const questions = asked.map((urn) => ({ urn, open, isDeleted: suspects.has(urn) }));
   const { ownership, unresolved } = await resolveAliases(logged, questions);
   const isProtected = (urn: string) => logged.model.protection.get(urn) === true;
   const errors = unresolved.flatMap(({ urns, why }) => {
@@ -184,14 +161,10 @@ async function withAliases(request: OrphansRequest, logged: Ownership, declared:
     const other = urn === urns[0] ? urns[1] : urns[0];
     if (urn === undefined || (suspects.has(other) && !isProtected(other))) return [];
     const detail = `it looks orphaned, but may be or contain ${other}, which must stay. The read that would tell failed: ${why.detail}`;
-    return [
-      diagnostic('BLOCKED', detail, {
-        urn,
-        hint: `Use a credential that can read it, or give it up: infra forget ${urn}`,
-      }),
-    ];
+    const hint = `Use a credential that can read it, or give it up: infra forget ${urn}`;
+    return [diagnostic('BLOCKED', detail, { urn, hint })];
   });
-  if (errors.length > 0) throw new DiagnosticError(errors);
+  throwErrors(errors);
   return ownership;
 }
 
@@ -199,16 +172,8 @@ async function withAliases(request: OrphansRequest, logged: Ownership, declared:
 function aliasEntry(ownership: Ownership, group: readonly Owned[]): OrphansReport['aliases'][number] {
   const urns = group.map(({ urn }) => urn);
   const id = group.find(({ resourceId }) => resourceId !== null)?.resourceId;
-  return {
-    resource_id:
-      id ??
-      ownership
-        .canonicalUrn(urns[0] ?? '')
-        .split(':')
-        .slice(3)
-        .join(':'),
-    urns,
-  };
+  const canonical = ownership.canonicalUrn(urns[0] ?? '');
+  return { resource_id: id ?? canonical.split(':').slice(3).join(':'), urns };
 }
 
 /** Resources that several stacks claim, under one URN or under different ones. */

@@ -1,14 +1,22 @@
-import { type Diagnostic, DiagnosticError, diagnostic } from '../core/diagnostics.ts';
+import { type Diagnostic, diagnostic, throwErrors } from '../core/diagnostics.ts';
 import { forStack, type Owned, type OwnershipModel, stacksOf } from '../core/fold.ts';
 import { FORMAT_VERSION } from '../core/plan.ts';
 import type { OrphanEntry, OwnedReport } from '../core/reports.ts';
 import type { LogState } from '../eventlog/event-log.ts';
-import { Ownership } from '../ownership/identity.ts';
+import { type Catalogues, Ownership } from '../ownership/identity.ts';
 import { byUrn, type Selection } from '../ownership/orphans.ts';
-import type { EnginePorts } from '../plan/ports.ts';
+import type { CloudAccess } from '../ownership/readers.ts';
+import type { VerbOptions } from '../plan/ports.ts';
+
+/** The part of a request that `drift` and `orphans` share. */
+export interface ReportRequest extends CloudAccess, Selection {
+  readonly state: LogState;
+  readonly target: string;
+  readonly options: VerbOptions;
+}
 
 export interface OwnedRequest {
-  readonly catalogues: EnginePorts['catalogues'];
+  readonly catalogues: Catalogues;
   /** The log, folded up to `at`. */
   readonly state: LogState;
   readonly target: string;
@@ -65,12 +73,8 @@ export function stackNotice(model: OwnershipModel, stack: string | null): readon
 
 /** A mistyped `--target` would otherwise give an empty report, which reads as "all is well". */
 export function refuseUnknown({ targets, excludes }: Selection, isKnown: (word: string) => boolean): void {
-  const errors = [...targets, ...excludes]
-    .filter((word) => !isKnown(word))
-    .map((word) =>
-      diagnostic('UNKNOWN_STEP', `no resource has the URN, address or step name ${JSON.stringify(word)}.`, {
-        hint: 'infra log owned lists what is owned',
-      }),
-    );
-  if (errors.length > 0) throw new DiagnosticError(errors);
+  const hint = 'infra log owned lists what is owned';
+  const unknown = (word: string) =>
+    diagnostic('UNKNOWN_STEP', `no resource has the URN, address or step name ${JSON.stringify(word)}.`, { hint });
+  throwErrors([...targets, ...excludes].filter((word) => !isKnown(word)).map(unknown));
 }

@@ -1,19 +1,18 @@
 import { Journal, requireWritable } from '../apply/journal.ts';
-import { type Undone, undoCreate } from '../apply/rollback.ts';
+import { type Create, type Undone, undoCreates } from '../apply/rollback.ts';
 import { type Diagnostic, diagnostic, throwErrors } from '../core/diagnostics.ts';
 import type { ProviderFact } from '../core/facts.ts';
 import { FORMAT_VERSION } from '../core/plan.ts';
 import type { RecoverEntry, RecoverReport } from '../core/reports.ts';
+import type { Observation } from '../core/resource.ts';
 import type { IntentBody, LogState, OpenIntent } from '../eventlog/event-log.ts';
 import type { HasHistory } from '../eventlog/history.ts';
 import { Containment } from '../ownership/containment.ts';
 import { Ownership } from '../ownership/identity.ts';
-import { type OwnAuthority, settingsFor } from '../ownership/readers.ts';
-import { retainedFromRollback } from '../ownership/retention.ts';
-import { findByNonce, isCertain, type Sight, settleIntent, withFacts } from '../plan/open-intents.ts';
+import { declaredTarget, type OwnAuthority, providerRequest, unknownKind } from '../ownership/readers.ts';
+import { findByNonce, isCertain, type Sight, settleIntent } from '../plan/open-intents.ts';
 import type { EnginePorts, RunSettings } from '../plan/ports.ts';
 import type { Settlement } from '../plan/step-run.ts';
-import type { LifecycleProvider, Target } from '../providers/lifecycle-provider.ts';
 
 export interface RecoverRequest {
   readonly target: string;
@@ -49,13 +48,9 @@ export async function recover(ports: EnginePorts, request: RecoverRequest): Prom
   requireWritable(ports, 'recover');
   const open = openIntents(await ports.log.read(request.target), request);
   const hint = 'infra recover lists what is open';
-  throwErrors(
-    request.abandon
-      .filter((urn) => !open.some(({ intent }) => intent.urn === urn))
-      .map((urn) =>
-        diagnostic('USAGE', `--abandon ${urn}: no interrupted request of this URN is open.`, { urn, hint }),
-      ),
-  );
+  const notOpen = (urn: string) =>
+    diagnostic('USAGE', `--abandon ${urn}: no interrupted request of this URN is open.`, { urn, hint });
+  throwErrors(request.abandon.filter((urn) => !open.some(({ intent }) => intent.urn === urn)).map(notOpen));
   const journal = new Journal(ports, { target: request.target, settings: request.settings, digest: null });
   const stacks = open.map(({ intent }) => intent.stack);
   return await journal.locked(stacks, () => recoverLocked(ports, request, journal));
@@ -84,13 +79,7 @@ async function recoverLocked(ports: EnginePorts, request: RecoverRequest, journa
   }
 
   const unresolved = inspected.filter((one) => !isCertain(one));
-  const undone = request.rollback
-    ? await rollBackInterrupted(
-        recovering,
-        open,
-        unresolved.map((one) => one.open.intent),
-      )
-    : [];
+  const undone = request.rollback ? await rollBackInterrupted(recovering, open, unresolved) : [];
   const undoneAs = (...kinds: readonly Undone['kind'][]) =>
     undone.filter(({ kind }) => kinds.includes(kind)).map(({ entry }) => entry);
   const requestOf = ({ urn, operation_id }: RecoverEntry) => `${operation_id} ${urn}`;
@@ -108,7 +97,7 @@ async function recoverLocked(ports: EnginePorts, request: RecoverRequest, journa
     diagnostics: [
       ...log.diagnostics,
       ...(request.rollback && open.length === 0 ? [nothingToRollBack(request)] : []),
-      ...[...unresolved, ...undone].flatMap((one) => ('why' in one ? (one.why ?? []) : [])),
+      ...[...unresolved, ...undone].flatMap(({ why }) => why ?? []),
     ],
   };
 }
@@ -118,110 +107,77 @@ function nothingToRollBack({ stack }: RecoverRequest): Diagnostic {
   return diagnostic('NOTHING_TO_ROLL_BACK', detail, { hint: 'infra destroy removes what a stack owns.' });
 }
 
-/** Reads the resource of an open intent, going by the log alone. */
 async function inspect(recovering: Recovering, open: OpenIntent): Promise<Inspection> {
-  const { urn, address, operation_id, operation, stack, provider_fact: fact } = open.intent;
-  const access = await accessTo(recovering, fact);
-  let sight: Sight;
-  let settlement: Settlement = { open, verdict: 'unresolved', facts: [] };
-  if ('code' in access) sight = { seen: { kind: 'unreadable', why: access }, finding: null };
-  else {
-    const { provider } = access;
-    const target = {
-      ...access.target,
-      recorded: recovering.ownership.model.owned.get(urn)?.lastDesired,
-      pendingCreate: open.intent.operation === 'create' ? open.operationName : null,
-    };
-    const { declaration } = target;
-    const finding = await findByNonce(open, provider, target);
-    sight = { finding, seen: finding === null ? await provider.openSession().observe(target) : { kind: 'absent' } };
-    settlement = settleIntent({ declaration, stack, spec: declaration.action }, open, sight, recovering.ownership);
-  }
+  const { urn, address, operation_id, operation } = open.intent;
+  const [settlement, sight] = await settleByReading(recovering, open);
   const head = { urn, address, operation_id, ...lastSeen(settlement, sight) };
   if (isCertain(settlement)) {
     const hint = settledHint(settlement, recovering.request);
     return { ...settlement, why: null, entry: { ...head, hint, operation, happened: settlement.verdict === 'done' } };
   }
   const answer = sight.finding ?? sight.seen;
-  const hint = [
-    ...(settlement.verdict === 'hidden'
-      ? ['An apply sends the create again, and the answer shows whether the resource exists.']
-      : []),
-    ...(answer.kind === 'conflict' ? [answer.why.detail] : []),
-    howToCheck(recovering, open),
-  ].join(' ');
-  return {
-    ...settlement,
-    why: 'why' in answer ? answer.why : null,
-    entry: { ...head, hint, operation, happened: null },
-  };
+  const hints = [howToCheck(recovering, open)];
+  if (answer.kind === 'conflict') hints.unshift(answer.why.detail);
+  if (settlement.verdict === 'hidden')
+    hints.unshift('An apply sends the create again, and the answer shows whether the resource exists.');
+  const why = 'why' in answer ? answer.why : null;
+  return { ...settlement, why, entry: { ...head, hint: hints.join(' '), operation, happened: null } };
+}
+
+/** Reads the resource of an open intent, going by the log alone. */
+async function settleByReading(recovering: Recovering, open: OpenIntent): Promise<[Settlement, Sight]> {
+  const { ownership } = recovering;
+  const { urn, stack, operation, provider_fact: fact } = open.intent;
+  const access = await accessTo(recovering, fact);
+  if ('code' in access) {
+    const sight: Sight = { seen: { kind: 'unreadable', why: access }, finding: null };
+    return [{ open, verdict: 'unresolved', facts: [] }, sight];
+  }
+  const recorded = ownership.model.owned.get(urn)?.lastDesired;
+  const target = { ...access.target, recorded, pendingCreate: operation === 'create' ? open.operationName : null };
+  const finding = await findByNonce(open, access.provider, target);
+  const seen: Observation = finding === null ? await access.provider.openSession().observe(target) : { kind: 'absent' };
+  const sight = { seen, finding };
+  return [settleIntent({ item: { declaration: target.declaration, stack }, ownership }, open, sight), sight];
 }
 
 /** The provider and the target for a fact's resource, or why there are none. */
-async function accessTo(
-  { ports, request }: Recovering,
-  fact: ProviderFact,
-): Promise<{ readonly provider: LifecycleProvider; readonly target: Target } | Diagnostic> {
-  const { urn, provider } = fact;
-  const catalogue = ports.catalogues.get(provider);
-  const declaration = catalogue?.declarationOf(fact.resource_type, urn, fact.desired) ?? null;
-  if (declaration === null)
-    return diagnostic('UNSUPPORTED', 'this version does not know how to read a resource of this kind.', { urn });
-  const { auth, endpoint, settings } = request.authOf(fact.stack, provider);
-  const opened = await ports.pool.open({
-    provider,
-    auth,
-    endpoint,
-    settings: settingsFor(catalogue, declaration, settings),
-  });
+async function accessTo({ ports, request }: Recovering, fact: ProviderFact): ReturnType<Create['access']> {
+  const { urn, provider, stack } = fact;
+  const declaration = ports.catalogues.get(provider)?.declarationOf(fact.resource_type, urn, fact.desired) ?? null;
+  if (declaration === null) return unknownKind(urn);
+  const opened = await ports.pool.open(providerRequest(ports.catalogues, declaration, request.authOf(stack, provider)));
   if (opened.kind === 'unusable') return { ...opened.why, urn };
-  const target: Target = {
-    declaration,
-    desired: declaration.desired,
-    resourceId: fact.resource_id ?? null,
-    pending: new Set(),
-    forDelete: fact.verb === 'delete',
-  };
-  return { provider: opened.provider, target };
+  const target = { ...declaredTarget(declaration, fact.resource_id), forDelete: fact.verb === 'delete' };
+  return { provider: opened.provider, target, timeoutMs: request.settings.timeoutMs };
 }
 
-function lastSeen(
-  { open: { intent }, verdict }: Settlement,
-  { seen, finding }: Sight,
-): Pick<RecoverEntry, 'verdict' | 'resource_id'> {
+function lastSeen(settlement: Settlement, { seen, finding }: Sight): Pick<RecoverEntry, 'verdict' | 'resource_id'> {
+  const { intent } = settlement.open;
   const known = intent.provider_fact.resource_id ?? null;
   if (finding !== null) return { verdict: finding.kind, resource_id: finding.kind === 'found' ? finding.id : null };
   // A soft-deleted resource can still be read.
-  if (seen.kind === 'absent' || (intent.operation === 'delete' && verdict === 'done'))
-    return { verdict: 'not_found', resource_id: known };
-  return seen.kind === 'present'
-    ? { verdict: 'found', resource_id: seen.id ?? known }
-    : { verdict: 'unreadable', resource_id: known };
+  const isDeleted = intent.operation === 'delete' && settlement.verdict === 'done';
+  if (seen.kind === 'absent' || isDeleted) return { verdict: 'not_found', resource_id: known };
+  if (seen.kind === 'present') return { verdict: 'found', resource_id: seen.id ?? known };
+  return { verdict: 'unreadable', resource_id: known };
 }
 
 function settledHint({ open, verdict }: Settlement, { rollback }: RecoverRequest): string | null {
   const { operation } = open.intent;
-  if (verdict === 'done')
-    return operation === 'create' && !rollback
-      ? 'It is kept, and the stack owns it. The next apply uses it, and infra destroy removes it.'
-      : null;
+  const kept = 'It is kept, and the stack owns it. The next apply uses it, and infra destroy removes it.';
+  if (verdict === 'done') return operation === 'create' && !rollback ? kept : null;
   if (operation === 'delete') return 'It is still there. You can delete it again.';
-  return operation === 'create'
-    ? 'It was not created. You can apply again.'
-    : 'The change is missing or incomplete. You can apply again.';
+  if (operation === 'create') return 'It was not created. You can apply again.';
+  return 'The change is missing or incomplete. You can apply again.';
 }
 
 function howToCheck({ ports, request }: Recovering, { intent, operationName, namedOperation }: OpenIntent): string {
-  const { urn, provider_fact: fact } = intent;
+  const { urn, operation: change, operation_id: nonce, provider_fact: fact } = intent;
   const catalogue = ports.catalogues.get(fact.provider);
   const declaration = catalogue?.declarationOf(fact.resource_type, urn, fact.desired);
-  const interrupted = {
-    change: intent.operation,
-    nonce: intent.operation_id,
-    resourceId: fact.resource_id ?? null,
-    operation: namedOperation ?? operationName,
-  };
-  const lookup = declaration && catalogue?.lookupOf?.(declaration, interrupted);
+  const [resourceId, operation] = [fact.resource_id ?? null, namedOperation ?? operationName];
+  const lookup = declaration && catalogue?.lookupOf?.(declaration, { change, nonce, resourceId, operation });
   if (!lookup && operationName)
     return `Its operation ${operationName} may still run: apply the same digest again later.`;
   const command = `infra recover ${request.rollback ? '--rollback ' : ''}--abandon ${urn}`;
@@ -234,31 +190,30 @@ interface LoggedCreate {
   readonly fact: ProviderFact;
 }
 
-/**
- * `infra recover --rollback`: deletes, newest first, what the runs behind the `open` intents created in those stacks.
- * Protected resources stay, and so does whatever they or an `unresolved` request need.
- */
-async function rollBackInterrupted(
-  recovering: Recovering,
-  open: readonly OpenIntent[],
-  unresolved: readonly IntentBody[],
-): Promise<readonly (Undone & { readonly entry: RecoverEntry })[]> {
+/** `infra recover --rollback`: deletes the resources that the runs behind the `open` intents created in those stacks. */
+async function rollBackInterrupted(recovering: Recovering, open: readonly OpenIntent[], unsure: readonly Settlement[]) {
   const { history } = recovering.request;
-  const all = await createsOf(
-    history,
-    await interruptedRuns(
-      history,
-      open.map(({ intent }) => intent),
-    ),
-  );
-  const creates = all.filter(({ fact }) => !unresolved.some(({ urn }) => urn === fact.urn));
-  const retained = retainedAmong(recovering.ownership, creates, unresolved);
+  const unresolved = unsure.map((one) => one.open.intent);
+  const all = await createsOf(history, await interruptedRuns(history, open));
+  const logged = all.filter(({ fact }) => !unresolved.some(({ urn }) => urn === fact.urn));
+  // Without a playbook, dependencies come from the facts. Unresolved requests count as successful.
+  const writes = unresolved.filter(({ operation }) => operation !== 'delete');
+  const ownership = recovering.ownership.withFacts([
+    ...logged.map(({ fact }) => fact).filter(({ urn }) => !recovering.ownership.model.owned.has(urn)),
+    ...writes.map(({ provider_fact }) => ({ ...provider_fact, outcome: 'changed' as const })),
+  ]);
+  const containment = new Containment(ownership);
+  const needsOf = (urn: string) =>
+    containment.ancestorsOf(ownership.keyOf(urn)).flatMap((key) => ownership.urnsOf(key));
+  const creates = logged.toReversed().map(({ intent: { address, operation_id: nonce }, fact }): Create => {
+    const isProtected = ownership.isProtected({ ...fact, resourceType: fact.resource_type });
+    return { key: fact.urn, address, fact, nonce, isProtected, access: () => accessTo(recovering, fact) };
+  });
+  const uncertain = writes.map(({ urn, address }) => ({ key: urn, address }));
   const results = [];
-  for (const create of creates.toReversed()) {
-    const why = retained.whyKept(create.fact.urn);
-    const undone = why === null ? await undo(recovering, create) : notUndone(create, why, unresolved);
-    if ('why' in undone) retained.stays(create.fact.urn);
-    results.push({ ...undone, entry: entryOf(create, undone) });
+  for await (const [create, result] of undoCreates(recovering, { creates, uncertain, needsOf })) {
+    const undone = result.kind === 'retained' ? notUndone(create, result.why, unresolved) : result;
+    results.push({ kind: undone.kind, why: 'why' in undone ? undone.why : null, entry: entryOf(create, undone) });
   }
   return results;
 }
@@ -269,7 +224,8 @@ function runOf({ stack, execution_id }: ProviderFact): string {
 }
 
 /** An open delete under the digest of the resource's create is an interrupted rollback, so the creating run counts too. */
-async function interruptedRuns(history: HasHistory, open: readonly IntentBody[]): Promise<ReadonlySet<string>> {
+async function interruptedRuns(history: HasHistory, intents: readonly OpenIntent[]): Promise<ReadonlySet<string>> {
+  const open = intents.map(({ intent }) => intent);
   const keyOf = ({ digest, urn }: IntentBody) => `${digest} ${urn}`;
   const runs = new Set(open.map((intent) => runOf(intent.provider_fact)));
   const deletes = new Set(open.filter(({ operation, digest }) => operation === 'delete' && digest !== null).map(keyOf));
@@ -300,43 +256,7 @@ async function createsOf(history: HasHistory, runs: ReadonlySet<string>): Promis
   return [...intents.keys()].flatMap((key) => created.get(key) ?? []);
 }
 
-/** Without a playbook, dependencies come from the facts. Unresolved requests count as successful. */
-function retainedAmong(before: Ownership, creates: readonly LoggedCreate[], unresolved: readonly IntentBody[]) {
-  const intents = unresolved.filter(({ operation }) => operation !== 'delete');
-  const ownership = withFacts(before, [
-    ...creates.map(({ fact }) => fact).filter(({ urn }) => !before.model.owned.has(urn)),
-    ...intents.map(({ provider_fact }) => ({ ...provider_fact, outcome: 'changed' as const })),
-  ]);
-  const containment = new Containment(ownership);
-  return retainedFromRollback({
-    created: creates.map(({ intent, fact }) => ({
-      key: fact.urn,
-      name: intent.address,
-      isProtected: ownership.isProtected({ ...fact, resourceType: fact.resource_type }),
-    })),
-    uncertain: intents.map(({ urn, address }) => ({ key: urn, name: address })),
-    needsOf: (urn) =>
-      containment
-        .ancestorsOf(ownership.keyOf(urn))
-        .flatMap((key) => ownership.resources.get(key) ?? [])
-        .map((owned) => owned.urn),
-  });
-}
-
-async function undo(recovering: Recovering, { intent, fact }: LoggedCreate): Promise<Undone> {
-  const access = await accessTo(recovering, fact);
-  if ('code' in access) return { kind: 'kept', why: access };
-  const { timeoutMs } = recovering.request.settings;
-  return await undoCreate(recovering, {
-    ...access,
-    address: intent.address,
-    fact,
-    nonce: intent.operation_id,
-    timeoutMs,
-  });
-}
-
-function notUndone({ fact }: LoggedCreate, why: Diagnostic, unresolved: readonly IntentBody[]): Undone {
+function notUndone({ fact }: Create, why: Diagnostic, unresolved: readonly IntentBody[]): Undone {
   const waiting = unresolved.map(({ address }) => address).join(', ');
   const retry = waiting === '' ? null : `infra recover --rollback goes on when ${waiting} is settled.`;
   const hint =
@@ -346,21 +266,15 @@ function notUndone({ fact }: LoggedCreate, why: Diagnostic, unresolved: readonly
 
 const REFUSALS: readonly string[] = ['CONFLICT', 'NOT_OURS', 'PROTECTED', 'UNSUPPORTED'];
 
-function entryOf({ intent: { urn, address, operation_id }, fact }: LoggedCreate, undone: Undone): RecoverEntry {
-  const head = { urn, address, operation_id, resource_id: fact.resource_id ?? null };
-  switch (undone.kind) {
-    case 'deleted':
-      return { ...head, verdict: 'found', hint: null, operation: 'create', happened: true };
-    case 'absent':
-      return { ...head, verdict: 'not_found', hint: null, operation: 'delete', happened: true };
-    case 'kept': {
-      const verdict = REFUSALS.includes(undone.why.code) ? 'conflict' : 'unreadable';
-      const hint = undone.why.hint ?? 'The stack still owns it. infra destroy removes it once nothing blocks that.';
-      return { ...head, verdict, hint, operation: 'delete', happened: false };
-    }
-    case 'uncertain': {
-      const hint = undone.why.hint ?? 'infra recover --rollback tries again.';
-      return { ...head, operation_id: undone.nonce, verdict: 'unreadable', hint, operation: 'delete', happened: null };
-    }
+function entryOf({ address, nonce, fact }: Create, undone: Undone): RecoverEntry {
+  const head = { urn: fact.urn, address, operation_id: nonce, resource_id: fact.resource_id ?? null };
+  if (undone.kind === 'deleted') return { ...head, verdict: 'found', hint: null, operation: 'create', happened: true };
+  if ('fact' in undone) return { ...head, verdict: 'not_found', hint: null, operation: 'delete', happened: true };
+  if (undone.kind === 'uncertain') {
+    const hint = undone.why.hint ?? 'infra recover --rollback tries again.';
+    return { ...head, operation_id: undone.nonce, verdict: 'unreadable', hint, operation: 'delete', happened: null };
   }
+  const verdict = REFUSALS.includes(undone.why.code) ? 'conflict' : 'unreadable';
+  const hint = undone.why.hint ?? 'The stack still owns it. infra destroy removes it once nothing blocks that.';
+  return { ...head, verdict, hint, operation: 'delete', happened: false };
 }

@@ -41,6 +41,8 @@ export async function loadPlaybook(call: Call, { config, source, options }: Play
     return { playbook: combinePlaybooks(first, others), diagnostics, scope, source: { ...source, files } };
   }
   const verb = command === 'exec' ? 'exec' : 'plan';
-  const more = results.flatMap(({ partial }) => (partial ? partialErrors(CATALOGUES, partial, options, verb) : []));
+  const more = results.flatMap(({ partial }) =>
+    partial ? partialErrors({ catalogues: CATALOGUES, options, verb }, partial) : [],
+  );
   throw new DiagnosticError(byPlace([...diagnostics, ...more]));
 }

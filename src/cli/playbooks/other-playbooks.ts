@@ -2,7 +2,7 @@ import { lstat } from 'node:fs/promises';
 import { dirname, join, relative, resolve } from 'node:path';
 import { type Diagnostic, diagnostic, diagnosticsOf, throwErrors } from '../../core/diagnostics.ts';
 import type { Playbook } from '../../core/step.ts';
-import { linkAll } from '../../plan/prepare.ts';
+import { linkSteps } from '../../plan/link.ts';
 import { hasTexts, type PlaybookFile, readPlaybookFiles } from '../../playbook/files.ts';
 import { expandGlobs } from '../../playbook/globs.ts';
 import type { Call } from '../run/call.ts';
@@ -65,7 +65,9 @@ export async function loadOtherPlaybooks(
 /** Throws DiagnosticError if an input names a step that the playbook does not have. */
 export function requireComplete({ playbook, options }: Pick<LoadedPlaybook, 'playbook' | 'options'>): void {
   const steps = playbook.steps.filter(({ skip }) => skip === null);
-  throwErrors(linkAll(CATALOGUES, steps, options, 'plan').diagnostics.filter(mayNeedOtherPlaybook));
+  throwErrors(
+    linkSteps({ catalogues: CATALOGUES, options, verb: 'plan' }, steps).diagnostics.filter(mayNeedOtherPlaybook),
+  );
 }
 
 /** Playbooks that are only compared with the log may share a name, so they are loaded together only after such an error. */

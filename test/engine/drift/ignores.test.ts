@@ -17,7 +17,7 @@ const reasonOf = (
   ignores: readonly DriftIgnore[],
   drift: Verdict = 'modified',
   fields: readonly string[] = ['labels'],
-) => ignoredOf(ignores, URN, drift, fields, NOW).whole;
+) => ignoredOf({ ignores, now: NOW }, URN, drift, fields).ignored;
 
 test.each([
   [URN, true],
@@ -68,9 +68,10 @@ test('fields are covered one by one, and only where something differs in them', 
   expect(reasonOf([labels], 'modified', [])).toBe(null);
 });
 
-test('a field that is ignored beside one that is not is told as that', () => {
+test('an ignored field is listed even if another field is not ignored', () => {
   const labels = ignore({ field: 'labels', reason: 'set by the export' });
-  const ignored = ignoredOf([labels], URN, 'modified', ['labels', 'parent'], NOW);
-  expect(ignored).toEqual({ whole: null, fields: { labels: 'set by the export' } });
-  expect(ignoredOf([ignore()], URN, 'modified', ['labels'], NOW)).toEqual({ whole: 'known', fields: {} });
+  const partly = ignoredOf({ ignores: [labels], now: NOW }, URN, 'modified', ['labels', 'parent']);
+  expect(partly).toEqual({ ignored: null, ignored_fields: { labels: 'set by the export' } });
+  const wholly = ignoredOf({ ignores: [ignore()], now: NOW }, URN, 'modified', ['labels']);
+  expect(wholly).toEqual({ ignored: 'known', ignored_fields: {} });
 });

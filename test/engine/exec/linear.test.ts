@@ -2,7 +2,6 @@ import { expect, it } from 'vitest';
 import type { ProviderFact } from '../../../src/core/facts.ts';
 import { startFold } from '../../../src/core/fold.ts';
 import { Ownership } from '../../../src/ownership/identity.ts';
-import { withFacts } from '../../../src/plan/open-intents.ts';
 import { googleCatalogue } from '../../../src/providers/google/catalogue.ts';
 import { factOf } from '../../eventlog/support/facts.ts';
 import { expectExit, ORG, openCloudInside } from '../../support/e2e/cloud.ts';
@@ -58,7 +57,7 @@ it.each([1, 2, 3, 4, 5])('ownership advanced fact by fact answers like one index
     random = (random * 48_271) % 2_147_483_647;
     const fact = FACTS[random % FACTS.length] ?? expect.unreachable();
     advanced = advanced.advance(fact);
-    rebuilt = withFacts(rebuilt, [fact]);
+    rebuilt = rebuilt.withFacts([fact]);
     expect(answers(advanced)).toEqual(answers(rebuilt));
   }
 });

@@ -1,0 +1,77 @@
+import { diagnostic, quoteArgument } from '../core/diagnostics.ts';
+import type { LogState, OpenIntent } from '../eventlog/event-log.ts';
+import { type Aliases, resolveAliases } from '../ownership/aliases.ts';
+import { Ownership } from '../ownership/identity.ts';
+import { readSessions, type Sessions } from '../ownership/readers.ts';
+import { StepResources } from '../ownership/step-resources.ts';
+import type { OpenedProvider, Target } from '../providers/lifecycle-provider.ts';
+import type { PreparedStep } from './link.ts';
+import type { EnginePorts } from './ports.ts';
+import type { Prepared } from './prepare.ts';
+import type { Settlement, StepRun } from './step-run.ts';
+
+/** The state that a `plan`, `apply` or `exec` starts from. */
+export interface Planning extends Aliases {
+  readonly ports: EnginePorts;
+  readonly prepared: Prepared;
+  /** By URN. */
+  readonly openIntents: Map<string, OpenIntent>;
+  /** By address: intents that `destroy` settled before it chose its steps. */
+  readonly settledBefore?: ReadonlyMap<string, Settlement>;
+  readonly sessionOf: Sessions;
+  open(item: PreparedStep): Promise<OpenedProvider>;
+}
+
+/** Adds the parts in which a whole plan and one step of `exec` differ. */
+export interface PlanContext extends Planning, Pick<Target, 'readsAlone'> {
+  ownershipAfter(settlement: Settlement): Ownership;
+  /** An earlier step, once it is planned. */
+  planned(address: string): Promise<StepRun> | StepRun | undefined;
+}
+
+/** Indexes the log, and resolves the aliases of the steps' resources with each step's own auth. */
+export async function startPlanning(ports: EnginePorts, prepared: Prepared, log: LogState): Promise<Planning> {
+  const open = providerOpener(ports, prepared);
+  const logged = new Ownership(ports.catalogues, log.model);
+  const resources = new StepResources(logged, prepared.declared);
+  const questions = [...prepared.steps.values()].flatMap((item) => {
+    const { spec } = item;
+    const urn = spec.kind === 'read' ? null : resources.urnOf(item);
+    const isDeleted = (spec.kind === 'delete' || prepared.verb === 'destroy') && logged.hasTrait(spec, 'takesContents');
+    return urn === null ? [] : [{ urn, isDeleted, open: () => open(item) }];
+  });
+  const { ownership, unresolved } = await resolveAliases(logged, questions);
+  const openIntents = new Map(log.openIntents.map((one) => [one.intent.urn, one]));
+  return { ports, prepared, ownership, unresolved, openIntents, open, sessionOf: readSessions() };
+}
+
+/** Opens one provider for each combination of auth, endpoint and settings. */
+function providerOpener(ports: EnginePorts, { options }: Prepared): PlanContext['open'] {
+  const opened = new Map<string, Promise<OpenedProvider>>();
+  return ({ step: { provider, auth, endpoint, settings } }) => {
+    if (options.offline)
+      return Promise.resolve({ kind: 'unusable', why: diagnostic('UNDECIDED', 'planned offline: nothing was read.') });
+    const key = JSON.stringify([provider, auth, endpoint, settings]);
+    const found = opened.get(key) ?? ports.pool.open({ provider, auth, endpoint, settings });
+    opened.set(key, found);
+    return found;
+  };
+}
+
+/** Blocks the deletion of anything that may be, or contain, a protected resource under another name. */
+export function blockUnresolved(prepared: Prepared, { ownership, unresolved }: Aliases): Prepared {
+  const steps = new Map(prepared.steps);
+  for (const { urns, why } of unresolved) {
+    for (const [address, item] of steps) {
+      const { urn } = item.declaration;
+      const other = urns.find((name) => name !== urn && ownership.model.protection.get(name) === true);
+      if (item.spec.kind !== 'delete' || item.verdict !== null || other === undefined || !urns.includes(urn ?? ''))
+        continue;
+      const detail = `${other} is protected, and may be this resource or part of it. The read that would tell failed: ${why.detail}`;
+      const hint = `Use a credential that can read it, or give it up: infra forget ${quoteArgument(other)}`;
+      const blocked = diagnostic('BLOCKED', detail, { address, urn, source: item.step.source, hint });
+      steps.set(address, { ...item, verdict: { kind: 'blocked', why: blocked } });
+    }
+  }
+  return { ...prepared, steps };
+}
