@@ -1,3 +1,4 @@
+import { once } from '../../../core/value.ts';
 import { idsIn, kindsOfPath, mayFit } from './names.ts';
 import type { Rules } from './refine.ts';
 import { type ApiTable, type CollectionTable, isStable, tableOf, versionsOf } from './tables.ts';
@@ -27,7 +28,7 @@ export class ApiKind {
   readonly service: string;
   readonly rules: Rules;
   readonly #rulesOf: (kind: string) => Rules;
-  readonly #byVersion = new Map<string, readonly Collection[]>();
+  readonly #byVersion = once((version) => this.#find(version));
 
   constructor(name: string, rulesOf: (kind: string) => Rules) {
     this.name = name;
@@ -42,9 +43,7 @@ export class ApiKind {
 
   /** Newest first. Without a version: those of the stable versions, or of the betas if no stable one has the kind. */
   collections(version = ''): readonly Collection[] {
-    const found = this.#byVersion.get(version) ?? this.#find(version);
-    this.#byVersion.set(version, found);
-    return found;
+    return this.#byVersion(version);
   }
 
   byName(name: string, version = ''): Collection | undefined {
@@ -83,13 +82,9 @@ export class ApiKind {
       const shared = { service, version, kind, api, rules: this.#rulesOf(`${service}.${kind}`) };
       if (part === undefined) return [{ ...table, ...shared, ...patternsOf(path) }];
       const update = table.update ?? {};
-      const methods = {
-        get: {},
-        list: { member: part.list },
-        create: { ...update, carries: {} },
-        update,
-        delete: update,
-      };
+      // Every write of a part is an update of its holder.
+      const create = { ...update, carries: {} };
+      const methods = { get: {}, list: { member: part.list }, create, update, delete: update };
       return [{ type: part.type, ...methods, ...shared, ...patternsOf(`${path}/${part.list}/*`) }];
     });
     const isCatchAll = ({ pattern }: Collection) => Number(pattern.startsWith('*'));

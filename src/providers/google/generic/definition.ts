@@ -90,11 +90,7 @@ function define(api: ApiKind): GenericDefinition {
     api,
     type,
     service,
-    noun:
-      rules.noun ??
-      singular(word)
-        .replace(/[A-Z]+/g, ' $&')
-        .toLowerCase(),
+    noun: rules.noun ?? singular(word.replace(/[A-Z]+/g, ' $&')).toLowerCase(),
     actions: actionsOf(api),
     fields: {},
     fieldsOf: (desired) => fieldRules(of(desired)),
@@ -146,20 +142,24 @@ function define(api: ApiKind): GenericDefinition {
   };
 }
 
-const HAS_VERB: Readonly<Record<Verb, (collection: Collection) => unknown>> = {
-  ensure: ({ type }) => type,
+interface VerbRule extends Required<Pick<ActionDefinition, 'kind' | 'converge'>> {
+  readonly fits: (collection: Collection) => unknown;
+}
+
+const VERBS: Readonly<Record<Verb, VerbRule>> = {
+  ensure: { kind: 'ensure', converge: 'ensure_resource', fits: ({ type }) => type },
   // `destroy` needs a delete step for everything that can be owned. Its plan says so where Google has no delete.
-  delete: (collection) => collection.type ?? collection.delete,
-  describe: () => true,
-  list: ({ list }) => list,
+  delete: { kind: 'delete', converge: 'destroy', fits: (collection) => collection.type ?? collection.delete },
+  describe: { kind: 'read', converge: 'single', fits: () => true },
+  list: { kind: 'read', converge: 'single', fits: ({ list }) => list },
 };
 
 function actionsOf(api: ApiKind): ActionDefinition[] {
-  const verbs = (Object.keys(HAS_VERB) as Verb[]).filter((verb) => api.collections().some(HAS_VERB[verb]));
+  const verbs = (Object.keys(VERBS) as Verb[]).filter((verb) => api.collections().some(VERBS[verb].fits));
   return verbs.map((verb) => ({
     name: `${api.name}.${verb}`,
-    kind: verb === 'ensure' || verb === 'delete' ? verb : 'read',
-    converge: verb === 'ensure' ? 'ensure_resource' : verb === 'delete' ? 'destroy' : 'single',
+    kind: VERBS[verb].kind,
+    converge: VERBS[verb].converge,
     get result() {
       return verb === 'list' ? 'any' : resultShape(api);
     },
@@ -169,12 +169,8 @@ function actionsOf(api: ApiKind): ActionDefinition[] {
     parse: (step) => {
       const { desired, problems } = parseStep(api, verb, step);
       const isValid = problems.every(({ isFormat }) => isFormat);
-      return {
-        desired,
-        problems,
-        options: { secrets: step.secrets ?? {} },
-        fields: isValid ? fieldRules(resourceOf(api, desired)) : {},
-      };
+      const fields = isValid ? fieldRules(resourceOf(api, desired)) : {};
+      return { desired, problems, fields, options: { secrets: step.secrets ?? {} } };
     },
     reparse: (desired) => parseStep(api, verb, writtenAs(desired)),
     request: (desired) => {
@@ -246,10 +242,8 @@ async function describe(resource: Resource, reads: Reads): Promise<Answer<JsonOb
 async function list(resource: Resource, reads: Reads): Promise<Answer<JsonObject>> {
   const answer = await listResources(resource, reads);
   if (answer.kind === 'failed') return answer;
-  return {
-    kind: 'ok',
-    value: { [listMember(resource)]: answer.value.map((item) => withoutSecrets(item, resource.schema)) },
-  };
+  const items = answer.value.map((item) => withoutSecrets(item, resource.schema));
+  return { kind: 'ok', value: { [listMember(resource)]: items } };
 }
 
 /** No field is `fixed` here: the observation reports fixed fields, at any depth, as blockers. */

@@ -132,7 +132,8 @@ function topLevelFields({ api, type = '', create, rules, own = {} }: Collection)
   for (const { sets = '' } of Object.values(own)) if (fields[sets] === '-') fields[sets] = '?';
   for (const [key, method] of Object.entries(rules.own ?? {})) {
     if (fields[key] !== '-') continue;
-    fields[key] = typeof method === 'string' ? '?' : 'true' in method ? 'b' : `=|${Object.keys(method).join('|')}`;
+    if (typeof method === 'string') fields[key] = '?';
+    else fields[key] = 'true' in method ? 'b' : `=|${Object.keys(method).join('|')}`;
   }
   return fields;
 }

@@ -1,3 +1,5 @@
+import { once } from '../../../core/value.ts';
+
 // Relative names (`projects/p/topics/t`) and their patterns, which have `*` for each id.
 
 const OWNERS = 'projects|folders|organizations|billingAccounts';
@@ -36,20 +38,17 @@ export function kindsOfPath(path: string): readonly string[] {
   return CONTAINERS.has(last) ? [[...kept, last].join('.'), kept.join('.')] : [kept.join('.')];
 }
 
-const expressions = new Map<string, RegExp>();
+const expressionOf = once((pattern) => {
+  const source = pattern
+    .replace(/^\*(?=\/\*)/, `(${OWNERS})`)
+    .replace('**', '(.+)')
+    .replaceAll('*', '([^/]+)');
+  return new RegExp(`^${source}$`);
+});
 
 /** The ids in a name, or null if it does not fit the pattern. */
 export function idsIn(name: string, pattern: string, hasSlashes = false): string[] | null {
-  const key = hasSlashes ? `${pattern}*` : pattern;
-  let expression = expressions.get(key);
-  if (expression === undefined) {
-    const source = key
-      .replace(/^\*(?=\/\*)/, `(${OWNERS})`)
-      .replace('**', '(.+)')
-      .replaceAll('*', '([^/]+)');
-    expression = new RegExp(`^${source}$`);
-    expressions.set(key, expression);
-  }
+  const expression = expressionOf(hasSlashes ? `${pattern}*` : pattern);
   return expression.exec(name)?.slice(1) ?? null;
 }
 

@@ -35,7 +35,7 @@ export async function listResources(resource: Resource, reads: Reads): Promise<A
   return reads.list(listRequest(await withProjectNumber(resource, reads)), listMember(resource));
 }
 
-/** The resource as requests have it, where a project is its `parent` and Google takes only the project's number. */
+/** Puts the project's number into `parent`, for kinds whose list and create take no project id. */
 export async function withProjectNumber(resource: Resource, reads: Reads): Promise<Resource> {
   const { rules, owner, project, collection, desired } = resource;
   if (rules.listedByFullName !== true || !/^projects\/[^/]*[a-z][^/]*$/.test(owner)) return resource;
@@ -91,13 +91,13 @@ async function findInList(resource: Resource, reads: Reads, recordedName: string
   );
   if (matches.length > 1) {
     const detail = `${matches.length} resources have the declared ${key.join(', ')}: ${matches.map(({ name }) => name).join(', ')}.`;
-    return failure(
+    return failedRead(
       diagnostic('AMBIGUOUS', detail, { hint: 'Give the step the "name" of one of them, or delete the others.' }),
     );
   }
   const live = matches[0] ?? listed.find(({ name }) => name === recordedName);
   if (live === undefined) return MISSING;
-  if (live.name === '') return failure(diagnostic('INVALID_RESPONSE', 'Google lists the resource without a name.'));
+  if (live.name === '') return failedRead(diagnostic('INVALID_RESPONSE', 'Google lists the resource without a name.'));
   // Some lists show only a summary of each resource.
   const lacksFields = Object.keys(fields).some((field) => fields[field] && !(field in live.body));
   return resource.collection.get !== undefined && lacksFields
@@ -105,7 +105,7 @@ async function findInList(resource: Resource, reads: Reads, recordedName: string
     : { kind: 'found', live };
 }
 
-function failure(why: Diagnostic): Failure {
+function failedRead(why: Diagnostic): Failure {
   return { kind: 'failed', status: null, why };
 }
 
@@ -154,14 +154,13 @@ export async function observe(resource: Resource, target: Target, reads: Reads):
       if (lookup.why.code !== 'NOT_VISIBLE' || resource.name === '') return unreadable(lookup, target);
       return invisible(lookup, target, resource.name);
     case 'found': {
-      if (
-        target.pendingCreate &&
-        (await (await import('./operations.ts')).isRunning(resource, target.pendingCreate, reads))
-      )
-        return absent(resource, target);
+      if (target.pendingCreate) {
+        const { isRunning } = await import('./operations.ts');
+        if (await isRunning(resource, target.pendingCreate, reads)) return absent(resource, target);
+      }
       const foreign = await inOtherProject(resource, lookup.live, reads);
-      if (foreign !== null) return unreadable(failure(foreign), target);
-      const seen = await present(resource, lookup.live, target.recorded, reads);
+      if (foreign !== null) return unreadable(failedRead(foreign), target);
+      const seen = await compareLive(resource, lookup.live, target.recorded, reads);
       return target.forDelete ? { ...seen, warnings: [], blockers: deleteBlockers(resource) } : seen;
     }
   }
@@ -180,14 +179,9 @@ function absent(resource: Resource, target: Target, warnings: readonly Diagnosti
   const { name, collection, isSingleton } = resource;
   if (name === '' || isSingleton || collection.create?.carries !== undefined || target.forDelete)
     return { kind: 'absent', warnings: [...warnings, ...writeOnlyNotes(resource)] };
-  const uncreatable = diagnostic(
-    'NOT_FOUND',
-    `${name} does not exist, and a create can't choose its name: Google gives it.`,
-    {
-      hint: `Leave "name" out${resource.parent === '' ? '' : ` and write parent: ${resource.parent}`}.`,
-    },
-  );
-  return { kind: 'absent', uncreatable };
+  const detail = `${name} does not exist, and a create can't choose its name: Google gives it.`;
+  const hint = `Leave "name" out${resource.parent === '' ? '' : ` and write parent: ${resource.parent}`}.`;
+  return { kind: 'absent', uncreatable: diagnostic('NOT_FOUND', detail, { hint }) };
 }
 
 /** A bucket's name is global, so a bucket of that name may be another project's. */
@@ -198,17 +192,12 @@ export async function inOtherProject(
 ): Promise<Diagnostic | null> {
   const live = String(body[rules.context?.project ?? ''] ?? '');
   if (live === '' || project === '' || live === ((await projectNumber(project, reads)) ?? live)) return null;
-  return diagnostic(
-    'ALREADY_EXISTS',
-    `${name} belongs to projects/${live}, not to ${project}, and its project can't be changed in place.`,
-    {
-      hint: 'Choose another name, or correct "project".',
-    },
-  );
+  const detail = `${name} belongs to projects/${live}, not to ${project}, and its project can't be changed in place.`;
+  return diagnostic('ALREADY_EXISTS', detail, { hint: 'Choose another name, or correct "project".' });
 }
 
 /** Compares a live resource with its declaration. `recorded` is the desired value of its newest fact. */
-export function present(
+export function compareLive(
   resource: Resource,
   live: Live,
   recorded: Json | undefined,
@@ -286,7 +275,7 @@ function updateBlockers(
     if (hasSetter && rules.growing?.[key] === undefined && !schema.at(key).isIn('fixed')) return [];
     return comparison.fixedPaths(fields[key] ?? null, live[key], schema.at(key));
   });
-  if (REVISION in desired && desired[REVISION] !== actual[REVISION] && revisedFields(resource).length === 0)
+  if (resource.isRevised(actual) && revisedFields(resource).length === 0)
     fixed.push(...writeOnlyFields(fields, schema).map(({ path }) => path));
   return fixed.map((path) =>
     diagnostic('UNSUPPORTED', `${path} can't be changed in place, and infra never replaces a resource by itself.`, {

@@ -120,27 +120,17 @@ function locate(kind: ApiKind, verb: Verb, written: ValueObject, validator: Vali
   if (resource === null && !(key in written))
     return validator.report('MISSING_KEY', [], `The input of google.${kind.name}.${verb} needs "${key}".`, hints[key]);
   const given = JSON.stringify(display(written[key] ?? null));
-  if (resource === null || /(^|\/)\.\.?(\/|$)|\/\/|[\p{Cc}\p{Cs}?#]/u.test(resource.name || resource.collectionName))
+  const path = resource === null ? '' : resource.name || resource.collectionName;
+  if (resource === null || /(^|\/)\.\.?(\/|$)|\/\/|[\p{Cc}\p{Cs}?#]/u.test(path))
     return validator.report('INVALID_VALUE', [key], `${given} is not a ${key} of google.${kind.name}.`, hints[key]);
-  if (
-    (verb === 'ensure' || verb === 'delete') &&
-    /\/[-*](\/|$)/.test(resource.name || resource.collectionName) &&
-    kind.service !== 'firestore'
-  )
-    return validator.report(
-      'WILDCARD',
-      [key],
-      `${given} has a wildcard, and a step changes exactly one resource.`,
-      hints[key],
-    );
+  if ((verb === 'ensure' || verb === 'delete') && /\/[-*](\/|$)/.test(path) && kind.service !== 'firestore') {
+    const detail = `${given} has a wildcard, and a step changes exactly one resource.`;
+    return validator.report('WILDCARD', [key], detail, hints[key]);
+  }
   if (verb !== 'list' && resource.name === '' && resource.key.every((field) => field === 'parent')) {
     const needed = resource.rules.key?.join(', ') ?? 'displayName, or the other fields that tell it from its siblings';
-    return validator.report(
-      'MISSING_KEY',
-      [],
-      'Google gives this resource its name, so infra finds it by its fields.',
-      `declare ${needed}`,
-    );
+    const detail = 'Google gives this resource its name, so infra finds it by its fields.';
+    return validator.report('MISSING_KEY', [], detail, `declare ${needed}`);
   }
   return resource;
 }
@@ -150,13 +140,9 @@ function readFields(resource: Resource, verb: Verb, validator: Validator): Value
   const fields = Object.fromEntries(Object.entries(desired).filter(([key]) => key in resource.fields));
   if (verb === 'ensure') return validator.members(fields, schema, []);
   if (verb === 'list') {
+    const hint = 'write query parameters under "options", beside "input"';
     for (const key of Object.keys(fields).filter((one) => one !== 'parent' || !collection.list?.options?.[one]))
-      validator.report(
-        'UNKNOWN_KEY',
-        [key],
-        `This list takes no "${key}".`,
-        'query parameters stand under "options", beside "input"',
-      );
+      validator.report('UNKNOWN_KEY', [key], `This list takes no "${key}".`, hint);
     return fields;
   }
   // A delete may repeat its ensure step's input, or a fact's. Only the key has to be valid; the rest gives order.
@@ -181,18 +167,14 @@ function checkOptions({ collection, desired, fields, name, rules }: Resource, ve
     else validator.value(value, new Field(collection, notation, `?${key}`), path);
   }
   const read = name === '' ? 'list' : 'get';
-  for (const used of [read, verb === 'ensure' ? 'create' : verb === 'delete' ? verb : read] as const) {
+  const write = ({ ensure: 'create', delete: 'delete', describe: read, list: read } as const)[verb];
+  for (const used of [read, write] as const) {
     const given = { ...rules.always?.[used], ...fields, ...options };
-    const [missing] =
-      Object.entries(collection[used]?.options ?? {}).find(([key, type]) => type.endsWith('*') && !(key in given)) ??
-      [];
+    const offered = Object.entries(collection[used]?.options ?? {});
+    const missing = offered.find(([key, type]) => type.endsWith('*') && !(key in given))?.[0];
     if (missing === undefined) continue;
-    validator.report(
-      'MISSING_KEY',
-      [],
-      `Google needs the option "${missing}" to ${used} this kind.`,
-      `write options: { ${missing}: ... } beside "input"`,
-    );
+    const hint = `write options: { ${missing}: ... } beside "input"`;
+    validator.report('MISSING_KEY', [], `Google needs the option "${missing}" to ${used} this kind.`, hint);
     return;
   }
 }
@@ -221,11 +203,7 @@ function checkCarriers(resource: Resource, validator: Validator): void {
   for (const [slot, expected] of carriedName(resource, resource.collection.create ?? {}, resource.name)) {
     const declared = valueAt(resource.fields, slot);
     if (declared === undefined || words(declared) === words(expected)) continue;
-    validator.report(
-      'INPUT_CONFLICT',
-      slot.split('.'),
-      `"${slot}" disagrees with "name", which gives ${JSON.stringify(expected)}.`,
-      `leave "${slot}" out`,
-    );
+    const detail = `"${slot}" disagrees with "name", which gives ${JSON.stringify(expected)}.`;
+    validator.report('INPUT_CONFLICT', slot.split('.'), detail, `leave "${slot}" out`);
   }
 }

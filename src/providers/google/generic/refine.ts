@@ -11,11 +11,14 @@ type ByPath<T> = Readonly<Record<string, T>>;
 export type Same = (declared: Json, live: Json | undefined, resource: JsonObject) => boolean;
 
 /** A call of a method of the resource that holds a part: `{ suffix: '/addPeering', body }`. POST by default. */
-export type PartCall = Partial<Pick<ApiRequest, 'method' | 'query' | 'body'>> & { readonly suffix: string };
+export type PartCall = Partial<Pick<ApiRequest, 'method' | 'query'>> & {
+  readonly suffix: string;
+  readonly body?: JsonObject;
+};
 
-/** What Google's discovery documents don't say about a kind. */
+/** The facts about a kind that Google's discovery documents leave out. */
 export interface Rules {
-  /** What people call it. Default: the singular of the collection. */
+  /** Its name in messages. Default: the singular of the collection. */
   readonly noun?: string;
   /** An `input`, for docs/actions.md and `infra explain`. */
   readonly example?: JsonObject;
@@ -78,14 +81,14 @@ export interface Rules {
   readonly always?: Readonly<Partial<Record<'get' | 'list' | 'create' | 'update' | 'delete', JsonObject>>>;
   /** Top-level fields with a method of their own, which takes the field; or one method without a body for each value. */
   readonly own?: ByPath<string | Readonly<Record<string, string>>>;
-  /** Its PATCH has no mask and yet replaces the resource, as a PUT does. */
+  /** Its PATCH replaces the resource, although the API table does not say `replaces`. */
   readonly replacesWhole?: boolean;
   readonly maskPrefix?: string;
   /** Each changed field needs an update of its own. */
   readonly oneFieldPerUpdate?: boolean;
   /** Keyed lists that can't lose and gain elements in one update. */
   readonly removeFirst?: Paths;
-  /** The last word on every request, reads included. */
+  /** Rewrites every finished request, reads included. */
   readonly request?: (request: ApiRequest, desired: JsonObject) => ApiRequest;
   /** Steps with the same key are written one after the other. */
   readonly serialBy?: (desired: ValueObject) => string;

@@ -14,7 +14,7 @@ export interface Live {
   readonly holder?: JsonObject;
 }
 
-/** One planned write. It is built from the newest read, which gives it the guard and the values that it leaves alone. */
+/** One planned write. It is built from the newest read, which supplies the etag and the unmanaged values. */
 export interface Write {
   readonly method: Method;
   readonly build: (live: Live) => ApiRequest;
@@ -51,7 +51,15 @@ export function carriedName(resource: Resource, { carries = {} }: Method, name: 
   return Object.entries(carries).map(([slot, template]) => [slot, template.replace(/\{(.+?)\}/g, part)]);
 }
 
-export function requestOf(resource: Resource, call: Call): ApiRequest {
+const USUAL_VERBS = { get: 'GET', list: 'GET', create: 'POST', update: 'PATCH', delete: 'DELETE' } as const;
+type Content = Omit<Call, 'method' | 'verb' | 'always'>;
+
+export function standardRequest(resource: Resource, which: keyof typeof USUAL_VERBS, content: Content): ApiRequest {
+  const method = resource.collection[which] ?? {};
+  return requestOf(resource, { method, verb: USUAL_VERBS[which], always: resource.rules.always?.[which], ...content });
+}
+
+function requestOf(resource: Resource, call: Call): ApiRequest {
   const { collection, rules, fields } = resource;
   const { method, name, slots = [] } = call;
   const offered = Object.entries(method.options ?? {}).map(([key, type]) => {
@@ -91,21 +99,13 @@ export function pathOf({ collection, collectionName }: Resource, name: string): 
 
 /** Reads the resource, or the holder of a part. */
 export function getRequest(resource: Resource, name: string): ApiRequest {
-  const { collection, rules } = resource;
-  const path = pathOf(resource, rules.part === undefined ? name : resource.parent);
-  return requestOf(resource, { method: collection.get ?? {}, verb: 'GET', path, name, always: rules.always?.get });
+  const path = pathOf(resource, resource.rules.part === undefined ? name : resource.parent);
+  return standardRequest(resource, 'get', { path, name });
 }
 
 export function listRequest(resource: Resource): ApiRequest {
-  const { collection, rules } = resource;
-  const path = encodeName(rules.part === undefined ? resource.collectionName : resource.parent);
-  return requestOf(resource, {
-    method: collection.list ?? {},
-    verb: 'GET',
-    path,
-    name: '',
-    always: rules.always?.list,
-  });
+  const path = encodeName(resource.rules.part === undefined ? resource.collectionName : resource.parent);
+  return standardRequest(resource, 'list', { path, name: '' });
 }
 
 /** The members of a declared object that `keep` accepts, at every depth. `*_UNSPECIFIED` declares nothing. */
@@ -141,19 +141,15 @@ export function createWrite(resource: Resource): Write {
     Object.fromEntries(Object.entries(fields).filter(([key]) => schema.at(key).isBeside === isBeside));
   const body = method.wrapper === undefined ? fields : { ...where(true), [method.wrapper]: where(false) };
   const path = encodeName(resource.collectionName);
-  return {
-    method,
-    build: () => requestOf(resource, { method, verb: 'POST', path, name, body, always: rules.always?.create }),
-  };
+  return { method, build: () => standardRequest(resource, 'create', { path, name, body }) };
 }
 
 export function deleteWrite(resource: Resource): Write {
   if (resource.rules.part !== undefined) return partWrite(resource, 'delete', ({ body }) => body);
   const method = resource.collection.delete ?? {};
-  const always = resource.rules.always?.delete;
   const build = ({ name, body }: Live) => {
     const slots: Slots = method.options?.['etag'] === undefined ? [] : [['?etag', body['etag']]];
-    return requestOf(resource, { method, verb: 'DELETE', path: pathOf(resource, name), name, slots, always });
+    return standardRequest(resource, 'delete', { path: pathOf(resource, name), name, slots });
   };
   return { method, build };
 }
@@ -191,35 +187,20 @@ export function partWrite(
   const method = collection.update ?? {};
   const id = name.slice(resource.collectionName.length + 1);
   const path = encodeName(resource.parent);
+  const typedId = schema.at(key).type === 'integer' && /^\d+$/.test(id) ? Number(id) : id;
   const build = (live: Live) => {
-    const element = {
-      ...fieldsOf(live),
-      [key]: schema.at(key).type === 'integer' && /^\d+$/.test(id) ? Number(id) : id,
-    };
+    const element = { ...fieldsOf(live), [key]: typedId };
     if (calls !== undefined) {
       const { suffix, method: verb = 'POST', query = {}, body } = calls[change](element, id);
       const slots = Object.entries(query).map(([option, value]) => [`?${option}`, value] as const);
-      return requestOf(resource, {
-        method,
-        verb,
-        path: path + suffix,
-        name,
-        slots,
-        body: isJsonObject(body) ? body : undefined,
-      });
+      return requestOf(resource, { method, verb, path: path + suffix, name, slots, body });
     }
     const elements = [...listOf(live.holder?.[list])];
     const index = elements.findIndex((other) => String(objectOf(other)[key]) === id);
     elements.splice(index < 0 ? elements.length : index, 1, ...(change === 'delete' ? [] : [element]));
     const slots: Slots = method.mask === undefined ? [] : [[method.mask, list]];
-    return requestOf(resource, {
-      method,
-      verb: 'PATCH',
-      path,
-      name,
-      slots,
-      body: { [list]: elements, ...guardsOf(live.holder ?? {}) },
-    });
+    const body = { [list]: elements, ...guardsOf(live.holder ?? {}) };
+    return requestOf(resource, { method, verb: 'PATCH', path, name, slots, body });
   };
   return { method, build };
 }

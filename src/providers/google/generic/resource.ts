@@ -104,6 +104,11 @@ export class Resource {
     return this.rules.singleton?.(this.name) ?? (create === undefined && update !== undefined);
   }
 
+  /** Whether the step has a new `revision`, which sends its write-only fields again. */
+  isRevised(actual: JsonObject): boolean {
+    return REVISION in this.desired && this.desired[REVISION] !== actual[REVISION];
+  }
+
   /** The fields that find the resource in a list. Empty if it has a name. */
   get key(): readonly string[] {
     if (this.name !== '') return [];

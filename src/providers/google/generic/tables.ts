@@ -1,7 +1,7 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { isJsonObject, type Json, type JsonObject } from '../../../core/value.ts';
+import { isJsonObject, type Json, type JsonObject, once } from '../../../core/value.ts';
 import type { ApiCall } from '../transport/client.ts';
 
 // Reads api-tables/. docs/api-tables.md describes the format.
@@ -48,23 +48,16 @@ export interface ApiTable {
   readonly types: ByName<ByName<string>>;
 }
 
-const files = new Map<string, Map<string, JsonObject>>();
-
 /** The build copies the folder beside the bundle. */
 function folder(): string {
   return join(dirname(fileURLToPath(import.meta.url)), 'api-tables');
 }
 
-function documentsOf(service: string): Map<string, JsonObject> {
-  let documents = files.get(service);
-  if (documents === undefined) {
-    const file = join(folder(), `${service}.json`);
-    const exists = /^\w+$/.test(service) && existsSync(file);
-    documents = new Map(exists ? Object.entries<JsonObject>(JSON.parse(readFileSync(file, 'utf8'))) : []);
-    files.set(service, documents);
-  }
-  return documents;
-}
+const documentsOf = once((service) => {
+  const file = join(folder(), `${service}.json`);
+  const exists = /^\w+$/.test(service) && existsSync(file);
+  return new Map(exists ? Object.entries<JsonObject>(JSON.parse(readFileSync(file, 'utf8'))) : []);
+});
 
 export function serviceNames(): string[] {
   return readdirSync(folder()).flatMap((file) => /^(\w+)\.json$/.exec(file)?.[1] ?? []);

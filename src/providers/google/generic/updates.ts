@@ -9,11 +9,11 @@ import {
   ownWrite,
   partWrite,
   pathOf,
-  requestOf,
   type Slots,
+  standardRequest,
   type Write,
 } from './requests.ts';
-import { REVISION, type Resource } from './resource.ts';
+import type { Resource } from './resource.ts';
 import { mergePatch } from './tables.ts';
 
 /** The top-level fields whose declared value is not the observed one. */
@@ -43,9 +43,9 @@ export function revisedFields({ fields, schema, createOnly, collection }: Resour
 
 /** The writes that lead from the observed values to the declared ones. */
 export function updateWrites(resource: Resource, actual: JsonObject): Write[] {
-  const { rules, desired, schema } = resource;
-  const isRevised = REVISION in desired && desired[REVISION] !== actual[REVISION];
-  const keys = [...new Set([...differingFields(resource, actual), ...(isRevised ? revisedFields(resource) : [])])];
+  const { rules, schema } = resource;
+  const revised = resource.isRevised(actual) ? revisedFields(resource) : [];
+  const keys = [...new Set([...differingFields(resource, actual), ...revised])];
   const setters = keys.flatMap((key) => setterWrite(resource, key) ?? []);
   const patched = keys.filter((key) => setterWrite(resource, key) === null);
   if (patched.length === 0 || resource.collection.update === undefined) return setters;
@@ -71,13 +71,8 @@ export function setterWrite(resource: Resource, key: string): Write | null {
   return ownWrite(resource, own ?? suffix.slice(1), (live) => {
     const value = isJsonObject(declared) ? mergePatch(live[key], declared) : declared;
     if (slot === '') return { body: objectOf(value) };
-    return {
-      body: {},
-      slots: [
-        [slot, value],
-        ['labelFingerprint', key === 'labels' ? live['labelFingerprint'] : null],
-      ],
-    };
+    const guard = ['labelFingerprint', key === 'labels' ? live['labelFingerprint'] : null] as const;
+    return { body: {}, slots: [[slot, value], guard] };
   });
 }
 
@@ -98,12 +93,8 @@ function removalWrite(resource: Resource, list: string, actual: JsonObject): Wri
 }
 
 /** A top-level field as a merge patch on the live resource. */
-function newValue(
-  { fields, schema, rules, createOnly }: Resource,
-  key: string,
-  actual: JsonObject,
-  live: JsonObject,
-): Json {
+function newValue(resource: Resource, key: string, actual: JsonObject, live: JsonObject): Json {
+  const { fields, schema, rules, createOnly } = resource;
   const patchOf = (declared: Json, current: Json | undefined, field: Field): Json => {
     // A list is replaced whole, so its elements repeat the live value of a `create_only` field.
     if (createOnly.includes(field.path)) return current ?? declared;
@@ -129,7 +120,7 @@ function newValue(
 function updateWrite(resource: Resource, actual: JsonObject, patchOf: (live: JsonObject) => JsonObject): Write {
   const { collection, rules, schema } = resource;
   const method = collection.update ?? {};
-  const { mask, wrapper, replaces } = method;
+  const { mask, wrapper, replaces = rules.replacesWhole } = method;
   const whole = (live: JsonObject) => {
     // Google does not answer write-only values, so a replacement without them would erase them.
     const unread = revisedFields(resource).map((key) => [key, newValue(resource, key, actual, live)]);
@@ -138,12 +129,10 @@ function updateWrite(resource: Resource, actual: JsonObject, patchOf: (live: Jso
   if (rules.part !== undefined) return partWrite(resource, 'update', ({ body }) => whole(body));
   const build = ({ name, body: live }: Live) => {
     const patch = patchOf(live);
+    const values = mask !== undefined || replaces ? whole(live) : patch;
     // A masked field is replaced, so it carries the live values that the step does not manage.
-    const masked = Object.fromEntries(Object.entries(whole(live)).filter(([key]) => key in patch));
-    const fields = {
-      ...(mask !== undefined ? masked : replaces === true || rules.replacesWhole ? whole(live) : patch),
-      ...guardsOf(live),
-    };
+    const sent = Object.entries(values).filter(([key]) => mask === undefined || key in patch);
+    const fields = { ...Object.fromEntries(sent), ...guardsOf(live) };
     const paths = Object.entries(patch).flatMap(([key, value]) =>
       maskPaths(value, actual[key], live[key], schema.at(key)),
     );
@@ -152,15 +141,7 @@ function updateWrite(resource: Resource, actual: JsonObject, patchOf: (live: Jso
       ['?ifMetagenerationMatch', method.options?.['ifMetagenerationMatch'] && live['metageneration']],
     ];
     const body = wrapper === undefined ? fields : { [wrapper]: fields };
-    return requestOf(resource, {
-      method,
-      verb: 'PATCH',
-      path: pathOf(resource, name),
-      name,
-      body,
-      slots,
-      always: rules.always?.update,
-    });
+    return standardRequest(resource, 'update', { path: pathOf(resource, name), name, body, slots });
   };
   return { method, build };
 }

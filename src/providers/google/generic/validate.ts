@@ -49,12 +49,8 @@ export class Validator {
     if (value === null || value === REDACTED) return value;
     if (field.isSecret && value !== '') {
       const detail = `${quote(path)} is a secret, so its value must come from the environment.`;
-      return this.report(
-        'INVALID_VALUE',
-        path,
-        detail,
-        'write "{{ env.NAME }}", and list NAME under expose_env in your config.yaml',
-      );
+      const hint = 'write "{{ env.NAME }}", and list NAME under expose_env in your config.yaml';
+      return this.report('INVALID_VALUE', path, detail, hint);
     }
     if (isUnknown(value)) return value;
     switch (field.type) {

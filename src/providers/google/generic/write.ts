@@ -12,9 +12,9 @@ import type { Unfinished } from '../transport/operations.ts';
 import { backoff } from '../transport/retry.ts';
 import { done, failed, noop, partlyDone, uncertain, unfinished } from '../writes/results.ts';
 import { freshReads, SHORT_LOOKS_MS, sleep } from '../writes/writing.ts';
-import { canRestore, inOtherProject, type Lookup, lookUp, present, withProjectNumber } from './observe.ts';
+import { canRestore, compareLive, inOtherProject, type Lookup, lookUp, withProjectNumber } from './observe.ts';
 import { createWrite, deleteWrite, type Live, ownWrite } from './requests.ts';
-import { REVISION, Resource } from './resource.ts';
+import { Resource } from './resource.ts';
 import { Sender } from './sender.ts';
 import { differingFields, updateWrites, writeOnlyFields } from './updates.ts';
 
@@ -27,7 +27,7 @@ type Found = { readonly kind: 'found'; readonly live: Live; readonly seen: Prese
 /** One planned change of a generic resource, from its first request to the read that confirms it. */
 export class Change {
   readonly #resource: Resource;
-  /** The same with its secrets, to build requests from. */
+  /** The resource with its secrets, to build requests from. */
   readonly #toSend: Resource;
   readonly #operation: WriteOperation;
   readonly #writing: Writing;
@@ -146,8 +146,7 @@ export class Change {
   /** Sends the differing fields and reads. If a field is still missing, it is sent again while `rounds` last. */
   async #update(first: Found, rounds = 2): Promise<WriteResult> {
     let read = first;
-    let isRevised =
-      REVISION in this.#resource.desired && read.seen.actual[REVISION] !== this.#resource.desired[REVISION];
+    let isRevised = this.#resource.isRevised(read.seen.actual);
     for (let round = 0, tries = 0; isRevised || this.#differing(read.seen).length > 0; ) {
       const [blocker] = read.seen.blockers;
       if (blocker !== undefined && this.#sender.done.length === 0) return failed(this.#operation, blocker);
@@ -175,7 +174,7 @@ export class Change {
     return isUntouched ? noop(read.seen) : done(read.seen);
   }
 
-  /** Null if all were carried out. Each write moves the guard, so the next one needs a new read. */
+  /** Null if all were carried out. Each write changes the etag, so the next one needs a new read. */
   async #sendUpdates(first: Found): Promise<Unfinished | null> {
     for (const [index, write] of updateWrites(this.#toSend, this.#sender.withSecrets(first.seen.actual)).entries()) {
       const read = index === 0 ? first : await this.#read();
@@ -236,7 +235,7 @@ export class Change {
 
   async #compare(live: Live): Promise<Found> {
     this.#name = live.name;
-    this.#lastSeen = await present(this.#resource, live, this.#operation.observation?.actual, this.#reads());
+    this.#lastSeen = await compareLive(this.#resource, live, this.#operation.observation?.actual, this.#reads());
     return { kind: 'found', live, seen: this.#lastSeen };
   }
 

@@ -34,6 +34,7 @@ export function readProxy(environment: Environment): HttpProxy | null {
 function exemption(entry: string): RegExp {
   if (entry === '*') return /^/;
   const [host = '', port] = entry.replace(/^https?:\/\/|^\*?\.|\/$/g, '').split(/:(?=\d+$)/);
+  // A URL leaves the default port out.
   const ports = port === undefined ? '(:\\d+)?' : `:${port}`.replace(/^:443$/, '');
   return new RegExp(`^https?://([^/]*\\.)?${host.replace(/\W/g, '\\$&')}${ports}/`, 'i');
 }

@@ -6,7 +6,7 @@ const INCREASE_PER_SECOND = 0.5;
 const GROWTH_PER_SUCCESS = 1.05;
 const SLOWEST_PER_SECOND = 0.1;
 /** Above this rate the bucket stops delaying requests. */
-const UNSHAPED_PER_SECOND = 50;
+const UNPACED_PER_SECOND = 50;
 /** Parallel calls hit one rate limit together, so refusals within this time count once. */
 const SAME_LIMIT_MS = 1000;
 /** Google counts quotas by the minute. */
@@ -19,7 +19,7 @@ const WINDOW_MS = 5000;
  */
 export class TokenBucket {
   readonly #timing: Timing;
-  /** Requests a second; null: not shaped. */
+  /** Requests a second; null: not paced. */
   #rate: number | null = null;
   #nextAt = 0;
   #blockedUntil = Number.NEGATIVE_INFINITY;
@@ -61,7 +61,7 @@ export class TokenBucket {
     const now = this.#timing.now();
     this.#rate = this.#rate * GROWTH_PER_SUCCESS + ((now - this.#grownAt) / 1000) * INCREASE_PER_SECOND;
     this.#grownAt = now;
-    if (this.#rate >= UNSHAPED_PER_SECOND) this.#rate = null;
+    if (this.#rate >= UNPACED_PER_SECOND) this.#rate = null;
   }
 
   #reserve(): number {
@@ -82,11 +82,11 @@ export class TokenBucket {
 
   #observedRate(now: number): number {
     const seconds = Math.max(1, (now - this.#windowStart) / 1000);
-    return Math.min(UNSHAPED_PER_SECOND, Math.max(1, this.#inWindow) / seconds);
+    return Math.min(UNPACED_PER_SECOND, Math.max(1, this.#inWindow) / seconds);
   }
 }
 
-/** How many requests are under way at once: halved by a rate limit, grown back one by one. */
+/** Bounds the requests in flight. A rate limit halves the bound, and successes raise it again. */
 export class ConcurrencyLimit {
   readonly #max: number;
   readonly #timing: Timing;
