@@ -10,7 +10,7 @@ const LABEL = /(^|\.)labels\./;
 const FREE_TEXT = /(^|\.)(description|displayName|title|filter|expression|value|(labels|annotations)\..*)$/;
 /** Lists whose order is their meaning. */
 const SEQUENCE = /(^|\.)(args|commands?|steps|stages)$|^fields$/;
-/** How Google answers a secret that no table marks. */
+/** Google's mask for a secret that no table marks. */
 const MASKED = /^\*{4,}[^*]{0,4}$/;
 const RESOURCE_NAME = /^(projects|organizations|folders|billingAccounts|locations|accessPolicies)\/\S+$/;
 

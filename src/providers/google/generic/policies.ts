@@ -12,7 +12,7 @@ export interface PolicyMethods {
   readonly versionParameter: string | null;
 }
 
-/** How the IAM policy of a resource (`pubsub`, `projects/p/topics/t`) is read and written. Null: it has none. */
+/** The IAM policy methods of a resource (`pubsub`, `projects/p/topics/t`). Null: it has none. */
 export function policyMethods(service: string, name: string): PolicyMethods | null {
   for (const version of versionsOf(service)) {
     const { host, prefix, policies } = tableOf(service, version);

@@ -18,7 +18,7 @@ import { Resource } from './resource.ts';
 import { Sender } from './sender.ts';
 import { differingFields, updateWrites, writeOnlyFields } from './updates.ts';
 
-/** How often a write is sent when it meets other people's changes or gets no answer. */
+/** Attempts at a write that meets other people's changes or gets no answer. */
 const MAX_TRIES = 4;
 
 type Read = Exclude<Lookup, { live: Live }> | { readonly kind: 'deleted'; readonly live: Live } | Found;

@@ -23,7 +23,7 @@ import {
   waitToResend,
 } from './writing.ts';
 
-/** How often one create is sent at most. */
+/** Attempts at a create whose answers get lost. */
 const MAX_CREATES = 6;
 /** Attempts at a resource that others keep changing. */
 const MAX_COLLISIONS = 6;
