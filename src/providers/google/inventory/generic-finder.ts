@@ -46,14 +46,11 @@ export class GenericFinder implements Finder {
 
   readonly find = once(async (kind: string): Promise<readonly Found[]> => {
     const api = GENERIC_KINDS.named(kind)?.api;
-    const lists = await Promise.all(
-      (api === undefined ? [] : listable(api)).map(async (collection) =>
-        mapSome(await this.#parentsOf(collection), (parent) => this.#list(collection, parent)),
-      ),
+    const lists = (api === undefined ? [] : listable(api)).map(async (collection) =>
+      mapSome(await this.#parentsOf(collection), (parent) => this.#list(collection, parent)),
     );
-    return [...new Map(lists.flat(2).map((item) => [item.name, item])).values()].sort((a, b) =>
-      compareText(a.name, b.name),
-    );
+    const byName = new Map((await Promise.all(lists)).flat(2).map((item) => [item.name, item]));
+    return [...byName.values()].sort((a, b) => compareText(a.name, b.name));
   });
 
   /** One for each kind. */
@@ -113,14 +110,9 @@ export class GenericFinder implements Finder {
   async #billingAccounts(): Promise<readonly Parent[]> {
     const home = this.#survey.containers.find((name) => name.startsWith('organizations/'));
     if (home === undefined) return [];
-    const answer = await this.#survey.reads.list(
-      { service: 'billing', method: 'GET', path: 'billingAccounts', query: { parent: home } },
-      'billingAccounts',
-    );
-    return (this.accept(answer, 'billing accounts', home) ?? []).map((account) => ({
-      name: textAt(account, 'name'),
-      home,
-    }));
+    const request = { service: 'billing', method: 'GET', path: 'billingAccounts', query: { parent: home } } as const;
+    const accounts = this.accept(await this.#survey.reads.list(request, 'billingAccounts'), 'billing accounts', home);
+    return (accounts ?? []).map((account) => ({ name: textAt(account, 'name'), home }));
   }
 
   #fullName(container: string): string {
@@ -130,9 +122,8 @@ export class GenericFinder implements Finder {
 
   async #list(collection: Collection, { name: parent, home, body: above = {} }: Parent): Promise<readonly Found[]> {
     const list = listIn(collection, collection.rules.listedByFullName ? this.#fullName(parent) : parent);
-    const answer = LOCATION.test(collection.parentPattern)
-      ? await inAllLocations(list, this.#survey.reads)
-      : await listResources(list, this.#survey.reads);
+    const read = LOCATION.test(collection.parentPattern) ? inAllLocations : listResources;
+    const answer = await read(list, this.#survey.reads);
     const items = this.accept(answer, `${collection.service}.${collection.kind}`, parent) ?? [];
     return items
       .filter((body) => !isGone(list, body))
@@ -142,11 +133,8 @@ export class GenericFinder implements Finder {
 
 /** A kind's collections in the newest API version that lists them without a location, else in the newest one. */
 export function listable(api: ApiKind): readonly Collection[] {
-  const all = api
-    .collections()
-    .filter(
-      ({ list, type, service, kind }) => list !== undefined && type !== undefined && `${service}.${kind}` === api.name,
-    );
+  const own = api.collections().filter(({ service, kind }) => `${service}.${kind}` === api.name);
+  const all = own.filter(({ list, type }) => list !== undefined && type !== undefined);
   const version = (all.find(({ pattern }) => !pattern.includes('/locations/')) ?? all[0])?.version;
   return all.filter((collection) => collection.version === version);
 }
@@ -169,10 +157,8 @@ async function inAllLocations(list: Resource, reads: Reads): Promise<Items> {
     listResources(new Resource(list.collection, { parent: list.parent.replace(/-$/, location) }), reads);
   if (rules.locations !== undefined) return joined(await mapSome(rules.locations, inOne));
   if (service === 'compute') {
-    const all = await reads.list(
-      { ...request, path: request.path.replace(/\w+\/-\//, 'aggregated/') },
-      `items.*.${word}`,
-    );
+    const path = request.path.replace(/\w+\/-\//, 'aggregated/');
+    const all = await reads.list({ ...request, path }, `items.*.${word}`);
     const fits = (item: JsonObject) => idsIn(relativeName(textAt(item, 'selfLink')), pattern) !== null;
     return all.kind === 'ok' ? { ...all, value: all.value.filter(fits) } : all;
   }
@@ -184,10 +170,6 @@ async function inAllLocations(list: Resource, reads: Reads): Promise<Items> {
 }
 
 function joined(lists: readonly Items[]): Items {
-  return (
-    lists.find(({ kind }) => kind === 'failed') ?? {
-      kind: 'ok',
-      value: lists.flatMap((one) => (one.kind === 'ok' ? one.value : [])),
-    }
-  );
+  const failed = lists.find(({ kind }) => kind === 'failed');
+  return failed ?? { kind: 'ok', value: lists.flatMap((one) => (one.kind === 'ok' ? one.value : [])) };
 }

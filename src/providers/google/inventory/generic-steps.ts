@@ -1,3 +1,4 @@
+import { groupBy } from '../../../core/graph.ts';
 import { UNKNOWN_STATUS } from '../../../core/inventory.ts';
 import { isJsonObject, type Json, type JsonObject, jsonEquals, objectOf, omit, textAt } from '../../../core/value.ts';
 import { GENERIC_KINDS } from '../actions.ts';
@@ -23,20 +24,8 @@ import {
 
 /** Members that Google fills in, although the API documents don't mark them as output only. */
 const BOOKKEEPING = /^(?:etag|selfLink|(?:\w+F|f)ingerprint|effectiveTime)$/;
-const TOP_BOOKKEEPING = [
-  'name',
-  'id',
-  'kind',
-  'uid',
-  'createTime',
-  'updateTime',
-  'creationTime',
-  'timeCreated',
-  'updated',
-  'generation',
-  'metageneration',
-  'projectNumber',
-];
+const TOP_IDS = ['name', 'id', 'kind', 'uid', 'generation', 'metageneration', 'projectNumber'];
+const TOP_TIMES = ['createTime', 'updateTime', 'creationTime', 'timeCreated', 'updated'];
 
 /** A name that Google gives, such as `tagKeys/1`. Steps refer to it by its step. */
 const NUMBERED = /^\w{2,}\/\d+$/;
@@ -53,11 +42,10 @@ export function listedGeneric(kind: GenericDefinition, found: readonly Found[]):
     const byKey = withoutName(item, fields);
     return { item, fields, byKey, urn: byKey && new Resource(item.list.collection, byKey).urn };
   });
-  const counts = new Map<string | null, number>();
-  for (const { urn } of drafts) counts.set(urn, (counts.get(urn) ?? 0) + 1);
+  const byUrn = groupBy(drafts, ({ urn }) => urn);
   // Two resources with the same natural key can only be told apart by their names.
   const steps = drafts.map(({ item, fields, byKey, urn }) =>
-    stepOf(kind, item, byKey !== null && counts.get(urn) === 1 ? byKey : { name: item.name, ...fields }),
+    stepOf(kind, item, byKey !== null && byUrn.get(urn)?.length === 1 ? byKey : { name: item.name, ...fields }),
   );
   return { resources, steps };
 }
@@ -68,41 +56,27 @@ function titleOf(name: string, body: JsonObject): string {
 
 function fieldsOf({ type }: GenericDefinition, { body, list }: Found): JsonObject {
   const parts = GENERIC_KINDS.refinements.flatMap(({ part }) => (part?.of === type ? part.list : []));
-  const fields = filtered(
-    omit(body, [...TOP_BOOKKEEPING, ...parts, ...(list.rules.notImported ?? [])]),
-    list.schema,
-    isWorthDeclaring,
-  );
-  return {
-    ...objectOf(knownPart(fields, list.schema)),
-    ...(Object.keys(list.options).length === 0 || list.rules.context !== undefined
-      ? list.options
-      : { '@options': list.options }),
-  };
-}
-
-function isWorthDeclaring(value: Json, field: Field): boolean {
-  return value !== null && !field.isOutputOnly && !field.isWriteOnly;
+  const { schema, rules, options } = list;
+  const own = omit(body, [...TOP_IDS, ...TOP_TIMES, ...parts, ...(rules.notImported ?? [])]);
+  const fields = filtered(own, schema, (value, field) => value !== null && !field.isOutputOnly && !field.isWriteOnly);
+  const areOptionsInline = Object.keys(options).length === 0 || rules.context !== undefined;
+  return { ...objectOf(knownPart(fields, schema)), ...(areOptionsInline ? options : { '@options': options }) };
 }
 
 /** Drops default values, bookkeeping, and fields that are newer than the API table. The entries of maps all stay. */
 function knownPart(value: Json, field: Field): Json {
   if (Array.isArray(value)) return value.map((item) => knownPart(item, field.item));
   if (!isJsonObject(value)) return value;
-  const isKept = ([key, member]: [string, Json]) => {
+  const kept = Object.entries(value).filter(([key, member]) => {
     if (field.type !== 'object') return true;
     if (!field.has(key) || BOOKKEEPING.test(key) || (key === 'kind' && String(member).includes('#'))) return false;
     const isDefault = member === false || member === '' || jsonEquals(member, []);
     return !isDefault || field.at(key).isIn('keepFalse') || key in (field.rules.defaults ?? {});
-  };
-  return Object.fromEntries(
-    Object.entries(value)
-      .filter(isKept)
-      .map(([key, member]) => [key, knownPart(member, field.at(key))]),
-  );
+  });
+  return Object.fromEntries(kept.map(([key, member]) => [key, knownPart(member, field.at(key))]));
 }
 
-/** Where Google gives the name, the step has the natural key, so that it could create the resource again. */
+/** If Google gives the name, the step has the natural key, so that it could create the resource again. */
 function withoutName({ list: { collection, fields: asked }, name }: Found, fields: JsonObject): JsonObject | null {
   if (!mayOmitName(collection) || (collection.create?.carries !== undefined && collection.rules.key === undefined))
     return null;
@@ -120,13 +94,11 @@ function stepOf(
     return { why: 'resources that Google creates itself', what: name };
   const problemsOf = (values: JsonObject) =>
     parseStep(api, 'ensure', writtenAs(values)).problems.filter(({ isDoubt }) => isDoubt !== true);
-  const refused = problemsOf(desired);
-  const kept = omit(
-    desired,
-    refused.flatMap(({ path }) => path.slice(0, 1)),
-  );
-  if (refused.length > 0 && problemsOf(kept).length > 0)
-    return { why: UNDECLARABLE, what: `${name}: ${refused[0]?.detail}` };
+  const problems = problemsOf(desired);
+  const invalidKeys = problems.flatMap(({ path }) => path.slice(0, 1));
+  const kept = omit(desired, invalidKeys);
+  if (problems.length > 0 && problemsOf(kept).length > 0)
+    return { why: UNDECLARABLE, what: `${name}: ${problems[0]?.detail}` };
   const { input, modifiers } = writtenAs(kept);
   const references = Object.entries(input).filter(
     ([field, value]) => field !== 'name' && typeof value === 'string' && NUMBERED.test(value),
@@ -140,7 +112,7 @@ function stepOf(
     action: `google.${type}.ensure`,
     input,
     tool: modifiers,
-    notes: refused.map(({ detail }) => `Left as it is: ${detail}`),
+    notes: problems.map(({ detail }) => `Left as it is: ${detail}`),
   };
 }
 

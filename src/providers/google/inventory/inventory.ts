@@ -19,76 +19,55 @@ import type { Listed, Survey } from './listing.ts';
 import { draftScope } from './steps.ts';
 import { parseScope, surveyOf } from './survey.ts';
 
-type Discovering = Pick<
-  InventoryProvider,
-  'kinds' | 'listResources' | 'getResource' | 'discoverInventory' | 'draftSteps'
->;
+type Discovering = 'kinds' | 'listResources' | 'getResource' | 'discoverInventory' | 'draftSteps';
+type ListedKind = Listed & { readonly kind: string };
 
 const STAGES: readonly Stage[] = ['hierarchy', 'creation', 'billing', 'apis', 'access', 'resource'];
-
-const LISTINGS = [
-  ...new Set(
-    STAGES.flatMap((stage) =>
-      RESOURCES.flatMap(({ order, listing }) => (order.stage === stage ? (listing ?? []) : [])),
-    ),
-  ),
-];
-
+const BY_STAGE = STAGES.flatMap((stage) => RESOURCES.filter(({ order }) => order.stage === stage));
+const LISTINGS = [...new Set(BY_STAGE.flatMap(({ listing }) => listing ?? []))];
 const RESOURCE_GRANTS = 'iam.bindings';
 const DEFAULT_KINDS = [...LISTINGS.map(({ name }) => name), ...CURATED, RESOURCE_GRANTS];
 
 /** Lists one scope. Each call reads anew. */
-export function discoverer(scopeId: string, open: () => Reads): Discovering {
+export function discoverer(scopeId: string, open: () => Reads): Pick<InventoryProvider, Discovering> {
   async function discover<T>(
     request: Pick<DraftRequest, 'kinds' | 'leaveOut'>,
-    present: (scope: string, listed: ByKind, survey: Survey) => T,
+    report: (scope: string, listed: readonly ListedKind[], survey: Survey) => T,
   ): Promise<Discovery<T>> {
     const scope = parseScope(scopeId);
     const result = await discovery(async () => {
       const kinds = request.kinds === undefined ? DEFAULT_KINDS : [...new Set(request.kinds.map(kindNamed))];
       const survey = await surveyOf(scope, open(), request.leaveOut);
       const finder = new GenericFinder(survey, request.kinds !== undefined);
-      const listed = await Promise.all(
-        kinds.map(async (kind) => [kind, await listKind(kind, kinds, survey, finder)] as const),
-      );
-      return { found: present(scope, listed, survey), warnings: finder.warnings };
+      const lists = kinds.map(async (kind) => ({ kind, ...(await listKind(kind, kinds, survey, finder)) }));
+      return { found: report(scope, await Promise.all(lists), survey), warnings: finder.warnings };
     });
     return result.kind === 'failed' ? result : { kind: 'complete', ...result.found };
   }
   const discoverInventory = (kinds?: readonly string[]) =>
-    discover({ kinds, leaveOut: null }, (scope, listed) =>
-      listed.flatMap(([kind, all]) => described(scope, kind, all)),
-    );
+    discover({ kinds, leaveOut: null }, (scope, listed) => listed.flatMap((one) => described(scope, one)));
   return {
     kinds: DEFAULT_KINDS,
     discoverInventory,
     listResources: (kind) => discoverInventory([kind]),
     getResource: async ({ provider_id, scope_id, kind, id }) => {
+      const mismatch = `The reference is to ${scope_id} of ${provider_id}, not to ${scopeId}.`;
       if (provider_id !== 'google' || scope_id !== parseScope(scopeId))
-        return {
-          kind: 'failed',
-          why: diagnostic('SCOPE_MISMATCH', `The reference is to ${scope_id} of ${provider_id}, not to ${scopeId}.`),
-        };
+        return { kind: 'failed', why: diagnostic('SCOPE_MISMATCH', mismatch) };
       const all = await discoverInventory([kind]);
       if (all.kind === 'failed') return all;
       const found = all.found.find((resource) => resource.id === id);
-      return found === undefined
-        ? { kind: 'failed', why: diagnostic('NOT_FOUND', `${scopeId} has no ${kind} "${id}".`) }
-        : { kind: 'complete', found };
+      if (found !== undefined) return { kind: 'complete', found };
+      return { kind: 'failed', why: diagnostic('NOT_FOUND', `${scopeId} has no ${kind} "${id}".`) };
     },
     draftSteps: (request) =>
       discover(request, (scope, listed, survey) => {
-        const drafted = draftScope(
-          survey,
-          listed.flatMap(([, { steps }]) => steps),
-          request.isElsewhere,
-        );
+        const steps = listed.flatMap((one) => one.steps);
+        const drafted = draftScope(survey, steps, request.isElsewhere);
         return { provider: 'google', scope, stack: request.stack, defaults: {}, remarks: [], unmarked: 0, ...drafted };
       }),
   };
 }
-
-type ByKind = readonly (readonly [string, Listed])[];
 
 /** Also takes a kind as its actions spell it: `google.cloudresourcemanager.folders`. */
 function kindNamed(written: string): string {
@@ -114,7 +93,7 @@ async function listKind(kind: string, all: readonly string[], survey: Survey, fi
   return grantsOn(all.length === 1 ? CURATED : all, finder, survey);
 }
 
-function described(scope: string, kind: string, { resources }: Listed): readonly ProviderResource[] {
+function described(scope: string, { kind, resources }: ListedKind): readonly ProviderResource[] {
   return resources.toSorted(byId).map(({ id, name, status = UNKNOWN_STATUS, labels = {} }) => ({
     provider_id: 'google',
     scope_id: scope,

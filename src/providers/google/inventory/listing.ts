@@ -4,7 +4,7 @@ import { ReadFailed } from '../../kit/reading.ts';
 import type { Answer, Reads } from '../reads.ts';
 import type { ScopeNames } from './names.ts';
 
-/** How a kind takes part in `inventory` and `import`. */
+/** The part of a kind in `inventory` and `import`. */
 export interface Listing {
   /** The value of `--kind`, and of `kind` in an inventory. */
   readonly name: string;
@@ -31,7 +31,7 @@ export interface ListedStep
     Partial<Pick<StepDraft, 'tool' | 'within' | 'notes'>> {
   /** The project, folder or organisation in whose section the step is written. Null: the section of the folders. */
   readonly home: string | null;
-  /** How to name the resource if the step has to be left out. Default: `key`. */
+  /** The name of the resource if the step has to be left out. Default: `key`. */
   readonly shown?: string;
   /** Inputs to drop if `plan` would refuse their live values. Any other refused input drops the step. */
   readonly droppable?: readonly string[];
@@ -73,18 +73,12 @@ export function given<T>(answer: Answer<T>, what: string): T {
 /** Maps several items at a time and keeps their order. After a failure no further item is started. */
 export async function mapSome<T, R>(items: readonly T[], work: (item: T) => Promise<R>): Promise<readonly R[]> {
   const results: R[] = [];
-  const entries = items.entries();
-  let stopped = false;
+  // A loop that throws closes the generator for the other workers too.
+  const entries = (function* () {
+    yield* items.entries();
+  })();
   const worker = async (): Promise<void> => {
-    for (const [index, item] of entries) {
-      if (stopped) return;
-      try {
-        results[index] = await work(item);
-      } catch (error) {
-        stopped = true;
-        throw error;
-      }
-    }
+    for (const [index, item] of entries) results[index] = await work(item);
   };
   await Promise.all(Array.from({ length: Math.min(AT_ONCE, items.length) }, worker));
   return results;

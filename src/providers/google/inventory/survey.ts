@@ -1,4 +1,4 @@
-import { DiagnosticError, diagnostic } from '../../../core/diagnostics.ts';
+import { failure } from '../../../core/diagnostics.ts';
 import { byId } from '../../../core/inventory.ts';
 import { type JsonObject, textAt } from '../../../core/value.ts';
 import { meantParent, scopeReference } from '../inputs.ts';
@@ -17,9 +17,7 @@ export function parseScope(written: string): string {
   if (SCOPE.test(scope)) return scope;
   const detail = `"${written}" is not a scope; expected organizations/<number>, folders/<number>, projects/<id>, the URL of one in the console, or the number of a folder.`;
   const meant = meantParent(scope);
-  throw new DiagnosticError([
-    diagnostic('USAGE', detail, { hint: meant === null || meant === scope ? null : `--from ${meant}` }),
-  ]);
+  throw failure('USAGE', detail, meant === null || meant === scope ? null : `--from ${meant}`);
 }
 
 /** `leaveOut` has patterns of members; null means Google's service agents. Throws ReadFailed. */
@@ -39,16 +37,9 @@ export async function surveyOf(scope: string, reads: Reads, leaveOut: readonly s
     ...(scope.startsWith('projects/') ? [] : [scope]),
     ...folders.map((folder) => textAt(folder, 'name')),
   ];
-  return {
-    reads,
-    folders,
-    projects,
-    projectIds,
-    containers,
-    names,
-    // Google grants its agents roles on containers. Their grants on a bucket or a key are people's work.
-    isLeftOut: (member, resource) => (leaveOut !== null || !resource.startsWith('//')) && matches(member),
-  };
+  // Google grants its agents roles on containers. Their grants on a bucket or a key are people's work.
+  const isLeftOut: Survey['isLeftOut'] = (member, on) => (leaveOut !== null || !on.startsWith('//')) && matches(member);
+  return { reads, folders, projects, projectIds, containers, names, isLeftOut };
 }
 
 function byPath(items: readonly JsonObject[], path: (item: JsonObject) => readonly string[]): readonly JsonObject[] {
@@ -59,25 +50,19 @@ function byPath(items: readonly JsonObject[], path: (item: JsonObject) => readon
 /** The folders and projects in a scope, level by level. The scope itself is included only if it is a project. */
 async function readTree(scope: string, reads: Reads) {
   if (scope.startsWith('projects/')) return { folders: [], projects: [given(await reads.project(idOf(scope)), scope)] };
-  const folders: JsonObject[] = [];
-  const projects: JsonObject[] = [];
+  let folders: readonly JsonObject[] = [];
+  let projects: readonly JsonObject[] = [];
+  // A resource that moves during the walk may be listed twice.
   const seen = new Set<string>();
+  const isNew = (item: JsonObject) => !seen.has(textAt(item, 'name')) && seen.add(textAt(item, 'name'));
   for (let level: readonly string[] = [scope]; level.length > 0; ) {
     const children = await mapSome(level, (parent) => readChildren(parent, reads));
-    const inner = children.flatMap((found) => found.folders).filter((folder) => isNew(textAt(folder, 'name'), seen));
-    const outer = children.flatMap((found) => found.projects).filter((project) => isNew(textAt(project, 'name'), seen));
-    for (const folder of inner) folders.push(folder);
-    for (const project of outer) projects.push(project);
+    const inner = children.flatMap((found) => found.folders).filter(isNew);
+    folders = folders.concat(inner);
+    projects = projects.concat(children.flatMap((found) => found.projects).filter(isNew));
     level = inner.map((folder) => textAt(folder, 'name'));
   }
   return { folders, projects };
-}
-
-/** A resource that moves during the walk may be listed twice. */
-function isNew(name: string, seen: Set<string>): boolean {
-  if (seen.has(name)) return false;
-  seen.add(name);
-  return true;
 }
 
 async function readChildren(parent: string, reads: Reads) {

@@ -103,7 +103,8 @@ export class Attributes {
     if (keys === undefined) return template;
     const value = this.need(...keys.split('|'));
     const word = /\w+\/$/.exec(before)?.[0];
-    if (word === undefined || !(value.includes(word) || isLateName(value))) return this.fill(before) + value + after;
+    const isLateName = value.startsWith(LATE) && value.includes(`.name${LATE}`);
+    if (word === undefined || !(value.includes(word) || isLateName)) return this.fill(before) + value + after;
     this.ignore(...(before.match(/\w+(?=[|}])/g) ?? []));
     return value + after;
   }
@@ -112,15 +113,20 @@ export class Attributes {
     this.omissions.push({ why, detail });
   }
 
+  /** Lists an attribute that has no counterpart, unless it has its default value. */
+  omitUnmatched(key: string, value: Attribute, path = key): void {
+    const isUnset = Object.hasOwn(DEFAULTS, key) ? value === null || value === DEFAULTS[key] : isEmpty(value);
+    if (!isUnset && !COMPUTED.test(key)) this.omit(value instanceof Withheld ? value.why : WHY.noField, path);
+  }
+
   takeRest(): Block {
     const keys = Object.keys(this.values).filter((key) => !this.#used.has(key) && !COMPUTED.test(key));
     return Object.fromEntries(keys.map((key) => [key, this.take(key)]));
   }
 }
 
-export function isDefault(key: string, value: Attribute): boolean {
-  if (Object.hasOwn(DEFAULTS, key)) return value === null || value === DEFAULTS[key];
-  return isEmpty(value) || COMPUTED.test(key);
+export function mapValues<T, R>(values: Readonly<Record<string, T>>, map: (value: T, key: string) => R) {
+  return Object.fromEntries(Object.entries(values).map(([key, value]) => [key, map(value, key)]));
 }
 
 /** Terraform stores these for attributes that are not set. */
@@ -133,7 +139,8 @@ export function isBlock(value: Attribute | undefined): value is Block {
 }
 
 export function itemsOf(value: Attribute | undefined): readonly Attribute[] {
-  return Array.isArray(value) ? value : value ? [value] : [];
+  if (Array.isArray(value)) return value;
+  return value ? [value] : [];
 }
 
 export function blocksOf(value: Attribute | undefined): readonly Block[] {
@@ -152,8 +159,4 @@ export const LATE = '\0';
 
 export function late(position: number, field: string): string {
   return `${LATE}${position}.${field}${LATE}`;
-}
-
-function isLateName(value: string): boolean {
-  return value.startsWith(LATE) && value.includes(`.name${LATE}`);
 }

@@ -105,10 +105,8 @@ export class Configuration {
   #keyOf(iterator: string, { block, module, index }: Scope): Json {
     if (!iterator.startsWith('each.value')) return iterator === '' ? null : index;
     const elements = this.#constant(memberAt(block, 'for_each_expression'), module);
-    return memberAt(
-      Array.isArray(elements) ? index : memberAt(elements, String(index)),
-      ...iterator.split('.').slice(2),
-    );
+    const element = Array.isArray(elements) ? index : memberAt(elements, String(index));
+    return memberAt(element, ...iterator.split('.').slice(2));
   }
 
   /** The value of a literal, or of a variable that is not sensitive. */

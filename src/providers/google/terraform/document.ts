@@ -1,4 +1,4 @@
-import { DiagnosticError, diagnostic } from '../../../core/diagnostics.ts';
+import { failure } from '../../../core/diagnostics.ts';
 import { REDACTED } from '../../../core/redaction.ts';
 import { isJsonObject, type Json, type JsonObject, objectOf, textAt } from '../../../core/value.ts';
 
@@ -54,16 +54,12 @@ export function readDocument(source: string, path: string): TerraformDocument {
     ...Object.keys(variables)
       .filter((name) => memberAt(configuration, 'root_module', 'variables', name, 'sensitive'))
       .map((name) => variables[name]),
-  ];
+  ].map((one) => textAt(objectOf(one), 'value'));
   const leaving = [
     ...[...changeAt.keys()].filter((address) => !byAddress.has(address)),
     ...current.filter((one) => one['deposed_key']).map((one) => `${textAt(one, 'address')} (deposed)`),
   ];
-  const secrets = new Secrets(
-    instances,
-    marked.map((one) => textAt(objectOf(one), 'value')),
-  );
-  return { isPlan, instances, leaving, configuration, variables, secrets };
+  return { isPlan, instances, leaving, configuration, variables, secrets: secretsOf(instances, marked) };
 }
 
 function parse(source: string, path: string): JsonObject {
@@ -72,15 +68,17 @@ function parse(source: string, path: string): JsonObject {
     root = objectOf(JSON.parse(source));
   } catch {
     // The parser's message quotes the file, which holds secrets.
-    throw refusal(path, source.includes('"@level"') ? 'is the log of a Terraform run' : 'is not valid JSON');
+    throw unreadable(path, source.includes('"@level"') ? 'is the log of a Terraform run' : 'is not valid JSON');
   }
   const version = textAt(root, 'format_version');
-  if ('version' in root && ('resources' in root || 'lineage' in root)) throw refusal(path, 'is a raw Terraform state');
+  if ('version' in root && ('resources' in root || 'lineage' in root))
+    throw unreadable(path, 'is a raw Terraform state');
   if (version === '' && !('values' in root || 'planned_values' in root))
-    throw refusal(path, 'is neither a Terraform state nor a plan');
-  if (Number.parseInt(version, 10) > 1) throw refusal(path, 'has a format_version above 1, which infra does not know');
-  if (root['errored'] === true) throw refusal(path, 'is a plan that failed, so it may lack resources');
-  if (isDeeperThan(DEEPEST, root)) throw refusal(path, `is nested more than ${DEEPEST} levels deep`);
+    throw unreadable(path, 'is neither a Terraform state nor a plan');
+  if (Number.parseInt(version, 10) > 1)
+    throw unreadable(path, 'has a format_version above 1, which infra does not know');
+  if (root['errored'] === true) throw unreadable(path, 'is a plan that failed, so it may lack resources');
+  if (isDeeperThan(DEEPEST, root)) throw unreadable(path, `is nested more than ${DEEPEST} levels deep`);
   return root;
 }
 
@@ -89,22 +87,20 @@ function isDeeperThan(levels: number, value: Json): boolean {
   return levels === 0 || Object.values(value).some((item) => isDeeperThan(levels - 1, item));
 }
 
-function refusal(path: string, reason: string): DiagnosticError {
-  return new DiagnosticError([diagnostic('FILE_UNREADABLE', `${path} ${reason}.`)]);
+function unreadable(path: string, reason: string): Error {
+  return failure('FILE_UNREADABLE', `${path} ${reason}.`);
 }
 
 function resourcesIn(module: Json | undefined): JsonObject[] {
   const { resources, child_modules: children, address } = objectOf(module);
   const prefix = typeof address === 'string' ? `${address}.` : '';
-  return [
-    ...objectsIn(resources).map((one) => ({ ...one, module: prefix })),
-    ...objectsIn(children).flatMap(resourcesIn),
-  ];
+  const own = objectsIn(resources).map((one) => ({ ...one, module: prefix }));
+  return [...own, ...objectsIn(children).flatMap(resourcesIn)];
 }
 
 function instanceOf(resource: JsonObject, change: JsonObject, path: string): Instance {
   const [address, type, name] = ['address', 'type', 'name'].map((key) => textAt(resource, key));
-  if (!address || !type || !name) throw refusal(path, 'has a resource without an address, a type or a name');
+  if (!address || !type || !name) throw unreadable(path, 'has a resource without an address, a type or a name');
   const isData = resource['mode'] === 'data';
   return {
     address,
@@ -125,28 +121,23 @@ function instanceOf(resource: JsonObject, change: JsonObject, path: string): Ins
 const SHORTEST = 8;
 const NAMING = ['id', 'name', 'email', 'project', 'project_id', 'number', 'region', 'zone', 'location'];
 
+export type Secrets = Readonly<ReturnType<typeof secretsOf>>;
+
 /** Finds copies of sensitive values. Terraform does not mark those that a provider computes, such as an `id`. */
-export class Secrets {
-  readonly #long: readonly string[];
-  readonly #own: ReadonlyMap<Instance, readonly string[]>;
-
-  constructor(instances: readonly Instance[], others: readonly string[]) {
-    this.#own = new Map(instances.map((one) => [one, one.sensitive.flatMap((mask) => markedTexts(one.values, mask))]));
-    // A project's id stays public when somebody also stores it in a CI secret.
-    const open = instances.filter((one) => one.type.startsWith('google_') && this.#own.get(one)?.length === 0);
-    const names = new Set(open.flatMap(({ values }) => NAMING.map((key) => values[key])));
-    const all = new Set([...others, ...[...this.#own.values()].flat()]);
-    this.#long = [...all].filter((secret) => secret.length >= SHORTEST && !names.has(secret));
-  }
-
-  areIn(value: string, instance: Instance): boolean {
-    const isSegment = (secret: string) => `/${value}/`.includes(`/${secret}/`);
-    return this.#long.some((secret) => value.includes(secret)) || this.#own.get(instance)?.some(isSegment) === true;
-  }
-
-  redact(value: string): string {
-    return this.#long.reduce((rest, secret) => rest.replaceAll(secret, REDACTED), value);
-  }
+function secretsOf(instances: readonly Instance[], others: readonly string[]) {
+  const own = new Map(instances.map((one) => [one, one.sensitive.flatMap((mask) => markedTexts(one.values, mask))]));
+  // A project's id stays public when somebody also stores it in a CI secret.
+  const open = instances.filter((one) => one.type.startsWith('google_') && own.get(one)?.length === 0);
+  const names = new Set(open.flatMap(({ values }) => NAMING.map((key) => values[key])));
+  const all = new Set([...others, ...[...own.values()].flat()]);
+  const long = [...all].filter((secret) => secret.length >= SHORTEST && !names.has(secret));
+  return {
+    areIn(value: string, instance: Instance): boolean {
+      const isSegment = (secret: string) => `/${value}/`.includes(`/${secret}/`);
+      return long.some((secret) => value.includes(secret)) || own.get(instance)?.some(isSegment) === true;
+    },
+    redact: (value: string): string => long.reduce((rest, secret) => rest.replaceAll(secret, REDACTED), value),
+  };
 }
 
 function markedTexts(value: Json, mask: Json): string[] {

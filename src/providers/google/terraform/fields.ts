@@ -9,9 +9,9 @@ import {
   type Block,
   blocksOf,
   isBlock,
-  isDefault,
   isEmpty,
   itemsOf,
+  mapValues,
   type TranslatedStep,
   Untranslatable,
   WHY,
@@ -32,107 +32,89 @@ const MEANT_WHEN_ZERO =
 export function genericStep(type: string, attributes: Attributes): TranslatedStep {
   const rule = TYPES.get(type) ?? {};
   const { api, collection, input } = locate(type, attributes);
-  const options = Object.entries(rule.options ?? {}).map(([key, template]) => [key, attributes.fill(template)]);
+  const tool = rule.options ? { options: mapValues(rule.options, (template) => attributes.fill(template)) } : {};
   attributes.ignore('name', 'project', ...(rule.computed ?? []));
-  const schema = new Field(collection);
-  const fields = new Fields(rule, attributes).ofBlock(attributes.takeRest(), schema, []);
+  const fields = fieldsOf(rule, attributes, new Field(collection));
   for (const { why, detail } of attributes.omissions) {
     const [key = ''] = detail.split(/[.:]/);
-    const isUncertain =
-      api.rules.example === undefined &&
-      why === WHY.noField &&
-      blocksOf(attributes.values[detail]).length > 0 &&
-      key !== 'timeouts';
-    if (isUncertain) throw new Untranslatable(WHY.noKind, `google.${api.name} has no field for its ${key}`);
+    const isLostBlock = why === WHY.noField && blocksOf(attributes.values[detail]).length > 0 && key !== 'timeouts';
+    if (isLostBlock && api.rules.example === undefined)
+      throw new Untranslatable(WHY.noKind, `google.${api.name} has no field for its ${key}`);
     const isKey =
       api.rules.key?.some((field) => folded(field) === folded(key)) ?? (!('name' in input) && key === 'display_name');
     if (why !== WHY.inferred && (isKey || RESTRICTING.test(key)))
       throw new Untranslatable(WHY.incomplete, `${detail} (${why})`);
   }
-  const tool = options.length === 0 ? {} : { options: Object.fromEntries(options) };
   return { action: `${api.name}.ensure`, input: { ...input, ...fields }, tool };
 }
 
 /** Turns snake_case attributes and blocks into the API's fields. Null stands for a value that is left out. */
-class Fields {
-  readonly #rule: TypeRule;
-  readonly #attributes: Attributes;
+function fieldsOf(rule: TypeRule, attributes: Attributes, schema: Field): JsonObject {
+  return ofBlock(attributes.takeRest(), schema, []);
 
-  constructor(rule: TypeRule, attributes: Attributes) {
-    this.#rule = rule;
-    this.#attributes = attributes;
-  }
-
-  ofBlock(block: Block, parent: Field, path: readonly string[]): JsonObject {
+  function ofBlock(block: Block, parent: Field, path: readonly string[]): JsonObject {
     let fields: JsonObject = {};
-    for (const [key, value] of Object.entries(ruleAt(this.#rule.reshape, path.at(-1) ?? '')?.(block) ?? block)) {
-      const keys = ruleAt(this.#rule.rename, key)?.split('.') ?? fieldNamed(key, parent);
+    for (const [key, value] of Object.entries(ruleAt(rule.reshape, path.at(-1) ?? '')?.(block) ?? block)) {
+      const keys = ruleAt(rule.rename, key)?.split('.') ?? fieldNamed(key, parent);
       if (keys === null) {
-        if (!isDefault(key, value)) this.#omit(value instanceof Withheld ? value.why : WHY.noField, [...path, key]);
+        attributes.omitUnmatched(key, value, [...path, key].join('.'));
         continue;
       }
       const field = keys.reduce((outer, one) => outer.at(one), parent);
       if (field.isOutputOnly || key === 'etag' || (isEmpty(value) && !isMeant(value, field))) continue;
-      const converted = this.#convert(value, field, [...path, key]);
+      const converted = convert(value, field, [...path, key]);
       const nested = keys.reduceRight<Json>((inner, one) => ({ [one]: inner }), converted);
       if (converted !== null && isJsonObject(nested)) fields = mergePatch(fields, nested);
     }
     return fields;
   }
 
-  #convert(value: Attribute, field: Field, path: readonly string[]): Json {
-    if (value instanceof Withheld) return this.#omit(value.why, path);
-    if (field.isSecret) return this.#omit(WHY.sensitive, path);
-    if (field.type === 'list') return this.#list(value, field, path);
-    if (field.type !== 'object' && field.type !== 'map') return this.#scalar(value, field, path);
+  function convert(value: Attribute, field: Field, path: readonly string[]): Json {
+    if (value instanceof Withheld) return omit(value.why, path);
+    if (field.isSecret) return omit(WHY.sensitive, path);
+    if (field.type === 'list') return ofList(value, field, path);
+    if (field.type !== 'object' && field.type !== 'map') return ofScalar(value, field, path);
     const [block = null, ...more] = itemsOf(typeof value === 'string' ? parsed(value) : value);
-    if (block instanceof Withheld) return this.#omit(block.why, path);
-    if (field.type === 'map' && Array.isArray(value)) return this.#keyedBlocks(value, field, path);
-    if (!isBlock(block) || more.length > 0) return this.#omit(WHY.noField, path);
-    const before = this.#attributes.omissions.length;
-    const members = field.type === 'map' ? this.#map(block, field, path) : this.ofBlock(block, field, path);
-    return isEmpty(members) && this.#attributes.omissions.length > before ? null : members;
+    if (block instanceof Withheld) return omit(block.why, path);
+    if (field.type === 'map' && Array.isArray(value)) return ofKeyedBlocks(value, field, path);
+    if (!isBlock(block) || more.length > 0) return omit(WHY.noField, path);
+    const before = attributes.omissions.length;
+    const members = field.type === 'map' ? ofMap(block, field, path) : ofBlock(block, field, path);
+    return isEmpty(members) && attributes.omissions.length > before ? null : members;
   }
 
-  #map(block: Block, field: Field, path: readonly string[]): JsonObject {
-    const entries = Object.entries(block).map(([key, item]) => [
-      key,
-      this.#convert(item, field.at(key), [...path, key]),
-    ]);
+  function ofMap(block: Block, field: Field, path: readonly string[]): JsonObject {
+    const entries = Object.entries(block).map(([key, item]) => [key, convert(item, field.at(key), [...path, key])]);
     return Object.fromEntries(entries.filter(([, item]) => item !== null));
   }
 
   /** Terraform writes a map of objects as blocks that carry their key. */
-  #keyedBlocks(blocks: readonly Attribute[], field: Field, path: readonly string[]): Json {
-    const entries = blocksOf(blocks).flatMap((block) =>
-      typeof block['id'] === 'string' ? [[block['id'], block]] : [],
-    );
-    return entries.length < blocks.length
-      ? this.#omit(WHY.noField, path)
-      : this.#map(Object.fromEntries(entries), field, path);
+  function ofKeyedBlocks(blocks: readonly Attribute[], field: Field, path: readonly string[]): Json {
+    const entries = blocksOf(blocks).map((block) => [block['id'], block]);
+    const hasKeys = entries.length === blocks.length && entries.every(([id]) => typeof id === 'string');
+    return hasKeys ? ofMap(Object.fromEntries(entries), field, path) : omit(WHY.noField, path);
   }
 
   /** A step manages a list whole, so a partial list would remove the rest from the live resource. */
-  #list(value: Attribute, field: Field, path: readonly string[]): Json {
-    const before = this.#attributes.omissions.length;
-    const items = itemsOf(value).map((item) => this.#convert(item, field.item, path));
-    const lost = this.#attributes.omissions[before];
-    return lost === undefined ? items.filter((item) => item !== null) : this.#omit(lost.why, path);
+  function ofList(value: Attribute, field: Field, path: readonly string[]): Json {
+    const before = attributes.omissions.length;
+    const items = itemsOf(value).map((item) => convert(item, field.item, path));
+    const lost = attributes.omissions[before];
+    return lost === undefined ? items.filter((item) => item !== null) : omit(lost.why, path);
   }
 
-  #scalar(value: Attribute, field: Field, path: readonly string[]): Json {
-    if (field.type === 'any' && Array.isArray(value)) return this.#list(value, field, path);
-    if (field.type === 'any' && isBlock(value)) return this.#map(value, field, path);
-    if (typeof value === 'object') return value === null ? null : this.#omit(WHY.noField, path);
+  function ofScalar(value: Attribute, field: Field, path: readonly string[]): Json {
+    if (field.type === 'any' && Array.isArray(value)) return ofList(value, field, path);
+    if (field.type === 'any' && isBlock(value)) return ofMap(value, field, path);
+    if (typeof value === 'object') return value === null ? null : omit(WHY.noField, path);
     const validator = new Validator('');
     const checked = validator.value(typeof value === 'string' ? respelled(value, field) : value, field, path);
-    return typeof checked === 'object'
-      ? this.#omit(WHY.invalid, [`${path.join('.')}: ${validator.problems[0]?.detail}`])
-      : checked;
+    if (typeof checked !== 'object') return checked;
+    return omit(WHY.invalid, [`${path.join('.')}: ${validator.problems[0]?.detail}`]);
   }
 
-  #omit(why: string, path: readonly string[]): null {
-    this.#attributes.omit(why, path.join('.'));
+  function omit(why: string, path: readonly string[]): null {
+    attributes.omit(why, path.join('.'));
     return null;
   }
 }

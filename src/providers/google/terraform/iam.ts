@@ -1,5 +1,5 @@
-import { append } from '../../../core/graph.ts';
-import { canonicalJson, type JsonObject } from '../../../core/value.ts';
+import { append, groupBy } from '../../../core/graph.ts';
+import { canonicalJson } from '../../../core/value.ts';
 import { grantProblems } from '../grant-inputs.ts';
 import { limitsOf } from '../kinds/binding.ts';
 import { normalizeMember } from '../members.ts';
@@ -24,65 +24,50 @@ import { CONTAINERS } from './types.ts';
 
 export const IAM_TYPE = /^(\w+)_iam_(member|binding|policy|audit_config)$/;
 
-const CONTAINER_GRANTS = new Map([
-  [
-    'organization',
-    { action: 'cloudresourcemanager.organizations', key: 'organization', name: CONTAINERS.organization },
-  ],
-  ['folder', { action: 'cloudresourcemanager.folders', key: 'folder', name: CONTAINERS.folder }],
-  ['project', { action: 'cloudresourcemanager.projects', key: 'project_id', name: CONTAINERS.project }],
-  [
-    'billing_account',
-    { action: 'cloudbilling.billing_accounts', key: 'billing_account', name: CONTAINERS.billing_account },
-  ],
-]);
+const CONTAINER_GRANTS: Readonly<Record<string, { action: string; key: string; name: string }>> = {
+  organization: { action: 'cloudresourcemanager.organizations', key: 'organization', name: CONTAINERS.organization },
+  folder: { action: 'cloudresourcemanager.folders', key: 'folder', name: CONTAINERS.folder },
+  project: { action: 'cloudresourcemanager.projects', key: 'project_id', name: CONTAINERS.project },
+  billing_account: {
+    action: 'cloudbilling.billing_accounts',
+    key: 'billing_account',
+    name: CONTAINERS.billing_account,
+  },
+};
 
 /** Translates the four IAM types of any resource. `declared` collects grants, because each may have only one step. */
 export function iamSteps(type: string, attributes: Attributes, declared: Set<string>): TranslatedStep[] {
   const [, holder = '', form] = IAM_TYPE.exec(type) ?? [];
-  const container = CONTAINER_GRANTS.get(holder);
+  const container = Object.hasOwn(CONTAINER_GRANTS, holder) ? CONTAINER_GRANTS[holder] : undefined;
   const resource = container === undefined ? fullName(holder, attributes) : attributes.fill(container.name);
   if (form === 'audit_config') return [auditStep(resource, attributes)];
   const policy = form === 'policy' ? policyOf(attributes.take('policy_data')) : { bindings: [bindingOf(attributes)] };
   if (form !== 'member') attributes.omit(WHY.authoritative);
   const audits = blocksOf(whole(policy['auditConfigs'] ?? policy['audit_config'] ?? null, 'policy_data')).map(
-    (audit) => ({
-      ...auditStep(resource, new Attributes(audit)),
-      suffix: `audit ${audit['service']}`,
-    }),
+    (audit) => ({ ...auditStep(resource, new Attributes(audit)), suffix: `audit ${audit['service']}` }),
   );
-  const byCondition = new Map<string, { extra: JsonObject; roles: Map<string, string[]> }>();
-  for (const { role, member, ...extra } of itemsOf(policy['bindings'] ?? policy['binding']).flatMap((one) =>
-    grantsIn(one, attributes),
-  )) {
+  const grants = itemsOf(policy['bindings'] ?? policy['binding']).flatMap((one) => grantsIn(one, attributes));
+  const accepted = grants.filter(({ role, member, extra }) => {
     const key = canonicalJson([resource, role, normalizeMember(member), extra]);
     const problems = member.includes(LATE) ? [] : grantProblems({ role, member, ...extra }, limitsOf(resource));
     const problem = problems.find(({ isDoubt }) => isDoubt !== true);
     if (problem !== undefined) attributes.omit(WHY.invalid, `${role}: ${problem.detail}`);
     else if (declared.has(key)) attributes.omit(WHY.repeated, `${role} for ${member}`);
-    else {
-      declared.add(key);
-      const group = byCondition.get(canonicalJson(extra)) ?? { extra, roles: new Map() };
-      byCondition.set(canonicalJson(extra), group);
-      append(group.roles, role, member);
-    }
-  }
-  const place = { [container?.key ?? 'resource']: resource.replace(/^(projects|billingAccounts)\//, '') };
-  const grants = [...byCondition.values()].map(({ extra, roles }, index) => {
-    const [role = '', members = []] = [...roles][0] ?? [];
-    const granted =
-      form === 'policy'
-        ? { members: Object.fromEntries(roles) }
-        : form === 'binding'
-          ? { role, members }
-          : { role, member: members[0] ?? '' };
-    return {
-      action: container === undefined ? 'iam.bindings.ensure' : `${container.action}.iam.ensure_binding`,
-      input: { ...place, ...granted, ...extra },
-      ...(index === 0 ? {} : { suffix: String(index + 1) }),
-    };
+    else return declared.add(key);
+    return false;
   });
-  return [...grants, ...audits];
+  const place = { [container?.key ?? 'resource']: resource.replace(/^(projects|billingAccounts)\//, '') };
+  const action = container === undefined ? 'iam.bindings.ensure' : `${container.action}.iam.ensure_binding`;
+  const steps = [...groupBy(accepted, ({ extra }) => canonicalJson(extra)).values()].map((group, index) => {
+    const roles = new Map<string, string[]>();
+    for (const { role, member } of group) append(roles, role, member);
+    const [role = '', members = []] = [...roles][0] ?? [];
+    const ofOneRole = form === 'binding' ? { role, members } : { role, member: members[0] ?? '' };
+    const granted = form === 'policy' ? { members: Object.fromEntries(roles) } : ofOneRole;
+    const input = { ...place, ...granted, ...group[0]?.extra };
+    return index === 0 ? { action, input } : { action, input, suffix: String(index + 1) };
+  });
+  return [...steps, ...audits];
 }
 
 function fullName(holder: string, attributes: Attributes): string {
@@ -109,24 +94,18 @@ function grantsIn(binding: Attribute, attributes: Attributes) {
   const own = new Attributes(isBlock(binding) ? binding : { role: binding });
   const role = own.need('role');
   const [block] = blocksOf(whole(own.take('condition'), 'condition'));
-  const texts = ['title', 'description', 'expression'].flatMap((key) =>
-    block?.[key] ? [[key, String(block[key])] as const] : [],
-  );
-  const extra = block === undefined ? {} : { condition: Object.fromEntries(texts) };
-  const members = itemsOf(own.take('members')).flatMap(
-    (member) => attributes.optional(member, `members of ${role}`) || [],
-  );
-  return members.map((member) => ({ role, member, ...extra }));
+  const keys = ['title', 'description', 'expression'].filter((key) => block?.[key]);
+  const extra = block ? { condition: Object.fromEntries(keys.map((key) => [key, String(block[key])])) } : {};
+  const members = itemsOf(own.take('members')).map((member) => attributes.optional(member, `members of ${role}`));
+  return members.filter((member) => member !== '').map((member) => ({ role, member, extra }));
 }
 
 function auditStep(resource: string, audit: Attributes): TranslatedStep {
   const logs = audit.take('audit_log_config') ?? audit.take('audit_log_configs') ?? audit.take('auditLogConfigs');
   const auditLogConfigs = blocksOf(whole(logs, 'audit_log_config')).map((log) => {
     const exemptedMembers = itemsOf(log['exempted_members'] ?? log['exemptedMembers']).map(String);
-    return {
-      logType: String(log['log_type'] ?? log['logType']),
-      ...(exemptedMembers.length === 0 ? {} : { exemptedMembers }),
-    };
+    const logType = String(log['log_type'] ?? log['logType']);
+    return exemptedMembers.length === 0 ? { logType } : { logType, exemptedMembers };
   });
   return { action: 'iam.auditConfigs.ensure', input: { resource, service: audit.need('service'), auditLogConfigs } };
 }

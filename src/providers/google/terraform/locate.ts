@@ -1,9 +1,10 @@
+import { once } from '../../../core/value.ts';
 import { GENERIC_KINDS } from '../actions.ts';
 import { type ApiKind, type Collection, kindNames, mayOmitName } from '../generic/collections.ts';
 import { idsIn, relativeName, singular } from '../generic/names.ts';
 import { serviceNames } from '../generic/tables.ts';
-import { type Attributes, LATE, Untranslatable, WHY } from './attributes.ts';
-import { REFUSED, SERVICES, TYPES } from './types.ts';
+import { type Attributes, LATE, mapValues, Untranslatable, WHY } from './attributes.ts';
+import { SERVICES, TYPES, UNSUPPORTED } from './types.ts';
 
 // Finds the kind and the name of a Terraform resource in the API tables.
 
@@ -18,16 +19,10 @@ export interface Located {
 export const folded = (word: string) => word.replaceAll('_', '').toLowerCase();
 const snakeCase = (word: string) => word.replace(/[A-Z]/g, (letter) => `_${letter.toLowerCase()}`);
 
-const kinds = new Map<string, readonly ApiKind[]>();
-
 /** The kinds that a type spells: `kms_crypto_key` is a service, then the last words of `keyRings.cryptoKeys`. */
-export function kindsOf(type: string): readonly ApiKind[] {
-  const found =
-    kinds.get(type) ??
-    [TYPES.get(type)?.kind ?? spelledKinds(type)].flat().flatMap((name) => GENERIC_KINDS.named(name)?.api ?? []);
-  kinds.set(type, found);
-  return found;
-}
+export const kindsOf = once((type: string): readonly ApiKind[] =>
+  [TYPES.get(type)?.kind ?? spelledKinds(type)].flat().flatMap((name) => GENERIC_KINDS.named(name)?.api ?? []),
+);
 
 function spelledKinds(type: string): string[] {
   const words = type.split('_');
@@ -36,12 +31,8 @@ function spelledKinds(type: string): string[] {
     const prefix = words.slice(0, length).join('_');
     const service = SERVICES[prefix] ?? folded(prefix);
     if (!services.includes(service)) return [];
-    const noun = folded(
-      words
-        .slice(length)
-        .join('_')
-        .replace(/^(global|region|regional|v2)_/, ''),
-    );
+    const rest = words.slice(length).join('_');
+    const noun = folded(rest.replace(/^(global|region|regional|v2)_/, ''));
     return kindNames(service).filter((kind) => {
       const nouns = kind.split('.').slice(1).map(singular);
       return nouns.some((_noun, start) => folded(nouns.slice(start).join('')) === noun);
@@ -51,18 +42,13 @@ function spelledKinds(type: string): string[] {
 
 /** Throws Untranslatable unless the kind and the name are certain. */
 export function locate(type: string, attributes: Attributes): Located {
-  const refused = REFUSED.find(([pattern]) => pattern.test(type));
-  if (refused !== undefined) throw new Untranslatable(WHY.noKind, refused[1]);
+  for (const [pattern, why] of UNSUPPORTED) if (pattern.test(type)) throw new Untranslatable(WHY.noKind, why);
   const [api] = kindsOf(type);
   if (api === undefined) throw new Untranslatable(WHY.noKind, "no kind of Google's APIs matches this type");
   const templates = TYPES.get(type)?.input;
   if (templates === undefined) return byId(type, attributes) ?? byAttributes(type, attributes);
-  const input = Object.fromEntries(
-    Object.entries(templates).map(([key, template]) => {
-      const value = attributes.fill(template);
-      return [key, key === 'name' ? relativeName(value).replace('/policies/constraints/', '/policies/') : value];
-    }),
-  );
+  const input = mapValues(templates, (template) => attributes.fill(template));
+  if (input['name']) input['name'] = relativeName(input['name']).replace('/policies/constraints/', '/policies/');
   const collection = api.byName(input['name'] ?? '') ?? api.collections()[0];
   if (collection === undefined) throw new TypeError(`${api.name} has no collection`);
   return { api, collection, input };
@@ -79,18 +65,13 @@ export function grantedName(type: string, attributes: Attributes): string {
   // Cloud KMS also takes the ids alone: project/location/ring.
   const ids = given.split('/');
   const short = api.collections().find(({ pattern }) => ids.length > 1 && pattern.split('*').length === ids.length + 1);
-  return (
-    short?.pattern.replaceAll('*', () => ids.shift() ?? '') ?? byAttributes(type, attributes, true).input['name'] ?? ''
-  );
+  if (short !== undefined) return short.pattern.replaceAll('*', () => ids.shift() ?? '');
+  return byAttributes(type, attributes, true).input['name'] ?? '';
 }
 
 function candidatesOf(type: string): Omit<Located, 'input'>[] {
-  return kindsOf(type).flatMap((api) =>
-    api
-      .collections()
-      .filter((one) => one.type !== undefined)
-      .map((collection) => ({ api, collection })),
-  );
+  const all = kindsOf(type).flatMap((api) => api.collections().map((collection) => ({ api, collection })));
+  return all.filter(({ collection }) => collection.type !== undefined);
 }
 
 function byId(type: string, attributes: Attributes): Located | null {
@@ -98,20 +79,15 @@ function byId(type: string, attributes: Attributes): Located | null {
     const name = typeof id === 'string' ? relativeName(id) : '';
     const found = candidatesOf(type).find(({ collection }) => idsIn(name, collection.pattern) !== null);
     if (found === undefined) continue;
-    attributes.ignore(
-      ...slotsOf(found.collection.pattern)
-        .flat()
-        .filter((key) => isPartOf(name, attributes.values[key])),
-    );
+    for (const key of slotsOf(found.collection.pattern).flat()) {
+      const part = attributes.values[key];
+      if (typeof part === 'string' && name.includes(relativeName(part))) attributes.ignore(key);
+    }
     attributes.ignore(...ownKeys(found.collection.pattern, false));
     if (!isNamedByGoogle(found.collection) || !attributes.has('display_name')) return { ...found, input: { name } };
     return { ...found, input: { parent: name.split('/').slice(0, -2).join('/') } };
   }
   return null;
-}
-
-function isPartOf(name: string, value: unknown): boolean {
-  return typeof value === 'string' && name.includes(relativeName(value));
 }
 
 function isNamedByGoogle(collection: Collection): boolean {

@@ -1,5 +1,5 @@
-import { type Json, textAt, unknownOf, type Value, type ValueObject } from '../../../core/value.ts';
-import { type Attributes, LATE, late, type TranslatedStep } from './attributes.ts';
+import { isJsonObject, type Json, textAt, unknownOf, type Value, type ValueObject } from '../../../core/value.ts';
+import { type Attributes, LATE, late, mapValues, type TranslatedStep } from './attributes.ts';
 import type { Instance } from './document.ts';
 import { IAM_TYPE } from './iam.ts';
 
@@ -18,12 +18,9 @@ const TAKES_NAME =
 const NAMING = /^(|id|name|self_link|number|folder_id)$/;
 
 /** The value of the attribute `key` in a plan, given that it refers to this attribute of the target. Null: uncertain. */
-export function plannedValue(
-  { instance, position, steps: [step] }: Translated,
-  attribute: string,
-  key: string,
-  type: string,
-): string | null {
+export function plannedValue(target: Translated, attribute: string, key: string, type: string): string | null {
+  const { instance, position } = target;
+  const [step] = target.steps;
   if (step === undefined || step.suffix !== undefined) return null;
   // Compute answers a bare id as the name.
   const collection = instance.type === 'google_compute_firewall_policy' ? 'locations/global/firewallPolicies/' : '';
@@ -33,9 +30,8 @@ export function plannedValue(
     if (!['', 'email', 'member', 'writer_identity'].includes(attribute)) return null;
     if (step.action === 'logging.sinks.ensure') return isMember ? late(position, 'writerIdentity') : null;
     if (!/serviceAccounts|serviceIdentities/.test(step.action)) return null;
-    return (
-      (isMember ? 'serviceAccount:' : '') + ('name' in step.input ? name.replace(/.*\//, '') : late(position, 'email'))
-    );
+    const email = 'name' in step.input ? name.replace(/.*\//, '') : late(position, 'email');
+    return isMember ? `serviceAccount:${email}` : email;
   }
   if (key === 'project')
     return textAt(step.input, 'project_id') || (attribute === key && /^projects\/([^/]+)/.exec(name)?.[1]) || null;
@@ -68,12 +64,8 @@ export class References {
 
   constructor(all: readonly Translated[]) {
     this.#all = new Map(all.map((one) => [one.position, one]));
-    for (const {
-      instance,
-      position,
-      attributes,
-      steps: [step],
-    } of all) {
+    for (const { instance, position, attributes, steps } of all) {
+      const [step] = steps;
       if (step === undefined || step.suffix !== undefined) continue;
       const add = (key: string, field: string, prefix = '') => {
         const id = attributes.values[key];
@@ -97,15 +89,13 @@ export class References {
     const isGrant = /binding$|\.bindings\./.test(action);
     const link = (value: Json, path: readonly string[]): Value => {
       if (Array.isArray(value)) return value.map((item) => link(item, path));
-      if (typeof value === 'object' && value !== null)
-        return Object.fromEntries(Object.entries(value).map(([key, item]) => [key, link(item, [...path, key])]));
+      if (isJsonObject(value)) return mapValues(value, (item, key) => link(item, [...path, key]));
       if (typeof value !== 'string') return value;
       const isLiteral = path.some((key) => LITERAL.test(key) || (isGrant && key === 'condition'));
       const marked = isLiteral ? value : this.#marked(value, path[0] ?? '');
       return this.#valueOf(isOwn(marked) ? value : marked);
     };
-    const keys = Object.entries({ ...tool, input }).map(([key, value]) => [key, link(value, [])]);
-    return { action: `google.${action}`, ...Object.fromEntries(keys) };
+    return { action: `google.${action}`, ...mapValues({ ...tool, input }, (value) => link(value, [])) };
   }
 
   #marked(value: string, key: string): string {

@@ -1,4 +1,4 @@
-import { type Attributes, isBlock, isDefault, type TranslatedStep, WHY, Withheld } from './attributes.ts';
+import { type Attributes, isBlock, mapValues, type TranslatedStep, Withheld } from './attributes.ts';
 import { genericStep } from './fields.ts';
 import { IAM_TYPE, iamSteps } from './iam.ts';
 
@@ -50,8 +50,7 @@ export function stepsOf(type: string, attributes: Attributes, grants: Set<string
   const protecting = Object.keys(PROTECTING).filter((key) => PROTECTING[key]?.includes(attributes.values[key]));
   attributes.ignore(...protecting);
   const steps = translate(type, attributes, grants);
-  for (const [key, value] of Object.entries(attributes.takeRest()))
-    if (!isDefault(key, value)) attributes.omit(value instanceof Withheld ? value.why : WHY.noField, key);
+  for (const [key, value] of Object.entries(attributes.takeRest())) attributes.omitUnmatched(key, value);
   if (protecting.length === 0) return steps;
   return steps.map((step, index) => (index === 0 ? { ...step, tool: { ...step.tool, protect: true } } : step));
 }
@@ -62,17 +61,14 @@ function translate(type: string, attributes: Attributes, grants: Set<string>): T
   const plain = PLAIN_TYPES.get(type);
   if (plain === undefined) return [genericStep(type, attributes)];
   attributes.ignore(...(plain.computed ?? []));
-  const input = Object.entries(plain.input).map(([key, template]) => [
-    key,
-    attributes.fill(template).replace(/^projects\//, ''),
-  ]);
-  return [{ action: plain.action, input: Object.fromEntries(input) }];
+  const input = mapValues(plain.input, (template) => attributes.fill(template).replace(/^projects\//, ''));
+  return [{ action: plain.action, input }];
 }
 
 function projectSteps(attributes: Attributes): TranslatedStep[] {
   const id = attributes.need('project_id');
   const parent = attributes.has('folder_id') ? 'folders/{folder_id}' : 'organizations/{org_id}';
-  const [name, account] = ['name', 'billing_account'].map((key) => attributes.optional(attributes.take(key), key));
+  const [name, account = ''] = ['name', 'billing_account'].map((key) => attributes.optional(attributes.take(key), key));
   const given = attributes.take('labels');
   if (given instanceof Withheld) attributes.omit(given.why, 'labels');
   const labels = Object.entries(isBlock(given) ? given : {}).filter(
@@ -86,9 +82,6 @@ function projectSteps(attributes: Attributes): TranslatedStep[] {
     ...(labels.length === 0 ? {} : { labels: Object.fromEntries(labels.map(([key, value]) => [key, String(value)])) }),
   };
   const project = { action: 'cloudresourcemanager.projects.ensure', input };
-  if (!account) return [project];
-  return [
-    project,
-    { suffix: 'billing', action: 'cloudbilling.projects.link', input: { project_id: id, billing_account: account } },
-  ];
+  const link = { project_id: id, billing_account: account };
+  return account ? [project, { suffix: 'billing', action: 'cloudbilling.projects.link', input: link }] : [project];
 }

@@ -1,6 +1,6 @@
 import { type Attribute, type Block, blocksOf, isEmpty, whole } from './attributes.ts';
 
-/** Where a Terraform type differs from the general rules in locate.ts and fields.ts. */
+/** The exceptions of a Terraform type to the general rules in locate.ts and fields.ts. */
 export interface TypeRule {
   /** The action without `google.` and the verb. */
   readonly kind?: string;
@@ -34,7 +34,7 @@ export const SERVICES: Readonly<Record<string, string>> = {
   vertex_ai: 'aiplatform',
 };
 
-export const REFUSED: readonly (readonly [RegExp, string])[] = [
+export const UNSUPPORTED: readonly (readonly [RegExp, string])[] = [
   [
     /^service_account_key$|secret_version$|^sql_(user|ssl_cert)$|_hmac_key$/,
     'it holds a secret, which a playbook never does',
@@ -49,6 +49,7 @@ export const REFUSED: readonly (readonly [RegExp, string])[] = [
 const named = (kind: string, name: string, more: TypeRule = {}): TypeRule => ({ kind, input: { name }, ...more });
 const within = (kind: string, parent: string, more: TypeRule = {}): TypeRule => ({ kind, input: { parent }, ...more });
 
+const ACCESS = 'accesscontextmanager.accessPolicies';
 const POOL = 'projects/{project}/locations/global/workloadIdentityPools/{workload_identity_pool_id}';
 const ROLE = { rename: { permissions: 'includedPermissions' }, computed: ['deleted'] };
 const FIREWALL_POLICIES = {
@@ -66,128 +67,108 @@ const TAG_BINDING = within('cloudresourcemanager.tagBindings', '{parent}', {
   },
 });
 
-/** By type, without `google_`. */
-export const TYPES: ReadonlyMap<string, TypeRule> = new Map([
-  ...Object.entries<TypeRule>({
-    service_account: named(
-      'iam.serviceAccounts',
-      'projects/{project}/serviceAccounts/{account_id}@{project}.iam.gserviceaccount.com',
-      { computed: ['member', 'email'] },
-    ),
-    organization_iam_custom_role: named('iam.roles', 'organizations/{org_id}/roles/{role_id}', ROLE),
-    project_iam_custom_role: named('iam.roles', 'projects/{project}/roles/{role_id}', ROLE),
-    iam_workload_identity_pool: named('iam.workloadIdentityPools', POOL),
-    iam_workload_identity_pool_provider: named(
-      'iam.workloadIdentityPools.providers',
-      `${POOL}/providers/{workload_identity_pool_provider_id}`,
-    ),
-    org_policy_policy: named('orgpolicy.policies', '{parent}/policies/{name}', { reshape: { rules: policyRule } }),
-    org_policy_custom_constraint: named('orgpolicy.customConstraints', '{parent}/customConstraints/{name}'),
-    tags_tag_key: within('cloudresourcemanager.tagKeys', '{parent}'),
-    tags_tag_value: within('cloudresourcemanager.tagValues', 'tagKeys/{parent}'),
-    tags_tag_binding: TAG_BINDING,
-    tags_location_tag_binding: TAG_BINDING,
-    resource_manager_lien: within('cloudresourcemanager.liens', 'projects/{parent}'),
-    essential_contacts_contact: within('essentialcontacts.contacts', '{parent}'),
-    billing_budget: within('billingbudgets.budgets', CONTAINERS.billing_account, {
-      rename: { all_updates_rule: 'notificationsRule' },
-      reshape: { amount: (amount) => (amount['last_period_amount'] === true ? { last_period_amount: [{}] } : amount) },
-    }),
-    storage_bucket: named('storage.buckets', 'b/{name}', {
-      options: { project: '{project}' },
-      computed: ['url', 'time_created', 'updated'],
-      rename: {
-        uniform_bucket_level_access: 'iamConfiguration.uniformBucketLevelAccess.enabled',
-        public_access_prevention: 'iamConfiguration.publicAccessPrevention',
-        requester_pays: 'billing.requesterPays',
-        lifecycle_rule: 'lifecycle.rule',
-      },
-      reshape: {
-        condition: lifecycleCondition,
-        soft_delete_policy: (policy) => ({ retention_duration_seconds: policy['retention_duration_seconds'] ?? null }),
-      },
-    }),
-    compute_network: {
-      rename: {
-        routing_mode: 'routingConfig.routingMode',
-        bgp_best_path_selection_mode: 'routingConfig.bgpBestPathSelectionMode',
-        bgp_always_compare_med: 'routingConfig.bgpAlwaysCompareMed',
-        bgp_inter_region_cost: 'routingConfig.bgpInterRegionCost',
-      },
-    },
-    compute_subnetwork: { reshape: { log_config: enabled }, computed: ['subnetwork_id'] },
-    compute_firewall: {
-      rename: { allow: 'allowed', deny: 'denied', protocol: 'IPProtocol' },
-      reshape: { log_config: enabled },
-      computed: ['enable_logging'],
-    },
-    compute_disk: { rename: { size: 'sizeGb', image: 'sourceImage', snapshot: 'sourceSnapshot' } },
-    compute_router_nat: named(
-      'compute.routers.nats',
-      'projects/{project}/regions/{region}/routers/{router}/nats/{name}',
-    ),
-    compute_network_peering: named('compute.networks.peerings', '{network}/peerings/{name}', {
-      rename: { peer_network: 'network' },
-    }),
-    compute_firewall_policy: {
-      kind: 'compute.firewallPolicies',
-      input: { parent: 'locations/global' },
-      options: { parentId: '{parent}' },
-      computed: ['firewall_policy_id'],
-    },
-    access_context_manager_access_policy: within('accesscontextmanager.accessPolicies', '{parent}'),
-    access_context_manager_access_level: named(
-      'accesscontextmanager.accessPolicies.accessLevels',
-      '{parent}/accessLevels/{name}',
-    ),
-    access_context_manager_service_perimeter: named(
-      'accesscontextmanager.accessPolicies.servicePerimeters',
-      '{parent}/servicePerimeters/{name}',
-    ),
-    secret_manager_secret: named('secretmanager.secrets', 'projects/{project}/secrets/{secret_id}', {
-      rename: { auto: 'automatic' },
-      reshape: { replication: (block) => (block['automatic'] === true ? { auto: [{}] } : block) },
-    }),
-    dns_managed_zone: named('dns.managedZones', 'projects/{project}/managedZones/{name}', {
-      computed: ['managed_zone_id', 'name_servers'],
-    }),
-    dns_record_set: named(
-      'dns.managedZones.rrsets',
-      'projects/{project}/managedZones/{managed_zone}/rrsets/{name}/{type}',
-    ),
-    bigquery_dataset: named('bigquery.datasets', 'projects/{project}/datasets/{dataset_id}'),
-    sql_database_instance: { kind: 'sqladmin.instances' },
+const SINGLE_TYPES: Readonly<Record<string, TypeRule>> = {
+  service_account: named(
+    'iam.serviceAccounts',
+    'projects/{project}/serviceAccounts/{account_id}@{project}.iam.gserviceaccount.com',
+    { computed: ['member', 'email'] },
+  ),
+  organization_iam_custom_role: named('iam.roles', 'organizations/{org_id}/roles/{role_id}', ROLE),
+  project_iam_custom_role: named('iam.roles', 'projects/{project}/roles/{role_id}', ROLE),
+  iam_workload_identity_pool: named('iam.workloadIdentityPools', POOL),
+  iam_workload_identity_pool_provider: named(
+    'iam.workloadIdentityPools.providers',
+    `${POOL}/providers/{workload_identity_pool_provider_id}`,
+  ),
+  org_policy_policy: named('orgpolicy.policies', '{parent}/policies/{name}', { reshape: { rules: policyRule } }),
+  org_policy_custom_constraint: named('orgpolicy.customConstraints', '{parent}/customConstraints/{name}'),
+  tags_tag_key: within('cloudresourcemanager.tagKeys', '{parent}'),
+  tags_tag_value: within('cloudresourcemanager.tagValues', 'tagKeys/{parent}'),
+  tags_tag_binding: TAG_BINDING,
+  tags_location_tag_binding: TAG_BINDING,
+  resource_manager_lien: within('cloudresourcemanager.liens', 'projects/{parent}'),
+  essential_contacts_contact: within('essentialcontacts.contacts', '{parent}'),
+  billing_budget: within('billingbudgets.budgets', CONTAINERS.billing_account, {
+    rename: { all_updates_rule: 'notificationsRule' },
+    reshape: { amount: (amount) => (amount['last_period_amount'] === true ? { last_period_amount: [{}] } : amount) },
   }),
-  ...Object.entries(CONTAINERS).flatMap(([word, parent]): [string, TypeRule][] => [
-    [`logging_${word}_sink`, named('logging.sinks', `${parent}/sinks/{name}`)],
-    [`logging_${word}_exclusion`, named('logging.exclusions', `${parent}/exclusions/{name}`)],
-    [
-      `logging_${word}_bucket_config`,
-      named('logging.buckets', `${parent}/locations/{location}/buckets/{bucket_id}`, {
-        rename: { enable_analytics: 'analyticsEnabled' },
-      }),
-    ],
-    [
-      word === 'organization' ? 'organization_policy' : `${word}_organization_policy`,
-      named('orgpolicy.policies', `${parent}/policies/{constraint}`, {
-        computed: ['version'],
-        reshape: { '': legacyPolicy },
-      }),
-    ],
-  ]),
-  ...Object.entries(FIREWALL_POLICIES).flatMap(([prefix, parent]): [string, TypeRule][] => {
+  storage_bucket: named('storage.buckets', 'b/{name}', {
+    options: { project: '{project}' },
+    computed: ['url', 'time_created', 'updated'],
+    rename: {
+      uniform_bucket_level_access: 'iamConfiguration.uniformBucketLevelAccess.enabled',
+      public_access_prevention: 'iamConfiguration.publicAccessPrevention',
+      requester_pays: 'billing.requesterPays',
+      lifecycle_rule: 'lifecycle.rule',
+    },
+    reshape: {
+      condition: lifecycleCondition,
+      soft_delete_policy: (policy) => ({ retention_duration_seconds: policy['retention_duration_seconds'] ?? null }),
+    },
+  }),
+  compute_network: {
+    rename: {
+      routing_mode: 'routingConfig.routingMode',
+      bgp_best_path_selection_mode: 'routingConfig.bgpBestPathSelectionMode',
+      bgp_always_compare_med: 'routingConfig.bgpAlwaysCompareMed',
+      bgp_inter_region_cost: 'routingConfig.bgpInterRegionCost',
+    },
+  },
+  compute_subnetwork: { reshape: { log_config: enabled }, computed: ['subnetwork_id'] },
+  compute_firewall: {
+    rename: { allow: 'allowed', deny: 'denied', protocol: 'IPProtocol' },
+    reshape: { log_config: enabled },
+    computed: ['enable_logging'],
+  },
+  compute_disk: { rename: { size: 'sizeGb', image: 'sourceImage', snapshot: 'sourceSnapshot' } },
+  compute_router_nat: named('compute.routers.nats', 'projects/{project}/regions/{region}/routers/{router}/nats/{name}'),
+  compute_network_peering: named('compute.networks.peerings', '{network}/peerings/{name}', {
+    rename: { peer_network: 'network' },
+  }),
+  compute_firewall_policy: within('compute.firewallPolicies', 'locations/global', {
+    options: { parentId: '{parent}' },
+    computed: ['firewall_policy_id'],
+  }),
+  access_context_manager_access_policy: within(ACCESS, '{parent}'),
+  access_context_manager_access_level: named(`${ACCESS}.accessLevels`, '{parent}/accessLevels/{name}'),
+  access_context_manager_service_perimeter: named(`${ACCESS}.servicePerimeters`, '{parent}/servicePerimeters/{name}'),
+  secret_manager_secret: named('secretmanager.secrets', 'projects/{project}/secrets/{secret_id}', {
+    rename: { auto: 'automatic' },
+    reshape: { replication: (block) => (block['automatic'] === true ? { auto: [{}] } : block) },
+  }),
+  dns_managed_zone: named('dns.managedZones', 'projects/{project}/managedZones/{name}', {
+    computed: ['managed_zone_id', 'name_servers'],
+  }),
+  dns_record_set: named(
+    'dns.managedZones.rrsets',
+    'projects/{project}/managedZones/{managed_zone}/rrsets/{name}/{type}',
+  ),
+  bigquery_dataset: named('bigquery.datasets', 'projects/{project}/datasets/{dataset_id}'),
+  sql_database_instance: { kind: 'sqladmin.instances' },
+};
+
+/** By type, without `google_`. */
+export const TYPES: ReadonlyMap<string, TypeRule> = new Map(allTypes());
+
+function* allTypes(): Generator<[string, TypeRule]> {
+  yield* Object.entries(SINGLE_TYPES);
+  for (const [word, parent] of Object.entries(CONTAINERS)) {
+    const bucket = named('logging.buckets', `${parent}/locations/{location}/buckets/{bucket_id}`);
+    const policy = named('orgpolicy.policies', `${parent}/policies/{constraint}`, { reshape: { '': legacyPolicy } });
+    yield [`logging_${word}_sink`, named('logging.sinks', `${parent}/sinks/{name}`)];
+    yield [`logging_${word}_exclusion`, named('logging.exclusions', `${parent}/exclusions/{name}`)];
+    yield [`logging_${word}_bucket_config`, { ...bucket, rename: { enable_analytics: 'analyticsEnabled' } }];
+    yield [`${word === 'organization' ? '' : `${word}_`}organization_policy`, { ...policy, computed: ['version'] }];
+  }
+  for (const [prefix, parent] of Object.entries(FIREWALL_POLICIES)) {
     const [type, kind] = [`${prefix}_firewall_policy`, 'compute.firewallPolicies'];
     const policy = `${parent}/firewallPolicies/{firewall_policy}`;
-    const parts: [string, TypeRule][] = [
-      [`${type}_rule`, named(`${kind}.rules`, `${policy}/rules/{priority}`)],
-      [`${type}_association`, named(`${kind}.associations`, `${policy}/associations/{name}`)],
-    ];
     const computed = [`${type.replace('compute_', '')}_id`];
-    return prefix === 'compute'
-      ? parts
-      : [...parts, [type, named(kind, `${parent}/firewallPolicies/{name}`, { computed })]];
-  }),
-]);
+    yield [`${type}_rule`, named(`${kind}.rules`, `${policy}/rules/{priority}`)];
+    yield [`${type}_association`, named(`${kind}.associations`, `${policy}/associations/{name}`)];
+    if (prefix !== 'compute') yield [type, named(kind, `${parent}/firewallPolicies/{name}`, { computed })];
+  }
+}
 
 /** Terraform turns logging on by the presence of the block. */
 function enabled(block: Block): Block {
@@ -205,7 +186,8 @@ function lifecycleCondition({ with_state: state = null, no_age: _, ...rest }: Bl
   const entries = Object.entries(rest)
     .filter(([key]) => !key.startsWith('send_'))
     .map(([key, value]) => [key, value === 0 && rest[`send_${key}_if_zero`] === true ? '0' : value]);
-  const isLive = state === 'ANY' || state === '' ? null : typeof state === 'string' ? state === 'LIVE' : state;
+  let isLive = state === 'ANY' || state === '' ? null : state;
+  if (typeof isLive === 'string') isLive = isLive === 'LIVE';
   // Google needs at least one condition.
   const hasOnlyAge = rest['age'] === 0 && isLive === null && entries.every(([, value]) => isEmpty(value));
   return { ...Object.fromEntries(entries), is_live: isLive, ...(hasOnlyAge ? { age: '0' } : {}) };
