@@ -78,17 +78,17 @@ export interface Step {
   readonly declares?: readonly Step[];
   /** `<playbook>/` if the address starts with it, because another playbook of the plan has a step of this name. */
   readonly prefix?: string;
-  /** In a plan of several playbooks: the name of the step's own. */
+  /** In a plan of several playbooks: the name of the step's playbook. */
   readonly playbook?: string;
   readonly provider: string;
   /** The full name. Empty if this is not a provider step. */
   readonly action: string;
   readonly input: ValueObject;
-  /** Fields with their references left in, also those known beforehand. Only the digest uses them. */
+  /** For the digest only: input fields that keep their references, even those whose value is already known. */
   readonly digestedFields?: ValueObject;
-  /** Of a generic kind: the `MODIFIER_KEYS` that stand beside `input`. */
+  /** Generic kinds only: the tool's `MODIFIER_KEYS`. */
   readonly modifiers?: ValueObject;
-  /** Of a generic kind: the values that `input` has as redacted, by dotted path. Never shown or stored. */
+  /** Generic kinds only: the values that are redacted in `input`, by dotted path. Never shown or stored. */
   readonly secrets?: Readonly<Record<string, string>>;
   readonly stack: string | null;
   /** As written on the step or in defaults; null where neither says. */
@@ -117,7 +117,7 @@ export interface Playbook {
   /** As given on the command line. */
   readonly path: string;
   readonly name: string;
-  /** SHA-256 of the file's bytes. */
+  /** SHA-256 of the decoded text. */
   readonly sha256: string;
   readonly steps: readonly Step[];
   /** `defaults.prune`. */

@@ -1,6 +1,6 @@
 export type DecodedText =
   | { readonly kind: 'text'; readonly text: string }
-  | { readonly kind: 'refused'; readonly problem: string; readonly hint: string | null };
+  | { readonly kind: 'undecodable'; readonly problem: string; readonly hint: string | null };
 
 export type Encoding = 'utf-8' | 'utf-16le' | 'utf-16be';
 
@@ -14,14 +14,15 @@ const CONVERT = `${SAVE_AS_UTF8}, or convert it: iconv -f WINDOWS-1252 -t UTF-8 
  */
 export function decodeText(bytes: Uint8Array): DecodedText {
   if (startsWith(bytes, [0xff, 0xfe, 0, 0]) || startsWith(bytes, [0, 0, 0xfe, 0xff]))
-    return { kind: 'refused', problem: 'is UTF-32 text', hint: SAVE_AS_UTF8 };
+    return { kind: 'undecodable', problem: 'is UTF-32 text', hint: SAVE_AS_UTF8 };
   const encoding = encodingOf(bytes);
-  if (encoding === 'utf-8' && bytes.includes(0)) return { kind: 'refused', problem: 'is binary, not text', hint: null };
+  if (encoding === 'utf-8' && bytes.includes(0))
+    return { kind: 'undecodable', problem: 'is binary, not text', hint: null };
   try {
     return { kind: 'text', text: plainText(new TextDecoder(encoding, { fatal: true }).decode(bytes)) };
   } catch {
-    if (encoding !== 'utf-8') return { kind: 'refused', problem: 'is truncated UTF-16 text', hint: SAVE_AS_UTF8 };
-    return { kind: 'refused', problem: `is not UTF-8 text (line ${firstBadLine(bytes)})`, hint: CONVERT };
+    if (encoding !== 'utf-8') return { kind: 'undecodable', problem: 'is truncated UTF-16 text', hint: SAVE_AS_UTF8 };
+    return { kind: 'undecodable', problem: `is not UTF-8 text (line ${firstBadLine(bytes)})`, hint: CONVERT };
   }
 }
 

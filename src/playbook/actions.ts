@@ -14,7 +14,7 @@ export interface ChosenAction {
   readonly action: ActionSpec;
 }
 
-/** With the providers that are not implemented. */
+/** Includes the providers that are not implemented. */
 const PROVIDER_NAMES = [...PROVIDERS, 'aws', 'azure'];
 const PROVIDERS_HINT = `providers: ${PROVIDERS.join(', ')}`;
 const ACTION_HINT = 'action: google.cloudresourcemanager.projects.ensure, for example';

@@ -17,6 +17,7 @@ const CALLERS_KEYS = ['impersonate', 'quota_project', 'key_file', 'token_file', 
 const OWN_VARIABLE = /^INFRA_(EVENTLOG|EVENTLOG_TOKEN|YC|ALLOW_ENDPOINT|CONFIG|CONFIG_HOME|ACTOR)$/;
 const TOKEN_VARIABLE = /^(INFRA_[A-Z0-9_]{1,200}|GOOGLE_OAUTH_ACCESS_TOKEN)$/;
 
+/** Built at first use, which keeps that work out of the start-up. */
 const authSchema = z.core.util.cached(() => {
   const text = z.string().check(z.minLength(1));
   const optional = z.optional(text);

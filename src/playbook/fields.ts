@@ -99,6 +99,7 @@ function readTimeout(field: RenderedField): number | null {
   return mustBe(field, 'a duration up to a day: seconds, or 500ms, 30s, 5m, 1h');
 }
 
+/** Built at first use, which keeps that work out of the start-up. */
 const pollSchema = z.core.util.cached(() =>
   z.strictObject({
     max_attempts: z._default(z.int().check(z.gte(1), z.lte(1_000_000)), DEFAULT_POLL.maxAttempts),

@@ -44,7 +44,7 @@ export class WorkflowEntry {
   skip: Skip | null = null;
   /** The arcs that give an order: those that neither a condition nor `mode: exclusive` has ruled out. */
   routes: readonly Route[];
-  /** Empty until the entry is built, and if it is skipped. */
+  /** The built steps, until `Order` has copied them. A skipped entry has none. */
   steps: readonly Step[] = [];
   readonly #cache = new Map<string, unknown>();
 
@@ -76,7 +76,7 @@ export class WorkflowEntry {
     });
   }
 
-  /** Splits what follows the step's name in a template into an instance and a path in its result. */
+  /** Splits the path after the step's name into an instance's keys and a path in its result. */
   resolve(path: Path, toResultPath: (rest: Path) => string): ResolvedReference {
     const iterations = this.iterations();
     const iteration = iterations && pick(iterations, path, this.address, 'loop');
@@ -146,7 +146,7 @@ export type SharedSteps = Map<string, WorkflowEntry[]>;
 /** Finds steps by name: in one playbook first, then in the other playbooks of the plan. */
 export class StepIndex implements StepResults {
   readonly own = new Map<string, WorkflowEntry>();
-  /** Set while skipped steps are rendered: they may refer to each other. */
+  /** True while skipped steps are rendered: they may refer to each other. */
   allowsSkipped = false;
   readonly #playbook: string;
   readonly #shared: SharedSteps;

@@ -100,9 +100,11 @@ function render(unrendered: readonly Unrendered[], compiler: TemplateCompiler): 
   for (const { written, context } of playbooks)
     for (const step of written.steps)
       context.results.add(new WorkflowEntry(step, context, uses.get(step.name) === 1 ? '' : `${written.name}/`));
+
   for (const { context } of playbooks) decideFlow(context.results.own, context.findings);
   for (const { context, builder } of playbooks)
     for (const entry of context.results.own.values()) if (entry.skip === null) entry.steps = builder.build(entry);
+
   const entries = playbooks.flatMap(({ context }) => [...context.results.own.values()]);
   const order = new Order(entries);
   const steps = entries.flatMap((entry) => entry.steps);

@@ -40,6 +40,7 @@ export function readRouting(step: MapNode, name: string, findings: Findings): Ro
   };
   noteIgnored(['spec'], ['policy', 'next_mode']);
   noteIgnored(['spec', 'policy'], ['admit']);
+
   const routes = arcsOf(filled(step, 'next'), findings).flatMap((arc) => readArc(arc, findings) ?? []);
   return {
     when: conditionOf(step),

@@ -33,7 +33,7 @@ describe('a file that is no such text says what it is:', () => {
     ['binary data', Buffer.from([0x50, 0x4b, 3, 4, 0, 0]), 'is binary, not text', ''],
   ])('%s', (_name, bytes, problem, hint) => {
     const result = decodeText(bytes);
-    expect(result).toMatchObject({ kind: 'refused', problem });
-    expect(result.kind === 'refused' ? (result.hint ?? '') : null).toContain(hint);
+    expect(result).toMatchObject({ kind: 'undecodable', problem });
+    expect(result.kind === 'undecodable' ? (result.hint ?? '') : null).toContain(hint);
   });
 });

@@ -28,6 +28,14 @@ describe('a file', () => {
     expect(result.bytes.length).toBe(9);
   });
 
+  it.each([
+    ['carriage returns alone', Buffer.from('a: 1\rb: 2\r')],
+    ['UTF-16 without a byte order mark', Buffer.from('a: 1\nb: 2\n', 'utf16le')],
+  ])('of ASCII bytes is still converted from %s', async (name, bytes) => {
+    await writeFile(join(folder, name), bytes);
+    expect((await readTextFile(join(folder, name))).text).toBe('a: 1\nb: 2\n');
+  });
+
   it('is read from UTF-16, as PowerShell writes it', async () => {
     await writeFile(join(folder, 'utf16.yaml'), '\uFEFFä: 1\r\n', 'utf16le');
     expect(await readTextFile(join(folder, 'utf16.yaml'))).toMatchObject({ text: 'ä: 1\r\n' });

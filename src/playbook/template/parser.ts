@@ -11,11 +11,11 @@ const CONSTANTS = new Map(
 /** Keeps the recursive conversion well within the stack. */
 const MAX_NESTING = 200;
 
-type Operand = 'object' | 'property' | 'operator' | 'argument' | 'left' | 'right' | 'operand' | 'filter' | 'callee';
-type Branch = 'test' | 'condition' | 'trueExpr' | 'falseExpr' | 'lhs';
+type OperandField = 'object' | 'property' | 'operator' | 'argument' | 'left' | 'right' | 'operand' | 'filter';
+type BranchField = 'test' | 'condition' | 'trueExpr' | 'falseExpr' | 'lhs';
 
 /** The library does not export the classes of its tree. Each type of node has only some of these fields. */
-interface JinjaNode extends Readonly<Record<Operand | Branch | 'key', JinjaNode>> {
+interface JinjaNode extends Readonly<Record<OperandField | BranchField | 'callee' | 'key', JinjaNode>> {
   readonly type: string;
   readonly value: unknown;
   readonly args?: readonly JinjaNode[];
