@@ -1,7 +1,6 @@
 import * as z from 'zod/mini';
-import { CHANGES } from '../core/plan.ts';
+import { CHANGES, type Plan } from '../core/plan.ts';
 import { digestOf, type Json } from '../core/value.ts';
-import type { PlanResult } from './ports.ts';
 
 /** The values come from `JSON.parse`, so any that is there is JSON. */
 const json = z.custom<Json>((value) => value !== undefined);
@@ -96,25 +95,15 @@ const storedPlan = z.object({
   digest_input: digestInput,
 });
 
-/** Reads a stored plan; null where the text is not the plan of that digest. */
+/** Null if the text is not the plan of that digest. */
 export function parseStoredPlan(text: string, digest: string) {
-  const parsed = storedPlan.safeParse(parseJson(text));
-  const valid = parsed.success && parsed.data.plan.digest === digest && digestOf(parsed.data.digest_input) === digest;
-  return valid ? decode(parsed.data) : null;
-}
-
-function decode(file: z.infer<typeof storedPlan>) {
+  const { data: file } = storedPlan.safeParse(parseJson(text));
+  if (file?.plan.digest !== digest || digestOf(file.digest_input) !== digest) return null;
+  const { verb, options, saved_at: savedAt, digest_input: digestInput } = file;
   const { sets, workload, others = [], ...first } = file.source;
   const files = [first, ...others].map(({ full_path, ...rest }) => ({ ...rest, fullPath: full_path }));
-  return {
-    verb: file.verb,
-    options: file.options,
-    source: { files, sets, workload },
-    savedAt: file.saved_at,
-    // The unchecked keys are only printed.
-    plan: file.plan as unknown as PlanResult['plan'],
-    digestInput: file.digest_input,
-  };
+  // The plan's unchecked keys are only printed.
+  return { verb, options, source: { files, sets, workload }, savedAt, plan: file.plan as unknown as Plan, digestInput };
 }
 
 function parseJson(text: string): unknown {

@@ -1,7 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import { mkdir, rename } from 'node:fs/promises';
 import { join } from 'node:path';
-import { DiagnosticError, diagnostic } from '../core/diagnostics.ts';
+import { DiagnosticError, failure } from '../core/diagnostics.ts';
 import type { PlanVerb } from '../core/plan.ts';
 import { openForReading, writeNewFile } from '../eventlog/safe-file.ts';
 import type { PlanSource } from '../playbook/files.ts';
@@ -30,11 +30,7 @@ export async function savePlan(folder: string, stored: StoredPlan): Promise<void
     await rename(temporary, path);
   } catch (error) {
     if (error instanceof DiagnosticError || !(error instanceof Error)) throw error;
-    throw new DiagnosticError([
-      diagnostic('LOG_WRITE', `The plan can't be kept in ${folder}: ${error.message}.`, {
-        hint: 'plan with --no-save',
-      }),
-    ]);
+    throw failure('LOG_WRITE', `The plan can't be kept in ${folder}: ${error.message}.`, 'plan with --no-save');
   }
 }
 
@@ -46,23 +42,17 @@ export async function loadPlan(folder: string, digest: string): Promise<StoredPl
   const { parseStoredPlan } = await import('./plan-schema.ts');
   const stored = parseStoredPlan(text, digest);
   if (stored !== null) return stored;
-  const hint = 'give the playbook, or plan again';
-  throw new DiagnosticError([
-    diagnostic('FILE_UNREADABLE', `${path} is not the stored plan of this digest.`, { hint }),
-  ]);
+  throw failure(
+    'FILE_UNREADABLE',
+    `${path} is not the stored plan of this digest.`,
+    'give the playbook, or plan again',
+  );
 }
 
-function encode({ verb, options: given, source, savedAt, plan: shown, digestInput: input }: StoredPlan): object {
-  const { files, sets, workload } = source;
+function encode({ verb, options, source: { files, sets, workload }, savedAt, plan, digestInput }: StoredPlan): object {
   const [first, ...others] = files.map(({ fullPath, ...rest }) => ({ ...rest, full_path: fullPath }));
-  return {
-    verb,
-    options: given,
-    source: { ...first, sets, workload, others: others.length === 0 ? undefined : others },
-    saved_at: savedAt,
-    plan: shown,
-    digest_input: input,
-  };
+  const source = { ...first, sets, workload, others: others.length === 0 ? undefined : others };
+  return { verb, options, source, saved_at: savedAt, plan, digest_input: digestInput };
 }
 
 function planPath(folder: string, digest: string): string {
@@ -74,9 +64,7 @@ async function readText(path: string): Promise<string | null> {
   if (handle === null) return null;
   try {
     const { size } = await handle.stat();
-    if (size > LARGEST_BYTES) {
-      throw new DiagnosticError([diagnostic('FILE_UNREADABLE', `${path} is too large to be a stored plan.`)]);
-    }
+    if (size > LARGEST_BYTES) throw failure('FILE_UNREADABLE', `${path} is too large to be a stored plan.`);
     return await handle.readFile('utf8');
   } finally {
     await handle.close();

@@ -1,9 +1,11 @@
 import type { Diagnostic } from '../core/diagnostics.ts';
 import type { Difference, EngineEvent } from '../core/events.ts';
 import type { ApplyReport, DigestInput, Plan, PlanVerb } from '../core/plan.ts';
-import type { Declaration, InputProblem, ProviderCatalogue } from '../core/resource.ts';
+import type { Declaration, InputProblem } from '../core/resource.ts';
 import type { GuardSpec, Playbook, Reconcile } from '../core/step.ts';
 import type { Actor, EventLog } from '../eventlog/event-log.ts';
+import type { Catalogues } from '../ownership/identity.ts';
+import type { Selection } from '../ownership/orphans.ts';
 import type { ProviderPool } from '../providers/lifecycle-provider.ts';
 
 export interface Clock {
@@ -11,9 +13,9 @@ export interface Clock {
   now(): number;
 }
 
-/** Everything a verb needs from outside. Only `cli/composition.ts` knows the implementations. */
+/** Everything a verb needs from outside. Only the CLI knows the implementations. */
 export interface EnginePorts {
-  readonly catalogues: ReadonlyMap<string, ProviderCatalogue>;
+  readonly catalogues: Catalogues;
   readonly pool: ProviderPool;
   readonly log: EventLog;
   readonly clock: Clock;
@@ -27,13 +29,11 @@ export interface EnginePorts {
 }
 
 /** The flags that shape a plan. A stored plan keeps them. */
-export interface VerbOptions {
+export interface VerbOptions extends Selection {
   /** `--stack` or infra.yaml; a step or defaults win. */
   readonly stack: string | null;
   /** `--reconcile`: report always wins, the others fill in. */
   readonly reconcile: Reconcile | null;
-  readonly targets: readonly string[];
-  readonly excludes: readonly string[];
   readonly offline: boolean;
   /** `--emulator`: every call goes to the embedded emulator, whatever auth and endpoint a step has. */
   readonly emulator: boolean;

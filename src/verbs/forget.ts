@@ -1,4 +1,4 @@
-import { Journal, requireWritable } from '../apply/journal.ts';
+import { Journal, type JournalPorts, requireWritable } from '../apply/journal.ts';
 import { type Code, DiagnosticError, diagnostic } from '../core/diagnostics.ts';
 import type { ProviderFact } from '../core/facts.ts';
 import type { Owned } from '../core/fold.ts';
@@ -28,13 +28,13 @@ export interface ForgetResult {
   readonly already: boolean;
 }
 
-type ForgetPorts = Pick<EnginePorts, 'catalogues' | 'log' | 'clock' | 'randomHex' | 'emit'>;
+type ForgetPorts = JournalPorts & Pick<EnginePorts, 'catalogues'>;
 
 /** `infra forget`: gives up the ownership of a resource without calling a cloud. Throws DiagnosticError. */
 export async function forget(ports: ForgetPorts, request: ForgetRequest): Promise<ForgetResult> {
   const { log } = ports;
   const { target, confirm, settings } = request;
-  const preview = await look(ports, request);
+  const preview = await previewOf(ports, request);
   if (confirm === null || preview.already) return preview;
   requireWritable(ports, 'forget');
   const journal = new Journal(ports, { target, settings, digest: confirm });
@@ -47,8 +47,8 @@ export async function forget(ports: ForgetPorts, request: ForgetRequest): Promis
   });
 }
 
-/** What would be forgotten, or what an earlier run forgot under the same digest. */
-async function look(ports: ForgetPorts, request: ForgetRequest): Promise<ForgetResult> {
+/** The resource to forget, or the one that an earlier run forgot under the same digest. */
+async function previewOf(ports: ForgetPorts, request: ForgetRequest): Promise<ForgetResult> {
   const state = await ports.log.read(request.target);
   const { model, head } = state;
   for (const urn of new Ownership(ports.catalogues, model).spellingsOf(request.urn)) {
@@ -72,26 +72,24 @@ function ownedEntry({ catalogues }: ForgetPorts, state: LogState, request: Forge
   const { urn, stack } = request;
   const owned = new Ownership(catalogues, state.model).entryOf(urn, stack);
   if (owned === null)
-    throw refusal('NOT_OURS', request, `no stack owns ${urn}.`, 'infra log owned lists what is owned');
-  if (stack !== null && owned.stack !== stack)
-    throw refusal(
-      'NOT_OURS',
-      owned,
-      `${owned.urn} is owned by stack ${JSON.stringify(owned.stack)}, and --stack says ${stack}.`,
-    );
+    throw cannotForget('NOT_OURS', request, `no stack owns ${urn}.`, 'infra log owned lists what is owned');
+  if (stack !== null && owned.stack !== stack) {
+    const detail = `${owned.urn} is owned by stack ${JSON.stringify(owned.stack)}, and --stack says ${stack}.`;
+    throw cannotForget('NOT_OURS', owned, detail);
+  }
   if (state.openIntents.some(({ intent }) => intent.urn === owned.urn)) {
     const detail = `an earlier run was interrupted while changing ${owned.urn}, and the outcome is not known yet.`;
-    throw refusal('BLOCKED', owned, detail, 'Apply its playbook again, or settle it with infra recover.');
+    throw cannotForget('BLOCKED', owned, detail, 'Apply its playbook again, or settle it with infra recover.');
   }
   return owned;
 }
 
 function stale(owned: Owned): DiagnosticError {
   const detail = `the digest does not match the newest fact about ${owned.urn} (stack ${JSON.stringify(owned.stack)}, execution ${owned.lastExecutionId}). Nothing was written.`;
-  return refusal('DIGEST_STALE', owned, detail, `infra forget ${owned.urn} shows the digest`);
+  return cannotForget('DIGEST_STALE', owned, detail, `infra forget ${owned.urn} shows the digest`);
 }
 
-function refusal(code: Code, { urn }: { readonly urn: string }, detail: string, hint: string | null = null) {
+function cannotForget(code: Code, { urn }: { readonly urn: string }, detail: string, hint: string | null = null) {
   return new DiagnosticError([diagnostic(code, detail, { urn, hint })]);
 }
 

@@ -1,3 +1,4 @@
+import { groupBy } from '../core/graph.ts';
 import type { StepDraft } from '../core/inventory.ts';
 import { sha256Hex } from '../core/value.ts';
 
@@ -13,17 +14,16 @@ type Named = Pick<StepDraft, 'key' | 'names'>;
  */
 export function nameSteps(drafts: readonly Named[]): ReadonlyMap<string, string> {
   const candidates = new Map(drafts.map((draft) => [draft.key, candidatesOf(draft)]));
-  const level = new Map(drafts.map((draft) => [draft.key, 0]));
   for (;;) {
-    const names = new Map(drafts.map(({ key }) => [key, candidates.get(key)?.[level.get(key) ?? 0] ?? '']));
-    const clashing = clashes(names).filter((key) => (level.get(key) ?? 0) < (candidates.get(key)?.length ?? 0) - 1);
-    if (clashing.length === 0) return names;
-    for (const key of clashing) level.set(key, (level.get(key) ?? 0) + 1);
+    const clashes = [...groupBy(candidates.values(), ([name]) => name).values()].filter(({ length }) => length > 1);
+    const renamable = clashes.flat().filter((names) => names.length > 1);
+    if (renamable.length === 0) return new Map([...candidates].map(([key, [name = '']]) => [key, name]));
+    for (const names of renamable) names.shift();
   }
 }
 
 /** A draft's names as slugs. The last one is always unique. */
-function candidatesOf({ key, names }: Named): readonly string[] {
+function candidatesOf({ key, names }: Named): string[] {
   const hash = sha256Hex(key);
   const slugs = names.map((name) => slug(name)).map((text) => (text.length > LONGEST ? cut(text, hash) : text));
   return [...new Set([...slugs, cut(slugs[0] ?? 'step', hash), `step_${hash}`])];
@@ -37,11 +37,4 @@ function cut(text: string, hash: string): string {
 function slug(text: string): string {
   const plain = text.normalize('NFKD').replace(/\p{M}/gu, '').toLowerCase();
   return plain.replace(/[^a-z0-9]+/g, '_').replace(/^_|_$/g, '') || 'step';
-}
-
-/** The keys whose name another key has too. */
-function clashes(names: ReadonlyMap<string, string>): readonly string[] {
-  const counts = new Map<string, number>();
-  for (const name of names.values()) counts.set(name, (counts.get(name) ?? 0) + 1);
-  return [...names].filter(([, name]) => (counts.get(name) ?? 0) > 1).map(([key]) => key);
 }

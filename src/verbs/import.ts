@@ -1,20 +1,15 @@
-import { type Diagnostic, DiagnosticError, diagnostic } from '../core/diagnostics.ts';
+import { type Diagnostic, DiagnosticError, diagnostic, failure } from '../core/diagnostics.ts';
 import type { DraftedScope, LeftOut, StepDraft } from '../core/inventory.ts';
 import { type Json, type JsonObject, unknownOf, type Value, type ValueObject } from '../core/value.ts';
 import { MAX_BYTES } from '../playbook/files.ts';
 import { MAX_STEPS } from '../playbook/loops.ts';
-import { type SectionText, type StepText, writePlaybook } from '../playbook/write-playbook.ts';
-import type { InventoryProvider } from '../providers/lifecycle-provider.ts';
+import { type StepText, writePlaybook } from '../playbook/write-playbook.ts';
 import { nameSteps } from './import-names.ts';
+import type { InventoryRequest } from './inventory.ts';
 
-export interface ImportRequest {
-  /** Opened on the scope. */
-  readonly reader: InventoryProvider;
-  readonly kinds?: readonly string[] | undefined;
+export interface ImportRequest extends InventoryRequest {
   /** Null: the playbook names no stack. */
   readonly stack: string | null;
-  /** `metadata.name`; null: made from the scope. */
-  readonly name: string | null;
   /** `identity` of the project's configuration; null or left out: it has none. */
   readonly identity?: Json;
   /** Written under `defaults`: `{ type: gcp_adc, credential: ... }`; null: none. */
@@ -48,13 +43,13 @@ export async function runImport(request: ImportRequest): Promise<ImportResult> {
   const { provider, scope, steps, leftOut } = drafted.found;
   const { warnings = [] } = drafted;
   if (steps.length === 0) throw new DiagnosticError([nothingIn(drafted.found), ...warnings]);
+  const names = nameSteps(steps);
+  const comment = [...header(drafted.found), ...warnings.flatMap(({ detail }) => ['', detail])];
   const text = writePlaybook({
-    comment: [...header(drafted.found), ...warnings.flatMap(({ detail }) => ['', detail])].map(
-      (line) => request.completeCommands?.(line) ?? line,
-    ),
-    name: request.name ?? `import-${scope.replaceAll(/[^A-Za-z0-9]+/g, '-')}`,
+    comment: comment.map((line) => request.completeCommands?.(line) ?? line),
+    name: `import-${scope.replaceAll(/[^A-Za-z0-9]+/g, '-')}`,
     defaults: defaultsOf(request, drafted.found),
-    sections: sectionsOf(drafted.found, steps),
+    sections: sectionsOf(steps, (draft) => stepOf(provider, draft, names)),
   });
   refuseTooLarge(scope, steps, text);
   return { provider, scope, text, steps: steps.length, leftOut, warnings };
@@ -66,17 +61,13 @@ function refuseTooLarge(scope: string, steps: readonly StepDraft[], text: string
   const size = steps.reduce((sum, step) => sum + sizeOf(step), 0);
   if (size <= MAX_STEPS && Buffer.byteLength(text) <= MAX_BYTES) return;
   const detail = `${scope} does not fit into one playbook of ${MAX_STEPS} steps and ${MAX_BYTES >> 20} MiB.`;
-  throw new DiagnosticError([
-    diagnostic('YAML_LIMIT', detail, { hint: 'import one folder at a time: --from folders/ID' }),
-  ]);
+  throw failure('YAML_LIMIT', detail, 'import one folder at a time: --from folders/ID');
 }
 
 function nothingIn({ scope, leftOut }: DraftedScope) {
   const reasons = leftOut.map(({ why, what }) => `${why} (${what.length})`);
-  return diagnostic('NOT_FOUND', `${scope} has nothing that a playbook could declare.`, {
-    hint: reasons.length === 0 ? null : `Left out: ${reasons.join('; ')}.`,
-    retryable: false,
-  });
+  const hint = reasons.length === 0 ? null : `Left out: ${reasons.join('; ')}.`;
+  return diagnostic('NOT_FOUND', `${scope} has nothing that a playbook could declare.`, { hint, retryable: false });
 }
 
 function defaultsOf({ auth, endpoint = null }: ImportRequest, { stack, defaults }: DraftedScope): ValueObject {
@@ -95,7 +86,7 @@ function header(drafted: DraftedScope): readonly string[] {
     '',
     ...(drafted.unmarked === 0 ? RECORDED : markedLines(drafted)),
     ...(drafted.remarks.length === 0 ? [] : ['', ...drafted.remarks]),
-    ...drafted.leftOut.flatMap(leftOutLines),
+    ...drafted.leftOut.flatMap((one) => leftOutLines(one, NAMED)),
   ];
 }
 
@@ -116,45 +107,31 @@ function markedLines({ unmarked }: DraftedScope): readonly string[] {
   ];
 }
 
-function leftOutLines({ why, what }: LeftOut): readonly string[] {
-  const rest = what.length - NAMED;
-  return [
-    '',
-    `Left out: ${why} (${what.length})`,
-    ...what.slice(0, NAMED).map((item) => `  ${item}`),
-    ...(rest > 0 ? [`  and ${rest} more`] : []),
-  ];
+export function leftOutLines({ why, what }: LeftOut, limit = what.length): readonly string[] {
+  const named = what.length > limit ? [...what.slice(0, limit), `and ${what.length - limit} more`] : what;
+  return ['', `Left out: ${why} (${what.length})`, ...named.map((item) => `  ${item}`)];
 }
 
-/** Consecutive steps of one section under its name. */
-function sectionsOf({ provider }: DraftedScope, drafts: readonly StepDraft[]): readonly SectionText[] {
-  const names = nameSteps(drafts);
+/** Puts consecutive drafts of one section under its name. */
+export function sectionsOf<T extends Pick<StepDraft, 'section'>>(drafts: readonly T[], toStep: (draft: T) => StepText) {
   const sections: { comment: readonly string[]; steps: StepText[] }[] = [];
-  let current: string | null = null;
   for (const draft of drafts) {
-    if (draft.section !== current) sections.push({ comment: [draft.section], steps: [] });
-    current = draft.section;
-    sections.at(-1)?.steps.push(stepOf(provider, draft, names));
+    if (sections.at(-1)?.comment[0] !== draft.section) sections.push({ comment: [draft.section], steps: [] });
+    sections.at(-1)?.steps.push(toStep(draft));
   }
   return sections;
 }
 
 function stepOf(provider: string, draft: StepDraft, names: ReadonlyMap<string, string>): StepText {
-  const references = Object.entries(draft.within).flatMap(([input, { key, by }]) => {
+  let input: Value = draft.input;
+  for (const [path, { key, by }] of Object.entries(draft.within)) {
     const address = names.get(key);
-    if (address === undefined) return [];
-    return [[input, by === 'step' ? address : unknownOf([{ address, path: 'resource.name' }])] as const];
-  });
-  return {
-    comment: draft.notes,
-    step: names.get(draft.key) ?? draft.key,
-    tool: {
-      provider,
-      action: draft.action,
-      ...draft.tool,
-      input: references.reduce<Value>((input, [path, value]) => withValue(input, path.split('.'), value), draft.input),
-    },
-  };
+    if (address === undefined) continue;
+    const reference = by === 'step' ? address : unknownOf([{ address, path: 'resource.name' }]);
+    input = withValue(input, path.split('.'), reference);
+  }
+  const tool = { provider, action: draft.action, ...draft.tool, input };
+  return { comment: draft.notes, step: names.get(draft.key) ?? draft.key, tool };
 }
 
 function withValue(into: Value, [key, ...rest]: readonly string[], value: Value): Value {

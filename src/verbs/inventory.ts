@@ -1,6 +1,4 @@
-import type { Diagnostic } from '../core/diagnostics.ts';
 import { DiagnosticError } from '../core/diagnostics.ts';
-import type { Inventory } from '../core/inventory.ts';
 import type { InventoryProvider } from '../providers/lifecycle-provider.ts';
 
 export interface InventoryRequest {
@@ -10,10 +8,7 @@ export interface InventoryRequest {
 }
 
 /** Throws DiagnosticError if the scope can't be read. */
-export async function runInventory({
-  reader,
-  kinds,
-}: InventoryRequest): Promise<Inventory & { readonly warnings: readonly Diagnostic[] }> {
+export async function runInventory({ reader, kinds }: InventoryRequest) {
   const discovered = await reader.discoverInventory(kinds);
   if (discovered.kind === 'failed') throw new DiagnosticError([discovered.why]);
   const { providerId, scopeId } = reader.identity;

@@ -48,7 +48,6 @@ async function fromScope(call: Call): Promise<ImportResult> {
       kinds,
       stack,
       identity,
-      name: null,
       completeCommands: (line) => completeCommands(call, line),
       auth: auth === null ? null : authText(auth),
       endpoint: endpoint === null ? null : endpointText(endpoint),

@@ -9,7 +9,7 @@ import { temporaryFolder } from '../../support/temporary-folder.ts';
 const grants = (count: number) => `
 apiVersion: infra/v1
 metadata: { name: grants }
-defaults: { stack: prod, reconcile: enforce }
+defaults: { stack: prod, reconcile: enforce, dry_run: false }
 workflow:
   - step: grants
     tool:
@@ -21,7 +21,7 @@ workflow:
         members: ${JSON.stringify(Array.from({ length: count }, (_, at) => `user:u${at}@acme.example`))}
 `;
 
-it('resumes an interrupted batch without indexing the log again for each of its steps', async () => {
+it.each(['apply', 'exec'])('%s resumes an interrupted batch without indexing the log for each step', async (verb) => {
   const cwd = temporaryFolder();
   const run = async (...argv: readonly string[]) => {
     const ended = await infraInside([...argv, '--emulator', '--format', 'json'], { cwd });
@@ -40,7 +40,8 @@ it('resumes an interrupted batch without indexing the log again for each of its 
 
   const spelled = vi.spyOn(googleCatalogue, 'oneUrn');
   onTestFinished(() => spelled.mockRestore());
-  expect((await run('apply', '--confirm', digest)).summary).toMatchObject({ changed: 0, noop: 41 });
+  if (verb === 'exec') expectExit(await infraInside(['exec', 'grants.yaml', '--emulator'], { cwd }), 0);
+  else expect((await run('apply', '--confirm', digest)).summary).toMatchObject({ changed: 0, noop: 41 });
   const indexings = spelled.mock.calls.filter(([urn]) => urn.includes('user:u0@')).length;
   expect(indexings).toBeGreaterThan(0);
   expect(indexings).toBeLessThan(10);

@@ -113,7 +113,6 @@ export class ImportHouse {
     return runImport({
       reader: this.reader(scope),
       stack: 'imported',
-      name: null,
       auth: { type: 'gcp_adc', scopes: ['https://www.googleapis.com/auth/cloud-platform'] },
       leaveOut: more.leaveOut ?? null,
     });

@@ -100,7 +100,7 @@ const leftOf = ({ leftOut }: DraftedScope) => leftOut.flatMap(({ what }) => what
 
 /** The text of an import, and that it loads and links. */
 async function imported(world: Partial<World>, request: Partial<DraftRequest> = {}): Promise<string> {
-  const { text } = await runImport({ reader: readerOf(world), name: null, auth: null, ...REQUEST, ...request });
+  const { text } = await runImport({ reader: readerOf(world), auth: null, ...REQUEST, ...request });
   const { playbook, diagnostics } = await loadPlaybook(
     loadRequest('imported.yaml', text, new Map([['yandex', yandexCatalogue]])),
   );
@@ -338,7 +338,7 @@ describe('an import is whole or nothing', () => {
   it('tells why nothing of what is there is left', async () => {
     const none = { network: [], subnet: [], 'security-group': [], address: [], instance: [] };
     const world = { ...none, disk: [{ ...DISK, labels: { 'managed-by': 'terraform' } }] };
-    const failed = runImport({ reader: readerOf(world), name: null, auth: null, ...REQUEST });
+    const failed = runImport({ reader: readerOf(world), auth: null, ...REQUEST });
     await expect(failed).rejects.toMatchObject({
       diagnostics: [{ code: 'NOT_FOUND', hint: 'Left out: resources whose labels name another owner (1).' }],
     });
