@@ -25,31 +25,25 @@ const HIDDEN = '[CommandResult: output hidden]';
 
 /** The output may hold secrets, so printing or serialising a result never shows it. */
 export class CommandResult {
-  readonly #parts: CommandParts;
-
-  constructor(parts: CommandParts) {
-    this.#parts = parts;
-  }
-
-  get end(): CommandEnd {
-    return this.#parts.end;
-  }
-
+  readonly end: CommandEnd;
   /** Null unless it exited by itself. */
-  get exitCode(): number | null {
-    return this.#parts.exitCode;
+  readonly exitCode: number | null;
+  readonly elapsedMs: number;
+  readonly #output: Pick<CommandParts, 'stdout' | 'stderr'>;
+
+  constructor({ end, exitCode, elapsedMs, ...output }: CommandParts) {
+    this.end = end;
+    this.exitCode = exitCode;
+    this.elapsedMs = elapsedMs;
+    this.#output = output;
   }
 
   get stdout(): string {
-    return this.#parts.stdout;
+    return this.#output.stdout;
   }
 
   get stderr(): string {
-    return this.#parts.stderr;
-  }
-
-  get elapsedMs(): number {
-    return this.#parts.elapsedMs;
+    return this.#output.stderr;
   }
 
   get isSuccess(): boolean {
@@ -58,10 +52,6 @@ export class CommandResult {
 
   toString(): string {
     return HIDDEN;
-  }
-
-  toJSON(): object {
-    return { end: this.end, exitCode: this.exitCode, elapsedMs: this.elapsedMs };
   }
 
   [Symbol.for('nodejs.util.inspect.custom')](): string {

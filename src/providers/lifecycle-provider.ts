@@ -19,7 +19,7 @@ export interface ProviderStatus {
   /** Null when it was not tried. */
   readonly authenticated: boolean | null;
   readonly errorCode: string | null;
-  /** What the caller can do about the error. */
+  /** Advice on the error. */
   readonly hint?: string | null;
 }
 

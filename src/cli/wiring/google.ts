@@ -1,11 +1,11 @@
 import { randomBytes } from 'node:crypto';
 import { DiagnosticError } from '../../core/diagnostics.ts';
 import { allServicesAt } from '../../core/services.ts';
+import { once } from '../../core/value.ts';
 import type { GoogleEmulator } from '../../emulator/google/server.ts';
 import type { OwnAuthority } from '../../ownership/readers.ts';
 import type { GoogleClient } from '../../providers/google/transport/client.ts';
 import type { GrantsFound, GrantsRequest } from '../../providers/google/uncovered-grants.ts';
-import { once } from '../../providers/kit/reading.ts';
 import { AGENT } from '../version.ts';
 import { type Cloud, type CloudContext, modeOf, OFFLINE, openOnce, type Unusable } from './cloud.ts';
 

@@ -136,12 +136,12 @@ function declarationOf(resourceType: string, urn: string, desired: Json): Declar
   };
 }
 
-const URN_TRANSLATIONS = [...new Set(RESOURCES.flatMap(({ canonicalUrn }) => canonicalUrn ?? []))];
+const FOREIGN_URNS = RESOURCES.flatMap(({ foreignUrns }) => foreignUrns ?? []);
 const BEFORE_PROJECT = RESOURCES.flatMap(({ beforeProject }) => beforeProject ?? []);
 
 /** The canonical URN: our form instead of another tool's, and a project's id instead of its number. */
 function oneUrn(urn: string, urnsOf: UrnsOf): string {
-  const ours = URN_TRANSLATIONS.reduce((text, translate) => translate(text), urn);
+  const ours = FOREIGN_URNS.find(({ prefix }) => urn.startsWith(prefix))?.translate(urn) ?? urn;
   const parts = splitAtProject(ours);
   return parts?.isNumber ? parts.before + projectIdOf(parts.project, urnsOf) + parts.after : ours;
 }

@@ -169,8 +169,8 @@ export interface ResourceDefinition extends ReadDefinition {
 
   /** Reads a fact, which another tool may have written. */
   readonly fromForeign: (urn: string, desired: JsonObject) => Foreign;
-  /** Translates another tool's URN of this kind, and leaves any other URN alone. */
-  readonly canonicalUrn?: (urn: string) => string;
+  /** Set if another tool spells the URNs with this prefix differently. */
+  readonly foreignUrns?: { readonly prefix: string; readonly translate: (urn: string) => string };
   /** The containers of a recorded resource, as URNs or Google's ids. */
   readonly containers: (urn: string, desired: JsonObject) => readonly string[];
   /** The step that deletes a recorded resource. Default: the delete action, with the recorded fields as its input. */
@@ -219,7 +219,7 @@ export interface Refusal {
   readonly sleep: (ms: number) => Promise<void>;
 }
 
-/** What all writes of a run share. */
+/** The state that all writes of a run share. */
 export interface Writing {
   readonly client: GoogleClient;
   readonly timing: Timing;

@@ -10,16 +10,6 @@ export const ALL_CAPABILITIES: readonly Capability[] = [
   'delete_resource',
 ];
 
-/** Calls `make` once for each key, so that the steps of a phase share their reads. */
-export function once<T, Key = string>(make: (key: Key) => T): (key: Key) => T {
-  const known = new Map<Key, T>();
-  return (key) => {
-    const found = known.get(key) ?? make(key);
-    known.set(key, found);
-    return found;
-  };
-}
-
 /** Ends a discovery: one failed read fails all of it. */
 export class ReadFailed extends DiagnosticError {
   readonly why: Diagnostic;

@@ -1,7 +1,6 @@
 import type { Diagnostic } from '../../../core/diagnostics.ts';
 import { compareText } from '../../../core/graph.ts';
-import { type JsonObject, textAt } from '../../../core/value.ts';
-import { once } from '../../kit/reading.ts';
+import { type JsonObject, once, textAt } from '../../../core/value.ts';
 import { GENERIC_KINDS } from '../actions.ts';
 import type { ApiKind, Collection } from '../generic/collections.ts';
 import { idsIn, kindsOfPath, relativeName } from '../generic/names.ts';

@@ -164,7 +164,7 @@ export function defineBinding(holder: Holder): ResourceDefinition {
     urn: bindingUrn,
     ...(takesFolder && { placeKey: 'resource' }),
     ...(isProjectId && { beforeProject: URN + start }),
-    canonicalUrn,
+    foreignUrns: { prefix: URN, translate: (urn) => fromForeign(urn, {})?.urn ?? urn },
     fromForeign: (urn, recorded) => {
       const ours = fromForeign(urn, recorded);
       return ours !== null && resourceOf(ours.desired).startsWith(start) ? ours : null;
@@ -237,10 +237,6 @@ function fromForeign(urn: string, desired: JsonObject): Foreign {
   const { condition } = desired;
   const ours = { resource, role, member: textAt(desired, 'member') || member, ...(condition != null && { condition }) };
   return { urn: /\/condition:[0-9a-f]{32}$/.test(urn) ? urn : (bindingUrn(ours) ?? urn), desired: ours };
-}
-
-function canonicalUrn(urn: string): string {
-  return fromForeign(urn, {})?.urn ?? urn;
 }
 
 async function observe(policy: JsonObject, target: Target, reads: Reads): Promise<Observation> {

@@ -60,6 +60,7 @@ import {
   unreadable,
 } from '../observing.ts';
 import { folderList, mapAnswer, type Reads, valueOr } from '../reads.ts';
+import { failed } from '../writes/results.ts';
 
 const URN = 'google:cloudresourcemanager:folder:';
 const RESULT = resultShape(
@@ -286,12 +287,11 @@ function requests({ change, declaration, desired, observation }: ChangeContext):
 
 /** Looks for the sibling that has the name. After a lost answer to a create, that sibling is the step's own folder. */
 async function onRefused({ operation, request, failure, reads, sleep }: Refusal): Promise<WriteResult | null> {
-  const { change, declaration, observation } = operation;
-  const fail = (why: Diagnostic): WriteResult => ({ kind: 'failed', why: about(declaration, why) });
+  const { change, observation } = operation;
   const { code } = failure.diagnostic;
   // An operation's quota error does not name the kind, and the transport assumes a project.
   if (code === 'PROJECT_QUOTA')
-    return fail(diagnostic('REQUEST_REFUSED', `A quota for folders is used up: ${failure.message}`));
+    return failed(operation, diagnostic('REQUEST_REFUSED', `A quota for folders is used up: ${failure.message}`));
   const isRepeat = change === 'create' && operation.repeat;
   const isClash = code === 'FOLDER_NAME_TAKEN' || failure.canonical === 'FAILED_PRECONDITION' || failure.status === 409;
   if (change === 'delete' || !(isClash || (isRepeat && failure.status === 403))) return null;
@@ -303,7 +303,7 @@ async function onRefused({ operation, request, failure, reads, sleep }: Refusal)
     if (isRepeat) return { kind: 'done', id: textAt(sibling, 'name'), resource: sibling, warnings: [] };
     const why = nameTaken(textAt(sibling, 'name'), parent, name);
     const hint = 'Plan again to take it as it is, or adopt it: infra adopt <playbook> --target <step>.';
-    return fail(change === 'create' ? { ...why, hint } : why);
+    return failed(operation, change === 'create' ? { ...why, hint } : why);
   }
   return isRepeat ? stillCreating(operation, `the folder "${name}" in ${parent}`) : null;
 }

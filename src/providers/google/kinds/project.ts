@@ -23,7 +23,6 @@ import {
   scalar,
   textField,
 } from '../../kit/inputs.ts';
-import { about } from '../../kit/linking.ts';
 import type { Target, WriteResult } from '../../lifecycle-provider.ts';
 import {
   type ApiRequest,
@@ -60,6 +59,7 @@ import {
   stillCreating,
 } from '../observing.ts';
 import { type Answer, isProject, NOT_EMPTY, type Reads, valueOr } from '../reads.ts';
+import { failed } from '../writes/results.ts';
 
 const RESULT = resultShape(
   ['name', 'state', 'etag', 'displayName', 'createTime', 'updateTime', 'deleteTime', 'parent', 'projectId'],
@@ -300,7 +300,7 @@ function patch(
 
 /** Reads the project after "already exists": it is ours, in another parent, pending deletion, or someone else's. */
 async function onRefused({ operation, failure, reads, sleep }: Refusal): Promise<WriteResult | null> {
-  const { change, declaration, desired, repeat } = operation;
+  const { change, desired, repeat } = operation;
   const isTaken = failure.status === 409 && failure.canonical !== 'ABORTED';
   if (change !== 'create' || !(isTaken || (repeat && failure.status === 403))) return null;
   const id = projectIdIn(desired);
@@ -313,7 +313,7 @@ async function onRefused({ operation, failure, reads, sleep }: Refusal): Promise
   if (seen.kind === 'failed' && repeat) return stillCreating(operation, id);
   if (seen.kind === 'ok' && isActive(seen.value) && textAt(seen.value, 'parent') === textAt(desired, 'parent'))
     return { kind: 'done', id: textAt(seen.value, 'name'), resource: seen.value, warnings: [] };
-  return { kind: 'failed', why: about(declaration, whyTaken(seen, desired)) };
+  return failed(operation, whyTaken(seen, desired));
 }
 
 function whyTaken(seen: Answer<JsonObject>, { project_id: id, parent }: ValueObject): Diagnostic {

@@ -1,7 +1,7 @@
 import type { Diagnostic } from '../../../core/diagnostics.ts';
 import type { Declaration, FormatStrictness, LinkResult } from '../../../core/resource.ts';
 import type { Step } from '../../../core/step.ts';
-import { isUnknown, mapAt, textAt, type Value } from '../../../core/value.ts';
+import { isUnknown, mapAt, textAt, type Value, type ValueObject } from '../../../core/value.ts';
 import { type LinkProblem, readInput } from '../../kit/inputs.ts';
 import { type DraftResult, draftAll, stepDiagnostic } from '../../kit/linking.ts';
 import { actionNamed, type GoogleAction } from '../actions.ts';
@@ -71,14 +71,14 @@ function draftOf(parsed: ParsedStep, stepAt: (address: string) => LinkedStep | u
   const desired = resource?.linkSteps?.(parsed.desired, stepAt) ?? parsed.desired;
   const place = desired[resource?.placeKey ?? ''];
   const folderReference = isUnknown(place) ? place : displayPath(String(place));
-  return { project: resource?.order.project?.(desired) ?? '', folderReference, ...parsed, desired };
+  return Object.assign(parsed, { desired, folderReference, project: resource?.order.project?.(desired) ?? '' });
 }
 
 function declare(draft: Draft, places: Places, order: Order): Declaration {
   const { address, resource, spec, options, fields } = draft;
   const desired = places.resolve(draft).desired ?? draft.desired;
-  const parents = [textAt(desired, resource?.placeKey ?? ''), textAt(mapAt(options, 'was'), 'parent')];
-  const tree = parents.some((parent) => displayPath(parent) !== null) ? declaredTree(draft) : null;
+  const mayHavePath = draft.folderReference !== null || 'was' in options;
+  const tree = mayHavePath && hasLivePath(draft, desired) ? declaredTree(draft) : null;
   return {
     address,
     action: spec,
@@ -90,6 +90,12 @@ function declare(draft: Draft, places: Places, order: Order): Declaration {
     needs: order.containersOf(draft),
     batchKey: spec.kind === 'read' ? null : (resource?.batchKey?.(desired) ?? null),
   };
+}
+
+/** Whether the step's place, or its former one, is a path of display names that only the cloud can resolve. */
+function hasLivePath({ resource, options }: Draft, desired: ValueObject): boolean {
+  const parents = [textAt(desired, resource?.placeKey ?? ''), textAt(mapAt(options, 'was'), 'parent')];
+  return parents.some((parent) => displayPath(parent) !== null);
 }
 
 /** A folder inside another declared folder extends that folder's URN, so no id is needed. */

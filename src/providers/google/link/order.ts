@@ -138,6 +138,7 @@ export class Order {
 
   /** Skips the grants that the step's container or previous stage already waits for. */
   #waitForGrants(draft: Draft, grants: readonly Draft[]): void {
+    if (grants.length === 0) return;
     const indexOf = (before?: Draft) => (before && isEnsure(before) ? before.step.index : Number.NEGATIVE_INFINITY);
     const inherited = Math.max(indexOf(this.#containers.get(draft)), indexOf(this.#previous.get(draft)));
     const later = grants.slice(grants.findLastIndex(({ step }) => step.index < inherited) + 1);

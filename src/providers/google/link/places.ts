@@ -41,7 +41,8 @@ export class Places {
 
   resolve(draft: Draft): Place {
     const { folderReference: to } = draft;
-    if (to !== null && !this.#places.has(draft)) {
+    if (to === null) return {};
+    if (!this.#places.has(draft)) {
       this.#places.set(draft, RESOLVING);
       this.#places.set(draft, isUnknown(to) ? this.#byResult(draft, to) : this.#byPath(draft, to));
     }

@@ -1,8 +1,9 @@
 import * as z from 'zod/mini';
 import { type Code, type Diagnostic, diagnostic } from '../../../core/diagnostics.ts';
 import { byId } from '../../../core/inventory.ts';
+import { once } from '../../../core/value.ts';
 import type { CommandResult, CommandRunner } from '../../command-runner.ts';
-import { once, ReadFailed } from '../../kit/reading.ts';
+import { ReadFailed } from '../../kit/reading.ts';
 import { nameRule } from '../inputs/formats.ts';
 import { type KindDefinition, type Live, type Words, withArticle } from '../kind.ts';
 import { id, oneDocument, word } from './answers.ts';
