@@ -20,8 +20,8 @@ export async function main(): Promise<void> {
   };
   process.on('uncaughtException', crash);
   process.on('unhandledRejection', crash);
-  const loud = silenceDebugging(process.env);
+  const leak = silenceDebugging(process.env);
   await end(
-    loud === null ? await runCli(argv, host) : await reportFailure(host, argv, 'infra', new DiagnosticError([loud])),
+    leak === null ? await runCli(argv, host) : await reportFailure(host, argv, 'infra', new DiagnosticError([leak])),
   );
 }

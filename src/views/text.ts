@@ -80,6 +80,13 @@ export function columnWidth(texts: readonly string[], limit: number): number {
   return texts.reduce((widest, text) => Math.max(widest, Math.min(limit, displayWidth(text))), 0);
 }
 
+/** Pads each cell to the width of its column. A cell beyond `limit` does not widen the column. */
+export function alignColumns(rows: readonly (readonly string[])[], limit: number): readonly (readonly string[])[] {
+  const column = (index: number) => rows.map((row) => row[index] ?? '');
+  const widths = rows[0]?.map((_, index) => columnWidth(column(index), limit)) ?? [];
+  return rows.map((row) => row.map((cell, index) => pad(cell, widths[index] ?? 0)));
+}
+
 const VERB = 'plan|apply|adopt|destroy|drift|orphans|forget|recover|doctor|why|unlock|log (?:show|verify|owned)';
 const QUOTED = String.raw`\$'(?:[^'\\]|\\.)*'|(?:'[^']*'|\\')+`;
 const BARE = String.raw`[\w@%+=:,./-]*[\w/]`;
@@ -126,4 +133,9 @@ export function paragraph(text: string, indent: string, width: number): readonly
 
 export function count(number: number, singular: string, plural = `${singular}s`): string {
   return `${number} ${number === 1 ? singular : plural}`;
+}
+
+/** `{ held: 2, blocked: 0 }` gives `['2 held']`. */
+export function nonZero(counts: Readonly<Record<string, number>>): readonly string[] {
+  return Object.entries(counts).flatMap(([words, number]) => (number > 0 ? `${number} ${words}` : []));
 }

@@ -123,6 +123,22 @@ describe('the command that applies a plan', () => {
     expect(applyCommandFor('apply', context({}, '/repo/deeper/infra.yaml'), true)).toBe(whole);
   });
 
+  it.each([
+    ['plan', 'cloud', 'org.yaml', 'infra apply org.yaml'],
+    ['adopt', 'cloud', 'org.yaml', 'infra adopt org.yaml'],
+    ['destroy', 'cloud', 'my org.yaml', "infra destroy 'my org.yaml'"],
+    ['plan', 'emulator', '-x.yaml', 'infra apply ./-x.yaml --emulator'],
+  ] as const)('%s on %s of %s is confirmed by %s', (command, target, path, line) => {
+    const run = context({ files: [{ path, fullPath: `/x/${path}`, text: 'text' }] });
+    const given = { ...readFlags(new Command()), emulator: target === 'emulator' };
+    expect(applyCommandFor(command, { ...run, flags: given }, false)).toBe(line);
+  });
+
+  it('repeats the flags that turn something off', () => {
+    const run = { ...context(), flags: { ...flags, prune: false, rollback: false } };
+    expect(applyCommandFor('apply', run, false)).toContain(' --no-prune --no-rollback ');
+  });
+
   it('leaves values out where a token is among them', () => {
     expect(
       applyCommandFor('apply', context({ files: [{ path: '-p.yaml', fullPath: '/x/-p.yaml', text: null }] }), true),

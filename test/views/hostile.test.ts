@@ -1,14 +1,14 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { diagnostic } from '../../src/core/diagnostics.ts';
-import { renderApply, renderRefusal } from '../../src/views/human/apply.ts';
-import { renderDiagnostics } from '../../src/views/human/diagnostics.ts';
+import { renderApply } from '../../src/views/human/apply.ts';
+import { renderDiagnostics, renderRefusal } from '../../src/views/human/diagnostics.ts';
 import { renderPlan } from '../../src/views/human/plan.ts';
 import { progressLine } from '../../src/views/human/progress.ts';
 import { failureDocument } from '../../src/views/json/diagnostic.ts';
+import { ndjsonLine } from '../../src/views/json/events.ts';
 import { applyDocument, planDocument } from '../../src/views/json/plan.ts';
 import { renderJson } from '../../src/views/json/render.ts';
-import { ndjsonLine } from '../../src/views/ndjson/events.ts';
 import {
   anyName,
   HOSTILE_NAMES,

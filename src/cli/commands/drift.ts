@@ -3,7 +3,7 @@ import { DEFAULT_OPTIONS } from '../../plan/ports.ts';
 import { findDrift } from '../../verbs/drift.ts';
 import { renderDrift } from '../../views/human/drift.ts';
 import { driftDocument } from '../../views/json/reports.ts';
-import { driftMarkdown } from '../../views/markdown/drift.ts';
+import { driftMarkdown } from '../../views/markdown/reports.ts';
 import type { CommandSpec } from '../command.ts';
 import { EXIT, type ExitCode, exitOfDiagnostics, strongest } from '../exit-codes.ts';
 import { REPORT_FORMATS } from '../flag-values.ts';

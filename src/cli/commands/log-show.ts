@@ -3,7 +3,7 @@ import type { HistoryEntry } from '../../core/reports.ts';
 import { type ExactJson, isJsonObject } from '../../core/value.ts';
 import { type HasHistory, type HistoryRow, newestRows, startWindow, type Warn } from '../../eventlog/history.ts';
 import { renderDiagnostics } from '../../views/human/diagnostics.ts';
-import { renderHistory } from '../../views/human/history.ts';
+import { renderHistory } from '../../views/human/log.ts';
 import { rowsDocument } from '../../views/json/reports.ts';
 import { EXIT, type ExitCode } from '../exit-codes.ts';
 import type { Flags } from '../flags.ts';

@@ -2,7 +2,7 @@ import { diagnostic, failure } from '../../core/diagnostics.ts';
 import { didYouMean } from '../../core/nearest.ts';
 import { readTime } from '../../playbook/scalars.ts';
 import { listOwned } from '../../verbs/owned.ts';
-import { renderOwned, renderVerification, type VerifyReport } from '../../views/human/owned.ts';
+import { renderOwned, renderVerification, type VerifyReport } from '../../views/human/log.ts';
 import { ownedDocument, verifyDocument } from '../../views/json/reports.ts';
 import type { CommandSpec, Invocation } from '../command.ts';
 import { EXIT, type ExitCode, exitOfDiagnostics } from '../exit-codes.ts';

@@ -6,7 +6,7 @@ import { DEFAULT_OPTIONS } from '../../plan/ports.ts';
 import { findOrphans } from '../../verbs/orphans.ts';
 import { renderOrphans, type WrittenRemoval } from '../../views/human/orphans.ts';
 import { orphansDocument } from '../../views/json/reports.ts';
-import { orphansMarkdown } from '../../views/markdown/orphans.ts';
+import { orphansMarkdown } from '../../views/markdown/reports.ts';
 import type { CommandSpec } from '../command.ts';
 import { EXIT, type ExitCode, exitOfDiagnostics, strongest } from '../exit-codes.ts';
 import { REPORT_FORMATS } from '../flag-values.ts';

@@ -1,7 +1,7 @@
 import { historyOf } from '../../eventlog/history.ts';
 import { Ownership } from '../../ownership/identity.ts';
 import { renderDiagnostics } from '../../views/human/diagnostics.ts';
-import { renderHistory } from '../../views/human/history.ts';
+import { renderHistory } from '../../views/human/log.ts';
 import { whyDocument } from '../../views/json/reports.ts';
 import { block, escapeText } from '../../views/text.ts';
 import type { CommandSpec } from '../command.ts';

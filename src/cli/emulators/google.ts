@@ -8,7 +8,11 @@ import { StateFileError } from '../../emulator/google/world/state-file.ts';
 import type { CloudContext } from '../wiring/cloud.ts';
 
 /** Starts the emulator in this process, seeded from the playbook. Only a run that may write creates the state file. */
-export async function startEmbeddedEmulator({ workspace: { folder }, playbooks: [loaded], mayWrite }: CloudContext) {
+export async function startEmbeddedEmulator({
+  workspace: { folder },
+  playbooks: [loaded],
+  mayWrite,
+}: CloudContext): Promise<GoogleEmulator> {
   const stateFile = folder.emulatorState;
   const hasState = mayWrite || (await lstat(stateFile).catch(() => null)) !== null;
   await (mayWrite ? folder.prepare() : folder.check());

@@ -19,7 +19,11 @@ export interface EmulatedYc {
 }
 
 /** Installs the fake `yc`, seeded from the playbook. A read-only run gets a temporary copy of the state. */
-export async function installEmulatedYc({ workspace, playbooks: [loaded], mayWrite }: CloudContext) {
+export async function installEmulatedYc({
+  workspace,
+  playbooks: [loaded],
+  mayWrite,
+}: CloudContext): Promise<EmulatedYc> {
   const { folder } = workspace;
   const seed = loaded === undefined ? {} : ycSeedOf(loaded.playbook);
   const program = fakeYcProgram();

@@ -1,5 +1,6 @@
 import type { Readable } from 'node:stream';
 import type { CommandRunner, Program } from '../../providers/command-runner.ts';
+import type { Style } from '../../views/human/style.ts';
 
 /** `write` never throws. */
 export interface OutputStream {
@@ -40,7 +41,7 @@ export type StreamTraits = Omit<OutputStream, 'write'>;
 const DEFAULT_WIDTH = 100;
 const NARROWEST = 40;
 
-export function styleOf({ isTTY, columns }: StreamTraits, env: Host['env'], flags: { readonly color: boolean }) {
+export function styleOf({ isTTY, columns }: StreamTraits, env: Host['env'], flags: { readonly color: boolean }): Style {
   const color = isTTY && flags.color && !env['NO_COLOR'] && env['TERM'] !== 'dumb';
   return { color, width: Math.max(NARROWEST, columns ?? DEFAULT_WIDTH) };
 }

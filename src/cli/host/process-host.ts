@@ -154,8 +154,8 @@ const LEAKING_SECTIONS = ['child_process', 'http', 'http2', 'https', 'net', 'str
 export function silenceDebugging(environment: Record<string, string | undefined>): Diagnostic | null {
   for (const name of DEBUG_VARIABLES) delete environment[name];
   if (environment['NODE_DEBUG'] === undefined) return null;
-  const loud = LEAKING_SECTIONS.filter((section) => debuglog(section).enabled);
-  if (loud.length === 0) return null;
-  const detail = `NODE_DEBUG makes Node print requests, their tokens and environments to stderr (${loud.join(', ')}); nothing was run.`;
+  const leaking = LEAKING_SECTIONS.filter((section) => debuglog(section).enabled);
+  if (leaking.length === 0) return null;
+  const detail = `NODE_DEBUG makes Node print requests, their tokens and environments to stderr (${leaking.join(', ')}); nothing was run.`;
   return diagnostic('USAGE', detail, { hint: 'Unset NODE_DEBUG; -v says what infra does.' });
 }

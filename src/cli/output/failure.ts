@@ -1,17 +1,22 @@
 import { DiagnosticError, diagnostic } from '../../core/diagnostics.ts';
-import { EXIT, exitOfDiagnostics } from '../exit-codes.ts';
+import { EXIT, type ExitCode, exitOfDiagnostics } from '../exit-codes.ts';
 import { type Host, styleOf } from '../host/host.ts';
 
 /**
  * Reports a failure that happened outside of a verb's Output, such as a usage error or a bug. It reads argv directly,
  * because parsing the command line may have failed.
  */
-export async function reportFailure(host: Host, argv: readonly string[], command: string, error: unknown) {
+export async function reportFailure(
+  host: Host,
+  argv: readonly string[],
+  command: string,
+  error: unknown,
+): Promise<ExitCode> {
   const message = error instanceof Error ? `${error.name}: ${error.message}` : String(error);
   const diagnostics = error instanceof DiagnosticError ? error.diagnostics : [diagnostic('BUG', message)];
   const format = formatOf(argv);
   if (format === 'ndjson') {
-    const { ndjsonLine } = await import('../../views/ndjson/events.ts');
+    const { ndjsonLine } = await import('../../views/json/events.ts');
     const time = new Date(host.now()).toISOString();
     for (const item of diagnostics) host.stdout.write(ndjsonLine({ type: 'diagnostic', diagnostic: item }, time));
   } else if (format === 'json') {

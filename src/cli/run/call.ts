@@ -2,7 +2,7 @@ import { withTimeLimit } from '../../apply/time-limit.ts';
 import { diagnosticsOf } from '../../core/diagnostics.ts';
 import type { PlanVerb } from '../../core/plan.ts';
 import type { RunSettings } from '../../plan/ports.ts';
-import type { Invocation } from '../command.ts';
+import type { CommandSpec, Invocation } from '../command.ts';
 import { EXIT, type ExitCode } from '../exit-codes.ts';
 import { FORMATS } from '../flag-values.ts';
 import type { Interrupts } from '../host/signals.ts';
@@ -24,7 +24,11 @@ export interface Call extends Invocation {
 }
 
 /** Makes a command's `run`, which opens the output, runs `body`, and prints any DiagnosticError that it throws. */
-export function withOutput(command: VerbName, body: (call: Call) => Promise<ExitCode>, formats = FORMATS) {
+export function withOutput(
+  command: VerbName,
+  body: (call: Call) => Promise<ExitCode>,
+  formats = FORMATS,
+): CommandSpec['run'] {
   return async (invocation: Invocation): Promise<ExitCode> => {
     const output = await openOutput(invocation, command, formats);
     const deadline = withTimeLimit(new AbortController().signal, invocation.flags.timeoutMs);

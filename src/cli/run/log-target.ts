@@ -3,17 +3,25 @@ import { forStack } from '../../core/fold.ts';
 import type { OrphansReport } from '../../core/reports.ts';
 import type { EventLog, LogState } from '../../eventlog/event-log.ts';
 import { count } from '../../views/text.ts';
-import { authorityOf, targetOf } from '../workspace/authority.ts';
+import { type Authority, authorityOf, targetOf } from '../workspace/authority.ts';
 import type { LoadedPlaybook, Workspace } from '../workspace/workspace.ts';
 import type { Call } from './call.ts';
 
-// A log may hold rows of several targets: the real cloud, the emulator, endpoints. A verb works on one of them.
+/** A log may hold rows of several targets: the real cloud, the emulator, endpoints. A verb works on one of them. */
+interface TargetState {
+  readonly target: string;
+  readonly state: LogState;
+}
 
 /**
  * Chooses the target of a verb without a playbook, and reads its log state. `--endpoint` or `--emulator` wins, then
  * the log's only target, then the real cloud. Log rows alone never start the emulator for a verb that `readsCloud`.
  */
-export async function readTargetState(call: Call, log: Pick<EventLog, 'read'>, { readsCloud = false } = {}) {
+export async function readTargetState(
+  call: Call,
+  log: Pick<EventLog, 'read'>,
+  { readsCloud = false } = {},
+): Promise<TargetState> {
   const selected = targetOf(call.flags);
   const state = await log.read(selected);
   const isExplicit = call.flags.emulator || call.flags.endpoint !== null;
@@ -26,7 +34,12 @@ export async function readTargetState(call: Call, log: Pick<EventLog, 'read'>, {
 }
 
 /** The authority and log state at the playbook's target, or at the log's if there is no playbook. */
-export async function authorityAt(call: Call, workspace: Workspace, loaded: LoadedPlaybook | null, log: EventLog) {
+export async function authorityAt(
+  call: Call,
+  workspace: Workspace,
+  loaded: LoadedPlaybook | null,
+  log: EventLog,
+): Promise<Authority & TargetState> {
   const authority = authorityOf(call.flags, workspace, loaded === null ? [] : [loaded]);
   if (loaded === null) {
     const { target, state } = await readTargetState(call, log, { readsCloud: true });
@@ -50,7 +63,11 @@ function noteOtherTargets({ output }: Call, { targets }: LogState, target: strin
 }
 
 /** Warns when a stack owns nothing at this target but does at another, where an empty report would read as "all is well". */
-export async function ownedAtOtherTargets(log: EventLog, state: LogState, { stack, target }: OrphansReport) {
+export async function ownedAtOtherTargets(
+  log: EventLog,
+  state: LogState,
+  { stack, target }: OrphansReport,
+): Promise<readonly Diagnostic[]> {
   if (forStack(state.model, stack).owned.size > 0) return [];
   const warnings: Diagnostic[] = [];
   for (const other of state.targets.filter((name) => name !== target)) {

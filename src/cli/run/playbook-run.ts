@@ -25,7 +25,11 @@ export interface PlaybookRun extends Call {
 }
 
 /** Opens providers and logs, runs `body`, and closes them. */
-export async function runPlaybook(call: Call, loaded: LoadedPlaybook, body: (run: PlaybookRun) => Promise<ExitCode>) {
+export async function runPlaybook(
+  call: Call,
+  loaded: LoadedPlaybook,
+  body: (run: PlaybookRun) => Promise<ExitCode>,
+): Promise<ExitCode> {
   const { command, host, output } = call;
   const { playbook, options, mayWrite } = loaded;
   // The last step of a provider may have left the playbook.
@@ -60,7 +64,7 @@ export function otherPlaybooksPort(call: Call, loaded: LoadedPlaybook | null): P
 }
 
 /** A verb's own section of a plan or an apply report: text for people, keys for JSON, and an exit code. */
-export type Appendix = (shown: Plan | ApplyReport) => { text: string; keys: object; exit: ExitCode };
+export type Appendix = (shown: Plan | ApplyReport) => Readonly<{ text: string; keys: object; exit: ExitCode }>;
 export const NO_APPENDIX: Appendix = () => ({ text: '', keys: {}, exit: EXIT.done });
 
 export async function makePlan({ ports, request, loaded }: PlaybookRun): Promise<PlanResult> {

@@ -21,7 +21,11 @@ export interface OpenedLogs {
 }
 
 /** Opens the main log and those of `--read-eventlog`, runs `body`, and closes them. */
-export async function withLogs<T>(call: Call, workspace: Workspace, body: (logs: OpenedLogs) => Promise<T>) {
+export async function withLogs<T>(
+  call: Call,
+  workspace: Workspace,
+  body: (logs: OpenedLogs) => Promise<T>,
+): Promise<T> {
   await checkLogsExist(call, workspace);
   const main = await openLog(call, workspace, workspace.eventlog);
   const others = await Promise.all(workspace.readEventlogs.map((source) => openLog(call, workspace, source)));
@@ -37,7 +41,7 @@ export async function withLogs<T>(call: Call, workspace: Workspace, body: (logs:
 /** Verbs that may start a new log. */
 const STARTERS: ReadonlySet<string> = new Set(['plan', 'apply', 'adopt', 'destroy', 'exec']);
 
-/** A mistyped path would look like "nothing is owned", so only STARTERS accept a missing log. */
+/** A mistyped path would look like "nothing is owned", so other verbs refuse a missing log. */
 async function checkLogsExist({ command, output }: Call, workspace: Workspace): Promise<void> {
   // `doctor` must go on to its other checks.
   if (command === 'doctor') return;

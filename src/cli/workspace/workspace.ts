@@ -55,7 +55,11 @@ export function workspaceOf({ cwd, env }: Host, flags: Flags, config: Configurat
 }
 
 /** Warns when a CI job writes to the default log, which is lost with the job's folder. */
-export function localLogWarning({ env }: Host, { eventlog, folder }: Workspace, emulator: boolean): Diagnostic[] {
+export function localLogWarning(
+  { env }: Host,
+  { eventlog, folder }: Workspace,
+  emulator: boolean,
+): readonly Diagnostic[] {
   if (emulator || env['CI'] !== 'true' || eventlog.kind !== 'file' || eventlog.path !== folder.eventlog) return [];
   const detail = `CI is set and facts go to ${folder.eventlog}. If the job's folder is discarded, the record of ownership is lost.`;
   return [diagnostic('LOG_NOT_KEPT', detail, { hint: 'point --eventlog or INFRA_EVENTLOG at persistent storage' })];

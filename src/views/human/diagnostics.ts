@@ -1,22 +1,16 @@
 import type { Severity } from '../../core/codes/entry.ts';
 import type { Diagnostic, SourcePosition } from '../../core/diagnostics.ts';
+import type { Difference } from '../../core/events.ts';
+import { groupBy } from '../../core/graph.ts';
+import type { PlanStep } from '../../core/plan.ts';
 import { jsonEquals } from '../../core/value.ts';
-import { block, count, escapeText, paragraph } from '../text.ts';
-import { type HumanOptions, type Ink, type Paint, painter } from './style.ts';
+import { alignColumns, block, count, escapeText, nonZero, paragraph } from '../text.ts';
+import { type HumanOptions, type Ink, paint, type Style } from './style.ts';
 
 const ORDER: readonly Severity[] = ['error', 'warning', 'note'];
 const INKS: Readonly<Record<Severity, Ink>> = { error: 'error', warning: 'warning', note: 'info' };
 /** A repeated diagnostic lists this many further positions and counts the rest. */
 const PLACES_SHOWN = 3;
-
-/** A diagnostic printed under its step omits the step's `address` and `source`. */
-export interface DiagnosticFrame {
-  readonly indent: string;
-  readonly width: number;
-  readonly paint: Paint;
-  readonly address: string | null;
-  readonly source: SourcePosition | null;
-}
 
 export function position(source: SourcePosition): string {
   return escapeText(`${source.file}:${source.line}:${source.column}`);
@@ -35,21 +29,31 @@ function compareSources(a: SourcePosition | null, b: SourcePosition | null): num
   return a.line - b.line || a.column - b.column;
 }
 
-export function diagnosticLines(
-  item: Diagnostic,
-  frame: DiagnosticFrame,
-  more: readonly Diagnostic[] = [],
+/** Diagnostics under their step, without the step's address and position. */
+export function stepDiagnostics(
+  step: PlanStep,
+  items: readonly Diagnostic[],
+  indent: string,
+  style: Style,
 ): readonly string[] {
-  const { indent, width, paint } = frame;
+  return items.flatMap((item) => {
+    const address = item.address === step.address ? null : item.address;
+    const source = jsonEquals(item.source, step.source) ? null : item.source;
+    return diagnosticLines([{ ...item, address, source, urn: null }], indent, style);
+  });
+}
+
+/** One diagnostic, with the positions of its repeats. */
+function diagnosticLines([item, ...repeats]: readonly Diagnostic[], indent: string, style: Style): readonly string[] {
+  if (item === undefined) return [];
+  const { width } = style;
   const inner = `${indent}  `;
-  const lines = [
-    `${indent}${paint(INKS[item.severity], `${item.severity}[${escapeText(item.code)}]`)}: ${escapeText(item.summary)}`,
-  ];
-  if (item.source !== null && !jsonEquals(item.source, frame.source))
-    lines.push(`${inner}--> ${position(item.source)}`);
-  lines.push(...morePlaces(more).map((text) => `${inner}${text}`));
+  const label = paint(style, INKS[item.severity], `${item.severity}[${escapeText(item.code)}]`);
+  const lines = [`${indent}${label}: ${escapeText(item.summary)}`];
+  if (item.source !== null) lines.push(`${inner}--> ${position(item.source)}`);
+  if (repeats.length > 0) lines.push(`${inner}and ${placesOf(repeats)}`);
   const subject = item.address ?? item.urn;
-  if (subject !== null && subject !== frame.address) lines.push(`${inner}at ${escapeText(subject)}`);
+  if (subject !== null) lines.push(`${inner}at ${escapeText(subject)}`);
   if (item.detail !== '') lines.push(...paragraph(item.detail, inner, width));
   if (item.operation !== null) lines.push(...paragraph(`operation: ${item.operation}`, inner, width));
   // Only this hint ends with a line to copy; any other line break may come from outside, and is escaped.
@@ -60,13 +64,11 @@ export function diagnosticLines(
   return lines;
 }
 
-function morePlaces(more: readonly Diagnostic[]): readonly string[] {
-  if (more.length === 0) return [];
-  const places = more.map((item) =>
-    item.source === null ? escapeText(item.address ?? item.urn ?? '?') : position(item.source),
-  );
-  const shown = places.slice(0, PLACES_SHOWN).join(', ');
-  return [places.length > PLACES_SHOWN ? `and ${shown} and ${places.length - PLACES_SHOWN} more` : `and ${shown}`];
+function placesOf(items: readonly Diagnostic[]): string {
+  const shown = items
+    .slice(0, PLACES_SHOWN)
+    .map(({ source, address, urn }) => (source === null ? escapeText(address ?? urn ?? '?') : position(source)));
+  return [shown.join(', '), ...nonZero({ more: items.length - PLACES_SHOWN })].join(' and ');
 }
 
 /** Equal for diagnostics that differ only in their position. */
@@ -74,41 +76,35 @@ export function diagnosticKey(item: Diagnostic): string {
   return JSON.stringify([item.code, item.severity, item.detail, item.hint, item.operation]);
 }
 
-/** Groups the repeats of one diagnostic, so that it is printed once. */
-function mergeEqual(diagnostics: readonly Diagnostic[]): readonly (readonly [Diagnostic, ...Diagnostic[]])[] {
-  const merged = new Map<string, [Diagnostic, ...Diagnostic[]]>();
-  for (const item of diagnostics) {
-    const key = diagnosticKey(item);
-    const before = merged.get(key);
-    if (before === undefined) merged.set(key, [item]);
-    else before.push(item);
-  }
-  return [...merged.values()];
-}
-
-function countLine(diagnostics: readonly Diagnostic[]): string {
-  return ORDER.map((severity) => ({
-    severity,
-    number: diagnostics.filter((item) => item.severity === severity).length,
-  }))
-    .filter((entry) => entry.number > 0)
-    .map((entry) => count(entry.number, entry.severity))
-    .join(', ');
-}
-
 /** Most severe first, then a line of counts. Empty if there are no diagnostics. */
-export function renderDiagnostics(
-  diagnostics: readonly Diagnostic[],
-  options: Pick<HumanOptions, 'color' | 'width'>,
-): string {
+export function renderDiagnostics(diagnostics: readonly Diagnostic[], style: Style): string {
   if (diagnostics.length === 0) return '';
-  const frame = { indent: '', width: options.width, paint: painter(options.color), address: null, source: null };
-  const merged = mergeEqual(sortDiagnostics(diagnostics));
-  const lines = merged.flatMap(([first, ...more]) => [...diagnosticLines(first, frame, more), '']);
-  return block([...lines, countLine(diagnostics)]);
+  const sorted = sortDiagnostics(diagnostics);
+  const groups = [...groupBy(sorted, diagnosticKey).values()];
+  const counts = [...groupBy(sorted, (item) => item.severity)].map(([severity, { length }]) => count(length, severity));
+  return block([...groups.flatMap((repeats) => [...diagnosticLines(repeats, '', style), '']), counts.join(', ')]);
 }
 
 /** The diagnostics between a report's body and its summary, followed by a blank line. */
 export function diagnosticsSection(diagnostics: readonly Diagnostic[], options: HumanOptions): string {
   return diagnostics.length === 0 ? '' : `${renderDiagnostics(diagnostics, options)}\n`;
+}
+
+/** Differences beyond this many are counted only; the JSON has them all. */
+const DIFFERENCES_LISTED = 30;
+const COLUMNS = ['address', 'field', 'then', 'now'] as const;
+const WIDEST_COLUMN = 32;
+
+export function renderRefusal(
+  reasons: readonly Diagnostic[],
+  differences: readonly Difference[],
+  style: Style,
+): string {
+  if (differences.length === 0) return renderDiagnostics(reasons, style);
+  const rows = differences.slice(0, DIFFERENCES_LISTED).map((row) => COLUMNS.map((key) => escapeText(row[key])));
+  const table = alignColumns([COLUMNS, ...rows], WIDEST_COLUMN).map((cells) => `  ${cells.join('  ')}`);
+  const hidden = differences.length - rows.length;
+  if (hidden > 0) table.push(`  … and ${hidden} more (--format json lists them all)`);
+  const advice = 'Review the new plan, then confirm its digest.';
+  return renderDiagnostics(reasons, style) + block(['', 'What differs from the reviewed plan:', ...table, '', advice]);
 }

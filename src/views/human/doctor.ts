@@ -1,15 +1,14 @@
 import type { CheckStatus, DoctorReport } from '../../core/reports.ts';
 import { block, count, escapeText, hanging, pad } from '../text.ts';
-import { type HumanOptions, type Ink, painter } from './style.ts';
+import { type HumanOptions, type Ink, paint } from './style.ts';
 
 const INKS: Readonly<Record<CheckStatus, Ink>> = { ok: 'add', warn: 'warning', fail: 'error', skipped: 'dim' };
 const WIDTH = 8;
 
 export function renderDoctor({ checks }: DoctorReport, options: HumanOptions): string {
-  const paint = painter(options.color);
   const indent = ' '.repeat(WIDTH);
   const lines = checks.flatMap(({ name, status, detail }) => [
-    `${paint(INKS[status], pad(status, WIDTH))}${escapeText(name)}`,
+    `${paint(options, INKS[status], pad(status, WIDTH))}${escapeText(name)}`,
     ...hanging(escapeText(detail), indent, options.width),
   ]);
   const bad = checks.filter(({ status }) => status === 'fail').length;
@@ -18,5 +17,5 @@ export function renderDoctor({ checks }: DoctorReport, options: HumanOptions): s
     ...(bad === 0 ? [] : [`${count(bad, 'check')} failed`]),
     ...(doubtful === 0 ? [] : [count(doubtful, 'warning')]),
   ];
-  return block([...lines, '', paint('bold', words.length === 0 ? 'All is well.' : `${words.join(', ')}.`)]);
+  return block([...lines, '', paint(options, 'bold', words.length === 0 ? 'All is well.' : `${words.join(', ')}.`)]);
 }

@@ -1,11 +1,12 @@
+import { groupBy } from '../../core/graph.ts';
 import type { Verdict } from '../../core/plan.ts';
 import { type DriftEntry, type DriftReport, hasDrift } from '../../core/reports.ts';
-import { block, count, escapeText, paragraph } from '../text.ts';
+import { block, count, escapeText, nonZero, paragraph } from '../text.ts';
 import { diagnosticsSection } from './diagnostics.ts';
-import { targetWords } from './plan.ts';
-import { type HumanOptions, type Ink, painter } from './style.ts';
+import { type HumanOptions, type Ink, paint, section } from './style.ts';
 import { undeclaredLines } from './undeclared.ts';
 import { diffTexts } from './values.ts';
+import { targetWords } from './words.ts';
 
 type Group = Verdict | 'ignored';
 
@@ -22,34 +23,16 @@ const GROUPS: readonly (readonly [Group, string, Ink])[] = [
 
 export function renderDrift(report: DriftReport, options: HumanOptions): string {
   const shown = GROUPS.filter(([group]) => options.verbose || group !== 'in_sync');
-  const lines = shown.flatMap(([group, title, ink]) => groupLines(report, group, title, ink, options));
+  const groups = groupBy(report.resources, ({ ignored, drift }) => (ignored === null ? drift : 'ignored'));
+  const lines = shown.flatMap(([group, title, ink]) =>
+    section(options, ink, title, groups.get(group)?.map((entry) => entryLines(entry, report, options)) ?? []),
+  );
   const scope = report.stack === null ? '' : ` of stack ${escapeText(report.stack)}`;
   return (
     block([`Drift${scope} on ${targetWords(report.target)}`, '', ...lines, ...undeclaredLines(report, options)]) +
     diagnosticsSection(report.diagnostics, options) +
     block(summaryLines(report, options))
   );
-}
-
-export function groupOf(entry: DriftEntry): Group {
-  return entry.ignored === null ? entry.drift : 'ignored';
-}
-
-function groupLines(
-  report: DriftReport,
-  group: Group,
-  title: string,
-  ink: Ink,
-  options: HumanOptions,
-): readonly string[] {
-  const entries = report.resources.filter((entry) => groupOf(entry) === group);
-  if (entries.length === 0) return [];
-  const paint = painter(options.color);
-  return [
-    paint(ink, `${title} (${entries.length})`),
-    ...entries.flatMap((entry) => entryLines(entry, report, options)),
-    '',
-  ];
 }
 
 function entryLines(entry: DriftEntry, report: DriftReport, options: HumanOptions): readonly string[] {
@@ -68,30 +51,18 @@ function ignoredTexts({ drift, ignored, ignored_fields }: DriftEntry): readonly 
   return Object.entries(ignored_fields).map(([field, reason]) => `${field} is ignored: ${reason}`);
 }
 
-const COUNTED: readonly (readonly [Group, string])[] = [
-  ['in_sync', 'in sync'],
-  ['missing', 'missing'],
-  ['modified', 'modified'],
-  ['untracked', 'untracked'],
-  ['not_managed', 'not managed'],
-  ['unchecked', 'unchecked'],
-  ['ignored', 'ignored'],
-];
-
 /** `2 in sync, 1 missing`. */
 export function driftCounts({ summary, undeclared }: DriftReport): string {
-  return COUNTED.filter(([group]) => summary[group] > 0)
-    .map(([group, words]) => `${summary[group]} ${words}`)
-    .concat(undeclared.length === 0 ? [] : [`${undeclared.length} no longer declared`])
-    .join(', ');
+  const { in_sync, missing, modified, untracked, not_managed, unchecked, ignored } = summary;
+  const verdicts = { 'in sync': in_sync, missing, modified, untracked, 'not managed': not_managed, unchecked };
+  return nonZero({ ...verdicts, ignored, 'no longer declared': undeclared.length }).join(', ');
 }
 
 function summaryLines(report: DriftReport, options: HumanOptions): readonly string[] {
-  const paint = painter(options.color);
   if (report.resources.length === 0) return ['Nothing is owned here, so there is nothing to compare.'];
   const unchecked = report.summary.unchecked;
   return [
-    paint('bold', `${hasDrift(report) ? 'Drift' : 'No drift'}: ${driftCounts(report)}.`),
+    paint(options, 'bold', `${hasDrift(report) ? 'Drift' : 'No drift'}: ${driftCounts(report)}.`),
     ...(unchecked === 0 ? [] : [`${count(unchecked, 'resource')} could not be checked.`]),
   ];
 }

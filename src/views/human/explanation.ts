@@ -6,7 +6,8 @@ export function explanationText({ name, facts, fields, example }: Explanation): 
   const lists = Object.entries(facts).flatMap(([key, values]) => {
     const heading = key.replace(/^./, (first) => first.toUpperCase()).replaceAll('_', ' ');
     const line = `${heading}: ${values.join(', ')}`;
-    return values.length === 0 ? [] : line.length <= MAX_LINE ? line : [`${heading}:`, ...values].join('\n  ');
+    if (values.length === 0) return [];
+    return line.length <= MAX_LINE ? line : [`${heading}:`, ...values].join('\n  ');
   });
   const width = (column: 'name' | 'type') => Math.max(...fields.map((field) => field[column].length));
   const rows = fields.map((field) =>

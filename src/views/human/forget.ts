@@ -1,8 +1,8 @@
 import type { ProviderFact } from '../../core/facts.ts';
 import type { Owned } from '../../core/fold.ts';
 import { block, escapeText } from '../text.ts';
-import { targetWords } from './plan.ts';
-import { type HumanOptions, painter } from './style.ts';
+import { paint, type Style } from './style.ts';
+import { targetWords } from './words.ts';
 
 export interface Forgotten {
   readonly target: string;
@@ -17,30 +17,16 @@ export interface Forgotten {
   readonly command: string;
 }
 
-export function renderForget(
-  { target, digest, owned, fact, head, command, already }: Forgotten,
-  options: HumanOptions,
-): string {
-  const paint = painter(options.color);
-  const lines = [
-    paint('bold', escapeText(owned.urn)),
-    `  ${already ? 'was owned' : 'owned'} by stack ${escapeText(owned.stack)} on ${targetWords(target)}${owned.resourceId === null ? '' : `, ${escapeText(owned.resourceId)}`}`,
-    '',
-  ];
-  if (fact !== null)
-    return block([
-      ...lines,
-      already
-        ? 'Its ownership was already given up under this digest; nothing was written.'
-        : 'Its ownership was given up; the resource was not touched.',
-      `Log head: ${head ?? 'none'}`,
-    ]);
-  return block([
-    ...lines,
-    'Its ownership would be given up; the resource itself would not be touched.',
-    `Digest: ${digest}`,
-    '',
-    'To do exactly this:',
-    `  ${command}`,
-  ]);
+export function renderForget({ target, digest, owned, fact, head, command, already }: Forgotten, style: Style): string {
+  const id = owned.resourceId === null ? '' : `, ${escapeText(owned.resourceId)}`;
+  const owner = `${already ? 'was owned' : 'owned'} by stack ${escapeText(owned.stack)} on ${targetWords(target)}${id}`;
+  const lines = [paint(style, 'bold', escapeText(owned.urn)), `  ${owner}`, ''];
+  if (fact === null) {
+    const effect = 'Its ownership would be given up; the resource itself would not be touched.';
+    return block([...lines, effect, `Digest: ${digest}`, '', 'To do exactly this:', `  ${command}`]);
+  }
+  const effect = already
+    ? 'Its ownership was already given up under this digest; nothing was written.'
+    : 'Its ownership was given up; the resource was not touched.';
+  return block([...lines, effect, `Log head: ${head ?? 'none'}`]);
 }

@@ -2,9 +2,9 @@ import { hasErrors, isError } from '../../core/diagnostics.ts';
 import type { OrphanEntry, OrphansReport, UncoveredGrant } from '../../core/reports.ts';
 import { block, count, escapeText } from '../text.ts';
 import { diagnosticsSection } from './diagnostics.ts';
-import { targetWords } from './plan.ts';
-import { type HumanOptions, painter } from './style.ts';
+import { type HumanOptions, paint, section } from './style.ts';
 import { valueText } from './values.ts';
+import { targetWords } from './words.ts';
 
 /** The playbook that `--plan-destroy` wrote. */
 export interface WrittenRemoval {
@@ -19,23 +19,14 @@ export function renderOrphans(report: OrphansReport, removal: WrittenRemoval | n
     block([
       `Orphans of stack ${escapeText(report.stack)} on ${targetWords(report.target)}`,
       '',
-      ...section('Owned, and declared by no playbook', report.orphans.flatMap(orphanLines), report.orphans, options),
-      ...section('Claimed by several stacks', report.conflicts.map(conflictLine), report.conflicts, options),
-      ...section('One resource under several names', report.aliases.flatMap(aliasLines), report.aliases, options),
-      ...section('Grants that the log does not record', report.grants.map(grantLine), report.grants, options),
+      ...section(options, 'bold', 'Owned, and declared by no playbook', report.orphans.map(orphanLines)),
+      ...section(options, 'bold', 'Claimed by several stacks', report.conflicts.map(conflictLine)),
+      ...section(options, 'bold', 'One resource under several names', report.aliases.map(aliasLines)),
+      ...section(options, 'bold', 'Grants that the log does not record', report.grants.map(grantLine)),
     ]) +
     diagnosticsSection(report.diagnostics, options) +
     block([...summaryLines(report, options), ...(removal === null ? [] : removalLines(removal))])
   );
-}
-
-function section(
-  title: string,
-  lines: readonly string[],
-  items: readonly unknown[],
-  options: HumanOptions,
-): readonly string[] {
-  return items.length === 0 ? [] : [painter(options.color)('bold', `${title} (${items.length})`), ...lines, ''];
 }
 
 function orphanLines(orphan: OrphanEntry): readonly string[] {
@@ -70,7 +61,7 @@ function summaryLines(
   ];
   const protectedOnes = orphans.filter((orphan) => orphan.protected).length;
   const kept = protectedOnes === 0 ? '' : `; ${protectedOnes} protected`;
-  return [painter(options.color)('bold', `${counts.join(', ')}${kept}.`)];
+  return [paint(options, 'bold', `${counts.join(', ')}${kept}.`)];
 }
 
 function removalLines({ file, command, steps, kept }: WrittenRemoval): readonly string[] {

@@ -4,25 +4,26 @@ import { verbOf } from './words.ts';
 /** The sections of an apply report: done, unchanged, not done, uncertain or still running. */
 export type OutcomeClass = 'done' | 'idle' | 'undone' | 'open';
 
-const CLASSES: Readonly<Record<Outcome, OutcomeClass>> = {
-  changed: 'done',
-  deleted: 'done',
-  adopted: 'done',
-  rolled_back: 'undone',
-  noop: 'idle',
-  absent: 'idle',
-  read: 'idle',
-  skipped: 'idle',
-  held: 'undone',
-  blocked: 'undone',
-  failed: 'undone',
-  refused: 'undone',
-  uncertain: 'open',
-  pending: 'open',
+/** An outcome without words takes the verb of the step's kind, such as `created` or `enabled`. */
+const SHOWN_AS: Readonly<Record<Outcome, { readonly section: OutcomeClass; readonly words?: string }>> = {
+  changed: { section: 'done' },
+  deleted: { section: 'done' },
+  adopted: { section: 'done', words: 'adopted' },
+  rolled_back: { section: 'undone', words: 'created, then rolled back' },
+  noop: { section: 'idle', words: 'already as declared' },
+  absent: { section: 'idle', words: 'already gone' },
+  read: { section: 'idle', words: 'read' },
+  skipped: { section: 'idle', words: 'skipped' },
+  held: { section: 'undone', words: 'held, not changed' },
+  blocked: { section: 'undone', words: 'blocked, not tried' },
+  failed: { section: 'undone', words: 'failed' },
+  refused: { section: 'undone', words: 'refused, not changed' },
+  uncertain: { section: 'open', words: 'uncertain: sent, but no answer came' },
+  pending: { section: 'open', words: 'still running' },
 };
 
 export function outcomeClass(step: AppliedStep): OutcomeClass {
-  return isNotStarted(step) || isAbsentAdoption(step) ? 'undone' : CLASSES[step.outcome];
+  return isNotStarted(step) || isAbsentAdoption(step) ? 'undone' : SHOWN_AS[step.outcome].section;
 }
 
 /** The run ended before it reached this step, which had work to do. */
@@ -34,28 +35,9 @@ export function isAbsentAdoption({ outcome, reconcile, present }: AppliedStep): 
   return outcome === 'noop' && reconcile === 'adopt' && present === false;
 }
 
-const WORDS: Readonly<Record<Exclude<Outcome, 'changed' | 'deleted'>, string>> = {
-  noop: 'already as declared',
-  absent: 'already gone',
-  adopted: 'adopted',
-  read: 'read',
-  held: 'held, not changed',
-  blocked: 'blocked, not tried',
-  failed: 'failed',
-  uncertain: 'uncertain: sent, but no answer came',
-  pending: 'still running',
-  refused: 'refused, not changed',
-  rolled_back: 'created, then rolled back',
-  skipped: 'skipped',
-};
-
 /** A step's outcome in words: `created`, `failed`, `still running`. */
 export function doneWords(step: AppliedStep): string {
   if (isAbsentAdoption(step)) return 'not there, not adopted';
   if (isNotStarted(step)) return 'not started';
-  if (step.outcome === 'changed' || step.outcome === 'deleted') {
-    const change = step.outcome === 'deleted' ? 'delete' : step.change;
-    return verbOf(change, step.words).done;
-  }
-  return WORDS[step.outcome];
+  return SHOWN_AS[step.outcome].words ?? verbOf(step.outcome === 'deleted' ? 'delete' : step.change, step.words).done;
 }

@@ -1,23 +1,44 @@
 import { faultOf, shortList } from '../../core/diagnostics.ts';
 import { hasChanges, isHeldChange, isPending, type Plan, type PlanStep } from '../../core/plan.ts';
-import { shellCommand } from '../shell.ts';
-import { block, count, escapeText, truncate, wrap } from '../text.ts';
+import { block, count, escapeText, nonZero, truncate, wrap } from '../text.ts';
 import { diagnosticsSection } from './diagnostics.ts';
-import { groupSteps } from './groups.ts';
-import { groupLines } from './plan-steps.ts';
-import { stepText, stopsWorkloads } from './step.ts';
-import { type HumanOptions, painter } from './style.ts';
+import { groupSteps } from './step-groups.ts';
+import { groupLines } from './step-layout.ts';
+import { stepText, stopsWorkloads } from './step-text.ts';
+import { type HumanOptions, paint } from './style.ts';
 import { undeclaredLines } from './undeclared.ts';
+import { targetWords } from './words.ts';
 
-const VERB_TITLES = {
-  plan: 'Plan of',
-  apply: 'Plan of',
-  adopt: 'Adoption of the resources in',
-  destroy: 'Destruction of the resources in',
-} as const;
+export interface PlanOptions extends HumanOptions {
+  /** The command that applies this plan, without ` --confirm <digest>`. */
+  readonly applyCommand: string;
+}
+
+/** By the verb that confirms the plan. */
+const WORDS = {
+  apply: {
+    title: 'Plan of',
+    unchanged: 'already as declared',
+    nothing: (path: string) => `Nothing to do: everything is as ${path} declares. No apply is needed.`,
+  },
+  adopt: {
+    title: 'Adoption of the resources in',
+    unchanged: 'left as they are',
+    nothing: (path: string) =>
+      `Nothing to adopt: each resource in ${path} is either already owned as it is, or does not exist.`,
+  },
+  destroy: {
+    title: 'Destruction of the resources in',
+    unchanged: 'already gone',
+    nothing: (path: string) => `Nothing to destroy: the stack owns none of the resources in ${path}.`,
+  },
+};
+const confirmingVerb = ({ command }: Plan) => (command === 'plan' ? 'apply' : command);
+const wordsOf = (plan: Plan) => WORDS[confirmingVerb(plan)];
+
 const MODES = { live: 'read live', offline: 'offline, nothing was read', mixed: 'partly read live' } as const;
 
-export function renderPlan(plan: Plan, options: HumanOptions): string {
+export function renderPlan(plan: Plan, options: PlanOptions): string {
   const shown = plan.steps
     .filter((step) => isShown(step, plan.command, options))
     .map((step) => stepText(step, options));
@@ -44,64 +65,35 @@ export function playbookPaths({ playbook, playbooks }: Pick<Plan, 'playbook' | '
 function titleLine(plan: Plan): string {
   const { path, name } = plan.playbook;
   const title = name === '' || plan.playbooks.length > 1 ? playbookPaths(plan) : `${path} (${name})`;
-  const stacks =
-    plan.stacks.length === 0 ? [] : [`${plan.stacks.length === 1 ? 'stack' : 'stacks'} ${plan.stacks.join(', ')}`];
-  return [
-    escapeText(`${VERB_TITLES[plan.command]} ${title}`),
-    `on ${targetWords(plan.target)}`,
-    MODES[plan.mode],
-    ...stacks.map(escapeText),
-  ].join(', ');
-}
-
-export function targetWords(target: string): string {
-  if (target === 'cloud') return 'the real cloud';
-  return target === 'emulator' ? 'the emulator' : escapeText(target);
+  const parts = [escapeText(`${wordsOf(plan).title} ${title}`), `on ${targetWords(plan.target)}`, MODES[plan.mode]];
+  const { stacks } = plan;
+  if (stacks.length > 0) parts.push(escapeText(`${stacks.length === 1 ? 'stack' : 'stacks'} ${stacks.join(', ')}`));
+  return parts.join(', ');
 }
 
 function summaryLines(plan: Plan, options: HumanOptions): readonly string[] {
-  const { summary } = plan;
-  const recorded = plan.steps.filter(
-    (step) => step.held === null && step.change === 'none' && step.record !== null,
-  ).length;
-  const main = [
-    `${summary.create} to create`,
-    `${summary.update} to change`,
-    ...some(summary.move, 'to move'),
-    ...some(summary.undelete, 'to undelete'),
-    `${summary.delete} to delete`,
-    ...some(summary.adopt, 'to adopt'),
-    ...some(recorded, 'to record in the log only'),
+  const { create, update, move, undelete, adopt, none, read, held, blocked, unknown, skipped } = plan.summary;
+  const recorded = plan.steps.filter((step) => step.change === 'none' && isPending(step)).length;
+  const changes = [
+    `${create} to create`,
+    `${update} to change`,
+    ...nonZero({ 'to move': move, 'to undelete': undelete }),
+    `${plan.summary.delete} to delete`,
+    ...nonZero({ 'to adopt': adopt, 'to record in the log only': recorded }),
   ];
   const rest = [
-    ...some(summary.none - recorded, UNCHANGED[plan.command]),
-    ...some(summary.read, 'to read'),
-    ...some(summary.held, 'held'),
-    ...some(summary.blocked, 'blocked'),
-    ...some(summary.unknown, 'not read'),
-    ...some(summary.skipped, 'skipped'),
-    ...some(plan.undeclared.length, 'no longer declared'),
+    ...nonZero({ [wordsOf(plan).unchanged]: none - recorded, 'to read': read }),
+    ...nonZero({ held, blocked, 'not read': unknown, skipped, 'no longer declared': plan.undeclared.length }),
   ];
-  const text = `Plan: ${main.join(', ')}${rest.length === 0 ? '' : `; ${rest.join(', ')}`}.`;
-  return [painter(options.color)('bold', text), ...batchLines(plan, options), ...stoppingLines(plan, options)];
+  const text = `Plan: ${changes.join(', ')}${rest.length === 0 ? '' : `; ${rest.join(', ')}`}.`;
+  return [paint(options, 'bold', text), ...batchLines(plan, options), ...stoppingLines(plan, options)];
 }
 
 function stoppingLines(plan: Plan, options: HumanOptions): readonly string[] {
   const stopping = plan.steps.filter((step) => isPending(step) && stopsWorkloads(step));
   if (stopping.length === 0) return [];
   const names = escapeText([...new Set(stopping.map(({ step }) => step))].join(', '));
-  return [painter(options.color)('warning', `${count(stopping.length, 'step')} can stop running workloads: ${names}`)];
-}
-
-const UNCHANGED = {
-  plan: 'already as declared',
-  apply: 'already as declared',
-  adopt: 'left as they are',
-  destroy: 'already gone',
-} as const;
-
-function some(number: number, words: string): readonly string[] {
-  return number > 0 ? [`${number} ${words}`] : [];
+  return [paint(options, 'warning', `${count(stopping.length, 'step')} can stop running workloads: ${names}`)];
 }
 
 function batchLines(plan: Plan, options: HumanOptions): readonly string[] {
@@ -113,25 +105,18 @@ function batchLines(plan: Plan, options: HumanOptions): readonly string[] {
   return options.verbose ? wrap(text, options.width) : [truncate(text, options.width)];
 }
 
-const asDeclared = (path: string) => `Nothing to do: everything is as ${path} declares. No apply is needed.`;
-const NOTHING: Readonly<Record<Plan['command'], (path: string) => string>> = {
-  plan: asDeclared,
-  apply: asDeclared,
-  adopt: (path) => `Nothing to adopt: each resource in ${path} is either already owned as it is, or does not exist.`,
-  destroy: (path) => `Nothing to destroy: the stack owns none of the resources in ${path}.`,
-};
-
 /** The closing lines: the command that applies the plan, or why there is none. */
-function nextStepLines(plan: Plan, options: HumanOptions): readonly string[] {
+function nextStepLines(plan: Plan, options: PlanOptions): readonly string[] {
   if (!hasChanges(plan) && plan.undeclared.length > 0)
     return ['An apply would leave the undeclared resources in place, and no step needs a change.'];
-  if (!hasChanges(plan)) return [heldDestroyLine(plan) ?? NOTHING[plan.command](escapeText(playbookPaths(plan)))];
+  if (!hasChanges(plan)) return [heldDestroyLine(plan) ?? wordsOf(plan).nothing(escapeText(playbookPaths(plan)))];
   if (plan.digest === null) return noDigestLines(plan);
   const digest = `Digest: ${plan.digest}`;
   if (!plan.steps.some(isPending)) return [digest, ...idleLines(plan)];
   const blocked =
     plan.summary.blocked > 0 ? ['Blocked steps and their dependants are left out; the rest can be applied.'] : [];
-  return [digest, ...blocked, ...applyLines(plan, options)];
+  const command = `  ${options.applyCommand} --confirm ${plan.digest}`;
+  return [digest, ...blocked, '', `To ${confirmingVerb(plan)} exactly this:`, command];
 }
 
 /** `destroy` skips held steps, so an empty plan does not mean that the stack owns nothing. */
@@ -151,11 +136,9 @@ const HELD = 'held: ';
 function idleLines(plan: Plan): readonly string[] {
   const held = plan.steps.filter(isHeldChange);
   const why = [...new Set(held.map((step) => escapeText(step.held ?? '')))].join('; ');
-  const lines =
-    held.length === 0 ? [] : [`An apply would change nothing: ${count(held.length, 'step')} held (${why}).`];
-  return plan.summary.blocked === 0
-    ? lines
-    : [...lines, `An apply would change nothing: ${count(plan.summary.blocked, 'step')} blocked, see above.`];
+  const reasons = held.length === 0 ? [] : [`${count(held.length, 'step')} held (${why})`];
+  if (plan.summary.blocked > 0) reasons.push(`${count(plan.summary.blocked, 'step')} blocked, see above`);
+  return reasons.map((reason) => `An apply would change nothing: ${reason}.`);
 }
 
 function noDigestLines(plan: Plan): readonly string[] {
@@ -180,27 +163,5 @@ function waysToDigest({ mode }: Plan, unread: readonly PlanStep[]): readonly str
     ...(endpoints.length > 0 ? [`allow the endpoint with ${[...new Set(endpoints)].join(' ')}`] : []),
     ...(!offline && auth ? ['give the steps above a working auth'] : []),
     ...(!offline && more ? ['fix the problems listed above'] : []),
-  ];
-}
-
-/** See `HumanOptions.applyCommand`. */
-export function applyCommandOf(
-  plan: Pick<Plan, 'command' | 'playbook' | 'target'>,
-  options: HumanOptions,
-): string | null {
-  if (options.applyCommand !== undefined) return options.applyCommand;
-  const verb = plan.command === 'plan' ? 'apply' : plan.command;
-  const { path } = plan.playbook;
-  const target = plan.target === 'emulator' ? ['--emulator'] : [];
-  return shellCommand(['infra', verb, path.startsWith('-') ? `./${path}` : path, ...target]);
-}
-
-function applyLines(plan: Plan, options: HumanOptions): readonly string[] {
-  const command = applyCommandOf(plan, options);
-  if (command === null) return [];
-  return [
-    '',
-    `To ${plan.command === 'plan' ? 'apply' : plan.command} exactly this:`,
-    `  ${command} --confirm ${plan.digest ?? ''}`,
   ];
 }

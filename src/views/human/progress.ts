@@ -46,9 +46,7 @@ const QUIET: ReadonlySet<string> = new Set(['noop', 'read', 'held', 'skipped']);
 
 function outcomeText(step: AppliedStep, verbose: boolean): string | null {
   if (!verbose && QUIET.has(step.outcome)) return null;
-  const took =
-    step.duration_ms > 0
-      ? ` ${step.outcome === 'changed' || step.outcome === 'deleted' ? 'in' : 'after'} ${duration(step.duration_ms)}`
-      : '';
+  const preposition = step.outcome === 'changed' || step.outcome === 'deleted' ? 'in' : 'after';
+  const took = step.duration_ms > 0 ? ` ${preposition} ${duration(step.duration_ms)}` : '';
   return `${escapeText(step.address)}: ${doneWords(step)}${took}`;
 }

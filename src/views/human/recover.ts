@@ -1,8 +1,8 @@
 import type { RecoverEntry, RecoverReport, RecoverVerdict } from '../../core/reports.ts';
-import { block, count, escapeText, hanging } from '../text.ts';
+import { block, count, escapeText, hanging, nonZero } from '../text.ts';
 import { diagnosticsSection } from './diagnostics.ts';
-import { targetWords } from './plan.ts';
-import { type HumanOptions, type Ink, painter } from './style.ts';
+import { type HumanOptions, type Ink, paint, section } from './style.ts';
+import { targetWords } from './words.ts';
 
 function settledWords({ operation, happened }: RecoverEntry): string {
   if (operation === 'delete')
@@ -34,33 +34,30 @@ function isKept({ operation, happened }: RecoverEntry): boolean {
 
 export function renderRecovery(report: RecoverReport, options: HumanOptions): string {
   const { resolved, unresolved, rolled_back, abandoned } = report;
-  const gone = () => 'undone';
+  const kept = unresolved.filter(isKept);
   const open = unresolved.filter((entry) => !isKept(entry));
+  const list = (title: string, ink: Ink, entries: readonly RecoverEntry[], words: (entry: RecoverEntry) => string) => {
+    const lines = entries.map((entry) => entryLines(entry, words(entry), options));
+    return section(options, ink, title, lines);
+  };
+  const counts = [
+    ...nonZero({ settled: resolved.length, 'rolled back': rolled_back.length }),
+    ...nonZero({ abandoned: abandoned.length, kept: kept.length }),
+    ...(open.length === 0 ? [] : [`${count(open.length, 'request')} still open`]),
+  ];
   return (
     block([
       `Recovery on ${targetWords(report.target)}`,
       '',
-      ...section('Settled', 'add', resolved, settledWords, options),
-      ...section('Rolled back', 'remove', rolled_back, gone, options),
-      ...section('Abandoned', 'warning', abandoned, ({ verdict }) => LAST_SEEN[verdict], options),
-      ...section('Kept', 'error', unresolved.filter(isKept), () => 'not undone', options),
-      ...section('Still open', 'error', open, ({ verdict }) => OPEN[verdict], options),
+      ...list('Settled', 'add', resolved, settledWords),
+      ...list('Rolled back', 'remove', rolled_back, () => 'undone'),
+      ...list('Abandoned', 'warning', abandoned, ({ verdict }) => LAST_SEEN[verdict]),
+      ...list('Kept', 'error', kept, () => 'not undone'),
+      ...list('Still open', 'error', open, ({ verdict }) => OPEN[verdict]),
     ]) +
     diagnosticsSection(report.diagnostics, options) +
-    block([painter(options.color)('bold', `${summaryOf(report)}.`), `Log head: ${report.head ?? 'none'}`])
+    block([paint(options, 'bold', `${counts.join(', ') || 'Nothing is open'}.`), `Log head: ${report.head ?? 'none'}`])
   );
-}
-
-function section(
-  title: string,
-  ink: Ink,
-  entries: readonly RecoverEntry[],
-  words: (entry: RecoverEntry) => string,
-  options: HumanOptions,
-): readonly string[] {
-  if (entries.length === 0) return [];
-  const heading = painter(options.color)(ink, `${title} (${entries.length})`);
-  return [heading, ...entries.flatMap((entry) => entryLines(entry, words(entry), options)), ''];
 }
 
 function entryLines({ urn, address, resource_id, hint }: RecoverEntry, word: string, options: HumanOptions) {
@@ -70,17 +67,4 @@ function entryLines({ urn, address, resource_id, hint }: RecoverEntry, word: str
     ...hanging(`${word}${id}`, '      ', options.width),
     ...(hint === null ? [] : hanging(escapeText(hint), '      ', options.width)),
   ];
-}
-
-function summaryOf({ resolved, unresolved, rolled_back, abandoned }: RecoverReport): string {
-  const kept = unresolved.filter(isKept).length;
-  const open = unresolved.length - kept;
-  const counts = [
-    ...(resolved.length === 0 ? [] : [`${resolved.length} settled`]),
-    ...(rolled_back.length === 0 ? [] : [`${rolled_back.length} rolled back`]),
-    ...(abandoned.length === 0 ? [] : [`${abandoned.length} abandoned`]),
-    ...(kept === 0 ? [] : [`${kept} kept`]),
-    ...(open === 0 ? [] : [`${count(open, 'request')} still open`]),
-  ];
-  return counts.length === 0 ? 'Nothing is open' : counts.join(', ');
 }

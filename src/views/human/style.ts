@@ -12,25 +12,29 @@ const CODES: Readonly<Record<Ink, string>> = {
   bold: '1',
 };
 
-export type Paint = (ink: Ink, text: string) => string;
-
 /** The CLI inspects the terminal and passes these, so that views stay pure. */
-export interface HumanOptions {
+export interface Style {
   readonly color: boolean;
   /** Columns. */
   readonly width: number;
+}
+
+export interface HumanOptions extends Style {
   /** Also list unchanged steps and requests. */
   readonly verbose: boolean;
   readonly showReads: boolean;
-  /**
-   * The command that applies this plan, without ` --confirm <digest>`. Null if there is none. Default: `infra <verb>
-   * <playbook>`.
-   */
-  readonly applyCommand?: string | null;
-  /** `infra recover` with the flags of this run. */
-  readonly recoverCommand?: string;
 }
 
-export function painter(color: boolean): Paint {
-  return color ? (ink, text) => `\u001b[${CODES[ink]}m${text}\u001b[0m` : (_ink, text) => text;
+export function paint({ color }: Pick<Style, 'color'>, ink: Ink, text: string): string {
+  return color ? `\u001b[${CODES[ink]}m${text}\u001b[0m` : text;
+}
+
+/** A heading with a count, the lines of each entry, and a blank line. Nothing if there is no entry. */
+export function section(
+  style: Style,
+  ink: Ink,
+  title: string,
+  entries: readonly (string | readonly string[])[],
+): readonly string[] {
+  return entries.length === 0 ? [] : [paint(style, ink, `${title} (${entries.length})`), ...entries.flat(), ''];
 }

@@ -1,7 +1,7 @@
 import type { Plan, UndeclaredEntry } from '../../core/plan.ts';
 import { isJsonObject } from '../../core/value.ts';
 import { escapeText } from '../text.ts';
-import { type HumanOptions, painter } from './style.ts';
+import { type HumanOptions, paint } from './style.ts';
 
 /** The section of a plan, an apply or a drift report that lists what the playbook no longer declares. */
 export function undeclaredLines(
@@ -11,7 +11,7 @@ export function undeclaredLines(
   if (entries.length === 0) return [];
   const isPruning = steps.some(({ address, urn }) => address === urn);
   return [
-    painter(options.color)('warning', `No longer declared (${entries.length}):`),
+    paint(options, 'warning', `No longer declared (${entries.length}):`),
     ...entries.map((entry) => escapeText(`  ${[entry.urn, ...undeclaredDetails(entry)].join(', ')}`)),
     ...(isPruning ? [] : ['The stack still owns these. Plan with --prune to delete them.']),
     '',

@@ -10,12 +10,9 @@ const KNOWN_LATER = /^\(known after apply: .*\)$/;
 export function valueText(value: Json): string {
   if (typeof value === 'string') return stringText(value);
   if (Array.isArray(value)) return `[${value.map((item: Json) => valueText(item)).join(', ')}]`;
-  if (isJsonObject(value) && Object.keys(value).length === 0) return '{}';
-  if (isJsonObject(value))
-    return `{ ${Object.entries(value)
-      .map(([key, item]) => `${escapeText(key)}: ${valueText(item)}`)
-      .join(', ')} }`;
-  return JSON.stringify(value);
+  if (!isJsonObject(value)) return JSON.stringify(value);
+  const members = Object.entries(value).map(([key, item]) => `${escapeText(key)}: ${valueText(item)}`);
+  return members.length === 0 ? '{}' : `{ ${members.join(', ')} }`;
 }
 
 function stringText(value: string): string {

@@ -1,6 +1,7 @@
 import type { Change, PlanStep } from '../../core/plan.ts';
 import type { Words } from '../../core/resource.ts';
 import { escapeText, truncate } from '../text.ts';
+import type { Ink } from './style.ts';
 
 /** A step's resource in words, and the fields that those words mention. */
 export interface Subject {
@@ -86,8 +87,8 @@ function filledSubject(template: string, values: Texts): Subject {
 function ownName(noun: string, values: Texts): Named | null {
   const idKeys = [`${noun}_id`, `${noun}_name`, noun];
   const nameKeys = ['display_name', 'name', 'displayName', 'shortName', 'title', 'email'];
-  const id = firstOf(idKeys, values);
-  const name = firstOf(nameKeys, values);
+  const id = firstText(idKeys, values);
+  const name = firstText(nameKeys, values);
   const shownName = name === null || name === id ? [] : [quoted(name)];
   const text = [...(id === null ? [] : [short(id)]), ...shownName].join(' ');
   if (text === '') return null;
@@ -95,7 +96,7 @@ function ownName(noun: string, values: Texts): Named | null {
   return { text, keys: [...idKeys, ...nameKeys].filter(isMentioned) };
 }
 
-function firstOf(keys: readonly string[], values: Texts): string | null {
+function firstText(keys: readonly string[], values: Texts): string | null {
   const key = keys.find((candidate) => values.has(candidate));
   return key === undefined ? null : (values.get(key) ?? null);
 }
@@ -131,18 +132,18 @@ export function verbOf(change: string, words: Words | undefined): Verb {
   return Object.hasOwn(VERBS, change) ? VERBS[change as keyof typeof VERBS] : VERBS.check;
 }
 
-export const SIGNS: Readonly<Record<Change, string>> = {
-  create: '+',
-  update: '~',
-  move: '→',
-  undelete: '↺',
-  delete: '-',
-  adopt: '⊕',
-  none: '=',
-  read: '·',
-  blocked: '!',
-  unknown: '?',
-  skipped: '·',
+export const MARKS: Readonly<Record<Change, { readonly sign: string; readonly ink: Ink }>> = {
+  create: { sign: '+', ink: 'add' },
+  update: { sign: '~', ink: 'change' },
+  move: { sign: '→', ink: 'change' },
+  undelete: { sign: '↺', ink: 'add' },
+  delete: { sign: '-', ink: 'remove' },
+  adopt: { sign: '⊕', ink: 'change' },
+  none: { sign: '=', ink: 'info' },
+  read: { sign: '·', ink: 'info' },
+  blocked: { sign: '!', ink: 'error' },
+  unknown: { sign: '?', ink: 'warning' },
+  skipped: { sign: '·', ink: 'info' },
 };
 
 export function duration(ms: number): string {
@@ -150,4 +151,9 @@ export function duration(ms: number): string {
   if (ms < 59_950) return `${(ms / 1000).toFixed(1)} s`;
   const seconds = Math.round(ms / 1000);
   return `${Math.floor(seconds / 60)} min ${seconds % 60} s`;
+}
+
+export function targetWords(target: string): string {
+  if (target === 'cloud') return 'the real cloud';
+  return target === 'emulator' ? 'the emulator' : escapeText(target);
 }

@@ -13,7 +13,7 @@ import type {
   RecoverReport,
 } from '../../core/reports.ts';
 import type { Forgotten } from '../human/forget.ts';
-import type { VerifyReport } from '../human/owned.ts';
+import type { VerifyReport } from '../human/log.ts';
 import { envelope } from './diagnostic.ts';
 
 // The JSON of verbs without a plan. Each key is named here, so that no internal field is printed and the order stays.
@@ -68,7 +68,10 @@ export function whyDocument(urn: string, entries: readonly HistoryEntry[], diagn
 }
 
 /** `provider_fact` is null in a preview. */
-export function forgetDocument({ target, digest, owned, fact, head }: Forgotten, notices: readonly Diagnostic[]) {
+export function forgetDocument(
+  { target, digest, owned, fact, head }: Forgotten,
+  notices: readonly Diagnostic[],
+): object {
   const resource = {
     urn: owned.urn,
     stack: owned.stack,

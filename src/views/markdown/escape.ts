@@ -36,10 +36,10 @@ function entity(character: string): string {
   return `&#${character.charCodeAt(0)};`;
 }
 
-/** The cells must already be escaped. */
+/** The cells must already be escaped. A table without rows is left out. */
 export function table(head: readonly string[], rows: readonly (readonly string[])[]): readonly string[] {
   const line = (cells: readonly string[]) => `| ${cells.join(' | ')} |`;
-  return [line(head), line(head.map(() => '---')), ...rows.map(line)];
+  return rows.length === 0 ? [] : [line(head), line(head.map(() => '---')), ...rows.map(line)];
 }
 
 /** The lines must already be escaped. */

@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { diagnostic } from '../../../src/core/diagnostics.ts';
-import { renderApply, renderRefusal } from '../../../src/views/human/apply.ts';
+import { renderApply } from '../../../src/views/human/apply.ts';
+import { renderRefusal } from '../../../src/views/human/diagnostics.ts';
 import { appliedStep, DIGEST, PLAIN, planOf, reportOf } from '../support/plans.ts';
 
 const DONE = [
@@ -147,8 +148,9 @@ test('the command to go on with has the digest that was confirmed', () => {
     steps: TROUBLE,
     command: 'destroy',
   });
-  expect(renderApply(report, PLAIN)).toContain(`  infra destroy org.yaml --confirm ${DIGEST}\n`);
-  expect(renderApply(report, { ...PLAIN, applyCommand: null })).not.toContain('--confirm');
+  expect(renderApply(report, { ...PLAIN, applyCommand: 'infra destroy org.yaml' })).toContain(
+    `  infra destroy org.yaml --confirm ${DIGEST}\n`,
+  );
 });
 
 describe('a refusal', () => {

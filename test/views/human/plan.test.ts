@@ -289,24 +289,9 @@ describe('what can be done with the plan', () => {
     expect(text).not.toContain('infra apply');
   });
 
-  test.each([
-    ['plan', 'cloud', 'org.yaml', 'infra apply org.yaml'],
-    ['adopt', 'cloud', 'org.yaml', 'infra adopt org.yaml'],
-    ['destroy', 'cloud', 'my org.yaml', "infra destroy 'my org.yaml'"],
-    ['plan', 'emulator', '-x.yaml', 'infra apply ./-x.yaml --emulator'],
-  ] as const)('%s on %s of %s is confirmed by %s', (command, target, path, line) => {
-    const plan = planOf([planStep()], { command, target, playbook: { path, name: '', sha256: '' } });
-    expect(renderPlan(plan, PLAIN)).toContain(`\n  ${line} --confirm ${DIGEST}\n`);
-  });
-
   test('the command handed in is printed as it is', () => {
     const text = renderPlan(planOf([planStep()]), { ...PLAIN, applyCommand: "infra apply org.yaml --set 'a=b c'" });
     expect(text).toContain(`\n  infra apply org.yaml --set 'a=b c' --confirm ${DIGEST}\n`);
-  });
-
-  test('without a command to hand out only the digest stands there', () => {
-    const text = renderPlan(planOf([planStep()]), { ...PLAIN, applyCommand: null });
-    expect(text.endsWith(`Digest: ${DIGEST}\n`)).toBe(true);
   });
 });
 

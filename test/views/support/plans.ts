@@ -9,10 +9,16 @@ import {
   summarizeOutcomes,
 } from '../../../src/core/plan.ts';
 import { actionNamed } from '../../../src/providers/google/actions.ts';
-import type { HumanOptions } from '../../../src/views/human/style.ts';
 
 export const DIGEST = '3f9a'.repeat(16);
-export const PLAIN: HumanOptions = { color: false, width: 100, verbose: false, showReads: false };
+export const PLAIN = {
+  color: false,
+  width: 100,
+  verbose: false,
+  showReads: false,
+  applyCommand: 'infra apply org.yaml',
+  recoverCommand: 'infra recover',
+};
 
 const BASE: PlanStep = {
   address: 'project',

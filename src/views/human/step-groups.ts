@@ -1,7 +1,8 @@
 import type { Diagnostic } from '../../core/diagnostics.ts';
+import { groupBy } from '../../core/graph.ts';
 import { isUnsafe } from '../text.ts';
 import { diagnosticKey } from './diagnostics.ts';
-import { type StepText, stopsWorkloads } from './step.ts';
+import { type StepText, stopsWorkloads } from './step-text.ts';
 import { kindOf } from './words.ts';
 
 /** Instances of one loop that have the same change. */
@@ -17,21 +18,11 @@ export interface StepGroup {
 export function groupSteps(steps: readonly StepText[]): readonly StepGroup[] {
   const byAddress = new Map(steps.map((item) => [item.step.address, item]));
   const needs = ({ step }: StepText) => step.depends_on.flatMap((address) => byAddress.get(address) ?? []);
-  const loops = new Map<string, StepText[]>();
-  const loopOf = new Map<StepText, StepText[]>();
-  for (const item of steps) {
-    const { step, sign, act } = item;
-    const key = JSON.stringify([step.step, step.action, sign, act, step.held, step.source, stopsWorkloads(step)]);
-    const loop = loops.get(key) ?? [];
-    loop.push(item);
-    loops.set(key, loop);
-    loopOf.set(item, loop);
-  }
-  const ordered = dependenciesFirst([...loops.values()], (loop) => [
-    ...new Set(loop.flatMap(needs).map((item) => loopOf.get(item) ?? loop)),
-  ]);
+  const loops = [...groupBy(steps, loopKey).values()];
+  const loopOf = new Map(loops.flatMap((loop) => loop.map((item) => [item, loop] as const)));
+  const ordered = dependenciesFirst(loops, (loop) => loop.flatMap(needs).map((item) => loopOf.get(item) ?? loop));
   const groups: StepText[][] = [];
-  let current: StepText[] | undefined;
+  let current: readonly StepText[] | undefined;
   for (const item of dependenciesFirst(ordered.flat(), needs)) {
     if (loopOf.get(item) !== current) groups.push([]);
     current = loopOf.get(item);
@@ -42,6 +33,10 @@ export function groupSteps(steps: readonly StepText[]): readonly StepGroup[] {
     common: shared(members, (item) => item.details),
     commonDiagnostics: shared(members, (item) => item.step.diagnostics.map(diagnosticKey)),
   }));
+}
+
+function loopKey({ step, sign, act }: StepText): string {
+  return JSON.stringify([step.step, step.action, sign, act, step.held, step.source, stopsWorkloads(step)]);
 }
 
 /** Keeps the given order, but pulls each dependency in front of the first item that needs it. */

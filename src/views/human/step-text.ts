@@ -3,7 +3,7 @@ import { shellCommand } from '../shell.ts';
 import { escapeText } from '../text.ts';
 import type { HumanOptions, Ink } from './style.ts';
 import { diffTexts, fieldTexts } from './values.ts';
-import { SIGNS, subjectOf, verbOf } from './words.ts';
+import { MARKS, subjectOf, verbOf } from './words.ts';
 
 /** One step of a plan, ready to be laid out. */
 export interface StepText {
@@ -34,66 +34,33 @@ const VERDICTS: Readonly<Record<Verdict, string | null>> = {
 };
 
 export function stepText(step: PlanStep, options: HumanOptions): StepText {
-  const subject = subjectOf(step);
-  return {
-    step,
-    sign: SIGNS[step.change],
-    ink: inkOf(step),
-    act: actOf(step),
-    subject: subject.text,
-    details: [...fieldsOf(step, subject.mentioned, options), ...remarksOf(step, options)],
-  };
+  const { text: subject, mentioned } = subjectOf(step);
+  const details = [...fieldsOf(step, mentioned, options), ...remarksOf(step, options)];
+  const { sign, ink } = MARKS[step.change];
+  return { step, sign, ink: step.held === null ? ink : 'dim', act: actOf(step), subject, details };
 }
 
 export function stopsWorkloads(step: PlanStep): boolean {
   return step.diagnostics.some((item) => item.code === 'STOPS_WORKLOADS');
 }
 
-function inkOf(step: PlanStep): Ink {
-  if (step.held !== null) return 'dim';
-  if (step.change === 'create' || step.change === 'undelete') return 'add';
-  if (step.change === 'delete') return 'remove';
-  if (step.change === 'blocked') return 'error';
-  if (step.change === 'update' || step.change === 'move' || step.change === 'adopt') return 'change';
-  return step.change === 'unknown' ? 'warning' : 'info';
-}
-
 function actOf(step: PlanStep): string {
-  const { base } = verbOf(step.change, step.words);
-  switch (step.change) {
-    case 'none':
-      return noChange(step);
-    case 'blocked':
-      return 'blocked:';
-    case 'unknown':
-      return `${heldWord(step)}not read, so its change is not known:`;
-    case 'skipped':
-      return 'skipped:';
-    case 'delete':
-      return step.present === false ? 'already gone, nothing to delete:' : heldWord(step, base);
-    default:
-      return heldWord(step, base);
-  }
+  const { change, held } = step;
+  if (change === 'none') return `${unchangedWords(step)}:`;
+  if (change === 'blocked' || change === 'skipped') return `${change}:`;
+  if (change === 'unknown') return `${held === null ? '' : 'held, '}not read, so its change is not known:`;
+  if (change === 'delete' && step.present === false) return 'already gone, nothing to delete:';
+  const { base } = verbOf(change, step.words);
+  return held === null ? base : `held, would ${base}`;
 }
 
-function noChange({ present, record, reconcile }: PlanStep): string {
-  if (reconcile === 'adopt' && record === null) return present === false ? 'not there:' : 'already owned as it is:';
-  const already = reconcile === null ? goneWords(present, record) : unchangedWords(present);
-  return record === null ? `${already}:` : `${already}, ${RECORDS[record]}:`;
-}
-
-function unchangedWords(present: PlanStep['present']): string {
-  return present === false ? 'already gone' : 'already as declared';
-}
-
-/** A delete needs no request if the resource is gone, or if this plan deletes its container. */
-function goneWords(present: PlanStep['present'], record: PlanStep['record']): string {
-  return present === 'unknown' && record === 'tombstone' ? 'deleted with its container' : 'already gone';
-}
-
-function heldWord(step: PlanStep, verb = ''): string {
-  if (step.held === null) return verb;
-  return verb === '' ? 'held, ' : `held, would ${verb}`;
+function unchangedWords({ present, record, reconcile }: PlanStep): string {
+  if (reconcile === 'adopt' && record === null) return present === false ? 'not there' : 'already owned as it is';
+  const isDelete = reconcile === null;
+  const recording = record === null ? '' : `, ${RECORDS[record]}`;
+  // A delete needs no request if this plan deletes the container.
+  if (isDelete && present === 'unknown' && record === 'tombstone') return `deleted with its container${recording}`;
+  return `${isDelete || present === false ? 'already gone' : 'already as declared'}${recording}`;
 }
 
 function fieldsOf(step: PlanStep, mentioned: ReadonlySet<string>, options: HumanOptions): readonly string[] {

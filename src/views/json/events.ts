@@ -1,9 +1,9 @@
 import type { Severity } from '../../core/codes/entry.ts';
 import type { StreamEvent } from '../../core/events.ts';
 import type { Outcome } from '../../core/plan.ts';
-import { diagnosticDocument, differenceDocument } from '../json/diagnostic.ts';
-import { appliedStepDocument, planSummary, stepDocument } from '../json/plan.ts';
-import { jsonLine } from '../json/render.ts';
+import { diagnosticDocument, differenceDocument } from './diagnostic.ts';
+import { appliedStepDocument, planSummary, stepDocument } from './plan.ts';
+import { jsonLine } from './render.ts';
 
 type Level = 'info' | 'warn' | 'error';
 
