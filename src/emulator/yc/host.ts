@@ -14,11 +14,10 @@ export interface FakeYcHost {
   /** Resolves when the reader can take more. */
   readonly write: (stream: 'stdout' | 'stderr', text: string) => Promise<void>;
   readonly wait: (ms: number) => Promise<void>;
-  readonly hang: (options: { readonly ignoreSigterm: boolean; readonly grandchild: boolean }) => Promise<never>;
+  readonly hang: (options: { readonly ignoreSigterm?: boolean; readonly grandchild?: boolean }) => Promise<never>;
   readonly die: (signal: 'SIGKILL' | 'SIGTERM' | 'SIGSEGV') => Promise<never>;
 }
 
-/** What a command prints, and how it ends. */
 export interface Answer {
   readonly stdout: string;
   readonly stderr: string;
@@ -34,7 +33,7 @@ export function appendLog(stateFile: string, line: FakeYcLogLine): void {
   appendFileSync(commandLogOf(stateFile), `${JSON.stringify(line)}\n`, { mode: 0o600 });
 }
 
-export type StdinKind = Extract<FakeYcLogLine, { event: 'start' }>['stdin'];
+type StdinKind = Extract<FakeYcLogLine, { event: 'start' }>['stdin'];
 
 /** The real `yc` may prompt when stdin is a terminal. */
 export function stdinKind(): StdinKind {
@@ -49,7 +48,7 @@ export function stdinKind(): StdinKind {
   }
 }
 
-/** The files that carry metadata, as they are while the command runs. */
+/** The metadata files, with their permissions at the time of the command. */
 export function metadataFiles(argv: readonly string[]): { readonly path: string; readonly mode: string }[] {
   const at = argv.indexOf('--metadata-from-file');
   if (at === -1) return [];

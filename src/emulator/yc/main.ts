@@ -1,11 +1,11 @@
 import { spawn } from 'node:child_process';
 import { readFileSync, writeSync } from 'node:fs';
-import { resolve } from 'node:path';
+import { errorCode, pause } from '../files.ts';
 import { type FakeYcHost, stdinKind } from './host.ts';
 import { runFakeYc } from './run.ts';
 
 const LONGEST_HANG_MS = 600_000;
-const LOOK_MS = 500;
+const PARENT_POLL_MS = 500;
 const ARCHITECTURES: Readonly<Record<string, string>> = { x64: 'amd64', ia32: '386' };
 
 /** The entry point of the executable that `installFakeYc` writes. */
@@ -18,16 +18,13 @@ export async function main({ stateFile }: { readonly stateFile: string }): Promi
     pid: process.pid,
     platform: `${process.platform}/${ARCHITECTURES[process.arch] ?? process.arch}`,
     stdin: stdinKind(),
-    readFile: (path) => readFileSync(resolve(path), 'utf8'),
-    write: (stream, text) => {
-      writeAll(stream === 'stdout' ? 1 : 2, Buffer.from(text));
-      return Promise.resolve();
-    },
+    readFile: (path) => readFileSync(path, 'utf8'),
+    write: async (stream, text) => writeAll(stream === 'stdout' ? 1 : 2, Buffer.from(text)),
     wait: (ms) => new Promise((done) => setTimeout(done, ms)),
     hang: (options) => hang(parent, options),
     die(signal) {
       process.kill(process.pid, signal);
-      return never();
+      return hang(parent, {});
     },
   };
   process.exitCode = await runFakeYc(host, stateFile);
@@ -39,11 +36,10 @@ function writeAll(descriptor: number, bytes: Buffer): void {
     try {
       at += writeSync(descriptor, bytes, at);
     } catch (error) {
-      const code = error instanceof Error && 'code' in error ? error.code : undefined;
       // The reader closed the pipe, as `| head` does. The real program dies of SIGPIPE.
-      if (code === 'EPIPE') process.exit(141);
-      if (code !== 'EAGAIN') throw error;
-      Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 1);
+      if (errorCode(error) === 'EPIPE') process.exit(141);
+      if (errorCode(error) !== 'EAGAIN') throw error;
+      pause();
     }
   }
 }
@@ -53,18 +49,12 @@ function hang(parent: number, { ignoreSigterm, grandchild }: Parameters<FakeYcHo
   if (ignoreSigterm) process.on('SIGTERM', () => undefined);
   if (grandchild) {
     const script = `process.on('SIGTERM', () => {}); setTimeout(() => {}, ${LONGEST_HANG_MS});
-      setInterval(() => { if (process.ppid === 1) process.exit(); }, ${LOOK_MS});`;
+      setInterval(() => { if (process.ppid === 1) process.exit(); }, ${PARENT_POLL_MS});`;
     spawn(process.execPath, ['-e', script], { stdio: ['ignore', 'inherit', 'inherit'] });
   }
-  return never(parent);
-}
-
-function never(parent?: number): Promise<never> {
-  return new Promise(() => {
-    setTimeout(() => process.exit(70), LONGEST_HANG_MS);
-    if (parent === undefined) return;
-    setInterval(() => {
-      if (process.ppid !== parent) process.exit(70);
-    }, LOOK_MS);
-  });
+  setTimeout(() => process.exit(70), LONGEST_HANG_MS);
+  setInterval(() => {
+    if (process.ppid !== parent) process.exit(70);
+  }, PARENT_POLL_MS);
+  return new Promise(() => undefined);
 }

@@ -1,29 +1,32 @@
-import type { RpcCode } from './cli/failures.ts';
-import type { JsonObject } from './cli/output.ts';
+import type { JsonObject } from '../json.ts';
+import type { RECORDED } from './cli/failures.ts';
 
-export interface FakeYcFolderSeed {
+export interface Folder {
   readonly id: string;
-  readonly name?: string;
-  readonly cloudId?: string;
-  /** ACTIVE when absent. */
-  readonly status?: 'ACTIVE' | 'DELETING' | 'PENDING_DELETION';
+  readonly cloudId: string;
+  readonly createdAt: string;
+  readonly name: string;
+  status: 'ACTIVE' | 'DELETING' | 'PENDING_DELETION';
   /** The caller has no permission on the folder or its contents. */
-  readonly forbidden?: boolean;
+  forbidden: boolean;
 }
 
-export interface FakeYcImageSeed {
+export interface Image {
   readonly id: string;
-  readonly name?: string;
-  readonly family?: string;
-  /** `standard-images` when absent. */
-  readonly folderId?: string;
-  /** 3 when absent. */
-  readonly minDiskGib?: number;
+  readonly folderId: string;
+  readonly createdAt: string;
+  readonly name: string;
+  readonly family: string;
+  readonly minDiskGib: number;
 }
+
+/** Only the id is required. `applySeed` has the defaults. */
+type Seeded<T> = { readonly id: string } & Partial<Omit<T, 'createdAt'>>;
+export type FakeYcImageSeed = Seeded<Image>;
 
 /** The initial state. */
 export interface FakeYcSeed {
-  readonly folders?: readonly FakeYcFolderSeed[];
+  readonly folders?: readonly Seeded<Folder>[];
   readonly images?: readonly FakeYcImageSeed[];
   /** The existing profiles. When absent, every name exists. */
   readonly profiles?: readonly string[];
@@ -32,13 +35,13 @@ export interface FakeYcSeed {
 
 /** Behaviours that differ between versions or could not be verified, and limits worth lowering in a test. */
 export interface FakeYcKnobs {
-  /** How failures are worded; `1.x` when absent. */
+  /** The wording of failures; `1.x` when absent. */
   readonly dialect?: '0.x' | '1.x';
   /** Whether a server's refusal, too, starts with `execute command: run command: `. */
   readonly prefixRpcErrors?: boolean;
   /** `1.40.0` or `0.131.1` when absent. */
   readonly version?: string;
-  /** Each command talks of a newer version on stderr. */
+  /** Each command announces a newer version on stderr. */
   readonly updateNotice?: boolean;
   /** `create NAME` is accepted. */
   readonly positionalCreateName?: boolean;
@@ -46,9 +49,9 @@ export interface FakeYcKnobs {
   readonly defaultFolderId?: string;
   /** Limits per cloud by the quota's name, such as `vpc.networks.count`; none when absent. */
   readonly quotas?: Readonly<Record<string, number>>;
-  /** How many reads of a new or changed resource still show a transitional status. */
+  /** Reads of a new or changed resource that still show a transitional status. */
   readonly statusLagReads?: number;
-  /** How many reads still show a deleted resource. */
+  /** Reads that still show a deleted resource. */
   readonly deleteLagReads?: number;
   /** Reads of a new network that do not show its default security group yet. */
   readonly defaultGroupLagReads?: number;
@@ -56,11 +59,11 @@ export interface FakeYcKnobs {
   readonly operationPolls?: number;
   /** The first poll of an `--async` operation does not find it. */
   readonly freshOperationMissing?: boolean;
-  /** What a delete prints on stdout; nothing when absent. */
+  /** The stdout of a delete; nothing when absent. */
   readonly deleteOutput?: '' | '{}' | 'null';
-  /** What an empty list prints as JSON; `[]` when absent. */
+  /** The JSON of an empty list; `[]` when absent. */
   readonly emptyList?: '[]' | 'null' | '';
-  /** Rules come last one first. */
+  /** Rules are shown in reverse order. */
   readonly reverseRules?: boolean;
   /** Every well-formed image id is an image. */
   readonly anyImage?: boolean;
@@ -69,51 +72,31 @@ export interface FakeYcKnobs {
 /** `before`: the command has no effect. `after`: it takes effect, and the fault changes only its output. */
 export type FakeYcFaultTime = 'before' | 'after';
 
-/** Failures by name, each with the text that is recorded for it. */
-export type FakeYcFailureName =
-  | 'address_in_use'
-  | 'deadline'
-  | 'missing_rule_port'
-  | 'oauth_end_of_life'
-  | 'operation_failed'
-  | 'permission_denied'
-  | 'quota'
-  | 'throttled'
-  | 'token_invalid'
-  | 'unauthenticated'
-  | 'unavailable'
-  | 'unknown_error'
-  | 'unknown_flag';
+export type FakeYcFailureName = keyof typeof RECORDED | 'operation_failed' | 'unknown_flag';
 
-export type FakeYcFaultAction =
+type TimedAction =
   /** Never answers. It ends by itself after ten minutes, or when the process that started it is gone. */
   | {
       readonly kind: 'hang';
-      readonly when?: FakeYcFaultTime;
       readonly ignoreSigterm?: boolean;
       /** A child of its own that ignores SIGTERM and holds stdout and stderr open. */
       readonly grandchild?: boolean;
       /** Printed before it hangs. */
       readonly stdout?: string;
     }
-  | { readonly kind: 'delay'; readonly when?: FakeYcFaultTime; readonly ms: number }
-  /** Replaces the exit code and the output. With `after`, this is a lost answer. */
-  | {
-      readonly kind: 'exit';
-      readonly when?: FakeYcFaultTime;
-      /** 1 when absent. */
-      readonly code?: number;
-      readonly stdout?: string;
-      readonly stderr?: string;
-    }
+  | { readonly kind: 'delay'; readonly ms: number }
+  /** Replaces the exit code (1 when absent) and the output. With `after`, this is a lost answer. */
+  | { readonly kind: 'exit'; readonly code?: number; readonly stdout?: string; readonly stderr?: string }
   /** Kills itself; SIGKILL when absent. */
-  | { readonly kind: 'die'; readonly when?: FakeYcFaultTime; readonly signal?: 'SIGKILL' | 'SIGTERM' | 'SIGSEGV' }
+  | { readonly kind: 'die'; readonly signal?: 'SIGKILL' | 'SIGTERM' | 'SIGSEGV' }
   /** A named failure, or an arbitrary error of the server. */
   | {
       readonly kind: 'fail';
-      readonly when?: FakeYcFaultTime;
-      readonly failure: FakeYcFailureName | { readonly code: RpcCode; readonly message: string };
-    }
+      readonly failure: FakeYcFailureName | { readonly code: string; readonly message: string };
+    };
+
+export type FakeYcFaultAction =
+  | (TimedAction & { readonly when?: FakeYcFaultTime })
   /** Done and answered with exit 0, but the answer is not one JSON document. */
   | { readonly kind: 'reshape'; readonly as: 'two_documents' | 'bom' | 'truncated' | 'empty' | 'garbage' | 'crlf' }
   /** Merged into the answer, or into each row of a list; null removes a member. */

@@ -1,23 +1,28 @@
 import { ClientFailure, FakeFailure, FlagFailure } from './failures.ts';
 
-/** `list` splits at commas and may be repeated; `repeat` is taken as it is; `missing` is a real flag that this fake lacks. */
-export type FlagType = 'string' | 'bool' | 'int' | 'list' | 'repeat' | 'map' | 'missing';
+/** `list` splits at commas and may be repeated; `repeat` is taken as it is. */
+type FlagType = 'string' | 'bool' | 'int' | 'list' | 'repeat' | 'map' | 'missing';
 
 export type FlagTypes = Readonly<Record<string, FlagType>>;
 
-/** The flags of one call, as they were given. */
-export class Flags {
-  private readonly given: ReadonlyMap<string, readonly string[]>;
+/** Flags of the real `yc` that this fake lacks. */
+export function lacking(...names: readonly string[]): FlagTypes {
+  return Object.fromEntries(names.map((name) => [name, 'missing']));
+}
 
-  constructor(given: ReadonlyMap<string, readonly string[]>) {
-    this.given = given;
+/** The flags of a call, or the properties inside one flag, each with all its values. */
+export class Flags {
+  private readonly given = new Map<string, readonly string[]>();
+
+  add(name: string, ...values: readonly string[]): void {
+    this.given.set(name, [...this.texts(name), ...values]);
   }
 
   has(name: string): boolean {
     return this.given.has(name);
   }
 
-  /** Of a flag given twice the last one counts. */
+  /** If a flag is repeated, its last value counts. */
   text(name: string): string | undefined {
     return this.given.get(name)?.at(-1);
   }
@@ -36,9 +41,7 @@ export class Flags {
   }
 
   list(name: string): readonly string[] {
-    return this.texts(name)
-      .flatMap((text) => text.split(','))
-      .filter((item) => item !== '');
+    return this.texts(name).flatMap(commaList);
   }
 
   /** `k=v,k2=v2`, split at the first `=`; undefined when the flag was not given, empty for `--labels ""`. */
@@ -52,76 +55,48 @@ const TRUE = new Set(['1', 't', 'T', 'true', 'TRUE', 'True']);
 const FALSE = new Set(['0', 'f', 'F', 'false', 'FALSE', 'False']);
 const SHORTHANDS: Readonly<Record<string, string>> = { h: 'help', v: 'version' };
 
-export interface ParsedArguments {
-  readonly flags: Flags;
-  readonly operands: readonly string[];
-}
-
 /** Parses as Go's pflag does: flags anywhere, a value after `=` or as the next argument, switches only with `=`. */
-export function parseFlags(argv: readonly string[], types: FlagTypes): ParsedArguments {
-  const given = new Map<string, string[]>();
+export function parseFlags(argv: readonly string[], types: FlagTypes): { flags: Flags; operands: readonly string[] } {
+  const flags = new Flags();
   const operands: string[] = [];
-  for (let at = 0; at < argv.length; at += 1) {
-    const word = argv[at] ?? '';
-    if (word === '--') {
-      operands.push(...argv.slice(at + 1));
-      break;
-    }
-    if (!word.startsWith('-') || word === '-') {
-      operands.push(word);
-      continue;
-    }
-    const flag = readFlag(word, types);
-    const type = typeOf(flag.name, types, word);
-    let { value } = flag;
-    if (value === undefined && type === 'bool') value = 'true';
-    if (value === undefined) {
-      at += 1;
-      value = argv[at];
-      if (value === undefined) throw new FlagFailure(`flag needs an argument: ${word}`);
-    }
-    check(flag.name, type, value);
-    given.set(flag.name, [...(given.get(flag.name) ?? []), value]);
+  const unread = [...argv];
+  for (let word = unread.shift(); word !== undefined && word !== '--'; word = unread.shift()) {
+    if (word.startsWith('-') && word !== '-') flags.add(...readFlag(word, unread, types));
+    else operands.push(word);
   }
-  return { flags: new Flags(given), operands };
+  return { flags, operands: [...operands, ...unread] };
 }
 
-function readFlag(word: string, types: FlagTypes): { readonly name: string; readonly value: string | undefined } {
-  if (!word.startsWith('--')) {
-    const name = SHORTHANDS[word.slice(1)];
-    if (name === undefined || types[name] === undefined)
-      throw new FlagFailure(`unknown shorthand flag: '${word[1]}' in ${word}`);
-    return { name, value: undefined };
-  }
-  const equals = word.indexOf('=');
-  return equals === -1
-    ? { name: word.slice(2), value: undefined }
-    : { name: word.slice(2, equals), value: word.slice(equals + 1) };
-}
-
-function typeOf(name: string, types: FlagTypes, word: string): FlagType {
-  const type = Object.hasOwn(types, name) ? types[name] : undefined;
-  if (type === undefined) throw new FlagFailure(`unknown flag: ${word.split('=')[0]}`);
+/** Takes the value from `unread`, unless the word has it. */
+function readFlag(word: string, unread: string[], types: FlagTypes): [name: string, value: string] {
+  const [, long, attached] = /^--([^=]*)(?:=(.*))?$/s.exec(word) ?? [];
+  const name = long ?? SHORTHANDS[word.slice(1)] ?? '';
+  if (!Object.hasOwn(types, name))
+    throw new FlagFailure(
+      long === undefined ? `unknown shorthand flag: '${word[1]}' in ${word}` : `unknown flag: --${name}`,
+    );
+  const type = types[name];
   if (type === 'missing') throw new FakeFailure(`--${name} is a flag of yc's that this fake lacks`);
-  return type;
+  const value = attached ?? (type === 'bool' ? 'true' : unread.shift());
+  if (value === undefined) throw new FlagFailure(`flag needs an argument: ${word}`);
+  const syntax = (parser: string) => badValue(name, value, `strconv.${parser}: parsing "${value}": invalid syntax`);
+  if (type === 'bool' && !TRUE.has(value) && !FALSE.has(value)) throw syntax('ParseBool');
+  if (type === 'int' && !/^[-+]?\d+$/.test(value)) throw syntax('ParseInt');
+  if (type === 'map') for (const item of commaList(value)) pair(item, name);
+  return [name, value];
 }
 
-function check(name: string, type: FlagType, value: string): void {
-  if (type === 'bool' && !TRUE.has(value) && !FALSE.has(value)) throw syntax(name, value, 'ParseBool');
-  if (type === 'int' && !/^[-+]?\d+$/.test(value)) throw syntax(name, value, 'ParseInt');
-  if (type === 'map') for (const item of value.split(',')) if (item !== '') pair(item, name);
+function badValue(name: string, value: string, reason: string): FlagFailure {
+  return new FlagFailure(`invalid argument "${value}" for "--${name}" flag: ${reason}`);
 }
 
-function syntax(name: string, value: string, parser: string): FlagFailure {
-  return new FlagFailure(
-    `invalid argument "${value}" for "--${name}" flag: strconv.${parser}: parsing "${value}": invalid syntax`,
-  );
+function commaList(text: string): readonly string[] {
+  return text.split(',').filter((item) => item !== '');
 }
 
 function pair(item: string, name: string): readonly [string, string] {
   const equals = item.indexOf('=');
-  if (equals === -1)
-    throw new FlagFailure(`invalid argument "${item}" for "--${name}" flag: ${item} must be formatted as key=value`);
+  if (equals === -1) throw badValue(name, item, `${item} must be formatted as key=value`);
   return [item.slice(0, equals), item.slice(equals + 1)];
 }
 
@@ -144,61 +119,21 @@ export const GLOBAL_FLAGS: FlagTypes = {
   help: 'bool',
 };
 
-export const ROOT_FLAGS: FlagTypes = { ...GLOBAL_FLAGS, version: 'bool' };
-
-/** One `--rule`, `--network-interface`, ...: each property with all its values. */
-export class Properties {
-  private readonly values: ReadonlyMap<string, readonly string[]>;
-
-  constructor(values: ReadonlyMap<string, readonly string[]>) {
-    this.values = values;
-  }
-
-  get(name: string): string | undefined {
-    return this.values.get(name)?.at(-1);
-  }
-
-  list(name: string): readonly string[] {
-    return this.values.get(name) ?? [];
-  }
-
-  has(name: string): boolean {
-    return this.values.has(name);
-  }
-
-  /** Docs write `auto-delete=yes`, scripts `true`. */
-  bool(name: string): boolean | undefined {
-    const value = this.get(name);
-    if (value === undefined) return undefined;
-    if (['yes', 'true', '1'].includes(value)) return true;
-    if (['no', 'false', '0'].includes(value)) return false;
-    throw new ClientFailure(`invalid value "${value}" of property "${name}"`);
-  }
-}
-
 /** `a=b,c=[d,e],f={g=h}`; a value is never quoted, so a comma in it makes the text malformed. */
-export function parseProperties(flag: string, text: string, known: readonly string[]): Properties {
-  const values = new Map<string, string[]>();
+export function parseProperties(flag: string, text: string, known: readonly string[]): Flags {
+  const properties = new Flags();
   for (const segment of split(text, flag)) {
-    const equals = segment.indexOf('=');
-    if (equals < 1)
+    if (segment.indexOf('=') < 1)
       throw new ClientFailure(`invalid property "${segment}" of --${flag}: must be formatted as key=value`);
-    const name = segment.slice(0, equals);
+    const [name, value] = pair(segment, flag);
     if (!known.includes(name)) throw new ClientFailure(`unknown property "${name}" of --${flag}`);
-    values.set(name, [...(values.get(name) ?? []), ...items(segment.slice(equals + 1))]);
+    const isList = value.startsWith('[') && value.endsWith(']');
+    properties.add(name, ...(isList ? commaList(value.slice(1, -1)) : [value]));
   }
-  return new Properties(values);
+  return properties;
 }
 
-function items(value: string): readonly string[] {
-  if (!value.startsWith('[') || !value.endsWith(']')) return [value];
-  return value
-    .slice(1, -1)
-    .split(',')
-    .filter((item) => item !== '');
-}
-
-/** At the commas outside of brackets. */
+/** Splits at the commas outside of brackets. */
 function split(text: string, flag: string): readonly string[] {
   const segments: string[] = [];
   let depth = 0;

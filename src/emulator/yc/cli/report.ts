@@ -1,38 +1,21 @@
 import { randomBytes, randomUUID } from 'node:crypto';
 import type { FakeYcKnobs } from '../options.ts';
-import { ClientFailure, CommandFailure, FlagFailure, RpcFailure } from './failures.ts';
+import { ClientFailure, FlagFailure, LoginFailure, LookupFailure, PlainFailure, RpcFailure } from './failures.ts';
 
 const SERVER_IDS = ['server-request-id', 'client-request-id', 'server-trace-id', 'client-trace-id'];
 const CLIENT_IDS = ['client-trace-id'];
+const RUNNING = 'execute command: run command: ';
 
-export interface ReportContext {
-  readonly knobs: FakeYcKnobs;
-  readonly words: string;
-}
-
-/** The text for stderr. Undefined for an error that the real `yc` does not have. */
-export function reportFailure(failure: unknown, context: ReportContext): string | undefined {
-  const old = context.knobs.dialect === '0.x';
-  if (failure instanceof CommandFailure) return `ERROR: ${failure.message}\n`;
-  if (failure instanceof FlagFailure) return `ERROR: ${old ? '' : 'execute command: '}${failure.message}\n`;
-  if (failure instanceof ClientFailure) {
-    if (!old) return `ERROR: execute command: run command: ${failure.message}\n`;
-    return `ERROR: ${failure.message}\n${failure.traced ? traceBlock(CLIENT_IDS, context.words) : ''}`;
-  }
-  if (!(failure instanceof RpcFailure)) return undefined;
-  return reportRpc(`rpc error: code = ${failure.code} desc = ${failure.message}`, context);
-}
-
-/** The server's message, with the ids of the call. */
-export function reportRpc(text: string, { knobs, words }: ReportContext): string {
-  const prefix = knobs.prefixRpcErrors ? 'execute command: run command: ' : '';
-  return `ERROR: ${prefix}${text}\n${traceBlock(SERVER_IDS, words)}`;
-}
-
-/** A missing login, reported before any request. */
-export function reportLogin(text: string, { knobs, words }: ReportContext): string {
-  const prefix = knobs.prefixRpcErrors ? 'execute command: run command: ' : '';
-  return `ERROR: ${prefix}${text}\n${traceBlock(CLIENT_IDS, words)}`;
+/** The text for stderr. An error that the real `yc` does not have is thrown again. */
+export function reportFailure(failure: unknown, words: string, knobs: FakeYcKnobs): string {
+  const isOld = knobs.dialect === '0.x';
+  if (failure instanceof PlainFailure) return `ERROR: ${failure.message}\n`;
+  if (failure instanceof FlagFailure) return `ERROR: ${isOld ? '' : 'execute command: '}${failure.message}\n`;
+  if (failure instanceof LookupFailure && isOld) return `ERROR: ${failure.message}\n${traceBlock(CLIENT_IDS, words)}`;
+  if (failure instanceof ClientFailure) return `ERROR: ${isOld ? '' : RUNNING}${failure.message}\n`;
+  if (!(failure instanceof RpcFailure)) throw failure;
+  const ids = failure instanceof LoginFailure ? CLIENT_IDS : SERVER_IDS;
+  return `ERROR: ${knobs.prefixRpcErrors ? RUNNING : ''}${failure.message}\n${traceBlock(ids, words)}`;
 }
 
 function traceBlock(names: readonly string[], words: string): string {

@@ -1,34 +1,28 @@
 import { ClientFailure, invalid, precondition } from '../cli/failures.ts';
-import { parseProperties } from '../cli/flags.ts';
+import { lacking, parseProperties } from '../cli/flags.ts';
 import { message } from '../cli/output.ts';
 import { ipv4, parseCidr, parseIpv4 } from '../world/cidr.ts';
-import { newId, subnetPrefix } from '../world/ids.ts';
+import { checkZone, newZonalId } from '../world/ids.ts';
 import type { Address, Subnet } from '../world/state.ts';
 import type { World } from '../world/world.ts';
-import type { Call, Command } from './command.ts';
-import { type Base, commandsOf, type Definition } from './define.ts';
-import { ADDRESS, checkZone, SUBNET } from './kind.ts';
-import { dependency } from './lookup.ts';
+import type { Call } from './command.ts';
+import { commandsOf } from './define.ts';
+import { byId } from './lookup.ts';
 
-const definition: Definition<'address'> = {
-  kind: ADDRESS,
+export const addressCommands = commandsOf({
+  kind: 'address',
   columns: ['id', 'name', 'address', 'reserved', 'used'],
-  seconds: { create: 0, update: 0, delete: 0 },
-  labelCommands: false,
   createFlags: {
     'external-ipv4': 'string',
     'internal-ipv4': 'string',
     'deletion-protection': 'bool',
     'dns-record': 'missing',
   },
-  updateFlags: {
-    reserved: 'bool',
-    'deletion-protection': 'bool',
-    'clear-dns-records': 'missing',
-    'dns-record': 'missing',
-  },
-  view: (world, address) => ({
-    ...(address.subnetId === '' ? external(address) : internal(address)),
+  updateFlags: { reserved: 'bool', 'deletion-protection': 'bool', ...lacking('clear-dns-records', 'dns-record') },
+  view: ({ world }, address) => ({
+    ...(address.subnetId === ''
+      ? { external_ipv4_address: { address: address.address, zone_id: address.zoneId, requirements: {} } }
+      : { internal_ipv4_address: message({ address: address.address, subnet_id: address.subnetId }) }),
     reserved: address.reserved,
     used: isUsed(world, address),
     type: address.subnetId === '' ? 'EXTERNAL' : 'INTERNAL',
@@ -40,93 +34,52 @@ const definition: Definition<'address'> = {
     const inside = call.flags.text('internal-ipv4');
     if ((outside === undefined) === (inside === undefined))
       throw new ClientFailure('exactly one of external-ipv4 and internal-ipv4 must be specified');
-    return outside === undefined ? createInternal(call, base, inside ?? '') : createExternal(call, base, outside);
+    const place = outside === undefined ? internal(call, inside ?? '') : external(call, outside);
+    return { ...base, ...place, reserved: true, deletionProtection: call.flags.bool('deletion-protection') };
   },
   update({ flags }, address) {
     if (flags.has('reserved')) address.reserved = flags.bool('reserved');
     if (flags.has('deletion-protection')) address.deletionProtection = flags.bool('deletion-protection');
   },
-  checkDelete(world, address) {
+  beforeDelete(world, address) {
     if (isUsed(world, address)) throw precondition('Address in use');
     if (address.deletionProtection) throw precondition(`Address ${address.id} has deletion protection enabled`);
   },
-};
+});
 
-function external({ address, zoneId }: Address) {
-  return { external_ipv4_address: { address, zone_id: zoneId, requirements: {} } };
-}
+type Allocation = Pick<Address, 'id' | 'address' | 'zoneId' | 'subnetId'>;
 
-function internal({ address, subnetId }: Address) {
-  return { internal_ipv4_address: message({ address, subnet_id: subnetId }) };
-}
-
-function createExternal(call: Call, base: Base, text: string): Address {
+function external({ world }: Call, text: string): Allocation {
   const properties = parseProperties('external-ipv4', text, ['zone', 'address']);
-  const zoneId = properties.get('zone');
+  const [zoneId, pinned] = [properties.text('zone'), properties.text('address')];
   if (zoneId === undefined) throw new ClientFailure('for external-ipv4 zone field is required');
   checkZone(zoneId);
-  const pinned = properties.get('address');
   if (pinned !== undefined) throw invalid(`Cannot parse address: ${pinned}`);
-  return {
-    ...base,
-    id: newId(subnetPrefix(zoneId)),
-    address: nextPublicAddress(call.world),
-    zoneId,
-    subnetId: '',
-    reserved: true,
-    deletionProtection: call.flags.bool('deletion-protection'),
-  };
+  return allocatePublic(world, zoneId);
 }
 
-function createInternal(call: Call, base: Base, text: string): Address {
+function internal(call: Call, text: string): Allocation {
   const properties = parseProperties('internal-ipv4', text, ['subnet', 'address']);
-  const subnet = dependency(call, SUBNET, { id: properties.get('subnet'), name: undefined });
-  return {
-    ...base,
-    id: newId(subnetPrefix(subnet.zoneId)),
-    address: inSubnet(call.world, subnet, properties.get('address')),
-    zoneId: '',
-    subnetId: subnet.id,
-    reserved: true,
-    deletionProtection: call.flags.bool('deletion-protection'),
-  };
-}
-
-/** An unreserved address. It is listed like a reserved one, and deleted with its machine. */
-export function dynamicAddress(call: Call, base: Base, zoneId: string): Address {
-  return {
-    ...base,
-    name: '',
-    description: '',
-    labels: {},
-    id: newId(subnetPrefix(zoneId)),
-    address: nextPublicAddress(call.world),
-    zoneId,
-    subnetId: '',
-    reserved: false,
-    deletionProtection: false,
-  };
+  const subnet = byId(call, 'subnet', properties.text('subnet'));
+  const address = inSubnet(call.world, subnet, properties.text('address'));
+  return { id: newZonalId('vpc', subnet.zoneId), address, zoneId: '', subnetId: subnet.id };
 }
 
 const DOCUMENTATION = ['203.0.113.', '198.51.100.', '192.0.2.'];
 
 /** An unused address from the documentation ranges, or from the benchmark range once those run out. */
-function nextPublicAddress({ state }: World): string {
+export function allocatePublic({ state }: World, zoneId: string): Allocation {
   const at = state.addressesGiven;
   state.addressesGiven += 1;
   const range = DOCUMENTATION[Math.floor(at / 254)];
-  return range === undefined ? ipv4((parseIpv4('198.18.0.0') ?? 0) + at) : `${range}${1 + (at % 254)}`;
+  const address = range === undefined ? ipv4((parseIpv4('198.18.0.0') ?? 0) + at) : `${range}${1 + (at % 254)}`;
+  return { id: newZonalId('vpc', zoneId), address, zoneId, subnetId: '' };
 }
 
 /** The requested address, or the first free one. The first three of a subnet are reserved. */
 export function inSubnet(world: World, subnet: Subnet, asked: string | undefined): string {
-  const taken = new Set([
-    ...world
-      .all('instance')
-      .flatMap(({ networkInterfaces }) => networkInterfaces)
-      .flatMap((nic) => (nic.subnetId === subnet.id ? [nic.address] : [])),
-    ...world.all('address').flatMap((address) => (address.subnetId === subnet.id ? [address.address] : [])),
-  ]);
+  const holders = [...world.interfaces(), ...world.all('address')].filter(({ subnetId }) => subnetId === subnet.id);
+  const taken = new Set(holders.map(({ address }) => address));
   const range = parseCidr(subnet.v4CidrBlocks[0] ?? '');
   if (range === undefined) throw invalid(`Cannot parse address: ${asked}`);
   if (asked !== undefined && asked !== 'auto') {
@@ -139,15 +92,7 @@ export function inSubnet(world: World, subnet: Subnet, asked: string | undefined
   throw precondition('Subnet has no free addresses');
 }
 
-export function isUsed(world: World, address: Address): boolean {
-  return world
-    .all('instance')
-    .flatMap(({ networkInterfaces }) => networkInterfaces)
-    .some((nic) =>
-      address.subnetId === ''
-        ? nic.natAddress === address.address
-        : nic.subnetId === address.subnetId && nic.address === address.address,
-    );
+export function isUsed(world: World, { address, subnetId }: Address): boolean {
+  if (subnetId === '') return world.interfaces().some((nic) => nic.natAddress === address);
+  return world.interfaces().some((nic) => nic.subnetId === subnetId && nic.address === address);
 }
-
-export const addressCommands: readonly Command[] = commandsOf(definition);

@@ -1,54 +1,43 @@
-import { ClientFailure, FlagFailure } from '../cli/failures.ts';
+import { ClientFailure, LookupFailure } from '../cli/failures.ts';
 import type { Flags, FlagTypes } from '../cli/flags.ts';
-import type { JsonObject } from '../cli/output.ts';
+import type { Output } from '../cli/output.ts';
+import type { FakeYcHost } from '../host.ts';
+import type { Resource } from '../world/state.ts';
 import type { World } from '../world/world.ts';
 
 export interface Call {
   readonly world: World;
   readonly flags: Flags;
   readonly operands: readonly string[];
-  readonly env: Readonly<Record<string, string | undefined>>;
-  /** The file's text, by a path from the caller's folder. */
-  readonly readFile: (path: string) => string;
+  readonly host: FakeYcHost;
 }
-
-export type Output =
-  | { readonly kind: 'object'; readonly value: JsonObject }
-  | { readonly kind: 'list'; readonly rows: readonly JsonObject[]; readonly columns: readonly string[] }
-  /** What a delete prints. */
-  | { readonly kind: 'deleted' };
 
 export interface Outcome {
   readonly output: Output;
   /** The duration to report. With 0, no progress is printed. */
   readonly seconds?: number;
-  /** The id of the new resource, for faults that hide it. */
-  readonly made?: string;
-  /** Reported instead of the output; changes to the state are kept. */
-  readonly failure?: Error;
+  /** For faults that hide a new resource. */
+  readonly created?: Resource;
 }
 
 export interface Command {
   readonly words: string;
-  /** The operands, as the usage line shows them. */
-  readonly operands: '' | '<NAME|ID>' | '<ID>' | '<NAME>';
   readonly flags: FlagTypes;
   readonly required?: readonly string[];
+  readonly isChange?: true;
+  /** The columns of a list in text format. */
+  readonly columns?: readonly string[];
   readonly run: (call: Call) => Outcome;
 }
+
+export const TARGET: FlagTypes = { id: 'string', name: 'string' };
 
 /** The real message for a missing folder is not known. */
 export function folderOf({ world, flags }: Call): string {
   const name = flags.text('folder-name');
   const byName = Object.values(world.state.folders).find((folder) => folder.name === name)?.id;
-  if (name !== undefined && byName === undefined) throw new ClientFailure(`folder with name "${name}" not found`, true);
+  if (name !== undefined && byName === undefined) throw new LookupFailure(`folder with name "${name}" not found`);
   const id = flags.text('folder-id') ?? byName ?? world.knobs.defaultFolderId;
   if (id === undefined || id === '') throw new ClientFailure('folder id is not specified');
   return id;
-}
-
-export function requireFlags(flags: Flags, names: readonly string[]): void {
-  const missing = names.filter((name) => !flags.has(name));
-  if (missing.length > 0)
-    throw new FlagFailure(`required flag(s) ${missing.map((name) => `"${name}"`).join(', ')} not set`);
 }

@@ -1,24 +1,26 @@
-import { ClientFailure, invalidField, notFound, precondition } from '../cli/failures.ts';
+import { ClientFailure, invalidField, precondition } from '../cli/failures.ts';
+import { type Flags, lacking } from '../cli/flags.ts';
 import { int64 } from '../cli/output.ts';
-import { computePrefix, isWellFormed, newId } from '../world/ids.ts';
-import type { Disk, Image } from '../world/state.ts';
+import type { Image } from '../options.ts';
+import { checkZone, newZonalId } from '../world/ids.ts';
+import type { Disk } from '../world/state.ts';
 import type { World } from '../world/world.ts';
-import type { Call, Command } from './command.ts';
-import { commandsOf, type Definition } from './define.ts';
-import { bytesOf, checkZone, DISK } from './kind.ts';
+import { commandsOf, labelEdits, type ZonalBase } from './define.ts';
+import { sourceImage } from './image.ts';
 
 const GIB = 2 ** 30;
 const SMALLEST = 4_194_304;
 const LARGEST = 28_587_302_322_176;
-const DEFAULT_SIZE = '10';
+const UNITS: Readonly<Record<string, number>> = { K: 2 ** 10, M: 2 ** 20, G: GIB, T: 2 ** 40 };
 const TYPES = ['network-hdd', 'network-ssd', 'network-ssd-nonreplicated', 'network-ssd-io-m3'];
 const NONREPLICATED_STEP = 93 * GIB;
 
-const definition: Definition<'disk'> = {
-  kind: DISK,
+export const diskCommands = commandsOf({
+  kind: 'disk',
   columns: ['id', 'name', 'size', 'zone_id', 'status', 'instance_ids', 'description'],
   seconds: { create: 9, update: 5, delete: 4 },
-  labelCommands: true,
+  lagStatus: { update: 'READY' },
+  edits: labelEdits('disk'),
   createFlags: {
     zone: 'string',
     type: 'string',
@@ -28,18 +30,12 @@ const definition: Definition<'disk'> = {
     'source-image-name': 'string',
     'source-image-family': 'string',
     'source-image-folder-id': 'string',
-    'source-snapshot-id': 'missing',
-    'source-snapshot-name': 'missing',
-    'disk-placement-group-id': 'missing',
-    'disk-placement-group-name': 'missing',
-    'kms-key-id': 'missing',
-    'kms-key-name': 'missing',
-    'hardware-generation-id': 'missing',
-    'hardware-features': 'missing',
+    ...lacking('source-snapshot-id', 'source-snapshot-name', 'disk-placement-group-id', 'disk-placement-group-name'),
+    ...lacking('kms-key-id', 'kms-key-name', 'hardware-generation-id', 'hardware-features'),
   },
   required: ['zone'],
   updateFlags: { size: 'string' },
-  view: (world, disk) => ({
+  view: ({ world }, disk) => ({
     type_id: disk.typeId,
     zone_id: disk.zoneId,
     size: int64(disk.size),
@@ -51,33 +47,20 @@ const definition: Definition<'disk'> = {
     disk_placement_policy: {},
     hardware_generation: { legacy_features: { pci_topology: 'PCI_TOPOLOGY_V1' } },
   }),
-  create(call, base) {
-    const { flags } = call;
-    const zoneId = flags.text('zone') ?? '';
-    const image = imageOf(call);
-    const made = {
-      typeId: flags.text('type') ?? 'network-hdd',
-      size: sizeOf(flags.text('size') ?? DEFAULT_SIZE),
-      blockSize: sizeOf(flags.text('block-size') ?? '4K'),
-      sourceImageId: image?.id ?? '',
-    };
-    checkZone(zoneId);
-    checkDisk(made.typeId, made.size, image);
-    return { ...base, id: newId(computePrefix(zoneId)), zoneId, ...made };
-  },
+  create: (call, base) => newDisk({ ...base, zoneId: call.flags.text('zone') ?? '' }, call.flags, sourceImage(call)),
   update({ flags }, disk) {
     const text = flags.text('size');
     if (text === undefined) return;
-    const size = sizeOf(text);
+    const size = parseBytes(text);
     // The API refuses this. Its exact wording is unknown.
     if (size < disk.size) throw invalidField('size', 'Disk size can not be decreased');
     checkDisk(disk.typeId, size, undefined);
     disk.size = size;
   },
-  checkDelete(world, disk) {
+  beforeDelete(world, disk) {
     if (holders(world, disk.id).length > 0) throw precondition(`The disk ${disk.id} is being used`);
   },
-};
+});
 
 export function holders(world: World, diskId: string): readonly string[] {
   return world
@@ -86,13 +69,24 @@ export function holders(world: World, diskId: string): readonly string[] {
     .map(({ id }) => id);
 }
 
-export function sizeOf(text: string): number {
-  const size = bytesOf(text);
-  if (size === undefined) throw new ClientFailure(`invalid size "${text}"`);
-  return size;
+/** `flags` are those of `disk create`, or the properties of a machine's `--create-boot-disk`. */
+export function newDisk(base: ZonalBase, flags: Flags, image: Image | undefined): Disk {
+  const typeId = flags.text('type') ?? 'network-hdd';
+  const size = parseBytes(flags.text('size') ?? '10');
+  const blockSize = parseBytes(flags.text('block-size') ?? '4K');
+  checkZone(base.zoneId);
+  checkDisk(typeId, size, image);
+  return { ...base, id: newZonalId('compute', base.zoneId), typeId, size, blockSize, sourceImageId: image?.id ?? '' };
 }
 
-export function checkDisk(typeId: string, size: number, image: Image | undefined): void {
+/** Takes `20`, `20G`, `20GB` or `512M`. */
+export function parseBytes(text: string, what = 'size'): number {
+  const [, amount, unit = ''] = /^(\d+(?:\.\d+)?)([KMGT]?)B?$/i.exec(text) ?? [];
+  if (amount === undefined) throw new ClientFailure(`invalid ${what} "${text}"`);
+  return Number(amount) * (UNITS[unit.toUpperCase()] ?? GIB);
+}
+
+function checkDisk(typeId: string, size: number, image: Image | undefined): void {
   if (!TYPES.includes(typeId)) throw invalidField('type_id', `Disk type ${typeId} is not found`);
   if (size < SMALLEST || size > LARGEST)
     throw invalidField('size', `Value must be in the range ${SMALLEST}-${LARGEST}`);
@@ -101,49 +95,3 @@ export function checkDisk(typeId: string, size: number, image: Image | undefined
   if (image !== undefined && size < image.minDiskGib * GIB)
     throw invalidField('size', `Disk size must be at least ${image.minDiskGib * GIB}`);
 }
-
-function imageOf({ world, flags }: Call): Image | undefined {
-  const id = flags.text('source-image-id');
-  const name = flags.text('source-image-name');
-  const family = flags.text('source-image-family');
-  const folderId = flags.text('source-image-folder-id') ?? flags.text('folder-id');
-  if (id !== undefined) return imageById(world, id);
-  if (name === undefined && family === undefined) return undefined;
-  const found = Object.values(world.state.images).find(
-    (image) => image.folderId === folderId && (name === undefined ? image.family === family : image.name === name),
-  );
-  if (found === undefined && folderId === 'standard-images' && PUBLIC_FAMILY.test(family ?? ''))
-    return publicImage(family ?? '');
-  if (found === undefined)
-    throw new ClientFailure(
-      `image with ${name === undefined ? `family "${family}"` : `name "${name}"`} not found`,
-      true,
-    );
-  return found;
-}
-
-/** Public families need no seed. */
-const PUBLIC_FAMILY =
-  /^(ubuntu|debian|centos|almalinux|rocky|fedora|opensuse|container-optimized-image|nat-instance|lamp|lemp)(-|$)/;
-
-function publicImage(family: string): Image {
-  const id = `fd8${family
-    .replace(/[^a-z0-9]/g, '')
-    .padEnd(17, '0')
-    .slice(0, 17)}`;
-  return { id, folderId: 'standard-images', createdAt: '2023-11-14T18:48:10Z', name: family, family, minDiskGib: 3 };
-}
-
-export function imageById(world: World, id: string): Image {
-  if (!isWellFormed(id)) throw invalidField('image_id', `invalid image id '${id}'`);
-  const image = world.image(id);
-  if (image === undefined) throw notFound(`Image ${id} not found`);
-  return image;
-}
-
-/** A disk that a machine is made with. */
-export function impliedDisk(fields: Omit<Disk, 'id' | 'blockSize'>): Disk {
-  return { ...fields, id: newId(computePrefix(fields.zoneId)), blockSize: 4096 };
-}
-
-export const diskCommands: readonly Command[] = commandsOf(definition);

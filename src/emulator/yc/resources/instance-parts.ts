@@ -1,87 +1,74 @@
 import { randomBytes } from 'node:crypto';
 import { ClientFailure, FakeFailure, invalidField, notFound, precondition } from '../cli/failures.ts';
-import { type Properties, parseProperties } from '../cli/flags.ts';
+import { type Flags, parseProperties } from '../cli/flags.ts';
 import type { AttachedDisk, Disk, NetworkInterface, Subnet } from '../world/state.ts';
-import type { World } from '../world/world.ts';
-import { dynamicAddress, inSubnet, isUsed } from './address.ts';
+import { allocatePublic, inSubnet, isUsed } from './address.ts';
 import type { Call } from './command.ts';
-import type { Base } from './define.ts';
-import { checkDisk, holders, imageById, impliedDisk, sizeOf } from './disk.ts';
-import { DISK, SECURITY_GROUP, SUBNET } from './kind.ts';
-import { dependency } from './lookup.ts';
+import type { ZonalBase } from './define.ts';
+import { holders, newDisk } from './disk.ts';
+import { imageById } from './image.ts';
+import { byId, dependency } from './lookup.ts';
 
 const DEVICE_NAME = /^[a-z][-_a-z0-9]{0,19}$/;
 const MAX_GROUPS = 5;
 
 const USE_DISK = ['disk-id', 'disk-name', 'device-name', 'auto-delete', 'mode'];
-const CREATE_DISK = [
-  ...['name', 'type', 'size', 'block-size', 'image-id', 'snapshot-id', 'kms-key-id', 'device-name', 'auto-delete'],
-  ...['image-name', 'image-family', 'image-folder-id', 'description'],
-];
+const NOT_EMULATED = ['snapshot-id', 'kms-key-id', 'image-name', 'image-family', 'block-size'];
+const NEW_DISK = ['name', 'description', 'type', 'size', 'image-id', 'image-folder-id', 'device-name', 'auto-delete'];
 
-export function bootDisk(call: Call, base: Base, zoneId: string): AttachedDisk {
+export function bootDisk(call: Call, base: ZonalBase): AttachedDisk {
   const used = call.flags.text('use-boot-disk');
   const made = call.flags.text('create-boot-disk');
   if ((used === undefined) === (made === undefined))
     throw new ClientFailure('exactly one of create-boot-disk and use-boot-disk must be specified');
-  return used === undefined
-    ? createdDisk(call, base, zoneId, made ?? '')
-    : usedDisk(call, 'use-boot-disk', used, zoneId);
+  return used === undefined ? createdDisk(call, base, made ?? '') : usedDisk(call, 'use-boot-disk', used, base.zoneId);
 }
 
 export function usedDisk(call: Call, flag: string, text: string, zoneId: string): AttachedDisk {
   const properties = parseProperties(flag, text, USE_DISK);
-  const disk = dependency(call, DISK, { id: properties.get('disk-id'), name: properties.get('disk-name') });
+  const disk = dependency(call, 'disk', properties);
   if (disk.zoneId !== zoneId) throw invalidField('disk_id', `Disk ${disk.id} is in zone ${disk.zoneId}`);
   if (holders(call.world, disk.id).length > 0) throw precondition(`The disk ${disk.id} is being used`);
-  // Kept unless asked otherwise.
-  return attach(disk, properties, properties.bool('auto-delete') ?? false);
+  return attach(disk, properties, 'no');
 }
 
 /** By default, a disk created with a machine is deleted with it. */
-function createdDisk(call: Call, base: Base, zoneId: string, text: string): AttachedDisk {
-  const properties = parseProperties('create-boot-disk', text, CREATE_DISK);
-  for (const name of ['snapshot-id', 'kms-key-id', 'image-name', 'image-family', 'block-size'])
+function createdDisk(call: Call, base: ZonalBase, text: string): AttachedDisk {
+  const properties = parseProperties('create-boot-disk', text, [...NEW_DISK, ...NOT_EMULATED]);
+  for (const name of NOT_EMULATED)
     if (properties.has(name)) throw new FakeFailure(`property ${name} of --create-boot-disk is not emulated`);
-  const imageId = properties.get('image-id');
+  const imageId = properties.text('image-id');
   const image = imageId === undefined ? undefined : imageById(call.world, imageId);
-  const disk = impliedDisk({
-    folderId: base.folderId,
-    createdAt: base.createdAt,
-    name: properties.get('name') ?? '',
-    description: properties.get('description') ?? '',
-    labels: {},
-    zoneId,
-    typeId: properties.get('type') ?? 'network-hdd',
-    size: sizeOf(properties.get('size') ?? '10'),
-    sourceImageId: imageId ?? '',
-  });
-  checkDisk(disk.typeId, disk.size, image);
+  const [name = '', description = ''] = [properties.text('name'), properties.text('description')];
+  const disk = newDisk({ ...base, name, description, labels: {} }, properties, image);
   call.world.put('disk', disk);
-  return attach(disk, properties, properties.bool('auto-delete') ?? true);
+  return attach(disk, properties, 'yes');
 }
 
-function attach(disk: Disk, properties: Properties, autoDelete: boolean): AttachedDisk {
-  const deviceName = properties.get('device-name') ?? disk.id;
+function attach(disk: Disk, properties: Flags, defaultAutoDelete: 'yes' | 'no'): AttachedDisk {
+  const written = properties.text('auto-delete') ?? defaultAutoDelete;
+  const autoDelete = ['yes', 'true', '1'].includes(written);
+  if (!autoDelete && !['no', 'false', '0'].includes(written))
+    throw new ClientFailure(`invalid value "${written}" of property "auto-delete"`);
+  const deviceName = properties.text('device-name') ?? disk.id;
   if (!DEVICE_NAME.test(deviceName)) throw invalidField('device_name', 'Field does not match the pattern');
-  const mode = properties.get('mode') === 'ro' ? 'READ_ONLY' : 'READ_WRITE';
+  const mode = properties.text('mode') === 'ro' ? 'READ_ONLY' : 'READ_WRITE';
   return { diskId: disk.id, deviceName, autoDelete, mode };
 }
 
-const INTERFACE = [
-  ...['subnet-id', 'subnet-name', 'address', 'ipv4-address', 'nat-ip-version', 'nat-address', 'security-group-ids'],
-];
+const ADDRESSES = ['address', 'ipv4-address', 'nat-ip-version', 'nat-address'];
+const INTERFACE = ['subnet-id', 'subnet-name', 'security-group-ids', ...ADDRESSES];
 
-export function networkInterface(call: Call, base: Base, zoneId: string, text: string): NetworkInterface {
+export function networkInterface(call: Call, base: ZonalBase, text: string): NetworkInterface {
   const properties = parseProperties('network-interface', text, INTERFACE);
-  const subnet = dependency(call, SUBNET, { id: properties.get('subnet-id'), name: properties.get('subnet-name') });
-  if (subnet.zoneId !== zoneId) throw invalidField('subnet_id', `Subnet ${subnet.id} is in zone ${subnet.zoneId}`);
-  const securityGroupIds = groups(call, properties.list('security-group-ids'), subnet);
+  const subnet = dependency(call, 'subnet', properties);
+  if (subnet.zoneId !== base.zoneId) throw invalidField('subnet_id', `Subnet ${subnet.id} is in zone ${subnet.zoneId}`);
+  const securityGroupIds = groups(call, properties.texts('security-group-ids'), subnet);
   return {
     macAddress: `d0:0d:${[...randomBytes(4)].map((byte) => byte.toString(16).padStart(2, '0')).join(':')}`,
     subnetId: subnet.id,
-    address: inSubnet(call.world, subnet, properties.get('ipv4-address') ?? properties.get('address')),
-    natAddress: publicAddress(call, base, zoneId, properties),
+    address: inSubnet(call.world, subnet, properties.text('ipv4-address') ?? properties.text('address')),
+    natAddress: publicAddress(call, base, properties),
     securityGroupIds,
   };
 }
@@ -89,27 +76,25 @@ export function networkInterface(call: Call, base: Base, zoneId: string, text: s
 function groups(call: Call, ids: readonly string[], subnet: Subnet): readonly string[] {
   if (ids.length > MAX_GROUPS) throw invalidField('security_group_ids', `Number of elements must be 0-${MAX_GROUPS}`);
   for (const id of ids) {
-    const group = dependency(call, SECURITY_GROUP, { id, name: undefined });
+    const group = byId(call, 'security_group', id);
     if (group.networkId !== subnet.networkId)
       throw invalidField('security_group_ids', `Security group ${id} is not in network ${subnet.networkId}`);
   }
   return ids;
 }
 
-function publicAddress(call: Call, base: Base, zoneId: string, properties: Properties): string {
-  const version = properties.get('nat-ip-version');
-  const asked = properties.get('nat-address');
+function publicAddress({ world }: Call, base: ZonalBase, properties: Flags): string {
+  const version = properties.text('nat-ip-version');
+  const asked = properties.text('nat-address');
   if (version === undefined && asked === undefined) return '';
   if (version !== 'ipv4') throw new ClientFailure(`unknown nat-ip-version "${version ?? ''}"`);
   if (asked === undefined) {
-    const address = dynamicAddress(call, base, zoneId);
-    call.world.put('address', address);
-    return address.address;
+    // A dynamic address is listed like a reserved one, and deleted with its machine.
+    const dynamic = { ...base, name: '', description: '', labels: {}, ...allocatePublic(world, base.zoneId) };
+    world.put('address', { ...dynamic, reserved: false, deletionProtection: false });
+    return dynamic.address;
   }
-  return reservedAddress(call.world, base.folderId, zoneId, asked);
-}
-
-function reservedAddress(world: World, folderId: string, zoneId: string, asked: string): string {
+  const { folderId, zoneId } = base;
   const address = world.inFolder('address', folderId).find((each) => each.subnetId === '' && each.address === asked);
   if (address === undefined) throw notFound(`Address ${asked} not found`);
   if (address.zoneId !== zoneId) throw invalidField('nat_address', `Address ${asked} is in zone ${address.zoneId}`);
@@ -128,14 +113,14 @@ export function metadataOf(call: Call): Record<string, string> | undefined {
   const metadata = { ...inline };
   for (const [key, path] of Object.entries(files ?? {})) metadata[key] = readValue(call, path);
   const data = metadata['user-data'];
-  if (data !== undefined) metadata['user-data'] = expand(data, call.env);
+  if (data !== undefined) metadata['user-data'] = expand(data, call.host.env);
   checkSize(metadata);
   return metadata;
 }
 
 function readValue(call: Call, path: string): string {
   try {
-    return call.readFile(path);
+    return call.host.readFile(path);
   } catch {
     throw new ClientFailure(`open ${path}: no such file or directory`);
   }
@@ -152,7 +137,7 @@ function checkSize(metadata: Readonly<Record<string, string>>): void {
 }
 
 /** Expands `$NAME`, `${NAME}` and `$1` like Go's `os.Expand`. Unset variables are empty, and `$$` gives `$`. */
-export function expand(text: string, env: Readonly<Record<string, string | undefined>>): string {
+function expand(text: string, env: Readonly<Record<string, string | undefined>>): string {
   return text.replace(/\$(?:\{([^{}]*)\}|([A-Za-z_]\w*|[*#$@!?\-0-9]))/g, (_all, braced?: string, plain?: string) => {
     const name = braced ?? plain ?? '';
     return name === '$' ? '$' : (env[name] ?? '');

@@ -1,33 +1,37 @@
+import type { JsonObject } from '../../json.ts';
 import { ClientFailure, invalidField, precondition } from '../cli/failures.ts';
-import type { FlagTypes } from '../cli/flags.ts';
-import { int64, type JsonObject, mapOrNothing, message } from '../cli/output.ts';
-import { computePrefix, newId } from '../world/ids.ts';
+import { type FlagTypes, lacking } from '../cli/flags.ts';
+import { int64, mapOrNothing, message } from '../cli/output.ts';
+import { checkZone, newZonalId } from '../world/ids.ts';
+import { checkName } from '../world/kinds.ts';
 import type { AttachedDisk, Instance, NetworkInterface } from '../world/state.ts';
-import type { World } from '../world/world.ts';
-import type { Call, Command } from './command.ts';
-import { answerUpdate, type Base, commandsOf, type Definition, TARGET, wordsOf } from './define.ts';
+import type { Call } from './command.ts';
+import { type Base, commandsOf, labelEdits } from './define.ts';
+import { parseBytes } from './disk.ts';
 import { bootDisk, metadataOf, networkInterface, usedDisk } from './instance-parts.ts';
-import { bytesOf, checkName, checkZone, INSTANCE } from './kind.ts';
-import { changed } from './lookup.ts';
-import { checkMachine } from './platforms.ts';
+import { targetOf } from './lookup.ts';
+import { checkMachine, type MachineSize } from './platforms.ts';
 
 const MAX_SECONDARY = 3;
 
-const LACKED: FlagTypes = Object.fromEntries(
-  [
-    ...['create-disk', 'public-ip', 'public-address', 'ssh-key', 'metadata-options', 'maintenance-policy', 'gpus'],
-    ...['maintenance-grace-period', 'placement-group-id', 'placement-group-name', 'host-id', 'host-group-id'],
-    ...['network-settings', 'serial-port-settings', 'service-account-name', 'reserved-instance-pool-id'],
-  ].map((name) => [name, 'missing' as const]),
-);
+const LACKED: FlagTypes = {
+  ...lacking('create-disk', 'public-ip', 'public-address', 'ssh-key', 'metadata-options', 'maintenance-policy', 'gpus'),
+  ...lacking('maintenance-grace-period', 'placement-group-id', 'placement-group-name', 'host-id', 'host-group-id'),
+  ...lacking('network-settings', 'serial-port-settings', 'service-account-name', 'reserved-instance-pool-id'),
+};
 const SIZES: FlagTypes = { platform: 'string', cores: 'int', memory: 'string', 'core-fraction': 'int' };
 const METADATA: FlagTypes = { metadata: 'map', 'metadata-from-file': 'map' };
 
-const definition: Definition<'instance'> = {
-  kind: INSTANCE,
+export const instanceCommands = commandsOf({
+  kind: 'instance',
   columns: ['id', 'name', 'zone_id', 'status'],
   seconds: { create: 33, update: 3, delete: 21 },
-  labelCommands: true,
+  lagStatus: { create: 'PROVISIONING' },
+  edits: {
+    ...labelEdits('instance'),
+    stop: { flags: {}, operation: 'Stop', lagStatus: 'STOPPING', apply: (call) => power(call, 'RUNNING', 'STOPPED') },
+    start: { flags: {}, operation: 'Start', lagStatus: 'STARTING', apply: (call) => power(call, 'STOPPED', 'RUNNING') },
+  },
   getFlags: { full: 'bool' },
   createFlags: {
     hostname: 'string',
@@ -44,7 +48,7 @@ const definition: Definition<'instance'> = {
   },
   required: ['zone'],
   updateFlags: { ...SIZES, ...METADATA, preemptible: 'missing', 'service-account-id': 'missing', ...LACKED },
-  view: (world, instance, full) => ({
+  view: ({ world, flags }, instance) => ({
     zone_id: instance.zoneId,
     platform_id: instance.platformId,
     resources: message({
@@ -53,7 +57,7 @@ const definition: Definition<'instance'> = {
       core_fraction: int64(instance.coreFraction),
     }),
     status: world.status(instance, instance.status),
-    metadata: full ? mapOrNothing(instance.metadata) : undefined,
+    metadata: flags.bool('full') ? mapOrNothing(instance.metadata) : undefined,
     metadata_options: {
       gce_http_endpoint: 'ENABLED',
       aws_v1_http_endpoint: 'ENABLED',
@@ -77,13 +81,14 @@ const definition: Definition<'instance'> = {
     if (instance.status !== 'STOPPED') throw precondition(`Instance ${instance.id} must be stopped`);
     Object.assign(instance, machineOf(call, instance));
   },
-  checkDelete: () => undefined,
-  deleted(world, instance) {
+  beforeDelete(world, instance) {
     for (const { diskId, autoDelete } of [instance.bootDisk, ...instance.secondaryDisks])
       if (autoDelete) world.remove('disk', diskId);
-    releaseDynamic(world, instance);
+    const held = instance.networkInterfaces.map(({ natAddress }) => natAddress);
+    for (const address of world.all('address'))
+      if (!address.reserved && held.includes(address.address)) world.remove('address', address.id);
   },
-};
+});
 
 function create(call: Call, base: Base): Instance {
   const { flags } = call;
@@ -91,9 +96,9 @@ function create(call: Call, base: Base): Instance {
   const hostname = flags.text('hostname') ?? '';
   const machine = machineOf(call, { platformId: 'standard-v2', cores: 2, memory: 2 * 2 ** 30, coreFraction: 100 });
   const metadata = metadataOf(call) ?? {};
-  checkName(INSTANCE, hostname);
+  checkName('instance', hostname);
   checkZone(zoneId);
-  const boot = bootDisk(call, base, zoneId);
+  const boot = bootDisk(call, { ...base, zoneId });
   const secondary = flags.texts('attach-disk').map((text) => usedDisk(call, 'attach-disk', text, zoneId));
   if (secondary.length > MAX_SECONDARY) throw invalidField('secondary_disk_specs', 'Number of elements must be 0-3');
   const texts = flags.texts('network-interface');
@@ -101,48 +106,33 @@ function create(call: Call, base: Base): Instance {
   return {
     ...base,
     ...machine,
-    id: newId(computePrefix(zoneId)),
+    id: newZonalId('compute', zoneId),
     zoneId,
     status: 'RUNNING',
     metadata,
     hostname,
     bootDisk: boot,
     secondaryDisks: secondary,
-    networkInterfaces: texts.map((text) => networkInterface(call, base, zoneId, text)),
+    networkInterfaces: texts.map((text) => networkInterface(call, { ...base, zoneId }, text)),
     preemptible: flags.bool('preemptible'),
     serviceAccountId: flags.text('service-account-id') ?? '',
   };
 }
 
-type Machine = Pick<Instance, 'platformId' | 'cores' | 'memory' | 'coreFraction'>;
-
-function machineOf({ flags }: Call, before: Machine): Machine {
-  const text = flags.text('memory');
-  const memory = text === undefined ? before.memory : bytesOf(text);
-  if (memory === undefined) throw new ClientFailure(`invalid memory "${text}"`);
+function machineOf({ flags }: Call, before: MachineSize): MachineSize {
+  const memory = flags.text('memory');
   const machine = {
     platformId: flags.text('platform') ?? before.platformId,
     cores: flags.number('cores') ?? before.cores,
-    memory,
+    memory: memory === undefined ? before.memory : parseBytes(memory, 'memory'),
     coreFraction: flags.number('core-fraction') ?? before.coreFraction,
   };
   checkMachine(machine);
   return machine;
 }
 
-function releaseDynamic(world: World, { networkInterfaces }: Instance): void {
-  const held = networkInterfaces.map(({ natAddress }) => natAddress);
-  for (const address of world.all('address'))
-    if (!address.reserved && held.includes(address.address)) world.remove('address', address.id);
-}
-
 function diskJson(disk: AttachedDisk): JsonObject {
-  return message({
-    mode: disk.mode,
-    device_name: disk.deviceName,
-    auto_delete: disk.autoDelete,
-    disk_id: disk.diskId,
-  });
+  return message({ mode: disk.mode, device_name: disk.deviceName, auto_delete: disk.autoDelete, disk_id: disk.diskId });
 }
 
 function interfaceJson(nic: NetworkInterface, index: number): JsonObject {
@@ -159,24 +149,9 @@ function interfaceJson(nic: NetworkInterface, index: number): JsonObject {
   });
 }
 
-function power(verb: 'start' | 'stop', from: Instance['status'], to: Instance['status']): Command {
-  return {
-    words: wordsOf(INSTANCE, verb),
-    operands: '<NAME|ID>',
-    flags: { ...TARGET, async: 'bool' },
-    run(call) {
-      const instance = changed(call, INSTANCE);
-      if (instance.status !== from) throw precondition(`Instance ${instance.id} is not ${from}`);
-      instance.status = to;
-      const outcome = answerUpdate(definition, call, instance, verb === 'start' ? 'Start' : 'Stop');
-      instance.lagStatus = verb === 'start' ? 'STARTING' : 'STOPPING';
-      return outcome;
-    },
-  };
+function power(call: Call, from: Instance['status'], to: Instance['status']): Instance {
+  const instance = targetOf(call, 'instance');
+  if (instance.status !== from) throw precondition(`Instance ${instance.id} is not ${from}`);
+  instance.status = to;
+  return instance;
 }
-
-export const instanceCommands: readonly Command[] = [
-  ...commandsOf(definition),
-  power('stop', 'RUNNING', 'STOPPED'),
-  power('start', 'STOPPED', 'RUNNING'),
-];

@@ -1,57 +1,42 @@
-import { ClientFailure, invalid, notFound } from '../cli/failures.ts';
-import { type JsonObject, message } from '../cli/output.ts';
+import type { JsonObject } from '../../json.ts';
+import { ClientFailure, invalid, notFound, RpcFailure } from '../cli/failures.ts';
+import { message } from '../cli/output.ts';
 import { isWellFormed, newId, VPC_PREFIX } from '../world/ids.ts';
-import type { Operation } from '../world/state.ts';
+import { KINDS, nounOf } from '../world/kinds.ts';
+import type { KindName, Operation } from '../world/state.ts';
 import type { World } from '../world/world.ts';
 import type { Call, Command, Outcome } from './command.ts';
-import type { Kind } from './kind.ts';
 
+/** Older operations are forgotten, to keep the state file small. */
 const RETAINED = 500;
+const EMPTY = { '@type': 'type.googleapis.com/google.protobuf.Empty', value: {} };
 
-export interface Change {
-  readonly kind: Kind;
+interface Change {
+  readonly kind: KindName;
   readonly verb: string;
   readonly id: string;
-  /** Undefined for a delete. */
-  readonly response: JsonObject | undefined;
-  /** The duration to report; 0 for an immediate change. */
-  readonly seconds: number;
+  /** Left out for a delete. */
+  readonly response?: JsonObject;
 }
 
 /** Records the operation of a finished change. Returns the operation with `--async`, otherwise its result. */
-export function answerChange(call: Call, change: Change): Outcome {
-  const waits = !call.flags.bool('async');
-  const operation = record(call.world, change, waits);
-  const made = change.verb === 'Create' ? { made: change.id } : {};
-  if (!waits) return { output: { kind: 'object', value: operationJson(operation, true) }, ...made };
-  if (change.response === undefined) return { output: { kind: 'deleted' }, seconds: change.seconds };
-  return { output: { kind: 'object', value: change.response }, seconds: change.seconds, ...made };
-}
-
-function record(world: World, { kind, verb, id, response }: Change, waits: boolean): Operation {
-  const { knobs, state } = world;
-  const types = `type.googleapis.com/yandex.cloud.${kind.service}.v1.`;
+export function answerChange({ world, flags }: Call, { kind, verb, id, response }: Change, seconds = 0): Outcome {
+  const { knobs, operations } = world.state;
+  const { service, type } = KINDS[kind];
+  const isAsync = flags.bool('async');
+  const types = `type.googleapis.com/yandex.cloud.${service}.v1.`;
   const operation: Operation = {
-    id: newId(kind.service === 'vpc' ? VPC_PREFIX : id.slice(0, 3)),
-    description: `${verb} ${kind.noun}`,
+    id: newId(service === 'vpc' ? VPC_PREFIX : id.slice(0, 3)),
+    description: `${verb} ${nounOf(kind)}`,
     createdAt: world.now(),
-    metadata: { '@type': `${types}${verb.replace(' ', '')}${kind.message}Metadata`, [`${kind.name}_id`]: id },
-    response:
-      response === undefined
-        ? { '@type': 'type.googleapis.com/google.protobuf.Empty', value: {} }
-        : { '@type': `${types}${kind.message}`, ...response },
-    pollsLeft: waits ? 0 : (knobs.operationPolls ?? 1),
-    missingReads: waits || !knobs.freshOperationMissing ? 0 : 1,
+    metadata: { '@type': `${types}${verb}${type}Metadata`, [`${kind}_id`]: id },
+    response: response === undefined ? EMPTY : { '@type': `${types}${type}`, ...response },
+    pollsLeft: isAsync ? (knobs.operationPolls ?? 1) : 0,
+    missingReads: isAsync && knobs.freshOperationMissing ? 1 : 0,
   };
-  state.operations[operation.id] = operation;
-  forgetOld(state.operations);
-  return operation;
-}
-
-/** Keeps the state file small. */
-function forgetOld(operations: Record<string, Operation>): void {
-  const ids = Object.keys(operations);
-  for (const id of ids.slice(0, Math.max(0, ids.length - RETAINED))) delete operations[id];
+  operations[operation.id] = operation;
+  for (const old of Object.keys(operations).slice(0, -RETAINED)) delete operations[old];
+  return isAsync ? { output: operationJson(operation, true) } : { output: response, seconds };
 }
 
 function operationJson(operation: Operation, running = operation.pollsLeft > 0): JsonObject {
@@ -68,8 +53,8 @@ function operationJson(operation: Operation, running = operation.pollsLeft > 0):
   });
 }
 
-/** Records a failed operation for later lookup, and returns its id. */
-export function recordFailure(world: World, code: number, text: string): string {
+/** Records a failed operation for later lookup, and returns the error that names it. */
+export function failedOperation(world: World): RpcFailure {
   const id = newId(VPC_PREFIX);
   world.state.operations[id] = {
     id,
@@ -77,46 +62,27 @@ export function recordFailure(world: World, code: number, text: string): string 
     createdAt: world.now(),
     metadata: {},
     response: {},
-    error: { code, message: text },
+    error: { code: 13, message: 'Internal error' },
     pollsLeft: 0,
     missingReads: 0,
   };
-  return id;
+  return new RpcFailure('Internal', 'Internal error', `operation (id=${id}) failed: `);
 }
 
-function read(call: Call, poll: (operation: Operation) => void): Outcome {
-  const id = call.flags.text('id') ?? call.operands[0];
+function poll({ world, flags, operands }: Call, times: number): Outcome {
+  const id = flags.text('id') ?? operands[0];
   if (id === undefined) throw new ClientFailure('operation id must be specified');
   if (!isWellFormed(id)) throw invalid(`invalid operation id '${id}'`);
-  const operation = call.world.state.operations[id];
-  const absent = notFound(`Operation ${id} not found`);
-  if (operation === undefined) throw absent;
-  if (operation.missingReads > 0) {
-    operation.missingReads -= 1;
-    return { output: { kind: 'deleted' }, failure: absent };
+  const operation = world.state.operations[id];
+  if (operation === undefined || operation.missingReads > 0) {
+    if (operation !== undefined) operation.missingReads -= 1;
+    throw notFound(`Operation ${id} not found`);
   }
-  poll(operation);
-  return { output: { kind: 'object', value: operationJson(operation) } };
+  operation.pollsLeft = Math.max(0, operation.pollsLeft - times);
+  return { output: operationJson(operation) };
 }
 
-const getCommand: Command = {
-  words: 'operation get',
-  operands: '<ID>',
-  flags: { id: 'string' },
-  run: (call) =>
-    read(call, (operation) => {
-      operation.pollsLeft = Math.max(0, operation.pollsLeft - 1);
-    }),
-};
-
-const waitCommand: Command = {
-  words: 'operation wait',
-  operands: '<ID>',
-  flags: { id: 'string' },
-  run: (call) =>
-    read(call, (operation) => {
-      operation.pollsLeft = 0;
-    }),
-};
-
-export const operationCommands: readonly Command[] = [getCommand, waitCommand];
+export const operationCommands: readonly Command[] = [
+  { words: 'operation get', flags: { id: 'string' }, run: (call) => poll(call, 1) },
+  { words: 'operation wait', flags: { id: 'string' }, run: (call) => poll(call, Infinity) },
+];

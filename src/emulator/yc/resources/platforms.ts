@@ -1,10 +1,11 @@
 import { invalidField } from '../cli/failures.ts';
+import type { Instance } from '../world/state.ts';
 
 interface Level {
   readonly cores: readonly number[];
   /** GB per core. */
   readonly memory: readonly number[];
-  /** Lower limits of GB per core, by number of cores. */
+  /** The most GB per core, for numbers of cores that allow less. */
   readonly most?: Readonly<Record<number, number>>;
 }
 
@@ -53,15 +54,9 @@ const PLATFORMS: Readonly<Record<string, Platform>> = {
   },
 };
 
-export interface MachineSize {
-  readonly platformId: string;
-  readonly cores: number;
-  /** Bytes. */
-  readonly memory: number;
-  readonly coreFraction: number;
-}
+export type MachineSize = Pick<Instance, 'platformId' | 'cores' | 'memory' | 'coreFraction'>;
 
-/** The wording of these refusals is from memory. */
+/** The wording of these refusals is not verified. */
 export function checkMachine({ platformId, cores, memory, coreFraction }: MachineSize): void {
   const platform = Object.hasOwn(PLATFORMS, platformId) ? PLATFORMS[platformId] : undefined;
   if (platform === undefined) throw invalidField('platform_id', `Platform "${platformId}" not found`);
@@ -73,13 +68,9 @@ export function checkMachine({ platformId, cores, memory, coreFraction }: Machin
     );
   if (level === undefined) throw unavailable('core fraction', Object.keys(platform));
   if (!level.cores.includes(cores)) throw unavailable('number of cores', level.cores);
-  const perCore = memory / 2 ** 30 / cores;
-  const allowed = level.memory.filter((gigabytes) => gigabytes <= (level.most?.[cores] ?? Number.POSITIVE_INFINITY));
-  if (!allowed.includes(perCore))
-    throw unavailable(
-      'amount of memory',
-      allowed.map((gigabytes) => gigabytes * cores),
-    );
+  const perCore = level.memory.filter((gigabytes) => gigabytes <= (level.most?.[cores] ?? Infinity));
+  const allowed = perCore.map((gigabytes) => gigabytes * cores);
+  if (!allowed.includes(memory / 2 ** 30)) throw unavailable('amount of memory', allowed);
 }
 
 function steps(first: number, last: number, step: number): readonly number[] {

@@ -1,36 +1,36 @@
-import { ClientFailure, invalid, invalidField } from '../cli/failures.ts';
-import { type Properties, parseProperties } from '../cli/flags.ts';
-import { type Draft, int64, type JsonObject, message } from '../cli/output.ts';
+import type { JsonObject } from '../../json.ts';
+import { ClientFailure, invalid, invalidField, RECORDED } from '../cli/failures.ts';
+import { type Flags, parseProperties } from '../cli/flags.ts';
+import { int64, mapOrNothing, message } from '../cli/output.ts';
 import { parseCidr } from '../world/cidr.ts';
 import { newId, VPC_PREFIX } from '../world/ids.ts';
+import { checkDescription } from '../world/kinds.ts';
 import type { Rule } from '../world/state.ts';
 import type { Call } from './command.ts';
-import { checkDescription, SECURITY_GROUP } from './kind.ts';
 import { dependency } from './lookup.ts';
 
-const KNOWN = [
-  'description',
-  'direction',
-  'port',
-  'from-port',
-  'to-port',
-  'protocol',
-  'v4-cidrs',
-  'v6-cidrs',
-  'security-group-id',
-  'security-group-name',
-  'predefined',
-];
+const TARGETS = ['v4-cidrs', 'v6-cidrs', 'security-group-id', 'security-group-name', 'predefined'];
+const KNOWN = ['description', 'direction', 'port', 'from-port', 'to-port', 'protocol', ...TARGETS];
 const PROTOCOLS: Readonly<Record<string, string>> = { any: '-1', icmp: '1', tcp: '6', udp: '17', ipv6_icmp: '58' };
 const PREDEFINED = ['self_security_group', 'loadbalancer_healthchecks'];
 const MAX_PORT = 65_535;
 
-export function parseRule(call: Call, flag: string, text: string): Rule {
-  const properties = parseProperties(flag, text, KNOWN);
+export function parseRules(call: Call, flag: string): readonly Rule[] {
+  return call.flags.texts(flag).map((text) => ruleOf(call, parseProperties(flag, text, KNOWN)));
+}
+
+/** A new network's default group allows all traffic. */
+export function defaultRules(call: Call): readonly Rule[] {
+  const texts = ['ingress', 'egress'].map((direction) => `direction=${direction},port=any,v4-cidrs=[0.0.0.0/0]`);
+  return texts.map((text) => ruleOf(call, parseProperties('rule', text, KNOWN)));
+}
+
+function ruleOf(call: Call, properties: Flags): Rule {
   const protocol = protocolOf(properties);
-  const description = properties.get('description') ?? '';
+  const description = properties.text('description') ?? '';
   checkDescription(description);
   const ports = portsOf(properties, protocol.number);
+  const group = properties.text('security-group-id') ?? properties.text('security-group-name');
   const rule: Rule = {
     id: newId(VPC_PREFIX),
     description,
@@ -39,26 +39,23 @@ export function parseRule(call: Call, flag: string, text: string): Rule {
     protocolName: protocol.name,
     protocolNumber: protocol.number,
     v4Cidrs: cidrs(properties, 'v4-cidrs'),
-    v6Cidrs: properties.list('v6-cidrs'),
-    securityGroupId: groupOf(call, properties),
-    predefinedTarget: properties.get('predefined') ?? '',
+    v6Cidrs: properties.texts('v6-cidrs'),
+    securityGroupId: group === undefined ? '' : dependency(call, 'security_group', properties).id,
+    predefinedTarget: properties.text('predefined') ?? '',
   };
   checkTarget(rule);
   return rule;
 }
 
-function directionOf(properties: Properties): Rule['direction'] {
-  const direction = properties.get('direction')?.toUpperCase();
+function directionOf(properties: Flags): Rule['direction'] {
+  const direction = properties.text('direction')?.toUpperCase();
   if (direction === 'INGRESS' || direction === 'EGRESS') return direction;
-  throw new ClientFailure(
-    direction === undefined
-      ? 'for rule spec direction field is required'
-      : `unknown direction "${properties.get('direction')}" in rule spec`,
-  );
+  if (direction === undefined) throw new ClientFailure('for rule spec direction field is required');
+  throw new ClientFailure(`unknown direction "${properties.text('direction')}" in rule spec`);
 }
 
-function protocolOf(properties: Properties): { readonly name: string; readonly number: string } {
-  const protocol = (properties.get('protocol') ?? 'any').toLowerCase();
+function protocolOf(properties: Flags): { readonly name: string; readonly number: string } {
+  const protocol = (properties.text('protocol') ?? 'any').toLowerCase();
   const number = PROTOCOLS[protocol];
   if (number !== undefined) return { name: protocol.toUpperCase(), number };
   if (/^\d{1,3}$/.test(protocol) && Number(protocol) < 256) {
@@ -69,13 +66,12 @@ function protocolOf(properties: Properties): { readonly name: string; readonly n
 }
 
 /** `yc` demands ports for tcp, udp and any. */
-function portsOf(properties: Properties, protocol: string): Rule['ports'] {
-  const port = properties.get('port');
-  const from = properties.get('from-port');
-  const to = properties.get('to-port');
+function portsOf(properties: Flags, protocol: string): Rule['ports'] {
+  const port = properties.text('port');
+  const from = properties.text('from-port');
+  const to = properties.text('to-port');
   if (port === undefined && from === undefined && to === undefined) {
-    if (['-1', '6', '17'].includes(protocol))
-      throw new ClientFailure('for rule spec port or [from/to]-port fields is required');
+    if (['-1', '6', '17'].includes(protocol)) throw RECORDED.missing_rule_port();
     return undefined;
   }
   if (port !== undefined && (from !== undefined || to !== undefined))
@@ -87,22 +83,16 @@ function portsOf(properties: Properties, protocol: string): Rule['ports'] {
 }
 
 function portNumber(text: string | undefined): number {
-  if (text === undefined) throw new ClientFailure('for rule spec port or [from/to]-port fields is required');
+  if (text === undefined) throw RECORDED.missing_rule_port();
   if (!/^\d+$/.test(text)) throw new ClientFailure(`invalid port "${text}" in rule spec`);
   if (Number(text) > MAX_PORT) throw invalidField('rule_specs.ports', `Value must be in the range 0-${MAX_PORT}`);
   return Number(text);
 }
 
-function cidrs(properties: Properties, name: string): readonly string[] {
-  const found = properties.list(name);
+function cidrs(properties: Flags, name: string): readonly string[] {
+  const found = properties.texts(name);
   for (const text of found) if (!parseCidr(text)?.strict) throw invalid(`Cannot parse address: ${text}`);
   return found;
-}
-
-function groupOf(call: Call, properties: Properties): string {
-  const id = properties.get('security-group-id');
-  const name = properties.get('security-group-name');
-  return id === undefined && name === undefined ? '' : dependency(call, SECURITY_GROUP, { id, name }).id;
 }
 
 function checkTarget(rule: Rule): void {
@@ -110,21 +100,6 @@ function checkTarget(rule: Rule): void {
   if (targets.filter(Boolean).length !== 1) throw invalidField('rule_specs.target', 'Exactly one target is required');
   if (rule.predefinedTarget !== '' && !PREDEFINED.includes(rule.predefinedTarget))
     throw invalidField('rule_specs.predefined_target', `Unknown target ${rule.predefinedTarget}`);
-}
-
-/** A new network's default group allows all traffic. */
-export function defaultRules(): readonly Rule[] {
-  return (['INGRESS', 'EGRESS'] as const).map((direction) => ({
-    id: newId(VPC_PREFIX),
-    description: '',
-    direction,
-    protocolName: 'ANY',
-    protocolNumber: '-1',
-    v4Cidrs: ['0.0.0.0/0'],
-    v6Cidrs: [],
-    securityGroupId: '',
-    predefinedTarget: '',
-  }));
 }
 
 export function ruleJson(rule: Rule): JsonObject {
@@ -135,13 +110,8 @@ export function ruleJson(rule: Rule): JsonObject {
     ports: rule.ports && message({ from_port: int64(rule.ports.from), to_port: int64(rule.ports.to) }),
     protocol_name: rule.protocolName,
     protocol_number: rule.protocolNumber,
-    cidr_blocks: blocks(rule),
+    cidr_blocks: mapOrNothing(message({ v4_cidr_blocks: rule.v4Cidrs, v6_cidr_blocks: rule.v6Cidrs })),
     security_group_id: rule.securityGroupId,
     predefined_target: rule.predefinedTarget,
   });
-}
-
-function blocks({ v4Cidrs, v6Cidrs }: Rule): Draft {
-  if (v4Cidrs.length + v6Cidrs.length === 0) return undefined;
-  return message({ v4_cidr_blocks: v4Cidrs, v6_cidr_blocks: v6Cidrs });
 }

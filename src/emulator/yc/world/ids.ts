@@ -1,35 +1,29 @@
 import { randomBytes } from 'node:crypto';
+import { invalid } from '../cli/failures.ts';
 
 const ALPHABET = '0123456789abcdefghijklmnopqrstuv';
 
-/** Zones that accept new resources. ru-central1-c is closed, but keeps its id prefixes. */
-export const ZONES = ['ru-central1-a', 'ru-central1-b', 'ru-central1-d', 'kz1-a'] as const;
-
-const SUBNET_PREFIXES: Readonly<Record<string, string>> = {
-  'ru-central1-a': 'e9b',
-  'ru-central1-b': 'e2l',
-  'ru-central1-c': 'b0c',
-  'ru-central1-d': 'fl8',
-};
-const COMPUTE_PREFIXES: Readonly<Record<string, string>> = {
-  'ru-central1-a': 'fhm',
-  'ru-central1-b': 'epd',
-  'ru-central1-c': 'ef3',
-  'ru-central1-d': 'fv4',
-};
-const KNOWN = [
-  'b1g',
-  'bpf',
-  'enp',
-  'fd8',
-  'aje',
-  ...Object.values(SUBNET_PREFIXES),
-  ...Object.values(COMPUTE_PREFIXES),
-];
-
 export const VPC_PREFIX = 'enp';
-export const subnetPrefix = (zone: string) => SUBNET_PREFIXES[zone] ?? 'e9b';
-export const computePrefix = (zone: string) => COMPUTE_PREFIXES[zone] ?? 'fhm';
+
+/** The prefixes of ids in each zone. */
+const ZONES: Readonly<Record<string, { readonly vpc: string; readonly compute: string }>> = {
+  'ru-central1-a': { vpc: 'e9b', compute: 'fhm' },
+  'ru-central1-b': { vpc: 'e2l', compute: 'epd' },
+  'ru-central1-c': { vpc: 'b0c', compute: 'ef3' },
+  'ru-central1-d': { vpc: 'fl8', compute: 'fv4' },
+  'kz1-a': { vpc: 'e9b', compute: 'fhm' },
+};
+const KNOWN = ['b1g', 'bpf', VPC_PREFIX, 'fd8', 'aje', ...Object.values(ZONES).flatMap((zone) => Object.values(zone))];
+
+export function checkZone(zone: string): void {
+  // This zone takes no new resources.
+  if (zone === 'ru-central1-c') throw invalid('Illegal argument zone_id');
+  if (!Object.hasOwn(ZONES, zone)) throw invalid(`unknown zone id '${zone}'`);
+}
+
+export function newZonalId(service: 'vpc' | 'compute', zone: string): string {
+  return newId(ZONES[zone]?.[service] ?? VPC_PREFIX);
+}
 
 /** The prefix and 85 random bits, enough to be unique. */
 export function newId(prefix: string): string {

@@ -1,7 +1,7 @@
-import type { JsonObject } from '../cli/output.ts';
-import type { FakeYcFault, FakeYcKnobs, FakeYcSeed } from '../options.ts';
+import type { JsonObject } from '../../json.ts';
+import type { FakeYcFault, FakeYcImageSeed, FakeYcKnobs, FakeYcSeed, Folder, Image } from '../options.ts';
 
-/** What every resource has, and how its reads lag. */
+/** The members of every resource. The counters make its gets and lists lag. */
 export interface Resource {
   readonly id: string;
   folderId: string;
@@ -9,12 +9,12 @@ export interface Resource {
   name: string;
   description: string;
   labels: Record<string, string>;
-  /** How many more gets and lists will miss it. */
+  /** The number of reads that will still miss it. */
   hiddenReads?: number;
-  /** How many more gets and lists will show `lagStatus`. */
+  /** The number of reads that will still show `lagStatus`. */
   lagReads?: number;
   lagStatus?: string;
-  /** Set once it is deleted: how many more gets and lists will show it. */
+  /** Set once it is deleted: the number of reads that will still show it. */
   deletedReads?: number;
 }
 
@@ -112,25 +112,7 @@ interface Kinds {
 
 export type KindName = keyof Kinds;
 export type Of<K extends KindName> = Kinds[K];
-export type Resources = { [K in KindName]: Record<string, Kinds[K]> };
-
-export interface Folder {
-  readonly id: string;
-  readonly cloudId: string;
-  readonly createdAt: string;
-  readonly name: string;
-  status: 'ACTIVE' | 'DELETING' | 'PENDING_DELETION';
-  forbidden: boolean;
-}
-
-export interface Image {
-  readonly id: string;
-  readonly folderId: string;
-  readonly createdAt: string;
-  readonly name: string;
-  readonly family: string;
-  readonly minDiskGib: number;
-}
+type Resources = { [K in KindName]: Record<string, Kinds[K]> };
 
 export interface Operation {
   readonly id: string;
@@ -141,11 +123,6 @@ export interface Operation {
   readonly error?: { readonly code: number; readonly message: string };
   pollsLeft: number;
   missingReads: number;
-}
-
-export interface ArmedFault {
-  readonly fault: FakeYcFault;
-  seen: number;
 }
 
 export interface FakeYcState {
@@ -159,7 +136,7 @@ export interface FakeYcState {
   /** Counts allocated addresses, to keep them unique. */
   addressesGiven: number;
   knobs: FakeYcKnobs;
-  faults: ArmedFault[];
+  faults: { readonly fault: FakeYcFault; seen: number }[];
 }
 
 export function emptyState(): FakeYcState {
@@ -181,26 +158,23 @@ const CLOUD = 'b1gfakecloud00000001';
 
 /** Adds missing entries. Only profiles and knobs are overwritten. */
 export function applySeed(state: FakeYcState, seed: FakeYcSeed): void {
-  for (const folder of seed.folders ?? []) {
-    state.folders[folder.id] ??= {
-      id: folder.id,
-      cloudId: folder.cloudId ?? CLOUD,
+  for (const { id, ...given } of seed.folders ?? []) {
+    const name = `folder-${id.slice(-4)}`;
+    state.folders[id] ??= {
+      id,
+      cloudId: CLOUD,
       createdAt: SEEDED_AT,
-      name: folder.name ?? `folder-${folder.id.slice(-4)}`,
-      status: folder.status ?? 'ACTIVE',
-      forbidden: folder.forbidden ?? false,
+      name,
+      status: 'ACTIVE',
+      forbidden: false,
+      ...given,
     };
   }
-  for (const image of seed.images ?? []) {
-    state.images[image.id] ??= {
-      id: image.id,
-      folderId: image.folderId ?? 'standard-images',
-      createdAt: SEEDED_AT,
-      name: image.name ?? `image-${image.id.slice(-4)}`,
-      family: image.family ?? '',
-      minDiskGib: image.minDiskGib ?? 3,
-    };
-  }
+  for (const image of seed.images ?? []) state.images[image.id] ??= newImage(image);
   if (seed.profiles !== undefined) state.profiles = seed.profiles;
   state.knobs = { ...state.knobs, ...seed.knobs };
+}
+
+export function newImage({ id, name = `image-${id.slice(-4)}`, ...given }: FakeYcImageSeed): Image {
+  return { id, folderId: 'standard-images', createdAt: SEEDED_AT, name, family: '', minDiskGib: 3, ...given };
 }

@@ -27,7 +27,7 @@ export function createOrTransact(path: string, run: (state: FakeYcState) => void
   });
 }
 
-/** Written by renaming, so it can be read at any time. */
+/** Needs no lock, because the file is replaced by renaming. */
 export function readState(path: string): FakeYcState {
   let parsed: unknown;
   try {
@@ -35,10 +35,6 @@ export function readState(path: string): FakeYcState {
   } catch {
     throw new FakeFailure(`there is no state at ${path}`);
   }
-  if (!isState(parsed)) throw new FakeFailure(`${path} is not a state file of the fake yc`);
+  if (!isObject(parsed) || parsed['format'] !== 1) throw new FakeFailure(`${path} is not a state file of the fake yc`);
   return { ...emptyState(), ...parsed };
-}
-
-function isState(value: unknown): value is FakeYcState {
-  return isObject(value) && value['format'] === 1;
 }

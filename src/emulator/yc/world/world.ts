@@ -1,6 +1,7 @@
-import { notFound, RpcFailure } from '../cli/failures.ts';
-import type { FakeYcKnobs } from '../options.ts';
-import type { FakeYcState, Folder, Image, KindName, Of, Resource } from './state.ts';
+import { denied, exhausted, notFound } from '../cli/failures.ts';
+import type { FakeYcKnobs, Folder, Image } from '../options.ts';
+import { KINDS } from './kinds.ts';
+import { type FakeYcState, type KindName, type NetworkInterface, newImage, type Of, type Resource } from './state.ts';
 
 /** The cloud's state during one call, and what reads show of it. */
 export class World {
@@ -18,13 +19,14 @@ export class World {
     return `${new Date().toISOString().slice(0, 19)}Z`;
   }
 
-  /** All that exist, seen or not. */
+  /** The existing resources, including those that reads still miss. */
   all<K extends KindName>(kind: K): readonly Of<K>[] {
     return this.table(kind).filter((resource) => resource.deletedReads === undefined);
   }
 
-  find<K extends KindName>(kind: K, id: string): Of<K> | undefined {
-    return this.all(kind).find((resource) => resource.id === id);
+  /** The network interfaces of all machines. */
+  interfaces(): readonly NetworkInterface[] {
+    return this.all('instance').flatMap(({ networkInterfaces }) => networkInterfaces);
   }
 
   inFolder<K extends KindName>(kind: K, folderId: string): readonly Of<K>[] {
@@ -33,17 +35,15 @@ export class World {
 
   /** The visible resources, sorted by id. Each read counts down their lag. */
   observe<K extends KindName>(kind: K, matches: (resource: Of<K>) => boolean): readonly Of<K>[] {
-    return this.table(kind)
-      .filter(matches)
-      .filter((resource) => this.seen(kind, resource));
+    return this.table(kind).filter((resource) => matches(resource) && this.countRead(kind, resource));
   }
 
   /** `settled`, or the transitional status while reads lag. */
   status(resource: Resource, settled: string): string {
     if (resource.deletedReads !== undefined) return 'DELETING';
     if (this.isPending(resource.id)) return resource.lagStatus ?? settled;
-    if ((resource.lagReads ?? 0) === 0) return settled;
-    resource.lagReads = (resource.lagReads ?? 0) - 1;
+    if (!resource.lagReads) return settled;
+    resource.lagReads -= 1;
     return resource.lagStatus ?? settled;
   }
 
@@ -66,34 +66,32 @@ export class World {
     else delete table[id];
   }
 
-  /** The folder in which a resource is created. */
-  folderToFill(id: string): Folder {
+  writableFolder(id: string): Folder {
     const folder = this.state.folders[id];
     if (folder === undefined) throw notFound(`Folder with id ${id} not found`);
-    if (folder.forbidden) throw new RpcFailure('PermissionDenied', 'Permission denied');
+    if (folder.forbidden) throw denied();
     return folder;
   }
 
   /** A list gets the same refusal for an unknown folder and a forbidden one. */
   checkReadable(id: string): void {
     const folder = this.state.folders[id];
-    if (folder === undefined || folder.forbidden) throw new RpcFailure('PermissionDenied', 'Permission denied');
+    if (folder === undefined || folder.forbidden) throw denied();
   }
 
   image(id: string): Image | undefined {
     const image = this.state.images[id];
     if (image !== undefined || !this.knobs.anyImage || !/^fd8[a-z0-9]{17}$/.test(id)) return image;
-    return { id, folderId: 'standard-images', createdAt: '2023-11-14T18:48:10Z', name: '', family: '', minDiskGib: 3 };
+    return newImage({ id, name: '' });
   }
 
   checkQuota(kind: KindName, folder: Folder): void {
-    const name = QUOTAS[kind];
+    const name = `${KINDS[kind].service}.${KINDS[kind].quota}.count`;
     const limit = this.knobs.quotas?.[name];
     if (limit === undefined) return;
     const used = this.all(kind).filter(({ folderId }) => this.state.folders[folderId]?.cloudId === folder.cloudId);
     if (used.length < limit) return;
-    throw new RpcFailure(
-      'ResourceExhausted',
+    throw exhausted(
       kind === 'instance' ? 'The limit on maximum number of instances has exceeded.' : `Quota limit ${name} exceeded`,
     );
   }
@@ -103,9 +101,10 @@ export class World {
     return Object.values(table).sort((one, other) => (one.id < other.id ? -1 : 1));
   }
 
-  private seen(kind: KindName, resource: Resource): boolean {
-    if ((resource.hiddenReads ?? 0) > 0) {
-      resource.hiddenReads = (resource.hiddenReads ?? 0) - 1;
+  /** Returns whether this read shows the resource. */
+  private countRead(kind: KindName, resource: Resource): boolean {
+    if (resource.hiddenReads) {
+      resource.hiddenReads -= 1;
       return false;
     }
     if (resource.deletedReads === undefined) return true;
@@ -123,12 +122,3 @@ export class World {
     );
   }
 }
-
-const QUOTAS: Readonly<Record<KindName, string>> = {
-  network: 'vpc.networks.count',
-  subnet: 'vpc.subnets.count',
-  security_group: 'vpc.securityGroups.count',
-  address: 'vpc.externalStaticAddresses.count',
-  disk: 'compute.disks.count',
-  instance: 'compute.instances.count',
-};
