@@ -6,7 +6,7 @@ import { sha256Hex } from '../core/value.ts';
 import { CHECKPOINT_FORMAT, decodeResources, encodeResources } from './checkpoint.ts';
 import type { LogState } from './event-log.ts';
 import { type Checkpoint, type FoldOptions, foldFile } from './fold-log.ts';
-import { eachChunk, type LogFile } from './lines.ts';
+import { eachChunk, type LogFile, readRange } from './lines.ts';
 import { openForReading } from './safe-file.ts';
 
 const MIN_BYTES = 8 << 20;
@@ -147,13 +147,14 @@ function* linesOf(bytes: Buffer): Generator<string> {
 }
 
 async function readPrivateFile(path: string, cache: CheckpointCache): Promise<Buffer | null> {
-  const file = await openForReading(path);
-  if (file === null) return null;
+  const handle = await openForReading(path);
+  if (handle === null) return null;
   try {
-    const stats = await file.stat();
-    return isPrivate(stats, cache) && stats.nlink === 1 && stats.size <= MAX_BYTES ? await file.readFile() : null;
+    const stats = await handle.stat();
+    const isTrusted = isPrivate(stats, cache) && stats.nlink === 1 && stats.size <= MAX_BYTES;
+    return isTrusted ? await readRange({ handle }, 0, stats.size) : null;
   } finally {
-    await file.close();
+    await handle.close();
   }
 }
 

@@ -120,7 +120,7 @@ export async function* linesFromEnd(file: LogFile): AsyncGenerator<Line> {
   if (!isBlank(first)) yield first;
 }
 
-export async function readRange({ handle }: LogFile, start: number, end: number): Promise<Buffer> {
+export async function readRange({ handle }: Pick<LogFile, 'handle'>, start: number, end: number): Promise<Buffer> {
   const buffer = Buffer.allocUnsafe(end - start);
   let read = 0;
   while (read < buffer.length) {
