@@ -129,7 +129,7 @@ describe('a file of user data', () => {
     return await readUserData(file, sha256Hex(Buffer.from(DATA)), place(cloud, more));
   }
 
-  it('may lie below the folder of the playbook, and nowhere else', async () => {
+  it('must be below the folder of the playbook', async () => {
     const cloud = await cloudOf();
     await mkdir(join(cloud.folder, 'inside'));
     await mkdir(join(cloud.folder, 'outside'));
@@ -173,7 +173,7 @@ describe('a file of user data', () => {
     for (const file of ['pipe', 'folder']) expect(await refusal(cloud, file)).toMatch(/^UNSAFE_FILE.*regular/);
   });
 
-  it('must be there', async () => {
+  it('must exist', async () => {
     expect(await refusal(await cloudOf(), 'nothing')).toMatch(/^FILE_UNREADABLE/);
   });
 });
