@@ -86,7 +86,7 @@ export interface OwnedReport {
   /** RFC 3339; null: now. */
   readonly at: string | null;
   readonly owned: readonly OwnedEntry[];
-  /** How many were given up or deleted. */
+  /** The number of forgotten or deleted resources. */
   readonly tombstoned: number;
   readonly diagnostics: readonly Diagnostic[];
 }
