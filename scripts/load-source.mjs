@@ -9,7 +9,7 @@ export const root = fileURLToPath(new URL('..', import.meta.url));
 /** Imports a module that re-exports from src/. It is bundled first, because Node 20 does not read TypeScript. */
 export async function loadSource(text) {
   const folder = mkdtempSync(join(root, 'node_modules/.infra-source-'));
-  // The module reads its API tables as long as it is used.
+  // The module loads its API tables lazily, so the folder must stay until exit.
   process.on('exit', () => rmSync(folder, { recursive: true, force: true }));
   symlinkSync(join(root, 'src/providers/google/generic/api-tables'), join(folder, 'api-tables'), 'junction');
   const entry = join(root, 'source-entry.ts');

@@ -19,6 +19,6 @@ Module.prototype._compile = function compileRecorded(content, filename) {
 
 process.on('exit', () => {
   mkdirSync(cache, { recursive: true });
-  // Only now, because functions enter the cache once they have run.
+  // Saved at exit, because a function enters the cache only after it has run.
   for (const [name, script] of compiled) writeFileSync(join(cache, `${name}.bin`), script.createCachedData());
 });

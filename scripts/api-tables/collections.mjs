@@ -29,7 +29,7 @@ function isMask([name, property]) {
   return /^(update|field)_?mask$/i.test(name) && property.type === 'string';
 }
 
-/** Undefined for no entries, so that JSON leaves the member out. */
+/** Returns undefined when empty, so that the JSON omits the key. */
 function objectOf(entries) {
   return entries.length === 0 ? undefined : Object.fromEntries(entries);
 }
@@ -165,7 +165,9 @@ function packCreate(site, method) {
   };
 }
 
-/** Where a create carries the name, and whether Google may choose one. No `carries`: Google always does. */
+/**
+ * Says where a create request puts the name, and whether Google may choose it. Without `carries`, Google always does.
+ */
 function namingOf(site, method, wrapper) {
   const { types, key, path } = site;
   if (method.path === path) return { carries: {} };

@@ -39,7 +39,7 @@ export const CARRIERS = {
   'storagetransfer transferJobs': { name: '{name}' },
 };
 
-/** Collections whose ids may hold slashes, which a URL has percent-encoded. */
+/** Collections whose ids may contain slashes, which URLs percent-encode. */
 export const ENCODED_IDS = ['logging metrics', 'storage folders', 'storage managedFolders', 'storage o'];
 
 /** The flags of single fields, by service. */
