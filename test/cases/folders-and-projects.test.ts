@@ -8,11 +8,11 @@ const FOLDERS = [
 ];
 const WEB = { projectId: 'acme-web', number: '555', displayName: 'Acme Web', parent: 'folders/1' };
 
-it.concurrent("A1 a folder renamed to a sibling's name: names are unique under a parent, and the folder that holds it is named", async () => {
+it.concurrent('A1 a rename that loses its name to a sibling explains that names are unique, and names the sibling', async () => {
   const cloud = await openCloudInside({ seed: { folders: FOLDERS } });
   cloud.write({ steps: [folder('f', { parent: ORG, display_name: 'three', was: { display_name: 'one' } })] });
   const { plan } = await cloud.plan();
-  // Someone takes the name after the re-plan: at the write, by way of a fault that the emulator answers in earnest.
+  // Injected faults simulate someone taking the name between the re-plan and the write.
   cloud.emulator.addFault({
     method: 'PATCH',
     path: '^/v3/folders/1',
@@ -45,13 +45,13 @@ it.concurrent("A1 a folder renamed to a sibling's name: names are unique under a
   expect(found?.detail).toContain('folders/3');
 });
 
-it.concurrent('A1 a rename to a name that a sibling has already shows both folders before anything is done', async () => {
+it.concurrent("A1 a rename to a sibling's name shows both folders before any write", async () => {
   const cloud = await openCloudInside({ seed: { folders: FOLDERS } });
   cloud.write({ steps: [folder('f', { parent: ORG, display_name: 'two', was: { display_name: 'one' } })] });
   expect(stepAt((await cloud.plan()).plan, 'f')).toMatchObject({ change: 'blocked', resource_id: 'folders/1' });
 });
 
-it.concurrent('A2 a declared folder that exists is found by the read; one that appears in between is offered for adoption, by its id', async () => {
+it.concurrent('A2 finds an existing folder, and offers one created after the plan for adoption by id', async () => {
   const cloud = await openCloudInside({ seed: { folders: FOLDERS } });
   cloud.write({ steps: [folder('one', { parent: ORG, display_name: 'one' })] });
   expect(stepAt((await cloud.plan()).plan, 'one').change).toBe('none');
@@ -86,7 +86,7 @@ it.concurrent('A2 a declared folder that exists is found by the read; one that a
   expect(cloud.writes).toEqual(['POST /v3/folders']);
 });
 
-it.concurrent('A3 what a run that died half-way made is there for the next: converged, no-op', async () => {
+it.concurrent('A3 the next run finds the resources of a crashed run and changes nothing', async () => {
   const cloud = await openCloudInside();
   cloud.write({
     steps: [
@@ -104,7 +104,7 @@ it.concurrent('A3 what a run that died half-way made is there for the next: conv
   expect(cloud.writes).toEqual([]);
 });
 
-it.concurrent('A7 a project removed by hand is "no permission, or it does not exist"; all else is still planned', async () => {
+it.concurrent('A7 a project removed by hand is "no permission, or it does not exist"; the other steps are still planned', async () => {
   const cloud = await openCloudInside({
     seed: { folders: FOLDERS, projects: [WEB, { projectId: 'acme-hidden', parent: 'folders/1' }] },
     tokens: { [TOKEN]: { name: 'user:me@example.com', permissions: '*', hidden: ['projects/acme-hidden'] } },
@@ -145,7 +145,7 @@ it.concurrent('A9 nothing is ever replaced as a side effect: no plan that change
   expect(cloud.folderNamed('uno').name).toBe('folders/1');
 });
 
-it.concurrent('A9 an id that changes in the playbook makes another project, and leaves the old one alone', async () => {
+it.concurrent('A9 a changed project id creates a new project and leaves the old one alone', async () => {
   const cloud = await openCloudInside({ seed: { folders: FOLDERS, projects: [WEB] } });
   cloud.write({ steps: [project('web', { project_id: 'acme-web', parent: 'folders/1' })] });
   await cloud.converge();
@@ -156,7 +156,7 @@ it.concurrent('A9 an id that changes in the playbook makes another project, and 
   expect(cloud.projectOf('acme-web').state).toBe('ACTIVE');
 });
 
-it.concurrent('C3 a 403 that names a project never seen is the quota project: which it is, and what to run', async () => {
+it.concurrent('C3 a 403 about an unfamiliar project identifies it as the quota project, with a command to run', async () => {
   const cloud = await openCloudInside();
   const text = 'Cloud Resource Manager API has not been used in project 764086051850 before or it is disabled.';
   cloud.emulator.addFault({
@@ -191,14 +191,14 @@ it.concurrent('C3 a 403 that names a project never seen is the quota project: wh
   expect(said).toMatch(/gcloud/);
 });
 
-it.concurrent('C5 all pages of everything: of services, folders, projects and links', async () => {
+it.concurrent('C5 reads every page of services, folders, projects and billing links', async () => {
   const services = ['dlp', 'iam', 'iap', 'drive', 'gmail', 'docs', 'fcm'].map((name) => `${name}.googleapis.com`);
   const cloud = await openCloudInside({ pageSize: 2, seed: { folders: FOLDERS, projects: [{ ...WEB, services }] } });
   cloud.write({ steps: [enable('apis', { project_id: 'acme-web', services })] });
   expect((await cloud.plan()).plan.summary).toMatchObject({ none: 7, create: 0 });
 });
 
-it.concurrent('D5 the ancestry of a guard is read once a run, however many steps are inside', async () => {
+it.concurrent('D5 a guard reads the ancestry once per run, however many steps it covers', async () => {
   const cloud = await openCloudInside({
     seed: { folders: [...FOLDERS, { id: '3', displayName: 'deep', parent: 'folders/1' }] },
   });

@@ -7,7 +7,7 @@ const SEED = {
   projects: [{ projectId: 'acme-web', number: '555', displayName: 'Acme Web', parent: 'folders/1' }],
 };
 
-/** Two folders, one in the other; the answer for the first takes a while. */
+/** Two nested folders; the response to the first create is delayed. */
 async function slowCloud(): Promise<{ readonly cloud: Cloud; readonly digest: string }> {
   const cloud = await openCloud();
   cloud.write({
@@ -20,7 +20,7 @@ async function slowCloud(): Promise<{ readonly cloud: Cloud; readonly digest: st
   return { cloud, digest: plan.digest ?? '' };
 }
 
-it.concurrent('B19 a grant is compared as what was declared: other members and bindings of the policy are no drift', async () => {
+it.concurrent("B19 only the declared grant is compared: the policy's other members and bindings are not drift", async () => {
   const cloud = await openCloud({
     seed: {
       policies: [
@@ -37,7 +37,7 @@ it.concurrent('B19 a grant is compared as what was declared: other members and b
   expect(stepAt(plan, 'a')).toMatchObject({ change: 'none', diff: {}, drift: 'in_sync' });
 });
 
-it.concurrent('F1 SIGTERM: what is in flight settles and is recorded, nothing new starts, exit 143', async () => {
+it.concurrent('F1 SIGTERM: requests in flight finish and are recorded, nothing new starts, exit 143', async () => {
   const { cloud, digest } = await slowCloud();
   cloud.emulator.addFault({ method: 'POST', path: '^/v3/folders$', action: { kind: 'delay', delayMs: 600 } });
   const { child, ended } = cloud.start(['apply', 'playbook.yaml', '--confirm', digest]);
@@ -49,13 +49,13 @@ it.concurrent('F1 SIGTERM: what is in flight settles and is recorded, nothing ne
   expect(cloud.writes).toHaveLength(1);
   const facts = cloud.rows.filter((row) => row['type'] === 'provider.fact');
   expect(facts).toMatchObject([{ provider_fact: { step: 'outer', outcome: 'changed' } }]);
-  // The lock is gone, and the same digest goes on.
+  // The lock is released, and the same digest resumes the apply.
   cloud.emulator.clearFaults();
   expectExit(await cloud.apply(digest), 0);
   expect(cloud.folderNamed('inner one').parent).toBe(cloud.folderNamed('outer one').name);
 });
 
-it.concurrent('F2 F3 the second interrupt records "uncertain" and exits; the lock is gone, and the next run settles it by looking', async () => {
+it.concurrent('F2 F3 the second interrupt records "uncertain", unlocks and exits; the next run settles the intent by reading', async () => {
   const { cloud, digest } = await slowCloud();
   cloud.emulator.addFault({ method: 'POST', path: '^/v3/folders$', action: { kind: 'hangAfter' } });
   const { child, ended } = cloud.start(['apply', 'playbook.yaml', '--confirm', digest]);
@@ -79,7 +79,7 @@ it.concurrent('F2 F3 the second interrupt records "uncertain" and exits; the loc
   expect(cloud.writes).toHaveLength(2);
 });
 
-it.concurrent('F5 the lock of a dead process: named as dead, with the command that removes it', async () => {
+it.concurrent("F5 reports a dead process's lock, with the command that removes it", async () => {
   const { cloud, digest } = await slowCloud();
   cloud.emulator.addFault({ method: 'POST', path: '^/v3/folders$', action: { kind: 'hang' } });
   const { child, ended } = cloud.start(['apply', 'playbook.yaml', '--confirm', digest]);
@@ -95,7 +95,7 @@ it.concurrent('F5 the lock of a dead process: named as dead, with the command th
   expectExit(await cloud.apply(digest), 0);
 });
 
-it.concurrent('F8 planning, whatever it plans, records nothing: no adoption, no ownership', async () => {
+it.concurrent('F8 a plan never records an adoption or ownership', async () => {
   const cloud = await openCloud({ seed: SEED });
   cloud.write({
     steps: [
@@ -114,7 +114,7 @@ it.concurrent('F8 planning, whatever it plans, records nothing: no adoption, no 
   expect(() => cloud.rows).toThrow();
 });
 
-it.concurrent('F9 protection alone is a change of the log: shown, confirmed, recorded', async () => {
+it.concurrent('F9 a change of protection alone is shown, confirmed and recorded', async () => {
   const cloud = await openCloud({ seed: SEED });
   const input = { project_id: 'acme-web', parent: 'folders/1' };
   cloud.write({ steps: [project('web', input)] });
@@ -128,7 +128,7 @@ it.concurrent('F9 protection alone is a change of the log: shown, confirmed, rec
   expect(cloud.writes).toEqual([]);
   expect(cloud.rows.at(-1)).toMatchObject({ provider_fact: { protect: true } });
   expect((await cloud.plan('--detailed-exitcode')).code).toBe(0);
-  // An explicit delete step is held by it.
+  // Protection also holds an explicit delete step.
   cloud.write({ steps: [google('gone', 'cloudresourcemanager.projects.delete', { project_id: 'acme-web' })] });
   const gone = await cloud.plan();
   expect(stepAt(gone.plan, 'gone')).toMatchObject({ change: 'delete', held: 'protected' });
@@ -167,7 +167,7 @@ it.concurrent('F10 URNs and keys are opaque: roles with slashes, folders with bl
   });
 });
 
-it.concurrent('F11 a local log in CI is said loudly', async () => {
+it.concurrent('F11 warns about a local log in CI', async () => {
   const cloud = await openCloud();
   cloud.write({ steps: [folder('f', { parent: ORG, display_name: 'one more' })] });
   const { plan } = await cloud.plan();
@@ -179,7 +179,7 @@ it.concurrent('F11 a local log in CI is said loudly', async () => {
   expect(kept.stdout + kept.stderr).not.toContain('LOG_NOT_KEPT');
 });
 
-it.concurrent('G1 what changed outside of what is managed is in no plan', async () => {
+it.concurrent('G1 a plan ignores changes to anything unmanaged', async () => {
   const cloud = await openCloud({ seed: SEED });
   cloud.write({ steps: [project('web', { project_id: 'acme-web', parent: 'folders/1', labels: { team: 'web' } })] });
   expectExit(await cloud.converge(), 0);
