@@ -23,7 +23,7 @@ describe('apply on a terminal without a digest', () => {
     expect(stdout).toContain('1 changed.');
   });
 
-  it.each([['no'], ['y'], ['YES'], [' '], []])('takes %j for a no', async (...answers) => {
+  it.each([['no'], ['y'], ['YES'], [' '], []])('treats %j as no', async (...answers) => {
     const { code, stdout, stderr } = await runInfra(ASK, { cwd, tty: true, answers });
     expect(code).toBe(8);
     expect(stdout).not.toContain('changed');
@@ -37,7 +37,7 @@ describe('apply on a terminal without a digest', () => {
     expect(host.questions).toEqual([]);
   });
 
-  it('can not apply what could not be planned', async () => {
+  it('refuses to apply when planning failed', async () => {
     const options = { cwd, tty: true, answers: ['yes'], env: { METADATA_SERVER_DETECTION: 'none' } };
     const { code, host, stdout } = await runInfra(['apply', 'p.yaml'], options);
     expect(code).toBe(4);
@@ -45,14 +45,14 @@ describe('apply on a terminal without a digest', () => {
     expect(stdout).toContain('No digest');
   });
 
-  it('shows the plan on stderr where stdout is for a program', async () => {
+  it('shows the plan on stderr when stdout is machine-readable', async () => {
     const { code, stdout, stderr } = await runInfra([...ASK, '--format', 'json'], { cwd, tty: true, answers: ['yes'] });
     expect(code).toBe(0);
     expect(JSON.parse(stdout)).toMatchObject({ command: 'apply', summary: { changed: 1 } });
     expect(stderr).toContain('1 to create');
   });
 
-  it('is interrupted while it asks', async () => {
+  it('can be interrupted at the prompt', async () => {
     const host = fakeHost({ cwd, tty: true });
     const asking = {
       ...host,
@@ -65,8 +65,8 @@ describe('apply on a terminal without a digest', () => {
   });
 });
 
-describe('what the caller says', () => {
-  it('colours a terminal, and nothing else', async () => {
+describe("the caller's flags and environment", () => {
+  it('uses colour only on a terminal', async () => {
     const ansi = '\u001b[';
     expect((await runInfra(['plan', 'p.yaml', '--emulator'], { cwd, tty: true })).stdout).toContain(ansi);
     for (const options of [
@@ -81,7 +81,7 @@ describe('what the caller says', () => {
     );
   });
 
-  it('warns in CI of a log that is thrown away', async () => {
+  it('warns in CI that the log will be discarded', async () => {
     const plan = await runInfra(['plan', 'p.yaml', '--emulator', '--format', 'json'], { cwd, env: { CI: 'true' } });
     const { digest } = JSON.parse(plan.stdout);
     const apply = await runInfra(['apply', '--emulator', '--confirm', digest, '--format', 'json'], {
@@ -119,7 +119,7 @@ describe('what the caller says', () => {
     },
   );
 
-  it('has to say things about a playbook with the playbook', async () => {
+  it('refuses --set and --target without a playbook', async () => {
     const { code, stderr } = await runInfra(['apply', '--confirm', 'ab'.repeat(32), '--set', 'a=b', '--target', 'x'], {
       cwd,
     });

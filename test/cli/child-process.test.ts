@@ -8,7 +8,7 @@ import type { Program } from '../../src/providers/command-runner.ts';
 
 const ENVIRONMENT = { PATH: process.env['PATH'] ?? '' };
 
-/** An executable of a few lines, and a runner on it. */
+/** Writes a short executable and returns a runner for it. */
 async function programOf(lines: string, more: Partial<Program> = {}, options: ChildProcessOptions = {}) {
   const folder = await mkdtemp(join(tmpdir(), 'infra-runner-'));
   onTestFinished(() => rm(folder, { recursive: true, force: true }));
@@ -26,7 +26,7 @@ async function programOf(lines: string, more: Partial<Program> = {}, options: Ch
 const STAY = 'setInterval(() => {}, 1000);';
 
 describe('a command', () => {
-  it('is an argument vector: nothing in it is taken apart', async () => {
+  it('gets its arguments verbatim, without shell splitting', async () => {
     const { runner } = await programOf('process.stdout.write(JSON.stringify(process.argv.slice(2)))');
     const words = ['a b', '$(touch x)', '`x`', "'", '"', '; exit', '*', ''];
     expect(JSON.parse((await runner.run(words, 10)).stdout)).toEqual(words);
@@ -50,7 +50,7 @@ describe('a command', () => {
     expect(result.isSuccess).toBe(false);
   });
 
-  it('that does not exist never started', async () => {
+  it('that does not exist is reported as not started', async () => {
     const runner = childProcesses({ executable: '/nonexistent/yc', environment: {} });
     expect((await runner.run([], 10)).end).toBe('not_started');
   });
@@ -58,7 +58,7 @@ describe('a command', () => {
   it.each([
     ['too long', 'x'.repeat(3_000_000)],
     ['no text', 'a\0b'],
-  ])('with an argument that is %s never started', async (_what, word) => {
+  ])('with an argument that is %s is reported as not started', async (_what, word) => {
     const { runner } = await programOf('');
     expect((await runner.run([word], 10)).end).toBe('not_started');
   });
@@ -74,7 +74,7 @@ describe('a command', () => {
     expect([result.end, result.exitCode]).toEqual(['timeout', null]);
   });
 
-  it('that ignores SIGTERM is killed, with what it started', async () => {
+  it('that ignores SIGTERM is killed with its children', async () => {
     const { runner, note } = await programOf(`
       process.on('SIGTERM', () => {});
       const child = require('node:child_process').spawn(process.execPath, ['-e', "process.on('SIGTERM', () => {}); setInterval(() => {}, 1000)"], { stdio: 'inherit' });
@@ -86,7 +86,7 @@ describe('a command', () => {
     expect(await isZombieOrGone(pid)).toBe(true);
   });
 
-  it('that ends while something holds its output open is not waited for', async () => {
+  it('that exits while another process holds its output open returns at once', async () => {
     const { runner } = await programOf(`
       require('node:child_process').spawn(process.execPath, ['-e', 'setTimeout(() => {}, 20000)'], { stdio: 'inherit', detached: true }).unref();
       process.stdout.write('{}', () => process.exit(0));`);
@@ -95,7 +95,7 @@ describe('a command', () => {
     expect(result.elapsedMs).toBeLessThan(10_000);
   });
 
-  it.each(['stdout', 'stderr'])('that floods %s is stopped, and little of it kept', async (stream) => {
+  it.each(['stdout', 'stderr'])('that floods %s is stopped, and its output is truncated', async (stream) => {
     const { runner } = await programOf(`
       const block = Buffer.alloc(1 << 20, 0x61);
       const pump = (left) => { if (left > 0) process.${stream}.write(block, () => pump(left - 1)); };
@@ -138,7 +138,7 @@ describe('a command', () => {
   });
 });
 
-/** A process whose parent is gone may wait as a zombie for somebody to look at it. */
+/** An orphaned process may remain a zombie until it is reaped. */
 async function isZombieOrGone(pid: number): Promise<boolean> {
   const stat = await readFile(`/proc/${pid}/stat`, 'utf8').catch(() => ') Z');
   return /\) [ZX]/.test(stat);

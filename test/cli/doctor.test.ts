@@ -26,7 +26,7 @@ async function doctor(argv: readonly string[], env: Readonly<Record<string, stri
 }
 
 describe('infra doctor', () => {
-  it('without credentials looks at what is here, and leaves the clouds out', async () => {
+  it('without credentials runs the local checks and skips the clouds', async () => {
     const { code, status } = await doctor([]);
     expect(code).toBe(0);
     expect(status).toEqual({
@@ -41,13 +41,13 @@ describe('infra doctor', () => {
     });
   });
 
-  it('fails where Google is asked for without a credential: it answers nobody', async () => {
+  it('fails when asked to check Google without a credential', async () => {
     const { code, status } = await doctor(['--provider', 'google']);
     expect(code).toBe(4);
     expect(status['google availability']).toBe('fail');
   });
 
-  it('says of a yc that is not there and of a credential that is missing, each by itself', async () => {
+  it('reports a missing yc and a missing credential separately', async () => {
     const { checks } = await doctor(['--provider', 'yandex']);
     const said = checks.filter(({ name }) => name.startsWith('yandex'));
     expect(said).toEqual([
@@ -56,14 +56,14 @@ describe('infra doctor', () => {
     ]);
   });
 
-  it.each([['--emulator'], []])('refuses what is no scope, and says what one looks like', async (...flags) => {
+  it.each([['--emulator'], []])('refuses an invalid scope and shows the expected form', async (...flags) => {
     const { code, stdout } = await runInfra(['doctor', ...flags, '--from', 'bogus', '--format', 'json'], { cwd });
     expect(code).toBe(3);
     const [why] = JSON.parse(stdout).diagnostics;
     expect(why).toMatchObject({ code: 'USAGE', detail: expect.stringContaining('organizations/<number>') });
   });
 
-  it('says who one is at Google, and what one may do', async () => {
+  it("shows the caller's Google identity and permissions", async () => {
     const { digest } = JSON.parse(
       (await runInfra(['plan', 'p.yaml', '--emulator', '--format', 'json'], { cwd })).stdout,
     );
@@ -87,7 +87,7 @@ describe('infra doctor', () => {
     expect(missing.status['google permissions']).toBe('fail');
   });
 
-  it('fails on a broken chain with the code of that, and warns of a log that CI throws away', async () => {
+  it("fails on a broken chain with that error's code, and warns of a log that CI discards", async () => {
     const { digest } = JSON.parse(
       (await runInfra(['plan', 'p.yaml', '--emulator', '--format', 'json'], { cwd })).stdout,
     );

@@ -99,7 +99,7 @@ describe('precedence', () => {
     [[5, 143], 143],
     [[130, 7], 7],
     [[7, 1], 1],
-  ])('of %j the strongest is %i', (codes, expected) => {
+  ])('of %j, exit code %i wins', (codes, expected) => {
     expect(strongest(codes)).toBe(expected);
     expect(strongest(codes.toReversed())).toBe(expected);
   });
@@ -118,22 +118,22 @@ describe('diagnostics', () => {
     ['UNAVAILABLE', 6],
     ['OUTCOME_UNKNOWN', 7],
     ['BUG', 1],
-  ] as const)('%s ends with %i', (code, expected) => {
+  ] as const)('%s exits with %i', (code, expected) => {
     expect(exitOfDiagnostics([diagnostic(code, 'x')])).toBe(expected);
   });
 
-  it('warnings and notes end nothing', () => {
+  it('warnings and notes do not affect the exit code', () => {
     expect(exitOfDiagnostics([diagnostic('INLINE_TOKEN', 'x'), diagnostic('KEY_IGNORED', 'x')])).toBe(0);
   });
 
-  it('being interrupted is the signal that did it', () => {
+  it("an interrupt exits with its signal's code, unless an outcome is unknown", () => {
     expect(exitOfDiagnostics([diagnostic('INTERRUPTED', 'x')], 'SIGTERM')).toBe(143);
     expect(exitOfDiagnostics([diagnostic('OUTCOME_UNKNOWN', 'x')], 'SIGINT')).toBe(7);
   });
 });
 
 describe('a plan', () => {
-  it('ends with 0 whatever is pending, unless details are asked for', () => {
+  it('exits with 0 despite pending changes, unless --detailed-exitcode is set', () => {
     for (const change of ['create', 'update', 'move', 'delete', 'blocked', 'unknown'] as const) {
       expect(exitOfPlan(planOf({ change }), false)).toBe(0);
       expect(exitOfPlan(planOf({ change }), true)).toBe(2);
@@ -142,7 +142,7 @@ describe('a plan', () => {
     expect(exitOfPlan(planOf({ change: 'update', held: 'dry_run' }), true)).toBe(2);
   });
 
-  it('fails by what kept a step from being read, not by what blocks it', () => {
+  it('fails when a step could not be read, but not when it is only blocked', () => {
     const unread = { change: 'blocked', present: 'unknown', diagnostics: [diagnostic('UNAVAILABLE', 'x')] } as const;
     expect(
       exitOfPlan(planOf({ change: 'blocked', present: 'unknown', diagnostics: [diagnostic('NOT_FOUND', 'x')] }), false),
@@ -197,7 +197,7 @@ describe('an apply', () => {
     expect(exitOfApply(reportOf(...steps))).toBe(expected);
   });
 
-  it('interrupted after all was settled', () => {
+  it('interrupted after every step finished', () => {
     const report = {
       ...reportOf({ outcome: 'changed' }, { outcome: 'skipped' }),
       diagnostics: [diagnostic('INTERRUPTED', 'x')],
@@ -222,7 +222,7 @@ describe('exec', () => {
     expect(of(ok({ dry_run: true, changed: true }), ok({ reconcile: 'report', drift: 'missing' }))).toBe(0);
   });
 
-  it('counts neither what waits for a failed step nor what was made and undone', () => {
+  it('counts neither the dependants of a failed step nor rolled-back steps', () => {
     const waiting: ExecLine = { ...failed('Provider', 'BLOCKED'), step: 'waiting' };
     const undone: ExecLine = { ...ok({ dry_run: false, changed: true }), step: 'undone' };
     expect(of(undone, failed('Provider', 'COMMAND_FAILED'), waiting)).toBe(6);

@@ -9,7 +9,7 @@ async function report(argv: readonly string[], error: unknown) {
   return { code, ...host.written };
 }
 
-describe('an exception that nobody expected', () => {
+describe('an unexpected exception', () => {
   const bug = new TypeError('boom\nand more');
 
   it('is one line, without a stack', async () => {
@@ -24,7 +24,7 @@ describe('an exception that nobody expected', () => {
     expect(stderr).toContain('    at ');
   });
 
-  it('is a document where one is asked for', async () => {
+  it('is a JSON document when JSON is requested', async () => {
     const { code, stdout } = await report(['plan', '--format', 'json'], bug);
     expect(code).toBe(1);
     expect(JSON.parse(stdout)).toMatchObject({
@@ -43,13 +43,13 @@ describe('an exception that nobody expected', () => {
 describe('a failure that was expected', () => {
   const error = new DiagnosticError([diagnostic('USAGE', 'x'), diagnostic('LOCK_HELD', 'y')]);
 
-  it('is told on stderr and ends by what is worst', async () => {
+  it('is printed on stderr and exits with the most severe code', async () => {
     const { code, stdout, stderr } = await report(['plan'], error);
     expect({ code, stdout }).toEqual({ code: 5, stdout: '' });
     expect(stderr).toContain('LOCK_HELD');
   });
 
-  it('is lines of JSON where those are asked for', async () => {
+  it('is NDJSON when NDJSON is requested', async () => {
     const { stdout } = await report(['plan', '--format=ndjson'], error);
     expect(
       stdout

@@ -20,7 +20,7 @@ function copyIn(folder: string, name: string, claim: string | null): string {
   return copy;
 }
 
-it('removes what a killed process left, and nothing of a living one, of nobody or of another host', async () => {
+it("removes a dead process's copies, but not a live process's, another host's or unclaimed ones", async () => {
   const folder = temporaryFolder();
   const dead = copyIn(folder, 'infra-user-data-aaaaaa', deadClaim());
   const kept = [
@@ -36,7 +36,7 @@ it('removes what a killed process left, and nothing of a living one, of nobody o
   expect(kept.map((copy) => existsSync(join(copy, 'user-data')))).toEqual([true, true, true, true]);
 });
 
-it('follows no link', async () => {
+it('follows no symlink', async () => {
   const [folder, other] = [temporaryFolder(), temporaryFolder()];
   const target = copyIn(other, 'target', deadClaim());
   symlinkSync(target, join(folder, 'infra-user-data-eeeeee'));

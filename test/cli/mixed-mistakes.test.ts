@@ -10,7 +10,7 @@ const failureSchema = z.object({
   diagnostics: z.array(z.object({ code: z.string(), source: z.object({ line: z.number() }).nullable() })),
 });
 
-/** A step a line, the first one on line 5 (below the defaults). */
+/** One step per line, starting on line 5 (below the defaults). */
 function step(name: string, action: string, input: string, { beside = '', tool = '' } = {}): string {
   return `  - { step: ${name}, ${beside}tool: { kind: provider, provider: google, action: ${action}, ${tool}input: { ${input} } } }`;
 }
@@ -40,7 +40,7 @@ async function mistakesIn(defaults: string, steps: readonly string[], flags: rea
   return failureSchema.parse(JSON.parse(stdout)).diagnostics.map((item) => `${item.code} ${item.source?.line ?? ''}`);
 }
 
-it('an input, each circle and one resource twice are told in one run, as is a target that is not there', async () => {
+it('one run reports a bad input, every cycle, a duplicate resource and an unknown target', async () => {
   const found = await mistakesIn(
     'stack: s',
     [BAD_ID, ...CIRCLE, ...TWICE],
@@ -63,7 +63,7 @@ it.each([
   ['auth: { type: nothing }', 'INVALID_VALUE 3'],
   ['guard: { require_org: none }', 'INVALID_VALUE 3'],
   ['gard: {}', 'UNKNOWN_KEY 3'],
-])('defaults with %s hide nothing of the steps under them', async (defaults, told) => {
+])('defaults with %s do not hide errors in the steps', async (defaults, told) => {
   const undefinedName = step('undefined', FOLDERS, `parent: organizations/1, display_name: '{{ workload.none }}'`);
   expect(await mistakesIn(defaults, [BAD_ID, ...CIRCLE, undefinedName])).toEqual([
     told,
@@ -80,7 +80,7 @@ it('a broken guard does not make an organisation seem to be missing', async () =
   expect(await mistakesIn('stack: s', [below])).toEqual(['MISSING_KEY 5']);
 });
 
-it('a circle is told where its steps have other mistakes, too', async () => {
+it('reports a cycle even if its steps have other errors', async () => {
   const one = step('one', FOLDERS, "parent: organizations/1, display_name: '{{ workload.none }}'", {
     beside: 'depends_on: [two], ',
   });

@@ -81,7 +81,7 @@ it('a stored plan has all its playbooks, and is resumed after a partial apply', 
   expect(cloud.projectOf('acme-site').parent).toBe(cloud.folderNamed('net-prod').name);
 });
 
-it('facts are those of each playbook alone', async () => {
+it('each playbook writes the same facts as it would alone', async () => {
   const cloud = await twoPlaybooks();
   const { steps } = await confirmed(cloud, 'apply', ...BOTH);
   expect(steps[1].provider_fact).toMatchObject({ playbook: 'web', step: 'folders', stack: 'web' });

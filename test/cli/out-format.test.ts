@@ -19,17 +19,17 @@ it.each(['plan.json', 'PLAN.JSON', 'json=plan'])('--out %s is JSON', async (file
   expect(JSON.parse(await written(PLAN, file))).toMatchObject({ command: 'plan' });
 });
 
-it.each(['plan.ndjson', 'plan.jsonl'])('--out %s is a line an event', async (file) => {
+it.each(['plan.ndjson', 'plan.jsonl'])('--out %s is one line per event', async (file) => {
   const [first = ''] = (await written(PLAN, file)).split('\n');
   expect(JSON.parse(first)).toMatchObject({ type: 'version' });
 });
 
-it('--out drift.md is Markdown where the verb has a report to put up, else text', async () => {
+it('--out drift.md is Markdown if the verb has a Markdown report, else text', async () => {
   expect(await written(['drift', 'p.yaml'], 'drift.md')).toMatch(/^### /);
   expect(await written(PLAN, 'plan.md')).toMatch(/^Plan of/);
 });
 
-it('any other file has the text, and a format that was given holds for every ending', async () => {
+it('other extensions get text, and an explicit format overrides the extension', async () => {
   expect(await written(PLAN, 'plan.txt')).toMatch(/^Plan of/);
   expect(JSON.parse(await written(PLAN, 'plan.txt', '--format', 'json'))).toMatchObject({ command: 'plan' });
   const lines = (await written(PLAN, 'events.json', '--format', 'ndjson')).trimEnd().split('\n');

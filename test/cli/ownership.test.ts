@@ -26,7 +26,7 @@ async function applied(): Promise<void> {
 }
 
 describe('against the embedded emulator', () => {
-  it('looks at what an apply made, with and without its playbook', async () => {
+  it('inspects applied resources, with and without their playbook', async () => {
     await applied();
     expect(await json(['drift', 'p.yaml'])).toMatchObject({
       code: 0,
@@ -46,7 +46,7 @@ describe('against the embedded emulator', () => {
     expect((await json(['plan', 'imported.yaml'])).document.summary).toMatchObject({ none: 1, create: 0 });
   });
 
-  it('adopts, gives up and destroys', async () => {
+  it('adopts, forgets and destroys', async () => {
     await applied();
     expect((await run(['adopt', 'p.yaml'])).stdout).toContain('Nothing to adopt');
     const { document } = await json(['forget', FOLDER]);
@@ -66,7 +66,7 @@ describe('against the embedded emulator', () => {
     expect(stdout).toContain('protected');
   });
 
-  it('a digest of an adoption is none for an apply, and that is said', async () => {
+  it("apply refuses an adoption's digest and says why", async () => {
     await applied();
     const { document } = await json(['forget', FOLDER]);
     await run(['forget', FOLDER, '--confirm', document.digest]);
@@ -114,11 +114,11 @@ describe('globs', () => {
     expect(await expand(...globs)).toEqual(expected);
   });
 
-  it.each(['/etc/*', '../*.yaml', 'x/../../*', '', '.'])('%j leads out, or nowhere', async (glob) => {
+  it.each(['/etc/*', '../*.yaml', 'x/../../*', '', '.'])('%j leaves the folder or matches nothing', async (glob) => {
     await expect(expand(glob)).rejects.toThrow(/CONFIG_INVALID/);
   });
 
-  it('many stars are no trouble', async () => {
+  it('handles a pattern with many stars', async () => {
     writeFileSync(join(cwd, 'a'.repeat(200)), '');
     expect(await expand(`${'*a'.repeat(100)}b`)).toEqual([]);
     expect(await expand(`${'**/'.repeat(30)}c.yaml`)).toEqual(['x/y/c.yaml']);

@@ -50,7 +50,7 @@ describe('an event log', () => {
   });
 });
 
-describe('an event log that can only be read', () => {
+describe('a read-only event log', () => {
   it.each([
     ['-', { kind: 'stdin' }],
     ['https://noetl.example/x?tenant=a', { kind: 'server', url: 'https://noetl.example/x?tenant=a' }],
@@ -65,7 +65,7 @@ describe('interrupts', () => {
     return { host, interrupts: listenForInterrupts(host, settles, () => waiting) };
   }
 
-  it('stop first, say what is waited for, then give up, then quit', () => {
+  it('first stop new work and list the pending steps, then abandon them, then quit', () => {
     const { host, interrupts } = listen(true, ['a', 'b']);
     expect(interrupts.received()).toBeNull();
     host.send('SIGTERM');
@@ -81,20 +81,20 @@ describe('interrupts', () => {
     interrupts.dispose();
   });
 
-  it('count what is waited for beyond a few', () => {
+  it('show a count when many steps are pending', () => {
     const { host, interrupts } = listen(true, ['a', 'b', 'c', 'd', 'e', 'f', 'g']);
     host.send('SIGINT');
     expect(host.written.stderr).toContain('a, b, c, d, e and 2 more');
     interrupts.dispose();
   });
 
-  it('end a run at once that only reads', () => {
+  it('end a read-only run at once', () => {
     const { host } = listen(false);
     host.send('SIGINT');
     expect(host.quits).toEqual([130]);
   });
 
-  it('are no longer heard after the run', () => {
+  it('are no longer handled after the run', () => {
     const { host, interrupts } = listen(true);
     interrupts.dispose();
     host.send('SIGINT');
@@ -112,12 +112,12 @@ describe('the command that applies a plan', () => {
     loaded: { source: { ...source, ...change }, config: { file } },
   });
 
-  it('is short where the plan is kept and found', () => {
+  it('is short when the stored plan can be found', () => {
     expect(applyCommandFor('apply', context(), true)).toBe('infra apply --emulator');
     expect(applyCommandFor('apply', context({}, '/repo/infra.yaml'), true)).toBe('infra apply --emulator');
   });
 
-  it('is whole where it is not', () => {
+  it('is complete when it cannot', () => {
     const whole = "infra apply ./-p.yaml --set 'a=b c' --stack prod --target 'x[1]' --emulator";
     expect(applyCommandFor('apply', context(), false)).toBe(whole);
     expect(applyCommandFor('apply', context({}, '/repo/deeper/infra.yaml'), true)).toBe(whole);

@@ -42,7 +42,7 @@ async function applied(): Promise<string> {
 }
 
 describe('drift', () => {
-  it('finds nested things with and without their playbook, and in another log not at all', async () => {
+  it('finds nested resources with and without their playbook, but not from another log', async () => {
     await applied();
     expect(await json(['drift', 'p.yaml', '--stack', 'prod'])).toMatchObject({
       code: 0,
@@ -55,7 +55,7 @@ describe('drift', () => {
     expect(unowned).toMatchObject({ code: 2, document: { summary: { untracked: 3, in_sync: 0 } } });
   });
 
-  it('ignores what infra.yaml names with a reason, until that is over', async () => {
+  it('applies an ignore of infra.yaml, with its reason, until it expires', async () => {
     await applied();
     writeFileSync(
       join(cwd, 'q.yaml'),
@@ -102,7 +102,7 @@ describe('orphans', () => {
 });
 
 describe('log', () => {
-  it('shows rows by stack, by what they are about and the newest only', async () => {
+  it('filters rows by stack, subject and count', async () => {
     await applied();
     const all = (await json(['log', 'show'])).document.rows;
     expect((await json(['log', 'show', '--stack', 'prod'])).document.rows.length).toBeGreaterThan(0);
@@ -129,7 +129,7 @@ describe('log', () => {
     expect(broken.stdout + broken.stderr).toContain('row');
   });
 
-  it('tells what was owned at a time', async () => {
+  it('lists the resources owned at a given time', async () => {
     await applied();
     expect((await json(['log', 'owned', '--at', '2000-01-01'])).document.owned).toEqual([]);
     expect((await json(['log', 'owned', '--at', '2999-01-01'])).document.owned).toHaveLength(3);
@@ -138,7 +138,7 @@ describe('log', () => {
   });
 });
 
-it('recover has nothing to settle after a whole apply, and abandons nothing that is not open', async () => {
+it('recover has nothing to settle after a complete apply, and abandons only open intents', async () => {
   await applied();
   expect(await json(['recover'])).toMatchObject({
     code: 0,
@@ -149,7 +149,7 @@ it('recover has nothing to settle after a whole apply, and abandons nothing that
 });
 
 describe('explain', () => {
-  it('says what a code means and how it ends', async () => {
+  it("shows a code's meaning and exit code", async () => {
     const told = await runInfra(['explain', 'digest_stale'], { cwd });
     expect(told.code).toBe(0);
     expect(told.stdout).toContain('Exit code 5.');
@@ -161,7 +161,7 @@ describe('explain', () => {
   });
 });
 
-it('a result is written to files in other forms, and not over what can not be written', async () => {
+it('--out writes the result in other formats, and fails on an unwritable path', async () => {
   const done = await run([
     'plan',
     'p.yaml',

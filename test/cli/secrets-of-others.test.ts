@@ -32,7 +32,7 @@ const ROWS = [
   { global_sequence: 9, execution_id: '7', transaction_id: 't', byte_len: 4, payload: JSON.stringify(event(5)) },
   { note: 'nothing', payload: { inner: JSON.stringify({ deeper: JSON.stringify({ api_key: `${HIDDEN}6` }) }) } },
 ];
-/** Beyond 2^53: it comes out digit by digit all the same. */
+/** Above 2^53, yet every digit is preserved. */
 const SHOWN = '"execution_id":9223372036854775807';
 
 function folderWithLog(): string {

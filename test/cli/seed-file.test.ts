@@ -20,7 +20,7 @@ const YC = {
   knobs: { dialect: '1.x', quotas: { 'vpc.networks.count': 2 }, statusLagReads: 1, deleteOutput: '{}' },
 };
 
-it('what is written as it should be is taken as it is', () => {
+it('accepts a valid seed unchanged', () => {
   expect(parseSeed(GOOGLE)).toEqual(GOOGLE);
   expect(parseYcSeed(YC)).toEqual(YC);
 });
@@ -28,7 +28,7 @@ it('what is written as it should be is taken as it is', () => {
 it.each([
   ['google', parseSeed],
   ['yc', parseYcSeed],
-] as const)('the seed that docs/emulator.md shows for %s is one', (name, parseIt) => {
+] as const)('the seed that docs/emulator.md shows for %s is valid', (name, parseIt) => {
   const docs = readFileSync(join(ROOT, 'docs/emulator.md'), 'utf8');
   const shown = new RegExp(`<!-- seed:${name} -->\n\`\`\`yaml\n([\\s\\S]*?)\`\`\``).exec(docs)?.[1] ?? '';
   expect(Object.keys(parseIt(parse(shown))).length).toBeGreaterThan(2);
@@ -49,7 +49,7 @@ it.each([
   ['an id of another shape', { organizations: [{ id: 'acme', displayName: 'a' }] }, 'organizations.0.id: digits only'],
   ['a flag that is none', { billingAccounts: [{ id: '0A1B2C-3D4E5F-6A7B8C', open: 'yes' }] }, 'must be true or false'],
   ['labels that are none', { projects: [{ projectId: 'p', labels: [] }] }, 'projects.0.labels: must be a mapping'],
-])('a seed of the Google emulator with %s says where', (_, value, says) => {
+])('locates the error in a Google emulator seed with %s', (_, value, says) => {
   expect(() => parseSeed(value)).toThrow(says);
 });
 
@@ -58,6 +58,6 @@ it.each([
   ['a part of a count', { knobs: { operationPolls: 1.5 } }, 'knobs.operationPolls: must be a whole number'],
   ['another dialect', { knobs: { dialect: '2.x' } }, 'knobs.dialect: must be "0.x" or "1.x"'],
   ['a quota that is no number', { knobs: { quotas: { a: 'b' } } }, 'knobs.quotas.a: must be a number'],
-])('a seed of the fake yc with %s says where', (_, value, says) => {
+])('locates the error in a fake yc seed with %s', (_, value, says) => {
   expect(() => parseYcSeed(value)).toThrow(says);
 });

@@ -51,7 +51,7 @@ describe('a credential that is not among the configured ones', () => {
     [['plan', 'p.yaml', '--offline']],
     [['exec', 'p.yaml']],
     [['apply', 'p.yaml', '--confirm', '0'.repeat(64)]],
-  ])('is an error with its place and the nearest name (%j)', async (argv) => {
+  ])('is an error with its position and the nearest name (%j)', async (argv) => {
     configure('credentials: { staging: { type: gcp_adc } }\n');
     const ended = await runInfra([...argv, '--format', 'json'], { cwd, env });
     expect(ended).toMatchObject({ code: 3 });
@@ -66,7 +66,7 @@ describe('a credential that is not among the configured ones', () => {
     ]);
   });
 
-  it('is a note, told once, where nothing is configured', async () => {
+  it('is a single note when no credentials are configured', async () => {
     configure('');
     const planned = await runInfra(['plan', 'p.yaml', '--format', 'json'], { cwd, env });
     expect(planned).toMatchObject({ code: 0 });

@@ -49,7 +49,7 @@ it.each([
   expect(await runInfra(apply, { cwd })).toMatchObject({ code: 0 });
 });
 
-it("says the way out of another host's lock, to apply and to unlock", async () => {
+it("apply and unlock explain how to remove another host's lock", async () => {
   const digest = await digestOf();
   leaveLock(join(cwd, '.infra/emulator'), { host: 'far-host', machine: 'f'.repeat(32) });
   const way = `infra unlock --force ${ID} --emulator`;
@@ -67,7 +67,7 @@ it("says the way out of another host's lock, to apply and to unlock", async () =
   expect(await runInfra(way.split(' ').slice(1), { cwd })).toMatchObject({ code: 0 });
 });
 
-it('names the configuration where it lies beside a playbook elsewhere', async () => {
+it('names the configuration file when it is beside a playbook in another folder', async () => {
   mkdirSync(join(cwd, 'sub'));
   writeFileSync(join(cwd, 'sub/infra.yaml'), 'parallelism: 2\n');
   writeFileSync(join(cwd, 'sub/p.yaml'), FOLDER_PLAYBOOK);

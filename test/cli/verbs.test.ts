@@ -14,7 +14,7 @@ beforeEach(() => {
 });
 
 describe('exec', () => {
-  it('writes lines of JSON, and what is to be said on stderr', async () => {
+  it('writes JSON lines to stdout and diagnostics to stderr', async () => {
     writeFileSync(join(cwd, 'p.yaml'), `${FOLDER_PLAYBOOK}  - step: shell\n    tool: { kind: shell, cmd: rm }\n`);
     const { code, stdout, stderr } = await runInfra(['exec', 'p.yaml', '--emulator', '--format', 'ndjson'], { cwd });
     expect(code).toBe(0);
@@ -22,7 +22,7 @@ describe('exec', () => {
     expect(stderr).toContain('STEP_SKIPPED');
   });
 
-  it('really does what is not dry, on a state of its own', async () => {
+  it('applies steps that are not dry, on its own state', async () => {
     writeFileSync(
       join(cwd, 'p.yaml'),
       FOLDER_PLAYBOOK.replace('reconcile: enforce', 'reconcile: enforce\n  dry_run: false'),
@@ -35,7 +35,7 @@ describe('exec', () => {
     );
   });
 
-  it('fails as a document where one is asked for', async () => {
+  it('reports a failure as JSON when JSON is requested', async () => {
     const { code, stdout } = await runInfra(['exec', 'none.yaml', '--format', 'json'], { cwd });
     expect(code).toBe(3);
     expect(JSON.parse(stdout)).toMatchObject({
@@ -69,7 +69,7 @@ describe('emulator', () => {
     expect(await runInfra(['emulator', 'google', '--state', 'state.json'], { cwd })).toMatchObject({ code: 3 });
   });
 
-  it('is reset, also where there is nothing', async () => {
+  it('can be reset even without a state', async () => {
     expect(await runInfra(['emulator', 'reset', '--format', 'json'], { cwd })).toMatchObject({ code: 0 });
     await runInfra(['plan', 'p.yaml', '--emulator'], { cwd });
     const { code, stderr } = await runInfra(['emulator', 'reset'], { cwd });
@@ -83,7 +83,7 @@ describe('unlock', () => {
   const locked = () => lockStacks(join(cwd, '.infra'), ['prod'], { user: 'someone', host: 'test-host' }, 0);
   const idOf = (text: string) => /([0-9a-f]{12}) \(stack prod\)/.exec(text)?.[1] ?? '';
 
-  it("names what is locked, and leaves a living process's lock alone", async () => {
+  it("lists the locks, and leaves a live process's lock alone", async () => {
     const held = await locked();
     const unknown = await runInfra(['unlock', 'ffffffffffff'], { cwd });
     expect(unknown.code).toBe(3);
@@ -93,7 +93,7 @@ describe('unlock', () => {
     await held.release();
   });
 
-  it('takes --force for what can not be judged from here', async () => {
+  it('needs --force for a lock whose holder cannot be checked', async () => {
     await lockStacks(join(cwd, '.infra'), ['prod'], { user: 'someone', host: 'elsewhere' }, 0);
     const { stderr } = await runInfra(['unlock', 'ffffffffffff'], { cwd });
     const id = idOf(stderr.replace(/\s+/g, ' '));
@@ -111,7 +111,7 @@ describe("the caller's configuration", () => {
     return { XDG_CONFIG_HOME: join(cwd, 'config') };
   };
 
-  it('exposes variables to playbooks, but not to those of strangers', async () => {
+  it('exposes variables to playbooks, except untrusted ones', async () => {
     const env = { ...configure('expose_env: [FOLDER, UNSET]\n'), FOLDER: 'from-env' };
     writeFileSync(join(cwd, 'p.yaml'), FOLDER_PLAYBOOK.replace('{{ workload.name }}', '{{ env.FOLDER }}'));
     const { code, stdout } = await runInfra(['plan', 'p.yaml', '--offline'], { cwd, env });
@@ -130,7 +130,7 @@ describe("the caller's configuration", () => {
     });
   });
 
-  it('names the log, before infra.yaml does', async () => {
+  it('chooses the log, overriding infra.yaml', async () => {
     writeFileSync(join(cwd, 'infra.yaml'), 'eventlog: project.jsonl\n');
     const env = configure('eventlog: postgres://db/infra\n');
     const { code, stderr } = await runInfra(['plan', 'p.yaml', '--offline'], { cwd, env });
@@ -144,7 +144,7 @@ describe("the caller's configuration", () => {
     expect(await runInfra(['plan', 'p.yaml', '--offline'], { cwd, env: named })).toMatchObject({ code: 0 });
   });
 
-  it('is refused where it is wrong', async () => {
+  it('is refused when invalid', async () => {
     const { code, stderr } = await runInfra(['plan', 'p.yaml', '--offline'], {
       cwd,
       env: configure('passwords: {}\n'),

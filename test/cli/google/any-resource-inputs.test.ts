@@ -86,7 +86,7 @@ it.each([
         { ...tool },
       ),
   ],
-])('sends %s at create and for a new revision, and shows, stores and digests it nowhere', async (path, step) => {
+])('sends %s on create and for a new revision, but never shows, stores or digests it', async (path, step) => {
   const cloud = await openProject();
   cloud.writeText('infra/config.yaml', 'expose_env: [DB]\n');
   const outputs: string[] = [];

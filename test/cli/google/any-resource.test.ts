@@ -99,7 +99,7 @@ it('changes a subnet by its own methods, removes ranges first, and blocks a fixe
   expect(blocked.diagnostics[0]?.detail).toContain("network can't be changed in place");
 });
 
-it('finds a resource that Google names by its key, and refuses to choose between two', async () => {
+it('uses its key to find a resource whose name Google assigns, and refuses two matches', async () => {
   const cloud = await openProject();
   await applySteps(cloud, [google('budget', 'billingbudgets.budgets.ensure', BUDGET)]);
   const raised = await applySteps(cloud, [

@@ -106,7 +106,7 @@ test("Google's spellings are no change, and fixed fields block the plan", async 
   );
 });
 
-test('a landing zone stands after one apply in an empty organisation, and is gone after one destroy', async () => {
+test('one apply creates a landing zone in an empty organisation, and one destroy removes it', async () => {
   const cloud = await openCloudInside({ knobs: { strictResources: true } });
   const file = new URL('../../../fixtures/playbooks/landing-zone/playbook.yaml', import.meta.url);
   const { workflow, workload, defaults } = parse(readFileSync(file, 'utf8'));

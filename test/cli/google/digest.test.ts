@@ -49,7 +49,7 @@ async function digestOf(cloud: Cloud, parts: PlaybookParts, ...flags: readonly s
   return plan.digest ?? 'none';
 }
 
-/** Every map of it with its keys the other way round. */
+/** Reverses the key order of every map in the value. */
 function reversed(value: unknown): unknown {
   if (Array.isArray(value)) return value.map(reversed);
   if (typeof value !== 'object' || value === null) return value;
@@ -74,7 +74,7 @@ it.concurrent('is the same from another folder, by another user, later, with oth
   expect(parsed(elsewhere, planSchema).digest).toBe(plan.digest);
 
   const steps = reversed(PARTS.steps) as typeof PARTS.steps;
-  // The steps of the workflow keep their order; that is no key order.
+  // Steps are a list, so they keep their order.
   const turned = { ...PARTS, steps: steps.map((step) => ({ ...step, desc: `about ${step.step}` })) };
   expect(await digestOf(cloud, turned, '--parallelism', '3')).toBe(plan.digest);
 
@@ -82,7 +82,7 @@ it.concurrent('is the same from another folder, by another user, later, with oth
   expect(await digestOf(cloud, polled)).toBe(plan.digest);
 });
 
-it.concurrent('planned in one folder, it is applied from another, where no plan is stored', async () => {
+it.concurrent('can be applied from another folder that has no stored plan', async () => {
   const cloud = await open();
   cloud.write(PARTS);
   const { plan } = await cloud.plan();
@@ -95,7 +95,7 @@ it.concurrent('planned in one folder, it is applied from another, where no plan 
   expect(parsed(ended, applySchema).summary).toMatchObject({ changed: 7 });
 });
 
-it.concurrent('is another after any change to what would happen', async () => {
+it.concurrent('changes whenever the planned changes do', async () => {
   const cloud = await open();
   const [shared, web, dns, billing, apis, team] = PARTS.steps;
   if (!shared || !web || !dns || !billing || !apis || !team) throw new Error('the playbook has six steps');
@@ -177,7 +177,7 @@ it.concurrent('is another after any change to what would happen', async () => {
   }
 });
 
-it.concurrent("stays valid under a stranger's grant, folder and label elsewhere", async () => {
+it.concurrent('stays valid when someone else adds an unrelated grant, folder and label', async () => {
   const cloud = await open();
   cloud.write(PARTS);
   const { plan } = await cloud.plan();
@@ -193,7 +193,7 @@ it.concurrent("stays valid under a stranger's grant, folder and label elsewhere"
   expect(cloud.membersOf(ORG, 'roles/viewer')).toEqual(['user:stranger@example.com']);
 });
 
-it.concurrent('stays valid when someone else relabels our own project outside of what we declare', async () => {
+it.concurrent('stays valid when someone else changes an unmanaged label of our project', async () => {
   const cloud = await open();
   cloud.write({ steps: [project('web', { project_id: 'acme-web', parent: ORG, labels: { team: 'web' } })] });
   const { plan } = await cloud.plan();
@@ -202,7 +202,7 @@ it.concurrent('stays valid when someone else relabels our own project outside of
   expect(cloud.projectOf('acme-web').labels).toEqual({ theirs: 'y', more: 'z', team: 'web' });
 });
 
-it.concurrent('a stale one sends nothing, exits 5 and says what moved, in JSON and to people', async () => {
+it.concurrent('a stale digest sends nothing, exits 5 and says what changed, in JSON and in text', async () => {
   const cloud = await open();
   cloud.write(PARTS);
   const { plan } = await cloud.plan();
@@ -256,7 +256,7 @@ it.concurrent('names what changed in the playbook', async () => {
   expect(cloud.requests.filter((request) => request.includes('POST /v3/folders'))).toEqual([]);
 });
 
-it.concurrent('one that is malformed is exit 3, one that nobody planned exit 5, both before anything is sent', async () => {
+it.concurrent('a malformed digest exits 3 and an unknown one exits 5, both before anything is sent', async () => {
   const cloud = await open();
   cloud.write(PARTS);
   for (const malformed of ['abc', 'g'.repeat(64), 'a'.repeat(63), 'a'.repeat(65)]) {
@@ -288,7 +288,7 @@ it.concurrent('is bound to its target: a digest of the emulator or of another en
   expect([...here.writes, ...there.writes]).toEqual([]);
 });
 
-it.concurrent('a tampered plan store only makes digests differ, and is not needed where the playbook is given', async () => {
+it.concurrent('a tampered plan store only causes a digest mismatch, and is not needed when the playbook is given', async () => {
   const cloud = await open();
   cloud.write({ steps: [folder('shared', { parent: ORG, display_name: '00-shared' })] });
   const { plan } = await cloud.plan();
@@ -308,7 +308,7 @@ it.concurrent('a tampered plan store only makes digests differ, and is not neede
   expectExit(await cloud.apply(plan.digest), 0);
 });
 
-it.concurrent(`holds for ${ORG_ID} with --max-age only while the plan is young enough`, async () => {
+it.concurrent(`with --max-age, is valid for ${ORG_ID} only until the plan expires`, async () => {
   const cloud = await open();
   cloud.write({ steps: [folder('shared', { parent: ORG, display_name: '00-shared' })] });
   const { plan } = await cloud.plan();

@@ -28,7 +28,7 @@ async function withServices(): Promise<Cloud> {
   return cloud;
 }
 
-it('a service is disabled after the one that needs it, however they are written', async () => {
+it('a service is disabled after its dependant, in any step order', async () => {
   const cloud = await withServices();
   cloud.write({ steps: [disable('compute'), disable('container')] });
   const { plan } = await cloud.plan();
@@ -42,7 +42,7 @@ it('a service is disabled after the one that needs it, however they are written'
   expect(order).toEqual(['container', 'compute']);
 });
 
-it('what the playbook says of the order comes first', async () => {
+it('an explicit order in the playbook takes precedence', async () => {
   const cloud = await withServices();
   cloud.write({ steps: [disable('compute'), disable('container', { depends_on: ['no_compute'] })] });
   const { plan } = await cloud.plan();

@@ -69,7 +69,7 @@ it.concurrent('a grant is its role, member and condition: the same role without 
   expect((await cloud.plan('--detailed-exitcode')).code).toBe(0);
 });
 
-it.concurrent('a grant under a condition with a location is the one that is declared without', async () => {
+it.concurrent('a live condition with a location matches the same condition declared without one', async () => {
   const located = { ...CONDITION, location: 'console' };
   const mine = { role: 'roles/browser', members: ['user:Me@example.com'], condition: located };
   const theirs = { ...mine, role: 'roles/compute.viewer', members: ['user:Day@example.com', 'user:me@example.com'] };
@@ -152,7 +152,7 @@ it.concurrent('the same digest-gated removal under exec', async () => {
   expect(sentPolicy(cloud.emulator.requests).policy.bindings).toEqual([THEIRS.bindings[0], THEIRS.bindings[2]]);
 });
 
-it.concurrent('B6 B7 a concurrent edit is met by the whole read, change and write again: 409 and 412', async () => {
+it.concurrent('B6 B7 a concurrent edit (409 or 412) retries the whole read-modify-write', async () => {
   for (const [status, canonical] of [
     [409, 'ABORTED'],
     [412, 'FAILED_PRECONDITION'],
@@ -177,7 +177,7 @@ it.concurrent('B6 B7 a concurrent edit is met by the whole read, change and writ
   }
 });
 
-it.concurrent('B8 grants of several steps and of every kind of resource: one read and one write a policy', async () => {
+it.concurrent('B8 grants from several steps cost one read and one write per policy, on every kind of resource', async () => {
   const cloud = await openCloudInside({
     seed: {
       ...SEED,
@@ -212,7 +212,7 @@ it.concurrent('B8 grants of several steps and of every kind of resource: one rea
   expect((await cloud.plan('--detailed-exitcode')).code).toBe(0);
 });
 
-it.concurrent('a policy that was read without its conditions stops', async () => {
+it.concurrent('stops when a policy was read without its conditions', async () => {
   const cloud = await openCloudInside({
     seed: {
       policies: [
@@ -231,7 +231,7 @@ it.concurrent('a policy that was read without its conditions stops', async () =>
   expect(cloud.writes).toEqual([]);
 });
 
-it.concurrent('B4 what Google would refuse is refused offline: a condition on a basic role, allUsers on a project, a malformed member', async () => {
+it.concurrent('B4 invalid grants are refused offline: a condition on a basic role, allUsers on a project, a malformed member', async () => {
   const cloud = await openCloudInside();
   cloud.write({
     steps: [
@@ -250,7 +250,7 @@ it.concurrent('B4 what Google would refuse is refused offline: a condition on a 
   ]);
 });
 
-it.concurrent('removing the last grant by which the policy can be set is refused, unless the caller allows it', async () => {
+it.concurrent('refuses to remove the last grant that can set the policy, unless the caller allows it', async () => {
   const admin = { role: 'roles/resourcemanager.organizationAdmin', members: ['user:me@example.com'] };
   const cloud = await openCloudInside({ seed: { policies: [{ resource: ORG, policy: { bindings: [admin] } }] } });
   cloud.write({

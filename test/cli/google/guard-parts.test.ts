@@ -65,14 +65,14 @@ async function executed(cloud: Cloud, steps: readonly Step[], guard: object): Pr
 const refusals = (steps: readonly Step[]) => [5, ...steps.map(({ step }) => `${step} GUARD`)];
 
 describe.concurrent('a guard that pins a display name alone', () => {
-  it('refuses whatever another organisation has, in apply', async () => {
+  it("refuses another organisation's resources in apply", async () => {
     const cloud = await openCloudInside({ seed: WORLD });
     for (const step of STRAYS.filter(({ step }) => ['inside', 'folder_gone'].includes(step)))
       expect(await applied(cloud, step, BY_NAME), step.step).toEqual([5, 'GUARD']);
     expect(cloud.writes).toEqual([]);
   });
 
-  it('refuses it in exec as well', async () => {
+  it('refuses them in exec as well', async () => {
     const cloud = await openCloudInside({ seed: WORLD });
     const unconfirmed = STRAYS.filter(({ step }) => !step.endsWith('_gone'));
     expect(await executed(cloud, unconfirmed, BY_NAME)).toEqual(refusals(unconfirmed));
@@ -101,8 +101,8 @@ describe.concurrent('a guard that pins a display name alone', () => {
   });
 });
 
-describe.concurrent('what a guard can not verify', () => {
-  it('is refused: a billing account that belongs to no organisation', async () => {
+describe.concurrent('a guard that cannot verify a resource', () => {
+  it('refuses a billing account that belongs to no organisation', async () => {
     const cloud = await openCloudInside({ seed: WORLD });
     const step = link('billed', { project_id: 'acme-dns', billing_account: NOBODYS_ACCOUNT });
     expect(await executed(cloud, [step], { require_org: ORG })).toEqual(refusals([step]));
@@ -110,7 +110,7 @@ describe.concurrent('what a guard can not verify', () => {
     expect(cloud.writes).toEqual([]);
   });
 
-  it('but for the account that the guard itself pins', async () => {
+  it('accepts such an account if the guard pins it', async () => {
     const cloud = await openCloudInside({ seed: WORLD });
     cloud.write({
       steps: [link('billed', { project_id: 'acme-dns', billing_account: NOBODYS_ACCOUNT })],
@@ -119,7 +119,7 @@ describe.concurrent('what a guard can not verify', () => {
     expect((await cloud.converge()).code).toBe(0);
   });
 
-  it('is a project that a step without that guard makes elsewhere in the same run', async () => {
+  it('refuses a project that an unguarded step of the same run creates elsewhere', async () => {
     const cloud = await openCloudInside({ seed: WORLD });
     cloud.write({
       steps: [
@@ -138,7 +138,7 @@ describe.concurrent('what a guard can not verify', () => {
   });
 });
 
-describe.concurrent('reads and removals beyond the guard', () => {
+describe.concurrent('reads and removals outside the guard', () => {
   const guards = [{ require_org: ORG }, BY_NAME];
   const reads = [
     google('look', 'cloudresourcemanager.folders.list', { parent: 'folders/600' }),
@@ -152,14 +152,14 @@ describe.concurrent('reads and removals beyond the guard', () => {
     for (const step of reads) expect(await applied(cloud, step, { require_org: ORG }), step.step).toEqual([5, 'GUARD']);
   });
 
-  it('an organisation that is read by its number is held to its name', async () => {
+  it('an organisation read by number is checked against the pinned name', async () => {
     const cloud = await openCloudInside({ seed: WORLD });
     const step = google('who', 'cloudresourcemanager.organizations.get', { organization: OTHER });
     expect(await executed(cloud, [step], BY_NAME)).toEqual(refusals([step]));
     expect(await applied(cloud, step, BY_NAME)).toEqual([5, 'GUARD']);
   });
 
-  it('removing what is not there is refused where the project is not ours to touch', async () => {
+  it('removing an absent resource is refused when its project is outside the guard', async () => {
     const cloud = await openCloudInside({ seed: WORLD });
     const removals = [
       google('unlinked', 'cloudbilling.projects.unlink', { project_id: 'their-web' }),
@@ -170,7 +170,7 @@ describe.concurrent('reads and removals beyond the guard', () => {
   });
 });
 
-it('what is held, reported or dry shows nothing from beyond the guard either', async () => {
+it('held, report and dry steps show nothing from outside the guard', async () => {
   const cloud = await openCloudInside({ seed: WORLD });
   const step = (tool: object) => project('theirs', { project_id: 'their-web', parent: ORG }, { ...tool });
   const guard = { require_org: ORG };

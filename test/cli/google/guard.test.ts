@@ -17,7 +17,7 @@ const OTHER_ACCOUNT = 'billingAccounts/FFFFFF-FFFFFF-FFFFFF';
 const GUARD = { require_org: ORG, require_billing_account: ACCOUNT };
 const MEMBER = 'group:team@example.com';
 
-/** Every place where another organisation or billing account could stand. */
+/** Every input that can name another organisation or billing account. */
 const STRAYS: Readonly<Record<string, Step>> = {
   parent: folder('s', { parent: OTHER, display_name: '00-shared' }),
   'the parent of a project': project('s', { project_id: 'acme-dns', parent: OTHER }),
@@ -183,7 +183,7 @@ it.concurrent('a project that lives in another organisation is not changed under
   await refusedLive(cloud);
 });
 
-it.concurrent('what is inside the guard goes through, exec likewise; a guard that can not be verified refuses', async () => {
+it.concurrent('resources inside the guard pass, under exec too; an unverifiable guard refuses', async () => {
   const guard = { ...GUARD, require_org_display_name: 'acme.example' };
   const cloud = await guarded([folder('s', { parent: ORG, display_name: '00-shared' }, { dry_run: false })], guard);
   expectExit(await cloud.converge(), 0);
@@ -243,7 +243,7 @@ it.concurrent('exec: nothing of another organisation is written under the guard,
   expect(cloud.writes).toEqual([]);
 });
 
-it.concurrent('a place that becomes known only while a plan is applied is held to the guard before the write', async () => {
+it.concurrent('a location known only during apply is checked against the guard before the write', async () => {
   const cloud = await openCloudInside({ seed: FOREIGN });
   cloud.write({
     steps: [
@@ -308,7 +308,7 @@ it.concurrent('a project that is linked to another account than the pinned one i
   expect(cloud.writes).toEqual([]);
 });
 
-it.concurrent('a link to the pinned account may replace another one, which is told by name', async () => {
+it.concurrent('a link to the pinned account may replace another account, which a warning names', async () => {
   const cloud = await openCloudInside(LINKED);
   cloud.write({ steps: [link('s', { project_id: 'acme-dns', billing_account: ACCOUNT })], defaults: { guard: GUARD } });
   const { plan } = await cloud.plan();

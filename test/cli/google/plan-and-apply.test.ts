@@ -102,7 +102,7 @@ it.concurrent('a destroy or adopt step without usable auth, or under --offline, 
   expect(cloud.requests).toEqual([]);
 });
 
-it.concurrent('after the last step was done the same digest is exit 0 and sends nothing; where the world is again what it was, it holds again', async () => {
+it.concurrent('a completed digest exits 0 and sends nothing, and applies again if the change is reverted', async () => {
   const cloud = await openCloudInside({ seed: SEED });
   cloud.write({ steps: [project('web', RENAME)] });
   const { plan } = await cloud.plan();
@@ -138,7 +138,7 @@ it.concurrent('a report step shows the change that enforce would make, held; wit
   expect(cloud.writes).toEqual([]);
 });
 
-it.concurrent('report shows drift against what is recorded', async () => {
+it.concurrent('report shows drift against the recorded values', async () => {
   const cloud = await openCloudInside({ seed: SEED });
   cloud.write({ steps: [project('web', RENAME)] });
   expectExit(await cloud.converge(), 0);
@@ -168,7 +168,7 @@ it.concurrent('reconcile governs ensure steps only: reads and explicit deletes a
   ]);
 });
 
-it.concurrent('--reconcile fills in where neither step nor defaults says; report always wins', async () => {
+it.concurrent('--reconcile applies when neither step nor defaults set it; report always wins', async () => {
   const cloud = await openCloudInside();
   const steps = (tool: object) => [
     folder('shared', { parent: ORG, display_name: '00-shared' }, tool as Record<string, unknown>),
@@ -217,7 +217,7 @@ it.concurrent('adopt in a playbook: covered by the digest, a fact and no cloud w
   ]);
 });
 
-it.concurrent('adopt of something that moved in between is refused', async () => {
+it.concurrent('adopt is refused when the resource changed since the plan', async () => {
   const cloud = await openCloudInside({ seed: SEED });
   cloud.write({ steps: [project('web', RENAME, { reconcile: 'adopt' })] });
   const { plan } = await cloud.plan();
@@ -239,7 +239,7 @@ it.concurrent('dry_run: true holds; empty or null means true; missing follows th
   expect(cloud.writes).toHaveLength(2);
 });
 
-it.concurrent('what needs the unknown result of a held step is blocked, unless it is held itself; others go on', async () => {
+it.concurrent("a step that needs a held step's unknown result is blocked unless it is held too; other steps run", async () => {
   const cloud = await openCloudInside();
   const parent = '{{ steps.shared.resource.name }}';
   cloud.write({
@@ -256,7 +256,7 @@ it.concurrent('what needs the unknown result of a held step is blocked, unless i
   expect(of('held')[1]).toBe('dry_run');
   expect(of('free')).toEqual(['create', null]);
   const applied = await cloud.apply(plan.digest);
-  // Blocked steps under apply; what does not depend on them was done.
+  // Some steps are blocked; the independent ones were applied.
   expectExit(applied, 5);
   expect(stepAt(applied.report, 'free').outcome).toBe('changed');
   expect(stepAt(applied.report, 'needs').outcome).toBe('blocked');
@@ -278,7 +278,7 @@ it.concurrent('one URN may have one unheld step: a second is an error with both 
   expectExit(await cloud.plan(), 0);
 });
 
-it.concurrent('with a start step or any next, what can not be reached is skipped with a note', async () => {
+it.concurrent('with a start step or any next, unreachable steps are skipped with a note', async () => {
   const cloud = await openCloudInside();
   cloud.write({
     steps: [
@@ -293,7 +293,7 @@ it.concurrent('with a start step or any next, what can not be reached is skipped
   expect(plan.summary).toMatchObject({ create: 1 });
 });
 
-it.concurrent('--target brings what it depends on; the rest is skipped, unread; --exclude and --step likewise', async () => {
+it.concurrent('--target includes dependencies and skips other steps unread; --exclude and --step likewise', async () => {
   const cloud = await openCloudInside({ seed: SEED });
   cloud.write({
     steps: [

@@ -24,7 +24,7 @@ it.concurrent('a project elsewhere is moved, by one request, to a folder named b
   expect(cloud.projectOf('acme-web').parent).toBe('folders/2');
 });
 
-it.concurrent('G7 an update sends a mask of just what differs from live', async () => {
+it.concurrent("G7 an update's mask has only the fields that differ", async () => {
   const cloud = await openCloudInside({ seed: { folders: FOLDERS, projects: [{ ...WEB, labels: { env: 'x' } }] } });
   cloud.write({
     steps: [
@@ -54,7 +54,7 @@ it.concurrent('a folder renamed with was keeps its id; without was a new name is
   expect(stepAt((await cloud.plan()).plan, 'g').change).toBe('create');
 });
 
-it.concurrent('a folder renamed whose move is refused is done in part: exit 7, and the next run does the rest', async () => {
+it.concurrent('a folder whose rename succeeds and whose move is refused exits 7, and the next run moves it', async () => {
   const cloud = await openCloudInside();
   cloud.write({
     steps: [folder('a', { parent: ORG, display_name: 'a' }), folder('f', { parent: ORG, display_name: 'one' })],
@@ -72,7 +72,7 @@ it.concurrent('a folder renamed whose move is refused is done in part: exit 7, a
   const failed = await cloud.converge();
   expectExit(failed, 7);
   expect(codesOf(stepAt(failed.report, 'f').diagnostics)).toContain('PARTLY_DONE');
-  // The log knows which folder it is; without it a person has to say, and no second one is made.
+  // The log identifies the folder. Without the log the user must do so, and no duplicate is created.
   const blind = await cloud.plan('--eventlog', 'other.jsonl');
   expect(codesOf(stepAt(blind.plan, 'f').diagnostics)).toContain('AMBIGUOUS');
   expect(stepAt(blind.plan, 'f').diagnostics[0]?.hint).toContain(`was: { parent: ${ORG}, display_name: "uno" }`);
@@ -84,7 +84,7 @@ it.concurrent('a folder renamed whose move is refused is done in part: exit 7, a
   expect((await cloud.plan('--detailed-exitcode')).code).toBe(0);
 });
 
-it.concurrent('a folder that no log knew and that is renamed and not moved is the same one for the next plan', async () => {
+it.concurrent('the next plan recognises a previously unowned folder that was renamed but not yet moved', async () => {
   const cloud = await openCloudInside({ seed: { folders: FOLDERS } });
   const was = { parent: ORG, display_name: 'one' };
   cloud.write({ steps: [folder('f', { parent: 'folders/2', display_name: 'uno', was })] });
@@ -106,7 +106,7 @@ it.concurrent('a folder that no log knew and that is renamed and not moved is th
   expect((await cloud.plan('--detailed-exitcode')).code).toBe(0);
 });
 
-it.concurrent('a half that someone else has changed since is another plan', async () => {
+it.concurrent('a half-applied step needs a new plan if someone else has changed the resource since', async () => {
   const cloud = await openCloudInside({ seed: { folders: FOLDERS, projects: [WEB] } });
   cloud.write({ steps: [project('web', { project_id: 'acme-web', parent: 'folders/2', display_name: 'New Web' })] });
   const { plan } = await cloud.plan();
@@ -144,7 +144,7 @@ it.concurrent.each([
   expect((await cloud.plan('--detailed-exitcode')).code).toBe(0);
 });
 
-it.concurrent('a folder for which neither order works is blocked by the two that are in the way', async () => {
+it.concurrent('a rename and move that fail in either order are blocked by the two conflicting folders', async () => {
   const cloud = await openCloudInside({
     seed: {
       folders: [
@@ -175,7 +175,7 @@ it.concurrent('a folder moved with was: the old parent, one move', async () => {
   expect(cloud.state.folders['folders/3']?.parent).toBe('folders/2');
 });
 
-it.concurrent('a rename of what the log owns: the log learns both names', async () => {
+it.concurrent('renaming an owned folder records both names in the log', async () => {
   const cloud = await openCloudInside({ seed: { folders: FOLDERS } });
   cloud.write({ steps: [folder('f', { parent: ORG, display_name: 'one' })] });
   await cloud.converge();
@@ -193,7 +193,7 @@ it.concurrent('a rename of what the log owns: the log learns both names', async 
   expect((await cloud.plan('--detailed-exitcode')).code).toBe(0);
 });
 
-it.concurrent('what only its parent was renamed under: the same resource, recorded as renamed, without a write', async () => {
+it.concurrent('a resource whose parent was renamed is recorded under its new URN without a write', async () => {
   const cloud = await openCloudInside();
   const inner = folder('inner', { parent: '{{ steps.outer.resource.name }}', display_name: 'inner' });
   cloud.write({ steps: [folder('outer', { parent: ORG, display_name: 'outer' }), inner] });
@@ -233,7 +233,7 @@ it.concurrent('an omitted input is never patched and never drift', async () => {
   expect(stepAt((await cloud.plan()).plan, 'web')).toMatchObject({ change: 'none', diff: {} });
 });
 
-it.concurrent('A5 a project in DELETE_REQUESTED is never converged: its purge date and the undelete are offered; asked for, it is undeleted', async () => {
+it.concurrent('A5 a project in DELETE_REQUESTED shows its purge date, and is undeleted only on request', async () => {
   const cloud = await openCloudInside({
     seed: { folders: FOLDERS, projects: [{ ...WEB, state: 'DELETE_REQUESTED' }] },
   });
@@ -254,7 +254,7 @@ it.concurrent('A5 a project in DELETE_REQUESTED is never converged: its purge da
   expect((await cloud.plan('--detailed-exitcode')).code).toBe(0);
 });
 
-it.concurrent('A4 a project id of someone else: planned as a create that a create proves, then PROJECT_ID_TAKEN', async () => {
+it.concurrent("A4 someone else's project id is planned as a create, which fails with PROJECT_ID_TAKEN", async () => {
   const cloud = await openCloudInside({
     seed: { folders: FOLDERS, projects: [{ projectId: 'taken-by-them', parent: 'organizations/999999999999' }] },
     tokens: {
@@ -277,7 +277,7 @@ it.concurrent('A4 a project id of someone else: planned as a create that a creat
   expect(cloud.writes).toEqual(['POST /v3/projects']);
 });
 
-it.concurrent('folders of the playbook by display name, several levels deep, planned whole from nothing', async () => {
+it.concurrent('plans several levels of new folders that refer to each other by display name', async () => {
   const cloud = await openCloudInside();
   cloud.write({
     defaults: { guard: { require_org: ORG } },
@@ -295,7 +295,7 @@ it.concurrent('folders of the playbook by display name, several levels deep, pla
   expect((await cloud.plan('--detailed-exitcode')).code).toBe(0);
 });
 
-it.concurrent('by display name from what is live; an ambiguous or missing name is an error that lists the candidates', async () => {
+it.concurrent('resolves display names against live folders; an ambiguous or missing name lists the candidates', async () => {
   const cloud = await openCloudInside({
     seed: {
       folders: [
@@ -327,7 +327,7 @@ it.concurrent('by display name from what is live; an ambiguous or missing name i
   expect(JSON.stringify(without.failure.diagnostics)).toContain('organization');
 });
 
-it.concurrent('one page at a time: with pages of one nothing is missed', async () => {
+it.concurrent('misses nothing with a page size of one', async () => {
   const cloud = await openCloudInside({
     pageSize: 1,
     seed: {
@@ -355,7 +355,7 @@ it.concurrent('one page at a time: with pages of one nothing is missed', async (
   expect(cloud.requests.filter((request) => request === 'GET /v3/folders')).toHaveLength(3);
 });
 
-it.concurrent('explicit delete steps are planned with a digest, done dependants first, and refused when what they delete moved', async () => {
+it.concurrent('explicit deletes are planned with a digest, run dependants first, and are refused if the resource changed', async () => {
   const cloud = await openCloudInside({
     seed: {
       folders: [{ id: '9', displayName: 'old', parent: ORG }],
@@ -384,7 +384,7 @@ it.concurrent('explicit delete steps are planned with a digest, done dependants 
   expect((await cloud.plan('--detailed-exitcode')).code).toBe(0);
 });
 
-it.concurrent('projects.delete: billing, liens and what is already gone are said; a lien blocks', async () => {
+it.concurrent('projects.delete reports billing, liens and already deleted projects; a lien blocks it', async () => {
   const cloud = await openCloudInside({
     seed: {
       folders: FOLDERS,
@@ -445,7 +445,7 @@ it.concurrent('projects.delete of something that is not visible is refused as un
   expect(cloud.writes).toEqual([]);
 });
 
-it.concurrent('every spelling of an input is one input: equal ones may stand together, others are an error', async () => {
+it.concurrent('an input may be given under several spellings only if the values agree', async () => {
   const cloud = await openCloudInside({ seed: { folders: FOLDERS } });
   const A = 'billingAccounts/0A1B2C-3D4E5F-6A7B8C';
   const member = 'group:team@example.com';
@@ -510,7 +510,7 @@ it.concurrent('every spelling of an input is one input: equal ones may stand tog
   expect([code, codesOf(failure.diagnostics)]).toEqual([3, ['INPUT_CONFLICT']]);
 });
 
-it.concurrent('short actions with service:, and runtime rust-sdk as rest', async () => {
+it.concurrent('accepts short actions with service:, and treats runtime rust-sdk as rest', async () => {
   const cloud = await openCloudInside();
   cloud.write({
     steps: [
@@ -537,7 +537,7 @@ it.concurrent('short actions with service:, and runtime rust-sdk as rest', async
   expect((await cloud.run(['plan', 'playbook.yaml'])).code).toBe(3);
 });
 
-it.concurrent('a step of two requests whose second is refused says that the first was done, and a new plan shows the rest', async () => {
+it.concurrent("when a step's second request is refused, the first is reported as done and a new plan shows the rest", async () => {
   const cloud = await openCloudInside({ seed: { folders: FOLDERS, projects: [WEB] } });
   cloud.write({
     steps: [project('web', { project_id: 'acme-web', parent: 'folders/2', display_name: 'New Web' })],

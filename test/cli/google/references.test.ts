@@ -19,7 +19,7 @@ const FOLDERS: Step = folder(
   { loop: { in: "{{ ['00-shared', '10-platform'] }}", iterator: 'name' } },
 );
 
-it.concurrent('grants on folders of the playbook, by reference and by display name: planned whole, then at rest', async () => {
+it.concurrent('grants on new folders, by reference and by display name, converge in one plan', async () => {
   const cloud = await openCloudInside();
   cloud.write({
     defaults: { guard: { require_org: ORG } },
@@ -106,7 +106,7 @@ const IMPOSSIBLE: readonly (readonly [path: string, hint: string])[] = [
   ['changed', 'it has provider, action, backend, urn, resource'],
 ];
 it.concurrent.each(IMPOSSIBLE)(
-  '%s, which no result has, is an error before anything is read, with its place and a way out',
+  '%s, which no result has, is an error before any read, with a position and a hint',
   async (path, hint) => {
     const cloud = await openCloudInside();
     const steps = [
@@ -128,7 +128,7 @@ it.concurrent.each(IMPOSSIBLE)(
   },
 );
 
-it.concurrent('what a result lacks in the end is told of the step that wanted it, with its place and a way out', async () => {
+it.concurrent('a field missing from the final result is reported at the referring step, with a position and a hint', async () => {
   const cloud = await openCloudInside();
   cloud.write({
     steps: [
@@ -147,7 +147,7 @@ it.concurrent('what a result lacks in the end is told of the step that wanted it
   expect(found?.hint).not.toContain('default');
 });
 
-it.concurrent('what infra exec alone gives is taken there, and by what is held', async () => {
+it.concurrent('an exec-only result field is accepted by exec and in held steps', async () => {
   const cloud = await openCloudInside();
   const labels = { changed: 'x{{ steps.shared.changed }}' };
   const steps = (tool: Record<string, unknown>) => [
@@ -161,7 +161,7 @@ it.concurrent('what infra exec alone gives is taken there, and by what is held',
   expect((await cloud.exec()).code).toBe(0);
 });
 
-it.concurrent('whatever must decide on a result that is known only after apply is an error of the plan; what is known already is not', async () => {
+it.concurrent('a filter or condition on a result is a plan error only while the result is unknown', async () => {
   const cloud = await openCloudInside();
   for (const parent of [
     "{{ steps.shared.resource.name | replace('folders/', '') }}",
@@ -198,7 +198,7 @@ it.concurrent('whatever must decide on a result that is known only after apply i
   });
 });
 
-it.concurrent('a read after what it looks at: known after apply in the plan, the new state in the apply', async () => {
+it.concurrent('a read of a changing resource is known after apply, and then returns the new state', async () => {
   const cloud = await openCloudInside();
   cloud.write({
     steps: [
@@ -232,7 +232,7 @@ it.concurrent('a folder that was deleted comes back by undelete, where the log k
   expect(cloud.folderNamed('00-shared').name).toBe(name);
 });
 
-it.concurrent('what belongs to a project pending deletion is not planned as if the project were there', async () => {
+it.concurrent('resources of a project pending deletion are not planned as if it were active', async () => {
   const cloud = await openCloudInside({
     seed: {
       projects: [
@@ -304,7 +304,7 @@ workflow:
   expect(stepAt(plan, 'p').desired).toMatchObject({ labels: { a: 'no', b: '1e3', c: 'true', d: '007' } });
 });
 
-it.concurrent('two applies at once: one is let in, the other is told who holds the lock or that nothing is left', async () => {
+it.concurrent('of two concurrent applies one runs; the other reports the lock holder or has nothing to do', async () => {
   const cloud = await openCloudInside();
   cloud.write({ steps: ['aa', 'bb'].map((name) => folder(name, { parent: ORG, display_name: `folder ${name}` })) });
   const { plan } = await cloud.plan();
@@ -324,7 +324,7 @@ it.concurrent('a failure as lines of JSON: version, then the diagnostics', async
   expect(linesOf(ended.stdout).map((line) => JSON.parse(line).type)).toEqual(['version', 'diagnostic']);
 });
 
-it.concurrent('--eventlog and INFRA_EVENTLOG put the facts elsewhere; --actor says who', async () => {
+it.concurrent('--eventlog and INFRA_EVENTLOG choose the log; --actor sets the actor', async () => {
   const cloud = await openCloudInside();
   cloud.write({ steps: [folder('f', { parent: ORG, display_name: 'aaa' })] });
   const { plan } = await cloud.plan('--eventlog', 'logs/a.jsonl');

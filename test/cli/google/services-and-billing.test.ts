@@ -28,7 +28,7 @@ it.concurrent('C4 21 services of one project go in batches of 20 and 1', async (
   expect(batches.map(({ body }) => (body as { serviceIds: string[] }).serviceIds.length)).toEqual([20]);
   expect(singles).toHaveLength(1);
   expect(cloud.enabledServices('acme-web')).toEqual(expect.arrayContaining(MANY));
-  // One intent and one fact a service.
+  // One intent and one fact per service.
   const types = cloud.rows.map((row) => row['type']);
   expect(types.filter((type) => type === 'provider.intent')).toHaveLength(21);
   expect(types.filter((type) => type === 'provider.fact')).toHaveLength(21);
@@ -87,7 +87,7 @@ it.concurrent('"another activation is in progress" is waited for', async () => {
   expect(cloud.enabledServices('acme-web')).toEqual(['dlp.googleapis.com']);
 });
 
-it.concurrent('C7 a service that others need is not disabled: the dependants are in the plan; in order both go', async () => {
+it.concurrent('C7 a service with dependants is not disabled, and the plan names them; both can be disabled in order', async () => {
   const cloud = await openCloudInside({
     seed: {
       projects: [
@@ -154,7 +154,7 @@ it.concurrent('services.disable and unlink are planned with a digest and done', 
   expect((await cloud.plan('--detailed-exitcode')).code).toBe(0);
 });
 
-it.concurrent('an unlink step leaves a link to another account than the recorded one alone, unless it names that', async () => {
+it.concurrent('an unlink step leaves a link to an unrecorded account alone, unless it names that account', async () => {
   const other = 'billingAccounts/AAAAAA-BBBBBB-CCCCCC';
   const cloud = await openCloudInside({
     seed: {
@@ -183,7 +183,7 @@ it.concurrent('an unlink step leaves a link to another account than the recorded
   expect(cloud.projectOf('acme-web').billingAccountName).toBe('');
 });
 
-it.concurrent('a billing link is a PUT only where it differs, and away from another account a shown update', async () => {
+it.concurrent('a billing link is written only if it differs, and a change of account is shown as an update', async () => {
   const cloud = await openCloudInside({
     seed: {
       billingAccounts: [
@@ -220,7 +220,7 @@ it.concurrent('a closed billing account is a warning in the plan and after the l
   expect(codesOf(stepAt(applied.report, 'money').diagnostics)).toContain('BILLING_DISABLED');
 });
 
-it.concurrent('D1 the cap of projects on a billing account: the details, how to raise it, and the rest goes on', async () => {
+it.concurrent("D1 a billing account's project quota is reported with how to raise it, and other steps continue", async () => {
   const cloud = await openCloudInside({
     seed: {
       billingAccounts: [{ id: ACCOUNT_ID, parent: ORG, projectCap: 1 }],
@@ -272,7 +272,7 @@ it.concurrent('E2 an operation pending beyond the poll bound: exit 7, named, rec
   expect(Object.values(cloud.state.projects)).toHaveLength(1);
 });
 
-it.concurrent('E3 a poll that is answered 500 and 503 goes on; an error in the operation is the result', async () => {
+it.concurrent("E3 polling continues after 500 and 503; an operation's error becomes the result", async () => {
   const cloud = await openCloudInside({ operationPolls: 3 });
   cloud.write({ steps: [folder('shared', { parent: ORG, display_name: '00-shared' })] });
   const { plan } = await cloud.plan();

@@ -107,14 +107,14 @@ test('a stored plan keeps the files as they were', async () => {
   expect(JSON.stringify(cloud.state.projects)).toContain('acme-web');
 });
 
-test('a stored plan keeps no file that spells a secret', async () => {
+test('a stored plan omits a file that contains a secret', async () => {
   const cloud = await cloudWith(withFile(`${PARENT}password: hunter2-hunter2`));
   await cloud.plan();
   const [stored] = readdirSync(join(cloud.folder, '.infra/plans'));
   expect(cloud.readText(`.infra/plans/${stored}`)).not.toContain('hunter2');
 });
 
-test('only a playbook with data has no step named data', async () => {
+test('the step name data is reserved only in a playbook that has data', async () => {
   const named = [
     { ...SHARED, step: 'data' },
     project('p', { project_id: 'acme-web', parent: '{{ data.result.resource.name }}' }),

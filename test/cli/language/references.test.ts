@@ -86,7 +86,7 @@ test("references in a project's name and labels have the digest that 0.1.0 gave 
   expect(plan.digest).toBe('30e80c63379dc0b3b12fbdca5c67db2fe289a22299c38fa08edfd836353aa6de');
 });
 
-test('an apply that stopped halfway goes on under the same digest', async () => {
+test('an apply that stopped halfway resumes under the same digest', async () => {
   const [web, logs] = NAMED as [Step, Step];
   const cloud = await cloudWith({
     steps: [web, grant('own', { project_id: ID, role, member }), { ...logs, depends_on: 'own' }],

@@ -66,7 +66,7 @@ test('a filter on a declared value enters the digest', async () => {
   expect(await filtered('upper')).not.toBe(await filtered('lower'));
 });
 
-test('Yandex steps go on under that digest once the project exists, unless they were edited', async () => {
+test('Yandex steps resume under that digest once the project exists, unless they were edited', async () => {
   const [gcp, cloud] = [await openCloudInside(), await openYcCloudInside()];
   const write = (last: Step) =>
     cloud.writeText('playbook.yaml', textOf([web({ ...gcp.defaults, protect: false }), NET, last]));

@@ -29,7 +29,7 @@ it('sends GET and getIamPolicy only, writes one fact, and the next drift is in s
     change: 'adopt',
     diff: { display_name: { desired: 'Declared', actual: 'Live' } },
   });
-  // But for the plan store nothing was written.
+  // Only the plan store was written.
   expect(
     changesBetween(before, treeOf(cloud.folder)).filter((path) => !/^\.infra(\/plans.*|\/\.gitignore)?$/.test(path)),
   ).toEqual([]);
@@ -52,7 +52,7 @@ it('sends GET and getIamPolicy only, writes one fact, and the next drift is in s
   expectExit(await orphans(cloud, 'playbook.yaml'), 0);
 });
 
-it('says which lines of the playbook differ from what is accepted', async () => {
+it('lists the playbook lines that differ from the adopted values', async () => {
   const cloud = await withProject();
   const line =
     cloud
@@ -98,7 +98,7 @@ it('a digest is bound to its verb', async () => {
   expect(cloud.writes).toEqual([]);
 });
 
-it('--detailed-exitcode tells that there is something to adopt, and that there is nothing', async () => {
+it('--detailed-exitcode shows whether there is anything to adopt', async () => {
   const cloud = await withProject();
   expectExit(await cloud.run(['adopt', 'playbook.yaml', '--detailed-exitcode']), 2);
   await confirmed(cloud, 'adopt', 'playbook.yaml');
@@ -108,7 +108,7 @@ it('--detailed-exitcode tells that there is something to adopt, and that there i
   expect(again.stdout).toContain('Nothing to adopt');
 });
 
-it('what is absent is listed and not adopted: exit 2; alone it is refused', async () => {
+it('an absent resource is listed and not adopted (exit 2); adopting only that one is refused', async () => {
   const cloud = await withProject([WEB, folder('new', { parent: ORG, display_name: 'new' })]);
   const { planned, done } = await confirmed(cloud, 'adopt', 'playbook.yaml');
   expectExit(planned, 0);
@@ -120,7 +120,7 @@ it('what is absent is listed and not adopted: exit 2; alone it is refused', asyn
   expectExit(await cloud.run(['adopt', 'playbook.yaml', '--target', 'new', '--confirm', document.digest ?? '']), 5);
 });
 
-it('what another stack owns is refused unless that stack is named; then the log has one owner', async () => {
+it("another stack's resource is refused unless that stack is named; the log then has one owner", async () => {
   const cloud = await withProject();
   await confirmed(cloud, 'adopt', 'playbook.yaml');
   cloud.write({ defaults: { stack: 'dev' }, steps: [WEB] });
@@ -140,7 +140,7 @@ it('needs to read: no auth is exit 4, --offline is exit 3, before anything is se
   expect(cloud.requests).toEqual([]);
 });
 
-it('takes a log that can only be read for a review, and refuses to write to it before any request', async () => {
+it('plans from a read-only log, but refuses to write to it before any request', async () => {
   const cloud = await withProject();
   const review = await cloud.run(['adopt', 'playbook.yaml', '--eventlog', '-']);
   expectExit(review, 0);

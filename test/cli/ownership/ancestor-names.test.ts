@@ -12,7 +12,7 @@ const WRITTEN = [
   OURS,
 ];
 
-/** A grant as the ancestor writes it: two ways in one log. */
+/** A log with a grant in both of NoETL's spellings. */
 function folderWithLog(): string {
   const cwd = temporaryFolder();
   const rows = WRITTEN.slice(0, 2).map((urn) =>
@@ -34,7 +34,7 @@ function folderWithLog(): string {
   return cwd;
 }
 
-it.each(WRITTEN)('a grant is found by any way to write it: %s', async (urn) => {
+it.each(WRITTEN)('finds a grant under any spelling: %s', async (urn) => {
   const cwd = folderWithLog();
   const told = await runInfra(['why', urn, '--eventlog', 'log', '--format', 'json'], { cwd });
   expect(JSON.parse(told.stdout).history).toHaveLength(2);

@@ -30,11 +30,11 @@ it('services and grants of a project that is being deleted are missing with it, 
   const { [`google:cloudresourcemanager:folder:${ORG}/outer`]: outer, ...rest } = verdicts(seen);
   expect(outer).toBe('in_sync');
   expect(Object.values(rest)).toEqual(['missing', 'missing', 'missing', 'missing', 'missing']);
-  // Only the billing link, which is cut, is looked for once more.
+  // Only the removed billing link is read again.
   expect(cloud.requests.filter((request) => !request.endsWith('/billingInfo')).sort()).toEqual(reads);
 });
 
-it('one look at a project tells for all that is in it, where no list shows it', async () => {
+it('one read of an unlisted project covers all its contents', async () => {
   const cloud = await applied();
   await cloud.outOfBand('DELETE', `/v3/${cloud.projectOf('acme-web').name}`);
   const urns = ['dns', 'iam'].map((name) => `google:serviceusage:service:acme-web/${name}.googleapis.com`);
@@ -43,7 +43,7 @@ it('one look at a project tells for all that is in it, where no list shows it', 
   expect(cloud.requests).toEqual(['GET /v1/projects/acme-web/services', 'GET /v3/projects/acme-web']);
 });
 
-it('after a destruction nothing of it is untracked', async () => {
+it('nothing is reported as untracked after a destroy', async () => {
   const cloud = await applied();
   const { done } = await confirmed(cloud, 'destroy', 'playbook.yaml');
   expectExit(done, 0);
@@ -51,7 +51,7 @@ it('after a destruction nothing of it is untracked', async () => {
   expect(new Set(Object.values(verdicts(seen)))).toEqual(new Set(['not_managed']));
 });
 
-it('an adoption of one that is being deleted says until when it can be restored, and how', async () => {
+it('adopting a project pending deletion says how and until when it can be restored', async () => {
   const cloud = await applied();
   await cloud.outOfBand('DELETE', `/v3/${cloud.projectOf('acme-web').name}`);
   const { document } = await json(cloud, verbPlanSchema, 'adopt', 'playbook.yaml', '--target', 'web');

@@ -24,7 +24,7 @@ async function converged(protect: boolean | undefined): Promise<Cloud> {
   return cloud;
 }
 
-it('A10: a protected project survives with its billing, APIs and grants; the rest goes, and what stayed is listed', async () => {
+it('A10: a protected project is kept and listed with its billing, APIs and grants; the rest is deleted', async () => {
   const cloud = await converged(undefined);
   const { planned, done } = await confirmed(cloud, 'destroy', 'playbook.yaml');
   expectExit(planned, 0);
@@ -43,7 +43,7 @@ it('A10: a protected project survives with its billing, APIs and grants; the res
   expectExit(await cloud.run(['destroy', 'playbook.yaml', '--detailed-exitcode']), 2);
 });
 
-it('what is not protected goes in reverse order; what lay in a project gets its fact; then there is nothing to do', async () => {
+it("deletes unprotected resources in reverse order, records facts for a project's contents, then has nothing to do", async () => {
   const cloud = await converged(false);
   const { planned, done } = await confirmed(cloud, 'destroy', 'playbook.yaml');
   expectExit(planned, 0);
@@ -69,7 +69,7 @@ it('what is not protected goes in reverse order; what lay in a project gets its 
   expectExit(await orphans(cloud, 'playbook.yaml'), 0);
 });
 
-it('G3: one protected resource keeps what it needs, and no more', async () => {
+it('G3: a protected resource keeps only its dependencies', async () => {
   const cloud = await openCloudInside();
   cloud.write({
     defaults: { stack: 'prod' },
@@ -101,7 +101,7 @@ it('F9: protection declared without another change is recorded, and outlives its
   expect(cloud.projectOf('acme-web').state).toBe('ACTIVE');
 });
 
-it('what was merely found is kept, unless the caller says otherwise; what is not ours is blocked', async () => {
+it('keeps found resources unless the caller includes them, and blocks unowned ones', async () => {
   const cloud = await openCloudInside({
     seed: {
       folders: [
@@ -128,7 +128,7 @@ it('what was merely found is kept, unless the caller says otherwise; what is not
   expect(cloud.state.folders['folders/11']?.state).toBe('ACTIVE');
 });
 
-it('a folder with something else in it is blocked, and that is named', async () => {
+it('blocks a folder with other contents, and names them', async () => {
   const cloud = await openCloudInside();
   cloud.write({
     defaults: { stack: 'prod' },
@@ -157,7 +157,7 @@ it('a stale digest deletes nothing', async () => {
   expect(cloud.writes).toEqual([]);
 });
 
-it('steps that are held as reports are said to be that, and not that nothing is owned', async () => {
+it('says that report steps are held, not that nothing is owned', async () => {
   const cloud = await converged(false);
   cloud.write({ defaults: { stack: 'prod', reconcile: 'report' }, steps: steps(false) });
   const ended = await cloud.run(['destroy', 'playbook.yaml']);
@@ -167,7 +167,7 @@ it('steps that are held as reports are said to be that, and not that nothing is 
   expect(ended.stdout).not.toContain('the stack owns none');
 });
 
-it('a part of a stack is taken down by its protection, wherever the protected thing is declared', async () => {
+it('a partial destroy respects protected resources wherever they are declared', async () => {
   const cloud = await openCloudInside();
   const all = steps(false).map((step) =>
     step.step === 'apis'
@@ -186,7 +186,7 @@ it('a part of a stack is taken down by its protection, wherever the protected th
   expect(stepAt(planned.document, 'team').held).toBe('kept with web');
 });
 
-it('what lies in a protected project stays with it when the project is in another playbook', async () => {
+it("keeps a protected project's contents when the project is in another playbook", async () => {
   const cloud = await converged(undefined);
   const inside = ['billing', 'apis', 'team'];
   const project = 'google:cloudresourcemanager:project:acme-web';
@@ -194,7 +194,7 @@ it('what lies in a protected project stays with it when the project is in anothe
   const planned = await json(cloud, verbPlanSchema, 'destroy', 'playbook.yaml');
   expect(planned.document.summary).toMatchObject({ held: 4, delete: 0 });
   expect(stepAt(planned.document, 'team').held).toBe(`kept with ${project}, which is protected`);
-  // Another stack may take down what it made in there: protection by default is its owner's.
+  // Another stack may destroy its own resources in the project: default protection covers only the owner's.
   cloud.write({
     defaults: { stack: 'team' },
     steps: [enable('own', { project_id: 'acme-web', service: 'run.googleapis.com' })],
@@ -204,7 +204,7 @@ it('what lies in a protected project stays with it when the project is in anothe
   expect(theirs.document.summary).toMatchObject({ held: 0, delete: 1 });
 });
 
-it('a grant on a folder by reference is destroyed alone, and gone where the folder is', async () => {
+it('a grant on a referenced folder can be destroyed alone, and counts as gone once the folder is', async () => {
   const cloud = await openCloudInside();
   const playbook = [
     folder('outer', { parent: ORG, display_name: 'outer' }, { protect: false }),
@@ -222,7 +222,7 @@ it('a grant on a folder by reference is destroyed alone, and gone where the fold
   expect(stepAt(alone.document, 'team')).toMatchObject({ change: 'delete', held: null });
 });
 
-it('a folder that is owned by its number, as the ancestor writes it, is found and given up under both names', async () => {
+it('a folder owned by number, as NoETL records it, is found and released under both URNs', async () => {
   const cloud = await openCloudInside();
   const playbook = [
     folder('outer', { parent: ORG, display_name: 'outer' }, { protect: false }),
@@ -243,7 +243,7 @@ it('a folder that is owned by its number, as the ancestor writes it, is found an
   expect((await owned(cloud)).document.owned).toEqual([]);
 });
 
-it('a clean-up that leaves a project for what is protected in it leaves its link, services and grants', async () => {
+it('a clean-up that keeps a project for its protected contents also keeps its link, services and grants', async () => {
   const cloud = await openCloudInside();
   const all = steps(false).map((step) =>
     step.step === 'apis'
@@ -278,7 +278,7 @@ it('a clean-up leaves a project whose protected service is still declared', asyn
   expect(removal).toContain('needed by google:serviceusage:service:acme-web/dlp.googleapis.com, which is protected');
 });
 
-it('a stale digest says what differs from the reviewed destruction, in JSON and to people, and deletes nothing', async () => {
+it('a stale digest shows the differences from the reviewed plan, in JSON and in text, and deletes nothing', async () => {
   const cloud = await converged(false);
   const { document } = await json(cloud, verbPlanSchema, 'destroy', 'playbook.yaml');
   await cloud.outOfBand('POST', '/v3/projects/acme-web:move', { destinationParent: ORG });

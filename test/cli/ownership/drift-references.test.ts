@@ -9,7 +9,7 @@ const FORBIDDEN = {
   body: { error: { code: 403, status: 'PERMISSION_DENIED', message: 'The caller does not have permission' } },
 } as const;
 
-/** What lies in a folder that another step makes, and what takes a value from a read and from a decision on one. */
+/** Resources in another step's folder, and inputs that use a read's result directly or in a condition. */
 const STEPS: readonly Step[] = [
   folder('outer', { parent: ORG, display_name: 'outer' }),
   folder('inner', { parent: '{{ steps.outer.resource.name }}', display_name: 'inner' }),
@@ -38,7 +38,7 @@ const OUTER_URN = `google:cloudresourcemanager:folder:${ORG}/outer`;
 const INNER_URN = `${OUTER_URN}/inner`;
 const APP_URN = 'google:cloudresourcemanager:project:acme-app';
 
-it('what is live and not owned is untracked, whatever it refers to', async () => {
+it('a live, unowned resource is untracked, whatever it refers to', async () => {
   const cloud = await made();
   expectExit(await cloud.converge(), 0);
   cloud.writeText('.infra/eventlog.jsonl', '');
@@ -47,7 +47,7 @@ it('what is live and not owned is untracked, whatever it refers to', async () =>
   expect(Object.keys(team)).toEqual([expect.stringMatching(/binding:folders\/\d+\/roles/)]);
 }, 60_000);
 
-it('the same of what lies in something owned', async () => {
+it('an unowned resource in an owned folder is untracked', async () => {
   const cloud = await made();
   expectExit(await cloud.converge(), 0);
   const rows = cloud.readText('.infra/eventlog.jsonl').split('\n');
@@ -55,18 +55,18 @@ it('the same of what lies in something owned', async () => {
   expect(await verdicts(cloud)).toMatchObject({ [INNER_URN]: 'in_sync', [APP_URN]: 'untracked' });
 }, 60_000);
 
-it('what would lie in something that is not there is not managed, and is told all the same', async () => {
+it('a resource whose parent is absent is still listed, as not managed', async () => {
   const cloud = await made();
   expect(await verdicts(cloud)).toEqual({
     [OUTER_URN]: 'not_managed',
     [INNER_URN]: 'not_managed',
-    // Google does not say which projects there are.
+    // Google does not reveal whether a project exists.
     [APP_URN]: 'unchecked',
     'google:iam:binding:(known after apply: inner.resource.name)/roles/viewer/group:team@example.com': 'not_managed',
   });
 });
 
-it('what can not be looked up because of what it refers to is unchecked, with the reason', async () => {
+it('a resource with an unresolvable reference is unchecked, with the reason', async () => {
   const cloud = await made();
   cloud.emulator.addFault({ path: '/v3/folders', action: FORBIDDEN });
   const { document } = await drift(cloud, 'playbook.yaml');
@@ -74,7 +74,7 @@ it('what can not be looked up because of what it refers to is unchecked, with th
   for (const { why } of document.resources) expect(why).toContain('does not have permission');
 });
 
-it('what is looked up by a name that leads nowhere is unchecked rather than left out', async () => {
+it('a resource whose name does not resolve is unchecked, not omitted', async () => {
   const cloud = await made([
     grant('team', {
       folder: 'folders/by-display-name/none',

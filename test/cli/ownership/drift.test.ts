@@ -35,7 +35,7 @@ it('tells missing, modified and in sync apart, with the fields', async () => {
   expect(human.stdout).toContain('Drift: 3 in sync, 1 missing, 1 modified.');
 });
 
-it('what was deleted is missing, with the date until which it can be restored', async () => {
+it('a deleted resource is missing, with its restore deadline', async () => {
   const cloud = await converged();
   await cloud.outOfBand('DELETE', '/v3/projects/acme-dns');
   const found = await drift(cloud, 'playbook.yaml', '--target', PROJECT);
@@ -45,7 +45,7 @@ it('what was deleted is missing, with the date until which it can be restored', 
   ]);
 });
 
-it('a resource that answers 403 is unchecked; the others are looked at, and it says so', async () => {
+it('a resource that answers 403 is reported as unchecked, and the others are still checked', async () => {
   const cloud = await converged();
   for (const path of ['/v1/projects/acme-dns/billingInfo', `/v1/${ACCOUNT}/projects`])
     cloud.emulator.addFault({ path, action: FORBIDDEN });
@@ -113,7 +113,7 @@ it('folds further logs beside its own', async () => {
   expect(found.document.summary.in_sync).toBe(5);
 });
 
-it('what is declared and live and not owned is untracked, what is neither is not managed', async () => {
+it('a declared, unowned resource is untracked if live, and not managed if absent', async () => {
   const cloud = await openCloudInside({ seed: { folders: [{ id: '10', displayName: '00-shared', parent: ORG }] } });
   cloud.write({
     defaults: { stack: 'prod' },
@@ -127,7 +127,7 @@ it('what is declared and live and not owned is untracked, what is neither is not
   expect(Object.values(verdicts(found)).sort()).toEqual(['not_managed', 'untracked']);
 });
 
-it('ignores what infra.yaml says, until it says', async () => {
+it('applies the ignores of infra.yaml until they expire', async () => {
   const cloud = await converged();
   await cloud.outOfBand('PATCH', '/v3/projects/acme-dns?updateMask=labels', { labels: { team: 'other' } });
   const ignore = (until: string) =>
@@ -157,7 +157,7 @@ it('ignores what infra.yaml says, until it says', async () => {
   expectExit(await drift(cloud, 'playbook.yaml'), 2);
 });
 
-it('is narrowed by target and stack; a target that is nothing is an error', async () => {
+it('is narrowed by target and stack; an unknown target is an error', async () => {
   const cloud = await converged();
   expect((await drift(cloud, 'playbook.yaml', '--target', 'dns')).document.resources).toHaveLength(1);
   expect(
@@ -169,7 +169,7 @@ it('is narrowed by target and stack; a target that is nothing is an error', asyn
   expect(codesOf(unknown.failure.diagnostics)).toEqual(['UNKNOWN_STEP']);
 });
 
-it('streams a line a resource, and writes Markdown beside it', async () => {
+it('streams one line per resource, and also writes Markdown', async () => {
   const cloud = await converged();
   await cloud.outOfBand('PATCH', '/v3/projects/acme-dns?updateMask=labels', { labels: { team: 'a_b' } });
   const ended = await cloud.run(['drift', 'playbook.yaml', '--format', 'ndjson', '--out', 'markdown=drift.md']);
@@ -184,7 +184,7 @@ it('streams a line a resource, and writes Markdown beside it', async () => {
   expect((await cloud.run(['drift', 'playbook.yaml', '--format', 'markdown'])).stdout).toBe(markdown);
 });
 
-it('a log that can not be read whole is no empty log', async () => {
+it('a partly unreadable log is not treated as empty', async () => {
   const cloud = await converged();
   cloud.writeText('broken.jsonl', `${linesOf(cloud.readText('.infra/eventlog.jsonl'))[0]}\n{"half":\n{}\n`);
   const failed = await cloud.fail(['drift', 'playbook.yaml', '--eventlog', 'broken.jsonl']);

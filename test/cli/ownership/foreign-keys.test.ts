@@ -17,7 +17,7 @@ async function ownedOf(...rows: readonly string[]) {
   return JSON.parse(stdout);
 }
 
-it('keys that mean nothing here are dropped from facts of others, with a note that names them once', async () => {
+it("drops unknown keys from other tools' facts, with one note that lists them", async () => {
   const web = { projectId: 'acme-web', displayName: 'Web', parent: 'folders/1', colour: 'red' };
   const { owned, diagnostics } = await ownedOf(
     fact('cloudresourcemanager', 'project', 'acme-web', web),
@@ -36,7 +36,7 @@ it('keys that mean nothing here are dropped from facts of others, with a note th
   ]);
 });
 
-it('what the ancestor writes is known', async () => {
+it('knows the keys that NoETL writes', async () => {
   const { diagnostics } = await ownedOf(
     fact('serviceusage', 'service', 'acme-web/run.googleapis.com', { state: 'ENABLED' }),
     fact('cloudbilling', 'billing-link', 'acme-web', {

@@ -42,7 +42,7 @@ async function opened(facts: readonly object[], ...playbooks: readonly (readonly
   return cloud;
 }
 
-/** What a clean-up of the stack `prod` would delete, and all that it says. */
+/** Returns the deletions and the output of a clean-up of the stack `prod`. */
 async function cleanUp(cloud: Cloud, ...files: readonly string[]) {
   const ended = await cloud.run(['orphans', ...files, '--stack', 'prod', '--plan-destroy', 'clean-up.yaml']);
   const isWritten = existsSync(join(cloud.folder, 'clean-up.yaml'));
@@ -55,7 +55,7 @@ it.each([
   ['a link', link('billing', LINK)],
   ['a grant', grant('team', { project_id: 'acme-web', ...MEMBER })],
   ['something by the number', enable('dns', { ...DNS, project_id: '1001' })],
-])('a project stays for what a playbook declares in it, owned or not, whatever its stack: %s', async (_what, step) => {
+])('keeps a project with declared contents, owned or not, of any stack: %s', async (_what, step) => {
   const dns = factOf(URN.dns, DNS, { stack: 'net' });
   for (const facts of [[WEB], [WEB, dns]]) {
     const cloud = await opened(facts, ['prod', [grant('other', { organization: ORG, ...MEMBER })]], ['net', [step]]);
@@ -65,7 +65,7 @@ it.each([
   }
 });
 
-it('a folder stays for the project or folder that a playbook declares in it', async () => {
+it('keeps a folder that contains a declared project or folder', async () => {
   const team = factOf(URN.team, TEAM, { resource_id: 'folders/10', protect: false });
   for (const step of [
     project('deep', { project_id: 'acme-deep', parent: 'folders/10' }),
@@ -76,7 +76,7 @@ it('a folder stays for the project or folder that a playbook declares in it', as
   }
 });
 
-it('a folder stays where something that is left out may lie in it', async () => {
+it('keeps a folder that may contain a resource left out of the clean-up', async () => {
   const other: Step = grant('other', { organization: ORG, ...MEMBER });
   const known = { resource_id: 'folders/10' };
   for (const [said, desired] of [
@@ -98,7 +98,7 @@ it('a folder stays where something that is left out may lie in it', async () => 
   }
 });
 
-it('what no step can delete for its name counts as left out; where names are free it goes', () => {
+it('a resource with an invalid name is left out, except at an endpoint that allows any name', () => {
   const inner = `${URN.team}/A/F!`;
   const facts = [
     factOf(URN.team, TEAM, { resource_id: 'folders/10', protect: false }),
@@ -126,7 +126,7 @@ it('what no step can delete for its name counts as left out; where names are fre
   ).toEqual([URN.team, inner]);
 });
 
-it('what nobody declares in a declared project goes, unless a fact protects it or the project', async () => {
+it("deletes a declared project's undeclared contents, unless a fact protects them or the project", async () => {
   const [dns, billing] = [factOf(URN.dns, DNS), factOf(URN.billing, LINK)];
   const declared = project('web', { project_id: 'acme-web', parent: ORG });
   const other = grant('other', { organization: ORG, ...MEMBER });
@@ -142,7 +142,7 @@ it('what nobody declares in a declared project goes, unless a fact protects it o
   expect((await cleanUp(cloud, '0.yaml')).going).toEqual([URN.billing]);
 });
 
-it('a destruction keeps both where the project is protected by default, declared or not', async () => {
+it('destroy keeps the service and billing link of a project protected by default, declared or not', async () => {
   const steps = [project('web', { project_id: 'acme-web', parent: ORG }), enable('dns', DNS), link('billing', LINK)];
   for (const some of [steps, steps.slice(1)]) {
     const cloud = await opened([BY_DEFAULT, factOf(URN.dns, DNS), factOf(URN.billing, LINK)], ['prod', some]);
@@ -152,7 +152,7 @@ it('a destruction keeps both where the project is protected by default, declared
   }
 });
 
-it('a project stays for what is left alone in it', async () => {
+it('keeps a project that contains an excluded resource', async () => {
   const dns = factOf(URN.dns, DNS);
   const cloud = await opened([WEB, dns], ['prod', [grant('other', { organization: ORG, ...MEMBER })]]);
   const all = await cleanUp(cloud, '0.yaml');

@@ -18,7 +18,7 @@ import { enable, google, project, type Step } from '../../support/e2e/playbooks.
 const BY_NUMBER_PROJECT = `google:cloudresourcemanager:project:${NUMBER}`;
 const [, , DNS = ''] = BY_ID;
 const [, , NUMBERED_DNS = ''] = BY_NUMBER;
-/** The project as the log has it by its number, and as it has it without one. */
+/** The project's row keyed by number, and its row without a number. */
 const numberRow = { urn: BY_NUMBER_PROJECT, desired: { project_id: NUMBER, parent: ORG }, id: `projects/${NUMBER}` };
 const { id: _id, ...namelessRow } = webRow;
 const dnsRow = { urn: DNS, desired: { project_id: 'acme-web', service: 'dns.googleapis.com' } };
@@ -33,7 +33,7 @@ const declare = (cloud: Cloud, steps: readonly Step[], stack = 'prod') => cloud.
 describe('a project that is owned by its number and declared by its id', () => {
   const rows = [{ ...numberRow, protect: false }, ...rowsInside()];
 
-  it('is no orphan, nor is what is in it; drift shows each once', async () => {
+  it('is not an orphan, nor are its contents; drift shows each once', async () => {
     const cloud = await openedWith(rows);
     const left = await orphans(cloud, 'playbook.yaml', '--plan-destroy', 'removal.yaml');
     expectExit(left, 0);
@@ -44,7 +44,7 @@ describe('a project that is owned by its number and declared by its id', () => {
     expect(Object.keys(verdicts(seen))).toEqual([BY_NUMBER[0], BY_NUMBER_PROJECT, ...BY_NUMBER.slice(1)]);
   });
 
-  it('moves to the id with all that is in it', async () => {
+  it('is recorded under the id with all its contents', async () => {
     const cloud = await openedWith(rows);
     const { plan } = await cloud.plan();
     expect(plan.steps.map(({ change, record }) => `${change} ${record}`)).toEqual(Array(4).fill('none rename'));
@@ -52,7 +52,7 @@ describe('a project that is owned by its number and declared by its id', () => {
     expect((await owned(cloud)).document.owned.map(({ urn }) => urn)).toEqual([...BY_ID, PROJECT].sort());
   });
 
-  it('is destroyed as one', async () => {
+  it('is destroyed as one resource', async () => {
     const cloud = await openedWith(rows);
     expectExit((await confirmed(cloud, 'destroy', 'playbook.yaml')).done, 0);
     expect(cloud.writes).toEqual([expect.stringMatching(/^DELETE \/v3\/projects\//)]);
@@ -61,7 +61,7 @@ describe('a project that is owned by its number and declared by its id', () => {
 });
 
 describe('protection where no fact pairs number and id', () => {
-  it('keeps the project that holds what is protected', async () => {
+  it('keeps the project that contains a protected resource', async () => {
     const cloud = await openedWith([namelessRow, ...protectedInside()]);
     declare(cloud, [WEB]);
     const { done } = await confirmed(cloud, 'destroy', 'playbook.yaml');
@@ -73,7 +73,7 @@ describe('protection where no fact pairs number and id', () => {
     expect(() => cloud.readText('removal.yaml')).toThrow();
   });
 
-  it('keeps a project that is owned by its number for what is protected by its id', async () => {
+  it('keeps a project owned by number when its contents are protected under its id', async () => {
     const cloud = await openedWith([
       { ...numberRow, protect: false },
       { ...dnsRow, protect: true },
@@ -83,7 +83,7 @@ describe('protection where no fact pairs number and id', () => {
     expect(() => cloud.readText('removal.yaml')).toThrow();
   });
 
-  it('holds an explicit deletion, and blocks it where nobody can tell', async () => {
+  it('holds an explicit deletion, and blocks it when number and id cannot be matched', async () => {
     const cloud = await openedWith(protectedInside());
     declare(cloud, [disable('acme-web')]);
     expect(stepAt((await cloud.plan()).plan, 'off').held).toBe('protected');
@@ -99,7 +99,7 @@ describe('protection where no fact pairs number and id', () => {
     expect(cloud.writes).toEqual([]);
   });
 
-  it('makes orphans an error where nobody can tell whether the project holds it', async () => {
+  it('makes orphans fail when the project may contain the protected resource', async () => {
     const cloud = await openedWith([namelessRow, ...protectedInside()]);
     declare(cloud, [OTHER]);
     cloud.deny(`/v3/projects/${NUMBER}`);
@@ -109,7 +109,7 @@ describe('protection where no fact pairs number and id', () => {
     expect(failed.failure.diagnostics).toMatchObject([{ code: 'BLOCKED', urn: PROJECT }]);
   });
 
-  it('goes by the newest word under any of the names', async () => {
+  it('follows the newest fact under any alias', async () => {
     const both = (first: boolean, second: boolean) => [
       webRow,
       { ...(rowsInside()[2] ?? dnsRow), protect: first },
@@ -128,7 +128,7 @@ describe('protection where no fact pairs number and id', () => {
 });
 
 describe('one resource that two stacks own under two names', () => {
-  it.each(['acme-web', NUMBER])('is the orphan of none, and told to both: %s', async (name) => {
+  it.each(['acme-web', NUMBER])("is neither stack's orphan, and is reported to both: %s", async (name) => {
     const [, , urn = ''] = inProject(name);
     const theirs = { urn, desired: { project_id: name, service: 'dns.googleapis.com' }, stack: 'net' };
     const cloud = await openedWith([webRow, theirs]);
@@ -158,7 +158,7 @@ describe('both names owned by one stack', () => {
     expect(stepAt((await cloud.plan()).plan, 'dns').record).toBeNull();
   });
 
-  it('are given up together', async () => {
+  it('are released together', async () => {
     const cloud = await openedWith(rows);
     declare(cloud, INSIDE.slice(1, 2));
     expectExit((await confirmed(cloud, 'destroy', 'playbook.yaml')).done, 0);
@@ -190,7 +190,7 @@ describe('two steps about one resource under two names', () => {
 });
 
 describe('either name', () => {
-  it('is a target of drift and orphans, and what is forgotten', async () => {
+  it('works as a target of drift, orphans and forget', async () => {
     const cloud = await openedWith([webRow, ...rowsInside()]);
     for (const urn of [DNS, NUMBERED_DNS]) {
       expect(Object.keys(verdicts(await drift(cloud, 'playbook.yaml', '--target', urn)))).toEqual([NUMBERED_DNS]);

@@ -25,7 +25,7 @@ async function converged(): Promise<Cloud> {
 
 const verify = (cloud: Cloud, ...argv: readonly string[]) => json(cloud, verifySchema, 'log', 'verify', ...argv);
 
-it('verify finds the chain whole, and the head that an apply named', async () => {
+it('verify confirms the chain and the head that apply printed', async () => {
   const cloud = await openCloudInside();
   cloud.write({ defaults: { stack: 'prod' }, steps: [folder('one', { parent: ORG, display_name: 'one' })] });
   expect((await verify(cloud)).document).toMatchObject({ ok: true, rows: 0, first_bad: null });
@@ -39,7 +39,7 @@ it('verify finds the chain whole, and the head that an apply named', async () =>
   expectExit(await cloud.fail(['log', 'verify', '--head', 'nonsense']), 3);
 });
 
-it('verify says of which rows nothing shows whether they are as they were written', async () => {
+it('verify reports the rows whose integrity it cannot check', async () => {
   const cloud = await converged();
   const rows = cloud.rows.length;
   const fact = JSON.stringify({
@@ -62,7 +62,7 @@ it('one changed byte of any row makes verify name that row; an apply then refuse
   const cloud = await converged();
   const lines = linesOf(cloud.readText(LOG));
   for (const [index, line] of lines.entries()) {
-    // In the payload, in what seals it, and in its number.
+    // In the payload, the hash and the sequence number.
     for (const at of [line.indexOf('"urn"') + 8, line.lastIndexOf('"hash"') + 12, line.indexOf('T') + 2]) {
       const changed = `${line.slice(0, at)}${line[at] === 'x' ? 'y' : 'x'}${line.slice(at + 1)}`;
       writeFileSync(join(cloud.folder, LOG), `${lines.with(index, changed).join('\n')}\n`);
@@ -83,7 +83,7 @@ it('one changed byte of any row makes verify name that row; an apply then refuse
   expect(cloud.requests).toEqual([]);
 });
 
-it('show lists rows, narrowed by stack, subject and number; nothing is written by looking', async () => {
+it('show filters rows by stack, subject and count, and writes nothing', async () => {
   const cloud = await converged();
   const before = treeOf(cloud.folder);
   const rows = async (...argv: readonly string[]) =>
@@ -105,7 +105,7 @@ it('show lists rows, narrowed by stack, subject and number; nothing is written b
   expectExit(await cloud.fail(['log', 'shwo']), 3);
 });
 
-it('owned lists what is owned, and what was at a time', async () => {
+it('owned lists the resources owned now or at a given time', async () => {
   const cloud = await openCloudInside();
   cloud.write({ defaults: { stack: 'prod' }, steps: [folder('one', { parent: ORG, display_name: 'one' })] });
   expectExit(await cloud.converge(), 0);
@@ -168,7 +168,7 @@ it('why tells the history of a resource under every name that it had', async () 
   expect(unknown.document.history).toEqual([]);
 });
 
-it('forget gives up what is owned with no call to any cloud, once its digest is confirmed', async () => {
+it('forget ends ownership without a cloud call, once its digest is confirmed', async () => {
   const cloud = await converged();
   cloud.resetRequests();
   const forget = ['forget', PROJECT, '--endpoint', cloud.emulator.url];
@@ -191,7 +191,7 @@ it('forget gives up what is owned with no call to any cloud, once its digest is 
   });
   expect(cloud.requests).toEqual([]);
   expect(cloud.projectOf('acme-web').state).toBe('ACTIVE');
-  // What is done already may be confirmed again, and nothing more is written.
+  // Confirming a completed digest again writes nothing.
   expectExit(await cloud.run([...forget, '--confirm', digest]), 0);
   expectExit(await cloud.fail([...forget, '--confirm', digest, '--eventlog', 'https://noetl.example']), 3);
   expect((await verify(cloud)).document.ok).toBe(true);

@@ -20,12 +20,12 @@ function foldersOf(cloud: Cloud) {
   return Object.values(cloud.state.folders).filter(({ state }) => state === 'ACTIVE');
 }
 
-it('drift sees that what is owned is missing, whatever has its name', async () => {
+it('drift reports the owned folder as missing although another has its name', async () => {
   const cloud = await withNamesake();
   expect(verdicts(await drift(cloud, 'playbook.yaml'))).toEqual({ [URN]: 'missing' });
 });
 
-it('a destruction leaves what only has the name alone, and records that the owned one is gone', async () => {
+it('destroy leaves the namesake alone, and records that the owned folder is gone', async () => {
   const cloud = await withNamesake();
   const planned = await json(cloud, verbPlanSchema, 'destroy', 'playbook.yaml');
   expect(stepAt(planned.document, 'shared')).toMatchObject({ change: 'none', present: false, record: 'tombstone' });
@@ -37,7 +37,7 @@ it('a destruction leaves what only has the name alone, and records that the owne
   expect(stepAt(again.document, 'shared').change).toBe('blocked');
 });
 
-it('an explicit delete is about what the log knows, until that is given up', async () => {
+it('an explicit delete of the namesake is blocked until the owned folder is forgotten', async () => {
   const cloud = await withNamesake();
   cloud.write({
     defaults: { stack: 'prod' },
@@ -48,7 +48,7 @@ it('an explicit delete is about what the log knows, until that is given up', asy
   expect(stepAt(plan, 'drop').diagnostics[0]?.hint).toContain(`infra forget ${URN}`);
 });
 
-it('an apply takes the new one for it, says so, and counts it as found: a destruction keeps it', async () => {
+it('apply says that it uses the namesake and records it as found, so destroy keeps it', async () => {
   const cloud = await withNamesake();
   const { plan } = await cloud.plan();
   expect(stepAt(plan, 'shared')).toMatchObject({ change: 'none', record: 'own' });
@@ -60,7 +60,7 @@ it('an apply takes the new one for it, says so, and counts it as found: a destru
   expect(foldersOf(cloud)).toHaveLength(1);
 });
 
-it('a folder that was renamed by hand is still the owned one, whatever has its name since', async () => {
+it('a folder renamed by hand stays the owned one, even if another takes its old name', async () => {
   const cloud = await openCloudInside();
   cloud.write({ defaults: { stack: 'prod' }, steps: [STEP] });
   expectExit(await cloud.converge(), 0);

@@ -5,7 +5,7 @@ import { folder } from '../../support/e2e/playbooks.ts';
 
 const urn = (name: string) => `google:cloudresourcemanager:folder:${ORG}/${name}`;
 
-/** Two folders that a stack owns; the playbook has forgotten the second one since. */
+/** A stack owns two folders; the second was then removed from the playbook. */
 async function withOrphan(): Promise<Cloud> {
   const cloud = await openCloudInside();
   const [one, two] = ['one', 'two'].map((name) => folder(name, { parent: ORG, display_name: name }));
@@ -16,7 +16,7 @@ async function withOrphan(): Promise<Cloud> {
   return cloud;
 }
 
-it('drift takes what is owned as a target, whether the playbook declares it or not, and leaves out what is excluded', async () => {
+it('drift can target any owned resource, declared or not, and omits excluded ones', async () => {
   const cloud = await withOrphan();
   expect(verdicts(await drift(cloud, 'playbook.yaml', '--target', urn('two')))).toEqual({ [urn('two')]: 'in_sync' });
   expect(verdicts(await drift(cloud, 'playbook.yaml', '--exclude', 'one'))).toEqual({ [urn('two')]: 'in_sync' });
@@ -36,7 +36,7 @@ it('offline nothing is sent: drift checks nothing and says why, orphans goes by 
   expect(cloud.requests).toEqual([]);
 });
 
-it('orphans leaves out what is excluded', async () => {
+it('orphans omits excluded resources', async () => {
   const cloud = await withOrphan();
   const left = await orphans(cloud, 'playbook.yaml', '--exclude', urn('two'));
   expectExit(left, 0);
@@ -44,7 +44,7 @@ it('orphans leaves out what is excluded', async () => {
   expectExit(await cloud.fail(['orphans', 'playbook.yaml', '--target', urn('three')]), 3);
 });
 
-it('a stack that owns nothing while others do is told, with theirs', async () => {
+it('warns when the stack owns nothing, and lists the stacks that do', async () => {
   const cloud = await withOrphan();
   for (const { document } of [
     await drift(cloud, '--stack', 'pord', '--endpoint', cloud.emulator.url),
@@ -56,7 +56,7 @@ it('a stack that owns nothing while others do is told, with theirs', async () =>
   }
 });
 
-it("forget --stack refuses what is another stack's", async () => {
+it("forget --stack refuses another stack's resources", async () => {
   const cloud = await withOrphan();
   const refused = await cloud.fail(['forget', urn('two'), '--stack', 'dev']);
   expectExit(refused, 5);
@@ -64,7 +64,7 @@ it("forget --stack refuses what is another stack's", async () => {
   expectExit(await cloud.run(['forget', urn('two'), '--stack', 'prod']), 0);
 });
 
-it('a flag of the contract that a verb has no use for is told as that', async () => {
+it('says when a common flag does not apply to the verb', async () => {
   const cloud = await openCloudInside();
   for (const argv of [
     ['why', 'x', '--offline'],

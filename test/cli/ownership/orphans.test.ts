@@ -47,7 +47,7 @@ it("orphans of one stack never name another's", async () => {
   const none = await orphans(cloud, 'a.yaml', 'b.yaml', 'c.yaml', '--stack', 'prod');
   expectExit(none, 0);
   expect(none.document).toMatchObject({ stack: 'prod', orphans: [], conflicts: [], aliases: [], grants: [] });
-  // Without b.yaml, what it made is an orphan of prod, and nothing of dev is, declared or not.
+  // Without b.yaml, its resources are orphans of prod. No resource of dev is, declared or not.
   const found = await orphans(cloud, 'a.yaml', '--stack', 'prod');
   expectExit(found, 2);
   expect(found.document.orphans.map(({ urn }) => urn)).toEqual([`${PROJECT}:prod-b1`, `${PROJECT}:prod-b2`]);
@@ -72,7 +72,7 @@ it('an instance that left the loop is an orphan', async () => {
   expect(found.document.orphans.map(({ urn }) => urn)).toEqual([`${PROJECT}:dev-c1`]);
 });
 
-it('a playbook that does not load makes the verb fail: it would be taken for one that declares nothing', async () => {
+it('fails when a playbook does not load, instead of treating it as empty', async () => {
   const cloud = await threePlaybooks();
   cloud.writeText('b.yaml', 'workflow: [{ step: x }\n');
   const failed = await cloud.fail(['orphans', 'a.yaml', 'b.yaml', '--stack', 'prod']);
@@ -80,7 +80,7 @@ it('a playbook that does not load makes the verb fail: it would be taken for one
   expect(codesOf(failed.failure.diagnostics)).toEqual(['YAML_INVALID']);
 });
 
-it('playbooks of several stacks need a word about which one is asked for', async () => {
+it('requires --stack when the playbooks have several stacks', async () => {
   const cloud = await threePlaybooks();
   const failed = await cloud.fail(['orphans', 'a.yaml', 'b.yaml', 'c.yaml']);
   expectExit(failed, 3);
@@ -109,7 +109,7 @@ it('takes the playbooks and the stack of infra.yaml; none found is an error', as
   expectExit(await cloud.fail(['orphans']), 3);
 });
 
-it('what two stacks claim is a conflict, and no orphan of the one that declares it', async () => {
+it('a resource that two stacks claim is a conflict, not an orphan of the declaring stack', async () => {
   const cloud = await threePlaybooks();
   cloud.write(projects('dev', ['prod-a1', 'dev-c1', 'dev-c2']), 'c.yaml');
   await apply(cloud, 'c.yaml');
@@ -138,7 +138,7 @@ it('renaming a parent folder with was: leaves no orphan among its children', asy
   expectExit(found, 0);
 });
 
-it('streams a line an orphan, and says what it found in Markdown and in words', async () => {
+it('streams one line per orphan, and reports in Markdown and in text', async () => {
   const cloud = await threePlaybooks();
   const ended = await cloud.run([
     'orphans',
@@ -194,7 +194,7 @@ it('--plan-destroy writes a playbook that deletes them, dependants first, and pl
   ]);
 });
 
-it('--plan-destroy leaves out what is protected, what it contains and what it needs, and says so', async () => {
+it('--plan-destroy omits protected resources with their contents and dependencies, and says so', async () => {
   const cloud = await openCloudInside();
   cloud.write({
     defaults: { stack: 'prod' },
@@ -227,7 +227,7 @@ it('--plan-destroy writes nothing where there is nothing to delete', async () =>
   expect(existsSync(join(cloud.folder, 'clean-up.yaml'))).toBe(false);
 });
 
-it('B20, B21: --grants lists what no fact covers, without the service agents of Google', async () => {
+it("B20, B21: --grants lists grants without a fact, except those of Google's service agents", async () => {
   const cloud = await openCloudInside();
   cloud.write({
     defaults: { stack: 'prod' },
@@ -275,7 +275,7 @@ it('B20, B21: --grants lists what no fact covers, without the service agents of 
   expect(cloud.writes).toEqual([]);
 });
 
-it('a policy that can not be read is told, not passed over', async () => {
+it('reports an unreadable policy', async () => {
   const cloud = await openCloudInside();
   cloud.write({ defaults: { stack: 'prod' }, steps: [project('web', { project_id: 'acme-web', parent: ORG })] });
   expectExit(await cloud.converge(), 0);
@@ -286,7 +286,7 @@ it('a policy that can not be read is told, not passed over', async () => {
   expect(codesOf(found.document.diagnostics)).toEqual(['PERMISSION_DENIED']);
 });
 
-it('needs an id that nothing gives: an error, not fewer declarations', async () => {
+it('fails when a step needs an unknown id, instead of ignoring that step', async () => {
   const cloud = await openCloudInside();
   cloud.write({
     defaults: { stack: 'prod' },

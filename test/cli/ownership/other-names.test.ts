@@ -63,7 +63,7 @@ it.each([
   expect((await owned(cloud)).document.owned.map(({ urn }) => urn)).toEqual([`${FOLDER}${ORG}/top`, BY_PATH]);
 });
 
-it('an adoption of what is owned by another name gives that name up', async () => {
+it('adopting a resource owned under an alias releases the alias', async () => {
   const cloud = await withForeignLog(true);
   const { planned, done } = await confirmed(cloud, 'adopt', 'playbook.yaml');
   expect(stepAt(planned.document, 'sub')).toMatchObject({ change: 'adopt', record: 'rename' });
@@ -76,7 +76,7 @@ it('an adoption of what is owned by another name gives that name up', async () =
   expect((await owned(cloud)).document.owned).toHaveLength(2);
 });
 
-it('exec gives the other name up, too, and does so once', async () => {
+it('exec also releases the alias, once', async () => {
   const cloud = await withForeignLog(true);
   const step = (more: object) =>
     folder('sub', { parent: 'folders/900', display_name: 'sub' }, { reconcile: 'adopt', stack: 'prod', ...more });

@@ -16,7 +16,7 @@ function outcomesOf({ document }: Awaited<ReturnType<typeof confirmed>>['done'])
   return Object.fromEntries(document.steps.map(({ address, outcome }) => [address, outcome]));
 }
 
-/** What a run that died right after it had sent a create left behind: its intent is the log's last row. */
+/** Simulates a crash just after a create was sent: its intent is the log's last row. */
 function dieAfterSending(cloud: Cloud, address: string): void {
   const last = cloud.rows.findLastIndex((row) => row['type'] === 'provider.intent' && row['address'] === address);
   const lines = cloud
@@ -29,7 +29,7 @@ function dieAfterSending(cloud: Cloud, address: string): void {
 it.each([
   ['by a reference', '{{ steps.a.resource.name }}'],
   ['by its name', 'folders/by-display-name/faa'],
-])('a folder goes though the one in it, placed %s, was never made', async (_how, parent) => {
+])('deletes a folder whose child, placed %s, was never created', async (_how, parent) => {
   const guard = { require_org: ORG };
   const cloud = await cloudWith(
     folder('a', { parent: ORG, display_name: 'faa' }, { ...FREE, guard }),
@@ -46,7 +46,7 @@ it.each([
   expect(outcomesOf(done)).toEqual({ a: 'deleted', b: 'absent' });
 });
 
-it('what came of an apply that failed half-way goes, with nothing in the way of what it never made', async () => {
+it('deletes the resources of a half-failed apply; steps that never ran block nothing', async () => {
   const cloud = await cloudWith(
     OUTER,
     project('web', { project_id: 'acme-web', parent: '{{ steps.a.resource.name }}' }, FREE),
@@ -74,7 +74,7 @@ it('what came of an apply that failed half-way goes, with nothing in the way of 
   expect((await owned(cloud)).document.owned).toEqual([]);
 });
 
-it('under a guard, what was never made is nothing that the guard has to answer for', async () => {
+it('the guard ignores resources that were never created', async () => {
   const guard = { require_org: ORG };
   const cloud = await cloudWith(
     folder('a', { parent: ORG, display_name: 'faa' }, { ...FREE, guard }),
@@ -87,7 +87,7 @@ it('under a guard, what was never made is nothing that the guard has to answer f
   expect(outcomesOf(done)).toEqual({ a: 'deleted', web: 'absent', api: 'absent' });
 });
 
-it('what lies there unowned is not ours, and keeps the folder that it lies in', async () => {
+it('an unowned resource is not deleted, and keeps its folder', async () => {
   const cloud = await cloudWith(
     OUTER,
     folder('b', { parent: '{{ steps.a.resource.name }}', display_name: 'fbb' }, FREE),
@@ -101,7 +101,7 @@ it('what lies there unowned is not ours, and keeps the folder that it lies in', 
   expect(codesOf(stepAt(done.document, 'b').diagnostics)).toEqual(['NOT_OURS']);
 });
 
-it('what an interrupted create made goes as well, and the log says how it ended', async () => {
+it("deletes the resource of an interrupted create, and logs that create's outcome", async () => {
   const cloud = await cloudWith(
     OUTER,
     project('web', { project_id: 'acme-web', parent: '{{ steps.a.resource.name }}' }, FREE),
@@ -118,7 +118,7 @@ it('what an interrupted create made goes as well, and the log says how it ended'
   expect(JSON.parse(left.stdout)).toMatchObject({ resolved: [], unresolved: [] });
 });
 
-it('an interrupted create of a folder of which nothing is there is closed, and what holds it goes', async () => {
+it('closes an interrupted create that left no folder, and deletes the parent', async () => {
   const cloud = await cloudWith(
     OUTER,
     folder('b', { parent: '{{ steps.a.resource.name }}', display_name: 'fbb' }, FREE),
@@ -132,7 +132,7 @@ it('an interrupted create of a folder of which nothing is there is closed, and w
   expect(cloud.rows.find((row) => row['type'] === 'provider.outcome' && row['code'] === 'NOT_APPLIED')).toBeDefined();
 });
 
-it('an interrupted create that can not be read is uncertain: it blocks what holds it until it is settled', async () => {
+it('an interrupted create that cannot be read is uncertain, and blocks its parent until settled', async () => {
   const cloud = await cloudWith(
     OUTER,
     folder('b', { parent: '{{ steps.a.resource.name }}', display_name: 'fbb' }, FREE),

@@ -27,7 +27,7 @@ async function expectNoOrphan(cloud: Cloud, ...files: readonly string[]): Promis
   expectExit(found, 0);
 }
 
-it('a rename that is not applied yet makes no orphan of the folder, nor of what lies in it; the log is enough to tell', async () => {
+it('a pending rename orphans neither the folder nor its contents, going by the log alone', async () => {
   const cloud = await applied();
   cloud.write(steps({ display_name: 'xnew', was: { display_name: 'xtop' } }));
   await expectNoOrphan(cloud, 'playbook.yaml');
@@ -55,7 +55,7 @@ it('a name that only the cloud resolves is looked up there', async () => {
   expect(Object.values(verdicts(seen))).toEqual(['in_sync', 'in_sync', 'in_sync', 'in_sync']);
 });
 
-it('a folder whose id nothing gives, where an owned one may be it, is an error and no orphan', async () => {
+it('a folder with an unknown id that may match an owned folder is an error, not an orphan', async () => {
   const cloud = await applied();
   const { defaults, steps: all } = steps({ display_name: 'xtop' });
   cloud.write({ defaults, steps: all.slice(0, 1) }, 'top.yaml');
@@ -75,7 +75,7 @@ it('a new name without was: is a new folder, and the old one an orphan', async (
   expect(found.document.orphans.map(({ urn }) => urn)).toContain(`google:cloudresourcemanager:folder:${ORG}/xtop`);
 });
 
-it('drift shows what is about to be renamed once', async () => {
+it('drift shows a resource with a pending rename once', async () => {
   const cloud = await applied();
   cloud.write(steps({ display_name: 'xnew', was: { display_name: 'xtop' } }));
   const seen = await drift(cloud, 'playbook.yaml');

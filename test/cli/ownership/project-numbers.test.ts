@@ -16,7 +16,7 @@ import {
 import { confirmed, drift, json, orphans, owned, verbPlanSchema, verdicts } from '../../support/e2e/ownership.ts';
 import { enable } from '../../support/e2e/playbooks.ts';
 
-it('what is owned under the number of a project is what is declared under its id', async () => {
+it("a resource owned under the project's number matches one declared under its id", async () => {
   const cloud = await openedWith([webRow, ...rowsInside()]);
   const left = await orphans(cloud, 'playbook.yaml', '--grants', '--plan-destroy', 'removal.yaml');
   expectExit(left, 0);
@@ -35,7 +35,7 @@ it('what is owned under the number of a project is what is declared under its id
   expectExit(await cloud.run(['plan', 'playbook.yaml', '--detailed-exitcode']), 0);
 });
 
-it('the same the other way round: declared under the number, owned under the id', async () => {
+it("a resource owned under the project's id matches one declared under its number", async () => {
   const cloud = await openedWith([webRow]);
   expectExit(await cloud.converge(), 0);
   cloud.write({
@@ -46,7 +46,7 @@ it('the same the other way round: declared under the number, owned under the id'
   expect(left.document.orphans.map(({ urn }) => urn)).toEqual([...BY_ID.slice(0, 2), PROJECT].sort());
 });
 
-it('what is changed under the id is given up under the number', async () => {
+it('a change under the id releases the URN with the number', async () => {
   const cloud = await openedWith([webRow, ...rowsInside()]);
   await cloud.outOfBand('POST', `/v1/projects/${NUMBER}/services/dns.googleapis.com:disable`, {});
   expectExit(await cloud.converge(), 0);
@@ -54,7 +54,7 @@ it('what is changed under the id is given up under the number', async () => {
   expect((await owned(cloud)).document.owned.map(({ urn }) => urn)).toEqual([...BY_ID, PROJECT].sort());
 });
 
-it('an orphan under the number of a project goes, and nothing that is declared', async () => {
+it("deletes an orphan under the project's number, but no declared resource", async () => {
   const cloud = await openedWith([webRow, ...rowsInside()]);
   cloud.write({ defaults: { stack: 'prod' }, steps: [WEB, ...INSIDE.slice(0, 2)] });
   const left = await orphans(cloud, 'playbook.yaml', '--plan-destroy', 'removal.yaml');
@@ -64,7 +64,7 @@ it('an orphan under the number of a project goes, and nothing that is declared',
   expect(plan.steps.map(({ urn, change }) => [urn, change])).toEqual([[BY_NUMBER[1], 'delete']]);
 });
 
-it('what is owned under both names is one resource under two names, and no orphan', async () => {
+it('a resource owned under both URNs counts once and is not an orphan', async () => {
   const cloud = await openedWith([webRow, ...rowsInside()]);
   const [, , dns = ''] = BY_ID;
   const both = { urn: dns, desired: { project_id: 'acme-web', service: 'dns.googleapis.com' } };
@@ -74,7 +74,7 @@ it('what is owned under both names is one resource under two names, and no orpha
   expect(left.document.aliases).toEqual([{ resource_id: expect.any(String), urns: [BY_NUMBER[2], dns] }]);
 });
 
-it('a destruction takes what is owned under the number, and gives it up under both names', async () => {
+it('destroy deletes a resource owned under the number, and releases both URNs', async () => {
   const cloud = await openedWith([webRow, ...rowsInside()]);
   cloud.write({ defaults: { stack: 'prod' }, steps: INSIDE });
   const { planned, done } = await confirmed(cloud, 'destroy', 'playbook.yaml');
@@ -85,7 +85,7 @@ it('a destruction takes what is owned under the number, and gives it up under bo
   expect((await owned(cloud)).document.owned.map(({ urn }) => urn)).toEqual([PROJECT]);
 });
 
-it('what lay under the number in a project that goes is given up with it', async () => {
+it('deleting a project releases the contents owned under its number', async () => {
   const cloud = await openedWith([webRow, ...rowsInside()]);
   const { done } = await confirmed(cloud, 'destroy', 'playbook.yaml');
   expectExit(done, 0);
@@ -93,7 +93,7 @@ it('what lay under the number in a project that goes is given up with it', async
   expect((await owned(cloud)).document.owned).toEqual([]);
 });
 
-it('what is protected under the number stays, with the project around it', async () => {
+it('keeps a resource protected under the number, and its project', async () => {
   const rows = rowsInside().map((row) => (row.urn === BY_NUMBER[2] ? { ...row, protect: true } : row));
   const cloud = await openedWith([webRow, ...rows]);
   const { document } = await json(cloud, verbPlanSchema, 'destroy', 'playbook.yaml');
@@ -117,7 +117,7 @@ it('what is protected under the number stays, with the project around it', async
   expect(stepAt((await cloud.plan()).plan, 'off').held).toBe('protected');
 });
 
-it("what another stack owns under the number is that stack's", async () => {
+it("respects another stack's ownership under the number", async () => {
   const cloud = await openedWith([webRow, ...rowsInside('net')]);
   const { plan } = await cloud.plan();
   expect(codesOf(stepAt(plan, 'dns').diagnostics)).toEqual(['OTHER_STACK']);
@@ -134,7 +134,7 @@ it("what another stack owns under the number is that stack's", async () => {
   );
 });
 
-it('what each of two stacks owns under one of the names is told to both', async () => {
+it('a resource that two stacks own under different aliases is reported to both', async () => {
   const cloud = await openedWith([webRow, ...rowsInside('net')]);
   expectExit(await cloud.converge(), 0);
   const { plan } = await cloud.plan();
@@ -144,7 +144,7 @@ it('what each of two stacks owns under one of the names is told to both', async 
   expect(codesOf(stepAt(theirs, 'dns').diagnostics)).toEqual(['OTHER_STACK']);
 });
 
-it('an adoption under the id gives the number up', async () => {
+it('adopting under the id releases the URN with the number', async () => {
   const cloud = await openedWith([webRow, ...rowsInside()]);
   const { planned, done } = await confirmed(cloud, 'adopt', 'playbook.yaml');
   expect(stepAt(planned.document, 'dns')).toMatchObject({ change: 'adopt', record: 'rename', diff: {} });
@@ -152,7 +152,7 @@ it('an adoption under the id gives the number up', async () => {
   expect((await owned(cloud)).document.owned.map(({ urn }) => urn)).toEqual([...BY_ID, PROJECT].sort());
 });
 
-it('where no fact tells whose number it is, the cloud does, and what can not be told is an error', async () => {
+it('resolves a number in the cloud when no fact does, and fails if it cannot', async () => {
   const cloud = await openedWith(rowsInside());
   const left = await orphans(cloud, 'playbook.yaml', '--plan-destroy', 'removal.yaml');
   expectExit(left, 0);
@@ -163,13 +163,13 @@ it('where no fact tells whose number it is, the cloud does, and what can not be 
   const narrowed = await drift(cloud, 'playbook.yaml', '--target', 'dns', '--target', BY_ID[0] ?? '');
   expect(Object.keys(verdicts(narrowed))).toEqual([BY_NUMBER[0], BY_NUMBER[2]]);
   cloud.deny(`/v3/projects/${NUMBER}`);
-  // Either of its names tells the other one.
+  // Reading the project by number or by id gives the other.
   expect((await orphans(cloud, 'playbook.yaml')).document.orphans).toEqual([]);
   cloud.deny('/v3/projects/acme-web');
   const failed = await cloud.fail(['orphans', 'playbook.yaml']);
   expectExit(failed, 5);
   expect(codesOf(failed.failure.diagnostics)).toEqual(['BLOCKED', 'BLOCKED', 'BLOCKED']);
-  // What no playbook declares in any project needs no look.
+  // No read is needed for resources that no playbook declares in any project.
   cloud.write({ defaults: { stack: 'prod' }, steps: [WEB] });
   const none = await orphans(cloud, 'playbook.yaml');
   expect(none.document.orphans.map(({ urn }) => urn)).toEqual(BY_NUMBER);

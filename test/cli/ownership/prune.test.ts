@@ -24,7 +24,7 @@ async function edited(before: readonly Step[], after: readonly Step[], defaults 
 
 const lowered = (defaults = {}) => edited([admins('roles/editor')], [admins('roles/viewer')], defaults);
 
-it('five edits end in exactly what the new text says', async () => {
+it('after five edits the cloud matches the new playbook exactly', async () => {
   const steps = (role: string, name: string, title: string, labels: object) => [
     admins(role),
     folder('media', { parent: ORG, display_name: name }, FREE),
@@ -73,7 +73,7 @@ it('replaces the last owner of a referenced folder in one policy write', async (
   expect(cloud.membersOf(cloud.folderNamed('media').name, 'roles/resourcemanager.folderAdmin')).not.toContain(ANN);
 });
 
-it('keeps the old grant when Google refuses the new one, and goes on under the same digest', async () => {
+it('keeps the old grant when Google refuses the new one, and resumes under the same digest', async () => {
   const cloud = await lowered();
   const body = {
     error: { code: 400, status: 'INVALID_ARGUMENT', message: 'Role roles/viewer is not supported for this resource.' },
@@ -120,7 +120,7 @@ it.each([['prod'], ['other']])('holds a project in which stack %s still has a se
   expect(stepAt((await cloud.plan('--prune')).plan, OLD_PROJECT).held).toContain('needed by');
 });
 
-it('holds what no fact gives a playbook until infra.yaml lists them, and what was only found', async () => {
+it('holds found resources, and those without a recorded playbook until infra.yaml lists the playbooks', async () => {
   const cloud = await lowered();
   const facts = cloud.rows
     .filter(({ type }) => type === 'provider.fact')
@@ -145,7 +145,7 @@ it('defaults.prune prunes, and --no-prune overrides it', async () => {
   expectExit(await cloud.run(['plan', 'playbook.yaml']), 3);
 });
 
-it('prunes by the defaults when no step is left, and records what is gone already', async () => {
+it('prunes by the defaults when no step is left, and records resources that are already gone', async () => {
   const cloud = await edited(
     [admins('roles/editor'), old(FREE)],
     [{ ...admins('{{ iter.role }}'), loop: { in: [], iterator: 'role' } }],

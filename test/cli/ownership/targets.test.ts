@@ -18,7 +18,7 @@ async function converged(): Promise<Cloud> {
 function mix(cloud: Cloud): void {
   const rows = linesOf(cloud.readText(LOG));
   const other = rows.map((row) =>
-    // Another hash: it is another row.
+    // A different hash makes it a distinct row.
     row
       .replaceAll(`"target":"${cloud.emulator.url}"`, '"target":"cloud"')
       .replaceAll('/one', '/two')
@@ -54,7 +54,7 @@ it('rows of several targets are never mixed: without a flag it is the real cloud
   expectExit(await cloud.fail(['forget', FOLDER, '--eventlog', 'mixed.jsonl']), 5);
 });
 
-it('drift and recover look where the rows say only with the leave of the caller', async () => {
+it("drift and recover contact the log's endpoint only if the caller allows it", async () => {
   const cloud = await converged();
   cloud.resetRequests();
   const refused = await json(cloud, driftSchema, 'drift', '--format', 'json');
@@ -66,7 +66,7 @@ it('drift and recover look where the rows say only with the leave of the caller'
   expect(JSON.parse(recovered.stdout)).toMatchObject({ target: cloud.emulator.url, unresolved: [] });
 });
 
-it("the emulator's rows are told without a flag where nothing has to be looked at", async () => {
+it("log owned shows the emulator's rows without a flag, but drift needs --emulator", async () => {
   const cloud = await openCloudInside();
   cloud.write({ defaults: { stack: 'prod' }, steps: [folder('one', { parent: ORG, display_name: 'one' })] });
   expectExit(await cloud.converge('--emulator'), 0);

@@ -23,7 +23,7 @@ async function undeclared(cloud: Cloud, ...flags: readonly string[]) {
   return (await cloud.plan(...flags)).plan.undeclared.map(({ urn }) => urn);
 }
 
-it('plan, apply and drift list what left the playbook, grants first, and keep their exit codes', async () => {
+it('plan, apply and drift list undeclared resources, grants first, and keep their exit codes', async () => {
   const cloud = await editedTo(admins('roles/viewer'));
   const { report } = await cloud.converge();
   for (const document of [report, (await cloud.plan()).plan, (await drift(cloud, 'playbook.yaml')).document])
@@ -65,7 +65,7 @@ it.each([
     'a delete step',
     folder('drop', { parent: ORG, display_name: 'media' }, { action: 'google.cloudresourcemanager.folders.delete' }),
   ],
-])('%s still speaks of its resource, offline too', async (_, step) => {
+])('%s still declares its resource, offline too', async (_, step) => {
   expect(await undeclared(await editedTo(step), '--offline')).toEqual([OWNER_URN]);
 });
 
@@ -74,7 +74,7 @@ it('a step that no arc reaches still declares its resource', async () => {
   expect(await undeclared(cloud)).toEqual([]);
 });
 
-it('leaves out what a playbook of infra.yaml declares, and warns when one does not load', async () => {
+it('omits resources that a playbook of infra.yaml declares, and warns when one does not load', async () => {
   const cloud = await editedTo(admins('roles/owner'));
   cloud.write({ name: 'other', defaults, steps: [MEDIA] }, 'other.yaml');
   cloud.writeText('infra.yaml', 'playbooks: ["*.yaml"]\n');
@@ -83,7 +83,7 @@ it('leaves out what a playbook of infra.yaml declares, and warns when one does n
   expect(codesOf((await cloud.plan()).plan.diagnostics)).toEqual(['OTHER_PLAYBOOK_INVALID']);
 });
 
-it('records a move to another playbook, which then answers for the resource', async () => {
+it('records a move to another playbook, which is then responsible for the resource', async () => {
   const cloud = await editedTo(MEDIA);
   cloud.write({ name: 'other', defaults, steps: [MEDIA] });
   const { report } = await cloud.converge();

@@ -5,7 +5,7 @@ import { project } from '../../support/e2e/playbooks.ts';
 
 const DENIED = { error: { code: 403, status: 'PERMISSION_DENIED', message: 'denied' } };
 
-it('one policy that can not be read: the grants of the others are listed, that one is named, and "no orphans" is not all that is said', async () => {
+it('names an unreadable policy and lists the other policies\' grants, instead of only saying "no orphans"', async () => {
   const cloud = await openCloudInside();
   cloud.write({
     defaults: { stack: 'prod' },

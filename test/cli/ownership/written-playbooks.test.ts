@@ -22,7 +22,7 @@ async function withOrphan(): Promise<Cloud> {
 
 const from = (cloud: Cloud) => ['--from', ORG, '--credential', 'reader', '--endpoint', cloud.emulator.url];
 
-it('no playbook is written over a file, nor through a link, and nothing is read before that is said', async () => {
+it('refuses to write a playbook over a file or through a symlink, before any read', async () => {
   const cloud = await withOrphan();
   cloud.writeText('mine.yaml', 'mine');
   symlinkSync(join(cloud.folder, 'elsewhere.yaml'), join(cloud.folder, 'link.yaml'));
@@ -40,11 +40,11 @@ it('no playbook is written over a file, nor through a link, and nothing is read 
   expect(cloud.readText('mine.yaml')).toBe('mine');
   expect(existsSync(join(cloud.folder, 'elsewhere.yaml'))).toBe(false);
   expect(cloud.requests).toEqual([]);
-  // What failed leaves nothing in the way of the next attempt.
+  // A failed import leaves no file to block the next attempt.
   expectExit(await cloud.run(['import', ...from(cloud), '--out', 'new.yaml']), 0);
 });
 
-it('the authority of a removal is never that of the log; its credentials are named in a comment at most', async () => {
+it("a clean-up playbook never takes its auth from the log, and names the log's credentials only in a comment", async () => {
   const cloud = await withOrphan();
   const log = '.infra/eventlog.jsonl';
   const forged = linesOf(cloud.readText(log)).map((line) => {
@@ -75,7 +75,7 @@ it('outside of a repository the stack of infra.yaml counts for the playbooks tha
   expect(found.document).toMatchObject({ stack: 'prod', orphans: [{ urn: expect.stringContaining('acme-web') }] });
 });
 
-it('a stream of lines holds the result of each verb', async () => {
+it("NDJSON output includes each verb's result", async () => {
   const cloud = await withOrphan();
   const stream = async (...argv: readonly string[]) => {
     const ended = await cloud.run([...argv, '--format', 'ndjson']);

@@ -25,7 +25,7 @@ async function json<T>(cloud: YcCloud, schema: { parse(value: unknown): T }, ...
   return { ...ended, document: parsed(ended, schema) };
 }
 
-/** The plan of an adoption, and what came of confirming it. */
+/** Plans an adoption and confirms it; returns both results. */
 async function adopt(cloud: YcCloud, file = 'playbook.yaml', ...flags: readonly string[]) {
   const planned = await json(cloud, verbPlanSchema, 'adopt', file, ...flags);
   const digest = planned.document.digest ?? '';
@@ -49,7 +49,7 @@ const allLabels = (cloud: YcCloud) =>
   );
 
 describe('an import', () => {
-  it('is planned, adopted, in sync, marked by an apply, and only then taken down', async () => {
+  it('is planned, adopted, in sync, labelled by an apply, and only then destroyed', async () => {
     const cloud = await byHand();
     const before = treeOf(cloud.folder);
     const imported = await cloud.run([...IMPORT, '--stack', 'gateway']);
@@ -101,7 +101,7 @@ describe('an import', () => {
     expect(cloud.counts).toEqual(EMPTY);
   }, 180_000);
 
-  it('of what the stack has made has nothing to do, with its log and without', async () => {
+  it("of the stack's own resources plans no change, with or without the log", async () => {
     const cloud = await openYcCloudInside();
     expectExit(await cloud.converge(), 0);
     const imported = await cloud.run([...IMPORT, '--stack', 'gateway']);
@@ -120,7 +120,7 @@ describe('an import', () => {
     expect(cloud.writes).toEqual([]);
   }, 120_000);
 
-  it('is nothing where one kind can not be read or has more rows than are known to be all', async () => {
+  it('fails when a kind cannot be read or its list may be truncated', async () => {
     const cloud = await byHand();
     cloud.fake.addFaults({ match: 'vpc address list', action: { kind: 'fail', failure: 'permission_denied' } });
     const before = treeOf(cloud.folder);
@@ -144,7 +144,7 @@ describe('an import', () => {
     expect(changesBetween(before, treeOf(cloud.folder))).toEqual([]);
   }, 60_000);
 
-  it('takes whose it is from infra.yaml, --folder like --from, and no flag of Google', async () => {
+  it("takes the identity from infra.yaml, treats --folder as --from, and refuses Google's flags", async () => {
     const cloud = await byHand();
     cloud.writeText('infra.yaml', 'stack: gateway\ndefaults: { identity: { project: acme, owner: platform } }\n');
     const argv = ['import', '--provider', 'yandex', '--folder', FOLDER, '--credential', 'sandbox'];
@@ -167,7 +167,7 @@ const ONE_NETWORK = (text: string) => text.slice(0, text.indexOf('  - step: subn
 const withId = (text: string, id: string) => text.replace('      input: {', `      resource_id: ${id}\n      input: {`);
 
 describe('an adoption in place', () => {
-  it('by exact name and kind owns what has no labels, and marks it only by an enforced plan', async () => {
+  it('owns an unlabelled resource by exact name and kind; only an enforced plan labels it', async () => {
     const cloud = await byHand();
     const { planned, done } = await adopt(cloud);
     expectExit(planned, 0);
@@ -182,7 +182,7 @@ describe('an adoption in place', () => {
     expect(await inSync(cloud, 'playbook.yaml')).toBe(6);
   }, 120_000);
 
-  it('by resource_id leads past another name, which is accepted', async () => {
+  it('by resource_id finds a resource with another name, and accepts that name', async () => {
     const cloud = await byHand();
     const id = idOf(cloud, 'network');
     const renamed = (text: string) => ONE_NETWORK(text).replace('gateway-network', 'mine');
@@ -201,7 +201,7 @@ describe('an adoption in place', () => {
     expect(cloud.writes).toEqual([]);
   }, 60_000);
 
-  it('is of one kind: a disk with the name of a network is no network', async () => {
+  it("does not match a disk that has the network's name", async () => {
     const cloud = await byHand();
     cloud.gateway((text) => ONE_NETWORK(text).replace('gateway-network', 'gateway-disk'));
     const refused = await json(cloud, verbPlanSchema, 'adopt', 'playbook.yaml');
@@ -214,8 +214,8 @@ describe('an adoption in place', () => {
   }, 60_000);
 });
 
-describe('what another stack owns', () => {
-  it('by its labels is refused, whoever is named', async () => {
+describe("another stack's resource", () => {
+  it('is refused if its labels name the owner, whichever stack is given', async () => {
     const cloud = await openYcCloudInside();
     expectExit(await cloud.converge(), 0);
     rmSync(join(cloud.folder, '.infra'), { recursive: true });
@@ -230,7 +230,7 @@ describe('what another stack owns', () => {
     expect(allLabels(cloud)).toEqual(before);
   }, 120_000);
 
-  it('by the log is refused, until that stack is named', async () => {
+  it('is refused if the log names the owner, unless that stack is given', async () => {
     const cloud = await byHand();
     expectExit((await adopt(cloud)).done, 0);
     cloud.gateway((text) => text.replace('stack: gateway', 'stack: other'));

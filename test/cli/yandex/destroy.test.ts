@@ -4,7 +4,7 @@ import { expectExit, stepAt } from '../../support/e2e/cloud.ts';
 import { applySchema, planSchema } from '../../support/e2e/contract.ts';
 import { ADDRESSES, openYcCloudInside, outcomes, type YcCloud } from '../../support/e2e/yandex.ts';
 
-/** Two networks, a subnet of the first, and a disk that lies in none. */
+/** Two networks, a subnet in the first, and an unrelated disk. */
 const STEPS = `  - step: neta
     tool: { kind: provider, action: yandex.vpc.network.ensure, input: { name: net-a } }
   - step: suba
@@ -54,7 +54,7 @@ async function destroyed(cloud: YcCloud, digest: string | null) {
   return { ...ended, steps: done.parse(JSON.parse(ended.stdout)).steps };
 }
 
-it('a deletion depends on that of what uses its resource, and only comes after the rest', async () => {
+it('a deletion depends only on the deletions of its users; the others just set its order', async () => {
   const cloud = await made();
   const plan = await planned(cloud);
   const needs = (address: string) => stepAt(plan, address).depends_on;
@@ -81,7 +81,7 @@ const NEEDED: Readonly<Record<string, readonly string[]>> = {
 };
 
 it.each(ADDRESSES)(
-  'a protected %s keeps what it needs and what lies in it; what merely uses it goes',
+  'a protected %s keeps its dependencies and contents, but not its users',
   async (address) => {
     const cloud = await openYcCloudInside();
     cloud.gateway((text) =>
@@ -102,7 +102,7 @@ it.each(ADDRESSES)(
   60_000,
 );
 
-it('what fails to go keeps what it lies in, and nothing else', async () => {
+it("a failed deletion keeps only the resource's parent", async () => {
   const cloud = await made();
   cloud.fake.addFaults({ match: 'vpc subnet delete', action: { kind: 'exit', when: 'before' } });
   const ended = await destroyed(cloud, (await planned(cloud)).digest);
@@ -110,7 +110,7 @@ it('what fails to go keeps what it lies in, and nothing else', async () => {
   expect(ends(ended)).toEqual({ neta: 'blocked', suba: 'uncertain', netb: 'deleted', diskx: 'deleted' });
 }, 60_000);
 
-it('a disk that a strange machine uses blocks no network', async () => {
+it("a disk used by someone else's machine blocks no network", async () => {
   const cloud = await made();
   const [disk] = Object.keys(cloud.fake.state().resources.disk);
   cloud.fake.change((state) => {
@@ -122,7 +122,7 @@ it('a disk that a strange machine uses blocks no network', async () => {
   expect(ends(ended)).toEqual({ neta: 'deleted', suba: 'deleted', netb: 'deleted', diskx: 'blocked' });
 }, 60_000);
 
-it('delete steps learn by looking what uses what, and depend on all that may where a look says nothing', async () => {
+it('delete steps read their dependencies from the cloud, and assume all possible ones if the read fails', async () => {
   const cloud = await made();
   playbook(cloud, DELETES);
   const { plan } = await cloud.plan();

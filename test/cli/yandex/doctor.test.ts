@@ -36,7 +36,7 @@ it.each(FAILED)('an identity that fails by %j says why', async (action, code, re
 });
 
 it.each<FakeYcFaultAction>([{ kind: 'exit', code: 0, stdout: `Something Else 1.2.3 ${CANARY}` }, error('no')])(
-  'a program that is no yc (%j) is asked nothing more',
+  'a program that is not yc (%j) gets no further commands',
   async (action) => {
     const cloud = await openYcCloudInside();
     cloud.fake.addFaults({ match: 'version', action });
@@ -48,7 +48,7 @@ it.each<FakeYcFaultAction>([{ kind: 'exit', code: 0, stdout: `Something Else 1.2
   },
 );
 
-it('a yc that answers is asked who one is, and whether that one may read', async () => {
+it('checks the identity and read access with a working yc', async () => {
   const { code, said } = await doctor(await openYcCloudInside());
   expect([code, said['yandex identity'], said['yandex permissions']?.slice(0, 2)]).toEqual([
     0,
@@ -61,7 +61,7 @@ it.each([
   [[], 4, 'fail AUTH_REQUIRED: No credential'],
   [['--folder', FOLDER], 4, 'fail AUTH_REQUIRED: No credential'],
   [['--credential', 'sandbox'], 0, 'skipped No folder'],
-])('whether yc is there is told without a credential or a folder (%j)', async (given, code, identity) => {
+])('reports whether yc is installed without a credential or a folder (%j)', async (given, code, identity) => {
   const cloud = await openYcCloudInside();
   const found = await doctor(cloud, given);
   expect(found.code).toBe(code);

@@ -9,7 +9,7 @@ async function converged(): Promise<YcCloud> {
   return cloud;
 }
 
-/** As if the log had never been. */
+/** Discards the log. */
 function forgetAll(cloud: YcCloud): void {
   cloud.writeText('.infra/eventlog.jsonl', '');
 }
@@ -23,12 +23,12 @@ async function drift(cloud: YcCloud, ...flags: readonly string[]) {
   return { ...ended, entries, verdicts };
 }
 
-/** How often each command was sent; more than once is more than is needed. */
+/** The commands that were sent more than once, which is never necessary. */
 function repeated(cloud: YcCloud): readonly string[] {
   return cloud.commands.filter((words, index, all) => all.indexOf(words) !== index);
 }
 
-it('what is live and not owned is untracked, whatever of it is named by what another step makes', async () => {
+it("a live, unowned resource is untracked, even if it refers to other steps' results", async () => {
   const cloud = await converged();
   forgetAll(cloud);
   const found = await drift(cloud);
@@ -38,7 +38,7 @@ it('what is live and not owned is untracked, whatever of it is named by what ano
   expect(cloud.writes).toEqual([]);
 }, 60_000);
 
-it('the same of a machine alone, where all that it stands on is owned', async () => {
+it('an unowned machine is untracked when all its dependencies are owned', async () => {
   const cloud = await converged();
   const rows = cloud.readText('.infra/eventlog.jsonl').split('\n');
   cloud.writeText('.infra/eventlog.jsonl', rows.filter((row) => !row.includes('compute:instance')).join('\n'));
@@ -50,7 +50,7 @@ it('the same of a machine alone, where all that it stands on is owned', async ()
   expect(repeated(cloud)).toEqual([]);
 }, 60_000);
 
-it('what is not live is not managed, also where what it would stand on is there or not', async () => {
+it('an absent resource is not managed, whether or not its dependencies exist', async () => {
   const cloud = await openYcCloudInside();
   expect((await drift(cloud)).verdicts).toEqual(everywhere('not_managed'));
   const { plan } = await cloud.plan('--target', 'network');
@@ -59,7 +59,7 @@ it('what is not live is not managed, also where what it would stand on is there 
   expect((await drift(cloud)).verdicts).toEqual({ ...everywhere('not_managed'), network: 'untracked' });
 }, 60_000);
 
-it('what could not be looked up is unchecked, with the reason', async () => {
+it('an unreadable resource is unchecked, with the reason', async () => {
   const cloud = await converged();
   forgetAll(cloud);
   cloud.fake.addFaults({ match: 'vpc network list', action: { kind: 'exit', when: 'before' } });

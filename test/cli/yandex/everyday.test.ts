@@ -135,7 +135,7 @@ it('inputs that hold results of other steps are converged after one apply', asyn
   expect(cloud.writes).toHaveLength(4);
 });
 
-it('a folder whose lists are cut off is worked in by name', async () => {
+it("looks resources up by name when a folder's lists are truncated", async () => {
   const cloud = await openYcCloudInside();
   cloud.gateway((text) => text.replace('command_timeout: 60', 'inventory_limit: 1'));
   for (const [kind, flag, value] of [

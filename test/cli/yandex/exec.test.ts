@@ -15,7 +15,7 @@ async function execute(cloud: YcCloud, ...flags: readonly string[]) {
   return { ...ended, said };
 }
 
-it('a definite failure starts nothing new in its stack and undoes what the run made there', async () => {
+it('a definite failure stops its stack and rolls back the resources that the run created there', async () => {
   const cloud = await openYcCloudInside();
   cloud.gateway(REAL);
   cloud.fake.addFaults({ match: 'vpc security-group create', action: { kind: 'fail', failure: 'unknown_flag' } });
@@ -43,7 +43,7 @@ it('--no-rollback keeps what the run made', async () => {
   expect(cloud.counts).toEqual({ ...EMPTY, network: 1, subnet: 1 });
 }, 60_000);
 
-it('what is protected is kept by a rollback of exec as well', async () => {
+it('a rollback under exec also keeps protected resources', async () => {
   const cloud = await openYcCloudInside();
   cloud.gateway((text) => PROTECTED(REAL(text)));
   cloud.fake.addFaults({ match: 'vpc security-group create', action: { kind: 'fail', failure: 'unknown_flag' } });
@@ -53,7 +53,7 @@ it('what is protected is kept by a rollback of exec as well', async () => {
   expect(cloud.counts).toEqual({ ...EMPTY, network: 1 });
 }, 60_000);
 
-it('what waits for an uncertain step says that, and recover --rollback undoes the run', async () => {
+it('dependants of an uncertain step say why they wait, and recover --rollback undoes the run', async () => {
   const cloud = await openYcCloudInside();
   cloud.gateway(REAL);
   cloud.fake.addFaults({ match: 'vpc subnet create', action: { kind: 'exit', when: 'after' } });

@@ -7,7 +7,7 @@ const disks = (elements: unknown, name = '{{ iter.it.disk }}') =>
 const unkeyed = (...names: string[]) => names.map((disk) => ({ disk }));
 const keyed = (...names: string[]) => names.map((disk) => ({ key: disk, disk }));
 
-it('refuses to rename what a shifted position owns, and says which key to add', async () => {
+it('refuses to rename a resource whose loop index shifted, and says which key to add', async () => {
   const cloud = await converged([disks(unkeyed('postgres', 'logs'))]);
   declare(cloud, [disks(unkeyed('cache', 'postgres', 'logs'))]);
   const { plan } = await cloud.plan();
@@ -25,7 +25,7 @@ it('appends to a list without keys, and undoes a rename made by hand', async () 
 it.each([
   ['keys', disks(keyed('cache', 'postgres', 'logs'))],
   ['a map', disks({ cache: 1, postgres: 1, logs: 1 }, '{{ iter.it.key }}')],
-])('finds what positions own again once the loop has %s', async (_how, step) => {
+])('finds resources owned by loop index once the loop has %s', async (_how, step) => {
   const cloud = await converged([disks(unkeyed('postgres', 'logs'))]);
   const before = Object.values(cloud.fake.state().resources.disk);
   declare(cloud, [step]);
@@ -49,7 +49,7 @@ it('does not take a new key of its disk for a change of a machine', async () => 
   expect(cloud.counts).toMatchObject({ disk: 1, instance: 1 });
 });
 
-it('offers no deletion by a shifted position', async () => {
+it('offers no deletion for a shifted loop index', async () => {
   const cloud = await converged([disks(unkeyed('postgres', 'logs'))]);
   declare(cloud, [disks(unkeyed('logs'))]);
   const destroy = await cloud.run(['destroy', 'playbook.yaml', '--format', 'json']);

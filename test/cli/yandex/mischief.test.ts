@@ -54,7 +54,7 @@ describe('a yc that', () => {
     expect(cloud.commands.filter((words) => words === 'vpc network list')).toHaveLength(1);
   });
 
-  it('lists a thousand rows has not shown all of them; 999 are an inventory', async () => {
+  it('lists 1,000 rows may be truncated; 999 rows are complete', async () => {
     const cloud = await openYcCloudInside();
     const argv = ['inventory', '--provider', 'yandex', '--folder', FOLDER, '--credential', 'sandbox'];
     const fill = (count: number) =>

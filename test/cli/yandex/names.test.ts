@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { expectExit, stepAt } from '../../support/e2e/cloud.ts';
 import { openYcCloudInside, outcomes, type YcCloud } from '../../support/e2e/yandex.ts';
 
-/** A network as a step; `tool`: what else its tool says. */
+/** A network step; `tool` adds keys to its tool block. */
 function network(step: string, name: string, tool = ''): string {
   return `  - step: ${step}
     tool: { kind: provider, action: yandex.vpc.network.ensure, input: { name: ${name} }${tool} }
@@ -42,7 +42,7 @@ it.each([
     (cloud: YcCloud) => cloud.yc('vpc', 'network', 'create', '--name', 'taken'),
     'The name taken belongs to',
   ],
-])('a rename to the name of a network %s is blocked in the plan by what has the name', async (_whose, take, words) => {
+])('a rename to the name of a network %s is blocked in the plan by that network', async (_whose, take, words) => {
   const cloud = await made(network('main', 'net-a'));
   await take(cloud);
   const [holder] = Object.values(cloud.fake.state().resources.network).filter(({ name }) => name === 'taken');
@@ -59,7 +59,7 @@ it.each([
   expect(cloud.writes).toEqual([]);
 });
 
-it('so is one of what is named by its id', async () => {
+it('the rename is also blocked for a network selected by id', async () => {
   const cloud = await openYcCloudInside();
   const other = (await cloud.yc('vpc', 'network', 'create', '--name', 'legacy')) as { id: string };
   await foreign(cloud, 'taken');
@@ -70,7 +70,7 @@ it('so is one of what is named by its id', async () => {
   });
 });
 
-it('a name that another step gives up by its own rename is taken after that, once', async () => {
+it("takes a name once, after another step's rename frees it", async () => {
   const cloud = await made(network('a', 'net-a'), network('b', 'net-b'), network('c', 'net-c'));
   declare(cloud, network('a', 'net-b'), network('b', 'net-c'), network('c', 'net-d'), network('d', 'net-a'));
   const { plan } = await cloud.plan();
@@ -94,7 +94,7 @@ it('a name that another step gives up by its own rename is taken after that, onc
   expect((await cloud.plan()).plan.summary).toMatchObject({ none: 4 });
 }, 60_000);
 
-it('a name that a deletion of the same plan frees is taken after that', async () => {
+it('takes a name after a deletion in the same plan frees it', async () => {
   const cloud = await made(network('old', 'net-a'));
   declare(cloud, network('new', 'net-a'), deletion('drop', 'old'));
   const { plan } = await cloud.plan();
@@ -103,7 +103,7 @@ it('a name that a deletion of the same plan frees is taken after that', async ()
   expect(cloud.writes).toEqual(['vpc network delete', 'vpc network create']);
 }, 60_000);
 
-it('where what frees the name fails or is held, nothing takes it', async () => {
+it('does not take a name when the step that frees it fails or is held', async () => {
   const cloud = await made(network('a', 'net-a'), network('b', 'net-b'));
   declare(cloud, network('a', 'net-b'), network('b', 'net-c'));
   const { plan } = await cloud.plan();
@@ -119,7 +119,7 @@ it('where what frees the name fails or is held, nothing takes it', async () => {
   });
 }, 60_000);
 
-it('two that want to change names are told that neither can', async () => {
+it('two networks cannot swap names, and both steps say so', async () => {
   const cloud = await made(network('a', 'net-a'), network('b', 'net-b'));
   declare(cloud, network('a', 'net-b'), network('b', 'net-a'));
   const { plan } = await cloud.plan();
@@ -130,7 +130,7 @@ it('two that want to change names are told that neither can', async () => {
     });
 }, 60_000);
 
-it('what has the name of an owned network that is gone is taken for it, as found: a destruction leaves it', async () => {
+it('the namesake of a deleted owned network is recorded as found, so destroy keeps it', async () => {
   const cloud = await made(network('main', 'net-a'));
   cloud.fake.change(({ resources }) => {
     for (const id of Object.keys(resources.network)) delete resources.network[id];
@@ -145,7 +145,7 @@ it('what has the name of an owned network that is gone is taken for it, as found
   expect(late.steps).toMatchObject([{ change: 'delete', held: 'found as declared, not made by this stack' }]);
 }, 60_000);
 
-it('an owned network that is gone is missing, whoever has its name', async () => {
+it('a deleted owned network is missing even if another has its name', async () => {
   const cloud = await made(network('main', 'net-a'));
   cloud.fake.change(({ resources }) => {
     for (const id of Object.keys(resources.network)) delete resources.network[id];

@@ -4,7 +4,7 @@ import { expectExit, parsed } from '../../support/e2e/cloud.ts';
 import { driftSchema } from '../../support/e2e/ownership.ts';
 import { openYcCloudInside, type YcCloud } from '../../support/e2e/yandex.ts';
 
-/** Something made and something open, and nothing of the caller's that says an auth. */
+/** A created resource and an open intent, with no auth configured by the caller. */
 async function interrupted(): Promise<YcCloud> {
   const cloud = await openYcCloudInside();
   cloud.fake.addFaults({ match: 'compute instance create', action: { kind: 'exit', when: 'after' } });
@@ -14,7 +14,7 @@ async function interrupted(): Promise<YcCloud> {
   return cloud;
 }
 
-it('a verb that starts from the log speaks of no step, and names the ways to give an auth', async () => {
+it('a verb that runs from the log mentions no step, and lists the ways to give auth', async () => {
   const cloud = await interrupted();
   const drift = parsed(await cloud.run(['drift', '--stack', 'gateway', '--format', 'json']), driftSchema);
   for (const { drift: verdict, why } of drift.resources) {
@@ -28,7 +28,7 @@ it('a verb that starts from the log speaks of no step, and names the ways to giv
   expect(cloud.commands).toEqual([]);
 });
 
-it('with the playbook that has one, both go on', async () => {
+it('both verbs work when given a playbook with auth', async () => {
   const cloud = await interrupted();
   expectExit(await cloud.run(['recover', 'playbook.yaml']), 0);
   expectExit(await cloud.run(['drift', 'playbook.yaml']), 0);

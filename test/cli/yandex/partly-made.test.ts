@@ -31,7 +31,7 @@ async function applied(cloud: YcCloud, ...flags: readonly string[]) {
   return await cloud.apply((await cloud.plan(...flags)).plan.digest, ...flags);
 }
 
-/** The gateway, applied with one create that ends so. */
+/** Applies the gateway with the given fault on one create. */
 async function cut(match: string, action: FakeYcFaultAction): Promise<YcCloud> {
   const cloud = await openYcCloudInside();
   cloud.fake.addFaults({ match, action });
@@ -40,7 +40,7 @@ async function cut(match: string, action: FakeYcFaultAction): Promise<YcCloud> {
   return cloud;
 }
 
-it('what was made of a gateway goes: what was never made of it is no obstacle', async () => {
+it('destroys a partly created gateway; resources never created block nothing', async () => {
   const cloud = await openYcCloudInside();
   expectExit(await applied(cloud, '--exclude', 'instance'), 0);
   const { code, plan, changes } = await planned(cloud);
@@ -71,7 +71,7 @@ it('nothing is to be done where nothing was made, or all was rolled back', async
   }
 }, 60_000);
 
-it('what is live and unowned is blocked as not ours, and so is all that it stands on', async () => {
+it('a live, unowned resource is blocked, and so are its dependencies', async () => {
   const cloud = await openYcCloudInside();
   expectExit(await cloud.converge(), 0);
   expectExit(await cloud.run(['forget', INSTANCE, '--confirm', (await forgetting(cloud)) ?? '']), 0);
@@ -82,7 +82,7 @@ it('what is live and unowned is blocked as not ours, and so is all that it stand
   expect(cloud.writes).toEqual([]);
 }, 60_000);
 
-it('what never was made is no obstacle either where something of others has its name, which stays', async () => {
+it("someone else's namesake of a resource never created is kept and blocks nothing", async () => {
   const cloud = await openYcCloudInside();
   expectExit(await applied(cloud, '--exclude', 'address'), 0);
   const theirs = ['--name', 'gateway-address', '--labels', 'managed-by=terraform'];
@@ -99,7 +99,7 @@ async function forgetting(cloud: YcCloud): Promise<string | null> {
   return z.looseObject({ digest: z.string() }).parse(JSON.parse(ended.stdout)).digest;
 }
 
-it('what could not be looked at is blocked with the reason, and nothing is sent', async () => {
+it('an unreadable resource is blocked with the reason, and nothing is sent', async () => {
   const cloud = await openYcCloudInside();
   expectExit(await applied(cloud, '--exclude', 'instance'), 0);
   cloud.fake.addFaults({ match: 'compute instance list', action: { kind: 'fail', failure: 'permission_denied' } });
@@ -109,7 +109,7 @@ it('what could not be looked at is blocked with the reason, and nothing is sent'
   expect(cloud.writes).toEqual([]);
 }, 60_000);
 
-it('what a create made whose answer was lost goes too: its settlement is shown, then written down', async () => {
+it('deletes a resource whose create response was lost; the settlement is shown, then recorded', async () => {
   const cloud = await cut('compute instance create', { kind: 'exit', when: 'after' });
   const rows = cloud.rows.length;
   const { plan, changes } = await planned(cloud);
@@ -124,7 +124,7 @@ it('what a create made whose answer was lost goes too: its settlement is shown, 
   expect([code, document.unresolved]).toEqual([0, []]);
 }, 60_000);
 
-it('a create of which reading does not tell blocks itself and what it stands on, until it is settled', async () => {
+it('a create that a read cannot settle blocks its resource and dependencies until it is settled', async () => {
   const cloud = await cut('compute instance create', { kind: 'fail', failure: 'unknown_error' });
   expectExit(await planned(cloud), 0);
   const blocked = await destroyed(cloud);
@@ -140,7 +140,7 @@ it('a create of which reading does not tell blocks itself and what it stands on,
   expect(cloud.counts).toEqual(EMPTY);
 }, 60_000);
 
-it('what does not stand under an unsettled create goes', async () => {
+it('deletes the resources that an unsettled create does not depend on', async () => {
   const cloud = await cut('vpc address create', { kind: 'fail', failure: 'unknown_error' });
   const done = await destroyed(cloud);
   expectExit(done, 7);

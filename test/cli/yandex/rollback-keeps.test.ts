@@ -5,7 +5,7 @@ import { EMPTY, openYcCloudInside, outcomes, urnOf } from '../../support/e2e/yan
 const PROTECTED = (kind: string) => (text: string) =>
   text.replace(`action: yandex.vpc.${kind}.ensure`, (action) => `${action}\n      protect: true`);
 
-it('an automatic rollback keeps what is protected, with the reason', async () => {
+it('an automatic rollback keeps protected resources, with the reason', async () => {
   const cloud = await openYcCloudInside();
   cloud.gateway(PROTECTED('network'));
   cloud.fake.addFaults({ match: 'compute instance create', action: { kind: 'fail', failure: 'unknown_flag' } });
@@ -17,7 +17,7 @@ it('an automatic rollback keeps what is protected, with the reason', async () =>
   expect(cloud.counts).toEqual({ ...EMPTY, network: 1 });
 }, 60_000);
 
-it('an automatic rollback keeps what the protected needs', async () => {
+it("an automatic rollback keeps a protected resource's dependencies", async () => {
   const cloud = await openYcCloudInside();
   cloud.gateway(PROTECTED('subnet'));
   cloud.fake.addFaults({ match: 'compute instance create', action: { kind: 'fail', failure: 'unknown_flag' } });
@@ -27,7 +27,7 @@ it('an automatic rollback keeps what the protected needs', async () => {
   expect(cloud.counts).toEqual({ ...EMPTY, network: 1, subnet: 1 });
 }, 60_000);
 
-it('recover --rollback keeps what is protected and what it needs', async () => {
+it('recover --rollback keeps protected resources and their dependencies', async () => {
   const cloud = await openYcCloudInside();
   cloud.gateway(PROTECTED('subnet'));
   cloud.fake.addFaults({ match: 'compute instance create', action: { kind: 'exit', when: 'after' } });
@@ -43,7 +43,7 @@ it('recover --rollback keeps what is protected and what it needs', async () => {
   expect(cloud.counts).toEqual({ ...EMPTY, network: 1, subnet: 1 });
 }, 60_000);
 
-it('an automatic rollback keeps what a create that may come to life yet stands on', async () => {
+it('an automatic rollback keeps the dependencies of an uncertain create', async () => {
   const cloud = await openYcCloudInside();
   cloud.fake.addFaults({ match: 'vpc subnet create', action: { kind: 'exit', when: 'before' } });
   cloud.fake.addFaults({ match: 'vpc security-group create', action: { kind: 'fail', failure: 'unknown_flag' } });
@@ -59,7 +59,7 @@ it('an automatic rollback keeps what a create that may come to life yet stands o
   );
 }, 60_000);
 
-it('what was abandoned in the same command keeps nothing any more', async () => {
+it('a create abandoned in the same command no longer keeps its dependencies', async () => {
   const cloud = await openYcCloudInside();
   cloud.fake.addFaults({ match: 'compute instance create', action: { kind: 'exit', when: 'before' } });
   expectExit(await cloud.converge(), 7);

@@ -13,7 +13,7 @@ import {
 const UP_TO_THE_SUBNET = (text: string) => text.slice(0, text.indexOf('  - step: firewall'));
 
 it.each(['missing_rule_port', 'unknown_flag'] as const)(
-  '%s is a refusal of the parser: definite, and what the run made goes again',
+  '%s is a parser error: the failure is definite, and the run is rolled back',
   async (failure) => {
     const cloud = await openYcCloudInside();
     cloud.fake.addFaults({ match: 'vpc security-group create', action: { kind: 'fail', failure } });
@@ -32,7 +32,7 @@ it.each(['missing_rule_port', 'unknown_flag'] as const)(
   60_000,
 );
 
-it('a rollback never touches what was there before the run', async () => {
+it('a rollback never touches resources that existed before the run', async () => {
   const cloud = await openYcCloudInside();
   const targets = ['--target', 'address', '--target', 'network'];
   const { plan } = await cloud.plan(...targets);
@@ -78,7 +78,7 @@ it('recover --rollback undoes an interrupted run, newest first, and only that', 
   expect(plan.summary).toMatchObject({ create: 6 });
 }, 60_000);
 
-it('recover --rollback keeps what something else depends on', async () => {
+it('recover --rollback keeps a resource that has dependants', async () => {
   const cloud = await openYcCloudInside();
   cloud.fake.addFaults({ match: 'vpc subnet create', action: { kind: 'exit', when: 'before' } });
   expectExit(await cloud.converge(), 7);
@@ -103,7 +103,7 @@ it('recover --rollback keeps what something else depends on', async () => {
   expect(cloud.counts).toMatchObject({ network: 1, subnet: 1 });
 }, 60_000);
 
-it('recover --rollback keeps what has other labels by now, and keeps it owned', async () => {
+it('recover --rollback keeps a relabelled resource, which stays owned', async () => {
   const cloud = await openYcCloudInside();
   cloud.gateway(UP_TO_THE_SUBNET);
   cloud.fake.addFaults({ match: 'vpc subnet create', action: { kind: 'exit', when: 'after' } });
@@ -126,7 +126,7 @@ it('recover --rollback keeps what has other labels by now, and keeps it owned', 
   );
 }, 60_000);
 
-it('recover --rollback writes nothing of what it does not find, and deletes it when it comes late', async () => {
+it('recover --rollback records nothing for a resource it cannot find, and deletes it once it appears', async () => {
   const cloud = await openYcCloudInside();
   cloud.gateway(UP_TO_THE_SUBNET);
   cloud.fake.addFaults({ match: 'vpc subnet create', action: { kind: 'exit', when: 'after' } });
@@ -177,7 +177,7 @@ it('recover --rollback says nothing of a create that was refused for certain', a
   expect(cloud.counts).toEqual({ ...EMPTY, network: 1 });
 }, 60_000);
 
-it('a rollback whose deletion is lost goes on with the rest, and is finished by recover --rollback', async () => {
+it('a rollback continues after a lost deletion, and recover --rollback finishes it', async () => {
   const cloud = await openYcCloudInside();
   cloud.gateway(UP_TO_THE_SUBNET);
   cloud.fake.addFaults({ match: 'vpc subnet create', action: { kind: 'fail', failure: 'unknown_flag' } });
@@ -229,7 +229,7 @@ it.each([
   60_000,
 );
 
-it('what is planned for a Yandex stack says that a failure is rolled back', async () => {
+it('the plan of a Yandex stack says that a failure is rolled back', async () => {
   const cloud = await openYcCloudInside();
   const { plan } = await cloud.plan();
   expect(codesOf(plan.diagnostics)).toContain('ROLLBACK_ON_FAILURE');
@@ -246,7 +246,7 @@ const NETWORKS = ['a', 'b', 'c'].map(
     `  - { step: ${step}, tool: { kind: provider, action: yandex.vpc.network.ensure, input: { name: net-${step} } } }\n`,
 );
 
-it('recover --rollback deletes in the order of the requests, newest first, whenever their end became known', async () => {
+it('recover --rollback deletes in reverse request order, regardless of when the outcomes arrived', async () => {
   const cloud = await openYcCloudInside();
   cloud.gateway((text) => `${text.slice(0, text.indexOf('workflow:'))}workflow:\n${NETWORKS.join('')}`);
   cloud.fake.addFaults({ match: 'vpc network create', nth: 1, action: { kind: 'exit', when: 'after' } });

@@ -13,7 +13,7 @@ import {
   type YcCloud,
 } from '../../support/e2e/yandex.ts';
 
-/** Each create, and what can be there before it because it does not depend on it. */
+/** Each create, with the steps that do not depend on it and can be applied first. */
 const CREATES = [
   {
     address: 'network',
@@ -53,7 +53,7 @@ const CREATES = [
   },
 ];
 
-/** It was made, and the answer doesn't say so. */
+/** Faults that create the resource but hide the success. */
 const MADE: Readonly<Record<string, FakeYcFaultAction>> = {
   'the answer is lost': { kind: 'exit', when: 'after', code: 1 },
   'garbage with exit 0': { kind: 'reshape', as: 'garbage' },
@@ -61,7 +61,7 @@ const MADE: Readonly<Record<string, FakeYcFaultAction>> = {
   'another label in the answer': { kind: 'patch', set: { labels: { 'infra-operation': 'f'.repeat(32) } } },
 };
 
-/** It was never made, and nothing says so. */
+/** Faults that create nothing but hide the failure. */
 const NOT_MADE: Readonly<Record<string, FakeYcFaultAction>> = {
   'an unknown text with exit 1': { kind: 'fail', failure: 'unknown_error' },
   'killed at the deadline': { kind: 'hang', ignoreSigterm: false },
@@ -71,7 +71,7 @@ type Create = (typeof CREATES)[number];
 type Ready = { readonly cloud: YcCloud; readonly digest: string | null };
 
 const QUICK = (text: string) => text.replace('command_timeout: 60', 'command_timeout: 60, mutation_timeout: 1');
-/** The machine needs everything, and takes most of the commands: only its own create is tried with it. */
+/** The machine needs every other step and most of the commands, so only its own case includes it. */
 const playbookFor = (create: Create) => (text: string) =>
   create.address === 'instance' ? text : text.slice(0, text.indexOf('  - step: instance'));
 const countsFor = (create: Create) => ({ ...ONE_EACH, instance: create.address === 'instance' ? 1 : 0 });
@@ -87,7 +87,7 @@ async function readyFor(create: Create): Promise<Ready> {
   return { cloud, digest: (await cloud.plan()).plan.digest };
 }
 
-/** Applies the gateway with one create that ends so, and expects that nobody knows what became of it. */
+/** Applies the gateway with the given fault on one create, and expects an uncertain outcome. */
 async function cut(create: Create, action: FakeYcFaultAction) {
   const first = ready.get(create) ?? readyFor(create);
   ready.set(create, first);
@@ -109,7 +109,7 @@ function sent(cloud: YcCloud, { match }: Create): number {
   return cloud.writes.filter((words) => words === match).length;
 }
 
-// Most of a case is waiting for one process after the other, and each has a cloud of its own.
+// Concurrent, because the cases mostly wait for processes and each has its own cloud.
 describe.each(CREATES)('$address', { concurrent: true }, (create) => {
   it.each(Object.entries(MADE))(
     '%s: found by its nonce, recorded, and not made twice',
@@ -156,7 +156,7 @@ describe.each(CREATES)('$address', { concurrent: true }, (create) => {
         status: 'abandoned',
         actor: { user: 'someone' },
       });
-      // With the time again that a create that does not hang may take.
+      // Restore the normal timeout.
       if (action.kind === 'hang') cloud.gateway(playbookFor(create));
       const rest = await cloud.converge();
       expectExit(rest, 0);
@@ -167,7 +167,7 @@ describe.each(CREATES)('$address', { concurrent: true }, (create) => {
   );
 });
 
-it('blocks what depends on it, and nothing else; applying goes on by itself where reading settles it', async () => {
+it('blocks only its dependants; apply resumes by itself once a read settles it', async () => {
   const cloud = await openYcCloudInside();
   cloud.fake.addFaults({ match: 'vpc subnet create', action: { kind: 'exit', when: 'after' } });
   const applied = await cloud.converge();
@@ -177,7 +177,7 @@ it('blocks what depends on it, and nothing else; applying goes on by itself wher
   expect(cloud.counts).toEqual(ONE_EACH);
 }, 60_000);
 
-it('names the operation that an answer named: in the log, in the report and in what recover says', async () => {
+it("shows the response's operation id in the log, the report and recover's output", async () => {
   const cloud = await openYcCloudInside();
   cloud.fake.addFaults({ match: 'vpc network create', action: { kind: 'fail', failure: 'operation_failed' } });
   const applied = await cloud.converge();
@@ -199,7 +199,7 @@ it('names the operation that an answer named: in the log, in the report and in w
   expect(human.stdout.replace(/\s+/g, ' ')).toContain(`yc operation get ${operation}.`);
 }, 60_000);
 
-it('abandons nothing that is not open, and says so before anything is looked at', async () => {
+it('refuses to abandon an intent that is not open, before any read', async () => {
   const cloud = await openYcCloudInside();
   const refused = await cloud.fail(['recover', '--abandon', urnOf('vpc', 'network', 'network')]);
   expectExit(refused, 3);
@@ -207,7 +207,7 @@ it('abandons nothing that is not open, and says so before anything is looked at'
   expect(cloud.commands).toEqual([]);
 });
 
-it('is unreadable without a credential, which settles nothing', async () => {
+it('stays unsettled without a credential to read it', async () => {
   const { cloud } = await cut(CREATES[0] as Create, { kind: 'exit', when: 'after' });
   cloud.writeText('.config/infra/config.yaml', 'credentials: {}\n');
   const { code, document } = await cloud.recover();
