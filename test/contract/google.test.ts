@@ -32,7 +32,7 @@ function hurried(): Timing {
   return { now: () => now, sleep, random: () => 0.5 };
 }
 
-/** The emulator, the provider over it with a token that a test takes away, and a stranger with all permissions. */
+/** The emulator, a provider whose token a test can revoke, and a second user with all permissions. */
 class Site {
   readonly emulator: GoogleEmulator;
   #token: 'all' | 'none' = 'all';

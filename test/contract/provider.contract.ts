@@ -10,19 +10,19 @@ export interface ContractWorld {
   readonly providers: Providers;
   /** The steps of its dependencies, where a playbook has to declare them. */
   readonly needs?: readonly StepMaker[];
-  /** Absent and forbidden are answered alike: absence can't be told. */
+  /** The cloud answers alike for absent and forbidden resources. */
   readonly hidesAbsence?: boolean;
   /** The step that ensures the resource; its address is `it`. */
   ensure(overrides?: StepOverrides): StepMaker;
-  /** The same resource with something else declared; null where there is nothing to update in place. */
+  /** The same resource with other values; null if nothing can be updated in place. */
   ensureOther(): StepMaker | null;
   /** The step that deletes it; its address is `drop`. */
   remove(): StepMaker;
   /** A read action whose answer names the resource; null where there is none. */
   list(): { readonly step: StepMaker; readonly names: string } | null;
-  /** Someone else changes it (where nothing can be changed, takes it away). */
+  /** Changes the resource out of band, or deletes it if it is immutable. */
   changeOutside(): Promise<void>;
-  /** Someone else makes it as it is declared. */
+  /** Creates the declared resource out of band. */
   makeOutside(): Promise<void>;
   /** From now on this identity may see nothing. */
   forbid(): void;
@@ -55,7 +55,7 @@ export function providerContract(what: string, open: () => Promise<ContractWorld
     const owned = async () => (await house.log.read('cloud')).model.owned.size - (world.needs?.length ?? 0);
     const created = async () => await applied(world.ensure());
 
-    test('what is absent is created, is then in sync, and leaves nothing to do', async () => {
+    test('an absent resource is created, is then in sync, and leaves nothing to do', async () => {
       expect((await only(world.ensure())).shown).toMatchObject({
         change: 'create',
         present: world.hidesAbsence === true ? 'unknown' : false,
@@ -68,7 +68,7 @@ export function providerContract(what: string, open: () => Promise<ContractWorld
       expect(hasChanges(again.plan)).toBe(false);
     });
 
-    test('a plan before and after is the same on another day, and writes nothing', async () => {
+    test('plans before and after an apply do not depend on the date, and write nothing', async () => {
       const first = await only(world.ensure());
       house.clock.advance(86_400_000);
       const second = await only(world.ensure());
@@ -76,7 +76,7 @@ export function providerContract(what: string, open: () => Promise<ContractWorld
       expect(house.log.rows).toEqual([]);
     });
 
-    test('what someone else changed is seen, and mended', async () => {
+    test('an out-of-band change is detected and reverted', async () => {
       await created();
       await world.changeOutside();
       const { shown } = await only(world.ensure({ reconcile: 'report' }));
@@ -88,7 +88,7 @@ export function providerContract(what: string, open: () => Promise<ContractWorld
       expect(hasChanges((await only(world.ensure())).plan)).toBe(false);
     });
 
-    test('another declaration is an update in place, and converges', async () => {
+    test('a changed declaration updates in place and converges', async () => {
       await created();
       const other = world.ensureOther();
       if (other === null) return;
@@ -100,7 +100,7 @@ export function providerContract(what: string, open: () => Promise<ContractWorld
       expect(await owned()).toBe(1);
     });
 
-    test('what is there already is found, or adopted, without a write', async () => {
+    test('an existing resource is found or adopted without a write', async () => {
       await world.makeOutside();
       expect((await only(world.ensure())).shown).toMatchObject({ change: 'none', record: 'own' });
       const adopt = world.ensure({ reconcile: 'adopt' });
@@ -111,11 +111,11 @@ export function providerContract(what: string, open: () => Promise<ContractWorld
       expect(hasChanges((await only(world.ensure())).plan)).toBe(false);
     });
 
-    test('what is absent is not adopted', async () => {
+    test('an absent resource is not adopted', async () => {
       expect((await only(world.ensure({ reconcile: 'adopt' }))).shown.change).toBe('blocked');
     });
 
-    test('it is deleted once; deleting it again is nothing', async () => {
+    test('a second delete is a no-op', async () => {
       await created();
       expect((await only(world.remove())).shown).toMatchObject({ change: 'delete', present: true });
       expect(await applied(world.remove())).toEqual({ drop: 'deleted' });
@@ -124,13 +124,13 @@ export function providerContract(what: string, open: () => Promise<ContractWorld
       expect(await owned()).toBe(0);
     });
 
-    test('deleting what never was is nothing, or refused where that cannot be told', async () => {
+    test('deleting a resource that never existed is a no-op, or is refused if absence cannot be proved', async () => {
       const expected =
         world.hidesAbsence === true ? { change: 'blocked', present: 'unknown' } : { change: 'none', present: false };
       expect((await only(world.remove())).shown).toMatchObject(expected);
     });
 
-    test('a list or a read of where it lies finds it', async () => {
+    test('a list or a read of its parent finds it', async () => {
       await created();
       const listing = world.list();
       if (listing === null) return;
@@ -139,7 +139,7 @@ export function providerContract(what: string, open: () => Promise<ContractWorld
       expect(JSON.stringify(report.steps[0]?.resource)).toContain(listing.names);
     });
 
-    test('what may not be seen is unchecked, never missing, and nothing of it is deleted', async () => {
+    test('an invisible resource is unchecked, never missing, and is not deleted', async () => {
       await created();
       world.forbid();
       const { shown } = await only(world.ensure({ reconcile: 'report' }));
