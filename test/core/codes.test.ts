@@ -35,7 +35,7 @@ test('a code that is not in the table is a bug', () => {
   expect(faultOf({ ...diagnostic('GUARD', ''), code: 'NO_SUCH_CODE' })).toBe('bug');
 });
 
-test('only errors are errors, and an error carries its diagnostics', () => {
+test('only error severity counts as an error, and a thrown error carries its diagnostics', () => {
   const items = [diagnostic('OTHER_STACK', 'w'), diagnostic('LOG_TORN', 'n')];
   expect([
     hasErrors(items),

@@ -8,7 +8,7 @@ const objects = fc
   .dictionary(fc.constantFrom('id', 'name', 'parent', 'labels', 'kind'), fc.jsonValue({ maxDepth: 2 }))
   .map((value) => JSON.parse(JSON.stringify(value)) as JsonObject);
 
-test('nothing differs from itself, whatever else is there', () => {
+test('equal values have no diff, whatever extra fields are live', () => {
   fc.assert(
     fc.property(objects, fc.jsonValue(), (desired, other) => {
       const stranger = JSON.parse(JSON.stringify({ other })) as JsonObject;
@@ -17,7 +17,7 @@ test('nothing differs from itself, whatever else is there', () => {
   );
 });
 
-test('what differs is among what was desired, and shows both sides', () => {
+test('a diff has only desired fields, and shows both sides', () => {
   fc.assert(
     fc.property(objects, objects, (desired, actual) => {
       for (const [field, { desired: wanted }] of Object.entries(diffFields(desired, actual, rules))) {

@@ -30,7 +30,7 @@ test('key order does not count, the order of steps and every value do', () => {
   }
 });
 
-test("a step's digest changes with everything that was seen of it", () => {
+test("a step's digest changes with every observed value", () => {
   const step = {
     action: 'x.delete',
     urn: 'u',

@@ -16,7 +16,7 @@ test("owned and live as desired is in sync; unmanaged fields don't count", () =>
   });
 });
 
-test('what differs is told field by field', () => {
+test('differences are reported field by field', () => {
   expect(computeDrift(model, fact('a').urn, { ...desired, parent: 'folders/2' }, rules)).toEqual({
     kind: 'modified',
     fields: { parent: { desired: 'folders/1', actual: 'folders/2' } },

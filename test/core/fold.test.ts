@@ -49,7 +49,7 @@ test('a planned fact never changes what is owned', () => {
   );
 });
 
-test("facts of different resources fold alike in any order that keeps each resource's own", () => {
+test("the fold depends only on the order of each resource's own facts", () => {
   fc.assert(
     fc.property(fc.array(facts().map(({ renamed_from: _, ...item }): ProviderFact => item)), (list) => {
       // Sorting is stable: each resource's facts keep their order.
@@ -89,7 +89,7 @@ test('ids, origin and credential stay when a later fact does not name them, and 
   expect(anew).toMatchObject({ resourceId: null, origin: null, credential: null });
 });
 
-test('what was as desired when it was first recorded, without an origin, was found', () => {
+test('a resource first recorded as unchanged, without an origin, counts as found', () => {
   const origins = (...facts: readonly ProviderFact[]) => {
     const owned = foldFacts(facts).owned.get(fact('a').urn);
     return owned === undefined ? 'gone' : originOf(owned);
@@ -105,7 +105,7 @@ test('what was as desired when it was first recorded, without an origin, was fou
   expect(origins(fact('a', { origin: 'created' }), seen)).toBe('created');
 });
 
-test('the newest word about protection counts, after deletion too', () => {
+test('the newest protect value wins, also after deletion', () => {
   const urn = fact('a').urn;
   expect(foldFacts([fact('a', { protect: true }), fact('a'), fact('a', gone)]).protection.get(urn)).toBe(true);
   expect(foldFacts([fact('a', { protect: true }), fact('a', { protect: false })]).protection.get(urn)).toBe(false);
@@ -145,11 +145,11 @@ test.each<[string, Partial<ProviderFact>, boolean]>([
   expect(altersFold(foldFacts([fact('a', { resource_id: 'projects/1' })]), fact('a', fields))).toBe(alters);
 });
 
-test('the deletion of what is not owned alters nothing', () => {
+test('deleting an unowned resource alters nothing', () => {
   expect(altersFold(foldFacts([]), fact('a', gone))).toBe(false);
 });
 
-test('the model of one stack, and the stacks there are', () => {
+test('narrows the model to one stack, and lists the stacks', () => {
   const model = foldFacts([
     fact('a'),
     fact('b', { stack: UNSCOPED }),
@@ -163,7 +163,7 @@ test('the model of one stack, and the stacks there are', () => {
   expect(forStack(model, 'test').tombstones.size).toBe(0);
 });
 
-test('a fold that is going on shows what it has so far', () => {
+test('an unfinished fold shows its state so far', () => {
   const fold = startFold();
   fold.add(fact('a'));
   expect(fold.model.owned.size).toBe(1);

@@ -4,7 +4,7 @@ import { closureOf, compareText, type Edges, topologicalOrder } from '../../src/
 
 const edgesOf = (entries: Readonly<Record<string, readonly string[]>>): Edges => new Map(Object.entries(entries));
 
-/** Graphs without circles: each node needs only such that come before it. */
+/** Acyclic graphs: each node depends only on earlier nodes. */
 const acyclic: fc.Arbitrary<Edges> = fc
   .array(fc.array(fc.nat(), { maxLength: 4 }), { minLength: 1, maxLength: 25 })
   .map(
@@ -12,7 +12,7 @@ const acyclic: fc.Arbitrary<Edges> = fc
       new Map(needs.map((list, index) => [`n${index}`, index === 0 ? [] : list.map((need) => `n${need % index}`)])),
   );
 
-test('everything comes once, after what it needs', () => {
+test('every node comes once, after its dependencies', () => {
   fc.assert(
     fc.property(acyclic, (edges) => {
       const result = topologicalOrder(edges);
@@ -40,7 +40,7 @@ test('ties go by address', () => {
   });
 });
 
-test('a circle is printed as one, first and last the same', () => {
+test('a cycle is printed with its first node repeated at the end', () => {
   expect(topologicalOrder(edgesOf({ a: ['b'], b: ['c'], c: ['b'], d: [] }))).toEqual({
     kind: 'cycles',
     cycles: [['b', 'c', 'b']],
@@ -48,7 +48,7 @@ test('a circle is printed as one, first and last the same', () => {
   expect(topologicalOrder(edgesOf({ a: ['a'] }))).toEqual({ kind: 'cycles', cycles: [['a', 'a']] });
 });
 
-test('circles apart from each other are told each, and what only waits for one is in none', () => {
+test('reports each separate cycle, without the nodes that only depend on one', () => {
   const edges = edgesOf({ a: ['b'], b: ['a'], c: ['a'], d: ['e', 'c'], e: ['d'], f: [], g: ['g', 'f'] });
   expect(topologicalOrder(edges)).toEqual({
     kind: 'cycles',
@@ -60,13 +60,13 @@ test('circles apart from each other are told each, and what only waits for one i
   });
 });
 
-test('no more circles are told than anyone reads', () => {
+test('limits the number of reported cycles', () => {
   const many = Object.fromEntries(Array.from({ length: 5000 }, (_, index) => [`n${index}`, [`n${index}`]]));
   const result = topologicalOrder(edgesOf(many));
   expect(result.kind === 'cycles' ? result.cycles.length : 0).toBe(20);
 });
 
-test('any circle is found, and every step of it is a dependency', () => {
+test('finds any cycle, and each of its edges is a real dependency', () => {
   fc.assert(
     fc.property(acyclic, fc.nat(), fc.nat(), (edges, one, other) => {
       const [low = 0, high = 0] = [one % edges.size, other % edges.size].sort((a, b) => a - b);
@@ -82,7 +82,7 @@ test('any circle is found, and every step of it is a dependency', () => {
   );
 });
 
-test('a closure has what is needed, directly or not, and nothing else', () => {
+test('a closure has exactly the transitive dependencies', () => {
   const edges = edgesOf({ a: ['b'], b: ['c', 'a'], c: [], d: ['a'] });
   expect([...closureOf(['a'], edges)].sort()).toEqual(['a', 'b', 'c']);
   expect([...closureOf([], edges)]).toEqual([]);

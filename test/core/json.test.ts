@@ -24,7 +24,7 @@ test('the examples of RFC 8785', () => {
   );
 });
 
-test('it is JSON of the same value, and depends on nothing but the value', () => {
+test('canonical JSON round-trips, and depends only on the value', () => {
   fc.assert(
     fc.property(fc.jsonValue(), (value) => {
       const plain = JSON.parse(JSON.stringify(value)) as unknown;
@@ -50,7 +50,7 @@ test('missing members are left out, holes in lists are null', () => {
   expect(canonicalJson({ b: undefined, a: [undefined, 1] })).toBe('{"a":[null,1]}');
 });
 
-test.each([Number.NaN, Number.POSITIVE_INFINITY, 1n, Symbol('x'), () => 1])('%s is no JSON', (value) => {
+test.each([Number.NaN, Number.POSITIVE_INFINITY, 1n, Symbol('x'), () => 1])('%s is not JSON', (value) => {
   expect(() => canonicalJson([value])).toThrow(TypeError);
 });
 

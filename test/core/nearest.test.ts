@@ -13,7 +13,7 @@ test.each([
   expect(editDistance(a, b)).toBe(distance);
 });
 
-test('a distance is the same from both ends, and 0 only between equals', () => {
+test('distance is symmetric, and 0 only for equal names', () => {
   const word = fc.string({ unit: fc.constantFrom('a', 'b', 'c'), maxLength: 8 });
   fc.assert(
     fc.property(word, word, (a, b) => {
@@ -24,7 +24,7 @@ test('a distance is the same from both ends, and 0 only between equals', () => {
   );
 });
 
-test('the nearest known name is found, the first of equals, none where all are far', () => {
+test('finds the nearest name: the first on a tie, none if all are far', () => {
   expect(nearest('Project_ID', ['parent', 'project_id'])).toBe('project_id');
   expect(nearest('fat', ['cat', 'hat'])).toBe('cat');
   expect(nearest('x', ['parent'])).toBeNull();
@@ -32,7 +32,7 @@ test('the nearest known name is found, the first of equals, none where all are f
   expect(nearest('a', ['a'.repeat(101)])).toBeNull();
 });
 
-test('a hint names it', () => {
+test('the hint suggests the nearest name', () => {
   expect(didYouMean('parnet', ['parent'])).toBe('did you mean "parent"?');
   expect(didYouMean('x', ['parent'])).toBeNull();
 });

@@ -13,7 +13,7 @@ const gone = { verb: 'delete', outcome: 'deleted' } as const;
 const urnsOf = (items: readonly { readonly urn: string }[]): readonly string[] => items.map((item) => item.urn);
 const declared = (...names: string[]) => ({ urns: new Set(names.map((name) => fact(name).urn)) });
 
-test('what is owned and not declared is an orphan; what was deleted or only planned is none', () => {
+test('an owned, undeclared resource is an orphan; a deleted or only planned one is not', () => {
   const ownership = ownershipOf([
     fact('z'),
     fact('a'),
@@ -32,7 +32,7 @@ test("another stack's resources are never orphans of this one", () => {
   expect(detectOrphansScoped(ownership, 'none', declared())).toEqual([]);
 });
 
-test('declared by its resource id is declared', () => {
+test('a resource declared by its id is not an orphan', () => {
   const ownership = ownershipOf([fact('a', { resource_id: 'projects/1' })]);
   expect(detectOrphans(ownership, { ...declared(), resourceIds: new Set(['projects/1']) })).toEqual([]);
   expect(detectOrphans(ownership, { ...declared(), resourceIds: new Set(['projects/2']) })).toHaveLength(1);
@@ -101,7 +101,7 @@ test.each<[string, Parameters<typeof detectStackConflicts>[0], readonly string[]
   expect(detectStackConflicts(facts)).toEqual(stacks.length === 0 ? [] : [{ urn: fact('a').urn, stacks }]);
 });
 
-test('conflicts come by URN', () => {
+test('conflicts are sorted by URN', () => {
   const both = (name: string) => [fact(name), fact(name, { stack: 'test' })];
   expect(urnsOf(detectStackConflicts([...both('b'), ...both('a')]))).toEqual([fact('a').urn, fact('b').urn]);
 });

@@ -70,13 +70,13 @@ const planOf = (...steps: readonly PlanStep[]): Plan => ({
 const WRITES: readonly Change[] = ['create', 'update', 'move', 'undelete', 'delete'];
 const QUIET: readonly Change[] = ['none', 'read', 'skipped'];
 
-test.each(CHANGES)('%s is a write, pending and a change as the design says', (change) => {
+test.each(CHANGES)('classifies %s as write, pending and change', (change) => {
   expect(hasPendingWrite(step(change))).toBe(WRITES.includes(change));
   expect(isPending(step(change))).toBe(WRITES.includes(change) || change === 'adopt');
   expect(hasChanges(planOf(step(change)))).toBe(!QUIET.includes(change));
 });
 
-test.each(CHANGES)('%s, held: nothing is sent, and what is held counts as there to be done', (change) => {
+test.each(CHANGES)('a held %s sends nothing but counts as pending', (change) => {
   const held = step(change, 'reconcile is report', 'own');
   expect([hasPendingWrite(held), isPending(held)]).toEqual([false, false]);
   expect(isHeldChange(held)).toBe(!QUIET.includes(change));
@@ -84,7 +84,7 @@ test.each(CHANGES)('%s, held: nothing is sent, and what is held counts as there 
   expect(hasChanges(planOf(held))).toBe(!QUIET.includes(change));
 });
 
-test('a fact to be recorded is something to do, without being a write', () => {
+test('a fact to record is pending, but not a write', () => {
   expect(hasPendingWrite(step('none', null, 'own'))).toBe(false);
   expect(isPending(step('none', null, 'own'))).toBe(true);
   expect(hasChanges(planOf(step('none'), step('none', null, 'protect')))).toBe(true);

@@ -71,11 +71,11 @@ test('the credential of an auth block and of a fact is a name; elsewhere it is a
   expect(redact({ auth: { credential: { private: 'x' } } })).toEqual({ auth: { credential: REDACTED } });
 });
 
-test('where nothing is said there is nothing to hide', () => {
+test('an unset secret is not masked', () => {
   expect(redact({ token: null })).toEqual({ token: null });
 });
 
-test('in a digest the hash stands for the secret', () => {
+test("a digest uses the secret's hash in its place", () => {
   expect(redactForDigest({ password: { a: 1, b: 2 } })).toEqual({ password: sha256Hex(canonicalJson({ b: 2, a: 1 })) });
   expect(redactForDigest({ password: 'x' })).not.toEqual(redactForDigest({ password: 'y' }));
 });

@@ -6,7 +6,7 @@ const SHAPE: ResultShape = {
 };
 
 test.each(['', 'name', 'labels', 'labels a b c', 'folders', 'folders 0', 'folders 12 name'])(
-  '"%s" may be there',
+  'a result may have "%s"',
   (path) => {
     expect(
       misfit(
@@ -23,6 +23,6 @@ test.each([
   ['folders name', ['folders'], 'name'],
   ['folders 0 nmae x', ['folders', '0'], 'nmae'],
   ['constructor', [], 'constructor'],
-])('"%s" never is', (path, before, key) => {
+])('a result never has "%s"', (path, before, key) => {
   expect(misfit(SHAPE, path.split(' '))).toMatchObject({ before, key });
 });

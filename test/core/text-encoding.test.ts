@@ -20,12 +20,12 @@ describe('a text file is read', () => {
     expect(decodeText(bytes)).toEqual({ kind: 'text', text: TEXT });
   });
 
-  it('with the line ends of Windows, which stay', () => {
+  it('with Windows line endings preserved', () => {
     expect(decodeText(Buffer.from('a: 1\r\nb: 2\r\n'))).toEqual({ kind: 'text', text: 'a: 1\r\nb: 2\r\n' });
   });
 });
 
-describe('a file that is no such text says what it is:', () => {
+describe('an unsupported encoding is named:', () => {
   it.each([
     ['Latin-1', Buffer.from('a: 1\nb: Übung\n', 'latin1'), 'is not UTF-8 text (line 2)', 'iconv -f WINDOWS-1252'],
     ['UTF-32', Buffer.from([0xff, 0xfe, 0, 0, 0x61, 0, 0, 0]), 'is UTF-32 text', 'save it as UTF-8'],

@@ -39,7 +39,7 @@ const optional = fc.record(
   { requiredKeys: [] },
 );
 
-/** Facts of few resources and stacks, so that they meet. */
+/** Facts over few resources and stacks, so that they collide. */
 export function facts(): fc.Arbitrary<ProviderFact> {
   return fc
     .tuple(
