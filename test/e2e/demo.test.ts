@@ -37,20 +37,20 @@ it('the demo shows what the README says, and is quiet where that is asked for', 
   }
 });
 
-it('the demo is for people', async () => {
+it('the demo has only human-readable output', async () => {
   const { code, stdout } = await infra(['demo', '--format', 'json']);
   expect(code).toBe(3);
   expect(JSON.parse(stdout).diagnostics).toMatchObject([{ code: 'NOT_AVAILABLE' }]);
 });
 
-it('the demo without a place for temporary files says so', async () => {
+it('the demo reports a missing temporary folder', async () => {
   const { code, stderr } = await infra(['demo'], { env: { TMPDIR: '/nonexistent' } });
   expect(code).toBe(3);
   expect(stderr).toContain('set TMPDIR');
   expect(stderr).not.toContain('a bug in infra');
 });
 
-it('exec keeps its lines in a file, too', async () => {
+it('exec also writes its lines to a file', async () => {
   const cwd = temporaryFolder();
   writeFileSync(join(cwd, 'p.yaml'), FOLDER_PLAYBOOK);
   const { code, stdout } = await infra(['exec', 'p.yaml', '--offline', '--out', 'json=lines.json'], { cwd });

@@ -29,7 +29,7 @@ describe.each(VERBS)('%s', (_verb, argv) => {
   it.each([
     ['no JSON', '{ '],
     ['something else', '{"format":1,"folders":[]}'],
-  ])('refuses a state file with %s, and names the way out', async (_name, text) => {
+  ])('refuses a state file with %s, and gives a hint', async (_name, text) => {
     writeFileSync(state, text);
     const { code, stdout, stderr } = await infra(argv, { cwd });
     expect(code).toBe(3);

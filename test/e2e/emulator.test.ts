@@ -27,7 +27,7 @@ async function planned(...flags: readonly string[]): Promise<string> {
 }
 
 describe('plan --emulator', () => {
-  it('leaves nothing but the plan, for its owner alone', async () => {
+  it('writes only the plan, readable only by its owner', async () => {
     const digest = await planned();
     expect(tree(cwd)).toEqual(['.infra/.gitignore', `.infra/emulator/plans/${digest}.json`, 'p.yaml']);
     expect(statSync(join(cwd, `.infra/emulator/plans/${digest}.json`)).mode & 0o777).toBe(0o600);
@@ -62,7 +62,7 @@ describe('plan --emulator', () => {
     expect((await infra(['plan', 'p.yaml', '--emulator', '--detailed-exitcode'], { cwd })).code).toBe(2);
   });
 
-  it('makes JSON lines of stderr', async () => {
+  it('writes stderr as JSON lines', async () => {
     const { stderr } = await infra(['plan', 'p.yaml', '--emulator', '--log-format', 'json'], { cwd });
     expect(
       stderr
@@ -87,7 +87,7 @@ describe('apply --emulator', () => {
     expect(stdout).toContain('Nothing to do');
   });
 
-  it('applies what the plan was made of, even when the file has changed or gone', async () => {
+  it('applies the stored playbook, even if the file has changed or is gone', async () => {
     const digest = await planned('--set', 'name=other');
     rmSync(join(cwd, 'p.yaml'));
     const { code, stdout } = await infra(['apply', '--emulator', '--confirm', digest], { cwd });
@@ -106,7 +106,7 @@ describe('apply --emulator', () => {
     expect(stderr).toContain('What differs from the reviewed plan:');
   });
 
-  it('refuses an unknown digest, and one of the other world', async () => {
+  it('refuses an unknown digest, and one of another target', async () => {
     expect(await infra(['apply', '--emulator', '--confirm', 'ab'.repeat(32)], { cwd })).toMatchObject({ code: 5 });
     const digest = await planned();
     const { code, stderr } = await infra(['apply', '--confirm', digest], { cwd });
@@ -127,7 +127,7 @@ describe('apply --emulator', () => {
     expect(stderr).toContain('PLAN_TOO_OLD');
   });
 
-  it('believes no stored plan that was tampered with', async () => {
+  it('does not trust a tampered stored plan', async () => {
     const digest = await planned();
     const path = join(cwd, `.infra/emulator/plans/${digest}.json`);
     writeFileSync(path, readFileSync(path, 'utf8').replace('"change":"create"', '"change":"delete"'));
@@ -141,7 +141,7 @@ describe('apply --emulator', () => {
     expect(stderr).not.toContain('    at ');
   });
 
-  it('asks for a digest where nobody can be asked', async () => {
+  it('requires a digest when it cannot prompt', async () => {
     const { code, stderr } = await infra(['apply', 'p.yaml', '--emulator'], { cwd });
     expect(code).toBe(5);
     expect(stderr).toContain('CONFIRM_REQUIRED');
@@ -165,7 +165,7 @@ describe('apply --emulator', () => {
 });
 
 describe('exec --emulator', () => {
-  it('writes one line of JSON a step, and nothing on disk while dry', async () => {
+  it('writes one JSON line per step, and nothing to disk in a dry run', async () => {
     const { code, stdout } = await infra(['exec', 'p.yaml', '--emulator'], { cwd });
     expect(code).toBe(0);
     expect(
@@ -179,7 +179,7 @@ describe('exec --emulator', () => {
 });
 
 describe('infra emulator', () => {
-  it('forgets with reset what --emulator made', async () => {
+  it('reset removes the resources that --emulator created', async () => {
     await infra(['apply', '--emulator', '--confirm', await planned()], { cwd });
     expect(tree(cwd)).toContain('.infra/emulator/google.json');
     expect(await infra(['emulator', 'reset'], { cwd })).toMatchObject({ code: 0, stdout: '' });

@@ -48,7 +48,7 @@ describe('a playbook that can not be read ends with 3', () => {
     expect(stderr).toContain('w.yaml does not exist');
   });
 
-  it('an infra.yaml with a key of its own', async () => {
+  it('an infra.yaml with an unknown key', async () => {
     writeFileSync(join(cwd, 'p.yaml'), FOLDER_PLAYBOOK);
     writeFileSync(join(cwd, 'infra.yaml'), 'credentials: {}\n');
     const { code, stderr } = await infra(['plan', 'p.yaml', '--offline'], { cwd });

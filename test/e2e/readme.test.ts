@@ -8,7 +8,7 @@ beforeAll(ensureBuilt);
 
 const README = readFileSync(join(ROOT, 'README.md'), 'utf8');
 
-it('what the README links to is there', () => {
+it("the README's links resolve", () => {
   for (const [, path = ''] of README.matchAll(/\]\((?!https?:)([^)#]+)/g))
     expect(existsSync(join(ROOT, path)), path).toBe(true);
 });

@@ -41,7 +41,7 @@ it('loses nothing where several processes apply to one emulator at a time', asyn
   const { folders } = JSON.parse(readFileSync(state, 'utf8'));
   expect(Object.keys(folders)).toHaveLength(3 * FOLDERS);
 
-  // The emulator that runs by itself sees the same, and what is made through it is seen by a plan.
+  // A standalone emulator shares the state: it sees these resources, and a plan sees its writes.
   const { child, ended } = startInfra(['emulator', 'google', '--state', state], { cwd });
   const url = await new Promise<string>((done) => child.stdout?.once('data', (text: string) => done(text.trim())));
   const headers = { authorization: 'Bearer any' };

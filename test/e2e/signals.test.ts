@@ -35,7 +35,7 @@ function creations(): number {
   return emulator.requests.filter(({ method, path }) => method === 'POST' && path === '/v3/folders').length;
 }
 
-/** Starts an apply whose second folder is held back, and gives it back once that request is under way. */
+/** Starts an apply whose second folder create stalls, and returns once that request is in flight. */
 async function applyUntilHeld(digest: string, action: 'hang' | 'delay') {
   const fault = action === 'hang' ? { kind: 'hang' as const } : { kind: 'delay' as const, delayMs: 1500 };
   emulator.addFault({ method: 'POST', path: '/v3/folders', nth: 2, times: 1, action: fault });
@@ -48,7 +48,7 @@ async function applyUntilHeld(digest: string, action: 'hang' | 'delay') {
     const ended = await Promise.race([once(run.child.stderr ?? run.child, 'data'), run.ended]);
     if ('code' in ended) throw new Error(`the apply ended before it was held: ${ended.code}\n${ended.stderr}`);
   }
-  // Told before it is sent: only now does the fault hold it, and no later request.
+  // The step is announced before its request is sent. Wait for the request, so that the fault hits no later one.
   await vi.waitFor(() => expect(creations()).toBeGreaterThanOrEqual(2), { timeout: 10_000 });
   return run;
 }
@@ -57,7 +57,7 @@ describe('an interrupted apply', () => {
   it.each([
     ['SIGINT', 130],
     ['SIGTERM', 143],
-  ] as const)('lets what is in flight settle (%s)', async (signal, expected) => {
+  ] as const)('lets requests in flight finish (%s)', async (signal, expected) => {
     const digest = await plannedDigest();
     const { child, ended } = await applyUntilHeld(digest, 'delay');
     child.kill(signal);
@@ -86,7 +86,7 @@ describe('an interrupted apply', () => {
     expect(again.code).toBe(0);
   });
 
-  it('whose output nobody reads goes on to its end', async () => {
+  it('runs to the end when nobody reads its output', async () => {
     const digest = await plannedDigest();
     const { child, ended } = startInfra(['apply', '--confirm', digest, '-v'], settings());
     child.stdout?.destroy();

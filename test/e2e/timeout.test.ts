@@ -9,7 +9,7 @@ it.each([
   ['a write', 'POST', 'apply'],
   ['a read', 'GET', 'apply'],
   ['the reads of a plan', 'GET', 'plan'],
-])('a reached --timeout is no interrupt (%s hangs)', async (_, method, verb) => {
+])('an expired --timeout is not reported as an interrupt (%s hangs)', async (_, method, verb) => {
   const cloud = await openCloud();
   cloud.write({
     steps: [

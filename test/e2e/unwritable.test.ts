@@ -16,7 +16,7 @@ async function planned(): Promise<{ readonly cwd: string; readonly apply: readon
   return { cwd, apply: ['apply', 'p.yaml', '--emulator', '--confirm', JSON.parse(stdout).digest] };
 }
 
-it('an apply whose --out file has no room says so once, and is no usage error', async () => {
+it('an apply reports a full disk for --out once, and not as a usage error', async () => {
   const { cwd, apply } = await planned();
   const ended = await infra([...apply, '-q', '--out', 'json=/dev/full'], { cwd });
   expect(ended.code).toBe(6);
@@ -29,7 +29,7 @@ it('an apply whose --out file has no room says so once, and is no usage error', 
 it.each([
   [[], 6],
   [['--confirm', '0'.repeat(64), '--format', 'json'], 5],
-])('an apply whose stdout has no room keeps its own code (%s)', async (flags, code) => {
+])('an apply keeps its exit code when stdout is full (%s)', async (flags, code) => {
   const { cwd, apply } = await planned();
   const full = openSync('/dev/full', 'w');
   const env = { PATH: process.env['PATH'], HOME: cwd };
@@ -45,11 +45,11 @@ it.each([
   expect(ended.stderr.match(/ENOSPC/g)).toHaveLength(1);
 });
 
-it('a plan that can not be kept says so, and how to do without', async () => {
+it('a plan that cannot be stored says so, with a workaround', async () => {
   const { cwd, apply } = await planned();
   const path = join(cwd, '.infra/emulator/plans', `${apply.at(-1)}.json`);
   rmSync(path);
-  // Nothing can be put in its place.
+  // A non-empty directory cannot be replaced by the file.
   mkdirSync(join(path, 'in the way'), { recursive: true });
   const ended = await infra(['plan', 'p.yaml', '--emulator'], { cwd });
   expect(ended.code).toBe(6);

@@ -45,7 +45,7 @@ describe('a command line that is not valid ends with 3', () => {
     expect(stderr).not.toContain('    at ');
   });
 
-  it.each([['--format', 'json'], ['--format=json']])('as JSON where that is asked for (%s %s)', async (...format) => {
+  it.each([['--format', 'json'], ['--format=json']])('as JSON when requested (%s %s)', async (...format) => {
     const { code, stdout } = await infra([
       'plan',
       'x.yaml',
@@ -58,7 +58,7 @@ describe('a command line that is not valid ends with 3', () => {
     expect(Object.keys(document.diagnostics[0])).toEqual(KEYS);
   });
 
-  it('as lines of JSON where those are', async () => {
+  it('as NDJSON when requested', async () => {
     const { stdout } = await infra(['plan', 'x.yaml', '--format', 'ndjson']);
     const lines = stdout
       .trimEnd()
@@ -112,7 +112,7 @@ it('a workload comes from a pipe that the shell has opened', async () => {
   expect(JSON.parse(stdout).steps[0].input.display_name).toBe('piped');
 });
 
-it('a current folder that is gone is told as such, without a trace of the program', () => {
+it('reports a deleted working directory without a stack trace', () => {
   const folder = temporaryFolder();
   const script = 'rmdir "$PWD" && "$0" "$1" plan p.yaml --offline';
   const argv = ['-c', script, process.execPath, join(ROOT, 'bin/infra.js')];

@@ -33,7 +33,7 @@ const KNOWN = { known_desired: { project_id: 'st-prod', parent: 'folders/1' } };
 
 const keysOf = (data: object | undefined) => Object.keys(data ?? {}).sort();
 
-it.concurrent('report: drift against what is known, field by field; never a fact, never a write, exit 0', async () => {
+it.concurrent('report: field-by-field drift against the recorded values; no fact, no write, exit 0', async () => {
   const cloud = await openCloud({ seed: SEED });
   cloud.write({
     steps: [
@@ -91,7 +91,7 @@ it.concurrent('a folder by its name, without an organisation: a warning in a dry
   expectExit(await cloud.exec(), 3);
 });
 
-it.concurrent('report of what may not be read says why, and not that it is absent', async () => {
+it.concurrent('report of a forbidden resource gives the reason, and does not call it absent', async () => {
   const cloud = await openCloud();
   cloud.write({ steps: [project('p', { project_id: 'not-mine', parent: ORG }, { reconcile: 'report', ...KNOWN })] });
   const ended = await cloud.exec();
@@ -134,7 +134,7 @@ it.concurrent('adopt: the diff and a digest first; with the digest a fact and no
   expect(cloud.rows).toHaveLength(1);
 });
 
-it.concurrent('adopt of what nobody owns is an import; of what is not there it is refused', async () => {
+it.concurrent('adopt imports an unowned resource and refuses an absent one', async () => {
   const cloud = await openCloud({ seed: SEED });
   cloud.write({
     steps: [
@@ -242,7 +242,7 @@ it.concurrent('one step after the other, in next order where the playbook has on
   ]);
 });
 
-it.concurrent('a step after a failed one that it needs is not run; others are, and the exit code says so', async () => {
+it.concurrent('skips the dependants of a failed step, runs the others, and exits with a failure', async () => {
   const cloud = await openCloud();
   cloud.emulator.addFault({
     method: 'POST',
@@ -271,7 +271,7 @@ it.concurrent('a step after a failed one that it needs is not run; others are, a
   expect(codesOf(ended.lines.flatMap((line) => (line.error === undefined ? [] : [line.error])))[1]).toBe('BLOCKED');
 });
 
-it.concurrent('reads: what the seed calls a single GET, whatever provider spelling the runtime has', async () => {
+it.concurrent('a read is a single GET under any spelling of provider and runtime', async () => {
   const cloud = await openCloud({ seed: SEED });
   const auth = { dry_run: false };
   cloud.write({

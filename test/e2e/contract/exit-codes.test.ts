@@ -8,7 +8,7 @@ import { folder, google, grant, project } from '../../support/e2e/playbooks.ts';
 const SHARED = folder('shared', { parent: ORG, display_name: '00-shared' });
 const hasPython = spawnSync('python3', ['-c', 'import pty']).status === 0;
 
-/** Runs its arguments on a terminal, types what stdin says, and ends as they end. */
+/** Runs its arguments on a terminal, types stdin into it, and exits with their code. */
 const PTY = `
 import os, pty, sys
 pid, fd = pty.fork()
@@ -79,7 +79,7 @@ it.concurrent('3: usage, playbook, config', async () => {
   expect(cloud.requests).toEqual([]);
 });
 
-it.concurrent('3: a log that can only be read, before any request', async () => {
+it.concurrent('3: a read-only log, before any request', async () => {
   const cloud = await openCloud();
   cloud.write({ steps: [SHARED] });
   const ended = await cloud.run(['apply', 'playbook.yaml', '--confirm', 'a'.repeat(64), '--eventlog', '-']);
@@ -93,7 +93,7 @@ it.concurrent('4: the cloud refuses the identity', async () => {
   const planned = await cloud.plan();
   expectExit(planned, 4);
   expect(planned.stdout + planned.stderr).toContain('AUTHENTICATION');
-  // An auth that does not work is as none: the step is planned as far as that goes, and nothing can be confirmed.
+  // Failing auth counts as no auth: the step is planned offline, and there is no digest to confirm.
   expect(planned.plan).toMatchObject({ digest: null, summary: { unknown: 1 } });
   const applied = await cloud.fail(['apply', 'playbook.yaml', '--confirm', 'a'.repeat(64)]);
   expect([applied.code, codesOf(applied.failure.diagnostics)]).toEqual([4, ['AUTHENTICATION']]);
@@ -127,7 +127,7 @@ it.concurrent('5: without a terminal and without --confirm', async () => {
   expect(cloud.requests).toEqual([]);
 });
 
-it.concurrent('5: the lock is held by someone who lives', async () => {
+it.concurrent('5: a live process holds the lock', async () => {
   const cloud = await openCloud();
   cloud.write({ steps: [SHARED] });
   const { plan } = await cloud.plan();
@@ -203,7 +203,7 @@ it.concurrent('6: the provider fails definitely, nothing was done', async () => 
   expect(stepAt(applied.report, 'shared').outcome).toBe('failed');
 });
 
-it.concurrent('6: the log can not be written: without a place for the intent nothing is sent', async () => {
+it.concurrent('6: the log is unwritable, so no intent is recorded and nothing is sent', async () => {
   const cloud = await openCloud();
   cloud.write({ steps: [SHARED] });
   const { plan } = await cloud.plan();
@@ -263,7 +263,7 @@ it.runIf(hasPython)('8: the user said no; yes applies exactly what was shown', a
   expect(cloud.writes).toEqual(['POST /v3/folders']);
 });
 
-it.concurrent('130: interrupted, after what was in flight was settled and logged', async () => {
+it.concurrent('130: interrupted, after requests in flight finished and were logged', async () => {
   const cloud = await openCloud();
   cloud.write({
     steps: [SHARED, project('dns', { project_id: 'acme-dns', parent: '{{ steps.shared.resource.name }}' })],
@@ -282,7 +282,7 @@ it.concurrent('130: interrupted, after what was in flight was settled and logged
   expectExit(await cloud.apply(plan.digest), 0);
 });
 
-it.concurrent('the strongest of several: an uncertain write before a refused grant', async () => {
+it.concurrent('precedence: an uncertain write outranks a refused grant', async () => {
   const cloud = await openCloud({
     seed: {
       folders: [

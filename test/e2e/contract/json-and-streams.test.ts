@@ -156,7 +156,7 @@ it.concurrent('a plan has all keys of the contract with the right types', async 
   expect(plan.batches).toMatchObject([{ addresses: ['apis[dns.googleapis.com]', 'apis[iam.googleapis.com]'] }]);
 });
 
-it.concurrent('an apply has them, too, each step with its outcome, and the head of the log', async () => {
+it.concurrent("an apply has the same keys, each step's outcome, and the head of the log", async () => {
   const cloud = await everyKind();
   const { plan } = await cloud.plan();
   const { report, stdout, ...ended } = await cloud.apply(plan.digest);
@@ -327,7 +327,7 @@ it.concurrent('no token is ever printed or kept, whatever the format', async () 
   expect(stored.code).toBe(5);
 });
 
-it.concurrent('a plan of many steps is what it is: a value that parses back to the same', async () => {
+it.concurrent('a large plan round-trips through JSON', async () => {
   const cloud = await everyKind();
   const [one, two] = [await cloud.plan('--no-save'), await cloud.plan('--no-save')];
   const strip = ({ duration_ms: _, ...step }: PlannedStep) => step;
@@ -352,7 +352,7 @@ it.concurrent('stack is null at the top where there are several; sha256 is of th
   expect(stepAt(applied.report, 'c')).toMatchObject({ stack: null, provider_fact: { stack: '<unscoped>' } });
 });
 
-it.concurrent('a lost answer is settled by looking: done where it was done, and never twice', async () => {
+it.concurrent('a lost response is settled by a read, and the write never happens twice', async () => {
   const cloud = await openCloud();
   cloud.emulator.addFault({ method: 'POST', path: '^/v3/folders$', nth: 1, action: { kind: 'resetAfter' } });
   cloud.write({ steps: [folder('f', { parent: ORG, display_name: 'folder f' })] });

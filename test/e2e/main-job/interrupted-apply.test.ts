@@ -17,7 +17,7 @@ function write(cloud: Cloud): void {
   });
 }
 
-/** Whether the last digest is done: exit 0, and nothing but reads. */
+/** Expects the digest to be complete: exit 0, and only reads. */
 async function expectDone(cloud: Cloud, digest: string | null): Promise<void> {
   cloud.resetRequests();
   const again = await cloud.apply(digest);
@@ -27,7 +27,7 @@ async function expectDone(cloud: Cloud, digest: string | null): Promise<void> {
   expect(again.report.summary).toMatchObject({ changed: 0, failed: 0, blocked: 0 });
 }
 
-it.concurrent('goes on by the same digest after a definite refusal half-way; after the last step it sends nothing any more', async () => {
+it.concurrent('resumes under the same digest after a definite refusal, and sends nothing once complete', async () => {
   const cloud = await openCloud();
   cloud.write({
     steps: [
@@ -58,7 +58,7 @@ it.concurrent('goes on by the same digest after a definite refusal half-way; aft
   await expectDone(cloud, plan.digest);
 });
 
-it.concurrent('goes on by the same digest after kill -9 in the middle of a write, and makes nothing twice', async () => {
+it.concurrent('resumes under the same digest after kill -9 during a write, and creates nothing twice', async () => {
   const cloud = await openCloud();
   write(cloud);
   const { plan } = await cloud.plan();
@@ -106,7 +106,7 @@ it.concurrent('a write that never reached the cloud is sent again by the same di
   await expectDone(cloud, plan.digest);
 });
 
-it.concurrent('a digest applied in part is refused once something else moved as well', async () => {
+it.concurrent('a partly applied digest is refused once something else has changed', async () => {
   const cloud = await openCloud({ seed: { projects: [{ projectId: 'acme-web', parent: ORG, displayName: 'Web' }] } });
   cloud.write({
     steps: [

@@ -7,7 +7,7 @@ const step = (name: string, action: string, input: string, more = '') => `  - st
 const PROJECTS = 'projects.ensure';
 const ORG = 'organizations/123456789012';
 
-it('tells the mistakes of the playbook and those of inputs in one run', async () => {
+it('reports playbook errors and input errors in one run', async () => {
   const cloud = await openCloud();
   cloud.writeText(
     'playbook.yaml',

@@ -7,7 +7,7 @@ import { folder } from '../../support/e2e/playbooks.ts';
 
 const STACK_TRACE = /^\s+at .+[:(]\d+/m;
 
-/** The twelve mistakes, with a thirteenth thing that is right: calls that could be made. */
+/** The twelve mistakes, in a setup that could otherwise send requests. */
 function writeMistakes(cloud: Cloud): void {
   const reachable = `defaults:\n  endpoint: ${cloud.emulator.url}\n  auth: { type: bearer, token_env: INFRA_TEST_TOKEN }`;
   cloud.writeText('playbook.yaml', fixture('twelve-mistakes').replace(/^defaults:$/m, reachable));
@@ -80,7 +80,7 @@ const TEXTS: readonly (readonly [string, string, string])[] = [
   ['a broken organisation', `${HEAD}${STEP.replace(ORG, 'organizations/x')}`, 'INVALID_VALUE'],
 ];
 
-it.concurrent('bad text of every kind ends in one clear error with a place, exit 3, for people and in JSON, without a stack trace', async () => {
+it.concurrent('any malformed text gives one error with a position and no stack trace, exit 3, in text and JSON', async () => {
   const cloud = await openCloud();
   const found: unknown[] = [];
   for (const [name, text, code] of TEXTS) {
@@ -88,10 +88,10 @@ it.concurrent('bad text of every kind ends in one clear error with a place, exit
     const { failure, ...ended } = await cloud.fail(['plan', 'bad.yaml']);
     const errors = failure.diagnostics.filter(({ severity }) => severity === 'error');
     const codes = errors.map((item) => item.code);
-    // What is no YAML may be so in more than one place.
+    // Invalid YAML may give errors at several positions.
     found.push([name, ended.code, code === 'YAML_INVALID' ? [...new Set(codes)] : codes]);
     if (code !== 'FILE_UNREADABLE') expect(errors[0]?.source, name).not.toBeNull();
-    // What people read stands on stderr beside it.
+    // The human-readable error also goes to stderr.
     expect(ended.stderr, name).toContain(`error[${codes[0]}]`);
     expect(ended.stderr, name).not.toMatch(STACK_TRACE);
   }

@@ -7,7 +7,7 @@ import { temporaryFolder } from '../../support/temporary-folder.ts';
 
 const FOLDERS = ['00-shared', '10-platform', '20-media', '30-websites', '90-sandbox'];
 
-/** Where the first request that fits stands; it has to be there. */
+/** The index of the first matching request, which must exist. */
 function indexOf(cloud: Cloud, fits: (request: Cloud['emulator']['requests'][number]) => boolean): number {
   const index = cloud.emulator.requests.findIndex(fits);
   expect(index).toBeGreaterThanOrEqual(0);
@@ -96,7 +96,7 @@ it.concurrent('has nothing to do the second time, and an apply of that sends no 
   expect(cloud.rows).toHaveLength(before);
 });
 
-it.concurrent('shows exactly the three things that someone changed, and mends them', async () => {
+it.concurrent('shows exactly the three out-of-band changes, and reverts them', async () => {
   const cloud = await foundation();
   await cloud.converge();
   const { name: dns } = cloud.projectOf('acme-dns-prod');
@@ -149,7 +149,7 @@ it.concurrent('runs under exec as well, step by step in written order, and again
   expectExit(first, 0);
   const lines = execLines(first);
   expect(lines).toHaveLength(41);
-  // Enabling one service enables what it needs: those are found as they should be.
+  // Enabling a service enables its dependencies, so their steps change nothing.
   const found = lines.filter((line) => line.data['changed'] !== true).map((line) => line.step);
   expect(found).toEqual(['apis[acme-etl-dev][compute.googleapis.com]', 'apis[acme-etl-prod][compute.googleapis.com]']);
   expect(lines.slice(0, 6).map((line) => line.step)).toEqual([
@@ -158,6 +158,6 @@ it.concurrent('runs under exec as well, step by step in written order, and again
   ]);
   const again = execLines(await infra(argv, { cwd }));
   expect(again.filter((line) => line.status !== 'success' || line.data['changed'] !== false)).toEqual([]);
-  // What exec made is in order for the plan, too.
+  // A plan after exec has nothing to change.
   expectExit(await infra(['plan', argv[1] ?? '', '--emulator', '--detailed-exitcode'], { cwd }), 0);
 });

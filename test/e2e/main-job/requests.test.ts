@@ -40,7 +40,7 @@ it.concurrent('five folders under one parent cost one list, in the plan and agai
   expect(count(writes, /^POST \/v3\/folders$/)).toBe(5);
 });
 
-it.concurrent("ten projects' services cost ten reads a phase", async () => {
+it.concurrent("ten projects' services cost ten reads per phase", async () => {
   const cloud = await openCloud();
   writeFoundation(cloud);
   await cloud.converge();
@@ -79,7 +79,7 @@ it.concurrent('two grants on one policy cost one read and one write', async () =
   expectExit(await cloud.apply(plan.digest), 0);
   expect(count(cloud.requests, POLICY_WRITE)).toBe(1);
   const { replan, writes } = phases(cloud);
-  // What the write reads of the policy itself is the re-plan's read or one of its own.
+  // The write either reuses the re-plan's read of the policy or makes one of its own.
   expect(count(replan, POLICY_READ)).toBeLessThanOrEqual(2);
   expect(count(writes, POLICY_READ)).toBe(0);
   expect(cloud.membersOf(ORG, 'roles/browser')).toEqual([member]);

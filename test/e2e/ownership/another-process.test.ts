@@ -5,7 +5,7 @@ import { changesBetween, treeOf } from '../../support/safety/tree.ts';
 
 const converged = async () => founded(await openCloud());
 
-it('what an apply wrote is folded by another process: all in sync, read only, nothing written', async () => {
+it("another process reads an apply's log, finds everything in sync, and writes nothing", async () => {
   const cloud = await converged();
   const before = treeOf(cloud.folder);
   const found = await drift(cloud, 'playbook.yaml');

@@ -22,7 +22,7 @@ it.each([
   }
 });
 
-it('to write, it is a new log, which is told; the one in .infra may be missing', async () => {
+it('a writing verb creates a missing log and says so; the default log may be missing', async () => {
   const cloud = await openCloud();
   cloud.write({ defaults: { stack: 'prod' }, steps: STEPS });
   const plan = await cloud.run(['plan', 'playbook.yaml', '--eventlog', 'new.jsonl']);

@@ -38,7 +38,7 @@ it("reads who owns what from a NoETL server, with the caller's token for it", as
   expectExit(verified, 3);
 });
 
-it('what a server refuses is an error, never "nothing owned"', async () => {
+it('a server\'s refusal is an error, never "nothing owned"', async () => {
   const cloud = await cloudWithFolder();
   for (const [status, body] of [
     [200, '{"outcome":"unavailable"}'],

@@ -38,7 +38,7 @@ async function recovered(cloud: Cloud, ...flags: readonly string[]) {
   return { ...ended, document: JSON.parse(ended.stdout) };
 }
 
-it('records what an interrupted create made, without a write, and the next apply makes nothing twice', async () => {
+it('records the resource of an interrupted create without a write, and the next apply creates nothing twice', async () => {
   const { cloud, digest } = await killed('hangAfter');
   // Google may hide a new project for a while.
   cloud.deny('^/v3/projects');
@@ -56,7 +56,7 @@ it('records what an interrupted create made, without a write, and the next apply
   expect(cloud.writes).toEqual([]);
 });
 
-it('leaves a create open while nothing is to be seen of it, and the next apply sends it', async () => {
+it('leaves a create open while its resource is not visible, and the next apply sends it', async () => {
   const { cloud, digest } = await killed('hang');
   // Google answers 403 for a project that was never made, and for a while for one that was.
   const { code, document } = await recovered(cloud, '--stack', 'prod');
@@ -69,7 +69,7 @@ it('leaves a create open while nothing is to be seen of it, and the next apply s
   expect(cloud.writes).toEqual(['POST /v3/projects']);
 });
 
-it('is uncertain where it may not look, says so, and closes it only by hand', async () => {
+it('reports a create as uncertain when reading is forbidden, and closes it only by hand', async () => {
   const { cloud } = await killed('hang');
   cloud.emulator.addFault({
     method: 'GET',
@@ -92,7 +92,7 @@ it('is uncertain where it may not look, says so, and closes it only by hand', as
   expectExit(await recovered(cloud), 0);
 });
 
-it('undoes nothing that no nonce proves', async () => {
+it('rolls back only resources that a nonce ties to the run', async () => {
   const { cloud } = await killed('hangAfter');
   const { code, document } = await recovered(cloud, '--rollback');
   expect(code).toBe(7);

@@ -8,8 +8,8 @@ async function destroyed(cloud: YcCloud) {
   return { ...ended, plan };
 }
 
-describe('what was there before', () => {
-  it('is adopted where resource_id names it and an enforce plan changes it, so a destruction covers it', async () => {
+describe('a pre-existing resource', () => {
+  it('is adopted when resource_id names it and an enforce plan changes it, so destroy covers it', async () => {
     const cloud = await openYcCloud();
     const { id } = (await cloud.yc('vpc', 'network', 'create', '--name', 'other')) as { id: string };
     cloud.gateway((text) =>
@@ -25,7 +25,7 @@ describe('what was there before', () => {
     expect(stepAt(plan, 'network')).toMatchObject({ change: 'delete', held: null });
   }, 30_000);
 
-  it('and is protected in the cloud blocks its deletion in the plan, whatever uses it', async () => {
+  it('with deletion protection blocks its deletion in the plan, whatever uses it', async () => {
     const cloud = await openYcCloud();
     expectExit(await cloud.converge(), 0);
     const address = Object.values(cloud.fake.state().resources.address)[0];
@@ -37,7 +37,7 @@ describe('what was there before', () => {
     expect(JSON.stringify(step.diagnostics)).toContain('deletion protection');
   }, 30_000);
 
-  it('and can be either of two is a block of the plan, and refused by an apply', async () => {
+  it('with two possible matches is blocked by plan and refused by apply', async () => {
     const cloud = await openYcCloud();
     const labels =
       'managed-by=infra,infra-project=acme,infra-stack=gateway,infra-owner=platform,infra-resource=network';
@@ -49,7 +49,7 @@ describe('what was there before', () => {
   }, 30_000);
 });
 
-it('a yc that the caller names and that is not there is an error of every verb', async () => {
+it("every verb fails when the caller's yc does not exist", async () => {
   const cloud = await openYcCloud();
   const { code, plan } = await cloud.plan('--yc', '/nonexistent/yc');
   expect(code).toBe(6);

@@ -84,7 +84,7 @@ it('is planned, applied in order, left alone, converged after drift, and destroy
   expect(cloud.counts).toEqual(EMPTY);
 }, 120_000);
 
-it('on the emulator runs the fake yc and no other, and a plan leaves nothing but itself', async () => {
+it('runs only the fake yc on the emulator, and a plan writes only its plan file', async () => {
   const cloud = await openYcCloud();
   const never = { INFRA_YC: '/bin/false', PATH: '/nowhere' };
   const planned = await cloud.run(['plan', 'playbook.yaml', '--emulator', '--format', 'json'], never);
@@ -105,7 +105,7 @@ it('on the emulator runs the fake yc and no other, and a plan leaves nothing but
   expect(() => cloud.readText('.infra/emulator/yc.json')).toThrow();
 }, 60_000);
 
-it('lists a folder: complete, by kind, with what is not ours', async () => {
+it('lists a whole folder by kind, including unowned resources', async () => {
   const cloud = await openYcCloud();
   expectExit(await cloud.converge(), 0);
   const argv = ['inventory', '--provider', 'yandex', '--folder', FOLDER, '--credential', 'sandbox', '--format', 'json'];
@@ -137,7 +137,7 @@ it('lists a folder: complete, by kind, with what is not ours', async () => {
   expectExit(await cloud.fail(['inventory', '--provider', 'yandex', '--folder', FOLDER]), 4);
 }, 60_000);
 
-it('is looked at by doctor: yc, the folder, what may be read there', async () => {
+it('doctor checks yc, the folder and read access', async () => {
   const cloud = await openYcCloud();
   const argv = ['doctor', '--provider', 'yandex', '--folder', FOLDER, '--credential', 'sandbox', '--format', 'json'];
   const sound = await cloud.run(argv);
@@ -156,7 +156,7 @@ it('is looked at by doctor: yc, the folder, what may be read there', async () =>
   expect(cloud.writes).toEqual([]);
 });
 
-it('what no playbook declares any more is an orphan, and can be removed by a playbook written for it', async () => {
+it('an undeclared resource is an orphan, which a generated playbook removes', async () => {
   const cloud = await openYcCloud();
   expectExit(await cloud.converge(), 0);
   cloud.gateway((text) => text.slice(0, text.indexOf('  - step: address')));

@@ -8,7 +8,7 @@ import { everythingIn, openYcCloud } from '../../support/e2e/yandex.ts';
 const SECRET = 'AQVNs3cr3tOfTheVendorxxxxxxxxxxxxxxxxxx';
 
 describe('a secret that the vendor prints', () => {
-  it('is in nothing that a process says or leaves', async () => {
+  it('appears in no output or file', async () => {
     const cloud = await openYcCloud();
     const environment = { YC_IAM_TOKEN: SECRET, YC_TOKEN: SECRET };
     const { plan } = await cloud.plan();

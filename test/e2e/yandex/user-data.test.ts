@@ -5,7 +5,7 @@ import { sha256Hex } from '../../../src/core/value.ts';
 import { expectExit } from '../../support/e2e/cloud.ts';
 import { everythingIn, ONE_EACH, openYcCloud, type YcCloud } from '../../support/e2e/yandex.ts';
 
-/** Stands in each file, and nowhere else. */
+/** A marker that occurs only in the user data files. */
 const SPOILER = 'spoiler-of-the-file';
 
 describe('user data', () => {
@@ -52,7 +52,7 @@ describe('user data', () => {
     await refusedUnsent(cloud);
   });
 
-  it('is refused before yc runs where its copy would lie in a folder that a flag takes apart', async () => {
+  it("is refused before yc runs when yc's flag syntax would split the path of its copy", async () => {
     const cloud = await openYcCloud();
     named(cloud, 'data.json', GOOD);
     cloud.writeText('data.json', GOOD);
@@ -61,7 +61,7 @@ describe('user data', () => {
     await refusedUnsent(cloud, { TMPDIR: folder });
   });
 
-  it("is not opened for a stranger's playbook", async () => {
+  it('is not opened for an untrusted playbook', async () => {
     const cloud = await openYcCloud();
     named(cloud, 'data.json', GOOD);
     const { code, plan } = await cloud.plan('--untrusted');
@@ -69,7 +69,7 @@ describe('user data', () => {
     expect(cloud.commands).toEqual([]);
   });
 
-  it('that is lost keeps nothing from being destroyed', async () => {
+  it('that is missing does not block a destroy', async () => {
     const cloud = await openYcCloud();
     named(cloud, 'data.json', GOOD);
     cloud.writeText('data.json', GOOD);
@@ -82,7 +82,7 @@ describe('user data', () => {
     expect(cloud.counts['instance']).toBe(0);
   }, 30_000);
 
-  it('goes in a private copy, from the folder of the playbook or one that the caller allows', async () => {
+  it("is passed as a private copy, from the playbook's folder or one that the caller allows", async () => {
     const cloud = await openYcCloud();
     const outside = join(cloud.tools, 'data.json');
     named(cloud, outside, GOOD);
@@ -102,7 +102,7 @@ describe('user data', () => {
   }, 30_000);
 });
 
-/** Whatever would read the file ends with one exit code and its place, no command runs, and nothing of it is shown. */
+/** Expects every verb that reads the file to fail alike with a position, run no command and show no content. */
 async function refusedUnsent(cloud: YcCloud, env: Readonly<Record<string, string>> = {}): Promise<void> {
   const commands = [
     ['plan', 'playbook.yaml'],
