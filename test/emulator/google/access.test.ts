@@ -168,7 +168,7 @@ describe('a principal', () => {
     });
   });
 
-  it('cannot charge a project that is hidden from it', async () => {
+  it('cannot use a hidden project as its quota project', async () => {
     const answer = await (await start()).as('outsider').get(`/v3/${ORG}`, { 'x-goog-user-project': 'acme-web' });
     expect(detailOf(answer, 'ErrorInfo')).toMatchObject({ reason: 'USER_PROJECT_DENIED' });
   });

@@ -95,7 +95,7 @@ describe('the link of a project', () => {
     expect((await client.get(`/v1/${ACCOUNT}/projects`)).json).toEqual({ projectBillingInfo: [], nextPageToken: '' });
   });
 
-  it('to a closed account succeeds but pays for nothing', async () => {
+  it('to a closed account succeeds but leaves billing disabled', async () => {
     const client = await start();
     expect((await client.put(INFO, { billingAccountName: CLOSED_ACCOUNT })).json).toMatchObject({
       billingAccountName: CLOSED_ACCOUNT,
@@ -123,7 +123,7 @@ describe('the link of a project', () => {
     });
   });
 
-  it('can be read late', async () => {
+  it('can lag in reads', async () => {
     const client = await start({ knobs: { billingLagReads: 1 } });
     expect((await client.put(INFO, { billingAccountName: ACCOUNT })).json).toMatchObject({
       billingAccountName: ACCOUNT,
@@ -132,7 +132,7 @@ describe('the link of a project', () => {
     expect((await client.get(INFO)).json).toMatchObject({ billingAccountName: ACCOUNT, billingEnabled: true });
   });
 
-  it('takes no other verb', async () => {
+  it('accepts no other HTTP method', async () => {
     const client = await start();
     expect((await client.patch(INFO, {})).status).toBe(404);
     expect((await client.put(INFO, { account: ACCOUNT })).status).toBe(400);

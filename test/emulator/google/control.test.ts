@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { ORG, PEOPLED, SEED, startEmulator } from './support.ts';
 
 describe('recorded requests', () => {
-  it('tell method, path, query, body and status, but no credential', async () => {
+  it('have method, path, query, body and status, but no credential', async () => {
     const client = await startEmulator();
     await client.get(`/v3/folders?parent=${ORG}&access_token=secret-b`, {
       'x-goog-user-project': 'acme-not',
@@ -60,7 +60,7 @@ describe('the control endpoints', () => {
     expect((await client.post('/_emulator/faults', 'nonsense')).status).toBe(400);
   });
 
-  it('seed what is missing', async () => {
+  it('seed missing resources', async () => {
     const client = await startEmulator();
     await client.post('/_emulator/seed', PEOPLED);
     await client.post('/_emulator/seed', { folders: [{ id: '1001', displayName: 'other', parent: ORG }] });
@@ -68,7 +68,7 @@ describe('the control endpoints', () => {
     expect((await client.get('/v3/projects/acme-web')).status).toBe(200);
   });
 
-  it('reset to the first seed without giving an id twice', async () => {
+  it('reset to the first seed without reusing ids', async () => {
     const client = await startEmulator();
     const create = async () =>
       String(
@@ -81,7 +81,7 @@ describe('the control endpoints', () => {
     expect(await create()).not.toBe(first);
   });
 
-  it('purge what is deleted, while the id stays taken', async () => {
+  it('purge deleted resources, whose ids stay taken', async () => {
     const client = await startEmulator({ seed: PEOPLED });
     const purge = (resource: string) => client.post('/_emulator/purge', { resource });
     expect((await purge('projects/acme-web')).status).toBe(400);
@@ -95,7 +95,7 @@ describe('the control endpoints', () => {
     expect((await client.get('/v3/folders/1001')).status).toBe(403);
   });
 
-  it('turn knobs', async () => {
+  it('set knobs', async () => {
     const client = await startEmulator({ seed: PEOPLED });
     await client.post('/_emulator/knobs', { strictDisable: true });
     expect((await client.post('/v1/projects/acme-web/services/dns.googleapis.com:disable')).status).toBe(400);
@@ -112,7 +112,7 @@ describe('the control endpoints', () => {
     expect(answer.text).toContain(expected);
   });
 
-  it('are these and no others', async () => {
+  it('reject unknown paths', async () => {
     const client = await startEmulator();
     expect((await client.get('/_emulator/nothing')).status).toBe(404);
     expect((await client.put('/_emulator/state')).status).toBe(404);

@@ -108,7 +108,7 @@ describe('a fault', () => {
     expect(performance.now() - started).toBeGreaterThanOrEqual(28);
   });
 
-  it('that is held back does not outlive the emulator', async () => {
+  it('that stalls a request does not outlive the emulator', async () => {
     const client = await startEmulator({ faults: [{ action: { kind: 'delay', delayMs: 3_600_000 } }] });
     const outcome = client.get(`/v3/${ORG}`).then(
       () => 'answered',

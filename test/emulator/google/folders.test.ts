@@ -11,7 +11,7 @@ function violationOf(answer: Parameters<typeof detailOf>[0]): unknown {
 }
 
 describe('folders.create', () => {
-  it('starts with a bare name and ends in the folder', async () => {
+  it('returns an operation with only a name, which resolves to the folder', async () => {
     const client = await startEmulator();
     const started = await client.post('/v3/folders', { displayName: 'KCC one', parent: ORG });
     expect(Object.keys(started.json)).toEqual(['name']);
@@ -184,7 +184,7 @@ describe('folders.move', () => {
 });
 
 describe('folders.delete and undelete', () => {
-  it('is done at once, without a name, and twice', async () => {
+  it('completes at once without an operation name, and can be repeated', async () => {
     const client = await startEmulator({ seed: PEOPLED });
     for (let attempt = 0; attempt < 2; attempt++) {
       const { status, json } = await client.delete('/v3/folders/1002');
@@ -209,7 +209,7 @@ describe('folders.delete and undelete', () => {
     expect((await client.delete('/v3/folders/1001')).status).toBe(200);
   });
 
-  it('returns, unless the name is taken or the parent gone', async () => {
+  it('restores the folder, unless its name is taken or its parent is gone', async () => {
     const client = await startEmulator({ seed: PEOPLED });
     await client.delete('/v3/folders/1002');
     await createFolder(client, 'platform', ORG);
@@ -224,7 +224,7 @@ describe('folders.delete and undelete', () => {
     expect((await client.post(`/v3/${child}:undelete`)).status).toBe(200);
   });
 
-  it('refuses changes meanwhile', async () => {
+  it('refuses changes to a deleted folder', async () => {
     const client = await startEmulator({ seed: PEOPLED });
     await client.delete('/v3/folders/1002');
     expect(violationOf(await client.patch('/v3/folders/1002', { displayName: 'x' }))).toMatchObject([
@@ -236,7 +236,7 @@ describe('folders.delete and undelete', () => {
 });
 
 describe('folders in version 2', () => {
-  it('speaks of lifecycleState and takes the parent as a parameter', async () => {
+  it('uses lifecycleState and takes the parent as a parameter', async () => {
     const client = await startEmulator({ seed: PEOPLED });
     const operation = await client.settle(client.post(`/v2/folders?parent=${ORG}`, { displayName: 'two' }));
     expect(operation['response']).toMatchObject({

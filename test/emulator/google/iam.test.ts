@@ -58,7 +58,7 @@ describe('writing a policy', () => {
     expect((await read(client)).json).toEqual(json);
   });
 
-  it('makes the etag of the time of the write, in microseconds', async () => {
+  it('derives the etag from the write time in microseconds', async () => {
     const client = await startEmulator();
     const before = Date.now();
     const bytes = Buffer.from(String((await write(client, { bindings: [VIEWER] })).json['etag']), 'base64');
@@ -85,7 +85,7 @@ describe('writing a policy', () => {
     expect((await read(client)).json['etag']).toBe(current);
   });
 
-  it('takes etags in either base64 alphabet, and refuses what is none', async () => {
+  it('accepts etags in either base64 alphabet, and refuses malformed ones', async () => {
     const client = await startEmulator();
     for (let round = 0; round < 20; round++) {
       const etag = String((await read(client)).json['etag']);
@@ -119,7 +119,7 @@ describe('writing a policy', () => {
     expect((await write(client, {}, ORG, 'nope')).status).toBe(400);
   });
 
-  it('merges bindings of one role and condition, sorts, and drops what is empty', async () => {
+  it('merges bindings of one role and condition, sorts them, and drops empty ones', async () => {
     const client = await startEmulator();
     const { json } = await write(client, {
       version: 3,

@@ -23,7 +23,7 @@ async function allPages(client: Client, path: string, member: string): Promise<r
 }
 
 describe('paging', () => {
-  it('goes in the order of display names, by 50 unless asked otherwise', async () => {
+  it('sorts by display name, 50 per page by default', async () => {
     const client = await startEmulator({ seed: { ...SEED, folders: manyFolders(120) } });
     const pages = await allPages(client, `/v3/folders?parent=${ORG}`, 'folders');
     expect(pages.map((page) => page.length)).toEqual([50, 50, 20]);
@@ -82,7 +82,7 @@ describe('paging', () => {
     expect(second).not.toHaveProperty('nextPageToken');
   });
 
-  it('leaves out what is empty on Resource Manager', async () => {
+  it('omits empty fields on Resource Manager', async () => {
     const client = await startEmulator();
     expect((await client.get(`/v3/folders?parent=${ORG}`)).json).toEqual({});
     expect((await client.get(`/v3/projects?parent=${ORG}`)).json).toEqual({});

@@ -49,7 +49,7 @@ describe('operations', () => {
     }
   });
 
-  it('unknown are not found', async () => {
+  it('that are unknown are not found', async () => {
     const client = await startEmulator();
     expect((await client.get('/v3/operations/cp.1')).json).toMatchObject({ error: { code: 404, status: 'NOT_FOUND' } });
     expect((await client.get('/v1/operations/acf.p2-1-x')).status).toBe(404);
@@ -60,7 +60,7 @@ describe('an injected operation error', () => {
   const action = { kind: 'lroError', error: { code: 13, message: 'Internal.', details: [{ '@type': 'x' }] } } as const;
   const ended = { done: true, error: { code: 13, message: 'Internal.', details: [{ '@type': 'x' }] } };
 
-  it('ends the operation of the write and leaves the world as it was', async () => {
+  it("fails the write's operation and changes nothing", async () => {
     const client = await startEmulator({ seed: PEOPLED });
     const before = client.emulator.snapshot();
     client.emulator.addFault({ method: 'POST', action });

@@ -59,7 +59,7 @@ describe('projects in version 1', () => {
     expect((await client.post('/v1/projects/acme-web:undelete')).status).toBe(400);
   });
 
-  it('list by filter, terms beside each other all counting', async () => {
+  it('list by filter, with adjacent terms ANDed', async () => {
     const client = await startEmulator({ seed: PEOPLED });
     await client.post('/v1/projects', PROJECT);
     const found = async (filter: string) => {

@@ -6,7 +6,7 @@ function create(client: Client, projectId: string, more: object = {}) {
 }
 
 describe('projects.create', () => {
-  it('starts with a bare name and ends in the project', async () => {
+  it('returns an operation with only a name, which resolves to the project', async () => {
     const client = await startEmulator({ operationPolls: 2 });
     const started = await create(client, 'acme-new', { labels: { team: 'web', empty: '' } });
     expect(Object.keys(started.json)).toEqual(['name']);
@@ -44,7 +44,7 @@ describe('projects.create', () => {
     expect(byNumber.json).toEqual(byId.json);
   });
 
-  it('never gives an id twice', async () => {
+  it('never reuses an id', async () => {
     const client = await startEmulator({ seed: PEOPLED });
     const taken = { error: { code: 409, status: 'ALREADY_EXISTS', message: 'Requested entity already exists' } };
     expect((await create(client, 'acme-web')).json).toEqual(taken);
@@ -97,7 +97,7 @@ describe('projects.create', () => {
     expect(deleted.text).toBe(missing.text.replaceAll('1003', '1002'));
   });
 
-  it('takes the id for a name and the only organisation for a parent', async () => {
+  it('defaults the name to the id, and the parent to the only organisation', async () => {
     const client = await startEmulator();
     const operation = await client.settle(client.post('/v3/projects', { projectId: 'acme-new' }));
     expect(operation['response']).toMatchObject({ displayName: 'acme-new', parent: ORG });
@@ -197,7 +197,7 @@ describe('projects.delete and undelete', () => {
     expect((await client.get('/v3/projects/acme-web')).json).not.toHaveProperty('deleteTime');
   });
 
-  it('refuses every change in between', async () => {
+  it('refuses every change to a deleted project', async () => {
     const client = await startEmulator({ seed: PEOPLED });
     await client.delete('/v3/projects/acme-web');
     const refusals = await Promise.all([

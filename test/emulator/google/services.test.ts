@@ -9,7 +9,7 @@ function start(options: Parameters<typeof startEmulator>[0] = {}): Promise<Clien
   return startEmulator({ seed: { ...PEOPLED, projects }, ...options });
 }
 
-/** Every name of Google's form is a service, but for this one. */
+/** The emulator accepts every well-formed service name except this one. */
 const NO_SUCH = { unknownServices: ['no-such.googleapis.com'] };
 
 function enable(client: Client, service: string): Promise<Answer> {
@@ -92,7 +92,7 @@ describe('reading services', () => {
 });
 
 describe('enabling', () => {
-  it('starts with a bare name and ends with the service', async () => {
+  it('returns an operation with only a name, which resolves to the service', async () => {
     const client = await start();
     const started = await enable(client, 'runtimeconfig');
     expect(started.json).toEqual({ name: expect.stringMatching(/^operations\/acf\.p2-555000111222-[0-9a-f-]{36}$/) });
@@ -112,7 +112,7 @@ describe('enabling', () => {
     });
   });
 
-  it('what is on already answers a finished operation that cannot be polled', async () => {
+  it('an enabled service returns a finished operation that cannot be polled', async () => {
     const client = await start();
     await client.settle(enable(client, 'dns'));
     const { json } = await enable(client, 'dns');
@@ -124,7 +124,7 @@ describe('enabling', () => {
     expect((await client.get('/v1/operations/noop.DONE_OPERATION')).status).toBe(404);
   });
 
-  it('turns on what the service needs', async () => {
+  it("also enables the service's dependencies", async () => {
     const client = await start();
     await client.settle(enable(client, 'container'));
     expect(await enabled(client)).toEqual([
@@ -138,7 +138,7 @@ describe('enabling', () => {
     ]);
   });
 
-  it("takes every well-formed name of Google's for a service", async () => {
+  it('accepts any well-formed Google service name', async () => {
     const client = await start();
     for (const name of ['krmapihosting', 'multiclusterservicediscovery', 'ids-2', 'europe-west1-run'])
       expect((await enable(client, name)).status).toBe(200);
@@ -240,7 +240,7 @@ describe('batch enabling', () => {
 });
 
 describe('disabling', () => {
-  it('starts with name and metadata, ends with the service', async () => {
+  it('returns an operation with name and metadata, which resolves to the service', async () => {
     const client = await start();
     await client.settle(enable(client, 'dns'));
     const started = await disable(client, 'dns');
@@ -257,7 +257,7 @@ describe('disabling', () => {
     });
   });
 
-  it('refuses to pull a service from under others, unless told to', async () => {
+  it('refuses a service with enabled dependants, unless told to disable them', async () => {
     const client = await start();
     await client.settle(enable(client, 'container'));
     const refused = await disable(client, 'compute');
@@ -273,7 +273,7 @@ describe('disabling', () => {
     expect(await enabled(client)).toEqual(['iam', 'iamcredentials', 'logging', 'monitoring', 'oslogin']);
   });
 
-  it('what is off already is a finished operation, or an error where that is enforced', async () => {
+  it('a disabled service returns a finished operation, or an error where that is enforced', async () => {
     expect((await disable(await start(), 'dns')).json).toMatchObject({
       name: 'operations/noop.DONE_OPERATION',
       done: true,

@@ -17,7 +17,7 @@ beforeEach(async () => {
 afterEach(() => rm(folder, { recursive: true, force: true }));
 
 describe('a state file that several emulators share', () => {
-  it('loses nothing, gives no number twice, and shows everybody the newest', async () => {
+  it('loses no write, reuses no number, and shows every emulator the newest state', async () => {
     const clients = await Promise.all([1, 2, 3].map(() => startEmulator({ stateFile, operationPolls: 0 })));
     const names = Array.from({ length: 30 }, (_, index) => `folder ${index}`);
     const made = await Promise.all(
@@ -39,7 +39,7 @@ describe('a state file that several emulators share', () => {
     expect((await first.get(`/v3/${name}`)).json).toMatchObject({ done: true });
   });
 
-  it('is free again where its holder died', async () => {
+  it('is unlocked when its holder dies', async () => {
     const { pid } = spawnSync(process.execPath, ['--version']);
     await writeFile(`${stateFile}.lock`, String(pid));
     await writeFile(`${stateFile}.lock.break`, String(pid));
@@ -48,7 +48,7 @@ describe('a state file that several emulators share', () => {
     expect(await readdir(folder)).toEqual(['state.json']);
   });
 
-  it('answers a request with what is wrong where the file broke meanwhile', async () => {
+  it('answers with the reason when the file has become corrupt', async () => {
     const client = await startEmulator({ stateFile });
     await writeFile(stateFile, '{');
     const answer = await client.post('/v3/folders', { displayName: 'kept', parent: ORG });
@@ -57,7 +57,7 @@ describe('a state file that several emulators share', () => {
     expect(await readFile(stateFile, 'utf8')).toBe('{');
   });
 
-  it('starts afresh where the file is gone, and gives no number twice', async () => {
+  it('starts afresh when the file is gone, and reuses no number', async () => {
     const client = await startEmulator({ stateFile, operationPolls: 0 });
     const create = () => client.post('/v3/folders', { displayName: 'kept', parent: ORG });
     const first = (await create()).json['response']?.['name'];
@@ -101,7 +101,7 @@ describe('a state file is refused', () => {
     expect(await trouble(stateFile)).toBe('unreadable');
   });
 
-  it('that lies nowhere', async () => {
+  it('whose folder does not exist', async () => {
     expect(await trouble(join(folder, 'none', 'x.json'))).toBe('unwritable');
   });
 });

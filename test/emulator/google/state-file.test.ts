@@ -76,7 +76,7 @@ describe('the state file', () => {
     expect((await second.get(`/v3/${name}`)).json).toMatchObject({ done: true, response: { displayName: 'kept' } });
   });
 
-  it('is written before the answer, for the owner alone, and leaves no litter', async () => {
+  it('is written before the response, readable only by its owner, and leaves no temporary files', async () => {
     const client = await startEmulator({
       stateFile,
       faults: [{ method: 'POST', times: 1, action: { kind: 'resetAfter' } }],
@@ -117,7 +117,7 @@ describe('the state file', () => {
     expect((await second.get('/v3/folders/9')).status).toBe(403);
   });
 
-  it('that is something else is not overwritten', async () => {
+  it('is not overwritten if it has other content', async () => {
     await writeFile(stateFile, '{"mine":true}');
     await expect(startEmulator({ stateFile, seed: SEED })).rejects.toThrow('is not a state file');
     expect(await readFile(stateFile, 'utf8')).toBe('{"mine":true}');

@@ -55,7 +55,7 @@ describe('the front end', () => {
     expect((await client.get(`/v3/folders?parent=${ORG}&${standard}`)).status).toBe(200);
   });
 
-  it('refuses an unknown JSON field, naming where it stands', async () => {
+  it('refuses an unknown JSON field and gives its path', async () => {
     const client = await startEmulator();
     const flat = await client.post('/v3/folders', { displayName: 'a', parent: ORG, nope: 1 });
     expect(flat.json).toMatchObject({

@@ -8,7 +8,7 @@ const MAIN = fileURLToPath(new URL('../../../src/emulator/yc/main.ts', import.me
 
 let bundled: Promise<string> | undefined;
 
-/** The program as the build makes it, once a test file. */
+/** Bundles the fake yc as the build does, once per test file. */
 export function bundleFakeYc(): Promise<string> {
   bundled ??= bundle();
   return bundled;

@@ -31,7 +31,7 @@ const machine = ({ subnet, group, disk, ip }: Gateway, name = 'vm') => [
   `subnet-id=${subnet},nat-ip-version=ipv4,nat-address=${ip},security-group-ids=[${group}]`,
 ];
 
-test('A machine is as recorded, without what is default', async () => {
+test('A machine matches the recording, with defaults omitted', async () => {
   const fake = await gateway();
   const ran = await fake.quick(
     'compute instance create',
@@ -73,7 +73,7 @@ test('A machine is as recorded, without what is default', async () => {
   expect((await fake.quick('compute disk get boot')).json['instance_ids']).toEqual([id]);
 });
 
-test('What a machine holds can not be deleted before it', async () => {
+test('Resources attached to a machine cannot be deleted before it', async () => {
   const fake = await gateway();
   await fake.quick('compute instance create', ...machine(fake));
   const address = String(fake.address['id']);
@@ -91,7 +91,7 @@ test('What a machine holds can not be deleted before it', async () => {
   expect((await fake.quick('compute disk get boot')).json).not.toHaveProperty('instance_ids');
 });
 
-test('A disk goes with its machine when asked so, or when it was made with it', async () => {
+test('A disk is deleted with its machine on request, or if it was created with it', async () => {
   const fake = await gateway();
   const nic = ['--network-interface', `subnet-id=${fake.subnet},nat-ip-version=ipv4`];
   const start = ['--zone', ZONE, ...MACHINE, ...nic];
@@ -270,7 +270,7 @@ test('An image is found by its id, or by its name in its folder', async () => {
   expect((await quick(`compute disk create --zone ${ZONE} --source-image-id fd800000000000000000`)).exitCode).toBe(0);
 });
 
-test('The quota of machines has a text of its own', async () => {
+test('The machine quota has its own error message', async () => {
   const fake = await gateway();
   fake.control.setKnobs({ quotas: { 'compute.instances.count': 0 } });
   expect((await fake.quick('compute instance create', ...machine(fake))).stderr).toContain(

@@ -52,7 +52,7 @@ test('Operations long done are forgotten', async () => {
   expect(Object.keys(control.state().operations)).toHaveLength(500);
 });
 
-test('A status lags behind a change, for the reads that the knob says', async () => {
+test('A status lags behind a change for the configured number of reads', async () => {
   const { quick, control } = await fakeYc();
   control.setKnobs({ statusLagReads: 1 });
   await quick('vpc network create --name net');
@@ -63,7 +63,7 @@ test('A status lags behind a change, for the reads that the knob says', async ()
   expect([await status(), await status()]).toEqual(['UPDATING', 'ACTIVE']);
 });
 
-test('A deleted resource is still seen, being deleted, for the reads that the knob says', async () => {
+test('A deleted resource shows as deleting for the configured number of reads', async () => {
   const { quick, control } = await fakeYc();
   control.setKnobs({ deleteLagReads: 1 });
   await quick('compute disk create --name d --zone ru-central1-a');

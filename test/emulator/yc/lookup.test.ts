@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { FOLDER, FORBIDDEN_FOLDER, fakeYc, idOf, named, OTHER_FOLDER } from './support.ts';
 
-test('An id is found from any folder, a name in its own alone', async () => {
+test('An id is found from any folder, a name only in its own', async () => {
   const { here, quick } = await fakeYc();
   const id = idOf(await quick('vpc network create', ...named('net')));
   const elsewhere = ['--folder-id', OTHER_FOLDER, '--format', 'json'];
@@ -22,7 +22,7 @@ test.each([
   ['vpc security-group', "invalid security group id 'foo'", 'SecurityGroup.Id(value=enp00000000000000000) not found'],
   ['compute disk', "invalid disk id 'foo'", 'Disk enp00000000000000000 not found'],
   ['compute instance', "invalid instance id 'foo'", 'Instance enp00000000000000000 not found'],
-])('%s: a malformed id is invalid, one of any family is looked for', async (kind, invalid, missing) => {
+])('%s: a malformed id is invalid; a well-formed id with any prefix is looked up', async (kind, invalid, missing) => {
   const { quick } = await fakeYc();
   for (const verb of ['get', 'delete', 'update --description x']) {
     expect((await quick(`${kind} ${verb} --id foo`)).stderr).toContain(`code = InvalidArgument desc = ${invalid}`);
@@ -33,13 +33,13 @@ test.each([
   }
 });
 
-test('A command wants one target', async () => {
+test('A command needs exactly one target', async () => {
   const { quick } = await fakeYc();
   expect((await quick('vpc network get')).stderr).toContain('network id or name must be specified');
   expect((await quick('vpc network get a --name b')).stderr).toContain('only one of network id and name');
 });
 
-test('A folder is found by id or name; a foreign one is denied, and so is what is in it', async () => {
+test('A folder is found by id or name; a foreign folder and its contents are denied', async () => {
   const { quick, here, control } = await fakeYc();
   expect((await quick('resource-manager folder get', FOLDER)).json).toEqual({
     id: FOLDER,

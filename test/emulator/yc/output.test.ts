@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { FOLDER, fakeYc, IMAGE, idOf, named } from './support.ts';
 
-test('A network is the JSON that is recorded: two blanks, two line ends, seconds, no defaults', async () => {
+test('A network matches the recorded JSON: two-space indent, two final newlines, whole seconds, no defaults', async () => {
   const { quick } = await fakeYc();
   const ran = await quick(
     'vpc network create',
@@ -34,7 +34,7 @@ test('A network is the JSON that is recorded: two blanks, two line ends, seconds
   ]);
 });
 
-test('An address has its zone inside, an empty message where it is set, and no false', async () => {
+test('An address nests its zone, prints set but empty messages, and omits false', async () => {
   const { quick } = await fakeYc();
   const { json, stderr } = await quick('vpc address create', ...named('k8s'), '--external-ipv4', 'zone=ru-central1-a');
   expect(stderr).toBe('');
@@ -87,7 +87,7 @@ test('A disk and a subnet are as recorded, with int64 as text', async () => {
   });
 });
 
-test('A list is an array, ordered by id; an empty one is what the knob says', async () => {
+test('A list is an array ordered by id; a knob sets the output of an empty list', async () => {
   const { quick, control } = await fakeYc();
   expect((await quick('vpc network list')).stdout).toBe('[]\n\n');
   control.setKnobs({ emptyList: 'null' });
@@ -126,7 +126,7 @@ test('Without a format an object is YAML and a list a table', async () => {
   expect(empty.stdout).toBe('[]\n\n');
 });
 
-test('A delete prints what the knob says, and its progress can be turned off', async () => {
+test('A knob sets the output of a delete, and its progress can be turned off', async () => {
   const { quick, control } = await fakeYc();
   const create = (name: string) => quick('compute disk create', ...named(name), '--zone', 'ru-central1-a');
   const [one, two, three] = [await create('a'), await create('b'), await create('c')];

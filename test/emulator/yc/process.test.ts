@@ -9,7 +9,7 @@ import { installFakeYc } from '../../../src/emulator/yc/install.ts';
 import { bundleFakeYc } from './bundle.ts';
 import { FOLDER, fakeYc, IMAGE, SEED, SUFFIX } from './support.ts';
 
-test('The executable is its owner’s alone, and names its node and its state', async () => {
+test('The executable is private to its owner, and names its Node binary and state file', async () => {
   const { path, control } = await fakeYc();
   expect((await stat(path)).mode & 0o777).toBe(0o700);
   expect((await stat(control.stateFile)).mode & 0o777).toBe(0o600);
@@ -18,7 +18,7 @@ test('The executable is its owner’s alone, and names its node and its state', 
   expect(text).toContain(control.stateFile);
 });
 
-test('Installed again, it keeps what is there and adds what is new', async () => {
+test('Reinstalling keeps the existing state and adds new entries', async () => {
   const { quick, control, folder } = await fakeYc({ folders: [{ id: FOLDER }] });
   await quick('vpc network create --name net');
   const bin = join(folder, 'bin');
@@ -27,7 +27,7 @@ test('Installed again, it keeps what is there and adds what is new', async () =>
   expect(Object.keys(control.state().images)).toEqual([IMAGE]);
 });
 
-test('It runs in a folder of modules too, and the environment may name another state', async () => {
+test('It also runs inside an ES module package, and the environment may name another state file', async () => {
   const { folder, control } = await fakeYc();
   const modules = join(folder, 'modules');
   await mkdir(modules);
@@ -51,7 +51,7 @@ test('Without a state it says so', async () => {
   });
 });
 
-test('What was called is logged: arguments, folder, names of the environment, and what stdin was', async () => {
+test('Each call is logged: arguments, folder, environment variable names and stdin', async () => {
   const { run, folder, control } = await fakeYc();
   await run(['--version'], { cwd: folder, env: { TOKEN: 'secret' } });
   await execa(control.stateFile.replace('state.json', 'bin/yc'), ['vpc', 'nope'], { reject: false, input: '' });
@@ -92,7 +92,7 @@ test('The lock of a dead process holds nobody up', async () => {
   expect((await yc('vpc network list')).exitCode).toBe(0);
 });
 
-test('A reader that goes away ends it', async () => {
+test('It exits when its reader closes the pipe', async () => {
   const { path, control } = await fakeYc();
   control.addFaults({ action: { kind: 'flood', bytes: 50_000_000 } });
   const child = spawn(path, ['vpc', 'network', 'list'], { stdio: ['ignore', 'pipe', 'ignore'] });
@@ -100,7 +100,7 @@ test('A reader that goes away ends it', async () => {
   expect(await new Promise((done) => child.on('exit', done))).toBe(141);
 });
 
-/** Each command as a process: once well, once not. */
+/** Each command runs as a process, once succeeding and once failing. */
 const GOOD = `vpc network create --name net
 vpc network add-labels net --labels a=1
 vpc network remove-labels net --labels a
@@ -171,7 +171,7 @@ test('Every command works as a process, and fails with exit 1 and nothing on std
   await Promise.all(failures);
 });
 
-test('In this process and in one of its own it says the same', async () => {
+test('Its output is the same in-process and as a child process', async () => {
   const { run, here } = await fakeYc();
   for (const argv of [
     ['vpc', 'network', 'list', ...SUFFIX],

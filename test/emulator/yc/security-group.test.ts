@@ -140,7 +140,7 @@ test('A group has at most 50 rules', async () => {
   expect((await quick('vpc security-group create', ...create(many.slice(1)))).exitCode).toBe(0);
 });
 
-test('A group that a rule of another names is in use', async () => {
+test("A group is in use while another group's rule refers to it", async () => {
   const { quick } = await withNetwork();
   const target = idOf(await quick('vpc security-group create', ...create([], 'target')));
   const rule = `direction=ingress,protocol=tcp,port=22,security-group-id=${target}`;
@@ -151,7 +151,7 @@ test('A group that a rule of another names is in use', async () => {
   expect((await quick('vpc security-group delete target')).exitCode).toBe(0);
 });
 
-test('Labels of a group may hold what those of a network may not', async () => {
+test("A group's labels allow values that a network's do not", async () => {
   const { quick } = await withNetwork();
   await quick('vpc security-group create', ...create([]));
   expect((await quick('vpc security-group add-labels sg --labels a=1.2/3')).json['labels']).toEqual({ a: '1.2/3' });

@@ -80,7 +80,7 @@ test.each(REFUSALS)('Refused with exit 1 and nothing on stdout: %s', async (_wha
   expect(ran.stderr.startsWith(stderr)).toBe(true);
 });
 
-test('A name right behind create is refused as recorded, and accepted where the version does', async () => {
+test('A positional name after create is refused as recorded, except by versions that accept it', async () => {
   const { here, control } = await fakeYc();
   const argv = [
     'vpc',
@@ -105,7 +105,7 @@ For detailed information on this command and its flags, run: yc vpc address crea
   expect((await here([...argv, '--format', 'json'])).json['name']).toBe('k8s-master-ip');
 });
 
-test('Flags of all commands stand anywhere, with a blank or with =, and the last one counts', async () => {
+test('Global flags work in any position, with a space or =, and the last one wins', async () => {
   const { here } = await fakeYc();
   for (const argv of [
     ['--folder-id', FOLDER, 'vpc', '--format=json', 'network', 'list'],
@@ -160,7 +160,7 @@ test('Only profiles that exist can be used, and a home is needed', async () => {
   expect((await here([...argv, 'sandbox'], { env: { HOME: undefined } })).stderr).toContain('$HOME is not defined');
 });
 
-test('What the fake lacks is said by the fake, with an exit code that yc does not have', async () => {
+test('The fake reports an unsupported feature with an exit code that yc never uses', async () => {
   const { quick, here } = await fakeYc();
   expect(await quick('compute instance create --gpus 1')).toMatchObject({ exitCode: 70, stdout: '' });
   expect((await here(['vpc'])).stderr).toBe('fake yc: help is not emulated\n');
@@ -168,7 +168,7 @@ test('What the fake lacks is said by the fake, with an exit code that yc does no
   expect((await quick('vpc network list --jq .id')).exitCode).toBe(70);
 });
 
-test('An update that says nothing is refused', async () => {
+test('An update without fields is refused', async () => {
   const { quick } = await fakeYc();
   await quick('vpc network create', ...named('net'));
   expect((await quick('vpc network update net')).stderr).toBe(

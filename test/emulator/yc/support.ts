@@ -24,7 +24,7 @@ export const SEED: FakeYcSeed = {
   images: [{ id: IMAGE, name: 'ubuntu-2404', family: 'ubuntu-2404-lts', minDiskGib: 8 }],
 };
 
-/** What every command of the adapter ends with. */
+/** The arguments that the provider appends to every command. */
 export const SUFFIX = [
   ...['--profile', 'default', '--folder-id', FOLDER, '--format', 'json', '--no-browser', '--retry', '0'],
 ];
@@ -38,7 +38,7 @@ export interface Ran {
   readonly json: Tree;
 }
 
-/** JSON of unknown shape: every member is there for the asking, and a missing one is undefined. */
+/** JSON of unknown shape: any member can be read, and a missing one is undefined. */
 export interface Tree {
   readonly [key: string]: Tree;
 }
@@ -55,9 +55,9 @@ export interface FakeYc {
   readonly path: string;
   readonly folder: string;
   readonly control: FakeYcControl;
-  /** As a process of its own, with nothing added. */
+  /** Runs a child process with exactly these arguments. */
   run(argv: readonly string[], options?: RunOptions): Promise<Ran>;
-  /** As a process of its own: `vpc network list`, split at blanks, then more arguments, then {@link SUFFIX}. */
+  /** Runs a child process with `words` split at spaces, then `more`, then {@link SUFFIX}. */
   yc(words: string, ...more: readonly string[]): Promise<Ran>;
   /** As {@link FakeYc.run}, but in this process: faster, and seen by the coverage. */
   here(argv: readonly string[], options?: Pick<RunOptions, 'env'>): Promise<Ran>;
@@ -134,13 +134,13 @@ function ran(result: Omit<Ran, 'json'>): Ran {
   };
 }
 
-/** The id of what a command made or showed. */
+/** The id of the resource that a command printed. */
 export function idOf({ json, stderr, stdout }: Ran): string {
   if (stdout === '') throw new Error(stderr);
   return String(json['id']);
 }
 
-/** `--labels` and the rest of a name's common arguments. */
+/** The arguments that set a name and labels. */
 export function named(name: string, labels: Readonly<Record<string, string>> = {}): readonly string[] {
   const pairs = Object.entries(labels).map(([key, value]) => `${key}=${value}`);
   return ['--name', name, ...(pairs.length === 0 ? [] : ['--labels', pairs.join(',')])];

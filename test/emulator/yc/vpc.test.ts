@@ -37,7 +37,7 @@ test('A network with a subnet or a group of its own is not empty', async () => {
 test.each([
   ['network', '--description x'],
   ['address', '--external-ipv4 zone=ru-central1-a'],
-])('The name of a %s is unique in its folder, where it is not empty', async (kind, flags) => {
+])('A non-empty name of a %s is unique in its folder', async (kind, flags) => {
   const { here, quick } = await fakeYc();
   const create = `vpc ${kind} create ${flags}`;
   await quick(create, ...named('same'));
@@ -99,7 +99,7 @@ test.each([
   expect(stderr).toContain(`rpc error: code = ${code} desc = ${text}`);
 });
 
-test('A subnet wants a zone that is open, and a network that exists; ranges of other networks do not matter', async () => {
+test("A subnet needs an available zone and an existing network; other networks' ranges do not matter", async () => {
   const { quick, network } = await withNetwork();
   const create = (...more: string[]) => quick('vpc subnet create', ...more);
   expect((await create(...subnetIn(network, '10.1.0.0/24', 'ru-central1-c'))).stderr).toContain(
@@ -118,7 +118,7 @@ test('A subnet wants a zone that is open, and a network that exists; ranges of o
   expect((await quick('vpc subnet update a --new-name b')).json['name']).toBe('b');
 });
 
-test('An address is external or internal, is protected while asked so, and its labels are replaced', async () => {
+test('An address is external or internal, supports deletion protection, and has its labels replaced', async () => {
   const { quick, network } = await withNetwork();
   const subnet = idOf(await quick('vpc subnet create', ...subnetIn(network, '10.1.0.0/24')));
   const inside = await quick('vpc address create --internal-ipv4', `subnet=${subnet}`);
