@@ -55,9 +55,8 @@ export function digestOf(reviewed: object): string {
 export function once<T, Key = string>(make: (key: Key) => T): (key: Key) => T {
   const known = new Map<Key, T>();
   return (key) => {
-    const found = known.get(key) ?? make(key);
-    known.set(key, found);
-    return found;
+    if (!known.has(key)) known.set(key, make(key));
+    return known.get(key) as T;
   };
 }
 

@@ -9,6 +9,7 @@ import {
   isUnknown,
   type Json,
   knownAfterApply,
+  once,
   type Reference,
   referencesIn,
   resolveValue,
@@ -99,4 +100,14 @@ test('a scalar in a text is its own text, all else is JSON', () => {
     '["b"]',
     '{"c":1}',
   ]);
+});
+
+test.each([null, undefined])('once remembers a result of %s', (result) => {
+  const asked: string[] = [];
+  const find = once((key) => {
+    asked.push(key);
+    return result;
+  });
+  expect([find('a'), find('a')]).toEqual([result, result]);
+  expect(asked).toEqual(['a']);
 });
