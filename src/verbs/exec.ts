@@ -69,7 +69,7 @@ interface Exec extends Planning, Execution {
   readonly results: Map<string, StepResult>;
   /** The log so far. */
   ownership: Ownership;
-  /** One copy of it for all steps whose open intent succeeded. It has their facts, which a dry step does not record. */
+  /** A copy that is ahead of the log only by the facts that the current step is about to record. */
   settled?: Ownership | undefined;
 }
 
@@ -153,16 +153,30 @@ function planContext(exec: Exec, { item, ownership }: StepRun): PlanContext {
     const other = steps.get(address);
     return item.reconcile === 'report' && other?.observation != null && onlyLooks(other.item) ? other : undefined;
   };
-  const ownershipAfter = ({ facts }: Settlement) => {
-    let after = ownership;
-    for (const fact of facts) {
-      after = exec.settled?.advance(fact) ?? ownership.withFacts([fact]);
-      exec.settled = after;
-    }
-    return after;
+  return {
+    ports,
+    prepared,
+    ownership,
+    unresolved,
+    openIntents,
+    open,
+    planned,
+    ownershipAfter: (settlement) => ownershipAfter(exec, item, settlement),
+    sessionOf: readSessions(),
+    readsAlone: prepared.steps.size > FEW_STEPS,
   };
-  const [sessionOf, readsAlone] = [readSessions(), prepared.steps.size > FEW_STEPS];
-  return { ports, prepared, ownership, unresolved, openIntents, open, planned, ownershipAfter, sessionOf, readsAlone };
+}
+
+/**
+ * An interrupted batch can leave thousands of intents open, so the steps that record their settlement share one copy of
+ * the ownership. Any other step gets its own: no later step may see a fact that is not in the log.
+ */
+function ownershipAfter(exec: Exec, item: PreparedStep, { facts }: Settlement): Ownership {
+  const willRecord = facts.length > 0 && writes(item) && exec.journal.failure === null;
+  if (!willRecord) return exec.ownership.withFacts(facts);
+  if (exec.settled === undefined) exec.settled = exec.ownership.withFacts(facts);
+  else for (const fact of facts) exec.settled = exec.settled.advance(fact);
+  return exec.settled;
 }
 
 /** Puts the data of earlier lines into the step. Only previews and reports may be left with unknown values. */
