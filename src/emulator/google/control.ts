@@ -3,7 +3,8 @@ import { type ArmedFault, arm } from './faults.ts';
 import { type EmulatorSeed, type Fault, KNOBS, type RecordedRequest } from './options.ts';
 import { type Answer, type HttpRequest, jsonAnswer, notFoundPage } from './wire/http.ts';
 import { applySeed, resetToSeed } from './world/seed.ts';
-import type { World } from './world/world.ts';
+import { isState } from './world/state-check.ts';
+import { World } from './world/world.ts';
 
 export const CONTROL_PREFIX = '/_emulator/';
 
@@ -39,7 +40,7 @@ const ACTIONS: Readonly<Record<string, (targets: ControlTargets, body: unknown) 
     const sent: readonly unknown[] = isList(body) ? body : [body];
     if (!sent.every(isFault))
       throw new Error(`a fault is {method?, path?, nth?, times?, action: {kind: ${FAULT_KINDS.join(' | ')}, ...}}`);
-    for (const fault of sent) faults.push(arm(fault));
+    faults.push(...sent.map(arm));
     return { added: sent.length };
   },
   'DELETE faults': ({ faults }) => {
@@ -51,7 +52,7 @@ const ACTIONS: Readonly<Record<string, (targets: ControlTargets, body: unknown) 
   },
   'POST seed': ({ world }, body) => {
     if (!isObject(body)) throw new Error('a seed is an object');
-    // The lists are not checked here: loading a malformed one fails the request.
+    checkSeed(body);
     applySeed(world, body);
   },
   'POST purge': ({ world }, body) => {
@@ -71,7 +72,17 @@ const FAULT_KINDS = ['respond', 'reset', 'resetAfter', 'hang', 'hangAfter', 'tru
 
 function isFault(value: unknown): value is Fault {
   if (!isObject(value) || !isObject(value['action'])) return false;
-  return FAULT_KINDS.includes(String(value['action']['kind']));
+  const { method = '' } = value;
+  const { kind, status } = value['action'];
+  if (kind === 'respond' && status === undefined) return false;
+  return typeof method === 'string' && FAULT_KINDS.includes(String(kind));
+}
+
+/** Tries the seed on an empty world, so that a malformed one never reaches the state file. */
+function checkSeed(seed: EmulatorSeed): void {
+  const trial = new World({ knobs: {}, operationPolls: 0, forcedPageSize: undefined });
+  applySeed(trial, seed);
+  if (!isState(trial.state)) throw new Error('the seed has a missing field, or one of the wrong type');
 }
 
 const KNOB_TYPE_NAMES = { boolean: 'true or false', number: 'a number', texts: 'a list of texts' } as const;

@@ -4,7 +4,7 @@ import type { AddressInfo } from 'node:net';
 import { CONTROL_PREFIX, control } from './control.ts';
 import { dispatch, errorAnswer } from './dispatch.ts';
 import { arm, cannedAnswer, dueActions } from './faults.ts';
-import type { EmulatorKnobs, EmulatorSeed, Fault, FaultAction, Principal, RecordedRequest } from './options.ts';
+import type { EmulatorKnobs, EmulatorSeed, Fault, Principal, RecordedRequest } from './options.ts';
 import { recordOf } from './request-log.ts';
 import { type Answer, type HttpRequest, htmlAnswer, readRequest, send, sendTruncated } from './wire/http.ts';
 import { keepInFile, keepInMemory } from './world/storage.ts';
@@ -58,7 +58,7 @@ export async function startGoogleEmulator(options: GoogleEmulatorOptions): Promi
     const request = await readRequest(incoming);
     if (request === 'tooLarge') return send(response, TOO_LARGE);
     if (!request.path.startsWith(CONTROL_PREFIX)) return serveApi(request, response);
-    const answer = storage.exchange(request, () => control(request, { world, faults, requests, seed }));
+    const answer = exchange(request, () => control(request, { world, faults, requests, seed }));
     send(response, answer);
   }
 
@@ -70,7 +70,9 @@ export async function startGoogleEmulator(options: GoogleEmulatorOptions): Promi
     const action = due.find(({ kind }) => kind !== 'delay');
     if (action?.kind === 'hang') return;
     if (action?.kind === 'reset') return void response.destroy();
-    const answer = action?.kind === 'respond' ? cannedAnswer(action) : handle(request, action);
+    const lroError = action?.kind === 'lroError' ? action.error : undefined;
+    const handle = () => dispatch(request, { world, tokens, lroError });
+    const answer = action?.kind === 'respond' ? cannedAnswer(action) : exchange(request, handle);
     if (action?.kind === 'hangAfter') return;
     if (action?.kind === 'resetAfter') return void response.destroy();
     record.status = answer.status;
@@ -79,10 +81,9 @@ export async function startGoogleEmulator(options: GoogleEmulatorOptions): Promi
   }
 
   /** Saves the state before answering, so that a confirmed change survives a kill. */
-  function handle(request: HttpRequest, action: FaultAction | undefined): Answer {
-    const lroError = action?.kind === 'lroError' ? action.error : undefined;
+  function exchange(request: HttpRequest, handle: () => Answer): Answer {
     try {
-      return storage.exchange(request, () => dispatch(request, { world, tokens, lroError }));
+      return storage.exchange(request, handle);
     } catch (error) {
       return errorAnswer(request, error);
     }

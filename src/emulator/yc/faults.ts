@@ -4,7 +4,7 @@ import type { Output } from './cli/output.ts';
 import { reportFailure } from './cli/report.ts';
 import type { CommandLine } from './commands.ts';
 import type { Answer, FakeYcHost } from './host.ts';
-import type { FakeYcFaultAction, FakeYcFaultTime } from './options.ts';
+import type { FakeYcFault, FakeYcFaultAction, FakeYcFaultTime } from './options.ts';
 import { failedOperation } from './resources/operation.ts';
 import type { FakeYcState } from './world/state.ts';
 import { transact } from './world/store.ts';
@@ -18,14 +18,25 @@ const CHUNK = 1 << 20;
 export function dueFaults(state: FakeYcState, words: string, argv: readonly string[]): readonly FakeYcFaultAction[] {
   const due: FakeYcFaultAction[] = [];
   for (const armed of state.faults) {
-    const { match = words, argv: pattern = '', nth, times = nth === undefined ? Infinity : 1, action } = armed.fault;
-    if (!`${words} `.startsWith(`${match} `) || !new RegExp(pattern).test(argv.join(' '))) continue;
+    if (!matches(armed.fault, words, argv)) continue;
     armed.seen += 1;
-    const sinceFirst = armed.seen - (nth ?? 1);
-    if (sinceFirst >= 0 && sinceFirst < times) due.push(action);
+    if (isDue(armed.fault, armed.seen)) due.push(armed.fault.action);
   }
   const additive = due.filter(({ kind }) => ADDITIVE.includes(kind));
-  return additive.concat(due.find((action) => !additive.includes(action)) ?? []);
+  const exclusive = due.find(({ kind }) => !ADDITIVE.includes(kind));
+  // The exclusive fault comes last, because it ends the command and would cut off a delay.
+  return exclusive === undefined ? additive : [...additive, exclusive];
+}
+
+function matches(fault: FakeYcFault, words: string, argv: readonly string[]): boolean {
+  const byWords = fault.match === undefined || words === fault.match || words.startsWith(`${fault.match} `);
+  return byWords && (fault.argv === undefined || new RegExp(fault.argv).test(argv.join(' ')));
+}
+
+function isDue({ nth, times }: FakeYcFault, seen: number): boolean {
+  const first = nth ?? 1;
+  const count = times ?? (nth === undefined ? Infinity : 1);
+  return seen >= first && seen < first + count;
 }
 
 export interface Invocation {
@@ -35,12 +46,11 @@ export interface Invocation {
   readonly faults: readonly FakeYcFaultAction[];
 }
 
-/** Runs the faults of this time. A result replaces the command's answer. */
+/** Runs the faults that come before or after the command. A result replaces the command's answer. */
 export async function runFaults(when: FakeYcFaultTime, invocation: Invocation): Promise<Answer | undefined> {
   const { host, stateFile, line, faults } = invocation;
   for (const action of faults) {
-    if (action.kind === 'flood' && when === 'after') return flood(host, action.stream ?? 'stdout', action.bytes);
-    if (('when' in action ? action.when : 'before') !== when) continue;
+    if (timeOf(action) !== when) continue;
     switch (action.kind) {
       case 'delay':
         await host.wait(action.ms);
@@ -52,6 +62,8 @@ export async function runFaults(when: FakeYcFaultTime, invocation: Invocation): 
         return host.die(action.signal ?? 'SIGKILL');
       case 'exit':
         return { stdout: action.stdout ?? '', stderr: action.stderr ?? '', exitCode: action.code ?? 1 };
+      case 'flood':
+        return flood(host, action.stream ?? 'stdout', action.bytes);
       case 'fail':
         return transact(stateFile, (state) => {
           const failure = failureOf(action, host.argv, new World(state));
@@ -60,6 +72,10 @@ export async function runFaults(when: FakeYcFaultTime, invocation: Invocation): 
     }
   }
   return undefined;
+}
+
+function timeOf(action: FakeYcFaultAction & { readonly when?: FakeYcFaultTime }): FakeYcFaultTime {
+  return action.kind === 'flood' ? 'after' : (action.when ?? 'before');
 }
 
 async function flood(host: FakeYcHost, stream: 'stdout' | 'stderr', bytes: number): Promise<Answer> {

@@ -184,3 +184,20 @@ test('A delay comes beside any other fault', async () => {
   expect((await fake.yc('vpc network create')).exitCode).toBe(9);
   expect(performance.now() - start).toBeGreaterThanOrEqual(50);
 });
+
+test.each([
+  ['times', { times: Infinity, action: { kind: 'exit' } }],
+  ['when', { action: { kind: 'exit', when: null } }],
+])('A null `%s` in the state file means the default', async (_member, fault) => {
+  const fake = await fakeYc();
+  fake.control.addFaults(JSON.parse(JSON.stringify(fault)));
+  expect((await fake.quick('vpc network create')).exitCode).toBe(1);
+  expect((await fake.quick('vpc network create')).exitCode).toBe(1);
+  expect(networks(fake)).toBe(0);
+});
+
+test('A negative number of reads hides nothing', async () => {
+  const fake = await broken({ kind: 'hide', reads: -1 });
+  await fake.quick('vpc network create');
+  expect((await fake.quick('vpc network list')).json).toHaveLength(1);
+});

@@ -1,4 +1,4 @@
-import { type JsonObject, nonEmpty } from '../../json.ts';
+import { type JsonObject, nonEmpty, ownEntry } from '../../json.ts';
 import { invalidArgument } from '../wire/errors.ts';
 import type { Decoded } from '../wire/request-decoder.ts';
 import type { Call } from '../wire/route.ts';
@@ -75,14 +75,14 @@ export const PROJECTS: Collection<Project> = {
     displayName: ({ displayName }) => [displayName],
     name: ({ displayName }) => [displayName],
     parent: ({ parent }) => valuesOf(parent),
-    'parent.type': ({ parent }) => (parent ? [resourceId(parent).type] : []),
-    'parent.id': ({ parent }) => (parent ? [resourceId(parent).id] : []),
+    'parent.type': ({ parent = '' }) => valuesOf(resourceId(parent).type || undefined),
+    'parent.id': ({ parent = '' }) => valuesOf(resourceId(parent).id || undefined),
     id: ({ projectId }) => [projectId],
     projectId: ({ projectId }) => [projectId],
     projectNumber: (project) => [numberOf(project)],
     state: ({ state }) => [state],
     lifecycleState: ({ state }) => [state],
     labels: ({ labels }) => Object.keys(labels),
-    'labels.*': ({ labels }, field) => valuesOf(labels[field.slice('labels.'.length)]),
+    'labels.*': ({ labels }, field) => valuesOf(ownEntry(labels, field.slice('labels.'.length))),
   },
 };

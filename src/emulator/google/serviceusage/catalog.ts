@@ -1,3 +1,4 @@
+import type { Project } from '../world/state.ts';
 import type { World } from '../world/world.ts';
 
 const SUFFIX = '.googleapis.com';
@@ -95,6 +96,11 @@ const GOOGLE_NAME = new RegExp(`^(?:${LABEL}\\.)+googleapis\\.com$`);
 export function isKnownService({ state, knobs }: World, service: string): boolean {
   if (knobs.unknownServices?.includes(service)) return false;
   return GOOGLE_NAME.test(service) || state.knownServices.includes(service);
+}
+
+/** A project keeps a service that it once had, even if the service is unknown now. */
+export function isAvailable(world: World, project: Project | undefined, service: string): boolean {
+  return isKnownService(world, service) || Object.hasOwn(project?.services ?? {}, service);
 }
 
 export function knownServices(world: World): readonly string[] {

@@ -6,7 +6,7 @@ import type { Decoded } from '../wire/request-decoder.ts';
 import { type Call, route } from '../wire/route.ts';
 import { type EnabledState, isActive, isEnabled, numberOf, type Project } from '../world/state.ts';
 import type { World } from '../world/world.ts';
-import { dependsOn, isKnownService, needsBilling, withDependencies } from './catalog.ts';
+import { dependsOn, isAvailable, isKnownService, needsBilling, withDependencies } from './catalog.ts';
 import {
   billingMissing,
   changeInProgress,
@@ -124,7 +124,7 @@ function disableService(call: Call<Decoded<typeof DISABLE>>): Json {
     '@type': `${RESPONSE}.DisableServiceResponse`,
     service: serviceState(project, service, 'DISABLED'),
   };
-  if (!isKnownService(call.world, service) && project.services[service] === undefined) throw serviceNotFound([service]);
+  if (!isAvailable(call.world, project, service)) throw serviceNotFound([service]);
   checkNotChanging(call, project, [service]);
   if (!isEnabled(project, service)) {
     if (call.world.knobs.strictDisable === true) throw notEnabled(service);

@@ -4,7 +4,7 @@ import { type ApiError, errorInfo, invalidArgument } from '../wire/errors.ts';
 import { PAGE_SIZES, PAGING, pageAnswer } from '../wire/paging.ts';
 import { type ApiRoutes, type Call, route } from '../wire/route.ts';
 import type { EnabledState, Project } from '../world/state.ts';
-import { isKnownService, knownServices, titleOf } from './catalog.ts';
+import { isAvailable, knownServices, titleOf } from './catalog.ts';
 import { SERVICE_CHANGE_ROUTES } from './changes.ts';
 import { listDenied, serviceDenied, serviceNotFound } from './errors.ts';
 
@@ -39,14 +39,10 @@ function serviceJson(call: Call, consumer: Consumer, service: string): JsonObjec
   return { name, parent: state === undefined ? undefined : consumer.name, config, state: state ?? 'DISABLED' };
 }
 
-function isAvailable(call: Call, consumer: Consumer, service: string): boolean {
-  return isKnownService(call.world, service) || consumer.project?.services[service] !== undefined;
-}
-
 function getService(call: Call): Json {
   const service = call.childId;
   const consumer = requireConsumer(call, 'get', (name) => serviceDenied('get', service, name));
-  if (!isAvailable(call, consumer, service)) throw serviceNotFound([service]);
+  if (!isAvailable(call.world, consumer.project, service)) throw serviceNotFound([service]);
   return serviceJson(call, consumer, service);
 }
 
@@ -77,7 +73,7 @@ function batchGetServices(call: Call): Json {
   }
   if (names.length > MOST_NAMES) throw invalidArgument(`A single request can get at most ${MOST_NAMES} services.`);
   const services = names.map((name) => batchMember(call, consumer, name));
-  const unknown = services.filter((service) => !isAvailable(call, consumer, service));
+  const unknown = services.filter((service) => !isAvailable(call.world, consumer.project, service));
   if (unknown.length > 0) throw serviceNotFound(unknown);
   return { services: services.map((service) => serviceJson(call, consumer, service)) };
 }

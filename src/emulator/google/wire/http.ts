@@ -34,7 +34,8 @@ export async function readRequest(request: IncomingMessage): Promise<HttpRequest
 
   const { method = 'GET', url = '/', headers } = request;
   const [path = ''] = url.split('?', 1);
-  const query: Record<string, string[]> = {};
+  // Without a prototype, because a parameter may be named `constructor`.
+  const query: Record<string, string[]> = Object.create(null);
   for (const [key, value] of new URLSearchParams(url.slice(path.length + 1)))
     query[key] = [...(query[key] ?? []), value];
   return { method, url, path, query, headers, bodyText };

@@ -31,6 +31,7 @@ export class StateFile {
     try {
       return withLock(lock, (message) => new StateFileError('unwritable', lock, message), run);
     } catch (error) {
+      // `read` and `save` wrap their own system errors, so one that arrives here is the lock's.
       throw errorCode(error) === undefined ? error : StateFileError.from('unwritable', lock, error);
     }
   }
@@ -53,6 +54,8 @@ export class StateFile {
       this.known =
         beginning === undefined ? undefined : { beginning, snapshotSize: snapshot.length, size: bytes.length };
       return state;
+    } catch (error) {
+      throw StateFileError.from('unreadable', this.path, error);
     } finally {
       closeSync(file);
     }

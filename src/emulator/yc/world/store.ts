@@ -2,6 +2,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { replaceFile, withLock } from '../../files.ts';
 import { isObject } from '../../json.ts';
 import { FakeFailure } from '../cli/failures.ts';
+import { KINDS } from './kinds.ts';
 import { emptyState, type FakeYcState } from './state.ts';
 
 const timedOut = (message: string) => new FakeFailure(message);
@@ -29,12 +30,22 @@ export function createOrTransact(path: string, run: (state: FakeYcState) => void
 
 /** Needs no lock, because the file is replaced by renaming. */
 export function readState(path: string): FakeYcState {
+  const damaged = `${path} is not a state file of the fake yc`;
   let parsed: unknown;
   try {
     parsed = JSON.parse(readFileSync(path, 'utf8'));
-  } catch {
-    throw new FakeFailure(`there is no state at ${path}`);
+  } catch (error) {
+    throw new FakeFailure(error instanceof SyntaxError ? `${damaged}: it is not JSON` : `there is no state at ${path}`);
   }
-  if (!isObject(parsed) || parsed['format'] !== 1) throw new FakeFailure(`${path} is not a state file of the fake yc`);
-  return { ...emptyState(), ...parsed };
+  if (!isObject(parsed) || parsed['format'] !== 1) throw new FakeFailure(damaged);
+  const state = { ...emptyState(), ...parsed };
+  if (!hasTables(state)) throw new FakeFailure(damaged);
+  return state;
+}
+
+/** The entries of the tables are not checked. */
+function hasTables({ folders, images, resources, operations, knobs, faults }: FakeYcState): boolean {
+  if (!isObject(resources) || !Array.isArray(faults)) return false;
+  const byKind = Object.keys(KINDS).map((kind) => resources[kind]);
+  return [folders, images, operations, knobs, ...byKind].every(isObject);
 }

@@ -1,3 +1,4 @@
+import { ownEntry } from '../../json.ts';
 import { denied, exhausted, notFound } from '../cli/failures.ts';
 import type { FakeYcKnobs, Folder, Image } from '../options.ts';
 import { KINDS } from './kinds.ts';
@@ -67,7 +68,7 @@ export class World {
   }
 
   writableFolder(id: string): Folder {
-    const folder = this.state.folders[id];
+    const folder = ownEntry(this.state.folders, id);
     if (folder === undefined) throw notFound(`Folder with id ${id} not found`);
     if (folder.forbidden) throw denied();
     return folder;
@@ -75,12 +76,12 @@ export class World {
 
   /** A list gets the same refusal for an unknown folder and a forbidden one. */
   checkReadable(id: string): void {
-    const folder = this.state.folders[id];
+    const folder = ownEntry(this.state.folders, id);
     if (folder === undefined || folder.forbidden) throw denied();
   }
 
   image(id: string): Image | undefined {
-    const image = this.state.images[id];
+    const image = ownEntry(this.state.images, id);
     if (image !== undefined || !this.knobs.anyImage || !/^fd8[a-z0-9]{17}$/.test(id)) return image;
     return newImage({ id, name: '' });
   }
@@ -103,7 +104,7 @@ export class World {
 
   /** Returns whether this read shows the resource. */
   private countRead(kind: KindName, resource: Resource): boolean {
-    if (resource.hiddenReads) {
+    if (resource.hiddenReads !== undefined && resource.hiddenReads > 0) {
       resource.hiddenReads -= 1;
       return false;
     }
