@@ -59,21 +59,27 @@ export function findCommand(argv: readonly string[]): CommandLine {
 
 /** Parses and checks the arguments of a command. */
 export function parseCommand({ words, command, rest, stray }: CommandLine, knobs: FakeYcKnobs) {
+  // This comes first, because the flags of an unknown command can't be checked.
   if (command === undefined && stray !== undefined) throw unknownCommand(stray, words, '<command>');
   const { flags, operands } = parseFlags(rest, { ...GLOBAL_FLAGS, ...(command?.flags ?? { version: 'bool' }) });
   // A group alone shows its help.
   if (command === undefined || flags.bool('help')) throw new FakeFailure('help is not emulated');
-  const [, group, verb] = words.split(' ');
-  const [operand] = operands;
-  if (operand !== undefined && verb === 'list') throw unknownCommand(operand, words, '[Flags...]');
-  if (operand !== undefined && verb === 'create' && (!knobs.positionalCreateName || operands.length > 1))
-    throw unknownCommand(operand, words, `<${group?.toUpperCase()}-NAME> [Flags...]`);
+  checkOperands(words, operands, knobs);
   const missing = (command.required ?? []).filter((name) => !flags.has(name)).map((name) => `"${name}"`);
   if (missing.length > 0) throw new FlagFailure(`required flag(s) ${missing.join(', ')} not set`);
   const format = flags.text('format') ?? 'text';
   if (format === 'json-rest') throw new FakeFailure('--format json-rest is not emulated');
   if (!['json', 'yaml', 'text'].includes(format)) throw new FlagFailure(`unknown output format "${format}"`);
   return { command, flags, operands, format };
+}
+
+/** The real `yc` reports an unexpected word after `list` or `create` as an unknown command. */
+function checkOperands(words: string, [operand, ...others]: readonly string[], knobs: FakeYcKnobs): void {
+  if (operand === undefined) return;
+  const [, group, verb] = words.split(' ');
+  if (verb === 'list') throw unknownCommand(operand, words, '[Flags...]');
+  if (verb === 'create' && (!knobs.positionalCreateName || others.length > 0))
+    throw unknownCommand(operand, words, `<${group?.toUpperCase()}-NAME> [Flags...]`);
 }
 
 function unknownCommand(word: string, words: string, operands: string): PlainFailure {

@@ -77,6 +77,7 @@ function runCommand({ host, line, faults }: Invocation, state: FakeYcState): Ans
     if (fault.kind === 'patch') output = patch(output, fault.set);
   }
   const text = render(output, format, command.columns ?? [], state.knobs);
+  // The real `yc` ends its output with two line breaks.
   let stdout = text === '' ? '' : `${text}\n\n`;
   for (const fault of faults) if (fault.kind === 'reshape') stdout = SHAPES[fault.as](stdout);
   return { stdout, stderr: flags.bool('no-user-output') ? '' : progress(seconds), exitCode: 0 };

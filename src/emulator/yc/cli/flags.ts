@@ -1,6 +1,6 @@
 import { ClientFailure, FakeFailure, FlagFailure } from './failures.ts';
 
-/** `list` splits at commas and may be repeated; `repeat` is taken as it is. */
+/** `list` splits at commas and may be repeated; `repeat` is taken as it is; `missing` is not emulated. */
 type FlagType = 'string' | 'bool' | 'int' | 'list' | 'repeat' | 'map' | 'missing';
 
 export type FlagTypes = Readonly<Record<string, FlagType>>;

@@ -3,14 +3,14 @@ import type { FakeYcKnobs } from '../options.ts';
 
 /**
  * A proto3 message as JSON, without the members that have their default value. An empty message stays, so pass empty
- * maps through {@link mapOrNothing}.
+ * maps through `nonEmpty`.
  */
 export function message(members: JsonObject): JsonObject {
-  return Object.fromEntries(Object.entries(members).filter(([, value]) => (isList(value) ? value.length > 0 : value)));
+  return Object.fromEntries(Object.entries(members).filter(([, value]) => !isDefault(value)));
 }
 
-export function mapOrNothing(map: JsonObject): JsonObject | undefined {
-  return Object.keys(map).length === 0 ? undefined : { ...map };
+function isDefault(value: Json | undefined): boolean {
+  return isList(value) ? value.length === 0 : !value;
 }
 
 /** int64: a string; zero is the default and so left out. */

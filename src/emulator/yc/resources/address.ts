@@ -51,7 +51,8 @@ type Allocation = Pick<Address, 'id' | 'address' | 'zoneId' | 'subnetId'>;
 
 function external({ world }: Call, text: string): Allocation {
   const properties = parseProperties('external-ipv4', text, ['zone', 'address']);
-  const [zoneId, pinned] = [properties.text('zone'), properties.text('address')];
+  const zoneId = properties.text('zone');
+  const pinned = properties.text('address');
   if (zoneId === undefined) throw new ClientFailure('for external-ipv4 zone field is required');
   checkZone(zoneId);
   if (pinned !== undefined) throw invalid(`Cannot parse address: ${pinned}`);

@@ -24,6 +24,7 @@ export interface Command {
   readonly words: string;
   readonly flags: FlagTypes;
   readonly required?: readonly string[];
+  /** The state is rolled back if the command fails. */
   readonly isChange?: true;
   /** The columns of a list in text format. */
   readonly columns?: readonly string[];

@@ -1,7 +1,7 @@
-import type { JsonObject } from '../../json.ts';
+import { type JsonObject, nonEmpty } from '../../json.ts';
 import { ClientFailure, invalidField, RpcFailure } from '../cli/failures.ts';
 import type { FlagTypes } from '../cli/flags.ts';
-import { mapOrNothing, message } from '../cli/output.ts';
+import { message } from '../cli/output.ts';
 import { checkDescription, checkLabels, checkName, KINDS, titleOf, wordOf } from '../world/kinds.ts';
 import type { KindName, Of, Resource } from '../world/state.ts';
 import type { World } from '../world/world.ts';
@@ -47,32 +47,39 @@ export interface Edit<K extends KindName> extends Pick<Command, 'flags' | 'requi
 
 export function commandsOf<K extends KindName>(definition: Definition<K>): readonly Command[] {
   const { kind, columns, getFlags, createFlags, required = [], edits } = definition;
-  const command = (verb: string, flags: FlagTypes, run: (definition: Definition<K>, call: Call) => Outcome) => ({
-    words: `${KINDS[kind].service} ${wordOf(kind)} ${verb}`,
-    flags,
-    run: (call: Call) => run(definition, call),
-  });
-  const changes: readonly Command[] = [
-    {
-      ...command('create', { name: 'string', description: 'string', labels: 'map', ...createFlags }, create),
-      required,
-    },
-    command('delete', TARGET, remove),
-    ...Object.entries({ update: updateEdit(definition), ...edits }).map(([verb, edit]) => ({
-      ...command(verb, { ...TARGET, ...edit.flags }, (_, call) => applyEdit(definition, call, edit)),
+  const group = `${KINDS[kind].service} ${wordOf(kind)}`;
+  const editCommands = Object.entries({ update: updateEdit(definition), ...edits }).map(
+    ([verb, edit]): Command => ({
+      words: `${group} ${verb}`,
+      flags: { ...TARGET, ...edit.flags, async: 'bool' },
       required: edit.required ?? [],
-    })),
-  ];
+      isChange: true,
+      run: (call) => applyEdit(definition, call, edit),
+    }),
+  );
   return [
-    { ...command('list', { limit: 'int' }, list), columns },
-    command('get', { ...TARGET, ...getFlags }, get),
-    ...changes.map((change): Command => ({ ...change, flags: { ...change.flags, async: 'bool' }, isChange: true })),
+    { words: `${group} list`, flags: { limit: 'int' }, columns, run: (call) => list(definition, call) },
+    { words: `${group} get`, flags: { ...TARGET, ...getFlags }, run: (call) => get(definition, call) },
+    {
+      words: `${group} create`,
+      flags: { name: 'string', description: 'string', labels: 'map', ...createFlags, async: 'bool' },
+      required,
+      isChange: true,
+      run: (call) => create(definition, call),
+    },
+    {
+      words: `${group} delete`,
+      flags: { ...TARGET, async: 'bool' },
+      isChange: true,
+      run: (call) => remove(definition, call),
+    },
+    ...editCommands,
   ];
 }
 
 function viewOf<K extends KindName>({ view }: Definition<K>, call: Call, resource: Of<K>): JsonObject {
   const { id, folderId, createdAt, name, description, labels } = resource;
-  const common = { id, folder_id: folderId, created_at: createdAt, name, description, labels: mapOrNothing(labels) };
+  const common = { id, folder_id: folderId, created_at: createdAt, name, description, labels: nonEmpty(labels) };
   return message({ ...common, ...view(call, resource) });
 }
 
@@ -136,18 +143,23 @@ function checkUnique(world: World, kind: KindName, { id, name, folderId }: Resou
 }
 
 export function labelEdits<K extends KindName>(kind: K): Record<string, Edit<K>> {
-  const edit = (verb: 'add' | 'remove'): Edit<K> => ({
-    flags: { labels: verb === 'add' ? 'map' : 'list' },
-    required: ['labels'],
-    apply(call) {
-      const resource = targetOf(call, kind);
-      if (verb === 'add') resource.labels = { ...resource.labels, ...call.flags.map('labels') };
-      else for (const key of call.flags.list('labels')) delete resource.labels[key];
-      checkLabels(kind, resource.labels);
-      return resource;
+  const relabel = (call: Call, added: Resource['labels'] | undefined, removed: readonly string[]) => {
+    const resource = targetOf(call, kind);
+    const labels = { ...resource.labels, ...added };
+    for (const key of removed) delete labels[key];
+    checkLabels(kind, labels);
+    resource.labels = labels;
+    return resource;
+  };
+  const required = ['labels'];
+  return {
+    'add-labels': { flags: { labels: 'map' }, required, apply: (call) => relabel(call, call.flags.map('labels'), []) },
+    'remove-labels': {
+      flags: { labels: 'list' },
+      required,
+      apply: (call) => relabel(call, {}, call.flags.list('labels')),
     },
-  });
-  return { 'add-labels': edit('add'), 'remove-labels': edit('remove') };
+  };
 }
 
 /** The answer shows the final status; later reads may still lag. */

@@ -19,6 +19,7 @@ export const diskCommands = commandsOf({
   kind: 'disk',
   columns: ['id', 'name', 'size', 'zone_id', 'status', 'instance_ids', 'description'],
   seconds: { create: 9, update: 5, delete: 4 },
+  // A disk has no transitional status during an update.
   lagStatus: { update: 'READY' },
   edits: labelEdits('disk'),
   createFlags: {

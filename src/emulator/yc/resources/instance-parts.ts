@@ -39,7 +39,8 @@ function createdDisk(call: Call, base: ZonalBase, text: string): AttachedDisk {
     if (properties.has(name)) throw new FakeFailure(`property ${name} of --create-boot-disk is not emulated`);
   const imageId = properties.text('image-id');
   const image = imageId === undefined ? undefined : imageById(call.world, imageId);
-  const [name = '', description = ''] = [properties.text('name'), properties.text('description')];
+  const name = properties.text('name') ?? '';
+  const description = properties.text('description') ?? '';
   const disk = newDisk({ ...base, name, description, labels: {} }, properties, image);
   call.world.put('disk', disk);
   return attach(disk, properties, 'yes');
@@ -47,6 +48,7 @@ function createdDisk(call: Call, base: ZonalBase, text: string): AttachedDisk {
 
 function attach(disk: Disk, properties: Flags, defaultAutoDelete: 'yes' | 'no'): AttachedDisk {
   const written = properties.text('auto-delete') ?? defaultAutoDelete;
+  // Yandex's documentation writes `yes`, and scripts write `true`.
   const autoDelete = ['yes', 'true', '1'].includes(written);
   if (!autoDelete && !['no', 'false', '0'].includes(written))
     throw new ClientFailure(`invalid value "${written}" of property "auto-delete"`);

@@ -1,7 +1,7 @@
-import type { JsonObject } from '../../json.ts';
+import { type JsonObject, nonEmpty } from '../../json.ts';
 import { ClientFailure, invalidField, precondition } from '../cli/failures.ts';
 import { type FlagTypes, lacking } from '../cli/flags.ts';
-import { int64, mapOrNothing, message } from '../cli/output.ts';
+import { int64, message } from '../cli/output.ts';
 import { checkZone, newZonalId } from '../world/ids.ts';
 import { checkName } from '../world/kinds.ts';
 import type { AttachedDisk, Instance, NetworkInterface } from '../world/state.ts';
@@ -57,7 +57,7 @@ export const instanceCommands = commandsOf({
       core_fraction: int64(instance.coreFraction),
     }),
     status: world.status(instance, instance.status),
-    metadata: flags.bool('full') ? mapOrNothing(instance.metadata) : undefined,
+    metadata: flags.bool('full') ? nonEmpty(instance.metadata) : undefined,
     metadata_options: {
       gce_http_endpoint: 'ENABLED',
       aws_v1_http_endpoint: 'ENABLED',

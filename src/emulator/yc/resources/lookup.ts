@@ -8,6 +8,8 @@ import { type Call, folderOf } from './command.ts';
 /** Finds the first resource that matches. */
 type Finder<K extends KindName> = (matches: (resource: Resource) => boolean) => Of<K> | undefined;
 
+type Reference = { readonly id: string | undefined; readonly name: string | undefined };
+
 function existing<K extends KindName>({ world }: Call, kind: K): Finder<K> {
   return (matches) => world.all(kind).find(matches);
 }
@@ -16,24 +18,31 @@ function existing<K extends KindName>({ world }: Call, kind: K): Finder<K> {
 export function targetOf<K extends KindName>(call: Call, kind: K, find = existing(call, kind)): Of<K> {
   const [operand, ...others] = call.operands;
   if (others.length > 0) throw new FakeFailure('several targets in one command are not emulated');
-  const [id, name] = [call.flags.text('id'), call.flags.text('name')];
+  const id = call.flags.text('id');
+  const name = call.flags.text('name');
   if ([operand, id, name].filter((given) => given !== undefined).length > 1)
     throw new ClientFailure(`only one of ${nounOf(kind)} id and name can be specified`);
-  let found: Of<K>;
-  if (name !== undefined) found = byName(call, kind, name, find);
-  else if (operand === undefined || isWellFormed(operand)) found = byId(call, kind, id ?? operand, find);
-  else {
-    const by = call.world.knobs.dialect === '0.x' ? 'name' : 'id or name';
-    found = find((resource) => resource.id === operand) ?? byName(call, kind, operand, find, by);
-  }
+  const found =
+    operand === undefined ? byIdOrName(call, kind, { id, name }, find) : byOperand(call, kind, operand, find);
   if (call.world.state.folders[found.folderId]?.forbidden) throw denied();
   return found;
 }
 
 /** The resource that `<kind>-id` or `<kind>-name` names, among flags or properties. */
 export function dependency<K extends KindName>(call: Call, kind: K, flags: Flags): Of<K> {
-  const [id, name] = [flags.text(`${wordOf(kind)}-id`), flags.text(`${wordOf(kind)}-name`)];
-  return id === undefined && name !== undefined ? byName(call, kind, name, existing(call, kind)) : byId(call, kind, id);
+  const id = flags.text(`${wordOf(kind)}-id`);
+  const name = flags.text(`${wordOf(kind)}-name`);
+  return byIdOrName(call, kind, { id, name }, existing(call, kind));
+}
+
+function byIdOrName<K extends KindName>(call: Call, kind: K, { id, name }: Reference, find: Finder<K>): Of<K> {
+  return id === undefined && name !== undefined ? byName(call, kind, name, find) : byId(call, kind, id, find);
+}
+
+function byOperand<K extends KindName>(call: Call, kind: K, operand: string, find: Finder<K>): Of<K> {
+  if (isWellFormed(operand)) return byId(call, kind, operand, find);
+  const by = call.world.knobs.dialect === '0.x' ? 'name' : 'id or name';
+  return find((resource) => resource.id === operand) ?? byName(call, kind, operand, find, by);
 }
 
 /** Finds an id in any folder, as `yc` does. */

@@ -1,7 +1,7 @@
-import type { JsonObject } from '../../json.ts';
+import { type JsonObject, nonEmpty } from '../../json.ts';
 import { ClientFailure, invalid, invalidField, RECORDED } from '../cli/failures.ts';
 import { type Flags, parseProperties } from '../cli/flags.ts';
-import { int64, mapOrNothing, message } from '../cli/output.ts';
+import { int64, message } from '../cli/output.ts';
 import { parseCidr } from '../world/cidr.ts';
 import { newId, VPC_PREFIX } from '../world/ids.ts';
 import { checkDescription } from '../world/kinds.ts';
@@ -110,7 +110,7 @@ export function ruleJson(rule: Rule): JsonObject {
     ports: rule.ports && message({ from_port: int64(rule.ports.from), to_port: int64(rule.ports.to) }),
     protocol_name: rule.protocolName,
     protocol_number: rule.protocolNumber,
-    cidr_blocks: mapOrNothing(message({ v4_cidr_blocks: rule.v4Cidrs, v6_cidr_blocks: rule.v6Cidrs })),
+    cidr_blocks: nonEmpty(message({ v4_cidr_blocks: rule.v4Cidrs, v6_cidr_blocks: rule.v6Cidrs })),
     security_group_id: rule.securityGroupId,
     predefined_target: rule.predefinedTarget,
   });
