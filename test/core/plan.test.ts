@@ -76,7 +76,7 @@ test.each(CHANGES)('classifies %s as write, pending and change', (change) => {
   expect(hasChanges(planOf(step(change)))).toBe(!QUIET.includes(change));
 });
 
-test.each(CHANGES)('a held %s sends nothing but counts as pending', (change) => {
+test.each(CHANGES)('a held %s is never pending, but a real change still counts as one', (change) => {
   const held = step(change, 'reconcile is report', 'own');
   expect([hasPendingWrite(held), isPending(held)]).toEqual([false, false]);
   expect(isHeldChange(held)).toBe(!QUIET.includes(change));

@@ -271,7 +271,7 @@ it.concurrent('skips the dependants of a failed step, runs the others, and exits
   expect(codesOf(ended.lines.flatMap((line) => (line.error === undefined ? [] : [line.error])))[1]).toBe('BLOCKED');
 });
 
-it.concurrent('a read is a single GET under any spelling of provider and runtime', async () => {
+it.concurrent('runs the read actions, under any spelling of the runtime', async () => {
   const cloud = await openCloud({ seed: SEED });
   const auth = { dry_run: false };
   cloud.write({
