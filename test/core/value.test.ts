@@ -51,7 +51,7 @@ test('references are found wherever they stand, in order', () => {
   expect(isKnown(value)).toBe(false);
 });
 
-test('an unknown value is shown as what it waits for', () => {
+test('an unknown value is shown as its reference', () => {
   expect(knownAfterApply(folder)).toBe('(known after apply: folder.resource.name)');
   expect(display({ a: unknownOf(['x-', project]), b: [unknownOf([folder])] })).toEqual({
     a: 'x-(known after apply: project)',
@@ -68,7 +68,7 @@ test('a lone reference becomes the value itself, of whatever type', () => {
   }
 });
 
-test('references inside a text become text; what is not known stays', () => {
+test('references inside a string are interpolated; unknown ones remain', () => {
   const text = unknownOf(['f=', folder, ' p=', project]);
   expect(resolveValue(text, lookupOf({ folder: 'folders/1', project: 7 }), never)).toBe('f=folders/1 p=7');
   const half = resolveValue(text, lookupOf({ folder: 'folders/1' }), never);
@@ -84,14 +84,14 @@ test('a result that looks like a reference is still a result', () => {
   );
 });
 
-test('a template that decides on a result is evaluated when it can be', () => {
+test('a template that branches on a result is evaluated once the result is known', () => {
   const template = new DeferredTemplate('{{ steps.folder.x > 1 }}', never);
   const value = deferred(template, [folder]);
   expect(resolveValue({ a: value }, never, never)).toEqual({ a: value });
   expect(resolveValue({ a: value }, never, (given) => (given === template ? false : undefined))).toEqual({ a: false });
 });
 
-test('a scalar in a text is its own text, all else is JSON', () => {
+test('a scalar is interpolated as text, anything else as JSON', () => {
   expect(['a', 1, true, null, ['b'], { c: 1 }].map((value) => scalarText(value))).toEqual([
     'a',
     '1',
