@@ -28,7 +28,7 @@ test.each([
   ['empty', /^$/],
   ['garbage', /html/],
   ['crlf', /^\{\r\n/],
-] as const)('Done, but what is said is %s', async (as, pattern) => {
+] as const)('The change is made, but the output is %s', async (as, pattern) => {
   const fake = await broken({ kind: 'reshape', as });
   const ran = await fake.quick('vpc network create --name net');
   expect(ran.exitCode).toBe(0);
@@ -46,7 +46,7 @@ test.each([
   ['SIGKILL', 'before', 0],
   ['SIGKILL', 'after', 1],
   ['SIGTERM', 'before', 0],
-] as const)('Dead by %s %s the change', async (signal, when, made) => {
+] as const)('Killed by %s %s the change', async (signal, when, made) => {
   const fake = await broken({ kind: 'die', when, signal });
   expect(await fake.yc('vpc network create')).toMatchObject({ exitCode: undefined, signal, stdout: '' });
   expect(networks(fake)).toBe(made);
@@ -92,7 +92,7 @@ test('An answer may show another folder or label, in a list too', async () => {
   expect((await fake.quick('vpc network list')).json).toMatchObject([{ folder_id: 'b1gother' }]);
 });
 
-test('A secret is said beside the answer and beside a failure, where asked', async () => {
+test('A fault can print a secret beside a response or a failure', async () => {
   const fake = await broken({ kind: 'echo', text: 'token t1.secret', stream: 'stderr' }, 'vpc');
   fake.control.addFaults({ match: 'vpc network get', action: { kind: 'echo', text: 't1.other', stream: 'stdout' } });
   expect((await fake.quick('vpc network create')).stderr).toBe('token t1.secret\n');
@@ -129,7 +129,7 @@ test.each(Object.entries(TEXTS))('The failure %s has its text, exit 1 and no ans
   expect(networks(fake)).toBe(0);
 });
 
-test('Any refusal of the server can be had, and after the change too', async () => {
+test('Any server error can be injected, also after the change', async () => {
   const failure = { code: 'Aborted', message: 'try again' } as const;
   const fake = await broken({ kind: 'fail', when: 'after', failure });
   expect((await fake.quick('vpc network create')).stderr).toContain('rpc error: code = Aborted desc = try again\n');
@@ -143,7 +143,7 @@ test('The operation that failed can be looked up', async () => {
   expect((await fake.quick('operation get', id)).json).toMatchObject({ done: true, error: { code: 13 } });
 });
 
-test('What was made can stay hidden from reads for a while', async () => {
+test('A new resource can stay hidden from reads for a while', async () => {
   const fake = await broken({ kind: 'hide', reads: 2 });
   fake.control.addFaults({ match: 'vpc network create', action: { kind: 'exit', when: 'after' } });
   expect((await fake.quick('vpc network create --name net')).exitCode).toBe(1);
@@ -154,7 +154,7 @@ test('What was made can stay hidden from reads for a while', async () => {
   expect((await fake.quick('vpc network create --name net')).stderr).toContain('AlreadyExists');
 });
 
-test('Faults count what matches by words and by arguments', async () => {
+test('Faults count the commands that match by words and arguments', async () => {
   const fake = await fakeYc();
   const { addFaults } = fake.control;
   addFaults({ match: 'vpc network list', nth: 2, action: { kind: 'exit', code: 2 } });
@@ -177,7 +177,7 @@ test('Faults count what matches by words and by arguments', async () => {
   expect((await fake.run(['--version'])).exitCode).toBe(6);
 });
 
-test('A delay comes beside any other fault', async () => {
+test('A delay combines with any other fault', async () => {
   const fake = await broken({ kind: 'delay', ms: 50 });
   fake.control.addFaults({ match: 'vpc network create', action: { kind: 'exit', code: 9 } });
   const start = performance.now();
