@@ -48,7 +48,7 @@ const stored: StoredPlan = {
 };
 
 describe('a stored plan', () => {
-  it('comes back as it was kept, from a file for its owner alone', async () => {
+  it('round-trips through a file that only its owner can read', async () => {
     await savePlan(folder, stored);
     expect(readdirSync(folder)).toEqual([`${digest}.json`]);
     expect(statSync(join(folder, `${digest}.json`)).mode & 0o777).toBe(0o600);
@@ -75,7 +75,7 @@ describe('a stored plan', () => {
     expect(await loadPlan(folder, digest)).toBeNull();
   });
 
-  it('that can not be kept says how to do without', async () => {
+  it('that cannot be written gives a workaround', async () => {
     writeFileSync(folder, 'a file in the way');
     await expect(savePlan(folder, stored)).rejects.toThrow('LOG_WRITE');
   });
@@ -87,7 +87,7 @@ describe('a stored plan', () => {
     ['other steps than its digest says', (text) => text.replace('"change":"create"', '"change":"delete"')],
     ['a verb that there is not', (text) => text.replace('"verb":"plan"', '"verb":"explode"')],
     ['options that are none', (text) => text.replace('"offline":false', '"offline":"no"')],
-  ])('is not believed with %s', async (_name, change) => {
+  ])('is not trusted with %s', async (_name, change) => {
     await savePlan(folder, stored);
     const path = join(folder, `${digest}.json`);
     writeFileSync(path, change(readFileSync(path, 'utf8')));

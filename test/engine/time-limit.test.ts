@@ -6,7 +6,7 @@ import { withTimeLimit } from '../../src/apply/time-limit.ts';
 setFlagsFromString('--expose-gc');
 const collectGarbage: unknown = runInNewContext('gc');
 
-test('the time is up although nobody but a listener holds on to it', async () => {
+test('the limit fires after garbage collection when the signal only has a listener', async () => {
   const onAbort = vi.fn();
   withTimeLimit(new AbortController().signal, 60).addEventListener('abort', onAbort);
   if (typeof collectGarbage === 'function') collectGarbage();
@@ -26,7 +26,7 @@ test('names a timeout as such', async () => {
   expect(limited.reason).toMatchObject({ name: 'TimeoutError' });
 });
 
-test('without a limit it is the signal itself', () => {
+test('returns the given signal when there is no limit', () => {
   const { signal } = new AbortController();
   expect(withTimeLimit(signal, null)).toBe(signal);
   expect(withTimeLimit(AbortSignal.abort('x'), 5).reason).toBe('x');

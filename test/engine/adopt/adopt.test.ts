@@ -4,7 +4,7 @@ import { box, dropBox, playbookOf, readBox, ref } from '../../support/in-memory/
 
 const ADOPT = { verb: 'adopt' } as const;
 
-test('every ensure step is an adoption, whatever its reconcile says; a dry one is held, the rest takes no part', async () => {
+test('adopts every ensure step regardless of reconcile, holds dry ones, and skips other steps', async () => {
   const house = new House();
   house.cloud.addBox('enforced', { title: 'live' });
   house.cloud.addBox('reported');
@@ -34,7 +34,7 @@ test('every ensure step is an adoption, whatever its reconcile says; a dry one i
   });
 });
 
-test('what is absent is listed, what is owned as it is live is left', async () => {
+test('lists absent resources, and leaves owned ones that are in sync', async () => {
   const house = new House();
   house.cloud.addBox('same');
   house.log.remember(boxFact('same'));
@@ -43,7 +43,7 @@ test('what is absent is listed, what is owned as it is live is left', async () =
   expect(at(result.plan, 'gone')).toMatchObject({ present: false, record: null });
 });
 
-test('an adoption by the verb is not the digest of an apply', async () => {
+test('adopt and apply have different digests', async () => {
   const house = new House();
   house.cloud.addBox('a');
   const playbook = playbookOf([box('a', {}, { reconcile: 'adopt' })]);
@@ -52,11 +52,11 @@ test('an adoption by the verb is not the digest of an apply', async () => {
   expect(adopt.plan.digest).not.toBe(apply.plan.digest);
 });
 
-test('without auth there is nothing to look at', async () => {
+test('adopt cannot read without auth', async () => {
   await thrownBy(new House().plan(playbookOf([box('a', {}, { auth: null })]), ADOPT), 'AUTH_REQUIRED');
 });
 
-test('after an adoption of something that differs, the playbook is what has to change', async () => {
+test('after adopting different live values, the playbook has to change', async () => {
   const house = new House();
   house.cloud.addBox('a', { title: 'live' });
   const playbook = playbookOf([box('a', { title: 'declared' })]);
@@ -64,7 +64,7 @@ test('after an adoption of something that differs, the playbook is what has to c
   expect(at((await house.plan(playbook)).plan, 'a')).toMatchObject({ change: 'update', recorded: { title: 'live' } });
 });
 
-test('what the step says was last desired wins over the log', async () => {
+test("the step's known_desired overrides the log", async () => {
   const house = new House();
   house.cloud.addBox('a', { title: 'live' });
   house.log.remember(boxFact('a', { desired: { name: 'a', title: 'live' } }));
@@ -77,7 +77,7 @@ test('what the step says was last desired wins over the log', async () => {
   });
 });
 
-test('an adoption shown against what the step says was last desired settles: the next one has nothing to record', async () => {
+test('an adoption against known_desired converges: the next one records nothing', async () => {
   const house = new House();
   house.cloud.addBox('a', { title: 'live' });
   const known = { knownDesired: { name: 'a', title: 'known' } };
@@ -90,7 +90,7 @@ test('an adoption shown against what the step says was last desired settles: the
   expect(house.log.facts).toHaveLength(facts);
 });
 
-test('an absent one that alone was asked for is a refusal, whatever it brings along', async () => {
+test('refuses when the only target is absent, even if its dependencies exist', async () => {
   const house = new House();
   const top = house.cloud.addBox('top');
   house.log.remember(boxFact('top', { resource_id: top.id }));

@@ -11,7 +11,7 @@ function houseWithAlpha(): House {
   return house;
 }
 
-test('a live field that moved since the review is named with what it was and is', async () => {
+test('names a live field that changed since the review, with its old and new value', async () => {
   const house = houseWithAlpha();
   const confirm = digestOf(await house.plan(PLAYBOOK));
   house.cloud.changeBox('alpha', { title: 'moved' });
@@ -23,7 +23,7 @@ test('a live field that moved since the review is named with what it was and is'
   expect(house.log.rows).toEqual([]);
 });
 
-test('a delete whose resource changed in some way that nobody manages is named by its etag', async () => {
+test('names the etag when an unmanaged field of a resource to delete has changed', async () => {
   const house = houseWithAlpha();
   const confirm = digestOf(await house.plan(PLAYBOOK));
   house.cloud.changeBox('old', { title: 'in use' });
@@ -31,7 +31,7 @@ test('a delete whose resource changed in some way that nobody manages is named b
   expect(refusal.differences).toEqual([{ address: 'drop_old', field: 'etag', then: '1', now: '2' }]);
 });
 
-test('a change that turned into another one is named', async () => {
+test('names a step whose type of change differs', async () => {
   const house = houseWithAlpha();
   const confirm = digestOf(await house.plan(PLAYBOOK));
   house.cloud.addBox('beta');
@@ -39,7 +39,7 @@ test('a change that turned into another one is named', async () => {
   expect(refusal.differences).toContainEqual({ address: 'beta', field: 'change', then: 'create', now: 'none' });
 });
 
-test('a step that is new and one that is gone are named', async () => {
+test('names added and removed steps', async () => {
   const house = houseWithAlpha();
   const confirm = digestOf(await house.plan(PLAYBOOK));
   const other = playbookOf([box('alpha', { title: 'new' }), dropBox('old'), box('gamma')]);
@@ -61,7 +61,7 @@ test('an edited playbook is named by address and field', async () => {
   ]);
 });
 
-test('a log that changed what would be recorded is named', async () => {
+test('names a change in the log that alters the planned record', async () => {
   const house = new House();
   house.cloud.addBox('alpha', { id: 'folders/7' });
   const playbook = playbookOf([box('alpha')]);
@@ -73,7 +73,7 @@ test('a log that changed what would be recorded is named', async () => {
   expect(refusal.diagnostics[1]?.detail).toContain('alpha');
 });
 
-test('a digest that no plan here has is refused without differences', async () => {
+test('an unknown digest is refused without a list of differences', async () => {
   const house = houseWithAlpha();
   const refusal = refusalOf(await house.apply(PLAYBOOK, { confirm: 'a'.repeat(64) }));
   expect(refusal).toMatchObject({ differences: [], diagnostics: [{ code: 'DIGEST_STALE' }] });
@@ -95,14 +95,14 @@ test('a digest is bound to its verb', async () => {
   expect(house.cloud.writes).toEqual([]);
 });
 
-test('a digest of the emulator is none of the cloud', async () => {
+test('an emulator digest is not valid on the cloud', async () => {
   const house = houseWithAlpha();
   const confirm = digestOf(await house.plan(PLAYBOOK, { options: { emulator: true } }));
   refusalOf(await house.apply(PLAYBOOK, { confirm }));
   expect(house.cloud.writes).toEqual([]);
 });
 
-test('where the world is again what the plan was made for, its digest is valid again', async () => {
+test('a digest is valid again once the cloud returns to the planned state', async () => {
   const house = houseWithAlpha();
   const confirm = digestOf(await house.plan(PLAYBOOK));
   house.cloud.changeBox('alpha', { title: 'moved' });
@@ -115,7 +115,7 @@ test('where the world is again what the plan was made for, its digest is valid a
   });
 });
 
-test('a plan is kept before the first write, so that what was interrupted can go on elsewhere', async () => {
+test('the plan is stored before the first write, so that an interrupted apply can resume elsewhere', async () => {
   const house = houseWithAlpha();
   const confirm = digestOf(await house.plan(PLAYBOOK));
   house.stored.clear();

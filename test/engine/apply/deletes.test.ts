@@ -10,7 +10,7 @@ test('an explicit delete needs no ownership', async () => {
   expect(outcomesOf(await house.applied(playbookOf([dropBox('a')])))).toEqual({ drop_a: 'deleted' });
 });
 
-test('what is protected stays, whatever else goes', async () => {
+test('a protected resource is kept while others are deleted', async () => {
   const house = new House();
   house.cloud.addBox('kept');
   house.cloud.addBox('gone');
@@ -20,7 +20,7 @@ test('what is protected stays, whatever else goes', async () => {
   expect(codesOf(at(report, 'drop_kept').diagnostics)).toEqual(['PROTECTED']);
 });
 
-test('what stands in the way blocks the delete and is named', async () => {
+test('an obstacle blocks the delete and is named', async () => {
   const house = new House();
   house.cloud.addBox('a');
   house.cloud.blockers.set('a', diagnostic('LIEN', 'a lien of the network team.'));
@@ -32,7 +32,7 @@ test('what stands in the way blocks the delete and is named', async () => {
   expect(house.cloud.writes).toEqual([]);
 });
 
-test('something that is on its way out already is absent', async () => {
+test('a resource pending deletion counts as absent', async () => {
   const house = new House();
   house.cloud.addBox('a', { state: 'DELETE_REQUESTED' });
   house.log.remember(boxFact('a'));
@@ -42,7 +42,7 @@ test('something that is on its way out already is absent', async () => {
   expect(hasChanges((await house.plan(playbook)).plan)).toBe(false);
 });
 
-test('deleting what we made, then making it again, is two confirmed plans', async () => {
+test('deleting and recreating a resource takes two confirmed plans', async () => {
   const house = new House();
   await house.applied(playbookOf([box('a')]));
   await house.applied(playbookOf([dropBox('a')]));
@@ -51,7 +51,7 @@ test('deleting what we made, then making it again, is two confirmed plans', asyn
   expect((await house.log.read('cloud')).model.owned.has(boxUrn('a'))).toBe(true);
 });
 
-test('what was gone when the delete arrived was absent, not deleted by us', async () => {
+test('a resource already gone when the delete arrives is absent, not deleted', async () => {
   const house = new House();
   house.cloud.addBox('a');
   const gate = house.cloud.hold(boxUrn('a'));
@@ -63,7 +63,7 @@ test('what was gone when the delete arrived was absent, not deleted by us', asyn
   expect(house.log.facts).toMatchObject([{ verb: 'delete', outcome: 'absent' }]);
 });
 
-test('a delete under another URN than the one it is owned by ends both', async () => {
+test('a delete under an alias ends ownership of both URNs', async () => {
   const house = new House();
   const live = house.cloud.addShelf('organizations/1', 'new');
   const old = 'mem:store:shelf:organizations/1/old';

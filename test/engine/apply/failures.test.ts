@@ -5,7 +5,7 @@ import { box, boxUrn, grant, grantUrn, playbookOf, readBox } from '../../support
 
 const FAIL = { kind: 'fail', why: diagnostic('REQUEST_REFUSED', 'the cloud says no.') } as const;
 
-test('a failure stops what depends on it, at any depth, and nothing else', async () => {
+test('a failure stops its transitive dependants and nothing else', async () => {
   const house = new House();
   house.cloud.mishap(boxUrn('bad'), FAIL);
   const report = await house.applied(
@@ -32,7 +32,7 @@ test('a failure stops what depends on it, at any depth, and nothing else', async
   expect(house.log.outcomes.find((row) => row.status === 'failed')).toMatchObject({ code: 'REQUEST_REFUSED' });
 });
 
-test('with --fail-fast nothing new starts after a failure; what is under way ends', async () => {
+test('with --fail-fast nothing new starts after a failure; writes in flight finish', async () => {
   const house = new House();
   house.cloud.mishap(boxUrn('bad'), FAIL);
   const gate = house.cloud.hold(boxUrn('slow'));
@@ -62,7 +62,7 @@ test('a lost answer is uncertain: the intent stays open and dependants wait', as
   expect(house.log.facts).toEqual([]);
 });
 
-test('an operation that a lost answer named is in the log and the report, to be looked up', async () => {
+test('the operation name of an uncertain write is in the log and the report', async () => {
   const house = new House();
   house.cloud.mishap(boxUrn('a'), { kind: 'lose', applied: false, operation: 'operations/1' });
   const report = await house.applied(playbookOf([box('a')]));
@@ -85,7 +85,7 @@ test('an operation that outlasts its bound is pending: its name is in the log, t
   expect(house.events).toContainEqual({ type: 'operation', address: 'a', operation: 'operations/1', attempt: 1 });
 });
 
-test('what the provider finds moved right before the write is refused', async () => {
+test('a write is refused when the provider finds the resource changed just before it', async () => {
   const house = new House();
   house.cloud.addBox('a', { title: 'x' });
   house.cloud.mishap(boxUrn('a'), { kind: 'stale' });
@@ -119,7 +119,7 @@ test('a read that fails late stops its dependants', async () => {
   expect(outcomesOf(report)).toEqual({ top: 'changed', look: 'failed', after: 'blocked' });
 });
 
-test('a held step stays held whatever becomes of what it depends on; who waits for it does not go on', async () => {
+test('a held step stays held whatever happens to its dependencies; steps that wait for it do not run', async () => {
   const house = new House();
   house.cloud.mishap(boxUrn('first'), FAIL);
   const playbook = playbookOf([

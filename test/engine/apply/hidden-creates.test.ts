@@ -16,7 +16,7 @@ async function hidden(): Promise<House> {
 
 const openIn = async (house: House) => (await house.log.read('cloud')).openIntents;
 
-test('a refused digest closes no create of which nothing can be seen yet', async () => {
+test('a refused digest does not close a create whose resource is not yet visible', async () => {
   const house = await hidden();
   refusalOf(await house.apply(ONE, { confirm: 'a'.repeat(64) }));
   expect(await openIn(house)).toHaveLength(1);
@@ -25,7 +25,7 @@ test('a refused digest closes no create of which nothing can be seen yet', async
   expect((await house.log.read('cloud')).model.owned.get(boxUrn('a'))?.origin).toBe('created');
 });
 
-test('sent again, the new intent stands for the old one', async () => {
+test("a resent create's intent supersedes the old one", async () => {
   const house = await hidden();
   expect(outcomesOf(await house.applied(ONE))).toEqual({ a: 'changed' });
   expect(house.log.outcomes.map(({ intent_sequence, status }) => [intent_sequence, status])).toEqual([
@@ -36,7 +36,7 @@ test('sent again, the new intent stands for the old one', async () => {
   expect(await openIn(house)).toEqual([]);
 });
 
-test('what becomes visible while the run is under way was made by the create', async () => {
+test('a resource that becomes visible during the run is attributed to the earlier create', async () => {
   const house = await hidden();
   const both = playbookOf([box('first'), box('a', { title: 'T' }, { dependsOn: ['first'] })]);
   const gate = house.cloud.hold(boxUrn('first'));
@@ -50,7 +50,7 @@ test('what becomes visible while the run is under way was made by the create', a
   expect((await house.log.read('cloud')).model.owned.get(boxUrn('a'))?.origin).toBe('created');
 });
 
-test('a destruction is not complete while nobody knows whether it was made', async () => {
+test('destroy is incomplete while a create is uncertain', async () => {
   const house = await hidden();
   const { plan } = await house.plan(ONE, { verb: 'destroy' });
   expect(at(plan, 'a').change).toBe('blocked');

@@ -4,7 +4,7 @@ import { box, boxUrn, playbookOf, readBox } from '../../support/in-memory/playbo
 
 const THREE = playbookOf([box('a'), box('b', {}, { dependsOn: ['a'] }), box('c', {}, { dependsOn: ['b'] })]);
 
-test('the first interrupt starts nothing new and lets what is under way settle [F1]', async () => {
+test('the first interrupt starts nothing new and lets writes in flight finish [F1]', async () => {
   const house = new House();
   const stop = new AbortController();
   const confirm = digestOf(await house.plan(THREE));
@@ -31,7 +31,7 @@ test('an interrupt before the first write sends nothing', async () => {
   expect(house.cloud.writes).toEqual([]);
 });
 
-test('the second interrupt records what is under way as uncertain and ends', async () => {
+test('the second interrupt records writes in flight as uncertain and exits', async () => {
   const house = new House();
   const [stop, abort] = [new AbortController(), new AbortController()];
   const confirm = digestOf(await house.plan(THREE));
@@ -48,7 +48,7 @@ test('the second interrupt records what is under way as uncertain and ends', asy
   expect(house.log.outcomes.map((row) => row.status)).toEqual(['uncertain', 'failed', 'done', 'done', 'done']);
 });
 
-test('an interrupt during the look before a write comes in time', async () => {
+test('an interrupt during the refresh prevents the write', async () => {
   const house = new House();
   const stop = new AbortController();
   house.cloud.addBox('b', { title: 'x' });
@@ -65,7 +65,7 @@ test('an interrupt during the look before a write comes in time', async () => {
   expect(house.cloud.written).toEqual([boxUrn('a')]);
 });
 
-test('when the time of the whole run is over, nothing new starts', async () => {
+test('nothing new starts after the run times out', async () => {
   const house = new House();
   const abort = AbortSignal.abort();
   const report = await house.applied(playbookOf([box('a')]), { settings: { abort } });

@@ -2,13 +2,13 @@ import { expect, test } from 'vitest';
 import { digestOf, House, refusalOf, rounds, thrownBy } from '../../support/in-memory/house.ts';
 import { box, boxUrn, playbookOf } from '../../support/in-memory/playbooks.ts';
 
-test('the locks of all stacks are taken in order and given back', async () => {
+test('the locks of all stacks are taken in order and released', async () => {
   const house = new House();
   await house.applied(playbookOf([box('a', {}, { stack: 'two' }), box('b', {}, { stack: 'one' })]));
   expect(house.log.lockings).toEqual(['lock one two', 'release one two']);
 });
 
-test('steps without a stack lock the unscoped one, beside whatever others lock', async () => {
+test('steps without a stack add the unscoped lock to the others', async () => {
   const house = new House();
   await house.applied(playbookOf([box('a', {}, { stack: 'one' }), box('b')]));
   expect(house.log.lockings[0]).toBe('lock <unscoped> one');
@@ -36,7 +36,7 @@ test('locks are held while writes are under way', async () => {
   expect([...house.log.held]).toEqual([]);
 });
 
-test('locks are given back after a refusal, a broken chain and a bug', async () => {
+test('locks are released after a refusal, a broken chain and a bug', async () => {
   const house = new House();
   const playbook = playbookOf([box('a', {}, { stack: 'one' })]);
   refusalOf(await house.apply(playbook, { confirm: 'a'.repeat(64) }));
@@ -51,7 +51,7 @@ test('locks are given back after a refusal, a broken chain and a bug', async () 
   expect([...house.log.held]).toEqual([]);
 });
 
-test('a bug in one write lets the others that are under way be recorded before the locks go', async () => {
+test('after a bug in one write, other writes in flight are recorded before the locks are released', async () => {
   const house = new House();
   const gate = house.cloud.hold(boxUrn('slow'));
   house.cloud.mishap(boxUrn('bad'), { kind: 'throw' });

@@ -5,7 +5,7 @@ import { box, boxUrn, grant, playbookOf, ref } from '../../support/in-memory/pla
 
 const CHAIN = playbookOf([box('top'), box('child', { parent: ref('top', 'resource.id') }), box('other')]);
 
-test('no room for the first intent: nothing is sent, and nothing new starts', async () => {
+test('if the first intent cannot be written, nothing is sent and nothing new starts', async () => {
   const house = new House();
   house.log.failAppend(1);
   const report = await house.applied(CHAIN, { settings: { parallelism: 1 } });
@@ -15,7 +15,7 @@ test('no room for the first intent: nothing is sent, and nothing new starts', as
   expect(codesOf(at(report, 'other').diagnostics)).toEqual(['LOG_WRITE']);
 });
 
-test('no room for the outcome: the step is uncertain, and the next run settles it without sending it again', async () => {
+test('if the outcome cannot be written, the step is uncertain, and the next run settles it without resending', async () => {
   const house = new House();
   const playbook = playbookOf([box('a')]);
   const confirm = digestOf(await house.plan(playbook));

@@ -115,7 +115,7 @@ test('a fact names the credential, and never a token', async () => {
   expect(JSON.stringify([house.log.rows, house.events])).not.toContain('hunter2');
 });
 
-test('deletes leave delete facts without protection and without a word on origin', async () => {
+test('a delete fact has neither protection nor origin', async () => {
   const house = new House();
   house.cloud.addBox('alpha', { id: 'folders/7' });
   house.log.remember(boxFact('alpha', { protect: false }));
@@ -129,7 +129,7 @@ test('deletes leave delete facts without protection and without a word on origin
   expect(hasChanges(after.plan)).toBe(false);
 });
 
-test('an update of what nobody here made says found; of what we made, created', async () => {
+test('an update records the origin: found for a pre-existing resource, created for ours', async () => {
   const house = new House();
   house.cloud.addBox('found', { title: 'x' });
   house.cloud.addBox('ours', { title: 'x' });
@@ -141,7 +141,7 @@ test('an update of what nobody here made says found; of what we made, created', 
   ]);
 });
 
-test("another stack's creation is found by this one, whether it is changed or only recorded", async () => {
+test('a resource that another stack created counts as found, whether it is changed or only recorded', async () => {
   const house = new House();
   house.cloud.addBox('edit', { title: 'x' });
   house.cloud.addBox('same');
@@ -179,7 +179,7 @@ test('steps that need no write: noop, read, held, skipped; nothing is sent', asy
   expect(house.cloud.writes).toEqual([]);
 });
 
-test('a blocked step is left, what does not depend on it is done', async () => {
+test('a blocked step does not stop independent steps', async () => {
   const house = new House();
   house.cloud.addBox('going', { state: 'DELETE_REQUESTED' });
   const report = await house.applied(
@@ -189,7 +189,7 @@ test('a blocked step is left, what does not depend on it is done', async () => {
   expect(house.cloud.written).toEqual([boxUrn('free')]);
 });
 
-test('a read that waited for a change is made after it, and gives to what takes from it', async () => {
+test('a read that waits for a change runs after it and feeds its dependants', async () => {
   const house = new House();
   house.cloud.addBox('top', { title: 'old' });
   const report = await house.applied(
@@ -203,7 +203,7 @@ test('a read that waited for a change is made after it, and gives to what takes 
   expect(house.cloud.boxes.get('child')?.title).toBe('new');
 });
 
-test('something that appeared between plan and write is refused with adoption as the way out [A2]', async () => {
+test('a resource that appeared between plan and write is refused, with a hint to adopt it [A2]', async () => {
   const house = new House();
   const gate = house.cloud.hold(boxUrn('alpha'));
   const running = house.applied(playbookOf([box('alpha')]));
@@ -217,7 +217,7 @@ test('something that appeared between plan and write is refused with adoption as
   expect(house.log.facts).toEqual([]);
 });
 
-test('without auth the apply is refused with the reason of the auth, and nothing is sent', async () => {
+test('without auth the apply is refused with the auth error, and nothing is sent', async () => {
   const house = new House();
   const playbook = playbookOf([box('alpha', {}, { auth: null }), box('beta')]);
   const refusal = refusalOf(await house.apply(playbook, { confirm: '0'.repeat(64) }));
@@ -226,7 +226,7 @@ test('without auth the apply is refused with the reason of the auth, and nothing
   expect(house.log.rows).toEqual([]);
 });
 
-test('a log that can only be read stops an apply before any request', async () => {
+test('a read-only log stops an apply before any request', async () => {
   const house = new House();
   const playbook = playbookOf([box('alpha')]);
   const confirm = digestOf(await house.plan(playbook));
@@ -253,7 +253,7 @@ test('the guard is checked live before the first write, over every parent that t
   expect(house.cloud.calls.flatMap((call) => (call.kind === 'guard' ? call.what : []))).toEqual([top.id]);
 });
 
-test('a move is checked against where the resource comes from as well', async () => {
+test('the guard also checks the source of a move', async () => {
   const house = new House();
   const foreign = house.cloud.addBox('foreign', { parent: 'organizations/2' });
   house.cloud.addBox('child', { parent: foreign.id });
@@ -283,7 +283,7 @@ test('an organisation of another name than the pinned one is refused', async () 
   expect(house.cloud.writes).toEqual([]);
 });
 
-test('events tell the run from lock to summary, each step once', async () => {
+test('events cover the run from lock to summary, each step once', async () => {
   const house = new House();
   const playbook = playbookOf([box('alpha'), box('beta', {}, { dryRun: true })]);
   const confirm = digestOf(await house.plan(playbook));

@@ -17,7 +17,7 @@ import {
 
 type Live = 'absent' | 'as declared' | 'differs' | 'owned' | 'elsewhere';
 
-/** One step of a random site, with how its resource is live beforehand. */
+/** One step of a random site, with its resource's initial live state. */
 interface Part {
   readonly kind: 'box' | 'shelf' | 'grant' | 'drop' | 'read';
   readonly live: Live;
@@ -42,7 +42,7 @@ interface Site {
   readonly playbook: Playbook;
 }
 
-/** The world before, and the playbook for it. */
+/** Builds the initial cloud and its playbook. */
 function build(parts: readonly Part[]): Site {
   const house = new House();
   house.cloud.addBox('base', { id: 'folders/1' });
@@ -106,7 +106,7 @@ test('plan, apply, plan: nothing is left to do', async () => {
   );
 });
 
-test('the order of the steps in the file changes neither the plan nor what comes of it', async () => {
+test('step order in the file changes neither the plan nor the outcome', async () => {
   await fc.assert(
     fc.asyncProperty(site, async (parts) => {
       const [one, two] = [build(parts), build(parts)];
@@ -118,7 +118,7 @@ test('the order of the steps in the file changes neither the plan nor what comes
   );
 });
 
-/** Applies in a process that dies; what is left of it is in cloud and log. */
+/** Applies in a process that gets killed, leaving its partial work in the cloud and the log. */
 async function killed(
   { house, playbook }: Site,
   confirm: string,
@@ -132,7 +132,7 @@ async function killed(
   return mortal;
 }
 
-/** Every place where a process that did this much could have died. */
+/** Every kill point among the appends and writes that the process made. */
 function deathsIn({ counts }: MortalProcess): readonly Death[] {
   return (['append', 'write'] as const).flatMap((at) =>
     Array.from({ length: counts[at] }, (_, index) => index + 1).flatMap((nth) =>
@@ -141,13 +141,13 @@ function deathsIn({ counts }: MortalProcess): readonly Death[] {
   );
 }
 
-/** Every place where the apply of a site can die. */
+/** Every kill point in the apply of a site. */
 async function deathsOf(parts: readonly Part[]): Promise<readonly Death[]> {
   const whole = build(parts);
   return deathsIn(await killed(whole, digestOf(await whole.house.plan(whole.playbook)), null));
 }
 
-test('killed at any append or write, the same digest goes on: nothing is made twice, nothing confirmed is lost', async () => {
+test('killed at any append or write, an apply resumes under its digest without duplicates or losses', async () => {
   await fc.assert(
     fc.asyncProperty(site, async (parts) => {
       for (const death of await deathsOf(parts)) {
@@ -197,7 +197,7 @@ const meddling: fc.Arbitrary<Meddling> = fc.record({
   what: fc.constantFrom('title', 'their label', 'our label', 'parent', 'delete', 'make'),
 });
 
-/** Someone else changes one box of the site, where it is there to be changed. */
+/** Changes one of the site's boxes out of band, if it exists. */
 function meddle(house: House, { index, what }: Meddling): void {
   const name = house.cloud.boxes.has(`victim${index}`) ? `victim${index}` : `p${index}`;
   const found = house.cloud.boxes.get(name);
@@ -210,7 +210,7 @@ function meddle(house: House, { index, what }: Meddling): void {
   if (what === 'delete') house.cloud.boxes.delete(name);
 }
 
-test('whatever someone does between review and apply: refused with what differs and nothing sent, or still the same plan', async () => {
+test('any change between review and apply either leaves the plan intact or is refused with a diff before any write', async () => {
   await fc.assert(
     fc.asyncProperty(site, fc.array(meddling, { maxLength: 3 }), async (parts, meddlings) => {
       const { house, playbook } = build(parts);
@@ -230,7 +230,7 @@ test('whatever someone does between review and apply: refused with what differs 
   );
 });
 
-test('whatever someone does while a run waits: what they set in our fields is not overwritten', async () => {
+test('a concurrent change to a managed field is never overwritten', async () => {
   await fc.assert(
     fc.asyncProperty(site, fc.nat(7), async (parts, index) => {
       const { house, playbook } = build(parts);
@@ -254,14 +254,14 @@ test('whatever someone does while a run waits: what they set in our fields is no
 
 const DESTROY = { verb: 'destroy' } as const;
 
-/** A site that was applied, and the digest of its destruction. */
+/** An applied site and the digest of its destroy plan. */
 async function doomed(parts: readonly Part[]): Promise<Site & { readonly confirm: string }> {
   const made = build(parts.filter((item) => item.kind !== 'drop' && item.kind !== 'read'));
   await made.house.applied(made.playbook);
   return { ...made, confirm: digestOf(await made.house.plan(made.playbook, DESTROY)) };
 }
 
-test('a destruction killed at any append or write goes on under the same digest, and keeps what it must', async () => {
+test('killed at any append or write, a destroy resumes under its digest and keeps the retained resources', async () => {
   await fc.assert(
     fc.asyncProperty(site, async (parts) => {
       const whole = await doomed(parts);

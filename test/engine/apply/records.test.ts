@@ -3,7 +3,7 @@ import { hasChanges } from '../../../src/core/plan.ts';
 import { at, boxFact, House, outcomesOf } from '../../support/in-memory/house.ts';
 import { box, boxUrn, dropBox, playbookOf, type StepMaker, shelf } from '../../support/in-memory/playbooks.ts';
 
-/** Applies and checks that what the plan promised to record is all that was, and that nothing is left to record. */
+/** Applies, then checks that exactly the planned records were written and none remain. */
 async function recorded(house: House, steps: readonly StepMaker[], run: Parameters<House['applied']>[1] = {}) {
   const before = house.log.rows.length;
   const report = await house.applied(playbookOf(steps), run);
@@ -38,7 +38,7 @@ test('protection alone: one noop fact, and the origin stays', async () => {
   expect(model.protection.get(boxUrn('a'))).toBe(true);
 });
 
-test('protection of what is adopted already: one adopted fact, and the origin stays', async () => {
+test('protecting an adopted resource: one adopted fact, and the origin stays', async () => {
   const house = new House();
   house.cloud.addBox('a', { id: 'folders/7' });
   house.log.remember(boxFact('a', { resource_id: 'folders/7' }));
@@ -47,7 +47,7 @@ test('protection of what is adopted already: one adopted fact, and the origin st
   expect(facts).toMatchObject([{ verb: 'adopt', outcome: 'adopted', protect: true, origin: 'created' }]);
 });
 
-test('a tombstone for what someone else deleted', async () => {
+test('a tombstone for a resource that someone else deleted', async () => {
   const house = new House();
   house.log.remember(boxFact('a', { resource_id: 'folders/7' }));
   const { facts, report } = await recorded(house, [dropBox('a')]);
@@ -55,7 +55,7 @@ test('a tombstone for what someone else deleted', async () => {
   expect(facts).toMatchObject([{ verb: 'delete', outcome: 'absent', urn: boxUrn('a') }]);
 });
 
-test('another URN for the same resource: owned under the new, then given up under the old', async () => {
+test('a new URN for the same resource: the new one is owned, then the old one released', async () => {
   const house = new House();
   const live = house.cloud.addShelf('organizations/1', 'new');
   const old = 'mem:store:shelf:organizations/1/old';
@@ -78,7 +78,7 @@ test('another URN for the same resource: owned under the new, then given up unde
   expect(model.protection.get(fresh)).toBe(true);
 });
 
-test('what the log knows already is not written again', async () => {
+test('a fact that the log already has is not written again', async () => {
   const house = new House();
   house.cloud.addBox('a');
   const playbook = playbookOf([box('a')]);
@@ -88,7 +88,7 @@ test('what the log knows already is not written again', async () => {
   expect(house.log.rows).toHaveLength(rows);
 });
 
-test('an import: one adopted fact with what is live, and drift against the playbook afterwards', async () => {
+test('an import: one adopted fact with the live values, and drift against the playbook afterwards', async () => {
   const house = new House();
   house.cloud.addBox('a', { id: 'folders/7', title: 'live', labels: { mine: 'live', theirs: 'x' } });
   const { facts, report } = await recorded(house, [
@@ -101,7 +101,7 @@ test('an import: one adopted fact with what is live, and drift against the playb
   expect(facts[0]?.desired).toMatchObject({ name: 'a', parent: 'organizations/1', title: 'live' });
 });
 
-test('a take-over writes both facts: given up by the one stack, adopted by the other', async () => {
+test('a take-over writes two facts: one stack releases the resource, the other adopts it', async () => {
   const house = new House();
   house.cloud.addBox('a', { id: 'folders/7' });
   house.log.remember(boxFact('a', { stack: 'other', resource_id: 'folders/7' }));
@@ -138,7 +138,7 @@ test('a renaming update writes both names', async () => {
     desired: { parent: 'organizations/1', title: 'old' },
   });
   house.cloud.addBox('top', { id: 'folders/50' });
-  // Owned under its old URN, found by its new one once someone moved it: the note still differs.
+  // After this out-of-band rename the shelf is found under its new URN, and only its note differs.
   house.cloud.shelves.set(live.id, { ...live, title: 'new' });
   const report = await house.applied(playbookOf([shelf('new', { note: 'n' })]));
   expect(outcomesOf(report)).toEqual({ new: 'changed' });

@@ -45,7 +45,7 @@ async function upTo(house: House, urn: string, playbook = TREE): Promise<string>
   return confirm;
 }
 
-test('what was interrupted goes on under the same digest, wherever that was', async () => {
+test('an apply interrupted at any step resumes under the same digest', async () => {
   for (const urn of [boxUrn('top'), boxUrn('old'), grantUrn('top'), boxUrn('mid'), boxUrn('leaf')]) {
     const house = site();
     const confirm = await upTo(house, urn);
@@ -77,7 +77,7 @@ test('a digest that is done may be confirmed again: nothing is sent, nothing is 
   expect(house.cloud.writes).toHaveLength(writes);
 });
 
-test('whatever of a result a step waits for, it may go on with it', async () => {
+test('resumes whichever field of a result a step refers to', async () => {
   const playbook = playbookOf([
     box('top', { title: 'T' }),
     box('a', { title: ref('top', 'resource.title') }, { dependsOn: ['top'] }),
@@ -96,7 +96,7 @@ test('whatever of a result a step waits for, it may go on with it', async () => 
   });
 });
 
-test('something else that moved meanwhile is refused and named; what is done stays done', async () => {
+test('refuses to resume after another change, names it, and keeps the finished steps', async () => {
   const house = site();
   const confirm = await upTo(house, boxUrn('top'));
   house.cloud.changeBox('same', { parent: 'organizations/2' });
@@ -113,7 +113,7 @@ test('a step that was done and then changed by someone else is refused', async (
   expect(refusal.differences).toContainEqual(expect.objectContaining({ address: 'top', field: 'change' }));
 });
 
-test('something to come that someone else made meanwhile is refused', async () => {
+test('refuses to resume when someone else has created a planned resource', async () => {
   const house = site();
   const confirm = await upTo(house, boxUrn('top'));
   house.cloud.addBox('mid', { parent: house.cloud.boxes.get('top')?.id ?? '' });
@@ -132,7 +132,7 @@ test('without the reviewed plan there is nothing to compare with, so it is refus
   refusalOf(await house.apply(TREE, { confirm, reviewed: null }));
 });
 
-test('a failure that was mended goes on under the same digest', async () => {
+test('resumes under the same digest once a failure is fixed', async () => {
   const house = site();
   const confirm = digestOf(await house.plan(TREE));
   house.cloud.mishap(boxUrn('mid'), { kind: 'stale' });
@@ -142,7 +142,7 @@ test('a failure that was mended goes on under the same digest', async () => {
   expect(second.summary).toMatchObject({ changed: 2, blocked: 0 });
 });
 
-test('an adoption half done goes on', async () => {
+test('a half-finished adoption resumes', async () => {
   const house = new House();
   house.cloud.addBox('a', { title: 'live' });
   const playbook = playbookOf([
@@ -154,7 +154,7 @@ test('an adoption half done goes on', async () => {
   expect(outcomesOf(await house.applied(playbook, { confirm }))).toEqual({ a: 'noop', b: 'noop', c: 'changed' });
 });
 
-test('records half done go on', async () => {
+test('half-written records resume', async () => {
   const house = new House();
   house.cloud.addBox('a');
   const playbook = playbookOf([
@@ -166,7 +166,7 @@ test('records half done go on', async () => {
   expect(outcomesOf(await house.applied(playbook, { confirm }))).toEqual({ a: 'noop', b: 'noop', c: 'changed' });
 });
 
-test('deciding whether a wide and deep plan may go on takes no time', async () => {
+test('checks quickly whether a wide and deep plan can resume', async () => {
   const names = (layer: number) => Array.from({ length: 6 }, (_, index) => `l${layer}_${index}`);
   const layers = Array.from({ length: 14 }, (_, layer) =>
     names(layer).map((name) => box(name, {}, layer === 0 ? {} : { dependsOn: names(layer - 1) })),

@@ -14,7 +14,7 @@ async function interrupted(house: House, mishap: Parameters<House['cloud']['mish
   return confirm;
 }
 
-test('it happened: the outcome and the fact are recorded under the digest of its intent, nothing is sent', async () => {
+test("a write that took effect gets its outcome and fact under the intent's digest, and is not resent", async () => {
   const house = new House();
   const confirm = await interrupted(house, { kind: 'lose', applied: true });
   const planned = await house.plan(ONE);
@@ -34,7 +34,7 @@ test('it happened: the outcome and the fact are recorded under the digest of its
   expect((await house.log.read('cloud')).openIntents).toEqual([]);
 });
 
-test('its outcome is there and its fact was cut off: the fact is recorded from a read', async () => {
+test('a fact that was cut off after its outcome is recorded from a read', async () => {
   const house = new House();
   await house.applied(ONE, { confirm: digestOf(await house.plan(ONE)) });
   expect(house.log.rows.map(({ type }) => type)).toEqual(['provider.intent', 'provider.outcome', 'provider.fact']);
@@ -46,7 +46,7 @@ test('its outcome is there and its fact was cut off: the fact is recorded from a
   expect((await house.log.read('cloud')).openIntents).toEqual([]);
 });
 
-test('it did not happen: the intent is closed as not applied, and it is sent again as a repeat', async () => {
+test('a write that had no effect is closed as not applied and resent as a repeat', async () => {
   const house = new House();
   const confirm = await interrupted(house, { kind: 'lose', applied: false });
   expect(outcomesOf(await house.applied(ONE, { confirm }))).toEqual({ a: 'changed' });
@@ -58,7 +58,7 @@ test('it did not happen: the intent is closed as not applied, and it is sent aga
   expect(new Set(house.cloud.nonces).size).toBe(2);
 });
 
-test('an operation that a lost answer named is no operation to be taken up again', async () => {
+test('the operation named by an uncertain write is not resumed', async () => {
   const house = new House();
   const confirm = await interrupted(house, { kind: 'lose', applied: false, operation: 'operations/1' });
   expect(outcomesOf(await house.applied(ONE, { confirm }))).toEqual({ a: 'changed' });
@@ -70,7 +70,7 @@ test('an operation that a lost answer named is no operation to be taken up again
   ]);
 });
 
-test('it may not be seen: sent again as a repeat, and what is there then is ours', async () => {
+test('the write of an invisible resource is resent as a repeat, and the resource then counts as ours', async () => {
   const house = new House();
   const confirm = await interrupted(house, { kind: 'lose', applied: true });
   house.cloud.hidden.add('a');
@@ -80,7 +80,7 @@ test('it may not be seen: sent again as a repeat, and what is there then is ours
   expect(house.cloud.creations).toEqual([boxUrn('a')]);
 });
 
-test('it cannot be read: the resource and its dependants are blocked, everything else goes on', async () => {
+test('an unreadable resource and its dependants are blocked; other steps run', async () => {
   const house = new House();
   await interrupted(house, { kind: 'lose', applied: true });
   house.cloud.unreadable.set('a', diagnostic('UNAVAILABLE', '503'));
@@ -91,7 +91,7 @@ test('it cannot be read: the resource and its dependants are blocked, everything
   expect((await house.log.read('cloud')).openIntents).toHaveLength(1);
 });
 
-test('a delete that happened is a tombstone; one that cannot be told stays open', async () => {
+test('a delete that took effect gets a tombstone; an unverifiable one stays open', async () => {
   const house = new House();
   house.cloud.addBox('a');
   house.log.remember(boxFact('a'));
@@ -113,7 +113,7 @@ test('a delete that did not happen is sent again', async () => {
   expect(outcomesOf(await house.applied(drop, { confirm }))).toEqual({ drop_a: 'deleted' });
 });
 
-test('an update that happened is recorded with what it set', async () => {
+test('an update that took effect is recorded with its values', async () => {
   const house = new House();
   house.cloud.addBox('a', { title: 'old' });
   await interrupted(house, { kind: 'lose', applied: true });
@@ -121,7 +121,7 @@ test('an update that happened is recorded with what it set', async () => {
   expect(house.log.facts).toMatchObject([{ outcome: 'changed', origin: 'found', desired: { title: 'T' } }]);
 });
 
-test('an operation still running is taken up again under its own nonce and intent', async () => {
+test('a running operation is resumed under its own nonce and intent', async () => {
   const house = new House();
   const confirm = await interrupted(house, { kind: 'pending', operation: 'operations/1' });
   const still = await house.applied(ONE, { confirm });
@@ -149,7 +149,7 @@ test('an operation that ended in the meantime is settled by reading, nothing is 
   expect(house.log.facts).toMatchObject([{ digest: confirm }]);
 });
 
-test('an operation that ends while the run looks again is closed and recorded by that run', async () => {
+test('an operation that ends during the refresh is closed and recorded by that run', async () => {
   const house = new House();
   const playbook = playbookOf([box('first'), box('a', { title: 'T' }, { dependsOn: ['first'] })]);
   const confirm = digestOf(await house.plan(playbook));
@@ -206,7 +206,7 @@ test('settlements are recorded even where the digest is then refused', async () 
   expect(house.cloud.written).toHaveLength(1);
 });
 
-test('the result of a settled step is there for those that wait for it', async () => {
+test("a settled step's result is available to its dependants", async () => {
   const house = new House();
   const playbook = playbookOf([box('a'), box('b', { parent: ref('a', 'resource.id') })]);
   const confirm = await interrupted(house, { kind: 'lose', applied: true }, playbook);
@@ -221,7 +221,7 @@ test('an intent of another target is not settled here', async () => {
   expect(house.log.outcomes.map((row) => row.status)).toEqual(['uncertain']);
 });
 
-test('an operation under way for another declaration blocks its resource until that is known', async () => {
+test('a running operation for an earlier declaration blocks its resource until it ends', async () => {
   const house = new House();
   house.cloud.addBox('a', { title: 'old' });
   await interrupted(house, { kind: 'pending', operation: 'operations/1' });
@@ -238,7 +238,7 @@ test('an operation under way for another declaration blocks its resource until t
   ]);
 });
 
-test('after a delete that is settled, what a stranger made under the name is not ours', async () => {
+test("after a settled delete, someone else's resource of the same name is not ours", async () => {
   const house = new House();
   house.cloud.addBox('a');
   await interrupted(house, { kind: 'lose', applied: true }, playbookOf([dropBox('a')]));
@@ -253,7 +253,7 @@ test('after a delete that is settled, what a stranger made under the name is not
   });
 });
 
-test('a plan shows an interrupted request, of what it declares and of what it does not', async () => {
+test('a plan shows interrupted requests of declared and undeclared resources', async () => {
   const house = new House();
   await interrupted(house, { kind: 'lose', applied: true });
   const { plan } = await house.plan(ONE);
@@ -264,7 +264,7 @@ test('a plan shows an interrupted request, of what it declares and of what it do
   expect(other.plan.diagnostics).toMatchObject([{ code: 'OPEN_INTENT', urn: boxUrn('a') }]);
 });
 
-test('a held step is settled all the same, one that is left out is not', async () => {
+test('a held step is settled, but an unselected one is not', async () => {
   const house = new House();
   await interrupted(house, { kind: 'lose', applied: true });
   await house.applied(playbookOf([box('a', { title: 'T' }), box('c')]), { options: { excludes: ['a'] } });

@@ -3,7 +3,7 @@ import { diagnostic } from '../../../src/core/diagnostics.ts';
 import { at, boxFact, codesOf, House, outcomesOf } from '../../support/in-memory/house.ts';
 import { box, boxUrn, dropBox, playbookOf, ref, type StepMaker } from '../../support/in-memory/playbooks.ts';
 
-/** Applies `steps` behind a slow first write, during which the world may move and the clock does. */
+/** Applies `steps` after a slow first write, during which the clock advances and the cloud may change. */
 async function afterAWhile(house: House, steps: readonly StepMaker[], meanwhile: () => void, milliseconds = 6000) {
   const gate = house.cloud.hold(boxUrn('first'));
   const running = house.applied(playbookOf([box('first'), ...steps]));
@@ -17,7 +17,7 @@ async function afterAWhile(house: House, steps: readonly StepMaker[], meanwhile:
 
 const AFTER = { dependsOn: ['first'] };
 
-test('within five seconds the look of the plan is good enough', async () => {
+test('a read less than five seconds old needs no refresh', async () => {
   const house = new House();
   house.cloud.addBox('a', { title: 'x' });
   const report = await afterAWhile(house, [box('a', { title: 'y' }, AFTER)], () => undefined, 5000);
@@ -25,7 +25,7 @@ test('within five seconds the look of the plan is good enough', async () => {
   expect(house.cloud.calls.map((call) => call.kind)).toEqual(['write']);
 });
 
-test('after that it is looked at again, once, and written if it did not move', async () => {
+test('an older read is refreshed once, and the write follows if nothing changed', async () => {
   const house = new House();
   house.cloud.addBox('a', { title: 'x' });
   const report = await afterAWhile(house, [box('a', { title: 'y' }, AFTER)], () => undefined);
@@ -36,7 +36,7 @@ test('after that it is looked at again, once, and written if it did not move', a
   ]);
 });
 
-test('a stranger who touches what is not managed stops nothing', async () => {
+test('a change to an unmanaged field stops nothing', async () => {
   const house = new House();
   house.cloud.addBox('a', { title: 'x' });
   const report = await afterAWhile(house, [box('a', { title: 'y' }, AFTER)], () =>
@@ -45,7 +45,7 @@ test('a stranger who touches what is not managed stops nothing', async () => {
   expect(at(report, 'a').outcome).toBe('changed');
 });
 
-test('a managed field that moved is refused, with its dependants, and not touched', async () => {
+test('a changed managed field refuses the step and stops its dependants, without a write', async () => {
   const house = new House();
   house.cloud.addBox('a', { title: 'x' });
   const report = await afterAWhile(house, [box('a', { title: 'y' }, AFTER), box('b', {}, { dependsOn: ['a'] })], () =>
@@ -66,7 +66,7 @@ test('another field that began to differ is refused as well', async () => {
   expect(at(report, 'a').outcome).toBe('refused');
 });
 
-test('a create whose place is taken by now is refused; a resource that went is not made anew', async () => {
+test('refuses a create whose resource now exists, and does not recreate a resource that disappeared', async () => {
   const house = new House();
   house.cloud.addBox('gone', { title: 'x' });
   const report = await afterAWhile(
@@ -80,7 +80,7 @@ test('a create whose place is taken by now is refused; a resource that went is n
   expect(outcomesOf(report)).toEqual({ first: 'changed', taken: 'refused', gone: 'refused' });
 });
 
-test('what is as desired by now needs nothing, is recorded, and leaves nothing for the next plan', async () => {
+test('a resource that now matches needs no write, is recorded, and leaves nothing for the next plan', async () => {
   const house = new House();
   house.cloud.addBox('edit', { title: 'x' });
   const steps = [
@@ -120,7 +120,7 @@ test('a delete of something that changed in any way is refused', async () => {
   expect(house.cloud.boxes.has('a')).toBe(true);
 });
 
-test('a delete of something of which only the etag moved is refused, whatever else this run made', async () => {
+test('a delete is refused if only the etag changed, whatever else the run created', async () => {
   const house = new House();
   house.cloud.addBox('a');
   const report = await afterAWhile(house, [dropBox('a', AFTER)], () => house.cloud.changeBox('a', {}));
@@ -130,7 +130,7 @@ test('a delete of something of which only the etag moved is refused, whatever el
   ]);
 });
 
-test('a delete with which more would go than the plan said is refused', async () => {
+test('a delete is refused if it would remove more than the plan showed', async () => {
   const house = new House();
   house.cloud.addBox('a');
   const linked = { ...diagnostic('BILLING_LINKED', 'The project is linked to A.'), severity: 'warning' as const };
@@ -163,7 +163,7 @@ test('a folder that was filled meanwhile is not deleted [A13]', async () => {
   expect(codesOf(at(report, 'drop_a').diagnostics)).toEqual(['STALE', 'FOLDER_NOT_EMPTY']);
 });
 
-test('a delete of what is gone by now is absent, and the log says so', async () => {
+test('a resource that is already gone is reported and logged as absent', async () => {
   const house = new House();
   house.cloud.addBox('a');
   house.log.remember(boxFact('a'));
@@ -172,7 +172,7 @@ test('a delete of what is gone by now is absent, and the log says so', async () 
   expect((await house.log.read('cloud')).model.owned.has(boxUrn('a'))).toBe(false);
 });
 
-test('an update of what moved because a dependency of this run moved it goes on', async () => {
+test('an update proceeds when a dependency in the same run changed its resource', async () => {
   const house = new House();
   const report = await afterAWhile(house, [box('a', { title: ref('first', 'resource.id') }, AFTER)], () => undefined);
   expect(at(report, 'a').outcome).toBe('changed');

@@ -42,7 +42,7 @@ test('grants of different boxes go out apart, at once', async () => {
   await running;
 });
 
-test('what becomes ready while a batch of its box is under way waits and goes out together', async () => {
+test("grants that become ready during their box's batch are sent together in the next one", async () => {
   const house = new House();
   house.cloud.addBox('box');
   const gate = house.cloud.hold(grantUrn('box', 'first'));
@@ -116,7 +116,7 @@ test('a deep chain and a wide fan are walked to the end', async () => {
   expect(report.summary.changed).toBe(400);
 });
 
-test('deletes of what lies on a box go before the box', async () => {
+test("a box's contents are deleted before the box", async () => {
   const house = new House();
   house.cloud.addBox('box');
   house.cloud.grants.add(grantUrn('box'));
@@ -124,7 +124,7 @@ test('deletes of what lies on a box go before the box', async () => {
   expect(house.cloud.written).toEqual([grantUrn('box'), boxUrn('box')]);
 });
 
-test('a step behind a read whose answer the plan has already is reached', async () => {
+test('runs the dependant of a read that the plan already made', async () => {
   const house = new House();
   house.cloud.addBox('same', { title: 'T' });
   const report = await house.applied(

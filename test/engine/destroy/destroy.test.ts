@@ -33,7 +33,7 @@ const SITE = playbookOf([
   box('last', {}, { dependsOn: ['mid'] }),
 ]);
 
-test('what the stack made goes, dependants first, and nothing stays owned', async () => {
+test("deletes the stack's resources, dependants first, and nothing stays owned", async () => {
   const house = new House();
   await house.applied(SITE);
   house.cloud.forgetCalls();
@@ -46,7 +46,7 @@ test('what the stack made goes, dependants first, and nothing stays owned', asyn
   expect(again.plan.steps.every((step) => step.change === 'none')).toBe(true);
 });
 
-test('what was merely found stays, unless it is asked for', async () => {
+test('keeps found resources unless they are included', async () => {
   const house = new House();
   house.cloud.addBox('found');
   const playbook = playbookOf([box('found'), box('made')]);
@@ -57,7 +57,7 @@ test('what was merely found stays, unless it is asked for', async () => {
   expect(changesOf(all)).toEqual({ found: 'delete', made: 'delete' });
 });
 
-test('what is protected stays with what it needs, the rest goes [G3]', async () => {
+test('keeps protected resources and their dependencies, and deletes the rest [G3]', async () => {
   const house = new House();
   const playbook = playbookOf([
     box('top'),
@@ -71,7 +71,7 @@ test('what is protected stays with what it needs, the rest goes [G3]', async () 
   expect([...house.cloud.boxes.keys()].sort()).toEqual(['kept', 'top']);
 });
 
-test('what lies in something protected stays with it', async () => {
+test('keeps the contents of a protected resource', async () => {
   const house = new House();
   const playbook = playbookOf([box('top', {}, { protect: true }), grant('g', { box: 'top' })]);
   await house.applied(playbook);
@@ -79,7 +79,7 @@ test('what lies in something protected stays with it', async () => {
   expect([...house.cloud.grants]).toEqual([grantUrn('top')]);
 });
 
-test("what nobody here made, and another stack's, is blocked; it is not ours", async () => {
+test('blocks unowned resources and those of another stack', async () => {
   const house = new House();
   house.cloud.addBox('stranger');
   house.cloud.addBox('theirs');
@@ -101,7 +101,7 @@ test('reads, explicit deletes and held steps take no part', async () => {
   });
 });
 
-test('contents of something whose deletion fails are not given up', async () => {
+test("contents stay owned when their container's deletion fails", async () => {
   const house = new House();
   const playbook = playbookOf([box('top'), grant('g', { box: 'top' })]);
   await house.applied(playbook);
@@ -113,7 +113,7 @@ test('contents of something whose deletion fails are not given up', async () => 
   expect([...model.owned.keys()].sort()).toEqual([boxUrn('top'), grantUrn('top')].sort());
 });
 
-test('a destruction that was interrupted goes on under the same digest', async () => {
+test('an interrupted destroy resumes under the same digest', async () => {
   const house = new House();
   await house.applied(SITE);
   const confirm = digestOf(await house.plan(SITE, DESTROY));
@@ -131,7 +131,7 @@ test('a destruction that was interrupted goes on under the same digest', async (
   expect((await house.log.read('cloud')).model.owned.size).toBe(0);
 });
 
-test('what changed since the review is refused', async () => {
+test('refuses a resource that changed since the review', async () => {
   const house = new House();
   await house.applied(SITE);
   const confirm = digestOf(await house.plan(SITE, DESTROY));
@@ -140,13 +140,13 @@ test('what changed since the review is refused', async () => {
   expect(house.cloud.boxes.size).toBe(3);
 });
 
-test('without auth there is nothing to decide on', async () => {
+test('destroy cannot plan without auth', async () => {
   const house = new House();
   await house.applied(playbookOf([box('a')]));
   await thrownBy(house.plan(playbookOf([box('a', {}, { auth: null })]), DESTROY), 'AUTH_REQUIRED');
 });
 
-test('a resource whose URN hangs on a parent is found through the log', async () => {
+test('a resource whose URN depends on its parent is found through the log', async () => {
   const house = new House();
   const playbook = playbookOf([box('top'), shelf('s', { parent: ref('top', 'resource.name') })]);
   await house.applied(playbook);
@@ -155,7 +155,7 @@ test('a resource whose URN hangs on a parent is found through the log', async ()
   expect((await house.log.read('cloud')).model.owned.size).toBe(0);
 });
 
-test('cut after the container went and before what lay in it was given up, it goes on', async () => {
+test('resumes after a crash between deleting a container and releasing its contents', async () => {
   const site = playbookOf([
     box('outer'),
     box('other'),
@@ -177,7 +177,7 @@ test('cut after the container went and before what lay in it was given up, it go
   }
 });
 
-test('what a fact protects keeps what it lies in, also where no step here stands for it', async () => {
+test('a resource protected by a fact keeps its container, even if no step declares it', async () => {
   const house = new House();
   const inner = grant('g', { box: 'top' }, { protect: true });
   await house.applied(playbookOf([box('top'), box('free'), inner]));
@@ -188,7 +188,7 @@ test('what a fact protects keeps what it lies in, also where no step here stands
   }
 });
 
-test('what lies in something protected stays, also where no step here stands for that', async () => {
+test('keeps the contents of a protected container that no step declares', async () => {
   const house = new House();
   await house.applied(playbookOf([box('top', {}, { protect: true }), grant('g', { box: 'top' })]));
   for (const playbook of [
@@ -200,14 +200,14 @@ test('what lies in something protected stays, also where no step here stands for
   }
 });
 
-test('what protects itself by a step that was not applied yet stays as well', async () => {
+test('keeps a resource whose protection is declared but not yet applied', async () => {
   const house = new House();
   await house.applied(playbookOf([box('a', {}, { protect: false })]));
   const { plan } = await house.plan(playbookOf([box('a', {}, { protect: true })]), DESTROY);
   expect(at(plan, 'a')).toMatchObject({ change: 'delete', held: 'protected' });
 });
 
-test('what was given up and is there all the same is looked at, and is not ours', async () => {
+test('a released resource that still exists is read, and is not ours', async () => {
   const house = new House();
   await house.applied(playbookOf([box('a'), box('b')]));
   house.log.remember(
@@ -221,7 +221,7 @@ test('what was given up and is there all the same is looked at, and is not ours'
   expect(at(plan, 'b')).toMatchObject({ change: 'none', present: false });
 });
 
-test('contents of something that can not go are blocked with it', async () => {
+test('the contents of a blocked container are blocked too', async () => {
   const house = new House();
   const playbook = playbookOf([box('top'), grant('g', { box: 'top' })]);
   await house.applied(playbook);
@@ -229,7 +229,7 @@ test('contents of something that can not go are blocked with it', async () => {
   expect(changesOf(await house.plan(playbook, DESTROY))).toEqual({ top: 'blocked', g: 'blocked' });
 });
 
-test('a part of a playbook is destroyed by the names that the rest of it gives', async () => {
+test('a partial destroy resolves names through the rest of the playbook', async () => {
   const house = new House();
   const playbook = playbookOf([box('top'), shelf('s', { parent: ref('top', 'resource.name') })]);
   const empty = await house.plan(playbook, DESTROY);
@@ -243,7 +243,7 @@ test('a part of a playbook is destroyed by the names that the rest of it gives',
   expect(at(plan, 's')).toMatchObject({ change: 'delete' });
 });
 
-test('what is kept for something in it keeps the rest that lies in it, but for what a fact lets go', async () => {
+test('a container kept for one resource keeps its other contents, except those with protect: false', async () => {
   const house = new House();
   const other = grant('other', { box: 'top', member: 'user:b' });
   const free = grant('free', { box: 'top', member: 'user:c' }, { protect: false });

@@ -7,7 +7,7 @@ const TOP = box('top');
 const INNER = grant('g', { box: 'top' });
 const SIBLING = grant('ours', { box: 'top', member: 'user:b' });
 
-/** A house whose own stack made these boxes and grants, but for the grant `g`, about which a fact says this. */
+/** A house whose stack created the given steps, plus the grant `g` whose fact has the fields in `said`. */
 async function houseWhere(said: object, made: readonly StepMaker[] = [TOP]): Promise<House> {
   const house = new House();
   await house.applied(playbookOf([...made, INNER]));
@@ -22,7 +22,7 @@ async function houseWhere(said: object, made: readonly StepMaker[] = [TOP]): Pro
   return house;
 }
 
-test('what another stack protects keeps what it lies in, declared or not', async () => {
+test("another stack's protected resource keeps its container, declared or not", async () => {
   const house = await houseWhere({ stack: 'other', protect: true });
   for (const [rest, by] of [
     [[], grantUrn('top')],
@@ -33,7 +33,7 @@ test('what another stack protects keeps what it lies in, declared or not', async
   }
 });
 
-test('what another stack owns and the playbook declares is blocked, and so is what it lies in', async () => {
+test("another stack's resource that the playbook declares is blocked, and so is its container", async () => {
   const house = await houseWhere({ stack: 'other' }, [TOP, SIBLING]);
   const playbook = playbookOf([TOP, INNER, SIBLING]);
   const result = await house.plan(playbook, DESTROY);
@@ -47,7 +47,7 @@ test('what another stack owns and the playbook declares is blocked, and so is wh
   expect(house.cloud.written).toEqual([]);
 });
 
-test('what another stack owns without protecting it goes with its container where the playbook does not declare it', async () => {
+test("another stack's unprotected, undeclared resource is deleted with its container", async () => {
   const house = await houseWhere({ stack: 'other' });
   const result = await house.plan(playbookOf([TOP]), DESTROY);
   expect(changesOf(result)).toEqual({ top: 'delete' });
@@ -63,7 +63,7 @@ test('what another stack owns without protecting it goes with its container wher
   expect(at((await own.plan(playbookOf([TOP, INNER]), DESTROY)).plan, 'top').diagnostics).toEqual([]);
 });
 
-test('what was merely found keeps what it lies in, declared or not, unless it is asked for', async () => {
+test('a found resource keeps its container, declared or not, unless found resources are included', async () => {
   const house = await houseWhere({ origin: 'found' });
   for (const rest of [[], [INNER]]) {
     const playbook = playbookOf([TOP, ...rest]);
@@ -77,7 +77,7 @@ test('what was merely found keeps what it lies in, declared or not, unless it is
 test.each([
   ['noop', 'found as declared, not made by this stack'],
   ['changed', null],
-] as const)('what another tool recorded first as %s, without an origin', async (outcome, held) => {
+] as const)('a resource that another tool first recorded as %s, without an origin', async (outcome, held) => {
   const house = new House();
   house.cloud.addBox('top');
   const { origin: _, ...fact } = boxFact('top', { outcome });

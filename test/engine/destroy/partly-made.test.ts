@@ -15,7 +15,7 @@ import {
 
 const DESTROY = { verb: 'destroy' } as const;
 
-/** A box that needs another one, and what lies in it; the place of the shelf only an apply gives. */
+/** A box with a dependency and contents; the shelf's parent is known only after apply. */
 const NESTED = playbookOf([
   box('top'),
   box('mid', {}, { dependsOn: ['top'] }),
@@ -23,7 +23,7 @@ const NESTED = playbookOf([
   grant('g', { box: 'mid' }),
 ]);
 
-test('what was made of a stack goes, and what was never made is no obstacle', async () => {
+test('destroys a partly created stack; resources never created block nothing', async () => {
   const house = new House();
   await house.applied(NESTED, { options: { targets: ['top'] } });
   house.cloud.forgetCalls();
@@ -42,7 +42,7 @@ test('a stack of which nothing was made has nothing to destroy', async () => {
   expect(result.plan.summary).toMatchObject({ none: 4, blocked: 0, delete: 0 });
 });
 
-test('what is live and unowned is blocked, and so is what it stands on; the rest goes', async () => {
+test('a live, unowned resource and its dependencies are blocked; the rest is deleted', async () => {
   const house = new House();
   const playbook = playbookOf([
     box('top'),
@@ -60,7 +60,7 @@ test('what is live and unowned is blocked, and so is what it stands on; the rest
   expect(codesOf(at(result.plan, 'top').diagnostics)).toEqual(['BLOCKED']);
 });
 
-test('what can not be read is blocked with the reason, what is not to be seen is nothing of ours', async () => {
+test('an unreadable resource is blocked with the reason; an invisible one is not ours', async () => {
   const house = new House();
   const playbook = playbookOf([box('a'), box('dark', {}, { dependsOn: ['a'] }), box('b'), box('hidden')]);
   await house.applied(playbook, { options: { targets: ['a', 'b'] } });
@@ -73,7 +73,7 @@ test('what can not be read is blocked with the reason, what is not to be seen is
   expect(at(result.plan, 'hidden').diagnostics).toMatchObject([{ code: 'NOT_VISIBLE', severity: 'note' }]);
 });
 
-test('what is in the way of something that was never made is in the way of what that stands on', async () => {
+test('a blocked deletion blocks its dependencies, even through a step that was never created', async () => {
   const house = new House();
   const playbook = playbookOf([
     box('low'),
@@ -89,7 +89,7 @@ test('what is in the way of something that was never made is in the way of what 
   });
 });
 
-test('a place that a read gives is read, and a value of what is not there is no place', async () => {
+test('looks up a resource whose parent comes from a read, or whose other fields refer to an absent resource', async () => {
   const house = new House();
   house.cloud.addBox('outer');
   const playbook = playbookOf([
@@ -108,12 +108,12 @@ test('a place that a read gives is read, and a value of what is not there is no 
   expect(at(dark.plan, 'in_it')).toMatchObject({ change: 'blocked', diagnostics: [{ code: 'UNAVAILABLE' }] });
 });
 
-test('what is unowned is decided by looking too: without auth there is nothing to decide on', async () => {
+test('unowned resources must be read too, so they need auth', async () => {
   const house = new House();
   await thrownBy(house.plan(playbookOf([box('a', {}, { auth: null })]), DESTROY), 'AUTH_REQUIRED');
 });
 
-test('what an interrupted create made goes, and its settlement is written down', async () => {
+test('deletes the resource of an interrupted create, and records the settlement', async () => {
   const house = new House();
   house.cloud.mishap(boxUrn('mid'), { kind: 'lose', applied: true });
   expect(outcomesOf(await house.applied(NESTED))).toMatchObject({ top: 'changed', mid: 'uncertain', s: 'blocked' });
@@ -129,7 +129,7 @@ test('what an interrupted create made goes, and its settlement is written down',
   expect(model.owned.size).toBe(0);
 });
 
-test('an interrupted create of which nothing is there is written down as that', async () => {
+test('records that an interrupted create left nothing', async () => {
   const house = new House();
   house.cloud.mishap(boxUrn('mid'), { kind: 'lose', applied: false });
   await house.applied(NESTED);
@@ -138,7 +138,7 @@ test('an interrupted create of which nothing is there is written down as that', 
   expect((await house.log.read('cloud')).openIntents).toEqual([]);
 });
 
-test('a create that may still run blocks what it stands on until it is settled', async () => {
+test('a create that may still be running blocks its dependencies until it is settled', async () => {
   const house = new House();
   house.cloud.mishap(boxUrn('mid'), { kind: 'pending', operation: 'operations/1' });
   await house.applied(NESTED);
@@ -151,7 +151,7 @@ test('a create that may still run blocks what it stands on until it is settled',
   expect(outcomesOf(await house.applied(NESTED, DESTROY))).toMatchObject({ top: 'deleted', mid: 'deleted' });
 });
 
-test('an interrupted request of what goes with its container is settled with it', async () => {
+test('settles the interrupted request of a resource that is deleted with its container', async () => {
   for (const applied of [true, false]) {
     const house = new House();
     house.cloud.mishap(grantUrn('mid'), { kind: 'lose', applied });
@@ -164,7 +164,7 @@ test('an interrupted request of what goes with its container is settled with it'
   }
 });
 
-test('what an interrupted create made is kept where its step protects it', async () => {
+test('keeps the resource of an interrupted create if its step protects it', async () => {
   const house = new House();
   const mid = box('mid', { parent: ref('top', 'resource.name') }, { protect: true });
   const playbook = playbookOf([box('top'), mid]);
@@ -177,7 +177,7 @@ test('what an interrupted create made is kept where its step protects it', async
   expect([...model.owned.keys()]).toContain(boxUrn('mid'));
 });
 
-test('an interrupted create of what was destroyed before counts all the same', async () => {
+test('an interrupted create counts even if its resource was destroyed earlier', async () => {
   const house = new House();
   const playbook = playbookOf([box('a')]);
   house.log.remember(boxFact('a'), boxFact('a', { verb: 'delete', outcome: 'deleted' }));
@@ -186,7 +186,7 @@ test('an interrupted create of what was destroyed before counts all the same', a
   expect(outcomesOf(await house.applied(playbook, DESTROY))).toEqual({ a: 'deleted' });
 });
 
-test('an interrupted change of what is kept, or goes with its container, is settled too', async () => {
+test('also settles an interrupted change of a resource that is kept, or deleted with its container', async () => {
   const house = new House();
   const playbookWith = (title: string) =>
     playbookOf([

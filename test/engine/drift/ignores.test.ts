@@ -40,7 +40,7 @@ test.each([
   ['2026-06-15T12:00:01Z', true],
   ['2026-06-15T11:59:59Z', false],
   ['no time', false],
-])('until %j it still counts: %s', (until, counts) => {
+])('an ignore until %j still applies: %s', (until, counts) => {
   expect(reasonOf([ignore({ until })])).toBe(counts ? 'known' : null);
 });
 
@@ -55,7 +55,7 @@ test.each<[Verdict, boolean]>([
   expect(reasonOf([ignore()], drift)).toBe(can ? 'known' : null);
 });
 
-test('fields are covered one by one, and only where something differs in them', () => {
+test('fields are ignored one by one, and only when they differ', () => {
   const labels = ignore({ field: 'labels', reason: 'set by the export' });
   const parent = ignore({ field: 'parent', reason: 'moved by hand' });
   expect(reasonOf([labels])).toBe('set by the export');

@@ -56,7 +56,7 @@ test('ensure, enforce, applied: the resource and a changed fact', async () => {
   expect(house.log.intents).toMatchObject([{ digest: null, operation: 'create' }]);
 });
 
-test('ensure, enforce, applied to what is so already: noop, and recorded where the log did not know', async () => {
+test('ensure, enforce, already converged: noop, recorded if the log lacks it', async () => {
   const house = new House();
   house.cloud.addBox('a');
   const line = await lineAlone(house, box('a', {}, REAL));
@@ -101,7 +101,7 @@ test('report: drift against the log, never a fact, whatever dry_run says', async
       present: true,
       changed: false,
     });
-    // What the log does not manage is shown as it is, and is no difference.
+    // A field that the log does not manage shows its live value and is not in the diff.
     expect(line.data['diff']).toEqual({ title: { desired: 'was', actual: 'live' } });
     expect(line.data['actual']).toMatchObject({ parent: 'organizations/1' });
   }
@@ -109,7 +109,7 @@ test('report: drift against the log, never a fact, whatever dry_run says', async
   expect(house.log.lockings).toEqual([]);
 });
 
-test('report of what is gone, of a stranger and of nothing', async () => {
+test('report of a missing, an untracked and a never created resource', async () => {
   const house = new House();
   house.cloud.addBox('stranger');
   house.log.remember(boxFact('gone'));
@@ -124,7 +124,7 @@ test('report of what is gone, of a stranger and of nothing', async () => {
   ]);
 });
 
-test('report with known_desired of the step, in the words of others', async () => {
+test("report with a known_desired that uses another tool's keys", async () => {
   const house = new House();
   house.cloud.addBox('a', { title: 'live' });
   const line = await lineAlone(
@@ -193,7 +193,7 @@ test('adopt, applied: adopted, with its fact, and no request but reads', async (
   expect(house.cloud.writes).toEqual([]);
 });
 
-test('destroy, dry: the plan that is confirmed, from a live look', async () => {
+test('destroy, dry: the plan to confirm, from a live read', async () => {
   const house = new House();
   const live = house.cloud.addBox('a');
   const line = await lineAlone(house, dropBox('a', DRY));
@@ -229,7 +229,7 @@ test('destroy, dry: the plan that is confirmed, from a live look', async () => {
   ]);
 });
 
-test('destroy, dry, of nothing', async () => {
+test('destroy, dry, of an absent resource', async () => {
   const line = await lineAlone(new House(), dropBox('a', DRY));
   expect(line.data).toMatchObject({ present: false, plan: { resolved_name: '<absent>', etag: null, present: false } });
 });
@@ -255,7 +255,7 @@ test('destroy in two steps, confirmed by the result of the first', async () => {
   expect(handedOut).toEqual(lines);
 });
 
-test('destroy, applied, of nothing: already absent', async () => {
+test('destroy, applied, of an absent resource: already absent', async () => {
   const house = new House();
   house.log.remember(boxFact('a'));
   const { lines } = await house.exec(

@@ -51,7 +51,7 @@ function answers(ownership: Ownership) {
   ]);
 }
 
-it.each([1, 2, 3, 4, 5])('ownership advanced fact by fact answers like one indexed anew (seed %i)', (seed) => {
+it.each([1, 2, 3, 4, 5])('ownership updated fact by fact matches a fresh index (seed %i)', (seed) => {
   let [advanced, rebuilt, random] = [empty(), empty(), seed];
   for (let round = 0; round < 100; round += 1) {
     random = (random * 48_271) % 2_147_483_647;

@@ -16,7 +16,7 @@ test('a destroy and an adoption without confirm are errors of configuration; not
   expect(house.log.rows).toEqual([]);
 });
 
-test('a confirm that is not of what is live now is refused, and an empty one counts as none', async () => {
+test('a stale confirm is refused, and an empty one counts as none', async () => {
   const house = new House();
   house.cloud.addBox('a');
   const dry = await house.exec(playbookOf([dropBox('a')]));
@@ -32,7 +32,7 @@ test('a confirm that is not of what is live now is refused, and an empty one cou
   expect(house.cloud.boxes.has('a')).toBe(true);
 });
 
-test('a result of a dry step stands as known after apply in a dry step, and is an error in a real one', async () => {
+test("a dry step's result is known after apply in a dry step, and an error in a real one", async () => {
   const house = new House();
   const { lines } = await house.exec(
     playbookOf([
@@ -53,13 +53,13 @@ test('a result of a dry step stands as known after apply in a dry step, and is a
   expect(house.cloud.writes).toEqual([]);
 });
 
-test('a result of a step that was applied is there for the next', async () => {
+test("an applied step's result is available to the next step", async () => {
   const house = new House();
   await house.exec(playbookOf([box('top', {}, REAL), box('leaf', { parent: ref('top', 'resource.id') }, REAL)]));
   expect(house.cloud.boxes.get('leaf')?.parent).toBe(house.cloud.boxes.get('top')?.id);
 });
 
-test('a failure stops what depends on it; what does not runs on', async () => {
+test('a failure stops its dependants; other steps run', async () => {
   const house = new House();
   house.cloud.mishap(boxUrn('bad'), { kind: 'fail', why: diagnostic('REQUEST_REFUSED', 'no.') });
   const { lines, diagnostics } = await house.exec(
@@ -126,7 +126,7 @@ test('an operation still running is an error with its name in the log', async ()
   expect(house.log.outcomes).toMatchObject([{ status: 'pending', operation_name: 'operations/1' }]);
 });
 
-test('what is blocked says why', async () => {
+test('a blocked step says why', async () => {
   const house = new House();
   house.cloud.addBox('kept');
   house.cloud.addBox('taken');
@@ -158,7 +158,7 @@ test('the guard is checked offline for all, and live before each real call', asy
   expect(house.cloud.writes).toEqual([]);
 });
 
-test('the lock is taken where a step writes, and given back; dry runs take none', async () => {
+test('a writing step takes and releases the lock; dry runs take none', async () => {
   const house = new House();
   await house.exec(
     playbookOf([box('a'), box('b', {}, { ...REAL, stack: 's' }), grant('g', { box: 'b' }, { ...REAL })]),
@@ -185,7 +185,7 @@ test('steps run in written order, after what they depend on', async () => {
   expect(lines.map((line) => line.step)).toEqual(['b', 'c', 'a', 'd']);
 });
 
-test('what an earlier step of the run made is seen by the next', async () => {
+test('a step sees the resources that earlier steps created', async () => {
   const house = new House();
   const { lines } = await house.exec(
     playbookOf([box('a', {}, REAL), readBox('look', 'a', REAL), box('again', { name: 'a' }, REAL)]),
@@ -203,7 +203,7 @@ test('a chain of any length is put in order', async () => {
 }, 20_000);
 
 test.each(['report', 'adopt'] as const)(
-  'under %s the id of what is there is the one that was read',
+  'under %s an existing resource gives the id that was read',
   async (reconcile) => {
     const house = new House();
     const top = house.cloud.addBox('top');
@@ -216,7 +216,7 @@ test.each(['report', 'adopt'] as const)(
   },
 );
 
-test('under report what is absent gives its id after an apply, and what refers to it is absent with it', async () => {
+test("under report an absent resource's id is known after apply, and its dependants are absent too", async () => {
   const house = new House();
   const { lines } = await house.exec(
     playbookOf([

@@ -50,7 +50,7 @@ const text = fc.oneof(
   ),
 );
 
-it('every text is written so that it is read as it was', async () => {
+it('any text round-trips through the written playbook', async () => {
   await fc.assert(
     fc.asyncProperty(
       fc.array(text, { minLength: 1, maxLength: 8 }),
@@ -73,7 +73,7 @@ it('every text is written so that it is read as it was', async () => {
 });
 
 it.each(['{{{{\n \n{{', `${'x'.repeat(60)}\n  two\n\n \n\tthree `])(
-  'a long text of several lines stays on one: %j',
+  'a long multi-line text is written on one line: %j',
   async (value) => {
     const tool = { provider: 'google', action: ACTION, input: { project_id: 'acme-dns-prod', parent: value } };
     const sections = [{ comment: [], steps: [{ comment: [], step: 'a', tool }] }];
@@ -82,7 +82,7 @@ it.each(['{{{{\n \n{{', `${'x'.repeat(60)}\n  two\n\n \n\tthree `])(
   },
 );
 
-it('a reference is one, with literal text around it', async () => {
+it('a reference stays a reference inside literal text', async () => {
   const step = (name: string, input: object) => ({
     comment: [],
     step: name,

@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import type { EmulatorSeed, FolderSeed, PolicySeed, ProjectSeed } from '../../../src/emulator/google/options.ts';
 import { ACCOUNT, adopting, ImportHouse, load, ORG, tally } from './support.ts';
 
-/** What YAML or a template would take for something else, and what a terminal would act on. */
+/** Strings with a special meaning to YAML, templates or terminals. */
 const HOSTILE = [
   'no',
   'null',
@@ -139,7 +139,7 @@ function written(some: readonly { role: string; members: string[]; condition: un
   })) as never[];
 }
 
-it('whatever is live is imported as it is: a plan of it changes nothing, and once adopted nothing is left to record', async () => {
+it('any organisation imports to a playbook that plans no change and, once adopted, records nothing', async () => {
   await fc.assert(
     fc.asyncProperty(world, fc.constantFrom(ORG, 'projects/acme-project-0'), async (seed, scope) => {
       const { house, close } = await ImportHouse.start({

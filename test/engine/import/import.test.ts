@@ -69,7 +69,7 @@ const seeded = (seed: EmulatorSeed): EmulatorSeed => ({
 const houseOf = (seed: EmulatorSeed): Promise<ImportHouse> => ImportHouse.open({ seed: seeded(seed) });
 
 describe('an imported playbook', () => {
-  it('says what is live, in names that people would choose', async () => {
+  it('declares the live resources under readable names', async () => {
     const house = await houseOf(SEED);
     const { text, steps } = await house.import();
     await expect(text).toMatchFileSnapshot('imported.yaml');
@@ -81,7 +81,7 @@ describe('an imported playbook', () => {
     expect((await house.import()).text).toBe((await house.import()).text);
   });
 
-  it('plans to nothing but records, and its apply owns all', async () => {
+  it('plans only records, and applying it owns every resource', async () => {
     const house = await houseOf(SEED);
     const playbook = await load((await house.import()).text);
     expect(tally(await house.plan(playbook))).toEqual({ 'none own': 14 });
@@ -102,7 +102,7 @@ describe('an imported playbook', () => {
     expect(tally(await house.plan(playbook))).toEqual({ none: 14 });
   });
 
-  it('of a folder names that folder and what is above it by its number', async () => {
+  it('of a folder refers to that folder by number, and omits its siblings', async () => {
     const house = await houseOf(SEED);
     const { text } = await house.import('folders/10');
     expect(text).toContain('parent: folders/10');
@@ -117,7 +117,7 @@ describe('an imported playbook', () => {
     expect(tally(await house.plan(await load(text)))).toEqual({ 'none own': 7 });
   });
 
-  it('leaves out the members that the caller says instead of service agents', async () => {
+  it('omits the members that the caller lists instead of the service agents', async () => {
     const house = await houseOf(SEED);
     const { text, leftOut } = await house.import(ORG, { leaveOut: ['group:*@example.com'] });
     expect(text).toContain('serviceAccount:555@cloudservices.gserviceaccount.com');
@@ -127,7 +127,7 @@ describe('an imported playbook', () => {
     expect(tally(await house.plan(await load(text)))).toEqual({ 'none own': 14 });
   });
 
-  it('leaves as it is what Google once allowed and infra refuses', async () => {
+  it('leaves legacy values that infra refuses unmanaged', async () => {
     const house = await houseOf({
       folders: [
         { id: '10', displayName: 'IT', parent: ORG },
@@ -162,12 +162,12 @@ describe('an imported playbook', () => {
     expect(alone).toBeInstanceOf(DiagnosticError);
   });
 
-  it('is no playbook where nothing is live', async () => {
+  it('is not written for an empty scope', async () => {
     const house = await houseOf({});
     await expect(house.import()).rejects.toThrow(/nothing that a playbook could declare/);
   });
 
-  it('is nothing at all where a part can not be read', async () => {
+  it('is not written when any part is unreadable', async () => {
     const house = await houseOf(SEED);
     house.emulator.addFault({
       path: 'projects/acme-etl-dev/services',

@@ -4,7 +4,7 @@ import { box, playbookOf } from '../../support/in-memory/playbooks.ts';
 
 const ADOPT = { reconcile: 'adopt' } as const;
 
-test('what is live and unowned is imported: the diff is shown, the cloud is not written to', async () => {
+test('a live, unowned resource is imported: the diff is shown, and nothing is sent', async () => {
   const house = new House();
   house.cloud.addBox('alpha', { title: 'live' });
   const step = at((await house.plan(playbookOf([box('alpha', { title: 'declared' }, ADOPT)]))).plan, 'alpha');
@@ -18,7 +18,7 @@ test('what is live and unowned is imported: the diff is shown, the cloud is not 
   });
 });
 
-test('what this stack owns and someone changed is updated in place', async () => {
+test('an owned resource that someone changed has its record updated in place', async () => {
   const house = new House();
   house.cloud.addBox('alpha', { title: 'live' });
   house.log.remember(boxFact('alpha', { desired: { name: 'alpha', parent: 'organizations/1', title: 'was' } }));
@@ -26,7 +26,7 @@ test('what this stack owns and someone changed is updated in place', async () =>
   expect(step).toMatchObject({ change: 'adopt', recorded: { title: 'was' } });
 });
 
-test('what this stack already owns as it is live is not adopted again', async () => {
+test('an owned resource that is in sync is not adopted again', async () => {
   const house = new House();
   house.cloud.addBox('alpha', { title: 'live' });
   house.log.remember(boxFact('alpha', { desired: { name: 'alpha', parent: 'organizations/1', title: 'live' } }));
@@ -34,7 +34,7 @@ test('what this stack already owns as it is live is not adopted again', async ()
   expect(step).toMatchObject({ change: 'none', record: null });
 });
 
-test('protection declared on what is owned as it is live is recorded all the same', async () => {
+test('new protection is recorded even for an owned resource that is in sync', async () => {
   const house = new House();
   house.cloud.addBox('alpha', { id: 'folders/7', title: 'live' });
   house.log.remember(
@@ -50,7 +50,7 @@ test('protection declared on what is owned as it is live is recorded all the sam
   expect(step).toMatchObject({ change: 'none', record: 'protect' });
 });
 
-test('what is absent, or on its way out, is blocked', async () => {
+test('a resource that is absent or pending deletion is blocked', async () => {
   const house = new House();
   house.cloud.addBox('going', { state: 'DELETE_REQUESTED' });
   const { plan } = await house.plan(playbookOf([box('gone', {}, ADOPT), box('going', {}, ADOPT)]));
@@ -58,7 +58,7 @@ test('what is absent, or on its way out, is blocked', async () => {
   expect(codesOf(at(plan, 'gone').diagnostics)).toEqual(['ADOPT_ABSENT']);
 });
 
-test('what cannot be seen is not adopted blindly', async () => {
+test('an invisible resource is not adopted', async () => {
   const house = new House();
   house.cloud.hidden.add('alpha');
   expect(at((await house.plan(playbookOf([box('alpha', {}, ADOPT)]))).plan, 'alpha')).toMatchObject({
@@ -67,7 +67,7 @@ test('what cannot be seen is not adopted blindly', async () => {
   });
 });
 
-test('what another stack owns is refused unless that stack is named', async () => {
+test("another stack's resource is refused unless that stack is named", async () => {
   const house = new House();
   house.cloud.addBox('alpha');
   house.log.remember(boxFact('alpha', { stack: 'other' }));
@@ -82,7 +82,7 @@ test('what another stack owns is refused unless that stack is named', async () =
   expect(at(right.plan, 'alpha').change).toBe('adopt');
 });
 
-test('what another stack owns under another URN is refused as well, and can be taken over', async () => {
+test("another stack's resource under an alias is refused too, and can be taken over", async () => {
   const house = new House();
   house.cloud.addBox('alpha', { id: 'folders/7' });
   const elsewhere = 'demo:boxes:box:organizations/1/theirs';
@@ -98,7 +98,7 @@ test('what another stack owns under another URN is refused as well, and can be t
   ]);
 });
 
-test('to enforce what another stack owns under another URN is told', async () => {
+test('warns when enforcing a resource that another stack owns under an alias', async () => {
   const house = new House();
   house.cloud.addBox('alpha', { id: 'folders/7' });
   house.log.remember(boxFact('alpha', { urn: 'demo:boxes:box:x/theirs', stack: 'other', resource_id: 'folders/7' }));

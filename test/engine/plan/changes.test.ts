@@ -13,7 +13,7 @@ import {
   shelf,
 } from '../../support/in-memory/playbooks.ts';
 
-test('what is not there is to be created, with the request that would make it', async () => {
+test('an absent resource is planned as a create, with its request', async () => {
   const house = new House();
   const result = await house.plan(playbookOf([box('alpha', { title: 'A' })]));
   const step = at(result.plan, 'alpha');
@@ -55,7 +55,7 @@ test('another parent is a move, whatever else differs', async () => {
   ]);
 });
 
-test('what is as declared and owned needs nothing at all', async () => {
+test('an owned resource that matches its declaration needs nothing', async () => {
   const house = new House();
   house.cloud.addBox('alpha', { id: 'folders/7' });
   house.log.remember(boxFact('alpha', { resource_id: 'folders/7' }));
@@ -64,14 +64,14 @@ test('what is as declared and owned needs nothing at all', async () => {
   expect(hasChanges(plan)).toBe(false);
 });
 
-test('labels of strangers are no difference', async () => {
+test("other people's labels are not a difference", async () => {
   const house = new House();
   house.cloud.addBox('alpha', { id: 'folders/7', labels: { mine: '1', theirs: '2' } });
   const { plan } = await house.plan(playbookOf([box('alpha', { labels: { mine: '1' } })]));
   expect(at(plan, 'alpha').change).toBe('none');
 });
 
-test('something deleted a while ago is blocked with its purge date, and restored only where the step says so', async () => {
+test('a soft-deleted resource is blocked with its purge date, and restored only if the step asks', async () => {
   const house = new House();
   house.cloud.addBox('alpha', { state: 'DELETE_REQUESTED' });
   const blocked = at((await house.plan(playbookOf([box('alpha')]))).plan, 'alpha');
@@ -94,7 +94,7 @@ test('a field that is fixed blocks the step: nothing is ever replaced', async ()
   expect(codesOf(step.diagnostics)).toEqual(['UNSUPPORTED']);
 });
 
-test('a box that may not be seen is a create that proves it, present unknown, with a note', async () => {
+test('an invisible box is planned as a create, with present unknown and a note', async () => {
   const house = new House();
   house.cloud.hidden.add('alpha');
   const step = at((await house.plan(playbookOf([box('alpha')]))).plan, 'alpha');
@@ -140,7 +140,7 @@ test('a read that fails blocks itself alone', async () => {
   expect(changesOf(result)).toEqual({ look: 'blocked', alpha: 'create' });
 });
 
-test('a delete of what is there is a delete; of what is absent nothing', async () => {
+test('a delete step deletes an existing resource and does nothing for an absent one', async () => {
   const house = new House();
   house.cloud.addBox('here');
   const result = await house.plan(playbookOf([dropBox('here'), dropBox('gone')]));
@@ -203,7 +203,7 @@ test('grants of one box are planned as one batch', async () => {
   expect(at(plan, 'a').urn).toBe(grantUrn('alpha'));
 });
 
-test('secrets are echoed by no plan', async () => {
+test('a plan never shows secrets', async () => {
   const house = new House();
   const { plan } = await house.plan(playbookOf([box('alpha', { secret: 'hunter2' })]));
   expect(JSON.stringify(at(plan, 'alpha').input)).not.toContain('hunter2');

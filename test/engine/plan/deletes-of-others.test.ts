@@ -16,7 +16,7 @@ function withThree(): House {
   return house;
 }
 
-test('an explicit delete of what another stack owns is blocked; what is ours or nobody’s goes', async () => {
+test("an explicit delete is blocked for another stack's resource, but not for ours or an unowned one", async () => {
   const house = withThree();
   const playbook = playbookOf([dropBox('theirs'), dropBox('ours'), dropBox('free')]);
   const { plan } = await house.plan(playbook);
@@ -29,7 +29,7 @@ test('an explicit delete of what another stack owns is blocked; what is ours or 
   expect([...house.cloud.boxes.keys()]).toEqual(['theirs']);
 });
 
-test('so it is under exec, dry or not', async () => {
+test('exec blocks it too, dry or not', async () => {
   const house = withThree();
   for (const dryRun of [true, false]) {
     const { lines } = await house.exec(playbookOf([dropBox('theirs', { dryRun, confirm: 'f'.repeat(64) })]));
@@ -46,7 +46,7 @@ test('a take-over deletes it, and so does the stack that owns it', async () => {
   }
 });
 
-test('what is gone already is no one’s to keep, and another name of it changes nothing', async () => {
+test("another stack's ownership blocks a delete under an alias too, unless the resource is already gone", async () => {
   const house = new House();
   house.cloud.addBox('a');
   house.cloud.grants.add(grantUrn('a'));

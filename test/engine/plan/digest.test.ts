@@ -130,7 +130,7 @@ describe('the digest changes', () => {
       expect(await digest(variation)).not.toBe(await digest());
     });
 
-  test('with a secret, which itself does not stand in what is digested', async () => {
+  test('with a secret, although the secret itself is not in the digested data', async () => {
     const house = new House();
     const one = await house.plan(playbookOf([box('alpha', { secret: 'hunter2' })]));
     const two = await house.plan(playbookOf([box('alpha', { secret: 'hunter3' })]));
@@ -139,7 +139,7 @@ describe('the digest changes', () => {
   });
 });
 
-test('the digest of a delete step knows neither address nor dry_run nor auth', async () => {
+test('the digest of a delete step ignores address, dry_run and auth', async () => {
   const digests = await Promise.all(
     [
       dropBox('old'),
@@ -162,7 +162,7 @@ test('the digest of a delete step changes with anything live', async () => {
   expect(at((await house.plan(playbookOf([dropBox('old')]))).plan, 'drop_old').plan_digest).not.toBe(before);
 });
 
-test('steps enter dependencies first, ties by address, whatever order they are written in', async () => {
+test('steps are digested in dependency order, then by address, regardless of written order', async () => {
   const house = new House();
   const steps = [box('z', {}, { dependsOn: ['m'] }), box('b'), box('m'), box('a', {}, { dependsOn: ['z'] })];
   const one = await house.plan(playbookOf(steps));
@@ -171,7 +171,7 @@ test('steps enter dependencies first, ties by address, whatever order they are w
   expect(two.plan.digest).toBe(one.plan.digest);
 });
 
-test('steps that are left out enter by address too, whatever order they are written in', async () => {
+test('skipped steps are also digested by address, regardless of written order', async () => {
   const house = new House();
   const steps = [box('z'), box('b'), box('m'), box('a')];
   const options = { targets: ['m'] };

@@ -3,7 +3,7 @@ import { isHeldChange } from '../../../src/core/plan.ts';
 import { at, boxFact, changesOf, House } from '../../support/in-memory/house.ts';
 import { box, dropBox, grant, playbookOf, ref, shelf } from '../../support/in-memory/playbooks.ts';
 
-test('dry_run holds a step and says so, be there something to change or not', async () => {
+test('dry_run holds a step and says so, with or without a change', async () => {
   const house = new House();
   house.cloud.addBox('same');
   const { plan } = await house.plan(
@@ -19,7 +19,7 @@ test('dry_run holds a step and says so, be there something to change or not', as
   expect(at(plan, 'free')).toMatchObject({ change: 'create', held: null });
 });
 
-test('what is held and as declared gives its result to others, and an apply of it leaves nothing to do', async () => {
+test('a held step that is in sync gives its result to others, and leaves nothing to apply', async () => {
   const house = new House();
   house.cloud.addBox('same');
   const playbook = playbookOf([
@@ -31,7 +31,7 @@ test('what is held and as declared gives its result to others, and an apply of i
   expect(applied.steps.map(({ outcome }) => outcome)).toEqual(['held', 'changed']);
 });
 
-test('report shows the change that enforce would make, held, with the drift against what is recorded', async () => {
+test('report holds the change that enforce would make, and shows drift against the recorded values', async () => {
   const house = new House();
   house.cloud.addBox('moved', { title: 'live' });
   house.cloud.addBox('synced', { title: 't' });
@@ -74,7 +74,7 @@ test('known_desired of the step wins over the log', async () => {
   expect(at(plan, 'alpha')).toMatchObject({ drift: 'in_sync', recorded: { title: 'live' } });
 });
 
-test('what could not be seen is unchecked, never missing', async () => {
+test('an invisible resource is unchecked, never missing', async () => {
   const house = new House();
   house.cloud.hidden.add('alpha');
   house.log.remember(boxFact('alpha'));
@@ -82,7 +82,7 @@ test('what could not be seen is unchecked, never missing', async () => {
   expect(at(plan, 'alpha').drift).toBe('unchecked');
 });
 
-test('a step that says nothing is a report; the flag fills in, report from the flag always wins', async () => {
+test('reconcile defaults to report; the flag fills in, and --reconcile report always wins', async () => {
   const house = new House();
   const unsaid = playbookOf([box('alpha', {}, { reconcile: null })]);
   const said = playbookOf([box('alpha', {}, { reconcile: 'enforce' })]);
@@ -124,7 +124,7 @@ test('a held step blocks only those that need its result', async () => {
   expect(at(result.plan, 'needs').diagnostics[0]?.detail).toContain('top, which is held (dry_run)');
 });
 
-test('a held update blocks nobody who needs only what stays', async () => {
+test('a held update does not block steps that need only its unchanged fields', async () => {
   const house = new House();
   const top = house.cloud.addBox('top', { title: 'old' });
   const result = await house.plan(
@@ -138,7 +138,7 @@ test('a held update blocks nobody who needs only what stays', async () => {
   expect(at(result.plan, 'needs').desired?.['parent']).toBe(top.id);
 });
 
-test('a held change is something that an apply leaves undone', async () => {
+test('a held change counts as left undone by an apply', async () => {
   const house = new House();
   const { plan } = await house.plan(playbookOf([box('alpha', {}, { dryRun: true })]));
   expect(plan.steps.map(isHeldChange)).toEqual([true]);

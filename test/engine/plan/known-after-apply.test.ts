@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { at, boxFact, changesOf, codesOf, House } from '../../support/in-memory/house.ts';
 import { box, grant, playbookOf, readBox, ref, shelf, textWith, upperOf } from '../../support/in-memory/playbooks.ts';
 
-test('a result of a step to come is passed on whole and shown as known after apply', async () => {
+test("a pending step's result is passed on whole and shown as known after apply", async () => {
   const house = new House();
   const { plan } = await house.plan(playbookOf([box('top'), box('child', { parent: ref('top', 'resource.id') })]));
   expect(at(plan, 'child')).toMatchObject({
@@ -15,7 +15,7 @@ test('a result of a step to come is passed on whole and shown as known after app
   expect(at(plan, 'child').would_call).toMatchObject([{ body: { parent: '(known after apply: top.resource.id)' } }]);
 });
 
-test('inside a text it stands between the words around it', async () => {
+test('an unknown result inside a string keeps the text around it', async () => {
   const house = new House();
   const title = textWith('in ', { address: 'top', path: 'resource.id' }, ' at ', { address: 'top', path: 'urn' }, '!');
   const { plan } = await house.plan(playbookOf([box('top'), box('child', { title })]));
@@ -25,14 +25,14 @@ test('inside a text it stands between the words around it', async () => {
   expect(at(plan, 'child').unknown).toEqual(['title']);
 });
 
-test('what is there already is known at plan time', async () => {
+test("an existing resource's result is known at plan time", async () => {
   const house = new House();
   const top = house.cloud.addBox('top');
   const { plan } = await house.plan(playbookOf([box('top'), box('child', { parent: ref('top', 'resource.id') })]));
   expect(at(plan, 'child')).toMatchObject({ unknown: [], desired: { parent: top.id } });
 });
 
-test('of something that will change its names are known, the rest is not', async () => {
+test("a changing resource's identifiers are known, but its other fields are not", async () => {
   const house = new House();
   const top = house.cloud.addBox('top', { title: 'old' });
   const { plan } = await house.plan(
@@ -56,7 +56,7 @@ test('a desired value that is not known yet differs from whatever is live', asyn
   });
 });
 
-test('a template that waits is evaluated once the results are there', async () => {
+test('a deferred template is evaluated once its results are known', async () => {
   const house = new House();
   const title = upperOf({ address: 'top', path: 'resource.title' });
   const waiting = await house.plan(playbookOf([box('top', { title: 't' }), box('child', { title })]));
@@ -84,7 +84,7 @@ test('a value that turns out wrong once it is known is refused with the position
   });
 });
 
-test('a read after a change to what it reads waits for it; what takes from it waits as well', async () => {
+test('a read waits for a change to its resource, and so do its dependants', async () => {
   const house = new House();
   house.cloud.addBox('top', { title: 'old' });
   const { plan } = await house.plan(
@@ -99,7 +99,7 @@ test('a read after a change to what it reads waits for it; what takes from it wa
   expect(house.cloud.calls.filter((call) => call.kind === 'read')).toEqual([]);
 });
 
-test('a read with nothing pending under it is made by the plan, and its answer used', async () => {
+test('a read without pending dependencies runs during the plan, and its result is used', async () => {
   const house = new House();
   const top = house.cloud.addBox('top');
   const { plan } = await house.plan(
@@ -108,14 +108,14 @@ test('a read with nothing pending under it is made by the plan, and its answer u
   expect(at(plan, 'child').desired?.['parent']).toBe(top.id);
 });
 
-test('a URN that hangs on a parent to come is null until then, and so is what lies in it unread', async () => {
+test('a resource under a parent yet to be created has a null URN and is not read', async () => {
   const house = new House();
   const { plan } = await house.plan(playbookOf([box('top'), shelf('s', { parent: ref('top', 'resource.id') })]));
   expect(at(plan, 's')).toMatchObject({ urn: null, change: 'create', present: false });
   expect(house.cloud.calls.map((call) => call.what)).toEqual([['mem:store:box:top']]);
 });
 
-test('a grant on a box to come is not looked for', async () => {
+test('a grant on a box yet to be created is not read', async () => {
   const house = new House();
   const { plan } = await house.plan(playbookOf([box('top'), grant('g', { box: 'top' })]));
   expect(at(plan, 'g')).toMatchObject({ change: 'create', depends_on: ['top'] });

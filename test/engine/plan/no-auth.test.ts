@@ -18,7 +18,7 @@ test('without auth an ensure is unknown, the plan has no digest and says why', a
   expect(codesOf(plan.diagnostics)).toContain('UNDECIDED');
 });
 
-test('a credential that cannot be had is the same as none, with its own reason', async () => {
+test('an unavailable credential counts as no auth, with its own reason', async () => {
   const house = new House();
   const { plan } = await house.plan(playbookOf([box('alpha', {}, { auth: BROKEN_AUTH })]));
   expect(at(plan, 'alpha')).toMatchObject({ change: 'unknown', diagnostics: [{ code: 'AUTHENTICATION' }] });
@@ -31,7 +31,7 @@ test('a read without auth is held and the plan keeps its digest', async () => {
   expect(plan.digest).not.toBeNull();
 });
 
-test('what needs the result of a read without auth is blocked', async () => {
+test('a step that needs the result of a read without auth is blocked', async () => {
   const house = new House();
   const result = await house.plan(
     playbookOf([readBox('look', 'top', NONE), box('alpha', { title: ref('look', 'resource.title') })]),
@@ -39,7 +39,7 @@ test('what needs the result of a read without auth is blocked', async () => {
   expect(changesOf(result)).toEqual({ look: 'held read', alpha: 'blocked' });
 });
 
-test('a held ensure without auth takes no digest away', async () => {
+test('a held ensure without auth leaves the plan its digest', async () => {
   const house = new House();
   const { plan } = await house.plan(playbookOf([box('alpha', {}, { auth: null, dryRun: true })]));
   expect(at(plan, 'alpha')).toMatchObject({ change: 'unknown', held: 'dry_run' });
@@ -69,7 +69,7 @@ test('offline nothing is opened and nothing is read', async () => {
   expect(house.cloud.calls).toEqual([]);
 });
 
-test('what stands on the result of an undecided step is undecided as well: nothing says that it is absent', async () => {
+test("a step that uses an unknown step's result is unknown too, not absent", async () => {
   const house = new House();
   const result = await house.plan(
     playbookOf([box('top', {}, NONE), box('child', { parent: ref('top', 'resource.id') })]),
@@ -78,7 +78,7 @@ test('what stands on the result of an undecided step is undecided as well: nothi
   expect(at(result.plan, 'child').unknown).toEqual(['parent']);
 });
 
-test('an apply tells one cause once, with the steps that it keeps from going on', async () => {
+test('an apply reports each cause once, with the steps that it stops', async () => {
   const house = new House();
   const playbook = playbookOf([box('alpha', {}, { auth: BROKEN_AUTH }), box('beta', {}, { auth: BROKEN_AUTH })]);
   const { diagnostics } = refusalOf(await house.apply(playbook, { confirm: 'a'.repeat(64) }));
@@ -87,7 +87,7 @@ test('an apply tells one cause once, with the steps that it keeps from going on'
   ]);
 });
 
-test('a destruction without auth says so, also where all of it would be kept', async () => {
+test('destroy reports missing auth even if every resource would be kept', async () => {
   const house = new House();
   await house.applied(playbookOf([box('alpha', {}, { protect: true })]));
   const destroyed = (auth: object) =>

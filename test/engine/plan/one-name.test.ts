@@ -5,7 +5,7 @@ import { box, boxUrn, dropGrant, grant, grantUrn, playbookOf } from '../../suppo
 const ID = 'folders/7';
 const SITE = playbookOf([box('alpha'), grant('g', { box: 'alpha' })]);
 
-/** What is live and owned is a box with a grant on it, which the log has under the id of the box. */
+/** A live, owned box with a grant that the log records under the box's id. */
 function houseWith(fields: Parameters<typeof boxFact>[1] = {}): House {
   const house = new House();
   house.cloud.addBox('alpha', { id: ID });
@@ -21,7 +21,7 @@ function houseWith(fields: Parameters<typeof boxFact>[1] = {}): House {
 
 const ownedBy = async (house: House) => [...(await house.log.read('cloud')).model.owned.keys()];
 
-test('what is owned under another way to write its URN moves to the declared one, with nothing sent', async () => {
+test('a resource owned under an alias moves to the declared URN without a request', async () => {
   const house = houseWith();
   expect(at((await house.plan(SITE)).plan, 'g')).toMatchObject({ change: 'none', record: 'rename', diagnostics: [] });
   await house.applied(SITE);
@@ -34,19 +34,19 @@ test('what is owned under another way to write its URN moves to the declared one
   expect(at((await house.plan(SITE)).plan, 'g')).toMatchObject({ change: 'none', record: null });
 });
 
-test('what the log does not tell stays another resource', async () => {
+test('URNs that the log does not link stay separate resources', async () => {
   const house = houseWith();
   house.log.remember(boxFact('alpha', { verb: 'delete', outcome: 'absent', resource_id: 'folders/8' }));
   expect(at((await house.plan(SITE)).plan, 'g').record).toBe('own');
 });
 
-test('the id of something given up still tells whose it was', async () => {
+test("a forgotten resource's id still links its aliases", async () => {
   const house = houseWith();
   house.log.remember(boxFact('alpha', { verb: 'delete', outcome: 'absent', resource_id: ID, forgotten: true }));
   expect(at((await house.plan(SITE)).plan, 'g').record).toBe('rename');
 });
 
-test('a destruction gives it up under both, whether it goes by itself or with what it lies in', async () => {
+test('destroy releases both URNs, whether the grant is deleted alone or with its box', async () => {
   for (const playbook of [SITE, playbookOf([grant('g', { box: 'alpha' })])]) {
     const house = houseWith();
     const report = await house.applied(playbook, { verb: 'destroy' });
@@ -55,7 +55,7 @@ test('a destruction gives it up under both, whether it goes by itself or with wh
   }
 });
 
-test('a grant that is gone is given up under the other URN, too', async () => {
+test('a grant that is gone is released under its alias too', async () => {
   const house = houseWith();
   house.cloud.grants.clear();
   const drop = playbookOf([dropGrant('drop', { box: 'alpha' })]);
@@ -64,14 +64,14 @@ test('a grant that is gone is given up under the other URN, too', async () => {
   expect(await ownedBy(house)).toEqual([boxUrn('alpha')]);
 });
 
-test('what is protected under one URN is protected under the other', async () => {
+test('protection under one URN also covers its alias', async () => {
   const house = houseWith({ protect: true });
   const drop = playbookOf([dropGrant('drop', { box: 'alpha' })]);
   expect(changesOf(await house.plan(drop))).toEqual({ drop: 'held delete' });
   expect(changesOf(await house.plan(SITE, { verb: 'destroy' }))).toEqual({ alpha: 'held delete', g: 'held delete' });
 });
 
-test("another stack's is another stack's, whichever URN it has it under", async () => {
+test("another stack's ownership counts under either URN", async () => {
   const house = houseWith({ stack: 'net' });
   expect(codesOf(at((await house.plan(SITE)).plan, 'g').diagnostics)).toEqual(['OTHER_STACK']);
   const going = await house.plan(playbookOf([grant('g', { box: 'alpha' })]), { verb: 'destroy' });

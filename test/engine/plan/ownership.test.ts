@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { at, boxFact, codesOf, House } from '../../support/in-memory/house.ts';
 import { box, boxUrn, dropBox, playbookOf, shelf } from '../../support/in-memory/playbooks.ts';
 
-test('what is as declared and in no log will be recorded as found', async () => {
+test('a matching resource that is in no log will be recorded as found', async () => {
   const house = new House();
   house.cloud.addBox('alpha');
   expect(at((await house.plan(playbookOf([box('alpha')]))).plan, 'alpha')).toMatchObject({
@@ -19,7 +19,7 @@ test('a change of protection alone is recorded', async () => {
   expect(at(plan, 'alpha')).toMatchObject({ change: 'none', record: 'protect' });
 });
 
-test('another declaration of what is already so is recorded', async () => {
+test('a changed declaration that already matches the cloud is recorded', async () => {
   const house = new House();
   house.cloud.addBox('alpha', { id: 'folders/7', title: 't' });
   house.log.remember(boxFact('alpha', { resource_id: 'folders/7' }));
@@ -81,7 +81,7 @@ test('a stack comes from the step, else from the flag, and reads have none', asy
   expect(plan.steps.map((step) => step.stack)).toEqual(['own', 'flag']);
 });
 
-test('what another target recorded is not looked at', async () => {
+test("another target's facts are ignored", async () => {
   const house = new House();
   house.cloud.addBox('alpha');
   house.log.remember(boxFact('alpha', { desired: { name: 'alpha', parent: 'organizations/1' } }));
@@ -90,7 +90,7 @@ test('what another target recorded is not looked at', async () => {
   expect(at(plan, 'alpha')).toMatchObject({ record: 'own', recorded: null });
 });
 
-test('a delete of what a fact or the step protects is held', async () => {
+test('a delete is held when a fact or the step protects the resource', async () => {
   const house = new House();
   house.cloud.addBox('alpha');
   house.cloud.addBox('beta');
@@ -114,7 +114,7 @@ test('protection outlives ownership', async () => {
   expect(at((await house.plan(playbookOf([dropBox('alpha')]))).plan, 'drop_alpha').held).toBe('protected');
 });
 
-test('nothing that cannot be seen is deleted, unless this log shows that it is gone', async () => {
+test('deleting an invisible resource is refused, unless this log shows that it is gone', async () => {
   const house = new House();
   house.cloud.hidden.add('alpha');
   house.cloud.hidden.add('beta');

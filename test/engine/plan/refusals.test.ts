@@ -39,7 +39,7 @@ test('two spellings that turn out to be one resource are found once they are res
   expect(found[0]?.detail).toContain('org.yaml:11:5');
 });
 
-test('a circle is printed with the place of each step', async () => {
+test("a cycle is printed with each step's position", async () => {
   const house = new House();
   const found = await thrownBy(
     house.plan(
@@ -58,7 +58,7 @@ test('a circle is printed with the place of each step', async () => {
   expect(found[0]?.detail).not.toContain('free');
 });
 
-test('a step that waits for itself is a circle of one', async () => {
+test('a step that depends on itself is a cycle', async () => {
   const house = new House();
   const found = await thrownBy(house.plan(playbookOf([box('a', {}, { dependsOn: ['a'] })])), 'CYCLE');
   expect(found[0]?.detail).toContain('a (org.yaml:10:5) -> a (org.yaml:10:5)');
@@ -97,7 +97,7 @@ test('the guard looks at held steps and dry ones as well', async () => {
   );
 });
 
-test('a place that only the cloud can name is checked once it is known', async () => {
+test('a parent that only the cloud can resolve is checked once it is known', async () => {
   const house = new House();
   house.cloud.boxes.set('odd', { ...house.cloud.addBox('odd'), id: 'organizations/2' });
   const { plan } = await house.plan(playbookOf([shelf('s', { parent: 'by-name/odd' }, { guard: ORG_GUARD })]));

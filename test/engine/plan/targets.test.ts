@@ -16,7 +16,7 @@ async function selected(house: House, targets: readonly string[], excludes: read
   return Object.entries(changesOf(result)).flatMap(([address, change]) => (change === 'skipped' ? [] : [address]));
 }
 
-test('a target brings what it depends on', async () => {
+test('a target includes its dependencies', async () => {
   expect(await selected(new House(), ['mid'])).toEqual(['top', 'mid']);
 });
 
@@ -29,7 +29,7 @@ test('an address means one instance, a URN the step that manages it', async () =
   expect(await selected(new House(), [boxUrn('other')])).toEqual(['list_of_others']);
 });
 
-test('an exclusion takes along what depends on it', async () => {
+test('an exclusion also excludes its dependants', async () => {
   expect(await selected(new House(), [], ['mid'])).toEqual(['list[a]', 'list[b]', 'list_of_others', 'top']);
 });
 
@@ -37,14 +37,14 @@ test('target and exclusion together', async () => {
   expect(await selected(new House(), ['leaf', 'list'], ['mid', 'list[a]'])).toEqual(['list[b]', 'top']);
 });
 
-test('what is not selected is shown as skipped and never read', async () => {
+test('unselected steps are shown as skipped and never read', async () => {
   const house = new House();
   const { plan } = await house.plan(playbookOf(STEPS), { options: { targets: ['top'] } });
   expect(at(plan, 'leaf')).toMatchObject({ change: 'skipped', diagnostics: [{ code: 'STEP_SKIPPED' }] });
   expect(house.cloud.calls).toMatchObject([{ what: [boxUrn('top')] }]);
 });
 
-test('a name that fits nothing is an error that names the steps there are', async () => {
+test('an unknown name is an error that lists the steps', async () => {
   const found = await thrownBy(selected(new House(), ['nothing', 'none']), 'UNKNOWN_STEP');
   expect(found).toHaveLength(2);
   expect(found[0]?.hint).toContain('top, mid, leaf');
@@ -57,7 +57,7 @@ test('two targets make another digest than one', async () => {
   expect(some.plan.digest).not.toBe(all.plan.digest);
 });
 
-test('a long chain written back to front can be excluded in no time', async () => {
+test('excludes a long chain written in reverse quickly', async () => {
   const length = 20_000;
   const chain = Array.from({ length }, (_, index) =>
     box(`s${index}`, {}, index + 1 < length ? { dependsOn: [`s${index + 1}`] } : {}),
