@@ -12,7 +12,7 @@ test.each([
   ['rows', `${row('a')}\n${row('b')}\n`],
   ['a list on one line', `[${row('a')}]\n`],
   ['a document', `{\n "records": [\n${row('a')},\n${row('b')}\n]}\n`],
-])('a byte order mark before %s is passed over', async (_, text) => {
+])('a byte order mark before %s is skipped', async (_, text) => {
   const path = join(await temporaryFolder(), 'log');
   await writeFile(path, `\ufeff${text}`);
   const log = openLog(path);
@@ -20,7 +20,7 @@ test.each([
   expect((await newestRows([log], 5))[0]?.entry.item).toMatchObject({ kind: 'fact' });
 });
 
-test('a log of ours that was given one keeps its chain and goes on', async () => {
+test('our own log with a byte order mark keeps its chain and accepts appends', async () => {
   const path = join(await temporaryFolder(), 'log');
   const log = openLog(path);
   await log.append(context(), [factRow('a')]);

@@ -39,7 +39,7 @@ async function freshCase(more: Partial<CheckpointCache> = {}): Promise<Case> {
   return { folder, path, cache, log: openLog(path, { cache }), cold: () => openLog(path).read('cloud') };
 }
 
-/** A log that was read once, and a checkpoint of it that lies: its use shows as the stack `evil`. */
+/** A log with a forged checkpoint: a read that uses the checkpoint reports the stack `evil`. */
 async function keptCase(): Promise<Case & { readonly kept: string }> {
   const made = await freshCase();
   await made.log.append(context(), [factRow('a'), factRow('b')]);
@@ -52,7 +52,7 @@ async function keptCase(): Promise<Case & { readonly kept: string }> {
   return { ...made, kept };
 }
 
-/** Changes a row in the prefix in place; who believes the checkpoint doesn't see it. */
+/** Edits a row of the prefix in place, which a reader that trusts the checkpoint misses. */
 async function forgePrefix({ path }: Case): Promise<void> {
   const { atime, mtime } = await stat(path);
   const text = await readFile(path, 'utf8');
@@ -80,7 +80,7 @@ const rows: fc.Arbitrary<RowBody> = fc.oneof(
   },
 );
 
-test('a read that goes on from a checkpoint sees what one from the start sees', async () => {
+test('a read from a checkpoint matches a read from the start', async () => {
   await fc.assert(
     fc.asyncProperty(
       fc.array(fc.array(rows, { minLength: 1, maxLength: 6 }), { minLength: 1, maxLength: 5 }),
@@ -100,10 +100,10 @@ test('a read that goes on from a checkpoint sees what one from the start sees', 
   );
 });
 
-test('it is used while it fits: of a long sealed log what it covers is not read again', async () => {
+test('a valid checkpoint saves re-reading the prefix of a long sealed log', async () => {
   const made = await freshCase({ wholeBytes: 0 });
   await made.log.append(context(), [factRow('a'), factRow('b')]);
-  // Only a log that has grown can have been rewritten unseen, and only before the bytes that are hashed.
+  // A rewrite goes unnoticed only if the log has grown and the edit precedes the hashed bytes.
   const filler = { desired: { filler: 'x'.repeat(70_000) } };
   await made.log.append(context(), [factRow('c', filler)]);
   await made.log.read('cloud');
@@ -112,14 +112,14 @@ test('it is used while it fits: of a long sealed log what it covers is not read 
   const warm = await made.log.read('cloud');
   expect(stacksOf(warm)).toEqual(['prod', 'prod', 'prod', 'prod']);
   expect(stacksOf(await made.cold())).toContain('fake');
-  // What it can't see, the check before every apply does.
+  // The verification before every apply still catches it.
   await expect(made.log.verify()).rejects.toThrow('CHAIN_BROKEN');
 });
 
 test.each([
   ['a log with a row that nobody sealed', { wholeBytes: 0 }, `${JSON.stringify({ provider_fact: factOf('x') })}\n`],
   ['a sealed log that is soon read', {}, ''],
-] as const)('a prefix of %s that was rewritten in place is seen', async (_, cache, foreign) => {
+] as const)('detects a prefix of %s that was rewritten in place', async (_, cache, foreign) => {
   const made = await freshCase(cache);
   await made.log.append(context(), [factRow('a'), factRow('b')]);
   await appendFile(made.path, foreign);
@@ -173,18 +173,18 @@ test.each<[string, (made: Case & { readonly kept: string }) => Promise<unknown>]
       await symlink(join(folder, 'elsewhere'), cache.folder);
     },
   ],
-])('a checkpoint that %s is not believed', async (_, spoil) => {
+])('a checkpoint that %s is not trusted', async (_, spoil) => {
   const made = await keptCase();
   await spoil(made);
   expect(stacksOf(await made.log.read('cloud'))).toEqual(['prod', 'prod']);
 });
 
-test('what is trusted is the own cache alone: one that lies there is believed', async () => {
+test("a checkpoint in the user's own cache is trusted, even if forged", async () => {
   const { log } = await keptCase();
   expect(stacksOf(await log.read('cloud'))).toEqual(['evil', 'evil']);
 });
 
-test("another user's checkpoint, and another version's, are not believed", async () => {
+test('a checkpoint of another user or version is not trusted', async () => {
   const made = await keptCase();
   for (const change of [{ uid: 4711 }, { version: '2' }]) {
     const cache = { ...made.cache, ...change };
@@ -225,13 +225,13 @@ test.each<[string, (made: Case) => Promise<unknown>]>([
   expect(seenBy(await made.log.read('cloud'))).toEqual(seenBy(await made.cold()));
 });
 
-test('a broken line behind a checkpoint is named by its number in the whole file', async () => {
+test('a broken line after a checkpoint is reported with its line number in the whole file', async () => {
   const { log, path } = await keptCase();
   await writeFile(path, 'hello\n', { flag: 'a' });
   await expect(log.read('cloud')).rejects.toThrow(/LOG_INVALID: Line 3 /);
 });
 
-test('rows that come behind a checkpoint out of order are put in order', async () => {
+test('out-of-order rows after a checkpoint are sorted', async () => {
   const made = await keptCase();
   const lines = (await readFile(made.path, 'utf8')).split('\n');
   await made.log.append(context(), [factRow('a', { verb: 'delete', outcome: 'deleted' })]);
@@ -240,7 +240,7 @@ test('rows that come behind a checkpoint out of order are put in order', async (
   expect(seenBy(await made.log.read('cloud'))).toEqual(seenBy(await made.cold()));
 });
 
-test('an unterminated last row is folded and not covered', async () => {
+test('an unterminated last row is folded but not checkpointed', async () => {
   const { log, path, cache } = await freshCase();
   await writeFile(path, JSON.stringify({ provider_fact: factOf('a') }));
   expect((await log.read('cloud')).model.owned.size).toBe(1);
@@ -250,14 +250,14 @@ test('an unterminated last row is folded and not covered', async () => {
 test.each([
   ['is short', { minBytes: 1 << 20 }, {}],
   ['is read with broken lines passed over', { minBytes: 1 }, { skipInvalid: true }],
-])('nothing is kept of a log that %s', async (_, change, options) => {
+])('no checkpoint is written for a log that %s', async (_, change, options) => {
   const { log, path, cache } = await freshCase();
   await log.append(context(), [factRow('a')]);
   await openLog(path, { cache: { ...cache, ...change }, ...options }).read('cloud');
   await expect(readdir(cache.folder)).rejects.toThrow('ENOENT');
 });
 
-test('a cache that cannot be written is nobody’s trouble', async () => {
+test('an unwritable cache is not an error', async () => {
   const { log, folder } = await freshCase();
   await writeFile(join(folder, 'cache'), 'a file in its place');
   await log.append(context(), [factRow('a')]);

@@ -11,7 +11,7 @@ import { openLog, temporaryFolder } from './support/log.ts';
 
 const conflictsOf = (marks: Parameters<typeof stackConflicts>[0] | undefined) => stackConflicts(marks ?? new Map());
 
-test('reading a log, warm or cold, finds the conflicts of stacks that its facts make', async () => {
+test('finds conflicts between stacks with or without a checkpoint', async () => {
   await fc.assert(
     fc.asyncProperty(
       fc.array(fc.array(facts, { minLength: 1, maxLength: 6 }), { minLength: 1, maxLength: 3 }),

@@ -22,12 +22,12 @@ function folded(rows: readonly Recorded[]) {
   return fold;
 }
 
-test('logs without times fold as one log that has their rows one after the other', () => {
+test('logs without timestamps fold like their concatenation', () => {
   fc.assert(
     fc.property(fc.array(fc.array(facts, { maxLength: 6 }), { minLength: 1, maxLength: 3 }), (logs) => {
       const together = plain(combineModels(logs.map((log) => folded(log.map((fact) => [fact, null])))).model);
       const inOne = plain(foldFacts(logs.flat()));
-      // A word that is inherited from a name of another log counts as that log's last.
+      // Protection inherited through a rename across logs counts as its log's newest, so the order may differ.
       const inherits = logs.flat().some(({ renamed_from }) => renamed_from !== undefined);
       expect({ ...together, ...(inherits ? { newestLast: inOne.newestLast } : {}) }).toEqual(inOne);
     }),
@@ -40,7 +40,7 @@ const LATE = '2026-02-01T00:00:00+00:00';
 const gone = factOf('a', { verb: 'delete', outcome: 'deleted' });
 const owner = (stack: string) => factOf('a', { stack });
 
-/** Whose `a` is, by logs that each say one thing about it. */
+/** The stack that owns `a`, given logs that each have one fact about it. */
 function stackOfA(...words: readonly Recorded[]): string | undefined {
   return combineModels(words.map((word) => folded([word]))).model.owned.get(factOf('a').urn)?.stack;
 }
@@ -123,7 +123,7 @@ test.each<[string, readonly Recorded[], string | undefined]>([
   expect(stackOfA(...words)).toBe(stack);
 });
 
-test('words about protection stand in the order of their times, where all have one', () => {
+test('protect values are ordered by timestamp if all have one', () => {
   const word = (project: string, at: string | null) => folded([[factOf(project, { protect: true }), at]]);
   const order = (...logs: readonly ReturnType<typeof folded>[]) => [...combineModels(logs).model.protection.keys()];
   const [a, b] = [factOf('a').urn, factOf('b').urn];
@@ -132,7 +132,7 @@ test('words about protection stand in the order of their times, where all have o
   expect(order(word('a', null), word('b', null), word('a', null))).toEqual([b, a]);
 });
 
-test('the newest word about protection wins, whoever owns the resource', () => {
+test('the newest protect value wins, whoever owns the resource', () => {
   const word = (protect: boolean, at: string | null) => folded([[factOf('a', { protect }), at]]);
   const protectionOf = (...logs: readonly ReturnType<typeof folded>[]) =>
     combineModels(logs).model.protection.get(factOf('a').urn);
@@ -141,7 +141,7 @@ test('the newest word about protection wins, whoever owns the resource', () => {
   expect(protectionOf(word(true, EARLY), folded([[gone, LATE]]))).toBe(true);
 });
 
-test('what was renamed in one log is as protected as another says of its older name', () => {
+test("a resource renamed in one log inherits its old name's protection from another", () => {
   const before = folded([[factOf('old', { protect: true }), null]]);
   const after = folded([
     [factOf('old', { verb: 'delete', outcome: 'absent', renamed_to: factOf('a').urn }), LATE],
@@ -156,7 +156,7 @@ async function fileLog(name: string, at: Date): Promise<InspectableLog> {
   return openLog(join(await temporaryFolder(), name), { now: () => at });
 }
 
-test('open intents, facts under a digest, head, chain and rows are the writable log alone’s', async () => {
+test('open intents, facts under a digest, head, chain and rows come only from the writable log', async () => {
   const [writable, other] = [await fileLog('own', new Date(EARLY)), await fileLog('other', new Date(LATE))];
   await other.append(context(), [factRow('theirs', { digest: DIGEST }), intentRow('open')]);
   const [, mine] = await writable.append(context(), [intentRow('mine'), factRow('ours', { digest: DIGEST })]);
@@ -183,14 +183,14 @@ test('a server’s log and a file’s fold together; the file has the last word'
   expect([...(await both.read('cloud')).model.owned.keys()]).toEqual([factOf('b').urn]);
 });
 
-test('a refusal of one log is one of all', async () => {
+test("one log's error fails the combined read", async () => {
   const { origin, faults } = await startEhdbServer();
   faults.push((_, response) => response.end('{"outcome":"disabled","records":[]}'));
   const both = combineLogs(await fileLog('own', new Date(EARLY)), [openServerLog(origin).log]);
   await expect(both.read('cloud')).rejects.toThrow('LOG_INVALID');
 });
 
-test('a store that keeps no times has the last word as the writable log', async () => {
+test('a writable log without timestamps wins', async () => {
   const writable = new MemoryLog();
   writable.remember(factOf('a', { stack: 'ours' }));
   const other = await fileLog('other', new Date(LATE));
@@ -199,7 +199,7 @@ test('a store that keeps no times has the last word as the writable log', async 
   expect(model.owned.get(factOf('a').urn)).toMatchObject({ stack: 'ours', resourceId: 'projects/1' });
 });
 
-test('several logs at a time, and their history, the writable one’s last', async () => {
+test('combines logs at a given time, and lists their history with the writable log last', async () => {
   const [writable, other] = [await fileLog('own', new Date(EARLY)), await fileLog('other', new Date(LATE))];
   await other.append(context(), [factRow('late')]);
   await writable.append(context(), [factRow('early')]);
@@ -213,7 +213,7 @@ test('several logs at a time, and their history, the writable one’s last', asy
   expect(urns).toEqual([factOf('late').urn, factOf('early').urn]);
 });
 
-test('what was passed over in any of them is told; without others there is nothing to put together', async () => {
+test('reports the skipped rows of every log; a single log is not combined', async () => {
   const path = join(await temporaryFolder(), 'other');
   await writeFile(path, 'hello\n{}\n{}\n');
   const other = openLog(path, { skipInvalid: true });
@@ -222,7 +222,7 @@ test('what was passed over in any of them is told; without others there is nothi
   expect(combineLogs(writable, [])).toBe(writable);
 });
 
-test('since when the winner owns a resource counts from where its stack came to own it', () => {
+test('ownership dates from when the winning stack first owned the resource', () => {
   const sinceOf = (...words: readonly Recorded[]) =>
     combineModels(words.map((word) => folded([word]))).marks.get(factOf('a').urn)?.ownedSince;
   expect(sinceOf([owner('x'), EARLY], [owner('x'), LATE])).toBe(Date.parse(EARLY));

@@ -28,7 +28,7 @@ test('three processes that append at once leave one intact chain', async () => {
 });
 
 test.each([1, 2, 3, 5, 8])(
-  'killed while appending, after %i confirmed appends: what was confirmed is there, and the log goes on',
+  'killed after %i confirmed appends: the confirmed rows survive, and the log accepts more',
   async (confirmed) => {
     const path = join(await temporaryFolder(), 'eventlog.jsonl');
     const child = startChild(program, ['append', path, '100000']);
@@ -48,7 +48,7 @@ test.each([1, 2, 3, 5, 8])(
 test('a full disk: the append fails as LOG_WRITE and the log still ends with a whole row', async () => {
   const folder = await temporaryFolder();
   const path = join(folder, 'eventlog.jsonl');
-  // 8 KiB a file: two appends of some 3.6 KB fit, the third is cut in the middle.
+  // With an 8 KiB file limit, two appends of about 3.6 KB fit and the third is cut off.
   const child = startChild(program, ['append-large', path, '3'], 'ulimit -f 8');
   expect(await nextLine(child)).toBe('1 2');
   expect(await nextLine(child)).toBe('3 4');

@@ -21,7 +21,7 @@ test.each(['result', 'top'] as const)('rows under %s fold with their 64-bit ids'
   expect([openIntents, head, await factsOf('d'.repeat(64))]).toEqual([[], null, []]);
 });
 
-test('the next page is asked from before the last row, until one brings nothing new', async () => {
+test('pages overlap by the last row, and paging ends when a page has nothing new', async () => {
   const rows = Array.from({ length: 2500 }, (_, index) => made(index + 1));
   const { origin, requests } = await startEhdbServer({ rows });
   expect((await openServerLog(origin).log.read('cloud')).model.owned.size).toBe(2500);
@@ -49,7 +49,7 @@ test('a row that arrives twice counts once', async () => {
   expect(lines).toEqual([1, 2, 3]);
 });
 
-test('rows that lack an id are told by what they say', async () => {
+test('rows without an id are identified by their content', async () => {
   const { origin, faults } = await startEhdbServer();
   const bare = ({ global_sequence, payload }: ReturnType<typeof made>) => JSON.stringify({ global_sequence, payload });
   const body = reply([bare(made(1, 'a')), bare(made(1, 'b'))]);
@@ -70,7 +70,7 @@ test('a page wholly of one sequence number is an error', async () => {
 });
 
 test.each([2, 3])(
-  'where pages of %i are all it gives, rows that share a number are not lost silently',
+  'with pages capped at %i, rows that share a sequence number are not lost silently',
   async (maxLimit) => {
     const rows = [made(1), made(3, 'a', 'a'), made(3, 'b', 'b'), made(3, 'c', 'c'), made(4)];
     const { origin } = await startEhdbServer({ rows, maxLimit });
@@ -78,25 +78,25 @@ test.each([2, 3])(
   },
 );
 
-test('where they fill its pages at the very end of the log, neither are those that no page shows', async () => {
+test('rows that share the last sequence number and overflow a page are an error', async () => {
   const rows = [made(1), made(3, 'a', 'a'), made(3, 'b', 'b'), made(3, 'c', 'c')];
   const { origin } = await startEhdbServer({ rows, maxLimit: 2 });
   expect((await refusalOf(openServerLog(origin).log.read('cloud'))).detail).toContain('of sequence number 3');
 });
 
-test('rows that share the last number are the end where nothing comes after them', async () => {
+test('rows that share the last sequence number end the log if nothing follows', async () => {
   const { origin } = await startEhdbServer({ rows: [made(1), made(3, 'a', 'a'), made(3, 'b', 'b')], maxLimit: 3 });
   expect(await ownedOf(origin)).toEqual(['p1', 'a', 'b']);
 });
 
-test('a server that gives its only page whatever is asked for is read', async () => {
+test('reads a server that ignores paging and has only one page', async () => {
   const { origin, faults } = await startEhdbServer();
   const page = reply([made(1), made(2), made(3)].map((row) => JSON.stringify(row)));
   for (let asked = 0; asked < 2; asked += 1) faults.push((_, response) => sendJson(response, 200, page));
   expect(await ownedOf(origin)).toEqual(['p1', 'p2', 'p3']);
 });
 
-test('one that gives a full page again, or earlier rows, is found out instead of believed', async () => {
+test('detects a server that repeats a full page or returns earlier rows', async () => {
   const full = reply(Array.from({ length: 1000 }, (_, index) => JSON.stringify(made(index + 1))));
   const late = reply([JSON.stringify(made(5))]);
   const early = reply([JSON.stringify(made(2))]);
@@ -140,7 +140,7 @@ test('a read of one execution has its rows only', async () => {
   expect(await ownedOf(`${origin}?execution=6`)).toEqual(['b']);
 });
 
-test('it can only be read, and nothing is sent for finding that out', async () => {
+test('reports that it is read-only without a request', async () => {
   const { origin, requests } = await startEhdbServer();
   const { log } = openServerLog(origin);
   expect(log.writable).toBe(false);
@@ -169,7 +169,7 @@ test('facts are mapped to ours', async () => {
   expect([...(await log.read('cloud')).model.owned.keys()]).toEqual([`mapped:${factOf('a').urn}`]);
 });
 
-test("what is shown of a server's rows has no secret in it", async () => {
+test("a server's rows are shown without secrets", async () => {
   const secret = tierRow(1, '{"event_type":"call.done","authorization":"Bearer CANARY","deep":[{"api_key":"CANARY"}]}');
   const { origin } = await startEhdbServer({ rows: [secret] });
   const shown: unknown[] = [];
@@ -196,7 +196,7 @@ test('the history has every row, and one resource is followed through its names'
   expect((await historyOf([log], [factOf('b').urn])).map(({ line }) => line)).toEqual([1, 3]);
 });
 
-test('at a time: rows without one are told in a note', async () => {
+test('a read at a given time notes the rows without a timestamp', async () => {
   const timed = JSON.stringify({ ...made(2, 'b'), recorded_at: '2026-03-01T00:00:00Z' });
   const { origin, faults } = await startEhdbServer();
   const body = reply([JSON.stringify(made(1, 'a')), timed, JSON.stringify(made(3, 'c'))]);

@@ -26,7 +26,7 @@ async function readWith(faults: readonly Fault[], token: string | null = null) {
 
 const REFUSALS = ['disabled', 'unavailable', 'guard_refused', 'invalid', 'rejected', 'error', 'something_new'];
 
-test('records without an outcome are an answer where older servers have them, and nowhere else', async () => {
+test("records without an outcome are accepted only in the older servers' format", async () => {
   const older = await readWith([json(200, { records: [] })]);
   expect((await older.read()).model.owned.size).toBe(0);
   const { read } = await readWith([json(200, { result: { records: [] } })]);
@@ -46,12 +46,12 @@ test.each(REFUSALS)('%s under HTTP 200 is a refusal, with and without records', 
   }
 });
 
-test('a refusal is one even where the action is not named', async () => {
+test('a refusal is recognised even if the reply names no action', async () => {
   const { read } = await readWith([json(200, { outcome: 'disabled', records: [] })]);
   expect((await refusalOf(read())).code).toBe('LOG_INVALID');
 });
 
-test('absent is an answer: there are no rows', async () => {
+test('the outcome absent means an empty log', async () => {
   for (const more of [{}, { result: { exists: false, records: [] } }]) {
     const { read } = await readWith([json(200, tier('absent', more))]);
     expect((await read()).model.owned.size).toBe(0);
@@ -81,7 +81,7 @@ test.each<[string, Fault, string]>([
   expect(slept).toEqual([]);
 });
 
-test('a refusal on a later page is one too', async () => {
+test('a refusal on a later page fails the read', async () => {
   const rows = Array.from({ length: 1001 }, (_, index) => made(index + 1));
   const server = await startEhdbServer({ rows });
   const page = reply(rows.slice(0, 1000).map((row) => JSON.stringify(row)));
@@ -102,7 +102,7 @@ test('without a token it says which one to set; a refused identity is another er
   expect((await refusalOf(guarded.read())).code).toBe('LOG_INVALID');
 });
 
-test.each([429, 502, 503, 504])('HTTP %s passes: it is asked again, with jitter', async (status) => {
+test.each([429, 502, 503, 504])('HTTP %s is transient, and is retried with jitter', async (status) => {
   const { read, server, slept } = await readWith([json(status, {}), json(status, {}, { 'retry-after': '7' })]);
   expect((await read()).model.owned.size).toBe(1);
   expect(server.requests.map(({ query }) => query.get('after'))).toEqual(['0', '0', '0', '0']);
@@ -120,7 +120,7 @@ test('a connection that is cut, before or within the answer, is tried again', as
   expect(slept).toHaveLength(2);
 });
 
-test('it gives up after five tries, and says that another one may help', async () => {
+test('gives up after five tries, and says that a retry may help', async () => {
   const { read, server, slept } = await readWith(Array.from({ length: 5 }, () => json(503, tier('unavailable'))));
   expect(await refusalOf(read())).toMatchObject({
     code: 'LOG_INVALID',
@@ -131,7 +131,7 @@ test('it gives up after five tries, and says that another one may help', async (
   expect(slept).toEqual([500, 1000, 2000, 4000]);
 });
 
-test('nobody there is an error', async () => {
+test('an unreachable server is an error', async () => {
   const { log, slept } = openServerLog('http://127.0.0.1:1');
   expect(await refusalOf(log.read('cloud'))).toMatchObject({
     code: 'LOG_INVALID',
@@ -153,7 +153,7 @@ test('an answer that does not come, and one that does not end, are bounded', asy
   expect((await refusalOf(large.log.read('cloud'))).detail).toContain('longer than 4000 bytes');
 });
 
-test('an interrupt ends it, while it waits for an answer as while it waits to ask again', async () => {
+test('an interrupt ends both a request and a backoff', async () => {
   const server = await startEhdbServer();
   const interrupt = new AbortController();
   server.faults.push(() => interrupt.abort());
@@ -179,7 +179,7 @@ test('the token goes to the server, and never into a diagnostic', async () => {
   expect(refusal.detail).toContain('it says "who is Bearer ***? ::error::"');
 });
 
-test('a redirect takes the token nowhere', async () => {
+test('the token never follows a redirect', async () => {
   const elsewhere = await startEhdbServer({ rows: [made(1)] });
   const { read } = await readWith([json(302, {}, { location: `${elsewhere.origin}/api/ehdb/tiers/eventlog` })], TOKEN);
   await refusalOf(read());
@@ -214,7 +214,7 @@ test.each([
   expect(open(url, token).url).toBe(`${url}/api/ehdb/tiers/eventlog`);
 });
 
-test('a reply that has fewer rows than it says it returns was cut', async () => {
+test('a reply with fewer rows than it claims is truncated', async () => {
   const cut = { result: { returned: 5, records: [made(1)] } };
   const { read } = await readWith([json(200, tier('served', cut))]);
   expect(await refusalOf(read())).toMatchObject({
@@ -224,13 +224,13 @@ test('a reply that has fewer rows than it says it returns was cut', async () => 
   });
 });
 
-test('a 500 is asked again, like the other failures that pass', async () => {
+test('a 500 is retried like other transient failures', async () => {
   const { read, slept } = await readWith([json(500, {}), json(500, {})]);
   expect((await read()).model.owned.size).toBe(1);
   expect(slept).toHaveLength(2);
 });
 
-test('a row without its payload is broken: it is named, or counted where that is asked for', async () => {
+test('a row without a payload is reported as broken, or counted on request', async () => {
   const row = { ...made(1), payload: null };
   const page = () => json(200, tier('served', { result: { records: [row] } }));
   const { read } = await readWith([page()]);

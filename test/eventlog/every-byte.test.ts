@@ -24,7 +24,7 @@ test('whichever byte of a row is changed, the chain names that row', async () =>
   const rows = threeRows();
   const path = join(temporaryFolder(), 'log.jsonl');
   const missed: string[] = [];
-  // The line feed alone is no part of what is sealed.
+  // The hash covers every byte except the line feed.
   for (const [index, row] of rows.entries()) {
     for (let at = 0; at < row.length - 1; at += 1) {
       for (const other of ['x', '0', '"']) {

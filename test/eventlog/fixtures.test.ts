@@ -68,7 +68,7 @@ test.each(SITUATIONS.map(({ name }) => name))('%s: file and reply fold to the sa
 });
 
 test.each(SITUATIONS.map(({ name }) => name))(
-  '%s: a server folds to it, in pages of two as well',
+  '%s: a server gives the same ownership, also in pages of two',
   async (situation) => {
     const rows = await rowsOf(situation);
     for (const maxLimit of [1000, 2]) {
@@ -90,7 +90,7 @@ test('a line broken in the middle is an error in either shape', async () => {
   }
 });
 
-test('ids beyond a double are in the fixture, not rounded away by whoever wrote it', async () => {
+test('the fixture has its 64-bit ids unrounded', async () => {
   const text = await textOf('ids-beyond-a-double', 'log.jsonl');
   expect(text.split('\n').slice(0, -1).map(parseLossless)).toMatchObject([
     { provider_fact: { execution_id: 9007199254740991 } },
@@ -100,7 +100,7 @@ test('ids beyond a double are in the fixture, not rounded away by whoever wrote 
   ]);
 });
 
-test('what was renamed keeps its protection and its history', async () => {
+test('a renamed resource keeps its protection and its history', async () => {
   const log = openLog(`${FOLDER}renamed/log.jsonl`, { mapForeign: toOurs });
   const { model } = await log.read('cloud');
   const [urn = ''] = model.owned.keys();
@@ -108,7 +108,7 @@ test('what was renamed keeps its protection and its history', async () => {
   expect(await historyOf([log], [urn])).toHaveLength(3);
 });
 
-test("a stack that forgets what is another's takes nothing away", async () => {
+test("forgetting another stack's resource changes nothing", async () => {
   const { model } = await readFixture('two-stacks', 'log.jsonl');
   expect(model.owned.get('google:cloudresourcemanager:project:st-a')?.stack).toBe('prod');
 });

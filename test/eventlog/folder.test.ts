@@ -24,7 +24,7 @@ test('the folder is made with 0700 and ignores itself; preparing it again change
   expect(await readFile(join(path, '.gitignore'), 'utf8')).toBe('*\n');
 });
 
-test('checking makes nothing', async () => {
+test('checking creates nothing', async () => {
   const path = join(await temporaryFolder(), '.infra');
   await checkInfraFolder(path);
   await expect(stat(path)).rejects.toThrow('ENOENT');
@@ -81,14 +81,14 @@ test('the log makes the folder when it first writes', async () => {
   expect((await log.read('cloud')).model.owned.size).toBe(1);
 });
 
-test('a place where no folder can be made is told', async () => {
+test('reports a folder that cannot be created', async () => {
   const folder = await temporaryFolder();
   await writeFile(join(folder, 'file'), '');
   await expect(prepareInfraFolder(join(folder, 'file', '.infra'))).rejects.toThrow('LOG_WRITE');
   await expect(openLog(join(folder, 'file', 'log')).append(context(), [factRow('a')])).rejects.toThrow('LOG_WRITE');
 });
 
-test('a link to nowhere is no missing folder', async () => {
+test('a dangling symlink is not treated as a missing folder', async () => {
   const path = join(await temporaryFolder(), '.infra');
   await symlink('nowhere', path);
   const log = openLog(join(path, 'eventlog.jsonl'), { infraFolder: path });

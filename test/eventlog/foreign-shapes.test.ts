@@ -10,7 +10,7 @@ import { type LosslessJson, parseLossless } from '../../src/eventlog/lossless.ts
 import { context, factOf, factRow } from './support/facts.ts';
 import { openLog, temporaryFolder } from './support/log.ts';
 
-/** Beyond 2^53: JSON.parse would make 1152921504606846980 of it. */
+/** Above 2^53: JSON.parse would round it to 1152921504606846980. */
 const SNOWFLAKE = '1152921504606846977';
 
 const factText = (project: string): string =>
@@ -68,11 +68,11 @@ test.each([
   '{"result":{"records":null}}',
   '{"outcome":"served","result":{"records":null}}',
   '{\n "records": null\n}\n',
-])('what has records that are no list is no empty log: %s', async (text) => {
+])('records that are not a list are not an empty log: %s', async (text) => {
   await expect(readText(text)).rejects.toThrow(/LOG_INVALID: Line 1 .*its records are no list/);
 });
 
-test('an answer without records is no empty log, unless it says that there is nothing', async () => {
+test('a reply without records is an empty log only if it says so', async () => {
   for (const text of ['{"outcome":"served"}', '{"outcome":"served","result":{}}'])
     await expect(readText(text)).rejects.toThrow(/LOG_INVALID: Line 1 .*the reply has no records/);
   expect((await readText('{"outcome":"absent"}')).model.owned.size).toBe(0);
@@ -97,7 +97,7 @@ test.each([
   ['a long list', `[${Array.from({ length: 3000 }, (_, index) => tierRow(index + 1, 'a')).join(',')}]\n`],
   ['a reply on one line', reply([tierRow(1, 'a')])],
   ['a reply, written out', pretty(reply([tierRow(1, 'a')]))],
-])('%s is one document: nothing is locked or written behind it', async (_name, text) => {
+])('%s is a single document, so it is neither locked nor appended to', async (_name, text) => {
   const path = join(await temporaryFolder(), 'log');
   await writeFile(path, text);
   const log = openLog(path);
@@ -111,7 +111,7 @@ test.each([
   ['replies, one a line', `${reply([tierRow(1, 'a')])}\n${reply([tierRow(2, 'b')])}\n`],
   ['a row alone', factText('a')],
   ['nothing', ''],
-])('%s can be written behind', async (_name, text) => {
+])('%s can be appended to', async (_name, text) => {
   const path = join(await temporaryFolder(), 'log');
   await writeFile(path, text);
   await openLog(path).append(context(), [factRow('c')]);
@@ -149,7 +149,7 @@ test.each(['disabled', 'unavailable', 'guard_refused', 'invalid', 'rejected', 'e
 );
 
 test.each(['disabled', 'something_new'])(
-  'a refusal (%s) that has records is one all the same, on one line or written out, whatever is passed over',
+  'a refusal (%s) with records still fails, compact or indented, even when bad rows are skipped',
   async (outcome) => {
     const answers = [
       { action: 'ehdb.tier.query', outcome, records: [] },
@@ -170,12 +170,12 @@ test.each(['disabled', 'something_new'])(
   },
 );
 
-test('an outcome that is a row\u2019s own refuses nothing', async () => {
+test("a row's own outcome is not mistaken for a refusal", async () => {
   const event = '{"type":"call.error","outcome":"error","execution_id":"1"}';
   expect((await readText(`${event}\n${wrapped('a')}\n`)).model.owned.size).toBe(1);
 });
 
-test('an answer that nothing is there is an empty log', async () => {
+test('a reply that reports no records is an empty log', async () => {
   expect((await readText('{"action":"ehdb.tier.query","outcome":"absent"}')).model.owned.size).toBe(0);
 });
 
@@ -187,7 +187,7 @@ test('a broken item of a document is an error with its line', async () => {
   await expect(readText(`[\n${tierRow(1, 'a')},\n{"b" 1}\n]`)).rejects.toThrow(/LOG_INVALID: Line 3 /);
 });
 
-test('a fact is strict: a missing field, another type or an unknown word is none', () => {
+test('a fact with a missing field, a wrong type or an unknown value is rejected', () => {
   const fact: Record<string, unknown> = { ...factOf('a') };
   const broken = [
     ...['urn', 'provider', 'service', 'resource_type', 'stack', 'verb', 'outcome', 'execution_id'].map((key) => ({
@@ -209,7 +209,7 @@ test('a fact is strict: a missing field, another type or an unknown word is none
   ).toEqual([{ ...factOf('a'), desired: null }]);
 });
 
-test('a fact is found down to depth 12, at this level before below, and a loose one does not hide a strict one', () => {
+test('finds a fact up to depth 12, shallowest first, and an invalid one does not hide a valid one', () => {
   const nest = (depth: number): LosslessJson =>
     depth === 0 ? parseLossless(wrapped('deep')) : { in: nest(depth - 1) };
   expect(extractFactsFromEventlog([nest(12)])).toHaveLength(1);
@@ -229,7 +229,7 @@ test('an id that a double carries exactly still prints as it was written', () =>
   expect(extractFactsFromTierRecords([parseLossless(text)])).toMatchObject([{ execution_id: '1152921504606846976' }]);
 });
 
-test('tier rows fold to what is owned', () => {
+test('tier rows fold into ownership', () => {
   const model = foldTierRecords([tierRow(1, 'a'), tierRow(2, 'b')].map(parseLossless));
   expect([...model.owned.keys()]).toEqual([factOf('a').urn, factOf('b').urn]);
 });

@@ -8,7 +8,7 @@ import { openLog, temporaryFolder } from './support/log.ts';
 
 const shape = { ...MILLION_FACTS, facts: 12_000, owned: 500 };
 
-test('the log that is measured with is one of ours, and the same for everybody', async () => {
+test('the benchmark log is a valid infra log, and is deterministic', async () => {
   const folder = await temporaryFolder();
   const [path, again] = [join(folder, 'a'), join(folder, 'b')];
   const made = await generateLog(path, shape);

@@ -18,7 +18,7 @@ async function hourlyLog() {
 
 const at = (hour: number) => new Date(Date.UTC(2026, 0, 1, hour));
 
-test('ownership at a time is what was recorded by then', async () => {
+test('ownership at a given time uses the facts recorded by then', async () => {
   const { log } = await hourlyLog();
   await log.append(context(), [factRow('a'), intentRow('b')]);
   await log.append(context(), [factRow('a', { stack: 'test', protect: true }), outcomeRow(2, 'failed')]);
@@ -37,7 +37,7 @@ test('ownership at a time is what was recorded by then', async () => {
   ]);
 });
 
-test('at a time, a row without one goes with the row before it', async () => {
+test('a row without a timestamp takes that of the previous row', async () => {
   const { path, log } = await hourlyLog();
   const bare = (project: string) => writeFile(path, `${JSON.stringify(factOf(project))}\n`, { flag: 'a' });
   await bare('first');
@@ -51,7 +51,7 @@ test('at a time, a row without one goes with the row before it', async () => {
   expect((await log.readAt('cloud', at(1))).diagnostics).toMatchObject([{ detail: expect.stringContaining('3 rows') }]);
 });
 
-test('at a time, rows out of order count by their time all the same', async () => {
+test('out-of-order rows still count by their timestamps', async () => {
   const { path, log } = await hourlyLog();
   await log.append(context(), [factRow('a')]);
   await log.append(context(), [factRow('b')]);
@@ -84,7 +84,7 @@ test('a resource is followed through all its names, from any of them', async () 
   expect(await sequences(log, 'x')).toEqual([2]);
 });
 
-test('a planned renaming is none', async () => {
+test('a rename that is only planned does not link two histories', async () => {
   const { log } = await hourlyLog();
   await log.append(context(), [factRow('a'), factRow('b', { renamed_from: factOf('a').urn, outcome: 'planned' })]);
   expect(await sequences(log, 'a')).toEqual([1]);
@@ -98,7 +98,7 @@ test('the history is in the order of the log, each row once', async () => {
   expect(await sequences(log, 'a')).toEqual([1, 3]);
 });
 
-test('rows of others that carry the resource under a URN of ours are in its history', async () => {
+test("a resource's history includes other tools' rows that map to its URN", async () => {
   const path = join(await temporaryFolder(), 'log');
   await writeFile(path, `${JSON.stringify(factOf('a', { urn: 'their:a' }))}\n`);
   const log = openLog(path, { mapForeign: (fact) => ({ ...fact, urn: fact.urn.replace('their:a', factOf('a').urn) }) });
@@ -106,7 +106,7 @@ test('rows of others that carry the resource under a URN of ours are in its hist
   expect((await historyOf([log], [factOf('a').urn])).map(({ line }) => line)).toEqual([1, 2]);
 });
 
-test('since when a stack owns a resource is told, whichever way a row is read', async () => {
+test('every read path reports since when a stack owns a resource', async () => {
   await fc.assert(
     fc.asyncProperty(fc.array(facts, { minLength: 1, maxLength: 12 }), async (written) => {
       const { log } = await hourlyLog();
@@ -121,7 +121,7 @@ test('since when a stack owns a resource is told, whichever way a row is read', 
   );
 });
 
-test('ownership begins anew with another stack, and after an end', async () => {
+test('ownership restarts with a new stack, and after it has ended', async () => {
   const { log } = await hourlyLog();
   const since = async () => (await log.read('cloud')).marks?.get(factOf('a').urn)?.ownedSince ?? null;
   const seen = [];

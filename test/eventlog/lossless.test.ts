@@ -5,7 +5,7 @@ import { type LosslessJson, parseLossless, toJson } from '../../src/eventlog/los
 
 const SNOWFLAKE = '1152921504606846977';
 
-/** A parser that reads character by character, as the measure of ours. */
+/** A character-by-character reference parser to compare ours with. */
 function slowly(text: string): LosslessJson {
   const parseNumber = (digits: string) => {
     const value = Number(digits);
@@ -14,7 +14,7 @@ function slowly(text: string): LosslessJson {
   return parse(text, null, { parseNumber, onDuplicateKey: ({ newValue }) => newValue }) as LosslessJson;
 }
 
-test('it is JSON.parse but for long integers', () => {
+test('matches JSON.parse except for long integers', () => {
   fc.assert(fc.property(fc.json(), (text) => void expect(toJson(parseLossless(text))).toEqual(JSON.parse(text))));
   expect(toJson(parseLossless(`[9007199254740993,9007199254740992,${'9'.repeat(400)}]`))).toEqual([
     '9007199254740993',
@@ -27,7 +27,7 @@ test('it is JSON.parse but for long integers', () => {
   expect(parseLossless(SNOWFLAKE)).toBe(BigInt(SNOWFLAKE));
 });
 
-test('what no double can carry stands as a text, digit by digit where it has some', () => {
+test('a number that no double can hold becomes a string: exact digits, or Infinity', () => {
   expect(toJson(parseLossless('[-9223372036854775808,18446744073709551616,1e400,-1e400]'))).toEqual([
     '-9223372036854775808',
     '18446744073709551616',
@@ -36,7 +36,7 @@ test('what no double can carry stands as a text, digit by digit where it has som
   ]);
 });
 
-test('half of a character is replaced, in keys and values, and nothing else is', () => {
+test('replaces lone surrogates in keys and values, and nothing else', () => {
   const text = String.raw`{"\ud800":["a\udc00b","\ud83d\ude00","\\ud800"]}`;
   expect(parseLossless(text)).toEqual({ '\uFFFD': ['a\uFFFDb', '\u{1F600}', String.raw`\ud800`] });
 });
@@ -66,7 +66,7 @@ const { value: values } = fc.letrec<{ value: string; list: string; map: string }
     .map(([space, items]) => `{${items.map(([key, item]) => `${key}${space}:${space}${item}`).join(',')}}`),
 }));
 
-test('it says what a parser says that reads character by character', () => {
+test('agrees with a character-by-character parser', () => {
   fc.assert(
     fc.property(values, (text) => void expect(parseLossless(text)).toEqual(slowly(text))),
     { numRuns: 2000 },
@@ -84,7 +84,7 @@ test.each([
   `[1,${SNOWFLAKE}`,
   `{${SNOWFLAKE}:1}`,
   `["${SNOWFLAKE},${SNOWFLAKE}]`,
-])('%s is no JSON, as it was without long integers', (text) => {
+])('%s is invalid JSON, with or without long integers', (text) => {
   expect(() => JSON.parse(text)).toThrow(SyntaxError);
   expect(() => parseLossless(text)).toThrow(SyntaxError);
 });
@@ -95,7 +95,7 @@ test('a key named __proto__ is a key', () => {
   expect(Object.getPrototypeOf(value)).toBe(Object.prototype);
 });
 
-test('a text that is made to be slow is not', () => {
+test('parses pathological input quickly', () => {
   const unfinished = `[${SNOWFLAKE},"${'\\"'.repeat(200_000)}`;
   expect(() => parseLossless(unfinished)).toThrow(SyntaxError);
   const escapes = `[${SNOWFLAKE},"${'\\\\'.repeat(200_000)}"]`;

@@ -15,7 +15,7 @@ async function logOf(text: string) {
   return openLog(path);
 }
 
-test('the newest rows are read from the end: what stands before them is not looked at', async () => {
+test('reads the newest rows from the end, without reading earlier ones', async () => {
   const log = await logOf(`not JSON\nnor this\n${['a', 'b', 'c'].map(line).join('\n')}\n`);
   expect(urnsOf(await newestRows([log], 2))).toEqual(['b', 'c']);
   await expect(newestRows([log], 4)).rejects.toThrow(/LOG_INVALID: Line 1 /);
@@ -31,7 +31,7 @@ test.each([
   expect(urnsOf(await newestRows([log], 9))).toEqual(['a', 'b', 'c']);
 });
 
-test('of several logs the last ones come last, and a missing one brings nothing', async () => {
+test('keeps several logs in order, and a missing log adds no rows', async () => {
   const own = await logOf('');
   await own.append(context(), [factRow('x')]);
   const missing = openLog(join(await temporaryFolder(), 'none'));

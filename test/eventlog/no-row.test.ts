@@ -24,7 +24,7 @@ test.each<[string, string | Buffer]>([
   ['gzip', Buffer.from(gzipSync(reply).filter((byte) => byte !== 0x0a))],
   ['half a list', `[${row},`],
   ['a word behind blank lines', '\n\nhello'],
-])('%s without a line end is no log that says that nothing is owned', async (_, bytes) => {
+])('%s without a final newline is not treated as an empty log', async (_, bytes) => {
   const { file, stream } = await logsOf(bytes);
   for (const log of [file, stream]) {
     await expect(log.read('cloud')).rejects.toThrow('LOG_INVALID');
@@ -35,7 +35,7 @@ test.each<[string, string | Buffer]>([
   await stream.close();
 });
 
-test('an unfinished line behind a row is passed over, and that is told', async () => {
+test('an unfinished line after a row is skipped and reported', async () => {
   const { file, stream } = await logsOf(`${row}\n{"provider_fa`);
   for (const log of [file, stream]) {
     const { model, diagnostics } = await log.read('cloud');
@@ -46,7 +46,7 @@ test('an unfinished line behind a row is passed over, and that is told', async (
   await stream.close();
 });
 
-test('so is one behind a row of infra, which is not parsed, and behind a checkpoint', async () => {
+test('an unfinished line is also reported after an unparsed infra row and after a checkpoint', async () => {
   const folder = await temporaryFolder();
   const path = join(folder, 'eventlog.jsonl');
   const log = openLog(path, { cache: { folder: join(folder, 'cache'), version: '1', minBytes: 1 } });

@@ -14,7 +14,7 @@ async function logFile(): Promise<string> {
   return path;
 }
 
-test('a log that everyone can write says nothing about what is owned', async () => {
+test('a world-writable log is not trusted', async () => {
   const path = await logFile();
   expect((await openLog(path).read('cloud')).model.owned.size).toBe(1);
   await chmod(path, 0o646);
@@ -24,7 +24,7 @@ test('a log that everyone can write says nothing about what is owned', async () 
   await expect(log.walk(null)).rejects.toThrow('UNSAFE_PATH');
 });
 
-test('one that is written is its own', async () => {
+test('a log that infra wrote itself is trusted', async () => {
   const path = join(await temporaryFolder(), 'log');
   await openLog(path).append(context(), [factRow('a')]);
   expect((await openLog(path).read('cloud')).model.owned.size).toBe(1);

@@ -6,7 +6,7 @@ import { sha256Hex } from '../../src/core/value.ts';
 import { context, factOf, factRow } from './support/facts.ts';
 import { openLog, temporaryFolder } from './support/log.ts';
 
-/** As an apply writes it, so that readers may pass a row over that a later one replaces. */
+/** The fields that an apply writes, which let readers skip superseded rows. */
 const written = { origin: 'created', step: 'projects[a]', digest: 'd'.repeat(64), credential: 'admin' } as const;
 
 test('a fact keeps the name of its playbook through the log and through a checkpoint', async () => {
@@ -33,7 +33,7 @@ test('a fact keeps the name of its playbook through the log and through a checkp
   expect(await readdir(join(folder, 'cache'))).toHaveLength(1);
 });
 
-test('the newest fact alone says whose it is: an older name is not inherited', () => {
+test('only the newest fact names the playbook; an older name is not inherited', () => {
   const { owned } = foldFacts([factOf('a', { playbook: 'org', step: 'x' }), factOf('a')]);
   expect([...owned.values()]).toMatchObject([{ playbook: null, step: null }]);
 });

@@ -9,7 +9,7 @@ import { openLog, temporaryFolder } from './support/log.ts';
 
 const freshPath = async () => join(await temporaryFolder(), 'eventlog.jsonl');
 
-test('what is read back is the fold of what was written, whichever way a row is read', async () => {
+test('every read path gives the fold of the written facts', async () => {
   await fc.assert(
     fc.asyncProperty(fc.array(facts, { maxLength: 30, minLength: 1 }), async (written) => {
       const log = openLog(await freshPath());
@@ -26,7 +26,7 @@ test('what is read back is the fold of what was written, whichever way a row is 
   );
 });
 
-test('a log copied behind itself reads as the log', async () => {
+test('a log concatenated with itself reads the same', async () => {
   const path = await freshPath();
   const log = openLog(path);
   await log.append(context(), [
@@ -70,7 +70,7 @@ test('a row without a sequence stays behind the row it followed', async () => {
   expect([...(await log.read('cloud')).model.owned.keys()]).toEqual([factOf('a').urn]);
 });
 
-test('facts of others are mapped before they are folded, ours are not', async () => {
+test("other tools' facts are mapped before folding; ours are not", async () => {
   const path = await freshPath();
   const log = openLog(path, { mapForeign: (fact) => ({ ...fact, urn: `mapped:${fact.urn}` }) });
   await writeFile(path, `${JSON.stringify(factOf('foreign'))}\n`);
@@ -88,12 +88,12 @@ test('a fact that names no target counts for every target', async () => {
   expect((await openLog(path).read('emulator')).model.owned.size).toBe(1);
 });
 
-test('a fact of others that names a target counts for that one alone', async () => {
+test("another tool's fact that names a target counts only for that target", async () => {
   const path = await freshPath();
   const rows = [
     { target: 'cloud', provider_fact: factOf('there') },
     { target: 'http://127.0.0.1:8080', provider_fact: factOf('endpoint') },
-    // Not a target: events of others have the key for things of their own.
+    // Not a target in our sense: other tools' events use this key for their own purposes.
     { target: 'step_2', provider_fact: factOf('anywhere') },
   ];
   await writeFile(path, rows.map((row) => `${JSON.stringify(row)}\n`).join(''));
@@ -104,7 +104,7 @@ test('a fact of others that names a target counts for that one alone', async () 
   expect((await openLog(path).read('cloud')).targets).toEqual(['cloud', 'http://127.0.0.1:8080']);
 });
 
-test('64-bit ids of others stay what they are when infra writes them again', async () => {
+test("other tools' 64-bit ids stay exact when infra rewrites them", async () => {
   const path = await freshPath();
   const log = openLog(path);
   await log.append(context(), [factRow('a', { execution_id: '9223372036854775807' })]);
@@ -144,7 +144,7 @@ test('a fact that is only broken inside its desired is a broken row too', async 
   expect(state.diagnostics).toHaveLength(1);
 });
 
-test('the chain can be looked through for a head that was kept', async () => {
+test('finds a saved head in the chain', async () => {
   const log = openLog(await freshPath());
   const [first, second] = await log.append(context(), [factRow('a'), factRow('b')]);
   expect(await log.walk(`1:${first?.hash}`)).toMatchObject({ rows: 2, unsealed: 0, firstBad: null, headFound: true });

@@ -22,13 +22,13 @@ test.each<[string, string]>([
     'a reply, written out',
     JSON.stringify(JSON.parse(reply([made(1, 'a'), made(2, 'b')].map((row) => JSON.stringify(row)))), null, 2),
   ],
-])('%s come through it as through a file', async (_, text) => {
+])('%s read the same from stdin as from a file', async (_, text) => {
   const bytes = Buffer.from(text);
   const log = streamLog([bytes.subarray(0, 33), bytes.subarray(33)]);
   expect([...(await log.read('cloud')).model.owned.keys()]).toEqual([factOf('a').urn, factOf('b').urn]);
 });
 
-test('it is read once, and answers as often as it is asked', async () => {
+test('stdin is consumed once and can be queried repeatedly', async () => {
   const log = streamLog([wrapped('a')]);
   const [first, second] = await Promise.all([log.read('cloud'), log.read('emulator')]);
   expect([first.model.owned.size, second.model.owned.size]).toEqual([1, 1]);
@@ -38,7 +38,7 @@ test('it is read once, and answers as often as it is asked', async () => {
   expect(rows).toEqual([1]);
 });
 
-test('a log of ours that comes through it keeps head and chain', async () => {
+test('our own log keeps its head and chain through stdin', async () => {
   const folder = await temporaryFolder();
   const file = openLog(`${folder}/log`);
   await file.append(context(), [factRow('a'), factRow('b')]);
@@ -84,12 +84,12 @@ test('a stream that breaks off is an error, not a shorter log', async () => {
   });
 });
 
-test('nowhere to keep it is an error', async () => {
+test('fails when stdin cannot be spooled to disk', async () => {
   const log = openStreamLog({ input: Readable.from(['x']), spoolFolder: '/nowhere/at/all' });
   expect((await refusalOf(log.read('cloud'))).code).toBe('LOG_INVALID');
 });
 
-test('it can only be read, and no input is waited for to find that out', async () => {
+test('reports that it is read-only without waiting for input', async () => {
   const log = openStreamLog({ input: new Readable({ read: () => undefined }) });
   expect([log.url, log.writable]).toEqual(['-', false]);
   await expect(log.append(context(), [factRow('a')])).rejects.toThrow('LOG_READ_ONLY');

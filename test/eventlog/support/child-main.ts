@@ -2,7 +2,7 @@ import { openJsonlLog } from '../../../src/eventlog/jsonl-file.ts';
 import { lockAppend, lockStacks } from '../../../src/eventlog/lock.ts';
 import { context, factRow } from './facts.ts';
 
-// One child process of the tests: `<verb> <path> <argument>`; it says what it did on stdout, a line each.
+// The tests' child process: takes `<verb> <path> <argument>`, and prints a line for each action.
 const [verb = '', path = '', argument = ''] = process.argv.slice(2);
 const actor = { user: 'child', host: 'testhost' };
 const say = (text: string): void => {

@@ -11,7 +11,7 @@ export interface Child {
   readonly process: ChildProcess;
   /** Its lines of stdout, as they come. */
   readonly lines: AsyncIterator<string>;
-  /** Ends with its exit. */
+  /** Resolves when the child exits. */
   readonly ended: Promise<unknown>;
 }
 
@@ -40,7 +40,7 @@ export function startChild(program: string, args: readonly string[], shell: stri
   return { process: child, lines: createInterface({ input: child.stdout })[Symbol.asyncIterator](), ended };
 }
 
-/** The next line that the child says; an empty text when it ended. */
+/** The child's next line of output; empty once it has exited. */
 export async function nextLine(child: Child): Promise<string> {
   const next = await child.lines.next();
   return next.done === true ? '' : next.value;

@@ -5,7 +5,7 @@ import type { InspectableLog } from '../../../src/eventlog/history.ts';
 import { type TierRow, tierRow } from '../../support/ehdb/server.ts';
 import { factOf } from './facts.ts';
 
-/** Beyond 2^53: a double would make 1152921504606846980 of it. */
+/** Above 2^53: a double would round it to 1152921504606846980. */
 export const SNOWFLAKE = '1152921504606846977';
 
 /** A `call.done` event around a fact, as a worker emits it. */
@@ -14,13 +14,13 @@ export function callDone(fact: ProviderFact): string {
   return `{"execution_id":"${SNOWFLAKE}","event_type":"call.done","context":{"result":{"context":{"data":{"provider_fact":${text}}}}}}`;
 }
 
-/** Row number `sequence`: that project was made. */
+/** A row that records the creation of a project. */
 export function made(sequence: number, project = `p${sequence}`, transaction?: string): TierRow {
   return tierRow(sequence, callDone(factOf(project)), transaction);
 }
 
 export interface Waits {
-  /** How long was slept, in milliseconds. */
+  /** The duration of each sleep, in milliseconds. */
   readonly slept: number[];
 }
 
@@ -39,7 +39,7 @@ export function openServerLog(
   return { log: openEhdbLog({ url, token: null, userAgent: 'infra/0', timing, ...options }), slept };
 }
 
-/** What a read was refused with; fails where it was not. */
+/** The diagnostic of a read that must fail. */
 export async function refusalOf(reading: Promise<unknown>): Promise<Diagnostic> {
   const error = await reading.then(
     () => null,

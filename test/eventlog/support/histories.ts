@@ -3,7 +3,7 @@ import type { ProviderFact } from '../../../src/core/facts.ts';
 import type { OwnershipModel } from '../../../src/core/fold.ts';
 import { DIGEST, factOf } from './facts.ts';
 
-/** A model without the order in which its maps were filled, but for that of the words about protection. */
+/** The model without the insertion order of its maps, except that of the protect values. */
 export function plain(model: OwnershipModel) {
   return {
     owned: Object.fromEntries(model.owned),
@@ -23,7 +23,7 @@ const kinds = [
   ['delete', 'absent'],
 ] as const;
 
-/** Facts about few resources, so that they meet. */
+/** Facts about few resources, so that they collide. */
 export const facts: fc.Arbitrary<ProviderFact> = fc
   .record(
     {
