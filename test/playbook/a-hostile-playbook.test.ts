@@ -21,7 +21,7 @@ describe('a hostile playbook', () => {
     '{{ env.constructor }}',
     "{{ workload.list | map(attribute='constructor') }}",
     "{{ [workload] | map(attribute='constructor') }}",
-  ])('reaches nothing of JavaScript through %s', async (expression) => {
+  ])('cannot reach JavaScript internals through %s', async (expression) => {
     const text = playbook(projectStep(`{ note: ${JSON.stringify(expression)} }`), '{ name: x, list: [1] }');
     expect(await error(text)).toContain('TEMPLATE_UNDEFINED');
   });
@@ -84,7 +84,7 @@ describe('a hostile playbook', () => {
     expect((await within(8000, load(text))).playbook).not.toBeNull();
   });
 
-  it('burns no time in templates', async () => {
+  it('cannot make templates run long', async () => {
     const list = `[${Array.from({ length: 2000 }, (_, i) => i).join(', ')}]`;
     const nested = "{{ workload.l | map('string') | join(',') | split(',') | map('replace', '1', workload.s) | join }}";
     const text = playbook(
@@ -104,13 +104,13 @@ describe('a hostile playbook', () => {
     expect(found[0]).toContain('TEMPLATE_LIMIT');
   });
 
-  it('has an expression of white space: cut off', async () => {
+  it('pads an expression with white space: refused at the size limit', async () => {
     expect(await within(2000, error(playbook(projectStep(`{ note: "{{${' '.repeat(64_000)}x }}" }`))))).toContain(
       'TEMPLATE_LIMIT',
     );
   });
 
-  it('has many openings: scanned once', async () => {
+  it('has many opening braces: scanned once', async () => {
     expect(await within(3000, error(playbook(projectStep(`{ note: "${'{{'.repeat(100_000)}" }`))))).toContain(
       'TEMPLATE_LIMIT',
     );
@@ -135,7 +135,7 @@ describe('a hostile playbook', () => {
     expect((await within(20_000, errors(text)))[0]).toContain('YAML_LIMIT: depends_on and next give more than');
   });
 
-  it('gives a thousand complaints at most', async () => {
+  it('gives at most a thousand diagnostics', async () => {
     const text = playbook(Array.from({ length: 3000 }, (_, i) => `  - step: s${i}\n    tol: x\n`).join(''));
     expect((await load(text)).diagnostics).toHaveLength(1000);
   });
@@ -147,7 +147,7 @@ describe('a text of millions of tokens', () => {
     expect(found[0]).toContain('YAML_LIMIT: The text has more than 5000000 tokens in one piece');
   }, 90_000);
 
-  it('that is cut in slices is judged by them: it is not read a second time', async () => {
+  it('that is read in slices is not parsed a second time', async () => {
     const filler = 'x'.repeat(90_000);
     const workflow = Array.from({ length: 100 }, (_, i) =>
       projectStep(`{ project_id: p${i}, note: ${filler} }`, `s${i}`),

@@ -11,7 +11,7 @@ const path = fc
   .map(([before, names, after]) => `${before}${names.join('.')}${after}`);
 
 describe('a plain path', () => {
-  it('is read alike by the short way and by the full grammar, or not by the short way', () => {
+  it('is parsed alike by the fast path and the full grammar, unless the fast path declines it', () => {
     fc.assert(
       fc.property(path, (text) => {
         const short = parsePath(text);
@@ -21,7 +21,7 @@ describe('a plain path', () => {
     );
   });
 
-  it('is nothing else: whatever the short way accepts, the full grammar reads alike', () => {
+  it('is all that the fast path accepts, and the full grammar agrees with it', () => {
     fc.assert(
       fc.property(
         fc.string({ maxLength: 12, unit: fc.constantFrom('a', 'b', '.', '1', ' ', '_', '[', '|', '(', "'", '-') }),

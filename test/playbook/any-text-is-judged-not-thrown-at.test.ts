@@ -50,7 +50,7 @@ const SNIPPETS = [
 ];
 
 describe('any text', () => {
-  it('is judged: a playbook without errors, or errors without a playbook', async () => {
+  it('gives either a playbook or errors, never both', async () => {
     const edit = fc.record({
       at: fc.nat(4000),
       cut: fc.nat(40),

@@ -16,7 +16,7 @@ function withDefaults(defaults: string, step = projectStep('{ project_id: p }'))
 }
 
 describe('defaults', () => {
-  it("stand under every tool; a step's own key wins; maps merge, lists replace", async () => {
+  it("apply to every tool; a step's own key wins; maps merge, lists replace", async () => {
     const [step] = await steps(
       withDefaults(
         '{ stack: a, reconcile: report, input: { labels: { a: 1, b: [1, 2] }, note: d } }',
@@ -40,7 +40,7 @@ describe('defaults', () => {
     expect(step?.endpoint).toEqual({ crm: null, billing: 'http://b/v1', serviceusage: null });
   });
 
-  it("leave out what a provider or an action doesn't know", async () => {
+  it('omit keys that a provider or action does not know', async () => {
     const yandex = '  - step: n\n    tool: { kind: provider, action: yandex.vpc.network.ensure, input: { name: n } }\n';
     const found = await steps(
       withDefaults(
@@ -52,7 +52,7 @@ describe('defaults', () => {
     expect(found[1]).toMatchObject({ settings: { folder_id: 'b' }, input: { name: 'n', description: 'd' } });
   });
 
-  it('complain once about a key that no tool has, and about a template that fails', async () => {
+  it('report an unknown key or a failing template once', async () => {
     expect(await error(withDefaults('{ reconcil: report }', projectStep('{}', 'a') + projectStep('{}', 'b')))).toMatch(
       /^4:\d+ UNKNOWN_KEY: defaults has no key "reconcil"/,
     );
@@ -68,7 +68,7 @@ describe('defaults', () => {
     expect(step).toMatchObject({ auth: null, stack: null });
   });
 
-  it('of infra.yaml lie under those of the playbook', async () => {
+  it("of infra.yaml are overridden by the playbook's", async () => {
     const { config } = await parseProjectConfig(
       '/x/infra.yaml',
       'defaults: { stack: project, reconcile: report, input: { note: p } }\nguard: { require_org: "1" }\n',
@@ -173,7 +173,7 @@ describe('auth', () => {
   });
 
   it.each(['impersonate', 'quota_project', 'key_file', 'token_file', 'profile'])(
-    "can't say whose authority is used: %s",
+    "can't choose the identity to act as: %s",
     async (key) => {
       expect(await error(auth(`{ type: gcp_adc, ${key}: x }`))).toMatch(
         new RegExp(`auth.${key} chooses whose authority.*config.yaml`),

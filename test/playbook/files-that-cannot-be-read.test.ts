@@ -41,7 +41,7 @@ describe('a file', () => {
     expect(await readTextFile(join(folder, 'utf16.yaml'))).toMatchObject({ text: 'ä: 1\r\n' });
   });
 
-  it('that is missing, a folder, a circle of links, empty, binary, not UTF-8 or too large says so', async () => {
+  it('that is missing, a folder, a symlink loop, empty, binary, not UTF-8 or too large says so', async () => {
     await mkdir(join(folder, 'dir'));
     await symlink('loop', join(folder, 'loop'));
     await writeFile(join(folder, 'empty'), ' \n');

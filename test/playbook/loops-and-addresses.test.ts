@@ -56,7 +56,7 @@ describe('a loop', () => {
     );
   });
 
-  it('complains once about what is wrong in every pass', async () => {
+  it('reports an error common to all iterations once', async () => {
     expect(
       await errors(playbook(looped('[a, b, c]', '', '{ project_idd: "{{ iter.x }}", note: "{{ workload.nope }}" }'))),
     ).toHaveLength(2);
@@ -67,7 +67,7 @@ describe('a list of services', () => {
   const enable = (more: string, services: string) =>
     `  - step: apis\n${more}    tool: { kind: provider, action: google.serviceusage.services.enable, input: { project_id: p, services: ${services} } }\n`;
 
-  it('makes one step a service', async () => {
+  it('makes one step per service', async () => {
     const found = await steps(playbook(enable('', '[a.com, b.com]')));
     expect(found.map((step) => [step.address, step.index, step.input])).toEqual([
       ['apis[a.com]', 0, { project_id: 'p', service_name: 'a.com' }],

@@ -57,7 +57,7 @@ describe('order', () => {
     });
   });
 
-  it('does not hang on circles of routes', async () => {
+  it('does not hang on cyclic routes', async () => {
     expect(
       await order(step('a', 'next: r') + step('r', 'next: q', '') + step('q', 'next: [r, b]', '') + step('b')),
     ).toMatchObject({ b: 'a' });
@@ -80,17 +80,17 @@ describe('order', () => {
     for (const part of expected) expect(found).toContain(part);
   });
 
-  it('may name an end that is not written', async () => {
+  it('may route to an implicit end step', async () => {
     expect(await order(step('a', 'next: end'))).toEqual({ a: '' });
   });
 });
 
-describe("what can't be reached", () => {
-  it('is everything reachable where nothing routes', async () => {
+describe('an unreachable step', () => {
+  it('does not occur in a playbook without routes', async () => {
     expect(await order(step('a') + step('b'))).toEqual({ a: '', b: '' });
   });
 
-  it('is counted from start, else from the first step, and noted', async () => {
+  it('is determined from start, else from the first step, and noted', async () => {
     const { playbook: loaded, diagnostics } = await load(
       playbook(step('z') + step('start', 'next: a', '') + step('a') + step('b')),
     );
@@ -115,7 +115,7 @@ describe("what can't be reached", () => {
   });
 });
 
-describe('a condition on the way', () => {
+describe('a condition on a route', () => {
   const admitted = (admit: string) => step('a', `spec: { policy: { admit: ${admit} } }`);
   const DEV = `"{{ workload.env == 'dev' }}"`;
   const PROD = `"{{ workload.env == 'prod' }}"`;

@@ -44,23 +44,23 @@ describe('a reference', () => {
     expect(dependsOn).toEqual([expected.address]);
   });
 
-  it('inside a text is a part of it', async () => {
+  it('inside a string is interpolated', async () => {
     const { value } = await note("a/{{ steps.folder.id }}/{{ workload.key }}/{{ 'x' ~ folder.data.n }}");
     expect(value !== undefined && isUnknown(value) && value.parts?.length).toBe(4);
     expect(display(value ?? null)).toBe('a/(known after apply: folder.id)/a/x(known after apply: folder.n)');
   });
 
-  it('alone but in a text is a text', async () => {
+  it('joined with an empty string gives a string', async () => {
     const { value } = await note("{{ '' }}{{ steps.folder.id }}");
     expect(value !== undefined && isUnknown(value) && value.parts).toEqual(['', { address: 'folder', path: 'id' }]);
   });
 
-  it('in a list or a map stays one there', async () => {
+  it('in a list or a map stays a reference', async () => {
     const { value } = await note("{{ [steps.folder.id, {'a': steps.folder.n}] }}");
     expect(display(value ?? null)).toEqual(['(known after apply: folder.id)', { a: '(known after apply: folder.n)' }]);
   });
 
-  it('in the branch that is not taken is none', async () => {
+  it('in an untaken branch is ignored', async () => {
     expect(await note("{{ steps.folder.id if workload.key == 'b' else 'no' }}")).toEqual({
       value: 'no',
       dependsOn: [],
@@ -74,7 +74,7 @@ describe('a reference', () => {
     ['{{ [steps.folder.id] | join }}', ['folder']],
     ['{{ steps.folder.n + 1 }}', ['folder']],
     ['{{ steps.folder.id is defined }}', ['folder']],
-  ])('that is decided on waits: %s', async (expression, expected) => {
+  ])('that an expression computes with is deferred: %s', async (expression, expected) => {
     const { value, dependsOn } = await note(expression);
     if (value === undefined || !isUnknown(value)) throw new Error('not unknown');
     expect(value.parts).toBeNull();
@@ -135,7 +135,7 @@ describe('a reference', () => {
   });
 });
 
-describe('a template that waits', () => {
+describe('a deferred template', () => {
   const results: Record<string, Json> = { folder: { id: 'abc', n: 2, list: [1, 2] }, 'many[a]': { id: 'mm' } };
   const lookup = ({ address, path }: Reference): Json | undefined => {
     const result = results[address] as Record<string, Json> | undefined;

@@ -69,7 +69,7 @@ export function load(text: string, changes: Partial<LoadRequest> = {}): Promise<
   return loadPlaybook(request(text, changes));
 }
 
-/** A playbook of the given workflow text (indented by nothing) with a workload in flow style. */
+/** A playbook from unindented workflow text and a flow-style workload. */
 export function playbook(workflow: string, workload = '{}', more = ''): string {
   return `apiVersion: infra/v1\nmetadata: { name: test }\nworkload: ${workload}\n${more}workflow:\n${workflow}`;
 }

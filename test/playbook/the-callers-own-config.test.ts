@@ -81,7 +81,7 @@ describe('config.yaml', () => {
   });
 });
 
-describe('where config.yaml lies', () => {
+describe('the location of config.yaml', () => {
   let home = '';
   const uid = process.getuid?.() ?? null;
   beforeEach(async () => {
@@ -96,7 +96,7 @@ describe('where config.yaml lies', () => {
     expect(callerConfigPath({ env: {}, home: '/h' })).toBe('/h/.config/infra/config.yaml');
   });
 
-  it('may be nowhere', async () => {
+  it('may not exist', async () => {
     expect(await loadCallerConfig({ env: {}, home, uid })).toEqual({ config: NO_CALLER_CONFIG, diagnostics: [] });
   });
 

@@ -9,7 +9,7 @@ async function fixture(name: string) {
 }
 
 describe('the fixture', () => {
-  it('org-foundation gives 41 steps without a complaint', async () => {
+  it('org-foundation gives 41 steps without a diagnostic', async () => {
     const { playbook, diagnostics } = await fixture('org-foundation');
     expect(diagnostics.map(brief)).toEqual([]);
     expect(playbook?.steps).toHaveLength(41);
@@ -22,7 +22,7 @@ describe('the fixture', () => {
     expect(playbook?.steps.map((step) => step.address)).toContain('apis[acme-obs-prod][logging.googleapis.com]');
   });
 
-  it('seed-steps gives five, one of which takes a result', async () => {
+  it('seed-steps gives five steps, one of which uses a result', async () => {
     const { playbook, diagnostics } = await fixture('seed-steps');
     expect(diagnostics.map(brief)).toEqual([]);
     const project = playbook?.steps[2];
@@ -30,7 +30,7 @@ describe('the fixture', () => {
     expect(isUnknown(project?.input['parent'])).toBe(true);
   });
 
-  it('twelve-mistakes has twelve, each named with its place', async () => {
+  it('twelve-mistakes gives twelve errors, each with its position', async () => {
     const { playbook, diagnostics } = await fixture('twelve-mistakes');
     expect(playbook).toBeNull();
     expect(diagnostics).toHaveLength(12);

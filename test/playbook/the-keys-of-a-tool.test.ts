@@ -129,7 +129,7 @@ describe("the tool's keys", () => {
     expect(diagnostics.map((item) => `${item.code} ${item.severity}`)).toEqual(Array(10).fill('KEY_IGNORED note'));
   });
 
-  it('an input that the action does not have is a note under exec, a slip is an error', async () => {
+  it('under exec an unknown input is a note, but a likely typo is an error', async () => {
     const { playbook: loaded, diagnostics } = await load(tool('input: { owner_team: x }'), { executionId: 1 });
     expect(loaded).not.toBeNull();
     expect(diagnostics.map((item) => `${item.code} ${item.severity}`)).toEqual(['KEY_IGNORED note']);
@@ -238,7 +238,7 @@ describe('a tool', () => {
     ['http', 'http'],
     ['[{ kind: http }, { kind: python }]', 'a list of tasks'],
     ['[{ fetch: { kind: http } }]', 'http'],
-  ])('that is no provider is skipped and never judged: %s', async (written, what) => {
+  ])('that is not a provider is skipped without validation: %s', async (written, what) => {
     const { playbook: loaded, diagnostics } = await load(
       playbook(`  - step: p\n    when: x\n    sink: y\n    tool: ${written}\n${projectStep('{}')}`),
     );
@@ -260,7 +260,7 @@ describe('a tool', () => {
     expect(await error(playbook(`  - step: p\n    tool: ${written}\n`))).toContain(expected);
   });
 
-  it('that is missing makes a step that only routes; its keys are still judged', async () => {
+  it('that is missing makes a routing-only step, whose keys are still validated', async () => {
     expect((await only(playbook('  - step: end\n'))).skip?.kind).toBe('routing');
     expect(await error(playbook('  - step: p\n    tol: x\n'))).toContain('did you mean "tool"?');
   });
@@ -283,7 +283,7 @@ describe("a step's name", () => {
     expect(await error(playbook(projectStep('{}', name)))).toContain('INVALID_VALUE');
   });
 
-  it('stands once', async () => {
+  it('must be unique', async () => {
     expect(await error(playbook(projectStep('{}') + projectStep('{}')))).toBe(
       '7:11 DUPLICATE_STEP: The step "project" is already defined at 5:5.',
     );

@@ -19,12 +19,12 @@ describe('YAML is never guessed:', () => {
     expect((await errors(text)).join('\n')).toContain(expected);
   });
 
-  it('what follows from the first trouble at a place is not told', async () => {
+  it('only the first error at a position is reported', async () => {
     const found = await errors('{[}:::');
     expect(new Set(found.map((text) => text.split(' ', 1)[0])).size).toBe(found.length);
   });
 
-  it('a tab is refused with its place and what to do', async () => {
+  it('a tab is refused with its position and a hint', async () => {
     expect((await errors('a:\n\tb: 1\n'))[0]).toMatch(/^2:1 YAML_INVALID: .*tab/i);
   });
 
@@ -65,7 +65,7 @@ describe('YAML is never guessed:', () => {
     expect(await inputOf(playbook(step, '{ n: 3 }'))).toEqual({ count: 3, note: 'a 3\n' });
   });
 
-  it('the first trouble does not hide the second', async () => {
+  it('the first error does not hide the second', async () => {
     expect(await errors('a: 1\na: 2\nb: &x 1\nb: *y\n')).toHaveLength(3);
     expect(await error(playbook(projectStep('{ note: 1, note: 2 }')))).toContain('DUPLICATE_KEY');
   });
