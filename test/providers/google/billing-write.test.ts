@@ -21,7 +21,7 @@ describe('a billing link', () => {
     expect(await apply(cloud, link())).toBeNull();
   });
 
-  it('to a closed account stands, and that billing is not enabled is said', async () => {
+  it('to a closed account succeeds, and reports that billing is not enabled', async () => {
     const cloud = await cloudOf({ seed: linkedSeed });
     expect(await apply(cloud, link(OTHER_ACCOUNT))).toMatchObject({
       kind: 'done',
@@ -30,7 +30,7 @@ describe('a billing link', () => {
     });
   });
 
-  it('is cut, and then is absent', async () => {
+  it('is removed, and then is absent', async () => {
     const cloud = await cloudOf({ seed: linkedSeed });
     expect(await apply(cloud, unlink)).toMatchObject({
       kind: 'done',
@@ -41,20 +41,20 @@ describe('a billing link', () => {
     expect(await apply(cloud, unlink)).toBeNull();
   });
 
-  it('is sent again after a lost answer, since twice is as once', async () => {
+  it('is resent after a lost response, because it is idempotent', async () => {
     const cloud = await cloudOf({ seed: free, faults: [{ ...PUT, nth: 1, action: { kind: 'resetAfter' } }] });
     expect(await apply(cloud, link())).toMatchObject({ kind: 'done' });
     expect(sent(cloud, 'PUT', /billingInfo$/)).toHaveLength(2);
   });
 
-  it('is looked for when every answer is lost', async () => {
+  it('is read back when every response is lost', async () => {
     const cloud = await cloudOf({ seed: free, faults: [{ ...PUT, action: { kind: 'resetAfter' } }] });
     expect(await apply(cloud, link())).toMatchObject({ kind: 'done', resource: { billingAccountName: ACCOUNT } });
     const never = await cloudOf({ seed: free, faults: [{ ...PUT, action: { kind: 'reset' } }] });
     expect(await apply(never, link())).toMatchObject({ kind: 'uncertain' });
   });
 
-  it('is not believed when the answer shows another account', async () => {
+  it('is not trusted when the response shows another account', async () => {
     const cloud = await cloudOf({
       seed: free,
       faults: [
@@ -71,7 +71,7 @@ describe('a billing link', () => {
     expect(await apply(cloud, link())).toMatchObject({ kind: 'failed', why: { code: 'INVALID_RESPONSE' } });
   });
 
-  it("beyond the account's cap fails with what to do (D1)", async () => {
+  it("over the account's quota fails with a hint (D1)", async () => {
     const cloud = await cloudOf({
       seed: { projects: [...free.projects, { projectId: 'other-prod', parent: ORG, billingAccountName: ACCOUNT }] },
       knobs: { billingProjectCap: 1 },

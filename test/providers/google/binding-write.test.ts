@@ -95,7 +95,7 @@ describe('grants', () => {
     expect((await policyOf(cloud))['auditConfigs']).toEqual(auditConfigs);
   });
 
-  it('under a condition stand beside those without', async () => {
+  it('with a condition coexist with those without', async () => {
     const cloud = await cloudOf(withPolicy([{ role: 'roles/browser', members: ['user:a@example.com'] }]));
     expect(await apply(cloud, grant('roles/browser', 'user:a@example.com', { condition }))).toMatchObject({
       kind: 'done',
@@ -105,7 +105,7 @@ describe('grants', () => {
     expect(await apply(cloud, grant('roles/browser', 'user:a@example.com', { condition }))).toBeNull();
   });
 
-  it('that are there by now need no write', async () => {
+  it('that already exist need no write', async () => {
     const cloud = await cloudOf(withPolicy([{ role: 'roles/viewer', members: ['user:A@Example.com'] }]));
     const { declaration, desired } = await see(cloud, grant('roles/viewer'));
     expect((await writeAll(cloud, [operationOf(declaration, desired, { kind: 'absent' }, 'create')]))[0]).toMatchObject(
@@ -127,8 +127,8 @@ describe('grants', () => {
   });
 });
 
-describe('a policy that others change as well', () => {
-  it('is read and written again as a whole, after a random while (B6)', async () => {
+describe('a concurrently edited policy', () => {
+  it('is re-read and rewritten after a random delay (B6)', async () => {
     const cloud = await cloudOf({
       faults: [{ ...SET, nth: 1, times: 2, action: { kind: 'respond', status: 409, body: ABORTED } }],
     });
@@ -137,7 +137,7 @@ describe('a policy that others change as well', () => {
     expect(cloud.sleeps).toEqual([500, 1_000]);
   });
 
-  it('is so for a 412 (B7)', async () => {
+  it('is also retried after a 412 (B7)', async () => {
     const cloud = await cloudOf({
       faults: [
         {
@@ -181,13 +181,13 @@ describe('a policy that others change as well', () => {
 });
 
 describe('a policy write without an answer', () => {
-  it('is settled by a read: it had landed', async () => {
+  it('is settled by a read if it took effect', async () => {
     const cloud = await cloudOf({ faults: [{ ...SET, nth: 1, action: { kind: 'resetAfter' } }] });
     expect(await apply(cloud, grant('roles/viewer'))).toMatchObject({ kind: 'done' });
     expect(sets(cloud)).toHaveLength(1);
   });
 
-  it('is settled by a read: it had not, and is made again', async () => {
+  it('is resent if a read shows that it had no effect', async () => {
     const cloud = await cloudOf({ faults: [{ ...SET, nth: 1, action: { kind: 'reset' } }] });
     expect(await apply(cloud, grant('roles/viewer'))).toMatchObject({ kind: 'done' });
     expect(sets(cloud)).toHaveLength(2);
@@ -209,7 +209,7 @@ describe('a policy write without an answer', () => {
     expect(await apply(blind, grant('roles/viewer'))).toMatchObject({ kind: 'uncertain' });
   });
 
-  it('whose answer shows nothing is looked at again', async () => {
+  it('is read back when the response lacks the grant', async () => {
     const cloud = await cloudOf({
       faults: [{ ...SET, nth: 1, action: { kind: 'respond', status: 200, body: { etag: 'BwX=' } } }],
     });
@@ -219,7 +219,7 @@ describe('a policy write without an answer', () => {
 });
 
 describe('a refused policy', () => {
-  it('loses the member that is named, and the rest is sent again', async () => {
+  it('is resent without the member that the error names', async () => {
     const cloud = await cloudOf({ knobs: { missingMembers: ['user:nobody@example.com'] } });
     const results = await applyBatch(cloud, [
       grant('roles/viewer'),
@@ -233,7 +233,7 @@ describe('a refused policy', () => {
     ]);
   });
 
-  it('loses the role that is named', async () => {
+  it('is resent without the role that the error names', async () => {
     const cloud = await cloudOf({ knobs: { unknownRoles: ['roles/nothing.there'] } });
     expect(await applyBatch(cloud, [grant('roles/nothing.there'), grant('roles/viewer')])).toMatchObject([
       { kind: 'failed', why: { code: 'ROLE_INVALID' } },
@@ -241,7 +241,7 @@ describe('a refused policy', () => {
     ]);
   });
 
-  it("for an entry of someone else's says whose it is, and changes nothing", async () => {
+  it("names someone else's offending entry, and changes nothing", async () => {
     const cloud = await cloudOf({
       ...withPolicy([{ role: 'roles/viewer', members: ['serviceAccount:gone@p.iam.gserviceaccount.com'] }]),
       knobs: { missingMembers: ['serviceAccount:gone@p.iam.gserviceaccount.com'] },
@@ -252,7 +252,7 @@ describe('a refused policy', () => {
     expect(JSON.stringify(result)).toContain('roles/viewer to serviceAccount:gone@');
   });
 
-  it('is tried by halves where nobody is named', async () => {
+  it('is bisected when the error names no member', async () => {
     const cloud = await cloudOf({
       faults: [
         {
@@ -274,7 +274,7 @@ describe('a refused policy', () => {
     expect(sets(cloud)).toHaveLength(3);
   });
 
-  it('of a member that this run has just made is tried for two minutes (B18)', async () => {
+  it('is retried for two minutes if this run just created the member (B18)', async () => {
     const missing = { error: { code: 400, status: 'INVALID_ARGUMENT', message: 'User a@example.com does not exist.' } };
     const cloud = await cloudOf({
       faults: [{ ...SET, nth: 1, times: 2, action: { kind: 'respond', status: 400, body: missing } }],
@@ -289,7 +289,7 @@ describe('a refused policy', () => {
     expect(never.sleeps.reduce((sum, ms) => sum + ms, 0)).toBe(120_000);
   });
 
-  it('for want of a permission fails for all, at once', async () => {
+  it('fails all grants at once when a permission is missing', async () => {
     const cloud = await cloudOf(
       {
         tokens: { reader: { name: 'user:r@example.com', permissions: ['resourcemanager.organizations.getIamPolicy'] } },
@@ -334,10 +334,10 @@ describe("a policy that can't be written safely", () => {
   });
 });
 
-describe('grants are taken away', () => {
+describe('removing grants', () => {
   const admin = 'roles/resourcemanager.organizationAdmin';
 
-  it('exactly, and only those (B14)', async () => {
+  it('removes exactly those grants (B14)', async () => {
     const cloud = await cloudOf(
       withPolicy([
         { role: 'roles/viewer', members: ['user:A@example.com', 'user:b@example.com'] },
@@ -359,7 +359,7 @@ describe('grants are taken away', () => {
     expect(await apply(cloud, removal('roles/viewer'))).toBeNull();
   });
 
-  it('but for the last by which the policy can be set', async () => {
+  it('keeps the last grant that can set the policy', async () => {
     const cloud = await cloudOf(
       withPolicy([
         { role: admin, members: ['user:a@example.com'] },
@@ -374,7 +374,7 @@ describe('grants are taken away', () => {
     expect(await apply(cloud, removal(admin), { allowSelfLockout: true })).toMatchObject({ kind: 'done' });
   });
 
-  it('also the last one where another takes its place in the same write', async () => {
+  it('removes even that grant if the same write replaces it', async () => {
     const cloud = await cloudOf(withPolicy([{ role: admin, members: ['user:a@example.com'] }]));
     expect(KINDS(await applyBatch(cloud, [removal(admin), grant(admin, 'user:b@example.com')]))).toEqual([
       'done',
@@ -383,7 +383,7 @@ describe('grants are taken away', () => {
     expect(sets(cloud)).toHaveLength(1);
   });
 
-  it('of principals that were deleted', async () => {
+  it('works for deleted principals', async () => {
     const member = 'deleted:user:c@example.com?uid=1';
     const cloud = await cloudOf(withPolicy([{ role: 'roles/viewer', members: [member, 'user:b@example.com'] }]));
     expect(await apply(cloud, removal('roles/viewer', member))).toMatchObject({ kind: 'done' });

@@ -350,11 +350,11 @@ describe('actions', () => {
     ['projects.ensure', 'compute.googleapis.com'],
     ['projects.ensure', 'cloudbilling'],
     ['google.projects.ensure', 'cloudresourcemanager'],
-  ])('%s with the service %s is none', (action, service) => {
+  ])('%s with the service %s is not an action', (action, service) => {
     expect(googleCatalogue.findAction(action, service)).toBeNull();
   });
 
-  it('keep the version segments of an endpoint and leave the host out of what is digested', () => {
+  it("keep an endpoint's version segments, and leave its host out of the digest", () => {
     const step = stepOf(
       's',
       'cloudresourcemanager.projects.describe',
@@ -625,14 +625,14 @@ describe('inputs', () => {
     });
   });
 
-  it('say where they stand', () => {
+  it('report errors with their position', () => {
     const { diagnostics } = linked([
       stepOf('s', 'cloudresourcemanager.projects.ensure', { parent: 'folders/1', project_id: 'P' }),
     ]);
     expect(diagnostics[0]?.source?.column).toBe(11);
   });
 
-  it('break formats with a warning where no real cloud is asked, and rules of meaning with an error all the same', () => {
+  it('outside the real cloud only warn about formats, but still fail on semantic errors', () => {
     const formats = linked(
       [stepOf('s', 'cloudresourcemanager.projects.ensure', { project_id: 'p', parent: 'folders/20-media' })],
       'warning',
@@ -646,7 +646,7 @@ describe('inputs', () => {
     expect(meaning.diagnostics.some(({ code }) => code === 'WILDCARD')).toBe(true);
   });
 
-  it('may take a principal set of a whole pool away', () => {
+  it('may remove the principal set of a whole pool', () => {
     const member = 'principalSet://iam.googleapis.com/projects/1/locations/global/workloadIdentityPools/p/*';
     expect(
       linked([
@@ -659,7 +659,7 @@ describe('inputs', () => {
     ).toEqual([]);
   });
 
-  it('may be labels that a result gives whole', () => {
+  it('may take the whole labels map from a result', () => {
     const labels = unknownOf([{ address: 'x', path: 'resource.labels' }]);
     const declaration = declared(
       stepOf('s', 'cloudresourcemanager.projects.ensure', { project_id: 'acme-prod', parent: 'folders/1', labels }),
@@ -669,7 +669,7 @@ describe('inputs', () => {
     expect(settled.map(({ path }) => path)).toEqual([['labels', 'Not ok']]);
   });
 
-  it('with values that come later are checked when they are there', () => {
+  it('with values known after apply are checked once those are known', () => {
     const declaration = declared(
       stepOf('s', 'cloudresourcemanager.projects.ensure', {
         project_id: 'acme-prod',
@@ -685,7 +685,7 @@ describe('inputs', () => {
   });
 });
 
-it('starts up without the network, the login and the schemas of answers', () => {
+it('starts up without loading the network client, auth or response schemas', () => {
   const seen = new Set<string>();
   const follow = (file: string) => {
     if (seen.has(file)) return;
@@ -717,13 +717,13 @@ describe('a condition', () => {
       }),
     ).urn;
 
-  it('closes the URN with the SHA-256 of its canonical JSON, shortened', () => {
+  it('ends the URN with the shortened SHA-256 of its canonical JSON', () => {
     const canonical = '{"description":"","expression":"true","title":"t"}';
     const hash = createHash('sha256').update(canonical).digest('hex').slice(0, 32);
     expect(bind({ title: 't', expression: 'true' })?.endsWith(`/condition:${hash}`)).toBe(true);
   });
 
-  it('closes the URN with a hash of its parts', () => {
+  it('ends the URN with a hash of its parts', () => {
     const urn = bind({ title: 't', expression: 'true' });
     expect(urn).toMatch(
       /^google:iam:binding:organizations\/1\/roles\/browser\/user:a@example\.com\/condition:[0-9a-f]{32}$/,
@@ -773,7 +773,7 @@ describe('requests of changes', () => {
     expect(request?.call).toMatchObject({ body: { labels: { env: 'prod' } } });
   });
 
-  it('move last, as the primary one', () => {
+  it('put the move last, as the primary request', () => {
     const requests = project({ parent: 'folders/2', display_name: 'Acme Other' })('move');
     expect(requests.map(({ call }) => call)).toEqual([
       { method: 'PATCH', url: `${CRM}/projects/acme-prod?updateMask=displayName`, body: { displayName: 'Acme Other' } },

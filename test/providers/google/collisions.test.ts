@@ -37,7 +37,7 @@ const ABORTED = {
   body: { error: { code: 409, status: 'ABORTED', message: 'There were concurrent changes.' } },
 };
 
-/** Writes what was decided before `meanwhile`. */
+/** Plans a step, runs `meanwhile`, then writes the planned change. */
 async function late(cloud: Cloud, step: ReturnType<typeof stepOf>, meanwhile: () => Promise<unknown>) {
   const { declaration, desired, observation } = await see(cloud, step);
   const change = changeFor(declaration, desired, observation);
@@ -49,8 +49,8 @@ async function late(cloud: Cloud, step: ReturnType<typeof stepOf>, meanwhile: ()
   return { result, requests: requests.map(({ method, status, body }) => ({ method, status, body })) };
 }
 
-describe('a write that meets the change of another one', () => {
-  it('is made from a new read: their labels stay', async () => {
+describe('a write that conflicts with a concurrent change', () => {
+  it("is rebuilt from a fresh read, and keeps the other writer's labels", async () => {
     const cloud = await cloudOf({ seed });
     const theirs = ensure({ labels: { cost: '42' } });
     const { result, requests } = await late(cloud, wanted, () => make(cloud, theirs));
@@ -72,28 +72,28 @@ describe('a write that meets the change of another one', () => {
     expect(requests.map(({ status }) => status)).toEqual([409]);
   });
 
-  it('is needless where theirs is the same', async () => {
+  it('is skipped when the other change was the same', async () => {
     const cloud = await cloudOf({ seed });
     const { result, requests } = await late(cloud, wanted, () => make(cloud, wanted));
     expect(result).toMatchObject({ kind: 'noop', id: 'projects/77', resource: { displayName: 'Acme New' } });
     expect(requests).toHaveLength(1);
   });
 
-  it('goes on to the move, which names no state', async () => {
+  it('continues with the move, which has no etag', async () => {
     const cloud = await cloudOf({ seed });
     const step = ensure({ parent: 'folders/11', display_name: 'Acme New' });
     const { result } = await late(cloud, step, () => make(cloud, ensure({ labels: { cost: '42' } })));
     expect(result).toMatchObject({ kind: 'done', resource: { parent: 'folders/11', displayName: 'Acme New' } });
   });
 
-  it('is given up after some tries, each on a new read', async () => {
+  it('gives up after several tries, each from a fresh read', async () => {
     const cloud = await cloudOf({ seed, faults: [{ method: 'PATCH', action: ABORTED }] });
     const { result } = await late(cloud, wanted, () => Promise.resolve());
     expect(result).toMatchObject({ kind: 'failed', why: { code: 'CONFLICT' } });
     expect(sent(cloud, 'PATCH', /./)).toHaveLength(6);
   });
 
-  it('is not a second move', async () => {
+  it('does not retry a move', async () => {
     const cloud = await cloudOf({ seed, faults: [{ path: ':move$', action: ABORTED }] });
     const { result } = await late(cloud, ensure({ parent: 'folders/11' }), () => Promise.resolve());
     expect(result).toMatchObject({ kind: 'failed', why: { code: 'CONFLICT' } });
@@ -101,11 +101,11 @@ describe('a write that meets the change of another one', () => {
   });
 });
 
-describe('a deletion or a link that meets the change of another one', () => {
+describe('a deletion or a link that conflicts with a concurrent change', () => {
   const remove = stepOf('p', 'cloudresourcemanager.projects.delete', { project_id: 'acme-prod' });
   const link = stepOf('l', 'cloudbilling.projects.link', { project_id: 'acme-prod', billing_account: ACCOUNT });
 
-  it('is refused where what goes is not what was confirmed', async () => {
+  it('is refused when the resource to delete differs from the confirmed one', async () => {
     const cloud = await cloudOf({ seed, faults: [{ method: 'DELETE', nth: 1, action: ABORTED }] });
     const { result } = await late(cloud, remove, () => make(cloud, ensure({ labels: { keep: 'yes' } })));
     expect(result).toMatchObject({ kind: 'stale', why: { code: 'STALE' } });
@@ -115,7 +115,7 @@ describe('a deletion or a link that meets the change of another one', () => {
   it.each([
     ['DELETE', remove],
     ['PUT', link],
-  ])('is sent again where nothing moved: %s', async (method, step) => {
+  ])('is resent when nothing changed: %s', async (method, step) => {
     const cloud = await cloudOf({ seed, faults: [{ method, nth: 1, action: ABORTED }] });
     const { result } = await late(cloud, step, () => Promise.resolve());
     expect(result).toMatchObject({ kind: 'done' });

@@ -6,7 +6,7 @@ import { declared, guardOf, stepOf } from './support/steps.ts';
 const BINDING = 'google:iam:binding:organizations/1/roles/viewer/user:a@x.com';
 const GRANT = { resource: 'organizations/1', role: 'roles/viewer', member: 'user:a@x.com' };
 
-describe('facts of others', () => {
+describe("other tools' facts", () => {
   test.each<[string, string, string, Json, string, Json]>([
     [
       "a folder in the input's words",
@@ -114,7 +114,7 @@ describe('facts of others', () => {
     expect(dropped).toEqual(JSON.stringify(desired).includes('"extra"') ? ['extra'] : []);
   });
 
-  it('are as they are when read again', () => {
+  it('are unchanged by a second mapping', () => {
     const once = googleCatalogue.fromForeign('binding', BINDING, GRANT);
     expect(googleCatalogue.fromForeign('binding', once.urn, once.desired)).toEqual(once);
   });
@@ -133,7 +133,7 @@ it.each([
   ['google:iam:binding:folders/1001/roles/viewer/user:a@b.example', null],
   ['google:cloudbilling:billing-link:1002', null],
   ['google:cloudbilling:billing-link:acme-test', null],
-])('%s is one with what its project is called', (urn, one) => {
+])("%s is normalised with its project's id", (urn, one) => {
   const known: Readonly<Record<string, readonly string[]>> = {
     'projects/1001': ['google:cloudresourcemanager:project:1001', NAMED],
   };
@@ -163,7 +163,7 @@ const DECLARED: readonly (readonly [action: string, input: Record<string, Json>]
   ],
 ];
 
-describe('what a fact describes', () => {
+describe("a fact's resource", () => {
   test.each(DECLARED)('can be declared again and removed: %s', (action, input) => {
     const declaration = declared(stepOf('s', action, input));
     const { urn, desired } = declaration;
@@ -176,7 +176,7 @@ describe('what a fact describes', () => {
     expect(declared(step)).toMatchObject({ urn, action: { kind: 'delete' } });
   });
 
-  it("of another type is nothing of this provider's", () => {
+  it("of an unknown type is not this provider's", () => {
     expect(googleCatalogue.declarationOf('bucket', 'google:storage:bucket:b', {})).toBeNull();
     expect(googleCatalogue.removalOf('bucket', 'google:storage:bucket:b', {})).toBeNull();
   });

@@ -20,8 +20,8 @@ const UNAVAILABLE = {
   body: { error: { code: 503, status: 'UNAVAILABLE', message: 'The service is currently unavailable.' } },
 };
 
-describe('a folder is created', () => {
-  it('once: the next look finds it as desired (A3)', async () => {
+describe('creating a folder', () => {
+  it('happens once: the next read finds it as desired (A3)', async () => {
     const cloud = await cloudOf();
     const noted = { operations: [] as string[] };
     const { declaration, desired, observation } = await see(cloud, ensure('media'));
@@ -36,7 +36,7 @@ describe('a folder is created', () => {
     expect(await apply(cloud, ensure('media'))).toBeNull();
   });
 
-  it('though the answer was lost: it is looked for and found, not made again', async () => {
+  it('finds it after a lost response, and does not create it again', async () => {
     const cloud = await cloudOf({ faults: [{ ...CREATE, nth: 1, action: { kind: 'resetAfter' } }], operationPolls: 0 });
     expect(await apply(cloud, ensure('media'))).toMatchObject({ kind: 'done', resource: { displayName: 'media' } });
     expect(sent(cloud, 'POST', /folders$/)).toHaveLength(1);
@@ -46,14 +46,14 @@ describe('a folder is created', () => {
     ['a reset before anything was done', { kind: 'reset' as const }],
     ['a 503', UNAVAILABLE],
     ['a 500', { ...UNAVAILABLE, status: 500 }],
-  ])('though %s met the first attempt: it is sent again after a look', async (_, action) => {
+  ])('reads and then resends after %s on the first attempt', async (_, action) => {
     const cloud = await cloudOf({ faults: [{ ...CREATE, nth: 1, action }] });
     expect(await apply(cloud, ensure('media'))).toMatchObject({ kind: 'done', resource: { displayName: 'media' } });
     expect(sent(cloud, 'POST', /folders$/)).toHaveLength(2);
     expect(await apply(cloud, ensure('media'))).toBeNull();
   });
 
-  it('and nothing shows it however often it is sent: uncertain', async () => {
+  it('is uncertain when it stays invisible after every attempt', async () => {
     const cloud = await cloudOf({ faults: [{ ...CREATE, action: { kind: 'reset' } }] });
     expect(await apply(cloud, ensure('media'))).toMatchObject({
       kind: 'uncertain',
@@ -62,7 +62,7 @@ describe('a folder is created', () => {
     expect(sent(cloud, 'POST', /folders$/)).toHaveLength(6);
   });
 
-  it('though it shows only after the second attempt was refused for its name', async () => {
+  it('succeeds when it appears only after the retry hit a name conflict', async () => {
     const hidden = { kind: 'respond' as const, status: 200, body: {} };
     const cloud = await cloudOf({
       operationPolls: 0,
@@ -75,7 +75,7 @@ describe('a folder is created', () => {
     expect(sent(cloud, 'POST', /folders$/)).toHaveLength(2);
   });
 
-  it('and stays invisible though its name is taken: ours, under way', async () => {
+  it('counts as ours and in progress when its name is taken but it stays invisible', async () => {
     const hidden = { kind: 'respond' as const, status: 200, body: {} };
     const cloud = await cloudOf({
       operationPolls: 0,
@@ -88,7 +88,7 @@ describe('a folder is created', () => {
     expect(sent(cloud, 'POST', /folders$/)).toHaveLength(2);
   });
 
-  it('not where a quota is used up, which is none of projects', async () => {
+  it('fails on an exhausted quota without blaming the project quota', async () => {
     const error = { code: 8, message: 'Quota exceeded.' };
     const cloud = await cloudOf({ faults: [{ ...CREATE, nth: 1, action: { kind: 'lroError', error } }] });
     const result = await apply(cloud, ensure('media'));
@@ -96,7 +96,7 @@ describe('a folder is created', () => {
     expect(JSON.stringify(result)).not.toContain('projects');
   });
 
-  it('though someone was faster: the sibling is named and adoption offered (A2)', async () => {
+  it('names the sibling and offers adoption when someone else was faster (A2)', async () => {
     const cloud = await cloudOf({ seed });
     const { declaration, desired } = await see(cloud, ensure('media'));
     const [result] = await writeAll(cloud, [operationOf(declaration, desired, { kind: 'absent' }, 'create')]);
@@ -108,7 +108,7 @@ describe('a folder is created', () => {
     expect(sent(cloud, 'POST', /folders$/)).toHaveLength(1);
   });
 
-  it('though an earlier attempt of ours made it', async () => {
+  it('succeeds when our earlier attempt created it', async () => {
     const cloud = await cloudOf({ seed });
     const { declaration, desired } = await see(cloud, ensure('media'));
     const [result] = await writeAll(cloud, [
@@ -117,7 +117,7 @@ describe('a folder is created', () => {
     expect(result).toMatchObject({ kind: 'done', id: 'folders/10' });
   });
 
-  it('and the bound is reached first: pending, and picked up by its operation', async () => {
+  it('is pending when polling runs out, and resumes from its operation', async () => {
     const cloud = await cloudOf({ operationPolls: 5 });
     const { declaration, desired, observation } = await see(cloud, ensure('media'));
     const poll = { maxAttempts: 2, intervalMs: 100, maxWaitSecs: 10 };
@@ -131,7 +131,7 @@ describe('a folder is created', () => {
     expect(sent(cloud, 'POST', /folders$/)).toHaveLength(1);
   });
 
-  it('though the pending operation is gone: what it made is found, else it is made', async () => {
+  it('finds or creates it when the pending operation is gone', async () => {
     const cloud = await cloudOf({ seed });
     const { declaration, desired } = await see(cloud, ensure('media'));
     const gone = { repeat: true, pendingOperation: 'operations/fc.1' };
@@ -144,14 +144,14 @@ describe('a folder is created', () => {
     ).toMatchObject({ kind: 'done', resource: { displayName: 'fresh' } });
   });
 
-  it('unless the operation ends in an error', async () => {
+  it('fails when the operation ends in an error', async () => {
     const cloud = await cloudOf({
       faults: [{ ...CREATE, action: { kind: 'lroError', error: { code: 8, message: 'no more' } } }],
     });
     expect(await apply(cloud, ensure('media'))).toMatchObject({ kind: 'failed', why: { address: 'f' } });
   });
 
-  it('not at all without a connection', async () => {
+  it('sends nothing without a connection', async () => {
     const cloud = await cloudOf();
     const { declaration, desired, observation } = await see(cloud, ensure('media'));
     await cloud.emulator.close();
@@ -161,8 +161,8 @@ describe('a folder is created', () => {
   });
 });
 
-describe('a folder is changed', () => {
-  it('by its former name, with a mask and the etag that was seen', async () => {
+describe('changing a folder', () => {
+  it('finds it by its former name, and sends a mask and the observed etag', async () => {
     const cloud = await cloudOf({ seed });
     const { observation } = await see(cloud, ensure('films', { was: { display_name: 'media' } }));
     expect(await apply(cloud, ensure('films', { was: { display_name: 'media' } }))).toMatchObject({
@@ -177,7 +177,7 @@ describe('a folder is changed', () => {
     });
   });
 
-  it('into another parent and name at once', async () => {
+  it('moves and renames it in one step', async () => {
     const cloud = await cloudOf({ seed });
     const step = stepOf('f', 'cloudresourcemanager.folders.ensure', {
       parent: 'folders/11',
@@ -192,7 +192,7 @@ describe('a folder is changed', () => {
     expect(await apply(cloud, step)).toBeNull();
   });
 
-  it('in part, where the second of its requests is refused', async () => {
+  it('is partial when the second request is refused', async () => {
     const refused = { error: { code: 400, status: 'FAILED_PRECONDITION', message: 'no' } };
     const faults = [{ path: ':move$', action: { kind: 'respond' as const, status: 400, body: refused } }];
     const cloud = await cloudOf({ seed, faults });
@@ -207,7 +207,7 @@ describe('a folder is changed', () => {
     });
   });
 
-  it('not where a name is taken meanwhile: the folder that has it where the request went is named', async () => {
+  it("fails when the name was taken meanwhile, and names the conflicting folder under that request's parent", async () => {
     const cloud = await cloudOf({ seed });
     const step = stepOf('f', 'cloudresourcemanager.folders.ensure', {
       parent: 'folders/11',
@@ -222,7 +222,7 @@ describe('a folder is changed', () => {
     expect(JSON.stringify(result)).toContain(`in ${ORG}`);
   });
 
-  it('not where it changed since it was looked at: stale', async () => {
+  it('is stale when it changed since the read', async () => {
     const cloud = await cloudOf({ seed });
     const step = ensure('films', { was: { display_name: 'media' } });
     const { declaration, desired, observation } = await see(cloud, step);
@@ -233,7 +233,7 @@ describe('a folder is changed', () => {
     });
   });
 
-  it("not into a sibling's name: that one is named (A1)", async () => {
+  it("refuses a sibling's name, and names the sibling (A1)", async () => {
     const cloud = await cloudOf({ seed });
     const { declaration, desired } = await see(cloud, ensure('shared', { was: { display_name: 'media' } }));
     const media = await see(cloud, ensure('media'));
@@ -242,7 +242,7 @@ describe('a folder is changed', () => {
     expect(JSON.stringify(result)).toContain('folders/11');
   });
 
-  it('though the answer was lost', async () => {
+  it('succeeds despite a lost response', async () => {
     const cloud = await cloudOf({
       seed,
       operationPolls: 0,
@@ -258,8 +258,8 @@ describe('a folder is changed', () => {
   });
 });
 
-describe('a folder is deleted', () => {
-  it('and is gone; what is gone needs nothing', async () => {
+describe('deleting a folder', () => {
+  it('removes it, and does nothing the second time', async () => {
     const cloud = await cloudOf({ seed });
     const { declaration, desired } = await see(cloud, remove('media'));
     expect(await apply(cloud, remove('media'))).toMatchObject({
@@ -275,7 +275,7 @@ describe('a folder is deleted', () => {
     });
   });
 
-  it('not while something is inside', async () => {
+  it('fails while it has contents', async () => {
     const cloud = await cloudOf({
       seed: { folders: [...seed.folders, { id: '12', displayName: 'inner', parent: 'folders/10' }] },
     });
@@ -283,7 +283,7 @@ describe('a folder is deleted', () => {
     expect(cloud.sleeps).toEqual([]);
   });
 
-  it('after a while where this run has just emptied it', async () => {
+  it('retries for a while if this run just emptied it', async () => {
     const violation = {
       error: {
         code: 400,
@@ -305,12 +305,12 @@ describe('a folder is deleted', () => {
     expect(cloud.sleeps).toEqual([5_000, 10_000]);
   });
 
-  it('though the answers are lost', async () => {
+  it('succeeds despite lost responses', async () => {
     const cloud = await cloudOf({ seed, faults: [{ method: 'DELETE', action: { kind: 'resetAfter' } }] });
     expect(await apply(cloud, remove('media'))).toMatchObject({ kind: 'done' });
   });
 
-  it('brought back where that is asked for', async () => {
+  it('can be undone on request', async () => {
     const cloud = await cloudOf({
       seed: { folders: [{ id: '10', displayName: 'media', parent: ORG, state: 'DELETE_REQUESTED' as const }] },
     });

@@ -86,7 +86,7 @@ describe('grants', () => {
     );
   });
 
-  it('under a condition are others than without one', () => {
+  it('with a condition differ from those without', () => {
     const policy = addGrant(
       { bindings: [{ role: 'roles/viewer', members: ['user:a@x.com'] }] },
       grant('roles/viewer', 'user:a@x.com', CONDITION),
@@ -139,12 +139,12 @@ describe('grants', () => {
 });
 
 describe('a policy', () => {
-  it('that lost its conditions is seen', () => {
+  it('is detected when it lost its conditions', () => {
     expect(isDowngraded({ bindings: [{ role: 'roles/viewer_withcond_2a3b', members: [] }] })).toBe(true);
     expect(isDowngraded({ bindings: [{ role: 'roles/viewer', members: [] }] })).toBe(false);
   });
 
-  it('without anybody who could set it is seen', () => {
+  it('is detected when nobody could set it', () => {
     const admin = grant('roles/resourcemanager.organizationAdmin', 'user:a@x.com');
     const policy = addGrant({}, admin);
     expect(isSettable(policy, 'organizations/1')).toBe(true);

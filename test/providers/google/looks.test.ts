@@ -8,6 +8,6 @@ test.each([
   [{ maxWaitSecs: 0 }, [0]],
   [{ maxAttempts: 3 }, [0, 1_000, 3_000]],
   [{ maxAttempts: 2, maxWaitSecs: 30 }, [0, 1_000]],
-])('a step bounded by %j looks no longer than that', (bound, looks) => {
+])("a step's reads stop at its limit of %j", (bound, looks) => {
   expect(looksWithin(LOOKS_MS, { ...DEFAULT_POLL, ...bound })).toEqual(looks);
 });

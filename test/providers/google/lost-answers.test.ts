@@ -43,7 +43,7 @@ async function openChanges(cloud: Cloud): Promise<readonly string[]> {
   return changes.flat();
 }
 
-it('an answer lost at any request: nothing is claimed that is not so, nothing is made twice', async () => {
+it('a response lost at any request causes no false result and no duplicate', async () => {
   const whole = await cloudOf();
   await run(whole);
   const requests = whole.emulator.requests.length;

@@ -38,7 +38,7 @@ describe('normalizeMember', () => {
     );
   });
 
-  it('never makes two principals of different case one', () => {
+  it('never merges two principals that differ in case', () => {
     fc.assert(
       fc.property(fc.string(), (value) => {
         expect(normalizeMember(`principal:${value}`)).toBe(`principal:${value}`);
@@ -166,7 +166,7 @@ describe('members that can lose a role', () => {
     'deleted:user:a@example.com',
     'deleted:user:nomail?uid=1',
     'deleted:a@example.com?uid=1',
-  ])('%s is none', (member) => {
+  ])('%s is not one', (member) => {
     expect(removableMemberProblem(member)).not.toBeNull();
   });
 });

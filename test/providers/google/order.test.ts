@@ -20,7 +20,7 @@ const grant = (more: Partial<Step> = GUARD) =>
 const orgGrant = (more: Partial<Step> = GUARD) =>
   stepOf('org', 'cloudresourcemanager.organizations.iam.ensure_binding', { organization: '1', ...GRANT }, more);
 
-/** Address to what it needs, sorted. */
+/** Maps each address to its sorted dependencies. */
 function needsOf(steps: readonly Step[]): Record<string, readonly string[]> {
   const { declarations, diagnostics } = linked(steps);
   expect(diagnostics).toEqual([]);
@@ -30,7 +30,7 @@ function needsOf(steps: readonly Step[]): Record<string, readonly string[]> {
 }
 
 describe('within a project', () => {
-  it('come the project, its link, its services, its grants, however they are written', () => {
+  it('the order is project, billing link, services, grants, however they are written', () => {
     expect(needsOf([grant(), api(), api('dns'), billing(), project()])).toEqual({
       project: [],
       billing: ['project'],
@@ -40,7 +40,7 @@ describe('within a project', () => {
     });
   });
 
-  it('the nearest that is there counts', () => {
+  it('a step depends on the nearest declared step in that order', () => {
     expect(needsOf([grant(), project()])).toEqual({ project: [], grant: ['project'] });
     expect(needsOf([grant(), api()])).toEqual({ api: [], grant: ['api'] });
   });
@@ -55,7 +55,7 @@ describe('within a project', () => {
     expect(needsOf(steps)).toEqual({ project: ['billing'], billing: ['api'], api: ['grant'], grant: [] });
   });
 
-  it('everything says that it needs the project to exist', () => {
+  it('every step requires the project to exist', () => {
     const { declarations } = linked([project(), billing(), api(), grant()]);
     expect(['billing', 'api', 'grant'].map((address) => declarations.get(address)?.needs)).toEqual([
       ['project'],
@@ -64,7 +64,7 @@ describe('within a project', () => {
     ]);
   });
 
-  it('one project has nothing to do with another', () => {
+  it('different projects are independent', () => {
     const other = stepOf(
       'other',
       'serviceusage.services.enable',
@@ -75,11 +75,11 @@ describe('within a project', () => {
   });
 });
 
-describe('folders that go', () => {
+describe('folder deletions', () => {
   const gone = (address: string, parent: string, name: string) =>
     stepOf(address, 'cloudresourcemanager.folders.delete', { parent, display_name: name }, GUARD);
 
-  it('go after what is inside them', () => {
+  it('come after those of their contents', () => {
     const steps = [
       gone('outer', 'organizations/1', 'outer'),
       gone('inner', 'folders/by-display-name/outer', 'inner'),
@@ -88,7 +88,7 @@ describe('folders that go', () => {
     expect(needsOf(steps)).toEqual({ outer: ['inner'], inner: ['p'], p: [] });
   });
 
-  it('go before a project of which the playbook says so', () => {
+  it("come before a project's deletion if the playbook says so", () => {
     const steps = [
       gone('f', 'organizations/1', 'fff'),
       stepOf('p', 'cloudresourcemanager.projects.delete', P, { dependsOn: ['f'] }),
@@ -96,7 +96,7 @@ describe('folders that go', () => {
     expect(needsOf(steps)).toEqual({ f: [], p: [] });
   });
 
-  it('go after the grants on them', () => {
+  it('come after the removal of their grants', () => {
     const steps = [
       gone('f', 'organizations/1', 'fff'),
       stepOf(
@@ -111,7 +111,7 @@ describe('folders that go', () => {
 });
 
 describe('a grant on an ancestor', () => {
-  it('precedes what is written after it below, once', () => {
+  it('precedes later steps below that ancestor, once', () => {
     expect(needsOf([project(), orgGrant(), billing(), api()])).toMatchObject({
       project: [],
       org: [],
@@ -135,7 +135,7 @@ describe('a grant on an ancestor', () => {
     expect(needsOf([orgGrant(), second])).toEqual({ org: [], second: [] });
   });
 
-  it('of another organisation has nothing to do with it', () => {
+  it('in another organisation adds no dependency', () => {
     const elsewhere = stepOf('org', 'cloudresourcemanager.organizations.iam.ensure_binding', {
       organization: '2',
       ...GRANT,
@@ -143,7 +143,7 @@ describe('a grant on an ancestor', () => {
     expect(needsOf([elsewhere, project()])['project']).toEqual([]);
   });
 
-  it('on a folder comes after the folder and before what is written after it inside', () => {
+  it('on a folder comes after the folder and before later steps inside it', () => {
     const steps = [
       stepOf('f', 'cloudresourcemanager.folders.ensure', { parent: 'organizations/1', display_name: 'fff' }, GUARD),
       stepOf('g', 'cloudresourcemanager.folders.iam.ensure_binding', { folder: nameOf('f'), ...GRANT }, GUARD),
@@ -178,7 +178,7 @@ describe('a grant on an ancestor', () => {
     expect(needsOf([orgGrant({ ...GUARD, dependsOn: ['project'] }), project()])).toMatchObject({ project: [] });
   });
 
-  it('is taken away after the deletes written before it', () => {
+  it('is removed after the deletes written before it', () => {
     const steps = [
       stepOf('p', 'cloudresourcemanager.projects.delete', P, GUARD),
       stepOf('g', 'cloudresourcemanager.organizations.iam.remove_binding', { organization: '1', ...GRANT }, GUARD),
@@ -188,7 +188,7 @@ describe('a grant on an ancestor', () => {
 });
 
 describe('a read', () => {
-  it('comes after the steps written before it that change what it reads', () => {
+  it('comes after earlier steps that change its resource', () => {
     const list = stepOf('list', 'serviceusage.services.list_enabled', P);
     const policy = stepOf('policy', 'cloudresourcemanager.projects.iam.get_policy', P);
     const describeIt = stepOf('describe', 'cloudresourcemanager.projects.describe', P);
@@ -201,13 +201,13 @@ describe('a read', () => {
     });
   });
 
-  it('does not wait for what is written after it', () => {
+  it('does not wait for later steps', () => {
     expect(needsOf([stepOf('describe', 'cloudresourcemanager.projects.describe', P), project({})])['describe']).toEqual(
       [],
     );
   });
 
-  it('of a list of folders waits for those in the same place', () => {
+  it('of a folder list waits for the folders under that parent', () => {
     const folder = (address: string, parent: string) =>
       stepOf(address, 'cloudresourcemanager.folders.ensure', { parent, display_name: address });
     const steps = [
@@ -219,7 +219,7 @@ describe('a read', () => {
   });
 });
 
-it('thousands of steps are ordered in no time', () => {
+it('orders thousands of steps quickly', () => {
   const steps = Array.from({ length: 2_000 }, (_, index) => [
     stepOf(
       `p${index}`,

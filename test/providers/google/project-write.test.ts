@@ -26,8 +26,8 @@ async function create(cloud: Cloud, more: Partial<WriteOperation> = {}) {
   return (await writeAll(cloud, [operationOf(declaration, desired, { kind: 'absent' }, 'create', more)]))[0];
 }
 
-describe('a project is created', () => {
-  it('under its parent, called by its id, with its labels', async () => {
+describe('creating a project', () => {
+  it('sets its parent and labels, and names it after its id', async () => {
     const cloud = await cloudOf({ seed: { folders } });
     expect(await apply(cloud, ensure({ labels: { env: 'prod' } }))).toMatchObject({
       kind: 'done',
@@ -43,7 +43,7 @@ describe('a project is created', () => {
     expect(await apply(cloud, ensure({ labels: { env: 'prod' } }))).toBeNull();
   });
 
-  it('though the answer was lost', async () => {
+  it('succeeds despite a lost response', async () => {
     const cloud = await cloudOf({
       seed: { folders },
       operationPolls: 0,
@@ -59,32 +59,32 @@ describe('a project is created', () => {
       'a 503',
       { kind: 'respond' as const, status: 503, body: { error: { code: 503, status: 'UNAVAILABLE', message: 'x' } } },
     ],
-  ])('though %s met the first attempt: it is sent again after a look', async (_, action) => {
+  ])('reads and then resends after %s on the first attempt', async (_, action) => {
     const cloud = await cloudOf({ seed: { folders }, faults: [{ ...CREATE, nth: 1, action }] });
     expect(await create(cloud)).toMatchObject({ kind: 'done', resource: { projectId: 'acme-prod' } });
     expect(sent(cloud, 'POST', /projects$/)).toHaveLength(2);
   });
 
-  it('and nothing shows it after a lost answer: uncertain', async () => {
+  it('is uncertain when it stays invisible after a lost response', async () => {
     const cloud = await cloudOf({ seed: { folders }, faults: [{ ...CREATE, action: { kind: 'reset' } }] });
     expect(await create(cloud)).toMatchObject({ kind: 'uncertain', why: { code: 'OUTCOME_UNKNOWN' } });
   });
 
-  it('where it is already, under the right parent: done', async () => {
+  it('is done when it already exists under the right parent', async () => {
     expect(await create(await cloudOf({ seed: { folders, projects: [existing] } }))).toMatchObject({
       kind: 'done',
       id: 'projects/77',
     });
   });
 
-  it('where it is already, elsewhere: the next plan moves it', async () => {
+  it('leaves the move to the next plan when it already exists elsewhere', async () => {
     const cloud = await cloudOf({ seed: { folders, projects: [{ ...existing, parent: 'folders/11' }] } });
     const result = await create(cloud);
     expect(result).toMatchObject({ kind: 'failed', why: { code: 'ALREADY_EXISTS' } });
     expect(JSON.stringify(result)).toMatch(/folders\/11.*move/);
   });
 
-  it('where it is pending deletion: undelete is offered, with the day it is gone (A5)', async () => {
+  it('offers undelete with the purge date when it is pending deletion (A5)', async () => {
     const result = await create(
       await cloudOf({ seed: { folders, projects: [{ ...existing, state: 'DELETE_REQUESTED' as const }] } }),
     );
@@ -95,7 +95,7 @@ describe('a project is created', () => {
     expect(JSON.stringify(result)).toMatch(/gone for good after \d{4}-\d\d-\d\d/);
   });
 
-  it('where someone else has the id: taken, and nothing is claimed (A4)', async () => {
+  it('reports the id as taken, and claims nothing, when someone else has it (A4)', async () => {
     const cloud = await cloudOf({
       seed: { folders },
       faults: [{ ...CREATE, action: { kind: 'respond', status: 409, body: TAKEN } }],
@@ -105,7 +105,7 @@ describe('a project is created', () => {
     expect(JSON.stringify(result)).toContain('deleted within 30 days');
   });
 
-  it('after an attempt whose answer was lost: "exists" or "denied" is ours, under way', async () => {
+  it('treats "exists" or "denied" after a lost response as our own create in progress', async () => {
     for (const [status, body] of [
       [409, TAKEN],
       [403, { error: { code: 403, status: 'PERMISSION_DENIED', message: 'no' } }],
@@ -121,14 +121,14 @@ describe('a project is created', () => {
     }
   });
 
-  it('after an attempt that made it in the end', async () => {
+  it('succeeds when an earlier attempt eventually created it', async () => {
     expect(await create(await cloudOf({ seed: { folders, projects: [existing] } }), { repeat: true })).toMatchObject({
       kind: 'done',
       id: 'projects/77',
     });
   });
 
-  it('not where the quota is used up', async () => {
+  it('fails when the quota is exhausted', async () => {
     const cloud = await cloudOf({
       seed: { folders, projects: [{ projectId: 'other-prod', parent: ORG }] },
       knobs: { projectQuota: 1 },
@@ -136,7 +136,7 @@ describe('a project is created', () => {
     expect(await create(cloud)).toMatchObject({ kind: 'failed', why: { code: 'PROJECT_QUOTA' } });
   });
 
-  it('not when the answer is about another one', async () => {
+  it('does not accept a response about another project', async () => {
     const cloud = await cloudOf({
       seed: { folders },
       faults: [
@@ -154,10 +154,10 @@ describe('a project is created', () => {
   });
 });
 
-describe('a project is changed', () => {
+describe('changing a project', () => {
   const seed = { folders, projects: [existing] };
 
-  it('by a mask of just what differs; labels of others stay (G7)', async () => {
+  it("masks only the differing fields, and keeps other people's labels (G7)", async () => {
     const cloud = await cloudOf({ seed });
     expect(await apply(cloud, ensure({ display_name: 'Acme Prod', labels: { env: 'prod' } }))).toMatchObject({
       kind: 'done',
@@ -169,13 +169,13 @@ describe('a project is changed', () => {
     });
   });
 
-  it('with labels that replace those of others', async () => {
+  it("can replace other people's labels", async () => {
     const cloud = await cloudOf({ seed });
     expect(await apply(cloud, ensure({ labels: {}, labels_authoritative: true }))).toMatchObject({ kind: 'done' });
     expect(await apply(cloud, ensure({ labels: {}, labels_authoritative: true }))).toBeNull();
   });
 
-  it('in name and place', async () => {
+  it('renames and moves it', async () => {
     const cloud = await cloudOf({ seed });
     const step = ensure({ parent: 'folders/11', display_name: 'Acme Other' });
     expect(await apply(cloud, step)).toMatchObject({
@@ -188,7 +188,7 @@ describe('a project is changed', () => {
     expect(await apply(cloud, step)).toBeNull();
   });
 
-  it('not where nothing differs by now', async () => {
+  it('sends nothing when it already matches', async () => {
     const cloud = await cloudOf({ seed });
     const { declaration, desired, observation } = await see(cloud, ensure());
     expect((await writeAll(cloud, [operationOf(declaration, desired, observation, 'update')]))[0]).toMatchObject({
@@ -197,7 +197,7 @@ describe('a project is changed', () => {
     });
   });
 
-  it('from deleted to what is desired', async () => {
+  it('undeletes it and applies the desired values', async () => {
     const cloud = await cloudOf({ seed: { folders, projects: [{ ...existing, state: 'DELETE_REQUESTED' as const }] } });
     expect(
       await apply(cloud, ensure({ undelete: true, display_name: 'Acme Again', parent: 'folders/11' })),
@@ -205,8 +205,8 @@ describe('a project is changed', () => {
   });
 });
 
-describe('a project is deleted', () => {
-  it('and then counts as gone', async () => {
+describe('deleting a project', () => {
+  it('makes it count as gone', async () => {
     const cloud = await cloudOf({ seed: { folders, projects: [{ ...existing, billingAccountName: ACCOUNT }] } });
     expect(await apply(cloud, remove)).toMatchObject({
       kind: 'done',
@@ -216,7 +216,7 @@ describe('a project is deleted', () => {
     expect(await apply(cloud, remove)).toBeNull();
   });
 
-  it('not where a lien keeps it', async () => {
+  it('is blocked by a lien', async () => {
     const cloud = await cloudOf({ seed: { folders, projects: [existing] } });
     await fetch(`${cloud.emulator.url}/v3/liens`, {
       method: 'POST',
@@ -233,7 +233,7 @@ describe('a project is deleted', () => {
     expect(await apply(cloud, remove)).toMatchObject({ kind: 'failed', why: { code: 'LIEN' } });
   });
 
-  it('and where its liens may not be read, that is said', async () => {
+  it('says when its liens cannot be read', async () => {
     const cloud = await cloudOf({
       seed: { folders, projects: [existing] },
       faults: [
@@ -254,7 +254,7 @@ describe('a project is deleted', () => {
     expect(await apply(cloud, remove)).toMatchObject({ kind: 'done' });
   });
 
-  it('by someone else in the meantime: nothing to do', async () => {
+  it('does nothing when someone else already deleted it', async () => {
     const cloud = await cloudOf({
       seed: { folders, projects: [existing] },
       faults: [

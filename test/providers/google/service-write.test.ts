@@ -17,8 +17,8 @@ const BATCH = /services:batchEnable$/;
 const batches = (cloud: Cloud) =>
   sent(cloud, 'POST', BATCH).map(({ body }) => (body as { serviceIds: readonly string[] }).serviceIds);
 
-describe('services are enabled', () => {
-  it('one by its own method, several in one batch', async () => {
+describe('enabling services', () => {
+  it('uses the single method for one, and a batch for several', async () => {
     const cloud = await cloudOf({ seed: seed(), knobs: { rejectSingleBatchEnable: true } });
     expect(KINDS(await applyBatch(cloud, [enable('dns.googleapis.com')]))).toEqual(['done']);
     expect(sent(cloud, 'POST', /dns\.googleapis\.com:enable$/)).toHaveLength(1);
@@ -30,7 +30,7 @@ describe('services are enabled', () => {
     expect(await apply(cloud, enable('run.googleapis.com'))).toBeNull();
   });
 
-  it('in batches of twenty, in order (C4)', async () => {
+  it('sends batches of twenty, in order (C4)', async () => {
     const names = named(43);
     const cloud = await cloudOf({ seed: { ...seed(), knownServices: names } });
     const results = await applyBatch(cloud, names.map(enable));
@@ -39,7 +39,7 @@ describe('services are enabled', () => {
     expect(batches(cloud).flat()).toEqual(names);
   });
 
-  it('but for the one that the refusal names', async () => {
+  it('drops the service that a refusal names', async () => {
     const cloud = await cloudOf({
       seed: seed([], false),
       knobs: { unknownServices: ['nobody-knows.googleapis.com'] },
@@ -56,7 +56,7 @@ describe('services are enabled', () => {
     ]);
   });
 
-  it('by halves where the refusal names none', async () => {
+  it('bisects the batch when a refusal names none', async () => {
     const names = ['dns.googleapis.com', 'run.googleapis.com', 'logging.googleapis.com'];
     const cloud = await cloudOf({
       seed: seed(),
@@ -82,7 +82,7 @@ describe('services are enabled', () => {
     );
   });
 
-  it('not at all, and not by halves, where the caller may not', async () => {
+  it('fails without bisecting when permission is denied', async () => {
     const cloud = await cloudOf(
       {
         seed: seed(),
@@ -97,20 +97,20 @@ describe('services are enabled', () => {
     expect(sent(cloud, 'POST', /services/)).toHaveLength(1);
   });
 
-  it('and believed when the list shows it, however late', async () => {
+  it('succeeds once the list shows them, however late', async () => {
     const cloud = await cloudOf({ seed: seed(), knobs: { serviceLagReads: 2 } });
     expect(KINDS(await applyBatch(cloud, [enable('dns.googleapis.com')]))).toEqual(['done']);
     expect(cloud.sleeps.filter((ms) => ms >= 1_000)).toEqual([1_000, 3_000]);
   });
 
-  it('and left uncertain when the list never does', async () => {
+  it('is uncertain when the list never shows them', async () => {
     const cloud = await cloudOf({ seed: seed(), knobs: { serviceLagReads: 99 } });
     expect(await applyBatch(cloud, [enable('dns.googleapis.com')])).toMatchObject([
       { kind: 'uncertain', why: { address: 'dns.googleapis.com' } },
     ]);
   });
 
-  it("and believed by the operation's word when the list can't be read", async () => {
+  it("trusts the operation when the list can't be read", async () => {
     const cloud = await cloudOf({
       seed: seed(),
       faults: [
@@ -130,7 +130,7 @@ describe('services are enabled', () => {
     expect(KINDS(await applyBatch(cloud, [enable('dns.googleapis.com')]))).toEqual(['done']);
   });
 
-  it('though the answers are lost', async () => {
+  it('succeeds despite lost responses', async () => {
     const cloud = await cloudOf({
       seed: seed(),
       operationPolls: 0,
@@ -147,7 +147,7 @@ describe('services are enabled', () => {
     ]);
   });
 
-  it('or wait for an operation that the next run picks up', async () => {
+  it('leaves a slow operation for the next run to resume', async () => {
     const cloud = await cloudOf({ seed: seed(), operationPolls: 4 });
     const steps = [enable('dns.googleapis.com'), enable('run.googleapis.com')];
     const [first] = await applyBatch(cloud, steps, { poll: { maxAttempts: 1, intervalMs: 100, maxWaitSecs: 10 } });
@@ -159,7 +159,7 @@ describe('services are enabled', () => {
     expect(sent(cloud, 'POST', BATCH)).toHaveLength(1);
   });
 
-  it('again where the pending operation left nothing', async () => {
+  it('resends when the pending operation had no effect', async () => {
     const cloud = await cloudOf({ seed: seed() });
     expect(
       KINDS(
@@ -182,7 +182,7 @@ describe('a refused service', () => {
   });
   const waits = (cloud: Cloud) => cloud.sleeps.filter((ms) => ms >= 5_000);
 
-  it.each([400, 403])('does not keep the others off (HTTP %i)', async (status) => {
+  it.each([400, 403])('does not stop the others from being enabled (HTTP %i)', async (status) => {
     const violations = [{ subject: '?error_code=110002&service=servicemanagement.googleapis.com' }];
     const closed = refusal(status, 'Permission denied to enable service [sourcerepo.googleapis.com]', 1, {
       violations,
@@ -222,8 +222,8 @@ describe('a refused service', () => {
   });
 });
 
-describe('services are disabled', () => {
-  it('one by one, without those that depend on them', async () => {
+describe('disabling services', () => {
+  it('goes one by one, and leaves their dependants enabled', async () => {
     const cloud = await cloudOf({ seed: seed(['dns.googleapis.com']) });
     expect(await apply(cloud, disable('dns.googleapis.com'))).toMatchObject({ kind: 'done', resource: null });
     expect(sent(cloud, 'POST', /:disable$/)[0]?.body).toEqual({
@@ -233,7 +233,7 @@ describe('services are disabled', () => {
     expect(await apply(cloud, disable('dns.googleapis.com'))).toBeNull();
   });
 
-  it('not while another one depends on it (C7)', async () => {
+  it('fails while another service depends on one (C7)', async () => {
     const cloud = await cloudOf({ seed: seed(['compute.googleapis.com', 'container.googleapis.com']) });
     expect(await apply(cloud, disable('compute.googleapis.com'))).toMatchObject({
       kind: 'failed',
@@ -241,14 +241,14 @@ describe('services are disabled', () => {
     });
   });
 
-  it('after those that depend on it, where they go as well', async () => {
+  it('disables dependants first when they are in the same batch', async () => {
     const cloud = await cloudOf({ seed: seed(['compute.googleapis.com', 'container.googleapis.com']) });
     expect(
       KINDS(await applyBatch(cloud, [disable('compute.googleapis.com'), disable('container.googleapis.com')])),
     ).toEqual(['done', 'done']);
   });
 
-  it('where they are off by now: nothing to do', async () => {
+  it('does nothing when they are already disabled', async () => {
     const cloud = await cloudOf({ seed: seed(['dns.googleapis.com']), knobs: { strictDisable: true } });
     const { operationOf, see, writeAll } = await import('./support/cloud.ts');
     const { declaration, desired, observation } = await see(cloud, disable('dns.googleapis.com'));

@@ -104,7 +104,7 @@ describe('a folder', () => {
     ).toMatchObject({ kind: 'present', state: 'DELETE_REQUESTED' });
   });
 
-  it('that is to go tells what is inside, under the names a playbook would use (A13)', async () => {
+  it('to be deleted lists its contents by their playbook names (A13)', async () => {
     const cloud = await cloudOf({ seed });
     const { observation } = await see(
       cloud,
@@ -150,7 +150,7 @@ describe('a project', () => {
     expect((await see(cloud, project('acme-prod'), {}, session)).observation).toMatchObject({ kind: 'present' });
   });
 
-  it('pending deletion is recognised, with the day it is gone for good (A5)', async () => {
+  it('pending deletion is recognised, with its purge date (A5)', async () => {
     const cloud = await cloudOf({ seed });
     const { observation } = await see(cloud, project('acme-gone'));
     expect(observation).toMatchObject({ kind: 'present', state: 'DELETE_REQUESTED' });
@@ -165,7 +165,7 @@ describe('a project', () => {
     ).toEqual({ kind: 'absent' });
   });
 
-  it('that is to go shows its billing link, as a note', async () => {
+  it('to be deleted shows its billing link in a note', async () => {
     const cloud = await cloudOf({ seed });
     const { observation } = await see(
       cloud,
@@ -174,7 +174,7 @@ describe('a project', () => {
     expect(observation).toMatchObject({ kind: 'present', blockers: [{ code: 'BILLING_LINKED', severity: 'note' }] });
   });
 
-  it('that cannot be asked about is unreadable, not absent', async () => {
+  it('whose read fails is unreadable, not absent', async () => {
     const cloud = await cloudOf({
       seed,
       faults: [{ path: 'projects', action: { kind: 'respond', status: 500, body: {} } }],
@@ -183,7 +183,7 @@ describe('a project', () => {
   });
 });
 
-describe('what lies in something that is yet to be made', () => {
+describe('a resource whose parent is yet to be created', () => {
   it('is absent without a read of its own; a project may still exist elsewhere', async () => {
     const cloud = await cloudOf({ seed });
     const pending = new Set(['p']);
@@ -202,7 +202,7 @@ describe('what lies in something that is yet to be made', () => {
         kind: 'absent',
       });
     }
-    // Whether the account that is to pay is open, and nothing else.
+    // The only read checks that the billing account is open.
     expect(cloud.emulator.requests.map(({ path }) => path)).toEqual([`/v1/${ACCOUNT}`]);
     cloud.emulator.resetRequests();
     const inside = stepOf('in', 'cloudresourcemanager.projects.ensure', {
@@ -219,7 +219,7 @@ describe('what lies in something that is yet to be made', () => {
     expect(cloud.emulator.requests.map(({ path }) => path)).toEqual(['/v3/projects/acme-prod']);
   });
 
-  it('is unreadable where that is not known and not about to be made', async () => {
+  it('is unreadable when the parent is unknown and not planned', async () => {
     const cloud = await cloudOf({ seed });
     const inside = stepOf('in', 'cloudresourcemanager.folders.ensure', {
       parent: 'folders/by-display-name/fresh',
@@ -251,7 +251,7 @@ describe('a billing link', () => {
     expect(sent(cloud, 'GET', /projects$/)).toHaveLength(0);
   });
 
-  it('to another account is read by itself, and a closed account is said', async () => {
+  it('to another account is read directly, and a closed account is reported', async () => {
     const cloud = await cloudOf({ seed });
     expect((await see(cloud, link('acme-prod', OTHER_ACCOUNT))).observation).toMatchObject({
       kind: 'present',
@@ -270,7 +270,7 @@ describe('a billing link', () => {
     expect((await see(cloud, link('nobody-knows'))).observation).toMatchObject({ kind: 'not_visible' });
   });
 
-  it('to another account than the one said is left alone', async () => {
+  it('to an account other than the named one is left alone', async () => {
     const cloud = await cloudOf({ seed });
     const step = stepOf('d', 'cloudbilling.projects.unlink', {
       project_id: 'acme-prod',
@@ -326,7 +326,7 @@ describe('a grant', () => {
     });
   });
 
-  it('under a condition is not the one without (B2)', async () => {
+  it('with a condition differs from one without (B2)', async () => {
     const cloud = await cloudOf(withPolicy([{ role: 'roles/browser', members: ['user:a@example.com'], condition }]));
     const session = cloud.provider.openSession();
     expect((await see(cloud, grant('roles/browser'), {}, session)).observation).toEqual({ kind: 'absent' });
@@ -357,7 +357,7 @@ describe('a grant', () => {
     });
   });
 
-  it('that is the last by which the policy can be set is said before it is taken away', async () => {
+  it('that is the last able to set the policy is reported before its removal', async () => {
     const cloud = await cloudOf(
       withPolicy([{ role: 'roles/resourcemanager.organizationAdmin', members: ['user:a@example.com'] }]),
     );
@@ -372,7 +372,7 @@ describe('a grant', () => {
   });
 });
 
-it('values that a result gives take the form of written ones', async () => {
+it('values from results are normalised like literal ones', async () => {
   const cloud = await cloudOf();
   const declaration = declared(project('acme-x-prod'));
   const desired = { project_id: 'acme-x-prod', parent: '10', display_name: 12345, labels: { tier: 1 } };
@@ -427,7 +427,7 @@ describe('read actions', () => {
     return cloud.provider.openSession().read(declaration, declaration.desired);
   };
 
-  it('give the whole of what they read', async () => {
+  it('return complete results', async () => {
     const cloud = await cloudOf({ seed, pageSize: 1 });
     expect(await read(cloud, 'cloudresourcemanager.organizations.get', { organization: ORG })).toMatchObject({
       kind: 'done',
@@ -453,7 +453,7 @@ describe('read actions', () => {
     ).toMatchObject({ kind: 'done', resource: { etag: expect.any(String) } });
   });
 
-  it('say why not', async () => {
+  it('report why they failed', async () => {
     const cloud = await cloudOf({ seed });
     expect(await read(cloud, 'cloudresourcemanager.projects.describe', { project_id: 'nobody-knows' })).toMatchObject({
       kind: 'failed',
@@ -506,7 +506,7 @@ describe('the live guard', () => {
   });
 });
 
-describe('answers that are not what the API promises', () => {
+describe("responses that break the API's contract", () => {
   test.each<[string, unknown, string]>([
     ['a page token that comes twice', { folders: [], nextPageToken: 'again' }, 'INVALID_RESPONSE'],
     ['a list that is none', { folders: { a: 1 } }, 'INVALID_RESPONSE'],
@@ -538,7 +538,7 @@ describe('answers that are not what the API promises', () => {
 });
 
 describe('the status of the provider', () => {
-  it('is asked for by the cheapest call', async () => {
+  it('is checked with the cheapest call', async () => {
     const cloud = await cloudOf();
     expect(await cloud.provider.checkAuthentication()).toMatchObject({
       available: true,
@@ -547,7 +547,7 @@ describe('the status of the provider', () => {
     });
   });
 
-  it('tells an identity that is not accepted', async () => {
+  it('reports a rejected identity', async () => {
     const cloud = await cloudOf({ tokens: BLIND }, 'unknown-token');
     expect(await cloud.provider.checkAuthentication()).toMatchObject({
       available: true,
@@ -556,7 +556,7 @@ describe('the status of the provider', () => {
     });
   });
 
-  it('tells a service that is not there', async () => {
+  it('reports an unreachable service', async () => {
     const cloud = await cloudOf({ faults: [{ action: { kind: 'reset' } }] });
     expect(await cloud.provider.checkAvailability()).toMatchObject({ available: false, authenticated: null });
   });

@@ -27,7 +27,7 @@ import {
 const NONCE = '<nonce>';
 
 describe('the gateway', () => {
-  it('links without a complaint, each resource with its URN', async () => {
+  it('links without diagnostics, each resource with its URN', async () => {
     const { declarations, diagnostics } = linked(await gatewayPlaybook());
     expect(said(diagnostics)).toBe('');
     expect([...declarations.values()].map(({ urn }) => urn)).toEqual([
@@ -40,7 +40,7 @@ describe('the gateway', () => {
     ]);
   });
 
-  it('waits for what its dependencies make, and knows its digest before', () => {
+  it("waits for its dependencies' results, but knows its digest beforehand", () => {
     const { declarations } = linked(gateway());
     const machine = declarations.get('instance');
     expect(machine?.dependsOn).toEqual(['boot_disk', 'subnet', 'firewall', 'address']);
@@ -56,7 +56,7 @@ describe('the gateway', () => {
     });
   });
 
-  it('shows commands with placeholders for what only a run has', () => {
+  it('shows commands with placeholders for run-time values', () => {
     const steps = gateway();
     const { declarations } = linked(steps);
     const shown = steps.flatMap((step) => {
@@ -101,7 +101,7 @@ describe('the gateway', () => {
   });
 });
 
-/** What is refused: a step that is wrong among a gateway that is right, the code, and a word of what is said. */
+/** Each case: an invalid step in a valid gateway, the expected code, and a fragment of the message. */
 const REFUSED: readonly [what: string, step: ReturnType<typeof network>, code: string, word: string][] = [
   ['a name in upper case', network({ name: 'Net' }), 'INVALID_VALUE', 'name'],
   ['a name that ends with a hyphen', network({ name: 'net-' }), 'INVALID_VALUE', 'name'],
@@ -261,14 +261,14 @@ describe('subnets of one network', () => {
     expect(diagnostics.map((item) => item.address)).toEqual(['other', 'third']);
   });
 
-  it('may stand side by side, and overlap those of another network', () => {
+  it('may be adjacent, and may overlap those of another network', () => {
     const second = network({ name: 'second' }, { address: 'second', name: 'second' });
     expect(linked([network(), subnet(), other('10.42.1.0/24')]).diagnostics).toEqual([]);
     expect(linked([network(), second, subnet(), other('10.42.0.0/24', 'second')]).diagnostics).toEqual([]);
   });
 });
 
-it('refuses a machine between two networks', () => {
+it('refuses a machine that spans two networks', () => {
   const second = network({ name: 'second' }, { address: 'second', name: 'second' });
   const { diagnostics } = linked([second, ...gateway(firewall({ network_dependency: 'second' }))]);
   expect(said(diagnostics)).toContain('is in the network');
@@ -277,7 +277,7 @@ it('refuses a machine between two networks', () => {
 describe('logical ids', () => {
   const urnOf = (step: ReturnType<typeof network>) => declared(step).urn?.split('/').at(-1);
 
-  it('are made of the address, or taken as they are written', () => {
+  it('are derived from the address, or taken as written', () => {
     expect(urnOf(network({}, { address: 'My_Net[eu 1]' }))).toBe('my-net-eu-1');
     expect(urnOf(network({}, { logicalId: 'my_net' }))).toBe('my_net');
   });
@@ -317,7 +317,7 @@ describe('deletes', () => {
     expect(declarations.get('drop_subnet')?.urn).toBe(`yandex:vpc:subnet:${FOLDER}/acme/gateway/subnet`);
   });
 
-  it('keep the order that the playbook gives where that is the contrary', () => {
+  it("follow the playbook's explicit order even if it is the reverse", () => {
     const first = stepOf('n', 'vpc.network.delete', {}, { logicalId: 'n' });
     const second = stepOf('i', 'compute.instance.delete', {}, { logicalId: 'i', dependsOn: ['n'] });
     expect(linked([first, second]).declarations.get('n')).toMatchObject({ dependsOn: [], after: [] });
@@ -346,8 +346,8 @@ describe('facts', () => {
   });
 });
 
-describe('a machine that resource_id says is there', () => {
-  it('needs no key, because none is made', () => {
+describe('an existing machine named by resource_id', () => {
+  it('needs no SSH key, because it is not created', () => {
     const there = instance({ ssh_public_key: '', ssh_username: '' }, { resourceId: 'fhm00000000000000001' });
     const { diagnostics, declarations } = linked(gateway(there));
     expect(diagnostics).toEqual([]);
@@ -357,7 +357,7 @@ describe('a machine that resource_id says is there', () => {
   });
 });
 
-describe('what another step decides', () => {
+describe("an input from another step's result", () => {
   const late = network({ description: unknownOf([{ address: 'other', path: 'resource.name' }]) });
 
   it('leaves the digest open until it is known, and is checked then', () => {
@@ -375,7 +375,7 @@ describe('what another step decides', () => {
     expect(diagnostics.map(({ code }) => code)).toContain('STATIC_REQUIRED');
   });
 
-  it('is checked together with what was known before', () => {
+  it('is validated together with the inputs known earlier', () => {
     const cores = unknownOf([{ address: 'other', path: 'cores' }]);
     const { declarations, diagnostics } = linked(gateway(instance({ cores })));
     expect(diagnostics).toEqual([]);

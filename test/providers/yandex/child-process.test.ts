@@ -9,7 +9,7 @@ import { FOLDER, gateway, instance, network, ZONE } from './support/steps.ts';
 
 const SUFFIX = ['--profile', 'default', '--folder-id', FOLDER, '--format', 'json', '--no-browser', '--retry', '0'];
 
-/** What differs between two runs of the same commands on two clouds: random numbers, and times. */
+/** Masks the random ids and times that differ between two runs of the same commands. */
 function comparable(text: string): string {
   return text
     .replaceAll(/\b(enp|e9b|fhm|epd)[a-z0-9]{17}\b/g, '<id>')
@@ -42,7 +42,7 @@ interface Talk {
 
 const LIST = ['vpc', 'network', 'list', ...SUFFIX];
 
-/** Each end that the tests which run it inside rely on. */
+/** Every command outcome that the in-process tests rely on. */
 function everyEnd(userData: string): readonly Talk[] {
   const disk = ['--name', 'disk', '--description', 'größer \u{1f5a5}', '--zone', ZONE, '--size', '10'];
   const subnet = ['--name', 'subnet', '--network-name', 'net', '--range', '10.0.0.0/24', '--zone', ZONE];
@@ -71,7 +71,7 @@ function everyEnd(userData: string): readonly Talk[] {
   ];
 }
 
-it('gives what the fake gives inside a test, and leaves the same behind', async () => {
+it('a child process gives the same results and state as the in-process fake', async () => {
   const [inside, outside] = [await cloudOf(), await cloudOf()];
   const userData = join(inside.folder, 'user-data');
   await writeFile(userData, '#cloud-config\n{}\n', { mode: 0o600 });
@@ -83,7 +83,7 @@ it('gives what the fake gives inside a test, and leaves the same behind', async 
 }, 60_000);
 
 describe('a create in a process of its own', () => {
-  it('hangs with what it started, ignores SIGTERM, is killed at its time and is uncertain', async () => {
+  it('that hangs with its children and ignores SIGTERM is killed at its deadline, and is uncertain', async () => {
     const cloud = await cloudOf();
     const settings = { folderId: FOLDER, commandTimeout: 20, mutationTimeout: 1, inventoryLimit: 1000 };
     const provider = cloud.open({ settings, runner: await ownProcesses(cloud) });

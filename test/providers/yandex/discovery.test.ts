@@ -63,7 +63,7 @@ describe('a reader', () => {
     expect(asked[0]?.slice(0, 5)).toEqual(['vpc', 'network', 'list', '--limit', '1000']);
   });
 
-  it('knows an empty list, however it is printed, and takes nothing for none', async () => {
+  it('recognises every form of an empty list, but rejects empty output', async () => {
     for (const empty of ['[]', 'null', '[]\n\n'])
       expect(await answering({ 'vpc network list': empty }).reader.listResources('network')).toEqual({
         kind: 'complete',
@@ -153,7 +153,7 @@ describe('an inventory', () => {
     expect(JSON.stringify(found)).not.toContain('ssh-keys');
   });
 
-  it('that may have more than it shows is an error', async () => {
+  it('that may be truncated is an error', async () => {
     const cloud = await cloudOf();
     await run(cloud, [network(), network({ name: 'second' }, { address: 'second' })]);
     const small = cloud.open({ settings: { ...SETTINGS, inventoryLimit: 2 } });
@@ -202,7 +202,7 @@ describe('a reference', () => {
 });
 
 describe('authentication', () => {
-  it('is that the folder can be read and is active', async () => {
+  it('succeeds when the folder is readable and active', async () => {
     const cloud = await cloudOf();
     expect(await cloud.provider.checkAvailability()).toMatchObject({ available: true, authenticated: null });
     expect(await cloud.provider.checkAuthentication()).toMatchObject({
@@ -220,14 +220,14 @@ describe('authentication', () => {
     ['for another folder', { kind: 'patch', set: { id: OTHER_FOLDER } }, null, 'SCOPE_MISMATCH'],
     ['not to be told', { kind: 'fail', failure: 'unavailable' }, null, 'COMMAND_FAILED'],
   ];
-  it.each(STATES)('%s is not had', async (_what, action, authenticated, errorCode) => {
+  it.each(STATES)('is not confirmed: %s', async (_what, action, authenticated, errorCode) => {
     const cloud = await cloudOf();
     cloud.fake.addFaults({ match: 'resource-manager folder get', action });
     expect(await cloud.provider.checkAuthentication()).toMatchObject({ authenticated, errorCode });
   });
 });
 
-/** What is printed, with the code and the answer to whether another try may help. */
+/** Each case: yc's stderr, the expected code, and whether a retry may help. */
 const PRINTED: readonly [stderr: string, code: string, retryable: boolean][] = [
   ['ERROR: rpc error: code = Unauthenticated desc = The token is invalid', 'AUTHENTICATION', false],
   [
@@ -273,7 +273,7 @@ test('the name of a quota is shown, and nothing else of the text', async () => {
   expect(JSON.stringify(answer)).not.toContain(CANARY);
 });
 
-test('labels match only where there are some to match', () => {
+test('an empty label selector matches nothing', () => {
   expect(hasLabels({ a: 'b' }, { a: 'b' })).toBe(true);
   expect(hasLabels({ a: 'b' }, {})).toBe(false);
   expect(hasLabels({}, { a: 'b' })).toBe(false);
@@ -300,7 +300,7 @@ describe('reads of a playbook', () => {
     expect(all.kind === 'done' && JSON.stringify(all.resource)).toContain('gateway-address');
   });
 
-  it('come after earlier-written steps that change what they look at', async () => {
+  it('come after earlier steps that change their resources', async () => {
     const { declarations } = linked([
       network(),
       address(),

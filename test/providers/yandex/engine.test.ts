@@ -69,12 +69,12 @@ describe('the gateway', () => {
     expect(changesOf(await house.plan(renamed))).toEqual(all('none'));
   }, 60_000);
 
-  it('takes a name that another step has given up since the list was read that both look at before they write', async () => {
+  it('takes a name that another step freed after their shared list was refreshed', async () => {
     const cloud = await cloudOf();
     const later = { advance: (): void => undefined };
     const runner: CommandRunner = {
       run: async (argv, timeout) => {
-        // From then on the plan's own look is too old to write by.
+        // From here on the plan's reads are too old, so writes need a refresh.
         if (argv.includes('first-b')) later.advance();
         return await cloud.runner.run(argv, timeout);
       },
@@ -123,7 +123,7 @@ describe('the gateway', () => {
     expect(house.log.outcomes.some(({ status }) => status === 'uncertain')).toBe(true);
   });
 
-  it('is rolled back where a create fails definitely: what this run made goes, newest first', async () => {
+  it('is rolled back after a definite create failure, newest resource first', async () => {
     const cloud = await cloudOf();
     const house = houseOn(cloud);
     cloud.fake.addFaults({
@@ -175,7 +175,7 @@ describe('the gateway', () => {
     expect(asked('delete')).toEqual(['b', 'a']);
   }, 60_000);
 
-  it('keeps what a rollback can not delete and what that needs, and says so; the rest goes', async () => {
+  it('keeps and reports a resource that rollback cannot delete, with its dependencies, and deletes the rest', async () => {
     const cloud = await cloudOf();
     const house = houseOn(cloud);
     const guarded = await playbook((text) =>
@@ -196,7 +196,7 @@ describe('the gateway', () => {
     expect((await house.log.read('cloud')).model.owned.size).toBe(1);
   }, 60_000);
 
-  it('believes no list in a rollback: what the log has an id of is read by that', async () => {
+  it('rolls back by the ids in the log, without trusting lists', async () => {
     const cloud = await cloudOf();
     const house = houseOn(cloud);
     const steps = await playbook((text) => text.slice(0, text.indexOf('  - step: firewall')));
@@ -211,7 +211,7 @@ describe('the gateway', () => {
     expect(Object.keys(cloud.fake.state().resources.network)).toEqual([]);
   }, 60_000);
 
-  it('goes on after a lost answer, when recovery finds what the nonce made', async () => {
+  it('resumes after a lost response once recovery finds the resource by its nonce', async () => {
     const cloud = await cloudOf();
     const house = houseOn(cloud);
     cloud.fake.addFaults({ match: 'vpc subnet create', action: { kind: 'exit', when: 'after' } });
@@ -221,7 +221,7 @@ describe('the gateway', () => {
     expect(mutations(cloud).filter((words) => words === 'vpc subnet create')).toHaveLength(1);
   }, 60_000);
 
-  it('never makes again what was lost and is not to be seen', async () => {
+  it('never repeats a lost create whose resource is not visible', async () => {
     const cloud = await cloudOf();
     const house = houseOn(cloud);
     cloud.fake.addFaults({ match: 'vpc subnet create', action: { kind: 'exit', when: 'before' } });

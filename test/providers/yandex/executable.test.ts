@@ -7,7 +7,7 @@ import { openYandex } from '../../../src/providers/yandex/open.ts';
 import { type ExecutableRequest, resolveExecutable } from '../../../src/providers/yandex/yc/executable.ts';
 import { FOLDER } from './support/steps.ts';
 
-/** A folder of folders: bin (safe), work (where the run is), playbooks. */
+/** Creates the folders bin (trusted), work (the working directory) and playbooks. */
 async function places() {
   const root = await realpath(await mkdtemp(join(tmpdir(), 'infra-exe-')));
   onTestFinished(() => rm(root, { recursive: true, force: true }));
@@ -36,7 +36,7 @@ async function refusal(request: ExecutableRequest) {
 }
 
 describe('yc', () => {
-  it('is what PATH leads to, as one absolute path without symlinks', async () => {
+  it('is resolved from PATH to an absolute path without symlinks', async () => {
     const { root, bin, put, request } = await places();
     const path = await put(bin);
     const links = join(root, 'links');
@@ -92,7 +92,7 @@ describe('yc', () => {
     expect(await refusal(request())).toMatch(/^UNSAFE_PATH/);
   });
 
-  it('where anyone may write is refused', async () => {
+  it('in a world-writable location is refused', async () => {
     const { root, bin, put, request } = await places();
     await put(bin, 0o757);
     expect(await refusal(request())).toMatch(/anyone may write to it/);
@@ -139,7 +139,7 @@ describe('opening', () => {
     expect(await open({ credentials: { sandbox: { type: 'yc_profile', profile: 'my-profile' } } })).toBe(FOLDER);
   });
 
-  it('hands over its absolute path, and of the environment what it needs', async () => {
+  it("passes yc's absolute path, and only the environment that it needs", async () => {
     const programs: Program[] = [];
     const environment = {
       HOME: '/home/me',

@@ -39,7 +39,7 @@ describe('the gateway', () => {
     expect(again.map(({ seen }) => (seen.kind === 'present' ? seen.warnings : seen))).toEqual(ADDRESSES.map(() => []));
   });
 
-  it('has labels that say whose it is, and which write made it', async () => {
+  it('has labels that name its owner and the write that created it', async () => {
     const cloud = await cloudOf();
     const [made] = await run(cloud, [network()]);
     expect(made?.result).toMatchObject({
@@ -73,7 +73,7 @@ describe('the gateway', () => {
     }
   });
 
-  it('goes from the machine down, each confirmed by a read', async () => {
+  it('is deleted machine first, each deletion confirmed by a read', async () => {
     const cloud = await cloudOf();
     await run(cloud, gateway());
     const deletes = [
@@ -94,7 +94,7 @@ describe('the gateway', () => {
 });
 
 describe('a deletion', () => {
-  it('H1: of an address is blocked while a machine uses it, and says by which step that goes', async () => {
+  it('H1: of an address is blocked while a machine uses it, and names the machine', async () => {
     const cloud = await cloudOf();
     await run(cloud, gateway());
     const drop = stepOf('drop', 'vpc.address.delete', {}, { logicalId: 'address' });
@@ -112,7 +112,7 @@ describe('a deletion', () => {
     expect(whyOf(turns, 'drop')).toContain('deletion protection is on');
   });
 
-  it('of what has lost its labels is refused', async () => {
+  it('of a resource that lost its labels is refused', async () => {
     const cloud = await cloudOf();
     const made = await run(cloud, [network()]);
     cloud.fake.change((state) => {
@@ -126,7 +126,7 @@ describe('a deletion', () => {
 });
 
 describe('an update', () => {
-  it('renames and describes what the log knows, and writes the digest last', async () => {
+  it('changes the name and description of a recorded resource, and writes the digest last', async () => {
     const cloud = await cloudOf();
     const made = await run(cloud, [network()]);
     const recorded = { network: idOf(made, 'network') };
@@ -174,14 +174,14 @@ describe('an update', () => {
     expect(mutations(cloud)).not.toContain('vpc address add-labels');
   });
 
-  it('names what needs a stop or another machine, and does neither', async () => {
+  it('reports changes that need a stop or a replacement, and does neither', async () => {
     const cloud = await cloudOf();
     await run(cloud, gateway());
     const turns = await run(cloud, gateway(instance({ cores: 4, memory_gib: 4 })));
     expect(changes(turns)).toEqual({ ...all('none'), instance: 'blocked' });
   });
 
-  it('H7: says that other user data or another key needs a new machine, for as long as that is so', async () => {
+  it('H7: keeps reporting that changed user data or a changed key needs a new machine', async () => {
     const cloud = await cloudOf();
     await run(cloud, gateway());
     const other = gateway(instance({ ssh_username: 'somebody' }));
@@ -197,7 +197,7 @@ describe('an update', () => {
   });
 });
 
-describe('what is there already', () => {
+describe('an existing resource', () => {
   function unlabel(cloud: Awaited<ReturnType<typeof cloudOf>>, labels: Record<string, string>) {
     cloud.fake.change((state) => {
       for (const item of Object.values(state.resources.network)) item.labels = labels;
@@ -231,7 +231,7 @@ describe('what is there already', () => {
     expect(turns[0]?.result).toMatchObject({ id, resource: { name: 'renamed' } });
   });
 
-  it('as a machine without labels is taken to have the hidden inputs that are declared, and that is said', async () => {
+  it('that is an unlabelled machine is assumed to have the declared hidden inputs, and says so', async () => {
     const cloud = await cloudOf();
     await run(cloud, gateway());
     cloud.fake.change((state) => {
@@ -243,7 +243,7 @@ describe('what is there already', () => {
     expect(changes(await run(cloud, gateway()))).toEqual(all('none'));
   });
 
-  it('as a machine whose step says no hidden input is as declared, until something that shows differs', async () => {
+  it('that is a machine declared without hidden inputs is in sync until a visible field differs', async () => {
     const cloud = await cloudOf();
     const resourceId = idOf(await run(cloud, gateway()), 'instance');
     const said = (more: ValueObject = {}) =>
@@ -253,7 +253,7 @@ describe('what is there already', () => {
     expect(changes(await run(cloud, said({ name: 'renamed' })))).toEqual(all('none'));
   });
 
-  it('as a machine that got its labels without a key is taken to have the key that is said later', async () => {
+  it('that is a machine labelled without a key is assumed to have the key declared later', async () => {
     const cloud = await cloudOf();
     const resourceId = idOf(await run(cloud, gateway()), 'instance');
     cloud.fake.change((state) => {
@@ -268,7 +268,7 @@ describe('what is there already', () => {
     expect(changes(await run(cloud, gateway()))).toEqual(all('none'));
   });
 
-  it("and is someone else's keeps its name", async () => {
+  it('of another owner keeps its name', async () => {
     const cloud = await cloudOf();
     await run(cloud, [network({}, { stack: 'theirs' })]);
     expect(whyOf(await run(cloud, [network()]), 'network')).toMatch(/CONFLICT.*someone else/);
@@ -276,7 +276,7 @@ describe('what is there already', () => {
     expect(whyOf(await run(cloud, [network()]), 'network')).toMatch(/CONFLICT.*someone else/);
   });
 
-  it('under another step is asked about', async () => {
+  it('labelled for another step gets a hint about renamed steps', async () => {
     const cloud = await cloudOf();
     await run(cloud, [network()]);
     const why = whyOf(await run(cloud, [network({}, { address: 'net' })]), 'net');
@@ -290,7 +290,7 @@ describe('what is there already', () => {
     expect(whyOf(await run(cloud, [network({ name: 'other' })]), 'network')).toMatch(/CONFLICT.*resource_id/);
   });
 
-  it('twice is a conflict', async () => {
+  it('with a duplicate is a conflict', async () => {
     const cloud = await cloudOf();
     await run(cloud, [network(), network({ name: 'second' }, { address: 'second' })]);
     cloud.fake.change((state) => {
@@ -320,7 +320,7 @@ describe('what is there already', () => {
   });
 });
 
-it('reads each list at most once a session, however many steps look', async () => {
+it('reads each list at most once per session, however many steps need it', async () => {
   const cloud = await cloudOf();
   const session = cloud.provider.openSession();
   const { declarations } = linked([network(), subnet(), network({ name: 'b' }, { address: 'b' })]);

@@ -23,7 +23,7 @@ function answer(stderr: string, stdout = ''): CommandResult {
   return new CommandResult({ end: 'exited', exitCode: 1, stdout, stderr, elapsedMs: 1 });
 }
 
-describe('that a resource is gone', () => {
+describe("a resource's absence", () => {
   const SAID: readonly (readonly [kind: Parameters<typeof saysGone>[1]['kind'], stderr: string])[] = [
     ['network', rpc(`Network ${ID} not found`)],
     ['subnet', rpc(`Subnet ${ID} not found`)],
@@ -38,21 +38,21 @@ describe('that a resource is gone', () => {
     ['network', `ERROR: network with id or name "${ID}" not found\n\nclient-trace-id: x\n`],
     ['disk', `ERROR: execute command: run command: disk with id "${ID}" not found\n`],
   ];
-  it.each(SAID)('%s: %j says so', (kind, stderr) => {
+  it.each(SAID)('%s: is proved by %j', (kind, stderr) => {
     expect(saysGone(answer(stderr), { kind, id: ID })).toBe(true);
   });
 
-  it.each(elsewhere(ID))('%j does not say so', (stderr) => {
+  it.each(elsewhere(ID))('is not proved by %j', (stderr) => {
     expect(saysGone(answer(stderr), { kind: 'network', id: ID })).toBe(false);
   });
 
-  it('is not said beside an answer', () => {
+  it('is not accepted when yc also prints a result', () => {
     const stderr = rpc(`Network ${ID} not found`);
     expect(saysGone(answer(stderr, '{}'), { kind: 'network', id: ID })).toBe(false);
   });
 });
 
-/** Texts that tell of something missing, but not of a network of this id. */
+/** Not-found messages about something other than the network with this id. */
 function elsewhere(id: string): readonly string[] {
   return [
     `ERROR: folder with id or name "${FOLDER}" not found\n`,
@@ -80,7 +80,7 @@ function elsewhere(id: string): readonly string[] {
 
 const drop = () => stepOf('drop', 'vpc.network.delete', {}, { logicalId: 'network' });
 
-/** A network that was made, which no read finds any more for a reason that is not its own. */
+/** An existing network whose reads fail with an unrelated not-found error. */
 async function hidden(
   stderr: (id: string) => string,
   nth = 1,
@@ -94,7 +94,7 @@ async function hidden(
 const TEXTS = elsewhere(ID).map((_text, index) => [(id: string) => String(elsewhere(id)[index])] as const);
 
 describe.each(TEXTS)('where a get says that something else is missing (%#)', (stderr) => {
-  it('nothing is taken to be deleted before a delete', async () => {
+  it('the resource is not assumed gone before a delete', async () => {
     const { cloud } = await hidden(stderr);
     const turns = await run(cloud, [drop()]);
     expect(results(turns)).toEqual({ drop: 'failed' });
@@ -102,20 +102,20 @@ describe.each(TEXTS)('where a get says that something else is missing (%#)', (st
     expect(mutations(cloud)).toEqual(['vpc network create']);
   });
 
-  it('nor after one', async () => {
+  it('the resource is not assumed gone after a delete', async () => {
     const { cloud } = await hidden(stderr, 2);
     cloud.fake.addFaults({ argv: ' delete ', action: { kind: 'exit', code: 0 } });
     expect(results(await run(cloud, [drop()]))).toEqual({ drop: 'uncertain' });
   });
 
-  it('nor in a rollback', async () => {
+  it('the resource is not assumed gone in a rollback', async () => {
     const { cloud, id } = await hidden(stderr);
     const made = { id, nonce: NONCE };
     const result = await cloud.provider.recovery?.rollBack(targetOf(declared(network())), made, null);
     expect(result).toMatchObject({ kind: 'failed' });
   });
 
-  it('and nothing is created', async () => {
+  it('nothing is created', async () => {
     const { cloud, id } = await hidden(stderr);
     cloud.fake.addFaults({ match: 'vpc network list', action: { kind: 'exit', code: 0, stdout: '[]\n\n' } });
     const turns = await run(cloud, [network()], { recorded: { network: id } });
@@ -124,7 +124,7 @@ describe.each(TEXTS)('where a get says that something else is missing (%#)', (st
   });
 });
 
-test('a profile that is not there is not taken for a folder that is not', async () => {
+test('a missing profile is not mistaken for a missing folder', async () => {
   const cloud = await cloudOf();
   const status = async (stderr: string) => {
     cloud.fake.clearFaults();

@@ -74,7 +74,7 @@ const WORLD: World = {
   instance: [MACHINE],
 };
 
-/** A reader of a folder of which each list is as given. */
+/** A reader that returns the given lists. */
 function readerOf(world: Partial<World>, failing: string | null = null) {
   const runner: CommandRunner = {
     run: (command) => {
@@ -98,7 +98,7 @@ async function drafted(world: Partial<World>, request: Partial<DraftRequest> = {
 const inputsOf = ({ steps }: DraftedScope) => Object.fromEntries(steps.map(({ key, input }) => [key, input]));
 const leftOf = ({ leftOut }: DraftedScope) => leftOut.flatMap(({ what }) => what).join('\n');
 
-/** The text of an import, and that it loads and links. */
+/** Returns the imported playbook after checking that it loads and links. */
 async function imported(world: Partial<World>, request: Partial<DraftRequest> = {}): Promise<string> {
   const { text } = await runImport({ reader: readerOf(world), auth: null, ...REQUEST, ...request });
   const { playbook, diagnostics } = await loadPlaybook(
@@ -109,8 +109,8 @@ async function imported(world: Partial<World>, request: Partial<DraftRequest> = 
   return text;
 }
 
-describe('what is live', () => {
-  it('becomes steps of all six kinds that name each other plainly, each with the id that it is adopted by', async () => {
+describe('an import', () => {
+  it('writes steps of all six kinds with plain references, each with the id to adopt', async () => {
     const text = await imported({});
     expect(text).toContain(`  stack: gateway
   reconcile: enforce
@@ -153,7 +153,7 @@ describe('what is live', () => {
     expect(text).not.toContain('ssh_public_key:');
   });
 
-  it('says of a machine what yc does not show and what no input declares', async () => {
+  it('notes the machine settings that yc hides or no input can declare', async () => {
     const second = { subnet_id: 'sub1', security_group_ids: ['sg1'] };
     const machine = {
       ...MACHINE,
@@ -167,7 +167,7 @@ describe('what is live', () => {
     );
   });
 
-  it('has its description, what is on, and not what is empty or off', async () => {
+  it('includes descriptions and enabled flags, but not empty or disabled values', async () => {
     const inputs = inputsOf(
       await drafted({
         network: [{ ...NETWORK, description: '{{ not a template }} ## [x]' }],
@@ -180,7 +180,7 @@ describe('what is live', () => {
     await imported({ network: [{ ...NETWORK, description: '{{ not a template }} ## [x]' }] });
   });
 
-  it('leaves as it is, and says so, what an optional input can not say', async () => {
+  it('leaves a value unmanaged, and says so, when an optional input cannot express it', async () => {
     const found = await drafted({
       network: [{ ...NETWORK, description: 'two\nlines' }],
       disk: [{ ...DISK, type_id: 'network-ssd-nonreplicated' }],
@@ -206,7 +206,7 @@ const RULES: Readonly<Record<string, readonly Row[]>> = {
   'has a rule twice': [RULE, { ...RULE, id: 'rule2' }],
 };
 
-describe('what no playbook can declare is left out with its reason, and what needs it', () => {
+describe('an undeclarable resource is omitted with a reason, as are its dependants', () => {
   it.each(Object.entries(RULES))('a security group that %s', async (_what, rules) => {
     const found = await drafted({ 'security-group': [{ ...GROUP, rules }] });
     expect(found.leftOut.map(({ why }) => why)).toEqual([
@@ -275,7 +275,7 @@ describe('what no playbook can declare is left out with its reason, and what nee
 });
 
 describe('logical ids', () => {
-  it('are the names, with the kind where several have one', async () => {
+  it('are the names, with the kind added when names collide', async () => {
     const found = await drafted({
       network: [row('net1', 'web'), row('net2', 'x'.repeat(63))],
       subnet: [{ ...SUBNET, name: 'x'.repeat(63) }],
@@ -287,7 +287,7 @@ describe('logical ids', () => {
     await imported({ network: [row('net1', 'web'), row('net2', 'x'.repeat(63))] });
   });
 
-  it('are those of the labels where there are any, and nobody else gets them', async () => {
+  it('come from the labels if present, and are not reused', async () => {
     const world = { network: [{ ...NETWORK, labels: OURS }] };
     const found = await drafted(world);
     expect(found.steps.map(({ tool }) => [tool['logical_id'], tool['resource_id'] ?? null])).toEqual([
@@ -302,7 +302,7 @@ describe('logical ids', () => {
     await imported(world);
   });
 
-  it('that two resources claim, or that are none, are in no step', async () => {
+  it('that are duplicated or invalid leave their resources out', async () => {
     const labels = { ...OURS, 'infra-resource': '9' };
     const found = await drafted({ network: [{ ...NETWORK, labels: OURS }, row('net2', 'b', { labels: OURS })] });
     expect(found.leftOut[0]).toMatchObject({ why: expect.stringContaining('share their label infra-resource') });
@@ -310,10 +310,10 @@ describe('logical ids', () => {
   });
 });
 
-describe('whose it is', () => {
+describe('the identity', () => {
   const labelled = { network: [{ ...NETWORK, labels: OURS }] };
 
-  it('is what the caller says, else what the labels say, else a placeholder that is called one', async () => {
+  it('comes from the caller, else from the labels, else is a marked placeholder', async () => {
     const nothing = { stack: null, identity: null };
     const owner = { settings: { folder_id: FOLDER }, identity: { project: 'acme', owner: 'platform' } };
     expect(await drafted({})).toMatchObject({ stack: 'gateway', defaults: owner });
@@ -325,7 +325,7 @@ describe('whose it is', () => {
     await imported({}, nothing);
   });
 
-  it('is refused where it fits no label', async () => {
+  it('is refused if it is not a valid label value', async () => {
     for (const request of [{ stack: 'Prod' }, { identity: { project: 'Acme Inc', owner: 'x' } }])
       expect(await readerOf({}).draftSteps({ ...REQUEST, ...request })).toMatchObject({
         kind: 'failed',
@@ -334,8 +334,8 @@ describe('whose it is', () => {
   });
 });
 
-describe('an import is whole or nothing', () => {
-  it('tells why nothing of what is there is left', async () => {
+describe('an import is all or nothing', () => {
+  it('explains when every resource was left out', async () => {
     const none = { network: [], subnet: [], 'security-group': [], address: [], instance: [] };
     const world = { ...none, disk: [{ ...DISK, labels: { 'managed-by': 'terraform' } }] };
     const failed = runImport({ reader: readerOf(world), auth: null, ...REQUEST });
@@ -344,14 +344,14 @@ describe('an import is whole or nothing', () => {
     });
   });
 
-  it.each(Object.keys(WORLD))('where the %ss can not be read', async (kind) => {
+  it.each(Object.keys(WORLD))('fails when the %ss cannot be read', async (kind) => {
     expect(await readerOf({}, kind).draftSteps(REQUEST)).toMatchObject({
       kind: 'failed',
       why: { code: 'PERMISSION_DENIED' },
     });
   });
 
-  it('a thousand rows may not be all of them; 999 are', async () => {
+  it('treats 1,000 rows as possibly truncated, and 999 as complete', async () => {
     const many = (count: number) => Array.from({ length: count }, (_, index) => row(`net${index}`, `net-${index}`));
     expect(await readerOf({ network: many(1000) }).draftSteps(REQUEST)).toMatchObject({
       kind: 'failed',

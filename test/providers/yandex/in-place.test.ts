@@ -25,7 +25,7 @@ const MOVED: readonly Edit[] = [
 
 const ELSEWHERE: readonly Edit[] = [['zone: ru-central1-a', 'zone: ru-central1-b']];
 
-/** What is not changed in place, of every kind that has such a field: the edit, the step, and what the plan says of it. */
+/** Fields that cannot change in place, for every kind that has one: the edit, the step and the plan's message. */
 const HELD: readonly [what: string, edits: readonly Edit[], address: string, told: string][] = [
   ["a subnet's range", [['10.42.0.0/24', '10.42.0.0/23']], 'subnet', `ipv4_cidr ${another('subnet')}`],
   ["a subnet's network", MOVED, 'subnet', `network_id ${another('subnet')}`],
@@ -116,7 +116,7 @@ function edited(edits: readonly Edit[]): (text: string) => string {
     }, text);
 }
 
-it('what needs a stop, a hand or another resource is named as that in the plan, and not done', async () => {
+it('a change that needs a stop, manual work or a replacement is blocked with that reason', async () => {
   const cloud = await cloudOf();
   const house = houseOn(cloud);
   await house.applied(await playbook());

@@ -5,7 +5,7 @@ import { FOLDER, firewall, network } from './support/steps.ts';
 
 const ALL = { v4_cidr_blocks: ['0.0.0.0/0'] };
 
-/** What a rule that is shown so says in the playbook's words. */
+/** Converts a rule from yc's output to the playbook's form. */
 function read(shown: object) {
   const row = {
     id: 'enp00000000000000001',
@@ -63,7 +63,7 @@ test.each(TARGETS)('the target %j is %j', (shown, said) => {
   });
 });
 
-test('a rule is told with all of its targets', () => {
+test('a rule is described with all its targets', () => {
   const rule = { direction: 'ingress', protocol: 'gre (47)', cidr: '10.0.0.0/8', security_group_id: GROUP };
   expect(securityGroup.updateVerb?.({ rules: [] }, { rules: [rule] }, null)).toContain(
     `<id of ingress gre (47) 10.0.0.0/8 and ${GROUP}>`,

@@ -28,13 +28,13 @@ describe('a lost create', () => {
     expect(await recoveryOf(cloud).findOperation(NETWORK(), NONCE)).toEqual({ kind: 'not_found' });
   });
 
-  it('that can not be looked for is unreadable', async () => {
+  it('whose lookup fails is unreadable', async () => {
     const cloud = await cloudOf();
     cloud.fake.addFaults({ argv: ' list ', action: { kind: 'fail', failure: 'unavailable' } });
     expect(await recoveryOf(cloud).findOperation(NETWORK(), NONCE)).toMatchObject({ kind: 'unreadable' });
   });
 
-  it("whose nonce stands on someone else's, or on two, is a conflict", async () => {
+  it("whose nonce is on someone else's resource, or on two, is a conflict", async () => {
     const cloud = await cloudOf();
     await run(cloud, [network({}, { stack: 'theirs' })]);
     expect(await recoveryOf(cloud).findOperation(NETWORK(), NONCE)).toMatchObject({ kind: 'conflict' });
@@ -49,7 +49,7 @@ describe('a lost create', () => {
 });
 
 describe('a rollback', () => {
-  it('removes what the nonce made, and nothing that another run made', async () => {
+  it("deletes only the resource with this run's nonce", async () => {
     const cloud = await cloudOf();
     const id = idOf(await run(cloud, [network()]), 'network');
     const other = await recoveryOf(cloud).rollBack(NETWORK(), { id, nonce: 'b'.repeat(32) }, null);
@@ -61,7 +61,7 @@ describe('a rollback', () => {
   });
 
   it.each(['infra-operation', 'infra-stack', 'infra-resource'])(
-    'takes what has another %s by now for nobody else than someone to be left alone',
+    'leaves a resource alone if its %s label has changed',
     async (label) => {
       const cloud = await cloudOf();
       const id = idOf(await run(cloud, [network()]), 'network');
@@ -74,7 +74,7 @@ describe('a rollback', () => {
     },
   );
 
-  it('believes no list that shows nothing: the id is read', async () => {
+  it('reads by id instead of trusting an empty list', async () => {
     const cloud = await cloudOf();
     const id = idOf(await run(cloud, [network()]), 'network');
     cloud.fake.addFaults({ match: 'vpc network list', action: { kind: 'exit', code: 0, stdout: '[]' } });
@@ -82,7 +82,7 @@ describe('a rollback', () => {
     expect(Object.keys(cloud.fake.state().resources.network)).toEqual([]);
   });
 
-  it('keeps what something else depends on by now', async () => {
+  it('keeps a resource that now has a dependant', async () => {
     const cloud = await cloudOf();
     const turns = await run(cloud, [network(), subnet()], { nonces: { subnet: 'c'.repeat(32) } });
     const made = { id: idOf(turns, 'network'), nonce: NONCE };
@@ -94,7 +94,7 @@ describe('a rollback', () => {
     expect(mutations(cloud)).not.toContain('vpc network delete');
   });
 
-  it('does not call the rest of the same run a strange thing', async () => {
+  it('says when the remaining dependants belong to the same run', async () => {
     const cloud = await cloudOf();
     const turns = await run(cloud, [network(), subnet()]);
     const made = { id: idOf(turns, 'network'), nonce: NONCE };
@@ -107,7 +107,7 @@ describe('a rollback', () => {
     });
   });
 
-  it('goes newest first through what a run made', async () => {
+  it("deletes a run's resources newest first", async () => {
     const cloud = await cloudOf();
     const nonces = { network: '1'.repeat(32), subnet: '2'.repeat(32), firewall: '3'.repeat(32) };
     const turns = await run(cloud, [network(), subnet(), firewall()], { nonces });
@@ -129,7 +129,7 @@ describe('a rollback', () => {
     expect(await recoveryOf(cloud).rollBack(NETWORK(), made, null)).toMatchObject({ kind: 'failed' });
   });
 
-  it('whose end can not be read is uncertain', async () => {
+  it('whose outcome cannot be read is uncertain', async () => {
     const cloud = await cloudOf();
     const id = idOf(await run(cloud, [network()]), 'network');
     cloud.fake.addFaults({ argv: ' delete ', action: { kind: 'exit', when: 'after' } });

@@ -6,7 +6,7 @@ const OTHER_FOLDER = 'b1gexamplefolder0002';
 const twin = (more: Partial<Step> = {}, name = 'gateway-network') =>
   stepOf('twin', 'vpc.network.ensure', { name }, more);
 
-it('two resources of a kind with one name are told once, with both places', () => {
+it('reports two resources of one kind and name once, with both positions', () => {
   const [one, two] = [network(), twin()];
   const { diagnostics } = linked([one, two]);
   expect(diagnostics).toMatchObject([
@@ -16,7 +16,7 @@ it('two resources of a kind with one name are told once, with both places', () =
   expect(said(diagnostics)).toContain(`network at ${place} and twin at ${other} both name their network`);
 });
 
-it('also where they are of different stacks, and for each further one', () => {
+it('reports duplicates across stacks too, and each further one', () => {
   const third = stepOf('third', 'vpc.network.ensure', { name: 'gateway-network' });
   expect(linked([network(), twin({ stack: 'other' })]).diagnostics).toHaveLength(1);
   expect(linked([network(), twin(), third]).diagnostics.map((item) => item.address)).toEqual(['twin', 'third']);
@@ -30,6 +30,6 @@ const FINE: readonly (readonly [what: string, steps: readonly Step[]])[] = [
   ['of one resource, which is told as that', [network(), twin({ logicalId: 'network' })]],
   ['that are different', gateway()],
 ];
-it.each(FINE)('nothing is said of names %s', (_what, steps) => {
+it.each(FINE)('accepts names %s', (_what, steps) => {
   expect(said(linked(steps).diagnostics)).toBe('');
 });

@@ -32,7 +32,7 @@ import {
 const CANARY = 'canary-7f3a';
 const SETTINGS = { folderId: FOLDER, commandTimeout: 20, mutationTimeout: 1, inventoryLimit: 1000 };
 
-/** Each way in which a create can end without anyone knowing what became of it. */
+/** Every fault that leaves a create's outcome unknown. */
 const LOST: readonly [what: string, action: FakeYcFaultAction, word: string][] = [
   ['is done, and the answer is lost', { kind: 'exit', when: 'after', stderr: `ERROR: ${CANARY}` }, 'COMMAND_FAILED'],
   ['says nothing with exit 0', { kind: 'reshape', as: 'empty' }, 'INVALID_RESPONSE'],
@@ -84,7 +84,7 @@ describe('a create that', () => {
     await expectLost(cloud, [made], made, action, word);
   });
 
-  it('hangs is stopped at its time and uncertain', async () => {
+  it('hangs is stopped at its deadline, and is uncertain', async () => {
     const cloud = await cloudOf(undefined, { settings: SETTINGS });
     const made = network();
     await expectLost(cloud, [made], made, { kind: 'hang', when: 'after' }, 'TIMEOUT');
@@ -114,7 +114,7 @@ describe('a create that', () => {
     ['instance', gateway(), instance()],
   ];
   it.each(OTHERS)(
-    'is one of a %s is uncertain in the same ways',
+    'targets a %s is uncertain in the same ways',
     async (_kind, steps, made) => {
       const cloud = await cloudOf();
       await run(cloud, steps.slice(0, -1));
@@ -127,7 +127,7 @@ describe('a create that', () => {
   );
 });
 
-it('of a quota only what is the name of one is shown', async () => {
+it("shows a quota's name only if it is well-formed", async () => {
   const cloud = await cloudOf();
   const limit = (name: string) => `ERROR: rpc error: code = ResourceExhausted desc = Quota limit ${name} exceeded`;
   for (const name of [CANARY, `vpc.${CANARY}`, 'AQVNs3cr3tOfTheVendor', 't1.9euelZqbzc7Lz']) {
@@ -166,7 +166,7 @@ describe('the operation of a lost create', () => {
     expect(JSON.stringify(turns)).not.toContain(CANARY);
   });
 
-  it('is offered to be looked up, but nothing else that a log may hold', () => {
+  it('appears in the lookup hint only if it is a valid id', () => {
     const declaration = declared(network());
     const interrupted = { change: 'create', nonce: NONCE, resourceId: null } as const;
     const hint = (operation: string | null) => yandexCatalogue.lookupOf?.(declaration, { ...interrupted, operation });
@@ -174,7 +174,7 @@ describe('the operation of a lost create', () => {
     expect(hint('x; rm -rf ~')).toBe(hint(null));
   });
 
-  it('of a change or a deletion is beside a command that shows the resource itself', () => {
+  it('of a change or a deletion comes with a command that shows the resource', () => {
     const interrupted = { change: 'delete', nonce: NONCE, operation: OPERATION } as const;
     const hint = (resourceId: string | null) =>
       yandexCatalogue.lookupOf?.(declared(network()), { ...interrupted, resourceId });
@@ -188,7 +188,7 @@ describe('the operation of a lost create', () => {
   });
 });
 
-describe('certain, and no more than failed, is', () => {
+describe('a definite failure:', () => {
   it("the parser's refusal of a flag that was passed", async () => {
     const cloud = await cloudOf();
     cloud.fake.addFaults({ argv: ' create ', action: { kind: 'fail', failure: 'unknown_flag' } });
@@ -206,7 +206,7 @@ describe('certain, and no more than failed, is', () => {
     expect(results(await run(cloud, [network(), firewall()]))).toEqual({ network: 'done', firewall: 'failed' });
   });
 
-  it('not that refusal where no rule was passed', async () => {
+  it('not that refusal when the command had no rule', async () => {
     const cloud = await cloudOf();
     cloud.fake.addFaults({ match: 'vpc network create', action: { kind: 'fail', failure: 'missing_rule_port' } });
     expect(results(await run(cloud, [network()]))).toEqual({ network: 'uncertain' });
@@ -280,7 +280,7 @@ describe('a delete', () => {
     expect(results(await run(cloud, [drop]))).toEqual({ drop: 'uncertain' });
   });
 
-  it('prints what it likes', async () => {
+  it('may print any output', async () => {
     const cloud = await cloudOf();
     await run(cloud, [network()]);
     cloud.fake.addFaults({ argv: ' delete ', action: { kind: 'echo', text: '{"half":', stream: 'stdout' } });

@@ -37,7 +37,7 @@ const CHANGED: readonly (readonly [match: string, before: readonly Step[], after
   ['compute instance update', gateway(), instance({ name: 'renamed' })],
 ];
 
-/** What the log would know. */
+/** The ids that the log would have recorded. */
 function recordedBy(turns: readonly Turn[]): Readonly<Record<string, string>> {
   return Object.fromEntries(turns.map(({ step }) => [step.address, idOf(turns, step.address)]));
 }
@@ -56,7 +56,7 @@ describe.each(ANSWERS)('an update that is answered by %s', (_what, action) => {
   });
 });
 
-it('an operation that stands in place of the answer is kept', async () => {
+it('an operation printed instead of the resource is recorded', async () => {
   const cloud = await cloudOf();
   const recorded = recordedBy(await run(cloud, [network()]));
   const stdout = ANSWERED_BY_OPERATION;
@@ -66,7 +66,7 @@ it('an operation that stands in place of the answer is kept', async () => {
   expect(whyOf(turns, 'network')).toContain(`yc operation get ${OPERATION}`);
 });
 
-it('is looked at after each of several commands, the last one too', async () => {
+it('checks the response of each of several commands, including the last', async () => {
   const group = firewall({ name: 'renamed', rules: [OUT_RULE] });
   const COMMANDS = ['vpc security-group update', 'vpc security-group update-rules', 'vpc security-group add-labels'];
   for (const [index, match] of COMMANDS.entries()) {

@@ -133,7 +133,7 @@ it('sends an ignored field once more, then fails and reports the resource as mad
   expect(sent(cloud, 'PATCH', /./)).toHaveLength(1);
 });
 
-it('updates a singleton that a new project brings along', async () => {
+it('updates a singleton that comes with a new project', async () => {
   const cloud = await open();
   const { declaration, desired } = await see(
     cloud,

@@ -18,7 +18,7 @@ const IDS = {
 };
 
 describe('a full inventory', () => {
-  it('has every kind in its order, sorted by id, whatever the pages are', async () => {
+  it('lists the kinds in order, each sorted by id, at any page size', async () => {
     const { reader, emulator } = await survey({ pageSize: 1 });
     const resources = found(await reader().discoverInventory());
     const ids = resources.map(({ kind, id }) => [kind, id.replace(/:[0-9a-f]{32}$/, ':')]);
@@ -26,7 +26,7 @@ describe('a full inventory', () => {
     expect(emulator.requests.filter(isWrite)).toEqual([]);
   });
 
-  it('describes each in neutral words', async () => {
+  it('describes each resource in provider-neutral fields', async () => {
     const { reader } = await survey();
     const resources = found(await reader().discoverInventory());
     const common = { provider_id: 'google', scope_id: ORG, zone_id: null, labels: {}, public_addresses: [] };
@@ -91,7 +91,7 @@ describe('a full inventory', () => {
     expect(found(await reader().listResources('billing_link'))).toHaveLength(8);
   });
 
-  it('of a folder holds what lies in it and the grants on it', async () => {
+  it('of a folder has its contents and its grants', async () => {
     const { reader } = await survey();
     const resources = found(await reader('folders/101').discoverInventory());
     expect(resources.map(({ kind }) => kind)).toEqual([
@@ -120,7 +120,7 @@ describe('a full inventory', () => {
   });
 });
 
-describe('an inventory that can not be whole', () => {
+describe('an incomplete inventory', () => {
   const refusal = {
     kind: 'respond',
     status: 403,
@@ -161,7 +161,7 @@ describe('an inventory that can not be whole', () => {
     expect(failure(await reader().discoverInventory()).code).toBe('POLICY_DOWNGRADED');
   });
 
-  it('refuses what is no scope before anything is sent', async () => {
+  it('refuses an invalid scope before anything is sent', async () => {
     const { reader, emulator } = await survey();
     await expect(reader('folders/by-display-name/x').discoverInventory()).rejects.toThrow(DiagnosticError);
     expect(emulator.requests).toEqual([]);

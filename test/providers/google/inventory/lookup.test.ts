@@ -4,7 +4,7 @@ import { failure, found, ORG, survey } from './support.ts';
 const reference = (kind: string, id: string) => ({ provider_id: 'google', scope_id: ORG, kind, id });
 
 describe('a lookup', () => {
-  it('finds by its reference whatever an inventory lists', async () => {
+  it('finds every inventory entry by its reference', async () => {
     const { reader } = await survey();
     for (const resource of found(await reader().discoverInventory()))
       expect(found(await reader().getResource(resource))).toEqual(resource);

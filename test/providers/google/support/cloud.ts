@@ -30,7 +30,7 @@ export interface Cloud {
   readonly progress: string[];
   readonly emulator: GoogleEmulator;
   readonly provider: LifecycleProvider;
-  /** Milliseconds that were slept, one entry a sleep. */
+  /** The duration of each sleep, in milliseconds. */
   readonly sleeps: readonly number[];
 }
 

@@ -661,7 +661,7 @@ describe('failures, decoded', () => {
     expect(diagnostic.detail).not.toContain('Help Token');
   });
 
-  it('keeps the structure for who has to decide by it', () => {
+  it('keeps the structured details for callers', () => {
     const failure = decode(
       ENABLE,
       400,
@@ -687,7 +687,7 @@ describe('failures, decoded', () => {
     },
   );
 
-  it('reads around fields of the wrong type', () => {
+  it('ignores fields of the wrong type', () => {
     const body = {
       error: {
         code: '403',

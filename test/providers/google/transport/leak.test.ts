@@ -41,7 +41,7 @@ function echo(header: string): HttpResponseResolver {
 }
 
 describe('the token', () => {
-  it.each(echoes)('is in nothing that comes back: %s', async (_what, act) => {
+  it.each(echoes)('appears in no result: %s', async (_what, act) => {
     const server = await serve(act);
     const client = clientFor(server, { limits: { requestMs: 40 } });
     for (const call of [READ, ENABLE, CREATE, MOVE]) {

@@ -4,7 +4,7 @@ import { googleSource } from '../../../../src/providers/google/transport/auth.ts
 it.each([
   ['is no key at all', 'garbage'],
   ['is cut short', '-----BEGIN PRIVATE KEY-----\nMIIEvQ==\n-----END PRIVATE KEY-----\n'],
-])('a private key that %s is not worth another try', async (_, key) => {
+])('a private key that %s is not retried', async (_, key) => {
   const source = googleSource({
     file: { type: 'service_account', client_email: 'a@b.iam.gserviceaccount.com', private_key: key },
     description: 'service account key',

@@ -80,7 +80,7 @@ describe('an operation that is over at once', () => {
     { name: 'operations/', metadata: {} },
     { done: false },
     { name: 5, done: false },
-  ])('is not one that can be waited for: %j', async (operation) => {
+  ])('cannot be polled: %j', async (operation) => {
     const { result, urls } = await run(operation);
     expect(result).toMatchObject({ kind: 'lost', accepted: true, why: { code: 'INVALID_RESPONSE' } });
     expect(urls).toEqual([]);
@@ -142,7 +142,7 @@ describe('polling', () => {
     expect(result.kind).toBe('ok');
   });
 
-  it.each([500, 503, 404])('ends with its bound under a lasting %i', async (status) => {
+  it.each([500, 503, 404])('stops at its limit under a persistent %i', async (status) => {
     const { result } = await run({ name: NAME }, [refuse(status, 'X', 'x')]);
     expect(result).toMatchObject({ kind: 'pending', operation: NAME });
   });
@@ -164,7 +164,7 @@ describe('polling', () => {
     });
   });
 
-  it('is pending after so many attempts, with its name', async () => {
+  it('is pending, with its name, at the attempt limit', async () => {
     const { result, urls } = await run({ name: NAME }, [PENDING], { ...POLL, maxAttempts: 4 });
     expect(result).toMatchObject({
       kind: 'pending',
@@ -174,7 +174,7 @@ describe('polling', () => {
     expect(urls).toHaveLength(4);
   });
 
-  it('is pending after so many seconds', async () => {
+  it('is pending at the time limit', async () => {
     const { result, slept } = await run({ name: NAME }, [PENDING], { ...POLL, maxWaitSecs: 5 });
     expect(result.kind).toBe('pending');
     expect(Math.round(slept.reduce((sum, ms) => sum + ms, 0) / 10)).toBe(500);
@@ -227,7 +227,7 @@ describe('an operation of an earlier run', () => {
     expect(await resume(NAME, PENDING, DONE)).toMatchObject({ kind: 'ok' });
   });
 
-  it('may be gone: then only the resource tells', async () => {
+  it('may be gone, so that only the resource shows the outcome', async () => {
     expect(await resume(NAME, refuse(404, 'NOT_FOUND', 'x'))).toMatchObject({
       kind: 'lost',
       accepted: true,

@@ -37,7 +37,7 @@ const rateLimit = refuse(
 const SET_POLICY: ApiCall = { ...MOVE, path: 'projects/p1:setIamPolicy', body: { policy: {} } };
 const CREATE_FOLDER: ApiCall = { ...CREATE, path: 'folders', body: { displayName: 'x' } };
 
-describe('no whole answer', () => {
+describe('a missing or incomplete response', () => {
   const unanswered: readonly (readonly [string, HttpResponseResolver])[] = [
     ['a reset', reset],
     ['HTTP 500', internal],
@@ -55,7 +55,7 @@ describe('no whole answer', () => {
     }
   });
 
-  it.each(unanswered)('%s: six tries, then a read has failed and a write is open', async (_what, act) => {
+  it.each(unanswered)('%s: after six tries a read has failed and a write is uncertain', async (_what, act) => {
     const read = await run(READ, act);
     expect(read.sent).toBe(6);
     expect(read.slept).toEqual([500, 1000, 2000, 4000, 8000]);
@@ -101,7 +101,7 @@ describe('no whole answer', () => {
     });
   });
 
-  it('a refusal that is none of that is one, even after an unanswered try', async () => {
+  it('any other refusal is definite, even after an unanswered try', async () => {
     const { result } = await run(
       ENABLE,
       reset,
@@ -110,7 +110,7 @@ describe('no whole answer', () => {
     expect(result).toMatchObject({ kind: 'refused', failure: { status: 403 } });
   });
 
-  it('a read has no such doubt', async () => {
+  it('a read is never uncertain', async () => {
     expect(await run(READ, reset, refuse(404, 'NOT_FOUND', 'x'))).toMatchObject({
       result: { kind: 'refused', failure: { diagnostic: { code: 'NOT_FOUND' } } },
     });
@@ -124,7 +124,7 @@ describe('rejected before execution', () => {
     expect(sent).toBe(3);
   });
 
-  it.each([READ, CREATE])('so is one that comes as 403, or bare, or in HTML', async (call) => {
+  it.each([READ, CREATE])('a rate limit is also recognised as a 403, without details, or in HTML', async (call) => {
     const texts = [
       refuse(403, 'PERMISSION_DENIED', "Quota exceeded for quota metric 'a' and limit 'b per minute' of service 'c'"),
       refuse(403, 'PERMISSION_DENIED', 'slow down', errorInfo('RATE_LIMIT_EXCEEDED')),
@@ -134,7 +134,7 @@ describe('rejected before execution', () => {
     for (const act of texts) expect(await run(call, act, ok)).toMatchObject({ result: { kind: 'ok' }, sent: 2 });
   });
 
-  it('outlasts more tries than a fault would, up to the budget', async () => {
+  it('a rate limit gets more tries than a fault, up to the budget', async () => {
     const { result, sent } = await run(READ, rateLimit);
     expect(result).toMatchObject({ kind: 'refused', failure: { diagnostic: { code: 'THROTTLED', retryable: true } } });
     expect(sent).toBeGreaterThan(6);
@@ -156,7 +156,7 @@ describe('rejected before execution', () => {
     expect(server.slept).toEqual([4000]);
   });
 
-  it('HTTP 500 that speaks of a quota is no rejection of a write', async () => {
+  it('HTTP 500 that mentions a quota does not prove that a write was rejected', async () => {
     const quota = refuse(500, 'INTERNAL', "Quota exceeded for quota metric 'a' and limit 'b per minute'");
     expect(await run(CREATE, quota, ok)).toMatchObject({ result: { kind: 'lost' }, sent: 1 });
     expect(await run(READ, quota, ok)).toMatchObject({ result: { kind: 'ok' }, sent: 2 });
@@ -215,7 +215,7 @@ describe('rejected before execution', () => {
     },
   );
 
-  it('409 ABORTED: reads and idempotent writes again; not a policy, nor what was decided on a read', async () => {
+  it('409 ABORTED retries reads and idempotent writes, but not a policy or a write based on a read', async () => {
     const aborted = refuse(409, 'ABORTED', 'There were concurrent policy changes.');
     expect(await run(READ, aborted, ok)).toMatchObject({ result: { kind: 'ok' }, sent: 2 });
     expect(await run(ENABLE, aborted, ok)).toMatchObject({ result: { kind: 'ok' }, sent: 2 });
@@ -261,7 +261,7 @@ describe('propagation', () => {
     refuse(403, 'PERMISSION_DENIED', 'x', errorInfo('SERVICE_CONFIG_NOT_FOUND_OR_PERMISSION_DENIED')),
   ];
 
-  it.each(refusals)('is waited out after something fresh', async (act) => {
+  it.each(refusals)('is waited out after a recent change', async (act) => {
     for (const call of [READ, ENABLE, CREATE]) {
       const { result, slept } = await run({ ...call, fresh: true }, act, act, act, act, ok);
       expect(result.kind).toBe('ok');
@@ -275,7 +275,7 @@ describe('propagation', () => {
     expect(slept).toEqual([5000, 10_000, 20_000, 30_000, 30_000]);
   });
 
-  it.each(refusals)('is no matter without something fresh', async (act) => {
+  it.each(refusals)('is not waited for without a recent change', async (act) => {
     expect(await run(READ, act, ok)).toMatchObject({ result: { kind: 'refused' }, sent: 1 });
   });
 });

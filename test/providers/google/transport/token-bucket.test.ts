@@ -10,7 +10,7 @@ describe('the token bucket', () => {
     expect(timing.slept).toEqual([]);
   });
 
-  it('only pauses for one limit, however many requests meet it at once', async () => {
+  it('pauses once per rate limit, however many requests hit it together', async () => {
     const timing = fakeTiming();
     const bucket = new TokenBucket(timing);
     for (let count = 0; count < 5; count += 1) bucket.limited(500);
@@ -31,7 +31,7 @@ describe('the token bucket', () => {
     expect(timing.slept).toEqual([200]);
   });
 
-  it('lets go of who is interrupted', async () => {
+  it('releases an interrupted waiter', async () => {
     const timing = fakeTiming();
     const bucket = new TokenBucket(timing);
     bucket.limited(5000);
@@ -39,7 +39,7 @@ describe('the token bucket', () => {
     expect(timing.slept).toEqual([]);
   });
 
-  it('holds back again what wakes into a new limit', async () => {
+  it('delays a waiter again if it wakes during a new limit', async () => {
     const timing = fakeTiming();
     let woken = 0;
     const bucket = new TokenBucket({
@@ -70,7 +70,7 @@ describe('concurrency', () => {
     expect(room.limit).toBe(8);
   });
 
-  it('admits in turn', async () => {
+  it('admits waiters in order', async () => {
     const room = new ConcurrencyLimit(1, fakeTiming());
     const order: string[] = [];
     expect(await room.enter()).toBe(true);
@@ -83,7 +83,7 @@ describe('concurrency', () => {
     expect(order).toEqual(['second', 'third']);
   });
 
-  it('drops who is interrupted while waiting', async () => {
+  it('drops an interrupted waiter', async () => {
     const controller = new AbortController();
     const room = new ConcurrencyLimit(1, fakeTiming());
     await room.enter();
@@ -101,7 +101,7 @@ describe('D6: a run under a rate limit', () => {
     const timing = fakeTiming(0.5);
     let refilled = timing.now();
     const server = await serve((info) => {
-      // Five at once, then five a second more.
+      // Allows a burst of five, then five per second.
       const now = timing.now();
       allowed = Math.min(5, allowed + ((now - refilled) / 1000) * 5);
       refilled = now;

@@ -42,7 +42,7 @@ describe('401', () => {
     expect(credential.refreshes).toBe(1);
   });
 
-  it('met by many calls at once is one refresh', async () => {
+  it('on many concurrent calls causes one refresh', async () => {
     const server = await serve((info) => {
       const act = info.request.headers.get('authorization') === 'Bearer token-number-1' ? expired : ok;
       return act(info);
@@ -59,7 +59,7 @@ describe('401', () => {
     expect(await clientFor(server, { credential: counting() }).call(READ)).toMatchObject({ kind: 'ok' });
   });
 
-  it('of a token that nothing can replace is refused at once, and says so', async () => {
+  it('with a token that cannot be refreshed fails at once, and says so', async () => {
     const server = await serve(expired);
     const result = await clientFor(server, {
       credential: fixedToken('anywhere', 'bearer token of INFRA_TOKEN', 'some-token'),
@@ -72,7 +72,7 @@ describe('401', () => {
     expect(server.seen).toHaveLength(1);
   });
 
-  it('is followed by nothing where the refresh fails', async () => {
+  it('is not retried when the refresh fails', async () => {
     const why = diagnostic('AUTHENTICATION', 'reauthenticate', { hint: 'gcloud auth application-default login' });
     const credential: TokenSource = { ...counting(), refresh: async () => ({ kind: 'failed', why }) };
     const server = await serve(expired);

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { clientFor, ok, READ, refuse, serve } from './loopback.ts';
 
-it('tells of waits that last, and of no others', async () => {
+it('reports only long waits', async () => {
   const told: unknown[] = [];
   const server = await serve(...Array.from({ length: 5 }, () => refuse(503, 'UNAVAILABLE', 'x')), ok);
   const client = clientFor(server, { onWait: (...wait) => told.push(wait) });

@@ -38,7 +38,7 @@ export interface Cloud {
   /** What the provider runs `yc` with. */
   readonly runner: CommandRunner;
   readonly provider: LifecycleProvider & InventoryProvider;
-  /** A folder for files of user data; the playbook's, so to say. */
+  /** Stands in for the playbook's folder, and holds the user data files. */
   readonly folder: string;
   /** Another provider on the same folder, with other options. */
   open(options: Partial<YandexOptions>): LifecycleProvider & InventoryProvider;
@@ -65,7 +65,7 @@ export async function cloudOf(seed: FakeYcSeed = SEED, options: Partial<YandexOp
   return { fake: controlFakeYc(stateFile), runner, provider: open({}), folder, open };
 }
 
-/** The runner of the product on the cloud's `yc`, which it then is on disk: for tests that are about processes. */
+/** Installs the fake `yc` on disk and returns the production runner, for tests about processes. */
 export async function ownProcesses({ fake: { stateFile }, folder }: Cloud): Promise<CommandRunner> {
   const program = await bundleFakeYc();
   const executable = await installFakeYc({ folder: join(folder, 'bin'), stateFile, program });
@@ -83,7 +83,7 @@ export function targetOf(declaration: Declaration, more: Partial<Target> = {}): 
   };
 }
 
-/** What became of a step: the change that was asked for, what was seen before it, and how the write ended. */
+/** One step's planned change, prior observation and write result. */
 export interface Turn {
   readonly step: Step;
   readonly declaration: Declaration;
@@ -97,7 +97,7 @@ export interface RunOptions {
   readonly provider?: LifecycleProvider;
   /** Ids that the log knows, by address. */
   readonly recorded?: Readonly<Record<string, string>>;
-  /** Only looks. */
+  /** Reads without writing. */
   readonly dry?: boolean;
   readonly nonces?: Readonly<Record<string, string>>;
 }
