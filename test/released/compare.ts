@@ -1,4 +1,4 @@
-/** Differs from run to run, or holds words for people. */
+/** Keys whose values vary between runs or are human-readable text. */
 const FREE: ReadonlySet<string> = new Set([
   'execution_id',
   'last_execution_id',
@@ -13,13 +13,13 @@ const FREE: ReadonlySet<string> = new Set([
   'hint',
 ]);
 
-/** Ids that the fake `yc` makes up, wherever they stand. */
+/** Random ids from the fake `yc`, in any position. */
 const MADE_UP = /\b(enp|e2l|e9b|fhm)[0-9a-z]{17}\b/g;
 
 /** Digests over such ids. */
 const DIGESTS: ReadonlySet<string> = new Set(['digest', 'plan_digest']);
 
-/** What a script that was written against the old document would miss in the new one; new keys are no difference. */
+/** Lists the changes that would break a script written for the old document. New keys are allowed. */
 export function differences(released: unknown, now: unknown, place = ''): readonly string[] {
   if (Array.isArray(released)) {
     if (!Array.isArray(now)) return [`${place}: no list`];

@@ -7,7 +7,7 @@ import { differences } from './compare.ts';
 
 const RELEASED = join(ROOT, 'fixtures/released/0.1.0');
 
-/** Results that a later version corrected: where, and what is right. */
+/** Results that a later version corrected, with the expected differences. */
 const CORRECTED: Readonly<Record<string, readonly string[]>> = {
   // Equal elements of a loop count once.
   mistakes: ['diagnostics: no DUPLICATE_STEP'],

@@ -21,7 +21,7 @@ async function json(cwd: string, ...argv: readonly string[]) {
 
 const released = (name: string) => JSON.parse(readFileSync(join(RELEASED, `json/${name}.json`), 'utf8'));
 
-test('the event log of 0.1.0 opens whole and owns the same', async () => {
+test('the event log of 0.1.0 loads completely and gives the same ownership', async () => {
   const cwd = leftFolder();
   expect(await json(cwd, 'log', 'verify', '--emulator')).toMatchObject({ code: 0, document: { ok: true, rows: 156 } });
   const { document } = await json(cwd, 'log', 'owned', '--emulator');
@@ -44,7 +44,7 @@ test('a plan reviewed with 0.1.0 is applied by its digest alone', async () => {
   expect([code, document.summary.changed]).toEqual([0, summary.create + summary.update + summary.move]);
 });
 
-test('a run of 0.1.0 that was killed goes on under its digest', async () => {
+test('a killed run of 0.1.0 resumes under its digest', async () => {
   const cwd = leftFolder();
   const { digest } = released('plan-teams');
   const { code } = await json(cwd, 'apply', '--emulator', '--confirm', digest);
