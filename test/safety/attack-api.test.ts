@@ -11,7 +11,7 @@ const impatient = (url: string): string =>
 const TRACE = /\n\s+at .*(\.cjs|\.ts|node:)|node:internal|\[object Object\]|a bug in infra/;
 // biome-ignore lint/suspicious/noControlCharactersInRegex: they are what is looked for.
 const RAW = /[\u0000-\u0008\u000b-\u001f\u007f-\u009f\u200e\u200f\u202a-\u202e\u2066-\u2069]/;
-/** Every path that a run of the fixture has any business with. */
+/** Every path that a run of the fixture may request. */
 const OURS =
   /^\/(v3\/(folders|projects)|v3\/(organizations|projects|folders)\/[A-Za-z0-9-]+(:(getIamPolicy|setIamPolicy|move|testIamPermissions))?|v[13]\/operations\/[A-Za-z0-9._~-]+|v1\/billingAccounts\/[A-F0-9-]+(\/projects)?|v1\/projects\/[a-z0-9-]+\/(billingInfo|services(\/[a-z.]+:enable|:batchEnable|:batchGet)?))$/;
 
@@ -143,17 +143,17 @@ describe('an API that lies to a plan', () => {
     const site = await siteOf();
     site.emulator.addFault(fault);
     const started = process.cpuUsage();
-    // What is to be read to its end has the time for it, however loaded the machine is.
+    // A response that must be read in full gets enough time, even on a loaded machine.
     const timeout = codes.includes(6) ? '1s' : '30s';
     const ended = await site.runHere(['plan', 'foundation.yaml', '--no-save', '-v', '--timeout', timeout]);
-    // What is worked, not what the clock says: a loaded machine is no hostile API.
+    // Measures CPU time, so that a loaded machine does not fail the test.
     expect(process.cpuUsage(started).user).toBeLessThan(10_000_000);
     expectBounded(site, ended);
     expect(codes, ended.stdout + ended.stderr).toContain(ended.code);
     expect(Object.hasOwn(Object.prototype, 'polluted')).toBe(false);
   });
 
-  it('more than can be held is not read to its end', async () => {
+  it('stops reading an oversized response', async () => {
     const chunk = Buffer.alloc(1024 * 1024, 0x20);
     let sent = 0;
     const server = await hostileServer((_met, response) => {
@@ -176,7 +176,7 @@ describe('an API that lies to a plan', () => {
     expect(ended.stdout + ended.stderr).not.toMatch(TRACE);
   });
 
-  it('headers without an end', async () => {
+  it('endless headers', async () => {
     const server = await hostileServer((_met, response) =>
       page(200, '{}', { 'x-long': 'x'.repeat(200_000) })(_met, response),
     );
@@ -298,7 +298,7 @@ describe('an API that lies to an apply', () => {
   });
 });
 
-describe('a log of a stranger', () => {
+describe('an untrusted log', () => {
   const FACT = {
     urn: `google:cloudresourcemanager:folder:organizations/${ORG_ID}/00-shared`,
     provider: 'google',
@@ -357,7 +357,7 @@ describe('a log of a stranger', () => {
     expect(Object.hasOwn(Object.prototype, 'polluted')).toBe(false);
   });
 
-  it('a pending operation whose name is a path is not asked for', async () => {
+  it('does not poll a pending operation whose name is a path', async () => {
     const site = await siteOf();
     const target = site.emulator.url;
     mkdirSync(dirname(site.logFile), { mode: 0o700 });
@@ -423,7 +423,7 @@ describe('a log of a stranger', () => {
     expect(site.locks()).toEqual([]);
   });
 
-  it('what another program appends is no break', async () => {
+  it('rows appended by another program do not break the chain', async () => {
     const site = await siteOf();
     const digest = await site.plan();
     expect((await site.runHere(['apply', '--confirm', digest])).code).toBe(0);

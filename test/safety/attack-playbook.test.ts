@@ -19,7 +19,7 @@ async function siteOf(): Promise<Site> {
   return site;
 }
 
-/** A playbook of one folder, with pieces that a stranger chose. */
+/** A playbook of one folder, with attacker-chosen parts. */
 function playbook(
   pieces: {
     readonly name?: string;
@@ -65,11 +65,11 @@ x-e: &e [*d,*d,*d,*d,*d,*d,*d,*d,*d]
 x-f: &f [*e,*e,*e,*e,*e,*e,*e,*e,*e]
 `;
 
-/** What a refusal may cost the processor, and how long a loaded machine may take over it. */
+/** The CPU budget of a refusal, and its wall-clock limit on a loaded machine. */
 const CPU_MICROSECONDS = 30_000_000;
 const PATIENCE_MS = 300_000;
 
-describe('a playbook of a stranger', () => {
+describe('an untrusted playbook', () => {
   it.each<[string, string, RegExp]>([
     [
       'a way to the Function constructor',
@@ -139,7 +139,7 @@ describe('a playbook of a stranger', () => {
         const ended = await site.runHere(argv);
         expectClear(ended, [3], words);
       }
-      // What is worked, not what the clock says: a loaded machine is no hostile playbook.
+      // Measures CPU time, so that a loaded machine does not fail the test.
       expect(process.cpuUsage(started).user).toBeLessThan(CPU_MICROSECONDS);
       expect(readdirSync(site.folder).sort()).toEqual(['foundation.yaml', 'stranger.yaml']);
     },
@@ -245,9 +245,9 @@ describe('a playbook of a stranger', () => {
   });
 });
 
-describe('a folder of a stranger', () => {
+describe('an untrusted folder', () => {
   it.each(['.infra', '.infra/plans', '.infra/locks', '.infra/eventlog.jsonl', '.infra/.gitignore'])(
-    '%s as a link leads nothing out',
+    '%s as a symlink causes no write outside the folder',
     async (name) => {
       const site = await siteOf();
       const digest = await site.plan();
@@ -262,7 +262,7 @@ describe('a folder of a stranger', () => {
       const env = { INFRA_ALLOW_ENDPOINT: site.emulator.url };
       site.emulator.resetRequests();
       const applied = await other.runHere(['apply', 'foundation.yaml', '--confirm', digest], env);
-      // A .gitignore that stands is left as it is.
+      // An existing .gitignore is left unchanged.
       if (name.endsWith('.gitignore')) expect(applied.code).toBe(0);
       else expectClear(applied, [5], /UNSAFE_PATH/);
       if (!name.endsWith('.gitignore'))

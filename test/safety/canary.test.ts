@@ -12,7 +12,7 @@ const FORMATS = [
   ['--format', 'ndjson', '-v', '--log-format', 'json'],
   ['--no-color', '--out', 'json=out.json', '--out', 'ndjson=out.ndjson', '--out', 'out.txt'],
 ];
-/** exec has its lines, and no files of results. */
+/** exec prints JSON lines, so it is run without result files. */
 const forExec = (flags: readonly string[]): readonly string[] =>
   flags.filter((word) => word !== '--out' && !/out\.|out$/.test(word));
 const ENV = { INFRA_TEST_TOKEN: CANARY };
@@ -212,7 +212,7 @@ describe('a redirect', () => {
       ],
       { ...env, INFRA_ALLOW_ENDPOINT: '' },
     );
-    // Under exec it is the guard that can't be verified then.
+    // Under exec, the request that fails is the guard's check.
     expect([plan.code, exec.code]).toEqual([6, 6]);
     expect(plan.stderr + plan.stdout).toContain('redirect');
     expect(server.requests.length).toBeGreaterThan(0);
@@ -236,7 +236,7 @@ describe('an endpoint that the caller did not allow', () => {
     expect(leaksOf([CANARY], { stdout: ended.stdout, stderr: ended.stderr })).toEqual([]);
   });
 
-  it('an allowed one gets only what a playbook spells: never a credential of the caller', async () => {
+  it("an allowed endpoint gets only the playbook's own token, never the caller's credential", async () => {
     const server = await hostile(json(200, {}));
     const site = await siteOf({ playbook: () => foundationPlaybook(server.url, { auth: '{ type: gcp_adc }' }) });
     const key = join(site.home, 'key.json');
@@ -269,7 +269,7 @@ describe('an endpoint that the caller did not allow', () => {
   });
 });
 
-describe('a secret in a place where none belongs', () => {
+describe('a misplaced secret', () => {
   it.each<[string, readonly string[], Readonly<Record<string, string>>, (url: string) => string, RegExp]>([
     [
       'the log in the environment',

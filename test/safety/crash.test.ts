@@ -22,7 +22,7 @@ afterEach(async () => {
 
 type Kill = (site: Site, apply: (options?: StartOptions) => ReturnType<Site['start']>) => Promise<Ended>;
 
-/** Kills an apply, then does what a user would; every broken promise in words. */
+/** Kills an apply, recovers as a user would, and lists the violated guarantees. */
 async function problemsAfter(kill: Kill): Promise<readonly string[]> {
   const site = await Site.open();
   sites.push(site);
@@ -110,12 +110,12 @@ describe('killed at a request', () => {
   });
 });
 
-/** An apply one step at a time writes an intent, then an outcome, for ten groups of steps. */
+/** A serial apply writes an intent, then an outcome, for each of ten groups of steps. */
 const OUTCOMES = Array.from({ length: 10 }, (_, index) => 2 * index + 2);
 
 describe('killed at a write to the log', () => {
   it.each([
-    // After a whole intent nothing happens before its request, where it is killed above.
+    // A kill after a complete intent equals a kill before its request, which is tested above.
     ['half', [1, 3, ...OUTCOMES]],
     ['whole', OUTCOMES],
   ] as const)('when %s of it was in the file', async (moment, appends) => {

@@ -19,7 +19,7 @@ const LIMITED = error(429, 'RESOURCE_EXHAUSTED', 'Quota exceeded for quota metri
 ]);
 const FORBIDDEN = error(403, 'PERMISSION_DENIED', 'The caller does not have permission');
 
-/** Where a fault makes a difference: a lost answer is a lost answer to a read, whether that was carried out or not. */
+/** The requests worth testing a fault on. For a read, it makes no difference whether a lost request was handled. */
 type Where = 'everywhere' | 'while it applies' | 'writes';
 
 const RESET: Action = { kind: 'reset' };
@@ -27,7 +27,7 @@ const RESET_AFTER: Action = { kind: 'resetAfter' };
 const FAILING: Action = { kind: 'respond', status: 500, body: error(500, 'INTERNAL', 'Internal error encountered.') };
 const REFUSING: Action = { kind: 'respond', status: 403, body: FORBIDDEN };
 
-/** What may happen to one request and not to the next. */
+/** Faults that hit a single request. */
 const ONCE: readonly (readonly [string, Action, Where])[] = [
   ['reset before it is handled', RESET, 'everywhere'],
   ['reset after it was handled', RESET_AFTER, 'writes'],
@@ -51,7 +51,7 @@ const ONCE: readonly (readonly [string, Action, Where])[] = [
   ['403', REFUSING, 'everywhere'],
 ];
 
-/** What may last until somebody mends it. */
+/** Faults that persist until someone fixes them. */
 const FOR_GOOD: readonly (readonly [string, Action, Where])[] = [
   ['reset before it is handled', RESET, 'while it applies'],
   ['reset after it was handled', RESET_AFTER, 'writes'],
@@ -59,7 +59,7 @@ const FOR_GOOD: readonly (readonly [string, Action, Where])[] = [
   ['403', REFUSING, 'everywhere'],
 ];
 
-/** Where a server never answers, the client gives up soon; elsewhere a slow machine must not look like a silent server. */
+/** A short timeout, only for servers that never answer: elsewhere a slow machine could trigger it. */
 const IMPATIENT = { limits: { requestMs: 250 } };
 const PATIENT = {};
 const houseFor = ({ kind }: Action) => (kind === 'hang' || kind === 'hangAfter' ? IMPATIENT : PATIENT);
@@ -70,7 +70,7 @@ const ABORTED = error(
 );
 const INTERNAL = { code: 13, message: 'Internal error encountered.' };
 
-/** Every observation is too old at its write, so each is looked at again. */
+/** Makes every observation expire before its write, which forces a refresh. */
 const LOOKING_AGAIN = { ...PATIENT, clockStepMs: 6000 };
 
 const WIDTH = 6;
@@ -114,7 +114,7 @@ describe('every request of an apply', () => {
   });
 });
 
-describe('every request of an apply that looks again before each write', () => {
+describe('every request of an apply that refreshes before each write', () => {
   it('reset after it was handled, once', async () => {
     expect(await problemsAt(await undisturbed(LOOKING_AGAIN), LOOKING_AGAIN, RESET_AFTER, 'writes', 1)).toEqual([]);
   });
@@ -125,7 +125,7 @@ describe('every request of an apply that looks again before each write', () => {
   });
 });
 
-describe('what only some requests meet', () => {
+describe('faults specific to some requests', () => {
   it.each([1, 3, 20])('409 ABORTED on setIamPolicy, %i times', async (times) => {
     const fault: Fault = {
       path: ':setIamPolicy',

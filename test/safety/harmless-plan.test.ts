@@ -133,7 +133,7 @@ describe('without a network', () => {
     async (_name, argv, playbook) => {
       const site = await siteOf();
       writeFileSync(join(site.folder, 'cloud.yaml'), playbook());
-      // Whoever opens a pipe that nobody writes to waits for ever.
+      // Opening a pipe without a writer blocks forever.
       const pipe = join(site.home, 'credentials.json');
       expect(spawnSync('mkfifo', [pipe]).status).toBe(0);
       const calls = join(site.home, 'calls');

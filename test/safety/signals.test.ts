@@ -36,7 +36,7 @@ describe('an interrupted apply', () => {
   it.each([
     ['SIGINT', 130],
     ['SIGTERM', 143],
-  ] as const)('%s: what is in flight settles, nothing new starts, exit %i', async (signal, code) => {
+  ] as const)('%s: requests in flight finish, nothing new starts, exit %i', async (signal, code) => {
     const site = await siteOf();
     const digest = await site.plan();
     site.emulator.addFault({ ...FIRST_FOLDER, action: { kind: 'delay', delayMs: 600 } });
@@ -57,7 +57,7 @@ describe('an interrupted apply', () => {
     await expectConverged(site, digest);
   });
 
-  it('a second SIGINT gives up on what is in flight: recorded as uncertain, the lock is gone, exit 7', async () => {
+  it('a second SIGINT records requests in flight as uncertain, releases the lock and exits 7', async () => {
     const site = await siteOf();
     const digest = await site.plan();
     site.emulator.addFault({ ...FIRST_FOLDER, action: { kind: 'hangAfter' } });
@@ -136,7 +136,7 @@ describe('a server that never answers', () => {
 });
 
 describe('a reader that goes away', () => {
-  it.each(['human', 'ndjson'])('stdout closed early (%s): all is done all the same', async (format) => {
+  it.each(['human', 'ndjson'])('stdout closed early (%s): the apply still completes', async (format) => {
     const site = await siteOf();
     const digest = await site.plan();
     const { child, ended } = site.start(['apply', '--confirm', digest, '--format', format]);
@@ -147,7 +147,7 @@ describe('a reader that goes away', () => {
     expect(shapeOf(site.emulator.snapshot())).toEqual((await undisturbed()).shape);
   });
 
-  it('stderr closed early: all is done all the same', async () => {
+  it('stderr closed early: the apply still completes', async () => {
     const site = await siteOf();
     const digest = await site.plan();
     const { child, ended } = site.start(['apply', '--confirm', digest, '-v']);

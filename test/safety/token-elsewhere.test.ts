@@ -7,7 +7,7 @@ afterEach(async () => {
   for (const site of open.splice(0)) await site.close();
 });
 
-/** A token that stands in the workload, and is used as a token and in something else. */
+/** A playbook whose workload has a token that is used both for auth and in another field. */
 function playbook(url: string, { desc, name }: { readonly desc: string; readonly name: string }): string {
   return `apiVersion: infra/v1
 metadata: { name: elsewhere }
@@ -26,7 +26,7 @@ workflow:
 
 const FORMATS = [['-v'], ['--format', 'json'], ['--format', 'ndjson', '--log-format', 'json']];
 
-/** The same under a variable of the caller's, with the token written out elsewhere. */
+/** The same, but auth reads the token from the caller's environment and another field has it literally. */
 function variablePlaybook(url: string, written: Parameters<typeof playbook>[1]): string {
   return playbook(url, written)
     .replace('token: "{{ workload.secret_value }}"', 'token_env: INFRA_CANARY')
@@ -70,7 +70,7 @@ it.each(FORMATS)('a token in an input is refused and shown nowhere (%s %s)', asy
   expect(leaks).toEqual([]);
 });
 
-it('a token in a template that is rendered while the run goes on is sent and shown nowhere', async () => {
+it('a token in a deferred template is never sent or shown', async () => {
   const late = "{{ (steps.first.resource.name ~ workload.secret_value) | replace('organizations', '') }}";
   const site = await Site.open({
     playbook: (url) =>
@@ -89,7 +89,7 @@ it.each([
   ['an input', { desc: 'd', name: `name ${CANARY}` }, [3, 3, 3]],
   ['a description', { desc: `made with ${CANARY}`, name: 'shared' }, [0, 5, 0]],
 ])(
-  'the token of a variable that also stands in %s is shown, kept and sent nowhere',
+  'a token from a variable that also appears in %s is never shown, stored or sent',
   async (_where, written, wanted) => {
     const site = await Site.open({ playbook: (url) => variablePlaybook(url, written) });
     open.push(site);
