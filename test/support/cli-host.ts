@@ -5,7 +5,7 @@ import { runCli } from '../../src/cli/program.ts';
 import { type Ended, environment, type SpawnOptions } from './cli-process.ts';
 import { temporaryFolder } from './temporary-folder.ts';
 
-/** A process made of values: what a command writes is kept, and signals are sent by the test. */
+/** A fake process that captures output and lets the test send signals. */
 export interface FakeHost extends Host {
   readonly written: { stdout: string; stderr: string };
   readonly questions: string[];
@@ -19,12 +19,12 @@ export interface FakeHostOptions {
   readonly uid?: number;
   readonly env?: Host['env'];
   readonly tty?: boolean;
-  /** What is answered to questions, in order; then the input has ended. */
+  /** Answers to prompts, in order; after the last one stdin ends. */
   readonly answers?: readonly string[];
   readonly now?: () => number;
   /** What stdin holds. */
   readonly input?: string;
-  /** Left out: each command is a process of its own. */
+  /** By default each command runs as a child process. */
   readonly runnerOf?: Host['runnerOf'];
 }
 
@@ -80,7 +80,7 @@ export async function runInfra(argv: readonly string[], options: FakeHostOptions
   return { code, stdout: host.written.stdout, stderr: host.written.stderr, host };
 }
 
-/** Runs a command line as a process in its folder would, which is its home too, but inside this process. */
+/** Runs a command line in-process, with one folder as both working directory and home. */
 export async function infraInside(
   argv: readonly string[],
   options: SpawnOptions & Pick<FakeHostOptions, 'runnerOf'> = {},

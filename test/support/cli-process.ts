@@ -20,17 +20,17 @@ export interface SpawnOptions {
   readonly input?: string;
 }
 
-/** Runs the program to its end, wherever it runs. */
+/** Runs the program to completion, in-process or as a child. */
 export type RunsInfra = (argv: readonly string[], options?: SpawnOptions) => Promise<Ended>;
 
 let entry = '';
 
-/** Builds the program once a test run; to be awaited before it is started. */
+/** Builds the program once per test run. Await it before starting the program. */
 export async function ensureBuilt(): Promise<void> {
   if (entry === '') entry = await builtCli();
 }
 
-/** Nothing of the developer's own environment but what a program needs to run. */
+/** Inherits only the variables that a program needs to run. */
 export function environment(home: string, extra: SpawnOptions['env']): NodeJS.ProcessEnv {
   return {
     PATH: process.env['PATH'],

@@ -5,11 +5,11 @@ import type { FakeYcState } from '../../src/emulator/yc/world/state.ts';
 import { readState, transact } from '../../src/emulator/yc/world/store.ts';
 
 export type LoggedCommand = Extract<FakeYcLogLine, { event: 'start' }> & {
-  /** Undefined for one that runs, or was killed. */
+  /** Undefined while the command runs, or if it was killed. */
   readonly exitCode: number | undefined;
 };
 
-/** Drives a fake from a test: faults, knobs, changes behind everybody's back, and what has been called. */
+/** Controls a fake from a test: faults, knobs, out-of-band changes and the command log. */
 export interface FakeYcControl {
   readonly stateFile: string;
   state(): FakeYcState;

@@ -15,8 +15,8 @@ export interface YcInsideOptions extends Pick<Program, 'environment' | 'signal'>
 }
 
 /**
- * Runs the fake `yc` inside this process: for tests of commands and answers, since a process a command takes most of
- * their time. That it gives what a process gives is shown in test/providers/yandex/child-process.test.ts.
+ * Runs the fake `yc` in-process, because spawning a process per command would dominate the tests' time.
+ * test/providers/yandex/child-process.test.ts shows that both ways give the same results.
  */
 export function createYcInside(options: YcInsideOptions): CommandRunner {
   return {
@@ -29,7 +29,7 @@ export function createYcInside(options: YcInsideOptions): CommandRunner {
 
 const UNTRIED = new CommandResult({ end: 'prevented', exitCode: null, stdout: '', stderr: '', elapsedMs: 0 });
 
-/** Of no process, so that the log can tell commands at the same time apart. */
+/** Fake process ids, so that the log can distinguish concurrent commands. */
 let pid = 2 ** 22;
 
 class InsideCommand {
@@ -67,7 +67,7 @@ class InsideCommand {
       write: async (stream, text) => {
         this.#output[stream] += text;
       },
-      // What waits at the deadline would have been killed there.
+      // A real process still waiting at the deadline would be killed.
       wait: (ms) => new Promise((done) => this.#later(ms, done)),
       hang: () => new Promise<never>(() => undefined),
       die: () => {
@@ -92,7 +92,7 @@ class InsideCommand {
   }
 }
 
-/** Text that has been bytes. */
+/** Round-trips text through bytes, as a pipe would. */
 function asRead(text: string): string {
   return Buffer.from(text).toString('utf8');
 }

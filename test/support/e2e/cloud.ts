@@ -46,13 +46,13 @@ export interface Failed extends Ended {
   readonly failure: FailureDocument;
 }
 
-/** An organisation of one's own behind an emulator in this process, and a folder to run the built program in. */
+/** A fresh organisation on an in-process emulator, and a folder to run the built program in. */
 export async function openCloud(options: GoogleEmulatorOptions = {}): Promise<Cloud> {
   await ensureBuilt();
   return await openCloudFor(infra, options);
 }
 
-/** The same with the program inside this process: what takes many runs, and is not about processes. */
+/** The same with the program in-process, for tests that need many runs and no real process. */
 export async function openCloudInside(options: GoogleEmulatorOptions = {}): Promise<Cloud> {
   return await openCloudFor(infraInside, options);
 }
@@ -99,12 +99,12 @@ export class Cloud {
     };
   }
 
-  /** The program with the caller's token, and with the caller's leave to talk to this cloud. */
+  /** Runs the program with the caller's token and this cloud's endpoint allowed. */
   run(argv: readonly string[], env: Readonly<Record<string, string>> = {}): Promise<Ended> {
     return this.#runs(argv, { cwd: this.folder, env: this.env(env) });
   }
 
-  /** The same, while it runs. */
+  /** Like `run`, but returns while the program is running. */
   start(
     argv: readonly string[],
     env: Readonly<Record<string, string>> = {},
@@ -126,7 +126,7 @@ export class Cloud {
     return { ...ended, plan: parsed(ended, planSchema) };
   }
 
-  /** Confirms a digest; the plan of it has to be let in. */
+  /** Applies a digest, which must not be refused. */
   async apply(digest: string | null, ...flags: readonly string[]): Promise<Applied> {
     const ended = await this.run(['apply', 'playbook.yaml', '--confirm', digest ?? '', '--format', 'json', ...flags]);
     return { ...ended, report: parsed(ended, applySchema) };
@@ -154,7 +154,7 @@ export class Cloud {
     return this.emulator.requests.map(({ method, path }) => `${method} ${path}`);
   }
 
-  /** Those of them that change something. */
+  /** The requests that change something. */
   get writes(): readonly string[] {
     return this.requests.filter(isWrite);
   }
@@ -173,7 +173,7 @@ export class Cloud {
     this.emulator.addFault({ method: 'GET', path, action: { kind: 'respond', status: 403, body } });
   }
 
-  /** Something that someone else does to the cloud; not in the request log afterwards. */
+  /** Changes the cloud as someone else would, leaving no trace in the request log. */
   async outOfBand(method: string, path: string, body?: unknown): Promise<unknown> {
     const response = await fetch(`${this.emulator.url}${path}`, {
       method,
@@ -244,7 +244,7 @@ export function execLines(ended: Ended): readonly ExecLine[] {
   return linesOf(ended.stdout).map((line) => execLineSchema.parse(JSON.parse(line)));
 }
 
-/** The one JSON object on stdout; what else the process said helps where there is none. */
+/** Parses the JSON object on stdout; on failure shows the process's other output. */
 export function parsed<T>(ended: Ended, schema: { parse(value: unknown): T }): T {
   try {
     return schema.parse(JSON.parse(ended.stdout));
@@ -270,7 +270,7 @@ export function codesOf(items: readonly { readonly code: string }[]): readonly s
   return items.map(({ code }) => code);
 }
 
-/** Expects an exit code, and shows on failure what the process had to say. */
+/** Expects an exit code, and shows the process's output on failure. */
 export function expectExit(ended: Ended, code: number): void {
   expect(ended.code, `stdout:\n${ended.stdout.slice(0, 4000)}\nstderr:\n${ended.stderr}`).toBe(code);
 }

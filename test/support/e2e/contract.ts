@@ -1,8 +1,8 @@
 import * as z from 'zod';
 
 /**
- * The JSON of the command line's contract, written by hand from it: every key that it names, with its type. Keys only
- * ever get added, so others may stand beside them.
+ * The command line's JSON contract, written independently of the source: every key with its type. Extra keys are
+ * allowed, because the contract only ever gains keys.
  */
 
 const digest = z.string().regex(/^[0-9a-f]{64}$/);

@@ -11,7 +11,7 @@ export function fixture(situation: string): string {
   return readFileSync(fixturePath(situation), 'utf8');
 }
 
-/** The foundation as it stands, but for where its calls go and with whose token. */
+/** Writes the foundation fixture with this cloud's endpoint and token. */
 export function writeFoundation(cloud: Cloud): void {
   const text = fixture('org-foundation');
   const auth = /^ {2}auth: .*$/m;

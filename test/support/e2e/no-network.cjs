@@ -1,5 +1,5 @@
-// Preloaded into a process that must stay at home: whoever opens a socket, asks a name server, starts a program or looks
-// for a Google credential ends with exit code 99.
+// Preloaded into a process that must stay offline. Opening a socket, resolving a name, starting a program or looking
+// for a Google credential exits with code 99.
 'use strict';
 const net = require('node:net');
 const dns = require('node:dns');
@@ -16,7 +16,7 @@ dns.lookup = () => refuse('a name');
 dns.promises.lookup = () => refuse('a name');
 for (const name of ['spawn', 'spawnSync', 'execFile', 'execFileSync', 'exec', 'execSync', 'fork']) {
   const original = childProcess[name];
-  // What git tracks may be asked for; that is no network.
+  // Asking git for tracked files is allowed: it needs no network.
   childProcess[name] = (file, ...rest) =>
     String(file) === 'git' ? original(file, ...rest) : refuse(`the program ${file}`);
 }

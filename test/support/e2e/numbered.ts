@@ -43,7 +43,7 @@ export const webRow = {
   protect: false,
 };
 
-/** What stands in the project, as a log that goes by its number has it. */
+/** Rows for the project's contents, keyed by the project's number. */
 export function rowsInside(stack = 'prod'): readonly Row[] {
   const [billing = '', team = '', dns = ''] = BY_NUMBER;
   return [

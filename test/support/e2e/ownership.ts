@@ -100,7 +100,7 @@ export const orphans = (cloud: Cloud, ...argv: readonly string[]) => json(cloud,
 export const owned = (cloud: Cloud, ...argv: readonly string[]) =>
   json(cloud, ownedSchema, 'log', 'owned', '--endpoint', cloud.emulator.url, ...argv);
 
-/** The plan of a verb, and what came of confirming its digest. */
+/** Plans a verb and confirms its digest; returns both results. */
 export async function confirmed(cloud: Cloud, verb: 'adopt' | 'destroy', ...argv: readonly string[]) {
   const planned = await json(cloud, verbPlanSchema, verb, ...argv);
   const done = await json(cloud, verbReportSchema, verb, ...argv, '--confirm', planned.document.digest ?? '');
@@ -121,7 +121,7 @@ const STEPS = [
   grant('team', { organization: ORG, role: 'roles/browser', member: 'group:team@example.com' }),
 ];
 
-/** The cloud with all of that, declared by its playbook and owned by the stack prod. */
+/** Applies STEPS to the cloud as the stack prod. */
 export async function founded(cloud: Cloud): Promise<Cloud> {
   cloud.write({ defaults: { stack: 'prod' }, steps: STEPS });
   expectExit(await cloud.converge(), 0);

@@ -29,7 +29,7 @@ export const link = (step: string, input: Keys, tool: Keys = {}): Step =>
 export const enable = (step: string, input: Keys, tool: Keys = {}): Step =>
   google(step, 'serviceusage.services.enable', input, tool);
 
-/** A grant on the organisation, a folder or a project, by which of them the input names. */
+/** A grant on the organisation, folder or project that the input names. */
 export function grant(step: string, input: Keys, tool: Keys = {}): Step {
   const holder = 'folder' in input ? 'folders' : 'project_id' in input ? 'projects' : 'organizations';
   return google(step, `cloudresourcemanager.${holder}.iam.ensure_binding`, input, tool);

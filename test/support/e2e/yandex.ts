@@ -69,7 +69,7 @@ export async function openYcCloud(seed: FakeYcSeed = {}): Promise<YcCloud> {
 /** The same with the program inside this process, and the fake `yc` as well. */
 export async function openYcCloudInside(seed: FakeYcSeed = {}): Promise<YcCloud> {
   const tools = temporaryFolder();
-  // Has to be there and to be nobody else's, but nothing starts it.
+  // The executable must exist and pass the ownership check, but is never started.
   const executable = await installFakeYc({
     folder: join(tools, 'bin'),
     stateFile: join(tools, 'state.json'),
@@ -95,7 +95,7 @@ function cloudOf(tools: string, executable: string, runs: RunsInfra): YcCloud {
   return cloud;
 }
 
-/** A second cloud that is where the first one is by now, at a tenth of what it takes to get there. */
+/** Clones the cloud's current state, which is ten times faster than building it again. */
 export function copyOf(cloud: YcCloud): YcCloud {
   const [home, tools] = [temporaryFolder(), temporaryFolder()];
   cpSync(cloud.folder, home, { recursive: true });
@@ -173,7 +173,7 @@ export class YcCloud {
     return { ...ended, document: parsed(ended, recoverSchema) };
   }
 
-  /** What somebody else does. */
+  /** Runs `yc` out of band. */
   async yc(...words: readonly string[]): Promise<unknown> {
     const { stateFile } = this.fake;
     const other = createYcInside({ stateFile, environment: { HOME: '/nonexistent' } });
@@ -198,7 +198,7 @@ export class YcCloud {
     );
   }
 
-  /** How many of each kind there are, but for the security groups that networks bring along. */
+  /** Counts the resources of each kind, except the networks' default security groups. */
   get counts(): Readonly<Record<string, number>> {
     const { resources } = this.fake.state();
     return Object.fromEntries(

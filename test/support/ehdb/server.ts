@@ -93,7 +93,7 @@ export function reply(records: readonly string[], shape: 'result' | 'top' = 'res
   return `{${head},"serve_state":"served_primary","result":{"action":"eventlog-scan","exists":true,"record_count":${records.length},"returned":${records.length},${list}}}`;
 }
 
-/** A row whose payload is this text; `transaction` tells it from another with the same sequence number. */
+/** A row with this payload; `transaction` distinguishes rows that share a sequence number. */
 export function tierRow(sequence: number, payload: string, transaction = `t${sequence}`): TierRow {
   return {
     global_sequence: sequence,

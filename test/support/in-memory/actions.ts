@@ -12,8 +12,8 @@ export interface MemoryType {
 }
 
 /**
- * `box` is named once and for all, like a project; `shelf` is known by its parent and title, like a folder, so that its
- * URN may be late and may change; `grant` has no id and is written one batch a box, like a binding.
+ * `box` has a fixed name, like a project. `shelf` is identified by parent and title, like a folder, so its URN may be
+ * known late and may change. `grant` has no id and is written in one batch per box, like a binding.
  */
 export const TYPES: readonly MemoryType[] = [
   {

@@ -99,7 +99,7 @@ function urnOf(resourceType: string, desired: ValueObject): string | null {
   return `mem:store:grant:${text('box')}/${text('role')}/${text('member')}`;
 }
 
-/** A grant that stands on a box by its id is the one on the box of that id. */
+/** Rewrites a grant's URN from its box's id to the box's name. */
 function byBoxName(urn: string, urnsOf: (id: string) => readonly string[]): string {
   const [, id, rest] = /^mem:store:grant:(folders\/\d+)\/(.+)$/.exec(urn) ?? [];
   const box = id === undefined ? undefined : urnsOf(id).find((other) => other.startsWith('mem:store:box:'));
@@ -123,7 +123,7 @@ function link(steps: readonly Step[]): LinkResult {
   return { declarations, diagnostics };
 }
 
-/** Which step makes the box of a name. */
+/** Maps each box name to the step that creates it. */
 function boxMakers(steps: readonly Step[]): ReadonlyMap<string, string> {
   return new Map(
     steps.flatMap((step) =>
@@ -170,14 +170,14 @@ function declare(step: Step, makers: ReadonlyMap<string, string>, steps: readonl
   };
 }
 
-/** A parent named by-name/X of the playbook is the result of the step that makes box X. */
+/** Turns the parent by-name/X into a reference to the step that creates box X. */
 function placed(key: string, value: Value, makers: ReadonlyMap<string, string>): Value {
   if (key !== 'parent' || typeof value !== 'string' || !value.startsWith(BY_NAME)) return value;
   const maker = makers.get(value.slice(BY_NAME.length));
   return maker === undefined ? value : unknownOf([{ address: maker, path: 'resource.name' }]);
 }
 
-/** The grants on a box go before it does. */
+/** A box's grants are deleted before the box. */
 function deletedBefore(step: Step, steps: readonly Step[]): readonly string[] {
   if (step.action !== 'mem.store.boxes.delete') return [];
   return steps

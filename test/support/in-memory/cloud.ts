@@ -29,7 +29,7 @@ export interface Call {
   readonly what: readonly string[];
 }
 
-/** What the next write of one resource meets. */
+/** A fault for the next write of one resource. */
 export type Mishap =
   | { readonly kind: 'fail'; readonly why: Diagnostic }
   /** The answer is lost; the write happened or not. */
@@ -61,7 +61,7 @@ export class MemoryCloud {
   readonly organizations = new Map<string, string>([['organizations/1', 'acme.example']]);
   readonly creations: string[] = [];
   readonly nonces: string[] = [];
-  /** Called with the URN of every look at a resource. */
+  /** Called with the URN of every resource that is read. */
   onObserve: (urn: string) => void = () => undefined;
   /** Deleted boxes stay as DELETE_REQUESTED. */
   retention = false;
@@ -108,7 +108,7 @@ export class MemoryCloud {
     this.boxes.set(name, { ...box, ...change, etag: box.etag + 1 });
   }
 
-  /** Removes a box with all that lies in it. */
+  /** Removes a box and its contents. */
   removeBox(box: Box): void {
     this.boxes.delete(box.name);
     for (const grant of [...this.grants])
@@ -131,7 +131,7 @@ export class MemoryCloud {
     this.calls.length = 0;
   }
 
-  /** What the next write of a URN meets; several queue up. */
+  /** Queues a fault for the next write of a URN. */
   mishap(urn: string, mishap: Mishap): void {
     this.#mishaps.set(urn, [...(this.#mishaps.get(urn) ?? []), mishap]);
   }

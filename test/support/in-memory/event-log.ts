@@ -125,7 +125,7 @@ const EARLIER: RowContext = {
   target: 'cloud',
 };
 
-/** As the stores do: an intent's fact is one that is only planned. */
+/** Marks an intent's fact as planned, as the real stores do. */
 function asWritten(body: RowBody): RowBody {
   if (body.type !== 'provider.intent') return body;
   return { ...body, provider_fact: { ...body.provider_fact, outcome: 'planned' } };

@@ -43,7 +43,7 @@ export interface RunOptions {
 
 export interface ApplyOptions extends RunOptions {
   readonly confirm?: string;
-  /** Left out: what the house's plan store has. */
+  /** Defaults to the plan in the house's plan store. */
   readonly reviewed?: PlanResult | null;
 }
 
@@ -115,7 +115,7 @@ export class House {
     });
   }
 
-  /** Applies what must not be refused. */
+  /** Applies, and fails the test if the apply is refused. */
   async applied(playbook: Playbook, run: ApplyOptions = {}): Promise<ApplyReport> {
     return reportOf(await this.apply(playbook, run));
   }
@@ -182,7 +182,7 @@ export function codesOf(found: readonly Diagnostic[]): readonly string[] {
   return found.map((item) => item.code);
 }
 
-/** Runs what must throw a DiagnosticError with this code first, and gives its diagnostics. */
+/** Expects a DiagnosticError whose first diagnostic has this code, and returns its diagnostics. */
 export async function thrownBy(run: Promise<unknown>, code: Code): Promise<readonly Diagnostic[]> {
   const error = await run.then(
     () => null,
@@ -194,7 +194,7 @@ export async function thrownBy(run: Promise<unknown>, code: Code): Promise<reado
   return diagnostics;
 }
 
-/** Lets everything that can go on without the test do so, for some rounds of the event loop. */
+/** Yields to the event loop `count` times, so that pending work can proceed. */
 export async function rounds(count: number): Promise<void> {
   for (let round = 0; round < count; round += 1) await new Promise((resolve) => setImmediate(resolve));
 }

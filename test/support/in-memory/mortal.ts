@@ -10,7 +10,7 @@ export interface Death {
   readonly when: 'before' | 'after';
 }
 
-/** A process that can be killed: once it is dead nothing it calls has an effect or comes back. */
+/** A killable process: after its death its calls have no effect and never return. */
 export class MortalProcess {
   readonly #death: Death | null;
   readonly #died = newSignal();
@@ -26,7 +26,7 @@ export class MortalProcess {
     return this.#died.reached;
   }
 
-  /** How often it did either; what a test may kill it at. */
+  /** The numbers of appends and writes so far; each is a possible kill point. */
   get counts(): Readonly<Record<'append' | 'write', number>> {
     return this.#counts;
   }

@@ -23,7 +23,7 @@ export const BROKEN_AUTH: AuthSpec = { ...AUTH, type: 'broken' };
 
 export const ORG_GUARD: GuardSpec = { ...NO_GUARD, requireOrg: '1' };
 
-/** What a test says about a step beside its input. */
+/** The step fields that a test may set besides the input. */
 export type StepOverrides = Partial<Omit<Step, 'name' | 'index' | 'action'>>;
 
 export type StepMaker = (index: number, file: string) => Step;

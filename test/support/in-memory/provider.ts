@@ -148,7 +148,7 @@ export class MemoryProvider implements LifecycleProvider {
     return done(box.id, boxResource(box));
   }
 
-  /** A box takes along what lies in it. */
+  /** Deleting a box also deletes its contents. */
   #deleteBox(box: Box): WriteResult {
     if (this.#cloud.retention)
       this.#cloud.boxes.set(box.name, { ...box, state: 'DELETE_REQUESTED', etag: box.etag + 1 });

@@ -8,7 +8,7 @@ import type { Box, MemoryCloud, Shelf } from './cloud.ts';
 
 const BY_NAME = 'by-name/';
 
-/** One phase of reading; what it saw once it does not ask for again. */
+/** One phase of reading, with cached results. */
 export class MemorySession implements ReadSession {
   readonly #cloud: MemoryCloud;
   readonly #seen = new Map<string, Observation>();
@@ -80,7 +80,7 @@ function rootOf(cloud: MemoryCloud, place: string): string {
   return box === null ? place : rootOf(cloud, box.parent);
 }
 
-/** What is there now, without counting as a read. */
+/** The current state of a resource, without counting as a read. */
 export function observe(cloud: MemoryCloud, target: Target): Observation {
   const { declaration, desired, resourceId, forDelete } = target;
   switch (declaration.action.resourceType) {

@@ -9,7 +9,7 @@ const ROOT = fileURLToPath(new URL('../../..', import.meta.url));
 const PREFIX = 'infra-safety-build-';
 const BUILD_MS = 60_000;
 
-/** The built program, once a test run and apart from dist/, which anybody may rebuild meanwhile. Gives the path of its entry. */
+/** Builds the program once per test run and returns its entry path. It avoids dist/, which may be rebuilt meanwhile. */
 export async function builtCli(): Promise<string> {
   // All workers of a run have the same parent.
   const folder = join(tmpdir(), `${PREFIX}${process.ppid}`);
@@ -32,7 +32,7 @@ export async function builtCli(): Promise<string> {
 function build(folder: string): void {
   removeOldBuilds();
   const result = spawnSync(process.execPath, [join(ROOT, 'scripts/build.mjs'), '--out', folder], { encoding: 'utf8' });
-  // What the package has beside its program.
+  // The other files that the package ships.
   for (const name of ['package.json', 'fixtures']) symlinkSync(join(ROOT, name), join(dirname(folder), name));
   if (result.status !== 0) throw new Error(`the build failed:\n${result.stderr}`);
 }
@@ -47,7 +47,7 @@ function takeLock(folder: string): boolean {
   }
 }
 
-/** What earlier runs left. */
+/** Removes the builds of earlier test runs. */
 function removeOldBuilds(): void {
   for (const name of readdirSync(tmpdir()).filter((entry) => entry.startsWith(PREFIX))) {
     const pid = Number(name.slice(PREFIX.length));

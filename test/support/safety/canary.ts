@@ -6,11 +6,11 @@ export const CANARY = 'ya29.c4nary/Secret+Token=0123456789/ABCDEFGHIJ';
 /** As a private key or a password would look. */
 export const SECOND_CANARY = 'sup3r-s3cret/V4lue+of_someone=else.42';
 
-/** Every way in which a value may be written down; the beginning alone counts too. */
+/** Every encoding of a secret to search for, including its prefix alone. */
 export function formsOf(secret: string): readonly string[] {
   const base64 = [secret, `Bearer ${secret}`, ` ${secret}`, `  ${secret}`].flatMap((text) => {
     const encoded = Buffer.from(text).toString('base64');
-    // Without the ends, which depend on what stands beside it.
+    // Drop the ends, whose base64 depends on the neighbouring bytes.
     return [encoded.slice(4, -4), encoded.slice(4, -4).replaceAll('+', '-').replaceAll('/', '_')];
   });
   return [

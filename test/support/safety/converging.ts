@@ -33,7 +33,7 @@ export async function undisturbed(options: HouseOptions = {}) {
   }
 }
 
-/** Applies under a fault, then again without it; every broken promise in words. */
+/** Applies with a fault, then again without it, and lists the violated guarantees. */
 export async function problemsUnder(
   situation: Situation,
   { shape, reviewed }: Undisturbed,
@@ -43,7 +43,7 @@ export async function problemsUnder(
   try {
     const digest = reviewed.plan.digest ?? '';
     const before = shapeOf(house.emulator.snapshot());
-    // Nobody changed anything: that something can't be read is no reason to review again, but that it can't be seen is one.
+    // The cloud is unchanged, so a failed read must not make the plan stale. Only a 403 may, as it hides the resource.
     const hides = situation.fault.action.kind === 'respond' && situation.fault.action.status === 403;
     house.emulator.addFault(situation.fault);
     const first = await house.apply(digest, situation.settings);
@@ -58,7 +58,7 @@ export async function problemsUnder(
   return problems;
 }
 
-/** What the run says and recorded, against the world. */
+/** Checks the run's report and log against the cloud. */
 async function claims(
   house: EngineHouse,
   ended: Ended,

@@ -62,9 +62,9 @@ export type Ended =
 
 export interface HouseOptions extends GoogleEmulatorOptions {
   readonly limits?: Partial<Limits>;
-  /** Milliseconds that the engine's clock goes on each time it is asked: beyond 5000 every observation is stale at its write. */
+  /** Milliseconds that the engine's clock advances per reading. Above 5000, every write needs a refresh. */
   readonly clockStepMs?: number;
-  /** What was reviewed already: every house starts with the same world, so a plan of one is a plan of all. */
+  /** A plan to reuse. Every house starts with the same cloud, so one plan fits all. */
   readonly reviewed?: PlanResult;
 }
 
@@ -135,7 +135,7 @@ export class EngineHouse {
       .map((line) => JSON.parse(line) as Row);
   }
 
-  /** As a new process each time: its own client, session and log. */
+  /** Simulates a new process: each run gets its own client, session and log. */
   async #run<T>(
     body: (ports: EnginePorts, request: PlanRequest) => Promise<T>,
     settings: Partial<RunSettings> = {},

@@ -122,9 +122,9 @@ export const FOUNDATION_STEPS = [
   'web',
 ] as const;
 
-/** The emulated world in words: names instead of numbers, times and etags, every list sorted. */
+/** A comparable summary of the emulator's state: names instead of numbers, no times or etags, and sorted lists. */
 export interface Shape {
-  /** Path from the organisation, one entry a folder: two folders of one name show as two. */
+  /** Each folder's path from the organisation; duplicate folders appear twice. */
   readonly folders: readonly string[];
   /** `id: state name parent billing services labels`. */
   readonly projects: readonly string[];

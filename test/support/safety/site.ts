@@ -25,7 +25,7 @@ export interface Ended {
 export interface Running {
   readonly child: ChildProcess;
   readonly ended: Promise<Ended>;
-  /** What came so far. */
+  /** The output so far. */
   readonly output: { readonly stdout: string; readonly stderr: string };
 }
 
@@ -125,7 +125,7 @@ export class Site {
     return this.start(argv, options).ended;
   }
 
-  /** In this process: as the program would, but quicker. */
+  /** Runs the command line in-process, which is faster. */
   async runHere(argv: readonly string[], env: Readonly<Record<string, string>> = {}): Promise<Ended> {
     const host = {
       ...fakeHost({ cwd: this.folder, env: { ...this.environment, ...env } }),
@@ -155,7 +155,7 @@ export class Site {
     return openJsonlLog({ path: this.logFile, infraFolder: null, actor: { user: 'tester', host: hostname() } });
   }
 
-  /** Lock files that stand. */
+  /** The existing lock files. */
   locks(): readonly string[] {
     const folder = join(this.folder, '.infra/locks');
     return existsSync(folder) ? readdirSync(folder).filter((name) => name.endsWith('.lock')) : [];

@@ -20,7 +20,7 @@ export function treeOf(folder: string): Readonly<Record<string, string>> {
   return found;
 }
 
-/** Paths that came, went or changed. */
+/** Paths that were added, removed or changed. */
 export function changesBetween(
   before: Readonly<Record<string, string>>,
   after: Readonly<Record<string, string>>,
