@@ -50,7 +50,7 @@ describe.each(Object.entries(FORMATS))('%s', (_format, render) => {
     expect(whyUnprintable(render(name))).toBeNull();
   });
 
-  test('no raw control character and no runner command ever leaves', () => {
+  test('never prints a raw control character or a CI runner command', () => {
     fc.assert(
       fc.property(anyName, (name) => {
         expect(whyUnprintable(render(name))).toBeNull();
@@ -88,7 +88,7 @@ test('escaping never alters what a JSON reader gets', () => {
 });
 
 test.each(['\u001b[2J', 'a\u202eb', '\u0085', '\u2028', '##[group]x', 'a\n ::set-output name=a::b'])(
-  'the check itself finds what is wrong with %j',
+  'the check itself rejects %j',
   (text) => {
     expect(whyUnprintable(text)).not.toBeNull();
   },

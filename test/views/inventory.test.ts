@@ -40,7 +40,7 @@ const inventory: Inventory = {
 };
 
 describe('the table of an inventory', () => {
-  it('lines up what there is, kind by kind', () => {
+  it('aligns the resources, kind by kind', () => {
     expect(renderInventory(inventory, { color: false })).toBe(
       [
         'FOLDER',
@@ -71,7 +71,7 @@ describe('the table of an inventory', () => {
     expect(renderInventory({ ...inventory, resources: [] }, { color: false })).toBe('Nothing in organizations/1.\n');
   });
 
-  it('acts on no terminal', () => {
+  it('escapes terminal control sequences', () => {
     fc.assert(
       fc.property(fc.oneof(fc.constantFrom(...HOSTILE_NAMES), anyName), (name) => {
         const hostile = resource({

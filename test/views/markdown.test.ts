@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { code, plain } from '../../src/views/markdown/escape.ts';
 
-/** What a reader copies from the page: tags show as nothing, entities as what they stand for. */
+/** The text that a reader would copy from the rendered page: tags removed and entities decoded. */
 function copied(markdown: string): string {
   return markdown
     .replaceAll(/<[^>]*>/g, '')
@@ -15,11 +15,11 @@ const URNS = [
   'yandex:vpc:network:b1g/acme/a*b|c/https://acme.example',
 ];
 
-test.each(URNS)('a URN that is copied from the page is the URN: %s', (urn) => {
+test.each(URNS)('a URN copied from the rendered page is unchanged: %s', (urn) => {
   expect(copied(code(urn))).toBe(urn);
 });
 
-test('an address in a sentence is copied as it is, and still nobody is mentioned', () => {
+test('an email address in a sentence copies unchanged, and triggers no @mention', () => {
   expect(copied(plain(`give up ${URNS[0]}`))).toBe(`give up ${URNS[0]}`);
   expect(copied(plain('@acme/owners'))).not.toContain('@acme');
   expect(copied(plain('to (@team)'))).not.toContain('@team');

@@ -144,7 +144,7 @@ describe.each(Object.entries(FORMATS))('%s', (_format, render) => {
     expect(whyUnprintable(render(name))).toBeNull();
   });
 
-  test('no raw control character and no runner command ever leaves', () => {
+  test('never prints a raw control character or a CI runner command', () => {
     fc.assert(
       fc.property(anyName, (name) => {
         expect(whyUnprintable(render(name))).toBeNull();
@@ -171,8 +171,8 @@ const MARKUP = [
 describe.each(['markdown drift', 'markdown orphans', 'markdown failure'])('%s', (format) => {
   const render = FORMATS[format] ?? (() => '');
 
-  test.each(MARKUP)('takes %j for text', (name) => {
-    // What stands there with a harmless name is ours; nothing else may have a meaning.
+  test.each(MARKUP)('treats %j as plain text', (name) => {
+    // Strip the renderer's own markup; no other markup may remain.
     const strip = (text: string) => text.replaceAll(/<\/?code>|<br>/g, '').replaceAll(/&#\d+;/g, '·');
     const text = strip(render(name));
     expect(text).not.toMatch(/[<>`*~$[\]]/);
@@ -186,7 +186,7 @@ describe.each(['markdown drift', 'markdown orphans', 'markdown failure'])('%s', 
   });
 });
 
-test('drift is told by verdict, what is in sync only when asked', () => {
+test('drift is grouped by verdict, and lists in-sync resources only on request', () => {
   const report = driftReport([
     driftEntry(),
     driftEntry({ urn: 'u:gone', drift: 'missing', purge_time: '2026-02-01T00:00:00Z', actual: null }),
@@ -219,7 +219,7 @@ Drift: 1 in sync, 1 missing, 1 modified, 1 unchecked, 1 ignored.
   expect(renderDrift(driftReport([]), PLAIN)).toContain('Nothing is owned here');
 });
 
-test('orphans are told with since when, and what keeps them', () => {
+test('orphans are listed with the start of their ownership and any reason to keep them', () => {
   const report = orphansReport({ orphans: [orphanEntry()], conflicts: [{ urn: 'u:c', stacks: ['a', 'b'] }] });
   expect(
     renderOrphans(

@@ -53,7 +53,7 @@ const FULL = report({
 });
 
 describe('recover', () => {
-  it('says what became of each request', () => {
+  it("shows each request's outcome", () => {
     expect(renderRecovery(FULL, PLAIN)).toBe(`Recovery on the real cloud
 
 Settled (4)
@@ -86,7 +86,7 @@ Log head: 7:${'b'.repeat(64)}
     expect(renderRecovery(report(), PLAIN)).toContain('Nothing is open.');
   });
 
-  it('is the contract in JSON, key by key', () => {
+  it("has exactly the contract's JSON keys", () => {
     const document: unknown = JSON.parse(renderJson(recoverDocument(FULL)));
     expect(Object.keys(document as object)).toEqual([
       'format_version',
@@ -102,7 +102,7 @@ Log head: 7:${'b'.repeat(64)}
     expect(document).toMatchObject({ abandoned: [{ verdict: 'unreadable' }], unresolved: [{ verdict: 'not_found' }] });
   });
 
-  it.each(HOSTILE_NAMES)('prints nothing that drives a terminal: %j', (name) => {
+  it.each(HOSTILE_NAMES)('prints no terminal control sequence: %j', (name) => {
     const hostile = entry({ urn: name, address: name, resource_id: name, hint: name });
     const diagnostics = [diagnostic('CONFLICT', name, { hint: name, urn: name })];
     const shown = report({ resolved: [hostile], unresolved: [hostile], rolled_back: [hostile], diagnostics });
@@ -119,7 +119,7 @@ describe('doctor', () => {
     diagnostics: [],
   });
 
-  it('says what is well and what is not', () => {
+  it('shows the passed and failed checks', () => {
     const shown = renderDoctor(
       doctor([
         { name: 'node', status: 'ok', detail: '20.0.0' },
@@ -131,7 +131,7 @@ describe('doctor', () => {
     expect(renderDoctor(doctor([]), PLAIN)).toContain('All is well.');
   });
 
-  it.each(HOSTILE_NAMES)('prints nothing that drives a terminal: %j', (name) => {
+  it.each(HOSTILE_NAMES)('prints no terminal control sequence: %j', (name) => {
     const shown = doctor([{ name, status: 'warn', detail: name }]);
     expect(whyUnprintable(renderDoctor(shown, PLAIN))).toBeNull();
     expect(whyUnprintable(renderJson(doctorDocument(shown)))).toBeNull();

@@ -47,7 +47,7 @@ describe('block', () => {
     expect(block(['a  ', '', 'b'])).toBe('a\n\nb\n');
   });
 
-  test('takes care of a runner command that was put together', () => {
+  test('escapes a CI runner command formed by concatenation', () => {
     expect(block([['#', '#[group]'].join(''), `  ${'::'}warning::x`])).toBe('#\\#[group]\n  \\::warning::x\n');
   });
 });

@@ -111,19 +111,19 @@ test('partly done', () => {
   `);
 });
 
-test('verbose also lists where there was nothing to do', () => {
+test('verbose also lists unchanged steps', () => {
   expect(renderApply(reportOf(IDLE), { ...PLAIN, verbose: true })).toContain(
     'Unchanged (3):\n  + same  already as declared: project',
   );
 });
 
-test('only held steps are left: no command, the reason', () => {
+test('prints the reason instead of a command when only held steps remain', () => {
   const text = renderApply(reportOf([appliedStep('held', { held: 'dry_run' })]), PLAIN);
   expect(text).toContain('1 step held: an apply leaves held steps alone.');
   expect(text).not.toContain('--confirm');
 });
 
-test('warnings of the run stand before the result', () => {
+test("the run's warnings come before the result", () => {
   const text = renderApply(
     reportOf(DONE, { diagnostics: [diagnostic('LOG_NOT_KEPT', 'CI=true.')], head: null }),
     PLAIN,
@@ -141,7 +141,7 @@ test('an empty report', () => {
   expect(renderApply(reportOf([]), PLAIN)).toContain('Result: nothing to do.');
 });
 
-test('the command to go on with has the digest that was confirmed', () => {
+test('the resume command has the confirmed digest', () => {
   const report = reportOf(TROUBLE, {
     ...planOf([]),
     summary: reportOf(TROUBLE).summary,
@@ -178,7 +178,7 @@ describe('a refusal', () => {
     `);
   });
 
-  test('without the reviewed plan is the reason alone', () => {
+  test('shows only the reason without the reviewed plan', () => {
     expect(renderRefusal(why, [], PLAIN)).toMatchInlineSnapshot(`
       "error[DIGEST_STALE]: The confirmed plan no longer holds
         The plan has another digest now.
@@ -190,7 +190,7 @@ describe('a refusal', () => {
   });
 });
 
-test('a step that is done brings no notes along, and long words take a line of their own', () => {
+test('a finished step omits its notes, and long words get their own line', () => {
   const member = `group:${'x'.repeat(60)}@example.com`;
   const step = appliedStep('changed', {
     address: 'admins',
@@ -211,7 +211,7 @@ test('a note of the plan is not repeated where the step failed', () => {
   expect(renderApply(report, { ...PLAIN, verbose: true })).toContain('NOT_VISIBLE');
 });
 
-test('only so many differences are listed', () => {
+test('the list of differences is capped', () => {
   const differences = Array.from({ length: 35 }, (_, at) => ({ address: `a${at}`, field: 'x', then: '1', now: '2' }));
   const text = renderRefusal([diagnostic('DIGEST_STALE', 'Moved.')], differences, PLAIN);
   expect(text).toContain('… and 5 more (--format json lists them all)');
@@ -219,7 +219,7 @@ test('only so many differences are listed', () => {
   expect(text).not.toContain('a30');
 });
 
-describe('how to go on', () => {
+describe('the hint to resume', () => {
   const interrupted = diagnostic('INTERRUPTED', 'the run was interrupted: nothing new was started.');
 
   test('an interrupted run names what it did not start', () => {
@@ -242,7 +242,7 @@ describe('how to go on', () => {
     expect(text).not.toContain('other');
   });
 
-  test('the same digest is no help where all that is left was refused or is blocked', () => {
+  test('does not offer the same digest when all remaining steps are refused or blocked', () => {
     const left = [
       appliedStep('refused', { address: 'moved' }),
       appliedStep('blocked', { address: 'b', change: 'blocked' }),

@@ -5,7 +5,7 @@ import { PLAIN } from '../support/plans.ts';
 
 const at = (line: number, column = 1, file = 'org.yaml') => ({ source: { file, line, column } });
 
-test('many at once: by severity, then position, each with place, reason and way out', () => {
+test('sorts by severity, then position, and shows each position, reason and hint', () => {
   const text = renderDiagnostics(
     [
       diagnostic('KEY_IGNORED', 'keychain belongs to NoETL.', at(2)),
@@ -55,7 +55,7 @@ test('many at once: by severity, then position, each with place, reason and way 
   `);
 });
 
-test('the same trouble at several places is told once', () => {
+test('the same problem at several positions is reported once', () => {
   const items = [1, 2, 3, 4, 5, 6].map((line) => diagnostic('KEY_IGNORED', 'retry has no effect.', at(line)));
   expect(renderDiagnostics(items, PLAIN)).toMatchInlineSnapshot(`
     "note[KEY_IGNORED]: A key is accepted and ignored
@@ -71,7 +71,7 @@ test('the same trouble at several places is told once', () => {
   ).toContain('and u\n');
 });
 
-test('none at all is no text', () => {
+test('no diagnostics print nothing', () => {
   expect(renderDiagnostics([], PLAIN)).toBe('');
 });
 

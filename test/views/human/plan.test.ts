@@ -162,7 +162,7 @@ test('one step of every kind', () => {
   `);
 });
 
-test('verbose also lists what does nothing, and the requests', () => {
+test('verbose also lists unchanged steps and the requests', () => {
   const call = { method: 'POST', url: 'https://cloud.example/v3/projects', body: {} };
   const steps = [
     planStep({ address: 'a', would_call: [call, { argv: ['yc', 'vpc', 'network', 'create', '--name', 'my net'] }] }),
@@ -204,7 +204,7 @@ test('verbose also lists what does nothing, and the requests', () => {
   `);
 });
 
-describe('what can be done with the plan', () => {
+describe("the plan's closing advice", () => {
   test('nothing to do', () => {
     expect(renderPlan(planOf([planStep({ change: 'none', present: true })]), PLAIN)).toMatchInlineSnapshot(`
       "Plan of org.yaml (org-foundation), on the real cloud, read live, stack foundation
@@ -231,7 +231,7 @@ describe('what can be done with the plan', () => {
     `);
   });
 
-  test('no digest, for want of a credential', () => {
+  test('no digest, because a credential is missing', () => {
     const step = planStep({
       change: 'unknown',
       present: 'unknown',
@@ -267,7 +267,7 @@ describe('what can be done with the plan', () => {
     );
   });
 
-  test('a delete says of a state only what is not plain, and an empty map is short', () => {
+  test('a delete shows only an unusual state, and an empty map prints as {}', () => {
     const gone = { change: 'delete', present: true, resource_id: null } as const;
     expect(body([planStep({ ...gone, state: 'bound' })])).not.toContain('live:');
     expect(body([planStep({ ...gone, state: 'DELETE_REQUESTED' })])).toContain('live: state DELETE_REQUESTED');
@@ -328,7 +328,7 @@ describe('loops', () => {
     expect(body(steps)).toContain('… and 14 more');
   });
 
-  test('what is said of every instance is said once, and hides none of them', () => {
+  test('a diagnostic common to all instances is printed once, and hides none of them', () => {
     const note = diagnostic('NOT_VISIBLE', 'It does not exist, or may not be seen.', { severity: 'note' });
     const steps = instances('create', 40).map((step) => ({
       ...step,
@@ -341,18 +341,18 @@ describe('loops', () => {
     expect(text).not.toContain('the create will fail');
   });
 
-  test('instances to which different things happen are told apart', () => {
+  test('instances with different changes are listed separately', () => {
     const text = body([...instances('create', 2), ...instances('delete', 2)]);
     expect(text).toContain('+ p: create 2 projects');
     expect(text).toContain('- p: delete 2 projects');
   });
 
-  test('100,000 instances are no trouble', () => {
+  test('handles 100,000 instances', () => {
     expect(body(instances('create', 100_000), VERBOSE)).toContain('p[99999]');
   });
 });
 
-describe('what a step is, in words', () => {
+describe("a step's description", () => {
   test.each([
     [
       'google.cloudresourcemanager.folders.ensure',
@@ -452,7 +452,7 @@ describe('fields', () => {
     expect(text).not.toContain('nothing');
   });
 
-  test('a map differs key by key, also where it goes', () => {
+  test('a map is diffed key by key, including removals', () => {
     const diff = {
       labels: { desired: { a: '1', b: '2' }, actual: { a: '1', c: '3' } },
       gone: { desired: null, actual: 'x' },
@@ -463,7 +463,7 @@ describe('fields', () => {
   });
 });
 
-test('colour marks what words say too', () => {
+test('colour only repeats what the text says', () => {
   const plan = mixedPlan();
   const colored = renderPlan(plan, { ...PLAIN, color: true });
   expect(colored).toContain('\u001b[32m+\u001b[0m');

@@ -51,7 +51,7 @@ test.each(TOLD)('%j', (event, line) => {
   expect(progressLine(event, { verbose: false })).toBe(`${line}\n`);
 });
 
-test.each(['noop', 'read', 'held', 'skipped'] as const)('%s is told only when verbose', (outcome) => {
+test.each(['noop', 'read', 'held', 'skipped'] as const)('%s is shown only when verbose', (outcome) => {
   expect(progressLine(step(outcome), { verbose: false })).toBeNull();
   expect(progressLine(step(outcome), { verbose: true })).toContain(address);
 });

@@ -135,7 +135,7 @@ test('a failure without differences has only the keys of every failure', () => {
   });
 });
 
-test('a plan survives the way through JSON', () => {
+test('a plan round-trips through JSON', () => {
   const document = mixedPlan();
   expect(JSON.parse(renderJson(planDocument(document)))).toEqual({
     ...document,
@@ -152,7 +152,7 @@ describe('text', () => {
     expect(jsonLine({ a: 'x\ny' })).toBe('{"a":"x\\ny"}\n');
   });
 
-  test('what is harmful raw is escaped, and reads back the same', () => {
+  test('unsafe characters are escaped and parse back unchanged', () => {
     const value = { a: '\u007f\u009b\u202e\u2028\u{e0041}##[group] ::error::' };
     expect(jsonLine(value)).toBe('{"a":"\\u007f\\u009b\\u202e\\u2028\\udb40\\udc41#\\u0023[group] ::error::"}\n');
     expect(JSON.parse(jsonLine(value))).toEqual(value);

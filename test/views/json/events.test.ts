@@ -59,7 +59,7 @@ test.each(EVENTS)('$type is one line that starts with type, @timestamp and @leve
   expect(parsed).toMatchObject({ type: event.type, '@timestamp': TIME });
 });
 
-test('the whole of a step_outcome is there, as in the JSON of apply', () => {
+test("a step_outcome has the whole step, as in apply's JSON", () => {
   const step = appliedStep('changed', { words: undefined, provider_fact: FACT, duration_ms: 12 });
   expect(JSON.parse(ndjsonLine({ type: 'step_outcome', step }, TIME)).step).toEqual(step);
 });

@@ -66,7 +66,7 @@ function hostileStep(name: string, fields: Partial<PlanStep>): PlanStep {
   });
 }
 
-/** A plan with a name in every place where one can stand. */
+/** A plan with the name in every field that can hold one. */
 export function hostilePlan(name: string): Plan {
   const steps = CHANGES.flatMap((change) => [
     hostileStep(name, { change }),
@@ -115,10 +115,10 @@ export function hostileEvents(name: string): readonly EngineEvent[] {
   ];
 }
 
-// Written anew instead of taken from the escaper under test.
+// Defined independently of the escaper under test.
 const RAW = /[^\P{C}\n]|[\u2028\u2029]/u;
 
-/** Why a text may not be printed; null: it may. */
+/** The reason a text is unsafe to print, or null if it is safe. */
 export function whyUnprintable(text: string): string | null {
   const raw = RAW.exec(text);
   if (raw !== null && !/\p{Cn}|\p{Co}/u.test(raw[0])) return `raw U+${raw[0].codePointAt(0)?.toString(16)}`;
