@@ -185,7 +185,7 @@ describe('an apply', () => {
       [{ outcome: 'failed', diagnostics: [diagnostic('PERMISSION_DENIED', 'x')] }],
       4,
     ],
-    ['a failure without a word', [{ outcome: 'failed' }], 6],
+    ['a failure without a diagnostic', [{ outcome: 'failed' }], 6],
     [
       'a failure beside work done',
       [{ outcome: 'failed', diagnostics: [diagnostic('CONFLICT', 'x')] }, { outcome: 'changed' }],

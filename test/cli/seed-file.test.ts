@@ -47,7 +47,7 @@ it.each([
   ['a missing key', { projects: [{}] }, 'projects.0.projectId: must be a text'],
   ['a state there is not', { projects: [{ projectId: 'p', state: 'GONE' }] }, '"ACTIVE" or "DELETE_REQUESTED"'],
   ['an id of another shape', { organizations: [{ id: 'acme', displayName: 'a' }] }, 'organizations.0.id: digits only'],
-  ['a flag that is none', { billingAccounts: [{ id: '0A1B2C-3D4E5F-6A7B8C', open: 'yes' }] }, 'must be true or false'],
+  ['a non-boolean flag', { billingAccounts: [{ id: '0A1B2C-3D4E5F-6A7B8C', open: 'yes' }] }, 'must be true or false'],
   ['labels that are none', { projects: [{ projectId: 'p', labels: [] }] }, 'projects.0.labels: must be a mapping'],
 ])('locates the error in a Google emulator seed with %s', (_, value, says) => {
   expect(() => parseSeed(value)).toThrow(says);
@@ -57,7 +57,7 @@ it.each([
   ['a count below nothing', { knobs: { statusLagReads: -1 } }, 'knobs.statusLagReads: must be at least 0'],
   ['a part of a count', { knobs: { operationPolls: 1.5 } }, 'knobs.operationPolls: must be a whole number'],
   ['another dialect', { knobs: { dialect: '2.x' } }, 'knobs.dialect: must be "0.x" or "1.x"'],
-  ['a quota that is no number', { knobs: { quotas: { a: 'b' } } }, 'knobs.quotas.a: must be a number'],
+  ['a non-numeric quota', { knobs: { quotas: { a: 'b' } } }, 'knobs.quotas.a: must be a number'],
 ])('locates the error in a fake yc seed with %s', (_, value, says) => {
   expect(() => parseYcSeed(value)).toThrow(says);
 });

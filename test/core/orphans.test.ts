@@ -93,7 +93,7 @@ test.each<[string, Parameters<typeof detectStackConflicts>[0], readonly string[]
     ['prod', 'test'],
   ],
   [
-    'a conflict that was resolved later is still told',
+    'a conflict that was resolved later is still reported',
     [fact('a'), fact('a', { stack: 'test' }), fact('a', gone)],
     ['prod', 'test'],
   ],

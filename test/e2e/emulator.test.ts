@@ -201,7 +201,7 @@ describe('infra emulator', () => {
   it.each([
     ['no seed at all', 'x', '--seed seed.yaml'],
     ['a key of its own', 'organisations: []', '--seed seed.yaml'],
-    ['an id that is none', 'organizations: [{ id: acme, displayName: acme }]', 'organizations.0.id'],
+    ['a malformed id', 'organizations: [{ id: acme, displayName: acme }]', 'organizations.0.id'],
   ])('refuses a seed: %s', async (_name, text, expected) => {
     writeFileSync(join(cwd, 'seed.yaml'), text);
     const { code, stderr } = await infra(['emulator', 'google', '--seed', 'seed.yaml'], { cwd });

@@ -21,7 +21,7 @@ describe('a playbook that can not be read ends with 3', () => {
     ['empty', (path) => writeFileSync(path, ''), 'is empty'],
     ['binary', (path) => writeFileSync(path, Buffer.from([0, 1, 2, 255])), 'is binary'],
     ['not UTF-8', (path) => writeFileSync(path, Buffer.from([0x61, 0xff, 0xfe])), 'UTF-8'],
-    ['a circle of links', (path) => symlinkSync(path, path), 'symbolic links'],
+    ['a symlink loop', (path) => symlinkSync(path, path), 'symbolic links'],
   ])('%s', async (_name, make, expected) => {
     make(join(cwd, 'p.yaml'));
     const { code, stdout, stderr } = await infra(['plan', 'p.yaml', '--offline'], { cwd });

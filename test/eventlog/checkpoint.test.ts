@@ -117,7 +117,7 @@ test('a valid checkpoint saves re-reading the prefix of a long sealed log', asyn
 });
 
 test.each([
-  ['a log with a row that nobody sealed', { wholeBytes: 0 }, `${JSON.stringify({ provider_fact: factOf('x') })}\n`],
+  ['a log with an unsealed row', { wholeBytes: 0 }, `${JSON.stringify({ provider_fact: factOf('x') })}\n`],
   ['a sealed log that is soon read', {}, ''],
 ] as const)('detects a prefix of %s that was rewritten in place', async (_, cache, foreign) => {
   const made = await freshCase(cache);
@@ -197,7 +197,7 @@ test.each<[string, (made: Case) => Promise<unknown>]>([
   ['emptied', ({ path }) => truncate(path, 0)],
   ['changed in place without a trace in its times', forgePrefix],
   [
-    'replaced by a copy that says otherwise',
+    'replaced by a copy with other content',
     async ({ path }) => {
       await copyFile(path, `${path}.copy`);
       await writeFile(path, (await readFile(path, 'utf8')).replaceAll('"stack":"prod"', '"stack":"test"'));

@@ -55,7 +55,7 @@ test.each<[string, readonly Recorded[], string | undefined]>([
     'new',
   ],
   [
-    'the newer, where it stands later too',
+    'the newer, when it is also listed later',
     [
       [owner('old'), EARLY],
       [owner('new'), LATE],
@@ -87,7 +87,7 @@ test.each<[string, readonly Recorded[], string | undefined]>([
     'y',
   ],
   [
-    'the later in the list, where a time is none',
+    'the later in the list, when a time is invalid',
     [
       [owner('x'), LATE],
       [owner('y'), 'yesterday'],

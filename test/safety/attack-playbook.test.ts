@@ -79,7 +79,7 @@ describe('an untrusted playbook', () => {
     ['a way through a string', playbook({ name: `"{{ ''.constructor }}"` }), /TEMPLATE/],
     ['a way through __proto__', playbook({ name: `"{{ workload.__proto__.toString }}"` }), /TEMPLATE/],
     ['a way through a list', playbook({ name: `"{{ [].constructor.prototype }}"` }), /TEMPLATE/],
-    ['a filter that is none', playbook({ name: `"{{ 'x' | attr('constructor') }}"` }), /TEMPLATE/],
+    ['an unknown filter', playbook({ name: `"{{ 'x' | attr('constructor') }}"` }), /TEMPLATE/],
     ['an import', playbook({ name: `"{% import 'os' as os %}x"` }), /TEMPLATE/],
     ['an endless string', playbook({ name: `"{{ 'x' * 1000000000 }}"` }), /TEMPLATE/],
     ['the environment', playbook({ name: '"{{ env.HOME }}"' }), /TEMPLATE/],

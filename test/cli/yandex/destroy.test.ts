@@ -102,7 +102,7 @@ it.each(ADDRESSES)(
   60_000,
 );
 
-it("a failed deletion keeps only the resource's parent", async () => {
+it("an uncertain deletion blocks only the resource's parent", async () => {
   const cloud = await made();
   cloud.fake.addFaults({ match: 'vpc subnet delete', action: { kind: 'exit', when: 'before' } });
   const ended = await destroyed(cloud, (await planned(cloud)).digest);

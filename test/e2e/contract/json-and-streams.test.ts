@@ -327,7 +327,7 @@ it.concurrent('no token is ever printed or kept, whatever the format', async () 
   expect(stored.code).toBe(5);
 });
 
-it.concurrent('a large plan round-trips through JSON', async () => {
+it.concurrent('planning every kind of step twice gives the same JSON', async () => {
   const cloud = await everyKind();
   const [one, two] = [await cloud.plan('--no-save'), await cloud.plan('--no-save')];
   const strip = ({ duration_ms: _, ...step }: PlannedStep) => step;

@@ -150,7 +150,7 @@ describe('writing a policy', () => {
   });
 
   it.each([
-    ['a role that is no role name', { role: 'viewer', members: ['user:a@example.com'] }],
+    ['a malformed role name', { role: 'viewer', members: ['user:a@example.com'] }],
     [
       'a role of a lower-version read',
       { role: 'roles/browser_withcond_00112233445566778899', members: ['user:a@example.com'] },

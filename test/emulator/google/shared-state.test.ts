@@ -81,7 +81,7 @@ describe('a state file is refused', () => {
     ['a member of another type', '{"format":1,"folders":[]}'],
     ['a resource of another shape', '{"format":1,"folders":{"folders/1":{"name":1}}}'],
     ['a policy of another shape', '{"format":1,"policies":{"x":{"bindings":[{}],"auditConfigs":[],"micros":1}}}'],
-    ['a counter that is none', '{"format":1,"counter":"1"}'],
+    ['a non-numeric counter', '{"format":1,"counter":"1"}'],
   ])('that holds %s', async (_name, text) => {
     await writeFile(stateFile, text);
     expect(await trouble(stateFile)).toBe('unreadable');

@@ -24,7 +24,7 @@ const REFUSALS: readonly [what: string, argv: readonly string[], stderr: string]
     'ERROR: unknown command "add-labels" for "yc vpc address"',
   ],
   [
-    'a short flag that is none',
+    'an unknown short flag',
     ['vpc', 'network', 'list', '-z'],
     "ERROR: execute command: unknown shorthand flag: 'z' in -z\n",
   ],
@@ -34,7 +34,7 @@ const REFUSALS: readonly [what: string, argv: readonly string[], stderr: string]
     'ERROR: execute command: flag needs an argument: --limit\n',
   ],
   [
-    'a number that is none',
+    'a malformed number',
     ['vpc', 'network', 'list', '--limit', 'all'],
     'ERROR: execute command: invalid argument "all" for "--limit" flag: strconv.ParseInt: parsing "all": invalid syntax\n',
   ],

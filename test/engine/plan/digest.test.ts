@@ -74,7 +74,7 @@ describe('the digest is the same', () => {
       },
     },
     'when the log knows of other resources': { world: ({ log }) => log.remember(boxFact('stranger')) },
-    'when a read answers something else that nobody takes': {
+    'when an unused read result changes': {
       world: ({ cloud }) => cloud.changeBox('same', { title: 'x' }),
     },
     'when a held step would change something else': { world: ({ cloud }) => void cloud.addBox('off', { title: 'x' }) },
@@ -110,20 +110,22 @@ describe('the digest changes', () => {
     'with the verb': { run: { verb: 'destroy' } },
     'with a selection': { run: { options: { excludes: ['same'] } } },
     'with one more step': { more: [box('more')] },
-    'with a live managed field of what changes': { world: ({ cloud }) => cloud.changeBox('alpha', { title: 'moved' }) },
+    'with a live managed field of a resource to update': {
+      world: ({ cloud }) => cloud.changeBox('alpha', { title: 'moved' }),
+    },
     'with a live managed label': { world: ({ cloud }) => cloud.changeBox('alpha', { labels: { a: '2' } }) },
-    'with a managed field of what needs no change': {
+    'with a managed field of an unchanged resource': {
       world: ({ cloud }) => cloud.changeBox('same', { parent: 'organizations/2' }),
     },
-    'with anything about what is to be deleted': { world: ({ cloud }) => cloud.changeBox('old', { title: 'in use' }) },
+    'with any field of a resource to delete': { world: ({ cloud }) => cloud.changeBox('old', { title: 'in use' }) },
     'with the id behind a name': {
       world: ({ cloud }) => void cloud.addBox('alpha', { title: 'was', labels: { a: '1' }, id: 'folders/9' }),
     },
-    'with what the log will learn': {
+    'with the facts to be recorded': {
       world: ({ cloud, log }) =>
         log.remember(boxFact('same', { stack: 's', resource_id: cloud.boxes.get('same')?.id ?? '' })),
     },
-    'with what is there already': { world: ({ cloud }) => void cloud.addBox('top') },
+    'when a resource to create already exists': { world: ({ cloud }) => void cloud.addBox('top') },
   };
   for (const [situation, variation] of Object.entries(other))
     test(situation, async () => {

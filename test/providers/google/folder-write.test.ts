@@ -151,7 +151,7 @@ describe('creating a folder', () => {
     expect(await apply(cloud, ensure('media'))).toMatchObject({ kind: 'failed', why: { address: 'f' } });
   });
 
-  it('sends nothing without a connection', async () => {
+  it('does not succeed without a connection', async () => {
     const cloud = await cloudOf();
     const { declaration, desired, observation } = await see(cloud, ensure('media'));
     await cloud.emulator.close();

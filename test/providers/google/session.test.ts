@@ -509,7 +509,7 @@ describe('the live guard', () => {
 describe("responses that break the API's contract", () => {
   test.each<[string, unknown, string]>([
     ['a page token that comes twice', { folders: [], nextPageToken: 'again' }, 'INVALID_RESPONSE'],
-    ['a list that is none', { folders: { a: 1 } }, 'INVALID_RESPONSE'],
+    ['a map instead of a list', { folders: { a: 1 } }, 'INVALID_RESPONSE'],
     ['a folder without a name', { folders: [{ displayName: 'x' }] }, 'INVALID_RESPONSE'],
     [
       'a folder of another parent',

@@ -218,7 +218,7 @@ describe('authentication', () => {
     ['without permission', { kind: 'fail', failure: 'permission_denied' }, false, 'PERMISSION_DENIED'],
     ['for a folder that is deleted', { kind: 'patch', set: { status: 'DELETING' } }, false, 'CONFLICT'],
     ['for another folder', { kind: 'patch', set: { id: OTHER_FOLDER } }, null, 'SCOPE_MISMATCH'],
-    ['not to be told', { kind: 'fail', failure: 'unavailable' }, null, 'COMMAND_FAILED'],
+    ['an unavailable service', { kind: 'fail', failure: 'unavailable' }, null, 'COMMAND_FAILED'],
   ];
   it.each(STATES)('is not confirmed: %s', async (_what, action, authenticated, errorCode) => {
     const cloud = await cloudOf();

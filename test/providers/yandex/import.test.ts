@@ -251,15 +251,15 @@ describe('an undeclarable resource is omitted with a reason, as are its dependan
       'its subnet subx is not in this folder.',
       0,
     ],
-    ['what is being deleted', { disk: [{ ...DISK, status: 'DELETING' }] }, 'disk dsk1 web-disk', 1],
+    ['a resource being deleted', { disk: [{ ...DISK, status: 'DELETING' }] }, 'disk dsk1 web-disk', 1],
     [
-      'what another tool manages',
+      'a resource of another tool',
       { disk: [{ ...DISK, labels: { 'managed-by': 'terraform' } }] },
       '(managed-by: terraform)',
       1,
     ],
     [
-      'what another stack manages',
+      'a resource of another stack',
       { disk: [{ ...DISK, labels: { ...OURS, 'infra-stack': 'other' } }] },
       'infra-stack: other',
       1,

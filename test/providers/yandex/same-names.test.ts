@@ -27,7 +27,7 @@ const FINE: readonly (readonly [what: string, steps: readonly Step[]])[] = [
   ['in two folders', [network(), twin({ settings: { folder_id: OTHER_FOLDER } })]],
   ['of which one is held', [network(), twin({ dryRun: true })]],
   ['of which one is looked at alone', [network(), twin({ reconcile: 'report' })]],
-  ['of one resource, which is told as that', [network(), twin({ logicalId: 'network' })]],
+  ['of one resource declared twice', [network(), twin({ logicalId: 'network' })]],
   ['that are different', gateway()],
 ];
 it.each(FINE)('accepts names %s', (_what, steps) => {

@@ -5,7 +5,7 @@ const LONG = '9223372036854775807';
 
 test.each([
   ['of a fact', { urn: 'u', execution_id: LONG }, `{"urn":"u","execution_id":${LONG}}`],
-  ['of what is owned', { urn: 'u', last_execution_id: `-${LONG}` }, `{"urn":"u","last_execution_id":-${LONG}}`],
+  ['of an owned resource', { urn: 'u', last_execution_id: `-${LONG}` }, `{"urn":"u","last_execution_id":-${LONG}}`],
   ['of a row', { execution_id: BigInt(LONG), n: [2n ** 64n] }, `{"execution_id":${LONG},"n":[18446744073709551616]}`],
 ])('an id beyond 2^53 %s comes out digit by digit', (_, value, text) => {
   expect(jsonLine(value)).toBe(`${text}\n`);

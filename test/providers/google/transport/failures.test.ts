@@ -284,7 +284,7 @@ const CASES: readonly Case[] = [
     says: ['123', 'deleted'],
   },
   {
-    what: 'E1, A7: a read of what may not exist',
+    what: 'E1, A7: a read of a resource that may not exist',
     failure: decode(
       READ,
       403,
