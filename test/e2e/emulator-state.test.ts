@@ -1,4 +1,4 @@
-import { mkdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
+import { cpSync, mkdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeAll, beforeEach, describe, expect, it } from 'vitest';
 import { FOLDER_PLAYBOOK } from '../support/cli-playbooks.ts';
@@ -38,6 +38,18 @@ describe.each(VERBS)('%s', (_verb, argv) => {
     expect(said).toContain(state);
     expect(said).toContain('infra emulator reset');
     expect(readFileSync(state, 'utf8')).toBe(text);
+  });
+
+  it('refuses a damaged state file of the fake yc, and names the way out', async () => {
+    const ycState = join(cwd, '.infra/emulator/yc.json');
+    writeFileSync(ycState, '{ ');
+    cpSync(new URL('../../fixtures/playbooks/yandex-gateway', import.meta.url), cwd, { recursive: true });
+    const playbook = readFileSync(join(cwd, 'playbook.yaml'), 'utf8');
+    writeFileSync(join(cwd, 'p.yaml'), playbook.replace('defaults:', 'defaults:\n  dry_run: false'));
+    const { code, stdout, stderr } = await infra(argv, { cwd });
+    expect(stdout + stderr).toContain(ycState);
+    expect(stdout + stderr).toContain('infra emulator reset');
+    expect(code).toBe(3);
   });
 
   it.each([

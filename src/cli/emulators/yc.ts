@@ -3,11 +3,12 @@ import { copyFile, mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { failure } from '../../core/diagnostics.ts';
+import { failure, messageOf } from '../../core/diagnostics.ts';
 import type { Playbook } from '../../core/step.ts';
 import { sha256Hex, type ValueObject } from '../../core/value.ts';
 import { installFakeYc } from '../../emulator/yc/install.ts';
 import type { FakeYcImageSeed, FakeYcSeed } from '../../emulator/yc/options.ts';
+import { readState } from '../../emulator/yc/world/store.ts';
 import { packageRoot } from '../host/package-root.ts';
 import type { CloudContext } from '../wiring/cloud.ts';
 
@@ -27,17 +28,25 @@ export async function installEmulatedYc({
   const { folder } = workspace;
   const seed = loaded === undefined ? {} : ycSeedOf(loaded.playbook);
   const program = fakeYcProgram();
+  await (mayWrite ? folder.prepare() : folder.check());
+  checkState(folder.ycState);
   if (mayWrite) {
-    await folder.prepare();
     const path = await installFakeYc({ folder: folder.ycFolder, stateFile: folder.ycState, program, seed });
     return { path, close: () => Promise.resolve() };
   }
-  await folder.check();
   const temporary = await mkdtemp(join(tmpdir(), 'infra-yc-'));
   const stateFile = join(temporary, 'yc.json');
   if (existsSync(folder.ycState)) await copyFile(folder.ycState, stateFile);
   const path = await installFakeYc({ folder: join(temporary, 'bin'), stateFile, program, seed });
   return { path, close: () => rm(temporary, { recursive: true, force: true }) };
+}
+
+function checkState(stateFile: string): void {
+  try {
+    if (existsSync(stateFile)) readState(stateFile);
+  } catch (error) {
+    throw failure('FILE_UNREADABLE', `The emulator can't start: ${messageOf(error)}.`, 'infra emulator reset');
+  }
 }
 
 /** The fake's bundle: beside this code in a build, or in dist/ when run from source. */
