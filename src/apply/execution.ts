@@ -1,4 +1,4 @@
-import { type Diagnostic, diagnostic } from '../core/diagnostics.ts';
+import { type Diagnostic, diagnostic, diagnosticsOf } from '../core/diagnostics.ts';
 import type { Outcome } from '../core/plan.ts';
 import { readSessions, type Sessions } from '../ownership/readers.ts';
 import type { PlanContext } from '../plan/context.ts';
@@ -67,6 +67,10 @@ export function finish(execution: Execution, run: StepRun, end: StepEnd): void {
 
 export function ended(outcome: Outcome, ...diagnostics: readonly Diagnostic[]): StepEnd {
   return { outcome, diagnostics };
+}
+
+export function failedWith(error: unknown): StepEnd {
+  return ended('failed', ...diagnosticsOf(error));
 }
 
 export function notStarted(why: Diagnostic): StepEnd {

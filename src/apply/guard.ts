@@ -44,6 +44,7 @@ export async function guardStep(run: StepRun, session: ReadSession): Promise<voi
 /** The places that the plan creates, each with its step. They can't be read yet, so their parents are checked instead. */
 export function newPlaces(runs: readonly StepRun[]): NewPlaces {
   const places = new Map<string, StepRun>();
+  // One guarded step is enough to need them all: it may act in a place that an unguarded step creates.
   if (runs.every(({ item }) => item.step.guard === null)) return places;
   for (const run of runs) {
     const place = run.change === 'create' ? run.item.catalogue.createdPlace?.(run.item.declaration, run.desired) : null;

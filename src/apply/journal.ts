@@ -145,7 +145,8 @@ function intentRow({ address, operation, nonce, fact }: Intent): RowBody {
 }
 
 function outcomeRow({ sequence, result }: Conclusion): RowBody {
-  const [status, code] = [STATUS[result.kind], 'why' in result ? result.why.code : null];
+  const status = STATUS[result.kind];
+  const code = 'why' in result ? result.why.code : null;
   return { type: 'provider.outcome', intent_sequence: sequence, status, code, operation_name: openOperation(result) };
 }
 

@@ -82,8 +82,8 @@ interface Rollback<T extends Create> {
 export type Undone =
   /** `absent`: it was gone already, so nothing was sent. */
   | { readonly kind: 'deleted' | 'absent'; readonly fact: ProviderFact }
-  /** `retained`: it is protected or needed. `kept`: it could not be deleted. */
-  | { readonly kind: 'retained' | 'kept'; readonly why: Diagnostic }
+  /** `retained`: it is protected or needed. `failed`: it could not be deleted. */
+  | { readonly kind: 'retained' | 'failed'; readonly why: Diagnostic }
   /** The delete was sent, and its intent stays open under this nonce. */
   | { readonly kind: 'uncertain'; readonly why: Diagnostic; readonly nonce: string };
 
@@ -108,18 +108,18 @@ export async function* undoCreates<T extends Create>(recorder: Recorder, { creat
 async function undoCreate({ ports, journal }: Recorder, create: Create): Promise<Undone> {
   const { address } = create;
   const access = await create.access();
-  if ('code' in access) return { kind: 'kept', why: access };
+  if ('code' in access) return { kind: 'failed', why: access };
   const { provider, timeoutMs } = access;
   const { protect: _protect, origin: _origin, renamed_from: _from, ...created } = create.fact;
   const id = created.resource_id;
   if (provider.recovery === undefined || id === undefined) {
     const detail = `${address}: nothing in the cloud proves which run made it, so it is not undone.`;
-    return { kind: 'kept', why: diagnostic('UNSUPPORTED', detail) };
+    return { kind: 'failed', why: diagnostic('UNSUPPORTED', detail) };
   }
   const fact = journal.stamp({ ...created, verb: 'delete', outcome: 'planned' });
   const nonce = ports.randomHex(16);
   const sequences = await journal.intend([{ address, operation: 'delete', nonce, fact }]).catch(causeOf);
-  if ('code' in sequences) return { kind: 'kept', why: sequences };
+  if ('code' in sequences) return { kind: 'failed', why: sequences };
 
   ports.emit({ type: 'step_progress', address, message: 'undoing what the run made' });
   const target = { ...access.target, resourceId: id, forDelete: true };
@@ -137,5 +137,5 @@ function undoneBy(result: WriteResult, fact: ProviderFact, nonce: string): Undon
   if (result.kind === 'done') return { kind: 'deleted', fact: { ...fact, outcome: 'deleted' } };
   if (result.kind === 'noop') return { kind: 'absent', fact: { ...fact, outcome: 'absent' } };
   if (result.kind === 'uncertain') return { kind: 'uncertain', why: result.why, nonce };
-  return { kind: 'kept', why: result.why };
+  return { kind: 'failed', why: result.why };
 }

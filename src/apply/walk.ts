@@ -10,12 +10,14 @@ import {
   dependencyFailure,
   type Execution,
   ended,
+  failedWith,
   finish,
   hasFailed,
   notStarted,
   whyStopped,
 } from './execution.ts';
-import { failedWith, readLate, writeBatch } from './write.ts';
+import { readLate } from './refresh.ts';
+import { writeBatch } from './write.ts';
 
 /** Carries out planned steps, each after those that it waits for. A failure stops only its dependants. */
 export function walk(execution: Execution, runs: readonly StepRun[]): Promise<void> {

@@ -1,27 +1,22 @@
-import { causeOf, type Diagnostic, DiagnosticError, diagnostic, diagnosticsOf } from '../core/diagnostics.ts';
+import { causeOf, type Diagnostic, diagnostic } from '../core/diagnostics.ts';
 import type { ProviderFact } from '../core/facts.ts';
 import type { WriteChange } from '../core/resource.ts';
-import { isKnown, type JsonObject, jsonEquals, type ValueObject } from '../core/value.ts';
 import type { OpenIntent } from '../eventlog/event-log.ts';
-import { compareWithLive } from '../plan/decide.ts';
-import { clearObstacles } from '../plan/obstacles.ts';
-import { fulfilledFact, isCertain, settleIntent } from '../plan/open-intents.ts';
-import { checkGuardOffline } from '../plan/prepare.ts';
-import { factsOfWrite, factsWithoutWrite, intendedFact, ownFact } from '../plan/step-facts.ts';
-import { type StepEnd, StepRun } from '../plan/step-run.ts';
-import type { ReadSession, Target, WriteOperation, WriteResult } from '../providers/lifecycle-provider.ts';
+import { factsOfWrite, intendedFact, ownFact } from '../plan/step-facts.ts';
+import type { StepEnd, StepRun } from '../plan/step-run.ts';
+import type { WriteOperation, WriteResult } from '../providers/lifecycle-provider.ts';
 import {
   dependenciesOf,
   type Execution,
   ended,
-  FRESH_MS,
+  failedWith,
   finish,
   notStarted,
   providerOf,
   whyStopped,
 } from './execution.ts';
-import { guardLatePlaces } from './guard.ts';
 import { openOperation } from './journal.ts';
+import { refresh } from './refresh.ts';
 
 /** Takes steps that share a request through refresh, intent, request, outcome and facts. Ends every one of them. */
 export async function writeBatch(execution: Execution, batch: readonly StepRun[]): Promise<void> {
@@ -78,10 +73,6 @@ async function stillToWrite(execution: Execution, batch: readonly StepRun[]): Pr
   const stopped = whyStopped(execution);
   if (stopped !== null) for (const run of remaining()) finish(execution, run, notStarted(stopped));
   return remaining();
-}
-
-export function failedWith(error: unknown): StepEnd {
-  return ended('failed', ...diagnosticsOf(error));
 }
 
 /** A pruned resource stays unless each of its successors exists by now, or goes out in the same request. */
@@ -165,118 +156,4 @@ function finishWrite(execution: Execution, run: StepRun, end: StepEnd): void {
     execution.stoppedStacks.set(run.stack, why);
   }
   finish(execution, run, end);
-}
-
-/**
- * Fills in the results of earlier steps, and reads the resource again if the plan's read is old. Returns null if the
- * write may be sent, else how the step ends without one. Throws DiagnosticError.
- */
-async function refresh(execution: Execution, run: StepRun): Promise<StepEnd | null> {
-  const { item } = run;
-  const desired = run.desiredWith((address) => execution.steps.get(address)?.result);
-  const offline = checkGuardOffline(item, desired);
-  const outside = offline.length > 0 ? offline : await guardLatePlaces(execution, run, desired);
-  if (outside.length > 0) return ended('refused', ...outside);
-  const isFresh = execution.ports.clock.now() - run.observedAt <= FRESH_MS;
-  if (isFresh || item.catalogue.readsBeforeWrite?.(item.declaration) === true) run.desired = desired;
-  else {
-    const now = await observeAgain(execution, run, desired);
-    if (now.change === 'none') return await recordAlreadyDone(execution, run, now);
-    if (now.observation?.kind === 'unreadable') return ended('failed', ...now.diagnostics);
-    const difference = differenceFromPlan(execution, run, now);
-    if (difference !== null) {
-      const detail = `the plan wanted to ${run.change} this resource, but a read just before the write shows that ${difference}. It was not touched.`;
-      const stale = diagnostic('STALE', detail, { hint: 'Plan again and review what changed.' });
-      return ended('refused', stale, ...now.diagnostics);
-    }
-    run.desired = now.desired;
-    run.observation = now.observation;
-  }
-  if (run.urn !== null && isKnown(run.desired)) return null;
-  return ended('blocked', diagnostic('BLOCKED', 'a value that it needs is still not known.'));
-}
-
-/** Runs a read step that had to wait for a write. Throws DiagnosticError. */
-export async function readLate(execution: Execution, run: StepRun): Promise<StepEnd> {
-  // A new session, because a cached read may be older than the write that this step waited for.
-  const session = providerOf(run).openSession();
-  const named = run.desiredWith((address) => execution.steps.get(address)?.result);
-  const { desired } = await resolveNames(session, { ...run.target, desired: named });
-  const outside = await guardLatePlaces(execution, run, desired);
-  if (outside.length > 0) return ended('refused', ...outside);
-  const answer = await session.read(run.item.declaration, desired);
-  if (answer.kind === 'failed') return ended('failed', answer.why);
-  run.publish(answer.resource);
-  return { ...ended('read'), resource: answer.resource };
-}
-
-async function resolveNames(session: ReadSession, target: Target): Promise<Target> {
-  const resolved = await session.resolve(target);
-  if (resolved.kind === 'failed') throw new DiagnosticError([resolved.why]);
-  return { ...target, desired: resolved.desired };
-}
-
-/** The step as it would be planned now. */
-async function observeAgain(execution: Execution, run: StepRun, desired: ValueObject): Promise<StepRun> {
-  const session = execution.freshSession(providerOf(run));
-  const target = await resolveNames(session, { ...run.target, desired });
-  const now = new StepRun(run.item, run.ownership);
-  now.desired = target.desired;
-  now.observation = await session.observe(target);
-  // A cached list may still show a name that this run has freed.
-  if (run.kind === 'ensure') clearObstacles(now, dependenciesOf(execution, run));
-  compareWithLive(now, now.observation);
-  return now;
-}
-
-/** An update needs the same diff as in the plan. A delete needs the same resource, down to its etag and its contents. */
-function differenceFromPlan({ deletedUrns }: Execution, run: StepRun, now: StepRun): string | null {
-  if (now.change !== run.change)
-    return now.change === 'blocked' ? 'it is blocked' : `the change would be ${now.change}`;
-  const [before, after] = [run.live, now.live];
-  if (before === null || after === null) return null;
-  const metadata = (['id', 'state', 'etag'] as const).filter((key) => before[key] !== after[key]);
-  const changed =
-    run.change === 'delete' ? [...changedKeys(before.actual, after.actual), ...metadata] : changedInDiff(run, now);
-  if (changed.length > 0) return `${changed.join(', ')} changed`;
-  if (run.change !== 'delete') return null;
-  const reviewed = new Set(before.blockers.map(({ code, detail }) => `${code} ${detail}`));
-  const isNew = ({ code, detail, urn }: Diagnostic) =>
-    !reviewed.has(`${code} ${detail}`) && !deletedUrns.has(urn ?? '');
-  const added = new Set(after.blockers.filter(isNew).map(({ code }) => code));
-  return added.size === 0 ? null : `it affects more than the plan said (${[...added].join(', ')})`;
-}
-
-/** Compares the live side only, since the desired side may have become known. */
-function changedInDiff(run: StepRun, now: StepRun): readonly string[] {
-  // Marks are derived from the other fields, so the plan could not compare them while a field was unknown.
-  const derived = isKnown(run.desired) ? [] : (run.item.catalogue.marks ?? []);
-  const liveSide = ({ diff }: StepRun) =>
-    Object.fromEntries(Object.entries(diff).map(([field, { actual }]) => [field, actual]));
-  return changedKeys(liveSide(run), liveSide(now)).filter((field) => !derived.includes(field));
-}
-
-function changedKeys(before: JsonObject, after: JsonObject): readonly string[] {
-  return Object.keys({ ...before, ...after }).filter(
-    (key) => key in before !== key in after || !jsonEquals(before[key], after[key]),
-  );
-}
-
-/** The change has happened since the plan: by someone else, or by the request of an interrupted run. */
-async function recordAlreadyDone({ journal }: Execution, run: StepRun, now: StepRun): Promise<StepEnd> {
-  const { settlement } = run;
-  let facts: readonly ProviderFact[] = factsWithoutWrite(now).map((fact) => journal.stamp(fact));
-  if (settlement === null || isCertain(settlement) || now.observation === null) await journal.record(facts);
-  else {
-    const { open } = settlement;
-    const settled = settleIntent(run, open, { seen: now.observation, finding: null });
-    if (settled.verdict === 'done') facts = settled.facts;
-    // Readers keep an intent open until a fact follows its outcome.
-    if (facts.length === 0) facts = [fulfilledFact(open, now.liveId)];
-    await journal.settle([{ open, verdict: 'done', facts }]);
-  }
-  const resource = now.live?.resource ?? null;
-  run.desired = now.desired;
-  run.publish(resource);
-  return { ...ended(run.kind === 'delete' ? 'absent' : 'noop'), resource, fact: ownFact(facts) };
 }

@@ -36,11 +36,7 @@ function orderedPart(edges: Edges): readonly string[] {
   for (const [node, needs] of edges) {
     const distinct = new Set(needs);
     missing.set(node, distinct.size);
-    for (const need of distinct) {
-      const list = dependants.get(need);
-      if (list === undefined) dependants.set(need, [node]);
-      else list.push(node);
-    }
+    for (const need of distinct) append(dependants, need, node);
   }
   return layersInOrder(missing, dependants);
 }

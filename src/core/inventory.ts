@@ -114,5 +114,5 @@ export interface Translation {
   readonly leftOut: readonly LeftOut[];
 }
 
-/** `refused` has the keys of steps to leave out, each with the reason. */
-export type Translator = (refused: ReadonlyMap<string, string>) => Translation;
+/** `invalid` has the keys of steps to leave out, each with the reason. */
+export type Translator = (invalid: ReadonlyMap<string, string>) => Translation;

@@ -36,7 +36,7 @@ interface Pair extends Pick<AliasQuestion, 'open'> {
 }
 
 export async function resolveAliases(ownership: Ownership, questions: readonly AliasQuestion[]): Promise<Aliases> {
-  const pairs = ownership.hasNumberedUrn(questions) ? unlinkedPairs(ownership, questions) : [];
+  const pairs = hasNumberedUrn(ownership, questions) ? unlinkedPairs(ownership, questions) : [];
   if (pairs.length === 0) return { ownership, unresolved: [] };
   const answers = new Map<string, Observation>();
   const learned = new Map(ownership.model.learned);
@@ -48,8 +48,9 @@ export async function resolveAliases(ownership: Ownership, questions: readonly A
   // One read gives both names, so start with the side that needs fewer.
   const sides = toRead('number').size <= toRead('id').size ? (['number', 'id'] as const) : (['id', 'number'] as const);
   for (const side of sides) {
-    const reads = [...toRead(side).values()].map(async ({ [side]: { urn, declaration }, open }) => {
-      const answer = await readTarget(await open(declaration), declaredTarget(declaration), readSessions());
+    const reads = [...toRead(side).values()].map(async (pair) => {
+      const { urn, declaration } = pair[side];
+      const answer = await readTarget(await pair.open(declaration), declaredTarget(declaration), readSessions());
       answers.set(declaration.address, answer);
       if (answer.kind !== 'present' || answer.id === null) return;
       const byId = ownership.catalogueOf(urn)?.urnOf({ ...declaration, urn: null }, answer.actual);
@@ -62,6 +63,12 @@ export async function resolveAliases(ownership: Ownership, questions: readonly A
     return answer !== undefined && 'why' in answer ? [{ urns: [number.urn, id.urn], why: answer.why }] : [];
   });
   return { ownership: new Ownership(ownership.catalogues, { ...ownership.model, learned }), unresolved };
+}
+
+/** Only a URN that names its container by number can hide an alias. The pattern spares parsing most URNs. */
+function hasNumberedUrn(ownership: Ownership, questions: readonly AliasQuestion[]): boolean {
+  const urns = [...ownership.model.owned.keys(), ...questions.map(({ urn }) => urn)];
+  return urns.some((urn) => /[:/]\d+(?![\w-])/.test(urn) && ownership.catalogueOf(urn)?.namedWithin?.(urn)?.isNumber);
 }
 
 /** Each asked URN, paired with the URNs that differ from it only in a number for an id. */

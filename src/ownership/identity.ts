@@ -146,12 +146,6 @@ export class Ownership {
     return logged.filter((other) => this.canonicalUrn(other) === this.canonicalUrn(urn));
   }
 
-  /** Whether an owned URN, or one of `others`, names its container by number. Only such a URN can hide an alias. */
-  hasNumberedUrn(others: readonly { readonly urn: string }[]): boolean {
-    const urns = [...this.model.owned.keys(), ...others.map(({ urn }) => urn)];
-    return urns.some((urn) => /[:/]\d+(?![\w-])/.test(urn) && this.catalogueOf(urn)?.namedWithin?.(urn)?.isNumber);
-  }
-
   catalogueOf(urn: string): ProviderCatalogue | undefined {
     return this.catalogues.get(urn.slice(0, urn.indexOf(':')));
   }

@@ -12,7 +12,7 @@ import {
   type ValueObject,
 } from '../core/value.ts';
 import { isRenamable, type Ownership, placeOf } from './identity.ts';
-import { stepNameOf } from './orphans.ts';
+import { stepNameOf } from './selection.ts';
 
 /** A step whose input its provider has read. */
 export interface LinkedStep {

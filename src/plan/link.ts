@@ -6,7 +6,7 @@ import type { ActionSpec, Declaration, FormatStrictness, LinkResult } from '../c
 import { BLANK_STEP, type Reconcile, type Step } from '../core/step.ts';
 import { isJsonObject, type JsonObject } from '../core/value.ts';
 import type { Catalogues } from '../ownership/identity.ts';
-import { stepNameOf } from '../ownership/orphans.ts';
+import { stepNameOf } from '../ownership/selection.ts';
 import type { LinkedStep } from '../ownership/step-resources.ts';
 import { cycles } from './checks.ts';
 import type { VerbOptions } from './ports.ts';

@@ -52,6 +52,7 @@ class LiveSteps {
   readonly observe = once(async (item: PreparedStep): Promise<Observation> => {
     const { hiddenIsAbsent } = this.#request;
     const resolved = await this.resolve(item);
+    // NOT_FOUND: the parent's path of display names matches nothing.
     if (resolved.kind === 'unreadable') return hiddenIsAbsent && resolved.why.code === 'NOT_FOUND' ? ABSENT : resolved;
     const seen = await resolved.session.observe(resolved.target);
     if (seen.kind === 'present') this.#publish(item, resolved.target, seen.resource);
@@ -90,7 +91,7 @@ class LiveSteps {
     return (await Promise.all(missing)).flat();
   }
 
-  /** Publishes a step's result if it is known without an apply. Null: there is no resource, and no failure, to report. */
+  /** Publishes a step's result if it is known without an apply. Returns an ensure step's observation, or a failed read. */
   async #readReferred(address: string): Promise<Observation | null> {
     const item = this.#request.prepared.declared.get(address);
     if (item === undefined || item.spec.kind === 'delete') return null;
@@ -112,6 +113,7 @@ class LiveSteps {
   }
 }
 
+/** One for each plan, so that its steps read a shared parent once. */
 const LIVE_STEPS = new WeakMap<Planning, LiveSteps>();
 
 /** Reads a resource as its ensure step declares it, with that step's auth. Destroy does this where the log has no facts. */

@@ -157,13 +157,17 @@ export function batchOf({ item: { declaration, step } }: StepRun): string {
 function batchesOf(runs: readonly StepRun[]): readonly PlannedBatch[] {
   const limitOf = ({ item, change }: StepRun) =>
     item.catalogue.batchLimit?.(item.declaration, change as WriteChange) ?? Number.POSITIVE_INFINITY;
-  return [...groupBy(runs.filter(hasPendingWrite), (run) => `${limitOf(run)} ${batchOf(run)}`).values()]
-    .flatMap((group) => [...groupBy(group.entries(), ([index, run]) => Math.floor(index / limitOf(run))).values()])
-    .filter(({ length }) => length > 1)
-    .map((batch) => ({
-      request: batch[0]?.[1].item.declaration.batchKey ?? '',
-      addresses: batch.map(([, run]) => run.address),
-    }));
+  const batches: PlannedBatch[] = [];
+  for (const group of groupBy(runs.filter(hasPendingWrite), (run) => `${limitOf(run)} ${batchOf(run)}`).values()) {
+    const [first] = group;
+    if (first === undefined) continue;
+    const limit = limitOf(first);
+    for (let start = 0; start < group.length; start += limit) {
+      const addresses = group.slice(start, start + limit).map(({ address }) => address);
+      if (addresses.length > 1) batches.push({ request: first.item.declaration.batchKey ?? '', addresses });
+    }
+  }
+  return batches;
 }
 
 function modeOf(runs: readonly StepRun[]): Plan['mode'] {

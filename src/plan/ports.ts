@@ -5,7 +5,7 @@ import type { Declaration, InputProblem } from '../core/resource.ts';
 import type { GuardSpec, Playbook, Reconcile } from '../core/step.ts';
 import type { Actor, EventLog } from '../eventlog/event-log.ts';
 import type { Catalogues } from '../ownership/identity.ts';
-import type { Selection } from '../ownership/orphans.ts';
+import type { Selection } from '../ownership/selection.ts';
 import type { ProviderPool } from '../providers/lifecycle-provider.ts';
 
 export interface Clock {

@@ -11,7 +11,7 @@ import { closureOf, reversed, topologicalOrder } from '../core/graph.ts';
 import type { Declaration } from '../core/resource.ts';
 import { namedUrls } from '../core/services.ts';
 import { localAddress, type PartialPlaybook, type Playbook, type Step } from '../core/step.ts';
-import { isAddressOf } from '../ownership/orphans.ts';
+import { isAddressOf } from '../ownership/selection.ts';
 import type { LinkedStep } from '../ownership/step-resources.ts';
 import { cycles, duplicateUrns, impossibleReferences } from './checks.ts';
 import {

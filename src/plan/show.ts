@@ -100,7 +100,10 @@ export function showSkipped(step: Step, reason: string, catalogues: Catalogues):
   };
 }
 
-/** The `plan_digest` of a delete or an adoption, which the step's `confirm` repeats under `infra exec`. */
+/**
+ * The `plan_digest` of a delete or an adoption, which the step's `confirm` repeats under `infra exec`. It leaves out
+ * address, dry_run, confirm and auth, so that a dry step and the step that confirms it have the same one.
+ */
 export function ownDigest(run: StepRun): string | null {
   const { item, live, change } = run;
   if ((run.kind !== 'delete' && item.reconcile !== 'adopt') || run.observation === null || change === 'blocked')

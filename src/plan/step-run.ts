@@ -42,7 +42,7 @@ export class StepRun {
   item: PreparedStep;
   desired: ValueObject;
 
-  // Seen: set by observe.ts, and again by apply/write.ts.
+  // Seen: set by observe.ts, and again by apply/refresh.ts.
   /** Null offline, or without a usable auth. */
   provider: LifecycleProvider | null = null;
   observation: Observation | null = null;

@@ -12,7 +12,8 @@ import type { UndeclaredEntry } from '../core/plan.ts';
 import { localAddress, type Playbook, playbooksIn, type Step } from '../core/step.ts';
 import { displayObject, isJsonObject, isKnown, type Json, jsonEquals, objectOf } from '../core/value.ts';
 import { isRenamable, type Ownership } from '../ownership/identity.ts';
-import { byUrn, isNameOf, isSelected, stepNameOf } from '../ownership/orphans.ts';
+import { byUrn } from '../ownership/orphans.ts';
+import { isNameOf, isSelected, stepNameOf } from '../ownership/selection.ts';
 import { type LinkedStep, StepResources } from '../ownership/step-resources.ts';
 import { fullStepName, linkSteps, orderOf } from './link.ts';
 import type { EnginePorts, VerbOptions } from './ports.ts';
@@ -102,7 +103,7 @@ export function stacksOfPlaybooks(playbooks: readonly Playbook[], options: VerbO
   return new Set(stacks.map((stack) => stackName(stack ?? options.stack)));
 }
 
-/** The playbooks' steps, with those that skipped steps would run as if all of these are valid. Throws DiagnosticError. */
+/** Links the playbooks' steps. Skipped steps are included, unless one of them is invalid. Throws DiagnosticError. */
 function linkedSteps({ catalogues }: Ownership, query: UndeclaredQuery): ReadonlyMap<string, LinkedStep> {
   const link = (all: readonly Step[]) => {
     const runnable = all.filter(({ skip }) => skip === null);

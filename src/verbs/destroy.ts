@@ -87,7 +87,8 @@ function ensuredResources(ownership: Ownership, base: Prepared): Teardowns {
     if (item?.spec.kind !== 'ensure' || item.held !== null) continue;
     const byIds = resources.ownedOf(item);
     const recorded = byIds === null ? recordedUrn(item, ownership, base) : null;
-    const [urn, owned] = [recorded ?? resources.urnOf(item), recorded === null ? byIds : ownership.entryOf(recorded)];
+    const urn = recorded ?? resources.urnOf(item);
+    const owned = recorded === null ? byIds : ownership.entryOf(recorded);
     const tombstone = owned === null ? (ownership.model.tombstones.get(urn ?? '') ?? null) : null;
     const why = shiftedPosition(item, owned);
     all.set(address, { item, urn, owned, tombstone, held: null, verdict: why && { kind: 'blocked', why } });

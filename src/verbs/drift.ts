@@ -7,7 +7,7 @@ import type { Playbook } from '../core/step.ts';
 import { displayObject, type Json } from '../core/value.ts';
 import { resolveAliases } from '../ownership/aliases.ts';
 import { isNameTaken, isRenamable, namesakeOf, Ownership } from '../ownership/identity.ts';
-import { byUrn, isNameOf, isSelected } from '../ownership/orphans.ts';
+import { byUrn } from '../ownership/orphans.ts';
 import {
   declaredTarget,
   openReader,
@@ -16,6 +16,7 @@ import {
   type Sessions,
   unknownKind,
 } from '../ownership/readers.ts';
+import { isNameOf, isSelected } from '../ownership/selection.ts';
 import { type DeclaredResource, declaredResources } from '../plan/live-steps.ts';
 import type { EnginePorts } from '../plan/ports.ts';
 import { findUndeclared, type Resolved } from '../plan/undeclared.ts';

@@ -8,15 +8,9 @@ import { displayObject, isKnown } from '../core/value.ts';
 import type { Marks } from '../eventlog/event-log.ts';
 import { resolveAliases } from '../ownership/aliases.ts';
 import { isRenamable, Ownership, type Placed } from '../ownership/identity.ts';
-import {
-  byUrn,
-  detectAliases,
-  detectOrphans,
-  detectOrphansScoped,
-  isNameOf,
-  isSelected,
-} from '../ownership/orphans.ts';
+import { byUrn, detectAliases, detectOrphans, detectOrphansScoped } from '../ownership/orphans.ts';
 import { openReader } from '../ownership/readers.ts';
+import { isNameOf, isSelected } from '../ownership/selection.ts';
 import { shiftedPosition } from '../ownership/step-resources.ts';
 import { type DeclaredResource, declaredResources } from '../plan/live-steps.ts';
 import type { CleanUpRequest } from './clean-up.ts';

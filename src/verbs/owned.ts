@@ -4,8 +4,9 @@ import { FORMAT_VERSION } from '../core/plan.ts';
 import type { OrphanEntry, OwnedReport } from '../core/reports.ts';
 import type { LogState } from '../eventlog/event-log.ts';
 import { type Catalogues, Ownership } from '../ownership/identity.ts';
-import { byUrn, type Selection } from '../ownership/orphans.ts';
+import { byUrn } from '../ownership/orphans.ts';
 import type { CloudAccess } from '../ownership/readers.ts';
+import type { Selection } from '../ownership/selection.ts';
 import type { VerbOptions } from '../plan/ports.ts';
 
 /** The part of a request that `drift` and `orphans` share. */

@@ -1,7 +1,7 @@
 import { type Diagnostic, diagnostic, throwErrors } from '../core/diagnostics.ts';
 import type { Plan, PlanVerb } from '../core/plan.ts';
 import type { OpenIntent } from '../eventlog/event-log.ts';
-import { isNameOf } from '../ownership/orphans.ts';
+import { isNameOf } from '../ownership/selection.ts';
 import { blockUnresolved, type Planning, startPlanning } from '../plan/context.ts';
 import { orderByFreedNames } from '../plan/obstacles.ts';
 import { type PlanRun, runPlan } from '../plan/planner.ts';

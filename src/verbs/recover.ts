@@ -90,7 +90,7 @@ async function recoverLocked(ports: EnginePorts, request: RecoverRequest, journa
     command: 'recover',
     target: request.target,
     resolved: [...resolved.map(({ entry }) => entry), ...undoneAs('absent')],
-    unresolved: [...unresolved.map(({ entry }) => entry), ...undoneAs('kept', 'uncertain')],
+    unresolved: [...unresolved.map(({ entry }) => entry), ...undoneAs('retained', 'failed', 'uncertain')],
     rolled_back: undoneAs('deleted'),
     abandoned,
     head: await ports.log.head(),
@@ -116,10 +116,11 @@ async function inspect(recovering: Recovering, open: OpenIntent): Promise<Inspec
     return { ...settlement, why: null, entry: { ...head, hint, operation, happened: settlement.verdict === 'done' } };
   }
   const answer = sight.finding ?? sight.seen;
-  const hints = [howToCheck(recovering, open)];
-  if (answer.kind === 'conflict') hints.unshift(answer.why.detail);
+  const hints: string[] = [];
   if (settlement.verdict === 'hidden')
-    hints.unshift('An apply sends the create again, and the answer shows whether the resource exists.');
+    hints.push('An apply sends the create again, and the answer shows whether the resource exists.');
+  if (answer.kind === 'conflict') hints.push(answer.why.detail);
+  hints.push(howToCheck(recovering, open));
   const why = 'why' in answer ? answer.why : null;
   return { ...settlement, why, entry: { ...head, hint: hints.join(' '), operation, happened: null } };
 }
@@ -176,7 +177,8 @@ function howToCheck({ ports, request }: Recovering, { intent, operationName, nam
   const { urn, operation: change, operation_id: nonce, provider_fact: fact } = intent;
   const catalogue = ports.catalogues.get(fact.provider);
   const declaration = catalogue?.declarationOf(fact.resource_type, urn, fact.desired);
-  const [resourceId, operation] = [fact.resource_id ?? null, namedOperation ?? operationName];
+  const resourceId = fact.resource_id ?? null;
+  const operation = namedOperation ?? operationName;
   const lookup = declaration && catalogue?.lookupOf?.(declaration, { change, nonce, resourceId, operation });
   if (!lookup && operationName)
     return `Its operation ${operationName} may still run: apply the same digest again later.`;
@@ -261,7 +263,7 @@ function notUndone({ fact }: Create, why: Diagnostic, unresolved: readonly Inten
   const retry = waiting === '' ? null : `infra recover --rollback goes on when ${waiting} is settled.`;
   const hint =
     why.code === 'PROTECTED' ? 'The stack still owns it. Apply protect: false, then infra destroy removes it.' : retry;
-  return { kind: 'kept', why: { ...why, detail: `Not undone: ${why.detail}`, urn: fact.urn, hint } };
+  return { kind: 'retained', why: { ...why, detail: `Not undone: ${why.detail}`, urn: fact.urn, hint } };
 }
 
 const REFUSALS: readonly string[] = ['CONFLICT', 'NOT_OURS', 'PROTECTED', 'UNSUPPORTED'];
