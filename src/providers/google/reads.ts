@@ -49,11 +49,13 @@ export class Reads {
     return this.#cache.get(key) as T;
   }
 
+  /** The cache ignores `shape`, here and in `list`: all callers of one request must pass the same. */
   get(request: ReadRequest, shape: Shape = {}): Promise<Answer<JsonObject>> {
     return this.cached(JSON.stringify(request), async () => {
       const answer = await this.#send(request);
-      const isValid = answer.kind === 'failed' || hasShape(answer.value, shape);
-      return isValid ? answer : badAnswer('INVALID_RESPONSE', `The answer to ${request.path} is malformed.`);
+      const wrong = answer.kind === 'ok' ? invalidMember(answer.value, shape) : undefined;
+      if (wrong === undefined) return answer;
+      return badAnswer('INVALID_RESPONSE', `The answer to ${request.path} is malformed: it has no valid "${wrong}".`);
     });
   }
 
@@ -168,7 +170,11 @@ function itemsAt(page: JsonObject, path: string): Json {
 }
 
 function hasShape(resource: Json, shape: Shape): boolean {
-  return isJsonObject(resource) && Object.keys(shape).every((key) => hasType(resource[key], shape[key]));
+  return isJsonObject(resource) && invalidMember(resource, shape) === undefined;
+}
+
+function invalidMember(resource: JsonObject, shape: Shape): string | undefined {
+  return Object.keys(shape).find((key) => !hasType(resource[key], shape[key]));
 }
 
 function hasType(value: Json | undefined, type: Shape[string] | undefined): boolean {

@@ -44,6 +44,14 @@ describe('the URN of a folder', () => {
     expect(declarationOf('c', steps).urn).toBe('google:cloudresourcemanager:folder:organizations/1/aaa/bbb/ccc');
   });
 
+  it('is found quickly for each folder of a long chain, written from the inside out', () => {
+    const chain = Array.from({ length: 6000 }, (_, at) => folder(`f${at}`, at === 0 ? ORG : nameOf(`f${at - 1}`), 'aaa'));
+    const before = process.cpuUsage();
+    const { urn } = declarationOf('f5999', chain.reverse());
+    expect(urn).toBe(`google:cloudresourcemanager:folder:${ORG}${'/aaa'.repeat(6000)}`);
+    expect(process.cpuUsage(before).user / 1e6).toBeLessThan(5);
+  });
+
   it('has the declared parent where the playbook does not make that one', () => {
     expect(declarationOf('f', [folder('f', 'folders/12', 'aaa')]).urn).toBe(
       'google:cloudresourcemanager:folder:folders/12/aaa',

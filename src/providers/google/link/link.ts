@@ -25,7 +25,9 @@ export function link(
     if (problem) diagnostics.push(linkDiagnostic(problem, draft.step, isDry?.(draft.step) ? 'warning' : 'error'));
   }
   const order = new Order(drafts, places);
-  return { declarations: new Map(drafts.map((draft) => [draft.address, declare(draft, places, order)])), diagnostics };
+  const urns = urnsOf(drafts, places);
+  const declarations = drafts.map((draft) => declare(draft, urns.get(draft) ?? null, places, order));
+  return { declarations: new Map(declarations.map((one) => [one.address, one])), diagnostics };
 }
 
 type ParsedStep = Omit<Draft, 'project' | 'folderReference'>;
@@ -46,7 +48,9 @@ function parseInput({ action, resource }: GoogleAction, { input, guard }: Step):
   const options: Record<string, Value> = {};
   for (const { key, isOption } of action.input) {
     const value = values[key];
-    if (value !== undefined) (isOption ? options : desired)[key] = value;
+    if (value === undefined) continue;
+    if (isOption) options[key] = value;
+    else desired[key] = value;
   }
   return {
     desired: action.desired?.(desired) ?? desired,
@@ -71,18 +75,18 @@ function draftOf(parsed: ParsedStep, stepAt: (address: string) => LinkedStep | u
   const desired = resource?.linkSteps?.(parsed.desired, stepAt) ?? parsed.desired;
   const place = desired[resource?.placeKey ?? ''];
   const folderReference = isUnknown(place) ? place : displayPath(String(place));
+  // Extended in place: a spread with new keys is slow, and there may be 100,000 steps.
   return Object.assign(parsed, { desired, folderReference, project: resource?.order.project?.(desired) ?? '' });
 }
 
-function declare(draft: Draft, places: Places, order: Order): Declaration {
+function declare(draft: Draft, urn: string | null, places: Places, order: Order): Declaration {
   const { address, resource, spec, options, fields } = draft;
   const desired = places.resolve(draft).desired ?? draft.desired;
-  const mayHavePath = draft.folderReference !== null || 'was' in options;
-  const tree = mayHavePath && hasLivePath(draft, desired) ? declaredTree(draft) : null;
+  const tree = hasLivePath(draft, desired) ? declaredTree(draft) : null;
   return {
     address,
     action: spec,
-    urn: spec.kind === 'read' ? null : urnOf(draft, places),
+    urn,
     desired,
     options: tree === null ? options : { ...options, organization: tree },
     fields,
@@ -99,10 +103,16 @@ function hasLivePath({ resource, options }: Draft, desired: ValueObject): boolea
 }
 
 /** A folder inside another declared folder extends that folder's URN, so no id is needed. */
-function urnOf(draft: Draft, places: Places): string | null {
-  if (!isFolder(draft)) return draft.resource?.urn(places.resolve(draft).desired ?? draft.desired) ?? null;
-  const [outermost = draft, ...inner] = places.lineOf(draft);
-  const isCycle = places.resolve(outermost).folder !== undefined;
-  const outerUrn = isCycle ? null : outermost.resource?.urn(outermost.desired);
-  return outerUrn == null ? null : [outerUrn, ...inner.map(folderName)].join('/');
+function urnsOf(drafts: readonly Draft[], places: Places): ReadonlyMap<Draft, string | null> {
+  const urns = new Map<Draft, string | null>();
+  const urnOf = (draft: Draft) => {
+    const { folder, desired = draft.desired } = places.resolve(draft);
+    if (folder === undefined || !isFolder(draft)) return draft.resource?.urn(desired) ?? null;
+    // Folders that contain each other get none.
+    const outer = urns.get(folder) ?? null;
+    return outer === null ? null : `${outer}/${folderName(draft)}`;
+  };
+  for (const draft of drafts.filter(({ spec }) => spec.kind !== 'read'))
+    for (const one of places.chainTo(draft, urns)) urns.set(one, urnOf(one));
+  return urns;
 }

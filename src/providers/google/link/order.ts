@@ -151,7 +151,7 @@ export class Order {
     const start = this.#projects.get(draft.project) ?? draft;
     let names = this.#ancestors.get(start);
     if (names === undefined) {
-      const folders = this.#places.lineOf(start).map((at) => this.#places.keyOf(at));
+      const folders = this.#places.chainTo(start).map((at) => this.#places.keyOf(at));
       const tree = this.#places.treeOf(start) ?? declaredTree(draft);
       names = [...new Set([...folders.reverse(), tree])].filter((name) => name !== null);
       this.#ancestors.set(start, names);

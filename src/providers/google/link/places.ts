@@ -49,11 +49,15 @@ export class Places {
     return this.#places.get(draft) ?? {};
   }
 
-  /** The steps of the enclosing folders, the outermost first, and then the step itself. */
-  lineOf(draft: Draft): readonly Draft[] {
-    const line = [draft];
-    for (let at = this.resolve(draft).folder; at && !line.includes(at); at = this.resolve(at).folder) line.unshift(at);
-    return line;
+  /** The steps of the enclosing folders, outermost first, then the step itself. Starts below any `known` step. */
+  chainTo(draft: Draft, known?: ReadonlyMap<Draft, unknown>): readonly Draft[] {
+    const chain = new Set<Draft>();
+    let at: Draft | undefined = draft;
+    while (at !== undefined && !chain.has(at) && !known?.has(at)) {
+      chain.add(at);
+      at = this.resolve(at).folder;
+    }
+    return [...chain].reverse();
   }
 
   /** A key for the step's place: the folder's step, or the text as written. */
@@ -65,12 +69,12 @@ export class Places {
   /** The step's organisation, if the playbook or the guard names it. */
   treeOf(draft: Draft): string | null {
     const root = this.#rootOf(draft);
-    return root.startsWith('organizations/') ? root : declaredTree(this.lineOf(draft)[0] ?? draft);
+    return root.startsWith('organizations/') ? root : declaredTree(this.chainTo(draft)[0] ?? draft);
   }
 
   /** The place of the outermost declared folder, as written; '' if it is not known. */
   #rootOf(draft: Draft): string {
-    const [outermost = draft] = this.lineOf(draft);
+    const [outermost = draft] = this.chainTo(draft);
     const place = this.resolve(outermost);
     return place === RESOLVING ? '' : textAt(place.desired ?? outermost.desired, placeKey(outermost));
   }
@@ -102,14 +106,14 @@ export class Places {
   #matching(draft: Draft, names: readonly string[], tree: string): readonly Draft[] {
     const candidates = (this.#byName.get(names.at(-1) ?? '') ?? []).filter((folder) => {
       if (folder === draft || (this.treeOf(folder) ?? tree) !== tree) return false;
-      const path = [...(displayPath(this.#rootOf(folder)) ?? []), ...this.lineOf(folder).map(folderName)];
+      const path = [...(displayPath(this.#rootOf(folder)) ?? []), ...this.chainTo(folder).map(folderName)];
       return names.every((name, index) => path.at(index - names.length) === name);
     });
     // A folder may have both an ensure and a delete step, one of them held. The ensure counts.
     const byParent = groupBy(candidates, (folder) => JSON.stringify(folder.desired[placeKey(folder)]));
     const distinct = [...byParent.values()].flatMap((same) => same.find(isEnsure) ?? same.slice(0, 1));
     const atTop = distinct.filter(
-      (folder) => this.#rootOf(folder).startsWith('organizations/') && this.lineOf(folder).length === names.length,
+      (folder) => this.#rootOf(folder).startsWith('organizations/') && this.chainTo(folder).length === names.length,
     );
     return atTop.length > 0 ? atTop : distinct;
   }

@@ -27,6 +27,14 @@ it('fails the whole list when a later page is refused', async () => {
 });
 
 it.each([
+  ['name', { name: 'projects/1' }],
+  ['parent', { ...folder(1), parent: null }],
+])('says that "%s" is the malformed member of an answer', async (member, body) => {
+  const answer = await new Reads(clientFor(await serve(json(200, body)))).folder('folders/1');
+  expect(answer).toMatchObject({ why: { code: 'INVALID_RESPONSE', detail: expect.stringContaining(`"${member}"`) } });
+});
+
+it.each([
   { first: 4999, count: 1, requests: 1 },
   { first: 4990, count: 3, requests: 4 },
   { first: 0, count: 300, requests: 3 },
