@@ -25,7 +25,7 @@ import { checkGuardOffline, placesOf } from './guard.ts';
 import { displayPath } from './inputs.ts';
 import { kind as projectKind } from './kinds/project.ts';
 import { link } from './link/link.ts';
-import { usageIndex } from './link/order.ts';
+import { usageIndex } from './link/name-index.ts';
 import { projectIdOf, projectUrn, type UrnsOf } from './names.ts';
 
 /** The offline half of the Google provider. Start-up depends on what this file imports. */
@@ -165,18 +165,26 @@ function splitAtProject(urn: string) {
 /** Checks the texts that came from other steps' results. Linking has checked the rest. */
 function lateProblems(declaration: Declaration, desired: ValueObject): readonly InputProblem[] {
   const formats = actionNamed(declaration.action.name)?.resource?.lateFormats ?? {};
-  return Object.entries(formats).flatMap(([field, format]) => {
-    const path = field.split('.').slice(0, -1);
-    const [linked, now] = [path.reduce(mapAt, declaration.desired), path.reduce(mapAt, desired)];
-    return (path.length === 0 ? [field] : Object.keys(now)).flatMap((key): readonly InputProblem[] => {
-      const text = now[key];
-      // A path of display names is checked when it is looked up.
-      if (typeof text !== 'string' || typeof linked[key] === 'string' || (key === field && displayPath(text)))
-        return [];
+  return Object.entries(formats).flatMap(([field, format]) =>
+    lateTexts(field, declaration.desired, desired).flatMap(({ path, key, text }): readonly InputProblem[] => {
       const wrong = format(text, key);
-      return wrong === null ? [] : [{ path: [...path, key], code: 'INVALID_VALUE', ...wrong }];
-    });
-  });
+      return wrong === null ? [] : [{ path, code: 'INVALID_VALUE', ...wrong }];
+    }),
+  );
+}
+
+/** The text of a field, or of each entry for `labels.*`, unless it was known at linking. */
+function lateTexts(field: string, linked: ValueObject, desired: ValueObject) {
+  if (field.endsWith('.*')) {
+    const map = field.slice(0, -'.*'.length);
+    return Object.entries(mapAt(desired, map)).flatMap(([key, text]) =>
+      typeof text === 'string' && typeof mapAt(linked, map)[key] !== 'string' ? { path: [map, key], key, text } : [],
+    );
+  }
+  const text = desired[field];
+  if (typeof text !== 'string' || typeof linked[field] === 'string') return [];
+  // A path of display names is checked when it is looked up.
+  return displayPath(text) === null ? [{ path: [field], key: field, text }] : [];
 }
 
 /** The plan shows the full URL. The digest gets the request without its host. */

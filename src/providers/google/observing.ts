@@ -63,7 +63,7 @@ export function isActive(resource: JsonObject): boolean {
   return stateOf(resource) === 'ACTIVE';
 }
 
-/** Of folders and projects. */
+/** A deleted folder or project can be restored for this long. */
 export const CONTAINER_RETENTION = { days: 30, undelete: true };
 
 /** The observation of a live folder or project. */

@@ -45,7 +45,9 @@ describe('the URN of a folder', () => {
   });
 
   it('is found quickly for each folder of a long chain, written from the inside out', () => {
-    const chain = Array.from({ length: 6000 }, (_, at) => folder(`f${at}`, at === 0 ? ORG : nameOf(`f${at - 1}`), 'aaa'));
+    const chain = Array.from({ length: 6000 }, (_, at) =>
+      folder(`f${at}`, at === 0 ? ORG : nameOf(`f${at - 1}`), 'aaa'),
+    );
     const before = process.cpuUsage();
     const { urn } = declarationOf('f5999', chain.reverse());
     expect(urn).toBe(`google:cloudresourcemanager:folder:${ORG}${'/aaa'.repeat(6000)}`);

@@ -54,7 +54,12 @@ async function readTree(scope: string, reads: Reads) {
   let projects: readonly JsonObject[] = [];
   // A resource that moves during the walk may be listed twice.
   const seen = new Set<string>();
-  const isNew = (item: JsonObject) => !seen.has(textAt(item, 'name')) && seen.add(textAt(item, 'name'));
+  const isNew = (item: JsonObject) => {
+    const name = textAt(item, 'name');
+    if (seen.has(name)) return false;
+    seen.add(name);
+    return true;
+  };
   for (let level: readonly string[] = [scope]; level.length > 0; ) {
     const children = await mapSome(level, (parent) => readChildren(parent, reads));
     const inner = children.flatMap((found) => found.folders).filter(isNew);

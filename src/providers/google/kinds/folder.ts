@@ -59,7 +59,7 @@ import {
   stillCreating,
   unreadable,
 } from '../observing.ts';
-import { folderList, mapAnswer, type Reads, valueOr } from '../reads.ts';
+import { folderList, type ListAnswer, mapAnswer, type Reads, valueOr } from '../reads.ts';
 import { failed } from '../writes/results.ts';
 
 const URN = 'google:cloudresourcemanager:folder:';
@@ -177,7 +177,8 @@ async function findNamed(parent: string, name: string, target: Target, reads: Re
   const listed = await reads.foldersIn(parent);
   if (listed.kind === 'failed') return unreadable(listed, target);
   const matches = activeNamed(listed.value, name);
-  if (matches.length <= 1) return matches.map(foundFolder)[0] ?? null;
+  if (matches[0] === undefined) return null;
+  if (matches.length === 1) return foundFolder(matches[0]);
   const detail = `More than one active folder has the display name "${name}" there: ${matches.map((one) => one['name']).join(', ')}.`;
   return unreadable({ why: diagnostic('AMBIGUOUS', detail) }, target);
 }
@@ -206,7 +207,7 @@ async function findRecorded(target: Target, reads: Reads): Promise<Observation |
   return isActive(read.value) || mayRestore ? foundFolder(read.value) : null;
 }
 
-/** An interrupted run may have done only the rename or only the move. The user has to say whether it did. */
+/** An interrupted run may have done only the rename or the move. A match may also be unrelated, so the user decides. */
 async function findHalfWay(target: Target, reads: Reads): Promise<Observation> {
   const [was, newParent] = [mapAt(target.declaration.options, 'was'), knownPlace(target, 'parent')];
   if (newParent === null || textAt(was, 'parent') === '' || nameOf(was) === '') return ABSENT;
@@ -257,15 +258,20 @@ async function contentsOf(id: string, { declaration }: Target, reads: Reads): Pr
   const [folders, projects] = await Promise.all([reads.foldersIn(id), reads.projectsIn(id)]);
   const notEmpty = (detail: string, fields: DiagnosticFields) =>
     diagnostic('FOLDER_NOT_EMPTY', detail, { address: declaration.address, ...fields });
-  return [folders, projects].flatMap((listed) => {
+  const blockers = (listed: ListAnswer, describe: (item: JsonObject) => { what: string; urn: string }) => {
     if (listed.kind === 'failed')
-      return notEmpty(`The folder's contents can't be listed: ${listed.why.detail}`, { severity: 'warning' });
-    return listed.value.filter(isActive).map(({ name, displayName = '', projectId }) => {
-      const what = listed === folders ? `folder "${displayName}" (${name})` : `project ${projectId}`;
-      const urn = listed === folders ? `${declaration.urn ?? URN + id}/${displayName}` : projectUrn(String(projectId));
-      return notEmpty(`The folder contains the ${what}.`, { urn, hint: 'Delete or move the contents first.' });
-    });
-  });
+      return [notEmpty(`The folder's contents can't be listed: ${listed.why.detail}`, { severity: 'warning' })];
+    const contents = listed.value.filter(isActive).map(describe);
+    const hint = 'Delete or move the contents first.';
+    return contents.map(({ what, urn }) => notEmpty(`The folder contains the ${what}.`, { urn, hint }));
+  };
+  return [
+    ...blockers(folders, ({ name, displayName = '' }) => ({
+      what: `folder "${displayName}" (${name})`,
+      urn: `${declaration.urn ?? URN + id}/${displayName}`,
+    })),
+    ...blockers(projects, ({ projectId }) => ({ what: `project ${projectId}`, urn: projectUrn(String(projectId)) })),
+  ];
 }
 
 function requests({ change, declaration, desired, observation }: ChangeContext): readonly ApiRequest[] {

@@ -1,6 +1,8 @@
 import { append, groupBy } from '../../../core/graph.ts';
 import { isMap, textAt } from '../../../core/value.ts';
-import type { LinkedStep, Stage } from '../define-resource.ts';
+import type { Stage } from '../define-resource.ts';
+import { InferredEdges } from './edges.ts';
+import { byName, parentOf, usedBy } from './name-index.ts';
 import { type Draft, declaredTree, isEnsure, isFolder, type Places } from './places.ts';
 
 const PROJECT_STAGES: readonly Stage[] = ['creation', 'billing', 'apis', 'access'];
@@ -12,7 +14,7 @@ const stageOf = ({ resource }: Draft) => resource?.order.stage;
 /** Infers the dependencies between steps from their kinds' `order` rules. */
 export class Order {
   readonly #places: Places;
-  readonly #edges: Edges;
+  readonly #edges: InferredEdges;
   /** The step that ensures each project, by project id. */
   readonly #projects = new Map<string, Draft>();
   /** For each step, the one that ensures its project or else its folder. */
@@ -25,7 +27,7 @@ export class Order {
 
   constructor(drafts: readonly Draft[], places: Places) {
     this.#places = places;
-    this.#edges = new Edges(drafts);
+    this.#edges = new InferredEdges(drafts);
     const written = drafts.toSorted((a, b) => a.step.index - b.step.index);
     const inProjects = written.filter((draft) => draft.project !== '' && !isRead(draft));
     this.#orderFolders(written);
@@ -184,102 +186,4 @@ export class Order {
 
 function isGrantAboveProjects(draft: Draft): boolean {
   return draft.resource?.order.policy !== undefined && !isRead(draft) && draft.project === '';
-}
-
-/** Short lists never get duplicates. Longer ones lose them when they are read, which is cheaper. */
-const SHORT = 8;
-
-/** The inferred dependencies, by address. */
-class Edges {
-  readonly #needed = new Map<string, string[]>();
-  readonly #written: ReadonlyMap<string, readonly string[]>;
-  readonly #reached = new Map<Draft, ReadonlySet<string>>();
-  /** A new edge from one of these steps makes `#reached` stale. */
-  readonly #visited = new Set<string>();
-
-  constructor(drafts: readonly Draft[]) {
-    this.#written = new Map(drafts.map(({ address, step }) => [address, step.dependsOn]));
-  }
-
-  of(address: string): readonly string[] {
-    const list = this.#needed.get(address) ?? [];
-    return list.length <= SHORT ? list : [...new Set(list)];
-  }
-
-  add({ address }: Draft, needed: Draft): void {
-    if (address === needed.address) return;
-    if (this.#visited.has(address)) {
-      this.#reached.clear();
-      this.#visited.clear();
-    }
-    const list = this.#needed.get(address);
-    if (list === undefined) this.#needed.set(address, [needed.address]);
-    else if (list.length > SHORT || !list.includes(needed.address)) list.push(needed.address);
-  }
-
-  addUnlessCyclic(draft: Draft, needed: Draft): void {
-    const reached = this.#reached.get(needed) ?? this.#walkFrom(needed);
-    if (!reached.has(draft.address)) this.add(draft, needed);
-  }
-
-  #walkFrom(draft: Draft): ReadonlySet<string> {
-    const reached = new Set([draft.address]);
-    for (const address of reached) {
-      this.#visited.add(address);
-      for (const edges of [this.#written, this.#needed]) for (const next of edges.get(address) ?? []) reached.add(next);
-    }
-    this.#reached.set(draft, reached);
-    return reached;
-  }
-}
-
-/** A step, or an owned resource with its cloud id. */
-type Named = LinkedStep & { readonly resourceId?: string | null };
-type Index<T = Draft> = ReadonlyMap<string, readonly T[]>;
-
-/** Finds the candidates that a resource uses. A name without a project means one in the user's own project. */
-export function usageIndex<T extends Named>(candidates: readonly T[]): (user: Named) => readonly T[] {
-  const index = byName(candidates);
-  const projectOf = ({ resource, desired }: Named) => resource?.order.project?.(desired) ?? '';
-  return (user) =>
-    usedBy(user, index).filter(
-      (used) => ['', projectOf(user)].includes(projectOf(used)) || usedBy(user, byName([used], false)).length > 0,
-    );
-}
-
-/** A resource is also listed under its last collection and id (`networks/main`), for references without a project. */
-function byName<T extends Named>(drafts: readonly T[], withShortNames = true): Index<T> {
-  const index = new Map<string, T[]>();
-  for (const draft of drafts) {
-    const order = draft.resource?.order;
-    const name = order?.name?.(draft.desired) ?? '';
-    const short = withShortNames ? name.split('/').slice(-2).join('/') : '';
-    const names = new Set([name, short, draft.resourceId ?? '', ...(order?.aliases?.(draft.desired) ?? [])]);
-    for (const one of names) if (one !== '') append(index, one, draft);
-  }
-  return index;
-}
-
-function parentOf(draft: Draft, index: Index): Draft | undefined {
-  const order = draft.resource?.order;
-  if (order?.parent !== undefined) return index.get(order.parent(draft.desired))?.find((other) => other !== draft);
-  const segments = (order?.name?.(draft.desired) ?? '').split('/');
-  for (let length = segments.length - 1; length > 1; length -= 1) {
-    const named = index.get(segments.slice(0, length).join('/'));
-    const parent = named?.find(({ spec }) => spec.service === draft.spec.service);
-    if (parent !== undefined) return parent;
-  }
-  return undefined;
-}
-
-function usedBy<T>({ resource, desired }: Named, index: Index<T>): readonly T[] {
-  const order = resource?.order;
-  const api = order?.api === undefined ? [] : [`projects/${order.project?.(desired)}/services/${order.api}`];
-  const texts = [...api, ...(order?.references?.(desired) ?? [])];
-  return texts.flatMap((text) => index.get(text) ?? index.get(withoutHost(text)) ?? []);
-}
-
-/** Takes scheme, host and version off a link or a full resource name. */
-function withoutHost(text: string): string {
-  return text.replace(/^(?:(?:https:)?\/\/)?[\w.-]+\.googleapis\.com\/(?:(?:\w+\/)?(?:v\d\w*|beta)\/)?|^global\//, '');
 }

@@ -47,15 +47,18 @@ export function iamSteps(type: string, attributes: Attributes, declared: Set<str
     (audit) => ({ ...auditStep(resource, new Attributes(audit)), suffix: `audit ${audit['service']}` }),
   );
   const grants = itemsOf(policy['bindings'] ?? policy['binding']).flatMap((one) => grantsIn(one, attributes));
-  const accepted = grants.filter(({ role, member, extra }) => {
+  const accepted: typeof grants = [];
+  for (const { role, member, extra } of grants) {
     const key = canonicalJson([resource, role, normalizeMember(member), extra]);
     const problems = member.includes(LATE) ? [] : grantProblems({ role, member, ...extra }, limitsOf(resource));
     const problem = problems.find(({ isDoubt }) => isDoubt !== true);
     if (problem !== undefined) attributes.omit(WHY.invalid, `${role}: ${problem.detail}`);
     else if (declared.has(key)) attributes.omit(WHY.repeated, `${role} for ${member}`);
-    else return declared.add(key);
-    return false;
-  });
+    else {
+      declared.add(key);
+      accepted.push({ role, member, extra });
+    }
+  }
   const place = { [container?.key ?? 'resource']: resource.replace(/^(projects|billingAccounts)\//, '') };
   const action = container === undefined ? 'iam.bindings.ensure' : `${container.action}.iam.ensure_binding`;
   const steps = [...groupBy(accepted, ({ extra }) => canonicalJson(extra)).values()].map((group, index) => {

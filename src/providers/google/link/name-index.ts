@@ -1,0 +1,54 @@
+import { append } from '../../../core/graph.ts';
+import type { LinkedStep } from '../define-resource.ts';
+import type { Draft } from './places.ts';
+
+/** A step, or an owned resource with its cloud id. */
+type Named = LinkedStep & { readonly resourceId?: string | null };
+type Index<T = Draft> = ReadonlyMap<string, readonly T[]>;
+
+/** Finds the candidates that a resource uses. A name without a project means one in the user's own project. */
+export function usageIndex<T extends Named>(candidates: readonly T[]): (user: Named) => readonly T[] {
+  const index = byName(candidates);
+  const projectOf = ({ resource, desired }: Named) => resource?.order.project?.(desired) ?? '';
+  return (user) =>
+    usedBy(user, index).filter(
+      (used) => ['', projectOf(user)].includes(projectOf(used)) || usedBy(user, byName([used], false)).length > 0,
+    );
+}
+
+/** A resource is also listed under its last collection and id (`networks/main`), for references without a project. */
+export function byName<T extends Named>(drafts: readonly T[], withShortNames = true): Index<T> {
+  const index = new Map<string, T[]>();
+  for (const draft of drafts) {
+    const order = draft.resource?.order;
+    const name = order?.name?.(draft.desired) ?? '';
+    const short = withShortNames ? name.split('/').slice(-2).join('/') : '';
+    const names = new Set([name, short, draft.resourceId ?? '', ...(order?.aliases?.(draft.desired) ?? [])]);
+    for (const one of names) if (one !== '') append(index, one, draft);
+  }
+  return index;
+}
+
+export function parentOf(draft: Draft, index: Index): Draft | undefined {
+  const order = draft.resource?.order;
+  if (order?.parent !== undefined) return index.get(order.parent(draft.desired))?.find((other) => other !== draft);
+  const segments = (order?.name?.(draft.desired) ?? '').split('/');
+  for (let length = segments.length - 1; length > 1; length -= 1) {
+    const named = index.get(segments.slice(0, length).join('/'));
+    const parent = named?.find(({ spec }) => spec.service === draft.spec.service);
+    if (parent !== undefined) return parent;
+  }
+  return undefined;
+}
+
+export function usedBy<T>({ resource, desired }: Named, index: Index<T>): readonly T[] {
+  const order = resource?.order;
+  const api = order?.api === undefined ? [] : [`projects/${order.project?.(desired)}/services/${order.api}`];
+  const texts = [...api, ...(order?.references?.(desired) ?? [])];
+  return texts.flatMap((text) => index.get(text) ?? index.get(withoutHost(text)) ?? []);
+}
+
+/** Takes scheme, host and version off a link or a full resource name. */
+function withoutHost(text: string): string {
+  return text.replace(/^(?:(?:https:)?\/\/)?[\w.-]+\.googleapis\.com\/(?:(?:\w+\/)?(?:v\d\w*|beta)\/)?|^global\//, '');
+}
