@@ -101,10 +101,8 @@ export async function readTail(file: LogFile, isStrict: boolean): Promise<Tail> 
   return tail;
 }
 
-/** Null for a row without a sequence number; undefined for a line that is no row. An intact seal saves the parsing. */
+/** Null for a row without a sequence number; undefined for a line that is no row. */
 export function sequenceIn(line: Line): number | null | undefined {
-  const sealed = sealOf(line)?.isIntact && /^\{"global_sequence":(\d{1,15}),/.exec(startOf(line, 40));
-  if (sealed) return Number(sealed[1]);
   const value = tryParse(bytesOf(line).toString());
   return typeof value === 'object' && value !== null ? sequenceOf(value) : undefined;
 }

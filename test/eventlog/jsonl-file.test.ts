@@ -213,3 +213,11 @@ test('every change to a row is found where it was made', async () => {
   await writeFile(path, whole);
   await log.verify();
 });
+
+test('a last line that is not JSON stops an append, even if its hash is right', async () => {
+  const { path, log } = await freshLog();
+  const open = `{"global_sequence":1,broken,"prev":"${'0'.repeat(64)}"`;
+  await log.append(context(), [{ type: 'log.note', note: 'first', detail: {} }]);
+  await appendFile(path, `${open},"hash":"${sha256Hex(`${open}}`)}"}\n`);
+  await expect(log.append(context(), [{ type: 'log.note', note: 'next', detail: {} }])).rejects.toThrow('LOG_INVALID');
+});
