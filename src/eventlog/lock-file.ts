@@ -41,18 +41,22 @@ export async function dropLockFile(path: string, id: string): Promise<boolean> {
 
 /** The holder of a lock; null when it is free. Throws UNSAFE_PATH for anything but a lock file of ours. */
 export async function readLockFile(path: string): Promise<LockHolder | null> {
-  const flags = constants.O_RDONLY | constants.O_NOFOLLOW | constants.O_NONBLOCK;
-  const handle = await open(path, flags).catch((error: unknown) => {
+  const content = await readStart(path).catch((error: unknown) => {
     if (systemCode(error) === 'ENOENT') return null;
     throw failure('UNSAFE_PATH', `The lock ${path} can't be read: ${reason(error)}.`);
   });
-  if (handle === null) return null;
-  const buffer = Buffer.alloc(MAX_BYTES);
-  const { bytesRead } = await handle.read(buffer, 0, MAX_BYTES, 0).finally(() => handle.close());
-  const holder = bytesRead === 0 ? LOST : parseHolder(buffer.toString('utf8', 0, bytesRead));
+  if (content === null) return null;
+  const holder = content === '' ? LOST : parseHolder(content);
   if (holder === null)
     throw failure('UNSAFE_PATH', `${path} is not one of infra's lock files. Check it, then remove it.`);
   return holder;
+}
+
+async function readStart(path: string): Promise<string> {
+  const handle = await open(path, constants.O_RDONLY | constants.O_NOFOLLOW | constants.O_NONBLOCK);
+  const buffer = Buffer.alloc(MAX_BYTES);
+  const { bytesRead } = await handle.read(buffer, 0, MAX_BYTES, 0).finally(() => handle.close());
+  return buffer.toString('utf8', 0, bytesRead);
 }
 
 /**

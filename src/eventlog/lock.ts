@@ -66,9 +66,9 @@ async function takeLock(
     const isDead = livenessOf(holder, me.host) === 'dead';
     const left = deadline - performance.now();
     if (isDead && kind === 'stack') throw staleError(holder);
-    if (isDead) await breakLockFile(path, holder, me.host);
-    else if (left <= 0) throw heldError(holder, me.host);
-    else await pause(kind === 'stack' ? Math.min(left, STACK_POLL_MS) : APPEND_POLL_MS * (0.5 + Math.random()));
+    if (isDead && (await breakLockFile(path, holder, me.host))) continue;
+    if (left <= 0) throw heldError(holder, me.host);
+    await pause(kind === 'stack' ? Math.min(left, STACK_POLL_MS) : APPEND_POLL_MS * (0.5 + Math.random()));
   }
   let dropped: Promise<boolean> | undefined;
   const release = async (): Promise<void> => {

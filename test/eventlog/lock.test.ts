@@ -117,6 +117,20 @@ test('the append lock of a live holder is waited for, not broken', async () => {
   await held.release();
 });
 
+test('the wait for an append lock ends although another process hangs while breaking it', async () => {
+  const folder = await temporaryFolder();
+  const dead = await deadHolder(folder, 'hold-append', 'eventlog.jsonl');
+  const [name] = await filesIn(folder);
+  await writeFile(join(locksFolder(folder), `${name}.${dead.id}.break`), JSON.stringify(thisProcess('break', ACTOR)));
+  await expect(lockAppend(folder, 'eventlog.jsonl', ACTOR, 20)).rejects.toThrow('LOCK_HELD');
+}, 15_000);
+
+test('a folder in place of a lock is refused', async () => {
+  const folder = await temporaryFolder();
+  await mkdir(join(locksFolder(folder), 'x.lock'), { recursive: true });
+  await expect(listLocks(folder, ACTOR.host)).rejects.toThrow('UNSAFE_PATH');
+});
+
 test('a lock that is a symbolic link is not followed', async () => {
   const folder = await temporaryFolder();
   await (await lockStacks(folder, ['prod'], ACTOR, 0)).release();
