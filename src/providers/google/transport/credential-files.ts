@@ -1,4 +1,4 @@
-import { open } from 'node:fs/promises';
+import { constants, open } from 'node:fs/promises';
 import { platform } from 'node:os';
 import path from 'node:path';
 import * as z from 'zod/mini';
@@ -116,7 +116,8 @@ async function readCredentialFile(name: string, role: string, schema: z.ZodMiniT
 
 async function readSmallFile(file: string): Promise<{ readonly text: string } | 'missing' | null> {
   try {
-    const handle = await open(file, 'r');
+    // Non-blocking, so that a pipe is refused instead of waited for.
+    const handle = await open(file, constants.O_RDONLY | constants.O_NONBLOCK);
     try {
       const stats = await handle.stat();
       if (!stats.isFile() || stats.size > MAX_BYTES) return null;

@@ -144,6 +144,8 @@ function exchange(agent: Dispatcher, request: Dispatcher.DispatchOptions, limits
     const expire = () => giveUp({ kind: 'timeout', text: `no answer within ${limits.requestMs} ms` });
     const timer = setTimeout(expire, limits.requestMs);
     signal?.addEventListener('abort', interrupt, { once: true });
+    // A signal that aborted while the pool opened fires no event any more.
+    if (signal?.aborted === true) return interrupt();
 
     agent.dispatch(request, {
       // undici calls this just before writing to the socket, so an abort here sends nothing.

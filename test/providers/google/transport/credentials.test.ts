@@ -1,3 +1,4 @@
+import { execFileSync } from 'node:child_process';
 import { generateKeyPairSync } from 'node:crypto';
 import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
@@ -175,6 +176,14 @@ describe('a bearer', () => {
     expect(await resolved.tokenSource.refresh('first')).toEqual({ kind: 'token', token: 'second' });
     expect(resolved.tokenSource.issued()).toEqual(['first', 'second']);
   });
+
+  it('from a named pipe is refused without waiting for a writer', async () => {
+    const token_file = path.join(folder, 'pipe');
+    execFileSync('mkfifo', [token_file]);
+    const credentials = { ci: { type: 'bearer', token_file } } as const;
+    const resolved = await resolve({ auth: { ...BEARER, credential: 'ci' }, credentials });
+    expect(resolved).toMatchObject(unusable('AUTHENTICATION', 'read'));
+  }, 10_000);
 
   it('from a file that is missing or empty is refused', async () => {
     const auth = { ...BEARER, credential: 'ci' };

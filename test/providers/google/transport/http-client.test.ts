@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { fixedToken } from '../../../../src/providers/google/transport/auth.ts';
+import { Transport } from '../../../../src/providers/google/transport/exchange.ts';
 import { createGoogleClient } from '../../../../src/providers/google/transport/http-client.ts';
 import {
   CREATE,
@@ -197,6 +198,16 @@ describe('time and interruption', () => {
     const server = await serve(ok);
     const result = await clientFor(server).call({ ...CREATE, signal: AbortSignal.abort() });
     expect(result).toMatchObject({ kind: 'unsent', diagnostic: { code: 'INTERRUPTED' } });
+    expect(server.seen).toHaveLength(0);
+  });
+
+  it('sends nothing when interrupted while the connection pool opens', async () => {
+    const server = await serve(ok);
+    const controller = new AbortController();
+    const transport = new Transport({}, null, () => []);
+    const sending = transport.send({ ...CREATE, signal: controller.signal }, new URL(server.origin), {});
+    controller.abort();
+    expect(await sending.finally(() => transport.close())).toMatchObject({ kind: 'unsent' });
     expect(server.seen).toHaveLength(0);
   });
 
