@@ -21,11 +21,12 @@ type Item = readonly [
 /** The resources of a checkpoint as JSON lines, one batch a line. */
 export function* encodeResources({ model: { owned, tombstones, protection }, marks }: Resources): Generator<string> {
   const itemOf = (urn: string): Item => {
-    const [resource, tombstone = null, mark] = [owned.get(urn), tombstones.get(urn), marks.get(urn)];
+    const resource = owned.get(urn);
+    const mark = marks.get(urn);
     return [
       urn,
       resource ? packOwned(resource) : null,
-      tombstone,
+      tombstones.get(urn) ?? null,
       protection.get(urn) ?? null,
       mark ? packMark(mark) : null,
     ];

@@ -100,7 +100,7 @@ function endpointOf({ url, token }: EhdbLogOptions): URL {
 function checkKey(key: string, { host, searchParams }: URL): void {
   const known = QUERY_KEYS.includes(key);
   if (known && searchParams.getAll(key).length === 1) return;
-  const why = known ? 'stands twice in' : 'has no meaning in';
+  const why = known ? 'appears twice in' : 'has no meaning in';
   // Show only the key: its value may be a secret.
   throw failure('USAGE', `${JSON.stringify(key)} ${why} the URL of the event log on ${host}.`, QUERY_KEYS.join(', '));
 }

@@ -10,8 +10,9 @@ import {
   NO_CLAIMS,
   startFold,
 } from '../core/fold.ts';
-import type { IntentBody, LogState, Mark, OpenIntent, OutcomeBody } from './event-log.ts';
+import type { LogState, Mark } from './event-log.ts';
 import type { Line, LinePlace, LogFile } from './lines.ts';
+import { startOpenIntents } from './open-intents.ts';
 import { type Entry, type ScannedFact, scanFact } from './own-rows.ts';
 import { type ReadOptions, RowReader } from './read-log.ts';
 import { RowOrder, type SequenceState, sortRows, timeOf } from './row-order.ts';
@@ -35,7 +36,7 @@ export interface Checkpoint extends Pick<LogState, 'openIntents' | 'targets'> {
   readonly dropped: readonly string[];
 }
 
-/** Streams a log into a fold, and uses up `from`. Throws DiagnosticError (LOG_INVALID) on a broken line. */
+/** Streams a log into a fold, changing the maps of `from`. Throws DiagnosticError (LOG_INVALID) on a broken line. */
 export async function foldFile(
   file: LogFile,
   options: FoldOptions,
@@ -147,10 +148,12 @@ export class LogFold {
 
   contents(): Omit<Checkpoint, 'place' | 'sequence'> {
     const { model, marks } = this.#facts;
-    const [targets, dropped] = [[...this.#targets].sort(), [...this.#dropped].sort()];
+    const targets = [...this.#targets].sort();
+    const dropped = [...this.#dropped].sort();
     return { model, marks, openIntents: this.#intents.list(), targets, sealed: this.#sealed, dropped };
   }
 
+  /** Whether the row belongs in this fold. It also records the row's target, and counts rows without a time. */
   #admits(rowTarget: string | null, recordedAt: string | null): boolean {
     const { target, until } = this.#options;
     if (until !== undefined) {
@@ -161,7 +164,7 @@ export class LogFold {
     }
     if (rowTarget === null) return true;
     const isWanted = rowTarget === target;
-    // V8 has the hash of our own string already.
+    // The two are equal, but V8 would have to hash each row's copy again.
     this.#targets.add(isWanted ? target : rowTarget);
     return isWanted;
   }
@@ -209,6 +212,7 @@ export function startMarkedFold(model = startFold().model, marks = new Map<strin
     } else if (endsOwnership(fact) && !forgetsAnother(fact, before)) {
       mark.ownedSince = null;
       mark.decidedAt = at;
+      // Forgetting a resource whose owner this log never knew ends only that stack's claim in older logs.
       mark.ended ||= mark.asserted || fact.forgotten !== true;
       if (!mark.ended) mark.forgottenBy = [...new Set([...mark.forgottenBy, fact.stack])];
     }
@@ -223,48 +227,4 @@ export function startMarkedFold(model = startFold().model, marks = new Map<strin
     return { ...mark, protectedLike: [...new Set([...like, from, ...mark.protectedLike])] };
   };
   return { model, marks, add };
-}
-
-/** Tracks intents without a final outcome. */
-export function startOpenIntents(from: readonly OpenIntent[] = []) {
-  const open = new Map<number, OpenIntent>();
-  const byUrn = new Map<string, Set<number>>();
-  const put = (one: OpenIntent): void => {
-    open.set(one.sequence, one);
-    const { urn } = one.intent;
-    byUrn.set(urn, (byUrn.get(urn) ?? new Set()).add(one.sequence));
-  };
-  const close = ({ sequence, intent: { urn } }: OpenIntent): void => {
-    open.delete(sequence);
-    const others = byUrn.get(urn);
-    others?.delete(sequence);
-    if (others?.size === 0) byUrn.delete(urn);
-  };
-  /** A crash can separate a `done` outcome from its fact, so only both together close the intent. */
-  const record = (one: OpenIntent, recorded: 'outcome' | 'fact'): void => {
-    if (one.recorded === null) put({ ...one, recorded });
-    else if (one.recorded !== recorded) close(one);
-  };
-  for (const one of from) put(one);
-  return {
-    intent(sequence: number, intent: IntentBody, target: string): void {
-      put({ sequence, intent, target, recorded: null, operationName: null, namedOperation: null });
-    },
-    outcome({ intent_sequence, status, operation_name }: OutcomeBody): void {
-      const one = open.get(intent_sequence);
-      if (one === undefined) return;
-      if (status === 'done') record(one, 'outcome');
-      else if (status === 'uncertain') put({ ...one, namedOperation: operation_name ?? one.namedOperation });
-      else if (status === 'pending') put({ ...one, operationName: operation_name ?? one.operationName });
-      else close(one);
-    },
-    fact(urn: string): void {
-      if (byUrn.size === 0) return;
-      for (const sequence of byUrn.get(urn) ?? []) {
-        const one = open.get(sequence);
-        if (one !== undefined) record(one, 'fact');
-      }
-    },
-    list: (): readonly OpenIntent[] => [...open.values()],
-  };
 }

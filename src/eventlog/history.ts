@@ -105,12 +105,16 @@ export async function newestRows(
   for (const log of logs.toReversed()) {
     const wanted = limit - rows.length;
     if (wanted === 0) break;
-    const newest = await log.newest?.(wanted);
-    const window = startWindow(wanted);
-    if (!newest) await log.history(window.add, undefined, warn);
-    rows = [...(newest ?? window.rows()), ...rows];
+    const older = (await log.newest?.(wanted)) ?? (await newestByFullPass(log, wanted, warn));
+    rows = [...older, ...rows];
   }
   return rows;
+}
+
+async function newestByFullPass(log: HasHistory, limit: number, warn?: Warn): Promise<readonly HistoryRow[]> {
+  const window = startWindow(limit);
+  await log.history(window.add, undefined, warn);
+  return window.rows();
 }
 
 /** Keeps the last `limit` rows that are added. */

@@ -49,6 +49,7 @@ export class JsonlLog extends FileLog<JsonlLogOptions> implements InspectableLog
     if (rows.length === 0) return [];
     const index = this.#waiting.push({ context, rows }) - 1;
     const write = () => this.#write(this.#waiting.splice(0));
+    // The first request of a batch queues its write, which runs even if the previous one failed.
     if (index === 0) this.#lastWrite = this.#lastWrite.then(write, write);
     return (await this.#lastWrite)[index] ?? [];
   }

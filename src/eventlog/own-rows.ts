@@ -165,5 +165,7 @@ export function scanFact(line: Line): ScannedFact | null {
   if (found === null) return null;
   const { 1: sequence, 2: recordedAt = '', 3: target = '', 4: urn = '', 5: stack = '', 6: id, 7: credential } = found;
   const fields = (id === undefined ? 0 : 1) | (credential === undefined ? 0 : 2);
-  return { sequence: Number(sequence), key: text.slice(-66, -2), target, recordedAt, urn, stack, fields };
+  // The row ends with its hash: <64 hex digits>"}
+  const key = text.slice(-66, -2);
+  return { sequence: Number(sequence), key, target, recordedAt, urn, stack, fields };
 }

@@ -167,7 +167,9 @@ export class Change {
       const now = await this.#readUntil(isDone, SHORT_LOOKS_MS);
       if (sent !== null && !isDone(now)) return this.#ended(sent);
       if (now.kind !== 'found') return uncertain(this.#operation, UNCONFIRMED);
-      [read, isRevised, round] = [now, false, round + 1];
+      read = now;
+      isRevised = false;
+      round += 1;
     }
     const isUntouched =
       read === first && this.#operation.change === 'update' && this.#operation.pendingOperation === null;

@@ -47,8 +47,6 @@ interface Usable {
   readonly quotaProject: string | null;
   readonly proxy: HttpProxy | null;
   readonly endpoints: EndpointSpec;
-  /** `cloud`, or the origins of the endpoint, joined by blanks where there are several. */
-  readonly target: string;
 }
 
 export type ResolvedCredential = Usable | { readonly kind: 'unusable'; readonly why: Diagnostic };
@@ -66,6 +64,7 @@ export async function resolveCredential(request: CredentialRequest): Promise<Res
       throw unusable('AUTH_REQUIRED', detail);
     }
     const names = Object.keys(credentials);
+    // A caller who has configured no credentials signs in by the auth block alone, whatever name it gives.
     const name = names.length === 0 ? null : auth.credential;
     if (name !== null && !names.includes(name))
       throw unusable(
@@ -80,14 +79,14 @@ export async function resolveCredential(request: CredentialRequest): Promise<Res
 }
 
 async function forEndpoint(request: CredentialRequest, auth: AuthSpec, endpoints: EndpointSpec): Promise<Usable> {
-  const origins = [...new Set(namedUrls(endpoints).map((base) => allowedOrigin(base, request.allowedEndpoints)))];
+  const origins = namedUrls(endpoints).map((base) => allowedOrigin(base, request.allowedEndpoints));
   if (auth.type !== 'bearer' || (auth.token === null && auth.tokenEnv === null)) {
     const detail = `An endpoint gets only a bearer token given in the playbook (token, or token_env with an INFRA_* name), and auth is ${auth.type}.`;
     throw unusable('CREDENTIAL_MISDIRECTED', detail);
   }
   const tokenSource = await checked(playbookBearer(auth, request.environment, 'anywhere'));
   const proxy = origins.some((origin) => origin.startsWith('https:')) ? readProxy(request.environment) : null;
-  return { kind: 'ok', tokenSource, proxy, quotaProject: null, endpoints, target: origins.sort().join(' ') };
+  return { kind: 'ok', tokenSource, proxy, quotaProject: null, endpoints };
 }
 
 function allowedOrigin(base: string, allowed: readonly string[]): string {
@@ -130,7 +129,7 @@ async function forCloud(request: CredentialRequest, auth: AuthSpec, caller?: Cal
       proxy,
       exchange,
     });
-  return { kind: 'ok', tokenSource, quotaProject, proxy, endpoints: CLOUD_ENDPOINTS, target: 'cloud' };
+  return { kind: 'ok', tokenSource, quotaProject, proxy, endpoints: CLOUD_ENDPOINTS };
 }
 
 function impersonationChain(chosen: string | undefined, environment: Environment): readonly string[] {

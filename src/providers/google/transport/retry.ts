@@ -54,6 +54,7 @@ export class Retries {
       const floor = isFolderQuota(this.#call) ? FOLDER_FLOOR_MS : 0;
       return Math.max(retryDelayMs, floor, backoff(waits.rateLimit++, this.#random));
     }
+    // One retry, at once: the client refreshes the token first.
     if (status === 401) return waits.token++ === 0 ? 0 : null;
     if (status === 403 && fresh && NO_ACCESS_YET.includes(failure.diagnostic.code))
       return ACCESS_WAITS_MS[waits.access++] ?? CAP_MS;

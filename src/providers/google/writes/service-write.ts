@@ -44,9 +44,9 @@ export class ServiceWrite {
     for (const [name, waiting] of groupBy(batch, ({ pendingOperation }) => pendingOperation)) {
       if (!name) continue;
       const sent = await resume(this.#writing, waiting, 'serviceusage', name);
-      await (sent.kind === 'ok' || sent.kind === 'pending'
-        ? this.#conclude(waiting, sent)
-        : this.#verify(waiting, [0]));
+      if (sent.kind === 'ok' || sent.kind === 'pending') await this.#conclude(waiting, sent);
+      // The earlier run's operation failed or expired. Changes that one read does not show are sent again.
+      else await this.#verify(waiting, [0]);
     }
     await this.#enableAll(this.#open(batch).filter(({ change }) => change !== 'delete'));
     await this.#disableAll(this.#open(batch).filter(({ change }) => change === 'delete'));

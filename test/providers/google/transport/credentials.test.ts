@@ -98,7 +98,6 @@ describe('whose authority', () => {
     expect(resolved).toMatchObject({
       kind: 'ok',
       quotaProject: 'acme-admin',
-      target: 'cloud',
       endpoints: CLOUD_ENDPOINTS,
     });
     expect(await tokenOf(resolved)).toBe('mine');
@@ -216,7 +215,6 @@ describe('an endpoint of a playbook', () => {
     expect(resolved).toMatchObject({
       kind: 'ok',
       endpoints: ENDPOINT,
-      target: ORIGIN,
       quotaProject: null,
       tokenSource: { reach: 'anywhere' },
     });
@@ -282,7 +280,7 @@ describe('an endpoint of a playbook', () => {
     const endpoint = { ...ENDPOINT, billing: 'http://127.0.0.1:9000/v1' };
     expect(await resolve({ auth, endpoint, allowedEndpoints })).toMatchObject(unusable('ENDPOINT_NOT_ALLOWED', '9000'));
     const both = await resolve({ auth, endpoint, allowedEndpoints: [ORIGIN, 'http://127.0.0.1:9000'] });
-    expect(both).toMatchObject({ kind: 'ok', target: `${ORIGIN} http://127.0.0.1:9000` });
+    expect(both).toMatchObject({ kind: 'ok' });
   });
 
   it.each([
