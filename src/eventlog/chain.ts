@@ -1,7 +1,7 @@
 import { type Diagnostic, diagnostic, failure } from '../core/diagnostics.ts';
 import { sha256Hex } from '../core/value.ts';
 import { bytesOf, eachLine, type Line, type LogFile, linesFromEnd } from './lines.ts';
-import { sequenceOf, tryParse } from './lossless.ts';
+import { sequenceIn } from './lossless.ts';
 
 /** `prev` of the first row. */
 export const FIRST_PREV = '0'.repeat(64);
@@ -99,12 +99,6 @@ export async function readTail(file: LogFile, isStrict: boolean): Promise<Tail> 
     if (typeof sequence === 'number') return { ...tail, sequence };
   }
   return tail;
-}
-
-/** Null for a row without a sequence number; undefined for a line that is no row. */
-export function sequenceIn(line: Line): number | null | undefined {
-  const value = tryParse(bytesOf(line).toString());
-  return typeof value === 'object' && value !== null ? sequenceOf(value) : undefined;
 }
 
 /** Whether a crash cut this last line short. Valid JSON counts as a complete row. */

@@ -1,6 +1,7 @@
 import { randomBytes } from 'node:crypto';
 import { REDACTED, redactRow } from '../core/redaction.ts';
 import type { Json } from '../core/value.ts';
+import { bytesOf, type Line } from './lines.ts';
 
 /** JSON with integers beyond 2^53 as bigint. */
 export type LosslessJson = null | boolean | number | bigint | string | readonly LosslessJson[] | LosslessObject;
@@ -97,6 +98,12 @@ export function integerOf(value: LosslessJson | undefined): number | bigint | nu
 export function sequenceOf(row: LosslessJson): number | null {
   const sequence = isLosslessObject(row) ? integerOf(row['global_sequence']) : null;
   return typeof sequence === 'number' ? sequence : null;
+}
+
+/** Null for a row without a sequence number; undefined for a line that is no row. */
+export function sequenceIn(line: Line): number | null | undefined {
+  const value = tryParse(bytesOf(line).toString());
+  return typeof value === 'object' && value !== null ? sequenceOf(value) : undefined;
 }
 
 export function isLosslessObject(value: LosslessJson | undefined): value is LosslessObject {
