@@ -40,6 +40,7 @@ describe('a long playbook', () => {
   it.each([
     ['a second document', (text: string) => `${text}---\na: 1\n`, 'A second document'],
     ['the workflow twice', (text: string) => `${text}workflow: []\n`, 'DUPLICATE_KEY'],
+    ['a root key indented like its steps', (text: string) => `${text}  defaults: {}\n`, 'YAML_INVALID'],
     ['a key that stands before it', (text: string) => `${text}metadata: {}\n`, 'DUPLICATE_KEY'],
     [
       'an open quote in the middle',

@@ -127,8 +127,13 @@ async function readEventlog(file: ConfigFile, folder: string): Promise<string | 
 }
 
 function eventlogPath(value: string, folder: string): string | null {
-  if (value.startsWith('file:')) return URL.canParse(value) && new URL(value).host === '' ? fileURLToPath(value) : null;
-  return /^[a-z][a-z0-9+.-]*:/i.test(value) || value === '-' ? null : resolve(folder, value);
+  if (!value.startsWith('file:')) return /^[a-z][a-z0-9+.-]*:/i.test(value) || value === '-' ? null : resolve(folder, value);
+  try {
+    return new URL(value).host === '' ? fileURLToPath(value) : null;
+  } catch {
+    // The URL is malformed, or has an escape that no path can have.
+    return null;
+  }
 }
 
 /** Whether the part of the path that exists stays inside the folder once symbolic links are resolved. */

@@ -80,8 +80,12 @@ class YamlReader {
   #compose(text: string): Node | null {
     const tokens = this.#tokenize(text);
     const documents = tokens === null ? [] : [...new Composer(OPTIONS).compose(tokens, true, text.length)];
+    const problems = documents.flatMap(({ errors, warnings }) => [...errors, ...warnings]);
+    const fence = problems.length === 0 ? -1 : text.search(/^```/m);
+    if (fence !== -1) return this.#invalid('This is a Markdown code fence, not YAML.', this.#at(fence), 'delete the lines with ```');
+
     const reported = new Set<number>();
-    for (const { pos, code, message } of documents.flatMap(({ errors, warnings }) => [...errors, ...warnings])) {
+    for (const { pos, code, message } of problems) {
       // Further errors at one position follow from the first.
       if (reported.has(pos[0]) || reported.size >= SHOWN_ERRORS) continue;
       reported.add(pos[0]);

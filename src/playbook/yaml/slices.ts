@@ -1,6 +1,8 @@
 import type { MapNode, TreeNode } from './tree.ts';
 
 const STEPS_PER_SLICE = 50;
+/** Captures a line's indent and the start of its text. */
+const LINE = /( *)([^\n]{0,80})[^\n]*\n?/g;
 const HEADING = /^workflow:[ \t]*(?:#.*)?\r?$/;
 const DOCUMENT_MARKER = /^(?:---|\.\.\.)/;
 const BLANK = /^(?:#|\r?$)/;
@@ -41,14 +43,15 @@ export function cutWorkflow(text: string): { head: Range; items: readonly Range[
   let section: 'head' | 'workflow' | 'tail' = 'head';
   let listIndent: number | undefined;
   let end = text.length;
-  for (const match of text.matchAll(/( *)([^\n]{0,80})[^\n]*\n?/g)) {
+  for (const match of text.matchAll(LINE)) {
     const [, indent = '', line = ''] = match;
     if (indent === '' && DOCUMENT_MARKER.test(line) && starts.length > 0) return null;
     if (section === 'head' && indent === '' && HEADING.test(line)) section = 'workflow';
     else if (section === 'workflow' && !BLANK.test(line)) {
       listIndent ??= indent.length;
       if (indent.length === listIndent && LIST_ITEM.test(line)) starts.push(match.index);
-      else if (indent.length <= listIndent) [section, end] = ['tail', match.index];
+      else if (starts.length === 0) return null;
+ else if (indent === '') [section, end] = ['tail', match.index];
     }
   }
   if (starts.length <= STEPS_PER_SLICE) return null;
