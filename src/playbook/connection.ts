@@ -5,7 +5,7 @@ import { didYouMean } from '../core/nearest.ts';
 import { allServicesAt, isGoogleHost, isShortName, NO_URLS, SHORT_NAMES, serviceAt } from '../core/services.ts';
 import type { AuthSpec, EndpointSpec } from '../core/step.ts';
 import { isJsonObject } from '../core/value.ts';
-import { checkShape, type Field } from './yaml/shape.ts';
+import { checkShape, type Field, lazily } from './yaml/shape.ts';
 import { child, entryOf } from './yaml/tree.ts';
 
 const TYPES = ['gcp_adc', 'bearer', 'yc_profile'];
@@ -17,8 +17,7 @@ const CALLERS_KEYS = ['impersonate', 'quota_project', 'key_file', 'token_file', 
 const OWN_VARIABLE = /^INFRA_(EVENTLOG|EVENTLOG_TOKEN|YC|ALLOW_ENDPOINT|CONFIG|CONFIG_HOME|ACTOR)$/;
 const TOKEN_VARIABLE = /^(INFRA_[A-Z0-9_]{1,200}|GOOGLE_OAUTH_ACCESS_TOKEN)$/;
 
-/** Built at first use, which keeps that work out of the start-up. */
-const authSchema = z.core.util.cached(() => {
+const authSchema = lazily(() => {
   const text = z.string().check(z.minLength(1));
   const optional = z.optional(text);
   const scopes = z.optional(z.array(text));
@@ -43,7 +42,7 @@ export function readAuth({ key, value, node, findings }: Field, provider: string
   if (written['type'] === undefined && !isNamed) return findings.missing(key, 'type', node, TYPES_HINT);
   const typed = isNamed ? { type: provider === 'yandex' ? 'yc_profile' : 'gcp_adc', ...written } : written;
   const field = { key, value: typed, node, findings };
-  const auth = checkShape(authSchema.value, field, KEYS);
+  const auth = checkShape(authSchema(), field, KEYS);
   if (auth === null) return null;
   const { type, credential = null, scopes = [], token = null, token_env: tokenEnv = null } = auth;
   return checkAuth({ type, credential, scopes, token, tokenEnv }, field);

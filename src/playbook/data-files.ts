@@ -1,8 +1,9 @@
 import { realpath, stat } from 'node:fs/promises';
 import { basename, dirname, isAbsolute, join, resolve } from 'node:path';
 import { type DiagnosticError, diagnosticsOf, failure } from '../core/diagnostics.ts';
-import { MAX_BYTES, type ParsedFile, readNonEmptyFile, type TextFile } from './files.ts';
+import { type ParsedFile, readNonEmptyFile, type TextFile } from './files.ts';
 import { expandGlobs, isInside } from './globs.ts';
+import { MAX_BYTES } from './read-bytes.ts';
 import { isTemplate } from './template/compiler.ts';
 import { readYaml } from './yaml/read.ts';
 import { literalText } from './yaml/shape.ts';

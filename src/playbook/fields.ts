@@ -7,7 +7,7 @@ import { isJsonObject, type JsonObject, type Value } from '../core/value.ts';
 import { readAuth, readEndpoint } from './connection.ts';
 import type { Renderer } from './render.ts';
 import { isOneLine } from './scalars.ts';
-import { checkShape, type Field } from './yaml/shape.ts';
+import { checkShape, type Field, lazily } from './yaml/shape.ts';
 import { child, describeValue, type MapNode, type TreeNode } from './yaml/tree.ts';
 
 interface RenderedField extends Field {
@@ -61,8 +61,10 @@ function textIn({ value }: Field): string {
   return typeof value === 'object' ? '' : String(value);
 }
 
+const MAX_NAME = 300;
+
 function readName(field: RenderedField): string | null {
-  return isOneLine(textIn(field), 300) ? textIn(field) : mustBe(field, 'a text of one line');
+  return isOneLine(textIn(field), MAX_NAME) ? textIn(field) : mustBe(field, 'a text of one line');
 }
 
 function readObject(field: RenderedField): JsonObject | null {
@@ -99,8 +101,7 @@ function readTimeout(field: RenderedField): number | null {
   return mustBe(field, 'a duration up to a day: seconds, or 500ms, 30s, 5m, 1h');
 }
 
-/** Built at first use, which keeps that work out of the start-up. */
-const pollSchema = z.core.util.cached(() =>
+const pollSchema = lazily(() =>
   z.strictObject({
     max_attempts: z._default(z.int().check(z.gte(1), z.lte(1_000_000)), DEFAULT_POLL.maxAttempts),
     interval_ms: z._default(z.int().check(z.gte(0), z.lte(3_600_000)), DEFAULT_POLL.intervalMs),
@@ -109,7 +110,7 @@ const pollSchema = z.core.util.cached(() =>
 );
 
 function readPoll(field: Field): PollSpec | null {
-  const poll = checkShape(pollSchema.value, field, Object.keys(pollSchema.value.shape));
+  const poll = checkShape(pollSchema(), field, Object.keys(pollSchema().shape));
   return poll && { maxAttempts: poll.max_attempts, intervalMs: poll.interval_ms, maxWaitSecs: poll.max_wait_secs };
 }
 

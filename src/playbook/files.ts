@@ -1,18 +1,14 @@
 // The texts of a run: read from disk, parsed, and stored with a plan unless they hold a secret.
-import { isAscii } from 'node:buffer';
-import { createReadStream, type Stats } from 'node:fs';
-import { readFile, realpath, stat } from 'node:fs/promises';
+import { realpath } from 'node:fs/promises';
 import { resolve } from 'node:path';
 import { failure } from '../core/diagnostics.ts';
 import { containsSecret, isSensitiveKey } from '../core/redaction.ts';
 import type { Playbook } from '../core/step.ts';
 import { decodeText } from '../core/text-encoding.ts';
 import { sha256Hex } from '../core/value.ts';
+import { MAX_BYTES, readBytes, TOO_LARGE } from './read-bytes.ts';
 import { Findings } from './yaml/findings.ts';
 import { readYaml } from './yaml/read.ts';
-
-export const MAX_BYTES = 64 * 1024 * 1024;
-const TOO_LARGE = 'is larger than 64 MiB';
 
 export interface TextFile {
   readonly path: string;
@@ -60,48 +56,10 @@ export async function readNonEmptyFile(path: string, shownAs: string): ReturnTyp
 
 /** Throws DiagnosticError, which calls the file `shownAs`. */
 export async function readTextFile(path: string, shownAs = path): Promise<{ bytes: Buffer; text: string }> {
-  const bytes = await readBytes(path).catch(
-    ({ code = 'unknown reason' }: NodeJS.ErrnoException) => READ_ERRORS[code] ?? `could not be read (${code})`,
-  );
-  if (typeof bytes === 'string') throw failure('FILE_UNREADABLE', `${shownAs} ${bytes}.`);
-  // ASCII with Unix line ends needs no conversion.
-  if (isAscii(bytes) && !bytes.includes(0) && !bytes.includes('\r')) return { bytes, text: bytes.toString() };
+  const bytes = await readBytes(path, shownAs);
   const decoded = decodeText(bytes);
   if (decoded.kind === 'text') return { bytes, text: decoded.text };
   throw failure('FILE_UNREADABLE', `${shownAs} ${decoded.problem}.`, decoded.hint);
-}
-
-const READ_ERRORS: Readonly<Record<string, string>> = {
-  ENOENT: 'does not exist',
-  ENOTDIR: 'does not exist',
-  EACCES: 'may not be read (permission denied)',
-  EPERM: 'may not be read (permission denied)',
-  EISDIR: 'is a folder',
-  ELOOP: 'is a loop of symbolic links',
-  ENAMETOOLONG: 'has a name that is too long',
-};
-
-/** Pipes that the shell has opened: `<(...)` and /dev/stdin. Any other pipe may have no writer, and would block. */
-const SHELL_PIPE = /^\/dev\/(stdin|fd\/\d+)$|^\/proc\/(self|\d+)\/fd\/\d+$/;
-
-/** The bytes, or the reason why they are not read. */
-async function readBytes(path: string): Promise<Buffer | string> {
-  const info = await stat(path);
-  if (info.isDirectory()) return 'is a folder';
-  if (info.isFile()) return info.size > MAX_BYTES ? TOO_LARGE : readFile(path);
-  if (!SHELL_PIPE.test(path)) return `is a ${specialKind(info)}, not a file`;
-  const chunks: Buffer[] = [];
-  const pipe = createReadStream(path);
-  for await (const chunk of pipe) {
-    if (pipe.bytesRead > MAX_BYTES) return TOO_LARGE;
-    chunks.push(chunk);
-  }
-  return Buffer.concat(chunks);
-}
-
-function specialKind(info: Stats): string {
-  if (info.isFIFO()) return 'named pipe';
-  return info.isSocket() ? 'socket' : 'device';
 }
 
 /** A playbook as a YAML tree. If `tree` is null, the findings say why. */

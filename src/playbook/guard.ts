@@ -4,15 +4,21 @@ import type { Findings } from './yaml/findings.ts';
 import { asMap, checkKeys, literalText } from './yaml/shape.ts';
 import { child, type MapNode, type Place, positionText, type TreeNode } from './yaml/tree.ts';
 
-type GuardKey = readonly [field: keyof GuardSpec, description: string, pattern: RegExp, optionalPrefix?: string];
+interface GuardKey {
+  readonly field: keyof GuardSpec;
+  readonly description: string;
+  readonly pattern: RegExp;
+  /** The value may be written with or without it. */
+  readonly prefix?: string;
+}
 
 const ID = /^[^\s/]{1,100}$/;
 const GUARD_KEYS: Readonly<Record<string, GuardKey>> = {
-  require_org: ['requireOrg', 'an organisation number', /^\d{1,25}$/, 'organizations/'],
-  require_org_display_name: ['requireOrgDisplayName', 'a display name', /^\S(.{0,500}\S)?$/su],
-  require_billing_account: ['requireBillingAccount', 'a billing account id', ID, 'billingAccounts/'],
-  require_cloud_id: ['requireCloudId', 'a cloud id', ID],
-  require_folder: ['requireFolder', 'a folder id', ID],
+  require_org: { field: 'requireOrg', description: 'an organisation number', pattern: /^\d{1,25}$/, prefix: 'organizations/' },
+  require_org_display_name: { field: 'requireOrgDisplayName', description: 'a display name', pattern: /^\S(.{0,500}\S)?$/su },
+  require_billing_account: { field: 'requireBillingAccount', description: 'a billing account id', pattern: ID, prefix: 'billingAccounts/' },
+  require_cloud_id: { field: 'requireCloudId', description: 'a cloud id', pattern: ID },
+  require_folder: { field: 'requireFolder', description: 'a folder id', pattern: ID },
 };
 const GUARD_ENTRIES = Object.entries(GUARD_KEYS);
 
@@ -29,7 +35,7 @@ export function readGuard(owner: MapNode | null, source: string, findings: Findi
   if (node === null) return null;
   checkKeys(node, Object.keys(GUARD_KEYS), 'guard', findings);
   const spec = { ...NO_GUARD };
-  for (const [key, rule] of GUARD_ENTRIES) spec[rule[0]] = readPin(child(node, key), `guard.${key}`, rule, findings);
+  for (const [key, rule] of GUARD_ENTRIES) spec[rule.field] = readPin(child(node, key), `guard.${key}`, rule, findings);
   return { source, spec, node };
 }
 
@@ -40,7 +46,7 @@ function readPin(node: TreeNode | null, what: string, rule: GuardKey, findings: 
     const detail = `${what} must be a literal: a template could change the guard together with the target.`;
     return findings.invalid(detail, node);
   }
-  const [, description, pattern, prefix = ''] = rule;
+  const { description, pattern, prefix = '' } = rule;
   const bare = text.startsWith(prefix) ? text.slice(prefix.length) : text;
   if (pattern.test(bare)) return bare;
   const expected = prefix === '' ? description : `${description}, with or without ${prefix}`;
@@ -51,7 +57,7 @@ function readPin(node: TreeNode | null, what: string, rule: GuardKey, findings: 
 export function addGuards(levels: readonly GuardLevel[], address: string, step: Place, findings: Findings) {
   if (levels.length === 0) return null;
   const total = { ...NO_GUARD };
-  for (const [key, [field]] of GUARD_ENTRIES) {
+  for (const [key, { field }] of GUARD_ENTRIES) {
     const [first, ...others] = levels.filter(({ spec }) => spec[field] !== null);
     if (first === undefined) continue;
     total[field] = first.spec[field];

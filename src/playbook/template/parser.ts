@@ -64,6 +64,7 @@ function convert(node: JinjaNode, depth: number): Expression {
       return { kind: 'map', entries: entries.map(([key, item]) => [below(key), below(item)]) };
     }
     case 'MemberExpression': {
+      // `a.b` means `a['b']`.
       const isDotted = !node.computed && node.property.type === 'Identifier';
       const property = isDotted ? { ...node.property, type: 'StringLiteral' } : node.property;
       return { kind: 'member', object: below(node.object), property: below(property) };

@@ -27,6 +27,7 @@ const JSON_TAGS = ['str', 'int', 'float', 'bool', 'null', 'map', 'seq'].map((nam
 /** Reads one YAML document. Null when it can't be read or is empty; the findings say why. */
 export function readYaml(text: string, file: string, findings: Findings): TreeNode | null {
   const origin = new Origin(file, text);
+  // The search goes line by line, and no look-alike is ASCII.
   if (/[\u00a0-\uffff]/.test(text)) warnOfLookAlikes(text, origin, findings);
   if (text.length >= SLICED_FROM_LENGTH) {
     const ofSlices = new Findings();
