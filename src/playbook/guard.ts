@@ -14,9 +14,23 @@ interface GuardKey {
 
 const ID = /^[^\s/]{1,100}$/;
 const GUARD_KEYS: Readonly<Record<string, GuardKey>> = {
-  require_org: { field: 'requireOrg', description: 'an organisation number', pattern: /^\d{1,25}$/, prefix: 'organizations/' },
-  require_org_display_name: { field: 'requireOrgDisplayName', description: 'a display name', pattern: /^\S(.{0,500}\S)?$/su },
-  require_billing_account: { field: 'requireBillingAccount', description: 'a billing account id', pattern: ID, prefix: 'billingAccounts/' },
+  require_org: {
+    field: 'requireOrg',
+    description: 'an organisation number',
+    pattern: /^\d{1,25}$/,
+    prefix: 'organizations/',
+  },
+  require_org_display_name: {
+    field: 'requireOrgDisplayName',
+    description: 'a display name',
+    pattern: /^\S(.{0,500}\S)?$/su,
+  },
+  require_billing_account: {
+    field: 'requireBillingAccount',
+    description: 'a billing account id',
+    pattern: ID,
+    prefix: 'billingAccounts/',
+  },
   require_cloud_id: { field: 'requireCloudId', description: 'a cloud id', pattern: ID },
   require_folder: { field: 'requireFolder', description: 'a folder id', pattern: ID },
 };

@@ -45,4 +45,3 @@ function specialKind(info: Stats): string {
   if (info.isFIFO()) return 'named pipe';
   return info.isSocket() ? 'socket' : 'device';
 }
-

@@ -1,8 +1,8 @@
 import { type Diagnostic, DiagnosticError, diagnostic, failure } from '../core/diagnostics.ts';
 import type { DraftedScope, LeftOut, StepDraft } from '../core/inventory.ts';
 import { type Json, type JsonObject, unknownOf, type Value, type ValueObject } from '../core/value.ts';
-import { MAX_BYTES } from '../playbook/read-bytes.ts';
 import { MAX_STEPS } from '../playbook/loops.ts';
+import { MAX_BYTES } from '../playbook/read-bytes.ts';
 import { type StepText, writePlaybook } from '../playbook/write-playbook.ts';
 import { nameSteps } from './import-names.ts';
 import type { InventoryRequest } from './inventory.ts';

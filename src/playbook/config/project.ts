@@ -127,7 +127,8 @@ async function readEventlog(file: ConfigFile, folder: string): Promise<string | 
 }
 
 function eventlogPath(value: string, folder: string): string | null {
-  if (!value.startsWith('file:')) return /^[a-z][a-z0-9+.-]*:/i.test(value) || value === '-' ? null : resolve(folder, value);
+  if (!value.startsWith('file:'))
+    return /^[a-z][a-z0-9+.-]*:/i.test(value) || value === '-' ? null : resolve(folder, value);
   try {
     return new URL(value).host === '' ? fileURLToPath(value) : null;
   } catch {

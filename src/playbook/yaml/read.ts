@@ -83,7 +83,8 @@ class YamlReader {
     const documents = tokens === null ? [] : [...new Composer(OPTIONS).compose(tokens, true, text.length)];
     const problems = documents.flatMap(({ errors, warnings }) => [...errors, ...warnings]);
     const fence = problems.length === 0 ? -1 : text.search(/^```/m);
-    if (fence !== -1) return this.#invalid('This is a Markdown code fence, not YAML.', this.#at(fence), 'delete the lines with ```');
+    if (fence !== -1)
+      return this.#invalid('This is a Markdown code fence, not YAML.', this.#at(fence), 'delete the lines with ```');
 
     const reported = new Set<number>();
     for (const { pos, code, message } of problems) {

@@ -51,7 +51,7 @@ export function cutWorkflow(text: string): { head: Range; items: readonly Range[
       listIndent ??= indent.length;
       if (indent.length === listIndent && LIST_ITEM.test(line)) starts.push(match.index);
       else if (starts.length === 0) return null;
- else if (indent === '') [section, end] = ['tail', match.index];
+      else if (indent === '') [section, end] = ['tail', match.index];
     }
   }
   if (starts.length <= STEPS_PER_SLICE) return null;

@@ -39,16 +39,16 @@ describe("a resource's absence", () => {
     ['disk', `ERROR: execute command: run command: disk with id "${ID}" not found\n`],
   ];
   it.each(SAID)('%s: is proved by %j', (kind, stderr) => {
-    expect(saysGone(answer(stderr), { kind, id: ID })).toBe(true);
+    expect(saysGone(answer(stderr), { kind, by: 'id', value: ID })).toBe(true);
   });
 
   it.each(elsewhere(ID))('is not proved by %j', (stderr) => {
-    expect(saysGone(answer(stderr), { kind: 'network', id: ID })).toBe(false);
+    expect(saysGone(answer(stderr), { kind: 'network', by: 'id', value: ID })).toBe(false);
   });
 
   it('is not accepted when yc also prints a result', () => {
     const stderr = rpc(`Network ${ID} not found`);
-    expect(saysGone(answer(stderr, '{}'), { kind: 'network', id: ID })).toBe(false);
+    expect(saysGone(answer(stderr, '{}'), { kind: 'network', by: 'id', value: ID })).toBe(false);
   });
 });
 

@@ -14,8 +14,18 @@ import { securityGroup } from './security-group.ts';
 import { subnet } from './subnet.ts';
 
 const DEFAULT_USER = 'ubuntu';
-const SETTLED = ['RUNNING', 'STOPPED', 'ERROR', 'CRASHED'];
-const STATUSES = [...SETTLED, 'PROVISIONING', 'STOPPING', 'STARTING', 'RESTARTING', 'UPDATING', 'DELETING'];
+const STATUSES = [
+  'PROVISIONING',
+  'RUNNING',
+  'STOPPING',
+  'STOPPED',
+  'STARTING',
+  'RESTARTING',
+  'UPDATING',
+  'ERROR',
+  'CRASHED',
+  'DELETING',
+];
 const SSH_KEY = { rule: sshKeyRule, normalize: (key: string) => bareSshKey(key) ?? key };
 
 const attached = z.object({ disk_id: id, auto_delete: bool });

@@ -107,19 +107,30 @@ async function readOwn(path: string, file: string, uid: number | null): Promise<
   }
 }
 
-/** Makes a copy that only the caller can read. */
-export async function privateCopy(content: string, { tempFolder, claim, sweep }: UserDataPlace) {
+interface PrivateCopy {
+  readonly path: string;
+  /** False if the copy could not be removed. */
+  remove(): Promise<boolean>;
+}
+
+/** Makes a copy that only the caller can read. Throws DiagnosticError. */
+export async function privateCopy(content: string, { tempFolder, claim, sweep }: UserDataPlace): Promise<PrivateCopy> {
+  const noCopy = () => failure('UNSAFE_PATH', 'No private copy of the user data could be made.');
   await sweep?.();
-  let folder: string | undefined;
-  const remove = async () => (folder === undefined ? undefined : rm(folder, { recursive: true, force: true }));
+  const folder = await mkdtemp(`${tempFolder}${sep}${COPY_PREFIX}`).catch(() => null);
+  if (folder === null) throw noCopy();
+  const path = join(folder, COPY_FILE);
+  const remove = () =>
+    rm(folder, { recursive: true, force: true }).then(
+      () => true,
+      () => false,
+    );
   try {
-    folder = await mkdtemp(`${tempFolder}${sep}${COPY_PREFIX}`);
-    const path = join(folder, COPY_FILE);
     if (claim !== undefined) await writeFile(join(folder, CLAIM_FILE), claim(), { mode: 0o600, flag: 'wx' });
     await writeFile(path, content, { mode: 0o600, flag: 'wx' });
     return { path, remove };
   } catch {
-    await remove().catch(() => undefined);
-    throw failure('UNSAFE_PATH', 'No private copy of the user data could be made.');
+    await remove();
+    throw noCopy();
   }
 }

@@ -15,12 +15,22 @@ const COPY_REMAINS = 'The private copy of the user data could not be removed.';
 /** Re-reads the dependencies and the name, then sends at most one create command. */
 export async function create(write: Write, place: UserDataPlace): Promise<WriteResult> {
   const { declaration, desired } = write.operation;
-  const data = sendsUserData(desired) ? await userDataOf({ ...declaration, desired }, place) : null;
-  const copy = data === null ? null : await privateCopy(data.content, place);
-  const warnings: Diagnostic[] = [];
-  const warn = () => warnings.push(diagnostic('UNSAFE_PATH', COPY_REMAINS, { severity: 'warning' }));
-  // A removal that fails is tried once more.
-  const live = await createOnce(write, copy?.path ?? null).finally(() => copy?.remove().catch(copy.remove).catch(warn));
+  if (!sendsUserData(desired)) return done(await createOnce(write, null), []);
+
+  const { content } = await userDataOf({ ...declaration, desired }, place);
+  const copy = await privateCopy(content, place);
+  let live: Live;
+  let isRemoved: boolean;
+  try {
+    live = await createOnce(write, copy.path);
+  } finally {
+    // The copy may hold secrets, so a removal that fails is tried once more.
+    isRemoved = (await copy.remove()) || (await copy.remove());
+  }
+  return done(live, isRemoved ? [] : [diagnostic('UNSAFE_PATH', COPY_REMAINS, { severity: 'warning' })]);
+}
+
+function done(live: Live, warnings: readonly Diagnostic[]): WriteResult {
   return { kind: 'done', id: live.id, resource: resourceOf(live), warnings };
 }
 
@@ -30,6 +40,7 @@ async function createOnce(write: Write, userDataPath: string | null): Promise<Li
   const publicAddress = await checkDependencies(write);
   const existing = await new Search(openReads(write.yc), { declaration, desired, resourceId: null }).find();
   if (existing !== null) {
+    // It appeared after the plan, and is ours only if it carries this write's nonce.
     if (existing.labels[NONCE_LABEL] === nonce) return existing;
     const detail = `The ${existing.kind} ${existing.name} (${existing.id}) appeared after the plan was made; nothing was created.`;
     throw failure('STALE', detail, 'Plan again, or adopt it.');

@@ -12,7 +12,9 @@ import type { Write } from './write.ts';
 export async function remove(write: Write): Promise<WriteResult> {
   const { yc, definition, owner } = write;
   const { id, nonce, isRollback } = write.operation;
-  const read = async () => (id === null ? null : readOne(yc, definition, id).catch(nullIfGone));
+  if (id === null) return { kind: 'noop', id, resource: null };
+  // By id, because during a rollback a list may not show the new resource yet.
+  const read = () => readOne(yc, definition, id).catch(nullIfGone);
   const live = await read();
   if (live === null) return { kind: 'noop', id, resource: null };
 

@@ -28,6 +28,7 @@ export async function update(write: Write, planned: PresentObservation | null): 
   for (const [index, sent] of commands.entries()) {
     const answer = await write.sendForResource(sent, 'an update');
     if (answer.id !== id) throw write.uncertain('the answer is about another resource (SCOPE_MISMATCH).');
+    // An answer that does not confirm its command stops the update, before it writes `infra-spec`.
     const remaining = commandsFrom(answer);
     if (remaining.length >= commands.length - index || remaining.some((words) => repeats(words, sent)))
       throw write.uncertain('the answer does not show the requested change (INVALID_RESPONSE).');

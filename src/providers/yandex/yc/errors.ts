@@ -152,16 +152,16 @@ export function operationInError({ end, stderr }: CommandResult): string | null 
 }
 
 /** The resource that a `get` asked for, by id or by name. */
-export type Asked = { readonly kind: string; readonly id?: string; readonly name?: string };
+export type Asked = { readonly kind: string; readonly by: 'id' | 'name'; readonly value: string };
 
 const ERROR = /^ERROR: /gm;
 const LINE = /^ERROR: (?:execute command: )?(?:run command: )?(?:rpc error: code = not_?found desc = )?(.*?)\s*$/im;
 
 /** Whether the error says that exactly the requested resource is missing, and not its folder or the profile. */
-export function saysGone({ stdout, stderr }: CommandResult, asked: Asked): boolean {
+export function saysGone({ stdout, stderr }: CommandResult, { kind, by, value }: Asked): boolean {
   if (stdout.trim() !== '' || stderr.match(ERROR)?.length !== 1) return false;
-  const noun = asked.kind.replace('_', '[ _-]?');
-  const [by, value] = 'id' in asked ? ['id(?: or name)?', asked.id] : ['(?:id or )?name', asked.name];
-  const named = `(?:with ${by} )?(?:[a-z]+\\.Id\\(value=${value}\\)|"${value}"|'${value}'|${value})`;
+  const noun = kind.replace('_', '[ _-]?');
+  const key = by === 'id' ? 'id(?: or name)?' : '(?:id or )?name';
+  const named = `(?:with ${key} )?(?:[a-z]+\\.Id\\(value=${value}\\)|"${value}"|'${value}'|${value})`;
   return new RegExp(`^(?:${noun} )?${named} (?:is |was )?not found\\.?$`, 'i').test(LINE.exec(stderr)?.[1] ?? '');
 }

@@ -50,7 +50,8 @@ export async function readFolder(yc: Yc): Promise<z.infer<typeof folderRow>> {
   const { folderId } = yc.settings;
   const subject = `The cloud of the folder ${folderId}`;
   const command = ['resource-manager', 'folder', 'get', '--id', folderId];
-  const folder = folderRow.safeParse(await readDocument(yc, command, subject, { kind: 'folder', id: folderId })).data;
+  const row = await readDocument(yc, command, subject, { kind: 'folder', by: 'id', value: folderId });
+  const folder = folderRow.safeParse(row).data;
   if (folder === undefined) throw badAnswer(subject, 'the answer is not a folder.');
   if (folder.id !== folderId) throw badAnswer(subject, 'the answer is about another folder.', 'SCOPE_MISMATCH');
   return folder;
@@ -62,7 +63,7 @@ export async function readOne(
   value: string,
   { by = 'id', subject = `The ${definition.noun} ${value}` }: { by?: 'id' | 'name'; subject?: string } = {},
 ): Promise<Live> {
-  const row = await readDocument(yc, getWords(definition, value, by), subject, { kind: definition.kind, [by]: value });
+  const row = await readDocument(yc, getWords(definition, value, by), subject, { kind: definition.kind, by, value });
   const live = parseLive(yc, definition, row, subject);
   if (live[by] !== value) throw badAnswer(subject, 'the answer is about another resource.');
   return live;

@@ -13,6 +13,8 @@ export interface YandexSettings {
 }
 
 export const COMMAND_TIMEOUT = 45;
+const MUTATION_TIMEOUT = 300;
+const INVENTORY_LIMIT = 10_000;
 /** The API refuses a larger list. */
 export const API_LIMIT = 1000;
 const MILLISECOND = 0.001;
@@ -33,8 +35,8 @@ export function readSettings(given: ValueObject | null): {
   const settings = {
     folderId: textAt(values, 'folder_id'),
     commandTimeout: Number(values['command_timeout'] ?? COMMAND_TIMEOUT),
-    mutationTimeout: Number(values['mutation_timeout'] ?? 300),
-    inventoryLimit: Number(values['inventory_limit'] ?? 10_000),
+    mutationTimeout: Number(values['mutation_timeout'] ?? MUTATION_TIMEOUT),
+    inventoryLimit: Number(values['inventory_limit'] ?? INVENTORY_LIMIT),
   };
   if (given !== null) return { settings, problems };
   const detail = 'settings.folder_id is missing: infra never uses the folder of a profile.';
