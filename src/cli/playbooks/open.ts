@@ -58,10 +58,14 @@ export async function openStoredPlan(call: Call, digest: string): Promise<Loaded
     const detail = 'The playbook of this plan holds a token, so it is not kept: give the playbook again.';
     throw failure('CONFIRM_REQUIRED', detail, confirmWith('apply'));
   }
-  const guard = mergeGuards(stored.options.guard, callerGuard(flags, config));
-  const prune = flags.prune ?? stored.options.prune;
-  const allowUsedServices = flags.allowUsedServices || stored.options.allowUsedServices;
-  return openSource(call, { config, source, options: { ...stored.options, guard, prune, allowUsedServices } }, digest);
+  const options = {
+    ...stored.options,
+    guard: mergeGuards(stored.options.guard, callerGuard(flags, config)),
+    prune: flags.prune ?? stored.options.prune,
+    allowUsedServices: flags.allowUsedServices || stored.options.allowUsedServices,
+    rollback: flags.rollback && stored.options.rollback,
+  };
+  return openSource(call, { config, source, options }, digest);
 }
 
 async function openSource(call: Call, inputs: PlaybookInputs, storedDigest?: string): Promise<LoadedPlaybook> {

@@ -274,3 +274,12 @@ it('a step of another stack does not start when its dependency was never started
   expect(report.steps.find(({ address }) => address === 'lab')?.outcome).toBe('skipped');
   expect(cloud.counts).toEqual(EMPTY);
 });
+
+it('--no-rollback also holds for a stored plan that was made without it', async () => {
+  const cloud = await openYcCloudInside();
+  cloud.gateway(UP_TO_THE_SUBNET);
+  cloud.fake.addFaults({ match: 'vpc subnet create', action: { kind: 'fail', failure: 'unknown_flag' } });
+  const { plan } = await cloud.plan();
+  expectExit(await cloud.run(['apply', '--confirm', plan.digest ?? '', '--no-rollback']), 7);
+  expect(cloud.counts).toEqual({ ...EMPTY, network: 1 });
+}, 60_000);
