@@ -266,3 +266,8 @@ test('a broken chain has all keys of the contract', () => {
     first_bad: firstBad,
   });
 });
+
+test('prints a history with more rows than a call can have arguments', () => {
+  const row = { sequence: 1, recordedAt: null, actor: null, item: { kind: 'other', type: 'row' }, json: {} } as const;
+  expect(renderHistory(Array(200_000).fill(row), VERBOSE).split('\n')).toHaveLength(200_001);
+}, 60_000);

@@ -8,7 +8,7 @@ import { type HumanOptions, paint, section } from './style.ts';
 import { targetWords } from './words.ts';
 
 export function renderHistory(entries: readonly HistoryEntry[], options: HumanOptions): string {
-  const width = Math.max(0, ...entries.map(({ sequence }) => String(sequence ?? '-').length));
+  const width = entries.reduce((widest, { sequence }) => Math.max(widest, String(sequence ?? '-').length), 0);
   return block(entries.flatMap((entry) => entryLines(entry, width, options)));
 }
 
