@@ -1,3 +1,6 @@
+/** About 25 days. Node fires a longer timer at once. */
+const LONGEST_TIMER_MS = 2 ** 31 - 1;
+
 /**
  * Aborts when `signal` does, or with a TimeoutError after `ms` (null: no limit). `AbortSignal.any` won't do: Node 20
  * may garbage-collect its timeout signal, which then never fires.
@@ -5,7 +8,8 @@
 export function withTimeLimit(signal: AbortSignal, ms: number | null): AbortSignal {
   if (ms === null || signal.aborted) return signal;
   const limited = new AbortController();
-  const timer = setTimeout(() => limited.abort(new DOMException('The time is up.', 'TimeoutError')), ms);
+  const expire = (): void => limited.abort(new DOMException('The time is up.', 'TimeoutError'));
+  const timer = setTimeout(expire, Math.min(ms, LONGEST_TIMER_MS));
   timer.unref();
   const stop = (): void => {
     clearTimeout(timer);

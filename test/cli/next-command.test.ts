@@ -48,3 +48,9 @@ it('quotes the URN of a protected resource that may be the one to delete', async
   cloud.deny('/projects/');
   expect((await cloud.plan()).plan.steps[0]?.diagnostics[0]?.hint).toMatch(/infra forget 'google:[^']+\*[^']*'/);
 });
+
+it('adds --impersonate only once to a hint that is completed twice', () => {
+  const impersonating = { ...run, flags: { ...readFlags(new Command()), impersonate: 'ci@acme.example' } };
+  const completed = completeCommands(impersonating, 'infra recover');
+  expect(completeCommands(impersonating, completed)).toBe('infra recover --impersonate ci@acme.example');
+});

@@ -1,14 +1,13 @@
 import { rm } from 'node:fs/promises';
 import { resolve } from 'node:path';
 import { DiagnosticError, failure, messageOf } from '../../core/diagnostics.ts';
-import { FORMAT_VERSION } from '../../core/plan.ts';
 import type { FakeYcSeed } from '../../emulator/yc/options.ts';
 import { readTextFile } from '../../playbook/files.ts';
-import { renderJson } from '../../views/json/render.ts';
 import type { CommandSpec, Invocation } from '../command.ts';
 import { EXIT, type ExitCode } from '../exit-codes.ts';
 import { parseFormat } from '../flag-values.ts';
 import { OUTPUT_FLAGS, reworded } from '../flags.ts';
+import { printAnswer } from '../output/answer.ts';
 import { openStderrLog } from '../output/stderr-log.ts';
 import { openWorkspace } from '../workspace/workspace.ts';
 
@@ -31,7 +30,9 @@ export const command: CommandSpec = {
     'infra emulator reset',
   ],
   run: (given) => {
-    const invocation = { ...given, flags: { ...given.flags, format: parseFormat(given.flags.format), emulator: true } };
+    parseFormat(given.flags.format);
+    // Selects the workspace under .infra/emulator.
+    const invocation = { ...given, flags: { ...given.flags, emulator: true } };
     if (given.operands[0] === 'reset') return reset(invocation);
     return given.operands[0] === 'yc' ? installYc(invocation) : runGoogle(invocation);
   },
@@ -106,7 +107,6 @@ async function reset(invocation: Invocation): Promise<ExitCode> {
   return EXIT.done;
 }
 
-function print({ host, flags }: Invocation, key: string, value: string): void {
-  const document = { format_version: FORMAT_VERSION, command: 'emulator', [key]: value };
-  host.stdout.write(flags.format === 'human' ? `${value}\n` : renderJson(document));
+function print(invocation: Invocation, key: string, value: string): void {
+  printAnswer(invocation, 'emulator', { text: `${value}\n`, keys: { [key]: value } });
 }

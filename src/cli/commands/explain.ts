@@ -1,12 +1,12 @@
 import type { CodeEntry } from '../../core/codes/entry.ts';
 import { CODES, failure } from '../../core/diagnostics.ts';
 import { didYouMean } from '../../core/nearest.ts';
-import { FORMAT_VERSION } from '../../core/plan.ts';
 import { explanationText } from '../../views/human/explanation.ts';
 import type { CommandSpec, Invocation } from '../command.ts';
 import { EXIT, type ExitCode } from '../exit-codes.ts';
 import { parseFormat } from '../flag-values.ts';
 import { OUTPUT_FLAGS } from '../flags.ts';
+import { printAnswer } from '../output/answer.ts';
 
 export const command: CommandSpec = {
   operands: [['<subject>', 'an error code, or a Google service, kind or field']],
@@ -20,12 +20,13 @@ export const command: CommandSpec = {
   run: explain,
 };
 
-async function explain({ host, flags, operands: [subject = ''] }: Invocation): Promise<ExitCode> {
-  const format = parseFormat(flags.format);
+async function explain(invocation: Invocation): Promise<ExitCode> {
+  const { format, apiVersion } = invocation.flags;
+  const [subject = ''] = invocation.operands;
+  parseFormat(format);
   const isKind = subject === 'google' || subject.includes('.');
-  const { text, keys } = isKind ? await explainKind(subject, flags.apiVersion) : explainCode(subject.toUpperCase());
-  const document = { format_version: FORMAT_VERSION, command: 'explain', ...keys };
-  host.stdout.write(format === 'human' ? text : `${JSON.stringify(document, null, 2)}\n`);
+  const answer = isKind ? await explainKind(subject, apiVersion) : explainCode(subject.toUpperCase());
+  printAnswer(invocation, 'explain', answer);
   return EXIT.done;
 }
 

@@ -13,7 +13,6 @@ import { openPlaybook } from '../playbooks/open.ts';
 import { type Call, runSettings, withOutput } from '../run/call.ts';
 import { authorityAt } from '../run/log-target.ts';
 import { loadAllCatalogues } from '../wiring/catalogues.ts';
-import { withLogs } from '../wiring/logs.ts';
 import { withPorts } from '../wiring/providers.ts';
 import { localLogWarning, openWorkspace } from '../workspace/workspace.ts';
 
@@ -27,6 +26,7 @@ export const command: CommandSpec = {
     'actor',
     ...INPUT_FLAGS,
     ...CONNECTION_FLAGS,
+    'allowPaths',
     'config',
     ...OUTPUT_FLAGS,
     'out',
@@ -50,12 +50,12 @@ async function settle(call: Call): Promise<ExitCode> {
   const interrupts = listenForInterrupts(host, true);
   try {
     const settings = runSettings(call, workspace, interrupts);
-    const { authOf, target } = await withLogs(call, workspace, ({ log }) => authorityAt(call, workspace, loaded, log));
-    const access = { mayWrite: true, readOnly: !rollback, signal: settings.abort };
-    const report = await withPorts(
-      { call, workspace, playbooks: loaded === null ? [] : [loaded], ...access },
-      (ports) => recover(ports, { target, stack, abandon, rollback, settings, authOf, history: ports.log }),
-    );
+    const playbooks = loaded === null ? [] : [loaded];
+    const context = { call, workspace, playbooks, mayWrite: true, readOnly: !rollback, signal: settings.abort };
+    const report = await withPorts(context, async (ports) => {
+      const { authOf, target } = await authorityAt(call, workspace, loaded, ports.log);
+      return recover(ports, { target, stack, abandon, rollback, settings, authOf, history: ports.log });
+    });
     const { notices } = loaded ?? workspace.config;
     const diagnostics = [...notices, ...localLogWarning(host, workspace, emulator), ...report.diagnostics];
     await printReport({ ...call, loaded }, { ...report, diagnostics });

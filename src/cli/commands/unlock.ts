@@ -1,9 +1,7 @@
 import { dirname } from 'node:path';
 import { DiagnosticError, diagnosticsOf, failure } from '../../core/diagnostics.ts';
-import { FORMAT_VERSION } from '../../core/plan.ts';
 import { listLocks, removeLock } from '../../eventlog/lock.ts';
 import { describeHolder } from '../../eventlog/lock-holder.ts';
-import { renderJson } from '../../views/json/render.ts';
 import { block, escapeText } from '../../views/text.ts';
 import type { CommandSpec, Invocation } from '../command.ts';
 import { EXIT, type ExitCode } from '../exit-codes.ts';
@@ -11,6 +9,7 @@ import { parseFormat } from '../flag-values.ts';
 import { OUTPUT_FLAGS, reworded } from '../flags.ts';
 import type { Host } from '../host/host.ts';
 import { removeLeftCopies } from '../host/left-copies.ts';
+import { printAnswer } from '../output/answer.ts';
 import { completeHints } from '../output/next-command.ts';
 import { openWorkspace } from '../workspace/workspace.ts';
 
@@ -30,7 +29,7 @@ export const command: CommandSpec = {
 async function unlock(invocation: Invocation): Promise<ExitCode> {
   const { host, flags } = invocation;
   const [id = ''] = invocation.operands;
-  const format = parseFormat(flags.format);
+  parseFormat(flags.format);
   const { eventlog } = await openWorkspace(invocation, { mustWrite: true });
   // Only a file log is writable, so no other kind has locks.
   const folder = eventlog.kind === 'file' ? dirname(eventlog.path) : '';
@@ -42,8 +41,7 @@ async function unlock(invocation: Invocation): Promise<ExitCode> {
   const { locks, user, pid, since } = holder;
   const unlocked = { id, locks, user, host: holder.host, pid, since };
   const text = block([escapeText(`Unlocked ${locks}, which was held by ${describeHolder(holder)}.`)]);
-  const document = { format_version: FORMAT_VERSION, command: 'unlock', unlocked };
-  host.stdout.write(format === 'human' ? text : renderJson(document));
+  printAnswer(invocation, 'unlock', { text, keys: { unlocked } });
   return EXIT.done;
 }
 

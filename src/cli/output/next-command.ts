@@ -29,8 +29,9 @@ export function completeCommands(run: HintContext, text: string, urn: string | n
   });
 }
 
+/** A hint may be completed twice on its way out. One of these flags shows that it already was. */
 const COMPLETED =
-  / --(emulator|eventlog|read-eventlog|config|endpoint|allow-endpoint|credential|yc|skip-invalid|guard-org|allow-path)\b/;
+  / --(emulator|eventlog|read-eventlog|config|endpoint|allow-endpoint|credential|impersonate|yc|skip-invalid|guard-org|allow-path)\b/;
 
 type Hinted = Pick<Diagnostic, 'hint' | 'urn'> & { readonly detail?: string };
 
@@ -73,7 +74,7 @@ export function contextWords(run: HintContext, verb: string, hasOperand = true):
     return [...playbook, ...stack, ...callerWords({ ...flags, allowEndpoints })];
   }
   if (verb === 'unlock') return flagWords(flags, 'emulator', 'eventlog', 'config');
-  const logs = flagWords(flags, 'emulator', 'eventlog', 'config', 'readEventlogs');
+  const logs = flagWords(flags, 'emulator', 'eventlog', 'config', 'readEventlogs', 'skipInvalid');
   if (['why', 'log show', 'log verify'].includes(verb)) return logs;
   const step = flags.emulator ? undefined : loaded?.playbook.steps.find(({ endpoint }) => endpoint !== null);
   const [declaredEndpoint = null] = originsOf(Object.values(step?.endpoint ?? {}));
@@ -81,7 +82,9 @@ export function contextWords(run: HintContext, verb: string, hasOperand = true):
     return [...logs, ...flagWords({ ...flags, endpoint: flags.endpoint ?? declaredEndpoint }, 'endpoint')];
   // `--endpoint` would send the caller's own token to a playbook's endpoint, so the playbook is named instead.
   const operands = verb === 'orphans' || (declaredEndpoint !== null && verb !== 'doctor') ? playbook : [];
-  return [...operands, ...logs, ...flagWords(flags, 'endpoint', 'allowEndpoints', 'credential', 'impersonate', 'yc')];
+  const access = flagWords(flags, 'endpoint', 'allowEndpoints', 'credential', 'impersonate', 'yc');
+  const dataFolders = operands.length === 0 ? [] : flagWords(flags, 'allowPaths');
+  return [...operands, ...logs, ...access, ...dataFolders];
 }
 
 function originsOf(urls: readonly unknown[]): readonly string[] {

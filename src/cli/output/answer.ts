@@ -1,0 +1,20 @@
+import { FORMAT_VERSION } from '../../core/plan.ts';
+import { jsonLine, renderJson } from '../../views/json/render.ts';
+import type { Invocation } from '../command.ts';
+
+interface Answer {
+  readonly text: string;
+  /** The verb's own JSON keys. */
+  readonly keys: object;
+}
+
+/** Prints the result of a verb that has no events and no `--out`. The verb has already checked `--format`. */
+export function printAnswer({ host, flags }: Invocation, command: string, { text, keys }: Answer): void {
+  const document = { format_version: FORMAT_VERSION, command, ...keys };
+  if (flags.format === 'ndjson') {
+    const time = new Date(host.now()).toISOString();
+    host.stdout.write(jsonLine({ type: 'summary', '@timestamp': time, '@level': 'info', ...document }));
+  } else {
+    host.stdout.write(flags.format === 'json' ? renderJson(document) : text);
+  }
+}
