@@ -35,6 +35,7 @@ function oneOf<Value extends string>(syntax: string, choices: readonly Value[], 
   return { syntax, help, unset: null, choices };
 }
 
+/** Unset unless `--prune` or `--no-prune` is given, so that the playbook's `defaults` can decide. */
 const PRUNE: Flag<boolean | undefined> = {
   syntax: '--prune',
   help: 'also delete owned resources that the playbook no longer declares',

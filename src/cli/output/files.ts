@@ -14,7 +14,7 @@ const ENDINGS = { '.json': 'json', '.ndjson': 'ndjson', '.jsonl': 'ndjson', '.md
 export function parseOut(value: string, format: Format, formats: readonly Format[]): OutputFile {
   const [, prefix, path = value] = /^([a-z]+)=(.+)$/.exec(value) ?? [];
   if (prefix !== undefined) return { format: parseFormat(prefix, formats), path };
-  // Any other `--format` applies to every file, because scripts rely on that.
+  // A `--format` other than `human` applies to every file, because scripts rely on that.
   if (format !== 'human') return { format, path };
   const byEnding = Object.entries(ENDINGS).find(([ending]) => path.toLowerCase().endsWith(ending))?.[1];
   return { format: formats.find((known) => known === byEnding) ?? format, path };

@@ -54,7 +54,7 @@ export class Output {
   readonly log: StderrLog;
   /** Whether stdout or a file takes NDJSON. */
   readonly isStreaming: boolean;
-  /** The error is already printed. */
+  /** An `--out` file could not be written. The error is already printed. */
   hasUnwrittenFile = false;
   readonly #settings: OutputSettings;
   /** Null if no `--out` file takes NDJSON. */

@@ -40,6 +40,7 @@ export async function authorityAt(
   loaded: LoadedPlaybook | null,
   log: EventLog,
 ): Promise<Authority & TargetState> {
+  // Comes first even without a playbook: a mistyped --credential must fail before the log is read.
   const authority = authorityOf(call.flags, workspace, loaded === null ? [] : [loaded]);
   if (loaded === null) {
     const { target, state } = await readTargetState(call, log, { readsCloud: true });

@@ -64,12 +64,12 @@ async function findYc({ call, workspace, playbooks }: CloudContext): Promise<Res
 }
 
 function userDataPlace({ call: { host, flags }, playbooks: [loaded] }: CloudContext): UserDataPlace {
+  const folders = loaded?.source.files.map(({ fullPath }) => dirname(fullPath)) ?? [];
   return {
-    folder: loaded?.source.files.map(({ fullPath }) => dirname(fullPath))[0] ?? null,
+    folder: folders[0] ?? null,
     folderOf: (address) => {
       const index = loaded?.playbook.parts?.findIndex(({ steps }) => steps.some((step) => step.address === address));
-      const file = loaded?.source.files[index ?? 0];
-      return file ? dirname(file.fullPath) : null;
+      return folders[index ?? 0] ?? null;
     },
     allowed: flags.allowPaths.map((path) => resolve(host.cwd, path)),
     uid: host.uid,

@@ -12,7 +12,9 @@ export function infraFolder(cwd: string, configFile: string | null, emulator: bo
   const plans = join(path, 'plans');
   const parts = emulator ? [path, plans] : [plans];
   return {
+    /** `.infra` itself. */
     root,
+    /** `root`, or its `emulator` folder with `--emulator`. */
     path,
     plans,
     eventlog: join(path, 'eventlog.jsonl'),

@@ -91,16 +91,27 @@ function reasonLines(step: AppliedStep): readonly string[] {
 }
 
 function resultLines({ steps, summary, undeclared, head }: ApplyReport, options: HumanOptions): readonly string[] {
-  const { changed, deleted, adopted, noop, read, held, blocked, failed, refused, uncertain, skipped } = summary;
   const absent = steps.filter(isAbsentAdoption).length;
   const notStarted = steps.filter(isNotStarted).length;
-  const counts = [
-    ...nonZero({ changed, deleted, adopted }),
-    ...nonZero({ 'already as declared': noop - absent, 'already gone': summary.absent, read }),
-    ...nonZero({ held, blocked, failed, refused, 'rolled back': summary.rolled_back }),
-    ...nonZero({ 'still running': summary.pending, uncertain, 'not started': notStarted }),
-    ...nonZero({ skipped: skipped - notStarted, 'not there': absent, 'no longer declared': undeclared.length }),
-  ];
+  const counts = nonZero({
+    changed: summary.changed,
+    deleted: summary.deleted,
+    adopted: summary.adopted,
+    'already as declared': summary.noop - absent,
+    'already gone': summary.absent,
+    read: summary.read,
+    held: summary.held,
+    blocked: summary.blocked,
+    failed: summary.failed,
+    refused: summary.refused,
+    'rolled back': summary.rolled_back,
+    'still running': summary.pending,
+    uncertain: summary.uncertain,
+    'not started': notStarted,
+    skipped: summary.skipped - notStarted,
+    'not there': absent,
+    'no longer declared': undeclared.length,
+  });
   const result = paint(options, 'bold', `Result: ${counts.join(', ') || 'nothing to do'}.`);
   return head === null ? [result] : [result, `Log head: ${escapeText(head)}`];
 }

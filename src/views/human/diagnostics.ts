@@ -4,7 +4,7 @@ import type { Difference } from '../../core/events.ts';
 import { groupBy } from '../../core/graph.ts';
 import type { PlanStep } from '../../core/plan.ts';
 import { jsonEquals } from '../../core/value.ts';
-import { alignColumns, block, count, escapeText, nonZero, paragraph } from '../text.ts';
+import { alignColumns, block, count, escapeText, paragraph } from '../text.ts';
 import { type HumanOptions, type Ink, paint, type Style } from './style.ts';
 
 const ORDER: readonly Severity[] = ['error', 'warning', 'note'];
@@ -68,7 +68,8 @@ function placesOf(items: readonly Diagnostic[]): string {
   const shown = items
     .slice(0, PLACES_SHOWN)
     .map(({ source, address, urn }) => (source === null ? escapeText(address ?? urn ?? '?') : position(source)));
-  return [shown.join(', '), ...nonZero({ more: items.length - PLACES_SHOWN })].join(' and ');
+  const hidden = items.length - shown.length;
+  return hidden === 0 ? shown.join(', ') : `${shown.join(', ')} and ${hidden} more`;
 }
 
 /** Equal for diagnostics that differ only in their position. */

@@ -81,10 +81,15 @@ function summaryLines(plan: Plan, options: HumanOptions): readonly string[] {
     `${plan.summary.delete} to delete`,
     ...nonZero({ 'to adopt': adopt, 'to record in the log only': recorded }),
   ];
-  const rest = [
-    ...nonZero({ [wordsOf(plan).unchanged]: none - recorded, 'to read': read }),
-    ...nonZero({ held, blocked, 'not read': unknown, skipped, 'no longer declared': plan.undeclared.length }),
-  ];
+  const rest = nonZero({
+    [wordsOf(plan).unchanged]: none - recorded,
+    'to read': read,
+    held,
+    blocked,
+    'not read': unknown,
+    skipped,
+    'no longer declared': plan.undeclared.length,
+  });
   const text = `Plan: ${changes.join(', ')}${rest.length === 0 ? '' : `; ${rest.join(', ')}`}.`;
   return [paint(options, 'bold', text), ...batchLines(plan, options), ...stoppingLines(plan, options)];
 }

@@ -41,8 +41,12 @@ export function renderRecovery(report: RecoverReport, options: HumanOptions): st
     return section(options, ink, title, lines);
   };
   const counts = [
-    ...nonZero({ settled: resolved.length, 'rolled back': rolled_back.length }),
-    ...nonZero({ abandoned: abandoned.length, kept: kept.length }),
+    ...nonZero({
+      settled: resolved.length,
+      'rolled back': rolled_back.length,
+      abandoned: abandoned.length,
+      kept: kept.length,
+    }),
     ...(open.length === 0 ? [] : [`${count(open.length, 'request')} still open`]),
   ];
   return (
