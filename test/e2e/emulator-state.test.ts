@@ -68,10 +68,10 @@ describe.each(VERBS)('%s', (_verb, argv) => {
 
 describe('infra emulator google --state', () => {
   it.each([
-    ['lies nowhere', 'none/x.json', 'ENOENT'],
+    ['is in a missing folder', 'none/x.json', 'ENOENT'],
     ['is a link', 'link.json', 'symbolic link'],
     ['is a folder', '.infra', 'not a regular file'],
-    ['is no JSON', 'p.yaml', 'is not a state file'],
+    ['is not JSON', 'p.yaml', 'is not a state file'],
   ])('refuses a file that %s', async (_name, path, expected) => {
     symlinkSync(join(cwd, 'p.yaml'), join(cwd, 'link.json'));
     const { code, stderr } = await infra(['emulator', 'google', '--state', path], { cwd });

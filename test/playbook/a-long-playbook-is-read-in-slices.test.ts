@@ -41,7 +41,7 @@ describe('a long playbook', () => {
     ['a second document', (text: string) => `${text}---\na: 1\n`, 'A second document'],
     ['the workflow twice', (text: string) => `${text}workflow: []\n`, 'DUPLICATE_KEY'],
     ['a root key indented like its steps', (text: string) => `${text}  defaults: {}\n`, 'YAML_INVALID'],
-    ['a key that stands before it', (text: string) => `${text}metadata: {}\n`, 'DUPLICATE_KEY'],
+    ['a repeated top-level key', (text: string) => `${text}metadata: {}\n`, 'DUPLICATE_KEY'],
     [
       'an open quote in the middle',
       (text: string) => text.replace('project_id: p70', 'project_id: "p70'),
@@ -68,7 +68,7 @@ describe('a long playbook', () => {
   it.each([
     ['too short', playbook(workflow(3))],
     ['in flow style', `workflow: [${'a, '.repeat(60_000)}]\n`],
-    ['a list that is no list', `workflow:\n  a: ${'x'.repeat(70_000)}\n`],
+    ['a map instead of a list', `workflow:\n  a: ${'x'.repeat(70_000)}\n`],
     ['few entries', playbook(workflow(40)).replace(FILLER, FILLER.repeat(100))],
   ])('is not cut when it is %s', (_name, text) => {
     expect(cutWorkflow(text)).toBeNull();
