@@ -29,7 +29,7 @@ test('a missing file is an empty log, and reading does not make it', async () =>
   expect(await readdir(folder)).toEqual([]);
 });
 
-test('rows have the keys of the design in order, are chained and sealed over their own bytes', async () => {
+test('rows have their keys in the specified order, and are chained and hashed over their own bytes', async () => {
   const { path, log } = await freshLog();
   const written = await log.append(context(), [factRow('a'), intentRow('b')]);
   const lines = await linesOf(path);
@@ -57,7 +57,7 @@ test('rows have the keys of the design in order, are chained and sealed over the
   await log.verify();
 });
 
-test('a second log on the file goes on with sequence and chain', async () => {
+test("a second writer continues the file's sequence and chain", async () => {
   const { path, log } = await freshLog();
   await log.append(context(), [factRow('a')]);
   const [second] = await openLog(path).append(context(), [factRow('b')]);
@@ -107,7 +107,7 @@ test('facts, open intents and their operation names come back', async () => {
   expect(await state.factsOf(DIGEST)).toEqual([factOf('a', { digest: DIGEST, resource_id: 'projects/1' })]);
 });
 
-test('what is done stays open until its fact is there, whatever cut them apart and whichever came first', async () => {
+test('a successful intent stays open until both its outcome and its fact are logged, in either order', async () => {
   const { log } = await freshLog();
   const open = async () => (await log.read('cloud')).openIntents.map(({ intent, recorded }) => [intent.urn, recorded]);
   const [a, b] = [factOf('a').urn, factOf('b').urn];
@@ -127,7 +127,7 @@ test('what is done stays open until its fact is there, whatever cut them apart a
   expect(await open()).toEqual([]);
 });
 
-test('what another target recorded is kept apart', async () => {
+test("another target's rows are kept apart", async () => {
   const { log } = await freshLog();
   await log.append(context({ target: 'emulator' }), [factRow('a', { digest: DIGEST }), intentRow('b')]);
   const cloud = await log.read('cloud');
@@ -139,7 +139,7 @@ test('what another target recorded is kept apart', async () => {
   expect(emulator.openIntents).toHaveLength(1);
 });
 
-test('an intent stands in the log as planned, whatever its fact says', async () => {
+test('an intent is logged as planned, whatever its fact says', async () => {
   const { path, log } = await freshLog();
   await log.append(context(), [intentRow('a', { provider_fact: factOf('a') })]);
   expect(rowsOf(await linesOf(path))[0]?.['provider_fact']).toMatchObject({ outcome: 'planned' });
@@ -183,7 +183,7 @@ test('a broken line in the middle is an error with its number, or is counted', a
   expect(state.diagnostics).toMatchObject([{ code: 'LOG_INVALID', severity: 'warning' }]);
 });
 
-test('nothing is written behind a last line that is no row', async () => {
+test('nothing is appended after an invalid last line', async () => {
   const { path, log } = await freshLog();
   await writeFile(path, 'hello\n');
   await expect(log.append(context(), [factRow('a')])).rejects.toThrow('LOG_INVALID');

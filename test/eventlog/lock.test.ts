@@ -27,7 +27,7 @@ async function deadHolder(folder: string, verb: 'hold-stack' | 'hold-append', na
 
 const filesIn = (folder: string) => readdir(locksFolder(folder));
 
-test('locks of stacks are taken, told and given up; releasing twice is fine', async () => {
+test('stack locks are taken, listed and released; releasing twice is fine', async () => {
   const folder = await temporaryFolder();
   const held = await lockStacks(folder, ['b', 'a', 'a'], ACTOR, 0);
   const locks = await listLocks(folder, ACTOR.host);
@@ -40,7 +40,7 @@ test('locks of stacks are taken, told and given up; releasing twice is fine', as
   expect(await filesIn(folder)).toEqual([]);
 });
 
-test('a live process holds: refused with who and since when, nothing else is kept', async () => {
+test("a live holder's lock is refused with its holder and age, and no other lock is kept", async () => {
   const folder = await temporaryFolder();
   const child = startChild(program, ['hold-stack', folder, 'prod']);
   await nextLine(child);
@@ -53,7 +53,7 @@ test('a live process holds: refused with who and since when, nothing else is kep
   await (await lockStacks(folder, ['prod'], ACTOR, 0)).release();
 });
 
-test('who waits gets the lock when it is given up', async () => {
+test('a waiter gets the lock once it is released', async () => {
   const folder = await temporaryFolder();
   const child = startChild(program, ['hold-stack', folder, 'prod']);
   await nextLine(child);
@@ -63,7 +63,7 @@ test('who waits gets the lock when it is given up', async () => {
   await held.release();
 });
 
-test('a dead holder is named as dead, with the line that removes it', async () => {
+test('a dead holder is reported with the command that removes its lock', async () => {
   const folder = await temporaryFolder();
   const holder = await deadHolder(folder, 'hold-stack', 'prod');
   await expect(lockStacks(folder, ['prod'], ACTOR, 10_000)).rejects.toThrow(
@@ -74,7 +74,7 @@ test('a dead holder is named as dead, with the line that removes it', async () =
   await (await lockStacks(folder, ['prod'], ACTOR, 0)).release();
 });
 
-test('unlock refuses a live holder, and knows no other id', async () => {
+test('unlock refuses a live holder and an unknown id', async () => {
   const folder = await temporaryFolder();
   const held = await lockStacks(folder, ['prod'], ACTOR, 0);
   const [lock] = await listLocks(folder, ACTOR.host);
@@ -83,7 +83,7 @@ test('unlock refuses a live holder, and knows no other id', async () => {
   await held.release();
 });
 
-test('a holder elsewhere is not judged: unlock needs force', async () => {
+test('a holder on another host cannot be checked, so unlock needs force', async () => {
   const folder = await temporaryFolder();
   const holder = { ...thisProcess('stack prod', { user: 'far', host: 'farhost' }), pid: 1 };
   await mkdir(locksFolder(folder));
@@ -93,7 +93,7 @@ test('a holder elsewhere is not judged: unlock needs force', async () => {
   expect(await filesIn(folder)).toEqual([]);
 });
 
-test('the append lock of a dead holder is broken by one of those who wait', async () => {
+test('one waiter breaks the append lock of a dead holder', async () => {
   const folder = await temporaryFolder();
   await deadHolder(folder, 'hold-append', 'eventlog.jsonl');
   let inside = 0;
@@ -150,7 +150,7 @@ test('locks are not kept behind a symbolic link', async () => {
   await expect(lockAppend(folder, 'eventlog.jsonl', ACTOR)).rejects.toThrow('UNSAFE_PATH');
 });
 
-test('a file that is no lock is told, not removed', async () => {
+test('a file that is not a lock is reported, not removed', async () => {
   const folder = await temporaryFolder();
   await mkdir(locksFolder(folder));
   await writeFile(join(locksFolder(folder), 'x.lock'), '{"id":"000000000000","pid":0}');
@@ -158,7 +158,7 @@ test('a file that is no lock is told, not removed', async () => {
   expect(await listLocks(join(folder, 'none'), ACTOR.host)).toEqual([]);
 });
 
-test('of two that unlock a dead holder one succeeds, and a lock taken since then stays', async () => {
+test('only one of two concurrent unlocks succeeds, and a lock taken since then stays', async () => {
   const folder = await temporaryFolder();
   const holder = await deadHolder(folder, 'hold-stack', 'prod');
   const removed = await Promise.all([1, 2, 3].map(() => removeLock(folder, holder.id, ACTOR.host)));
@@ -169,7 +169,7 @@ test('of two that unlock a dead holder one succeeds, and a lock taken since then
   await held.release();
 });
 
-test('an empty lock file is what a system crash left: nobody holds it', async () => {
+test('an empty lock file, as left by a system crash, has no holder', async () => {
   const folder = await temporaryFolder();
   await (await lockAppend(folder, 'eventlog.jsonl', ACTOR)).release();
   const held = await lockAppend(folder, 'eventlog.jsonl', ACTOR);
