@@ -11,7 +11,7 @@ function workflow(count: number, change: (index: number, text: string) => string
 }
 
 describe('a long playbook', () => {
-  it('gives the same steps and places as a short one', async () => {
+  it('gives the same steps and positions as a short one', async () => {
     const text = playbook(workflow(130));
     expect(cutWorkflow(text)?.items).toHaveLength(3);
     const { playbook: loaded } = await load(text);
@@ -54,13 +54,13 @@ describe('a long playbook', () => {
     ],
     ['a tab in the middle', (text: string) => text.replace('  - step: s70\n', '  - step: s70\n\t'), 'YAML_INVALID'],
     ['a duplicate key in the middle', (text: string) => text.replace('project_id: p70,', 'note: a,'), 'DUPLICATE_KEY'],
-  ])('with %s is judged as a whole', async (_name, change, expected) => {
+  ])('with %s is validated as a whole', async (_name, change, expected) => {
     const { playbook: loaded, diagnostics } = await load(change(playbook(workflow(130))));
     expect(loaded).toBeNull();
     expect(diagnostics.map((item) => `${item.code}: ${item.detail}`).join('\n')).toContain(expected);
   });
 
-  it('has places of the whole file in complaints', async () => {
+  it('reports positions relative to the whole file', async () => {
     const text = playbook(workflow(130)).replace('project_id: p100', 'project_idd: p100');
     expect(await error(text)).toMatch(/^206:\d+ UNKNOWN_KEY/);
   });

@@ -112,7 +112,7 @@ describe('infra.yaml', () => {
     expect(await refused(`${text}\n`)).toContain(expected);
   });
 
-  it('may say nothing', async () => {
+  it('may be empty', async () => {
     for (const text of ['', '\n', '# nothing yet\n']) {
       expect((await parseProjectConfig(at('repo', 'infra.yaml'), text)).config).toMatchObject({
         stack: null,
@@ -121,7 +121,7 @@ describe('infra.yaml', () => {
     }
   });
 
-  it("can't lead the log out through a link", async () => {
+  it("can't redirect the log outside through a symlink", async () => {
     await symlink(folder, at('repo', 'out'));
     expect(await refused('eventlog: out/events.jsonl\n')).toContain('must be a file inside its folder');
     const { config } = await parseProjectConfig(
