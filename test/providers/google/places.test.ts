@@ -28,7 +28,7 @@ describe('the URN of a folder', () => {
   test.each([
     ['by reference', nameOf('outer')],
     ['by display name', 'folders/by-display-name/00-outer'],
-  ])('inside a folder of the playbook (%s) has the place of that one', (_, parent) => {
+  ])("inside a folder of the playbook (%s) extends that folder's path", (_, parent) => {
     const inner = declarationOf('inner', [folder('outer', ORG, '00-outer'), folder('inner', parent, '10-inner')]);
     expect(inner.urn).toBe('google:cloudresourcemanager:folder:organizations/1/00-outer/10-inner');
     expect(inner.desired['parent']).toEqual(nameOf('outer'));
@@ -54,7 +54,7 @@ describe('the URN of a folder', () => {
     expect(process.cpuUsage(before).user / 1e6).toBeLessThan(5);
   });
 
-  it('has the declared parent where the playbook does not make that one', () => {
+  it('uses the parent as written when the playbook does not create it', () => {
     expect(declarationOf('f', [folder('f', 'folders/12', 'aaa')]).urn).toBe(
       'google:cloudresourcemanager:folder:folders/12/aaa',
     );
@@ -63,7 +63,7 @@ describe('the URN of a folder', () => {
     expect(live.options).toEqual({ organization: 'organizations/1' });
   });
 
-  it('is one for an ensure and for the delete inside a folder that goes as well', () => {
+  it('is the same for an ensure and for a delete whose parent is also deleted', () => {
     const gone = (address: string, parent: string, name: string) =>
       stepOf(address, 'cloudresourcemanager.folders.delete', { parent, display_name: name }, GUARD);
     const inner = declarationOf('inner', [
@@ -74,14 +74,14 @@ describe('the URN of a folder', () => {
     expect(inner.desired['parent']).toBe('folders/by-display-name/00-outer');
   });
 
-  it('does not go round in circles', () => {
+  it('does not loop on cyclic parents', () => {
     const { declarations } = linked([folder('a', nameOf('b'), 'aaa'), folder('b', nameOf('a'), 'bbb')]);
     expect(declarations.get('a')?.urn).toBeNull();
   });
 });
 
 describe('a folder by its display name', () => {
-  it('at the top of the tree goes before one of that name further down', () => {
+  it('prefers a top-level folder to a deeper one of that name', () => {
     const steps = [
       folder('top', ORG, 'dev'),
       folder('team', ORG, 'team'),
@@ -123,7 +123,7 @@ describe('a folder by its display name', () => {
     expect(diagnostics[0]?.hint).toContain('require_org');
   });
 
-  it('in another organisation is not the one that is meant', () => {
+  it('never matches a folder of another organisation', () => {
     const step = stepOf('p', 'cloudresourcemanager.projects.ensure', {
       parent: 'folders/by-display-name/aaa',
       project_id: 'acme-prod',
@@ -137,7 +137,7 @@ describe('a folder by its display name', () => {
     });
   });
 
-  it('can be where a grant stands: its URN is known when the folder is', () => {
+  it('can take a grant, whose URN is known once the folder is', () => {
     const grant = stepOf(
       'g',
       'cloudresourcemanager.folders.iam.ensure_binding',
@@ -154,7 +154,7 @@ describe('a folder by its display name', () => {
   });
 });
 
-it('a project may lie in a place that only a result names', () => {
+it("a project's parent may come from a result", () => {
   const declaration = declarationOf('p', [
     stepOf('r', 'cloudresourcemanager.projects.describe', { project_id: 'other-prod' }),
     project('p', unknownOf([{ address: 'r', path: 'resource.parent' }])),
@@ -163,7 +163,7 @@ it('a project may lie in a place that only a result names', () => {
   expect(declaration.needs).toEqual([]);
 });
 
-it('steps that are skipped or of others take no part', () => {
+it('ignores skipped steps and those of other providers', () => {
   const skipped = folder('a', ORG, 'aaa', { ...GUARD, skip: { kind: 'not_selected', detail: '' } });
   const { declarations } = linked([
     skipped,

@@ -70,12 +70,12 @@ async function exchangeWith(
 const USER = { type: 'authorized_user', client_id: 'id', client_secret: SECRET, refresh_token: `${SECRET}-refresh` };
 const granted = (token: string) => json(200, { access_token: token, expires_in: 3600, token_type: 'Bearer' });
 
-describe('whose authority', () => {
+describe('the choice of credential', () => {
   it('is never ambient: a step without auth is refused', async () => {
     expect(await resolve({ auth: null })).toMatchObject(unusable('AUTH_REQUIRED'));
   });
 
-  it('a name counts only where the caller has configured some', async () => {
+  it("checks a credential's name only if the caller configured any", async () => {
     const named = { ...BEARER, credential: 'ghost', tokenEnv: 'INFRA_TOKEN' };
     const environment = { INFRA_TOKEN: 'abc' };
     expect(await resolve({ auth: named, environment })).toMatchObject({ kind: 'ok' });
@@ -88,7 +88,7 @@ describe('whose authority', () => {
     );
   });
 
-  it("the caller's configuration decides under its name", async () => {
+  it("follows the caller's configuration for that name", async () => {
     const credentials = { ci: { type: 'bearer', token_env: 'MY_TOKEN', quota_project: 'acme-admin' } } as const;
     const resolved = await resolve({
       auth: { ...AUTH, credential: 'ci' },
@@ -103,7 +103,7 @@ describe('whose authority', () => {
     expect(await tokenOf(resolved)).toBe('mine');
   });
 
-  it.each(['yc_profile', 'magic'])('%s is of no use here', async (type) => {
+  it.each(['yc_profile', 'magic'])('refuses %s', async (type) => {
     expect(await resolve({ auth: { ...AUTH, type } })).toMatchObject(unusable('AUTHENTICATION', type));
   });
 
@@ -210,7 +210,7 @@ describe('an endpoint of a playbook', () => {
     ).toMatchObject(unusable('ENDPOINT_NOT_ALLOWED'));
   });
 
-  it('gets a bearer that the playbook spells', async () => {
+  it('gets a bearer token that the playbook specifies', async () => {
     const resolved = await resolve({ auth, endpoint: ENDPOINT, allowedEndpoints });
     expect(resolved).toMatchObject({
       kind: 'ok',
@@ -295,7 +295,7 @@ describe('an endpoint of a playbook', () => {
     ).toMatchObject(unusable('ENDPOINT_NOT_ALLOWED'));
   });
 
-  it("that is Google's own is one like any other", async () => {
+  it("must be allowed even if it is Google's own", async () => {
     expect(await resolve({ auth, endpoint: CLOUD_ENDPOINTS })).toMatchObject(unusable('ENDPOINT_NOT_ALLOWED'));
   });
 
@@ -399,7 +399,7 @@ describe('application default credentials', () => {
     expect(seen.length).toBe(before);
   });
 
-  it('are asked for again after a passing failure', async () => {
+  it('are requested again after a transient failure', async () => {
     let failing = true;
     const { exchange: loopback } = await exchangeWith(granted('token-1'));
     const exchange: typeof fetch = (input, init) => {
@@ -428,7 +428,7 @@ describe('application default credentials', () => {
     });
   });
 
-  it("of an external account whose own token can't be read fail, and ask nobody", async () => {
+  it('of an external account with an unreadable subject token fail without a request', async () => {
     const { exchange, urls } = await exchangeWith(granted('never'));
     const resolved = await adc(EXTERNAL, { exchange });
     if (resolved.kind !== 'ok') throw new Error(resolved.why.detail);
@@ -450,7 +450,7 @@ describe('application default credentials', () => {
     expect(resolved).toMatchObject({ quotaProject });
   });
 
-  it('act as a service account where the caller says so', async () => {
+  it('impersonate a service account when the caller asks', async () => {
     const expireTime = new Date(Date.now() + 3_600_000).toISOString();
     const { exchange, seen, urls } = await exchangeWith(
       granted('source'),
@@ -470,7 +470,7 @@ describe('application default credentials', () => {
     expect(resolved.kind === 'ok' && resolved.tokenSource.description).toContain(impersonate);
   });
 
-  it('that may not act as it say which role is missing, without a token', async () => {
+  it('that may not impersonate it name the missing role, and show no token', async () => {
     const refused = json(403, { error: { code: 403, status: 'PERMISSION_DENIED', message: 'no' } });
     const { exchange } = await exchangeWith(granted(`${SECRET}-source`), refused);
     const impersonate = 'infra@acme-admin.iam.gserviceaccount.com';
@@ -491,14 +491,14 @@ describe('application default credentials', () => {
     expect(JSON.stringify(result)).not.toContain(SECRET);
   });
 
-  it('act as nobody whose name is no service account', async () => {
+  it('refuse to impersonate anything but a service account', async () => {
     const credentials = { ci: { type: 'gcp_adc', impersonate: 'x/../y' } } as const;
     expect(await adc(USER, { auth: { ...AUTH, credential: 'ci' }, credentials })).toMatchObject(
       unusable('AUTHENTICATION', 'impersonate'),
     );
   });
 
-  it('lie where gcloud puts them', async () => {
+  it('are found where gcloud puts them', async () => {
     const CLOUDSDK_CONFIG = await mkdtemp(path.join(folder, 'sdk-'));
     await writeFile(path.join(CLOUDSDK_CONFIG, 'application_default_credentials.json'), JSON.stringify(USER));
     const resolved = await resolve({ environment: { CLOUDSDK_CONFIG } });
@@ -508,7 +508,7 @@ describe('application default credentials', () => {
     });
   });
 
-  it('may be nowhere', async () => {
+  it('may be missing', async () => {
     expect(await resolve({})).toMatchObject({
       ...unusable('AUTHENTICATION', 'no metadata server'),
       why: { hint: 'gcloud auth application-default login' },
@@ -541,11 +541,11 @@ describe('application default credentials', () => {
     'https://googleapis.com.evil.example/t',
     'https://u:p@sts.googleapis.com/',
     'nonsense',
-  ])('exchange nothing at %s', async (token_url) => {
+  ])('never exchange a token at %s', async (token_url) => {
     expect(await adc({ ...EXTERNAL, token_url })).toMatchObject(unusable('AUTHENTICATION', 'token_url'));
   });
 
-  it('look into the sources of an impersonating file too', async () => {
+  it('also check the source credentials of an impersonation file', async () => {
     const service_account_impersonation_url =
       'https://iamcredentials.googleapis.com/v1/projects/-/serviceAccounts/a@b.iam.gserviceaccount.com:generateAccessToken';
     const content = {
@@ -590,12 +590,12 @@ describe("a key file of the caller's", () => {
       ...(exchange === undefined ? {} : { exchange }),
     });
 
-  it("is a service account's", async () => {
+  it('may be a service account key', async () => {
     const { exchange } = await exchangeWith(granted('sa-token'));
     expect(await tokenOf(await key(await file('sa.json', serviceAccount()), exchange))).toBe('sa-token');
   });
 
-  it('is nothing else', async () => {
+  it('may be of no other type', async () => {
     expect(await key(await file('user.json', USER))).toMatchObject(unusable('AUTHENTICATION', 'type'));
     expect(await key(await file('ext.json', EXTERNAL))).toMatchObject(unusable('AUTHENTICATION', 'type'));
     expect(await key(await file('uni.json', { ...serviceAccount(), universe_domain: 'x.y' }))).toMatchObject(

@@ -18,7 +18,7 @@ import {
 } from './loopback.ts';
 
 describe('a request', () => {
-  it('carries the token, the user agent and no wish for compression', async () => {
+  it('carries the token and the user agent, and does not ask for compression', async () => {
     const server = await serve(ok);
     const result = await clientFor(server).call({ ...READ, query: { pageSize: '50', names: ['a', 'b'] } });
     expect(result).toEqual({ kind: 'ok', body: { name: 'projects/1' } });
@@ -30,7 +30,7 @@ describe('a request', () => {
     expect(request?.headers['content-type']).toBeUndefined();
   });
 
-  it('carries a body as JSON and a length where there is none', async () => {
+  it('sends a body as JSON, and a length even without a body', async () => {
     const server = await serve(ok);
     const client = clientFor(server);
     await client.call(CREATE);
@@ -121,7 +121,7 @@ describe('an answer', () => {
     ['a string', json(200, 'x')],
     ['too deep', raw(200, `{"a":${'['.repeat(200)}${']'.repeat(200)}}`)],
     ['too long', raw(200, JSON.stringify({ a: 'x'.repeat(5000) }))],
-  ])('that is %s is invalid for a read and leaves a write open', async (_what, act) => {
+  ])('that is %s is invalid for a read and leaves a write uncertain', async (_what, act) => {
     const server = await serve(act);
     const client = clientFor(server, { limits: { bodyBytes: 4096 } });
     expect(await client.call(READ)).toMatchObject({ kind: 'lost', diagnostic: { code: 'INVALID_RESPONSE' } });
@@ -146,7 +146,7 @@ describe('an answer', () => {
     expect(server.seen).toHaveLength(1);
   });
 
-  it('that repeats the token reaches nobody', async () => {
+  it('that echoes the token does not leak it', async () => {
     const echo = await serve(json(200, { displayName: `it is ${TOKEN}` }));
     const told = await clientFor(echo).call(READ);
     const refusing = await serve(
@@ -178,7 +178,7 @@ describe('an answer', () => {
 });
 
 describe('time and interruption', () => {
-  it('gives up a silent read with TIMEOUT and leaves a silent write open', async () => {
+  it('times out an unanswered read with TIMEOUT, and leaves an unanswered write uncertain', async () => {
     const server = await serve(silence);
     const client = clientFor(server, { limits: { requestMs: 300 } });
     expect(await client.call(READ)).toMatchObject({ kind: 'lost', diagnostic: { code: 'TIMEOUT' } });
@@ -211,7 +211,7 @@ describe('time and interruption', () => {
     expect(server.seen).toHaveLength(0);
   });
 
-  it('leaves a write open when interrupted on its way', async () => {
+  it('leaves a write uncertain when interrupted in flight', async () => {
     const controller = new AbortController();
     const server = await serve(interrupt(controller));
     const client = clientFor(server);
@@ -220,14 +220,14 @@ describe('time and interruption', () => {
     expect(result.kind === 'lost' && result.diagnostic.detail).toContain('interrupted');
   });
 
-  it('says INTERRUPTED for a read that was interrupted on its way', async () => {
+  it('reports INTERRUPTED for a read interrupted in flight', async () => {
     const controller = new AbortController();
     const server = await serve(interrupt(controller));
     const result = await clientFor(server).call({ ...READ, signal: controller.signal });
     expect(result).toMatchObject({ kind: 'lost', diagnostic: { code: 'INTERRUPTED' } });
   });
 
-  it('stays open about a write whose unanswered try was followed by an interruption', async () => {
+  it('leaves a write uncertain when interrupted after an unanswered try', async () => {
     const controller = new AbortController();
     const server = await serve(reset);
     const timing = fakeTiming();
@@ -237,7 +237,7 @@ describe('time and interruption', () => {
     expect(result).toMatchObject({ kind: 'lost', diagnostic: { code: 'OUTCOME_UNKNOWN' } });
   });
 
-  it('waits for room, and leaves the queue when interrupted', async () => {
+  it('waits for a free slot, and leaves the queue when interrupted', async () => {
     const controller = new AbortController();
     const server = await serve(silence);
     const client = clientFor(server, { concurrency: 1, limits: { requestMs: 60 } });
@@ -263,9 +263,9 @@ describe('time and interruption', () => {
   });
 });
 
-describe('no connection', () => {
+describe('a failed connection', () => {
   it.each([READ, CREATE, { ...CREATE, repeatability: 'idempotent' as const }])(
-    'is tried six times, then nothing was sent',
+    'is tried six times, then reported as not sent',
     async (call) => {
       const timing = fakeTiming();
       const client = createGoogleClient({
@@ -282,7 +282,7 @@ describe('no connection', () => {
     },
   );
 
-  it('whose TLS handshake fails is the same: nothing was sent', async () => {
+  it('in the TLS handshake is also reported as not sent', async () => {
     const server = await serve(ok);
     const crm = `${server.origin.replace('http:', 'https:')}/v3`;
     const result = await clientFor(server, { endpoints: { crm, billing: null, serviceusage: null } }).call(CREATE);
@@ -290,7 +290,7 @@ describe('no connection', () => {
     expect(server.seen).toHaveLength(0);
   });
 
-  it('after a try that may have been carried out leaves a write open', async () => {
+  it('after a try that may have taken effect leaves a write uncertain', async () => {
     const server = await serve(reset);
     const timing = fakeTiming();
     const client = clientFor(server, { timing: { ...timing, sleep: () => server.stop() } });
