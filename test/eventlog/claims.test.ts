@@ -39,9 +39,9 @@ const gone = factOf('a', { verb: 'delete', outcome: 'deleted' });
 
 test.each<[string, readonly (readonly ProviderFact[])[], readonly string[]]>([
   ['claims of two logs are in conflict', [[claim('x')], [claim('y')]], ['x', 'y']],
-  ['a claim that the later log ended is in none', [[claim('x')], [forget('x'), claim('y')]], []],
-  ['nor is one of what was deleted', [[claim('x')], [gone, claim('y')]], []],
-  ['one stack in both is in none', [[claim('x')], [claim('x')]], []],
+  ['a claim that the later log ended is not a conflict', [[claim('x')], [forget('x'), claim('y')]], []],
+  ['a claim on a deleted resource is not a conflict', [[claim('x')], [gone, claim('y')]], []],
+  ['one stack in both is not a conflict', [[claim('x')], [claim('x')]], []],
   ['a conflict inside one of them stays', [[claim('x'), claim('y')], [claim('y')]], ['x', 'y']],
 ])('of several logs, %s', (_, logs, stacks) => {
   const folded = logs.map((log) => {
