@@ -1,11 +1,12 @@
 import { readFileSync } from 'node:fs';
-import * as nodeModule from 'node:module';
+import { Module } from 'node:module';
 import { basename, dirname, join } from 'node:path';
 import { Script } from 'node:vm';
 
 type Load = (chunk: NodeJS.Module, filename: string) => unknown;
 interface ModuleInternals {
-  readonly Module: { wrap(source: string): string; readonly _extensions: { '.js': Load } };
+  wrap(source: string): string;
+  readonly _extensions: { '.js': Load };
   readonly enableCompileCache?: (folder: string) => unknown;
 }
 
@@ -15,12 +16,12 @@ interface ModuleInternals {
  */
 export function setUpCodeCache(folder: string): void {
   // Node's types omit the internals of its module loader.
-  const internals = nodeModule as unknown as ModuleInternals;
+  const internals = Module as unknown as ModuleInternals;
   if (internals.enableCompileCache !== undefined) internals.enableCompileCache(join(folder, 'cache'));
-  else compileThroughCache(internals.Module, folder);
+  else compileThroughCache(internals, folder);
 }
 
-function compileThroughCache(loader: ModuleInternals['Module'], folder: string): void {
+function compileThroughCache(loader: ModuleInternals, folder: string): void {
   const cache = join(folder, 'cache', `${process.version}-${process.arch}`);
   const load = loader._extensions['.js'];
   loader._extensions['.js'] = (chunk, filename) => {
