@@ -4,7 +4,8 @@ import { median, round, run } from './measure.mjs';
 import { looped, writtenOut } from './playbooks.mjs';
 
 const SIZES = [100, 1000, 10_000];
-const ROUNDS = 9;
+/** Short runs vary the most, and are cheap to repeat. */
+const ROUNDS = { 100: 51, 1000: 9, 10000: 5 };
 const TARGETS = { 'written out 10000': '2000 ms, 300 MB', 'looped 10000': '1000 ms' };
 
 export async function plans(bench) {
@@ -31,7 +32,7 @@ async function planOf({ folder, cli }, kind, make, size) {
   const file = join(folder, `${kind.replace(' ', '-')}-${size}.yaml`);
   writeFileSync(file, make(size));
   const runs = [];
-  for (let index = 0; index < ROUNDS; index += 1)
+  for (let index = 0; index < ROUNDS[size]; index += 1)
     runs.push(await run([cli, 'plan', file, '--offline', '--no-save', '--format', 'json', '-q'], { cwd: folder }));
   const value = round(median(runs.map(({ ms }) => ms)), 0);
   const target = TARGETS[`${kind} ${size}`];

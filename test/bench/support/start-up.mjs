@@ -4,7 +4,7 @@ import { compare } from './measure.mjs';
 import { writtenOut } from './playbooks.mjs';
 
 const NOTHING = ['-e', '0'];
-const ROUNDS = 25;
+const ROUNDS = 101;
 
 export async function startUp({ folder, cli }) {
   writeFileSync(join(folder, 'ten.yaml'), writtenOut(10));
