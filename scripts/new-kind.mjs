@@ -5,7 +5,8 @@ import { dirname, join } from 'node:path';
 import { stringify } from 'yaml';
 import { loadSource, root } from './load-source.mjs';
 
-const PROJECT = 'acme-example';
+// One of the projects in which test/cli/google/curated-kinds.test.ts applies every kind's example.
+const PROJECT = 'acme-data';
 const ORGANIZATION = '123456789012';
 const IDS = {
   project: PROJECT,
@@ -32,7 +33,7 @@ const kind = GENERIC_KINDS.named(name);
 const collections = kind?.api.collections().filter(({ type }) => type !== undefined) ?? [];
 if (collections.length === 0)
   fail(
-    `The API tables have no writable kind ${name}; ${didYouMean(name, kindNames(service)) ?? 'see docs/adding-a-kind.md'}`,
+    `The API tables have no writable kind ${name}; ${didYouMean(name, kindNames(service)) ?? 'infra explain google.<service> lists the kinds'}`,
   );
 
 const collection = collections.find(({ pattern }) => pattern.startsWith('projects/')) ?? collections[0];
@@ -44,7 +45,7 @@ const files = {
   [`fixtures/kinds/${stem}.yaml`]: fixtureText(),
 };
 const paths = Object.keys(files);
-for (const path of paths) if (existsSync(join(root, path))) fail(`${path} exists already.`);
+for (const path of paths) if (existsSync(join(root, path))) fail(`${path} already exists.`);
 for (const path of paths) {
   mkdirSync(dirname(join(root, path)), { recursive: true });
   writeFileSync(join(root, path), files[path]);

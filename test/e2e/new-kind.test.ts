@@ -1,0 +1,26 @@
+import { cpSync, rmSync, symlinkSync } from 'node:fs';
+import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { execa } from 'execa';
+import { expect, test } from 'vitest';
+import { temporaryFolder } from '../support/temporary-folder.ts';
+
+const ROOT = fileURLToPath(new URL('../..', import.meta.url));
+const COPIED = ['src', 'scripts', 'test', 'fixtures', 'docs', 'README.md', 'package.json', 'tsconfig.json', 'vitest.config.ts'];
+const OWN_TEST = 'test/providers/google/kinds/pubsub-schema.test.ts';
+const WRITTEN = ['src/providers/google/kinds/pubsub-schema.ts', 'fixtures/kinds/pubsub-schema.yaml', OWN_TEST];
+
+test('a kind as new:kind writes it passes its own test and the test of all examples', { timeout: 200_000 }, async () => {
+  const cwd = temporaryFolder();
+  for (const path of COPIED) cpSync(join(ROOT, path), join(cwd, path), { recursive: true });
+  symlinkSync(join(ROOT, 'node_modules'), join(cwd, 'node_modules'), 'junction');
+  // A contributor who follows docs/adding-a-kind.md has these files already.
+  for (const path of WRITTEN) rmSync(join(cwd, path), { force: true });
+  const node = (...argv: string[]) => execa(process.execPath, argv, { cwd, timeout: 90_000 });
+
+  await node('scripts/new-kind.mjs', 'google.pubsub.schemas');
+
+  const tests = [OWN_TEST, 'test/cli/google/curated-kinds.test.ts', '--testNamePattern', 'is created'];
+  const { stdout } = await node('node_modules/vitest/vitest.mjs', 'run', ...tests, '--maxWorkers=1', '--reporter=json');
+  expect(JSON.parse(stdout).numPassedTests).toBe(2);
+});
