@@ -41,7 +41,10 @@ const PRUNE: Flag<boolean | undefined> = {
   help: 'also delete owned resources that the playbook no longer declares',
   unset: undefined,
 };
-export const PRUNE_FLAGS = [PRUNE, toggle('--no-prune', "don't, even if the playbook's defaults say prune: true")];
+export const PRUNE_FLAGS = [
+  PRUNE,
+  toggle('--no-prune', "don't prune, even if the playbook's defaults say prune: true"),
+];
 
 /** A verb that lacks one of these says that it has no meaning there, not that it is unknown. */
 const COMMON_FLAGS = {

@@ -182,7 +182,7 @@ export interface Claims {
 
 export const NO_CLAIMS: Claims = { claims: [], contested: [] };
 
-/** Updates a URN's claims with its next fact. A transfer (one stack forgets, the next adopts) is no conflict. */
+/** Updates a URN's claims with its next fact. A transfer (one stack forgets, the next adopts) is not a conflict. */
 export function foldClaims(before: Claims, fact: ProviderFact): Claims {
   const { claims, contested } = before;
   if (assertsOwnership(fact))

@@ -100,7 +100,7 @@ export function sequenceOf(row: LosslessJson): number | null {
   return typeof sequence === 'number' ? sequence : null;
 }
 
-/** Null for a row without a sequence number; undefined for a line that is no row. */
+/** Null for a row without a sequence number; undefined for a line that is not a row. */
 export function sequenceIn(line: Line): number | null | undefined {
   const value = tryParse(bytesOf(line).toString());
   return typeof value === 'object' && value !== null ? sequenceOf(value) : undefined;

@@ -69,7 +69,7 @@ export interface Deletion {
   /** A resource that stays keeps the resources that it uses. */
   readonly uses?: Uses;
   readonly includeFound: boolean;
-  /** Whether a container that is no candidate, and is protected only by default, keeps its own stack's contents. */
+  /** Whether a container that is not a candidate, and is protected only by default, keeps its own stack's contents. */
   shieldsByDefault(container: Owned): boolean;
 }
 

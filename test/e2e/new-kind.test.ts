@@ -6,11 +6,23 @@ import { expect, test } from 'vitest';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 
 const ROOT = fileURLToPath(new URL('../..', import.meta.url));
-const COPIED = ['src', 'scripts', 'test', 'fixtures', 'docs', 'README.md', 'package.json', 'tsconfig.json', 'vitest.config.ts'];
+const COPIED = [
+  'src',
+  'scripts',
+  'test',
+  'fixtures',
+  'docs',
+  'README.md',
+  'package.json',
+  'tsconfig.json',
+  'vitest.config.ts',
+];
 const OWN_TEST = 'test/providers/google/kinds/pubsub-schema.test.ts';
 const WRITTEN = ['src/providers/google/kinds/pubsub-schema.ts', 'fixtures/kinds/pubsub-schema.yaml', OWN_TEST];
 
-test('a kind as new:kind writes it passes its own test and the test of all examples', { timeout: 200_000 }, async () => {
+test('a kind as new:kind writes it passes its own test and the test of all examples', {
+  timeout: 200_000,
+}, async () => {
   const cwd = temporaryFolder();
   for (const path of COPIED) cpSync(join(ROOT, path), join(cwd, path), { recursive: true });
   symlinkSync(join(ROOT, 'node_modules'), join(cwd, 'node_modules'), 'junction');

@@ -241,7 +241,7 @@ Claimed by several stacks (1)
 Not to be deleted:
   u:k: protected
 
-Nothing is to be deleted, so x.yaml was not written.
+There is nothing to delete, so x.yaml was not written.
 `);
   expect(renderOrphans(orphansReport(), null, PLAIN)).toContain('No orphans.');
 });

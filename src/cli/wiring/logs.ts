@@ -46,7 +46,7 @@ async function checkLogsExist({ command, output }: Call, workspace: Workspace): 
   // `doctor` must go on to its other checks.
   if (command === 'doctor') return;
   for (const source of [...workspace.readEventlogs, workspace.eventlog]) {
-    // The default log is missing until the first apply, which is no mistake.
+    // The default log is missing until the first apply, which is not an error.
     if (source.kind !== 'file' || source.path === workspace.folder.eventlog) continue;
     if ((await lstat(source.path).catch(systemCode)) !== 'ENOENT') continue;
     if (source !== workspace.eventlog || !STARTERS.has(command))

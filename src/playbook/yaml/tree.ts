@@ -89,7 +89,7 @@ export function nodeAt(node: TreeNode, [key, ...rest]: readonly (string | number
   return next ? nodeAt(next, rest) : node;
 }
 
-/** Null if the node is no mapping, or lacks the key. */
+/** Null if the node is not a mapping, or lacks the key. */
 export function child(node: TreeNode | null, key: string): TreeNode | null {
   return entryOf(node, key)?.value ?? null;
 }

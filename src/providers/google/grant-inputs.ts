@@ -53,7 +53,7 @@ const conditionField = mapField('condition', (value, path) => readMembers(CONDIT
 export const GRANT_INPUT = [roleField, { ...memberField, read: readLateMember }, conditionField];
 export const REMOVAL_INPUT = [roleField, memberField, conditionField];
 
-/** The results that a member may wait for, each with a sample that stands in for it while the member is checked. */
+/** The step results that a member may refer to. Each has a sample value, to check the member before the apply. */
 const LATE_IN_MEMBER: ReadonlyMap<string, string> = new Map([
   ['resource.projectNumber', '123456789012'],
   ['resource.name', 'projects/123456789012/locations/global/workloadIdentityPools/example'],

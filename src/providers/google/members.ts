@@ -4,7 +4,7 @@ import { hasWildcard } from './inputs.ts';
 /** The ways in which a resource's policy differs from most. */
 export interface PolicyLimits {
   readonly refusesPublic?: boolean;
-  /** It may take `projectOwner:` and the like. */
+  /** The policy accepts Google's convenience members, such as `projectOwner:`. */
   readonly takesConvenience?: boolean;
   readonly conditionWarning?: string;
 }

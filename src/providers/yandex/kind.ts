@@ -48,7 +48,7 @@ const CHANGES = {
   replace: {
     rule: 'fixed',
     refusal:
-      'would take another NOUN, and infra replaces nothing as a side effect: keep the live value, or delete this one explicitly and create it anew',
+      'can only be changed by replacing the NOUN, and infra replaces nothing as a side effect: keep the live value, or delete the resource explicitly and create it again',
   },
   stop: {
     rule: 'fixed',

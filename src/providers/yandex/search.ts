@@ -55,7 +55,7 @@ export class Search {
     const live = (await this.#byId()) ?? (await this.#inList());
     if (live === null || !isInOtherZone(live, desired)) return live;
     const detail = `The ${live.kind} ${live.id} is in ${live.zoneId}, not in ${desired['zone_id']}, and infra moves nothing between zones.`;
-    throw failure('CONFLICT', detail, 'Keep its zone, or delete it explicitly and create it anew.');
+    throw failure('CONFLICT', detail, 'Keep its zone, or delete it explicitly and create it again.');
   }
 
   /** Finds the result of an interrupted create. All creates of a run share one nonce; ownership tells them apart. */

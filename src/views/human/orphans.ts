@@ -70,7 +70,7 @@ function removalLines({ file, command, steps, kept }: WrittenRemoval): readonly 
     ...(left.length === 0 ? [] : ['', 'Not to be deleted:', ...left]),
     '',
     ...(steps === 0
-      ? [`Nothing is to be deleted, so ${escapeText(file)} was not written.`]
+      ? [`There is nothing to delete, so ${escapeText(file)} was not written.`]
       : [`To delete ${steps === 1 ? 'it' : `these ${steps}`}, review the playbook that was written:`, `  ${command}`]),
   ];
 }

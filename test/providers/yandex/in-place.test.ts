@@ -8,7 +8,8 @@ type Edit = readonly [from: string, to: string];
 
 const STOP = 'can only be changed while the machine is stopped, and infra never stops one';
 const INTERFACE = "is a change of the machine's network interface, which infra does not make";
-const another = (noun: string) => `would take another ${noun}, and infra replaces nothing as a side effect`;
+const another = (noun: string) =>
+  `can only be changed by replacing the ${noun}, and infra replaces nothing as a side effect`;
 const OTHER = (step: string, action: string, input: string): Edit => [
   '  - step: instance',
   `  - step: ${step}\n    tool: { kind: provider, action: yandex.${action}.ensure, input: { ${input} } }\n  - step: instance`,

@@ -73,7 +73,7 @@ function candidateOf(drafting: Drafting, live: Live): Candidate | [] {
   const skip = (why: string, detail?: string) => leaveOut(drafting, live, why, detail);
   const standing = standingOf(live.labels, { ...drafting.owner, logicalId: live.labels[RESOURCE_LABEL] ?? '' });
   if (live.isBuiltIn) return skip('resources that the cloud creates and deletes together with a network or a machine');
-  if (live.status === 'DELETING') return skip('what is being deleted');
+  if (live.status === 'DELETING') return skip('resources that are being deleted');
   if (standing === 'foreign')
     return skip('resources whose labels name another owner', ` (${describeOwner(live.labels)})`);
   const found = inputOf(kindOf(live.kind), live);

@@ -64,6 +64,6 @@ function checkImage({ image_id: image, image_family: family, image_folder_id: fo
     return [problem([], 'A disk needs "image_id" or "image_family".', 'MISSING_KEY', 'image_family: ubuntu-2404-lts')];
   if (image === undefined || (family ?? folder) === undefined) return [];
   const key = family === undefined ? 'image_folder_id' : 'image_family';
-  const detail = `"image_id" names one image, so "${key}" can't stand beside it.`;
+  const detail = `"image_id" names one image, so "${key}" can't be set as well.`;
   return [problem([key], detail, 'INPUT_CONFLICT', 'Keep one of them.')];
 }
