@@ -1,9 +1,8 @@
 import { randomBytes } from 'node:crypto';
 import { isJsonObject, type Json } from '../../core/value.ts';
+import { isUnsafe } from '../text.ts';
 
-// Characters that JSON allows unescaped but a terminal may act on: DEL, C1 controls, bidi and invisible characters,
-// line separators, lone surrogates.
-const UNSAFE = /[\p{Cc}\p{Cf}\p{Cs}\p{Zl}\p{Zp}]/gu;
+const BEYOND_ASCII = /[^\n\x20-\x7e]/gu;
 // A CI runner's commands; only inside strings can JSON text have a `#`.
 const RUNNER = /##(?=\w*\[)/g;
 
@@ -14,9 +13,10 @@ function escapeUnits(text: string): string {
   ).join('');
 }
 
+/** Escapes the characters that JSON allows but a terminal may act on, such as C1 controls and bidi marks. */
 function harmless(json: string): string {
   return json
-    .replace(UNSAFE, (character) => (character === '\n' ? character : escapeUnits(character)))
+    .replace(BEYOND_ASCII, (character) => (isUnsafe(character) ? escapeUnits(character) : character))
     .replace(RUNNER, '#\\u0023');
 }
 
