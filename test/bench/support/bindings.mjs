@@ -5,7 +5,7 @@ import { median, round, run } from './measure.mjs';
 import { grants, organisationSeed } from './playbooks.mjs';
 
 const GRANTS = 100;
-const ROUNDS = 9;
+const ROUNDS = 31;
 
 export async function bindings({ folder, cli }) {
   const runs = [];
