@@ -60,7 +60,7 @@ function incompleteRollback({ abort, steps }: Execution, stack: string, kept: re
 
 /** A create that succeeded, in this run or in an interrupted one. */
 export interface Create {
-  /** Its name in `Rollback.needsOf`. */
+  /** The key that `Rollback.needsOf` uses for this resource. */
   readonly key: string;
   readonly address: string;
   readonly fact: ProviderFact;

@@ -164,7 +164,7 @@ export const FLAGS = {
 export type FlagName = keyof typeof FLAGS;
 /** The values of a command line. Flags that the verb does not have are unset. */
 export type Flags = { readonly [Name in FlagName]: (typeof FLAGS)[Name]['unset'] };
-/** In the order of `--help`. */
+/** A command's flags, in the order that `--help` lists them. */
 export type FlagList = readonly (FlagName | Flag)[];
 
 /** A flag with a verb's own help text. */
@@ -209,7 +209,7 @@ export const CONNECTION_FLAGS: FlagList = [
   'parallelism',
 ];
 
-/** For drift and orphans. */
+/** The flags that `drift` and `orphans` share. */
 export const REPORT_FLAGS: FlagList = [
   ...INPUT_FLAGS,
   ...CONNECTION_FLAGS,

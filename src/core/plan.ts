@@ -96,7 +96,7 @@ export interface PlanStep {
   readonly words?: Words | undefined;
 }
 
-/** In printed order. */
+/** The counts of a plan's summary, in printed order. */
 export const SUMMARY_KEYS = CHANGES.flatMap<Change | 'held'>((change) =>
   change === 'blocked' ? ['held', change] : [change],
 );

@@ -4,7 +4,7 @@ import type { Dispatcher } from 'undici';
 import { systemCode } from './problems.ts';
 
 export const EHDB_LIMITS = {
-  /** To connect, TLS included. */
+  /** Includes the TLS handshake. */
   connectMs: 10_000,
   /** For one request as a whole. */
   requestMs: 60_000,

@@ -14,7 +14,7 @@ import type { Settlement, StepRun } from './step-run.ts';
 export interface Planning extends Aliases {
   readonly ports: EnginePorts;
   readonly prepared: Prepared;
-  /** By URN. */
+  /** Keyed by URN. */
   readonly openIntents: Map<string, OpenIntent>;
   /** By address: intents that `destroy` settled before it chose its steps. */
   readonly settledBefore?: ReadonlyMap<string, Settlement>;

@@ -27,7 +27,7 @@ import { askAboutRenames, findUndeclared, playbookOf } from './undeclared.ts';
 
 /** A plan, with the steps and sessions that applying it needs. */
 export interface PlanRun extends PlanResult, Pick<PlanContext, 'sessionOf'> {
-  /** By address, dependencies first. */
+  /** Keyed by step address. A step comes after its dependencies. */
   readonly steps: ReadonlyMap<string, StepRun>;
 }
 

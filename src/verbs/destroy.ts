@@ -37,7 +37,7 @@ interface Teardown {
   verdict: IntendedVerdict | null;
 }
 
-/** By address. */
+/** Keyed by step address. */
 type Teardowns = ReadonlyMap<string, Teardown>;
 
 /** `infra destroy`: a delete step for each resource that the playbook ensures and the stack created or adopted. */

@@ -11,7 +11,7 @@ import { contextWords, type HintContext, pathWord } from '../output/next-command
 import { type Authority, authText, endpointText } from '../workspace/authority.ts';
 
 export interface RemovalToWrite extends FoundOrphans {
-  /** As given with `--plan-destroy`. */
+  /** The path given with `--plan-destroy`. */
   readonly file: string;
   readonly authority: Authority;
 }

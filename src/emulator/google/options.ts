@@ -156,7 +156,7 @@ export interface Fault {
 
 export interface RecordedRequest {
   readonly method: string;
-  /** Without the query. */
+  /** The request's path, without its query. */
   readonly path: string;
   readonly query: Readonly<Record<string, readonly string[]>>;
   /** Parsed JSON, the raw text when it is not JSON, undefined when empty. */

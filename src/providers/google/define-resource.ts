@@ -46,7 +46,7 @@ export interface ParsedInput extends Pick<Declaration, 'desired' | 'options' | '
 
 /** One verb of a kind. */
 export interface ActionDefinition extends ResultSources {
-  /** Without `google.`: `cloudresourcemanager.projects.ensure`. */
+  /** The action without its `google.` prefix, such as `cloudresourcemanager.projects.ensure`. */
   readonly name: string;
   readonly kind: StepKind;
   /** Default: `ensure_resource`, `destroy` or `single`, by `kind`. */

@@ -102,10 +102,10 @@ export interface LinkedStep {
 }
 
 interface KindTraits {
-  /** As in actions and URNs. */
+  /** The kind's name in actions and URNs. */
   readonly kind: string;
   readonly service: string;
-  /** As in messages. */
+  /** The kind's name in messages. */
   readonly noun: string;
   readonly plural: string;
   /** Lower numbers come first. A kind is imported after its dependencies, and deleted before them. */

@@ -10,12 +10,12 @@ export interface WorldState {
   lastMicros: number;
   organizations: Record<string, Organization>;
   folders: Record<string, Folder>;
-  /** By number. */
+  /** Keyed by project number. */
   projects: Record<string, Project>;
   /** `projects/NUMBER` for every project id ever used. */
   projectIds: Record<string, string>;
   billingAccounts: Record<string, BillingAccount>;
-  /** By canonical resource name. */
+  /** Keyed by canonical resource name. */
   policies: Record<string, StoredPolicy>;
   liens: Record<string, Lien>;
   operations: Record<string, Operation>;

@@ -50,7 +50,7 @@ export interface Survey {
   readonly folders: readonly JsonObject[];
   /** Sorted by path, with those pending deletion. */
   readonly projects: readonly JsonObject[];
-  /** Of the active projects. */
+  /** The ids of the active projects. */
   readonly projectIds: readonly string[];
   /** The names of the active projects, of the scope, and of the folders. */
   readonly containers: readonly string[];

@@ -131,7 +131,7 @@ function enabledList(project: string): ApiRequest {
   return { service: 'serviceusage', method: 'GET', path: `projects/${segment(project)}/services`, query };
 }
 
-/** By service name. */
+/** A project's enabled services, keyed by service name. */
 export function enabledServices(project: string, reads: Reads): Promise<Answer<ReadonlyMap<string, JsonObject>>> {
   return reads.cached(`services ${project}`, async () => {
     const listed = await reads.list(enabledList(project), 'services', { name: NOT_EMPTY, state: 'string' });

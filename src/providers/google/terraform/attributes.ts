@@ -47,7 +47,7 @@ export class Untranslatable extends Error {
 export interface TranslatedStep {
   /** Tells the steps of one resource apart. The main step has none. */
   readonly suffix?: string;
-  /** Without `google.`. */
+  /** The action without its `google.` prefix. */
   readonly action: string;
   readonly input: JsonObject;
   readonly tool?: JsonObject;

@@ -147,7 +147,7 @@ const SINGLE_TYPES: Readonly<Record<string, TypeRule>> = {
   sql_database_instance: { kind: 'sqladmin.instances' },
 };
 
-/** By type, without `google_`. */
+/** Keyed by Terraform's type without its `google_` prefix. */
 export const TYPES: ReadonlyMap<string, TypeRule> = new Map(allTypes());
 
 function* allTypes(): Generator<[string, TypeRule]> {

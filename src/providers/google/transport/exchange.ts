@@ -30,10 +30,10 @@ export interface Answered<Body = JsonObject | null> {
 const DEFAULT_LIMITS = {
   /** TLS included. */
   connectMs: 10_000,
-  /** For a whole exchange. */
+  /** Covers a request and its whole answer. */
   requestMs: 60_000,
   bodyBytes: 64 * 1024 * 1024,
-  /** To one host. */
+  /** The most connections to one host. */
   connections: 32,
 };
 
@@ -49,7 +49,7 @@ export class Transport {
   readonly #limits: Limits;
   readonly #proxy: HttpProxy | null;
   readonly #secrets: () => readonly string[];
-  /** By origin. */
+  /** One connection pool for each origin. */
   readonly #agents = new Map<string, Promise<Dispatcher>>();
   readonly #openingTunnels = new Set<AbortController>();
 

@@ -9,7 +9,7 @@ function steps(from: number, to: number, by: number): readonly number[] {
   return Array.from({ length: Math.round((to - from) / by) + 1 }, (_, index) => from + index * by);
 }
 
-/** As Yandex Cloud publishes it. */
+/** The machine sizes that Yandex Cloud publishes for each platform. */
 const PLATFORMS: Readonly<Record<string, readonly Offer[]>> = {
   'standard-v1': [
     [5, FEW, [0.5, 1, 1.5, 2]],
