@@ -1,5 +1,5 @@
 import { REDACTED } from '../../../core/redaction.ts';
-import { canonicalJson, isJsonObject, type Json, type JsonObject, objectOf } from '../../../core/value.ts';
+import { canonicalJson, isJsonObject, type Json, type JsonObject, listOf, objectOf } from '../../../core/value.ts';
 import type { Field } from './field.ts';
 import { relativeName } from './names.ts';
 
@@ -8,15 +8,9 @@ type Live = Json | undefined;
 const GUARD = /(^|\.)(etag|fingerprint|labelFingerprint)$/;
 const LABEL = /(^|\.)labels\./;
 const FREE_TEXT = /(^|\.)(description|displayName|title|filter|expression|value|(labels|annotations)\..*)$/;
-/** Lists whose order is their meaning. */
-const SEQUENCE = /(^|\.)(args|commands?|steps|stages)$|^fields$/;
 /** Google's mask for a secret that no table marks. */
 const MASKED = /^\*{4,}[^*]{0,4}$/;
 const RESOURCE_NAME = /^(projects|organizations|folders|billingAccounts|locations|accessPolicies)\/\S+$/;
-
-export function listOf(value: Live): readonly Json[] {
-  return Array.isArray(value) ? value : [];
-}
 
 /** Whether Google may leave this value out of an answer. */
 export function isEmpty(value: Live, field: Field): boolean {
@@ -99,7 +93,7 @@ export class Comparison {
     const { item } = field;
     const fits = (our: number, their: number) => this.same(ours[our] ?? null, theirs[their], item);
     if (ours.every((_, index) => fits(index, index))) return true;
-    if (SEQUENCE.test(field.path)) return false;
+    if (field.isOrdered) return false;
     // Spares the quadratic search for a role's thousands of permissions.
     const sorted = (list: readonly Json[]) => list.map(canonicalJson).sort().join();
     return sorted(ours) === sorted(theirs) || canPairAll(ours.length, fits);

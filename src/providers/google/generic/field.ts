@@ -19,6 +19,21 @@ const TYPES = {
 
 export type FieldType = (typeof TYPES)[keyof typeof TYPES] | 'any';
 
+type PathRule =
+  | 'fixed'
+  | 'writeOnly'
+  | 'sets'
+  | 'ordered'
+  | 'exact'
+  | 'keepFalse'
+  | 'removeFirst'
+  | 'unanswered'
+  | 'ownCopy'
+  | 'notSentBack';
+
+/** Lists whose order is their meaning in every API. */
+const SEQUENCE = /(^|\.)(args|commands?|steps|stages)$|^fields$/;
+
 /** Parts of a create request that infra fills in. */
 const REQUEST_PLUMBING = ['parent', 'requestId', 'validateOnly'];
 
@@ -70,7 +85,28 @@ export class Field {
     return this.#flags.includes('+');
   }
 
-  isIn(rule: 'fixed' | 'writeOnly' | 'sets' | 'exact' | 'keepFalse' | 'removeFirst'): boolean {
+  get isOrdered(): boolean {
+    return this.isIn('ordered') || SEQUENCE.test(this.path);
+  }
+
+  /** Whether `0`, `false` and `{}` differ from no value. */
+  get hasPresence(): boolean {
+    return this.isIn('keepFalse');
+  }
+
+  /** Whether Google's documents or the refinement say that an update can change it. */
+  get isKnownChangeable(): boolean {
+    return this.rules.knownInDepth === true && !this.isFixed;
+  }
+
+  /** The members of this object that can't be set together with `key`. */
+  alternativesTo(key: string): readonly string[] {
+    const { path } = this.at(key);
+    const groups = this.rules.alternatives?.filter((group) => group.includes(path)) ?? [];
+    return groups.flat().flatMap((other) => (other === path ? [] : [other.replace(/.*\./, '')]));
+  }
+
+  isIn(rule: PathRule): boolean {
     return this.rules[rule]?.includes(this.path) === true;
   }
 

@@ -7,6 +7,7 @@ import {
   isKnown,
   type Json,
   type JsonObject,
+  listOf,
   objectOf,
   omit,
   textAt,
@@ -14,7 +15,7 @@ import {
 import type { Target } from '../../lifecycle-provider.ts';
 import { ABSENT, found, invisible, isInsidePending, placeUnknown, unreadable } from '../observing.ts';
 import type { Answer, Reads } from '../reads.ts';
-import { Comparison, listOf } from './compare.ts';
+import { Comparison } from './compare.ts';
 import type { Field } from './field.ts';
 import { projectOf } from './names.ts';
 import { getRequest, type Live, listRequest, ownWrite } from './requests.ts';

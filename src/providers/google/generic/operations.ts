@@ -1,9 +1,8 @@
-import { isJsonObject, type JsonObject, objectOf, textAt } from '../../../core/value.ts';
+import { isJsonObject, type JsonObject, listOf, objectOf, textAt } from '../../../core/value.ts';
 import type { Reads } from '../reads.ts';
 import type { ApiFailure } from '../transport/client.ts';
 import { failureOf, failureOfOperationError } from '../transport/failures.ts';
 import { NAMELESS, type OperationReader } from '../transport/operations.ts';
-import { listOf } from './compare.ts';
 import { encodeName } from './names.ts';
 import { getRequest } from './requests.ts';
 import type { Resource } from './resource.ts';

@@ -55,6 +55,8 @@ export interface Rules {
   /** `references` add to the declared texts; the other rules replace the general ones. */
   readonly order?: Partial<OrderRules>;
 
+  /** Its fixed fields are all listed, so every other field is known to be changeable. */
+  readonly knownInDepth?: boolean;
   readonly fixed?: Paths;
   /** Fields that change in one direction only. The function says whether the declared value can be reached. */
   readonly growing?: ByPath<(declared: Json, live: Json | undefined) => boolean>;
@@ -64,8 +66,26 @@ export interface Rules {
   readonly same?: ByPath<Same>;
   /** Lists in which a repeated element counts once. Order is ignored in other lists too. */
   readonly sets?: Paths;
-  /** Top-level lists that others add to, with the key of their elements. Elements that no step declared stay. */
+  /** Lists whose order is their meaning. A keyed list can be ordered too. */
+  readonly ordered?: Paths;
+  /** The member that identifies a list's elements. Default: `name`, `key`, `group` or `priority`, if it is unique. */
   readonly keyed?: ByPath<string>;
+  /** Lists that others add to. An element that no step declared stays: any, or one that the function accepts. */
+  readonly shared?: ByPath<true | ((element: Json) => boolean)>;
+  /** Groups of sibling fields. Declaring one clears the others of its group that were applied earlier. */
+  readonly alternatives?: readonly Paths[];
+  /** Fields that Google changes because the resource asks for it. The function names the cause, or null for none. */
+  readonly movedByGoogle?: ByPath<(declared: Json, live: Json | undefined, resource: JsonObject) => string | null>;
+  /** Google leaves these out of its answers, so they are compared with the last applied value. */
+  readonly unanswered?: Paths;
+  /** Google answers a copy of its own, so these are compared with the last applied value. */
+  readonly ownCopy?: Paths;
+  /** Live fields that an update leaves out unless the step declares them. */
+  readonly notSentBack?: Paths;
+  /** Dropped fields that `--prune` keeps, beyond protection, backups, retention and keys. Only `null` clears them. */
+  readonly keptByPrune?: ByPath<true | ((declared: JsonObject) => boolean)>;
+  /** Describes a failed state that the usual `state`, `status` and conditions don't show. */
+  readonly failure?: (live: JsonObject) => string | null;
   /** Objects and maps that are managed whole: a key that is left out has to be empty. */
   readonly exact?: Paths;
   /** Members of an object that Google refuses together. Declaring the one clears the listed ones. */

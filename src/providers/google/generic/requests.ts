@@ -1,6 +1,14 @@
-import { displayObject, isJsonObject, type Json, type JsonObject, objectOf, scalarText } from '../../../core/value.ts';
+import {
+  displayObject,
+  isJsonObject,
+  type Json,
+  type JsonObject,
+  listOf,
+  objectOf,
+  scalarText,
+} from '../../../core/value.ts';
 import type { ApiRequest } from '../define-resource.ts';
-import { isUnspecified, listOf } from './compare.ts';
+import { isUnspecified } from './compare.ts';
 import type { Field } from './field.ts';
 import { encodeName, fill, hostOf } from './names.ts';
 import type { Resource } from './resource.ts';

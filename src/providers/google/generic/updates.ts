@@ -1,6 +1,6 @@
 import { REDACTED } from '../../../core/redaction.ts';
-import { isJsonObject, type Json, type JsonObject, jsonEquals, objectOf } from '../../../core/value.ts';
-import { listOf, membersOf } from './compare.ts';
+import { isJsonObject, type Json, type JsonObject, jsonEquals, listOf, objectOf } from '../../../core/value.ts';
+import { membersOf } from './compare.ts';
 import type { Field } from './field.ts';
 import {
   filtered,

@@ -1,5 +1,4 @@
-import { type Json, jsonEquals, objectOf } from '../../../core/value.ts';
-import { listOf } from '../generic/compare.ts';
+import { type Json, jsonEquals, listOf, objectOf } from '../../../core/value.ts';
 import { refine } from '../generic/refine.ts';
 
 /** Google adds the document's name to the fields of an index. */

@@ -17,6 +17,7 @@ export const refinement = refine('compute.subnetworks', {
   own: { ipCidrRange: 'expandIpCidrRange' },
   growing: { ipCidrRange: containsRange },
   // GKE adds ranges of its own.
+  shared: { secondaryIpRanges: true },
   keyed: { secondaryIpRanges: 'rangeName' },
   removeFirst: ['secondaryIpRanges'],
   oneFieldPerUpdate: true,
