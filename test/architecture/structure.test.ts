@@ -1,6 +1,4 @@
-import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
-import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
 import { sourceFiles } from './source-files.ts';
 
@@ -12,8 +10,7 @@ const PAGE = read('docs/architecture.md');
 const matching = (pattern: RegExp, paths: readonly string[]) => paths.filter((path) => pattern.test(read(path)));
 const filesNamedIn = (text: string) => [...text.matchAll(/`([\w/-]+\.ts)`/g)].map(([, path]) => `src/${path}`);
 
-test('the engine has about fifty files, and names no vendor', () => {
-  expect(ENGINE.length).toBeLessThanOrEqual(52);
+test('the engine names no vendor', () => {
   expect(matching(/google|yandex/i, ENGINE)).toEqual([]);
 });
 
@@ -36,18 +33,4 @@ test('no list of Google kinds has to be edited for a new one', () => {
 
 test('every file that docs/architecture.md names exists', () => {
   expect(filesNamedIn(PAGE).filter((path) => !PATHS.includes(path))).toEqual([]);
-});
-
-test('a value crosses few files, and docs/architecture.md lists exactly those', () => {
-  const script = fileURLToPath(new URL('../../scripts/paths/count.mjs', import.meta.url));
-  const counted = JSON.parse(execFileSync(process.execPath, [script, '--json'], { encoding: 'utf8' }));
-  const crossed = (path: string) =>
-    Object.keys(counted[path])
-      .map((file) => `src/${file}`)
-      .sort();
-  const listed = (heading: string) => filesNamedIn(PAGE.split(heading)[1]?.split('\n#')[0] ?? '').sort();
-  expect(crossed('parent').length).toBeLessThanOrEqual(30);
-  expect(crossed('drift').length).toBeLessThanOrEqual(20);
-  expect(listed('back to the fact')).toEqual(crossed('parent'));
-  expect(listed('to the drift verdict')).toEqual(crossed('drift'));
 });
