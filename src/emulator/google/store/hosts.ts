@@ -1,6 +1,5 @@
 import { type JsonObject, objectAt, ownEntry, stringAt } from '../../json.ts';
 import { ApiError } from '../wire/errors.ts';
-import { COMPUTE } from './compute.ts';
 import {
   escapeId,
   type Habits,
@@ -12,8 +11,12 @@ import {
   withNumber,
 } from './request.ts';
 import { create, read } from './resources.ts';
+import { COMPUTE } from './services/compute.ts';
+import { SECRET_MANAGER } from './services/secretmanager.ts';
+import { SERVICE_NETWORKING } from './services/servicenetworking.ts';
+import { STORAGE } from './services/storage.ts';
 
-// Written from recorded traffic (fixtures/recorded), never from the provider's API tables,
+// Written from recorded traffic and Google's documents, never from the provider's API tables,
 // so that the two can't share a mistake.
 
 const AT_ONCE: Habits = { operations: '' };
@@ -110,28 +113,6 @@ const LOGGING: Host = {
   },
 };
 
-const STORAGE: Host = {
-  names: 'short',
-  items: 'items',
-  keepsZeros: true,
-  collections: {
-    b: {
-      defaults: (_, { world, query, id }) => ({
-        id,
-        projectNumber: ownerNumber(world, `projects/${query['project']}`),
-        storageClass: 'STANDARD',
-        iamConfiguration: { uniformBucketLevelAccess: { enabled: false }, publicAccessPrevention: 'inherited' },
-        softDeletePolicy: { retentionDurationSeconds: '604800' },
-      }),
-      rewrites: ({ location = 'US', metageneration = 0 }) => ({
-        location: String(location).toUpperCase(),
-        metageneration: String(Number(metageneration) + 1),
-      }),
-    },
-    notificationConfigs: { names: 'none', defaults: (_, { id }) => ({ id }) },
-  },
-};
-
 const DNS: Host = {
   names: 'none',
   collections: {
@@ -186,7 +167,8 @@ export const HOSTS: Readonly<Record<string, Host>> = {
     intercept: (request) => (request.method === 'PUT' ? create(request) : undefined),
     collections: { topics: {}, subscriptions: { defaults: () => ({ ackDeadlineSeconds: 10, state: 'ACTIVE' }) } },
   },
-  secretmanager: { ...NUMBER, collections: { secrets: { guard: 'etag', rewrites: () => ({ ttl: null }) } } },
+  secretmanager: SECRET_MANAGER,
+  servicenetworking: SERVICE_NETWORKING,
 
   aiplatform: {
     ...NUMBER,

@@ -34,12 +34,14 @@ export interface Habits {
   readonly items?: string;
   /** Custom methods that change fields; each gives the fields to replace. */
   readonly setters?: Readonly<Record<string, (resource: JsonObject, request: StoreRequest) => JsonObject>>;
+  /** Methods that the collection answers itself, by custom verb or as `get`, `list`, `create`, `update`, `delete`. */
+  readonly methods?: Readonly<Record<string, (request: StoreRequest) => Json>>;
+  /** Answers the requests that are not about one stored resource; undefined for all others. */
+  readonly intercept?: (request: StoreRequest) => Json | undefined;
 }
 
 export interface Host extends Habits {
   readonly collections?: Readonly<Record<string, Habits>>;
-  /** Answers the requests that are not about one stored resource; undefined for all others. */
-  readonly intercept?: (request: StoreRequest) => Json | undefined;
 }
 
 /** A request path, taken apart. */
@@ -67,7 +69,8 @@ export interface StoreRequest
 
 const PATH = /^(\/(?:[a-z]+\/)?(?:v\d\w*|beta)\/(?:admin\/)?)(.+?)(?::([a-z][A-Za-z]+))?$/;
 /** Compute and Storage write custom methods as one more segment. */
-const VERB_SEGMENT = /^(?:iam|resize|wait|(?:set|get|add|remove|patch|update|expand|enable|disable|switch)[A-Z]\w+)$/;
+const VERB_SEGMENT =
+  /^(?:iam|resize|wait|start|stop|restart|(?:attach|detach|delete|list|set|get|add|remove|patch|update|expand|enable|disable|switch)[A-Z]\w+)$/;
 
 export function parsePath(path: string, world: World): ResourcePath | undefined {
   const [, root, rest, colonVerb] = PATH.exec(path) ?? [];

@@ -140,7 +140,7 @@ function isDeleted(resource: JsonObject, { habits }: StoreRequest): boolean {
   return Object.entries(habits.softDelete ?? {}).some(([key, value]) => resource[key] === value);
 }
 
-function save(request: StoreRequest, fields: JsonObject): JsonObject {
+export function save(request: StoreRequest, fields: JsonObject): JsonObject {
   const { habits, world } = request;
   const guard = habits.guard === undefined ? {} : { [habits.guard]: world.nextEtag() };
   const named = { ...fields, ...nameField(request) };

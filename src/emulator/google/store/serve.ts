@@ -33,17 +33,27 @@ export function serveStored(asked: Omit<StoreRequest, 'habits'>): Json {
   const request = { ...asked, habits: { ...host, ...host.collections?.[collection] } };
   if (collection === 'operations') return pollOperation(request);
   checkAccess(request);
-  const intercepted = host.intercept?.(request);
+  const intercepted = request.habits.intercept?.(request);
   if (intercepted !== undefined) return intercepted;
-  if (verb !== undefined) return /^(iam|[gs]etIamPolicy)$/.test(verb) ? policy(request) : callMethod(request, verb);
-  const handle = (id === undefined ? ON_COLLECTION : ON_RESOURCE)[method];
-  if (handle === undefined) throw notEmulated(`${method} on ${asked.name} of ${service}`);
-  return handle(request);
+  const called = verb ?? (id === undefined ? ON_COLLECTION : ON_RESOURCE)[method];
+  if (called === undefined) throw notEmulated(`${method} on ${asked.name} of ${service}`);
+  const handle = ownEntry(request.habits.methods ?? {}, called) ?? ownEntry(COMMON_METHODS, called);
+  return handle === undefined ? callMethod(request, called) : handle(request);
 }
 
-type Handlers = Readonly<Record<string, (request: StoreRequest) => Json>>;
-const ON_COLLECTION: Handlers = { GET: list, POST: create };
-const ON_RESOURCE: Handlers = { GET: read, PATCH: update, PUT: update, DELETE: remove };
+type MethodNames = Readonly<Record<string, string>>;
+const ON_COLLECTION: MethodNames = { GET: 'list', POST: 'create' };
+const ON_RESOURCE: MethodNames = { GET: 'get', PATCH: 'update', PUT: 'update', DELETE: 'delete' };
+const COMMON_METHODS = {
+  list,
+  create,
+  get: read,
+  update,
+  delete: remove,
+  iam: policy,
+  getIamPolicy: policy,
+  setIamPolicy: policy,
+};
 
 const PERMISSION_VERBS: Readonly<Record<string, string>> = { GET: 'get', POST: 'create', DELETE: 'delete' };
 /** Services that work in a project where nobody enabled them. */

@@ -1,8 +1,9 @@
-import { type Json, type JsonObject, objectAt, objectsAt, stringAt, stringsAt } from '../../json.ts';
-import { ApiError, invalidArgument, precondition } from '../wire/errors.ts';
-import { answerWrite, linkTo } from './operations.ts';
-import { type Habits, type Host, type StoreRequest, stored, storedBelow, storeKey } from './request.ts';
-import { checkGuard, read } from './resources.ts';
+import { type Json, type JsonObject, objectAt, objectsAt } from '../../../json.ts';
+import { ApiError, invalidArgument } from '../../wire/errors.ts';
+import { linkTo } from '../operations.ts';
+import { type Habits, type Host, type StoreRequest, stored, storedBelow } from '../request.ts';
+import { checkGuard, read } from '../resources.ts';
+import { COMPUTE_PROJECTS } from './compute-projects.ts';
 
 /** Compute answers references as full URLs, and takes the labels of global addresses through `setLabels` only. */
 function rewrites(resource: JsonObject, request: StoreRequest): JsonObject {
@@ -47,44 +48,6 @@ function elementSetters(noun: string, field: string, key: string, wrapper = ''):
   };
 }
 
-function sharedVpc(request: StoreRequest): Json | undefined {
-  const { id, verb, body } = request;
-  const project: JsonObject = { name: id, xpnProjectStatus: 'UNSPECIFIED_XPN_PROJECT_STATUS', ...stored(request) };
-  const attached = stringsAt(project, 'attached');
-  const service = stringAt(objectAt(body, 'xpnResource') ?? {}, 'id') ?? '';
-  const others = attached.filter((other) => other !== service);
-  const write = (fields: JsonObject) =>
-    answerWrite({ ...request, name: `${request.name}/global/` }, 'u', () => {
-      request.world.put('resources', storeKey(request), { ...project, ...fields });
-      return {};
-    });
-  if (verb?.includes('XpnResource') && project['xpnProjectStatus'] !== 'HOST')
-    throw invalidArgument(`Invalid resource usage: ''${request.name}' is not a shared VPC host project.'.`);
-  switch (verb) {
-    case undefined:
-      return { ...project, attached: undefined };
-    case 'enableXpnHost':
-      return write({ xpnProjectStatus: 'HOST' });
-    case 'disableXpnHost':
-      if (attached.length > 0) throw precondition([], 'The host project still has service projects.');
-      return write({ xpnProjectStatus: 'UNSPECIFIED_XPN_PROJECT_STATUS' });
-    case 'enableXpnResource':
-      return write({ attached: [...others, service] });
-    case 'disableXpnResource':
-      return write({ attached: others });
-    case 'getXpnResources':
-      return { resources: attached.map((each) => ({ id: each, type: 'PROJECT' })) };
-    case 'getXpnHost': {
-      const host = storedBelow(request, 'projects/').find(([, other]) =>
-        stringsAt(other, 'attached').includes(id ?? ''),
-      );
-      return { ...host?.[1], attached: undefined };
-    }
-    default:
-      return undefined;
-  }
-}
-
 function aggregatedList(request: StoreRequest): Json {
   const { name, collection } = request;
   const items: Record<string, Record<string, JsonObject[]>> = {};
@@ -126,7 +89,6 @@ export const COMPUTE: Host = {
     ...elementSetters('Association', 'associations', 'name'),
   },
   intercept: (request) => {
-    if (request.collection === 'projects') return sharedVpc(request);
     if (request.method === 'DELETE') refuseInUse(request);
     return request.name.split('/')[2] === 'aggregated' ? aggregatedList(request) : undefined;
   },
@@ -138,6 +100,7 @@ export const COMPUTE: Host = {
       defaults: () => ({ priority: 1000, direction: 'INGRESS', disabled: false, logConfig: { enable: false } }),
     },
     networks: { defaults: () => ({ routingConfig: { routingMode: 'REGIONAL' } }) },
+    projects: COMPUTE_PROJECTS,
     routes: { defaults: () => ({ priority: 1000 }) },
     subnetworks: {
       guard: 'fingerprint',

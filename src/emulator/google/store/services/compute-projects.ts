@@ -1,0 +1,44 @@
+import { type Json, type JsonObject, objectAt, stringAt, stringsAt } from '../../../json.ts';
+import { invalidArgument, precondition } from '../../wire/errors.ts';
+import { answerWrite } from '../operations.ts';
+import { type Habits, type StoreRequest, stored, storedBelow, storeKey } from '../request.ts';
+
+function sharedVpc(request: StoreRequest): Json | undefined {
+  const { id, verb, body } = request;
+  const project: JsonObject = { name: id, xpnProjectStatus: 'UNSPECIFIED_XPN_PROJECT_STATUS', ...stored(request) };
+  const attached = stringsAt(project, 'attached');
+  const service = stringAt(objectAt(body, 'xpnResource') ?? {}, 'id') ?? '';
+  const others = attached.filter((other) => other !== service);
+  const write = (fields: JsonObject) =>
+    answerWrite({ ...request, name: `${request.name}/global/` }, 'u', () => {
+      request.world.put('resources', storeKey(request), { ...project, ...fields });
+      return {};
+    });
+  if (verb?.includes('XpnResource') && project['xpnProjectStatus'] !== 'HOST')
+    throw invalidArgument(`Invalid resource usage: ''${request.name}' is not a shared VPC host project.'.`);
+  switch (verb) {
+    case undefined:
+      return { ...project, attached: undefined };
+    case 'enableXpnHost':
+      return write({ xpnProjectStatus: 'HOST' });
+    case 'disableXpnHost':
+      if (attached.length > 0) throw precondition([], 'The host project still has service projects.');
+      return write({ xpnProjectStatus: 'UNSPECIFIED_XPN_PROJECT_STATUS' });
+    case 'enableXpnResource':
+      return write({ attached: [...others, service] });
+    case 'disableXpnResource':
+      return write({ attached: others });
+    case 'getXpnResources':
+      return { resources: attached.map((each) => ({ id: each, type: 'PROJECT' })) };
+    case 'getXpnHost': {
+      const host = storedBelow(request, 'projects/').find(([, other]) =>
+        stringsAt(other, 'attached').includes(id ?? ''),
+      );
+      return { ...host?.[1], attached: undefined };
+    }
+    default:
+      return undefined;
+  }
+}
+
+export const COMPUTE_PROJECTS: Habits = { intercept: sharedVpc };

@@ -1,0 +1,3 @@
+import type { Host } from '../request.ts';
+
+export const SERVICE_NETWORKING: Host = { operations: 'cud' };
