@@ -1,37 +1,15 @@
 // Finds the collections of a discovery document. Methods are matched by verb and path, not by name.
-import {
-  CARRIERS,
-  ENCODED_IDS,
-  FLAGS,
-  PART_TYPES,
-  PATH_WORDS,
-  SETTER_FIELDS,
-  WITHOUT_SETTERS,
-} from './corrections.mjs';
+import { CARRIERS, ENCODED_IDS, FLAGS, FULL_VIEWS, PART_TYPES, PATH_WORDS } from './corrections.mjs';
 import { isOutputOnly, isRequired, namedSchemas, Types } from './fields.mjs';
+import { isMask, objectOf, packMethod, packOwnMethods, queryOf } from './methods.mjs';
 
-const PAGING = ['pageSize', 'pageToken', 'maxResults', 'orderBy', 'returnPartialSuccess'];
 const NO_RESOURCE = /(^|\/)(operations|locations)\/\*$/;
-const OWN_METHOD = /^(set(?!IamPolicy)[A-Z]\w+|enable|disable|pause|resume|undelete|resize|expand\w+|switchTo\w+)$/;
 const SERVER_NAMES =
   /(system|server|service|auto)[- ](generated|assigned|defined)|(generated|assigned|created|set) by (the )?(server|system|service|cloud)|generated numeric/i;
 const CLIENT_NAMES = /client[- ]assigned|by the client|caller-specified|user-defined|can be specified/i;
 
 function methodsOf(resource) {
   return [...Object.values(resource.methods ?? {}), ...Object.values(resource.resources ?? {}).flatMap(methodsOf)];
-}
-
-function queryOf(method) {
-  return Object.entries(method.parameters ?? {}).filter(([, parameter]) => parameter.location === 'query');
-}
-
-function isMask([name, property]) {
-  return /^(update|field)_?mask$/i.test(name) && property.type === 'string';
-}
-
-/** Returns undefined when empty, so that the JSON omits the key. */
-function objectOf(entries) {
-  return entries.length === 0 ? undefined : Object.fromEntries(entries);
 }
 
 /** The table of one document. */
@@ -96,12 +74,13 @@ function packCollection(api, path) {
   return {
     type: isWritten ? types.add(type.$ref) : undefined,
     slashes: ENCODED_IDS.includes(site.key) ? 'encoded' : hasSlashes ? 'kept' : undefined,
-    get: get && packMethod(site, get, 'GET', path),
+    get: get && { ...packMethod(site, get, 'GET', path), always: isWritten ? fullView(site, get) : undefined },
     list: list && packList(site, list),
     create: create && packCreate(site, create),
     update: update && packUpdate(site, update),
+    customUpdate: create && !update ? packCustomUpdate(site, create) : undefined,
     delete: remove && packMethod(site, remove, 'DELETE', path, remove.carries),
-    own: isWritten ? packOwnMethods(site) : undefined,
+    ...(isWritten && packOwnMethods(site)),
   };
 }
 
@@ -113,20 +92,13 @@ function methodOn({ routes, path, parent }, verb) {
   return id && { ...method, carries: { [`?${id[0]}`]: '{id}', ...(method.request && { name: '{id}' }) } };
 }
 
-function packMethod({ types }, method, usualVerb, usualPath, carries) {
-  const answer = types.propertiesOf(method.response);
-  const isOperation = method.httpMethod !== 'GET' && /Operation$/.test(method.response?.$ref);
-  const options = queryOf(method)
-    .filter((entry) => !isMask(entry) && !PAGING.includes(entry[0]) && carries?.[`?${entry[0]}`] === undefined)
-    .filter(([name]) => name !== 'validateOnly')
-    .map(([name, { type, required }]) => [name, types.notation({ type }) + (required ? '~*' : '')]);
-  return {
-    verb: method.httpMethod === usualVerb ? undefined : method.httpMethod,
-    path: method.path === usualPath ? undefined : method.path,
-    carries,
-    options: objectOf(options),
-    operation: isOperation && ('done' in answer || 'status' in answer) ? true : undefined,
-  };
+/** The option that makes a read answer all the fields that a step can declare. */
+function fullView({ types, type, key }, get) {
+  const view = get.parameters?.view?.enum?.find((value) => /(^|_)FULL$/.test(value));
+  const needsIt = (field) =>
+    !isOutputOnly(field) && [/\bonly\b/i, /view/i, /FULL/].every((word) => word.test(field.description));
+  const isNeeded = FULL_VIEWS.includes(key) || Object.values(types.propertiesOf(type)).some(needsIt);
+  return view !== undefined && isNeeded ? { view } : undefined;
 }
 
 function packList(site, method) {
@@ -146,12 +118,22 @@ function wrapperOf({ types, type }, { request }) {
 function packUpdate(site, method) {
   const wrapper = wrapperOf(site, method) || undefined;
   const inQuery = queryOf(method).find(isMask);
-  const inBody = wrapper && Object.entries(site.types.propertiesOf(method.request)).find(isMask);
-  const mask = inQuery ? `?${inQuery[0]}` : inBody?.[0];
+  const beside = wrapper ? Object.entries(site.types.propertiesOf(method.request)) : [];
+  const mask = inQuery ? `?${inQuery[0]}` : beside.find(isMask)?.[0];
+  const fields = site.types.propertiesOf(site.type);
+  const repeats = beside.find(([name, field]) => name !== wrapper && name in fields && isRequired(field))?.[0];
   // Only the older APIs merge a PATCH. Those that take a resource name in one parameter replace the resource.
   const isWhole = method.httpMethod === 'PUT' || method.parameters?.name?.pattern !== undefined;
   const replaces = (mask === undefined && isWhole) || undefined;
-  return { ...packMethod(site, method, 'PATCH', site.path, method.carries), wrapper, mask, replaces };
+  return { ...packMethod(site, method, 'PATCH', site.path, method.carries), wrapper, mask, repeats, replaces };
+}
+
+/** An update whose request neither is nor wraps the resource, as in GKE. */
+function packCustomUpdate(site, create) {
+  const method = ['PATCH', 'PUT']
+    .map((verb) => site.routes.get(`${verb} ${site.path}`))
+    .find((one) => one !== create && /Update\w+Request$/.test(one?.request?.$ref));
+  return method && { ...packMethod(site, method, 'PATCH', site.path), request: site.types.add(method.request.$ref) };
 }
 
 function packCreate(site, method) {
@@ -231,29 +213,4 @@ function referenceParts(path, reference, parts) {
       return level < 0 ? [] : [[`${reference}.${part}`, `{${level + 1}}`]];
     }),
   );
-}
-
-/** Methods that change one aspect of a resource. `sets` names the field that a Compute setter writes. */
-function packOwnMethods(site) {
-  const { routes, path, service } = site;
-  // A few methods of global Compute collections lack `global/` in their path.
-  const owners = [path, path.replace('/global/', '/')];
-  const entries = [...routes.values()].flatMap((method) => {
-    const [, owner, suffix, name] = /^(.*)([:/](\w+))$/.exec(method.path) ?? [];
-    if (method.httpMethod !== 'POST' || !owners.includes(owner) || !OWN_METHOD.test(name)) return [];
-    const setter = service === 'compute' && !WITHOUT_SETTERS.includes(site.key) ? setterOf(site, method, name) : {};
-    return [[suffix, { ...packMethod(site, method, 'POST', path + suffix), ...setter }]];
-  });
-  return objectOf(entries);
-}
-
-function setterOf({ types, type }, method, name) {
-  const fields = types.propertiesOf(type);
-  const taken = Object.keys(types.propertiesOf(method.request));
-  const field = SETTER_FIELDS[name] ?? name.replace(/^set(.)/, (_, first) => first.toLowerCase());
-  if (!(field in fields) || field === 'name') return {};
-  if (method.request !== undefined && method.request.$ref === fields[field].$ref) return { sets: field, as: '' };
-  if (taken.includes(field)) return { sets: field };
-  if (taken.length === 1) return { sets: field, as: taken[0] };
-  return queryOf(method).some(([option]) => option === field) ? { sets: field, as: `?${field}` } : {};
 }

@@ -66,3 +66,18 @@ export const SETTER_FIELDS = { resize: 'sizeGb', setBackendService: 'service', s
 
 /** Path parameters that stand for one fixed word, by service. */
 export const PATH_WORDS = { iam: { '{policiesId1}': 'denypolicies' } };
+
+/** Further methods of a Compute instance that its updates need. */
+export const MACHINE_METHODS = [
+  'start',
+  'stop',
+  'attachDisk',
+  'detachDisk',
+  'updateNetworkInterface',
+  'addAccessConfig',
+  'updateAccessConfig',
+  'deleteAccessConfig',
+];
+
+/** Collections whose usual view lacks declared fields, although no field says so. */
+export const FULL_VIEWS = ['apigateway configs', 'dataplex dataScans'];

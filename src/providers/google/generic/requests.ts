@@ -73,7 +73,7 @@ function requestOf(resource: Resource, call: Call): ApiRequest {
   const offered = Object.entries(method.options ?? {}).map(([key, type]) => {
     // Cloud SQL tells users of one name apart by their `host`.
     const ownField = type.endsWith('*') || key === 'parent' || key === 'host' ? fields[key] : undefined;
-    return [`?${key}`, resource.options[key] ?? call.always?.[key] ?? ownField] as const;
+    return [`?${key}`, resource.options[key] ?? call.always?.[key] ?? method.always?.[key] ?? ownField] as const;
   });
   const query: Record<string, string> = {};
   let { body } = call;

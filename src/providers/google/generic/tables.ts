@@ -15,6 +15,8 @@ export interface Method {
   /** The slots that carry the resource's name, each with a template. */
   readonly carries?: ByName<string>;
   readonly options?: ByName<string>;
+  /** Options that are sent unless the step gives them. */
+  readonly always?: ByName<string>;
   /** It answers with an operation. */
   readonly operation?: true;
   /** The field of the request that holds the resource. */
@@ -30,11 +32,29 @@ export interface CollectionTable {
   readonly list?: Method & { readonly member?: string };
   /** `request` is the type of the body where that is not the resource. No `carries`: Google gives the name. */
   readonly create?: Method & { readonly request?: string; readonly mayOmitName?: true };
-  /** `mask` is a slot. Without one, the body `replaces` the resource or is merged into it. */
-  readonly update?: Method & { readonly mask?: string; readonly replaces?: true };
+  /**
+   * `mask` is a slot. Without one, the body `replaces` the resource or is merged into it.
+   * `repeats` is a field of the resource that the request needs beside the wrapper.
+   */
+  readonly update?: Method & { readonly mask?: string; readonly repeats?: string; readonly replaces?: true };
+  /** An update whose body, of the type `request`, neither is nor wraps the resource. */
+  readonly customUpdate?: Method & { readonly request: string };
   readonly delete?: Method;
   /** By suffix (`:disable`, `/setLabels`). A setter writes the field `sets` into the slot `as`; '' is the whole body. */
-  readonly own?: ByName<Method & { readonly sets?: string; readonly as?: string }>;
+  readonly own?: ByName<Method & { readonly sets?: string; readonly as?: string; readonly mask?: string }>;
+  /** Top-level lists that the update does not write. */
+  readonly lists?: ByName<ListMethods>;
+}
+
+/** Names methods in `own`. Without a `key`, `add` and `remove` take `{ <list>: [elements] }`. */
+interface ListMethods {
+  readonly add: string;
+  readonly patch?: string;
+  readonly remove: string;
+  /** The body is one element, and `patch` and `remove` take this member of it in the query. */
+  readonly key?: string;
+  /** Each element is sent as `{ <member>: element }`. */
+  readonly member?: string;
 }
 
 export interface ApiTable {

@@ -1,0 +1,109 @@
+// Packs single methods, and finds those that write one field or one element of a list.
+import { MACHINE_METHODS, SETTER_FIELDS, WITHOUT_SETTERS } from './corrections.mjs';
+import { isOutputOnly } from './fields.mjs';
+
+const PAGING = ['pageSize', 'pageToken', 'maxResults', 'orderBy', 'returnPartialSuccess'];
+const USUAL_MASK = /^(update|field)_?mask$/i;
+const OWN_METHOD = /^(set(?!IamPolicy)[A-Z]\w+|enable|disable|pause|resume|undelete|resize|expand\w+|switchTo\w+)$/;
+/** Other verbs take a field too, without setting it: `:split`, `:revoke`, `:mergeVersionAliases`. */
+const SETTER = /^((set|update)[A-Z]\w+|upgrade|reimage|resize|move)$/;
+const PLUMBING = /^(name|requestId|validateOnly|etag|labelFingerprint|projectId|zone|clusterId|nodePoolId)$/;
+
+export function queryOf(method) {
+  return Object.entries(method.parameters ?? {}).filter(([, parameter]) => parameter.location === 'query');
+}
+
+export function isMask([name, property]) {
+  const hasLongerName = /^update/.test(name) && property.format === 'google-fieldmask';
+  return hasLongerName || (USUAL_MASK.test(name) && property.type === 'string');
+}
+
+/** Returns undefined when empty, so that the JSON omits the key. */
+export function objectOf(entries) {
+  return entries.length === 0 ? undefined : Object.fromEntries(entries);
+}
+
+export function packMethod({ types }, method, usualVerb, usualPath, carries) {
+  const answer = types.propertiesOf(method.response);
+  const isOperation = method.httpMethod !== 'GET' && /Operation$/.test(method.response?.$ref);
+  const options = queryOf(method)
+    .filter(([name]) => !USUAL_MASK.test(name) && !PAGING.includes(name) && carries?.[`?${name}`] === undefined)
+    .filter(([name]) => name !== 'validateOnly')
+    .map(([name, { type, required }]) => [name, types.notation({ type }) + (required ? '~*' : '')]);
+  return {
+    verb: method.httpMethod === usualVerb ? undefined : method.httpMethod,
+    path: method.path === usualPath ? undefined : method.path,
+    carries,
+    options: objectOf(options),
+    operation: isOperation && ('done' in answer || 'status' in answer) ? true : undefined,
+  };
+}
+
+/** `own` has the methods that change one aspect of a resource; `lists` says which of them write a list. */
+export function packOwnMethods(site) {
+  const methods = methodsOnResource(site);
+  const lists = methods.flatMap((method) => listWrittenBy(site, method, methods));
+  const listMethods = lists.flatMap(([, { add, patch, remove }]) => [add, patch, remove]);
+  const own = methods.flatMap((method) => {
+    const { name, suffix, httpMethod } = method;
+    const setter = setterOf(site, method);
+    const isUsual = httpMethod === 'POST' && OWN_METHOD.test(name);
+    const isForMachines = site.key === 'compute instances' && MACHINE_METHODS.includes(name);
+    if (!(setter || isUsual || isForMachines || listMethods.includes(name))) return [];
+    const mask = queryOf(method).find(isMask);
+    const packed = packMethod(site, method, 'POST', site.path + suffix);
+    return [[suffix, { ...packed, ...setter, mask: mask && `?${mask[0]}` }]];
+  });
+  return { own: objectOf(own), lists: objectOf(lists) };
+}
+
+function methodsOnResource({ routes, path }) {
+  // A few methods of global Compute collections lack `global/` in their path.
+  const owners = [path, path.replace('/global/', '/')];
+  return [...routes.values()].flatMap((method) => {
+    const [, owner, suffix, name] = /^(.*)([:/](\w+))$/.exec(method.path) ?? [];
+    return ['POST', 'PATCH'].includes(method.httpMethod) && owners.includes(owner) ? [{ ...method, suffix, name }] : [];
+  });
+}
+
+function lowerFirst(word) {
+  return word.replace(/^./, (first) => first.toLowerCase());
+}
+
+/** The field that a method `sets`, and its slot `as` where that is not the field's name. */
+function setterOf(site, method) {
+  if (!SETTER.test(method.name) || WITHOUT_SETTERS.includes(site.key)) return undefined;
+  if (site.service === 'compute') return computeSetterOf(site, method);
+  const taken = Object.keys(site.types.propertiesOf(method.request)).filter((key) => !PLUMBING.test(key));
+  const field = site.types.propertiesOf(site.type)[taken[0]];
+  return taken.length === 1 && field !== undefined && !isOutputOnly(field) ? { sets: taken[0] } : undefined;
+}
+
+/** Compute names a setter after its field, and has four ways to take the value. */
+function computeSetterOf({ types, type }, method) {
+  const fields = types.propertiesOf(type);
+  const taken = Object.keys(types.propertiesOf(method.request));
+  const field = SETTER_FIELDS[method.name] ?? lowerFirst(method.name.replace(/^(set|update)/, ''));
+  if (!(field in fields) || field === 'name') return undefined;
+  if (method.request !== undefined && method.request.$ref === fields[field].$ref) return { sets: field, as: '' };
+  if (taken.includes(field)) return { sets: field };
+  if (taken.length === 1) return { sets: field, as: taken[0] };
+  return queryOf(method).some(([option]) => option === field) ? { sets: field, as: `?${field}` } : undefined;
+}
+
+/** The list that `add` and its sister methods write instead of the update, as an entry of `lists`. */
+function listWrittenBy({ types, type, service }, add, methods) {
+  const noun = /^add([A-Z]\w+)$/.exec(add.name)?.[1];
+  if (noun === undefined) return [];
+  const [patch, remove] = ['patch', 'remove'].map((verb) => methods.find(({ name }) => name === verb + noun));
+  const list = lowerFirst(noun).replace(/s?$/, 's');
+  const field = types.propertiesOf(type)[list];
+  // Outside Compute, `add` and `remove` alone are a convenience beside a PATCH that writes the list.
+  const replacesUpdate = remove !== undefined && (patch !== undefined || service === 'compute');
+  if (!replacesUpdate || field?.items === undefined || isOutputOnly(field)) return [];
+  const names = { add: add.name, patch: patch?.name, remove: remove.name };
+  const batch = types.propertiesOf(add.request)[list];
+  if (batch !== undefined) return [[list, { ...names, member: Object.keys(types.propertiesOf(batch.items))[0] }]];
+  const key = queryOf(remove).find(([name]) => name in types.propertiesOf(field.items))?.[0];
+  return key === undefined ? [] : [[list, { ...names, key }]];
+}
