@@ -1,4 +1,4 @@
-// Prints `N passed, N failed` for vitest's JSON report; a suite that did not even load counts as a failure.
+// Prints `N passed, N failed` for vitest's JSON reports; a suite that did not even load counts as a failure.
 import { readFileSync } from 'node:fs';
 
 /** @returns {{ passed: number, failed: number }} */
@@ -14,5 +14,6 @@ function count(path) {
   }
 }
 
-const { passed, failed } = count(process.argv[2]);
-console.log(`${passed} passed, ${failed} failed`);
+const counts = process.argv.slice(2).map(count);
+const total = (key) => counts.reduce((sum, counted) => sum + counted[key], 0);
+console.log(`${total('passed')} passed, ${total('failed')} failed`);

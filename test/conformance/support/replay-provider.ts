@@ -1,49 +1,22 @@
-import { expect, it } from 'vitest';
-import { diffFields } from '../../../../src/core/diff.ts';
-import { REDACTED } from '../../../../src/core/redaction.ts';
-import type { WriteChange } from '../../../../src/core/resource.ts';
-import { DEFAULT_POLL } from '../../../../src/core/step.ts';
-import { canonicalJson, isJsonObject, type Json, type JsonObject, objectOf, omit } from '../../../../src/core/value.ts';
-import { Field } from '../../../../src/providers/google/generic/field.ts';
-import { mergePatch } from '../../../../src/providers/google/generic/tables.ts';
-import { createGoogleProvider } from '../../../../src/providers/google/provider.ts';
-import { recordedKinds, type Sample } from '../../../support/recorded.ts';
-import { camelCase, pathOf, queryOf, Recording, sameTarget } from '../support/recording.ts';
-import { linked, stepOf } from '../support/steps.ts';
+import { diffFields } from '../../../src/core/diff.ts';
+import { REDACTED } from '../../../src/core/redaction.ts';
+import type { WriteChange } from '../../../src/core/resource.ts';
+import { DEFAULT_POLL } from '../../../src/core/step.ts';
+import { canonicalJson, isJsonObject, type Json, type JsonObject, objectOf, omit } from '../../../src/core/value.ts';
+import { Field } from '../../../src/providers/google/generic/field.ts';
+import { mergePatch } from '../../../src/providers/google/generic/tables.ts';
+import { createGoogleProvider } from '../../../src/providers/google/provider.ts';
+import { linked, stepOf } from '../../providers/google/support/steps.ts';
+import type { Sample } from './recorded.ts';
+import { camelCase, pathOf, queryOf, Recording, sameTarget } from './recording.ts';
 
-/** Kinds with a sample that does not replay: the stage at which it fails, and why. The list may only shrink. */
-const EXCEPTIONS: Readonly<Record<string, readonly [stage: string, why: string]>> = {
-  'alloydb.clusters': ['create', "the recorder's mock drops declared fields"],
-  'cloudresourcemanager.tagValues': ['create', 'one recorded create failed, because the value existed'],
-  'compute.disks': ['change', 'a disk does not tell the family of its image'],
-  'compute.images': ['update', 'the client patches labels, and infra calls setLabels'],
-  'compute.regionBackendServices': ['update', "the recorder's mock appends to lists"],
-  'compute.targetHttpsProxies': ['update', "the recorder's mock appends to lists"],
-  'container.clusters': ['input', 'GKE respells values and has an update request of its own'],
-  'datamigration.connectionProfiles': ['create', "the recorder's mock drops declared fields"],
-  'dlp.storedInfoTypes': ['input', 'without a name, no declared field shows in the list'],
-  'notebooks.environments': ['table', 'v1beta1 has no discovery document'],
-  'speech.customClasses': ['table', 'v2 has no discovery document'],
-  'speech.phraseSets': ['table', 'v2 has no discovery document'],
-};
-
-const KINDS = recordedKinds();
 const NO_WAITING = { now: () => 0, sleep: async () => {}, random: () => 0 };
 
-it('replays each recorded kind: its create, no change after it, a changed field, its update and its delete', async () => {
-  const failures = new Map<string, string>();
-  for (const { kind, samples } of KINDS)
-    for (const sample of samples) await replay(kind, sample).catch((error: Error) => failures.set(kind, error.message));
-  const unexpected = [...failures].filter(([kind, message]) => !message.startsWith(`${EXCEPTIONS[kind]?.[0]}:`));
-  expect(unexpected).toEqual([]);
-  expect([...failures.keys()].sort()).toEqual(Object.keys(EXCEPTIONS).sort());
-  expect(KINDS).toHaveLength(148);
-  expect(KINDS.length - failures.size).toBeGreaterThanOrEqual(130);
-  const certain = KINDS.filter(({ samples }) => samples.some(({ tier }) => tier === 'cassette'));
-  expect(certain.filter(({ kind }) => failures.has(kind)).length).toBeLessThanOrEqual(2);
-}, 30_000);
-
-async function replay(kind: string, sample: Sample): Promise<void> {
+/**
+ * Runs the provider against a sample: its create, no change after it, a changed field, its update and its delete.
+ * An error's message starts with the stage that failed.
+ */
+export async function replayProvider(kind: string, sample: Sample): Promise<void> {
   const recording = new Recording(kind.replace(/\..*/, ''), sample);
   const fields = recording.declared(recording.first('create').body, recording.collection.create?.wrapper);
   await checkCreate(recording, fields);

@@ -1,6 +1,5 @@
 import { readFileSync } from 'node:fs';
-import { gunzipSync } from 'node:zlib';
-import type { JsonObject } from '../../src/core/value.ts';
+import type { JsonObject } from '../../../src/core/value.ts';
 
 export interface Exchange {
   /** `absent` and `gone` are the reads before the create and after the delete; `own` is a method such as `setLabels`. */
@@ -25,14 +24,14 @@ export interface RecordedKind {
   readonly samples: readonly Sample[];
 }
 
-/** The kinds of fixtures/recorded, with a valid value in place of each of the recorder's placeholders. */
-export function recordedKinds(): RecordedKind[] {
-  return gunzipSync(readFileSync(new URL('../../fixtures/recorded/kinds.jsonl.gz', import.meta.url)))
-    .toString()
-    .replace(/(?:\$\{|%24%7B)(\w+)(?:\}|%7D)/g, (_, name: string) => VALUES[name] ?? name.toLowerCase())
-    .trimEnd()
-    .split('\n')
-    .map((line) => JSON.parse(line));
+/** Reads a kind's file, with a valid value in place of each of the recorder's placeholders. */
+export function readKind(path: string): RecordedKind {
+  return JSON.parse(
+    readFileSync(path, 'utf8').replace(
+      /(?:\$\{|%24%7B)(\w+)(?:\}|%7D)/g,
+      (_, name: string) => VALUES[name] ?? name.toLowerCase(),
+    ),
+  );
 }
 
 const VALUES: Readonly<Record<string, string>> = {

@@ -1,20 +1,5 @@
-import { expect, test } from 'vitest';
-import { type Exchange, recordedKinds, type Sample } from '../../support/recorded.ts';
-import { startEmulator } from './support.ts';
-
-/** Kinds whose recordings the emulator does not repeat, with the reason. The list may only shrink. */
-const EXCEPTIONS: Readonly<Record<string, string>> = {
-  'apigee.organizations': 'an Apigee organisation takes the name of its project',
-  'cloudidentity.groups.memberships': 'modifyMembershipRoles is not emulated',
-  'compute.backendServices': 'the recording has a refused delete without its reason',
-  'compute.networks': 'removes a peering that another API made',
-  'dataproc.autoscalingPolicies': 'the recorder replaced the id in the create',
-  'dataproc.workflowTemplates': 'the recorder replaced the id in the create',
-  'logging.exclusions': 'the recorder replaced the id in the reads',
-  'networkservices.gateways': 'the recording has a refused delete without its reason',
-  'networkservices.meshes': 'the recording has a refused delete without its reason',
-  'secretmanager.secrets': 'addVersion is not emulated',
-};
+import { startEmulator } from '../../emulator/google/support.ts';
+import type { Exchange, Sample } from './recorded.ts';
 
 function isOperation(answer: Exchange['answer'] = {}): boolean {
   return 'operationType' in answer || 'done' in answer || /operation/.test(`${answer['kind']} ${answer['name']}`);
@@ -34,7 +19,7 @@ function seedOf({ trace }: Sample) {
 }
 
 /** Sends the recorded requests, and gives the first answer that differs in status, form or style of name. */
-async function firstDifference(sample: Sample): Promise<string | null> {
+export async function emulatorDifference(sample: Sample): Promise<string | null> {
   const { emulator } = await startEmulator({ seed: seedOf(sample), operationPolls: 0 });
   let givenId: string | undefined;
   for (const { role, method, url, body, status, answer } of sample.trace) {
@@ -65,13 +50,3 @@ async function firstDifference(sample: Sample): Promise<string | null> {
   }
   return null;
 }
-
-test('the emulator answers the recorded requests of each kind as Google did', async () => {
-  const differences: Record<string, string> = {};
-  for (const { kind, samples } of recordedKinds()) {
-    const sample = samples.find(({ tier }) => tier === 'cassette') ?? samples[0];
-    const difference = await firstDifference(sample as Sample);
-    if (difference !== null) differences[kind] = difference;
-  }
-  expect(Object.keys(differences), JSON.stringify(differences, null, 1)).toEqual(Object.keys(EXCEPTIONS));
-});
