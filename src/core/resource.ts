@@ -56,6 +56,8 @@ export interface Declaration {
   readonly hindrances?: Readonly<Record<string, string>>;
   /** Dependencies that the provider inferred, in addition to the step's own. */
   readonly dependsOn: readonly string[];
+  /** Further inferred dependencies, which enter no digest. */
+  readonly undigested?: readonly string[];
   /** The dependencies without which this resource can't exist, such as its project. The others only set the order. */
   readonly needs: readonly string[];
   /** Steps to wait for, whether they succeed or fail. */

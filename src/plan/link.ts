@@ -10,6 +10,7 @@ import { stepNameOf } from '../ownership/selection.ts';
 import type { LinkedStep } from '../ownership/step-resources.ts';
 import { cycles } from './checks.ts';
 import type { VerbOptions } from './ports.ts';
+import { withUndigested } from './undigested.ts';
 
 /** A step with all that is known about it before anything is read. */
 export interface PreparedStep extends LinkedStep {
@@ -21,6 +22,8 @@ export interface PreparedStep extends LinkedStep {
   readonly held: string | null;
   /** Steps that must succeed first, sorted. */
   readonly dependsOn: readonly string[];
+  /** The part of `dependsOn` that enters no digest. */
+  readonly undigested?: readonly string[];
   /** Steps that must only have ended first, sorted. */
   readonly after: readonly string[];
   readonly verdict: IntendedVerdict | null;
@@ -83,6 +86,7 @@ export function linkSteps({ catalogues, options, verb }: LinkRequest, steps: rea
       verdict: null,
     });
   }
+  for (const item of withUndigested([...items.values()])) items.set(item.step.address, item);
   return { items, diagnostics: [...linked.values()].flatMap(({ diagnostics }) => diagnostics) };
 }
 

@@ -15,6 +15,7 @@ import { fullStepName, graphOf, linkRemovals, orderOf, type PreparedStep, type R
 import { type Prepared, targetsOfStep } from './prepare.ts';
 import type { StepRun } from './step-run.ts';
 import { playbookOf, type Undeclared } from './undeclared.ts';
+import { withUndigested } from './undigested.ts';
 
 const UNNAMED = 'no fact names its playbook';
 
@@ -67,6 +68,7 @@ function deleteSteps(prepared: Prepared, resources: readonly Owned[]) {
       stack: owned.stack === UNSCOPED ? null : owned.stack,
       held: linked.held ?? (mode === 'enforce' ? null : `reconcile is ${mode}`),
       dependsOn: [],
+      undigested: [],
       after: [],
       isPruned: true,
     };
@@ -200,11 +202,15 @@ function dependantsFirst(
     for (const address of uses(owned).flatMap((key) => removers.get(key)?.step.address ?? [])) {
       const used = byAddress.get(address);
       if (used === undefined || !isSent(address) || used.dependsOn.includes(owned.urn)) continue;
-      if (closureOf([owned.urn], edges).has(address)) continue;
+      if (used.declaration.undigested?.includes(owned.urn) || closureOf([owned.urn], edges).has(address)) continue;
       edges.get(address)?.push(owned.urn);
       byAddress.set(address, { ...used, dependsOn: [...used.dependsOn, owned.urn].sort() });
     }
-  return orderOf(steps, edges).flatMap((address) => byAddress.get(address) ?? []);
+  const ordered = withUndigested([...byAddress.values()], ({ step, declaration: { undigested = [] } }) =>
+    isSent(step.address) ? undigested.filter(isSent) : [],
+  );
+  for (const item of ordered) byAddress.set(item.step.address, item);
+  return orderOf(ordered).flatMap((address) => byAddress.get(address) ?? []);
 }
 
 /** The deletion that takes this resource along: of its alias, or of its container, in this plan or an earlier one. */

@@ -22,6 +22,7 @@ import type { VerbOptions } from './ports.ts';
 import type { Prepared } from './prepare.ts';
 import { followPath, resolveReferences } from './references.ts';
 import { StepRun } from './step-run.ts';
+import { digestedDependencies, inDigestOrder } from './undigested.ts';
 
 // Two views of a StepRun: the step as a plan prints it, and as it enters a digest.
 
@@ -123,10 +124,17 @@ export function ownDigest(run: StepRun): string | null {
 
 export function digestInputOf(prepared: Prepared, steps: ReadonlyMap<string, StepRun>): DigestInput {
   const { verb, target, stacks, options } = prepared;
-  const planned = [...steps.values()].map((run) => digestEntry(asDigested(run, steps, options), options));
+  const planned = inDigestOrder([...steps.values()], sectionOf).map((run) =>
+    digestEntry(asDigested(run, steps, options), options),
+  );
   const skipped = prepared.skipped.map(({ step: { address }, reason }) => ({ address, why: `skipped: ${reason}` }));
   skipped.sort((a, b) => compareText(a.address, b.address));
   return { verb: verb === 'plan' ? 'apply' : verb, target, stacks, steps: [...planned, ...skipped] };
+}
+
+function sectionOf({ item }: StepRun): string {
+  if (!item.isPruned) return 'declared';
+  return item.verdict?.kind === 'kept' ? 'kept' : 'pruned';
 }
 
 /** Stored digests must stay valid across versions, so a new flag or key may enter only where it is set. */
@@ -143,7 +151,7 @@ export function digestEntry(run: StepRun, options: VerbOptions): DigestEntry {
     record: run.record,
     stack: item.stack,
     protect: item.step.protect,
-    depends_on: item.dependsOn,
+    depends_on: digestedDependencies(item),
     guard: item.step.guard,
     flags: { allowSelfLockout, takeOver, includeFound, ...(allowUsedServices ? { allowUsedServices } : {}) },
     ...digestedResource(run),

@@ -25,6 +25,7 @@ import { readAsDeclared } from '../plan/live-steps.ts';
 import { findByNonce, settleIntent } from '../plan/open-intents.ts';
 import type { Prepared } from '../plan/prepare.ts';
 import { type Settlement, StepRun } from '../plan/step-run.ts';
+import { digestedDependencies, withUndigested } from '../plan/undigested.ts';
 
 /** An ensure step, its resource in the log, and destroy's decision about it. */
 interface Teardown {
@@ -202,17 +203,23 @@ function at({ step, declaration }: PreparedStep, hint: string) {
 
 /** Mirrors ensure steps as delete steps under the same addresses, dependants first. */
 function asDeleteSteps(base: Prepared, all: Teardowns): Prepared {
-  const dependants = reversed(new Map([...base.steps].map(([address, { dependsOn }]) => [address, dependsOn])));
+  const dependantsBy = (dependencies: (item: PreparedStep) => readonly string[]) =>
+    reversed(new Map([...base.steps].map(([address, item]) => [address, dependencies(item)])));
+  const dependants = dependantsBy(digestedDependencies);
+  const allDependants = dependantsBy(({ dependsOn }) => dependsOn);
   const mirrored = [...all.values()].map((one) => ({ ...one, step: deleteStep(one, waitsFor(one, all, dependants)) }));
   const { items, diagnostics } = linkOwned(base, mirrored);
   const addresses = new Set(all.keys());
-  const deletes = mirrored.map(({ item, step, urn, held, verdict }): PreparedStep => {
+  const digested = mirrored.map((one): PreparedStep => {
+    const { item, step, urn, held, verdict } = one;
     const linked = items.get(step.address)?.declaration;
     const deletion = linked ?? unownedDeclaration(item, step);
-    const declaration = { ...deletion, urn: urn ?? deletion.urn };
-    const { dependsOn, after } = nodeOf(step, linked, addresses);
-    return { ...item, step, spec: declaration.action, declaration, reconcile: null, held, dependsOn, after, verdict };
+    const undigested = [...waitsFor(one, all, allDependants), ...(linked?.undigested ?? [])];
+    const declaration = { ...deletion, urn: urn ?? deletion.urn, undigested };
+    const node = { ...nodeOf(step, linked, addresses), undigested: [] };
+    return { ...item, ...node, spec: declaration.action, declaration, reconcile: null, held, verdict };
   });
+  const deletes = withUndigested(digested);
   const left = [...base.steps.values()].filter(({ step }) => !all.has(step.address));
   return {
     ...base,

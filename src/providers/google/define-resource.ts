@@ -109,6 +109,8 @@ export interface OrderRules {
   readonly parent?: (desired: ValueObject) => string;
   /** Texts that may name resources of other steps. Those steps run first. */
   readonly references?: (desired: ValueObject) => readonly string[];
+  /** Like `references`, but these dependencies enter no digest. A released kind gets new ones here. */
+  readonly uses?: (desired: ValueObject) => readonly string[];
   /** Names of resources that have to be deleted before this one. */
   readonly dependants?: (desired: ValueObject) => readonly string[];
   /** The resource whose IAM policy the step changes or reads. */

@@ -17,6 +17,7 @@ import {
 } from '../../../core/value.ts';
 import type { InputField } from '../../kit/inputs.ts';
 import type { ActionDefinition, ApiRequest, ResourceDefinition } from '../define-resource.ts';
+import { spelledNames } from '../link/spellings.ts';
 import { projectUrn } from '../names.ts';
 import type { Answer, Reads } from '../reads.ts';
 import { ApiKind, type Collection, kindNames, mayOmitName } from './collections.ts';
@@ -111,6 +112,10 @@ function define(api: ApiKind): GenericDefinition {
       references: (desired) => [
         ...textsIn(omit(desired, ['name', 'labels'])),
         ...(rules.order?.references?.(desired) ?? []),
+      ],
+      uses: (desired) => [
+        ...spelledNames(omit(desired, ['name', 'labels']), of(desired).collectionName),
+        ...(rules.order?.uses?.(desired) ?? []),
       ],
     },
     // Ids from the log are filled in unchecked, so the name may fit no collection.

@@ -14,6 +14,7 @@ const policy = refine('compute.firewallPolicies', {
   ],
   // A PATCH changes neither list; the two kinds below do. Google adds default rules of its own.
   fixed: ['shortName', 'policyType', 'rules', 'associations'],
+  shared: { rules: true },
   keyed: { rules: 'priority' },
   listedIn: ['organizations/*', 'folders/*'],
 });

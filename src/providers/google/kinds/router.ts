@@ -7,6 +7,7 @@ const router = refine('compute.routers', {
   normalize: withNetworkPath,
   fixed: ['network', 'encryptedInterconnectRouter'],
   // A PATCH replaces these lists, and other steps and tools add to them.
+  shared: { nats: true, interfaces: true, bgpPeers: true },
   keyed: { nats: 'name', interfaces: 'name', bgpPeers: 'name' },
 });
 

@@ -91,6 +91,7 @@ function declare(draft: Draft, urn: string | null, places: Places, order: Order)
     options: tree === null ? options : { ...options, organization: tree },
     fields,
     dependsOn: order.inferredFor(draft),
+    undigested: order.undigestedFor(draft),
     needs: order.containersOf(draft),
     batchKey: spec.kind === 'read' ? null : (resource?.batchKey?.(desired) ?? null),
   };

@@ -10,9 +10,10 @@ type Index<T = Draft> = ReadonlyMap<string, readonly T[]>;
 export function usageIndex<T extends Named>(candidates: readonly T[]): (user: Named) => readonly T[] {
   const index = byName(candidates);
   const projectOf = ({ resource, desired }: Named) => resource?.order.project?.(desired) ?? '';
+  const allUsedBy = (user: Named, within: Index<T>) => [...usedBy(user, within), ...alsoUsedBy(user, within)];
   return (user) =>
-    usedBy(user, index).filter(
-      (used) => ['', projectOf(user)].includes(projectOf(used)) || usedBy(user, byName([used], false)).length > 0,
+    allUsedBy(user, index).filter(
+      (used) => ['', projectOf(user)].includes(projectOf(used)) || allUsedBy(user, byName([used], false)).length > 0,
     );
 }
 
@@ -46,6 +47,11 @@ export function usedBy<T>({ resource, desired }: Named, index: Index<T>): readon
   const api = order?.api === undefined ? [] : [`projects/${order.project?.(desired)}/services/${order.api}`];
   const texts = [...api, ...(order?.references?.(desired) ?? [])];
   return texts.flatMap((text) => index.get(text) ?? index.get(withoutHost(text)) ?? []);
+}
+
+/** The resources that the kind's `uses` names. */
+export function alsoUsedBy<T>({ resource, desired }: Named, index: Index<T>): readonly T[] {
+  return (resource?.order.uses?.(desired) ?? []).flatMap((name) => index.get(name) ?? []);
 }
 
 /** Takes scheme, host and version off a link or a full resource name. */

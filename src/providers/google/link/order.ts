@@ -2,13 +2,14 @@ import { append, groupBy } from '../../../core/graph.ts';
 import { isMap, textAt } from '../../../core/value.ts';
 import type { Stage } from '../define-resource.ts';
 import { InferredEdges } from './edges.ts';
-import { byName, parentOf, usedBy } from './name-index.ts';
+import { alsoUsedBy, byName, parentOf, usedBy } from './name-index.ts';
 import { type Draft, declaredTree, isEnsure, isFolder, type Places } from './places.ts';
 
 const PROJECT_STAGES: readonly Stage[] = ['creation', 'billing', 'apis', 'access'];
 
 const isDelete = ({ spec }: Draft) => spec.kind === 'delete';
 const isRead = ({ spec }: Draft) => spec.kind === 'read';
+const isSecret = ({ spec }: Draft) => spec.resourceType === 'secretmanager.secrets';
 const stageOf = ({ resource }: Draft) => resource?.order.stage;
 
 /** Infers the dependencies between steps from their kinds' `order` rules. */
@@ -24,6 +25,7 @@ export class Order {
   /** For each step, one step of the previous stage in its project. */
   readonly #previous = new Map<Draft, Draft>();
   readonly #ancestors = new Map<Draft, readonly string[]>();
+  readonly #undigested = new Map<Draft, string[]>();
 
   constructor(drafts: readonly Draft[], places: Places) {
     this.#places = places;
@@ -42,6 +44,11 @@ export class Order {
   inferredFor({ address, step }: Draft): readonly string[] {
     const needed = this.#edges.of(address);
     return step.dependsOn.length === 0 ? needed : needed.filter((other) => !step.dependsOn.includes(other));
+  }
+
+  /** Further addresses that a step needs. The planner leaves out those that would close a circle. */
+  undigestedFor(draft: Draft): readonly string[] {
+    return this.#undigested.get(draft) ?? [];
   }
 
   containersOf(draft: Draft): readonly string[] {
@@ -105,6 +112,13 @@ export class Order {
       this.#parents.set(draft, parent);
     }
     for (const draft of ensures) for (const used of usedBy(draft, index)) this.#edges.addUnlessCyclic(draft, used);
+    const contents = groupBy([...this.#parents.keys()], (draft) => this.#parents.get(draft));
+    for (const draft of ensures) {
+      const used = alsoUsedBy(draft, index).filter((other) => other !== this.#parents.get(draft));
+      // A secret is of use only with its version and its grants.
+      const ofSecrets = used.filter(isSecret).flatMap((secret) => contents.get(secret) ?? []);
+      for (const { address } of [...used, ...ofSecrets]) append(this.#undigested, draft, address);
+    }
   }
 
   #orderDeletesByName(deletes: readonly Draft[]): void {
@@ -113,6 +127,7 @@ export class Order {
       const parent = parentOf(draft, index);
       if (parent !== undefined) this.#edges.addUnlessCyclic(parent, draft);
       for (const used of usedBy(draft, index)) this.#edges.addUnlessCyclic(used, draft);
+      for (const used of alsoUsedBy(draft, index)) append(this.#undigested, used, draft.address);
       for (const name of draft.resource?.order.dependants?.(draft.desired) ?? [])
         for (const dependant of index.get(name) ?? []) this.#edges.addUnlessCyclic(draft, dependant);
     }
