@@ -38,4 +38,16 @@ export interface ProviderFact {
   readonly forgotten?: boolean;
   readonly renamed_to?: string;
   readonly renamed_from?: string;
+  /** Releases up to 0.2.0 wrote none. */
+  readonly memory?: FieldMemory;
 }
+
+/** The knowledge about single fields that each fact of a resource passes on to the next. It enters no digest. */
+export type FieldMemory = {
+  /** Fields that left the playbook and are still live. `prunable`: a release after 0.2.0 applied the field. */
+  readonly dropped?: readonly { readonly path: string; readonly prunable: boolean }[];
+  readonly spellings?: readonly Spelling[];
+};
+
+/** The text that the cloud answers for a text that it was sent. `path` names no list element. */
+export type Spelling = { readonly path: string; readonly sent: string; readonly answered: string };

@@ -1,4 +1,4 @@
-import { type ExecutionId, type Origin, type ProviderFact, UNSCOPED } from './facts.ts';
+import { type ExecutionId, type FieldMemory, type Origin, type ProviderFact, UNSCOPED } from './facts.ts';
 import { compareText } from './graph.ts';
 import { type Json, jsonEquals } from './value.ts';
 
@@ -20,6 +20,7 @@ export interface Owned {
   /** The step's address and the playbook's name in the newest fact, if it has them. */
   readonly step: string | null;
   readonly playbook: string | null;
+  readonly memory?: FieldMemory | undefined;
 }
 
 /** Without a stated origin, a resource whose first fact is a no-op was found. Null: it may have been created. */
@@ -106,6 +107,7 @@ function assertOwnership({ owned, tombstones }: MutableModel, fact: ProviderFact
     credential: fact.credential ?? before?.credential ?? null,
     step: fact.step ?? null,
     playbook: fact.playbook ?? null,
+    memory: fact.memory,
   });
 }
 

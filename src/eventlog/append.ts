@@ -101,6 +101,7 @@ const FACT_KEYS = [
   'renamed_to',
   'renamed_from',
   'desired',
+  'memory',
 ] as const satisfies readonly (keyof ProviderFact)[];
 
 /** One JSON line with its line end, chained to `prev` and sealed with its own hash. */

@@ -127,7 +127,14 @@ export function acceptFact(value: LosslessJson | undefined): ProviderFact | null
   for (const key of OPTIONAL_TEXTS) if (typeof value[key] === 'string') fields[key] = value[key];
   for (const key of OPTIONAL_FLAGS) if (typeof value[key] === 'boolean') fields[key] = value[key];
   if (ORIGINS.has(value['origin'])) fields['origin'] = value['origin'];
+  if (isFieldMemory(value['memory'])) fields['memory'] = toJson(value['memory']);
   return fact as ProviderFact;
+}
+
+function isFieldMemory(value: LosslessJson | undefined): value is LosslessObject {
+  const hasPath = (entry: LosslessJson) => isLosslessObject(entry) && typeof entry['path'] === 'string';
+  const isListOfFields = (list: LosslessJson = []) => Array.isArray(list) && list.every(hasPath);
+  return isLosslessObject(value) && isListOfFields(value['dropped']) && isListOfFields(value['spellings']);
 }
 
 /** A plain ownership fact of ours, recognised without parsing: it has an origin, and no protection or rename. */
