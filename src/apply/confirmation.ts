@@ -1,7 +1,7 @@
 import { type Diagnostic, diagnostic, faultOf, isError, onePerCause } from '../core/diagnostics.ts';
 import type { Difference } from '../core/events.ts';
 import { closureOf, groupBy, reversed } from '../core/graph.ts';
-import type { DigestEntry, DigestInput } from '../core/plan.ts';
+import { CHANGE_TRAITS, CHANGES, type DigestEntry, type DigestInput } from '../core/plan.ts';
 import {
   canonicalJson,
   digestOf,
@@ -124,12 +124,11 @@ function isFinished(then: JsonObject, now: JsonObject): boolean {
   return now['change'] === 'none' && (now['record'] === null || isSameRecord);
 }
 
-const MULTI_REQUEST: ReadonlySet<unknown> = new Set(['update', 'move', 'undelete']);
+const GRADUAL: ReadonlySet<unknown> = new Set(CHANGES.filter((change) => CHANGE_TRAITS[change].isGradual));
 
 /** Only reviewed requests are left, and each live field has either its reviewed or its desired value. */
 function isHalfDone(then: JsonObject, now: JsonObject): boolean {
-  if (!MULTI_REQUEST.has(then['change']) || !MULTI_REQUEST.has(now['change']) || !isJsonObject(now['actual']))
-    return false;
+  if (!GRADUAL.has(then['change']) || !GRADUAL.has(now['change']) || !isJsonObject(now['actual'])) return false;
   const states = [then['actual'], then['desired']].filter(isJsonObject);
   const isExpected = ([field, value]: [string, Json]) =>
     states.some((state) => field in state && jsonEquals(state[field], value));

@@ -4,7 +4,7 @@ import type { WriteChange } from '../core/resource.ts';
 import type { LogRow, OpenIntent, RowBody } from '../eventlog/event-log.ts';
 import { isCertain } from '../plan/open-intents.ts';
 import type { EnginePorts, RunSettings } from '../plan/ports.ts';
-import type { Settlement } from '../plan/step-run.ts';
+import type { LoggedIntent, Settlement } from '../plan/step-run.ts';
 import type { WriteResult } from '../providers/lifecycle-provider.ts';
 
 export type JournalPorts = Pick<EnginePorts, 'log' | 'clock' | 'randomHex' | 'emit'>;
@@ -85,11 +85,15 @@ export class Journal {
     return { ...fact, execution_id: this.executionId, ...(digest === null ? {} : { digest }) };
   }
 
-  /** Call before sending. Returns each intent's sequence number. */
-  async intend(intents: readonly Intent[]): Promise<readonly number[]> {
+  /** Call before sending. Returns the intents, each with its place in the log. */
+  async intend<T extends Intent>(intents: readonly T[]): Promise<readonly (T & LoggedIntent)[]> {
     const replaced = intents.flatMap(({ replaces }) => (replaces === undefined ? [] : [closing(replaces, 'failed')]));
     const rows = await this.#append([...intents.map(intentRow), ...replaced]);
-    return rows.slice(0, intents.length).map((row) => row.global_sequence);
+    return intents.map((intent, index) => {
+      const row = rows[index];
+      if (row === undefined) throw new TypeError(`the log returned no row for the intent of ${intent.address}`);
+      return { ...intent, sequence: row.global_sequence };
+    });
   }
 
   /** If a crash separates an outcome from its facts, readers treat the intent as still open. */

@@ -2,7 +2,7 @@ import { causeOf, type Diagnostic, diagnostic } from '../core/diagnostics.ts';
 import type { ProviderFact } from '../core/facts.ts';
 import { closureOf } from '../core/graph.ts';
 import { Retention } from '../ownership/retention.ts';
-import type { StepRun } from '../plan/step-run.ts';
+import type { LoggedIntent, StepRun } from '../plan/step-run.ts';
 import type { LifecycleProvider, Target, WriteResult } from '../providers/lifecycle-provider.ts';
 import { type Execution, finish } from './execution.ts';
 
@@ -17,7 +17,8 @@ export async function rollBack(execution: Execution): Promise<readonly Diagnosti
     const created = [...execution.steps.values()]
       .filter((run) => run.stack === stack && run.provider?.recovery !== undefined)
       .filter(({ change, end }) => change === 'create' && end?.outcome === 'changed')
-      .sort((a, b) => (b.intent?.sequence ?? 0) - (a.intent?.sequence ?? 0));
+      .filter((run): run is StepRun & { intent: LoggedIntent } => run.intent !== null)
+      .sort((a, b) => b.intent.sequence - a.intent.sequence);
     if (execution.abort.aborted) created.reverse();
     else await undoSteps(execution, created);
     const kept = created.filter(({ end }) => end?.outcome !== 'rolled_back');
@@ -118,8 +119,8 @@ async function undoCreate({ ports, journal }: Recorder, create: Create): Promise
   }
   const fact = journal.stamp({ ...created, verb: 'delete', outcome: 'planned' });
   const nonce = ports.randomHex(16);
-  const sequences = await journal.intend([{ address, operation: 'delete', nonce, fact }]).catch(causeOf);
-  if ('code' in sequences) return { kind: 'failed', why: sequences };
+  const intents = await journal.intend([{ address, operation: 'delete', nonce, fact }]).catch(causeOf);
+  if ('code' in intents) return { kind: 'failed', why: intents };
 
   ports.emit({ type: 'step_progress', address, message: 'undoing what the run made' });
   const target = { ...access.target, resourceId: id, forDelete: true };
@@ -128,8 +129,9 @@ async function undoCreate({ ports, journal }: Recorder, create: Create): Promise
   if (result.kind === 'pending') result = { kind: 'uncertain', why: { ...result.why, operation: result.operation } };
 
   const undone = undoneBy(result, fact, nonce);
-  const conclusion = { sequence: sequences[0] ?? 0, result, facts: 'fact' in undone ? [undone.fact] : [] };
-  const failure = await journal.conclude([conclusion]).then(() => null, causeOf);
+  const facts = 'fact' in undone ? [undone.fact] : [];
+  const conclusions = intents.map(({ sequence }) => ({ sequence, result, facts }));
+  const failure = await journal.conclude(conclusions).then(() => null, causeOf);
   return failure === null ? undone : { kind: 'uncertain', why: failure, nonce };
 }
 

@@ -1,9 +1,8 @@
 import { causeOf, type Diagnostic, diagnostic } from '../core/diagnostics.ts';
 import type { ProviderFact } from '../core/facts.ts';
-import type { WriteChange } from '../core/resource.ts';
 import type { OpenIntent } from '../eventlog/event-log.ts';
 import { factsOfWrite, intendedFact, ownFact } from '../plan/step-facts.ts';
-import type { StepEnd, StepRun } from '../plan/step-run.ts';
+import type { LoggedIntent, StepEnd, StepRun } from '../plan/step-run.ts';
 import type { WriteOperation, WriteResult } from '../providers/lifecycle-provider.ts';
 import {
   dependenciesOf,
@@ -26,25 +25,26 @@ export async function writeBatch(execution: Execution, batch: readonly StepRun[]
   if (first === undefined) return;
   const startedAt = ports.clock.now();
 
-  const unlogged = await logIntents(execution, runs).then(() => null, causeOf);
-  if (unlogged !== null) {
-    for (const run of runs) finishWrite(execution, run, ended('failed', unlogged));
+  const intents = await logIntents(execution, runs).catch(causeOf);
+  if ('code' in intents) {
+    for (const run of runs) finishWrite(execution, run, ended('failed', intents));
     return;
   }
+  for (const { run, sequence, nonce } of intents) run.intent = { sequence, nonce };
 
   for (const { address, item, change, urn } of runs)
     ports.emit({ type: 'step_start', address, action: item.step.action, change, urn, words: item.spec.words });
-  const operations = runs.map((run) => operationOf(execution, run));
+  const operations = intents.map((intent) => operationOf(execution, intent));
   const results = await providerOf(first).write(operations, {
     signal: execution.abort,
     onOperation: (address, operation, attempt) => ports.emit({ type: 'operation', address, operation, attempt }),
     onProgress: (address, message) => ports.emit({ type: 'step_progress', address, message }),
   });
 
-  const conclusions = runs.map((run, index) => {
+  const conclusions = intents.map(({ run, sequence }, index) => {
     const result = results[index] ?? NO_ANSWER;
     const facts = factsOfWrite(run, result).map((fact) => journal.stamp(fact));
-    return { run, sequence: run.intent?.sequence ?? 0, result, facts };
+    return { run, sequence, result, facts };
   });
   const failure = await journal.conclude(conclusions).then(() => null, causeOf);
   const durationMs = ports.clock.now() - startedAt;
@@ -87,42 +87,48 @@ function keepUnreplaced(execution: Execution, runs: readonly StepRun[]): void {
   }
 }
 
+/** A step whose intent is in the log, so that its request may be sent. */
+interface Intended extends LoggedIntent {
+  readonly run: StepRun;
+}
+
 /** A resumed operation keeps the intent and the nonce that it started with. */
-async function logIntents({ journal, nonce }: Execution, runs: readonly StepRun[]): Promise<void> {
-  for (const run of runs) {
+async function logIntents({ journal, nonce }: Execution, runs: readonly StepRun[]): Promise<readonly Intended[]> {
+  const earlier = runs.flatMap((run) => {
     const open = resumed(run);
-    if (open !== null) run.intent = { sequence: open.sequence, nonce: open.intent.operation_id };
-  }
-  const fresh = runs.filter(({ intent }) => intent === null);
-  const sequences = await journal.intend(
+    return open === null ? [] : [{ run, sequence: open.sequence, nonce: open.intent.operation_id }];
+  });
+  const fresh = runs.filter((run) => resumed(run) === null);
+  const logged = await journal.intend(
     fresh.map((run) => ({
+      run,
       address: run.address,
-      operation: run.change as WriteChange,
+      operation: run.write,
       nonce,
       fact: journal.stamp(intendedFact(run)),
       replaces: run.settlement?.verdict === 'hidden' ? run.settlement.open : undefined,
     })),
   );
-  for (const [index, run] of fresh.entries()) run.intent = { sequence: sequences[index] ?? 0, nonce };
+  return [...earlier, ...logged];
 }
 
 function resumed({ settlement }: StepRun): OpenIntent | null {
   return settlement?.verdict === 'pending' ? settlement.open : null;
 }
 
-function operationOf(execution: Execution, run: StepRun): WriteOperation {
+function operationOf(execution: Execution, { run, nonce }: Intended): WriteOperation {
   const { item, settlement } = run;
   const { verb, options } = execution.prepared;
   const wasWritten = (other: StepRun) => other.endedAs('changed', 'deleted');
   return {
     declaration: item.declaration,
     desired: run.desired,
-    change: run.change as WriteChange,
+    change: run.write,
     observation: run.live,
-    nonce: run.intent?.nonce ?? execution.nonce,
+    nonce,
     poll: item.step.poll,
     timeoutMs: item.step.timeoutMs,
-    repeat: settlement !== null && settlement.verdict !== 'done' && settlement.open.intent.operation === run.change,
+    repeat: settlement !== null && settlement.verdict !== 'done' && settlement.open.intent.operation === run.write,
     pendingOperation: resumed(run)?.operationName ?? null,
     // An exec step reports a refusal at once, and does not wait for earlier writes to propagate.
     freshDependencies: verb !== 'exec' && dependenciesOf(execution, run).some(wasWritten),

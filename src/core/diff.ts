@@ -135,6 +135,6 @@ function compareLive(recorded: Json | undefined, actual: JsonObject | null, rule
 /** `recorded` is the last desired state, or null if the resource is not owned. */
 export function driftVerdict(recorded: Json, seen: Observation, rules: FieldRules): Verdict {
   if (seen.kind === 'unreadable' || seen.kind === 'not_visible') return 'unchecked';
-  const live = seen.kind === 'present' && seen.state !== 'DELETE_REQUESTED' ? seen.actual : null;
+  const live = seen.kind === 'present' && !seen.softDeleted ? seen.actual : null;
   return compareLive(recorded ?? undefined, live, rules).kind;
 }

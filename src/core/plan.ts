@@ -1,5 +1,6 @@
 import type { Diagnostic, SourcePosition } from './diagnostics.ts';
 import type { ExecutionId, ProviderFact } from './facts.ts';
+import type { Hold } from './hold.ts';
 import type { PlannedRequest, Words, WriteChange } from './resource.ts';
 import type { Reconcile } from './step.ts';
 import type { Json, JsonObject } from './value.ts';
@@ -12,6 +13,7 @@ export const CHANGES = [
   'update',
   'move',
   'undelete',
+  'replace',
   'delete',
   'adopt',
   'none',
@@ -21,6 +23,32 @@ export const CHANGES = [
   'skipped',
 ] as const;
 export type Change = (typeof CHANGES)[number];
+
+interface ChangeTraits {
+  /** The write that the step ends with. A replacement's delete is a node of its own. */
+  readonly write: WriteChange | null;
+  /** The resource that other steps will use does not exist until the step has run. */
+  readonly makesResource: boolean;
+  /** It may take several requests, so an interrupted run can leave it half done. */
+  readonly isGradual: boolean;
+  /** The cloud is not known to be as the playbook says. */
+  readonly differs: boolean;
+}
+
+export const CHANGE_TRAITS: Readonly<Record<Change, ChangeTraits>> = {
+  create: { write: 'create', makesResource: true, isGradual: false, differs: true },
+  update: { write: 'update', makesResource: false, isGradual: true, differs: true },
+  move: { write: 'move', makesResource: false, isGradual: true, differs: true },
+  undelete: { write: 'undelete', makesResource: true, isGradual: true, differs: true },
+  replace: { write: 'create', makesResource: true, isGradual: false, differs: true },
+  delete: { write: 'delete', makesResource: false, isGradual: false, differs: true },
+  adopt: { write: null, makesResource: false, isGradual: false, differs: true },
+  none: { write: null, makesResource: false, isGradual: false, differs: false },
+  read: { write: null, makesResource: false, isGradual: false, differs: false },
+  blocked: { write: null, makesResource: false, isGradual: false, differs: true },
+  unknown: { write: null, makesResource: false, isGradual: false, differs: true },
+  skipped: { write: null, makesResource: false, isGradual: false, differs: false },
+};
 
 export const OUTCOMES = [
   'changed',
@@ -94,6 +122,8 @@ export interface PlanStep {
   readonly desc: string | null;
   /** For people; not part of the JSON. */
   readonly words?: Words | undefined;
+  /** The reason behind `held`, or behind a skip by `destroy`. Not part of the JSON. */
+  readonly hold?: Hold | null;
 }
 
 /** The counts of a plan's summary, in printed order. */
@@ -159,19 +189,19 @@ export interface ApplyReport extends Omit<Plan, 'steps' | 'summary'> {
   readonly head: string | null;
 }
 
-const WRITES: ReadonlySet<Change> = new Set(['create', 'update', 'move', 'undelete', 'delete']);
-
-export function isWrite(change: Change): change is WriteChange {
-  return WRITES.has(change);
+/** A step of a plan, or the run behind it. */
+interface Decided {
+  readonly change: Change;
+  readonly held: Hold | string | null;
 }
 
 /** Whether the step sends a write to the cloud when applied. */
-export function hasPendingWrite(step: Pick<PlanStep, 'change' | 'held'>): boolean {
-  return step.held === null && isWrite(step.change);
+export function hasPendingWrite(step: Decided): boolean {
+  return step.held === null && CHANGE_TRAITS[step.change].write !== null;
 }
 
 /** Whether applying the step would do anything at all: a write, an adoption, or a fact. */
-export function isPending(step: Pick<PlanStep, 'change' | 'held' | 'record'>): boolean {
+export function isPending(step: Decided & Pick<PlanStep, 'record'>): boolean {
   return (
     hasPendingWrite(step) ||
     (step.held === null && (step.change === 'adopt' || (step.record !== null && step.change === 'none')))
@@ -180,14 +210,12 @@ export function isPending(step: Pick<PlanStep, 'change' | 'held' | 'record'>): b
 
 /** Whether any step is pending, held, blocked or unknown. */
 export function hasChanges(plan: Plan): boolean {
-  return plan.steps.some(
-    (step) => isPending(step) || isHeldChange(step) || step.change === 'blocked' || step.change === 'unknown',
-  );
+  return plan.steps.some((step) => isPending(step) || CHANGE_TRAITS[step.change].differs);
 }
 
 /** A held change makes `apply` exit with 2. */
-export function isHeldChange(step: Pick<PlanStep, 'change' | 'held'>): boolean {
-  return step.held !== null && step.change !== 'none' && step.change !== 'read' && step.change !== 'skipped';
+export function isHeldChange(step: Decided): boolean {
+  return step.held !== null && CHANGE_TRAITS[step.change].differs;
 }
 
 /** Counts how often each of `keys` occurs in `found`. The result has the order of `keys`. */

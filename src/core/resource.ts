@@ -84,7 +84,9 @@ export type Observation =
       readonly etag: string | null;
       /** Lifecycle state as the cloud says it: ACTIVE, DELETE_REQUESTED, ENABLED, bound, ... */
       readonly state: string | null;
-      /** ISO time after which a DELETE_REQUESTED resource is gone. */
+      /** It was deleted, and keeps its name until it is purged. */
+      readonly softDeleted?: boolean;
+      /** ISO time after which a soft-deleted resource is gone. */
       readonly purgeTime: string | null;
       /** The cloud's JSON, which templates see as `steps.<step>.resource`. */
       readonly resource: Json;

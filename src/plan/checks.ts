@@ -1,5 +1,6 @@
 import { type Diagnostic, diagnostic, type SourcePosition } from '../core/diagnostics.ts';
 import type { Ordering } from '../core/graph.ts';
+import type { Hold } from '../core/hold.ts';
 import { didYouMean } from '../core/nearest.ts';
 import { type Misfit, misfit, type ResultShape } from '../core/result-shape.ts';
 import type { Step } from '../core/step.ts';
@@ -22,7 +23,7 @@ export function cycles(ordering: Ordering, nodes: readonly { readonly step: Step
 
 interface Managed {
   readonly step: Step;
-  readonly held: string | null;
+  readonly held: Hold | null;
   readonly urn: string | null;
   readonly futureUrn?: string | null;
 }

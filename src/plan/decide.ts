@@ -11,9 +11,6 @@ import { isNamed, type Prepared } from './prepare.ts';
 import { isAdopted, owningStacks } from './step-facts.ts';
 import type { StepRun } from './step-run.ts';
 
-/** The `held` reason of a protected deletion. It enters digests. */
-export const PROTECTED = 'protected';
-
 /** Decides a step's change from the live resource and the log. */
 export function decideStep({ prepared, openIntents, ownershipAfter }: PlanContext, run: StepRun, sight: Sight): void {
   const { item } = run;
@@ -53,23 +50,22 @@ export function compareWithLive(run: StepRun, seen: Observation): void {
 }
 
 function presence(seen: Observation): StepRun['present'] {
-  if (seen.kind === 'present') return seen.state !== 'DELETE_REQUESTED';
+  if (seen.kind === 'present') return !seen.softDeleted;
   return seen.kind === 'absent' ? false : 'unknown';
 }
 
 function compareFields(run: StepRun, live: PresentObservation): void {
   const { fields, options, hindrances = {} } = run.item.declaration;
-  const isDeleted = live.state === 'DELETE_REQUESTED';
   // A soft-deleted resource still holds its name.
   run.present = true;
-  if (isDeleted && options['undelete'] !== true) {
+  if (live.softDeleted && options['undelete'] !== true) {
     const why = softDeleted('PENDING_DELETION', live, "Its name can't be used for a new one until then.");
     run.block(why, ...live.warnings);
     return;
   }
   run.diff = diffFields(run.desired, live.actual, fields);
   const { change, fixed } = changeOf(run.diff, fields);
-  if (isDeleted) run.decide('undelete', ...live.warnings);
+  if (live.softDeleted) run.decide('undelete', ...live.warnings);
   else if (change !== 'none' && hasErrors(live.blockers)) run.block(...live.blockers.filter(isError), ...live.warnings);
   else if (fixed.length > 0) run.block(immutableFields(fixed, hindrances), ...live.warnings);
   else run.decide(change, ...live.warnings);
@@ -171,7 +167,7 @@ function holdIfProtected(run: StepRun): void {
   if (run.item.step.protect !== true && !urns.some((name) => ownership.model.protection.get(name) === true)) return;
   const detail = 'a fact or the step says protect: true. Set protect: false on its ensure step and apply that first.';
   run.decide('delete', diagnostic('PROTECTED', detail, { severity: 'warning' }), ...run.diagnostics);
-  run.held ??= PROTECTED;
+  run.held ??= { reason: 'protected' };
 }
 
 /** Other steps see all of a resource that stays as it is, and only the identifiers of one that will change. */

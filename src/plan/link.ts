@@ -1,6 +1,7 @@
 import { type Diagnostic, DiagnosticError, isError } from '../core/diagnostics.ts';
 import type { Owned } from '../core/fold.ts';
 import { type Edges, topologicalOrder } from '../core/graph.ts';
+import type { Hold } from '../core/hold.ts';
 import type { PlanVerb } from '../core/plan.ts';
 import type { ActionSpec, Declaration, FormatStrictness, LinkResult } from '../core/resource.ts';
 import { BLANK_STEP, type Reconcile, type Step } from '../core/step.ts';
@@ -18,8 +19,8 @@ export interface PreparedStep extends LinkedStep {
   readonly playbook: string;
   /** After flags and defaults; null for reads and deletes. */
   readonly reconcile: Reconcile | null;
-  /** Why it is held whatever the cloud says. The text enters digests. */
-  readonly held: string | null;
+  /** Why it is held whatever the cloud says. */
+  readonly held: Hold | null;
   /** Steps that must succeed first, sorted. */
   readonly dependsOn: readonly string[];
   /** The part of `dependsOn` that enters no digest. */
@@ -90,9 +91,9 @@ export function linkSteps({ catalogues, options, verb }: LinkRequest, steps: rea
   return { items, diagnostics: [...linked.values()].flatMap(({ diagnostics }) => diagnostics) };
 }
 
-export function whyHeld(step: Step, spec: ActionSpec, options: VerbOptions): string | null {
-  if (step.dryRun === true) return 'dry_run';
-  return spec.kind === 'ensure' && reconcileOf(step, options) === 'report' ? 'reconcile is report' : null;
+export function whyHeld(step: Step, spec: ActionSpec, options: VerbOptions): Hold | null {
+  if (step.dryRun === true) return { reason: 'dry_run' };
+  return spec.kind === 'ensure' && reconcileOf(step, options) === 'report' ? { reason: 'report' } : null;
 }
 
 export function reconcileOf(step: Step, { reconcile: flag }: VerbOptions): Reconcile {

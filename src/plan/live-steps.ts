@@ -85,7 +85,7 @@ class LiveSteps {
       const item = this.#request.prepared.declared.get(address);
       if (item?.spec.kind !== 'ensure') return [];
       const seen = await this.observe(item);
-      const isDeleted = seen.kind === 'present' && seen.state === 'DELETE_REQUESTED';
+      const isDeleted = seen.kind === 'present' && seen.softDeleted;
       return isDeleted || seen.kind === 'absent' || seen.kind === 'not_visible' ? [address] : [];
     });
     return (await Promise.all(missing)).flat();

@@ -1,5 +1,6 @@
 import { type Diagnostic, diagnostic, diagnosticsOf, faultOf, throwErrors } from '../core/diagnostics.ts';
-import { hasPendingWrite, isWrite } from '../core/plan.ts';
+import { reasonText } from '../core/hold.ts';
+import { CHANGE_TRAITS, hasPendingWrite } from '../core/plan.ts';
 import type { WriteChange } from '../core/resource.ts';
 import { isKnown, knownAfterApply, type Reference, referencesIn, undecidedIn } from '../core/value.ts';
 import { StepResources } from '../ownership/step-resources.ts';
@@ -103,10 +104,10 @@ function blockingDependency({ item, desired }: StepRun, dependencies: Dependenci
     if (change === 'blocked')
       return diagnostic('BLOCKED', `it depends on ${address}, which is blocked.`, { hint: `See ${address} first.` });
     if (held === null || item.held !== null || change === 'none') continue;
-    const needsResource = (change === 'create' || change === 'undelete') && item.declaration.needs.includes(address);
+    const needsResource = CHANGE_TRAITS[change].makesResource && item.declaration.needs.includes(address);
     if (!needsResource && !referencesIn(desired).some((ref) => ref.address === address)) continue;
     const hint = `Release ${address}, or hold this step as well.`;
-    return diagnostic('BLOCKED', `it needs the result of ${address}, which is held (${held}).`, { hint });
+    return diagnostic('BLOCKED', `it needs the result of ${address}, which is held (${reasonText(held)}).`, { hint });
   }
   return null;
 }
@@ -126,7 +127,7 @@ function refuseLogicOnUnknown({ desired }: StepRun): void {
 function planUnread(run: StepRun, { why, isStated }: Extract<OpenedProvider, { kind: 'unusable' }>): void {
   if (run.kind === 'read') {
     run.decide('read');
-    run.held ??= 'no auth';
+    run.held ??= { reason: 'no_auth' };
   } else if (run.kind === 'ensure' && run.item.reconcile !== 'adopt') {
     run.note({ ...why, severity: why.code === 'UNSAFE_PATH' || isStated === true ? 'error' : 'note' });
   } else if (run.held === null) {
@@ -168,7 +169,7 @@ function targetOf(context: PlanContext, run: StepRun, dependencies: Dependencies
 }
 
 function isNotThereYet({ change, present, item }: StepRun): boolean {
-  return change === 'create' || change === 'undelete' || (item.reconcile === 'adopt' && present === false);
+  return CHANGE_TRAITS[change].makesResource || (item.reconcile === 'adopt' && present === false);
 }
 
 /** Reads now, so that other steps can use the result. If a dependency will change, the apply reads instead. */
@@ -190,5 +191,6 @@ export function requestsOf(run: StepRun, { allowUsedServices }: VerbOptions, pla
   const requests = (change: WriteChange, observation: StepRun['live']) =>
     catalogue.requests({ declaration, desired, allowUsedServices, change, observation }, step);
   if (planned === 'unknown') return requests(kind === 'delete' ? 'delete' : 'create', null);
-  return isWrite(planned) ? requests(planned, run.live) : [];
+  const { write } = CHANGE_TRAITS[planned];
+  return write === null ? [] : requests(write, run.live);
 }

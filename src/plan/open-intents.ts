@@ -52,7 +52,7 @@ export function isCertain({ verdict }: Settlement): boolean {
 function isGone(seen: Observation): boolean | null {
   if (seen.kind === 'absent') return true;
   if (seen.kind !== 'present' || seen.state === 'DELETING') return null;
-  return seen.state === 'DELETE_REQUESTED';
+  return seen.softDeleted === true;
 }
 
 /** Null: the read does not tell. */
@@ -62,7 +62,7 @@ function isAsIntended({ fields }: Declaration, { intent }: OpenIntent, seen: Obs
   if (seen.kind === 'not_visible') return intent.operation === 'create' ? false : null;
   if (seen.kind === 'unreadable') return null;
   const intended = intent.provider_fact.desired;
-  if (!isJsonObject(intended) || seen.state === 'DELETE_REQUESTED') return false;
+  if (!isJsonObject(intended) || seen.softDeleted) return false;
   return Object.keys(diffFields(intended, seen.actual, fields)).length === 0;
 }
 

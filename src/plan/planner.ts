@@ -9,7 +9,6 @@ import {
   type PlanVerb,
   summarize,
 } from '../core/plan.ts';
-import type { WriteChange } from '../core/resource.ts';
 import { playbooksIn } from '../core/step.ts';
 import { digestOf } from '../core/value.ts';
 import type { Ownership } from '../ownership/identity.ts';
@@ -69,7 +68,7 @@ export async function runPlan(planning: Planning, verb: PlanVerb): Promise<PlanR
   const digestInput = digestInputOf(prepared, byAddress);
   const steps = [
     ...runs.flatMap((run) => shown.get(run) ?? []),
-    ...skipped.map(({ step, reason }) => showSkipped(step, reason, ports.catalogues)),
+    ...skipped.map(({ step, why }) => showSkipped(step, why, ports.catalogues)),
   ];
   const plan: Plan = {
     format_version: FORMAT_VERSION,
@@ -155,8 +154,8 @@ export function batchOf({ item: { declaration, step } }: StepRun): string {
 
 /** The requests that serve more than one step. */
 function batchesOf(runs: readonly StepRun[]): readonly PlannedBatch[] {
-  const limitOf = ({ item, change }: StepRun) =>
-    item.catalogue.batchLimit?.(item.declaration, change as WriteChange) ?? Number.POSITIVE_INFINITY;
+  const limitOf = ({ item, write }: StepRun) =>
+    item.catalogue.batchLimit?.(item.declaration, write) ?? Number.POSITIVE_INFINITY;
   const batches: PlannedBatch[] = [];
   for (const group of groupBy(runs.filter(hasPendingWrite), (run) => `${limitOf(run)} ${batchOf(run)}`).values()) {
     const [first] = group;

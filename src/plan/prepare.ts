@@ -8,6 +8,7 @@ import {
   throwErrors,
 } from '../core/diagnostics.ts';
 import { closureOf, reversed, topologicalOrder } from '../core/graph.ts';
+import type { Skip } from '../core/hold.ts';
 import type { Declaration } from '../core/resource.ts';
 import { namedUrls } from '../core/services.ts';
 import { localAddress, type PartialPlaybook, type Playbook, type Step } from '../core/step.ts';
@@ -39,7 +40,7 @@ export interface Prepared extends LinkRequest {
   readonly declared: ReadonlyMap<string, PreparedStep>;
   /** The selected addresses: dependencies first, ties by address. */
   readonly order: readonly string[];
-  readonly skipped: readonly { readonly step: Step; readonly reason: string }[];
+  readonly skipped: readonly { readonly step: Step; readonly why: Skip }[];
   readonly diagnostics: readonly Diagnostic[];
 }
 
@@ -84,7 +85,10 @@ export function prepare(
     skipped: playbook.steps
       .filter(({ address, skip }) => skip !== null || !selection.has(address))
       .sort((a, b) => a.index - b.index)
-      .map((step) => ({ step, reason: step.skip?.detail ?? 'not selected by --target or --exclude' })),
+      .map((step) => ({
+        step,
+        why: step.skip ? { reason: 'condition', text: step.skip.detail } : { reason: 'unselected' },
+      })),
     diagnostics,
   };
 }

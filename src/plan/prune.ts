@@ -2,6 +2,7 @@ import { diagnostic, throwErrors } from '../core/diagnostics.ts';
 import { UNSCOPED } from '../core/facts.ts';
 import { type Owned, stackName } from '../core/fold.ts';
 import { append, closureOf, groupBy } from '../core/graph.ts';
+import { reasonText } from '../core/hold.ts';
 import { hasPendingWrite, isHeldChange } from '../core/plan.ts';
 import { localAddress, type Step } from '../core/step.ts';
 import { displayObject, isKnown, jsonEquals } from '../core/value.ts';
@@ -66,7 +67,7 @@ function deleteSteps(prepared: Prepared, resources: readonly Owned[]) {
       playbook: playbookOf(prepared, owned).name,
       declaration: { ...linked.declaration, urn: owned.urn },
       stack: owned.stack === UNSCOPED ? null : owned.stack,
-      held: linked.held ?? (mode === 'enforce' ? null : `reconcile is ${mode}`),
+      held: linked.held ?? (mode === 'enforce' ? null : { reason: mode }),
       dependsOn: [],
       undigested: [],
       after: [],
@@ -130,7 +131,8 @@ function unsafeToPrune({ ports, prepared }: Planning, resources: readonly Owned[
   const stuck = new Map(planned.filter(isStuck).map((run) => [fullStepName(run.item), run]));
   for (const owned of resources) {
     const successor = stuck.get(`${playbookOf(prepared, owned).name}/${stepNameOf(owned)}`);
-    if (successor !== undefined) reasons.set(owned.urn, successor.held ?? `${successor.address} is blocked`);
+    if (successor !== undefined)
+      reasons.set(owned.urn, successor.held ? reasonText(successor.held) : `${successor.address} is blocked`);
     if (owned.playbook === null && ports.otherPlaybooks === undefined) reasons.set(owned.urn, UNNAMED);
   }
   return reasons;
@@ -165,7 +167,7 @@ function keptStep(item: PreparedStep, { kind, text }: Reason, isUnnamed: boolean
   const hints = [RELEASE[kind] ?? [], isUnnamed ? `${NAME_PLAYBOOKS} playbooks: [${source.file}]` : []].flat();
   const hint = hints.join(' ') || null;
   const why = diagnostic('NOT_PRUNED', `It stays: ${text}.`, { address, urn: address, source, hint });
-  return { ...item, held: text, verdict: { kind: 'kept', why } };
+  return { ...item, held: { reason: 'retained', text }, verdict: { kind: 'kept', why } };
 }
 
 function dependantsFirst(

@@ -1,6 +1,7 @@
 import { diagnostic } from '../core/diagnostics.ts';
 import { driftVerdict, managedFields } from '../core/diff.ts';
 import { compareText } from '../core/graph.ts';
+import { reasonText, type Skip } from '../core/hold.ts';
 import { type DigestEntry, type DigestInput, hasPendingWrite, type PlanStep } from '../core/plan.ts';
 import { redact, redactForDigest } from '../core/redaction.ts';
 import type { Step } from '../core/step.ts';
@@ -57,7 +58,8 @@ export function showStep(run: StepRun): PlanStep {
     would_call: run.requests.map((request) => request.call),
     converge: item.spec.converge,
     plan_digest: ownDigest(run),
-    held: run.held,
+    held: run.held && reasonText(run.held),
+    hold: run.held,
     drift: isReport ? driftVerdict(recorded, observation, item.declaration.fields) : null,
     preflight: null,
     diagnostics: run.diagnostics,
@@ -66,7 +68,7 @@ export function showStep(run: StepRun): PlanStep {
   };
 }
 
-export function showSkipped(step: Step, reason: string, catalogues: Catalogues): PlanStep {
+export function showSkipped(step: Step, why: Skip, catalogues: Catalogues): PlanStep {
   const { address, source } = step;
   return {
     address,
@@ -93,9 +95,10 @@ export function showSkipped(step: Step, reason: string, catalogues: Catalogues):
     converge: '',
     plan_digest: null,
     held: null,
+    hold: why.reason === 'held' ? why.hold : null,
     drift: null,
     preflight: null,
-    diagnostics: [diagnostic('STEP_SKIPPED', reason, { address, source })],
+    diagnostics: [diagnostic('STEP_SKIPPED', reasonText(why), { address, source })],
     resource_id: null,
     state: null,
   };
@@ -127,7 +130,10 @@ export function digestInputOf(prepared: Prepared, steps: ReadonlyMap<string, Ste
   const planned = inDigestOrder([...steps.values()], sectionOf).map((run) =>
     digestEntry(asDigested(run, steps, options), options),
   );
-  const skipped = prepared.skipped.map(({ step: { address }, reason }) => ({ address, why: `skipped: ${reason}` }));
+  const skipped = prepared.skipped.map(({ step: { address }, why }) => ({
+    address,
+    why: `skipped: ${reasonText(why)}`,
+  }));
   skipped.sort((a, b) => compareText(a.address, b.address));
   return { verb: verb === 'plan' ? 'apply' : verb, target, stacks, steps: [...planned, ...skipped] };
 }
@@ -140,7 +146,7 @@ function sectionOf({ item }: StepRun): string {
 /** Stored digests must stay valid across versions, so a new flag or key may enter only where it is set. */
 export function digestEntry(run: StepRun, options: VerbOptions): DigestEntry {
   const { item, address, held } = run;
-  if (held !== null) return { address, why: `held: ${held}` };
+  if (held !== null) return { address, why: `held: ${reasonText(held)}` };
   const { allowSelfLockout, allowUsedServices, takeOver, includeFound } = options;
   return {
     address,

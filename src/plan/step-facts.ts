@@ -1,7 +1,7 @@
 import { managedFields, withDroppedKeys } from '../core/diff.ts';
 import type { FactOutcome, Origin, ProviderFact } from '../core/facts.ts';
 import { altersFold, type Owned, originOf, stackName } from '../core/fold.ts';
-import type { RecordKind } from '../core/plan.ts';
+import { CHANGE_TRAITS, type RecordKind } from '../core/plan.ts';
 import type { Declaration } from '../core/resource.ts';
 import { localAddress } from '../core/step.ts';
 import { displayObject, isJsonObject, type Json, type JsonObject, jsonEquals } from '../core/value.ts';
@@ -47,7 +47,7 @@ export function intendedFact(run: StepRun, resourceId = run.liveId): ProviderFac
 }
 
 function originAfterWrite(run: StepRun): Origin | null {
-  if (run.change === 'create' || run.change === 'undelete') return 'created';
+  if (CHANGE_TRAITS[run.change].makesResource) return 'created';
   const ours = ownEntry(run);
   if (ours !== null) return originOf(ours);
   // A step that names an id chose this resource on purpose.

@@ -1,8 +1,9 @@
 import { type Diagnostic, DiagnosticError } from '../core/diagnostics.ts';
 import type { ProviderFact } from '../core/facts.ts';
 import { type Owned, stackName } from '../core/fold.ts';
-import type { Change, FieldDiff, Outcome, RecordKind } from '../core/plan.ts';
-import type { Observation, PlannedRequest, PresentObservation } from '../core/resource.ts';
+import type { Hold } from '../core/hold.ts';
+import { CHANGE_TRAITS, type Change, type FieldDiff, type Outcome, type RecordKind } from '../core/plan.ts';
+import type { Observation, PlannedRequest, PresentObservation, WriteChange } from '../core/resource.ts';
 import type { StepKind } from '../core/step.ts';
 import { display, isKnown, type Json, type ValueObject } from '../core/value.ts';
 import type { OpenIntent } from '../eventlog/event-log.ts';
@@ -24,6 +25,12 @@ export interface Settlement {
   readonly verdict: 'done' | 'not_applied' | 'hidden' | 'pending' | 'unresolved';
   /** The facts to record for `done`. */
   readonly facts: readonly ProviderFact[];
+}
+
+/** Proof that a write's intent is in the log. */
+export interface LoggedIntent {
+  readonly sequence: number;
+  readonly nonce: string;
 }
 
 export interface StepEnd {
@@ -56,7 +63,7 @@ export class StepRun {
   change: Change = 'unknown';
   present: boolean | 'unknown' = 'unknown';
   diff: Readonly<Record<string, FieldDiff>> = {};
-  held: string | null;
+  held: Hold | null;
   diagnostics: Diagnostic[] = [];
   requests: readonly PlannedRequest[] = [];
   /** Facts to record without a cloud write, and what the plan calls them. */
@@ -65,8 +72,7 @@ export class StepRun {
 
   // Done: set by src/apply. A step that changes nothing has its result from the plan.
   result: StepResult = NO_RESULT;
-  /** The log's sequence number and the nonce of the write's intent. */
-  intent: { readonly sequence: number; readonly nonce: string } | null = null;
+  intent: LoggedIntent | null = null;
   end: StepEnd | null = null;
 
   constructor(item: PreparedStep, ownership: Ownership) {
@@ -82,6 +88,13 @@ export class StepRun {
 
   get kind(): StepKind {
     return this.item.spec.kind;
+  }
+
+  /** Only for a step that has a write. */
+  get write(): WriteChange {
+    const { write } = CHANGE_TRAITS[this.change];
+    if (write === null) throw new TypeError(`${this.address} is planned as ${this.change}, which writes nothing`);
+    return write;
   }
 
   get stack(): string {

@@ -16,7 +16,7 @@ export function intendAdopt(base: Prepared): Prepared {
   const skipped = [...base.skipped];
   for (const [address, item] of base.steps) {
     const held = item.step.dryRun === true || base.options.reconcile === 'report' ? item.held : null;
-    if (!isEnsure(address)) skipped.push({ step: item.step, reason: 'adopt takes ensure steps only' });
+    if (!isEnsure(address)) skipped.push({ step: item.step, why: { reason: 'not_adoptable' } });
     else steps.set(address, { ...item, reconcile: 'adopt', held, dependsOn: item.dependsOn.filter(isEnsure) });
   }
   return { ...base, steps, order: base.order.filter(isEnsure), skipped };

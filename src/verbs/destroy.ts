@@ -2,6 +2,7 @@ import { type Diagnostic, diagnostic, throwErrors } from '../core/diagnostics.ts
 import type { ProviderFact } from '../core/facts.ts';
 import { type Owned, stackName } from '../core/fold.ts';
 import { type Edges, reversed } from '../core/graph.ts';
+import type { Hold, Skip } from '../core/hold.ts';
 import type { ActionSpec, Declaration } from '../core/resource.ts';
 import { localAddress, type Step } from '../core/step.ts';
 import {
@@ -34,7 +35,7 @@ interface Teardown {
   readonly owned: Owned | null;
   /** The fact that ended an earlier ownership. */
   readonly tombstone: ProviderFact | null;
-  held: string | null;
+  held: Hold | null;
   verdict: IntendedVerdict | null;
 }
 
@@ -127,7 +128,10 @@ function holdRetained(all: Teardowns, ownership: Ownership, containment: Contain
   const resources = candidates.map(({ owned }) => owned);
   const rules = { uses: usesAmong(ownership, resources), includeFound, shieldsByDefault: () => true };
   const retained = retainedFrom({ ownership, containment, candidates, ...rules });
-  for (const one of ownedOnes(all)) one.held = retained.get(ownership.keyOf(one.owned.urn))?.text ?? null;
+  for (const one of ownedOnes(all)) {
+    const kept = retained.get(ownership.keyOf(one.owned.urn));
+    if (kept !== undefined) one.held = { reason: 'retained', text: kept.text };
+  }
 }
 
 /** A declared resource of another stack is blocked, and so is everything that it needs. */
@@ -225,7 +229,7 @@ function asDeleteSteps(base: Prepared, all: Teardowns): Prepared {
     ...base,
     steps: new Map(deletes.map((item) => [item.step.address, item])),
     order: orderOf(deletes),
-    skipped: [...base.skipped, ...left.map((item) => ({ step: item.step, reason: skipReason(item) }))],
+    skipped: [...base.skipped, ...left.map((item) => ({ step: item.step, why: skipReason(item) }))],
     diagnostics: [...base.diagnostics, ...diagnostics],
   };
 }
@@ -278,8 +282,7 @@ function unownedDeclaration({ catalogue, declaration, spec }: PreparedStep, step
   return { ...declaration, action, dependsOn: [] };
 }
 
-/** These texts are part of digests. */
-function skipReason({ spec, held }: PreparedStep): string {
-  if (spec.kind !== 'ensure') return 'destroy takes ensure steps only';
-  return held === null ? 'goes with what it lies in' : `held: ${held}`;
+function skipReason({ spec, held }: PreparedStep): Skip {
+  if (spec.kind !== 'ensure') return { reason: 'not_destroyable' };
+  return held === null ? { reason: 'with_container' } : { reason: 'held', hold: held };
 }

@@ -20,7 +20,6 @@ import { display, isKnown, type Value, type ValueObject } from '../core/value.ts
 import type { Ownership } from '../ownership/identity.ts';
 import { readSessions } from '../ownership/readers.ts';
 import { blockUnresolved, type PlanContext, type Planning, startPlanning } from '../plan/context.ts';
-import { PROTECTED } from '../plan/decide.ts';
 import type { PreparedStep } from '../plan/link.ts';
 import { planStep, requestsOf } from '../plan/observe.ts';
 import { isCertain } from '../plan/open-intents.ts';
@@ -139,7 +138,7 @@ function writes(item: PreparedStep): boolean {
 /** A report only needs to have looked. Being denied is one of its answers. */
 function isStuck({ item, observation: seen, change, held }: StepRun): boolean {
   if (item.reconcile === 'report') return seen === null || (seen.kind === 'unreadable' && faultOf(seen.why) !== 'auth');
-  return change === 'blocked' || change === 'unknown' || held === PROTECTED;
+  return change === 'blocked' || change === 'unknown' || held?.reason === 'protected';
 }
 
 /** Up to this many steps read as they do in a plan. With more, listing each step's siblings anew costs too much. */

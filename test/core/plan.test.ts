@@ -67,7 +67,7 @@ const planOf = (...steps: readonly PlanStep[]): Plan => ({
   diagnostics: [],
 });
 
-const WRITES: readonly Change[] = ['create', 'update', 'move', 'undelete', 'delete'];
+const WRITES: readonly Change[] = ['create', 'update', 'move', 'undelete', 'replace', 'delete'];
 const QUIET: readonly Change[] = ['none', 'read', 'skipped'];
 
 test.each(CHANGES)('classifies %s as write, pending and change', (change) => {

@@ -19,6 +19,7 @@ export function found(
     id: null,
     etag: null,
     state: null,
+    softDeleted: seen.state === 'DELETE_REQUESTED',
     purgeTime: null,
     resource,
     warnings: [],

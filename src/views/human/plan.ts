@@ -1,4 +1,5 @@
 import { faultOf, shortList } from '../../core/diagnostics.ts';
+import { reasonText } from '../../core/hold.ts';
 import { hasChanges, isHeldChange, isPending, type Plan, type PlanStep } from '../../core/plan.ts';
 import { block, count, escapeText, nonZero, truncate, wrap } from '../text.ts';
 import { diagnosticsSection } from './diagnostics.ts';
@@ -72,12 +73,12 @@ function titleLine(plan: Plan): string {
 }
 
 function summaryLines(plan: Plan, options: HumanOptions): readonly string[] {
-  const { create, update, move, undelete, adopt, none, read, held, blocked, unknown, skipped } = plan.summary;
+  const { create, update, move, undelete, replace, adopt, none, read, held, blocked, unknown, skipped } = plan.summary;
   const recorded = plan.steps.filter((step) => step.change === 'none' && isPending(step)).length;
   const changes = [
     `${create} to create`,
     `${update} to change`,
-    ...nonZero({ 'to move': move, 'to undelete': undelete }),
+    ...nonZero({ 'to move': move, 'to undelete': undelete, 'to replace': replace }),
     `${plan.summary.delete} to delete`,
     ...nonZero({ 'to adopt': adopt, 'to record in the log only': recorded }),
   ];
@@ -126,17 +127,14 @@ function nextStepLines(plan: Plan, options: PlanOptions): readonly string[] {
 
 /** `destroy` skips held steps, so an empty plan does not mean that the stack owns nothing. */
 function heldDestroyLine({ command, steps }: Plan): string | null {
-  const reasons = steps.flatMap(({ change, diagnostics }) =>
-    change === 'skipped' ? diagnostics.flatMap(({ detail }) => (detail.startsWith(HELD) ? [detail] : [])) : [],
-  );
-  if (command !== 'destroy' || reasons.length === 0) return null;
-  const why = [...new Set(reasons.map((detail) => escapeText(detail.slice(HELD.length))))];
-  const hint = why.includes('reconcile is report') ? '; pass --reconcile enforce, or set it in the playbook' : '';
-  const are = reasons.length === 1 ? 'step is' : 'steps are';
-  return `Nothing to destroy: ${reasons.length} ${are} held (${why.join('; ')})${hint}.`;
+  const holds = steps.flatMap(({ change, hold }) => (change === 'skipped' && hold ? [hold] : []));
+  if (command !== 'destroy' || holds.length === 0) return null;
+  const why = [...new Set(holds.map((hold) => escapeText(reasonText(hold))))];
+  const isReport = holds.some(({ reason }) => reason === 'report');
+  const hint = isReport ? '; pass --reconcile enforce, or set it in the playbook' : '';
+  const are = holds.length === 1 ? 'step is' : 'steps are';
+  return `Nothing to destroy: ${holds.length} ${are} held (${why.join('; ')})${hint}.`;
 }
-
-const HELD = 'held: ';
 
 function idleLines(plan: Plan): readonly string[] {
   const held = plan.steps.filter(isHeldChange);

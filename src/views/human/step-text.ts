@@ -74,13 +74,17 @@ function fieldsOf(step: PlanStep, mentioned: ReadonlySet<string>, options: Human
     case 'update':
     case 'move':
     case 'undelete':
+    case 'replace':
       return diffTexts(step.diff, 'change');
     case 'adopt':
       return diffTexts(step.diff, 'compare');
     case 'delete':
       return fieldTexts(step.actual, mentioned);
-    default:
-      return options.verbose && step.change === 'read' ? fieldTexts(step.input, mentioned) : [];
+    case 'read':
+      return options.verbose ? fieldTexts(step.input, mentioned) : [];
+    case 'none':
+    case 'skipped':
+      return [];
   }
 }
 

@@ -100,6 +100,7 @@ it.concurrent('a plan has all keys of the contract with the right types', async 
     update: 0,
     move: 1,
     undelete: 0,
+    replace: 0,
     delete: 1,
     adopt: 0,
     none: 1,

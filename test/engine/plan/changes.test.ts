@@ -181,6 +181,7 @@ test('the summary counts a held step under held alone', async () => {
     none: 1,
     read: 0,
     held: 1,
+    replace: 0,
     blocked: 0,
     unknown: 0,
     skipped: 1,

@@ -61,6 +61,7 @@ const step = z.looseObject({
     'update',
     'move',
     'undelete',
+    'replace',
     'delete',
     'adopt',
     'none',

@@ -117,6 +117,7 @@ function present(
     actual,
     etag: etag === null ? null : String(etag),
     state,
+    softDeleted: state === 'DELETE_REQUESTED',
     purgeTime: state === 'DELETE_REQUESTED' ? '2026-02-01T00:00:00Z' : null,
     resource,
     warnings: [],

@@ -316,9 +316,12 @@ describe('loops', () => {
     expect(body(instances('create', 1000), VERBOSE).match(/project p-/g)).toHaveLength(1000);
   });
 
-  test.each(['delete', 'update', 'move', 'undelete', 'adopt'] as const)('a %s is never left out', (change) => {
-    expect(body(instances(change, 60)).match(/project p-/g)).toHaveLength(60);
-  });
+  test.each(['delete', 'update', 'move', 'undelete', 'replace', 'adopt'] as const)(
+    'a %s is never left out',
+    (change) => {
+      expect(body(instances(change, 60)).match(/project p-/g)).toHaveLength(60);
+    },
+  );
 
   test('an instance with a warning is listed wherever it stands', () => {
     const steps = instances('create', 40).map((step, index) =>

@@ -66,6 +66,7 @@ test.each<EngineEvent>([
       update: 0,
       move: 0,
       undelete: 0,
+      replace: 0,
       delete: 0,
       adopt: 0,
       none: 0,

@@ -43,6 +43,7 @@ const SUMMARY = [
   'update',
   'move',
   'undelete',
+  'replace',
   'delete',
   'adopt',
   'none',
