@@ -106,6 +106,8 @@ export interface Rules {
   readonly maskPrefix?: string;
   /** Each changed field needs an update of its own. */
   readonly oneFieldPerUpdate?: boolean;
+  /** A change of a group's first field needs an update of its own, which also takes the group's other fields. */
+  readonly ownUpdates?: readonly Paths[];
   /** Keyed lists that can't lose and gain elements in one update. */
   readonly removeFirst?: Paths;
   /** Rewrites every finished request, reads included. */
