@@ -6,6 +6,7 @@ import type { RunSettings } from '../plan/ports.ts';
 import type { StepEnd, StepRun } from '../plan/step-run.ts';
 import type { LifecycleProvider } from '../providers/lifecycle-provider.ts';
 import type { Journal } from './journal.ts';
+import { Slots } from './slots.ts';
 import { withTimeLimit } from './time-limit.ts';
 
 /** A write may rely on a read that is at most this old. */
@@ -31,6 +32,7 @@ export interface Execution extends ExecutionRequest {
   /** Marks every write of this run. */
   readonly nonce: string;
   readonly abort: AbortSignal;
+  readonly slots: Slots;
   /** Stacks that will be rolled back, so that nothing new starts in them, with the reason. */
   readonly stoppedStacks: Map<string, Diagnostic>;
   readonly deletedUrns: Set<string>;
@@ -47,6 +49,7 @@ export function startExecution(request: ExecutionRequest): Execution {
     ...request,
     nonce: ports.randomHex(16),
     abort: withTimeLimit(settings.abort, settings.timeoutMs),
+    slots: new Slots(settings.parallelism),
     stoppedStacks: new Map(),
     deletedUrns: new Set(),
     firstFailed: null,

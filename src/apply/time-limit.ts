@@ -1,3 +1,19 @@
+import type { ActionSpec } from '../core/resource.ts';
+import { DEFAULT_POLL, type PollSpec, type Step } from '../core/step.ts';
+
+const LONG_POLL: PollSpec = { maxAttempts: Number.POSITIVE_INFINITY, intervalMs: 10_000, maxWaitSecs: 7200 };
+
+/** How long a step waits for an operation. A `timeout` replaces the long default, and may exceed it. */
+export function pollLimits({ poll, timeoutMs }: Pick<Step, 'poll' | 'timeoutMs'>, spec: ActionSpec): PollSpec {
+  const long = timeoutMs === null ? LONG_POLL : { ...LONG_POLL, maxWaitSecs: timeoutMs / 1000 };
+  const usual = spec.waitsLong === true ? long : DEFAULT_POLL;
+  return {
+    maxAttempts: poll.maxAttempts ?? usual.maxAttempts,
+    intervalMs: poll.intervalMs ?? usual.intervalMs,
+    maxWaitSecs: poll.maxWaitSecs ?? usual.maxWaitSecs,
+  };
+}
+
 /** About 25 days. Node fires a longer timer at once. */
 const LONGEST_TIMER_MS = 2 ** 31 - 1;
 

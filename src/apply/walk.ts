@@ -43,6 +43,7 @@ class Walker {
   constructor(execution: Execution, runs: readonly StepRun[]) {
     const edges = graphOf(runs.map(({ item }) => item));
     this.#execution = execution;
+    execution.slots.onIdle = () => this.#wake();
     this.#dependants = reversed(edges);
     this.#waiting = new Map([...edges].map(([address, { length }]) => [address, length]));
     this.#ready = runs.filter(({ address }) => this.#waiting.get(address) === 0);
@@ -75,7 +76,7 @@ class Walker {
       if (end !== null) {
         finish(this.#execution, run, end);
         this.#release([run]);
-      } else if (run.change === 'read') this.#start(run.address, [run], readStep(this.#execution, run));
+      } else if (run.change === 'read') this.#startRead(run);
       else if (hasPendingWrite(run)) append(this.#queued, batchOf(run), run);
       else unwritten.push(run);
     }
@@ -100,25 +101,34 @@ class Walker {
   }
 
   #startWrites(): void {
-    for (const [key, batch] of this.#queued) {
-      if (this.#active.size >= this.#execution.settings.parallelism) return;
-      const slot = batch[0]?.item.declaration.batchKey ?? key;
-      if (this.#active.has(slot)) continue;
-      this.#queued.delete(key);
-      this.#start(slot, batch, writeBatch(this.#execution, batch));
+    const { slots } = this.#execution;
+    for (const [key, queue] of this.#queued) {
+      if (!slots.hasRoom) return;
+      const lock = queue[0]?.item.declaration.batchKey ?? key;
+      if (this.#active.has(lock)) continue;
+      // A slow write goes alone, so that its read is recent and its fact is logged before the next one starts.
+      const batch = queue.splice(0, queue[0]?.item.spec.waitsLong === true ? 1 : queue.length);
+      if (queue.length === 0) this.#queued.delete(key);
+      const writing = slots.run(() => writeBatch(this.#execution, batch));
+      this.#start(lock, batch, writing);
     }
   }
 
-  #start(slot: string, runs: readonly StepRun[], work: Promise<void>): void {
+  #startRead(run: StepRun): void {
+    const reading = this.#execution.slots.run(() => readStep(this.#execution, run));
+    this.#start(run.address, [run], reading);
+  }
+
+  #start(lock: string, runs: readonly StepRun[], work: Promise<void>): void {
     const settled = work.then(
       () => this.#release(runs),
       (bug: unknown) => void this.#bugs.push(bug),
     );
     const freed = settled.then(() => {
-      this.#active.delete(slot);
+      this.#active.delete(lock);
       this.#wake();
     });
-    this.#active.set(slot, freed);
+    this.#active.set(lock, freed);
   }
 
   #release(runs: readonly StepRun[]): void {

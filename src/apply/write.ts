@@ -16,6 +16,7 @@ import {
 } from './execution.ts';
 import { openOperation } from './journal.ts';
 import { refresh } from './refresh.ts';
+import { pollLimits } from './time-limit.ts';
 
 /** Takes steps that share a request through refresh, intent, request, outcome and facts. Ends every one of them. */
 export async function writeBatch(execution: Execution, batch: readonly StepRun[]): Promise<void> {
@@ -37,6 +38,8 @@ export async function writeBatch(execution: Execution, batch: readonly StepRun[]
   const operations = intents.map((intent) => operationOf(execution, intent));
   const results = await providerOf(first).write(operations, {
     signal: execution.abort,
+    stop: execution.settings.stop,
+    idle: (pause) => execution.slots.idle(pause),
     onOperation: (address, operation, attempt) => ports.emit({ type: 'operation', address, operation, attempt }),
     onProgress: (address, message) => ports.emit({ type: 'step_progress', address, message }),
   });
@@ -126,7 +129,7 @@ function operationOf(execution: Execution, { run, nonce }: Intended): WriteOpera
     change: run.write,
     observation: run.live,
     nonce,
-    poll: item.step.poll,
+    poll: pollLimits(item.step, item.spec),
     timeoutMs: item.step.timeoutMs,
     repeat: settlement !== null && settlement.verdict !== 'done' && settlement.open.intent.operation === run.write,
     pendingOperation: resumed(run)?.operationName ?? null,

@@ -18,6 +18,8 @@ export interface ActionSpec extends ResultSources {
   readonly words?: Words;
   /** As in the traits of its resource type. */
   readonly isGrant?: boolean | undefined;
+  /** Its operations can take hours. So it has a long default wait, and shares no write with other steps. */
+  readonly waitsLong?: boolean;
   /** Every spelling that `input` accepts. */
   readonly inputKeys: readonly string[];
   /** The inputs that `expandInput` reads. */

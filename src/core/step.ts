@@ -98,7 +98,8 @@ export interface Step {
   readonly auth: AuthSpec | null;
   readonly guard: GuardSpec | null;
   readonly endpoint: EndpointSpec | null;
-  readonly poll: PollSpec;
+  /** The limits that the playbook states. The defaults depend on the action. */
+  readonly poll: { readonly [Limit in keyof PollSpec]?: number | undefined };
   readonly timeoutMs: number | null;
   readonly protect: boolean | null;
   readonly confirm: Value | null;
@@ -174,7 +175,7 @@ export const BLANK_STEP = {
   auth: null,
   guard: null,
   endpoint: null,
-  poll: DEFAULT_POLL,
+  poll: {},
   timeoutMs: null,
   protect: null,
   confirm: null,

@@ -2,7 +2,7 @@
 import * as z from 'zod/mini';
 import { didYouMean } from '../core/nearest.ts';
 import type { ActionSpec } from '../core/resource.ts';
-import { DEFAULT_POLL, MODIFIER_KEYS, type PollSpec, type Reconcile, type Step } from '../core/step.ts';
+import { MODIFIER_KEYS, type Reconcile, type Step } from '../core/step.ts';
 import { isJsonObject, type JsonObject, type Value } from '../core/value.ts';
 import { readAuth, readEndpoint } from './connection.ts';
 import type { Renderer } from './render.ts';
@@ -27,7 +27,7 @@ export function readFields(tool: MapNode, provider: string, step: MapNode | null
     reconcile: read('reconcile', readReconcile),
     dryRun: readDryRun(renderField(tool, 'dry_run', renderer)),
     auth: read('auth', (field) => readAuth(field, provider)),
-    poll: read('poll', readPoll) ?? DEFAULT_POLL,
+    poll: read('poll', readPoll) ?? {},
     timeoutMs: read('timeout', readTimeout) ?? read('timeout', readTimeout, step),
     protect: readFlag(renderField(tool, 'protect', renderer)),
     confirm: readAny(child(tool, 'confirm')),
@@ -103,13 +103,13 @@ function readTimeout(field: RenderedField): number | null {
 
 const pollSchema = lazily(() =>
   z.strictObject({
-    max_attempts: z._default(z.int().check(z.gte(1), z.lte(1_000_000)), DEFAULT_POLL.maxAttempts),
-    interval_ms: z._default(z.int().check(z.gte(0), z.lte(3_600_000)), DEFAULT_POLL.intervalMs),
-    max_wait_secs: z._default(z.number().check(z.gt(0), z.lte(86_400)), DEFAULT_POLL.maxWaitSecs),
+    max_attempts: z.optional(z.int().check(z.gte(1), z.lte(1_000_000))),
+    interval_ms: z.optional(z.int().check(z.gte(0), z.lte(3_600_000))),
+    max_wait_secs: z.optional(z.number().check(z.gt(0), z.lte(86_400))),
   }),
 );
 
-function readPoll(field: Field): PollSpec | null {
+function readPoll(field: Field): Step['poll'] | null {
   const poll = checkShape(pollSchema(), field, Object.keys(pollSchema().shape));
   return poll && { maxAttempts: poll.max_attempts, intervalMs: poll.interval_ms, maxWaitSecs: poll.max_wait_secs };
 }

@@ -61,7 +61,7 @@ export const TOOL_KEYS: KeyTable = {
   logical_id: "Yandex: the resource's name within the stack. Derived from the address by default.",
   resource_id: 'Yandex: the id of a live resource to adopt.',
   timeout: 'The time limit of the step: `30s`, `5m`.',
-  poll: 'Limits on waiting for an operation: `{ max_attempts: 30, interval_ms: 2000, max_wait_secs: 120 }`.',
+  poll: 'Limits on waiting for an operation: `{ max_attempts: 30, interval_ms: 2000, max_wait_secs: 120 }`. That is the default for folders, projects, services, billing and grants; other kinds wait two hours.',
   confirm: '`infra exec`: the digest that confirms a delete or an adoption.',
   known_desired: '`infra exec`: the recorded state that a report compares with.',
   ...ignored('name', 'desc', 'spec', 'set', 'vars', 'retry', 'args', 'output'),

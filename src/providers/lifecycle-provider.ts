@@ -121,6 +121,10 @@ export type WriteResult =
 
 export interface WriteHooks {
   readonly signal: AbortSignal;
+  /** The run was interrupted: a write that the cloud has refused is not sent again. */
+  readonly stop?: AbortSignal;
+  /** Runs a pause, during which other steps may send requests in this one's place. */
+  idle?(pause: () => Promise<void>): Promise<void>;
   /** A long-running operation was issued or is still being polled. */
   onOperation(address: string, operation: string, attempt: number): void;
   /** Tells the user why a step takes long. */

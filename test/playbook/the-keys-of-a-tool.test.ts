@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { DEFAULT_POLL, type Step } from '../../src/core/step.ts';
+import type { Step } from '../../src/core/step.ts';
 import { error, errors, load, playbook, projectStep, steps } from './support.ts';
 
 const ENSURE = 'action: google.cloudresourcemanager.projects.ensure';
@@ -67,7 +67,7 @@ describe("the tool's keys", () => {
       protect: true,
       confirm: 'abc',
       knownDesired: { a: 1 },
-      poll: { ...DEFAULT_POLL, maxAttempts: 3 },
+      poll: { maxAttempts: 3 },
       timeoutMs: 90_000,
       guard: null,
       auth: null,

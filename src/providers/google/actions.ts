@@ -48,6 +48,7 @@ function actionsOf(definition: Kind): readonly (readonly [string, GoogleAction])
       resourceType: definition.type,
       converge: action.converge ?? USUAL_CONVERGE[action.kind],
       isGrant: resource?.traits?.isGrant,
+      waitsLong: typeof resource?.write === 'function' && resource.traits?.isGrant !== true,
       ...(action.generic === undefined ? {} : { generic: action.generic }),
       words: action.words ?? { noun: definition.noun, ...(action.kind === 'read' ? {} : definition.words) },
       inputKeys: [...new Set([...inputKeysOf(action.input), ...(action.expand?.keys ?? [])])],

@@ -22,6 +22,7 @@ import { projectUrn } from '../names.ts';
 import type { Answer, Reads } from '../reads.ts';
 import { ApiKind, type Collection, kindNames, mayOmitName } from './collections.ts';
 import { Field } from './field.ts';
+import { lockOf } from './locks.ts';
 import { projectOf, relativeName, singular } from './names.ts';
 import { listMember, listResources, lookUp, observe, withoutSecrets } from './observe.ts';
 import { parseStep, shortInputs, type Verb, writtenAs } from './parse.ts';
@@ -135,10 +136,7 @@ function define(api: ApiKind): GenericDefinition {
     },
     observe: (target, reads) => observe(of(target.desired), target, reads),
     requests: (context) => plannedRequests(of(withDroppedLabels(context)), context),
-    batchKey: (desired) => {
-      const key = rules.serialBy?.(desired) ?? (rules.part === undefined ? null : of(desired).parent);
-      return key === null ? null : `${service}:${key}`;
-    },
+    batchKey: (desired) => lockOf(of(desired)),
     batchLimit: () => 1,
     write: async (operation, writing) => {
       const { Change } = await import('./write.ts');

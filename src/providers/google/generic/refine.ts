@@ -112,8 +112,6 @@ export interface Rules {
   readonly removeFirst?: Paths;
   /** Rewrites every finished request, reads included. */
   readonly request?: (request: ApiRequest, desired: JsonObject) => ApiRequest;
-  /** Steps with the same key are written one after the other. */
-  readonly serialBy?: (desired: ValueObject) => string;
   /** A new resource has to be readable this often in a row before other steps use it. */
   readonly settle?: { readonly reads: number };
   readonly passesWhenFresh?: readonly Code[];

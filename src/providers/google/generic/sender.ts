@@ -7,14 +7,15 @@ import { looksWithin } from '../observing.ts';
 import type { ApiFailure } from '../transport/client.ts';
 import type { OperationReader, Sent } from '../transport/operations.ts';
 import { scrub } from '../transport/vendor-text.ts';
+import { BusyWait } from '../writes/busy.ts';
 import { resume, send, waitToResend } from '../writes/writing.ts';
 import { isOperationPath, operationReader } from './operations.ts';
 import { getRequest, type Live, type Write } from './requests.ts';
 import type { Resource } from './resource.ts';
 
-/** Waits while something that this run made is not ready yet. */
-const NOT_READY_WAITS_MS = [1_000, 2_000, 5_000, 10_000, 20_000, 30_000, 30_000];
-const NOT_READY = /not ?_?ready|retry this operation|operation in progress|service account \S+ does not exist/i;
+/** Waits while Google's other services don't know yet what this run has made. */
+const PROPAGATION_WAITS_MS = [1_000, 2_000, 5_000, 10_000, 20_000, 30_000, 30_000];
+const NOT_PROPAGATED = /retry this operation|service account \S+ does not exist/i;
 
 const answeredAtOnce: OperationReader = (_, body) => ({ kind: 'ok', body });
 
@@ -61,14 +62,16 @@ export class Sender {
     const takesId = isCreate && method.options?.['requestId'] !== undefined;
     const repeatability = !takesId && (isCreate || planned.method === 'POST') ? 'once' : 'decided';
     const read = method.operation === true ? operationReader(this.#resource) : answeredAtOnce;
-    const delays = looksWithin(NOT_READY_WAITS_MS, this.#operation.poll);
+    const delays = [...looksWithin(PROPAGATION_WAITS_MS, this.#operation.poll)];
+    const busy = new BusyWait(this.#writing, this.#operation);
     for (let attempt = 0; ; attempt += 1) {
       const request = takesId
         ? { ...planned, query: { requestId: this.#requestId(attempt), ...planned.query } }
         : planned;
-      const sent = await send(this.#writing, [this.#operation], request, { repeatability, read });
+      const sent = await busy.after(await send(this.#writing, [this.#operation], request, { repeatability, read }));
+      if (sent === null) continue;
       if (sent.kind === 'ok') this.done.push(planned);
-      const delay = delays[attempt];
+      const delay = delays.shift();
       if (sent.kind !== 'refused' || !this.#isTransient(sent.failure) || delay === undefined) return sent;
       await waitToResend(this.#writing, [this.#operation], delay);
       if (this.#writing.hooks.signal.aborted) return sent;
@@ -97,6 +100,6 @@ export class Sender {
     if (status === 404) return change === 'create';
     // The transport has already waited for permissions.
     const codes = ['BILLING_REQUIRED', ...(this.#resource.rules.passesWhenFresh ?? [])];
-    return NOT_READY.test(message) || (code !== 'PERMISSION_DENIED' && codes.includes(code));
+    return NOT_PROPAGATED.test(message) || (code !== 'PERMISSION_DENIED' && codes.includes(code));
   }
 }

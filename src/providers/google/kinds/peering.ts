@@ -24,8 +24,6 @@ export const refinement = refine('compute.networks.peerings', {
   normalize: withNetworkPath,
   defaults: { exchangeSubnetRoutes: true },
   fixed: ['network'],
-  // Google refuses a change while a peering of either network is changing.
-  serialBy: () => 'peerings',
   permissions: {
     create: ['compute.networks.addPeering'],
     update: ['compute.networks.updatePeering'],

@@ -1,8 +1,6 @@
 import { refine, usualPermissions } from '../generic/refine.ts';
 
 const POLICY = 'accessPolicies/1001';
-/** Google refuses concurrent changes within an access policy. */
-const serialBy = () => 'accessPolicies';
 
 const policy = refine('accesscontextmanager.accessPolicies', {
   example: { parent: 'organizations/123456789012', title: 'default' },
@@ -23,7 +21,6 @@ const level = refine('accesscontextmanager.accessPolicies.accessLevels', {
   name: '{policy}/accessLevels/{name}',
   // A key that somebody adds to a condition, such as `negate`, changes who is let in.
   exact: ['basic.conditions'],
-  serialBy,
 });
 
 const perimeter = refine('accesscontextmanager.accessPolicies.servicePerimeters', {
@@ -36,7 +33,6 @@ const perimeter = refine('accesscontextmanager.accessPolicies.servicePerimeters'
   name: '{policy}/servicePerimeters/{name}',
   fixed: ['perimeterType'],
   sets: ['status.resources', 'status.restrictedServices', 'spec.resources', 'spec.restrictedServices'],
-  serialBy,
 });
 
 export const refinement = [policy, level, perimeter];

@@ -1,14 +1,10 @@
-import { display, textAt, type ValueObject } from '../../../core/value.ts';
+import { textAt } from '../../../core/value.ts';
 import { refine, usualPermissions } from '../generic/refine.ts';
-
-/** Google refuses concurrent writes below one parent. */
-const serialBy = (desired: ValueObject) => `tags:${display(desired['parent'] ?? '')}`;
 
 const key = refine('cloudresourcemanager.tagKeys', {
   example: { parent: 'organizations/123456789012', shortName: 'environment' },
   key: ['parent', 'shortName'],
   fixed: ['parent', 'shortName', 'purpose', 'purposeData'],
-  serialBy,
   permissions: usualPermissions('resourcemanager.tagKeys'),
   listedIn: ['organizations/*', 'projects/*'],
 });
@@ -17,7 +13,6 @@ const value = refine('cloudresourcemanager.tagValues', {
   example: { parent: 'tagKeys/281474976710001', shortName: 'prod' },
   key: ['parent', 'shortName'],
   fixed: ['parent', 'shortName'],
-  serialBy,
   permissions: usualPermissions('resourcemanager.tagValues'),
   listedIn: ['tagKeys/*'],
 });
@@ -25,7 +20,6 @@ const value = refine('cloudresourcemanager.tagValues', {
 const binding = refine('cloudresourcemanager.tagBindings', {
   example: { parent: '//cloudresourcemanager.googleapis.com/folders/1001', tagValue: 'tagValues/281474976710002' },
   key: ['parent', 'tagValue', 'tagValueNamespacedName'],
-  serialBy,
   // The bindings of a regional or zonal resource are on that location's host.
   request: (request, desired) => {
     const location = /\/(?:locations|regions|zones)\/(?!global\/)([a-z\d-]+)\//.exec(textAt(desired, 'parent'))?.[1];

@@ -35,6 +35,10 @@ export interface ApiFailure {
   readonly canonical: string | null;
   /** ErrorInfo.reason, null where there is none. */
   readonly reason: string | null;
+  /** The reason in the older form, `errors[0].reason`: `operationInProgress`. */
+  readonly legacyReason?: string;
+  /** Google accepted the request, and its operation failed. */
+  readonly isOfOperation?: boolean;
   readonly message: string;
   readonly metadata: Readonly<Record<string, string>>;
   /** PreconditionFailure and QuotaFailure violations. */

@@ -71,6 +71,8 @@ export function failureOf(status: number, error: JsonObject, { secrets, ...sourc
     status,
     canonical: /^[A-Z_]{2,40}$/.exec(textAt(error, 'status'))?.[0] ?? null,
     reason: show(info['reason']) || null,
+    legacyReason: show(objectsIn(error['errors'])[0]?.['reason']),
+    isOfOperation: source.call === null,
     message: vendorText(textAt(error, 'message'), secrets),
     metadata: Object.fromEntries(metadata.map(([key, value]) => [show(key), show(value)])),
     violations: entries.flatMap((entry) => violationsIn(entry, show)).slice(0, MAX_VIOLATIONS),

@@ -24,7 +24,7 @@ export interface GoogleClientOptions {
   readonly proxy?: HttpProxy | null;
   readonly timing?: Timing;
   readonly limits?: Partial<Limits>;
-  /** Requests of one service under way at once; default 32. */
+  /** Requests under way at once. Default: 32 for each service. */
   readonly concurrency?: number;
   /** Ends every call that has no signal of its own. */
   readonly signal?: AbortSignal;
@@ -40,6 +40,7 @@ const REPORTED_WAIT_MS = 3000;
 export function createGoogleClient(options: GoogleClientOptions): GoogleClient {
   const { credential, quotaProject, proxy = null, timing = SYSTEM_TIMING, concurrency = DEFAULT_CONCURRENCY } = options;
   const transport = new Transport({ connections: concurrency, ...options.limits }, proxy, () => credential.issued());
+  const everyService = new ConcurrencyLimit(options.concurrency ?? Number.POSITIVE_INFINITY, timing);
   // Requests that share a quota wait for one another.
   const laneOf = once((_quota: string) => ({
     bucket: new TokenBucket(timing),
@@ -61,8 +62,10 @@ export function createGoogleClient(options: GoogleClientOptions): GoogleClient {
     let budgetMs = call.budgetMs ?? DEFAULT_BUDGET_MS;
     while (await room.enter(call.signal)) {
       await bucket.take(call.signal);
+      await everyService.enter();
       const started = timing.now();
-      const { attempt, token } = await sendOnce(call, url).catch((error: unknown) => {
+      const sending = sendOnce(call, url).finally(() => everyService.leave());
+      const { attempt, token } = await sending.catch((error: unknown) => {
         room.leave();
         throw error;
       });

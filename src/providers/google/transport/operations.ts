@@ -80,15 +80,19 @@ function readOperation(service: GoogleService, body: JsonObject): OperationState
   return { kind: 'ok', body: Object.keys(body).length === 0 ? null : body };
 }
 
+/** Pauses grow up to the step's interval. Attempts count from 1. */
+export function pauseBefore(attempt: number, { intervalMs }: PollSpec, timing: Timing): number {
+  const interval = Math.min(intervalMs, LONGEST_INTERVAL_MS, FIRST_POLL_MS * GROWTH ** (attempt - 1));
+  return interval * (1 - JITTER + 2 * JITTER * timing.random());
+}
+
 /** Outlasts server errors, rate limits and 404s. It keeps polling `name`, even if an answer has another. */
 async function pollUntilDone(name: string, polling: Polling, expiredAfter: number): Promise<Sent> {
   const { client, service, poll, timing, signal, read = readOperation } = polling;
   const deadline = timing.now() + poll.maxWaitSecs * 1000;
   let notFound = 0;
   for (let attempt = 1; attempt <= poll.maxAttempts && timing.now() < deadline; attempt += 1) {
-    const interval = Math.min(poll.intervalMs, LONGEST_INTERVAL_MS, FIRST_POLL_MS * GROWTH ** (attempt - 1));
-    const jitter = 1 - JITTER + 2 * JITTER * timing.random();
-    await timing.sleep(Math.min(deadline - timing.now(), interval * jitter), signal);
+    await timing.sleep(Math.min(deadline - timing.now(), pauseBefore(attempt, poll, timing)), signal);
     if (signal?.aborted === true) return interrupted(name, signal);
     polling.onOperation?.(name, attempt);
 
@@ -105,13 +109,22 @@ async function pollUntilDone(name: string, polling: Polling, expiredAfter: numbe
       const isTransient = status >= 500 || [404, 408, 429].includes(status) || why.code === 'THROTTLED';
       if (!isTransient) return status === 401 ? signedOut(name, why) : unconfirmed(why);
     } else {
-      const why = answer.diagnostic;
-      if (why.code === 'INTERRUPTED') return interrupted(name);
-      if (why.code === 'AUTHENTICATION') return signedOut(name, why);
-      if (NEVER_SENDABLE.includes(why.code)) return unconfirmed(why);
+      const end = afterNoAnswer(name, answer.diagnostic);
+      if (end !== null) return end;
     }
   }
-  const limits = `${poll.maxWaitSecs} s or ${poll.maxAttempts} polls`;
+  return stillRunning(name, poll);
+}
+
+/** Null if a later poll may succeed, also after a token could not be renewed for a moment. */
+function afterNoAnswer(name: string, why: Diagnostic): Sent | null {
+  if (why.code === 'INTERRUPTED') return interrupted(name);
+  if (why.code === 'AUTHENTICATION' && why.retryable !== true) return signedOut(name, why);
+  return NEVER_SENDABLE.includes(why.code) ? unconfirmed(why) : null;
+}
+
+function stillRunning(name: string, { maxWaitSecs, maxAttempts }: PollSpec): Sent {
+  const limits = Number.isFinite(maxAttempts) ? `${maxWaitSecs} s or ${maxAttempts} polls` : `${maxWaitSecs} s`;
   return pending(name, `The operation ${name} is still running after ${limits}; the next run picks it up.`);
 }
 

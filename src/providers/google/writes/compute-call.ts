@@ -1,8 +1,9 @@
 import type { WriteOperation, WriteResult } from '../../lifecycle-provider.ts';
 import type { ApiRequest, Writing } from '../define-resource.ts';
 import { operationReader } from '../generic/operations.ts';
+import { sendWhenFree } from './busy.ts';
 import { done, unfinished } from './results.ts';
-import { resume, send } from './writing.ts';
+import { resume } from './writing.ts';
 
 const COMPUTE = { api: { prefix: 'compute/v1/' }, base: '' };
 
@@ -15,7 +16,7 @@ export async function callCompute(
 ): Promise<WriteResult> {
   const read = operationReader({ collection: COMPUTE, name, collectionName: `projects/${name.split('/')[1]}/global` });
   const sent = await (operation.pendingOperation === null
-    ? send(writing, [operation], request, { repeatability: 'once', read })
+    ? sendWhenFree(writing, operation, request, { repeatability: 'once', read })
     : resume(writing, [operation], request.service, operation.pendingOperation, read));
   return sent.kind === 'ok' ? done({ id: name, resource: { name } }) : unfinished(operation, sent);
 }

@@ -6,6 +6,7 @@ import { Reads } from '../reads.ts';
 import type { ApiCall, Repeatability } from '../transport/client.ts';
 import { awaitOperation, type Polling, resumeOperation, type Sent } from '../transport/operations.ts';
 import { backoff } from '../transport/retry.ts';
+import type { Timing } from '../transport/timing.ts';
 
 /** The steps that share a request. */
 export type Batch = readonly WriteOperation[];
@@ -16,7 +17,7 @@ export const PROPAGATION_MS: readonly number[] = [5_000, 10_000, 20_000, 30_000,
 export const SHORT_LOOKS_MS = LOOKS_MS.slice(0, 3);
 const ANNOUNCED_WAIT_MS = 3_000;
 
-type SendOptions = Partial<Pick<ApiCall, 'fresh' | 'repeatability'>> & Pick<Polling, 'read'>;
+export type SendOptions = Partial<Pick<ApiCall, 'fresh' | 'repeatability'>> & Pick<Polling, 'read'>;
 
 /** Sends one request, and polls its operation within the steps' limits. */
 export async function send(writing: Writing, batch: Batch, request: ApiRequest, how: SendOptions = {}): Promise<Sent> {
@@ -53,13 +54,22 @@ export function repeatabilityOf({ method, path }: ApiRequest): Repeatability {
   return path.includes('/services') ? 'idempotent' : 'decided';
 }
 
-/** Takes the longest polling limits among the steps, each capped by its own timeout. */
-function pollingOf({ client, timing, hooks }: Writing, batch: Batch, service: string, read: Polling['read']): Polling {
-  const waits = batch.map(({ poll, timeoutMs }) => Math.min(poll.maxWaitSecs, (timeoutMs ?? Infinity) / 1000));
+export function longestWaitSecs({ poll, timeoutMs }: WriteOperation): number {
+  return Math.min(poll.maxWaitSecs, (timeoutMs ?? Infinity) / 1000);
+}
+
+/** Takes the longest polling limits among the steps. */
+function pollingOf(writing: Writing, batch: Batch, service: string, read: Polling['read']): Polling {
+  const { client, hooks } = writing;
+  const timing: Timing = {
+    now: () => writing.timing.now(),
+    random: writing.timing.random,
+    sleep: (ms) => sleep(writing, ms),
+  };
   const poll = {
     maxAttempts: Math.max(...batch.map((operation) => operation.poll.maxAttempts)),
     intervalMs: Math.min(...batch.map((operation) => operation.poll.intervalMs)),
-    maxWaitSecs: Math.max(...waits),
+    maxWaitSecs: Math.max(...batch.map(longestWaitSecs)),
   };
   const onOperation = (name: string, attempt: number) => {
     for (const { declaration } of batch) hooks.onOperation(declaration.address, name, attempt);
@@ -72,8 +82,10 @@ export function freshReads({ client, hooks }: Writing, batch: Batch = []): Reads
   return new Reads(client, { signal: hooks.signal, fresh: batch.some((operation) => operation.freshDependencies) });
 }
 
+/** The step holds no slot of `--parallelism` meanwhile. */
 export function sleep({ timing, hooks }: Writing, ms: number): Promise<void> {
-  return timing.sleep(ms, hooks.signal);
+  const pause = () => timing.sleep(ms, hooks.signal);
+  return hooks.idle?.(pause) ?? pause();
 }
 
 export function backOff(writing: Writing, attempt: number): Promise<void> {

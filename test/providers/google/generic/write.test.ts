@@ -85,9 +85,9 @@ it("waits out Compute's 403 for a rate limit", async () => {
 it.each([
   [true, 'done'],
   [false, 'failed'],
-])('waits for "not ready" only after its own changes (%s)', async (freshDependencies, outcome) => {
+])('waits for a missing service account only after its own changes (%s)', async (freshDependencies, outcome) => {
   const cloud = await open();
-  answerOnce(cloud, 'POST', 400, { message: 'The resource is not ready' });
+  answerOnce(cloud, 'POST', 400, { message: 'Service account a@acme.example does not exist' });
   expect((await apply(cloud, network, { freshDependencies }))?.kind).toBe(outcome);
 });
 
