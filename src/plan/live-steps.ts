@@ -76,7 +76,11 @@ class LiveSteps {
     }
     const opened = await openReader(access, run.stack, item.declaration, item.step);
     const target = declaredTarget(item.declaration, this.resources.ownedOf(item)?.resourceId);
-    return await resolveTarget(opened, { ...target, desired: run.desired, pending }, sessionOf);
+    return await resolveTarget(
+      opened,
+      { ...target, desired: run.desired, pending, deletedId: run.deletedId },
+      sessionOf,
+    );
   }
 
   /** The needed steps whose resources are absent or being deleted, and so have no contents. */

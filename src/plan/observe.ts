@@ -165,6 +165,8 @@ function targetOf(context: PlanContext, run: StepRun, dependencies: Dependencies
     pending: new Set([...dependencies.values()].filter(isNotThereYet).map(({ address }) => address)),
     recorded: owned?.lastDesired,
     pendingCreate: intent?.operation === 'create' ? operationName : null,
+    interrupted: intent?.operation === 'delete' ? undefined : intent?.provider_fact,
+    deletedId: run.deletedId,
   };
 }
 

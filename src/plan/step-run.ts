@@ -121,6 +121,12 @@ export class StepRun {
     return this.live?.id ?? null;
   }
 
+  /** The id of the resource that the log last recorded as deleted under this URN. */
+  get deletedId(): string | undefined {
+    const tombstone = this.ownership.model.tombstones.get(this.urn ?? '');
+    return tombstone?.forgotten === true ? undefined : tombstone?.resource_id;
+  }
+
   /** The step's `known_desired`, else the last desired in the log. */
   get recorded(): Json {
     const { urn, item } = this;
@@ -139,6 +145,7 @@ export class StepRun {
       pending: new Set(),
       forDelete: this.kind === 'delete',
       recorded: owned?.lastDesired,
+      deletedId: this.deletedId,
     };
   }
 

@@ -1,4 +1,5 @@
 import type { Diagnostic } from '../core/diagnostics.ts';
+import type { ProviderFact } from '../core/facts.ts';
 import type { Discovery, DraftedScope, DraftRequest, ProviderResource, ResourceReference } from '../core/inventory.ts';
 import type { ChangeContext, Declaration, Observation } from '../core/resource.ts';
 import type { AuthSpec, EndpointSpec, GuardSpec, PollSpec } from '../core/step.ts';
@@ -39,6 +40,10 @@ export interface Target {
   readonly recorded?: Json | undefined;
   /** The operation of a create that an earlier run left pending. Until it is done, the resource counts as absent. */
   readonly pendingCreate?: string | null | undefined;
+  /** The fact that an earlier run's create or update intended, if the log has no outcome for it. */
+  readonly interrupted?: ProviderFact | undefined;
+  /** The id that the resource had when the log recorded its deletion. */
+  readonly deletedId?: string | undefined;
 }
 
 export type Resolution =

@@ -135,7 +135,13 @@ async function settleByReading(recovering: Recovering, open: OpenIntent): Promis
     return [{ open, verdict: 'unresolved', facts: [] }, sight];
   }
   const recorded = ownership.model.owned.get(urn)?.lastDesired;
-  const target = { ...access.target, recorded, pendingCreate: operation === 'create' ? open.operationName : null };
+  const target = {
+    ...access.target,
+    recorded,
+    interrupted: operation === 'delete' ? undefined : fact,
+    deletedId: ownership.model.tombstones.get(urn)?.resource_id,
+    pendingCreate: operation === 'create' ? open.operationName : null,
+  };
   const finding = await findByNonce(open, access.provider, target);
   const seen: Observation = finding === null ? await access.provider.openSession().observe(target) : { kind: 'absent' };
   const sight = { seen, finding };

@@ -104,6 +104,10 @@ export const GOOGLE = {
     'A field is not compared',
     'Google takes this field and does not answer it, so a plan sees no change to it. To send it again, change `revision:` beside `input:`.',
   ),
+  NEWER_VERSION: warn(
+    'The secret has a newer version',
+    'A step keeps the version that its fact names. Somebody has added another one since.',
+  ),
   RESTORES: warn(
     'A deleted resource is restored',
     'Google keeps the name of a deleted role, pool or log bucket for some time. The create undeletes it, with its contents and grants.',

@@ -111,6 +111,8 @@ export interface OrderRules {
   readonly references?: (desired: ValueObject) => readonly string[];
   /** Like `references`, but these dependencies enter no digest. A released kind gets new ones here. */
   readonly uses?: (desired: ValueObject) => readonly string[];
+  /** It makes another resource usable for these services. Their resources that name the other one need this one too. */
+  readonly prepares?: { readonly name: (desired: ValueObject) => string; readonly services: readonly string[] };
   /** Names of resources that have to be deleted before this one. */
   readonly dependants?: (desired: ValueObject) => readonly string[];
   /** The resource whose IAM policy the step changes or reads. */

@@ -32,6 +32,13 @@ export const undeleteField = asOption(booleanField('undelete'));
 
 export const projectIdField = identityField('project_id', { aliases: ['projectId'], format: projectIdFormat });
 
+/** The project as the generic kinds take it. */
+export const projectField = identityField('project', {
+  aliases: ['project_id'],
+  normalize: (text) => text.replace(/^projects\//, ''),
+  format: projectIdFormat,
+});
+
 /** Old projects may start with a digit or carry a domain (`example.com:id`), and any project has a number. */
 export function projectIdFormat(id: string): FormatProblem | null {
   const detail = `The project id "${id}" must have 6 to 30 lower-case letters, digits and hyphens, start with a letter and not end with a hyphen.`;

@@ -4,7 +4,7 @@ import type { PollSpec } from '../../core/step.ts';
 import { display, type JsonObject, textAt } from '../../core/value.ts';
 import { about } from '../kit/linking.ts';
 import type { Target, WriteOperation, WriteResult } from '../lifecycle-provider.ts';
-import type { FailedRead } from './reads.ts';
+import type { FailedRead, Reads } from './reads.ts';
 
 const DAY_MS = 86_400_000;
 
@@ -30,6 +30,17 @@ export function found(
 
 export function unreadable({ why }: Pick<FailedRead, 'why'>, target: Target): Observation {
   return { kind: 'unreadable', why: about(target.declaration, why) };
+}
+
+/** A project has no resources of an API that this plan has yet to enable, and none once it is being deleted. */
+export async function afterFailedRead(
+  answer: FailedRead,
+  target: Target,
+  reads: Reads,
+  project: string,
+): Promise<Observation> {
+  const awaitsApi = answer.why.code === 'API_DISABLED' && target.pending.size > 0;
+  return awaitsApi || (await reads.isBeingDeleted(project)) ? ABSENT : unreadable(answer, target);
 }
 
 /** A 403 or 404 may mean that the resource does not exist. Any other failure leaves it unreadable. */

@@ -24,6 +24,8 @@ export interface InputField {
   readonly required: boolean;
   /** It steers the change, and is not a field of the resource. */
   readonly isOption?: boolean;
+  /** An empty text is a value. Otherwise it counts as left out. */
+  readonly mayBeEmpty?: boolean;
   readonly read: (value: Value, path: InputPath) => Reading;
 }
 
@@ -69,7 +71,8 @@ export function inputKeysOf(fields: readonly InputField[]): readonly string[] {
 }
 
 function readField(field: InputField, input: ValueObject): Reading | null {
-  const [first, ...others] = [field.key, ...field.aliases].filter((key) => (input[key] ?? '') !== '');
+  const isGiven = (key: string) => input[key] != null && (input[key] !== '' || field.mayBeEmpty === true);
+  const [first, ...others] = [field.key, ...field.aliases].filter(isGiven);
   if (first === undefined) return null;
   const read = (key: string) => field.read(input[key] ?? null, [key]);
   const reading = read(first);

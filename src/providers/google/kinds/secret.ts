@@ -1,6 +1,6 @@
 import { refine } from '../generic/refine.ts';
 
-/** The secret alone. Its values are versions, which no step declares: add them with `gcloud secrets versions add`. */
+/** The secret alone. secret-version.ts gives it a value. */
 export const refinement = refine('secretmanager.secrets', {
   example: { project: 'acme-ci', name: 'deploy-key', replication: { automatic: {} } },
   name: ['projects/{project}/locations/{location}/secrets/{name}', 'projects/{project}/secrets/{name}'],

@@ -6,7 +6,7 @@ import { type ApiRequest, type ResourceDefinition, resultShape } from '../define
 import { projectIdField, projectIdIn } from '../inputs.ts';
 import { type Finder, type Listed, mapSome, type Survey } from '../inventory/listing.ts';
 import { idOf, projectUrn, segment } from '../names.ts';
-import { ABSENT, found, isInsidePending, unreadable } from '../observing.ts';
+import { ABSENT, afterFailedRead, found, isInsidePending } from '../observing.ts';
 import type { Reads } from '../reads.ts';
 
 /** A project's role in a Shared VPC. Compute switches it on and off by methods of the host project. */
@@ -115,10 +115,7 @@ async function observe(role: Role, target: Target, reads: Reads): Promise<Observ
   const { desired } = target;
   if (isInsidePending(target)) return ABSENT;
   const answer = await reads.get({ service, method: 'GET', path: pathOf(projectIdIn(desired)) + role.read });
-  if (answer.kind === 'failed') {
-    const awaitsApi = answer.why.code === 'API_DISABLED' && target.pending.size > 0;
-    return awaitsApi || (await reads.isBeingDeleted(projectIdIn(desired))) ? ABSENT : unreadable(answer, target);
-  }
+  if (answer.kind === 'failed') return afterFailedRead(answer, target, reads, projectIdIn(desired));
   const id = role.name(desired);
   return role.isOn(answer.value, desired) ? found({ name: id }, { id, actual: displayObject(desired) }) : ABSENT;
 }

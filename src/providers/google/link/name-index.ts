@@ -26,8 +26,23 @@ export function byName<T extends Named>(drafts: readonly T[], withShortNames = t
     const short = withShortNames ? name.split('/').slice(-2).join('/') : '';
     const names = new Set([name, short, draft.resourceId ?? '', ...(order?.aliases?.(draft.desired) ?? [])]);
     for (const one of names) if (one !== '') append(index, one, draft);
+    for (const key of preparedKeys(draft, withShortNames)) append(index, key, draft);
   }
   return index;
+}
+
+/** A step that prepares a resource is listed under `<service> <name>`, so only those services find it. */
+function preparedKeys({ resource, desired }: Named, withShortNames: boolean): readonly string[] {
+  const prepares = resource?.order.prepares;
+  const name = prepares?.name(desired) ?? '';
+  if (prepares === undefined || name === '') return [];
+  const shortNames = withShortNames ? [-2, -1].map((start) => name.split('/').slice(start).join('/')) : [];
+  return prepares.services.flatMap((service) => [name, ...shortNames].map((one) => `${service} ${one}`));
+}
+
+/** The steps that prepare one of the named resources for this user. */
+export function preparersOf<T>({ resource }: Named, names: readonly string[], index: Index<T>): readonly T[] {
+  return names.flatMap((name) => index.get(`${resource?.service} ${withoutHost(name)}`) ?? []);
 }
 
 export function parentOf(draft: Draft, index: Index): Draft | undefined {
@@ -46,7 +61,8 @@ export function usedBy<T>({ resource, desired }: Named, index: Index<T>): readon
   const order = resource?.order;
   const api = order?.api === undefined ? [] : [`projects/${order.project?.(desired)}/services/${order.api}`];
   const texts = [...api, ...(order?.references?.(desired) ?? [])];
-  return texts.flatMap((text) => index.get(text) ?? index.get(withoutHost(text)) ?? []);
+  const named = texts.flatMap((text) => index.get(text) ?? index.get(withoutHost(text)) ?? []);
+  return [...named, ...preparersOf({ resource, desired }, texts, index)];
 }
 
 /** The resources that the kind's `uses` names. */

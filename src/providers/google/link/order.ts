@@ -2,7 +2,7 @@ import { append, groupBy } from '../../../core/graph.ts';
 import { isMap, textAt } from '../../../core/value.ts';
 import type { Stage } from '../define-resource.ts';
 import { InferredEdges } from './edges.ts';
-import { alsoUsedBy, byName, parentOf, usedBy } from './name-index.ts';
+import { alsoUsedBy, byName, parentOf, preparersOf, usedBy } from './name-index.ts';
 import { type Draft, declaredTree, isEnsure, isFolder, type Places } from './places.ts';
 
 const PROJECT_STAGES: readonly Stage[] = ['creation', 'billing', 'apis', 'access'];
@@ -112,6 +112,16 @@ export class Order {
       this.#parents.set(draft, parent);
     }
     for (const draft of ensures) for (const used of usedBy(draft, index)) this.#edges.addUnlessCyclic(draft, used);
+    if (ensures.some(({ resource }) => resource?.order.prepares !== undefined)) this.#orderPreparers(ensures, index);
+  }
+
+  /** A step may name a prepared resource through that resource's step, as in `steps.network.resource.selfLink`. */
+  #orderPreparers(ensures: readonly Draft[], index: ReadonlyMap<string, readonly Draft[]>): void {
+    const names = new Map(ensures.map(({ address, resource, desired }) => [address, resource?.order.name?.(desired)]));
+    for (const draft of ensures) {
+      const named = draft.step.dependsOn.flatMap((address) => names.get(address) ?? []);
+      for (const preparer of preparersOf(draft, named, index)) this.#edges.addUnlessCyclic(draft, preparer);
+    }
     const contents = groupBy([...this.#parents.keys()], (draft) => this.#parents.get(draft));
     for (const draft of ensures) {
       const used = alsoUsedBy(draft, index).filter((other) => other !== this.#parents.get(draft));

@@ -68,7 +68,8 @@ export class Retries {
     if (repeatability !== 'once') return [500, 502, 503, 504].includes(status) ? this.#afterFault(retryDelayMs) : null;
     // After 503 UNAVAILABLE the request most likely never ran, so a custom verb (`:move`) is sent once more. A create
     // is not: if it did run, the retry's "already exists" would look like someone else's resource.
-    const mayRepeat = status === 503 && canonical === 'UNAVAILABLE' && path.includes(':');
+    const isCustomVerb = path.includes(':') && !path.endsWith(':addVersion');
+    const mayRepeat = status === 503 && canonical === 'UNAVAILABLE' && isCustomVerb;
     return mayRepeat && waits.unavailable++ === 0 ? this.#afterFault(retryDelayMs) : null;
   }
 

@@ -20,6 +20,12 @@ export function failed(operation: WriteOperation, why: Diagnostic): WriteResult 
   return { kind: 'failed', why: about(operation.declaration, why) };
 }
 
+export function stale(operation: WriteOperation, evidence: string): WriteResult {
+  const detail = `The resource was changed by someone else since it was read: ${evidence}`;
+  const why = diagnostic('STALE', detail, { hint: 'Plan again and review what changed.' });
+  return { kind: 'stale', why: about(operation.declaration, why) };
+}
+
 export function uncertain(operation: WriteOperation, why: Diagnostic): WriteResult {
   const unknown = why.code === 'OUTCOME_UNKNOWN' ? why : diagnostic('OUTCOME_UNKNOWN', why.detail, { hint: why.hint });
   return { kind: 'uncertain', why: about(operation.declaration, unknown) };

@@ -2,7 +2,6 @@ import { diagnostic } from '../../../core/diagnostics.ts';
 import { diffFields, managedFields } from '../../../core/diff.ts';
 import type { Observation } from '../../../core/resource.ts';
 import { display, isJsonObject, type JsonObject, jsonEquals, omit, textAt } from '../../../core/value.ts';
-import { about } from '../../kit/linking.ts';
 import type { WriteOperation, WriteResult } from '../../lifecycle-provider.ts';
 import { kindOf } from '../actions.ts';
 import type { ApiRequest, Writing } from '../define-resource.ts';
@@ -10,7 +9,7 @@ import { LOOKS_MS, looksWithin } from '../observing.ts';
 import type { ApiFailure } from '../transport/client.ts';
 import type { Sent, Unfinished } from '../transport/operations.ts';
 import { isCollision } from '../transport/retry.ts';
-import { done, failed, noop, partlyDone, uncertain, unfinished } from './results.ts';
+import { done, failed, noop, partlyDone, stale, uncertain, unfinished } from './results.ts';
 import {
   backOff,
   freshReads,
@@ -113,7 +112,7 @@ export class SingleWrite {
       return this.#succeeded.length === 0 ? noop(observation ?? operation.observation) : this.#doneIfShown(seen);
     if (seen.kind === 'unreadable' || (seen.kind === 'not_visible' && operation.observation !== null))
       return failed(operation, seen.why);
-    if (changedSincePlan(operation, seen)) return stale(operation, failure);
+    if (changedSincePlan(operation, seen)) return stale(operation, failure.diagnostic.detail);
     this.#collisions += 1;
     if (!mayResend || this.#collisions >= MAX_COLLISIONS || this.#writing.hooks.signal.aborted)
       return failed(operation, failure.diagnostic);
@@ -160,7 +159,7 @@ export class SingleWrite {
     if (explained) return explained;
     const mayBeGone = operation.change === 'delete' && (failure.status === 404 || failure.status === 403);
     if (mayBeGone && isAsDesired(operation, await this.#read())) return noop({ id: operation.observation?.id ?? null });
-    if (isCollision(failure) && operation.change !== 'create') return stale(operation, failure);
+    if (isCollision(failure) && operation.change !== 'create') return stale(operation, failure.diagnostic.detail);
     return failed(operation, failure.diagnostic);
   }
 
@@ -216,12 +215,6 @@ function changedSincePlan({ change, desired, declaration, observation }: WriteOp
   const confirmed = diffFields(desired, observation.actual, declaration.fields);
   const left = Object.entries(diffFields(desired, seen.actual, declaration.fields));
   return left.some(([key, { actual }]) => confirmed[key] === undefined || !jsonEquals(confirmed[key].actual, actual));
-}
-
-function stale({ declaration }: WriteOperation, failure: ApiFailure): WriteResult {
-  const detail = `The resource was changed by someone else since it was read: ${failure.diagnostic.detail}`;
-  const why = diagnostic('STALE', detail, { hint: 'Plan again and review what changed.' });
-  return { kind: 'stale', why: about(declaration, why) };
 }
 
 /** The fields after the partial write, or null if unknown. A field that someone else changed keeps its old value. */

@@ -1,11 +1,19 @@
-import { type Json, type JsonObject, objectAt, stringAt, stringsAt } from '../../../json.ts';
+import { type Json, type JsonObject, nonEmpty, objectAt, objectsAt, stringAt, stringsAt } from '../../../json.ts';
 import { invalidArgument, precondition } from '../../wire/errors.ts';
 import { answerWrite } from '../operations.ts';
 import { type Habits, type StoreRequest, stored, storedBelow, storeKey } from '../request.ts';
+import { checkGuard } from '../resources.ts';
 
-function sharedVpc(request: StoreRequest): Json | undefined {
+const NO_METADATA = { kind: 'compute#metadata', fingerprint: 'AAAAAAAAAAA=' };
+
+function projectMethod(request: StoreRequest): Json | undefined {
   const { id, verb, body } = request;
-  const project: JsonObject = { name: id, xpnProjectStatus: 'UNSPECIFIED_XPN_PROJECT_STATUS', ...stored(request) };
+  const project: JsonObject = {
+    name: id,
+    xpnProjectStatus: 'UNSPECIFIED_XPN_PROJECT_STATUS',
+    commonInstanceMetadata: NO_METADATA,
+    ...stored(request),
+  };
   const attached = stringsAt(project, 'attached');
   const service = stringAt(objectAt(body, 'xpnResource') ?? {}, 'id') ?? '';
   const others = attached.filter((other) => other !== service);
@@ -19,6 +27,11 @@ function sharedVpc(request: StoreRequest): Json | undefined {
   switch (verb) {
     case undefined:
       return { ...project, attached: undefined };
+    case 'setCommonInstanceMetadata': {
+      checkGuard('fingerprint', body, objectAt(project, 'commonInstanceMetadata') ?? {});
+      const items = nonEmpty(objectsAt(body, 'items'));
+      return write({ commonInstanceMetadata: { ...NO_METADATA, fingerprint: request.world.nextEtag(), items } });
+    }
     case 'enableXpnHost':
       return write({ xpnProjectStatus: 'HOST' });
     case 'disableXpnHost':
@@ -41,4 +54,4 @@ function sharedVpc(request: StoreRequest): Json | undefined {
   }
 }
 
-export const COMPUTE_PROJECTS: Habits = { intercept: sharedVpc };
+export const COMPUTE_PROJECTS: Habits = { intercept: projectMethod };

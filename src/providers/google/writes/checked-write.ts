@@ -1,0 +1,85 @@
+import { diagnostic } from '../../../core/diagnostics.ts';
+import { diffFields } from '../../../core/diff.ts';
+import type { Observation } from '../../../core/resource.ts';
+import type { WriteOperation, WriteResult } from '../../lifecycle-provider.ts';
+import type { ApiRequest, ResourceDefinition, Writing } from '../define-resource.ts';
+import { operationReader } from '../generic/operations.ts';
+import { looksWithin } from '../observing.ts';
+import type { Reads } from '../reads.ts';
+import type { ApiFailure } from '../transport/client.ts';
+import type { OperationReader, Sent } from '../transport/operations.ts';
+import { done, uncertain, unfinished } from './results.ts';
+import { freshReads, PROPAGATION_MS, resume, SHORT_LOOKS_MS, send, sleep, waitToResend } from './writing.ts';
+
+/** Where an API keeps its operations: the start of its paths, and for Compute `projects/p/global`. */
+interface Operations {
+  readonly prefix: string;
+  readonly scope?: string;
+}
+
+function readerOf({ prefix, scope = '' }: Operations): OperationReader {
+  return operationReader({ collection: { api: { prefix }, base: '' }, name: scope, collectionName: scope });
+}
+
+const answeredAtOnce: OperationReader = (_, body) => ({ kind: 'ok', body });
+const BUSY = /not ?_?ready|operation (is )?in progress/i;
+
+/** The write of a step that takes one request. It is never repeated blindly: a read says what became of it. */
+export class CheckedWrite {
+  readonly #operation: WriteOperation;
+  readonly #writing: Writing;
+
+  constructor(operation: WriteOperation, writing: Writing) {
+    this.#operation = operation;
+    this.#writing = writing;
+  }
+
+  /** Reads with an empty cache. */
+  reads(): Reads {
+    return freshReads(this.#writing, [this.#operation]);
+  }
+
+  /** Waits for an earlier run's operation instead, if there is one. */
+  async send(request: ApiRequest, operations?: Operations): Promise<Sent> {
+    const read = operations === undefined ? answeredAtOnce : readerOf(operations);
+    const { pendingOperation, poll } = this.#operation;
+    const batch = [this.#operation];
+    if (pendingOperation) return resume(this.#writing, batch, request.service, pendingOperation, read);
+    const delays = looksWithin([1_000, ...PROPAGATION_MS], poll);
+    for (let attempt = 0; ; attempt += 1) {
+      const sent = await send(this.#writing, batch, request, { repeatability: 'once', read });
+      const delay = delays[attempt];
+      if (sent.kind !== 'refused' || !this.#mayPass(sent.failure) || delay === undefined) return sent;
+      await waitToResend(this.#writing, batch, delay);
+      if (this.#writing.hooks.signal.aborted) return sent;
+    }
+  }
+
+  #mayPass({ status, message }: ApiFailure): boolean {
+    const { freshDependencies, change } = this.#operation;
+    return BUSY.test(message) || (status === 404 && freshDependencies && change === 'create');
+  }
+
+  /** A request that succeeded or got no answer is done once a read shows its effect. */
+  async conclude(sent: Sent, observe: ResourceDefinition['observe']): Promise<WriteResult> {
+    const operation = this.#operation;
+    if (sent.kind !== 'ok' && sent.kind !== 'lost') return unfinished(operation, sent);
+    const { declaration, desired, observation, poll } = operation;
+    const resourceId = observation?.id ?? null;
+    const forDelete = operation.change === 'delete';
+    const target = { declaration, desired, resourceId, forDelete, pending: new Set<string>() };
+    for (const delay of looksWithin(SHORT_LOOKS_MS, poll)) {
+      await sleep(this.#writing, delay);
+      const seen = await observe(target, freshReads(this.#writing));
+      if (this.#isAsDesired(seen)) return done(seen.kind === 'present' ? seen : { id: resourceId });
+    }
+    const unseen = diagnostic('OUTCOME_UNKNOWN', 'The API said that it is done, but a read does not show it yet.');
+    return uncertain(operation, sent.kind === 'lost' ? sent.why : unseen);
+  }
+
+  #isAsDesired(seen: Observation): boolean {
+    const { change, desired, declaration } = this.#operation;
+    if (change === 'delete') return seen.kind === 'absent';
+    return seen.kind === 'present' && Object.keys(diffFields(desired, seen.actual, declaration.fields)).length === 0;
+  }
+}
