@@ -5,6 +5,7 @@ const FREE: ReadonlySet<string> = new Set([
   'since',
   'duration_ms',
   'createTime',
+  'creationTimestamp',
   'updateTime',
   'etag',
   'head',
