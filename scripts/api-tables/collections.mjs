@@ -1,6 +1,7 @@
 // Finds the collections of a discovery document. Methods are matched by verb and path, not by name.
-import { CARRIERS, ENCODED_IDS, FLAGS, FULL_VIEWS, PART_TYPES, PATH_WORDS } from './corrections.mjs';
-import { isOutputOnly, isRequired, namedSchemas, Types } from './fields.mjs';
+import { CARRIERS, ENCODED_IDS, FULL_VIEWS, PART_TYPES, PATH_WORDS } from './corrections.mjs';
+import { listedPaths } from './descriptions.mjs';
+import { isOutputOnly, isRequired, Types } from './fields.mjs';
 import { isMask, objectOf, packMethod, packOwnMethods, queryOf } from './methods.mjs';
 
 const NO_RESOURCE = /(^|\/)(operations|locations)\/\*$/;
@@ -13,7 +14,7 @@ function methodsOf(resource) {
 }
 
 /** The table of one document. */
-export function packDocument(document) {
+export function packDocument(document, protos) {
   const methods = methodsOf(document).map((method) => ({
     ...method,
     url: (document.servicePath + (method.flatPath ?? method.path)).replace(
@@ -30,12 +31,13 @@ export function packDocument(document) {
       .map((method) => ({ ...method, path: method.url.slice(prefix.length) }))
       .map((method) => [`${method.httpMethod} ${method.path}`, method]),
   );
-  const api = { service: document.name, routes, types: new Types(namedSchemas(document), FLAGS[document.name]) };
+  const { host } = new URL(document.rootUrl);
+  const api = { service: document.name, routes, types: new Types(document, protos.messagesOf(host, document.version)) };
   for (const type of PART_TYPES[document.name] ?? []) api.types.add(type);
   const paths = [...new Set([...routes.values()].map(({ path }) => path))].sort();
   const collections = paths.map((path) => [path, packCollection(api, path)]).filter(([, packed]) => packed !== null);
   return {
-    host: new URL(document.rootUrl).host,
+    host,
     prefix,
     collections: Object.fromEntries(collections),
     policies: Object.fromEntries([...routes.values()].flatMap((method) => packPolicy(api, method))),
@@ -125,7 +127,9 @@ function packUpdate(site, method) {
   // Only the older APIs merge a PATCH. Those that take a resource name in one parameter replace the resource.
   const isWhole = method.httpMethod === 'PUT' || method.parameters?.name?.pattern !== undefined;
   const replaces = (mask === undefined && isWhole) || undefined;
-  return { ...packMethod(site, method, 'PATCH', site.path, method.carries), wrapper, mask, repeats, replaces };
+  const descriptions = [method.description, (inQuery ?? beside.find(isMask))?.[1].description];
+  const takes = listedPaths(descriptions, site.types, site.type).join(' ') || undefined;
+  return { ...packMethod(site, method, 'PATCH', site.path, method.carries), wrapper, mask, repeats, replaces, takes };
 }
 
 /** An update whose request neither is nor wraps the resource, as in GKE. */

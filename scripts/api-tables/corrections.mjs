@@ -45,13 +45,40 @@ export const ENCODED_IDS = ['logging metrics', 'storage folders', 'storage manag
 /** The flags of single fields, by service. */
 export const FLAGS = {
   aiplatform: { 'DedicatedResources.minReplicaCount': '*', 'DedicatedResources.maxReplicaCount': '' },
-  bigquery: { 'Dataset.location': '!' },
-  composer: { 'UserWorkloadsSecret.data': '<' },
+  bigquery: {
+    'Dataset.location': '!',
+    // 0 clears these, and is not answered.
+    'Dataset.defaultPartitionExpirationMs': '',
+    'Dataset.defaultTableExpirationMs': '',
+  },
+  composer: { 'UserWorkloadsSecret.data': '<%' },
+  compute: { 'AWSV4Signature.accessKey': '<%', 'InstanceGroupManager.namedPorts': '' },
+  container: { 'IPEndpointsConfig.globalAccess': '' },
+  dialogflow: {
+    'AgentGitIntegrationSettingsGithubSettings.accessToken': '<%',
+    'ToolAuthenticationApiKeyConfig.apiKey': '<%',
+    'ToolAuthenticationBearerTokenConfig.token': '<%',
+  },
   redis: { 'Cluster.pscConfigs': '!<' },
+  // Immutable only once it is set.
+  saasservicemgmt: { 'Unit.unitKind': '' },
   sqladmin: {
+    // Each engine has only one of these.
+    'BackupConfiguration.binaryLogEnabled': '',
+    'BackupConfiguration.pointInTimeRecoveryEnabled': '',
+    // The description predates upgrades in place.
+    'DatabaseInstance.databaseVersion': '',
     'DatabaseInstance.region': '!',
     'MySqlReplicaConfiguration.clientKey': '$',
     'OnPremisesConfiguration.clientKey': '$',
+  },
+  storage: {
+    'Bucket.lifecycle.rule.condition.age': '?',
+    'Bucket.lifecycle.rule.condition.daysSinceCustomTime': '?',
+    'Bucket.lifecycle.rule.condition.daysSinceNoncurrentTime': '?',
+    'Bucket.lifecycle.rule.condition.numNewerVersions': '?',
+    'Bucket.lifecycle.rule.condition.sizeAboveBytes': '?',
+    'Bucket.lifecycle.rule.condition.sizeBelowBytes': '?',
   },
 };
 
@@ -81,3 +108,6 @@ export const MACHINE_METHODS = [
 
 /** Collections whose usual view lacks declared fields, although no field says so. */
 export const FULL_VIEWS = ['apigateway configs', 'dataplex dataScans'];
+
+/** Compute's proto calls every field optional, but its answers leave out many a `false` that was sent. */
+export const WITHOUT_PRESENCE = ['compute'];

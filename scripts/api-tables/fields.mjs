@@ -1,4 +1,7 @@
 // Packs the schemas of a discovery document. docs/api-tables.md describes the notation.
+import { FLAGS, WITHOUT_PRESENCE } from './corrections.mjs';
+import { hasMarker, isCredential, isFixed, isOrdered, isSensitive } from './descriptions.mjs';
+import { protoFieldsOf } from './protos.mjs';
 
 const FORMATS = {
   int64: 'l',
@@ -12,18 +15,6 @@ const SCALARS = { string: 's', integer: 'i', number: 'd', boolean: 'b' };
 /** Longer enums (currencies, time zones) are taken as text. */
 const MAX_ENUM_VALUES = 80;
 
-const MARKERS =
-  /^(\s*[[(]?(output[ -]only|input[ -]only|read[ -]only|immutable|required|optional|identifier|deprecated|unordered list)[\]).:]+)+/i;
-const FIXED =
-  /\b(this (field|value)|it) (can (be set only|only be (set|specified)) (at|during) (resource )?creation|(cannot|can't) be (changed|modified|updated) (after|once) (the \w+ (is|has been) )?creat|is immutable\.)/i;
-const SECRET_NAME =
-  /(password|passphrase|privateKey|privateKeyPem|sharedSecret|clientSecret|secretAccessKey|rawKey|rsaEncryptedKey)$/i;
-const NAMES_A_SECRET = /secret ?manager|secret ?version|resource (name|url|path)|projects\/|cloud storage ur/i;
-
-function hasMarker(property, marker) {
-  return marker.test(MARKERS.exec(property.description ?? '')?.[0] ?? '');
-}
-
 export function isOutputOnly(property) {
   return property.readOnly === true || hasMarker(property, /output|read/i);
 }
@@ -32,15 +23,25 @@ export function isRequired(property) {
   return property.required === true || hasMarker(property, /required/i);
 }
 
-function flagsOf(name, property) {
-  const text = property.description ?? '';
-  const isText = property.type === 'string' && property.enum === undefined;
+function flagsOf(name, property, proto) {
+  // The documents are newer than the protos, so a proto's marks count only where a field has no description.
+  const marks = property.description === undefined ? proto : {};
   return [
-    hasMarker(property, /immutable/i) || FIXED.test(text) ? '!' : '',
-    hasMarker(property, /input/i) || /@InputOnly/.test(text) ? '<' : '',
-    isText && SECRET_NAME.test(name) && !NAMES_A_SECRET.test(`${name} ${text}`) ? '$' : '',
+    isFixed(name, property) || marks.isFixed ? '!' : '',
+    hasMarker(property, /input/i) || /@InputOnly/.test(property.description) || marks.isInputOnly ? '<' : '',
+    isCredential(name, property) ? '$' : '',
+    isSensitive(name, property) ? '%' : '',
     isRequired(property) ? '*' : '',
+    isOrdered(property) ? '>' : '',
   ].join('');
+}
+
+/** The names of the `oneof`s that leave a step a choice. */
+function choicesIn(properties, protoFields) {
+  const names = Object.keys(properties)
+    .filter((field) => !isOutputOnly(properties[field]))
+    .flatMap((field) => protoFields.get(field)?.oneof ?? []);
+  return [...new Set(names.filter((name, index) => names.indexOf(name) < index))];
 }
 
 /** Collects the types that a document's collections use. */
@@ -48,9 +49,10 @@ export class Types {
   packed = {};
   #names = new Map();
 
-  constructor(schemas, corrections = {}) {
-    this.schemas = schemas;
-    this.corrections = corrections;
+  constructor(document, messages) {
+    this.service = document.name;
+    this.schemas = namedSchemas(document);
+    this.messages = messages;
   }
 
   propertiesOf(reference) {
@@ -64,11 +66,28 @@ export class Types {
     const name = short in this.packed || short in this.schemas ? id : short;
     this.#names.set(id, name);
     this.packed[name] = {};
-    for (const [field, property] of Object.entries(this.schemas[id].properties ?? {})) {
-      const flags = this.corrections[`${name}.${field}`] ?? (isOutputOnly(property) ? '-' : flagsOf(field, property));
-      this.packed[name][field] = flags === '-' ? '-' : this.notation(property) + (flags && `~${flags}`);
+    const { properties = {} } = this.schemas[id];
+    const protoFields = protoFieldsOf(this.messages, id, Object.keys(properties));
+    const choices = choicesIn(properties, protoFields);
+    for (const [field, property] of Object.entries(properties)) {
+      const proto = protoFields.get(field) ?? {};
+      const corrected = FLAGS[this.service]?.[`${name}.${field}`];
+      const presence = this.#hasPresence(property, proto) ? '?' : '';
+      const flags =
+        (corrected ?? flagsOf(field, property, proto) + presence) + (choices.indexOf(proto.oneof) + 1 || '');
+      const isWritable = corrected !== undefined || !isOutputOnly(property);
+      this.packed[name][field] = isWritable ? this.notation(property) + (flags && `~${flags}`) : '-';
     }
     return name;
+  }
+
+  /** Whether the field's `0`, `false` or `{}` says something. Servers drop other empty objects, even `optional` ones. */
+  #hasPresence(property, { oneof, isOptional }) {
+    if (WITHOUT_PRESENCE.includes(this.service)) return false;
+    const members = this.schemas[property.$ref]?.properties;
+    if (members !== undefined) return oneof !== undefined || Object.keys(members).length === 0;
+    const hasZero = ['boolean', 'integer', 'number'].includes(property.type) || /int64/.test(property.format);
+    return hasZero && (oneof !== undefined || isOptional === true);
   }
 
   notation(property) {
@@ -85,7 +104,7 @@ export class Types {
 }
 
 /** The schemas, with each object that is written inline (Storage, Compute) as a schema of its own. */
-export function namedSchemas(document) {
+function namedSchemas(document) {
   const schemas = {};
   const lift = (property, id) => {
     if (property.items !== undefined) return { ...property, items: lift(property.items, id) };

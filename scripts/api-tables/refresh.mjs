@@ -1,4 +1,4 @@
-// Writes api-tables/ from Google's discovery documents and prints what changed. See docs/api-tables.md.
+// Writes api-tables/ from Google's discovery documents and protos, and prints what changed. See docs/api-tables.md.
 import { execFileSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -6,32 +6,43 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { isDeepStrictEqual, parseArgs } from 'node:util';
 import { packDocument } from './collections.mjs';
+import { Protos } from './protos.mjs';
 
-const SOURCE = 'google-api-python-client==2.204.1';
+const DOCUMENTS = 'google-api-python-client==2.204.1';
+const PROTOS = 'google-proto-files@6.0.1';
 /** `v1`, `v2.1`, `directory_v1`, `v1beta2`, `v1b3`, `beta`; no alphas and previews. */
 const VERSION = /^(([a-z]+_)?v[\d.]+((p\d)?b(eta)?\d*)?|beta)$/;
 
-const { values } = parseArgs({ options: { documents: { type: 'string' }, out: { type: 'string' } } });
+const { values } = parseArgs({
+  options: { documents: { type: 'string' }, protos: { type: 'string' }, out: { type: 'string' } },
+});
 const out = values.out ?? fileURLToPath(new URL('../../src/providers/google/generic/api-tables', import.meta.url));
-writeTables(values.documents === undefined ? packDownload() : packFolder(values.documents));
+const downloads = mkdtempSync(join(tmpdir(), 'infra-api-tables-'));
+try {
+  writeTables(packFolder(values.documents ?? downloadDocuments(), new Protos(values.protos ?? downloadProtos())));
+} finally {
+  rmSync(downloads, { recursive: true, force: true });
+}
 
-function packDownload() {
-  const folder = mkdtempSync(join(tmpdir(), 'infra-discovery-'));
-  try {
-    execFileSync('python3', ['-m', 'pip', 'install', '--quiet', '--no-deps', '--target', folder, SOURCE]);
-    return packFolder(join(folder, 'googleapiclient/discovery_cache/documents'));
-  } finally {
-    rmSync(folder, { recursive: true, force: true });
-  }
+function downloadDocuments() {
+  execFileSync('python3', ['-m', 'pip', 'install', '--quiet', '--no-deps', '--target', downloads, DOCUMENTS]);
+  return join(downloads, 'googleapiclient/discovery_cache/documents');
+}
+
+function downloadProtos() {
+  const archive = execFileSync('npm', ['pack', '--silent', PROTOS], { cwd: downloads, encoding: 'utf8' });
+  execFileSync('tar', ['-xzf', archive.trim()], { cwd: downloads });
+  return join(downloads, 'package');
 }
 
 /** The packed documents of each service, by version. */
-function packFolder(folder) {
+function packFolder(folder, protos) {
   const services = new Map();
   for (const file of readdirSync(folder).sort()) {
     const [, service, version = ''] = /^(\w+)\.(.+)\.json$/.exec(file) ?? [];
     if (!VERSION.test(version)) continue;
-    const packed = JSON.parse(JSON.stringify(packDocument(JSON.parse(readFileSync(join(folder, file), 'utf8')))));
+    const document = JSON.parse(readFileSync(join(folder, file), 'utf8'));
+    const packed = JSON.parse(JSON.stringify(packDocument(document, protos)));
     if (Object.keys({ ...packed.collections, ...packed.policies }).length > 0)
       services.set(service, { ...services.get(service), [version]: packed });
   }

@@ -22,6 +22,7 @@ export type FieldType = (typeof TYPES)[keyof typeof TYPES] | 'any';
 type PathRule =
   | 'fixed'
   | 'writeOnly'
+  | 'secret'
   | 'sets'
   | 'ordered'
   | 'exact'
@@ -72,6 +73,11 @@ export class Field {
   }
 
   get isSecret(): boolean {
+    return this.refusesLiteral || this.#flags.includes('%') || this.isIn('secret');
+  }
+
+  /** A secret that a playbook may not spell out. */
+  get refusesLiteral(): boolean {
     return this.#flags.includes('$') || this.isIn('writeOnly');
   }
 
@@ -86,24 +92,55 @@ export class Field {
   }
 
   get isOrdered(): boolean {
-    return this.isIn('ordered') || SEQUENCE.test(this.path);
+    return this.#flags.includes('>') || this.isIn('ordered') || SEQUENCE.test(this.path);
   }
 
   /** Whether `0`, `false` and `{}` differ from no value. */
   get hasPresence(): boolean {
-    return this.isIn('keepFalse');
+    return this.#flags.includes('?') || this.isIn('keepFalse');
   }
 
   /** Whether Google's documents or the refinement say that an update can change it. */
   get isKnownChangeable(): boolean {
-    return this.rules.knownInDepth === true && !this.isFixed;
+    const { path, rules } = this;
+    if (this.isFixed || rules.uncertain?.some((other) => isWithin(path, other))) return false;
+    if (rules.knownInDepth === true || this.hasOwnMethod) return true;
+    const listed = this.#collection.update === undefined ? [] : (this.#listedPaths ?? ['labels']);
+    return [...listed, ...Object.keys(rules.growing ?? {})].some((other) => isWithin(path, other));
+  }
+
+  /** The update method lists the fields that it takes, and not this one. Such lists go out of date. */
+  get isUnlisted(): boolean {
+    if (this.#listedPaths === undefined || this.isFixed || this.isKnownChangeable) return false;
+    return !this.#listedPaths.some((listed) => isWithin(listed, this.path));
+  }
+
+  /** A setter, or the methods of a list, write the top-level field that it is or lies in. */
+  get hasOwnMethod(): boolean {
+    const { own = {}, lists, rules } = this.#collection;
+    const written = [
+      ...Object.values(own).flatMap(({ sets }) => sets ?? []),
+      ...Object.keys({ ...lists, ...rules.own }),
+    ];
+    return written.some((key) => isWithin(this.path, key));
+  }
+
+  get #listedPaths(): readonly string[] | undefined {
+    return this.#collection.update?.takes?.split(' ');
   }
 
   /** The members of this object that can't be set together with `key`. */
   alternativesTo(key: string): readonly string[] {
-    const { path } = this.at(key);
-    const groups = this.rules.alternatives?.filter((group) => group.includes(path)) ?? [];
-    return groups.flat().flatMap((other) => (other === path ? [] : [other.replace(/.*\./, '')]));
+    const member = this.at(key);
+    const groups = this.rules.alternatives?.filter((group) => group.includes(member.path)) ?? [];
+    const named = groups.flat().map((path) => path.replace(/.*\./, ''));
+    const inOneof = member.#oneof === '' ? [] : this.keys.filter((other) => this.at(other).#oneof === member.#oneof);
+    return [...new Set([...named, ...inOneof])].filter((other) => other !== key);
+  }
+
+  /** The number of its `oneof` in its object; '' without one. */
+  get #oneof(): string {
+    return this.#flags.replace(/\D/g, '');
   }
 
   isIn(rule: PathRule): boolean {
@@ -156,6 +193,10 @@ export class Field {
     this.#members ??= this.path === '' ? topLevelFields(this.#collection) : this.#collection.api.types[this.#detail];
     return this.#members ?? {};
   }
+}
+
+function isWithin(path: string, outer: string): boolean {
+  return path === outer || path.startsWith(`${outer}.`);
 }
 
 /** The resource's own fields, the extra fields of its create request, and the fields that have setter methods. */

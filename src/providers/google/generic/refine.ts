@@ -57,11 +57,15 @@ export interface Rules {
 
   /** Its fixed fields are all listed, so every other field is known to be changeable. */
   readonly knownInDepth?: boolean;
+  /** Exceptions to `knownInDepth`: Google may refuse a change of these. */
+  readonly uncertain?: Paths;
   readonly fixed?: Paths;
   /** Fields that change in one direction only. The function says whether the declared value can be reached. */
   readonly growing?: ByPath<(declared: Json, live: Json | undefined) => boolean>;
   /** Secrets: taken from the environment, never shown or compared. */
   readonly writeOnly?: Paths;
+  /** Secrets that a playbook may also spell out. */
+  readonly secret?: Paths;
   /** On a list, the function is asked about the whole list and then about pairs of elements. */
   readonly same?: ByPath<Same>;
   /** Lists in which a repeated element counts once. Order is ignored in other lists too. */

@@ -35,8 +35,14 @@ export interface CollectionTable {
   /**
    * `mask` is a slot. Without one, the body `replaces` the resource or is merged into it.
    * `repeats` is a field of the resource that the request needs beside the wrapper.
+   * `takes` has the paths that the method's description lists as changeable, separated by spaces.
    */
-  readonly update?: Method & { readonly mask?: string; readonly repeats?: string; readonly replaces?: true };
+  readonly update?: Method & {
+    readonly mask?: string;
+    readonly repeats?: string;
+    readonly replaces?: true;
+    readonly takes?: string;
+  };
   /** An update whose body, of the type `request`, neither is nor wraps the resource. */
   readonly customUpdate?: Method & { readonly request: string };
   readonly delete?: Method;

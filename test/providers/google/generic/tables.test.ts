@@ -40,7 +40,8 @@ it('resolves a name in every collection, and each create that can carry the name
 }, 30_000);
 
 it('accepts the example of each refinement', () => {
-  const problems = GENERIC_KINDS.refinements.flatMap(({ kind, example = {} }) => {
+  const problems = GENERIC_KINDS.refinements.flatMap(({ kind, example }) => {
+    if (example === undefined) return [];
     const api = GENERIC_KINDS.named(kind)?.api;
     return api === undefined
       ? [kind]
@@ -77,9 +78,13 @@ it('prints the fields that a refresh changes', () => {
       schemas: { Thing: { properties } },
     };
     writeFileSync(join(documents, 'toy.v1.json'), JSON.stringify(document));
-    return execFileSync(process.execPath, ['scripts/api-tables/refresh.mjs', '--documents', documents, '--out', out], {
-      encoding: 'utf8',
-    });
+    return execFileSync(
+      process.execPath,
+      ['scripts/api-tables/refresh.mjs', '--documents', documents, '--protos', documents, '--out', out],
+      {
+        encoding: 'utf8',
+      },
+    );
   };
   expect(refresh({ size: { type: 'integer' }, colour: { type: 'string' } })).toBe('+ toy\n');
   expect(refresh({ size: { type: 'integer', description: 'Optional. Immutable. The size.' } })).toBe(
