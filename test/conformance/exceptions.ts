@@ -50,7 +50,6 @@ export const PROVIDER_EXCEPTIONS: Readonly<Record<string, readonly [stage: strin
   'networkservices.wasmPlugins': ['create', 'the first read after the create shows later values'],
   'notebooks.environments': ['table', 'v1beta1 has no discovery document'],
   'pubsub.subscriptions': ['create', 'the first read after the create shows later values'],
-  'redis.instances': ['create', 'the first read after the create shows later values'],
   'run.jobs': ['update', 'the read after the update shows another value'],
   'spanner.instanceConfigs': ['change', 'an edit of one replica is not noticed'],
   'spanner.instances': ['input', "the replay takes the request's fieldMask for a field"],

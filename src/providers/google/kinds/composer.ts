@@ -1,0 +1,32 @@
+import type { Json } from '../../../core/value.ts';
+import { within } from '../generic/common-rules.ts';
+import { refine, type Same } from '../generic/refine.ts';
+
+/** `composer-2-airflow-2.9` and `composer-latest-airflow-2` are answered as the full version that they stood for. */
+const resolvesAlias: Same = (declared, live) => {
+  const versionsIn = (image: Json | undefined) => /^composer-(.+)-airflow-(.+)$/.exec(String(image))?.slice(1) ?? [];
+  const [aliases, versions] = [versionsIn(declared), versionsIn(live)];
+  const fits = (version: string, alias = '') =>
+    alias === 'latest' || alias === version || ['.', '-'].some((separator) => version.startsWith(alias + separator));
+  return versions.length > 0 && versions.every((version, index) => fits(version, aliases[index]));
+};
+
+export const refinement = refine('composer.environments', {
+  knownInDepth: true,
+  fixed: [
+    'storageConfig',
+    'config.encryptionConfig',
+    ...within('config.nodeConfig', ['location', 'machineType', 'enableIpMasqAgent', 'ipAllocationPolicy']),
+    ...within('config.privateEnvironmentConfig', [
+      'cloudComposerConnectionSubnetwork',
+      'cloudComposerNetworkIpv4CidrBlock',
+      'cloudSqlIpv4CidrBlock',
+      'enablePrivatelyUsedPublicIps',
+      'networkingConfig',
+      'privateClusterConfig',
+      'webServerIpv4CidrBlock',
+    ]),
+  ],
+  uncertain: ['mode', 'config.privateEnvironmentConfig.enablePrivateEnvironment'],
+  same: { 'config.softwareConfig.imageVersion': resolvesAlias },
+});

@@ -1,0 +1,20 @@
+import { allocatedRange, isUpgrade } from '../generic/common-rules.ts';
+import { refine } from '../generic/refine.ts';
+
+export const refinement = refine('redis.instances', {
+  knownInDepth: true,
+  fixed: [
+    'tier',
+    'authorizedNetwork',
+    'connectMode',
+    'locationId',
+    'alternativeLocationId',
+    'transitEncryptionMode',
+    'customerManagedKey',
+    'reservedIpRange',
+  ],
+  growing: { redisVersion: isUpgrade },
+  // Google answers the block that it took from the range.
+  ownCopy: ['reservedIpRange'],
+  same: { reservedIpRange: (declared, live) => declared === live, secondaryIpRange: allocatedRange },
+});

@@ -1,0 +1,22 @@
+import type { Json, JsonObject } from '../../../core/value.ts';
+import { refine } from '../generic/refine.ts';
+
+const autoscaled = (_declared: Json, _live: Json | undefined, { autoscalingConfig }: JsonObject) =>
+  autoscalingConfig === undefined ? null : 'autoscalingConfig';
+
+const instance = refine('spanner.instances', {
+  knownInDepth: true,
+  fixed: ['config'],
+  uncertain: ['instanceType', 'tags'],
+  movedByGoogle: { nodeCount: autoscaled, processingUnits: autoscaled },
+  // Google answers the capacity in both units, and takes it in one.
+  notSentBack: ['nodeCount', 'processingUnits'],
+});
+
+const database = refine('spanner.instances.databases', {
+  knownInDepth: true,
+  fixed: ['databaseDialect', 'encryptionConfig'],
+  ordered: ['extraStatements'],
+});
+
+export const refinement = [instance, database];
