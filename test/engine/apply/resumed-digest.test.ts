@@ -35,7 +35,8 @@ test('a half-done update resumes with the rest of its reviewed requests', () => 
 
 test('a half-done update does not resume with a request that nobody reviewed', () => {
   const requests = [RESIZE, { ...RESIZE, path: 'boxes/a:recreate' }];
-  expect(verdict({ steps: [{ ...HALF_DONE, requests }, OTHER] })).toBe('DIGEST_STALE');
+  const extended = { ...HALF_DONE, requests };
+  expect(verdict({ steps: [extended, OTHER] })).toBe('DIGEST_STALE');
 });
 
 test.each([{ verb: 'destroy' }, { target: 'emulator' }, { stacks: ['dev'] }])(
