@@ -1,4 +1,4 @@
-import { type JsonObject, objectAt, ownEntry, stringAt } from '../../json.ts';
+import { type JsonObject, ownEntry, stringAt } from '../../json.ts';
 import { ApiError } from '../wire/errors.ts';
 import {
   escapeId,
@@ -11,9 +11,16 @@ import {
   withNumber,
 } from './request.ts';
 import { create, read } from './resources.ts';
+import { BIGQUERY } from './services/bigquery.ts';
 import { COMPUTE } from './services/compute.ts';
+import { GKE } from './services/container.ts';
+import { DNS } from './services/dns.ts';
+import { MONITORING } from './services/monitoring.ts';
+import { REDIS } from './services/redis.ts';
+import { CLOUD_RUN } from './services/run.ts';
 import { SECRET_MANAGER } from './services/secretmanager.ts';
 import { SERVICE_NETWORKING } from './services/servicenetworking.ts';
+import { CLOUD_SQL } from './services/sqladmin.ts';
 import { STORAGE } from './services/storage.ts';
 
 // Written from recorded traffic and Google's documents, never from the provider's API tables,
@@ -113,16 +120,6 @@ const LOGGING: Host = {
   },
 };
 
-const DNS: Host = {
-  names: 'none',
-  collections: {
-    managedZones: { defaults: () => ({ visibility: 'public', nameServers: ['ns-cloud-a1.googledomains.com.'] }) },
-    rrsets: { id: ({ name, type }) => `${name}/${type}` },
-    changes: { defaults: (_, { id }) => ({ id, status: 'done' }) },
-    responsePolicies: idIn('responsePolicyName'),
-  },
-};
-
 const SERVICE_IDENTITIES: Host = {
   intercept: ({ world, name, verb, id = '' }) => {
     if (verb !== 'generateServiceIdentity') return undefined;
@@ -181,35 +178,30 @@ export const HOSTS: Readonly<Record<string, Host>> = {
   },
   alloydb: { ...LONG, collections: { users: AT_ONCE } },
   apigee: { ...LONG, names: 'short', collections: { environments: { operations: 'cd' } } },
-  bigquery: {
-    names: 'none',
-    keepsZeros: true,
-    id: (resource, { collection }) => {
-      const noun = collection.slice(0, -1);
-      return stringAt(objectAt(resource, `${noun}Reference`) ?? {}, `${noun}Id`);
-    },
-  },
+  bigquery: BIGQUERY,
   bigtableadmin: { operations: 'cu', collections: { backups: { operations: 'c' }, tables: { operations: 'u' } } },
-  container: { ...LONG, operationForm: 'status', names: 'short' },
+  container: GKE,
   dataproc: { ...idIn('id'), collections: { sessions: LONG } },
   discoveryengine: { ...NUMBER, collections: { engines: { operations: 'cd' }, dataStores: { operations: 'cd' } } },
   firestore: { ...LONG, collections: { indexes: { operations: 'c' } } },
   managedkafka: { collections: { clusters: LONG } },
-  monitoring: { collections: { dashboards: NUMBER, services: NUMBER } },
+  monitoring: MONITORING,
   pubsublite: { collections: { reservations: NUMBER } },
   spanner: {
     operations: 'cu',
     id: ({ createStatement }) => /CREATE DATABASE\W+([\w-]+)/.exec(String(createStatement))?.[1],
     collections: { backupSchedules: AT_ONCE },
   },
-  sqladmin: { ...LONG, operationForm: 'status', names: 'short', items: 'items' },
+  sqladmin: CLOUD_SQL,
+  redis: REDIS,
+  run: CLOUD_RUN,
   ...all('biglake bigqueryreservation cloudscheduler cloudtasks dlp parametermanager servicedirectory vision', {}),
   ...all('analyticshub bigqueryconnection cloudasset contactcenterinsights osconfig', NUMBER),
   ...all('apikeys cloudbuild speech', { ...LONG, ...NUMBER }),
   ...all(
     `apphub backupdr certificatemanager clouddeploy cloudfunctions cloudidentity config datamigration dataplex
      datastream eventarc file gkebackup gkehub hypercomputecluster ids metastore migrationcenter networkconnectivity
-     networksecurity networkservices notebooks privateca rapidmigrationassessment redis run securesourcemanager
+     networksecurity networkservices notebooks privateca rapidmigrationassessment securesourcemanager
      vmwareengine vpcaccess workflows workloadmanager workstations`,
     LONG,
   ),

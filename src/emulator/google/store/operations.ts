@@ -1,7 +1,7 @@
 import type { Json, JsonObject } from '../../json.ts';
-import { keepOperation, operationJson, poll } from '../operations.ts';
+import { keepOperation, lockedAmong, operationJson, poll } from '../operations.ts';
 import type { Operation } from '../world/state.ts';
-import type { StoreRequest } from './request.ts';
+import { playsGoogle, type StoreRequest, storeKey } from './request.ts';
 
 const SCOPE = /^(?:projects\/[^/]+\/)?(?:(?:locations|regions|zones)\/[^/]+\/|global\/)?/;
 
@@ -13,12 +13,24 @@ export function answerWrite(request: StoreRequest, write: 'c' | 'u' | 'd', chang
     name: `${SCOPE.exec(request.name)?.[0] ?? ''}operations/operation-${world.nextOperationNumber()}`,
     service,
     pollsLeft: world.operationPolls,
-    locks: [],
+    locks: takeLock(request),
     ...(lroError === undefined ? { response: change() } : { error: lroError }),
     doneMetadata: { target: request.name },
   };
   keepOperation(world, operation);
   return show(operation, request);
+}
+
+/** Refuses a write under a busy parent. Otherwise gives the locks of the write's operation. */
+function takeLock(request: StoreRequest): readonly string[] {
+  const { world, name } = request;
+  const { oneAtATime } = request.habits;
+  const parent = oneAtATime?.parent.exec(name)?.[0];
+  if (oneAtATime === undefined || parent === undefined || playsGoogle(request)) return [];
+  const locks = [storeKey(request, parent)];
+  if (lockedAmong(world, locks).length > 0) throw oneAtATime.busy();
+  // Scripts that prepare an instance rarely poll, so its own operations lock it only where they were made slower.
+  return name === parent && world.operationPolls <= 1 ? [] : locks;
 }
 
 export function pollOperation(request: StoreRequest): Json {

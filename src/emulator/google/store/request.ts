@@ -20,8 +20,20 @@ export interface Habits {
   /** Fields that the server overwrites on each write. */
   readonly rewrites?: (resource: JsonObject, request: StoreRequest) => JsonObject;
   readonly guard?: 'etag' | 'fingerprint';
-  /** `false` and `0` are answered, where most APIs leave them out. */
-  readonly keepsZeros?: true;
+  /** `false` and `0` are answered, in all fields or in those with these names. Most APIs leave them out. */
+  readonly keepsZeros?: true | readonly string[];
+  /** Dotted paths whose value no write can change. */
+  readonly fixed?: readonly string[];
+  /** Throws if the resource can't be saved like this. `live` is undefined in a create. */
+  readonly check?: (resource: JsonObject, live: JsonObject | undefined, request: StoreRequest) => void;
+  /** Makes the resources that Google adds to a new one. */
+  readonly afterCreate?: (resource: JsonObject, request: StoreRequest) => void;
+  /** Throws if the resource can't be deleted, and removes what goes with it outside its own path. */
+  readonly beforeDelete?: (live: JsonObject, request: StoreRequest) => void;
+  /** The resources whose names begin with the same match of `parent` take one operation at a time. */
+  readonly oneAtATime?: { readonly parent: RegExp; readonly busy: () => ApiError };
+  /** Google has no PATCH here. The emulator's PATCH sets any field, so that a test can play Google's own changes. */
+  readonly lacksPatch?: true;
   /** The fields that mark a deleted resource which can still be read. */
   readonly softDelete?: JsonObject;
   /** Ids that exist without a create. */
@@ -86,6 +98,26 @@ export function parsePath(path: string, world: World): ResourcePath | undefined 
   const verb = isOdd() && VERB_SEGMENT.test(segments.at(-1) ?? '') ? segments.pop() : colonVerb;
   const collection = segments.at(-3) === 'rrsets' ? 'rrsets' : (segments.at(isOdd() ? -1 : -2) ?? '');
   return { root, name: segments.join('/'), collection, id: isOdd() ? undefined : segments.at(-1), verb };
+}
+
+export function isStrict({ world }: StoreRequest): boolean {
+  return world.knobs.strictResources === true;
+}
+
+/** See `Habits.lacksPatch`. */
+export function playsGoogle({ habits, method, verb }: StoreRequest): boolean {
+  return habits.lacksPatch === true && method === 'PATCH' && verb === undefined;
+}
+
+/** The id that follows a collection in the request's path. */
+export function idOf({ name }: StoreRequest, collection: string): string {
+  return new RegExp(`(?:^|/)${collection}/([^/]+)`).exec(name)?.[1] ?? '';
+}
+
+/** The request as if it named another resource. */
+export function about(request: StoreRequest, name: string, habits = request.habits): StoreRequest {
+  const [collection = '', id] = name.split('/').slice(-2);
+  return { ...request, name, collection, id, habits };
 }
 
 export function escapeId(id: string): string {

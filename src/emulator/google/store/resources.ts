@@ -1,12 +1,14 @@
 import { isList, isObject, type Json, type JsonObject, objectAt, ownEntry, stringAt } from '../../json.ts';
 import { ApiError, invalidArgument, precondition } from '../wire/errors.ts';
 import { page } from '../wire/paging.ts';
-import { camelCase } from '../wire/request-decoder.ts';
+import { checkFixed, copyPath, merge } from './fields.ts';
 import { answerWrite } from './operations.ts';
 import {
   escapeId,
+  isStrict,
   notEmulated,
   ownerNumber,
+  playsGoogle,
   type StoreRequest,
   stored,
   storedBelow,
@@ -60,10 +62,15 @@ export function create(asked: StoreRequest): Json {
     .split('/')
     .slice(0, asked.id === undefined ? -1 : -2)
     .join('/');
-  if (asked.world.knobs.strictResources && !CONTAINER.test(parent)) read({ ...request, name: parent });
-  return answerWrite(request, 'c', () =>
-    save(request, merge(request.habits.defaults?.(sent, request) ?? {}, withoutZeros(sent, request))),
-  );
+  if (isStrict(asked) && !CONTAINER.test(parent)) read({ ...request, name: parent });
+  return answerWrite(request, 'c', () => saveNew(request, sent));
+}
+
+export function saveNew(request: StoreRequest, sent: JsonObject): JsonObject {
+  const { defaults, afterCreate } = request.habits;
+  const resource = save(request, merge(defaults?.(sent, request) ?? {}, withoutZeros(sent, request)));
+  afterCreate?.(resource, request);
+  return resource;
 }
 
 function newId(sent: JsonObject, request: StoreRequest): string {
@@ -112,6 +119,7 @@ export function remove(request: StoreRequest): Json {
   if (habits.softDelete !== undefined)
     return answerWrite(request, 'd', () => save(request, { ...live, ...habits.softDelete }));
   return answerWrite(request, 'd', () => {
+    habits.beforeDelete?.(live, request);
     for (const gone of [name, ...storedBelow(request, `${name}/`).map(([child]) => child)]) {
       world.remove('resources', storeKey(request, gone));
       world.remove('policies', storeKey(request, gone));
@@ -145,6 +153,13 @@ export function save(request: StoreRequest, fields: JsonObject): JsonObject {
   const guard = habits.guard === undefined ? {} : { [habits.guard]: world.nextEtag() };
   const named = { ...fields, ...nameField(request) };
   const resource = withoutZeros({ ...named, ...habits.rewrites?.(named, request), ...guard }, request);
+  if (!playsGoogle(request)) {
+    const live = stored(request);
+    // State of an earlier release may hold a value as it was sent, so the live side is respelled too.
+    if (live && habits.fixed)
+      checkFixed(habits.fixed, resource, withoutZeros({ ...live, ...habits.rewrites?.(live, request) }, request));
+    habits.check?.(resource, live, request);
+  }
   world.put('resources', storeKey(request), resource);
   return resource;
 }
@@ -157,35 +172,19 @@ function nameField({ habits, world, name, id = '' }: StoreRequest): JsonObject {
 
 /** Google leaves default values out of its answers, but not out of maps such as labels. */
 function withoutZeros(resource: JsonObject, request: StoreRequest): JsonObject {
-  const isZero = (value: Json) =>
+  const { keepsZeros = [] } = request.habits;
+  const isZero = (key: string, value: Json) =>
     value === null ||
     (typeof value === 'string' && /^$|^[A-Z_]+_UNSPECIFIED$/.test(value)) ||
     (isList(value) && value.length === 0) ||
-    (!request.habits.keepsZeros && (value === false || value === 0));
+    ((value === false || value === 0) && keepsZeros !== true && !keepsZeros.includes(key));
   const inner = (value: Json): Json => {
     if (isList(value)) return value.map(inner);
     return isObject(value) ? withoutZeros(value, request) : value;
   };
   return Object.fromEntries(
     Object.entries(resource).flatMap(([key, value = null]) =>
-      isZero(value) ? [] : [[key, /labels$|annotations$/i.test(key) ? value : inner(value)]],
+      isZero(key, value) ? [] : [[key, /labels$|annotations$/i.test(key) ? value : inner(value)]],
     ),
   );
-}
-
-/** JSON merge patch (RFC 7396). */
-function merge(base: JsonObject, patch: JsonObject): JsonObject {
-  const merged = new Map(Object.entries(base));
-  for (const [key, value] of Object.entries(patch)) {
-    if (value === null) merged.delete(key);
-    else merged.set(key, isObject(value) ? merge(objectAt(base, key) ?? {}, value) : value);
-  }
-  return Object.fromEntries(merged);
-}
-
-function copyPath(target: JsonObject, source: JsonObject, [head = '', ...rest]: readonly string[]): JsonObject {
-  const key = Object.hasOwn(source, head) || Object.hasOwn(target, head) ? head : camelCase(head);
-  const value =
-    rest.length === 0 ? source[key] : copyPath(objectAt(target, key) ?? {}, objectAt(source, key) ?? {}, rest);
-  return { ...target, [key]: value };
 }

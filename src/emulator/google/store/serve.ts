@@ -22,7 +22,9 @@ export function serviceOfPath({ root, name, verb }: ResourcePath): string | unde
   if (verb === 'generateServiceIdentity') return 'serviceusage';
   const collection =
     name.replace(/^((projects|folders|organizations|billingAccounts|locations)\/[^/]+\/)*/, '').split('/')[0] ?? '';
-  return Object.keys(HOSTS).find((service) => Object.hasOwn(HOSTS[service]?.collections ?? {}, collection));
+  return Object.keys(HOSTS).find(
+    (service) => service !== 'compute' && Object.hasOwn(HOSTS[service]?.collections ?? {}, collection),
+  );
 }
 
 /** Answers a request from the store keyed by URL, which serves every API that has no routes of its own. */

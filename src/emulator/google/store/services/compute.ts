@@ -1,31 +1,11 @@
 import { type Json, type JsonObject, objectAt, objectsAt } from '../../../json.ts';
-import { ApiError, invalidArgument } from '../../wire/errors.ts';
-import { linkTo } from '../operations.ts';
-import { type Habits, type Host, type StoreRequest, stored, storedBelow } from '../request.ts';
-import { checkGuard, read } from '../resources.ts';
+import { invalidArgument } from '../../wire/errors.ts';
+import { copyPath, refusal } from '../fields.ts';
+import { type Habits, type Host, isStrict, type StoreRequest, storedBelow } from '../request.ts';
+import { BALANCER_KINDS } from './compute-balancers.ts';
+import { refuseInUse, respelled, setLabels } from './compute-common.ts';
+import { MACHINE_KINDS } from './compute-machines.ts';
 import { COMPUTE_PROJECTS } from './compute-projects.ts';
-
-/** Compute answers references as full URLs, and takes the labels of global addresses through `setLabels` only. */
-function rewrites(resource: JsonObject, request: StoreRequest): JsonObject {
-  const { name, world } = request;
-  const live = stored(request);
-  const [place, scope = ''] = /^projects\/[^/]+\/(region|zone)s\/[^/]+/.exec(name) ?? [];
-  const links = Object.entries(resource).flatMap(([field, value]) => {
-    if (typeof value !== 'string' || !/^(projects\/[^/]+\/)?(global|regions|zones)\/\S+$/.test(value)) return [];
-    const target = value.startsWith('projects/') ? value : `projects/${name.split('/')[1]}/${value}`;
-    if (world.knobs.strictResources && /^(sub)?network$/.test(field)) read({ ...request, name: target });
-    return [[field, linkTo(request, target)]];
-  });
-  return {
-    ...Object.fromEntries(links),
-    id: live?.['id'] ?? world.nextOperationNumber(),
-    creationTimestamp: live?.['creationTimestamp'] ?? world.now(),
-    selfLink: linkTo(request, name),
-    labelFingerprint: resource['labelFingerprint'] ?? '42WmSpB8rSM=',
-    ...(place === undefined ? {} : { [scope]: linkTo(request, place) }),
-    ...(live === undefined && /\/global\/(addresses|forwardingRules)\//.test(name) ? { labels: null } : {}),
-  };
-}
 
 /** The three methods that add, change and remove one element of a list field. */
 function elementSetters(noun: string, field: string, key: string, wrapper = ''): NonNullable<Habits['setters']> {
@@ -39,7 +19,9 @@ function elementSetters(noun: string, field: string, key: string, wrapper = ''):
       if ((old === undefined) !== (mode === 'add'))
         throw invalidArgument(`${noun} ${id} ${mode === 'add' ? 'already exists' : 'does not exist'}.`);
       const others = elements.filter((element) => element !== old);
-      return { [field]: mode === 'remove' ? others : [...others, { ...old, ...sent }] };
+      const masked = query['updateMask']?.split(',').map((path) => path.split('.')) ?? [];
+      const element = masked.reduce<JsonObject>((result, path) => copyPath(result, sent, path), { ...old, ...sent });
+      return { [field]: mode === 'remove' ? others : [...others, element] };
     };
   return {
     [`add${noun}`]: edit('add'),
@@ -60,14 +42,31 @@ function aggregatedList(request: StoreRequest): Json {
   return { items };
 }
 
-function refuseInUse(request: StoreRequest): void {
-  const link = linkTo(request, request.name);
-  const user = storedBelow(request, '').find(
-    ([name, other]) => name !== request.name && Object.values(other).includes(link),
-  );
-  if (user !== undefined)
-    throw new ApiError('FAILED_PRECONDITION', `The resource '${request.name}' is already being used by '${user[0]}'.`);
-}
+const DEFAULT_RULE = {
+  priority: 2147483647,
+  description: 'default rule',
+  action: 'allow',
+  match: { versionedExpr: 'SRC_IPS_V1', config: { srcIpRanges: ['*'] } },
+};
+
+const SECURITY_POLICIES: Habits = {
+  guard: 'fingerprint',
+  fixed: ['type'],
+  defaults: () => ({ type: 'CLOUD_ARMOR' }),
+  rewrites: (policy, request) => {
+    const rules = [...objectsAt(policy, 'rules')].sort((a, b) => Number(a['priority']) - Number(b['priority']));
+    if (isStrict(request) && rules.at(-1)?.['priority'] !== DEFAULT_RULE.priority) rules.push(DEFAULT_RULE);
+    return { ...respelled(policy, request), rules };
+  },
+  check: (_policy, _live, request) => {
+    const { method, verb, body, query } = request;
+    if (!isStrict(request)) return;
+    if (method === 'PATCH' && body['rules'] !== undefined)
+      throw refusal('Rules cannot be updated with patch. Use addRule, patchRule or removeRule.');
+    if (verb === 'removeRule' && Number(query['priority']) === DEFAULT_RULE.priority)
+      throw refusal('The default rule cannot be removed.');
+  },
+};
 
 export const COMPUTE: Host = {
   operations: 'cud',
@@ -75,12 +74,10 @@ export const COMPUTE: Host = {
   names: 'short',
   items: 'items',
   keepsZeros: true,
-  rewrites,
+  rewrites: respelled,
+  beforeDelete: refuseInUse,
   setters: {
-    setLabels: (live, { body, world }) => {
-      checkGuard('labelFingerprint', body, live);
-      return { labels: body['labels'], labelFingerprint: world.nextEtag() };
-    },
+    setLabels,
     expandIpCidrRange: (_, { body }) => body,
     resize: (_, { body }) => body,
     switchToCustomMode: () => ({ autoCreateSubnetworks: false }),
@@ -88,13 +85,11 @@ export const COMPUTE: Host = {
     ...elementSetters('Rule', 'rules', 'priority'),
     ...elementSetters('Association', 'associations', 'name'),
   },
-  intercept: (request) => {
-    if (request.method === 'DELETE') refuseInUse(request);
-    return request.name.split('/')[2] === 'aggregated' ? aggregatedList(request) : undefined;
-  },
+  intercept: (request) => (request.name.split('/')[2] === 'aggregated' ? aggregatedList(request) : undefined),
   collections: {
-    addresses: { defaults: () => ({ address: '203.0.113.10', addressType: 'EXTERNAL', networkTier: 'PREMIUM' }) },
-    backendServices: { guard: 'fingerprint' },
+    ...BALANCER_KINDS,
+    ...MACHINE_KINDS,
+    securityPolicies: SECURITY_POLICIES,
     firewallPolicies: { guard: 'fingerprint', defaults: (_, { query }) => ({ parent: query['parentId'] }) },
     firewalls: {
       defaults: () => ({ priority: 1000, direction: 'INGRESS', disabled: false, logConfig: { enable: false } }),
@@ -103,9 +98,9 @@ export const COMPUTE: Host = {
     projects: COMPUTE_PROJECTS,
     routes: { defaults: () => ({ priority: 1000 }) },
     subnetworks: {
+      fixed: ['network'],
       guard: 'fingerprint',
       defaults: () => ({ purpose: 'PRIVATE', stackType: 'IPV4_ONLY', privateIpGoogleAccess: false }),
     },
-    urlMaps: { guard: 'fingerprint' },
   },
 };

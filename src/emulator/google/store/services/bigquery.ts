@@ -1,0 +1,93 @@
+import { type JsonObject, objectAt, objectsAt, ownEntry, stringAt } from '../../../json.ts';
+import { refusal } from '../fields.ts';
+import { type Habits, type Host, idOf, isStrict, type StoreRequest, storedBelow } from '../request.ts';
+
+const BASIC_ROLES = {
+  'roles/bigquery.dataOwner': 'OWNER',
+  'roles/bigquery.dataEditor': 'WRITER',
+  'roles/bigquery.dataViewer': 'READER',
+};
+const DEFAULT_ACCESS = [
+  { role: 'WRITER', specialGroup: 'projectWriters' },
+  { role: 'OWNER', specialGroup: 'projectOwners' },
+  { role: 'READER', specialGroup: 'projectReaders' },
+];
+
+const DATASETS: Habits = {
+  fixed: ['location'],
+  defaults: (_, request) => ({
+    id: `${idOf(request, 'projects')}:${request.id}`,
+    datasetReference: { projectId: idOf(request, 'projects') },
+    location: 'US',
+    access: DEFAULT_ACCESS,
+  }),
+  rewrites: (dataset, { world }) => ({
+    etag: world.nextEtag(),
+    location: stringAt(dataset, 'location')?.replace(/^(eu|us)$/i, (region) => region.toUpperCase()),
+    access: objectsAt(dataset, 'access').map((entry) => ({
+      ...entry,
+      role: ownEntry(BASIC_ROLES, String(entry['role'])) ?? entry['role'],
+    })),
+  }),
+  beforeDelete: (_, request) => {
+    const hasContents = storedBelow(request, `${request.name}/`).length > 0;
+    if (isStrict(request) && hasContents && request.query['deleteContents'] !== 'true')
+      throw refusal(`Dataset ${request.id} is still in use`, 'resourceInUse');
+  },
+};
+
+const TYPE_NAMES = {
+  INT64: 'INTEGER',
+  FLOAT64: 'FLOAT',
+  BOOL: 'BOOLEAN',
+  STRUCT: 'RECORD',
+  DECIMAL: 'NUMERIC',
+  BIGDECIMAL: 'BIGNUMERIC',
+};
+
+/** The columns of a schema or a record, with the one name that BigQuery answers for each type. */
+function columnsOf(record: JsonObject): readonly JsonObject[] {
+  return objectsAt(record, 'fields').map((column) => {
+    const type = stringAt(column, 'type')?.toUpperCase() ?? '';
+    return { ...column, type: ownEntry(TYPE_NAMES, type) ?? type, fields: columnsOf(column) };
+  });
+}
+
+function checkColumns(record: JsonObject, live: JsonObject, request: StoreRequest): void {
+  const columns = new Map(columnsOf(record).map((column) => [column['name'], column]));
+  const modeOf = (column: JsonObject) => String(column['mode'] ?? 'NULLABLE').toUpperCase();
+  for (const old of columnsOf(live)) {
+    const mismatch = (how: string) =>
+      refusal(`Provided Schema does not match Table ${request.id}. Field ${old['name']} ${how}.`);
+    const column = columns.get(old['name']);
+    if (column === undefined && isStrict(request)) throw mismatch('is missing in new schema');
+    if (column === undefined) continue;
+    if (column['type'] !== old['type']) throw mismatch('has changed type');
+    const isRelaxed = modeOf(old) === 'REQUIRED' && modeOf(column) === 'NULLABLE';
+    if (modeOf(column) !== modeOf(old) && !isRelaxed) throw mismatch('has changed mode');
+    checkColumns(column, old, request);
+  }
+}
+
+const TABLES: Habits = {
+  fixed: ['timePartitioning.field', 'rangePartitioning.field', 'materializedView.query', 'biglakeConfiguration'],
+  defaults: ({ view }) => ({ type: view === undefined ? 'TABLE' : 'VIEW' }),
+  rewrites: (table, { world }) => {
+    const schema = objectAt(table, 'schema');
+    return { etag: world.nextEtag(), schema: schema && { ...schema, fields: columnsOf(schema) } };
+  },
+  check: (table, live = {}, request) => {
+    const storesRows = table['view'] === undefined && table['externalDataConfiguration'] === undefined;
+    if (storesRows) checkColumns(objectAt(table, 'schema') ?? {}, objectAt(live, 'schema') ?? {}, request);
+  },
+};
+
+export const BIGQUERY: Host = {
+  names: 'none',
+  keepsZeros: true,
+  id: (resource, { collection }) => {
+    const noun = collection.slice(0, -1);
+    return stringAt(objectAt(resource, `${noun}Reference`) ?? {}, `${noun}Id`);
+  },
+  collections: { datasets: DATASETS, tables: TABLES },
+};

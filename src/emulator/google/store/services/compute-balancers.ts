@@ -1,0 +1,92 @@
+import { type JsonObject, objectAt, stringAt } from '../../../json.ts';
+import { freeAddress } from '../addresses.ts';
+import { about, type Habits, type StoreRequest, stored } from '../request.ts';
+import { callMethod } from '../resources.ts';
+import { referencedName, respelled } from './compute-common.ts';
+
+function newAddress(resource: JsonObject, request: StoreRequest): string {
+  if (resource['ipVersion'] === 'IPV6') return freeAddress(request, 'ipv6');
+  if (resource['prefixLength'] !== undefined) return freeAddress(request, 'range');
+  const isInternal = String(resource['addressType'] ?? resource['loadBalancingScheme']).startsWith('INTERNAL');
+  return freeAddress(request, isInternal ? 'internal' : 'external');
+}
+
+/** A rule may name its address by URL or by id. Google answers the number. */
+function addressNumber(given: string | undefined, request: StoreRequest): string | undefined {
+  const name = referencedName(given, request) ?? `${request.name.split('/forwardingRules/')[0]}/addresses/${given}`;
+  return stringAt(stored(request, name) ?? {}, 'address') ?? given;
+}
+
+const FORWARDING_RULES: Habits = {
+  guard: 'fingerprint',
+  fixed: [
+    'IPAddress',
+    'IPProtocol',
+    'portRange',
+    'ports',
+    'loadBalancingScheme',
+    'ipVersion',
+    'network',
+    'backendService',
+  ],
+  defaults: (rule, request) => ({
+    IPAddress: newAddress(rule, request),
+    IPProtocol: 'TCP',
+    loadBalancingScheme: 'EXTERNAL',
+    networkTier: 'PREMIUM',
+  }),
+  rewrites: (rule, request) => ({
+    ...respelled({ ...rule, IPAddress: addressNumber(stringAt(rule, 'IPAddress'), request) }, request),
+    portRange: stringAt(rule, 'portRange')?.replace(/^\d+$/, '$&-$&'),
+  }),
+};
+
+/** Two setters of the global proxies have no `global` in their path. */
+const PROXIES: Habits = {
+  guard: 'fingerprint',
+  intercept: (request) => {
+    const { name, verb } = request;
+    if (verb === undefined || name.split('/').length !== 4) return undefined;
+    return callMethod(about(request, name.replace(/^projects\/[^/]+/, '$&/global')), verb);
+  },
+};
+
+const BACKEND_SERVICES: Habits = {
+  guard: 'fingerprint',
+  fixed: ['network'],
+  defaults: () => ({ timeoutSec: 30, protocol: 'HTTP', sessionAffinity: 'NONE', loadBalancingScheme: 'EXTERNAL' }),
+  rewrites: (service, request) => {
+    const iap = objectAt(service, 'iap');
+    return { ...respelled(service, request), iap: iap && { ...iap, oauth2ClientSecret: null } };
+  },
+  setters: {
+    setSecurityPolicy: (_, { body }) => ({ securityPolicy: body['securityPolicy'] }),
+    setEdgeSecurityPolicy: (_, { body }) => ({ edgeSecurityPolicy: body['securityPolicy'] }),
+  },
+};
+
+export const BALANCER_KINDS: Readonly<Record<string, Habits>> = {
+  addresses: {
+    defaults: (address, request) => ({
+      address: newAddress(address, request),
+      addressType: 'EXTERNAL',
+      networkTier: 'PREMIUM',
+      status: 'RESERVED',
+    }),
+  },
+  backendServices: BACKEND_SERVICES,
+  forwardingRules: FORWARDING_RULES,
+  healthChecks: {
+    defaults: () => ({ checkIntervalSec: 5, timeoutSec: 5, healthyThreshold: 2, unhealthyThreshold: 2 }),
+  },
+  sslCertificates: {
+    defaults: ({ managed }) => (managed ? { managed: { status: 'PROVISIONING' } } : { type: 'SELF_MANAGED' }),
+    rewrites: (certificate, request) => {
+      const own = objectAt(certificate, 'selfManaged');
+      return { ...respelled(certificate, request), privateKey: null, selfManaged: own && { ...own, privateKey: null } };
+    },
+  },
+  targetHttpProxies: PROXIES,
+  targetHttpsProxies: PROXIES,
+  urlMaps: { guard: 'fingerprint' },
+};

@@ -1,0 +1,207 @@
+import { isDeepStrictEqual } from 'node:util';
+import { type JsonObject, objectAt, objectsAt, stringsAt } from '../../../json.ts';
+import { freeAddress } from '../addresses.ts';
+import { checkDiskGrows, merge, refusal } from '../fields.ts';
+import { linkTo } from '../operations.ts';
+import { about, type Habits, isStrict, type StoreRequest, stored, storeKey } from '../request.ts';
+import { checkGuard, save, saveNew } from '../resources.ts';
+import { EMPTY_FINGERPRINT, referencedName, refuseInUse, respelled, setLabels } from './compute-common.ts';
+
+type Setters = NonNullable<Habits['setters']>;
+type Setter = Setters[string];
+
+const PLAIN: Habits = { names: 'short', keepsZeros: true, rewrites: respelled };
+
+const RESOURCE_POLICIES: Setters = {
+  addResourcePolicies: (live, { body }) => ({
+    resourcePolicies: [...stringsAt(live, 'resourcePolicies'), ...stringsAt(body, 'resourcePolicies')],
+  }),
+  removeResourcePolicies: (live, request) => {
+    const gone = stringsAt(request.body, 'resourcePolicies').map((policy) => referencedName(policy, request));
+    return {
+      resourcePolicies: stringsAt(live, 'resourcePolicies').filter(
+        (policy) => !gone.includes(referencedName(policy, request)),
+      ),
+    };
+  },
+};
+
+const DISKS: Habits = {
+  ...PLAIN,
+  fixed: ['type', 'sourceImage', 'sourceSnapshot', 'architecture'],
+  defaults: () => ({ status: 'READY' }),
+  check: (disk, live) => checkDiskGrows('sizeGb', disk, live),
+  setters: { ...RESOURCE_POLICIES, setLabels, resize: (_, { body }) => body },
+};
+
+const fingerprinted =
+  (field: string): Setter =>
+  (live, { body, world }) => {
+    checkGuard('fingerprint', body, objectAt(live, field) ?? {});
+    return { [field]: { ...body, fingerprint: world.nextEtag() } };
+  };
+
+const patched =
+  (field: string): Setter =>
+  (live, { body }) => ({ [field]: merge(objectAt(live, field) ?? {}, body) });
+
+/** Changes the element that a query parameter names. A change to undefined removes it. */
+const elementSetter =
+  (field: string, key: string, parameter: string) =>
+  (change: (element: JsonObject, request: StoreRequest) => JsonObject | undefined): Setter =>
+  (live, request) => {
+    const elements = objectsAt(live, field);
+    const named = elements.find((element) => element[key] === request.query[parameter]);
+    if (named === undefined) throw refusal(`Invalid value for field '${parameter}': '${request.query[parameter]}'.`);
+    return {
+      [field]: elements.flatMap<JsonObject>((element) =>
+        element === named ? (change(element, request) ?? []) : element,
+      ),
+    };
+  };
+const onDisk = elementSetter('disks', 'deviceName', 'deviceName');
+const onInterface = elementSetter('networkInterfaces', 'name', 'networkInterface');
+
+const INSTANCE_SETTERS: Setters = {
+  ...RESOURCE_POLICIES,
+  setLabels,
+  stop: () => ({ status: 'TERMINATED' }),
+  start: () => ({ status: 'RUNNING' }),
+  setTags: fingerprinted('tags'),
+  setMetadata: fingerprinted('metadata'),
+  setScheduling: (_, { body }) => ({ scheduling: body }),
+  setServiceAccount: (_, { body }) => ({ serviceAccounts: body['email'] ? [body] : [] }),
+  setDeletionProtection: (_, { query }) => ({ deletionProtection: query['deletionProtection'] !== 'false' }),
+  setShieldedInstanceIntegrityPolicy: patched('shieldedInstanceIntegrityPolicy'),
+  updateShieldedInstanceConfig: patched('shieldedInstanceConfig'),
+  updateDisplayDevice: patched('displayDevice'),
+  attachDisk: (live, { body }) => ({ disks: [...objectsAt(live, 'disks'), body] }),
+  detachDisk: onDisk(() => undefined),
+  setDiskAutoDelete: onDisk((disk, { query }) => ({ ...disk, autoDelete: query['autoDelete'] === 'true' })),
+  updateNetworkInterface: onInterface((nic, { body }) => merge(nic, body)),
+  addAccessConfig: onInterface((nic, { body }) => ({ ...nic, accessConfigs: [body] })),
+  updateAccessConfig: onInterface((nic, { body }) => ({ ...nic, accessConfigs: [body] })),
+  deleteAccessConfig: onInterface((nic) => ({ ...nic, accessConfigs: [] })),
+};
+
+function withDeviceNames(machine: JsonObject): JsonObject {
+  return {
+    ...machine,
+    disks: objectsAt(machine, 'disks').map((disk, index) => ({
+      deviceName: `persistent-disk-${index}`,
+      ...disk,
+      index,
+    })),
+    networkInterfaces: objectsAt(machine, 'networkInterfaces').map((nic, index) => ({ name: `nic${index}`, ...nic })),
+  };
+}
+
+function withAddresses(machine: JsonObject, request: StoreRequest): JsonObject {
+  const networkInterfaces = objectsAt(machine, 'networkInterfaces').map((nic) => ({
+    ...nic,
+    networkIP: nic['networkIP'] ?? freeAddress(request, 'internal'),
+    accessConfigs: objectsAt(nic, 'accessConfigs').map((config) => ({
+      name: 'external-nat',
+      ...config,
+      natIP: config['natIP'] ?? freeAddress(request, 'external'),
+    })),
+  }));
+  return { ...machine, networkInterfaces };
+}
+
+/** Each `initializeParams` becomes a disk of its own, and is not answered. */
+function createDisks(machine: JsonObject, request: StoreRequest): void {
+  if (!isStrict(request)) return;
+  const disks = objectsAt(machine, 'disks').map((disk, index) => {
+    const params = objectAt(disk, 'initializeParams');
+    if (params === undefined) return disk;
+    const {
+      diskName = index === 0 ? request.id : `${request.id}-${index}`,
+      diskSizeGb = '10',
+      diskType,
+      ...rest
+    } = params;
+    const source = request.name.replace(/instances\/[^/]+$/, `disks/${diskName}`);
+    saveNew(about(request, source, DISKS), { ...rest, sizeGb: diskSizeGb, type: diskType });
+    return { ...disk, source, diskSizeGb, initializeParams: null };
+  });
+  save(request, { ...machine, disks });
+}
+
+const NEEDS_STOP = [
+  'machineType',
+  'serviceAccounts',
+  'minCpuPlatform',
+  'shieldedInstanceConfig',
+  'displayDevice',
+  'advancedMachineFeatures',
+];
+
+const INSTANCES: Habits = {
+  lacksPatch: true,
+  guard: 'fingerprint',
+  fixed: ['hostname', 'reservationAffinity', 'keyRevocationActionType', 'scheduling.provisioningModel'],
+  defaults: () => ({
+    status: 'RUNNING',
+    tags: { fingerprint: EMPTY_FINGERPRINT },
+    metadata: { fingerprint: EMPTY_FINGERPRINT },
+  }),
+  rewrites: (machine, request) => respelled(withAddresses(withDeviceNames(machine), request), request),
+  setters: INSTANCE_SETTERS,
+  afterCreate: createDisks,
+  check: (machine, live, request) => {
+    const mayRestart = request.query['mostDisruptiveAllowedAction'] === 'RESTART';
+    if (!isStrict(request) || live?.['status'] !== 'RUNNING' || mayRestart) return;
+    const field = NEEDS_STOP.find((each) => !isDeepStrictEqual(machine[each], live[each]));
+    if (field !== undefined) throw refusal(`The instance must be stopped before '${field}' can be changed.`);
+  },
+  beforeDelete: (live, request) => {
+    if (live['deletionProtection'] === true) throw refusal('The instance is protected against deletion.');
+    refuseInUse(live, request);
+    for (const { autoDelete, source } of objectsAt(live, 'disks')) {
+      const disk = referencedName(source, request);
+      if (autoDelete === true && disk !== undefined) request.world.remove('resources', storeKey(request, disk));
+    }
+  },
+};
+
+/** A manager and its instance group have the same id. */
+function groupOf(manager: StoreRequest): StoreRequest {
+  return about(manager, manager.name.replace('/instanceGroupManagers/', '/instanceGroups/'), PLAIN);
+}
+
+export const GROUP_MANAGERS: Habits = {
+  ...PLAIN,
+  guard: 'fingerprint',
+  fixed: ['baseInstanceName'],
+  defaults: (_, request) => ({
+    instanceGroup: linkTo(request, groupOf(request).name),
+    status: { isStable: true, versionTarget: { isReached: true } },
+  }),
+  setters: { resize: (_, { query }) => ({ targetSize: Number(query['size']) }) },
+  afterCreate: ({ namedPorts }, request) => saveNew(groupOf(request), { namedPorts }),
+  beforeDelete: (live, request) => {
+    refuseInUse(live, request);
+    refuseInUse(live, groupOf(request));
+    request.world.remove('resources', storeKey(groupOf(request)));
+  },
+};
+
+const setNamedPorts: Setter = (_, request) => {
+  const { namedPorts } = request.body;
+  const manager = about(request, request.name.replace('/instanceGroups/', '/instanceGroupManagers/'), GROUP_MANAGERS);
+  const live = stored(manager);
+  if (live !== undefined) save(manager, { ...live, namedPorts });
+  return { namedPorts };
+};
+
+export const MACHINE_KINDS: Readonly<Record<string, Habits>> = {
+  disks: DISKS,
+  instances: INSTANCES,
+  instanceGroupManagers: GROUP_MANAGERS,
+  instanceGroups: { setters: { setNamedPorts } },
+  instanceTemplates: {
+    rewrites: (template, request) =>
+      respelled({ ...template, properties: withDeviceNames(objectAt(template, 'properties') ?? {}) }, request),
+  },
+};

@@ -1,0 +1,168 @@
+import { type Json, type JsonObject, nonEmpty, objectAt, objectsAt, ownEntry, stringAt } from '../../../json.ts';
+import { precondition } from '../../wire/errors.ts';
+import { freeAddress } from '../addresses.ts';
+import { refusal, valueAt, withValue } from '../fields.ts';
+import { answerWrite, linkTo } from '../operations.ts';
+import {
+  about,
+  type Habits,
+  type Host,
+  idOf,
+  isStrict,
+  playsGoogle,
+  type StoreRequest,
+  storedBelow,
+} from '../request.ts';
+import { checkGuard, read, save, saveNew, update } from '../resources.ts';
+import { defaultZones, fullVersion, NODE_POOLS, removeGroups } from './container-pools.ts';
+
+/** `desiredX` sets the field `x` of the cluster. */
+const CLUSTER_FIELDS = `addonsConfig anonymousAuthenticationConfig authenticatorGroupsConfig binaryAuthorization
+  compliancePostureConfig controlPlaneEgress controlPlaneEndpointsConfig costManagementConfig databaseEncryption
+  enterpriseConfig fleet identityServiceConfig locations loggingConfig loggingService
+  managedMachineLearningDiagnosticsConfig managedOpentelemetryConfig masterAuthorizedNetworksConfig meshCertificates
+  monitoringConfig monitoringService nodeCreationConfig notificationConfig parentProductConfig podAutoscaling
+  privateClusterConfig rbacBindingConfig releaseChannel resourceUsageExportConfig rollbackSafeUpgrade
+  secretManagerConfig secretSyncConfig securityPostureConfig shieldedNodes userManagedKeysConfig
+  verticalPodAutoscaling workloadIdentityConfig`;
+/** `desiredX` sets `networkConfig.x`. */
+const NETWORK_FIELDS = `ambientNetworkingConfig datapathProvider defaultEnablePrivateNodes defaultSnatStatus
+  disableL4LbFirewallReconciliation dnsConfig enableCiliumClusterwideNetworkPolicy enableFqdnNetworkPolicy
+  enableMultiNetworking gatewayApiConfig inTransitEncryptionConfig networkPerformanceConfig privateIpv6GoogleAccess
+  serviceExternalIpsConfig`;
+
+function desired(fields: string, prefix = ''): Record<string, string> {
+  return Object.fromEntries(
+    fields.split(/\s+/).map((field) => [`desired${field.charAt(0).toUpperCase()}${field.slice(1)}`, prefix + field]),
+  );
+}
+
+const UPDATE_PATHS: Readonly<Record<string, string>> = {
+  ...desired(CLUSTER_FIELDS),
+  ...desired(NETWORK_FIELDS, 'networkConfig.'),
+  ...desired('stackType autoIpamConfig networkTierConfig', 'ipAllocationPolicy.'),
+  ...desired('containerdConfig gcfsConfig nodeKubeletConfig', 'nodePoolDefaults.nodeConfigDefaults.'),
+  desiredAutopilotWorkloadPolicyConfig: 'autopilot.workloadPolicyConfig',
+  desiredClusterAutoscaling: 'autoscaling',
+  desiredEnablePrivateEndpoint: 'privateClusterConfig.enablePrivateEndpoint',
+  desiredIntraNodeVisibilityConfig: 'networkConfig.enableIntraNodeVisibility',
+  desiredK8sBetaApis: 'enableK8sBetaApis',
+  desiredL4ilbSubsettingConfig: 'networkConfig.enableL4ilbSubsetting',
+  desiredMasterVersion: 'currentMasterVersion',
+  desiredNodePoolAutoConfigKubeletConfig: 'nodePoolAutoConfig.nodeKubeletConfig',
+  desiredNodePoolAutoConfigLinuxNodeConfig: 'nodePoolAutoConfig.linuxNodeConfig',
+  desiredNodePoolAutoConfigNetworkTags: 'nodePoolAutoConfig.networkTags',
+  desiredNodePoolAutoConfigResourceManagerTags: 'nodePoolAutoConfig.resourceManagerTags',
+  desiredNodePoolLoggingConfig: 'nodePoolDefaults.nodeConfigDefaults.loggingConfig',
+  gkeAutoUpgradeConfig: 'gkeAutoUpgradeConfig',
+};
+/** Sent as `{ enabled }`, and answered as a boolean. */
+const SWITCHES = ['desiredIntraNodeVisibilityConfig', 'desiredL4ilbSubsettingConfig'];
+/** Members that these leave out stay as they are. */
+const PARTIAL = ['desiredAddonsConfig', 'desiredPrivateClusterConfig'];
+
+function withDesired(cluster: JsonObject, field: string, sent: JsonObject): JsonObject {
+  const path = ownEntry(UPDATE_PATHS, field);
+  if (path === undefined) throw refusal(`Unknown name "${field}" at 'update': the emulator has no such field.`);
+  if (PARTIAL.includes(field))
+    return withValue(cluster, path, { ...objectAt(cluster, path), ...objectAt(sent, field) });
+  return withValue(cluster, path, valueAt(sent, SWITCHES.includes(field) ? `${field}.enabled` : field));
+}
+
+function updateCluster(request: StoreRequest): Json {
+  if (playsGoogle(request)) return update(request);
+  const live = read(request);
+  const sent = objectAt(request.body, 'update') ?? {};
+  checkGuard('etag', sent, live);
+  const fields = Object.keys(sent).filter((field) => field !== 'etag');
+  const isServicePair = fields.sort().join() === 'desiredLoggingService,desiredMonitoringService';
+  if (fields.length !== 1 && !isServicePair) throw refusal('Exactly one field must be given in a cluster update.');
+  return answerWrite(request, 'u', () =>
+    save(
+      request,
+      fields.reduce((cluster, field) => withDesired(cluster, field, sent), live),
+    ),
+  );
+}
+
+function readCluster(request: StoreRequest): Json {
+  const cluster = read(request);
+  const pools = storedBelow(request, `${request.name}/nodePools/`).map(([, pool]) => pool);
+  return { ...cluster, nodePools: nonEmpty([...objectsAt(cluster, 'nodePools'), ...pools]) };
+}
+
+/** The pools of the create request become resources of their own. */
+function createPools(cluster: JsonObject, request: StoreRequest): void {
+  const { initialNodeCount, nodeConfig: config } = cluster;
+  const implied = isStrict(request) && initialNodeCount ? [{ name: 'default-pool', initialNodeCount, config }] : [];
+  for (const pool of nonEmpty(objectsAt(cluster, 'nodePools')) ?? implied)
+    saveNew(about(request, `${request.name}/nodePools/${pool['name']}`, { ...GKE, ...NODE_POOLS }), pool);
+  save(request, { ...cluster, nodePools: null });
+}
+
+const copies =
+  (field: string) =>
+  (_: JsonObject, { body }: StoreRequest) => ({ [field]: body[field] });
+
+const CLUSTERS: Habits = {
+  fixed: ['privateClusterConfig.masterIpv4CidrBlock'],
+  defaults: ({ initialClusterVersion }, request) => ({
+    status: 'RUNNING',
+    selfLink: linkTo(request, request.name),
+    location: idOf(request, 'locations'),
+    locations: defaultZones(request),
+    network: 'default',
+    endpoint: freeAddress(request, 'external'),
+    currentMasterVersion: initialClusterVersion,
+    labelFingerprint: request.world.nextEtag(),
+  }),
+  rewrites: (cluster) => ({
+    network: stringAt(cluster, 'network')?.split('/').at(-1),
+    subnetwork: stringAt(cluster, 'subnetwork')?.split('/').at(-1),
+    initialClusterVersion: fullVersion(cluster['initialClusterVersion']),
+    currentMasterVersion: fullVersion(cluster['currentMasterVersion'] ?? cluster['initialClusterVersion']),
+  }),
+  afterCreate: createPools,
+  beforeDelete: (_, request) => {
+    for (const [name, pool] of storedBelow(request, `${request.name}/nodePools/`))
+      removeGroups(pool, about(request, name));
+  },
+  methods: { get: readCluster, update: updateCluster },
+  setters: {
+    setAddons: (live, { body }) =>
+      withDesired(live, 'desiredAddonsConfig', { desiredAddonsConfig: body['addonsConfig'] }),
+    setLegacyAbac: (_, { body }) => ({ legacyAbac: { enabled: body['enabled'] } }),
+    setLocations: copies('locations'),
+    setLogging: copies('loggingService'),
+    setMaintenancePolicy: copies('maintenancePolicy'),
+    setMonitoring: copies('monitoringService'),
+    setNetworkPolicy: copies('networkPolicy'),
+    setResourceLabels: (live, { body, world }) => {
+      checkGuard('labelFingerprint', body, live);
+      return { resourceLabels: body['resourceLabels'], labelFingerprint: world.nextEtag() };
+    },
+    updateMaster: (_, { body }) => ({ currentMasterVersion: body['masterVersion'] }),
+  },
+};
+
+export const GKE: Host = {
+  operations: 'cud',
+  operationForm: 'status',
+  names: 'short',
+  guard: 'etag',
+  lacksPatch: true,
+  keepsZeros: [
+    'allowExternalTraffic',
+    'cpuCfsQuota',
+    'defaultEnablePrivateNodes',
+    'enablePublicEndpoint',
+    'gcpPublicCidrsAccessEnabled',
+    'insecureKubeletReadonlyPortEnabled',
+  ],
+  oneAtATime: {
+    parent: /^.+?\/clusters\/[^/]+/,
+    busy: () =>
+      precondition([], 'Cluster is running incompatible operation. Please wait and try again once it is done.'),
+  },
+  collections: { clusters: CLUSTERS, nodePools: NODE_POOLS },
+};

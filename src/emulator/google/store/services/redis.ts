@@ -1,0 +1,30 @@
+import { freeAddress } from '../addresses.ts';
+import { checkFixed } from '../fields.ts';
+import { type Habits, type Host, idOf, isStrict } from '../request.ts';
+
+const INSTANCES: Habits = {
+  fixed: [
+    'tier',
+    'authorizedNetwork',
+    'connectMode',
+    'locationId',
+    'alternativeLocationId',
+    'transitEncryptionMode',
+    'customerManagedKey',
+  ],
+  defaults: (_, request) => ({
+    state: 'READY',
+    host: freeAddress(request, 'peered'),
+    port: 6379,
+    redisVersion: 'REDIS_7_0',
+    connectMode: 'DIRECT_PEERING',
+    locationId: `${idOf(request, 'locations')}-b`,
+    authorizedNetwork: `projects/${idOf(request, 'projects')}/global/networks/default`,
+  }),
+  check: (instance, live = {}, request) => {
+    if (isStrict(request) && request.verb !== 'upgrade') checkFixed(['redisVersion'], instance, live);
+  },
+  setters: { upgrade: (_, { body }) => ({ redisVersion: body['redisVersion'] }) },
+};
+
+export const REDIS: Host = { operations: 'cud', collections: { instances: INSTANCES } };

@@ -1,0 +1,96 @@
+import { isDeepStrictEqual } from 'node:util';
+import { type JsonObject, objectAt, objectsAt } from '../../../json.ts';
+import { ApiError } from '../../wire/errors.ts';
+import { merge, refusal, valueAt } from '../fields.ts';
+import { type Habits, type Host, idOf, isStrict, ownerNumber, type StoreRequest, stored } from '../request.ts';
+import { update } from '../resources.ts';
+
+function defaults(_: JsonObject, { world }: StoreRequest): JsonObject {
+  return {
+    uid: world.nextUuid(),
+    createTime: world.now(),
+    launchStage: 'GA',
+    terminalCondition: { type: 'Ready', state: 'CONDITION_SUCCEEDED' },
+  };
+}
+
+function nextGeneration(_: JsonObject, request: StoreRequest) {
+  const generation = String(Number(stored(request)?.['generation'] ?? 0) + 1);
+  return { generation, observedGeneration: generation };
+}
+
+/** The container that takes the requests gets a port, a probe, and the mount of a Cloud SQL volume. */
+function asIngress(container: JsonObject, template: JsonObject): JsonObject {
+  const port = { name: 'http1', containerPort: 8080, ...objectsAt(container, 'ports')[0] };
+  const mounts = objectsAt(container, 'volumeMounts');
+  const isSql = ({ name }: JsonObject) => name === 'cloudsql';
+  const lacksMount = objectsAt(template, 'volumes').some(isSql) && !mounts.some(isSql);
+  return {
+    startupProbe: {
+      timeoutSeconds: 240,
+      periodSeconds: 240,
+      failureThreshold: 1,
+      tcpSocket: { port: port.containerPort },
+    },
+    ...container,
+    ports: [port],
+    volumeMounts: lacksMount ? [...mounts, { name: 'cloudsql', mountPath: '/cloudsql' }] : mounts,
+  };
+}
+
+function filledTemplate(template: JsonObject, { world, name }: StoreRequest): JsonObject {
+  const containers = objectsAt(template, 'containers').map((container, _, all) => {
+    const limited = merge({ resources: { limits: { cpu: '1000m', memory: '512Mi' } } }, container);
+    return all.length === 1 || objectsAt(container, 'ports').length > 0 ? asIngress(limited, template) : limited;
+  });
+  return {
+    ...template,
+    containers,
+    timeout: template['timeout'] ?? '300s',
+    maxInstanceRequestConcurrency: template['maxInstanceRequestConcurrency'] ?? 80,
+    serviceAccount: template['serviceAccount'] ?? `${ownerNumber(world, name)}-compute@developer.gserviceaccount.com`,
+  };
+}
+
+function checkTemplate(template: JsonObject, live: JsonObject | undefined): void {
+  const { revision } = template;
+  if (revision && revision === valueAt(live, 'template.revision') && !isDeepStrictEqual(template, live?.['template']))
+    throw new ApiError('ALREADY_EXISTS', `Revision named '${revision}' with different configuration already exists.`);
+  if (objectsAt(template, 'containers').filter(({ ports }) => ports !== undefined).length !== 1)
+    throw refusal('template.containers: exactly one container must have a port.');
+}
+
+const SERVICES: Habits = {
+  guard: 'etag',
+  defaults: (service, request) => ({
+    ...defaults(service, request),
+    ingress: 'INGRESS_TRAFFIC_ALL',
+    traffic: [{ type: 'TRAFFIC_TARGET_ALLOCATION_TYPE_LATEST', percent: 100 }],
+    uri: `https://${request.id}-${ownerNumber(request.world, request.name)}.${idOf(request, 'locations')}.run.app`,
+  }),
+  rewrites: (service, request) => ({
+    ...nextGeneration(service, request),
+    ...(isStrict(request) && { template: filledTemplate(objectAt(service, 'template') ?? {}, request) }),
+  }),
+  check: (service, live, request) => {
+    if (isStrict(request)) checkTemplate(objectAt(service, 'template') ?? {}, live);
+  },
+};
+
+export const CLOUD_RUN: Host = {
+  operations: 'cud',
+  keepsZeros: ['maxRetries', 'manualInstanceCount', 'gpuZonalRedundancyDisabled'],
+  collections: {
+    services: SERVICES,
+    jobs: {
+      guard: 'etag',
+      defaults: (job, request) => ({
+        ...defaults(job, request),
+        template: { taskCount: 1, template: { maxRetries: 3, timeout: '600s' } },
+      }),
+      rewrites: nextGeneration,
+      // The update of a job has no mask, so Google takes the request as the whole job.
+      methods: { update: (request) => update(isStrict(request) ? { ...request, method: 'PUT' } : request) },
+    },
+  },
+};

@@ -1,0 +1,138 @@
+import { type JsonObject, objectAt, objectsAt, stringAt } from '../../../json.ts';
+import { ApiError } from '../../wire/errors.ts';
+import { freeAddress } from '../addresses.ts';
+import { checkDiskGrows, refusal, valueAt } from '../fields.ts';
+import { linkTo } from '../operations.ts';
+import {
+  about,
+  escapeId,
+  type Habits,
+  type Host,
+  idOf,
+  isStrict,
+  ownerNumber,
+  type StoreRequest,
+  stored,
+} from '../request.ts';
+import { remove, saveNew, update } from '../resources.ts';
+
+const PRIVATE_NETWORK = 'settings.ipConfiguration.privateNetwork';
+
+function isPostgres(instance: JsonObject | undefined): boolean {
+  return String(instance?.['databaseVersion']).startsWith('POSTGRES');
+}
+
+function ipAddresses(instance: JsonObject, request: StoreRequest): readonly JsonObject[] {
+  const address = (type: string, pool: 'external' | 'peered') =>
+    objectsAt(instance, 'ipAddresses').find((given) => given['type'] === type) ?? {
+      type,
+      ipAddress: freeAddress(request, pool),
+    };
+  return [
+    ...(valueAt(instance, 'settings.ipConfiguration.ipv4Enabled') === false ? [] : [address('PRIMARY', 'external')]),
+    ...(valueAt(instance, PRIVATE_NETWORK) ? [address('PRIVATE', 'peered')] : []),
+  ];
+}
+
+function checkPeered(instance: JsonObject, request: StoreRequest): void {
+  const name = /projects\/.+/.exec(String(valueAt(instance, PRIVATE_NETWORK)))?.[0];
+  if (name === undefined) return;
+  const peerings = objectsAt(stored({ ...request, service: 'compute' }, name) ?? {}, 'peerings');
+  if (!peerings.some((peering) => peering['name'] === 'servicenetworking-googleapis-com'))
+    throw refusal(`Invalid request: the network ${name} has no private services connection.`);
+}
+
+const INSTANCES: Habits = {
+  fixed: ['region', 'diskEncryptionConfiguration', 'settings.collation'],
+  defaults: ({ region = 'us-central1' }, request) => ({
+    region,
+    project: idOf(request, 'projects'),
+    state: 'RUNNABLE',
+    backendType: 'SECOND_GEN',
+    connectionName: `${idOf(request, 'projects')}:${region}:${request.id}`,
+    serviceAccountEmailAddress: `p${ownerNumber(request.world, request.name)}-sql@gcp-sa-cloud-sql.iam.gserviceaccount.com`,
+    selfLink: linkTo(request, request.name),
+    settings: {
+      activationPolicy: 'ALWAYS',
+      availabilityType: 'ZONAL',
+      dataDiskSizeGb: '10',
+      dataDiskType: 'PD_SSD',
+      pricingPlan: 'PER_USE',
+      storageAutoResize: true,
+    },
+  }),
+  rewrites: (instance, request) => ({
+    rootPassword: null,
+    ipAddresses: ipAddresses(instance, request),
+    settings: {
+      ...objectAt(instance, 'settings'),
+      dataDiskSizeGb: valueAt(instance, 'settings.dataDiskSizeGb')?.toString(),
+      settingsVersion: String(Number(valueAt(stored(request), 'settings.settingsVersion') ?? 0) + 1),
+    },
+  }),
+  check: (instance, live, request) => {
+    checkDiskGrows('settings.dataDiskSizeGb', instance, live);
+    if (!isStrict(request)) return;
+    checkPeered(instance, request);
+    const version = valueAt(request.body, 'settings.settingsVersion');
+    if (live && version && version !== valueAt(live, 'settings.settingsVersion'))
+      throw new ApiError('CONDITION_NOT_MET', 'The settings version is not the current one.', [], 'staleData');
+  },
+  afterCreate: (instance, request) => {
+    if (!isStrict(request) || !isPostgres(instance)) return;
+    saveNew(about(request, `${request.name}/databases/postgres`, DATABASES), {});
+    saveNew(about(request, `${request.name}/users/postgres`, USERS), {});
+  },
+  beforeDelete: (live) => {
+    if (valueAt(live, 'settings.deletionProtectionEnabled') === true)
+      throw refusal('The instance is protected against deletion.', 'protectedByDeletionProtection');
+  },
+  setters: { restart: () => ({}) },
+};
+
+function placeOf(request: StoreRequest): JsonObject {
+  return { project: idOf(request, 'projects'), instance: idOf(request, 'instances') };
+}
+
+const DATABASES: Habits = {
+  names: 'short',
+  rewrites: (database, request) => {
+    if (!isPostgres(stored(request, request.name.split('/', 4).join('/')))) return placeOf(request);
+    const charset = stringAt(database, 'charset')?.toUpperCase() ?? 'UTF8';
+    return { ...placeOf(request), charset, collation: database['collation'] ?? 'en_US.UTF8' };
+  },
+};
+
+/** An update or a delete goes to the collection, and names its user in the query. */
+const USERS: Habits = {
+  names: 'short',
+  fixed: ['host', 'type'],
+  rewrites: (_, request) => ({ ...placeOf(request), password: null }),
+  intercept: (request) => {
+    const { id, method, query, body } = request;
+    if (id !== undefined || (method !== 'PUT' && method !== 'DELETE')) return undefined;
+    const name = query['name'] ?? stringAt(body, 'name');
+    if (name === undefined) throw refusal('Invalid request: the name of the user is missing.');
+    const user = about(request, `${request.name}/${escapeId(name)}`);
+    return method === 'PUT' ? update({ ...user, method: 'PATCH' }) : remove(user);
+  },
+};
+
+export const CLOUD_SQL: Host = {
+  operations: 'cud',
+  operationForm: 'status',
+  names: 'short',
+  items: 'items',
+  keepsZeros: true,
+  oneAtATime: {
+    parent: /^projects\/[^/]+\/instances\/[^/]+/,
+    busy: () =>
+      new ApiError(
+        'ABORTED',
+        'Operation failed because another operation was already in progress.',
+        [],
+        'operationInProgress',
+      ),
+  },
+  collections: { instances: INSTANCES, databases: DATABASES, users: USERS },
+};
