@@ -64,7 +64,9 @@ export interface EmulatorSeed {
 export const KNOBS = {
   /** Answer SERVICE_DISABLED when the quota project lacks the called API. */
   enforceQuotaProject: 'boolean',
-  /** A resource needs its API, parent and references, and gets all that Google adds. See docs/emulator.md. */
+  /** Workload kinds get more of Google's refusals and additions. docs/emulator.md lists them. */
+  strictWorkloads: 'boolean',
+  /** A resource needs its API enabled in its project, and its parent and network to exist. */
   strictResources: 'boolean',
   /** Projects that one billing account may pay for. */
   billingProjectCap: 'number',

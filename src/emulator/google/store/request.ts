@@ -101,7 +101,7 @@ export function parsePath(path: string, world: World): ResourcePath | undefined 
 }
 
 export function isStrict({ world }: StoreRequest): boolean {
-  return world.knobs.strictResources === true;
+  return world.knobs.strictWorkloads === true;
 }
 
 /** See `Habits.lacksPatch`. */

@@ -5,7 +5,6 @@ import { checkFixed, copyPath, merge } from './fields.ts';
 import { answerWrite } from './operations.ts';
 import {
   escapeId,
-  isStrict,
   notEmulated,
   ownerNumber,
   playsGoogle,
@@ -62,7 +61,7 @@ export function create(asked: StoreRequest): Json {
     .split('/')
     .slice(0, asked.id === undefined ? -1 : -2)
     .join('/');
-  if (isStrict(asked) && !CONTAINER.test(parent)) read({ ...request, name: parent });
+  if (asked.world.knobs.strictResources && !CONTAINER.test(parent)) read({ ...request, name: parent });
   return answerWrite(request, 'c', () => saveNew(request, sent));
 }
 

@@ -41,6 +41,10 @@ export function respelled(resource: JsonObject, request: StoreRequest): JsonObje
   const { name, world } = request;
   const live = stored(request);
   const [place, scope = ''] = /^projects\/[^/]+\/(region|zone)s\/[^/]+/.exec(name) ?? [];
+  for (const field of world.knobs.strictResources ? ['network', 'subnetwork'] : []) {
+    const target = referencedName(resource[field], request);
+    if (target !== undefined) read(about(request, target));
+  }
   return {
     ...withLinks(resource, request),
     id: live?.['id'] ?? world.nextOperationNumber(),

@@ -11,6 +11,7 @@ import {
   isStrict,
   playsGoogle,
   type StoreRequest,
+  stored,
   storedBelow,
 } from '../request.ts';
 import { checkGuard, read, save, saveNew, update } from '../resources.ts';
@@ -69,11 +70,28 @@ function withDesired(cluster: JsonObject, field: string, sent: JsonObject): Json
   return withValue(cluster, path, valueAt(sent, SWITCHES.includes(field) ? `${field}.enabled` : field));
 }
 
+function poolIn(request: StoreRequest, id: Json | undefined): StoreRequest {
+  return about(request, `${request.name}/nodePools/${id}`, { ...GKE, ...NODE_POOLS });
+}
+
+/** A cluster update that names a pool changes that pool. */
+function updateNamedPool(sent: JsonObject, request: StoreRequest): JsonObject {
+  const pool = poolIn(request, sent['desiredNodePoolId']);
+  const live = isStrict(request) ? read(pool) : stored(pool);
+  if (live === undefined) return {};
+  return save(pool, {
+    ...withValue(live, 'config.imageType', sent['desiredImageType'] ?? valueAt(live, 'config.imageType')),
+    autoscaling: sent['desiredNodePoolAutoscaling'] ?? live['autoscaling'],
+    version: sent['desiredNodeVersion'] ?? live['version'],
+  });
+}
+
 function updateCluster(request: StoreRequest): Json {
   if (playsGoogle(request)) return update(request);
   const live = read(request);
   const sent = objectAt(request.body, 'update') ?? {};
   checkGuard('etag', sent, live);
+  if (sent['desiredNodePoolId']) return answerWrite(request, 'u', () => updateNamedPool(sent, request));
   const fields = Object.keys(sent).filter((field) => field !== 'etag');
   const isServicePair = fields.sort().join() === 'desiredLoggingService,desiredMonitoringService';
   if (fields.length !== 1 && !isServicePair) throw refusal('Exactly one field must be given in a cluster update.');
@@ -95,8 +113,7 @@ function readCluster(request: StoreRequest): Json {
 function createPools(cluster: JsonObject, request: StoreRequest): void {
   const { initialNodeCount, nodeConfig: config } = cluster;
   const implied = isStrict(request) && initialNodeCount ? [{ name: 'default-pool', initialNodeCount, config }] : [];
-  for (const pool of nonEmpty(objectsAt(cluster, 'nodePools')) ?? implied)
-    saveNew(about(request, `${request.name}/nodePools/${pool['name']}`, { ...GKE, ...NODE_POOLS }), pool);
+  for (const pool of nonEmpty(objectsAt(cluster, 'nodePools')) ?? implied) saveNew(poolIn(request, pool['name']), pool);
   save(request, { ...cluster, nodePools: null });
 }
 
