@@ -95,6 +95,15 @@ export const GOOGLE = {
     'Google may refuse this value',
     'Google accepts the value only in some cases, or its documentation leaves the question open.',
   ),
+  OPEN_TO_EVERYBODY: warn(
+    'The firewall rule is open to everybody',
+    'Google gives an ingress rule without any source the range 0.0.0.0/0.',
+  ),
+  RESTARTS: warn(
+    'The machine is restarted',
+    'The change needs a stopped machine, and the step has `allow_restart: true`.',
+  ),
+  MACHINE_STOPPED: warn('The machine is stopped', 'A machine that infra may restart is not running.'),
   BILLING_DISABLED: warn('Billing is not enabled', 'The project is linked, but the account is closed or suspended.'),
   BILLING_LINKED: note(
     'The project is linked to a billing account',

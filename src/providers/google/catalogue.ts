@@ -62,7 +62,8 @@ export const googleCatalogue: ProviderCatalogue = {
   oneUrn,
   namedWithin,
   traitsOf: (resourceType) => ({ ...USUAL_TRAITS, ...definitionOf(resourceType, '')?.traits }),
-  settle: (declaration, desired) => reparsed(declaration, desired)?.problems ?? lateProblems(declaration, desired),
+  settle: (declaration, desired) =>
+    reparsed(declaration, desired)?.problems.filter(({ isDoubt }) => !isDoubt) ?? lateProblems(declaration, desired),
   complete: (declaration, desired) => reparsed(declaration, desired)?.desired ?? desired,
   placesOf,
   createdPlace: (declaration, desired) => {

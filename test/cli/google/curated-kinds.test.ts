@@ -11,12 +11,14 @@ const madeBy = (kind: string) => `{{ steps.${nameOf(kind)}.resource.name }}`;
 
 /** A step for each refinement's example. Names that Google gives become references. */
 function examples(edits: Record<string, object> = {}) {
-  const steps = GENERIC_KINDS.refinements.map(({ kind, example }) => {
-    const input = JSON.stringify({ ...example, ...edits[kind] })
-      .replace(/(tagKeys|tagValues)\/\d+/, (_, word) => madeBy(`cloudresourcemanager.${word}`))
-      .replace(/accessPolicies\/\d+/, madeBy('accesscontextmanager.accessPolicies'));
-    return google(nameOf(kind), `${kind}.ensure`, JSON.parse(input), { protect: false });
-  });
+  const steps = GENERIC_KINDS.refinements
+    .filter(({ example }) => example !== undefined)
+    .map(({ kind, example }) => {
+      const input = JSON.stringify({ ...example, ...edits[kind] })
+        .replace(/(tagKeys|tagValues)\/\d+/, (_, word) => madeBy(`cloudresourcemanager.${word}`))
+        .replace(/accessPolicies\/\d+/, madeBy('accesscontextmanager.accessPolicies'));
+      return google(nameOf(kind), `${kind}.ensure`, JSON.parse(input), { protect: false });
+    });
   return [
     ...steps,
     google('host', 'compute.sharedVpcHosts.ensure', { project: 'acme-net' }),

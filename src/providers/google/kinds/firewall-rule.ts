@@ -1,3 +1,5 @@
+import type { ValueObject } from '../../../core/value.ts';
+import { type LinkProblem, problem } from '../../kit/inputs.ts';
 import { refine, type Same } from '../generic/refine.ts';
 import { withNetworkPath } from './network.ts';
 
@@ -13,6 +15,25 @@ const PROTOCOLS: Readonly<Record<string, string>> = {
 const protocolName = (protocol: string) => PROTOCOLS[protocol] ?? protocol.toLowerCase();
 export const sameProtocol: Same = (declared, live) => protocolName(String(declared)) === protocolName(String(live));
 
+const SOURCES = ['sourceRanges', 'sourceTags', 'sourceServiceAccounts'];
+
+function lacks(rule: ValueObject, lists: readonly string[]): boolean {
+  return lists.map((list) => rule[list] ?? []).every((list) => Array.isArray(list) && list.length === 0);
+}
+
+function warnIfOpen(rule: ValueObject): LinkProblem[] {
+  if (rule['direction'] === 'EGRESS' || lacks(rule, ['allowed']) || !lacks(rule, SOURCES)) return [];
+  const detail = 'This ingress rule declares no source. Without one, it is open to everybody (0.0.0.0/0).';
+  const hint =
+    'Declare sourceRanges, sourceTags or sourceServiceAccounts. For everybody, write sourceRanges: [0.0.0.0/0].';
+  return [{ ...problem([], detail, 'OPEN_TO_EVERYBODY', hint), isFormat: true, isDoubt: true }];
+}
+
+/** A rule that loses the last of these lists applies to everything. */
+function keptIfLast(lists: readonly string[]) {
+  return Object.fromEntries(lists.map((list) => [list, (declared: ValueObject) => lacks(declared, lists)]));
+}
+
 export const refinement = refine('compute.firewalls', {
   noun: 'firewall rule',
   example: {
@@ -24,6 +45,14 @@ export const refinement = refine('compute.firewalls', {
   },
   name: 'projects/{project}/global/firewalls/{name}',
   normalize: withNetworkPath,
+  check: warnIfOpen,
+  keptByPrune: { ...keptIfLast(SOURCES), ...keptIfLast(['destinationRanges']) },
+  // Google refuses a rule that has both tags and service accounts.
+  alternatives: [
+    ['sourceTags', 'sourceServiceAccounts'],
+    ['targetTags', 'targetServiceAccounts'],
+  ],
+  knownInDepth: true,
   fixed: ['network', 'direction'],
   sets: ['sourceRanges', 'destinationRanges', 'sourceTags', 'targetTags', 'allowed.ports', 'denied.ports'],
   // An entry without ports means all ports.

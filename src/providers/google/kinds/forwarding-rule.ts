@@ -11,6 +11,7 @@ export const refinement = refine('compute.forwardingRules', {
     'projects/{project}/regions/{region}/forwardingRules/{name}',
     'projects/{project}/global/forwardingRules/{name}',
   ],
+  knownInDepth: true,
   fixed: [
     'IPAddress',
     'IPProtocol',
@@ -20,7 +21,15 @@ export const refinement = refine('compute.forwardingRules', {
     'portRange',
     'ports',
     'subnetwork',
+    'ipVersion',
+    'allPorts',
+    'backendService',
+    'serviceLabel',
+    'sourceIpRanges',
+    'isMirroringCollector',
+    'noAutomateDnsZone',
   ],
+  unanswered: ['noAutomateDnsZone'],
   same: {
     portRange: (declared, live) => live === `${declared}-${declared}`,
     // Google answers the number of an address that was given by its name.

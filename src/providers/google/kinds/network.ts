@@ -7,6 +7,7 @@ export const refinement = refine('compute.networks', {
   // Without this field Google creates a legacy network.
   defaults: { autoCreateSubnetworks: false },
   own: { autoCreateSubnetworks: { false: 'switchToCustomMode' } },
+  knownInDepth: true,
   fixed: ['description', 'internalIpv6Range', 'networkProfile', 'IPv4Range'],
   oneFieldPerUpdate: true,
 });

@@ -23,6 +23,7 @@ export const refinement = refine('compute.networks.peerings', {
   },
   normalize: withNetworkPath,
   defaults: { exchangeSubnetRoutes: true },
+  knownInDepth: true,
   fixed: ['network'],
   permissions: {
     create: ['compute.networks.addPeering'],

@@ -12,6 +12,7 @@ export const refinement = refine('compute.routes', {
     nextHopGateway: INTERNET,
   },
   name: 'projects/{project}/global/routes/{name}',
+  knownInDepth: true,
   normalize: (input) =>
     withNetworkPath(
       input['nextHopGateway'] === INTERNET ? { ...input, nextHopGateway: `global/gateways/${INTERNET}` } : input,

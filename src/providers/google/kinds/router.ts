@@ -5,6 +5,7 @@ const router = refine('compute.routers', {
   example: { project: 'acme-net', region: 'europe-west1', name: 'egress', network: 'shared' },
   name: 'projects/{project}/regions/{region}/routers/{name}',
   normalize: withNetworkPath,
+  knownInDepth: true,
   fixed: ['network', 'encryptedInterconnectRouter'],
   // A PATCH replaces these lists, and other steps and tools add to them.
   shared: { nats: true, interfaces: true, bgpPeers: true },
@@ -25,6 +26,7 @@ const nat = refine('compute.routers.nats', {
   },
   name: ['projects/{project}/regions/{region}/routers/{router}/nats/{name}', '{router}/nats/{name}'],
   part: { of: router.kind, list: 'nats', key: 'name', type: 'RouterNat' },
+  knownInDepth: true,
   fixed: ['type', 'endpointTypes'],
   // Google rounds up to a power of two.
   same: { minPortsPerVm: (declared, live) => 2 ** Math.ceil(Math.log2(Number(declared))) === live },

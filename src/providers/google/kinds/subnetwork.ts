@@ -13,7 +13,8 @@ export const refinement = refine('compute.subnetworks', {
     privateIpGoogleAccess: true,
   },
   name: 'projects/{project}/regions/{region}/subnetworks/{name}',
-  fixed: ['network', 'region', 'description', 'reservedInternalRange'],
+  knownInDepth: true,
+  fixed: ['network', 'region', 'description', 'reservedInternalRange', 'internalIpv6Prefix', 'externalIpv6Prefix'],
   own: { ipCidrRange: 'expandIpCidrRange' },
   growing: { ipCidrRange: containsRange },
   // GKE adds ranges of its own.

@@ -66,6 +66,8 @@ function linkDiagnostic(problem: LinkProblem, step: Step, strictness: FormatStri
   const key = problem.code === 'UNKNOWN_KEY' && step.modifiers && step.positions.keyAt?.(['input', ...problem.path]);
   if (key) return { ...stepDiagnostic(step, problem), source: key };
   if (first === '..') return stepDiagnostic(step, { ...problem, path: rest }, besideInput);
+  const asWritten = stepDiagnostic(step, problem);
+  if (problem.isDoubt === true && asWritten.severity === 'warning') return asWritten;
   const code = problem.isFormat && strictness !== 'error' ? 'FORMAT_WARNING' : problem.code;
   return stepDiagnostic(step, { ...problem, code: problem.isDoubt === true ? 'DOUBTFUL_VALUE' : code });
 }

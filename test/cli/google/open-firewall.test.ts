@@ -1,0 +1,31 @@
+import { expect, it } from 'vitest';
+import { google } from '../../support/e2e/playbooks.ts';
+import { applySteps, openProject, PROJECT } from '../../support/e2e/resources.ts';
+
+const SSH = [{ IPProtocol: 'tcp', ports: ['22'] }];
+const rule = (fields: object) =>
+  google('ssh', 'compute.firewalls.ensure', { name: `${PROJECT}/global/firewalls/ssh`, allowed: SSH, ...fields });
+
+it.each([
+  [{}, true],
+  [{ sourceRanges: [], sourceTags: null }, true],
+  [{ sourceRanges: [], sourceTags: ['bastion'] }, false],
+  [{ sourceRanges: ['0.0.0.0/0'] }, false],
+  [{ direction: 'EGRESS' }, false],
+  [{ allowed: [], denied: SSH }, false],
+])('a rule with %j is called open: %s', async (fields, isOpen) => {
+  const cloud = await openProject();
+  cloud.write({ steps: [rule(fields)] });
+  const { plan } = await cloud.plan();
+  expect(plan.diagnostics.some(({ code }) => code === 'OPEN_TO_EVERYBODY')).toBe(isOpen);
+  expect(plan.summary.create).toBe(1);
+});
+
+it('applies an open rule whose network is known only after apply', async () => {
+  const network = google('net', 'compute.networks.ensure', { name: `${PROJECT}/global/networks/n` });
+  const { writes } = await applySteps(await openProject(), [
+    network,
+    rule({ network: '{{ steps.net.resource.selfLink }}' }),
+  ]);
+  expect(writes).toHaveLength(2);
+});
