@@ -9,15 +9,21 @@ import { showPattern } from './generic/names.ts';
 import { shortInputs } from './generic/parse.ts';
 import { serviceNames } from './generic/tables.ts';
 
+const IN_DEPTH = 'This kind is known in depth: infra has rules for its fixed fields and spellings.';
+const BY_GENERAL_RULES =
+  "This kind rests on general rules from Google's API description. Google may refuse a planned update.";
+const NOT_RUN_LIVE = 'No kind was run against the live cloud.';
+
 /** Explains `google`, a service, a kind, one of its actions, or a field below it: `google.storage.buckets.lifecycle`. */
 export function explain(name: string, version = ''): Explanation {
   const words = name.split('.').slice(1);
   const [service] = words;
-  if (service === undefined) return { name, facts: { services: serviceNames() }, fields: [], example: null };
+  if (service === undefined)
+    return { name, facts: { services: serviceNames(), ...knowledgeBelow(name) }, fields: [], example: null };
   const builtIn = [...ACTIONS.keys()].map(withoutVerb).filter((kind) => kind.startsWith(`google.${service}.`));
   const kinds = [...new Set([...builtIn, ...GENERIC_KINDS.kindsOf(service).map((kind) => `google.${kind}`)])].sort();
   if (kinds.length === 0) throw unknown(`Google has no service "${service}".`, service, serviceNames());
-  if (words.length === 1) return { name, facts: { kinds }, fields: [], example: null };
+  if (words.length === 1) return { name, facts: { kinds, ...knowledgeBelow(name) }, fields: [], example: null };
   if (ACTIONS.has(name) || builtIn.includes(name)) return explainBuiltIn(name);
   for (let length = words.length; length > 1; length -= 1) {
     const definition = GENERIC_KINDS.named(words.slice(0, length).join('.'));
@@ -26,6 +32,15 @@ export function explain(name: string, version = ''): Explanation {
     return explainGeneric(definition, isAction ? [] : words.slice(length), version);
   }
   throw unknown(`There is no kind ${name}. \`infra explain google.${service}\` lists them.`, name, kinds);
+}
+
+/** Says which kinds of `google`, or of one service, are known in depth. */
+function knowledgeBelow(name: string): Explanation['facts'] {
+  const refined = GENERIC_KINDS.refinements.flatMap(({ kind, knownInDepth }) => (knownInDepth ? `google.${kind}` : []));
+  const all = new Set([...[...ACTIONS.keys()].map(withoutVerb), ...refined]);
+  const known = [...all].filter((kind) => kind.startsWith(`${name}.`)).sort();
+  const others = `${known.length === 0 ? 'All its' : 'The other'} kinds rest on general rules from Google's API description.`;
+  return { known_in_depth: known, knowledge: [others, NOT_RUN_LIVE] };
 }
 
 function withoutVerb(action: string): string {
@@ -44,7 +59,7 @@ function explainBuiltIn(name: string): Explanation {
     type: 'input',
     traits: [...(required ? ['required'] : []), ...aliases.map((alias) => `or ${alias}`)],
   }));
-  const facts = { actions: actions.map(({ spec }) => spec.name) };
+  const facts = { actions: actions.map(({ spec }) => spec.name), knowledge: [IN_DEPTH, NOT_RUN_LIVE] };
   return { name: main?.spec.name ?? name, facts, fields, example: null };
 }
 
@@ -83,6 +98,7 @@ function explainGeneric({ api, actions }: GenericDefinition, path: readonly stri
     version: [collection.version],
     other_versions: api.versions.filter((other) => other !== collection.version),
     options: methods.flatMap((method) => Object.keys(method?.options ?? {})).sort(),
+    knowledge: [collection.rules.knownInDepth ? IN_DEPTH : BY_GENERAL_RULES, NOT_RUN_LIVE],
   };
   const distinct = Object.entries(facts).map(([key, values]) => [key, [...new Set(values)]]);
   return { name, facts: Object.fromEntries(distinct), fields, example: api.rules.example ?? null };
@@ -99,16 +115,18 @@ function typeOf(field: Field): string {
   return field.isOutputOnly ? '' : field.type;
 }
 
-function traitsOf(field: Field, { update, own = {}, rules }: Collection): string[] {
+function traitsOf(field: Field, { update, customUpdate, rules }: Collection): string[] {
   if (field.isOutputOnly) return ['output only'];
-  const hasSetter = rules.own?.[field.path] !== undefined || Object.values(own).some(({ sets }) => sets === field.path);
+  const hasUpdate = update !== undefined || customUpdate !== undefined;
   const { type, values } = innermost(field);
   const traits = {
     required: field.isRequired,
-    fixed: field.isIn('fixed') || (!hasSetter && (field.isFixed || update === undefined)),
+    fixed: field.isIn('fixed') || (!field.hasOwnMethod && (field.isFixed || !hasUpdate)),
     'changes one way only': rules.growing?.[field.path] !== undefined,
     'write-only': field.isWriteOnly,
     secret: field.isSecret,
+    ordered: field.type === 'list' && field.isOrdered,
+    'Google may refuse a change': field.isUnlisted || field.isIn('uncertain'),
   };
   return [
     ...Object.entries(traits).flatMap(([trait, holds]) => (holds ? trait : [])),

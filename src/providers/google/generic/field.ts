@@ -23,6 +23,7 @@ type PathRule =
   | 'fixed'
   | 'writeOnly'
   | 'secret'
+  | 'uncertain'
   | 'sets'
   | 'ordered'
   | 'exact'

@@ -1,6 +1,7 @@
 import { refine, usualPermissions } from '../generic/refine.ts';
 
 export const refinement = refine('billingbudgets.budgets', {
+  knownInDepth: true,
   example: {
     parent: 'billingAccounts/0A1B2C-3D4E5F-6A7B8C',
     displayName: 'Monthly',

@@ -1,6 +1,7 @@
 import { refine, trimmed } from '../generic/refine.ts';
 
 export const refinement = refine('orgpolicy.customConstraints', {
+  knownInDepth: true,
   example: {
     parent: 'organizations/123456789012',
     name: 'custom.gkeAutoUpgrade',

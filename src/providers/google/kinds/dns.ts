@@ -2,11 +2,13 @@ import { ignoreCase, refine, usualPermissions } from '../generic/refine.ts';
 
 const zone = refine('dns.managedZones', {
   noun: 'DNS zone',
+  knownInDepth: true,
   example: { project: 'acme-net', name: 'acme', dnsName: 'acme.example.', description: 'Public zone' },
   name: 'projects/{project}/managedZones/{name}',
   // Google refuses a zone without this field, but takes an empty one.
   defaults: { description: '' },
   fixed: ['dnsName', 'visibility'],
+  uncertain: ['reverseLookupConfig', 'serviceDirectoryConfig'],
   // Google sets these, though its document does not mark them as output only.
   notImported: ['nameServers', 'creationTime', 'id'],
   same: { dnsName: ignoreCase, visibility: ignoreCase },
@@ -14,6 +16,7 @@ const zone = refine('dns.managedZones', {
 
 const record = refine('dns.managedZones.rrsets', {
   noun: 'DNS record',
+  knownInDepth: true,
   example: {
     project: 'acme-net',
     zone: 'acme',
@@ -24,6 +27,7 @@ const record = refine('dns.managedZones.rrsets', {
   },
   name: 'projects/{project}/managedZones/{zone}/rrsets/{name}/{type}',
   sets: ['rrdatas'],
+  alternatives: [['rrdatas', 'routingPolicy']],
   // Google answers a TXT value in quotes.
   same: { rrdatas: (declared, live) => live === `"${declared}"` },
   replacesWhole: true,

@@ -2,6 +2,7 @@ import { ignoreCase, refine } from '../generic/refine.ts';
 
 export const refinement = refine('essentialcontacts.contacts', {
   noun: 'essential contact',
+  knownInDepth: true,
   example: {
     parent: 'organizations/123456789012',
     email: 'security@acme.example',

@@ -7,6 +7,7 @@ const withoutName = (fields: Json | undefined) =>
 
 export const refinement = refine('firestore.databases.collectionGroups.indexes', {
   noun: 'Firestore index',
+  knownInDepth: true,
   example: {
     parent: 'projects/acme-web/databases/main/collectionGroups/orders',
     queryScope: 'COLLECTION',

@@ -3,12 +3,14 @@ import { refine, usualPermissions } from '../generic/refine.ts';
 const RINGS = 'projects/{project}/locations/{location}/keyRings';
 
 const ring = refine('cloudkms.keyRings', {
+  knownInDepth: true,
   example: { project: 'acme-logs', location: 'europe', name: 'main' },
   name: `${RINGS}/{name}`,
   permissions: { ...usualPermissions('cloudkms.keyRings'), update: [] },
 });
 
 const key = refine('cloudkms.keyRings.cryptoKeys', {
+  knownInDepth: true,
   example: { project: 'acme-logs', location: 'europe', key_ring: 'main', name: 'audit', purpose: 'ENCRYPT_DECRYPT' },
   name: [`${RINGS}/{key_ring}/cryptoKeys/{name}`, '{key_ring}/cryptoKeys/{name}'],
   protectedByDefault: true,

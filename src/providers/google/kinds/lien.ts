@@ -3,6 +3,7 @@ import { refine } from '../generic/refine.ts';
 const CHANGE = ['resourcemanager.projects.updateLiens'];
 
 export const refinement = refine('cloudresourcemanager.liens', {
+  knownInDepth: true,
   example: {
     parent: 'projects/acme-logs',
     origin: 'infra',

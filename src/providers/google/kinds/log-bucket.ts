@@ -5,6 +5,7 @@ const onlyOn = (declared: Json) => declared === true;
 
 export const refinement = refine('logging.buckets', {
   noun: 'log bucket',
+  knownInDepth: true,
   example: { project: 'acme-logs', location: 'global', name: 'audit', retentionDays: 400 },
   name: ['projects/{project}/locations/{location}/buckets/{name}', '{parent}/locations/{location}/buckets/{name}'],
   singleton: (name) => /\/_(Default|Required)$/.test(name),

@@ -5,6 +5,7 @@ const OWN_WRITER = { uniqueWriterIdentity: true };
 
 export const refinement = refine('logging.sinks', {
   noun: 'log sink',
+  knownInDepth: true,
   example: {
     parent: 'organizations/123456789012',
     name: 'audit',

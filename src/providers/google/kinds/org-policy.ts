@@ -12,6 +12,7 @@ function inTagWords(expression: string): string {
 
 export const refinement = refine('orgpolicy.policies', {
   noun: 'organisation policy',
+  knownInDepth: true,
   example: {
     resource: 'organizations/123456789012',
     constraint: 'iam.disableServiceAccountKeyCreation',

@@ -3,6 +3,7 @@ import { projectOf } from '../generic/names.ts';
 import { refine } from '../generic/refine.ts';
 
 const topic = refine('pubsub.topics', {
+  knownInDepth: true,
   example: { project: 'acme-logs', name: 'audit', messageRetentionDuration: '86400s' },
   name: 'projects/{project}/topics/{name}',
   sets: ['messageStoragePolicy.allowedPersistenceRegions'],
@@ -10,6 +11,7 @@ const topic = refine('pubsub.topics', {
 });
 
 const subscription = refine('pubsub.subscriptions', {
+  knownInDepth: true,
   example: { project: 'acme-logs', name: 'siem', topic: 'projects/acme-logs/topics/audit', expirationPolicy: {} },
   name: 'projects/{project}/subscriptions/{name}',
   // Google refuses a topic's bare name.
@@ -21,6 +23,9 @@ const subscription = refine('pubsub.subscriptions', {
   fixed: ['topic', 'filter', 'enableMessageOrdering'],
   // An empty policy means "never expires", and Google's default is 31 days.
   exact: ['expirationPolicy'],
+  alternatives: [['pushConfig', 'bigqueryConfig', 'bigtableConfig', 'cloudStorageConfig']],
+  // Google does not answer the default version.
+  same: { 'pushConfig.attributes.x-goog-version': (declared, live = 'v1') => declared === live },
   deletes: 'the messages that it has not delivered',
 });
 

@@ -3,6 +3,7 @@ import { refine, usualPermissions } from '../generic/refine.ts';
 const POLICY = 'accessPolicies/1001';
 
 const policy = refine('accesscontextmanager.accessPolicies', {
+  knownInDepth: true,
   example: { parent: 'organizations/123456789012', title: 'default' },
   key: ['parent', 'title'],
   fixed: ['parent', 'scopes'],
@@ -12,6 +13,7 @@ const policy = refine('accesscontextmanager.accessPolicies', {
 });
 
 const level = refine('accesscontextmanager.accessPolicies.accessLevels', {
+  knownInDepth: true,
   example: {
     policy: POLICY,
     name: 'office',
@@ -24,6 +26,7 @@ const level = refine('accesscontextmanager.accessPolicies.accessLevels', {
 });
 
 const perimeter = refine('accesscontextmanager.accessPolicies.servicePerimeters', {
+  knownInDepth: true,
   example: {
     policy: POLICY,
     name: 'data',

@@ -2,6 +2,7 @@ import { type Json, objectOf, textAt } from '../../../core/value.ts';
 import { ignoreCase, refine } from '../generic/refine.ts';
 
 export const refinement = refine('storage.buckets', {
+  knownInDepth: true,
   example: {
     name: 'acme-audit',
     project: 'acme-logs',

@@ -2,6 +2,7 @@ import { textAt } from '../../../core/value.ts';
 import { refine, usualPermissions } from '../generic/refine.ts';
 
 const key = refine('cloudresourcemanager.tagKeys', {
+  knownInDepth: true,
   example: { parent: 'organizations/123456789012', shortName: 'environment' },
   key: ['parent', 'shortName'],
   fixed: ['parent', 'shortName', 'purpose', 'purposeData'],
@@ -10,6 +11,7 @@ const key = refine('cloudresourcemanager.tagKeys', {
 });
 
 const value = refine('cloudresourcemanager.tagValues', {
+  knownInDepth: true,
   example: { parent: 'tagKeys/281474976710001', shortName: 'prod' },
   key: ['parent', 'shortName'],
   fixed: ['parent', 'shortName'],
@@ -18,6 +20,7 @@ const value = refine('cloudresourcemanager.tagValues', {
 });
 
 const binding = refine('cloudresourcemanager.tagBindings', {
+  knownInDepth: true,
   example: { parent: '//cloudresourcemanager.googleapis.com/folders/1001', tagValue: 'tagValues/281474976710002' },
   key: ['parent', 'tagValue', 'tagValueNamespacedName'],
   // The bindings of a regional or zonal resource are on that location's host.

@@ -5,6 +5,7 @@ const POOLS = 'projects/{project}/locations/global/workloadIdentityPools';
 const retention = { days: 30, undelete: true };
 
 const pool = refine('iam.workloadIdentityPools', {
+  knownInDepth: true,
   example: { project: 'acme-ci', name: 'github', displayName: 'GitHub Actions' },
   name: `${POOLS}/{name}`,
   fixed: ['mode'],
@@ -16,6 +17,7 @@ const pool = refine('iam.workloadIdentityPools', {
 
 const provider = refine('iam.workloadIdentityPools.providers', {
   noun: 'workload identity provider',
+  knownInDepth: true,
   example: {
     project: 'acme-ci',
     pool: 'github',
