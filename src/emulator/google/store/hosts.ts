@@ -40,6 +40,7 @@ const FEDERATION: Habits = {
 };
 
 const IAM: Host = {
+  keepsZeros: [],
   collections: {
     serviceAccounts: {
       items: 'accounts',
@@ -101,6 +102,7 @@ const TAGS: Host = {
 };
 
 const LOGGING: Host = {
+  keepsZeros: [],
   collections: {
     exclusions: { names: 'short' },
     metrics: { names: 'short' },
@@ -137,16 +139,22 @@ export const HOSTS: Readonly<Record<string, Host>> = {
   storage: STORAGE,
   dns: DNS,
   serviceusage: SERVICE_IDENTITIES,
-  accesscontextmanager: { ...LONG, collections: { accessPolicies: {} } },
+  accesscontextmanager: {
+    keepsZeros: [],
+    ...LONG,
+    collections: { accessPolicies: {} },
+  },
   artifactregistry: {
     collections: { repositories: { operations: 'cd', defaults: () => ({ mode: 'STANDARD_REPOSITORY' }) } },
   },
   billingbudgets: {
+    keepsZeros: [],
     collections: {
       budgets: { guard: 'etag', defaults: () => ({ budgetFilter: { creditTypesTreatment: 'INCLUDE_ALL_CREDITS' } }) },
     },
   },
   cloudkms: {
+    keepsZeros: [],
     operations: 'd',
     collections: {
       keyRings: {},
@@ -157,10 +165,10 @@ export const HOSTS: Readonly<Record<string, Host>> = {
   essentialcontacts: { collections: { contacts: NUMBER } },
   orgpolicy: {
     ...NUMBER,
-    keepsZeros: true,
     collections: { policies: { wrapper: 'policy', guard: 'etag' }, customConstraints: {} },
   },
   pubsub: {
+    keepsZeros: [],
     intercept: (request) => (request.method === 'PUT' ? create(request) : undefined),
     collections: { topics: {}, subscriptions: { defaults: () => ({ ackDeadlineSeconds: 10, state: 'ACTIVE' }) } },
   },

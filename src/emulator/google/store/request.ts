@@ -20,8 +20,8 @@ export interface Habits {
   /** Fields that the server overwrites on each write. */
   readonly rewrites?: (resource: JsonObject, request: StoreRequest) => JsonObject;
   readonly guard?: 'etag' | 'fingerprint';
-  /** `false` and `0` are answered, in all fields or in those with these names. Most APIs leave them out. */
-  readonly keepsZeros?: true | readonly string[];
+  /** Only fields with these names answer `false` and `0`. By default all do, as fields with presence do at Google. */
+  readonly keepsZeros?: readonly string[];
   /** Dotted paths whose value no write can change. */
   readonly fixed?: readonly string[];
   /** Throws if the resource can't be saved like this. `live` is undefined in a create. */

@@ -171,12 +171,12 @@ function nameField({ habits, world, name, id = '' }: StoreRequest): JsonObject {
 
 /** Google leaves default values out of its answers, but not out of maps such as labels. */
 function withoutZeros(resource: JsonObject, request: StoreRequest): JsonObject {
-  const { keepsZeros = [] } = request.habits;
+  const { keepsZeros } = request.habits;
   const isZero = (key: string, value: Json) =>
     value === null ||
     (typeof value === 'string' && /^$|^[A-Z_]+_UNSPECIFIED$/.test(value)) ||
     (isList(value) && value.length === 0) ||
-    ((value === false || value === 0) && keepsZeros !== true && !keepsZeros.includes(key));
+    ((value === false || value === 0) && keepsZeros !== undefined && !keepsZeros.includes(key));
   const inner = (value: Json): Json => {
     if (isList(value)) return value.map(inner);
     return isObject(value) ? withoutZeros(value, request) : value;

@@ -84,7 +84,6 @@ const TABLES: Habits = {
 
 export const BIGQUERY: Host = {
   names: 'none',
-  keepsZeros: true,
   id: (resource, { collection }) => {
     const noun = collection.slice(0, -1);
     return stringAt(objectAt(resource, `${noun}Reference`) ?? {}, `${noun}Id`);

@@ -10,7 +10,7 @@ import { EMPTY_FINGERPRINT, referencedName, refuseInUse, respelled, setLabels } 
 type Setters = NonNullable<Habits['setters']>;
 type Setter = Setters[string];
 
-const PLAIN: Habits = { names: 'short', keepsZeros: true, rewrites: respelled };
+const PLAIN: Habits = { names: 'short', rewrites: respelled };
 
 const RESOURCE_POLICIES: Setters = {
   addResourcePolicies: (live, { body }) => ({

@@ -73,7 +73,6 @@ export const COMPUTE: Host = {
   operationForm: 'status',
   names: 'short',
   items: 'items',
-  keepsZeros: true,
   rewrites: respelled,
   beforeDelete: refuseInUse,
   setters: {

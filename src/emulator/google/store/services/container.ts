@@ -168,14 +168,6 @@ export const GKE: Host = {
   names: 'short',
   guard: 'etag',
   lacksPatch: true,
-  keepsZeros: [
-    'allowExternalTraffic',
-    'cpuCfsQuota',
-    'defaultEnablePrivateNodes',
-    'enablePublicEndpoint',
-    'gcpPublicCidrsAccessEnabled',
-    'insecureKubeletReadonlyPortEnabled',
-  ],
   oneAtATime: {
     parent: /^.+?\/clusters\/[^/]+/,
     busy: () =>

@@ -55,6 +55,7 @@ const ZONES: Habits = {
 };
 
 export const DNS: Host = {
+  keepsZeros: [],
   names: 'none',
   collections: {
     managedZones: ZONES,

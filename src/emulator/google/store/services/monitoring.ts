@@ -38,7 +38,6 @@ const CHANNELS: Habits = {
 };
 
 export const MONITORING: Host = {
-  keepsZeros: ['enabled'],
   collections: {
     alertPolicies: ALERT_POLICIES,
     dashboards: { names: 'number' },

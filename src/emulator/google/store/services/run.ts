@@ -79,7 +79,7 @@ const SERVICES: Habits = {
 
 export const CLOUD_RUN: Host = {
   operations: 'cud',
-  keepsZeros: ['maxRetries', 'manualInstanceCount', 'gpuZonalRedundancyDisabled'],
+  keepsZeros: ['useDefault', 'maxRetries', 'manualInstanceCount', 'gpuZonalRedundancyDisabled'],
   collections: {
     services: SERVICES,
     jobs: {

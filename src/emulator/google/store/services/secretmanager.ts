@@ -61,6 +61,7 @@ function setState(request: StoreRequest, state: string): Json {
 }
 
 export const SECRET_MANAGER: Host = {
+  keepsZeros: [],
   names: 'number',
   guard: 'etag',
   collections: {

@@ -123,7 +123,6 @@ export const CLOUD_SQL: Host = {
   operationForm: 'status',
   names: 'short',
   items: 'items',
-  keepsZeros: true,
   oneAtATime: {
     parent: /^projects\/[^/]+\/instances\/[^/]+/,
     busy: () =>

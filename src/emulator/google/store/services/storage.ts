@@ -3,7 +3,6 @@ import { type Host, ownerNumber } from '../request.ts';
 export const STORAGE: Host = {
   names: 'short',
   items: 'items',
-  keepsZeros: true,
   collections: {
     b: {
       defaults: (_, { world, query, id }) => ({
