@@ -1,4 +1,4 @@
-import { type Json, ownEntry } from '../json.ts';
+import { isObject, type Json, type JsonObject, ownEntry } from '../json.ts';
 import { type Authority, authenticate } from './authentication.ts';
 import { BILLING_API } from './billing.ts';
 import { FOLDER_APIS } from './crm/folders.ts';
@@ -11,7 +11,7 @@ import { parsePath } from './store/request.ts';
 import { serveStored, serviceOfHost, serviceOfPath } from './store/serve.ts';
 import { ApiError } from './wire/errors.ts';
 import { applyFields } from './wire/field-mask.ts';
-import { type Answer, type HttpRequest, jsonAnswer, notFoundPage } from './wire/http.ts';
+import { type Answer, type HttpRequest, jsonAnswer, notFoundPage, UPLOAD_PREFIX } from './wire/http.ts';
 import { camelCase, decodeMessage, decodeQuery, parseBody } from './wire/request-decoder.ts';
 import { type Api, type Call, createRouter } from './wire/route.ts';
 
@@ -43,10 +43,17 @@ export function dispatch(request: HttpRequest, context: Context): Answer {
     const json = hasRoutes
       ? (callRoute(request, context) ?? callStore(request, context))
       : callStore(request, context, host);
+    if (request.query['alt']?.at(-1) === 'media' && isObject(json) && 'data' in json) return download(json);
     return json === undefined ? notFoundPage(request.path) : jsonAnswer(200, json, isPretty(request));
   } catch (error) {
     return errorAnswer(request, error);
   }
+}
+
+/** The bytes of a Cloud Storage object. */
+function download({ data, contentType, generation }: JsonObject): Answer {
+  const headers = { 'Content-Type': String(contentType), 'X-Goog-Generation': String(generation) };
+  return { ...jsonAnswer(200, null, false), headers, body: Buffer.from(String(data), 'base64') };
 }
 
 export function errorAnswer(request: HttpRequest, error: unknown): Answer {
@@ -80,17 +87,28 @@ function callRoute(request: HttpRequest, context: Context): Json | undefined {
 function callStore(request: HttpRequest, context: Context, host?: string): Json | undefined {
   const { world, lroError } = context;
   const { prefix, path } = splitPrefix(request.path);
-  const parsed = parsePath(path, world);
+  const parsed = parsePath(path.replace(UPLOAD_PREFIX, ''), world);
   if (parsed === undefined) return undefined;
   const service = host ?? world.state.operations[parsed.name]?.service ?? serviceOfPath(parsed);
   if (service === undefined || (prefix !== undefined && prefix !== service)) return undefined;
-  const { method } = request;
+  const { method, upload, headers } = request;
   const principal = authenticate(request, context, service, method);
   const query = Object.fromEntries(
     Object.entries(request.query).map(([key, values]) => [camelCase(key), values.join(',')]),
   );
   const body = parseBody(request.bodyText);
-  return serveStored({ world, principal, service, method, query, body, lroError, ...parsed });
+  return serveStored({
+    world,
+    principal,
+    service,
+    method,
+    query,
+    body,
+    upload,
+    ifMatch: headers['if-match'],
+    lroError,
+    ...parsed,
+  });
 }
 
 function splitPrefix(path: string): { readonly prefix: Api['service'] | undefined; readonly path: string } {

@@ -26,7 +26,7 @@ import type { ApiCall, ApiFailure, GoogleClient, GoogleService } from './transpo
 import type { Timing } from './transport/timing.ts';
 
 /** A request that a kind asks for. The provider sends it and the plan shows it. */
-export interface ApiRequest {
+export interface ApiRequest extends Pick<ApiCall, 'ifMatch'> {
   readonly service: GoogleService;
   readonly method: ApiCall['method'];
   /** Below the service's base URL, with encoded segments. */

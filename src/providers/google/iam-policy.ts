@@ -62,7 +62,9 @@ export function removeGrant(policy: JsonObject, grant: Grant): JsonObject {
 
 /** Below version 3, Google replaces conditions with made-up role names. Writing such a policy back would lose them. */
 export function isDowngraded(policy: JsonObject): boolean {
-  return bindingsOf(policy).some((binding) => textAt(objectOf(binding), 'role').includes('_withcond_'));
+  return bindingsOf(policy).some((binding) =>
+    /_withcond_|_with_conditionalbinding_/.test(textAt(objectOf(binding), 'role')),
+  );
 }
 
 export function policyDowngraded(resource: string): Diagnostic {

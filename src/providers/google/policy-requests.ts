@@ -1,11 +1,12 @@
 import type { Observation } from '../../core/resource.ts';
 import { display, isUnknown, type JsonObject, textAt, unknownOf, type ValueObject } from '../../core/value.ts';
 import type { Target } from '../lifecycle-provider.ts';
+import { accessRead, accessWrite, isDataset, policyOfDataset } from './dataset-access.ts';
 import type { ApiRequest, LinkedStep, ResourceDefinition } from './define-resource.ts';
 import { type PolicyMethods, policyMethods } from './generic/policies.ts';
 import { nameSegments, projectUrn } from './names.ts';
 import { ABSENT, isInsidePending, knownPlace, placeUnknown, unreadable } from './observing.ts';
-import type { Answer, Reads } from './reads.ts';
+import { type Answer, mapAnswer, type Reads } from './reads.ts';
 
 // A policy's resource is a container (`projects/p`) or a full name (`//pubsub.googleapis.com/projects/p/topics/t`).
 
@@ -17,7 +18,7 @@ const BUCKETS = '//storage.googleapis.com/projects/_/buckets/';
 /** The one spelling of a resource that URNs have. Takes full names, self links and `gs://` URLs. */
 export function policyResource(written: string): string {
   return written
-    .replace(/^https:\/\/\w+\.googleapis\.com\/(compute|storage)\/\w+\//, '//$1.googleapis.com/')
+    .replace(/^https:\/\/\w+\.googleapis\.com\/(compute|storage|bigquery)\/\w+\//, '//$1.googleapis.com/')
     .replace(/^gs:\/\/|^\/\/storage\.googleapis\.com\/(?:b\/|buckets\/|(?=[^/]+$))/, BUCKETS)
     .replace(
       /^\/\/cloud(?:resourcemanager|billing)\.googleapis\.com\/(?=(?:organizations|folders|projects|billingAccounts)\/[^/]+$)/,
@@ -55,6 +56,7 @@ function methodsOf(resource: string): PolicyMethods {
 }
 
 export function policyRead(resource: string): ApiRequest {
+  if (isDataset(resource)) return accessRead(resource);
   const { get, versionParameter } = methodsOf(resource);
   if (versionParameter !== null) return { ...get, query: { [versionParameter]: String(POLICY_VERSION) } };
   return get.method === 'GET' ? get : { ...get, body: { options: { requestedPolicyVersion: POLICY_VERSION } } };
@@ -62,11 +64,19 @@ export function policyRead(resource: string): ApiRequest {
 
 export function readPolicy(resource: string, reads: Reads): Promise<Answer<JsonObject>> {
   const shape = { etag: 'string', version: 'number', bindings: 'list' } as const;
-  return reads.cached(`policy ${resource}`, () => reads.get(policyRead(resource), shape));
+  return reads.cached(`policy ${resource}`, async () =>
+    mapAnswer(await reads.get(policyRead(resource), shape), (body) => policyIn(body, resource)),
+  );
+}
+
+/** The policy in the answer to `policyRead` or `policyWrite`. */
+export function policyIn(answer: JsonObject, resource: string): JsonObject {
+  return isDataset(resource) ? policyOfDataset(answer, resource) : answer;
 }
 
 /** Only containers get a mask of `fields`: many other APIs refuse one. */
 export function policyWrite(resource: string, members: JsonObject, fields: readonly string[] = []): ApiRequest {
+  if (isDataset(resource)) return accessWrite(resource, members);
   const { set } = methodsOf(resource);
   const policy = { ...members, version: POLICY_VERSION };
   const mask =

@@ -1,5 +1,6 @@
 import type { Json, JsonObject } from '../../json.ts';
 import { ApiError } from '../wire/errors.ts';
+import type { Media } from '../wire/http.ts';
 import { type Call, decodeSegment } from '../wire/route.ts';
 import type { World } from '../world/world.ts';
 
@@ -75,6 +76,8 @@ export interface StoreRequest
   readonly service: string;
   readonly habits: Habits;
   readonly method: string;
+  readonly upload?: Media | undefined;
+  readonly ifMatch?: string | undefined;
   /** Keys in camel case. */
   readonly query: Readonly<Record<string, string>>;
 }

@@ -35,6 +35,8 @@ export function serveStored(asked: Omit<StoreRequest, 'habits'>): Json {
   const request = { ...asked, habits: { ...host, ...host.collections?.[collection] } };
   if (collection === 'operations') return pollOperation(request);
   checkAccess(request);
+  if (asked.ifMatch !== undefined && asked.ifMatch !== read(request)['etag'])
+    throw new ApiError('CONDITION_NOT_MET', 'Precondition check failed.');
   const intercepted = request.habits.intercept?.(request);
   if (intercepted !== undefined) return intercepted;
   const called = verb ?? (id === undefined ? ON_COLLECTION : ON_RESOURCE)[method];
@@ -58,6 +60,7 @@ const COMMON_METHODS = {
 };
 
 const PERMISSION_VERBS: Readonly<Record<string, string>> = { GET: 'get', POST: 'create', DELETE: 'delete' };
+const LONG_NAMES = { b: 'buckets', o: 'objects' };
 /** Services that work in a project where nobody enabled them. */
 const ALWAYS_ON = /^(essentialcontacts|iam|logging|orgpolicy|serviceusage|storage)$/;
 
@@ -65,7 +68,7 @@ function checkAccess({ world, principal, service, name, collection, method, verb
   const path = query['project'] === undefined ? name : `projects/${query['project']}`;
   const owner = /^(projects\/[^/]+|(folders|organizations)\/\d+|billingAccounts\/[^/]+)/.exec(path)?.[0];
   const act = verb ?? (method === 'GET' && id === undefined ? 'list' : (PERMISSION_VERBS[method] ?? 'update'));
-  const permission = `${service.replace('cloudresource', 'resource')}.${collection === 'b' ? 'buckets' : collection}.${act}`;
+  const permission = `${service.replace('cloudresource', 'resource')}.${ownEntry(LONG_NAMES, collection) ?? collection}.${act}`;
   const resource = withNumber(world, owner ?? name);
   const project = owner === undefined ? undefined : world.state.projects[resource];
   const isMissing = owner !== undefined && (!world.exists(owner) || project?.state === 'DELETE_REQUESTED');

@@ -1,12 +1,20 @@
 import type { IncomingHttpHeaders, IncomingMessage, ServerResponse } from 'node:http';
 
 const LARGEST_BODY = 10 * 1024 * 1024;
+const LARGEST_UPLOAD = 65 * 1024 * 1024;
+export const UPLOAD_PREFIX = /^\/upload(?=\/storage\/)/;
+
+/** Bytes with their content type. */
+export interface Media {
+  readonly type: string;
+  readonly bytes: Buffer;
+}
 
 export interface Answer {
   readonly status: number;
   readonly contentType: 'application/json' | 'text/html';
   readonly headers?: Readonly<Record<string, string>>;
-  readonly body: string;
+  readonly body: string | Buffer;
 }
 
 export interface HttpRequest {
@@ -18,19 +26,25 @@ export interface HttpRequest {
   readonly headers: IncomingHttpHeaders;
   /** Undefined when empty. */
   readonly bodyText: string | undefined;
+  /** The body of a request to Cloud Storage's upload URL. */
+  readonly upload?: Media | undefined;
 }
 
 /** An oversize body is still read to its end, so that the client can receive the error. */
 export async function readRequest(request: IncomingMessage): Promise<HttpRequest | 'tooLarge'> {
   const chunks: Buffer[] = [];
+  const isUpload = UPLOAD_PREFIX.test(request.url ?? '');
+  const largest = isUpload ? LARGEST_UPLOAD : LARGEST_BODY;
   let size = 0;
   for await (const chunk of request) {
     if (!Buffer.isBuffer(chunk)) continue;
     size += chunk.length;
-    if (size <= LARGEST_BODY) chunks.push(chunk);
+    if (size <= largest) chunks.push(chunk);
   }
-  if (size > LARGEST_BODY) return 'tooLarge';
-  const bodyText = size === 0 ? undefined : Buffer.concat(chunks).toString('utf8');
+  if (size > largest) return 'tooLarge';
+  const bytes = Buffer.concat(chunks);
+  const upload = isUpload ? { type: request.headers['content-type'] ?? '', bytes } : undefined;
+  const bodyText = size === 0 || isUpload ? undefined : bytes.toString('utf8');
 
   const { method = 'GET', url = '/', headers } = request;
   const [path = ''] = url.split('?', 1);
@@ -38,7 +52,7 @@ export async function readRequest(request: IncomingMessage): Promise<HttpRequest
   const query: Record<string, string[]> = Object.create(null);
   for (const [key, value] of new URLSearchParams(url.slice(path.length + 1)))
     query[key] = [...(query[key] ?? []), value];
-  return { method, url, path, query, headers, bodyText };
+  return { method, url, path, query, headers, bodyText, upload };
 }
 
 export function jsonAnswer(status: number, value: unknown, pretty: boolean): Answer {

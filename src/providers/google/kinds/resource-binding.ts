@@ -3,6 +3,7 @@ import type { Observation } from '../../../core/resource.ts';
 import { textAt, type ValueObject } from '../../../core/value.ts';
 import { type LinkProblem, textField } from '../../kit/inputs.ts';
 import type { Target } from '../../lifecycle-provider.ts';
+import { isDataset } from '../dataset-access.ts';
 import type { ResourceDefinition } from '../define-resource.ts';
 import { grantProblems } from '../grant-inputs.ts';
 import { ABSENT, isInsidePending, knownPlace, placeUnknown, unreadable } from '../observing.ts';
@@ -14,7 +15,7 @@ const CONTAINER =
   /^(?:(?:organizations|folders)\/\d+|(?:projects|billingAccounts)\/[\w.:-]+|folders\/by-display-name\/.+)$/;
 
 function resourceProblem(resource: string): string | null {
-  if (CONTAINER.test(resource) || hasPolicy(resource)) return null;
+  if (CONTAINER.test(resource) || isDataset(resource) || hasPolicy(resource)) return null;
   return splitFullName(resource) === null
     ? `"${resource}" is not a full resource name. Write it like //pubsub.googleapis.com/projects/acme-logs/topics/audit, or as "{{ steps.<step>.resource }}".`
     : `Google's API has no getIamPolicy for "${resource}". Check the name, or grant the role on the project.`;
@@ -32,7 +33,7 @@ const grant = defineBinding({
 export const kind: ResourceDefinition = {
   ...grant,
   notes:
-    '`google.iam.bindings` works on any resource that has an IAM policy. Its `resource` is a full name, a `gs://` URL, or `{{ steps.<step>.resource }}`.',
+    '`google.iam.bindings` works on any resource that has an IAM policy, and on BigQuery datasets. Its `resource` is a full name, a `gs://` URL, or `{{ steps.<step>.resource }}`.',
   example: {
     resource: '//pubsub.googleapis.com/projects/acme-logs/topics/audit',
     role: 'roles/pubsub.publisher',

@@ -17,6 +17,10 @@ export interface ApiCall {
   readonly path: string;
   readonly query?: Readonly<Record<string, string | readonly string[]>> | undefined;
   readonly body?: Json | undefined;
+  /** Bytes to send instead of a JSON body. */
+  readonly media?: { readonly type: string; readonly bytes: Buffer };
+  /** An etag, for APIs that take it in the If-Match header. */
+  readonly ifMatch?: string;
   readonly repeatability: Repeatability;
   /** The call depends on a resource from this run, so permission and "API disabled" refusals are retried. */
   readonly fresh?: boolean;

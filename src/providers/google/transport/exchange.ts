@@ -39,6 +39,8 @@ const DEFAULT_LIMITS = {
 
 export type Limits = Readonly<typeof DEFAULT_LIMITS>;
 
+/** An upload gets the extra time that it takes on a line this slow. */
+const SLOWEST_BYTES_PER_MS = 100;
 /** Google's own limit for protobuf messages. A deeper answer could overflow the stack. */
 const MAX_DEPTH = 100;
 /** Shorter tokens could be ordinary words, so they are not redacted from bodies. */
@@ -69,8 +71,10 @@ export class Transport {
     for (const [key, values] of Object.entries(call.query ?? {}))
       for (const value of [values].flat()) query.append(key, value);
     const path = query.size === 0 ? pathname : `${pathname}?${query}`;
-    const body = call.body === undefined ? null : JSON.stringify(call.body);
-    const result = await exchange(await agent, { origin, path, method, headers, body }, this.#limits, signal);
+    const body = call.media?.bytes ?? (call.body === undefined ? null : JSON.stringify(call.body));
+    const uploadMs = Math.round((call.media?.bytes.length ?? 0) / SLOWEST_BYTES_PER_MS);
+    const limits = { ...this.#limits, requestMs: this.#limits.requestMs + uploadMs };
+    const result = await exchange(await agent, { origin, path, method, headers, body }, limits, signal);
     return result.kind === 'answered' ? { ...result, body: parseBody(result.body, this.#secrets()) } : result;
   }
 

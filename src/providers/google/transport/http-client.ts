@@ -121,6 +121,8 @@ function headersOf(options: GoogleClientOptions, call: ApiCall, token: string): 
     // An endpoint stands in for many hosts, and their paths overlap.
     ...(isGoogleHost(call.service) && !isCloud(options.endpoints) ? { 'x-forwarded-host': call.service } : {}),
     ...(call.body === undefined ? {} : { 'content-type': 'application/json; charset=utf-8' }),
+    ...(call.media === undefined ? {} : { 'content-type': call.media.type }),
+    ...(call.ifMatch === undefined ? {} : { 'if-match': call.ifMatch }),
     ...(quotaProject === null || call.omitQuotaProject === true ? {} : { 'x-goog-user-project': quotaProject }),
   };
 }

@@ -8,8 +8,9 @@ import { looksWithin } from '../observing.ts';
 import type { Reads } from '../reads.ts';
 import type { ApiFailure } from '../transport/client.ts';
 import type { OperationReader, Sent } from '../transport/operations.ts';
+import { sendWhenFree } from './busy.ts';
 import { done, uncertain, unfinished } from './results.ts';
-import { freshReads, PROPAGATION_MS, resume, SHORT_LOOKS_MS, send, sleep, waitToResend } from './writing.ts';
+import { freshReads, PROPAGATION_MS, resume, SHORT_LOOKS_MS, sleep, waitToResend } from './writing.ts';
 
 /** Where an API keeps its operations: the start of its paths, and for Compute `projects/p/global`. */
 interface Operations {
@@ -22,7 +23,6 @@ function readerOf({ prefix, scope = '' }: Operations): OperationReader {
 }
 
 const answeredAtOnce: OperationReader = (_, body) => ({ kind: 'ok', body });
-const BUSY = /not ?_?ready|operation (is )?in progress/i;
 
 /** The write of a step that takes one request. It is never repeated blindly: a read says what became of it. */
 export class CheckedWrite {
@@ -47,7 +47,7 @@ export class CheckedWrite {
     if (pendingOperation) return resume(this.#writing, batch, request.service, pendingOperation, read);
     const delays = looksWithin([1_000, ...PROPAGATION_MS], poll);
     for (let attempt = 0; ; attempt += 1) {
-      const sent = await send(this.#writing, batch, request, { repeatability: 'once', read });
+      const sent = await sendWhenFree(this.#writing, this.#operation, request, { repeatability: 'once', read });
       const delay = delays[attempt];
       if (sent.kind !== 'refused' || !this.#mayPass(sent.failure) || delay === undefined) return sent;
       await waitToResend(this.#writing, batch, delay);
@@ -55,9 +55,10 @@ export class CheckedWrite {
     }
   }
 
-  #mayPass({ status, message }: ApiFailure): boolean {
+  /** The parent that this run has just created may not be visible yet. */
+  #mayPass({ status }: ApiFailure): boolean {
     const { freshDependencies, change } = this.#operation;
-    return BUSY.test(message) || (status === 404 && freshDependencies && change === 'create');
+    return status === 404 && freshDependencies && change === 'create';
   }
 
   /** A request that succeeded or got no answer is done once a read shows its effect. */

@@ -11,7 +11,7 @@ import {
   type PolicyEdit,
   policyDowngraded,
 } from '../iam-policy.ts';
-import { policyWrite, readPolicy } from '../policy-requests.ts';
+import { policyIn, policyWrite, readPolicy } from '../policy-requests.ts';
 import type { ApiFailure } from '../transport/client.ts';
 import { missingMember, unsupportedRole } from '../transport/failure-details.ts';
 import { done, failed, noop, type Results, uncertain } from './results.ts';
@@ -121,7 +121,7 @@ async function writeRound(progress: Progress, policy: JsonObject): Promise<void>
   progress.lost = sent.kind === 'lost' ? sent.why : null;
   if (sent.kind === 'lost') return afterConflict(progress, sent.why.detail);
   // Google returns the written policy. A change that is missing from it is checked by the next round's read.
-  closeSatisfied(progress, sent.body ?? {});
+  closeSatisfied(progress, policyIn(sent.body ?? {}, resource));
   if (openEntries(progress).length > 0)
     await afterConflict(progress, `The policy of ${resource} was written, and the answer does not show the change.`);
 }

@@ -1,4 +1,6 @@
+import { ApiError } from '../../wire/errors.ts';
 import { type Host, ownerNumber } from '../request.ts';
+import { OBJECTS, objectsIn } from './storage-objects.ts';
 
 export const STORAGE: Host = {
   names: 'short',
@@ -16,7 +18,12 @@ export const STORAGE: Host = {
         location: String(location).toUpperCase(),
         metageneration: String(Number(metageneration) + 1),
       }),
+      beforeDelete: (_, request) => {
+        if (objectsIn(request).length > 0)
+          throw new ApiError('ALREADY_EXISTS', 'The bucket you tried to delete is not empty.', [], 'conflict');
+      },
     },
+    o: OBJECTS,
     notificationConfigs: { names: 'none', defaults: (_, { id }) => ({ id }) },
   },
 };
