@@ -1,3 +1,4 @@
+import { refusedCharacter } from '../../core/characters.ts';
 import type { Code } from '../../core/diagnostics.ts';
 import type { InputProblem } from '../../core/resource.ts';
 import { display, isMap, isUnknown, textAt, type Value, type ValueObject } from '../../core/value.ts';
@@ -41,8 +42,9 @@ export const projectField = identityField('project', {
 
 /** Old projects may start with a digit or carry a domain (`example.com:id`), and any project has a number. */
 export function projectIdFormat(id: string): FormatProblem | null {
-  const detail = `The project id "${id}" must have 6 to 30 lower-case letters, digits and hyphens, start with a letter and not end with a hyphen.`;
-  return /^(?:[a-z0-9][a-z0-9-]{4,28}[a-z0-9]|[a-z0-9.-]+:[a-z0-9-]+|[0-9]+)$/.test(id) ? null : { detail };
+  if (/^(?:[a-z0-9][a-z0-9-]{4,28}[a-z0-9]|[a-z0-9.-]+:[a-z0-9-]+|[0-9]+)$/.test(id)) return null;
+  const detail = `The project id "${id}" must have 6 to 30 lower-case letters, digits and hyphens, start with a letter and not end with a hyphen.${refusedCharacter(id, /[a-z0-9-]/)}`;
+  return { detail };
 }
 
 export function projectIdIn(values: ValueObject): string {

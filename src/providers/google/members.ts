@@ -96,8 +96,17 @@ export function hasMemberWildcard(member: string): boolean {
 const POOL_MEMBER =
   /^(principal|principalSet):\/\/iam\.googleapis\.com\/projects\/([^/]+)\/locations\/global\/workloadIdentityPools\/([^/]+)\/(.+)$/;
 
+const WORKFORCE_MEMBER = /^\w+:\/\/iam\.googleapis\.com\/locations\/[^/]+\/workforcePools\/[^/]+\/./;
+const SERVICE_ACCOUNT_MEMBER = /^\w+:\/\/iam\.googleapis\.com\/projects\/[^/]+\/serviceAccounts\/./;
+
 function poolMemberProblem(member: string): FormatProblem | null {
-  if (!/workloadIdentityPools?\//i.test(member)) return null;
+  const isOfPool = /workloadIdentityPools?\/|^\w+:\/\/iam\.googleapis\.com\//i.test(member);
+  if (!isOfPool || WORKFORCE_MEMBER.test(member) || SERVICE_ACCOUNT_MEMBER.test(member)) return null;
+  if (/workforcePools?\//i.test(member)) {
+    const hint =
+      'After iam.googleapis.com write /locations/global/workforcePools/<pool>/ and the subject, group, attribute or *.';
+    return likely(`"${member}" is not the full form of a member of a workforce pool.`, hint);
+  }
   const [, prefix, project = '', pool = '', who = ''] = POOL_MEMBER.exec(member) ?? [];
   // Pools that Google manages (GKE) have selectors of their own, such as namespace/<name>.
   const isSet = /^(\*$|group\/.|attribute\.[^/]+\/.)/.test(who) || pool.endsWith('.goog');

@@ -1,3 +1,4 @@
+import { refusedCharacter } from '../../../core/characters.ts';
 import { textAt } from '../../../core/value.ts';
 import { refine } from '../generic/refine.ts';
 
@@ -13,7 +14,7 @@ export const refinement = refine('iam.roles', {
   check: (desired) => {
     const name = textAt(desired, 'name');
     if (name === '' || /\/[\w.]{3,64}$/.test(name)) return [];
-    const detail = `The id in "${name}" must have 3 to 64 letters, digits, underscores and dots, and no hyphen.`;
+    const detail = `The id in "${name}" must have 3 to 64 letters, digits, underscores and dots, and no hyphen.${refusedCharacter(name.replace(/.*\//, ''), /[\w.]/)}`;
     return [{ path: ['name'], code: 'INVALID_VALUE', detail, isFormat: true }];
   },
   sets: ['includedPermissions'],

@@ -1,3 +1,4 @@
+import { refusedCharacter } from '../../../core/characters.ts';
 import { type Diagnostic, type DiagnosticFields, diagnostic } from '../../../core/diagnostics.ts';
 import { diffFields } from '../../../core/diff.ts';
 import { groupBy } from '../../../core/graph.ts';
@@ -137,7 +138,9 @@ function nameOf(values: ValueObject): string {
 function nameFormat(name: string): FormatProblem | null {
   const rule = '3 to 30 letters, digits, spaces, hyphens and underscores, and start and end with a letter or digit';
   if (!/^[\p{L}\p{N}](?:[\p{L}\p{N}_\- ]{0,28}[\p{L}\p{N}])?$/u.test(name))
-    return { detail: `The folder's display name "${name}" must have ${rule}.` };
+    return {
+      detail: `The folder's display name "${name}" must have ${rule}.${refusedCharacter(name, /[\p{L}\p{N}_\- ]/u)}`,
+    };
   const detail = `The folder's display name "${name}" is short. Google's reference allows 1 to 30 characters in one place and 3 to 30 in another.`;
   return [...name].length < 3 ? { detail, isDoubt: true } : null;
 }

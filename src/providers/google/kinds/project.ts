@@ -1,3 +1,4 @@
+import { refusedCharacter } from '../../../core/characters.ts';
 import { type Diagnostic, diagnostic } from '../../../core/diagnostics.ts';
 import { diffFields, droppedKeys } from '../../../core/diff.ts';
 import type { ChangeContext, FieldRule, Observation, PresentObservation } from '../../../core/resource.ts';
@@ -74,6 +75,7 @@ const FIELDS: Readonly<Record<string, FieldRule>> = {
 };
 
 const RESERVED_WORDS = ['google', 'ssl', 'null', 'undefined'];
+const LABEL_CHARACTER = /[\p{Ll}\p{Lo}\p{Lm}\p{M}\p{N}_-]/u;
 const MAX_LABELS = 64;
 
 export const kind: ResourceDefinition = {
@@ -172,7 +174,7 @@ function newIdFormat(id: string): FormatProblem | null {
 }
 
 function nameFormat(name: string): FormatProblem | null {
-  const detail = `The project's display name "${name}" must have 4 to 30 letters, digits, spaces, hyphens, quotes or exclamation points.`;
+  const detail = `The project's display name "${name}" must have 4 to 30 letters, digits, spaces, hyphens, quotes or exclamation points.${refusedCharacter(name, /[A-Za-z0-9\-'" !]/)}`;
   return /^[A-Za-z0-9\-'" !]{4,30}$/.test(name) ? null : { detail };
 }
 
@@ -199,9 +201,13 @@ function readLabels(written: ValueObject, path: InputPath): Reading {
 function labelFormat(value: string, key: string): FormatProblem | null {
   const characters = 'lower-case letters, digits, hyphens and underscores';
   if (!/^[\p{Ll}\p{Lo}][\p{Ll}\p{Lo}\p{Lm}\p{M}\p{N}_-]{0,62}$/u.test(key))
-    return { detail: `The label key "${key}" must have 1 to 63 ${characters}, and start with a letter.` };
+    return {
+      detail: `The label key "${key}" must have 1 to 63 ${characters}, and start with a letter.${refusedCharacter(key, LABEL_CHARACTER)}`,
+    };
   if (/^[\p{Ll}\p{Lo}\p{Lm}\p{M}\p{N}_-]{0,63}$/u.test(value)) return null;
-  return { detail: `The value "${value}" of the label "${key}" must have at most 63 ${characters}.` };
+  return {
+    detail: `The value "${value}" of the label "${key}" must have at most 63 ${characters}.${refusedCharacter(value, LABEL_CHARACTER)}`,
+  };
 }
 
 async function observe(target: Target, reads: Reads): Promise<Observation> {

@@ -1,3 +1,4 @@
+import { refusedCharacter } from '../../../core/characters.ts';
 import { textAt, type ValueObject } from '../../../core/value.ts';
 import { formatProblem, type LinkProblem } from '../../kit/inputs.ts';
 import { refine, usualPermissions } from '../generic/refine.ts';
@@ -42,6 +43,6 @@ function check(desired: ValueObject): readonly LinkProblem[] {
   // A create takes only the id, so any other address would make a different account than the plan names.
   const misnamed = `A service account of ${project} is named projects/${project}/serviceAccounts/${id}@${expected}.`;
   if (host !== expected) return [formatProblem(['name'], { detail: misnamed })];
-  const detail = `The account id "${id}" must have 6 to 30 lower-case letters, digits and hyphens, start with a letter and not end with a hyphen.`;
+  const detail = `The account id "${id}" must have 6 to 30 lower-case letters, digits and hyphens, start with a letter and not end with a hyphen.${refusedCharacter(id, /[a-z0-9-]/)}`;
   return /^[a-z][a-z0-9-]{4,28}[a-z0-9]$/.test(id) ? [] : [formatProblem(['account_id'], { detail })];
 }

@@ -1,47 +1,60 @@
 import { isIPv4 } from 'node:net';
+import { refusedCharacter } from '../../../core/characters.ts';
 import type { Rule } from '../../kit/inputs.ts';
 
 export const LABEL_LENGTH = 63;
+const SLUG_CHARACTER = /[-_a-z0-9]/;
 
 /** Quotes the start of a user's text for a message. */
 export function quoted(text: string): string {
   return JSON.stringify(text.slice(0, 80));
 }
 
-/** `%s` in the detail stands for the value. */
-function matches(pattern: RegExp, detail: string): Rule {
-  return (value) => (pattern.test(value) ? null : detail.replace('%s', () => quoted(value)));
+/** `%s` in the detail stands for the value. `allowed` matches one character. */
+function matches(pattern: RegExp, detail: string, allowed: RegExp): Rule {
+  return (value) =>
+    pattern.test(value) ? null : detail.replace('%s', () => quoted(value)) + refusedCharacter(value, allowed);
 }
 
 /** Valid for every kind: compute is stricter than vpc. */
 export const nameRule = matches(
   /^[a-z]([-a-z0-9]{0,61}[a-z0-9])?$/,
   'The name %s must have 1 to 63 lower-case letters, digits and hyphens, start with a letter and not end with a hyphen.',
+  /[-a-z0-9]/,
 );
 export const slugRule = matches(
   /^[a-z]([-_a-z0-9]{0,61}[a-z0-9])?$/,
   '%s must have 1 to 63 lower-case letters, digits, "-" and "_", start with a letter and end with a letter or digit.',
+  SLUG_CHARACTER,
 );
 export const logicalIdRule = matches(
   /^[a-z][-_a-z0-9]{0,62}$/,
   'logical_id %s must have 1 to 63 lower-case letters, digits, "-" and "_", and start with a letter.',
+  SLUG_CHARACTER,
 );
 export const usernameRule = matches(
   /^[a-z_][-a-z0-9_]{0,31}$/,
   'The user name %s must have 1 to 32 lower-case letters, digits, "_" and "-".',
+  SLUG_CHARACTER,
 );
 export const zoneRule = matches(
   /^[a-z]{2}[a-z0-9-]{0,40}-[a-z]$/,
   '%s is not a zone; expected one such as ru-central1-a.',
+  /[-a-z0-9]/,
 );
 export const descriptionRule = matches(
   /^[^\p{Cc}\p{Cf}\p{Cs}\p{Zl}\p{Zp}]{0,256}$/u,
   'A description has at most 256 characters on one line, without control characters.',
+  /[^\p{Cc}\p{Cf}\p{Cs}\p{Zl}\p{Zp}]/u,
 );
-export const digestRule = matches(/^[0-9a-f]{64}$/, 'A SHA-256 has 64 lower-case hexadecimal digits.');
+export const digestRule = matches(/^[0-9a-f]{64}$/, 'A SHA-256 has 64 lower-case hexadecimal digits.', /[0-9a-f]/);
 
 /** Ids are opaque, but never have a character that means something to a command line. */
-export const idRule = matches(/^[a-z0-9]{3,50}$/, '%s is not an id; expected 3 to 50 lower-case letters and digits.');
+export const idRule = matches(
+  /^[a-z0-9]{3,50}$/,
+  '%s is not an id; expected 3 to 50 lower-case letters and digits.',
+  /[a-z0-9]/,
+);
 
 export function isId(value: string): boolean {
   return idRule(value) === null;
@@ -49,12 +62,13 @@ export function isId(value: string): boolean {
 
 export function labelRule(subject: string): Rule {
   const detail = `${subject} %s does not fit a label: 1 to 63 lower-case letters, digits, "-" and "_".`;
-  return matches(/^[-_0-9a-z]{1,63}$/, detail);
+  return matches(/^[-_0-9a-z]{1,63}$/, detail, SLUG_CHARACTER);
 }
 
 /** A rule is passed as one argument, in which these characters separate the properties. */
 export function ruleDescriptionRule(value: string): string | null {
-  if (/[,[\]{}"']/.test(value)) return "A rule's description can't hold commas, brackets, braces and quotes.";
+  const refused = refusedCharacter(value, /[^,[\]{}"']/);
+  if (refused !== '') return `A rule's description can't hold commas, brackets, braces and quotes.${refused}`;
   return descriptionRule(value);
 }
 

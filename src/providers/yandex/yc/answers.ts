@@ -12,7 +12,7 @@ export const int = z.pipe(
   z.transform((value) => Number(value)),
 );
 export const ipv4 = z.string().check(z.refine((value) => isIPv4(value)));
-export const word = z.string().check(z.maxLength(100), z.regex(/^[\w./-]*$/));
+export const word = z.string().check(z.maxLength(100), z.regex(/^(?!-)[\w./-]*$/));
 export const freeText = z._default(z.string().check(z.maxLength(1024)), '');
 export const bool = z._default(z.boolean(), false);
 
