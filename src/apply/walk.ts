@@ -148,7 +148,8 @@ async function recordUnwritten(execution: Execution, runs: readonly StepRun[]): 
   const failure = await journal.record(facts.flat()).then(() => null, causeOf);
   for (const [index, run] of runs.entries()) {
     const fact = ownFact(facts[index] ?? []);
-    const unchanged = run.kind === 'delete' ? 'absent' : 'noop';
+    const hasNothingToAdopt = run.item.reconcile === 'adopt' && run.present === false;
+    const unchanged = run.kind === 'delete' || hasNothingToAdopt ? 'absent' : 'noop';
     const outcome = run.change === 'adopt' ? 'adopted' : unchanged;
     if (failure !== null && fact !== null) finish(execution, run, ended('failed', failure));
     else finish(execution, run, { outcome, diagnostics: [], fact, resource: run.live?.resource ?? null });

@@ -32,7 +32,7 @@ export function isNotStarted(step: Pick<AppliedStep, 'outcome' | 'change' | 'hel
 }
 
 export function isAbsentAdoption({ outcome, reconcile, present }: AppliedStep): boolean {
-  return outcome === 'noop' && reconcile === 'adopt' && present === false;
+  return outcome === 'absent' && reconcile === 'adopt' && present === false;
 }
 
 /** A step's outcome in words: `created`, `failed`, `still running`. */
