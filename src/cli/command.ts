@@ -1,3 +1,4 @@
+import type { Diagnostic } from '../core/diagnostics.ts';
 import type { ExitCode } from './exit-codes.ts';
 import type { FlagList, Flags } from './flags.ts';
 import type { Host } from './host/host.ts';
@@ -16,6 +17,8 @@ export interface Invocation {
   readonly host: Host;
   readonly operands: readonly string[];
   readonly flags: Flags;
+  /** About flags without effect. They are already on stderr. */
+  readonly flagWarnings: readonly Diagnostic[];
   /** Runs another command line. */
   runOther(argv: readonly string[], host: Host): Promise<ExitCode>;
 }

@@ -4,6 +4,7 @@ import type { CommandSpec } from './command.ts';
 import { EXIT, type ExitCode } from './exit-codes.ts';
 import { addFlags, isCommonFlag, readFlags } from './flags.ts';
 import type { Host } from './host/host.ts';
+import { idleFlags, watchRepeats } from './idle-flags.ts';
 import { reportFailure } from './output/failure.ts';
 import { VERSION } from './version.ts';
 
@@ -48,9 +49,16 @@ export async function runCli(given: readonly string[], host: Host): Promise<Exit
       const parser = program.command(name).description(summary).helpOption('-h, --help', 'show this help');
       if (name !== verb) continue;
       const { command } = await load();
-      configure(parser, command).action(async () => {
+      const repeats = watchRepeats(configure(parser, command));
+      parser.action(async () => {
         const operands = parser.processedArgs.flat().filter((item) => typeof item === 'string');
-        code = await command.run({ host, operands, flags: readFlags(parser), runOther: runCli });
+        const flags = readFlags(parser);
+        const flagWarnings = [...repeats(), ...idleFlags(name, { operands, flags })];
+        if (flagWarnings.length > 0) {
+          const { openStderrLog } = await import('./output/stderr-log.ts');
+          (await openStderrLog(host, flags)).diagnostics(flagWarnings);
+        }
+        code = await command.run({ host, operands, flags, flagWarnings, runOther: runCli });
       });
     }
     await program.parseAsync(argv, { from: 'user' });

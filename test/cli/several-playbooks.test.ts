@@ -33,7 +33,13 @@ function repository(): { readonly playbook: string; readonly yc: string } {
 
 async function callWith(yc: string): Promise<Call> {
   const flags = { ...readFlags(new Command()), yc };
-  const invocation = { host: fakeHost({ cwd: '/' }), operands: [], flags, runOther: async () => EXIT.done };
+  const invocation = {
+    host: fakeHost({ cwd: '/' }),
+    operands: [],
+    flags,
+    flagWarnings: [],
+    runOther: async () => EXIT.done,
+  };
   const output = await openOutput(invocation, 'orphans', FORMATS);
   return { ...invocation, command: 'orphans', output, deadline: new AbortController().signal };
 }

@@ -5,7 +5,7 @@ import type { Difference, EngineEvent, StreamEvent } from '../../core/events.ts'
 import { FORMAT_VERSION } from '../../core/plan.ts';
 import { renderRefusal } from '../../views/human/diagnostics.ts';
 import type { HumanOptions } from '../../views/human/style.ts';
-import { failureDocument } from '../../views/json/diagnostic.ts';
+import { failureDocument, withDiagnostics } from '../../views/json/diagnostic.ts';
 import { ndjsonLine } from '../../views/json/events.ts';
 import { renderJson } from '../../views/json/render.ts';
 import { failureMarkdown } from '../../views/markdown/diagnostics.ts';
@@ -66,6 +66,7 @@ export class Output {
     this.#lines = settings.files.some(({ format }) => format === 'ndjson') ? [] : null;
     this.isStreaming = settings.format === 'ndjson' || this.#lines !== null;
     this.stream({ type: 'version', infra: VERSION, format_version: FORMAT_VERSION });
+    for (const diagnostic of settings.flagWarnings) this.stream({ type: 'diagnostic', diagnostic });
   }
 
   /** Writes the event to the NDJSON stream and as a progress line. */
@@ -146,7 +147,7 @@ export class Output {
 
   #render(renderers: Renderers, format: Format, stream: StreamTraits = { isTTY: false, columns: null }): string {
     if (format === 'human') return renderers.human(this.#optionsFor(stream));
-    if (format === 'json') return renderJson(renderers.json());
+    if (format === 'json') return renderJson(withDiagnostics(renderers.json(), this.#settings.flagWarnings));
     return (format === 'markdown' ? renderers.markdown?.() : this.#lines?.join('')) ?? '';
   }
 

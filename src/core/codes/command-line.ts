@@ -1,6 +1,10 @@
-import { type CodeEntry, entry } from './entry.ts';
+import { type CodeEntry, entry, warn } from './entry.ts';
 
 export const COMMAND_LINE = {
+  FLAG_UNUSED: warn(
+    'A flag has no effect',
+    'The verb, the playbook or the stored plan does not use this flag, or a later flag replaces it. The run goes on without it.',
+  ),
   USAGE: entry(
     'usage',
     'The command line is not valid',

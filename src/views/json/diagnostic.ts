@@ -26,3 +26,12 @@ export function failureDocument(
 export function differenceDocument({ address, field, then, now }: Difference): object {
   return { address, field, then, now };
 }
+
+/** Adds diagnostics after those that a document has. */
+export function withDiagnostics(
+  document: { readonly diagnostics?: readonly object[] },
+  more: readonly Diagnostic[],
+): object {
+  if (more.length === 0) return document;
+  return { ...document, diagnostics: [...(document.diagnostics ?? []), ...more.map(diagnosticDocument)] };
+}

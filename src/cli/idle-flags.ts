@@ -1,0 +1,88 @@
+// A flag that a verb accepts but does not use is a warning, never an error: scripts pass one set of flags to several verbs.
+import type { Command } from 'commander';
+import { type Diagnostic, diagnostic } from '../core/diagnostics.ts';
+import type { Invocation } from './command.ts';
+import { type FlagName, type Flags, flagWords } from './flags.ts';
+
+type CommandLine = Pick<Invocation, 'operands' | 'flags'>;
+
+interface Condition {
+  readonly words: string;
+  holds(line: CommandLine): boolean;
+}
+
+function given(name: FlagName, word: string): Condition {
+  return { words: `with ${word}`, holds: ({ flags }) => flagWords(flags, name).length > 0 };
+}
+
+function missing(name: FlagName, word: string): Condition {
+  return { words: `without ${word}`, holds: ({ flags }) => flagWords(flags, name).length === 0 };
+}
+
+function subcommand(name: string): Condition {
+  return { words: name, holds: ({ operands }) => operands[0] === name };
+}
+
+const CONFIRMED = given('confirm', '--confirm');
+const EMULATED = given('emulator', '--emulator');
+const NO_PLAYBOOK: Condition = { words: 'without a playbook', holds: ({ operands }) => operands.length === 0 };
+const FOR_A_CODE: Condition = { words: 'without a kind', holds: ({ operands }) => !operands[0]?.includes('.') };
+
+type Idle = readonly [verbs: readonly string[], flags: readonly FlagName[], when?: Condition];
+
+export const IDLE_FLAGS: readonly Idle[] = [
+  [['plan'], ['actor', 'failFast', 'lockTimeoutMs']],
+  [['apply', 'exec'], ['detailedExitcode']],
+  [['apply'], ['showReads'], CONFIRMED],
+  [['apply'], ['maxAgeMs'], missing('confirm', '--confirm')],
+  [['adopt'], ['allowSelfLockout', 'allowUsedServices', 'includeFound', 'rollback', 'showReads']],
+  [['adopt', 'destroy'], ['detailedExitcode'], CONFIRMED],
+  [['destroy'], ['rollback', 'showReads']],
+  [['exec'], ['includeFound', 'showReads']],
+  [['plan', 'apply', 'adopt', 'destroy', 'exec'], ['impersonate'], EMULATED],
+  [['drift', 'orphans', 'recover', 'inventory', 'doctor'], ['impersonate', 'credential', 'endpoint'], EMULATED],
+  [['drift', 'recover'], ['sets', 'workload', 'allowPaths'], NO_PLAYBOOK],
+  [['drift'], ['guardOrg'], NO_PLAYBOOK],
+  [['orphans'], ['leaveOut'], missing('grants', '--grants')],
+  [['orphans'], ['includeFound'], missing('planDestroy', '--plan-destroy')],
+  [['forget'], ['endpoint'], EMULATED],
+  [['import'], ['impersonate', 'yc', 'parallelism', 'emulator'], given('fromTerraform', '--from-terraform')],
+  [['log'], ['head', 'at', 'endpoint'], subcommand('show')],
+  [['log'], ['stack', 'targets', 'limit', 'at', 'endpoint', 'readEventlogs'], subcommand('verify')],
+  [['log'], ['targets', 'limit', 'head'], subcommand('owned')],
+  [['emulator'], ['folder', 'config'], subcommand('google')],
+  [['emulator'], ['port', 'latencyMs'], subcommand('yc')],
+  [['emulator'], ['port', 'latencyMs', 'state', 'folder', 'seed'], subcommand('reset')],
+  [['explain'], ['apiVersion'], FOR_A_CODE],
+];
+
+export function idleFlags(verb: string, line: CommandLine): readonly Diagnostic[] {
+  return IDLE_FLAGS.flatMap(([verbs, names, when]) => {
+    if (!verbs.includes(verb) || when?.holds(line) === false) return [];
+    return withoutEffect(line.flags, names, `on infra ${verb}${when === undefined ? '' : ` ${when.words}`}`);
+  });
+}
+
+/** One warning for each of these flags that is given. Their values are not repeated, because they may be secret. */
+export function withoutEffect(flags: Flags, names: readonly FlagName[], where: string): readonly Diagnostic[] {
+  const words = names.flatMap((name) => flagWords(flags, name)[0] ?? []);
+  return words.map((word) => diagnostic('FLAG_UNUSED', `${word} has no effect ${where}.`));
+}
+
+/** Call it before parsing. Afterwards, the returned function warns of each flag whose value a later one replaced. */
+export function watchRepeats(parser: Command): () => readonly Diagnostic[] {
+  const values = new Map<string, unknown>();
+  const replaced = new Set<string>();
+  for (const option of parser.options) {
+    parser.on(`option:${option.name()}`, () => {
+      const key = option.attributeName();
+      const value = parser.getOptionValue(key);
+      if (!Array.isArray(value) && values.has(key) && values.get(key) !== value) replaced.add(option.name());
+      values.set(key, value);
+    });
+  }
+  return () =>
+    [...replaced].map((name) =>
+      diagnostic('FLAG_UNUSED', `Only the last --${name} counts: the earlier value has no effect.`),
+    );
+}
