@@ -49,7 +49,7 @@ export const PRUNE_FLAGS = [
 /** A verb that lacks one of these says that it has no meaning there, not that it is unknown. */
 const COMMON_FLAGS = {
   sets: repeated('--set <path=value>', 'set a workload value, such as projects[0].id=p1 (repeatable)'),
-  workload: single('--workload <file>', 'a YAML file that is merged into workload'),
+  workloads: repeated('--workload <file>', 'a YAML file that is merged into workload (repeatable; later files win)'),
   stack: single('--stack <stack>', 'the stack for steps that set none', stackName),
   reconcile: oneOf(
     '--reconcile <mode>',
@@ -176,7 +176,7 @@ const TERMINAL_FLAGS: FlagList = ['quiet', 'verbose', 'logFormat', 'color'];
 export const OUTPUT_FLAGS: FlagList = ['format', ...TERMINAL_FLAGS];
 export const LOG_FLAGS: FlagList = ['eventlog', 'readEventlogs', 'skipInvalid'];
 /** The workload of a playbook, and the logs that it is compared with. */
-export const INPUT_FLAGS: FlagList = ['sets', 'workload', ...LOG_FLAGS];
+export const INPUT_FLAGS: FlagList = ['sets', 'workloads', ...LOG_FLAGS];
 const ACCESS_FLAGS: FlagList = ['allowEndpoints', 'impersonate', 'yc'];
 const STEP_FLAGS: FlagList = ['stack', 'reconcile', 'targets', 'steps', 'excludes'];
 const RUN_FLAGS: FlagList = ['timeoutMs', 'offline', 'emulator', 'parallelism', 'failFast', 'lockTimeoutMs'];

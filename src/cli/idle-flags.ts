@@ -41,7 +41,7 @@ export const IDLE_FLAGS: readonly Idle[] = [
   [['exec'], ['includeFound', 'showReads']],
   [['plan', 'apply', 'adopt', 'destroy', 'exec'], ['impersonate'], EMULATED],
   [['drift', 'orphans', 'recover', 'inventory', 'doctor'], ['impersonate', 'credential', 'endpoint'], EMULATED],
-  [['drift', 'recover'], ['sets', 'workload', 'allowPaths'], NO_PLAYBOOK],
+  [['drift', 'recover'], ['sets', 'workloads', 'allowPaths'], NO_PLAYBOOK],
   [['drift'], ['guardOrg'], NO_PLAYBOOK],
   [['orphans'], ['leaveOut'], missing('grants', '--grants')],
   [['orphans'], ['includeFound'], missing('planDestroy', '--plan-destroy')],

@@ -87,7 +87,9 @@ const storedPlan = z.object({
   source: z.object({
     ...playbookFile,
     sets: texts,
-    workload: nullableText,
+    workloads: z._default(z.array(z.object({ path: z.string(), text: nullableText })), []),
+    // Up to 0.2.0, a plan had one workload file and did not keep its path.
+    workload: z.optional(nullableText),
     others: z.optional(z.array(z.object(playbookFile))),
   }),
   saved_at: z.iso.datetime(),
@@ -100,10 +102,18 @@ export function parseStoredPlan(text: string, digest: string) {
   const { data: file } = storedPlan.safeParse(parseJson(text));
   if (file?.plan.digest !== digest || digestOf(file.digest_input) !== digest) return null;
   const { verb, options, saved_at: savedAt, digest_input: digestInput } = file;
-  const { sets, workload, others = [], ...first } = file.source;
+  const { sets, workload, workloads: listed, others = [], ...first } = file.source;
+  const workloads = typeof workload === 'string' ? [{ path: '<workload file>', text: workload }] : listed;
   const files = [first, ...others].map(({ full_path, ...rest }) => ({ ...rest, fullPath: full_path }));
   // The plan's unchecked keys are only printed.
-  return { verb, options, source: { files, sets, workload }, savedAt, plan: file.plan as unknown as Plan, digestInput };
+  return {
+    verb,
+    options,
+    source: { files, sets, workloads },
+    savedAt,
+    plan: file.plan as unknown as Plan,
+    digestInput,
+  };
 }
 
 function parseJson(text: string): unknown {

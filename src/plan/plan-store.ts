@@ -49,9 +49,9 @@ export async function loadPlan(folder: string, digest: string): Promise<StoredPl
   );
 }
 
-function encode({ verb, options, source: { files, sets, workload }, savedAt, plan, digestInput }: StoredPlan): object {
+function encode({ verb, options, source: { files, sets, workloads }, savedAt, plan, digestInput }: StoredPlan): object {
   const [first, ...others] = files.map(({ fullPath, ...rest }) => ({ ...rest, full_path: fullPath }));
-  const source = { ...first, sets, workload, others: others.length === 0 ? undefined : others };
+  const source = { ...first, sets, workloads, others: others.length === 0 ? undefined : others };
   return { verb, options, source, saved_at: savedAt, plan, digest_input: digestInput };
 }
 

@@ -33,8 +33,8 @@ export interface PlanSource {
   readonly files: readonly PlaybookFile[];
   /** Each `--set` as typed: `a.b=value`. */
   readonly sets: readonly string[];
-  /** The text of the `--workload` file. */
-  readonly workload: string | null;
+  /** The `--workload` files, in order. */
+  readonly workloads: readonly Pick<PlaybookFile, 'path' | 'text'>[];
 }
 
 /** A file that is given twice, under whatever path, counts once. */
@@ -75,8 +75,8 @@ export function parseFile({ text: stored, ...file }: PlaybookFile) {
   return { ...file, sha256: sha256Hex(text), tree, findings };
 }
 
-export function mentions({ files, sets, workload }: PlanSource, word: string): boolean {
-  return [...files.map(({ text }) => text), workload, ...sets].some((text) => text?.includes(word));
+export function mentions({ files, sets, workloads }: PlanSource, word: string): boolean {
+  return [...[...files, ...workloads].map(({ text }) => text), ...sets].some((text) => text?.includes(word));
 }
 
 /** False if `storableSource` has dropped the texts. */
@@ -92,7 +92,7 @@ const NAMES_ONLY = /^credentials?$|_(?:env|file|name|id)$/;
 /** Drops all texts from the source if any of them may contain a secret, even in a step that infra skips. */
 export function storableSource(source: PlanSource, playbook: Playbook, tokens: ReadonlySet<string>): PlanSource {
   const files = source.files.flatMap((file) => [file, ...Object.values(file.data ?? {}).flat()]);
-  const texts = [...files.map(({ text }) => text ?? ''), source.workload ?? ''];
+  const texts = [...files, ...source.workloads].map(({ text }) => text ?? '');
   const setsAsYaml = source.sets.map((set) => set.replace(/^.*?([^.[\]=]+)=/, '$1: '));
   const isSecret =
     containsSecret([...texts, ...source.sets].join('\n'), tokens) ||
@@ -100,7 +100,9 @@ export function storableSource(source: PlanSource, playbook: Playbook, tokens: R
     [...texts, ...setsAsYaml].some(hasSecretKey);
   if (!isSecret) return source;
   const withoutTexts = source.files.map(({ path, fullPath }) => ({ path, fullPath, text: null }));
-  return { files: withoutTexts, sets: [], workload: null };
+  // Keys and paths stay, so that a hint can repeat the command.
+  const sets = source.sets.map((set) => `${set.split('=', 1)[0]}=...`);
+  return { files: withoutTexts, sets, workloads: source.workloads.map(({ path }) => ({ path, text: null })) };
 }
 
 function hasSecretKey(text: string): boolean {

@@ -22,8 +22,6 @@ export interface LoadSettings {
   readonly catalogues: Catalogues;
   /** The absolute folders of `--allow-path`. */
   readonly allowedFolders?: readonly string[];
-  /** The name of the `--workload` file in messages. */
-  readonly workloadPath?: string | null;
   /** The variables that the caller exposes. */
   readonly env?: JsonObject;
   readonly project?: ProjectConfig | null;
@@ -74,8 +72,8 @@ async function readInputs(file: ParsedFile, source: PlanSource, settings: LoadSe
   const { findings } = file;
   const written = readPlaybook(file.tree, findings);
   if (written === null) return null;
-  const { allowedFolders = [], workloadPath = null, executionId = null, env = {} } = settings;
-  const workload = readWorkload(written.workload, { ...source, workloadPath, isExec: executionId !== null }, findings);
+  const { allowedFolders = [], executionId = null, env = {} } = settings;
+  const workload = readWorkload(written.workload, { ...source, isExec: executionId !== null }, findings);
   const data = written.data && (await (await import('./data-files.ts')).readData(written.data, file, allowedFolders));
   if (written.data !== null && data === null) return null;
   const variables = { origin: written.root.origin, workload, data: data?.tree ?? null, env };

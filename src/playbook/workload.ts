@@ -6,21 +6,22 @@ import { asMap } from './yaml/shape.ts';
 import { child, filled, type MapNode, mapNode, mergeMaps, Origin, scalarNode, type TreeNode } from './yaml/tree.ts';
 
 interface WorkloadOverrides extends PlanSource {
-  readonly workloadPath: string | null;
   /** Only `infra exec` keeps the playbook's `workload.action`. */
   readonly isExec: boolean;
 }
 
 const COMMAND_LINE = { origin: new Origin('--set', ''), offset: 0 };
 
-/** Overrides the playbook's workload with the verb's action, then `--workload`, then each `--set`. */
+/** Overrides the playbook's workload with the verb's action, then each `--workload`, then each `--set`. */
 export function readWorkload(own: MapNode | null, overrides: WorkloadOverrides, findings: Findings): TreeNode {
-  const { isExec, workload: text, workloadPath, sets } = overrides;
+  const { isExec, workloads, sets } = overrides;
   let workload = own ?? mapNode([], COMMAND_LINE);
   if (!isExec) workload = withEntry(workload, 'action', scalarNode('apply', COMMAND_LINE));
-  const tree = text === null ? null : readYaml(text, workloadPath ?? 'the workload file', findings);
-  const map = asMap(tree, 'A workload file', findings);
-  if (map !== null) workload = mergeMaps(workload, map);
+  for (const { path, text } of workloads) {
+    const tree = text === null ? null : readYaml(text, path, findings);
+    const map = asMap(tree, 'A workload file', findings);
+    if (map !== null) workload = mergeMaps(workload, map);
+  }
   return sets.reduce<TreeNode>((before, set) => applySet(before, set, findings) ?? before, workload);
 }
 

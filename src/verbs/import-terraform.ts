@@ -51,7 +51,7 @@ export async function importTerraform(request: TerraformImport): Promise<ImportR
 
 async function check(text: string, catalogues: Catalogues): Promise<Prepared | readonly Diagnostic[]> {
   const files = [{ path: 'playbook', fullPath: 'playbook', text, data: {} }];
-  const [loaded] = await loadPlaybooks({ files, sets: [], workload: null }, { catalogues });
+  const [loaded] = await loadPlaybooks({ files, sets: [], workloads: [] }, { catalogues });
   const { playbook = null, diagnostics = [] } = loaded ?? {};
   try {
     return playbook === null ? diagnostics : prepare({ catalogues }, playbook, DEFAULT_OPTIONS, 'plan');

@@ -103,8 +103,8 @@ describe('interrupts', () => {
 });
 
 describe('the command that applies a plan', () => {
-  const flags = { ...readFlags(new Command()), sets: ['a=b c'], stack: 'prod', targets: ['x[1]'], emulator: true };
-  const source = { files: [{ path: '-p.yaml', fullPath: '/x/-p.yaml', text: 'text' }], sets: [], workload: null };
+  const flags = { ...readFlags(new Command()), stack: 'prod', targets: ['x[1]'], emulator: true };
+  const source = { files: [{ path: '-p.yaml', fullPath: '/x/-p.yaml', text: 'text' }], sets: ['a=b c'], workloads: [] };
 
   const context = (change: Partial<PlanSource> = {}, file: string | null = null) => ({
     flags,
@@ -129,7 +129,7 @@ describe('the command that applies a plan', () => {
     ['destroy', 'cloud', 'my org.yaml', "infra destroy 'my org.yaml'"],
     ['plan', 'emulator', '-x.yaml', 'infra apply ./-x.yaml --emulator'],
   ] as const)('%s on %s of %s is confirmed by %s', (command, target, path, line) => {
-    const run = context({ files: [{ path, fullPath: `/x/${path}`, text: 'text' }] });
+    const run = context({ sets: [], files: [{ path, fullPath: `/x/${path}`, text: 'text' }] });
     const given = { ...readFlags(new Command()), emulator: target === 'emulator' };
     expect(applyCommandFor(command, { ...run, flags: given }, false)).toBe(line);
   });
@@ -141,7 +141,11 @@ describe('the command that applies a plan', () => {
 
   it('leaves values out where a token is among them', () => {
     expect(
-      applyCommandFor('apply', context({ files: [{ path: '-p.yaml', fullPath: '/x/-p.yaml', text: null }] }), true),
+      applyCommandFor(
+        'apply',
+        context({ sets: ['a=...'], files: [{ path: '-p.yaml', fullPath: '/x/-p.yaml', text: null }] }),
+        true,
+      ),
     ).toContain('--set a=...');
   });
 });

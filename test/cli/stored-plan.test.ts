@@ -73,7 +73,13 @@ describe('a credential that is not among the configured ones', () => {
     const notes = JSON.parse(planned.stdout).diagnostics.filter(
       ({ code }: { readonly code: string }) => code === 'CREDENTIAL_NAME_UNUSED',
     );
-    expect(notes).toMatchObject([{ severity: 'note', source: { file: 'p.yaml' } }]);
+    expect(notes).toMatchObject([
+      {
+        severity: 'note',
+        detail: expect.stringMatching(/infra uses (your own login|the token in)/),
+        source: { file: 'p.yaml' },
+      },
+    ]);
     expect(await runInfra(['plan', 'p.yaml', '--offline'], { cwd, env })).toMatchObject({ code: 0 });
   });
 });

@@ -35,7 +35,7 @@ const plan: Plan = {
 const sourceWith = (text: string | null): PlanSource => ({
   files: [{ path: 'p.yaml', fullPath: '/x/p.yaml', text }],
   sets: ['a=b'],
-  workload: null,
+  workloads: [],
 });
 const source = sourceWith('metadata: {}\n');
 const stored: StoredPlan = {
@@ -120,14 +120,18 @@ describe('the source of a plan', () => {
     ['a step with a token', source, { ...auth, token: 'abc' }],
     ['a token in a step of another kind', sourceWith('headers:\n  Authorization: Bearer abc\n'), null],
     ['a token in one line', sourceWith('auth: {type: bearer, "token": abc}'), null],
-    ['a password in the workload file', { ...source, workload: 'db_password: hunter2\n' }, null],
+    [
+      'a password in the workload file',
+      { ...source, workloads: [{ path: 'w.yaml', text: 'db_password: hunter2\n' }] },
+      null,
+    ],
     ['a token of the caller in a comment', sourceWith('# 0123456789\n'), auth],
     ['a secret in a --set', { ...source, sets: ['db.secret=hunter2'] }, null],
   ])('is left out with %s', (_name, given, used) => {
     expect(storableSource(given, playbook(used), new Set(['0123456789']))).toEqual({
       ...sourceWith(null),
-      sets: [],
-      workload: null,
+      sets: [expect.stringMatching(/^[\w.]+=\.{3}$/)],
+      workloads: given.workloads.map(({ path }) => ({ path, text: null })),
     });
   });
 });

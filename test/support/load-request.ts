@@ -17,7 +17,11 @@ export function loadRequest(
 }
 
 export async function loadPlaybook({ path, text, sets = [], workloadFile, ...settings }: LoadRequest) {
-  const source = { files: [{ path, fullPath: path, text, data: {} }], sets, workload: workloadFile?.text ?? null };
-  const [result] = await loadPlaybooks(source, { ...settings, workloadPath: workloadFile?.path ?? null });
+  const source = {
+    files: [{ path, fullPath: path, text, data: {} }],
+    sets,
+    workloads: workloadFile ? [workloadFile] : [],
+  };
+  const [result] = await loadPlaybooks(source, settings);
   return result as LoadResult;
 }

@@ -4,7 +4,7 @@ import { renderPlan } from '../../views/human/plan.ts';
 import type { CommandSpec } from '../command.ts';
 import { EXIT, type ExitCode, exitOfPlan, interruptedBy, strongest } from '../exit-codes.ts';
 import { OUTPUT_FLAGS, PLAYBOOK_FLAGS, PRUNE_FLAGS } from '../flags.ts';
-import { applyCommandFor, completeReport } from '../output/next-command.ts';
+import { applyCommandFor, asPlanned, completeReport } from '../output/next-command.ts';
 import { openPlaybook, openStoredPlan } from '../playbooks/open.ts';
 import { reviewedPlan } from '../playbooks/stored-plan.ts';
 import { applyPlan } from '../run/apply-plan.ts';
@@ -32,7 +32,7 @@ async function apply(call: Call): Promise<ExitCode> {
   }
   if (confirm === null) return runPlaybook(call, await openPlaybook(call), askAndApply);
   const loaded = await (hasPlaybook ? openPlaybook(call) : openStoredPlan(call, confirm));
-  return runPlaybook(call, loaded, async (run) => {
+  return runPlaybook(hasPlaybook ? call : asPlanned(call, loaded), loaded, async (run) => {
     const reviewed = await reviewedPlan(loaded, confirm);
     if (maxAgeMs !== null) requireSavedSince(reviewed?.savedAt ?? null, host.now() - maxAgeMs);
     return applyPlan(run, { confirm, reviewed });

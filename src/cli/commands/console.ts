@@ -15,7 +15,7 @@ export const command: CommandSpec = {
     ['<playbook>', 'the playbook'],
     ['[expression...]', 'default: one for each line of stdin'],
   ],
-  flags: ['sets', 'workload', 'allowPaths', 'config', reworded('color', 'no colour')],
+  flags: ['sets', 'workloads', 'allowPaths', 'config', reworded('color', 'no colour')],
   examples: ["infra console org.yaml 'workload.teams | length'", 'infra console org.yaml --set env=prod'],
   run: withOutput('console', evaluateAll),
 };

@@ -22,6 +22,10 @@ export function completeCommands(run: HintContext, text: string, urn: string | n
   if (urn !== null)
     for (const before of ['infra forget', 'infra why', '--abandon'])
       quoted = quoted.replaceAll(`${before} ${urn}`, () => `${before} ${shellQuote(urn)}`);
+  if (run.loaded != null) {
+    const playbook = [...sourceWords(run.loaded.source), ...flagWords(run.flags, 'stack')];
+    quoted = quoted.replaceAll(' <playbook>', () => ` ${shellCommand(playbook)}`);
+  }
   return quoted.replace(COMMAND, (command, verb: string, rest: string) => {
     const words = contextWords(run, verb, /^ [^-]/.test(rest));
     if (words.length === 0 || COMPLETED.test(rest)) return command;
@@ -67,7 +71,7 @@ export function contextWords(run: HintContext, verb: string, hasOperand = true):
   const { host, loaded } = run;
   const file = loaded?.config.file ?? null;
   const flags = { ...run.flags, config: run.flags.config ?? (isFoundFrom(file, host.cwd) ? null : file) };
-  const playbook = loaded == null || hasOperand ? [] : sourceWords(flags, loaded.source);
+  const playbook = loaded == null || hasOperand ? [] : sourceWords(loaded.source);
   if (['plan', 'apply', 'adopt', 'destroy'].includes(verb)) {
     const allowEndpoints = [...new Set([...flags.allowEndpoints, ...originsOf([flags.endpoint])])];
     const stack = playbook.length === 0 ? [] : flagWords(flags, 'stack');
@@ -102,7 +106,7 @@ export function applyCommandFor(planned: PlanVerb, { flags, loaded, host }: Appl
   if (verb === 'apply' && isSaved && hasTexts(loaded.source) && isFoundFrom(loaded.config.file, host.cwd))
     return shellCommand(['infra', verb, ...callerWords(flags)]);
   const options = flagWords(flags, 'stack', 'reconcile', 'targets', 'excludes', ...OVERRIDE_FLAGS, 'prune', 'rollback');
-  return shellCommand(['infra', verb, ...sourceWords(flags, loaded.source), ...options, ...callerWords(flags)]);
+  return shellCommand(['infra', verb, ...sourceWords(loaded.source), ...options, ...callerWords(flags)]);
 }
 
 /** Flags that a stored plan never keeps, because only the caller may set them. */
@@ -111,14 +115,22 @@ function callerWords(flags: Flags): readonly string[] {
   return [...logs, ...flagWords(flags, 'guardOrg', 'allowEndpoints', 'impersonate', 'yc', 'allowPaths')];
 }
 
-/** The playbooks and their workload. The values of `--set` are left out if one of them may be a token. */
-function sourceWords(flags: Flags, source: PlanSource): readonly string[] {
-  const sets = hasTexts(source) ? flags.sets : flags.sets.map((set) => `${set.split('=', 1)[0]}=...`);
-  return [...pathWords(source), ...flagWords({ ...flags, sets }, 'sets', 'workload')];
+/** The playbooks and their workload. */
+function sourceWords({ files, sets, workloads }: PlanSource): readonly string[] {
+  return [
+    ...files.map(({ path }) => pathWord(path)),
+    ...sets.flatMap((set) => ['--set', set]),
+    ...workloads.flatMap(({ path }) => ['--workload', path]),
+  ];
 }
 
-export function pathWords(source: PlanSource): readonly string[] {
-  return source.files.map(({ path }) => pathWord(path));
+/** A run of a stored plan with the flags that it was planned with, so that its hints repeat them. */
+export function asPlanned<Run extends HintContext>(
+  run: Run,
+  { options, config }: Pick<LoadedPlaybook, 'options' | 'config'>,
+): Run {
+  const { guard, stack, ...planned } = options;
+  return { ...run, flags: { ...run.flags, ...planned, stack: stack === config.stack ? null : stack } };
 }
 
 export function pathWord(path: string): string {

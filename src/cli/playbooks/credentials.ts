@@ -1,6 +1,6 @@
 import { type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
 import { didYouMean } from '../../core/nearest.ts';
-import type { Playbook } from '../../core/step.ts';
+import type { AuthSpec, Playbook } from '../../core/step.ts';
 import type { CallerConfig } from '../../playbook/config/caller.ts';
 import type { TokenOf } from '../../playbook/secrets.ts';
 import type { Call } from '../run/call.ts';
@@ -10,8 +10,8 @@ import { tokenInFile } from '../wiring/google.ts';
 export function checkCredentialNames({ steps }: Playbook, configured: readonly string[]): readonly Diagnostic[] {
   const named = steps.flatMap(({ skip, auth, address, source, positions }) => {
     const name = auth?.credential ?? null;
-    if (skip !== null || name === null || configured.includes(name)) return [];
-    return [{ name, address, source: positions.get('auth.credential') ?? positions.get('auth') ?? source }];
+    if (skip !== null || auth === null || name === null || configured.includes(name)) return [];
+    return [{ name, auth, address, source: positions.get('auth.credential') ?? positions.get('auth') ?? source }];
   });
   if (configured.length > 0) {
     return named.map(({ name, address, source }) => {
@@ -19,11 +19,20 @@ export function checkCredentialNames({ steps }: Playbook, configured: readonly s
       return diagnostic('UNKNOWN_CREDENTIAL', detail, { address, source, hint: didYouMean(name, configured) });
     });
   }
-  const firstUses = new Map(named.toReversed().map(({ name, source }) => [name, source]));
-  return [...firstUses].reverse().map(([name, source]) => {
-    const detail = `Your own config.yaml has no credentials, so the name ${name} has no effect: the rest of the auth block is used.`;
-    return diagnostic('CREDENTIAL_NAME_UNUSED', detail, { source });
+  const firstUses = new Map(named.toReversed().map((use) => [use.name, use]));
+  return [...firstUses].reverse().map(([name, { auth, source }]) => {
+    const detail = `Your own config.yaml has no credentials, so the name ${name} has no effect. infra uses ${loginOf(auth)}.`;
+    return diagnostic('CREDENTIAL_NAME_UNUSED', detail, {
+      source,
+      hint: `to use another login, add credentials.${name} to your config.yaml`,
+    });
   });
+}
+
+function loginOf({ type, tokenEnv }: AuthSpec): string {
+  if (type === 'yc_profile') return 'your own login: the active profile of yc';
+  if (type === 'bearer') return `the token in ${tokenEnv ?? 'the playbook'}`;
+  return 'your own login: the application default credentials (GOOGLE_APPLICATION_CREDENTIALS, else your gcloud login, else the service account of this machine)';
 }
 
 /** The variables that a playbook's `token_env` may name. */

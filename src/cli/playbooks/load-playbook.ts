@@ -17,7 +17,6 @@ export async function loadPlaybook(call: Call, { config, source, options }: Play
   const settings: LoadSettings = {
     catalogues: CATALOGUES,
     allowedFolders: flags.allowPaths.map((path) => resolve(host.cwd, path)),
-    workloadPath: flags.workload,
     env: config.env,
     project: config.project,
     callerGuard: options.guard,

@@ -4,15 +4,15 @@ import { type GuardSpec, NO_GUARD } from '../../core/step.ts';
 import type { VerbOptions } from '../../plan/ports.ts';
 import { hasTexts, readNonEmptyFile, readPlaybookFiles, storableSource } from '../../playbook/files.ts';
 import { writtenTokens } from '../../playbook/secrets.ts';
-import { shellCommand } from '../../views/shell.ts';
 import { type Flags, flagWords } from '../flags.ts';
 import type { Host } from '../host/host.ts';
-import { pathWords } from '../output/next-command.ts';
+import { applyCommandFor, asPlanned } from '../output/next-command.ts';
 import type { Call, VerbName } from '../run/call.ts';
 import { type Configuration, readConfiguration } from '../workspace/configuration.ts';
 import { type LoadedPlaybook, localLogWarning, workspaceOf } from '../workspace/workspace.ts';
 import { checkCredentialNames, knownTokens } from './credentials.ts';
 import { loadPlaybook, type PlaybookInputs } from './load-playbook.ts';
+import { overruledByPlaybook, overruledByStoredPlan } from './overruled-flags.ts';
 import { asDamagedPlan, planToApply } from './stored-plan.ts';
 
 /** Reads one playbook, or several for one plan. Throws DiagnosticError with every error. */
@@ -21,11 +21,13 @@ export async function openPlaybook(call: Call, paths = call.operands): Promise<L
   const files = await readPlaybookFiles(host.cwd, paths);
   const [first, ...others] = files.map(({ path }) => path);
   if (first === undefined) throw failure('USAGE', 'No playbook is given.');
-  const workload = flags.workload === null ? null : await readText(host, flags.workload);
+  const workloads = await Promise.all(
+    flags.workloads.map(async (path) => ({ path, text: await readText(host, path) })),
+  );
   const read = await sharedConfiguration(call, first, others);
   // An untrusted playbook gets neither environment variables nor credentials.
   const config = flags.untrusted ? { ...read, env: {}, credentials: {} } : read;
-  const source = { files, sets: flags.sets, workload };
+  const source = { files, sets: flags.sets, workloads };
   return openSource(call, { config, source, options: optionsOf(flags, config) });
 }
 
@@ -49,14 +51,16 @@ export async function openStoredPlan(call: Call, digest: string): Promise<Loaded
   const config = await readConfiguration(call);
   const stored = await planToApply(call, config, digest);
   const { verb, source } = stored;
-  const confirmWith = (name: string) => shellCommand(['infra', name, ...pathWords(source), '--confirm', digest]);
+  const planned = { ...asPlanned(call, { options: stored.options, config }), loaded: { source, config } };
+  const confirmation = `${applyCommandFor(verb, planned, false)} --confirm ${digest}`;
   if (verb === 'adopt' || verb === 'destroy') {
     const detail = `The digest ${digest} belongs to infra ${verb}, and only that command can confirm it. Nothing was sent.`;
-    throw failure('DIGEST_STALE', detail, confirmWith(verb));
+    throw failure('DIGEST_STALE', detail, confirmation);
   }
   if (!hasTexts(source)) {
-    const detail = 'The playbook of this plan holds a token, so it is not kept: give the playbook again.';
-    throw failure('CONFIRM_REQUIRED', detail, confirmWith('apply'));
+    const detail =
+      'The playbook of this plan may hold a token or another secret, so it is not kept: give the playbook again.';
+    throw failure('CONFIRM_REQUIRED', detail, confirmation);
   }
   const options = {
     ...stored.options,
@@ -65,7 +69,8 @@ export async function openStoredPlan(call: Call, digest: string): Promise<Loaded
     allowUsedServices: flags.allowUsedServices || stored.options.allowUsedServices,
     rollback: flags.rollback && stored.options.rollback,
   };
-  return openSource(call, { config, source, options }, digest);
+  const loaded = await openSource(call, { config, source, options }, digest);
+  return { ...loaded, notices: [...loaded.notices, ...overruledByStoredPlan(flags, stored.options)] };
 }
 
 async function openSource(call: Call, inputs: PlaybookInputs, storedDigest?: string): Promise<LoadedPlaybook> {
@@ -78,15 +83,16 @@ async function openSource(call: Call, inputs: PlaybookInputs, storedDigest?: str
     throw storedDigest === undefined ? error : asDamagedPlan(error, storedDigest);
   });
   const notices = [...config.notices, ...diagnostics];
-  if (NAMES_CREDENTIALS.has(command)) {
+  if (RUNS_STEPS.has(command)) {
     const credentials = options.emulator ? [] : checkCredentialNames(playbook, Object.keys(config.credentials));
     throwErrors(credentials);
+    if (storedDigest === undefined) notices.push(...overruledByPlaybook(call, { playbook, options }));
     notices.push(...(options.offline ? offlineEmulatorNote(flags, options) : credentials));
   }
   const mayWrite = mustWrite || (command === 'exec' && playbook.steps.some((step) => step.dryRun === false));
   if (mayWrite) notices.push(...localLogWarning(host, workspace, options.emulator));
   const storable = storableSource(source, playbook, writtenTokens(playbook.steps, tokenOf));
-  return { ...workspace, playbook, scope, source: storable, options, mayWrite, notices };
+  return { ...workspace, playbook, scope, source: storable, fullSource: source, options, mayWrite, notices };
 }
 
 /** Offline wins over --emulator. The note keeps the user from thinking that the emulator was read. */
@@ -96,8 +102,8 @@ function offlineEmulatorNote(flags: Flags, { emulator }: VerbOptions): readonly 
   return [diagnostic('EMULATOR_NOT_ASKED', detail)];
 }
 
-/** Verbs that take their auth from the playbook. */
-const NAMES_CREDENTIALS: ReadonlySet<VerbName> = new Set<VerbName>(['plan', 'apply', 'exec', 'adopt', 'destroy']);
+/** Verbs that run the steps, and take their auth from the playbook. */
+const RUNS_STEPS: ReadonlySet<VerbName> = new Set<VerbName>(['plan', 'apply', 'exec', 'adopt', 'destroy']);
 const WRITES_WHEN_CONFIRMED: ReadonlySet<VerbName> = new Set<VerbName>(['adopt', 'destroy']);
 
 /** Messages show the path as given, so that they don't depend on the current folder. */
@@ -143,7 +149,7 @@ function mergeGuards(a: GuardSpec | null, b: GuardSpec | null): GuardSpec | null
 
 /** A stored plan already has its own values for these flags. */
 function refusePlaybookFlags(flags: Flags): void {
-  const names = ['sets', 'workload', 'stack', 'reconcile', 'targets', 'excludes'] as const;
+  const names = ['sets', 'workloads', 'stack', 'reconcile', 'targets', 'excludes'] as const;
   const given = names.flatMap((name) => flagWords(flags, name)[0] ?? []);
   if (given.length > 0)
     throw failure('USAGE', `${given.join(', ')}: without a playbook the stored plan is applied as it was planned.`);

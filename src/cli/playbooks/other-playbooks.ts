@@ -3,7 +3,7 @@ import { dirname, join, relative, resolve } from 'node:path';
 import { type Diagnostic, diagnostic, diagnosticsOf, throwErrors } from '../../core/diagnostics.ts';
 import type { Playbook } from '../../core/step.ts';
 import { linkSteps } from '../../plan/link.ts';
-import { hasTexts, type PlaybookFile, readPlaybookFiles } from '../../playbook/files.ts';
+import { type PlaybookFile, readPlaybookFiles } from '../../playbook/files.ts';
 import { expandGlobs } from '../../playbook/globs.ts';
 import type { Call } from '../run/call.ts';
 import { CATALOGUES } from '../wiring/catalogues.ts';
@@ -40,7 +40,7 @@ async function refuseMissedPlaybooks({ file, playbooks }: Configuration): Promis
 /** Loads the playbooks of infra.yaml that are not part of this run. Throws DiagnosticError. */
 export async function loadOtherPlaybooks(
   call: Call,
-  { config, source, options }: LoadedPlaybook,
+  { config, fullSource: source, options }: LoadedPlaybook,
 ): Promise<readonly Playbook[]> {
   const { cwd } = call.host;
   await refuseMissedPlaybooks(config);
@@ -57,8 +57,7 @@ export async function loadOtherPlaybooks(
     return playbooks;
   } catch (error) {
     if (!diagnosticsOf(error).some(mayNeedOtherPlaybook)) throw error;
-    const given = hasTexts(source) ? source.files : await readPlaybookFiles(cwd, [...own]);
-    return [await loadTogether([...given, ...files])];
+    return [await loadTogether([...source.files, ...files])];
   }
 }
 

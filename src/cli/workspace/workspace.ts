@@ -25,7 +25,10 @@ export interface LoadedPlaybook extends Workspace {
   readonly playbook: Playbook;
   /** The variables of the playbook's templates. */
   readonly scope: RenderContext;
+  /** Safe to store and to print. */
   readonly source: PlanSource;
+  /** With its texts, even if they hold a secret. */
+  readonly fullSource: PlanSource;
   readonly options: VerbOptions;
   /** Whether the run may change the cloud. */
   readonly mayWrite: boolean;

@@ -114,7 +114,7 @@ it('an absent resource is listed and not adopted (exit 2); adopting only that on
   expectExit(planned, 0);
   expect(codesOf(stepAt(planned.document, 'new').diagnostics)).toEqual(['ADOPT_ABSENT']);
   expectExit(done, 2);
-  expect(done.document.summary).toMatchObject({ adopted: 1 });
+  expect(done.document.summary).toMatchObject({ adopted: 1, absent: 1, noop: 0 });
   expectExit(await cloud.run(['adopt', 'playbook.yaml', '--target', 'new']), 5);
   const { document } = await json(cloud, verbPlanSchema, 'adopt', 'playbook.yaml', '--target', 'new');
   expectExit(await cloud.run(['adopt', 'playbook.yaml', '--target', 'new', '--confirm', document.digest ?? '']), 5);
