@@ -1,6 +1,7 @@
+import type { FieldDiff } from './comparison.ts';
 import type { OwnershipModel } from './fold.ts';
-import type { FieldDiff, Verdict } from './plan.ts';
-import type { FieldRule, Observation } from './resource.ts';
+import type { Verdict } from './plan.ts';
+import type { FieldRule, Observation, PresentObservation } from './resource.ts';
 import { display, isJsonObject, isKnown, type Json, type JsonObject, jsonEquals, type ValueObject } from './value.ts';
 
 /**
@@ -21,6 +22,12 @@ export function diffFields(
       diff[field] = { desired: display(wanted), actual: found };
   }
   return diff;
+}
+
+/** `desired`, with `null` for each undeclared field that the update clears. */
+export function withCleared(desired: ValueObject, { comparison }: PresentObservation): ValueObject {
+  const cleared = comparison?.cleared ?? [];
+  return cleared.length === 0 ? desired : { ...desired, ...Object.fromEntries(cleared.map((key) => [key, null])) };
 }
 
 export type FieldRules = Readonly<Record<string, FieldRule>>;

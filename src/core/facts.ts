@@ -45,7 +45,7 @@ export interface ProviderFact {
 /** The knowledge about single fields that each fact of a resource passes on to the next. It enters no digest. */
 export type FieldMemory = {
   /** Fields that left the playbook and are still live. `prunable`: a release after 0.2.0 applied the field. */
-  readonly dropped?: readonly { readonly path: string; readonly prunable: boolean }[];
+  readonly dropped?: readonly { readonly path: string; readonly prunable: boolean; readonly secret?: true }[];
   readonly spellings?: readonly Spelling[];
 };
 

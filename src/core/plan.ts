@@ -1,3 +1,4 @@
+import type { FieldDetails, FieldDiff } from './comparison.ts';
 import type { Diagnostic, SourcePosition } from './diagnostics.ts';
 import type { ExecutionId, ProviderFact } from './facts.ts';
 import type { Hold } from './hold.ts';
@@ -75,12 +76,7 @@ export type Verdict = (typeof VERDICTS)[number];
 export type RecordKind = 'own' | 'protect' | 'tombstone' | 'rename';
 export type PlanVerb = 'plan' | 'apply' | 'adopt' | 'destroy';
 
-export interface FieldDiff {
-  readonly desired: Json;
-  readonly actual: Json;
-}
-
-export interface PlanStep {
+export interface PlanStep extends FieldDetails {
   readonly address: string;
   readonly step: string;
   readonly action: string;

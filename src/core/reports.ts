@@ -1,11 +1,12 @@
+import type { FieldDetails, FieldDiff } from './comparison.ts';
 import type { Diagnostic } from './diagnostics.ts';
 import type { ExecutionId, ProviderFact } from './facts.ts';
-import type { FieldDiff, FORMAT_VERSION, UndeclaredEntry, Verdict } from './plan.ts';
+import type { FORMAT_VERSION, UndeclaredEntry, Verdict } from './plan.ts';
 import type { WriteChange } from './resource.ts';
 import type { ExactJson, Json, JsonObject } from './value.ts';
 
 /** One resource of a drift report, with its printed keys. */
-export interface DriftEntry {
+export interface DriftEntry extends FieldDetails {
   readonly urn: string;
   readonly stack: string;
   readonly drift: Verdict;

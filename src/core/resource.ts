@@ -1,3 +1,4 @@
+import type { Comparison } from './comparison.ts';
 import type { Code, Diagnostic } from './diagnostics.ts';
 import type { ResultShape, ResultSources } from './result-shape.ts';
 import type { GuardSpec, Step, StepKind } from './step.ts';
@@ -95,6 +96,7 @@ export type Observation =
       readonly warnings: readonly Diagnostic[];
       /** Obstacles such as folder contents, liens or a taken name. Errors among them block the step. */
       readonly blockers: readonly Diagnostic[];
+      readonly comparison?: Comparison;
       /** Matched by name alone. Another resource may have taken that name, so compare the id. */
       readonly byName?: boolean;
       /** The field to change first, if the usual order would cause a collision. */

@@ -246,3 +246,8 @@ function orElse(found: Json | undefined, value: Unknown): Value {
 export function scalarText(value: Json): string {
   return typeof value === 'string' ? value : JSON.stringify(value);
 }
+
+/** Ignores inherited members, because a map's key may be `constructor`. */
+export function memberOf(value: Json | undefined, key: string): Json | undefined {
+  return isJsonObject(value) && Object.hasOwn(value, key) ? value[key] : undefined;
+}

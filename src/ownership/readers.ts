@@ -1,4 +1,5 @@
 import { type Diagnostic, diagnostic } from '../core/diagnostics.ts';
+import type { FieldMemory } from '../core/facts.ts';
 import type { Declaration, Observation } from '../core/resource.ts';
 import type { Step } from '../core/step.ts';
 import { once } from '../core/value.ts';
@@ -77,4 +78,9 @@ export async function readTarget(opened: OpenedReader, target: Target, sessionOf
 
 export function unknownKind(urn: string): Diagnostic {
   return diagnostic('UNSUPPORTED', 'this version does not know how to read a resource of this kind.', { urn });
+}
+
+/** The target for reading a resource as one of its facts describes it. */
+export function recordedTarget(declaration: Declaration, resourceId: string | null, memory?: FieldMemory): Target {
+  return { ...declaredTarget(declaration, resourceId), history: { memory, isOurs: true, prunes: false } };
 }

@@ -1,5 +1,5 @@
 import { type Code, type Diagnostic, diagnostic, hasErrors, isError, quoteArgument } from '../core/diagnostics.ts';
-import { changeOf, diffFields } from '../core/diff.ts';
+import { changeOf, diffFields, withCleared } from '../core/diff.ts';
 import { groupBy } from '../core/graph.ts';
 import type { Observation, PresentObservation } from '../core/resource.ts';
 import { isJsonObject } from '../core/value.ts';
@@ -63,8 +63,9 @@ function compareFields(run: StepRun, live: PresentObservation): void {
     run.block(why, ...live.warnings);
     return;
   }
-  run.diff = diffFields(run.desired, live.actual, fields);
-  const { change, fixed } = changeOf(run.diff, fields);
+  run.diff = diffFields(withCleared(run.desired, live), live.actual, fields);
+  const cleared = live.comparison?.cleared.map((field) => [field, 'mutable'] as const) ?? [];
+  const { change, fixed } = changeOf(run.diff, { ...fields, ...Object.fromEntries(cleared) });
   if (live.softDeleted) run.decide('undelete', ...live.warnings);
   else if (change !== 'none' && hasErrors(live.blockers)) run.block(...live.blockers.filter(isError), ...live.warnings);
   else if (fixed.length > 0) run.block(immutableFields(fixed, hindrances), ...live.warnings);

@@ -1,4 +1,6 @@
+import type { FieldHistory } from '../core/comparison.ts';
 import { type Diagnostic, diagnostic, diagnosticsOf, faultOf, throwErrors } from '../core/diagnostics.ts';
+import type { Owned } from '../core/fold.ts';
 import { reasonText } from '../core/hold.ts';
 import { CHANGE_TRAITS, hasPendingWrite } from '../core/plan.ts';
 import type { WriteChange } from '../core/resource.ts';
@@ -11,9 +13,10 @@ import { readAsDeclared } from './live-steps.ts';
 import { addDeletionRisks, clearObstacles } from './obstacles.ts';
 import { findByNonce, noteOpenIntent } from './open-intents.ts';
 import type { VerbOptions } from './ports.ts';
-import { checkGuardOffline } from './prepare.ts';
+import { checkGuardOffline, isConverging } from './prepare.ts';
 import { factsWithoutWrite, recordKind } from './step-facts.ts';
 import type { StepRun } from './step-run.ts';
+import { isPruning } from './undeclared.ts';
 
 /** Plans one step, once the steps that it depends on are planned. A problem blocks the step and is not thrown. */
 export async function planStep(context: PlanContext, run: StepRun): Promise<void> {
@@ -59,6 +62,7 @@ async function observe(context: PlanContext, run: StepRun, { opened, dependencie
 
   const session = context.sessionOf(opened.provider);
   const named = targetOf(context, run, dependencies);
+  run.history = named.history;
   const resolved = await session.resolve(named);
   if (resolved.kind === 'failed')
     return run.decide(isRejectedAuth(run, resolved.why) ? 'unknown' : 'blocked', resolved.why);
@@ -164,10 +168,18 @@ function targetOf(context: PlanContext, run: StepRun, dependencies: Dependencies
     resourceId: owned?.resourceId ?? updated?.resource_id ?? null,
     pending: new Set([...dependencies.values()].filter(isNotThereYet).map(({ address }) => address)),
     recorded: owned?.lastDesired,
+    history: owned ? historyOf(context, run, owned) : undefined,
     pendingCreate: intent?.operation === 'create' ? operationName : null,
     interrupted: intent?.operation === 'delete' ? undefined : intent?.provider_fact,
     deletedId: run.deletedId,
   };
+}
+
+/** Google's spellings hold whoever learned them. Fields are dropped only by the stack that applied them. */
+function historyOf({ prepared }: PlanContext, run: StepRun, owned: Owned): FieldHistory {
+  const isOurs = owned.stack === run.stack && run.kind === 'ensure';
+  const mayPrune = isConverging(prepared) && run.item.reconcile !== 'adopt';
+  return { memory: owned.memory, isOurs, prunes: mayPrune && isPruning(prepared, owned) };
 }
 
 function isNotThereYet({ change, present, item }: StepRun): boolean {

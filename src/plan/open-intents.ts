@@ -1,5 +1,5 @@
 import { type Diagnostic, diagnostic } from '../core/diagnostics.ts';
-import { diffFields } from '../core/diff.ts';
+import { diffFields, withCleared } from '../core/diff.ts';
 import type { ProviderFact } from '../core/facts.ts';
 import type { Declaration, Observation } from '../core/resource.ts';
 import { displayObject, isJsonObject, jsonEquals } from '../core/value.ts';
@@ -63,7 +63,7 @@ function isAsIntended({ fields }: Declaration, { intent }: OpenIntent, seen: Obs
   if (seen.kind === 'unreadable') return null;
   const intended = intent.provider_fact.desired;
   if (!isJsonObject(intended) || seen.softDeleted) return false;
-  return Object.keys(diffFields(intended, seen.actual, fields)).length === 0;
+  return Object.keys(diffFields(withCleared(intended, seen), seen.actual, fields)).length === 0;
 }
 
 /** The fact that the interrupted run would have written. */

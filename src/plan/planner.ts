@@ -22,7 +22,7 @@ import { isConverging, type Prepared } from './prepare.ts';
 import { digestInputOf, showSkipped, showStep } from './show.ts';
 import { withDroppedLabels } from './step-facts.ts';
 import { StepRun } from './step-run.ts';
-import { askAboutRenames, findUndeclared, playbookOf } from './undeclared.ts';
+import { askAboutRenames, findUndeclared, isPruning } from './undeclared.ts';
 
 /** A plan, with the steps and sessions that applying it needs. */
 export interface PlanRun extends PlanResult, Pick<PlanContext, 'sessionOf'> {
@@ -102,7 +102,7 @@ async function planUndeclared(context: PlanContext, own: readonly StepRun[], pla
   const resolved = new Map(read.map(({ address, urn, live }) => [address, { urn, id: live?.id ?? null }]));
   const undeclared = await findUndeclared(ports, ownership, { playbooks: [playbook], declared, resolved, options });
   askAboutRenames(prepared, own, undeclared.all);
-  const selected = undeclared.selected.filter((owned) => options.prune ?? playbookOf(prepared, owned).prune);
+  const selected = undeclared.selected.filter((owned) => isPruning(prepared, owned));
   if (selected.length === 0) return { ...undeclared, runs: own };
   const { pruneSteps, schedulePruning } = await import('./prune.ts');
   const { steps, diagnostics } = await pruneSteps(context, { ...undeclared, selected }, own);

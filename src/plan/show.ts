@@ -1,5 +1,6 @@
+import type { Comparison } from '../core/comparison.ts';
 import { diagnostic } from '../core/diagnostics.ts';
-import { driftVerdict, managedFields } from '../core/diff.ts';
+import { driftVerdict, managedFields, withCleared } from '../core/diff.ts';
 import { compareText } from '../core/graph.ts';
 import { reasonText, type Skip } from '../core/hold.ts';
 import { type DigestEntry, type DigestInput, hasPendingWrite, type PlanStep } from '../core/plan.ts';
@@ -32,6 +33,7 @@ export function showStep(run: StepRun): PlanStep {
   const { step } = item;
   const recorded = run.kind === 'read' ? null : run.recorded;
   const isReport = item.reconcile === 'report' && observation !== null;
+  const comparison = run.kind === 'ensure' ? live?.comparison : undefined;
   // No spread here: with this many keys V8 would build a dictionary, which slows large plans.
   return {
     address: step.address,
@@ -53,7 +55,10 @@ export function showStep(run: StepRun): PlanStep {
     desired: run.kind === 'read' ? null : displayObject(desired),
     actual: live?.actual ?? null,
     recorded,
-    diff: run.diff,
+    diff: comparison === undefined ? run.diff : shownDiff(run.diff, comparison),
+    leaves: comparison?.leaves,
+    dropped: comparison?.dropped,
+    spellings: comparison?.memory.spellings,
     unknown: Object.keys(desired).filter((field) => !isKnown(desired[field] ?? null)),
     would_call: run.requests.map((request) => request.call),
     converge: item.spec.converge,
@@ -66,6 +71,10 @@ export function showStep(run: StepRun): PlanStep {
     resource_id: live?.id ?? null,
     state: live?.state ?? null,
   };
+}
+
+function shownDiff(diff: PlanStep['diff'], { yielding }: Comparison): PlanStep['diff'] {
+  return Object.fromEntries(Object.entries(diff).map(([field, sides]) => [field, yielding[field] ?? sides]));
 }
 
 export function showSkipped(step: Step, why: Skip, catalogues: Catalogues): PlanStep {
@@ -167,7 +176,10 @@ export function digestEntry(run: StepRun, options: VerbOptions): DigestEntry {
 function digestedResource({ item, kind, urn, change, present, desired, live, requests }: StepRun): JsonObject {
   const logical = requests.map((request) => request.logical);
   if (kind === 'read') return { requests: logical };
-  const actual = live === null ? null : redactForDigest(managedFields(desired, live.actual, item.declaration.fields));
+  const actual =
+    live === null
+      ? null
+      : redactForDigest(managedFields(withCleared(desired, live), live.actual, item.declaration.fields));
   if (change === 'none') return { urn, present, fields: actual };
   return {
     urn,

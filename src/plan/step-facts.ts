@@ -37,6 +37,7 @@ export function stepFact(run: StepRun, outcome: FactOutcome, overrides: FactOver
     step: localAddress(step),
     ...(step.auth?.credential == null ? {} : { credential: step.auth.credential }),
     ...(playbook === '' ? {} : { playbook }),
+    ...(spec.generic === undefined || run.kind === 'delete' ? {} : { memory: run.live?.comparison?.memory ?? {} }),
   };
 }
 
@@ -61,11 +62,14 @@ function ownEntry({ owned, stack, observation }: StepRun): Owned | null {
 
 export function factsOfWrite(run: StepRun, result: WriteResult): readonly ProviderFact[] {
   if (result.kind === 'stale') return [];
+  const learned = result.kind === 'noop' || result.memory === undefined ? {} : { memory: result.memory };
   // If only some of a step's requests succeeded, the next run needs their effect to find the resource.
   if (result.kind !== 'done' && result.kind !== 'noop')
-    return result.reached === undefined ? [] : withRename(run, { ...intendedFact(run), desired: result.reached });
+    return result.reached === undefined
+      ? []
+      : withRename(run, { ...intendedFact(run), desired: result.reached, ...learned });
   const fact = intendedFact(run, result.id ?? run.liveId);
-  if (result.kind === 'done') return withRename(run, fact);
+  if (result.kind === 'done') return withRename(run, { ...fact, ...learned });
   if (fact.verb === 'delete') return withRename(run, { ...fact, outcome: 'absent' });
   return withRename(run, { ...fact, outcome: 'noop', ...(fact.origin === 'created' ? { origin: 'found' } : {}) });
 }

@@ -1,8 +1,9 @@
+import type { FieldDiff } from '../core/comparison.ts';
 import { type Diagnostic, DiagnosticError } from '../core/diagnostics.ts';
 import type { ProviderFact } from '../core/facts.ts';
 import { type Owned, stackName } from '../core/fold.ts';
 import type { Hold } from '../core/hold.ts';
-import { CHANGE_TRAITS, type Change, type FieldDiff, type Outcome, type RecordKind } from '../core/plan.ts';
+import { CHANGE_TRAITS, type Change, type Outcome, type RecordKind } from '../core/plan.ts';
 import type { Observation, PlannedRequest, PresentObservation, WriteChange } from '../core/resource.ts';
 import type { StepKind } from '../core/step.ts';
 import { display, isKnown, type Json, type ValueObject } from '../core/value.ts';
@@ -53,6 +54,7 @@ export class StepRun {
   /** Null offline, or without a usable auth. */
   provider: LifecycleProvider | null = null;
   observation: Observation | null = null;
+  history: Target['history'];
   /** Milliseconds since the epoch. */
   observedAt = 0;
   settlement: Settlement | null = null;
@@ -145,6 +147,7 @@ export class StepRun {
       pending: new Set(),
       forDelete: this.kind === 'delete',
       recorded: owned?.lastDesired,
+      history: this.history,
       deletedId: this.deletedId,
     };
   }

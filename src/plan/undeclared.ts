@@ -93,6 +93,11 @@ export function playbookOf({ playbook, options }: Prepared, owned: Owned): Playb
   return named ?? parts.find((part) => stacksOfPlaybooks([part], options).has(owned.stack)) ?? playbook;
 }
 
+/** The flag decides, else the `defaults.prune` of the resource's playbook. */
+export function isPruning(prepared: Prepared, owned: Owned): boolean {
+  return prepared.options.prune ?? playbookOf(prepared, owned).prune === true;
+}
+
 /** The stacks of all steps, selected or not, and that of `defaults`, even if no step uses it any more. */
 export function stacksOfPlaybooks(playbooks: readonly Playbook[], options: VerbOptions): ReadonlySet<string> {
   const stacks = playbooks.flatMap(playbooksIn).flatMap(({ steps, defaults }) => {

@@ -1,5 +1,6 @@
+import type { FieldHistory } from '../core/comparison.ts';
 import type { Diagnostic } from '../core/diagnostics.ts';
-import type { ProviderFact } from '../core/facts.ts';
+import type { FieldMemory, ProviderFact } from '../core/facts.ts';
 import type { Discovery, DraftedScope, DraftRequest, ProviderResource, ResourceReference } from '../core/inventory.ts';
 import type { ChangeContext, Declaration, Observation } from '../core/resource.ts';
 import type { AuthSpec, EndpointSpec, GuardSpec, PollSpec } from '../core/step.ts';
@@ -38,6 +39,7 @@ export interface Target {
   readonly readsAlone?: boolean | undefined;
   /** The last desired state, if the log owns the resource. */
   readonly recorded?: Json | undefined;
+  readonly history?: FieldHistory | undefined;
   /** The operation of a create that an earlier run left pending. Until it is done, the resource counts as absent. */
   readonly pendingCreate?: string | null | undefined;
   /** The fact that an earlier run's create or update intended, if the log has no outcome for it. */
@@ -107,6 +109,7 @@ export interface InPart {
   readonly partly?: Diagnostic;
   /** The managed fields after those requests. */
   readonly reached?: JsonObject;
+  readonly memory?: FieldMemory | undefined;
 }
 
 export type WriteResult =
@@ -115,6 +118,8 @@ export type WriteResult =
       readonly id: string | null;
       readonly resource: Json;
       readonly warnings: readonly Diagnostic[];
+      /** Replaces the memory that the plan made for the fact. */
+      readonly memory?: FieldMemory | undefined;
     }
   /** Already as desired: nothing was sent. */
   | { readonly kind: 'noop'; readonly id: string | null; readonly resource: Json }

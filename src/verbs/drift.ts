@@ -1,3 +1,4 @@
+import type { Code, Diagnostic } from '../core/diagnostics.ts';
 import { driftBetween, driftVerdict } from '../core/diff.ts';
 import { type Owned, stackName } from '../core/fold.ts';
 import { countEach, FORMAT_VERSION, VERDICTS, type Verdict } from '../core/plan.ts';
@@ -9,10 +10,10 @@ import { resolveAliases } from '../ownership/aliases.ts';
 import { isNameTaken, isRenamable, namesakeOf, Ownership } from '../ownership/identity.ts';
 import { byUrn } from '../ownership/orphans.ts';
 import {
-  declaredTarget,
   openReader,
   readSessions,
   readTarget,
+  recordedTarget,
   type Sessions,
   unknownKind,
 } from '../ownership/readers.ts';
@@ -68,9 +69,11 @@ export async function findDrift(request: DriftRequest): Promise<DriftReport> {
   const { ownership } = await resolveAliases(logged, questions);
 
   const resolved = new Map<string, Resolved>();
+  const remarks = new Map<string, readonly Diagnostic[]>();
   const checks = select(request, ownership, merge(ownership, owned, declared)).map(async (subject) => {
     const seen = await subject.observe();
     const id = seen.kind === 'present' ? seen.id : null;
+    remarks.set(subject.urn, remarksOn(subject, seen));
     if (subject.isOwned) return [compare(request, subject, seen)];
     if (subject.step !== null && !('why' in seen)) resolved.set(subject.step, { urn: subject.urn, id });
     // A resource that turns out to be owned under another URN is reported under that one.
@@ -88,7 +91,12 @@ export async function findDrift(request: DriftRequest): Promise<DriftReport> {
     resources,
     undeclared: undeclared.entries.filter(isOfStack),
     summary: countEach([...VERDICTS, 'ignored'], verdicts),
-    diagnostics: [...state.diagnostics, ...undeclared.diagnostics, ...notice],
+    diagnostics: [
+      ...state.diagnostics,
+      ...undeclared.diagnostics,
+      ...notice,
+      ...resources.flatMap(({ urn }) => remarks.get(urn) ?? []),
+    ],
   };
 }
 
@@ -98,7 +106,7 @@ function ownedSubject(request: DriftRequest, ownership: Ownership, owned: Owned,
   const observe = async (): Promise<Observation> => {
     if (declaration === null) return { kind: 'unreadable', why: unknownKind(urn) };
     const opened = await openReader(request, stack, declaration);
-    const seen = await readTarget(opened, declaredTarget(declaration, resourceId), sessions);
+    const seen = await readTarget(opened, recordedTarget(declaration, resourceId, owned.memory), sessions);
     const isReplaced = namesakeOf(owned, seen) !== null || (isNameTaken(seen) && resourceId !== null);
     return isReplaced ? { kind: 'absent' } : seen;
   };
@@ -144,6 +152,14 @@ function select(request: DriftRequest, ownership: Ownership, subjects: readonly 
   return subjects.filter((subject) => isSelected(request, (word) => matches(subject, word)));
 }
 
+/** The warnings of a read that are about the resource, and not about a write. */
+const REMARKS: ReadonlySet<string> = new Set<Code>(['FIELD_DROPPED', 'FAILED_STATE', 'MOVED_BY_GOOGLE']);
+
+function remarksOn({ urn, step }: Subject, seen: Observation): readonly Diagnostic[] {
+  const remarks = seen.kind === 'present' ? seen.warnings.filter(({ code }) => REMARKS.has(code)) : [];
+  return remarks.map((remark) => ({ ...remark, urn, address: step }));
+}
+
 function compare(request: DriftRequest, subject: Subject, seen: Observation): DriftEntry {
   const { urn, stack, desired, isOwned, fields } = subject;
   const drift = driftVerdict(isOwned ? desired : null, seen, fields);
@@ -160,6 +176,9 @@ function compare(request: DriftRequest, subject: Subject, seen: Observation): Dr
     why: 'why' in seen ? seen.why.detail : null,
     ...ignoredOf(request, urn, drift, Object.keys(diff)),
     purge_time: live?.purgeTime ?? null,
+    leaves: drift === 'modified' ? live?.comparison?.leaves : undefined,
+    dropped: live?.comparison?.dropped,
+    spellings: live?.comparison?.memory.spellings,
   };
   request.onResult(entry);
   return entry;

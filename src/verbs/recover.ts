@@ -9,7 +9,7 @@ import type { IntentBody, LogState, OpenIntent } from '../eventlog/event-log.ts'
 import type { HasHistory } from '../eventlog/history.ts';
 import { Containment } from '../ownership/containment.ts';
 import { Ownership } from '../ownership/identity.ts';
-import { declaredTarget, type OwnAuthority, providerRequest, unknownKind } from '../ownership/readers.ts';
+import { type OwnAuthority, providerRequest, recordedTarget, unknownKind } from '../ownership/readers.ts';
 import { findByNonce, isCertain, type Sight, settleIntent } from '../plan/open-intents.ts';
 import type { EnginePorts, RunSettings } from '../plan/ports.ts';
 import type { Settlement } from '../plan/step-run.ts';
@@ -155,7 +155,10 @@ async function accessTo({ ports, request }: Recovering, fact: ProviderFact): Ret
   if (declaration === null) return unknownKind(urn);
   const opened = await ports.pool.open(providerRequest(ports.catalogues, declaration, request.authOf(stack, provider)));
   if (opened.kind === 'unusable') return { ...opened.why, urn };
-  const target = { ...declaredTarget(declaration, fact.resource_id), forDelete: fact.verb === 'delete' };
+  const target = {
+    ...recordedTarget(declaration, fact.resource_id ?? null, fact.memory),
+    forDelete: fact.verb === 'delete',
+  };
   return { provider: opened.provider, target, timeoutMs: request.settings.timeoutMs };
 }
 

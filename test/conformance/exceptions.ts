@@ -4,7 +4,6 @@
 export const PROVIDER_EXCEPTIONS: Readonly<Record<string, readonly [stage: string, why: string]>> = {
   'aiplatform.exampleStores': ['create', 'the client creates by another method'],
   'aiplatform.schedules': ['create', 'infra sends a name, and the client sent none'],
-  'alloydb.clusters': ['create', "the recorder's mock drops declared fields"],
   'apigee.envgroups.attachments': ['create', 'the created resource is not found again'],
   'apigee.instances.attachments': ['create', 'the created resource is not found again'],
   'batch.jobs': ['create', 'allocationPolicy is answered with other values'],
@@ -30,11 +29,9 @@ export const PROVIDER_EXCEPTIONS: Readonly<Record<string, readonly [stage: strin
   'datamigration.connectionProfiles': ['create', "the recorder's mock drops declared fields"],
   'dataproc.regions.clusters': ['create', 'config and labels are answered with other values'],
   'developerconnect.accountConnectors': ['create', 'the client calls a regional host'],
-  'developerconnect.insightsConfigs': ['create', 'artifactConfigs is answered with other values'],
   'discoveryengine.userStores': ['input', 'the replay takes a singleton for a resource that Google names'],
   'dlp.storedInfoTypes': ['input', 'without a name, no declared field shows in the list'],
   'eventarc.getGoogleChannelConfig': ['input', 'the replay takes a singleton for a resource that Google names'],
-  'file.instances': ['create', "the recorder replaced the network's name in the reads"],
   'firestore.databases.collectionGroups.fields': [
     'input',
     'the replay takes a singleton for a resource that Google names',
@@ -49,15 +46,13 @@ export const PROVIDER_EXCEPTIONS: Readonly<Record<string, readonly [stage: strin
   'networksecurity.firewallEndpoints': ['create', 'the first read after the create shows later values'],
   'networkservices.wasmPlugins': ['create', 'the first read after the create shows later values'],
   'notebooks.environments': ['table', 'v1beta1 has no discovery document'],
-  'pubsub.subscriptions': ['create', 'the first read after the create shows later values'],
+  'pubsub.subscriptions': ['update', 'the read after the update shows another value'],
   'run.jobs': ['update', 'the read after the update shows another value'],
-  'spanner.instanceConfigs': ['change', 'an edit of one replica is not noticed'],
   'spanner.instances': ['input', "the replay takes the request's fieldMask for a field"],
   'speech.customClasses': ['table', 'v2 has no discovery document'],
   'speech.phraseSets': ['table', 'v2 has no discovery document'],
   'sqladmin.databases': ['update', 'the read after the update shows another value'],
   'workflowexecutions.workflows.executions': ['input', 'a sample has no field to find it by'],
-  'workflows.workflows': ['create', 'the first read after the create shows later values'],
 };
 
 /** Kinds whose recordings the emulator does not repeat, with the reason. */
@@ -117,7 +112,6 @@ export const EMULATOR_EXCEPTIONS: Readonly<Record<string, string>> = {
   'orgpolicy.policies': 'the name is spelled differently',
   'pubsub.subscriptions': 'a read answers 200 instead of 404',
   'recaptchaenterprise.keys': 'the create is not emulated',
-  'secretmanager.secrets': 'addVersion is not emulated',
   'sourcerepo.repos': 'the read is not emulated',
   'storage.bucketAccessControls': 'the name is spelled differently',
   'tpu.nodes': 'the create is not emulated',

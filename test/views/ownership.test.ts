@@ -200,9 +200,9 @@ Missing: owned, but gone (1)
   u:gone  (stack prod)
       deleted; it can be restored until 2026-02-01T00:00:00Z
 
-Modified: differs from the last applied values (1)
+Modified: last applied → live (1)
   u:changed  (stack prod)
-      a: declared x, live y
+      a: x → y
 
 Unchecked: could not be read (1)
   u:dark  (stack prod)

@@ -110,12 +110,37 @@ export const GOOGLE = {
     'Deleting a project cuts its billing link, and undeleting it does not bring the link back.',
   ),
   WRITE_ONLY: note(
-    'A field is not compared',
-    'Google takes this field and does not answer it, so a plan sees no change to it. To send it again, change `revision:` beside `input:`.',
+    'A field is not read back',
+    'Google takes this field and does not answer it, so a plan compares it with the last applied value, or not at all if it is a secret. To send it again, change `revision:` beside `input:`.',
   ),
   NEWER_VERSION: warn(
     'The secret has a newer version',
     'A step keeps the version that its fact names. Somebody has added another one since.',
+  ),
+  FIELD_DROPPED: warn(
+    'A field left the playbook and is still live',
+    'infra applied this field earlier. It stays until `--prune` or a declared `null` clears it. Naming it in `create_only` lets go of it.',
+  ),
+  FIELD_UNLISTED: warn(
+    'Google does not list a changed field as changeable',
+    'The update method names the fields that it takes. Such lists go out of date, so the plan warns and does not block.',
+  ),
+  MOVED_BY_GOOGLE: note(
+    'Google changed a field as the playbook asks',
+    'Auto-resize, an autoscaler, auto-upgrade or rotation moved the value. infra keeps the live one.',
+  ),
+  FAILED_STATE: warn(
+    'The resource is in a failed state',
+    'Google stores the declared fields even if the resource does not work with them, so a plan may show no change.',
+  ),
+  SPELLING_LEARNED: warn(
+    'Google spells a value differently',
+    'The write succeeded, and Google answers another text. The fact records the pair, and plans see no difference while both texts stay.',
+  ),
+  DOUBTFUL_MATCH: entry(
+    'refused',
+    "A list's elements can't be matched",
+    'An update writes a list whole, with the live values that the playbook does not manage. Without keys they could end up in the wrong element.',
   ),
   RESTORES: warn(
     'A deleted resource is restored',

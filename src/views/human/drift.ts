@@ -3,9 +3,9 @@ import type { Verdict } from '../../core/plan.ts';
 import { type DriftEntry, type DriftReport, hasDrift } from '../../core/reports.ts';
 import { block, count, escapeText, nonZero, paragraph } from '../text.ts';
 import { diagnosticsSection } from './diagnostics.ts';
+import { diffTexts, spellingCount, spellingTexts } from './diff.ts';
 import { type HumanOptions, type Ink, paint, section } from './style.ts';
 import { undeclaredLines } from './undeclared.ts';
-import { diffTexts } from './values.ts';
 import { targetWords } from './words.ts';
 
 type Group = Verdict | 'ignored';
@@ -13,7 +13,7 @@ type Group = Verdict | 'ignored';
 /** Most urgent first. */
 const GROUPS: readonly (readonly [Group, string, Ink])[] = [
   ['missing', 'Missing: owned, but gone', 'remove'],
-  ['modified', 'Modified: differs from the last applied values', 'change'],
+  ['modified', 'Modified: last applied → live', 'change'],
   ['unchecked', 'Unchecked: could not be read', 'warning'],
   ['untracked', 'Untracked: declared and live, but not owned', 'change'],
   ['not_managed', 'Not managed: declared, neither live nor owned', 'info'],
@@ -39,7 +39,9 @@ function entryLines(entry: DriftEntry, report: DriftReport, options: HumanOption
   const stack = report.stack === null ? `  (stack ${escapeText(entry.stack)})` : '';
   return [
     `  ${escapeText(entry.urn)}${stack}`,
-    ...diffTexts(entry.diff, 'compare').map((text) => `      ${text}`),
+    ...[...diffTexts(entry, 'drift'), ...(options.verbose ? spellingTexts(entry.spellings) : [])].map(
+      (text) => `      ${text}`,
+    ),
     ...(entry.why === null ? [] : paragraph(entry.why, '      ', options.width)),
     ...(entry.purge_time === null ? [] : [`      deleted; it can be restored until ${escapeText(entry.purge_time)}`]),
     ...ignoredTexts(entry).flatMap((text) => paragraph(text, '      ', options.width)),
@@ -52,10 +54,16 @@ function ignoredTexts({ drift, ignored, ignored_fields }: DriftEntry): readonly 
 }
 
 /** `2 in sync, 1 missing`. */
-export function driftCounts({ summary, undeclared }: DriftReport): string {
+export function driftCounts({ summary, undeclared, resources }: DriftReport): string {
+  const withDropped = resources.filter(({ dropped = [] }) => dropped.length > 0).length;
   const { in_sync, missing, modified, untracked, not_managed, unchecked, ignored } = summary;
   const verdicts = { 'in sync': in_sync, missing, modified, untracked, 'not managed': not_managed, unchecked };
-  return nonZero({ ...verdicts, ignored, 'no longer declared': undeclared.length }).join(', ');
+  return nonZero({
+    ...verdicts,
+    ignored,
+    'no longer declared': undeclared.length,
+    'with dropped fields': withDropped,
+  }).join(', ');
 }
 
 function summaryLines(report: DriftReport, options: HumanOptions): readonly string[] {
@@ -64,5 +72,6 @@ function summaryLines(report: DriftReport, options: HumanOptions): readonly stri
   return [
     paint(options, 'bold', `${hasDrift(report) ? 'Drift' : 'No drift'}: ${driftCounts(report)}.`),
     ...(unchecked === 0 ? [] : [`${count(unchecked, 'resource')} could not be checked.`]),
+    ...spellingCount(report.resources),
   ];
 }

@@ -3,6 +3,7 @@ import { reasonText } from '../../core/hold.ts';
 import { hasChanges, isHeldChange, isPending, type Plan, type PlanStep } from '../../core/plan.ts';
 import { block, count, escapeText, nonZero, truncate, wrap } from '../text.ts';
 import { diagnosticsSection } from './diagnostics.ts';
+import { spellingCount } from './diff.ts';
 import { groupSteps } from './step-groups.ts';
 import { groupLines } from './step-layout.ts';
 import { stepText, stopsWorkloads } from './step-text.ts';
@@ -54,6 +55,7 @@ export function renderPlan(plan: Plan, options: PlanOptions): string {
 /** Unchanged steps are only counted, except by `adopt`, which lists every resource. */
 function isShown(step: PlanStep, verb: Plan['command'], options: HumanOptions): boolean {
   if (options.verbose || step.diagnostics.some((item) => item.severity !== 'note')) return true;
+  if (step.diagnostics.some(({ code }) => code === 'MOVED_BY_GOOGLE')) return true;
   if (step.change === 'read') return options.showReads;
   if (step.change === 'none') return step.record !== null || verb === 'adopt';
   return step.change !== 'skipped';
@@ -92,7 +94,12 @@ function summaryLines(plan: Plan, options: HumanOptions): readonly string[] {
     'no longer declared': plan.undeclared.length,
   });
   const text = `Plan: ${changes.join(', ')}${rest.length === 0 ? '' : `; ${rest.join(', ')}`}.`;
-  return [paint(options, 'bold', text), ...batchLines(plan, options), ...stoppingLines(plan, options)];
+  return [
+    paint(options, 'bold', text),
+    ...batchLines(plan, options),
+    ...stoppingLines(plan, options),
+    ...spellingCount(plan.steps),
+  ];
 }
 
 function stoppingLines(plan: Plan, options: HumanOptions): readonly string[] {

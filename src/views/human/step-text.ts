@@ -1,8 +1,9 @@
 import type { PlanStep, RecordKind, Verdict } from '../../core/plan.ts';
 import { shellCommand } from '../shell.ts';
 import { escapeText } from '../text.ts';
+import { diffTexts, spellingTexts } from './diff.ts';
 import type { HumanOptions, Ink } from './style.ts';
-import { diffTexts, fieldTexts } from './values.ts';
+import { fieldTexts } from './values.ts';
 import { MARKS, subjectOf, verbOf } from './words.ts';
 
 /** One step of a plan, ready to be laid out. */
@@ -69,15 +70,15 @@ function fieldsOf(step: PlanStep, mentioned: ReadonlySet<string>, options: Human
     case 'unknown':
     case 'blocked':
       return Object.keys(step.diff).length > 0 && step.present === true
-        ? diffTexts(step.diff, 'change')
+        ? diffTexts(step, 'change')
         : fieldTexts(step.desired, mentioned);
     case 'update':
     case 'move':
     case 'undelete':
     case 'replace':
-      return diffTexts(step.diff, 'change');
+      return diffTexts(step, 'change');
     case 'adopt':
-      return diffTexts(step.diff, 'compare');
+      return diffTexts(step, 'compare');
     case 'delete':
       return fieldTexts(step.actual, mentioned);
     case 'read':
@@ -96,7 +97,7 @@ function remarksOf(step: PlanStep, options: HumanOptions): readonly string[] {
     step.change === 'none' || step.record === null ? null : `the log: ${RECORDS[step.record]}`,
     step.drift === null || step.change === 'none' ? null : VERDICTS[step.drift],
     preflightRemark(step),
-    ...(options.verbose ? step.would_call.map(callText) : []),
+    ...(options.verbose ? [...spellingTexts(step.spellings), ...step.would_call.map(callText)] : []),
   ];
   return remarks.filter((remark) => remark !== null);
 }

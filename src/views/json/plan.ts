@@ -1,3 +1,4 @@
+import type { FieldDetails } from '../../core/comparison.ts';
 import {
   type AppliedStep,
   type ApplyReport,
@@ -41,7 +42,12 @@ export function stepDocument(step: PlanStep): object {
     state: step.state,
     desc: step.desc,
     ...(step.reconcile === 'adopt' ? { import: step.change === 'adopt' && step.recorded === null } : {}),
+    ...fieldDetails(step),
   };
+}
+
+export function fieldDetails({ dropped = [], leaves = [], spellings = [] }: FieldDetails): object {
+  return { dropped, leaves, spellings };
 }
 
 export function appliedStepDocument(step: AppliedStep): object {

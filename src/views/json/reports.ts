@@ -15,6 +15,7 @@ import type {
 import type { Forgotten } from '../human/forget.ts';
 import type { VerifyReport } from '../human/log.ts';
 import { envelope } from './diagnostic.ts';
+import { fieldDetails } from './plan.ts';
 
 // The JSON of verbs without a plan. Each key is named here, so that no internal field is printed and the order stays.
 
@@ -29,7 +30,20 @@ export function driftDocument(report: DriftReport): object {
 
 function driftEntryDocument(entry: DriftEntry): object {
   const { urn, stack, drift, fields, diff, desired, actual, why, ignored, ignored_fields, purge_time } = entry;
-  return { urn, stack, drift, fields, diff, desired, actual, why, ignored, ignored_fields, purge_time };
+  return {
+    urn,
+    stack,
+    drift,
+    fields,
+    diff,
+    desired,
+    actual,
+    why,
+    ignored,
+    ignored_fields,
+    purge_time,
+    ...fieldDetails(entry),
+  };
 }
 
 export function orphansDocument({ target, stack, diagnostics, ...report }: OrphansReport): object {

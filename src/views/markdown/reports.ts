@@ -7,6 +7,7 @@ import {
   type OrphansReport,
 } from '../../core/reports.ts';
 import { scalarText } from '../../core/value.ts';
+import { differencesOf } from '../human/diff.ts';
 import { driftCounts } from '../human/drift.ts';
 import { orphanCount } from '../human/orphans.ts';
 import { undeclaredDetails } from '../human/undeclared.ts';
@@ -32,11 +33,12 @@ function driftRow(entry: DriftEntry): readonly string[] {
   return [code(entry.urn), plain(entry.stack), plain(entry.drift), detail(entry).join('<br>')];
 }
 
-function detail({ diff, why, purge_time, ignored, ignored_fields }: DriftEntry): readonly string[] {
+function detail(entry: DriftEntry): readonly string[] {
+  const { why, purge_time, ignored, ignored_fields } = entry;
   return [
-    ...Object.entries(diff).map(
-      ([field, { desired, actual }]) =>
-        `${code(field)}: desired ${code(scalarText(desired))}, live ${code(scalarText(actual))}`,
+    ...differencesOf(entry).map(
+      ({ path, desired, actual }) =>
+        `${code(path)}: desired ${code(scalarText(desired))}, live ${code(scalarText(actual))}`,
     ),
     ...(why === null ? [] : [plain(why)]),
     ...(purge_time === null ? [] : [`deleted; can be restored until ${plain(purge_time)}`]),

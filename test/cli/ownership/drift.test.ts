@@ -31,7 +31,7 @@ it('tells missing, modified and in sync apart, with the fields', async () => {
   const human = await cloud.run(['drift', 'playbook.yaml']);
   expectExit(human, 2);
   expect(human.stdout).toContain('Missing: owned, but gone (1)');
-  expect(human.stdout).toContain('labels.team: declared dns, live other');
+  expect(human.stdout).toContain('labels.team: dns → other');
   expect(human.stdout).toContain('Drift: 3 in sync, 1 missing, 1 modified.');
 });
 

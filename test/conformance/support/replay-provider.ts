@@ -1,11 +1,20 @@
-import { diffFields } from '../../../src/core/diff.ts';
+import { diffFields, withCleared } from '../../../src/core/diff.ts';
 import { REDACTED } from '../../../src/core/redaction.ts';
 import type { WriteChange } from '../../../src/core/resource.ts';
 import { DEFAULT_POLL } from '../../../src/core/step.ts';
-import { canonicalJson, isJsonObject, type Json, type JsonObject, objectOf, omit } from '../../../src/core/value.ts';
+import {
+  canonicalJson,
+  displayObject,
+  isJsonObject,
+  type Json,
+  type JsonObject,
+  objectOf,
+  omit,
+} from '../../../src/core/value.ts';
 import { Field } from '../../../src/providers/google/generic/field.ts';
 import { mergePatch } from '../../../src/providers/google/generic/tables.ts';
 import { createGoogleProvider } from '../../../src/providers/google/provider.ts';
+import type { Target } from '../../../src/providers/lifecycle-provider.ts';
 import { linked, stepOf } from '../../providers/google/support/steps.ts';
 import type { Sample } from './recorded.ts';
 import { camelCase, pathOf, queryOf, Recording, sameTarget } from './recording.ts';
@@ -105,6 +114,9 @@ async function checkUpdate(recording: Recording): Promise<void> {
   if (mask.length > 0) check('update', [...new Set(maskOf(sent?.query, sent?.body))].sort(), Object.keys(diff).sort());
 }
 
+/** The log of a replay: the fact of its last write. */
+const facts = new WeakMap<Recording, Pick<Target, 'recorded' | 'history'>>();
+
 /** Links a step and observes its resource with the real provider. */
 async function plan(recording: Recording, verb: string, input: JsonObject, given?: JsonObject) {
   const options =
@@ -123,9 +135,14 @@ async function plan(recording: Recording, verb: string, input: JsonObject, given
   if (declaration === undefined) throw new Error(`input: ${diagnostics.map(({ detail }) => detail).join(' ')}`);
   const { desired } = declaration;
   const provider = createGoogleProvider(recording, { timing: NO_WAITING });
-  const seen = await provider
-    .openSession()
-    .observe({ declaration, desired, resourceId: null, pending: new Set(), forDelete: verb === 'delete' });
+  const seen = await provider.openSession().observe({
+    declaration,
+    desired,
+    resourceId: null,
+    pending: new Set(),
+    forDelete: verb === 'delete',
+    ...facts.get(recording),
+  });
   const observation = seen.kind === 'present' ? seen : null;
   const write = async (change: WriteChange) => {
     const flags = { repeat: false, freshDependencies: false, allowSelfLockout: false };
@@ -141,13 +158,24 @@ async function plan(recording: Recording, verb: string, input: JsonObject, given
       ...flags,
     };
     const [result] = await provider.write([operation], { signal: new AbortController().signal, onOperation: () => {} });
-    if (result?.kind === 'done') return;
+    if (result?.kind === 'done') {
+      const history = { memory: result.memory, isOurs: true, prunes: false };
+      facts.set(recording, { recorded: displayObject(desired), history });
+      return;
+    }
     const { diff } = await plan(recording, verb, input, given);
     throw new Error(
       `${change}: ${result && 'why' in result ? result.why.detail : result?.kind} ${JSON.stringify(diff)}`,
     );
   };
-  return { diff: diffFields(desired, observation?.actual ?? {}, declaration.fields), write };
+  return {
+    diff: diffFields(
+      observation ? withCleared(desired, observation) : desired,
+      observation?.actual ?? {},
+      declaration.fields,
+    ),
+    write,
+  };
 }
 
 function secretPaths(value: Json, path: readonly string[] = []): string[] {

@@ -37,6 +37,9 @@ const STEP = [
   'resource_id',
   'state',
   'desc',
+  'dropped',
+  'leaves',
+  'spellings',
 ];
 const SUMMARY = [
   'create',

@@ -50,6 +50,9 @@ const BASE: PlanStep = {
   resource_id: null,
   state: null,
   desc: null,
+  dropped: [],
+  leaves: [],
+  spellings: [],
 };
 
 export const wordsOf = (action: string) => actionNamed(action)?.spec.words;

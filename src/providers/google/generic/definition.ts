@@ -1,14 +1,11 @@
 import { diagnostic } from '../../../core/diagnostics.ts';
-import { droppedKeys } from '../../../core/diff.ts';
 import { nearest } from '../../../core/nearest.ts';
 import type { ChangeContext, FieldRule } from '../../../core/resource.ts';
 import type { DeclaredResult, ResultShape } from '../../../core/result-shape.ts';
 import {
-  displayObject,
   isKnown,
   isUnknown,
   type JsonObject,
-  mapAt,
   objectOf,
   omit,
   textAt,
@@ -21,16 +18,19 @@ import { spelledNames } from '../link/spellings.ts';
 import { projectUrn } from '../names.ts';
 import type { Answer, Reads } from '../reads.ts';
 import { ApiKind, type Collection, kindNames, mayOmitName } from './collections.ts';
+import { mergeBehind } from './comparison.ts';
+import { editOfFields, editToDigest, editToShow } from './edit.ts';
 import { Field } from './field.ts';
+import { withoutSecrets } from './live-secrets.ts';
 import { lockOf } from './locks.ts';
 import { projectOf, relativeName, singular } from './names.ts';
-import { listMember, listResources, lookUp, observe, withoutSecrets } from './observe.ts';
+import { listMember, listResources, lookUp, observe } from './observe.ts';
 import { parseStep, shortInputs, type Verb, writtenAs } from './parse.ts';
 import { type Refinement, usualPermissions } from './refine.ts';
 import { createWrite, deleteWrite, getRequest, listRequest, setAfterCreate, type Write } from './requests.ts';
 import { MODIFIER, REVISION, Resource } from './resource.ts';
 import { serviceNames } from './tables.ts';
-import { updateWrites } from './updates.ts';
+import { updateWrites } from './update-requests.ts';
 
 export interface GenericDefinition extends ResourceDefinition {
   readonly api: ApiKind;
@@ -135,12 +135,12 @@ function define(api: ApiKind): GenericDefinition {
       return { action: `google.${type}.delete`, input, tool: modifiers };
     },
     observe: (target, reads) => observe(of(target.desired), target, reads),
-    requests: (context) => plannedRequests(of(withDroppedLabels(context)), context),
+    requests: (context) => plannedRequests(of(context.desired), context),
     batchKey: (desired) => lockOf(of(desired)),
     batchLimit: () => 1,
     write: async (operation, writing) => {
       const { Change } = await import('./write.ts');
-      return new Change(of(withDroppedLabels(operation)), operation, writing).apply();
+      return new Change(of(operation.desired), operation, writing).apply();
     },
   };
 }
@@ -255,26 +255,24 @@ function fieldRules({ desired, fields, schema }: Resource): Record<string, Field
   return { ...Object.fromEntries(rules), ...(schema.at('labels').type === 'map' ? { labels: 'merged' } : {}) };
 }
 
-function withDroppedLabels({ desired, declaration }: ChangeContext): ValueObject {
-  const dropped = droppedKeys(declaration.fields, 'labels').map((key) => [key, null]);
-  if (dropped.length === 0 || desired['labels'] === null) return desired;
-  return { ...desired, labels: { ...Object.fromEntries(dropped), ...mapAt(desired, 'labels') } };
-}
-
-function plannedWrites(resource: Resource, { change, observation }: ChangeContext): Write[] {
+function plannedWrites(resource: Resource, { change, observation }: ChangeContext, editOf: typeof editToShow): Write[] {
   if (change === 'delete') return [deleteWrite(resource)];
-  if (observation !== null || resource.isSingleton) return updateWrites(resource, observation?.actual ?? {});
-  const later = setAfterCreate(resource).filter((key) => resource.fields[key]);
-  return [createWrite(resource), ...updateWrites(resource, omit(displayObject(resource.desired), later))];
+  if (observation !== null) return updateWrites(resource, editOf(resource, mergeBehind(observation)));
+  const { fields, isSingleton } = resource;
+  const setting = (keys: string[]) => updateWrites(resource, editOfFields(resource, keys));
+  if (isSingleton) return setting(Object.keys(fields).filter((key) => fields[key] !== null));
+  return [createWrite(resource), ...setting(setAfterCreate(resource).filter((key) => fields[key]))];
 }
 
 /** The digest gets each request as it would be for an empty resource: without guards and unmanaged values. */
 function plannedRequests(resource: Resource, context: ChangeContext): ApiRequest[] {
   const name = context.observation?.id ?? (resource.name || `${resource.collectionName}/(known after apply: id)`);
   const body = objectOf(context.observation?.resource);
-  return plannedWrites(resource, context).map(({ build }) => ({
-    ...build({ name, body }),
-    logical: { ...build({ name, body: {} }) },
+  const shown = plannedWrites(resource, context, editToShow);
+  const digested = context.observation === null ? shown : plannedWrites(resource, context, editToDigest);
+  return shown.map((write, index) => ({
+    ...write.build({ name, body }),
+    logical: { ...(digested[index] ?? write).build({ name, body: {} }) },
   }));
 }
 

@@ -88,6 +88,8 @@ export interface Rules {
   readonly notSentBack?: Paths;
   /** Dropped fields that `--prune` keeps, beyond protection, backups, retention and keys. Only `null` clears them. */
   readonly keptByPrune?: ByPath<true | ((declared: JsonObject) => boolean)>;
+  /** References that Google answers as a `field` of the resource with that `name`. Null: the text is no reference. */
+  readonly resolved?: ByPath<{ readonly field: string; name(declared: string, parent: string): string | null }>;
   /** Describes a failed state that the usual `state`, `status` and conditions don't show. */
   readonly failure?: (live: JsonObject) => string | null;
   /** Objects and maps that are managed whole: a key that is left out has to be empty. */

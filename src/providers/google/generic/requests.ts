@@ -8,8 +8,8 @@ import {
   scalarText,
 } from '../../../core/value.ts';
 import type { ApiRequest } from '../define-resource.ts';
-import { isUnspecified } from './compare.ts';
 import type { Field } from './field.ts';
+import { isUnspecified } from './merge/scalars.ts';
 import { encodeName, fill, hostOf } from './names.ts';
 import type { Resource } from './resource.ts';
 import { type Method, mergePatch } from './tables.ts';
@@ -46,7 +46,7 @@ export function valueAt(value: Json | undefined, path: string): Json | undefined
   return path.split('.').reduce((inner, key) => objectOf(inner)[key], value);
 }
 
-function withValue(object: JsonObject, [key = '', ...rest]: readonly string[], value: Json): JsonObject {
+export function withValue(object: JsonObject, [key = '', ...rest]: readonly string[], value: Json): JsonObject {
   return { ...object, [key]: rest.length === 0 ? value : withValue(objectOf(object[key]), rest, value) };
 }
 

@@ -1,7 +1,7 @@
+import type { Leaf } from '../../../core/comparison.ts';
 import { type Diagnostic, diagnostic } from '../../../core/diagnostics.ts';
-import { REDACTED } from '../../../core/redaction.ts';
 import type { PresentObservation } from '../../../core/resource.ts';
-import { displayObject, type JsonObject, jsonEquals, objectOf } from '../../../core/value.ts';
+import { displayObject, type Json, type JsonObject, jsonEquals, omit } from '../../../core/value.ts';
 import { about } from '../../kit/linking.ts';
 import type { WriteOperation, WriteResult } from '../../lifecycle-provider.ts';
 import type { Writing } from '../define-resource.ts';
@@ -12,11 +12,14 @@ import type { Unfinished } from '../transport/operations.ts';
 import { backoff } from '../transport/retry.ts';
 import { done, failed, noop, partlyDone, uncertain, unfinished } from '../writes/results.ts';
 import { freshReads, SHORT_LOOKS_MS, sleep } from '../writes/writing.ts';
-import { canRestore, compareLive, inOtherProject, type Lookup, lookUp, withProjectNumber } from './observe.ts';
-import { createWrite, deleteWrite, type Live, ownWrite } from './requests.ts';
+import { compareLive, mergeBehind } from './comparison.ts';
+import { editToSend } from './edit.ts';
+import { Lessons } from './lessons.ts';
+import { canRestore, inOtherProject, type Lookup, lookUp, withProjectNumber } from './observe.ts';
+import { createWrite, deleteWrite, type Live, ownWrite, setAfterCreate } from './requests.ts';
 import { Resource } from './resource.ts';
 import { Sender } from './sender.ts';
-import { differingFields, updateWrites, writeOnlyFields } from './updates.ts';
+import { updateWrites } from './update-requests.ts';
 
 /** Attempts at a write that meets other people's changes or gets no answer. */
 const MAX_TRIES = 4;
@@ -27,11 +30,12 @@ type Found = { readonly kind: 'found'; readonly live: Live; readonly seen: Prese
 /** One planned change of a generic resource, from its first request to the read that confirms it. */
 export class Change {
   readonly #resource: Resource;
-  /** The resource with its secrets, to build requests from. */
-  readonly #toSend: Resource;
   readonly #operation: WriteOperation;
   readonly #writing: Writing;
   readonly #sender: Sender;
+  /** The resource with its secrets, to build requests from. */
+  readonly #toSend: Resource;
+  readonly #lessons: Lessons;
   /** '' until Google has given a name. */
   #name: string;
   #lastSeen: PresentObservation | null;
@@ -41,11 +45,8 @@ export class Change {
     this.#operation = operation;
     this.#writing = writing;
     this.#sender = new Sender(resource, operation, writing);
-    const writeOnly = writeOnlyFields(resource.fields, resource.schema).map(({ path }) => path);
-    this.#toSend = new Resource(
-      { ...resource.collection, rules: { ...resource.rules, writeOnly } },
-      this.#sender.withSecrets(displayObject(resource.desired)),
-    );
+    this.#toSend = new Resource(resource.collection, this.#sender.withSecrets(displayObject(resource.desired)));
+    this.#lessons = new Lessons(operation.observation === null ? {} : mergeBehind(operation.observation).past);
     this.#name = operation.observation?.id ?? resource.name;
     this.#lastSeen = operation.observation;
   }
@@ -57,7 +58,10 @@ export class Change {
     if (this.#sender.done.length === 0 || this.#lastSeen === null || this.#operation.change === 'delete')
       return stopped;
     // The stack owns a resource that it has half made.
-    return partlyDone(stopped, this.#sender.done, this.#lastSeen.actual);
+    return {
+      ...partlyDone(stopped, this.#sender.done, this.#lastSeen.actual),
+      memory: this.#lastSeen.comparison?.memory,
+    };
   }
 
   async #run(): Promise<WriteResult> {
@@ -66,17 +70,14 @@ export class Change {
     if (resumed?.kind === 'pending' || resumed?.kind === 'refused') return this.#ended(resumed);
     if (change === 'create') return resumed?.kind === 'ok' ? this.#afterCreate(resumed.body) : this.#create();
     if (observation === null) return noop();
-    // The plan's read will do, unless it lacks the holder of a part or the secrets that an update has to keep.
-    const isEnough =
-      resumed === null &&
-      this.#resource.rules.part === undefined &&
-      !JSON.stringify(observation.resource).includes(REDACTED);
+    // The plan's read will do, unless it lacks the holder of a part.
+    const isEnough = resumed === null && this.#resource.rules.part === undefined;
     const read = await (isEnough
-      ? this.#compare({ name: this.#name, body: objectOf(observation.resource) })
+      ? this.#compare({ name: this.#name, body: mergeBehind(observation).input.live })
       : this.#read());
     if (read.kind === 'failed') return failed(this.#operation, read.why);
     if (change === 'delete') return this.#delete(read);
-    if (read.kind !== 'found' || !(isEnough || this.#isAsPlanned(observation, read.seen))) return STALE;
+    if (read.kind !== 'found' || !(isEnough || isAsPlanned(observation, read.seen))) return STALE;
     return this.#update(read);
   }
 
@@ -113,19 +114,24 @@ export class Change {
 
   /** The plan showed a create, so a resource that somebody else has made is not changed. */
   #existing({ seen }: Found): WriteResult {
-    const differing = this.#differing(seen);
-    if (differing.length === 0) return noop(seen);
-    const detail = `${seen.id} exists already, with other values of ${differing.join(', ')}.`;
+    const fields = differing(seen);
+    if (fields.length === 0) return noop(seen);
+    const detail = `${seen.id} exists already, with other values of ${fields.join(', ')}.`;
     return failed(this.#operation, diagnostic('ALREADY_EXISTS', detail, { hint: 'Plan again to see the update.' }));
   }
 
   async #restore(live: Live): Promise<WriteResult> {
     const undelete = ownWrite(this.#toSend, 'undelete', () => ({ body: {} })) ?? createWrite(this.#toSend);
     const sent = await this.#sender.send(undelete, live);
-    return sent.kind === 'ok' || sent.kind === 'lost' ? this.#afterCreate(null) : this.#ended(sent);
+    return sent.kind === 'ok' || sent.kind === 'lost' ? this.#finishCreate(null) : this.#ended(sent);
   }
 
-  async #afterCreate(answer: JsonObject | null): Promise<WriteResult> {
+  #afterCreate(answer: JsonObject | null): Promise<WriteResult> {
+    this.#lessons.wrote(omit(this.#resource.fields, setAfterCreate(this.#resource)), []);
+    return this.#finishCreate(answer);
+  }
+
+  async #finishCreate(answer: JsonObject | null): Promise<WriteResult> {
     const given = this.#resource.nameOf(answer ?? {});
     this.#name ||= given;
     let inARow = 0;
@@ -146,39 +152,53 @@ export class Change {
   /** Sends the differing fields and reads. If a field is still missing, it is sent again while `rounds` last. */
   async #update(first: Found, rounds = 2): Promise<WriteResult> {
     let read = first;
-    let isRevised = this.#resource.isRevised(read.seen.actual);
-    for (let round = 0, tries = 0; isRevised || this.#differing(read.seen).length > 0; ) {
+    for (let round = 0, tries = 0; isPending(read.seen); ) {
       const [blocker] = read.seen.blockers;
       if (blocker !== undefined && this.#sender.done.length === 0) return failed(this.#operation, blocker);
-      if (blocker !== undefined || round === rounds)
-        return failed(this.#operation, notKept(this.#differing(read.seen)));
+      if (blocker !== undefined || round === rounds) return failed(this.#operation, notKept(differing(read.seen)));
       const sent = await this.#sendUpdates(read);
-      if (sent?.kind === 'refused' && isConflict(sent.failure)) {
-        tries += 1;
-        const now = await this.#readUntil(() => true, [backoff(tries - 1, this.#writing.timing.random)]);
-        if (now.kind === 'failed' || tries === MAX_TRIES) return this.#ended(sent);
-        if (now.kind !== 'found' || !this.#isAsPlanned(read.seen, now.seen)) return STALE;
-        read = now;
-        continue;
-      }
-      // No read tells whether a write-only value arrived.
-      if (sent !== null && (sent.kind !== 'lost' || isRevised)) return this.#ended(sent, this.#differing(read.seen));
-      const isDone = (now: Read) => now.kind === 'found' && this.#differing(now.seen).length === 0;
-      const now = await this.#readUntil(isDone, SHORT_LOOKS_MS);
-      if (sent !== null && !isDone(now)) return this.#ended(sent);
-      if (now.kind !== 'found') return uncertain(this.#operation, UNCONFIRMED);
-      read = now;
-      isRevised = false;
-      round += 1;
+      const isOvertaken = sent?.kind === 'refused' && isConflict(sent.failure);
+      const next = isOvertaken ? await this.#afterConflict(read, sent, tries) : await this.#confirm(read, sent);
+      if (next.kind !== 'found') return next;
+      read = next;
+      if (isOvertaken) tries += 1;
+      else round += 1;
     }
     const isUntouched =
       read === first && this.#operation.change === 'update' && this.#operation.pendingOperation === null;
-    return isUntouched ? noop(read.seen) : done(read.seen);
+    if (isUntouched) return noop(read.seen);
+    const { id, resource, comparison, warnings } = read.seen;
+    const failures = warnings.filter(({ code }) => code === 'FAILED_STATE');
+    const located = [...this.#lessons.warnings, ...failures].map((one) => about(this.#operation.declaration, one));
+    return { kind: 'done', id, resource, warnings: located, memory: comparison?.memory };
+  }
+
+  /** Reads again, to go on only if the difference is still the planned one. */
+  async #afterConflict(read: Found, sent: Unfinished, tries: number): Promise<Found | WriteResult> {
+    const now = await this.#readUntil(() => true, [backoff(tries, this.#writing.timing.random)]);
+    if (now.kind === 'failed' || tries + 1 === MAX_TRIES) return this.#ended(sent);
+    return now.kind === 'found' && isAsPlanned(read.seen, now.seen) ? now : STALE;
+  }
+
+  /** The resource after an update. `sent` is null if Google carried all of it out. */
+  async #confirm(read: Found, sent: Unfinished | null): Promise<Found | WriteResult> {
+    const decided = mergeBehind(read.seen);
+    // No read tells whether a write-only value arrived.
+    if (sent !== null && (sent.kind !== 'lost' || decided.isRevised)) return this.#ended(sent, differing(read.seen));
+    if (sent === null) this.#lessons.wrote(this.#resource.fields, decided.merged.findings);
+    const isDone = (now: Read) => now.kind === 'found' && !isPending(now.seen);
+    const now = await this.#readUntil(isDone, SHORT_LOOKS_MS);
+    if (sent !== null && !isDone(now)) return this.#ended(sent);
+    return now.kind === 'found' ? now : uncertain(this.#operation, UNCONFIRMED);
   }
 
   /** Null if all were carried out. Each write changes the etag, so the next one needs a new read. */
   async #sendUpdates(first: Found): Promise<Unfinished | null> {
-    for (const [index, write] of updateWrites(this.#toSend, this.#sender.withSecrets(first.seen.actual)).entries()) {
+    const { fields } = this.#toSend;
+    const secretAt = (keys: readonly string[]) =>
+      keys.reduce<Json | undefined>((inner, key) => Object(inner)[key], fields);
+    const edit = editToSend(this.#resource, mergeBehind(first.seen), secretAt);
+    for (const [index, write] of updateWrites(this.#resource, edit).entries()) {
       const read = index === 0 ? first : await this.#read();
       if (read.kind !== 'found') return { kind: 'lost', accepted: true, why: UNCONFIRMED };
       const sent = await this.#sender.send(write, read.live);
@@ -213,15 +233,6 @@ export class Change {
     return noop({ id: this.#name });
   }
 
-  #differing({ actual }: PresentObservation): string[] {
-    return differingFields(this.#resource, actual);
-  }
-
-  /** Whether each field that still differs has the live value that was reviewed. */
-  #isAsPlanned(then: PresentObservation, now: PresentObservation): boolean {
-    return this.#differing(now).every((key) => jsonEquals(then.actual[key], now.actual[key]));
-  }
-
   #reads(waitsForAccess = false): Reads {
     return freshReads(this.#writing, waitsForAccess ? [this.#operation] : []);
   }
@@ -237,7 +248,9 @@ export class Change {
 
   async #compare(live: Live): Promise<Found> {
     this.#name = live.name;
-    this.#lastSeen = await compareLive(this.#resource, live, this.#operation.observation?.actual, this.#reads());
+    const compare = () => compareLive(this.#resource, live, this.#lessons.past, this.#reads());
+    const seen = await compare();
+    this.#lastSeen = this.#lessons.learnFrom(mergeBehind(seen).merged.findings) ? await compare() : seen;
     return { kind: 'found', live, seen: this.#lastSeen };
   }
 
@@ -259,6 +272,23 @@ export class Change {
     const hint = `If Google can't change ${updated.join(', ')} in place, keep the live value or list the field under create_only. To have plans block the change, add the field to \`fixed\` in the kind's refinement (docs/any-resource.md).`;
     return failed(this.#operation, { ...why, hint });
   }
+}
+
+/** The top-level fields that are not as declared. */
+function differing({ comparison }: PresentObservation): string[] {
+  return [...new Set(comparison?.leaves.map(({ field }) => field))];
+}
+
+function isPending(seen: PresentObservation): boolean {
+  return differing(seen).length > 0 || mergeBehind(seen).isRevised;
+}
+
+/** Whether each value that still differs has the live value that was reviewed. */
+function isAsPlanned(then: PresentObservation, now: PresentObservation): boolean {
+  const wasReviewed = ({ field, path, actual }: Leaf) =>
+    jsonEquals(then.actual[field], now.actual[field]) ||
+    then.comparison?.leaves.some((leaf) => leaf.path === path && jsonEquals(leaf.actual, actual));
+  return (now.comparison?.leaves ?? []).every(wasReviewed);
 }
 
 function isConflict({ status }: ApiFailure): boolean {

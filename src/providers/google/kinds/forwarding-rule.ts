@@ -1,3 +1,4 @@
+import { projectOf, relativeName } from '../generic/names.ts';
 import { refine } from '../generic/refine.ts';
 
 export const refinement = refine('compute.forwardingRules', {
@@ -32,7 +33,15 @@ export const refinement = refine('compute.forwardingRules', {
   unanswered: ['noAutomateDnsZone'],
   same: {
     portRange: (declared, live) => live === `${declared}-${declared}`,
-    // Google answers the number of an address that was given by its name.
-    IPAddress: (declared, live) => String(declared).includes('addresses/') && /^[\da-f.:/]+$/.test(String(live)),
   },
+  // Google answers the number of an address that was given by its name.
+  resolved: { IPAddress: { field: 'address', name: addressName } },
 });
+
+/** The address lies in the rule's own project and region, unless its name says otherwise. */
+function addressName(declared: string, parent: string): string | null {
+  const name = relativeName(declared);
+  if (/^[a-z][a-z\d-]*$/.test(name)) return `${parent.replace(/^projects\/[^/]+$/, '$&/global')}/addresses/${name}`;
+  if (!/^(projects\/[^/]+\/)?(global|regions\/[\w-]+)\/addresses\/[\w-]+$/.test(name)) return null;
+  return name.startsWith('projects/') ? name : `projects/${projectOf(parent)}/${name}`;
+}

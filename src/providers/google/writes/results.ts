@@ -1,7 +1,7 @@
 import { type Diagnostic, diagnostic } from '../../../core/diagnostics.ts';
 import type { Json, JsonObject } from '../../../core/value.ts';
 import { about } from '../../kit/linking.ts';
-import type { WriteOperation, WriteResult } from '../../lifecycle-provider.ts';
+import type { InPart, WriteOperation, WriteResult } from '../../lifecycle-provider.ts';
 import type { ApiRequest } from '../define-resource.ts';
 import type { Unfinished } from '../transport/operations.ts';
 
@@ -44,7 +44,7 @@ export function partlyDone(
   succeeded: readonly ApiRequest[],
   reached: JsonObject | null,
   hint = 'Plan again: the plan shows what is left.',
-): WriteResult {
+): Extract<WriteResult, InPart> {
   const requests = succeeded.map(({ method, path }) => `${method} ${path}`).join(', ');
   const detail = `These requests succeeded before the failure: ${requests}.`;
   const partly = diagnostic('PARTLY_DONE', detail, { address: result.why.address, urn: result.why.urn, hint });

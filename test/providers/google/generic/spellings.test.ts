@@ -1,8 +1,6 @@
 import { expect, it } from 'vitest';
 import type { Json } from '../../../../src/core/value.ts';
-import { GENERIC_KINDS } from '../../../../src/providers/google/actions.ts';
-import { Comparison } from '../../../../src/providers/google/generic/compare.ts';
-import { Field } from '../../../../src/providers/google/generic/field.ts';
+import { merging } from '../support/merging.ts';
 
 const LINK = 'https://www.googleapis.com/compute/v1/projects/p/global/networks/main';
 const TCP = { IPProtocol: 'tcp' };
@@ -40,9 +38,7 @@ it.each<[string, string, Json, Json | undefined, boolean]>([
     { rules: [{ enforce: true, condition: { expression: 'x' } }] },
     false,
   ],
-])('%s %s: %j against %j is the same: %s', (kind, key, declared, live, expected) => {
-  const [collection] = GENERIC_KINDS.named(kind)?.api.collections() ?? [];
-  expect(collection && new Comparison({}, [], () => '7').same(declared, live, new Field(collection).at(key))).toBe(
-    expected,
-  );
+])('%s %s: %j against %j is the same: %s', async (kind, key, declared, live, expected) => {
+  const { leaves } = await merging(kind, { [key]: declared }, live === undefined ? {} : { [key]: live });
+  expect(leaves.length === 0).toBe(expected);
 });

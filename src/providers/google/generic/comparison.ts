@@ -1,0 +1,167 @@
+import type { Comparison, FieldDiff, FieldHistory, Leaf } from '../../../core/comparison.ts';
+import type { FieldMemory, Spelling } from '../../../core/facts.ts';
+import type { PresentObservation } from '../../../core/resource.ts';
+import {
+  canonicalJson,
+  displayObject,
+  isJsonObject,
+  type Json,
+  type JsonObject,
+  listOf,
+  objectOf,
+  omit,
+  textAt,
+} from '../../../core/value.ts';
+import { found } from '../observing.ts';
+import type { Reads } from '../reads.ts';
+import { type Decided, writeOnlyFields } from './edit.ts';
+import { withoutSecrets } from './live-secrets.ts';
+import { type Lookups, withLookups } from './lookups.ts';
+import { merge } from './merge/merge.ts';
+import { type Finding, isChanged, type Merged, type MergeInput, ofKind } from './merge/place.ts';
+import { canClear, changeability, findObstacles } from './obstacles.ts';
+import { remarksOn } from './remarks.ts';
+import type { Live } from './requests.ts';
+import { MODIFIER, REVISION, type Resource } from './resource.ts';
+
+/** The log's side of a merge, and the lessons of the write under way. */
+export interface Past {
+  /** The desired value of the newest fact. */
+  readonly recorded?: Json | undefined;
+  readonly history?: FieldHistory | undefined;
+  readonly droppedLabels?: readonly string[];
+  readonly learned?: readonly Spelling[];
+  /** The paths of cleared fields to which Google has given its default. */
+  readonly defaulted?: readonly string[];
+  readonly isWritten?: boolean;
+}
+
+/** The merges behind comparisons. They hold live secrets, so they are kept out of everything that is printed. */
+const merges = new WeakMap<Comparison, Decided & { readonly past: Past }>();
+
+/** For an observation that `compareLive` made. */
+export function mergeBehind({ comparison }: PresentObservation) {
+  const decided = comparison && merges.get(comparison);
+  if (decided === undefined) throw new TypeError('the observation is not of a generic kind');
+  return decided;
+}
+
+/** Merges a live resource with its declaration and its past. */
+export async function compareLive(
+  resource: Resource,
+  live: Live,
+  past: Past,
+  reads: Reads,
+): Promise<PresentObservation> {
+  const { input, merged, actual } = await withLookups(resource, reads, (lookupsFor) => {
+    const input = inputOf(resource, live.body, past, lookupsFor(live.body));
+    const merged = merge(input);
+    return { input, merged, actual: actualOf(resource, input, merged) };
+  });
+  const decided = { input, merged, past, isRevised: resource.isRevised(actual) };
+  const comparison = comparisonOf(resource, merged);
+  merges.set(comparison, decided);
+  return found(objectOf(input.conceal(live.body, resource.schema)), {
+    id: live.name,
+    byName: resource.name === '',
+    actual,
+    etag: textAt(live.body, 'etag') || textAt(live.body, 'fingerprint') || null,
+    comparison,
+    warnings: remarksOn(resource, decided),
+    ...findObstacles(resource, decided),
+  });
+}
+
+/** Whether a listed resource has the declared values of the fields that find it. */
+export function hasDeclaredKey(resource: Resource, live: JsonObject, lookups: Lookups): boolean {
+  const keyOf = (values: JsonObject) => Object.fromEntries(resource.key.map((key) => [key, values[key] ?? null]));
+  return !isChanged(merge({ ...inputOf(resource, keyOf(live), {}, lookups), declared: keyOf(resource.fields) }));
+}
+
+function inputOf(resource: Resource, live: JsonObject, past: Past, lookups: Lookups): MergeInput {
+  const { schema, fields, createOnly, desired } = resource;
+  const { recorded, history = null, droppedLabels = [], learned = [], defaulted = [], isWritten = false } = past;
+  const applied = isJsonObject(recorded) ? recorded : undefined;
+  const identity = Object.keys(desired).filter((key) => !(key in fields));
+  const hidden = secretPaths(resource, past);
+  return {
+    schema,
+    applied,
+    declared: fields,
+    live,
+    createOnly,
+    history: history?.isOurs ? history : null,
+    droppedLabels,
+    isWritten,
+    letGo: ['name', 'parent', ...identity, ...listOf(applied?.['@create_only']).map(String), ...defaulted],
+    spellings: [...(history?.memory?.spellings ?? []), ...learned],
+    canClear: (place) => canClear(resource, place),
+    conceal: (value, field) => withoutSecrets(value, field, hidden),
+    ...lookups,
+  };
+}
+
+/** The places that no table marks, and where the step or a fact has had a secret. */
+function secretPaths({ fields, schema }: Resource, { recorded = null, history }: Past): string[] {
+  const declared = [fields, recorded].flatMap((values) => writeOnlyFields(values, schema));
+  const dropped = history?.memory?.dropped?.filter(({ secret }) => secret) ?? [];
+  return [
+    ...declared.filter((field) => !field.isWriteOnly && !field.isIn('unanswered')).map(({ path }) => path),
+    ...dropped.map(({ path }) => path.replace(/\[.*?\]/g, '')),
+  ];
+}
+
+/** The live side of the plan: the declared fields, and those that only the fact has. */
+function actualOf({ desired, fields }: Resource, input: MergeInput, merged: Merged): JsonObject {
+  const { applied, isWritten } = input;
+  const former = omit(applied ?? {}, Object.keys(desired));
+  const formerFields = omit(
+    former,
+    Object.keys(former).filter((key) => key.startsWith(MODIFIER)),
+  );
+  const liveSide = (declared: JsonObject, { actual }: Merged) =>
+    Object.fromEntries(Object.keys(declared).map((key) => [key, objectOf(actual)[key] ?? null]));
+  const hasFormerFields = Object.keys(formerFields).length > 0;
+  return {
+    ...omit(displayObject(desired), Object.keys(fields)),
+    ...former,
+    ...(hasFormerFields && liveSide(formerFields, merge({ ...input, declared: formerFields, history: null }))),
+    ...liveSide({ ...fields, ...objectOf(merged.actual) }, merged),
+    ...(REVISION in desired && applied !== undefined && !isWritten && { [REVISION]: applied[REVISION] ?? null }),
+  };
+}
+
+function comparisonOf(resource: Resource, { findings, managed, seen }: Merged): Comparison {
+  const leaves = ofKind(findings, 'changed').map((change): Leaf => {
+    const { place, after: desired, before: actual } = change;
+    return {
+      field: place.keys[0] ?? '',
+      path: place.path,
+      desired,
+      actual,
+      changeable: changeability(resource, change),
+    };
+  });
+  const fields = [...new Set(leaves.map(({ field }) => field))];
+  const yields = (key: string) => ofKind(findings, 'yielded').some(({ place }) => place.keys[0] === key);
+  const sidesOf = (key: string): FieldDiff => ({
+    desired: objectOf(managed)[key] ?? null,
+    actual: objectOf(seen)[key] ?? null,
+  });
+  return {
+    leaves,
+    dropped: ofKind(findings, 'dropped').map(({ path, actual }) => ({ path, actual })),
+    cleared: fields.filter((key) => !(key in resource.fields) && key !== 'labels'),
+    yielding: Object.fromEntries(fields.filter(yields).map((key) => [key, sidesOf(key)])),
+    memory: memoryOf(findings),
+  };
+}
+
+function memoryOf(findings: readonly Finding[]): FieldMemory {
+  const dropped = ofKind(findings, 'remembered').map(({ kind: _kind, ...field }) => field);
+  const pairs = ofKind(findings, 'spelled').map(({ spelling }) => [canonicalJson(spelling), spelling] as const);
+  return {
+    ...(dropped.length > 0 && { dropped }),
+    ...(pairs.length > 0 && { spellings: [...new Map(pairs).values()] }),
+  };
+}

@@ -1,0 +1,190 @@
+import { canonicalJson, isJsonObject, type Json, listOf, memberOf, scalarText } from '../../../../core/value.ts';
+import {
+  type Fits,
+  idOf,
+  isAnonymous,
+  keyOf,
+  mayBeOne,
+  type Pairs,
+  pairByPosition,
+  pairSurely,
+  unpaired,
+} from './pairing.ts';
+import {
+  changed,
+  type Finding,
+  isChanged,
+  type Merged,
+  type MergeInput,
+  ofKind,
+  type Place,
+  sentBack,
+  shownLive,
+} from './place.ts';
+import { respelling } from './scalars.ts';
+
+/** The merge, for the parts of it that lists and undeclared fields call back. */
+export interface Merger {
+  readonly input: MergeInput;
+  readonly fits: Fits;
+  value(place: Place, declared: Json): Merged;
+}
+
+/** The live elements of a list, split into those that the step manages and those that others have added. */
+export function splitShared({ input, fits }: Merger, place: Place, declared: readonly Json[]) {
+  const { field } = place;
+  const live = field.isIn('sets') ? distinct(listOf(place.live)) : listOf(place.live);
+  const mayBeTheirs = field.rules.shared?.[field.path];
+  if (mayBeTheirs === undefined) return { ours: live, foreign: [] };
+  const claimed = [declared, listOf(place.applied)].flatMap((list) => [
+    ...pairSurely(field, list, live, fits).values(),
+  ]);
+  const remembered = input.history?.memory?.dropped?.map(({ path }) => path) ?? [];
+  const isForeign = (element: Json, index: number) =>
+    !claimed.includes(index) &&
+    !remembered.includes(sharedPath(place, element)) &&
+    (mayBeTheirs === true || mayBeTheirs(element));
+  return { ours: live.filter((element, index) => !isForeign(element, index)), foreign: live.filter(isForeign) };
+}
+
+/** The path by which a fact remembers one element of a shared list. */
+export function sharedPath({ path, field }: Place, element: Json): string {
+  return `${path}[${idOf(element, keyOf(field, [], [element])) ?? scalarText(element)}]`;
+}
+
+/** Merges a declared list. An update writes a list whole, so each element carries its undeclared live members. */
+export class ListMerge {
+  readonly #merger: Merger;
+  readonly #place: Place;
+  readonly #declared: readonly Json[];
+  readonly #live: readonly Json[];
+  readonly #foreign: readonly Json[];
+  readonly #key: string;
+  readonly #sure: Pairs;
+  readonly #pairs: Pairs;
+  /** The last applied element, by the position of its live one. */
+  readonly #applied = new Map<number, Json | undefined>();
+
+  constructor(merger: Merger, place: Place, declared: readonly Json[]) {
+    const { field } = place;
+    const { ours: live, foreign } = splitShared(merger, place, declared);
+    this.#merger = merger;
+    this.#place = place;
+    this.#declared = declared;
+    this.#live = live;
+    this.#foreign = foreign;
+    this.#key = keyOf(field, declared, live);
+    this.#sure = pairSurely(field, declared, live, merger.fits);
+    this.#pairs = pairByPosition(field, declared, live, this.#sure);
+    const applied = listOf(place.applied).filter(isJsonObject);
+    const known = pairByPosition(field, applied, live, pairSurely(field, applied, live, merger.fits));
+    for (const [then, their] of known) this.#applied.set(their, applied[then]);
+  }
+
+  result(): Merged {
+    const elements = this.#declared.map((_, our) => this.#element(our, this.#pairs.get(our)));
+    const byLive = new Map([...this.#pairs].map(([our, their]) => [their, elements[our]]));
+    const seen = this.#live.map(
+      (_, their) => byLive.get(their)?.seen ?? shownLive(this.#merger.input, this.#placeOf(their, their)) ?? null,
+    );
+    const actual = seen.map((value, index) => {
+      const element = this.#pairs.get(index) === index ? elements[index] : undefined;
+      return element === undefined || isChanged(element) ? value : (element.actual ?? null);
+    });
+    const managed = elements.map((element) => element.managed ?? null);
+    const inner = elements.flatMap(({ findings }, our) => (this.#pairs.has(our) ? findings : []));
+    const findings = [...this.#membership(seen, managed), ...inner, ...this.#respellings()];
+    const foreign = this.#foreign.map((element) => sentBack(element, this.#place.field.item));
+    const isLive = this.#place.live !== undefined || this.#place.field.rules.shared?.[this.#place.field.path];
+    return {
+      next: [...elements.map(({ next }) => next ?? null), ...foreign],
+      managed,
+      seen: isLive ? seen : undefined,
+      actual: isLive ? actual : undefined,
+      findings: isChanged({ findings }) ? [...findings, ...this.#doubts()] : findings,
+    };
+  }
+
+  #element(our: number, their: number | undefined): Merged {
+    const place = this.#placeOf(our, their, this.#declared[our]);
+    // An element that has only its values to go by is another one once they change.
+    const isRewritten = !this.#sure.has(our) && isAnonymous(this.#place.field);
+    return this.#merger.value({ ...place, isRewritten }, this.#declared[our] ?? null);
+  }
+
+  #placeOf(position: number, their: number | undefined, named = this.#live[position]): Place {
+    const list = this.#place;
+    return {
+      ...list,
+      field: list.field.item,
+      path: `${list.path}[${idOf(named, this.#key) ?? position}]`,
+      keys: [...list.keys, String(position)],
+      list: list.list ?? list.keys,
+      isElement: true,
+      isNew: their === undefined,
+      applied: their === undefined ? undefined : this.#applied.get(their),
+      live: their === undefined ? undefined : this.#live[their],
+    };
+  }
+
+  /** The elements that come, go or change places. A list of plain values is one leaf. */
+  #membership(seen: readonly Json[], managed: readonly Json[]): Finding[] {
+    const { ours, theirs } = unpaired(this.#pairs, this.#declared, this.#live);
+    const added = ours.filter((our) => !this.#isRepeated(our));
+    const positions = this.#declared.flatMap((_, our) => this.#pairs.get(our) ?? []);
+    const isReordered = this.#place.field.isOrdered && positions.some((their, at) => their < (positions[at - 1] ?? 0));
+    if (added.length + theirs.length === 0 && !isReordered) return [];
+    const names = (list: readonly Json[]) => list.map((element) => idOf(element, this.#key) ?? element);
+    const whole = changed(this.#place, this.#place.live && names(seen), names(managed));
+    if (![...seen, ...managed].some(isJsonObject)) return [whole];
+    return [
+      ...theirs.map((their) => changed(this.#placeOf(their, their), seen[their], null)),
+      ...added.map((our) => changed(this.#placeOf(our, undefined, this.#declared[our]), null, managed[our])),
+      ...(isReordered ? [whole] : []),
+    ];
+  }
+
+  #isRepeated(our: number): boolean {
+    if (!this.#place.field.isIn('sets')) return false;
+    const textOf = (position: number) => canonicalJson(this.#declared[position] ?? null);
+    return [...this.#pairs.keys()].some((paired) => textOf(paired) === textOf(our));
+  }
+
+  /** Texts, or keys of elements, that stand in each other's place. */
+  #respellings(): Finding[] {
+    const { ours, theirs } = unpaired(this.#pairs, this.#declared, this.#live);
+    if (ours.length !== theirs.length) return [];
+    const { item } = this.#place.field;
+    const textOf = (element: Json | undefined) => (this.#key === '' ? element : memberOf(element, this.#key));
+    const field = this.#key === '' ? item : item.at(this.#key);
+    return ours.flatMap((our, at) =>
+      respelling(field, textOf(this.#declared[our]), textOf(this.#live[theirs[at] ?? 0])),
+    );
+  }
+
+  /** Live values that would go to the wrong element, or be lost, if the pairs are not the ones that the author means. */
+  #doubts(): Finding[] {
+    const { ours, theirs } = unpaired(this.#pairs, this.#declared, this.#live);
+    const mayPair = ([our, their]: readonly [number, number]) =>
+      mayBeOne(this.#declared[our], this.#live[their], this.#key);
+    const fits = ([our, their]: readonly [number, number]) =>
+      this.#merger.fits(this.#declared[our] ?? null, this.#live[their], this.#place.field.item);
+    const shifted = [...this.#pairs].filter(([our, their]) => !this.#sure.has(our) && our !== their);
+    const open = combinations(ours, theirs).filter(mayPair);
+    const rivals = [...combinations(ours, [...this.#sure.values()]), ...combinations([...this.#sure.keys()], theirs)];
+    const carried = [...shifted, ...open, ...rivals.filter(mayPair).filter(fits)].flatMap(([our, their]) => {
+      const { findings } = this.#element(our, their);
+      return [...ofKind(findings, 'carried'), ...ofKind(findings, 'yielded').map(({ place }) => place)];
+    });
+    const members = carried.map(({ path }) => path.slice(this.#place.path.length).replace(/^\[.*?\]\./, ''));
+    return members.length === 0 ? [] : [{ kind: 'doubtful', path: this.#place.path, carried: [...new Set(members)] }];
+  }
+}
+
+function combinations(ours: readonly number[], theirs: readonly number[]): (readonly [number, number])[] {
+  return ours.flatMap((our) => theirs.map((their) => [our, their] as const));
+}
+
+function distinct(list: readonly Json[]): readonly Json[] {
+  return [...new Map(list.map((item) => [canonicalJson(item), item])).values()];
+}

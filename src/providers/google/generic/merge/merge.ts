@@ -1,0 +1,203 @@
+import { REDACTED } from '../../../../core/redaction.ts';
+import { isJsonObject, type Json, type JsonObject, jsonEquals, memberOf, objectOf } from '../../../../core/value.ts';
+import type { Field } from '../field.ts';
+import { ListMerge, type Merger } from './lists.ts';
+import {
+  changed,
+  type Finding,
+  isChanged,
+  joinMembers,
+  type Merged,
+  type MergeInput,
+  ofKind,
+  type Place,
+  placeIn,
+  sentBack,
+  shownLive,
+} from './place.ts';
+import { isAbsent, isGuard, isUnspecified, respelling, sameScalar } from './scalars.ts';
+import { cleared, isLetGo, mergeUndeclared, wasApplied } from './undeclared.ts';
+
+/** Stands for a live secret that is not the declared one. */
+const OTHER_SECRET = `${REDACTED} (differs)`;
+
+/**
+ * Merges last applied, declared and live values into the resource as it will be. Diff, mask, request and the check
+ * after a write all come from the result. docs/editing.md has the rules.
+ */
+export function merge(input: MergeInput): Merged {
+  const merger = mergerOf(input);
+  return mergeObject(merger, { ...placeOf(input.schema, input.live), applied: input.applied }, input.declared);
+}
+
+function mergerOf(input: MergeInput): Merger {
+  const merger: Merger = {
+    input,
+    value: (place, declared) => mergeValue(merger, place, declared),
+    fits: (declared, live, field) =>
+      !isChanged(mergeValue(withoutHistory, { ...placeOf(field, live), isElement: true }, declared)),
+  };
+  const withoutHistory: Merger = {
+    ...merger,
+    input: { ...input, history: null, droppedLabels: [], sameSecret: () => undefined },
+    value: (place, declared) => mergeValue(withoutHistory, place, declared),
+  };
+  return merger;
+}
+
+function placeOf(field: Field, live: Json | undefined): Place {
+  return { field, path: field.path, keys: [], list: null, applied: undefined, live };
+}
+
+function mergeValue(merger: Merger, place: Place, declared: Json): Merged {
+  const { input } = merger;
+  const { field, live } = place;
+  if (isUnspecified(declared, field) || isGuard(field))
+    return { next: live, managed: undefined, seen: live, actual: declared, findings: [] };
+  if (input.createOnly.includes(field.path) && !place.isNew) return mergeCreateOnly(input, place, declared);
+  if (declared === REDACTED || field.isSecret) return mergeSecret(input, place, declared);
+
+  const merged = mergeByShape(merger, isUnanswered(place) ? asLastApplied(input, place, declared) : place, declared);
+  if (!isChanged(merged)) return { ...merged, actual: declared };
+  if (field.rules.same?.[field.path]?.(declared, live, input.live) === true) {
+    const findings = merged.findings.filter(({ kind }) => kind === 'carried');
+    const next = typeof live === 'object' ? sentBack(live, field) : merged.next;
+    return { next, managed: declared, seen: merged.seen, actual: declared, findings };
+  }
+  // A list's elements have its path, and the remaining rules are about the list.
+  if (place.isElement) return merged;
+  const cause = field.rules.movedByGoogle?.[field.path]?.(declared, live, input.live) ?? null;
+  return cause === null ? markFixed(merged, place, declared) : yielded(input, place, declared, cause);
+}
+
+function mergeByShape(merger: Merger, place: Place, declared: Json): Merged {
+  const { field } = place;
+  if (isJsonObject(declared)) return mergeObject(merger, place, declared);
+  if (Array.isArray(declared)) return new ListMerge(merger, place, declared).result();
+  const clearsSharedList = declared === null && field.rules.shared?.[field.path] !== undefined;
+  return clearsSharedList ? new ListMerge(merger, place, []).result() : mergeScalar(merger.input, place, declared);
+}
+
+/** Whether Google's answer says nothing about the value that it was sent. */
+function isUnanswered({ field, live, isInputOnly }: Place): boolean {
+  return field.isBeside || field.isIn('ownCopy') || (isInputOnly === true && isAbsent(live, field));
+}
+
+/** Puts the last applied value in place of the live one. Without a fact, the declared value has to be believed. */
+function asLastApplied({ isWritten }: MergeInput, place: Place, declared: Json): Place {
+  const known = isWritten || place.applied === undefined ? declared : place.applied;
+  // Members that left the playbook are not known to be live, so they are neither dropped nor sent.
+  return { ...place, live: declaredPart(known, declared) ?? undefined, isInputOnly: false, isAssumed: true };
+}
+
+function declaredPart(value: Json, declared: Json): Json {
+  if (!isJsonObject(value) || !isJsonObject(declared)) return value;
+  const members = Object.entries(value).filter(([key]) => Object.hasOwn(declared, key));
+  return Object.fromEntries(members.map(([key, item]) => [key, declaredPart(item, declared[key] ?? null)]));
+}
+
+function mergeScalar(input: MergeInput, place: Place, declared: Json): Merged {
+  const { field, live } = place;
+  const seen = place.isAssumed ? live : shownLive(input, place);
+  const merged = { next: declared ?? undefined, managed: declared, seen, actual: seen, findings: [] };
+  if (isSameScalar(input, place, declared)) return merged;
+  const spelling = input.spellings.find(
+    ({ path, sent, answered }) => path === field.path && sent === declared && answered === live,
+  );
+  if (spelling !== undefined) return { ...merged, findings: [{ kind: 'spelled', spelling }] };
+  return { ...merged, findings: [changed(place, seen, declared), ...respelling(field, declared, seen)] };
+}
+
+function isSameScalar(input: MergeInput, place: Place, declared: Json): boolean {
+  const { field, live } = place;
+  if (declared === null) return isAbsent(live, field) || isDefaultZero(input, place);
+  if (live === undefined) return isAbsent(declared, field);
+  if (typeof live === 'object') return false;
+  const [ours, theirs] = [String(declared), String(live)];
+  return sameScalar(ours, theirs, field, input.numberOf) || input.resolvesTo(ours, theirs, field);
+}
+
+/** Some APIs answer `false` or `0` for a cleared field. Such a value is cleared only if a step applied it. */
+function isDefaultZero({ isWritten }: MergeInput, { field, live, applied }: Place): boolean {
+  const isZero = live === false || live === 0 || (live === '0' && field.type === 'int64');
+  return isZero && !field.isIn('keepFalse') && (isWritten || applied == null);
+}
+
+function mergeSecret(input: MergeInput, place: Place, declared: Json): Merged {
+  const seen = liveSecret(input, place, declared);
+  const findings = seen === declared ? [] : [changed(place, seen, declared)];
+  const next = input.secretAt?.(place.keys) ?? declared ?? undefined;
+  return { next, managed: declared, seen, actual: seen, findings };
+}
+
+/** The declared value, unless the secret is known to be missing or to differ. */
+function liveSecret(input: MergeInput, place: Place, declared: Json): Json | undefined {
+  const { keys, live, applied, isAssumed, isInputOnly } = place;
+  if (isAssumed) return declared;
+  if (live !== undefined) return input.sameSecret?.(keys, live) === false ? OTHER_SECRET : declared;
+  const wasNeverSent = applied === null && !isInputOnly && !input.isWritten;
+  return wasNeverSent ? undefined : declared;
+}
+
+function mergeObject(merger: Merger, place: Place, declared: JsonObject): Merged {
+  const { input } = merger;
+  const { field, live } = place;
+  const member = (key: string): Merged => {
+    const inner = placeIn(place, key);
+    const value = memberOf(declared, key);
+    if (value !== undefined) return mergeValue(merger, inner, value);
+    return isDisplaced(input, place, key, declared) ? cleared(input, inner) : mergeUndeclared(merger, inner);
+  };
+  const keys = Object.keys({ ...declared, ...objectOf(live) });
+  const merged = joinMembers(keys.map((key) => [key, member(key)]));
+  if (isJsonObject(live)) return merged;
+  const appears = field.hasPresence && !isChanged(merged);
+  const findings = appears ? [changed(place, null, declared)] : merged.findings;
+  const actual = field.hasPresence || jsonEquals(merged.actual, {}) ? undefined : merged.actual;
+  return { ...merged, seen: undefined, actual, findings };
+}
+
+/** Whether a live member that the step leaves out has to go, because of the members that it declares. */
+function isDisplaced(input: MergeInput, object: Place, key: string, declared: JsonObject): boolean {
+  const { field } = object;
+  const member = placeIn(object, key);
+  if (member.field.isOutputOnly || isGuard(member.field) || isLetGo(input, member)) return false;
+  const excludes = (other: string) =>
+    field.rules.excludes?.[`${field.path}.${other}`]?.includes(key) && !isAbsent(declared[other], field.at(other));
+  // Google refuses two alternatives together, so a new one displaces the live one, whoever set that.
+  const takesOver = (rival: Place, value: Json | undefined) =>
+    isChosen(value, rival.field) && (wasApplied(input, member) || (rival.live === undefined && !rival.isInputOnly));
+  const rivals = isChosen(member.live, member.field) ? field.alternativesTo(key) : [];
+  if (rivals.some((other) => takesOver(placeIn(object, other), declared[other]))) return true;
+  return !isAbsent(member.live, member.field) && (field.isIn('exact') || Object.keys(declared).some(excludes));
+}
+
+/** Even an empty object chooses its alternative. */
+function isChosen(value: Json | undefined, field: Field): boolean {
+  return isJsonObject(value) || !isAbsent(value, field);
+}
+
+/** Where Google does not answer the field, a request that replaces its object repeats the declared value. */
+function mergeCreateOnly(input: MergeInput, place: Place, declared: Json): Merged {
+  if (place.live !== undefined || !place.isInputOnly) return yielded(input, place, declared, null);
+  return mergerOf({ ...input, createOnly: [], isWritten: true }).value(place, declared);
+}
+
+/** Keeps the live value in place of the declared one. */
+function yielded(input: MergeInput, place: Place, declared: Json, cause: string | null): Merged {
+  const { live, field } = place;
+  const seen = shownLive(input, place);
+  const findings: Finding[] = [{ kind: 'yielded', place, actual: seen ?? null, cause }];
+  const next = live === undefined ? undefined : sentBack(live, field);
+  const managed = seen === undefined ? undefined : declaredPart(seen, declared);
+  return { next, managed, seen: managed, actual: declared, findings };
+}
+
+/** A fixed field forbids every change inside it. A growing one forbids them if the declared value can't be reached. */
+function markFixed(merged: Merged, { field, live }: Place, declared: Json): Merged {
+  const canReach = field.rules.growing?.[field.path]?.(declared, live);
+  const isFixed = canReach === undefined ? field.isFixed : !canReach;
+  if (!isFixed && (canReach === undefined || field.type === 'list')) return merged;
+  const changes = ofKind(merged.findings, 'changed').map((one) => ({ ...one, fixedAt: isFixed ? field.path : null }));
+  return { ...merged, findings: [...changes, ...merged.findings.filter(({ kind }) => kind !== 'changed')] };
+}

@@ -1,0 +1,96 @@
+import { groupBy } from '../../../../core/graph.ts';
+import { canonicalJson, type Json, memberOf, scalarText } from '../../../../core/value.ts';
+import type { Field } from '../field.ts';
+
+// Says which live element of a list is which declared one.
+
+const USUAL_KEYS = ['name', 'key', 'group', 'priority', 'displayName'];
+
+/** Whether a live value is as declared. */
+export type Fits = (declared: Json, live: Json | undefined, field: Field) => boolean;
+
+/** The position of a live element, by the position of its declared one. */
+export type Pairs = Map<number, number>;
+
+/** The member that tells a list's elements apart; '' if there is none. */
+export function keyOf(list: Field, declared: readonly Json[], live: readonly Json[]): string {
+  const isKey = (key: string) => {
+    const [ours = [], theirs = []] = [declared, live].map((side) => side.flatMap((item) => idOf(item, key) ?? []));
+    const isUsed = (declared.length === 0 ? theirs : ours).length > 0;
+    return isUsed && [ours, theirs].every((ids) => new Set(ids).size === ids.length);
+  };
+  return [list.rules.keyed?.[list.path] ?? USUAL_KEYS].flat().find(isKey) ?? '';
+}
+
+export function idOf(element: Json | undefined, key: string): string | null {
+  const id = memberOf(element, key) ?? '';
+  return id === '' ? null : scalarText(id);
+}
+
+/** Whether the elements can have no key, so that only their values say which is which. */
+export function isAnonymous({ item, rules, path }: Field): boolean {
+  return rules.keyed?.[path] === undefined && !USUAL_KEYS.some((key) => item.keys.includes(key));
+}
+
+/** Pairs the elements that have the same key, and then those without keys that are as declared. */
+export function pairSurely(list: Field, declared: readonly Json[], live: readonly Json[], fits: Fits): Pairs {
+  const { item } = list;
+  const key = keyOf(list, declared, live);
+  const isSame = (our: number, their: number) => {
+    const [wanted = null, found] = [declared[our], live[their]];
+    if (idOf(wanted, key) === null || idOf(found, key) === null) return fits(wanted, found, item);
+    return fits(memberOf(wanted, key) ?? null, memberOf(found, key), item.at(key));
+  };
+  if (declared.length === live.length && declared.every((_, index) => isSame(index, index)))
+    return new Map(declared.map((_, index) => [index, index]));
+
+  // Equal texts spare the quadratic search for a role's thousands of permissions.
+  const textOf = (element: Json = null) => idOf(element, key) ?? canonicalJson(element);
+  const byText = groupBy([...live.keys()], (their) => textOf(live[their]));
+  const free = new Map([...byText].map(([text, positions]) => [text, [...positions]]));
+  const pairs: Pairs = new Map();
+  for (const [our, element] of declared.entries()) {
+    const their = free.get(textOf(element))?.shift();
+    if (their !== undefined) pairs.set(our, their);
+  }
+  const { ours, theirs } = unpaired(pairs, declared, live);
+  return new Map([...pairs, ...pairMost(ours, theirs, isSame)]);
+}
+
+export function unpaired(pairs: Pairs, declared: readonly Json[], live: readonly Json[]) {
+  const taken = new Set(pairs.values());
+  return {
+    ours: [...declared.keys()].filter((our) => !pairs.has(our)),
+    theirs: [...live.keys()].filter((their) => !taken.has(their)),
+  };
+}
+
+/** Pairs the remaining objects in order if both lists have as many. Two elements with other keys are never a pair. */
+export function pairByPosition(list: Field, declared: readonly Json[], live: readonly Json[], sure: Pairs): Pairs {
+  const key = keyOf(list, declared, live);
+  const { ours, theirs } = unpaired(sure, declared, live);
+  if (ours.length !== theirs.length) return sure;
+  const guessed = ours
+    .map((our, index) => [our, theirs[index] ?? 0] as const)
+    .filter(([our, their]) => mayBeOne(declared[our], live[their], key));
+  return new Map([...sure, ...guessed]);
+}
+
+export function mayBeOne(declared: Json | undefined, live: Json | undefined, key: string): boolean {
+  return typeof declared === 'object' && (idOf(declared, key) === null || idOf(live, key) === null);
+}
+
+/** Bipartite matching: an element that declares little fits several live ones, so the first fit may be the wrong one. */
+function pairMost(ours: number[], theirs: number[], isSame: (our: number, their: number) => boolean): Pairs {
+  const partners = new Map<number, number>();
+  const pair = (our: number, tried: Set<number>): boolean =>
+    theirs.some((their) => {
+      if (tried.has(their) || !isSame(our, their)) return false;
+      const rival = partners.get(their);
+      if (rival !== undefined && !pair(rival, tried.add(their))) return false;
+      partners.set(their, our);
+      return true;
+    });
+  for (const our of ours) pair(our, new Set());
+  return new Map([...partners].map(([their, our]) => [our, their]));
+}

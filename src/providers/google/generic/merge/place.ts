@@ -1,0 +1,152 @@
+import type { FieldHistory } from '../../../../core/comparison.ts';
+import type { Spelling } from '../../../../core/facts.ts';
+import { isJsonObject, type Json, type JsonObject, memberOf } from '../../../../core/value.ts';
+import type { Field } from '../field.ts';
+
+// The words of the merge: its input, one place in a resource, and the result for that place.
+
+export interface MergeInput {
+  readonly schema: Field;
+  /** The fields of the newest fact; undefined without one. */
+  readonly applied: JsonObject | undefined;
+  readonly declared: JsonObject;
+  readonly live: JsonObject;
+  readonly createOnly: readonly string[];
+  /** Null if the fact is another stack's, so that nothing counts as dropped. */
+  readonly history: FieldHistory | null;
+  /** Paths that count as never applied. */
+  readonly letGo: readonly string[];
+  /** Keys of `labels` that left the playbook. They are removed without `--prune`. */
+  readonly droppedLabels: readonly string[];
+  readonly spellings: readonly Spelling[];
+  /** The declared values have just been sent, so they count as applied where Google does not answer them. */
+  readonly isWritten: boolean;
+  numberOf(projectId: string): string | undefined;
+  /** Whether a declared reference stands for the live value, as a named address does for its number. */
+  resolvesTo(declared: string, live: string, field: Field): boolean;
+  /** Whether an update can take the value at this place away. */
+  canClear(place: Place): boolean;
+  /** A live value without its secrets. */
+  conceal(live: Json, field: Field): Json;
+  /** Compares the secret that is declared at `keys`. Undefined: it can't be compared. */
+  sameSecret?(keys: readonly string[], live: Json): boolean | undefined;
+  /** The value that a request has for the secret that is declared at `keys`. */
+  secretAt?(keys: readonly string[]): Json | undefined;
+}
+
+/** One field or list element, with its last applied and its live value. */
+export interface Place {
+  readonly field: Field;
+  /** For people and facts: `template.containers[app].image`. */
+  readonly path: string;
+  /** The way to it in the declaration, with list positions. */
+  readonly keys: readonly string[];
+  /** The keys of the outermost list around it. A request writes that list whole. */
+  readonly list: readonly string[] | null;
+  /** Null: the fact has no value here. Undefined: no fact tells. */
+  readonly applied: Json | undefined;
+  readonly live: Json | undefined;
+  readonly isElement?: boolean;
+  /** It lies in a field that Google need not answer. */
+  readonly isInputOnly?: boolean;
+  /** `live` is not Google's answer, but the last applied value. */
+  readonly isAssumed?: boolean;
+  /** It lies in a list element that the update adds. */
+  readonly isNew?: boolean;
+  /** It lies in a list element that takes the place of an applied one. */
+  readonly isRewritten?: boolean;
+}
+
+/** A difference that the update removes. */
+export interface Changed {
+  readonly kind: 'changed';
+  readonly place: Place;
+  readonly before: Json;
+  readonly after: Json;
+  /** The path of the field that forbids the change: this one, or one above it. */
+  readonly fixedAt: string | null;
+  /** The step does not name the field; the merge clears it. */
+  readonly isImplied: boolean;
+}
+
+/** Why a dropped field stays live. */
+export type Stay = 'not pruning' | 'old fact' | 'safeguard' | 'fixed';
+
+export type Finding =
+  | Changed
+  /** `stays` is null if the update clears it. */
+  | { readonly kind: 'dropped'; readonly path: string; readonly actual: Json; readonly stays: Stay | null }
+  | { readonly kind: 'remembered'; readonly path: string; readonly prunable: boolean; readonly secret?: true }
+  /** The declared value yields to the live one. `cause` is null under `create_only`. */
+  | { readonly kind: 'yielded'; readonly place: Place; readonly actual: Json; readonly cause: string | null }
+  /** A live value that no step has declared stays. */
+  | { readonly kind: 'carried'; readonly path: string }
+  | { readonly kind: 'doubtful'; readonly path: string; readonly carried: readonly string[] }
+  /** `spelled`: a learned pair holds. `respelled`: two texts differ that may be such a pair. */
+  | { readonly kind: 'spelled'; readonly spelling: Spelling }
+  | { readonly kind: 'respelled'; readonly spelling: Spelling };
+
+/** Undefined stands for no value. */
+export interface Merged {
+  /** The value as it will be. It holds undeclared live values, so it is only ever sent. */
+  readonly next: Json | undefined;
+  /** The managed part of `next`, with `null` for each member that is cleared. */
+  readonly managed: Json | undefined;
+  /** The managed part of the live value, in Google's spelling. */
+  readonly seen: Json | undefined;
+  /** Like `seen`, but as declared wherever nothing changes. */
+  readonly actual: Json | undefined;
+  readonly findings: readonly Finding[];
+}
+
+export function ofKind<Kind extends Finding['kind']>(findings: readonly Finding[], kind: Kind) {
+  return findings.filter((finding): finding is Extract<Finding, { kind: Kind }> => finding.kind === kind);
+}
+
+export function isChanged({ findings }: Pick<Merged, 'findings'>): boolean {
+  return findings.some(({ kind }) => kind === 'changed');
+}
+
+export function changed(place: Place, before: Json | undefined, after: Json | undefined): Changed {
+  const fixedAt = place.field.isFixed ? place.field.path : null;
+  return { kind: 'changed', place, before: before ?? null, after: after ?? null, fixedAt, isImplied: false };
+}
+
+export function placeIn(object: Place, key: string): Place {
+  const field = object.field.at(key);
+  return {
+    ...object,
+    field,
+    path: object.path === '' ? key : `${object.path}.${key}`,
+    keys: [...object.keys, key],
+    applied: object.applied === undefined ? undefined : (memberOf(object.applied, key) ?? null),
+    live: memberOf(object.live, key) ?? undefined,
+    isElement: false,
+    isInputOnly: object.isInputOnly || field.isWriteOnly || field.isIn('unanswered'),
+  };
+}
+
+/** An object from the results for its members. */
+export function joinMembers(members: readonly (readonly [string, Merged])[]): Merged {
+  const side = (name: Exclude<keyof Merged, 'findings'>): JsonObject =>
+    Object.fromEntries(members.flatMap(([key, { [name]: value }]) => (value === undefined ? [] : [[key, value]])));
+  const findings = members.flatMap(([, member]) => member.findings);
+  return { next: side('next'), managed: side('managed'), seen: side('seen'), actual: side('actual'), findings };
+}
+
+/** The live value as a plan may show it. */
+export function shownLive({ conceal }: MergeInput, { live, field }: Place): Json | undefined {
+  return live === undefined ? undefined : conceal(field.writablePart(live), field);
+}
+
+/** The part of a live value that an update sends back. */
+export function sentBack(live: Json, field: Field): Json {
+  if (Array.isArray(live)) return live.map((item) => sentBack(item, field.item));
+  if (!isJsonObject(live)) return live;
+  const members = Object.entries(live).filter(([key]) => isSentBack(field.at(key)));
+  return Object.fromEntries(members.map(([key, value]) => [key, sentBack(value, field.at(key))]));
+}
+
+export function isSentBack(field: Field): boolean {
+  return !field.isOutputOnly && !field.isIn('notSentBack');
+}

@@ -1,0 +1,94 @@
+import { REDACTED } from '../../../../core/redaction.ts';
+import { isJsonObject, type Json } from '../../../../core/value.ts';
+import type { Field } from '../field.ts';
+import { relativeName } from '../names.ts';
+import type { Finding, MergeInput } from './place.ts';
+
+// The spellings that hold for every kind. docs/any-resource.md lists them.
+
+const GUARD = /(^|\.)(etag|fingerprint|labelFingerprint)$/;
+const LABEL = /(^|\.)labels\./;
+const FREE_TEXT = /(^|\.)(description|displayName|title|filter|expression|value|(labels|annotations)\..*)$/;
+/** Google's mask for a secret that no table marks. */
+const MASKED = /^\*{4,}[^*]{0,4}$/;
+const RESOURCE_NAME = /^(projects|organizations|folders|billingAccounts|locations|accessPolicies)\/\S+$/;
+
+type NumberOf = MergeInput['numberOf'];
+
+/** Whether the value means the same as no value. */
+export function isAbsent(value: Json | undefined, field: Field): boolean {
+  if (value == null) return true;
+  if (Array.isArray(value)) return value.length === 0;
+  if (field.hasPresence || LABEL.test(field.path)) return false;
+  if (isJsonObject(value))
+    return Object.entries(value).every(
+      ([key, item]) => field.type !== 'map' && (field.at(key).isOutputOnly || isAbsent(item, field.at(key))),
+    );
+  if (['int64', 'duration'].includes(field.type) && Number.parseFloat(String(value)) === 0) return true;
+  return !value || value === field.zero || isUnspecified(value, field);
+}
+
+export function isUnspecified(value: Json | undefined, field: Field): boolean {
+  return field.type === 'enum' && typeof value === 'string' && value.endsWith('_UNSPECIFIED');
+}
+
+/** An etag or fingerprint: it is sent as it was read, and never compared. */
+export function isGuard(field: Field): boolean {
+  return GUARD.test(field.path) && !isFreeText(field);
+}
+
+export function isFreeText({ path }: Field): boolean {
+  return FREE_TEXT.test(path);
+}
+
+export function sameScalar(declared: string, live: string, field: Field, numberOf: NumberOf): boolean {
+  if (declared === live || MASKED.test(live)) return true;
+  switch (field.type) {
+    case 'integer':
+    case 'number':
+    case 'duration':
+      return Number.parseFloat(declared) === Number.parseFloat(live);
+    case 'time':
+      return Date.parse(declared) === Date.parse(live);
+    case 'bytes':
+      return Buffer.from(declared, 'base64').equals(Buffer.from(live, 'base64'));
+    default: {
+      const mayBeReference = (declared.includes('/') || live.includes('/')) && !isFreeText(field);
+      return mayBeReference && sameReference(declared, live, numberOf);
+    }
+  }
+}
+
+function sameReference(declared: string, live: string, numberOf: NumberOf): boolean {
+  // Compute answers a KMS key as the version that it used.
+  const answered = declared.includes('/cryptoKeyVersions/') ? live : live.replace(/\/cryptoKeyVersions\/\d+$/, '');
+  const [short = [], long = []] = [declared, answered]
+    .map((text) =>
+      relativeName(text)
+        .replace(/^[\w-]+\.googleapis\.com\/(?=projects\/)/, '')
+        .split('/'),
+    )
+    .sort((a, b) => a.length - b.length);
+  if (!RESOURCE_NAME.test(long.join('/'))) return false;
+  const offset = long.length - short.length;
+  return short.every((segment, index) => {
+    const other = long[offset + index] ?? '';
+    return segment === other || (long[offset + index - 1] === 'projects' && sameProject(segment, other, numberOf));
+  });
+}
+
+function sameProject(a: string, b: string, numberOf: NumberOf): boolean {
+  const [id, number] = /^\d+$/.test(a) ? [b, a] : [a, b];
+  return /^\d+$/.test(number) && /^[a-z]/.test(id) && numberOf(id) === number;
+}
+
+/** A number or duration in a field that the table calls text. */
+const AMOUNT = /^-?\d+(\.\d+)?s?$|^(true|false)$/;
+
+/** Notes two differing texts, unless they are of a sort that is never learned. */
+export function respelling(field: Field, sent: Json | undefined, answered: Json | undefined): Finding[] {
+  if (typeof sent !== 'string' || typeof answered !== 'string' || field.isSecret) return [];
+  const isText = (field.type === 'text' || field.type === 'any') && !(AMOUNT.test(sent) && AMOUNT.test(answered));
+  const isWhole = [sent, answered].every((text) => text !== '' && !text.includes(REDACTED));
+  return isText && isWhole ? [{ kind: 'respelled', spelling: { path: field.path, sent, answered } }] : [];
+}

@@ -1,0 +1,134 @@
+import { REDACTED } from '../../../../core/redaction.ts';
+import { isJsonObject, objectOf } from '../../../../core/value.ts';
+import { type Merger, sharedPath, splitShared } from './lists.ts';
+import {
+  changed,
+  type Finding,
+  isChanged,
+  isSentBack,
+  joinMembers,
+  type Merged,
+  type MergeInput,
+  ofKind,
+  type Place,
+  placeIn,
+  type Stay,
+  sentBack,
+  shownLive,
+} from './place.ts';
+import { isAbsent, isFreeText, isGuard } from './scalars.ts';
+
+// Live fields that the step does not declare: carried along, dropped, or cleared.
+
+/** Protection, backups, retention and keys. Pub/Sub's retention of messages is not a data store's. */
+const SAFEGUARD =
+  /protection|backup|pointInTime|(?<!message)retention|versioning|softDelete|timeTravel|destroyTtl|persistenceConfig|kms|cmek|encryption|customerManagedKey/i;
+
+export function mergeUndeclared(merger: Merger, place: Place): Merged {
+  const { input } = merger;
+  const { field, keys, live } = place;
+  const [top, label = ''] = keys;
+  if (top === 'labels' && field.type === 'map') return byMembers(merger, place);
+  if (top === 'labels' && input.droppedLabels.includes(label)) return cleared(input, place);
+  if (!isSentBack(field) || isGuard(field) || isAbsent(live, field)) return kept(place, []);
+  if (top === 'labels' || !wasApplied(input, place)) return kept(place, [{ kind: 'carried', path: place.path }]);
+  if (field.rules.shared?.[field.path] !== undefined) return droppedElements(merger, place);
+  const hasAppliedMembers = Object.keys(objectOf(place.applied)).length > 0 || isRememberedBelow(input, place);
+  return isJsonObject(live) && hasAppliedMembers ? droppedObject(merger, place) : dropped(input, place, [place.path]);
+}
+
+export function cleared(input: MergeInput, place: Place): Merged {
+  const seen = shownLive(input, place);
+  const findings = [{ ...changed(place, seen, null), isImplied: true }];
+  return { next: undefined, managed: null, seen, actual: seen, findings };
+}
+
+/** Whether the step's stack has declared this field, or one inside it, and has not let go of it. */
+export function wasApplied(input: MergeInput, place: Place): boolean {
+  if (input.history === null || isLetGo(input, place)) return false;
+  const isRemembered = rememberedOf(input).some(({ path }) => path === place.path);
+  return place.applied != null || isRemembered || isRememberedBelow(input, place);
+}
+
+export function isLetGo({ letGo, createOnly }: MergeInput, { path, field }: Place): boolean {
+  return createOnly.includes(field.path) || letGo.includes(field.path) || letGo.includes(path);
+}
+
+function rememberedOf({ history }: MergeInput) {
+  return history?.memory?.dropped ?? [];
+}
+
+function isRememberedBelow(input: MergeInput, place: Place): boolean {
+  return rememberedOf(input).some(({ path }) => path.startsWith(`${place.path}.`) || path.startsWith(`${place.path}[`));
+}
+
+function kept({ live, field }: Place, findings: readonly Finding[]): Merged {
+  const next = live !== undefined && isSentBack(field) ? sentBack(live, field) : undefined;
+  return { next, managed: undefined, seen: undefined, actual: undefined, findings };
+}
+
+function byMembers(merger: Merger, place: Place): Merged {
+  const keys = Object.keys(objectOf(place.live));
+  const merged = joinMembers(keys.map((key) => [key, mergeUndeclared(merger, placeIn(place, key))]));
+  return isChanged(merged) ? merged : kept(place, merged.findings);
+}
+
+/** An object is dropped whole if all of it was applied. Otherwise its members are, so that other people's stay. */
+function droppedObject(merger: Merger, place: Place): Merged {
+  const { input } = merger;
+  const members = byMembers(merger, place);
+  const fates = new Set(ofKind(members.findings, 'dropped').map(({ stays }) => stays));
+  const isWhole = fates.size === 1 && ofKind(members.findings, 'carried').length === 0;
+  const ownReason = reasonToKeep(input, place);
+  if (fates.size === 0 || (!isWhole && ownReason === null)) return members;
+  // The members are remembered one by one, because somebody may add another.
+  const unpruned = { ...input, history: input.history && { ...input.history, prunes: false } };
+  const remembered = ofKind(byMembers({ ...merger, input: unpruned }, place).findings, 'remembered');
+  const [stays = null] = fates;
+  return concluded(input, place, ownReason ?? stays, remembered);
+}
+
+/** Of a shared list only the applied elements are dropped. */
+function droppedElements(merger: Merger, place: Place): Merged {
+  const { ours, foreign } = splitShared(merger, place, []);
+  const others: Finding[] = foreign.length === 0 ? [] : [{ kind: 'carried', path: place.path }];
+  if (ours.length === 0) return kept(place, others);
+  const paths = ours.map((element) => sharedPath(place, element));
+  const merged = dropped(merger.input, { ...place, live: ours }, paths);
+  const findings = [...merged.findings, ...others];
+  return isChanged(merged)
+    ? { ...merged, next: sentBack(foreign, place.field), managed: [], findings }
+    : kept(place, findings);
+}
+
+/** `paths` are those by which later facts remember the field. */
+function dropped(input: MergeInput, place: Place, paths: readonly string[]): Merged {
+  const earlier = rememberedOf(input).find(({ path }) => paths.includes(path));
+  const prunable = earlier?.prunable ?? input.history?.memory !== undefined;
+  const isSecret = earlier?.secret === true || JSON.stringify(place.applied ?? null).includes(REDACTED);
+  const remembered = paths.map(
+    (path): Finding => ({ kind: 'remembered', path, prunable, ...(isSecret && { secret: true }) }),
+  );
+  return concluded(input, place, reasonToKeep(input, place) ?? reasonToWait(input, place, prunable), remembered);
+}
+
+function concluded(input: MergeInput, place: Place, stays: Stay | null, remembered: readonly Finding[]): Merged {
+  const finding = { kind: 'dropped', path: place.path, actual: shownLive(input, place) ?? null, stays } as const;
+  if (stays !== null) return kept(place, [finding, ...remembered]);
+  const merged = cleared(input, place);
+  return { ...merged, findings: [...merged.findings, finding] };
+}
+
+function reasonToWait({ history }: MergeInput, { isRewritten }: Place, prunable: boolean): Stay | null {
+  if (isRewritten) return null;
+  if (!prunable) return 'old fact';
+  return history?.prunes === true ? null : 'not pruning';
+}
+
+function reasonToKeep(input: MergeInput, place: Place): Stay | null {
+  const { field } = place;
+  if (!input.canClear(place)) return 'fixed';
+  const rule = field.rules.keptByPrune?.[field.path];
+  const isGuarded = typeof rule === 'function' ? rule(input.declared) : rule;
+  return (isGuarded ?? (SAFEGUARD.test(field.path) && !isFreeText(field))) ? 'safeguard' : null;
+}

@@ -1,0 +1,90 @@
+import { type Diagnostic, diagnostic } from '../../../core/diagnostics.ts';
+import { type JsonObject, listOf, objectOf, textAt } from '../../../core/value.ts';
+import { type Decided, writeOnlyFields } from './edit.ts';
+import { type Finding, ofKind, type Stay } from './merge/place.ts';
+import { valueAt } from './requests.ts';
+import type { Resource } from './resource.ts';
+
+/** The warnings and notes about a live resource. None of them blocks its step. */
+export function remarksOn(resource: Resource, { input, merged: { findings } }: Decided): Diagnostic[] {
+  return [
+    ...failedState(resource, input.live),
+    ...ofKind(findings, 'dropped').flatMap(droppedWarning),
+    ...ofKind(findings, 'yielded').flatMap(movedNote),
+    ...unlistedWarning(findings),
+    ...writeOnlyNotes(resource, input.live, input.applied !== undefined),
+  ];
+}
+
+export function writeOnlyNotes({ fields, schema }: Resource, live: JsonObject = {}, hasFact = false): Diagnostic[] {
+  const details = writeOnlyFields(fields, schema)
+    .filter((field) => field.isSecret || valueAt(live, field.path) === undefined)
+    .map((field) => {
+      const isRecorded = hasFact && !field.isSecret && (field.isWriteOnly || field.isIn('unanswered'));
+      return `${field.path}: write-only, ${isRecorded ? 'compared with the last applied value' : 'not compared'}`;
+    });
+  return [...new Set(details)].map((detail) => diagnostic('WRITE_ONLY', detail));
+}
+
+const WAYS_TO_CLEAR: Readonly<Record<Stay, string>> = {
+  'not pruning': '--prune clears it.',
+  'old fact': '--prune keeps it, because infra 0.2.0 applied it. Declare it as null to clear it.',
+  safeguard: '--prune keeps it, because it guards data or access. Declare it as null to clear it.',
+  fixed: 'No update can clear it.',
+};
+
+function droppedWarning({ path, actual, stays }: Extract<Finding, { kind: 'dropped' }>): Diagnostic[] {
+  if (stays === null) return [];
+  const detail = `${path} is no longer declared, and is still ${JSON.stringify(actual)}.`;
+  const hint = `${WAYS_TO_CLEAR[stays]} To let go of it, write create_only: [${path.replace(/\[.*?\]/g, '')}].`;
+  return [diagnostic('FIELD_DROPPED', detail, { hint })];
+}
+
+function movedNote({ place, actual, cause }: Extract<Finding, { kind: 'yielded' }>): Diagnostic[] {
+  if (cause === null) return [];
+  return [
+    diagnostic('MOVED_BY_GOOGLE', `${place.path} stays ${JSON.stringify(actual)}: Google changed it (${cause}).`),
+  ];
+}
+
+function unlistedWarning(findings: readonly Finding[]): Diagnostic[] {
+  const unlisted = ofKind(findings, 'changed').filter(
+    ({ place, fixedAt }) => fixedAt === null && place.field.isUnlisted,
+  );
+  const paths = [...new Set(unlisted.map(({ place }) => place.field.path))];
+  const detail = `Google's list of the fields that an update takes lacks ${paths.join(', ')}. Google may refuse the change.`;
+  return paths.length === 0 ? [] : [diagnostic('FIELD_UNLISTED', detail)];
+}
+
+const FAILED = /(^|_)(FAILED|ERROR|DEGRADED)(_|$)/;
+
+function failedState({ rules }: Resource, live: JsonObject): Diagnostic[] {
+  const failure = rules.failure?.(live) ?? failedStatus(live) ?? failedCondition(live);
+  if (failure === null) return [];
+  const hint = "Its fields may be as declared while it does not work. Look at the resource's logs.";
+  return [diagnostic('FAILED_STATE', `Google reports a failure: ${failure.replace(/\.$/, '')}.`, { hint })];
+}
+
+function failedStatus(live: JsonObject): string | null {
+  const textOf = (path: string) => String(valueAt(live, path));
+  const path = ['state', 'status', 'status.state', 'managed.status', 'managed.state'].find((one) =>
+    FAILED.test(textOf(one)),
+  );
+  return path === undefined ? null : `${path} is ${textOf(path)}`;
+}
+
+/** Only a condition's reason is quoted: its message may repeat a value of the resource. */
+function failedCondition(live: JsonObject): string | null {
+  const conditions = [
+    live['terminalCondition'],
+    ...listOf(live['conditions']),
+    ...listOf(valueAt(live, 'status.conditions')),
+  ];
+  const failed = conditions
+    .map(objectOf)
+    .filter(({ type = 'Ready' }) => type === 'Ready')
+    .find(({ state, status }) => state === 'CONDITION_FAILED' || String(status).toLowerCase() === 'false');
+  if (failed === undefined) return null;
+  const reason = textAt(failed, 'revisionReason') || textAt(failed, 'reason');
+  return `its Ready condition is false${reason === '' ? '' : ` (${reason})`}`;
+}

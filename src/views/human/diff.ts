@@ -1,0 +1,99 @@
+import { diffArrays } from 'diff';
+import type { FieldDiff, Leaf } from '../../core/comparison.ts';
+import type { Spelling } from '../../core/facts.ts';
+import { isJsonObject, type Json, type JsonObject, jsonEquals, memberOf } from '../../core/value.ts';
+import { count, escapeText } from '../text.ts';
+import { valueText } from './values.ts';
+
+/** `change`: `live → declared`. `drift`: `last applied → live`. `compare`: `declared x, live y`. */
+export type DiffStyle = 'change' | 'drift' | 'compare';
+
+/** A plan's step or a drift report's entry. */
+interface Differing {
+  readonly diff: Readonly<Record<string, FieldDiff>>;
+  readonly leaves?: readonly Leaf[] | undefined;
+}
+
+type Difference = FieldDiff & Pick<Leaf, 'path'> & Partial<Pick<Leaf, 'changeable'>>;
+
+/** The provider's leaves for each field of the diff, else the field itself or the keys of its map. */
+export function differencesOf({ diff, leaves = [] }: Differing): readonly Difference[] {
+  return Object.entries(diff).flatMap(([field, sides]) => {
+    const own = leaves.filter((leaf) => leaf.field === field);
+    return own.length > 0 ? own : splitMap(field, sides);
+  });
+}
+
+/** One line for each difference. A text of several lines gets one for each changed line. */
+export function diffTexts(differing: Differing, style: DiffStyle): readonly string[] {
+  return differencesOf(differing).flatMap(({ path, desired, actual, changeable }) => {
+    const doubt = style === 'change' && changeable === 'unknown' ? '  (Google may refuse this change)' : '';
+    const [from, to] = style === 'change' ? [actual, desired] : [desired, actual];
+    const lines = style === 'compare' ? [] : changedLines(from, to);
+    if (lines.length > 0) return [`${escapeText(path)}:${doubt}`, ...lines];
+    return [`${escapeText(path)}: ${sidesText(from, to, style)}${doubt}`];
+  });
+}
+
+export function spellingTexts(spellings: readonly Spelling[] = []): readonly string[] {
+  return spellings.map(
+    ({ path, sent, answered }) => `${escapeText(path)}: Google spells ${valueText(sent)} as ${valueText(answered)}`,
+  );
+}
+
+export function spellingCount(items: readonly { readonly spellings?: readonly Spelling[] | undefined }[]): string[] {
+  const total = items.reduce((sum, { spellings = [] }) => sum + spellings.length, 0);
+  return total === 0 ? [] : [`${count(total, 'learned spelling')} in use (-v lists them).`];
+}
+
+function sidesText(from: Json, to: Json, style: DiffStyle): string {
+  const text = (value: Json, none: string) => (value === null ? none : valueText(value));
+  if (style === 'compare') return `declared ${text(from, 'nothing')}, live ${text(to, 'nothing')}`;
+  return `${text(from, '(not set)')} → ${text(to, '(removed)')}`;
+}
+
+/** Beyond this many changed lines, finding the shortest diff takes too long, and both texts are printed whole. */
+const MOST_EDITS = 2_000;
+/** A longer list of plain values is shown by its changed elements. */
+const LONGEST_INLINE_LIST = 8;
+
+function changedLines(from: Json, to: Json): string[] {
+  if (Array.isArray(from) && Array.isArray(to)) return changedElements(from, to);
+  if (typeof from !== 'string' || typeof to !== 'string') return [];
+  if (![from, to].some((text) => text.trimEnd().includes('\n'))) return [];
+  const parts = diffArrays(from.split('\n'), to.split('\n'), { maxEditLength: MOST_EDITS }) ?? [];
+  const lines: string[] = [];
+  let [oldLine, newLine] = [1, 1];
+  for (const { added, removed, value } of parts) {
+    const [sign, first] = added ? ['+', newLine] : ['-', oldLine];
+    if (added || removed) lines.push(...value.map((line, at) => `  ${sign} ${first + at} | ${escapeText(line)}`));
+    if (!added) oldLine += value.length;
+    if (!removed) newLine += value.length;
+  }
+  return lines;
+}
+
+function changedElements(from: readonly Json[], to: readonly Json[]): string[] {
+  if (Math.max(from.length, to.length) <= LONGEST_INLINE_LIST) return [];
+  const parts = diffArrays(from.map(valueText), to.map(valueText), { maxEditLength: MOST_EDITS }) ?? [];
+  return parts.flatMap(({ added, removed, value }) =>
+    added || removed ? value.map((text) => `  ${added ? '+' : '-'} ${text}`) : [],
+  );
+}
+
+function splitMap(path: string, { desired, actual }: FieldDiff): readonly Difference[] {
+  const whole = [{ path, desired, actual }];
+  if (!isMapOrNull(desired) || !isMapOrNull(actual)) return whole;
+  const differing = Object.keys({ ...actual, ...desired })
+    .map((key) => ({
+      path: `${path}.${key}`,
+      desired: memberOf(desired, key) ?? null,
+      actual: memberOf(actual, key) ?? null,
+    }))
+    .filter((sides) => !jsonEquals(sides.desired, sides.actual));
+  return differing.length === 0 ? whole : differing;
+}
+
+function isMapOrNull(value: Json): value is JsonObject | null {
+  return value === null || isJsonObject(value);
+}
