@@ -132,7 +132,7 @@ function writtenKind(variants) {
 
 function curatedKind(kind, showPattern) {
   const { noun, service, type, actions, api } = kind;
-  const { example, name = [], key = [], fixed = [], deletes, protectedByDefault } = api.rules;
+  const { example, name = [], key = [], fixed = [], deletes } = api.rules;
   const text = [
     exampleText(`${type}.ensure`, example),
     ...facts({
@@ -142,7 +142,7 @@ function curatedKind(kind, showPattern) {
       'Google gives the name; found by': quoted(key),
       "Can't be changed in place": quoted(fixed),
       'A delete also deletes': deletes,
-      Protected: protectedByDefault && 'unless the step says `protect: false`',
+      Protected: kind.traits.protectedByDefault && 'unless the step says `protect: false`',
       Permissions: permissionsText([kind]),
     }),
   ];

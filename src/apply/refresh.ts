@@ -68,6 +68,7 @@ async function observeAgain(execution: Execution, run: StepRun, desired: ValueOb
   const target = await resolveNames(session, { ...run.target, desired });
   const now = new StepRun(run.item, run.ownership);
   now.desired = target.desired;
+  now.dependencies = run.dependencies;
   now.observation = await session.observe(target);
   // A cached list may still show a name that this run has freed.
   if (run.kind === 'ensure') clearObstacles(now, dependenciesOf(execution, run));
@@ -81,7 +82,10 @@ function differenceFromPlan({ deletedUrns }: Execution, run: StepRun, now: StepR
     return now.change === 'blocked' ? 'it is blocked' : `the change would be ${now.change}`;
   const [before, after] = [run.live, now.live];
   if (before === null || after === null) return null;
-  const metadata = (['id', 'state', 'etag'] as const).filter((key) => before[key] !== after[key]);
+  // Deleting a cluster's pools or an instance's databases moves its etag.
+  const weMovedTheEtag = run.item.spec.generic !== undefined && run.dependencies.some((one) => one.endedAs('deleted'));
+  const compared = weMovedTheEtag ? (['id', 'state'] as const) : (['id', 'state', 'etag'] as const);
+  const metadata = compared.filter((key) => before[key] !== after[key]);
   const changed =
     run.change === 'delete' ? [...changedKeys(before.actual, after.actual), ...metadata] : changedInDiff(run, now);
   if (changed.length > 0) return `${changed.join(', ')} changed`;

@@ -38,6 +38,8 @@ export interface ProviderFact {
   readonly forgotten?: boolean;
   readonly renamed_to?: string;
   readonly renamed_from?: string;
+  /** The URNs of resources to delete only after this one. They enter no digest. */
+  readonly depends_on?: readonly string[];
   /** Releases up to 0.2.0 wrote none. */
   readonly memory?: FieldMemory;
 }

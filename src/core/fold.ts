@@ -20,6 +20,7 @@ export interface Owned {
   /** The step's address and the playbook's name in the newest fact, if it has them. */
   readonly step: string | null;
   readonly playbook: string | null;
+  readonly dependsOn?: readonly string[] | undefined;
   readonly memory?: FieldMemory | undefined;
 }
 
@@ -107,6 +108,7 @@ function assertOwnership({ owned, tombstones }: MutableModel, fact: ProviderFact
     credential: fact.credential ?? before?.credential ?? null,
     step: fact.step ?? null,
     playbook: fact.playbook ?? null,
+    dependsOn: fact.depends_on,
     memory: fact.memory,
   });
 }

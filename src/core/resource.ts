@@ -168,6 +168,10 @@ export type FormatStrictness = 'error' | 'warning';
 export interface ResourceTraits {
   /** Counts as protected as long as no fact says otherwise. */
   readonly protectedByDefault: boolean;
+  /** A data store. While it is kept from deletion, so are its contents. */
+  readonly holdsData?: boolean;
+  /** The cloud has a deletion protection of its own for it. */
+  readonly canBeGuarded?: boolean;
   /** Deleting it also deletes its contents. */
   readonly takesContents: boolean;
   /** Resources that need it are its contents, and share its protection. */
@@ -176,6 +180,15 @@ export interface ResourceTraits {
   readonly endsWithContainer: boolean;
   /** It gives someone access. The provider reads the policy as part of every write. */
   readonly isGrant?: boolean;
+}
+
+/** The protection that follows from one resource's fields, beyond the traits of its kind. */
+export interface DataState {
+  /** The field that has the cloud's deletion protection on. */
+  readonly deletionGuard: string | null;
+  readonly holdsData: boolean;
+  /** The cloud ids of other resources that are deleted with it, although it is not their container. */
+  readonly takesAlong: readonly string[];
 }
 
 /** A part of a URN that has two spellings, such as a project's id and its number. */
@@ -264,6 +277,8 @@ export interface ProviderCatalogue {
   /** The most steps of one batch key in one request. Default: all. */
   batchLimit?(declaration: Declaration, change: WriteChange): number;
   traitsOf(resourceType: string): ResourceTraits;
+  /** Takes desired values or the cloud's JSON. */
+  dataStateOf?(resourceType: string, fields: JsonObject): DataState;
   /** Checks values that were unknown when linked, once they are known. */
   settle(declaration: Declaration, desired: ValueObject): readonly InputProblem[];
   /** Normalises values that `settle` accepted, and adds the fields derived from them. Left out: nothing to do. */

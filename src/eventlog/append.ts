@@ -101,6 +101,7 @@ const FACT_KEYS = [
   'renamed_to',
   'renamed_from',
   'desired',
+  'depends_on',
   'memory',
 ] as const satisfies readonly (keyof ProviderFact)[];
 

@@ -4,7 +4,7 @@ import type { Mark } from './event-log.ts';
 import type { Checkpoint } from './fold-log.ts';
 
 /** Raise this when the stored fields or the reading of rows change. */
-export const CHECKPOINT_FORMAT = 8;
+export const CHECKPOINT_FORMAT = 9;
 const BATCH = 512;
 
 type Resources = Pick<Checkpoint, 'model' | 'marks'>;
@@ -53,8 +53,9 @@ export function decodeResources(lines: Iterable<string>): Resources {
 
 function packOwned(owned: Owned) {
   const identity = [owned.stack, owned.provider, owned.service, owned.resourceType, owned.resourceId] as const;
-  const { lastDesired, lastExecutionId, origin, began, credential, step, playbook, memory = null } = owned;
-  return [...identity, lastDesired, lastExecutionId, origin, began, credential, step, playbook, memory] as const;
+  const { lastDesired, lastExecutionId, origin, began, credential, step, playbook } = owned;
+  const optional = [owned.memory ?? null, owned.dependsOn ?? null] as const;
+  return [...identity, lastDesired, lastExecutionId, origin, began, credential, step, playbook, ...optional] as const;
 }
 
 function unpackOwned(urn: string, fields: ReturnType<typeof packOwned>): Owned {
@@ -73,6 +74,7 @@ function unpackOwned(urn: string, fields: ReturnType<typeof packOwned>): Owned {
     step: fields[10],
     playbook: fields[11],
     memory: fields[12] ?? undefined,
+    dependsOn: fields[13] ?? undefined,
   };
 }
 

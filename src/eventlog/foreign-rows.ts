@@ -18,6 +18,8 @@ const BARE_FACT_KEY = /^(?:urn|verb)$/i;
 /** Other tools use `target` for other things, so only values of our form count. */
 const TARGET = /^(?:cloud|emulator|https?:\/\/[^/?#\s]+)$/;
 const FACT_AS_TEXT = /^\s*[[{].*"provider_fact"/s;
+/** The only warning about a row that loses no fact. */
+export const NO_STACK = `a fact has no stack, so it counts for ${UNSCOPED}`;
 const SEVERAL_FACTS = 'the row lists several facts, and only the first is read. Export one event a line';
 const INSIDE_TEXT = 'a provider_fact inside a text is ignored. Export that field as JSON';
 
@@ -144,7 +146,7 @@ function repairFact(candidate: LosslessJson): FoundFact {
   const fact = acceptFact(fields);
   if (fact === null) return { fact, warning: `a fact is ignored: its ${invalidField(fields)} is missing or invalid` };
   const found = { fact: withLowerCaseKind(fact) };
-  return hasStack ? found : { ...found, warning: `a fact has no stack, so it counts for ${UNSCOPED}` };
+  return hasStack ? found : { ...found, warning: NO_STACK };
 }
 
 function lower(word: string): string {

@@ -127,8 +127,13 @@ export function acceptFact(value: LosslessJson | undefined): ProviderFact | null
   for (const key of OPTIONAL_TEXTS) if (typeof value[key] === 'string') fields[key] = value[key];
   for (const key of OPTIONAL_FLAGS) if (typeof value[key] === 'boolean') fields[key] = value[key];
   if (ORIGINS.has(value['origin'])) fields['origin'] = value['origin'];
+  if (isListOfTexts(value['depends_on'])) fields['depends_on'] = value['depends_on'];
   if (isFieldMemory(value['memory'])) fields['memory'] = toJson(value['memory']);
   return fact as ProviderFact;
+}
+
+function isListOfTexts(value: LosslessJson | undefined): boolean {
+  return Array.isArray(value) && value.every((item) => typeof item === 'string');
 }
 
 function isFieldMemory(value: LosslessJson | undefined): value is LosslessObject {

@@ -4,7 +4,7 @@ import { type Diagnostic, diagnostic, messageOf } from '../core/diagnostics.ts';
 import { encodingOf } from '../core/text-encoding.ts';
 import { isTorn, startsOurLog } from './chain.ts';
 import { eachDocumentRow, wrapsRows } from './document.ts';
-import { exportedFact, type ForeignMap, foreignEntry } from './foreign-rows.ts';
+import { exportedFact, type ForeignMap, foreignEntry, NO_STACK } from './foreign-rows.ts';
 import { bytesOf, eachLine, type Line, type LinePlace, type LogFile, lineOf, type OnLine, readRange } from './lines.ts';
 import { isLosslessObject, type LosslessJson, parseLossless, sequenceIn, tryParse } from './lossless.ts';
 import { type Entry, isOwnRow, ownEntry } from './own-rows.ts';
@@ -163,11 +163,14 @@ export class RowWarnings {
     const hint = 'correct the fact, or export the log again with all its fields';
     const facts = [...this.#found].map(([warning, { first, more }]) => {
       const others = more === 0 ? '' : ` (and ${more} more)`;
-      return diagnostic('FACT_INVALID', `${unit} ${first} of ${path}${others}: ${warning}.`, { hint });
+      return diagnostic('FACT_INVALID', `${unit} ${first} of ${path}${others}: ${warning}.`, {
+        hint,
+        hidesFacts: warning !== NO_STACK,
+      });
     });
     if (this.skipped === 0) return facts;
     const lines = this.skipped === 1 ? `1 broken line of ${path} was` : `${this.skipped} broken lines of ${path} were`;
-    return [diagnostic('LOG_INVALID', `${lines} passed over.`, { severity: 'warning' }), ...facts];
+    return [diagnostic('LOG_INVALID', `${lines} passed over.`, { severity: 'warning', hidesFacts: true }), ...facts];
   }
 }
 

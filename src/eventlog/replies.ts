@@ -1,4 +1,4 @@
-import { type Diagnostic, diagnostic } from '../core/diagnostics.ts';
+import { type Diagnostic, type DiagnosticFields, diagnostic } from '../core/diagnostics.ts';
 import { factIn } from './foreign-rows.ts';
 import { integerOf, isLosslessObject, type LosslessJson, type LosslessObject } from './lossless.ts';
 
@@ -105,13 +105,14 @@ export class Coverage {
   /** `isFiltered`: the caller asked for a part of the log, so other rows are expected to be missing. */
   warnings(log: string, isFiltered = false): readonly Diagnostic[] {
     const found: Diagnostic[] = [];
-    const warn = (what: string, hint = USE_EXPORT) =>
-      found.push(diagnostic('LOG_INCOMPLETE', `${log} ${what}.`, { hint }));
+    const warn = (what: string, fields: DiagnosticFields = {}) =>
+      found.push(diagnostic('LOG_INCOMPLETE', `${log} ${what}.`, { hint: USE_EXPORT, ...fields }));
     if (this.#isLocal)
       warn('comes from the local store of one worker. If there are several workers, it is only a fragment of the log');
     if (isFiltered) return found;
-    if ((this.#first ?? 1) > 1) warn(`starts at row ${this.#first}: the oldest rows are missing`, ADD_OLDER_ROWS);
-    else if (this.shortfall !== null) warn(`served only ${this.shortfall}`);
+    if ((this.#first ?? 1) > 1)
+      warn(`starts at row ${this.#first}: the oldest rows are missing`, { hint: ADD_OLDER_ROWS });
+    else if (this.shortfall !== null) warn(`served only ${this.shortfall}`, { hidesFacts: true });
     return found;
   }
 }

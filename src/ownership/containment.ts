@@ -28,6 +28,15 @@ export class Containment {
     return [...this.#withAncestors(this.#namedParents(placed)), ...this.possibleParents(placed)];
   }
 
+  /** For each of these resources, the URNs of the others to delete first: its direct contents and recorded dependants. */
+  dependantsAmong(resources: readonly Owned[]): Edges {
+    const keyOf = (urn: string) => this.#ownership.keyOf(urn);
+    const urns = new Map(resources.map(({ urn }) => [keyOf(urn), urn]));
+    const needsOf = ({ urn, dependsOn = [] }: Owned) =>
+      [...this.parentsOf(keyOf(urn)), ...dependsOn.map(keyOf)].flatMap((key) => urns.get(key) ?? []);
+    return reversed(new Map(resources.map((owned) => [owned.urn, needsOf(owned)])));
+  }
+
   /** For each of these resources, the URNs of the others that are inside it at any depth. */
   contentsAmong(resources: readonly Owned[]): Edges {
     const urns = new Map(resources.map(({ urn }) => [this.#ownership.keyOf(urn), urn]));

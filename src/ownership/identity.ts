@@ -1,13 +1,14 @@
 import type { ProviderFact } from '../core/facts.ts';
 import { type Owned, type OwnershipFold, type OwnershipModel, startFold, urnsByResourceId } from '../core/fold.ts';
 import type {
+  DataState,
   Declaration,
   Observation,
   PresentObservation,
   ProviderCatalogue,
   ResourceTraits,
 } from '../core/resource.ts';
-import { isKnown, type ValueObject } from '../core/value.ts';
+import { isJsonObject, isKnown, type Json, type ValueObject } from '../core/value.ts';
 
 export type Catalogues = ReadonlyMap<string, ProviderCatalogue>;
 
@@ -16,6 +17,9 @@ export type ResourceKey = string & { readonly brand: 'ResourceKey' };
 
 /** A resource, owned or only declared, with the fields that say where it is. */
 export type Placed = Pick<Owned, 'urn' | 'provider' | 'resourceType' | 'lastDesired'>;
+
+/** A resource's kind, and its recorded fields if it has any. */
+type Typed = Pick<Owned, 'provider' | 'resourceType'> & Partial<Pick<Owned, 'lastDesired'>>;
 
 /** Items grouped by keys. An item's keys must not change between `add` and `remove`. */
 class Index<Key, Item> {
@@ -199,9 +203,30 @@ export class Ownership {
     return [...new Set([...this.withId(id), ...(placed?.resourceId === null ? [placed] : []), ...spelled])];
   }
 
-  /** The newest `protect` in the facts, else the default of the resource's kind. */
-  isProtected(resource: Pick<Owned, 'urn' | 'provider' | 'resourceType'>): boolean {
-    return this.model.protection.get(resource.urn) ?? this.hasTrait(resource, 'protectedByDefault');
+  /** The cloud's own deletion protection, else the newest `protect` in the facts, else the default. */
+  isProtected(resource: Typed & Pick<Owned, 'urn'>, live?: Json): boolean {
+    if (this.guardOf(resource, live) !== null) return true;
+    const stated = this.model.protection.get(resource.urn);
+    return stated ?? (this.hasTrait(resource, 'protectedByDefault') || this.holdsData(resource, live));
+  }
+
+  /** The field that has the cloud's deletion protection on, in the facts or in the `live` resource. */
+  guardOf(resource: Typed, live?: Json): string | null {
+    return this.#dataStates(resource, live).find(({ deletionGuard }) => deletionGuard !== null)?.deletionGuard ?? null;
+  }
+
+  holdsData(resource: Typed, live?: Json): boolean {
+    return this.hasTrait(resource, 'holdsData') || this.#dataStates(resource, live).some((state) => state.holdsData);
+  }
+
+  /** The owned resources that are deleted with this one without being its contents, such as a machine's disks. */
+  takenAlongBy(resource: Typed, live?: Json): readonly Owned[] {
+    return this.#dataStates(resource, live).flatMap(({ takesAlong }) => takesAlong.flatMap((id) => this.withId(id)));
+  }
+
+  #dataStates({ provider, resourceType, lastDesired }: Typed, live: Json | undefined): readonly DataState[] {
+    const catalogue = this.catalogues.get(provider);
+    return [lastDesired, live].filter(isJsonObject).flatMap((one) => catalogue?.dataStateOf?.(resourceType, one) ?? []);
   }
 
   hasTrait({ provider, resourceType }: Pick<Owned, 'provider' | 'resourceType'>, trait: keyof ResourceTraits): boolean {

@@ -1,13 +1,18 @@
 import { type Owned, originOf } from '../core/fold.ts';
+import { append } from '../core/graph.ts';
 import type { ResourceTraits } from '../core/resource.ts';
+import type { Json } from '../core/value.ts';
 import type { Containment, Uses } from './containment.ts';
 import type { Ownership, Placed, ResourceKey } from './identity.ts';
+import type { LiveResources } from './live-guards.ts';
 
 /** The reason that a resource stays. */
 export interface Reason {
   readonly kind: 'protected' | 'found' | 'undeletable' | 'contained' | 'part' | 'needed';
   /** Shown as a step's `held`. It is part of digests, so the wording must not change. */
   readonly text: string;
+  /** How to release it, where `protect: false` on it would not. */
+  readonly hint?: string;
 }
 
 /** The rule behind destroy, prune, clean-up and rollback: a resource that stays keeps everything that it needs. */
@@ -23,8 +28,8 @@ export class Retention<Key> {
   }
 
   /** The first reason stands. */
-  keep(key: Key, kind: Reason['kind'], text: string): void {
-    if (!this.reasons.has(key)) this.reasons.set(key, { kind, text });
+  keep(key: Key, kind: Reason['kind'], text: string, hint?: string): void {
+    if (!this.reasons.has(key)) this.reasons.set(key, { kind, text, ...(hint && { hint }) });
   }
 
   /** `user` completes "needed by ...". */
@@ -68,6 +73,7 @@ export interface Deletion {
   readonly whyExcluded?: string;
   /** A resource that stays keeps the resources that it uses. */
   readonly uses?: Uses;
+  readonly live?: LiveResources;
   readonly includeFound: boolean;
   /** Whether a container that is not a candidate, and is protected only by default, keeps its own stack's contents. */
   shieldsByDefault(container: Owned): boolean;
@@ -75,13 +81,19 @@ export interface Deletion {
 
 const FOUND = 'found as declared, not made by this stack';
 
+export function guardHint(field: string): string {
+  return `The cloud's deletion protection is on. Turn ${field} off in its ensure step and apply that first.`;
+}
+
 /** The resources that a destroy, prune or clean-up keeps. The first rule that applies gives the reason. */
 export function retainedFrom(deletion: Deletion): ReadonlyMap<ResourceKey, Reason> {
   const rules = new DeletionRules(deletion);
   rules.keepProtectedAndFound();
   rules.keepContentsOfProtected();
+  rules.keepHoldersOfProtected();
   rules.keepNeedsOfKept();
   rules.keepNeedsOfBystanders();
+  rules.keepContentsOfKeptStores();
   rules.keepPossibleParents();
   rules.keepPartsOfNeeded();
   return rules.retention.reasons;
@@ -108,7 +120,9 @@ class DeletionRules {
     const { ownership, candidates, includeFound } = this.#deletion;
     for (const { owned, isProtected, whyUndeletable } of candidates.filter(({ isForeign }) => !isForeign)) {
       const key = ownership.keyOf(owned.urn);
-      if (isProtected || ownership.isProtected(owned)) this.retention.keep(key, 'protected', 'protected');
+      const guard = this.#guardOf(owned);
+      if (guard !== null) this.retention.keep(key, 'protected', 'protected', guardHint(guard));
+      else if (isProtected || this.#isProtected(owned)) this.retention.keep(key, 'protected', 'protected');
       else if (!includeFound && originOf(owned) === 'found') this.retention.keep(key, 'found', FOUND);
       else if (whyUndeletable !== undefined) this.retention.keep(key, 'undeletable', whyUndeletable);
     }
@@ -120,6 +134,32 @@ class DeletionRules {
       if (shield !== undefined)
         this.retention.keep(key, 'contained', `kept with ${this.#nameOf(shield)}, which is protected`);
     }
+  }
+
+  /** A machine stays if its delete would take a protected disk along. */
+  keepHoldersOfProtected(): void {
+    for (const [key, { owned }] of this.#candidates) {
+      const taken = this.#deletion.ownership.takenAlongBy(owned, this.#liveOf(owned));
+      const data = taken.find((one) => this.#isProtected(one));
+      if (data === undefined) continue;
+      const hint = `Apply protect: false to ${data.urn}, or detach it.`;
+      this.retention.keep(key, 'needed', `it would take ${data.urn} along, which is protected`, hint);
+    }
+  }
+
+  /** A data store that stays, for whatever reason, stays whole. Its contents may need further stores. */
+  keepContentsOfKeptStores(): void {
+    const { reasons } = this.retention;
+    const contents = new Map<ResourceKey, ResourceKey[]>();
+    for (const [key] of this.#followers())
+      for (const outer of this.#containersOf(key)) if (this.#has(outer, 'holdsData')) append(contents, outer, key);
+    // The iterator also visits the reasons that this loop adds.
+    for (const store of reasons.keys())
+      for (const key of contents.get(store) ?? []) {
+        const text = `kept with ${this.#nameOf(store)}`;
+        this.retention.keep(key, 'part', text);
+        this.retention.keepNeedsOf(key, `${this.#nameOf(key)}, which is ${text}`);
+      }
   }
 
   keepNeedsOfKept(): void {
@@ -135,7 +175,7 @@ class DeletionRules {
     for (const owned of [...ownership.model.owned.values()].filter((item) => !ours.has(item))) {
       const key = ownership.keyOf(owned.urn);
       const isFound = !this.#candidates.has(key) && stacks.has(owned.stack) && originOf(owned) === 'found';
-      if (ownership.isProtected(owned)) this.retention.keepNeedsOf(key, `${this.#nameOf(key)}, which is protected`);
+      if (this.#isProtected(owned)) this.retention.keepNeedsOf(key, `${this.#nameOf(key)}, which is protected`);
       else if (isFound && !includeFound) this.retention.keepNeedsOf(key, `${this.#nameOf(key)}, which was ${FOUND}`);
     }
     const { whyExcluded = '--exclude leaves alone' } = this.#deletion;
@@ -157,12 +197,18 @@ class DeletionRules {
   /** A container that would take its contents along stays whole when one of them needs it. */
   keepPartsOfNeeded(): void {
     for (const [key] of this.#followers()) {
-      if (this.#has(key, 'takesContents')) continue;
+      if (this.#has(key, 'takesContents') || this.#containersOf(key).some((one) => this.#isReleased(one))) continue;
       const whole = this.#deletion.containment
         .parentsOf(key)
         .find((parent) => this.#has(parent, 'takesContents') && this.retention.reasons.get(parent)?.kind === 'needed');
       if (whole !== undefined) this.retention.keep(key, 'part', `kept with ${this.#nameOf(whole)}`);
     }
+  }
+
+  /** It goes by its own `protect: false`, and so do its contents. */
+  #isReleased(key: ResourceKey): boolean {
+    const urn = this.#candidates.get(key)?.owned.urn ?? '';
+    return this.#deletion.ownership.model.protection.get(urn) === false && !this.retention.reasons.has(key);
   }
 
   /** Candidates that stay when their container does: all but those with `protect: false` of their own. */
@@ -183,11 +229,24 @@ class DeletionRules {
   #shields(container: ResourceKey, inner: Owned): boolean {
     if (this.#candidates.has(container)) return this.retention.reasons.get(container)?.kind === 'protected';
     const { ownership, shieldsByDefault } = this.#deletion;
-    return this.#entriesOf(container).some(
-      (outer) =>
-        ownership.model.protection.get(outer.urn) ??
-        (ownership.isProtected(outer) && outer.stack === inner.stack && shieldsByDefault(outer)),
-    );
+    return this.#entriesOf(container).some((outer) => {
+      // The cloud's protection counts as `protect: true`, but never keeps anybody from revoking a grant.
+      if (this.#guardOf(outer) !== null && !ownership.hasTrait(inner, 'isGrant')) return true;
+      const stated = ownership.model.protection.get(outer.urn);
+      return stated ?? (this.#isProtected(outer) && outer.stack === inner.stack && shieldsByDefault(outer));
+    });
+  }
+
+  #isProtected(owned: Owned): boolean {
+    return this.#deletion.ownership.isProtected(owned, this.#liveOf(owned));
+  }
+
+  #guardOf(owned: Owned): string | null {
+    return this.#deletion.ownership.guardOf(owned, this.#liveOf(owned));
+  }
+
+  #liveOf({ urn }: Owned): Json | undefined {
+    return this.#deletion.live?.get(this.#deletion.ownership.keyOf(urn));
   }
 
   #has(key: ResourceKey, trait: keyof ResourceTraits): boolean {

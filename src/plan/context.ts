@@ -1,10 +1,11 @@
-import { diagnostic, quoteArgument } from '../core/diagnostics.ts';
+import { type Diagnostic, diagnostic, quoteArgument } from '../core/diagnostics.ts';
 import type { LogState, OpenIntent } from '../eventlog/event-log.ts';
 import { type Aliases, resolveAliases } from '../ownership/aliases.ts';
 import { Ownership } from '../ownership/identity.ts';
 import { readSessions, type Sessions } from '../ownership/readers.ts';
 import { StepResources } from '../ownership/step-resources.ts';
 import type { OpenedProvider, Target } from '../providers/lifecycle-provider.ts';
+import { logGapIn } from './deletion-guards.ts';
 import type { PreparedStep } from './link.ts';
 import type { EnginePorts } from './ports.ts';
 import type { Prepared } from './prepare.ts';
@@ -18,6 +19,8 @@ export interface Planning extends Aliases {
   readonly openIntents: Map<string, OpenIntent>;
   /** By address: intents that `destroy` settled before it chose its steps. */
   readonly settledBefore?: ReadonlyMap<string, Settlement>;
+  /** Set if part of the log could not be read. */
+  readonly logGap: Diagnostic | null;
   readonly sessionOf: Sessions;
   open(item: PreparedStep): Promise<OpenedProvider>;
 }
@@ -42,7 +45,8 @@ export async function startPlanning(ports: EnginePorts, prepared: Prepared, log:
   });
   const { ownership, unresolved } = await resolveAliases(logged, questions);
   const openIntents = new Map(log.openIntents.map((one) => [one.intent.urn, one]));
-  return { ports, prepared, ownership, unresolved, openIntents, open, sessionOf: readSessions() };
+  const logGap = logGapIn(log.diagnostics);
+  return { ports, prepared, logGap, ownership, unresolved, openIntents, open, sessionOf: readSessions() };
 }
 
 /** Opens one provider for each combination of auth, endpoint and settings. */

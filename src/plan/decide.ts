@@ -5,6 +5,7 @@ import type { Observation, PresentObservation } from '../core/resource.ts';
 import { isJsonObject } from '../core/value.ts';
 import { namesakeOf } from '../ownership/identity.ts';
 import type { PlanContext } from './context.ts';
+import { guardDeletion } from './deletion-guards.ts';
 import type { IntendedVerdict, PreparedStep } from './link.ts';
 import { blockOnOtherOperation, noteOpenIntent, type Sight, settleIntent, unsettledIntent } from './open-intents.ts';
 import { isNamed, type Prepared } from './prepare.ts';
@@ -12,7 +13,8 @@ import { isAdopted, owningStacks } from './step-facts.ts';
 import type { StepRun } from './step-run.ts';
 
 /** Decides a step's change from the live resource and the log. */
-export function decideStep({ prepared, openIntents, ownershipAfter }: PlanContext, run: StepRun, sight: Sight): void {
+export function decideStep(context: PlanContext, run: StepRun, sight: Sight): void {
+  const { prepared, openIntents, ownershipAfter, logGap } = context;
   const { item } = run;
   const { seen } = sight;
   run.observation = seen;
@@ -32,7 +34,7 @@ export function decideStep({ prepared, openIntents, ownershipAfter }: PlanContex
 
   blockOnOtherOperation(run);
   noteOpenIntent(run);
-  if (run.change === 'delete') holdIfProtected(run);
+  if (run.change === 'delete') guardDeletion(run, logGap);
   // A report with nothing to report is not held. A dry run always is.
   if (run.change === 'none' && item.step.dryRun !== true) run.held = null;
   publishLive(run);
@@ -159,16 +161,6 @@ function decideAdopt(prepared: Prepared, run: StepRun, seen: Observation): void 
 function isOnlyTarget({ steps, options: { targets } }: Prepared, item: PreparedStep): boolean {
   const isTarget = (other: PreparedStep) => targets.some((word) => isNamed(other, word));
   return steps.size === 1 || (isTarget(item) && [...steps.values()].filter(isTarget).length === 1);
-}
-
-/** Only an explicit `protect: true` holds a delete step. A kind's default protection applies to `destroy` alone. */
-function holdIfProtected(run: StepRun): void {
-  const { urn, ownership } = run;
-  const urns = urn === null ? [] : [urn, ...ownership.ownedAs(urn).map((owned) => owned.urn)];
-  if (run.item.step.protect !== true && !urns.some((name) => ownership.model.protection.get(name) === true)) return;
-  const detail = 'a fact or the step says protect: true. Set protect: false on its ensure step and apply that first.';
-  run.decide('delete', diagnostic('PROTECTED', detail, { severity: 'warning' }), ...run.diagnostics);
-  run.held ??= { reason: 'protected' };
 }
 
 /** Other steps see all of a resource that stays as it is, and only the identifiers of one that will change. */

@@ -22,6 +22,7 @@ import { isPruning } from './undeclared.ts';
 export async function planStep(context: PlanContext, run: StepRun): Promise<void> {
   const { item } = run;
   const dependencies = await plannedSteps(context, item.dependsOn);
+  run.dependencies = [...dependencies.values()];
   const opened = await context.open(item);
   if (opened.kind === 'open') run.provider = opened.provider;
   try {

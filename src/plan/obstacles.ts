@@ -3,6 +3,7 @@ import type { Owned, OwnershipModel } from '../core/fold.ts';
 import { closureOf, topologicalOrder } from '../core/graph.ts';
 import { displayObject } from '../core/value.ts';
 import type { PlanContext } from './context.ts';
+import { contentsOf } from './deletion-guards.ts';
 import { graphOf, type PreparedStep } from './link.ts';
 import type { Prepared } from './prepare.ts';
 import type { StepRun } from './step-run.ts';
@@ -82,10 +83,11 @@ export function addDeletionRisks(context: PlanContext, run: StepRun): void {
   if (blockers.length > 0) run.observation = { ...live, blockers };
 }
 
-function contentsWarnings(context: PlanContext, { urn, live, stack }: StepRun): readonly Diagnostic[] {
+function contentsWarnings(context: PlanContext, run: StepRun): readonly Diagnostic[] {
+  const { urn, stack, item } = run;
   if (urn === null) return [];
   const { ownership } = context;
-  const contents = [...new Set([urn, live?.id ?? ''].flatMap((name) => ownership.deletedWith(name)))];
+  const contents = contentsOf(run);
   const theirs = contents.filter((owned) => owned.stack !== stack);
   const ours = contents.filter((owned) => owned.stack === stack && !hasStep(context, owned));
   const listed = (all: readonly Owned[]) => shortList(all.map((owned) => `${owned.urn} (stack ${owned.stack})`));
@@ -98,6 +100,12 @@ function contentsWarnings(context: PlanContext, { urn, live, stack }: StepRun): 
   if (ours.length > 0) {
     const detail = `Deleting it also deletes resources of this stack that have no step here: ${listed(ours)}.`;
     warnings.push(diagnostic('CONTENTS_GO', detail, { urn }));
+  }
+  // A data store's provider lists its live contents.
+  const data = ownership.hasTrait(item.spec, 'takesContents') ? contents.filter((one) => ownership.holdsData(one)) : [];
+  if (data.length > 0) {
+    const detail = `Deleting it also deletes the data in ${data.map((owned) => owned.urn).join(', ')}.`;
+    warnings.push(diagnostic('CONTENTS_GO', detail, { severity: 'warning', urn }));
   }
   return warnings;
 }

@@ -9,6 +9,7 @@ import { displayObject, isKnown, jsonEquals } from '../core/value.ts';
 import { resolveAliases } from '../ownership/aliases.ts';
 import { Containment, type Uses, usesAmong } from '../ownership/containment.ts';
 import type { Ownership, Placed, ResourceKey } from '../ownership/identity.ts';
+import { readLiveGuards } from '../ownership/live-guards.ts';
 import { type Reason, retainedFrom } from '../ownership/retention.ts';
 import { stepNameOf } from '../ownership/selection.ts';
 import type { Planning } from './context.ts';
@@ -35,8 +36,10 @@ export async function pruneSteps(context: Planning, undeclared: Undeclared, plan
   // After an update, the step says what the resource needs; its fact is out of date.
   const updated = new Set(planned.filter((run) => run.change === 'update' && run.held === null).map(({ urn }) => urn));
   const staysPut = (owned: Owned) => !unlisted.has(owned) && !leaving.has(ownership.keyOf(owned.urn));
+  const readers = pruned.map(({ owned, item }) => ({ owned, open: () => context.open(item) }));
   const retained = retainedFrom({
     ownership,
+    live: await readLiveGuards(ownership, readers, context.sessionOf),
     containment: new Containment(ownership, new Set(leaving.keys())),
     candidates: [...selected].map((owned) => ({ owned, name: owned.urn, whyUndeletable: undeletable.get(owned.urn) })),
     declared: [...[...ownership.model.owned.values()].filter(staysPut), ...planned.flatMap(placeAfterApply)],
@@ -162,9 +165,12 @@ const RELEASE: Partial<Record<Reason['kind'], string>> = {
 };
 const NAME_PLAYBOOKS = 'List every playbook of the stack in infra.yaml, such as';
 
-function keptStep(item: PreparedStep, { kind, text }: Reason, isUnnamed: boolean): PreparedStep {
+function keptStep(item: PreparedStep, { kind, text, hint: release }: Reason, isUnnamed: boolean): PreparedStep {
   const { address, source } = item.step;
-  const hints = [RELEASE[kind] ?? [], isUnnamed ? `${NAME_PLAYBOOKS} playbooks: [${source.file}]` : []].flat();
+  const hints = [
+    release ?? RELEASE[kind] ?? [],
+    isUnnamed ? `${NAME_PLAYBOOKS} playbooks: [${source.file}]` : [],
+  ].flat();
   const hint = hints.join(' ') || null;
   const why = diagnostic('NOT_PRUNED', `It stays: ${text}.`, { address, urn: address, source, hint });
   return { ...item, held: { reason: 'retained', text }, verdict: { kind: 'kept', why } };
@@ -208,8 +214,9 @@ function dependantsFirst(
       edges.get(address)?.push(owned.urn);
       byAddress.set(address, { ...used, dependsOn: [...used.dependsOn, owned.urn].sort() });
     }
+  const dependants = containment.dependantsAmong(going.map(({ owned }) => owned));
   const ordered = withUndigested([...byAddress.values()], ({ step, declaration: { undigested = [] } }) =>
-    isSent(step.address) ? undigested.filter(isSent) : [],
+    isSent(step.address) ? [...undigested, ...(dependants.get(step.address) ?? [])].filter(isSent) : [],
   );
   for (const item of ordered) byAddress.set(item.step.address, item);
   return orderOf(ordered).flatMap((address) => byAddress.get(address) ?? []);
@@ -261,9 +268,9 @@ export function schedulePruning(planned: readonly StepRun[]): void {
   const edges = graphOf(planned.map(({ item }) => item));
   const writes = planned.filter(hasPendingWrite);
   const own = writes.flatMap(({ item, address }) => (item.isPruned ? [] : [address]));
-  for (const run of writes.filter(({ item }) => item.isPruned && !item.spec.isGrant))
+  for (const run of writes.filter(({ item }) => goesLast(item)))
     run.item = { ...run.item, after: [...run.item.after, ...own] };
-  for (const [batchKey, grants] of grantsByPolicy(writes)) {
+  for (const [batchKey, grants] of grantsByPolicy(writes.filter(({ item }) => !goesLast(item)))) {
     if (!grants.some(({ item }) => item.isPruned)) continue;
     // Steps that wait for the same steps become ready together, and the walker batches them.
     const members = new Set(grants.map(({ address }) => address));
@@ -277,6 +284,11 @@ export function schedulePruning(planned: readonly StepRun[]): void {
       run.item = { ...run.item, after, declaration: { ...run.item.declaration, batchKey } };
     }
   }
+}
+
+/** A grant that a pruned resource depended on outlasts that resource. */
+function goesLast({ isPruned, spec, dependsOn }: PreparedStep): boolean {
+  return isPruned === true && (!spec.isGrant || dependsOn.length > 0);
 }
 
 /** Groups grants by their batch key with references resolved, as a step made from a fact has it. */

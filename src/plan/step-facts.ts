@@ -8,6 +8,7 @@ import { displayObject, isJsonObject, type Json, type JsonObject, jsonEquals } f
 import { namesakeOf, type Ownership, placeOf } from '../ownership/identity.ts';
 import type { LinkedStep } from '../ownership/step-resources.ts';
 import type { WriteResult } from '../providers/lifecycle-provider.ts';
+import { recordedDependencies } from './recorded-dependencies.ts';
 import type { StepRun } from './step-run.ts';
 
 // Builds the facts that a step leads to. apply/journal.ts adds the run's id and digest, and writes them.
@@ -21,6 +22,7 @@ interface FactOverrides extends Partial<Pick<ProviderFact, 'verb' | 'urn' | 'des
 export function stepFact(run: StepRun, outcome: FactOutcome, overrides: FactOverrides = {}): ProviderFact {
   const { step, spec, playbook } = run.item;
   const { desired = displayObject(run.desired), resourceId = run.liveId, origin = null } = overrides;
+  const dependsOn = recordedDependencies(run);
   return {
     urn: overrides.urn ?? run.urn ?? '',
     provider: spec.provider,
@@ -38,6 +40,7 @@ export function stepFact(run: StepRun, outcome: FactOutcome, overrides: FactOver
     ...(step.auth?.credential == null ? {} : { credential: step.auth.credential }),
     ...(playbook === '' ? {} : { playbook }),
     ...(spec.generic === undefined || run.kind === 'delete' ? {} : { memory: run.live?.comparison?.memory ?? {} }),
+    ...(dependsOn.length === 0 ? {} : { depends_on: dependsOn }),
   };
 }
 

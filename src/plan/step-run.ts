@@ -49,6 +49,8 @@ export class StepRun {
   // Declared. References and names in `desired` are filled in as they become known.
   item: PreparedStep;
   desired: ValueObject;
+  /** The steps of `item.dependsOn`, once they are planned. */
+  dependencies: readonly StepRun[] = [];
 
   // Seen: set by observe.ts, and again by apply/refresh.ts.
   /** Null offline, or without a usable auth. */

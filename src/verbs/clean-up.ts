@@ -1,10 +1,13 @@
+import { type Diagnostic, DiagnosticError } from '../core/diagnostics.ts';
 import type { Owned } from '../core/fold.ts';
-import { type Edges, topologicalOrder } from '../core/graph.ts';
+import { closureOf, type Edges, topologicalOrder } from '../core/graph.ts';
 import type { EndpointSpec } from '../core/step.ts';
 import type { Json, JsonObject } from '../core/value.ts';
 import { Containment } from '../ownership/containment.ts';
 import type { Ownership, Placed } from '../ownership/identity.ts';
+import type { LiveResources } from '../ownership/live-guards.ts';
 import { retainedFrom } from '../ownership/retention.ts';
+import { refusedByLogGap } from '../plan/deletion-guards.ts';
 import { graphOf, type LinkRequest, linkRemovals, type Removal } from '../plan/link.ts';
 import { DEFAULT_OPTIONS } from '../plan/ports.ts';
 import { nameSteps } from './import-names.ts';
@@ -15,6 +18,9 @@ export interface CleanUpRequest {
   /** These stay, and so do their containers. */
   readonly declared: readonly Placed[];
   readonly excluded: readonly Placed[];
+  readonly live: LiveResources;
+  /** Set if part of the log could not be read. */
+  readonly logGap: Diagnostic | null;
   readonly includeFound: boolean;
   /** Names are checked strictly only where there is no endpoint. */
   endpointOf(provider: string): EndpointSpec | null;
@@ -35,7 +41,8 @@ export interface CleanUp {
 
 /** `infra orphans --plan-destroy`: the steps of a playbook that deletes the orphans, dependants first. */
 export function planCleanUp(request: CleanUpRequest): CleanUp {
-  const { ownership, orphans, endpointOf } = request;
+  const { ownership, orphans, endpointOf, logGap } = request;
+  if (logGap !== null && orphans.length > 0) throw new DiagnosticError([refusedByLogGap(logGap)]);
   const linking: LinkRequest = { catalogues: ownership.catalogues, options: DEFAULT_OPTIONS, verb: 'plan' };
   const { removals, undeletable } = linkRemovals(linking, orphans, (one) => ({ endpoint: endpointOf(one.provider) }));
   const containment = new Containment(ownership);
@@ -43,13 +50,14 @@ export function planCleanUp(request: CleanUpRequest): CleanUp {
   const retained = retainedFrom({ ...request, containment, candidates, shieldsByDefault: () => false });
   const going = removals.filter(({ owned }) => !retained.has(ownership.keyOf(owned.urn)));
   return {
-    steps: namedInOrder(going, containment.contentsAmong(going.map(({ owned }) => owned))),
+    steps: namedInOrder(going, containment),
     kept: [...retained].flatMap(([key, { text }]) => ownership.urnsOf(key).map((urn) => ({ urn, why: text }))),
   };
 }
 
-function namedInOrder(removals: readonly Removal[], contents: Edges): readonly CleanUpStep[] {
+function namedInOrder(removals: readonly Removal[], containment: Containment): readonly CleanUpStep[] {
   const providerOrder = graphOf(removals.map(({ item }) => item));
+  const earlier = deletedEarlier(removals, containment, providerOrder);
   const names = nameSteps(
     removals.map(({ owned, tool }) => ({
       key: owned.urn,
@@ -62,13 +70,27 @@ function namedInOrder(removals: readonly Removal[], contents: Edges): readonly C
   for (const { owned, tool } of removals) {
     const name = nameOf(owned.urn);
     const implied = new Set(providerOrder.get(owned.urn)?.map(nameOf));
-    const dependsOn = (contents.get(owned.urn) ?? []).map(nameOf).filter((inner) => !implied.has(inner));
+    const dependsOn = (earlier.get(owned.urn) ?? []).map(nameOf).filter((inner) => !implied.has(inner));
     steps.set(name, { name, owned, tool, dependsOn });
     edges.set(name, [...implied, ...dependsOn]);
   }
   const ordering = topologicalOrder(edges);
   // Facts that contain each other give a cycle, which the plan of the written playbook reports.
   return ordering.kind === 'ordered' ? ordering.order.flatMap((name) => steps.get(name) ?? []) : [...steps.values()];
+}
+
+/** By URN. Facts of different ages can depend on each other in a circle, so such a dependant is left out. */
+function deletedEarlier(removals: readonly Removal[], containment: Containment, providerOrder: Edges): Edges {
+  const resources = removals.map(({ owned }) => owned);
+  const contents = containment.contentsAmong(resources);
+  const edges = new Map(
+    [...providerOrder].map(([urn, first]) => [urn, [...new Set([...first, ...(contents.get(urn) ?? [])])]]),
+  );
+  const dependants = containment.dependantsAmong(resources);
+  for (const [urn, first] of edges)
+    for (const dependant of dependants.get(urn) ?? [])
+      if (!first.includes(dependant) && !closureOf([dependant], edges).has(urn)) first.push(dependant);
+  return edges;
 }
 
 function textsIn(value: Json): readonly string[] {

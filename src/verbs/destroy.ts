@@ -17,6 +17,7 @@ import {
 import type { OpenIntent } from '../eventlog/event-log.ts';
 import { Containment, usesAmong } from '../ownership/containment.ts';
 import { isRenamable, type Ownership, type ResourceKey } from '../ownership/identity.ts';
+import { readLiveGuards } from '../ownership/live-guards.ts';
 import { readSessions } from '../ownership/readers.ts';
 import { retainedFrom } from '../ownership/retention.ts';
 import { StepResources, shiftedPosition } from '../ownership/step-resources.ts';
@@ -36,6 +37,8 @@ interface Teardown {
   /** The fact that ended an earlier ownership. */
   readonly tombstone: ProviderFact | null;
   held: Hold | null;
+  /** How to release it, where `protect: false` would not. */
+  release?: string | undefined;
   verdict: IntendedVerdict | null;
 }
 
@@ -49,7 +52,7 @@ export async function intendDestroy(planning: Planning): Promise<Planning> {
   const ownership = planning.ownership.withFacts([...settled.values()].flatMap(({ facts }) => facts));
   const all = ensuredResources(ownership, base);
   const containment = new Containment(ownership);
-  holdRetained(all, ownership, containment, base.options.includeFound);
+  await holdRetained({ ...planning, ownership }, all, containment);
   blockForeign(all, ownership, containment);
   const taking = new Map<string, Teardown>();
   for (const [address, one] of all) {
@@ -58,7 +61,7 @@ export async function intendDestroy(planning: Planning): Promise<Planning> {
     const isUnrecorded = one.owned === null && one.tombstone === null && !settled.has(address);
     if (verdict?.kind !== 'within' || !isUnrecorded) taking.set(address, { ...one, verdict });
   }
-  return { ...planning, ownership, settledBefore: settled, prepared: asDeleteSteps(base, taking) };
+  return { ...planning, ownership, settledBefore: settled, prepared: asDeleteSteps(base, taking, containment) };
 }
 
 /** An interrupted create may have made a resource that `destroy` must delete too. Returns settlements by address. */
@@ -117,21 +120,30 @@ function recordedUrn(item: PreparedStep, { model }: Ownership, base: Prepared): 
   return entry?.urn ?? null;
 }
 
-function holdRetained(all: Teardowns, ownership: Ownership, containment: Containment, includeFound: boolean): void {
+async function holdRetained(planning: Planning, all: Teardowns, containment: Containment): Promise<void> {
+  const { ownership, sessionOf } = planning;
+  const { includeFound } = planning.prepared.options;
+  const readers = ownedOnes(all).map(({ owned, item }) => ({ owned, open: () => planning.open(item) }));
+  const live = await readLiveGuards(ownership, readers, sessionOf);
   const candidates = ownedOnes(all).map((one) => ({
     owned: one.owned,
     name: one.item.step.address,
     isForeign: isForeign(one),
-    isProtected: one.item.step.protect === true,
+    isProtected: declaresProtection(one.item, ownership),
     needs: ownedNeeds(one, all, ownership),
   }));
   const resources = candidates.map(({ owned }) => owned);
   const rules = { uses: usesAmong(ownership, resources), includeFound, shieldsByDefault: () => true };
-  const retained = retainedFrom({ ownership, containment, candidates, ...rules });
+  const retained = retainedFrom({ ownership, containment, candidates, live, ...rules });
   for (const one of ownedOnes(all)) {
     const kept = retained.get(ownership.keyOf(one.owned.urn));
     if (kept !== undefined) one.held = { reason: 'retained', text: kept.text };
+    one.release = kept?.hint;
   }
+}
+
+function declaresProtection({ step, spec, declaration }: PreparedStep, ownership: Ownership): boolean {
+  return step.protect === true || ownership.guardOf(spec, displayObject(declaration.desired)) !== null;
 }
 
 /** A declared resource of another stack is blocked, and so is everything that it needs. */
@@ -156,6 +168,8 @@ function blockForeign(all: Teardowns, ownership: Ownership, containment: Contain
 function verdictFor(one: Teardown, all: Teardowns, settled: Settlement | undefined): IntendedVerdict | null {
   if (isForeign(one)) return one.verdict;
   if (settled?.verdict === 'unresolved' || settled?.verdict === 'pending') return unowned(one);
+  if (one.release !== undefined)
+    return { kind: 'kept', why: diagnostic('PROTECTED', one.release, { severity: 'warning' }) };
   if (one.held !== null) return { kind: 'kept' };
   if (one.verdict !== null) return one.verdict;
   const container = one.item.declaration.needs.find((address) => takesContentsAlong(all.get(address)));
@@ -206,7 +220,7 @@ function at({ step, declaration }: PreparedStep, hint: string) {
 }
 
 /** Mirrors ensure steps as delete steps under the same addresses, dependants first. */
-function asDeleteSteps(base: Prepared, all: Teardowns): Prepared {
+function asDeleteSteps(base: Prepared, all: Teardowns, containment: Containment): Prepared {
   const dependantsBy = (dependencies: (item: PreparedStep) => readonly string[]) =>
     reversed(new Map([...base.steps].map(([address, item]) => [address, dependencies(item)])));
   const dependants = dependantsBy(digestedDependencies);
@@ -223,7 +237,8 @@ function asDeleteSteps(base: Prepared, all: Teardowns): Prepared {
     const node = { ...nodeOf(step, linked, addresses), undigested: [] };
     return { ...item, ...node, spec: declaration.action, declaration, reconcile: null, held, verdict };
   });
-  const deletes = withUndigested(digested);
+  const logged = dependantsInLog(all, containment);
+  const deletes = withUndigested(withUndigested(digested), ({ step }) => logged.get(step.address) ?? []);
   const left = [...base.steps.values()].filter(({ step }) => !all.has(step.address));
   return {
     ...base,
@@ -232,6 +247,15 @@ function asDeleteSteps(base: Prepared, all: Teardowns): Prepared {
     skipped: [...base.skipped, ...left.map((item) => ({ step: item.step, why: skipReason(item) }))],
     diagnostics: [...base.diagnostics, ...diagnostics],
   };
+}
+
+/** By address. A step may name its container by an id, which only the log ties to the container's step. */
+function dependantsInLog(all: Teardowns, containment: Containment): Edges {
+  const going = ownedOnes(all).filter(({ verdict }) => verdict === null);
+  const addresses = new Map(going.map(({ owned, item }) => [owned.urn, item.step.address]));
+  const dependants = containment.dependantsAmong(going.map(({ owned }) => owned));
+  const stepsOf = (urns: readonly string[] = []) => urns.flatMap((urn) => addresses.get(urn) ?? []);
+  return new Map([...addresses].map(([urn, address]) => [address, stepsOf(dependants.get(urn))]));
 }
 
 /** A resource that is deleted with its container is linked alone. Otherwise the provider would order it first. */

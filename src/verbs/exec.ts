@@ -158,6 +158,7 @@ function planContext(exec: Exec, { item, ownership }: StepRun): PlanContext {
     ownership,
     unresolved,
     openIntents,
+    logGap: exec.logGap,
     open,
     planned,
     ownershipAfter: (settlement) => ownershipAfter(exec, item, settlement),

@@ -8,10 +8,12 @@ import { displayObject, isKnown } from '../core/value.ts';
 import type { Marks } from '../eventlog/event-log.ts';
 import { resolveAliases } from '../ownership/aliases.ts';
 import { isRenamable, Ownership, type Placed } from '../ownership/identity.ts';
+import { readLiveGuards } from '../ownership/live-guards.ts';
 import { byUrn, detectAliases, detectOrphans, detectOrphansScoped } from '../ownership/orphans.ts';
-import { openReader } from '../ownership/readers.ts';
+import { openReader, readSessions } from '../ownership/readers.ts';
 import { isNameOf, isSelected } from '../ownership/selection.ts';
 import { shiftedPosition } from '../ownership/step-resources.ts';
+import { logGapIn } from '../plan/deletion-guards.ts';
 import { type DeclaredResource, declaredResources } from '../plan/live-steps.ts';
 import type { CleanUpRequest } from './clean-up.ts';
 import { type ReportRequest, refuseUnknown, reportEntry, stackNotice } from './owned.ts';
@@ -27,12 +29,14 @@ export interface OrphansRequest extends ReportRequest {
   /** Whether the caller named the stack; one taken from the playbooks may simply be new. */
   readonly isStackGiven: boolean;
   readonly playbooks: readonly Playbook[];
+  /** `--plan-destroy`: also reads the cloud's own deletion protection. */
+  readonly forCleanUp?: boolean;
   /** `--grants`: finds the grants on the stack's resources that no stack owns. */
   readonly grants: ((mine: OwnershipModel, all: OwnershipModel) => Promise<FoundGrants>) | null;
 }
 
 /** The report, and what a clean-up needs. */
-export interface FoundOrphans extends Pick<CleanUpRequest, 'ownership' | 'orphans' | 'declared' | 'excluded'> {
+export interface FoundOrphans extends Omit<CleanUpRequest, 'includeFound' | 'endpointOf'> {
   readonly report: OrphansReport;
 }
 
@@ -78,7 +82,10 @@ export async function findOrphans(request: OrphansRequest): Promise<FoundOrphans
   };
   const undeclared = new Set(detectOrphans(ownership, declared));
   const staying = [...owned.filter((item) => !undeclared.has(item)), ...declared.places];
-  return { report, ownership, orphans, excluded, declared: staying };
+  const open = (declaration: Declaration) => openReader(request, stack, declaration);
+  const deletions = request.forCleanUp ? orphans.map((orphan) => ({ owned: orphan, open })) : [];
+  const live = await readLiveGuards(ownership, deletions, readSessions());
+  return { report, ownership, orphans, excluded, declared: staying, live, logGap: logGapIn(state.diagnostics) };
 }
 
 /** Reads the cloud only for URNs that contain an id that the log does not have. */

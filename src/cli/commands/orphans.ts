@@ -71,6 +71,7 @@ async function listOrphans(call: Call): Promise<ExitCode> {
         playbooks: playbooks.map(({ playbook }) => playbook),
         targets: flags.targets,
         excludes: flags.excludes,
+        forCleanUp: file !== null,
         isStackGiven: flags.stack !== null,
         options: { ...DEFAULT_OPTIONS, emulator: flags.emulator, stack: loaded.options.stack },
         grants: flags.grants

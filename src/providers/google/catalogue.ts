@@ -21,6 +21,7 @@ import {
 } from '../../core/value.ts';
 import { ACTIONS, actionNamed, actionOf, definitionOf, findAction, GENERIC_KINDS, RESOURCES } from './actions.ts';
 import type { ApiRequest, LinkedStep, ResourceDefinition } from './define-resource.ts';
+import { dataStateOf } from './generic/data-kinds.ts';
 import { checkGuardOffline, placesOf } from './guard.ts';
 import { displayPath } from './inputs.ts';
 import { kind as projectKind } from './kinds/project.ts';
@@ -62,6 +63,7 @@ export const googleCatalogue: ProviderCatalogue = {
   oneUrn,
   namedWithin,
   traitsOf: (resourceType) => ({ ...USUAL_TRAITS, ...definitionOf(resourceType, '')?.traits }),
+  dataStateOf,
   settle: (declaration, desired) =>
     reparsed(declaration, desired)?.problems.filter(({ isDoubt }) => !isDoubt) ?? lateProblems(declaration, desired),
   complete: (declaration, desired) => reparsed(declaration, desired)?.desired ?? desired,

@@ -108,6 +108,8 @@ it('a resource with an invalid name is left out, except at an endpoint that allo
   const removal = (isFree: boolean) =>
     planCleanUp({
       excluded: [],
+      live: new Map(),
+      logGap: null,
       ownership: new Ownership(new Map([['google', googleCatalogue]]), model),
       orphans: [...model.owned.values()],
       declared: [],

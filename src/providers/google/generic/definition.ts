@@ -19,6 +19,8 @@ import { projectUrn } from '../names.ts';
 import type { Answer, Reads } from '../reads.ts';
 import { ApiKind, type Collection, kindNames, mayOmitName } from './collections.ts';
 import { mergeBehind } from './comparison.ts';
+import { DELETION_GUARDS, holdsData } from './data-kinds.ts';
+import { withDataLoss } from './data-loss.ts';
 import { editOfFields, editToDigest, editToShow } from './edit.ts';
 import { Field } from './field.ts';
 import { withoutSecrets } from './live-secrets.ts';
@@ -98,7 +100,9 @@ function define(api: ApiKind): GenericDefinition {
     fieldsOf: (desired) => fieldRules(of(desired)),
     permissions: rules.permissions ?? usualPermissions(`${service}.${word}`),
     traits: {
-      protectedByDefault: rules.protectedByDefault === true,
+      protectedByDefault: holdsData(type),
+      holdsData: holdsData(type),
+      canBeGuarded: type in DELETION_GUARDS,
       takesContents: false,
       isContainer: true,
       endsWithContainer: rules.outlivesContainer !== true,
@@ -134,7 +138,10 @@ function define(api: ApiKind): GenericDefinition {
       const { input, modifiers } = writtenAs(desired);
       return { action: `google.${type}.delete`, input, tool: modifiers };
     },
-    observe: (target, reads) => observe(of(target.desired), target, reads),
+    observe: async (target, reads) => {
+      const seen = await observe(of(target.desired), target, reads);
+      return target.forDelete ? await withDataLoss(of(target.desired), seen, reads) : seen;
+    },
     requests: (context) => plannedRequests(of(context.desired), context),
     batchKey: (desired) => lockOf(of(desired)),
     batchLimit: () => 1,

@@ -23,7 +23,6 @@ export interface Rules {
   /** An `input`, for docs/actions.md and `infra explain`. */
   readonly example?: JsonObject;
   readonly permissions?: Permissions;
-  readonly protectedByDefault?: boolean;
   /** It needs a delete of its own before its project's. */
   readonly outlivesContainer?: boolean;
 

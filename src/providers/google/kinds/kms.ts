@@ -13,7 +13,6 @@ const key = refine('cloudkms.keyRings.cryptoKeys', {
   knownInDepth: true,
   example: { project: 'acme-logs', location: 'europe', key_ring: 'main', name: 'audit', purpose: 'ENCRYPT_DECRYPT' },
   name: [`${RINGS}/{key_ring}/cryptoKeys/{name}`, '{key_ring}/cryptoKeys/{name}'],
-  protectedByDefault: true,
   fixed: ['purpose', 'importOnly', 'destroyScheduledDuration', 'cryptoKeyBackend', 'versionTemplate.protectionLevel'],
   same: {
     // Each rotation moves this time forward.

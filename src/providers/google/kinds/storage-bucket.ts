@@ -11,7 +11,6 @@ export const refinement = refine('storage.buckets', {
   },
   name: 'b/{name}',
   context: { project: 'projectNumber' },
-  protectedByDefault: true,
   fixed: ['location', 'hierarchicalNamespace', 'customPlacementConfig', 'objectRetention'],
   growing: { retentionPolicy: respectsLock },
   // A condition that the step does not name changes which objects a rule deletes.

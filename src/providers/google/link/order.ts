@@ -1,6 +1,7 @@
 import { append, groupBy } from '../../../core/graph.ts';
 import { isMap, textAt } from '../../../core/value.ts';
 import type { Stage } from '../define-resource.ts';
+import { DELETED_AFTER } from '../generic/data-kinds.ts';
 import { InferredEdges } from './edges.ts';
 import { alsoUsedBy, byName, parentOf, preparersOf, usedBy } from './name-index.ts';
 import { type Draft, declaredTree, isEnsure, isFolder, type Places } from './places.ts';
@@ -36,6 +37,7 @@ export class Order {
     for (const members of groupBy(inProjects, ({ project }) => project).values()) this.#orderProject(members);
     this.#orderEnsuresByName(written.filter(isEnsure));
     this.#orderDeletesByName(written.filter(isDelete));
+    this.#orderSiblingDeletes(written.filter(isDelete));
     if (written.some(isGrantAboveProjects)) this.#orderGrants(written);
     if (written.some(isRead)) this.#orderReads(written);
   }
@@ -128,6 +130,15 @@ export class Order {
       // A secret is of use only with its version and its grants.
       const ofSecrets = used.filter(isSecret).flatMap((secret) => contents.get(secret) ?? []);
       for (const { address } of [...used, ...ofSecrets]) append(this.#undigested, draft, address);
+    }
+  }
+
+  #orderSiblingDeletes(deletes: readonly Draft[]): void {
+    const parentName = ({ desired }: Draft) => textAt(desired, 'name').split('/').slice(0, -2).join('/');
+    const siblings = groupBy(deletes, (draft) => `${draft.spec.resourceType} ${parentName(draft)}`);
+    for (const draft of deletes.filter(({ spec }) => spec.resourceType in DELETED_AFTER)) {
+      const earlier = siblings.get(`${DELETED_AFTER[draft.spec.resourceType]} ${parentName(draft)}`) ?? [];
+      for (const { address } of earlier) append(this.#undigested, draft, address);
     }
   }
 

@@ -1,0 +1,44 @@
+import { type Diagnostic, diagnostic } from '../core/diagnostics.ts';
+import type { Owned } from '../core/fold.ts';
+import { guardHint } from '../ownership/retention.ts';
+import type { StepRun } from './step-run.ts';
+
+/** The last checks of any planned delete. `logGap` says which part of the log could not be read. */
+export function guardDeletion(run: StepRun, logGap: Diagnostic | null): void {
+  const protection = whyProtected(run);
+  if (protection !== null) {
+    run.decide('delete', diagnostic('PROTECTED', protection, { severity: 'warning' }), ...run.diagnostics);
+    run.held ??= { reason: 'protected' };
+  }
+  if (logGap !== null && run.held === null) run.block(refusedByLogGap(logGap));
+}
+
+export function logGapIn(diagnostics: readonly Diagnostic[]): Diagnostic | null {
+  return diagnostics.find(({ hidesFacts }) => hidesFacts) ?? null;
+}
+
+export function refusedByLogGap(gap: Diagnostic): Diagnostic {
+  const detail = `infra deletes nothing while part of the event log is unreadable. That part may protect a resource, or give it to another stack. ${gap.detail}`;
+  return diagnostic('BLOCKED', detail, { hint: gap.hint ?? 'Repair or remove the broken lines, then plan again.' });
+}
+
+/** Only stated protection holds a delete step. A kind's default applies to `destroy` and `--prune` alone. */
+function whyProtected(run: StepRun): string | null {
+  const { urn, ownership, item, live } = run;
+  const isStated = (name: string) => ownership.model.protection.get(name) === true;
+  const urns = urn === null ? [] : [urn, ...ownership.ownedAs(urn).map((owned) => owned.urn)];
+  if (item.step.protect === true || urns.some(isStated))
+    return 'a fact or the step says protect: true. Set protect: false on its ensure step and apply that first.';
+  const guard = ownership.guardOf(item.spec, live?.resource);
+  if (guard !== null) return guardHint(guard);
+  const data = contentsOf(run).find(
+    (owned) => ownership.guardOf(owned) !== null || (ownership.holdsData(owned) && isStated(owned.urn)),
+  );
+  return data === undefined ? null : `it contains ${data.urn}, which is protected. Release that resource first.`;
+}
+
+/** The owned resources that the step's delete takes along. */
+export function contentsOf({ urn, live, ownership, item: { spec } }: StepRun): readonly Owned[] {
+  const inside = [urn ?? '', live?.id ?? ''].flatMap((name) => ownership.deletedWith(name));
+  return [...new Set([...inside, ...ownership.takenAlongBy(spec, live?.resource)])];
+}
