@@ -29,6 +29,8 @@ export interface Diagnostic {
   readonly hint: string | null;
   readonly operation: string | null;
   readonly retryable: boolean | null;
+  /** About an obstacle: its cloud id, because a step may know it under another URN. */
+  readonly resourceId?: string | undefined;
   /** About the log: some of its facts could not be read, so nothing may be deleted. */
   readonly hidesFacts?: boolean;
 }

@@ -44,10 +44,12 @@ export function clearObstacles(run: StepRun, earlier: readonly StepRun[]): void 
   const isTaken = seen?.kind === 'unreadable' && seen.takenBy !== undefined;
   const obstacles = isTaken ? [{ ...seen.why, urn: seen.takenBy ?? null }] : (live?.blockers ?? []);
   if (obstacles.length === 0) return;
-  const urns = new Set(obstacles.map(({ urn }) => urn));
+  const urnsById = new Map(earlier.map(({ liveId, urn }) => [liveId, urn]));
+  const urnOf = ({ urn, resourceId = '' }: Diagnostic) => urnsById.get(resourceId) ?? urn;
+  const urns = new Set(obstacles.map(urnOf));
   const inTheWay = earlier.filter((other) => urnsOf(other).some((urn) => urns.has(urn)));
   const cleared = new Set<string | null>(inTheWay.filter((other) => givesWay(other, run)).flatMap(urnsOf));
-  const blockers = obstacles.filter(({ urn }) => !cleared.has(urn));
+  const blockers = obstacles.filter((obstacle) => !cleared.has(urnOf(obstacle)));
   if (live !== null) run.observation = { ...live, blockers };
   else if (blockers.length === 0) run.observation = { kind: 'absent' };
 

@@ -261,17 +261,18 @@ async function contentsOf(id: string, { declaration }: Target, reads: Reads): Pr
   const [folders, projects] = await Promise.all([reads.foldersIn(id), reads.projectsIn(id)]);
   const notEmpty = (detail: string, fields: DiagnosticFields) =>
     diagnostic('FOLDER_NOT_EMPTY', detail, { address: declaration.address, ...fields });
-  const blockers = (listed: ListAnswer, describe: (item: JsonObject) => { what: string; urn: string }) => {
+  const blockers = (listed: ListAnswer, describe: (item: JsonObject) => DiagnosticFields & { what: string }) => {
     if (listed.kind === 'failed')
       return [notEmpty(`The folder's contents can't be listed: ${listed.why.detail}`, { severity: 'warning' })];
     const contents = listed.value.filter(isActive).map(describe);
     const hint = 'Delete or move the contents first.';
-    return contents.map(({ what, urn }) => notEmpty(`The folder contains the ${what}.`, { urn, hint }));
+    return contents.map(({ what, ...which }) => notEmpty(`The folder contains the ${what}.`, { ...which, hint }));
   };
   return [
     ...blockers(folders, ({ name, displayName = '' }) => ({
       what: `folder "${displayName}" (${name})`,
       urn: `${declaration.urn ?? URN + id}/${displayName}`,
+      resourceId: String(name),
     })),
     ...blockers(projects, ({ projectId }) => ({ what: `project ${projectId}`, urn: projectUrn(String(projectId)) })),
   ];
