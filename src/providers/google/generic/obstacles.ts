@@ -43,12 +43,13 @@ export function findObstacles(resource: Resource, { merged, isRevised }: Decided
   const unwritable = changes
     .filter((change) => fixedPath(resource, change) === null && methodFor(resource, pathOfChange(change)) === null)
     .map((change) => pathOfChange(change).join('.'));
+  const elsewhere = resource.rules.changedElsewhere ?? {};
   const blockers = [
-    ...[...fixed].map(isFixed),
+    ...[...fixed].map((path) => (path in elsewhere ? needsOtherTool(path, elsewhere[path]) : isFixed(path))),
     ...[...new Set(unwritable)].map(hasNoMethod),
     ...ofKind(merged.findings, 'doubtful').map(isDoubtful),
   ];
-  return { fixed: [...fixed], blockers };
+  return { fixed: [...fixed].filter((path) => !(path in elsewhere)), blockers };
 }
 
 /** The field that Google can't change; null if nothing says so. */
@@ -76,6 +77,10 @@ function isKnownAt(value: Value | undefined, [key, ...rest]: readonly string[]):
 
 function isFixed(path: string): Diagnostic {
   return diagnostic('UNSUPPORTED', `${path} can't be changed in place, and infra never replaces a resource by itself.`);
+}
+
+function needsOtherTool(path: string, hint = ''): Diagnostic {
+  return diagnostic('UNSUPPORTED', `infra has no method for this change of ${path}.`, { hint });
 }
 
 function hasNoMethod(path: string): Diagnostic {

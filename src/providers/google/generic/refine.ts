@@ -60,7 +60,9 @@ export interface Rules {
   readonly uncertain?: Paths;
   readonly fixed?: Paths;
   /** Fields that change in one direction only. The function says whether the declared value can be reached. */
-  readonly growing?: ByPath<(declared: Json, live: Json | undefined) => boolean>;
+  readonly growing?: ByPath<(declared: Json, live: Json | undefined, resource: JsonObject) => boolean>;
+  /** Fixed or growing fields that Google's own tools can change, each with the hint. A plan advises no replacement. */
+  readonly changedElsewhere?: ByPath<string>;
   /** Secrets: taken from the environment, never shown or compared. */
   readonly writeOnly?: Paths;
   /** Secrets that a playbook may also spell out. */
@@ -74,7 +76,7 @@ export interface Rules {
   /** The member that identifies a list's elements. Default: `name`, `key`, `group` or `priority`, if it is unique. */
   readonly keyed?: ByPath<string>;
   /** Lists that others add to. An element that no step declared stays: any, or one that the function accepts. */
-  readonly shared?: ByPath<true | ((element: Json) => boolean)>;
+  readonly shared?: ByPath<true | ((element: Json, declared: JsonObject) => boolean)>;
   /** Groups of sibling fields. Declaring one clears the others of its group that were applied earlier. */
   readonly alternatives?: readonly Paths[];
   /** Fields that Google changes because the resource asks for it. The function names the cause, or null for none. */

@@ -1,4 +1,4 @@
-import { type Json, listOf, objectOf, textAt } from '../../../core/value.ts';
+import { type Json, type JsonObject, listOf, objectOf, textAt } from '../../../core/value.ts';
 import { ignoreCase, refine, type Same } from '../generic/refine.ts';
 
 /** BigQuery answers these roles by their older names. */
@@ -64,6 +64,12 @@ function relaxesMode(declared: Json, live: Json | undefined): boolean {
   return modeOf(declared) === 'NULLABLE' && modeOf(live) === 'REQUIRED';
 }
 
+/** A view or an external table stores no rows, so its columns change freely. */
+function ifRowsAreStored(canReach: (declared: Json, live: Json | undefined) => boolean) {
+  return (declared: Json, live: Json | undefined, table: JsonObject) =>
+    'view' in table || 'externalDataConfiguration' in table || canReach(declared, live);
+}
+
 const table = refine('bigquery.datasets.tables', {
   knownInDepth: true,
   fixed: [
@@ -72,7 +78,6 @@ const table = refine('bigquery.datasets.tables', {
     'materializedView.query',
     'biglakeConfiguration',
     'tableReplicationInfo',
-    ...COLUMN_LISTS.map((columns) => `${columns}.type`),
   ],
   uncertain: [
     'encryptionConfiguration',
@@ -80,7 +85,15 @@ const table = refine('bigquery.datasets.tables', {
     'rangePartitioning',
     'timePartitioning.type',
   ],
-  growing: atEveryDepth((columns) => ({ [columns]: onlyAddsColumns, [`${columns}.mode`]: relaxesMode })),
+  growing: atEveryDepth((columns) => ({
+    [columns]: ifRowsAreStored(onlyAddsColumns),
+    [`${columns}.mode`]: ifRowsAreStored(relaxesMode),
+    [`${columns}.type`]: ifRowsAreStored(() => false),
+  })),
+  changedElsewhere: {
+    'schema.fields':
+      'An update only adds columns that are not REQUIRED. Drop or rename a column with an ALTER TABLE query, and plan again.',
+  },
   same: atEveryDepth<Same>((columns) => ({
     [`${columns}.name`]: ignoreCase,
     [`${columns}.type`]: (declared, live) => typeOf(declared) === typeOf(live),

@@ -1,6 +1,7 @@
-import { type Json, objectOf } from '../../../core/value.ts';
+import { type Json, listOf, objectOf } from '../../../core/value.ts';
 import { sameQuantity, within } from '../generic/common-rules.ts';
 import { type Rules, refine, type Same } from '../generic/refine.ts';
+import { valueAt } from '../generic/requests.ts';
 
 const STAGES: readonly Json[] = ['ALPHA', 'BETA', 'GA'];
 
@@ -8,14 +9,24 @@ const STAGES: readonly Json[] = ['ALPHA', 'BETA', 'GA'];
 const allowsStage: Same = (declared, live = 'GA') =>
   STAGES.includes(declared) && STAGES.indexOf(live) >= STAGES.indexOf(declared);
 
+/** Google mounts a Cloud SQL volume even if no container asks for it. The mount has to go when its volume does. */
+function isMountedByGoogle(mount: Json, declaredVolumes: Json | undefined): boolean {
+  const { name, mountPath } = objectOf(mount);
+  const keepsVolume =
+    declaredVolumes === undefined || listOf(declaredVolumes).some((volume) => objectOf(volume)['name'] === name);
+  return mountPath === '/cloudsql' && keepsVolume;
+}
+
 /** `template` is the path of the object that has the containers. */
 function containerRules(template: string): Rules {
   const containers = `${template}.containers`;
   return {
     knownInDepth: true,
     sets: [`${containers}.env`, `${template}.volumes.cloudSqlInstance.instances`],
-    // Google mounts a Cloud SQL volume even if no container asks for it.
-    shared: { [`${containers}.volumeMounts`]: (mount) => objectOf(mount)['name'] === 'cloudsql' },
+    shared: {
+      [`${containers}.volumeMounts`]: (mount, declared) =>
+        isMountedByGoogle(mount, valueAt(declared, `${template}.volumes`)),
+    },
     alternatives: [within(`${template}.vpcAccess`, ['connector', 'networkInterfaces'])],
     same: {
       launchStage: allowsStage,
@@ -28,7 +39,8 @@ function containerRules(template: string): Rules {
 const service = refine('run.services', {
   ...containerRules('template'),
   // Google refuses a changed template under the name of an existing revision.
-  notSentBack: ['template.revision'],
+  // It also refuses a pinned revision beside the type that means the latest one.
+  notSentBack: ['template.revision', 'traffic.revision'],
 });
 
 const job = refine('run.jobs', containerRules('template.template'));

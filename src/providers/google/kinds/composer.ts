@@ -1,6 +1,9 @@
-import type { Json } from '../../../core/value.ts';
+import type { Json, JsonObject } from '../../../core/value.ts';
 import { within } from '../generic/common-rules.ts';
 import { refine, type Same } from '../generic/refine.ts';
+import { valueAt } from '../generic/requests.ts';
+
+const IMAGE = 'config.softwareConfig.imageVersion';
 
 /** `composer-2-airflow-2.9` and `composer-latest-airflow-2` are answered as the full version that they stood for. */
 const resolvesAlias: Same = (declared, live) => {
@@ -10,6 +13,10 @@ const resolvesAlias: Same = (declared, live) => {
     alias === 'latest' || alias === version || ['.', '-'].some((separator) => version.startsWith(alias + separator));
   return versions.length > 0 && versions.every((version, index) => fits(version, aliases[index]));
 };
+
+/** Only Composer 3 moves to another network. */
+const isComposer3 = (_declared: Json, _live: Json | undefined, environment: JsonObject) =>
+  String(valueAt(environment, IMAGE)).startsWith('composer-3');
 
 export const refinement = refine('composer.environments', {
   knownInDepth: true,
@@ -28,5 +35,6 @@ export const refinement = refine('composer.environments', {
     ]),
   ],
   uncertain: ['mode', 'config.privateEnvironmentConfig.enablePrivateEnvironment'],
-  same: { 'config.softwareConfig.imageVersion': resolvesAlias },
+  growing: { 'config.nodeConfig.network': isComposer3, 'config.nodeConfig.subnetwork': isComposer3 },
+  same: { [IMAGE]: resolvesAlias },
 });

@@ -4,6 +4,7 @@ import { refine } from '../generic/refine.ts';
 
 export const refinement = refine('iam.roles', {
   noun: 'custom role',
+  knownInDepth: true,
   example: {
     parent: 'organizations/123456789012',
     name: 'bucketLister',

@@ -1,3 +1,4 @@
+import { rotated } from '../generic/common-rules.ts';
 import { refine, usualPermissions } from '../generic/refine.ts';
 
 const RINGS = 'projects/{project}/locations/{location}/keyRings';
@@ -14,10 +15,7 @@ const key = refine('cloudkms.keyRings.cryptoKeys', {
   example: { project: 'acme-logs', location: 'europe', key_ring: 'main', name: 'audit', purpose: 'ENCRYPT_DECRYPT' },
   name: [`${RINGS}/{key_ring}/cryptoKeys/{name}`, '{key_ring}/cryptoKeys/{name}'],
   fixed: ['purpose', 'importOnly', 'destroyScheduledDuration', 'cryptoKeyBackend', 'versionTemplate.protectionLevel'],
-  same: {
-    // Each rotation moves this time forward.
-    nextRotationTime: (declared, live) => Date.parse(String(declared)) < Math.min(Date.now(), Date.parse(String(live))),
-  },
+  movedByGoogle: { nextRotationTime: rotated },
   deletes: 'access to all data that it encrypted',
 });
 

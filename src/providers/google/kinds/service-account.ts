@@ -12,6 +12,7 @@ const SPELLINGS = new Map([
 const emailOf = (desired: ValueObject) => textAt(desired, 'name').replace(/.*\//, '');
 
 export const refinement = refine('iam.serviceAccounts', {
+  knownInDepth: true,
   example: { project: 'acme-ci', account_id: 'deployer', displayName: 'Deploys from CI' },
   name: 'projects/{project}/serviceAccounts/{account_id}@{project}.iam.gserviceaccount.com',
   normalize: (input) =>

@@ -15,6 +15,7 @@ export const refinement = refine('storage.buckets', {
   growing: { retentionPolicy: respectsLock },
   // A condition that the step does not name changes which objects a rule deletes.
   exact: ['lifecycle.rule.condition'],
+  keyed: { acl: 'entity', defaultObjectAcl: 'entity' },
   keepFalse: ['lifecycle.rule.condition.isLive'],
   same: {
     location: ignoreCase,

@@ -38,6 +38,8 @@ it('finds every path of every refinement in its API table', () => {
     ];
     const maps = [
       rules.growing,
+      rules.changedElsewhere,
+      rules.resolved,
       rules.same,
       rules.shared,
       rules.movedByGoogle,

@@ -43,7 +43,7 @@ export function splitShared({ input, fits }: Merger, place: Place, declared: rea
   const isForeign = (element: Json, index: number) =>
     !claimed.includes(index) &&
     !remembered.includes(sharedPath(place, element)) &&
-    (mayBeTheirs === true || mayBeTheirs(element));
+    (mayBeTheirs === true || mayBeTheirs(element, input.declared));
   return { ours: live.filter((element, index) => !isForeign(element, index)), foreign: live.filter(isForeign) };
 }
 

@@ -67,7 +67,7 @@ function mergeValue(merger: Merger, place: Place, declared: Json): Merged {
   // A list's elements have its path, and the remaining rules are about the list.
   if (place.isElement) return merged;
   const cause = field.rules.movedByGoogle?.[field.path]?.(declared, live, input.live) ?? null;
-  return cause === null ? markFixed(merged, place, declared) : yielded(input, place, declared, cause);
+  return cause === null ? markFixed(input, merged, place, declared) : yielded(input, place, declared, cause);
 }
 
 function mergeByShape(merger: Merger, place: Place, declared: Json): Merged {
@@ -133,7 +133,7 @@ function mergeSecret(input: MergeInput, place: Place, declared: Json): Merged {
 /** The declared value, unless the secret is known to be missing or to differ. */
 function liveSecret(input: MergeInput, place: Place, declared: Json): Json | undefined {
   const { keys, live, applied, isAssumed, isInputOnly } = place;
-  if (isAssumed) return declared;
+  if (isAssumed || place.field.isIn('ownCopy')) return declared;
   if (live !== undefined) return input.sameSecret?.(keys, live) === false ? OTHER_SECRET : declared;
   const wasNeverSent = applied === null && !isInputOnly && !input.isWritten;
   return wasNeverSent ? undefined : declared;
@@ -194,8 +194,8 @@ function yielded(input: MergeInput, place: Place, declared: Json, cause: string 
 }
 
 /** A fixed field forbids every change inside it. A growing one forbids them if the declared value can't be reached. */
-function markFixed(merged: Merged, { field, live }: Place, declared: Json): Merged {
-  const canReach = field.rules.growing?.[field.path]?.(declared, live);
+function markFixed(input: MergeInput, merged: Merged, { field, live }: Place, declared: Json): Merged {
+  const canReach = field.rules.growing?.[field.path]?.(declared, live, input.live);
   const isFixed = canReach === undefined ? field.isFixed : !canReach;
   if (!isFixed && (canReach === undefined || field.type === 'list')) return merged;
   const changes = ofKind(merged.findings, 'changed').map((one) => ({ ...one, fixedAt: isFixed ? field.path : null }));
