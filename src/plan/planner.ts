@@ -14,6 +14,7 @@ import { digestOf } from '../core/value.ts';
 import type { Ownership } from '../ownership/identity.ts';
 import { duplicateUrns, futureGrantUrn } from './checks.ts';
 import type { PlanContext, Planning } from './context.ts';
+import { withoutSettledDoubts } from './doubts.ts';
 import type { PreparedStep } from './link.ts';
 import { planStep, wayToRead } from './observe.ts';
 import { settledOwnership } from './open-intents.ts';
@@ -84,7 +85,12 @@ export async function runPlan(planning: Planning, verb: PlanVerb): Promise<PlanR
     steps,
     undeclared: entries,
     batches: batchesOf(runs),
-    diagnostics: [...prepared.diagnostics, ...diagnostics, ...undecidedNote(runs), ...rollbackNotes(prepared, runs)],
+    diagnostics: [
+      ...withoutSettledDoubts(prepared.diagnostics, byAddress),
+      ...diagnostics,
+      ...undecidedNote(runs),
+      ...rollbackNotes(prepared, runs),
+    ],
   };
   ports.emit({ type: 'plan_summary', summary: plan.summary, digest: plan.digest, undeclared: plan.undeclared });
   return { plan, digestInput, sessionOf, steps: byAddress };

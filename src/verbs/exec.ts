@@ -20,6 +20,7 @@ import { display, isKnown, type Value, type ValueObject } from '../core/value.ts
 import type { Ownership } from '../ownership/identity.ts';
 import { readSessions } from '../ownership/readers.ts';
 import { blockUnresolved, type PlanContext, type Planning, startPlanning } from '../plan/context.ts';
+import { withoutSettledDoubts } from '../plan/doubts.ts';
 import type { PreparedStep } from '../plan/link.ts';
 import { planStep, requestsOf } from '../plan/observe.ts';
 import { isCertain } from '../plan/open-intents.ts';
@@ -54,7 +55,7 @@ export async function execPlaybook(ports: EnginePorts, request: PlanRequest, onL
     const steps = new Map<string, StepRun>();
     const execution = startExecution({ ports, prepared, settings, journal, steps, newPlaces: new Map() });
     const report = await execSteps({ ...planning, ...execution, steps, results: new Map() }, onLine);
-    return { ...report, diagnostics: [...prepared.diagnostics, ...log.diagnostics, ...report.diagnostics] };
+    return { ...report, diagnostics: [...log.diagnostics, ...report.diagnostics] };
   };
   const stacks = [...base.steps.values()].filter(writes).map(({ stack }) => stackName(stack));
   if (stacks.length === 0) return await work();
@@ -91,7 +92,11 @@ async function execSteps(exec: Exec, onLine: OnLine): Promise<ExecReport> {
     }
   }
   const runs = [...steps.values()];
-  const diagnostics = [...runs.flatMap(diagnosticsOfLine), ...(await rollBackAndTell(exec))];
+  const diagnostics = [
+    ...withoutSettledDoubts(exec.prepared.diagnostics, exec.steps),
+    ...runs.flatMap(diagnosticsOfLine),
+    ...(await rollBackAndTell(exec)),
+  ];
   const endedAs = (outcome: Outcome) => new Set(runs.filter((run) => run.endedAs(outcome)).map((run) => run.address));
   return { lines, diagnostics, notStarted: endedAs('skipped'), rolledBack: endedAs('rolled_back') };
 }
