@@ -7,6 +7,7 @@ import type { Declaration, Observation } from '../core/resource.ts';
 import type { Playbook } from '../core/step.ts';
 import { displayObject, type Json } from '../core/value.ts';
 import { resolveAliases } from '../ownership/aliases.ts';
+import { contestedWarning } from '../ownership/claims.ts';
 import { isNameTaken, isRenamable, namesakeOf, Ownership } from '../ownership/identity.ts';
 import { byUrn } from '../ownership/orphans.ts';
 import {
@@ -29,6 +30,8 @@ export interface DriftRequest extends ReportRequest, Pick<EnginePorts, 'otherPla
   readonly stack: string | null;
   /** Its resources are checked too, even where no stack owns them. */
   readonly playbook: Playbook | null;
+  /** The stack's claims on resources that another stack applied last. */
+  readonly overtaken?: readonly Owned[];
   readonly ignores: readonly DriftIgnore[];
   /** Milliseconds since the epoch, for ignores that expire. */
   readonly now: number;
@@ -58,7 +61,7 @@ export async function findDrift(request: DriftRequest): Promise<DriftReport> {
   const playbooks = playbook === null ? [] : [playbook];
   const ensured = playbooks.flatMap((one) => declaredResources(request, logged, one, sessions));
   const declared = await Promise.all(ensured.filter(({ item }) => isOfStack(item)).map(declaredSubject));
-  const owned = [...state.model.owned.values()]
+  const owned = [...state.model.owned.values(), ...(request.overtaken ?? [])]
     .filter(isOfStack)
     .map((item) => ownedSubject(request, logged, item, sessions));
   const selectors = [...request.targets, ...request.excludes].map((urn) => ({ urn, stack: stackName(stack) }));
@@ -82,7 +85,8 @@ export async function findDrift(request: DriftRequest): Promise<DriftReport> {
   const resources = (await Promise.all(checks)).flat();
   const undeclared = await findUndeclared(request, ownership, { playbooks, resolved, options });
   const verdicts = resources.map(({ ignored, drift }) => (ignored === null ? drift : 'ignored'));
-  const notice = stackNotice(state.model, declared.length > 0 ? null : stack);
+  const notice = stackNotice(state.model, declared.length + owned.length > 0 ? null : stack);
+  const contested = resources.flatMap(({ urn }) => contestedWarning(state, urn));
   return {
     format_version: FORMAT_VERSION,
     command: 'drift',
@@ -94,6 +98,7 @@ export async function findDrift(request: DriftRequest): Promise<DriftReport> {
     diagnostics: [
       ...state.diagnostics,
       ...undeclared.diagnostics,
+      ...contested,
       ...notice,
       ...resources.flatMap(({ urn }) => remarks.get(urn) ?? []),
     ],

@@ -4,6 +4,7 @@ import type { ProviderFact } from '../core/facts.ts';
 import type { Owned } from '../core/fold.ts';
 import { digestOf } from '../core/value.ts';
 import type { LogState } from '../eventlog/event-log.ts';
+import { claimantsOf } from '../ownership/claims.ts';
 import { Ownership } from '../ownership/identity.ts';
 import type { EnginePorts, RunSettings } from '../plan/ports.ts';
 
@@ -11,7 +12,7 @@ export interface ForgetRequest {
   /** Any URN of the resource. */
   readonly urn: string;
   readonly target: string;
-  /** The stack that must own it; null: any. */
+  /** The stack that must own or claim it; null: any. */
   readonly stack: string | null;
   /** Null: only show the resource and the digest to confirm. */
   readonly confirm: string | null;
@@ -73,7 +74,7 @@ function ownedEntry({ catalogues }: ForgetPorts, state: LogState, request: Forge
   const owned = new Ownership(catalogues, state.model).entryOf(urn, stack);
   if (owned === null)
     throw cannotForget('NOT_OURS', request, `no stack owns ${urn}.`, 'infra log owned lists what is owned');
-  if (stack !== null && owned.stack !== stack) {
+  if (stack !== null && owned.stack !== stack && !claimantsOf(state, owned.urn).includes(stack)) {
     const detail = `${owned.urn} is owned by stack ${JSON.stringify(owned.stack)}, and --stack says ${stack}.`;
     throw cannotForget('NOT_OURS', owned, detail);
   }
@@ -81,7 +82,7 @@ function ownedEntry({ catalogues }: ForgetPorts, state: LogState, request: Forge
     const detail = `an earlier run was interrupted while changing ${owned.urn}, and the outcome is not known yet.`;
     throw cannotForget('BLOCKED', owned, detail, 'Apply its playbook again, or settle it with infra recover.');
   }
-  return owned;
+  return { ...owned, stack: stack ?? owned.stack };
 }
 
 function stale(owned: Owned): DiagnosticError {

@@ -1,4 +1,5 @@
 import { hasDrift } from '../../core/reports.ts';
+import { overtakenClaims } from '../../ownership/claims.ts';
 import { DEFAULT_OPTIONS } from '../../plan/ports.ts';
 import { findDrift } from '../../verbs/drift.ts';
 import { renderDrift } from '../../views/human/drift.ts';
@@ -14,7 +15,7 @@ import { type Call, withOutput } from '../run/call.ts';
 import { authorityAt } from '../run/log-target.ts';
 import { otherPlaybooksPort } from '../run/playbook-run.ts';
 import { loadAllCatalogues } from '../wiring/catalogues.ts';
-import { withLogs } from '../wiring/logs.ts';
+import { requireSomeLog, withLogs } from '../wiring/logs.ts';
 import { withReaders } from '../wiring/providers.ts';
 import { openWorkspace } from '../workspace/workspace.ts';
 
@@ -40,9 +41,11 @@ async function drift(call: Call): Promise<ExitCode> {
   const catalogues = await loadAllCatalogues();
   const loaded = call.operands.length === 0 ? null : await openPlaybook(call);
   const workspace = loaded ?? (await openWorkspace(call));
-  const { authOf, target, state } = await withLogs(call, workspace, ({ log }) =>
-    authorityAt(call, workspace, loaded, log),
-  );
+  const { stack } = flags;
+  const { authOf, target, state, overtaken } = await withLogs(call, workspace, async ({ log, parts }) => {
+    const authority = await authorityAt(call, workspace, loaded, log);
+    return { ...authority, overtaken: stack === null ? [] : await overtakenClaims(parts, { ...authority, stack }) };
+  });
   const found = await withReaders(call, workspace, loaded === null ? [] : [loaded], (readers) =>
     findDrift({
       ...otherPlaybooksPort(call, loaded),
@@ -50,7 +53,8 @@ async function drift(call: Call): Promise<ExitCode> {
       catalogues,
       readers,
       target,
-      stack: flags.stack,
+      stack,
+      overtaken,
       targets: flags.targets,
       excludes: flags.excludes,
       playbook: loaded?.playbook ?? null,
@@ -61,6 +65,7 @@ async function drift(call: Call): Promise<ExitCode> {
       onResult: (resource) => output.stream({ type: 'drift_result', resource }),
     }),
   );
+  if (stack !== null && found.resources.length === 0) await requireSomeLog(workspace, stack);
   const { notices } = loaded ?? workspace.config;
   const report = { ...found, diagnostics: [...notices, ...completeHints({ ...call, loaded }, found.diagnostics)] };
   output.stream({ type: 'summary', summary: { ...report.summary, undeclared: report.undeclared.length } });

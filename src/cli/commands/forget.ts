@@ -16,7 +16,7 @@ import { localLogWarning, openWorkspace } from '../workspace/workspace.ts';
 export const command: CommandSpec = {
   operands: [['<urn>', 'the resource to stop owning']],
   flags: [
-    reworded('stack', 'refuse if another stack owns it'),
+    reworded('stack', 'the stack that gives it up; refuse if it has no claim'),
     reworded('confirm', 'the digest that this command prints without --confirm'),
     reworded('endpoint', 'the endpoint at which it is owned'),
     reworded('emulator', "use the emulator's log"),

@@ -48,11 +48,22 @@ async function checkLogsExist({ command, output }: Call, workspace: Workspace): 
   for (const source of [...workspace.readEventlogs, workspace.eventlog]) {
     // The default log is missing until the first apply, which is not an error.
     if (source.kind !== 'file' || source.path === workspace.folder.eventlog) continue;
-    if ((await lstat(source.path).catch(systemCode)) !== 'ENOENT') continue;
+    if (!(await isMissing(source.path))) continue;
     if (source !== workspace.eventlog || !STARTERS.has(command))
       throw failure('FILE_UNREADABLE', `There is no event log at ${source.path}.`);
     output.log.note(`There is no event log at ${source.path} yet: a new log is started there.`);
   }
+}
+
+/** On a fresh CI runner, an empty report would pass for "all is well". Throws DiagnosticError. */
+export async function requireSomeLog({ eventlog, readEventlogs }: Workspace, stack: string): Promise<void> {
+  if (readEventlogs.length > 0 || eventlog.kind !== 'file' || !(await isMissing(eventlog.path))) return;
+  const detail = `There is no event log at ${eventlog.path}, so nothing of stack ${stack} can be checked.`;
+  throw failure('FILE_UNREADABLE', detail, 'point --eventlog or INFRA_EVENTLOG at the log that apply wrote');
+}
+
+async function isMissing(path: string): Promise<boolean> {
+  return (await lstat(path).catch(systemCode)) === 'ENOENT';
 }
 
 type AnyLog = JsonlLog | StreamLog | InspectableLog;
