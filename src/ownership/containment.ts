@@ -63,10 +63,16 @@ export class Containment {
     const ownership = this.#ownership;
     const parents = ownership
       .containersOf(placed)
-      .flatMap((name) => [...ownership.withId(name), ...ownership.ownedAs(name)]);
+      .flatMap((name) => [...ofOwnKind(ownership.withId(name), placed), ...ownership.ownedAs(name)]);
     const keys = new Set(parents.map(({ urn }) => ownership.keyOf(urn)));
     return [...keys].filter((key) => key !== ownership.keyOf(placed.urn));
   }
+}
+
+/** Services share ids such as `projects/p/instances/main`. The real parent's type starts that of its contents. */
+function ofOwnKind(parents: readonly Owned[], inner: Placed): readonly Owned[] {
+  const own = parents.filter(({ resourceType }) => inner.resourceType.startsWith(`${resourceType}.`));
+  return own.length > 0 ? own : parents;
 }
 
 export type Uses = (user: Placed) => readonly ResourceKey[];

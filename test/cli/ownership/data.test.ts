@@ -132,6 +132,38 @@ it('keeps the project of protected data, and lists released data under its delet
   expect(stdout).toContain(`also deletes the data in google:secretmanager:secrets:${name}`);
 });
 
+it('deletes a released store with its contents, in a project that other data keeps', async () => {
+  const shop = project('shop', { project_id: 'acme-shop', parent: ORG }, FREE);
+  const name = 'projects/acme-shop/instances/main';
+  const app = google('app', 'sqladmin.instances.users.ensure', { name: `${name}/users/app` });
+  const cloud = await given(shop, secret({}, 'projects/acme-shop/secrets/db'), instance(FREE, { name }), app);
+  expect((await remove(cloud, 'destroy')).deleted).toEqual(['users', 'main']);
+});
+
+it("does not take another service's instance of the same name for the parent", async () => {
+  const spanner = google('spanner', 'spanner.instances.ensure', { name: SQL });
+  expect((await remove(await given(spanner, instance(FREE), user()), 'destroy')).deleted).toEqual(['users', 'main']);
+});
+
+it.each(BOTH)('%s keeps the private network of a protected instance', async (how) => {
+  const network = `${PROJECT}/global/networks/net`;
+  const range = {
+    name: `${PROJECT}/global/addresses/sql`,
+    purpose: 'VPC_PEERING',
+    addressType: 'INTERNAL',
+    prefixLength: 20,
+    network,
+  };
+  const cloud = await given(
+    google('net', 'compute.networks.ensure', { name: network, autoCreateSubnetworks: false }),
+    google('range', 'compute.addresses.ensure', range),
+    google('link', 'servicenetworking.services.connections.ensure', { network, reservedPeeringRanges: ['sql'] }),
+    instance({}, { settings: { ipConfiguration: { privateNetwork: network } } }),
+  );
+  expect((await remove(cloud, how)).code).toBe(2);
+  expect(cloud.writes.filter((one) => !one.includes('topics'))).toEqual([]);
+});
+
 it('prunes and cleans up in the order of recorded dependencies', async () => {
   const cloud = await given(topic('bbb'), topic('aaa', 'bbb'), topic('ccc', 'aaa'));
   declare(cloud, topic('other'));

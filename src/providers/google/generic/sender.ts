@@ -17,6 +17,9 @@ import type { Resource } from './resource.ts';
 const PROPAGATION_WAITS_MS = [1_000, 2_000, 5_000, 10_000, 20_000, 30_000, 30_000];
 const NOT_PROPAGATED = /retry this operation|service account \S+ does not exist/i;
 
+/** The resource to build a request from after a wait, or why the request must not be sent any more. */
+type Reread = (before: Live) => Promise<Live | Diagnostic>;
+
 const answeredAtOnce: OperationReader = (_, body) => ({ kind: 'ok', body });
 
 /** Sends the requests of one step and waits for their operations. It alone knows the step's secrets. */
@@ -26,12 +29,14 @@ export class Sender {
   readonly #resource: Resource;
   readonly #operation: WriteOperation;
   readonly #writing: Writing;
+  readonly #reread: Reread;
   readonly #secrets: JsonObject;
 
-  constructor(resource: Resource, operation: WriteOperation, writing: Writing) {
+  constructor(resource: Resource, operation: WriteOperation, writing: Writing, reread: Reread) {
     this.#resource = resource;
     this.#operation = operation;
     this.#writing = writing;
+    this.#reread = reread;
     this.#secrets = objectOf(operation.declaration.options['secrets']);
   }
 
@@ -53,7 +58,27 @@ export class Sender {
     return { ...why, detail: scrub(why.detail, forms), hint: why.hint && scrub(why.hint, forms) };
   }
 
-  async send({ method, build }: Write, live: Live, isCreate = false): Promise<Sent> {
+  /** Repeats a refused request while Google is busy, or while this run's changes propagate. */
+  async send(write: Write, first: Live, isCreate = false): Promise<Sent> {
+    const delays = [...looksWithin(PROPAGATION_WAITS_MS, this.#operation.poll)];
+    const busy = new BusyWait(this.#writing, this.#operation);
+    let live = first;
+    for (let attempt = 0; ; attempt += 1) {
+      const sent = await busy.after(await this.#sendOnce(write, live, isCreate, attempt));
+      if (sent === null) {
+        const now = await this.#reread(live);
+        if ('code' in now) return { kind: 'unsent', why: now };
+        live = now;
+        continue;
+      }
+      const delay = delays.shift();
+      if (sent.kind !== 'refused' || !this.#isTransient(sent.failure) || delay === undefined) return sent;
+      await waitToResend(this.#writing, [this.#operation], delay);
+      if (this.#writing.hooks.signal.aborted) return sent;
+    }
+  }
+
+  async #sendOnce({ method, build }: Write, live: Live, isCreate: boolean, attempt: number): Promise<Sent> {
     const planned = build(live);
     if (JSON.stringify(planned).includes(REDACTED)) {
       const detail = `The step has ${REDACTED} in place of a secret.`;
@@ -62,20 +87,12 @@ export class Sender {
     const takesId = isCreate && method.options?.['requestId'] !== undefined;
     const repeatability = !takesId && (isCreate || planned.method === 'POST') ? 'once' : 'decided';
     const read = method.operation === true ? operationReader(this.#resource) : answeredAtOnce;
-    const delays = [...looksWithin(PROPAGATION_WAITS_MS, this.#operation.poll)];
-    const busy = new BusyWait(this.#writing, this.#operation);
-    for (let attempt = 0; ; attempt += 1) {
-      const request = takesId
-        ? { ...planned, query: { requestId: this.#requestId(attempt), ...planned.query } }
-        : planned;
-      const sent = await busy.after(await send(this.#writing, [this.#operation], request, { repeatability, read }));
-      if (sent === null) continue;
-      if (sent.kind === 'ok') this.done.push(planned);
-      const delay = delays.shift();
-      if (sent.kind !== 'refused' || !this.#isTransient(sent.failure) || delay === undefined) return sent;
-      await waitToResend(this.#writing, [this.#operation], delay);
-      if (this.#writing.hooks.signal.aborted) return sent;
-    }
+    const request = takesId
+      ? { ...planned, query: { requestId: this.#requestId(attempt), ...planned.query } }
+      : planned;
+    const sent = await send(this.#writing, [this.#operation], request, { repeatability, read });
+    if (sent.kind === 'ok') this.done.push(planned);
+    return sent;
   }
 
   /** Waits for the operation that an earlier run left pending. Null: there is none. */

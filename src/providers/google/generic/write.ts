@@ -44,7 +44,7 @@ export class Change {
     this.#resource = resource;
     this.#operation = operation;
     this.#writing = writing;
-    this.#sender = new Sender(resource, operation, writing);
+    this.#sender = new Sender(resource, operation, writing, (live) => this.#readAfterWait(live));
     this.#toSend = new Resource(resource.collection, this.#sender.withSecrets(displayObject(resource.desired)));
     this.#lessons = new Lessons(operation.observation === null ? {} : mergeBehind(operation.observation).past);
     this.#name = operation.observation?.id ?? resource.name;
@@ -233,6 +233,18 @@ export class Change {
     return noop({ id: this.#name });
   }
 
+  /** The operation that kept Google busy may have changed the values that a request carries along. */
+  async #readAfterWait(before: Live): Promise<Live | Diagnostic> {
+    const then = this.#lastSeen;
+    const { change } = this.#operation;
+    const carriesNothing = (then === null || change === 'delete') && this.#resource.rules.part === undefined;
+    if (carriesNothing) return before;
+    const now = await this.#read();
+    if (now.kind === 'failed') return now.why;
+    if (now.kind === 'missing' && change !== 'update') return { ...before, holder: now.holder ?? {} };
+    return now.kind === 'found' && then !== null && isAsPlanned(then, now.seen) ? now.live : STALE.why;
+  }
+
   #reads(waitsForAccess = false): Reads {
     return freshReads(this.#writing, waitsForAccess ? [this.#operation] : []);
   }
@@ -266,6 +278,7 @@ export class Change {
   }
 
   #ended(sent: Unfinished, updated: readonly string[] = []): WriteResult {
+    if (sent.kind === 'unsent' && sent.why === STALE.why) return STALE;
     if (sent.kind !== 'refused') return unfinished(this.#operation, sent);
     const { status, diagnostic: why } = sent.failure;
     if (status !== 400 || updated.length === 0 || why.hint !== null) return failed(this.#operation, why);
@@ -295,7 +308,7 @@ function isConflict({ status }: ApiFailure): boolean {
   return status === 409 || status === 412;
 }
 
-const STALE: WriteResult = {
+const STALE: WriteResult & { kind: 'stale' } = {
   kind: 'stale',
   why: diagnostic('STALE', 'Somebody changed the resource after the plan read it.', { hint: 'Plan again.' }),
 };

@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
 import { pollLimits } from '../../../../src/apply/time-limit.ts';
-import { DEFAULT_POLL } from '../../../../src/core/step.ts';
+import { DEFAULT_POLL, type Step } from '../../../../src/core/step.ts';
 import { GENERIC_KINDS } from '../../../../src/providers/google/actions.ts';
 import { LOCKS } from '../../../../src/providers/google/generic/locks.ts';
-import { apply, type Cloud, cloudOf, ORG, sent } from '../support/cloud.ts';
+import { apply, type Cloud, cloudOf, make, ORG, operationOf, see, sent } from '../support/cloud.ts';
 import { declared, stepOf } from '../support/steps.ts';
 
 const P = 'projects/acme-logs';
@@ -86,6 +86,33 @@ it("fails with Google's words when the step's time is over", async () => {
     why: { detail: expect.stringContaining('Another operation'), retryable: true },
   });
   expect(sleptSecs(cloud)).toBeCloseTo(30);
+});
+
+/** Google is busy once, because somebody else applies `theirs`. */
+async function writeAfter(cloud: Cloud, ours: Step, theirs: () => Promise<unknown>) {
+  const { declaration, desired, observation } = await see(cloud, ours);
+  refuse(cloud, 1, 400, 'The resource is not ready', '', 'PATCH');
+  const operation = operationOf(
+    declaration,
+    desired,
+    observation,
+    observation.kind === 'present' ? 'update' : 'create',
+  );
+  const idle = async () => void (await theirs());
+  return (await cloud.provider.write([operation], { signal: new AbortController().signal, onOperation() {}, idle }))[0];
+}
+
+it.each([
+  [{ theirs: 'x' }, { kind: 'done', resource: { labels: { team: 'new', theirs: 'x' } } }],
+  [{ team: 'theirs' }, { kind: 'stale' }],
+])('reads again after waiting, while somebody sets the labels %j', async (labels, result) => {
+  const cloud = await open();
+  const topic = (step: string, own: Record<string, string>) =>
+    stepOf(step, 'pubsub.topics.ensure', { name: `${P}/topics/audit`, labels: own });
+  await make(cloud, topic('it', { team: 'old' }));
+  expect(
+    await writeAfter(cloud, topic('it', { team: 'new' }), () => make(cloud, topic('other', labels))),
+  ).toMatchObject(result);
 });
 
 it('locks only kinds that exist, by a collection in their names', () => {
