@@ -1,4 +1,4 @@
-import { expect, it } from 'vitest';
+import { expect, it, onTestFinished, vi } from 'vitest';
 import { type Cloud, expectExit, ORG, stepAt } from '../../support/e2e/cloud.ts';
 import { folder, google, project, type Step } from '../../support/e2e/playbooks.ts';
 import { applySteps, openProject, PROJECT } from '../../support/e2e/resources.ts';
@@ -162,6 +162,21 @@ it.each(BOTH)('%s keeps the private network of a protected instance', async (how
   );
   expect((await remove(cloud, how)).code).toBe(2);
   expect(cloud.writes.filter((one) => !one.includes('topics'))).toEqual([]);
+});
+
+it('deletes a parent whose etag moved during the slow delete of its contents', async () => {
+  const name = `${PROJECT}/datasets/sales`;
+  const cloud = await given(
+    google('sales', 'bigquery.datasets.ensure', { name }, FREE),
+    google('orders', 'bigquery.datasets.tables.ensure', { name: `${name}/tables/orders` }, FREE),
+  );
+  const moved = { kind: 'respond', status: 200, body: { etag: 'moved' } } as const;
+  cloud.emulator.addFault({ method: 'GET', path: 'datasets/sales(\\?|$)', nth: 3, action: moved });
+  cloud.resetRequests();
+  const start = Date.now();
+  const clock = vi.spyOn(Date, 'now').mockImplementation(() => start + 60_000 * cloud.writes.length);
+  onTestFinished(() => clock.mockRestore());
+  expect(await remove(cloud, 'destroy')).toMatchObject({ code: 0, deleted: ['orders', 'sales'] });
 });
 
 it('prunes and cleans up in the order of recorded dependencies', async () => {

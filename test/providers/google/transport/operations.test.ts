@@ -1,7 +1,9 @@
 import type { HttpResponseResolver } from 'msw';
 import { describe, expect, it } from 'vitest';
+import { diagnostic } from '../../../../src/core/diagnostics.ts';
 import type { PollSpec } from '../../../../src/core/step.ts';
 import type { JsonObject } from '../../../../src/core/value.ts';
+import type { ApiResult } from '../../../../src/providers/google/transport/client.ts';
 import { awaitOperation, resumeOperation } from '../../../../src/providers/google/transport/operations.ts';
 import { clientFor, fakeTiming, interrupt, json, raw, refuse, reset, serve } from './loopback.ts';
 
@@ -153,6 +155,16 @@ describe('polling', () => {
     ]);
     expect(result).toMatchObject({ kind: 'lost', accepted: true, why: { code: 'PERMISSION_DENIED' } });
     expect(urls).toHaveLength(1);
+  });
+
+  it.each([
+    [true, 'ok'],
+    [false, 'pending'],
+  ])('outlasts a failure to renew the token if that can pass (%s)', async (retryable, kind) => {
+    const failures: ApiResult[] = [{ kind: 'unsent', diagnostic: diagnostic('AUTHENTICATION', 'x', { retryable }) }];
+    const call = async (): Promise<ApiResult> => failures.pop() ?? { kind: 'ok', body: { done: true } };
+    const polling = { client: { call, close: async () => {} }, service: 'crm', poll: POLL, timing: fakeTiming(0.5) };
+    expect((await awaitOperation({ name: NAME }, polling)).kind).toBe(kind);
   });
 
   it('is left pending without a token', async () => {
