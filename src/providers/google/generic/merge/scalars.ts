@@ -4,7 +4,7 @@ import type { Field } from '../field.ts';
 import { relativeName } from '../names.ts';
 import type { Finding, MergeInput } from './place.ts';
 
-// The spellings that hold for every kind. docs/any-resource.md lists them.
+// The spellings that hold for every kind. docs/editing.md lists them.
 
 const GUARD = /(^|\.)(etag|fingerprint|labelFingerprint)$/;
 const LABEL = /(^|\.)labels\./;
