@@ -85,6 +85,11 @@ function unexplainedDifferences(
   const byAddress = (entries: readonly DigestEntry[]) =>
     new Map(entries.map((entry) => [entry.address, entry as JsonObject]));
   const [before, after] = [byAddress(reviewed), byAddress(plan.digestInput.steps)];
+  for (const address of begun) {
+    const [then, now, run] = [before.get(address), after.get(address), plan.steps.get(address)];
+    if (then?.['change'] === 'replace' && now && run && isPastDelete(run))
+      before.set(address, restOfReplacement(then, now));
+  }
   const formerNeeds = (address: string) => listAt(before.get(address) ?? {}, 'depends_on').map(String);
   const edges = new Map([...plan.steps].map(([key, { item }]) => [key, [...item.dependsOn, ...formerNeeds(key)]]));
   const affected = closureOf(begun, reversed(edges));
@@ -101,6 +106,19 @@ function unexplainedDifferences(
     if (affected.has(address) && jsonEquals(filled, fillIn(asReviewed(plan, address, then, options), late))) return [];
     return fieldDifferences(address, flatten(then), flatten(now));
   });
+}
+
+/** The old resource is gone, or the cloud is deleting it. */
+function isPastDelete({ change, deletion }: StepRun): boolean {
+  return change === 'create' || deletion?.settlement?.verdict === 'pending';
+}
+
+const OF_OLD_RESOURCE = ['change', 'id', 'present', 'state', 'actual', 'replaces'];
+
+/** Only the create is left to compare with the review. */
+function restOfReplacement(then: JsonObject, now: JsonObject): JsonObject {
+  const progress = Object.entries(now).filter(([key]) => OF_OLD_RESOURCE.includes(key));
+  return { ...omit(then, OF_OLD_RESOURCE), ...Object.fromEntries(progress) };
 }
 
 /** A step's entry with the references that the reviewed entry had, and without the fields derived from their values. */
@@ -185,7 +203,7 @@ function fieldDifferences(address: string, then: JsonObject, now: JsonObject): r
   return named.map((field) => ({ address, field, then: shortText(then[field]), now: shortText(now[field]) }));
 }
 
-const NESTED: ReadonlySet<string> = new Set(['actual', 'desired', 'fields', 'guard', 'flags']);
+const NESTED: ReadonlySet<string> = new Set(['actual', 'desired', 'fields', 'guard', 'flags', 'replaces']);
 
 /** People want to read `actual.parent`, not all of `actual`. */
 function flatten(entry: JsonObject): JsonObject {

@@ -24,7 +24,9 @@ export async function refresh(execution: Execution, run: StepRun): Promise<StepE
   const outside = offline.length > 0 ? offline : await guardLatePlaces(execution, run, desired);
   if (outside.length > 0) return ended('refused', ...outside);
   const isFresh = execution.ports.clock.now() - run.observedAt <= FRESH_MS;
-  if (isFresh || item.catalogue.readsBeforeWrite?.(item.declaration) === true) run.desired = desired;
+  // A replacement's old resource is refreshed by the node that deletes it.
+  const isReadLater = run.deletion !== null || item.catalogue.readsBeforeWrite?.(item.declaration) === true;
+  if (isFresh || isReadLater) run.desired = desired;
   else {
     const now = await observeAgain(execution, run, desired);
     if (now.change === 'none') return await recordAlreadyDone(execution, run, now);

@@ -10,6 +10,7 @@ import {
   ended,
   failedWith,
   finish,
+  hasFailed,
   notStarted,
   providerOf,
   whyStopped,
@@ -20,8 +21,53 @@ import { pollLimits } from './time-limit.ts';
 
 /** Takes steps that share a request through refresh, intent, request, outcome and facts. Ends every one of them. */
 export async function writeBatch(execution: Execution, batch: readonly StepRun[]): Promise<void> {
-  const { ports, journal } = execution;
   const runs = await stillToWrite(execution, batch);
+  await send(
+    execution,
+    runs.filter(({ deletion }) => deletion === null),
+  );
+  // One at a time, so that no resource is missing for longer than it has to be.
+  for (const run of runs) if (run.deletion !== null) await replace(execution, run, run.deletion);
+}
+
+/** Runs the two nodes of a replacement, and reports them as one step. */
+async function replace(execution: Execution, run: StepRun, deletion: StepRun): Promise<void> {
+  const { ports, journal } = execution;
+  const startedAt = ports.clock.now();
+  const emit: typeof ports.emit = (event) => {
+    if (event.type !== 'step_start') ports.emit(event);
+    else if (deletion.end === null || deletion.intent === null) ports.emit({ ...event, change: 'replace' });
+    else ports.emit({ type: 'step_progress', address: run.address, message: 'deleted, now creating it again' });
+  };
+  const unreported = { ...execution, ports: { ...ports, emit }, onEnd: () => undefined };
+
+  await writeBatch(unreported, [deletion]);
+  const isGone = deletion.endedAs('deleted', 'absent');
+  if (isGone) {
+    run.ownership = run.ownership.withFacts(journal.facts.filter(({ verb }) => verb === 'delete'));
+    run.observation = { kind: 'absent' };
+    run.settlement = null;
+    // A first interrupt or --fail-fast does not leave the resource missing.
+    const stopped = execution.abort.aborted || journal.failure !== null ? whyStopped(execution) : null;
+    if (stopped === null) await send(unreported, [run]);
+    else run.end = ended('failed', stopped);
+  }
+  const end = run.end ?? deletion.end;
+  if (end === null) throw new TypeError(`the replacement of ${run.address} did not end`);
+  const halfDone = isGone && hasFailed(run) ? [run.locate(OLD_ONE_GONE)] : [];
+  finish(execution, run, {
+    ...end,
+    diagnostics: [...end.diagnostics, ...halfDone],
+    durationMs: ports.clock.now() - startedAt,
+  });
+}
+
+const OLD_ONE_GONE = diagnostic('PARTLY_DONE', 'The old resource is deleted, and the new one is not complete.', {
+  hint: 'Run the same apply again, or correct the step and plan again.',
+});
+
+async function send(execution: Execution, runs: readonly StepRun[]): Promise<void> {
+  const { ports, journal } = execution;
   const [first] = runs;
   if (first === undefined) return;
   const startedAt = ports.clock.now();

@@ -60,6 +60,7 @@ const COMMON_FLAGS = {
   /** `readFlags` adds these to `targets`. */
   steps: repeated('--step <address>', 'the same as --target'),
   excludes: repeated('--exclude <address>', 'not this address, step or URN (repeatable)'),
+  replaces: repeated('--replace <address>', "delete this step's resource and create it again (repeatable)"),
   prune: PRUNE,
 
   config: single('--config <file>', 'use this infra.yaml instead of the nearest one'),

@@ -57,6 +57,8 @@ export interface Declaration {
   readonly fields: Readonly<Record<string, FieldRule>>;
   /** Why a field can't be changed in place. Each text continues a sentence that starts with the field's name. */
   readonly hindrances?: Readonly<Record<string, string>>;
+  /** Fixed fields that the cloud can change in place, though infra can't. They never call for a replacement. */
+  readonly changedByHand?: readonly string[];
   /** Dependencies that the provider inferred, in addition to the step's own. */
   readonly dependsOn: readonly string[];
   /** Further inferred dependencies, which enter no digest. */
@@ -71,9 +73,20 @@ export interface Declaration {
   readonly successors?: readonly string[];
   /** Of a pruned grant: the grants that this plan adds to its policy. */
   readonly alongside?: readonly ValueObject[];
+  /** Of a replacement's delete. The provider's read then also reports what speaks against replacing. */
+  readonly replacedBy?: Replacement;
   /** Writes with the same key (`iam:organizations/1`) never run at the same time, and may share a request. */
   readonly batchKey: string | null;
 }
+
+/** The resource that takes the place of a deleted one, and the grants that the plan makes on it. */
+export interface Replacement {
+  readonly desired: ValueObject;
+  readonly grants: readonly ValueObject[];
+}
+
+/** Whether two resources of one type can't exist together. */
+export type Clash = (old: JsonObject, next: JsonObject) => boolean;
 
 /** The result of reading one resource. */
 export type Observation =
@@ -97,6 +110,8 @@ export type Observation =
       /** Obstacles such as folder contents, liens or a taken name. Errors among them block the step. */
       readonly blockers: readonly Diagnostic[];
       readonly comparison?: Comparison;
+      /** The paths of differing fields that only a new resource can change. */
+      readonly fixed?: readonly string[];
       /** Matched by name alone. Another resource may have taken that name, so compare the id. */
       readonly byName?: boolean;
       /** The field to change first, if the usual order would cause a collision. */
@@ -265,6 +280,8 @@ export interface ProviderCatalogue {
   usesAmong?(candidates: readonly Identified[]): (user: Placed) => readonly string[];
   /** The resource's name with its scope, if that name must be unique. */
   soleName?(resource: Placed): string | null;
+  /** Undefined for a type whose resources only need different names. */
+  clashOf?(resourceType: string): Clash | undefined;
   /** Whether `inner` may be inside `outer` although `containersOf` does not list it. Default: false. */
   mayLieIn?(inner: Placed, outer: Identified): boolean;
   /**

@@ -102,6 +102,8 @@ export interface Step {
   readonly poll: { readonly [Limit in keyof PollSpec]?: number | undefined };
   readonly timeoutMs: number | null;
   readonly protect: boolean | null;
+  /** Replace the resource when the playbook changes a fixed field. */
+  readonly replace?: boolean | null;
   readonly confirm: Value | null;
   readonly knownDesired: Value | null;
   /** Addresses from depends_on, next and template references. Providers add theirs to the declaration. */

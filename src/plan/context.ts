@@ -21,6 +21,8 @@ export interface Planning extends Aliases {
   readonly settledBefore?: ReadonlyMap<string, Settlement>;
   /** Set if part of the log could not be read. */
   readonly logGap: Diagnostic | null;
+  /** The steps that an earlier run of the confirmed digest has written. None of them is replaced again. */
+  readonly alreadyWritten?: ReadonlySet<string>;
   readonly sessionOf: Sessions;
   open(item: PreparedStep): Promise<OpenedProvider>;
 }

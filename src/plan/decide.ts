@@ -72,6 +72,21 @@ function compareFields(run: StepRun, live: PresentObservation): void {
   else if (change !== 'none' && hasErrors(live.blockers)) run.block(...live.blockers.filter(isError), ...live.warnings);
   else if (fixed.length > 0) run.block(immutableFields(fixed, hindrances), ...live.warnings);
   else run.decide(change, ...live.warnings);
+  if (run.change === 'blocked') offerReplacement(run);
+}
+
+/** The differing fields that only a new resource can change. */
+export function fixedFields({ item, live, diff }: StepRun): readonly string[] {
+  const { fields, changedByHand = [] } = item.declaration;
+  return [...(live?.fixed ?? []), ...changeOf(diff, fields).fixed.filter((field) => !changedByHand.includes(field))];
+}
+
+/** A change that infra merely has no method for comes with a hint of its own, which stays. */
+function offerReplacement(run: StepRun): void {
+  if (fixedFields(run).length === 0) return;
+  const hint = `Keep the live value, or plan with --replace ${quoteArgument(run.address)} to delete the resource and create it again.`;
+  const isOfFixedField = (found: Diagnostic) => found.code === 'UNSUPPORTED' && isError(found) && found.hint === null;
+  run.diagnostics = run.diagnostics.map((found) => (isOfFixedField(found) ? { ...found, hint } : found));
 }
 
 function compareForDelete(run: StepRun, seen: Observation): void {
@@ -180,8 +195,7 @@ const NOTHING_TO_ADOPT = diagnostic(
   'it does not exist, so there is nothing to adopt. Create it with reconcile: enforce, or correct the step.',
 );
 
-const NEVER_REPLACED =
-  "can't be changed in place, and infra never replaces a resource as a side effect. Keep the live value, or delete the resource explicitly and create it again";
+const NEVER_REPLACED = "can't be changed in place, and infra never replaces a resource as a side effect";
 
 function immutableFields(fields: readonly string[], reasons: Readonly<Record<string, string>>): Diagnostic {
   const byReason = [...groupBy(fields, (field) => reasons[field] ?? NEVER_REPLACED)];

@@ -207,5 +207,5 @@ export function requestsOf(run: StepRun, { allowUsedServices }: VerbOptions, pla
     catalogue.requests({ declaration, desired, allowUsedServices, change, observation }, step);
   if (planned === 'unknown') return requests(kind === 'delete' ? 'delete' : 'create', null);
   const { write } = CHANGE_TRAITS[planned];
-  return write === null ? [] : requests(write, run.live);
+  return write === null ? [] : requests(write, write === 'create' ? null : run.live);
 }

@@ -30,6 +30,7 @@ const options = z.object({
   takeOver: nullableText,
   includeFound: z.boolean(),
   prune: z.optional(z.boolean()),
+  replaces: z.optional(texts),
   rollback: z.boolean(),
 });
 

@@ -14,12 +14,14 @@ import { digestOf } from '../core/value.ts';
 import type { Ownership } from '../ownership/identity.ts';
 import { duplicateUrns, futureGrantUrn } from './checks.ts';
 import type { PlanContext, Planning } from './context.ts';
+import { deleteClashingFirst, warnOfClashes } from './delete-first.ts';
 import { withoutSettledDoubts } from './doubts.ts';
-import type { PreparedStep } from './link.ts';
+import { orderOf, type PreparedStep } from './link.ts';
 import { planStep, wayToRead } from './observe.ts';
 import { settledOwnership } from './open-intents.ts';
 import type { PlanResult } from './ports.ts';
 import { isConverging, type Prepared } from './prepare.ts';
+import { checkReplaceFlags, planReplacement, pruneGrantsAfterReplacements, wantsReplacement } from './replacement.ts';
 import { digestInputOf, showSkipped, showStep } from './show.ts';
 import { withDroppedLabels } from './step-facts.ts';
 import { StepRun } from './step-run.ts';
@@ -34,6 +36,7 @@ export interface PlanRun extends PlanResult, Pick<PlanContext, 'sessionOf'> {
 /** Plans every step, as parallel as the dependencies allow, and makes the plan and its digest. Writes nothing. */
 export async function runPlan(planning: Planning, verb: PlanVerb): Promise<PlanRun> {
   const { ports, prepared, ownership, sessionOf } = planning;
+  checkReplaceFlags(prepared);
   const started = new Map<string, Promise<StepRun>>();
   const planned = (address: string) => started.get(address);
   const context: PlanContext = { ...planning, planned, ownershipAfter: settledOwnership(ownership) };
@@ -45,6 +48,7 @@ export async function runPlan(planning: Planning, verb: PlanVerb): Promise<PlanR
     if (declaration !== item.declaration) run.item = { ...item, declaration };
     run.settlement = planning.settledBefore?.get(run.address) ?? null;
     await planStep(within, run);
+    if (wantsReplacement(within, run)) await planReplacement(within, run);
     const step = showStep(run);
     shown.set(run, step);
     ports.emit({ type: 'step_planned', step });
@@ -62,13 +66,22 @@ export async function runPlan(planning: Planning, verb: PlanVerb): Promise<PlanR
   if (!isConverging(prepared)) await requireProviders(context, own);
   refuseDuplicates(own, ownership);
   refuseDoubleRenames(own);
-  const { runs, entries, diagnostics } = await planUndeclared(context, own, planAll);
+  const { runs, all, entries, diagnostics } = await planUndeclared(context, own, planAll);
+  warnOfClashes(runs, all);
+  const reordered = deleteClashingFirst(runs);
+  for (const run of reordered) shown.set(run, showStep(run));
+  if (runs.length > own.length) {
+    pruneGrantsAfterReplacements(runs);
+    (await import('./prune.ts')).schedulePruning(runs);
+  }
 
   const { target, stacks, playbook, skipped } = prepared;
   const byAddress = new Map(runs.map((run) => [run.address, run]));
   const digestInput = digestInputOf(prepared, byAddress);
+  const inOrder =
+    reordered.size === 0 ? runs : orderOf(runs.map(({ item }) => item)).flatMap((one) => byAddress.get(one) ?? []);
   const steps = [
-    ...runs.flatMap((run) => shown.get(run) ?? []),
+    ...inOrder.flatMap((run) => shown.get(run) ?? []),
     ...skipped.map(({ step, why }) => showSkipped(step, why, ports.catalogues)),
   ];
   const plan: Plan = {
@@ -102,19 +115,21 @@ type PlanAll = (context: PlanContext, items: readonly PreparedStep[]) => Promise
 /** Lists the resources that the playbook no longer declares, and under `--prune` plans their deletion. */
 async function planUndeclared(context: PlanContext, own: readonly StepRun[], planAll: PlanAll) {
   const { ports, prepared, ownership } = context;
-  if (!isConverging(prepared)) return { runs: own, entries: [], diagnostics: [] };
+  if (!isConverging(prepared)) return { runs: own, all: [], entries: [], diagnostics: [] };
   const { playbook, declared, options } = prepared;
-  const read = own.filter(({ present }) => present !== 'unknown');
+  // A step that takes its name from a replaced resource may turn out to mean the resource that it has now.
+  const replaced = new Set(own.flatMap(({ deletion }) => deletion?.address ?? []));
+  const awaitsName = ({ urn, item }: StepRun) => urn === null && item.dependsOn.some((one) => replaced.has(one));
+  const read = own.filter((run) => run.present !== 'unknown' && !awaitsName(run));
   const resolved = new Map(read.map(({ address, urn, live }) => [address, { urn, id: live?.id ?? null }]));
   const undeclared = await findUndeclared(ports, ownership, { playbooks: [playbook], declared, resolved, options });
   askAboutRenames(prepared, own, undeclared.all);
   const selected = undeclared.selected.filter((owned) => isPruning(prepared, owned));
   if (selected.length === 0) return { ...undeclared, runs: own };
-  const { pruneSteps, schedulePruning } = await import('./prune.ts');
+  const { pruneSteps } = await import('./prune.ts');
   const { steps, diagnostics } = await pruneSteps(context, { ...undeclared, selected }, own);
   const widened = new Map([...declared, ...steps.map((item) => [item.step.address, item] as const)]);
   const runs = await planAll({ ...context, prepared: { ...prepared, declared: widened } }, steps);
-  schedulePruning(runs);
   return { ...undeclared, diagnostics, runs };
 }
 

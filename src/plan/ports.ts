@@ -46,6 +46,8 @@ export interface VerbOptions extends Selection {
   readonly includeFound: boolean;
   /** `--prune` or `--no-prune`; without either, `defaults.prune` decides. */
   readonly prune?: boolean | undefined;
+  /** The words of `--replace`. Older stored plans have none. */
+  readonly replaces?: readonly string[] | undefined;
   /** False under `--no-rollback`. */
   readonly rollback: boolean;
 }

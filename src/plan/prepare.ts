@@ -167,7 +167,12 @@ function selectSteps({ verb, options }: LinkRequest, steps: readonly Selectable[
   const edges = verb === 'destroy' ? reversed(dependencies) : dependencies;
   const named = (words: readonly string[]) =>
     steps.filter((item) => words.some((word) => isNamed(item, word))).map(({ step }) => step.address);
-  const wanted = targets.length === 0 ? new Set(edges.keys()) : closureOf(named(targets), edges);
+  // The grants on a replaced resource go with it, so they have to be in the plan that makes them again.
+  const replaced = named(options.replaces ?? []);
+  const grants = steps
+    .filter(({ declaration }) => declaration?.action.isGrant && declaration.needs.some((one) => replaced.includes(one)))
+    .map(({ step }) => step.address);
+  const wanted = targets.length === 0 ? new Set(edges.keys()) : closureOf([...named(targets), ...grants], edges);
   if (excludes.length === 0) return wanted;
   const excluded = closureOf(named(excludes), reversed(edges));
   return new Set([...wanted].filter((address) => !excluded.has(address)));

@@ -268,8 +268,13 @@ export function schedulePruning(planned: readonly StepRun[]): void {
   const edges = graphOf(planned.map(({ item }) => item));
   const writes = planned.filter(hasPendingWrite);
   const own = writes.flatMap(({ item, address }) => (item.isPruned ? [] : [address]));
-  for (const run of writes.filter(({ item }) => goesLast(item)))
-    run.item = { ...run.item, after: [...run.item.after, ...own] };
+  // A deletion that makes way for one of those writes can't wait for them: see delete-first.ts.
+  const awaited = closureOf(own, edges);
+  for (const run of writes.filter(({ item }) => item.isPruned)) {
+    const { item } = run;
+    if (awaited.has(run.address)) run.item = { ...item, declaration: { ...item.declaration, successors: [] } };
+    else if (goesLast(item)) run.item = { ...item, after: [...item.after, ...own] };
+  }
   for (const [batchKey, grants] of grantsByPolicy(writes.filter(({ item }) => !goesLast(item)))) {
     if (!grants.some(({ item }) => item.isPruned)) continue;
     // Steps that wait for the same steps become ready together, and the walker batches them.

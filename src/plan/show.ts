@@ -57,10 +57,11 @@ export function showStep(run: StepRun): PlanStep {
     recorded,
     diff: comparison === undefined ? run.diff : shownDiff(run.diff, comparison),
     leaves: comparison?.leaves,
-    dropped: comparison?.dropped,
+    // Dropped fields go with the old resource.
+    dropped: run.deletion === null ? comparison?.dropped : undefined,
     spellings: comparison?.memory.spellings,
     unknown: Object.keys(desired).filter((field) => !isKnown(desired[field] ?? null)),
-    would_call: run.requests.map((request) => request.call),
+    would_call: [...(run.deletion?.requests ?? []), ...run.requests].map((request) => request.call),
     converge: item.spec.converge,
     plan_digest: ownDigest(run),
     held: run.held && reasonText(run.held),
@@ -170,6 +171,17 @@ export function digestEntry(run: StepRun, options: VerbOptions): DigestEntry {
     guard: item.step.guard,
     flags: { allowSelfLockout, takeOver, includeFound, ...(allowUsedServices ? { allowUsedServices } : {}) },
     ...digestedResource(run),
+    ...(run.deletion === null ? {} : { replaces: digestedDeletion(run.deletion) }),
+  };
+}
+
+/** The new resource may equal the old one in every field. The run that recorded it gives each replacement its own digest. */
+function digestedDeletion({ ownership, urn, live, requests, diagnostics }: StepRun): JsonObject {
+  return {
+    recorded_by: ownership.entryOf(urn ?? '')?.lastExecutionId ?? null,
+    etag: live?.etag ?? null,
+    requests: redactForDigest(requests.map((request) => request.logical)),
+    lost_grants: diagnostics.find(({ code }) => code === 'GRANTS_LOST')?.detail ?? null,
   };
 }
 
@@ -219,7 +231,8 @@ export function asDigested(
     if (isUnknown(value) || !isJsonObject(value) || !isJsonObject(written)) return value;
     return Object.fromEntries(Object.entries(value).map(([key, item]) => [key, restore(item, written[key])]));
   };
-  const changing = Object.entries(step.digestedFields).filter(([field]) => run.live === null || field in run.diff);
+  const isNew = run.live === null || run.change === 'replace';
+  const changing = Object.entries(step.digestedFields).filter(([field]) => isNew || field in run.diff);
   const written = resolveValue(Object.fromEntries(changing), lookup, () => undefined);
   const restored = (value: Value) => restore(value, written) as ValueObject;
   const copy = Object.assign(new StepRun(run.item, run.ownership), run);

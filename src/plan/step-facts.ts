@@ -74,7 +74,10 @@ export function factsOfWrite(run: StepRun, result: WriteResult): readonly Provid
   const fact = intendedFact(run, result.id ?? run.liveId);
   if (result.kind === 'done') return withRename(run, { ...fact, ...learned });
   if (fact.verb === 'delete') return withRename(run, { ...fact, outcome: 'absent' });
-  return withRename(run, { ...fact, outcome: 'noop', ...(fact.origin === 'created' ? { origin: 'found' } : {}) });
+  // A grant whose member was not known at the plan may turn out to be one that the stack has made before.
+  const earlier = run.item.spec.isGrant ? ownEntry(run) : null;
+  const origin = (earlier && originOf(earlier)) ?? 'found';
+  return withRename(run, { ...fact, outcome: 'noop', ...(fact.origin === 'created' ? { origin } : {}) });
 }
 
 /** The facts that need no cloud write: ownership, protection, a tombstone, a new URN, or an adoption. */

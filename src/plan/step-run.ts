@@ -70,6 +70,8 @@ export class StepRun {
   held: Hold | null;
   diagnostics: Diagnostic[] = [];
   requests: readonly PlannedRequest[] = [];
+  /** Of a replacement: the node that deletes the old resource. `requests` create the new one. */
+  deletion: StepRun | null = null;
   /** Facts to record without a cloud write, and what the plan calls them. */
   facts: readonly ProviderFact[] = [];
   record: RecordKind | null = null;

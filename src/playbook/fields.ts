@@ -30,6 +30,7 @@ export function readFields(tool: MapNode, provider: string, step: MapNode | null
     poll: read('poll', readPoll) ?? {},
     timeoutMs: read('timeout', readTimeout) ?? read('timeout', readTimeout, step),
     protect: readFlag(renderField(tool, 'protect', renderer)),
+    replace: readFlag(renderField(tool, 'replace', renderer)),
     confirm: readAny(child(tool, 'confirm')),
     knownDesired: readAny(child(tool, 'known_desired')),
   }));

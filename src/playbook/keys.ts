@@ -53,6 +53,7 @@ export const TOOL_KEYS: KeyTable = {
   reconcile: '`report` (the default), `enforce` or `adopt`.',
   dry_run: '`true` holds the step: it is planned but not applied.',
   protect: '`true` refuses to delete the resource.',
+  replace: '`true` deletes the resource and creates it again when the playbook changes a fixed field.',
   auth: "How to sign in: `{ type: gcp_adc }`, or a credential's name.",
   guard: 'Pins the target: `{ require_org: "123456789012" }`.',
   endpoint: 'Google: another base URL, such as `http://127.0.0.1:8089`. Needs `--allow-endpoint`.',

@@ -41,14 +41,19 @@ async function applyLocked(ports: EnginePorts, request: ApplyRequest, prepared: 
   const earlierFacts = await log.factsOf(confirm);
   // An earlier apply of this digest may have pruned the resource that `--target` names.
   if (earlierFacts.length === 0) refuseUnknownTargets(planning);
-  const planned = await planVerb(planning, request.verb);
+  const recorded = earlierFacts.flatMap(({ step, playbook }) =>
+    step === undefined ? [] : [step, `${playbook}/${step}`],
+  );
+  const creating = log.openIntents.filter(({ intent }) => intent.digest === confirm && intent.operation === 'create');
+  const alreadyWritten = new Set([...recorded, ...creating.map(({ intent }) => intent.address)]);
+  const planned = await planVerb({ ...planning, alreadyWritten }, request.verb);
   const { plan, digestInput, steps } = planned;
   const runs = [...steps.values()];
   const settlements = runs.flatMap(({ settlement }) => settlement ?? []);
   await journal.settle(settlements);
 
   const begun = new Set([
-    ...earlierFacts.flatMap(({ step, playbook }) => (step === undefined ? [] : [step, `${playbook}/${step}`])),
+    ...recorded,
     ...settlements.flatMap(({ open: { intent } }) => (intent.digest === confirm ? [intent.address] : [])),
   ]);
   const stale = checkConfirmation(request, planned, begun);

@@ -253,12 +253,15 @@ async function createsOf(history: HasHistory, runs: ReadonlySet<string>): Promis
   const keyOf = (fact: ProviderFact) => `${runOf(fact)} ${fact.urn}`;
   const intents = new Map<string, IntentBody>();
   const created = new Map<string, LoggedCreate>();
+  // A create that follows a delete in the same run is a replacement. Undoing it would leave nothing.
+  const deleted = new Set<string>();
   await history.history(({ entry: { item } }) => {
     if (item.kind === 'intent' && item.intent.operation === 'create' && runs.has(runOf(item.intent.provider_fact)))
       intents.set(keyOf(item.intent.provider_fact), item.intent);
     if (item.kind !== 'fact') return;
     const { fact } = item;
-    const intent = intents.get(keyOf(fact));
+    if (fact.verb === 'delete') deleted.add(keyOf(fact));
+    const intent = deleted.has(keyOf(fact)) ? undefined : intents.get(keyOf(fact));
     if (fact.outcome === 'deleted' || fact.outcome === 'absent')
       for (const run of runs) created.delete(`${run} ${fact.urn}`);
     else if (intent !== undefined && fact.outcome === 'changed' && fact.origin === 'created')

@@ -91,7 +91,7 @@ const VERB = 'plan|apply|adopt|destroy|drift|orphans|forget|recover|doctor|why|u
 const QUOTED = String.raw`\$'(?:[^'\\]|\\.)*'|(?:'[^']*'|\\')+`;
 const BARE = String.raw`[\w@%+=:,./-]*[\w/]`;
 const ARGUMENT = [
-  `--(?:eventlog|config|credential|stack|target|set|workload|yc) (?:${QUOTED}|[\\w.-]+=\\.{3}|${BARE})`,
+  `--(?:eventlog|config|credential|stack|target|replace|set|workload|yc) (?:${QUOTED}|[\\w.-]+=\\.{3}|${BARE})`,
   '--[a-z-]+',
   '<[a-z :<>]+?>(?!:)',
   QUOTED,

@@ -13,7 +13,7 @@ import { makePlan, type PlaybookRun, runPlaybook } from '../run/playbook-run.ts'
 
 export const command: CommandSpec = {
   operands: [['[playbook...]', 'the playbooks; without any, the stored plan of the digest is applied']],
-  flags: ['confirm', ...PLAYBOOK_FLAGS, ...PRUNE_FLAGS, 'maxAgeMs', ...OUTPUT_FLAGS, 'out'],
+  flags: ['confirm', ...PLAYBOOK_FLAGS, ...PRUNE_FLAGS, 'replaces', 'maxAgeMs', ...OUTPUT_FLAGS, 'out'],
   examples: ['infra apply --confirm <digest>', 'infra apply org.yaml --confirm <digest>', 'infra apply org.yaml'],
   run: withOutput('apply', apply),
 };

@@ -105,7 +105,17 @@ export function applyCommandFor(planned: PlanVerb, { flags, loaded, host }: Appl
   // Only `apply` can find a saved plan by its digest alone.
   if (verb === 'apply' && isSaved && hasTexts(loaded.source) && isFoundFrom(loaded.config.file, host.cwd))
     return shellCommand(['infra', verb, ...callerWords(flags)]);
-  const options = flagWords(flags, 'stack', 'reconcile', 'targets', 'excludes', ...OVERRIDE_FLAGS, 'prune', 'rollback');
+  const options = flagWords(
+    flags,
+    'stack',
+    'reconcile',
+    'targets',
+    'excludes',
+    'replaces',
+    ...OVERRIDE_FLAGS,
+    'prune',
+    'rollback',
+  );
   return shellCommand(['infra', verb, ...sourceWords(loaded.source), ...options, ...callerWords(flags)]);
 }
 

@@ -125,6 +125,7 @@ function optionsOf(flags: Flags, config: Configuration): VerbOptions {
     takeOver: flags.takeOver,
     includeFound: flags.includeFound,
     prune: flags.prune,
+    replaces: flags.replaces,
     rollback: flags.rollback,
   };
 }
@@ -149,7 +150,7 @@ function mergeGuards(a: GuardSpec | null, b: GuardSpec | null): GuardSpec | null
 
 /** A stored plan already has its own values for these flags. */
 function refusePlaybookFlags(flags: Flags): void {
-  const names = ['sets', 'workloads', 'stack', 'reconcile', 'targets', 'excludes'] as const;
+  const names = ['sets', 'workloads', 'stack', 'reconcile', 'targets', 'excludes', 'replaces'] as const;
   const given = names.flatMap((name) => flagWords(flags, name)[0] ?? []);
   if (given.length > 0)
     throw failure('USAGE', `${given.join(', ')}: without a playbook the stored plan is applied as it was planned.`);

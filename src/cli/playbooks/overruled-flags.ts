@@ -65,7 +65,8 @@ function unusedReconcile({ flags, command }: Call, { playbook, options }: Loaded
 function unusedPermissions({ flags, command }: Call, { playbook, options }: Loaded): readonly Diagnostic[] {
   if (command !== 'plan' && command !== 'apply') return [];
   if (options.prune ?? playbook.prune) return [];
-  const found = withoutEffect(flags, ['includeFound'], 'without --prune');
+  const mayReplace = flags.replaces.length > 0 || playbook.steps.some(({ replace }) => replace);
+  const found = mayReplace ? [] : withoutEffect(flags, ['includeFound'], 'without --prune');
   if (flags.takeOver === null) return found;
   const adopts = stepsOfKind(playbook, 'ensure').some((step) => reconcileOf(step, options) === 'adopt');
   if (adopts || stepsOfKind(playbook, 'delete').length > 0) return found;

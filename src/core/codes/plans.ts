@@ -1,9 +1,17 @@
-import { type CodeEntry, entry, note } from './entry.ts';
+import { type CodeEntry, entry, note, warn } from './entry.ts';
 
 export const PLANS = {
   CONTENTS_GO: note(
     'Its contents are deleted too',
     'Deleting this resource also deletes owned resources inside it, which have no steps in the plan.',
+  ),
+  GRANTS_LOST: warn(
+    'Grants are lost with the old resource',
+    'A replacement starts with an empty IAM policy. Only the grants that the plan declares are made again.',
+  ),
+  DELETES_FIRST: warn(
+    'The old resource is deleted first',
+    "The old and the new resource can't exist together, so there is a short time without either.",
   ),
   UNDECIDED: note(
     'Planned without reading the cloud',

@@ -42,6 +42,11 @@ export const REFUSALS = {
     'The resource is not owned by this stack',
     'The log does not show that this stack created or adopted it.',
   ),
+  NOT_REPLACEABLE: entry(
+    'refused',
+    "The resource can't be replaced",
+    'It has contents, another resource needs it, its name stays reserved, or the step lacks an input of the create.',
+  ),
   SELF_LOCKOUT: entry(
     'refused',
     'The change would lock the caller out',

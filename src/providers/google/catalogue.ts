@@ -20,6 +20,7 @@ import {
   type ValueObject,
 } from '../../core/value.ts';
 import { ACTIONS, actionNamed, actionOf, definitionOf, findAction, GENERIC_KINDS, RESOURCES } from './actions.ts';
+import { CLASHES } from './clashes.ts';
 import type { ApiRequest, LinkedStep, ResourceDefinition } from './define-resource.ts';
 import { dataStateOf } from './generic/data-kinds.ts';
 import { checkGuardOffline, placesOf } from './guard.ts';
@@ -60,6 +61,7 @@ export const googleCatalogue: ProviderCatalogue = {
     const { desired } = fromForeign(inner.resourceType, inner.urn, inner.lastDesired);
     return nesting.mayHold(outer, { ...inner, lastDesired: desired });
   },
+  clashOf: (resourceType) => CLASHES.get(resourceType),
   oneUrn,
   namedWithin,
   traitsOf: (resourceType) => ({ ...USUAL_TRAITS, ...definitionOf(resourceType, '')?.traits }),

@@ -1,4 +1,5 @@
 import { diagnostic } from '../../core/diagnostics.ts';
+import type { Observation } from '../../core/resource.ts';
 import { textAt } from '../../core/value.ts';
 import { about } from '../kit/linking.ts';
 import type { ReadSession, Resolution, Target } from '../lifecycle-provider.ts';
@@ -12,7 +13,7 @@ import type { Reads } from './reads.ts';
 export function openGoogleSession(reads: Reads): ReadSession {
   return {
     resolve: (target) => resolve(target, reads),
-    observe: (target) => kindOf(target.declaration).observe(target, reads),
+    observe: (target) => observe(target, reads),
     read: async (declaration, desired) => {
       const read = actionNamed(declaration.action.name)?.action.read;
       if (read === undefined) throw new TypeError(`${declaration.action.name} is no read`);
@@ -22,6 +23,15 @@ export function openGoogleSession(reads: Reads): ReadSession {
     },
     checkGuard: (guard, parents) => checkGuardLive(guard, parents, reads),
   };
+}
+
+async function observe(target: Target, reads: Reads): Promise<Observation> {
+  const { declaration } = target;
+  const seen = await kindOf(declaration).observe(target, reads);
+  if (seen.kind !== 'present' || declaration.replacedBy === undefined) return seen;
+  const { replacementBlockers } = await import('./replacing.ts');
+  const blockers = await replacementBlockers(declaration, declaration.replacedBy, seen, reads);
+  return { ...seen, blockers: [...seen.blockers, ...blockers] };
 }
 
 /** Looks up paths of display names, and normalises values that came from other steps' results. */

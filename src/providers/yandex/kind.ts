@@ -47,8 +47,7 @@ const CHANGES = {
   grow: { rule: 'growing', refusal: 'can grow in place, but not shrink: keep the live value, or make another NOUN' },
   replace: {
     rule: 'fixed',
-    refusal:
-      'can only be changed by replacing the NOUN, and infra replaces nothing as a side effect: keep the live value, or delete the resource explicitly and create it again',
+    refusal: 'can only be changed by replacing the NOUN, and infra replaces nothing as a side effect',
   },
   stop: {
     rule: 'fixed',
@@ -155,6 +154,7 @@ export interface KindDefinition extends KindTraits {
   /** Keys of its options, and of its `create only` fields. */
   readonly options: readonly string[];
   readonly hidden: readonly string[];
+  readonly changedByHand: readonly string[];
   readonly fieldRules: Readonly<Record<string, FieldRule>>;
   readonly hindrances: Readonly<Record<string, string>>;
   /** Null where the object has another shape. */
@@ -216,6 +216,7 @@ export function defineKind<Row extends BaseRow>({ row, live, ...traits }: KindSp
     hidden: fields.filter(({ change }) => change === 'create only').map(fieldKey),
     fieldRules: { ...fieldRules, labels: 'merged' },
     hindrances,
+    changedByHand: fields.filter(({ change }) => change === 'stop' || change === 'interface').map(fieldKey),
     parse: (value) => {
       const { data } = row.safeParse(value);
       return data === undefined ? null : liveOf(traits.kind, data, live(data));

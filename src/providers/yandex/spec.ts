@@ -53,8 +53,8 @@ export function compare(
   live: Live,
   declaration: Declaration,
   desired: ValueObject,
-): Pick<PresentObservation, 'actual' | 'warnings'> {
-  const { fields, noun, hiddenNoun } = kindOf(live.kind);
+): Pick<PresentObservation, 'actual' | 'warnings' | 'fixed'> {
+  const { fields, noun, hidden, hiddenNoun } = kindOf(live.kind);
   const unset = fields.filter((field) => field.onlyIfSet && !(fieldKey(field) in desired)).map(fieldKey);
   const state = hiddenState(live, declaration, desired);
   // Reporting the desired digest leaves the live label alone, so that later plans can still warn.
@@ -70,6 +70,7 @@ export function compare(
   if (['ERROR', 'CRASHED', 'STOPPED', 'STOPPING'].includes(live.status)) warnings.push(`Its status is ${live.status}.`);
   return {
     actual: { ...omit(live.fields, unset), labels },
+    ...(state === 'changed' ? { fixed: hidden.filter((key) => key in desired) } : {}),
     warnings: warnings.map((detail) => diagnostic('UNSUPPORTED', detail, { severity: 'warning' })),
   };
 }

@@ -30,6 +30,7 @@ export function link(steps: readonly Step[], stackOf: (step: Step) => string | n
       action: action.spec,
       fields: action.definition?.fieldRules ?? {},
       hindrances: action.definition?.hindrances ?? {},
+      changedByHand: action.definition?.changedByHand ?? [],
       dependsOn: earlier.filter((address) => !step.dependsOn.includes(address)),
       batchKey: null,
       ...own,
