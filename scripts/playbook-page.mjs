@@ -31,6 +31,7 @@ export function playbookPage(code, page) {
   const filters = [
     ['`default(x)`', ...example("{'a': 1}.b | default('missing')")],
     ['`default(x, true)`', ...example("'' | default('empty', true)")],
+    ['`secret`', ...example("'abc' | secret | upper")],
     ...[...code.FILTERS].map(([name, { parameters, example: text }]) => [
       codeSpan(parameters?.length > 0 ? `${name}(${parameters.join(', ')})` : name),
       ...example(text),

@@ -2,6 +2,7 @@ import { type Diagnostic, diagnostic, faultOf, isError, onePerCause } from '../c
 import type { Difference } from '../core/events.ts';
 import { closureOf, groupBy, reversed } from '../core/graph.ts';
 import { CHANGE_TRAITS, CHANGES, type DigestEntry, type DigestInput } from '../core/plan.ts';
+import { hashForDigest, isSensitiveKey } from '../core/redaction.ts';
 import {
   canonicalJson,
   digestOf,
@@ -178,7 +179,17 @@ function resolvedFields(declared: Value, now: Value | undefined): LateValues {
   if (Array.isArray(declared) && Array.isArray(now))
     return declared.flatMap((item: Value, index) => resolvedFields(item, now[index]));
   if (!isJsonObject(declared) || !isJsonObject(now)) return [];
-  return Object.entries(declared).flatMap(([key, item]) => resolvedFields(item, now[key]));
+  return Object.entries(declared).flatMap(([key, item]) => [
+    ...resolvedFields(item, now[key]),
+    ...resolvedHash(key, item, now[key]),
+  ]);
+}
+
+/** A digest has a hash for a field such as `secretKeyRef`, so the hash is the placeholder. */
+function resolvedHash(key: string, declared: Value, now: Value = null): LateValues {
+  return isSensitiveKey(key) && !isKnown(declared)
+    ? [[hashForDigest(display(declared)), hashForDigest(display(now))]]
+    : [];
 }
 
 function fillIn(value: Json, late: LateValues): Json {

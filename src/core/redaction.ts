@@ -27,9 +27,13 @@ export function redactRow(row: ExactJson, text: (value: string) => string): Exac
   return replaceSecrets(row, { secret: () => REDACTED, text });
 }
 
-/** Replaces each secret with its SHA-256, so that a changed secret changes the digest. */
+/** Replaces each value whose key sounds like a secret with its SHA-256. Real secrets are redacted before that. */
 export function redactForDigest(value: Json): Json {
-  return replaceSecrets(value, { secret: (secret) => sha256Hex(canonicalJson(secret)) }) as Json;
+  return replaceSecrets(value, { secret: hashForDigest }) as Json;
+}
+
+export function hashForDigest(value: ExactJson): string {
+  return sha256Hex(canonicalJson(value));
 }
 
 interface Replacements {

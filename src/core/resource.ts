@@ -1,6 +1,7 @@
 import type { Comparison } from './comparison.ts';
 import type { Code, Diagnostic } from './diagnostics.ts';
 import type { ResultShape, ResultSources } from './result-shape.ts';
+import type { Keys, Secrets } from './secret.ts';
 import type { GuardSpec, Step, StepKind } from './step.ts';
 import type { Json, JsonObject, ValueObject } from './value.ts';
 
@@ -26,7 +27,19 @@ export interface ActionSpec extends ResultSources {
   /** The inputs that `expandInput` reads. */
   readonly listKeys?: readonly string[] | undefined;
   /** Set if the input is an API's own fields. The provider then checks its keys, and the step takes modifiers. */
-  readonly generic?: { isWriteOnly(path: readonly string[]): boolean };
+  readonly generic?: {
+    isWriteOnly(path: Keys): boolean;
+    isSecret?(path: Keys): boolean;
+    refusesLiteral?(path: Keys): boolean;
+  };
+  /** Unless the action is generic, any other input refuses a secret. */
+  readonly secrets?: {
+    /** The inputs that are always secret. */
+    readonly inputs?: readonly string[];
+    readonly mayBeSecret?: readonly string[];
+    /** `steps.<step>.value` is the payload of the secret version `resource.name`. */
+    readonly hasPayload?: boolean;
+  };
 }
 
 /** `path` is relative to the step's `input`. */
@@ -54,6 +67,8 @@ export interface Declaration {
   readonly desired: ValueObject;
   /** Inputs that are not fields of the resource: `was`, `undelete`, `labels_authoritative`. */
   readonly options: ValueObject;
+  /** The values that are redacted in `desired`. A declaration from a fact has none. */
+  readonly secrets?: Secrets | undefined;
   readonly fields: Readonly<Record<string, FieldRule>>;
   /** Why a field can't be changed in place. Each text continues a sentence that starts with the field's name. */
   readonly hindrances?: Readonly<Record<string, string>>;
@@ -112,6 +127,8 @@ export type Observation =
       readonly comparison?: Comparison;
       /** The paths of differing fields that only a new resource can change. */
       readonly fixed?: readonly string[];
+      /** The paths of the declared secrets that were compared with their live values. */
+      readonly comparedSecrets?: readonly string[];
       /** Matched by name alone. Another resource may have taken that name, so compare the id. */
       readonly byName?: boolean;
       /** The field to change first, if the usual order would cause a collision. */

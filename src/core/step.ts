@@ -1,5 +1,6 @@
 import type { SourcePosition } from './diagnostics.ts';
 import { compareText } from './graph.ts';
+import type { Secrets } from './secret.ts';
 import type { ServiceUrls } from './services.ts';
 import type { JsonObject, Value, ValueObject } from './value.ts';
 
@@ -88,8 +89,8 @@ export interface Step {
   readonly digestedFields?: ValueObject;
   /** Generic kinds only: the tool's `MODIFIER_KEYS`. */
   readonly modifiers?: ValueObject;
-  /** Generic kinds only: the values that are redacted in `input`, by dotted path. Never shown or stored. */
-  readonly secrets?: Readonly<Record<string, string>>;
+  /** The values that are redacted in `input`. */
+  readonly secrets?: Secrets;
   readonly stack: string | null;
   /** As written on the step or in defaults; null where neither says. */
   readonly reconcile: Reconcile | null;
@@ -123,6 +124,8 @@ export interface Playbook {
   /** SHA-256 of the decoded text. */
   readonly sha256: string;
   readonly steps: readonly Step[];
+  /** A secret is spelt out in its text, its data files, `--workload` or `--set`. */
+  readonly hasWrittenSecret?: boolean;
   /** `defaults.prune`. */
   readonly prune?: boolean;
   /** One step without an action for each provider, carrying only the playbook's `defaults`. */

@@ -78,6 +78,8 @@ export interface Reference {
   readonly path: string;
   /** Set if no result holds this path: the value is then the last segment of the name at `tailOf`. */
   readonly tailOf?: string;
+  /** The payload of a secret version. No result holds it: a transport reads it by the step's `resource.name`. */
+  readonly isPayload?: boolean;
 }
 
 /** A template with a filter or a condition on a step's result. It is evaluated again once the result is known. */

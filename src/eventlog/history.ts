@@ -1,6 +1,7 @@
 import type { Diagnostic } from '../core/diagnostics.ts';
 import type { ProviderFact } from '../core/facts.ts';
-import type { ExactJson } from '../core/value.ts';
+import { hideSecretPlaces } from '../core/secret-places.ts';
+import { type ExactJson, isJsonObject, type Json, objectOf } from '../core/value.ts';
 import type { EventLog, LogState } from './event-log.ts';
 import { withoutSecrets } from './lossless.ts';
 import type { Entry } from './own-rows.ts';
@@ -36,10 +37,19 @@ export function historyRow(line: number, { json, entry }: ParsedRow): HistoryRow
   return {
     line,
     get json() {
-      return withoutSecrets(json);
+      return shownRow(json, entry);
     },
     entry,
   };
+}
+
+/** Reading a fact has hidden its secrets by its kind's rules, which leave the names of secrets visible. */
+function shownRow(json: ParsedRow['json'], { item }: Entry): ExactJson {
+  const row = hideSecretPlaces(withoutSecrets(json) as Json);
+  const fact = item.kind === 'intent' ? item.intent.provider_fact : item.kind === 'fact' && item.fact;
+  const { provider_fact: written, actor } = objectOf(row);
+  const isOwnRow = actor !== undefined && isJsonObject(written);
+  return fact && isOwnRow ? { ...objectOf(row), provider_fact: { ...written, desired: fact.desired } } : row;
 }
 
 /**

@@ -1,4 +1,5 @@
 import type { FactOutcome, FactVerb, Origin, ProviderFact } from '../core/facts.ts';
+import { hideSecretPlaces } from '../core/secret-places.ts';
 import { endsWithSeal, SEAL_BYTES } from './chain.ts';
 import { type IntentBody, OPERATIONS, type OutcomeBody, STATUSES } from './event-log.ts';
 import type { Line } from './lines.ts';
@@ -119,8 +120,9 @@ export function invalidField(fields: LosslessObject): string | null {
 export function acceptFact(value: LosslessJson | undefined): ProviderFact | null {
   if (!isLosslessObject(value) || invalidField(value) !== null) return null;
   const { urn, provider, service, resource_type, verb, stack, outcome, execution_id: id, desired: raw = null } = value;
-  // Other tools may have recorded secrets. A generic kind records none, and has public fields such as `secretKeyRef`.
-  const desired = toJson(provider === 'google' && String(resource_type).includes('.') ? raw : withoutSecrets(raw));
+  // Other tools and older releases have recorded secrets. A generic kind has public fields such as `secretKeyRef`.
+  const isGeneric = provider === 'google' && String(resource_type).includes('.');
+  const desired = isGeneric ? hideSecretPlaces(toJson(raw)) : toJson(withoutSecrets(raw));
   const execution_id = typeof id === 'bigint' ? String(id) : id;
   const fact = { urn, provider, service, resource_type, verb, stack, desired, execution_id, outcome };
   const fields: Record<string, unknown> = fact;

@@ -14,6 +14,7 @@ import { addDeletionRisks, clearObstacles } from './obstacles.ts';
 import { findByNonce, noteOpenIntent } from './open-intents.ts';
 import type { VerbOptions } from './ports.ts';
 import { checkGuardOffline, isConverging } from './prepare.ts';
+import { secretNotes } from './secret-notes.ts';
 import { factsWithoutWrite, recordKind } from './step-facts.ts';
 import type { StepRun } from './step-run.ts';
 import { isPruning } from './undeclared.ts';
@@ -32,6 +33,7 @@ export async function planStep(context: PlanContext, run: StepRun): Promise<void
     run.desired = item.declaration.desired;
     run.block(...diagnosticsOf(error));
   }
+  if (run.kind === 'ensure') for (const note of secretNotes(item.step)) run.note(note);
   run.observedAt = context.ports.clock.now();
   run.requests = requestsOf(run, context.prepared.options);
   run.facts = factsWithoutWrite(run);

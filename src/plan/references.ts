@@ -7,6 +7,7 @@ import {
   type SourcePosition,
 } from '../core/diagnostics.ts';
 import { didYouMean } from '../core/nearest.ts';
+import { REDACTED } from '../core/redaction.ts';
 import type { InputProblem } from '../core/resource.ts';
 import type { Step } from '../core/step.ts';
 import {
@@ -60,6 +61,10 @@ function lookUp(result: StepResult | undefined, { address, path }: Reference): J
   if (result === undefined) return undefined;
   const keys = pathKeys(path);
   const found = followKeys(result.data, keys);
+  if (found === REDACTED) {
+    const hint = 'give both steps the same variable, or the value of a secret version';
+    throw failure('SECRET_MISPLACED', `${path} of step ${address} is a secret, which a result does not hold.`, hint);
+  }
   if (found !== undefined || !result.complete) return found;
   const depth = keys.findIndex((_, index) => followKeys(result.data, keys.slice(0, index + 1)) === undefined);
   const known = Object.keys(objectOf(followKeys(result.data, keys.slice(0, depth))));

@@ -51,7 +51,7 @@ export function showStep(run: StepRun): PlanStep {
     present: run.present,
     record: run.record,
     depends_on: item.dependsOn,
-    input: redact(displayObject(step.input)) as JsonObject,
+    input: item.spec.generic ? displayObject(step.input) : (redact(displayObject(step.input)) as JsonObject),
     desired: run.kind === 'read' ? null : displayObject(desired),
     actual: live?.actual ?? null,
     recorded,

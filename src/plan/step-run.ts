@@ -5,6 +5,7 @@ import { type Owned, stackName } from '../core/fold.ts';
 import type { Hold } from '../core/hold.ts';
 import { CHANGE_TRAITS, type Change, type Outcome, type RecordKind } from '../core/plan.ts';
 import type { Observation, PlannedRequest, PresentObservation, WriteChange } from '../core/resource.ts';
+import { hideLike } from '../core/secret-places.ts';
 import type { StepKind } from '../core/step.ts';
 import { display, isKnown, type Json, type ValueObject } from '../core/value.ts';
 import type { OpenIntent } from '../eventlog/event-log.ts';
@@ -136,8 +137,11 @@ export class StepRun {
   /** The step's `known_desired`, else the last desired in the log. */
   get recorded(): Json {
     const { urn, item } = this;
-    if (item.step.knownDesired === null)
-      return urn === null ? null : (this.ownership.entryOf(urn)?.lastDesired ?? null);
+    if (item.step.knownDesired === null) {
+      const logged = urn === null ? null : (this.ownership.entryOf(urn)?.lastDesired ?? null);
+      // An older fact may have in clear what the step now has as a secret.
+      return item.step.secrets === undefined ? logged : hideLike(logged, [display(this.desired)]);
+    }
     return item.catalogue.fromForeign(item.spec.resourceType, urn ?? '', display(item.step.knownDesired)).desired;
   }
 

@@ -9,7 +9,7 @@ import { PROVIDERS, withDefaults } from './keys.ts';
 import { elementOf, type Iteration, MAX_STEPS, SPLIT_HINT } from './loops.ts';
 import { Positions } from './positions.ts';
 import { Renderer } from './render.ts';
-import { withoutSecrets } from './secrets.ts';
+import { SecretInput } from './secret-input.ts';
 import { child, entryOf, filled, type MapNode, mapNode, nodeAt, positionOf, scalarOf } from './yaml/tree.ts';
 
 /** Stands for `execution_id` in a `desc` outside of `infra exec`. */
@@ -66,7 +66,7 @@ export class StepBuilder {
     const { tool, catalogue, action } = chosen;
     const { name, node } = entry.written;
     const renderer = new Renderer(entry.context, iteration);
-    const given = renderer.input(child(tool, 'input'), name) ?? {};
+    const { input: given, secrets } = readInput(entry, chosen, renderer);
     const input = action.generic === undefined ? checkInputKeys(entry, chosen, renderer, given) : given;
     const { parts, writtenAs } = expand(entry, chosen, renderer, input);
     this.#count += Math.max(1, parts.length);
@@ -79,6 +79,7 @@ export class StepBuilder {
       provider: catalogue.provider,
       action: action.name,
       guard,
+      ...(secrets && { secrets }),
       ...readFields(tool, catalogue.provider, node, renderer),
       ...readModifiers(tool, action, renderer),
       ...(renderer.usesDeclared ? digestedFields(entry, iteration, chosen) : {}),
@@ -92,10 +93,29 @@ export class StepBuilder {
     return parts.map((part) => ({
       address: address + brackets(part.keys),
       ...shared,
-      ...(action.generic ? withoutSecrets(part.input, action.generic, entry.context.env) : { input: part.input }),
+      input: part.input,
       positions: new Positions(rendered, part.input),
     }));
   }
+}
+
+function readInput(
+  { written, context }: WorkflowEntry,
+  { tool, action }: ChosenTool,
+  renderer: Renderer,
+): Pick<Step, 'input' | 'secrets'> {
+  const { variables } = context;
+  const node = child(tool, 'input');
+  if (node === null) return { input: {} };
+  const read = new SecretInput({
+    step: written.name,
+    action,
+    node,
+    renderer,
+    environment: variables.environment,
+  }).split();
+  for (const { isWritten } of read.secrets?.values() ?? []) variables.hasWrittenSecret ||= isWritten;
+  return read;
 }
 
 function guardOf({ written: { name, node, tool }, context: { guards, findings } }: WorkflowEntry): GuardSpec | null {
@@ -153,7 +173,7 @@ function descriptionOf({ written, context }: WorkflowEntry, iteration: Iteration
   const node = filled(written.node, 'desc');
   if (node === null) return null;
   const executionId = context.executionId ?? FUTURE_EXECUTION;
-  const value = new Renderer({ ...context, executionId }, iteration).value(node);
+  const value = new Renderer({ ...context, executionId }, iteration).shown(node);
   return value === undefined ? null : scalarText(display(value));
 }
 

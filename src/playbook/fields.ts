@@ -21,7 +21,7 @@ export function readFields(tool: MapNode, provider: string, step: MapNode | null
     const field = renderField(owner, key, renderer);
     return field === null || field.value === null ? null : reader(field);
   };
-  const readAny = (node: TreeNode | null) => node && (renderer.value(node) ?? null);
+  const readAny = (node: TreeNode | null) => node && (renderer.shown(node) ?? null);
   // An error in these keys does not keep the provider from checking the step's input.
   const independent = renderer.findings.uncounted(() => ({
     reconcile: read('reconcile', readReconcile),
@@ -121,7 +121,7 @@ export function readModifiers(tool: MapNode, action: ActionSpec, renderer: Rende
   for (const key of action.provider === 'google' ? MODIFIER_KEYS : []) {
     const entry = tool.entries.get(key);
     if (entry === undefined) continue;
-    if (action.generic !== undefined) modifiers[key] = renderer.value(entry.value) ?? null;
+    if (action.generic !== undefined) modifiers[key] = renderer.value(entry.value, key) ?? null;
     else renderer.findings.add('UNKNOWN_KEY', `${action.name} takes no "${key}".`, entry, { hint: 'remove it' });
   }
   return action.generic === undefined ? {} : { modifiers };

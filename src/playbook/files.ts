@@ -2,11 +2,11 @@
 import { realpath } from 'node:fs/promises';
 import { resolve } from 'node:path';
 import { failure } from '../core/diagnostics.ts';
-import { containsSecret, isSensitiveKey } from '../core/redaction.ts';
 import type { Playbook } from '../core/step.ts';
 import { decodeText } from '../core/text-encoding.ts';
 import { sha256Hex } from '../core/value.ts';
 import { MAX_BYTES, readBytes, TOO_LARGE } from './read-bytes.ts';
+import { maySpellSecret } from './storable.ts';
 import { Findings } from './yaml/findings.ts';
 import { readYaml } from './yaml/read.ts';
 
@@ -84,28 +84,13 @@ export function hasTexts({ files }: PlanSource): boolean {
   return files[0]?.text !== null;
 }
 
-/** A YAML key whose value is not a template. */
-const MEMBER = /(?:^|[\s{,])["']?([A-Za-z_][\w-]*)["']?\s*:[ \t]*(?!["']?\{\{)[^\s,}#]/gm;
-/** These keys hold the name or location of a secret, not its value. */
-const NAMES_ONLY = /^credentials?$|_(?:env|file|name|id)$/;
-
 /** Drops all texts from the source if any of them may contain a secret, even in a step that infra skips. */
 export function storableSource(source: PlanSource, playbook: Playbook, tokens: ReadonlySet<string>): PlanSource {
   const files = source.files.flatMap((file) => [file, ...Object.values(file.data ?? {}).flat()]);
   const texts = [...files, ...source.workloads].map(({ text }) => text ?? '');
-  const setsAsYaml = source.sets.map((set) => set.replace(/^.*?([^.[\]=]+)=/, '$1: '));
-  const isSecret =
-    containsSecret([...texts, ...source.sets].join('\n'), tokens) ||
-    [...playbook.steps, ...(playbook.defaults ?? [])].some(({ auth }) => auth !== null && auth.token !== null) ||
-    [...texts, ...setsAsYaml].some(hasSecretKey);
-  if (!isSecret) return source;
+  if (!maySpellSecret({ texts, sets: source.sets }, playbook, tokens)) return source;
   const withoutTexts = source.files.map(({ path, fullPath }) => ({ path, fullPath, text: null }));
   // Keys and paths stay, so that a hint can repeat the command.
   const sets = source.sets.map((set) => `${set.split('=', 1)[0]}=...`);
   return { files: withoutTexts, sets, workloads: source.workloads.map(({ path }) => ({ path, text: null })) };
-}
-
-function hasSecretKey(text: string): boolean {
-  for (const [, key = ''] of text.matchAll(MEMBER)) if (isSensitiveKey(key) && !NAMES_ONLY.test(key)) return true;
-  return false;
 }

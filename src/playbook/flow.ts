@@ -97,9 +97,11 @@ function evaluate(node: TreeNode | null, entry: WorkflowEntry): boolean | null {
   const written = String(node.value).trim();
   const text = isTemplate(written) ? written : `{{ ${written} }}`;
   const findings = new Findings();
-  const value = new Renderer({ ...entry.context, findings }).value({ ...node, value: text });
+  const value = new Renderer({ ...entry.context, findings }).value({ ...node, value: text }, 'A condition');
   if (value !== undefined && !isKnown(value)) return refuse(node, entry, 'It needs the result of a step.');
   const [problem] = findings.list();
+  if (problem?.code === 'SECRET_MISPLACED')
+    return entry.context.findings.add(problem.code, problem.detail, node, { hint: problem.hint });
   if (problem !== undefined) return refuse(node, entry, problem.detail, problem.hint ?? HINT);
   // "{{ a }} == b" renders to a text, which would always count as true.
   if (!entry.context.variables.compiler.compile(text).whole)

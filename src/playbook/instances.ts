@@ -1,6 +1,6 @@
 import { didYouMean, nearest } from '../core/nearest.ts';
 import type { Skip, Step } from '../core/step.ts';
-import type { JsonObject, ValueObject } from '../core/value.ts';
+import type { ValueObject } from '../core/value.ts';
 import { type Catalogues, type ChosenAction, chooseAction } from './actions.ts';
 import type { GuardLevel } from './guard.ts';
 import { checkToolKeys, onlyKeys, withDefaults } from './keys.ts';
@@ -16,7 +16,6 @@ import { child, type MapNode, scalarOf } from './yaml/tree.ts';
 export interface PlaybookContext extends RenderContext {
   readonly results: StepIndex;
   readonly catalogues: Catalogues;
-  readonly env: JsonObject;
   readonly defaults: MapNode | null;
   /** The guards of defaults, infra.yaml and the caller, most specific first. */
   readonly guards: readonly GuardLevel[];
@@ -93,6 +92,8 @@ export class WorkflowEntry {
     const below = path.slice(iteration.keys.length);
     const keys = parts === null ? [] : pick(parts, below, instance, `list of ${action.resourceType}s`).keys;
     const reference = { address: instance + brackets(keys), path: toResultPath(below.slice(keys.length)) };
+    if (action.secrets?.hasPayload && reference.path === 'value')
+      return { reference: { ...reference, isPayload: true } };
     const tailOf = action.derivedResults?.find((result) => result.path === reference.path)?.tailOf;
     if (tailOf !== undefined) return { reference: { ...reference, tailOf } };
     const given = action.declaredResults?.find((result) => result.path === reference.path);

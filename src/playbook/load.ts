@@ -4,6 +4,7 @@ import type { JsonObject } from '../core/value.ts';
 import type { Catalogues } from './actions.ts';
 import { buildDefaults, StepBuilder } from './build.ts';
 import type { ProjectConfig } from './config/project.ts';
+import { Environment } from './environment.ts';
 import { type DataFiles, type ParsedFile, type PlanSource, parseFile } from './files.ts';
 import { decideFlow } from './flow.ts';
 import { readGuard } from './guard.ts';
@@ -11,8 +12,8 @@ import { type PlaybookContext, type SharedSteps, StepIndex, WorkflowEntry } from
 import { mergeDefaults } from './keys.ts';
 import { Order } from './order.ts';
 import type { RenderContext } from './render.ts';
-import { StepTokens, type TokenOf } from './secrets.ts';
 import { ParserNeeded, TemplateCompiler } from './template/compiler.ts';
+import { StepTokens, type TokenOf } from './tokens.ts';
 import { Variables } from './variables.ts';
 import { readPlaybook } from './workflow.ts';
 import { readWorkload } from './workload.ts';
@@ -24,6 +25,8 @@ export interface LoadSettings {
   readonly allowedFolders?: readonly string[];
   /** The variables that the caller exposes. */
   readonly env?: JsonObject;
+  /** False for a verb that sends no secret, and so works without them. */
+  readonly needsSecrets?: boolean;
   readonly project?: ProjectConfig | null;
   readonly callerGuard?: GuardSpec | null;
   /** Set only by `infra exec`. */
@@ -50,33 +53,47 @@ type Unrendered = NonNullable<Awaited<ReturnType<typeof readInputs>>>;
 /** Turns the playbooks of one plan into steps, or reports all their errors at once. They can refer to each other. */
 export async function loadPlaybooks(source: PlanSource, settings: LoadSettings): Promise<readonly LoadResult[]> {
   const files = source.files.map(parseFile);
+  const environment = new Environment(settings.env ?? {}, settings.needsSecrets ?? true);
   const playbooks: Unrendered[] = [];
   for (const file of files) {
-    const playbook = await readInputs(file, source, settings);
+    const playbook = await readInputs(file, source, settings, environment);
     if (playbook !== null && hasOwnName(playbook, playbooks)) playbooks.push(playbook);
   }
   if (playbooks.length < files.length)
     return files.map(({ findings }) => ({ playbook: null, partial: null, diagnostics: findings.list() }));
   const compiler = new TemplateCompiler();
   try {
-    return render(playbooks, compiler);
+    return renderUntilSettled(playbooks, compiler, environment);
   } catch (error) {
     if (!(error instanceof ParserNeeded)) throw error;
   }
-  // Findings ignore repetitions, so starting over reports nothing twice.
   await compiler.loadParser();
-  return render(playbooks, compiler);
+  return renderUntilSettled(playbooks, compiler, environment);
 }
 
-async function readInputs(file: ParsedFile, source: PlanSource, settings: LoadSettings) {
+/** A late step may show that a variable is secret. All that was rendered or reported with it is then discarded. */
+function renderUntilSettled(
+  playbooks: readonly Unrendered[],
+  compiler: TemplateCompiler,
+  { usedAsSecret }: Environment,
+) {
+  for (;;) {
+    const known = usedAsSecret.size;
+    const fresh = playbooks.map((one) => ({ ...one, file: { ...one.file, findings: one.file.findings.copy() } }));
+    const results = render(fresh, compiler);
+    if (usedAsSecret.size === known) return results;
+  }
+}
+
+async function readInputs(file: ParsedFile, source: PlanSource, settings: LoadSettings, environment: Environment) {
   const { findings } = file;
   const written = readPlaybook(file.tree, findings);
   if (written === null) return null;
-  const { allowedFolders = [], executionId = null, env = {} } = settings;
+  const { allowedFolders = [], executionId = null } = settings;
   const workload = readWorkload(written.workload, { ...source, isExec: executionId !== null }, findings);
   const data = written.data && (await (await import('./data-files.ts')).readData(written.data, file, allowedFolders));
   if (written.data !== null && data === null) return null;
-  const variables = { origin: written.root.origin, workload, data: data?.tree ?? null, env };
+  const variables = { origin: written.root.origin, workload, data: data?.tree ?? null, environment };
   return { file, written, settings, variables, dataFiles: data?.files };
 }
 
@@ -130,7 +147,6 @@ function openPlaybook(playbook: Unrendered, compiler: TemplateCompiler, shared: 
     results: new StepIndex(written.name, shared),
     executionId,
     catalogues,
-    env: variables.env,
     defaults: mergeDefaults(project?.defaults ?? null, written.defaults),
     guards: guards.flatMap((level) => level ?? []),
   };
@@ -152,7 +168,14 @@ function finish(open: OpenPlaybook, order: Order, tokens: StepTokens): LoadResul
   context.variables.hideTokens = (value) => tokens.hideIn(value);
   const diagnostics = findings.list().map((item) => tokens.scrub(item));
   if (findings.failed) return { playbook: null, partial: partialOf(built, open, tokens), diagnostics };
-  const playbook = { path, name: written.name, sha256, steps, ...defaults };
+  const playbook = {
+    path,
+    name: written.name,
+    sha256,
+    steps,
+    ...defaults,
+    ...(context.variables.hasWrittenSecret && { hasWrittenSecret: true }),
+  };
   return { playbook, partial: null, diagnostics, data: open.dataFiles, scope: context };
 }
 

@@ -1,9 +1,11 @@
+import { memberAt, type Rendered, Secret } from '../core/secret.ts';
 import type { Step } from '../core/step.ts';
 import { canonicalJson, isJsonObject, type Json } from '../core/value.ts';
 import { checkStepKeys, LOOP_KEYS } from './keys.ts';
 import { type LoopVariables, type RenderContext, Renderer } from './render.ts';
 import { isOneLine } from './scalars.ts';
 import { TemplateError } from './template/expression.ts';
+import { holdsSecret, secretsIn, unlessFailing } from './template/secrecy.ts';
 import type { WrittenStep } from './workflow.ts';
 import type { Findings } from './yaml/findings.ts';
 import { asMap, literalText, literalValue } from './yaml/shape.ts';
@@ -15,6 +17,7 @@ export const SPLIT_HINT = 'split the playbook; infra import --from folders/ID wr
 
 const IDENTIFIER = /^[A-Za-z_][A-Za-z0-9_]{0,63}$/;
 const MAX_KEY = 300;
+const KEY_FIELDS = ['key', 'id', 'name'];
 const INDEX = 'iter.index';
 const USES_INDEX = /\biter\W+index\b/;
 
@@ -103,6 +106,7 @@ function iterate(loop: Loop, outer: Iteration, context: RenderContext): readonly
   const renderer = new Renderer(context, outer);
   const value = renderer.lazy(loop.list, "A loop's list");
   if (value === undefined) return null;
+  if (isSecretList(value)) return renderer.refuseSecret(loop.list, "A loop's list", value) ?? null;
   if (typeof value !== 'object' || value === null) {
     const detail = `loop.in must be a list or a map, not ${JSON.stringify(value).slice(0, 60)}.`;
     const hint = value === null ? 'write [] or add `| default([], true)`' : null;
@@ -123,6 +127,15 @@ function iterate(loop: Loop, outer: Iteration, context: RenderContext): readonly
     sources,
     dependencies,
   }));
+}
+
+/** Only the workload's own secrets may ride along in a loop, and never as an element or its key. */
+function isSecretList(list: Rendered): boolean {
+  if (!holdsSecret(list)) return false;
+  if (list instanceof Secret || secretsIn(list).some(({ isWritten }) => !isWritten)) return true;
+  const keysOf = (element: Rendered) => [element, ...KEY_FIELDS.map((field) => memberAt(element, [field]))];
+  const keys = Array.isArray(list) ? unlessFailing(() => list.flatMap(keysOf)) : [];
+  return keys?.some((key) => key instanceof Secret) === true;
 }
 
 interface Element {
@@ -172,7 +185,7 @@ function distinctElements(list: readonly Json[], loop: Loop, { variables, findin
 /** The element if it is a scalar, else its `key`, `id` or `name`. */
 function keyOf(element: Json): Element['key'] {
   if (!isJsonObject(element)) return typeof element === 'object' ? null : { text: String(element), path: '' };
-  const field = ['key', 'id', 'name'].find((name) => typeof (element[name] ?? null) !== 'object');
+  const field = KEY_FIELDS.find((name) => typeof (element[name] ?? null) !== 'object');
   return field === undefined ? null : { text: String(element[field]), path: `.${field}` };
 }
 

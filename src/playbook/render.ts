@@ -1,15 +1,25 @@
 import { DiagnosticError, failure } from '../core/diagnostics.ts';
 import { didYouMean } from '../core/nearest.ts';
+import { isCollection, mapLeaves, type Rendered, type RenderedObject, Secret } from '../core/secret.ts';
 import type { Json, JsonObject, Reference, ReferenceLookup, Value, ValueObject } from '../core/value.ts';
-import { DeferredTemplate, deferred, isKnown, isMap, readReference, unknownOf } from '../core/value.ts';
+import { DeferredTemplate, deferred, isKnown, readReference, unknownOf } from '../core/value.ts';
+import { closePayload, lateSecret, sourceOfResult } from './late-secrets.ts';
 import { findText } from './positions.ts';
 import type { Budget } from './template/budget.ts';
-import { isTemplate } from './template/compiler.ts';
-import { evaluateTemplate, NeedsResult, type Operand, type Scope, visitPaths } from './template/evaluator.ts';
+import { isTemplate, type Template } from './template/compiler.ts';
+import {
+  evaluateTemplate,
+  NeedsResult,
+  type Operand,
+  readPaths,
+  type Scope,
+  visitPaths,
+} from './template/evaluator.ts';
 import { TemplateError } from './template/expression.ts';
 import { Missing, type Path } from './template/paths.ts';
+import { holdsSecret, markedSources, redacted, revealed, secretsIn, sourcesIn } from './template/secrecy.ts';
 import type { Variables } from './variables.ts';
-import type { Findings } from './yaml/findings.ts';
+import { Findings } from './yaml/findings.ts';
 import { positionText, scalarOf, type TreeNode } from './yaml/tree.ts';
 
 /** Variables of every playbook. No step can have these names. */
@@ -56,6 +66,10 @@ export class Renderer implements Scope {
   usesDeclared = false;
   /** Treats such results as unknown. */
   keepsReferences = false;
+  /** A template has given a secret. */
+  hasSecrets = false;
+  readonly isTracing: boolean;
+  readonly needsSecrets: boolean;
   readonly #context: RenderContext;
   readonly #loop: LoopVariables;
   readonly #unknown: Reference[] = [];
@@ -64,33 +78,71 @@ export class Renderer implements Scope {
   constructor(context: RenderContext, loop: LoopVariables = { iter: null, sources: [] }) {
     this.findings = context.findings;
     this.budget = context.variables.budget;
+    this.needsSecrets = context.variables.needsSecrets;
+    this.isTracing = context.variables.isTracing;
     this.#context = context;
     this.#loop = loop;
   }
 
-  value(node: TreeNode): Value | undefined {
-    return this.#render(node, true);
+  /** A value that may not hold a secret. */
+  value(node: TreeNode, what: string): Value | undefined {
+    const value = this.#render(node, true);
+    return value !== undefined && this.hasSecrets && holdsSecret(value)
+      ? this.refuseSecret(node, what, value)
+      : (value as Value);
   }
 
-  /** A missing `input` is empty. Null: an error was reported. */
+  /** A value with `***redacted***` for its secrets. */
+  shown(node: TreeNode): Value | undefined {
+    const value = this.#render(node, true);
+    return value !== undefined && this.hasSecrets ? redacted(value) : (value as Value);
+  }
+
+  /** A missing `input` is empty. Secrets are redacted. Null: an error was reported. */
   input(node: TreeNode | null, step: string): ValueObject | null {
+    const input = this.inputWithSecrets(node, step);
+    return (this.hasSecrets ? redacted(input) : input) as ValueObject | null;
+  }
+
+  inputWithSecrets(node: TreeNode | null, step: string): RenderedObject | null {
     if (node === null || scalarOf(node) === null) return {};
-    const value = this.value(node);
+    const value = this.#render(node, true);
     if (value === undefined) return null;
-    return isMap(value) ? value : this.findings.mustBe(`input of step "${step}"`, 'a mapping', node);
+    if (value instanceof Secret) return this.refuseSecret(node, 'A whole input', value) ?? null;
+    if (isCollection(value) && !Array.isArray(value)) return value as RenderedObject;
+    return this.findings.mustBe(`input of step "${step}"`, 'a mapping', node);
   }
 
   /** A value that must be known before anything runs. */
   static(node: TreeNode, what: string): Json | undefined {
-    const value = this.value(node);
+    const value = what === 'auth' ? this.#auth(node) : this.value(node, what);
     return value === undefined || isKnown(value) ? value : this.#refuseUnknown(node, what);
   }
 
-  /** Like `static`, but workload templates inside the value stay unevaluated. Read the value inside `attempt`. */
+  /**
+   * Like `static`, but a workload template inside the value fails only when it is read, which must be inside `attempt`.
+   * The value may hold secrets.
+   */
   lazy(node: TreeNode, what: string): Json | undefined {
     const before = this.#unknown.length;
     const value = this.#render(node, false);
-    return value === undefined || this.#unknown.length === before ? (value as Json) : this.#refuseUnknown(node, what);
+    if (value === undefined || this.#unknown.length === before) return value as Json;
+    return holdsSecret(value) ? this.refuseSecret(node, what, value) : this.#refuseUnknown(node, what);
+  }
+
+  /** Renders a node again with every variable of the environment as a secret. A template that fails gives null. */
+  trace(node: TreeNode): Rendered {
+    const variables = this.#context.variables.tracing;
+    return (
+      new Renderer({ ...this.#context, variables, findings: new Findings() }, this.#loop).#render(node, true) ?? null
+    );
+  }
+
+  refuseSecret(node: TreeNode, what: string, value: Rendered): undefined {
+    const detail = `${what} can't use the secret from ${sourcesIn(value).join(', ')}: it would be shown and recorded.`;
+    const hint = 'use a public value; if this one is no secret, rename it and keep it out of secret places';
+    this.findings.add('SECRET_MISPLACED', detail, node, { hint });
+    return undefined;
   }
 
   /** The node of a data file that gave a rendered node its value, else that node itself. */
@@ -125,17 +177,26 @@ export class Renderer implements Scope {
     return unknownOf([reference]);
   }
 
-  #render(node: TreeNode, isUsedWhole: boolean): Value | undefined {
+  /** The token goes to the transport alone. The other keys of `auth` are recorded. */
+  #auth(node: TreeNode): Value | undefined {
+    const auth = this.#render(node, true);
+    if (auth === undefined || !this.hasSecrets) return auth as Value;
+    const opened = mapLeaves(auth, (leaf, keys) => (keys.join() === 'token' ? (revealed(leaf) ?? null) : leaf));
+    return holdsSecret(opened) ? this.refuseSecret(node, 'auth', opened) : (opened as Value);
+  }
+
+  #render(node: TreeNode, isUsedWhole: boolean): Rendered | undefined {
     if (node.kind === 'scalar') {
       const text = node.value;
       if (typeof text !== 'string' || !isTemplate(text)) return text;
-      return this.attempt(node, () => this.#template(text, isUsedWhole));
+      const value = this.attempt(node, () => this.#template(text, isUsedWhole));
+      return this.isTracing ? (value ?? null) : this.#noteSecrets(value);
     }
     if (node.kind === 'list') {
       const items = node.items.map((item) => this.#render(item, isUsedWhole));
       return items.every((item) => item !== undefined) ? items : undefined;
     }
-    const members: Record<string, Value> = {};
+    const members: Record<string, Rendered> = {};
     let isComplete = true;
     for (const [key, entry] of node.entries) {
       const value = this.#render(entry.value, isUsedWhole);
@@ -145,19 +206,39 @@ export class Renderer implements Scope {
     return isComplete ? members : undefined;
   }
 
-  #template(text: string, isUsedWhole: boolean): Value {
+  #noteSecrets(value: Rendered | undefined): Rendered | undefined {
+    for (const { isWritten } of secretsIn(value)) {
+      this.hasSecrets = true;
+      this.#context.variables.hasWrittenSecret ||= isWritten;
+    }
+    return value;
+  }
+
+  #template(text: string, isUsedWhole: boolean): Rendered {
     const template = this.#context.variables.compiler.compile(text);
     try {
       const value = evaluateTemplate(template, this);
       if (isUsedWhole) this.budget.charge(value);
-      return value;
+      return this.#unknown.some(({ isPayload }) => isPayload) ? mapLeaves(value, closePayload) : value;
     } catch (error) {
       if (!(error instanceof NeedsResult)) throw error;
     }
+    return this.#defer(text, template);
+  }
+
+  /** The result is secret if any branch of the template has a secret. */
+  #defer(text: string, template: Template): Rendered {
     const from = this.#unknown.length;
     visitPaths(template, (name) => this.#isResult(name), this);
-    const later = new DeferredTemplate(text, (results) => this.#evaluateLater(text, results));
-    return deferred(later, this.#unknown.slice(from));
+    const refs = this.#unknown.slice(from);
+    const later = (results: ReferenceLookup) => this.#evaluateLater(text, results);
+    const variables = readPaths(template, (name) => !this.#isResult(name), this);
+    const marked = template.parts.flatMap((part) => (typeof part === 'string' ? [] : markedSources(part)));
+    const sources = [...sourcesIn(variables), ...marked];
+    if (sources.length === 0 && !refs.some(({ isPayload }) => isPayload))
+      return deferred(new DeferredTemplate(text, later), refs);
+    // The filter `secret` may hide any of the template's parts.
+    return lateSecret({ sources, refs, publicParts: marked.length > 0 ? null : [text, variables] }, later);
   }
 
   #evaluateLater(text: string, results: ReferenceLookup): Json | undefined {
@@ -168,7 +249,7 @@ export class Renderer implements Scope {
       return value instanceof Missing ? value : variables.hideTokens(value);
     };
     try {
-      return variables.run(new Set(), () => variables.evaluate(text, { lookup, budget: this.budget }));
+      return variables.run(new Set(), () => revealed(variables.evaluate(text, { lookup, budget: this.budget })));
     } catch (error) {
       if (error instanceof NeedsResult) return undefined;
       if (!(error instanceof TemplateError)) throw error;
@@ -180,7 +261,7 @@ export class Renderer implements Scope {
     return name === 'steps' || (!this.#context.variables.has(name) && this.#context.results.has(name));
   }
 
-  #variable(name: string, path: Path): Json | Missing {
+  #variable(name: string, path: Path): Operand {
     const { variables, results, executionId } = this.#context;
     const { iter, sources } = this.#loop;
     if (variables.has(name)) return variables.lookup(name, path);
@@ -190,7 +271,13 @@ export class Renderer implements Scope {
     // A map's key or a scalar element has no identity, so it is traced to its data file by its text.
     const source = typeof value === 'string' && variables.dataNodeAt(iter, path) === null && findText(sources, value);
     if (source) this.#reads.add(source);
-    return value;
+    return this.isTracing && !(value instanceof Missing) ? mapLeaves(value, (leaf) => this.#traceElement(leaf)) : value;
+  }
+
+  /** A loop's list is rendered already, so only its text shows that it came from a variable. */
+  #traceElement(leaf: Rendered): Rendered {
+    const source = typeof leaf === 'string' && this.#context.variables.environment.sourceOf(leaf);
+    return source ? Secret.of(String(leaf), source) : leaf;
   }
 
   #refuseUnknown(node: TreeNode, what: string): undefined {
@@ -204,7 +291,7 @@ export class Renderer implements Scope {
 function resultOf({ reference, declared }: ResolvedReference, results: ReferenceLookup): Operand {
   try {
     const value = declared ?? readReference(reference, results);
-    if (value !== undefined) return value;
+    if (value !== undefined) return reference.isPayload ? Secret.of(value, sourceOfResult(reference)) : value;
   } catch (error) {
     if (!(error instanceof DiagnosticError && error.diagnostics[0]?.code === 'TEMPLATE_UNDEFINED')) throw error;
     return new Missing(`the result of step ${reference.address} has no ${JSON.stringify(reference.path)}`);

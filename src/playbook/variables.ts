@@ -1,4 +1,7 @@
-import type { Json, JsonObject } from '../core/value.ts';
+import { type Rendered, Secret } from '../core/secret.ts';
+import { isPublicText, isSecretField } from '../core/secret-places.ts';
+import type { Json } from '../core/value.ts';
+import type { Environment } from './environment.ts';
 import { Budget } from './template/budget.ts';
 import type { TemplateCompiler } from './template/compiler.ts';
 import { evaluateTemplate, type Scope } from './template/evaluator.ts';
@@ -12,7 +15,7 @@ export interface VariableSources {
   readonly workload: TreeNode;
   /** The parsed files by name; null if the playbook has no `data`. */
   readonly data: MapNode | null;
-  readonly env: JsonObject;
+  readonly environment: Environment;
 }
 
 const USES_VARIABLE = /(?<![\w.])(?:workload|data|env)\s*[.[|}]/;
@@ -27,28 +30,46 @@ export class Variables implements Scope {
   readonly compiler: TemplateCompiler;
   readonly budget = new Budget();
   /** Removes tokens from the values that deferred templates read. The loader sets it once it knows the tokens. */
-  hideTokens: (value: Json) => Json = (value) => value;
-  readonly #origin: Origin;
-  readonly #roots = new Map<string, Json>();
+  hideTokens: <T extends Rendered>(value: T) => T = (value) => value;
+  readonly isTracing: boolean;
+  readonly needsSecrets: boolean;
+  readonly environment: Environment;
+  /** A secret is spelt out in the playbook or its workload, so their texts must not be stored. */
+  hasWrittenSecret = false;
+  readonly #sources: VariableSources;
+  #tracing: Variables | undefined;
+  readonly #roots = new Map<string, Rendered>();
   readonly #dataValues = new Map<TreeNode, Json>();
-  readonly #dataNodes = new Map<Json, TreeNode>();
+  readonly #dataNodes = new Map<Rendered, TreeNode>();
   /** The workload values under evaluation, outermost first. */
   readonly #open: string[] = [];
   /** The nodes of data files that the current template has read. */
   #reads = new Set<TreeNode>();
 
-  constructor({ origin, workload, data, env }: VariableSources, compiler: TemplateCompiler) {
+  constructor(sources: VariableSources, compiler: TemplateCompiler, isTracing = false) {
+    const { workload, data, environment } = sources;
     this.compiler = compiler;
-    this.#origin = origin;
-    this.#roots.set('workload', this.#workloadValue(workload, ['workload'])).set('env', env);
+    this.isTracing = isTracing;
+    this.needsSecrets = environment.needsSecrets;
+    this.environment = environment;
+    this.#sources = sources;
+    this.#roots.set('workload', this.#workloadValue(workload, ['workload'])).set('env', environment.values(isTracing));
     if (data !== null) this.#roots.set('data', this.#dataValue(data));
+  }
+
+  /** The same variables with all of `env` secret. A result's sources then tell which of them it came from. */
+  get tracing(): Variables {
+    this.#tracing ??= new Variables(this.#sources, this.compiler, true);
+    return this.#tracing;
   }
 
   has(name: string): boolean {
     return this.#roots.has(name);
   }
 
-  lookup(name: string, path: Path): Json | Missing {
+  lookup(name: string, path: Path): Rendered | Missing {
+    const standIn = name === 'env' && path.length === 1 && this.environment.standIn(String(path[0]), this.isTracing);
+    if (standIn) return standIn;
     const root = this.#roots.get(name);
     if (root !== undefined) return this.read(root, name, path);
     const hint = 'a workload value can use workload, env, and data if the playbook has `data:`';
@@ -56,18 +77,18 @@ export class Variables implements Scope {
   }
 
   /** Follows a path from a variable's value, and notes the node if it leads into a data file. */
-  read(root: Json, name: string, path: Path): Json | Missing {
+  read(root: Rendered, name: string, path: Path): Rendered | Missing {
     const node = this.dataNodeAt(root, path);
     if (node !== null) this.#reads.add(node);
     return follow(root, path, name, node);
   }
 
   /** The last node of a data file along a path. */
-  dataNodeAt(value: Json | undefined, path: Path): TreeNode | null {
+  dataNodeAt(value: Rendered | undefined, path: Path): TreeNode | null {
     if (value === undefined || !this.has('data')) return null;
     const node = this.#dataNodes.get(value);
     if (node !== undefined) return nodeAt(node, path);
-    return path[0] === undefined ? null : this.dataNodeAt(childOf(value, path[0]), path.slice(1));
+    return path[0] === undefined ? null : this.dataNodeAt(childOf(value as Json, path[0]), path.slice(1));
   }
 
   /** Runs one template within its budget, and collects in `reads` the nodes of data files that it reads. */
@@ -82,10 +103,10 @@ export class Variables implements Scope {
   }
 
   /** Evaluates a template in a scope that has no unknown values. */
-  evaluate(text: string, scope: Scope): Json {
+  evaluate(text: string, scope: Scope): Rendered {
     const value = evaluateTemplate(this.compiler.compile(text), scope);
     this.budget.charge(value);
-    return value as Json;
+    return value;
   }
 
   /** Aliases share one value, as they share one node. */
@@ -100,29 +121,34 @@ export class Variables implements Scope {
     return value;
   }
 
-  #workloadValue(node: TreeNode, path: Path): Json {
-    if (node.kind === 'scalar') return node.value;
+  #workloadValue(node: TreeNode, path: Path): Rendered {
+    if (node.kind === 'scalar') {
+      const value = secretByKey(node.value, path);
+      this.hasWrittenSecret ||= value instanceof Secret;
+      return value;
+    }
     const value = node.kind === 'list' ? [] : {};
     for (const [key, item] of childrenOf(node)) {
-      const text = item.kind === 'scalar' && item.origin === this.#origin ? String(item.value) : '';
-      const get = text.includes('{{') && this.#getter(text, item, formatPath([...path, key]));
+      const text = item.kind === 'scalar' && item.origin === this.#sources.origin ? String(item.value) : '';
+      const get = text.includes('{{') && this.#getter(text, item, [...path, key]);
       if (get) Object.defineProperty(value, key, { enumerable: true, get });
       else Reflect.set(value, key, this.#workloadValue(item, [...path, key]));
     }
     return value;
   }
 
-  #getter(text: string, node: TreeNode, name: string): () => Json {
+  #getter(text: string, node: TreeNode, path: Path): () => Rendered {
     const reads = new Set<TreeNode>();
-    let value: Json | undefined;
+    let value: Rendered | undefined;
     return () => {
-      if (value === undefined) value = this.run(reads, () => this.#workloadTemplate(text, node, name));
+      if (value === undefined)
+        value = this.run(reads, () => secretByKey(this.#workloadTemplate(text, node, formatPath(path)), path));
       for (const read of reads) this.#reads.add(read);
       return value;
     };
   }
 
-  #workloadTemplate(text: string, node: TreeNode, name: string): Json {
+  #workloadTemplate(text: string, node: TreeNode, name: string): Rendered {
     if (this.#open.includes(name)) {
       const circle = [...this.#open.slice(this.#open.indexOf(name)), name].join(' -> ');
       const detail = `Workload values refer to each other in a circle: ${circle}.`;
@@ -140,4 +166,12 @@ export class Variables implements Scope {
       this.#open.pop();
     }
   }
+}
+
+/** Makes a secret of a workload's `db_password`. Keys of labels, and of a map of secrets' names, say nothing. */
+function secretByKey(value: Rendered, path: Path): Rendered {
+  if (typeof value !== 'string' || !isSecretField(String(path.at(-1)))) return value;
+  const isForOtherTool = /\{\{.*\}\}/.test(value);
+  const isPublic = isPublicText(value) || /labels$|secret/i.test(String(path.at(-2)));
+  return isPublic || isForOtherTool ? value : Secret.of(value, formatPath(path));
 }

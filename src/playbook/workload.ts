@@ -1,3 +1,4 @@
+import { isNamedLikeSecret } from '../core/secret-places.ts';
 import type { PlanSource } from './files.ts';
 import type { Path } from './template/paths.ts';
 import { Findings } from './yaml/findings.ts';
@@ -26,7 +27,7 @@ export function readWorkload(own: MapNode | null, overrides: WorkloadOverrides, 
 }
 
 function applySet(workload: TreeNode, set: string, findings: Findings): TreeNode | null {
-  const refuse = (why: string) => findings.add('USAGE', `--set ${set} ${why}.`, null);
+  const refuse = (why: string) => findings.add('USAGE', `--set ${shownSet(set)} ${why}.`, null);
   const equals = set.indexOf('=');
   const path = equals === -1 ? null : parseSetPath(set.slice(0, equals).trim());
   if (path === null) return refuse('is not path=value, such as projects[0].id=acme');
@@ -37,16 +38,22 @@ function applySet(workload: TreeNode, set: string, findings: Findings): TreeNode
   return put(workload, inside, value) ?? refuse('leads through a value that is not a map, or past the end of a list');
 }
 
+function shownSet(set: string): string {
+  const [key = ''] = set.split('=', 1);
+  return key !== set && isNamedLikeSecret(key) ? `${key}=...` : set;
+}
+
 function parseSetValue(text: string, set: string, findings: Findings): TreeNode | null {
   if (text.trim() === '') return scalarNode(null, COMMAND_LINE);
   // A command line has no comments, anchors or tags: YAML would drop that part of the text.
   if (!/^\s*["'[{]/.test(text) && /(^|\s)#|^\s*[&!]/.test(text)) return scalarNode(text, COMMAND_LINE);
   const own = new Findings();
   const tree = readYaml(text, '--set', own);
-  for (const item of own.list()) if (item.severity === 'warning') findings.push(item);
+  for (const item of own.list()) if (item.severity === 'warning' && shownSet(set) === set) findings.push(item);
   if (tree !== null && !own.failed) return tree;
   const first = own.list().find((item) => item.severity === 'error');
-  const detail = `--set ${set}: the value is not valid YAML. ${first?.detail ?? ''}`.trim();
+  const why = shownSet(set) === set ? first?.detail : '';
+  const detail = `--set ${shownSet(set)}: the value is not valid YAML. ${why ?? ''}`.trim();
   return findings.add('USAGE', detail, null, { hint: 'quote it as YAML wants it: --set \'a="x: y"\'' });
 }
 

@@ -4,6 +4,7 @@ import { type Owned, stackName } from '../core/fold.ts';
 import { type Edges, reversed } from '../core/graph.ts';
 import type { Hold, Skip } from '../core/hold.ts';
 import type { ActionSpec, Declaration } from '../core/resource.ts';
+import { hideLike } from '../core/secret-places.ts';
 import { localAddress, type Step } from '../core/step.ts';
 import {
   displayObject,
@@ -290,7 +291,8 @@ function deleteStep(one: Teardown, dependsOn: readonly string[]): Step {
 /** A resource with a pending rename is deleted under its recorded name; a mere alias is spelt as the playbook has it. */
 function removalOf({ item: { catalogue, spec, declaration }, urn, owned, tombstone }: Teardown) {
   if (urn === null) return null;
-  const recorded = owned?.lastDesired ?? tombstone?.desired ?? displayObject(declaration.desired);
+  const declared = displayObject(declaration.desired);
+  const recorded = hideLike(owned?.lastDesired ?? tombstone?.desired ?? declared, [declared]);
   if (owned === null || owned.urn === urn || isRenamable(declaration) || !isJsonObject(recorded))
     return catalogue.removalOf(spec.resourceType, owned?.urn ?? urn, recorded);
   const identity = Object.entries(declaration.desired).filter(

@@ -4,7 +4,7 @@ import { type Owned, stackName } from '../core/fold.ts';
 import { countEach, FORMAT_VERSION, VERDICTS, type Verdict } from '../core/plan.ts';
 import type { DriftEntry, DriftReport } from '../core/reports.ts';
 import type { Declaration, Observation } from '../core/resource.ts';
-import type { Playbook } from '../core/step.ts';
+import type { Playbook, Step } from '../core/step.ts';
 import { displayObject, type Json } from '../core/value.ts';
 import { resolveAliases } from '../ownership/aliases.ts';
 import { contestedWarning } from '../ownership/claims.ts';
@@ -23,6 +23,7 @@ import { type DeclaredResource, declaredResources } from '../plan/live-steps.ts'
 import type { EnginePorts } from '../plan/ports.ts';
 import { findUndeclared, type Resolved } from '../plan/undeclared.ts';
 import { readTime } from '../playbook/scalars.ts';
+import { uncomparedSecrets, withSecretsOf } from './drift-secrets.ts';
 import { type ReportRequest, refuseUnknown, stackNotice } from './owned.ts';
 
 export interface DriftRequest extends ReportRequest, Pick<EnginePorts, 'otherPlaybooks'> {
@@ -61,9 +62,10 @@ export async function findDrift(request: DriftRequest): Promise<DriftReport> {
   const playbooks = playbook === null ? [] : [playbook];
   const ensured = playbooks.flatMap((one) => declaredResources(request, logged, one, sessions));
   const declared = await Promise.all(ensured.filter(({ item }) => isOfStack(item)).map(declaredSubject));
+  const stepOf = new Map(ensured.map(({ owned, item }) => [owned?.urn, item.step]));
   const owned = [...state.model.owned.values(), ...(request.overtaken ?? [])]
     .filter(isOfStack)
-    .map((item) => ownedSubject(request, logged, item, sessions));
+    .map((item) => ownedSubject(request, logged, item, sessions, stepOf.get(item.urn)));
   const selectors = [...request.targets, ...request.excludes].map((urn) => ({ urn, stack: stackName(stack) }));
   const questions = [...owned, ...declared, ...selectors].map((subject) => ({
     urn: subject.urn,
@@ -76,7 +78,7 @@ export async function findDrift(request: DriftRequest): Promise<DriftReport> {
   const checks = select(request, ownership, merge(ownership, owned, declared)).map(async (subject) => {
     const seen = await subject.observe();
     const id = seen.kind === 'present' ? seen.id : null;
-    remarks.set(subject.urn, remarksOn(subject, seen));
+    remarks.set(subject.urn, [...remarksOn(subject, seen), ...uncomparedSecrets(subject.urn, subject.desired, seen)]);
     if (subject.isOwned) return [compare(request, subject, seen)];
     if (subject.step !== null && !('why' in seen)) resolved.set(subject.step, { urn: subject.urn, id });
     // A resource that turns out to be owned under another URN is reported under that one.
@@ -105,9 +107,16 @@ export async function findDrift(request: DriftRequest): Promise<DriftReport> {
   };
 }
 
-function ownedSubject(request: DriftRequest, ownership: Ownership, owned: Owned, sessions: Sessions): Subject {
+function ownedSubject(
+  request: DriftRequest,
+  ownership: Ownership,
+  owned: Owned,
+  sessions: Sessions,
+  declaredBy?: Step,
+): Subject {
   const { urn, stack, step, resourceId } = owned;
-  const declaration = ownership.declarationOf(owned);
+  const fromFact = ownership.declarationOf(owned);
+  const declaration = fromFact && withSecretsOf(declaredBy, fromFact);
   const observe = async (): Promise<Observation> => {
     if (declaration === null) return { kind: 'unreadable', why: unknownKind(urn) };
     const opened = await openReader(request, stack, declaration);

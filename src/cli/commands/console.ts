@@ -39,7 +39,7 @@ async function evaluateAll(call: Call): Promise<ExitCode> {
 async function answer(expression: string, scope: RenderContext, { host, output }: Call): Promise<boolean> {
   const text = /^[^'"]*\{\{/.test(expression) ? expression : `{{ ${expression} }}`;
   const findings = new Findings();
-  const value = new Renderer({ ...scope, findings }).value(
+  const value = new Renderer({ ...scope, findings }).shown(
     scalarNode(text, { origin: new Origin('console', text), offset: 0 }),
   );
   const { hideTokens } = scope.variables;

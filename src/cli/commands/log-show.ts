@@ -1,7 +1,9 @@
 import type { Diagnostic } from '../../core/diagnostics.ts';
 import type { HistoryEntry } from '../../core/reports.ts';
-import { type ExactJson, isJsonObject } from '../../core/value.ts';
+import { hideCopies } from '../../core/secret-places.ts';
+import { type ExactJson, isJsonObject, type Json, type JsonObject } from '../../core/value.ts';
 import { type HasHistory, type HistoryRow, newestRows, startWindow, type Warn } from '../../eventlog/history.ts';
+import { Environment } from '../../playbook/environment.ts';
 import { renderDiagnostics } from '../../views/human/diagnostics.ts';
 import { renderHistory } from '../../views/human/log.ts';
 import { rowsDocument } from '../../views/json/reports.ts';
@@ -22,9 +24,11 @@ export async function showRows(call: Call): Promise<ExitCode> {
     const isFiltered = flags.stack !== null || flags.targets.length > 0;
     return limit === null || isFiltered ? filtered(log, flags, warn) : newestRows(parts, limit, warn);
   });
-  const entries: readonly HistoryEntry[] = rows.map(historyEntry);
-  for (const { item, target } of rows.map(({ entry }) => entry))
+  const entries: readonly HistoryEntry[] = historyEntries(rows, workspace.config.env);
+  for (const [index, { item }] of entries.entries()) {
+    const target = rows[index]?.entry.target;
     if (item.kind === 'fact') output.stream({ type: 'fact', provider_fact: item.fact, ...(target && { target }) });
+  }
   const title = entries.length === 0 ? 'There is no such row.\n' : '';
   const report = { diagnostics };
   await output.result(report, {
@@ -78,7 +82,22 @@ function isNamed({ urn, address }: { readonly urn: string; readonly address: str
   return urn === target || address === target || address?.startsWith(`${target}[`) === true;
 }
 
-export function historyEntry({ json, entry }: HistoryRow): HistoryEntry {
+/** An older row may have a secret variable's value in a place whose name does not tell. */
+export function historyEntries(rows: readonly HistoryRow[], env: JsonObject): readonly HistoryEntry[] {
+  const secrets = new Environment(env, false).secretTexts;
+  const entries = rows.map(historyEntry);
+  if (secrets.length === 0) return entries;
+  return entries.map(({ item, json, ...rest }) => ({
+    ...rest,
+    item:
+      item.kind === 'fact'
+        ? { ...item, fact: { ...item.fact, desired: hideCopies(item.fact.desired, secrets) } }
+        : item,
+    json: hideCopies(json as Json, secrets),
+  }));
+}
+
+function historyEntry({ json, entry }: HistoryRow): HistoryEntry {
   const { item, sequence, recordedAt } = entry;
   const actor = textMember(isJsonObject(json) ? json['actor'] : null, 'user');
   return { sequence, recordedAt, actor, item: shownItem(item, json), json };

@@ -13,7 +13,7 @@ import { CATALOGUES } from '../wiring/catalogues.ts';
 import { withLogs } from '../wiring/logs.ts';
 import { targetOf } from '../workspace/authority.ts';
 import { openWorkspace } from '../workspace/workspace.ts';
-import { historyEntry } from './log-show.ts';
+import { historyEntries } from './log-show.ts';
 
 export const command: CommandSpec = {
   operands: [['<urn>', 'the URN of the resource, current or former']],
@@ -24,12 +24,14 @@ export const command: CommandSpec = {
 
 async function why(call: Call): Promise<ExitCode> {
   const [urn = ''] = call.operands;
-  const report = await withLogs(call, await openWorkspace(call), async ({ log, parts }) => {
+  const workspace = await openWorkspace(call);
+  const report = await withLogs(call, workspace, async ({ log, parts }) => {
     const likeliest = targetOf(call.flags);
     const first = await log.read(likeliest);
     const others = await Promise.all(first.targets.filter((name) => name !== likeliest).map((name) => log.read(name)));
     const aliases = [first, ...others].flatMap(({ model }) => new Ownership(CATALOGUES, model).spellingsOf(urn));
-    return { entries: (await historyOf(parts, [urn, ...aliases])).map(historyEntry), diagnostics: first.diagnostics };
+    const rows = await historyOf(parts, [urn, ...aliases]);
+    return { entries: historyEntries(rows, workspace.config.env), diagnostics: first.diagnostics };
   });
   const { entries, diagnostics } = report;
   for (const { item } of entries)

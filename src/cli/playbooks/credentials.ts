@@ -2,7 +2,7 @@ import { type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
 import { didYouMean } from '../../core/nearest.ts';
 import type { AuthSpec, Playbook } from '../../core/step.ts';
 import type { CallerConfig } from '../../playbook/config/caller.ts';
-import type { TokenOf } from '../../playbook/secrets.ts';
+import type { TokenOf } from '../../playbook/tokens.ts';
 import type { Call } from '../run/call.ts';
 import { tokenInFile } from '../wiring/google.ts';
 

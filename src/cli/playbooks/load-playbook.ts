@@ -4,12 +4,14 @@ import { combinePlaybooks } from '../../core/step.ts';
 import { partialErrors } from '../../plan/prepare.ts';
 import { mentions } from '../../playbook/files.ts';
 import { type LoadSettings, loadPlaybooks } from '../../playbook/load.ts';
-import type { TokenOf } from '../../playbook/secrets.ts';
-import type { Call } from '../run/call.ts';
+import type { TokenOf } from '../../playbook/tokens.ts';
+import type { Call, VerbName } from '../run/call.ts';
 import { CATALOGUES, loadAllCatalogues } from '../wiring/catalogues.ts';
 import type { LoadedPlaybook } from '../workspace/workspace.ts';
 
 export type PlaybookInputs = Pick<LoadedPlaybook, 'config' | 'source' | 'options'>;
+
+const NEEDS_SECRETS: readonly VerbName[] = ['plan', 'apply', 'adopt', 'exec'];
 
 /** Loads the source's playbooks as one, and adds their data files to it. Throws DiagnosticError with every error. */
 export async function loadPlaybook(call: Call, { config, source, options }: PlaybookInputs, tokenOf: TokenOf) {
@@ -18,6 +20,7 @@ export async function loadPlaybook(call: Call, { config, source, options }: Play
     catalogues: CATALOGUES,
     allowedFolders: flags.allowPaths.map((path) => resolve(host.cwd, path)),
     env: config.env,
+    needsSecrets: NEEDS_SECRETS.includes(command),
     project: config.project,
     callerGuard: options.guard,
     executionId: command === 'exec' ? host.now() : null,

@@ -3,7 +3,7 @@ import { type Diagnostic, diagnostic, failure, throwErrors } from '../../core/di
 import { type GuardSpec, NO_GUARD } from '../../core/step.ts';
 import type { VerbOptions } from '../../plan/ports.ts';
 import { hasTexts, readNonEmptyFile, readPlaybookFiles, storableSource } from '../../playbook/files.ts';
-import { writtenTokens } from '../../playbook/secrets.ts';
+import { writtenTokens } from '../../playbook/tokens.ts';
 import { type Flags, flagWords } from '../flags.ts';
 import type { Host } from '../host/host.ts';
 import { applyCommandFor, asPlanned } from '../output/next-command.ts';

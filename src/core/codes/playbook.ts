@@ -94,6 +94,19 @@ export const PLAYBOOK = {
     'Two spellings of one input differ',
     'The step sets one input under two names, with different values. Keep one.',
   ),
+  SECRET_MISPLACED: entry(
+    'usage',
+    'A secret stands where it would be shown',
+    'Names, conditions, loops and the keys beside `input` are shown and recorded, and the inputs of Yandex steps reach a command line. docs/secrets.md says which values are secret.',
+  ),
+  SECRET_USED: note(
+    'A step uses a secret',
+    'The plan names where each secret comes from and where it goes, never its value.',
+  ),
+  SECRET_NOT_COMPARED: note(
+    'A secret is not compared',
+    'The log holds no secret. `drift` compares one only if it is given the playbook and the variable, and the cloud answers the value.',
+  ),
   STEP_SKIPPED: note(
     'A step is skipped',
     "The step is not run by infra: it is not a provider step, can't be reached, or was not selected.",

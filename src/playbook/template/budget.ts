@@ -1,4 +1,4 @@
-import type { Value } from '../../core/value.ts';
+import type { Rendered } from '../../core/secret.ts';
 import { exceeded } from './expression.ts';
 
 /** For one template. A step is a node evaluated or a list element touched. */
@@ -53,19 +53,19 @@ export class Budget {
   }
 
   /** Charges a template's result at its full size. This reads all of it, and so evaluates the workload templates in it. */
-  charge(value: Value): void {
+  charge(value: Rendered): void {
     const size = this.#sizeOf(value);
     this.#totalSteps += size;
     if (this.#totalSteps > MAX_TOTAL_STEPS)
       throw exceeded(`The playbook's templates produce more than ${MAX_TOTAL_STEPS} values.`);
   }
 
-  #sizeOf(value: Value): number {
+  #sizeOf(value: Rendered): number {
     if (typeof value === 'string') return 1 + (value.length >> 5);
     if (typeof value !== 'object' || value === null) return 1;
     const known = this.#sizes.get(value);
     if (known !== undefined) return known;
-    const size = Object.values(value).reduce<number>((sum, item) => sum + this.#sizeOf(item as Value), 1);
+    const size = Object.values(value).reduce<number>((sum, item) => sum + this.#sizeOf(item as Rendered), 1);
     this.#sizes.set(value, size);
     return size;
   }

@@ -1,25 +1,31 @@
-import { isUnknown, type Json, type Reference, unknownOf, type Value, type ValueObject } from '../../core/value.ts';
+import { isCollection, type Rendered, type RenderedObject, Secret } from '../../core/secret.ts';
+import { isUnknown, type Json, type Reference, type Unknown, unknownOf, type Value } from '../../core/value.ts';
 import type { Budget } from './budget.ts';
 import type { Template } from './compiler.ts';
 import { type Expression, invalid, partsOf, TemplateError } from './expression.ts';
 import { filterNamed } from './filters.ts';
 import { exact, numberOf, operatorNamed, toText, truthy, typeName } from './operators.ts';
 import { follow, Missing, type Path, type Segment } from './paths.ts';
+import { derive, holdsSecret, isSecretFilter, leavesSecretsClosed, markSecret, unlessFailing } from './secrecy.ts';
 
 /** Thrown when a filter, operator or condition needs a result that is not known yet. */
 export class NeedsResult extends Error {}
 
-export type Operand = Value | Missing;
+export type Operand = Rendered | Missing;
 
 /** The names that a template can use, and the work that it may do. */
 export interface Scope {
   readonly budget: Budget;
+  /** The result only serves to find the variables in it. Those that merely choose a value don't count. */
+  readonly isTracing?: boolean;
+  /** False: a secret may be empty or missing, and is then left without a value. */
+  readonly needsSecrets?: boolean;
   /** The value at a path below a variable or a step's result. Throws TemplateError for an unknown name. */
   lookup(name: string, path: Path): Operand;
 }
 
 /** The value may be or contain unknown values. Throws TemplateError or NeedsResult. */
-export function evaluateTemplate({ parts, whole }: Template, scope: Scope): Value {
+export function evaluateTemplate({ parts, whole }: Template, scope: Scope): Rendered {
   const values = parts.map((part) => (typeof part === 'string' ? part : defined(evaluate(part, scope))));
   return whole ? (values[0] ?? null) : concatenate(values, scope.budget);
 }
@@ -39,6 +45,23 @@ export function visitPaths(template: Template, isWanted: (root: string) => boole
   }
 }
 
+/** The values of the wanted paths in all branches of a template, as far as they can be read now. */
+export function readPaths(template: Template, isWanted: (root: string) => boolean, scope: Scope): readonly Rendered[] {
+  const read = (expression: Expression): readonly Rendered[] => {
+    let root = expression;
+    while (root.kind === 'member') root = root.object;
+    try {
+      if (root.kind === 'name' && isWanted(root.name))
+        return [unlessFailing(() => defined(member(expression, scope))) ?? null];
+    } catch (error) {
+      // A result chooses the key, so any member may be used.
+      if (!(error instanceof NeedsResult)) throw error;
+    }
+    return partsOf(expression).flatMap(read);
+  };
+  return template.parts.flatMap((part) => (typeof part === 'string' ? [] : read(part)));
+}
+
 function evaluate(expression: Expression, scope: Scope): Operand {
   scope.budget.steps(1);
   switch (expression.kind) {
@@ -51,55 +74,87 @@ function evaluate(expression: Expression, scope: Scope): Operand {
       return collection(expression.items.map((item) => defined(evaluate(item, scope))));
     case 'map':
       return mapLiteral(expression.entries, scope);
-    case 'unary': {
-      const value = known(evaluate(expression.operand, scope));
-      if (expression.operator === 'not') return !truthy(value);
-      return exact(numberOf(value, '`-`') * (expression.operator === '-' ? -1 : 1));
-    }
+    case 'unary':
+      return derive(`\`${expression.operator}\``, [known(evaluate(expression.operand, scope))], (value) =>
+        unary(expression.operator, value),
+      );
     case 'binary':
       return binary(expression, scope);
     case 'filter':
       return expression.name === 'default' ? withDefault(expression, scope) : filter(expression, scope);
-    case 'test': {
-      const operand = evaluate(expression.operand, scope);
-      if (!(operand instanceof Missing) && isUnknown(operand)) throw new NeedsResult();
-      const holds = expression.test === 'defined' ? !(operand instanceof Missing) : defined(operand) === null;
-      return holds !== expression.negate;
-    }
+    case 'test':
+      return test(expression, scope) !== expression.negate;
     case 'if': {
-      const branch = truthy(known(evaluate(expression.condition, scope))) ? expression.then : expression.otherwise;
-      return branch ? evaluate(branch, scope) : new Missing('the condition does not hold and there is no else');
+      const { condition, then, otherwise } = expression;
+      return choose(evaluate(condition, scope), scope, (holds) => {
+        const branch = holds ? then : otherwise;
+        return branch ? evaluate(branch, scope) : new Missing('the condition does not hold and there is no else');
+      });
     }
   }
 }
 
+function unary(operator: Of<'unary'>['operator'], value: Json): Json {
+  return operator === 'not' ? !truthy(value) : exact(numberOf(value, '`-`') * (operator === '-' ? -1 : 1));
+}
+
+/** Whether a secret is set is no secret. */
+function test(expression: Of<'test'>, scope: Scope): boolean {
+  const operand = evaluate(expression.operand, scope);
+  if (isPending(operand)) throw new NeedsResult();
+  if (expression.test === 'none') return defined(operand) === null;
+  return operand instanceof Secret ? operand.reveal() !== undefined : !(operand instanceof Missing);
+}
+
+/** A branch that a secret chose would give the secret away, so it is secret too. */
+function choose(operand: Operand, scope: Scope, branch: (holds: boolean) => Operand): Operand {
+  const condition = known(operand);
+  if (!(condition instanceof Secret)) return branch(truthy(condition));
+  const plain = condition.reveal();
+  if (plain === undefined && scope.isTracing !== true) return condition;
+  const chosen = branch(truthy(plain ?? null));
+  if (chosen instanceof Missing || scope.isTracing === true) return chosen;
+  return derive('A condition', [known(chosen), condition], (value) => value);
+}
+
+function isPending(operand: Operand): operand is Unknown {
+  return isUnknown(operand as Value);
+}
+
 type Of<K extends Expression['kind']> = Extract<Expression, { readonly kind: K }>;
 
-function defined(operand: Operand): Value {
+function defined(operand: Operand): Rendered {
   if (!(operand instanceof Missing)) return operand;
   const hint = operand.hint() ?? 'use `| default(...)` if the value is optional';
   throw new TemplateError('TEMPLATE_UNDEFINED', `${operand.what}.`, hint, operand.place);
 }
 
-/** Throws unless the whole value is known. */
-function known(operand: Operand): Json {
+/** Throws unless the whole value is known. A list or map may still hold secrets. */
+function known(operand: Operand): Json | Secret {
   const value = defined(operand);
-  if (isUnknown(value) || PARTLY_UNKNOWN.has(value as object)) throw new NeedsResult();
+  if (isPending(value) || PARTLY_UNKNOWN.has(value as object)) throw new NeedsResult();
   return value as Json;
 }
 
 /** The lists and maps that contain unknown values. Marking them saves searching every operand. */
 const PARTLY_UNKNOWN = new WeakSet<object>();
 
-function collection<T extends readonly Value[] | ValueObject>(value: T): T {
-  const items: readonly Value[] = Object.values(value);
-  if (items.some((item) => isUnknown(item) || PARTLY_UNKNOWN.has(item as object))) PARTLY_UNKNOWN.add(value);
+function collection<T extends readonly Rendered[] | RenderedObject>(value: T): T {
+  const items: readonly Rendered[] = Object.values(value);
+  if (items.some((item) => isPending(item) || PARTLY_UNKNOWN.has(item as object))) PARTLY_UNKNOWN.add(value);
   return value;
 }
 
-function mapLiteral(entries: Of<'map'>['entries'], scope: Scope): Value {
+function keyOf(expression: Expression, scope: Scope): Json {
+  const key = known(evaluate(expression, scope));
+  if (!(key instanceof Secret)) return key;
+  if (scope.isTracing === true) return key.reveal() ?? null;
+  throw invalid(`The secret from ${key.sources.join(', ')} can't be a key, because keys are shown.`);
+}
+
+function mapLiteral(entries: Of<'map'>['entries'], scope: Scope): Rendered {
   const pairs = entries.map(([key, value]) => {
-    const name = known(evaluate(key, scope));
+    const name = keyOf(key, scope);
     if (typeof name !== 'string' || name === '__proto__')
       throw invalid('A key of a map is a text (and not `__proto__`).');
     return [name, defined(evaluate(value, scope))] as const;
@@ -111,7 +166,7 @@ function member(expression: Expression, scope: Scope): Operand {
   const path: Segment[] = [];
   let root = expression;
   for (; root.kind === 'member'; root = root.object) {
-    const key = known(evaluate(root.property, scope));
+    const key = keyOf(root.property, scope);
     if (typeof key === 'string' || typeof key === 'number') path.unshift(key);
     else throw invalid(`A key in brackets is a text or a number, not ${typeName(key)}.`);
   }
@@ -123,24 +178,28 @@ function member(expression: Expression, scope: Scope): Operand {
 function binary(expression: Of<'binary'>, scope: Scope): Operand {
   const { operator } = expression;
   const left = evaluate(expression.left, scope);
-  if (operator === 'and' || operator === 'or') {
-    const decided = truthy(known(left)) === (operator === 'or');
-    return decided ? left : evaluate(expression.right, scope);
-  }
+  if (operator === 'and' || operator === 'or')
+    return choose(left, scope, (holds) => (holds === (operator === 'or') ? left : evaluate(expression.right, scope)));
   const right = evaluate(expression.right, scope);
   if (operator === '~') return concatenate([defined(left), defined(right)], scope.budget);
   if (operator === '+' && Array.isArray(left) && Array.isArray(right)) {
     scope.budget.steps(left.length + right.length);
     return collection([...left, ...right]);
   }
-  return operatorNamed(operator)(known(left), known(right), scope.budget);
+  const [first, second] = [known(left), known(right)];
+  const apply = (a: Json, b: Json) => operatorNamed(operator)(a, b, scope.budget);
+  const readsOnlyKeys = operator.endsWith('in') && isCollection(second) && !Array.isArray(second);
+  if (readsOnlyKeys && typeof first === 'string') return apply(first, second);
+  return derive(`\`${operator}\``, [first, second], apply);
 }
 
 /** Joins values into a text. References become parts of an unknown text. */
-function concatenate(values: readonly Value[], budget: Budget): Value {
+function concatenate(values: readonly Rendered[], budget: Budget): Rendered {
+  if (values.some(holdsSecret))
+    return derive('Joining text', values.map(known), (...plain) => plain.map((part) => toText(part, budget)).join(''));
   const parts: (string | Reference)[] = [];
   for (const value of values) {
-    if (!isUnknown(value)) addPart(parts, toText(known(value), budget));
+    if (!isPending(value)) addPart(parts, toText(known(value) as Json, budget));
     else if (value.parts === null) throw new NeedsResult();
     else for (const part of value.parts) addPart(parts, part);
   }
@@ -156,10 +215,35 @@ function addPart(parts: (string | Reference)[], part: string | Reference): void 
   else parts.push(part);
 }
 
-function filter({ name, operand, args }: Of<'filter'>, scope: Scope): Json {
+function filter(expression: Of<'filter'>, scope: Scope): Rendered {
+  const { name, operand } = expression;
+  if (isSecretFilter(expression)) return asSecret(expression, scope);
   const value = known(evaluate(operand, scope));
   const { apply, parameters } = filterNamed(name);
-  const values = new Map<string, Json>();
+  const args = argumentsOf(expression, parameters, scope);
+  const operands = [value, ...args.values()];
+  if (!operands.some(holdsSecret) || leavesSecretsClosed(name, value, args))
+    return apply(value as Json, args as ReadonlyMap<string, Json>, scope.budget);
+  return derive(`The filter ${name}`, operands, (plain, ...rest) =>
+    apply(plain, new Map([...args.keys()].map((key, index) => [key, rest[index] ?? null])), scope.budget),
+  );
+}
+
+function asSecret(expression: Of<'filter'>, scope: Scope): Secret {
+  const { name, operand } = expression;
+  if (name === 'secret') argumentsOf(expression, [], scope);
+  const read = () => known(evaluate(operand, scope));
+  const value = scope.needsSecrets === false ? unlessFailing(read) || undefined : read();
+  const secret = markSecret(value, operand);
+  if (value !== '' && value !== null) return secret;
+  throw invalid(
+    `The value from ${secret.sources.join(', ')} is a secret, and it is empty.`,
+    'give it a value, or leave it out',
+  );
+}
+
+function argumentsOf({ args }: Of<'filter'>, parameters: readonly string[] | null, scope: Scope) {
+  const values = new Map<string, Json | Secret>();
   for (const [index, argument] of args.positional.entries()) {
     const key = parameters === null ? String(index) : parameters[index];
     if (!key) throw invalid(`The filter takes ${parameters?.length} arguments, not ${args.positional.length}.`);
@@ -169,15 +253,21 @@ function filter({ name, operand, args }: Of<'filter'>, scope: Scope): Json {
     if (parameters !== null && !parameters.includes(key)) throw invalid(`The filter has no argument "${key}".`);
     values.set(key, known(evaluate(argument, scope)));
   }
-  return apply(value, values, scope.budget);
+  return values;
 }
 
 function withDefault({ operand: expression, args }: Of<'filter'>, scope: Scope): Operand {
   const operand = evaluate(expression, scope);
   const fallback = args.positional[0] ?? args.named.get('default_value');
   const emptyToo = args.positional[1] ?? args.named.get('boolean');
-  const replacesEmpty = emptyToo !== undefined && truthy(known(evaluate(emptyToo, scope)));
-  const absent = operand instanceof Missing || (replacesEmpty && !truthy(known(operand)));
-  if (!absent) return known(operand);
-  return fallback === undefined ? '' : evaluate(fallback, scope);
+  const replacement = () => (fallback === undefined ? '' : evaluate(fallback, scope));
+  return choose(emptyToo === undefined ? false : evaluate(emptyToo, scope), scope, (replacesEmpty) => {
+    if (operand instanceof Missing) return replacement();
+    const value = known(operand);
+    if (scope.isTracing === true && value instanceof Secret && value.reveal() === undefined) {
+      const other = replacement();
+      return other instanceof Secret ? other : value;
+    }
+    return replacesEmpty ? choose(value, scope, (isFilled) => (isFilled ? value : replacement())) : value;
+  });
 }

@@ -20,7 +20,7 @@ function filter(example: string, apply: Apply, parameters: Filter['parameters'] 
 const BY_KEY = ['case_sensitive', 'attribute'];
 const TEST = ['test', 'argument'];
 
-/** Every filter except `default`, which takes undefined values and so belongs to the evaluator. */
+/** Every filter except `default` and `secret`, which need more than JSON and so belong to the evaluator. */
 export const FILTERS: ReadonlyMap<string, Filter> = new Map(
   Object.entries({
     int: filter("'42' | int", (value, args) => toInteger(value) ?? fallback(value, args, 'whole number'), ['default']),

@@ -4,7 +4,7 @@ import { type Expression, exceeded, type FilterArguments, invalid } from './expr
 import { FILTERS } from './filters.ts';
 import { operatorNamed } from './operators.ts';
 
-const FILTER_NAMES = ['default', ...FILTERS.keys()];
+const FILTER_NAMES = ['default', 'secret', ...FILTERS.keys()];
 const CONSTANTS = new Map(
   Object.entries({ true: true, True: true, false: false, False: false, none: null, None: null }),
 );

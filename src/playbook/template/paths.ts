@@ -1,8 +1,10 @@
 import { didYouMean } from '../../core/nearest.ts';
+import { type Rendered, Secret } from '../../core/secret.ts';
 import { isJsonObject, type Json } from '../../core/value.ts';
 import type { Place } from '../yaml/tree.ts';
 import { TemplateError } from './expression.ts';
 import { typeName } from './operators.ts';
+import { derive } from './secrecy.ts';
 
 /** A key of a map or a position in a list. */
 export type Segment = string | number;
@@ -23,18 +25,26 @@ export class Missing {
 }
 
 /** Follows a path from a variable, or from the value of an expression if `variable` is null. */
-export function follow(base: Json, path: Path, variable: string | null, place: Place | null): Json | Missing {
+export function follow(base: Rendered, path: Path, variable: string | null, place: Place | null): Rendered | Missing {
   const upTo = (length: number) => formatPath([variable ?? 'value', ...path.slice(0, length)]);
   let current = base;
   for (const [index, key] of path.entries()) {
-    const next = childOf(current, key);
-    if (next === undefined) return missing(current, key, upTo(index), place);
+    if (current instanceof Secret) return followSecret(current, path.slice(index));
+    const next = childOf(current as Json, key);
+    if (next === undefined) return missing(current as Json, key, upTo(index), place);
     current = next;
   }
   if (variable === null || typeof current !== 'string' || !current.includes('{{')) return current;
   const detail = `${upTo(path.length)} is itself a template, which is not rendered here.`;
   const hint = "only the playbook's own workload can hold templates, and they can use only workload, data and env";
   throw new TemplateError('TEMPLATE_INVALID', detail, hint, place);
+}
+
+function followSecret(secret: Secret, path: Path): Rendered | Missing {
+  const plain = secret.reveal();
+  if (plain !== undefined && valueAt(plain, path) === undefined)
+    return new Missing(`the secret from ${secret.sources.join(', ')} has no ${formatPath(path)}`);
+  return derive('A key', [secret], (value) => valueAt(value, path) ?? null);
 }
 
 function missing(value: Json, key: Segment, where: string, place: Place | null): Missing {

@@ -37,6 +37,13 @@ export class Findings {
     if (!this.#items.has(key)) this.#items.set(key, item);
   }
 
+  /** For work that may have to start over. */
+  copy(): Findings {
+    const copy = new Findings();
+    for (const item of this.#items.values()) copy.push(item);
+    return copy;
+  }
+
   get failed(): boolean {
     return this.#failed;
   }

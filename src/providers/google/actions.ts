@@ -50,6 +50,7 @@ function actionsOf(definition: Kind): readonly (readonly [string, GoogleAction])
       isGrant: resource?.traits?.isGrant,
       waitsLong: typeof resource?.write === 'function' && resource.traits?.isGrant !== true,
       ...(action.generic === undefined ? {} : { generic: action.generic }),
+      ...(action.secrets === undefined ? {} : { secrets: action.secrets }),
       words: action.words ?? { noun: definition.noun, ...(action.kind === 'read' ? {} : definition.words) },
       inputKeys: [...new Set([...inputKeysOf(action.input), ...(action.expand?.keys ?? [])])],
       listKeys: action.expand?.keys,

@@ -5,7 +5,7 @@ import { type InputField, type LinkProblem, problem, readInput } from '../kit/in
 import type { ActionDefinition, LinkedStep, ParsedInput } from './define-resource.ts';
 
 /** An action of a kind that is written by hand, because its API has no plain create, get and delete. */
-interface ApiAction extends Pick<ActionDefinition, 'name' | 'kind' | 'input' | 'desired' | 'check'> {
+interface ApiAction extends Pick<ActionDefinition, 'name' | 'kind' | 'input' | 'desired' | 'check' | 'secrets'> {
   /** The inputs that Google never answers. */
   readonly writeOnly?: readonly string[];
 }
@@ -17,7 +17,7 @@ export function apiAction(fields: Declaration['fields'], action: ApiAction): Act
     const unfit = [...problems, ...modifierProblems(step, action)];
     return {
       desired: action.desired?.(values) ?? values,
-      options: { secrets: step.secrets ?? {} },
+      options: {},
       fields,
       problems: unfit.every(({ isFormat }) => isFormat) ? [...unfit, ...(action.check?.(values) ?? [])] : unfit,
     };

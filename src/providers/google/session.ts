@@ -1,6 +1,7 @@
 import { diagnostic } from '../../core/diagnostics.ts';
 import type { Observation } from '../../core/resource.ts';
-import { textAt } from '../../core/value.ts';
+import { hideLike } from '../../core/secret-places.ts';
+import { display, listAt, textAt } from '../../core/value.ts';
 import { about } from '../kit/linking.ts';
 import type { ReadSession, Resolution, Target } from '../lifecycle-provider.ts';
 import { actionNamed, kindOf } from './actions.ts';
@@ -19,7 +20,9 @@ export function openGoogleSession(reads: Reads): ReadSession {
       if (read === undefined) throw new TypeError(`${declaration.action.name} is no read`);
       const answer = await read(desired, reads);
       if (answer.kind === 'failed') return { kind: 'failed', why: about(declaration, answer.why) };
-      return { kind: 'done', resource: answer.value };
+      const models = listAt(declaration.options, 'secretModels').map(display);
+      const listed = models.length === 0 ? [] : Object.keys(answer.value).map((member) => ({ [member]: models }));
+      return { kind: 'done', resource: hideLike(answer.value, [...models, ...listed]) };
     },
     checkGuard: (guard, parents) => checkGuardLive(guard, parents, reads),
   };

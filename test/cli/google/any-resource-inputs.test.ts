@@ -75,7 +75,7 @@ it('sends a create_only field once and never compares it', async () => {
 });
 
 it.each([
-  ['rootPassword', (tool: object) => database('{{ env.DB }}', tool)],
+  ['rootPassword', (tool: object) => database('{{ env.DB }}', tool), ['hunter-1', 'hunter-3']],
   [
     'httpTarget.headers.Authorization',
     (tool: object) =>
@@ -85,8 +85,10 @@ it.each([
         { name: `${PROJECT}/locations/eu/jobs/j`, httpTarget: { headers: { Authorization: 'Bearer {{ env.DB }}' } } },
         { ...tool },
       ),
+    // Google answers a header, so a new value is seen without a new revision.
+    ['hunter-1', 'hunter-2', 'hunter-3'],
   ],
-])('sends %s on create and for a new revision, but never shows, stores or digests it', async (path, step) => {
+])('sends %s on create and for a new revision, but never shows, stores or digests it', async (path, step, sent) => {
   const cloud = await openProject();
   cloud.writeText('infra/config.yaml', 'expose_env: [DB]\n');
   const outputs: string[] = [];
@@ -107,7 +109,7 @@ it.each([
   await converge('hunter-2', 1);
   await converge('hunter-3', 2);
   await run('hunter-3', 'drift');
-  expect(JSON.stringify(cloud.emulator.requests).match(/hunter-\w+/g)).toEqual(['hunter-1', 'hunter-3']);
+  expect(JSON.stringify(cloud.emulator.requests).match(/hunter-\w+/g)).toEqual(sent);
   expect(outputs[0]).toContain(`${path}: write-only, not compared`);
   const files = readdirSync(cloud.folder, { recursive: true, encoding: 'utf8' }).filter((file) =>
     /\.jsonl?$/.test(file),

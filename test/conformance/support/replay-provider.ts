@@ -1,6 +1,7 @@
 import { diffFields, withCleared } from '../../../src/core/diff.ts';
 import { REDACTED } from '../../../src/core/redaction.ts';
 import type { WriteChange } from '../../../src/core/resource.ts';
+import { Secret } from '../../../src/core/secret.ts';
 import { DEFAULT_POLL } from '../../../src/core/step.ts';
 import {
   canonicalJson,
@@ -128,7 +129,7 @@ async function plan(recording: Recording, verb: string, input: JsonObject, given
     );
   const more = {
     modifiers: { version: recording.version, options },
-    secrets: Object.fromEntries(secretPaths(input).map((path) => [path, 'a-secret'])),
+    secrets: new Map(secretPaths(input).map((path) => [path, Secret.of('a-secret', 'env.SECRET')])),
   };
   const { declarations, diagnostics } = linked([stepOf('it', `${recording.kind}.${verb}`, input, more)]);
   const declaration = declarations.get('it');

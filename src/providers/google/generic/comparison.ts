@@ -1,6 +1,8 @@
 import type { Comparison, FieldDiff, FieldHistory, Leaf } from '../../../core/comparison.ts';
 import type { FieldMemory, Spelling } from '../../../core/facts.ts';
 import type { PresentObservation } from '../../../core/resource.ts';
+import { hideLike } from '../../../core/secret-places.ts';
+import { SOURCES } from '../../../core/secret-sources.ts';
 import {
   canonicalJson,
   displayObject,
@@ -14,8 +16,9 @@ import {
 } from '../../../core/value.ts';
 import { found } from '../observing.ts';
 import type { Reads } from '../reads.ts';
-import { type Decided, writeOnlyFields } from './edit.ts';
-import { withoutSecrets } from './live-secrets.ts';
+import type { DeclaredSecrets } from './declared-secrets.ts';
+import type { Decided } from './edit.ts';
+import { concealer } from './live-secrets.ts';
 import { type Lookups, withLookups } from './lookups.ts';
 import { merge } from './merge/merge.ts';
 import { type Finding, isChanged, type Merged, type MergeInput, ofKind } from './merge/place.ts';
@@ -34,6 +37,9 @@ export interface Past {
   /** The paths of cleared fields to which Google has given its default. */
   readonly defaulted?: readonly string[];
   readonly isWritten?: boolean;
+  readonly secrets?: DeclaredSecrets;
+  /** The `@sources` that the live resource got. Left out: the declared ones. */
+  readonly sources?: Json | undefined;
 }
 
 /** The merges behind comparisons. They hold live secrets, so they are kept out of everything that is printed. */
@@ -56,7 +62,8 @@ export async function compareLive(
   const { input, merged, actual } = await withLookups(resource, reads, (lookupsFor) => {
     const input = inputOf(resource, live.body, past, lookupsFor(live.body));
     const merged = merge(input);
-    return { input, merged, actual: actualOf(resource, input, merged) };
+    const sources = past.sources !== undefined && !input.isWritten && { [SOURCES]: past.sources };
+    return { input, merged, actual: { ...actualOf(resource, input, merged), ...sources } };
   });
   const decided = { input, merged, past, isRevised: resource.isRevised(actual) };
   const comparison = comparisonOf(resource, merged);
@@ -67,7 +74,8 @@ export async function compareLive(
     actual,
     etag: textAt(live.body, 'etag') || textAt(live.body, 'fingerprint') || null,
     comparison,
-    warnings: remarksOn(resource, decided),
+    comparedSecrets: [...(past.secrets?.compared ?? [])],
+    warnings: remarksOn(resource, decided, past.secrets?.compared ?? []),
     ...findObstacles(resource, decided),
   });
 }
@@ -83,7 +91,7 @@ function inputOf(resource: Resource, live: JsonObject, past: Past, lookups: Look
   const { recorded, history = null, droppedLabels = [], learned = [], defaulted = [], isWritten = false } = past;
   const applied = isJsonObject(recorded) ? recorded : undefined;
   const identity = Object.keys(desired).filter((key) => !(key in fields));
-  const hidden = secretPaths(resource, past);
+  const dropped = history?.memory?.dropped?.flatMap(({ path, secret }) => (secret ? path : [])) ?? [];
   return {
     schema,
     applied,
@@ -96,19 +104,14 @@ function inputOf(resource: Resource, live: JsonObject, past: Past, lookups: Look
     letGo: ['name', 'parent', ...identity, ...listOf(applied?.['@create_only']).map(String), ...defaulted],
     spellings: [...(history?.memory?.spellings ?? []), ...learned],
     canClear: (place) => canClear(resource, place),
-    conceal: (value, field) => withoutSecrets(value, field, hidden),
+    conceal: concealer(live, schema, {
+      models: [fields, hideLike(recorded ?? null, [fields])],
+      dropped,
+      texts: past.secrets?.texts ?? [],
+    }),
+    sameSecret: (keys, value) => past.secrets?.matches(keys, value),
     ...lookups,
   };
-}
-
-/** The places that no table marks, and where the step or a fact has had a secret. */
-function secretPaths({ fields, schema }: Resource, { recorded = null, history }: Past): string[] {
-  const declared = [fields, recorded].flatMap((values) => writeOnlyFields(values, schema));
-  const dropped = history?.memory?.dropped?.filter(({ secret }) => secret) ?? [];
-  return [
-    ...declared.filter((field) => !field.isWriteOnly && !field.isIn('unanswered')).map(({ path }) => path),
-    ...dropped.map(({ path }) => path.replace(/\[.*?\]/g, '')),
-  ];
 }
 
 /** The live side of the plan: the declared fields, and those that only the fact has. */

@@ -2,12 +2,14 @@ import { diagnostic } from '../../../core/diagnostics.ts';
 import { nearest } from '../../../core/nearest.ts';
 import type { ChangeContext, FieldRule } from '../../../core/resource.ts';
 import type { DeclaredResult, ResultShape } from '../../../core/result-shape.ts';
+import { SOURCES } from '../../../core/secret-sources.ts';
 import {
   isKnown,
   isUnknown,
   type JsonObject,
   objectOf,
   omit,
+  once,
   textAt,
   type Value,
   type ValueObject,
@@ -23,7 +25,7 @@ import { DELETION_GUARDS, holdsData } from './data-kinds.ts';
 import { withDataLoss } from './data-loss.ts';
 import { editOfFields, editToDigest, editToShow } from './edit.ts';
 import { Field } from './field.ts';
-import { withoutSecrets } from './live-secrets.ts';
+import { fieldsAlong, withoutSecrets } from './live-secrets.ts';
 import { lockOf } from './locks.ts';
 import { projectOf, relativeName, singular } from './names.ts';
 import { listMember, listResources, lookUp, observe } from './observe.ts';
@@ -135,7 +137,7 @@ function define(api: ApiKind): GenericDefinition {
     },
     containers: (_, desired) => containersOf(of(desired)),
     removal: (desired) => {
-      const { input, modifiers } = writtenAs(desired);
+      const { input, modifiers } = writtenAs(omit(desired, [SOURCES]));
       return { action: `google.${type}.delete`, input, tool: modifiers };
     },
     observe: async (target, reads) => {
@@ -146,8 +148,8 @@ function define(api: ApiKind): GenericDefinition {
     batchKey: (desired) => lockOf(of(desired)),
     batchLimit: () => 1,
     write: async (operation, writing) => {
-      const { Change } = await import('./write.ts');
-      return new Change(of(operation.desired), operation, writing).apply();
+      const { applyChange } = await import('./write.ts');
+      return applyChange(of(operation.desired), operation, writing);
     },
   };
 }
@@ -175,12 +177,12 @@ function actionsOf(api: ApiKind): ActionDefinition[] {
     },
     input: inputsOf(api, verb),
     declaredResults: verb === 'ensure' ? declaredResults(api) : [],
-    generic: { isWriteOnly: (path) => schemasOf(api).some((schema) => isWriteOnly(schema, path)) },
+    generic: marksOf(api),
     parse: (step) => {
       const { desired, problems } = parseStep(api, verb, step);
       const isValid = problems.every(({ isFormat }) => isFormat);
       const fields = isValid ? fieldRules(resourceOf(api, desired)) : {};
-      return { desired, problems, fields, options: { secrets: step.secrets ?? {} } };
+      return { desired, problems, fields, options: {} };
     },
     reparse: (desired) => parseStep(api, verb, writtenAs(desired)),
     request: (desired) => {
@@ -196,10 +198,16 @@ function schemasOf(api: ApiKind): Field[] {
   return api.versions.flatMap((version) => api.collections(version)).map((collection) => new Field(collection));
 }
 
-function isWriteOnly(field: Field, [key, ...rest]: readonly string[]): boolean {
-  return (
-    field.isWriteOnly || (key !== undefined && isWriteOnly(field.type === 'list' ? field.item : field.at(key), rest))
-  );
+/** A field's mark holds for all that is inside it. */
+function marksOf(api: ApiKind): NonNullable<ActionDefinition['generic']> {
+  const fieldsAt = once((path) => schemasOf(api).flatMap((schema) => fieldsAlong(schema, path.split('\n'))));
+  const has = (isMarked: (field: Field) => boolean) => (keys: readonly string[]) =>
+    fieldsAt(keys.join('\n')).some(isMarked);
+  return {
+    isWriteOnly: has((field) => field.isWriteOnly),
+    isSecret: has((field) => field.isSecret),
+    refusesLiteral: has((field) => field.refusesLiteral),
+  };
 }
 
 function declaredResults(api: ApiKind): DeclaredResult[] {
@@ -258,7 +266,10 @@ async function list(resource: Resource, reads: Reads): Promise<Answer<JsonObject
 
 /** No field is `fixed` here: the observation reports fixed fields, at any depth, as blockers. */
 function fieldRules({ desired, fields, schema }: Resource): Record<string, FieldRule> {
-  const rules = Object.keys(desired).map((key) => [key, key in fields || key === REVISION ? 'mutable' : 'identity']);
+  const rules = Object.keys(desired).map((key) => [
+    key,
+    key in fields || key === REVISION || key === SOURCES ? 'mutable' : 'identity',
+  ]);
   return { ...Object.fromEntries(rules), ...(schema.at('labels').type === 'map' ? { labels: 'merged' } : {}) };
 }
 

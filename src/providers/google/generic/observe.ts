@@ -6,6 +6,7 @@ import type { Target } from '../../lifecycle-provider.ts';
 import { ABSENT, invisible, isInsidePending, placeUnknown, unreadable } from '../observing.ts';
 import type { Answer, Reads } from '../reads.ts';
 import { compareLive, hasDeclaredKey } from './comparison.ts';
+import { DeclaredSecrets, sentSources } from './declared-secrets.ts';
 import { projectNumber, withLookups } from './lookups.ts';
 import { writeOnlyNotes } from './remarks.ts';
 import { getRequest, type Live, listRequest, ownWrite } from './requests.ts';
@@ -122,7 +123,8 @@ export async function observe(resource: Resource, target: Target, reads: Reads):
       if (foreign !== null) return unreadable(failedRead(foreign), target);
       const { recorded, history, declaration } = target;
       const past = { recorded, history, droppedLabels: droppedKeys(declaration.fields, 'labels') };
-      const seen = await compareLive(resource, lookup.live, past, reads);
+      const secrets = { secrets: new DeclaredSecrets(resource, target), sources: sentSources(resource, target) };
+      const seen = await compareLive(resource, lookup.live, { ...past, ...secrets }, reads);
       return target.forDelete ? { ...seen, warnings: [], blockers: deleteBlockers(resource) } : seen;
     }
   }

@@ -6,18 +6,29 @@ import { valueAt } from './requests.ts';
 import type { Resource } from './resource.ts';
 
 /** The warnings and notes about a live resource. None of them blocks its step. */
-export function remarksOn(resource: Resource, { input, merged: { findings } }: Decided): Diagnostic[] {
+export function remarksOn(
+  resource: Resource,
+  { input, merged: { findings } }: Decided,
+  comparedSecrets: Iterable<string>,
+): Diagnostic[] {
   return [
     ...failedState(resource, input.live),
     ...ofKind(findings, 'dropped').flatMap(droppedWarning),
     ...ofKind(findings, 'yielded').flatMap(movedNote),
     ...unlistedWarning(findings),
-    ...writeOnlyNotes(resource, input.live, input.applied !== undefined),
+    ...writeOnlyNotes(resource, input.live, input.applied !== undefined, [...comparedSecrets]),
   ];
 }
 
-export function writeOnlyNotes({ fields, schema }: Resource, live: JsonObject = {}, hasFact = false): Diagnostic[] {
+export function writeOnlyNotes(
+  { fields, schema }: Resource,
+  live: JsonObject = {},
+  hasFact = false,
+  comparedSecrets: readonly string[] = [],
+): Diagnostic[] {
+  const compared = comparedSecrets.map((path) => path.replace(/\.\d+(?=\.|$)/g, ''));
   const details = writeOnlyFields(fields, schema)
+    .filter(({ path }) => !compared.includes(path))
     .filter((field) => field.isSecret || valueAt(live, field.path) === undefined)
     .map((field) => {
       const isRecorded = hasFact && !field.isSecret && (field.isWriteOnly || field.isIn('unanswered'));

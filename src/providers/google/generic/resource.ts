@@ -1,8 +1,11 @@
+import { SOURCES } from '../../../core/secret-sources.ts';
 import {
   canonicalJson,
+  display,
   displayObject,
   isKnown,
   type JsonObject,
+  jsonEquals,
   objectOf,
   scalarText,
   sha256Hex,
@@ -104,9 +107,11 @@ export class Resource {
     return this.rules.singleton?.(this.name) ?? (create === undefined && update !== undefined);
   }
 
-  /** Whether the step has a new `revision`, which sends its write-only fields again. */
+  /** Whether the step has a new `revision` or a new secret version, which sends its write-only fields again. */
   isRevised(actual: JsonObject): boolean {
-    return REVISION in this.desired && this.desired[REVISION] !== actual[REVISION];
+    return [REVISION, SOURCES].some(
+      (key) => key in this.desired && !jsonEquals(display(this.desired[key] ?? null), actual[key]),
+    );
   }
 
   /** The fields that find the resource in a list. Empty if it has a name. */

@@ -1,12 +1,11 @@
 import { type Diagnostic, diagnostic } from '../../../core/diagnostics.ts';
 import { REDACTED } from '../../../core/redaction.ts';
-import { isJsonObject, type Json, type JsonObject, objectOf, sha256Hex } from '../../../core/value.ts';
+import { sha256Hex } from '../../../core/value.ts';
 import type { WriteOperation } from '../../lifecycle-provider.ts';
 import type { ApiRequest, Writing } from '../define-resource.ts';
 import { looksWithin } from '../observing.ts';
 import type { ApiFailure } from '../transport/client.ts';
 import type { OperationReader, Sent } from '../transport/operations.ts';
-import { scrub } from '../transport/vendor-text.ts';
 import { BusyWait } from '../writes/busy.ts';
 import { resume, send, waitToResend } from '../writes/writing.ts';
 import { isOperationPath, operationReader } from './operations.ts';
@@ -22,7 +21,7 @@ type Reread = (before: Live) => Promise<Live | Diagnostic>;
 
 const answeredAtOnce: OperationReader = (_, body) => ({ kind: 'ok', body });
 
-/** Sends the requests of one step and waits for their operations. It alone knows the step's secrets. */
+/** Sends the requests of one step and waits for their operations. */
 export class Sender {
   /** The requests that Google has carried out. */
   readonly done: ApiRequest[] = [];
@@ -30,32 +29,12 @@ export class Sender {
   readonly #operation: WriteOperation;
   readonly #writing: Writing;
   readonly #reread: Reread;
-  readonly #secrets: JsonObject;
 
   constructor(resource: Resource, operation: WriteOperation, writing: Writing, reread: Reread) {
     this.#resource = resource;
     this.#operation = operation;
     this.#writing = writing;
     this.#reread = reread;
-    this.#secrets = objectOf(operation.declaration.options['secrets']);
-  }
-
-  /** Declared or observed values, with each secret back in its place. */
-  withSecrets(values: JsonObject): JsonObject {
-    const restore = (value: Json, path: readonly string[]): Json => {
-      if (value === REDACTED) return this.#secrets[path.join('.')] ?? value;
-      if (Array.isArray(value)) return value.map((item, index) => restore(item, [...path, String(index)]));
-      if (!isJsonObject(value)) return value;
-      return Object.fromEntries(Object.entries(value).map(([key, item]) => [key, restore(item, [...path, key])]));
-    };
-    return objectOf(restore(values, []));
-  }
-
-  /** Google's refusals may quote a value. A long one is cut short and rewrapped, so its lines count as secrets too. */
-  scrub(why: Diagnostic): Diagnostic {
-    const secrets = Object.values(this.#secrets).map(String);
-    const forms = secrets.flatMap((secret) => [secret, JSON.stringify(secret).slice(1, -1), ...secret.split(/\s+/)]);
-    return { ...why, detail: scrub(why.detail, forms), hint: why.hint && scrub(why.hint, forms) };
   }
 
   /** Repeats a refused request while Google is busy, or while this run's changes propagate. */

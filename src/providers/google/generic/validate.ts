@@ -48,7 +48,7 @@ export class Validator {
   value(value: Value, field: Field, path: Path): Value {
     if (value === null || value === REDACTED) return value;
     if (field.refusesLiteral && value !== '') {
-      const detail = `${quote(path)} is a secret, so its value must come from the environment.`;
+      const detail = `${quote(path)} is a secret, so its value must come from the environment or from a secret version.`;
       const hint = 'write "{{ env.NAME }}", and list NAME under expose_env in your config.yaml';
       return this.report('INVALID_VALUE', path, detail, hint);
     }

@@ -10,11 +10,14 @@ import type { Reads } from '../reads.ts';
 import type { ApiFailure } from '../transport/client.ts';
 import type { Unfinished } from '../transport/operations.ts';
 import { backoff } from '../transport/retry.ts';
+import { type OpenSecrets, openSecrets } from '../transport/secrets.ts';
 import { done, failed, noop, partlyDone, uncertain, unfinished } from '../writes/results.ts';
 import { freshReads, SHORT_LOOKS_MS, sleep } from '../writes/writing.ts';
 import { compareLive, mergeBehind } from './comparison.ts';
+import { DeclaredSecrets } from './declared-secrets.ts';
 import { editToSend } from './edit.ts';
 import { Lessons } from './lessons.ts';
+import { liveSecrets } from './live-secrets.ts';
 import { canRestore, inOtherProject, type Lookup, lookUp, withProjectNumber } from './observe.ts';
 import { createWrite, deleteWrite, type Live, ownWrite, setAfterCreate } from './requests.ts';
 import { Resource } from './resource.ts';
@@ -27,12 +30,23 @@ const MAX_TRIES = 4;
 type Read = Exclude<Lookup, { live: Live }> | { readonly kind: 'deleted'; readonly live: Live } | Found;
 type Found = { readonly kind: 'found'; readonly live: Live; readonly seen: PresentObservation };
 
+export async function applyChange(
+  resource: Resource,
+  operation: WriteOperation,
+  writing: Writing,
+): Promise<WriteResult> {
+  const secrets = await openSecrets(operation, writing);
+  if (secrets.kind === 'failed') return failed(operation, secrets.why);
+  return new Change(resource, operation, writing, secrets.value).apply();
+}
+
 /** One planned change of a generic resource, from its first request to the read that confirms it. */
-export class Change {
+class Change {
   readonly #resource: Resource;
   readonly #operation: WriteOperation;
   readonly #writing: Writing;
   readonly #sender: Sender;
+  readonly #secrets: OpenSecrets;
   /** The resource with its secrets, to build requests from. */
   readonly #toSend: Resource;
   readonly #lessons: Lessons;
@@ -40,13 +54,18 @@ export class Change {
   #name: string;
   #lastSeen: PresentObservation | null;
 
-  constructor(resource: Resource, operation: WriteOperation, writing: Writing) {
+  constructor(resource: Resource, operation: WriteOperation, writing: Writing, secrets: OpenSecrets) {
+    this.#secrets = secrets;
     this.#resource = resource;
     this.#operation = operation;
     this.#writing = writing;
     this.#sender = new Sender(resource, operation, writing, (live) => this.#readAfterWait(live));
-    this.#toSend = new Resource(resource.collection, this.#sender.withSecrets(displayObject(resource.desired)));
-    this.#lessons = new Lessons(operation.observation === null ? {} : mergeBehind(operation.observation).past);
+    this.#toSend = new Resource(resource.collection, secrets.fill(displayObject(resource.desired)));
+    this.#lessons = new Lessons(
+      operation.observation === null
+        ? { secrets: new DeclaredSecrets(resource, operation) }
+        : mergeBehind(operation.observation).past,
+    );
     this.#name = operation.observation?.id ?? resource.name;
     this.#lastSeen = operation.observation;
   }
@@ -54,7 +73,7 @@ export class Change {
   async apply(): Promise<WriteResult> {
     const result = await this.#run();
     if (result.kind === 'done' || result.kind === 'noop') return result;
-    const stopped = { ...result, why: about(this.#operation.declaration, this.#sender.scrub(result.why)) };
+    const stopped = { ...result, why: about(this.#operation.declaration, this.#scrub(result.why)) };
     if (this.#sender.done.length === 0 || this.#lastSeen === null || this.#operation.change === 'delete')
       return stopped;
     // The stack owns a resource that it has half made.
@@ -62,6 +81,11 @@ export class Change {
       ...partlyDone(stopped, this.#sender.done, this.#lastSeen.actual),
       memory: this.#lastSeen.comparison?.memory,
     };
+  }
+
+  #scrub(why: Diagnostic): Diagnostic {
+    const { live = {}, applied = {} } = this.#lastSeen === null ? {} : mergeBehind(this.#lastSeen).input;
+    return this.#secrets.scrub(why, [...liveSecrets(live, this.#resource.schema, { models: [applied] }).values()]);
   }
 
   async #run(): Promise<WriteResult> {

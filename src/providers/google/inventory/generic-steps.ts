@@ -5,6 +5,7 @@ import { GENERIC_KINDS } from '../actions.ts';
 import { mayOmitName } from '../generic/collections.ts';
 import type { GenericDefinition } from '../generic/definition.ts';
 import type { Field } from '../generic/field.ts';
+import { withoutSecrets } from '../generic/live-secrets.ts';
 import { parseStep, writtenAs } from '../generic/parse.ts';
 import { filtered } from '../generic/requests.ts';
 import { Resource } from '../generic/resource.ts';
@@ -21,6 +22,7 @@ import {
   type Survey,
   UNDECLARABLE,
 } from './listing.ts';
+import { leaveOutSecrets } from './without-secrets.ts';
 
 /** Members that Google fills in, although the API documents don't mark them as output only. */
 const BOOKKEEPING = /^(?:etag|selfLink|(?:\w+F|f)ingerprint|effectiveTime)$/;
@@ -31,21 +33,21 @@ const TOP_TIMES = ['createTime', 'updateTime', 'creationTime', 'timeCreated', 'u
 const NUMBERED = /^\w{2,}\/\d+$/;
 
 export function listedGeneric(kind: GenericDefinition, found: readonly Found[]): Listed {
-  const resources = found.map(({ name, body }) => ({
+  const resources = found.map(({ name, body, list }) => ({
     id: name,
     name: titleOf(name, body),
-    labels: labelsOf(body),
+    labels: labelsOf(objectOf(withoutSecrets({ labels: body['labels'] ?? {} }, list.schema))),
     status: textAt(body, 'state') || textAt(body, 'status') || UNKNOWN_STATUS,
   }));
   const drafts = found.map((item) => {
-    const fields = fieldsOf(kind, item);
+    const { fields, places } = leaveOutSecrets(fieldsOf(kind, item));
     const byKey = withoutName(item, fields);
-    return { item, fields, byKey, urn: byKey && new Resource(item.list.collection, byKey).urn };
+    return { item, fields, places, byKey, urn: byKey && new Resource(item.list.collection, byKey).urn };
   });
   const byUrn = groupBy(drafts, ({ urn }) => urn);
   // Two resources with the same natural key can only be told apart by their names.
-  const steps = drafts.map(({ item, fields, byKey, urn }) =>
-    stepOf(kind, item, byKey !== null && byUrn.get(urn)?.length === 1 ? byKey : { name: item.name, ...fields }),
+  const steps = drafts.map(({ item, fields, places, byKey, urn }) =>
+    stepOf(kind, item, byKey !== null && byUrn.get(urn)?.length === 1 ? byKey : { name: item.name, ...fields }, places),
   );
   return { resources, steps };
 }
@@ -89,6 +91,7 @@ function stepOf(
   { api, type, noun }: GenericDefinition,
   { name, body, above, home }: Found,
   desired: JsonObject,
+  secretPlaces: readonly string[],
 ): ListedStep | Omission {
   if (api.rules.isBuiltIn?.(body, above) ?? api.rules.singleton?.(name))
     return { why: 'resources that Google creates itself', what: name };
@@ -112,7 +115,10 @@ function stepOf(
     action: `google.${type}.ensure`,
     input,
     tool: modifiers,
-    notes: problems.map(({ detail }) => `Left as it is: ${detail}`),
+    notes: [
+      ...problems.map(({ detail }) => `Left as it is: ${detail}`),
+      ...secretPlaces.map((place) => `Left as it is: ${place} is secret. To manage it, take it from env.`),
+    ],
   };
 }
 

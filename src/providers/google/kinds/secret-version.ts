@@ -9,8 +9,8 @@ import {
   type Json,
   type JsonObject,
   mapAt,
-  objectOf,
   omit,
+  scalarText,
   textAt,
   type ValueObject,
 } from '../../../core/value.ts';
@@ -31,7 +31,7 @@ import { projectField } from '../inputs.ts';
 import { projectUrn } from '../names.ts';
 import { ABSENT, afterFailedRead, found, isInsidePending, placeUnknown } from '../observing.ts';
 import type { Reads } from '../reads.ts';
-import { done } from '../writes/results.ts';
+import { done, failed } from '../writes/results.ts';
 
 const TYPE = 'secretmanager.secrets.versions';
 const URN = 'google:secretmanager:secrets.versions:';
@@ -74,7 +74,7 @@ export const kind: ResourceDefinition = {
       name: `${TYPE}.ensure`,
       kind: 'ensure',
       input: INPUT,
-      writeOnly: ['data'],
+      secrets: { inputs: ['data'], hasPayload: true },
       desired: desiredOf,
       check: (values) => [...nameProblems(values), ...payloadProblems(values)],
     }),
@@ -82,7 +82,7 @@ export const kind: ResourceDefinition = {
       name: `${TYPE}.delete`,
       kind: 'delete',
       input: INPUT,
-      writeOnly: ['data'],
+      secrets: { inputs: ['data'] },
       desired: (values) => omit(desiredOf(values), ['generate', 'data', 'revision']),
       check: nameProblems,
     }),
@@ -251,8 +251,8 @@ function waysOn({ desired }: Target): string {
   return `Change "revision" to add a version. To take over the newest enabled one: infra forget ${kind.urn(desired)}`;
 }
 
-function payloadOf({ desired, declaration }: WriteOperation): string {
-  if ('data' in desired) return textAt(objectOf(declaration.options['secrets']), 'data') || textAt(desired, 'data');
+function payloadOf(desired: ValueObject): string {
+  if ('data' in desired) return scalarText(display(desired['data']));
   const length = Number(mapAt(desired, 'generate')['length'] ?? DEFAULT_LENGTH);
   return Array.from({ length }, () => ALPHABET[randomInt(ALPHABET.length)]).join('');
 }
@@ -262,7 +262,11 @@ async function write(operation: WriteOperation, writing: Writing): Promise<Write
   const checked = new CheckedWrite(operation, writing);
   const { change, desired, observation } = operation;
   if (change === 'delete') return checked.conclude(await checked.send(disabling(operation)), observe);
-  const sent = await checked.send(addition(desired, Buffer.from(payloadOf(operation)).toString('base64')));
+  const { openSecrets } = await import('../transport/secrets.ts');
+  const secrets = await openSecrets(operation, writing);
+  if (secrets.kind === 'failed') return failed(operation, secrets.why);
+  const payload = payloadOf(secrets.value.fill(displayObject(desired)));
+  const sent = await checked.send(addition(desired, Buffer.from(payload).toString('base64')));
   const added = versionOf(secretOf(desired), sent.kind === 'ok' ? (sent.body ?? {}) : {});
   if (added.number > 0) return done(added);
   return checked.conclude(sent, async (target, reads) => {

@@ -1,7 +1,9 @@
 import type { Diagnostic } from '../../../core/diagnostics.ts';
+import { REDACTED } from '../../../core/redaction.ts';
 import type { Declaration, FormatStrictness, LinkResult } from '../../../core/resource.ts';
+import { SOURCES, sourcesOf } from '../../../core/secret-sources.ts';
 import type { Step } from '../../../core/step.ts';
-import { isUnknown, mapAt, textAt, type Value, type ValueObject } from '../../../core/value.ts';
+import { displayObject, isUnknown, mapAt, omit, textAt, type Value, type ValueObject } from '../../../core/value.ts';
 import { type LinkProblem, readInput } from '../../kit/inputs.ts';
 import { type DraftResult, draftAll, stepDiagnostic } from '../../kit/linking.ts';
 import { actionNamed, type GoogleAction } from '../actions.ts';
@@ -27,7 +29,19 @@ export function link(
   const order = new Order(drafts, places);
   const urns = urnsOf(drafts, places);
   const declarations = drafts.map((draft) => declare(draft, urns.get(draft) ?? null, places, order));
-  return { declarations: new Map(declarations.map((one) => [one.address, one])), diagnostics };
+  return { declarations: new Map(withSecretModels(declarations).map((one) => [one.address, one])), diagnostics };
+}
+
+/** A read must hide what other steps declare as secret in resources of its kind. */
+function withSecretModels(declarations: readonly Declaration[]): readonly Declaration[] {
+  const holders = declarations.filter(({ secrets }) => secrets !== undefined);
+  if (holders.length === 0) return declarations;
+  return declarations.map((one) => {
+    if (one.action.kind !== 'read') return one;
+    const ofKind = holders.filter(({ action }) => action.resourceType === one.action.resourceType);
+    const secretModels = ofKind.map(({ desired }) => omit(displayObject(desired), ['name']));
+    return { ...one, options: { ...one.options, secretModels } };
+  });
 }
 
 type ParsedStep = Omit<Draft, 'project' | 'folderReference'>;
@@ -36,10 +50,35 @@ function parseStep(step: Step, strictness: FormatStrictness): DraftResult<Parsed
   const named = actionNamed(step.action);
   if (named === null) return null;
   const { action, spec, resource } = named;
-  const { problems, desired, options, fields } = action.parse?.(step) ?? parseInput(named, step);
+  const { problems, desired, options, fields } = withSecrets(
+    action.parse?.(step) ?? parseInput(named, step),
+    named,
+    step,
+  );
   const diagnostics = problems.map((problem) => linkDiagnostic(problem, step, strictness));
   if (problems.some((problem) => !problem.isFormat)) return { draft: null, diagnostics };
   return { draft: { step, address: step.address, spec, resource, desired, options, fields }, diagnostics };
+}
+
+/** Refuses a secret in the resource's name, and adds the results that the step's secrets are made from. */
+function withSecrets(parsed: ParsedInput, { resource, spec }: GoogleAction, step: Step): ParsedInput {
+  if (step.secrets === undefined) return parsed;
+  const isValid = parsed.problems.every(({ isFormat }) => isFormat);
+  const urn = isValid ? resource?.urn(displayObject(parsed.desired)) : null;
+  const locator = ['name', 'parent', 'project'].find((key) => step.secrets?.has(key));
+  if (locator !== undefined || urn?.includes(REDACTED)) {
+    const detail = "A secret can't be part of a resource's name or key: those are shown and recorded.";
+    const hint = 'use a public value; if this one is no secret, rename it and keep it out of secret places';
+    const path = locator === undefined ? [] : [locator];
+    return { ...parsed, problems: [{ code: 'SECRET_MISPLACED', path, detail, hint, isFormat: false }] };
+  }
+  const sources = spec.kind === 'ensure' ? sourcesOf(step) : [];
+  if (sources.length === 0) return parsed;
+  return {
+    ...parsed,
+    desired: { ...parsed.desired, [SOURCES]: sources },
+    fields: { ...parsed.fields, [SOURCES]: 'mutable' },
+  };
 }
 
 function parseInput({ action, resource }: GoogleAction, { input, guard }: Step): ParsedInput {
@@ -92,6 +131,7 @@ function declare(draft: Draft, urn: string | null, places: Places, order: Order)
     desired,
     options: tree === null ? options : { ...options, organization: tree },
     fields,
+    secrets: draft.step.secrets,
     dependsOn: order.inferredFor(draft),
     undigested: order.undigestedFor(draft),
     needs: order.containersOf(draft),

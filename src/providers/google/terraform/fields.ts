@@ -3,6 +3,7 @@ import { Field } from '../generic/field.ts';
 import { relativeName, singular } from '../generic/names.ts';
 import { mergePatch } from '../generic/tables.ts';
 import { Validator } from '../generic/validate.ts';
+import { leaveOutSecrets } from '../inventory/without-secrets.ts';
 import {
   type Attribute,
   type Attributes,
@@ -34,7 +35,8 @@ export function genericStep(type: string, attributes: Attributes): TranslatedSte
   const { api, collection, input } = locate(type, attributes);
   const tool = rule.options ? { options: mapValues(rule.options, (template) => attributes.fill(template)) } : {};
   attributes.ignore('name', 'project', ...(rule.computed ?? []));
-  const fields = fieldsOf(rule, attributes, new Field(collection));
+  const { fields, places } = leaveOutSecrets(fieldsOf(rule, attributes, new Field(collection)));
+  for (const place of places) attributes.omit(WHY.sensitive, place);
   for (const { why, detail } of attributes.omissions) {
     const [key = ''] = detail.split(/[.:]/);
     const isLostBlock = why === WHY.noField && blocksOf(attributes.values[detail]).length > 0 && key !== 'timeouts';

@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
 import { REDACTED } from '../../../../src/core/redaction.ts';
+import { Secret } from '../../../../src/core/secret.ts';
 import { DEFAULT_POLL, type Step } from '../../../../src/core/step.ts';
 import { apply, type Cloud, cloudOf, make, ORG, operationOf, see, sent, writeAll } from '../support/cloud.ts';
 import { stepOf } from '../support/steps.ts';
@@ -153,7 +154,7 @@ it('keeps a secret out of a refusal that quotes it', async () => {
     'db',
     'sqladmin.instances.ensure',
     { name: `${P}/instances/db`, rootPassword: REDACTED },
-    { secrets: { rootPassword: 'too-weak-1' } },
+    { secrets: new Map([['rootPassword', Secret.of('too-weak-1', 'env.DB')]]) },
   );
   expect((await see(cloud, step)).observation).toMatchObject({ warnings: [{ code: 'WRITE_ONLY' }] });
   answerOnce(cloud, 'POST', 400, { message: 'Bad password too-weak-1' });

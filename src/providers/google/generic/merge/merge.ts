@@ -136,7 +136,7 @@ function liveSecret(input: MergeInput, place: Place, declared: Json): Json | und
   if (isAssumed || place.field.isIn('ownCopy')) return declared;
   if (live !== undefined) return input.sameSecret?.(keys, live) === false ? OTHER_SECRET : declared;
   const wasNeverSent = applied === null && !isInputOnly && !input.isWritten;
-  return wasNeverSent ? undefined : declared;
+  return wasNeverSent || (declared === REDACTED && input.sameSecret?.(keys, null) === false) ? undefined : declared;
 }
 
 function mergeObject(merger: Merger, place: Place, declared: JsonObject): Merged {

@@ -1,12 +1,11 @@
 import type { Diagnostic } from '../core/diagnostics.ts';
-import { containsSecret, isSensitiveKey, REDACTED } from '../core/redaction.ts';
-import type { ActionSpec } from '../core/resource.ts';
+import { containsSecret, REDACTED } from '../core/redaction.ts';
+import { mapLeaves, type Rendered, Secret } from '../core/secret.ts';
 import type { AuthSpec, Step } from '../core/step.ts';
-import { isMap, type JsonObject, type Value, type ValueObject } from '../core/value.ts';
 import type { Findings } from './yaml/findings.ts';
 
 /** A shorter secret could appear in other texts by chance. */
-const SHORTEST = 8;
+export const SHORTEST = 8;
 
 /** The token in the variable or file that an auth names, if it can be read. */
 export type TokenOf = (auth: AuthSpec) => string | null;
@@ -46,40 +45,24 @@ export class StepTokens {
   leakFrom(step: Step): boolean {
     if (this.#tokens.length === 0 || step.skip !== null) return false;
     const { auth, desc: _, positions: __, source: ___, ...rest } = step;
-    return containsSecret([rest, auth && { ...auth, token: null }], this.#tokens);
+    const secrets = [...(step.secrets?.values() ?? [])].filter(({ refs }) => refs.length === 0);
+    return containsSecret(
+      [rest, secrets.map((secret) => secret.reveal()), auth && { ...auth, token: null }],
+      this.#tokens,
+    );
   }
 
   scrub(item: Diagnostic): Diagnostic {
     return { ...item, ...this.hideIn({ detail: item.detail, hint: item.hint, address: item.address }) };
   }
 
-  hideIn<T extends Value>(value: T): T {
+  hideIn<T extends Rendered>(value: T): T {
     if (this.#tokens.length === 0) return value;
     const hide = (text: string, token: string) =>
       text.replaceAll(token, REDACTED).replaceAll(JSON.stringify(token).slice(1, -1), REDACTED);
-    return mapTexts(value, (text) => this.#tokens.reduce(hide, text)) as T;
+    return mapLeaves(value, (leaf) => {
+      if (leaf instanceof Secret) return containsSecret([leaf.reveal()], this.#tokens) ? REDACTED : leaf;
+      return typeof leaf === 'string' ? this.#tokens.reduce(hide, leaf) : leaf;
+    }) as T;
   }
-}
-
-/** Takes values of the environment out of write-only fields and fields named like a secret, so nothing shows them. */
-export function withoutSecrets(input: ValueObject, kind: NonNullable<ActionSpec['generic']>, env: JsonObject) {
-  const exposed = Object.values(env).map(String).filter(Boolean);
-  const isFromEnv = (text: string) =>
-    exposed.some((value) => text === value || (value.length >= SHORTEST && text.includes(value.trim())));
-  const secrets: Record<string, string> = {};
-  const redacted = mapTexts(input, (text, path) => {
-    if (!isFromEnv(text) || !(isSensitiveKey(path.at(-1) ?? '') || kind.isWriteOnly(path))) return text;
-    secrets[path.join('.')] = text;
-    return REDACTED;
-  });
-  return { input: redacted as ValueObject, secrets };
-}
-
-type Keys = readonly string[];
-
-function mapTexts(value: Value, change: (text: string, path: Keys) => string, path: Keys = []): Value {
-  if (typeof value === 'string') return change(value, path);
-  if (Array.isArray(value)) return value.map((item, index) => mapTexts(item, change, [...path, String(index)]));
-  if (!isMap(value)) return value;
-  return Object.fromEntries(Object.entries(value).map(([key, item]) => [key, mapTexts(item, change, [...path, key])]));
 }

@@ -1,0 +1,43 @@
+// Secrets that wait for other steps: a payload, or a secret that is joined with a result.
+import { type Rendered, Secret } from '../core/secret.ts';
+import {
+  isKnown,
+  isUnknown,
+  type Json,
+  type Reference,
+  type ReferenceLookup,
+  resolveValue,
+  sha256Hex,
+  type Unknown,
+  type Value,
+} from '../core/value.ts';
+
+export function sourceOfResult({ address, path }: Reference): string {
+  return `steps.${address}.${path}`;
+}
+
+/** `publicParts` are all that decides the value besides `refs` and other secrets. */
+export function lateSecret(
+  origin: { readonly sources: readonly string[]; readonly refs: readonly Reference[]; readonly publicParts: Rendered },
+  read: (results: ReferenceLookup) => Json | undefined,
+): Secret {
+  const { sources, refs, publicParts } = origin;
+  const payloads = refs.filter(({ isPayload }) => isPayload).map(sourceOfResult);
+  const form =
+    payloads.length === 0 || publicParts === null ? null : sha256Hex(JSON.stringify(publicParts)).slice(0, 12);
+  return new Secret({ sources: [...sources, ...payloads], refs, form }, read);
+}
+
+export function secretOfUnknown(unknown: Unknown, sources: readonly string[] = []): Secret {
+  const texts = unknown.parts?.map((part) => (typeof part === 'string' ? part : null)) ?? [];
+  return lateSecret({ sources, refs: unknown.refs, publicParts: texts.some(Boolean) ? texts : null }, (results) => {
+    const value = resolveValue(unknown, results, (template) => template.evaluate(results));
+    return isKnown(value) ? value : undefined;
+  });
+}
+
+/** Makes a secret of an unknown value that refers to a payload. */
+export function closePayload(leaf: Rendered): Rendered {
+  const value = leaf as Value;
+  return isUnknown(value) && value.refs.some(({ isPayload }) => isPayload) ? secretOfUnknown(value) : leaf;
+}

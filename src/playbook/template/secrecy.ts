@@ -1,0 +1,112 @@
+// Whatever a template computes from a secret is a secret.
+import { REDACTED } from '../../core/redaction.ts';
+import { isCollection, mapLeaves, memberAt, type Rendered, Secret, WRITTEN } from '../../core/secret.ts';
+import type { Json, Value } from '../../core/value.ts';
+import { type Expression, partsOf, TemplateError } from './expression.ts';
+
+const NONE: readonly Secret[] = [];
+const SECRETS_IN = new WeakMap<object, readonly Secret[]>();
+
+export function secretsIn(value: Rendered | undefined): readonly Secret[] {
+  if (value instanceof Secret) return [value];
+  if (!isCollection(value)) return NONE;
+  const known = SECRETS_IN.get(value);
+  if (known !== undefined) return known;
+  const found = Object.keys(value).flatMap((key) => secretsIn(unlessFailing(() => memberAt(value, [key]))));
+  const secrets = found.length === 0 ? NONE : [...new Set(found)];
+  SECRETS_IN.set(value, secrets);
+  return secrets;
+}
+
+export function holdsSecret(value: Rendered | undefined): boolean {
+  return secretsIn(value).length > 0;
+}
+
+/** For looking ahead: a template that fails is an error only where a step uses it. */
+export function unlessFailing<T>(read: () => T): T | undefined {
+  try {
+    return read();
+  } catch (error) {
+    if (error instanceof TemplateError) return undefined;
+    throw error;
+  }
+}
+
+export function sourcesIn(value: Rendered): readonly string[] {
+  return [...new Set(secretsIn(value).flatMap(({ sources }) => sources))];
+}
+
+export function redacted(value: Rendered): Value {
+  return mapLeaves(value, (leaf) => (leaf instanceof Secret ? REDACTED : leaf)) as Value;
+}
+
+/** Undefined if this run lacks one of the secrets. */
+export function revealed(value: Rendered): Json | undefined {
+  if (secretsIn(value).some((secret) => secret.reveal() === undefined)) return undefined;
+  return mapLeaves(value, (leaf) => (leaf instanceof Secret ? (leaf.reveal() ?? null) : leaf)) as Json;
+}
+
+/** Computes with known operands. If one holds a secret, the result is a secret, and an error quotes no value. */
+export function derive(
+  what: string,
+  operands: readonly Rendered[],
+  compute: (...plain: Json[]) => Json,
+): Json | Secret {
+  if (!operands.some(holdsSecret)) return compute(...(operands as Json[]));
+  const sources = sourcesIn(operands);
+  const plain = revealed(operands);
+  try {
+    return Secret.of(Array.isArray(plain) ? compute(...plain) : undefined, ...sources);
+  } catch (error) {
+    if (!(error instanceof TemplateError) || error.code === 'TEMPLATE_LIMIT') throw error;
+    const hint = 'try the expression with a made-up value in `infra console` to see why';
+    throw new TemplateError(error.code, `${what} fails on the secret from ${sources.join(', ')}.`, hint);
+  }
+}
+
+const MOVES_ELEMENTS = ['first', 'last', 'list', 'items', 'dict', 'flatten', 'length'];
+const READS_ATTRIBUTE = ['selectattr', 'rejectattr', 'sort', 'unique', 'min', 'max'];
+
+/** Whether a filter only rearranges a list or map. Its public members then stay public. */
+export function leavesSecretsClosed(filter: string, value: Rendered, args: ReadonlyMap<string, Rendered>): boolean {
+  const isOpaque = (item: Rendered) => item instanceof Secret && typeof item.reveal() === 'object';
+  if (value instanceof Secret || secretsIn(value).some(isOpaque)) return false;
+  if (filter !== 'dict' && [...args.values()].some(holdsSecret)) return false;
+  if (MOVES_ELEMENTS.includes(filter)) return true;
+  if (!args.has('attribute') || !Array.isArray(value)) return false;
+  const attribute = String(args.get('attribute')).split('.');
+  const isPublic = (item: Rendered) => !holdsSecret(memberAt(item, attribute));
+  return filter === 'map' || (READS_ATTRIBUTE.includes(filter) && value.every(isPublic));
+}
+
+/** The filter `secret`. */
+export function markSecret(value: Rendered | undefined, operand: Expression): Secret {
+  return Secret.of(
+    value === undefined ? value : revealed(value),
+    ...(value instanceof Secret ? value.sources : sourcesOf(operand)),
+  );
+}
+
+/** The sources of the values that an expression passes through the filter `secret`. */
+export function markedSources(expression: Expression): readonly string[] {
+  return isSecretFilter(expression) ? sourcesOf(expression) : partsOf(expression).flatMap(markedSources);
+}
+
+/** `secret`, or `map('secret')`. */
+export function isSecretFilter(expression: Expression): boolean {
+  if (expression.kind !== 'filter') return false;
+  const first = expression.name === 'map' ? expression.args.positional[0] : undefined;
+  return expression.name === 'secret' || (first?.kind === 'literal' && first.value === 'secret');
+}
+
+function sourcesOf(operand: Expression): readonly string[] {
+  const variables = variablesIn(operand);
+  return variables.length > 0 ? variables : [WRITTEN];
+}
+
+function variablesIn(expression: Expression): readonly string[] {
+  if (expression.kind === 'name') return [expression.name];
+  if (expression.kind !== 'member') return partsOf(expression).flatMap(variablesIn);
+  const { object, property } = expression;
+  return variablesIn(object).map((path) => `${path}.${property.kind === 'literal' ? property.value : '*'}`);
+}

@@ -1,0 +1,29 @@
+import { type Keys, placeText } from '../../../core/secret.ts';
+import { isSecretLeaf } from '../../../core/secret-places.ts';
+import { isJsonObject, type Json, type JsonObject, objectOf } from '../../../core/value.ts';
+
+/**
+ * Leaves the secrets out of imported fields, so that their live values stay as they are. A list of texts goes whole,
+ * because a declared list would lose the element.
+ */
+export function leaveOutSecrets(fields: JsonObject): {
+  readonly fields: JsonObject;
+  readonly places: readonly string[];
+} {
+  const places: string[] = [];
+  const isSecret = (value: Json, keys: Keys): boolean =>
+    Array.isArray(value)
+      ? value.some((item, index) => isSecret(item, [...keys, String(index)]))
+      : isSecretLeaf(value, fields, keys);
+  const publicPart = (value: Json, keys: Keys): Json => {
+    if (Array.isArray(value)) return value.map((item, index) => publicPart(item, [...keys, String(index)]));
+    if (!isJsonObject(value)) return value;
+    const members = Object.entries(value).flatMap(([key, item]) => {
+      if (!isSecret(item, [...keys, key])) return [[key, publicPart(item, [...keys, key])]];
+      places.push(placeText(fields, [...keys, key]));
+      return [];
+    });
+    return Object.fromEntries(members);
+  };
+  return { fields: objectOf(publicPart(fields, [])), places };
+}

@@ -1,0 +1,29 @@
+import { type Diagnostic, diagnostic } from '../core/diagnostics.ts';
+import type { Declaration, Observation } from '../core/resource.ts';
+import { placeText, redactedPlaces } from '../core/secret.ts';
+import { hideLike } from '../core/secret-places.ts';
+import { placedSecrets } from '../core/secret-sources.ts';
+import type { Step } from '../core/step.ts';
+import { display, type Json, objectOf } from '../core/value.ts';
+
+/** A fact's declaration, with the secrets that its step has today. An older fact may hold them in clear. */
+export function withSecretsOf(step: Step | undefined, fromFact: Declaration): Declaration {
+  if (step?.secrets === undefined) return fromFact;
+  const desired = objectOf(hideLike(display(fromFact.desired), [display(step.input)]));
+  const known = placedSecrets(step).filter(({ secret }) => secret.refs.length === 0);
+  const secrets = redactedPlaces(desired).flatMap((keys) =>
+    known
+      .filter(({ place }) => place === placeText(desired, keys))
+      .map(({ secret }) => [keys.join('.'), secret] as const),
+  );
+  return { ...fromFact, desired, secrets: new Map(secrets) };
+}
+
+/** Names the secrets of an owned resource about which its verdict says nothing. */
+export function uncomparedSecrets(urn: string, desired: Json, seen: Observation): readonly Diagnostic[] {
+  if (seen.kind !== 'present') return [];
+  const places = redactedPlaces(desired).filter((keys) => !seen.comparedSecrets?.includes(keys.join('.')));
+  if (places.length === 0) return [];
+  const detail = `These secrets were not compared: ${places.map((keys) => placeText(desired, keys)).join(', ')}.`;
+  return [diagnostic('SECRET_NOT_COMPARED', detail, { urn })];
+}

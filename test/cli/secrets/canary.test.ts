@@ -1,0 +1,167 @@
+import { expect, it } from 'vitest';
+import { FILTERS } from '../../../src/playbook/template/filters.ts';
+import { expectExit } from '../../support/e2e/cloud.ts';
+import { google } from '../../support/e2e/playbooks.ts';
+import { PROJECT } from '../../support/e2e/resources.ts';
+import { CANARY, container, openWatched, SERVICE, SERVICE_URN, service } from './support.ts';
+
+const FORMATS = ['human', 'json', 'ndjson'];
+
+it('sends the canary, and leaves it in no output or file of any verb', async () => {
+  const { cloud, env, run, json, plan, write, liveVariables, leaks } = await openWatched();
+  const web = service({
+    DB_PASSWORD: '{{ env.DB_PASSWORD }}',
+    LOUD: 'x-{{ workload.loud }}',
+    MARKED: '{{ env.PLAIN | secret }}',
+  });
+  const read = google('read', 'run.services.describe', { name: SERVICE }, {}, { depends_on: 'web' });
+  write([{ ...web, desc: 'uses {{ env.DB_PASSWORD }}' }, read], { loud: '{{ env.DB_PASSWORD | upper }}' });
+  const endpoint = ['--endpoint', cloud.emulator.url];
+  for (const format of FORMATS) {
+    env['DB_PASSWORD'] = `${CANARY}-${format}`;
+    const reports = [
+      ...['plan', 'drift', 'adopt', 'destroy', 'orphans', 'recover'].map((verb) => [verb, 'playbook.yaml']),
+      ['plan', 'playbook.yaml', '--offline'],
+      ['apply', '--confirm', (await plan('--out', 'json=plan.json')).digest],
+      ['log', 'show'],
+      ['log', 'owned', ...endpoint],
+      ['log', 'verify'],
+      ['why', SERVICE_URN],
+      ['forget', SERVICE_URN, ...endpoint],
+    ];
+    for (const argv of reports) {
+      const ended = await run(...argv, '--format', format, '-v');
+      expect(ended.text).not.toMatch(/USAGE|a bug in infra/);
+      if (argv[0] === 'apply') expectExit(ended, 0);
+    }
+    expect(await liveVariables()).toEqual({
+      DB_PASSWORD: env['DB_PASSWORD'],
+      LOUD: `x-${env['DB_PASSWORD'].toUpperCase()}`,
+      MARKED: env['PLAIN'],
+    });
+  }
+  expectExit(await run('drift', 'playbook.yaml', '--out', 'markdown=drift.md'), 0);
+  expectExit(await run('exec', 'playbook.yaml'), 0);
+  expectExit(await run('console', 'playbook.yaml', 'workload', 'env.DB_PASSWORD'), 0);
+  expectExit(
+    await run(
+      'destroy',
+      'playbook.yaml',
+      '--confirm',
+      (await json('destroy', 'playbook.yaml')).digest,
+      '--format',
+      'json',
+    ),
+    0,
+  );
+  expect(leaks()).toEqual([]);
+});
+
+it('lets the canary through no filter, as operand or argument, and through no error', async () => {
+  const { run, write, leaks } = await openWatched();
+  write([service({})], { pairs: [{ name: 'a', value: '{{ env.DB_PASSWORD }}' }] });
+  const secret = 'env.DB_PASSWORD';
+  const operands = [
+    secret,
+    `[${secret}]`,
+    `[[${secret}, 1]]`,
+    `{'a': ${secret}}`,
+    'workload.pairs',
+    "['a', 'b']",
+    "'a'",
+  ];
+  const calls = ['', `(${secret})`, `('a', ${secret})`, "(attribute='value')", `(attribute=${secret})`];
+  const expressions = [...FILTERS.keys(), 'default', 'secret'].flatMap((filter) =>
+    operands.flatMap((operand) => calls.map((call) => `${operand} | ${filter}${call}`)),
+  );
+  const { stdout } = await run('console', 'playbook.yaml', ...expressions, `workload[${secret}]`, `{${secret}: 1}`);
+  expect(stdout).toContain('***redacted***');
+  expect(leaks()).toEqual([]);
+});
+
+it.each([
+  ['--set', `db_password=${CANARY}`, { DSN: 'x {{ workload.db_password }}' }],
+  ['--set', `word=${CANARY}`, { API_KEY: '{{ workload.word }}' }],
+  ['--set', `word=${CANARY}`, { DSN: '{{ workload.word | secret }}' }],
+  ['--workload', 'prod.yaml', { API_KEY: '{{ workload.word }}' }],
+])('stores and repeats no secret of %s %s in %j', async (flag, value, variables) => {
+  const { cloud, run, write, converge, liveVariables, leaks } = await openWatched();
+  cloud.writeText('prod.yaml', `word: ${CANARY}`);
+  write([service(variables)]);
+  await run('plan', 'playbook.yaml', flag, value);
+  await converge(flag, value);
+  expect(JSON.stringify(await liveVariables())).toContain(CANARY);
+  expect(leaks()).toEqual(['prod.yaml']);
+});
+
+it('does not quote a malformed --set of a secret', async () => {
+  const { run, write, leaks } = await openWatched();
+  write([service({})]);
+  expect((await run('plan', 'playbook.yaml', '--set', `db_password=*${CANARY}`)).text).toContain('not valid YAML');
+  expect(leaks()).toEqual([]);
+});
+
+it("hides other people's secrets in a diff, an import and a refusal", async () => {
+  const { cloud, run, plan, write, converge, api, leaks } = await openWatched();
+  write([service({ MODE: 'a' })]);
+  await converge();
+  await api('PATCH', {
+    template: { containers: [container({ MODE: 'b', STRIPE_SECRET: CANARY }, { args: [`--api-key=${CANARY}`] })] },
+  });
+  expect((await run('plan', 'playbook.yaml')).text).toContain('STRIPE_SECRET');
+  const imported = await run(
+    'import',
+    '--provider',
+    'google',
+    '--from',
+    PROJECT,
+    '--credential',
+    'reader',
+    '--kind',
+    'run.services',
+    '--endpoint',
+    cloud.emulator.url,
+  );
+  expect(imported.text).toContain('env[STRIPE_SECRET].value is secret');
+  const body = { error: { code: 400, message: `Bad argument ${CANARY}` } };
+  cloud.emulator.addFault({ method: 'PATCH', action: { kind: 'respond', status: 400, body } });
+  expect((await run('apply', '--confirm', (await plan()).digest)).text).toMatch(/Bad argument\s+\*{3}redacted/);
+  expect(leaks()).toEqual([]);
+});
+
+it('hides a dropped secret, also after later facts', async () => {
+  const { run, write, converge, leaks } = await openWatched();
+  write([service({}, { workingDir: '{{ env.DB_PASSWORD }}' })]);
+  await converge();
+  write([service({}, { image: 'shop/app:2' })]);
+  await converge();
+  expect((await run('plan', 'playbook.yaml')).text).toContain('workingDir');
+  await run('drift', 'playbook.yaml', '--format', 'json');
+  await converge('--prune');
+  expect(leaks()).toEqual([]);
+});
+
+it('hides what an older row holds', async () => {
+  const { cloud, run, write, converge, leaks } = await openWatched();
+  write([service({ OLD_TOKEN: '{{ env.PLAIN }}', DSN: 'x {{ env.DB_PASSWORD }}' })]);
+  await converge();
+  const containers = [container({ OLD_TOKEN: 'canary-of-last-year', DSN: `x ${CANARY}` })];
+  const fact = {
+    ...Object(cloud.rows.at(-1)?.['provider_fact']),
+    desired: { name: SERVICE, template: { containers } },
+  };
+  cloud.writeText('old.jsonl', `${JSON.stringify({ provider_fact: fact })}\n`);
+  cloud.writeText('new.jsonl', '');
+  const logs = ['--eventlog', 'new.jsonl', '--read-eventlog', 'old.jsonl'];
+  const verbs = [
+    ['log', 'show'],
+    ['why', SERVICE_URN],
+    ['plan', 'playbook.yaml'],
+    ['drift', 'playbook.yaml'],
+    ['destroy', 'playbook.yaml'],
+  ];
+  for (const argv of verbs)
+    for (const format of FORMATS)
+      expect((await run(...argv, ...logs, '--format', format, '-v')).text).toContain('services/web');
+  expect(leaks()).toEqual(['old.jsonl']);
+});

@@ -1,0 +1,107 @@
+import { expect, it } from 'vitest';
+import { expectExit } from '../../support/e2e/cloud.ts';
+import { google } from '../../support/e2e/playbooks.ts';
+import { PROJECT } from '../../support/e2e/resources.ts';
+import { openWatched, service } from './support.ts';
+
+const SECRET = `${PROJECT}/secrets/db`;
+
+function steps(revision: number, database = 'shop') {
+  const pinned = {
+    name: 'PINNED',
+    valueSource: { secretKeyRef: { secret: 'db', version: '{{ steps.password.resource.version }}' } },
+  };
+  const env = [
+    { name: 'DSN', value: `app:{{ steps.password.value }}@{{ steps.db.resource.name }}/${database}` },
+    { name: 'LOUD', value: '{{ steps.password.value | upper }}' },
+    pinned,
+  ];
+  return [
+    google('secret', 'secretmanager.secrets.ensure', { name: SECRET, replication: { automatic: {} } }),
+    google('password', 'secretmanager.secrets.versions.ensure', { secret: SECRET, generate: {} }, { revision }),
+    google('db', 'sqladmin.instances.ensure', { name: `${PROJECT}/instances/db`, settings: { tier: 'db-f1-micro' } }),
+    google('user', 'sqladmin.instances.users.ensure', {
+      name: `${PROJECT}/instances/db/users/app`,
+      password: '{{ steps.password.value }}',
+    }),
+    { ...service({}, { env }), depends_on: 'user' },
+  ];
+}
+
+async function open() {
+  const watched = await openWatched();
+  const bodies = (pattern: RegExp) =>
+    watched.cloud.emulator.requests
+      .filter(({ method, path }) => method !== 'GET' && pattern.test(path))
+      .map(({ body }) => Object(body));
+  const payloads = () => bodies(/:addVersion/).map(({ payload }) => Buffer.from(payload.data, 'base64').toString());
+  const expectVersionInUse = async (version: number) => {
+    const password = payloads().at(-1) ?? '';
+    expect(payloads()).toHaveLength(version);
+    expect(bodies(/\/users/).at(-1)).toMatchObject({ password });
+    expect(await watched.liveVariables()).toMatchObject({
+      DSN: `app:${password}@db/shop`,
+      LOUD: password.toUpperCase(),
+    });
+    expect(watched.leaks(new RegExp(payloads().join('|'), 'i'))).toEqual([]);
+  };
+  watched.write(steps(1));
+  return { ...watched, expectVersionInUse };
+}
+
+it('updates the users of a payload in the plan that adds a version, and reads it only to apply', async () => {
+  const { cloud, run, write, converge, expectClean, expectVersionInUse } = await open();
+  await converge();
+  await expectVersionInUse(1);
+  write(steps(2));
+  expect((await converge()).summary).toMatchObject({ update: 3 });
+  await expectVersionInUse(2);
+  expect(JSON.stringify(cloud.rows.at(-1))).toContain(`${SECRET}/versions/2`);
+  cloud.resetRequests();
+  await expectClean();
+  expectExit(await run('drift', 'playbook.yaml'), 0);
+  expect(cloud.requests.join()).not.toContain(':access');
+});
+
+it('sees an edit of the text around a payload', async () => {
+  const { write, converge, liveVariables } = await open();
+  await converge();
+  write(steps(1, 'orders'));
+  expect((await converge()).summary).toMatchObject({ update: 1 });
+  expect((await liveVariables())['DSN']).toMatch(/\/orders$/);
+});
+
+it.each([1, 2])('resumes under the same digest when version %i could not be read', async (version) => {
+  const { cloud, run, plan, write, converge, expectClean, expectVersionInUse } = await open();
+  if (version === 2) await converge();
+  write(steps(version));
+  const { digest } = await plan();
+  cloud.emulator.addFault({
+    path: ':access',
+    times: 1,
+    action: { kind: 'respond', status: 400, body: { error: { message: 'no' } } },
+  });
+  expect((await run('apply', '--confirm', digest)).text).toContain('could not be read');
+  expectExit(await run('apply', '--confirm', digest), 0);
+  await expectVersionInUse(version);
+  await expectClean();
+});
+
+it.each([1, 2])('resumes a run that died after it had sent version %i', async (version) => {
+  const { cloud, run, write, converge, expectClean, expectVersionInUse } = await open();
+  if (version === 2) await converge();
+  write(steps(version));
+  const { digest } = await converge();
+  const rows = cloud.readText('.infra/eventlog.jsonl').trimEnd().split('\n');
+  cloud.writeText('cut.jsonl', `${rows.slice(0, -2).join('\n')}\n`);
+  expectExit(await run('apply', '--confirm', digest, '--eventlog', 'cut.jsonl'), 0);
+  await expectVersionInUse(version);
+  await expectClean('--eventlog', 'cut.jsonl');
+});
+
+it('sends the payload to a resource that no fact says has it', async () => {
+  const { converge, expectVersionInUse } = await open();
+  await converge();
+  expect((await converge('--eventlog', 'other.jsonl')).summary).toMatchObject({ update: 2 });
+  await expectVersionInUse(1);
+});
