@@ -29,3 +29,14 @@ it('applies an open rule whose network is known only after apply', async () => {
   ]);
   expect(writes).toHaveLength(2);
 });
+
+it.each([
+  [{}, 'none'],
+  [{ sourceTags: ['bastion'] }, 'update'],
+  [{ sourceRanges: null }, 'update'],
+])('prunes a dropped range only if it is not the last source: %j', async (fields, change) => {
+  const cloud = await openProject();
+  await applySteps(cloud, [rule({ ...fields, sourceRanges: ['10.0.0.0/8'] })]);
+  cloud.write({ steps: [rule(fields)], defaults: { stack: 'prod' } });
+  expect((await cloud.plan('--prune')).plan.steps[0]?.change).toBe(change);
+});

@@ -1,11 +1,11 @@
 import type { Leaf } from '../../../core/comparison.ts';
 import { type Diagnostic, diagnostic, shortList } from '../../../core/diagnostics.ts';
 import { isKnown, isUnknown, type Value, type ValueObject } from '../../../core/value.ts';
-import { type Decided, pathOfChange, revisedFields, writeOnlyFields } from './edit.ts';
+import { type Decided, editToShow, pathOfChange, revisedFields, writeOnlyFields } from './edit.ts';
 import type { Field } from './field.ts';
-import { type Changed, ofKind, type Place } from './merge/place.ts';
+import { type Changed, isChanged, ofKind, type Place } from './merge/place.ts';
 import type { Resource } from './resource.ts';
-import { methodFor } from './update-requests.ts';
+import { methodFor, routedParts } from './routes.ts';
 
 // Says which of a merge's changes Google can make in place.
 
@@ -31,7 +31,8 @@ function fieldsAlong(object: Field, [key, ...rest]: readonly string[]): Field[] 
 }
 
 /** The reasons why no update can be sent. `fixed` lists the changed fields that only a replacement changes. */
-export function findObstacles(resource: Resource, { merged, isRevised }: Decided) {
+export function findObstacles(resource: Resource, decided: Decided) {
+  const { merged, isRevised } = decided;
   const { fields, schema, desired } = resource;
   // A value that is not known yet may turn out to be the live one. The write checks again.
   const changes = ofKind(merged.findings, 'changed').filter((change) => isKnownAt(desired, keysToKnow(change)));
@@ -40,13 +41,16 @@ export function findObstacles(resource: Resource, { merged, isRevised }: Decided
     ...changes.flatMap((change) => fixedPath(resource, change) ?? []),
     ...unrevisable.map(({ path }) => path),
   ]);
-  const unwritable = changes
+  const unrouted = changes
     .filter((change) => fixedPath(resource, change) === null && methodFor(resource, pathOfChange(change)) === null)
-    .map((change) => pathOfChange(change).join('.'));
+    .map(pathOfChange);
+  const parts = fixed.size === 0 && isChanged(merged) ? routedParts(resource, editToShow(resource, decided)) : [];
+  const beyondMethods = parts.flatMap(({ paths, calls }) => (calls === null ? paths : []));
+  const unwritable = [...unrouted, ...beyondMethods].map((keys) => keys.join('.'));
   const elsewhere = resource.rules.changedElsewhere ?? {};
   const blockers = [
     ...[...fixed].map((path) => (path in elsewhere ? needsOtherTool(path, elsewhere[path]) : isFixed(path))),
-    ...[...new Set(unwritable)].map(hasNoMethod),
+    ...[...new Set(unwritable)].map((path) => hasNoMethod(resource, path)),
     ...ofKind(merged.findings, 'doubtful').map(isDoubtful),
   ];
   return { fixed: [...fixed].filter((path) => !(path in elsewhere)), blockers };
@@ -83,9 +87,11 @@ function needsOtherTool(path: string, hint = ''): Diagnostic {
   return diagnostic('UNSUPPORTED', `infra has no method for this change of ${path}.`, { hint });
 }
 
-function hasNoMethod(path: string): Diagnostic {
+function hasNoMethod({ rules }: Resource, path: string): Diagnostic {
   return diagnostic('UNSUPPORTED', `infra has no method to change ${path}. Google may have one.`, {
-    hint: "Change it with Google's own tools, keep the live value, or list the field under create_only.",
+    hint:
+      rules.withoutMethod?.[path.replace(/\..*/, '')] ??
+      "Change it with Google's own tools, keep the live value, or list the field under create_only.",
   });
 }
 

@@ -2,19 +2,30 @@ import type { Code } from '../../../core/diagnostics.ts';
 import type { Json, JsonObject, ValueObject } from '../../../core/value.ts';
 import type { LinkProblem } from '../../kit/inputs.ts';
 import type { ApiRequest, OrderRules, Permissions } from '../define-resource.ts';
+import type { CallsFor } from './calls.ts';
 
 /** Dotted paths of fields, without list positions: `spec.rules.enforce`. */
 type Paths = readonly string[];
 type ByPath<T> = Readonly<Record<string, T>>;
 
 /** True if Google's value is the declared one in another spelling. False leaves the decision to the general rules. */
-export type Same = (declared: Json, live: Json | undefined, resource: JsonObject) => boolean;
+export type Same = (declared: Json, live: Json | undefined, resource: JsonObject, step: JsonObject) => boolean;
 
 /** A call of a method of the resource that holds a part: `{ suffix: '/addPeering', body }`. POST by default. */
 export type PartCall = Partial<Pick<ApiRequest, 'method' | 'query'>> & {
   readonly suffix: string;
   readonly body?: JsonObject;
 };
+
+/** One request that sets fields. It has only those that change. */
+export interface Setter {
+  /** One of the resource's own methods. Default: its update whose request is not the resource. */
+  readonly method?: string;
+  /** Each field's place in the request. */
+  readonly slots: ByPath<string>;
+  /** It is sent after the step's other requests. */
+  readonly isLast?: boolean;
+}
 
 /** The facts about a kind that Google's discovery documents leave out. */
 export interface Rules {
@@ -80,7 +91,9 @@ export interface Rules {
   /** Groups of sibling fields. Declaring one clears the others of its group that were applied earlier. */
   readonly alternatives?: readonly Paths[];
   /** Fields that Google changes because the resource asks for it. The function names the cause, or null for none. */
-  readonly movedByGoogle?: ByPath<(declared: Json, live: Json | undefined, resource: JsonObject) => string | null>;
+  readonly movedByGoogle?: ByPath<
+    (declared: Json, live: Json | undefined, resource: JsonObject, step: JsonObject) => string | null
+  >;
   /** Google leaves these out of its answers, so they are compared with the last applied value. */
   readonly unanswered?: Paths;
   /** Google answers a copy of its own, so these are compared with the last applied value. */
@@ -108,6 +121,16 @@ export interface Rules {
   readonly always?: Readonly<Partial<Record<'get' | 'list' | 'create' | 'update' | 'delete', JsonObject>>>;
   /** Top-level fields with a method of their own, which takes the field; or one method without a body for each value. */
   readonly own?: ByPath<string | Readonly<Record<string, string>>>;
+  /** Requests for fields at any depth that the API table links to no method. */
+  readonly setters?: readonly Setter[];
+  /** For an update whose request is not the resource: what it puts before the names of an object's members. */
+  readonly slotPrefixes?: ByPath<string>;
+  /** Top-level fields whose calls depend on what changes in them. */
+  readonly calls?: ByPath<CallsFor>;
+  /** The hint for a change that infra has no method for, by top-level field. */
+  readonly withoutMethod?: ByPath<string>;
+  /** Fields that change only between the resource's `stop` and `start`. */
+  readonly needsStop?: Paths;
   /** Its PATCH replaces the resource, although the API table does not say `replaces`. */
   readonly replacesWhole?: boolean;
   readonly maskPrefix?: string;
@@ -146,6 +169,11 @@ export interface Refinement extends Rules {
 /** A file in `kinds/` exports the result as `refinement`. */
 export function refine(kind: string, rules: Rules): Refinement {
   return { kind, ...rules };
+}
+
+/** The paths of some members of an object. */
+export function inside(object: string, members: readonly string[]): string[] {
+  return members.map((member) => `${object}.${member}`);
 }
 
 export const ignoreCase: Same = (declared, live) =>

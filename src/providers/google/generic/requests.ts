@@ -162,14 +162,14 @@ export function deleteWrite(resource: Resource): Write {
   return { method, build };
 }
 
-/** A call of one of the resource's own methods (`undelete`, `setLabels`). Null if the API has no such method. */
+/** A call of a method on the resource, which may go by its name (`setLabels`). Null if the API has no such method. */
 export function ownWrite(
   resource: Resource,
-  methodName: string,
+  wanted: string | Method,
   content: (live: JsonObject) => Pick<Call, 'body' | 'slots'>,
 ): Write | null {
-  const [suffix, method] =
-    Object.entries(resource.collection.own ?? {}).find(([key]) => key.slice(1) === methodName) ?? [];
+  const named = Object.entries(resource.collection.own ?? {}).find(([key]) => key.slice(1) === wanted) ?? [];
+  const [suffix, method] = typeof wanted === 'string' ? named : ['', wanted];
   if (method === undefined) return null;
   return {
     method,

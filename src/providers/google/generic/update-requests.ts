@@ -1,5 +1,5 @@
-import { type Json, type JsonObject, listOf, objectOf, omit } from '../../../core/value.ts';
-import { type Edit, elementChanges, topLevelKeys } from './edit.ts';
+import { type Json, type JsonObject, listOf, objectOf } from '../../../core/value.ts';
+import { type Edit, elementChanges, narrowed, topLevelKeys } from './edit.ts';
 import type { Field } from './field.ts';
 import {
   guardsOf,
@@ -9,60 +9,55 @@ import {
   pathOf,
   type Slots,
   standardRequest,
+  valueAt,
   type Write,
+  withValue,
 } from './requests.ts';
 import type { Resource } from './resource.ts';
+import { isWithin, methodFor, type Route, routedParts } from './routes.ts';
 
 /** The writes that carry an edit out. */
 export function updateWrites(resource: Resource, edit: Edit): Write[] {
+  const parts = routedParts(resource, edit);
+  const writesOf = (turn: Route['turn']) =>
+    parts
+      .filter((part) => part.turn === turn)
+      .flatMap(({ calls }) => calls ?? [])
+      .flatMap(({ method, content }) => ownWrite(resource, method, (live) => content(edit.after(live), live)) ?? []);
+  const usual = edit.paths.filter((keys) => methodFor(resource, keys) === 'update');
+  return [...writesOf('before'), ...usualWrites(resource, edit, usual), ...writesOf('after'), ...writesOf('last')];
+}
+
+/** The calls of the kind's update method. */
+function usualWrites(resource: Resource, edit: Edit, paths: Edit['paths']): Write[] {
   const { rules, schema } = resource;
-  const keys = topLevelKeys(edit);
-  const setters = keys.flatMap((key) => setterWrite(resource, key, edit.after) ?? []);
-  const patched = keys.filter((key) => methodFor(resource, [key]) === 'update');
-  if (patched.length === 0) return setters;
-  const removals = patched
-    .filter((key) => schema.at(key).isIn('removeFirst'))
-    .flatMap((key) => removalWrite(resource, key, edit) ?? []);
-  const groups = rules.oneFieldPerUpdate === true ? patched.map((key) => [key]) : [patched];
-  return [...removals, ...groups.map((group) => updateWrite(resource, narrowed(edit, group))), ...setters];
+  const within = (fields: readonly string[]) => paths.filter((keys) => fields.some((field) => isWithin(keys, field)));
+  const alone = rules.ownUpdates?.filter((fields) => within(fields.slice(0, 1)).length > 0) ?? [];
+  const rest = paths.filter((keys) => !within(alone.flat()).includes(keys));
+  const keys = topLevelKeys({ paths: rest });
+  const groups = rules.oneFieldPerUpdate === true ? keys.map((key) => within([key])) : [rest];
+  return [
+    ...keys
+      .filter((key) => schema.at(key).isIn('removeFirst'))
+      .flatMap((key) => removalWrite(resource, key, edit) ?? []),
+    ...alone.map((fields) => updateWrite(resource, patchingOnly(narrowed(edit, within(fields)), fields))),
+    ...groups.filter((group) => group.length > 0).map((group) => updateWrite(resource, narrowed(edit, group))),
+  ];
 }
 
-/** How a changed field is written: by a method of its own, by the kind's update, or not at all. */
-export function methodFor(resource: Resource, [key = '']: readonly string[]): 'own' | 'update' | null {
-  if (setterWrite(resource, key, () => ({})) !== null) return 'own';
-  return resource.collection.update === undefined || resource.rules.own?.[key] !== undefined ? null : 'update';
-}
-
-/** The write of a field that has a method of its own. Null: it has none for the declared value. */
-function setterWrite(resource: Resource, key: string, after: Edit['after']): Write | null {
-  const own = resource.rules.own?.[key];
-  if (typeof own === 'object')
-    return ownWrite(resource, own[String(resource.fields[key] ?? false)] ?? '', () => ({ body: {} }));
-  const [suffix = '', { as: slot = key } = {}] =
-    Object.entries(resource.collection.own ?? {}).find(([, { sets }]) => sets === key) ?? [];
-  return ownWrite(resource, own ?? suffix.slice(1), (live) => {
-    const value = after(live)[key];
-    if (slot === '') return { body: { ...objectOf(value), ...guardsOf(objectOf(live[key])) } };
-    const guard = ['labelFingerprint', key === 'labels' ? live['labelFingerprint'] : null] as const;
-    return { body: {}, slots: [[slot, value], guard] };
-  });
-}
-
-/** The part of an edit that concerns these top-level fields. */
-function narrowed(edit: Edit, keys: readonly string[]): Edit {
-  const others = topLevelKeys(edit).filter((key) => !keys.includes(key));
-  return {
-    ...edit,
-    paths: edit.paths.filter(([key = '']) => keys.includes(key)),
-    after: (live) => edit.after(live, keys),
-    patch: (live) => omit(edit.patch(live), others),
-  };
+function patchingOnly(edit: Edit, fields: readonly string[]): Edit {
+  const patch = (live: JsonObject) =>
+    fields.reduce<JsonObject>((part, field) => {
+      const value = valueAt(edit.patch(live), field);
+      return value === undefined ? part : withValue(part, field.split('.'), value);
+    }, {});
+  return { ...edit, patch };
 }
 
 function removalWrite(resource: Resource, list: string, edit: Edit): Write | null {
   const idOf = (element: Json | undefined) => objectOf(element)[resource.rules.keyed?.[list] ?? ''];
-  const { added, edited, removed } = elementChanges(edit, [list]);
-  const leaving = [...removed, ...edited.map((position) => listOf(resource.fields[list])[position])].map(idOf);
+  const { added, edited, removed } = elementChanges(edit, list);
+  const leaving = [...removed, ...edited.map(({ position }) => listOf(resource.fields[list])[position])].map(idOf);
   if (leaving.length === 0 || added.length + edited.length === 0) return null;
   const patch = (live: JsonObject) => ({ [list]: listOf(live[list]).filter((one) => !leaving.includes(idOf(one))) });
   const after = (live: JsonObject) => ({ ...edit.after(live, []), ...patch(live) });
@@ -72,7 +67,7 @@ function removalWrite(resource: Resource, list: string, edit: Edit): Write | nul
 function updateWrite(resource: Resource, edit: Edit): Write {
   const { collection, rules, schema } = resource;
   const method = collection.update ?? {};
-  const { mask, wrapper, replaces = rules.replacesWhole } = method;
+  const { mask, wrapper, repeats = '', replaces = rules.replacesWhole } = method;
   const keys = topLevelKeys(edit);
   if (rules.part !== undefined) return partWrite(resource, 'update', ({ body }) => edit.after(body));
   const build = ({ name, body: live }: Live) => {
@@ -83,6 +78,7 @@ function updateWrite(resource: Resource, edit: Edit): Write {
     const paths = maskPaths(edit.paths, live, schema);
     const slots: Slots = [
       [mask ?? '', mask && paths.map((path) => (rules.maskPrefix ?? '') + path).join(',')],
+      [repeats, resource.fields[repeats] ?? live[repeats]],
       ['?ifMetagenerationMatch', method.options?.['ifMetagenerationMatch'] && live['metageneration']],
     ];
     const body = wrapper === undefined ? fields : { [wrapper]: fields };

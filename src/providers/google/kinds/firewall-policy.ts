@@ -12,9 +12,9 @@ const policy = refine('compute.firewallPolicies', {
     'projects/{project}/regions/{region}/firewallPolicies/{name}',
     'projects/{project}/global/firewallPolicies/{name}',
   ],
-  // A PATCH changes neither list; the two kinds below do. Google adds default rules of its own.
-  fixed: ['shortName', 'policyType', 'rules', 'associations'],
-  shared: { rules: true },
+  fixed: ['shortName', 'policyType'],
+  // The two kinds below add elements, and Google adds default rules.
+  shared: { rules: true, packetMirroringRules: true, associations: true },
   keyed: { rules: 'priority' },
   listedIn: ['organizations/*', 'folders/*'],
 });

@@ -1,4 +1,4 @@
-import type { ValueObject } from '../../../core/value.ts';
+import { jsonEquals, type ValueObject } from '../../../core/value.ts';
 import { type LinkProblem, problem } from '../../kit/inputs.ts';
 import { refine, type Same } from '../generic/refine.ts';
 import { withNetworkPath } from './network.ts';
@@ -29,6 +29,8 @@ function warnIfOpen(rule: ValueObject): LinkProblem[] {
   return [{ ...problem([], detail, 'OPEN_TO_EVERYBODY', hint), isFormat: true, isDoubt: true }];
 }
 
+const openedByGoogle: Same = (_, live, __, rule) => lacks(rule, SOURCES) && jsonEquals(live, ['0.0.0.0/0']);
+
 /** A rule that loses the last of these lists applies to everything. */
 function keptIfLast(lists: readonly string[]) {
   return Object.fromEntries(lists.map((list) => [list, (declared: ValueObject) => lacks(declared, lists)]));
@@ -57,5 +59,5 @@ export const refinement = refine('compute.firewalls', {
   sets: ['sourceRanges', 'destinationRanges', 'sourceTags', 'targetTags', 'allowed.ports', 'denied.ports'],
   // An entry without ports means all ports.
   exact: ['allowed', 'denied'],
-  same: { 'allowed.IPProtocol': sameProtocol, 'denied.IPProtocol': sameProtocol },
+  same: { sourceRanges: openedByGoogle, 'allowed.IPProtocol': sameProtocol, 'denied.IPProtocol': sameProtocol },
 });

@@ -59,14 +59,14 @@ function mergeValue(merger: Merger, place: Place, declared: Json): Merged {
 
   const merged = mergeByShape(merger, isUnanswered(place) ? asLastApplied(input, place, declared) : place, declared);
   if (!isChanged(merged)) return { ...merged, actual: declared };
-  if (field.rules.same?.[field.path]?.(declared, live, input.live) === true) {
+  if (field.rules.same?.[field.path]?.(declared, live, input.live, input.declared) === true) {
     const findings = merged.findings.filter(({ kind }) => kind === 'carried');
     const next = typeof live === 'object' ? sentBack(live, field) : merged.next;
     return { next, managed: declared, seen: merged.seen, actual: declared, findings };
   }
   // A list's elements have its path, and the remaining rules are about the list.
   if (place.isElement) return merged;
-  const cause = field.rules.movedByGoogle?.[field.path]?.(declared, live, input.live) ?? null;
+  const cause = field.rules.movedByGoogle?.[field.path]?.(declared, live, input.live, input.declared) ?? null;
   return cause === null ? markFixed(input, merged, place, declared) : yielded(input, place, declared, cause);
 }
 

@@ -1,0 +1,29 @@
+import { type Json, objectOf } from '../../../core/value.ts';
+import { listCalls } from '../generic/calls.ts';
+import { elementChanges } from '../generic/edit.ts';
+import { refine } from '../generic/refine.ts';
+
+const DEFAULT_PRIORITY = 2_147_483_647;
+const isDefaultRule = (rule: Json) => Number(objectOf(rule)['priority']) === DEFAULT_PRIORITY;
+
+export const refinement = refine('compute.securityPolicies', {
+  knownInDepth: true,
+  fixed: ['type', 'shortName'],
+  keyed: { rules: 'priority' },
+  // Google adds the default rule. Any other foreign rule is a difference.
+  shared: { rules: isDefaultRule },
+  sets: ['rules.match.config.srcIpRanges'],
+  alternatives: [
+    ['rules.match.expr', 'rules.match.versionedExpr'],
+    ['rules.match.expr', 'rules.match.config'],
+    ['rules.rateLimitOptions', 'rules.redirectOptions'],
+    ['rules.rateLimitOptions.enforceOnKey', 'rules.rateLimitOptions.enforceOnKeyConfigs'],
+  ],
+  calls: {
+    rules: (edit, collection) =>
+      elementChanges(edit, 'rules').removed.some(isDefaultRule) ? null : listCalls(edit, collection),
+  },
+  withoutMethod: {
+    rules: `Every policy has a default rule. Declare priority ${DEFAULT_PRIORITY} with the action that you want.`,
+  },
+});
