@@ -23,6 +23,7 @@ export interface Intent {
   readonly nonce: string;
   /** The fact to record if it succeeds. */
   readonly fact: ProviderFact;
+  readonly restarts?: boolean;
   /** An open intent that this one takes the place of. */
   readonly replaces?: OpenIntent | undefined;
 }
@@ -143,9 +144,10 @@ export function openOperation(result: WriteResult): string | null {
   return result.kind === 'uncertain' ? result.why.operation : null;
 }
 
-function intentRow({ address, operation, nonce, fact }: Intent): RowBody {
+function intentRow({ address, operation, nonce, fact, restarts }: Intent): RowBody {
   const { urn, stack, digest = null } = fact;
-  return { type: 'provider.intent', address, urn, stack, operation, operation_id: nonce, digest, provider_fact: fact };
+  const request = { address, urn, stack, operation, operation_id: nonce, digest, ...(restarts && { restarts }) };
+  return { type: 'provider.intent', ...request, provider_fact: fact };
 }
 
 function outcomeRow({ sequence, result }: Conclusion): RowBody {

@@ -155,6 +155,7 @@ async function logIntents({ journal, nonce }: Execution, runs: readonly StepRun[
       operation: run.write,
       nonce,
       fact: journal.stamp(intendedFact(run)),
+      restarts: run.write === 'update' && run.live?.restart !== undefined,
       replaces: run.settlement?.verdict === 'hidden' ? run.settlement.open : undefined,
     })),
   );

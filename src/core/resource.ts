@@ -129,6 +129,8 @@ export type Observation =
       readonly fixed?: readonly string[];
       /** The paths of the declared secrets that were compared with their live values. */
       readonly comparedSecrets?: readonly string[];
+      /** The update stops the resource and starts it again. `interrupted`: an earlier run left it stopped. */
+      readonly restart?: 'needed' | 'interrupted';
       /** Matched by name alone. Another resource may have taken that name, so compare the id. */
       readonly byName?: boolean;
       /** The field to change first, if the usual order would cause a collision. */

@@ -49,7 +49,7 @@ export interface PollSpec {
   readonly maxWaitSecs: number;
 }
 
-export const MODIFIER_KEYS: readonly string[] = ['options', 'version', 'create_only', 'revision'];
+export const MODIFIER_KEYS: readonly string[] = ['options', 'version', 'create_only', 'revision', 'allow_restart'];
 
 export const DEFAULT_POLL: PollSpec = { maxAttempts: 30, intervalMs: 2000, maxWaitSecs: 120 };
 

@@ -123,7 +123,7 @@ function payload(body: RowBody): string {
     case 'provider.fact':
       return `"provider_fact":{${members(body.provider_fact, FACT_KEYS)}}`;
     case 'provider.intent': {
-      const request = members(body, ['address', 'urn', 'stack', 'operation', 'operation_id', 'digest']);
+      const request = members(body, ['address', 'urn', 'stack', 'operation', 'operation_id', 'digest', 'restarts']);
       // Marked as planned, so that other tools do not mistake an intent for ownership.
       return `${request},"provider_fact":{${members({ ...body.provider_fact, outcome: 'planned' }, FACT_KEYS)}}`;
     }

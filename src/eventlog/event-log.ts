@@ -21,6 +21,8 @@ export interface IntentBody {
   /** The nonce: 32 hex digits. */
   readonly operation_id: string;
   readonly digest: string | null;
+  /** The update stops a running resource, so whoever resumes it has to start the resource. */
+  readonly restarts?: true | undefined;
   /** Enough to re-read the resource and record it after a crash. */
   readonly provider_fact: ProviderFact;
 }

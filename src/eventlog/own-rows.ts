@@ -66,6 +66,7 @@ function itemOf(row: OwnRow, repair: Repair): RowItem {
       operation,
       operation_id: requiredText(row, 'operation_id'),
       digest: textOrNull('digest'),
+      ...(row['restarts'] === true && { restarts: true }),
       provider_fact: fact(),
     };
     return { kind: 'intent', intent };

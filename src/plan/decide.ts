@@ -71,7 +71,7 @@ function compareFields(run: StepRun, live: PresentObservation): void {
   if (live.softDeleted) run.decide('undelete', ...live.warnings);
   else if (change !== 'none' && hasErrors(live.blockers)) run.block(...live.blockers.filter(isError), ...live.warnings);
   else if (fixed.length > 0) run.block(immutableFields(fixed, hindrances), ...live.warnings);
-  else run.decide(change, ...live.warnings);
+  else run.decide(live.restart === 'interrupted' ? 'update' : change, ...live.warnings);
   if (run.change === 'blocked') offerReplacement(run);
 }
 

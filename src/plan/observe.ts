@@ -172,6 +172,7 @@ function targetOf(context: PlanContext, run: StepRun, dependencies: Dependencies
     pending: new Set([...dependencies.values()].filter(isNotThereYet).map(({ address }) => address)),
     recorded: owned?.lastDesired,
     history: owned ? historyOf(context, run, owned) : undefined,
+    wasRestarting: intent?.restarts,
     pendingCreate: intent?.operation === 'create' ? operationName : null,
     interrupted: intent?.operation === 'delete' ? undefined : intent?.provider_fact,
     deletedId: run.deletedId,

@@ -35,6 +35,7 @@ export function settleIntent(author: Author, open: OpenIntent, sight: Sight): Se
 function verdictOn(author: Author, open: OpenIntent, { seen, finding }: Sight): Settlement['verdict'] {
   // The nonce proves a create. Its absence proves nothing: the resource may still appear.
   if (finding !== null) return finding.kind === 'found' ? 'done' : 'unresolved';
+  if (seen.kind === 'present' && seen.restart === 'interrupted') return 'pending';
   const isDone =
     open.intent.operation === 'delete' ? isGone(seen) : isAsIntended(withDroppedLabels(author), open, seen);
   if (isDone === null) return 'unresolved';
@@ -105,6 +106,8 @@ export function blockOnOtherOperation(run: StepRun): void {
   const { settlement, change } = run;
   if (settlement?.verdict !== 'pending' || change === 'none' || change === 'blocked') return;
   const { intent, operationName: operation } = settlement.open;
+  // An interrupted restart is pending without an operation, and any update finishes it.
+  if (operation === null) return;
   const isSameWay = (intent.operation === 'delete') === (change === 'delete');
   if (isSameWay && jsonEquals(intent.provider_fact.desired, displayObject(run.desired))) return;
   const hint = 'Plan again when it has ended, or settle it with `infra recover`.';

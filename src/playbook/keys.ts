@@ -68,6 +68,7 @@ export const TOOL_KEYS: KeyTable = {
   ...ignored('name', 'desc', 'spec', 'set', 'vars', 'retry', 'args', 'output'),
   version: 'Generic Google kinds: the API version, such as `v1beta1`.',
   options: 'Generic Google kinds: query parameters, such as `{ project: acme-logs }`.',
+  allow_restart: 'Compute instances: `true` lets an update stop the machine and start it again.',
   create_only: 'Generic Google kinds: fields that are sent at create and never compared, such as `[settings.tier]`.',
   revision: 'Generic Google kinds: a new value sends the write-only fields again.',
   input: "The action's input: `{ project_id: acme-web }`.",

@@ -40,6 +40,8 @@ export interface Target {
   /** The last desired state, if the log owns the resource. */
   readonly recorded?: Json | undefined;
   readonly history?: FieldHistory | undefined;
+  /** An open intent was to stop the resource and start it again. */
+  readonly wasRestarting?: boolean | undefined;
   /** The operation of a create that an earlier run left pending. Until it is done, the resource counts as absent. */
   readonly pendingCreate?: string | null | undefined;
   /** The fact that an earlier run's create or update intended, if the log has no outcome for it. */

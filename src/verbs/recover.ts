@@ -140,6 +140,7 @@ async function settleByReading(recovering: Recovering, open: OpenIntent): Promis
     recorded,
     interrupted: operation === 'delete' ? undefined : fact,
     deletedId: ownership.model.tombstones.get(urn)?.resource_id,
+    wasRestarting: open.intent.restarts,
     pendingCreate: operation === 'create' ? open.operationName : null,
   };
   const finding = await findByNonce(open, access.provider, target);

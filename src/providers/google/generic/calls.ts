@@ -31,7 +31,10 @@ export const listCalls: CallsFor = (edit, { lists, own }) => {
   if (methods === undefined) return null;
   const { add, patch, remove, key } = methods;
   if (key === undefined) return edit.changes.flatMap((change) => plainListCalls(change, methods));
-  const { added, removed, edited } = elementChanges(edit, list);
+  const { added, removed, edited: changed } = elementChanges(edit, list);
+  // A rotated secret shows as no change, and may stand in any element.
+  const all = listOf(edit.after({})[list]).map((_, position) => ({ position, members: [], clears: false }));
+  const edited = edit.changes.length === 0 ? all : changed;
   if (edited.length > 0 && patch === undefined) return null;
   const mask = own?.[`/${patch}`]?.mask;
   // A rule that moves to another priority is added first, so that it is never missing.

@@ -33,6 +33,7 @@ import { parseStep, shortInputs, type Verb, writtenAs } from './parse.ts';
 import { type Refinement, usualPermissions } from './refine.ts';
 import { createWrite, deleteWrite, getRequest, listRequest, setAfterCreate, type Write } from './requests.ts';
 import { MODIFIER, REVISION, Resource } from './resource.ts';
+import { restartWrites } from './restart.ts';
 import { serviceNames } from './tables.ts';
 import { updateWrites } from './update-requests.ts';
 
@@ -275,7 +276,11 @@ function fieldRules({ desired, fields, schema }: Resource): Record<string, Field
 
 function plannedWrites(resource: Resource, { change, observation }: ChangeContext, editOf: typeof editToShow): Write[] {
   if (change === 'delete') return [deleteWrite(resource)];
-  if (observation !== null) return updateWrites(resource, editOf(resource, mergeBehind(observation)));
+  if (observation !== null) {
+    const { stop, start } = restartWrites(resource, observation);
+    const updates = updateWrites(resource, editOf(resource, mergeBehind(observation)));
+    return [stop, ...updates, start].filter((write) => write !== null);
+  }
   const { fields, isSingleton } = resource;
   const setting = (keys: string[]) => updateWrites(resource, editOfFields(resource, keys));
   if (isSingleton) return setting(Object.keys(fields).filter((key) => fields[key] !== null));

@@ -11,6 +11,7 @@ import { projectNumber, withLookups } from './lookups.ts';
 import { writeOnlyNotes } from './remarks.ts';
 import { getRequest, type Live, listRequest, ownWrite } from './requests.ts';
 import { Resource } from './resource.ts';
+import { noteRestart } from './restart.ts';
 
 type Failure = Extract<Answer<unknown>, { kind: 'failed' }>;
 
@@ -125,7 +126,9 @@ export async function observe(resource: Resource, target: Target, reads: Reads):
       const past = { recorded, history, droppedLabels: droppedKeys(declaration.fields, 'labels') };
       const secrets = { secrets: new DeclaredSecrets(resource, target), sources: sentSources(resource, target) };
       const seen = await compareLive(resource, lookup.live, { ...past, ...secrets }, reads);
-      return target.forDelete ? { ...seen, warnings: [], blockers: deleteBlockers(resource) } : seen;
+      return target.forDelete
+        ? { ...seen, warnings: [], blockers: deleteBlockers(resource) }
+        : noteRestart(resource, seen, target.wasRestarting === true);
     }
   }
 }

@@ -90,7 +90,7 @@ function needsOtherTool(path: string, hint = ''): Diagnostic {
 function hasNoMethod({ rules }: Resource, path: string): Diagnostic {
   return diagnostic('UNSUPPORTED', `infra has no method to change ${path}. Google may have one.`, {
     hint:
-      rules.withoutMethod?.[path.replace(/\..*/, '')] ??
+      rules.changedElsewhere?.[path.replace(/\..*/, '')] ??
       "Change it with Google's own tools, keep the live value, or list the field under create_only.",
   });
 }

@@ -37,7 +37,18 @@ export function parseStep(
   if (verb !== 'ensure') return { desired, problems: validator.problems };
   checkCreateOnly(resource, validator);
   checkCarriers(resource, validator);
-  return { desired, problems: [...validator.problems, ...(resource.rules.check?.(desired) ?? [])] };
+  return {
+    desired,
+    problems: [...validator.problems, ...idleRestart(resource), ...(resource.rules.check?.(desired) ?? [])],
+  };
+}
+
+function idleRestart({ rules, desired }: Resource): LinkProblem[] {
+  if (rules.needsStop !== undefined || !('@allow_restart' in desired)) return [];
+  const detail = '"allow_restart" has no effect here: infra stops and starts only Compute instances.';
+  return [
+    { path: ['..', 'allow_restart'], code: 'RESTART_UNUSED', detail, hint: 'remove it', isFormat: true, isDoubt: true },
+  ];
 }
 
 /** The step that `parseStep` reads as this desired value. */
@@ -52,10 +63,11 @@ export function writtenAs<T extends Value>(desired: Readonly<Record<string, T>>)
 }
 
 function readModifiers(kind: ApiKind, modifiers: ValueObject, validator: Validator): ValueObject {
-  const { options, version, create_only: createOnly, revision } = modifiers;
+  const { options, version, create_only: createOnly, revision, allow_restart: allowRestart } = modifiers;
   const refuse = (key: string, expected: string) =>
     validator.report('INVALID_VALUE', ['..', key], `"${key}" must be ${expected}.`);
   if (options != null && !isMap(options)) refuse('options', 'a map of query parameters');
+  if (allowRestart != null && typeof allowRestart !== 'boolean') refuse('allow_restart', 'true or false');
   if (revision != null && scalar(revision) === null) refuse('revision', 'a number or text');
   if (createOnly != null && !(Array.isArray(createOnly) && createOnly.every((path) => typeof path === 'string')))
     refuse('create_only', 'a list of field paths, such as [settings.tier]');

@@ -72,7 +72,7 @@ export interface Rules {
   readonly fixed?: Paths;
   /** Fields that change in one direction only. The function says whether the declared value can be reached. */
   readonly growing?: ByPath<(declared: Json, live: Json | undefined, resource: JsonObject) => boolean>;
-  /** Fixed or growing fields that Google's own tools can change, each with the hint. A plan advises no replacement. */
+  /** The hints for changes that Google can make and this step cannot. A plan advises no replacement for them. */
   readonly changedElsewhere?: ByPath<string>;
   /** Secrets: taken from the environment, never shown or compared. */
   readonly writeOnly?: Paths;
@@ -127,8 +127,6 @@ export interface Rules {
   readonly slotPrefixes?: ByPath<string>;
   /** Top-level fields whose calls depend on what changes in them. */
   readonly calls?: ByPath<CallsFor>;
-  /** The hint for a change that infra has no method for, by top-level field. */
-  readonly withoutMethod?: ByPath<string>;
   /** Fields that change only between the resource's `stop` and `start`. */
   readonly needsStop?: Paths;
   /** Its PATCH replaces the resource, although the API table does not say `replaces`. */

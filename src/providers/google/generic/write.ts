@@ -21,6 +21,7 @@ import { liveSecrets } from './live-secrets.ts';
 import { canRestore, inOtherProject, type Lookup, lookUp, withProjectNumber } from './observe.ts';
 import { createWrite, deleteWrite, type Live, ownWrite, setAfterCreate } from './requests.ts';
 import { Resource } from './resource.ts';
+import { withRestart } from './restart.ts';
 import { Sender } from './sender.ts';
 import { updateWrites } from './update-requests.ts';
 
@@ -71,7 +72,11 @@ class Change {
   }
 
   async apply(): Promise<WriteResult> {
-    const result = await this.#run();
+    const result = await withRestart(this.#resource, this.#operation, {
+      run: () => this.#run(),
+      send: (write) => this.#sender.send(write, { name: this.#name, body: {} }),
+      read: () => this.#read().then((now) => (now.kind === 'found' ? now.seen : null)),
+    });
     if (result.kind === 'done' || result.kind === 'noop') return result;
     const stopped = { ...result, why: about(this.#operation.declaration, this.#scrub(result.why)) };
     if (this.#sender.done.length === 0 || this.#lastSeen === null || this.#operation.change === 'delete')
@@ -94,8 +99,8 @@ class Change {
     if (resumed?.kind === 'pending' || resumed?.kind === 'refused') return this.#ended(resumed);
     if (change === 'create') return resumed?.kind === 'ok' ? this.#afterCreate(resumed.body) : this.#create();
     if (observation === null) return noop();
-    // The plan's read will do, unless it lacks the holder of a part.
-    const isEnough = resumed === null && this.#resource.rules.part === undefined;
+    // The plan's read will do, unless it lacks the holder of a part, or the machine was stopped since.
+    const isEnough = resumed === null && this.#resource.rules.part === undefined && observation.restart === undefined;
     const read = await (isEnough
       ? this.#compare({ name: this.#name, body: mergeBehind(observation).input.live })
       : this.#read());

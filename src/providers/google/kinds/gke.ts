@@ -98,7 +98,7 @@ const cluster = refine('container.clusters', {
     { slots: { gkeAutoUpgradeConfig: 'update.gkeAutoUpgradeConfig' } },
     { method: 'setLegacyAbac', slots: { 'legacyAbac.enabled': 'enabled' } },
   ],
-  withoutMethod: { nodePools: POOL_HINT, nodeConfig: POOL_HINT },
+  changedElsewhere: { nodePools: POOL_HINT, nodeConfig: POOL_HINT },
 });
 
 /** GKE taints nodes with accelerators, Arm processors, Windows or a sandbox. */

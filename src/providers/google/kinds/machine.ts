@@ -101,7 +101,7 @@ const machine = refine('compute.instances', {
   sets: SETS,
   same: { 'serviceAccounts.email': defaultAccount },
   calls: { serviceAccounts: accountCalls, disks: diskCalls, networkInterfaces: interfaceCalls },
-  withoutMethod: {
+  changedElsewhere: {
     disks:
       'Declare the disk as google.compute.disks to create or resize it. A machine attaches data disks by "source", at the end of its list.',
     networkInterfaces: 'Keep the number and order of the interfaces, or change them with gcloud first.',

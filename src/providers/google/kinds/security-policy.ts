@@ -23,7 +23,7 @@ export const refinement = refine('compute.securityPolicies', {
     rules: (edit, collection) =>
       elementChanges(edit, 'rules').removed.some(isDefaultRule) ? null : listCalls(edit, collection),
   },
-  withoutMethod: {
+  changedElsewhere: {
     rules: `Every policy has a default rule. Declare priority ${DEFAULT_PRIORITY} with the action that you want.`,
   },
 });
