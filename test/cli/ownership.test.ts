@@ -73,7 +73,7 @@ describe('against the embedded emulator', () => {
     const adoption = await json(['adopt', 'p.yaml']);
     const refused = await run(['apply', '--confirm', adoption.document.digest]);
     expect(refused.code).toBe(5);
-    expect(refused.stderr.replaceAll(/\s+/g, ' ')).toContain('infra adopt p.yaml --confirm');
+    expect(refused.stderr.replaceAll(/\s+/g, ' ')).toContain('infra adopt p.yaml --emulator --confirm');
   });
 });
 

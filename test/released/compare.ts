@@ -8,14 +8,15 @@ const FREE: ReadonlySet<string> = new Set([
   'creationTimestamp',
   'updateTime',
   'etag',
+  'fingerprint',
   'head',
   'infra-operation',
   'detail',
   'hint',
 ]);
 
-/** Random ids from the fake `yc`, in any position. */
-const MADE_UP = /\b(enp|e2l|e9b|fhm)[0-9a-z]{17}\b/g;
+/** Random ids from the fake `yc`, and the emulator's long counted ids, in any position. */
+const MADE_UP = /\b(enp|e2l|e9b|fhm)[0-9a-z]{17}\b|\b10\d{17,19}\b/g;
 
 /** Digests over such ids. */
 const DIGESTS: ReadonlySet<string> = new Set(['digest', 'plan_digest']);

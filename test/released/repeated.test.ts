@@ -9,6 +9,8 @@ import { differences } from './compare.ts';
 const CORRECTED: Readonly<Record<string, readonly string[]>> = {
   // Equal elements of a loop count once.
   '0.1.0/mistakes': ['diagnostics: no DUPLICATE_STEP'],
+  // A SQL instance and its database hold data.
+  '0.2.0/log-owned': ['owned[52].protected: false became true', 'owned[53].protected: false became true'],
 };
 
 const commandsIn = (folder: string) =>

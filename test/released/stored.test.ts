@@ -32,7 +32,10 @@ test.each(RELEASES)(
     const cwd = leftFolder(release);
     expect(await json(cwd, 'log', 'verify', '--emulator')).toMatchObject({ code: 0, document: { ok: true, rows } });
     const { document } = await json(cwd, 'log', 'owned', '--emulator');
-    const before = released(release, 'log-owned').owned;
+    // Kinds that hold data are protected by now, in older facts too.
+    const before = released(release, 'log-owned').owned.map((item: { urn: string }) =>
+      item.urn.startsWith('google:sqladmin:') ? { ...item, protected: true } : item,
+    );
     expect(document.owned).toEqual(expect.arrayContaining(before.map((item: object) => expect.objectContaining(item))));
   },
 );
