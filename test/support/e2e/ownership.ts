@@ -22,6 +22,9 @@ const driftEntry = z.strictObject({
   ignored: z.string().nullable(),
   ignored_fields: z.record(z.string(), z.string()),
   purge_time: z.string().nullable(),
+  dropped: z.array(z.object({ path: z.string(), actual: z.unknown() })),
+  leaves: z.array(z.object({ path: z.string() })),
+  spellings: z.array(z.object({ path: z.string() })),
 });
 
 export const driftSchema = z.looseObject({
