@@ -47,7 +47,11 @@ export function checkConfirmation(request: ApplyRequest, now: PlanRun, begun: Re
   if (unread.length > 0) return refusal(onePerCause(unread));
   const detail = `the confirmed digest ${confirm.slice(0, 12)}... does not match: the plan's digest is now ${now.plan.digest}. The playbook, the cloud or the log changed since the review, or it was another plan. Nothing was sent.`;
   const lacksPrune = now.plan.undeclared.length > 0 && !runs.some(({ item }) => item.isPruned);
-  const hint = `Plan again, review what differs, and confirm the new digest.${lacksPrune ? ' If you planned with --prune, apply needs it too.' : ''}`;
+  const lacksReplace =
+    !options.replaces?.length && differences.some(({ field, then }) => field === 'change' && then === 'replace');
+  const lacking = [...(lacksPrune ? ['--prune'] : []), ...(lacksReplace ? ['--replace'] : [])];
+  const reminders = lacking.map((flag) => ` If you planned with ${flag}, apply needs it too.`).join('');
+  const hint = `Plan again, review what differs, and confirm the new digest.${reminders}`;
   return refusal([diagnostic('DIGEST_STALE', detail, { hint }), ...logMismatch(differences)], differences);
 }
 

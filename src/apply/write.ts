@@ -3,7 +3,7 @@ import type { ProviderFact } from '../core/facts.ts';
 import type { OpenIntent } from '../eventlog/event-log.ts';
 import { factsOfWrite, intendedFact, ownFact } from '../plan/step-facts.ts';
 import type { LoggedIntent, StepEnd, StepRun } from '../plan/step-run.ts';
-import type { WriteOperation, WriteResult } from '../providers/lifecycle-provider.ts';
+import type { WriteHooks, WriteOperation, WriteResult } from '../providers/lifecycle-provider.ts';
 import {
   dependenciesOf,
   type Execution,
@@ -34,6 +34,10 @@ export async function writeBatch(execution: Execution, batch: readonly StepRun[]
 async function replace(execution: Execution, run: StepRun, deletion: StepRun): Promise<void> {
   const { ports, journal } = execution;
   const startedAt = ports.clock.now();
+  const create = operationOf(execution, { run, nonce: execution.nonce });
+  const unreadable = await providerOf(run).checkSecrets?.(create, hooksOf(execution));
+  if (unreadable) return finish(execution, run, ended('failed', run.locate(unreadable)));
+
   const emit: typeof ports.emit = (event) => {
     if (event.type !== 'step_start') ports.emit(event);
     else if (deletion.end === null || deletion.intent === null) ports.emit({ ...event, change: 'replace' });
@@ -82,13 +86,7 @@ async function send(execution: Execution, runs: readonly StepRun[]): Promise<voi
   for (const { address, item, change, urn } of runs)
     ports.emit({ type: 'step_start', address, action: item.step.action, change, urn, words: item.spec.words });
   const operations = intents.map((intent) => operationOf(execution, intent));
-  const results = await providerOf(first).write(operations, {
-    signal: execution.abort,
-    stop: execution.settings.stop,
-    idle: (pause) => execution.slots.idle(pause),
-    onOperation: (address, operation, attempt) => ports.emit({ type: 'operation', address, operation, attempt }),
-    onProgress: (address, message) => ports.emit({ type: 'step_progress', address, message }),
-  });
+  const results = await providerOf(first).write(operations, hooksOf(execution));
 
   const conclusions = intents.map(({ run, sequence }, index) => {
     const result = results[index] ?? NO_ANSWER;
@@ -101,6 +99,17 @@ async function send(execution: Execution, runs: readonly StepRun[]): Promise<voi
     if ('resource' in result) run.publish(result.resource);
     finishWrite(execution, run, failure === null ? endOf(run, result, facts, durationMs) : unrecorded(failure));
   }
+}
+
+function hooksOf(execution: Execution): WriteHooks {
+  const { ports } = execution;
+  return {
+    signal: execution.abort,
+    stop: execution.settings.stop,
+    idle: (pause) => execution.slots.idle(pause),
+    onOperation: (address, operation, attempt) => ports.emit({ type: 'operation', address, operation, attempt }),
+    onProgress: (address, message) => ports.emit({ type: 'step_progress', address, message }),
+  };
 }
 
 const NO_ANSWER: WriteResult = {
@@ -166,7 +175,7 @@ function resumed({ settlement }: StepRun): OpenIntent | null {
   return settlement?.verdict === 'pending' ? settlement.open : null;
 }
 
-function operationOf(execution: Execution, { run, nonce }: Intended): WriteOperation {
+function operationOf(execution: Execution, { run, nonce }: Omit<Intended, 'sequence'>): WriteOperation {
   const { item, settlement } = run;
   const { verb, options } = execution.prepared;
   const wasWritten = (other: StepRun) => other.endedAs('changed', 'deleted');

@@ -1,6 +1,7 @@
 import { type Diagnostic, diagnostic, isError, quoteArgument, shortList, throwErrors } from '../core/diagnostics.ts';
 import type { Owned } from '../core/fold.ts';
-import { displayObject, isJsonObject, type Json, jsonEquals } from '../core/value.ts';
+import { REDACTED } from '../core/redaction.ts';
+import { displayObject, isJsonObject, type Json, jsonEquals, objectOf, referencesIn } from '../core/value.ts';
 import { Containment } from '../ownership/containment.ts';
 import { namesakeOf, type Placed } from '../ownership/identity.ts';
 import { readLiveGuards } from '../ownership/live-guards.ts';
@@ -12,6 +13,7 @@ import { readAsDeclared } from './live-steps.ts';
 import { planStep, requestsOf } from './observe.ts';
 import { isConverging, isNamed, type Prepared, unknownTargets } from './prepare.ts';
 import { NO_RESULT } from './references.ts';
+import { secretNotes } from './secret-notes.ts';
 import { StepRun } from './step-run.ts';
 
 // A replacement is two nodes under one address: `run.deletion`, an ordinary delete step, and then the step's own create.
@@ -50,7 +52,9 @@ function isEdited(run: StepRun, path: string): boolean {
     before = before[key];
     now = now[key];
   }
-  return !jsonEquals(before, now);
+  if (now !== REDACTED) return !jsonEquals(before, now);
+  // No fact has a secret's value. The playbook changes one by a new revision or source, which the diff shows.
+  return Object.entries(run.diff).some(([field, { desired }]) => !jsonEquals(objectOf(run.recorded)[field], desired));
 }
 
 /** Turns a planned step into a replacement, or blocks it. */
@@ -80,7 +84,7 @@ async function replaceOwned(context: PlanContext, run: StepRun, owned: Owned): P
   if (obstacles.length > 0) return run.block(...obstacles);
   if (deletion.change !== 'delete' || deletion.held !== null)
     return run.block(diagnostic('NOT_REPLACEABLE', "The old resource can't be deleted."), ...deletion.diagnostics);
-  run.decide('replace', ...deletion.diagnostics);
+  run.decide('replace', ...deletion.diagnostics, ...secretNotes(run.item.step));
   run.deletion = deletion;
   run.held = run.item.held;
 }
@@ -121,7 +125,10 @@ function deleteStep(context: PlanContext, run: StepRun, owned: Owned): PreparedS
 }
 
 function isGrantOn({ spec, declaration }: PreparedStep, { address }: StepRun): boolean {
-  return spec.isGrant === true && declaration.needs.includes(address);
+  if (spec.isGrant !== true) return false;
+  // A name that the cloud gives is still a reference.
+  const referenced = referencesIn(declaration.desired['resource'] ?? null).map((ref) => ref.address);
+  return [...declaration.needs, ...referenced].includes(address);
 }
 
 /** The rules of `destroy`. As under `--prune`, a container that is protected only by default does not keep its contents. */

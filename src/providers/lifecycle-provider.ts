@@ -147,6 +147,8 @@ export interface WriteHooks {
 export interface LifecycleProvider extends CloudProvider {
   /** Returns results in the order of the operations. A cloud failure is a result, not an exception. */
   write(operations: readonly WriteOperation[], hooks: WriteHooks): Promise<readonly WriteResult[]>;
+  /** Why a write's secrets can't be read, or null. A replacement asks before it deletes. */
+  checkSecrets?(operation: WriteOperation, hooks: WriteHooks): Promise<Diagnostic | null>;
   /** Only for clouds that store the nonce of a create on the resource. */
   readonly recovery?: Recovery;
 }

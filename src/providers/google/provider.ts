@@ -14,6 +14,7 @@ import type { Writing } from './define-resource.ts';
 import { Reads } from './reads.ts';
 import { openGoogleSession } from './session.ts';
 import type { GoogleClient } from './transport/client.ts';
+import { openSecrets } from './transport/secrets.ts';
 import { SYSTEM_TIMING, type Timing } from './transport/timing.ts';
 import { writePolicy } from './writes/iam-write.ts';
 import { failed, type Results } from './writes/results.ts';
@@ -39,15 +40,18 @@ export function createGoogleProvider(client: GoogleClient, options: GoogleProvid
   };
   const timing = options.timing ?? SYSTEM_TIMING;
   const turns = new Turns();
-  const linkedProjects = new Set<string>();
+  const shared = { client, timing, linkedProjects: new Set<string>(), quotaProject: options.quotaProject ?? null };
   return {
     identity,
     capabilities: ALL_CAPABILITIES,
     checkAvailability: () => checkStatus(client, identity),
     checkAuthentication: () => checkStatus(client, identity),
     openSession: () => openGoogleSession(new Reads(client)),
-    write: (operations, hooks) =>
-      write(operations, { client, timing, hooks, linkedProjects, quotaProject: options.quotaProject ?? null }, turns),
+    write: (operations, hooks) => write(operations, { ...shared, hooks }, turns),
+    checkSecrets: async (operation, hooks) => {
+      const opened = await openSecrets(operation, { ...shared, hooks });
+      return opened.kind === 'failed' ? opened.why : null;
+    },
     close: () => client.close(),
   };
 }

@@ -75,8 +75,10 @@ function fieldsOf(step: PlanStep, mentioned: ReadonlySet<string>, options: Human
     case 'update':
     case 'move':
     case 'undelete':
-    case 'replace':
       return diffTexts(step, 'change');
+    case 'replace':
+      // No update is sent, so there is none for the cloud to refuse.
+      return diffTexts({ ...step, leaves: step.leaves?.map((leaf) => ({ ...leaf, changeable: 'yes' })) }, 'change');
     case 'adopt':
       return diffTexts(step, 'compare');
     case 'delete':

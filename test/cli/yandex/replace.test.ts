@@ -1,0 +1,36 @@
+import { expect, it } from 'vitest';
+import { expectExit, stepAt } from '../../support/e2e/cloud.ts';
+import { converged, DISK, declare, ensure, MACHINE, NET, SUB } from './support.ts';
+
+function machine(input: object = {}, tool: object = {}) {
+  const vm = ensure('vm', 'compute.instance', { ...MACHINE, ...input });
+  return [NET, SUB, ensure('boot', 'compute.disk', DISK), { ...vm, tool: { ...Object(vm['tool']), ...tool } }];
+}
+
+it('replaces a machine and keeps its disk, which is not replaced while in use', async () => {
+  const cloud = await converged(machine());
+  const idsOf = (kind: 'instance' | 'disk') => Object.keys(cloud.fake.state().resources[kind]);
+  const [machines, disks] = [idsOf('instance'), idsOf('disk')];
+  const { plan } = await cloud.plan('--replace', 'vm');
+  expectExit(await cloud.apply(plan.digest, '--replace', 'vm'), 0);
+  expect(idsOf('instance')).not.toEqual(machines);
+  expect(idsOf('disk')).toEqual(disks);
+  expect((await cloud.plan()).plan.summary).toMatchObject({ none: 4 });
+  expect(stepAt((await cloud.plan('--replace', 'boot')).plan, 'boot').change).toBe('blocked');
+});
+
+it('offers --replace for a fixed field', async () => {
+  const cloud = await converged([ensure('boot', 'compute.disk', { ...DISK, size_gib: 30 })]);
+  declare(cloud, [ensure('boot', 'compute.disk', DISK)]);
+  expect(stepAt((await cloud.plan()).plan, 'boot').diagnostics[0]?.hint).toContain('--replace boot');
+});
+
+it('follows replace: true for an input of the create, but not for a change that needs only a stop', async () => {
+  const cloud = await converged(machine({}, { replace: true }));
+  declare(cloud, machine({ cores: 4, memory_gib: 4 }, { replace: true }));
+  expect(stepAt((await cloud.plan()).plan, 'vm')).toMatchObject({ change: 'blocked', diagnostics: [{ hint: null }] });
+  const edited = machine({ ssh_public_key: MACHINE.ssh_public_key.replace(/eHh4$/, 'eXl5') }, { replace: true });
+  declare(cloud, edited);
+  expect(stepAt((await cloud.plan()).plan, 'vm').change).toBe('replace');
+  await converged(edited, cloud);
+});
