@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { google } from '../../support/e2e/playbooks.ts';
-import { PROJECT } from '../../support/e2e/resources.ts';
+import { openProject, PROJECT } from '../../support/e2e/resources.ts';
 import { openWorkload } from '../../support/e2e/workloads.ts';
 
 const CLUSTER = 'locations/europe-west1/clusters/prod';
@@ -142,4 +142,25 @@ it("clears a health check's former protocol", async () => {
   });
   const { bodies } = await check.apply({ type: 'HTTP', tcpHealthCheck: undefined, httpHealthCheck: { port: 80 } });
   expect(bodies).toMatchObject([{ tcpHealthCheck: null }]);
+});
+
+it('upgrades Redis by its own method, and warns of an idle allow_restart', async () => {
+  const first = { tier: 'BASIC', memorySizeGb: 1, redisVersion: 'REDIS_6_X' };
+  const redis = await openWorkload('redis.instances', 'locations/europe-west1/instances/cache', first);
+  const { calls } = await redis.apply({ redisVersion: 'REDIS_7_0', memorySizeGb: 2 }, { allow_restart: true });
+  expect(calls).toEqual(['PATCH', 'upgrade']);
+  expect((await redis.cloud.plan()).plan.diagnostics.map(({ code }) => code)).toContain('RESTART_UNUSED');
+});
+
+it("repeats a transfer job's project beside the job", async () => {
+  const cloud = await openProject();
+  const job = { name: 'transferJobs/nightly', projectId: 'acme-logs' };
+  cloud.emulator.addFault({ path: '/v1/transferJobs/nightly', action: { kind: 'respond', status: 200, body: job } });
+  cloud.write({ steps: [google('job', 'storagetransfer.transferJobs.ensure', { ...job, description: 'new' })] });
+  const body = {
+    projectId: 'acme-logs',
+    transferJob: { description: 'new' },
+    updateTransferJobFieldMask: 'description',
+  };
+  expect((await cloud.plan()).plan.steps[0]?.would_call).toMatchObject([{ body }]);
 });

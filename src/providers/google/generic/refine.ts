@@ -169,11 +169,6 @@ export function refine(kind: string, rules: Rules): Refinement {
   return { kind, ...rules };
 }
 
-/** The paths of some members of an object. */
-export function inside(object: string, members: readonly string[]): string[] {
-  return members.map((member) => `${object}.${member}`);
-}
-
 export const ignoreCase: Same = (declared, live) =>
   typeof declared === 'string' && typeof live === 'string' && declared.toLowerCase() === live.toLowerCase();
 

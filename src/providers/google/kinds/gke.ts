@@ -1,5 +1,6 @@
 import { type Json, type JsonObject, objectOf } from '../../../core/value.ts';
-import { ignoreCase, inside, refine, type Same } from '../generic/refine.ts';
+import { within } from '../generic/common-rules.ts';
+import { ignoreCase, refine, type Same } from '../generic/refine.ts';
 import { valueAt } from '../generic/requests.ts';
 import { mergePatch } from '../generic/tables.ts';
 
@@ -31,7 +32,7 @@ const FIXED_IN_NODES = [
   'bootDiskKmsKey',
   'shieldedInstanceConfig',
 ];
-const RANGES = inside('ipAllocationPolicy', ['clusterIpv4CidrBlock', 'servicesIpv4CidrBlock', 'nodeIpv4CidrBlock']);
+const RANGES = within('ipAllocationPolicy', ['clusterIpv4CidrBlock', 'servicesIpv4CidrBlock', 'nodeIpv4CidrBlock']);
 const POOL_HINT = 'Declare the pool as google.container.clusters.nodePools, and list this field under create_only.';
 
 /** The fields of a cluster whose place in an update does not follow from their name. */
@@ -59,8 +60,8 @@ const cluster = refine('container.clusters', {
     'autopilot.enabled',
     'clusterIpv4Cidr',
     ...RANGES,
-    ...inside('ipAllocationPolicy', ['useIpAliases', 'clusterSecondaryRangeName', 'servicesSecondaryRangeName']),
-    ...inside('ipAllocationPolicy', ['clusterIpv4Cidr', 'servicesIpv4Cidr']),
+    ...within('ipAllocationPolicy', ['useIpAliases', 'clusterSecondaryRangeName', 'servicesSecondaryRangeName']),
+    ...within('ipAllocationPolicy', ['clusterIpv4Cidr', 'servicesIpv4Cidr']),
     'privateClusterConfig.masterIpv4CidrBlock',
     'defaultMaxPodsConstraint',
     'confidentialNodes',
@@ -83,7 +84,7 @@ const cluster = refine('container.clusters', {
   // Other steps and node auto-provisioning add pools.
   shared: { nodePools: true },
   sets: ['locations'],
-  alternatives: [inside('maintenancePolicy.window', ['dailyMaintenanceWindow', 'recurringWindow'])],
+  alternatives: [within('maintenancePolicy.window', ['dailyMaintenanceWindow', 'recurringWindow'])],
   keptByPrune: { initialClusterVersion: true, locations: true, masterAuthorizedNetworksConfig: true },
   slotPrefixes: {
     '': 'update.desired',
@@ -109,8 +110,8 @@ const pool = refine('container.clusters.nodePools', {
   fixed: [
     'maxPodsConstraint',
     'placementPolicy',
-    ...inside('networkConfig', ['podRange', 'podIpv4CidrBlock', 'createPodRange']),
-    ...inside('config', FIXED_IN_NODES),
+    ...within('networkConfig', ['podRange', 'podIpv4CidrBlock', 'createPodRange']),
+    ...within('config', FIXED_IN_NODES),
   ],
   same: { version: meansVersion, 'config.imageType': ignoreCase, 'networkConfig.podIpv4CidrBlock': sameRange },
   movedByGoogle: {
@@ -121,7 +122,7 @@ const pool = refine('container.clusters.nodePools', {
   shared: { 'config.taints': (taint) => OWN_TAINT.test(String(objectOf(taint)['key'])) },
   sets: ['locations', 'config.oauthScopes', 'config.tags'],
   alternatives: ['minNodeCount', 'maxNodeCount'].flatMap((perZone) =>
-    ['totalMinNodeCount', 'totalMaxNodeCount'].map((total) => inside('autoscaling', [perZone, total])),
+    ['totalMinNodeCount', 'totalMaxNodeCount'].map((total) => within('autoscaling', [perZone, total])),
   ),
   // Clearing the count would remove every node, and the others have no empty value.
   keptByPrune: Object.fromEntries(
@@ -129,7 +130,7 @@ const pool = refine('container.clusters.nodePools', {
       'initialNodeCount',
       'version',
       'locations',
-      ...inside('config', ['machineType', 'diskSizeGb', 'diskType', 'imageType']),
+      ...within('config', ['machineType', 'diskSizeGb', 'diskType', 'imageType']),
     ].map((path) => [path, true]),
   ),
   slotPrefixes: { '': '', config: '' },

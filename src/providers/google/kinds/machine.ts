@@ -1,7 +1,8 @@
 import { type JsonObject, listOf, objectOf } from '../../../core/value.ts';
 import { type CallsFor, callWithQuery, elementAt, type MethodCall } from '../generic/calls.ts';
+import { within } from '../generic/common-rules.ts';
 import { elementChanges } from '../generic/edit.ts';
-import { inside, refine, type Same } from '../generic/refine.ts';
+import { refine, type Same } from '../generic/refine.ts';
 
 const defaultAccount: Same = (declared, live) =>
   declared === 'default' && /^\d+-compute@developer\.gserviceaccount\.com$/.test(String(live));
@@ -90,9 +91,9 @@ const machine = refine('compute.instances', {
     'confidentialInstanceConfig',
     'sourceMachineImage',
     'localSsdEncryptionMode',
-    ...inside('scheduling', ['provisioningModel', 'preemptible']),
-    ...inside('networkInterfaces', ['nicType', 'queueCount']),
-    ...inside('disks.initializeParams', ['sourceImage', 'sourceSnapshot', 'diskType', 'diskName']),
+    ...within('scheduling', ['provisioningModel', 'preemptible']),
+    ...within('networkInterfaces', ['nicType', 'queueCount']),
+    ...within('disks.initializeParams', ['sourceImage', 'sourceSnapshot', 'diskType', 'diskName']),
   ],
   keyed: { 'metadata.items': 'key', disks: 'source' },
   // The console and gcloud add `ssh-keys`.
@@ -100,6 +101,8 @@ const machine = refine('compute.instances', {
   ordered: ORDERED,
   sets: SETS,
   same: { 'serviceAccounts.email': defaultAccount },
+  // A machine can't be without these.
+  keptByPrune: { machineType: true, disks: true, networkInterfaces: true },
   calls: { serviceAccounts: accountCalls, disks: diskCalls, networkInterfaces: interfaceCalls },
   changedElsewhere: {
     disks:
@@ -113,8 +116,8 @@ const machine = refine('compute.instances', {
     'shieldedInstanceConfig',
     'displayDevice',
     'advancedMachineFeatures',
-    ...inside('networkInterfaces', ['network', 'subnetwork', 'networkIP']),
-    ...inside('scheduling', [
+    ...within('networkInterfaces', ['network', 'subnetwork', 'networkIP']),
+    ...within('scheduling', [
       'nodeAffinities',
       'minNodeCpus',
       'availabilityDomain',
@@ -130,8 +133,8 @@ const machine = refine('compute.instances', {
 const template = refine('compute.instanceTemplates', {
   knownInDepth: true,
   fixed: ['properties', 'description', 'sourceInstance', 'sourceInstanceParams'],
-  ordered: inside('properties', ORDERED),
-  sets: inside('properties', SETS),
+  ordered: within('properties', ORDERED),
+  sets: within('properties', SETS),
   same: { 'properties.serviceAccounts.email': defaultAccount },
 });
 
