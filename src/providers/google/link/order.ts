@@ -115,6 +115,7 @@ export class Order {
     }
     for (const draft of ensures) for (const used of usedBy(draft, index)) this.#edges.addUnlessCyclic(draft, used);
     if (ensures.some(({ resource }) => resource?.order.prepares !== undefined)) this.#orderPreparers(ensures, index);
+    this.#orderUses(ensures, index);
   }
 
   /** A step may name a prepared resource through that resource's step, as in `steps.network.resource.selfLink`. */
@@ -124,6 +125,9 @@ export class Order {
       const named = draft.step.dependsOn.flatMap((address) => names.get(address) ?? []);
       for (const preparer of preparersOf(draft, named, index)) this.#edges.addUnlessCyclic(draft, preparer);
     }
+  }
+
+  #orderUses(ensures: readonly Draft[], index: ReadonlyMap<string, readonly Draft[]>): void {
     const contents = groupBy([...this.#parents.keys()], (draft) => this.#parents.get(draft));
     for (const draft of ensures) {
       const used = alsoUsedBy(draft, index).filter((other) => other !== this.#parents.get(draft));
