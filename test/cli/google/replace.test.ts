@@ -293,6 +293,20 @@ describe('a replacement is blocked', () => {
     await expectBlocked(cloud, expect.any(String), "can't be listed");
   });
 
+  it('when the delete takes a disk along that the create attaches', async () => {
+    const place = `${PROJECT}/zones/europe-west1-b`;
+    const disk = google(
+      'disk',
+      'compute.disks.ensure',
+      { name: `${place}/disks/boot`, sizeGb: 10 },
+      { protect: false },
+    );
+    const disks = [{ boot: true, autoDelete: true, source: `${place}/disks/boot` }];
+    const input = { name: `${place}/instances/vm`, machineType: `${place}/machineTypes/e2-small`, disks };
+    const cloud = await given(disk, google('it', 'compute.instances.ensure', input, { protect: false }));
+    await expectBlocked(cloud, 'NOT_REPLACEABLE', 'disks/boot along');
+  });
+
   it('when the create lacks an input', async () => {
     const cloud = await given(zone('a.example.'));
     declare(cloud, [zone()]);

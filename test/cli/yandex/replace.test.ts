@@ -34,3 +34,13 @@ it('follows replace: true for an input of the create, but not for a change that 
   expect(stepAt((await cloud.plan()).plan, 'vm').change).toBe('replace');
   await converged(edited, cloud);
 });
+
+it('keeps the new resource when recover rolls its run back', async () => {
+  const cloud = await converged([NET]);
+  const { plan } = await cloud.plan('--replace', 'net');
+  cloud.fake.addFaults({ match: 'vpc network create', action: { kind: 'exit', when: 'after' } });
+  expectExit(await cloud.apply(plan.digest, '--replace', 'net'), 7);
+  cloud.fake.clearFaults();
+  await cloud.recover('--rollback');
+  expect((await cloud.apply(plan.digest, '--replace', 'net')).report.steps).toMatchObject([{ outcome: 'noop' }]);
+});
