@@ -19,6 +19,8 @@ const SWITCH = /^(true|false|on|off|yes|no|none|enabled|disabled|)$/i;
 const NAME_OF_SECRET_OR_KEY = /^(\S*\/)?projects\/[^/\s]+\/(locations\/[^/\s]+\/)?(secrets|keyRings)\/\S+$/;
 /** A URL with a password, or a private key. */
 const CREDENTIAL_TEXT = /:\/\/[^\s:/@]*:(?![$%{<])[^\s/@]+@|-----BEGIN [A-Z ]{0,20}PRIVATE KEY-----/;
+/** A connection string. In a script, the same words are mostly code. */
+const INLINE_PASSWORD = /^(?!.*\n).*[\s;&?]password=[^\s$%{<'"]/i;
 /** A pair written as one element of a list: `--db-password=x`, `X-Api-Key: x`. `$X` only refers to a variable. */
 const PAIR_TEXT = /^-{0,2}(\w[\w.-]*)(?:=|: ?)([^$\s].*)$/;
 /** Spares most keys the work of being split into words. */
@@ -70,15 +72,21 @@ function isSecretPairText(element: Rendered | undefined): boolean {
 /** Whether a plain leaf is secret, by its place or by its form. */
 export function isSecretLeaf(leaf: Rendered, root: Rendered, keys: Keys): boolean {
   if (typeof leaf !== 'string' && typeof leaf !== 'number') return false;
-  return (isSecretPlace(root, keys) && !isPublicText(String(leaf))) || CREDENTIAL_TEXT.test(String(leaf));
+  const text = String(leaf);
+  return (isSecretPlace(root, keys) && !isPublicText(text)) || CREDENTIAL_TEXT.test(text) || INLINE_PASSWORD.test(text);
 }
 
+/** Also hides the copies of those secrets elsewhere in the value. */
 export function hideSecretPlaces(value: Json): Json {
-  // An adoption records the live side of a diff, where the placeholder may have a remark.
-  const isHidden = (leaf: Rendered) => typeof leaf === 'string' && leaf.startsWith(REDACTED);
-  return mapLeaves(value, (leaf, keys) =>
-    isHidden(leaf) || isSecretLeaf(leaf, value, keys) ? REDACTED : leaf,
-  ) as Json;
+  const secrets: string[] = [];
+  const hidden = mapLeaves(value, (leaf, keys) => {
+    // An adoption records the live side of a diff, where the placeholder may have a remark.
+    if (typeof leaf === 'string' && leaf.startsWith(REDACTED)) return REDACTED;
+    if (!isSecretLeaf(leaf, value, keys)) return leaf;
+    secrets.push(String(leaf));
+    return REDACTED;
+  });
+  return hideCopies(hidden as Json, secrets);
 }
 
 /** A shorter secret, such as `postgres`, is too often part of a public text. */

@@ -173,7 +173,9 @@ function descriptionOf({ written, context }: WorkflowEntry, iteration: Iteration
   const node = filled(written.node, 'desc');
   if (node === null) return null;
   const executionId = context.executionId ?? FUTURE_EXECUTION;
-  const value = new Renderer({ ...context, executionId }, iteration).shown(node);
+  const renderer = new Renderer({ ...context, executionId }, iteration);
+  renderer.isProse = true;
+  const value = renderer.shown(node);
   return value === undefined ? null : scalarText(display(value));
 }
 

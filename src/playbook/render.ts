@@ -68,6 +68,7 @@ export class Renderer implements Scope {
   keepsReferences = false;
   /** A template has given a secret. */
   hasSecrets = false;
+  isProse = false;
   readonly isTracing: boolean;
   readonly needsSecrets: boolean;
   readonly #context: RenderContext;
@@ -218,6 +219,7 @@ export class Renderer implements Scope {
     const template = this.#context.variables.compiler.compile(text);
     try {
       const value = evaluateTemplate(template, this);
+      if (this.isProse) this.#noteSecrets(Secret.of(null, ...markedIn(template)));
       if (isUsedWhole) this.budget.charge(value);
       return this.#unknown.some(({ isPayload }) => isPayload) ? mapLeaves(value, closePayload) : value;
     } catch (error) {
@@ -233,7 +235,7 @@ export class Renderer implements Scope {
     const refs = this.#unknown.slice(from);
     const later = (results: ReferenceLookup) => this.#evaluateLater(text, results);
     const variables = readPaths(template, (name) => !this.#isResult(name), this);
-    const marked = template.parts.flatMap((part) => (typeof part === 'string' ? [] : markedSources(part)));
+    const marked = markedIn(template);
     const sources = [...sourcesIn(variables), ...marked];
     if (sources.length === 0 && !refs.some(({ isPayload }) => isPayload))
       return deferred(new DeferredTemplate(text, later), refs);
@@ -285,6 +287,10 @@ export class Renderer implements Scope {
     this.findings.add('STATIC_REQUIRED', detail, node, { hint: 'use literals, workload, data and env' });
     return undefined;
   }
+}
+
+function markedIn({ parts }: Template): readonly string[] {
+  return parts.flatMap((part) => (typeof part === 'string' ? [] : markedSources(part)));
 }
 
 /** A path that the finished step lacks is Missing, which `default` and `is defined` can handle. */

@@ -26,6 +26,8 @@ it.each<Json>([
   { headers: { secret: 'hunter2' } },
   { add: [{ headerName: 'X-Api-Key', headerValue: 'hunter2' }] },
   { customRequestHeaders: ['X-Api-Key: hunter2'] },
+  { dsn: 'host=db password=hunter2' },
+  { API_KEY: 'hunter2-long', copy: 'x hunter2-long' },
   { url: 'postgres://app:hunter2@db/shop' },
 ])('hides the secret of %j', (value) => expect(JSON.stringify(hideSecretPlaces(value))).not.toContain('hunter2'));
 

@@ -20,6 +20,8 @@ export interface Scope {
   readonly isTracing?: boolean;
   /** False: a secret may be empty or missing, and is then left without a value. */
   readonly needsSecrets?: boolean;
+  /** The result is only shown, so the text around a secret can stay readable. */
+  readonly isProse?: boolean;
   /** The value at a path below a variable or a step's result. Throws TemplateError for an unknown name. */
   lookup(name: string, path: Path): Operand;
 }
@@ -27,7 +29,11 @@ export interface Scope {
 /** The value may be or contain unknown values. Throws TemplateError or NeedsResult. */
 export function evaluateTemplate({ parts, whole }: Template, scope: Scope): Rendered {
   const values = parts.map((part) => (typeof part === 'string' ? part : defined(evaluate(part, scope))));
-  return whole ? (values[0] ?? null) : concatenate(values, scope.budget);
+  return whole ? (values[0] ?? null) : concatenate(scope.isProse ? values.map(redactedIfSecret) : values, scope.budget);
+}
+
+function redactedIfSecret(value: Rendered): Rendered {
+  return value instanceof Secret ? String(value) : value;
 }
 
 /** Looks up every path whose root is wanted, in all branches of a template. */

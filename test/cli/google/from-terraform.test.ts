@@ -167,6 +167,22 @@ test.each([
   expect(leftOut[WHY.incomplete]).toEqual([expect.stringContaining('sensitive')]);
 });
 
+test('an unmarked value under a key that is named like a secret is not written', async () => {
+  const labels = { db_password: 'canary', team: 'web' };
+  const { inputs, leftOut } = await translate(state(resource('pubsub_topic.b', { project, name: 'b', labels })));
+  expect(inputs['b']?.['labels']).toEqual({ team: 'web' });
+  expect(leftOut[WHY.sensitive]).toEqual(['google_pubsub_topic.b: labels.db_password']);
+});
+
+test('a container with a sensitive variable loses only its value', async () => {
+  const templateOf = (container: object) => [{ containers: [container] }];
+  const template = templateOf({ image: 'app', env: [{ name: 'DSN', value: 'canary-value' }] });
+  const sensitive_values = { template: templateOf({ env: [{ value: true }] }) };
+  const values = { project, name: 'web', location: 'europe-west1', template };
+  const { inputs } = await translate(state(resource('cloud_run_v2_service.web', values, { sensitive_values })));
+  expect(inputs['web']?.['template']).toEqual({ containers: [{ image: 'app', env: [{ name: 'DSN' }] }] });
+});
+
 test('an unmarked copy of a sensitive value is not written', async () => {
   const { inputs } = await translate(
     state(

@@ -41,6 +41,7 @@ it('makes a variable secret everywhere once a secret place uses it, and leaves t
   write([service({}, { env: "{{ workload.env | sort(attribute='name') }}" })], { env });
   const { text } = await run('plan', 'playbook.yaml');
   expect(text).toContain('abcdef012345');
+  expect(text).toContain('SECRET_USED');
   expect(text).toContain('template.containers[app].env[COPY].value: secret from env.PLAIN');
   expect(leaks()).toEqual([]);
 });
@@ -132,6 +133,16 @@ it('checks drift without the secrets, and names them', async () => {
   for (const name of Object.keys(env)) delete env[name];
   const ended = await run('drift', 'playbook.yaml');
   expectExit(ended, 0);
-  expect(ended.text).toMatch(/not compared:.*env\[DSN\].*env\[TOKEN\].*env\[MARKED\]/s);
+  expect(ended.text).toMatch(/SECRET_NOT_COMPARED.*env\[DSN\].*env\[TOKEN\].*env\[MARKED\]/s);
+  expect(leaks()).toEqual([]);
+});
+
+it('refuses a reference to a hidden value of another step', async () => {
+  const { run, write, converge, leaks } = await openWatched();
+  write([service({ DSN: SECRET })]);
+  await converge();
+  const labels = { copy: '{{ steps.web.resource.template.containers[0].env[0].value }}' };
+  write([service({ DSN: SECRET }), google('it', 'pubsub.topics.ensure', { name: `${PROJECT}/topics/one`, labels })]);
+  expect((await run('plan', 'playbook.yaml')).text).toContain('SECRET_MISPLACED');
   expect(leaks()).toEqual([]);
 });
