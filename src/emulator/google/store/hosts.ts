@@ -198,12 +198,17 @@ export const HOSTS: Readonly<Record<string, Host>> = {
   spanner: {
     operations: 'cu',
     id: ({ createStatement }) => /CREATE DATABASE\W+([\w-]+)/.exec(String(createStatement))?.[1],
-    collections: { backupSchedules: AT_ONCE },
+    // A database's schema is no field of it.
+    collections: { backupSchedules: AT_ONCE, databases: { setters: { ddl: () => ({}) } } },
   },
   sqladmin: CLOUD_SQL,
   redis: REDIS,
   run: CLOUD_RUN,
-  ...all('biglake bigqueryreservation cloudscheduler cloudtasks dlp parametermanager servicedirectory vision', {}),
+  cloudscheduler: {
+    rewrites: ({ state = 'ENABLED' }) => ({ state }),
+    setters: { pause: () => ({ state: 'PAUSED' }), resume: () => ({ state: 'ENABLED' }) },
+  },
+  ...all('biglake bigqueryreservation cloudtasks dlp parametermanager servicedirectory vision', {}),
   ...all('analyticshub bigqueryconnection cloudasset contactcenterinsights osconfig', NUMBER),
   ...all('apikeys cloudbuild speech', { ...LONG, ...NUMBER }),
   ...all(

@@ -125,6 +125,8 @@ type Values = Pick<Merged, 'managed' | 'next'> & { readonly untouched: JsonObjec
 function scopeOf(resource: Resource, { input, merged, isRevised }: Decided): Scope {
   const changes = ofKind(merged.findings, 'changed');
   const paths = [...changes.map(pathOfChange), ...(isRevised ? revisedFields(resource).map((key) => [key]) : [])];
+  const isAnsweredOtherwise = (key: string) => key in resource.fields && resource.fields[key] !== input.live[key];
+  if (paths.length > 0) paths.push(...(resource.rules.sentAlong ?? []).filter(isAnsweredOtherwise).map((key) => [key]));
   return { paths: [...new Map(paths.map((keys) => [keys.join('.'), keys])).values()], changes, before: input.live };
 }
 

@@ -100,6 +100,8 @@ export interface Rules {
   readonly ownCopy?: Paths;
   /** Live fields that an update leaves out unless the step declares them. */
   readonly notSentBack?: Paths;
+  /** Top-level fields that every update repeats as declared while Google answers another value that is the `same`. */
+  readonly sentAlong?: Paths;
   /** Dropped fields that `--prune` keeps, beyond protection, backups, retention and keys. Only `null` clears them. */
   readonly keptByPrune?: ByPath<true | ((declared: JsonObject) => boolean)>;
   /** References that Google answers as a `field` of the resource with that `name`. Null: the text is no reference. */

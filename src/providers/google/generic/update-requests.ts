@@ -40,7 +40,7 @@ function usualWrites(resource: Resource, edit: Edit, paths: Edit['paths']): Writ
     ...keys
       .filter((key) => schema.at(key).isIn('removeFirst'))
       .flatMap((key) => removalWrite(resource, key, edit) ?? []),
-    ...alone.map((fields) => updateWrite(resource, patchingOnly(narrowed(edit, within(fields)), fields))),
+    ...alone.map((fields) => updateWrite(resource, patchingOnly(narrowed(edit, within(fields)), fields), fields)),
     ...groups.filter((group) => group.length > 0).map((group) => updateWrite(resource, narrowed(edit, group))),
   ];
 }
@@ -64,7 +64,7 @@ function removalWrite(resource: Resource, list: string, edit: Edit): Write | nul
   return updateWrite(resource, { ...edit, paths: [[list]], patch, after });
 }
 
-function updateWrite(resource: Resource, edit: Edit): Write {
+function updateWrite(resource: Resource, edit: Edit, masked?: readonly string[]): Write {
   const { collection, rules, schema } = resource;
   const method = collection.update ?? {};
   const { mask, wrapper, repeats = '', replaces = rules.replacesWhole } = method;
@@ -75,7 +75,7 @@ function updateWrite(resource: Resource, edit: Edit): Write {
     // A masked field is replaced, so it carries the live values that the step does not manage.
     const sent = Object.entries(values).filter(([key]) => mask === undefined || keys.includes(key));
     const fields = { ...Object.fromEntries(sent), ...guardsOf(live) };
-    const paths = maskPaths(edit.paths, live, schema);
+    const paths = masked ?? maskPaths(edit.paths, live, schema);
     const slots: Slots = [
       [mask ?? '', mask && paths.map((path) => (rules.maskPrefix ?? '') + path).join(',')],
       [repeats, resource.fields[repeats] ?? live[repeats]],

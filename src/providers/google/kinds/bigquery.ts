@@ -78,6 +78,7 @@ const table = refine('bigquery.datasets.tables', {
     'materializedView.query',
     'biglakeConfiguration',
     'tableReplicationInfo',
+    ...COLUMN_LISTS.map((columns) => `${columns}.type`),
   ],
   uncertain: [
     'encryptionConfiguration',

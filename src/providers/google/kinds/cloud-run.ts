@@ -28,6 +28,8 @@ function containerRules(template: string): Rules {
         isMountedByGoogle(mount, valueAt(declared, `${template}.volumes`)),
     },
     alternatives: [within(`${template}.vpcAccess`, ['connector', 'networkInterfaces'])],
+    // Google checks each update's features against the stage in the request.
+    sentAlong: ['launchStage'],
     same: {
       launchStage: allowsStage,
       [`${containers}.resources.limits.cpu`]: sameQuantity,

@@ -18,6 +18,41 @@ const resolvesAlias: Same = (declared, live) => {
 const isComposer3 = (_declared: Json, _live: Json | undefined, environment: JsonObject) =>
   String(valueAt(environment, IMAGE)).startsWith('composer-3');
 
+/** An update takes one of these, and its mask has to name exactly that path. */
+const UPDATED_ALONE = [
+  ...within('config', [
+    'dataRetentionConfig.airflowMetadataRetentionConfig',
+    'dataRetentionConfig.taskLogsRetentionConfig.storageMode',
+    'databaseConfig.machineType',
+    'environmentSize',
+    'maintenanceWindow',
+    'masterAuthorizedNetworksConfig',
+    'nodeConfig.composerNetworkAttachment',
+    'nodeCount',
+    'recoveryConfig.scheduledSnapshotsConfig',
+    'resilienceMode',
+    'webServerConfig.machineType',
+    'webServerNetworkAccessControl',
+    'workloadsConfig',
+  ]),
+  ...within('config.privateEnvironmentConfig', [
+    'enablePrivateBuildsOnly',
+    'enablePrivateEnvironment',
+    'networkingType',
+  ]),
+  ...within('config.softwareConfig', [
+    'imageVersion',
+    'airflowConfigOverrides',
+    'airflowRbacConfig',
+    'auditLogsReplicationMode',
+    'cloudDataLineageIntegration',
+    'envVariables',
+    'pypiPackages',
+    'schedulerCount',
+    'webServerPluginsMode',
+  ]),
+];
+
 export const refinement = refine('composer.environments', {
   knownInDepth: true,
   fixed: [
@@ -36,5 +71,6 @@ export const refinement = refine('composer.environments', {
   ],
   uncertain: ['mode', 'config.privateEnvironmentConfig.enablePrivateEnvironment'],
   growing: { 'config.nodeConfig.network': isComposer3, 'config.nodeConfig.subnetwork': isComposer3 },
+  ownUpdates: [...UPDATED_ALONE.map((path) => [path]), within('config.nodeConfig', ['subnetwork', 'network'])],
   same: { [IMAGE]: resolvesAlias },
 });

@@ -1,4 +1,5 @@
-import type { Json, JsonObject } from '../../../core/value.ts';
+import { type Json, type JsonObject, listOf } from '../../../core/value.ts';
+import type { CallsFor } from '../generic/calls.ts';
 import { refine } from '../generic/refine.ts';
 
 const autoscaled = (_declared: Json, _live: Json | undefined, { autoscalingConfig }: JsonObject) =>
@@ -14,13 +15,28 @@ const instance = refine('spanner.instances', {
   notSentBack: ['nodeCount', 'processingUnits'],
 });
 
+const UPDATE_DDL = { verb: 'PATCH', path: 'projects/*/instances/*/databases/*/ddl', operation: true } as const;
+
+/** The statements are the schema's history: those that were applied stay, and the new ones are run. */
+const runAppended: CallsFor = ({ changes: [change] }) => {
+  const [applied, declared] = [listOf(change?.before), listOf(change?.after)];
+  const onlyAppends = declared.length > applied.length && applied.every((statement, at) => statement === declared[at]);
+  if (!onlyAppends) return null;
+  return [
+    {
+      method: UPDATE_DDL,
+      content: (after) => ({ body: { statements: listOf(after['extraStatements']).slice(applied.length) } }),
+    },
+  ];
+};
+
 const database = refine('spanner.instances.databases', {
   knownInDepth: true,
   fixed: ['databaseDialect', 'encryptionConfig'],
   ordered: ['extraStatements'],
+  calls: { extraStatements: runAppended },
   changedElsewhere: {
-    extraStatements:
-      'Change the schema with `gcloud spanner databases ddl update`, and list extraStatements under create_only.',
+    extraStatements: 'Keep the applied statements as they are, and append one that alters the schema.',
   },
 });
 

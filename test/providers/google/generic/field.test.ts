@@ -28,6 +28,9 @@ it('finds every path of every refinement in its API table', () => {
       rules.unanswered,
       rules.ownCopy,
       rules.notSentBack,
+      rules.sentAlong,
+      rules.needsStop,
+      rules.setters?.flatMap(({ slots }) => Object.keys(slots)),
       rules.exact,
       rules.keepFalse,
       rules.removeFirst,
@@ -46,6 +49,7 @@ it('finds every path of every refinement in its API table', () => {
       rules.keptByPrune,
       rules.excludes,
       rules.own,
+      rules.calls,
     ];
     const paths = [
       ...lists.flatMap((list) => list ?? []),
