@@ -174,13 +174,16 @@ test('an unmarked value under a key that is named like a secret is not written',
   expect(leftOut[WHY.sensitive]).toEqual(['google_pubsub_topic.b: labels.db_password']);
 });
 
-test('a container with a sensitive variable loses only its value', async () => {
+test.each([
+  [[{ value: true }], [{ name: 'DSN' }]],
+  [true, undefined],
+])('a container stays if its variables are sensitive as %j', async (mask, env) => {
   const templateOf = (container: object) => [{ containers: [container] }];
   const template = templateOf({ image: 'app', env: [{ name: 'DSN', value: 'canary-value' }] });
-  const sensitive_values = { template: templateOf({ env: [{ value: true }] }) };
+  const sensitive_values = { template: templateOf({ env: mask }) };
   const values = { project, name: 'web', location: 'europe-west1', template };
   const { inputs } = await translate(state(resource('cloud_run_v2_service.web', values, { sensitive_values })));
-  expect(inputs['web']?.['template']).toEqual({ containers: [{ image: 'app', env: [{ name: 'DSN' }] }] });
+  expect(inputs['web']?.['template']).toEqual({ containers: [{ image: 'app', env }] });
 });
 
 test('an unmarked copy of a sensitive value is not written', async () => {

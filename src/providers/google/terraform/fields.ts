@@ -101,10 +101,10 @@ function fieldsOf(rule: TypeRule, attributes: Attributes, schema: Field): JsonOb
   function ofList(value: Attribute, field: Field, path: readonly string[]): Json {
     const before = attributes.omissions.length;
     const items = itemsOf(value).map((item) => convert(item, field.item, path));
-    // A container is still the same one without the value of a secret variable.
+    // A container is still the same one without its secret variables.
     const lost = attributes.omissions
       .slice(before)
-      .find(({ why, detail }) => why !== WHY.sensitive || !detail.endsWith('.env.value'));
+      .find(({ why, detail }) => why !== WHY.sensitive || !/\.env(\.value)?$/.test(detail));
     return lost === undefined ? items.filter((item) => item !== null) : omit(lost.why, path);
   }
 
