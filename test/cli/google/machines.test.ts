@@ -51,7 +51,9 @@ describe('a change that needs a stopped machine', () => {
   it('starts the machine although Google refuses the change', async () => {
     const { cloud, plan } = await open();
     refuseOnce(cloud, 'setMachineType');
-    const applied = await cloud.apply((await plan(LARGER, ALLOWED)).digest);
+    const { digest, diagnostics } = await plan(LARGER, ALLOWED);
+    expect(diagnostics.map(({ code }) => code)).toContain('RESTARTS');
+    const applied = await cloud.apply(digest);
     expect(applied.report.summary.failed).toBe(1);
     expect(await read(cloud)).toMatchObject({ status: 'RUNNING', machineType: expect.stringMatching(/small$/) });
   });

@@ -1,6 +1,5 @@
-import { groupBy } from '../../../core/graph.ts';
 import { REDACTED } from '../../../core/redaction.ts';
-import { isJsonObject, type Json, type JsonObject, jsonEquals, listOf, objectOf, omit } from '../../../core/value.ts';
+import { isJsonObject, type Json, type JsonObject, objectOf, omit } from '../../../core/value.ts';
 import type { Field } from './field.ts';
 import { merge } from './merge/merge.ts';
 import { type Changed, type Merged, type MergeInput, ofKind, sentBack } from './merge/place.ts';
@@ -71,26 +70,6 @@ export function narrowed(edit: Edit, paths: Edit['paths']): Edit {
     changes: edit.changes.filter((change) => paths.some((path) => path.join() === pathOfChange(change).join())),
     after: (live) => edit.after(live, keys),
     patch: (live) => omit(edit.patch(live), others),
-  };
-}
-
-/** Sorts the changes of a top-level list of objects by element. Positions are those in the list as it will be. */
-export function elementChanges({ changes }: Edit, list: string) {
-  const within = changes.filter(({ place }) => place.keys[0] === list);
-  const positionOf = ({ place }: Changed) => Number(place.keys[1]);
-  const ofList = within.find(({ place }) => place.keys.length === 1);
-  const whole = within.filter(({ place }) => place.keys.length === 2);
-  const inner = within.filter(({ place }) => place.keys.length > 2);
-  const cleared = ofList?.after === null ? listOf(ofList.before) : [];
-  return {
-    added: whole.filter(({ before }) => before === null).map(positionOf),
-    removed: [...cleared, ...whole.map(({ before }) => before)].filter(isJsonObject),
-    edited: [...groupBy(inner, positionOf)].map(([position, own]) => ({
-      position,
-      members: [...new Set(own.flatMap(({ place }) => place.keys[2] ?? []))],
-      clears: own.some(({ after }) => after === null || jsonEquals(after, [])),
-    })),
-    isReordered: ofList !== undefined && ofList.after !== null,
   };
 }
 

@@ -8,6 +8,7 @@ import {
   scalarText,
 } from '../../../core/value.ts';
 import type { ApiRequest } from '../define-resource.ts';
+import type { Slots } from './calls.ts';
 import type { Field } from './field.ts';
 import { isUnspecified } from './merge/scalars.ts';
 import { encodeName, fill, hostOf } from './names.ts';
@@ -27,9 +28,6 @@ export interface Write {
   readonly method: Method;
   readonly build: (live: Live) => ApiRequest;
 }
-
-/** Values by their place in a request: `?name` in the query, a dotted path in the body. */
-export type Slots = readonly (readonly [string, Json | undefined])[];
 
 interface Call {
   readonly method: Method;

@@ -1,6 +1,6 @@
 import { groupBy } from '../../../core/graph.ts';
 import { type Json, type JsonObject, objectOf } from '../../../core/value.ts';
-import { type CallsFor, listCalls, type MethodCall } from './calls.ts';
+import { type CallsFor, type FieldEdit, listCalls, type MethodCall } from './calls.ts';
 import { type Edit, narrowed } from './edit.ts';
 import { Field, type FieldType } from './field.ts';
 import type { Setter } from './refine.ts';
@@ -76,7 +76,7 @@ function setterByName({ rules, collection }: Resource, keys: Keys): Setter | und
 /** A request without the field would change nothing, so a cleared field is sent as its empty value. */
 const EMPTY: Partial<Record<FieldType, Json>> = { object: {}, map: {}, list: [], boolean: false, integer: 0, text: '' };
 
-function setterCalls({ collection, schema }: Resource, setter: Setter, { paths }: Edit): MethodCall[] | null {
+function setterCalls({ collection, schema }: Resource, setter: Setter, { paths }: FieldEdit): MethodCall[] | null {
   const method = setter.method ?? (collection.customUpdate && { verb: 'PATCH' as const, ...collection.customUpdate });
   if (method === undefined) return null;
   const changed = Object.entries(setter.slots).filter(([path]) => paths.some((keys) => isWithin(keys, path)));

@@ -1,5 +1,6 @@
 import { type Json, type JsonObject, listOf, objectOf } from '../../../core/value.ts';
-import { type Edit, elementChanges, narrowed, topLevelKeys } from './edit.ts';
+import { elementChanges, type Slots } from './calls.ts';
+import { type Edit, narrowed, topLevelKeys } from './edit.ts';
 import type { Field } from './field.ts';
 import {
   guardsOf,
@@ -7,7 +8,6 @@ import {
   ownWrite,
   partWrite,
   pathOf,
-  type Slots,
   standardRequest,
   valueAt,
   type Write,

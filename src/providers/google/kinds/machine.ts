@@ -1,7 +1,6 @@
 import { type JsonObject, listOf, objectOf } from '../../../core/value.ts';
-import { type CallsFor, callWithQuery, elementAt, type MethodCall } from '../generic/calls.ts';
+import { type CallsFor, callWithQuery, elementAt, elementChanges, type MethodCall } from '../generic/calls.ts';
 import { within } from '../generic/common-rules.ts';
-import { elementChanges } from '../generic/edit.ts';
 import { refine, type Same } from '../generic/refine.ts';
 
 const defaultAccount: Same = (declared, live) =>

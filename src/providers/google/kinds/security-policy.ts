@@ -1,6 +1,5 @@
 import { type Json, objectOf } from '../../../core/value.ts';
-import { listCalls } from '../generic/calls.ts';
-import { elementChanges } from '../generic/edit.ts';
+import { elementChanges, listCalls } from '../generic/calls.ts';
 import { refine } from '../generic/refine.ts';
 
 const DEFAULT_PRIORITY = 2_147_483_647;
