@@ -105,3 +105,36 @@ it('sends the payload to a resource that no fact says has it', async () => {
   expect((await converge('--eventlog', 'other.jsonl')).summary).toMatchObject({ update: 2 });
   await expectVersionInUse(1);
 });
+
+it('carries secrets into project metadata and into another version', async () => {
+  const { cloud, env, run, write, converge, leaks } = await openWatched();
+  const item = (key: string, value: string) =>
+    google(key, 'compute.projects.metadata.ensure', { project: 'acme-logs', key, value });
+  for (const revision of [1, 2]) {
+    env['DB_PASSWORD'] = `canary-number-${revision}`;
+    const version = (id: string, data: string, tool = {}) => [
+      google(`${id}_secret`, 'secretmanager.secrets.ensure', {
+        name: `${SECRET}-${id}`,
+        replication: { automatic: {} },
+      }),
+      google(id, 'secretmanager.secrets.versions.ensure', { secret: `${SECRET}-${id}`, data }, tool),
+    ];
+    write([
+      ...version('password', '{{ env.DB_PASSWORD }}', { revision }),
+      ...version('dsn', 'app:{{ steps.password.value }}'),
+      item('direct', '{{ env.DB_PASSWORD }}'),
+      item('derived', '{{ steps.dsn.value }}'),
+    ]);
+    await converge();
+    const sent = cloud.emulator.requests.findLast(({ path }) => path.endsWith('setCommonInstanceMetadata'));
+    expect(Object(sent?.body).items).toEqual(
+      expect.arrayContaining([
+        { key: 'direct', value: env['DB_PASSWORD'] },
+        { key: 'derived', value: `app:${env['DB_PASSWORD']}` },
+      ]),
+    );
+  }
+  expectExit(await run('drift', 'playbook.yaml', '--format', 'json'), 0);
+  await run('destroy', 'playbook.yaml', '--format', 'json');
+  expect(leaks()).toEqual([]);
+});

@@ -1,5 +1,8 @@
 import { diagnostic } from '../../../core/diagnostics.ts';
+import { OTHER_SECRET, REDACTED } from '../../../core/redaction.ts';
 import type { ChangeContext, Observation } from '../../../core/resource.ts';
+import { isSecretLeaf } from '../../../core/secret-places.ts';
+import { ResolvedSecrets, SOURCES } from '../../../core/secret-sources.ts';
 import {
   displayObject,
   type Json,
@@ -74,7 +77,12 @@ export const kind: ResourceDefinition = {
   requests: (context) => [request(context, { items: ['(the other items, as read)'] })],
   batchKey: (desired) => `compute:metadata of ${projectIn(desired)}`,
   batchLimit: () => 1,
-  write,
+  write: async (operation, writing) => {
+    const { withOpenSecrets } = await import('../transport/secrets.ts');
+    return withOpenSecrets(operation, writing, (secrets) =>
+      write(operation, writing, secrets.fill(displayObject(operation.desired))),
+    );
+  },
 };
 
 function projectIn(desired: ValueObject): string {
@@ -117,20 +125,42 @@ function liveValue(metadata: JsonObject, desired: ValueObject): Json | undefined
   return textAt(item, 'value') === scalarText(value) ? value : textAt(item, 'value');
 }
 
-async function observe(target: Target, reads: Reads): Promise<Observation> {
-  const { desired } = target;
+/** Undefined unless the step's value is a secret that this run knows without a payload. */
+function knownSecret({ declaration: { secrets }, desired }: Target): Json | undefined {
+  const secret = secrets?.get('value');
+  return secrets && secret && new ResolvedSecrets(secrets, desired).reveal(secret);
+}
+
+function shownValue(value: Json, { desired, recorded }: Target, secret: Json | undefined): Json {
+  if (desired['value'] === REDACTED)
+    return secret === undefined || scalarText(secret) === value ? REDACTED : OTHER_SECRET;
+  const isSecret = objectOf(recorded)['value'] === REDACTED || isSecretLeaf(value, { ...desired, value }, ['value']);
+  return isSecret && value !== desired['value'] ? REDACTED : value;
+}
+
+async function observe(target: Target, reads: Reads, secret = knownSecret(target)): Promise<Observation> {
+  const { desired, recorded = target.interrupted?.desired } = target;
   if (isInsidePending(target)) return ABSENT;
   const metadata = await readMetadata(desired, reads);
   if (metadata.kind === 'failed') return afterFailedRead(metadata, target, reads, projectIn(desired));
-  const value = liveValue(metadata.value, desired);
-  if (value === undefined) return ABSENT;
+  const live = liveValue(metadata.value, desired);
+  if (live === undefined) return ABSENT;
+  const value = shownValue(live, target, secret);
+  // Without a step, the target is the fact itself.
+  const applied = recorded ?? (target.declaration.secrets?.has('value') ? {} : desired);
+  const sources = secret === undefined && SOURCES in desired && { [SOURCES]: objectOf(applied)[SOURCES] ?? null };
   return found(
     { key: textAt(desired, 'key'), value },
-    { id: nameOf(desired), actual: { ...displayObject(desired), value } },
+    {
+      id: nameOf(desired),
+      actual: { ...displayObject(desired), value, ...sources },
+      comparedSecrets: secret === undefined ? [] : ['value'],
+    },
   );
 }
 
-async function write(operation: WriteOperation, writing: Writing): Promise<WriteResult> {
+/** `plain` is the desired value with its secret. */
+async function write(operation: WriteOperation, writing: Writing, plain: JsonObject): Promise<WriteResult> {
   const { CheckedWrite } = await import('../writes/checked-write.ts');
   const checked = new CheckedWrite(operation, writing);
   const { desired, observation, pendingOperation } = operation;
@@ -138,13 +168,15 @@ async function write(operation: WriteOperation, writing: Writing): Promise<Write
   for (let round = 0; round < MAX_ROUNDS; round += 1) {
     const metadata = await readMetadata(desired, checked.reads());
     if (metadata.kind === 'failed') return failed(operation, metadata.why);
-    const value = liveValue(metadata.value, desired);
-    if (pendingOperation === null && value === desired['value'])
+    const value = liveValue(metadata.value, plain);
+    if (pendingOperation === null && value === plain['value'])
       return noop({ id: nameOf(desired), resource: omit(displayObject(desired), ['project']) });
-    if (pendingOperation === null && value !== observation?.actual['value'])
-      return stale(operation, 'its value differs.');
-    const sent = await checked.send(request(operation, metadata.value), operations);
-    if (sent.kind !== 'refused' || sent.failure.status !== 412) return checked.conclude(sent, observe);
+    const reviewed = observation?.actual['value'];
+    const isAsReviewed = reviewed === REDACTED || reviewed === OTHER_SECRET ? value !== undefined : value === reviewed;
+    if (pendingOperation === null && !isAsReviewed) return stale(operation, 'its value differs.');
+    const sent = await checked.send(request({ ...operation, desired: plain }, metadata.value), operations);
+    if (sent.kind !== 'refused' || sent.failure.status !== 412)
+      return checked.conclude(sent, (target, reads) => observe(target, reads, plain['value']));
   }
   const detail = `Somebody else changed the project's metadata in each of ${MAX_ROUNDS} attempts.`;
   return failed(operation, diagnostic('CONFLICT', detail, { retryable: true, hint: 'Run again.' }));

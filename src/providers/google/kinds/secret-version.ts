@@ -2,12 +2,14 @@ import { randomInt } from 'node:crypto';
 import { type Diagnostic, diagnostic } from '../../../core/diagnostics.ts';
 import { REDACTED } from '../../../core/redaction.ts';
 import type { ChangeContext, Observation } from '../../../core/resource.ts';
+import { SOURCES } from '../../../core/secret-sources.ts';
 import {
   display,
   displayObject,
   isJsonObject,
   type Json,
   type JsonObject,
+  jsonEquals,
   mapAt,
   omit,
   scalarText,
@@ -31,7 +33,7 @@ import { projectField } from '../inputs.ts';
 import { projectUrn } from '../names.ts';
 import { ABSENT, afterFailedRead, found, isInsidePending, placeUnknown } from '../observing.ts';
 import type { Reads } from '../reads.ts';
-import { done, failed } from '../writes/results.ts';
+import { done } from '../writes/results.ts';
 
 const TYPE = 'secretmanager.secrets.versions';
 const URN = 'google:secretmanager:secrets.versions:';
@@ -111,7 +113,12 @@ export const kind: ResourceDefinition = {
   removal: (desired) => ({ input: { secret: secretOf(desired) } }),
   observe,
   requests: (context) => [context.change === 'delete' ? disabling(context) : addition(context.desired, REDACTED)],
-  write,
+  write: async (operation, writing) => {
+    const { withOpenSecrets } = await import('../transport/secrets.ts');
+    return withOpenSecrets(operation, writing, (secrets) =>
+      write(operation, writing, secrets.fill(displayObject(operation.desired))),
+    );
+  },
 };
 
 function secretOf(desired: ValueObject): string {
@@ -229,8 +236,11 @@ function inUse({ id, state, resource }: Version, { desired }: Target, warnings: 
  * run tells whether one was added. The resource is empty, so that other steps wait for the new name.
  */
 function rotation({ id, state }: Version, applied: Json | undefined, { desired }: Target): Observation | null {
-  if (!isJsonObject(applied) || !('revision' in desired) || desired['revision'] === applied['revision']) return null;
-  return found({}, { id, state, actual: { ...displayObject(desired), revision: applied['revision'] ?? null } });
+  if (!isJsonObject(applied)) return null;
+  const declared = displayObject(desired);
+  const changed = ['revision', SOURCES].filter((key) => key in declared && !jsonEquals(declared[key], applied[key]));
+  const before = Object.fromEntries(changed.map((key) => [key, applied[key] ?? null]));
+  return changed.length === 0 ? null : found({}, { id, state, actual: { ...declared, ...before } });
 }
 
 function allDisabled({ desired }: Target): Diagnostic {
@@ -257,16 +267,13 @@ function payloadOf(desired: ValueObject): string {
   return Array.from({ length }, () => ALPHABET[randomInt(ALPHABET.length)]).join('');
 }
 
-async function write(operation: WriteOperation, writing: Writing): Promise<WriteResult> {
+/** `plain` is the desired value with its secret. */
+async function write(operation: WriteOperation, writing: Writing, plain: JsonObject): Promise<WriteResult> {
   const { CheckedWrite } = await import('../writes/checked-write.ts');
   const checked = new CheckedWrite(operation, writing);
   const { change, desired, observation } = operation;
   if (change === 'delete') return checked.conclude(await checked.send(disabling(operation)), observe);
-  const { openSecrets } = await import('../transport/secrets.ts');
-  const secrets = await openSecrets(operation, writing);
-  if (secrets.kind === 'failed') return failed(operation, secrets.why);
-  const payload = payloadOf(secrets.value.fill(displayObject(desired)));
-  const sent = await checked.send(addition(desired, Buffer.from(payload).toString('base64')));
+  const sent = await checked.send(addition(desired, Buffer.from(payloadOf(plain)).toString('base64')));
   const added = versionOf(secretOf(desired), sent.kind === 'ok' ? (sent.body ?? {}) : {});
   if (added.number > 0) return done(added);
   return checked.conclude(sent, async (target, reads) => {

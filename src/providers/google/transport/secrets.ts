@@ -3,10 +3,11 @@ import { REDACTED } from '../../../core/redaction.ts';
 import { mapLeaves, type Secrets } from '../../../core/secret.ts';
 import { ResolvedSecrets } from '../../../core/secret-sources.ts';
 import { type Json, type JsonObject, mapAt, objectOf, textAt } from '../../../core/value.ts';
-import type { WriteOperation } from '../../lifecycle-provider.ts';
+import type { WriteOperation, WriteResult } from '../../lifecycle-provider.ts';
 import type { Writing } from '../define-resource.ts';
 import { encodeName, hostOf } from '../generic/names.ts';
 import type { Answer, Reads } from '../reads.ts';
+import { failed } from '../writes/results.ts';
 import { freshReads } from '../writes/writing.ts';
 import { scrub } from './vendor-text.ts';
 
@@ -64,6 +65,18 @@ export async function openSecrets(operation: WriteOperation, writing: Writing): 
   if (empty !== undefined)
     return unusable(`"${empty}" is a secret, and it is empty.`, 'Give it a value, or leave it out.');
   return { kind: 'ok', value: new OpenSecrets(values, payloads.values()) };
+}
+
+/** Runs a write with its step's secrets, and keeps them out of its failure. */
+export async function withOpenSecrets(
+  operation: WriteOperation,
+  writing: Writing,
+  write: (secrets: OpenSecrets) => Promise<WriteResult>,
+): Promise<WriteResult> {
+  const secrets = await openSecrets(operation, writing);
+  if (secrets.kind === 'failed') return failed(operation, secrets.why);
+  const result = await write(secrets.value);
+  return 'why' in result ? { ...result, why: secrets.value.scrub(result.why) } : result;
 }
 
 async function readPayload(version: string, reads: Reads): Promise<Answer<string>> {

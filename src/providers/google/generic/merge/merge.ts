@@ -1,4 +1,4 @@
-import { REDACTED } from '../../../../core/redaction.ts';
+import { OTHER_SECRET, REDACTED } from '../../../../core/redaction.ts';
 import { isJsonObject, type Json, type JsonObject, jsonEquals, memberOf, objectOf } from '../../../../core/value.ts';
 import type { Field } from '../field.ts';
 import { ListMerge, type Merger } from './lists.ts';
@@ -17,9 +17,6 @@ import {
 } from './place.ts';
 import { isAbsent, isGuard, isUnspecified, respelling, sameScalar } from './scalars.ts';
 import { cleared, isLetGo, mergeUndeclared, wasApplied } from './undeclared.ts';
-
-/** Stands for a live secret that is not the declared one. */
-const OTHER_SECRET = `${REDACTED} (differs)`;
 
 /**
  * Merges last applied, declared and live values into the resource as it will be. Diff, mask, request and the check
