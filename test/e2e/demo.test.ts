@@ -12,13 +12,13 @@ it('the demo plans, applies and finds nothing left to do, and leaves nothing beh
   const { code, stdout } = await infra(['demo'], { env: { TMPDIR: place, INFRA_EVENTLOG: 'https://noetl.example' } });
   expect(code).toBe(0);
   expect(stdout.match(/^\$ infra .*$/gm)).toEqual(
-    ['org-foundation.yaml', 'yandex-gateway.yaml'].flatMap((playbook) => [
+    ['org-foundation.yaml', 'web-service.yaml', 'yandex-gateway.yaml'].flatMap((playbook) => [
       `$ infra plan ${playbook} --emulator`,
       expect.stringMatching(/^\$ infra apply --emulator --confirm [0-9a-f]{64}$/),
       `$ infra plan ${playbook} --emulator --detailed-exitcode`,
     ]),
   );
-  expect(stdout.match(/^Nothing to do/gm)).toHaveLength(2);
+  expect(stdout.match(/^Nothing to do/gm)).toHaveLength(3);
   expect(readdirSync(place)).toEqual([]);
 });
 

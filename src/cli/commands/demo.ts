@@ -23,6 +23,10 @@ const TOURS = [
     intro: 'An empty organisation on the built-in emulator of the Google APIs; no account, no network.',
   },
   {
+    name: 'web-service',
+    intro: 'A service in that organisation: network, private Cloud SQL, Cloud Run, load balancer, DNS, alerts and GKE.',
+  },
+  {
     name: 'yandex-gateway',
     intro: 'A gateway in an empty folder of Yandex Cloud, using the built-in fake yc.',
   },
