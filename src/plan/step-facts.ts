@@ -74,10 +74,12 @@ export function factsOfWrite(run: StepRun, result: WriteResult): readonly Provid
   const fact = intendedFact(run, result.id ?? run.liveId);
   if (result.kind === 'done') return withRename(run, { ...fact, ...learned });
   if (fact.verb === 'delete') return withRename(run, { ...fact, outcome: 'absent' });
+  // An update that turns out needless leaves the resource as much the stack's own as it was.
+  if (!CHANGE_TRAITS[run.change].makesResource) return withRename(run, { ...fact, outcome: 'noop' });
   // A grant whose member was not known at the plan may turn out to be one that the stack has made before.
   const earlier = run.item.spec.isGrant ? ownEntry(run) : null;
   const origin = (earlier && originOf(earlier)) ?? 'found';
-  return withRename(run, { ...fact, outcome: 'noop', ...(fact.origin === 'created' ? { origin } : {}) });
+  return withRename(run, { ...fact, outcome: 'noop', origin });
 }
 
 /** The facts that need no cloud write: ownership, protection, a tombstone, a new URN, or an adoption. */
