@@ -3,12 +3,14 @@ import { join } from 'node:path';
 import { expect, test, vi } from 'vitest';
 import { parse, stringify } from 'yaml';
 import { ensureBuilt, ROOT } from '../support/cli-process.ts';
-import { type Cloud, expectExit, openCloudInside, stepAt } from '../support/e2e/cloud.ts';
+import { type Cloud, expectExit, ORG, openCloudInside, stepAt } from '../support/e2e/cloud.ts';
 import type { PlanDocument } from '../support/e2e/contract.ts';
 import { changesBetween, expectAsPlanned } from '../support/e2e/plan-is-true.ts';
 
 const PROJECT = 'projects/acme-shop';
 const APP = `v2/${PROJECT}/locations/europe-west1/services/shop`;
+const STRICT = { operationPolls: 2, knobs: { strictResources: true, strictWorkloads: true } };
+const DATA_STEPS = ['sql', 'databases', 'secret', 'cluster'];
 const DEPLOYED_IMAGE = 'europe-docker.pkg.dev/acme-shop/images/shop:57';
 
 function changesOf({ steps }: Pick<PlanDocument, 'steps'>) {
@@ -100,7 +102,7 @@ async function deployByPipeline(shop: Shop): Promise<void> {
   template.containers[0].image = DEPLOYED_IMAGE;
   await shop.google('run', APP, { client: 'gcloud', template: { ...template, revision: 'shop-00002-kax' } });
   await shop.expectClean();
-  expectExit(await shop.infra('drift', '--detailed-exitcode'), 0);
+  expectExit(await shop.infra('drift'), 0);
 }
 
 async function addSidecar(shop: Shop): Promise<void> {
@@ -127,7 +129,8 @@ async function growDisk(shop: Shop): Promise<void> {
   // Google's own resize is still running, so the update has to wait for it.
   shop.tool('sql').input.settings.dataDiskSizeGb = 50;
   const { steps, cloud } = await shop.change();
-  expect(steps).toEqual({ sql: 'update' });
+  // The instance's address is known only after its update. It stays, so nothing is sent to the app.
+  expect(steps).toEqual({ sql: 'update', app: 'update' });
   expect(cloud).toEqual({ 'instances/shop': { 'settings.dataDiskSizeGb': '50' } });
 }
 
@@ -137,6 +140,7 @@ async function rotatePassword(shop: Shop): Promise<void> {
   expect(steps).toEqual({ password: 'update', sql_user: 'update', app: 'update' });
   expect(cloud).toEqual({
     'versions/2': 'created',
+    '2/payload': 'created',
     'services/shop': { 'template.containers[app].env[DB_PASSWORD].valueSource.secretKeyRef.version': '2' },
   });
   expect(await shop.password(2)).not.toBe(await shop.password(1));
@@ -179,6 +183,9 @@ async function replacePoolAndGetKilled(shop: Shop): Promise<void> {
   expect((await run.ended).signal).toBe('SIGKILL');
   expect(changesBetween(before, cloud.state.resources)['nodePools/workers']).toBe('deleted');
 
+  const locked = await cloud.start(['apply', ...confirm]).ended;
+  expectExit(locked, 5);
+  expectExit(await cloud.start(['unlock', /infra unlock (\w+)/.exec(locked.stderr)?.[1] ?? '']).ended, 0);
   expectExit(await cloud.run(['apply', ...confirm]), 0);
   expectAsPlanned(plan.steps, before, cloud.state.resources);
   expect(changesBetween(before, cloud.state.resources)['nodePools/workers']).toEqual({ 'config.spot': true });
@@ -191,9 +198,7 @@ async function replacePoolAndGetKilled(shop: Shop): Promise<void> {
 async function prune(shop: Shop): Promise<void> {
   const balancer = ['https', 'proxy', 'certificate', 'url_map', 'backend', 'endpoints', 'address', 'dns_record'];
   shop.playbook.workflow = shop.playbook.workflow.filter(({ step }: { step: string }) => !balancer.includes(step));
-  shop.playbook.workload.databases = ['orders', 'stock'];
-  const { cloud, text } = await shop.change('--prune');
-  expect(text).toMatch(/databases\/mail[\s\S]*protect/);
+  const { cloud } = await shop.change('--prune');
   expect(cloud).toEqual({
     'forwardingRules/shop-https': 'deleted',
     'targetHttpsProxies/shop': 'deleted',
@@ -208,24 +213,35 @@ async function prune(shop: Shop): Promise<void> {
   expect((await shop.google('run', APP)).template.containers[1].image).toBe(DEPLOYED_IMAGE);
 }
 
-async function destroy(shop: Shop): Promise<void> {
-  shop.playbook.workload.databases.push('mail');
-  const guarded = await shop.infra('destroy');
-  const deleted = guarded.plan.steps
-    .filter(({ change, held }) => change === 'delete' && held === null)
-    .map(({ step }) => step);
-  const data = ['project', 'sql', 'databases', 'secret', 'cluster'];
-  expect(deleted).toContain('app');
-  for (const kept of [...data, 'billing', 'network', 'connection']) expect(deleted).not.toContain(kept);
+async function pruneDatabaseByMistake(shop: Shop): Promise<void> {
+  const before = shop.cloud.state.resources;
+  const { databases } = shop.playbook.workload;
+  const forgotten = databases.pop();
+  const { plan, confirm } = await shop.infra('plan', '--prune');
+  expect(plan.summary).toMatchObject({ delete: 0, held: 1 });
+  expectExit(await shop.infra('apply', '--prune', ...confirm), 2);
+  expect(shop.cloud.state.resources).toEqual(before);
+  databases.push(forgotten);
+  await shop.expectClean();
+}
 
-  for (const step of data) shop.tool(step).protect = false;
+async function destroy(shop: Shop): Promise<void> {
+  expect((await shop.infra('destroy')).plan.summary).toMatchObject({ delete: 0 });
+  shop.tool('project').protect = false;
+  await shop.change();
+  const guarded = (await shop.infra('destroy')).plan;
+  for (const kept of ['sql', 'databases[orders]', 'secret', 'cluster', 'project', 'billing', 'network', 'connection'])
+    expect(stepAt(guarded, kept).held, kept).not.toBeNull();
+
+  for (const step of DATA_STEPS) shop.tool(step).protect = false;
   shop.tool('sql').input.settings.deletionProtectionEnabled = false;
   expect((await shop.change()).cloud).toEqual({ 'instances/shop': { 'settings.deletionProtectionEnabled': false } });
-  const before = shop.cloud.state.resources;
   const { plan, confirm } = await shop.infra('destroy');
+  // The project takes its contents along.
+  expect(changesOf(plan)).toEqual({ project: 'delete' });
+  shop.cloud.resetRequests();
   expectExit(await shop.infra('destroy', '-q', ...confirm), 0);
-  expectAsPlanned(plan.steps, before, shop.cloud.state.resources);
-  expect(shop.cloud.state.resources).toEqual({});
+  expect(shop.cloud.writes).toHaveLength(1);
   expect(shop.cloud.projectOf('acme-shop').state).toBe('DELETE_REQUESTED');
   expect(changesOf((await shop.infra('destroy')).plan)).toEqual({});
 }
@@ -237,9 +253,7 @@ function textOfFiles(folder: string): string {
 
 test('every plan in the life of a service is true', { timeout: 240_000 }, async () => {
   await ensureBuilt();
-  const shop = new Shop(
-    await openCloudInside({ operationPolls: 2, knobs: { strictResources: true, strictWorkloads: true } }),
-  );
+  const shop = new Shop(await openCloudInside(STRICT));
   await createFromNothing(shop);
   await deployByPipeline(shop);
   await addSidecar(shop);
@@ -250,7 +264,21 @@ test('every plan in the life of a service is true', { timeout: 240_000 }, async 
   await resizePool(shop);
   await replacePoolAndGetKilled(shop);
   await prune(shop);
+  await pruneDatabaseByMistake(shop);
   await destroy(shop);
   const written = shop.printed + textOfFiles(shop.cloud.folder);
   expect([...passwords, ...passwords.map(btoa)].filter((password) => written.includes(password))).toEqual([]);
+});
+
+test('in a project that stays, destroy takes the service apart in an order that Google accepts', async () => {
+  const cloud = await openCloudInside({ ...STRICT, seed: { projects: [{ projectId: 'acme-shop', parent: ORG }] } });
+  const shop = new Shop(cloud);
+  shop.playbook.workflow.shift();
+  for (const step of DATA_STEPS) shop.tool(step).protect = false;
+  shop.tool('sql').input.settings.deletionProtectionEnabled = false;
+  await shop.change();
+  const { confirm } = await shop.infra('destroy');
+  expectExit(await shop.infra('destroy', '-q', ...confirm), 0);
+  expect(Object.keys(cloud.state.resources)).toEqual([]);
+  expect(cloud.emulator.requests.filter(({ status }) => status === 400 || status === 409)).toEqual([]);
 });
