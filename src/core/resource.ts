@@ -24,6 +24,8 @@ export interface ActionSpec extends ResultSources {
   readonly waitsLong?: boolean;
   /** Every spelling that `input` accepts. */
   readonly inputKeys: readonly string[];
+  /** Its input `file` is a path from the playbook's folder. */
+  readonly takesFile?: boolean | undefined;
   /** The inputs that `expandInput` reads. */
   readonly listKeys?: readonly string[] | undefined;
   /** Set if the input is an API's own fields. The provider then checks its keys, and the step takes modifiers. */

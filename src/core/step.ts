@@ -85,6 +85,8 @@ export interface Step {
   /** The full name. Empty if this is not a provider step. */
   readonly action: string;
   readonly input: ValueObject;
+  /** The bytes of `input.file`, for an action that takes a file and a verb that may upload it. */
+  readonly file?: Buffer;
   /** For the digest only: input fields that keep their references, even those whose value is already known. */
   readonly digestedFields?: ValueObject;
   /** Generic kinds only: the tool's `MODIFIER_KEYS`. */

@@ -4,7 +4,16 @@ import type { Owned } from '../core/fold.ts';
 import { reasonText } from '../core/hold.ts';
 import { CHANGE_TRAITS, hasPendingWrite } from '../core/plan.ts';
 import type { WriteChange } from '../core/resource.ts';
-import { isKnown, knownAfterApply, type Reference, referencesIn, undecidedIn } from '../core/value.ts';
+import {
+  displayObject,
+  isKnown,
+  type JsonObject,
+  knownAfterApply,
+  type Reference,
+  referencesIn,
+  undecidedIn,
+} from '../core/value.ts';
+import { ownedGrants } from '../ownership/grants.ts';
 import { StepResources } from '../ownership/step-resources.ts';
 import type { OpenedProvider, ReadSession, Target } from '../providers/lifecycle-provider.ts';
 import type { PlanContext } from './context.ts';
@@ -66,6 +75,7 @@ async function observe(context: PlanContext, run: StepRun, { opened, dependencie
   const session = context.sessionOf(opened.provider);
   const named = targetOf(context, run, dependencies);
   run.history = named.history;
+  run.grants = named.grants;
   const resolved = await session.resolve(named);
   if (resolved.kind === 'failed')
     return run.decide(isRejectedAuth(run, resolved.why) ? 'unknown' : 'blocked', resolved.why);
@@ -176,7 +186,13 @@ function targetOf(context: PlanContext, run: StepRun, dependencies: Dependencies
     pendingCreate: intent?.operation === 'create' ? operationName : null,
     interrupted: intent?.operation === 'delete' ? undefined : intent?.provider_fact,
     deletedId: run.deletedId,
+    grants: () => [...ownedGrants(ownership), ...declaredGrants(context)],
   };
+}
+
+function declaredGrants({ prepared }: PlanContext): readonly JsonObject[] {
+  const grants = [...prepared.declared.values()].filter(({ spec }) => spec.isGrant && spec.kind === 'ensure');
+  return grants.map(({ declaration }) => displayObject(declaration.desired));
 }
 
 /** Google's spellings hold whoever learned them. Fields are dropped only by the stack that applied them. */

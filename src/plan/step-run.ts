@@ -58,6 +58,7 @@ export class StepRun {
   provider: LifecycleProvider | null = null;
   observation: Observation | null = null;
   history: Target['history'];
+  grants: Target['grants'];
   /** Milliseconds since the epoch. */
   observedAt = 0;
   settlement: Settlement | null = null;
@@ -156,6 +157,7 @@ export class StepRun {
       forDelete: this.kind === 'delete',
       recorded: owned?.lastDesired,
       history: this.history,
+      grants: this.grants,
       deletedId: this.deletedId,
     };
   }

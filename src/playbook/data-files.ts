@@ -88,17 +88,22 @@ async function readFiles(pattern: string, reading: DataReading): Promise<readonl
   return files;
 }
 
-/** The paths that a pattern matches. Throws DiagnosticError before it looks into any folder that is not allowed. */
-async function findFiles(pattern: string, folder: string, allowedFolders: readonly string[]): Promise<string[]> {
+/** A check that throws DiagnosticError if a path, with its links followed, leaves these folders. */
+export async function confinement(folder: string, allowedFolders: readonly string[]) {
   const real = (path: string): Promise<string> =>
     realpath(path).catch(async () => join(await real(dirname(path)), basename(path)));
   const roots = await Promise.all([folder, ...allowedFolders].map(real));
-  const confine = async (path: string): Promise<void> => {
+  return async (path: string): Promise<void> => {
     const target = await real(resolve(folder, path));
     if (roots.some((root) => root === target || isInside(target, root))) return;
     const hint = 'move the file, or allow its folder with --allow-path DIR';
     throw unreadable(`${path} leads outside the playbook's folder.`, hint);
   };
+}
+
+/** The paths that a pattern matches. Throws DiagnosticError before it looks into any folder that is not allowed. */
+async function findFiles(pattern: string, folder: string, allowedFolders: readonly string[]): Promise<string[]> {
+  const confine = await confinement(folder, allowedFolders);
   const wildcard = pattern.search(WILDCARD);
   const base = wildcard === -1 ? pattern : pattern.slice(0, pattern.lastIndexOf('/', wildcard) + 1);
   await confine(base);

@@ -8,6 +8,7 @@ import type { Playbook, Step } from '../core/step.ts';
 import { displayObject, type Json } from '../core/value.ts';
 import { resolveAliases } from '../ownership/aliases.ts';
 import { contestedWarning } from '../ownership/claims.ts';
+import { ownedGrants } from '../ownership/grants.ts';
 import { isNameTaken, isRenamable, namesakeOf, Ownership } from '../ownership/identity.ts';
 import { byUrn } from '../ownership/orphans.ts';
 import {
@@ -120,7 +121,8 @@ function ownedSubject(
   const observe = async (): Promise<Observation> => {
     if (declaration === null) return { kind: 'unreadable', why: unknownKind(urn) };
     const opened = await openReader(request, stack, declaration);
-    const seen = await readTarget(opened, recordedTarget(declaration, resourceId, owned.memory), sessions);
+    const target = { ...recordedTarget(declaration, resourceId, owned.memory), grants: () => ownedGrants(ownership) };
+    const seen = await readTarget(opened, target, sessions);
     const isReplaced = namesakeOf(owned, seen) !== null || (isNameTaken(seen) && resourceId !== null);
     return isReplaced ? { kind: 'absent' } : seen;
   };

@@ -8,6 +8,7 @@ import type { Observation } from '../core/resource.ts';
 import type { IntentBody, LogState, OpenIntent } from '../eventlog/event-log.ts';
 import type { HasHistory } from '../eventlog/history.ts';
 import { Containment } from '../ownership/containment.ts';
+import { ownedGrants } from '../ownership/grants.ts';
 import { Ownership } from '../ownership/identity.ts';
 import { type OwnAuthority, providerRequest, recordedTarget, unknownKind } from '../ownership/readers.ts';
 import { findByNonce, isCertain, type Sight, settleIntent } from '../plan/open-intents.ts';
@@ -139,6 +140,7 @@ async function settleByReading(recovering: Recovering, open: OpenIntent): Promis
     ...access.target,
     recorded,
     interrupted: operation === 'delete' ? undefined : fact,
+    grants: () => ownedGrants(ownership),
     deletedId: ownership.model.tombstones.get(urn)?.resource_id,
     wasRestarting: open.intent.restarts,
     pendingCreate: operation === 'create' ? open.operationName : null,

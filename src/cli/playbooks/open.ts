@@ -3,11 +3,13 @@ import { type Diagnostic, diagnostic, failure, throwErrors } from '../../core/di
 import { type GuardSpec, NO_GUARD } from '../../core/step.ts';
 import type { VerbOptions } from '../../plan/ports.ts';
 import { hasTexts, readNonEmptyFile, readPlaybookFiles, storableSource } from '../../playbook/files.ts';
+import { unreadFileNotes, withInputFiles } from '../../playbook/input-files.ts';
 import { writtenTokens } from '../../playbook/tokens.ts';
 import { type Flags, flagWords } from '../flags.ts';
 import type { Host } from '../host/host.ts';
 import { applyCommandFor, asPlanned } from '../output/next-command.ts';
 import type { Call, VerbName } from '../run/call.ts';
+import { CATALOGUES } from '../wiring/catalogues.ts';
 import { type Configuration, readConfiguration } from '../workspace/configuration.ts';
 import { type LoadedPlaybook, localLogWarning, workspaceOf } from '../workspace/workspace.ts';
 import { checkCredentialNames, knownTokens } from './credentials.ts';
@@ -91,8 +93,22 @@ async function openSource(call: Call, inputs: PlaybookInputs, storedDigest?: str
   }
   const mayWrite = mustWrite || (command === 'exec' && playbook.steps.some((step) => step.dryRun === false));
   if (mayWrite) notices.push(...localLogWarning(host, workspace, options.emulator));
-  const storable = storableSource(source, playbook, writtenTokens(playbook.steps, tokenOf));
-  return { ...workspace, playbook, scope, source: storable, fullSource: source, options, mayWrite, notices };
+  const tokens = writtenTokens(playbook.steps, tokenOf);
+  const storable = storableSource(source, playbook, tokens);
+  const opensFiles = RUNS_STEPS.has(command) && command !== 'destroy' && !flags.untrusted;
+  const allowedFolders = flags.allowPaths.map((path) => resolve(host.cwd, path));
+  const access = { catalogues: CATALOGUES, files: source.files, allowedFolders, tokens };
+  if (flags.untrusted) notices.push(...unreadFileNotes(playbook, CATALOGUES));
+  return {
+    ...workspace,
+    playbook: opensFiles ? await withInputFiles(playbook, access) : playbook,
+    scope,
+    source: storable,
+    fullSource: source,
+    options,
+    mayWrite,
+    notices,
+  };
 }
 
 /** Offline wins over --emulator. The note keeps the user from thinking that the emulator was read. */

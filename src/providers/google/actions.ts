@@ -53,6 +53,7 @@ function actionsOf(definition: Kind): readonly (readonly [string, GoogleAction])
       ...(action.secrets === undefined ? {} : { secrets: action.secrets }),
       words: action.words ?? { noun: definition.noun, ...(action.kind === 'read' ? {} : definition.words) },
       inputKeys: [...new Set([...inputKeysOf(action.input), ...(action.expand?.keys ?? [])])],
+      takesFile: action.takesFile,
       listKeys: action.expand?.keys,
       declaredResults: action.declaredResults,
       derivedResults: action.derivedResults,

@@ -5,10 +5,7 @@ import { type InputField, type LinkProblem, problem, readInput } from '../kit/in
 import type { ActionDefinition, LinkedStep, ParsedInput } from './define-resource.ts';
 
 /** An action of a kind that is written by hand, because its API has no plain create, get and delete. */
-interface ApiAction extends Pick<ActionDefinition, 'name' | 'kind' | 'input' | 'desired' | 'check' | 'secrets'> {
-  /** The inputs that Google never answers. */
-  readonly writeOnly?: readonly string[];
-}
+type ApiAction = Pick<ActionDefinition, 'name' | 'kind' | 'input' | 'desired' | 'check' | 'secrets'>;
 
 /** Gives the action the rules of the generic kinds for secrets, waiting and guards. */
 export function apiAction(fields: Declaration['fields'], action: ApiAction): ActionDefinition {
@@ -22,7 +19,7 @@ export function apiAction(fields: Declaration['fields'], action: ApiAction): Act
       problems: unfit.every(({ isFormat }) => isFormat) ? [...unfit, ...(action.check?.(values) ?? [])] : unfit,
     };
   };
-  return { ...action, parse, generic: { isWriteOnly: ([key = '']) => action.writeOnly?.includes(key) === true } };
+  return { ...action, parse, generic: { isWriteOnly: () => false } };
 }
 
 /** A modifier such as `revision` may stand beside `input` if the action has an input of that name. */

@@ -5,6 +5,8 @@ import { type Grant, grantKey } from './iam-policy.ts';
 import { nameSegments } from './names.ts';
 
 const DATASET = /^\/\/bigquery\.googleapis\.com\/(projects\/([^/]+)\/datasets\/\w+)$/;
+/** Any lower version hides conditions. */
+const WITH_CONDITIONS = { accessPolicyVersion: '3' };
 
 /** BigQuery takes both spellings of these roles, and answers the older one. */
 const BASIC_ROLES: ReadonlyMap<string, string> = new Map([
@@ -48,10 +50,37 @@ function memberOf(entry: JsonObject, resource: string): string {
 }
 
 /** Null for an entry that authorises a view, a routine or a dataset. */
-export function grantOfEntry(element: Json, resource: string): Grant | null {
+function grantOfEntry(element: Json, resource: string): Grant | null {
   const entry = objectOf(element);
   const member = memberOf(entry, resource);
   return member === '' ? null : { role: iamRole(textAt(entry, 'role')), member, condition: conditionOf(entry) };
+}
+
+/** A declared `access` leaves the entries of grant steps alone. Undefined if the dataset has no such grant. */
+export function grantedEntries(name: string, grants: readonly JsonObject[]) {
+  const resource = `//bigquery.googleapis.com/${name}`;
+  const own = grants.filter((grant) => grant['resource'] === resource);
+  const keys = new Set(
+    own.flatMap(({ member = '', ...grant }) => grantsOfBinding({ ...grant, members: [member] })).map(grantKey),
+  );
+  return keys.size === 0 ? undefined : { access: (entry: Json) => keys.has(keyOf(entry, resource) ?? '') };
+}
+
+/** A step that declares `access` reads and writes the conditions in it, and overwrites no newer grant. */
+export function guardingAccess(request: ApiRequest, dataset: JsonObject): ApiRequest {
+  const { access, etag } = objectOf(request.body);
+  const hasConditions = listOf(access).some((entry) => conditionOf(objectOf(entry)) !== null);
+  const needsVersion = request.method === 'GET' ? 'access' in dataset : hasConditions;
+  return {
+    ...request,
+    ...(needsVersion && { query: { ...WITH_CONDITIONS, ...request.query } }),
+    ...(access !== undefined && typeof etag === 'string' && { ifMatch: etag }),
+  };
+}
+
+function keyOf(entry: Json, resource: string): string | null {
+  const grant = grantOfEntry(entry, resource);
+  return grant && grantKey(grant);
 }
 
 function conditionOf({ condition }: JsonObject): JsonObject | null {
@@ -67,10 +96,9 @@ function entryOf({ role, member, condition }: Grant, resource: string): JsonObje
   return specialGroup === undefined ? { ...granted, iamMember: member } : { ...granted, specialGroup };
 }
 
-/** Any lower version hides conditions. */
 export function accessRead(resource: string): ApiRequest {
   const path = `bigquery/v2/${nameSegments(DATASET.exec(resource)?.[1] ?? '')}`;
-  return { service: 'bigquery.googleapis.com', method: 'GET', path, query: { accessPolicyVersion: '3' } };
+  return { service: 'bigquery.googleapis.com', method: 'GET', path, query: WITH_CONDITIONS };
 }
 
 /** The policy keeps `access`, so that `accessWrite` can send other people's entries back as they came. */
@@ -89,15 +117,11 @@ export function accessWrite(resource: string, policy: JsonObject): ApiRequest {
 
 function entriesOf({ bindings, access }: JsonObject, resource: string): readonly Json[] {
   const grants = listOf(bindings).map(objectOf).flatMap(grantsOfBinding);
-  const keyOf = (entry: Json) => {
-    const grant = grantOfEntry(entry, resource);
-    return grant && grantKey(grant);
-  };
   const wanted = new Set([null, ...grants.map(grantKey)]);
-  const live = new Set(listOf(access).map(keyOf));
+  const live = new Set(listOf(access).map((entry) => keyOf(entry, resource)));
   const added = grants.filter((grant) => !live.has(grantKey(grant)));
   return [
-    ...listOf(access).filter((entry) => wanted.has(keyOf(entry))),
+    ...listOf(access).filter((entry) => wanted.has(keyOf(entry, resource))),
     ...added.map((grant) => entryOf(grant, resource)),
   ];
 }

@@ -59,11 +59,23 @@ function explainBuiltIn(name: string): Explanation {
     type: 'input',
     traits: [...(required ? ['required'] : []), ...aliases.map((alias) => `or ${alias}`)],
   }));
-  const facts = { actions: actions.map(({ spec }) => spec.name), knowledge: [IN_DEPTH, NOT_RUN_LIVE] };
-  return { name: main?.spec.name ?? name, facts, fields, example: null };
+  // The API tables may add reads to a kind that is written by hand.
+  const reads = main?.spec.generic ? GENERIC_KINDS.byAction(main.spec.name)?.actions : undefined;
+  const names = [...actions.map(({ spec }) => spec.name), ...(reads ?? []).map((action) => `google.${action.name}`)];
+  const { notes, example = null } = main?.spec.generic ? main.definition : {};
+  const facts = {
+    actions: names,
+    ...(notes === undefined ? {} : { notes: [notes] }),
+    knowledge: [IN_DEPTH, NOT_RUN_LIVE],
+  };
+  return { name: main?.spec.name ?? name, facts, fields, example };
 }
 
-function explainGeneric({ api, actions }: GenericDefinition, path: readonly string[], version: string): Explanation {
+function explainGeneric(
+  { api, actions, notes }: GenericDefinition,
+  path: readonly string[],
+  version: string,
+): Explanation {
   const collections = api.collections(version).filter(({ kind }) => `${api.service}.${kind}` === api.name);
   const collection = collections.find(({ type }) => type !== undefined) ?? api.collections(version)[0];
   if (collection === undefined)
@@ -95,6 +107,7 @@ function explainGeneric({ api, actions }: GenericDefinition, path: readonly stri
       mayOmitName(collection) && collection.create?.carries === undefined
         ? (api.rules.key ?? ['displayName, shortName, title or email, else all declared fields'])
         : [],
+    ...(notes === undefined ? {} : { notes: [notes] }),
     version: [collection.version],
     other_versions: api.versions.filter((other) => other !== collection.version),
     options: methods.flatMap((method) => Object.keys(method?.options ?? {})).sort(),

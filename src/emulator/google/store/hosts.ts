@@ -137,6 +137,7 @@ export const HOSTS: Readonly<Record<string, Host>> = {
   cloudresourcemanager: TAGS,
   logging: LOGGING,
   storage: STORAGE,
+  dataform: {},
   dns: DNS,
   serviceusage: SERVICE_IDENTITIES,
   accesscontextmanager: {

@@ -55,7 +55,7 @@ export class ApiKind {
   }
 
   byParent(parent: string, version = ''): Collection | undefined {
-    const all = this.collections(version).filter(({ list }) => list !== undefined);
+    const all = this.collections(version).filter((one) => one.list !== undefined || isFoundByFact(one));
     return (
       all.find(({ parentPattern }) => idsIn(parent, parentPattern) !== null) ??
       // Compute's `global` belongs to the path, and people leave it out.
@@ -100,9 +100,17 @@ function patternsOf(path: string): Pick<Collection, 'base' | 'pattern' | 'parent
   return { base, pattern, parentPattern, word };
 }
 
-/** Whether a step may leave the name to Google, and find the resource by list. */
-export function mayOmitName({ create, list, rules }: Collection): boolean {
-  if (create === undefined || list === undefined) return false;
+/** Google names these resources and has no list of them. The create's answer has the name, and then only the log. */
+export function isFoundByFact({ create, get, list, api, type = '' }: Collection): boolean {
+  const isNamedByGoogle = create !== undefined && create.carries === undefined;
+  const answersName = ['name', 'id'].some((key) => key in (api.types[type] ?? {}));
+  return isNamedByGoogle && answersName && get !== undefined && list === undefined;
+}
+
+/** Whether a step may leave the name to Google, and find the resource by a list or by its fact. */
+export function mayOmitName(collection: Collection): boolean {
+  const { create, list, rules } = collection;
+  if (create === undefined || list === undefined) return isFoundByFact(collection);
   return create.carries === undefined || create.mayOmitName === true || rules.key !== undefined;
 }
 

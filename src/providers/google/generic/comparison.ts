@@ -18,11 +18,13 @@ import { found } from '../observing.ts';
 import type { Reads } from '../reads.ts';
 import type { DeclaredSecrets } from './declared-secrets.ts';
 import type { Decided } from './edit.ts';
+import { Field } from './field.ts';
 import { concealer } from './live-secrets.ts';
 import { type Lookups, withLookups } from './lookups.ts';
 import { merge } from './merge/merge.ts';
 import { type Finding, isChanged, type Merged, type MergeInput, ofKind } from './merge/place.ts';
 import { canClear, changeability, findObstacles } from './obstacles.ts';
+import type { Rules } from './refine.ts';
 import { remarksOn } from './remarks.ts';
 import type { Live } from './requests.ts';
 import { MODIFIER, REVISION, type Resource } from './resource.ts';
@@ -33,6 +35,8 @@ export interface Past {
   readonly recorded?: Json | undefined;
   readonly history?: FieldHistory | undefined;
   readonly droppedLabels?: readonly string[];
+  /** The lists that hold other steps' grants. */
+  readonly shared?: Rules['shared'];
   readonly learned?: readonly Spelling[];
   /** The paths of cleared fields to which Google has given its default. */
   readonly defaulted?: readonly string[];
@@ -87,7 +91,10 @@ export function hasDeclaredKey(resource: Resource, live: JsonObject, lookups: Lo
 }
 
 function inputOf(resource: Resource, live: JsonObject, past: Past, lookups: Lookups): MergeInput {
-  const { schema, fields, createOnly, desired } = resource;
+  const { collection, rules, fields, createOnly, desired } = resource;
+  const schema = past.shared
+    ? new Field({ ...collection, rules: { ...rules, shared: { ...rules.shared, ...past.shared } } })
+    : resource.schema;
   const { recorded, history = null, droppedLabels = [], learned = [], defaulted = [], isWritten = false } = past;
   const applied = isJsonObject(recorded) ? recorded : undefined;
   const identity = Object.keys(desired).filter((key) => !(key in fields));

@@ -15,11 +15,11 @@ import {
   type ValueObject,
 } from '../../../core/value.ts';
 import type { InputField } from '../../kit/inputs.ts';
-import type { ActionDefinition, ApiRequest, ResourceDefinition } from '../define-resource.ts';
+import type { ActionDefinition, ApiRequest } from '../define-resource.ts';
 import { spelledNames } from '../link/spellings.ts';
 import { projectUrn } from '../names.ts';
 import type { Answer, Reads } from '../reads.ts';
-import { ApiKind, type Collection, kindNames, mayOmitName } from './collections.ts';
+import { ApiKind, type Collection, isFoundByFact, kindNames, mayOmitName } from './collections.ts';
 import { mergeBehind } from './comparison.ts';
 import { DELETION_GUARDS, holdsData } from './data-kinds.ts';
 import { withDataLoss } from './data-loss.ts';
@@ -30,14 +30,14 @@ import { lockOf } from './locks.ts';
 import { projectOf, relativeName, singular } from './names.ts';
 import { listMember, listResources, lookUp, observe } from './observe.ts';
 import { parseStep, shortInputs, type Verb, writtenAs } from './parse.ts';
-import { type Refinement, usualPermissions } from './refine.ts';
+import { type BuiltKind, type Refinement, usualPermissions } from './refine.ts';
 import { createWrite, deleteWrite, getRequest, listRequest, setAfterCreate, type Write } from './requests.ts';
 import { MODIFIER, REVISION, Resource } from './resource.ts';
 import { restartWrites } from './restart.ts';
 import { serviceNames } from './tables.ts';
 import { updateWrites } from './update-requests.ts';
 
-export interface GenericDefinition extends ResourceDefinition {
+export interface GenericDefinition extends BuiltKind {
   readonly api: ApiKind;
 }
 
@@ -54,7 +54,8 @@ export class GenericKinds {
   named(name: string): GenericDefinition | null {
     if (!this.#built.has(name)) {
       const api = new ApiKind(name, (wanted) => this.refinements.find(({ kind }) => kind === wanted) ?? {});
-      this.#built.set(name, /^\w+\.\w/.test(name) && api.collections().length > 0 ? define(api) : null);
+      const built = /^\w+\.\w/.test(name) && api.collections().length > 0 ? define(api) : null;
+      this.#built.set(name, built && { ...built, ...api.rules.extend?.(built) });
     }
     return this.#built.get(name) ?? null;
   }
@@ -247,6 +248,12 @@ function inputsOf(api: ApiKind, verb: Verb): InputField[] {
 }
 
 async function describe(resource: Resource, reads: Reads): Promise<Answer<JsonObject>> {
+  if (resource.name === '' && isFoundByFact(resource.collection))
+    return {
+      kind: 'failed',
+      status: null,
+      why: diagnostic('UNSUPPORTED', 'Google has no list of this kind.', { hint: 'Give the step a "name".' }),
+    };
   const lookup = await lookUp(resource, reads);
   if (lookup.kind === 'failed') return lookup;
   if (lookup.kind !== 'missing')

@@ -5,6 +5,7 @@ import { type JsonObject, listOf, objectOf, textAt } from '../../../core/value.t
 import type { Target } from '../../lifecycle-provider.ts';
 import { ABSENT, invisible, isInsidePending, placeUnknown, unreadable } from '../observing.ts';
 import type { Answer, Reads } from '../reads.ts';
+import { isFoundByFact } from './collections.ts';
 import { compareLive, hasDeclaredKey } from './comparison.ts';
 import { DeclaredSecrets, sentSources } from './declared-secrets.ts';
 import { projectNumber, withLookups } from './lookups.ts';
@@ -53,6 +54,8 @@ export async function lookUp(
   name = resource.name,
   recordedName: string | null = null,
 ): Promise<Lookup> {
+  if (name === '' && isFoundByFact(resource.collection))
+    return recordedName ? lookUp(resource, reads, recordedName) : MISSING;
   if (name === '' || resource.collection.get === undefined) return findInList(resource, reads, recordedName);
   const answer = await reads.get(getRequest(resource, name));
   if (answer.kind === 'failed') return answer.status === 404 ? MISSING : answer;
@@ -103,6 +106,7 @@ export async function observe(resource: Resource, target: Target, reads: Reads):
   const waits = target.pending.size > 0;
   if (isInsidePending(target) || (resource.urn === null && waits)) return absent(resource, target);
   if (resource.urn === null) return placeUnknown(target, resource.name === '' ? 'parent' : 'name');
+  if (isNameLost(resource, target)) return unreadable(failedRead(nameLost(resource)), target);
   const lookup = await lookUp(resource, reads, resource.name, target.resourceId);
   switch (lookup.kind) {
     case 'missing':
@@ -123,7 +127,8 @@ export async function observe(resource: Resource, target: Target, reads: Reads):
       const foreign = await inOtherProject(resource, lookup.live, reads);
       if (foreign !== null) return unreadable(failedRead(foreign), target);
       const { recorded, history, declaration } = target;
-      const past = { recorded, history, droppedLabels: droppedKeys(declaration.fields, 'labels') };
+      const shared = resource.rules.sharedWithGrants?.(resource.name, target.grants?.() ?? []);
+      const past = { recorded, history, shared, droppedLabels: droppedKeys(declaration.fields, 'labels') };
       const secrets = { secrets: new DeclaredSecrets(resource, target), sources: sentSources(resource, target) };
       const seen = await compareLive(resource, lookup.live, { ...past, ...secrets }, reads);
       return target.forDelete
@@ -131,6 +136,19 @@ export async function observe(resource: Resource, target: Target, reads: Reads):
         : noteRestart(resource, seen, target.wasRestarting === true);
     }
   }
+}
+
+/** A create was sent and its answer never recorded. No read can find that resource, and a second create would double it. */
+function isNameLost({ name, collection }: Resource, { interrupted, pendingCreate }: Target): boolean {
+  const wasCreating = interrupted !== undefined && interrupted.resource_id === undefined;
+  return name === '' && wasCreating && !pendingCreate && isFoundByFact(collection);
+}
+
+function nameLost({ urn }: Resource): Diagnostic {
+  const hint = `Look for it in the console. If it exists, give the step its "name". Then: infra recover --abandon ${urn}`;
+  return diagnostic('OUTCOME_UNKNOWN', 'An earlier create got no answer, and Google has no list of this kind.', {
+    hint,
+  });
 }
 
 export function canRestore(resource: Resource): boolean {

@@ -109,7 +109,7 @@ function withShortInputs(kind: ApiKind, verb: Verb, written: ValueObject): Value
   return { name: parts.every((part) => typeof part === 'string') ? parts.join('') : unknownOf(parts), ...values };
 }
 
-function partsOf(value: Value | undefined) {
+export function partsOf(value: Value | undefined) {
   if (isUnknown(value)) return value.parts;
   return typeof value === 'string' || typeof value === 'number' ? [String(value)] : null;
 }

@@ -1,7 +1,7 @@
 import type { Code } from '../../../core/diagnostics.ts';
 import type { Json, JsonObject, ValueObject } from '../../../core/value.ts';
 import type { LinkProblem } from '../../kit/inputs.ts';
-import type { ApiRequest, OrderRules, Permissions } from '../define-resource.ts';
+import type { ApiRequest, OrderRules, Permissions, ResourceDefinition, Writer } from '../define-resource.ts';
 import type { CallsFor } from './calls.ts';
 
 /** Dotted paths of fields, without list positions: `spec.rules.enforce`. */
@@ -27,6 +27,9 @@ export interface Setter {
   readonly isLast?: boolean;
 }
 
+/** A kind as the API tables and its rules make it. */
+export type BuiltKind = ResourceDefinition & { readonly write: Writer };
+
 /** The facts about a kind that Google's discovery documents leave out. */
 export interface Rules {
   /** Its name in messages. Default: the singular of the collection. */
@@ -36,6 +39,9 @@ export interface Rules {
   readonly permissions?: Permissions;
   /** It needs a delete of its own before its project's. */
   readonly outlivesContainer?: boolean;
+
+  /** Replaces parts of the built kind, where no rule can say what it needs. */
+  readonly extend?: (built: BuiltKind) => Partial<BuiltKind>;
 
   /** Short inputs: `projects/{project}/topics/{name}`. The first template whose inputs are all there makes the name. */
   readonly name?: string | readonly string[];
@@ -88,6 +94,8 @@ export interface Rules {
   readonly keyed?: ByPath<string>;
   /** Lists that others add to. An element that no step declared stays: any, or one that the function accepts. */
   readonly shared?: ByPath<true | ((element: Json, declared: JsonObject) => boolean)>;
+  /** The lists that grant steps add to, as `shared` has them. `grants` are those of all resources. */
+  readonly sharedWithGrants?: (name: string, grants: readonly JsonObject[]) => Rules['shared'];
   /** Groups of sibling fields. Declaring one clears the others of its group that were applied earlier. */
   readonly alternatives?: readonly Paths[];
   /** Fields that Google changes because the resource asks for it. The function names the cause, or null for none. */

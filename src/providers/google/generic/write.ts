@@ -13,6 +13,7 @@ import { backoff } from '../transport/retry.ts';
 import { type OpenSecrets, openSecrets } from '../transport/secrets.ts';
 import { done, failed, noop, partlyDone, uncertain, unfinished } from '../writes/results.ts';
 import { freshReads, SHORT_LOOKS_MS, sleep } from '../writes/writing.ts';
+import { isFoundByFact } from './collections.ts';
 import { compareLive, mergeBehind } from './comparison.ts';
 import { DeclaredSecrets } from './declared-secrets.ts';
 import { editToSend } from './edit.ts';
@@ -172,6 +173,8 @@ class Change {
     const delays = LOOKS_MS.flatMap((delay) => [delay, ...Array<number>(needed - 1).fill(0)]);
     const read = await this.#readUntil(isSettled, delays);
     if (read.kind === 'found') return this.#update(read, 1);
+    // No later run could find this name, so it is recorded on Google's word.
+    if (given !== '' && isFoundByFact(this.#resource.collection)) return done({ id: given, resource: { name: given } });
     const isRenamed = given !== '' && given !== this.#name;
     const hint = isRenamed ? `Google named it ${given}. Write that "name", or declare it by "parent".` : null;
     const detail = 'Google accepted the create, but a read does not show the resource.';
@@ -244,7 +247,7 @@ class Change {
         // Some APIs answer 403 for a resource that is gone.
         const isGone = (now: Read) =>
           now.kind === 'failed' ? now.status === 403 && sent.kind === 'ok' : now.kind !== 'found';
-        if (sent.kind === 'lost') this.#name = this.#resource.name;
+        if (sent.kind === 'lost' && !isFoundByFact(this.#resource.collection)) this.#name = this.#resource.name;
         const now = await this.#readUntil(isGone, sent.kind === 'ok' ? LOOKS_MS : SHORT_LOOKS_MS);
         if (isGone(now)) return done({ id: read.live.name });
         return uncertain(this.#operation, sent.kind === 'ok' ? UNCONFIRMED : sent.why);

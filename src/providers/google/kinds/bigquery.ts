@@ -1,23 +1,19 @@
 import { type Json, type JsonObject, listOf, objectOf, textAt } from '../../../core/value.ts';
+import { grantedEntries, guardingAccess, iamRole } from '../dataset-access.ts';
 import { ignoreCase, refine, type Same } from '../generic/refine.ts';
-
-/** BigQuery answers these roles by their older names. */
-const ROLES = new Map<Json | undefined, string>([
-  ['roles/bigquery.dataOwner', 'OWNER'],
-  ['roles/bigquery.dataEditor', 'WRITER'],
-  ['roles/bigquery.dataViewer', 'READER'],
-]);
 
 const dataset = refine('bigquery.datasets', {
   knownInDepth: true,
   fixed: ['location', 'externalDatasetReference'],
   uncertain: ['replicas'],
   sets: ['access'],
+  sharedWithGrants: grantedEntries,
+  request: guardingAccess,
   // An entry names one grantee, so it must not inherit the grantee of the entry that it replaces.
   exact: ['access'],
   same: {
     location: ignoreCase,
-    'access.role': (declared, live) => (ROLES.get(declared) ?? declared) === (ROLES.get(live) ?? live),
+    'access.role': (declared, live) => iamRole(String(declared)) === iamRole(String(live)),
     'access.userByEmail': ignoreCase,
     'access.groupByEmail': ignoreCase,
   },

@@ -91,7 +91,7 @@ function byId(type: string, attributes: Attributes): Located | null {
 }
 
 function isNamedByGoogle(collection: Collection): boolean {
-  return mayOmitName(collection) && collection.create?.carries === undefined;
+  return mayOmitName(collection) && collection.list !== undefined && collection.create?.carries === undefined;
 }
 
 /** Takes the longest name pattern for which the resource has all attributes. */

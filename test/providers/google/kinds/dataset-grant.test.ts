@@ -76,3 +76,22 @@ it('obeys the guard', async () => {
     grant({ resource: `//bigquery.googleapis.com/${FOREIGN_PROJECT}/datasets/sales` }),
   );
 });
+
+it("is left alone by the dataset's declared access, which still removes a stranger", async () => {
+  const cloud = await openProject();
+  await applySteps(cloud, [dataset({ access: [OWNERS] }), grant()]);
+  expect(await deviations(cloud)).toEqual([]);
+  await cloud.outOfBand('PATCH', PATH, { access: [OWNERS, ANN, { role: 'WRITER', domain: 'other.example' }] });
+  expect(await deviations(cloud)).toEqual(['modified access']);
+  await applySteps(cloud, [dataset({ access: [OWNERS, VIEW] }), grant()]);
+  expect(await accessOf(cloud)).toEqual([OWNERS, VIEW, ANN]);
+});
+
+it('is not brought back by an update of access in the run that prunes it', async () => {
+  const cloud = await openProject();
+  await applySteps(cloud, [dataset({ access: [OWNERS] }), grant()]);
+  const { digest } = await planSteps(cloud, [dataset({ access: [OWNERS, VIEW] })], '--prune');
+  cloud.emulator.addFault({ method: 'PATCH', path: 'sales$', nth: 1, action: { kind: 'delay', delayMs: 300 } });
+  expectExit(await cloud.apply(digest, '--prune'), 0);
+  expect(await accessOf(cloud)).toEqual([OWNERS, VIEW]);
+});

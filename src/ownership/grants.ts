@@ -1,0 +1,9 @@
+import { type JsonObject, objectOf } from '../core/value.ts';
+import type { Ownership } from './identity.ts';
+
+/** The desired values of the grants that any stack owns. */
+export function ownedGrants({ model, catalogues }: Ownership): readonly JsonObject[] {
+  return [...model.owned.values()]
+    .filter(({ provider, resourceType }) => catalogues.get(provider)?.traitsOf(resourceType).isGrant)
+    .map(({ lastDesired }) => objectOf(lastDesired));
+}

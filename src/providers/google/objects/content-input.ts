@@ -1,0 +1,53 @@
+import { REDACTED } from '../../../core/redaction.ts';
+import type { Step } from '../../../core/step.ts';
+import { omit, type Value, type ValueObject } from '../../../core/value.ts';
+import { problem, readInput, textField } from '../../kit/inputs.ts';
+import type { ActionDefinition, ParsedInput } from '../define-resource.ts';
+import { checksumOf } from './upload.ts';
+
+const INPUT = [{ ...textField('content'), mayBeEmpty: true }, textField('file', { isStatic: true })];
+/** The verbs that upload nothing open no file. */
+const UNREAD = '(the file was not read)';
+
+/** Lets a generic action take `content` or `file`. A delete may repeat them, and ignores them. */
+export function takingContent(action: ActionDefinition): ActionDefinition {
+  const { parse, reparse, kind } = action;
+  if (kind === 'read' || parse === undefined || reparse === undefined) return action;
+  const parseFields = (step: Step) => parse({ ...step, input: omit(step.input, ['content', 'file']) });
+  if (kind === 'delete') return { ...action, parse: parseFields };
+  return {
+    ...action,
+    takesFile: true,
+    input: [...action.input, ...INPUT],
+    parse: (step) => parseContent(step, parseFields(step)),
+    reparse: ({ content, ...fields }) => {
+      const parsed = reparse(fields);
+      return content === undefined ? parsed : { ...parsed, desired: { ...parsed.desired, content } };
+    },
+  };
+}
+
+function parseContent(step: Step, parsed: ParsedInput): ParsedInput {
+  const { content = null, file = null } = step.input;
+  if (content === null && file === null) return parsed;
+  const { values, problems } = readInput(INPUT, { content, file });
+  const all = [...parsed.problems, ...problems];
+  if (file === '')
+    all.push(problem(['file'], '"file" is empty.', 'INVALID_VALUE', "write a path from the playbook's folder"));
+  if (content !== null && file !== null)
+    all.push(problem(['file'], 'An object has either "content" or "file".', 'INPUT_CONFLICT', 'Keep one of them.'));
+  const { shown, options } = contentOf(values['content'], step.file);
+  return {
+    desired: { ...parsed.desired, content: shown },
+    fields: { ...parsed.fields, content: 'mutable' },
+    options: { ...parsed.options, ...options },
+    problems: all,
+  };
+}
+
+/** Plans and facts get the checksum of known bytes. A secret, and text that waits for a result, stay as they are. */
+function contentOf(text: Value | undefined, file: Buffer | undefined): { shown: Value; options: ValueObject } {
+  const bytes = typeof text === 'string' && text !== REDACTED ? Buffer.from(text) : file;
+  if (bytes === undefined) return { shown: text ?? UNREAD, options: {} };
+  return { shown: checksumOf(bytes), options: { base64: bytes.toString('base64') } };
+}

@@ -1,0 +1,159 @@
+// A bucket object is a generic kind, which manages its fields. This file adds its content.
+import { OTHER_SECRET, REDACTED } from '../../../core/redaction.ts';
+import type { ChangeContext, Observation, PresentObservation } from '../../../core/resource.ts';
+import { ResolvedSecrets, SOURCES } from '../../../core/secret-sources.ts';
+import {
+  displayObject,
+  isJsonObject,
+  type Json,
+  type JsonObject,
+  jsonEquals,
+  objectOf,
+  omit,
+  scalarText,
+  sha256Hex,
+  textAt,
+} from '../../../core/value.ts';
+import type { Target, WriteOperation, WriteResult } from '../../lifecycle-provider.ts';
+import type { ApiRequest, Writing } from '../define-resource.ts';
+import { mergeBehind } from '../generic/comparison.ts';
+import type { BuiltKind } from '../generic/refine.ts';
+import { REVISION } from '../generic/resource.ts';
+import type { Reads } from '../reads.ts';
+import { failed, stale } from '../writes/results.ts';
+import { takingContent } from './content-input.ts';
+import { checksumOf, uploadRequest, withBytes } from './upload.ts';
+
+/** A difference in one of these keys of `desired` takes an upload. */
+const UPLOADED = ['content', SOURCES, REVISION];
+
+export function withContent(generic: BuiltKind): Partial<BuiltKind> {
+  return {
+    notes: 'Give "bucket", "name", and the text as "content" or a path as "file". The content is compared by checksum.',
+    actions: generic.actions.map(takingContent),
+    removal: (desired) => generic.removal?.(omit(desired, ['content'])) ?? {},
+    observe: (target, reads) => observe(generic, target, reads),
+    requests: (context) => {
+      if (!needsUpload(context)) return generic.requests(ofFields(context));
+      return [...(changesFields(context) ? generic.requests(ofFields(context)) : []), plannedUpload(context)];
+    },
+    write: async (operation, writing) => {
+      if (!needsUpload(operation))
+        return withoutSecretHashes(await generic.write(ofFields(operation), writing), operation);
+      const { withOpenSecrets } = await import('../transport/secrets.ts');
+      return withOpenSecrets(operation, writing, (secrets) =>
+        upload(generic, operation, writing, secrets.fill(displayObject(operation.desired))),
+      );
+    },
+  };
+}
+
+type OfStep = Pick<Target, 'declaration' | 'desired'>;
+
+/** The step as the generic kind gets it. */
+function ofFields<T extends OfStep>(step: T): T {
+  return 'content' in step.desired ? { ...step, desired: omit(step.desired, ['content', REVISION]) } : step;
+}
+
+function needsUpload({ desired, observation }: Pick<ChangeContext, 'desired' | 'observation'>): boolean {
+  const declared = displayObject(desired);
+  return (
+    'content' in declared &&
+    UPLOADED.some((key) => key in declared && !jsonEquals(declared[key], observation?.actual[key]))
+  );
+}
+
+function changesFields({ observation }: ChangeContext): boolean {
+  return (observation?.comparison?.leaves.length ?? 0) > 0;
+}
+
+/** The checksum of a short secret gives it away. */
+function withoutSecretHashes<T extends WriteResult | Observation>(found: T, { desired }: OfStep): T {
+  if (!('resource' in found) || desired['content'] !== REDACTED) return found;
+  return { ...found, resource: omit(objectOf(found.resource), ['md5Hash', 'crc32c']) };
+}
+
+/** Undefined for a secret that this run does not know without a payload. */
+function plainContent({ declaration: { secrets }, desired }: OfStep): Json | undefined {
+  const { content } = displayObject(desired);
+  const secret = secrets?.get('content');
+  if (content !== REDACTED) return content;
+  return secrets && secret && new ResolvedSecrets(secrets, desired).reveal(secret);
+}
+
+async function observe(
+  generic: BuiltKind,
+  target: Target,
+  reads: Reads,
+  plain = plainContent(target),
+): Promise<Observation> {
+  const { desired, recorded } = target;
+  const applied = isJsonObject(recorded) ? omit(recorded, ['content']) : recorded;
+  const seen = await generic.observe({ ...ofFields(target), recorded: applied }, reads);
+  if (seen.kind !== 'present' || !('content' in desired)) return seen;
+  const { [REVISION]: revision = null } = isJsonObject(recorded) ? recorded : displayObject(desired);
+  const observation: PresentObservation = {
+    ...withoutSecretHashes(seen, target),
+    actual: {
+      ...seen.actual,
+      content: liveContent(seen, target, plain),
+      ...(REVISION in desired && { [REVISION]: revision }),
+    },
+    comparedSecrets: [...(seen.comparedSecrets ?? []), ...(plain === undefined ? [] : ['content'])],
+  };
+  if (!needsUpload({ desired, observation })) return observation;
+  // The id ends in the generation, so other steps have to wait for the new one.
+  return { ...observation, resource: omit(objectOf(observation.resource), ['id']) };
+}
+
+/** The declared content if the live checksum is its own. */
+function liveContent(seen: PresentObservation, target: Target, plain: Json | undefined): Json {
+  const { content = null } = displayObject(target.desired);
+  const { md5Hash = null, size = null } = objectOf(seen.resource);
+  const wasSecret = objectOf(target.recorded ?? target.interrupted?.desired)['content'] === REDACTED;
+  // `drift` has a history and no `recorded`: it reads the fact itself.
+  const isOfFact = target.recorded === undefined && target.history !== undefined;
+  if (plain === undefined) return wasSecret || isOfFact ? REDACTED : OTHER_SECRET;
+  const wanted = isJsonObject(content) ? content : checksumOf(Buffer.from(scalarText(plain)));
+  if (wanted['md5Hash'] === md5Hash) return content;
+  return content === REDACTED || wasSecret ? OTHER_SECRET : { md5Hash, size };
+}
+
+/** Two files can be made to have one MD5, so the digest gets a stronger hash. */
+function plannedUpload({ desired, declaration, observation }: ChangeContext): ApiRequest {
+  const declared = displayObject(desired);
+  const sha256 = sha256Hex(textAt(declaration.options, 'base64'));
+  return {
+    ...uploadRequest(declared, observation && objectOf(observation.resource)),
+    logical: { upload: textAt(declared, 'name'), sha256 },
+  };
+}
+
+/** Changed fields are patched first, and the upload then carries the live ones. `plain` has the step's secrets. */
+async function upload(
+  generic: BuiltKind,
+  operation: WriteOperation,
+  writing: Writing,
+  plain: JsonObject,
+): Promise<WriteResult> {
+  const { CheckedWrite } = await import('../writes/checked-write.ts');
+  const checked = new CheckedWrite(operation, writing);
+  const { declaration, observation } = operation;
+  const patched = changesFields(operation) ? await generic.write(ofFields(operation), writing) : null;
+  if (patched !== null && 'why' in patched) return patched;
+  const target = { ...ofFields(operation), resourceId: null, forDelete: false, pending: new Set<string>() };
+  const now = patched === null ? observation : await generic.observe(target, checked.reads());
+  if (now !== null && 'why' in now) return failed(operation, now.why);
+
+  const { content = '', ...fields } = plain;
+  const { base64 } = declaration.options;
+  const bytes = typeof base64 === 'string' ? Buffer.from(base64, 'base64') : Buffer.from(scalarText(content));
+  const request = uploadRequest(fields, observation && objectOf(observation.resource));
+  const sent = await checked.send(
+    withBytes(request, bytes, now?.kind === 'present' ? mergeBehind(now).input.live : {}),
+  );
+  if (sent.kind === 'refused' && sent.failure.status === 412)
+    return stale(operation, 'the object has another generation.');
+  const recorded = displayObject(operation.desired);
+  return checked.conclude(sent, (written, reads) => observe(generic, { ...written, recorded }, reads, content));
+}

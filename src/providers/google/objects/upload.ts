@@ -1,0 +1,90 @@
+import { createHash } from 'node:crypto';
+import { extname } from 'node:path';
+import { type JsonObject, objectOf, omit, scalarText, sha256Hex, textAt } from '../../../core/value.ts';
+import type { ApiRequest } from '../define-resource.ts';
+import { encodeName } from '../generic/names.ts';
+import { writtenAs } from '../generic/parse.ts';
+import type { ApiCall } from '../transport/client.ts';
+
+const BINARY = 'application/octet-stream';
+/** A browser needs the right type for these. */
+const CONTENT_TYPES: Readonly<Record<string, string>> = {
+  '.css': 'text/css',
+  '.csv': 'text/csv',
+  '.gif': 'image/gif',
+  '.html': 'text/html',
+  '.jpeg': 'image/jpeg',
+  '.jpg': 'image/jpeg',
+  '.js': 'text/javascript',
+  '.json': 'application/json',
+  '.pdf': 'application/pdf',
+  '.png': 'image/png',
+  '.svg': 'image/svg+xml',
+  '.txt': 'text/plain',
+  '.webp': 'image/webp',
+  '.xml': 'application/xml',
+  '.zip': 'application/zip',
+};
+
+/** An upload replaces the object, so it sends these live fields again. */
+const CARRIED = [
+  'cacheControl',
+  'contentDisposition',
+  'contentEncoding',
+  'contentLanguage',
+  'contentType',
+  'contexts',
+  'customTime',
+  'metadata',
+  'storageClass',
+];
+const UPLOAD_OPTIONS = ['contentEncoding', 'kmsKeyName', 'predefinedAcl', 'userProject'];
+
+/** In the spelling of Google's answers. */
+export function checksumOf(bytes: Buffer): JsonObject {
+  return { md5Hash: createHash('md5').update(bytes).digest('base64'), size: String(bytes.length) };
+}
+
+function only(values: JsonObject, keys: readonly string[]): JsonObject {
+  return Object.fromEntries(Object.entries(values).filter(([key]) => keys.includes(key)));
+}
+
+/** The upload of an object, with its fields as the body. It overwrites only the generation of `live`. */
+export function uploadRequest(declared: JsonObject, live: JsonObject | null): ApiRequest {
+  const { input, modifiers } = writtenAs(declared);
+  const [, bucket = '', name = ''] = /^(b\/[^/]+)\/o\/(.+)$/s.exec(textAt(input, 'name')) ?? [];
+  const fields = Object.fromEntries(Object.entries(omit(input, ['name'])).filter(([, value]) => value !== null));
+  const key = textAt(live ?? {}, 'kmsKeyName').replace(/\/cryptoKeyVersions\/.*/, '');
+  const options = {
+    ...(key === '' ? {} : { kmsKeyName: key }),
+    ...only(objectOf(modifiers['options']), UPLOAD_OPTIONS),
+  };
+  const contentType = CONTENT_TYPES[extname(name).toLowerCase()] ?? BINARY;
+  return {
+    service: 'storage.googleapis.com',
+    method: 'POST',
+    path: `upload/storage/v1/${encodeName(bucket)}/o`,
+    query: {
+      uploadType: 'multipart',
+      name,
+      ifGenerationMatch: scalarText(live?.['generation'] ?? 0),
+      ...Object.fromEntries(Object.entries(options).map(([option, value]) => [option, scalarText(value)])),
+    },
+    body: { name, ...(live === null ? { contentType } : {}), ...fields },
+  };
+}
+
+/** Packs fields and bytes into one body. Google refuses bytes that don't have the `md5Hash`. */
+export function withBytes(
+  { body, ...request }: ApiRequest,
+  bytes: Buffer,
+  live: JsonObject,
+): ApiRequest & Pick<ApiCall, 'media'> {
+  const fields = { ...objectOf(body), ...only(live, CARRIED), ...only(checksumOf(bytes), ['md5Hash']) };
+  // No content contains its own hash.
+  const boundary = sha256Hex(bytes);
+  const head = (type: string) => `--${boundary}\r\nContent-Type: ${type.replace(/[\r\n]/g, '')}\r\n\r\n`;
+  const before = `${head('application/json; charset=UTF-8')}${JSON.stringify(fields)}\r\n${head(textAt(fields, 'contentType') || BINARY)}`;
+  const whole = Buffer.concat([Buffer.from(before), bytes, Buffer.from(`\r\n--${boundary}--\r\n`)]);
+  return { ...request, media: { type: `multipart/related; boundary=${boundary}`, bytes: whole } };
+}

@@ -1,0 +1,30 @@
+import { expect, it } from 'vitest';
+import { expectExit, stepAt } from '../../support/e2e/cloud.ts';
+import { google } from '../../support/e2e/playbooks.ts';
+import { applySteps, openProject, PROJECT } from '../../support/e2e/resources.ts';
+import { confirmed, deviations, planSteps } from '../../support/e2e/verbs.ts';
+
+const folder = google('team', 'dataform.teamFolders.ensure', {
+  parent: `${PROJECT}/locations/us-east1`,
+  displayName: 'BI',
+});
+
+it('a resource that Google names and does not list is read and deleted by the name in its fact', async () => {
+  const cloud = await openProject();
+  await applySteps(cloud, [folder]);
+  const path = `/v1/${stepAt((await cloud.plan()).plan, 'team').resource_id}`;
+  expect(await deviations(cloud)).toEqual([]);
+  expect(new Set(cloud.reads)).toEqual(new Set([`GET ${path}`]));
+  expect(await confirmed(cloud, 'destroy')).toEqual([`DELETE ${path}`]);
+});
+
+it('its create is not repeated after a lost answer until somebody has looked', async () => {
+  const cloud = await openProject();
+  const plan = await planSteps(cloud, [folder]);
+  cloud.emulator.addFault({ method: 'POST', nth: 1, action: { kind: 'reset' } });
+  expect(stepAt((await cloud.apply(plan.digest)).report, 'team').outcome).toBe('uncertain');
+  expect(stepAt((await cloud.plan()).plan, 'team').change).toBe('blocked');
+  expect(cloud.writes).toHaveLength(1);
+  expectExit(await cloud.run(['recover', 'playbook.yaml', '--abandon', stepAt(plan, 'team').urn ?? '']), 0);
+  await applySteps(cloud, [folder]);
+});
