@@ -3,6 +3,7 @@ import type { Declaration, PresentObservation, Replacement } from '../../core/re
 import { isJsonObject, type Json, type JsonObject, listOf, objectOf, textAt } from '../../core/value.ts';
 import { discovery } from '../kit/reading.ts';
 import { GENERIC_KINDS, kindOf } from './actions.ts';
+import { isDataset } from './dataset-access.ts';
 import type { Collection } from './generic/collections.ts';
 import { dataStateOf } from './generic/data-kinds.ts';
 import type { Field } from './generic/field.ts';
@@ -21,6 +22,8 @@ interface ReplaceRules {
   readonly reservesName?: boolean;
   /** Fields that a create needs, though Google's document does not mark them as required. */
   readonly needs?: readonly string[];
+  /** An input that a create needs, and that no read answers. */
+  readonly needsInput?: string;
   /** The collections that hold its contents. Default: those below it that have a create and a delete. */
   readonly contents?: readonly string[];
   /** Whether an item of those collections is no loss: it comes with every new resource, or is empty. */
@@ -52,6 +55,7 @@ const RULES: Readonly<Record<string, ReplaceRules>> = {
     isNoLoss: ({ name }) => SYSTEM_DATABASE.test(String(name)),
   },
   'storage.buckets': { contents: ['o', 'managedFolders', 'notificationConfigs'] },
+  'storage.buckets.objects': { needsInput: 'content' },
 };
 
 const RENAME = 'Give the new resource another name, and use --prune.';
@@ -109,9 +113,14 @@ function whyNotCreatable({ next, rules, name, live }: Replacing): readonly Diagn
   }
   // The request also has the defaults, and the fields that follow from the name.
   const sent = { name, ...next.fields, ...objectOf(createWrite(next).build({ name, body: {} }).body) };
-  const needed = [...requiredPaths(next.schema, sent), ...(rules.needs ?? [])];
+  const needed = [
+    ...requiredPaths(next.schema, sent),
+    ...(rules.needs ?? []),
+    ...(rules.needsInput ? [rules.needsInput] : []),
+  ];
   // Google's documents call too much required. A field that the old resource does without is not.
-  const isUsed = (path: string) => valueAt(live, path) != null || fieldAt(next.schema, path).isWriteOnly;
+  const isUsed = (path: string) =>
+    path === rules.needsInput || valueAt(live, path) != null || fieldAt(next.schema, path).isWriteOnly;
   const missing = [...new Set(needed)].filter((path) => valueAt(sent, path) == null && isUsed(path)).join(', ');
   if (missing === '') return [];
   return [refusal(`The create needs ${missing}, which the step does not declare.`, `Add ${missing} to the input.`)];
@@ -186,7 +195,8 @@ async function contentsIn(collection: Collection, replacing: Replacing): Promise
 
 async function lostGrants({ next, name, reads }: Replacing, declared: Replacement['grants']): Promise<Diagnostic[]> {
   const resource = policyResource(`//${next.collection.service}.googleapis.com/${name}`);
-  if (!hasPolicy(resource)) return [];
+  const losesAccess = isDataset(resource) && !('access' in next.fields);
+  if (!hasPolicy(resource) && !losesAccess) return [];
   const policy = await readPolicy(resource, reads);
   const read = await discovery(async () => grantsIn(resource, policy));
   if (read.kind !== 'complete')

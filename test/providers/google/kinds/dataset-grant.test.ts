@@ -95,3 +95,11 @@ it('is not brought back by an update of access in the run that prunes it', async
   expectExit(await cloud.apply(digest, '--prune'), 0);
   expect(await accessOf(cloud)).toEqual([OWNERS, VIEW]);
 });
+
+it('is named as lost when its dataset is replaced and no step declares it', async () => {
+  const cloud = await openProject();
+  await applySteps(cloud, [dataset()], { protect: false });
+  await cloud.outOfBand('PATCH', PATH, { access: [ANN] });
+  const { plan } = await cloud.plan('--replace', 'dataset');
+  expect(plan.steps[0]?.diagnostics.find(({ code }) => code === 'GRANTS_LOST')?.detail).toContain(ANN.userByEmail);
+});

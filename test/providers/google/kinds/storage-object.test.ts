@@ -146,3 +146,12 @@ it('obeys the guard', async () => {
   await cloud.outOfBand('POST', '/storage/v1/b?project=their-project', { name: 'theirs' });
   await expectGuarded(cloud, object({ bucket: 'theirs', content: 'a' }));
 });
+
+it('is replaced only if the step has its content', async () => {
+  const cloud = await openProject();
+  await applySteps(cloud, [bucket, object({ content: 'a' })]);
+  expect(stepAt(await planSteps(cloud, [bucket, object({})], '--replace', 'object'), 'object').change).toBe('blocked');
+  await planSteps(cloud, [bucket, object({ content: 'b' })]);
+  expectExit(await cloud.converge('--replace', 'object'), 0);
+  expect(cloud.writes.slice(-2)).toEqual([`DELETE ${PATH}`, UPLOAD]);
+});
