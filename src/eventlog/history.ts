@@ -3,10 +3,10 @@ import type { ProviderFact } from '../core/facts.ts';
 import { hideSecretPlaces } from '../core/secret-places.ts';
 import { type ExactJson, isJsonObject, type Json, objectOf } from '../core/value.ts';
 import type { EventLog, LogState } from './event-log.ts';
-import { withoutSecrets } from './lossless.ts';
-import type { Entry } from './own-rows.ts';
-import type { ParsedRow } from './read-log.ts';
-import { sortByRank, sortRows, timeOf } from './row-order.ts';
+import { withoutSecrets } from './rows/lossless.ts';
+import type { Entry } from './rows/own-rows.ts';
+import type { ParsedRow } from './rows/read-log.ts';
+import { sortByRank, sortRows, timeOf } from './rows/row-order.ts';
 
 /** A row for display. */
 export interface HistoryRow {

@@ -3,7 +3,7 @@ import { mkdir, rename } from 'node:fs/promises';
 import { join } from 'node:path';
 import { DiagnosticError, failure } from '../core/diagnostics.ts';
 import type { PlanVerb } from '../core/plan.ts';
-import { openForReading, writeNewFile } from '../eventlog/safe-file.ts';
+import { openForReading, writeNewFile } from '../eventlog/file/safe-file.ts';
 import type { PlanSource } from '../playbook/files.ts';
 import type { PlanResult, VerbOptions } from './ports.ts';
 

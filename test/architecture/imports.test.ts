@@ -112,11 +112,11 @@ test('there are no barrel files and no default exports', () => {
 
 /** What a lock says about its process can't be handed in; the rest waits to be. May only shrink. */
 const AMBIENT_OUTSIDE_CLI: ReadonlySet<string> = new Set([
-  'src/eventlog/checkpoint-file.ts process.getuid',
-  'src/eventlog/folder.ts process.env',
-  'src/eventlog/folder.ts process.getuid',
-  'src/eventlog/lock-holder.ts process.kill',
-  'src/eventlog/lock-holder.ts process.pid',
+  'src/eventlog/file/checkpoint-file.ts process.getuid',
+  'src/eventlog/file/folder.ts process.env',
+  'src/eventlog/file/folder.ts process.getuid',
+  'src/eventlog/leases/lock-holder.ts process.kill',
+  'src/eventlog/leases/lock-holder.ts process.pid',
 ]);
 
 function ambientOf(file: SourceFile): readonly { readonly place: string; readonly known: string }[] {

@@ -3,7 +3,7 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { beforeEach, expect, it } from 'vitest';
 import { sha256Hex } from '../../src/core/value.ts';
-import { type LockHolder, thisProcess } from '../../src/eventlog/lock-holder.ts';
+import { type LockHolder, thisProcess } from '../../src/eventlog/leases/lock-holder.ts';
 import { runInfra } from '../support/cli-host.ts';
 import { FOLDER_PLAYBOOK } from '../support/cli-playbooks.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';

@@ -2,7 +2,7 @@ import { mkdirSync, readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeEach, describe, expect, it } from 'vitest';
 import { runCli } from '../../src/cli/program.ts';
-import { lockStacks } from '../../src/eventlog/lock.ts';
+import { lockStacks } from '../../src/eventlog/leases/lock.ts';
 import { fakeHost, runInfra } from '../support/cli-host.ts';
 import { FOLDER_PLAYBOOK } from '../support/cli-playbooks.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { openEhdbLog } from '../../src/eventlog/ehdb-http.ts';
+import { openEhdbLog } from '../../src/eventlog/foreign/ehdb-http.ts';
 import { type Fault, reply, sendJson, startEhdbServer } from '../support/ehdb/server.ts';
 import { made, openServerLog, refusalOf } from './support/ehdb.ts';
 

@@ -2,7 +2,7 @@ import { execFileSync } from 'node:child_process';
 import { chmod, mkdir, readFile, stat, symlink, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { checkInfraFolder, prepareInfraFolder } from '../../src/eventlog/folder.ts';
+import { checkInfraFolder, prepareInfraFolder } from '../../src/eventlog/file/folder.ts';
 import { context, factOf, factRow } from './support/facts.ts';
 import { openLog, temporaryFolder } from './support/log.ts';
 

@@ -5,8 +5,8 @@ import {
   extractFactsFromEventlog,
   extractFactsFromTierRecords,
   foldTierRecords,
-} from '../../src/eventlog/foreign-rows.ts';
-import { type LosslessJson, parseLossless } from '../../src/eventlog/lossless.ts';
+} from '../../src/eventlog/foreign/foreign-rows.ts';
+import { type LosslessJson, parseLossless } from '../../src/eventlog/rows/lossless.ts';
 import { context, factOf, factRow } from './support/facts.ts';
 import { openLog, temporaryFolder } from './support/log.ts';
 

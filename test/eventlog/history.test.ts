@@ -2,7 +2,7 @@ import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { startMarkedFold } from '../../src/eventlog/fold-log.ts';
+import { startMarkedFold } from '../../src/eventlog/fold/fold-log.ts';
 import { type HasHistory, historyOf } from '../../src/eventlog/history.ts';
 import { context, factOf, factRow, intentRow, outcomeRow } from './support/facts.ts';
 import { facts } from './support/histories.ts';

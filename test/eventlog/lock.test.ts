@@ -2,8 +2,8 @@ import { mkdir, mkdtemp, readdir, rm, symlink, writeFile } from 'node:fs/promise
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { listLocks, lockAppend, lockStacks, locksFolder, removeLock } from '../../src/eventlog/lock.ts';
-import { type LockHolder, livenessOf, thisProcess } from '../../src/eventlog/lock-holder.ts';
+import { listLocks, lockAppend, lockStacks, locksFolder, removeLock } from '../../src/eventlog/leases/lock.ts';
+import { type LockHolder, livenessOf, thisProcess } from '../../src/eventlog/leases/lock-holder.ts';
 import { bundleChild, kill, nextLine, startChild } from './support/child.ts';
 import { ACTOR } from './support/facts.ts';
 import { temporaryFolder } from './support/log.ts';

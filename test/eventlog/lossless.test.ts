@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { parse } from 'lossless-json';
 import { expect, test } from 'vitest';
-import { type LosslessJson, parseLossless, toJson } from '../../src/eventlog/lossless.ts';
+import { type LosslessJson, parseLossless, toJson } from '../../src/eventlog/rows/lossless.ts';
 
 const SNOWFLAKE = '1152921504606846977';
 

@@ -3,8 +3,8 @@ import { join } from 'node:path';
 import { Readable } from 'node:stream';
 import { gzipSync } from 'node:zlib';
 import { expect, test } from 'vitest';
+import { openStreamLog } from '../../src/eventlog/file/stdin.ts';
 import { newestRows } from '../../src/eventlog/history.ts';
-import { openStreamLog } from '../../src/eventlog/stdin.ts';
 import { context, factOf, factRow } from './support/facts.ts';
 import { openLog, temporaryFolder } from './support/log.ts';
 

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { RowWarnings } from '../../src/eventlog/read-log.ts';
+import { RowWarnings } from '../../src/eventlog/rows/read-log.ts';
 
 it.each([
   [1, '1 broken line of a.jsonl was passed over.'],

@@ -1,7 +1,7 @@
 import { readdir } from 'node:fs/promises';
 import { Readable } from 'node:stream';
 import { expect, onTestFinished, test } from 'vitest';
-import { openStreamLog, type StreamLogOptions } from '../../src/eventlog/stdin.ts';
+import { openStreamLog, type StreamLogOptions } from '../../src/eventlog/file/stdin.ts';
 import { reply } from '../support/ehdb/server.ts';
 import { made, refusalOf } from './support/ehdb.ts';
 import { context, factOf, factRow } from './support/facts.ts';

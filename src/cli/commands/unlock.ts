@@ -1,7 +1,7 @@
 import { dirname } from 'node:path';
 import { DiagnosticError, diagnosticsOf, failure } from '../../core/diagnostics.ts';
-import { listLocks, removeLock } from '../../eventlog/lock.ts';
-import { describeHolder } from '../../eventlog/lock-holder.ts';
+import { listLocks, removeLock } from '../../eventlog/leases/lock.ts';
+import { describeHolder } from '../../eventlog/leases/lock-holder.ts';
 import { block, escapeText } from '../../views/text.ts';
 import type { CommandSpec, Invocation } from '../command.ts';
 import { EXIT, type ExitCode } from '../exit-codes.ts';

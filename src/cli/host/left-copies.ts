@@ -2,7 +2,7 @@ import { constants } from 'node:fs';
 import { lstat, open, readdir, rmdir, unlink } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { livenessOf, parseHolder, thisProcess } from '../../eventlog/lock-holder.ts';
+import { livenessOf, parseHolder, thisProcess } from '../../eventlog/leases/lock-holder.ts';
 import { CLAIM_FILE, COPY_FILE, COPY_PREFIX } from '../../providers/private-copy.ts';
 import type { Host } from './host.ts';
 

@@ -1,10 +1,10 @@
 import { lstat } from 'node:fs/promises';
 import { isAbsolute, join } from 'node:path';
 import { failure } from '../../core/diagnostics.ts';
+import { type JsonlLog, openJsonlLog } from '../../eventlog/file/jsonl-file.ts';
+import type { StreamLog } from '../../eventlog/file/stdin.ts';
 import type { InspectableLog } from '../../eventlog/history.ts';
-import { type JsonlLog, openJsonlLog } from '../../eventlog/jsonl-file.ts';
 import { systemCode } from '../../eventlog/problems.ts';
-import type { StreamLog } from '../../eventlog/stdin.ts';
 import type { Host } from '../host/host.ts';
 import type { Call } from '../run/call.ts';
 import { AGENT, VERSION } from '../version.ts';
@@ -30,7 +30,8 @@ export async function withLogs<T>(
   const main = await openLog(call, workspace, workspace.eventlog);
   const others = await Promise.all(workspace.readEventlogs.map((source) => openLog(call, workspace, source)));
   const parts = [...others, main];
-  const log = others.length === 0 ? main : (await import('../../eventlog/combine-logs.ts')).combineLogs(main, others);
+  const log =
+    others.length === 0 ? main : (await import('../../eventlog/fold/combine-logs.ts')).combineLogs(main, others);
   try {
     return await body({ log, parts, chained: 'walk' in main ? main : null });
   } finally {
@@ -71,9 +72,9 @@ type AnyLog = JsonlLog | StreamLog | InspectableLog;
 async function openLog({ host, flags, deadline }: Call, { folder }: Workspace, source: LogSource): Promise<AnyLog> {
   const common = { mapForeign: toOurs, skipInvalid: flags.skipInvalid };
   if (source.kind === 'stdin')
-    return (await import('../../eventlog/stdin.ts')).openStreamLog({ ...common, input: host.openStdin() });
+    return (await import('../../eventlog/file/stdin.ts')).openStreamLog({ ...common, input: host.openStdin() });
   if (source.kind === 'server') {
-    const { openEhdbLog } = await import('../../eventlog/ehdb-http.ts');
+    const { openEhdbLog } = await import('../../eventlog/foreign/ehdb-http.ts');
     const token = host.env['INFRA_EVENTLOG_TOKEN'] || null;
     return openEhdbLog({ ...common, url: source.url, token, userAgent: AGENT, signal: deadline });
   }

@@ -1,7 +1,7 @@
 import { lstat, mkdir } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { failure } from '../../core/diagnostics.ts';
-import { checkInfraFolder, prepareInfraFolder } from '../../eventlog/folder.ts';
+import { checkInfraFolder, prepareInfraFolder } from '../../eventlog/file/folder.ts';
 
 export type InfraFolder = Readonly<ReturnType<typeof infraFolder>>;
 

@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import { openJsonlLog } from '../../../src/eventlog/jsonl-file.ts';
+import { openJsonlLog } from '../../../src/eventlog/file/jsonl-file.ts';
 import { generateLog, MILLION_FACTS } from './generate-log.ts';
 
 // A program of its own: `generate PATH` writes the log, `fold PATH CACHE` reads it once; one JSON line on stdout.

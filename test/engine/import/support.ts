@@ -10,7 +10,7 @@ import {
   type GoogleEmulatorOptions,
   startGoogleEmulator,
 } from '../../../src/emulator/google/server.ts';
-import { openJsonlLog } from '../../../src/eventlog/jsonl-file.ts';
+import { openJsonlLog } from '../../../src/eventlog/file/jsonl-file.ts';
 import { DEFAULT_OPTIONS, type EnginePorts, type RunSettings, type VerbOptions } from '../../../src/plan/ports.ts';
 import { googleCatalogue } from '../../../src/providers/google/catalogue.ts';
 import { createGoogleProvider } from '../../../src/providers/google/provider.ts';

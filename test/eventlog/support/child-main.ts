@@ -1,5 +1,5 @@
-import { openJsonlLog } from '../../../src/eventlog/jsonl-file.ts';
-import { lockAppend, lockStacks } from '../../../src/eventlog/lock.ts';
+import { openJsonlLog } from '../../../src/eventlog/file/jsonl-file.ts';
+import { lockAppend, lockStacks } from '../../../src/eventlog/leases/lock.ts';
 import { context, factRow } from './facts.ts';
 
 // The tests' child process: takes `<verb> <path> <argument>`, and prints a line for each action.

@@ -2,7 +2,7 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { onTestFinished } from 'vitest';
-import { type JsonlLog, type JsonlLogOptions, openJsonlLog } from '../../../src/eventlog/jsonl-file.ts';
+import { type JsonlLog, type JsonlLogOptions, openJsonlLog } from '../../../src/eventlog/file/jsonl-file.ts';
 import { ACTOR } from './facts.ts';
 
 /** A folder of this test's own, removed after it. */

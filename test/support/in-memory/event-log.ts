@@ -12,7 +12,7 @@ import type {
   RowBody,
   RowContext,
 } from '../../../src/eventlog/event-log.ts';
-import { startOpenIntents } from '../../../src/eventlog/open-intents.ts';
+import { startOpenIntents } from '../../../src/eventlog/fold/open-intents.ts';
 
 export type StoredRow = LogRow & RowContext & RowBody;
 

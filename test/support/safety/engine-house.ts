@@ -11,7 +11,7 @@ import {
   type GoogleEmulatorOptions,
   startGoogleEmulator,
 } from '../../../src/emulator/google/server.ts';
-import { type JsonlLog, openJsonlLog } from '../../../src/eventlog/jsonl-file.ts';
+import { type JsonlLog, openJsonlLog } from '../../../src/eventlog/file/jsonl-file.ts';
 import {
   DEFAULT_OPTIONS,
   type EnginePorts,

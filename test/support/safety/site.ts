@@ -9,7 +9,7 @@ import {
   type GoogleEmulatorOptions,
   startGoogleEmulator,
 } from '../../../src/emulator/google/server.ts';
-import { openJsonlLog } from '../../../src/eventlog/jsonl-file.ts';
+import { openJsonlLog } from '../../../src/eventlog/file/jsonl-file.ts';
 import { fakeHost } from '../cli-host.ts';
 import { builtCli } from './built-cli.ts';
 import { FOUNDATION_SEED, foundationPlaybook } from './foundation.ts';

@@ -1,15 +1,15 @@
 import { isUtf8 } from 'node:buffer';
 import { readSync } from 'node:fs';
-import { type Diagnostic, diagnostic, messageOf } from '../core/diagnostics.ts';
-import { encodingOf } from '../core/text-encoding.ts';
+import { type Diagnostic, diagnostic, messageOf } from '../../core/diagnostics.ts';
+import { encodingOf } from '../../core/text-encoding.ts';
+import { eachDocumentRow, wrapsRows } from '../foreign/document.ts';
+import { exportedFact, type ForeignMap, foreignEntry, NO_STACK } from '../foreign/foreign-rows.ts';
+import { Coverage, NotALog, wrappedRecords } from '../foreign/replies.ts';
+import { UnreadableLog } from '../problems.ts';
 import { isTorn, startsOurLog } from './chain.ts';
-import { eachDocumentRow, wrapsRows } from './document.ts';
-import { exportedFact, type ForeignMap, foreignEntry, NO_STACK } from './foreign-rows.ts';
 import { bytesOf, eachLine, type Line, type LinePlace, type LogFile, lineOf, type OnLine, readRange } from './lines.ts';
 import { isLosslessObject, type LosslessJson, parseLossless, sequenceIn, tryParse } from './lossless.ts';
 import { type Entry, isOwnRow, ownEntry } from './own-rows.ts';
-import { UnreadableLog } from './problems.ts';
-import { Coverage, NotALog, wrappedRecords } from './replies.ts';
 
 const PEEK_BYTES = 1 << 16;
 export const SKIP_INVALID = 'restore the log from a backup, or skip broken rows with --skip-invalid';

@@ -1,5 +1,5 @@
-import { checkRowSize, eachChunk, type Line, type LogFile, lineOf, markBytes } from './lines.ts';
-import { UnreadableLog } from './problems.ts';
+import { UnreadableLog } from '../problems.ts';
+import { checkRowSize, eachChunk, type Line, type LogFile, lineOf, markBytes } from '../rows/lines.ts';
 
 const QUOTE = 0x22;
 const BACKSLASH = 0x5c;

@@ -1,8 +1,8 @@
-import type { ProviderFact } from '../core/facts.ts';
-import { contest, type Owned, startFold } from '../core/fold.ts';
-import type { LogState, Mark } from './event-log.ts';
+import type { ProviderFact } from '../../core/facts.ts';
+import { contest, type Owned, startFold } from '../../core/fold.ts';
+import type { LogState, Mark } from '../event-log.ts';
+import type { InspectableLog } from '../history.ts';
 import { NO_MARK } from './fold-log.ts';
-import type { InspectableLog } from './history.ts';
 
 /** Presents several logs as one. Ownership and history come from all of them, everything else from the writable one. */
 export function combineLogs(writable: InspectableLog, others: readonly InspectableLog[]): InspectableLog {

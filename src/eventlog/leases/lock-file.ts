@@ -1,9 +1,9 @@
 import { constants } from 'node:fs';
 import { link, open, unlink } from 'node:fs/promises';
-import { failure } from '../core/diagnostics.ts';
+import { failure } from '../../core/diagnostics.ts';
+import { writeNewFile } from '../file/safe-file.ts';
+import { reason, systemCode } from '../problems.ts';
 import { LOST, type LockHolder, livenessOf, parseHolder, thisProcess } from './lock-holder.ts';
-import { reason, systemCode } from './problems.ts';
-import { writeNewFile } from './safe-file.ts';
 
 // Our lock files have a few hundred bytes.
 const MAX_BYTES = 4096;

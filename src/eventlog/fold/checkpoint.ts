@@ -1,6 +1,6 @@
-import type { ProviderFact } from '../core/facts.ts';
-import { type Owned, startFold } from '../core/fold.ts';
-import type { Mark } from './event-log.ts';
+import type { ProviderFact } from '../../core/facts.ts';
+import { type Owned, startFold } from '../../core/fold.ts';
+import type { Mark } from '../event-log.ts';
 import type { Checkpoint } from './fold-log.ts';
 
 /** Raise this when the stored fields or the reading of rows change. */

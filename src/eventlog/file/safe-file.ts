@@ -1,8 +1,8 @@
 import { constants } from 'node:fs';
 import { type FileHandle, mkdir, open, unlink } from 'node:fs/promises';
 import { dirname } from 'node:path';
-import { failure } from '../core/diagnostics.ts';
-import { reason, systemCode } from './problems.ts';
+import { failure } from '../../core/diagnostics.ts';
+import { reason, systemCode } from '../problems.ts';
 
 // Non-blocking, so that a pipe in the log's place is refused instead of waited for.
 const GUARDED = constants.O_NOFOLLOW | constants.O_NONBLOCK;

@@ -1,12 +1,12 @@
 import type { FileHandle } from 'node:fs/promises';
 import { basename, dirname } from 'node:path';
-import { DiagnosticError, failure } from '../core/diagnostics.ts';
-import type { ProviderFact } from '../core/facts.ts';
-import { sha256Hex } from '../core/value.ts';
-import { readTail } from './chain.ts';
-import type { LogRow, NoteBody, RowBody, RowContext } from './event-log.ts';
-import { bytesOf, type Line } from './lines.ts';
-import { reason } from './problems.ts';
+import { DiagnosticError, failure } from '../../core/diagnostics.ts';
+import type { ProviderFact } from '../../core/facts.ts';
+import { sha256Hex } from '../../core/value.ts';
+import type { LogRow, NoteBody, RowBody, RowContext } from '../event-log.ts';
+import { reason } from '../problems.ts';
+import { readTail } from '../rows/chain.ts';
+import { bytesOf, type Line } from '../rows/lines.ts';
 import { openForAppending, syncFolder, writeNewFile } from './safe-file.ts';
 
 /** Rows that one caller wants written. */

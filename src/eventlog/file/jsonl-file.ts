@@ -1,16 +1,16 @@
 import { basename, dirname, resolve } from 'node:path';
-import { failure } from '../core/diagnostics.ts';
-import type { ProviderFact } from '../core/facts.ts';
+import { failure } from '../../core/diagnostics.ts';
+import type { ProviderFact } from '../../core/facts.ts';
+import type { Actor, HeldLocks, LogRow, LogState, RowBody, RowContext } from '../event-log.ts';
+import type { FoldOptions } from '../fold/fold-log.ts';
+import type { InspectableLog } from '../history.ts';
+import { lockAppend, lockStacks } from '../leases/lock.ts';
+import { refuseWriting } from '../problems.ts';
+import { bytesOf, eachLine, type LogFile } from '../rows/lines.ts';
+import { isDocument, RowReader } from '../rows/read-log.ts';
 import { type AppendRequest, appendRows } from './append.ts';
-import type { Actor, HeldLocks, LogRow, LogState, RowBody, RowContext } from './event-log.ts';
 import { FileLog, type FileLogOptions } from './file-log.ts';
-import type { FoldOptions } from './fold-log.ts';
 import { checkInfraFolder, prepareInfraFolder, refuseLink, refuseOthers } from './folder.ts';
-import type { InspectableLog } from './history.ts';
-import { bytesOf, eachLine, type LogFile } from './lines.ts';
-import { lockAppend, lockStacks } from './lock.ts';
-import { refuseWriting } from './problems.ts';
-import { isDocument, RowReader } from './read-log.ts';
 import { makeFolder, openForReading } from './safe-file.ts';
 
 export interface JsonlLogOptions extends FileLogOptions {

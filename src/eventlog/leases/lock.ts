@@ -1,13 +1,13 @@
 import { lstat, readdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
-import { failure } from '../core/diagnostics.ts';
-import { sha256Hex } from '../core/value.ts';
-import type { Actor, HeldLocks } from './event-log.ts';
+import { failure } from '../../core/diagnostics.ts';
+import { sha256Hex } from '../../core/value.ts';
+import type { Actor, HeldLocks } from '../event-log.ts';
+import { makeFolder } from '../file/safe-file.ts';
+import { reason, systemCode } from '../problems.ts';
 import { breakLockFile, dropLockFile, readLockFile, takeLockFile } from './lock-file.ts';
 import { describeHolder, type Liveness, type LockHolder, livenessOf, thisProcess } from './lock-holder.ts';
-import { reason, systemCode } from './problems.ts';
-import { makeFolder } from './safe-file.ts';
 
 const STACK_POLL_MS = 100;
 const APPEND_POLL_MS = 5;

@@ -1,7 +1,7 @@
 import { randomBytes } from 'node:crypto';
 import { readFileSync, readlinkSync } from 'node:fs';
 import * as z from 'zod/mini';
-import { systemCode } from './problems.ts';
+import { systemCode } from '../problems.ts';
 
 /** A function, because most commands read no lock and building a schema slows their start. */
 function lockHolder() {

@@ -1,4 +1,4 @@
-import type { IntentBody, OpenIntent, OutcomeBody } from './event-log.ts';
+import type { IntentBody, OpenIntent, OutcomeBody } from '../event-log.ts';
 
 /** Tracks intents without a final outcome. */
 export function startOpenIntents(from: readonly OpenIntent[] = []) {

@@ -3,12 +3,12 @@ import { open, unlink } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Readable } from 'node:stream';
-import { failure } from '../core/diagnostics.ts';
+import { failure } from '../../core/diagnostics.ts';
+import type { InspectableLog } from '../history.ts';
+import { reason, refuseWriting } from '../problems.ts';
+import type { LogFile } from '../rows/lines.ts';
+import type { ReadOptions } from '../rows/read-log.ts';
 import { FileLog } from './file-log.ts';
-import type { InspectableLog } from './history.ts';
-import type { LogFile } from './lines.ts';
-import { reason, refuseWriting } from './problems.ts';
-import type { ReadOptions } from './read-log.ts';
 
 export interface StreamLogOptions extends ReadOptions {
   /** Read to its end once, when the log is first asked for. */

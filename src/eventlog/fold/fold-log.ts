@@ -1,5 +1,5 @@
-import { type Diagnostic, diagnostic, shortList } from '../core/diagnostics.ts';
-import type { ProviderFact } from '../core/facts.ts';
+import { type Diagnostic, diagnostic, shortList } from '../../core/diagnostics.ts';
+import type { ProviderFact } from '../../core/facts.ts';
 import {
   assertsOwnership,
   endsOwnership,
@@ -9,13 +9,13 @@ import {
   type MutableModel,
   NO_CLAIMS,
   startFold,
-} from '../core/fold.ts';
-import type { LogState, Mark } from './event-log.ts';
-import type { Line, LinePlace, LogFile } from './lines.ts';
+} from '../../core/fold.ts';
+import type { LogState, Mark } from '../event-log.ts';
+import type { Line, LinePlace, LogFile } from '../rows/lines.ts';
+import { type Entry, type ScannedFact, scanFact } from '../rows/own-rows.ts';
+import { type ReadOptions, RowReader } from '../rows/read-log.ts';
+import { RowOrder, type SequenceState, sortRows, timeOf } from '../rows/row-order.ts';
 import { startOpenIntents } from './open-intents.ts';
-import { type Entry, type ScannedFact, scanFact } from './own-rows.ts';
-import { type ReadOptions, RowReader } from './read-log.ts';
-import { RowOrder, type SequenceState, sortRows, timeOf } from './row-order.ts';
 
 export interface FoldOptions extends ReadOptions {
   /** Rows of other targets are left out. */

@@ -1,11 +1,11 @@
-import { type Diagnostic, failure } from '../core/diagnostics.ts';
+import { type Diagnostic, failure } from '../../core/diagnostics.ts';
+import type { LogState } from '../event-log.ts';
+import { LogFold } from '../fold/fold-log.ts';
+import { historyRow, type InspectableLog } from '../history.ts';
+import { refuseWriting } from '../problems.ts';
+import { type ParsedRow, parseRow, type ReadOptions, RowWarnings, SKIP_INVALID, whyBroken } from '../rows/read-log.ts';
 import { eachPage } from './ehdb-pages.ts';
 import { EHDB_LIMITS, type EhdbServer } from './ehdb-transport.ts';
-import type { LogState } from './event-log.ts';
-import { LogFold } from './fold-log.ts';
-import { historyRow, type InspectableLog } from './history.ts';
-import { refuseWriting } from './problems.ts';
-import { type ParsedRow, parseRow, type ReadOptions, RowWarnings, SKIP_INVALID, whyBroken } from './read-log.ts';
 
 export interface EhdbLogOptions extends ReadOptions, Omit<EhdbServer, 'endpoint' | 'limits'> {
   /** `http(s)://server`, with the optional query parameters `execution`, `tenant` and `namespace`. */

@@ -1,7 +1,7 @@
 import type { IncomingHttpHeaders } from 'node:http';
 import { setTimeout as pause } from 'node:timers/promises';
 import type { Dispatcher } from 'undici';
-import { systemCode } from './problems.ts';
+import { systemCode } from '../problems.ts';
 
 export const EHDB_LIMITS = {
   /** Includes the TLS handshake. */

@@ -1,5 +1,5 @@
-import { type ProviderFact, UNSCOPED } from '../core/facts.ts';
-import { foldFacts, type OwnershipModel } from '../core/fold.ts';
+import { type ProviderFact, UNSCOPED } from '../../core/facts.ts';
+import { foldFacts, type OwnershipModel } from '../../core/fold.ts';
 import {
   integerOf,
   isLosslessObject,
@@ -8,8 +8,8 @@ import {
   parseLossless,
   sequenceOf,
   tryParse,
-} from './lossless.ts';
-import { acceptFact, type Entry, invalidField, OPTIONAL_FLAGS } from './own-rows.ts';
+} from '../rows/lossless.ts';
+import { acceptFact, type Entry, invalidField, OPTIONAL_FLAGS } from '../rows/own-rows.ts';
 
 /** The deepest level of an event that is searched for a fact. */
 const MAX_DEPTH = 12;

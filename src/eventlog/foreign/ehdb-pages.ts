@@ -1,11 +1,11 @@
-import { diagnostic, failure } from '../core/diagnostics.ts';
+import { diagnostic, failure } from '../../core/diagnostics.ts';
+import type { Warn } from '../history.ts';
+import { isLosslessObject, type LosslessJson, type LosslessObject, sequenceOf } from '../rows/lossless.ts';
+import { sortRows } from '../rows/row-order.ts';
 import { readPage } from './ehdb-reply.ts';
 import { type EhdbServer, getPage, openAgent } from './ehdb-transport.ts';
 import { tierKey } from './foreign-rows.ts';
-import type { Warn } from './history.ts';
-import { isLosslessObject, type LosslessJson, type LosslessObject, sequenceOf } from './lossless.ts';
 import { Coverage, countIn, saysMore, USE_EXPORT } from './replies.ts';
-import { sortRows } from './row-order.ts';
 
 /** The size of a page when the server ignores `limit`. */
 const DEFAULT_PAGE_ROWS = 100;

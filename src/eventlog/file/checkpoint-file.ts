@@ -2,11 +2,11 @@ import { createHash, randomBytes } from 'node:crypto';
 import type { BigIntStats, Stats } from 'node:fs';
 import { lstat, mkdir, realpath, rename, unlink, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { sha256Hex } from '../core/value.ts';
-import { CHECKPOINT_FORMAT, decodeResources, encodeResources } from './checkpoint.ts';
-import type { LogState } from './event-log.ts';
-import { type Checkpoint, type FoldOptions, foldFile } from './fold-log.ts';
-import { eachChunk, type LogFile, readRange } from './lines.ts';
+import { sha256Hex } from '../../core/value.ts';
+import type { LogState } from '../event-log.ts';
+import { CHECKPOINT_FORMAT, decodeResources, encodeResources } from '../fold/checkpoint.ts';
+import { type Checkpoint, type FoldOptions, foldFile } from '../fold/fold-log.ts';
+import { eachChunk, type LogFile, readRange } from '../rows/lines.ts';
 import { openForReading } from './safe-file.ts';
 
 const MIN_BYTES = 8 << 20;

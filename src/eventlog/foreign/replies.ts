@@ -1,6 +1,6 @@
-import { type Diagnostic, type DiagnosticFields, diagnostic } from '../core/diagnostics.ts';
+import { type Diagnostic, type DiagnosticFields, diagnostic } from '../../core/diagnostics.ts';
+import { integerOf, isLosslessObject, type LosslessJson, type LosslessObject } from '../rows/lossless.ts';
 import { factIn } from './foreign-rows.ts';
-import { integerOf, isLosslessObject, type LosslessJson, type LosslessObject } from './lossless.ts';
 
 /** The `action` of a reply from NoETL's event-log tier. */
 const TIER_QUERY = 'ehdb.tier.query';

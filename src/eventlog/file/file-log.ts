@@ -1,13 +1,13 @@
-import { type Diagnostic, DiagnosticError } from '../core/diagnostics.ts';
-import { brokenChain, type ChainReport, emptyChain, OWN_ROW_START, readTail, walkChain } from './chain.ts';
+import { type Diagnostic, DiagnosticError } from '../../core/diagnostics.ts';
+import type { LogState } from '../event-log.ts';
+import { type FoldOptions, LogFold } from '../fold/fold-log.ts';
+import { type HistoryRow, historyRow, type OnRow, type WantsUrn, type Warn } from '../history.ts';
+import { UnreadableLog } from '../problems.ts';
+import { brokenChain, type ChainReport, emptyChain, OWN_ROW_START, readTail, walkChain } from '../rows/chain.ts';
+import { type Line, type LogFile, linesFromEnd } from '../rows/lines.ts';
+import { scanFact } from '../rows/own-rows.ts';
+import { isDocument, type ReadOptions, RowReader, tornNote } from '../rows/read-log.ts';
 import { type CheckpointCache, foldCached } from './checkpoint-file.ts';
-import type { LogState } from './event-log.ts';
-import { type FoldOptions, LogFold } from './fold-log.ts';
-import { type HistoryRow, historyRow, type OnRow, type WantsUrn, type Warn } from './history.ts';
-import { type Line, type LogFile, linesFromEnd } from './lines.ts';
-import { scanFact } from './own-rows.ts';
-import { UnreadableLog } from './problems.ts';
-import { isDocument, type ReadOptions, RowReader, tornNote } from './read-log.ts';
 
 export interface FileLogOptions extends ReadOptions {
   readonly cache?: CheckpointCache;

@@ -1,5 +1,5 @@
 import type { FileHandle } from 'node:fs/promises';
-import { UnreadableLog } from './problems.ts';
+import { UnreadableLog } from '../problems.ts';
 
 const NEWLINE = 0x0a;
 const BYTE_ORDER_MARK = Buffer.from([0xef, 0xbb, 0xbf]);

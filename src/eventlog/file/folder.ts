@@ -2,8 +2,8 @@ import { execFile } from 'node:child_process';
 import { constants, type Stats } from 'node:fs';
 import { access, lstat, mkdir, realpath, stat } from 'node:fs/promises';
 import { delimiter, dirname, isAbsolute, join, relative, resolve, sep } from 'node:path';
-import { failure } from '../core/diagnostics.ts';
-import { reason, systemCode } from './problems.ts';
+import { failure } from '../../core/diagnostics.ts';
+import { reason, systemCode } from '../problems.ts';
 import { syncFolder, writeNewFile } from './safe-file.ts';
 
 const GIT_TIMEOUT_MS = 10_000;

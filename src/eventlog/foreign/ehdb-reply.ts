@@ -1,7 +1,7 @@
 import { isUtf8 } from 'node:buffer';
-import { type Code, DiagnosticError, diagnostic } from '../core/diagnostics.ts';
+import { type Code, DiagnosticError, diagnostic } from '../../core/diagnostics.ts';
+import { isLosslessObject, type LosslessJson, type LosslessObject, tryParse } from '../rows/lossless.ts';
 import type { EhdbServer, Exchange } from './ehdb-transport.ts';
-import { isLosslessObject, type LosslessJson, type LosslessObject, tryParse } from './lossless.ts';
 import { countIn, isAnswer, recordsIn } from './replies.ts';
 
 const REDIRECTS = [301, 302, 303, 307, 308];
