@@ -2,13 +2,16 @@ import type { Document, Pair, Scalar, ScalarTag, YAMLMap, YAMLSeq } from 'yaml';
 import { isAlias, isMap, isNode, isPair, isScalar, isSeq, Lexer, parseDocument, Schema, visit } from 'yaml';
 import { stringifyString, stringTag } from 'yaml/util';
 import { jsonEquals } from '../core/value.ts';
-import { LOOP_KEYS, ROOT_KEYS, STEP_KEYS, TOOL_KEYS } from './keys.ts';
+import { LOOP_KEYS, ROOT_KEYS, SHORT_KEYS, STEP_KEYS, TOOL_KEYS } from './keys.ts';
 import { Findings } from './yaml/findings.ts';
 import { readYaml } from './yaml/read.ts';
 import { literalValue } from './yaml/shape.ts';
 
 /** `x-*` keys come early, because they often hold anchors. */
 const ROOT_ORDER = Object.keys(ROOT_KEYS).flatMap((key) => (key === 'metadata' ? [key, 'x-*'] : [key]));
+const STEP_ORDER = Object.keys(STEP_KEYS).flatMap((key) =>
+  key === 'tool' ? [key, ...Object.keys(SHORT_KEYS)] : [key],
+);
 const TOOL_ORDER = Object.keys(TOOL_KEYS).flatMap((key) => (key === 'reconcile' ? [key, 'prune'] : [key]));
 
 /** Plain texts that YAML 1.2 or 1.1 (NoETL's Python) reads as another type. */
@@ -145,7 +148,7 @@ function sortKeys({ contents: root }: Document): void {
   if (!isMap(root) || !root.has('workflow')) return;
   sortMaps(root, ROOT_ORDER);
   sortMaps(root.get('defaults'), TOOL_ORDER);
-  for (const step of sortMaps(root.get('workflow'), Object.keys(STEP_KEYS))) {
+  for (const step of sortMaps(root.get('workflow'), STEP_ORDER)) {
     sortMaps(step.get('loop'), Object.keys(LOOP_KEYS));
     sortMaps(step.get('tool'), TOOL_ORDER);
   }

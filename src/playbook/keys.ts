@@ -17,11 +17,13 @@ export const ROOT_KEYS: KeyTable = {
   apiVersion: 'Required: `infra/v1` or `noetl.io/v2`.',
   kind: '`Playbook`. Required with `noetl.io/v2`.',
   metadata: 'Required: `{ name: org }`. The event log knows the playbook by this name.',
+  inputs: 'Checked keys of the workload: `{ tier: { type: string, default: dev } }`.',
   data: 'YAML or JSON files for templates: `{ projects: data/projects/*.yaml }`.',
   workload: 'Your variables: `{ org: "123456789012" }`.',
   defaults: 'Tool keys for every step: `{ stack: prod, reconcile: enforce }`.',
   ...ignored('keychain', 'executor', 'workbook', 'vars', 'spec', 'tracing'),
   workflow: 'Required: the list of steps.',
+  outputs: 'Values for `infra output` and for callers: `{ url: "{{ steps.web.resource.uri }}" }`.',
 };
 
 export const STEP_KEYS: KeyTable = {
@@ -32,7 +34,9 @@ export const STEP_KEYS: KeyTable = {
   loop: 'One loop, or a list of nested loops.',
   timeout: 'Used if the tool has no `timeout`.',
   spec: "NoETL's admission rules (`policy.admit`) and `next_mode`.",
-  tool: 'What the step does. A step without a tool only routes.',
+  use: 'A module: `./modules/queue.yaml`, `"@acme/modules/queue.yaml"` or `infra/postgres`.',
+  with: "The module's inputs: `{ project: acme-shop }`.",
+  tool: "NoETL's form: the tool keys in a mapping with `kind: provider`.",
   ...ignored('args', 'set', 'vars', 'retry'),
   next: "NoETL's arcs to the following steps: `[{ step: projects }]`.",
 };
@@ -73,6 +77,9 @@ export const TOOL_KEYS: KeyTable = {
   revision: 'Generic Google kinds: a new value sends the write-only fields again.',
   input: "The action's input: `{ project_id: acme-web }`.",
 };
+
+/** The tool keys that may stand on the step itself under `infra/v1`. */
+export const SHORT_KEYS: KeyTable = omit(TOOL_KEYS, ['kind', ...Object.keys(STEP_KEYS)]);
 
 const PROVIDER_KEYS: Readonly<Record<string, KeyTable>> = {
   google: omit(TOOL_KEYS, ['settings', 'identity', 'logical_id', 'resource_id']),

@@ -1,12 +1,12 @@
 // Reads a playbook as it is written, before any template is rendered.
 import { didYouMean, editDistance } from '../core/nearest.ts';
-import { checkDefaultsKeys, checkRootKeys, checkStepKeys, STEP_KEYS } from './keys.ts';
+import { checkDefaultsKeys, checkRootKeys, checkStepKeys, SHORT_KEYS, STEP_KEYS } from './keys.ts';
 import { RESERVED_NAMES } from './render.ts';
 import { type Routing, readRouting } from './routes.ts';
 import { isOneLine } from './scalars.ts';
 import type { Findings } from './yaml/findings.ts';
 import { asMap, literalText } from './yaml/shape.ts';
-import { child, entryOf, filled, type MapNode, positionOf, scalarOf, type TreeNode } from './yaml/tree.ts';
+import { child, entryOf, filled, type MapNode, mapNode, positionOf, scalarOf, type TreeNode } from './yaml/tree.ts';
 
 export type StepTool =
   | { readonly kind: 'provider'; readonly node: MapNode }
@@ -20,6 +20,11 @@ export interface WrittenStep extends Routing {
   readonly tool: StepTool;
   /** The names in depends_on with their places. */
   readonly dependsOn: readonly { readonly name: string; readonly node: TreeNode }[];
+}
+
+interface Dialect {
+  readonly hasData: boolean;
+  readonly isNoetl: boolean;
 }
 
 /** Null if the playbook has no usable workflow. */
@@ -40,7 +45,8 @@ export function readPlaybook(tree: TreeNode | null, findings: Findings) {
   if (workflow?.kind !== 'list') return null;
   checkDefaultsKeys(defaults, findings);
   if (workflow.items.length === 0) findings.invalid('workflow has no steps.', workflow);
-  const steps = readSteps(workflow.items, data !== null, findings);
+  const isNoetl = scalarOf(child(root, 'apiVersion')) === 'noetl.io/v2';
+  const steps = readSteps(workflow.items, { hasData: data !== null, isNoetl }, findings);
   return { root, name: name ?? '', workload, defaults, data, steps };
 }
 
@@ -57,10 +63,10 @@ function checkVersion(root: MapNode, findings: Findings): void {
 }
 
 /** Reports invalid steps and returns the others. */
-function readSteps(items: readonly TreeNode[], hasData: boolean, findings: Findings): readonly WrittenStep[] {
+function readSteps(items: readonly TreeNode[], dialect: Dialect, findings: Findings): readonly WrittenStep[] {
   const steps = new Map<string, WrittenStep>();
   for (const item of items) {
-    const step = readStep(item, hasData, findings);
+    const step = readStep(item, dialect, findings);
     if (step === null) continue;
     const earlier = steps.get(step.name);
     if (earlier !== undefined) {
@@ -79,14 +85,14 @@ function readSteps(items: readonly TreeNode[], hasData: boolean, findings: Findi
   return [...steps.values()];
 }
 
-function readStep(item: TreeNode, hasData: boolean, findings: Findings): WrittenStep | null {
+function readStep(item: TreeNode, { hasData, isNoetl }: Dialect, findings: Findings): WrittenStep | null {
   const node = asMap(item, 'A step', findings);
   const name = node && readName(node, hasData, findings);
   if (node === null || name === null) return null;
-  const tool = readTool(node, name, findings);
+  const tool = isShort(node)
+    ? readShortTool(node, name, isNoetl, findings)
+    : readLongTool(node, name, isNoetl, findings);
   if (tool === null) return null;
-  // infra never runs other tools, so it reads only their routing.
-  if (tool.kind !== 'other') checkStepKeys(node, STEP_KEYS, `The step "${name}"`, name, findings);
   return { name, node, tool, ...readRouting(node, name, findings), dependsOn: readDependsOn(node, findings) };
 }
 
@@ -110,6 +116,37 @@ function readDependsOn(step: MapNode, findings: Findings): WrittenStep['dependsO
     const name = literalText(node, 'depends_on', findings);
     return name === null ? [] : [{ name, node }];
   });
+}
+
+/** The action may come from the defaults, so any tool key makes a step short. */
+function isShort({ entries }: MapNode): boolean {
+  return !entries.has('tool') && [...entries.keys()].some((key) => typeof SHORT_KEYS[key] === 'string');
+}
+
+function readShortTool(step: MapNode, name: string, isNoetl: boolean, findings: Findings): StepTool | null {
+  const what = `The step "${name}"`;
+  const entries = [...step.entries.values()].filter(({ key }) => Object.hasOwn(SHORT_KEYS, key) || key === 'timeout');
+  if (isNoetl) {
+    const first = entries.find(({ key }) => key !== 'timeout');
+    const hint = 'write `apiVersion: infra/v1`, or put the tool keys under `tool` with `kind: provider`';
+    return findings.add('UNKNOWN_KEY', `${what} has no key "${first?.key}" under noetl.io/v2.`, first ?? step, {
+      hint,
+    });
+  }
+  checkStepKeys(step, { ...STEP_KEYS, ...SHORT_KEYS }, what, name, findings);
+  return { kind: 'provider', node: mapNode(entries, step) };
+}
+
+function readLongTool(step: MapNode, name: string, isNoetl: boolean, findings: Findings): StepTool | null {
+  const action = entryOf(step, 'action');
+  if (action !== undefined && !isNoetl) {
+    const hint = 'move the keys of `tool` onto the step, and drop `tool` and `kind`';
+    return findings.invalid(`The step "${name}" has both \`tool\` and \`action\`.`, action, hint);
+  }
+  const tool = readTool(step, name, findings);
+  // infra never runs other tools, so it reads only their routing.
+  if (tool !== null && tool.kind !== 'other') checkStepKeys(step, STEP_KEYS, `The step "${name}"`, name, findings);
+  return tool;
 }
 
 function readTool(step: MapNode, name: string, findings: Findings): StepTool | null {
