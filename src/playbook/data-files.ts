@@ -1,7 +1,7 @@
 import { realpath, stat } from 'node:fs/promises';
 import { basename, dirname, isAbsolute, join, resolve } from 'node:path';
 import { type DiagnosticError, diagnosticsOf, failure } from '../core/diagnostics.ts';
-import { type ParsedFile, readNonEmptyFile, type TextFile } from './files.ts';
+import { type ParsedFile, readNonEmptyFile, readTextFile, type TextFile } from './files.ts';
 import { expandGlobs, isInside } from './globs.ts';
 import { MAX_BYTES } from './read-bytes.ts';
 import { isTemplate } from './template/compiler.ts';
@@ -20,10 +20,32 @@ interface DataReading {
   bytes: number;
 }
 
-/** Replaces every path and pattern in `data` with the contents of its files. Null: an error was reported. */
-export async function readData(data: MapNode, playbook: ParsedFile, allowedFolders: readonly string[]) {
+/** Reads what the root keys `data` and `files` name. Null: an error was reported. */
+export async function readData(
+  written: Readonly<Record<'data' | 'files', MapNode | null>>,
+  playbook: ParsedFile,
+  allowedFolders: readonly string[],
+) {
   const before = playbook.findings.reports;
   const reading: DataReading = { playbook, allowedFolders, files: new Map(), bytes: 0 };
+  const data = written.data && (await parseData(written.data, reading));
+  const texts = written.files === null ? undefined : await readTexts(written.files, reading);
+  if (playbook.findings.reports > before) return null;
+  return { data, texts, files: Object.fromEntries(reading.files) };
+}
+
+async function readTexts(paths: MapNode, reading: DataReading): Promise<Readonly<Record<string, string>>> {
+  const texts = new Map<string, string>();
+  for (const { key, value } of paths.entries.values()) {
+    const [file] = await filesAt(value, `files.${key}`, readText, reading);
+    // A checkout on Windows must give the same digest, and a script that Linux can run.
+    if (file !== undefined) texts.set(key, file.text.replaceAll('\r\n', '\n'));
+  }
+  return Object.fromEntries(texts);
+}
+
+/** Replaces every path and pattern with the contents of its files. */
+async function parseData(data: MapNode, reading: DataReading): Promise<MapNode> {
   const entries: Entry[] = [];
   for (const entry of data.entries.values()) {
     const node = entry.value;
@@ -31,22 +53,14 @@ export async function readData(data: MapNode, playbook: ParsedFile, allowedFolde
     const isOneFile = node.kind === 'scalar' && !WILDCARD.test(String(node.value));
     entries.push({ ...entry, value: (isOneFile ? files[0]?.value : undefined) ?? mapNode(files, node) });
   }
-  if (playbook.findings.reports > before) return null;
-  return { tree: mapNode(entries, data), files: Object.fromEntries(reading.files) };
+  return mapNode(entries, data);
 }
 
 async function parseFiles(node: TreeNode, what: string, reading: DataReading): Promise<readonly Entry[]> {
   const { findings } = reading.playbook;
   const byName = new Map<string, Entry>();
   for (const item of node.kind === 'list' && node.items.length > 0 ? node.items : [node]) {
-    const pattern = literalText(item, what, findings);
-    if (pattern === null) continue;
-    const files = await filesMatching(pattern, reading).catch((error: unknown) => {
-      for (const problem of diagnosticsOf(error))
-        findings.push({ ...problem, detail: `${what}: ${problem.detail}`, source: positionOf(item) });
-      return [];
-    });
-    for (const { path, text } of files) {
+    for (const { path, text } of await filesAt(item, what, readDataFiles, reading)) {
       const key = basename(path).replace(ENDING, '');
       const earlier = byName.get(key)?.origin.file;
       if (earlier === undefined) {
@@ -61,31 +75,61 @@ async function parseFiles(node: TreeNode, what: string, reading: DataReading): P
   return [...byName.values()];
 }
 
-async function filesMatching(pattern: string, reading: DataReading): Promise<readonly TextFile[]> {
-  if (isTemplate(pattern))
-    throw unreadable("A path can't be a template.", 'read all files with *, and choose one by its name');
-  const stored = reading.playbook.data;
-  const files = stored ? (new Map(Object.entries(stored)).get(pattern) ?? []) : await readFiles(pattern, reading);
-  if (files.length === 0) throw unreadable(`No file matches ${pattern}.`, "paths start at the playbook's folder");
-  reading.files.set(pattern, files);
-  return files;
+type FileReader = (pattern: string, reading: DataReading) => Promise<readonly TextFile[]>;
+
+/** The files that a node names, from the stored plan if there is one. Empty: an error was reported. */
+async function filesAt(node: TreeNode, what: string, read: FileReader, reading: DataReading) {
+  const { findings, data: stored } = reading.playbook;
+  const pattern = literalText(node, what, findings);
+  if (pattern === null) return [];
+  try {
+    if (isTemplate(pattern))
+      throw unreadable("A path can't be a template.", 'read all the files, and choose one by its name');
+    const files = stored ? (new Map(Object.entries(stored)).get(pattern) ?? []) : await read(pattern, reading);
+    if (files.length === 0) throw unreadable(`No file matches ${pattern}.`, "paths start at the playbook's folder");
+    reading.files.set(pattern, files);
+    return files;
+  } catch (error) {
+    for (const problem of diagnosticsOf(error))
+      findings.push({ ...problem, detail: `${what}: ${problem.detail}`, source: positionOf(node) });
+    return [];
+  }
 }
 
-async function readFiles(pattern: string, reading: DataReading): Promise<readonly TextFile[]> {
+async function readDataFiles(pattern: string, reading: DataReading): Promise<readonly TextFile[]> {
   const folder = dirname(reading.playbook.fullPath);
   const files: TextFile[] = [];
   for (const found of await findFiles(pattern, folder, reading.allowedFolders)) {
-    // Messages name a file from the playbook's folder as the caller wrote it.
-    const path = isAbsolute(found) ? found : join(dirname(reading.playbook.path), found);
+    const path = shownPath(found, reading);
     if (!ENDING.test(path))
       throw unreadable(`${path} is not a .yaml, .yml or .json file.`, 'write a pattern such as data/*.yaml');
     const { bytes, text } = await readNonEmptyFile(resolve(folder, found), path);
-    reading.bytes += bytes.length;
-    if (reading.bytes > MAX_BYTES)
-      throw unreadable('The data files together are larger than 64 MiB.', 'split the playbook');
+    countBytes(bytes, reading);
     files.push({ path, text });
   }
   return files;
+}
+
+async function readText(written: string, reading: DataReading): Promise<readonly TextFile[]> {
+  if (WILDCARD.test(written)) throw unreadable(`${written} is a pattern.`, 'give each text file a name of its own');
+  const folder = dirname(reading.playbook.fullPath);
+  const confine = await confinement(folder, reading.allowedFolders);
+  await confine(written);
+  const path = shownPath(written, reading);
+  const { bytes, text } = await readTextFile(resolve(folder, written), path);
+  countBytes(bytes, reading);
+  return [{ path, text }];
+}
+
+/** Messages name a file from the playbook's folder as the caller wrote it. */
+function shownPath(path: string, { playbook }: DataReading): string {
+  return isAbsolute(path) ? path : join(dirname(playbook.path), path);
+}
+
+function countBytes({ length }: Buffer, reading: DataReading): void {
+  reading.bytes += length;
+  if (reading.bytes > MAX_BYTES)
+    throw unreadable('The data files together are larger than 64 MiB.', 'split the playbook');
 }
 
 /** A check that throws DiagnosticError if a path, with its links followed, leaves these folders. */

@@ -19,6 +19,7 @@ export const ROOT_KEYS: KeyTable = {
   metadata: 'Required: `{ name: org }`. The event log knows the playbook by this name.',
   inputs: 'Checked keys of the workload: `{ tier: { type: string, default: dev } }`.',
   data: 'YAML or JSON files for templates: `{ projects: data/projects/*.yaml }`.',
+  files: 'Text files for templates: `{ startup: scripts/startup.sh }`.',
   workload: 'Your variables: `{ org: "123456789012" }`.',
   defaults: 'Tool keys for every step: `{ stack: prod, reconcile: enforce }`.',
   ...ignored('keychain', 'executor', 'workbook', 'vars', 'spec', 'tracing'),

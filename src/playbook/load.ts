@@ -41,7 +41,7 @@ export interface LoadResult {
   /** The steps of a playbook with errors, so that the planner can report its errors in the same run. */
   readonly partial: PartialPlaybook | null;
   readonly diagnostics: readonly Diagnostic[];
-  /** The files that `data:` named. */
+  /** The files that `data:` and `files:` named. */
   readonly data?: DataFiles | undefined;
   /** The variables of the playbook's templates, for `infra console`. */
   readonly scope?: RenderContext;
@@ -91,10 +91,17 @@ async function readInputs(file: ParsedFile, source: PlanSource, settings: LoadSe
   if (written === null) return null;
   const { allowedFolders = [], executionId = null } = settings;
   const workload = readWorkload(written.workload, { ...source, isExec: executionId !== null }, findings);
-  const data = written.data && (await (await import('./data-files.ts')).readData(written.data, file, allowedFolders));
-  if (written.data !== null && data === null) return null;
-  const variables = { origin: written.root.origin, workload, data: data?.tree ?? null, environment };
-  return { file, written, settings, variables, dataFiles: data?.files };
+  const namesFiles = written.data !== null || written.files !== null;
+  const read = namesFiles ? await (await import('./data-files.ts')).readData(written, file, allowedFolders) : undefined;
+  if (read === null) return null;
+  const variables = {
+    origin: written.root.origin,
+    workload,
+    data: read?.data ?? null,
+    files: read?.texts,
+    environment,
+  };
+  return { file, written, settings, variables, dataFiles: read?.files };
 }
 
 function hasOwnName({ file, written: { name, root } }: Unrendered, others: readonly Unrendered[]): boolean {

@@ -309,6 +309,7 @@ const OUT_OF_SCOPE: ReadonlyMap<string, string> = new Map([
   ['iter', '`iter` is only available in a step with a loop.'],
   ['execution_id', '`execution_id` is only available under `infra exec` and in `desc`.'],
   ['data', '`data` is only available in a playbook that names files under `data:`.'],
+  ['files', '`files` is only available in a playbook that names text files under `files:`.'],
 ]);
 
 function undefinedVariable(name: string, results: StepResults): TemplateError {

@@ -15,10 +15,12 @@ export interface VariableSources {
   readonly workload: TreeNode;
   /** The parsed files by name; null if the playbook has no `data`. */
   readonly data: MapNode | null;
+  /** The texts of `files` by name. */
+  readonly files?: Readonly<Record<string, string>> | undefined;
   readonly environment: Environment;
 }
 
-const USES_VARIABLE = /(?<![\w.])(?:workload|data|env)\s*[.[|}]/;
+const USES_VARIABLE = /(?<![\w.])(?:workload|data|files|env)\s*[.[|}]/;
 
 /**
  * `workload`, `data` and `env` of one playbook.
@@ -47,7 +49,7 @@ export class Variables implements Scope {
   #reads = new Set<TreeNode>();
 
   constructor(sources: VariableSources, compiler: TemplateCompiler, isTracing = false) {
-    const { workload, data, environment } = sources;
+    const { workload, data, files, environment } = sources;
     this.compiler = compiler;
     this.isTracing = isTracing;
     this.needsSecrets = environment.needsSecrets;
@@ -55,6 +57,7 @@ export class Variables implements Scope {
     this.#sources = sources;
     this.#roots.set('workload', this.#workloadValue(workload, ['workload'])).set('env', environment.values(isTracing));
     if (data !== null) this.#roots.set('data', this.#dataValue(data));
+    if (files !== undefined) this.#roots.set('files', files);
   }
 
   /** The same variables with all of `env` secret. A result's sources then tell which of them it came from. */

@@ -23,7 +23,7 @@ export interface WrittenStep extends Routing {
 }
 
 interface Dialect {
-  readonly hasData: boolean;
+  readonly variables: readonly string[];
   readonly isNoetl: boolean;
 }
 
@@ -46,8 +46,9 @@ export function readPlaybook(tree: TreeNode | null, findings: Findings) {
   checkDefaultsKeys(defaults, findings);
   if (workflow.items.length === 0) findings.invalid('workflow has no steps.', workflow);
   const isNoetl = scalarOf(child(root, 'apiVersion')) === 'noetl.io/v2';
-  const steps = readSteps(workflow.items, { hasData: data !== null, isNoetl }, findings);
-  return { root, name: name ?? '', workload, defaults, data, steps };
+  const variables = ['data', 'files'].filter((key) => filled(root, key) !== null);
+  const steps = readSteps(workflow.items, { variables, isNoetl }, findings);
+  return { root, name: name ?? '', workload, defaults, data, files: part('files'), steps };
 }
 
 function checkVersion(root: MapNode, findings: Findings): void {
@@ -85,9 +86,9 @@ function readSteps(items: readonly TreeNode[], dialect: Dialect, findings: Findi
   return [...steps.values()];
 }
 
-function readStep(item: TreeNode, { hasData, isNoetl }: Dialect, findings: Findings): WrittenStep | null {
+function readStep(item: TreeNode, { variables, isNoetl }: Dialect, findings: Findings): WrittenStep | null {
   const node = asMap(item, 'A step', findings);
-  const name = node && readName(node, hasData, findings);
+  const name = node && readName(node, variables, findings);
   if (node === null || name === null) return null;
   const tool = isShort(node)
     ? readShortTool(node, name, isNoetl, findings)
@@ -97,12 +98,12 @@ function readStep(item: TreeNode, { hasData, isNoetl }: Dialect, findings: Findi
 }
 
 /** Names appear in addresses and plans, so they have no brackets and no invisible characters. */
-function readName(step: MapNode, hasData: boolean, findings: Findings): string | null {
+function readName(step: MapNode, variables: readonly string[], findings: Findings): string | null {
   const node = child(step, 'step');
   if (node === null) return findings.missing('A step', 'step', step, 'step: <a unique name>');
   const name = literalText(node, 'step', findings);
   if (name === null) return null;
-  if (RESERVED_NAMES.has(name) || (hasData && name === 'data'))
+  if (RESERVED_NAMES.has(name) || variables.includes(name))
     return findings.invalid(`A step can't be named "${name}": templates use the name for something else.`, node);
   if (isOneLine(name, 200) && !/[[\]]/.test(name) && name.trim() === name) return name;
   return findings.invalid("A step's name has 1 to 200 characters, no brackets and no control characters.", node);

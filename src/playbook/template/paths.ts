@@ -34,7 +34,8 @@ export function follow(base: Rendered, path: Path, variable: string | null, plac
     if (next === undefined) return missing(current as Json, key, upTo(index), place);
     current = next;
   }
-  if (variable === null || typeof current !== 'string' || !current.includes('{{')) return current;
+  if (variable === null || variable === 'files' || typeof current !== 'string' || !current.includes('{{'))
+    return current;
   const detail = `${upTo(path.length)} is itself a template, which is not rendered here.`;
   const hint = "only the playbook's own workload can hold templates, and they can use only workload, data and env";
   throw new TemplateError('TEMPLATE_INVALID', detail, hint, place);
