@@ -64,6 +64,12 @@ export function once<T, Key = string>(make: (key: Key) => T): (key: Key) => T {
   };
 }
 
+/** Builds a schema at its first use, which keeps that work out of the start-up. */
+export function lazily<Schema extends object>(build: () => Schema): () => Schema {
+  let schema: Schema | undefined;
+  return () => (schema ??= build());
+}
+
 /** Whether two JSON values are equal: key order doesn't matter, order in lists does. */
 export function jsonEquals(a: unknown, b: unknown): boolean {
   return a === b || canonicalJson(a ?? null) === canonicalJson(b ?? null);

@@ -4,8 +4,8 @@ import * as z from 'zod/mini';
 import { didYouMean } from '../core/nearest.ts';
 import { allServicesAt, isGoogleHost, isShortName, NO_URLS, SHORT_NAMES, serviceAt } from '../core/services.ts';
 import type { AuthSpec, EndpointSpec } from '../core/step.ts';
-import { isJsonObject } from '../core/value.ts';
-import { checkShape, type Field, lazily } from './yaml/shape.ts';
+import { isJsonObject, lazily } from '../core/value.ts';
+import { checkShape, type Field } from './yaml/shape.ts';
 import { child, entryOf } from './yaml/tree.ts';
 
 const TYPES = ['gcp_adc', 'bearer', 'yc_profile'];

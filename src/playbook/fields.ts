@@ -3,11 +3,11 @@ import * as z from 'zod/mini';
 import { didYouMean } from '../core/nearest.ts';
 import type { ActionSpec } from '../core/resource.ts';
 import { MODIFIER_KEYS, type Reconcile, type Step } from '../core/step.ts';
-import { isJsonObject, type JsonObject, type Value } from '../core/value.ts';
+import { isJsonObject, type JsonObject, lazily, type Value } from '../core/value.ts';
 import { readAuth, readEndpoint } from './connection.ts';
 import type { Renderer } from './render.ts';
 import { isOneLine } from './scalars.ts';
-import { checkShape, type Field, lazily } from './yaml/shape.ts';
+import { checkShape, type Field } from './yaml/shape.ts';
 import { child, describeValue, type MapNode, type TreeNode } from './yaml/tree.ts';
 
 interface RenderedField extends Field {

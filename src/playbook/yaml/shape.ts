@@ -1,7 +1,7 @@
 import type * as z from 'zod/mini';
 import type { Code } from '../../core/diagnostics.ts';
 import { didYouMean } from '../../core/nearest.ts';
-import { type Json, once } from '../../core/value.ts';
+import type { Json } from '../../core/value.ts';
 import type { Findings } from './findings.ts';
 import { describe, entryOf, type MapNode, nodeAt, type TreeNode } from './tree.ts';
 
@@ -90,9 +90,4 @@ export function literalValue(node: TreeNode): Json {
   if (node.kind === 'scalar') return node.value;
   if (node.kind === 'list') return node.items.map(literalValue);
   return Object.fromEntries([...node.entries].map(([key, entry]) => [key, literalValue(entry.value)]));
-}
-
-/** Builds a schema at its first use, which keeps that work out of the start-up. */
-export function lazily<Schema>(build: () => Schema): () => Schema {
-  return once<Schema, void>(build);
 }

@@ -14,10 +14,9 @@ import {
   formatProblem,
   type InputPath,
   type LinkProblem,
-  mapField,
+  objectField,
   problem,
   type Reading,
-  readMembers,
 } from '../kit/inputs.ts';
 import type { ListInputs } from './define-resource.ts';
 import { type BadList, badList, checkNames, elementKey, identityField, refuseWildcards } from './inputs.ts';
@@ -48,7 +47,7 @@ export const CONDITION_FIELDS = [
   identityField('description', { required: false }),
   identityField('expression'),
 ];
-const conditionField = mapField('condition', (value, path) => readMembers(CONDITION_FIELDS, value, path));
+const conditionField = objectField('condition', CONDITION_FIELDS);
 
 export const GRANT_INPUT = [roleField, { ...memberField, read: readLateMember }, conditionField];
 export const REMOVAL_INPUT = [roleField, memberField, conditionField];

@@ -1,7 +1,8 @@
+import * as z from 'zod/mini';
 import type { Code } from '../../core/diagnostics.ts';
 import { nearest } from '../../core/nearest.ts';
 import type { InputProblem } from '../../core/resource.ts';
-import { isMap, isUnknown, jsonEquals, type Value, type ValueObject } from '../../core/value.ts';
+import { isMap, isUnknown, jsonEquals, lazily, type Value, type ValueObject } from '../../core/value.ts';
 
 export type InputPath = readonly string[];
 
@@ -17,7 +18,7 @@ export interface Reading {
   readonly problems: readonly LinkProblem[];
 }
 
-/** One input of an action. */
+/** One input of an action. Its checks, its row in the docs and its JSON Schema all come from here. */
 export interface InputField {
   readonly key: string;
   readonly aliases: readonly string[];
@@ -26,6 +27,10 @@ export interface InputField {
   readonly isOption?: boolean;
   /** An empty text is a value. Otherwise it counts as left out. */
   readonly mayBeEmpty?: boolean;
+  /** Of the value itself. The elements of a list or a map have fields of their own, because any may be unknown yet. */
+  readonly schema: () => z.ZodMiniType;
+  readonly item?: InputField;
+  readonly members?: readonly InputField[];
   readonly read: (value: Value, path: InputPath) => Reading;
 }
 
@@ -56,7 +61,7 @@ export function readInput(fields: readonly InputField[], input: ValueObject, nou
 }
 
 /** Reads a map that is nested in an input. */
-export function readMembers(
+function readMembers(
   fields: readonly InputField[],
   value: ValueObject,
   path: InputPath,
@@ -72,8 +77,9 @@ export function inputKeysOf(fields: readonly InputField[]): readonly string[] {
 
 function readField(field: InputField, input: ValueObject): Reading | null {
   const isGiven = (key: string) => input[key] != null && (input[key] !== '' || field.mayBeEmpty === true);
-  const [first, ...others] = [field.key, ...field.aliases].filter(isGiven);
-  if (first === undefined) return null;
+  if (!field.aliases.some(isGiven))
+    return isGiven(field.key) ? field.read(input[field.key] ?? null, [field.key]) : null;
+  const [first = field.key, ...others] = [field.key, ...field.aliases].filter(isGiven);
   const read = (key: string) => field.read(input[key] ?? null, [key]);
   const reading = read(first);
   const other = others.find((key) => !jsonEquals(comparable(read(key).value), comparable(reading.value)));
@@ -136,40 +142,80 @@ interface Bounds extends FieldOptions {
   readonly max: number;
 }
 
-function field(key: string, options: FieldOptions, readKnown: InputField['read']): InputField {
-  const { aliases = [], required = false, isStatic = false } = options;
-  const read: InputField['read'] = (value, path) => {
-    if (!isUnknown(value)) return readKnown(value, path);
-    return isStatic ? { value: null, problems: [notStatic(key, path)] } : accepted(value);
-  };
-  return { key, aliases, required, read };
+interface Definition<T> {
+  readonly schema: () => z.ZodMiniType<T>;
+  /** Completes `"key" must be`, for a value that the schema refuses. */
+  readonly expected: string;
+  /** Turns other spellings into the schema's type. */
+  readonly coerce?: (value: Value) => unknown;
+  /** Reads a value that fits the schema. */
+  readonly finish: (value: T, path: InputPath) => Reading;
 }
 
-/** Numbers and booleans become their text. */
-export function textField(key: string, options: TextOptions = {}): InputField {
-  return field(key, options, (value, path) => {
-    const given = scalar(value);
-    if (given === null) return rejected(path, `"${key}" must be text.`);
-    const text = options.normalize?.(given) ?? given;
-    const wrong = options.rule?.(text) ?? null;
-    if (wrong !== null) return rejected(path, wrong);
-    const format = options.format?.(text) ?? null;
-    return { value: text, problems: format === null ? [] : [formatProblem(path, format)] };
+function field<T>(key: string, options: FieldOptions, definition: Definition<T>): InputField {
+  const { aliases = [], required = false, isStatic = false } = options;
+  const { schema, expected, coerce, finish } = definition;
+  const read: InputField['read'] = (value, path) => {
+    if (isUnknown(value)) return isStatic ? { value: null, problems: [notStatic(key, path)] } : accepted(value);
+    const result = schema().safeParse(coerce === undefined ? value : coerce(value));
+    if (result.success) return finish(result.data, path);
+    const [issue] = result.error.issues;
+    const brokenRule = issue?.code === 'custom' && issue.params?.['detail'];
+    return rejected(path, brokenRule || `"${key}" must be ${expected}.`);
+  };
+  return { key, aliases, required, schema, read };
+}
+
+const anyText = lazily(() => z.string());
+const anyBoolean = lazily(() => z.boolean());
+const anyValue = lazily(() => z.custom<Value>());
+const anyMap = lazily(() => z.custom<ValueObject>((value) => isMap(value as Value)).check(z.meta({ type: 'object' })));
+
+/** An input of a generic kind, which its API table checks. */
+export function uncheckedField(key: string): InputField {
+  return { key, aliases: [], required: false, schema: anyValue, read: accepted };
+}
+
+function textObeying(rule: Rule) {
+  return anyText().check(({ value, issues }) => {
+    const detail = rule(value);
+    if (detail !== null) issues.push({ code: 'custom', input: value, params: { detail } });
   });
 }
 
+/** Numbers and booleans become their text. A format is no part of the schema, because it may be only a warning. */
+function asText({ normalize, format }: TextOptions): Pick<Definition<string>, 'coerce' | 'finish'> {
+  return {
+    coerce: (value) => {
+      const text = scalar(value);
+      return text === null || normalize === undefined ? text : normalize(text);
+    },
+    finish: (text, path) => {
+      const found = format?.(text) ?? null;
+      return { value: text, problems: found === null ? [] : [formatProblem(path, found)] };
+    },
+  };
+}
+
+export function textField(key: string, options: TextOptions = {}): InputField {
+  const { rule } = options;
+  const schema = rule === undefined ? anyText : lazily(() => textObeying(rule));
+  return field(key, options, { schema, expected: 'text', ...asText(options) });
+}
+
 export function choiceField(key: string, choices: readonly string[], options: TextOptions = {}): InputField {
-  const rule: Rule = (value) => (choices.includes(value) ? null : `"${key}" must be one of ${choices.join(', ')}.`);
-  return textField(key, { ...options, rule });
+  const schema = lazily(() => z.enum(choices));
+  return field(key, options, { schema, expected: `one of ${choices.join(', ')}`, ...asText(options) });
 }
 
 export function numberField(key: string, options: Bounds & { readonly step?: number }): InputField {
   const { min, max, step = 1 } = options;
-  return field(key, options, (value, path) => {
-    const number = typeof value === 'string' && /^\d{1,10}(\.\d{1,4})?$/.test(value) ? Number(value) : value;
-    if (typeof number === 'number' && number >= min && number <= max && isWhole(number / step)) return accepted(number);
-    const kind = step === 1 ? 'a whole number' : `a multiple of ${step}`;
-    return rejected(path, `"${key}" must be ${kind} from ${min} to ${max}.`);
+  const multiple = () => (step === 1 ? z.int() : z.number().check(z.refine((number) => isWhole(number / step))));
+  return field<number>(key, options, {
+    schema: lazily(() => multiple().check(z.gte(min), z.lte(max))),
+    expected: `${step === 1 ? 'a whole number' : `a multiple of ${step}`} from ${min} to ${max}`,
+    coerce: (value) => (typeof value === 'string' && /^\d{1,10}(\.\d{1,4})?$/.test(value) ? Number(value) : value),
+    finish: accepted,
   });
 }
 
@@ -179,21 +225,24 @@ function isWhole(number: number): boolean {
 }
 
 export function booleanField(key: string, isStatic = true): InputField {
-  return field(key, { isStatic }, (value, path) => {
-    const text = scalar(value);
-    if (text === 'true' || text === 'false') return accepted(text === 'true');
-    return rejected(path, `"${key}" must be true or false.`);
-  });
+  const coerce = (value: Value) => (value === 'true' || value === 'false' ? value === 'true' : value);
+  return field(key, { isStatic }, { schema: anyBoolean, expected: 'true or false', coerce, finish: accepted });
 }
 
-export function mapField(
-  key: string,
-  read: (value: ValueObject, path: InputPath) => Reading,
-  isStatic = true,
-): InputField {
-  return field(key, { isStatic }, (value, path) =>
-    isMap(value) ? read(value, path) : rejected(path, `"${key}" must be a map.`),
-  );
+type MapReader = (value: ValueObject, path: InputPath) => Reading;
+
+/** A map whose keys the playbook chooses. */
+export function mapField(key: string, finish: MapReader, isStatic = true): InputField {
+  return field(key, { isStatic }, { schema: anyMap, expected: 'a map', finish });
+}
+
+/** A map of `members`. `finish` checks them against each other once each is valid. */
+export function objectField(key: string, members: readonly InputField[], finish: MapReader = accepted): InputField {
+  const read: MapReader = (value, path) => {
+    const reading = readMembers(members, value, path);
+    return reading.problems.length > 0 ? reading : finish(reading.value, path);
+  };
+  return { ...mapField(key, read), members };
 }
 
 /** A list of `item`, under its key. `finish` checks or orders the items once each of them is valid. */
@@ -203,14 +252,17 @@ export function listField(
   finish: (items: readonly Value[], path: InputPath) => Reading = accepted,
 ): InputField {
   const { min, max } = options;
-  return field(item.key, options, (value, path) => {
-    if (!Array.isArray(value) || value.length < min || value.length > max)
-      return rejected(path, `"${item.key}" must be a list of ${min} to ${max} entries.`);
-    const readings = value.map((each: Value, index) => item.read(each, [...path, String(index)]));
-    const problems = readings.flatMap((reading) => reading.problems);
-    const items = readings.map((reading) => reading.value);
-    return problems.length > 0 ? { value: items, problems } : finish(items, path);
+  const list = field<Value[]>(item.key, options, {
+    schema: lazily(() => z.array(anyValue()).check(z.minLength(min), z.maxLength(max))),
+    expected: `a list of ${min} to ${max} entries`,
+    finish: (values, path) => {
+      const readings = values.map((each, index) => item.read(each, [...path, String(index)]));
+      const problems = readings.flatMap((reading) => reading.problems);
+      const items = readings.map((reading) => reading.value);
+      return problems.length > 0 ? { value: items, problems } : finish(items, path);
+    },
   });
+  return { ...list, item };
 }
 
 /** The text of a string, number or boolean; else null. */

@@ -14,7 +14,7 @@ import {
   type Value,
   type ValueObject,
 } from '../../../core/value.ts';
-import type { InputField } from '../../kit/inputs.ts';
+import { type InputField, uncheckedField } from '../../kit/inputs.ts';
 import type { ActionDefinition, ApiRequest } from '../define-resource.ts';
 import { spelledNames } from '../link/spellings.ts';
 import { projectUrn } from '../names.ts';
@@ -239,12 +239,7 @@ function inputsOf(api: ApiKind, verb: Verb): InputField[] {
     ...(api.rules.context === undefined ? [] : ['project']),
     ...collections.slice(0, 1).flatMap((collection) => new Field(collection).writableKeys),
   ];
-  return [...new Set(verb === 'list' ? ['parent'] : keys)].map((key) => ({
-    key,
-    aliases: [],
-    required: false,
-    read: (value) => ({ value, problems: [] }),
-  }));
+  return [...new Set(verb === 'list' ? ['parent'] : keys)].map(uncheckedField);
 }
 
 async function describe(resource: Resource, reads: Reads): Promise<Answer<JsonObject>> {

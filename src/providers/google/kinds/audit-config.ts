@@ -9,7 +9,7 @@ import {
   textAt,
   type Value,
 } from '../../../core/value.ts';
-import { accepted, choiceField, listField, mapField, readMembers, textField } from '../../kit/inputs.ts';
+import { accepted, choiceField, listField, objectField, textField } from '../../kit/inputs.ts';
 import type { Target } from '../../lifecycle-provider.ts';
 import { type ApiRequest, type ResourceDefinition, resultShape } from '../define-resource.ts';
 import type { PolicyEdit } from '../iam-policy.ts';
@@ -40,7 +40,7 @@ const LOG_FIELDS = [
   listField(memberField, { min: 0, max: 1500, isStatic: true }),
 ];
 const logsField = listField(
-  mapField('auditLogConfigs', (log, path) => readMembers(LOG_FIELDS, log, path)),
+  objectField('auditLogConfigs', LOG_FIELDS),
   { min: 1, max: 3, required: true, isStatic: true },
   (logs) => accepted(canonical(logs)),
 );

@@ -18,8 +18,8 @@ import {
 import {
   type FormatProblem,
   type InputPath,
+  objectField,
   type Reading,
-  readMembers,
   rejected,
   scalar,
   textField,
@@ -72,7 +72,8 @@ const RESULT = resultShape(
 const NAME = { aliases: ['displayName'], isStatic: true };
 const nameField = textField('display_name', { ...NAME, required: true, format: nameFormat });
 const WAS_FIELDS = [textField('display_name', NAME), textField('parent', { normalize: parentReference })];
-const wasField = asOption({ key: 'was', aliases: [], required: false, read: readWas });
+const wasMap = objectField('was', WAS_FIELDS);
+const wasField = asOption({ ...wasMap, read: readWas });
 
 export const kind: ResourceDefinition = {
   type: 'folder',
@@ -146,7 +147,7 @@ function nameFormat(name: string): FormatProblem | null {
 }
 
 function readWas(value: Value, path: InputPath): Reading {
-  if (isMap(value)) return readMembers(WAS_FIELDS, value, path);
+  if (isMap(value)) return wasMap.read(value, path);
   const old = scalar(value) ?? 'old-name';
   const detail =
     '"was" renames or moves an existing folder. It is a map of the former display_name, the former parent, or both.';

@@ -17,12 +17,12 @@ import {
   type ValueObject,
 } from '../../../core/value.ts';
 import {
+  accepted,
   type FormatProblem,
   type LinkProblem,
-  mapField,
   numberField,
+  objectField,
   problem,
-  readMembers,
   textField,
 } from '../../kit/inputs.ts';
 import type { Target, WriteOperation, WriteResult } from '../../lifecycle-provider.ts';
@@ -49,12 +49,8 @@ const FIELDS = { parent: 'identity', generate: 'identity', data: 'identity', rev
 const INPUT = [
   textField('secret', { aliases: ['parent'], required: true, normalize: relativeName }),
   { ...projectField, required: false },
-  mapField('generate', (value, path) =>
-    readMembers(
-      [numberField('length', { min: 1, max: MAX_LENGTH, isStatic: true })],
-      { length: DEFAULT_LENGTH, ...value },
-      path,
-    ),
+  objectField('generate', [numberField('length', { min: 1, max: MAX_LENGTH, isStatic: true })], (given) =>
+    accepted({ length: DEFAULT_LENGTH, ...given }),
   ),
   textField('data'),
   textField('revision', { isStatic: true }),

@@ -16,11 +16,10 @@ import {
   choiceField,
   type InputPath,
   listField,
-  mapField,
   numberField,
+  objectField,
   problem,
   type Reading,
-  readMembers,
   rejected,
   textField,
 } from '../../kit/inputs.ts';
@@ -90,7 +89,10 @@ export const securityGroup = defineKind({
   fields: [
     DESCRIPTION,
     { ...dependency('network', network, 'replace'), flag: '--network-id' },
-    { input: listField(mapField('rules', readRule), { required: true, min: 1, max: 50 }, asSet), change: 'in place' },
+    {
+      input: listField(objectField('rules', RULE_FIELDS, readRule), { required: true, min: 1, max: 50 }, asSet),
+      change: 'in place',
+    },
   ],
   peers: { list: 'rules', input: 'security_group_dependency', field: 'security_group_id', self: { predefined: SELF } },
   createFlags: (desired) => rulesOf(desired).flatMap((rule) => ['--rule', ruleArgument(rule)]),
@@ -113,9 +115,7 @@ export const securityGroup = defineKind({
   },
 });
 
-function readRule(given: ValueObject, path: InputPath): Reading {
-  const { value: written, problems } = readMembers(RULE_FIELDS, given, path);
-  if (problems.length > 0) return { value: null, problems };
+function readRule(written: ValueObject, path: InputPath): Reading {
   if ('port' in written && ('from_port' in written || 'to_port' in written))
     return rejected(path, 'A rule has either port, or from_port and to_port.', 'INPUT_CONFLICT');
   const rule = withPortRange(written);
