@@ -17,7 +17,9 @@ const EXPRESSIONS = [
   ['`== != < <= > >=`, `in`, `and`, `or`, `not`', "1 < 2 and 'a' not in ['b']"],
   ['`if` and `else`', "'big' if 2 > 1 else 'small'"],
   ['`is defined`, `is none`', "{'a': 1}.b is not defined"],
-  ['`dict()`, the only call', "dict([['a', 1]], b=2)"],
+  ['`dict()`', "dict([['a', 1]], b=2)"],
+  ['`range()`', 'range(3)'],
+  ['slices of texts and lists', "'website'[:3]"],
 ];
 
 export function playbookPage(code, page) {
@@ -32,6 +34,7 @@ export function playbookPage(code, page) {
     ['`default(x)`', ...example("{'a': 1}.b | default('missing')")],
     ['`default(x, true)`', ...example("'' | default('empty', true)")],
     ['`secret`', ...example("'abc' | secret | upper")],
+    ['`render(variables)`', ...example("'port {{ n }}' | render({'n': 80})")],
     ...[...code.FILTERS].map(([name, { parameters, example: text }]) => [
       codeSpan(parameters?.length > 0 ? `${name}(${parameters.join(', ')})` : name),
       ...example(text),

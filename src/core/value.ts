@@ -216,12 +216,17 @@ export type ReferenceLookup = (ref: Reference) => Json | undefined;
 /** Evaluates a template whose result depends on results; undefined while those are not known. */
 export type TemplateEvaluator = (template: DeferredTemplate) => Json | undefined;
 
+/** What a template gives for `omit`. Recognised by identity: its key or element is left out. */
+export const OMITTED: JsonObject = Object.freeze({});
+
 /** Fills in the references that are known by now. */
 export function resolveValue(value: Value, lookup: ReferenceLookup, evaluate: TemplateEvaluator): Value {
   if (isUnknown(value)) return resolveUnknown(value, lookup, evaluate);
-  if (Array.isArray(value)) return value.map((item: Value) => resolveValue(item, lookup, evaluate));
+  if (Array.isArray(value))
+    return value.map((item: Value) => resolveValue(item, lookup, evaluate)).filter((item) => item !== OMITTED);
   if (isMap(value)) {
-    return Object.fromEntries(Object.entries(value).map(([key, item]) => [key, resolveValue(item, lookup, evaluate)]));
+    const members = Object.entries(value).map(([key, item]) => [key, resolveValue(item, lookup, evaluate)]);
+    return Object.fromEntries(members.filter(([, item]) => item !== OMITTED));
   }
   return value;
 }

@@ -175,6 +175,7 @@ function descriptionOf({ written, context }: WorkflowEntry, iteration: Iteration
   const executionId = context.executionId ?? FUTURE_EXECUTION;
   const renderer = new Renderer({ ...context, executionId }, iteration);
   renderer.isProse = true;
+  if (renderer.omits(node)) return null;
   const value = renderer.shown(node);
   return value === undefined ? null : scalarText(display(value));
 }

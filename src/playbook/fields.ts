@@ -48,8 +48,9 @@ export function readFields(tool: MapNode, provider: string, step: MapNode | null
 /** Null if the key is missing, or an error was reported. */
 export function renderField(owner: MapNode | null, key: string, renderer: Renderer): RenderedField | null {
   const node = child(owner, key);
-  const value = node && renderer.static(node, key);
-  if (node === null || value === undefined) return null;
+  if (node === null || renderer.omits(node)) return null;
+  const value = renderer.static(node, key);
+  if (value === undefined) return null;
   return { key, value, node, findings: renderer.findings, source: renderer.sourceOf(node) };
 }
 
@@ -120,7 +121,7 @@ export function readModifiers(tool: MapNode, action: ActionSpec, renderer: Rende
   const modifiers: Record<string, Value> = {};
   for (const key of action.provider === 'google' ? MODIFIER_KEYS : []) {
     const entry = tool.entries.get(key);
-    if (entry === undefined) continue;
+    if (entry === undefined || renderer.omits(entry.value)) continue;
     if (action.generic !== undefined) modifiers[key] = renderer.value(entry.value, key) ?? null;
     else renderer.findings.add('UNKNOWN_KEY', `${action.name} takes no "${key}".`, entry, { hint: 'remove it' });
   }

@@ -5,13 +5,13 @@ import type { WorkflowEntry } from './instances.ts';
 import { Renderer } from './render.ts';
 import type { Route } from './routes.ts';
 import { isTemplate } from './template/compiler.ts';
-import { truthy } from './template/operators.ts';
+import { conditionHolds } from './template/operators.ts';
 import type { WrittenStep } from './workflow.ts';
 import { Findings } from './yaml/findings.ts';
 import { child, childrenOf, describe, type TreeNode } from './yaml/tree.ts';
 
 /** Flags often arrive as text, from the environment or a quoted value. */
-const FALSE_TEXT = /^(?:false|no|off|none|null|0|)$/i;
+
 /** `env != 'dev'` is meant for `workload.env`, and would always be true. */
 const BARE_ENV = /(?<![\w.]|\bin\s+)env\b(?!\s*[.[])/;
 const QUOTED = /'[^']*'|"[^"]*"/g;
@@ -108,7 +108,7 @@ function evaluate(node: TreeNode | null, entry: WorkflowEntry): boolean | null {
     return refuse(node, entry, 'It has text outside of {{ }}.');
   if (BARE_ENV.test(text.replace(QUOTED, '')))
     return refuse(node, entry, '`env` is the map of environment variables. Write workload.env or env.<NAME>.');
-  return typeof value === 'string' ? !FALSE_TEXT.test(value.trim()) : truthy(value as Json);
+  return conditionHolds(value as Json);
 }
 
 function refuse(node: TreeNode, { written: step, context }: WorkflowEntry, why: string, hint = HINT): null {

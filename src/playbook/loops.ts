@@ -1,6 +1,7 @@
 import { memberAt, type Rendered, Secret } from '../core/secret.ts';
 import type { Step } from '../core/step.ts';
 import { canonicalJson, isJsonObject, type Json } from '../core/value.ts';
+import { ITERATOR_NAME } from './elements.ts';
 import { checkStepKeys, LOOP_KEYS } from './keys.ts';
 import { type LoopVariables, type RenderContext, Renderer } from './render.ts';
 import { isOneLine } from './scalars.ts';
@@ -15,7 +16,6 @@ import { child, describeValue, type MapNode, nodeAt, type TreeNode } from './yam
 export const MAX_STEPS = 250_000;
 export const SPLIT_HINT = 'split the playbook; infra import --from folders/ID writes one folder at a time';
 
-const IDENTIFIER = /^[A-Za-z_][A-Za-z0-9_]{0,63}$/;
 const MAX_KEY = 300;
 const KEY_FIELDS = ['key', 'id', 'name'];
 const INDEX = 'iter.index';
@@ -94,7 +94,7 @@ function readIterator(node: TreeNode, outer: readonly Loop[], findings: Findings
   const name = literalText(node, 'loop.iterator', findings);
   if (name === null) return null;
   const isTaken = outer.some(({ iterator }) => iterator === name);
-  if (!isTaken && IDENTIFIER.test(name) && name !== 'index') return name;
+  if (!isTaken && ITERATOR_NAME.test(name)) return name;
   const detail = isTaken
     ? `An outer loop already has the iterator "${name}". Each loop needs its own.`
     : `loop.iterator must be a name of letters, digits and _ (and not "index"), not ${describeValue(name)}.`;

@@ -1,35 +1,25 @@
-import { DiagnosticError, failure } from '../core/diagnostics.ts';
 import { didYouMean } from '../core/nearest.ts';
-import { isCollection, mapLeaves, type Rendered, type RenderedObject, Secret } from '../core/secret.ts';
-import type { Json, JsonObject, Reference, ReferenceLookup, Value, ValueObject } from '../core/value.ts';
-import { DeferredTemplate, deferred, isKnown, readReference, unknownOf } from '../core/value.ts';
-import { closePayload, lateSecret, sourceOfResult } from './late-secrets.ts';
+import { elementName, mapLeaves, type Rendered, type RenderedObject, Secret } from '../core/secret.ts';
+import type { Json, Reference, Value, ValueObject } from '../core/value.ts';
+import { isKnown, OMITTED, unknownOf } from '../core/value.ts';
+import { defer, markedIn, type ResolvedReference, resultOf } from './deferring.ts';
+import { expandElement, type Iterators, isForm, type ListElement, refuseStrayForm } from './elements.ts';
+import { closePayload } from './late-secrets.ts';
 import { findText } from './positions.ts';
 import type { Budget } from './template/budget.ts';
+import { isRenderedMap } from './template/combine.ts';
 import { isTemplate, type Template } from './template/compiler.ts';
-import {
-  evaluateTemplate,
-  NeedsResult,
-  type Operand,
-  readPaths,
-  type Scope,
-  visitPaths,
-} from './template/evaluator.ts';
+import { evaluateTemplate, type Operand, type Scope, visitPaths } from './template/evaluator.ts';
 import { TemplateError } from './template/expression.ts';
 import { Missing, type Path } from './template/paths.ts';
-import { holdsSecret, markedSources, redacted, revealed, secretsIn, sourcesIn } from './template/secrecy.ts';
+import { awaitedBy, NeedsResult } from './template/pending.ts';
+import { holdsSecret, redacted, revealed, secretsIn, sourcesIn } from './template/secrecy.ts';
 import type { Variables } from './variables.ts';
 import { Findings } from './yaml/findings.ts';
-import { positionText, scalarOf, type TreeNode } from './yaml/tree.ts';
+import { type ListNode, type MapNode, mayOmit, positionText, scalarOf, type TreeNode } from './yaml/tree.ts';
 
 /** Variables of every playbook. No step can have these names. */
 export const RESERVED_NAMES: ReadonlySet<string> = new Set(['workload', 'iter', 'env', 'steps', 'execution_id']);
-
-export interface ResolvedReference {
-  readonly reference: Reference;
-  /** The value, if the other step's input already gives it. */
-  readonly declared?: string | undefined;
-}
 
 /** The steps that a playbook's templates can refer to. */
 export interface StepResults {
@@ -48,8 +38,7 @@ export interface RenderContext {
 }
 
 export interface LoopVariables {
-  /** Null outside of a loop. */
-  readonly iter: JsonObject | null;
+  readonly iter: Iterators;
   /** The nodes of data files that the loops' lists come from, innermost loop first. */
   readonly sources: readonly TreeNode[];
 }
@@ -75,6 +64,10 @@ export class Renderer implements Scope {
   readonly #loop: LoopVariables;
   readonly #unknown: Reference[] = [];
   #reads = new Set<TreeNode>();
+  /** The step's iterators, and those of the `$loop`s around the current node. */
+  #iter: Iterators;
+  /** Decides which elements a list has. A trace must have the same ones as the value that it explains. */
+  #shaper: Renderer = this;
 
   constructor(context: RenderContext, loop: LoopVariables = { iter: null, sources: [] }) {
     this.findings = context.findings;
@@ -83,6 +76,12 @@ export class Renderer implements Scope {
     this.isTracing = context.variables.isTracing;
     this.#context = context;
     this.#loop = loop;
+    this.#iter = loop.iter;
+  }
+
+  /** Whether a node renders to `omit`, so that its key counts as missing. */
+  omits(node: TreeNode): boolean {
+    return mayOmit(node) && this.#member(node, false) === OMITTED;
   }
 
   /** A value that may not hold a secret. */
@@ -106,11 +105,11 @@ export class Renderer implements Scope {
   }
 
   inputWithSecrets(node: TreeNode | null, step: string): RenderedObject | null {
-    if (node === null || scalarOf(node) === null) return {};
+    if (node === null || scalarOf(node) === null || this.omits(node)) return {};
     const value = this.#render(node, true);
     if (value === undefined) return null;
     if (value instanceof Secret) return this.refuseSecret(node, 'A whole input', value) ?? null;
-    if (isCollection(value) && !Array.isArray(value)) return value as RenderedObject;
+    if (isRenderedMap(value)) return value;
     return this.findings.mustBe(`input of step "${step}"`, 'a mapping', node);
   }
 
@@ -122,21 +121,21 @@ export class Renderer implements Scope {
 
   /**
    * Like `static`, but a workload template inside the value fails only when it is read, which must be inside `attempt`.
-   * The value may hold secrets.
+   * The value may hold secrets, and results below its keys.
    */
   lazy(node: TreeNode, what: string): Json | undefined {
-    const before = this.#unknown.length;
     const value = this.#render(node, false);
-    if (value === undefined || this.#unknown.length === before) return value as Json;
+    if (value === undefined || awaitedBy(value).length === 0 || hasKnownKeys(value)) return value as Json;
     return holdsSecret(value) ? this.refuseSecret(node, what, value) : this.#refuseUnknown(node, what);
   }
 
   /** Renders a node again with every variable of the environment as a secret. A template that fails gives null. */
   trace(node: TreeNode): Rendered {
     const variables = this.#context.variables.tracing;
-    return (
-      new Renderer({ ...this.#context, variables, findings: new Findings() }, this.#loop).#render(node, true) ?? null
-    );
+    const quiet = { ...this.#context, findings: new Findings() };
+    const tracer = new Renderer({ ...quiet, variables }, this.#loop);
+    tracer.#shaper = new Renderer(quiet, this.#loop);
+    return tracer.#render(node, true) ?? null;
   }
 
   refuseSecret(node: TreeNode, what: string, value: Rendered): undefined {
@@ -169,13 +168,18 @@ export class Renderer implements Scope {
   }
 
   lookup(name: string, path: Path): Operand {
-    if (!this.#isResult(name)) return this.#variable(name, path);
+    if (!this.#isResult(name)) return this.#noteAwaited(this.#variable(name, path));
     const { reference, declared } = this.#context.results.resolve(name, path);
     this.dependencies.add(reference.address);
     this.usesDeclared ||= declared !== undefined;
     if (declared !== undefined && !this.keepsReferences) return declared;
     this.#unknown.push(reference);
     return unknownOf([reference]);
+  }
+
+  #noteAwaited(value: Operand): Operand {
+    if (!(value instanceof Missing)) for (const { address } of awaitedBy(value)) this.dependencies.add(address);
+    return value;
   }
 
   /** The token goes to the transport alone. The other keys of `auth` are recorded. */
@@ -186,25 +190,72 @@ export class Renderer implements Scope {
     return holdsSecret(opened) ? this.refuseSecret(node, 'auth', opened) : (opened as Value);
   }
 
+  /** For a value that can't be left out. */
   #render(node: TreeNode, isUsedWhole: boolean): Rendered | undefined {
-    if (node.kind === 'scalar') {
-      const text = node.value;
-      if (typeof text !== 'string' || !isTemplate(text)) return text;
-      const value = this.attempt(node, () => this.#template(text, isUsedWhole));
-      return this.isTracing ? (value ?? null) : this.#noteSecrets(value);
-    }
-    if (node.kind === 'list') {
-      const items = node.items.map((item) => this.#render(item, isUsedWhole));
-      return items.every((item) => item !== undefined) ? items : undefined;
-    }
+    const value = this.#member(node, isUsedWhole);
+    if (value !== OMITTED) return value;
+    this.findings.add('TEMPLATE_INVALID', "This value can't be left out with `omit`.", node, {
+      hint: 'give it a value',
+    });
+    return undefined;
+  }
+
+  /** May give OMITTED. */
+  #member(node: TreeNode, isUsedWhole: boolean): Rendered | undefined {
+    if (node.kind !== 'scalar')
+      return node.kind === 'list' ? this.#list(node, isUsedWhole) : this.#map(node, isUsedWhole);
+    const text = node.value;
+    if (typeof text !== 'string' || !isTemplate(text)) return text;
+    const value = this.attempt(node, () => this.#template(text, isUsedWhole));
+    if (value === OMITTED && node.overrides) return this.#member(node.overrides, isUsedWhole);
+    return this.isTracing ? (value ?? null) : this.#noteSecrets(value);
+  }
+
+  #map(node: MapNode, isUsedWhole: boolean): Rendered | undefined {
+    const before = this.findings.reports;
+    if (isForm(node)) this.attempt(node, () => refuseStrayForm(node));
+    if (this.findings.reports > before) return undefined;
     const members: Record<string, Rendered> = {};
     let isComplete = true;
     for (const [key, entry] of node.entries) {
-      const value = this.#render(entry.value, isUsedWhole);
+      const value = this.#member(entry.value, isUsedWhole);
       if (value === undefined) isComplete = false;
-      else members[key] = value;
+      else if (value !== OMITTED) members[key] = value;
     }
     return isComplete ? members : undefined;
+  }
+
+  #list(list: ListNode, isUsedWhole: boolean): Rendered | undefined {
+    const items: Rendered[] = [];
+    let isComplete = true;
+    for (const written of list.items) {
+      const before = this.findings.reports;
+      for (const { node, iter } of this.#shaper.#elements({ node: written, iter: this.#iter })) {
+        items.push(this.#within(iter, () => this.#member(node, isUsedWhole)) ?? null);
+        if (this.findings.reports > before && !this.isTracing) break;
+      }
+      isComplete &&= this.findings.reports === before;
+    }
+    return isComplete || this.isTracing ? items : undefined;
+  }
+
+  /** Empty if an error was reported. */
+  #elements(written: ListElement): readonly ListElement[] {
+    const render = (node: TreeNode, iter: Iterators) => this.#within(iter, () => this.#render(node, true));
+    const all = isForm(written.node)
+      ? this.attempt(written.node, () => expandElement(written, { budget: this.budget, render }))
+      : [written];
+    return all?.filter(({ node, iter }) => !this.#within(iter, () => this.omits(node))) ?? [];
+  }
+
+  #within<T>(iter: Iterators, work: () => T): T {
+    const outer = this.#iter;
+    this.#iter = iter;
+    try {
+      return work();
+    } finally {
+      this.#iter = outer;
+    }
   }
 
   #noteSecrets(value: Rendered | undefined): Rendered | undefined {
@@ -219,6 +270,7 @@ export class Renderer implements Scope {
     const template = this.#context.variables.compiler.compile(text);
     try {
       const value = evaluateTemplate(template, this);
+      if (value === OMITTED) return value;
       if (this.isProse) this.#noteSecrets(Secret.of(null, ...markedIn(template)));
       if (isUsedWhole) this.budget.charge(value);
       return this.#unknown.some(({ isPayload }) => isPayload) ? mapLeaves(value, closePayload) : value;
@@ -228,35 +280,23 @@ export class Renderer implements Scope {
     return this.#defer(text, template);
   }
 
-  /** The result is secret if any branch of the template has a secret. */
   #defer(text: string, template: Template): Rendered {
-    const from = this.#unknown.length;
-    visitPaths(template, (name) => this.#isResult(name), this);
-    const refs = this.#unknown.slice(from);
-    const later = (results: ReferenceLookup) => this.#evaluateLater(text, results);
-    const variables = readPaths(template, (name) => !this.#isResult(name), this);
-    const marked = markedIn(template);
-    const sources = [...sourcesIn(variables), ...marked];
-    if (sources.length === 0 && !refs.some(({ isPayload }) => isPayload))
-      return deferred(new DeferredTemplate(text, later), refs);
-    // The filter `secret` may hide any of the template's parts.
-    return lateSecret({ sources, refs, publicParts: marked.length > 0 ? null : [text, variables] }, later);
-  }
-
-  #evaluateLater(text: string, results: ReferenceLookup): Json | undefined {
-    const { variables } = this.#context;
-    const lookup: Scope['lookup'] = (name, path) => {
-      if (this.#isResult(name)) return resultOf(this.#context.results.resolve(name, path), results);
-      const value = this.#variable(name, path);
-      return value instanceof Missing ? value : variables.hideTokens(value);
-    };
-    try {
-      return variables.run(new Set(), () => revealed(variables.evaluate(text, { lookup, budget: this.budget })));
-    } catch (error) {
-      if (error instanceof NeedsResult) return undefined;
-      if (!(error instanceof TemplateError)) throw error;
-      throw failure(error.code, String(variables.hideTokens(error.message)), error.hint);
-    }
+    const { variables, results } = this.#context;
+    const [from, iter] = [this.#unknown.length, this.#iter];
+    const has = (name: string) => this.#isResult(name);
+    visitPaths(template, has, this);
+    const lookup: Scope['lookup'] = (name, path) => this.#within(iter, () => this.lookup(name, path));
+    return defer({
+      text,
+      template,
+      scope: { lookup, budget: this.budget, isTracing: this.isTracing, needsSecrets: this.needsSecrets },
+      hideTokens: (value) => variables.hideTokens(value),
+      steps: {
+        has,
+        refs: this.#unknown.slice(from),
+        lookup: (name, path, known) => resultOf(results.resolve(name, path), known),
+      },
+    });
   }
 
   #isResult(name: string): boolean {
@@ -265,7 +305,7 @@ export class Renderer implements Scope {
 
   #variable(name: string, path: Path): Operand {
     const { variables, results, executionId } = this.#context;
-    const { iter, sources } = this.#loop;
+    const [iter, { sources }] = [this.#iter, this.#loop];
     if (variables.has(name)) return variables.lookup(name, path);
     if (name === 'execution_id' && executionId !== null) return variables.read(executionId, name, path);
     if (name !== 'iter' || iter === null) throw undefinedVariable(name, results);
@@ -289,20 +329,8 @@ export class Renderer implements Scope {
   }
 }
 
-function markedIn({ parts }: Template): readonly string[] {
-  return parts.flatMap((part) => (typeof part === 'string' ? [] : markedSources(part)));
-}
-
-/** A path that the finished step lacks is Missing, which `default` and `is defined` can handle. */
-function resultOf({ reference, declared }: ResolvedReference, results: ReferenceLookup): Operand {
-  try {
-    const value = declared ?? readReference(reference, results);
-    if (value !== undefined) return reference.isPayload ? Secret.of(value, sourceOfResult(reference)) : value;
-  } catch (error) {
-    if (!(error instanceof DiagnosticError && error.diagnostics[0]?.code === 'TEMPLATE_UNDEFINED')) throw error;
-    return new Missing(`the result of step ${reference.address} has no ${JSON.stringify(reference.path)}`);
-  }
-  throw new NeedsResult();
+function hasKnownKeys(list: Rendered): boolean {
+  return Array.isArray(list) ? list.every((element) => elementName(element) !== null) : isRenderedMap(list);
 }
 
 const OUT_OF_SCOPE: ReadonlyMap<string, string> = new Map([

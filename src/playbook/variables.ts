@@ -1,13 +1,17 @@
 import { type Rendered, Secret } from '../core/secret.ts';
 import { isPublicText, isSecretField } from '../core/secret-places.ts';
-import type { Json } from '../core/value.ts';
+import { type Json, OMITTED } from '../core/value.ts';
+import { defer } from './deferring.ts';
+import { expandElement, type Iterators, isForm, type ListElement, refuseStrayForm } from './elements.ts';
 import type { Environment } from './environment.ts';
 import { Budget } from './template/budget.ts';
 import type { TemplateCompiler } from './template/compiler.ts';
 import { evaluateTemplate, type Scope } from './template/evaluator.ts';
 import { TemplateError } from './template/expression.ts';
 import { childOf, follow, formatPath, type Missing, type Path } from './template/paths.ts';
-import { childrenOf, type MapNode, nodeAt, type Origin, type TreeNode } from './yaml/tree.ts';
+import { NeedsResult } from './template/pending.ts';
+import { unlessFailing } from './template/secrecy.ts';
+import { childrenOf, type MapNode, mayOmit, nodeAt, type Origin, type ScalarNode, type TreeNode } from './yaml/tree.ts';
 
 export interface VariableSources {
   /** The playbook's file. Only workload values written there are templates. */
@@ -20,6 +24,7 @@ export interface VariableSources {
   readonly environment: Environment;
 }
 
+const USES_FILE = /(?<![\w.])files\s*[.[]/;
 const USES_VARIABLE = /(?<![\w.])(?:workload|data|files|env)\s*[.[|}]/;
 
 /**
@@ -43,6 +48,12 @@ export class Variables implements Scope {
   readonly #roots = new Map<string, Rendered>();
   readonly #dataValues = new Map<TreeNode, Json>();
   readonly #dataNodes = new Map<Rendered, TreeNode>();
+  /** The workload's keys that may turn out to be omitted. */
+  readonly #optional: { readonly path: Path; get(): unknown }[] = [];
+  /** Texts from `files`, whose `{{` is no mistake. */
+  readonly #fileTexts: Set<string>;
+  /** Decides which elements a list has. A trace must have the same ones as the value that it explains. */
+  #shaper: Variables = this;
   /** The workload values under evaluation, outermost first. */
   readonly #open: string[] = [];
   /** The nodes of data files that the current template has read. */
@@ -55,6 +66,7 @@ export class Variables implements Scope {
     this.needsSecrets = environment.needsSecrets;
     this.environment = environment;
     this.#sources = sources;
+    this.#fileTexts = new Set(Object.values(files ?? {}));
     this.#roots.set('workload', this.#workloadValue(workload, ['workload'])).set('env', environment.values(isTracing));
     if (data !== null) this.#roots.set('data', this.#dataValue(data));
     if (files !== undefined) this.#roots.set('files', files);
@@ -63,6 +75,7 @@ export class Variables implements Scope {
   /** The same variables with all of `env` secret. A result's sources then tell which of them it came from. */
   get tracing(): Variables {
     this.#tracing ??= new Variables(this.#sources, this.compiler, true);
+    this.#tracing.#shaper = this;
     return this.#tracing;
   }
 
@@ -73,6 +86,7 @@ export class Variables implements Scope {
   lookup(name: string, path: Path): Rendered | Missing {
     const standIn = name === 'env' && path.length === 1 && this.environment.standIn(String(path[0]), this.isTracing);
     if (standIn) return standIn;
+    if (name === 'workload') this.#dropOmitted(path);
     const root = this.#roots.get(name);
     if (root !== undefined) return this.read(root, name, path);
     const hint = 'a workload value can use workload, env, and data if the playbook has `data:`';
@@ -83,7 +97,21 @@ export class Variables implements Scope {
   read(root: Rendered, name: string, path: Path): Rendered | Missing {
     const node = this.dataNodeAt(root, path);
     if (node !== null) this.#reads.add(node);
-    return follow(root, path, name, node);
+    const value = follow(root, path, name, node);
+    if (typeof value !== 'string' || !value.includes('{{') || this.#fileTexts.has(value)) return value;
+    const detail = `${formatPath([name, ...path])} is itself a template, which is not rendered here.`;
+    const hint = "only the playbook's own workload can hold templates, and they can use only workload, data and env";
+    throw new TemplateError('TEMPLATE_INVALID', detail, hint, node);
+  }
+
+  /** Evaluates the optional keys below a path, so that nothing lists one that is omitted. */
+  #dropOmitted(path: Path): void {
+    for (const {
+      path: [, ...keys],
+      get,
+    } of this.#optional)
+      if (keys.length > path.length && path.every((key, index) => String(key) === String(keys[index])))
+        unlessFailing(get);
   }
 
   /** The last node of a data file along a path. */
@@ -105,11 +133,20 @@ export class Variables implements Scope {
     }
   }
 
-  /** Evaluates a template in a scope that has no unknown values. */
-  evaluate(text: string, scope: Scope): Rendered {
-    const value = evaluateTemplate(this.compiler.compile(text), scope);
-    this.budget.charge(value);
-    return value;
+  /** Evaluates a template of the workload. */
+  #evaluate(text: string, iter: Iterators): Rendered {
+    const { budget, isTracing, needsSecrets } = this;
+    const lookup: Scope['lookup'] = (name, path) =>
+      name === 'iter' && iter !== null ? this.read(iter, name, path) : this.lookup(name, path);
+    const [template, scope] = [this.compiler.compile(text), { budget, isTracing, needsSecrets, lookup }];
+    try {
+      const value = evaluateTemplate(template, scope);
+      budget.charge(value);
+      return value;
+    } catch (error) {
+      if (!(error instanceof NeedsResult)) throw error;
+      return defer({ text, template, scope, hideTokens: (value) => this.hideTokens(value) });
+    }
   }
 
   /** Aliases share one value, as they share one node. */
@@ -132,26 +169,37 @@ export class Variables implements Scope {
     }
     const value = node.kind === 'list' ? [] : {};
     for (const [key, item] of childrenOf(node)) {
-      const text = item.kind === 'scalar' && item.origin === this.#sources.origin ? String(item.value) : '';
-      const get = text.includes('{{') && this.#getter(text, item, [...path, key]);
-      if (get) Object.defineProperty(value, key, { enumerable: true, get });
-      else Reflect.set(value, key, this.#workloadValue(item, [...path, key]));
+      const below = [...path, key];
+      if (this.#isComputed(item)) this.#defineComputed(value, item, below);
+      else Reflect.set(value, key, this.#workloadValue(item, below));
     }
     return value;
   }
 
-  #getter(text: string, node: TreeNode, path: Path): () => Rendered {
-    const reads = new Set<TreeNode>();
-    let value: Rendered | undefined;
-    return () => {
-      if (value === undefined)
-        value = this.run(reads, () => secretByKey(this.#workloadTemplate(text, node, formatPath(path)), path));
-      for (const read of reads) this.#reads.add(read);
-      return value;
-    };
+  /** A template, or a list whose length depends on one. */
+  #isComputed(node: TreeNode): boolean {
+    if (node.origin !== this.#sources.origin) return false;
+    if (node.kind === 'list') return node.items.some((item) => isForm(item) || mayOmit(item));
+    return node.kind === 'scalar' ? String(node.value).includes('{{') : isForm(node);
   }
 
-  #workloadTemplate(text: string, node: TreeNode, name: string): Rendered {
+  #defineComputed(owner: object, node: TreeNode, path: Path): void {
+    const key = String(path.at(-1));
+    const reads = new Set<TreeNode>();
+    let value: Rendered | undefined;
+    const get = () => {
+      if (value === undefined) value = this.run(reads, () => this.#computeOnce(node, path));
+      for (const read of reads) this.#reads.add(read);
+      if (value !== OMITTED) return value;
+      Reflect.deleteProperty(owner, key);
+      return undefined;
+    };
+    Object.defineProperty(owner, key, { enumerable: true, configurable: true, get });
+    if (mayOmit(node)) this.#optional.push({ path, get });
+  }
+
+  #computeOnce(node: TreeNode, path: Path): Rendered {
+    const name = formatPath(path);
     if (this.#open.includes(name)) {
       const circle = [...this.#open.slice(this.#open.indexOf(name)), name].join(' -> ');
       const detail = `Workload values refer to each other in a circle: ${circle}.`;
@@ -159,14 +207,46 @@ export class Variables implements Scope {
     }
     this.#open.push(name);
     try {
-      return this.evaluate(text, this);
+      return this.#compute({ node, iter: null }, path);
+    } finally {
+      this.#open.pop();
+    }
+  }
+
+  #compute({ node, iter }: ListElement, path: Path): Rendered {
+    if (node.kind === 'scalar')
+      return this.#isComputed(node)
+        ? secretByKey(this.#workloadTemplate(node, iter), path)
+        : this.#workloadValue(node, path);
+    if (node.kind === 'map') {
+      refuseStrayForm(node);
+      const members = childrenOf(node).map(([key, item]) => [key, this.#compute({ node: item, iter }, [...path, key])]);
+      return Object.fromEntries(members.filter(([, item]) => item !== OMITTED));
+    }
+    const render = (part: TreeNode, within: Iterators) => this.#shaper.#decide({ node: part, iter: within });
+    return node.items
+      .flatMap((item) => expandElement({ node: item, iter }, { budget: this.budget, render }))
+      .map((element, index) => this.#compute(element, [...path, index]))
+      .filter((item) => item !== OMITTED);
+  }
+
+  /** The list or condition of an element, which is never a template for another tool. */
+  #decide({ node, iter }: ListElement): Rendered {
+    if (node.kind !== 'scalar') return this.#compute({ node, iter }, ['workload']);
+    return this.budget.template(() => this.#evaluate(String(node.value), iter));
+  }
+
+  #workloadTemplate(node: ScalarNode, iter: Iterators): Rendered {
+    const text = String(node.value);
+    try {
+      const value = this.#evaluate(text, iter);
+      if (typeof value === 'string' && USES_FILE.test(text)) this.#fileTexts.add(value);
+      return value;
     } catch (error) {
       if (!(error instanceof TemplateError)) throw error;
       // A template for another tool (NoETL's keychain, cloud-init) stays text.
-      if (!USES_VARIABLE.test(text)) return text;
+      if (iter === null && !USES_VARIABLE.test(text)) return text;
       throw error.place === null ? new TemplateError(error.code, error.message, error.hint, node) : error;
-    } finally {
-      this.#open.pop();
     }
   }
 }

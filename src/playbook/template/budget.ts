@@ -7,6 +7,8 @@ const MAX_OUTPUT = 1 << 20;
 /** For a whole playbook: a few seconds of work. */
 const MAX_TOTAL_STEPS = 20_000_000;
 const MAX_TOTAL_OUTPUT = 1 << 28;
+/** A pass of a `$loop` takes about as long as this many steps. */
+const ELEMENT_COST = 20;
 /** Templates that wait for each other, through workload values or references. */
 const MAX_CHAIN = 200;
 
@@ -54,18 +56,27 @@ export class Budget {
 
   /** Charges a template's result at its full size. This reads all of it, and so evaluates the workload templates in it. */
   charge(value: Rendered): void {
-    const size = this.#sizeOf(value);
-    this.#totalSteps += size;
+    this.values(this.sizeOf(value));
+  }
+
+  /** Charges the passes of a `$loop`. */
+  elements(count: number): void {
+    this.steps(count);
+    this.values(count * ELEMENT_COST);
+  }
+
+  values(count: number): void {
+    this.#totalSteps += count;
     if (this.#totalSteps > MAX_TOTAL_STEPS)
       throw exceeded(`The playbook's templates produce more than ${MAX_TOTAL_STEPS} values.`);
   }
 
-  #sizeOf(value: Rendered): number {
+  sizeOf(value: Rendered): number {
     if (typeof value === 'string') return 1 + (value.length >> 5);
     if (typeof value !== 'object' || value === null) return 1;
     const known = this.#sizes.get(value);
     if (known !== undefined) return known;
-    const size = Object.values(value).reduce<number>((sum, item) => sum + this.#sizeOf(item as Rendered), 1);
+    const size = Object.values(value).reduce<number>((sum, item) => sum + this.sizeOf(item as Rendered), 1);
     this.#sizes.set(value, size);
     return size;
   }

@@ -1,8 +1,12 @@
-import { type Expression, exceeded, invalid, parsePath, TemplateError } from './expression.ts';
+import { type Expression, exceeded, invalid, type Parse, parsePath, TemplateError } from './expression.ts';
 
 /** Longest expression, in UTF-16 units; the library's tokenizer is quadratic in white space. */
 const MAX_EXPRESSION = 1024;
 const TOO_LONG = `An expression is longer than ${MAX_EXPRESSION} characters`;
+
+const OPENING = /\{[{%#]/;
+/** A script's `${#list[@]}` and `{%s}` are plain text. */
+const OPENING_IN_FILE = /\{\{|\{%(?=[-+]?\s{0,8}(?:if|for|set|raw|include|macro|block|extends|import)\b)/;
 
 export interface Template {
   readonly parts: readonly (string | Expression)[];
@@ -34,7 +38,7 @@ export class TemplateCompiler {
     if (known instanceof TemplateError) throw known;
     if (known !== undefined) return known;
     try {
-      const template = splitTemplate(text, (expression) => parsePath(expression) ?? this.#parse(expression));
+      const template = compileValue(text, this.#parse);
       this.#compiled.set(text, template);
       return template;
     } catch (error) {
@@ -44,27 +48,36 @@ export class TemplateCompiler {
   }
 }
 
-/** As in Jinja, `{{-` and `-}}` remove the white space beside them. */
-function splitTemplate(text: string, parse: (expression: string) => Expression): Template {
-  const pieces: (string | Expression)[] = [];
-  let rest = text;
-  for (let start = findOpening(rest); start !== -1; start = findOpening(rest)) {
-    const end = findClosing(rest, start + 2);
-    const [before, inside, after] = [rest.slice(0, start), rest.slice(start + 2, end), rest.slice(end + 2)];
-    const expression = inside.replace(/^-|-$/g, '');
-    if (expression.length > MAX_EXPRESSION) throw exceeded(`${TOO_LONG}.`);
-    if (expression.trim() === '') throw invalid('An expression is empty.');
-    pieces.push(inside.startsWith('-') ? before.trimEnd() : before, parse(expression));
-    rest = inside.endsWith('-') ? after.trimStart() : after;
-  }
-  const parts = [...pieces, rest].filter((part) => part !== '');
+function compileValue(text: string, parse: Parse): Template {
+  const parts = split(text, OPENING, parse);
   // Ignores the line break that ends a YAML block scalar.
   if (parts.length === 2 && parts[1] === '\n') parts.pop();
   return { parts, whole: parts.length === 1 && typeof parts[0] === 'object' };
 }
 
-function findOpening(source: string): number {
-  const match = /\{[{%#]/.exec(source);
+/** For the filter `render`, whose result is always a text. */
+export function compileFile(text: string, parse: Parse): Template {
+  return { parts: split(text, OPENING_IN_FILE, parse), whole: false };
+}
+
+/** As in Jinja, `{{-` and `-}}` remove the white space beside them. */
+function split(text: string, opening: RegExp, parse: Parse): (string | Expression)[] {
+  const pieces: (string | Expression)[] = [];
+  let rest = text;
+  for (let start = findOpening(rest, opening); start !== -1; start = findOpening(rest, opening)) {
+    const end = findClosing(rest, start + 2);
+    const [before, inside, after] = [rest.slice(0, start), rest.slice(start + 2, end), rest.slice(end + 2)];
+    const expression = inside.replace(/^-|-$/g, '');
+    if (expression.length > MAX_EXPRESSION) throw exceeded(`${TOO_LONG}.`);
+    if (expression.trim() === '') throw invalid('An expression is empty.');
+    pieces.push(inside.startsWith('-') ? before.trimEnd() : before, parsePath(expression) ?? parse(expression));
+    rest = inside.endsWith('-') ? after.trimStart() : after;
+  }
+  return [...pieces, rest].filter((part) => part !== '');
+}
+
+function findOpening(source: string, opening: RegExp): number {
+  const match = opening.exec(source);
   if (match === null) return -1;
   if (match[0] === '{{') return match.index;
   const hint = `write {{ '${match[0]}' }} for the literal text`;

@@ -1,17 +1,27 @@
-import { isCollection, type Rendered, type RenderedObject, Secret } from '../../core/secret.ts';
-import { isUnknown, type Json, type Reference, type Unknown, unknownOf, type Value } from '../../core/value.ts';
+import { isCollection, type Rendered, Secret } from '../../core/secret.ts';
+import { isUnknown, type Json, OMITTED, type Reference, unknownOf, type Value } from '../../core/value.ts';
+import { textArgument } from './arguments.ts';
 import type { Budget } from './budget.ts';
-import type { Template } from './compiler.ts';
+import { isRenderedMap } from './combine.ts';
+import { compileFile, type Template } from './compiler.ts';
 import { type Expression, invalid, partsOf, TemplateError } from './expression.ts';
 import { filterNamed } from './filters.ts';
 import { exact, numberOf, operatorNamed, toText, truthy, typeName } from './operators.ts';
 import { follow, Missing, type Path, type Segment } from './paths.ts';
-import { derive, holdsSecret, isSecretFilter, leavesSecretsClosed, markSecret, unlessFailing } from './secrecy.ts';
-
-/** Thrown when a filter, operator or condition needs a result that is not known yet. */
-export class NeedsResult extends Error {}
+import { awaitedBy, isPending, NeedsResult } from './pending.ts';
+import {
+  derive,
+  holdsSecret,
+  isSecretFilter,
+  leavesSecretsClosed,
+  markSecret,
+  revealed,
+  unlessFailing,
+} from './secrecy.ts';
 
 export type Operand = Rendered | Missing;
+
+const OMIT = new Missing('`omit` is not a value', () => 'it must be the whole value of a key or of a list element');
 
 /** The names that a template can use, and the work that it may do. */
 export interface Scope {
@@ -22,13 +32,17 @@ export interface Scope {
   readonly needsSecrets?: boolean;
   /** The result is only shown, so the text around a secret can stay readable. */
   readonly isProse?: boolean;
+  /** The template is part of a text that the filter `render` fills. */
+  readonly isInText?: boolean;
   /** The value at a path below a variable or a step's result. Throws TemplateError for an unknown name. */
   lookup(name: string, path: Path): Operand;
 }
 
-/** The value may be or contain unknown values. Throws TemplateError or NeedsResult. */
+/** The value may be or contain unknown values, or be OMITTED. Throws TemplateError or NeedsResult. */
 export function evaluateTemplate({ parts, whole }: Template, scope: Scope): Rendered {
-  const values = parts.map((part) => (typeof part === 'string' ? part : defined(evaluate(part, scope))));
+  const operands = parts.map((part) => (typeof part === 'string' ? part : evaluate(part, scope)));
+  if (whole && operands[0] === OMIT) return OMITTED;
+  const values = operands.map(defined);
   return whole ? (values[0] ?? null) : concatenate(scope.isProse ? values.map(redactedIfSecret) : values, scope.budget);
 }
 
@@ -39,8 +53,7 @@ function redactedIfSecret(value: Rendered): Rendered {
 /** Looks up every path whose root is wanted, in all branches of a template. */
 export function visitPaths(template: Template, isWanted: (root: string) => boolean, scope: Scope): void {
   const visit = (expression: Expression): void => {
-    let root = expression;
-    while (root.kind === 'member') root = root.object;
+    const root = rootOf(expression);
     if (root.kind === 'name' && isWanted(root.name)) member(expression, scope);
     else partsOf(expression).forEach(visit);
   };
@@ -54,8 +67,7 @@ export function visitPaths(template: Template, isWanted: (root: string) => boole
 /** The values of the wanted paths in all branches of a template, as far as they can be read now. */
 export function readPaths(template: Template, isWanted: (root: string) => boolean, scope: Scope): readonly Rendered[] {
   const read = (expression: Expression): readonly Rendered[] => {
-    let root = expression;
-    while (root.kind === 'member') root = root.object;
+    const root = rootOf(expression);
     try {
       if (root.kind === 'name' && isWanted(root.name))
         return [unlessFailing(() => defined(member(expression, scope))) ?? null];
@@ -77,7 +89,10 @@ function evaluate(expression: Expression, scope: Scope): Operand {
     case 'member':
       return member(expression, scope);
     case 'list':
-      return collection(expression.items.map((item) => defined(evaluate(item, scope))));
+      return expression.items
+        .map((item) => evaluate(item, scope))
+        .filter((item) => item !== OMIT)
+        .map(defined);
     case 'map':
       return mapLiteral(expression.entries, scope);
     case 'unary':
@@ -88,6 +103,8 @@ function evaluate(expression: Expression, scope: Scope): Operand {
       return binary(expression, scope);
     case 'filter':
       return expression.name === 'default' ? withDefault(expression, scope) : filter(expression, scope);
+    case 'render':
+      return render(expression, scope);
     case 'test':
       return test(expression, scope) !== expression.negate;
     case 'if': {
@@ -107,24 +124,23 @@ function unary(operator: Of<'unary'>['operator'], value: Json): Json {
 /** Whether a secret is set is no secret. */
 function test(expression: Of<'test'>, scope: Scope): boolean {
   const operand = evaluate(expression.operand, scope);
-  if (isPending(operand)) throw new NeedsResult();
+  if (isPending(operand)) {
+    if (isGiven(expression.operand)) return expression.test === 'defined';
+    throw new NeedsResult();
+  }
   if (expression.test === 'none') return defined(operand) === null;
   return operand instanceof Secret ? operand.reveal() !== undefined : !(operand instanceof Missing);
 }
 
 /** A branch that a secret chose would give the secret away, so it is secret too. */
 function choose(operand: Operand, scope: Scope, branch: (holds: boolean) => Operand): Operand {
-  const condition = known(operand);
+  const condition = outlined(operand);
   if (!(condition instanceof Secret)) return branch(truthy(condition));
   const plain = condition.reveal();
   if (plain === undefined && scope.isTracing !== true) return condition;
   const chosen = branch(truthy(plain ?? null));
   if (chosen instanceof Missing || scope.isTracing === true) return chosen;
   return derive('A condition', [known(chosen), condition], (value) => value);
-}
-
-function isPending(operand: Operand): operand is Unknown {
-  return isUnknown(operand as Value);
 }
 
 type Of<K extends Expression['kind']> = Extract<Expression, { readonly kind: K }>;
@@ -138,17 +154,24 @@ function defined(operand: Operand): Rendered {
 /** Throws unless the whole value is known. A list or map may still hold secrets. */
 function known(operand: Operand): Json | Secret {
   const value = defined(operand);
-  if (isPending(value) || PARTLY_UNKNOWN.has(value as object)) throw new NeedsResult();
+  if (awaitedBy(value).length > 0) throw new NeedsResult();
   return value as Json;
 }
 
-/** The lists and maps that contain unknown values. Marking them saves searching every operand. */
-const PARTLY_UNKNOWN = new WeakSet<object>();
+/** Throws if the value itself is pending. The members of a list or map may be. */
+function outlined(operand: Operand): Json | Secret {
+  if (isPending(operand)) throw new NeedsResult();
+  return defined(operand) as Json;
+}
 
-function collection<T extends readonly Rendered[] | RenderedObject>(value: T): T {
-  const items: readonly Rendered[] = Object.values(value);
-  if (items.some((item) => isPending(item) || PARTLY_UNKNOWN.has(item as object))) PARTLY_UNKNOWN.add(value);
-  return value;
+/** A result that a variable carries was given. One that is read from its step may turn out to be missing. */
+function isGiven(expression: Expression): boolean {
+  const root = rootOf(expression);
+  return root.kind === 'name' && (root.name === 'workload' || root.name === 'iter');
+}
+
+function rootOf(expression: Expression): Expression {
+  return expression.kind === 'member' ? rootOf(expression.object) : expression;
 }
 
 function keyOf(expression: Expression, scope: Scope): Json {
@@ -159,13 +182,14 @@ function keyOf(expression: Expression, scope: Scope): Json {
 }
 
 function mapLiteral(entries: Of<'map'>['entries'], scope: Scope): Rendered {
-  const pairs = entries.map(([key, value]) => {
+  const pairs = entries.flatMap(([key, value]) => {
     const name = keyOf(key, scope);
     if (typeof name !== 'string' || name === '__proto__')
       throw invalid('A key of a map is a text (and not `__proto__`).');
-    return [name, defined(evaluate(value, scope))] as const;
+    const item = evaluate(value, scope);
+    return item === OMIT ? [] : [[name, defined(item)] as const];
   });
-  return collection(Object.fromEntries(pairs));
+  return Object.fromEntries(pairs);
 }
 
 function member(expression: Expression, scope: Scope): Operand {
@@ -176,7 +200,7 @@ function member(expression: Expression, scope: Scope): Operand {
     if (typeof key === 'string' || typeof key === 'number') path.unshift(key);
     else throw invalid(`A key in brackets is a text or a number, not ${typeName(key)}.`);
   }
-  if (root.kind === 'name') return scope.lookup(root.name, path);
+  if (root.kind === 'name') return root.name === 'omit' && path.length === 0 ? OMIT : scope.lookup(root.name, path);
   const base = evaluate(root, scope);
   return base instanceof Missing ? base : follow(known(base), path, null, null);
 }
@@ -190,13 +214,13 @@ function binary(expression: Of<'binary'>, scope: Scope): Operand {
   if (operator === '~') return concatenate([defined(left), defined(right)], scope.budget);
   if (operator === '+' && Array.isArray(left) && Array.isArray(right)) {
     scope.budget.steps(left.length + right.length);
-    return collection([...left, ...right]);
+    return [...left, ...right];
   }
-  const [first, second] = [known(left), known(right)];
+  const [first, second] = [known(left), outlined(right)];
   const apply = (a: Json, b: Json) => operatorNamed(operator)(a, b, scope.budget);
   const readsOnlyKeys = operator.endsWith('in') && isCollection(second) && !Array.isArray(second);
   if (readsOnlyKeys && typeof first === 'string') return apply(first, second);
-  return derive(`\`${operator}\``, [first, second], apply);
+  return derive(`\`${operator}\``, [first, known(second)], apply);
 }
 
 /** Joins values into a text. References become parts of an unknown text. */
@@ -204,8 +228,8 @@ function concatenate(values: readonly Rendered[], budget: Budget): Rendered {
   if (values.some(holdsSecret))
     return derive('Joining text', values.map(known), (...plain) => plain.map((part) => toText(part, budget)).join(''));
   const parts: (string | Reference)[] = [];
-  for (const value of values) {
-    if (!isPending(value)) addPart(parts, toText(known(value) as Json, budget));
+  for (const value of values as readonly Value[]) {
+    if (!isUnknown(value)) addPart(parts, toText(known(value) as Json, budget));
     else if (value.parts === null) throw new NeedsResult();
     else for (const part of value.parts) addPart(parts, part);
   }
@@ -221,16 +245,44 @@ function addPart(parts: (string | Reference)[], part: string | Reference): void 
   else parts.push(part);
 }
 
+/** Fills the templates in a text. They see only the given variables, which may be secret or pending. */
+function render(expression: Of<'render'>, scope: Scope): Rendered {
+  const { budget, isInText } = scope;
+  if (isInText)
+    throw invalid("A rendered text can't use render itself.", 'render the inner text first, and pass it in');
+  const fill = (text: Json, variables: Rendered): Rendered => {
+    if (!isRenderedMap(variables)) throw invalid('render needs a map of variables.', "render({'port': 80})");
+    const lookup: Scope['lookup'] = (name, path) =>
+      Object.hasOwn(variables, name)
+        ? follow(variables[name] ?? null, path, name, null)
+        : new Missing(`The text uses "${name}", which render was not given`, () => `write render({'${name}': ...})`);
+    const source = textArgument(text, 'render');
+    budget.steps(source.length / 8);
+    return evaluateTemplate(compileFile(source, expression.parse), { budget, lookup, isInText: true });
+  };
+  const [text, variables] = [known(evaluate(expression.text, scope)), outlined(evaluate(expression.variables, scope))];
+  if (!(text instanceof Secret || variables instanceof Secret)) return fill(text, variables);
+  return derive('The filter render', [text, known(variables)], (plain, given) => revealed(fill(plain, given)) ?? null);
+}
+
+/** Whether a filter can pass pending members on unread. */
+function keepsPending({ name, operand }: Of<'filter'>): boolean {
+  return name === 'combine' || name === '[:]' || (isGiven(operand) && READS_OUTLINE.includes(name));
+}
+
+const READS_OUTLINE = ['first', 'last', 'list', 'items', 'length'];
+
 function filter(expression: Of<'filter'>, scope: Scope): Rendered {
   const { name, operand } = expression;
   if (isSecretFilter(expression)) return asSecret(expression, scope);
-  const value = known(evaluate(operand, scope));
+  const value = outlined(evaluate(operand, scope));
   const { apply, parameters } = filterNamed(name);
   const args = argumentsOf(expression, parameters, scope);
   const operands = [value, ...args.values()];
+  if (!keepsPending(expression)) operands.forEach(known);
   if (!operands.some(holdsSecret) || leavesSecretsClosed(name, value, args))
     return apply(value as Json, args as ReadonlyMap<string, Json>, scope.budget);
-  return derive(`The filter ${name}`, operands, (plain, ...rest) =>
+  return derive(`The filter ${name}`, operands.map(known), (plain, ...rest) =>
     apply(plain, new Map([...args.keys()].map((key, index) => [key, rest[index] ?? null])), scope.budget),
   );
 }
@@ -253,11 +305,11 @@ function argumentsOf({ args }: Of<'filter'>, parameters: readonly string[] | nul
   for (const [index, argument] of args.positional.entries()) {
     const key = parameters === null ? String(index) : parameters[index];
     if (!key) throw invalid(`The filter takes ${parameters?.length} arguments, not ${args.positional.length}.`);
-    values.set(key, known(evaluate(argument, scope)));
+    values.set(key, outlined(evaluate(argument, scope)));
   }
   for (const [key, argument] of args.named) {
     if (parameters !== null && !parameters.includes(key)) throw invalid(`The filter has no argument "${key}".`);
-    values.set(key, known(evaluate(argument, scope)));
+    values.set(key, outlined(evaluate(argument, scope)));
   }
   return values;
 }
@@ -269,7 +321,8 @@ function withDefault({ operand: expression, args }: Of<'filter'>, scope: Scope):
   const replacement = () => (fallback === undefined ? '' : evaluate(fallback, scope));
   return choose(emptyToo === undefined ? false : evaluate(emptyToo, scope), scope, (replacesEmpty) => {
     if (operand instanceof Missing) return replacement();
-    const value = known(operand);
+    if (isGiven(expression) && isPending(operand) && !replacesEmpty) return operand;
+    const value = isGiven(expression) ? outlined(operand) : known(operand);
     if (scope.isTracing === true && value instanceof Secret && value.reveal() === undefined) {
       const other = replacement();
       return other instanceof Secret ? other : value;

@@ -1,3 +1,4 @@
+import type { Code } from '../../core/diagnostics.ts';
 import type { Json } from '../../core/value.ts';
 import type { Place } from '../yaml/tree.ts';
 
@@ -11,8 +12,12 @@ export type Expression =
   | { readonly kind: 'unary'; readonly operator: '+' | '-' | 'not'; readonly operand: Expression }
   | { readonly kind: 'binary'; readonly operator: string; readonly left: Expression; readonly right: Expression }
   | { readonly kind: 'filter'; readonly name: string; readonly operand: Expression; readonly args: FilterArguments }
+  | { readonly kind: 'render'; readonly text: Expression; readonly variables: Expression; readonly parse: Parse }
   | { readonly kind: 'test'; readonly test: 'defined' | 'none'; readonly negate: boolean; readonly operand: Expression }
   | { readonly kind: 'if'; readonly condition: Expression; readonly then: Expression; readonly otherwise?: Expression };
+
+/** Throws TemplateError. */
+export type Parse = (text: string) => Expression;
 
 export interface FilterArguments {
   readonly positional: readonly Expression[];
@@ -21,7 +26,7 @@ export interface FilterArguments {
 
 /** The renderer catches this and reports it at the template's position. */
 export class TemplateError extends Error {
-  readonly code: 'TEMPLATE_INVALID' | 'TEMPLATE_UNDEFINED' | 'TEMPLATE_LIMIT' | 'UNKNOWN_STEP';
+  readonly code: Code;
   readonly hint: string | null;
   /** Set if the fault is not in the template but in a workload value or data file that it reads. */
   readonly place: Place | null;
@@ -73,6 +78,8 @@ export function partsOf(expression: Expression): readonly Expression[] {
       return [expression.left, expression.right];
     case 'filter':
       return [expression.operand, ...expression.args.positional, ...expression.args.named.values()];
+    case 'render':
+      return [expression.text, expression.variables];
     case 'if':
       return [expression.condition, expression.then, ...(expression.otherwise ? [expression.otherwise] : [])];
     default:

@@ -1,9 +1,14 @@
-import { isJsonObject, type Json, type JsonObject } from '../../core/value.ts';
+import type { Json } from '../../core/value.ts';
+import { integerArgument, mapOf, shown, textArgument } from './arguments.ts';
 import type { Budget } from './budget.ts';
+import { combine } from './combine.ts';
+import { b64decode, b64encode, fromJson, hash, toYaml } from './encoding-filters.ts';
 import { invalid, TemplateError } from './expression.ts';
 import type { Apply, Arguments } from './list-filters.ts';
 import * as lists from './list-filters.ts';
-import { exact, numberOf, toText, typeName } from './operators.ts';
+import { cidrHost, cidrSubnet } from './network-filters.ts';
+import { exact, numberOf, toText } from './operators.ts';
+import { range, slice } from './sequences.ts';
 
 export interface Filter {
   /** docs/playbook.md prints the example and its value. */
@@ -20,7 +25,7 @@ function filter(example: string, apply: Apply, parameters: Filter['parameters'] 
 const BY_KEY = ['case_sensitive', 'attribute'];
 const TEST = ['test', 'argument'];
 
-/** Every filter except `default` and `secret`, which need more than JSON and so belong to the evaluator. */
+/** Every filter except `default`, `secret` and `render`, which need more than JSON and so belong to the evaluator. */
 export const FILTERS: ReadonlyMap<string, Filter> = new Map(
   Object.entries({
     int: filter("'42' | int", (value, args) => toInteger(value) ?? fallback(value, args, 'whole number'), ['default']),
@@ -53,11 +58,25 @@ export const FILTERS: ReadonlyMap<string, Filter> = new Map(
     list: filter("{'a': 1, 'b': 2} | list", lists.toList),
     items: filter("{'a': 1} | items", (value) => Object.entries(mapOf(value, 'items'))),
     dict: filter("[['a', 1]] | dict", lists.dict, null),
+    combine: filter("{'a': 1, 'b': 1} | combine({'b': 2})", combine, ['other', 'recursive']),
+    hash: filter("'web' | hash(8)", hash, ['length']),
+    b64encode: filter("'web' | b64encode", b64encode),
+    b64decode: filter("'d2Vi' | b64decode", b64decode),
+    fromjson: filter("'[1, 2]' | fromjson", fromJson),
+    toyaml: filter("{'a': 1} | toyaml", toYaml),
+    cidrsubnet: filter("'10.0.0.0/16' | cidrsubnet(8, 2)", cidrSubnet, ['newbits', 'netnum']),
+    cidrhost: filter("'10.0.2.0/24' | cidrhost(5)", cidrHost, ['hostnum']),
   }),
 );
 
-export function filterNamed(name: string): Filter {
-  const found = FILTERS.get(name);
+/** Syntax that the parser turns into a filter. */
+const SYNTAX: ReadonlyMap<string, Omit<Filter, 'example'>> = new Map([
+  ['range()', { apply: range, parameters: [] }],
+  ['[:]', { apply: slice, parameters: ['start', 'stop', 'step'] }],
+]);
+
+export function filterNamed(name: string): Omit<Filter, 'example'> {
+  const found = FILTERS.get(name) ?? SYNTAX.get(name);
   if (found === undefined) throw invalid(`There is no filter "${name}" that can be used here.`);
   return found;
 }
@@ -82,30 +101,10 @@ function attributeOr(item: Json, attribute: Json, otherwise: Json | undefined): 
   throw new TemplateError('TEMPLATE_UNDEFINED', detail, 'add default=... to map');
 }
 
-function textArgument(value: Json | undefined, what: string): string {
-  if (typeof value === 'string') return value;
-  throw invalid(`${what} needs a text, not ${value === undefined ? 'nothing' : typeName(value)}.`);
-}
-
-function integerArgument(value: Json | undefined, fallback: number, what: string): number {
-  if (value === undefined) return fallback;
-  if (typeof value !== 'number' || !Number.isInteger(value)) throw invalid(`${what} needs a whole number.`);
-  return value;
-}
-
-function shown(value: Json): string {
-  return typeof value === 'string' ? JSON.stringify(value.slice(0, 40)) : typeName(value);
-}
-
 function fallback(value: Json, args: Arguments, expected: string): Json {
   const given = args.get('default');
   if (given === undefined) throw invalid(`${shown(value)} is not a ${expected}.`, 'give a default, as in `| int(0)`');
   return given;
-}
-
-function mapOf(value: Json, filter: string): JsonObject {
-  if (!isJsonObject(value)) throw invalid(`${filter} needs a map, not ${typeName(value)}.`);
-  return value;
 }
 
 function toInteger(value: Json): number | null {

@@ -18,6 +18,13 @@ export function truthy(value: Json): boolean {
   return Boolean(value);
 }
 
+const FALSE_TEXT = /^(?:false|no|off|none|null|0|)$/i;
+
+/** For `when` and `$when`, where a variable of the environment may say "false". */
+export function conditionHolds(value: Json): boolean {
+  return typeof value === 'string' ? !FALSE_TEXT.test(value.trim()) : truthy(value);
+}
+
 /** Refuses none, which would silently give a name such as "web-null". */
 export function toText(value: Json, budget: Budget): string {
   if (value === null) throw invalid("None can't be part of a text.", 'use `| default(..., true)`');

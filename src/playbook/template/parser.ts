@@ -4,7 +4,7 @@ import { type Expression, exceeded, type FilterArguments, invalid } from './expr
 import { FILTERS } from './filters.ts';
 import { operatorNamed } from './operators.ts';
 
-const FILTER_NAMES = ['default', 'secret', ...FILTERS.keys()];
+const FILTER_NAMES = ['default', 'secret', 'render', ...FILTERS.keys()];
 const CONSTANTS = new Map(
   Object.entries({ true: true, True: true, false: false, False: false, none: null, None: null }),
 );
@@ -19,6 +19,9 @@ interface JinjaNode extends Readonly<Record<OperandField | BranchField | 'callee
   readonly type: string;
   readonly value: unknown;
   readonly args?: readonly JinjaNode[];
+  readonly start?: JinjaNode;
+  readonly stop?: JinjaNode;
+  readonly step?: JinjaNode;
   readonly computed: boolean;
   readonly negate: boolean;
 }
@@ -63,12 +66,8 @@ function convert(node: JinjaNode, depth: number): Expression {
       const entries = [...(value as ReadonlyMap<JinjaNode, JinjaNode>)];
       return { kind: 'map', entries: entries.map(([key, item]) => [below(key), below(item)]) };
     }
-    case 'MemberExpression': {
-      // `a.b` means `a['b']`.
-      const isDotted = !node.computed && node.property.type === 'Identifier';
-      const property = isDotted ? { ...node.property, type: 'StringLiteral' } : node.property;
-      return { kind: 'member', object: below(node.object), property: below(property) };
-    }
+    case 'MemberExpression':
+      return memberOf(node, below);
     case 'UnaryExpression': {
       const [operator, operand] = [node.operator.value, below(node.argument)];
       if (operator === '+' || operator === '-' || operator === 'not') return { kind: 'unary', operator, operand };
@@ -80,18 +79,10 @@ function convert(node: JinjaNode, depth: number): Expression {
       if (!['and', 'or', '~'].includes(operator)) operatorNamed(operator);
       return { kind: 'binary', operator, left: below(node.left), right: below(node.right) };
     }
-    case 'FilterExpression': {
-      const operand = below(node.operand);
-      return { kind: 'filter', operand, name: filterName(node.filter), args: argumentsOf(node.filter, below) };
-    }
-    case 'CallExpression': {
-      if (node.callee.type !== 'Identifier' || node.callee.value !== 'dict')
-        throw invalid('Calls are not accepted in templates, except dict().', 'use a filter: `value | filter`');
-      // `dict(pairs, a=1)` means `pairs | dict(a=1)`.
-      const args = argumentsOf(node, below);
-      const [operand = { kind: 'list', items: [] }, ...positional] = args.positional;
-      return { kind: 'filter', name: 'dict', operand, args: { ...args, positional } };
-    }
+    case 'FilterExpression':
+      return filterOf(node, below);
+    case 'CallExpression':
+      return callOf(node, below);
     case 'TestExpression': {
       const [test, operand] = [node.test.value, below(node.operand)];
       if (test === 'defined' || test === 'none') return { kind: 'test', test, negate: node.negate, operand };
@@ -104,8 +95,44 @@ function convert(node: JinjaNode, depth: number): Expression {
     case 'SelectExpression':
       return { kind: 'if', condition: below(node.test), then: below(node.lhs) };
     default:
-      throw invalid(`${type === 'SliceExpression' ? 'Slices are' : `${type} is`} not accepted in templates.`);
+      throw invalid(`${type} is not accepted in templates.`);
   }
+}
+
+type Convert = (node: JinjaNode) => Expression;
+
+function memberOf({ object, property, computed }: JinjaNode, below: Convert): Expression {
+  if (property.type === 'SliceExpression') {
+    const bounds = [property.start, property.stop, property.step];
+    const positional = bounds.map((bound): Expression => (bound ? below(bound) : { kind: 'literal', value: null }));
+    return { kind: 'filter', name: '[:]', operand: below(object), args: { positional, named: new Map() } };
+  }
+  // `a.b` means `a['b']`.
+  const isDotted = !computed && property.type === 'Identifier';
+  const key = isDotted ? { ...property, type: 'StringLiteral' } : property;
+  return { kind: 'member', object: below(object), property: below(key) };
+}
+
+function filterOf(node: JinjaNode, below: Convert): Expression {
+  const [operand, name, args] = [below(node.operand), filterName(node.filter), argumentsOf(node.filter, below)];
+  if (name !== 'render') return { kind: 'filter', operand, name, args };
+  const entries = [...args.named].map(([key, value]) => [{ kind: 'literal', value: key }, value] as const);
+  if (args.positional.length > (entries.length === 0 ? 1 : 0))
+    throw invalid('render takes one map, or named values.', "render({'port': 80}) or render(port=80)");
+  const [variables = { kind: 'map', entries }] = args.positional;
+  return { kind: 'render', text: operand, variables, parse: parseExpression };
+}
+
+function callOf(node: JinjaNode, below: Convert): Expression {
+  const name = node.callee.type === 'Identifier' ? node.callee.value : null;
+  if (name !== 'dict' && name !== 'range')
+    throw invalid('Calls are not accepted in templates, except dict() and range().', 'use a filter: `value | filter`');
+  const { positional: items, named } = argumentsOf(node, below);
+  if (name === 'range')
+    return { kind: 'filter', name: 'range()', operand: { kind: 'list', items }, args: { positional: [], named } };
+  // `dict(pairs, a=1)` means `pairs | dict(a=1)`.
+  const [operand = { kind: 'list', items: [] }, ...positional] = items;
+  return { kind: 'filter', name, operand, args: { positional, named } };
 }
 
 function filterName(filter: JinjaNode): string {
@@ -119,7 +146,7 @@ function filterName(filter: JinjaNode): string {
   );
 }
 
-function argumentsOf({ args = [] }: JinjaNode, below: (node: JinjaNode) => Expression): FilterArguments {
+function argumentsOf({ args = [] }: JinjaNode, below: Convert): FilterArguments {
   const positional: Expression[] = [];
   const named = new Map<string, Expression>();
   for (const argument of args) {

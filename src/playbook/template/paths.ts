@@ -2,8 +2,8 @@ import { didYouMean } from '../../core/nearest.ts';
 import { type Rendered, Secret } from '../../core/secret.ts';
 import { isJsonObject, type Json } from '../../core/value.ts';
 import type { Place } from '../yaml/tree.ts';
-import { TemplateError } from './expression.ts';
 import { typeName } from './operators.ts';
+import { isPending, NeedsResult } from './pending.ts';
 import { derive } from './secrecy.ts';
 
 /** A key of a map or a position in a list. */
@@ -29,16 +29,13 @@ export function follow(base: Rendered, path: Path, variable: string | null, plac
   const upTo = (length: number) => formatPath([variable ?? 'value', ...path.slice(0, length)]);
   let current = base;
   for (const [index, key] of path.entries()) {
+    if (isPending(current)) throw new NeedsResult();
     if (current instanceof Secret) return followSecret(current, path.slice(index));
     const next = childOf(current as Json, key);
     if (next === undefined) return missing(current as Json, key, upTo(index), place);
     current = next;
   }
-  if (variable === null || variable === 'files' || typeof current !== 'string' || !current.includes('{{'))
-    return current;
-  const detail = `${upTo(path.length)} is itself a template, which is not rendered here.`;
-  const hint = "only the playbook's own workload can hold templates, and they can use only workload, data and env";
-  throw new TemplateError('TEMPLATE_INVALID', detail, hint, place);
+  return current;
 }
 
 function followSecret(secret: Secret, path: Path): Rendered | Missing {

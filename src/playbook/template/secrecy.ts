@@ -64,13 +64,15 @@ export function derive(
   }
 }
 
-const MOVES_ELEMENTS = ['first', 'last', 'list', 'items', 'dict', 'flatten', 'length'];
+const MOVES_ELEMENTS = ['first', 'last', 'list', 'items', 'dict', 'flatten', 'length', '[:]'];
 const READS_ATTRIBUTE = ['selectattr', 'rejectattr', 'sort', 'unique', 'min', 'max'];
 
 /** Whether a filter only rearranges a list or map. Its public members then stay public. */
 export function leavesSecretsClosed(filter: string, value: Rendered, args: ReadonlyMap<string, Rendered>): boolean {
   const isOpaque = (item: Rendered) => item instanceof Secret && typeof item.reveal() === 'object';
   if (value instanceof Secret || secretsIn(value).some(isOpaque)) return false;
+  if (filter === 'combine')
+    return [...args.values()].every((item) => !(item instanceof Secret || secretsIn(item).some(isOpaque)));
   if (filter !== 'dict' && [...args.values()].some(holdsSecret)) return false;
   if (MOVES_ELEMENTS.includes(filter)) return true;
   if (!args.has('attribute') || !Array.isArray(value)) return false;

@@ -38,6 +38,8 @@ interface NodeBase extends Place {
 export interface ScalarNode extends NodeBase {
   readonly kind: 'scalar';
   readonly value: string | number | boolean | null;
+  /** The default that this node replaced. It counts again if the node renders to `omit`. */
+  readonly overrides?: TreeNode;
 }
 
 /** A mapping's entry. Its place is that of the key. */
@@ -121,13 +123,21 @@ export function describeValue(value: Json): string {
   return `the text ${JSON.stringify(value.length <= 60 ? value : `${value.slice(0, 60)}...`)}`;
 }
 
+export function mayOmit(node: TreeNode): boolean {
+  const text = scalarOf(node);
+  return typeof text === 'string' && text.includes('omit') && text.includes('{{');
+}
+
 /** `over` wins. Nested maps are merged, except under the top-level keys in `whole`. */
 export function mergeMaps(under: MapNode, over: MapNode, whole: ReadonlySet<string> = new Set()): MapNode {
   const entries = new Map(under.entries);
   for (const [key, entry] of over.entries) {
     const below = entries.get(key)?.value;
     const merges = below?.kind === 'map' && entry.value.kind === 'map' && !whole.has(key);
-    entries.set(key, merges ? { ...entry, value: mergeMaps(below, entry.value) } : entry);
+    if (merges) entries.set(key, { ...entry, value: mergeMaps(below, entry.value) });
+    else if (below && entry.value.kind === 'scalar' && mayOmit(entry.value))
+      entries.set(key, { ...entry, value: { ...entry.value, overrides: below } });
+    else entries.set(key, entry);
   }
   return { ...over, entries };
 }

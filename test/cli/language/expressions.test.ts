@@ -28,7 +28,7 @@ test.each<[string, unknown]>([
 describe('the console', () => {
   test('answers each line of stdin, also after an error', async () => {
     const { folder: cwd } = await cloudWith({ workload: { a: [1] } });
-    const input = "workload.a\r\n\nrange(3)\n[1] + 'a'\ndict([1])\n{{ workload.a | length }}";
+    const input = "workload.a\r\n\nlipsum(3)\n[1] + 'a'\ndict([1])\n{{ workload.a | length }}";
     const ended = await runInfra(['console', 'playbook.yaml'], { cwd, input });
     expect(ended).toMatchObject({ code: 3, stdout: '[1]\n1\n' });
     expect(ended.stderr).toMatch(/Calls are not accepted.*a list and a text.*dict needs pairs/s);

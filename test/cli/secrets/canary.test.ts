@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { parse, stringify } from 'yaml';
 import { FILTERS } from '../../../src/playbook/template/filters.ts';
 import { expectExit } from '../../support/e2e/cloud.ts';
 import { google } from '../../support/e2e/playbooks.ts';
@@ -71,11 +72,46 @@ it('lets the canary through no filter, as operand or argument, and through no er
     "'a'",
   ];
   const calls = ['', `(${secret})`, `('a', ${secret})`, "(attribute='value')", `(attribute=${secret})`];
-  const expressions = [...FILTERS.keys(), 'default', 'secret'].flatMap((filter) =>
+  const expressions = [...FILTERS.keys(), 'default', 'secret', 'render'].flatMap((filter) =>
     operands.flatMap((operand) => calls.map((call) => `${operand} | ${filter}${call}`)),
+  );
+  expressions.push(
+    ...operands.flatMap((operand) => [`${operand}[0:]`, `${operand}[:${secret}]`, `range(${operand})`]),
+    ...['s', 's | int', 's | fromjson', 's.x', '{s: 1}'].map(
+      (inner) => `'a {{ ${inner} }}' | render({'s': ${secret}})`,
+    ),
+    `('{{ ' ~ ${secret}) | render`,
+    `{'a': {'b': 1}} | combine({'a': {'c': ${secret}}}, recursive=true) | toyaml`,
+    `${secret} | b64encode | b64decode`,
   );
   const { stdout } = await run('console', 'playbook.yaml', ...expressions, `workload[${secret}]`, `{${secret}: 1}`);
   expect(stdout).toContain('***redacted***');
+  expect(leaks()).toEqual([]);
+});
+
+it('follows the canary through $loop, $when, omit and a rendered file', async () => {
+  const { cloud, env, run, converge, write, liveVariables, leaks } = await openWatched();
+  const variables = [
+    '{{ env.UNSET | default(omit) }}',
+    { $when: 'env.UNSET is defined', $value: { name: 'UNSET', value: '{{ env.UNSET }}' } },
+    {
+      $loop: { in: { DSN: "{{ files.dsn | render({'word': env.DB_PASSWORD}) }}", MODE: 'fast' }, iterator: 'one' },
+      $value: { name: '{{ iter.one.key }}', value: '{{ iter.one.value }}' },
+    },
+    { name: 'API_KEY', value: '{{ env.PLAIN }}' },
+    { name: 'COPY', value: '{{ env.PLAIN }}' },
+  ];
+  cloud.writeText('dsn.txt', 'app:{{ word }}@db');
+  write([service({}, { env: variables })]);
+  cloud.writeText('playbook.yaml', stringify({ ...parse(cloud.readText('playbook.yaml')), files: { dsn: 'dsn.txt' } }));
+  expect((await run('plan', 'playbook.yaml', '--format', 'json')).text).toContain('fast');
+  await converge();
+  expect(await liveVariables()).toEqual({
+    DSN: `app:${env['DB_PASSWORD']}@db`,
+    MODE: 'fast',
+    API_KEY: env['PLAIN'],
+    COPY: env['PLAIN'],
+  });
   expect(leaks()).toEqual([]);
 });
 

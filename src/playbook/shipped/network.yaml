@@ -1,0 +1,84 @@
+apiVersion: infra/v1
+metadata:
+  name: network
+  description: A VPC network with one subnet, and private access to services such as Cloud SQL. No port is open by default.
+inputs:
+  project: { type: string, description: The project's id. }
+  region: { type: string, description: The region of the subnet. }
+  name: { type: string, default: main, description: The name of the network and of its subnet. }
+  cidr: { type: string, default: 10.0.0.0/20, description: The subnet's range. It can grow later. }
+  private_services:
+    { type: boolean, default: true, description: Reserves a range for Cloud SQL and Redis and peers with it. }
+  nat: { type: boolean, default: false, description: Lets machines without a public address reach the internet. }
+  allow:
+    type: array
+    default: []
+    description: Firewall rules for incoming traffic.
+    items:
+      type: object
+      properties:
+        name: { type: string, description: The end of the rule's name. }
+        from: { type: string, description: The source range. }
+        ports: { type: array, description: Ports or ranges such as `8000-8099`. }
+        protocol: { type: string, enum: [tcp, udp], default: tcp }
+        tags:
+          {
+            type: array,
+            items: { type: string },
+            default: [],
+            description: Limits the rule to machines with these tags.,
+          }
+workload:
+  global: projects/{{ workload.project }}/global
+  regional: projects/{{ workload.project }}/regions/{{ workload.region }}
+  network: "{{ workload.global }}/networks/{{ workload.name }}"
+  subnet: "{{ workload.regional }}/subnetworks/{{ workload.name }}"
+workflow:
+  - step: network
+    action: google.compute.networks.ensure
+    input: { name: "{{ workload.network }}", autoCreateSubnetworks: false }
+  - step: subnet
+    action: google.compute.subnetworks.ensure
+    input:
+      name: "{{ workload.subnet }}"
+      network: "{{ workload.network }}"
+      ipCidrRange: "{{ workload.cidr }}"
+      privateIpGoogleAccess: true
+  - step: services_range
+    when: "{{ workload.private_services }}"
+    depends_on: [subnet] # Google chooses a range that no subnet has yet.
+    action: google.compute.addresses.ensure
+    input:
+      name: "{{ workload.global }}/addresses/{{ workload.name }}-services"
+      network: "{{ workload.network }}"
+      addressType: INTERNAL
+      purpose: VPC_PEERING
+      prefixLength: 16
+  - step: services_connection
+    when: "{{ workload.private_services }}"
+    action: google.servicenetworking.services.connections.ensure
+    input: { network: "{{ workload.network }}", reservedPeeringRanges: ["{{ workload.name }}-services"] }
+  - step: nat
+    when: "{{ workload.nat }}"
+    action: google.compute.routers.ensure
+    input:
+      name: "{{ workload.regional }}/routers/{{ workload.name }}"
+      network: "{{ workload.network }}"
+      nats:
+        - name: "{{ workload.name }}"
+          natIpAllocateOption: AUTO_ONLY
+          sourceSubnetworkIpRangesToNat: ALL_SUBNETWORKS_ALL_IP_RANGES
+  - step: allow
+    # To Google, a rule without ports opens all of them.
+    loop: { in: "{{ workload.allow | selectattr('ports') }}", iterator: rule }
+    action: google.compute.firewalls.ensure
+    input:
+      name: "{{ workload.global }}/firewalls/{{ workload.name }}-{{ iter.rule.name }}"
+      network: "{{ workload.network }}"
+      direction: INGRESS
+      sourceRanges: ["{{ iter.rule.from }}"]
+      targetTags: "{{ iter.rule.tags }}"
+      allowed: [{ IPProtocol: "{{ iter.rule.protocol }}", ports: "{{ iter.rule.ports | map('string') }}" }]
+outputs:
+  network: "{{ workload.network }}"
+  subnet: "{{ workload.subnet }}"

@@ -1,0 +1,31 @@
+import { isCollection, type Rendered, type RenderedObject } from '../../core/secret.ts';
+import type { Json } from '../../core/value.ts';
+import { mapOf } from './arguments.ts';
+import type { Budget } from './budget.ts';
+import { invalid } from './expression.ts';
+import type { Apply } from './list-filters.ts';
+import { isPending, NeedsResult } from './pending.ts';
+
+/** The other map wins. Members may be secret or pending: they are moved and never read. */
+export const combine: Apply = (value, args, budget) => {
+  const isRecursive = args.get('recursive') ?? false;
+  if (typeof isRecursive !== 'boolean')
+    throw invalid('recursive of combine is true or false.', 'for three maps, write a | combine(b) | combine(c)');
+  return merge(mapOf(value, 'combine'), mapOf(args.get('other') ?? null, 'combine'), isRecursive, budget) as Json;
+};
+
+function merge(under: RenderedObject, over: RenderedObject, isRecursive: boolean, budget: Budget): RenderedObject {
+  const members = new Map(Object.entries(under));
+  budget.steps(members.size + Object.keys(over).length);
+  for (const [key, item] of Object.entries(over)) {
+    const below = isRecursive ? members.get(key) : undefined;
+    if (isRenderedMap(below) && isRenderedMap(item)) members.set(key, merge(below, item, true, budget));
+    else if ([below, item].every((one) => isRenderedMap(one) || isPending(one))) throw new NeedsResult();
+    else members.set(key, item);
+  }
+  return Object.fromEntries(members);
+}
+
+export function isRenderedMap(value: Rendered | undefined): value is RenderedObject {
+  return isCollection(value) && !Array.isArray(value);
+}
