@@ -2,11 +2,13 @@ import { InvalidArgumentError } from 'commander';
 import { failure } from '../core/diagnostics.ts';
 import { didYouMean } from '../core/nearest.ts';
 
-export type Format = 'human' | 'json' | 'ndjson' | 'markdown';
+export const PIPELINE_FORMATS = ['markdown', 'github', 'sarif', 'junit'] as const;
+export type PipelineFormat = (typeof PIPELINE_FORMATS)[number];
+export type Format = 'human' | 'json' | 'ndjson' | PipelineFormat;
 export const FORMATS: readonly Format[] = ['human', 'json', 'ndjson'];
-/** For reports that people post in pull requests and issues. */
-export const REPORT_FORMATS: readonly Format[] = [...FORMATS, 'markdown'];
-const LATER_FORMATS = ['markdown', 'github', 'sarif', 'junit', 'html', 'dot', 'mermaid'];
+/** For verbs that report. */
+export const REPORT_FORMATS: readonly Format[] = [...FORMATS, ...PIPELINE_FORMATS];
+const LATER_FORMATS = ['html', 'dot', 'mermaid'];
 
 export function parseFormat(value: string, formats = FORMATS): Format {
   const known = formats.find((format) => format === value);

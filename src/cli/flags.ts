@@ -117,7 +117,7 @@ const COMMON_FLAGS = {
 /** Every flag, under the name by which the code reads it. */
 export const FLAGS = {
   ...COMMON_FLAGS,
-  format: { syntax: '--format <format>', help: `the output format: ${FORMATS.join(', ')}`, unset: 'human' },
+  format: { syntax: '--format <format>', help: `the output format: ${REPORT_FORMATS.join(', ')}`, unset: 'human' },
   quiet: toggle('-q, --quiet', 'no progress on stderr'),
   verbose: toggle('-v, --verbose', 'more detail, including unchanged steps'),
   logFormat: { ...oneOf('--log-format <format>', ['pretty', 'json'], 'the format of stderr'), unset: 'pretty' },
@@ -175,6 +175,11 @@ export function reworded(name: FlagName, help: string, syntax = FLAGS[name].synt
 
 const TERMINAL_FLAGS: FlagList = ['quiet', 'verbose', 'logFormat', 'color'];
 export const OUTPUT_FLAGS: FlagList = ['format', ...TERMINAL_FLAGS];
+/** For verbs that make no report. */
+export const ANSWER_FLAGS: FlagList = [
+  reworded('format', `the output format: ${FORMATS.join(', ')}`),
+  ...TERMINAL_FLAGS,
+];
 export const LOG_FLAGS: FlagList = ['eventlog', 'readEventlogs', 'skipInvalid'];
 /** The workload of a playbook, and the logs that it is compared with. */
 export const INPUT_FLAGS: FlagList = ['sets', 'workloads', ...LOG_FLAGS];
@@ -218,8 +223,7 @@ export const REPORT_FLAGS: FlagList = [
   'guardOrg',
   reworded('offline', 'use only the log: no network and no credential'),
   'config',
-  reworded('format', `the output format: ${REPORT_FORMATS.join(', ')}`),
-  ...TERMINAL_FLAGS,
+  ...OUTPUT_FLAGS,
   'out',
 ];
 

@@ -118,6 +118,8 @@ export interface PlanStep extends FieldDetails {
   readonly desc: string | null;
   /** For people; not part of the JSON. */
   readonly words?: Words | undefined;
+  /** The step deletes a resource of a kind that has data. Not part of the JSON. */
+  readonly losesData?: boolean;
   /** The reason behind `held`, or behind a skip by `destroy`. Not part of the JSON. */
   readonly hold?: Hold | null;
 }

@@ -1,5 +1,5 @@
 import type { FieldDetails, FieldDiff } from './comparison.ts';
-import type { Diagnostic } from './diagnostics.ts';
+import type { Diagnostic, SourcePosition } from './diagnostics.ts';
 import type { ExecutionId, ProviderFact } from './facts.ts';
 import type { FORMAT_VERSION, UndeclaredEntry, Verdict } from './plan.ts';
 import type { WriteChange } from './resource.ts';
@@ -22,6 +22,8 @@ export interface DriftEntry extends FieldDetails {
   /** The reason for each ignored field, even if other fields are not ignored. */
   readonly ignored_fields: Readonly<Record<string, string>>;
   readonly purge_time: string | null;
+  /** The step that declares it, if a playbook was given. Not part of the JSON. */
+  readonly source?: SourcePosition | undefined;
 }
 
 export type DriftSummary = Readonly<Record<Verdict | 'ignored', number>>;

@@ -206,6 +206,8 @@ export interface ResourceTraits {
   readonly protectedByDefault: boolean;
   /** A data store. While it is kept from deletion, so are its contents. */
   readonly holdsData?: boolean;
+  /** A plan ranks its deletion as a loss of data. Unlike `holdsData`, this protects nothing. */
+  readonly losesData?: boolean;
   /** The cloud has a deletion protection of its own for it. */
   readonly canBeGuarded?: boolean;
   /** Deleting it also deletes its contents. */

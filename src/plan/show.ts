@@ -66,12 +66,18 @@ export function showStep(run: StepRun): PlanStep {
     plan_digest: ownDigest(run),
     held: run.held && reasonText(run.held),
     hold: run.held,
+    losesData: (run.kind === 'delete' || run.change === 'replace') && hasData(run),
     drift: isReport ? driftVerdict(recorded, observation, item.declaration.fields) : null,
     preflight: null,
     diagnostics: run.diagnostics,
     resource_id: live?.id ?? null,
     state: live?.state ?? null,
   };
+}
+
+function hasData({ item }: StepRun): boolean {
+  const { holdsData, losesData, takesContents } = item.catalogue.traitsOf(item.spec.resourceType);
+  return holdsData || losesData || takesContents;
 }
 
 function shownDiff(diff: PlanStep['diff'], { yielding }: Comparison): PlanStep['diff'] {

@@ -1,3 +1,5 @@
+import type { SourcePosition } from '../core/diagnostics.ts';
+
 // Control and format characters (bidi controls, zero-width ones, tags), lone surrogates, line and paragraph separators.
 const UNSAFE = /[\p{Cc}\p{Cf}\p{Cs}\p{Zl}\p{Zp}]/u;
 const UNSAFE_ALL = new RegExp(UNSAFE.source, 'gu');
@@ -129,6 +131,10 @@ export function hanging(text: string, indent: string, width: number): readonly s
 /** Escapes, wraps and indents. Line breaks are escaped too, so that foreign text can't forge a line of output. */
 export function paragraph(text: string, indent: string, width: number): readonly string[] {
   return hanging(escapeText(text), indent, width);
+}
+
+export function position(source: SourcePosition): string {
+  return escapeText(`${source.file}:${source.line}:${source.column}`);
 }
 
 export function count(number: number, singular: string, plural = `${singular}s`): string {

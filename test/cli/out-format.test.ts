@@ -24,9 +24,9 @@ it.each(['plan.ndjson', 'plan.jsonl'])('--out %s is one line per event', async (
   expect(JSON.parse(first)).toMatchObject({ type: 'version' });
 });
 
-it('--out drift.md is Markdown if the verb has a Markdown report, else text', async () => {
+it('--out drift.md is Markdown', async () => {
   expect(await written(['drift', 'p.yaml'], 'drift.md')).toMatch(/^### /);
-  expect(await written(PLAN, 'plan.md')).toMatch(/^Plan of/);
+  expect(await written(PLAN, 'plan.md')).toMatch(/^### Plan of/);
 });
 
 it('other extensions get text, and an explicit format overrides the extension', async () => {

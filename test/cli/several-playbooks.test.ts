@@ -4,7 +4,6 @@ import { join } from 'node:path';
 import { Command } from 'commander';
 import { afterEach, expect, it } from 'vitest';
 import { EXIT } from '../../src/cli/exit-codes.ts';
-import { FORMATS } from '../../src/cli/flag-values.ts';
 import { readFlags } from '../../src/cli/flags.ts';
 import { openOutput } from '../../src/cli/output/output.ts';
 import { openPlaybook } from '../../src/cli/playbooks/open.ts';
@@ -40,7 +39,7 @@ async function callWith(yc: string): Promise<Call> {
     flagWarnings: [],
     runOther: async () => EXIT.done,
   };
-  const output = await openOutput(invocation, 'orphans', FORMATS);
+  const output = await openOutput(invocation, 'orphans');
   return { ...invocation, command: 'orphans', output, deadline: new AbortController().signal };
 }
 

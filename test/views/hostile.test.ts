@@ -1,9 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { diagnostic } from '../../src/core/diagnostics.ts';
-import { renderApply } from '../../src/views/human/apply.ts';
 import { renderDiagnostics, renderRefusal } from '../../src/views/human/diagnostics.ts';
-import { renderPlan } from '../../src/views/human/plan.ts';
 import { progressLine } from '../../src/views/human/progress.ts';
 import { failureDocument } from '../../src/views/json/diagnostic.ts';
 import { ndjsonLine } from '../../src/views/json/events.ts';
@@ -18,6 +16,7 @@ import {
   whyUnprintable,
 } from './support/hostile.ts';
 import { PLAIN } from './support/plans.ts';
+import { renderApply, renderPlan } from './support/render.ts';
 
 const VERBOSE = { ...PLAIN, verbose: true, showReads: true };
 const TIME = '2026-01-02T03:04:05.678Z';

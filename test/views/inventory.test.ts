@@ -1,10 +1,10 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Inventory, ProviderResource } from '../../src/core/inventory.ts';
-import { renderInventory } from '../../src/views/human/inventory.ts';
 import { renderJson } from '../../src/views/json/render.ts';
 import { inventoryDocument } from '../../src/views/json/reports.ts';
 import { anyName, HOSTILE_NAMES, whyUnprintable } from './support/hostile.ts';
+import { renderInventory } from './support/render.ts';
 
 const resource = (more: Partial<ProviderResource>): ProviderResource => ({
   provider_id: 'google',

@@ -2,17 +2,21 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { diagnostic } from '../../src/core/diagnostics.ts';
 import type { HistoryEntry, OwnedReport } from '../../src/core/reports.ts';
-import { renderAcceptedLines } from '../../src/views/human/adopt.ts';
-import { renderDrift } from '../../src/views/human/drift.ts';
-import { renderForget } from '../../src/views/human/forget.ts';
-import { renderHistory, renderOwned } from '../../src/views/human/log.ts';
-import { renderOrphans } from '../../src/views/human/orphans.ts';
 import { renderJson } from '../../src/views/json/render.ts';
 import { driftDocument, orphansDocument, rowsDocument, verifyDocument } from '../../src/views/json/reports.ts';
-import { failureMarkdown } from '../../src/views/markdown/diagnostics.ts';
-import { driftMarkdown, orphansMarkdown } from '../../src/views/markdown/reports.ts';
 import { anyName, HOSTILE_NAMES, whyUnprintable } from './support/hostile.ts';
 import { PLAIN } from './support/plans.ts';
+import {
+  driftMarkdown,
+  failureMarkdown,
+  orphansMarkdown,
+  renderAcceptedLines,
+  renderDrift,
+  renderForget,
+  renderHistory,
+  renderOrphans,
+  renderOwned,
+} from './support/render.ts';
 import { driftEntry, driftReport, orphanEntry, orphansReport } from './support/reports.ts';
 
 const VERBOSE = { ...PLAIN, verbose: true };

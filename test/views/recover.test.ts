@@ -1,12 +1,11 @@
 import { describe, expect, it } from 'vitest';
 import { diagnostic } from '../../src/core/diagnostics.ts';
 import type { DoctorReport, RecoverEntry, RecoverReport } from '../../src/core/reports.ts';
-import { renderDoctor } from '../../src/views/human/doctor.ts';
-import { renderRecovery } from '../../src/views/human/recover.ts';
 import { renderJson } from '../../src/views/json/render.ts';
 import { doctorDocument, recoverDocument } from '../../src/views/json/reports.ts';
 import { HOSTILE_NAMES, whyUnprintable } from './support/hostile.ts';
 import { PLAIN } from './support/plans.ts';
+import { renderDoctor, renderRecovery } from './support/render.ts';
 
 function entry(change: Partial<RecoverEntry> = {}): RecoverEntry {
   return {

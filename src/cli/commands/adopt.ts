@@ -1,6 +1,6 @@
 import type { PlanStep } from '../../core/plan.ts';
 import { acceptedLines } from '../../verbs/adopt.ts';
-import { renderAcceptedLines } from '../../views/human/adopt.ts';
+import { acceptedTexts } from '../../views/model/adopt.ts';
 import type { CommandSpec } from '../command.ts';
 import { EXIT, type ExitCode } from '../exit-codes.ts';
 import { type Flags, OUTPUT_FLAGS, PLAYBOOK_FLAGS, reworded } from '../flags.ts';
@@ -31,7 +31,7 @@ function differingLines({ loaded, flags }: PlaybookRun): Appendix {
   return ({ steps }) => {
     const adopted = steps.filter((step) => ('outcome' in step ? step.outcome === 'adopted' : step.change === 'adopt'));
     const differs = acceptedLines(loaded.playbook, adopted, CATALOGUES);
-    return { text: renderAcceptedLines(differs), keys: { differs }, exit: exitOfAbsent(steps, flags) };
+    return { lines: acceptedTexts(differs), keys: { differs }, exit: exitOfAbsent(steps, flags) };
   };
 }
 

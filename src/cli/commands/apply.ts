@@ -1,6 +1,6 @@
 import { type Diagnostic, diagnostic, failure } from '../../core/diagnostics.ts';
 import { hasChanges, isPending, type PlanStep } from '../../core/plan.ts';
-import { renderPlan } from '../../views/human/plan.ts';
+import { planView } from '../../views/model/plan.ts';
 import type { CommandSpec } from '../command.ts';
 import { EXIT, type ExitCode, exitOfPlan, interruptedBy, strongest } from '../exit-codes.ts';
 import { OUTPUT_FLAGS, PLAYBOOK_FLAGS, PRUNE_FLAGS } from '../flags.ts';
@@ -54,7 +54,7 @@ async function askAndApply(run: PlaybookRun): Promise<ExitCode> {
   const reviewed = await makePlan(run);
   const { plan } = reviewed;
   const applyCommand = applyCommandFor('apply', run, false);
-  run.output.preview((options) => renderPlan(completeReport(run, plan), { ...options, applyCommand }));
+  run.output.preview((options) => planView(completeReport(run, plan), { ...options, applyCommand }));
   if (plan.digest === null) return run.output.failure(plan.steps.flatMap(whyUnread));
   if (!hasChanges(plan)) return exitOfPlan(plan, false);
   if (plan.steps.some(isPending) && !(await agreed(run))) {

@@ -6,12 +6,12 @@ import { shellCommand } from '../../views/shell.ts';
 import type { CommandSpec, Invocation } from '../command.ts';
 import { EXIT, type ExitCode } from '../exit-codes.ts';
 import { parseFormat } from '../flag-values.ts';
-import { flagWords, OUTPUT_FLAGS } from '../flags.ts';
+import { ANSWER_FLAGS, flagWords } from '../flags.ts';
 import { packageRoot } from '../host/package-root.ts';
 
 export const command: CommandSpec = {
   operands: [],
-  flags: [...OUTPUT_FLAGS],
+  flags: [...ANSWER_FLAGS],
   examples: ['infra demo'],
   run: demo,
 };

@@ -6,8 +6,8 @@ import type { DoctorReport } from '../../core/reports.ts';
 import { listLocks } from '../../eventlog/leases/lock.ts';
 import { describeHolder } from '../../eventlog/leases/lock-holder.ts';
 import { brokenChain } from '../../eventlog/rows/chain.ts';
-import { renderDoctor } from '../../views/human/doctor.ts';
 import { doctorDocument } from '../../views/json/reports.ts';
+import { doctorView } from '../../views/model/doctor.ts';
 import { count } from '../../views/text.ts';
 import type { CommandSpec } from '../command.ts';
 import { type ExitCode, exitOfDiagnostics } from '../exit-codes.ts';
@@ -56,7 +56,7 @@ async function doctor(call: Call): Promise<ExitCode> {
   const diagnostics = [...workspace.config.notices, ...completeHints(call, problems)];
   const report: DoctorReport = { format_version: FORMAT_VERSION, command: 'doctor', checks, diagnostics };
   await call.output.result(report, {
-    human: (options) => renderDoctor(report, options),
+    view: () => doctorView(report),
     json: () => doctorDocument(report),
   });
   return exitOfDiagnostics(diagnostics);

@@ -2,12 +2,10 @@ import { hasDrift } from '../../core/reports.ts';
 import { overtakenClaims } from '../../ownership/claims.ts';
 import { DEFAULT_OPTIONS } from '../../plan/ports.ts';
 import { findDrift } from '../../verbs/drift.ts';
-import { renderDrift } from '../../views/human/drift.ts';
 import { driftDocument } from '../../views/json/reports.ts';
-import { driftMarkdown } from '../../views/markdown/reports.ts';
+import { driftView } from '../../views/model/drift.ts';
 import type { CommandSpec } from '../command.ts';
 import { EXIT, type ExitCode, exitOfDiagnostics, strongest } from '../exit-codes.ts';
-import { REPORT_FORMATS } from '../flag-values.ts';
 import { REPORT_FLAGS, reworded } from '../flags.ts';
 import { completeHints } from '../output/next-command.ts';
 import { openPlaybook } from '../playbooks/open.ts';
@@ -33,7 +31,7 @@ export const command: CommandSpec = {
     'infra drift --stack prod --credential reader --format json',
     'infra drift org.yaml --out markdown=drift.md',
   ],
-  run: withOutput('drift', drift, REPORT_FORMATS),
+  run: withOutput('drift', drift),
 };
 
 async function drift(call: Call): Promise<ExitCode> {
@@ -70,9 +68,8 @@ async function drift(call: Call): Promise<ExitCode> {
   const report = { ...found, diagnostics: [...notices, ...completeHints({ ...call, loaded }, found.diagnostics)] };
   output.stream({ type: 'summary', summary: { ...report.summary, undeclared: report.undeclared.length } });
   await output.result(report, {
-    human: (options) => renderDrift(report, options),
+    view: (options) => driftView(report, options),
     json: () => driftDocument(report),
-    markdown: () => driftMarkdown(report),
   });
   return strongest([exitOfDiagnostics(report.diagnostics), hasDrift(report) ? EXIT.pending : EXIT.done]);
 }

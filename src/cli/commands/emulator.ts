@@ -6,7 +6,7 @@ import { readTextFile } from '../../playbook/files.ts';
 import type { CommandSpec, Invocation } from '../command.ts';
 import { EXIT, type ExitCode } from '../exit-codes.ts';
 import { parseFormat } from '../flag-values.ts';
-import { OUTPUT_FLAGS, reworded } from '../flags.ts';
+import { ANSWER_FLAGS, reworded } from '../flags.ts';
 import { printAnswer } from '../output/answer.ts';
 import { openStderrLog } from '../output/stderr-log.ts';
 import { openWorkspace } from '../workspace/workspace.ts';
@@ -22,7 +22,7 @@ export const command: CommandSpec = {
     'seed',
     'latencyMs',
     reworded('config', 'yc, reset: use the .infra folder beside this infra.yaml'),
-    ...OUTPUT_FLAGS,
+    ...ANSWER_FLAGS,
   ],
   examples: [
     'infra emulator google --port 8089 --state google.json',

@@ -3,7 +3,7 @@ import type { ExecLine } from '../../verbs/exec-lines.ts';
 import { jsonLine } from '../../views/json/render.ts';
 import type { CommandSpec } from '../command.ts';
 import { type ExitCode, exitOfExec } from '../exit-codes.ts';
-import { OUTPUT_FLAGS, PLAYBOOK_FLAGS } from '../flags.ts';
+import { ANSWER_FLAGS, PLAYBOOK_FLAGS } from '../flags.ts';
 import { completeCommands, completeHints } from '../output/next-command.ts';
 import { openPlaybook } from '../playbooks/open.ts';
 import { withOutput } from '../run/call.ts';
@@ -11,7 +11,7 @@ import { type PlaybookRun, runPlaybook } from '../run/playbook-run.ts';
 
 export const command: CommandSpec = {
   operands: [['<playbook>', 'the playbook']],
-  flags: [...PLAYBOOK_FLAGS, ...OUTPUT_FLAGS, 'out'],
+  flags: [...PLAYBOOK_FLAGS, ...ANSWER_FLAGS, 'out'],
   examples: ['infra exec steps.yaml', 'infra exec steps.yaml --set action=apply'],
   run: withOutput('exec', async (call) => runPlaybook(call, await openPlaybook(call), exec)),
 };

@@ -5,12 +5,12 @@ import { explanationText } from '../../views/human/explanation.ts';
 import type { CommandSpec, Invocation } from '../command.ts';
 import { EXIT, type ExitCode } from '../exit-codes.ts';
 import { parseFormat } from '../flag-values.ts';
-import { OUTPUT_FLAGS } from '../flags.ts';
+import { ANSWER_FLAGS } from '../flags.ts';
 import { printAnswer } from '../output/answer.ts';
 
 export const command: CommandSpec = {
   operands: [['<subject>', 'an error code, or a Google service, kind or field']],
-  flags: ['apiVersion', ...OUTPUT_FLAGS],
+  flags: ['apiVersion', ...ANSWER_FLAGS],
   examples: [
     'infra explain DIGEST_STALE',
     'infra explain google.storage',

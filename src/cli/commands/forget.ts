@@ -1,6 +1,6 @@
 import { forget } from '../../verbs/forget.ts';
-import { renderForget } from '../../views/human/forget.ts';
 import { forgetDocument } from '../../views/json/reports.ts';
+import { forgetView } from '../../views/model/forget.ts';
 import { shellCommand } from '../../views/shell.ts';
 import type { CommandSpec } from '../command.ts';
 import { EXIT, type ExitCode } from '../exit-codes.ts';
@@ -51,7 +51,7 @@ async function runForget(call: Call): Promise<ExitCode> {
     return { ...result, target, diagnostics, command: shellCommand(['infra', 'forget', ...words]) };
   }).finally(interrupts.dispose);
   await output.result(report, {
-    human: (options) => renderForget(report, options),
+    view: () => forgetView(report),
     json: () => forgetDocument(report, diagnostics),
   });
   return EXIT.done;

@@ -1,6 +1,6 @@
 import { runInventory } from '../../verbs/inventory.ts';
-import { renderInventory } from '../../views/human/inventory.ts';
 import { inventoryDocument } from '../../views/json/reports.ts';
+import { inventoryView } from '../../views/model/inventory.ts';
 import type { CommandSpec } from '../command.ts';
 import { EXIT, type ExitCode } from '../exit-codes.ts';
 import { OUTPUT_FLAGS } from '../flags.ts';
@@ -23,7 +23,7 @@ async function inventory(call: Call): Promise<ExitCode> {
   for (const resource of report.resources) call.output.stream({ type: 'inventory_result', resource });
   call.output.streamCounts({ resources: report.resources });
   await call.output.result(report, {
-    human: (options) => renderInventory(report, options),
+    view: () => inventoryView(report),
     json: () => inventoryDocument(report, warnings),
   });
   return EXIT.done;

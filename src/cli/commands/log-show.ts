@@ -4,9 +4,8 @@ import { hideCopies } from '../../core/secret-places.ts';
 import { type ExactJson, isJsonObject, type Json, type JsonObject } from '../../core/value.ts';
 import { type HasHistory, type HistoryRow, newestRows, startWindow, type Warn } from '../../eventlog/history.ts';
 import { Environment } from '../../playbook/environment.ts';
-import { renderDiagnostics } from '../../views/human/diagnostics.ts';
-import { renderHistory } from '../../views/human/log.ts';
 import { rowsDocument } from '../../views/json/reports.ts';
+import { historyView } from '../../views/model/log.ts';
 import { EXIT, type ExitCode } from '../exit-codes.ts';
 import type { Flags } from '../flags.ts';
 import type { Call } from '../run/call.ts';
@@ -29,10 +28,10 @@ export async function showRows(call: Call): Promise<ExitCode> {
     const target = rows[index]?.entry.target;
     if (item.kind === 'fact') output.stream({ type: 'fact', provider_fact: item.fact, ...(target && { target }) });
   }
-  const title = entries.length === 0 ? 'There is no such row.\n' : '';
+  const title = entries.length === 0 ? 'There is no such row.' : null;
   const report = { diagnostics };
   await output.result(report, {
-    human: (options) => title + renderHistory(entries, options) + renderDiagnostics(diagnostics, options),
+    view: () => historyView(title, entries, diagnostics),
     json: () => rowsDocument(entries, diagnostics),
   });
   return EXIT.done;

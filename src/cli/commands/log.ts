@@ -2,8 +2,8 @@ import { diagnostic, failure } from '../../core/diagnostics.ts';
 import { didYouMean } from '../../core/nearest.ts';
 import { readTime } from '../../playbook/scalars.ts';
 import { listOwned } from '../../verbs/owned.ts';
-import { renderOwned, renderVerification, type VerifyReport } from '../../views/human/log.ts';
 import { ownedDocument, verifyDocument } from '../../views/json/reports.ts';
+import { ownedView, type VerifyReport, verificationView } from '../../views/model/log.ts';
 import type { CommandSpec, Invocation } from '../command.ts';
 import { EXIT, type ExitCode, exitOfDiagnostics } from '../exit-codes.ts';
 import { LOG_FLAGS, OUTPUT_FLAGS, reworded } from '../flags.ts';
@@ -73,7 +73,7 @@ async function verifyChain(call: Call): Promise<ExitCode> {
     return { ...checked, ok: firstBad === null && headFound !== false, head, diagnostics };
   });
   await call.output.result(report, {
-    human: (options) => renderVerification(report, options),
+    view: () => verificationView(report),
     json: () => verifyDocument(report),
   });
   return report.ok ? EXIT.done : exitOfDiagnostics(report.diagnostics);
@@ -93,7 +93,7 @@ async function showOwned(call: Call): Promise<ExitCode> {
   for (const resource of report.owned) output.stream({ type: 'owned_result', resource });
   output.stream({ type: 'summary', summary: { owned: report.owned.length, tombstoned: report.tombstoned } });
   await output.result(report, {
-    human: (options) => renderOwned(report, options),
+    view: () => ownedView(report),
     json: () => ownedDocument(report),
   });
   return exitOfDiagnostics(report.diagnostics);

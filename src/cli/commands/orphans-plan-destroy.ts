@@ -4,7 +4,7 @@ import type { JsonObject } from '../../core/value.ts';
 import { writePlaybook } from '../../playbook/write-playbook.ts';
 import { type CleanUp, type CleanUpStep, planCleanUp } from '../../verbs/clean-up.ts';
 import type { FoundOrphans } from '../../verbs/orphans.ts';
-import type { WrittenRemoval } from '../../views/human/orphans.ts';
+import type { WrittenRemoval } from '../../views/model/orphans.ts';
 import { shellCommand } from '../../views/shell.ts';
 import { writeNew } from '../output/files.ts';
 import { contextWords, type HintContext, pathWord } from '../output/next-command.ts';

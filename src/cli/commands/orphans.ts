@@ -4,12 +4,10 @@ import type { OrphansReport } from '../../core/reports.ts';
 import { jsonEquals } from '../../core/value.ts';
 import { DEFAULT_OPTIONS } from '../../plan/ports.ts';
 import { findOrphans } from '../../verbs/orphans.ts';
-import { renderOrphans, type WrittenRemoval } from '../../views/human/orphans.ts';
 import { orphansDocument } from '../../views/json/reports.ts';
-import { orphansMarkdown } from '../../views/markdown/reports.ts';
+import { orphansView, type WrittenRemoval } from '../../views/model/orphans.ts';
 import type { CommandSpec } from '../command.ts';
 import { EXIT, type ExitCode, exitOfDiagnostics, strongest } from '../exit-codes.ts';
-import { REPORT_FORMATS } from '../flag-values.ts';
 import { REPORT_FLAGS, reworded } from '../flags.ts';
 import { refuseExisting } from '../output/files.ts';
 import { completeHints } from '../output/next-command.ts';
@@ -45,7 +43,7 @@ export const command: CommandSpec = {
     'infra orphans org.yaml teams/*.yaml --stack prod --grants',
     'infra orphans --plan-destroy clean-up.yaml',
   ],
-  run: withOutput('orphans', listOrphans, REPORT_FORMATS),
+  run: withOutput('orphans', listOrphans),
 };
 
 async function listOrphans(call: Call): Promise<ExitCode> {
@@ -93,9 +91,8 @@ async function printReport({ output }: Call, report: OrphansReport, removal: Wri
   for (const orphan of orphans) output.stream({ type: 'orphan_result', orphan });
   output.streamCounts({ orphans, conflicts, aliases, grants });
   await output.result(report, {
-    human: (options) => renderOrphans(report, removal, options),
+    view: () => orphansView(report, removal),
     json: () => orphansDocument(report),
-    markdown: () => orphansMarkdown(report),
   });
   const pending = orphans.length > 0 || grants.length > 0;
   return strongest([exitOfDiagnostics(report.diagnostics), pending ? EXIT.pending : EXIT.done]);

@@ -1,8 +1,8 @@
 import { hasErrors } from '../../core/diagnostics.ts';
 import type { RecoverReport } from '../../core/reports.ts';
 import { recover } from '../../verbs/recover.ts';
-import { renderRecovery } from '../../views/human/recover.ts';
 import { recoverDocument } from '../../views/json/reports.ts';
+import { recoveryView } from '../../views/model/recover.ts';
 import type { CommandSpec } from '../command.ts';
 import { EXIT, type ExitCode, exitOfDiagnostics, strongest } from '../exit-codes.ts';
 import { CONNECTION_FLAGS, INPUT_FLAGS, OUTPUT_FLAGS, reworded } from '../flags.ts';
@@ -76,7 +76,7 @@ async function printReport(run: Call & HintContext, found: RecoverReport): Promi
   const report = { ...found, ...lists, diagnostics: completeHints(run, found.diagnostics) };
   run.output.streamCounts(lists);
   await run.output.result(report, {
-    human: (options) => renderRecovery(report, options),
+    view: () => recoveryView(report),
     json: () => recoverDocument(report),
   });
 }

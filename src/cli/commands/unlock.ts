@@ -6,7 +6,7 @@ import { block, escapeText } from '../../views/text.ts';
 import type { CommandSpec, Invocation } from '../command.ts';
 import { EXIT, type ExitCode } from '../exit-codes.ts';
 import { parseFormat } from '../flag-values.ts';
-import { OUTPUT_FLAGS, reworded } from '../flags.ts';
+import { ANSWER_FLAGS, reworded } from '../flags.ts';
 import type { Host } from '../host/host.ts';
 import { removeLeftCopies } from '../host/left-copies.ts';
 import { printAnswer } from '../output/answer.ts';
@@ -20,7 +20,7 @@ export const command: CommandSpec = {
     reworded('emulator', "the emulator's log"),
     'config',
     'force',
-    ...OUTPUT_FLAGS,
+    ...ANSWER_FLAGS,
   ],
   examples: ['infra unlock 0123456789ab'],
   run: unlock,

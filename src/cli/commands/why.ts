@@ -1,9 +1,7 @@
 import { historyOf } from '../../eventlog/history.ts';
 import { Ownership } from '../../ownership/identity.ts';
-import { renderDiagnostics } from '../../views/human/diagnostics.ts';
-import { renderHistory } from '../../views/human/log.ts';
 import { whyDocument } from '../../views/json/reports.ts';
-import { block, escapeText } from '../../views/text.ts';
+import { historyView } from '../../views/model/log.ts';
 import type { CommandSpec } from '../command.ts';
 import { EXIT, type ExitCode } from '../exit-codes.ts';
 import { LOG_FLAGS, OUTPUT_FLAGS, reworded } from '../flags.ts';
@@ -36,10 +34,10 @@ async function why(call: Call): Promise<ExitCode> {
   const { entries, diagnostics } = report;
   for (const { item } of entries)
     if (item.kind === 'fact') call.output.stream({ type: 'fact', provider_fact: item.fact });
-  const unknown = `The log knows nothing about ${escapeText(urn)}. \`${completeCommands(call, 'infra log owned')}\` lists the owned resources.`;
-  const title = block(entries.length === 0 ? [unknown] : [escapeText(urn), '']);
+  const unknown = `The log knows nothing about ${urn}. \`${completeCommands(call, 'infra log owned')}\` lists the owned resources.`;
+  const title = entries.length === 0 ? unknown : urn;
   await call.output.result(report, {
-    human: (options) => title + renderHistory(entries, options) + renderDiagnostics(diagnostics, options),
+    view: () => historyView(title, entries, diagnostics),
     json: () => whyDocument(urn, entries, diagnostics),
   });
   return EXIT.done;

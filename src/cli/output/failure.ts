@@ -1,5 +1,6 @@
 import { DiagnosticError, diagnostic } from '../../core/diagnostics.ts';
 import { EXIT, type ExitCode, exitOfDiagnostics } from '../exit-codes.ts';
+import { PIPELINE_FORMATS } from '../flag-values.ts';
 import { type Host, styleOf } from '../host/host.ts';
 
 /**
@@ -15,7 +16,14 @@ export async function reportFailure(
   const message = error instanceof Error ? `${error.name}: ${error.message}` : String(error);
   const diagnostics = error instanceof DiagnosticError ? error.diagnostics : [diagnostic('BUG', message)];
   const format = formatOf(argv);
-  if (format === 'ndjson') {
+  const forPipeline = PIPELINE_FORMATS.find((known) => known === format);
+  if (forPipeline !== undefined) {
+    const { renderForPipeline } = await import('./pipeline-formats.ts');
+    const { failureView } = await import('../../views/model/failure.ts');
+    host.stdout.write(
+      renderForPipeline(forPipeline, failureView(command, diagnostics), { host, command, operands: [] }),
+    );
+  } else if (format === 'ndjson') {
     const { ndjsonLine } = await import('../../views/json/events.ts');
     const time = new Date(host.now()).toISOString();
     for (const item of diagnostics) host.stdout.write(ndjsonLine({ type: 'diagnostic', diagnostic: item }, time));

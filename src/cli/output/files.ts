@@ -8,7 +8,15 @@ export interface OutputFile {
   readonly path: string;
 }
 
-const ENDINGS = { '.json': 'json', '.ndjson': 'ndjson', '.jsonl': 'ndjson', '.md': 'markdown' } as const;
+const ENDINGS = {
+  '.json': 'json',
+  '.ndjson': 'ndjson',
+  '.jsonl': 'ndjson',
+  '.md': 'markdown',
+  '.markdown': 'markdown',
+  '.sarif': 'sarif',
+  '.xml': 'junit',
+} as const;
 
 /** Reads `--out json=plan.json` or `--out plan.json`. A file whose name holds `=` needs its format in front. */
 export function parseOut(value: string, format: Format, formats: readonly Format[]): OutputFile {

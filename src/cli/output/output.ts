@@ -4,31 +4,35 @@ import { type Diagnostic, diagnostic, messageOf } from '../../core/diagnostics.t
 import type { Difference, EngineEvent, StreamEvent } from '../../core/events.ts';
 import { FORMAT_VERSION } from '../../core/plan.ts';
 import { renderRefusal } from '../../views/human/diagnostics.ts';
+import { renderText } from '../../views/human/render.ts';
 import type { HumanOptions } from '../../views/human/style.ts';
 import { failureDocument, withDiagnostics } from '../../views/json/diagnostic.ts';
 import { ndjsonLine } from '../../views/json/events.ts';
 import { renderJson } from '../../views/json/render.ts';
-import { failureMarkdown } from '../../views/markdown/diagnostics.ts';
+import { failureView } from '../../views/model/failure.ts';
+import { verbatimView } from '../../views/model/verbatim.ts';
+import type { Detail, View } from '../../views/model/view.ts';
 import type { Invocation } from '../command.ts';
 import { type ExitCode, exitOfDiagnostics } from '../exit-codes.ts';
-import { type Format, parseFormat } from '../flag-values.ts';
+import { FORMATS, type Format, parseFormat, REPORT_FORMATS } from '../flag-values.ts';
 import { type StreamTraits, styleOf } from '../host/host.ts';
 import { VERSION } from '../version.ts';
 import { checkWritable, type OutputFile, parseOut, refuseExisting, writeNew } from './files.ts';
+import { renderForPipeline } from './pipeline-formats.ts';
 import { openStderrLog, type StderrLog } from './stderr-log.ts';
 
-/** A verb's result in each format. NDJSON is written as events instead. */
-interface Renderers {
-  human(options: HumanOptions): string;
-  json(): object;
-  markdown?(): string;
-}
+type ViewOf = (detail: Detail) => View;
+
+/** A verb's result. `human` is for one that is a text in itself, such as a playbook. NDJSON is written as events. */
+type Renderers = { json(): object } & ({ readonly view: ViewOf } | { human(options: HumanOptions): string });
+type Result = Renderers & Pick<View, 'diagnostics'>;
 
 type Diagnosed = { readonly diagnostics: readonly Diagnostic[]; readonly steps?: readonly Diagnosed[] };
 
 /** Checks `--format` and `--out`. Throws DiagnosticError. */
-export async function openOutput(invocation: Invocation, command: string, formats: readonly Format[]): Promise<Output> {
+export async function openOutput(invocation: Invocation, command: string): Promise<Output> {
   const { host, flags } = invocation;
+  const formats = command === 'exec' || command === 'console' ? FORMATS : REPORT_FORMATS;
   const asked = parseFormat(flags.format, formats);
   const files = flags.out.map((value) => parseOut(value, asked, formats));
   // `exec` prints its own JSON lines in every format.
@@ -90,23 +94,25 @@ export class Output {
   }
 
   /** Shows a plan before the prompt. With a machine format it goes to stderr. */
-  preview(human: Renderers['human']): void {
+  preview(view: ViewOf): void {
     const { host, format } = this.#settings;
     const stream = format === 'human' ? host.stdout : host.stderr;
-    stream.write(human(this.#optionsFor(stream)));
+    const options = this.#optionsFor(stream);
+    stream.write(renderText(view(options), options));
   }
 
   async result(report: Diagnosed, renderers: Renderers): Promise<void> {
     const { host, format } = this.#settings;
+    const result = { ...renderers, diagnostics: report.diagnostics };
     for (const diagnostic of report.diagnostics) this.stream({ type: 'diagnostic', diagnostic });
-    if (format !== 'ndjson') host.stdout.write(this.#render(renderers, format, host.stdout));
+    if (format !== 'ndjson') host.stdout.write(this.#render(result, format, host.stdout));
     // Nobody may be reading a result that goes to a program or a file, so its problems go to stderr too.
     if (format !== 'human' || !host.stdout.isTTY) {
       const repeated = format === 'human' ? ['warning'] : ['warning', 'error'];
       const all = [report, ...(report.steps ?? [])].flatMap(({ diagnostics }) => diagnostics);
       this.log.diagnostics(all.filter(({ severity }) => repeated.includes(severity)));
     }
-    await this.writeFiles((wanted) => this.#render(renderers, wanted));
+    await this.writeFiles((wanted) => this.#render(result, wanted));
   }
 
   /** The reasons go to stderr in every format. Returns their exit code. */
@@ -116,16 +122,17 @@ export class Output {
       const extra = index === 0 && differences !== null && differences.length > 0 ? { differences } : {};
       this.stream({ type: 'diagnostic', diagnostic, ...extra });
     }
-    const renderers: Renderers = {
+    const result: Result = {
+      diagnostics: reasons,
       human: (options) => renderRefusal(reasons, differences ?? [], options),
       json: () => failureDocument(command, reasons, differences),
-      markdown: () => failureMarkdown(command, reasons),
+      view: () => failureView(command, reasons, differences ?? []),
     };
-    if (format === 'json' || format === 'markdown') host.stdout.write(this.#render(renderers, format));
+    if (format !== 'human' && format !== 'ndjson') host.stdout.write(this.#render(result, format));
     if (flags.logFormat === 'json') this.log.diagnostics(reasons);
-    else host.stderr.write(this.#render(renderers, 'human', host.stderr));
+    else host.stderr.write(this.#render(result, 'human', host.stderr));
     // A failed import writes no playbook file, which would block the next attempt.
-    await this.writeFiles((wanted) => (isPlaybook && wanted === 'human' ? null : this.#render(renderers, wanted)));
+    await this.writeFiles((wanted) => (isPlaybook && wanted === 'human' ? null : this.#render(result, wanted)));
     return exitOfDiagnostics(reasons);
   }
 
@@ -145,10 +152,19 @@ export class Output {
     }
   }
 
-  #render(renderers: Renderers, format: Format, stream: StreamTraits = { isTTY: false, columns: null }): string {
-    if (format === 'human') return renderers.human(this.#optionsFor(stream));
-    if (format === 'json') return renderJson(withDiagnostics(renderers.json(), this.#settings.flagWarnings));
-    return (format === 'markdown' ? renderers.markdown?.() : this.#lines?.join('')) ?? '';
+  #render(result: Result, format: Format, stream: StreamTraits = { isTTY: false, columns: null }): string {
+    const { flagWarnings } = this.#settings;
+    if (format === 'json') return renderJson(withDiagnostics(result.json(), flagWarnings));
+    if (format === 'ndjson') return this.#lines?.join('') ?? '';
+    const options = this.#optionsFor(stream);
+    if (format === 'human')
+      return 'human' in result ? result.human(options) : renderText(result.view(options), options);
+    // A test report also lists what passed.
+    const detail = { ...options, color: false, verbose: options.verbose || format === 'junit' };
+    const view = 'view' in result ? result.view(detail) : verbatimView(result.human(detail));
+    // These formats are read without stderr, so they carry its warnings too.
+    const diagnostics = [...result.diagnostics, ...flagWarnings];
+    return renderForPipeline(format, { ...view, diagnostics }, this.#settings);
   }
 
   #optionsFor(stream: StreamTraits): HumanOptions {

@@ -1,8 +1,9 @@
 import { type Diagnostic, failure } from '../../core/diagnostics.ts';
 import type { ApplyRequest } from '../../plan/ports.ts';
 import { applyPlaybook } from '../../verbs/apply.ts';
-import { renderApply } from '../../views/human/apply.ts';
 import { applyDocument } from '../../views/json/plan.ts';
+import { applyView } from '../../views/model/apply.ts';
+import { withClosing } from '../../views/model/view.ts';
 import { type ExitCode, exitOfApply, exitOfDiagnostics, strongest } from '../exit-codes.ts';
 import { applyCommandFor, completeCommands, completeHints, completeReport } from '../output/next-command.ts';
 import { openPlaybook } from '../playbooks/open.ts';
@@ -40,9 +41,9 @@ export async function applyPlan(run: PlaybookRun, confirmed: Confirmed, appendix
   const report = completeReport(run, { ...result.report, diagnostics });
   const applyCommand = applyCommandFor(report.command, run, true);
   const recoverCommand = completeCommands(run, 'infra recover');
-  const { text, keys, exit } = appendix(report);
+  const { lines, keys, exit } = appendix(report);
   await output.result(report, {
-    human: (options) => renderApply(report, { ...options, applyCommand, recoverCommand }) + text,
+    view: (options) => withClosing(applyView(report, { ...options, applyCommand, recoverCommand }), lines),
     json: () => ({ ...applyDocument(report), ...keys }),
   });
   return strongest([exitOfApply(report, run.interruptedBy()), exit]);

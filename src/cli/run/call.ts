@@ -4,7 +4,6 @@ import type { PlanVerb } from '../../core/plan.ts';
 import type { RunSettings } from '../../plan/ports.ts';
 import type { CommandSpec, Invocation } from '../command.ts';
 import { EXIT, type ExitCode } from '../exit-codes.ts';
-import { FORMATS } from '../flag-values.ts';
 import type { Interrupts } from '../host/signals.ts';
 import { completeHints } from '../output/next-command.ts';
 import { type Output, openOutput } from '../output/output.ts';
@@ -24,13 +23,9 @@ export interface Call extends Invocation {
 }
 
 /** Makes a command's `run`, which opens the output, runs `body`, and prints any DiagnosticError that it throws. */
-export function withOutput(
-  command: VerbName,
-  body: (call: Call) => Promise<ExitCode>,
-  formats = FORMATS,
-): CommandSpec['run'] {
+export function withOutput(command: VerbName, body: (call: Call) => Promise<ExitCode>): CommandSpec['run'] {
   return async (invocation: Invocation): Promise<ExitCode> => {
-    const output = await openOutput(invocation, command, formats);
+    const output = await openOutput(invocation, command);
     const deadline = withTimeLimit(new AbortController().signal, invocation.flags.timeoutMs);
     const code = await body({ ...invocation, command, output, deadline }).catch((error: unknown) =>
       output.failure(completeHints(invocation, diagnosticsOf(error))),

@@ -3,8 +3,9 @@ import type { EngineEvent } from '../../core/events.ts';
 import type { ApplyReport, Plan } from '../../core/plan.ts';
 import type { EnginePorts, PlanRequest, PlanResult } from '../../plan/ports.ts';
 import { planPlaybook } from '../../verbs/plan.ts';
-import { renderPlan } from '../../views/human/plan.ts';
 import { planDocument } from '../../views/json/plan.ts';
+import { planView } from '../../views/model/plan.ts';
+import { withClosing } from '../../views/model/view.ts';
 import { EXIT, type ExitCode, exitOfPlan, strongest } from '../exit-codes.ts';
 import type { SignalName } from '../host/host.ts';
 import { listenForInterrupts } from '../host/signals.ts';
@@ -64,8 +65,10 @@ export function otherPlaybooksPort(call: Call, loaded: LoadedPlaybook | null): P
 }
 
 /** A verb's own section of a plan or an apply report: text for people, keys for JSON, and an exit code. */
-export type Appendix = (shown: Plan | ApplyReport) => Readonly<{ text: string; keys: object; exit: ExitCode }>;
-export const NO_APPENDIX: Appendix = () => ({ text: '', keys: {}, exit: EXIT.done });
+export type Appendix = (
+  shown: Plan | ApplyReport,
+) => Readonly<{ lines: readonly string[]; keys: object; exit: ExitCode }>;
+export const NO_APPENDIX: Appendix = () => ({ lines: [], keys: {}, exit: EXIT.done });
 
 export async function makePlan({ ports, request, loaded }: PlaybookRun): Promise<PlanResult> {
   const { plan, ...rest } = await planPlaybook(ports, request);
@@ -78,9 +81,10 @@ export async function printPlan(run: PlaybookRun, appendix = NO_APPENDIX): Promi
   const result = await makePlan(run);
   if (save) await keepPlan(run.loaded, result, run.host.now());
   const plan = completeReport(run, result.plan);
-  const { text, keys, exit } = appendix(plan);
+  const { lines, keys, exit } = appendix(plan);
   await run.output.result(plan, {
-    human: (options) => renderPlan(plan, { ...options, applyCommand: applyCommandFor(plan.command, run, save) }) + text,
+    view: (options) =>
+      withClosing(planView(plan, { ...options, applyCommand: applyCommandFor(plan.command, run, save) }), lines),
     json: () => ({ ...planDocument(plan), ...keys }),
   });
   return strongest([exitOfPlan(plan, detailedExitcode, run.interruptedBy()), exit]);

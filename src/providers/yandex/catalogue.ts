@@ -52,6 +52,7 @@ export const yandexCatalogue: ProviderCatalogue = {
   traitsOf: (resourceType) => ({
     protectedByDefault: false,
     takesContents: false,
+    losesData: findKind(resourceType)?.losesData ?? false,
     isContainer: findKind(resourceType)?.isContainer ?? false,
     endsWithContainer: false,
   }),

@@ -113,6 +113,8 @@ interface KindTraits {
   readonly readyStatus?: string;
   /** Its dependants are its contents: protecting it protects them. */
   readonly isContainer?: true;
+  /** Deleting it destroys data. */
+  readonly losesData?: boolean;
   /** Its dependants refer to it by its IP address, not by its id. */
   readonly isUsedByIp?: true;
   /** `yc` has no `add-labels` for it, so the whole map is sent. */

@@ -2,19 +2,15 @@ import type { Severity } from '../../core/codes/entry.ts';
 import type { Diagnostic, SourcePosition } from '../../core/diagnostics.ts';
 import type { Difference } from '../../core/events.ts';
 import { groupBy } from '../../core/graph.ts';
-import type { PlanStep } from '../../core/plan.ts';
 import { jsonEquals } from '../../core/value.ts';
-import { alignColumns, block, count, escapeText, paragraph } from '../text.ts';
-import { type HumanOptions, type Ink, paint, type Style } from './style.ts';
+import type { Ink } from '../model/view.ts';
+import { alignColumns, block, count, escapeText, paragraph, position } from '../text.ts';
+import { paint, type Style } from './style.ts';
 
 const ORDER: readonly Severity[] = ['error', 'warning', 'note'];
 const INKS: Readonly<Record<Severity, Ink>> = { error: 'error', warning: 'warning', note: 'info' };
 /** A repeated diagnostic lists this many further positions and counts the rest. */
 const PLACES_SHOWN = 3;
-
-export function position(source: SourcePosition): string {
-  return escapeText(`${source.file}:${source.line}:${source.column}`);
-}
 
 /** Errors first, then warnings and notes; within each by file, line and column, those without a position last. */
 export function sortDiagnostics(diagnostics: readonly Diagnostic[]): readonly Diagnostic[] {
@@ -31,7 +27,7 @@ function compareSources(a: SourcePosition | null, b: SourcePosition | null): num
 
 /** Diagnostics under their step, without the step's address and position. */
 export function stepDiagnostics(
-  step: PlanStep,
+  step: Pick<Diagnostic, 'address' | 'source'>,
   items: readonly Diagnostic[],
   indent: string,
   style: Style,
@@ -84,11 +80,6 @@ export function renderDiagnostics(diagnostics: readonly Diagnostic[], style: Sty
   const groups = [...groupBy(sorted, diagnosticKey).values()];
   const counts = [...groupBy(sorted, (item) => item.severity)].map(([severity, { length }]) => count(length, severity));
   return block([...groups.flatMap((repeats) => [...diagnosticLines(repeats, '', style), '']), counts.join(', ')]);
-}
-
-/** The diagnostics between a report's body and its summary, followed by a blank line. */
-export function diagnosticsSection(diagnostics: readonly Diagnostic[], options: HumanOptions): string {
-  return diagnostics.length === 0 ? '' : `${renderDiagnostics(diagnostics, options)}\n`;
 }
 
 /** Differences beyond this many are counted only; the JSON has them all. */

@@ -1,9 +1,9 @@
 import type { EngineEvent } from '../../core/events.ts';
 import type { AppliedStep } from '../../core/plan.ts';
+import { doneWords } from '../model/outcome.ts';
+import { duration, verbOf } from '../model/words.ts';
 import { block, count, escapeText } from '../text.ts';
-import { doneWords } from './outcome.ts';
 import type { HumanOptions } from './style.ts';
-import { duration, verbOf } from './words.ts';
 
 /** Includes the newline. Null for events that print no progress. */
 export function progressLine(event: EngineEvent, options: Pick<HumanOptions, 'verbose'>): string | null {

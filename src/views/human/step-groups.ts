@@ -1,13 +1,14 @@
 import type { Diagnostic } from '../../core/diagnostics.ts';
 import { groupBy } from '../../core/graph.ts';
+import { stopsWorkloads } from '../model/step.ts';
+import type { StepEntry } from '../model/view.ts';
+import { kindOf } from '../model/words.ts';
 import { isUnsafe } from '../text.ts';
 import { diagnosticKey } from './diagnostics.ts';
-import { type StepText, stopsWorkloads } from './step-text.ts';
-import { kindOf } from './words.ts';
 
 /** Instances of one loop that have the same change. */
 export interface StepGroup {
-  readonly steps: readonly StepText[];
+  readonly steps: readonly StepEntry[];
   /** Details that all of them share. */
   readonly common: ReadonlySet<string>;
   /** Keys of the diagnostics that all of them share. */
@@ -15,14 +16,14 @@ export interface StepGroup {
 }
 
 /** Groups the instances of loops, dependencies first. A loop is split only where it and another depend on each other. */
-export function groupSteps(steps: readonly StepText[]): readonly StepGroup[] {
+export function groupSteps(steps: readonly StepEntry[]): readonly StepGroup[] {
   const byAddress = new Map(steps.map((item) => [item.step.address, item]));
-  const needs = ({ step }: StepText) => step.depends_on.flatMap((address) => byAddress.get(address) ?? []);
+  const needs = ({ step }: StepEntry) => step.depends_on.flatMap((address) => byAddress.get(address) ?? []);
   const loops = [...groupBy(steps, loopKey).values()];
   const loopOf = new Map(loops.flatMap((loop) => loop.map((item) => [item, loop] as const)));
   const ordered = dependenciesFirst(loops, (loop) => loop.flatMap(needs).map((item) => loopOf.get(item) ?? loop));
-  const groups: StepText[][] = [];
-  let current: readonly StepText[] | undefined;
+  const groups: StepEntry[][] = [];
+  let current: readonly StepEntry[] | undefined;
   for (const item of dependenciesFirst(ordered.flat(), needs)) {
     if (loopOf.get(item) !== current) groups.push([]);
     current = loopOf.get(item);
@@ -35,7 +36,7 @@ export function groupSteps(steps: readonly StepText[]): readonly StepGroup[] {
   }));
 }
 
-function loopKey({ step, sign, act }: StepText): string {
+function loopKey({ step, sign, act }: StepEntry): string {
   return JSON.stringify([step.step, step.action, sign, act, step.held, step.source, stopsWorkloads(step)]);
 }
 
@@ -54,7 +55,7 @@ function dependenciesFirst<T>(items: readonly T[], needs: (item: T) => readonly 
 }
 
 /** The texts that every step has; none for a single step. */
-function shared(steps: readonly StepText[], textsOf: (item: StepText) => readonly string[]): ReadonlySet<string> {
+function shared(steps: readonly StepEntry[], textsOf: (item: StepEntry) => readonly string[]): ReadonlySet<string> {
   if (steps.length === 1) return new Set();
   const counts = new Map<string, number>();
   for (const text of steps.flatMap((item) => [...new Set(textsOf(item))]))
@@ -63,7 +64,7 @@ function shared(steps: readonly StepText[], textsOf: (item: StepText) => readonl
 }
 
 /** A step's diagnostics, without those that its whole group shares. */
-export function ownDiagnostics(group: StepGroup, { step }: StepText): readonly Diagnostic[] {
+export function ownDiagnostics(group: StepGroup, { step }: StepEntry): readonly Diagnostic[] {
   return step.diagnostics.filter((item) => !group.commonDiagnostics.has(diagnosticKey(item)));
 }
 
@@ -72,7 +73,7 @@ const LISTED = 25;
 const FOLDABLE: ReadonlySet<string> = new Set(['create', 'none', 'unknown', 'skipped', 'blocked']);
 
 /** Leaves a step out only when the first steps of its group differ from it in nothing but their names. */
-export function listedSteps(group: StepGroup, verbose: boolean): readonly StepText[] {
+export function listedSteps(group: StepGroup, verbose: boolean): readonly StepEntry[] {
   if (verbose || group.steps.length <= LISTED) return group.steps;
   const [first, ...others] = group.steps.slice(0, LISTED).map(likeness);
   if (first === null || others.some((other) => other !== first)) return group.steps;
@@ -80,7 +81,7 @@ export function listedSteps(group: StepGroup, verbose: boolean): readonly StepTe
 }
 
 /** Everything about a step but its name. Null for grants, services and links, which have no name of their own. */
-function likeness({ step, details }: StepText): string | null {
+function likeness({ step, details }: StepEntry): string | null {
   if (!FOLDABLE.has(step.change) || !step.action.endsWith('.ensure') || isUnsafe(step.address)) return null;
   const names = ['name', 'display_name', `${kindOf(step)}_id`];
   // A name with a slash also says where the resource is.

@@ -1,10 +1,11 @@
 import type { PlanStep } from '../../core/plan.ts';
-import { columnWidth, displayWidth, escapeText, hanging, pad } from '../text.ts';
-import { diagnosticKey, position, stepDiagnostics } from './diagnostics.ts';
+import { stopsWorkloads } from '../model/step.ts';
+import type { StepEntry } from '../model/view.ts';
+import { kindOf, plural } from '../model/words.ts';
+import { columnWidth, displayWidth, escapeText, hanging, pad, position } from '../text.ts';
+import { diagnosticKey, stepDiagnostics } from './diagnostics.ts';
 import { listedSteps, ownDiagnostics, type StepGroup } from './step-groups.ts';
-import { type StepText, stopsWorkloads } from './step-text.ts';
 import { type HumanOptions, paint } from './style.ts';
-import { kindOf, plural } from './words.ts';
 
 /** A longer address does not widen the column. */
 const ADDRESS_COLUMN = 48;
@@ -16,10 +17,10 @@ export function groupLines(group: StepGroup, options: HumanOptions): readonly st
   return group.steps.length === 1 ? singleLines(first, options) : loopLines(first, group, options);
 }
 
-function singleLines(item: StepText, options: HumanOptions): readonly string[] {
+function singleLines(item: StepEntry, options: HumanOptions): readonly string[] {
   const { step } = item;
   const address = escapeText(step.address);
-  const words = `${item.act} ${item.subject}${stopWarning(step)}`;
+  const words = `${item.text}${stopWarning(step)}`;
   const head = `${paint(options, item.ink, item.sign)} ${paint(options, 'bold', address)}:`;
   const fits = displayWidth(`${item.sign} ${address}: ${words}`) <= options.width;
   return [
@@ -39,7 +40,7 @@ function placeLines(step: PlanStep, options: HumanOptions): readonly string[] {
   return [`    ${paint(options, 'dim', `${position(step.source)}${desc}`)}`];
 }
 
-function loopLines(first: StepText, group: StepGroup, options: HumanOptions): readonly string[] {
+function loopLines(first: StepEntry, group: StepGroup, options: HumanOptions): readonly string[] {
   const { step } = first;
   const name = step.address === step.urn ? step.step : step.address.replace(/\[.*/, '');
   const head = `${paint(options, first.ink, first.sign)} ${paint(options, 'bold', escapeText(name))}: ${first.act} ${group.steps.length} ${plural(kindOf(step))}${stopWarning(step)}`;
@@ -56,14 +57,14 @@ function loopLines(first: StepText, group: StepGroup, options: HumanOptions): re
 }
 
 /** The width of the address column. Null if some instance does not fit on one line. */
-function columnOf(listed: readonly StepText[], width: number): number | null {
+function columnOf(listed: readonly StepEntry[], width: number): number | null {
   const addresses = listed.map((item) => escapeText(item.step.address));
   const column = columnWidth(addresses, ADDRESS_COLUMN);
   return listed.every((item) => displayWidth(item.subject) + column + 8 <= width) ? column : null;
 }
 
 function instanceLines(
-  item: StepText,
+  item: StepEntry,
   group: StepGroup,
   column: number | null,
   options: HumanOptions,

@@ -12,8 +12,8 @@ import type {
   RecoverEntry,
   RecoverReport,
 } from '../../core/reports.ts';
-import type { Forgotten } from '../human/forget.ts';
-import type { VerifyReport } from '../human/log.ts';
+import type { Forgotten } from '../model/forget.ts';
+import type { VerifyReport } from '../model/log.ts';
 import { envelope } from './diagnostic.ts';
 import { fieldDetails } from './plan.ts';
 

@@ -5,6 +5,10 @@ const MARKUP = /[\\`*_[\]<>#|~&$]/g;
 /** GitHub notifies the user of an `@name`. An email address is not a mention. */
 const MENTION = /(?<![A-Za-z0-9_])@(?=[A-Za-z0-9_-])/g;
 const AUTOLINK = /\b(https?|ftp|mailto|www)(?=[:.])/gi;
+/** Issues and merge requests. A forge looks for them after it has decoded the entities. */
+const REFERENCE = /(?:&#35;|!|\bGH-)(?=\d)/gi;
+/** Lists, rules, and GitLab's quick actions such as `/merge`. */
+const BLOCK_START = /^[-+=/]|(?<=^\d+)[.)]/g;
 /** A zero-width space. */
 const BREAK = '&#8203;';
 
@@ -13,7 +17,9 @@ export function plain(text: string): string {
   return inert(escapeText(text))
     .replace(MENTION, `&#64;${BREAK}`)
     .replaceAll('@', '&#64;')
-    .replace(AUTOLINK, `$1${BREAK}`);
+    .replace(AUTOLINK, `$1${BREAK}`)
+    .replace(REFERENCE, `$&${BREAK}`)
+    .replace(BLOCK_START, entity);
 }
 
 /**
@@ -28,24 +34,20 @@ export function code(text: string): string {
   return `<code>${spelt}</code>`;
 }
 
+/**
+ * A line inside `<pre>`, where only HTML has a meaning. Bots read a comment's source, so mentions, links, fences and
+ * quick actions are spelt as entities too.
+ */
+export function preformatted(line: string): string {
+  return escapeText(line)
+    .replace(/[&<>`*]|(?<=\])\(|^\//g, entity)
+    .replace(MENTION, entity);
+}
+
 function inert(text: string): string {
   return text.replace(MARKUP, entity);
 }
 
 function entity(character: string): string {
   return `&#${character.charCodeAt(0)};`;
-}
-
-/** The cells must already be escaped. A table without rows is left out. */
-export function table(head: readonly string[], rows: readonly (readonly string[])[]): readonly string[] {
-  const line = (cells: readonly string[]) => `| ${cells.join(' | ')} |`;
-  return rows.length === 0 ? [] : [line(head), line(head.map(() => '---')), ...rows.map(line)];
-}
-
-/** The lines must already be escaped. */
-export function document(lines: readonly string[]): string {
-  return `${lines
-    .join('\n')
-    .replace(/\n{3,}/g, '\n\n')
-    .trim()}\n`;
 }

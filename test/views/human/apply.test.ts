@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import { diagnostic } from '../../../src/core/diagnostics.ts';
-import { renderApply } from '../../../src/views/human/apply.ts';
 import { renderRefusal } from '../../../src/views/human/diagnostics.ts';
 import { appliedStep, DIGEST, PLAIN, planOf, reportOf } from '../support/plans.ts';
+import { renderApply } from '../support/render.ts';
 
 const DONE = [
   appliedStep('changed', {

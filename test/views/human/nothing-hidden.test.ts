@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { diagnostic } from '../../../src/core/diagnostics.ts';
 import type { PlanStep } from '../../../src/core/plan.ts';
-import { renderPlan } from '../../../src/views/human/plan.ts';
 import { PLAIN, planOf, planStep } from '../support/plans.ts';
+import { renderPlan } from '../support/render.ts';
 
 const loop = (length: number, fields: (index: number) => Partial<PlanStep>) =>
   Array.from({ length }, (_, index) => planStep({ step: 'p', address: `p[${index}]`, ...fields(index) }));

@@ -2,8 +2,8 @@ import { stripVTControlCharacters } from 'node:util';
 import { describe, expect, test } from 'vitest';
 import { diagnostic } from '../../../src/core/diagnostics.ts';
 import type { PlanStep } from '../../../src/core/plan.ts';
-import { renderPlan } from '../../../src/views/human/plan.ts';
 import { DIGEST, foundationPlan, mixedPlan, PLAIN, planOf, planStep } from '../support/plans.ts';
+import { renderPlan } from '../support/render.ts';
 
 const VERBOSE = { ...PLAIN, verbose: true, showReads: true };
 
@@ -56,6 +56,12 @@ test('a whole foundation to be created', () => {
         + admins[roles/serviceusage.serviceUsageAdmin]
             grant of roles/serviceusage.serviceUsageAdmin to group:cloud-admins@example.com on
             organizations/123456789012
+
+    Roles gained (2):
+      admins[roles/resourcemanager.folderAdmin]: group:cloud-admins@example.com gains
+          roles/resourcemanager.folderAdmin on organizations/123456789012
+      admins[roles/serviceusage.serviceUsageAdmin]: group:cloud-admins@example.com gains
+          roles/serviceusage.serviceUsageAdmin on organizations/123456789012
 
     Plan: 14 to create, 0 to change, 0 to delete.
     Sent together: 2 steps in 1 request: add 2 members to the policy of organizations/123456789012 (2)
@@ -151,6 +157,9 @@ test('one step of every kind', () => {
       hint: set INFRA_EVENTLOG to a shared log
 
     1 warning
+
+    Deletions (1):
+      removed: delete project acme-old "Acme Old"
 
     Plan: 1 to create, 1 to change, 1 to move, 1 to undelete, 1 to delete, 1 to adopt, 1 to record in the log only; 1 already as declared, 1 to read, 1 held, 1 blocked, 1 not read, 1 skipped.
     Digest: 3f9a3f9a3f9a3f9a3f9a3f9a3f9a3f9a3f9a3f9a3f9a3f9a3f9a3f9a3f9a3f9a

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { diagnostic } from '../../../src/core/diagnostics.ts';
 import type { EngineEvent } from '../../../src/core/events.ts';
 import { progressLine } from '../../../src/views/human/progress.ts';
-import { duration } from '../../../src/views/human/words.ts';
+import { duration } from '../../../src/views/model/words.ts';
 import { appliedStep, planStep, reportOf, wordsOf } from '../support/plans.ts';
 
 const address = 'projects[acme-dns-prod]';

@@ -23,6 +23,7 @@ export const disk = defineKind({
   kind: 'disk',
   service: 'compute',
   noun: 'disk',
+  losesData: true,
   plural: 'disks',
   order: { inventory: 2, import: 5, delete: 2 },
   readyStatus: 'READY',

@@ -50,6 +50,7 @@ export const instance = defineKind({
   kind: 'instance',
   service: 'compute',
   noun: 'machine',
+  losesData: true,
   plural: 'machines',
   order: { inventory: 1, import: 6, delete: 1 },
   readyStatus: 'RUNNING',

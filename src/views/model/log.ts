@@ -2,22 +2,23 @@ import type { Diagnostic } from '../../core/diagnostics.ts';
 import type { ProviderFact } from '../../core/facts.ts';
 import { compareText, groupBy } from '../../core/graph.ts';
 import type { HistoryEntry, OwnedEntry, OwnedReport } from '../../core/reports.ts';
-import { block, count, escapeText, pad } from '../text.ts';
-import { diagnosticsSection, renderDiagnostics } from './diagnostics.ts';
-import { type HumanOptions, paint, section } from './style.ts';
+import { count, escapeText } from '../text.ts';
+import { type Entry, entry, list, type View, view } from './view.ts';
 import { targetWords } from './words.ts';
 
-export function renderHistory(entries: readonly HistoryEntry[], options: HumanOptions): string {
-  const width = entries.reduce((widest, { sequence }) => Math.max(widest, String(sequence ?? '-').length), 0);
-  return block(entries.flatMap((entry) => entryLines(entry, width, options)));
+export function historyView(
+  title: string | null,
+  rows: readonly HistoryEntry[],
+  diagnostics: readonly Diagnostic[],
+): View {
+  const sections = [{ layout: 'history', title: 'Rows', entries: rows.map(rowEntry) }] as const;
+  return view({ title: title && escapeText(title), sections, diagnostics });
 }
 
-function entryLines(entry: HistoryEntry, width: number, options: HumanOptions): readonly string[] {
-  const place = String(entry.sequence ?? '-').padStart(width);
-  const when = pad(escapeText(entry.recordedAt ?? '(no time)'), 24);
-  const who = entry.actor === null ? '' : paint(options, 'dim', `  by ${escapeText(entry.actor)}`);
-  const [what, ...details] = wordsOf(entry).map(escapeText);
-  return [`${place}  ${when}  ${what ?? ''}${who}`, ...details.map((detail) => `${' '.repeat(width + 28)}${detail}`)];
+function rowEntry(row: HistoryEntry): Entry {
+  const [what = '', ...details] = wordsOf(row).map(escapeText);
+  const text = row.actor === null ? what : `${what}  by ${escapeText(row.actor)}`;
+  return entry(escapeText(row.recordedAt ?? '(no time)'), { sign: String(row.sequence ?? '-'), text, details });
 }
 
 function wordsOf({ item }: HistoryEntry): readonly string[] {
@@ -62,26 +63,21 @@ function factVerb({ verb, outcome, forgotten, renamed_to, origin }: ProviderFact
   return outcome;
 }
 
-export function renderOwned(
-  { owned, target, at, tombstoned, diagnostics }: OwnedReport,
-  options: HumanOptions,
-): string {
+export function ownedView({ owned, target, at, tombstoned, diagnostics }: OwnedReport): View {
   const stacks = [...groupBy(owned, ({ stack }) => stack)].sort(([a], [b]) => compareText(a, b));
-  const lines = stacks.flatMap(([stack, entries]) =>
-    section(options, 'bold', `Stack ${escapeText(stack)}`, entries.map(ownedLines)),
-  );
+  const sections = stacks.map(([stack, items]) => list(`Stack ${escapeText(stack)}`, 'bold', items.map(ownedEntry)));
   const title = `Owned on ${targetWords(target)}${at === null ? '' : ` at ${escapeText(at)}`}`;
   const summary = `${count(owned.length, 'resource')} owned, ${tombstoned} deleted or given up.`;
-  return block([title, '', ...lines]) + diagnosticsSection(diagnostics, options) + block([summary]);
+  return view({ title, sections, diagnostics, summary });
 }
 
-function ownedLines(item: OwnedEntry): readonly string[] {
+function ownedEntry(item: OwnedEntry): Entry {
   const facts = [
     ...(item.resource_id === null ? [] : [item.resource_id]),
     ...(item.since === null ? [] : [`since ${item.since}`]),
     ...(item.protected ? ['protected'] : []),
   ];
-  return [`  ${escapeText(item.urn)}`, ...(facts.length === 0 ? [] : [`      ${escapeText(facts.join(', '))}`])];
+  return entry(escapeText(item.urn), { details: facts.length === 0 ? [] : [escapeText(facts.join(', '))] });
 }
 
 export interface VerifyReport {
@@ -97,11 +93,11 @@ export interface VerifyReport {
   readonly diagnostics: readonly Diagnostic[];
 }
 
-export function renderVerification(report: VerifyReport, options: HumanOptions): string {
+export function verificationView(report: VerifyReport): View {
   const { ok, rows, unsealed, head, diagnostics } = report;
   const verified = `${count(rows, 'row')}${sealWords(rows, unsealed)} Head: ${escapeText(head ?? 'none')}`;
   const verdict = rows === 0 ? 'The log is empty.' : verified;
-  return block(ok ? [verdict] : []) + renderDiagnostics(diagnostics, options);
+  return view({ diagnostics, summary: ok ? verdict : null });
 }
 
 function sealWords(rows: number, unsealed: number): string {

@@ -3,7 +3,7 @@ import type { FieldDiff, Leaf } from '../../core/comparison.ts';
 import type { Spelling } from '../../core/facts.ts';
 import { isJsonObject, type Json, type JsonObject, jsonEquals, memberOf } from '../../core/value.ts';
 import { count, escapeText } from '../text.ts';
-import { valueText } from './values.ts';
+import { fieldName, valueText } from './values.ts';
 
 /** `change`: `live → declared`. `drift`: `last applied → live`. `compare`: `declared x, live y`. */
 export type DiffStyle = 'change' | 'drift' | 'compare';
@@ -14,7 +14,7 @@ interface Differing {
   readonly leaves?: readonly Leaf[] | undefined;
 }
 
-type Difference = FieldDiff & Pick<Leaf, 'path'> & Partial<Pick<Leaf, 'changeable'>>;
+export type Difference = FieldDiff & Pick<Leaf, 'path'> & Partial<Pick<Leaf, 'changeable'>>;
 
 /** The provider's leaves for each field of the diff, else the field itself or the keys of its map. */
 export function differencesOf({ diff, leaves = [] }: Differing): readonly Difference[] {
@@ -30,14 +30,14 @@ export function diffTexts(differing: Differing, style: DiffStyle): readonly stri
     const doubt = style === 'change' && changeable === 'unknown' ? '  (Google may refuse this change)' : '';
     const [from, to] = style === 'change' ? [actual, desired] : [desired, actual];
     const lines = style === 'compare' ? [] : changedLines(from, to);
-    if (lines.length > 0) return [`${escapeText(path)}:${doubt}`, ...lines];
-    return [`${escapeText(path)}: ${sidesText(from, to, style)}${doubt}`];
+    if (lines.length > 0) return [`${fieldName(path)}:${doubt}`, ...lines];
+    return [`${fieldName(path)}: ${sidesText(from, to, style)}${doubt}`];
   });
 }
 
 export function spellingTexts(spellings: readonly Spelling[] = []): readonly string[] {
   return spellings.map(
-    ({ path, sent, answered }) => `${escapeText(path)}: Google spells ${valueText(sent)} as ${valueText(answered)}`,
+    ({ path, sent, answered }) => `${fieldName(path)}: Google spells ${valueText(sent)} as ${valueText(answered)}`,
   );
 }
 
@@ -46,7 +46,7 @@ export function spellingCount(items: readonly { readonly spellings?: readonly Sp
   return total === 0 ? [] : [`${count(total, 'learned spelling')} in use (-v lists them).`];
 }
 
-function sidesText(from: Json, to: Json, style: DiffStyle): string {
+export function sidesText(from: Json, to: Json, style: DiffStyle): string {
   const text = (value: Json, none: string) => (value === null ? none : valueText(value));
   if (style === 'compare') return `declared ${text(from, 'nothing')}, live ${text(to, 'nothing')}`;
   return `${text(from, '(not set)')} → ${text(to, '(removed)')}`;

@@ -1,7 +1,7 @@
 import type { ProviderFact } from '../../core/facts.ts';
 import type { Owned } from '../../core/fold.ts';
-import { block, escapeText } from '../text.ts';
-import { paint, type Style } from './style.ts';
+import { escapeText } from '../text.ts';
+import { type View, view } from './view.ts';
 import { targetWords } from './words.ts';
 
 export interface Forgotten {
@@ -17,16 +17,19 @@ export interface Forgotten {
   readonly command: string;
 }
 
-export function renderForget({ target, digest, owned, fact, head, command, already }: Forgotten, style: Style): string {
+export function forgetView({ target, digest, owned, fact, head, command, already }: Forgotten): View {
   const id = owned.resourceId === null ? '' : `, ${escapeText(owned.resourceId)}`;
   const owner = `${already ? 'was owned' : 'owned'} by stack ${escapeText(owned.stack)} on ${targetWords(target)}${id}`;
-  const lines = [paint(style, 'bold', escapeText(owned.urn)), `  ${owner}`, ''];
+  const summary = escapeText(owned.urn);
   if (fact === null) {
     const effect = 'Its ownership would be given up; the resource itself would not be touched.';
-    return block([...lines, effect, `Digest: ${digest}`, '', 'To do exactly this:', `  ${command}`]);
+    return view({
+      summary,
+      closing: [`  ${owner}`, '', effect, `Digest: ${digest}`, '', 'To do exactly this:', { command }],
+    });
   }
   const effect = already
     ? 'Its ownership was already given up under this digest; nothing was written.'
     : 'Its ownership was given up; the resource was not touched.';
-  return block([...lines, effect, `Log head: ${head ?? 'none'}`]);
+  return view({ summary, closing: [`  ${owner}`, '', effect, `Log head: ${head ?? 'none'}`] });
 }

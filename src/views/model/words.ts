@@ -1,7 +1,7 @@
 import type { Change, PlanStep } from '../../core/plan.ts';
 import type { Words } from '../../core/resource.ts';
 import { escapeText, truncate } from '../text.ts';
-import type { Ink } from './style.ts';
+import type { Ink } from './view.ts';
 
 /** A step's resource in words, and the fields that those words mention. */
 export interface Subject {

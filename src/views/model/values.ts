@@ -1,4 +1,5 @@
-import { isJsonObject, type Json } from '../../core/value.ts';
+import { SOURCES } from '../../core/secret-sources.ts';
+import { isJsonObject, type Json, objectOf } from '../../core/value.ts';
 import { escapeText } from '../text.ts';
 
 const BARE = /^[A-Za-z][\w./:@-]*$/;
@@ -27,5 +28,25 @@ export function fieldTexts(
 ): readonly string[] {
   return Object.entries(fields ?? {})
     .filter(([field, value]) => !mentioned.has(field) && value !== null)
-    .map(([field, value]) => `${escapeText(field)}: ${valueText(value)}`);
+    .flatMap(([field, value]) => (field === SOURCES ? sourceTexts(value) : `${fieldName(field)}: ${valueText(value)}`));
+}
+
+/** `desired` keeps the keys beside a step's `input` under `@`, apart from the resource's own fields. */
+export function isModifier(path: string): boolean {
+  return path.startsWith('@');
+}
+
+/** A field's path in the playbook's words. */
+export function fieldName(path: string): string {
+  if (!isModifier(path)) return escapeText(path);
+  const [, place] = /^@sources\[(.*)\]/.exec(path) ?? [];
+  if (place !== undefined) return escapeText(`the source of the secret in ${place}`);
+  return path === SOURCES ? 'the sources of its secrets' : escapeText(`the step's ${path.slice(1)}`);
+}
+
+function sourceTexts(sources: Json): readonly string[] {
+  return [sources].flat().map((source) => {
+    const { name, from = [] } = objectOf(source);
+    return `the secret in ${escapeText(String(name))} comes from ${[from].flat().map(valueText).join(', ')}`;
+  });
 }

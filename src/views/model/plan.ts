@@ -1,17 +1,15 @@
 import { faultOf, shortList } from '../../core/diagnostics.ts';
 import { reasonText } from '../../core/hold.ts';
 import { hasChanges, isHeldChange, isPending, type Plan, type PlanStep } from '../../core/plan.ts';
-import { block, count, escapeText, nonZero, truncate, wrap } from '../text.ts';
-import { diagnosticsSection } from './diagnostics.ts';
+import { count, escapeText, nonZero } from '../text.ts';
+import { stepDangers } from './dangers.ts';
 import { spellingCount } from './diff.ts';
-import { groupSteps } from './step-groups.ts';
-import { groupLines } from './step-layout.ts';
-import { stepText, stopsWorkloads } from './step-text.ts';
-import { type HumanOptions, paint } from './style.ts';
-import { undeclaredLines } from './undeclared.ts';
+import { stepEntry, stopsWorkloads } from './step.ts';
+import { undeclaredSection } from './undeclared.ts';
+import { type Detail, type Line, type View, view } from './view.ts';
 import { targetWords } from './words.ts';
 
-export interface PlanOptions extends HumanOptions {
+export interface PlanOptions extends Detail {
   /** The command that applies this plan, without ` --confirm <digest>`. */
   readonly applyCommand: string;
 }
@@ -40,20 +38,27 @@ const wordsOf = (plan: Plan) => WORDS[confirmingVerb(plan)];
 
 const MODES = { live: 'read live', offline: 'offline, nothing was read', mixed: 'partly read live' } as const;
 
-export function renderPlan(plan: Plan, options: PlanOptions): string {
-  const shown = plan.steps
+export function planView(plan: Plan, options: PlanOptions): View {
+  const entries = plan.steps
     .filter((step) => isShown(step, plan.command, options))
-    .map((step) => stepText(step, options));
-  const groups = groupSteps(shown).flatMap((group) => [...groupLines(group, options), '']);
-  return (
-    block([titleLine(plan), '', ...groups, ...undeclaredLines(plan, options)]) +
-    diagnosticsSection(plan.diagnostics, options) +
-    block([...summaryLines(plan, options), ...nextStepLines(plan, options)])
-  );
+    .map((step) => stepEntry(step, options));
+  return view({
+    title: titleLine(plan),
+    dangers: stepDangers(plan.steps, ({ change }) => (change === 'unknown' ? 'unless it is so already' : null)),
+    sections: [{ layout: 'steps', title: 'Steps', entries }, undeclaredSection(plan)],
+    diagnostics: plan.diagnostics,
+    summary: summaryLine(plan),
+    closing: [
+      ...batchLines(plan),
+      ...stoppingLines(plan),
+      ...spellingCount(plan.steps),
+      ...nextStepLines(plan, options),
+    ],
+  });
 }
 
 /** Unchanged steps are only counted, except by `adopt`, which lists every resource. */
-function isShown(step: PlanStep, verb: Plan['command'], options: HumanOptions): boolean {
+function isShown(step: PlanStep, verb: Plan['command'], options: Detail): boolean {
   if (options.verbose || step.diagnostics.some((item) => item.severity !== 'note')) return true;
   if (step.diagnostics.some(({ code }) => code === 'MOVED_BY_GOOGLE')) return true;
   if (step.change === 'read') return options.showReads;
@@ -74,7 +79,7 @@ function titleLine(plan: Plan): string {
   return parts.join(', ');
 }
 
-function summaryLines(plan: Plan, options: HumanOptions): readonly string[] {
+function summaryLine(plan: Plan): string {
   const { create, update, move, undelete, replace, adopt, none, read, held, blocked, unknown, skipped } = plan.summary;
   const recorded = plan.steps.filter((step) => step.change === 'none' && isPending(step)).length;
   const changes = [
@@ -93,33 +98,27 @@ function summaryLines(plan: Plan, options: HumanOptions): readonly string[] {
     skipped,
     'no longer declared': plan.undeclared.length,
   });
-  const text = `Plan: ${changes.join(', ')}${rest.length === 0 ? '' : `; ${rest.join(', ')}`}.`;
-  return [
-    paint(options, 'bold', text),
-    ...batchLines(plan, options),
-    ...stoppingLines(plan, options),
-    ...spellingCount(plan.steps),
-  ];
+  return `Plan: ${changes.join(', ')}${rest.length === 0 ? '' : `; ${rest.join(', ')}`}.`;
 }
 
-function stoppingLines(plan: Plan, options: HumanOptions): readonly string[] {
+function stoppingLines(plan: Plan): readonly Line[] {
   const stopping = plan.steps.filter((step) => isPending(step) && stopsWorkloads(step));
   if (stopping.length === 0) return [];
   const names = escapeText([...new Set(stopping.map(({ step }) => step))].join(', '));
-  return [paint(options, 'warning', `${count(stopping.length, 'step')} can stop running workloads: ${names}`)];
+  return [{ warning: `${count(stopping.length, 'step')} can stop running workloads: ${names}` }];
 }
 
-function batchLines(plan: Plan, options: HumanOptions): readonly string[] {
+function batchLines(plan: Plan): readonly Line[] {
   const shared = plan.batches.filter((batch) => batch.addresses.length > 1);
   if (shared.length === 0) return [];
   const steps = shared.reduce((sum, batch) => sum + batch.addresses.length, 0);
   const requests = shared.map((batch) => `${escapeText(batch.request)} (${batch.addresses.length})`).join('; ');
   const text = `Sent together: ${count(steps, 'step')} in ${count(shared.length, 'request')}: ${requests}`;
-  return options.verbose ? wrap(text, options.width) : [truncate(text, options.width)];
+  return [{ aside: text }];
 }
 
 /** The closing lines: the command that applies the plan, or why there is none. */
-function nextStepLines(plan: Plan, options: PlanOptions): readonly string[] {
+function nextStepLines(plan: Plan, options: PlanOptions): readonly Line[] {
   if (!hasChanges(plan) && plan.undeclared.length > 0)
     return ['An apply would leave the undeclared resources in place, and no step needs a change.'];
   if (!hasChanges(plan)) return [heldDestroyLine(plan) ?? wordsOf(plan).nothing(escapeText(playbookPaths(plan)))];
@@ -128,8 +127,8 @@ function nextStepLines(plan: Plan, options: PlanOptions): readonly string[] {
   if (!plan.steps.some(isPending)) return [digest, ...idleLines(plan)];
   const blocked =
     plan.summary.blocked > 0 ? ['Blocked steps and their dependants are left out; the rest can be applied.'] : [];
-  const command = `  ${options.applyCommand} --confirm ${plan.digest}`;
-  return [digest, ...blocked, '', `To ${confirmingVerb(plan)} exactly this:`, command];
+  const command = `${options.applyCommand} --confirm ${plan.digest}`;
+  return [digest, ...blocked, '', `To ${confirmingVerb(plan)} exactly this:`, { command }];
 }
 
 /** `destroy` skips held steps, so an empty plan does not mean that the stack owns nothing. */

@@ -1,7 +1,6 @@
 import type { RecoverEntry, RecoverReport, RecoverVerdict } from '../../core/reports.ts';
-import { block, count, escapeText, hanging, nonZero } from '../text.ts';
-import { diagnosticsSection } from './diagnostics.ts';
-import { type HumanOptions, type Ink, paint, section } from './style.ts';
+import { count, escapeText, nonZero } from '../text.ts';
+import { entry, list, type Section, type View, view } from './view.ts';
 import { targetWords } from './words.ts';
 
 function settledWords({ operation, happened }: RecoverEntry): string {
@@ -32,14 +31,10 @@ function isKept({ operation, happened }: RecoverEntry): boolean {
   return operation === 'delete' && happened === false;
 }
 
-export function renderRecovery(report: RecoverReport, options: HumanOptions): string {
+export function recoveryView(report: RecoverReport): View {
   const { resolved, unresolved, rolled_back, abandoned } = report;
   const kept = unresolved.filter(isKept);
-  const open = unresolved.filter((entry) => !isKept(entry));
-  const list = (title: string, ink: Ink, entries: readonly RecoverEntry[], words: (entry: RecoverEntry) => string) => {
-    const lines = entries.map((entry) => entryLines(entry, words(entry), options));
-    return section(options, ink, title, lines);
-  };
+  const open = unresolved.filter((item) => !isKept(item));
   const counts = [
     ...nonZero({
       settled: resolved.length,
@@ -49,26 +44,40 @@ export function renderRecovery(report: RecoverReport, options: HumanOptions): st
     }),
     ...(open.length === 0 ? [] : [`${count(open.length, 'request')} still open`]),
   ];
-  return (
-    block([
-      `Recovery on ${targetWords(report.target)}`,
-      '',
-      ...list('Settled', 'add', resolved, settledWords),
-      ...list('Rolled back', 'remove', rolled_back, () => 'undone'),
-      ...list('Abandoned', 'warning', abandoned, ({ verdict }) => LAST_SEEN[verdict]),
-      ...list('Kept', 'error', kept, () => 'not undone'),
-      ...list('Still open', 'error', open, ({ verdict }) => OPEN[verdict]),
-    ]) +
-    diagnosticsSection(report.diagnostics, options) +
-    block([paint(options, 'bold', `${counts.join(', ') || 'Nothing is open'}.`), `Log head: ${report.head ?? 'none'}`])
-  );
+  return view({
+    title: `Recovery on ${targetWords(report.target)}`,
+    sections: [
+      requestList('settled', resolved, settledWords),
+      requestList('rolled_back', rolled_back, () => 'undone'),
+      requestList('abandoned', abandoned, ({ verdict }) => LAST_SEEN[verdict]),
+      requestList('kept', kept, () => 'not undone'),
+      requestList('open', open, ({ verdict }) => OPEN[verdict]),
+    ],
+    diagnostics: report.diagnostics,
+    summary: `${counts.join(', ') || 'Nothing is open'}.`,
+    closing: [`Log head: ${report.head ?? 'none'}`],
+  });
 }
 
-function entryLines({ urn, address, resource_id, hint }: RecoverEntry, word: string, options: HumanOptions) {
-  const id = resource_id === null ? '' : ` (${escapeText(resource_id)})`;
-  return [
-    `  ${escapeText(address)}  ${escapeText(urn)}`,
-    ...hanging(`${word}${id}`, '      ', options.width),
-    ...(hint === null ? [] : hanging(escapeText(hint), '      ', options.width)),
-  ];
+const LISTS = {
+  settled: { title: 'Settled', ink: 'add', status: 'changes' },
+  rolled_back: { title: 'Rolled back', ink: 'remove', status: 'changes' },
+  abandoned: { title: 'Abandoned', ink: 'warning', status: 'doubtful' },
+  kept: { title: 'Kept', ink: 'error', status: 'failed' },
+  open: { title: 'Still open', ink: 'error', status: 'failed' },
+} as const;
+
+function requestList(
+  rule: keyof typeof LISTS,
+  requests: readonly RecoverEntry[],
+  words: (request: RecoverEntry) => string,
+): Section {
+  const { title, ink, status } = LISTS[rule];
+  const entries = requests.map((request) => {
+    const { urn, address, resource_id, hint } = request;
+    const id = resource_id === null ? '' : ` (${resource_id})`;
+    const remarks = [`${words(request)}${id}`, ...(hint === null ? [] : [hint])].map(escapeText);
+    return entry(escapeText(address), { text: escapeText(urn), status, rule, remarks });
+  });
+  return list(title, ink, entries);
 }

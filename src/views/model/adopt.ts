@@ -1,7 +1,6 @@
 import type { SourcePosition } from '../../core/diagnostics.ts';
 import type { Json } from '../../core/value.ts';
-import { block, escapeText } from '../text.ts';
-import { position } from './diagnostics.ts';
+import { escapeText, position } from '../text.ts';
 import { valueText } from './values.ts';
 
 interface Line {
@@ -13,14 +12,10 @@ interface Line {
 }
 
 /** Lists the playbook lines that differ from the adopted values. Empty if none does. */
-export function renderAcceptedLines(lines: readonly Line[]): string {
-  if (lines.length === 0) return '';
+export function acceptedTexts(lines: readonly Line[]): readonly string[] {
+  if (lines.length === 0) return [];
   const rows = lines.flatMap(({ address, field, source, declared, accepted }) => [
     `  ${position(source)}  ${escapeText(address)}: ${escapeText(field)} is ${valueText(accepted)} live, and ${valueText(declared)} here`,
   ]);
-  return block([
-    '',
-    'These lines of the playbook differ from the live values; an apply would change them back:',
-    ...rows,
-  ]);
+  return ['', 'These lines of the playbook differ from the live values; an apply would change them back:', ...rows];
 }

@@ -1,22 +1,10 @@
-import type { PlanStep, RecordKind, Verdict } from '../../core/plan.ts';
+import { isPending, type PlanStep, type RecordKind, type Verdict } from '../../core/plan.ts';
 import { shellCommand } from '../shell.ts';
 import { escapeText } from '../text.ts';
 import { diffTexts, spellingTexts } from './diff.ts';
-import type { HumanOptions, Ink } from './style.ts';
 import { fieldTexts } from './values.ts';
+import type { Detail, Status, StepEntry } from './view.ts';
 import { MARKS, subjectOf, verbOf } from './words.ts';
-
-/** One step of a plan, ready to be laid out. */
-export interface StepText {
-  readonly step: PlanStep;
-  readonly sign: string;
-  readonly ink: Ink;
-  /** The verb phrase: `create`, `held, would create`. */
-  readonly act: string;
-  readonly subject: string;
-  /** Fields and remarks, one escaped line each. */
-  readonly details: readonly string[];
-}
 
 const RECORDS: Readonly<Record<RecordKind, string>> = {
   own: 'record as owned by this stack',
@@ -34,11 +22,36 @@ const VERDICTS: Readonly<Record<Verdict, string | null>> = {
   unchecked: 'drift: unchecked, the resource could not be read',
 };
 
-export function stepText(step: PlanStep, options: HumanOptions): StepText {
+export function stepEntry(step: PlanStep, options: Detail): StepEntry {
   const { text: subject, mentioned } = subjectOf(step);
-  const details = [...fieldsOf(step, mentioned, options), ...remarksOf(step, options)];
   const { sign, ink } = MARKS[step.change];
-  return { step, sign, ink: step.held === null ? ink : 'dim', act: actOf(step), subject, details };
+  const act = actOf(step);
+  return {
+    name: escapeText(step.address),
+    text: `${act} ${subject}`,
+    sign,
+    ink: step.held === null ? ink : 'dim',
+    status: statusOf(step),
+    rule: step.held === null ? step.change : 'held',
+    details: [...fieldsOf(step, mentioned, options), ...remarksOf(step, options)],
+    remarks: [],
+    diagnostics: step.diagnostics,
+    source: step.source,
+    step,
+    act,
+    subject,
+  };
+}
+
+function statusOf(step: PlanStep): Status {
+  if (step.held !== null || step.change === 'skipped' || step.change === 'unknown') return 'skipped';
+  if (step.change === 'blocked') return 'failed';
+  return isPending(step) ? 'changes' : 'ok';
+}
+
+/** A delete needs no request if this plan deletes the container. */
+export function goesWithContainer({ change, reconcile, present, record }: PlanStep): boolean {
+  return change === 'none' && reconcile === null && present === 'unknown' && record === 'tombstone';
 }
 
 export function stopsWorkloads(step: PlanStep): boolean {
@@ -55,16 +68,16 @@ function actOf(step: PlanStep): string {
   return held === null ? base : `held, would ${base}`;
 }
 
-function unchangedWords({ present, record, reconcile }: PlanStep): string {
+function unchangedWords(step: PlanStep): string {
+  const { present, record, reconcile } = step;
   if (reconcile === 'adopt' && record === null) return present === false ? 'not there' : 'already owned as it is';
   const isDelete = reconcile === null;
   const recording = record === null ? '' : `, ${RECORDS[record]}`;
-  // A delete needs no request if this plan deletes the container.
-  if (isDelete && present === 'unknown' && record === 'tombstone') return `deleted with its container${recording}`;
+  if (goesWithContainer(step)) return `deleted with its container${recording}`;
   return `${isDelete || present === false ? 'already gone' : 'already as declared'}${recording}`;
 }
 
-function fieldsOf(step: PlanStep, mentioned: ReadonlySet<string>, options: HumanOptions): readonly string[] {
+function fieldsOf(step: PlanStep, mentioned: ReadonlySet<string>, options: Detail): readonly string[] {
   switch (step.change) {
     case 'create':
     case 'unknown':
@@ -91,7 +104,7 @@ function fieldsOf(step: PlanStep, mentioned: ReadonlySet<string>, options: Human
   }
 }
 
-function remarksOf(step: PlanStep, options: HumanOptions): readonly string[] {
+function remarksOf(step: PlanStep, options: Detail): readonly string[] {
   const remarks: (string | null)[] = [
     step.held === null ? null : `held: ${escapeText(step.held)}`,
     presenceRemark(step),

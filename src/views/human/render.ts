@@ -1,0 +1,43 @@
+import { type Danger, dangerGroups } from '../model/danger-kinds.ts';
+import { entryHead, type Line, type View } from '../model/view.ts';
+import { block, hanging, truncate, wrap } from '../text.ts';
+import { renderDiagnostics } from './diagnostics.ts';
+import { sectionLines } from './sections.ts';
+import { type HumanOptions, paint } from './style.ts';
+
+/** A terminal shows the end of a long output, so the dangers stand next to the summary. */
+export function renderText(view: View, options: HumanOptions): string {
+  const ending = [
+    ...(view.summary === null ? [] : [paint(options, 'bold', view.summary)]),
+    ...view.closing.flatMap((line) => closingLines(line, options)),
+  ];
+  const paragraphs = [
+    block(view.title === null ? [] : [view.title]),
+    ...view.sections.map((section) => block(sectionLines(section, options))),
+    renderDiagnostics(view.diagnostics, options),
+    block(dangerLines(view.dangers, options)),
+    block(ending),
+  ];
+  return paragraphs.filter((text) => text !== '').join('\n');
+}
+
+const PLAIN_DANGERS_LISTED = 10;
+
+function dangerLines(dangers: readonly Danger[], options: HumanOptions): readonly string[] {
+  return dangerGroups(dangers).flatMap(({ title, isPlain, members }) => {
+    const heading = paint(options, 'warning', `${title} (${members.length}):`);
+    if (isPlain && !options.verbose && members.length > PLAIN_DANGERS_LISTED) return `${heading} see above`;
+    const lines = members.flatMap((danger) => {
+      const [first = '', ...rest] = hanging(entryHead(danger), '      ', options.width);
+      return [`  ${first.trimStart()}`, ...rest];
+    });
+    return [heading, ...lines];
+  });
+}
+
+function closingLines(line: Line, options: HumanOptions): readonly string[] {
+  if (typeof line === 'string') return [line];
+  if ('command' in line) return [`  ${line.command}`];
+  if ('warning' in line) return [paint(options, 'warning', line.warning)];
+  return options.verbose ? wrap(line.aside, options.width) : [truncate(line.aside, options.width)];
+}

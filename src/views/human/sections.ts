@@ -1,0 +1,114 @@
+import type { Entry, EntrySection, Section } from '../model/view.ts';
+import { alignColumns, columnWidth, displayWidth, hanging, pad } from '../text.ts';
+import { stepDiagnostics } from './diagnostics.ts';
+import { groupSteps } from './step-groups.ts';
+import { groupLines } from './step-layout.ts';
+import { type HumanOptions, paint } from './style.ts';
+
+const INDENT = '      ';
+
+export function sectionLines(section: Section, options: HumanOptions): readonly string[] {
+  const note = section.note === undefined ? [] : [section.note];
+  return [...headingLines(section, options), ...entryLines(section, options), ...note];
+}
+
+function headingLines(section: Section, options: HumanOptions): readonly string[] {
+  const counted = `${section.title} (${section.entries.length})`;
+  switch (section.layout) {
+    case 'list':
+      return [paint(options, section.ink ?? 'bold', counted)];
+    case 'names':
+    case 'outcomes':
+      return [paint(options, section.ink ?? 'bold', `${counted}:`)];
+    case 'table':
+      return [paint(options, 'bold', section.title.toUpperCase())];
+    default:
+      return [];
+  }
+}
+
+/** A section's entries, in a font of fixed width. */
+export function entryLines(section: Section, options: HumanOptions): readonly string[] {
+  switch (section.layout) {
+    case 'steps':
+      return groupSteps(section.entries)
+        .flatMap((group) => ['', ...groupLines(group, options)])
+        .slice(1);
+    case 'list':
+    case 'names':
+      return section.entries.flatMap((item) => [
+        `  ${item.name}${item.text === '' ? '' : (section.separator ?? '  ')}${item.text}`,
+        ...bodyLines(item, INDENT, options),
+      ]);
+    case 'outcomes':
+      return outcomeLines(section.entries, options);
+    case 'checks':
+      return section.entries.flatMap((item) => checkLines(item, options));
+    case 'history':
+      return historyLines(section.entries, options);
+    case 'table':
+      return tableLines(section, options);
+    case 'verbatim':
+      return section.entries.flatMap(({ details }) => details);
+  }
+}
+
+function bodyLines(item: Entry, indent: string, options: HumanOptions): readonly string[] {
+  return [
+    ...item.details.map((detail) => `${indent}${detail}`),
+    ...item.remarks.flatMap((remark) => hanging(remark, indent, options.width)),
+    ...stepDiagnostics({ address: item.name, source: item.source }, item.diagnostics, indent, options),
+  ];
+}
+
+/** Finished steps beyond this limit are only counted. Unfinished steps are always listed. */
+const DONE_LISTED = 50;
+const ADDRESS_COLUMN = 32;
+
+function outcomeLines(entries: readonly Entry[], options: HumanOptions): readonly string[] {
+  const listed = entries.filter(({ status }, index) => options.verbose || status !== 'changes' || index < DONE_LISTED);
+  const names = listed.map(({ name }) => name);
+  const column = columnWidth(names, ADDRESS_COLUMN);
+  const lines = listed.flatMap((item) => {
+    const sign = `  ${paint(options, item.ink, item.sign)}`;
+    const words = `${pad(item.name, column)}  ${item.text}`;
+    const fits = displayWidth(`    ${words}`) <= options.width;
+    const head = fits ? [`${sign} ${words}`] : [`${sign} ${item.name}`, ...hanging(item.text, INDENT, options.width)];
+    return [...head, ...bodyLines(item, INDENT, options)];
+  });
+  const hidden = entries.length - listed.length;
+  return hidden === 0 ? lines : [...lines, `  … and ${hidden} more (-v lists them all)`];
+}
+
+const STATUS_COLUMN = 8;
+
+function checkLines(item: Entry, options: HumanOptions): readonly string[] {
+  const status = paint(options, item.ink, pad(item.sign, STATUS_COLUMN));
+  return [`${status}${item.name}`, ...bodyLines(item, ' '.repeat(STATUS_COLUMN), options)];
+}
+
+const TIME_COLUMN = 24;
+
+/** A row's sign is its sequence number, and its name is its time. */
+function historyLines(entries: readonly Entry[], options: HumanOptions): readonly string[] {
+  const width = entries.reduce((widest, { sign }) => Math.max(widest, sign.length), 0);
+  const indent = ' '.repeat(width + TIME_COLUMN + 4);
+  return entries.flatMap((item) => [
+    `${item.sign.padStart(width)}  ${pad(item.name, TIME_COLUMN)}  ${item.text}`,
+    ...bodyLines(item, indent, options),
+  ]);
+}
+
+/** A longer cell does not widen its column. */
+const WIDEST_CELL = 64;
+
+/** The cell that equals an entry's sign gets its ink. */
+function tableLines({ columns = [], entries }: EntrySection, options: HumanOptions): readonly string[] {
+  const rows = [columns.map((column) => column.toUpperCase()), ...entries.map((item) => [item.name, ...item.details])];
+  return alignColumns(rows, WIDEST_CELL).map((cells, index) => {
+    const item = entries[index - 1];
+    const inked = (cell: string) =>
+      item?.sign && cell.trimEnd() === item.sign ? paint(options, item.ink, cell) : cell;
+    return `  ${cells.map(inked).join('  ')}`;
+  });
+}

@@ -1,0 +1,186 @@
+import { type Diagnostic, isError, shortList } from '../../core/diagnostics.ts';
+import { groupBy } from '../../core/graph.ts';
+import { diagnosticKey, sortDiagnostics } from '../human/diagnostics.ts';
+import { entryLines } from '../human/sections.ts';
+import { type Danger, dangerGroups } from '../model/danger-kinds.ts';
+import {
+  type Entry,
+  type EntrySection,
+  entryHead,
+  type Line,
+  lineText,
+  type Section,
+  type View,
+} from '../model/view.ts';
+import { position, truncate } from '../text.ts';
+import { code, plain, preformatted } from './escape.ts';
+import { joinWithinLimit, type Part } from './fit.ts';
+
+const PRIORITY = { verdict: 0, deletionsAndGrants: 1, problems: 2, entries: 3, remarks: 4 } as const;
+/** In a shortened report, a text has at most this many columns, and an entry this many details. */
+const CLIPPED_WIDTH = 300;
+const CLIPPED_DETAILS = 12;
+/** A longer table is folded. */
+const OPEN_ROWS = 20;
+
+type Clip = (text: string) => string;
+const whole: Clip = (text) => text;
+const clipped: Clip = (text) => truncate(text, CLIPPED_WIDTH);
+const joined = (lines: readonly string[]) => lines.join('\n');
+
+/** The verdict and the dangers first, the details folded. */
+export function renderMarkdown(view: View, { command }: { readonly command: string }): string {
+  const stepErrors = view.sections.flatMap(({ entries }) =>
+    entries.flatMap((item) => item.diagnostics.filter(isError)),
+  );
+  const errors = [...view.diagnostics.filter(isError), ...stepErrors];
+  const remarks = view.diagnostics.filter((item) => !isError(item));
+  return joinWithinLimit([
+    prose('Title', PRIORITY.verdict, (clip) => headLines(view, command, clip)),
+    ...dangerParts(view.dangers),
+    prose('Errors', PRIORITY.problems, (clip) => diagnosticItems(errors, clip)),
+    ...view.sections.map(sectionPart),
+    prose('Warnings', PRIORITY.remarks, (clip) => diagnosticItems(remarks, clip)),
+    closingPart(view.closing.filter((line) => line !== '')),
+  ]);
+}
+
+function prose(name: string, priority: number, linesOf: (clip: Clip) => readonly string[]): Part {
+  return { name, priority, lines: linesOf(whole), shorter: () => [linesOf(clipped)], frame: joined };
+}
+
+function headLines({ headline, title, summary }: View, command: string, clip: Clip): readonly string[] {
+  const spans = headline ?? [title ?? { code: `infra ${command}` }];
+  const heading = spans.map((span) => (typeof span === 'string' ? plain(clip(span)) : code(clip(span.code))));
+  return [
+    `### ${heading.join('')}`,
+    ...(headline === null || title === null ? [] : ['', plain(clip(title))]),
+    ...(summary === null ? [] : ['', plain(clip(summary).trim())]),
+  ];
+}
+
+function closingPart(lines: readonly Line[]): Part {
+  const paragraph = (line: Line, clip: Clip) =>
+    typeof line === 'object' && 'command' in line
+      ? `<pre>${preformatted(line.command)}</pre>\n`
+      : `${plain(clip(lineText(line).trim()))}\n`;
+  return {
+    name: 'Next steps',
+    priority: PRIORITY.verdict,
+    lines: lines.map((line) => paragraph(line, whole)),
+    // Half a command must not be copied, so a very long one is left out.
+    shorter: () => [
+      lines
+        .slice(0, CLIPPED_DETAILS)
+        .map((line) => paragraph(line, clipped))
+        .filter(({ length }) => length < CLIPPED_WIDTH * CLIPPED_DETAILS),
+    ],
+    frame: joined,
+  };
+}
+
+function dangerParts(dangers: readonly Danger[]): readonly Part[] {
+  return dangerGroups(dangers).map(({ title, isKept, members }) => ({
+    name: title,
+    priority: isKept ? PRIORITY.deletionsAndGrants : PRIORITY.problems,
+    lines: members.map((danger) => preformatted(entryHead(danger))),
+    shorter: () => [
+      members.map(({ text, parts }) =>
+        preformatted(parts.every((part) => text.includes(part)) ? text : parts.join(' ')),
+      ),
+      tree(members.map(({ parts }) => parts.map(clipped))).map(preformatted),
+    ],
+    frame: (lines) => `#### ⚠️ ${title} (${members.length})\n\n<pre>\n${joined(lines)}\n</pre>`,
+  }));
+}
+
+/** Names a part that rows share once, with the rest of those rows indented below it. */
+function tree(rows: readonly (readonly string[])[]): readonly string[] {
+  const splittable = rows.filter(({ length }) => length > 1);
+  const leaves = rows.filter(({ length }) => length <= 1).flat();
+  const groupings = (splittable[0] ?? []).map((_, at) => ({ at, groups: groupBy(splittable, (row) => row[at] ?? '') }));
+  const [fewest] = groupings.sort((a, b) => a.groups.size - b.groups.size);
+  if (fewest === undefined) return leaves;
+  const branches = [...fewest.groups].flatMap(([shared, group]) => {
+    if (group.length === 1) return group.flat().join(' ');
+    return [shared, ...tree(group.map((row) => row.toSpliced(fewest.at, 1))).map((line) => ` ${line}`)];
+  });
+  return [...branches, ...leaves];
+}
+
+function sectionPart(section: Section): Part {
+  const name = plain(clipped(section.title));
+  const isTable = section.layout === 'list' || section.layout === 'names' || section.layout === 'table';
+  const body = isTable ? tableBody(section) : listingBody(section);
+  const hasFailures = section.entries.some(({ status }) => status === 'failed');
+  const isFolded = section.layout === 'steps' || section.entries.length > OPEN_ROWS;
+  const title = `${name} (${section.entries.length})`;
+  const note = section.note === undefined ? '' : `\n\n${plain(section.note)}`;
+  return {
+    ...body,
+    name,
+    priority: hasFailures && section.layout !== 'steps' ? PRIORITY.problems : PRIORITY.entries,
+    frame: (lines) =>
+      isFolded
+        ? `<details>\n<summary>${title}</summary>\n\n${body.frame(lines)}${note}\n\n</details>`
+        : `#### ${title}\n\n${body.frame(lines)}${note}`,
+  };
+}
+
+type Body = Pick<Part, 'lines' | 'shorter' | 'frame'>;
+
+/** Laid out as on a terminal, with every entry listed. */
+function listingBody(section: Section): Body {
+  const linesOf = (shown: Section) => entryLines(shown, { color: false, width: 160, verbose: true, showReads: true });
+  const heads = (words: (item: Entry) => string) => section.entries.map((item) => `${item.sign} ${words(item)}`);
+  const forms = () => [linesOf(withFewDetails(section)), heads(entryHead), heads(({ name }) => name)];
+  return {
+    lines: linesOf(section).map(preformatted),
+    shorter: () => forms().map((lines) => lines.map((line) => preformatted(clipped(line)))),
+    frame: (lines) => `<pre${section.layout === 'steps' ? ' lang="diff"' : ''}>\n${joined(lines)}\n</pre>`,
+  };
+}
+
+function withFewDetails<Shown extends Section>(section: Shown): Shown {
+  const entries = section.entries.map((item) => {
+    const hidden = item.details.length - CLIPPED_DETAILS;
+    const more = hidden > 0 ? [`… and ${hidden} more`] : [];
+    return { ...item, details: [...item.details.slice(0, CLIPPED_DETAILS).map(clipped), ...more] };
+  });
+  return { ...section, entries };
+}
+
+function tableBody(section: EntrySection): Body {
+  const { columns = ['Resource', 'Details'] } = section;
+  const row = (cells: readonly string[]) => `| ${cells.join(' | ')} |`;
+  const cellsOf = ({ text, details, remarks }: Entry) =>
+    section.layout === 'table'
+      ? details.map(code)
+      : [[code(text), ...details.map(code), ...remarks.map(plain)].filter(Boolean).join('<br>')];
+  const rowsOf = ({ entries }: EntrySection) => entries.map((item) => row([code(item.name), ...cellsOf(item)]));
+  return {
+    lines: rowsOf(section),
+    shorter: () => [rowsOf(withFewDetails(section)), section.entries.map(({ name }) => row([code(clipped(name))]))],
+    frame: (lines) => joined([row(columns), row(columns.map(() => '---')), ...lines]),
+  };
+}
+
+const MARKS = { error: '❌', warning: '⚠️', note: 'ℹ️' } as const;
+
+function diagnosticItems(diagnostics: readonly Diagnostic[], clip: Clip): readonly string[] {
+  return [...groupBy(sortDiagnostics(diagnostics), diagnosticKey).values()].flatMap((repeats) => {
+    const [item] = repeats;
+    if (item === undefined) return [];
+    const places = repeats.flatMap(({ source, address, urn }) => [source && position(source), address ?? urn]);
+    const named = shortList([...new Set(places.filter((place) => place !== null))]);
+    const pieces = [
+      `- ${MARKS[item.severity]} <code>${preformatted(item.code)}</code> ${plain(item.summary)}`,
+      named && ` at ${code(clip(named))}`,
+      item.detail && `: ${plain(clip(item.detail))}`,
+      item.operation && `<br>Operation: ${code(clip(item.operation))}`,
+      item.hint && `<br>Hint: ${code(clip(item.hint))}`,
+      item.retryable && '<br>It may work when tried again.',
+    ];
+    return pieces.filter(Boolean).join('');
+  });
+}

@@ -1,0 +1,156 @@
+import type { AppliedStep, ApplyReport, Outcome } from '../../core/plan.ts';
+import { isJsonObject } from '../../core/value.ts';
+import { count, escapeText, nonZero } from '../text.ts';
+import { stepDangers } from './dangers.ts';
+import { doneWords, isAbsentAdoption, isNotStarted, type OutcomeClass, outcomeClass } from './outcome.ts';
+import { type PlanOptions, playbookPaths } from './plan.ts';
+import { undeclaredSection } from './undeclared.ts';
+import {
+  type Detail,
+  type Entry,
+  entry,
+  type Ink,
+  type Line,
+  type Section,
+  type Status,
+  type View,
+  view,
+} from './view.ts';
+import { duration, MARKS, subjectOf, targetWords } from './words.ts';
+
+const INKS: Readonly<Record<OutcomeClass, Ink>> = { done: 'add', idle: 'dim', undone: 'error', open: 'warning' };
+
+interface ApplyOptions extends PlanOptions {
+  /** `infra recover` with the flags of this run. */
+  readonly recoverCommand: string;
+}
+
+export function applyView(report: ApplyReport, options: ApplyOptions): View {
+  const title = `${TITLES[report.command]} ${playbookPaths(report)} on ${targetWords(report.target)}`;
+  const steps = report.steps.map(withKnownValues);
+  const section = (heading: string, wanted: OutcomeClass): Section => ({
+    layout: 'outcomes',
+    title: heading,
+    entries: steps.filter((step) => outcomeClass(step) === wanted).map((step) => outcomeEntry(step, options)),
+  });
+  const doubtOf = (step: AppliedStep) => (statusOf(step) === 'failed' ? doneWords(step) : null);
+  return view({
+    title: escapeText(`${title}, execution ${report.execution_id}`),
+    dangers: stepDangers(steps.filter(mayHaveHappened), doubtOf),
+    sections: [
+      section('Done', 'done'),
+      section('Not done', 'undone'),
+      section('Uncertain or still running', 'open'),
+      ...(options.verbose ? [section('Unchanged', 'idle')] : []),
+      undeclaredSection(report),
+    ],
+    diagnostics: report.diagnostics,
+    summary: resultLine(report),
+    closing: [
+      ...(report.head === null ? [] : [`Log head: ${escapeText(report.head)}`]),
+      ...continuation(report, options),
+    ],
+  });
+}
+
+/** A replacement that failed may have deleted the old resource. */
+function mayHaveHappened(step: AppliedStep): boolean {
+  const kind = outcomeClass(step);
+  if (kind === 'idle') return step.change === 'none';
+  return kind !== 'undone' || (step.change === 'replace' && step.outcome === 'failed');
+}
+
+const TITLES = { plan: 'Apply of', apply: 'Apply of', adopt: 'Adoption of', destroy: 'Destruction of' } as const;
+
+function outcomeEntry(step: AppliedStep, { verbose }: Detail): Entry {
+  const kind = outcomeClass(step);
+  const took = step.duration_ms > 0 ? `, ${duration(step.duration_ms)}` : '';
+  return entry(escapeText(step.address), {
+    text: `${doneWords(step)}: ${subjectOf(step).text}${took}`,
+    sign: signOf(step),
+    ink: INKS[kind],
+    status: statusOf(step),
+    rule: step.outcome,
+    details: reasonLines(step),
+    diagnostics: step.diagnostics.filter(
+      (item) => verbose || item.severity !== 'note' || (kind !== 'done' && item.code !== 'NOT_VISIBLE'),
+    ),
+    source: step.source,
+  });
+}
+
+const STATUSES: Readonly<Record<OutcomeClass, Status>> = {
+  done: 'changes',
+  idle: 'ok',
+  undone: 'failed',
+  open: 'failed',
+};
+
+function statusOf(step: AppliedStep): Status {
+  const isLeftOut = step.outcome === 'held' || step.outcome === 'skipped' || isAbsentAdoption(step);
+  return isLeftOut ? 'skipped' : STATUSES[outcomeClass(step)];
+}
+
+/** Takes the fields that the plan did not know from the step's fact. */
+function withKnownValues(step: AppliedStep): AppliedStep {
+  const recorded = step.provider_fact?.desired;
+  if (step.unknown.length === 0 || !isJsonObject(recorded)) return step;
+  const known = Object.entries(recorded).filter(([field]) => step.unknown.includes(field));
+  return { ...step, desired: { ...step.desired, ...Object.fromEntries(known) } };
+}
+
+function signOf(step: AppliedStep): string {
+  if (step.outcome === 'failed' || step.outcome === 'refused' || step.outcome === 'blocked') return '!';
+  return step.outcome === 'uncertain' || step.outcome === 'pending' ? '?' : MARKS[step.change].sign;
+}
+
+function reasonLines(step: AppliedStep): readonly string[] {
+  const held = step.outcome === 'held' && step.held !== null ? [`held: ${escapeText(step.held)}`] : [];
+  const isMentioned = step.diagnostics.some((item) => item.operation === step.operation);
+  const running = outcomeClass(step) === 'open' && step.operation !== null && !isMentioned;
+  return running ? [...held, `operation: ${escapeText(step.operation ?? '')}`] : held;
+}
+
+function resultLine({ steps, summary, undeclared }: ApplyReport): string {
+  const absent = steps.filter(isAbsentAdoption).length;
+  const notStarted = steps.filter(isNotStarted).length;
+  const counts = nonZero({
+    changed: summary.changed,
+    deleted: summary.deleted,
+    adopted: summary.adopted,
+    'already as declared': summary.noop,
+    'already gone': summary.absent - absent,
+    read: summary.read,
+    held: summary.held,
+    blocked: summary.blocked,
+    failed: summary.failed,
+    refused: summary.refused,
+    'rolled back': summary.rolled_back,
+    'still running': summary.pending,
+    uncertain: summary.uncertain,
+    'not started': notStarted,
+    skipped: summary.skipped - notStarted,
+    'not there': absent,
+    'no longer declared': undeclared.length,
+  });
+  return `Result: ${counts.join(', ') || 'nothing to do'}.`;
+}
+
+/** Confirming the same digest again retries these. Other outcomes need a new plan. */
+const RESUMABLE: ReadonlySet<Outcome> = new Set<Outcome>(['failed', 'rolled_back', 'pending', 'uncertain']);
+
+function continuation({ steps, summary, digest }: ApplyReport, options: ApplyOptions): readonly Line[] {
+  if (steps.some((step) => RESUMABLE.has(step.outcome) || isNotStarted(step))) {
+    const recovery = `The next run first reads the cloud to settle uncertain requests; \`${options.recoverCommand}\` does only that.`;
+    const uncertain = summary.uncertain > 0 ? [recovery] : [];
+    if (digest === null) return uncertain;
+    const command = `${options.applyCommand} --confirm ${digest}`;
+    return ['', ...uncertain, 'To go on with the remaining steps, if nothing else has changed:', { command }];
+  }
+  if (summary.blocked > 0 || summary.refused > 0)
+    return [
+      '',
+      'The remaining steps were refused or are blocked. Fix the cause, plan again, and confirm the new digest.',
+    ];
+  return summary.held === 0 ? [] : [`${count(summary.held, 'step')} held: an apply leaves held steps alone.`];
+}

@@ -1,0 +1,81 @@
+import { groupBy } from '../../core/graph.ts';
+import type { Verdict } from '../../core/plan.ts';
+import { type DriftEntry, type DriftReport, hasDrift } from '../../core/reports.ts';
+import { count, escapeText, nonZero } from '../text.ts';
+import { driftDangers } from './dangers.ts';
+import { diffTexts, spellingCount, spellingTexts } from './diff.ts';
+import { undeclaredSection } from './undeclared.ts';
+import { type Detail, type Entry, entry, type Ink, list, type Status, type View, view } from './view.ts';
+import { targetWords } from './words.ts';
+
+type Group = Verdict | 'ignored';
+
+/** Most urgent first. */
+const GROUPS: readonly (readonly [Group, string, Ink])[] = [
+  ['missing', 'Missing: owned, but gone', 'remove'],
+  ['modified', 'Modified: last applied → live', 'change'],
+  ['unchecked', 'Unchecked: could not be read', 'warning'],
+  ['untracked', 'Untracked: declared and live, but not owned', 'change'],
+  ['not_managed', 'Not managed: declared, neither live nor owned', 'info'],
+  ['ignored', 'Ignored', 'dim'],
+  ['in_sync', 'In sync', 'add'],
+];
+
+export function driftView(report: DriftReport, { verbose }: Detail): View {
+  const groups = groupBy(report.resources, groupOf);
+  const lists = GROUPS.filter(([group]) => verbose || group !== 'in_sync').map(([group, title, ink]) =>
+    list(title, ink, groups.get(group)?.map((item) => resourceEntry(item, report, verbose)) ?? []),
+  );
+  const stack = report.stack === null ? null : escapeText(report.stack);
+  const verdict = hasDrift(report) ? 'Drift' : 'No drift';
+  const { unchecked } = report.summary;
+  const isEmpty = report.resources.length === 0;
+  return view({
+    title: `Drift${stack === null ? '' : ` of stack ${stack}`} on ${targetWords(report.target)}`,
+    headline: stack === null ? [verdict] : [`${verdict} in stack `, { code: stack }],
+    dangers: driftDangers(report.resources),
+    sections: [...lists, undeclaredSection(report)],
+    diagnostics: report.diagnostics,
+    summary: isEmpty ? 'Nothing is owned here, so there is nothing to compare.' : `${verdict}: ${driftCounts(report)}.`,
+    closing: [
+      ...(unchecked === 0 ? [] : [`${count(unchecked, 'resource')} could not be checked.`]),
+      ...spellingCount(report.resources),
+    ],
+  });
+}
+
+function groupOf({ ignored, drift }: DriftEntry): Group {
+  return ignored === null ? drift : 'ignored';
+}
+
+const HARMLESS: Partial<Readonly<Record<Group, Status>>> = { in_sync: 'ok', ignored: 'skipped' };
+
+function resourceEntry(item: DriftEntry, report: DriftReport, verbose: boolean): Entry {
+  const restorable = item.purge_time === null ? [] : [`deleted; it can be restored until ${item.purge_time}`];
+  return entry(escapeText(item.urn), {
+    text: report.stack === null ? `(stack ${escapeText(item.stack)})` : '',
+    status: HARMLESS[groupOf(item)] ?? 'deviates',
+    rule: groupOf(item),
+    details: [...diffTexts(item, 'drift'), ...(verbose ? spellingTexts(item.spellings) : [])],
+    remarks: [...(item.why === null ? [] : [item.why]), ...restorable, ...ignoredTexts(item)].map(escapeText),
+    source: item.source ?? null,
+  });
+}
+
+function ignoredTexts({ drift, ignored, ignored_fields }: DriftEntry): readonly string[] {
+  if (ignored !== null) return [`${drift}: ${ignored}`];
+  return Object.entries(ignored_fields).map(([field, reason]) => `${field} is ignored: ${reason}`);
+}
+
+/** `2 in sync, 1 missing`. */
+function driftCounts({ summary, undeclared, resources }: DriftReport): string {
+  const withDropped = resources.filter(({ dropped = [] }) => dropped.length > 0).length;
+  const { in_sync, missing, modified, untracked, not_managed, unchecked, ignored } = summary;
+  const verdicts = { 'in sync': in_sync, missing, modified, untracked, 'not managed': not_managed, unchecked };
+  return nonZero({
+    ...verdicts,
+    ignored,
+    'no longer declared': undeclared.length,
+    'with dropped fields': withDropped,
+  }).join(', ');
+}

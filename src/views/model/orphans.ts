@@ -1,0 +1,85 @@
+import { hasErrors, isError } from '../../core/diagnostics.ts';
+import type { OrphanEntry, OrphansReport, UncoveredGrant } from '../../core/reports.ts';
+import { count, escapeText } from '../text.ts';
+import { valueText } from './values.ts';
+import { type Entry, entry, type Line, list, type View, view } from './view.ts';
+import { targetWords } from './words.ts';
+
+/** The playbook that `--plan-destroy` wrote. */
+export interface WrittenRemoval {
+  readonly file: string;
+  readonly command: string;
+  readonly steps: number;
+  readonly kept: readonly { readonly urn: string; readonly why: string }[];
+}
+
+export function orphansView(report: OrphansReport, removal: WrittenRemoval | null): View {
+  const { orphans, conflicts, aliases, grants, diagnostics } = report;
+  const stack = escapeText(report.stack);
+  return view({
+    title: `Orphans of stack ${stack} on ${targetWords(report.target)}`,
+    headline: [
+      orphans.length === 0 ? orphanCount(report) : `Orphans (${orphans.length})`,
+      ' in stack ',
+      { code: stack },
+    ],
+    sections: [
+      list('Owned, and declared by no playbook', 'bold', orphans.map(orphanEntry)),
+      { ...list('Claimed by several stacks', 'bold', conflicts.map(conflictEntry)), separator: ': ' },
+      list('One resource under several names', 'bold', aliases.map(aliasEntry)),
+      { ...list('Grants that the log does not record', 'bold', grants.map(grantEntry)), separator: ': ' },
+    ],
+    diagnostics,
+    summary: summaryLine(report),
+    closing: removal === null ? [] : removalLines(removal),
+  });
+}
+
+function orphanEntry(orphan: OrphanEntry): Entry {
+  const since = orphan.since === null ? [] : [`since ${orphan.since}`];
+  const facts = [...since, `execution ${orphan.last_execution_id}`, ...(orphan.protected ? ['protected'] : [])];
+  return entry(escapeText(orphan.urn), { status: 'deviates', rule: 'orphan', details: [escapeText(facts.join(', '))] });
+}
+
+function conflictEntry({ urn, stacks }: OrphansReport['conflicts'][number]): Entry {
+  return entry(escapeText(urn), { status: 'doubtful', rule: 'several-stacks', text: escapeText(stacks.join(', ')) });
+}
+
+function aliasEntry({ resource_id, urns }: OrphansReport['aliases'][number]): Entry {
+  return entry(escapeText(resource_id), { status: 'doubtful', rule: 'several-names', details: urns.map(escapeText) });
+}
+
+function grantEntry({ resource, role, member, condition }: UncoveredGrant): Entry {
+  const when = condition === null ? '' : `, when ${valueText(condition)}`;
+  const text = `${escapeText(role)} to ${escapeText(member)}${when}`;
+  return entry(escapeText(resource), { status: 'deviates', rule: 'unrecorded-grant', text });
+}
+
+function summaryLine({ orphans, conflicts, grants, diagnostics }: OrphansReport): string {
+  const counts = [
+    orphanCount({ orphans, diagnostics }),
+    ...(conflicts.length === 0 ? [] : [count(conflicts.length, 'conflict')]),
+    ...(grants.length === 0 ? [] : [`${count(grants.length, 'grant')} that the log does not record`]),
+    // A scope that could not be read may have more.
+    ...(hasErrors(diagnostics) ? [`${diagnostics.filter(isError).length} unchecked`] : []),
+  ];
+  const protectedOnes = orphans.filter((orphan) => orphan.protected).length;
+  const kept = protectedOnes === 0 ? '' : `; ${protectedOnes} protected`;
+  return `${counts.join(', ')}${kept}.`;
+}
+
+function removalLines({ file, command, steps, kept }: WrittenRemoval): readonly Line[] {
+  const left = kept.map(({ urn, why }) => `  ${escapeText(urn)}: ${escapeText(why)}`);
+  return [
+    ...(left.length === 0 ? [] : ['', 'Not to be deleted:', ...left]),
+    '',
+    ...(steps === 0
+      ? [`There is nothing to delete, so ${escapeText(file)} was not written.`]
+      : [`To delete ${steps === 1 ? 'it' : `these ${steps}`}, review the playbook that was written:`, { command }]),
+  ];
+}
+
+function orphanCount({ orphans, diagnostics }: Pick<OrphansReport, 'orphans' | 'diagnostics'>): string {
+  if (orphans.length > 0) return count(orphans.length, 'orphan');
+  return diagnostics.some(({ code }) => code === 'OTHER_TARGET') ? 'Nothing to check at this target' : 'No orphans';
+}

@@ -1,0 +1,53 @@
+import type { PlanStep } from '../../core/plan.ts';
+import { REDACTED } from '../../core/redaction.ts';
+import { isJsonObject, type Json, jsonEquals, memberOf, objectOf } from '../../core/value.ts';
+import { escapeText } from '../text.ts';
+import { type Difference, differencesOf, sidesText } from './diff.ts';
+import { isModifier } from './values.ts';
+
+/** A line for each change that somebody made since the last apply, and that the step overwrites. */
+export function outsideChanges(step: PlanStep): readonly string[] {
+  const { change, recorded, desired, diff, leaves } = step;
+  if (!isJsonObject(recorded) || !['create', 'undelete', 'update', 'move', 'replace'].includes(change)) return [];
+  if (change === 'undelete') return ['it was deleted outside, and is restored'];
+  if (change === 'create') return step.present === false ? ['it was removed outside, and comes back'] : [];
+  return Object.entries(diff).flatMap(([field, sides]) => {
+    const applied = memberOf(recorded, field);
+    if (applied === undefined || isModifier(field)) return [];
+    const isDeclaredAsBefore = jsonEquals(applied, memberOf(desired, field) ?? null);
+    return differencesOf({ diff: { [field]: sides }, leaves })
+      .filter((difference) => difference.desired !== REDACTED && (isDeclaredAsBefore || movedOutside(step, difference)))
+      .map((one) => `${escapeText(one.path)}: ${sidesText(one.actual, one.desired, 'change')}`);
+  });
+}
+
+/** For a difference in a field that the playbook changes too. */
+function movedOutside({ recorded, desired, spellings = [] }: PlanStep, { path, actual }: Difference): boolean {
+  const applied = valueAt(recorded, `.${path}`);
+  if (applied === undefined) return false;
+  if (jsonEquals(applied, valueAt(desired, `.${path}`) ?? null)) return true;
+  return !spellings.some((one) => one.path === path && one.answered === actual) && certainlyDiffer(applied, actual);
+}
+
+/** A cloud may omit a value, add defaults to an object, answer a name as a URL, or a quantity in another unit. */
+function certainlyDiffer(applied: Json, live: Json): boolean {
+  if (typeof applied === 'object' || typeof live === 'object' || applied === REDACTED) return false;
+  if (typeof applied !== 'string') return String(applied) !== String(live);
+  const lastPart = (text: string) => text.toLowerCase().split('/').at(-1);
+  return !/^\d/.test(applied) && lastPart(applied) !== lastPart(String(live));
+}
+
+/** Follows a leaf's path, such as `.containers[app].image`. A key may hold dots. */
+function valueAt(value: Json | undefined, path: string): Json | undefined {
+  if (path === '' || value === undefined) return value;
+  if (Array.isArray(value)) {
+    const [step, key] = /^\[(.*?)\]/.exec(path) ?? [];
+    if (step === undefined) return undefined;
+    const keyed = value.find((item: Json) => Object.values(objectOf(item)).some((member) => member === key));
+    return valueAt(keyed ?? value[Number(key)], path.slice(step.length));
+  }
+  return Object.entries(objectOf(value))
+    .filter(([key]) => path.startsWith(`.${key}`))
+    .map(([key, member]) => valueAt(member, path.slice(key.length + 1)))
+    .find((found) => found !== undefined);
+}

@@ -1,0 +1,112 @@
+// What a verb has to tell, apart from any format. Every text in a view has passed `escapeText`; diagnostics have not.
+import type { Diagnostic, SourcePosition } from '../../core/diagnostics.ts';
+import type { PlanStep } from '../../core/plan.ts';
+import type { Danger } from './danger-kinds.ts';
+
+/** Colour only emphasises: the output must say the same without it. */
+export type Ink = 'add' | 'change' | 'remove' | 'error' | 'warning' | 'info' | 'dim' | 'bold';
+
+/** How much a view includes. */
+export interface Detail {
+  /** Also unchanged steps and requests. */
+  readonly verbose: boolean;
+  readonly showReads: boolean;
+}
+
+/** What an entry means to a pipeline. `deviates`: the run worked, and found something that should not be. */
+export type Status = 'ok' | 'skipped' | 'changes' | 'doubtful' | 'deviates' | 'failed';
+
+/** One step, resource, check or row. */
+export interface Entry {
+  /** An address, a URN or an id. */
+  readonly name: string;
+  readonly text: string;
+  /** A mark before the name: `+`, `fail`. */
+  readonly sign: string;
+  readonly ink: Ink;
+  readonly status: Status;
+  /** A stable word that tools group entries by: `create`, `missing`. */
+  readonly rule: string;
+  /** Fields and values, a line each. In a table, the cells after the name. */
+  readonly details: readonly string[];
+  /** Sentences, which may be wrapped. */
+  readonly remarks: readonly string[];
+  readonly diagnostics: readonly Diagnostic[];
+  readonly source: SourcePosition | null;
+}
+
+/** A plan's step, with the parts by which the instances of a loop are grouped. */
+export interface StepEntry extends Entry {
+  readonly step: PlanStep;
+  /** The verb phrase: `create`, `held, would create`. */
+  readonly act: string;
+  readonly subject: string;
+}
+
+export interface EntrySection {
+  readonly layout: 'list' | 'names' | 'outcomes' | 'checks' | 'history' | 'table' | 'verbatim';
+  readonly title: string;
+  readonly entries: readonly Entry[];
+  readonly ink?: Ink;
+  /** The headings of a table. */
+  readonly columns?: readonly string[];
+  /** Between an entry's name and its text, in a list. */
+  readonly separator?: string;
+  /** A sentence after the entries. */
+  readonly note?: string | undefined;
+}
+
+interface StepSection extends Pick<EntrySection, 'title' | 'note'> {
+  readonly layout: 'steps';
+  readonly entries: readonly StepEntry[];
+}
+
+export type Section = EntrySection | StepSection;
+
+/** A sentence, a command to copy, or an aside that a narrow terminal may cut. An empty text starts a paragraph. */
+export type Line = string | { readonly command: string } | { readonly aside: string } | { readonly warning: string };
+
+export interface View {
+  readonly title: string | null;
+  /** The verdict, for formats that start with it. */
+  readonly headline: readonly (string | { readonly code: string })[] | null;
+  /** Gravest first. */
+  readonly dangers: readonly Danger[];
+  /** None is empty. */
+  readonly sections: readonly Section[];
+  /** About the whole run. */
+  readonly diagnostics: readonly Diagnostic[];
+  readonly summary: string | null;
+  /** Follows the summary: the digest, and what to do next. */
+  readonly closing: readonly Line[];
+}
+
+export function view({ sections = [], ...parts }: Partial<View>): View {
+  const empty = { title: null, headline: null, dangers: [], diagnostics: [], summary: null, closing: [] };
+  return { ...empty, ...parts, sections: sections.filter(({ entries }) => entries.length > 0) };
+}
+
+export function entry(name: string, parts: Partial<Entry> = {}): Entry {
+  const { text = '', sign = '', ink = 'info', status = 'ok', rule = status } = parts;
+  const { details = [], remarks = [], diagnostics = [], source = null } = parts;
+  return { name, text, sign, ink, status, rule, details, remarks, diagnostics, source };
+}
+
+export function list(title: string, ink: Ink, entries: readonly Entry[]): EntrySection {
+  return { layout: 'list', title, ink, entries };
+}
+
+export function withClosing(shown: View, lines: readonly Line[]): View {
+  return { ...shown, closing: [...shown.closing, ...lines] };
+}
+
+export function lineText(line: Line): string {
+  if (typeof line === 'string') return line;
+  if ('command' in line) return line.command;
+  return 'aside' in line ? line.aside : line.warning;
+}
+
+/** An entry on one line, without its details. */
+export function entryHead({ name, text }: Pick<Entry, 'name' | 'text'>): string {
+  return text === '' ? name : `${name}: ${text}`;
+}

@@ -1,0 +1,84 @@
+import type { Severity } from '../../core/codes/entry.ts';
+import type { Diagnostic, SourcePosition } from '../../core/diagnostics.ts';
+import { DANGERS } from '../model/danger-kinds.ts';
+import { type Entry, entryHead, lineText, type Section, type Status, type View } from '../model/view.ts';
+import { escapeText } from '../text.ts';
+
+/** What the formats for pipelines know of the run. */
+export interface RunContext {
+  readonly command: string;
+  readonly version: string;
+  /** The playbook of the command line, for findings without a position. */
+  readonly playbook: string | null;
+  /** A file's path from the root of the repository. */
+  pathOf(file: string): string;
+}
+
+/** A diagnostic, a danger or an entry, as an annotation or a SARIF result. */
+export interface Finding {
+  readonly rule: string;
+  /** The same for each finding of a rule. */
+  readonly title: string;
+  readonly severity: Severity;
+  readonly name: string | null;
+  /** Escaped. */
+  readonly lines: readonly string[];
+  readonly source: SourcePosition | null;
+}
+
+const SEVERITIES: Readonly<Record<Status, Severity | null>> = {
+  ok: null,
+  skipped: 'note',
+  changes: 'note',
+  doubtful: 'warning',
+  deviates: 'warning',
+  failed: 'error',
+};
+const ORDER: readonly Severity[] = ['error', 'warning', 'note'];
+
+/** Most severe first, because a forge shows only the first few. */
+export function findingsOf({ dangers, diagnostics, sections }: View): readonly Finding[] {
+  const ofDangers = dangers.map((danger): Finding => {
+    const { kind, name, source } = danger;
+    const { title } = DANGERS[kind];
+    return { rule: kind, title, severity: 'warning', name, lines: [entryHead(danger)], source };
+  });
+  const ofEntries = sections.flatMap((section) => section.entries.flatMap((item) => entryFindings(item, section)));
+  return [...ofDangers, ...diagnostics.map((item) => diagnosticFinding(item)), ...ofEntries].sort(
+    (a, b) => ORDER.indexOf(a.severity) - ORDER.indexOf(b.severity),
+  );
+}
+
+function entryFindings(item: Entry, section: Section): readonly Finding[] {
+  const { rule, name, source } = item;
+  const diagnosed = item.diagnostics.map((one) => diagnosticFinding(one, item));
+  // One failure is one error.
+  const severity = diagnosed.some((one) => one.severity === 'error') ? 'note' : SEVERITIES[item.status];
+  if (severity === null) return diagnosed;
+  const title = section.layout === 'list' ? section.title : `${section.title}: ${rule}`;
+  const lines = [...entryTexts(item, section), ...(section.layout === 'list' ? [title] : [])];
+  return [{ rule, title, severity, name, lines, source }, ...diagnosed];
+}
+
+export function diagnosticFinding(item: Diagnostic, owner?: Entry): Finding {
+  const { code, summary, severity, detail, operation, hint } = item;
+  const subject = item.address ?? item.urn ?? owner?.name ?? null;
+  const lines = [
+    `${subject === null ? '' : `${subject}: `}${detail || summary}`,
+    ...(operation === null ? [] : [`operation: ${operation}`]),
+    ...(hint === null ? [] : [`hint: ${hint}`]),
+  ].map(escapeText);
+  const source = item.source ?? owner?.source ?? null;
+  return { rule: code, title: `${code}: ${summary}`, severity, name: subject && escapeText(subject), lines, source };
+}
+
+export function entryTexts(item: Entry, section: Section): readonly string[] {
+  const labels = section.layout === 'table' ? (section.columns ?? []).slice(1) : [];
+  const details = item.details.map((detail, at) => (labels[at] ? `${labels[at]}: ${detail}` : detail));
+  return [entryHead(item), ...details, ...item.remarks];
+}
+
+/** Everything of a view that is no finding and no entry. */
+export function summaryTexts({ title, sections, summary, closing }: View): readonly string[] {
+  return [title, summary, ...sections.map(({ note }) => note), ...closing.map(lineText)].flatMap((text) => text || []);
+}

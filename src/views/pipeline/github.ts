@@ -1,0 +1,36 @@
+import type { View } from '../model/view.ts';
+import { escapeText } from '../text.ts';
+import { entryTexts, type Finding, findingsOf, type RunContext, summaryTexts } from './findings.ts';
+
+const COMMANDS = { error: 'error', warning: 'warning', note: 'notice' } as const;
+
+type Annotation = Pick<Finding, 'severity' | 'title' | 'lines' | 'source'>;
+
+/** Workflow commands of GitHub Actions, one a line. */
+export function renderGithub(view: View, context: RunContext): string {
+  const findings = findingsOf(view);
+  const notice = (title: string, lines: readonly string[]): readonly Annotation[] =>
+    lines.length === 0 ? [] : [{ severity: 'note', title, lines, source: null }];
+  const listings = view.sections.flatMap((section) => {
+    const lines = section.entries.flatMap((item) => (item.status === 'ok' ? entryTexts(item, section) : []));
+    return notice(section.title, lines);
+  });
+  const annotations = [
+    ...findings.filter(({ severity }) => severity !== 'note'),
+    ...notice(`infra ${context.command}`, summaryTexts(view)),
+    ...findings.filter(({ severity }) => severity === 'note'),
+    ...listings,
+  ];
+  return annotations.map((item) => commandLine(item, context)).join('');
+}
+
+function commandLine({ severity, title, lines, source }: Annotation, { pathOf }: RunContext): string {
+  const place =
+    source === null ? '' : `file=${property(pathOf(source.file))},line=${source.line},col=${source.column},`;
+  const message = lines.map((line) => escapeText(line).replaceAll('%', '%25')).join('%0A');
+  return `::${COMMANDS[severity]} ${place}title=${property(title)}::${message}\n`;
+}
+
+function property(text: string): string {
+  return escapeText(text).replace(/[%:,]/g, encodeURIComponent);
+}
