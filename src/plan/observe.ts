@@ -195,7 +195,7 @@ function declaredGrants({ prepared }: PlanContext): readonly JsonObject[] {
   return grants.map(({ declaration }) => displayObject(declaration.desired));
 }
 
-/** Google's spellings hold whoever learned them. Fields are dropped only by the stack that applied them. */
+/** Spellings hold whoever learned them. Fields are dropped only by the stack that applied them. */
 function historyOf({ prepared }: PlanContext, run: StepRun, owned: Owned): FieldHistory {
   const isOurs = owned.stack === run.stack && run.kind === 'ensure';
   const mayPrune = isConverging(prepared) && run.item.reconcile !== 'adopt';

@@ -99,9 +99,11 @@ test('providers know nothing of each other', () => {
   expect(offending(breaks)).toEqual([]);
 });
 
-test('core and views do no I/O: of node they know only its hash, and no package', () => {
+test('core and views do no I/O: they know only a hash and the line diff', () => {
   const breaks = ({ file, target }: ImportSite) =>
-    ['core', 'views'].includes(layerOf(file)) && !target.startsWith('src/') && target !== 'node:crypto';
+    ['core', 'views'].includes(layerOf(file)) &&
+    !target.startsWith('src/') &&
+    !['node:crypto', 'diff'].includes(target);
   expect(offending(breaks)).toEqual([]);
 });
 

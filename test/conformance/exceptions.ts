@@ -21,6 +21,8 @@ export const PROVIDER_EXCEPTIONS: Readonly<Record<string, readonly [stage: strin
   'compute.instances': ['input', 'the client sends a list with an empty element'],
   'compute.regionBackendServices': ['update', "the recorder's mock appends to lists"],
   'compute.regionTargetHttpsProxies': ['update', 'the read after the update shows another value'],
+  'compute.regionSecurityPolicies': ['update', "the client patches rules, which Google's documents rule out"],
+  'compute.securityPolicies': ['update', "the client patches rules, which Google's documents rule out"],
   'compute.targetHttpsProxies': ['update', "the recorder's mock appends to lists"],
   'compute.urlMaps': ['input', "the create's name differs from the read's"],
   'container.clusters': ['input', 'GKE respells values and has an update request of its own'],

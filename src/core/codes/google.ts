@@ -126,7 +126,7 @@ export const GOOGLE = {
     'Google does not list a changed field as changeable',
     'The update method names the fields that it takes. Such lists go out of date, so the plan warns and does not block.',
   ),
-  MOVED_BY_GOOGLE: note(
+  FIELD_MOVED: note(
     'Google changed a field as the playbook asks',
     'Auto-resize, an autoscaler, auto-upgrade or rotation moved the value. infra keeps the live one.',
   ),

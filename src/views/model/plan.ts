@@ -60,7 +60,7 @@ export function planView(plan: Plan, options: PlanOptions): View {
 /** Unchanged steps are only counted, except by `adopt`, which lists every resource. */
 function isShown(step: PlanStep, verb: Plan['command'], options: Detail): boolean {
   if (options.verbose || step.diagnostics.some((item) => item.severity !== 'note')) return true;
-  if (step.diagnostics.some(({ code }) => code === 'MOVED_BY_GOOGLE')) return true;
+  if (step.diagnostics.some(({ code }) => code === 'FIELD_MOVED')) return true;
   if (step.change === 'read') return options.showReads;
   if (step.change === 'none') return step.record !== null || verb === 'adopt';
   return step.change !== 'skipped';

@@ -53,9 +53,7 @@ function droppedWarning({ path, actual, stays }: Extract<Finding, { kind: 'dropp
 
 function movedNote({ place, actual, cause }: Extract<Finding, { kind: 'yielded' }>): Diagnostic[] {
   if (cause === null) return [];
-  return [
-    diagnostic('MOVED_BY_GOOGLE', `${place.path} stays ${JSON.stringify(actual)}: Google changed it (${cause}).`),
-  ];
+  return [diagnostic('FIELD_MOVED', `${place.path} stays ${JSON.stringify(actual)}: Google changed it (${cause}).`)];
 }
 
 function unlistedWarning(findings: readonly Finding[]): Diagnostic[] {

@@ -120,7 +120,7 @@ it('keeps a disk that Google has grown, with a note', async () => {
     settings: { dataDiskSizeGb, tier, storageAutoResize: true },
   });
   const { changes, sent, codes } = await merging('sqladmin.instances', sized('20', 'b'), sized('76', 'a'));
-  expect([changes, codes]).toEqual([{ 'settings.tier': ['a', 'b'] }, ['MOVED_BY_GOOGLE']]);
+  expect([changes, codes]).toEqual([{ 'settings.tier': ['a', 'b'] }, ['FIELD_MOVED']]);
   expect(sent[0]?.body).toMatchObject(sized('76', 'b'));
 });
 
@@ -154,4 +154,11 @@ it.each([
   ['workflows.workflows', 'description', 'unknown'],
 ])('says whether %s can change its %s: %s', async (kind, key, changeable) => {
   expect((await merging(kind, { [key]: 'b' }, { [key]: 'a' })).leaves).toMatchObject([{ changeable }]);
+});
+
+it.each([
+  ['authorizedNetwork', ['FIELD_UNLISTED']],
+  ['displayName', []],
+])("warns only if the update method's own list lacks %s", async (key, codes) => {
+  expect((await merging('memcache.instances', { [key]: 'b' }, { [key]: 'a' })).codes).toEqual(codes);
 });
