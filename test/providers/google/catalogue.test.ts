@@ -699,6 +699,7 @@ it('starts up without loading the network client, auth or response schemas', () 
   follow(fileURLToPath(new URL('../../../src/providers/google/catalogue.ts', import.meta.url)));
   expect([...seen].filter((name) => !name.endsWith('.ts'))).toEqual([
     'node:crypto',
+    'zod/mini',
     'node:fs',
     'node:path',
     'node:url',
