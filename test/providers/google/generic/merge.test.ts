@@ -157,8 +157,8 @@ it.each([
 });
 
 it.each([
-  ['authorizedNetwork', ['FIELD_UNLISTED']],
-  ['displayName', []],
+  ['runtimeVersion', ['FIELD_UNLISTED']],
+  ['description', []],
 ])("warns only if the update method's own list lacks %s", async (key, codes) => {
-  expect((await merging('memcache.instances', { [key]: 'b' }, { [key]: 'a' })).codes).toEqual(codes);
+  expect((await merging('tpu.nodes', { [key]: 'b' }, { [key]: 'a' })).codes).toEqual(codes);
 });
