@@ -81,7 +81,7 @@ it('fails in Markdown where Markdown was asked for', async () => {
   const { code, stdout } = await run(['drift', 'none.yaml', '--format', 'markdown']);
   expect(code).toBe(3);
   expect(stdout).toContain('### <code>infra drift</code> failed');
-  expect((await run(['plan', 'p.yaml', '--format', 'markdown'])).code).toBe(3);
+  expect((await run(['exec', 'p.yaml', '--format', 'markdown'])).code).toBe(3);
 });
 
 describe('globs', () => {
