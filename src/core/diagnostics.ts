@@ -15,6 +15,8 @@ export interface SourcePosition {
   readonly file: string;
   readonly line: number;
   readonly column: number;
+  /** In a module: the `use` that led here. */
+  readonly usedAt?: SourcePosition;
 }
 
 /** An expected problem. The summary is fixed text without user data; the detail says what, where and why. */

@@ -1,5 +1,6 @@
+import type { Address } from './address.ts';
 import type { SourcePosition } from './diagnostics.ts';
-import { compareText } from './graph.ts';
+import { compareText, groupBy } from './graph.ts';
 import type { Secrets } from './secret.ts';
 import type { ServiceUrls } from './services.ts';
 import type { JsonObject, Value, ValueObject } from './value.ts';
@@ -59,11 +60,22 @@ export interface Skip {
   readonly detail: string;
 }
 
+/** The use of a module that a step belongs to. */
+export interface StepModule {
+  readonly address: string;
+  /** Where the files that the step names are, if not beside the playbook. Absolute. */
+  readonly folder: string | null;
+}
+
 /** A step after loops are expanded. References to other steps' results are still unknown values. */
 export interface Step {
-  /** `name`, `name[key]`, `name[service]` or `name[key][service]`. */
+  /** Unique in a plan: `prefix`, then `segments` as printed, such as `queue[dev]/apis[dns.googleapis.com]`. */
   readonly address: string;
+  /** Empty for a step that no playbook has. */
+  readonly segments: Address;
+  /** Equal for all instances of one written step: `queue/apis`. */
   readonly name: string;
+  readonly module?: StepModule;
   /** A bracket of the address is a position in a loop's list, so it shifts when the list changes. */
   readonly isPositional?: boolean;
   /** For a looped step that takes `was`: an expression that tells its elements apart, and its value for this one. */
@@ -118,6 +130,13 @@ export interface Step {
   readonly resourceId: string | null;
 }
 
+export interface Output {
+  readonly name: string;
+  /** Its secrets are redacted. */
+  readonly value: Value;
+  readonly source: SourcePosition;
+}
+
 /** A playbook, read, rendered and checked. */
 export interface Playbook {
   /** As given on the command line. */
@@ -126,6 +145,7 @@ export interface Playbook {
   /** SHA-256 of the decoded text. */
   readonly sha256: string;
   readonly steps: readonly Step[];
+  readonly outputs?: readonly Output[];
   /** A secret is spelt out in its text, its data files, `--workload` or `--set`. */
   readonly hasWrittenSecret?: boolean;
   /** `defaults.prune`. */
@@ -155,10 +175,20 @@ export function combinePlaybooks(first: Playbook, others: readonly Playbook[]): 
   return {
     ...first,
     steps,
+    outputs: combinedOutputs(sorted),
     prune: parts.some(({ prune }) => prune),
     defaults: sorted.flatMap(({ defaults }) => defaults ?? []),
     parts,
   };
+}
+
+/** Like steps, outputs of one name are told apart by `<playbook>/`. */
+function combinedOutputs(parts: readonly Playbook[]): readonly Output[] {
+  const all = parts.flatMap(({ name: playbook, outputs = [] }) => outputs.map((output) => ({ playbook, output })));
+  const byName = groupBy(all, ({ output }) => output.name);
+  return all.map(({ playbook, output }) =>
+    byName.get(output.name)?.length === 1 ? output : { ...output, name: `${playbook}/${output.name}` },
+  );
 }
 
 export function playbooksIn(playbook: Playbook): readonly Playbook[] {
@@ -172,6 +202,7 @@ export function localAddress({ address, prefix = '' }: Step): string {
 
 /** The fields of a step that sets no tool key. */
 export const BLANK_STEP = {
+  segments: [],
   index: 0,
   desc: null,
   positions: new Map(),

@@ -1,3 +1,4 @@
+import { isWithin } from '../core/address.ts';
 import type { Owned } from '../core/fold.ts';
 import type { Ownership } from './identity.ts';
 
@@ -14,17 +15,17 @@ export function isSelected({ targets, excludes }: Selection, matches: (word: str
 type Named = Pick<Owned, 'urn'> & Partial<Pick<Owned, 'step' | 'playbook'>>;
 
 /** Whether a word of a selection is one of the resource's URNs, or the step or address that declared it last. */
-export function isNameOf(ownership: Ownership, { urn, step, playbook }: Named, word: string): boolean {
-  const address = playbook && step ? `${playbook}/${step}` : step;
-  return isAddressOf(address, word) || ownership.keyOf(word) === ownership.keyOf(urn);
+export function isNameOf(ownership: Ownership, { urn, step = null, playbook }: Named, word: string): boolean {
+  const isStep = localWords(word, playbook).some((local) => isWithin(step, local) || isWithin(stepNameOf({ step }), local));
+  return isStep || ownership.keyOf(word) === ownership.keyOf(urn);
 }
 
-/** Whether `word` is this address, perhaps with fewer loop keys or without its `<playbook>/`. */
-export function isAddressOf(address: string | null | undefined, word: string): boolean {
-  return [address, address?.replace(/^[^[]*\//, '')].some((one) => one === word || one?.startsWith(`${word}[`));
+/** A word as it stands, and without its `<playbook>/`. */
+export function localWords(word: string, playbook: string | null | undefined): readonly string[] {
+  return playbook && word.startsWith(`${playbook}/`) ? [word, word.slice(playbook.length + 1)] : [word];
 }
 
 /** The name of the step that declared the resource last: its address without loop keys. */
 export function stepNameOf({ step }: Pick<Owned, 'step'>): string | null {
-  return step?.split('[', 1)[0] ?? null;
+  return step?.replace(/\[.*?\](?=\/|$)/g, '') ?? null;
 }

@@ -74,11 +74,14 @@ const digestInput = z.object({
   steps: z.array(z.catchall(z.object({ address: z.string() }), json)),
 });
 
+const dataFiles = z.optional(z.record(z.string(), z.array(z.object({ path: z.string(), text: z.string() }))));
+
 const playbookFile = {
   path: z.string(),
   full_path: z.string(),
   text: nullableText,
-  data: z.optional(z.record(z.string(), z.array(z.object({ path: z.string(), text: z.string() })))),
+  data: dataFiles,
+  modules: z.optional(z.record(z.string(), z.object({ path: z.string(), home: nullableText, text: z.string(), data: dataFiles }))),
 };
 
 /** The format of `.infra/plans/<digest>.json`. */

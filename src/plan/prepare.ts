@@ -1,3 +1,4 @@
+import { isMeantBy } from '../core/address.ts';
 import {
   byPlace,
   type Diagnostic,
@@ -11,8 +12,8 @@ import { closureOf, reversed, topologicalOrder } from '../core/graph.ts';
 import type { Skip } from '../core/hold.ts';
 import type { Declaration } from '../core/resource.ts';
 import { namedUrls } from '../core/services.ts';
-import { localAddress, type PartialPlaybook, type Playbook, type Step } from '../core/step.ts';
-import { isAddressOf } from '../ownership/selection.ts';
+import type { PartialPlaybook, Playbook, Step } from '../core/step.ts';
+import { localWords } from '../ownership/selection.ts';
 import type { LinkedStep } from '../ownership/step-resources.ts';
 import { cycles, duplicateUrns, impossibleReferences } from './checks.ts';
 import {
@@ -188,5 +189,6 @@ export function unknownTargets(steps: readonly Selectable[], words: readonly str
 
 /** A word of `--target` or `--exclude` is an address, a step's name (all its instances) or a URN. */
 export function isNamed({ step, playbook, declaration }: Selectable, word: string): boolean {
-  return step.name === word || isAddressOf(`${playbook}/${localAddress(step)}`, word) || declaration?.urn === word;
+  if ([step.address, step.name, declaration?.urn].includes(word)) return true;
+  return localWords(word, playbook).some((local) => isMeantBy(step.segments, local));
 }

@@ -1,10 +1,12 @@
+import { brackets } from '../core/address.ts';
+import { tighten } from './modules/use-step.ts';
 import { didYouMean } from '../core/nearest.ts';
 import type { ExpandedInput } from '../core/resource.ts';
 import { BLANK_STEP, type GuardSpec, type Playbook, type Step } from '../core/step.ts';
 import { display, omit, scalarText, type ValueObject } from '../core/value.ts';
 import { readFields, readFlag, readModifiers, renderField } from './fields.ts';
 import { addGuards, readGuard } from './guard.ts';
-import { brackets, type ChosenTool, type PlaybookContext, type WorkflowEntry } from './instances.ts';
+import type { ChosenTool, PlaybookContext, WorkflowEntry } from './instances.ts';
 import { PROVIDERS, withDefaults } from './keys.ts';
 import { elementOf, type Iteration, MAX_STEPS, SPLIT_HINT } from './loops.ts';
 import { Positions } from './positions.ts';
@@ -21,11 +23,33 @@ export class StepBuilder {
   readonly broken = new Set<string>();
   #count = 0;
 
+  /** Gives each entry that is not skipped its steps. */
+  buildAll({ results }: PlaybookContext): void {
+    for (const entry of results.own.values()) if (entry.skip === null) entry.steps = this.#build(entry);
+  }
+
+  #build(entry: WorkflowEntry): readonly Step[] {
+    return entry.written.tool.kind === 'module' ? this.#buildUses(entry) : this.#buildInstances(entry);
+  }
+
+  #buildUses(entry: WorkflowEntry): readonly Step[] {
+    for (const iteration of entry.iterations() ?? []) {
+      const use = entry.useOf(iteration);
+      if (use === null || !use.checkInputs()) continue;
+      use.decideFlow();
+      this.buildAll(use.context);
+      // Reports the errors of outputs that nothing reads.
+      use.outputs.list();
+      for (const inner of use.context.results.own.values()) entry.inner.push(inner);
+    }
+    return entry.inner.flatMap(({ steps }) => steps);
+  }
+
   /** One step for each iteration, and for each service or grant of a list input. */
-  build(entry: WorkflowEntry): readonly Step[] {
+  #buildInstances(entry: WorkflowEntry): readonly Step[] {
     if (this.#count > MAX_STEPS) return [];
     const { findings } = entry.context;
-    const { name, node } = entry.written;
+    const { node } = entry.written;
     const before = findings.reports;
     const iterations = entry.iterations() ?? [];
     const guard = iterations.length === 0 ? null : guardOf(entry);
@@ -42,7 +66,7 @@ export class StepBuilder {
       findings.add('YAML_LIMIT', detail, node, { hint: SPLIT_HINT });
       return [];
     }
-    if (findings.reports > before) this.broken.add(name);
+    if (findings.reports > before) this.broken.add(entry.name);
     return [...steps.values()];
   }
 
@@ -51,11 +75,11 @@ export class StepBuilder {
     const { address, written, skip, context } = entry;
     const text = scalarOf(child(written.node, 'desc'));
     const desc = typeof text === 'string' ? text : null;
-    const step = { ...blankStep(written.name, written.node), address, index, desc, skip };
+    const step = { ...blankStep(entry.name, written.node), ...placeOf(entry), address, segments: entry.addressOf([]), index, desc, skip };
     if (skip?.kind !== 'unreachable') return step;
     // It still declares its resources. It need not render: its variables may exist only when it runs.
     context.results.allowsSkipped = true;
-    const declares = context.findings.tentatively(() => this.build(entry)) ?? [];
+    const declares = context.findings.tentatively(() => this.#build(entry)) ?? [];
     context.results.allowsSkipped = false;
     return declares.length === 0 ? step : { ...step, declares };
   }
@@ -64,39 +88,47 @@ export class StepBuilder {
     const chosen = entry.toolOf(iteration);
     if (chosen === null) return [];
     const { tool, catalogue, action } = chosen;
-    const { name, node } = entry.written;
+    const { node } = entry.written;
+    const { scope, findings } = entry.context;
     const renderer = new Renderer(entry.context, iteration);
     const { input: given, secrets } = readInput(entry, chosen, renderer);
     const input = action.generic === undefined ? checkInputKeys(entry, chosen, renderer, given) : given;
     const { parts, writtenAs } = expand(entry, chosen, renderer, input);
     this.#count += Math.max(1, parts.length);
+    const fields = readFields(tool, catalogue.provider, node, renderer);
     const shared = {
-      name,
+      name: entry.name,
       index: 0,
       desc: descriptionOf(entry, iteration),
-      source: positionOf(node),
+      ...placeOf(entry),
       skip: null,
       provider: catalogue.provider,
       action: action.name,
       guard,
       ...(secrets && { secrets }),
-      ...readFields(tool, catalogue.provider, node, renderer),
+      ...fields,
+      ...(scope && tighten(scope.safeguards, fields, tool, findings)),
       ...readModifiers(tool, action, renderer),
       ...(renderer.usesDeclared ? digestedFields(entry, iteration, chosen) : {}),
-      ...(iteration.isPositional ? { isPositional: true } : {}),
+      ...(iteration.isPositional || scope?.isPositional ? { isPositional: true } : {}),
       ...(action.inputKeys.includes('was') ? elementOf(iteration) : {}),
-      ...(entry.prefix === '' ? {} : { prefix: entry.prefix }),
-      dependsOn: [...new Set([...renderer.dependencies, ...iteration.dependencies])],
+      dependsOn: [...new Set([...renderer.dependencies, ...iteration.dependencies, ...(scope?.dependencies ?? [])])],
     };
-    const rendered = { tool, writtenAs, dataReads: renderer.dataReads };
+    const rendered = { tool, writtenAs, dataReads: renderer.dataReads, locate: findings.locate };
     const address = entry.address + brackets(iteration.keys);
     return parts.map((part) => ({
       address: address + brackets(part.keys),
+      segments: entry.addressOf([...iteration.keys, ...part.keys]),
       ...shared,
       input: part.input,
       positions: new Positions(rendered, part.input),
     }));
   }
+}
+
+function placeOf({ written, prefix, context: { scope, findings } }: WorkflowEntry) {
+  const source = findings.locate(positionOf(written.node));
+  return { source, ...(prefix === '' ? {} : { prefix }), ...(scope && { module: scope.module }) };
 }
 
 function readInput(
@@ -130,7 +162,7 @@ function expand({ address }: WorkflowEntry, chosen: ChosenTool, renderer: Render
   if (expansion !== null) {
     const { code, detail, hint = null } = expansion.problem;
     const path = ['input', ...expansion.problem.path];
-    const positions = new Positions({ tool, dataReads: renderer.dataReads, writtenAs: {} }, input);
+    const positions = new Positions({ tool, dataReads: renderer.dataReads, writtenAs: {}, locate: renderer.findings.locate }, input);
     const source = positions.get(path.join('.')) ?? positionOf(renderer.sourceOf(nodeAt(tool, path)));
     renderer.findings.add(code, detail, null, { address, hint, source });
   }

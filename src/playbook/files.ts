@@ -18,6 +18,15 @@ export interface TextFile {
 /** The files of a playbook's `data`, by the path or pattern that named them. */
 export type DataFiles = Readonly<Record<string, readonly TextFile[]>>;
 
+export interface ModuleFile {
+  /** From the playbook's folder, or `infra/<name>`. */
+  readonly path: string;
+  /** From the playbook's folder: the folder that the module's own `use` paths stay in. Null if it ships with infra. */
+  readonly home: string | null;
+  readonly text: string;
+  readonly data?: DataFiles | undefined;
+}
+
 export interface PlaybookFile {
   /** As given on the command line. */
   readonly path: string;
@@ -26,6 +35,8 @@ export interface PlaybookFile {
   readonly text: string | null;
   /** Set once the data files have been read. They are never read from disk again. */
   readonly data?: DataFiles | undefined;
+  /** The same for modules, by the file that uses one and the text of its `use`. */
+  readonly modules?: Readonly<Record<string, ModuleFile>> | undefined;
 }
 
 /** The playbooks of one plan, with the caller's changes to their workload. */
@@ -65,13 +76,14 @@ export async function readTextFile(path: string, shownAs = path): Promise<{ byte
 /** A playbook as a YAML tree. If `tree` is null, the findings say why. */
 export type ParsedFile = ReturnType<typeof parseFile>;
 
-export function parseFile({ text: stored, ...file }: PlaybookFile) {
+export function parseFile({ text: stored, ...file }: PlaybookFile, findings = new Findings()) {
   const text = stored ?? '';
-  const findings = new Findings();
+  const own = new Findings();
   // The text of a stored plan has not passed `readNonEmptyFile`.
-  if (Buffer.byteLength(text) > MAX_BYTES) findings.add('FILE_UNREADABLE', `${file.path} ${TOO_LARGE}.`, null);
-  else if (text.trim() === '') findings.add('FILE_UNREADABLE', `${file.path} is empty.`, null);
-  const tree = findings.failed ? null : readYaml(text, file.path, findings);
+  if (Buffer.byteLength(text) > MAX_BYTES) own.add('FILE_UNREADABLE', `${file.path} ${TOO_LARGE}.`, null);
+  else if (text.trim() === '') own.add('FILE_UNREADABLE', `${file.path} is empty.`, null);
+  const tree = own.failed ? null : readYaml(text, file.path, own);
+  for (const item of own.list()) findings.push(item);
   return { ...file, sha256: sha256Hex(text), tree, findings };
 }
 
@@ -86,7 +98,8 @@ export function hasTexts({ files }: PlanSource): boolean {
 
 /** Drops all texts from the source if any of them may contain a secret, even in a step that infra skips. */
 export function storableSource(source: PlanSource, playbook: Playbook, tokens: ReadonlySet<string>): PlanSource {
-  const files = source.files.flatMap((file) => [file, ...Object.values(file.data ?? {}).flat()]);
+  const modules = source.files.flatMap((file) => Object.values(file.modules ?? {})).filter(({ home }) => home !== null);
+  const files = [...source.files, ...modules].flatMap((file) => [file, ...Object.values(file.data ?? {}).flat()]);
   const texts = [...files, ...source.workloads].map(({ text }) => text ?? '');
   if (!maySpellSecret({ texts, sets: source.sets }, playbook, tokens)) return source;
   const withoutTexts = source.files.map(({ path, fullPath }) => ({ path, fullPath, text: null }));

@@ -22,7 +22,7 @@ const HINT =
 export function decideFlow(entries: ReadonlyMap<string, WorkflowEntry>, findings: Findings): void {
   const steps = [...entries.values()].map(({ written }) => written);
   const arcs = new Map(steps.map(({ name, routes }) => [name, routes.map(({ to }) => to)]));
-  const providerSteps = steps.filter(({ tool }) => tool.kind === 'provider').map(({ name }) => name);
+  const providerSteps = steps.filter(({ tool }) => tool.kind === 'provider' || tool.kind === 'module').map(({ name }) => name);
   // Conditions elsewhere choose only among steps that infra never runs.
   const relevant = closureOf(providerSteps, reversed(arcs));
   const reached = new Set(entryPoints(steps));
@@ -40,7 +40,9 @@ export function decideFlow(entries: ReadonlyMap<string, WorkflowEntry>, findings
   for (const [name, entry] of entries) {
     const unreached = connected.has(name) ? 'no arc that leads to it is taken' : 'no `next` leads to it';
     entry.skip = skipOf(entry.written, reached.has(name) ? denials.get(name) : unreached);
-    if (entry.skip === null || entry.skip.kind === 'routing') continue;
+    // A module's optional steps are its own business.
+    const isOptional = entry.context.scope !== null && denials.has(name);
+    if (entry.skip === null || entry.skip.kind === 'routing' || isOptional) continue;
     const detail = `The step "${name}" is skipped: ${entry.skip.detail}.`;
     findings.add('STEP_SKIPPED', detail, entry.written.node, { address: name });
   }

@@ -1,5 +1,11 @@
+import { type Address, brackets, printAddress } from '../core/address.ts';
+import type { Outputs } from './modules/outputs.ts';
+import type { Safeguards } from './modules/use-step.ts';
+import { SkippedResult } from './template/passed.ts';
+import type { Variables } from './variables.ts';
+import type { Operand } from './template/evaluator.ts';
 import { didYouMean, nearest } from '../core/nearest.ts';
-import type { Skip, Step } from '../core/step.ts';
+import type { Skip, Step, StepModule } from '../core/step.ts';
 import type { ValueObject } from '../core/value.ts';
 import { type Catalogues, type ChosenAction, chooseAction } from './actions.ts';
 import type { ResolvedReference } from './deferring.ts';
@@ -20,15 +26,33 @@ export interface PlaybookContext extends RenderContext {
   readonly defaults: MapNode | null;
   /** The guards of defaults, infra.yaml and the caller, most specific first. */
   readonly guards: readonly GuardLevel[];
+  /** Null outside of a module. */
+  readonly scope: ModuleScope | null;
+  /** Null: an error was reported. */
+  readonly openModule: (entry: WorkflowEntry, iteration: Iteration) => ModuleUse | null;
+}
+
+/** What the steps of a module take from the step that uses it, and from those around that. */
+interface ModuleScope extends Pick<Iteration, 'isPositional' | 'dependencies'> {
+  readonly user: WorkflowEntry;
+  readonly address: Address;
+  readonly module: StepModule;
+  readonly safeguards: Safeguards;
+}
+
+/** A module, opened for one iteration of the step that uses it. */
+export interface ModuleUse {
+  readonly context: PlaybookContext;
+  readonly outputs: Outputs;
+  /** Only the first call has an effect. */
+  decideFlow(): void;
+  /** False: an error was reported. */
+  checkInputs(): boolean;
 }
 
 export interface ChosenTool extends ChosenAction {
   /** The step's tool, filled from the defaults. */
   readonly tool: MapNode;
-}
-
-export function brackets(keys: Path): string {
-  return keys.map((key) => `[${key}]`).join('');
 }
 
 /**
@@ -41,19 +65,48 @@ export class WorkflowEntry {
   /** `<playbook>/` if another playbook of the plan has a step of this name. */
   readonly prefix: string;
   readonly address: string;
+  /** With the names of the steps that use its module: `queue/topic`. */
+  readonly name: string;
   skip: Skip | null = null;
   /** The arcs that give an order: those that neither a condition nor `mode: exclusive` has ruled out. */
   routes: readonly Route[];
   /** The built steps, until `Order` has copied them. A skipped entry has none. */
   steps: readonly Step[] = [];
+  /** The entries of the module that it uses, for all iterations. Their steps are its own. */
+  readonly inner: WorkflowEntry[] = [];
   readonly #cache = new Map<string, unknown>();
 
   constructor(written: WrittenStep, context: PlaybookContext, prefix: string) {
     this.written = written;
     this.context = context;
     this.prefix = prefix;
-    this.address = prefix + written.name;
+    this.address = prefix + printAddress(this.addressOf([]));
+    this.name = context.scope ? `${context.scope.user.name}/${written.name}` : written.name;
     this.routes = written.routes;
+  }
+
+  addressOf(keys: readonly string[]): Address {
+    return [...(this.context.scope?.address ?? []), { name: this.written.name, keys }];
+  }
+
+  /** Itself, and the entries of its module at any depth. */
+  withInner(): readonly WorkflowEntry[] {
+    return [this, ...this.inner.flatMap((entry) => entry.withInner())];
+  }
+
+  useOf(iteration: Iteration): ModuleUse | null {
+    return this.#once(`use${brackets(iteration.keys)}`, () => this.context.openModule(this, iteration));
+  }
+
+  /** Follows the path after the name of a step that uses a module. */
+  output(path: Path, reader: Variables): Operand {
+    const iterations = this.iterations();
+    const iteration = iterations && pick(iterations, path, this.address, 'loop');
+    const use = iteration && this.useOf(iteration);
+    if (iteration === null || use === null)
+      throw new TemplateError('UNKNOWN_STEP', `"${this.name}" has no outputs: it has an error, or needs them itself.`);
+    use.decideFlow();
+    return use.outputs.lookup(this.written.name, path.slice(iteration.keys.length), reader);
   }
 
   iterations(): readonly Iteration[] | null {
@@ -185,13 +238,22 @@ export class StepIndex implements StepResults {
   }
 
   resolve(root: string, path: Path): ResolvedReference {
+    const { entry, rest } = this.#referred(root, path);
+    return entry.resolve(rest, root === 'steps' ? formatPath : (below) => noetlPath(root, below));
+  }
+
+  output(root: string, path: Path, reader: Variables): Operand | undefined {
+    const { entry, rest } = this.#referred(root, path);
+    return entry.written.tool.kind === 'module' ? entry.output(rest, reader) : undefined;
+  }
+
+  #referred(root: string, path: Path) {
     const [name, ...rest] = root === 'steps' ? path : [root, ...path];
     if (name === undefined)
       throw new TemplateError('TEMPLATE_INVALID', '`steps` alone is not a value.', 'write steps.<step>.<path>');
     const entry = this.find(String(name));
-    if (entry.skip !== null && !this.allowsSkipped)
-      throw new TemplateError('UNKNOWN_STEP', `The step "${name}" has no result here: ${entry.skip.detail}.`);
-    return entry.resolve(rest, root === 'steps' ? formatPath : (below) => noetlPath(root, below));
+    if (entry.skip !== null && !this.allowsSkipped) throw new SkippedResult(String(name), entry.skip.detail);
+    return { entry, rest };
   }
 }
 

@@ -5,18 +5,21 @@ import type { Catalogues } from './actions.ts';
 import { buildDefaults, StepBuilder } from './build.ts';
 import type { ProjectConfig } from './config/project.ts';
 import { Environment } from './environment.ts';
-import { type DataFiles, type ParsedFile, type PlanSource, parseFile } from './files.ts';
+import { type DataFiles, type ParsedFile, type PlanSource, type PlaybookFile, parseFile } from './files.ts';
 import { decideFlow } from './flow.ts';
 import { readGuard } from './guard.ts';
 import { type PlaybookContext, type SharedSteps, StepIndex, WorkflowEntry } from './instances.ts';
 import { mergeDefaults } from './keys.ts';
+import { InputValues } from './modules/input-values.ts';
+import { moduleOpener } from './modules/instance.ts';
+import { Outputs } from './modules/outputs.ts';
 import { Order } from './order.ts';
 import type { RenderContext } from './render.ts';
 import { ParserNeeded, TemplateCompiler } from './template/compiler.ts';
 import { StepTokens, type TokenOf } from './tokens.ts';
 import { Variables } from './variables.ts';
 import { readPlaybook } from './workflow.ts';
-import { readWorkload } from './workload.ts';
+import { checkOverrides, readWorkload } from './workload.ts';
 import { nodeAt } from './yaml/tree.ts';
 
 export interface LoadSettings {
@@ -33,6 +36,10 @@ export interface LoadSettings {
   readonly executionId?: number | null;
   /** Finds the caller's tokens, so that a step that would send or record one is refused. */
   readonly tokenOf?: TokenOf;
+  /** Packages must then lie in the playbook's folder, or in an allowed one. */
+  readonly isUntrusted?: boolean;
+  /** Reports the keys of `--set` and `--workload` that none of these playbooks takes. */
+  readonly checksOverrides?: boolean;
 }
 
 export interface LoadResult {
@@ -43,24 +50,29 @@ export interface LoadResult {
   readonly diagnostics: readonly Diagnostic[];
   /** The files that `data:` and `files:` named. */
   readonly data?: DataFiles | undefined;
+  readonly modules?: PlaybookFile['modules'];
   /** The variables of the playbook's templates, for `infra console`. */
   readonly scope?: RenderContext;
 }
 
 /** A playbook before any template is rendered. */
-type Unrendered = NonNullable<Awaited<ReturnType<typeof readInputs>>>;
+type Unrendered = NonNullable<Awaited<ReturnType<typeof readSources>>>;
 
 /** Turns the playbooks of one plan into steps, or reports all their errors at once. They can refer to each other. */
 export async function loadPlaybooks(source: PlanSource, settings: LoadSettings): Promise<readonly LoadResult[]> {
-  const files = source.files.map(parseFile);
+  const files = source.files.map((file) => parseFile(file));
   const environment = new Environment(settings.env ?? {}, settings.needsSecrets ?? true);
   const playbooks: Unrendered[] = [];
   for (const file of files) {
-    const playbook = await readInputs(file, source, settings, environment);
+    const playbook = await readSources(file, source, settings, environment);
     if (playbook !== null && hasOwnName(playbook, playbooks)) playbooks.push(playbook);
   }
   if (playbooks.length < files.length)
     return files.map(({ findings }) => ({ playbook: null, partial: null, diagnostics: findings.list() }));
+  const [first] = playbooks;
+  const all = playbooks.map(({ written }) => written);
+  if (first && settings.checksOverrides)
+    checkOverrides(first.variables.workload, all, settings.project?.defaults ?? null, first.file.findings);
   const compiler = new TemplateCompiler();
   try {
     return renderUntilSettled(playbooks, compiler, environment);
@@ -85,15 +97,18 @@ function renderUntilSettled(
   }
 }
 
-async function readInputs(file: ParsedFile, source: PlanSource, settings: LoadSettings, environment: Environment) {
+async function readSources(file: ParsedFile, source: PlanSource, settings: LoadSettings, environment: Environment) {
   const { findings } = file;
   const written = readPlaybook(file.tree, findings);
   if (written === null) return null;
-  const { allowedFolders = [], executionId = null } = settings;
-  const workload = readWorkload(written.workload, { ...source, isExec: executionId !== null }, findings);
+  const { allowedFolders = [], executionId = null, isUntrusted = false } = settings;
+  const workload = readWorkload(written, { ...source, isExec: executionId !== null }, findings);
   const namesFiles = written.data !== null || written.files !== null;
   const read = namesFiles ? await (await import('./data-files.ts')).readData(written, file, allowedFolders) : undefined;
-  if (read === null) return null;
+  const used = written.steps.some(({ tool }) => tool.kind === 'module')
+    ? await (await import('./modules/read.ts')).readModules(file, written, { allowedFolders, isUntrusted })
+    : undefined;
+  if (read === null || used === null) return null;
   const variables = {
     origin: written.root.origin,
     workload,
@@ -101,7 +116,7 @@ async function readInputs(file: ParsedFile, source: PlanSource, settings: LoadSe
     files: read?.texts,
     environment,
   };
-  return { file, written, settings, variables, dataFiles: read?.files };
+  return { file, written, settings, variables, used, dataFiles: read?.files };
 }
 
 function hasOwnName({ file, written: { name, root } }: Unrendered, others: readonly Unrendered[]): boolean {
@@ -123,11 +138,13 @@ function render(unrendered: readonly Unrendered[], compiler: TemplateCompiler): 
     for (const step of written.steps)
       context.results.add(new WorkflowEntry(step, context, uses.get(step.name) === 1 ? '' : `${written.name}/`));
 
+  // Every step that reads a wrong input would only repeat its error.
+  if (playbooks.filter(({ inputs, context }) => !inputs.check(context)).length > 0)
+    return playbooks.map(({ file }) => ({ playbook: null, partial: null, diagnostics: file.findings.list() }));
   for (const { context } of playbooks) decideFlow(context.results.own, context.findings);
-  for (const { context, builder } of playbooks)
-    for (const entry of context.results.own.values()) if (entry.skip === null) entry.steps = builder.build(entry);
+  for (const { context, builder } of playbooks) builder.buildAll(context);
 
-  const entries = playbooks.flatMap(({ context }) => [...context.results.own.values()]);
+  const entries = playbooks.flatMap(({ context }) => entriesOf(context));
   const order = new Order(entries);
   const steps = entries.flatMap((entry) => entry.steps);
   const tokens = new StepTokens(steps, unrendered[0]?.settings.tokenOf);
@@ -135,6 +152,11 @@ function render(unrendered: readonly Unrendered[], compiler: TemplateCompiler): 
   // The entries live as long as the run, which needs only the ordered copies of their steps.
   for (const entry of entries) entry.steps = [];
   return results;
+}
+
+/** In written order, each followed by those of its module. */
+function entriesOf({ results }: PlaybookContext): readonly WorkflowEntry[] {
+  return [...results.own.values()].flatMap((entry) => entry.withInner());
 }
 
 function openPlaybook(playbook: Unrendered, compiler: TemplateCompiler, shared: SharedSteps) {
@@ -148,16 +170,19 @@ function openPlaybook(playbook: Unrendered, compiler: TemplateCompiler, shared: 
     project?.guard,
     callerGuard && { source: 'the caller', spec: callerGuard, node: null },
   ];
+  const inputs = new InputValues({ declared: written.inputs, workload: variables.workload, given: null, findings });
   const context: PlaybookContext = {
     findings,
-    variables: new Variables(variables, compiler),
+    variables: new Variables({ ...variables, inputs }, compiler),
     results: new StepIndex(written.name, shared),
     executionId,
     catalogues,
     defaults: mergeDefaults(project?.defaults ?? null, written.defaults),
     guards: guards.flatMap((level) => level ?? []),
+    scope: null,
+    openModule: moduleOpener(playbook.used?.modules ?? new Map()),
   };
-  return { ...playbook, context, hasBrokenGuard: findings.reports > before, builder: new StepBuilder() };
+  return { ...playbook, context, inputs, hasBrokenGuard: findings.reports > before, builder: new StepBuilder() };
 }
 
 type OpenPlaybook = ReturnType<typeof openPlaybook>;
@@ -166,10 +191,11 @@ function finish(open: OpenPlaybook, order: Order, tokens: StepTokens): LoadResul
   const { written, context, builder } = open;
   const { path, sha256, findings } = open.file;
   const defaults = buildDefaults(context);
+  const outputs = new Outputs(written.outputs, context).list().map((one) => ({ ...one, value: tokens.hideIn(one.value) }));
   const built: Step[] = [];
-  for (const entry of context.results.own.values()) {
+  for (const entry of entriesOf(context)) {
     if (entry.skip !== null) built.push(builder.skipped(entry, built.length));
-    else for (const step of order.stepsOf(entry, built.length)) built.push(step);
+    else if (entry.written.tool.kind !== 'module') for (const step of order.stepsOf(entry, built.length)) built.push(step);
   }
   const steps = built.map((step) => tokens.check(step, findings));
   context.variables.hideTokens = (value) => tokens.hideIn(value);
@@ -180,10 +206,11 @@ function finish(open: OpenPlaybook, order: Order, tokens: StepTokens): LoadResul
     name: written.name,
     sha256,
     steps,
+    ...(outputs.length > 0 && { outputs }),
     ...defaults,
     ...(context.variables.hasWrittenSecret && { hasWrittenSecret: true }),
   };
-  return { playbook, partial: null, diagnostics, data: open.dataFiles, scope: context };
+  return { playbook, partial: null, diagnostics, data: open.dataFiles, modules: open.used?.files, scope: context };
 }
 
 function partialOf(built: readonly Step[], open: OpenPlaybook, tokens: StepTokens): PartialPlaybook {

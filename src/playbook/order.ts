@@ -1,3 +1,4 @@
+import { isMeantBy } from '../core/address.ts';
 import { didYouMean } from '../core/nearest.ts';
 import type { Step } from '../core/step.ts';
 import type { WorkflowEntry } from './instances.ts';
@@ -17,7 +18,7 @@ export class Order {
 
   /** Takes the built entries of every playbook. */
   constructor(entries: readonly WorkflowEntry[]) {
-    for (const { steps } of entries) for (const { address } of steps) this.#addresses.add(address);
+    for (const entry of entries) if (entry.written.tool.kind !== 'module') this.#addAddresses(entry);
     for (const entry of entries) {
       this.#addDependsOn(entry);
       for (const later of entry.routes.flatMap(({ to }) => entry.context.results.own.get(to) ?? []))
@@ -43,6 +44,15 @@ export class Order {
     }));
   }
 
+  /** A step's name may have a slash, and so spell the address of a module's step. */
+  #addAddresses({ steps, context, written }: WorkflowEntry): void {
+    for (const { address } of steps) {
+      if (this.#addresses.has(address))
+        context.findings.add('DUPLICATE_STEP', `Two steps have the address "${address}".`, written.node, { address });
+      this.#addresses.add(address);
+    }
+  }
+
   #add(later: WorkflowEntry, earlier: Dependency): void {
     this.#before.set(later, (this.#before.get(later) ?? new Set()).add(earlier));
   }
@@ -59,24 +69,35 @@ export class Order {
     }
   }
 
-  /** `name` is a step, an address, or an address without its inner brackets. */
+  /** `name` is a step, an address, or an address without its inner parts. */
   #find({ context }: WorkflowEntry, name: string): readonly Dependency[] {
-    const [stepName = ''] = name.split('[', 1);
+    const starts = [...name.matchAll(/[[/]|$/g)].map(({ index }) => name.slice(0, index));
+    const stepName = starts.findLast((start) => context.results.has(start)) ?? name.replace(/\[.*/, '');
     const entry = context.results.find(stepName);
     if (stepName === name) return [entry];
     const address = entry.address + name.slice(stepName.length);
     if (this.#addresses.has(address)) return [address];
+    const local = entry.written.name + name.slice(stepName.length);
+    const depth = context.scope?.address.length ?? 0;
+    const inner = entry.steps.filter(({ segments }) => isMeantBy(segments.slice(depth), local));
+    if (inner.length > 0) return inner.map((step) => step.address);
+    const skipped = entry.withInner().filter((one) => one.skip && isMeantBy(one.addressOf([]).slice(depth), local));
+    if (skipped.length > 0) return skipped;
     const all = entry.steps.map((step) => step.address);
-    const inner = all.filter((other) => other.startsWith(`${address}[`));
-    if (inner.length > 0) return inner;
     throw new TemplateError('UNKNOWN_STEP', `There is no step "${name}".`, didYouMean(address, all));
+  }
+
+  /** A module's steps also have the dependencies of the step that uses it. */
+  #writtenBefore(entry: WorkflowEntry): Dependency[] {
+    const user = entry.context.scope?.user;
+    return [...(this.#before.get(entry) ?? []), ...(user ? this.#writtenBefore(user) : [])];
   }
 
   /** An entry without steps (skipped, or an empty loop) passes on its own dependencies. `next` may form a cycle. */
   #addressesBefore(entry: WorkflowEntry): readonly string[] {
     const found = new Set<string>();
     const visited = new Set<WorkflowEntry>();
-    const open = [...(this.#before.get(entry) ?? [])];
+    const open = this.#writtenBefore(entry);
     for (let earlier = open.pop(); earlier !== undefined; earlier = open.pop()) {
       if (typeof earlier === 'string') found.add(earlier);
       else if (!visited.has(earlier)) {

@@ -6,6 +6,7 @@ import { childrenOf, entryOf, type MapNode, nodeAt, positionOf, scalarNode, type
 
 export interface RenderedTool {
   readonly tool: MapNode;
+  readonly locate: (source: SourcePosition) => SourcePosition;
   readonly dataReads: ReadonlyMap<TreeNode, readonly TreeNode[]>;
   /** For an input that was taken out of a list or map, the key it was written under: `{ role: 'roles' }`. */
   readonly writtenAs: Readonly<Record<string, string>>;
@@ -34,13 +35,13 @@ export class Positions implements StepPositions {
     const text = typeof value === 'object' || value === undefined ? null : String(value);
     const node = nodesByPath(tool).get(written.join('.'));
     const found = node === undefined ? this.#insideTemplate(written, text) : this.#sourceOf(node, text);
-    return found === undefined ? undefined : positionOf(found);
+    return found === undefined ? undefined : this.#rendered.locate(positionOf(found));
   }
 
   keyAt(path: readonly string[]): SourcePosition | undefined {
     const map = nodesByPath(this.#rendered.tool).get(path.slice(0, -1).join('.'));
     const entry = entryOf(map ?? null, path.at(-1) ?? '');
-    return entry && positionOf(entry);
+    return entry && this.#rendered.locate(positionOf(entry));
   }
 
   #sourceOf(node: TreeNode, text: string | null): TreeNode {

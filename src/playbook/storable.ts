@@ -5,6 +5,8 @@ import { type Playbook, playbooksIn } from '../core/step.ts';
 
 /** A YAML key whose value is not a template, and the start of that value. */
 const MEMBER = /(?:^|[\s{,])["']?([A-Za-z_][\w-]*)["']?\s*:(?=[ \t]*(?!["']?\{\{)(\{|[^\s,}#][^\s,}]{0,300}))/gm;
+/** The start of `password: { type: string }`. The loader knows whether such an input has a written default. */
+const INPUT_DECLARATION = /:[ \t]*(?=\{[^{}]{0,300}\btype: (?:string|number|integer|boolean|array|object)\b)/g;
 /** These keys hold the name or location of a secret, not its value. */
 const NAMES_ONLY = /^credentials?$|_(?:env|file|name|id)$/;
 
@@ -26,7 +28,7 @@ export function maySpellSecret(
 
 function suspectMembers(text: string) {
   const found: { key: string; value: string }[] = [];
-  for (const [, key = '', written = ''] of text.matchAll(MEMBER)) {
+  for (const [, key = '', written = ''] of text.replace(INPUT_DECLARATION, '').matchAll(MEMBER)) {
     if (!(isSensitiveKey(key) || isNamedLikeSecret(key)) || NAMES_ONLY.test(key)) continue;
     const value = written.replace(/^["']|["']$/g, '');
     const isName = value.startsWith('projects/') || (value !== '' && isPublicText(value));

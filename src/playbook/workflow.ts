@@ -1,6 +1,8 @@
 // Reads a playbook as it is written, before any template is rendered.
 import { didYouMean, editDistance } from '../core/nearest.ts';
 import { checkDefaultsKeys, checkRootKeys, checkStepKeys, SHORT_KEYS, STEP_KEYS } from './keys.ts';
+import { readInputs } from './modules/inputs.ts';
+import { type ModuleTool, readUse } from './modules/use-step.ts';
 import { RESERVED_NAMES } from './render.ts';
 import { type Routing, readRouting } from './routes.ts';
 import { isOneLine } from './scalars.ts';
@@ -10,6 +12,7 @@ import { child, entryOf, filled, type MapNode, mapNode, positionOf, scalarOf, ty
 
 export type StepTool =
   | { readonly kind: 'provider'; readonly node: MapNode }
+  | ModuleTool
   | { readonly kind: 'other'; readonly what: string }
   | { readonly kind: 'routing' };
 
@@ -26,6 +29,8 @@ interface Dialect {
   readonly variables: readonly string[];
   readonly isNoetl: boolean;
 }
+
+export type WrittenPlaybook = NonNullable<ReturnType<typeof readPlaybook>>;
 
 /** Null if the playbook has no usable workflow. */
 export function readPlaybook(tree: TreeNode | null, findings: Findings) {
@@ -48,7 +53,10 @@ export function readPlaybook(tree: TreeNode | null, findings: Findings) {
   const isNoetl = scalarOf(child(root, 'apiVersion')) === 'noetl.io/v2';
   const variables = ['data', 'files'].filter((key) => filled(root, key) !== null);
   const steps = readSteps(workflow.items, { variables, isNoetl }, findings);
-  return { root, name: name ?? '', workload, defaults, data, files: part('files'), steps };
+  const [declarations, outputs] = [part('inputs'), part('outputs')];
+  const inputs = declarations && readInputs(declarations, findings);
+  if (inputs?.size !== declarations?.entries.size) return null;
+  return { root, inputs, outputs, name: name ?? '', workload, defaults, data, files: part('files'), steps };
 }
 
 function checkVersion(root: MapNode, findings: Findings): void {
@@ -90,9 +98,7 @@ function readStep(item: TreeNode, { variables, isNoetl }: Dialect, findings: Fin
   const node = asMap(item, 'A step', findings);
   const name = node && readName(node, variables, findings);
   if (node === null || name === null) return null;
-  const tool = isShort(node)
-    ? readShortTool(node, name, isNoetl, findings)
-    : readLongTool(node, name, isNoetl, findings);
+  const tool = readAnyTool(node, name, isNoetl, findings);
   if (tool === null) return null;
   return { name, node, tool, ...readRouting(node, name, findings), dependsOn: readDependsOn(node, findings) };
 }
@@ -117,6 +123,16 @@ function readDependsOn(step: MapNode, findings: Findings): WrittenStep['dependsO
     const name = literalText(node, 'depends_on', findings);
     return name === null ? [] : [{ name, node }];
   });
+}
+
+function readAnyTool(step: MapNode, name: string, isNoetl: boolean, findings: Findings): StepTool | null {
+  if (step.entries.has('use')) return readUse(step, name, findings);
+  const tool = (isShort(step) ? readShortTool : readLongTool)(step, name, isNoetl, findings);
+  const given = entryOf(step, 'with');
+  // NoETL's other tools have a `with` of their own.
+  if (given === undefined || tool === null || tool.kind === 'other') return tool;
+  const hint = 'a module takes `use` and `with`; an action takes `input`';
+  return findings.add('UNKNOWN_KEY', `The step "${name}" has \`with\` but no \`use\`.`, given, { hint });
 }
 
 /** The action may come from the defaults, so any tool key makes a step short. */

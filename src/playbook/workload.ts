@@ -1,10 +1,13 @@
+import { didYouMean } from '../core/nearest.ts';
+import { hasSecret } from './modules/inputs.ts';
+import type { WrittenPlaybook } from './workflow.ts';
 import { isNamedLikeSecret } from '../core/secret-places.ts';
 import type { PlanSource } from './files.ts';
 import type { Path } from './template/paths.ts';
 import { Findings } from './yaml/findings.ts';
 import { readYaml } from './yaml/read.ts';
 import { asMap } from './yaml/shape.ts';
-import { child, filled, type MapNode, mapNode, mergeMaps, Origin, scalarNode, type TreeNode } from './yaml/tree.ts';
+import { child, childrenOf, filled, type MapNode, mapNode, mergeMaps, Origin, scalarNode, type TreeNode } from './yaml/tree.ts';
 
 interface WorkloadOverrides extends PlanSource {
   /** Only `infra exec` keeps the playbook's `workload.action`. */
@@ -13,47 +16,90 @@ interface WorkloadOverrides extends PlanSource {
 
 const COMMAND_LINE = { origin: new Origin('--set', ''), offset: 0 };
 
+export function isFromSet({ origin }: TreeNode): boolean {
+  return origin.file === COMMAND_LINE.origin.file;
+}
+
+/** The playbook's `workload`, over the defaults of its inputs. */
+export function ownWorkload({ inputs, workload }: WrittenPlaybook): MapNode {
+  const defaults = [...(inputs?.values() ?? [])].flatMap(({ entry }) => {
+    const value = child(entry.value, 'default');
+    return value === null ? [] : [{ ...entry, value }];
+  });
+  return mapNode([...defaults, ...(workload?.entries.values() ?? [])], workload ?? COMMAND_LINE);
+}
+
+/** `workload | tojson` and `workload[iter.name]` may read any key. */
+const READS_ANY_KEY = /\{\{.{0,1024}\bworkload\b(?!\.|\[['"])/s;
+
+/** Whether a playbook's `workload` has a key, or one of its expressions may read it. */
+export function mentionsKey(root: TreeNode, key: string): boolean {
+  const mentions = (node: TreeNode): boolean => {
+    if (node.kind !== 'scalar') return childrenOf(node).some(([, item]) => mentions(item));
+    const text = String(node.value);
+    if (!text.includes('workload')) return false;
+    const isNamed = /\W/.test(key) ? text.includes(key) : text.split(/\W/).includes(key);
+    return isNamed || READS_ANY_KEY.test(text);
+  };
+  return child(child(root, 'workload'), key) !== null || mentions(root);
+}
+
+/** Reports the keys of `--set` and `--workload` that no playbook takes. `defaults` are those of infra.yaml. */
+export function checkOverrides(workload: TreeNode, playbooks: readonly WrittenPlaybook[], defaults: MapNode | null, findings: Findings): void {
+  const known = playbooks.flatMap(({ inputs, workload: own }) => [...(inputs?.keys() ?? []), ...(own?.entries.keys() ?? [])]);
+  const taken = new Set([...known, 'action']);
+  const unchecked = playbooks.filter(({ inputs }) => inputs === null).map(({ root }) => root);
+  for (const [key, entry] of workload.kind === 'map' ? workload.entries : []) {
+    if (taken.has(key) || [...unchecked, defaults].some((tree) => tree && mentionsKey(tree, key))) continue;
+    const hint = didYouMean(key, known);
+    if (unchecked.length > 0) findings.add('UNUSED_VARIABLE', `The playbook never mentions workload.${key}.`, entry, { hint });
+    else findings.add('UNKNOWN_KEY', `The playbook has no input "${key}".`, entry, { hint: hint ?? `inputs: ${known.join(', ')}` });
+  }
+}
+
 /** Overrides the playbook's workload with the verb's action, then each `--workload`, then each `--set`. */
-export function readWorkload(own: MapNode | null, overrides: WorkloadOverrides, findings: Findings): TreeNode {
+export function readWorkload(written: WrittenPlaybook, overrides: WorkloadOverrides, findings: Findings): TreeNode {
   const { isExec, workloads, sets } = overrides;
-  let workload = own ?? mapNode([], COMMAND_LINE);
-  if (!isExec) workload = withEntry(workload, 'action', scalarNode('apply', COMMAND_LINE));
+  let workload = ownWorkload(written);
+  if (!isExec && !written.inputs?.has('action')) workload = withEntry(workload, 'action', scalarNode('apply', COMMAND_LINE));
   for (const { path, text } of workloads) {
     const tree = text === null ? null : readYaml(text, path, findings);
     const map = asMap(tree, 'A workload file', findings);
     if (map !== null) workload = mergeMaps(workload, map);
   }
-  return sets.reduce<TreeNode>((before, set) => applySet(before, set, findings) ?? before, workload);
+  return sets.reduce<TreeNode>((before, set) => applySet(before, set, shownSet(set, written), findings) ?? before, workload);
 }
 
-function applySet(workload: TreeNode, set: string, findings: Findings): TreeNode | null {
-  const refuse = (why: string) => findings.add('USAGE', `--set ${shownSet(set)} ${why}.`, null);
+function applySet(workload: TreeNode, set: string, shown: string, findings: Findings): TreeNode | null {
+  const refuse = (why: string) => findings.add('USAGE', `--set ${shown} ${why}.`, null);
   const equals = set.indexOf('=');
   const path = equals === -1 ? null : parseSetPath(set.slice(0, equals).trim());
   if (path === null) return refuse('is not path=value, such as projects[0].id=acme');
   const inside = path[0] === 'workload' ? path.slice(1) : path;
   if (inside.length === 0) return refuse('names no key of the workload');
-  const value = parseSetValue(set.slice(equals + 1), set, findings);
+  const value = parseSetValue(set.slice(equals + 1), shown, findings);
   if (value === null) return null;
   return put(workload, inside, value) ?? refuse('leads through a value that is not a map, or past the end of a list');
 }
 
-function shownSet(set: string): string {
+function shownSet(set: string, { inputs }: WrittenPlaybook): string {
   const [key = ''] = set.split('=', 1);
-  return key !== set && isNamedLikeSecret(key) ? `${key}=...` : set;
+  const isSecretInput = [...(inputs ?? [])].some(([name, { spec }]) => hasSecret(spec) && key.includes(name));
+  return key !== set && (isSecretInput || isNamedLikeSecret(key)) ? `${key}=...` : set;
 }
 
-function parseSetValue(text: string, set: string, findings: Findings): TreeNode | null {
+function parseSetValue(text: string, shown: string, findings: Findings): TreeNode | null {
   if (text.trim() === '') return scalarNode(null, COMMAND_LINE);
   // A command line has no comments, anchors or tags: YAML would drop that part of the text.
   if (!/^\s*["'[{]/.test(text) && /(^|\s)#|^\s*[&!]/.test(text)) return scalarNode(text, COMMAND_LINE);
+  const isPublic = shown.endsWith(`=${text}`);
   const own = new Findings();
   const tree = readYaml(text, '--set', own);
-  for (const item of own.list()) if (item.severity === 'warning' && shownSet(set) === set) findings.push(item);
+  for (const item of own.list()) if (item.severity === 'warning' && isPublic) findings.push(item);
   if (tree !== null && !own.failed) return tree;
   const first = own.list().find((item) => item.severity === 'error');
-  const why = shownSet(set) === set ? first?.detail : '';
-  const detail = `--set ${shownSet(set)}: the value is not valid YAML. ${why ?? ''}`.trim();
+  const why = isPublic ? first?.detail : '';
+  const detail = `--set ${shown}: the value is not valid YAML. ${why ?? ''}`.trim();
   return findings.add('USAGE', detail, null, { hint: 'quote it as YAML wants it: --set \'a="x: y"\'' });
 }
 

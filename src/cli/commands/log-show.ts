@@ -1,3 +1,4 @@
+import { isWithin } from '../../core/address.ts';
 import type { Diagnostic } from '../../core/diagnostics.ts';
 import type { HistoryEntry } from '../../core/reports.ts';
 import { hideCopies } from '../../core/secret-places.ts';
@@ -78,7 +79,7 @@ function rowFilter(stack: string | null, targets: readonly string[]): (row: Hist
 }
 
 function isNamed({ urn, address }: { readonly urn: string; readonly address: string | null }, target: string): boolean {
-  return urn === target || address === target || address?.startsWith(`${target}[`) === true;
+  return urn === target || isWithin(address, target);
 }
 
 /** An older row may have a secret variable's value in a place whose name does not tell. */

@@ -9,12 +9,15 @@ import type { Call, VerbName } from '../run/call.ts';
 import { CATALOGUES, loadAllCatalogues } from '../wiring/catalogues.ts';
 import type { LoadedPlaybook } from '../workspace/workspace.ts';
 
-export type PlaybookInputs = Pick<LoadedPlaybook, 'config' | 'source' | 'options'>;
+export type PlaybookInputs = Pick<LoadedPlaybook, 'config' | 'source' | 'options'> & {
+  /** The playbooks are not part of the run, so its `--set` and `--workload` need not suit them. */
+  readonly isBystander?: boolean;
+};
 
 const NEEDS_SECRETS: readonly VerbName[] = ['plan', 'apply', 'adopt', 'exec'];
 
 /** Loads the source's playbooks as one, and adds their data files to it. Throws DiagnosticError with every error. */
-export async function loadPlaybook(call: Call, { config, source, options }: PlaybookInputs, tokenOf: TokenOf) {
+export async function loadPlaybook(call: Call, { config, source, options, isBystander }: PlaybookInputs, tokenOf: TokenOf) {
   const { host, flags, command } = call;
   const settings: LoadSettings = {
     catalogues: CATALOGUES,
@@ -25,10 +28,13 @@ export async function loadPlaybook(call: Call, { config, source, options }: Play
     callerGuard: options.guard,
     executionId: command === 'exec' ? host.now() : null,
     tokenOf,
+    isUntrusted: flags.untrusted,
+    // `orphans` loads its playbooks one by one.
+    checksOverrides: !isBystander && command !== 'orphans',
   };
   if (mentions(source, 'yandex')) await loadAllCatalogues();
   let results = await loadPlaybooks(source, settings);
-  // A template or a data file may have given the provider's name.
+  // A template, a module or a data file may have given the provider's name.
   if (results.some(({ diagnostics }) => diagnostics.some(({ code }) => code === 'PROVIDER_NOT_IMPLEMENTED'))) {
     await loadAllCatalogues();
     results = await loadPlaybooks(source, settings);
@@ -39,7 +45,7 @@ export async function loadPlaybook(call: Call, { config, source, options }: Play
   const [first, ...others] = results.flatMap((result) => result.playbook ?? []);
   const scope = results[0]?.scope;
   if (first && scope && results.every(({ playbook }) => playbook !== null)) {
-    const files = source.files.map((file, index) => ({ ...file, data: results[index]?.data }));
+    const files = source.files.map((file, index) => ({ ...file, data: results[index]?.data, modules: results[index]?.modules }));
     return { playbook: combinePlaybooks(first, others), diagnostics, scope, source: { ...source, files } };
   }
   const verb = command === 'exec' ? 'exec' : 'plan';

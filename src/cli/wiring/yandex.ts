@@ -69,7 +69,8 @@ function userDataPlace({ call: { host, flags }, playbooks: [loaded] }: CloudCont
     folder: folders[0] ?? null,
     folderOf: (address) => {
       const index = loaded?.playbook.parts?.findIndex(({ steps }) => steps.some((step) => step.address === address));
-      return folders[index ?? 0] ?? null;
+      const module = loaded?.playbook.steps.find((step) => step.address === address)?.module;
+      return module?.folder ?? folders[index ?? 0] ?? null;
     },
     allowed: flags.allowPaths.map((path) => resolve(host.cwd, path)),
     uid: host.uid,

@@ -116,6 +116,14 @@ export const PLAYBOOK = {
     'A credential name is not configured',
     'You have configured no credentials, so infra ignores the name and uses the auth type.',
   ),
+  MODULE_OVERRULED: note(
+    "The caller's setting overrules a module's",
+    "A module can only tighten dry_run, reconcile and protect. To loosen one, set it in the defaults of the playbook that you run, or on its step that uses the module.",
+  ),
+  UNUSED_VARIABLE: warn(
+    'The playbook never mentions a given key',
+    'A key of --set or --workload has no effect, and may be misspelt. A playbook with `inputs` refuses such a key.',
+  ),
   INLINE_TOKEN: warn(
     'The playbook contains a token',
     'A playbook is no place for a secret. Use token_env or a named credential.',

@@ -1,4 +1,4 @@
-import { byPlace, type Code, type Diagnostic, type DiagnosticFields, diagnostic } from '../../core/diagnostics.ts';
+import { byPlace, type Code, type Diagnostic, type DiagnosticFields, diagnostic, type SourcePosition } from '../../core/diagnostics.ts';
 import { describe, type Place, positionOf, type TreeNode } from './tree.ts';
 
 /** More than anyone reads. Keeps a broken file from filling the memory. */
@@ -6,9 +6,25 @@ const MAX_FINDINGS = 1000;
 
 /** Collects diagnostics. Loops and defaults repeat an error at the same place; it is listed once. */
 export class Findings {
-  #items = new Map<string, Diagnostic>();
-  #failed = false;
-  #reports = 0;
+  #state = { items: new Map<string, Diagnostic>(), failed: false, reports: 0 };
+  /** Adds to a position in a module the `use` that led there. */
+  locate = (source: SourcePosition): SourcePosition => source;
+
+  /** The same list, as seen from one use of a module. */
+  within(use: SourcePosition, isInModule: (file: string) => boolean): Findings {
+    const usedAt = this.locate(use);
+    const view = new Findings();
+    view.#state = this.#state;
+    view.locate = (source) => (isInModule(source.file) ? { usedAt, ...source } : this.locate(source));
+    return view;
+  }
+
+  /** An empty list that locates positions in the same way. */
+  apart(): Findings {
+    const empty = new Findings();
+    empty.locate = this.locate;
+    return empty;
+  }
 
   /** Returns null, which is how readers answer after an error. */
   add(code: Code, detail: string, place: Place | null, fields: DiagnosticFields = {}): null {
@@ -28,53 +44,54 @@ export class Findings {
     return this.add('MISSING_KEY', `${what} lacks the key "${key}".`, place, { hint });
   }
 
-  push(item: Diagnostic): void {
-    const isFirstError = item.severity === 'error' && !this.#failed;
-    this.#failed ||= isFirstError;
-    if (item.severity === 'error') this.#reports += 1;
-    if (this.#items.size >= MAX_FINDINGS && !isFirstError) return;
+  push(found: Diagnostic): void {
+    const item = { ...found, source: found.source && this.locate(found.source) };
+    const isFirstError = item.severity === 'error' && !this.#state.failed;
+    this.#state.failed ||= isFirstError;
+    if (item.severity === 'error') this.#state.reports += 1;
+    if (this.#state.items.size >= MAX_FINDINGS && !isFirstError) return;
     const key = JSON.stringify([item.code, item.detail, item.source]);
-    if (!this.#items.has(key)) this.#items.set(key, item);
+    if (!this.#state.items.has(key)) this.#state.items.set(key, item);
   }
 
   /** For work that may have to start over. */
   copy(): Findings {
     const copy = new Findings();
-    for (const item of this.#items.values()) copy.push(item);
+    for (const item of this.#state.items.values()) copy.push(item);
     return copy;
   }
 
   get failed(): boolean {
-    return this.#failed;
+    return this.#state.failed;
   }
 
   /** Counts errors with their repetitions. Compare it before and after some work to see whether that work failed. */
   get reports(): number {
-    return this.#reports;
+    return this.#state.reports;
   }
 
   /** Lists the errors of `work` without counting them in `reports`. */
   uncounted<T>(work: () => T): T {
-    const before = this.#reports;
+    const before = this.#state.reports;
     const result = work();
-    this.#reports = before;
+    this.#state.reports = before;
     return result;
   }
 
   /** Discards the diagnostics of `work`. Null if one of them was an error. */
   tentatively<T>(work: () => T): T | null {
-    const saved = [this.#items, this.#failed, this.#reports] as const;
-    [this.#items, this.#failed] = [new Map(), false];
+    const saved = { ...this.#state };
+    Object.assign(this.#state, { items: new Map(), failed: false });
     try {
       const result = work();
       return this.failed ? null : result;
     } finally {
-      [this.#items, this.#failed, this.#reports] = saved;
+      Object.assign(this.#state, saved);
     }
   }
 
   /** Sorted by position; those without one come first. */
   list(): readonly Diagnostic[] {
-    return byPlace([...this.#items.values()]);
+    return byPlace([...this.#state.items.values()]);
   }
 }

@@ -123,13 +123,10 @@ export function slugOf(address: string): string {
 }
 
 /** The logical ids that a loop's element had before it got a key, with `#` for its position: `disk-#`. */
-export function positionalIds({ name, address }: Step): readonly string[] {
-  if (!address.endsWith(']')) return [];
-  const keys = address
-    .slice(address.indexOf('[') + 1, -1)
-    .split('][')
-    .map(slugOf);
-  return keys.map((_, at) => [slugOf(name), ...keys.map((key, index) => (index === at ? '#' : key))].join('-'));
+export function positionalIds({ segments }: Step): readonly string[] {
+  const words = segments.flatMap(({ name, keys }) => [name, ...keys].map((text, at) => ({ text, isKey: at > 0 })));
+  const keys = words.filter(({ isKey }) => isKey);
+  return keys.map((key) => words.map((word) => (word === key ? '#' : slugOf(word.text))).join('-'));
 }
 
 /** False where the labels give the resource to another step or another owner. */

@@ -20,8 +20,11 @@ export function bindDependencies(drafts: readonly Draft[], steps: readonly Step[
   const ensures = drafts.filter(isEnsure);
   for (const draft of ensures) {
     for (const named of namedSteps(draft)) {
-      const target = byAddress.get(`${draft.step.playbook}/${named.address}`) ?? byAddress.get(named.address);
-      const wrong = target === undefined ? unknownStep(named, addresses) : mismatch(draft, named, target);
+      const { module, playbook } = draft.step;
+      // A module sees only its own steps.
+      const address = module ? `${module.address}/${named.address}` : named.address;
+      const target = byAddress.get(`${playbook}/${address}`) ?? byAddress.get(address);
+      const wrong = target === undefined ? unknownStep({ ...named, address }, addresses) : mismatch(draft, named, target);
       if (wrong !== null) diagnostics.push(stepDiagnostic(draft.step, wrong));
       if (wrong !== null || target === undefined || !isEnsure(target)) continue;
       if (named.field === null) draft.peers.set(named.address, target);

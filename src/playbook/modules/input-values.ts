@@ -1,0 +1,122 @@
+import { type Keys, mapLeaves, memberAt, placeText, type Rendered, Secret } from '../../core/secret.ts';
+import { isUnknown, type Json, type Value } from '../../core/value.ts';
+import { secretOfUnknown, sourceOfResult } from '../late-secrets.ts';
+import { type RenderContext, Renderer } from '../render.ts';
+import { isTemplate } from '../template/compiler.ts';
+import { type Passed, PassedError } from '../template/passed.ts';
+import { sourcesIn, unlessFailing } from '../template/secrecy.ts';
+import { type InputSource, secretByKey, type Variables } from '../variables.ts';
+import { isFromSet } from '../workload.ts';
+import type { Findings } from '../yaml/findings.ts';
+import { child, nodeAt, type TreeNode } from '../yaml/tree.ts';
+import { conform, type DeclaredInput, hasSecret, type InputCheck } from './inputs.ts';
+
+/** The `with` of a step that uses a module. */
+export interface Arguments {
+  /** The module as the step names it. */
+  readonly use: string;
+  /** The step. */
+  readonly node: TreeNode;
+  readonly names: readonly string[];
+  /** Throws TemplateError. */
+  read(name: string, isTracing: boolean): Passed;
+}
+
+interface InputsOfPlaybook {
+  readonly declared: ReadonlyMap<string, DeclaredInput> | null;
+  /** Holds the defaults, and what the command line gives. */
+  readonly workload: TreeNode;
+  /** Null for a playbook that is run directly. */
+  readonly given: Arguments | null;
+  readonly findings: Findings;
+}
+
+/** The keys of a workload that are checked, or come from a caller. */
+export class InputValues implements InputSource {
+  readonly names: readonly string[];
+  readonly #of: InputsOfPlaybook;
+
+  constructor(of: InputsOfPlaybook) {
+    this.#of = of;
+    this.names = [...(of.declared?.keys() ?? of.given?.names ?? [])];
+  }
+
+  /** Reads every input, used or not. False: an error was reported. */
+  check(context: RenderContext): boolean {
+    const { variables, findings } = context;
+    const before = findings.reports;
+    const renderer = new Renderer(context);
+    for (const name of this.names) renderer.attempt(this.#of.workload, () => variables.lookup('workload', [name]));
+    return findings.reports === before;
+  }
+
+  read(name: string, variables: Variables): Rendered | undefined {
+    const { declared, given } = this.#of;
+    const input = declared?.get(name);
+    if (variables.isTracing) return this.#unchecked(name, variables).value;
+    if (input !== undefined) this.#noteSecrets(input, variables);
+    const { value, node } = this.#unchecked(name, variables);
+    if (value === undefined || node === null) return input && this.#missing(input, variables);
+    const findings = this.#of.findings.apart();
+    const placeOf = (keys: Keys) => nodeAt(node, keys.slice(1));
+    const check: InputCheck = {
+      report: (keys, code, problem, hint) => {
+        const what = `The input "${placeText({ [name]: value }, keys)}"${given ? ` of ${given.use}` : ''}`;
+        findings.add(code, `${what} ${problem}.`, placeOf(keys), { hint });
+      },
+      seal: (part, keys) => mapLeaves(part, (leaf, below) => seal(leaf, below, variables), keys),
+      isUntyped: (keys) => isFromSet(placeOf(keys)),
+    };
+    const sealByKey = (leaf: Rendered, keys: Keys) =>
+      secretByKey(leaf, keys) === leaf ? leaf : seal(leaf, keys, variables);
+    const checked = input ? conform(value, input.spec, [name], check) : value;
+    if (findings.failed) throw new PassedError(findings.list(), node);
+    return mapLeaves(checked, sealByKey, [name]);
+  }
+
+  /** A caller that gives null leaves a declared input to its default. */
+  #unchecked(name: string, variables: Variables) {
+    const { given, workload, declared } = this.#of;
+    const value = given?.names.includes(name) ? variables.take(given.read(name, variables.isTracing)) : undefined;
+    if (given && value !== undefined && (value !== null || declared === null))
+      return { value, node: nodeAt(given.node, ['with', name]) };
+    return { value: variables.written(name), node: child(workload, name) };
+  }
+
+  /** Comes before the value is read, because a verb that sends no secret works without the variables of one. */
+  #noteSecrets({ spec, entry: { key } }: DeclaredInput, variables: Variables): void {
+    const fallback = typeof spec.default === 'object' ? Object.values(spec.default ?? {}).join('') : spec.default;
+    const isSecret = hasSecret(spec) || secretByKey(String(fallback), [key]) instanceof Secret;
+    if (isSecret && fallback && !isTemplate(String(fallback))) variables.hasWrittenSecret = true;
+    if (spec.secret) variables.environment.markSecret(tracedSources([key], variables));
+  }
+
+  #missing({ spec, entry }: DeclaredInput, { needsSecrets }: Variables): Secret {
+    const { given } = this.#of;
+    const { key } = entry;
+    if (spec.secret && given === null && !needsSecrets) return Secret.of(undefined, `workload.${key}`);
+    const about = spec.description === undefined ? '' : ` (${spec.description})`;
+    const detail = `${given?.use ?? 'The playbook'} needs the input "${key}"${about}.`;
+    const hint = given ? `with: { ${key}: <${spec.type}> }` : `--set ${key}=<${spec.type}>, or a --workload file`;
+    const place = given ? nodeAt(given.node, [child(given.node, 'with') ? 'with' : 'use']) : entry;
+    const findings = this.#of.findings.apart();
+    findings.add('MISSING_KEY', detail, place, { hint });
+    throw new PassedError(findings.list(), place);
+  }
+}
+
+/** The variables of the environment, and other secrets, that a part of an input is made from. */
+function tracedSources([name = '', ...below]: Keys, { tracing }: Variables): readonly string[] {
+  const traced = unlessFailing(() => memberAt(tracing.lookup('workload', [name]) as Rendered, below));
+  return sourcesIn(traced ?? null);
+}
+
+/** A variable that reaches a secret input is secret everywhere, and rendering then starts over. */
+function seal(leaf: Rendered, keys: Keys, variables: Variables): Rendered {
+  if (leaf instanceof Secret || leaf === null) return leaf;
+  const value = leaf as Value;
+  if (isUnknown(value)) return secretOfUnknown(value, value.refs.map(sourceOfResult));
+  variables.environment.markSecret(tracedSources(keys, variables));
+  variables.hasWrittenSecret ||= value !== '';
+  return value === '' ? value : Secret.of(value as Json, ['workload', ...keys].join('.'));
+}

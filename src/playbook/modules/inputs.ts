@@ -1,0 +1,134 @@
+// The root key `inputs`: its declarations, and the check of a value against one.
+import * as z from 'zod/mini';
+import type { Code } from '../../core/diagnostics.ts';
+import { didYouMean } from '../../core/nearest.ts';
+import { isCollection, type Keys, memberAt, type Rendered, Secret } from '../../core/secret.ts';
+import { isNamedLikeSecret } from '../../core/secret-places.ts';
+import { isJsonObject, isKnown, isUnknown, type Json, jsonEquals, lazily, scalarText, type Value } from '../../core/value.ts';
+import type { Findings } from '../yaml/findings.ts';
+import { checkShape, literalValue } from '../yaml/shape.ts';
+import { describeValue, type Entry, type MapNode } from '../yaml/tree.ts';
+
+const TYPE_NAMES = ['string', 'number', 'integer', 'boolean', 'array', 'object'] as const;
+type InputType = (typeof TYPE_NAMES)[number];
+
+const TYPES: Readonly<Record<InputType, { readonly noun: string; accepts(value: Json): boolean }>> = {
+  string: { noun: 'a string', accepts: (value) => typeof value === 'string' },
+  number: { noun: 'a number', accepts: (value) => typeof value === 'number' },
+  integer: { noun: 'an integer', accepts: Number.isInteger },
+  boolean: { noun: 'a boolean', accepts: (value) => typeof value === 'boolean' },
+  array: { noun: 'an array', accepts: Array.isArray },
+  object: { noun: 'an object', accepts: isJsonObject },
+};
+
+export const inputSchema = lazily(() => {
+  const bound = z.optional(z.union([z.number(), z.string().check(z.regex(DECIMAL, 'expected a number'))]));
+  const schema = z.strictObject({
+    type: z.enum(TYPE_NAMES),
+    description: z.optional(z.string()),
+    default: z.optional(z.unknown()),
+    enum: z.optional(z.array(z.unknown()).check(z.minLength(1))),
+    minimum: bound,
+    maximum: bound,
+    get items() {
+      return z.optional(schema);
+    },
+    get properties() {
+      return z.optional(z.record(z.string(), schema));
+    },
+    secret: z.optional(z.boolean()),
+  });
+  return schema;
+});
+
+/** The YAML reader keeps such a number as text, because parsing would drop its last zero. */
+const DECIMAL = /^-?\d+\.\d*0$/;
+
+export type InputSpec = z.infer<ReturnType<typeof inputSchema>>;
+
+export interface DeclaredInput {
+  readonly spec: InputSpec;
+  readonly entry: Entry;
+}
+
+/** Reports invalid declarations and returns the others. */
+export function readInputs(inputs: MapNode, findings: Findings): ReadonlyMap<string, DeclaredInput> {
+  const declared = new Map<string, DeclaredInput>();
+  for (const [name, entry] of inputs.entries) {
+    const field = { key: `inputs.${name}`, value: literalValue(entry.value), node: entry.value, findings };
+    const spec =
+      entry.value.kind === 'map'
+        ? checkShape(inputSchema(), field, Object.keys(inputSchema().shape))
+        : findings.invalid(`${field.key} must be a mapping with a type.`, entry, `${name}: { type: string }`);
+    if (spec !== null) declared.set(name, { spec, entry });
+  }
+  return declared;
+}
+
+export function hasSecret({ secret, items, properties = {} }: InputSpec): boolean {
+  return secret === true || [...Object.values(properties), ...(items ? [items] : [])].some(hasSecret);
+}
+
+/** `keys` start with the input's name. */
+export interface InputCheck {
+  report(keys: Keys, code: Code, problem: string, hint: string | null): void;
+  /** Makes secrets of a value that is declared `secret`. */
+  seal(value: Rendered, keys: Keys): Rendered;
+  /** A command line has no types, so `--set id=123` may mean a string. */
+  isUntyped(keys: Keys): boolean;
+}
+
+/** The value with its properties' defaults and its secrets. What is known only after apply can't be checked. */
+export function conform(given: Rendered, spec: InputSpec, keys: Keys, check: InputCheck): Rendered {
+  if (given === null && spec.default === null) return null;
+  const value = converted(given, spec, () => check.isUntyped(keys));
+  const isHidden = hasSecret(spec) || value instanceof Secret || keys.some(isNamedLikeSecret);
+  const plain = value instanceof Secret ? value.reveal() : (value as Value);
+  const expected = plain === undefined || isUnknown(plain) ? null : unmet(plain as Json, spec);
+  if (expected !== null) {
+    const found = isHidden ? '' : `, not ${describeValue(plain as Json)}`;
+    check.report(keys, 'INVALID_VALUE', `must be ${expected}${found}`, isHidden ? null : hintFor(plain, spec));
+    return value;
+  }
+  return conformMembers(spec.secret ? check.seal(value, keys) : value, spec, keys, check);
+}
+
+function converted(value: Rendered, { type }: InputSpec, isUntyped: () => boolean): Rendered {
+  if (type === 'number' && typeof value === 'string' && DECIMAL.test(value)) return Number(value);
+  const isBare = typeof value === 'number' || typeof value === 'boolean';
+  return type === 'string' && isBare && isUntyped() ? String(value) : value;
+}
+
+/** The first expectation that a value does not meet. */
+function unmet(value: Json, spec: InputSpec): string | null {
+  const { type, minimum = -Infinity, maximum = Infinity } = spec;
+  if (!TYPES[type].accepts(value)) return TYPES[type].noun;
+  const choices = spec.enum?.map((choice) => converted(choice as Json, spec, () => true) as Json);
+  if (choices && isKnown(value) && !choices.some((choice) => jsonEquals(choice, value)))
+    return `one of ${choices.map(scalarText).join(', ')}`;
+  if (typeof value !== 'number') return null;
+  if (value < Number(minimum)) return `at least ${minimum}`;
+  return value > Number(maximum) ? `at most ${maximum}` : null;
+}
+
+function hintFor(value: Value | undefined, spec: InputSpec): string | null {
+  if (spec.type !== 'string' || typeof value === 'object') return null;
+  if (typeof value === 'string') return didYouMean(value, spec.enum?.map(String) ?? []);
+  return 'put it in quotes, or end its template with `| string`';
+}
+
+function conformMembers(value: Rendered, { items, properties }: InputSpec, keys: Keys, check: InputCheck): Rendered {
+  if (Array.isArray(value))
+    return items ? value.map((item, index) => conform(item, items, [...keys, String(index)], check)) : value;
+  if (!isCollection(value) || properties === undefined) return value;
+  const names = Object.keys(properties);
+  for (const key of Object.keys(value).filter((one) => !names.includes(one)))
+    check.report([...keys, key], 'UNKNOWN_KEY', 'is not declared', didYouMean(key, names) ?? `keys: ${names.join(', ')}`);
+  const members = Object.entries(properties).map(([key, spec]) => {
+    const member = memberAt(value, [key]) ?? (spec.default as Json | undefined);
+    if (member !== undefined) return [key, conform(member, spec, [...keys, key], check)];
+    check.report([...keys, key], 'MISSING_KEY', 'is required', null);
+    return [key, null];
+  });
+  return Object.fromEntries(members);
+}

@@ -1,0 +1,130 @@
+// One use of a module: its variables, defaults and steps, in a context of their own.
+import { printAddress } from '../../core/address.ts';
+import { didYouMean } from '../../core/nearest.ts';
+import { isCollection, memberAt } from '../../core/secret.ts';
+import { readFields } from '../fields.ts';
+import { decideFlow } from '../flow.ts';
+import { readGuard } from '../guard.ts';
+import { type ModuleUse, type PlaybookContext, StepIndex, WorkflowEntry } from '../instances.ts';
+import { mergeDefaults, onlyKeys } from '../keys.ts';
+import { type Iteration, MAX_STEPS, SPLIT_HINT } from '../loops.ts';
+import { Renderer } from '../render.ts';
+import { mentionsKey } from '../workload.ts';
+import { entryOf, filled, type MapNode, nodeAt, positionOf } from '../yaml/tree.ts';
+import { type Arguments, InputValues } from './input-values.ts';
+import { Outputs } from './outputs.ts';
+import { Passing } from './passing.ts';
+import type { Module } from './read.ts';
+import { type ModuleTool, tighten } from './use-step.ts';
+
+/** As in any playbook, the templates of a module's workload see no steps. */
+const NO_STEPS = new StepIndex('', new Map());
+
+/** Opens the uses of one playbook's modules, and counts their steps: nested uses multiply, even if all are skipped. */
+export function moduleOpener(modules: ReadonlyMap<string, Module>, count = { steps: 0 }): PlaybookContext['openModule'] {
+  return (entry, iteration) => {
+    const { tool, node } = entry.written;
+    const module = tool.kind === 'module' ? modules.get(tool.use) : undefined;
+    if (tool.kind !== 'module' || module === undefined) return null;
+    count.steps += module.written.steps.length;
+    if (count.steps <= MAX_STEPS) return openUse({ entry, iteration, tool, module }, moduleOpener(module.modules, count));
+    const detail = `The playbook has more than ${MAX_STEPS} steps after loops and modules.`;
+    return entry.context.findings.add('YAML_LIMIT', detail, node, { hint: SPLIT_HINT });
+  };
+}
+
+interface Call {
+  readonly entry: WorkflowEntry;
+  readonly iteration: Iteration;
+  readonly tool: ModuleTool;
+  readonly module: Module;
+}
+
+function openUse(call: Call, openModule: PlaybookContext['openModule']): ModuleUse | null {
+  const { entry, iteration, tool, module } = call;
+  const { written, sources } = module;
+  const caller = entry.context;
+  const fromCaller = new Passing(caller, { loop: iteration });
+  const given = readArguments(call, fromCaller);
+  if (given === null) return null;
+  const usedAt = positionOf(nodeAt(entry.written.node, ['use']));
+  const findings = caller.findings.within(usedAt, (path) => module.paths.has(path));
+  const inputs = new InputValues({ declared: written.inputs, workload: sources.workload, given, findings });
+  const inherited = mergeDefaults(caller.defaults, tool.node) ?? tool.node;
+  const guards = [readGuard(written.defaults, 'the module', findings), readGuard(tool.node, 'the step', findings)];
+  const context: PlaybookContext = {
+    ...caller,
+    findings,
+    variables: caller.variables.forModule({
+      ...sources,
+      inputs,
+      render: (node, isTracing) => new Passing({ ...context, results: NO_STEPS }).read(node, isTracing),
+    }),
+    results: new StepIndex(written.name, new Map()),
+    defaults: mergeDefaults(inherited, written.defaults),
+    guards: [...guards.flatMap((level) => level ?? []), ...caller.guards],
+    inherited: (node, isTracing) => (node.origin === sources.origin ? null : fromCaller.read(node, isTracing)),
+    scope: scopeOf(call, inherited),
+    openModule,
+  };
+  for (const step of written.steps) context.results.add(new WorkflowEntry(step, context, entry.prefix));
+  let hasFlow = false;
+  return {
+    context,
+    outputs: new Outputs(written.outputs, context),
+    decideFlow: () => {
+      // A condition may come back here, through an input that reads one of the outputs.
+      if (hasFlow) return;
+      hasFlow = true;
+      decideFlow(context.results.own, findings);
+    },
+    checkInputs: () => inputs.check(context),
+  };
+}
+
+function scopeOf({ entry, iteration, module }: Call, inherited: MapNode): PlaybookContext['scope'] {
+  const { scope: outer, findings } = entry.context;
+  const address = entry.addressOf(iteration.keys);
+  const written = onlyKeys(inherited, ['dry_run', 'reconcile', 'protect']) as MapNode;
+  const safeguards = readFields(written, '', null, new Renderer(entry.context, iteration));
+  return {
+    user: entry,
+    address,
+    module: { address: entry.prefix + printAddress(address), folder: module.folder ?? outer?.module.folder ?? null },
+    safeguards: outer ? tighten(outer.safeguards, safeguards, written, findings) : safeguards,
+    isPositional: iteration.isPositional || outer?.isPositional === true,
+    dependencies: [...iteration.dependencies, ...(outer?.dependencies ?? [])],
+  };
+}
+
+/** Null: an error was reported. */
+function readArguments(call: Call, fromCaller: Passing): Arguments | null {
+  const { written, context } = call.entry;
+  const node = filled(written.node, 'with');
+  const about = { use: call.tool.use, node: written.node };
+  if (node?.kind !== 'scalar') {
+    const names = knownNames(node?.kind === 'map' ? [...node.entries.keys()] : [], call);
+    return { ...about, names, read: (name, isTracing) => fromCaller.read(nodeAt(written.node, ['with', name]), isTracing) };
+  }
+  const whole = new Renderer(context).attempt(node, () => fromCaller.read(node, false));
+  if (whole === undefined) return null;
+  if (!isCollection(whole.value) || Array.isArray(whole.value))
+    return context.findings.invalid('`with` must give a mapping of inputs.', node);
+  return {
+    ...about,
+    names: knownNames(Object.keys(whole.value), call),
+    read: (name, isTracing) => ({ ...whole, value: memberAt(fromCaller.read(node, isTracing).value, [name]) }),
+  };
+}
+
+/** Reports the others. A module without `inputs` takes any key of `workload` that it mentions. */
+function knownNames(names: readonly string[], { entry, tool, module: { written } }: Call): readonly string[] {
+  const isKnown = (name: string) => written.inputs?.has(name) ?? mentionsKey(written.root, name);
+  const node = nodeAt(entry.written.node, ['with']);
+  for (const name of names.filter((one) => !isKnown(one))) {
+    const known = [...((written.inputs ?? written.workload?.entries)?.keys() ?? [])];
+    const hint = didYouMean(name, known) ?? `inputs: ${known.join(', ') || 'none'}`;
+    entry.context.findings.add('UNKNOWN_KEY', `${tool.use} has no input "${name}".`, entryOf(node, name) ?? node, { hint });
+  }
+  return names.filter(isKnown);
+}

@@ -1,0 +1,49 @@
+import { didYouMean } from '../../core/nearest.ts';
+import type { Output } from '../../core/step.ts';
+import { type RenderContext, Renderer } from '../render.ts';
+import { TemplateError } from '../template/expression.ts';
+import { follow, Missing, type Path } from '../template/paths.ts';
+import { redacted } from '../template/secrecy.ts';
+import type { Variables } from '../variables.ts';
+import { type Entry, type MapNode, positionOf } from '../yaml/tree.ts';
+import { Passing } from './passing.ts';
+
+/** The root key `outputs` of one playbook, or of one use of a module. An output that needs a skipped step is missing. */
+export class Outputs {
+  readonly #entries: ReadonlyMap<string, Entry>;
+  readonly #context: RenderContext;
+  readonly #passing: Passing;
+
+  constructor(outputs: MapNode | null, context: RenderContext) {
+    this.#entries = outputs?.entries ?? new Map();
+    this.#context = context;
+    this.#passing = new Passing(context, { omitsSkipped: true });
+  }
+
+  /** Every output, without its secrets. Reports their errors. */
+  list(): readonly Output[] {
+    const renderer = new Renderer(this.#context);
+    return [...this.#entries].map(([name, { value: node }]) => {
+      const passed = renderer.attempt(node, () => this.#passing.read(node, false));
+      return { name, value: redacted(passed?.value ?? null), source: positionOf(node) };
+    });
+  }
+
+  /** Follows the path after `steps.<step>` for a template of the caller. Throws TemplateError. */
+  lookup(step: string, [first, name, ...rest]: Path, reader: Variables) {
+    const names = [...this.#entries.keys()];
+    const listed = `its outputs: ${names.join(', ') || 'none'}`;
+    if (first !== 'outputs') {
+      const detail = `"${step}" uses a module, and only its outputs can be read.`;
+      throw new TemplateError('TEMPLATE_UNDEFINED', detail, `write .outputs.<name> after the step; ${listed}`);
+    }
+    const read = ({ value }: Entry) => reader.take(this.#passing.read(value, reader.isTracing));
+    if (name === undefined) return Object.fromEntries([...this.#entries].map(([key, one]) => [key, read(one) ?? null]));
+    const entry = this.#entries.get(String(name));
+    if (entry === undefined)
+      return new Missing(`"${step}" has no output "${name}"`, () => didYouMean(String(name), names) ?? listed);
+    const value = read(entry);
+    if (value === undefined) return new Missing(`The output "${name}" of "${step}" is omitted, or needs a skipped step`);
+    return rest.length === 0 ? value : follow({ [name]: value }, [name, ...rest], 'outputs', null);
+  }
+}

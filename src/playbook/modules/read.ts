@@ -1,0 +1,130 @@
+// Reads and parses the modules of one playbook, each once, before anything is rendered.
+import { dirname, join, normalize, resolve } from 'node:path';
+import { diagnosticsOf, failure } from '../../core/diagnostics.ts';
+import { readData } from '../data-files.ts';
+import { type ModuleFile, type ParsedFile, parseFile } from '../files.ts';
+import { MAX_BYTES } from '../read-bytes.ts';
+import type { VariableSources } from '../variables.ts';
+import { readPlaybook, type WrittenPlaybook } from '../workflow.ts';
+import { ownWorkload } from '../workload.ts';
+import type { Findings } from '../yaml/findings.ts';
+import { nodeAt, positionOf, type TreeNode } from '../yaml/tree.ts';
+import { readModuleFile, type Search } from './locate.ts';
+import { refuseCallersKeys } from './use-step.ts';
+
+const MAX_DEPTH = 16;
+
+export interface Module {
+  readonly file: ModuleFile;
+  readonly written: WrittenPlaybook;
+  readonly sources: Omit<VariableSources, 'environment'>;
+  /** Its own file and its data files, as diagnostics name them. */
+  readonly paths: ReadonlySet<string>;
+  /** Absolute. Null for a module that ships with infra. */
+  readonly folder: string | null;
+  /** By the text of `use`. */
+  readonly modules: ReadonlyMap<string, Module>;
+  /** 1 if it uses no other module. */
+  readonly depth: number;
+}
+
+/** A playbook or module whose steps use modules. */
+interface User {
+  readonly file: ModuleFile | null;
+  /** The paths from the playbook that is run down to this one. */
+  readonly chain: readonly string[];
+  readonly findings: Findings;
+}
+
+type Access = Pick<Search, 'allowedFolders' | 'isUntrusted'>;
+
+/** The modules by the text of `use`, and their files for a stored plan. Null: an error was reported. */
+export async function readModules(playbook: ParsedFile, written: WrittenPlaybook, access: Access) {
+  const reader = new ModuleReader(playbook, access);
+  const { path, findings } = playbook;
+  const modules = await reader.usedBy(written, { file: null, chain: [normalize(path)], findings });
+  return modules && { modules, files: Object.fromEntries(reader.files) };
+}
+
+class ModuleReader {
+  readonly files = new Map<string, ModuleFile>();
+  readonly #playbook: ParsedFile;
+  readonly #access: Access;
+  readonly #parsed = new Map<string, Module | null>();
+  #size = 0;
+
+  constructor(playbook: ParsedFile, access: Access) {
+    this.#playbook = playbook;
+    this.#access = access;
+  }
+
+  async usedBy({ steps }: WrittenPlaybook, user: User): Promise<ReadonlyMap<string, Module> | null> {
+    const modules = new Map<string, Module>();
+    const tried = new Set<string>();
+    for (const { tool, node } of steps) {
+      if (tool.kind !== 'module' || tried.has(tool.use)) continue;
+      tried.add(tool.use);
+      const place = nodeAt(node, ['use']);
+      try {
+        const module = await this.#read(tool.use, place, user);
+        if (module !== null) modules.set(tool.use, module);
+      } catch (error) {
+        for (const { code, detail, hint } of diagnosticsOf(error)) user.findings.add(code, detail, place, { hint });
+      }
+    }
+    return modules.size === tried.size ? modules : null;
+  }
+
+  async #read(use: string, place: TreeNode, { file: from, chain, findings }: User): Promise<Module | null> {
+    const { fullPath, modules: stored } = this.#playbook;
+    const key = `${from?.path ?? '.'} uses ${use}`;
+    const file = stored ? stored[key] : await readModuleFile(use, { ...this.#access, root: dirname(fullPath), from });
+    if (file === undefined) throw failure('FILE_UNREADABLE', `The stored plan lacks the module ${use}.`);
+    const path = file.home === null ? file.path : join(dirname(this.#playbook.path), file.path);
+    if (chain.includes(path)) {
+      const circle = [...chain.slice(chain.indexOf(path)), path].join(' -> ');
+      throw failure('CYCLE', `Modules use each other in a circle: ${circle}.`, 'remove one of these uses');
+    }
+    if (chain.length - 1 + (this.#parsed.get(path)?.depth ?? 1) > MAX_DEPTH)
+      throw failure('YAML_LIMIT', `Modules nest more than ${MAX_DEPTH} deep.`, 'use the inner modules directly');
+    this.#count(file.text);
+    if (!this.#parsed.has(path)) {
+      const within = findings.within(positionOf(place), (other) => !chain.includes(other));
+      this.#parsed.set(path, await this.#parse(file, path, { file, chain: [...chain, path], findings: within }));
+    }
+    const module = this.#parsed.get(path) ?? null;
+    if (module !== null) this.files.set(key, module.file);
+    return module;
+  }
+
+  async #parse(file: ModuleFile, path: string, user: User): Promise<Module | null> {
+    const { findings } = user;
+    const before = findings.reports;
+    const fullPath = resolve(dirname(this.#playbook.fullPath), file.path);
+    const parsed = parseFile({ path, fullPath, text: file.text, data: file.data }, findings);
+    const written = readPlaybook(parsed.tree, findings);
+    if (written === null) return null;
+    refuseCallersKeys(written.defaults, findings);
+    for (const { tool } of written.steps) if ('node' in tool) refuseCallersKeys(tool.node, findings);
+    const read = await readData(written, parsed, this.#access.allowedFolders);
+    const dataFiles = Object.values(read?.files ?? {}).flat();
+    for (const { text } of dataFiles) this.#count(text);
+    const modules = await this.usedBy(written, user);
+    if (read === null || modules === null || findings.reports > before) return null;
+    return {
+      file: { ...file, data: read.files },
+      written,
+      sources: { origin: written.root.origin, workload: ownWorkload(written), data: read.data, files: read.texts },
+      paths: new Set([path, ...dataFiles.map((one) => one.path)]),
+      folder: file.home === null ? null : dirname(fullPath),
+      modules,
+      depth: 1 + Math.max(0, ...[...modules.values()].map(({ depth }) => depth)),
+    };
+  }
+
+  #count(text: string): void {
+    this.#size += Buffer.byteLength(text);
+    if (this.#size > MAX_BYTES)
+      throw failure('FILE_UNREADABLE', 'The modules together are larger than 64 MiB.', 'split the playbook');
+  }
+}
