@@ -14,6 +14,7 @@ type Verb = readonly [name: string, summary: string, load: () => Promise<{ reado
 export const VERBS: readonly Verb[] = [
   ['plan', 'show what apply would do, and its digest', () => import('./commands/plan.ts')],
   ['apply', 'apply a reviewed plan, if it still holds', () => import('./commands/apply.ts')],
+  ['output', "read a playbook's outputs from the cloud", () => import('./commands/output.ts')],
   ['drift', 'compare owned resources with the cloud', () => import('./commands/drift.ts')],
   ['orphans', 'list owned resources that no playbook declares', () => import('./commands/orphans.ts')],
   ['adopt', 'take ownership of live resources as they are', () => import('./commands/adopt.ts')],

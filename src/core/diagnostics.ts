@@ -90,6 +90,13 @@ export function hasErrors(diagnostics: readonly Diagnostic[]): boolean {
   return diagnostics.some(isError);
 }
 
+/** The detail as it is shown: in a module, with the lines that used it. */
+export function detailWithUses({ detail, source }: Diagnostic): string {
+  const uses: string[] = [];
+  for (let use = source?.usedAt; use !== undefined; use = use.usedAt) uses.push(`${use.file}:${use.line}:${use.column}`);
+  return uses.length === 0 ? detail : `${detail} The module is used at ${uses.join(', from ')}.`;
+}
+
 /** Sorts by file position. Diagnostics without one come first. */
 export function byPlace(diagnostics: readonly Diagnostic[]): readonly Diagnostic[] {
   return [...diagnostics].sort(comparePlaces);

@@ -165,6 +165,8 @@ export interface Plan {
   readonly steps: readonly PlanStep[];
   readonly undeclared: readonly UndeclaredEntry[];
   readonly batches: readonly PlannedBatch[];
+  /** Missing in the stored plans of earlier versions. */
+  readonly outputs?: JsonObject;
   /** About the whole run. Each step has its own diagnostics. */
   readonly diagnostics: readonly Diagnostic[];
 }

@@ -41,7 +41,7 @@ const ABSENT: Observation = { kind: 'absent' };
 class LiveSteps {
   readonly resources: StepResources;
   readonly #request: LiveRequest;
-  readonly #results = new Map<string, StepResult>();
+  readonly results = new Map<string, StepResult>();
 
   constructor(request: LiveRequest) {
     this.#request = request;
@@ -65,12 +65,12 @@ class LiveSteps {
     const run = new StepRun(item, ownership);
     const pending = new Set(hiddenIsAbsent ? await this.#missingNeeds(item) : []);
     for (const address of new Set(referencesIn(run.desired).map((ref) => ref.address))) {
-      const seen = await this.#readReferred(address);
+      const seen = await this.readReferred(address);
       if (seen?.kind === 'absent' || (seen?.kind === 'not_visible' && hiddenIsAbsent)) pending.add(address);
       else if (seen !== null && 'why' in seen) return { kind: 'unreadable', why: seen.why };
     }
     try {
-      run.desired = run.desiredWith((address) => this.#results.get(address));
+      run.desired = run.desiredWith((address) => this.results.get(address));
     } catch (error) {
       return { kind: 'unreadable', why: causeOf(error) };
     }
@@ -96,7 +96,7 @@ class LiveSteps {
   }
 
   /** Publishes a step's result if it is known without an apply. Returns an ensure step's observation, or a failed read. */
-  async #readReferred(address: string): Promise<Observation | null> {
+  async readReferred(address: string): Promise<Observation | null> {
     const item = this.#request.prepared.declared.get(address);
     if (item === undefined || item.spec.kind === 'delete') return null;
     if (item.spec.kind === 'ensure') return await this.observe(item);
@@ -113,8 +113,27 @@ class LiveSteps {
     const run = new StepRun(item, this.#request.ownership);
     run.desired = desired;
     run.publish(resource);
-    this.#results.set(run.address, run.result);
+    this.results.set(run.address, run.result);
   }
+}
+
+/** Reads with each step's own auth. */
+function accessOfSteps({ catalogues, pool }: Planning['ports']): CloudAccess {
+  return { catalogues, readers: pool, authOf: (_stack, _provider, step) => step ?? BLANK_STEP };
+}
+
+/** The results of some steps as the cloud has them now. A step whose resource does not exist has none. */
+export async function liveResults(from: Pick<Planning, 'ports' | 'prepared' | 'ownership'>, addresses: ReadonlySet<string>) {
+  const live = new LiveSteps({ ...from, access: accessOfSteps(from.ports), sessionOf: readSessions(), hiddenIsAbsent: true });
+  const reads = [...addresses].map(async (address): Promise<readonly Diagnostic[]> => {
+    const seen = await live.readReferred(address);
+    const item = from.prepared.declared.get(address);
+    // A cloud may hide what does not exist. For an owned resource, a missing permission is more likely.
+    const isDenied = seen?.kind === 'not_visible' && item !== undefined && live.resources.ownedOf(item) !== null;
+    return seen?.kind === 'unreadable' || isDenied ? [{ ...seen.why, address, severity: 'error' }] : [];
+  });
+  const failures = (await Promise.all(reads)).flat();
+  return { results: (address: string) => live.results.get(address), failures };
 }
 
 /** One for each plan, so that its steps read a shared parent once. */
@@ -127,8 +146,7 @@ export async function readAsDeclared(
 ): Promise<{ desired: ValueObject; seen: Observation }> {
   const item = planning.prepared.declared.get(address);
   if (item === undefined) throw new TypeError(`${address} is not a step of the playbook`);
-  const { catalogues, pool } = planning.ports;
-  const access: CloudAccess = { catalogues, readers: pool, authOf: (_stack, _provider, step) => step ?? BLANK_STEP };
+  const access = accessOfSteps(planning.ports);
   const live = LIVE_STEPS.get(planning) ?? new LiveSteps({ ...planning, access, hiddenIsAbsent: true });
   LIVE_STEPS.set(planning, live);
   const resolved = await live.resolve(item);

@@ -19,6 +19,7 @@ import { withoutSettledDoubts } from './doubts.ts';
 import { orderOf, type PreparedStep } from './link.ts';
 import { planStep, wayToRead } from './observe.ts';
 import { settledOwnership } from './open-intents.ts';
+import { showOutputs } from './outputs.ts';
 import type { PlanResult } from './ports.ts';
 import { isConverging, type Prepared } from './prepare.ts';
 import { checkReplaceFlags, planReplacement, pruneGrantsAfterReplacements, wantsReplacement } from './replacement.ts';
@@ -84,6 +85,7 @@ export async function runPlan(planning: Planning, verb: PlanVerb): Promise<PlanR
     ...inOrder.flatMap((run) => shown.get(run) ?? []),
     ...skipped.map(({ step, why }) => showSkipped(step, why, ports.catalogues)),
   ];
+  const { outputs, warnings } = showOutputs(prepared, byAddress);
   const plan: Plan = {
     format_version: FORMAT_VERSION,
     command: verb,
@@ -98,9 +100,11 @@ export async function runPlan(planning: Planning, verb: PlanVerb): Promise<PlanR
     steps,
     undeclared: entries,
     batches: batchesOf(runs),
+    outputs,
     diagnostics: [
       ...withoutSettledDoubts(prepared.diagnostics, byAddress),
       ...diagnostics,
+      ...warnings,
       ...undecidedNote(runs),
       ...rollbackNotes(prepared, runs),
     ],

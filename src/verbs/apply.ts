@@ -1,3 +1,4 @@
+import { showOutputs } from '../plan/outputs.ts';
 import { checkConfirmation, refusal } from '../apply/confirmation.ts';
 import { ended, startExecution } from '../apply/execution.ts';
 import { guardPlan, newPlaces } from '../apply/guard.ts';
@@ -78,12 +79,15 @@ async function applyLocked(ports: EnginePorts, request: ApplyRequest, prepared: 
   const incomplete = await rollBack(execution);
 
   const applied = plan.steps.map((step) => outcomes.get(step.address) ?? showApplied(step, ended('skipped'), null));
+  const { outputs, warnings } = showOutputs(prepared, steps);
+  const newWarnings = warnings.filter(({ address }) => !plan.diagnostics.some((known) => known.address === address));
   const report: ApplyReport = {
     ...plan,
     command: plan.command === 'plan' ? 'apply' : plan.command,
     // A partial apply is resumed with the confirmed digest, whatever is left of its plan.
     digest: confirm,
-    diagnostics: [...plan.diagnostics, ...log.diagnostics, ...incomplete],
+    diagnostics: [...plan.diagnostics, ...log.diagnostics, ...incomplete, ...newWarnings],
+    outputs,
     steps: applied,
     summary: summarizeOutcomes(applied),
     execution_id: journal.executionId,

@@ -1,11 +1,11 @@
-import type { Diagnostic } from '../../core/diagnostics.ts';
+import { type Diagnostic, detailWithUses } from '../../core/diagnostics.ts';
 import type { Difference } from '../../core/events.ts';
 import { FORMAT_VERSION } from '../../core/plan.ts';
 
 export function diagnosticDocument(item: Diagnostic): object {
-  const { code, severity, summary, detail, address, urn, hint, operation, retryable } = item;
+  const { code, severity, summary, address, urn, hint, operation, retryable } = item;
   const source = item.source && { file: item.source.file, line: item.source.line, column: item.source.column };
-  return { code, severity, summary, detail, address, urn, source, hint, operation, retryable };
+  return { code, severity, summary, detail: detailWithUses(item), address, urn, source, hint, operation, retryable };
 }
 
 /** Puts a verb's own keys between those that every report has. */

@@ -1,0 +1,57 @@
+import { failure, throwErrors } from '../../core/diagnostics.ts';
+import { REDACTED } from '../../core/redaction.ts';
+import { type JsonObject, scalarText } from '../../core/value.ts';
+import { readOutputs } from '../../verbs/output.ts';
+import { diagnosticsSection } from '../../views/human/diagnostics.ts';
+import { envelope } from '../../views/json/diagnostic.ts';
+import { alignColumns, block, escapeText } from '../../views/text.ts';
+import type { CommandSpec } from '../command.ts';
+import { type ExitCode, exitOfDiagnostics } from '../exit-codes.ts';
+import { INPUT_FLAGS, OUTPUT_FLAGS } from '../flags.ts';
+import { openPlaybook } from '../playbooks/open.ts';
+import { withOutput } from '../run/call.ts';
+import { type PlaybookRun, runPlaybook } from '../run/playbook-run.ts';
+
+export const command: CommandSpec = {
+  operands: [
+    ['<playbook>', 'the playbook'],
+    ['[name]', 'print only this output, as bare text'],
+  ],
+  flags: [...INPUT_FLAGS, 'stack', 'config', 'timeoutMs', 'emulator', 'parallelism', 'allowEndpoints', 'impersonate', 'yc', 'allowPaths', ...OUTPUT_FLAGS],
+  examples: ['infra output shop.yaml', 'infra output shop.yaml url', 'infra output shop.yaml --format json'],
+  run: withOutput('output', async (call) => runPlaybook(call, await openPlaybook(call, call.operands.slice(0, 1)), printOutputs)),
+};
+
+async function printOutputs({ ports, request, operands, output, loaded }: PlaybookRun): Promise<ExitCode> {
+  const name = operands[1] ?? null;
+  const { outputs, diagnostics: found } = await readOutputs(ports, request, name);
+  const diagnostics = [...loaded.notices.filter(({ severity }) => severity !== 'note'), ...found];
+  if (name !== null) {
+    throwErrors(diagnostics);
+    refuseSecret(outputs, name);
+  }
+  await output.result(
+    { diagnostics },
+    {
+      human: (options) => (name === null ? diagnosticsSection(diagnostics, options) + table(outputs) : bare(outputs, name)),
+      json: () => envelope('output', { outputs }, diagnostics),
+    },
+  );
+  return exitOfDiagnostics(diagnostics);
+}
+
+/** A script would take the placeholder for the value. */
+function refuseSecret(outputs: JsonObject, name: string): void {
+  if (outputs[name] !== REDACTED) return;
+  const detail = `The output "${name}" is a secret (${REDACTED}), and infra prints none.`;
+  throw failure('SECRET_MISPLACED', detail, "output the secret's name, and read it from the secret manager");
+}
+
+function bare(outputs: JsonObject, name: string): string {
+  return block(scalarText(outputs[name] ?? '').split('\n').map(escapeText));
+}
+
+function table(outputs: JsonObject): string {
+  const rows = Object.entries(outputs).map(([name, value]) => [escapeText(name), escapeText(scalarText(value))]);
+  return block(alignColumns(rows, 40).map((cells) => cells.join('  ').trimEnd()));
+}

@@ -1,0 +1,33 @@
+import { type Diagnostic, diagnosticsOf } from '../core/diagnostics.ts';
+import { REDACTED } from '../core/redaction.ts';
+import { BLANK_STEP, type Output, type Step } from '../core/step.ts';
+import { display, type JsonObject, OMITTED, referencesIn, type Value } from '../core/value.ts';
+import type { Prepared } from './prepare.ts';
+import { type Results, resolveReferences, type StepResult } from './references.ts';
+
+/** An output refers to results as a step's input does, so the same checks and lookups serve both. */
+export function outputAsStep({ name, value, source }: Output): Step {
+  const dependsOn = referencesIn(value).map(({ address }) => address);
+  return { ...BLANK_STEP, address: `outputs.${name}`, name, source, provider: '', action: '', input: { value }, dependsOn };
+}
+
+/** Fills in the results that are known by now. An output with an error is null. */
+export function resolveOutput(output: Output, results: Results): { value: Value; errors: readonly Diagnostic[] } {
+  try {
+    const value = resolveReferences(outputAsStep(output), output.value, results);
+    return { value: value === OMITTED ? null : value, errors: [] };
+  } catch (error) {
+    const errors = diagnosticsOf(error);
+    const isSecret = errors.every(({ code }) => code === 'SECRET_MISPLACED');
+    return isSecret ? { value: REDACTED, errors: [] } : { value: null, errors };
+  }
+}
+
+/** The `outputs` of a plan or an apply. They enter no digest, and one that fails stops nothing. */
+export function showOutputs({ playbook, verb }: Prepared, steps: ReadonlyMap<string, { readonly result: StepResult }>) {
+  const all = verb === 'destroy' ? [] : (playbook.outputs ?? []);
+  const resolved = all.map((one) => ({ ...one, ...resolveOutput(one, (address) => steps.get(address)?.result) }));
+  const outputs: JsonObject = Object.fromEntries(resolved.map(({ name, value }) => [name, display(value)]));
+  const warnings = resolved.flatMap(({ errors }) => errors).map((one): Diagnostic => ({ ...one, severity: 'warning' }));
+  return { outputs, warnings };
+}
