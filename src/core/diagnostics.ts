@@ -93,7 +93,8 @@ export function hasErrors(diagnostics: readonly Diagnostic[]): boolean {
 /** The detail as it is shown: in a module, with the lines that used it. */
 export function detailWithUses({ detail, source }: Diagnostic): string {
   const uses: string[] = [];
-  for (let use = source?.usedAt; use !== undefined; use = use.usedAt) uses.push(`${use.file}:${use.line}:${use.column}`);
+  for (let use = source?.usedAt; use !== undefined; use = use.usedAt)
+    uses.push(`${use.file}:${use.line}:${use.column}`);
   return uses.length === 0 ? detail : `${detail} The module is used at ${uses.join(', from ')}.`;
 }
 

@@ -16,7 +16,9 @@ type Named = Pick<Owned, 'urn'> & Partial<Pick<Owned, 'step' | 'playbook'>>;
 
 /** Whether a word of a selection is one of the resource's URNs, or the step or address that declared it last. */
 export function isNameOf(ownership: Ownership, { urn, step = null, playbook }: Named, word: string): boolean {
-  const isStep = localWords(word, playbook).some((local) => isWithin(step, local) || isWithin(stepNameOf({ step }), local));
+  const isStep = localWords(word, playbook).some(
+    (local) => isWithin(step, local) || isWithin(stepNameOf({ step }), local),
+  );
   return isStep || ownership.keyOf(word) === ownership.keyOf(urn);
 }
 

@@ -123,8 +123,16 @@ function accessOfSteps({ catalogues, pool }: Planning['ports']): CloudAccess {
 }
 
 /** The results of some steps as the cloud has them now. A step whose resource does not exist has none. */
-export async function liveResults(from: Pick<Planning, 'ports' | 'prepared' | 'ownership'>, addresses: ReadonlySet<string>) {
-  const live = new LiveSteps({ ...from, access: accessOfSteps(from.ports), sessionOf: readSessions(), hiddenIsAbsent: true });
+export async function liveResults(
+  from: Pick<Planning, 'ports' | 'prepared' | 'ownership'>,
+  addresses: ReadonlySet<string>,
+) {
+  const live = new LiveSteps({
+    ...from,
+    access: accessOfSteps(from.ports),
+    sessionOf: readSessions(),
+    hiddenIsAbsent: true,
+  });
   const reads = [...addresses].map(async (address): Promise<readonly Diagnostic[]> => {
     const seen = await live.readReferred(address);
     const item = from.prepared.declared.get(address);

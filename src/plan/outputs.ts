@@ -8,7 +8,16 @@ import { type Results, resolveReferences, type StepResult } from './references.t
 /** An output refers to results as a step's input does, so the same checks and lookups serve both. */
 export function outputAsStep({ name, value, source }: Output): Step {
   const dependsOn = referencesIn(value).map(({ address }) => address);
-  return { ...BLANK_STEP, address: `outputs.${name}`, name, source, provider: '', action: '', input: { value }, dependsOn };
+  return {
+    ...BLANK_STEP,
+    address: `outputs.${name}`,
+    name,
+    source,
+    provider: '',
+    action: '',
+    input: { value },
+    dependsOn,
+  };
 }
 
 /** Fills in the results that are known by now. An output with an error is null. */

@@ -81,7 +81,9 @@ const playbookFile = {
   full_path: z.string(),
   text: nullableText,
   data: dataFiles,
-  modules: z.optional(z.record(z.string(), z.object({ path: z.string(), home: nullableText, text: z.string(), data: dataFiles }))),
+  modules: z.optional(
+    z.record(z.string(), z.object({ path: z.string(), home: nullableText, text: z.string(), data: dataFiles })),
+  ),
 };
 
 /** The format of `.infra/plans/<digest>.json`. */

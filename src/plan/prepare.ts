@@ -67,7 +67,11 @@ export function prepare(
   const steps = new Map([...declared].filter(([address]) => selection.has(address)));
   const ordering = topologicalOrder(graphOf(nodes));
   const duplicates = duplicatesIn(request, { ...linked, items: steps });
-  const mistakes = [...linked.diagnostics, ...badReferences(request, [...runnable, ...(playbook.outputs ?? []).map(outputAsStep)]), ...cycles(ordering, nodes)];
+  const mistakes = [
+    ...linked.diagnostics,
+    ...badReferences(request, [...runnable, ...(playbook.outputs ?? []).map(outputAsStep)]),
+    ...cycles(ordering, nodes),
+  ];
   // A plan may also target a step that has left the playbook. The planner checks that against the log.
   if (hasErrors(mistakes) || !isConverging(request))
     mistakes.push(...unknownTargets(nodes, [...options.targets, ...options.excludes]));

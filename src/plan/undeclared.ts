@@ -1,3 +1,4 @@
+import { isWithin } from '../core/address.ts';
 import {
   type Diagnostic,
   DiagnosticError,
@@ -9,7 +10,6 @@ import {
 import { type Owned, stackName } from '../core/fold.ts';
 import { compareText, groupBy } from '../core/graph.ts';
 import type { UndeclaredEntry } from '../core/plan.ts';
-import { isWithin } from '../core/address.ts';
 import { localAddress, type Playbook, playbooksIn, type Step } from '../core/step.ts';
 import { displayObject, isJsonObject, isKnown, type Json, jsonEquals, objectOf } from '../core/value.ts';
 import { isRenamable, type Ownership } from '../ownership/identity.ts';
@@ -147,10 +147,14 @@ function declaredBy(ownership: Ownership, query: UndeclaredQuery) {
   const isSkipped = ({ skip }: Step) => skip !== null && skip.kind !== 'routing' && skip.kind !== 'not_provider';
   const skipped = query.playbooks
     .flatMap(playbooksIn)
-    .flatMap(({ name: playbook, steps }) => steps.filter(isSkipped).map((step) => ({ playbook, address: localAddress(step) })));
+    .flatMap(({ name: playbook, steps }) =>
+      steps.filter(isSkipped).map((step) => ({ playbook, address: localAddress(step) })),
+    );
   const covers = (owned: Owned) =>
     keys.has(ownership.keyOf(owned.urn)) ||
-    skipped.some(({ playbook, address }) => isWithin(owned.step, address) && playbook === (owned.playbook ?? playbook)) ||
+    skipped.some(
+      ({ playbook, address }) => isWithin(owned.step, address) && playbook === (owned.playbook ?? playbook),
+    ) ||
     unresolved.some((item) => mayDeclare(item, owned));
   return { urns, covers };
 }

@@ -1,5 +1,4 @@
 import { brackets } from '../core/address.ts';
-import { tighten } from './modules/use-step.ts';
 import { didYouMean } from '../core/nearest.ts';
 import type { ExpandedInput } from '../core/resource.ts';
 import { BLANK_STEP, type GuardSpec, type Playbook, type Step } from '../core/step.ts';
@@ -9,6 +8,7 @@ import { addGuards, readGuard } from './guard.ts';
 import type { ChosenTool, PlaybookContext, WorkflowEntry } from './instances.ts';
 import { PROVIDERS, withDefaults } from './keys.ts';
 import { elementOf, type Iteration, MAX_STEPS, SPLIT_HINT } from './loops.ts';
+import { tighten } from './modules/use-step.ts';
 import { Positions } from './positions.ts';
 import { Renderer } from './render.ts';
 import { SecretInput } from './secret-input.ts';
@@ -75,7 +75,15 @@ export class StepBuilder {
     const { address, written, skip, context } = entry;
     const text = scalarOf(child(written.node, 'desc'));
     const desc = typeof text === 'string' ? text : null;
-    const step = { ...blankStep(entry.name, written.node), ...placeOf(entry), address, segments: entry.addressOf([]), index, desc, skip };
+    const step = {
+      ...blankStep(entry.name, written.node),
+      ...placeOf(entry),
+      address,
+      segments: entry.addressOf([]),
+      index,
+      desc,
+      skip,
+    };
     if (skip?.kind !== 'unreachable') return step;
     // It still declares its resources. It need not render: its variables may exist only when it runs.
     context.results.allowsSkipped = true;
@@ -146,7 +154,7 @@ function readInput(
     renderer,
     environment: variables.environment,
   }).split();
-  for (const { isWritten } of read.secrets?.values() ?? []) variables.hasWrittenSecret ||= isWritten;
+  for (const { isWritten } of read.secrets?.values() ?? []) if (isWritten) variables.noteWrittenSecret();
   return read;
 }
 
@@ -162,7 +170,10 @@ function expand({ address }: WorkflowEntry, chosen: ChosenTool, renderer: Render
   if (expansion !== null) {
     const { code, detail, hint = null } = expansion.problem;
     const path = ['input', ...expansion.problem.path];
-    const positions = new Positions({ tool, dataReads: renderer.dataReads, writtenAs: {}, locate: renderer.findings.locate }, input);
+    const positions = new Positions(
+      { tool, dataReads: renderer.dataReads, writtenAs: {}, locate: renderer.findings.locate },
+      input,
+    );
     const source = positions.get(path.join('.')) ?? positionOf(renderer.sourceOf(nodeAt(tool, path)));
     renderer.findings.add(code, detail, null, { address, hint, source });
   }

@@ -27,7 +27,10 @@ interface Deferral {
   readonly steps?: {
     /** The results that the template names. */
     readonly refs: readonly Reference[];
+    /** The outputs of modules that it names. They are looked up like variables. */
+    readonly outputs: readonly Rendered[];
     has(name: string): boolean;
+    isOutput(name: string, path: Path): boolean;
     lookup(name: string, path: Path, results: ReferenceLookup): Operand;
   };
 }
@@ -36,7 +39,7 @@ interface Deferral {
 export function defer(deferral: Deferral): Rendered {
   const { text, template, scope, steps } = deferral;
   const later = (results: ReferenceLookup) => evaluateLater(deferral, results);
-  const variables = readPaths(template, (name) => steps?.has(name) !== true, scope);
+  const variables = [...readPaths(template, (name) => steps?.has(name) !== true, scope), ...(steps?.outputs ?? [])];
   const refs = [...(steps?.refs ?? []), ...awaitedBy(variables)];
   const marked = markedIn(template);
   const sources = [...sourcesIn(variables), ...marked];
@@ -57,7 +60,7 @@ export function markedIn({ parts }: Template): readonly string[] {
 function evaluateLater({ template, scope, steps, hideTokens }: Deferral, results: ReferenceLookup): Json | undefined {
   const { budget } = scope;
   const lookup: Scope['lookup'] = (name, path) => {
-    if (steps?.has(name)) return steps.lookup(name, path, results);
+    if (steps?.has(name) && !steps.isOutput(name, path)) return steps.lookup(name, path, results);
     const value = settledAt((upTo) => scope.lookup(name, upTo), path, results);
     return value instanceof Missing ? value : hideTokens(value);
   };
@@ -71,6 +74,16 @@ function evaluateLater({ template, scope, steps, hideTokens }: Deferral, results
     if (error instanceof NeedsResult) return undefined;
     if (!(error instanceof TemplateError)) throw error;
     throw failure(error.code, hideTokens(error.message), error.hint);
+  }
+}
+
+/** The value at a path, or the pending value that the path leads into. */
+export function reachedAt(read: (path: Path) => Operand, path: Path): Operand {
+  try {
+    return read(path);
+  } catch (error) {
+    if (!(error instanceof NeedsResult) || path.length === 0) throw error;
+    return reachedAt(read, path.slice(0, -1));
   }
 }
 

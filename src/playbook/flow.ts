@@ -22,7 +22,9 @@ const HINT =
 export function decideFlow(entries: ReadonlyMap<string, WorkflowEntry>, findings: Findings): void {
   const steps = [...entries.values()].map(({ written }) => written);
   const arcs = new Map(steps.map(({ name, routes }) => [name, routes.map(({ to }) => to)]));
-  const providerSteps = steps.filter(({ tool }) => tool.kind === 'provider' || tool.kind === 'module').map(({ name }) => name);
+  const providerSteps = steps
+    .filter(({ tool }) => tool.kind === 'provider' || tool.kind === 'module')
+    .map(({ name }) => name);
   // Conditions elsewhere choose only among steps that infra never runs.
   const relevant = closureOf(providerSteps, reversed(arcs));
   const reached = new Set(entryPoints(steps));

@@ -39,7 +39,8 @@ export async function withInputFiles(playbook: Playbook, access: FileAccess): Pr
   const errors: Diagnostic[] = [];
   for (const { step, path, place } of namedFiles(playbook, access.catalogues)) {
     const own = playbook.parts?.find(({ name }) => name === step.playbook) ?? playbook;
-    const folder = step.module?.folder ?? dirname(access.files.find((file) => file.path === own.path)?.fullPath ?? own.path);
+    const folder =
+      step.module?.folder ?? dirname(access.files.find((file) => file.path === own.path)?.fullPath ?? own.path);
     try {
       read.set(step, { ...step, file: await readerIn(folder)(path) });
     } catch (error) {

@@ -1,9 +1,4 @@
 import { type Address, brackets, printAddress } from '../core/address.ts';
-import type { Outputs } from './modules/outputs.ts';
-import type { Safeguards } from './modules/use-step.ts';
-import { SkippedResult } from './template/passed.ts';
-import type { Variables } from './variables.ts';
-import type { Operand } from './template/evaluator.ts';
 import { didYouMean, nearest } from '../core/nearest.ts';
 import type { Skip, Step, StepModule } from '../core/step.ts';
 import type { ValueObject } from '../core/value.ts';
@@ -12,11 +7,16 @@ import type { ResolvedReference } from './deferring.ts';
 import type { GuardLevel } from './guard.ts';
 import { checkToolKeys, onlyKeys, withDefaults } from './keys.ts';
 import { type Iteration, iterationsOf } from './loops.ts';
+import type { Outputs } from './modules/outputs.ts';
+import type { Safeguards } from './modules/use-step.ts';
 import { type RenderContext, Renderer, type StepResults } from './render.ts';
 import type { Route } from './routes.ts';
 import { isTemplate } from './template/compiler.ts';
+import type { Operand } from './template/evaluator.ts';
 import { TemplateError } from './template/expression.ts';
+import { SkippedResult } from './template/passed.ts';
 import { formatPath, type Path } from './template/paths.ts';
+import type { Variables } from './variables.ts';
 import type { WrittenStep } from './workflow.ts';
 import { child, type MapNode, scalarOf } from './yaml/tree.ts';
 
@@ -242,9 +242,14 @@ export class StepIndex implements StepResults {
     return entry.resolve(rest, root === 'steps' ? formatPath : (below) => noetlPath(root, below));
   }
 
-  output(root: string, path: Path, reader: Variables): Operand | undefined {
+  isOutput(root: string, [first]: Path): boolean {
+    const name = root === 'steps' ? first : root;
+    return name !== undefined && this.find(String(name)).written.tool.kind === 'module';
+  }
+
+  output(root: string, path: Path, reader: Variables): Operand {
     const { entry, rest } = this.#referred(root, path);
-    return entry.written.tool.kind === 'module' ? entry.output(rest, reader) : undefined;
+    return entry.output(rest, reader);
   }
 
   #referred(root: string, path: Path) {

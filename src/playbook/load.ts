@@ -191,11 +191,14 @@ function finish(open: OpenPlaybook, order: Order, tokens: StepTokens): LoadResul
   const { written, context, builder } = open;
   const { path, sha256, findings } = open.file;
   const defaults = buildDefaults(context);
-  const outputs = new Outputs(written.outputs, context).list().map((one) => ({ ...one, value: tokens.hideIn(one.value) }));
+  const outputs = new Outputs(written.outputs, context)
+    .list()
+    .map((one) => ({ ...one, value: tokens.hideIn(one.value) }));
   const built: Step[] = [];
   for (const entry of entriesOf(context)) {
     if (entry.skip !== null) built.push(builder.skipped(entry, built.length));
-    else if (entry.written.tool.kind !== 'module') for (const step of order.stepsOf(entry, built.length)) built.push(step);
+    else if (entry.written.tool.kind !== 'module')
+      for (const step of order.stepsOf(entry, built.length)) built.push(step);
   }
   const steps = built.map((step) => tokens.check(step, findings));
   context.variables.hideTokens = (value) => tokens.hideIn(value);

@@ -1,8 +1,7 @@
-import { didYouMean } from '../core/nearest.ts';
 import { elementName, mapLeaves, type Rendered, type RenderedObject, Secret } from '../core/secret.ts';
 import type { Json, Reference, Value, ValueObject } from '../core/value.ts';
 import { isKnown, OMITTED, unknownOf } from '../core/value.ts';
-import { defer, markedIn, type ResolvedReference, resultOf } from './deferring.ts';
+import { defer, markedIn, type ResolvedReference, reachedAt, resultOf } from './deferring.ts';
 import { expandElement, type Iterators, isForm, type ListElement, refuseStrayForm } from './elements.ts';
 import { closePayload } from './late-secrets.ts';
 import { findText } from './positions.ts';
@@ -11,15 +10,14 @@ import { isRenderedMap } from './template/combine.ts';
 import { isTemplate, type Template } from './template/compiler.ts';
 import { evaluateTemplate, type Operand, type Scope, visitPaths } from './template/evaluator.ts';
 import { TemplateError } from './template/expression.ts';
+import { undefinedVariable } from './template/names.ts';
+import { type Passed, PassedError, SkippedResult } from './template/passed.ts';
 import { Missing, type Path } from './template/paths.ts';
 import { awaitedBy, NeedsResult } from './template/pending.ts';
 import { holdsSecret, redacted, revealed, secretsIn, sourcesIn } from './template/secrecy.ts';
-import type { Variables } from './variables.ts';
+import { Reads, type Variables } from './variables.ts';
 import { Findings } from './yaml/findings.ts';
 import { type ListNode, type MapNode, mayOmit, positionText, scalarOf, type TreeNode } from './yaml/tree.ts';
-
-/** Variables of every playbook. No step can have these names. */
-export const RESERVED_NAMES: ReadonlySet<string> = new Set(['workload', 'iter', 'env', 'steps', 'execution_id']);
 
 /** The steps that a playbook's templates can refer to. */
 export interface StepResults {
@@ -27,6 +25,9 @@ export interface StepResults {
   names(): Iterable<string>;
   /** `root` is `steps` or a step's name. Throws TemplateError. */
   resolve(root: string, path: Path): ResolvedReference;
+  /** Whether the step uses a module, so that `output` answers in place of `resolve`. */
+  isOutput(root: string, path: Path): boolean;
+  output(root: string, path: Path, reader: Variables): Operand;
 }
 
 export interface RenderContext {
@@ -35,6 +36,8 @@ export interface RenderContext {
   readonly findings: Findings;
   /** Null outside of `infra exec`. */
   readonly executionId: Json;
+  /** In a module: renders a node of the caller's defaults with the caller's variables. Null for its own nodes. */
+  readonly inherited?: (node: TreeNode) => ((isTracing: boolean) => Passed) | null;
 }
 
 export interface LoopVariables {
@@ -53,17 +56,20 @@ export class Renderer implements Scope {
   readonly dependencies = new Set<string>();
   /** A template has used a result that is known beforehand. */
   usesDeclared = false;
+  /** The steps of such results, also where an input or an output passed them on. */
+  readonly declaredBy: string[] = [];
   /** Treats such results as unknown. */
   keepsReferences = false;
   /** A template has given a secret. */
   hasSecrets = false;
   isProse = false;
+  readsSkipped = false;
   readonly isTracing: boolean;
   readonly needsSecrets: boolean;
   readonly #context: RenderContext;
   readonly #loop: LoopVariables;
   readonly #unknown: Reference[] = [];
-  #reads = new Set<TreeNode>();
+  #reads = new Reads();
   /** The step's iterators, and those of the `$loop`s around the current node. */
   #iter: Iterators;
   /** Decides which elements a list has. A trace must have the same ones as the value that it explains. */
@@ -82,6 +88,12 @@ export class Renderer implements Scope {
   /** Whether a node renders to `omit`, so that its key counts as missing. */
   omits(node: TreeNode): boolean {
     return mayOmit(node) && this.#member(node, false) === OMITTED;
+  }
+
+  /** A value with its secrets. Also undefined if it is omitted. */
+  optional(node: TreeNode): Rendered | undefined {
+    const value = this.#member(node, true);
+    return value === OMITTED ? undefined : value;
   }
 
   /** A value that may not hold a secret. */
@@ -152,24 +164,39 @@ export class Renderer implements Scope {
 
   /** Runs `work` as the template at `node`, and reports its TemplateError. */
   attempt<T>(node: TreeNode, work: () => T): T | undefined {
-    this.#reads = new Set();
+    const reads = new Reads();
+    this.#reads = reads;
     try {
       const result = this.#context.variables.run(this.#reads, work);
       if (this.#reads.size > 0) this.dataReads.set(node, [...this.#reads]);
+      for (const address of reads.after) this.dependencies.add(address);
+      this.declaredBy.push(...reads.after);
       return result;
     } catch (error) {
       if (!(error instanceof TemplateError)) throw error;
-      const wrongType = error.code === 'TEMPLATE_INVALID' ? [...this.#reads].at(-1) : undefined;
-      const place = error.place ?? wrongType ?? node;
-      const reader = place.origin === node.origin ? '' : ` The template at ${positionText(node)} reads it.`;
-      this.findings.add(error.code, error.message + reader, place, { hint: error.hint });
+      this.#report(error, node);
       return undefined;
     }
   }
 
+  #report(error: TemplateError, node: TreeNode): void {
+    if (error instanceof PassedError) {
+      for (const found of error.diagnostics) this.findings.push(found);
+      return;
+    }
+    this.readsSkipped ||= error instanceof SkippedResult;
+    const wrongType = error.code === 'TEMPLATE_INVALID' ? [...this.#reads].at(-1) : undefined;
+    const place = error.place ?? wrongType ?? node;
+    const reader = place.origin === node.origin ? '' : ` The template at ${positionText(node)} reads it.`;
+    this.findings.add(error.code, error.message + reader, place, { hint: error.hint });
+  }
+
   lookup(name: string, path: Path): Operand {
     if (!this.#isResult(name)) return this.#noteAwaited(this.#variable(name, path));
-    const { reference, declared } = this.#context.results.resolve(name, path);
+    const { results, variables } = this.#context;
+    if (results.isOutput(name, path)) return this.#noteAwaited(results.output(name, path, variables));
+    const { reference, declared } = results.resolve(name, path);
+    if (declared !== undefined) this.declaredBy.push(reference.address);
     this.dependencies.add(reference.address);
     this.usesDeclared ||= declared !== undefined;
     if (declared !== undefined && !this.keepsReferences) return declared;
@@ -177,7 +204,7 @@ export class Renderer implements Scope {
     return unknownOf([reference]);
   }
 
-  #noteAwaited(value: Operand): Operand {
+  #noteAwaited<T extends Operand>(value: T): T {
     if (!(value instanceof Missing)) for (const { address } of awaitedBy(value)) this.dependencies.add(address);
     return value;
   }
@@ -202,13 +229,19 @@ export class Renderer implements Scope {
 
   /** May give OMITTED. */
   #member(node: TreeNode, isUsedWhole: boolean): Rendered | undefined {
-    if (node.kind !== 'scalar')
-      return node.kind === 'list' ? this.#list(node, isUsedWhole) : this.#map(node, isUsedWhole);
-    const text = node.value;
-    if (typeof text !== 'string' || !isTemplate(text)) return text;
-    const value = this.attempt(node, () => this.#template(text, isUsedWhole));
+    if (node.kind === 'map') return this.#map(node, isUsedWhole);
+    if (node.kind === 'scalar' && (typeof node.value !== 'string' || !isTemplate(node.value))) return node.value;
+    const inherited = this.#context.inherited?.(node);
+    if (inherited) return this.#noteSecrets(this.attempt(node, () => this.#take(inherited(this.isTracing))));
+    if (node.kind === 'list') return this.#list(node, isUsedWhole);
+    const value = this.attempt(node, () => this.#template(String(node.value), isUsedWhole));
     if (value === OMITTED && node.overrides) return this.#member(node.overrides, isUsedWhole);
     return this.isTracing ? (value ?? null) : this.#noteSecrets(value);
+  }
+
+  #take(passed: Passed): Rendered {
+    const value = this.#context.variables.take(passed);
+    return value === undefined ? OMITTED : this.#noteAwaited(value);
   }
 
   #map(node: MapNode, isUsedWhole: boolean): Rendered | undefined {
@@ -261,7 +294,7 @@ export class Renderer implements Scope {
   #noteSecrets(value: Rendered | undefined): Rendered | undefined {
     for (const { isWritten } of secretsIn(value)) {
       this.hasSecrets = true;
-      this.#context.variables.hasWrittenSecret ||= isWritten;
+      if (isWritten) this.#context.variables.noteWrittenSecret();
     }
     return value;
   }
@@ -284,15 +317,26 @@ export class Renderer implements Scope {
     const { variables, results } = this.#context;
     const [from, iter] = [this.#unknown.length, this.#iter];
     const has = (name: string) => this.#isResult(name);
-    visitPaths(template, has, this);
+    const isOutput = (name: string, path: Path) => has(name) && results.isOutput(name, path);
+    const outputs: Rendered[] = [];
+    const visit: Scope['lookup'] = (name, path) => {
+      if (!isOutput(name, path)) return this.lookup(name, path);
+      const value = reachedAt((upTo) => this.lookup(name, upTo), path);
+      if (!(value instanceof Missing)) outputs.push(value);
+      return value;
+    };
+    const { budget, isTracing, needsSecrets } = this;
+    visitPaths(template, has, { lookup: visit, budget, isTracing, needsSecrets });
     const lookup: Scope['lookup'] = (name, path) => this.#within(iter, () => this.lookup(name, path));
     return defer({
       text,
       template,
-      scope: { lookup, budget: this.budget, isTracing: this.isTracing, needsSecrets: this.needsSecrets },
+      scope: { lookup, budget, isTracing, needsSecrets },
       hideTokens: (value) => variables.hideTokens(value),
       steps: {
         has,
+        isOutput,
+        outputs,
         refs: this.#unknown.slice(from),
         lookup: (name, path, known) => resultOf(results.resolve(name, path), known),
       },
@@ -308,7 +352,7 @@ export class Renderer implements Scope {
     const [iter, { sources }] = [this.#iter, this.#loop];
     if (variables.has(name)) return variables.lookup(name, path);
     if (name === 'execution_id' && executionId !== null) return variables.read(executionId, name, path);
-    if (name !== 'iter' || iter === null) throw undefinedVariable(name, results);
+    if (name !== 'iter' || iter === null) throw undefinedVariable(name, results.names());
     const value = variables.read(iter, name, path);
     // A map's key or a scalar element has no identity, so it is traced to its data file by its text.
     const source = typeof value === 'string' && variables.dataNodeAt(iter, path) === null && findText(sources, value);
@@ -331,20 +375,4 @@ export class Renderer implements Scope {
 
 function hasKnownKeys(list: Rendered): boolean {
   return Array.isArray(list) ? list.every((element) => elementName(element) !== null) : isRenderedMap(list);
-}
-
-const OUT_OF_SCOPE: ReadonlyMap<string, string> = new Map([
-  ['iter', '`iter` is only available in a step with a loop.'],
-  ['execution_id', '`execution_id` is only available under `infra exec` and in `desc`.'],
-  ['data', '`data` is only available in a playbook that names files under `data:`.'],
-  ['files', '`files` is only available in a playbook that names text files under `files:`.'],
-]);
-
-function undefinedVariable(name: string, results: StepResults): TemplateError {
-  const outOfScope = OUT_OF_SCOPE.get(name);
-  if (outOfScope !== undefined) return new TemplateError('TEMPLATE_UNDEFINED', outOfScope);
-  const hint =
-    didYouMean(name, [...RESERVED_NAMES, 'data', ...results.names()]) ??
-    'variables: workload.<key>, iter.<iterator>, data.<name>, env.<NAME>, steps.<step>.<path>';
-  return new TemplateError('TEMPLATE_UNDEFINED', `There is no variable "${name}".`, hint);
 }

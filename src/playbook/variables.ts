@@ -1,4 +1,4 @@
-import { type Rendered, Secret } from '../core/secret.ts';
+import { mapLeaves, memberAt, type Rendered, Secret } from '../core/secret.ts';
 import { isPublicText, isSecretField } from '../core/secret-places.ts';
 import { type Json, OMITTED } from '../core/value.ts';
 import { defer } from './deferring.ts';
@@ -8,7 +8,8 @@ import { Budget } from './template/budget.ts';
 import type { TemplateCompiler } from './template/compiler.ts';
 import { evaluateTemplate, type Scope } from './template/evaluator.ts';
 import { TemplateError } from './template/expression.ts';
-import { childOf, follow, formatPath, type Missing, type Path } from './template/paths.ts';
+import type { Passed } from './template/passed.ts';
+import { childOf, follow, formatPath, Missing, type Path } from './template/paths.ts';
 import { NeedsResult } from './template/pending.ts';
 import { unlessFailing } from './template/secrecy.ts';
 import { childrenOf, type MapNode, mayOmit, nodeAt, type Origin, type ScalarNode, type TreeNode } from './yaml/tree.ts';
@@ -22,6 +23,26 @@ export interface VariableSources {
   /** The texts of `files` by name. */
   readonly files?: Readonly<Record<string, string>> | undefined;
   readonly environment: Environment;
+  readonly inputs?: InputSource;
+  /** For a module: the variables of the playbook that is run. They hold the limits, and the knowledge of secrets. */
+  readonly root?: Variables;
+}
+
+/** Gives some keys of the workload their values. */
+export interface InputSource {
+  readonly names: readonly string[];
+  /** Undefined if the key is omitted. Throws TemplateError. */
+  read(name: string, variables: Variables): Rendered | undefined;
+}
+
+/** The nodes of data files that a template has read. */
+export class Reads extends Set<TreeNode> {
+  /** Of the passed values that it has read. */
+  after: Passed['after'] = [];
+
+  addAfter(addresses: Passed['after']): void {
+    if (addresses.length > 0) this.after = [...new Set([...this.after, ...addresses])];
+  }
 }
 
 const USES_FILE = /(?<![\w.])files\s*[.[]/;
@@ -35,9 +56,10 @@ const USES_VARIABLE = /(?<![\w.])(?:workload|data|files|env)\s*[.[|}]/;
  */
 export class Variables implements Scope {
   readonly compiler: TemplateCompiler;
-  readonly budget = new Budget();
+  readonly budget: Budget;
   /** Removes tokens from the values that deferred templates read. The loader sets it once it knows the tokens. */
-  hideTokens: <T extends Rendered>(value: T) => T = (value) => value;
+  hideTokens: <T extends Rendered>(value: T) => T = (value) =>
+    this.#sources.root ? this.#sources.root.hideTokens(value) : value;
   readonly isTracing: boolean;
   readonly needsSecrets: boolean;
   readonly environment: Environment;
@@ -46,28 +68,35 @@ export class Variables implements Scope {
   readonly #sources: VariableSources;
   #tracing: Variables | undefined;
   readonly #roots = new Map<string, Rendered>();
-  readonly #dataValues = new Map<TreeNode, Json>();
-  readonly #dataNodes = new Map<Rendered, TreeNode>();
+  /** The workload without its inputs' checks and its caller's values. */
+  readonly #written: Rendered;
+  readonly #dataValues: Map<TreeNode, Json>;
+  readonly #dataNodes: Map<Rendered, TreeNode>;
   /** The workload's keys that may turn out to be omitted. */
   readonly #optional: { readonly path: Path; get(): unknown }[] = [];
-  /** Texts from `files`, whose `{{` is no mistake. */
+  /** Texts from `files` and from other playbooks, whose `{{` is no mistake. */
   readonly #fileTexts: Set<string>;
   /** Decides which elements a list has. A trace must have the same ones as the value that it explains. */
   #shaper: Variables = this;
   /** The workload values under evaluation, outermost first. */
   readonly #open: string[] = [];
-  /** The nodes of data files that the current template has read. */
-  #reads = new Set<TreeNode>();
+  /** Of the current template. */
+  #reads = new Reads();
 
   constructor(sources: VariableSources, compiler: TemplateCompiler, isTracing = false) {
-    const { workload, data, files, environment } = sources;
+    const { workload, data, files, environment, inputs, root } = sources;
+    this.budget = (isTracing ? root?.tracing : root)?.budget ?? new Budget();
+    this.#dataValues = root ? root.#dataValues : new Map();
+    this.#dataNodes = root ? root.#dataNodes : new Map();
     this.compiler = compiler;
     this.isTracing = isTracing;
     this.needsSecrets = environment.needsSecrets;
     this.environment = environment;
     this.#sources = sources;
     this.#fileTexts = new Set(Object.values(files ?? {}));
-    this.#roots.set('workload', this.#workloadValue(workload, ['workload'])).set('env', environment.values(isTracing));
+    this.#written = this.#workloadValue(workload, ['workload']);
+    this.#roots.set('workload', inputs?.names.length ? this.#withInputs(inputs) : this.#written);
+    this.#roots.set('env', root ? {} : environment.values(isTracing));
     if (data !== null) this.#roots.set('data', this.#dataValue(data));
     if (files !== undefined) this.#roots.set('files', files);
   }
@@ -79,11 +108,40 @@ export class Variables implements Scope {
     return this.#tracing;
   }
 
+  forModule(sources: Omit<VariableSources, 'environment'>): Variables {
+    return new Variables(
+      { ...sources, environment: this.environment, root: this.#sources.root ?? this },
+      this.compiler,
+    );
+  }
+
+  noteWrittenSecret(): void {
+    (this.#sources.root ?? this).hasWrittenSecret = true;
+  }
+
+  /** Reads a value of another playbook for the current template. Its texts are data, also those with `{{`. */
+  take({ value, after }: Passed): Rendered | undefined {
+    this.#reads.addAfter(after);
+    mapLeaves(value ?? null, (leaf) => {
+      if (typeof leaf === 'string' && leaf.includes('{{')) this.#fileTexts.add(leaf);
+      return leaf;
+    });
+    return value;
+  }
+
+  /** A key of the workload as the playbook and the command line have it. */
+  written(name: string): Rendered | undefined {
+    this.#dropOmitted([name]);
+    return memberAt(this.#written, [name]);
+  }
+
   has(name: string): boolean {
     return this.#roots.has(name);
   }
 
   lookup(name: string, path: Path): Rendered | Missing {
+    if (name === 'env' && this.#sources.root)
+      return new Missing("A module can't read `env`", () => 'declare an input, and let the caller pass the variable');
     const standIn = name === 'env' && path.length === 1 && this.environment.standIn(String(path[0]), this.isTracing);
     if (standIn) return standIn;
     if (name === 'workload') this.#dropOmitted(path);
@@ -106,12 +164,11 @@ export class Variables implements Scope {
 
   /** Evaluates the optional keys below a path, so that nothing lists one that is omitted. */
   #dropOmitted(path: Path): void {
-    for (const {
-      path: [, ...keys],
-      get,
-    } of this.#optional)
-      if (keys.length > path.length && path.every((key, index) => String(key) === String(keys[index])))
-        unlessFailing(get);
+    for (const { path: keys, get } of this.#optional) {
+      // The first key is `workload`.
+      const isBelow = keys.length > path.length + 1 && path.every((key, at) => String(key) === String(keys[at + 1]));
+      if (isBelow) unlessFailing(get);
+    }
   }
 
   /** The last node of a data file along a path. */
@@ -123,7 +180,7 @@ export class Variables implements Scope {
   }
 
   /** Runs one template within its budget, and collects in `reads` the nodes of data files that it reads. */
-  run<T>(reads: Set<TreeNode>, work: () => T): T {
+  run<T>(reads: Reads, work: () => T): T {
     const outer = this.#reads;
     this.#reads = reads;
     try {
@@ -164,7 +221,7 @@ export class Variables implements Scope {
   #workloadValue(node: TreeNode, path: Path): Rendered {
     if (node.kind === 'scalar') {
       const value = secretByKey(node.value, path);
-      this.hasWrittenSecret ||= value instanceof Secret;
+      if (value instanceof Secret) this.noteWrittenSecret();
       return value;
     }
     const value = node.kind === 'list' ? [] : {};
@@ -183,19 +240,36 @@ export class Variables implements Scope {
     return node.kind === 'scalar' ? String(node.value).includes('{{') : isForm(node);
   }
 
+  #withInputs(inputs: InputSource): Rendered {
+    const workload = {};
+    for (const key of new Set([...Object.keys(this.#written ?? {}), ...inputs.names])) {
+      const get = this.#defineLazy(workload, key, () => {
+        const value = inputs.names.includes(key) ? inputs.read(key, this) : memberAt(this.#written, [key]);
+        return value === undefined ? OMITTED : value;
+      });
+      this.#optional.push({ path: ['workload', key], get });
+    }
+    return workload;
+  }
+
   #defineComputed(owner: object, node: TreeNode, path: Path): void {
-    const key = String(path.at(-1));
-    const reads = new Set<TreeNode>();
+    const get = this.#defineLazy(owner, String(path.at(-1)), () => this.#computeOnce(node, path));
+    if (mayOmit(node)) this.#optional.push({ path, get });
+  }
+
+  #defineLazy(owner: object, key: string, compute: () => Rendered): () => Rendered | undefined {
+    const reads = new Reads();
     let value: Rendered | undefined;
     const get = () => {
-      if (value === undefined) value = this.run(reads, () => this.#computeOnce(node, path));
+      if (value === undefined) value = this.run(reads, compute);
+      this.#reads.addAfter(reads.after);
       for (const read of reads) this.#reads.add(read);
       if (value !== OMITTED) return value;
       Reflect.deleteProperty(owner, key);
       return undefined;
     };
     Object.defineProperty(owner, key, { enumerable: true, configurable: true, get });
-    if (mayOmit(node)) this.#optional.push({ path, get });
+    return get;
   }
 
   #computeOnce(node: TreeNode, path: Path): Rendered {
@@ -252,7 +326,7 @@ export class Variables implements Scope {
 }
 
 /** Makes a secret of a workload's `db_password`. Keys of labels, and of a map of secrets' names, say nothing. */
-function secretByKey(value: Rendered, path: Path): Rendered {
+export function secretByKey(value: Rendered, path: Path): Rendered {
   if (typeof value !== 'string' || !isSecretField(String(path.at(-1)))) return value;
   const isForOtherTool = /\{\{.*\}\}/.test(value);
   const isPublic = isPublicText(value) || /labels$|secret/i.test(String(path.at(-2)));

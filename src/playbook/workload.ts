@@ -1,13 +1,23 @@
 import { didYouMean } from '../core/nearest.ts';
-import { hasSecret } from './modules/inputs.ts';
-import type { WrittenPlaybook } from './workflow.ts';
 import { isNamedLikeSecret } from '../core/secret-places.ts';
 import type { PlanSource } from './files.ts';
+import { hasSecret } from './modules/inputs.ts';
 import type { Path } from './template/paths.ts';
+import type { WrittenPlaybook } from './workflow.ts';
 import { Findings } from './yaml/findings.ts';
 import { readYaml } from './yaml/read.ts';
 import { asMap } from './yaml/shape.ts';
-import { child, childrenOf, filled, type MapNode, mapNode, mergeMaps, Origin, scalarNode, type TreeNode } from './yaml/tree.ts';
+import {
+  child,
+  childrenOf,
+  filled,
+  type MapNode,
+  mapNode,
+  mergeMaps,
+  Origin,
+  scalarNode,
+  type TreeNode,
+} from './yaml/tree.ts';
 
 interface WorkloadOverrides extends PlanSource {
   /** Only `infra exec` keeps the playbook's `workload.action`. */
@@ -45,15 +55,27 @@ export function mentionsKey(root: TreeNode, key: string): boolean {
 }
 
 /** Reports the keys of `--set` and `--workload` that no playbook takes. `defaults` are those of infra.yaml. */
-export function checkOverrides(workload: TreeNode, playbooks: readonly WrittenPlaybook[], defaults: MapNode | null, findings: Findings): void {
-  const known = playbooks.flatMap(({ inputs, workload: own }) => [...(inputs?.keys() ?? []), ...(own?.entries.keys() ?? [])]);
+export function checkOverrides(
+  workload: TreeNode,
+  playbooks: readonly WrittenPlaybook[],
+  defaults: MapNode | null,
+  findings: Findings,
+): void {
+  const known = playbooks.flatMap(({ inputs, workload: own }) => [
+    ...(inputs?.keys() ?? []),
+    ...(own?.entries.keys() ?? []),
+  ]);
   const taken = new Set([...known, 'action']);
   const unchecked = playbooks.filter(({ inputs }) => inputs === null).map(({ root }) => root);
   for (const [key, entry] of workload.kind === 'map' ? workload.entries : []) {
     if (taken.has(key) || [...unchecked, defaults].some((tree) => tree && mentionsKey(tree, key))) continue;
     const hint = didYouMean(key, known);
-    if (unchecked.length > 0) findings.add('UNUSED_VARIABLE', `The playbook never mentions workload.${key}.`, entry, { hint });
-    else findings.add('UNKNOWN_KEY', `The playbook has no input "${key}".`, entry, { hint: hint ?? `inputs: ${known.join(', ')}` });
+    if (unchecked.length > 0)
+      findings.add('UNUSED_VARIABLE', `The playbook never mentions workload.${key}.`, entry, { hint });
+    else
+      findings.add('UNKNOWN_KEY', `The playbook has no input "${key}".`, entry, {
+        hint: hint ?? `inputs: ${known.join(', ')}`,
+      });
   }
 }
 
@@ -61,13 +83,17 @@ export function checkOverrides(workload: TreeNode, playbooks: readonly WrittenPl
 export function readWorkload(written: WrittenPlaybook, overrides: WorkloadOverrides, findings: Findings): TreeNode {
   const { isExec, workloads, sets } = overrides;
   let workload = ownWorkload(written);
-  if (!isExec && !written.inputs?.has('action')) workload = withEntry(workload, 'action', scalarNode('apply', COMMAND_LINE));
+  if (!isExec && !written.inputs?.has('action'))
+    workload = withEntry(workload, 'action', scalarNode('apply', COMMAND_LINE));
   for (const { path, text } of workloads) {
     const tree = text === null ? null : readYaml(text, path, findings);
     const map = asMap(tree, 'A workload file', findings);
     if (map !== null) workload = mergeMaps(workload, map);
   }
-  return sets.reduce<TreeNode>((before, set) => applySet(before, set, shownSet(set, written), findings) ?? before, workload);
+  return sets.reduce<TreeNode>(
+    (before, set) => applySet(before, set, shownSet(set, written), findings) ?? before,
+    workload,
+  );
 }
 
 function applySet(workload: TreeNode, set: string, shown: string, findings: Findings): TreeNode | null {

@@ -1,4 +1,3 @@
-import { showOutputs } from '../plan/outputs.ts';
 import { checkConfirmation, refusal } from '../apply/confirmation.ts';
 import { ended, startExecution } from '../apply/execution.ts';
 import { guardPlan, newPlaces } from '../apply/guard.ts';
@@ -10,6 +9,7 @@ import { UNSCOPED } from '../core/facts.ts';
 import { stackName } from '../core/fold.ts';
 import { type AppliedStep, type ApplyReport, type PlanStep, summarizeOutcomes } from '../core/plan.ts';
 import { startPlanning } from '../plan/context.ts';
+import { showOutputs } from '../plan/outputs.ts';
 import type { ApplyRequest, ApplyResult, EnginePorts } from '../plan/ports.ts';
 import { checkFiles, isConverging, type Prepared, prepare } from '../plan/prepare.ts';
 import type { StepEnd, StepRun } from '../plan/step-run.ts';

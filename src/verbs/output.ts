@@ -15,7 +15,11 @@ export interface OutputReport {
 }
 
 /** `infra output`: reads only the resources that the outputs need. Writes nothing. Throws DiagnosticError. */
-export async function readOutputs(ports: EnginePorts, { playbook, options }: PlanRequest, name: string | null): Promise<OutputReport> {
+export async function readOutputs(
+  ports: EnginePorts,
+  { playbook, options }: PlanRequest,
+  name: string | null,
+): Promise<OutputReport> {
   const wanted = choose(playbook.outputs ?? [], name);
   const prepared = prepare(ports, playbook, options, 'plan');
   const log = await ports.log.read(prepared.target);

@@ -17,9 +17,23 @@ export const command: CommandSpec = {
     ['<playbook>', 'the playbook'],
     ['[name]', 'print only this output, as bare text'],
   ],
-  flags: [...INPUT_FLAGS, 'stack', 'config', 'timeoutMs', 'emulator', 'parallelism', 'allowEndpoints', 'impersonate', 'yc', 'allowPaths', ...OUTPUT_FLAGS],
+  flags: [
+    ...INPUT_FLAGS,
+    'stack',
+    'config',
+    'timeoutMs',
+    'emulator',
+    'parallelism',
+    'allowEndpoints',
+    'impersonate',
+    'yc',
+    'allowPaths',
+    ...OUTPUT_FLAGS,
+  ],
   examples: ['infra output shop.yaml', 'infra output shop.yaml url', 'infra output shop.yaml --format json'],
-  run: withOutput('output', async (call) => runPlaybook(call, await openPlaybook(call, call.operands.slice(0, 1)), printOutputs)),
+  run: withOutput('output', async (call) =>
+    runPlaybook(call, await openPlaybook(call, call.operands.slice(0, 1)), printOutputs),
+  ),
 };
 
 async function printOutputs({ ports, request, operands, output, loaded }: PlaybookRun): Promise<ExitCode> {
@@ -33,7 +47,8 @@ async function printOutputs({ ports, request, operands, output, loaded }: Playbo
   await output.result(
     { diagnostics },
     {
-      human: (options) => (name === null ? diagnosticsSection(diagnostics, options) + table(outputs) : bare(outputs, name)),
+      human: (options) =>
+        name === null ? diagnosticsSection(diagnostics, options) + table(outputs) : bare(outputs, name),
       json: () => envelope('output', { outputs }, diagnostics),
     },
   );
@@ -48,7 +63,11 @@ function refuseSecret(outputs: JsonObject, name: string): void {
 }
 
 function bare(outputs: JsonObject, name: string): string {
-  return block(scalarText(outputs[name] ?? '').split('\n').map(escapeText));
+  return block(
+    scalarText(outputs[name] ?? '')
+      .split('\n')
+      .map(escapeText),
+  );
 }
 
 function table(outputs: JsonObject): string {

@@ -17,7 +17,11 @@ export type PlaybookInputs = Pick<LoadedPlaybook, 'config' | 'source' | 'options
 const NEEDS_SECRETS: readonly VerbName[] = ['plan', 'apply', 'adopt', 'exec'];
 
 /** Loads the source's playbooks as one, and adds their data files to it. Throws DiagnosticError with every error. */
-export async function loadPlaybook(call: Call, { config, source, options, isBystander }: PlaybookInputs, tokenOf: TokenOf) {
+export async function loadPlaybook(
+  call: Call,
+  { config, source, options, isBystander }: PlaybookInputs,
+  tokenOf: TokenOf,
+) {
   const { host, flags, command } = call;
   const settings: LoadSettings = {
     catalogues: CATALOGUES,
@@ -45,7 +49,11 @@ export async function loadPlaybook(call: Call, { config, source, options, isByst
   const [first, ...others] = results.flatMap((result) => result.playbook ?? []);
   const scope = results[0]?.scope;
   if (first && scope && results.every(({ playbook }) => playbook !== null)) {
-    const files = source.files.map((file, index) => ({ ...file, data: results[index]?.data, modules: results[index]?.modules }));
+    const files = source.files.map((file, index) => ({
+      ...file,
+      data: results[index]?.data,
+      modules: results[index]?.modules,
+    }));
     return { playbook: combinePlaybooks(first, others), diagnostics, scope, source: { ...source, files } };
   }
   const verb = command === 'exec' ? 'exec' : 'plan';

@@ -50,7 +50,8 @@ export async function loadOtherPlaybooks(
   const tokenOf = await knownTokens(call, config.credentials);
   // `--set` and `--workload` go to every playbook.
   const loadTogether = async (together: readonly PlaybookFile[]) =>
-    (await loadPlaybook(call, { config, source: { ...source, files: together }, options, isBystander: true }, tokenOf)).playbook;
+    (await loadPlaybook(call, { config, source: { ...source, files: together }, options, isBystander: true }, tokenOf))
+      .playbook;
   try {
     const playbooks = await Promise.all(files.map((file) => loadTogether([file])));
     for (const playbook of playbooks) requireComplete({ playbook, options });

@@ -118,7 +118,7 @@ export const PLAYBOOK = {
   ),
   MODULE_OVERRULED: note(
     "The caller's setting overrules a module's",
-    "A module can only tighten dry_run, reconcile and protect. To loosen one, set it in the defaults of the playbook that you run, or on its step that uses the module.",
+    'A module can only tighten dry_run, reconcile and protect. To loosen one, set it in the defaults of the playbook that you run, or on its step that uses the module.',
   ),
   UNUSED_VARIABLE: warn(
     'The playbook never mentions a given key',

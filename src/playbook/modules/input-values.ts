@@ -4,6 +4,7 @@ import { secretOfUnknown, sourceOfResult } from '../late-secrets.ts';
 import { type RenderContext, Renderer } from '../render.ts';
 import { isTemplate } from '../template/compiler.ts';
 import { type Passed, PassedError } from '../template/passed.ts';
+import { Missing } from '../template/paths.ts';
 import { sourcesIn, unlessFailing } from '../template/secrecy.ts';
 import { type InputSource, secretByKey, type Variables } from '../variables.ts';
 import { isFromSet } from '../workload.ts';
@@ -87,7 +88,7 @@ export class InputValues implements InputSource {
   #noteSecrets({ spec, entry: { key } }: DeclaredInput, variables: Variables): void {
     const fallback = typeof spec.default === 'object' ? Object.values(spec.default ?? {}).join('') : spec.default;
     const isSecret = hasSecret(spec) || secretByKey(String(fallback), [key]) instanceof Secret;
-    if (isSecret && fallback && !isTemplate(String(fallback))) variables.hasWrittenSecret = true;
+    if (isSecret && fallback && !isTemplate(String(fallback))) variables.noteWrittenSecret();
     if (spec.secret) variables.environment.markSecret(tracedSources([key], variables));
   }
 
@@ -107,8 +108,8 @@ export class InputValues implements InputSource {
 
 /** The variables of the environment, and other secrets, that a part of an input is made from. */
 function tracedSources([name = '', ...below]: Keys, { tracing }: Variables): readonly string[] {
-  const traced = unlessFailing(() => memberAt(tracing.lookup('workload', [name]) as Rendered, below));
-  return sourcesIn(traced ?? null);
+  const traced = unlessFailing(() => tracing.lookup('workload', [name]));
+  return traced instanceof Missing ? [] : sourcesIn(unlessFailing(() => memberAt(traced, below)) ?? null);
 }
 
 /** A variable that reaches a secret input is secret everywhere, and rendering then starts over. */
@@ -117,6 +118,7 @@ function seal(leaf: Rendered, keys: Keys, variables: Variables): Rendered {
   const value = leaf as Value;
   if (isUnknown(value)) return secretOfUnknown(value, value.refs.map(sourceOfResult));
   variables.environment.markSecret(tracedSources(keys, variables));
-  variables.hasWrittenSecret ||= value !== '';
-  return value === '' ? value : Secret.of(value as Json, ['workload', ...keys].join('.'));
+  if (value === '') return value;
+  variables.noteWrittenSecret();
+  return Secret.of(value as Json, ['workload', ...keys].join('.'));
 }

@@ -4,7 +4,16 @@ import type { Code } from '../../core/diagnostics.ts';
 import { didYouMean } from '../../core/nearest.ts';
 import { isCollection, type Keys, memberAt, type Rendered, Secret } from '../../core/secret.ts';
 import { isNamedLikeSecret } from '../../core/secret-places.ts';
-import { isJsonObject, isKnown, isUnknown, type Json, jsonEquals, lazily, scalarText, type Value } from '../../core/value.ts';
+import {
+  isJsonObject,
+  isKnown,
+  isUnknown,
+  type Json,
+  jsonEquals,
+  lazily,
+  scalarText,
+  type Value,
+} from '../../core/value.ts';
 import type { Findings } from '../yaml/findings.ts';
 import { checkShape, literalValue } from '../yaml/shape.ts';
 import { describeValue, type Entry, type MapNode } from '../yaml/tree.ts';
@@ -123,7 +132,12 @@ function conformMembers(value: Rendered, { items, properties }: InputSpec, keys:
   if (!isCollection(value) || properties === undefined) return value;
   const names = Object.keys(properties);
   for (const key of Object.keys(value).filter((one) => !names.includes(one)))
-    check.report([...keys, key], 'UNKNOWN_KEY', 'is not declared', didYouMean(key, names) ?? `keys: ${names.join(', ')}`);
+    check.report(
+      [...keys, key],
+      'UNKNOWN_KEY',
+      'is not declared',
+      didYouMean(key, names) ?? `keys: ${names.join(', ')}`,
+    );
   const members = Object.entries(properties).map(([key, spec]) => {
     const member = memberAt(value, [key]) ?? (spec.default as Json | undefined);
     if (member !== undefined) return [key, conform(member, spec, [...keys, key], check)];

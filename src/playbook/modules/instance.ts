@@ -17,17 +17,18 @@ import { Passing } from './passing.ts';
 import type { Module } from './read.ts';
 import { type ModuleTool, tighten } from './use-step.ts';
 
-/** As in any playbook, the templates of a module's workload see no steps. */
-const NO_STEPS = new StepIndex('', new Map());
-
 /** Opens the uses of one playbook's modules, and counts their steps: nested uses multiply, even if all are skipped. */
-export function moduleOpener(modules: ReadonlyMap<string, Module>, count = { steps: 0 }): PlaybookContext['openModule'] {
+export function moduleOpener(
+  modules: ReadonlyMap<string, Module>,
+  count = { steps: 0 },
+): PlaybookContext['openModule'] {
   return (entry, iteration) => {
     const { tool, node } = entry.written;
     const module = tool.kind === 'module' ? modules.get(tool.use) : undefined;
     if (tool.kind !== 'module' || module === undefined) return null;
     count.steps += module.written.steps.length;
-    if (count.steps <= MAX_STEPS) return openUse({ entry, iteration, tool, module }, moduleOpener(module.modules, count));
+    if (count.steps <= MAX_STEPS)
+      return openUse({ entry, iteration, tool, module }, moduleOpener(module.modules, count));
     const detail = `The playbook has more than ${MAX_STEPS} steps after loops and modules.`;
     return entry.context.findings.add('YAML_LIMIT', detail, node, { hint: SPLIT_HINT });
   };
@@ -58,12 +59,11 @@ function openUse(call: Call, openModule: PlaybookContext['openModule']): ModuleU
     variables: caller.variables.forModule({
       ...sources,
       inputs,
-      render: (node, isTracing) => new Passing({ ...context, results: NO_STEPS }).read(node, isTracing),
     }),
     results: new StepIndex(written.name, new Map()),
     defaults: mergeDefaults(inherited, written.defaults),
     guards: [...guards.flatMap((level) => level ?? []), ...caller.guards],
-    inherited: (node, isTracing) => (node.origin === sources.origin ? null : fromCaller.read(node, isTracing)),
+    inherited: (node) => (node.origin === sources.origin ? null : (isTracing) => fromCaller.read(node, isTracing)),
     scope: scopeOf(call, inherited),
     openModule,
   };
@@ -104,7 +104,11 @@ function readArguments(call: Call, fromCaller: Passing): Arguments | null {
   const about = { use: call.tool.use, node: written.node };
   if (node?.kind !== 'scalar') {
     const names = knownNames(node?.kind === 'map' ? [...node.entries.keys()] : [], call);
-    return { ...about, names, read: (name, isTracing) => fromCaller.read(nodeAt(written.node, ['with', name]), isTracing) };
+    return {
+      ...about,
+      names,
+      read: (name, isTracing) => fromCaller.read(nodeAt(written.node, ['with', name]), isTracing),
+    };
   }
   const whole = new Renderer(context).attempt(node, () => fromCaller.read(node, false));
   if (whole === undefined) return null;
@@ -124,7 +128,9 @@ function knownNames(names: readonly string[], { entry, tool, module: { written }
   for (const name of names.filter((one) => !isKnown(one))) {
     const known = [...((written.inputs ?? written.workload?.entries)?.keys() ?? [])];
     const hint = didYouMean(name, known) ?? `inputs: ${known.join(', ') || 'none'}`;
-    entry.context.findings.add('UNKNOWN_KEY', `${tool.use} has no input "${name}".`, entryOf(node, name) ?? node, { hint });
+    entry.context.findings.add('UNKNOWN_KEY', `${tool.use} has no input "${name}".`, entryOf(node, name) ?? node, {
+      hint,
+    });
   }
   return names.filter(isKnown);
 }

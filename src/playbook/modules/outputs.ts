@@ -43,7 +43,8 @@ export class Outputs {
     if (entry === undefined)
       return new Missing(`"${step}" has no output "${name}"`, () => didYouMean(String(name), names) ?? listed);
     const value = read(entry);
-    if (value === undefined) return new Missing(`The output "${name}" of "${step}" is omitted, or needs a skipped step`);
+    if (value === undefined)
+      return new Missing(`The output "${name}" of "${step}" is omitted, or needs a skipped step`);
     return rest.length === 0 ? value : follow({ [name]: value }, [name, ...rest], 'outputs', null);
   }
 }

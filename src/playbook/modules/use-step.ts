@@ -8,7 +8,20 @@ import { entryOf, filled, type MapNode, mapNode, nodeAt, scalarOf } from '../yam
 
 const CALLERS_KEYS = ['auth', 'endpoint', 'stack', 'prune'];
 /** The tool keys that a step may hand to its module's steps. */
-const HANDED_KEYS = ['stack', 'reconcile', 'dry_run', 'protect', 'replace', 'auth', 'guard', 'endpoint', 'settings', 'identity', 'timeout', 'poll'];
+const HANDED_KEYS = [
+  'stack',
+  'reconcile',
+  'dry_run',
+  'protect',
+  'replace',
+  'auth',
+  'guard',
+  'endpoint',
+  'settings',
+  'identity',
+  'timeout',
+  'poll',
+];
 
 export interface ModuleTool {
   readonly kind: 'module';
@@ -49,7 +62,11 @@ export function refuseCallersKeys(tool: MapNode | null, findings: Findings): voi
 /** The settings that a module can only tighten. */
 export type Safeguards = Pick<Step, 'dryRun' | 'reconcile' | 'protect'>;
 
-const SAFEGUARD_KEYS = [['dryRun', 'dry_run'], ['reconcile', 'reconcile'], ['protect', 'protect']] as const;
+const SAFEGUARD_KEYS = [
+  ['dryRun', 'dry_run'],
+  ['reconcile', 'reconcile'],
+  ['protect', 'protect'],
+] as const;
 
 /** The stricter of each setting. A caller's silence is a setting too: it holds writes, and protects projects. */
 export function tighten(caller: Safeguards, own: Safeguards, tool: MapNode, findings: Findings): Safeguards {

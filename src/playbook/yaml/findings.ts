@@ -1,4 +1,11 @@
-import { byPlace, type Code, type Diagnostic, type DiagnosticFields, diagnostic, type SourcePosition } from '../../core/diagnostics.ts';
+import {
+  byPlace,
+  type Code,
+  type Diagnostic,
+  type DiagnosticFields,
+  diagnostic,
+  type SourcePosition,
+} from '../../core/diagnostics.ts';
 import { describe, type Place, positionOf, type TreeNode } from './tree.ts';
 
 /** More than anyone reads. Keeps a broken file from filling the memory. */

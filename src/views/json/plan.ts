@@ -61,7 +61,11 @@ export function planSummary({ summary, undeclared }: Pick<Plan, 'summary' | 'und
 
 /** The JSON of plan, and of adopt and destroy without `--confirm`. */
 export function planDocument(plan: Plan): object {
-  return { ...sharedKeys(plan, planSummary(plan), plan.steps.map(stepDocument)), undeclared: plan.undeclared, outputs: plan.outputs ?? {} };
+  return {
+    ...sharedKeys(plan, planSummary(plan), plan.steps.map(stepDocument)),
+    undeclared: plan.undeclared,
+    outputs: plan.outputs ?? {},
+  };
 }
 
 /** The JSON of apply, and of adopt and destroy with `--confirm`: the plan's, each step with its outcome. */
@@ -69,7 +73,13 @@ export function applyDocument(report: ApplyReport): object {
   const { execution_id, head, undeclared, outputs = {} } = report;
   const counts = Object.fromEntries(OUTCOMES.map((outcome) => [outcome, report.summary[outcome]]));
   const summary = { ...counts, undeclared: undeclared.length };
-  return { ...sharedKeys(report, summary, report.steps.map(appliedStepDocument)), execution_id, head, undeclared, outputs };
+  return {
+    ...sharedKeys(report, summary, report.steps.map(appliedStepDocument)),
+    execution_id,
+    head,
+    undeclared,
+    outputs,
+  };
 }
 
 function sharedKeys(plan: Plan | ApplyReport, summary: object, steps: readonly object[]): object {

@@ -24,7 +24,8 @@ export function bindDependencies(drafts: readonly Draft[], steps: readonly Step[
       // A module sees only its own steps.
       const address = module ? `${module.address}/${named.address}` : named.address;
       const target = byAddress.get(`${playbook}/${address}`) ?? byAddress.get(address);
-      const wrong = target === undefined ? unknownStep({ ...named, address }, addresses) : mismatch(draft, named, target);
+      const wrong =
+        target === undefined ? unknownStep({ ...named, address }, addresses) : mismatch(draft, named, target);
       if (wrong !== null) diagnostics.push(stepDiagnostic(draft.step, wrong));
       if (wrong !== null || target === undefined || !isEnsure(target)) continue;
       if (named.field === null) draft.peers.set(named.address, target);
