@@ -6,7 +6,7 @@ import type { Catalogues } from '../ownership/identity.ts';
 import { DEFAULT_OPTIONS } from '../plan/ports.ts';
 import { type Prepared, prepare } from '../plan/prepare.ts';
 import { loadPlaybooks } from '../playbook/load.ts';
-import { RESERVED_NAMES } from '../playbook/render.ts';
+import { RESERVED_NAMES } from '../playbook/template/names.ts';
 import { writePlaybook } from '../playbook/write-playbook.ts';
 import { type ImportResult, leftOutLines, sectionsOf } from './import.ts';
 import { nameSteps } from './import-names.ts';

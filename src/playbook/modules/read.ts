@@ -69,7 +69,7 @@ class ModuleReader {
         const module = await this.#read(tool.use, place, user);
         if (module !== null) modules.set(tool.use, module);
       } catch (error) {
-        for (const { code, detail, hint } of diagnosticsOf(error)) user.findings.add(code, detail, place, { hint });
+        for (const found of diagnosticsOf(error)) user.findings.push({ ...found, source: positionOf(place) });
       }
     }
     return modules.size === tried.size ? modules : null;

@@ -15,6 +15,7 @@ export function stepOf(address: string, action: string, input: ValueObject, more
   );
   return {
     address,
+    segments: [],
     name: address,
     index: written,
     desc: null,

@@ -20,6 +20,7 @@ export function stepOf(address: string, action: string, input: ValueObject = {},
   const source = { file: 'p.yaml', line: written, column: 1 };
   return {
     address,
+    segments: [],
     name: address,
     index: written,
     desc: null,

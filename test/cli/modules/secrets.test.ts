@@ -1,0 +1,46 @@
+import { expect, it } from 'vitest';
+import { expectExit } from '../../support/e2e/cloud.ts';
+import { CANARY, openWatched, service } from '../secrets/support.ts';
+import { TEXT, use, writeCaller, writeModule } from './support.ts';
+
+const SECRET = { ...TEXT, secret: true };
+const outputs = { word: '{{ steps.one.outputs.word | upper }}' };
+
+it.each([
+  ['a secret variable', TEXT, 'WORD', '{{ env.DB_PASSWORD }}'],
+  ['a variable for a secret input', SECRET, 'WORD', '{{ env.PLAIN }}'],
+  ['a variable that reaches a secret place', TEXT, 'DB_PASSWORD', '{{ env.PLAIN }}'],
+])('passes %s through a module, and shows it nowhere', async (_, spec, variable, word) => {
+  const { cloud, run, plan, liveVariables, leaks } = await openWatched();
+  const workflow = [service({ [variable]: '{{ workload.word }}' })];
+  writeModule(cloud, { inputs: { word: spec }, workflow, outputs: { word: '{{ workload.word }}' } });
+  writeCaller(cloud, [use('one', { word })], { outputs: { ...outputs, direct: word } });
+  expectExit(await run('apply', '--confirm', (await plan()).digest, '--format', 'json'), 0);
+  expect((await liveVariables())[variable]).toContain(CANARY);
+  expect((await run('output', 'playbook.yaml')).stdout).toContain('***redacted***');
+  expectExit(await run('output', 'playbook.yaml', 'word'), 3);
+  expect(await leaks()).toEqual([]);
+  // Without the variables.
+  expectExit(await cloud.run(['destroy', 'playbook.yaml']), 0);
+});
+
+it('keeps a secret input of the command line out of plans, hints and errors', async () => {
+  const { cloud, run, converge, liveVariables, leaks } = await openWatched();
+  writeCaller(cloud, [service({ WORD: '{{ workload.word }}' })], { inputs: { word: SECRET } });
+  const set = ['--set', `word=${CANARY}`];
+  expectExit(await run('plan', 'playbook.yaml', ...set), 0);
+  await converge(...set);
+  expect(await liveVariables()).toEqual({ WORD: CANARY });
+  for (const wrong of [`[${CANARY}]`, `"${CANARY}`])
+    expectExit(await run('plan', 'playbook.yaml', '--set', `word=${wrong}`), 3);
+  expectExit(await run('destroy', 'playbook.yaml'), 0);
+  expect(await leaks()).toEqual([]);
+});
+
+it('stores the text of a module that only declares a password', async () => {
+  const { cloud, run, plan } = await openWatched();
+  writeModule(cloud, { workflow: [service({ WORD: '{{ workload.password }}' })] });
+  cloud.writeText('queue.yaml', `${cloud.readText('queue.yaml')}inputs:\n  password: { type: string, secret: true }\n`);
+  writeCaller(cloud, [use('one', { password: '{{ env.PLAIN }}' })]);
+  expectExit(await run('apply', '--confirm', (await plan()).digest), 0);
+});
