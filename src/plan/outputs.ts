@@ -1,8 +1,8 @@
 import { type Diagnostic, diagnosticsOf } from '../core/diagnostics.ts';
 import { REDACTED } from '../core/redaction.ts';
-import { BLANK_STEP, type Output, type Step } from '../core/step.ts';
+import { BLANK_STEP, type Output, type Playbook, type Step } from '../core/step.ts';
 import { display, type JsonObject, OMITTED, referencesIn, type Value } from '../core/value.ts';
-import type { Prepared } from './prepare.ts';
+import type { LinkRequest } from './link.ts';
 import { type Results, resolveReferences, type StepResult } from './references.ts';
 
 /** An output refers to results as a step's input does, so the same checks and lookups serve both. */
@@ -33,7 +33,10 @@ export function resolveOutput(output: Output, results: Results): { value: Value;
 }
 
 /** The `outputs` of a plan or an apply. They enter no digest, and one that fails stops nothing. */
-export function showOutputs({ playbook, verb }: Prepared, steps: ReadonlyMap<string, { readonly result: StepResult }>) {
+export function showOutputs(
+  { playbook, verb }: { readonly playbook: Playbook; readonly verb: LinkRequest['verb'] },
+  steps: ReadonlyMap<string, { readonly result: StepResult }>,
+) {
   const all = verb === 'destroy' ? [] : (playbook.outputs ?? []);
   const resolved = all.map((one) => ({ ...one, ...resolveOutput(one, (address) => steps.get(address)?.result) }));
   const outputs: JsonObject = Object.fromEntries(resolved.map(({ name, value }) => [name, display(value)]));
