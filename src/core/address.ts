@@ -31,3 +31,8 @@ export function isMeantBy([segment, ...inner]: Address, word: string): boolean {
 export function isWithin(printed: string | null | undefined, outer: string): boolean {
   return printed?.startsWith(outer) === true && ['', '[', '/'].includes(printed.charAt(outer.length));
 }
+
+/** For the log and for stored plans: `queue/topic` for `queue[dev]/topic`. */
+export function withoutKeys(printed: string): string {
+  return printed.replace(/\[.*?\](?=\/|$)/g, '');
+}

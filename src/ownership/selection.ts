@@ -1,4 +1,4 @@
-import { isWithin } from '../core/address.ts';
+import { isWithin, withoutKeys } from '../core/address.ts';
 import type { Owned } from '../core/fold.ts';
 import type { Ownership } from './identity.ts';
 
@@ -29,5 +29,5 @@ export function localWords(word: string, playbook: string | null | undefined): r
 
 /** The name of the step that declared the resource last: its address without loop keys. */
 export function stepNameOf({ step }: Pick<Owned, 'step'>): string | null {
-  return step?.replace(/\[.*?\](?=\/|$)/g, '') ?? null;
+  return step && withoutKeys(step);
 }

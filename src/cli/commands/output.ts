@@ -2,9 +2,10 @@ import { failure, throwErrors } from '../../core/diagnostics.ts';
 import { REDACTED } from '../../core/redaction.ts';
 import { type JsonObject, scalarText } from '../../core/value.ts';
 import { readOutputs } from '../../verbs/output.ts';
-import { diagnosticsSection } from '../../views/human/diagnostics.ts';
 import { envelope } from '../../views/json/diagnostic.ts';
-import { alignColumns, block, escapeText } from '../../views/text.ts';
+import { outputsTable } from '../../views/model/outputs.ts';
+import { view } from '../../views/model/view.ts';
+import { block, escapeText } from '../../views/text.ts';
 import type { CommandSpec } from '../command.ts';
 import { type ExitCode, exitOfDiagnostics } from '../exit-codes.ts';
 import { INPUT_FLAGS, OUTPUT_FLAGS } from '../flags.ts';
@@ -44,14 +45,12 @@ async function printOutputs({ ports, request, operands, output, loaded }: Playbo
     throwErrors(diagnostics);
     refuseSecret(outputs, name);
   }
-  await output.result(
-    { diagnostics },
-    {
-      human: (options) =>
-        name === null ? diagnosticsSection(diagnostics, options) + table(outputs) : bare(outputs, name),
-      json: () => envelope('output', { outputs }, diagnostics),
-    },
-  );
+  const summary = Object.keys(outputs).length === 0 ? 'The playbook has no outputs.' : null;
+  const shown =
+    name === null
+      ? { view: () => view({ sections: [outputsTable(outputs)], diagnostics, summary }) }
+      : { human: () => bare(outputs, name) };
+  await output.result({ diagnostics }, { ...shown, json: () => envelope('output', { outputs }, diagnostics) });
   return exitOfDiagnostics(diagnostics);
 }
 
@@ -68,9 +67,4 @@ function bare(outputs: JsonObject, name: string): string {
       .split('\n')
       .map(escapeText),
   );
-}
-
-function table(outputs: JsonObject): string {
-  const rows = Object.entries(outputs).map(([name, value]) => [escapeText(name), escapeText(scalarText(value))]);
-  return block(alignColumns(rows, 40).map((cells) => cells.join('  ').trimEnd()));
 }

@@ -1,5 +1,5 @@
 import type { Severity } from '../../core/codes/entry.ts';
-import type { Diagnostic, SourcePosition } from '../../core/diagnostics.ts';
+import { type Diagnostic, detailWithUses, type SourcePosition } from '../../core/diagnostics.ts';
 import type { Difference } from '../../core/events.ts';
 import { groupBy } from '../../core/graph.ts';
 import { jsonEquals } from '../../core/value.ts';
@@ -35,7 +35,11 @@ export function stepDiagnostics(
   return items.flatMap((item) => {
     const address = item.address === step.address ? null : item.address;
     const source = jsonEquals(item.source, step.source) ? null : item.source;
-    return diagnosticLines([{ ...item, address, source, urn: null }], indent, style);
+    return diagnosticLines(
+      [{ ...item, detail: source ? item.detail : detailWithUses(item), address, source, urn: null }],
+      indent,
+      style,
+    );
   });
 }
 
@@ -50,7 +54,7 @@ function diagnosticLines([item, ...repeats]: readonly Diagnostic[], indent: stri
   if (repeats.length > 0) lines.push(`${inner}and ${placesOf(repeats)}`);
   const subject = item.address ?? item.urn;
   if (subject !== null) lines.push(`${inner}at ${escapeText(subject)}`);
-  if (item.detail !== '') lines.push(...paragraph(item.detail, inner, width));
+  if (item.detail !== '') lines.push(...paragraph(detailWithUses(item), inner, width));
   if (item.operation !== null) lines.push(...paragraph(`operation: ${item.operation}`, inner, width));
   // Only this hint ends with a line to copy; any other line break may come from outside, and is escaped.
   const [hint, ...toCopy] = item.code === 'MAYBE_RENAMED' ? (item.hint ?? '').split('\n') : [item.hint];
@@ -70,7 +74,7 @@ function placesOf(items: readonly Diagnostic[]): string {
 
 /** Equal for diagnostics that differ only in their position. */
 export function diagnosticKey(item: Diagnostic): string {
-  return JSON.stringify([item.code, item.severity, item.detail, item.hint, item.operation]);
+  return JSON.stringify([item.code, item.severity, detailWithUses(item), item.hint, item.operation]);
 }
 
 /** Most severe first, then a line of counts. Empty if there are no diagnostics. */

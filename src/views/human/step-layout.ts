@@ -1,3 +1,4 @@
+import { withoutKeys } from '../../core/address.ts';
 import type { PlanStep } from '../../core/plan.ts';
 import { stopsWorkloads } from '../model/step.ts';
 import type { StepEntry } from '../model/view.ts';
@@ -42,7 +43,7 @@ function placeLines(step: PlanStep, options: HumanOptions): readonly string[] {
 
 function loopLines(first: StepEntry, group: StepGroup, options: HumanOptions): readonly string[] {
   const { step } = first;
-  const name = step.address === step.urn ? step.step : step.address.replace(/\[.*/, '');
+  const name = step.address === step.urn ? step.step : withoutKeys(step.address);
   const head = `${paint(options, first.ink, first.sign)} ${paint(options, 'bold', escapeText(name))}: ${first.act} ${group.steps.length} ${plural(kindOf(step))}${stopWarning(step)}`;
   const shared = step.diagnostics.filter((item) => group.commonDiagnostics.has(diagnosticKey(item)));
   const details = first.details.filter((detail) => group.common.has(detail)).map((detail) => `    ${detail}`);

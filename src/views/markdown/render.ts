@@ -1,4 +1,4 @@
-import { type Diagnostic, isError, shortList } from '../../core/diagnostics.ts';
+import { type Diagnostic, detailWithUses, isError, shortList } from '../../core/diagnostics.ts';
 import { groupBy } from '../../core/graph.ts';
 import { diagnosticKey, sortDiagnostics } from '../human/diagnostics.ts';
 import { entryLines } from '../human/sections.ts';
@@ -176,7 +176,7 @@ function diagnosticItems(diagnostics: readonly Diagnostic[], clip: Clip): readon
     const pieces = [
       `- ${MARKS[item.severity]} <code>${preformatted(item.code)}</code> ${plain(item.summary)}`,
       named && ` at ${code(clip(named))}`,
-      item.detail && `: ${plain(clip(item.detail))}`,
+      item.detail && `: ${plain(clip(detailWithUses(item)))}`,
       item.operation && `<br>Operation: ${code(clip(item.operation))}`,
       item.hint && `<br>Hint: ${code(clip(item.hint))}`,
       item.retryable && '<br>It may work when tried again.',

@@ -3,6 +3,7 @@ import { isJsonObject } from '../../core/value.ts';
 import { count, escapeText, nonZero } from '../text.ts';
 import { stepDangers } from './dangers.ts';
 import { doneWords, isAbsentAdoption, isNotStarted, type OutcomeClass, outcomeClass } from './outcome.ts';
+import { outputsSection } from './outputs.ts';
 import { type PlanOptions, playbookPaths } from './plan.ts';
 import { undeclaredSection } from './undeclared.ts';
 import {
@@ -43,6 +44,7 @@ export function applyView(report: ApplyReport, options: ApplyOptions): View {
       section('Uncertain or still running', 'open'),
       ...(options.verbose ? [section('Unchanged', 'idle')] : []),
       undeclaredSection(report),
+      outputsSection(report.outputs),
     ],
     diagnostics: report.diagnostics,
     summary: resultLine(report),

@@ -4,6 +4,7 @@ import { hasChanges, isHeldChange, isPending, type Plan, type PlanStep } from '.
 import { count, escapeText, nonZero } from '../text.ts';
 import { stepDangers } from './dangers.ts';
 import { spellingCount } from './diff.ts';
+import { outputsSection } from './outputs.ts';
 import { stepEntry, stopsWorkloads } from './step.ts';
 import { undeclaredSection } from './undeclared.ts';
 import { type Detail, type Line, type View, view } from './view.ts';
@@ -45,7 +46,7 @@ export function planView(plan: Plan, options: PlanOptions): View {
   return view({
     title: titleLine(plan),
     dangers: stepDangers(plan.steps, ({ change }) => (change === 'unknown' ? 'unless it is so already' : null)),
-    sections: [{ layout: 'steps', title: 'Steps', entries }, undeclaredSection(plan)],
+    sections: [{ layout: 'steps', title: 'Steps', entries }, undeclaredSection(plan), outputsSection(plan.outputs)],
     diagnostics: plan.diagnostics,
     summary: summaryLine(plan),
     closing: [

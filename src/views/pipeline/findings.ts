@@ -1,5 +1,5 @@
 import type { Severity } from '../../core/codes/entry.ts';
-import type { Diagnostic, SourcePosition } from '../../core/diagnostics.ts';
+import { type Diagnostic, detailWithUses, type SourcePosition } from '../../core/diagnostics.ts';
 import { DANGERS } from '../model/danger-kinds.ts';
 import { type Entry, entryHead, lineText, type Section, type Status, type View } from '../model/view.ts';
 import { escapeText } from '../text.ts';
@@ -61,10 +61,10 @@ function entryFindings(item: Entry, section: Section): readonly Finding[] {
 }
 
 export function diagnosticFinding(item: Diagnostic, owner?: Entry): Finding {
-  const { code, summary, severity, detail, operation, hint } = item;
+  const { code, summary, severity, operation, hint } = item;
   const subject = item.address ?? item.urn ?? owner?.name ?? null;
   const lines = [
-    `${subject === null ? '' : `${subject}: `}${detail || summary}`,
+    `${subject === null ? '' : `${subject}: `}${detailWithUses(item) || summary}`,
     ...(operation === null ? [] : [`operation: ${operation}`]),
     ...(hint === null ? [] : [`hint: ${hint}`]),
   ].map(escapeText);

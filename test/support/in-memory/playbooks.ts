@@ -42,6 +42,7 @@ export function stepOf(name: string, action: string, input: ValueObject, overrid
       source,
       positions: new Map(),
       skip: null,
+      segments: [],
       provider: PROVIDER,
       action,
       input,
