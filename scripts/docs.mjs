@@ -7,6 +7,7 @@ import { PLAYBOOK_EXPORTS, playbookPage } from './playbook-page.mjs';
 
 const NOTICE = '<!-- Written by `node scripts/docs.mjs` from the code. Do not edit. -->';
 const ENTRY = `${PLAYBOOK_EXPORTS}
+export { describeShipped, shippedModules } from './src/playbook/describe-shipped.ts';
 export { CODES } from './src/core/diagnostics.ts';
 export { EXIT } from './src/cli/exit-codes.ts';
 export { ACTIONS, CURATED, GENERIC_KINDS } from './src/providers/google/actions.ts';
@@ -18,6 +19,7 @@ const code = await loadSource(ENTRY);
 const pages = {
   'docs/errors.md': errorsPage(code),
   'docs/actions.md': actionsPage(code),
+  'docs/shipped-modules.md': shippedPage(code, current('docs/shipped-modules.md')),
   'docs/playbook.md': playbookPage(code, current('docs/playbook.md')),
 };
 const stale = Object.entries(pages).filter(([path, text]) => current(path) !== text);
@@ -39,6 +41,26 @@ function current(path) {
 
 function page(title, intro, sections) {
   return `${[NOTICE, `# ${title}`, ...intro, ...sections].join('\n\n')}\n`;
+}
+
+/** Keeps the page's introduction. */
+function shippedPage({ shippedModules, describeShipped }, text) {
+  const defaultOf = ({ default: value }) => (value === null ? '' : quoted([JSON.stringify(value)]));
+  const row = (input) => [
+    quoted([input.name]),
+    input.type,
+    input.required ? 'required' : defaultOf(input),
+    input.description,
+  ];
+  const sections = shippedModules()
+    .map(describeShipped)
+    .flatMap(({ name, description, inputs, outputs }) => [
+      `## ${name}`,
+      description,
+      table(['input', 'type', 'default', 'meaning'], inputs.map(row)),
+      `Outputs: ${quoted(outputs)}.`,
+    ]);
+  return `${text.split(NOTICE)[0]}${[NOTICE, ...sections].join('\n\n')}\n`;
 }
 
 function errorsPage({ CODES, EXIT }) {

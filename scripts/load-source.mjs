@@ -12,6 +12,7 @@ export async function loadSource(text) {
   // The module loads its API tables lazily, so the folder must stay until exit.
   process.on('exit', () => rmSync(folder, { recursive: true, force: true }));
   symlinkSync(join(root, 'src/providers/google/generic/api-tables'), join(folder, 'api-tables'), 'junction');
+  symlinkSync(join(root, 'src/playbook/shipped'), join(folder, 'shipped'), 'junction');
   const entry = join(root, 'source-entry.ts');
   const virtual = {
     name: 'source-entry',

@@ -1,6 +1,7 @@
 import type { CodeEntry } from '../../core/codes/entry.ts';
 import { CODES, failure } from '../../core/diagnostics.ts';
 import { didYouMean } from '../../core/nearest.ts';
+import { scalarText } from '../../core/value.ts';
 import { explanationText } from '../../views/human/explanation.ts';
 import type { CommandSpec, Invocation } from '../command.ts';
 import { EXIT, type ExitCode } from '../exit-codes.ts';
@@ -9,10 +10,11 @@ import { ANSWER_FLAGS } from '../flags.ts';
 import { printAnswer } from '../output/answer.ts';
 
 export const command: CommandSpec = {
-  operands: [['<subject>', 'an error code, or a Google service, kind or field']],
+  operands: [['<subject>', 'an error code, a shipped module, or a Google service, kind or field']],
   flags: ['apiVersion', ...ANSWER_FLAGS],
   examples: [
     'infra explain DIGEST_STALE',
+    'infra explain infra/postgres',
     'infra explain google.storage',
     'infra explain google.storage.buckets',
     'infra explain google.storage.buckets.lifecycle.rule',
@@ -24,10 +26,36 @@ async function explain(invocation: Invocation): Promise<ExitCode> {
   const { format, apiVersion } = invocation.flags;
   const [subject = ''] = invocation.operands;
   parseFormat(format);
-  const isKind = subject === 'google' || subject.includes('.');
-  const answer = isKind ? await explainKind(subject, apiVersion) : explainCode(subject.toUpperCase());
-  printAnswer(invocation, 'explain', answer);
+  printAnswer(invocation, 'explain', await answerOn(subject, apiVersion));
   return EXIT.done;
+}
+
+function answerOn(subject: string, version: string | null) {
+  if (subject === 'infra' || subject === 'infra/') return listModules();
+  if (subject.startsWith('infra/')) return explainModule(subject);
+  const isKind = subject === 'google' || subject.includes('.');
+  return isKind ? explainKind(subject, version) : explainCode(subject.toUpperCase());
+}
+
+async function listModules() {
+  const modules = (await import('../../playbook/describe-shipped.ts')).shippedModules();
+  return { text: `${modules.join('\n')}\n`, keys: { modules } };
+}
+
+async function explainModule(name: string) {
+  const module = (await import('../../playbook/describe-shipped.ts')).describeShipped(name);
+  const inputs = module.inputs.map((input) => {
+    const optional = input.default === null ? 'optional' : `default ${scalarText(input.default)}`;
+    return `  ${input.name} (${input.type}, ${input.required ? 'required' : optional})\n      ${input.description}`;
+  });
+  const paragraphs = [
+    name,
+    module.description,
+    ['Inputs:', ...inputs].join('\n'),
+    `Outputs: ${module.outputs.join(', ')}`,
+    ['Steps:', ...module.steps.map(({ step, action }) => `  ${step}: ${action}`)].join('\n'),
+  ];
+  return { text: `${paragraphs.join('\n\n')}\n`, keys: module };
 }
 
 async function explainKind(name: string, version: string | null) {

@@ -1,7 +1,9 @@
 apiVersion: infra/v1
 metadata:
   name: network
-  description: A VPC network with one subnet, and private access to services such as Cloud SQL. No port is open by default.
+  description: >-
+    A VPC network with one subnet, and private access to services such as Cloud SQL. No port is open by default.
+    Needs the APIs compute and servicenetworking.
 inputs:
   project: { type: string, description: The project's id. }
   region: { type: string, description: The region of the subnet. }
@@ -20,7 +22,7 @@ inputs:
         name: { type: string, description: The end of the rule's name. }
         from: { type: string, description: The source range. }
         ports: { type: array, description: Ports or ranges such as `8000-8099`. }
-        protocol: { type: string, enum: [tcp, udp], default: tcp }
+        protocol: { type: string, enum: [tcp, udp], default: tcp, description: The ports' protocol. }
         tags:
           {
             type: array,

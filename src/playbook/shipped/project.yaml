@@ -1,0 +1,77 @@
+apiVersion: infra/v1
+metadata:
+  name: project
+  description: A Google project with its billing, APIs, grants, budget and alert channels.
+inputs:
+  project: { type: string, description: The project's id. }
+  parent: { type: string, description: "`organizations/<id>`, `folders/<id>` or a folder path." }
+  display_name: { type: string, default: null, description: The name that the console shows. }
+  labels: { type: object, default: {}, description: The project's labels. }
+  billing_account: { type: string, default: null, description: The billing account's id. }
+  services:
+    type: array
+    items: { type: string }
+    default: []
+    description: The APIs to enable. `run` is short for `run.googleapis.com`.
+  grants: { type: object, default: {}, description: 'Members by role: `{ roles/viewer: ["group:web@acme.example"] }`.' }
+  budget:
+    type: integer
+    minimum: 1
+    default: null
+    description: A month's amount in the currency of `billing_account`. Google warns at 50, 90 and 100%, and stops nothing.
+  alert_emails:
+    type: array
+    items: { type: string }
+    default: []
+    description: Each address becomes one of the output `alert_channels`. The first five get the budget's warnings.
+workflow:
+  - step: project
+    action: google.cloudresourcemanager.projects.ensure
+    input:
+      project_id: "{{ workload.project }}"
+      parent: "{{ workload.parent }}"
+      display_name: "{{ omit if workload.display_name is none else workload.display_name }}"
+      labels: "{{ workload.labels | default(omit, true) }}"
+  - step: billing
+    when: "{{ workload.billing_account is not none }}"
+    action: google.cloudbilling.projects.link
+    input: { project_id: "{{ workload.project }}", billing_account: "{{ workload.billing_account }}" }
+  - step: services
+    action: google.serviceusage.services.enable
+    input:
+      project_id: "{{ workload.project }}"
+      services:
+        - $loop: { in: "{{ workload.services }}", iterator: api }
+          $value: "{{ iter.api if '.' in iter.api else iter.api ~ '.googleapis.com' }}"
+        - { $when: "{{ workload.alert_emails }}", $value: monitoring.googleapis.com }
+  - step: grants
+    action: google.cloudresourcemanager.projects.iam.ensure_binding
+    input: { project_id: "{{ workload.project }}", members: "{{ workload.grants }}" }
+  - step: channels
+    loop: { in: "{{ workload.alert_emails }}", iterator: email }
+    action: google.monitoring.notificationChannels.ensure
+    input:
+      parent: projects/{{ workload.project }}
+      displayName: "{{ iter.email }}"
+      type: email
+      labels: { email_address: "{{ iter.email }}" }
+  - step: budget
+    when: "{{ workload.budget is not none }}"
+    depends_on: [billing]
+    action: google.billingbudgets.budgets.ensure
+    input:
+      parent: billingAccounts/{{ workload.billing_account | split('/') | last }}
+      displayName: "{{ workload.project }}"
+      budgetFilter: { projects: ["{{ steps.project.resource.name }}"] }
+      amount: { specifiedAmount: { units: "{{ workload.budget }}" } }
+      thresholdRules: [{ thresholdPercent: 0.5 }, { thresholdPercent: 0.9 }, { thresholdPercent: 1 }]
+      notificationsRule:
+        monitoringNotificationChannels:
+          - $loop: { in: "{{ workload.alert_emails[:5] }}", iterator: email }
+            $value: "{{ steps.channels[iter.email].resource.name }}"
+outputs:
+  id: "{{ steps.project.resource.projectId }}"
+  number: "{{ steps.project.resource.projectNumber }}"
+  alert_channels:
+    - $loop: { in: "{{ workload.alert_emails }}", iterator: email }
+      $value: "{{ steps.channels[iter.email].resource.name }}"

@@ -1,0 +1,146 @@
+apiVersion: infra/v1
+metadata:
+  name: run-service
+  description: A Cloud Run service with an account of its own. Callers must sign in by default. Needs the APIs run and iam.
+inputs:
+  project: { type: string, description: The project's id. }
+  region: { type: string, description: The service's region. }
+  name:
+    {
+      type: string,
+      default: app,
+      description: "The service's name, of 2 to 26 characters. Its account is `<name>-run`.",
+    }
+  image: { type: string, description: The container image. }
+  deployed_elsewhere:
+    { type: boolean, default: false, description: "A pipeline deploys, so `image` is only the first image." }
+  access:
+    type: string
+    enum: [private, public, load-balancer]
+    default: private
+    description: "Who may call: the `invokers`, everybody, or everybody through a load balancer."
+  invokers:
+    { type: array, items: { type: string }, default: [], description: The members who may call a private service. }
+  roles: { type: array, items: { type: string }, default: [], description: The roles of its account in the project. }
+  port: { type: integer, minimum: 1, maximum: 65535, default: 8080, description: The container's port. }
+  cpu: { type: integer, enum: [1, 2, 4, 6, 8], default: 1, description: CPUs of an instance. }
+  memory: { type: string, default: 512Mi, description: Memory of an instance. }
+  min_instances: { type: integer, minimum: 0, default: 0, description: Instances that are kept warm. }
+  max_instances: { type: integer, minimum: 1, default: 10, description: Limits the cost. }
+  env: { type: object, default: {}, description: Environment variables by name. }
+  env_from:
+    type: object
+    default: {}
+    description: "Variables from the latest version of the project's secrets, by id: `{ STRIPE: stripe-key }`. Grants the access."
+  database:
+    type: object
+    default: null
+    description: The output `connection` of infra/postgres. Sets `DB_HOST`, `DB_NAME`, `DB_USER` and `DB_PASSWORD`.
+    properties:
+      host: { type: string, description: The private address. }
+      name: { type: string, description: The database. }
+      user: { type: string, description: The user. }
+      secret_name: { type: string, description: The full name of the password's secret in this project. }
+      version: { type: string, default: latest, description: "With a number, a rotation starts a new revision." }
+  subnet:
+    type: string
+    default: null
+    description: The full name of the subnet for private traffic. With a `database`, by default the subnet `main`.
+  alert_channels:
+    type: array
+    items: { type: string }
+    default: []
+    description: Are told of more than one 5xx answer a second.
+workload:
+  parent: projects/{{ workload.project }}
+  service: "{{ workload.parent }}/locations/{{ workload.region }}/services/{{ workload.name }}"
+  main_subnet: "{{ workload.parent }}/regions/{{ workload.region }}/subnetworks/main"
+  vpc_access:
+    egress: PRIVATE_RANGES_ONLY
+    networkInterfaces: [{ subnetwork: "{{ workload.main_subnet if workload.subnet is none else workload.subnet }}" }]
+workflow:
+  - step: account
+    action: google.iam.serviceAccounts.ensure
+    input: { project: "{{ workload.project }}", account_id: "{{ workload.name }}-run" }
+  - step: roles
+    action: google.cloudresourcemanager.projects.iam.ensure_binding
+    input:
+      project_id: "{{ workload.project }}"
+      roles: "{{ workload.roles }}"
+      member: serviceAccount:{{ steps.account.resource.email }}
+  - step: reads
+    loop:
+      in:
+        - { $loop: { in: "{{ workload.env_from }}", iterator: variable }, $value: "{{ iter.variable.value }}" }
+        - $when: "{{ workload.database is not none }}"
+          $value: "{{ workload.database.secret_name | split('/') | last }}"
+      iterator: id
+    action: google.iam.bindings.ensure
+    input:
+      resource: //secretmanager.googleapis.com/{{ workload.parent }}/secrets/{{ iter.id }}
+      role: roles/secretmanager.secretAccessor
+      member: serviceAccount:{{ steps.account.resource.email }}
+  - step: service
+    depends_on: [roles, reads]
+    action: google.run.services.ensure
+    create_only: "{{ ['template.containers.image'] if workload.deployed_elsewhere else omit }}"
+    input:
+      name: "{{ workload.service }}"
+      ingress: INGRESS_TRAFFIC_{{ 'INTERNAL_LOAD_BALANCER' if workload.access == 'load-balancer' else 'ALL' }}
+      invokerIamDisabled: "{{ workload.access != 'private' }}"
+      template:
+        serviceAccount: "{{ steps.account.resource.email }}"
+        scaling: { minInstanceCount: "{{ workload.min_instances }}", maxInstanceCount: "{{ workload.max_instances }}" }
+        vpcAccess: "{{ omit if workload.subnet is none and workload.database is none else workload.vpc_access }}"
+        containers:
+          - name: app
+            image: "{{ workload.image }}"
+            ports: [{ containerPort: "{{ workload.port }}" }]
+            resources:
+              limits: { cpu: "{{ workload.cpu | string }}", memory: "{{ workload.memory }}" }
+              cpuIdle: true # With limits and without this, Google bills the CPU between requests too.
+            env:
+              - $loop: { in: "{{ workload.env }}", iterator: variable }
+                $value: { name: "{{ iter.variable.key }}", value: "{{ '' ~ iter.variable.value }}" }
+              - $loop: { in: "{{ workload.env_from }}", iterator: variable }
+                $value:
+                  name: "{{ iter.variable.key }}"
+                  valueSource: { secretKeyRef: { secret: "{{ iter.variable.value }}", version: latest } }
+              - $loop: { in: [host, name, user], iterator: part }
+                $when: "{{ workload.database is not none }}"
+                $value: { name: "DB_{{ iter.part | upper }}", value: "{{ workload.database[iter.part] }}" }
+              - $when: "{{ workload.database is not none }}"
+                $value:
+                  name: DB_PASSWORD
+                  valueSource:
+                    secretKeyRef:
+                      secret: "{{ workload.database.secret_name | split('/') | last }}"
+                      version: "{{ workload.database.version }}"
+  - step: invokers
+    action: google.iam.bindings.ensure
+    input:
+      resource: //run.googleapis.com/{{ workload.service }}
+      role: roles/run.invoker
+      members: "{{ workload.invokers }}"
+  - step: errors_alert
+    when: "{{ workload.alert_channels | length > 0 }}"
+    action: google.monitoring.alertPolicies.ensure
+    input:
+      parent: "{{ workload.parent }}"
+      displayName: The service {{ workload.name }} answers with errors
+      combiner: OR
+      notificationChannels: "{{ workload.alert_channels }}"
+      conditions:
+        - displayName: More than one 5xx a second
+          conditionThreshold:
+            filter: >-
+              resource.type = "cloud_run_revision" AND metric.type = "run.googleapis.com/request_count"
+              AND resource.labels.service_name = "{{ workload.name }}" AND metric.labels.response_code_class = "5xx"
+            aggregations: [{ alignmentPeriod: 60s, perSeriesAligner: ALIGN_RATE, crossSeriesReducer: REDUCE_SUM }]
+            comparison: COMPARISON_GT
+            thresholdValue: 1
+            duration: 300s
+outputs:
+  name: "{{ workload.name }}"
+  url: "{{ steps.service.resource.uri }}"
+  account: "{{ steps.account.resource.email }}"

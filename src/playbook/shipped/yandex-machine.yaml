@@ -1,0 +1,86 @@
+apiVersion: infra/v1
+metadata:
+  name: yandex-machine
+  description: >-
+    A machine in Yandex Cloud with its own network, security group and disk. By default it has no public address and
+    no open port. The caller's `defaults` give `settings`, `identity` and `auth`.
+inputs:
+  name: { type: string, description: The name of the machine and of its other resources. }
+  zone: { type: string, default: ru-central1-a, description: The availability zone. }
+  ssh_public_keys:
+    { type: array, items: { type: string }, description: For the image's default user. Used only at creation. }
+  image_family: { type: string, default: ubuntu-2404-lts, description: A public image family. Used only at creation. }
+  cores: { type: integer, minimum: 2, default: 2, description: A change needs `--replace`. }
+  memory_gib: { type: integer, minimum: 1, default: 2, description: A change needs `--replace`. }
+  disk_gib: { type: integer, minimum: 5, default: 20, description: The boot disk. It can only grow. }
+  protect_disk: { type: boolean, default: true, description: Keeps the disk from `destroy` and `--prune`. }
+  cidr: { type: string, default: 10.0.0.0/24, description: The subnet's range. }
+  public:
+    {
+      type: boolean,
+      default: false,
+      description: "Reserves a public address, without which the machine can't reach the internet. A change needs `--replace`.",
+    }
+  allow:
+    type: array
+    default: []
+    description: Rules for incoming traffic.
+    items:
+      type: object
+      properties:
+        from: { type: string, description: The source range. }
+        ports: { type: array, items: { type: integer, minimum: 1, maximum: 65535 }, description: The ports to open. }
+        protocol: { type: string, enum: [tcp, udp], default: tcp, description: The ports' protocol. }
+workflow:
+  - step: network
+    action: yandex.vpc.network.ensure
+    input: { name: "{{ workload.name }}" }
+  - step: subnet
+    action: yandex.vpc.subnet.ensure
+    input:
+      name: "{{ workload.name }}"
+      zone_id: "{{ workload.zone }}"
+      ipv4_cidr: "{{ workload.cidr }}"
+      network_dependency: network
+  - step: firewall
+    action: yandex.vpc.security_group.ensure
+    input:
+      name: "{{ workload.name }}"
+      network_dependency: network
+      rules:
+        - $loop:
+            - { in: "{{ workload.allow }}", iterator: rule }
+            - { in: "{{ iter.rule.ports }}", iterator: port }
+          $value:
+            direction: ingress
+            protocol: "{{ iter.rule.protocol }}"
+            cidr: "{{ iter.rule.from }}"
+            port: "{{ iter.port }}"
+        - { direction: egress, protocol: any, cidr: 0.0.0.0/0 }
+  - step: address
+    when: "{{ workload.public }}"
+    action: yandex.vpc.address.ensure
+    input: { name: "{{ workload.name }}", zone_id: "{{ workload.zone }}" }
+  - step: disk
+    action: yandex.compute.disk.ensure
+    protect: "{{ workload.protect_disk }}"
+    input:
+      name: "{{ workload.name }}"
+      zone_id: "{{ workload.zone }}"
+      size_gib: "{{ workload.disk_gib }}"
+      image_family: "{{ workload.image_family }}"
+  - step: machine
+    action: yandex.compute.instance.ensure
+    input:
+      name: "{{ workload.name }}"
+      zone_id: "{{ workload.zone }}"
+      cores: "{{ workload.cores }}"
+      memory_gib: "{{ workload.memory_gib }}"
+      boot_disk_dependency: disk
+      subnet_dependency: subnet
+      security_group_dependency: firewall
+      address_dependency: "{{ 'address' if workload.public else omit }}"
+      ssh_public_keys: "{{ workload.ssh_public_keys }}"
+outputs:
+  id: "{{ steps.machine.resource.id }}"
+  address: "{{ steps.address.resource.public_addresses[0] if workload.public else none }}"
