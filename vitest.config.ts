@@ -27,7 +27,7 @@ export default defineConfig({
         test: {
           name: 'inside',
           include: ['test/**/*.test.ts'],
-          exclude: [...WITH_PROCESSES, RELEASED],
+          exclude: [...WITH_PROCESSES, RELEASED, 'test/servers/**'],
           isolate: false,
         },
       },

@@ -1,7 +1,7 @@
 import { causeOf, type Diagnostic, failure } from '../core/diagnostics.ts';
 import type { ProviderFact } from '../core/facts.ts';
 import type { WriteChange } from '../core/resource.ts';
-import type { LogRow, OpenIntent, RowBody } from '../eventlog/event-log.ts';
+import type { LogRow, OpenIntent, RowBody, RowContext } from '../eventlog/event-log.ts';
 import { isCertain } from '../plan/open-intents.ts';
 import type { EnginePorts, RunSettings } from '../plan/ports.ts';
 import type { LoggedIntent, Settlement } from '../plan/step-run.ts';
@@ -70,7 +70,12 @@ export class Journal {
   async locked<T>(names: readonly string[], work: () => Promise<T>): Promise<T> {
     const { log } = this.#ports;
     const stacks = [...new Set(names)].sort();
-    const locks = await log.lock(stacks, this.#request.settings.lockTimeoutMs);
+    const { settings, digest } = this.#request;
+    const locks = await log.lock(stacks, settings.lockTimeoutMs, {
+      context: this.#context(),
+      digest,
+      stop: settings.stop,
+    });
     try {
       if (stacks.length > 0) this.#ports.emit({ type: 'lock_acquired', stacks });
       await log.verify();
@@ -121,11 +126,14 @@ export class Journal {
     await this.#append([closing(open, 'abandoned')]);
   }
 
+  #context(): RowContext {
+    const { target, settings } = this.#request;
+    return { execution_id: this.executionId, actor: settings.actor, infra: settings.version, target };
+  }
+
   async #append(rows: readonly RowBody[]): Promise<readonly LogRow[]> {
     if (rows.length === 0) return [];
-    const { target, settings } = this.#request;
-    const context = { execution_id: this.executionId, actor: settings.actor, infra: settings.version, target };
-    const written = await this.#ports.log.append(context, rows).catch((error: unknown) => {
+    const written = await this.#ports.log.append(this.#context(), rows).catch((error: unknown) => {
       this.failure ??= causeOf(error);
       throw error;
     });

@@ -97,7 +97,13 @@ async function send(execution: Execution, runs: readonly StepRun[]): Promise<voi
   const durationMs = ports.clock.now() - startedAt;
   for (const { run, result, facts } of conclusions) {
     if ('resource' in result) run.publish(result.resource);
-    finishWrite(execution, run, failure === null ? endOf(run, result, facts, durationMs) : unrecorded(failure));
+    // The log's own failure kept the request from being sent, so its outcome is certain.
+    const isFenced = result.kind === 'failed' && result.partly === undefined && result.why.code === failure?.code;
+    finishWrite(
+      execution,
+      run,
+      failure === null || isFenced ? endOf(run, result, facts, durationMs) : unrecorded(failure),
+    );
   }
 }
 

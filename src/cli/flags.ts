@@ -1,4 +1,5 @@
 import { type Command, Option } from 'commander';
+import { withoutPassword } from '../core/urls.ts';
 import {
   digest,
   FORMATS,
@@ -123,6 +124,7 @@ export const FLAGS = {
   logFormat: { ...oneOf('--log-format <format>', ['pretty', 'json'], 'the format of stderr'), unset: 'pretty' },
   color: toggle('--no-color', 'no colour (also with NO_COLOR, or if stdout is not a terminal)'),
   confirm: single('--confirm <digest>', 'the digest of the reviewed plan', digest),
+  share: toggle('--share', 'also store the plan beside the shared log, so that any machine can apply it'),
   save: toggle('--no-save', "don't keep the plan in .infra/plans"),
 
   // inventory, import, doctor
@@ -259,6 +261,6 @@ export function flagWords(flags: Flags, ...names: readonly FlagName[]): readonly
     const [word, value] = [longName(FLAGS[name]), flags[name]];
     if (value === FLAGS[name].unset) return [];
     if (typeof value === 'boolean') return value ? word : word.replace(/^--(no-)?/, '--no-');
-    return [value].flat().flatMap((item) => [word, String(item)]);
+    return [value].flat().flatMap((item) => [word, withoutPassword(String(item))]);
   });
 }

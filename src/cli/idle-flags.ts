@@ -50,6 +50,7 @@ export const IDLE_FLAGS: readonly Idle[] = [
   [['log'], ['head', 'at', 'endpoint'], subcommand('show')],
   [['log'], ['stack', 'targets', 'limit', 'at', 'endpoint', 'readEventlogs'], subcommand('verify')],
   [['log'], ['targets', 'limit', 'head'], subcommand('owned')],
+  [['log'], ['stack', 'targets', 'limit', 'head', 'at', 'endpoint', 'eventlog', 'readEventlogs'], subcommand('copy')],
   [['emulator'], ['folder', 'config'], subcommand('google')],
   [['emulator'], ['port', 'latencyMs'], subcommand('yc')],
   [['emulator'], ['port', 'latencyMs', 'state', 'folder', 'seed'], subcommand('reset')],

@@ -47,7 +47,18 @@ export interface NoteBody {
   readonly detail: Readonly<Record<string, string | number>>;
 }
 
-export type RowBody = IntentBody | OutcomeBody | FactBody | NoteBody;
+/** A shared log's lock on stacks. Only `take` has the optional fields. */
+export interface LeaseBody {
+  readonly type: 'log.lease';
+  readonly action: 'take' | 'renew' | 'release' | 'break';
+  /** 12 hex digits. */
+  readonly id: string;
+  readonly stacks?: readonly string[];
+  readonly ttl_ms?: number;
+  readonly digest?: string | null;
+}
+
+export type RowBody = IntentBody | OutcomeBody | FactBody | NoteBody | LeaseBody;
 
 /** The fields that all rows of a run share. */
 export interface RowContext {
@@ -115,6 +126,14 @@ export interface LogState {
   readonly marks?: Marks;
 }
 
+/** The run that asks for a lock. A lease records it. */
+export interface LockingRun {
+  readonly context: RowContext;
+  readonly digest: string | null;
+  /** Ends the wait for another run's lease. */
+  readonly stop: AbortSignal;
+}
+
 export interface HeldLocks {
   release(): Promise<void>;
 }
@@ -129,8 +148,10 @@ export interface EventLog {
   /** Checks the chain; throws DiagnosticError (CHAIN_BROKEN) naming the first row that does not fit. */
   verify(): Promise<void>;
   /** Takes the locks of the stacks in sorted order; throws DiagnosticError (LOCK_HELD, LOCK_STALE) when one is held. */
-  lock(stacks: readonly string[], timeoutMs: number): Promise<HeldLocks>;
+  lock(stacks: readonly string[], timeoutMs: number, run?: LockingRun): Promise<HeldLocks>;
   /** Appends rows in one go, fsynced; returns them with sequence and hash. Throws DiagnosticError (LOG_WRITE). */
   append(context: RowContext, rows: readonly RowBody[]): Promise<readonly LogRow[]>;
   head(): Promise<string | null>;
+  /** Whether deleting this resource would delete rows of the log. */
+  isStoredIn?(urn: string): boolean;
 }

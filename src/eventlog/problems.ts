@@ -30,3 +30,8 @@ export class UnreadableLog extends DiagnosticError {
     this.why = why;
   }
 }
+
+export function hasOtherRows(log: string): DiagnosticError {
+  const detail = `${log} has other rows: it is neither empty nor a beginning of the log to copy.`;
+  return failure('LOG_DIVERGED', detail, 'copy to a new place, or read both logs with --read-eventlog');
+}

@@ -1,16 +1,27 @@
 import { type Diagnostic, diagnostic } from '../core/diagnostics.ts';
 import type { Owned } from '../core/fold.ts';
+import type { EventLog } from '../eventlog/event-log.ts';
 import { guardHint } from '../ownership/retention.ts';
 import type { StepRun } from './step-run.ts';
 
 /** The last checks of any planned delete. `logGap` says which part of the log could not be read. */
-export function guardDeletion(run: StepRun, logGap: Diagnostic | null): void {
+export function guardDeletion(run: StepRun, logGap: Diagnostic | null, log: EventLog): void {
   const protection = whyProtected(run);
   if (protection !== null) {
     run.decide('delete', diagnostic('PROTECTED', protection, { severity: 'warning' }), ...run.diagnostics);
     run.held ??= { reason: 'protected' };
   }
-  if (logGap !== null && run.held === null) run.block(refusedByLogGap(logGap));
+  if (run.held !== null) return;
+  if (logGap !== null) run.block(refusedByLogGap(logGap));
+  else if (deletesLog(run, log)) {
+    const hint = 'Move the log first with log copy, and point --eventlog at the copy.';
+    run.block(diagnostic('BLOCKED', `deleting it would delete the event log ${log.url}.`, { hint }));
+  }
+}
+
+function deletesLog(run: StepRun, log: EventLog): boolean {
+  if (log.isStoredIn === undefined) return false;
+  return [run, ...contentsOf(run)].some(({ urn }) => urn !== null && log.isStoredIn?.(urn));
 }
 
 export function logGapIn(diagnostics: readonly Diagnostic[]): Diagnostic | null {

@@ -1,9 +1,10 @@
 import { randomUUID } from 'node:crypto';
 import { mkdir, rename } from 'node:fs/promises';
-import { join } from 'node:path';
+import { isAbsolute, join, relative, resolve } from 'node:path';
 import { DiagnosticError, failure } from '../core/diagnostics.ts';
 import type { PlanVerb } from '../core/plan.ts';
 import { openForReading, writeNewFile } from '../eventlog/file/safe-file.ts';
+import type { PlanToShare, SharedPlans } from '../eventlog/shared/plans.ts';
 import type { PlanSource } from '../playbook/files.ts';
 import type { PlanResult, VerbOptions } from './ports.ts';
 
@@ -49,7 +50,45 @@ export async function loadPlan(folder: string, digest: string): Promise<StoredPl
   );
 }
 
-function encode({ verb, options, source: { files, sets, workloads }, savedAt, plan, digestInput }: StoredPlan): object {
+/** Stores a plan beside a shared log. Its paths become relative to `root`, because every machine has its own checkout. */
+export async function sharePlan(
+  plans: SharedPlans,
+  root: string,
+  stored: StoredPlan,
+  by: PlanToShare['by'],
+): Promise<void> {
+  const { digest } = stored.plan;
+  if (digest === null) return;
+  const { files, workloads } = stored.source;
+  const dataFiles = files.flatMap(({ data = {} }) => Object.values(data).flat());
+  const paths = [...files, ...dataFiles, ...workloads].map(({ path }) => path);
+  const absolute = new Set([...paths, ...files.map(({ fullPath }) => fullPath)].filter(isAbsolute));
+  const portable = (_key: string, value: unknown) =>
+    typeof value === 'string' && absolute.has(value) ? relative(root, value) : value;
+  const { source, plan, ...rest } = encode(stored);
+  const document = { ...rest, ...JSON.parse(JSON.stringify({ source, plan }, portable)) };
+  await plans.save({ digest, savedAt: stored.savedAt, by, document });
+}
+
+/** The newest whole copy, or null. A plan is at least as old as the store says, whatever its writer's clock said. */
+export async function loadSharedPlan(
+  plans: SharedPlans,
+  root: string,
+  digest: string,
+  now: number,
+): Promise<StoredPlan | null> {
+  const { parseStoredPlan } = await import('./plan-schema.ts');
+  for await (const { text, ageMs } of plans.copiesOf(digest)) {
+    const stored = parseStoredPlan(text, digest);
+    if (stored === null) continue;
+    const files = stored.source.files.map((file) => ({ ...file, fullPath: resolve(root, file.fullPath) }));
+    const savedAt = new Date(Math.min(Date.parse(stored.savedAt), now - ageMs)).toISOString();
+    return { ...stored, savedAt, source: { ...stored.source, files } };
+  }
+  return null;
+}
+
+function encode({ verb, options, source: { files, sets, workloads }, savedAt, plan, digestInput }: StoredPlan) {
   const [first, ...others] = files.map(({ fullPath, ...rest }) => ({ ...rest, full_path: fullPath }));
   const source = { ...first, sets, workloads, others: others.length === 0 ? undefined : others };
   return { verb, options, source, saved_at: savedAt, plan, digest_input: digestInput };

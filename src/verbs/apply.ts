@@ -25,7 +25,10 @@ export async function applyPlaybook(ports: EnginePorts, request: ApplyRequest): 
   const prepared = prepare(ports, request.playbook, request.options, request.verb);
   await checkFiles(ports, prepared);
   const journal = new Journal(ports, { target: prepared.target, settings: request.settings, digest: request.confirm });
-  return await journal.locked(stacksToLock(prepared), () => applyLocked(ports, request, prepared, journal));
+  const result = await journal.locked(stacksToLock(prepared), () => applyLocked(ports, request, prepared, journal));
+  if (result.kind === 'refused') return result;
+  // Releasing a lease adds a row, so the head is read last.
+  return { ...result, report: { ...result.report, head: await ports.log.head() } };
 }
 
 function stacksToLock(prepared: Prepared): readonly string[] {
@@ -58,10 +61,11 @@ async function applyLocked(ports: EnginePorts, request: ApplyRequest, prepared: 
     ...settlements.flatMap(({ open: { intent } }) => (intent.digest === confirm ? [intent.address] : [])),
   ]);
   const stale = checkConfirmation(request, planned, begun);
-  if (stale !== null) return stale;
+  const brokenLeases = log.diagnostics.filter(({ code }) => code === 'LEASE_EXPIRED');
+  if (stale !== null) return refusal([...stale.diagnostics, ...brokenLeases], stale.differences);
   const created = newPlaces(runs);
   const outside = await guardPlan(planned, created);
-  if (hasErrors(outside)) return refusal(outside);
+  if (hasErrors(outside)) return refusal([...outside, ...brokenLeases]);
   if (plan.digest === confirm) await request.keepPlan({ plan, digestInput });
 
   const shown = new Map(plan.steps.map((step) => [step.address, step]));
@@ -81,7 +85,7 @@ async function applyLocked(ports: EnginePorts, request: ApplyRequest, prepared: 
   const applied = plan.steps.map((step) => outcomes.get(step.address) ?? showApplied(step, ended('skipped'), null));
   const { outputs, warnings } = showOutputs(prepared, steps);
   const newWarnings = warnings.filter(({ address }) => !plan.diagnostics.some((known) => known.address === address));
-  const report: ApplyReport = {
+  const report: Omit<ApplyReport, 'head'> = {
     ...plan,
     command: plan.command === 'plan' ? 'apply' : plan.command,
     // A partial apply is resumed with the confirmed digest, whatever is left of its plan.
@@ -91,7 +95,6 @@ async function applyLocked(ports: EnginePorts, request: ApplyRequest, prepared: 
     steps: applied,
     summary: summarizeOutcomes(applied),
     execution_id: journal.executionId,
-    head: await ports.log.head(),
   };
   ports.emit({ type: 'summary', summary: report.summary, execution_id: journal.executionId });
   return { kind: 'applied', report } as const;

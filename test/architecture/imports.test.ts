@@ -8,14 +8,27 @@ const IMPORTS = FILES.flatMap((file) => file.imports);
 
 /** What each layer may import beside itself; what is not named here may import nothing of ours. */
 const MAY_IMPORT: Readonly<Record<string, readonly string[]>> = {
-  cli: ['verbs', 'apply', 'plan', 'ownership', 'views', 'emulator', 'playbook', 'providers', 'eventlog', 'core'],
+  cli: [
+    'verbs',
+    'apply',
+    'plan',
+    'ownership',
+    'views',
+    'emulator',
+    'playbook',
+    'providers',
+    'eventlog',
+    'http',
+    'core',
+  ],
   verbs: ['apply', 'plan', 'ownership', 'playbook', 'providers', 'eventlog', 'core'],
   apply: ['plan', 'ownership', 'providers', 'eventlog', 'core'],
   plan: ['ownership', 'playbook', 'providers', 'eventlog', 'core'],
   ownership: ['providers', 'eventlog', 'core'],
   playbook: ['core'],
-  providers: ['core'],
-  eventlog: ['core'],
+  providers: ['http', 'core'],
+  eventlog: ['http', 'core'],
+  http: ['core'],
   views: ['core'],
   core: [],
   emulator: [],
@@ -27,6 +40,7 @@ const COMPOSITION = [
   'src/cli/wiring/providers.ts',
   'src/cli/wiring/google.ts',
   'src/cli/wiring/logs.ts',
+  'src/cli/wiring/shared-log.ts',
   'src/cli/wiring/yandex.ts',
 ];
 
@@ -84,7 +98,7 @@ test('the composition alone names concrete providers', () => {
 });
 
 test('the composition alone opens a store', () => {
-  const stores = /^src\/eventlog\/(jsonl-file|ehdb-http|postgres)\.ts$/;
+  const stores = /^src\/eventlog\/\w+\/(jsonl-file|ehdb-http|shared-log|cloud-storage|s3|postgres)\.ts$/;
   const breaks = ({ file, target }: ImportSite) =>
     stores.test(target) && !file.startsWith('src/eventlog/') && !COMPOSITION.includes(file);
   expect(offending(breaks)).toEqual([]);

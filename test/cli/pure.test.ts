@@ -41,8 +41,8 @@ describe('an event log', () => {
   it.each([
     ['-', true, 'LOG_READ_ONLY'],
     ['https://noetl.example', true, 'LOG_READ_ONLY'],
-    ['postgres://user:secret@db/infra', true, 'NOT_AVAILABLE'],
-    ['s3://bucket/log', true, 'USAGE'],
+    ['postgres://user:secret@db', true, 'USAGE'],
+    ['ftp://bucket/log', true, 'USAGE'],
     ['', true, 'USAGE'],
     ['file://elsewhere/log', true, 'USAGE'],
   ])('%s (to write: %s) is refused', (url, mustWrite, code) => {

@@ -132,7 +132,7 @@ describe("the caller's configuration", () => {
 
   it('chooses the log, overriding infra.yaml', async () => {
     writeFileSync(join(cwd, 'infra.yaml'), 'eventlog: project.jsonl\n');
-    const env = configure('eventlog: postgres://db/infra\n');
+    const env = configure('eventlog: postgres://db\n');
     const { code, stderr } = await runInfra(['plan', 'p.yaml', '--offline'], { cwd, env });
     expect(code).toBe(3);
     expect(stderr).toContain('PostgreSQL');

@@ -78,7 +78,7 @@ describe('a log that can not be used', () => {
       'LOG_READ_ONLY',
     ],
     ['stdin, to write', ['apply', 'x.yaml', '--confirm', DIGEST, '--eventlog', '-'], 'LOG_READ_ONLY'],
-    ['PostgreSQL', ['unlock', '0123456789ab', '--eventlog', 'postgres://db/infra'], 'NOT_AVAILABLE'],
+    ['PostgreSQL without a database', ['unlock', '0123456789ab', '--eventlog', 'postgres://db'], 'USAGE'],
     ['another scheme', ['unlock', '0123456789ab', '--eventlog', 'ftp://db/infra'], 'USAGE'],
   ])('%s ends with 3', async (_name, argv, code) => {
     const ended = await infra(argv, { env: { INFRA_EVENTLOG: '' } });

@@ -2,8 +2,8 @@ import { writeFileSync } from 'node:fs';
 import { open } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { encodeRow } from '../../src/eventlog/file/append.ts';
 import { FIRST_PREV, walkChain } from '../../src/eventlog/rows/chain.ts';
+import { encodeRow } from '../../src/eventlog/rows/encode.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 
 const CONTEXT = { execution_id: 7, actor: { user: 'u', host: 'h' }, infra: '0.1.0', target: 'cloud' };

@@ -274,7 +274,7 @@ describe('a misplaced secret', () => {
     [
       'the log in the environment',
       ['plan', 'foundation.yaml'],
-      { INFRA_EVENTLOG: `postgres://user:${SECOND_CANARY}@db.example/log` },
+      { INFRA_EVENTLOG: `postgres://user:${SECOND_CANARY}@db.example` },
       foundationPlaybook,
       /PostgreSQL|password/,
     ],

@@ -38,6 +38,7 @@ export function environment(home: string, extra: SpawnOptions['env']): NodeJS.Pr
     XDG_CONFIG_HOME: join(home, '.config'),
     TMPDIR: tmpdir(),
     METADATA_SERVER_DETECTION: 'none',
+    AWS_EC2_METADATA_DISABLED: 'true',
     ...extra,
   };
 }

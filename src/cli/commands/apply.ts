@@ -33,7 +33,7 @@ async function apply(call: Call): Promise<ExitCode> {
   if (confirm === null) return runPlaybook(call, await openPlaybook(call), askAndApply);
   const loaded = await (hasPlaybook ? openPlaybook(call) : openStoredPlan(call, confirm));
   return runPlaybook(hasPlaybook ? call : asPlanned(call, loaded), loaded, async (run) => {
-    const reviewed = await reviewedPlan(loaded, confirm);
+    const reviewed = await reviewedPlan(run, confirm);
     if (maxAgeMs !== null) requireSavedSince(reviewed?.savedAt ?? null, host.now() - maxAgeMs);
     return applyPlan(run, { confirm, reviewed });
   });

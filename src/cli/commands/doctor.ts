@@ -3,6 +3,7 @@ import { dirname } from 'node:path';
 import { causeOf, diagnostic } from '../../core/diagnostics.ts';
 import { FORMAT_VERSION } from '../../core/plan.ts';
 import type { DoctorReport } from '../../core/reports.ts';
+import { describeLease } from '../../eventlog/leases/lease.ts';
 import { listLocks } from '../../eventlog/leases/lock.ts';
 import { describeHolder } from '../../eventlog/leases/lock-holder.ts';
 import { brokenChain } from '../../eventlog/rows/chain.ts';
@@ -73,13 +74,20 @@ function checkNode(): Finding {
 
 function checkLog(call: Call, workspace: Workspace): Promise<readonly Finding[]> {
   const [notKept] = localLogWarning(call.host, workspace, call.flags.emulator);
-  return withLogs(call, workspace, async ({ log, chained }) => [
+  const checks = withLogs(call, workspace, async ({ log, chained, shared }) => [
     await checkReadable(call, log).catch((error: unknown) => failed('log readable', causeOf(error))),
     await checkWriteAccess(workspace),
-    await checkChain(chained).catch((error: unknown) => failed('log chain', causeOf(error))),
-    await checkLocks(call, workspace),
+    await (shared === null ? checkChain(chained) : checkTail(shared)).catch((error: unknown) =>
+      failed('log chain', causeOf(error)),
+    ),
+    await (shared === null
+      ? checkLocks(call, workspace)
+      : checkLeases(shared).catch((error: unknown) => failed('locks', causeOf(error)))),
     notKept === undefined ? ok('log kept', `Facts go to ${logName(workspace)}.`) : warned('log kept', notKept),
   ]);
+  // Signing in to a store can fail before any check runs.
+  if (workspace.eventlog.kind !== 'shared') return checks;
+  return checks.catch((error: unknown) => [failed('log readable', causeOf(error))]);
 }
 
 function logName({ eventlog }: Workspace): string {
@@ -96,6 +104,8 @@ async function checkReadable(call: Call, log: OpenedLogs['log']): Promise<Findin
 }
 
 async function checkWriteAccess({ eventlog }: Workspace): Promise<Finding> {
+  if (eventlog.kind === 'shared')
+    return skipped('log writable', 'doctor writes nothing; apply finds out before its first change.');
   if (eventlog.kind !== 'file') return skipped('log writable', 'The log is read-only; apply needs a writable one.');
   // The log and its folders are created when they are needed.
   let { path } = eventlog;
@@ -114,7 +124,7 @@ async function checkChain(chained: OpenedLogs['chained']): Promise<Finding> {
 }
 
 async function checkLocks({ host }: Call, { eventlog }: Workspace): Promise<Finding> {
-  if (eventlog.kind !== 'file') return skipped('locks', 'Only file logs have locks.');
+  if (eventlog.kind !== 'file') return skipped('locks', 'A read-only log has no locks.');
   const locks = await listLocks(dirname(eventlog.path), host.hostname);
   if (locks.length === 0) return ok('locks', 'Nothing is locked.');
   const dead = locks.find(({ liveness }) => liveness === 'dead');
@@ -124,4 +134,26 @@ async function checkLocks({ host }: Call, { eventlog }: Workspace): Promise<Find
   if (dead === undefined) return warned('locks', diagnostic('LOCK_HELD', `${text}.`));
   const hint = `infra unlock ${dead.holder.id}`;
   return failed('locks', diagnostic('LOCK_STALE', `${text}.`, { hint }));
+}
+
+type SharedLog = NonNullable<OpenedLogs['shared']>;
+
+/** The whole chain would cost a request a segment; `log verify` reads it. */
+async function checkTail(log: SharedLog): Promise<Finding> {
+  const head = await log.head();
+  return ok(
+    'log chain',
+    head === null ? 'The log is empty.' : `The rows since the last checkpoint fit, up to ${head}.`,
+  );
+}
+
+async function checkLeases(log: SharedLog): Promise<Finding> {
+  const leases = await log.leases();
+  if (leases.length === 0) return ok('locks', 'Nothing is locked.');
+  const text = leases
+    .map((lease) => `The ${describeLease(lease)} ${lease.hasExpired ? 'has expired' : 'is live'}.`)
+    .join(' ');
+  const expired = leases.find(({ hasExpired }) => hasExpired);
+  if (expired === undefined) return warned('locks', diagnostic('LOCK_HELD', text));
+  return warned('locks', diagnostic('LEASE_EXPIRED', text, { hint: `infra unlock ${expired.id}` }));
 }

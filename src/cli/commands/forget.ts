@@ -23,6 +23,7 @@ export const command: CommandSpec = {
     'actor',
     'lockTimeoutMs',
     ...LOG_FLAGS,
+    'impersonate',
     'config',
     'timeoutMs',
     ...OUTPUT_FLAGS,

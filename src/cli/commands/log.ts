@@ -1,4 +1,4 @@
-import { diagnostic, failure } from '../../core/diagnostics.ts';
+import { diagnostic, failure, hasErrors } from '../../core/diagnostics.ts';
 import { didYouMean } from '../../core/nearest.ts';
 import { readTime } from '../../playbook/scalars.ts';
 import { listOwned } from '../../verbs/owned.ts';
@@ -15,7 +15,11 @@ import { openWorkspace } from '../workspace/workspace.ts';
 import { showRows } from './log-show.ts';
 
 export const command: CommandSpec = {
-  operands: [['<show|verify|owned>', 'print the rows, check the hash chain, or list the owned resources']],
+  operands: [
+    ['<show|verify|owned|copy>', 'print the rows, check the hash chain, list the owned resources, or copy a log'],
+    ['[from]', 'copy: the log to verify and copy'],
+    ['[to]', 'copy: a log that is empty, or a beginning of the other'],
+  ],
   flags: [
     reworded('stack', 'show, owned: only this stack'),
     reworded('targets', 'show: only about this URN, address or step (repeatable)'),
@@ -26,6 +30,7 @@ export const command: CommandSpec = {
     reworded('endpoint', 'owned: the resources at this endpoint'),
     reworded('emulator', "the emulator's log"),
     ...LOG_FLAGS,
+    'impersonate',
     'config',
     'timeoutMs',
     ...OUTPUT_FLAGS,
@@ -35,6 +40,7 @@ export const command: CommandSpec = {
     'infra log show --stack prod --limit 20',
     'infra log verify --head 42:<hash>',
     'infra log owned --at 2026-01-31T12:00:00Z --format json',
+    'infra log copy .infra/eventlog.jsonl gs://acme-infra-log/prod',
   ],
   run: runSubcommand,
 };
@@ -43,13 +49,15 @@ const SUBCOMMANDS = new Map([
   ['show', withOutput('log show', showRows)],
   ['verify', withOutput('log verify', verifyChain)],
   ['owned', withOutput('log owned', showOwned)],
+  ['copy', withOutput('log copy', async (call) => (await import('./log-copy.ts')).copyRows(call))],
 ]);
 
 function runSubcommand(invocation: Invocation): Promise<ExitCode> {
   const [name = ''] = invocation.operands;
   const run = SUBCOMMANDS.get(name);
+  if (run !== undefined && name !== 'copy' && invocation.operands.length > 1)
+    throw failure('USAGE', `infra log ${name}: too many arguments.`, 'name the log with --eventlog');
   if (run !== undefined) return run(invocation);
-  if (name === 'copy') throw failure('NOT_AVAILABLE', 'infra log copy is not part of this version.');
   const names = [...SUBCOMMANDS.keys()];
   throw failure('USAGE', `infra log ${name}: the subcommands are ${names.join(', ')}.`, didYouMean(name, names));
 }
@@ -66,11 +74,12 @@ async function verifyChain(call: Call): Promise<ExitCode> {
     }
     const checked = await chained.walk(wanted);
     const { firstBad, headFound } = checked;
+    const isWhole = firstBad === null && !hasErrors(checked.diagnostics);
     // The head of a broken log proves nothing.
-    const head = firstBad === null ? await chained.head() : null;
+    const head = isWhole ? await chained.head() : null;
     const detail = `No row of ${log.url} is ${wanted}: the log was truncated or rewritten since that head was taken.`;
     const diagnostics = checked.diagnostics.concat(headFound === false ? diagnostic('CHAIN_BROKEN', detail) : []);
-    return { ...checked, ok: firstBad === null && headFound !== false, head, diagnostics };
+    return { ...checked, ok: isWhole && headFound !== false, head, diagnostics };
   });
   await call.output.result(report, {
     view: () => verificationView(report),

@@ -6,7 +6,7 @@ import { printPlan, runPlaybook } from '../run/playbook-run.ts';
 
 export const command: CommandSpec = {
   operands: [['<playbook...>', 'one playbook, or several for one plan']],
-  flags: [...PLAYBOOK_FLAGS, ...PRUNE_FLAGS, 'replaces', 'save', 'untrusted', ...OUTPUT_FLAGS, 'out'],
+  flags: [...PLAYBOOK_FLAGS, ...PRUNE_FLAGS, 'replaces', 'save', 'share', 'untrusted', ...OUTPUT_FLAGS, 'out'],
   examples: [
     'infra plan org.yaml',
     'infra plan org/*.yaml',

@@ -15,7 +15,15 @@ import { historyEntries } from './log-show.ts';
 
 export const command: CommandSpec = {
   operands: [['<urn>', 'the URN of the resource, current or former']],
-  flags: [reworded('emulator', "in the emulator's log"), ...LOG_FLAGS, 'config', 'timeoutMs', ...OUTPUT_FLAGS, 'out'],
+  flags: [
+    reworded('emulator', "in the emulator's log"),
+    ...LOG_FLAGS,
+    'impersonate',
+    'config',
+    'timeoutMs',
+    ...OUTPUT_FLAGS,
+    'out',
+  ],
   examples: ['infra why google:cloudresourcemanager:project:acme-dns-prod'],
   run: withOutput('why', why),
 };

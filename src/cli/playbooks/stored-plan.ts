@@ -1,10 +1,13 @@
+import { dirname } from 'node:path';
 import { causeOf, DiagnosticError, diagnostic, failure } from '../../core/diagnostics.ts';
-import { loadPlan, type StoredPlan, savePlan } from '../../plan/plan-store.ts';
+import type { PlanToShare, SharedPlans } from '../../eventlog/shared/plans.ts';
+import { loadPlan, loadSharedPlan, type StoredPlan, savePlan, sharePlan } from '../../plan/plan-store.ts';
 import type { PlanResult } from '../../plan/ports.ts';
 import type { Call } from '../run/call.ts';
+import { withLog } from '../wiring/logs.ts';
 import type { Configuration } from '../workspace/configuration.ts';
 import { infraFolder } from '../workspace/infra-folder.ts';
-import type { LoadedPlaybook } from '../workspace/workspace.ts';
+import { type LoadedPlaybook, type Workspace, workspaceOf } from '../workspace/workspace.ts';
 
 const DAMAGED: ReadonlySet<string> = new Set(['FILE_UNREADABLE', 'LOG_INVALID']);
 
@@ -12,13 +15,38 @@ function isDamage(error: unknown): error is DiagnosticError {
   return error instanceof DiagnosticError && error.diagnostics.every(({ code }) => DAMAGED.has(code));
 }
 
+/** A run's two places for plans: `.infra`, and the shared log if there is one. */
+interface PlanPlaces extends Pick<Call, 'host' | 'flags'> {
+  readonly loaded: LoadedPlaybook;
+  readonly sharedPlans: SharedPlans | null;
+}
+
 /** The stored plan only explains a refusal here, so a damaged file counts as missing. */
-export async function reviewedPlan({ folder }: LoadedPlaybook, digest: string): Promise<StoredPlan | null> {
+export async function reviewedPlan(run: PlanPlaces, digest: string): Promise<StoredPlan | null> {
+  const { folder } = run.loaded;
   await folder.check();
-  return loadPlan(folder.plans, digest).catch((error: unknown) => {
+  const local = await loadPlan(folder.plans, digest).catch((error: unknown) => {
     if (isDamage(error)) return null;
     throw error;
   });
+  // Copies of a plan differ only in their age.
+  if (run.sharedPlans === null || (local !== null && run.flags.maxAgeMs === null)) return local;
+  const shared = await loadSharedPlan(run.sharedPlans, dirname(folder.root), digest, run.host.now());
+  return shared !== null && (local === null || shared.savedAt > local.savedAt) ? shared : local;
+}
+
+/** Stores a plan beside the shared log, if the run has one. */
+export async function keepSharedPlan(
+  run: PlanPlaces,
+  result: PlanResult,
+  by: PlanToShare['by'],
+  plannedAt?: string,
+): Promise<void> {
+  if (run.sharedPlans === null) return;
+  const { folder, options, source } = run.loaded;
+  const savedAt = plannedAt ?? new Date(run.host.now()).toISOString();
+  const stored = { ...result, verb: result.plan.command, options, source, savedAt };
+  await sharePlan(run.sharedPlans, dirname(folder.root), stored, by);
 }
 
 /** Throws DiagnosticError (DIGEST_STALE) if the plan is not stored, or damaged. */
@@ -29,8 +57,20 @@ export async function planToApply(call: Call, config: Configuration, digest: str
     throw isDamage(error) ? new DiagnosticError([damaged(digest, causeOf(error).detail)]) : error;
   });
   if (stored !== null) return stored;
+  const workspace = workspaceOf(call.host, call.flags, config, false);
+  if (workspace.eventlog.kind === 'shared') return sharedPlanToApply(call, workspace, digest);
   const detail = `No plan with the digest ${digest} is kept in ${folder.plans}. Nothing was sent.`;
   throw failure('DIGEST_STALE', detail, await missingPlanHint(call, config, digest));
+}
+
+function sharedPlanToApply(call: Call, workspace: Workspace, digest: string): Promise<StoredPlan> {
+  const { root, plans } = workspace.folder;
+  return withLog(call, workspace, async (log) => {
+    const stored = 'plans' in log ? await loadSharedPlan(log.plans, dirname(root), digest, call.host.now()) : null;
+    if (stored !== null) return stored;
+    const detail = `No whole plan with the digest ${digest} is kept in ${plans} or beside ${log.url}. Nothing was sent.`;
+    throw failure('DIGEST_STALE', detail, 'give the playbook as well, or plan again with --share');
+  });
 }
 
 /** The playbook was valid when the plan was stored, so an error now means that the file was changed. */

@@ -1,5 +1,6 @@
 import { type Diagnostic, failure } from '../../core/diagnostics.ts';
-import type { ApplyRequest } from '../../plan/ports.ts';
+import { isPending } from '../../core/plan.ts';
+import type { ApplyRequest, PlanResult } from '../../plan/ports.ts';
 import { applyPlaybook } from '../../verbs/apply.ts';
 import { applyDocument } from '../../views/json/plan.ts';
 import { applyView } from '../../views/model/apply.ts';
@@ -7,7 +8,7 @@ import { withClosing } from '../../views/model/view.ts';
 import { type ExitCode, exitOfApply, exitOfDiagnostics, strongest } from '../exit-codes.ts';
 import { applyCommandFor, completeCommands, completeHints, completeReport } from '../output/next-command.ts';
 import { openPlaybook } from '../playbooks/open.ts';
-import { keepPlan, reviewedPlan } from '../playbooks/stored-plan.ts';
+import { keepPlan, keepSharedPlan, reviewedPlan } from '../playbooks/stored-plan.ts';
 import type { Call } from './call.ts';
 import { type Appendix, NO_APPENDIX, type PlaybookRun, printPlan, runPlaybook } from './playbook-run.ts';
 
@@ -17,11 +18,14 @@ export async function planOrApply(call: Call, appendixOf?: (run: PlaybookRun) =>
   if (offline) throw failure('USAGE', `--offline: infra ${call.command} has to read the live resources.`);
   return runPlaybook(call, await openPlaybook(call), async (run) => {
     if (confirm === null) return printPlan(run, appendixOf?.(run));
-    return applyPlan(run, { confirm, reviewed: await reviewedPlan(run.loaded, confirm) }, appendixOf?.(run));
+    return applyPlan(run, { confirm, reviewed: await reviewedPlan(run, confirm) }, appendixOf?.(run));
   });
 }
 
-type Confirmed = Pick<ApplyRequest, 'confirm' | 'reviewed'>;
+interface Confirmed {
+  readonly confirm: string;
+  readonly reviewed: (PlanResult & { readonly savedAt?: string }) | null;
+}
 
 /** Applies a confirmed plan, and prints the report or the refusal. */
 export async function applyPlan(run: PlaybookRun, confirmed: Confirmed, appendix = NO_APPENDIX): Promise<ExitCode> {
@@ -29,7 +33,11 @@ export async function applyPlan(run: PlaybookRun, confirmed: Confirmed, appendix
   const request: ApplyRequest = {
     ...run.request,
     ...confirmed,
-    keepPlan: (plan) => keepPlan(loaded, plan, host.now()),
+    keepPlan: async (result) => {
+      await keepPlan(loaded, result, host.now());
+      // Another machine needs the plan to resume. Applying does not make the review any younger.
+      if (result.plan.steps.some(isPending)) await keepSharedPlan(run, result, 'apply', confirmed.reviewed?.savedAt);
+    },
   };
   const result = await applyPlaybook(run.ports, request);
   if (result.kind === 'refused') {

@@ -10,7 +10,7 @@ import { type Output, openOutput } from '../output/output.ts';
 import { VERSION } from '../version.ts';
 import type { Workspace } from '../workspace/workspace.ts';
 
-type LogVerb = 'log show' | 'log verify' | 'log owned' | 'why' | 'forget';
+type LogVerb = 'log show' | 'log verify' | 'log owned' | 'log copy' | 'why' | 'forget';
 type CloudVerb = 'drift' | 'orphans' | 'recover' | 'doctor' | 'inventory' | 'import';
 export type VerbName = PlanVerb | 'exec' | 'console' | 'output' | LogVerb | CloudVerb;
 

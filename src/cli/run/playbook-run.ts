@@ -1,6 +1,7 @@
-import { DiagnosticError, diagnosticsOf } from '../../core/diagnostics.ts';
+import { DiagnosticError, diagnosticsOf, failure } from '../../core/diagnostics.ts';
 import type { EngineEvent } from '../../core/events.ts';
 import type { ApplyReport, Plan } from '../../core/plan.ts';
+import type { SharedPlans } from '../../eventlog/shared/plans.ts';
 import type { EnginePorts, PlanRequest, PlanResult } from '../../plan/ports.ts';
 import { planPlaybook } from '../../verbs/plan.ts';
 import { planDocument } from '../../views/json/plan.ts';
@@ -10,7 +11,7 @@ import { EXIT, type ExitCode, exitOfPlan, strongest } from '../exit-codes.ts';
 import type { SignalName } from '../host/host.ts';
 import { listenForInterrupts } from '../host/signals.ts';
 import { applyCommandFor, completeEvent, completeHints, completeReport } from '../output/next-command.ts';
-import { keepPlan } from '../playbooks/stored-plan.ts';
+import { keepPlan, keepSharedPlan } from '../playbooks/stored-plan.ts';
 import { loadAllCatalogues } from '../wiring/catalogues.ts';
 import { withPorts } from '../wiring/providers.ts';
 import type { LoadedPlaybook } from '../workspace/workspace.ts';
@@ -20,6 +21,8 @@ import { type Call, runSettings } from './call.ts';
 export interface PlaybookRun extends Call {
   readonly loaded: LoadedPlaybook;
   readonly ports: EnginePorts;
+  /** Null unless the log is shared. */
+  readonly sharedPlans: SharedPlans | null;
   readonly request: PlanRequest;
   /** The signal that interrupted the run, if one did. */
   interruptedBy(): SignalName | null;
@@ -48,12 +51,14 @@ export async function runPlaybook(
     output.emit(output.isStreaming ? completeEvent(run, event) : event);
   };
   const access = { mayWrite, readOnly: verb === 'adopt', signal: settings.abort };
-  return withPorts({ call, workspace: loaded, playbooks: [loaded], ...access }, (ports) =>
-    body({ ...run, ports: { ...ports, emit, ...otherPlaybooksPort(call, loaded) } }).catch((error: unknown) => {
-      // A look-alike character is often the cause of the error.
-      const causes = loaded.notices.filter(({ code }) => code === 'LOOK_ALIKE');
-      throw new DiagnosticError(completeHints(run, [...diagnosticsOf(error), ...causes]));
-    }),
+  return withPorts({ call, workspace: loaded, playbooks: [loaded], ...access }, (ports, sharedPlans) =>
+    body({ ...run, sharedPlans, ports: { ...ports, emit, ...otherPlaybooksPort(call, loaded) } }).catch(
+      (error: unknown) => {
+        // A look-alike character is often the cause of the error.
+        const causes = loaded.notices.filter(({ code }) => code === 'LOOK_ALIKE');
+        throw new DiagnosticError(completeHints(run, [...diagnosticsOf(error), ...causes]));
+      },
+    ),
   ).finally(interrupts.dispose);
 }
 
@@ -77,14 +82,20 @@ export async function makePlan({ ports, request, loaded }: PlaybookRun): Promise
 
 /** Plans, stores the plan unless `--no-save` is given, and prints it. */
 export async function printPlan(run: PlaybookRun, appendix = NO_APPENDIX): Promise<ExitCode> {
-  const { save, detailedExitcode } = run.flags;
+  const { save, share, detailedExitcode } = run.flags;
+  if (share && run.loaded.eventlog.kind !== 'shared')
+    throw failure('USAGE', '--share needs a shared log.', 'give --eventlog a gs://, s3:// or postgres:// URL');
   const result = await makePlan(run);
+  if (share) await keepSharedPlan(run, result, 'plan');
   if (save) await keepPlan(run.loaded, result, run.host.now());
   const plan = completeReport(run, result.plan);
   const { lines, keys, exit } = appendix(plan);
   await run.output.result(plan, {
     view: (options) =>
-      withClosing(planView(plan, { ...options, applyCommand: applyCommandFor(plan.command, run, save) }), lines),
+      withClosing(
+        planView(plan, { ...options, applyCommand: applyCommandFor(plan.command, run, save || share) }),
+        lines,
+      ),
     json: () => ({ ...planDocument(plan), ...keys }),
   });
   return strongest([exitOfPlan(plan, detailedExitcode, run.interruptedBy()), exit]);

@@ -31,6 +31,8 @@ export interface CloudContext {
   /** The providers refuse every write. */
   readonly readOnly: boolean;
   readonly signal: AbortSignal;
+  /** Awaited before every write. Throws DiagnosticError to keep it from being sent. */
+  readonly fence?: (() => Promise<void>) | undefined;
 }
 
 /** A stored plan and `--untrusted` override the flags. */

@@ -89,12 +89,12 @@ async function connectToEmulator(context: CloudContext, { url }: GoogleEmulator)
 type ClientOptions = Parameters<typeof import('../../providers/google/transport/http-client.ts').createGoogleClient>[0];
 
 async function openClient(
-  { call, workspace, readOnly, signal }: CloudContext,
+  { call, workspace, readOnly, signal, fence }: CloudContext,
   options: Omit<ClientOptions, 'userAgent' | 'signal'>,
 ): Promise<Connection> {
   const { createGoogleClient } = await import('../../providers/google/transport/http-client.ts');
   const concurrency = call.flags.parallelism ?? workspace.config.parallelism;
-  const full = createGoogleClient({ ...options, signal, userAgent: AGENT, ...(concurrency && { concurrency }) });
+  const full = createGoogleClient({ ...options, signal, fence, userAgent: AGENT, ...(concurrency && { concurrency }) });
   const client = readOnly ? (await import('../../providers/google/reader.ts')).readOnlyClient(full) : full;
   const { credential, quotaProject } = options;
   return { kind: 'open', client, about: { authenticationSource: credential.description, quotaProject } };

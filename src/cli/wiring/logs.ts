@@ -5,6 +5,8 @@ import { type JsonlLog, openJsonlLog } from '../../eventlog/file/jsonl-file.ts';
 import type { StreamLog } from '../../eventlog/file/stdin.ts';
 import type { InspectableLog } from '../../eventlog/history.ts';
 import { systemCode } from '../../eventlog/problems.ts';
+import type { SharedLog } from '../../eventlog/shared/shared-log.ts';
+import type { Invocation } from '../command.ts';
 import type { Host } from '../host/host.ts';
 import type { Call } from '../run/call.ts';
 import { AGENT, VERSION } from '../version.ts';
@@ -17,7 +19,9 @@ export interface OpenedLogs {
   /** The `--read-eventlog` logs, then the main log. */
   readonly parts: readonly InspectableLog[];
   /** The main log, if it has a hash chain. */
-  readonly chained: JsonlLog | StreamLog | null;
+  readonly chained: JsonlLog | StreamLog | SharedLog | null;
+  /** The main log, if it is in a bucket or database. */
+  readonly shared: SharedLog | null;
 }
 
 /** Opens the main log and those of `--read-eventlog`, runs `body`, and closes them. */
@@ -26,16 +30,32 @@ export async function withLogs<T>(
   workspace: Workspace,
   body: (logs: OpenedLogs) => Promise<T>,
 ): Promise<T> {
-  await checkLogsExist(call, workspace);
-  const main = await openLog(call, workspace, workspace.eventlog);
-  const others = await Promise.all(workspace.readEventlogs.map((source) => openLog(call, workspace, source)));
-  const parts = [...others, main];
-  const log =
-    others.length === 0 ? main : (await import('../../eventlog/fold/combine-logs.ts')).combineLogs(main, others);
+  const parts: AnyLog[] = [];
+  const open = async (source: LogSource): Promise<AnyLog> => {
+    const log = await openLog(call, workspace, source);
+    parts.push(log);
+    await checkExists(call, workspace, source, log);
+    return log;
+  };
   try {
-    return await body({ log, parts, chained: 'walk' in main ? main : null });
+    const others: AnyLog[] = [];
+    for (const source of workspace.readEventlogs) others.push(await open(source));
+    const main = await open(workspace.eventlog);
+    const log =
+      others.length === 0 ? main : (await import('../../eventlog/fold/combine-logs.ts')).combineLogs(main, others);
+    return await body({ log, parts, chained: 'walk' in main ? main : null, shared: 'plans' in main ? main : null });
   } finally {
     for (const part of parts) if ('close' in part) await part.close();
+  }
+}
+
+/** Opens the main log alone, whether or not it exists. */
+export async function withLog<T>(call: LogCall, workspace: Workspace, body: (log: AnyLog) => Promise<T>): Promise<T> {
+  const log = await openLog(call, workspace, workspace.eventlog);
+  try {
+    return await body(log);
+  } finally {
+    if ('close' in log) await log.close();
   }
 }
 
@@ -43,17 +63,21 @@ export async function withLogs<T>(
 const STARTERS: ReadonlySet<string> = new Set(['plan', 'apply', 'adopt', 'destroy', 'exec']);
 
 /** A mistyped path would look like "nothing is owned", so other verbs refuse a missing log. */
-async function checkLogsExist({ command, output }: Call, workspace: Workspace): Promise<void> {
+async function checkExists(
+  { command, output }: Call,
+  workspace: Workspace,
+  source: LogSource,
+  log: AnyLog,
+): Promise<void> {
   // `doctor` must go on to its other checks.
   if (command === 'doctor') return;
-  for (const source of [...workspace.readEventlogs, workspace.eventlog]) {
-    // The default log is missing until the first apply, which is not an error.
-    if (source.kind !== 'file' || source.path === workspace.folder.eventlog) continue;
-    if (!(await isMissing(source.path))) continue;
-    if (source !== workspace.eventlog || !STARTERS.has(command))
-      throw failure('FILE_UNREADABLE', `There is no event log at ${source.path}.`);
-    output.log.note(`There is no event log at ${source.path} yet: a new log is started there.`);
-  }
+  // The default log is missing until the first apply, which is not an error.
+  const isNamedFile = source.kind === 'file' && source.path !== workspace.folder.eventlog;
+  const isAbsent = 'exists' in log ? !(await log.exists()) : isNamedFile && (await isMissing(source.path));
+  if (!isAbsent) return;
+  if (source !== workspace.eventlog || !STARTERS.has(command))
+    throw failure('FILE_UNREADABLE', `There is no event log at ${log.url}.`);
+  output.log.note(`There is no event log at ${log.url} yet: a new log is started there.`);
 }
 
 /** On a fresh CI runner, an empty report would pass for "all is well". Throws DiagnosticError. */
@@ -67,16 +91,27 @@ async function isMissing(path: string): Promise<boolean> {
   return (await lstat(path).catch(systemCode)) === 'ENOENT';
 }
 
-type AnyLog = JsonlLog | StreamLog | InspectableLog;
+type AnyLog = JsonlLog | StreamLog | SharedLog | InspectableLog;
+type LogCall = Invocation & Partial<Pick<Call, 'deadline'>>;
 
-async function openLog({ host, flags, deadline }: Call, { folder }: Workspace, source: LogSource): Promise<AnyLog> {
+async function openLog(call: LogCall, { folder }: Workspace, source: LogSource): Promise<AnyLog> {
+  const { host, flags, deadline } = call;
   const common = { mapForeign: toOurs, skipInvalid: flags.skipInvalid };
   if (source.kind === 'stdin')
     return (await import('../../eventlog/file/stdin.ts')).openStreamLog({ ...common, input: host.openStdin() });
+  if (source.kind === 'shared' && (flags.offline || flags.untrusted)) {
+    const { skippedLog } = await import('../../eventlog/shared/skipped-log.ts');
+    return skippedLog(source.url, flags.untrusted ? '--untrusted' : '--offline');
+  }
+  if (source.kind === 'shared') {
+    const { openSharedLog } = await import('./shared-log.ts');
+    return openSharedLog(call, source, { ...common, cacheFolder: cacheFolder(host), ...(deadline && { deadline }) });
+  }
   if (source.kind === 'server') {
     const { openEhdbLog } = await import('../../eventlog/foreign/ehdb-http.ts');
     const token = host.env['INFRA_EVENTLOG_TOKEN'] || null;
-    return openEhdbLog({ ...common, url: source.url, token, userAgent: AGENT, signal: deadline });
+    const proxy = /^https:/i.test(source.url) ? (await import('../../http/proxy.ts')).readProxy(host.env) : null;
+    return openEhdbLog({ ...common, proxy, url: source.url, token, userAgent: AGENT, signal: deadline });
   }
   return openJsonlLog({
     ...common,

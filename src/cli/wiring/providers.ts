@@ -3,6 +3,7 @@ import { firstOf } from '../../apply/time-limit.ts';
 import { diagnostic } from '../../core/diagnostics.ts';
 import type { Declaration } from '../../core/resource.ts';
 import type { InspectableLog } from '../../eventlog/history.ts';
+import type { SharedPlans } from '../../eventlog/shared/plans.ts';
 import type { ReaderPool } from '../../ownership/readers.ts';
 import type { EnginePorts } from '../../plan/ports.ts';
 import type { ProviderRequest } from '../../providers/lifecycle-provider.ts';
@@ -19,14 +20,18 @@ import { type YandexCloud, yandexCloud } from './yandex.ts';
 type Ports = EnginePorts & { readonly log: InspectableLog };
 
 /** Connects the engine to concrete providers and logs, runs `body`, and closes them. */
-export function withPorts<T>(context: CloudContext, body: (ports: Ports) => Promise<T>): Promise<T> {
-  const { named, close } = cloudsOf(context);
-  const open = async (request: ProviderRequest) =>
-    missingAuth(context, request) ?? named(request.provider).open(request);
-  const checkFiles = async (step: Declaration) => named(step.action.provider).checkFiles?.(step) ?? [];
-  return withLogs(context.call, context.workspace, ({ log }) =>
-    body({ ...logPorts(context.call, log), pool: { open, close }, checkFiles }).finally(close),
-  );
+export function withPorts<T>(
+  context: CloudContext,
+  body: (ports: Ports, plans: SharedPlans | null) => Promise<T>,
+): Promise<T> {
+  return withLogs(context.call, context.workspace, ({ log, shared }) => {
+    const { named, close } = cloudsOf({ ...context, fence: shared?.fence.bind(shared) });
+    const open = async (request: ProviderRequest) =>
+      missingAuth(context, request) ?? named(request.provider).open(request);
+    const checkFiles = async (step: Declaration) => named(step.action.provider).checkFiles?.(step) ?? [];
+    const ports = { ...logPorts(context.call, log), pool: { open, close }, checkFiles };
+    return body(ports, shared?.plans ?? null).finally(close);
+  });
 }
 
 /** The ports of a verb that calls no cloud. */

@@ -36,6 +36,7 @@ export function yandexCloud(context: CloudContext): YandexCloud {
     credentials: workspace.config.credentials,
     userData: userDataPlace(context),
     readOnly,
+    fence: context.fence,
   });
   const opened = new Map<string, Promise<OpenedProvider>>();
   return {

@@ -2,6 +2,7 @@ import { resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { type Diagnostic, diagnostic, failure } from '../../core/diagnostics.ts';
 import type { Playbook } from '../../core/step.ts';
+import { type StoreLocation, storeLocation } from '../../eventlog/stores/location.ts';
 import type { VerbOptions } from '../../plan/ports.ts';
 import type { PlanSource } from '../../playbook/files.ts';
 import type { RenderContext } from '../../playbook/render.ts';
@@ -70,6 +71,7 @@ export function localLogWarning(
 
 export type LogSource =
   | { readonly kind: 'file'; readonly path: string }
+  | ({ readonly kind: 'shared' } & StoreLocation)
   /** Can only be read. */
   | { readonly kind: 'stdin' }
   /** A NoETL server: can only be read. */
@@ -80,6 +82,8 @@ export function eventlogSource(url: string, base: string, mustWrite: boolean): L
   const scheme = /^([a-z][a-z0-9+.-]*):/i.exec(url)?.[1]?.toLowerCase();
   if (url === '-') return readOnly({ kind: 'stdin' }, 'stdin', mustWrite);
   if (scheme === 'http' || scheme === 'https') return readOnly({ kind: 'server', url }, 'a NoETL server', mustWrite);
+  const location = storeLocation(url);
+  if (location !== null) return { kind: 'shared', ...location };
   return { kind: 'file', path: filePath(url, scheme, base) };
 }
 
@@ -89,15 +93,13 @@ function readOnly(source: LogSource, what: string, mustWrite: boolean): LogSourc
 }
 
 function filePath(url: string, scheme: string | undefined, base: string): string {
-  if (scheme === 'postgres' || scheme === 'postgresql')
-    throw failure('NOT_AVAILABLE', 'An event log in PostgreSQL is not part of this version.', 'use a file');
   if (scheme === 'file') return fromFileUrl(url, base);
   // A one-letter scheme is a Windows drive.
   if (scheme !== undefined && scheme.length > 1 && /^[a-z0-9+.-]+:\/\//i.test(url)) {
     throw failure(
       'USAGE',
       `--eventlog: ${scheme}:// is not a supported kind of event log.`,
-      'a path, a file: URL, - for stdin, or the http(s):// URL of a NoETL server',
+      'a path, a file:, gs://, s3:// or postgres:// URL, - for stdin, or the http(s):// URL of a NoETL server',
     );
   }
   if (url === '') throw failure('USAGE', '--eventlog is empty.');

@@ -11,6 +11,35 @@ export const LOG = {
     "The event log can't be written",
     'infra logs each request before sending it, so it sends nothing more. Check disk space and permissions.',
   ),
+  LOG_DENIED: entry(
+    'auth',
+    "The shared log's store refused",
+    'The store does not accept the identity, or does not let it do this. Readers need to get and list, writers also to create.',
+  ),
+  LOG_UNAVAILABLE: entry(
+    'provider',
+    "The shared log's store can't be used",
+    'The bucket or database is missing, TLS failed, conditional writes are ignored, or the store kept failing for half of INFRA_LEASE_TTL.',
+  ),
+  LOG_DIVERGED: entry(
+    'refused',
+    'The target log has other rows',
+    '`log copy` never merges or overwrites. Its target must be empty or a beginning of its source.',
+  ),
+  LEASE_LOST: entry(
+    'refused',
+    'The run lost its lease',
+    'Another run broke the lease after it expired, or somebody ran `infra unlock --force`. The next apply settles the open requests.',
+  ),
+  LEASE_EXPIRED: warn(
+    'A lease has expired',
+    'Its holder died, slept or lost the network. The next apply of the stack breaks the lease and settles the open requests.',
+  ),
+  LOG_SKIPPED: note('The shared log was skipped', '`--offline` and `--untrusted` use no network and no credentials.'),
+  LOG_HAS_SECRETS: warn(
+    'Older rows of the log hold secrets',
+    'Earlier releases and other tools recorded some secrets. `log copy` copies byte for byte, so every reader of the copy can see them.',
+  ),
   OUTPUT_WRITE: entry(
     'provider',
     "The result can't be written",

@@ -10,6 +10,7 @@ import type { World } from './world/world.ts';
 /** The principal of every token when no tokens are configured. */
 const ALL_POWERFUL: Principal = { name: 'user:emulator@example.com', permissions: '*' };
 
+const OBJECTS_PATH = /^(\/upload)?\/storage\/v1\/b\/[^/]+\/o(\/|$)/;
 const DOMAIN = 'googleapis.com';
 const UNAUTHENTICATED =
   'Request had invalid authentication credentials. Expected OAuth 2 access token, login cookie or other valid ' +
@@ -31,6 +32,8 @@ export function authenticate(
   const unauthenticated = (reason: string) =>
     new ApiError('UNAUTHENTICATED', UNAUTHENTICATED, [errorInfo(reason, DOMAIN, { service: api, method: rpc })]);
   const token = /^Bearer\s+(\S+)\s*$/i.exec(request.headers.authorization ?? '')?.[1];
+  // Clients send no token to STORAGE_EMULATOR_HOST.
+  if (token === undefined && tokens === undefined && OBJECTS_PATH.test(request.path)) return ALL_POWERFUL;
   if (token === undefined) throw unauthenticated('CREDENTIALS_MISSING');
   const principal = tokens === undefined ? ALL_POWERFUL : ownEntry(tokens, token);
   if (principal === undefined) throw unauthenticated('ACCESS_TOKEN_EXPIRED');

@@ -18,7 +18,7 @@ export interface CheckedLog extends ChainReport {
   readonly diagnostics: readonly Diagnostic[];
 }
 
-/** Every way to read a log that is in a file: a named one, or standard input after it was spooled. */
+/** Every way to read a log that is in a file: a named one, or a spooled copy of another log. */
 export abstract class FileLog<Options extends FileLogOptions> {
   protected readonly options: Options;
 
@@ -27,7 +27,7 @@ export abstract class FileLog<Options extends FileLogOptions> {
   }
 
   /** Runs `body` on the open file. Returns `missing` when the file does not exist. */
-  protected abstract withFile<T>(missing: T, body: (file: LogFile) => Promise<T>): Promise<T>;
+  abstract withFile<T>(missing: T, body: (file: LogFile) => Promise<T>): Promise<T>;
 
   protected async fold(file: LogFile, options: FoldOptions): Promise<LogState> {
     return { ...(await foldCached(file, options, this.options.cache)), head: await readHead(file) };

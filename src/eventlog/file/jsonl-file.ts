@@ -8,7 +8,7 @@ import { lockAppend, lockStacks } from '../leases/lock.ts';
 import { refuseWriting } from '../problems.ts';
 import { bytesOf, eachLine, type LogFile } from '../rows/lines.ts';
 import { isDocument, RowReader } from '../rows/read-log.ts';
-import { type AppendRequest, appendRows } from './append.ts';
+import { type AppendRequest, appendBytes, appendRows } from './append.ts';
 import { FileLog, type FileLogOptions } from './file-log.ts';
 import { checkInfraFolder, prepareInfraFolder, refuseLink, refuseOthers } from './folder.ts';
 import { makeFolder, openForReading } from './safe-file.ts';
@@ -54,6 +54,13 @@ export class JsonlLog extends FileLog<JsonlLogOptions> implements InspectableLog
     return (await this.#lastWrite)[index] ?? [];
   }
 
+  /** Adds the rows of `log copy`. */
+  async extend(chunks: AsyncIterable<Buffer>, size: number): Promise<void> {
+    await this.#prepare();
+    const lock = await lockAppend(this.folder, basename(this.#path), this.options.actor);
+    await appendBytes(this.#path, size, chunks).finally(() => lock.release());
+  }
+
   async #write(batch: readonly AppendRequest[]): Promise<readonly (readonly LogRow[])[]> {
     const { actor, now = () => new Date() } = this.options;
     await this.#prepare();
@@ -78,7 +85,7 @@ export class JsonlLog extends FileLog<JsonlLogOptions> implements InspectableLog
     await refuseWriting(`${this.#path} is one JSON document, not JSON lines, so it`);
   }
 
-  protected async withFile<T>(missing: T, body: (file: LogFile) => Promise<T>): Promise<T> {
+  async withFile<T>(missing: T, body: (file: LogFile) => Promise<T>): Promise<T> {
     const { infraFolder } = this.options;
     const handle = await openForReading(this.#path);
     if (handle === null) {

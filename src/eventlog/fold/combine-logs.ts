@@ -23,7 +23,8 @@ export function combineLogs(writable: InspectableLog, others: readonly Inspectab
       for (const log of [...others, writable]) await log.history(onRow, wants, warn);
     },
     verify: () => writable.verify(),
-    lock: (stacks, timeoutMs) => writable.lock(stacks, timeoutMs),
+    lock: (stacks, timeoutMs, run) => writable.lock(stacks, timeoutMs, run),
+    isStoredIn: (urn) => [writable, ...others].some((log) => log.isStoredIn?.(urn)),
     append: (context, rows) => writable.append(context, rows),
     head: () => writable.head(),
   };

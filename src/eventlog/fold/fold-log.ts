@@ -36,6 +36,8 @@ export interface Checkpoint extends Pick<LogState, 'openIntents' | 'targets'> {
   readonly dropped: readonly string[];
 }
 
+export type FoldContents = Omit<Checkpoint, 'place' | 'sequence'>;
+
 /** Streams a log into a fold, changing the maps of `from`. Throws DiagnosticError (LOG_INVALID) on a broken line. */
 export async function foldFile(
   file: LogFile,
@@ -96,7 +98,7 @@ export class LogFold {
   #isInTime = true;
   #untimedRows = 0;
 
-  constructor(options: FoldOptions, from?: Checkpoint) {
+  constructor(options: FoldOptions, from?: FoldContents) {
     this.#options = options;
     this.#facts = startMarkedFold(from?.model, from?.marks);
     this.#intents = startOpenIntents(from?.openIntents);
@@ -146,7 +148,7 @@ export class LogFold {
     return { model, marks, openIntents, targets, factsOf: async () => [], head: null, diagnostics };
   }
 
-  contents(): Omit<Checkpoint, 'place' | 'sequence'> {
+  contents(): FoldContents {
     const { model, marks } = this.#facts;
     const targets = [...this.#targets].sort();
     const dropped = [...this.#dropped].sort();

@@ -1,4 +1,5 @@
 import { type Diagnostic, failure } from '../../core/diagnostics.ts';
+import { isLoopback } from '../../core/urls.ts';
 import type { LogState } from '../event-log.ts';
 import { LogFold } from '../fold/fold-log.ts';
 import { historyRow, type InspectableLog } from '../history.ts';
@@ -74,7 +75,7 @@ async function eachRow(
 const TIER_PATH = '/api/ehdb/tiers/eventlog';
 /** The filters that a user may put in the URL. */
 const QUERY_KEYS = ['execution', 'tenant', 'namespace'];
-const LOOPBACK = /^(?:localhost|127(?:\.\d{1,3}){3}|\[::1\])$/;
+
 /** The characters that are safe in a header. */
 const TOKEN = /^[\x21-\x7e]+$/;
 
@@ -112,7 +113,7 @@ function checkToken(token: string | null, { protocol, hostname, origin }: URL): 
       'AUTHENTICATION',
       'The token for the event log contains spaces, control or non-ASCII characters; it was not sent.',
     );
-  if (protocol === 'http:' && !LOOPBACK.test(hostname))
+  if (protocol === 'http:' && !isLoopback(hostname))
     throw failure(
       'CREDENTIAL_MISDIRECTED',
       `The token for the event log would go to ${origin} unencrypted; nothing was sent.`,

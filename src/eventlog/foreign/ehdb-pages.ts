@@ -1,9 +1,10 @@
 import { diagnostic, failure } from '../../core/diagnostics.ts';
+import { HttpClient } from '../../http/client.ts';
 import type { Warn } from '../history.ts';
 import { isLosslessObject, type LosslessJson, type LosslessObject, sequenceOf } from '../rows/lossless.ts';
 import { sortRows } from '../rows/row-order.ts';
 import { readPage } from './ehdb-reply.ts';
-import { type EhdbServer, getPage, openAgent } from './ehdb-transport.ts';
+import { type EhdbServer, getPage } from './ehdb-transport.ts';
 import { tierKey } from './foreign-rows.ts';
 import { Coverage, countIn, saysMore, USE_EXPORT } from './replies.ts';
 
@@ -34,9 +35,9 @@ interface ServedRow {
  */
 export async function* eachPage(server: EhdbServer, warn: Warn): AsyncGenerator<readonly ServedRow[]> {
   const { endpoint, limits } = server;
-  const agent = await openAgent(server);
+  const http = new HttpClient(server.limits, server.proxy ?? null);
   const askAfter = async (after: number) => {
-    const { reply, records } = readPage(await getPage(server, agent, after), server);
+    const { reply, records } = readPage(await getPage(server, http, after), server);
     return { reply, rows: records.map((record) => servedRow(record, server)) };
   };
   let progress: Progress = { last: -1, seen: new Set(), count: 0, cap: null };
@@ -64,7 +65,7 @@ export async function* eachPage(server: EhdbServer, warn: Warn): AsyncGenerator<
       return;
     }
   } finally {
-    await agent.destroy();
+    await http.close();
   }
 }
 

@@ -31,18 +31,29 @@ export interface ChainReport {
 
 /** Walks the chain from the first row. Other tools' unsealed lines are links too. `head` is `<sequence>:<hash>`. */
 export async function walkChain(file: LogFile, head: string | null = null): Promise<ChainReport> {
-  const [headSequence, headHash = ''] = head?.split(':') ?? [];
-  const report = { ...emptyChain(head) };
-  let links = [FIRST_PREV];
+  const chain = new ChainWalk(head);
+  await eachLine(file, (line) => chain.add(line));
+  return chain.report;
+}
+
+/** Checks lines in order, up to the first that does not fit. */
+export class ChainWalk {
+  readonly report: { -readonly [Key in keyof ChainReport]: ChainReport[Key] };
+  /** The hashes that the next row may have as `prev`. */
+  links: readonly string[];
   /** The previous line, if it is not JSON. It takes the blame when the next row does not follow it. */
-  let notJson: ChainReport['firstBad'] = null;
-  const faultIn = (line: Line, seal: Seal | null): ChainReport['firstBad'] => {
-    const bad = (why: string) => ({ line: line.number, sequence: sequenceIn(line) ?? null, why });
-    if (seal === null) return OWN_ROW_START.test(startOf(line, HEAD_BYTES)) ? bad('its seal is damaged') : null;
-    if (!links.includes(seal.prev)) return notJson ?? bad('it does not follow the row before it');
-    return seal.isIntact ? null : bad('its content does not match its hash');
-  };
-  await eachLine(file, (line) => {
+  notJson: ChainReport['firstBad'] = null;
+  readonly #head: { readonly sequence: string; readonly hash: string };
+
+  constructor(head: string | null, links: readonly string[] = [FIRST_PREV]) {
+    const [sequence = '', hash = ''] = head?.split(':') ?? [];
+    this.#head = { sequence, hash };
+    this.report = emptyChain(head);
+    this.links = links;
+  }
+
+  add(line: Line): void {
+    const { report } = this;
     if (report.firstBad !== null) return;
     if (isTorn(line)) {
       report.torn = line.end - line.start;
@@ -51,15 +62,22 @@ export async function walkChain(file: LogFile, head: string | null = null): Prom
       return;
     }
     const seal = sealOf(line);
-    report.firstBad = faultIn(line, seal);
+    report.firstBad = this.#faultIn(line, seal);
     report.rows += 1;
     if (seal === null) report.unsealed += 1;
     const isJson = seal !== null || sequenceIn(line) !== undefined;
-    notJson = isJson ? null : { line: line.number, sequence: null, why: 'it is not JSON' };
-    links = seal === null ? foreignLinks(line) : [seal.hash];
-    if (links.includes(headHash) && headSequence === String(sequenceIn(line) ?? headSequence)) report.headFound = true;
-  });
-  return report;
+    this.notJson = isJson ? null : { line: line.number, sequence: null, why: 'it is not JSON' };
+    this.links = seal === null ? foreignLinks(line) : [seal.hash];
+    const { sequence, hash } = this.#head;
+    if (this.links.includes(hash) && sequence === String(sequenceIn(line) ?? sequence)) report.headFound = true;
+  }
+
+  #faultIn(line: Line, seal: Seal | null): ChainReport['firstBad'] {
+    const bad = (why: string) => ({ line: line.number, sequence: sequenceIn(line) ?? null, why });
+    if (seal === null) return OWN_ROW_START.test(startOf(line, HEAD_BYTES)) ? bad('its seal is damaged') : null;
+    if (!this.links.includes(seal.prev)) return this.notJson ?? bad('it does not follow the row before it');
+    return seal.isIntact ? null : bad('its content does not match its hash');
+  }
 }
 
 export function emptyChain(head: string | null): ChainReport {

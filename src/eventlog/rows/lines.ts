@@ -72,6 +72,25 @@ export async function eachLine(file: LogFile, onLine: OnLine, from?: LinePlace):
   return { offset, lines };
 }
 
+/** The lines of a part of a log that are not blank. `before` is the number of earlier lines. */
+export function linesIn(buffer: Buffer, before = 0): readonly Line[] {
+  const lines: Line[] = [];
+  for (let start = markBytes(buffer), number = before + 1; start < buffer.length; number += 1) {
+    const found = buffer.indexOf(NEWLINE, start);
+    const line = {
+      buffer,
+      start,
+      end: found === -1 ? buffer.length : found,
+      number,
+      offset: start,
+      terminated: found !== -1,
+    };
+    if (!isBlank(line)) lines.push(line);
+    start = line.end + 1;
+  }
+  return lines;
+}
+
 /** Reads the next chunk while `onChunk` works on this one. Two buffers take turns, so a chunk must not be kept. */
 export async function eachChunk(
   { handle, size }: LogFile,

@@ -111,7 +111,7 @@ export function isLosslessObject(value: LosslessJson | undefined): value is Loss
 }
 
 /** The value as JSON text, every integer digit by digit. */
-function losslessText(value: LosslessJson): string {
+export function losslessText(value: LosslessJson): string {
   if (typeof value === 'bigint') return value.toString();
   if (Array.isArray(value)) return `[${value.map((item: LosslessJson) => losslessText(item)).join(',')}]`;
   if (!isLosslessObject(value)) return JSON.stringify(value);

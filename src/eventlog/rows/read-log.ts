@@ -34,6 +34,13 @@ export function parseRow(json: LosslessJson, { mapForeign }: ReadOptions): Parse
   return { json, entry: isOwnRow(json) ? ownEntry(json, exportedFact) : foreignEntry(json, mapForeign) };
 }
 
+/** The row of a line, or the rows that it wraps. Throws an Error if one is invalid. */
+export function parseRows(line: Line, options: ReadOptions): readonly ParsedRow[] {
+  const value = parseLossless(bytesOf(line).toString());
+  const wrapped = isOwnRow(value) ? null : wrappedRecords(value);
+  return (wrapped ?? [value]).map((json) => parseRow(json, options));
+}
+
 /** One pass over a log file of any accepted shape. It collects warnings on the way. */
 export class RowReader {
   /** Whether a line was a saved reply. Only a pass over the whole file shows that no page is missing. */

@@ -88,7 +88,7 @@ const KEYS = ['credentials', 'stacks', 'eventlog', 'expose_env', 'allow_endpoint
 export function parseCallerConfig(path: string, text: string): ConfigResult<CallerConfig> {
   const file = new ConfigFile('config.yaml', KEYS, path, text);
   const origin = textThat(isOrigin, 'must be an origin such as http://127.0.0.1:8089, without user and path');
-  const noPassword = z.refine<string>(hasNoPassword, 'must have no password in it: use PGPASSWORD or a pgpass file');
+  const noPassword = z.refine<string>(hasNoPassword, 'must have no password in it: use PGPASSWORD');
   return file.result({
     path,
     credentials: Object.setPrototypeOf(Object.fromEntries(readNamed(file, 'credentials', readCredential)), null),

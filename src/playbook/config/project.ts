@@ -115,14 +115,15 @@ function readDefaults(file: ConfigFile): MapNode | null {
   return defaults;
 }
 
-/** Accepts only a file inside the folder, so that infra.yaml can't send the log elsewhere. */
+/** Accepts a file inside the folder, or a bucket. With a server, infra.yaml could choose who gets the caller's password. */
 async function readEventlog(file: ConfigFile, folder: string): Promise<string | null> {
   const value = file.setting('eventlog', someText());
   if (value === null) return null;
+  if (/^(gs|s3):\/\/[^/@:?#]+(\/[^?#]*)?$/.test(value)) return value;
   const path = eventlogPath(value, folder);
   if (path !== null && isInside(path, folder) && (await staysInside(path, folder))) return path;
-  const detail = `eventlog in ${CONFIG_NAME} must be a file inside its folder.`;
-  const hint = 'give other logs with --eventlog, INFRA_EVENTLOG or your own config.yaml';
+  const detail = `eventlog in ${CONFIG_NAME} must be a file inside its folder, or a gs:// or s3:// bucket without user or query.`;
+  const hint = 'give PostgreSQL and other logs with --eventlog, INFRA_EVENTLOG or your own config.yaml';
   return file.findings.add('CONFIG_INVALID', detail, child(file.root, 'eventlog'), { hint });
 }
 

@@ -30,6 +30,7 @@ export interface OpenYandexRequest {
   readonly signal: AbortSignal;
   /** Refuses every command that could write. */
   readonly readOnly: boolean;
+  readonly fence?: YandexOptions['fence'];
 }
 
 type ProgramRequest = Pick<OpenYandexRequest, 'executable' | 'runnerOf' | 'environment' | 'signal'>;
@@ -62,7 +63,10 @@ async function open<T>(request: OpenYandexRequest, providerOf: (options: YandexO
   const found = await findRunner(request);
   if ('why' in found) return found;
   const runner = request.readOnly ? readOnlyRunner(found) : found;
-  return { kind: 'open', provider: providerOf({ runner, settings, profile, userData: request.userData }) };
+  return {
+    kind: 'open',
+    provider: providerOf({ runner, settings, profile, userData: request.userData, fence: request.fence }),
+  };
 }
 
 async function findRunner(request: ProgramRequest): Promise<CommandRunner | Unusable> {

@@ -1,8 +1,8 @@
 import { open } from 'node:fs/promises';
 import type { ProviderFact } from '../../../src/core/facts.ts';
 import type { RowContext } from '../../../src/eventlog/event-log.ts';
-import { encodeRow } from '../../../src/eventlog/file/append.ts';
 import { FIRST_PREV } from '../../../src/eventlog/rows/chain.ts';
+import { encodeRow } from '../../../src/eventlog/rows/encode.ts';
 
 /** A log to measure with: the same options give the same bytes. */
 export interface LogShape {

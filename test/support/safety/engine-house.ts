@@ -12,6 +12,7 @@ import {
   startGoogleEmulator,
 } from '../../../src/emulator/google/server.ts';
 import { type JsonlLog, openJsonlLog } from '../../../src/eventlog/file/jsonl-file.ts';
+import type { Limits } from '../../../src/http/client.ts';
 import {
   DEFAULT_OPTIONS,
   type EnginePorts,
@@ -22,7 +23,6 @@ import {
 import { googleCatalogue } from '../../../src/providers/google/catalogue.ts';
 import { createGoogleProvider } from '../../../src/providers/google/provider.ts';
 import { fixedToken } from '../../../src/providers/google/transport/auth.ts';
-import type { Limits } from '../../../src/providers/google/transport/exchange.ts';
 import { createGoogleClient } from '../../../src/providers/google/transport/http-client.ts';
 import type { Timing } from '../../../src/providers/google/transport/timing.ts';
 import type { OpenedProvider } from '../../../src/providers/lifecycle-provider.ts';

@@ -1,11 +1,11 @@
 import type { AuthClient } from 'google-auth-library';
 import { type Diagnostic, diagnostic } from '../../../core/diagnostics.ts';
 import { isJsonObject } from '../../../core/value.ts';
+import { isUntrustedCertificate } from '../../../http/client.ts';
+import { CERTIFICATE_HINT, type HttpProxy, PROXY_HINT } from '../../../http/proxy.ts';
 import { safeId } from '../gcloud-command.ts';
 import type { CredentialFile } from './credential-files.ts';
 import type { Reach } from './endpoints.ts';
-import { isUntrustedCertificate } from './exchange.ts';
-import { CERTIFICATE_HINT, type HttpProxy, PROXY_HINT } from './proxy.ts';
 import { vendorText } from './vendor-text.ts';
 
 export type TokenResult =

@@ -1,6 +1,7 @@
 import { causeOf, type Diagnostic } from '../../../core/diagnostics.ts';
 import { CLOUD_ENDPOINTS, namedUrls } from '../../../core/services.ts';
 import type { AuthSpec, EndpointSpec } from '../../../core/step.ts';
+import { type HttpProxy, readProxy } from '../../../http/proxy.ts';
 import { commandLine, safeId } from '../gcloud-command.ts';
 import {
   bearerSource,
@@ -13,7 +14,6 @@ import {
 } from './auth.ts';
 import { type Environment, readDefaultCredentials, readKeyFile, readTokenFile, unusable } from './credential-files.ts';
 import { baseUrlProblem, parseUrl, type Reach } from './endpoints.ts';
-import { type HttpProxy, readProxy } from './proxy.ts';
 
 /** A credential of the caller's own configuration. */
 export interface CallerCredential {

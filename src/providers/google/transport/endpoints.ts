@@ -1,12 +1,11 @@
 import { type Diagnostic, diagnostic } from '../../../core/diagnostics.ts';
 import { baseUrlOf, cloudUrl } from '../../../core/services.ts';
 import type { EndpointSpec } from '../../../core/step.ts';
+import { isLoopback } from '../../../core/urls.ts';
 import type { ApiCall } from './client.ts';
 
 /** `cloud`: a real credential, for Google's API hosts only. `anywhere`: a token that the caller meant for an endpoint. */
 export type Reach = 'cloud' | 'anywhere';
-
-const LOOPBACK = /^(localhost|\[::1\]|127(\.\d{1,3}){3})$/;
 
 /** The URL of a call without its query, or the reason why the credential must not be sent there. */
 export function callUrl({ service, path }: ApiCall, endpoints: EndpointSpec, reach: Reach): URL | Diagnostic {
@@ -44,7 +43,7 @@ export function baseUrlProblem(base: string): string | null {
   if (url.search !== '' || url.hash !== '') return 'it carries a query or a fragment';
   if (url.protocol === 'https:') return null;
   if (url.protocol !== 'http:') return 'only https is accepted, and http on loopback';
-  return LOOPBACK.test(url.hostname) ? null : 'plain http is accepted on loopback only';
+  return isLoopback(url.hostname) ? null : 'plain http is accepted on loopback only';
 }
 
 export function parseUrl(text: string): URL | null {

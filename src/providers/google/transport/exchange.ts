@@ -1,212 +1,40 @@
 import type { IncomingHttpHeaders } from 'node:http';
-import type { buildConnector, Dispatcher } from 'undici';
 import { isJsonObject, type Json, type JsonObject } from '../../../core/value.ts';
+import { type Answered, HttpClient, type Limits, type Unanswered } from '../../../http/client.ts';
+import type { HttpProxy } from '../../../http/proxy.ts';
 import type { ApiCall } from './client.ts';
-import { CERTIFICATE_HINT, type HttpProxy, openTunnel, PROXY_HINT, ProxyError, proxyFor } from './proxy.ts';
 import { scrub } from './vendor-text.ts';
 
-/** The reason why an exchange failed, without user data. A `garbled` answer is worth a retry, an `invalid` one is not. */
-export interface Trouble {
-  readonly kind: 'connection' | 'timeout' | 'interrupted' | 'garbled' | 'invalid';
-  readonly text: string;
-  readonly hint?: string;
-  /** Retrying can't help: the caller's setup has to change. */
-  readonly isPermanent?: boolean;
-}
-
-export interface Unanswered {
-  /** `unsent`: no byte of the request left this machine. `lost`: some may have. */
-  readonly kind: 'unsent' | 'lost';
-  readonly trouble: Trouble;
-}
-
-export interface Answered<Body = JsonObject | null> {
-  readonly kind: 'answered';
-  readonly status: number;
-  readonly headers: IncomingHttpHeaders;
-  readonly body: Body;
-}
-
-const DEFAULT_LIMITS = {
-  /** TLS included. */
-  connectMs: 10_000,
-  /** Covers a request and its whole answer. */
-  requestMs: 60_000,
-  bodyBytes: 64 * 1024 * 1024,
-  /** The most connections to one host. */
-  connections: 32,
-};
-
-export type Limits = Readonly<typeof DEFAULT_LIMITS>;
-
-/** An upload gets the extra time that it takes on a line this slow. */
-const SLOWEST_BYTES_PER_MS = 100;
 /** Google's own limit for protobuf messages. A deeper answer could overflow the stack. */
 const MAX_DEPTH = 100;
 /** Shorter tokens could be ordinary words, so they are not redacted from bodies. */
 const MIN_SECRET_IN_BODY = 12;
 
-/** Exchanges JSON over a keep-alive pool. It follows no redirect, and always verifies certificates. */
+export type JsonAnswer = Answered<JsonObject | null>;
+
+/** Exchanges JSON with Google, and removes tokens from the answers. */
 export class Transport {
-  readonly #limits: Limits;
-  readonly #proxy: HttpProxy | null;
+  readonly #http: HttpClient;
   readonly #secrets: () => readonly string[];
-  /** One connection pool for each origin. */
-  readonly #agents = new Map<string, Promise<Dispatcher>>();
-  readonly #openingTunnels = new Set<AbortController>();
 
   constructor(limits: Partial<Limits>, proxy: HttpProxy | null, secrets: () => readonly string[]) {
-    this.#limits = { ...DEFAULT_LIMITS, ...limits };
-    this.#proxy = proxy;
+    this.#http = new HttpClient(limits, proxy);
     this.#secrets = secrets;
   }
 
-  async send(call: ApiCall, url: URL, headers: IncomingHttpHeaders): Promise<Answered | Unanswered> {
-    const { method, signal } = call;
-    if (signal?.aborted === true) return { kind: 'unsent', trouble: INTERRUPTED };
-    const { origin, pathname } = url;
-    const agent = this.#agents.get(origin) ?? this.#openAgent(url);
-    this.#agents.set(origin, agent);
-    const query = new URLSearchParams();
+  async send(call: ApiCall, base: URL, headers: IncomingHttpHeaders): Promise<JsonAnswer | Unanswered> {
+    const url = new URL(base.origin + base.pathname);
     for (const [key, values] of Object.entries(call.query ?? {}))
-      for (const value of [values].flat()) query.append(key, value);
-    const path = query.size === 0 ? pathname : `${pathname}?${query}`;
+      for (const value of [values].flat()) url.searchParams.append(key, value);
     const body = call.media?.bytes ?? (call.body === undefined ? null : JSON.stringify(call.body));
-    const uploadMs = Math.round((call.media?.bytes.length ?? 0) / SLOWEST_BYTES_PER_MS);
-    const limits = { ...this.#limits, requestMs: this.#limits.requestMs + uploadMs };
-    const result = await exchange(await agent, { origin, path, method, headers, body }, limits, signal);
+    const result = await this.#http.send({ url, method: call.method, headers, body, signal: call.signal });
     return result.kind === 'answered' ? { ...result, body: parseBody(result.body, this.#secrets()) } : result;
   }
 
   /** Aborts the requests that are still in flight. */
-  async close(): Promise<void> {
-    const agents = await Promise.all(this.#agents.values());
-    this.#agents.clear();
-    for (const tunnel of this.#openingTunnels) tunnel.abort();
-    await Promise.all(agents.map((agent) => agent.destroy()));
+  close(): Promise<void> {
+    return this.#http.close();
   }
-
-  /** Loads undici only here: verbs that send nothing don't pay for it. */
-  async #openAgent(target: URL): Promise<Dispatcher> {
-    const { Agent } = await import('undici');
-    const proxy = proxyFor(target, this.#proxy);
-    return new Agent({
-      connections: this.#limits.connections,
-      headersTimeout: 0,
-      bodyTimeout: 0,
-      connect:
-        proxy === null ? { timeout: this.#limits.connectMs, rejectUnauthorized: true } : this.#through(proxy, target),
-    });
-  }
-
-  #through(proxy: URL, target: URL): buildConnector.connector {
-    return (_options, done) => {
-      const tunnel = new AbortController();
-      const timer = setTimeout(() => tunnel.abort(), this.#limits.connectMs);
-      this.#openingTunnels.add(tunnel);
-      openTunnel(proxy, target, tunnel.signal)
-        .finally(() => {
-          clearTimeout(timer);
-          this.#openingTunnels.delete(tunnel);
-        })
-        .then(
-          (socket) => done(null, socket),
-          (error: Error) => done(error, null),
-        );
-    };
-  }
-}
-
-export const INTERRUPTED: Trouble = { kind: 'interrupted', text: 'the run was interrupted' };
-const TIME_UP: Trouble = { kind: 'interrupted', text: 'the time given by --timeout was over' };
-
-/** Whether the run timed out, as opposed to being interrupted. */
-export function isTimeUp(signal: AbortSignal | undefined): boolean {
-  return signal?.aborted === true && signal.reason instanceof Error && signal.reason.name === 'TimeoutError';
-}
-
-function exchange(agent: Dispatcher, request: Dispatcher.DispatchOptions, limits: Limits, signal?: AbortSignal) {
-  return new Promise<Answered<Buffer> | Unanswered>((resolve) => {
-    const chunks: Buffer[] = [];
-    let size = 0;
-    let head: Pick<Answered, 'status' | 'headers'> = { status: 0, headers: {} };
-    let started: Dispatcher.DispatchController | null = null;
-    let isOver = false;
-
-    const finish: typeof resolve = (result) => {
-      isOver = true;
-      clearTimeout(timer);
-      signal?.removeEventListener('abort', interrupt);
-      resolve(result);
-    };
-    const fail = (trouble: Trouble) => finish({ kind: started === null ? 'unsent' : 'lost', trouble });
-    const giveUp = (trouble: Trouble) => {
-      fail(trouble);
-      started?.abort(new Error(trouble.text));
-    };
-    const interrupt = () => giveUp(isTimeUp(signal) ? TIME_UP : INTERRUPTED);
-    const expire = () => giveUp({ kind: 'timeout', text: `no answer within ${limits.requestMs} ms` });
-    const timer = setTimeout(expire, limits.requestMs);
-    signal?.addEventListener('abort', interrupt, { once: true });
-    // A signal that aborted while the pool opened fires no event any more.
-    if (signal?.aborted === true) return interrupt();
-
-    agent.dispatch(request, {
-      // undici calls this just before writing to the socket, so an abort here sends nothing.
-      onRequestStart: (controller) => {
-        started = controller;
-        if (isOver) controller.abort(new Error('given up before sending'));
-      },
-      onResponseStart: (_controller, status, headers) => {
-        head = { status, headers };
-      },
-      onResponseData: (_controller, chunk) => {
-        size += chunk.length;
-        if (size <= limits.bodyBytes) chunks.push(chunk);
-        else giveUp({ kind: 'invalid', text: `the answer is longer than ${limits.bodyBytes} bytes` });
-      },
-      onResponseEnd: () => finish({ kind: 'answered', body: Buffer.concat(chunks), ...head }),
-      onResponseError: (_controller, error) => fail(troubleOf(error)),
-    });
-  });
-}
-
-const KNOWN_CAUSES: Readonly<Record<string, string>> = {
-  UND_ERR_CONNECT_TIMEOUT: 'connecting timed out',
-  ABORT_ERR: 'connecting timed out',
-  ECONNREFUSED: 'the connection was refused',
-  ECONNRESET: 'the connection was reset',
-  ENOTFOUND: 'the host name is not known (DNS)',
-  EAI_AGAIN: 'the host name could not be resolved (DNS)',
-  UND_ERR_SOCKET: 'the connection was closed before the answer was complete',
-  EPIPE: 'the connection was closed while sending',
-};
-
-/** Reports only the error's code, because a library's message may quote the request. */
-function troubleOf(error: Error): Trouble {
-  const code = codeOf(error);
-  if (isUntrustedCertificate(error)) {
-    const text = `the TLS certificate is not trusted (${code})`;
-    return { kind: 'connection', text, hint: CERTIFICATE_HINT, isPermanent: true };
-  }
-  if (error instanceof ProxyError) {
-    const text = code === '' ? error.message : `${error.message}: ${KNOWN_CAUSES[code] ?? code}`;
-    const isPermanent = [401, 403, 405, 407].includes(error.status ?? 0);
-    return { kind: 'connection', text, hint: PROXY_HINT, isPermanent };
-  }
-  const text = KNOWN_CAUSES[code] ?? (code === '' ? 'the connection failed' : `the connection failed (${code})`);
-  return { kind: code.endsWith('_TIMEOUT') ? 'timeout' : 'connection', text };
-}
-
-export function isUntrustedCertificate(error: unknown): boolean {
-  return error instanceof Error && /CERT|^UNABLE_TO_VERIFY/.test(codeOf(error));
-}
-
-function codeOf(error: Error): string {
-  const code = 'code' in error ? error.code : undefined;
-  if (typeof code === 'string' && /^[A-Z0-9_]{1,64}$/.test(code)) return code;
-  const first = error instanceof AggregateError ? error.errors[0] : error.cause;
-  return first instanceof Error ? codeOf(first) : '';
 }
 
 /** Null unless the body is a complete JSON object of acceptable depth. */

@@ -1,14 +1,15 @@
 import { setMaxListeners } from 'node:events';
-import { type Diagnostic, diagnostic } from '../../../core/diagnostics.ts';
+import { causeOf, type Diagnostic, diagnostic } from '../../../core/diagnostics.ts';
 import { isGoogleHost } from '../../../core/services.ts';
 import type { EndpointSpec } from '../../../core/step.ts';
 import { once } from '../../../core/value.ts';
+import { INTERRUPTED, isTimeUp, type Limits } from '../../../http/client.ts';
+import type { HttpProxy } from '../../../http/proxy.ts';
 import type { TokenSource } from './auth.ts';
 import type { ApiCall, ApiFailure, ApiResult, GoogleClient } from './client.ts';
 import { callUrl, isCloud } from './endpoints.ts';
-import { type Answered, INTERRUPTED, isTimeUp, type Limits, Transport } from './exchange.ts';
+import { type JsonAnswer, Transport } from './exchange.ts';
 import { decodeFailure, type FailureContext, failureOf } from './failures.ts';
-import type { HttpProxy } from './proxy.ts';
 import { type Attempt, isFolderQuota, isRateLimit, Retries, retryAfterMs } from './retry.ts';
 import { SYSTEM_TIMING, type Timing } from './timing.ts';
 import { ConcurrencyLimit, TokenBucket } from './token-bucket.ts';
@@ -28,6 +29,8 @@ export interface GoogleClientOptions {
   readonly concurrency?: number;
   /** Ends every call that has no signal of its own. */
   readonly signal?: AbortSignal;
+  /** Awaited before every attempt of a write. Throws DiagnosticError to keep it from being sent. */
+  readonly fence?: (() => Promise<void>) | undefined;
   /** Called before a long wait for a retry. `limited`: a rate limit caused it. */
   readonly onWait?: (service: string, ms: number, limited: boolean) => void;
 }
@@ -49,7 +52,9 @@ export function createGoogleClient(options: GoogleClientOptions): GoogleClient {
 
   async function sendOnce(call: ApiCall, url: URL): Promise<{ attempt: Attempt; token: string }> {
     const result = await credential.token();
-    if (result.kind === 'failed') return { attempt: { kind: 'no_token', why: result.why }, token: '' };
+    if (result.kind === 'failed') return { attempt: { kind: 'withheld', why: result.why }, token: '' };
+    const fenced = call.repeatability === 'read' ? undefined : await options.fence?.().catch(causeOf);
+    if (fenced) return { attempt: { kind: 'withheld', why: fenced }, token: '' };
     const exchange = await transport.send(call, url, headersOf(options, call, result.token));
     const context = { service: call.service, call, quotaProject, secrets: credential.issued() };
     return { attempt: exchange.kind === 'answered' ? readAnswer(exchange, context) : exchange, token: result.token };
@@ -127,7 +132,7 @@ function headersOf(options: GoogleClientOptions, call: ApiCall, token: string): 
   };
 }
 
-function readAnswer({ status, headers, body }: Answered, context: FailureContext): Attempt {
+function readAnswer({ status, headers, body }: JsonAnswer, context: FailureContext): Attempt {
   if (status >= 200 && status < 300) {
     if (body !== null || status === 204) return { kind: 'ok', body: body ?? {} };
     const text = `HTTP ${status} whose body is not a JSON object (cut short, empty, or not from the API)`;

@@ -1,8 +1,8 @@
 import { type Diagnostic, diagnostic } from '../../../core/diagnostics.ts';
 import type { PollSpec } from '../../../core/step.ts';
 import { isJsonObject, type JsonObject } from '../../../core/value.ts';
+import { isTimeUp } from '../../../http/client.ts';
 import type { ApiFailure, GoogleClient, GoogleService } from './client.ts';
-import { isTimeUp } from './exchange.ts';
 import { failureOfOperationError } from './failures.ts';
 import type { Timing } from './timing.ts';
 

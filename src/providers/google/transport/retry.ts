@@ -1,13 +1,14 @@
 import { type Diagnostic, diagnostic } from '../../../core/diagnostics.ts';
+import { isTimeUp, type Unanswered } from '../../../http/client.ts';
 import type { ApiCall, ApiFailure, ApiResult } from './client.ts';
-import { isTimeUp, type Unanswered } from './exchange.ts';
 import { isActivationBusy, isZeroQuota } from './failure-details.ts';
 
 /** The outcome of sending a call once. */
 export type Attempt =
   | Extract<ApiResult, { kind: 'ok' | 'refused' }>
   | Unanswered
-  | { readonly kind: 'no_token'; readonly why: Diagnostic };
+  /** There is no token, or no lease. */
+  | { readonly kind: 'withheld'; readonly why: Diagnostic };
 
 const BASE_MS = 500;
 const CAP_MS = 30_000;
@@ -37,7 +38,7 @@ export class Retries {
 
   /** Milliseconds until the next attempt. Null: this one is final. */
   delayAfter(attempt: Attempt): number | null {
-    if (attempt.kind === 'ok' || attempt.kind === 'no_token') return null;
+    if (attempt.kind === 'ok' || attempt.kind === 'withheld') return null;
     if (attempt.kind === 'refused') return this.#afterRefusal(attempt.failure);
     const { kind, isPermanent } = attempt.trouble;
     const isFinal = attempt.kind === 'unsent' ? isPermanent : kind === 'invalid' || this.#call.repeatability === 'once';
@@ -97,7 +98,7 @@ export class Retries {
         return isRead ? { kind: 'lost', diagnostic: this.#explain(last) } : outcomeUnknown(last.trouble.text);
       case 'unsent':
         return unlessUncertain({ kind: 'unsent', diagnostic: this.#explain(last) }, last.trouble.text);
-      case 'no_token':
+      case 'withheld':
         return unlessUncertain({ kind: 'unsent', diagnostic: last.why }, last.why.detail);
       case 'refused': {
         const { status, canonical, message } = last.failure;

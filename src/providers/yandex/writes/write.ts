@@ -53,6 +53,7 @@ export class Write {
   /** The shorter of the step's timeout and mutation_timeout applies. */
   async send(words: Words): Promise<CommandResult> {
     const seconds = Math.min(this.yc.settings.mutationTimeout, (this.operation.timeoutMs ?? Infinity) / 1000);
+    await this.yc.fence?.();
     const result = await runYc(this.yc, words, seconds);
     this.#elapsedMs += result.elapsedMs;
     if (result.isSuccess) return result;

@@ -14,6 +14,8 @@ import { API_LIMIT, listLimit, type YandexSettings } from './settings.ts';
 /** `yc` for one folder and profile. */
 export interface Yc {
   readonly runner: CommandRunner;
+  /** Awaited before every write. Throws DiagnosticError to keep it from being sent. */
+  readonly fence?: (() => Promise<void>) | undefined;
   readonly settings: YandexSettings;
   readonly profile: string;
 }

@@ -1,8 +1,7 @@
 import { once } from 'node:events';
 import { isIP, type Socket } from 'node:net';
 import { unescape as percentDecode } from 'node:querystring';
-import { failure } from '../../../core/diagnostics.ts';
-import type { Environment } from './credential-files.ts';
+import { failure } from '../core/diagnostics.ts';
 
 /** The caller's proxy, for sign-in and API calls alike. */
 export interface HttpProxy {
@@ -19,7 +18,7 @@ export const CERTIFICATE_HINT =
   'If a proxy or a private authority signs the certificate, set NODE_EXTRA_CA_CERTS to the PEM file of that authority.';
 export const PROXY_HINT = 'Check HTTPS_PROXY (http://user:password@host:port), or list the host in NO_PROXY.';
 
-export function readProxy(environment: Environment): HttpProxy | null {
+export function readProxy(environment: Readonly<Record<string, string | undefined>>): HttpProxy | null {
   const name = VARIABLES.find((variable) => environment[variable]);
   if (name === undefined) return null;
   const value = environment[name]?.trim() ?? '';
@@ -39,7 +38,7 @@ function exemption(entry: string): RegExp {
   return new RegExp(`^https?://([^/]*\\.)?${host.replace(/\W/g, '\\$&')}${ports}/`, 'i');
 }
 
-/** Plain http is only allowed on loopback, and never goes through a proxy. */
+/** Plain http is for local servers, and never goes through a proxy. */
 export function proxyFor(url: URL, proxy: HttpProxy | null): URL | null {
   if (proxy === null || url.protocol !== 'https:') return null;
   return proxy.exempt.some((rule) => rule.test(url.href)) ? null : proxy.url;

@@ -1,0 +1,139 @@
+import type { Diagnostic } from '../../core/diagnostics.ts';
+import { objectOf, sha256Hex } from '../../core/value.ts';
+import type { LogState } from '../event-log.ts';
+import type { FoldContents } from '../fold/fold-log.ts';
+import { foldLeaseRow, type Lease } from '../leases/lease.ts';
+import { UnreadableLog } from '../problems.ts';
+import { brokenChain, ChainWalk, FIRST_PREV } from '../rows/chain.ts';
+import { bytesOf, type Line, linesIn } from '../rows/lines.ts';
+import { sequenceIn, tryParse } from '../rows/lossless.ts';
+import { type ParsedRow, parseRows, type ReadOptions, RowWarnings, SKIP_INVALID, whyBroken } from '../rows/read-log.ts';
+import { RowOrder, type SequenceState } from '../rows/row-order.ts';
+import { BrokenLog, brokenLog, segmentName } from './segments.ts';
+import { TargetFolds } from './target-folds.ts';
+
+/** The end of a shared log. */
+export interface Head {
+  /** 0 while the log is empty. */
+  readonly segment: number;
+  /** SHA-256 of that segment. */
+  readonly checksum: string;
+  readonly lines: number;
+  readonly sequence: number;
+  /** The hashes that the next row may have as `prev`. */
+  readonly links: readonly string[];
+}
+
+/** All that a reader needs to know of the segments up to `head`. */
+export interface Snapshot {
+  readonly head: Head;
+  readonly order: SequenceState;
+  readonly leases: readonly Lease[];
+  readonly folds: ReadonlyMap<string, FoldContents>;
+}
+
+const EMPTY: Head = { segment: 0, checksum: '', lines: 0, sequence: 0, links: [FIRST_PREV] };
+const LEASE_TYPE = Buffer.from('"log.lease"');
+const MOST_KEPT_BYTES = 64 << 20;
+
+/** A shared log as far as this process has verified it. Rows are folded on demand, so a writer catches up quickly. */
+export class Replica {
+  head: Head;
+  readonly leases: Map<string, Lease>;
+  /** The newest segments by number, which need not be fetched again. */
+  readonly kept = new Map<number, Buffer>();
+  /** The size of the log after the last checkpoint. */
+  tail = { segments: 0, bytes: 0 };
+  readonly #url: string;
+  readonly #options: ReadOptions;
+  readonly #folds: TargetFolds;
+  readonly #order: RowOrder;
+  readonly #warnings = new RowWarnings();
+  #unfolded: Line[] = [];
+  #keptBytes = 0;
+
+  constructor(url: string, options: ReadOptions, from?: Snapshot) {
+    this.#url = url;
+    this.#options = options;
+    this.head = from?.head ?? EMPTY;
+    this.leases = new Map(from?.leases.map((lease) => [lease.id, lease]));
+    this.#folds = new TargetFolds(from?.folds);
+    this.#order = new RowOrder(from?.order);
+  }
+
+  /** Takes the next segment. Throws BrokenLog, and changes nothing, if it does not continue the chain. */
+  add(bytes: Buffer, ageMs = 0): void {
+    const lines = linesIn(bytes, this.head.lines);
+    this.head = this.#headAfter(bytes, lines);
+    const place = { segment: this.head.segment, renewedAt: performance.now() - ageMs };
+    const hasLeases = bytes.includes(LEASE_TYPE);
+    for (const line of lines) {
+      const mayBeLease = hasLeases && bytesOf(line).includes(LEASE_TYPE);
+      const row = mayBeLease ? objectOf(tryParse(bytesOf(line).toString())) : null;
+      if (row?.['type'] === 'log.lease') foldLeaseRow(this.leases, row, place);
+      else this.#unfolded.push(line);
+    }
+    this.tail = { segments: this.tail.segments + 1, bytes: this.tail.bytes + bytes.length };
+    this.#keep(bytes);
+  }
+
+  stateOf(target: string): LogState {
+    return this.#folds.stateOf(target, this.#url, this.#fold());
+  }
+
+  /** Null if some rows cause warnings, which a checkpoint would hide from later readers. */
+  snapshot(): Snapshot | null {
+    if (this.#fold().length > 0) return null;
+    const leases = [...this.leases.values()];
+    return { head: this.head, order: this.#order.state, leases, folds: this.#folds.contents() };
+  }
+
+  /** No rows for a line that `--skip-invalid` skips. */
+  parse(line: Line): readonly ParsedRow[] {
+    try {
+      return parseRows(line, this.#options);
+    } catch (error) {
+      if (!this.#options.skipInvalid) throw new UnreadableLog(this.#url, line.number, whyBroken(error), SKIP_INVALID);
+      this.#warnings.skipped += 1;
+      return [];
+    }
+  }
+
+  #headAfter(bytes: Buffer, lines: readonly Line[]): Head {
+    const segment = this.head.segment + 1;
+    const chain = new ChainWalk(null, this.head.links);
+    for (const line of lines) if (line.terminated) chain.add(line);
+    const bad = chain.report.firstBad ?? chain.notJson;
+    if (bad !== null) throw new BrokenLog(brokenChain(bad, `${this.#url}, in ${segmentName(segment)},`), bad);
+    const last = lines.at(-1);
+    if (!last?.terminated) throw brokenLog(`${segmentName(segment)} of ${this.#url} does not end with a whole row.`);
+    const numbered = lines.findLast((line) => typeof sequenceIn(line) === 'number');
+    const sequence = (numbered && sequenceIn(numbered)) ?? this.head.sequence;
+    return { segment, checksum: sha256Hex(bytes), lines: last.number, sequence, links: chain.links };
+  }
+
+  #keep(bytes: Buffer): void {
+    if (this.#keptBytes > MOST_KEPT_BYTES) {
+      this.#fold();
+      this.kept.clear();
+      this.#keptBytes = 0;
+    }
+    this.kept.set(this.head.segment, bytes);
+    this.#keptBytes += bytes.length;
+  }
+
+  /** Returns the warnings about all rows so far. */
+  #fold(): readonly Diagnostic[] {
+    for (const line of this.#unfolded) {
+      for (const { entry } of this.parse(line)) {
+        this.#warnings.add(entry, line.number);
+        if (this.#order.admits(entry.sequence, entry.key)) this.#folds.add(entry);
+      }
+      if (this.#order.isSorted) continue;
+      const hint = 'keep rows that are out of order in a file, and read it with --read-eventlog';
+      throw new UnreadableLog(this.#url, line.number, 'a shared log needs its rows in order', hint);
+    }
+    this.#unfolded = [];
+    return this.#warnings.list('Line', this.#url);
+  }
+}

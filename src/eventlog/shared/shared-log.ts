@@ -1,0 +1,230 @@
+import { randomBytes } from 'node:crypto';
+import { tmpdir } from 'node:os';
+import { setTimeout as pause } from 'node:timers/promises';
+import { causeOf, type Diagnostic, failure } from '../../core/diagnostics.ts';
+import type { ProviderFact } from '../../core/facts.ts';
+import type { HeldLocks, LockingRun, LogRow, LogState, RowBody, RowContext } from '../event-log.ts';
+import { type CheckedLog, FileLog } from '../file/file-log.ts';
+import { spool } from '../file/spool.ts';
+import { type HistoryRow, historyRow, type InspectableLog } from '../history.ts';
+import { HeldLease, type Moment } from '../leases/held-lease.ts';
+import { type Lease, leaseBroken, leaseHeld, leaseRow } from '../leases/lease.ts';
+import { hasOtherRows } from '../problems.ts';
+import { emptyChain } from '../rows/chain.ts';
+import { bytesOf, type LogFile, linesIn } from '../rows/lines.ts';
+import type { ReadOptions } from '../rows/read-log.ts';
+import type { ObjectStore } from '../stores/object-store.ts';
+import { RetryingStore } from '../stores/retrying-store.ts';
+import { writeCheckpointIfDue } from './checkpoints.ts';
+import { SharedPlans } from './plans.ts';
+import { SegmentReader } from './reader.ts';
+import { seenHeadPath } from './seen-head.ts';
+import { BrokenLog } from './segments.ts';
+import { SegmentWriter } from './writer.ts';
+
+export interface SharedLogOptions extends ReadOptions {
+  readonly store: ObjectStore;
+  readonly ttlMs: number;
+  readonly cacheFolder: string;
+  /** For rows that belong to no run, such as the `break` of `unlock`. */
+  readonly context: RowContext;
+  /** The wall clock, in milliseconds. */
+  now(): number;
+  readonly deadline?: AbortSignal;
+  isStoredIn?(urn: string): boolean;
+}
+
+const LOCK_POLL_MS = 500;
+/** Going backwards costs a round trip a segment, so more rows are read by a full pass. */
+const MOST_ROWS_BACKWARDS = 500;
+
+/** A log in a bucket or database. Verbs that need every row read a temporary copy as a file. */
+export class SharedLog extends FileLog<SharedLogOptions> implements InspectableLog {
+  readonly url = this.options.store.url;
+  readonly writable = true;
+  readonly #now = (): Moment => ({ monotonic: performance.now(), wall: this.options.now() });
+  readonly #store = new RetryingStore(this.options.store, this.options.ttlMs / 2, this.options.deadline);
+  readonly #seenPath = seenHeadPath(this.options.cacheFolder, this.options.store);
+  readonly #reader = new SegmentReader(this.#store, this.options, this.#seenPath);
+  readonly #writer = new SegmentWriter(this.#store, this.#reader, this.#now);
+  readonly plans = new SharedPlans(this.#store, this.#reader);
+  #held: HeldLease | null = null;
+  /** The expired leases that this run broke. */
+  #broken: readonly Lease[] = [];
+  #copy: LogFile | null = null;
+
+  isStoredIn(urn: string): boolean {
+    return this.options.isStoredIn?.(urn) ?? false;
+  }
+
+  /** A broken log exists: whoever reads it reports the damage. */
+  async exists(): Promise<boolean> {
+    try {
+      return (await this.head()) !== null;
+    } catch (error) {
+      if (error instanceof BrokenLog) return true;
+      throw error;
+    }
+  }
+
+  /** The log as of the first read, or of this run's last append. */
+  override async read(target: string): Promise<LogState> {
+    const state = (await this.#reader.load()).stateOf(target);
+    const diagnostics = [...state.diagnostics, ...this.#broken.map(leaseBroken)];
+    return { ...state, diagnostics, head: await this.head(), factsOf: (digest) => this.#factsOf(digest, target) };
+  }
+
+  override async head(): Promise<string | null> {
+    const { segment, sequence, links } = (await this.#reader.load()).head;
+    return segment === 0 ? null : `${sequence}:${links[0]}`;
+  }
+
+  /** Covers the segments after the checkpoint. `walk` covers everything. */
+  override async verify(): Promise<void> {
+    await this.#reader.load();
+  }
+
+  override async walk(head: string | null): Promise<CheckedLog> {
+    const problems: Diagnostic[] = [];
+    try {
+      await this.#download((problem) => problems.push(problem));
+    } catch (error) {
+      if (!(error instanceof BrokenLog)) throw error;
+      return { ...emptyChain(null), firstBad: error.firstBad, diagnostics: error.diagnostics };
+    }
+    const checked = await super.walk(head);
+    return { ...checked, diagnostics: [...checked.diagnostics, ...problems] };
+  }
+
+  override async newest(limit: number): Promise<readonly HistoryRow[] | null> {
+    if (limit > MOST_ROWS_BACKWARDS) return null;
+    const replica = await this.#reader.load();
+    let rows: readonly HistoryRow[] = [];
+    for (let number = replica.head.segment; number > 0 && rows.length < limit; number -= 1) {
+      for await (const bytes of this.#reader.segments(number, number)) {
+        const older = linesIn(bytes).flatMap((line) => replica.parse(line));
+        rows = [...older.map((row) => historyRow(0, row)), ...rows];
+      }
+    }
+    return rows.slice(-limit);
+  }
+
+  async withFile<T>(_missing: T, body: (file: LogFile) => Promise<T>): Promise<T> {
+    return body(this.#copy ?? (await this.#download()));
+  }
+
+  async append(context: RowContext, rows: readonly RowBody[]): Promise<readonly LogRow[]> {
+    return (await this.#writer.append(context, () => rows)).rows;
+  }
+
+  /** Adds the rows of `log copy` after those that `withFile` showed. */
+  async extend(chunks: AsyncIterable<Buffer>): Promise<void> {
+    const replica = await this.#reader.load();
+    for await (const bytes of chunks) if (!(await this.#writer.offer(bytes))) throw hasOtherRows(this.url);
+    await writeCheckpointIfDue(this.#store, replica).catch(causeOf);
+  }
+
+  async lock(stacks: readonly string[], timeoutMs: number, run?: LockingRun): Promise<HeldLocks> {
+    if (stacks.length === 0) return { release: async () => undefined };
+    const deadline = performance.now() + timeoutMs;
+    for (;;) {
+      try {
+        return await this.#take(stacks, run?.context ?? this.options.context, run?.digest ?? null);
+      } catch (error) {
+        const leftMs = deadline - performance.now();
+        if (causeOf(error).code !== 'LOCK_HELD' || leftMs <= 0) throw error;
+        await pause(Math.min(leftMs, LOCK_POLL_MS * (0.5 + Math.random())));
+        if (this.options.deadline?.aborted) throw error;
+        if (run?.stop.aborted) throw failure('INTERRUPTED', 'The run was interrupted while it waited for the lease.');
+        await this.#reader.refresh();
+      }
+    }
+  }
+
+  async fence(): Promise<void> {
+    this.#writer.requireLease();
+    await this.#held?.ensureFresh();
+  }
+
+  async leases(): Promise<readonly (Lease & { readonly hasExpired: boolean })[]> {
+    const leases = [...(await this.#reader.load()).leases.values()];
+    return Promise.all(leases.map(async (lease) => ({ ...lease, hasExpired: await this.#reader.hasExpired(lease) })));
+  }
+
+  /** Null if there is no such lease. Refuses a live one without `force`. */
+  async breakLease(id: string, force: boolean): Promise<Lease | null> {
+    const { leases } = await this.#reader.load();
+    const found = leases.get(id);
+    if (found === undefined) return null;
+    await this.#writer.append({ ...this.options.context, target: found.target }, async () => {
+      const lease = leases.get(id);
+      if (lease === undefined) return [];
+      if (!force) await this.#requireExpired(lease);
+      return [leaseRow('break', id)];
+    });
+    return found;
+  }
+
+  async close(): Promise<void> {
+    this.#held?.stop();
+    await Promise.all([this.#reader.rememberHead(), this.#copy?.handle.close(), this.options.store.close()]);
+  }
+
+  async #take(stacks: readonly string[], context: RowContext, digest: string | null): Promise<HeldLocks> {
+    const { ttlMs } = this.options;
+    const replica = await this.#reader.load();
+    const id = randomBytes(6).toString('hex');
+    const overlapping = () => [...replica.leases.values()].filter((it) => it.stacks.some((s) => stacks.includes(s)));
+    // The holder may have finished while a person was reading the plan.
+    if (overlapping().length > 0) await this.#reader.refresh();
+    let expired: readonly Lease[] = [];
+    const { sentAt: takenAt } = await this.#writer.append(context, async () => {
+      expired = overlapping();
+      for (const lease of expired) await this.#requireExpired(lease);
+      const breaks = expired.map((lease) => leaseRow('break', lease.id));
+      return [...breaks, { ...leaseRow('take', id), stacks, ttl_ms: ttlMs, digest }];
+    });
+    const renew = async () => (await this.#writer.append(context, () => [leaseRow('renew', id)])).sentAt;
+    this.#broken = expired;
+    this.#writer.leaseId = id;
+    this.#held = new HeldLease({ ttlMs, takenAt, renew, now: this.#now });
+    return { release: () => this.#release(id, context) };
+  }
+
+  /** A failure loses nothing: the lease expires, and a later run writes the checkpoint. */
+  async #release(id: string, context: RowContext): Promise<void> {
+    this.#held?.stop();
+    await this.append(context, [leaseRow('release', id)])
+      .then(() => writeCheckpointIfDue(this.#store, this.#reader.replica))
+      .catch(causeOf);
+    this.#held = null;
+    this.#writer.leaseId = null;
+  }
+
+  async #requireExpired(lease: Lease): Promise<void> {
+    if (!(await this.#reader.hasExpired(lease))) throw leaseHeld(lease);
+  }
+
+  async #factsOf(digest: string, target: string): Promise<readonly ProviderFact[]> {
+    if (!/^[0-9a-f]{64}$/.test(digest)) return [];
+    const { replica } = this.#reader;
+    // Segments in memory cost nothing, and may hold an apply that was copied here without its plan.
+    const [oldestKept = Number.POSITIVE_INFINITY] = replica.kept.keys();
+    const facts: ProviderFact[] = [];
+    for await (const bytes of this.#reader.segments(Math.min(oldestKept, ...(await this.plans.startsOf(digest))))) {
+      const lines = linesIn(bytes).filter((line) => bytesOf(line).includes(digest));
+      for (const { entry } of lines.flatMap((line) => replica.parse(line))) {
+        const { item } = entry;
+        if (item.kind === 'fact' && item.fact.digest === digest && entry.target === target) facts.push(item.fact);
+      }
+    }
+    return facts;
+  }
+
+  async #download(report?: (problem: Diagnostic) => void): Promise<LogFile> {
+    const copy = await spool(this.#reader.audit(report), tmpdir(), this.url);
+    await this.#copy?.handle.close();
+    this.#copy = copy;
+    return copy;
+  }
+}

@@ -1,0 +1,79 @@
+import { isJsonObject, listOf, objectOf } from '../../core/value.ts';
+import type { HttpClient } from '../../http/client.ts';
+import { tryParse } from '../rows/lossless.ts';
+import { ageIn, askBucket, type BucketAnswer, noBucket } from './bucket.ts';
+import type { BucketLocation } from './location.ts';
+import { accessDenied, type ObjectStore, TryAgain, unavailable } from './object-store.ts';
+
+/** Gives an access token; a new one if `refused` is given. Throws TryAgain or DiagnosticError. */
+export type TokenSupply = (refused?: string) => Promise<string>;
+
+/** A stand-in gets no token. */
+export type StorageAccess = { readonly standIn: string } | { readonly token: TokenSupply };
+
+const PERMISSIONS = 'readers need storage.objects.get and storage.objects.list, writers also storage.objects.create';
+
+export function cloudStorage(location: BucketLocation, http: HttpClient, access: StorageAccess): ObjectStore {
+  const { url, bucket, prefix } = location;
+  const endpoint = 'standIn' in access ? access.standIn : 'https://storage.googleapis.com';
+  const objects = `storage/v1/b/${bucket}/o`;
+  const escaped = (name: string) => encodeURIComponent(prefix + name);
+
+  async function ask(path: string, signal: AbortSignal, body: Buffer | null = null): Promise<BucketAnswer> {
+    const send = (token?: string) =>
+      askBucket(http, location, {
+        url: new URL(`${endpoint}/${path}`),
+        method: body === null ? 'GET' : 'POST',
+        headers: {
+          ...(token && { authorization: `Bearer ${token}` }),
+          ...(body && { 'content-type': 'application/octet-stream' }),
+        },
+        body,
+        signal,
+      });
+    if ('standIn' in access) return send();
+    const token = await access.token();
+    const answer = await send(token);
+    return answer.status === 401 ? send(await access.token(token)) : answer;
+  }
+
+  function bodyOf({ status, body }: BucketAnswer, action: string): Buffer {
+    if (status === 200 || status === 201) return body;
+    if (status === 404) throw noBucket(location);
+    const why = `HTTP ${status} when ${action}`;
+    throw status === 401 || status === 403 ? accessDenied(url, why, PERMISSIONS) : unavailable(url, why);
+  }
+
+  return {
+    url,
+    endpoint,
+    mayIgnoreConditions: false,
+    async create(name, bytes, signal) {
+      const path = `upload/${objects}?uploadType=media&ifGenerationMatch=0&name=${escaped(name)}`;
+      const answer = await ask(path, signal, bytes);
+      if (answer.status === 412) return false;
+      bodyOf(answer, `creating ${name}`);
+      return true;
+    },
+    async get(name, signal) {
+      const answer = await ask(`${objects}/${escaped(name)}?alt=media`, signal);
+      return answer.status === 404 ? null : bodyOf(answer, `reading ${name}`);
+    },
+    async list(request, signal) {
+      const query = [`prefix=${escaped(request.prefix)}`, `maxResults=${request.limit}`];
+      if (request.after !== null) query.push(`startOffset=${escaped(request.after)}`);
+      if (request.token !== null) query.push(`pageToken=${encodeURIComponent(request.token)}`);
+      const answer = await ask(`${objects}?${query.join('&')}`, signal);
+      const page: unknown = tryParse(bodyOf(answer, `listing ${request.prefix}`).toString());
+      if (!isJsonObject(page)) throw new TryAgain('a listing is not JSON');
+      const items = listOf(page['items'])
+        .map(objectOf)
+        .map(({ name, timeCreated, updated }) => ({
+          name: String(name).slice(prefix.length),
+          ageMs: ageIn(answer, String(timeCreated ?? updated)),
+        }));
+      return { items, next: page['nextPageToken'] ? String(page['nextPageToken']) : null };
+    },
+    close: () => http.close(),
+  };
+}
