@@ -14,6 +14,7 @@ const RELEASED = 'test/released/**/*.test.ts';
 export default defineConfig({
   test: {
     setupFiles: ['test/support/each-file.ts'],
+    env: { AWS_EC2_METADATA_DISABLED: 'true', METADATA_SERVER_DETECTION: 'none' },
     sequence: { shuffle: true },
     testTimeout: 60_000,
     hookTimeout: 60_000,

@@ -15,6 +15,12 @@ const { values } = parseArgs({ options: { out: { type: 'string' } } });
 const dist = values.out === undefined ? join(root, 'dist') : resolve(values.out);
 const { version } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'));
 
+const CONSTANTS = {
+  INFRA_VERSION: JSON.stringify(version),
+  // AWS's warning is about its later versions, and the bundled one is pinned.
+  'process.env.AWS_SDK_JS_NODE_VERSION_SUPPORT_WARNING_DISABLED': '"true"',
+};
+
 /** Defers loading slow, rarely used Node modules until one of their functions is called. */
 const lazily = (modules) => ({
   name: 'lazily',
@@ -127,7 +133,7 @@ async function write(input, output, plugins) {
     platform: 'node',
     preserveEntrySignatures: 'allow-extension',
     plugins: [...plugins, viteImportGlobPlugin({ root })],
-    transform: { target: 'node20', define: { INFRA_VERSION: JSON.stringify(version) } },
+    transform: { target: 'node20', define: CONSTANTS },
   });
   const { output: files } = await build.write({
     plugins: [asciiOnly],

@@ -12,6 +12,7 @@ import { fold } from './support/fold.mjs';
 import { genericStep } from './support/generic-step.mjs';
 import { livePlan } from './support/live-plan.mjs';
 import { plans } from './support/plans.mjs';
+import { sharedLog } from './support/shared-log.mjs';
 import { startUp } from './support/start-up.mjs';
 
 const SUITES = {
@@ -22,6 +23,7 @@ const SUITES = {
   bindings,
   apply,
   fold,
+  'shared-log': sharedLog,
 };
 
 const here = fileURLToPath(new URL('.', import.meta.url));

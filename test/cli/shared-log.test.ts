@@ -4,7 +4,8 @@ import { expect, test, vi } from 'vitest';
 import type { FaultAction } from '../../src/emulator/google/options.ts';
 import { openJsonlLog } from '../../src/eventlog/file/jsonl-file.ts';
 import { ACTOR, context, factRow } from '../eventlog/support/facts.ts';
-import { BUCKET, machine, PROJECT, startCloud, topic, topicWrites, type Variables } from '../support/team.ts';
+import { machine, startCloud, topicWrites, type Variables } from '../support/team.ts';
+import { BUCKET, PROJECT, topic } from '../support/team-project.ts';
 
 const LOG = `gs://${BUCKET}/team`;
 const LOCAL = '.infra/eventlog.jsonl';

@@ -4,23 +4,10 @@ import { type GoogleEmulator, startGoogleEmulator } from '../../src/emulator/goo
 import { infraInside } from './cli-host.ts';
 import { startInfra } from './cli-process.ts';
 import { closeAfterwards } from './opened.ts';
+import { createBucket, playbookOf, SEED } from './team-project.ts';
 import { temporaryFolder } from './temporary-folder.ts';
 
 export type Variables = Readonly<Record<string, string>>;
-
-export const PROJECT = 'acme-team';
-export const BUCKET = 'acme-log';
-const ORGANIZATION = '123456789012';
-export const SEED = {
-  organizations: [{ id: ORGANIZATION, displayName: 'example.com' }],
-  projects: [{ projectId: PROJECT, parent: `organizations/${ORGANIZATION}` }],
-};
-
-export async function createBucket(origin: string): Promise<void> {
-  const request = { method: 'POST', headers: { authorization: 'Bearer test' }, body: JSON.stringify({ name: BUCKET }) };
-  const answer = await fetch(`${origin}/storage/v1/b?project=${PROJECT}`, request);
-  if (!answer.ok) throw new Error(await answer.text());
-}
 
 /** An emulator with a project and an empty bucket. */
 export async function startCloud(): Promise<GoogleEmulator> {
@@ -30,21 +17,11 @@ export async function startCloud(): Promise<GoogleEmulator> {
   return cloud;
 }
 
-export function topic(name: string) {
-  const input = { name: `projects/${PROJECT}/topics/${name}` };
-  return { step: name, tool: { kind: 'provider', action: 'google.pubsub.topics.ensure', input } };
-}
-
-export function playbookOf(endpoint: string, stack: string, workflow: readonly object[]): string {
-  const defaults = { stack, endpoint, reconcile: 'enforce', auth: { type: 'bearer', token_env: 'INFRA_TOKEN' } };
-  return JSON.stringify({ apiVersion: 'infra/v1', kind: 'Playbook', metadata: { name: stack }, defaults, workflow });
-}
-
 /** A fresh machine: its own checkout with p.yaml, home and cache. */
 export function machine(cloud: GoogleEmulator, variables: Variables, steps: readonly object[] = [], stack = 'prod') {
   const cwd = temporaryFolder();
   writeFileSync(join(cwd, 'p.yaml'), playbookOf(cloud.url, stack, steps));
-  const options = { cwd, env: { INFRA_TOKEN: 'test-token', INFRA_ALLOW_ENDPOINT: cloud.url, ...variables } };
+  const options = { cwd, env: { INFRA_TEAM_TOKEN: 'test-token', INFRA_ALLOW_ENDPOINT: cloud.url, ...variables } };
   const run = async (...argv: string[]) => {
     const { code, stdout, stderr } = await infraInside([...argv, '--format', 'json'], options);
     return { code, json: JSON.parse(stdout || '{}'), text: stdout + stderr };

@@ -1,8 +1,8 @@
 import { failure } from '../../core/diagnostics.ts';
 import { copyLog } from '../../eventlog/copy.ts';
 import { Environment } from '../../playbook/environment.ts';
-import { renderDiagnostics } from '../../views/human/diagnostics.ts';
 import { envelope } from '../../views/json/diagnostic.ts';
+import { view } from '../../views/model/view.ts';
 import { count, escapeText } from '../../views/text.ts';
 import { EXIT, type ExitCode } from '../exit-codes.ts';
 import type { Call } from '../run/call.ts';
@@ -33,7 +33,7 @@ export async function copyRows(call: Call): Promise<ExitCode> {
   await output.result(
     { diagnostics },
     {
-      human: (style) => `${text}\n${renderDiagnostics(diagnostics, style)}`,
+      view: () => view({ title: text, diagnostics }),
       json: () => envelope('log copy', summary, diagnostics),
     },
   );

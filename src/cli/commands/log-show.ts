@@ -116,8 +116,13 @@ function shownItem(item: HistoryRow['entry']['item'], json: ExactJson): HistoryE
       return { kind: 'outcome', intentSequence: intent_sequence, status, code, operationName: operation_name };
     }
     case 'nothing':
-      return { kind: 'other', type: textMember(json, 'type') ?? textMember(json, 'event_type') ?? 'row' };
+      return { kind: 'other', type: typeOf(json) };
   }
+}
+
+function typeOf(json: ExactJson): string {
+  const type = textMember(json, 'type') ?? textMember(json, 'event_type') ?? 'row';
+  return type === 'log.lease' ? `${type} ${textMember(json, 'action')} ${textMember(json, 'id')}` : type;
 }
 
 function textMember(json: unknown, key: string): string | null {

@@ -11,7 +11,11 @@ interface AwsKeys {
 }
 
 /** The keys of the environment, else AWS's chain of profiles and roles, which renews them itself. */
-export async function awsCredentials(env: Environment, http: HttpClient): Promise<() => Promise<AwsKeys>> {
+export async function awsCredentials(
+  env: Environment,
+  region: string,
+  http: HttpClient,
+): Promise<() => Promise<AwsKeys>> {
   const {
     AWS_ACCESS_KEY_ID: accessKeyId,
     AWS_SECRET_ACCESS_KEY: secretAccessKey,
@@ -21,7 +25,7 @@ export async function awsCredentials(env: Environment, http: HttpClient): Promis
     return async () => ({ accessKeyId, secretAccessKey, ...(sessionToken && { sessionToken }) });
   const { defaultProvider } = await import('@aws-sdk/credential-provider-node');
   const requestHandler = { handle: (request: SignInRequest) => signIn(http, request) };
-  const provider = defaultProvider({ clientConfig: { requestHandler } });
+  const provider = defaultProvider({ clientConfig: { requestHandler }, parentClientConfig: { region } });
   const keys = () =>
     provider().catch(() => {
       // The library's message may quote a credential process's output.

@@ -12,7 +12,7 @@ export async function openS3(location: BucketLocation, http: HttpClient, env: En
   const region = env['AWS_REGION'] || env['AWS_DEFAULT_REGION'] || 'us-east-1';
   if (!/^[\w-]+$/.test(region)) throw failure('USAGE', 'AWS_REGION must be a name such as eu-central-1.');
   const endpoint = bucketUrl(location, region, env);
-  const keys = await awsCredentials(env, http);
+  const keys = await awsCredentials(env, region, http);
   const pathOf = (name: string) => `/${escaped(prefix + name).replaceAll('%2F', '/')}`;
 
   async function ask(path: string, signal: AbortSignal, body: Buffer | null = null): Promise<BucketAnswer> {

@@ -624,6 +624,7 @@ describe('a metadata server', () => {
     const { gcpMetadata } = await import('google-auth-library');
     const before = process.env['GCE_METADATA_HOST'];
     process.env['GCE_METADATA_HOST'] = new URL(server.origin).host;
+    delete process.env['METADATA_SERVER_DETECTION'];
     gcpMetadata.resetIsAvailableCache();
     try {
       expect(await tokenOf(await resolve({ environment: { METADATA_SERVER_DETECTION: undefined } }))).toBe('machine');
@@ -631,6 +632,7 @@ describe('a metadata server', () => {
     } finally {
       if (before === undefined) delete process.env['GCE_METADATA_HOST'];
       else process.env['GCE_METADATA_HOST'] = before;
+      process.env['METADATA_SERVER_DETECTION'] = 'none';
       gcpMetadata.resetIsAvailableCache();
     }
   });
@@ -638,6 +640,7 @@ describe('a metadata server', () => {
   it('that is not there is noticed within seconds', async () => {
     const before = process.env['GCE_METADATA_HOST'];
     process.env['GCE_METADATA_HOST'] = '127.0.0.1:1';
+    delete process.env['METADATA_SERVER_DETECTION'];
     const { gcpMetadata } = await import('google-auth-library');
     gcpMetadata.resetIsAvailableCache();
     const started = performance.now();
@@ -649,6 +652,7 @@ describe('a metadata server', () => {
     } finally {
       if (before === undefined) delete process.env['GCE_METADATA_HOST'];
       else process.env['GCE_METADATA_HOST'] = before;
+      process.env['METADATA_SERVER_DETECTION'] = 'none';
       gcpMetadata.resetIsAvailableCache();
     }
   });

@@ -1,0 +1,136 @@
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { join } from 'node:path';
+import { createInterface } from 'node:readline';
+import { fileURLToPath } from 'node:url';
+import { build } from 'rolldown';
+import { beforeAll, describe, expect, onTestFinished, test, vi } from 'vitest';
+import { openSharedLog } from '../../src/cli/wiring/shared-log.ts';
+import { storeLocation } from '../../src/eventlog/stores/location.ts';
+import { fakeHost } from '../support/cli-host.ts';
+import { ensureBuilt, environment } from '../support/cli-process.ts';
+import { machine, startCloud, topicWrites, type Variables } from '../support/team.ts';
+import { topic } from '../support/team-project.ts';
+import { temporaryFolder } from '../support/temporary-folder.ts';
+import { PATIENT, type StoreServer, startCloudStorage, startMinio, startPostgres } from './support/servers.ts';
+
+const EIGHT = [...'abcdefgh'];
+const CHAIN = [topic('one'), { ...topic('two'), depends_on: ['one'] }];
+const THROTTLED = { kind: 'respond', status: 429, headers: { 'retry-after': '2' } } as const;
+const appender = join(temporaryFolder(), 'appender.mjs');
+
+beforeAll(async () => {
+  const input = fileURLToPath(new URL('support/appender.ts', import.meta.url));
+  await build({ input, platform: 'node', logLevel: 'silent', output: { file: appender, codeSplitting: false } });
+  await ensureBuilt();
+});
+
+function startAppender(log: Variables, name: string, batches: number, size: number) {
+  const cwd = temporaryFolder();
+  const words = [appender, name, String(batches), String(size)];
+  const child = spawn(process.execPath, words, {
+    cwd,
+    env: environment(cwd, log),
+    stdio: ['ignore', 'pipe', 'inherit'],
+  });
+  onTestFinished(() => void child.kill('SIGKILL'));
+  const confirmed: string[] = [];
+  createInterface({ input: child.stdout }).on('line', (line) => confirmed.push(line));
+  return { child, confirmed, ended: once(child, 'close').then(([code]) => code) };
+}
+
+/** Expects one chain without gaps or repeats that has every confirmed row. Returns the number of rows. */
+async function expectWholeChain(env: Variables, writers: readonly { confirmed: string[] }[]): Promise<number> {
+  const location = storeLocation(env['INFRA_EVENTLOG'] ?? '') ?? expect.unreachable();
+  const caller = { host: fakeHost({ env }), flags: { actor: null, impersonate: null } };
+  const log = await openSharedLog(caller, location, { cacheFolder: temporaryFolder() });
+  onTestFinished(() => log.close());
+  const missing = new Set(writers.flatMap(({ confirmed }) => confirmed));
+  const urns = new Set<string>();
+  // Reading the history verifies every hash.
+  await log.history(({ entry: { item, sequence, key } }) => {
+    if (item.kind === 'fact') urns.add(item.fact.urn);
+    if (sequence !== urns.size) throw new Error(`row ${sequence} follows a gap, or repeats a fact`);
+    missing.delete(`${sequence}:${key}`);
+  });
+  expect([...missing]).toEqual([]);
+  return urns.size;
+}
+
+describe.each([
+  ['PostgreSQL', startPostgres],
+  ['MinIO', startMinio],
+  ["the emulator's Cloud Storage", startCloudStorage],
+])('%s', (_name, start) => {
+  let server: StoreServer;
+  beforeAll(async () => {
+    server = await start();
+  });
+
+  test('of eight applies of one stack exactly one runs', async () => {
+    const [cloud, log] = [await startCloud(), await server.newLog('same')];
+    const digest = await machine(cloud, log, CHAIN).plan('--share');
+    // The winner can't finish until the others have.
+    cloud.addFault({ method: 'PUT', action: { kind: 'respond', status: 429 } });
+    const refusals: string[] = [];
+    const codes = EIGHT.map(async () => {
+      const { code, stdout } = await machine(cloud, log).start('apply', '--confirm', digest).ended;
+      if (code !== 0 && refusals.push(JSON.parse(stdout).diagnostics[0]?.code) === 7) cloud.clearFaults();
+      return code;
+    });
+    expect((await Promise.all(codes)).sort()).toEqual([0, 5, 5, 5, 5, 5, 5, 5]);
+    expect(new Set(refusals)).toEqual(new Set(['LOCK_HELD']));
+    expect(cloud.requests.filter(({ method, status }) => method === 'PUT' && status !== 429)).toHaveLength(2);
+  });
+
+  test('of eight stacks all run', async () => {
+    const [cloud, log] = [await startCloud(), await server.newLog('eight')];
+    const codes = EIGHT.map(async (stack) => {
+      const own = machine(cloud, log, [topic(`topic_${stack}`)], stack);
+      return (await own.start('apply', '--confirm', await own.plan()).ended).code;
+    });
+    expect(await Promise.all(codes)).toEqual(EIGHT.map(() => 0));
+    expect((await machine(cloud, log).run('log', 'owned')).json.owned).toHaveLength(8);
+  });
+
+  test('killing a writer or the server loses no confirmed fact', async () => {
+    const log = { ...(await server.newLog('killed')), INFRA_LEASE_TTL: '4m' };
+    const writers = [...'abc'].map((name) => startAppender(log, name, Number.POSITIVE_INFINITY, 5));
+    const count = () => writers.flatMap(({ confirmed }) => confirmed).length;
+    const progress = (from = count()) => vi.waitFor(() => expect(count()).toBeGreaterThan(from + 20), PATIENT);
+    await progress();
+    await server.crashAndRestart();
+    for (const { child, ended } of writers) {
+      await progress();
+      child.kill('SIGKILL');
+      expect(await ended).toBeNull();
+    }
+    await expectWholeChain(log, writers);
+  });
+
+  test('a holder paused past its lease starts no further write, and a fresh machine resumes', async () => {
+    const [cloud, log] = [await startCloud(), await server.newLog('paused')];
+    const holder = machine(cloud, { ...log, INFRA_LEASE_TTL: '3s' }, CHAIN);
+    const digest = await holder.plan();
+    cloud.addFault({ method: 'PUT', path: 'two', action: THROTTLED });
+    const { child, ended } = holder.start('apply', '--confirm', digest);
+    onTestFinished(() => void child.kill('SIGKILL'));
+    await vi.waitFor(() => expect(topicWrites(cloud)).toContain('two'), PATIENT);
+    child.kill('SIGSTOP');
+    cloud.clearFaults();
+    const resumed = await machine(cloud, log).run('apply', '--confirm', digest, '--lock-timeout', '2m');
+    expect(resumed).toMatchObject({ code: 0, text: expect.stringContaining('LEASE_EXPIRED') });
+    cloud.resetRequests();
+    child.kill('SIGCONT');
+    expect((await ended).stdout).toContain('LEASE_LOST');
+    expect(topicWrites(cloud)).toEqual([]);
+    expect((await machine(cloud, log).run('log', 'verify')).json).toMatchObject({ ok: true, head: resumed.json.head });
+  });
+
+  test('8 processes append 10,000 rows each without gap, fork or loss', async () => {
+    const log = await server.newLog('bulk');
+    const writers = EIGHT.map((name) => startAppender(log, name, 100, 100));
+    expect(await Promise.all(writers.map(({ ended }) => ended))).toEqual(EIGHT.map(() => 0));
+    expect(await expectWholeChain(log, writers)).toBe(80_000);
+  });
+});
