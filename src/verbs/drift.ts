@@ -76,14 +76,16 @@ export async function findDrift(request: DriftRequest): Promise<DriftReport> {
 
   const resolved = new Map<string, Resolved>();
   const remarks = new Map<string, readonly Diagnostic[]>();
+  const sources = new Map(ensured.map(({ item }) => [item.step.address, item.step.source]));
   const checks = select(request, ownership, merge(ownership, owned, declared)).map(async (subject) => {
     const seen = await subject.observe();
     const id = seen.kind === 'present' ? seen.id : null;
     remarks.set(subject.urn, [...remarksOn(subject, seen), ...uncomparedSecrets(subject.urn, subject.desired, seen)]);
-    if (subject.isOwned) return [compare(request, subject, seen)];
+    const compared = () => [{ ...compare(request, subject, seen), source: sources.get(subject.step ?? '') }];
+    if (subject.isOwned) return compared();
     if (subject.step !== null && !('why' in seen)) resolved.set(subject.step, { urn: subject.urn, id });
     // A resource that turns out to be owned under another URN is reported under that one.
-    return ownership.withId(id).some(isOfStack) ? [] : [compare(request, subject, seen)];
+    return ownership.withId(id).some(isOfStack) ? [] : compared();
   });
   const resources = (await Promise.all(checks)).flat();
   const undeclared = await findUndeclared(request, ownership, { playbooks, resolved, options });

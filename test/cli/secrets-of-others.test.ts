@@ -43,7 +43,7 @@ function folderWithLog(): string {
   return cwd;
 }
 
-describe.each(['human', 'json', 'ndjson', 'markdown'])('in %s', (format) => {
+describe.each(['human', 'json', 'ndjson', 'markdown', 'github', 'sarif', 'junit'])('in %s', (format) => {
   it.each([
     ['log show', ['log', 'show', '--eventlog', 'log']],
     ['log show, of its end', ['log', 'show', '--eventlog', 'log', '--limit', '3']],

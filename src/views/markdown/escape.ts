@@ -3,7 +3,7 @@ import { escapeText } from '../text.ts';
 /** Characters with a meaning in GitHub's Markdown. */
 const MARKUP = /[\\`*_[\]<>#|~&$]/g;
 /** GitHub notifies the user of an `@name`. An email address is not a mention. */
-const MENTION = /(?<![A-Za-z0-9_])@(?=[A-Za-z0-9_-])/g;
+const MENTION = /(?<![A-Za-z0-9])@(?=[A-Za-z0-9_-])/g;
 const AUTOLINK = /\b(https?|ftp|mailto|www)(?=[:.])/gi;
 /** Issues and merge requests. A forge looks for them after it has decoded the entities. */
 const REFERENCE = /(?:&#35;|!|\bGH-)(?=\d)/gi;

@@ -35,7 +35,10 @@ export function joinWithinLimit(parts: readonly Part[]): string {
   const whole = parts.map((part) => textOf(part, part.lines)).join('');
   if (sizeOf(whole) <= LIMIT) return `${whole.trimEnd()}\n`;
   const fitted = parts.map((part): Fitted => ({ part, forms: [part.lines, ...part.shorter()], text: '', missing: 0 }));
-  const byPriority = fitted.toSorted((a, b) => a.part.priority - b.part.priority);
+  // Short parts first, so that a thousand deletions don't push out one public grant.
+  const byPriority = fitted.toSorted(
+    ({ part: a }, { part: b }) => a.priority - b.priority || a.lines.length - b.lines.length,
+  );
   let room = LIMIT - NOTICE_ROOM;
   for (const item of byPriority) {
     const shortest = item.forms.at(-1) ?? [];

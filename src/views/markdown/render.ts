@@ -89,9 +89,16 @@ function dangerParts(dangers: readonly Danger[]): readonly Part[] {
         preformatted(parts.every((part) => text.includes(part)) ? text : parts.join(' ')),
       ),
       tree(members.map(({ parts }) => parts.map(clipped))).map(preformatted),
+      tree(members.map(({ parts }) => withShortPath(parts.map(clipped)))).map(preformatted),
     ],
     frame: (lines) => `#### ⚠️ ${title} (${members.length})\n\n<pre>\n${joined(lines)}\n</pre>`,
   }));
+}
+
+/** The last part names the resource. Of a long path it keeps the collection and the id. */
+function withShortPath(parts: readonly string[]): readonly string[] {
+  const resource = (parts.at(-1) ?? '').replace(/(?:[^\s"/]*\/){2,}(?=[^\s/]+\/[^\s/]+)/, '…/');
+  return [...parts.slice(0, -1), resource];
 }
 
 /** Names a part that rows share once, with the rest of those rows indented below it. */
@@ -151,7 +158,7 @@ function withFewDetails<Shown extends Section>(section: Shown): Shown {
 }
 
 function tableBody(section: EntrySection): Body {
-  const { columns = ['Resource', 'Details'] } = section;
+  const { columns = ['Name', 'Details'] } = section;
   const row = (cells: readonly string[]) => `| ${cells.join(' | ')} |`;
   const cellsOf = ({ text, details, remarks }: Entry) =>
     section.layout === 'table'

@@ -43,10 +43,10 @@ const OPENINGS: readonly (readonly [ending: string, values: readonly Json[]])[] 
   ['.rules.cidrs', ANY_ADDRESS],
   ['.invokerIamDisabled', [true]],
   ['.ipConfiguration.ipv4Enabled', [true]],
-  ['.nat', [true]],
   ['.predefinedAcl', ['publicRead', 'publicReadWrite', 'authenticatedRead']],
   ['.predefinedDefaultObjectAcl', ['publicRead', 'authenticatedRead']],
 ];
+const EXTERNAL_ADDRESSES = ['.networkInterfaces.accessConfigs', '.nat', '.address_id'];
 /** A rule that is open already lets more in when these change. */
 const PORT_FIELDS = ['allowed', 'layer4Configs', 'protocol', 'port', 'from_port', 'to_port'];
 
@@ -64,8 +64,8 @@ function prevention(fields: JsonObject): Json | undefined {
 
 function openings(value: Json, path: string, holder: JsonObject): readonly string[] {
   if (Array.isArray(value)) return value.flatMap((item: Json) => openings(item, path, holder));
+  if (value && EXTERNAL_ADDRESSES.some((ending) => path.endsWith(ending))) return ['it has an external address'];
   if (isJsonObject(value)) {
-    if (path.endsWith('.networkInterfaces.accessConfigs')) return ['it has an external address'];
     if (letsNothingIn(value)) return [];
     return Object.entries(value).flatMap(([field, item]) => openings(item, `${path}.${field}`, value));
   }

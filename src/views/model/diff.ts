@@ -1,9 +1,10 @@
 import { diffArrays } from 'diff';
 import type { FieldDiff, Leaf } from '../../core/comparison.ts';
 import type { Spelling } from '../../core/facts.ts';
+import { SOURCES } from '../../core/secret-sources.ts';
 import { isJsonObject, type Json, type JsonObject, jsonEquals, memberOf } from '../../core/value.ts';
 import { count, escapeText } from '../text.ts';
-import { fieldName, valueText } from './values.ts';
+import { fieldName, sourcesByPlace, valueText } from './values.ts';
 
 /** `change`: `live → declared`. `drift`: `last applied → live`. `compare`: `declared x, live y`. */
 export type DiffStyle = 'change' | 'drift' | 'compare';
@@ -18,7 +19,8 @@ export type Difference = FieldDiff & Pick<Leaf, 'path'> & Partial<Pick<Leaf, 'ch
 
 /** The provider's leaves for each field of the diff, else the field itself or the keys of its map. */
 export function differencesOf({ diff, leaves = [] }: Differing): readonly Difference[] {
-  return Object.entries(diff).flatMap(([field, sides]) => {
+  return Object.entries(diff).flatMap<Difference>(([field, sides]) => {
+    if (field === SOURCES) return { path: field, ...sides };
     const own = leaves.filter((leaf) => leaf.field === field);
     return own.length > 0 ? own : splitMap(field, sides);
   });
@@ -29,10 +31,22 @@ export function diffTexts(differing: Differing, style: DiffStyle): readonly stri
   return differencesOf(differing).flatMap(({ path, desired, actual, changeable }) => {
     const doubt = style === 'change' && changeable === 'unknown' ? '  (Google may refuse this change)' : '';
     const [from, to] = style === 'change' ? [actual, desired] : [desired, actual];
+    if (path === SOURCES) return changedSources(from, to);
     const lines = style === 'compare' ? [] : changedLines(from, to);
     if (lines.length > 0) return [`${fieldName(path)}:${doubt}`, ...lines];
     return [`${fieldName(path)}: ${sidesText(from, to, style)}${doubt}`];
   });
+}
+
+function changedSources(from: Json, to: Json): readonly string[] {
+  const [before, after] = [sourcesByPlace(from), sourcesByPlace(to)];
+  const places = [...new Set([...before.keys(), ...after.keys()])];
+  const changed = places.filter((place) => before.get(place) !== after.get(place));
+  if (changed.length === 0) return [`the expression of a secret changed: ${places.join(' or ')}`];
+  return changed.map(
+    (place) =>
+      `the source of the secret in ${place}: ${before.get(place) ?? '(not set)'} → ${after.get(place) ?? '(removed)'}`,
+  );
 }
 
 export function spellingTexts(spellings: readonly Spelling[] = []): readonly string[] {

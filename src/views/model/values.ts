@@ -38,15 +38,17 @@ export function isModifier(path: string): boolean {
 
 /** A field's path in the playbook's words. */
 export function fieldName(path: string): string {
-  if (!isModifier(path)) return escapeText(path);
-  const [, place] = /^@sources\[(.*)\]/.exec(path) ?? [];
-  if (place !== undefined) return escapeText(`the source of the secret in ${place}`);
-  return path === SOURCES ? 'the sources of its secrets' : escapeText(`the step's ${path.slice(1)}`);
+  return escapeText(isModifier(path) ? `the step's ${path.slice(1)}` : path);
+}
+
+/** The results that each secret is made from, by the secret's place in the input. */
+export function sourcesByPlace(sources: Json): ReadonlyMap<string, string> {
+  const listed = Array.isArray(sources) ? sources.map(objectOf) : [];
+  return new Map(
+    listed.map(({ name, from = [] }) => [escapeText(String(name)), [from].flat().map(valueText).join(', ')]),
+  );
 }
 
 function sourceTexts(sources: Json): readonly string[] {
-  return [sources].flat().map((source) => {
-    const { name, from = [] } = objectOf(source);
-    return `the secret in ${escapeText(String(name))} comes from ${[from].flat().map(valueText).join(', ')}`;
-  });
+  return [...sourcesByPlace(sources)].map(([place, from]) => `the secret in ${place} comes from ${from}`);
 }

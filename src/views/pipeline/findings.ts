@@ -78,6 +78,14 @@ export function entryTexts(item: Entry, section: Section): readonly string[] {
   return [entryHead(item), ...details, ...item.remarks];
 }
 
+/** The entries that are no findings, such as an inventory's resources. */
+export function listingsOf({ sections }: View): readonly Pick<Finding, 'title' | 'lines'>[] {
+  return sections.flatMap((section) => {
+    const lines = section.entries.flatMap((item) => (item.status === 'ok' ? entryTexts(item, section) : []));
+    return lines.length === 0 ? [] : { title: section.title, lines };
+  });
+}
+
 /** Everything of a view that is no finding and no entry. */
 export function summaryTexts({ title, sections, summary, closing }: View): readonly string[] {
   return [title, summary, ...sections.map(({ note }) => note), ...closing.map(lineText)].flatMap((text) => text || []);

@@ -1,6 +1,6 @@
 import type { View } from '../model/view.ts';
 import { escapeText } from '../text.ts';
-import { entryTexts, type Finding, findingsOf, type RunContext, summaryTexts } from './findings.ts';
+import { type Finding, findingsOf, listingsOf, type RunContext, summaryTexts } from './findings.ts';
 
 const COMMANDS = { error: 'error', warning: 'warning', note: 'notice' } as const;
 
@@ -11,15 +11,11 @@ export function renderGithub(view: View, context: RunContext): string {
   const findings = findingsOf(view);
   const notice = (title: string, lines: readonly string[]): readonly Annotation[] =>
     lines.length === 0 ? [] : [{ severity: 'note', title, lines, source: null }];
-  const listings = view.sections.flatMap((section) => {
-    const lines = section.entries.flatMap((item) => (item.status === 'ok' ? entryTexts(item, section) : []));
-    return notice(section.title, lines);
-  });
   const annotations = [
     ...findings.filter(({ severity }) => severity !== 'note'),
     ...notice(`infra ${context.command}`, summaryTexts(view)),
     ...findings.filter(({ severity }) => severity === 'note'),
-    ...listings,
+    ...listingsOf(view).flatMap(({ title, lines }) => notice(title, lines)),
   ];
   return annotations.map((item) => commandLine(item, context)).join('');
 }

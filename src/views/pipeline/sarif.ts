@@ -2,7 +2,7 @@ import { digestOf } from '../../core/value.ts';
 import { renderJson } from '../json/render.ts';
 import type { View } from '../model/view.ts';
 import { escapeText } from '../text.ts';
-import { type Finding, findingsOf, type RunContext, summaryTexts } from './findings.ts';
+import { type Finding, findingsOf, listingsOf, type RunContext, summaryTexts } from './findings.ts';
 
 const SCHEMA = 'https://docs.oasis-open.org/sarif/sarif/v2.1.0/errata01/os/schemas/sarif-schema-2.1.0.json';
 
@@ -23,7 +23,7 @@ export function renderSarif(view: View, context: RunContext): string {
     tool: { driver: { name: 'infra', version: context.version, rules } },
     invocations: [{ executionSuccessful: findings.every(({ severity }) => severity !== 'error') }],
     results,
-    properties: { command: context.command, summary: summaryTexts(view) },
+    properties: { command: context.command, summary: summaryTexts(view), listings: listingsOf(view) },
   };
   return renderJson({ $schema: SCHEMA, version: '2.1.0', runs: [run] });
 }
