@@ -6,11 +6,12 @@ import { foundationPlaybook } from '../support/safety/foundation.ts';
 import { type Answer, echoing, type HostileServer, hostileServer, json, page } from '../support/safety/hostile.ts';
 import { type Ended, Site, type SiteOptions } from '../support/safety/site.ts';
 
+const FILES = ['json=out.json', 'ndjson=out.ndjson', 'out.txt', 'out.md', 'out.sarif', 'out.xml', 'github=out.gh'];
 const FORMATS = [
   ['--format', 'human', '-v'],
   ['--format', 'json', '-v', '--log-format', 'json'],
   ['--format', 'ndjson', '-v', '--log-format', 'json'],
-  ['--no-color', '--out', 'json=out.json', '--out', 'ndjson=out.ndjson', '--out', 'out.txt'],
+  ['--no-color', ...FILES.flatMap((file) => ['--out', file])],
 ];
 /** exec prints JSON lines, so it is run without result files. */
 const forExec = (flags: readonly string[]): readonly string[] =>

@@ -44,9 +44,16 @@ export function findingsOf({ dangers, diagnostics, sections }: View): readonly F
     return { rule: kind, title, severity: 'warning', name, lines: [entryHead(danger)], source };
   });
   const ofEntries = sections.flatMap((section) => section.entries.flatMap((item) => entryFindings(item, section)));
-  return [...ofDangers, ...diagnostics.map((item) => diagnosticFinding(item)), ...ofEntries].sort(
-    (a, b) => ORDER.indexOf(a.severity) - ORDER.indexOf(b.severity),
-  );
+  return [...ofDangers, ...diagnostics.map((item) => diagnosticFinding(item)), ...ofEntries]
+    .map((finding) => ({ ...finding, source: finding.source && inRepository(finding.source) }))
+    .sort((a, b) => ORDER.indexOf(a.severity) - ORDER.indexOf(b.severity));
+}
+
+/** A shipped module (`infra/network`) or an installed one is no file that a forge could show. */
+const ELSEWHERE = /^infra\/[\w-]+$|(^|\/)node_modules\//;
+
+export function inRepository(source: SourcePosition): SourcePosition {
+  return source.usedAt !== undefined && ELSEWHERE.test(source.file) ? inRepository(source.usedAt) : source;
 }
 
 function entryFindings(item: Entry, section: Section): readonly Finding[] {

@@ -2,7 +2,7 @@ import { type Diagnostic, isError } from '../../core/diagnostics.ts';
 import { DANGERS } from '../model/danger-kinds.ts';
 import { type Entry, entryHead, type Section, type Status, type View } from '../model/view.ts';
 import { block, escapeText } from '../text.ts';
-import { diagnosticFinding, entryTexts, type RunContext, summaryTexts } from './findings.ts';
+import { diagnosticFinding, entryTexts, inRepository, type RunContext, summaryTexts } from './findings.ts';
 
 interface TestCase extends Pick<Entry, 'name' | 'rule' | 'source'> {
   readonly result: 'passed' | 'skipped' | 'failure';
@@ -80,7 +80,8 @@ function withUniqueNames(cases: readonly TestCase[]): readonly TestCase[] {
 }
 
 function caseLines({ name, rule, source, result, message, lines }: TestCase, context: RunContext): readonly string[] {
-  const place = source && { file: context.pathOf(source.file), line: source.line };
+  const at = source && inRepository(source);
+  const place = at && { file: context.pathOf(at.file), line: at.line };
   const body =
     result === 'failure'
       ? `<failure${attributes({ type: rule, message })}>${content(lines)}</failure>`
