@@ -4,6 +4,7 @@ import type { ProviderResource } from './inventory.ts';
 import type { AppliedStep, Outcome, PlanStep, PlanSummary, UndeclaredEntry } from './plan.ts';
 import type { DriftEntry, OrphanEntry, OwnedEntry } from './reports.ts';
 import type { Words } from './resource.ts';
+import type { JsonObject } from './value.ts';
 
 /** Emitted while a verb runs. The views turn events into progress lines or NDJSON. */
 export type EngineEvent =
@@ -48,6 +49,7 @@ export type StreamEvent =
   | { readonly type: 'orphan_result'; readonly orphan: OrphanEntry }
   | { readonly type: 'owned_result'; readonly resource: OwnedEntry }
   | { readonly type: 'inventory_result'; readonly resource: ProviderResource }
+  | { readonly type: 'output_result'; readonly outputs: JsonObject }
   /** The playbook, as YAML. */
   | { readonly type: 'import_result'; readonly playbook: string }
   | { readonly type: 'summary'; readonly summary: Readonly<Record<string, number>> };

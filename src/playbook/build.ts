@@ -35,9 +35,17 @@ export class StepBuilder {
   #buildUses(entry: WorkflowEntry): readonly Step[] {
     for (const iteration of entry.iterations() ?? []) {
       const use = entry.useOf(iteration);
-      if (use === null || !use.checkInputs()) continue;
-      use.decideFlow();
-      this.buildAll(use.context);
+      if (use === null) continue;
+      const build = () => {
+        use.decideFlow();
+        this.buildAll(use.context);
+      };
+      if (!use.checkInputs()) {
+        // The steps would only repeat the error, but they show which variables are secret.
+        use.context.findings.tentatively(build);
+        continue;
+      }
+      build();
       // Reports the errors of outputs that nothing reads.
       use.outputs.list();
       for (const inner of use.context.results.own.values()) entry.inner.push(inner);
@@ -104,6 +112,7 @@ export class StepBuilder {
     const { parts, writtenAs } = expand(entry, chosen, renderer, input);
     this.#count += Math.max(1, parts.length);
     const fields = readFields(tool, catalogue.provider, node, renderer);
+    if (scope) Object.assign(fields, tighten(scope.safeguards, fields, tool, findings));
     const shared = {
       name: entry.name,
       index: 0,
@@ -115,7 +124,6 @@ export class StepBuilder {
       guard,
       ...(secrets && { secrets }),
       ...fields,
-      ...(scope && tighten(scope.safeguards, fields, tool, findings)),
       ...readModifiers(tool, action, renderer),
       ...(renderer.usesDeclared ? digestedFields(entry, iteration, chosen) : {}),
       ...(iteration.isPositional || scope?.isPositional ? { isPositional: true } : {}),

@@ -21,6 +21,7 @@ const HINT =
 /** Sets each entry's `skip` and `routes`. This happens before anything runs, so every verb takes the same path. */
 export function decideFlow(entries: ReadonlyMap<string, WorkflowEntry>, findings: Findings): void {
   const steps = [...entries.values()].map(({ written }) => written);
+  if (steps.every(alwaysRuns)) return;
   const arcs = new Map(steps.map(({ name, routes }) => [name, routes.map(({ to }) => to)]));
   const providerSteps = steps
     .filter(({ tool }) => tool.kind === 'provider' || tool.kind === 'module')
@@ -48,6 +49,10 @@ export function decideFlow(entries: ReadonlyMap<string, WorkflowEntry>, findings
     const detail = `The step "${name}" is skipped: ${entry.skip.detail}.`;
     findings.add('STEP_SKIPPED', detail, entry.written.node, { address: name });
   }
+}
+
+function alwaysRuns({ name, tool, when, admission, routes }: WrittenStep): boolean {
+  return 'node' in tool && name !== 'start' && when === null && admission.length + routes.length === 0;
 }
 
 /** The details enter the plan's digest: do not reword them. */

@@ -1,4 +1,4 @@
-import { type Address, brackets, printAddress } from '../core/address.ts';
+import { type Address, brackets } from '../core/address.ts';
 import { didYouMean, nearest } from '../core/nearest.ts';
 import type { Skip, Step, StepModule } from '../core/step.ts';
 import type { ValueObject } from '../core/value.ts';
@@ -26,6 +26,8 @@ export interface PlaybookContext extends RenderContext {
   readonly defaults: MapNode | null;
   /** The guards of defaults, infra.yaml and the caller, most specific first. */
   readonly guards: readonly GuardLevel[];
+  /** The valid tools that no template chooses. The uses of a module share them, while their defaults are the same. */
+  readonly tools: Map<WrittenStep, { readonly defaults: MapNode | null; readonly chosen: ChosenTool }>;
   /** Null outside of a module. */
   readonly scope: ModuleScope | null;
   /** Null: an error was reported. */
@@ -74,13 +76,13 @@ export class WorkflowEntry {
   steps: readonly Step[] = [];
   /** The entries of the module that it uses, for all iterations. Their steps are its own. */
   readonly inner: WorkflowEntry[] = [];
-  readonly #cache = new Map<string, unknown>();
+  #cache: Map<string, unknown> | undefined;
 
   constructor(written: WrittenStep, context: PlaybookContext, prefix: string) {
     this.written = written;
     this.context = context;
     this.prefix = prefix;
-    this.address = prefix + printAddress(this.addressOf([]));
+    this.address = (context.scope ? `${context.scope.module.address}/` : prefix) + written.name;
     this.name = context.scope ? `${context.scope.user.name}/${written.name}` : written.name;
     this.routes = written.routes;
   }
@@ -90,8 +92,10 @@ export class WorkflowEntry {
   }
 
   /** Itself, and the entries of its module at any depth. */
-  withInner(): readonly WorkflowEntry[] {
-    return [this, ...this.inner.flatMap((entry) => entry.withInner())];
+  withInner(found: WorkflowEntry[] = []): readonly WorkflowEntry[] {
+    found.push(this);
+    for (const entry of this.inner) entry.withInner(found);
+    return found;
   }
 
   useOf(iteration: Iteration): ModuleUse | null {
@@ -110,22 +114,28 @@ export class WorkflowEntry {
   }
 
   iterations(): readonly Iteration[] | null {
-    return this.#once('loop', () => iterationsOf(this.written, this.context));
+    const read = () => iterationsOf(this.written, this.context);
+    return this.written.node.entries.has('loop') ? this.#once('loop', read) : read();
   }
 
   /** Iterations share one tool, unless a template chooses the action. */
   toolOf(iteration: Iteration): ChosenTool | null {
-    const { defaults, findings } = this.context;
+    const { defaults, findings, tools } = this.context;
     const { name, tool } = this.written;
     if (tool.kind !== 'provider') return null;
+    const shared = tools.get(this.written);
+    if (shared?.defaults === defaults) return shared.chosen;
     const varies = ['action', 'provider', 'service', 'runtime'].some((key) =>
       isTemplate(String(scalarOf(child(tool.node, key) ?? child(defaults, key)))),
     );
     return this.#once(varies ? `tool${brackets(iteration.keys)}` : 'tool', () => {
+      const before = findings.reports;
       const chosen = chooseAction(tool.node, name, this.context, new Renderer(this.context, iteration));
       if (chosen === null) return null;
       checkToolKeys(tool.node, chosen.catalogue.provider, name, findings);
-      return { ...chosen, tool: withDefaults(tool.node, defaults, chosen.action) };
+      const filled = { ...chosen, tool: withDefaults(tool.node, defaults, chosen.action) };
+      if (!varies && findings.reports === before) tools.set(this.written, { defaults, chosen: filled });
+      return filled;
     });
   }
 
@@ -163,6 +173,7 @@ export class WorkflowEntry {
 
   /** Memoises `work`. A call from within `work` itself gets null. */
   #once<T>(key: string, work: () => T | null): T | null {
+    this.#cache ??= new Map();
     if (!this.#cache.has(key)) this.#cache.set(key, null).set(key, work());
     return this.#cache.get(key) as T | null;
   }
@@ -204,9 +215,10 @@ export class StepIndex implements StepResults {
   /** True while skipped steps are rendered: they may refer to each other. */
   allowsSkipped = false;
   readonly #playbook: string;
-  readonly #shared: SharedSteps;
+  /** Null in a module, which sees only its own steps. */
+  readonly #shared: SharedSteps | null;
 
-  constructor(playbook: string, shared: SharedSteps) {
+  constructor(playbook: string, shared: SharedSteps | null) {
     this.#playbook = playbook;
     this.#shared = shared;
   }
@@ -214,21 +226,22 @@ export class StepIndex implements StepResults {
   add(entry: WorkflowEntry): void {
     const { name } = entry.written;
     this.own.set(name, entry);
+    if (this.#shared === null) return;
     for (const key of [name, `${this.#playbook}/${name}`])
       this.#shared.set(key, [...(this.#shared.get(key) ?? []), entry]);
   }
 
   has(name: string): boolean {
-    return this.#shared.has(name);
+    return (this.#shared ?? this.own).has(name);
   }
 
   names(): Iterable<string> {
-    return this.#shared.keys();
+    return (this.#shared ?? this.own).keys();
   }
 
   /** Throws TemplateError unless exactly one step is meant. */
   find(name: string): WorkflowEntry {
-    const all = this.#shared.get(name) ?? [];
+    const all = this.#shared?.get(name) ?? [];
     const entry = this.own.get(name) ?? (all.length === 1 ? all[0] : undefined);
     if (entry !== undefined) return entry;
     if (all.length === 0)

@@ -67,8 +67,7 @@ export async function loadPlaybooks(source: PlanSource, settings: LoadSettings):
     const playbook = await readSources(file, source, settings, environment);
     if (playbook !== null && hasOwnName(playbook, playbooks)) playbooks.push(playbook);
   }
-  if (playbooks.length < files.length)
-    return files.map(({ findings }) => ({ playbook: null, partial: null, diagnostics: findings.list() }));
+  if (playbooks.length < files.length) return files.map(refusalOf);
   const [first] = playbooks;
   const all = playbooks.map(({ written }) => written);
   if (first && settings.checksOverrides)
@@ -81,6 +80,10 @@ export async function loadPlaybooks(source: PlanSource, settings: LoadSettings):
   }
   await compiler.loadParser();
   return renderUntilSettled(playbooks, compiler, environment);
+}
+
+function refusalOf({ findings }: ParsedFile): LoadResult {
+  return { playbook: null, partial: null, diagnostics: findings.list() };
 }
 
 /** A late step may show that a variable is secret. All that was rendered or reported with it is then discarded. */
@@ -138,11 +141,12 @@ function render(unrendered: readonly Unrendered[], compiler: TemplateCompiler): 
     for (const step of written.steps)
       context.results.add(new WorkflowEntry(step, context, uses.get(step.name) === 1 ? '' : `${written.name}/`));
 
-  // Every step that reads a wrong input would only repeat its error.
-  if (playbooks.filter(({ inputs, context }) => !inputs.check(context)).length > 0)
-    return playbooks.map(({ file }) => ({ playbook: null, partial: null, diagnostics: file.findings.list() }));
+  const hasWrongInput = playbooks.filter(({ inputs, context }) => !inputs.check(context)).length > 0;
+  const refused = hasWrongInput && playbooks.map(({ file }) => refusalOf(file));
   for (const { context } of playbooks) decideFlow(context.results.own, context.findings);
   for (const { context, builder } of playbooks) builder.buildAll(context);
+  // The steps only repeat the error of an input, but they have shown which variables are secret.
+  if (refused) return refused;
 
   const entries = playbooks.flatMap(({ context }) => entriesOf(context));
   const order = new Order(entries);
@@ -180,6 +184,7 @@ function openPlaybook(playbook: Unrendered, compiler: TemplateCompiler, shared: 
     defaults: mergeDefaults(project?.defaults ?? null, written.defaults),
     guards: guards.flatMap((level) => level ?? []),
     scope: null,
+    tools: new Map(),
     openModule: moduleOpener(playbook.used?.modules ?? new Map()),
   };
   return { ...playbook, context, inputs, hasBrokenGuard: findings.reports > before, builder: new StepBuilder() };

@@ -95,6 +95,7 @@ export class Order {
 
   /** An entry without steps (skipped, or an empty loop) passes on its own dependencies. `next` may form a cycle. */
   #addressesBefore(entry: WorkflowEntry): readonly string[] {
+    if (this.#before.size === 0) return [];
     const found = new Set<string>();
     const visited = new Set<WorkflowEntry>();
     const open = this.#writtenBefore(entry);

@@ -11,6 +11,7 @@ import { bindings } from './support/bindings.mjs';
 import { fold } from './support/fold.mjs';
 import { genericStep } from './support/generic-step.mjs';
 import { livePlan } from './support/live-plan.mjs';
+import { modules } from './support/modules.mjs';
 import { plans } from './support/plans.mjs';
 import { sharedLog } from './support/shared-log.mjs';
 import { startUp } from './support/start-up.mjs';
@@ -18,6 +19,7 @@ import { startUp } from './support/start-up.mjs';
 const SUITES = {
   'start-up': startUp,
   plans,
+  modules,
   'generic-step': genericStep,
   'live-plan': livePlan,
   bindings,

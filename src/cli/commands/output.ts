@@ -5,7 +5,7 @@ import { readOutputs } from '../../verbs/output.ts';
 import { envelope } from '../../views/json/diagnostic.ts';
 import { outputsTable } from '../../views/model/outputs.ts';
 import { view } from '../../views/model/view.ts';
-import { block, escapeText } from '../../views/text.ts';
+import { escapeText } from '../../views/text.ts';
 import type { CommandSpec } from '../command.ts';
 import { type ExitCode, exitOfDiagnostics } from '../exit-codes.ts';
 import { INPUT_FLAGS, OUTPUT_FLAGS } from '../flags.ts';
@@ -45,6 +45,8 @@ async function printOutputs({ ports, request, operands, output, loaded }: Playbo
     throwErrors(diagnostics);
     refuseSecret(outputs, name);
   }
+  output.stream({ type: 'output_result', outputs });
+  output.streamCounts({ outputs: Object.keys(outputs) });
   const summary = Object.keys(outputs).length === 0 ? 'The playbook has no outputs.' : null;
   const shown =
     name === null
@@ -61,10 +63,7 @@ function refuseSecret(outputs: JsonObject, name: string): void {
   throw failure('SECRET_MISPLACED', detail, "output the secret's name, and read it from the secret manager");
 }
 
+/** Lines and tabs stay, so that a certificate or a script can be piped into a file. */
 function bare(outputs: JsonObject, name: string): string {
-  return block(
-    scalarText(outputs[name] ?? '')
-      .split('\n')
-      .map(escapeText),
-  );
+  return `${scalarText(outputs[name] ?? '').replace(/[^\n\t]+/g, escapeText)}\n`;
 }

@@ -51,7 +51,7 @@ function openUse(call: Call, openModule: PlaybookContext['openModule']): ModuleU
   const usedAt = positionOf(nodeAt(entry.written.node, ['use']));
   const findings = caller.findings.within(usedAt, (path) => module.paths.has(path));
   const inputs = new InputValues({ declared: written.inputs, workload: sources.workload, given, findings });
-  const inherited = mergeDefaults(caller.defaults, tool.node) ?? tool.node;
+  const inherited = merged(caller.defaults, tool.node);
   const guards = [readGuard(written.defaults, 'the module', findings), readGuard(tool.node, 'the step', findings)];
   const context: PlaybookContext = {
     ...caller,
@@ -60,11 +60,11 @@ function openUse(call: Call, openModule: PlaybookContext['openModule']): ModuleU
       ...sources,
       inputs,
     }),
-    results: new StepIndex(written.name, new Map()),
-    defaults: mergeDefaults(inherited, written.defaults),
+    results: new StepIndex(written.name, null),
+    defaults: merged(inherited, written.defaults),
     guards: [...guards.flatMap((level) => level ?? []), ...caller.guards],
     inherited: (node) => (node.origin === sources.origin ? null : (isTracing) => fromCaller.read(node, isTracing)),
-    scope: scopeOf(call, inherited),
+    scope: scopeOf(call, inherited ?? tool.node),
     openModule,
   };
   for (const step of written.steps) context.results.add(new WorkflowEntry(step, context, entry.prefix));
@@ -80,6 +80,18 @@ function openUse(call: Call, openModule: PlaybookContext['openModule']): ModuleU
     },
     checkInputs: () => inputs.check(context),
   };
+}
+
+const MERGED = new WeakMap<MapNode, { readonly under: MapNode | null; readonly result: MapNode | null }>();
+
+/** Gives the iterations of a step the same node, so that they share their tools. */
+function merged(under: MapNode | null, over: MapNode | null): MapNode | null {
+  if (over === null || over.entries.size === 0) return under;
+  const known = MERGED.get(over);
+  if (known?.under === under) return known.result;
+  const result = mergeDefaults(under, over);
+  MERGED.set(over, { under, result });
+  return result;
 }
 
 function scopeOf({ entry, iteration, module }: Call, inherited: MapNode): PlaybookContext['scope'] {

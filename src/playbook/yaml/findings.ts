@@ -22,7 +22,10 @@ export class Findings {
     const usedAt = this.locate(use);
     const view = new Findings();
     view.#state = this.#state;
-    view.locate = (source) => (isInModule(source.file) ? { usedAt, ...source } : this.locate(source));
+    view.locate = (source) => {
+      const { file, line, column } = source;
+      return isInModule(file) ? { file, line, column, usedAt: source.usedAt ?? usedAt } : this.locate(source);
+    };
     return view;
   }
 
