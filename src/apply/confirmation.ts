@@ -15,6 +15,7 @@ import {
   jsonEquals,
   knownAfterApply,
   listAt,
+  listOf,
   objectOf,
   omit,
   referencesIn,
@@ -152,15 +153,28 @@ const GRADUAL: ReadonlySet<unknown> = new Set(CHANGES.filter((change) => CHANGE_
 /** Only reviewed requests are left, and each live field has either its reviewed or its desired value. */
 function isHalfDone(then: JsonObject, now: JsonObject): boolean {
   if (!GRADUAL.has(then['change']) || !GRADUAL.has(now['change']) || !isJsonObject(now['actual'])) return false;
-  const states = [then['actual'], then['desired']].filter(isJsonObject);
   const isExpected = ([field, value]: [string, Json]) =>
-    states.some((state) => field in state && jsonEquals(state[field], value));
+    isBetween(value, objectOf(then['actual'])[field], objectOf(then['desired'])[field]);
   const progress = ['change', 'record', 'actual', 'requests', ...(then['change'] === 'undelete' ? ['state'] : [])];
   return (
     Object.entries(now['actual']).every(isExpected) &&
     listAt(now, 'requests').every((request) => listAt(then, 'requests').some((known) => jsonEquals(known, request))) &&
     jsonEquals(omit(then, progress), omit(now, progress))
   );
+}
+
+/** One field may take several requests: a pool's `config` member by member, a policy's `rules` one by one. */
+function isBetween(live: Json | undefined, reviewed: Json | undefined, desired: Json | undefined): boolean {
+  if (jsonEquals(live ?? null, reviewed ?? null) || jsonEquals(live ?? null, desired ?? null)) return true;
+  if (isJsonObject(live)) {
+    const [before, after] = [objectOf(reviewed), objectOf(desired)];
+    return Object.keys({ ...before, ...live }).every((key) => isBetween(live[key], before[key], after[key]));
+  }
+  if (!Array.isArray(live)) return false;
+  const has = (list: Json | undefined, element: Json) => listOf(list).some((other) => jsonEquals(other, element));
+  const hasForeignElement = live.some((element) => !has(reviewed, element) && !has(desired, element));
+  const hasLostElement = listOf(reviewed).some((element) => has(desired, element) && !has(live, element));
+  return !hasForeignElement && !hasLostElement;
 }
 
 /** Each "(known after apply: ...)" text of a step with the value that it has by now, longest text first. */
