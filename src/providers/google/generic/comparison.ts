@@ -19,7 +19,7 @@ import type { Reads } from '../reads.ts';
 import type { DeclaredSecrets } from './declared-secrets.ts';
 import type { Decided } from './edit.ts';
 import { Field } from './field.ts';
-import { concealer } from './live-secrets.ts';
+import { concealer, withoutCarriedValues } from './live-secrets.ts';
 import { type Lookups, withLookups } from './lookups.ts';
 import { merge } from './merge/merge.ts';
 import { type Finding, isChanged, type Merged, type MergeInput, ofKind } from './merge/place.ts';
@@ -41,6 +41,8 @@ export interface Past {
   /** The paths of cleared fields to which Google has given its default. */
   readonly defaulted?: readonly string[];
   readonly isWritten?: boolean;
+  /** An earlier write whose answer was never read. */
+  readonly unanswered?: 'create' | 'update' | undefined;
   readonly secrets?: DeclaredSecrets;
   /** The `@sources` that the live resource got. Left out: the declared ones. */
   readonly sources?: Json | undefined;
@@ -72,7 +74,8 @@ export async function compareLive(
   const decided = { input, merged, past, isRevised: resource.isRevised(actual) };
   const comparison = comparisonOf(resource, merged);
   merges.set(comparison, decided);
-  return found(objectOf(input.conceal(live.body, resource.schema)), {
+  const shown = withoutCarriedValues(input.conceal(live.body, resource.schema), resource.schema, merged.seen ?? null);
+  return found(objectOf(shown), {
     id: live.name,
     byName: resource.name === '',
     actual,

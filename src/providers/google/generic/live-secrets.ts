@@ -7,6 +7,9 @@ import type { Field } from './field.ts';
 /** Output-only fields that hold a credential. */
 const ISSUED_SECRET = /(^|\.)(secret|token|clientSecret|clientKey|keyString|credentials|\w+(Password|Token))$/;
 
+/** Variables, headers and metadata, where people keep secrets under any name. */
+const FREE_FORM = /(^|\.)((env|metadata\.items)\.value|((env|environment)Variables|headers)\..+)$/;
+
 /** What a step and its facts know about the secrets of a resource. */
 interface KnownSecrets {
   /** Declared and recorded fields, with `***redacted***` for each secret. */
@@ -29,6 +32,16 @@ export function withoutSecrets(
     hidden,
     schema,
     (value, field) => isMarked(value, field) || (typeof value !== 'object' && isInside(field, droppedPaths)),
+  );
+}
+
+/** Hides the free-form values of a live resource that are not in its managed part. */
+export function withoutCarriedValues(live: Json, schema: Field, managed: Json): Json {
+  const isManaged = (text: string) => JSON.stringify(managed).includes(JSON.stringify(text));
+  return hideWhere(
+    live,
+    schema,
+    (value, { path }) => typeof value === 'string' && FREE_FORM.test(path) && !isManaged(value),
   );
 }
 

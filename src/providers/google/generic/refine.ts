@@ -99,9 +99,7 @@ export interface Rules {
   /** Groups of sibling fields. Declaring one clears the others of its group that were applied earlier. */
   readonly alternatives?: readonly Paths[];
   /** Fields that Google changes because the resource asks for it. The function names the cause, or null for none. */
-  readonly movedByGoogle?: ByPath<
-    (declared: Json, live: Json | undefined, resource: JsonObject, step: JsonObject) => string | null
-  >;
+  readonly movedByGoogle?: ByPath<(declared: Json, live: Json | undefined, resource: JsonObject) => string | null>;
   /** Google leaves these out of its answers, so they are compared with the last applied value. */
   readonly unanswered?: Paths;
   /** Google answers a copy of its own, so these are compared with the last applied value. */

@@ -1,8 +1,7 @@
-import { type Json, type JsonObject, objectOf } from '../../../core/value.ts';
+import { type Json, objectOf } from '../../../core/value.ts';
 import { within } from '../generic/common-rules.ts';
 import { ignoreCase, refine, type Same } from '../generic/refine.ts';
 import { valueAt } from '../generic/requests.ts';
-import { mergePatch } from '../generic/tables.ts';
 
 /** `latest`, `-`, `1.34` and `1.34.1` are answered as a full version, such as `1.34.1-gke.100`. */
 function meansVersion(declared: Json, live: Json | undefined): boolean {
@@ -16,11 +15,6 @@ function isNewer(live: Json | undefined, declared: Json): boolean {
 
 /** A range may be given by its size alone: `/14`. */
 const sameRange: Same = (declared, live) => String(declared).startsWith('/') && String(live).endsWith(String(declared));
-
-/** Whether a switch is on, and the step does not turn it off. */
-function staysOn(path: string, live: JsonObject, step: JsonObject): boolean {
-  return valueAt(live, path) === true && valueAt(mergePatch(live, step), path) === true;
-}
 
 const FIXED_IN_NODES = [
   'serviceAccount',
@@ -115,9 +109,9 @@ const pool = refine('container.clusters.nodePools', {
   ],
   same: { version: meansVersion, 'config.imageType': ignoreCase, 'networkConfig.podIpv4CidrBlock': sameRange },
   movedByGoogle: {
-    version: (declared, live, nodes, step) =>
-      staysOn('management.autoUpgrade', nodes, step) && isNewer(live, declared) ? 'auto-upgrade' : null,
-    initialNodeCount: (_, __, nodes, step) => (staysOn('autoscaling.enabled', nodes, step) ? 'autoscaler' : null),
+    version: (declared, live, nodes) =>
+      valueAt(nodes, 'management.autoUpgrade') === true && isNewer(live, declared) ? 'auto-upgrade' : null,
+    initialNodeCount: (_, __, nodes) => (valueAt(nodes, 'autoscaling.enabled') === true ? 'autoscaler' : null),
   },
   shared: { 'config.taints': (taint) => OWN_TAINT.test(String(objectOf(taint)['key'])) },
   sets: ['locations', 'config.oauthScopes', 'config.tags'],

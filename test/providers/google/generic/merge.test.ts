@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { REDACTED } from '../../../../src/core/redaction.ts';
 import type { JsonObject } from '../../../../src/core/value.ts';
 import { applied, merging } from '../support/merging.ts';
 
@@ -161,4 +162,79 @@ it.each([
   ['description', []],
 ])("warns only if the update method's own list lacks %s", async (key, codes) => {
   expect((await merging('tpu.nodes', { [key]: 'b' }, { [key]: 'a' })).codes).toEqual(codes);
+});
+
+describe('variables and arguments', () => {
+  const variables = (environmentVariables: JsonObject) => ({ serviceConfig: { environmentVariables } });
+
+  it.each<[JsonObject, JsonObject]>([
+    [{ TOPIC: 'projects/p/topics/a' }, { TOPIC: 'a' }],
+    [{ RULER: '*****' }, { RULER: '-----' }],
+    [{ etag: 'a' }, { etag: 'b' }],
+    [{}, { PROXY: '' }],
+    [{ BACKUP_BUCKET: 'a' }, {}],
+  ])('differ letter by letter: %j and %j', async (before, after) => {
+    const live = variables(before);
+    const { leaves } = await merging('cloudfunctions.functions', variables(after), live, applied(live, PRUNE));
+    expect(leaves).toHaveLength(1);
+  });
+
+  it('are no references', async () => {
+    const { leaves } = await merging(RUN, running({ args: ['projects/p/topics/a'] }), running({ args: ['a'] }));
+    expect(leaves).toHaveLength(1);
+  });
+
+  it('of other people are not in the result of a step', async () => {
+    const { seen } = await merging(
+      'cloudfunctions.functions',
+      variables({ A: 'ours' }),
+      variables({ A: 'ours', B: 'b' }),
+    );
+    expect(seen.resource).toEqual(variables({ A: 'ours', B: REDACTED }));
+  });
+});
+
+it('keeps hiding a secret after the step has let go of it', async () => {
+  const pushing = (pushEndpoint: string) => ({ pushConfig: { pushEndpoint } });
+  const [declared, live] = [{ '@create_only': ['pushConfig'] }, pushing('https://a.example/canary')];
+  const { memory } = await merging('pubsub.subscriptions', declared, live, applied(pushing(REDACTED)));
+  const later = await merging('pubsub.subscriptions', declared, live, applied(declared, { memory, ...PRUNE }));
+  expect(later).toMatchObject({ leaves: [], dropped: [], memory, seen: { resource: pushing(REDACTED) } });
+});
+
+it.each([
+  [['proxy:1', 'app:1'], true],
+  [['app:1', 'proxy:1'], false],
+])('doubts edited containers without names only if they changed places: %j', async (images, isBlocked) => {
+  const containers = (names: string[], flag: string) => running(...names.map((image) => ({ image, args: [flag] })));
+  const { codes } = await merging(
+    RUN,
+    { ...containers(images, '-v'), ...DEPLOYED },
+    containers(['app:57', 'proxy:3'], '-q'),
+    applied(containers(['app:1', 'proxy:1'], '-q')),
+  );
+  expect(codes.includes('DOUBTFUL_MATCH')).toBe(isBlocked);
+});
+
+it.each<[string, string, JsonObject, JsonObject]>([
+  [
+    'container.clusters.nodePools',
+    'initialNodeCount',
+    { initialNodeCount: 3 },
+    { initialNodeCount: 9, autoscaling: { enabled: true } },
+  ],
+  [
+    'spanner.instances',
+    'nodeCount',
+    { nodeCount: 3, autoscalingConfig: null },
+    { nodeCount: 9, autoscalingConfig: { autoscalingLimits: { maxNodes: 9 } } },
+  ],
+  [
+    'sqladmin.instances',
+    'settings.dataDiskSizeGb',
+    { settings: { dataDiskSizeGb: 3, storageAutoResize: false } },
+    { settings: { dataDiskSizeGb: 9, storageAutoResize: true } },
+  ],
+])('%s: shows the change of %s once Google stops moving it', async (kind, path, declared, live) => {
+  expect((await merging(kind, declared, live, applied(live, PRUNE))).changes[path]).toEqual([9, 3]);
 });

@@ -1,4 +1,13 @@
-import { canonicalJson, isJsonObject, type Json, listOf, memberOf, scalarText } from '../../../../core/value.ts';
+import {
+  canonicalJson,
+  isJsonObject,
+  type Json,
+  jsonEquals,
+  listOf,
+  memberOf,
+  objectOf,
+  scalarText,
+} from '../../../../core/value.ts';
 import {
   type Fits,
   idOf,
@@ -162,6 +171,17 @@ export class ListMerge {
     );
   }
 
+  /** The pairs by position whose declared element is more like the partner of another one. */
+  #swapped(): (readonly [number, number])[] {
+    const guessed = [...this.#pairs].filter(([our]) => !this.#sure.has(our));
+    const likeness = (our: number, their: number) => {
+      const former = this.#applied.get(their) ?? this.#live[their];
+      const members = Object.entries(objectOf(this.#declared[our]));
+      return members.filter(([key, value]) => jsonEquals(value, memberOf(former, key))).length;
+    };
+    return guessed.filter(([our, their]) => guessed.some(([, other]) => likeness(our, other) > likeness(our, their)));
+  }
+
   /** Live values that would go to the wrong element, or be lost, if the pairs are not the ones that the author means. */
   #doubts(): Finding[] {
     const { ours, theirs } = unpaired(this.#pairs, this.#declared, this.#live);
@@ -172,10 +192,12 @@ export class ListMerge {
     const shifted = [...this.#pairs].filter(([our, their]) => !this.#sure.has(our) && our !== their);
     const open = combinations(ours, theirs).filter(mayPair);
     const rivals = [...combinations(ours, [...this.#sure.values()]), ...combinations([...this.#sure.keys()], theirs)];
-    const carried = [...shifted, ...open, ...rivals.filter(mayPair).filter(fits)].flatMap(([our, their]) => {
-      const { findings } = this.#element(our, their);
-      return [...ofKind(findings, 'carried'), ...ofKind(findings, 'yielded').map(({ place }) => place)];
-    });
+    const carried = [...shifted, ...this.#swapped(), ...open, ...rivals.filter(mayPair).filter(fits)].flatMap(
+      ([our, their]) => {
+        const { findings } = this.#element(our, their);
+        return [...ofKind(findings, 'carried'), ...ofKind(findings, 'yielded').map(({ place }) => place)];
+      },
+    );
     const members = carried.map(({ path }) => path.slice(this.#place.path.length).replace(/^\[.*?\]\./, ''));
     return members.length === 0 ? [] : [{ kind: 'doubtful', path: this.#place.path, carried: [...new Set(members)] }];
   }

@@ -1,6 +1,7 @@
 import { OTHER_SECRET, REDACTED } from '../../../../core/redaction.ts';
 import { isJsonObject, type Json, type JsonObject, jsonEquals, memberOf, objectOf } from '../../../../core/value.ts';
 import type { Field } from '../field.ts';
+import { mergePatch } from '../tables.ts';
 import { ListMerge, type Merger } from './lists.ts';
 import {
   changed,
@@ -23,8 +24,12 @@ import { cleared, isLetGo, mergeUndeclared, wasApplied } from './undeclared.ts';
  * after a write all come from the result. docs/editing.md has the rules.
  */
 export function merge(input: MergeInput): Merged {
-  const merger = mergerOf(input);
-  return mergeObject(merger, { ...placeOf(input.schema, input.live), applied: input.applied }, input.declared);
+  const root = { ...placeOf(input.schema, input.live), applied: input.applied };
+  const merged = mergeObject(mergerOf(input), root, input.declared);
+  if (ofKind(merged.findings, 'yielded').every(({ cause }) => cause === null)) return merged;
+  // The same update may turn off the autoscaler, or whatever else lets Google move a field.
+  const updated = objectOf(mergePatch(input.live, objectOf(merged.managed)));
+  return mergeObject(mergerOf({ ...input, updated }), root, input.declared);
 }
 
 function mergerOf(input: MergeInput): Merger {
@@ -63,7 +68,8 @@ function mergeValue(merger: Merger, place: Place, declared: Json): Merged {
   }
   // A list's elements have its path, and the remaining rules are about the list.
   if (place.isElement) return merged;
-  const cause = field.rules.movedByGoogle?.[field.path]?.(declared, live, input.live, input.declared) ?? null;
+  const causeIn = (resource: JsonObject) => field.rules.movedByGoogle?.[field.path]?.(declared, live, resource) ?? null;
+  const cause = causeIn(input.live) && causeIn(input.updated ?? input.live);
   return cause === null ? markFixed(input, merged, place, declared) : yielded(input, place, declared, cause);
 }
 

@@ -7,8 +7,11 @@ import type { Finding, MergeInput } from './place.ts';
 // The spellings that hold for every kind. docs/editing.md lists them.
 
 const GUARD = /(^|\.)(etag|fingerprint|labelFingerprint)$/;
-const LABEL = /(^|\.)labels\./;
-const FREE_TEXT = /(^|\.)(description|displayName|title|filter|expression|value|(labels|annotations)\..*)$/;
+/** An entry of these maps exists even if its text is empty. */
+const LABEL_OR_VARIABLE = /(^|\.)(labels|(user|resource)Labels|(env|environment)Variables)\./;
+/** A program reads these, so Google keeps them letter by letter. */
+const PROGRAM_INPUT = /(^|\.)(args|commands?|env\.value|((env|environment)Variables|substitutions)\..*)$/;
+const FREE_TEXT = /(^|\.)(description|displayName|title|filter|expression|value|annotations\..*)$/;
 /** Google's mask for a secret that no table marks. */
 const MASKED = /^\*{4,}[^*]{0,4}$/;
 const RESOURCE_NAME = /^(projects|organizations|folders|billingAccounts|locations|accessPolicies)\/\S+$/;
@@ -19,7 +22,7 @@ type NumberOf = MergeInput['numberOf'];
 export function isAbsent(value: Json | undefined, field: Field): boolean {
   if (value == null) return true;
   if (Array.isArray(value)) return value.length === 0;
-  if (field.hasPresence || LABEL.test(field.path)) return false;
+  if (field.hasPresence || LABEL_OR_VARIABLE.test(field.path)) return false;
   if (isJsonObject(value))
     return Object.entries(value).every(
       ([key, item]) => field.type !== 'map' && (field.at(key).isOutputOnly || isAbsent(item, field.at(key))),
@@ -38,11 +41,11 @@ export function isGuard(field: Field): boolean {
 }
 
 export function isFreeText({ path }: Field): boolean {
-  return FREE_TEXT.test(path);
+  return [FREE_TEXT, LABEL_OR_VARIABLE, PROGRAM_INPUT].some((pattern) => pattern.test(path));
 }
 
 export function sameScalar(declared: string, live: string, field: Field, numberOf: NumberOf): boolean {
-  if (declared === live || MASKED.test(live)) return true;
+  if (declared === live || (MASKED.test(live) && !PROGRAM_INPUT.test(field.path))) return true;
   switch (field.type) {
     case 'integer':
     case 'number':

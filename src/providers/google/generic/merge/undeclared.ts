@@ -1,5 +1,5 @@
 import { REDACTED } from '../../../../core/redaction.ts';
-import { isJsonObject, objectOf } from '../../../../core/value.ts';
+import { isJsonObject, type Json, objectOf } from '../../../../core/value.ts';
 import { type Merger, sharedPath, splitShared } from './lists.ts';
 import {
   changed,
@@ -31,7 +31,8 @@ export function mergeUndeclared(merger: Merger, place: Place): Merged {
   if (top === 'labels' && field.type === 'map') return byMembers(merger, place);
   if (top === 'labels' && input.droppedLabels.includes(label)) return cleared(input, place);
   if (!isSentBack(field) || isGuard(field) || isAbsent(live, field)) return kept(place, []);
-  if (top === 'labels' || !wasApplied(input, place)) return kept(place, [{ kind: 'carried', path: place.path }]);
+  if (top === 'labels' || !wasApplied(input, place))
+    return kept(place, [{ kind: 'carried', path: place.path }, ...secretLetGo(input, place)]);
   if (field.rules.shared?.[field.path] !== undefined) return droppedElements(merger, place);
   const hasAppliedMembers = Object.keys(objectOf(place.applied)).length > 0 || isRememberedBelow(input, place);
   return isJsonObject(live) && hasAppliedMembers ? droppedObject(merger, place) : dropped(input, place, [place.path]);
@@ -46,12 +47,26 @@ export function cleared(input: MergeInput, place: Place): Merged {
 /** Whether the step's stack has declared this field, or one inside it, and has not let go of it. */
 export function wasApplied(input: MergeInput, place: Place): boolean {
   if (input.history === null || isLetGo(input, place)) return false;
-  const isRemembered = rememberedOf(input).some(({ path }) => path === place.path);
-  return place.applied != null || isRemembered || isRememberedBelow(input, place);
+  return place.applied != null || rememberedOf(input).some(({ path }) => isAtOrBelow(path, place.path));
 }
 
 export function isLetGo({ letGo, createOnly }: MergeInput, { path, field }: Place): boolean {
   return createOnly.includes(field.path) || letGo.includes(field.path) || letGo.includes(path);
+}
+
+/** Only the facts know that such a field holds a secret, so they go on remembering it. */
+function secretLetGo(input: MergeInput, { field, path, applied }: Place): Finding[] {
+  if (!input.createOnly.includes(field.path)) return [];
+  const isRemembered = rememberedOf(input).some((one) => one.secret && isAtOrBelow(one.path, path));
+  return isRemembered || holdsSecret(applied) ? [{ kind: 'remembered', path, prunable: false, secret: true }] : [];
+}
+
+function holdsSecret(applied: Json | undefined): boolean {
+  return JSON.stringify(applied ?? null).includes(REDACTED);
+}
+
+function isAtOrBelow(path: string, outer: string): boolean {
+  return path === outer || path.startsWith(`${outer}.`) || path.startsWith(`${outer}[`);
 }
 
 function rememberedOf({ history }: MergeInput) {
@@ -59,7 +74,7 @@ function rememberedOf({ history }: MergeInput) {
 }
 
 function isRememberedBelow(input: MergeInput, place: Place): boolean {
-  return rememberedOf(input).some(({ path }) => path.startsWith(`${place.path}.`) || path.startsWith(`${place.path}[`));
+  return rememberedOf(input).some(({ path }) => path !== place.path && isAtOrBelow(path, place.path));
 }
 
 function kept({ live, field }: Place, findings: readonly Finding[]): Merged {
@@ -105,7 +120,7 @@ function droppedElements(merger: Merger, place: Place): Merged {
 function dropped(input: MergeInput, place: Place, paths: readonly string[]): Merged {
   const earlier = rememberedOf(input).find(({ path }) => paths.includes(path));
   const prunable = earlier?.prunable ?? input.history?.memory !== undefined;
-  const isSecret = earlier?.secret === true || JSON.stringify(place.applied ?? null).includes(REDACTED);
+  const isSecret = earlier?.secret === true || holdsSecret(place.applied);
   const remembered = paths.map(
     (path): Finding => ({ kind: 'remembered', path, prunable, ...(isSecret && { secret: true }) }),
   );
