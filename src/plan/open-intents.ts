@@ -28,8 +28,16 @@ export async function findByNonce(open: OpenIntent | undefined, { recovery }: Li
 export function settleIntent(author: Author, open: OpenIntent, sight: Sight): Settlement {
   const verdict = verdictOn(author, open, sight);
   const answer = sight.finding ?? sight.seen;
-  const fact = fulfilledFact(open, 'id' in answer ? answer.id : null);
+  const fact = withSpellings(fulfilledFact(open, 'id' in answer ? answer.id : null), sight.seen);
   return { open, verdict, facts: verdict === 'done' ? withRename(author, fact) : [] };
+}
+
+/** The interrupted run never saw how Google spells the texts that it sent. */
+function withSpellings(fact: ProviderFact, seen: Observation): ProviderFact {
+  const spellings = seen.kind === 'present' ? seen.comparison?.memory.spellings : undefined;
+  return spellings === undefined || fact.memory === undefined
+    ? fact
+    : { ...fact, memory: { ...fact.memory, spellings } };
 }
 
 function verdictOn(author: Author, open: OpenIntent, { seen, finding }: Sight): Settlement['verdict'] {

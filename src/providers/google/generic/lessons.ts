@@ -1,30 +1,45 @@
 import { type Diagnostic, diagnostic } from '../../../core/diagnostics.ts';
 import type { Spelling } from '../../../core/facts.ts';
-import { type JsonObject, jsonEquals } from '../../../core/value.ts';
+import { type Json, type JsonObject, jsonEquals } from '../../../core/value.ts';
 import type { Past } from './comparison.ts';
 import { type Changed, type Finding, ofKind } from './merge/place.ts';
+import { isWithin } from './routes.ts';
 
 /** Learns Google's spellings and defaults from its answers after one successful write. */
 export class Lessons {
   past: Past;
   readonly warnings: Diagnostic[] = [];
-  #sent: JsonObject = {};
+  /** The paths of the fields that the write gave a new text. Any other text that moves was changed by somebody else. */
+  #written: readonly string[] = [];
+  #oldValues: readonly Json[] = [];
   #before: readonly Finding[] = [];
 
   constructor(past: Past) {
     this.past = past;
   }
 
+  created(fields: JsonObject): void {
+    this.#written = Object.keys(fields);
+    this.past = { ...this.past, isWritten: true };
+  }
+
+  /** An earlier run's operation has ended. It may have carried only some of the planned changes. */
+  resumed(planned: readonly Finding[]): void {
+    this.#written = writtenPaths(planned);
+    this.#oldValues = ofKind(planned, 'changed').map(({ before }) => before);
+  }
+
   /** `before`: the findings of the merge that the write came from. */
-  wrote(sent: JsonObject, before: readonly Finding[]): void {
-    this.#sent = sent;
+  updated(before: readonly Finding[]): void {
+    this.#written = writtenPaths(before);
+    this.#oldValues = ofKind(before, 'changed').flatMap((change) => oldValuesOf(change, this.past));
     this.#before = [...this.#before, ...before];
     this.past = { ...this.past, isWritten: true };
   }
 
   /** Returns whether `past` has changed, so that the answer has to be merged again. */
   learnFrom(answer: readonly Finding[]): boolean {
-    const spellings = learnSpellings(this.#before, answer, this.#sent);
+    const spellings = learnSpellings(answer, this.#written, this.#oldValues);
     const defaults = findDefaults(this.#before, answer);
     const { learned = [], defaulted = [] } = this.past;
     this.past = {
@@ -38,12 +53,43 @@ export class Lessons {
   }
 }
 
+/**
+ * The spellings that a killed run would have learned. Somebody may have edited the resource since, so the two texts may
+ * differ only in case, white space, and a final dot or slash.
+ */
+export function spellingsOfUnanswered(findings: readonly Finding[], past: Past, intended: Json): Spelling[] {
+  const plain = (text: string) => text.toLowerCase().replace(/\s|[./]$/g, '');
+  const oldValues = ofKind(findings, 'changed').flatMap((change) => oldValuesOf(change, past));
+  return learnSpellings(findings, writtenPaths(findings), oldValues).filter(
+    ({ sent, answered }) => plain(sent) === plain(answered) && JSON.stringify(intended).includes(JSON.stringify(sent)),
+  );
+}
+
+/** A text with a learned spelling counts too, because Google may spell it anew at each write. */
+function writtenPaths(findings: readonly Finding[]): string[] {
+  return [
+    ...ofKind(findings, 'changed').map(({ place }) => place.field.path),
+    ...ofKind(findings, 'spelled').map(({ spelling }) => spelling.path),
+  ];
+}
+
+/** After a write without an answer, the live value may be the new text already. The log then has the old one. */
+function oldValuesOf({ before, after, place: { applied } }: Changed, { unanswered, history }: Past): Json[] {
+  if (unanswered === 'create') return [];
+  const isEdited = applied !== undefined && !jsonEquals(applied, after);
+  if (unanswered === undefined || !isEdited) return [before];
+  return [applied, ...(history?.memory?.spellings ?? []).map(({ answered }) => answered)];
+}
+
 /** The texts that Google answers in place of the sent ones. An old value that is still there is no spelling. */
-function learnSpellings(before: readonly Finding[], now: readonly Finding[], sent: JsonObject): Spelling[] {
-  const oldValues = JSON.stringify(ofKind(before, 'changed').map((change) => change.before));
+function learnSpellings(now: readonly Finding[], written: readonly string[], oldValues: readonly Json[]): Spelling[] {
+  const oldTexts = JSON.stringify(oldValues);
   return ofKind(now, 'respelled')
     .map(({ spelling }) => spelling)
-    .filter(({ path, answered }) => path.replace(/\..*/, '') in sent && !oldValues.includes(JSON.stringify(answered)));
+    .filter(
+      ({ path, answered }) =>
+        written.some((outer) => isWithin([path], outer)) && !oldTexts.includes(JSON.stringify(answered)),
+    );
 }
 
 /** The cleared fields to which Google has given its default. `isUnchanged`: the default is the value that it had. */

@@ -6,8 +6,9 @@ import type { Target } from '../../lifecycle-provider.ts';
 import { ABSENT, invisible, isInsidePending, placeUnknown, unreadable } from '../observing.ts';
 import type { Answer, Reads } from '../reads.ts';
 import { isFoundByFact } from './collections.ts';
-import { compareLive, hasDeclaredKey } from './comparison.ts';
+import { compareLive, hasDeclaredKey, mergeBehind, type Past } from './comparison.ts';
 import { DeclaredSecrets, sentSources } from './declared-secrets.ts';
+import { spellingsOfUnanswered } from './lessons.ts';
 import { projectNumber, withLookups } from './lookups.ts';
 import { writeOnlyNotes } from './remarks.ts';
 import { getRequest, type Live, listRequest, ownWrite } from './requests.ts';
@@ -126,11 +127,7 @@ export async function observe(resource: Resource, target: Target, reads: Reads):
       }
       const foreign = await inOtherProject(resource, lookup.live, reads);
       if (foreign !== null) return unreadable(failedRead(foreign), target);
-      const { recorded, history, declaration } = target;
-      const shared = resource.rules.sharedWithGrants?.(resource.name, target.grants?.() ?? []);
-      const past = { recorded, history, shared, droppedLabels: droppedKeys(declaration.fields, 'labels') };
-      const secrets = { secrets: new DeclaredSecrets(resource, target), sources: sentSources(resource, target) };
-      const seen = await compareLive(resource, lookup.live, { ...past, ...secrets }, reads);
+      const seen = await compareWithLog(resource, lookup.live, target, reads);
       return target.forDelete
         ? { ...seen, warnings: [], blockers: deleteBlockers(resource) }
         : noteRestart(resource, seen, target.wasRestarting === true);
@@ -138,10 +135,31 @@ export async function observe(resource: Resource, target: Target, reads: Reads):
   }
 }
 
+async function compareWithLog(resource: Resource, live: Live, target: Target, reads: Reads) {
+  const { recorded, history, declaration, interrupted } = target;
+  const past: Past = {
+    recorded,
+    history,
+    shared: resource.rules.sharedWithGrants?.(resource.name, target.grants?.() ?? []),
+    droppedLabels: droppedKeys(declaration.fields, 'labels'),
+    secrets: new DeclaredSecrets(resource, target),
+    sources: sentSources(resource, target),
+    unanswered: unansweredWrite(target),
+  };
+  const seen = await compareLive(resource, live, past, reads);
+  if (interrupted === undefined) return seen;
+  const learned = spellingsOfUnanswered(mergeBehind(seen).merged.findings, past, interrupted.desired);
+  return learned.length === 0 ? seen : compareLive(resource, live, { ...past, learned }, reads);
+}
+
+function unansweredWrite({ interrupted }: Target): Past['unanswered'] {
+  if (interrupted === undefined) return undefined;
+  return interrupted.resource_id === undefined ? 'create' : 'update';
+}
+
 /** A create was sent and its answer never recorded. No read can find that resource, and a second create would double it. */
-function isNameLost({ name, collection }: Resource, { interrupted, pendingCreate }: Target): boolean {
-  const wasCreating = interrupted !== undefined && interrupted.resource_id === undefined;
-  return name === '' && wasCreating && !pendingCreate && isFoundByFact(collection);
+function isNameLost({ name, collection }: Resource, target: Target): boolean {
+  return name === '' && unansweredWrite(target) === 'create' && !target.pendingCreate && isFoundByFact(collection);
 }
 
 function nameLost({ urn }: Resource): Diagnostic {

@@ -100,6 +100,7 @@ class Change {
     if (resumed?.kind === 'pending' || resumed?.kind === 'refused') return this.#ended(resumed);
     if (change === 'create') return resumed?.kind === 'ok' ? this.#afterCreate(resumed.body) : this.#create();
     if (observation === null) return noop();
+    if (resumed?.kind === 'ok') this.#lessons.resumed(mergeBehind(observation).merged.findings);
     // The plan's read will do, unless it lacks the holder of a part, or the machine was stopped since.
     const isEnough = resumed === null && this.#resource.rules.part === undefined && observation.restart === undefined;
     const read = await (isEnough
@@ -135,7 +136,7 @@ class Change {
       if (sent.kind !== 'lost' && !exists) return this.#ended(sent);
       const mayBeOurs = sent.kind === 'lost' || tries > 1 || this.#operation.repeat;
       const now = await this.#readUntil(({ kind }) => kind === 'found', mayBeOurs ? SHORT_LOOKS_MS : [0]);
-      if (now.kind === 'found') return mayBeOurs ? this.#update(now) : this.#existing(now);
+      if (now.kind === 'found') return mayBeOurs ? this.#afterLostCreate(now) : this.#existing(now);
       if (sent.kind === 'refused' && tries > 1) return uncertain(this.#operation, sent.failure.diagnostic);
       const canRepeat = sent.kind === 'lost' && !sent.accepted && now.kind === 'missing' && resource.name !== '';
       if (!canRepeat || tries === MAX_TRIES) return this.#ended(sent);
@@ -157,8 +158,13 @@ class Change {
   }
 
   #afterCreate(answer: JsonObject | null): Promise<WriteResult> {
-    this.#lessons.wrote(omit(this.#resource.fields, setAfterCreate(this.#resource)), []);
+    this.#lessons.created(omit(this.#resource.fields, setAfterCreate(this.#resource)));
     return this.#finishCreate(answer);
+  }
+
+  #afterLostCreate(found: Found): Promise<WriteResult> {
+    this.#lessons.past = { ...this.#lessons.past, unanswered: 'create' };
+    return this.#update(found);
   }
 
   async #finishCreate(answer: JsonObject | null): Promise<WriteResult> {
@@ -217,11 +223,13 @@ class Change {
     const decided = mergeBehind(read.seen);
     // No read tells whether a write-only value arrived.
     if (sent !== null && (sent.kind !== 'lost' || decided.isRevised)) return this.#ended(sent, differing(read.seen));
-    if (sent === null) this.#lessons.wrote(this.#resource.fields, decided.merged.findings);
+    if (sent === null) this.#lessons.updated(decided.merged.findings);
     const isDone = (now: Read) => now.kind === 'found' && !isPending(now.seen);
     const now = await this.#readUntil(isDone, SHORT_LOOKS_MS);
     if (sent !== null && !isDone(now)) return this.#ended(sent);
-    return now.kind === 'found' ? now : uncertain(this.#operation, UNCONFIRMED);
+    if (now.kind !== 'found') return uncertain(this.#operation, UNCONFIRMED);
+    const unplanned = differing(now.seen).filter((field) => !differing(read.seen).includes(field));
+    return unplanned.length === 0 ? now : failed(this.#operation, changedMeanwhile(unplanned));
   }
 
   /** Null if all were carried out. Each write changes the etag, so the next one needs a new read. */
@@ -346,6 +354,11 @@ const STALE: WriteResult & { kind: 'stale' } = {
 };
 
 const UNCONFIRMED = diagnostic('OUTCOME_UNKNOWN', 'Google accepted the request, but a read does not confirm it.');
+
+function changedMeanwhile(fields: readonly string[]): Diagnostic {
+  const detail = `${fields.join(', ')} changed during the update. The plan did not show that difference, so infra left it.`;
+  return diagnostic('VALUE_NOT_KEPT', detail, { hint: 'Plan again to see the live value.' });
+}
 
 function notKept(fields: readonly string[]): Diagnostic {
   const detail = `Google accepted the request, but answers another value for ${fields.join(', ')}.`;
