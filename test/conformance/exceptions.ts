@@ -31,6 +31,7 @@ export const PROVIDER_EXCEPTIONS: Readonly<Record<string, readonly [stage: strin
   'datamigration.connectionProfiles': ['create', "the recorder's mock drops declared fields"],
   'dataproc.regions.clusters': ['create', 'config and labels are answered with other values'],
   'developerconnect.accountConnectors': ['create', 'the client calls a regional host'],
+  'developerconnect.insightsConfigs': ['create', 'the read after the create lacks the labels'],
   'discoveryengine.userStores': ['input', 'the replay takes a singleton for a resource that Google names'],
   'dlp.storedInfoTypes': ['input', 'without a name, no declared field shows in the list'],
   'eventarc.getGoogleChannelConfig': ['input', 'the replay takes a singleton for a resource that Google names'],
