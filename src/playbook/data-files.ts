@@ -1,5 +1,5 @@
 import { realpath, stat } from 'node:fs/promises';
-import { basename, dirname, isAbsolute, join, resolve } from 'node:path';
+import { basename, dirname, isAbsolute, join, relative, resolve } from 'node:path';
 import { type DiagnosticError, diagnosticsOf, failure } from '../core/diagnostics.ts';
 import { type ParsedFile, readNonEmptyFile, readTextFile, type TextFile } from './files.ts';
 import { expandGlobs, isInside } from './globs.ts';
@@ -16,6 +16,7 @@ interface DataReading {
   readonly playbook: ParsedFile;
   /** The absolute folders of `--allow-path`. */
   readonly allowedFolders: readonly string[];
+  readonly isUntrusted: boolean;
   readonly files: Map<string, readonly TextFile[]>;
   bytes: number;
 }
@@ -24,10 +25,10 @@ interface DataReading {
 export async function readData(
   written: Readonly<Record<'data' | 'files', MapNode | null>>,
   playbook: ParsedFile,
-  allowedFolders: readonly string[],
+  access: Pick<DataReading, 'allowedFolders' | 'isUntrusted'>,
 ) {
   const before = playbook.findings.reports;
-  const reading: DataReading = { playbook, allowedFolders, files: new Map(), bytes: 0 };
+  const reading: DataReading = { playbook, ...access, files: new Map(), bytes: 0 };
   const data = written.data && (await parseData(written.data, reading));
   const texts = written.files === null ? undefined : await readTexts(written.files, reading);
   if (playbook.findings.reports > before) return null;
@@ -115,10 +116,23 @@ async function readText(written: string, reading: DataReading): Promise<readonly
   const folder = dirname(reading.playbook.fullPath);
   const confine = await confinement(folder, reading.allowedFolders);
   await confine(written);
+  if (reading.isUntrusted && (await isHidden(written, folder)))
+    throw unreadable(`${written} is a hidden file, which an untrusted playbook may not read.`, 'rename or move it');
   const path = shownPath(written, reading);
   const { bytes, text } = await readTextFile(resolve(folder, written), path);
   countBytes(bytes, reading);
   return [{ path, text }];
+}
+
+/** A checkout's `.env` and `.git/config` hold the caller's credentials. */
+async function isHidden(path: string, folder: string): Promise<boolean> {
+  const names = relative(await real(folder), await real(resolve(folder, path))).split(/[\\/]/);
+  return names.some((name) => name.startsWith('.') && name !== '..');
+}
+
+/** Follows the links of a path whose end may not exist. */
+function real(path: string): Promise<string> {
+  return realpath(path).catch(async () => join(await real(dirname(path)), basename(path)));
 }
 
 /** Messages name a file from the playbook's folder as the caller wrote it. */
@@ -134,8 +148,6 @@ function countBytes({ length }: Buffer, reading: DataReading): void {
 
 /** A check that throws DiagnosticError if a path, with its links followed, leaves these folders. */
 export async function confinement(folder: string, allowedFolders: readonly string[]) {
-  const real = (path: string): Promise<string> =>
-    realpath(path).catch(async () => join(await real(dirname(path)), basename(path)));
   const roots = await Promise.all([folder, ...allowedFolders].map(real));
   return async (path: string): Promise<void> => {
     const target = await real(resolve(folder, path));

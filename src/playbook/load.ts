@@ -106,10 +106,11 @@ async function readSources(file: ParsedFile, source: PlanSource, settings: LoadS
   if (written === null) return null;
   const { allowedFolders = [], executionId = null, isUntrusted = false } = settings;
   const workload = readWorkload(written, { ...source, isExec: executionId !== null }, findings);
+  const access = { allowedFolders, isUntrusted };
   const namesFiles = written.data !== null || written.files !== null;
-  const read = namesFiles ? await (await import('./data-files.ts')).readData(written, file, allowedFolders) : undefined;
+  const read = namesFiles ? await (await import('./data-files.ts')).readData(written, file, access) : undefined;
   const used = written.steps.some(({ tool }) => tool.kind === 'module')
-    ? await (await import('./modules/read.ts')).readModules(file, written, { allowedFolders, isUntrusted })
+    ? await (await import('./modules/read.ts')).readModules(file, written, access)
     : undefined;
   if (read === null || used === null) return null;
   const variables = {

@@ -10,16 +10,19 @@ inputs:
   region: { type: string, description: The region of the cluster and its subnet. }
   zone: { type: string, default: null, description: Keeps the cluster in one zone of the region. }
   name:
-    {
-      type: string,
-      default: main,
-      description: "The cluster's name, of up to 24 characters. Its nodes run as `<name>-nodes`.",
-    }
+    type: string
+    default: main
+    description: "The cluster's name, of up to 24 characters. Its nodes run as `<name>-nodes`."
   network:
-    { type: string, default: null, description: The network's full name. By default the project's network `main`. }
+    type: string
+    default: null
+    description: The network's full name. By default the project's network `main`.
   subnet: { type: string, default: null, description: The subnet's full name. By default the region's subnet `main`. }
   release_channel:
-    { type: string, enum: [RAPID, REGULAR, STABLE], default: REGULAR, description: How soon GKE upgrades. }
+    type: string
+    enum: [RAPID, REGULAR, STABLE]
+    default: REGULAR
+    description: How soon GKE upgrades.
   authorized_networks:
     type: array
     items: { type: string }

@@ -12,17 +12,13 @@ inputs:
   domain: { type: string, description: The public name. }
   aliases: { type: array, items: { type: string }, default: [], description: Up to 14 more public names. }
   create_dns_zone:
-    {
-      type: boolean,
-      default: false,
-      description: Creates a zone for `domain`. Delegate it to the output `name_servers`.,
-    }
+    type: boolean
+    default: false
+    description: Creates a zone for `domain`. Delegate it to the output `name_servers`.
   dns_zone:
-    {
-      type: string,
-      default: null,
-      description: The Cloud DNS zone for the A records. A new one is called `name` by default.,
-    }
+    type: string
+    default: null
+    description: The Cloud DNS zone for the A records. A new one is called `name` by default.
   dns_project: { type: string, default: null, description: "The zone's project, if it is another one." }
 workload:
   global: projects/{{ workload.project }}/global
@@ -30,6 +26,7 @@ workload:
   domains: "{{ [workload.domain] | union(workload.aliases) }}"
   zone: "{{ workload.dns_zone or workload.name }}"
   zone_project: "{{ workload.dns_project or workload.project }}"
+# An optional step loops once or never. With `when`, it would still declare its resource, and --prune would keep that.
 workflow:
   - step: endpoints
     action: google.compute.networkEndpointGroups.ensure
@@ -95,7 +92,7 @@ workflow:
       portRange: "{{ iter.listener.port }}"
       target: "{{ workload.global }}/{{ iter.listener.proxies }}/{{ workload.name }}"
   - step: zone
-    when: "{{ workload.create_dns_zone }}"
+    loop: { in: "{{ [workload.name] if workload.create_dns_zone else [] }}", iterator: once }
     action: google.dns.managedZones.ensure
     input:
       project: "{{ workload.zone_project }}"
@@ -103,8 +100,7 @@ workflow:
       dnsName: "{{ workload.domain }}."
       description: The public names of {{ workload.domain }}
   - step: records
-    when: "{{ workload.create_dns_zone or workload.dns_zone is not none }}"
-    loop: { in: "{{ workload.domains }}", iterator: domain }
+    loop: { in: "{{ workload.domains if workload.create_dns_zone or workload.dns_zone else [] }}", iterator: domain }
     action: google.dns.managedZones.rrsets.ensure
     input:
       project: "{{ workload.zone_project }}"
@@ -116,4 +112,4 @@ workflow:
 outputs:
   url: https://{{ workload.domain }}
   address: "{{ steps.address.resource.address }}"
-  name_servers: "{{ steps.zone.resource.nameServers if workload.create_dns_zone else [] }}"
+  name_servers: "{{ steps.zone[workload.name].resource.nameServers if workload.create_dns_zone else [] }}"

@@ -10,7 +10,9 @@ inputs:
   name: { type: string, default: main, description: The name of the network and of its subnet. }
   cidr: { type: string, default: 10.0.0.0/20, description: The subnet's range. It can grow later. }
   private_services:
-    { type: boolean, default: true, description: Reserves a range for Cloud SQL and Redis and peers with it. }
+    type: boolean
+    default: true
+    description: Reserves a range for Cloud SQL and Redis and peers with it.
   nat: { type: boolean, default: false, description: Lets machines without a public address reach the internet. }
   allow:
     type: array
@@ -24,17 +26,16 @@ inputs:
         ports: { type: array, description: Ports or ranges such as `8000-8099`. }
         protocol: { type: string, enum: [tcp, udp], default: tcp, description: The ports' protocol. }
         tags:
-          {
-            type: array,
-            items: { type: string },
-            default: [],
-            description: Limits the rule to machines with these tags.,
-          }
+          type: array
+          items: { type: string }
+          default: []
+          description: Limits the rule to machines with these tags.
 workload:
   global: projects/{{ workload.project }}/global
   regional: projects/{{ workload.project }}/regions/{{ workload.region }}
   network: "{{ workload.global }}/networks/{{ workload.name }}"
   subnet: "{{ workload.regional }}/subnetworks/{{ workload.name }}"
+# An optional step loops once or never. With `when`, it would still declare its resource, and --prune would keep that.
 workflow:
   - step: network
     action: google.compute.networks.ensure
@@ -47,7 +48,7 @@ workflow:
       ipCidrRange: "{{ workload.cidr }}"
       privateIpGoogleAccess: true
   - step: services_range
-    when: "{{ workload.private_services }}"
+    loop: { in: "{{ [workload.name] if workload.private_services else [] }}", iterator: once }
     depends_on: [subnet] # Google chooses a range that no subnet has yet.
     action: google.compute.addresses.ensure
     input:
@@ -57,11 +58,11 @@ workflow:
       purpose: VPC_PEERING
       prefixLength: 16
   - step: services_connection
-    when: "{{ workload.private_services }}"
+    loop: { in: "{{ [workload.name] if workload.private_services else [] }}", iterator: once }
     action: google.servicenetworking.services.connections.ensure
     input: { network: "{{ workload.network }}", reservedPeeringRanges: ["{{ workload.name }}-services"] }
   - step: nat
-    when: "{{ workload.nat }}"
+    loop: { in: "{{ [workload.name] if workload.nat else [] }}", iterator: once }
     action: google.compute.routers.ensure
     input:
       name: "{{ workload.regional }}/routers/{{ workload.name }}"

@@ -17,17 +17,24 @@ inputs:
   disk_gb: { type: integer, minimum: 10, default: 20, description: The least size. Google grows a full disk. }
   high_availability: { type: boolean, default: false, description: Keeps a standby in another zone. }
   databases:
-    { type: array, items: { type: string }, default: [app], description: The output `connection` names the first. }
+    type: array
+    items: { type: string }
+    default: [app]
+    description: The output `connection` names the first.
   user: { type: string, default: app, description: The application's user. }
   rotation: { type: integer, minimum: 1, default: 1, description: Raise it to generate a new password. }
   flags: { type: object, default: {}, description: "Database flags: `{ max_connections: 200 }`." }
   deletion_protection: { type: boolean, default: true, description: Google refuses to delete the instance. }
   alert_channels:
-    { type: array, items: { type: string }, default: [], description: Are told when the disk is 90% full. }
+    type: array
+    items: { type: string }
+    default: []
+    description: Are told when the disk is 90% full.
 workload:
   parent: projects/{{ workload.project }}
   instance: "{{ workload.parent }}/instances/{{ workload.name }}"
   secret_name: "{{ workload.parent }}/secrets/{{ workload.name }}-db-password"
+# An optional step loops once or never. With `when`, it would still declare its resource, and --prune would keep that.
 workflow:
   - step: instance
     action: google.sqladmin.instances.ensure
@@ -65,7 +72,7 @@ workflow:
     action: google.sqladmin.instances.databases.ensure
     input: { name: "{{ workload.instance }}/databases/{{ iter.database }}" }
   - step: disk_alert
-    when: "{{ workload.alert_channels | length > 0 }}"
+    loop: { in: "{{ [workload.name] if workload.alert_channels else [] }}", iterator: once }
     action: google.monitoring.alertPolicies.ensure
     input:
       parent: "{{ workload.parent }}"

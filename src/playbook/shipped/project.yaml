@@ -7,7 +7,7 @@ inputs:
   parent: { type: string, description: "`organizations/<id>`, `folders/<id>` or a folder path." }
   display_name: { type: string, default: null, description: The name that the console shows. }
   labels: { type: object, default: {}, description: The project's labels. }
-  billing_account: { type: string, default: null, description: The billing account's id. }
+  billing_account: { type: string, description: The billing account's id. }
   services:
     type: array
     items: { type: string }
@@ -24,6 +24,7 @@ inputs:
     items: { type: string }
     default: []
     description: Each address becomes one of the output `alert_channels`. The first five get the budget's warnings.
+# An optional step loops once or never. With `when`, it would still declare its resource, and --prune would keep that.
 workflow:
   - step: project
     action: google.cloudresourcemanager.projects.ensure
@@ -33,7 +34,6 @@ workflow:
       display_name: "{{ omit if workload.display_name is none else workload.display_name }}"
       labels: "{{ workload.labels | default(omit, true) }}"
   - step: billing
-    when: "{{ workload.billing_account is not none }}"
     action: google.cloudbilling.projects.link
     input: { project_id: "{{ workload.project }}", billing_account: "{{ workload.billing_account }}" }
   - step: services
@@ -56,7 +56,7 @@ workflow:
       type: email
       labels: { email_address: "{{ iter.email }}" }
   - step: budget
-    when: "{{ workload.budget is not none }}"
+    loop: { in: "{{ ['monthly'] if workload.budget is not none else [] }}", iterator: once }
     depends_on: [billing]
     action: google.billingbudgets.budgets.ensure
     input:

@@ -6,21 +6,24 @@ inputs:
   project: { type: string, description: The project's id. }
   region: { type: string, description: The service's region. }
   name:
-    {
-      type: string,
-      default: app,
-      description: "The service's name, of 2 to 26 characters. Its account is `<name>-run`.",
-    }
+    type: string
+    default: app
+    description: "The service's name, of 2 to 26 characters. Its account is `<name>-run`."
   image: { type: string, description: The container image. }
   deployed_elsewhere:
-    { type: boolean, default: false, description: "A pipeline deploys, so `image` is only the first image." }
+    type: boolean
+    default: false
+    description: "A pipeline deploys, so `image` is only the first image."
   access:
     type: string
     enum: [private, public, load-balancer]
     default: private
     description: "Who may call: the `invokers`, everybody, or everybody through a load balancer."
   invokers:
-    { type: array, items: { type: string }, default: [], description: The members who may call a private service. }
+    type: array
+    items: { type: string }
+    default: []
+    description: The members who may call a private service.
   roles: { type: array, items: { type: string }, default: [], description: The roles of its account in the project. }
   port: { type: integer, minimum: 1, maximum: 65535, default: 8080, description: The container's port. }
   cpu: { type: integer, enum: [1, 2, 4, 6, 8], default: 1, description: CPUs of an instance. }
@@ -58,6 +61,7 @@ workload:
   vpc_access:
     egress: PRIVATE_RANGES_ONLY
     networkInterfaces: [{ subnetwork: "{{ workload.main_subnet if workload.subnet is none else workload.subnet }}" }]
+# An optional step loops once or never. With `when`, it would still declare its resource, and --prune would keep that.
 workflow:
   - step: account
     action: google.iam.serviceAccounts.ensure
@@ -123,7 +127,7 @@ workflow:
       role: roles/run.invoker
       members: "{{ workload.invokers }}"
   - step: errors_alert
-    when: "{{ workload.alert_channels | length > 0 }}"
+    loop: { in: "{{ [workload.name] if workload.alert_channels else [] }}", iterator: once }
     action: google.monitoring.alertPolicies.ensure
     input:
       parent: "{{ workload.parent }}"

@@ -8,19 +8,22 @@ inputs:
   name: { type: string, description: The name of the machine and of its other resources. }
   zone: { type: string, default: ru-central1-a, description: The availability zone. }
   ssh_public_keys:
-    { type: array, items: { type: string }, description: For the image's default user. Used only at creation. }
+    type: array
+    items: { type: string }
+    description: For the image's default user. Used only at creation.
   image_family: { type: string, default: ubuntu-2404-lts, description: A public image family. Used only at creation. }
   cores: { type: integer, minimum: 2, default: 2, description: A change needs `--replace`. }
   memory_gib: { type: integer, minimum: 1, default: 2, description: A change needs `--replace`. }
   disk_gib: { type: integer, minimum: 5, default: 20, description: The boot disk. It can only grow. }
-  protect_disk: { type: boolean, default: true, description: Keeps the disk from `destroy` and `--prune`. }
+  protect_disk:
+    type: boolean
+    default: true
+    description: "To delete the disk, apply `false` together with `protect: false` beside `use`."
   cidr: { type: string, default: 10.0.0.0/24, description: The subnet's range. }
   public:
-    {
-      type: boolean,
-      default: false,
-      description: "Reserves a public address, without which the machine can't reach the internet. A change needs `--replace`.",
-    }
+    type: boolean
+    default: false
+    description: "Reserves a public address, without which the machine can't reach the internet. A change needs `--replace`."
   allow:
     type: array
     default: []
@@ -31,6 +34,7 @@ inputs:
         from: { type: string, description: The source range. }
         ports: { type: array, items: { type: integer, minimum: 1, maximum: 65535 }, description: The ports to open. }
         protocol: { type: string, enum: [tcp, udp], default: tcp, description: The ports' protocol. }
+# An optional step loops once or never. With `when`, it would still declare its resource, and --prune would keep that.
 workflow:
   - step: network
     action: yandex.vpc.network.ensure
@@ -58,7 +62,7 @@ workflow:
             port: "{{ iter.port }}"
         - { direction: egress, protocol: any, cidr: 0.0.0.0/0 }
   - step: address
-    when: "{{ workload.public }}"
+    loop: { in: "{{ ['public'] if workload.public else [] }}", iterator: once }
     action: yandex.vpc.address.ensure
     input: { name: "{{ workload.name }}", zone_id: "{{ workload.zone }}" }
   - step: disk
@@ -79,8 +83,8 @@ workflow:
       boot_disk_dependency: disk
       subnet_dependency: subnet
       security_group_dependency: firewall
-      address_dependency: "{{ 'address' if workload.public else omit }}"
+      address_dependency: "{{ 'address[public]' if workload.public else omit }}"
       ssh_public_keys: "{{ workload.ssh_public_keys }}"
 outputs:
   id: "{{ steps.machine.resource.id }}"
-  address: "{{ steps.address.resource.public_addresses[0] if workload.public else none }}"
+  address: "{{ steps.address.public.resource.public_addresses[0] if workload.public else none }}"
