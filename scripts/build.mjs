@@ -95,6 +95,8 @@ warmCodeCache();
  * the playbook verbs. The rest splits at lazy imports.
  */
 function chunkOf(id, graph) {
+  // zod's index exports its JSON Schema generator, which only `infra schema` calls.
+  if (/zod.*json-schema/.test(id)) return null;
   main ??= reachable(join(root, 'src/cli/main.ts'), graph);
   offline ??= reachable(join(root, 'src/cli/commands/plan.ts'), graph);
   return main.has(id) ? 'main' : offline.has(id) ? 'workflow' : null;

@@ -55,7 +55,7 @@ export function playbookPage(code, page) {
 }
 
 function keysText(keys) {
-  const rows = Object.entries(keys).map(([key, description]) => [codeSpan(key), description]);
+  const rows = Object.entries(keys).map(([name, key]) => [codeSpan(name), key?.description ?? null]);
   const used = rows.filter(([, description]) => description !== null);
   const ignored = rows.filter(([, description]) => description === null).map(([key]) => key);
   return `${table(['key', 'meaning'], used)}\n\nNoETL's ${ignored.join(', ')} are accepted and have no effect.`;

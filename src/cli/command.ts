@@ -12,6 +12,8 @@ export interface CommandSpec {
   run(invocation: Invocation): Promise<ExitCode>;
 }
 
+export type Verb = readonly [name: string, summary: string, load: () => Promise<{ readonly command: CommandSpec }>];
+
 /** A parsed command line, and the process that runs it. */
 export interface Invocation {
   readonly host: Host;

@@ -1,14 +1,12 @@
 import { Argument, Command, CommanderError } from 'commander';
 import { type DiagnosticError, failure } from '../core/diagnostics.ts';
-import type { CommandSpec } from './command.ts';
+import type { CommandSpec, Verb } from './command.ts';
 import { EXIT, type ExitCode } from './exit-codes.ts';
 import { addFlags, isCommonFlag, readFlags } from './flags.ts';
 import type { Host } from './host/host.ts';
 import { idleFlags, watchRepeats } from './idle-flags.ts';
 import { reportFailure } from './output/failure.ts';
 import { VERSION } from './version.ts';
-
-type Verb = readonly [name: string, summary: string, load: () => Promise<{ readonly command: CommandSpec }>];
 
 /** In the order of `--help`. Only the verb that is called is loaded. */
 export const VERBS: readonly Verb[] = [
@@ -31,6 +29,12 @@ export const VERBS: readonly Verb[] = [
   ['unlock', "remove a dead process's lock", () => import('./commands/unlock.ts')],
   ['doctor', 'check credentials, permissions, the log and locks', () => import('./commands/doctor.ts')],
   ['explain', 'explain an error code, or the fields of a Google kind', () => import('./commands/explain.ts')],
+  ['schema', 'print a JSON Schema, for editors and scripts', () => import('./commands/schema.ts')],
+  [
+    'completion',
+    "print a shell's completion script",
+    async () => (await import('./commands/completion.ts')).completing(VERBS),
+  ],
   ['emulator', 'run or reset the emulators of the clouds', () => import('./commands/emulator.ts')],
   ['demo', 'plan and apply two example playbooks on the emulators', () => import('./commands/demo.ts')],
 ];
@@ -104,7 +108,7 @@ function examplesText(examples: readonly string[]): string {
 
 // Reserved for a later version.
 const LATER_FLAGS = ['--preflight', '--record', '--replay'];
-const LATER_VERBS = ['graph', 'schema', 'completion', 'init', 'fleet'];
+const LATER_VERBS = ['graph', 'init', 'fleet'];
 
 /** Commander's message becomes the detail, and its suggestion the hint. */
 function usageError({ code, message }: CommanderError, verb: string | undefined): DiagnosticError {

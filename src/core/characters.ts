@@ -6,3 +6,8 @@ export function refusedCharacter(text: string, allowed: RegExp): string {
   const isInvisible = /[\p{C}\p{Zl}\p{Zp}]/u.test(found);
   return ` The character ${isInvisible ? code : `"${found}" (${code})`} is not allowed.`;
 }
+
+/** A pattern for one of the words in any case. The patterns of JSON Schema have no flag for that. */
+export function inAnyCase(words: readonly string[]): string {
+  return `(?:${words.join('|').replace(/[a-z]/g, (letter) => `[${letter}${letter.toUpperCase()}]`)})`;
+}

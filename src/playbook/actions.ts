@@ -1,8 +1,9 @@
 import type { Code } from '../core/diagnostics.ts';
 import { didYouMean } from '../core/nearest.ts';
 import type { ActionSpec, ProviderCatalogue } from '../core/resource.ts';
-import { PROVIDERS } from './keys.ts';
+import { PROVIDERS, TOOL_KEYS } from './keys.ts';
 import type { Renderer } from './render.ts';
+import { readValue } from './yaml/key-table.ts';
 import { child, type MapNode, type TreeNode } from './yaml/tree.ts';
 
 /** The part of a provider's catalogue that the loader uses. */
@@ -71,9 +72,9 @@ function providerProblem(name: string, catalogues: Catalogues): readonly [Code, 
 
 function checkRuntime(node: TreeNode | null, renderer: Renderer): boolean {
   const value = node && renderer.static(node, 'runtime');
-  if (node === null || value === 'rest' || value === 'rust-sdk') return true;
-  if (value !== undefined) renderer.findings.mustBe('runtime', 'rest or rust-sdk', node);
-  return false;
+  if (node === null) return true;
+  const { findings } = renderer;
+  return value !== undefined && readValue(TOOL_KEYS.runtime, { key: 'runtime', value, node, findings }) !== null;
 }
 
 function actionHint(name: string, service: string | null, catalogue: ActionCatalogue): string {

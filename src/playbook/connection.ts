@@ -5,12 +5,12 @@ import { didYouMean } from '../core/nearest.ts';
 import { allServicesAt, isGoogleHost, isShortName, NO_URLS, SHORT_NAMES, serviceAt } from '../core/services.ts';
 import type { AuthSpec, EndpointSpec } from '../core/step.ts';
 import { isJsonObject, lazily } from '../core/value.ts';
+import { valueType } from './yaml/key-table.ts';
 import { checkShape, type Field } from './yaml/shape.ts';
 import { child, entryOf } from './yaml/tree.ts';
 
 const TYPES = ['gcp_adc', 'bearer', 'yc_profile'];
 const TYPES_HINT = `types: ${TYPES.join(', ')}`;
-const KEYS = ['type', 'credential', 'scopes', 'token', 'token_env'];
 /** These keys choose an identity. Only the caller may do that, because a playbook can be untrusted. */
 const CALLERS_KEYS = ['impersonate', 'quota_project', 'key_file', 'token_file', 'profile'];
 /** infra's own settings, which a playbook must not send anywhere as a token. */
@@ -21,15 +21,21 @@ const authSchema = lazily(() => {
   const text = z.string().check(z.minLength(1));
   const optional = z.optional(text);
   const scopes = z.optional(z.array(text));
-  return z.strictObject({ type: z.string(), credential: optional, scopes, token: optional, token_env: optional });
+  // `checkAuth` checks the type, because it can say where other types belong.
+  const type = z.string().check(z.meta({ enum: TYPES }));
+  return z.strictObject({ type, credential: optional, scopes, token: optional, token_env: optional });
 });
+
+export const AUTH = valueType("a credential's name or a mapping", () =>
+  z.union([z.string(), z.partial(authSchema(), { type: true })]),
+);
 
 /** A text is the name of a credential. */
 export function readAuth({ key, value, node, findings }: Field, provider: string): AuthSpec | null {
   const written = typeof value === 'string' && value !== '' ? { credential: value } : value;
   if (!isJsonObject(written)) {
     const hint = 'auth: { type: gcp_adc, credential: <name> }';
-    return findings.invalid("auth must be a credential's name or a mapping.", node, hint);
+    return findings.invalid(`auth must be ${AUTH.expected}.`, node, hint);
   }
   const forbidden = CALLERS_KEYS.filter((name) => Object.hasOwn(written, name));
   for (const name of forbidden) {
@@ -42,7 +48,7 @@ export function readAuth({ key, value, node, findings }: Field, provider: string
   if (written['type'] === undefined && !isNamed) return findings.missing(key, 'type', node, TYPES_HINT);
   const typed = isNamed ? { type: provider === 'yandex' ? 'yc_profile' : 'gcp_adc', ...written } : written;
   const field = { key, value: typed, node, findings };
-  const auth = checkShape(authSchema(), field, KEYS);
+  const auth = checkShape(authSchema(), field);
   if (auth === null) return null;
   const { type, credential = null, scopes = [], token = null, token_env: tokenEnv = null } = auth;
   return checkAuth({ type, credential, scopes, token, tokenEnv }, field);
@@ -69,6 +75,25 @@ function checkAuth(auth: AuthSpec, { node, findings }: Field): AuthSpec | null {
 
 const ENDPOINT_KEYS = `${SHORT_NAMES.join(', ')}, or a host such as pubsub.googleapis.com`;
 
+const NOT_A_URL = 'must be an http or https URL';
+const HAS_LOGIN = 'has a user or a password in its URL';
+
+const urlSchema = lazily(() => {
+  const parse = (text: string) => (URL.canParse(text) ? new URL(text) : null);
+  const url = z
+    .custom<URL>((parsed) => parsed instanceof URL && /^https?:$/.test(parsed.protocol), NOT_A_URL)
+    .check(
+      z.refine(({ username, password }) => username === '' && password === '', HAS_LOGIN),
+      z.refine(({ search, hash }) => search === '' && hash === '', "can't have a query or a fragment"),
+    );
+  return z.pipe(z.pipe(z.string(NOT_A_URL), z.transform<string, unknown>(parse)), url);
+});
+
+export const ENDPOINT = valueType(`a base URL or a mapping of ${ENDPOINT_KEYS}`, () => {
+  const byShortName = Object.fromEntries(SHORT_NAMES.map((name) => [name, z.optional(urlSchema())]));
+  return z.union([urlSchema(), z.catchall(z.object(byShortName), urlSchema())]);
+});
+
 /** One base URL for all services, or a map with a URL for each. */
 export function readEndpoint(field: Field): EndpointSpec | null {
   const { value, node, findings } = field;
@@ -76,8 +101,7 @@ export function readEndpoint(field: Field): EndpointSpec | null {
     const base = readUrl(field);
     return base === null ? null : allServicesAt(base);
   }
-  if (!isJsonObject(value))
-    return findings.invalid(`endpoint must be a base URL or a mapping of ${ENDPOINT_KEYS}.`, node);
+  if (!isJsonObject(value)) return findings.invalid(`endpoint must be ${ENDPOINT.expected}.`, node);
   const urls: Record<string, string | null> = {};
   for (const [key, url] of Object.entries(value))
     urls[key] = readServiceUrl(key, { key: `endpoint.${key}`, value: url, node: child(node, key) ?? node, findings });
@@ -95,11 +119,8 @@ function readServiceUrl(service: string, field: Field): string | null {
 }
 
 function readUrl({ key, value, node, findings }: Field): string | null {
-  const url = typeof value === 'string' && URL.canParse(value) ? new URL(value) : null;
-  if (url === null || (url.protocol !== 'http:' && url.protocol !== 'https:'))
-    return findings.invalid(`${key} must be an http or https URL.`, node);
-  if (url.username !== '' || url.password !== '')
-    return findings.invalid(`${key} has a user or a password in its URL.`, node, 'remove them, and use `auth`');
-  if (url.search !== '' || url.hash !== '') return findings.invalid(`${key} can't have a query or a fragment.`, node);
-  return url.href.replace(/\/{1,100}$/, '');
+  const result = urlSchema().safeParse(value);
+  if (result.success) return result.data.href.replace(/\/{1,100}$/, '');
+  const message = result.error.issues[0]?.message;
+  return findings.invalid(`${key} ${message}.`, node, message === HAS_LOGIN ? 'remove them, and use `auth`' : null);
 }

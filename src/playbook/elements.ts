@@ -7,12 +7,12 @@ import { isTemplate } from './template/compiler.ts';
 import { TemplateError } from './template/expression.ts';
 import { conditionHolds } from './template/operators.ts';
 import { isPending } from './template/pending.ts';
+import { ITERATOR } from './value-types.ts';
+import { parseAs } from './yaml/key-table.ts';
 import { child, describe, describeValue, type MapNode, type Place, scalarOf, type TreeNode } from './yaml/tree.ts';
 
 const FORM_KEYS = ['$loop', '$when', '$value'];
 const LOOP_KEYS = ['in', 'iterator'];
-
-export const ITERATOR_NAME = /^(?!index$)[A-Za-z_]\w{0,63}$/;
 
 /** The value of `iter`. Null outside of a loop. */
 export type Iterators = RenderedObject | null;
@@ -64,8 +64,8 @@ function iterate(loop: TreeNode, outer: Iterators, scope: ElementScope): readonl
   checkForm(loop, LOOP_KEYS, '$loop');
   const [source, iterator] = [required(loop, 'in', '$loop'), required(loop, 'iterator', '$loop')];
   const name = scalarOf(iterator);
-  if (typeof name !== 'string' || !ITERATOR_NAME.test(name))
-    throw wrong('$loop.iterator must be a name of letters, digits and _ (and not "index").', iterator);
+  if (typeof name !== 'string' || !parseAs(ITERATOR, name).success)
+    throw wrong(`$loop.iterator must be ${ITERATOR.expected}.`, iterator);
   if (outer !== null && Object.hasOwn(outer, name))
     throw wrong(`An outer loop already has the iterator "${name}". Each loop needs its own.`, iterator);
   const list = decided(source, '$loop.in', scope.render(source, outer));

@@ -1,39 +1,33 @@
+import * as z from 'zod/mini';
 import { type GuardSpec, NO_GUARD } from '../core/step.ts';
 import { isTemplate } from './template/compiler.ts';
+import { scalar } from './value-types.ts';
 import type { Findings } from './yaml/findings.ts';
+import { type Key, mappingOf, optional, parseAs, valueType } from './yaml/key-table.ts';
 import { asMap, checkKeys, literalText } from './yaml/shape.ts';
 import { child, type MapNode, type Place, positionText, type TreeNode } from './yaml/tree.ts';
 
-interface GuardKey {
+interface GuardKey extends Key<string> {
   readonly field: keyof GuardSpec;
-  readonly description: string;
-  readonly pattern: RegExp;
   /** The value may be written with or without it. */
-  readonly prefix?: string;
+  readonly prefix: string;
 }
 
-const ID = /^[^\s/]{1,100}$/;
-const GUARD_KEYS: Readonly<Record<string, GuardKey>> = {
-  require_org: {
-    field: 'requireOrg',
-    description: 'an organisation number',
-    pattern: /^\d{1,25}$/,
-    prefix: 'organizations/',
-  },
-  require_org_display_name: {
-    field: 'requireOrgDisplayName',
-    description: 'a display name',
-    pattern: /^\S(.{0,500}\S)?$/su,
-  },
-  require_billing_account: {
-    field: 'requireBillingAccount',
-    description: 'a billing account id',
-    pattern: ID,
-    prefix: 'billingAccounts/',
-  },
-  require_cloud_id: { field: 'requireCloudId', description: 'a cloud id', pattern: ID },
-  require_folder: { field: 'requireFolder', description: 'a folder id', pattern: ID },
+function pin(field: keyof GuardSpec, noun: string, form: RegExp, prefix = ''): GuardKey {
+  const expected = prefix === '' ? noun : `${noun}, with or without ${prefix}`;
+  const type = valueType(expected, () => scalar(z.regex(new RegExp(`^(?:${prefix})?${form.source}$`, 'u'))));
+  return { ...optional(type, `Refuses any other target: ${expected}.`), field, prefix };
+}
+
+const ID = /[^\s/]{1,100}/;
+const GUARD_KEYS = {
+  require_org: pin('requireOrg', 'an organisation number', /\d{1,25}/, 'organizations/'),
+  require_org_display_name: pin('requireOrgDisplayName', 'a display name', /\S([\s\S]{0,500}\S)?/),
+  require_billing_account: pin('requireBillingAccount', 'a billing account id', ID, 'billingAccounts/'),
+  require_cloud_id: pin('requireCloudId', 'a cloud id', ID),
+  require_folder: pin('requireFolder', 'a folder id', ID),
 };
+export const GUARD = valueType('a mapping', () => mappingOf(GUARD_KEYS));
 const GUARD_ENTRIES = Object.entries(GUARD_KEYS);
 
 /** The guard of one source: a step, defaults, infra.yaml or the caller. */
@@ -60,10 +54,8 @@ function readPin(node: TreeNode | null, what: string, rule: GuardKey, findings: 
     const detail = `${what} must be a literal: a template could change the guard together with the target.`;
     return findings.invalid(detail, node);
   }
-  const { description, pattern, prefix = '' } = rule;
-  const bare = text.startsWith(prefix) ? text.slice(prefix.length) : text;
-  if (pattern.test(bare)) return bare;
-  const expected = prefix === '' ? description : `${description}, with or without ${prefix}`;
+  const { expected, prefix } = rule;
+  if (parseAs(rule, text).success) return text.startsWith(prefix) ? text.slice(prefix.length) : text;
   return findings.invalid(`${what} must be ${expected}, not ${JSON.stringify(text.slice(0, 60))}.`, node);
 }
 

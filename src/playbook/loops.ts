@@ -1,7 +1,6 @@
 import { memberAt, type Rendered, Secret } from '../core/secret.ts';
 import type { Step } from '../core/step.ts';
 import { canonicalJson, isJsonObject, type Json } from '../core/value.ts';
-import { ITERATOR_NAME } from './elements.ts';
 import { checkStepKeys, LOOP_KEYS } from './keys.ts';
 import { type LoopVariables, type RenderContext, Renderer } from './render.ts';
 import { isOneLine } from './scalars.ts';
@@ -9,8 +8,9 @@ import { TemplateError } from './template/expression.ts';
 import { holdsSecret, secretsIn, unlessFailing } from './template/secrecy.ts';
 import type { WrittenStep } from './workflow.ts';
 import type { Findings } from './yaml/findings.ts';
-import { asMap, literalText, literalValue } from './yaml/shape.ts';
-import { child, describeValue, type MapNode, nodeAt, type TreeNode } from './yaml/tree.ts';
+import { readLiteral } from './yaml/key-table.ts';
+import { asMap, literalValue } from './yaml/shape.ts';
+import { child, type MapNode, nodeAt, type TreeNode } from './yaml/tree.ts';
 
 /** The most steps in a playbook after loops and list inputs. */
 export const MAX_STEPS = 250_000;
@@ -91,14 +91,9 @@ function readLoops(node: TreeNode, step: WrittenStep, { defaults, findings }: Lo
 }
 
 function readIterator(node: TreeNode, outer: readonly Loop[], findings: Findings): string | null {
-  const name = literalText(node, 'loop.iterator', findings);
-  if (name === null) return null;
-  const isTaken = outer.some(({ iterator }) => iterator === name);
-  if (!isTaken && ITERATOR_NAME.test(name)) return name;
-  const detail = isTaken
-    ? `An outer loop already has the iterator "${name}". Each loop needs its own.`
-    : `loop.iterator must be a name of letters, digits and _ (and not "index"), not ${describeValue(name)}.`;
-  return findings.invalid(detail, node);
+  const name = readLiteral(LOOP_KEYS.iterator, 'loop.iterator', node, findings);
+  if (!outer.some(({ iterator }) => iterator === name)) return name;
+  return findings.invalid(`An outer loop already has the iterator "${name}". Each loop needs its own.`, node);
 }
 
 /** The iterations of one loop within one iteration of the loops around it. */

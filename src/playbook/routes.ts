@@ -1,4 +1,7 @@
+import * as z from 'zod/mini';
+import { ANYTHING, oneOrMany, TEXT } from './value-types.ts';
 import type { Findings } from './yaml/findings.ts';
+import { ignored, mappingOf, optional, required, valueType } from './yaml/key-table.ts';
 import { checkKeys, literalText } from './yaml/shape.ts';
 import { child, filled, type MapNode, scalarOf, type TreeNode } from './yaml/tree.ts';
 
@@ -27,7 +30,19 @@ export interface Routing {
   readonly isExclusive: boolean;
 }
 
-const ARC_KEYS = ['step', 'when', 'args', 'set', 'spec', 'name', 'desc'];
+const ARC_KEYS = {
+  step: required(TEXT, 'the following step.'),
+  when: optional(ANYTHING, 'The arc is taken only if this is true.'),
+  ...ignored('args', 'set', 'spec', 'name', 'desc'),
+};
+const arcSchema = () => z.union([TEXT.schema(), mappingOf(ARC_KEYS)]);
+const ARCS = valueType('a list', () => z.nullable(z.array(arcSchema())));
+const NEXT_KEYS = {
+  spec: optional(ANYTHING, '`{ mode: exclusive }` or `{ mode: inclusive }`.'),
+  arcs: required(ARCS, '`[{ step: projects }]`.'),
+};
+export const NEXT = valueType('one arc or several', () => z.union([oneOrMany(arcSchema()), mappingOf(NEXT_KEYS)]));
+
 const ALWAYS: readonly unknown[] = [true, 'true', '{{ true }}'];
 
 export function readRouting(step: MapNode, name: string, findings: Findings): Routing {
@@ -60,17 +75,17 @@ function arcsOf(next: TreeNode | null, findings: Findings): readonly TreeNode[] 
   if (next === null) return [];
   if (next.kind === 'list') return next.items;
   if (next.kind === 'scalar' || (!next.entries.has('arcs') && next.entries.has('step'))) return [next];
-  checkKeys(next, ['spec', 'arcs'], 'next', findings);
+  checkKeys(next, Object.keys(NEXT_KEYS), 'next', findings);
   if (!next.entries.has('arcs')) findings.missing('next', 'arcs', next, 'next: { arcs: [ { step: <name> } ] }');
   const arcs = filled(next, 'arcs');
   if (arcs?.kind === 'list') return arcs.items;
-  if (arcs !== null) findings.mustBe('next.arcs', 'a list', arcs);
+  if (arcs !== null) findings.mustBe('next.arcs', ARCS.expected, arcs);
   return [];
 }
 
 function readArc(arc: TreeNode, findings: Findings): Route | null {
   if (arc.kind === 'list') return findings.mustBe('An arc of next', 'a mapping', arc);
-  if (arc.kind === 'map') checkKeys(arc, ARC_KEYS, 'An arc of next', findings);
+  if (arc.kind === 'map') checkKeys(arc, Object.keys(ARC_KEYS), 'An arc of next', findings);
   const node = arc.kind === 'map' ? child(arc, 'step') : arc;
   if (node === null) return findings.missing('An arc of next', 'step', arc);
   const to = literalText(node, 'next', findings);

@@ -1,12 +1,20 @@
 // Reads a playbook as it is written, before any template is rendered.
 import { didYouMean, editDistance } from '../core/nearest.ts';
-import { checkDefaultsKeys, checkRootKeys, checkStepKeys, SHORT_KEYS, STEP_KEYS } from './keys.ts';
+import {
+  checkDefaultsKeys,
+  checkRootKeys,
+  checkStepKeys,
+  hasEffect,
+  ROOT_KEYS,
+  SHORT_KEYS,
+  STEP_KEYS,
+} from './keys.ts';
 import { readInputs } from './modules/inputs.ts';
 import { type ModuleTool, readUse } from './modules/use-step.ts';
 import { type Routing, readRouting } from './routes.ts';
-import { isOneLine } from './scalars.ts';
 import { RESERVED_NAMES } from './template/names.ts';
 import type { Findings } from './yaml/findings.ts';
+import { parseAs, readLiteral } from './yaml/key-table.ts';
 import { asMap, literalText } from './yaml/shape.ts';
 import { child, entryOf, filled, type MapNode, mapNode, positionOf, scalarOf, type TreeNode } from './yaml/tree.ts';
 
@@ -40,7 +48,7 @@ export function readPlaybook(tree: TreeNode | null, findings: Findings) {
   checkVersion(root, findings);
   const workflow = child(root, 'workflow');
   if (workflow === null) findings.missing('The playbook', 'workflow', root, 'workflow: a list of steps');
-  else if (workflow.kind !== 'list') findings.mustBe('workflow', 'a list of steps', workflow);
+  else if (workflow.kind !== 'list') findings.mustBe('workflow', ROOT_KEYS.workflow.expected, workflow);
   const part = (key: string) => asMap(filled(root, key), key, findings);
   const [workload, defaults, data, metadata] = [part('workload'), part('defaults'), part('data'), part('metadata')];
   const nameNode = child(metadata, 'name');
@@ -65,9 +73,8 @@ function checkVersion(root: MapNode, findings: Findings): void {
     findings.missing('The playbook', 'apiVersion', root, 'apiVersion: noetl.io/v2 (with kind: Playbook) or infra/v1');
     return;
   }
-  const isNoetl = scalarOf(version) === 'noetl.io/v2';
-  if (!isNoetl && scalarOf(version) !== 'infra/v1') findings.mustBe('apiVersion', 'noetl.io/v2 or infra/v1', version);
-  if (kind !== null && scalarOf(kind) !== 'Playbook') findings.mustBe('kind', 'Playbook', kind);
+  const isNoetl = readLiteral(ROOT_KEYS.apiVersion, 'apiVersion', version, findings) === 'noetl.io/v2';
+  if (kind !== null) readLiteral(ROOT_KEYS.kind, 'kind', kind, findings);
   if (kind === null && isNoetl) findings.missing('A noetl.io/v2 playbook', 'kind', root, 'kind: Playbook');
 }
 
@@ -103,7 +110,6 @@ function readStep(item: TreeNode, { variables, isNoetl }: Dialect, findings: Fin
   return { name, node, tool, ...readRouting(node, name, findings), dependsOn: readDependsOn(node, findings) };
 }
 
-/** Names appear in addresses and plans, so they have no brackets and no invisible characters. */
 function readName(step: MapNode, variables: readonly string[], findings: Findings): string | null {
   const node = child(step, 'step');
   if (node === null) return findings.missing('A step', 'step', step, 'step: <a unique name>');
@@ -111,13 +117,13 @@ function readName(step: MapNode, variables: readonly string[], findings: Finding
   if (name === null) return null;
   if (RESERVED_NAMES.has(name) || variables.includes(name))
     return findings.invalid(`A step can't be named "${name}": templates use the name for something else.`, node);
-  if (isOneLine(name, 200) && !/[[\]]/.test(name) && name.trim() === name) return name;
-  return findings.invalid("A step's name has 1 to 200 characters, no brackets and no control characters.", node);
+  if (parseAs(STEP_KEYS.step, name).success) return name;
+  return findings.invalid(`A step's name has ${STEP_KEYS.step.expected}.`, node);
 }
 
 function readDependsOn(step: MapNode, findings: Findings): WrittenStep['dependsOn'] {
   const given = filled(step, 'depends_on');
-  if (given?.kind === 'map') findings.mustBe('depends_on', "a step's name or a list of them", given);
+  if (given?.kind === 'map') findings.mustBe('depends_on', STEP_KEYS.depends_on.expected, given);
   if (given === null || given.kind === 'map') return [];
   return (given.kind === 'list' ? given.items : [given]).flatMap((node) => {
     const name = literalText(node, 'depends_on', findings);
@@ -137,7 +143,7 @@ function readAnyTool(step: MapNode, name: string, isNoetl: boolean, findings: Fi
 
 /** The action may come from the defaults, so any tool key makes a step short. */
 function isShort({ entries }: MapNode): boolean {
-  return !entries.has('tool') && [...entries.keys()].some((key) => typeof SHORT_KEYS[key] === 'string');
+  return !entries.has('tool') && [...entries.keys()].some((key) => hasEffect(SHORT_KEYS, key));
 }
 
 function readShortTool(step: MapNode, name: string, isNoetl: boolean, findings: Findings): StepTool | null {

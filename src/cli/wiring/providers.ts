@@ -1,6 +1,7 @@
 import { randomBytes } from 'node:crypto';
 import { firstOf } from '../../apply/time-limit.ts';
 import { diagnostic } from '../../core/diagnostics.ts';
+import type { ProviderSchema } from '../../core/json-schema.ts';
 import type { Declaration } from '../../core/resource.ts';
 import type { InspectableLog } from '../../eventlog/history.ts';
 import type { SharedPlans } from '../../eventlog/shared/plans.ts';
@@ -96,4 +97,14 @@ function unknownCloud(provider: string): Cloud {
 function missingAuth({ call, playbooks }: CloudContext, { auth }: ProviderRequest): Unusable | null {
   if (auth !== null || playbooks.length > 0 || call.flags.offline || call.flags.emulator) return null;
   return { kind: 'unusable', why: noAuth(call.command, 'stacks.<stack>.credential there, or the playbook') };
+}
+
+export async function providerSchemas(services: readonly string[]): Promise<readonly ProviderSchema[]> {
+  const { googleSchema } = await import('../../providers/google/json-schema.ts');
+  const { yandexSchema } = await import('../../providers/yandex/json-schema.ts');
+  return [googleSchema(services), yandexSchema()];
+}
+
+export async function googleNames() {
+  return (await import('../../providers/google/completion.ts')).NAMES;
 }

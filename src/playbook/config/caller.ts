@@ -3,23 +3,15 @@ import { isAbsolute, join } from 'node:path';
 import * as z from 'zod/mini';
 import { failure } from '../../core/diagnostics.ts';
 import type { GuardSpec } from '../../core/step.ts';
-import type { JsonObject } from '../../core/value.ts';
+import { type Json, type JsonObject, lazily } from '../../core/value.ts';
 import { readTextFile } from '../files.ts';
-import { readGuard } from '../guard.ts';
+import { GUARD, readGuard } from '../guard.ts';
+import { optional, type ValuesOf, valueType } from '../yaml/key-table.ts';
 import { child, type MapNode, scalarOf } from '../yaml/tree.ts';
 import { ConfigFile, type ConfigResult, someText, textThat, unreadableConfig } from './config-file.ts';
 
 /** The credential that a step selects with `credential: NAME`. Keys are spelt as in the file; paths are absolute. */
-export interface CallerCredential {
-  readonly type: 'gcp_adc' | 'service_account' | 'bearer' | 'yc_profile';
-  readonly scopes?: readonly string[] | undefined;
-  readonly quota_project?: string | undefined;
-  readonly impersonate?: string | undefined;
-  readonly key_file?: string | undefined;
-  readonly token_file?: string | undefined;
-  readonly token_env?: string | undefined;
-  readonly profile?: string | undefined;
-}
+export type CallerCredential = Readonly<z.output<ReturnType<typeof anyCredential>>>;
 
 /** A stack's connection, for verbs that have no playbook. */
 export interface CallerStack {
@@ -83,19 +75,73 @@ export async function loadCallerConfig(request: CallerConfigRequest): Promise<Co
   }
 }
 
-const KEYS = ['credentials', 'stacks', 'eventlog', 'expose_env', 'allow_endpoints', 'guard'];
+const TYPES = ['gcp_adc', 'service_account', 'bearer', 'yc_profile'] as const;
+const variableName = () => z.string().check(z.regex(/^[A-Za-z_]\w*$/, 'must be the name of a variable'));
+const absolutePath = () => textThat(isAbsolute, 'must be an absolute path');
+
+const anyCredential = () =>
+  z.object({
+    type: z.enum(TYPES),
+    scopes: z.optional(z.array(someText())),
+    quota_project: z.optional(someText()),
+    impersonate: z.optional(someText()),
+    key_file: z.optional(absolutePath()),
+    token_file: z.optional(absolutePath()),
+    token_env: z.optional(variableName()),
+    profile: z.optional(someText()),
+  });
+
+const credentialSchema = lazily(() => {
+  const { scopes, quota_project, impersonate, token_file, token_env, profile } = anyCredential().shape;
+  const google = { scopes, quota_project };
+  return z.discriminatedUnion('type', [
+    z.strictObject({ type: z.literal('gcp_adc'), ...google, impersonate }),
+    z.strictObject({ type: z.literal('service_account'), key_file: absolutePath(), ...google, impersonate }),
+    z
+      .strictObject({ type: z.literal('bearer'), token_file, token_env, ...google })
+      .check(
+        z.refine(
+          (one) => 'token_file' in one !== 'token_env' in one,
+          'a bearer has either a token_file or a token_env',
+        ),
+      ),
+    z.strictObject({ type: z.literal('yc_profile'), profile }),
+  ]);
+});
+const stackSchema = lazily(() =>
+  z.strictObject({ credential: z.optional(someText()), settings: z.optional(z.record(z.string(), z.custom<Json>())) }),
+);
+
+const NAME = /^\w[\w.-]{0,99}$/;
+const named = (value: () => z.ZodMiniType) =>
+  valueType('a mapping', () => z.record(z.string().check(z.regex(NAME)), value()));
+const VARIABLES = valueType('a list of names', () => z.array(variableName()));
+const LOG_URL = valueType('a path or URL', () =>
+  someText().check(z.refine(hasNoPassword, 'must have no password in it: use PGPASSWORD')),
+);
+const ORIGINS = valueType('a list of origins', () =>
+  z.array(textThat(isOrigin, 'must be an origin such as http://127.0.0.1:8089, without user and path')),
+);
+
+export const CALLER_KEYS = {
+  credentials: optional(named(credentialSchema), 'Your credentials by name: `{ admin: { type: gcp_adc } }`.'),
+  stacks: optional(named(stackSchema), "Each stack's `credential` and `settings`, for verbs without a playbook."),
+  eventlog: optional(LOG_URL, 'The event log: a path, or a URL without a password.'),
+  expose_env: optional(VARIABLES, 'The variables that templates may read as `env`.'),
+  allow_endpoints: optional(ORIGINS, "The origins that a playbook's `endpoint` may name."),
+  guard: optional(GUARD, 'Pins the target of all your runs.'),
+};
+type CallerFile = ConfigFile<ValuesOf<typeof CALLER_KEYS>>;
 
 export function parseCallerConfig(path: string, text: string): ConfigResult<CallerConfig> {
-  const file = new ConfigFile('config.yaml', KEYS, path, text);
-  const origin = textThat(isOrigin, 'must be an origin such as http://127.0.0.1:8089, without user and path');
-  const noPassword = z.refine<string>(hasNoPassword, 'must have no password in it: use PGPASSWORD');
+  const file = new ConfigFile('config.yaml', CALLER_KEYS, path, text);
   return file.result({
     path,
     credentials: Object.setPrototypeOf(Object.fromEntries(readNamed(file, 'credentials', readCredential)), null),
     stacks: readNamed(file, 'stacks', readStack),
-    eventlog: file.setting('eventlog', someText().check(noPassword)),
-    exposeEnv: file.setting('expose_env', z.array(variableName())) ?? [],
-    allowEndpoints: file.setting('allow_endpoints', z.array(origin))?.map((url) => new URL(url).origin) ?? [],
+    eventlog: file.setting('eventlog'),
+    exposeEnv: file.setting('expose_env') ?? [],
+    allowEndpoints: file.setting('allow_endpoints')?.map((url) => new URL(url).origin) ?? [],
     guard: readGuard(file.root, 'config.yaml', file.findings)?.spec ?? null,
   });
 }
@@ -112,10 +158,10 @@ function hasNoPassword(value: string): boolean {
 }
 
 /** Reads a mapping whose keys are names that the caller chose. */
-function readNamed<T>(file: ConfigFile, key: string, read: (file: ConfigFile, what: string, map: MapNode) => T | null) {
+function readNamed<T>(file: CallerFile, key: string, read: (file: CallerFile, what: string, map: MapNode) => T | null) {
   const values = new Map<string, T>();
   for (const [name, entry] of file.map(child(file.root, key), key)?.entries ?? []) {
-    if (!/^\w[\w.-]{0,99}$/.test(name)) {
+    if (!NAME.test(name)) {
       const detail = `${key}: ${JSON.stringify(name.slice(0, 60))} is not a name of letters, digits, "_", "." and "-".`;
       file.findings.add('CONFIG_INVALID', detail, entry);
     }
@@ -126,34 +172,13 @@ function readNamed<T>(file: ConfigFile, key: string, read: (file: ConfigFile, wh
   return values;
 }
 
-const variableName = () => z.string().check(z.regex(/^[A-Za-z_]\w*$/, 'must be the name of a variable'));
-const absolutePath = () => textThat(isAbsolute, 'must be an absolute path');
-const google = () => ({ scopes: z.optional(z.array(someText())), quota_project: z.optional(someText()) });
-
-/** The keys that each type of credential has beside `type`. */
-const CREDENTIALS = {
-  gcp_adc: () => ({ ...google(), impersonate: z.optional(someText()) }),
-  service_account: () => ({ key_file: absolutePath(), ...google(), impersonate: z.optional(someText()) }),
-  bearer: () => ({ token_file: z.optional(absolutePath()), token_env: z.optional(variableName()), ...google() }),
-  yc_profile: () => ({ profile: z.optional(someText()) }),
-};
-const TYPES = Object.keys(CREDENTIALS) as readonly CallerCredential['type'][];
-const CREDENTIAL_KEYS = ['scopes', 'quota_project', 'impersonate', 'key_file', 'token_file', 'token_env', 'profile'];
-
-function readCredential(file: ConfigFile, what: string, map: MapNode): CallerCredential | null {
+function readCredential(file: CallerFile, what: string, map: MapNode): CallerCredential | null {
   const node = child(map, 'type');
-  const type = TYPES.find((known) => known === scalarOf(node));
-  if (type === undefined)
-    return file.findings.add('CONFIG_INVALID', `${what}.type must be one of ${TYPES.join(', ')}.`, node ?? map);
-  const schema = z.strictObject({ type: z.literal(type), ...CREDENTIALS[type]() });
-  const credential = file.setting<CallerCredential>(what, schema, ['type', ...CREDENTIAL_KEYS], map);
-  if (credential?.type === 'bearer' && (credential.token_file === undefined) === (credential.token_env === undefined))
-    return file.findings.add('CONFIG_INVALID', `${what}: a bearer has either a token_file or a token_env.`, map);
-  return credential;
+  if (TYPES.some((type) => type === scalarOf(node))) return file.check(credentialSchema(), what, map);
+  return file.findings.add('CONFIG_INVALID', `${what}.type must be one of ${TYPES.join(', ')}.`, node ?? map);
 }
 
-function readStack(file: ConfigFile, what: string, map: MapNode): CallerStack | null {
-  const keys = { credential: z.optional(someText()), settings: z.optional(z.record(z.string(), z.unknown())) };
-  const stack = file.setting(what, z.strictObject(keys), Object.keys(keys), map);
-  return stack && { credential: stack.credential ?? null, settings: (stack.settings ?? null) as JsonObject | null };
+function readStack(file: CallerFile, what: string, map: MapNode): CallerStack | null {
+  const stack = file.check(stackSchema(), what, map);
+  return stack && { credential: stack.credential ?? null, settings: stack.settings ?? null };
 }

@@ -1,6 +1,7 @@
 import * as z from 'zod/mini';
 import { type Diagnostic, diagnosticsOf } from '../../core/diagnostics.ts';
 import { Findings } from '../yaml/findings.ts';
+import type { TypesOf } from '../yaml/key-table.ts';
 import { readYaml } from '../yaml/read.ts';
 import { asMap, checkKeys, checkShape, literalValue } from '../yaml/shape.ts';
 import { child, type MapNode, type TreeNode } from '../yaml/tree.ts';
@@ -20,24 +21,30 @@ export const someText = () => z.string().check(z.minLength(1));
 export const textThat = (holds: (text: string) => boolean, rule: string) => z.string().check(z.refine(holds, rule));
 
 /** A parsed configuration file. One of only blank lines and comments is an empty configuration. */
-export class ConfigFile {
+export class ConfigFile<Values> {
   readonly findings = new Findings();
   readonly root: MapNode | null;
+  readonly #keys: TypesOf<Values>;
 
-  constructor(name: string, keys: readonly string[], path: string, text: string) {
+  constructor(name: string, keys: TypesOf<Values>, path: string, text: string) {
+    this.#keys = keys;
     const isEmpty = text.split('\n').every((line) => /^\s*(#|$)/.test(line));
     this.root = this.map(readYaml(isEmpty ? '{}' : text, path, this.findings), name);
-    if (this.root !== null) checkKeys(this.root, keys, name, this.findings, 'CONFIG_INVALID');
+    if (this.root !== null) checkKeys(this.root, Object.keys(keys), name, this.findings, 'CONFIG_INVALID');
   }
 
   map(node: TreeNode | null, what: string): MapNode | null {
     return asMap(node, what, this.findings, 'CONFIG_INVALID');
   }
 
-  /** Null if the key is missing or not valid. `innerKeys` are suggested for a misspelt key inside the value. */
-  setting<T>(key: string, schema: z.ZodMiniType<T>, innerKeys: readonly string[] = [], node = child(this.root, key)) {
-    const { findings } = this;
-    return node && checkShape(schema, { key, value: literalValue(node), node, findings }, innerKeys, 'CONFIG_INVALID');
+  /** Null if the key is missing or not valid. */
+  setting<Name extends keyof Values & string>(key: Name): Values[Name] | null {
+    const node = child(this.root, key);
+    return node && this.check(this.#keys[key].schema(), key, node);
+  }
+
+  check<T>(schema: z.ZodMiniType<T>, key: string, node: TreeNode): T | null {
+    return checkShape(schema, { key, value: literalValue(node), node, findings: this.findings }, 'CONFIG_INVALID');
   }
 
   result<Config>(config: Config): ConfigResult<Config> {

@@ -6,9 +6,11 @@ import * as z from 'zod/mini';
 import { failure } from '../../core/diagnostics.ts';
 import { readTextFile } from '../files.ts';
 import { isInside } from '../globs.ts';
-import { type GuardLevel, readGuard } from '../guard.ts';
+import { GUARD, type GuardLevel, readGuard } from '../guard.ts';
 import { checkDefaultsKeys } from '../keys.ts';
 import { readTime } from '../scalars.ts';
+import { MAPPING } from '../value-types.ts';
+import { optional, type ValuesOf, valueType } from '../yaml/key-table.ts';
 import { child, entryOf, type MapNode } from '../yaml/tree.ts';
 import { ConfigFile, type ConfigResult, someText, textThat, unreadableConfig } from './config-file.ts';
 
@@ -81,43 +83,62 @@ async function requireSameOwner(path: string, { cwd, playbook }: ProjectConfigRe
   throw failure('CONFIG_INVALID', detail, 'pass it with --config if you trust it');
 }
 
-const KEYS = ['playbooks', 'stack', 'defaults', 'ignore', 'guard', 'parallelism', 'eventlog'];
+const TEXT = valueType('a text', someText);
+const GLOBS = valueType('a list of patterns', () => z.array(someText()));
+const PARALLELISM = valueType('a whole number', () => z.int().check(z.gte(1), z.lte(1000)));
+const IGNORES = valueType('a list', () => {
+  const date = textThat((text) => readTime(text) !== null, 'must be a date such as 2030-12-31 that the calendar has');
+  return z.array(
+    z.strictObject({ urn: someText(), field: z.optional(someText()), reason: someText(), until: z.optional(date) }),
+  );
+});
+
+export const PROJECT_KEYS = {
+  playbooks: optional(GLOBS, "The repository's playbooks: `[org/*.yaml]`."),
+  stack: optional(TEXT, 'The stack for steps that set none.'),
+  defaults: optional(MAPPING, 'Tool keys for every playbook, except `auth` and `endpoint`.'),
+  ignore: optional(IGNORES, 'Drift to ignore: `[{ urn, field, reason, until }]`.'),
+  guard: optional(GUARD, 'Pins the target. A playbook can only tighten it.'),
+  parallelism: optional(PARALLELISM, 'The number of requests at once.'),
+  eventlog: optional(TEXT, 'The event log: a file inside this folder, or a `gs://` or `s3://` bucket.'),
+};
+type ProjectFile = ConfigFile<ValuesOf<typeof PROJECT_KEYS>>;
+
+/** A file that is picked up automatically must not choose where credentials go. */
+export const REFUSED_DEFAULTS = ['auth', 'endpoint'];
 
 export async function parseProjectConfig(path: string, text: string): Promise<ConfigResult<ProjectConfig>> {
-  const file = new ConfigFile(CONFIG_NAME, KEYS, path, text);
+  const file = new ConfigFile(CONFIG_NAME, PROJECT_KEYS, path, text);
   return file.result({
     path,
     folder: dirname(path),
-    playbooks: file.setting('playbooks', z.array(someText())) ?? [],
-    stack: file.setting('stack', someText()),
+    playbooks: file.setting('playbooks') ?? [],
+    stack: file.setting('stack'),
     defaults: readDefaults(file),
     ignore: readIgnores(file),
     guard: readGuard(file.root, CONFIG_NAME, file.findings),
-    parallelism: file.setting('parallelism', z.int().check(z.gte(1), z.lte(1000))),
+    parallelism: file.setting('parallelism'),
     eventlog: await readEventlog(file, dirname(path)),
   });
 }
 
-function readIgnores(file: ConfigFile): readonly DriftIgnore[] {
-  const date = textThat((text) => readTime(text) !== null, 'must be a date such as 2030-12-31 that the calendar has');
-  const keys = { urn: someText(), field: z.optional(someText()), reason: someText(), until: z.optional(date) };
-  const ignores = file.setting('ignore', z.array(z.strictObject(keys)), Object.keys(keys)) ?? [];
+function readIgnores(file: ProjectFile): readonly DriftIgnore[] {
+  const ignores = file.setting('ignore') ?? [];
   return ignores.map(({ urn, field = null, reason, until = null }) => ({ urn, field, reason, until }));
 }
 
-/** Refuses auth and endpoint: a file that is picked up automatically must not choose where credentials go. */
-function readDefaults(file: ConfigFile): MapNode | null {
+function readDefaults(file: ProjectFile): MapNode | null {
   const defaults = file.map(child(file.root, 'defaults'), 'defaults');
   const hint = 'it belongs in the playbook or in your own config.yaml';
-  for (const entry of ['auth', 'endpoint'].flatMap((key) => entryOf(defaults, key) ?? []))
+  for (const entry of REFUSED_DEFAULTS.flatMap((key) => entryOf(defaults, key) ?? []))
     file.findings.add('CONFIG_INVALID', `defaults.${entry.key} is not accepted in ${CONFIG_NAME}.`, entry, { hint });
   checkDefaultsKeys(defaults, file.findings);
   return defaults;
 }
 
 /** Accepts a file inside the folder, or a bucket. With a server, infra.yaml could choose who gets the caller's password. */
-async function readEventlog(file: ConfigFile, folder: string): Promise<string | null> {
-  const value = file.setting('eventlog', someText());
+async function readEventlog(file: ProjectFile, folder: string): Promise<string | null> {
+  const value = file.setting('eventlog');
   if (value === null) return null;
   if (/^(gs|s3):\/\/[^/@:?#]+(\/[^?#]*)?$/.test(value)) return value;
   const path = eventlogPath(value, folder);

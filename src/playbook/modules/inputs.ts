@@ -67,7 +67,7 @@ export function readInputs(inputs: MapNode, findings: Findings): ReadonlyMap<str
     const field = { key: `inputs.${name}`, value: literalValue(entry.value), node: entry.value, findings };
     const spec =
       entry.value.kind === 'map'
-        ? checkShape(inputSchema(), field, Object.keys(inputSchema().shape))
+        ? checkShape(inputSchema(), field)
         : findings.invalid(`${field.key} must be a mapping with a type.`, entry, `${name}: { type: string }`);
     if (spec !== null) declared.set(name, { spec, entry });
   }

@@ -8,7 +8,7 @@ import { entryOf, filled, type MapNode, mapNode, nodeAt, scalarOf } from '../yam
 
 const CALLERS_KEYS = ['auth', 'endpoint', 'stack', 'prune'];
 /** The tool keys that a step may hand to its module's steps. */
-const HANDED_KEYS = [
+export const HANDED_KEYS = [
   'stack',
   'reconcile',
   'dry_run',

@@ -3,7 +3,7 @@ import type { Code } from '../../core/diagnostics.ts';
 import { didYouMean } from '../../core/nearest.ts';
 import type { Json } from '../../core/value.ts';
 import type { Findings } from './findings.ts';
-import { describe, entryOf, type MapNode, nodeAt, type TreeNode } from './tree.ts';
+import { describe, type Entry, entryOf, type MapNode, nodeAt, type TreeNode } from './tree.ts';
 
 /** A value to check, with the key that messages call it by and the node that they point at. */
 export interface Field {
@@ -16,8 +16,8 @@ export interface Field {
 /** Marks an issue whose schema has no message of its own, whichever locale zod has loaded. */
 export const NO_MESSAGE = 'no message';
 
-/** Reports each violation of the schema at its position. `keys` are suggested for a misspelt key. */
-export function checkShape<T>(schema: z.ZodMiniType<T>, field: Field, keys: readonly string[], code?: Code): T | null {
+/** Reports each violation of the schema at its position, and suggests the nearest key for a misspelt one. */
+export function checkShape<T>(schema: z.ZodMiniType<T>, field: Field, code?: Code): T | null {
   const { node, findings } = field;
   const result = schema.safeParse(field.value, { error: () => NO_MESSAGE });
   if (result.success) return result.data;
@@ -26,10 +26,9 @@ export function checkShape<T>(schema: z.ZodMiniType<T>, field: Field, keys: read
     const what = [field.key, ...path].join('.');
     const place = nodeAt(node, path);
     if (issue.code === 'unrecognized_keys') {
-      for (const key of issue.keys) {
-        const hint = didYouMean(key, keys) ?? (path.length === 0 ? `keys: ${keys.join(', ')}` : null);
-        findings.add(code ?? 'UNKNOWN_KEY', `${what} has no key "${key}".`, entryOf(place, key) ?? place, { hint });
-      }
+      const known = keysAt(schema, path).filter((key) => !issue.keys.includes(key));
+      for (const key of issue.keys)
+        reportUnknown(entryOf(place, key) ?? { ...place, key }, known, what, findings, code);
       continue;
     }
     const isMissing = path.length > 0 && place.kind === 'map' && place === nodeAt(node, path.slice(0, -1));
@@ -42,6 +41,28 @@ export function checkShape<T>(schema: z.ZodMiniType<T>, field: Field, keys: read
     );
   }
   return null;
+}
+
+/** The keys of the mapping at a path. A union has those of all its options. */
+function keysAt(schema: z.core.$ZodType | undefined, path: readonly string[]): readonly string[] {
+  const definition = (schema as z.core.$ZodTypes | undefined)?._zod.def;
+  const [first, ...rest] = path;
+  switch (definition?.type) {
+    case 'object':
+      return first === undefined ? Object.keys(definition.shape) : keysAt(definition.shape[first], rest);
+    case 'array':
+      return keysAt(definition.element, rest);
+    case 'record':
+      return keysAt(definition.valueType, rest);
+    case 'union':
+      return [...new Set(definition.options.flatMap((option) => keysAt(option, path)))];
+    case 'optional':
+      return keysAt(definition.innerType, path);
+    case 'lazy':
+      return keysAt(definition.getter(), path);
+    default:
+      return [];
+  }
 }
 
 const TYPES: Readonly<Record<string, string>> = {
@@ -66,11 +87,18 @@ export function expectationOf(issue: z.core.$ZodIssue): string {
 
 /** Reports each unknown key and suggests the nearest known one. */
 export function checkKeys(map: MapNode, known: readonly string[], what: string, findings: Findings, code?: Code): void {
-  for (const [key, entry] of map.entries) {
-    if (known.includes(key)) continue;
-    const hint = didYouMean(key, known) ?? `keys: ${known.join(', ')}`;
-    findings.add(code ?? 'UNKNOWN_KEY', `${what} has no key "${key}".`, entry, { hint });
-  }
+  for (const [key, entry] of map.entries) if (!known.includes(key)) reportUnknown(entry, known, what, findings, code);
+}
+
+function reportUnknown(
+  entry: Omit<Entry, 'value'>,
+  known: readonly string[],
+  what: string,
+  findings: Findings,
+  code?: Code,
+) {
+  const hint = didYouMean(entry.key, known) ?? `keys: ${known.join(', ')}`;
+  findings.add(code ?? 'UNKNOWN_KEY', `${what} has no key "${entry.key}".`, entry, { hint });
 }
 
 /** Null if the node is missing, or an error was reported. */

@@ -158,6 +158,11 @@ export class Field {
     return this.type === 'enum' && this.#collection.service !== 'compute' ? this.values[0] : undefined;
   }
 
+  /** An object's type, unique among all tables. */
+  get typeName(): string {
+    return `${this.#collection.service}.${this.#collection.version}.${this.#detail}`;
+  }
+
   get keys(): readonly string[] {
     return Object.keys(this.#notations);
   }

@@ -66,6 +66,8 @@ export interface Rules {
   };
   /** Rewrites the input before it is read, and again when unknown values have become known. */
   readonly normalize?: (input: ValueObject) => ValueObject;
+  /** Inputs that are no writable fields, and that `normalize` takes away. */
+  readonly ownInputs?: readonly string[];
   /** Further checks of an ensure step's name and fields. */
   readonly check?: (desired: ValueObject) => readonly LinkProblem[];
   /** `references` add to the declared texts; the other rules replace the general ones. */

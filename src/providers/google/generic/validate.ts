@@ -9,7 +9,7 @@ import type { Field, FieldType } from './field.ts';
 type Path = readonly string[];
 
 const WHOLE_NUMBER = { form: /^-?\d+$/, expected: 'a whole number' };
-const SCALARS: Partial<Record<FieldType, { readonly form: RegExp; readonly expected: string }>> = {
+export const SCALARS: Partial<Record<FieldType, { readonly form: RegExp; readonly expected: string }>> = {
   text: { form: /^/, expected: 'text' },
   integer: WHOLE_NUMBER,
   int64: WHOLE_NUMBER,

@@ -26,7 +26,7 @@ const STAGES: readonly Stage[] = ['hierarchy', 'creation', 'billing', 'apis', 'a
 const BY_STAGE = STAGES.flatMap((stage) => RESOURCES.filter(({ order }) => order.stage === stage));
 const LISTINGS = [...new Set(BY_STAGE.flatMap(({ listing }) => listing ?? []))];
 const RESOURCE_GRANTS = 'iam.bindings';
-const DEFAULT_KINDS = [...LISTINGS.map(({ name }) => name), ...CURATED, RESOURCE_GRANTS];
+export const DEFAULT_KINDS = [...LISTINGS.map(({ name }) => name), ...CURATED, RESOURCE_GRANTS];
 
 /** Lists one scope. Each call reads anew. */
 export function discoverer(scopeId: string, open: () => Reads): Pick<InventoryProvider, Discovering> {

@@ -6,6 +6,7 @@ import { withContent } from '../objects/content.ts';
 export const refinement = refine('storage.buckets.objects', {
   noun: 'bucket object',
   normalize: withFullName,
+  ownInputs: ['bucket'],
   extend: withContent,
 });
 

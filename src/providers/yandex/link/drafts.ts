@@ -35,7 +35,7 @@ export function hasResource(draft: Draft): draft is ResourceDraft {
 /** Reports problems with a key of the step's tool. */
 type Report = (key: string, ...problems: readonly InputProblem[]) => void;
 
-const IDENTITY: readonly InputField[] = ['project', 'owner'].map((key) =>
+export const IDENTITY: readonly InputField[] = ['project', 'owner'].map((key) =>
   textField(key, { required: true, isStatic: true, rule: labelRule(`identity.${key}`) }),
 );
 

@@ -19,7 +19,7 @@ const INVENTORY_LIMIT = 10_000;
 export const API_LIMIT = 1000;
 const MILLISECOND = 0.001;
 
-const FIELDS: readonly InputField[] = [
+export const SETTINGS: readonly InputField[] = [
   textField('folder_id', { required: true, isStatic: true, rule: idRule }),
   numberField('command_timeout', { min: MILLISECOND, max: 300, step: MILLISECOND }),
   numberField('mutation_timeout', { min: MILLISECOND, max: 3600, step: MILLISECOND }),
@@ -31,7 +31,7 @@ export function readSettings(given: ValueObject | null): {
   settings: YandexSettings;
   problems: readonly InputProblem[];
 } {
-  const { values, problems } = readInput(FIELDS, given ?? {}, 'setting');
+  const { values, problems } = readInput(SETTINGS, given ?? {}, 'setting');
   const settings = {
     folderId: textAt(values, 'folder_id'),
     commandTimeout: Number(values['command_timeout'] ?? COMMAND_TIMEOUT),

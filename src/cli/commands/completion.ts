@@ -1,0 +1,56 @@
+import { failure } from '../../core/diagnostics.ts';
+import { didYouMean } from '../../core/nearest.ts';
+import type { CommandSpec, Invocation, Verb } from '../command.ts';
+import { flagsOf, readLine } from '../completion/line.ts';
+import { SCRIPTS, type VerbWords } from '../completion/scripts.ts';
+import { valuesFor } from '../completion/values.ts';
+import { EXIT, type ExitCode } from '../exit-codes.ts';
+import { reworded } from '../flags.ts';
+
+const SHELLS = [...SCRIPTS.keys()];
+const HELP_FLAG = { name: '--help', help: 'show the help' };
+
+/** The verbs are handed in, because this command is one of them. */
+export function completing(verbs: readonly Verb[]): { command: CommandSpec } {
+  const command: CommandSpec = {
+    operands: [
+      [`<${SHELLS.join('|')}>`, 'the shell to print a script for'],
+      ['[word...]', 'used by that script: a command line, whose last word is completed'],
+    ],
+    flags: [reworded('color', 'no colour')],
+    examples: [
+      'infra completion bash > ~/.local/share/bash-completion/completions/infra',
+      'infra completion zsh > "$fpath[1]/_infra"',
+      'infra completion fish > ~/.config/fish/completions/infra.fish',
+    ],
+    run: (call) => complete(call, verbs),
+  };
+  return { command };
+}
+
+async function complete(call: Invocation, verbs: readonly Verb[]): Promise<ExitCode> {
+  const [shell = '', verb, ...words] = call.operands;
+  const script = SCRIPTS.get(shell);
+  if (script === undefined)
+    throw failure(
+      'USAGE',
+      `infra completion ${shell}: the shells are ${SHELLS.join(', ')}.`,
+      didYouMean(shell, SHELLS),
+    );
+  if (verb === undefined) {
+    call.host.stdout.write(script(await Promise.all(verbs.map(wordsOf))));
+    return EXIT.done;
+  }
+  const [, , load] = verbs.find(([name]) => name === verb) ?? [];
+  if (load === undefined)
+    throw failure('USAGE', `There is no verb "${verb}" to complete.`, `run infra completion ${shell}`);
+  const { command } = await load();
+  const line = readLine(command, words);
+  const values = await valuesFor(call, command, line);
+  call.host.stdout.write(values.map((value) => `${line.lead}${value}\n`).join(''));
+  return EXIT.done;
+}
+
+async function wordsOf([name, help, load]: Verb): Promise<VerbWords> {
+  return { name, help, flags: [...flagsOf((await load()).command), HELP_FLAG] };
+}

@@ -1,0 +1,35 @@
+import { failure } from '../../core/diagnostics.ts';
+import { didYouMean } from '../../core/nearest.ts';
+import type { CommandSpec, Invocation } from '../command.ts';
+import { EXIT, type ExitCode } from '../exit-codes.ts';
+import { reworded } from '../flags.ts';
+import { convert, schemaText } from '../schema/convert.ts';
+import { configSchemaText, playbookSchemaText } from '../schema/playbook.ts';
+import { RESULT_SCHEMAS } from '../schema/results.ts';
+
+const SUBJECTS = new Map<string, (services: readonly string[]) => string | Promise<string>>([
+  ['playbook', playbookSchemaText],
+  ['config', configSchemaText],
+  ...Object.entries(RESULT_SCHEMAS).map(
+    ([name, schema]) => [name, () => schemaText(`infra ${name}`, convert(schema))] as const,
+  ),
+]);
+const NAMES = [...SUBJECTS.keys()];
+
+export const command: CommandSpec = {
+  operands: [[`<${NAMES.join('|')}>`, 'the file or output to describe']],
+  flags: [
+    { ...reworded('format', 'the output format'), unset: 'json', choices: ['json'] },
+    reworded('color', 'no colour'),
+  ],
+  examples: ['infra schema playbook > infra.schema.json', 'infra schema plan'],
+  run: printSchema,
+};
+
+async function printSchema({ host, operands: [subject = ''] }: Invocation): Promise<ExitCode> {
+  const textOf = SUBJECTS.get(subject);
+  if (textOf === undefined)
+    throw failure('USAGE', `infra schema ${subject}: the schemas are ${NAMES.join(', ')}.`, didYouMean(subject, NAMES));
+  host.stdout.write(await textOf([]));
+  return EXIT.done;
+}
