@@ -32,7 +32,7 @@ export function settleIntent(author: Author, open: OpenIntent, sight: Sight): Se
   return { open, verdict, facts: verdict === 'done' ? withRename(author, fact) : [] };
 }
 
-/** The interrupted run never saw how Google spells the texts that it sent. */
+/** The interrupted run never saw how the cloud spells the texts that it sent. */
 function withSpellings(fact: ProviderFact, seen: Observation): ProviderFact {
   const spellings = seen.kind === 'present' ? seen.comparison?.memory.spellings : undefined;
   return spellings === undefined || fact.memory === undefined
