@@ -65,7 +65,8 @@ function open(text: string): string {
 beforeAll(async () => {
   folder = temporaryFolder();
   writeFileSync(join(folder, 'infra.schema.json'), (await runInfra(['schema', 'playbook'])).stdout);
-  const program = createRequire(import.meta.url).resolve('yaml-language-server/bin/yaml-language-server');
+  const require = createRequire(import.meta.url);
+  const program = require.resolve('yaml-language-server/bin/yaml-language-server');
   server = fork(program, ['--node-ipc'], { execArgv: [] });
   server.on('message', ({ id, method, params }: Message) => {
     if (id === undefined || method === undefined) return;

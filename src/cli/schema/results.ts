@@ -290,9 +290,16 @@ const answer = z.object({
   command: z.enum(['explain', 'emulator', 'unlock', 'init']),
 });
 
+const execLine = z.object({
+  step: text,
+  status: z.enum(['success', 'error']),
+  data: object,
+  error: z.optional(z.object({ kind: text, code: text, message: text })),
+});
+
 export const RESULT_SCHEMAS = {
   plan,
-  report: z.union([...reports, answer, failure]),
+  report: z.union([...reports, answer, execLine, failure]),
   fact: z.object(FACT_KEYS),
   event: z.union([...byType(STREAM_KEYS, STREAM), ...byType(ROW_KEYS, ROWS)]),
 };
