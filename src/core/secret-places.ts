@@ -94,8 +94,8 @@ const SHORTEST_COPY = 10;
 const IDENTIFIER_KEYS = ['name', 'id', 'urn', 'selfLink'];
 
 /** Hides the texts that contain one of the secrets, wherever they stand. */
-export function hideCopies(value: Json, secrets: readonly string[]): Json {
-  const long = secrets.filter(({ length }) => length >= SHORTEST_COPY);
+export function hideCopies(value: Json, secrets: readonly string[], shortest = SHORTEST_COPY): Json {
+  const long = secrets.filter(({ length }) => length >= shortest);
   if (long.length === 0) return value;
   const isCopy = (leaf: Rendered) => typeof leaf === 'string' && long.some((secret) => leaf.includes(secret));
   return mapLeaves(value, (leaf, keys) =>

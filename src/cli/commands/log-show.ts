@@ -82,6 +82,9 @@ function isNamed({ urn, address }: { readonly urn: string; readonly address: str
   return urn === target || isWithin(address, target);
 }
 
+/** Nothing is compared with these rows, so hiding too much does little harm. */
+const SHORTEST_SECRET = 6;
+
 /** An older row may have a secret variable's value in a place whose name does not tell. */
 export function historyEntries(rows: readonly HistoryRow[], env: JsonObject): readonly HistoryEntry[] {
   const secrets = new Environment(env, false).secretTexts;
@@ -91,9 +94,9 @@ export function historyEntries(rows: readonly HistoryRow[], env: JsonObject): re
     ...rest,
     item:
       item.kind === 'fact'
-        ? { ...item, fact: { ...item.fact, desired: hideCopies(item.fact.desired, secrets) } }
+        ? { ...item, fact: { ...item.fact, desired: hideCopies(item.fact.desired, secrets, SHORTEST_SECRET) } }
         : item,
-    json: hideCopies(json as Json, secrets),
+    json: hideCopies(json as Json, secrets, SHORTEST_SECRET),
   }));
 }
 

@@ -146,3 +146,13 @@ it('refuses a reference to a hidden value of another step', async () => {
   expect((await run('plan', 'playbook.yaml')).text).toContain('SECRET_MISPLACED');
   expect(leaks()).toEqual([]);
 });
+
+it('hides a short password that a row holds under an ordinary name', async () => {
+  const { env, run, write, converge } = await openWatched();
+  write([service({ DSN: 'app/hunter2' })]);
+  await converge();
+  env['DB_PASSWORD'] = 'hunter2';
+  const { text } = await run('log', 'show', '--format', 'json');
+  expect(text).toContain('DSN');
+  expect(text).not.toContain('hunter2');
+});

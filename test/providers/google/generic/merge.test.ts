@@ -179,6 +179,12 @@ describe('variables and arguments', () => {
     expect(leaves).toHaveLength(1);
   });
 
+  it('may be left out of the answer once they were sent empty', async () => {
+    const empty = variables({ PROXY: '' });
+    for (const past of [applied(empty), { ...applied({}), isWritten: true }])
+      expect((await merging('cloudfunctions.functions', empty, variables({}), past)).leaves).toEqual([]);
+  });
+
   it('are no references', async () => {
     const { leaves } = await merging(RUN, running({ args: ['projects/p/topics/a'] }), running({ args: ['a'] }));
     expect(leaves).toHaveLength(1);

@@ -16,7 +16,7 @@ import {
   sentBack,
   shownLive,
 } from './place.ts';
-import { isAbsent, isGuard, isUnspecified, respelling, sameScalar } from './scalars.ts';
+import { isAbsent, isGuard, isUnsentEntry, isUnspecified, respelling, sameScalar } from './scalars.ts';
 import { cleared, isLetGo, mergeUndeclared, wasApplied } from './undeclared.ts';
 
 /**
@@ -114,7 +114,7 @@ function mergeScalar(input: MergeInput, place: Place, declared: Json): Merged {
 function isSameScalar(input: MergeInput, place: Place, declared: Json): boolean {
   const { field, live } = place;
   if (declared === null) return isAbsent(live, field) || isDefaultZero(input, place);
-  if (live === undefined) return isAbsent(declared, field);
+  if (live === undefined) return isAbsent(declared, field) && !isUnsentEntry(input, place);
   if (typeof live === 'object') return false;
   const [ours, theirs] = [String(declared), String(live)];
   return sameScalar(ours, theirs, field, input.numberOf) || input.resolvesTo(ours, theirs, field);

@@ -2,12 +2,12 @@ import { REDACTED } from '../../../../core/redaction.ts';
 import { isJsonObject, type Json } from '../../../../core/value.ts';
 import type { Field } from '../field.ts';
 import { relativeName } from '../names.ts';
-import type { Finding, MergeInput } from './place.ts';
+import type { Finding, MergeInput, Place } from './place.ts';
 
 // The spellings that hold for every kind. docs/editing.md lists them.
 
 const GUARD = /(^|\.)(etag|fingerprint|labelFingerprint)$/;
-/** An entry of these maps exists even if its text is empty. */
+const LABEL = /(^|\.)labels\./;
 const LABEL_OR_VARIABLE = /(^|\.)(labels|(user|resource)Labels|(env|environment)Variables)\./;
 /** A program reads these, so Google keeps them letter by letter. */
 const PROGRAM_INPUT = /(^|\.)(args|commands?|env\.value|((env|environment)Variables|substitutions)\..*)$/;
@@ -22,13 +22,18 @@ type NumberOf = MergeInput['numberOf'];
 export function isAbsent(value: Json | undefined, field: Field): boolean {
   if (value == null) return true;
   if (Array.isArray(value)) return value.length === 0;
-  if (field.hasPresence || LABEL_OR_VARIABLE.test(field.path)) return false;
+  if (field.hasPresence || LABEL.test(field.path)) return false;
   if (isJsonObject(value))
     return Object.entries(value).every(
       ([key, item]) => field.type !== 'map' && (field.at(key).isOutputOnly || isAbsent(item, field.at(key))),
     );
   if (['int64', 'duration'].includes(field.type) && Number.parseFloat(String(value)) === 0) return true;
   return !value || value === field.zero || isUnspecified(value, field);
+}
+
+/** An empty variable is sent once. After that, an answer without it is no difference. */
+export function isUnsentEntry({ isWritten }: MergeInput, { field, applied }: Place): boolean {
+  return applied === null && !isWritten && LABEL_OR_VARIABLE.test(field.path);
 }
 
 export function isUnspecified(value: Json | undefined, field: Field): boolean {
