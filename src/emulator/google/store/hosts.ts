@@ -60,7 +60,7 @@ const IAM: Host = {
       softDelete: { deleted: true },
       rewrites: ({ stage }) => ({ stage: stage === 'ALPHA' ? null : stage }),
     },
-    workloadIdentityPools: FEDERATION,
+    workloadIdentityPools: { ...FEDERATION, methods: { listAttestationRules: () => ({}) } },
     workforcePools: FEDERATION,
     providers: { ...FEDERATION, items: 'workloadIdentityPoolProviders' },
   },

@@ -50,9 +50,16 @@ function show(operation: Operation, request: StoreRequest): Json {
     name: name.split('/').at(-1),
     status: pollsLeft === 0 ? 'DONE' : 'RUNNING',
     selfLink: linkTo(request, name),
+    ...placeOf(name, request),
     targetLink: linkTo(request, String(doneMetadata?.['target'])),
     ...(hasFailed
       ? { httpErrorStatusCode: 400, error: { errors: [{ code: 'INVALID_USAGE', message: error.message }] } }
       : {}),
   };
+}
+
+/** Clients poll a Compute operation in its `region` or `zone`. */
+function placeOf(name: string, request: StoreRequest): JsonObject {
+  const [place, field] = /^projects\/[^/]+\/(region|zone)s\/[^/]+/.exec(name) ?? [];
+  return place && field && request.service === 'compute' ? { [field]: linkTo(request, place) } : {};
 }

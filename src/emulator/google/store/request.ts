@@ -90,7 +90,10 @@ const VERB_SEGMENT =
 export function parsePath(path: string, world: World): ResourcePath | undefined {
   const [, root, rest, colonVerb] = PATH.exec(path) ?? [];
   if (root === undefined || rest === undefined) return undefined;
-  const segments = rest.split('/').map((segment) => escapeId(decodeSegment(segment)));
+  const segments = rest
+    .replace(/^tagBindings\/$/, 'tagBindings')
+    .split('/')
+    .map((segment) => escapeId(decodeSegment(segment)));
   if (segments[0] === 'projects' && segments[1] !== undefined) {
     const project = segments[1] === '-' ? /@([^.]+)\./.exec(segments[3] ?? '')?.[1] : segments[1];
     segments[1] = world.findProject(project ?? '')?.projectId ?? segments[1];

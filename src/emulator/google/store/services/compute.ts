@@ -93,7 +93,12 @@ export const COMPUTE: Host = {
     firewalls: {
       defaults: () => ({ priority: 1000, direction: 'INGRESS', disabled: false, logConfig: { enable: false } }),
     },
-    networks: { defaults: () => ({ routingConfig: { routingMode: 'REGIONAL' } }) },
+    networks: {
+      defaults: () => ({
+        routingConfig: { routingMode: 'REGIONAL' },
+        networkFirewallPolicyEnforcementOrder: 'AFTER_CLASSIC_FIREWALL',
+      }),
+    },
     projects: COMPUTE_PROJECTS,
     routes: { defaults: () => ({ priority: 1000 }) },
     subnetworks: {

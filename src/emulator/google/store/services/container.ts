@@ -121,14 +121,24 @@ const copies =
   (field: string) =>
   (_: JsonObject, { body }: StoreRequest) => ({ [field]: body[field] });
 
+/** A cluster takes short names, and answers the full ones here. */
+function networkNames(network: Json | undefined, subnetwork: Json | undefined, request: StoreRequest): JsonObject {
+  const region = idOf(request, 'locations').replace(/-[a-z]$/, '');
+  const full = (collection: string, name: Json = 'default') =>
+    /projects\/.+/.exec(String(name))?.[0] ?? `projects/${idOf(request, 'projects')}/${collection}/${name}`;
+  return { network: full('global/networks', network), subnetwork: full(`regions/${region}/subnetworks`, subnetwork) };
+}
+
 const CLUSTERS: Habits = {
   fixed: ['privateClusterConfig.masterIpv4CidrBlock'],
-  defaults: ({ initialClusterVersion }, request) => ({
+  defaults: ({ initialClusterVersion, network, subnetwork }, request) => ({
     status: 'RUNNING',
     selfLink: linkTo(request, request.name),
     location: idOf(request, 'locations'),
     locations: defaultZones(request),
     network: 'default',
+    legacyAbac: {},
+    networkConfig: networkNames(network, subnetwork, request),
     endpoint: freeAddress(request, 'external'),
     currentMasterVersion: initialClusterVersion,
     labelFingerprint: request.world.nextEtag(),

@@ -2,13 +2,14 @@ import { type Json, type JsonObject, objectsAt, stringAt } from '../../../json.t
 import { ApiError } from '../../wire/errors.ts';
 import { refusal } from '../fields.ts';
 import { about, type Habits, type Host, isStrict, type StoreRequest, stored, storedBelow } from '../request.ts';
-import { create, read, remove, saveNew } from '../resources.ts';
+import { create, list, read, remove, saveNew } from '../resources.ts';
 
 const NAME_SERVER = 'ns-cloud-a1.googledomains.com.';
 
 const RECORDS: Habits = {
   names: 'none',
   id: ({ name, type }) => `${name}/${type}`,
+  methods: { list: listRecords },
   check: (record, _, request) => {
     if (!isStrict(request)) return;
     const others = storedBelow(request, request.name.replace(/[^/]+$/, '')).map(([, other]) => other['type']);
@@ -20,6 +21,13 @@ const RECORDS: Habits = {
       );
   },
 };
+
+function listRecords(request: StoreRequest): Json {
+  const { name, type } = request.query;
+  if (name === undefined) return list(request);
+  const named = storedBelow(request, `${request.name}/${name}/`).map(([, record]) => record);
+  return { rrsets: named.filter((record) => type === undefined || record['type'] === type) };
+}
 
 function recordIn(request: StoreRequest, { name, type }: JsonObject): StoreRequest {
   return about(request, `${request.name.split('/', 4).join('/')}/rrsets/${name}/${type}`, RECORDS);

@@ -40,7 +40,8 @@ function asIngress(container: JsonObject, template: JsonObject): JsonObject {
 
 function filledTemplate(template: JsonObject, { world, name }: StoreRequest): JsonObject {
   const containers = objectsAt(template, 'containers').map((container, _, all) => {
-    const limited = merge({ resources: { limits: { cpu: '1000m', memory: '512Mi' } } }, container);
+    const billing = 'resources' in container ? {} : { cpuIdle: true };
+    const limited = merge({ resources: { ...billing, limits: { cpu: '1000m', memory: '512Mi' } } }, container);
     return all.length === 1 || objectsAt(container, 'ports').length > 0 ? asIngress(limited, template) : limited;
   });
   return {

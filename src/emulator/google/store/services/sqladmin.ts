@@ -95,6 +95,7 @@ function placeOf(request: StoreRequest): JsonObject {
 }
 
 const DATABASES: Habits = {
+  defaults: (_, request) => ({ selfLink: linkTo(request, request.name) }),
   names: 'short',
   rewrites: (database, request) => {
     if (!isPostgres(stored(request, request.name.split('/', 4).join('/')))) return placeOf(request);
