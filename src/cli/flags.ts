@@ -141,8 +141,9 @@ export const FLAGS = {
   ),
   fromTerraform: single(
     '--from-terraform <file>',
-    'translate the output of terraform show -json (a state or a plan); needs no credential',
+    'take the resources of a .tfstate, or of terraform show -json (a state or a plan); - is stdin',
   ),
+  live: toggle('--live', 'with --from-terraform: read the values from the cloud, and plan the result'),
 
   // recover, log, unlock
   rollbackInterrupted: toggle('--rollback', 'delete the resources that interrupted runs created'),

@@ -27,6 +27,10 @@ const CONFIRMED = given('confirm', '--confirm');
 const EMULATED = given('emulator', '--emulator');
 const NO_PLAYBOOK: Condition = { words: 'without a playbook', holds: ({ operands }) => operands.length === 0 };
 const FOR_A_CODE: Condition = { words: 'without a kind', holds: ({ operands }) => !operands[0]?.includes('.') };
+const FROM_FILE_ALONE: Condition = {
+  words: 'with --from-terraform and without --live',
+  holds: ({ flags }) => flags.fromTerraform !== null && !flags.live,
+};
 
 type Idle = readonly [verbs: readonly string[], flags: readonly FlagName[], when?: Condition];
 
@@ -46,7 +50,8 @@ export const IDLE_FLAGS: readonly Idle[] = [
   [['orphans'], ['leaveOut'], missing('grants', '--grants')],
   [['orphans'], ['includeFound'], missing('planDestroy', '--plan-destroy')],
   [['forget'], ['endpoint'], EMULATED],
-  [['import'], ['impersonate', 'yc', 'parallelism', 'emulator'], given('fromTerraform', '--from-terraform')],
+  [['import'], ['impersonate', 'yc', 'parallelism', 'emulator'], FROM_FILE_ALONE],
+  [['import'], ['live'], missing('fromTerraform', '--from-terraform')],
   [['log'], ['head', 'at', 'endpoint'], subcommand('show')],
   [['log'], ['stack', 'targets', 'limit', 'at', 'endpoint', 'readEventlogs'], subcommand('verify')],
   [['log'], ['targets', 'limit', 'head'], subcommand('owned')],

@@ -1,5 +1,5 @@
 import type { Diagnostic } from './diagnostics.ts';
-import type { Json, JsonObject, ValueObject } from './value.ts';
+import type { Json, JsonObject, Value, ValueObject } from './value.ts';
 
 /** The status of a resource for which the cloud reports none. */
 export const UNKNOWN_STATUS = 'UNKNOWN';
@@ -98,21 +98,20 @@ export function byId(a: { readonly id: string }, b: { readonly id: string }): nu
   return a.id < b.id ? -1 : a.id > b.id ? 1 : 0;
 }
 
-export interface TranslationStep extends Pick<StepDraft, 'key' | 'names' | 'section'> {
-  /** The resource's address in Terraform. */
-  readonly origin: string;
-  /** References have the other step's key as their address. */
-  readonly tool: ValueObject;
-  /** For each block or module that the resource depends on, the keys of its instances. */
-  readonly after: readonly (readonly string[])[];
+/** A draft's input with a value for each link. Where `valueFor` has none, the input keeps its own. */
+export function linkedInput(draft: StepDraft, valueFor: (link: DraftLink) => Value | undefined): Value {
+  let input: Value = draft.input;
+  for (const [path, link] of Object.entries(draft.within)) {
+    const value = valueFor(link);
+    if (value !== undefined) input = withValue(input, path.split('.'), value);
+  }
+  return input;
 }
 
-/** Terraform's resources as steps. */
-export interface Translation {
-  readonly source: 'state' | 'plan';
-  readonly steps: readonly TranslationStep[];
-  readonly leftOut: readonly LeftOut[];
+function withValue(into: Value, [key, ...rest]: readonly string[], value: Value): Value {
+  if (key === undefined) return value;
+  if (Array.isArray(into))
+    return into.map((item: Value, index) => (String(index) === key ? withValue(item, rest, value) : item));
+  const map = into as ValueObject;
+  return { ...map, [key]: withValue(map[key] ?? {}, rest, value) };
 }
-
-/** `invalid` has the keys of steps to leave out, each with the reason. */
-export type Translator = (invalid: ReadonlyMap<string, string>) => Translation;

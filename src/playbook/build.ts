@@ -155,6 +155,7 @@ function readInput(
   const { variables } = context;
   const node = child(tool, 'input');
   if (node === null) return { input: {} };
+  renderer.isDry = scalarOf(child(tool, 'dry_run')) === true;
   const read = new SecretInput({
     step: written.name,
     action,
@@ -162,6 +163,7 @@ function readInput(
     renderer,
     environment: variables.environment,
   }).split();
+  renderer.isDry = false;
   for (const { isWritten } of read.secrets?.values() ?? []) if (isWritten) variables.noteWrittenSecret();
   return read;
 }

@@ -41,6 +41,14 @@ export class Environment {
     return new Missing(`${PREFIX}${name} is a secret, and it is empty`, () => hint);
   }
 
+  /** Stands in for a text that is just `{{ env.NAME }}`, if that is a secret and is not set. */
+  unsetSecret(template: string): Secret | null {
+    const name = /^\{\{ *env\.(\w+) *\}\}$/.exec(template)?.[1];
+    return name !== undefined && this.#isSecret(name) && this.#textOf(name) === ''
+      ? Secret.of(undefined, PREFIX + name)
+      : null;
+  }
+
   /** Notes that these sources reach a secret place. */
   markSecret(sources: readonly string[]): void {
     const names = sources.filter((source) => source.startsWith(PREFIX)).map((source) => source.slice(PREFIX.length));

@@ -32,11 +32,17 @@ async function bytesOrReason(path: string): Promise<Buffer | string> {
   if (info.isDirectory()) return 'is a folder';
   if (info.isFile()) return info.size > MAX_BYTES ? TOO_LARGE : readFile(path);
   if (!SHELL_PIPE.test(path)) return `is a ${specialKind(info)}, not a file`;
+  return (await limitedBytes(createReadStream(path))) ?? TOO_LARGE;
+}
+
+/** Null above the size limit. */
+export async function limitedBytes(stream: AsyncIterable<Buffer | string>): Promise<Buffer | null> {
   const chunks: Buffer[] = [];
-  const pipe = createReadStream(path);
-  for await (const chunk of pipe) {
-    if (pipe.bytesRead > MAX_BYTES) return TOO_LARGE;
-    chunks.push(chunk);
+  let size = 0;
+  for await (const chunk of stream) {
+    size += chunk.length;
+    if (size > MAX_BYTES) return null;
+    chunks.push(Buffer.from(chunk));
   }
   return Buffer.concat(chunks);
 }

@@ -63,6 +63,8 @@ export class Renderer implements Scope {
   /** A template has given a secret. */
   hasSecrets = false;
   isProse = false;
+  /** The input of a `dry_run` step is never sent, so it needs no secret. */
+  isDry = false;
   readsSkipped = false;
   readonly isTracing: boolean;
   readonly needsSecrets: boolean;
@@ -234,7 +236,8 @@ export class Renderer implements Scope {
     const inherited = this.#context.inherited?.(node);
     if (inherited) return this.#noteSecrets(this.attempt(node, () => this.#take(inherited(this.isTracing))));
     if (node.kind === 'list') return this.#list(node, isUsedWhole);
-    const value = this.attempt(node, () => this.#template(String(node.value), isUsedWhole));
+    const unset = this.isDry ? this.#context.variables.environment.unsetSecret(String(node.value)) : null;
+    const value = unset ?? this.attempt(node, () => this.#template(String(node.value), isUsedWhole));
     if (value === OMITTED && node.overrides) return this.#member(node.overrides, isUsedWhole);
     return this.isTracing ? (value ?? null) : this.#noteSecrets(value);
   }

@@ -1,13 +1,12 @@
 import { Document, Scalar, visit } from 'yaml';
+import { isExpression } from '../core/translation.ts';
 import { isUnknown, type Reference, type Unknown, type Value, type ValueObject } from '../core/value.ts';
 
 /** A step to write. Unknown values become references. */
 export interface StepText {
   readonly comment: readonly string[];
   readonly step: string;
-  readonly desc?: string;
-  readonly dependsOn?: readonly string[];
-  /** The keys of its tool beside `kind`, in this order. */
+  /** The keys of its tool beside `kind`, in this order. A short step has its own keys here too. */
   readonly tool: ValueObject;
 }
 
@@ -21,6 +20,8 @@ export interface PlaybookText {
   readonly name: string;
   readonly defaults: ValueObject;
   readonly sections: readonly SectionText[];
+  readonly hasShortSteps?: boolean;
+  readonly closingComment?: readonly string[];
 }
 
 // Control and format characters (bidi controls, zero-width ones), lone surrogates, line and paragraph separators.
@@ -31,8 +32,12 @@ const RUNNER = /##(?=\w*\[)/g;
 const NAME = /^[A-Za-z_][A-Za-z0-9_]*$/;
 
 /** Writes a playbook that loads back to the same values. Template syntax and control characters are escaped. */
-export function writePlaybook({ comment, name, defaults, sections }: PlaybookText): string {
-  const head = { apiVersion: 'noetl.io/v2', kind: 'Playbook', metadata: { name }, defaults };
+export function writePlaybook(playbook: PlaybookText): string {
+  const { comment, name, defaults, sections, hasShortSteps = false, closingComment = [] } = playbook;
+  const entry = ({ step, tool }: StepText) =>
+    hasShortSteps ? { step, ...tool } : { step, tool: { kind: 'provider', ...tool } };
+  const version = hasShortSteps ? { apiVersion: 'infra/v1' } : { apiVersion: 'noetl.io/v2', kind: 'Playbook' };
+  const head = { ...version, metadata: { name }, defaults };
   const parts = [...commentLines(comment, ''), ...yamlLines(head, ''), 'workflow:'];
   for (const [index, section] of sections.entries()) {
     if (index > 0) parts.push('');
@@ -40,12 +45,8 @@ export function writePlaybook({ comment, name, defaults, sections }: PlaybookTex
     for (const step of section.steps)
       parts.push(...commentLines(step.comment, '  '), ...yamlLines([entry(step)], '  '));
   }
-  return `${parts.join('\n')}\n`;
-}
-
-function entry({ step, desc, dependsOn, tool }: StepText): object {
-  // The library leaves out keys whose value is undefined.
-  return { step, desc, depends_on: dependsOn, tool: { kind: 'provider', ...tool } };
+  const closing = closingComment.length === 0 ? [] : ['', ...commentLines(closingComment, '')];
+  return `${[...parts, ...closing].join('\n')}\n`;
 }
 
 function commentLines(lines: readonly string[], indent: string): readonly string[] {
@@ -93,10 +94,17 @@ function literal(text: string): string {
 
 function template(value: Unknown): string {
   if (value.parts === null) throw new TypeError('a template that decides on a result has no text of its own');
-  return value.parts.map((part) => (typeof part === 'string' ? literal(part) : reference(part))).join('');
+  return value.parts
+    .map((part) => (typeof part === 'string' ? literal(part).replace(/\{$/, "{{ '{' }}") : reference(part)))
+    .join('');
 }
 
-function reference({ address, path }: Reference): string {
-  const step = NAME.test(address) ? `.${address}` : `['${address.replace(/[\\']/g, '\\$&')}']`;
-  return `{{ steps${step}.${path} }}`;
+function reference(part: Reference): string {
+  return `{{ ${isExpression(part) ? part.path : resultText(part.address, part.path)} }}`;
+}
+
+/** The expression for a step's result. `element` is the expression for a key of its loop. */
+export function resultText(name: string, path: string, element: string | null = null): string {
+  const step = NAME.test(name) ? `.${name}` : `['${name.replace(/[\\']/g, '\\$&')}']`;
+  return `steps${step}${element === null ? '' : `[${element}]`}.${path.replace(/\.(\d+)\b/g, '[$1]')}`;
 }

@@ -4,7 +4,9 @@ import type { FieldMemory, ProviderFact } from '../core/facts.ts';
 import type { Discovery, DraftedScope, DraftRequest, ProviderResource, ResourceReference } from '../core/inventory.ts';
 import type { ChangeContext, Declaration, Observation } from '../core/resource.ts';
 import type { AuthSpec, EndpointSpec, GuardSpec, PollSpec } from '../core/step.ts';
+import type { Translator } from '../core/translation.ts';
 import type { Json, JsonObject, ValueObject } from '../core/value.ts';
+import type { LiveImport } from './kit/terraform/document.ts';
 
 /** The identity that a provider acts as. Holds no secrets. */
 export interface ProviderIdentity {
@@ -90,6 +92,8 @@ export interface InventoryProvider extends CloudProvider {
   discoverInventory(kinds?: readonly string[]): Promise<Discovery<readonly ProviderResource[]>>;
   /** The scope as steps that would declare it. */
   draftSteps(request: DraftRequest): Promise<Discovery<DraftedScope>>;
+  /** The provider's resources in a Terraform state, with their live values. */
+  translateLive(request: LiveImport): Promise<Discovery<Translator>>;
 }
 
 /** One write of a batch. All operations of a batch share the declaration's batch key. */

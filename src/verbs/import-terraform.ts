@@ -1,57 +1,125 @@
 import { type Diagnostic, DiagnosticError, diagnosticsOf, failure, isError } from '../core/diagnostics.ts';
-import { closureOf, type Edges } from '../core/graph.ts';
-import type { Translation, TranslationStep, Translator } from '../core/inventory.ts';
-import { isUnknown, type Reference, unknownOf, type Value, type ValueObject } from '../core/value.ts';
+import { type Edges, groupBy } from '../core/graph.ts';
+import type { TerraformResource, Translation, TranslationStep, Translator } from '../core/translation.ts';
+import type { ValueObject } from '../core/value.ts';
 import type { Catalogues } from '../ownership/identity.ts';
 import { DEFAULT_OPTIONS } from '../plan/ports.ts';
 import { type Prepared, prepare } from '../plan/prepare.ts';
 import { loadPlaybooks } from '../playbook/load.ts';
-import { RESERVED_NAMES } from '../playbook/template/names.ts';
 import { writePlaybook } from '../playbook/write-playbook.ts';
-import { type ImportResult, leftOutLines, sectionsOf } from './import.ts';
-import { nameSteps } from './import-names.ts';
+import { type ImportResult, leftOutLines } from './import.ts';
+import { type Layout, layOut } from './terraform/layout.ts';
+import { loopsAmong } from './terraform/loops.ts';
+import { holdsOf, inReadingOrder, orderOf } from './terraform/order.ts';
 
-export interface TerraformImport {
+/** One provider's share of a Terraform file. */
+export interface TerraformSource {
   readonly provider: string;
-  readonly path: string;
   readonly translate: Translator;
-  readonly catalogues: Catalogues;
-  readonly defaults: ValueObject;
+  /** The `auth` and `endpoint` of its steps. */
+  readonly connection: ValueObject;
 }
 
-/** Step names by key. */
-type Names = ReadonlyMap<string, string>;
+export interface TerraformImport {
+  readonly path: string;
+  readonly valuesFrom: 'state' | 'plan' | 'cloud';
+  readonly sources: readonly TerraformSource[];
+  readonly catalogues: Catalogues;
+  readonly stack: string | null;
+}
+
+export interface TerraformResult extends ImportResult {
+  /** Counts Terraform's instances. */
+  readonly resources: Readonly<Record<Standing, number>>;
+  readonly held: readonly { readonly address: string; readonly why: readonly string[] }[];
+  /** Terraform's `removed` blocks. */
+  readonly removed: string;
+}
+
+type Standing = 'whole' | 'held' | 'left_out';
+type Combined = Translation & { readonly provider: string };
 
 /** Writes the playbook of a Terraform state or plan. Steps that fail the checks of `infra plan` are listed instead. */
-export async function importTerraform(request: TerraformImport): Promise<ImportResult> {
-  const invalid = new Map<string, string>();
-  for (;;) {
-    const translation = request.translate(invalid);
-    const { steps, leftOut } = translation;
-    if (steps.length === 0) throw nothingIn(request.path, translation);
-    const names = nameSteps(
-      steps.map(({ key, names }) => ({ key, names: names.filter((name) => !RESERVED_NAMES.has(name.toLowerCase())) })),
+export async function importTerraform(request: TerraformImport): Promise<TerraformResult> {
+  const { translation, order } = await acceptedTranslation(request);
+  const { provider, steps, resources, leftOut } = translation;
+  const holds = holdsOf(translation, order.needs, request.valuesFrom === 'cloud');
+  const removed = removedBlocks(resources, holds);
+  const textWith = (loops: Layout['loops']) =>
+    playbookText(
+      request,
+      translation,
+      { steps: inReadingOrder(steps, order.needs), loops, added: order.added, holds },
+      removed,
     );
-    const draft = playbookText(request, translation, names, new Map());
+  const loops = loopsAmong(steps.filter(({ key }) => !holds.has(key)));
+  const looped = textWith(loops);
+  // Instances may depend on each other in a way that their loops can't.
+  const text = loops.size === 0 || 'steps' in (await check(looped, request.catalogues)) ? looped : textWith(new Map());
+  const count = (standing: Standing) => resources.filter((one) => standingOf(one, holds) === standing).length;
+  return {
+    provider,
+    scope: request.path,
+    text,
+    steps: steps.length,
+    leftOut,
+    warnings: [],
+    resources: { whole: count('whole'), held: count('held'), left_out: count('left_out') },
+    held: steps
+      .filter(({ key }) => holds.has(key))
+      .map(({ key, origin }) => ({ address: origin, why: holds.get(key) ?? [] })),
+    removed,
+  };
+}
+
+/** Translates again without the steps that a plan refuses, until it refuses none. */
+async function acceptedTranslation(request: TerraformImport) {
+  const refusals = new Map<string, string>();
+  for (;;) {
+    const translation = combined(request.sources, refusals);
+    const { steps } = translation;
+    if (steps.length === 0) throw nothingIn(request.path, translation);
+    const layout = { steps, loops: new Map(), added: new Map(), holds: new Map() };
+    const draft = playbookText(request, translation, layout, '');
     const checked = await check(draft, request.catalogues);
-    if ('steps' in checked) {
-      const text = playbookText(request, translation, names, missingOrder(steps, names, checked));
-      return { provider: request.provider, scope: request.path, text, steps: steps.length, leftOut, warnings: [] };
-    }
-    const before = invalid.size;
-    const starts = draft.split('\n').flatMap((line, index) => (line.startsWith('  - step:') ? index + 1 : []));
-    for (const { source, detail, code, urn } of checked.filter(isError)) {
-      const step = steps[starts.findLastIndex((line) => line <= (source?.line ?? 0))];
-      if (step === undefined || code === 'YAML_LIMIT') throw new DiagnosticError(checked);
-      invalid.set(step.key, code === 'DUPLICATE_URN' ? `another step already declares ${urn}` : detail);
-    }
-    if (invalid.size === before) throw new DiagnosticError(checked);
+    if ('steps' in checked) return { translation, order: orderOf(steps, layOut(layout).names, checked) };
+    const before = refusals.size;
+    for (const [key, reason] of refusedIn(draft, steps, checked)) refusals.set(key, reason);
+    if (refusals.size === before) throw new DiagnosticError(checked);
   }
+}
+
+function refusedIn(draft: string, steps: readonly TranslationStep[], diagnostics: readonly Diagnostic[]) {
+  const starts = draft.split('\n').flatMap((line, index) => (line.startsWith('  - step:') ? index + 1 : []));
+  return diagnostics.filter(isError).map(({ source, detail, code, urn }) => {
+    const step = steps[starts.findLastIndex((line) => line <= (source?.line ?? 0))];
+    if (step === undefined || code === 'YAML_LIMIT') throw new DiagnosticError(diagnostics);
+    return [step.key, code === 'DUPLICATE_URN' ? `another step already declares ${urn}` : detail] as const;
+  });
+}
+
+/** The first provider that has steps gives the playbook's defaults. The steps of another one carry their own. */
+function combined(sources: readonly TerraformSource[], refusals: ReadonlyMap<string, string>): Combined {
+  const parts = sources.map(({ provider, translate, connection }) => {
+    const part = translate(refusals);
+    return { ...part, provider, defaults: { ...part.defaults, ...connection } };
+  });
+  const first = parts.find(({ steps }) => steps.length > 0);
+  return {
+    provider: first?.provider ?? '',
+    defaults: first?.defaults ?? {},
+    steps: parts.flatMap((part) =>
+      part.steps.map((step) => (part === first ? step : { ...step, tool: { ...part.defaults, ...step.tool } })),
+    ),
+    resources: parts.flatMap(({ resources }) => resources),
+    leftOut: parts.flatMap(({ leftOut }) => leftOut),
+    remarks: parts.flatMap(({ remarks }) => remarks),
+  };
 }
 
 async function check(text: string, catalogues: Catalogues): Promise<Prepared | readonly Diagnostic[]> {
   const files = [{ path: 'playbook', fullPath: 'playbook', text, data: {} }];
-  const [loaded] = await loadPlaybooks({ files, sets: [], workloads: [] }, { catalogues });
+  const [loaded] = await loadPlaybooks({ files, sets: [], workloads: [] }, { catalogues, needsSecrets: false });
   const { playbook = null, diagnostics = [] } = loaded ?? {};
   try {
     return playbook === null ? diagnostics : prepare({ catalogues }, playbook, DEFAULT_OPTIONS, 'plan');
@@ -60,57 +128,49 @@ async function check(text: string, catalogues: Catalogues): Promise<Prepared | r
   }
 }
 
-/** Terraform's dependencies that infra does not find by itself, and that close no cycle. By step key. */
-function missingOrder(steps: readonly TranslationStep[], names: Names, prepared: Prepared): Map<string, string[]> {
-  const nameOf = (address: string) => prepared.steps.get(address)?.step.name ?? address;
-  const edges = new Map([...names.values()].map((name): [string, string[]] => [name, []]));
-  for (const { step, dependsOn, after } of prepared.steps.values())
-    edges.get(step.name)?.push(...[...dependsOn, ...after].map(nameOf));
-  const missing = new Map<string, string[]>();
-  for (const { key, after } of steps) {
-    const name = names.get(key) ?? key;
-    for (const group of after.map((keys) => keys.flatMap((other) => names.get(other) ?? []))) {
-      const earlier = closureOf([name], edges);
-      // A state names the block, even where the resource uses only one of its instances.
-      if (group.some((other) => earlier.has(other))) continue;
-      const added = group.filter((other) => !closureOf([other], edges).has(name));
-      edges.get(name)?.push(...added);
-      missing.set(key, [...(missing.get(key) ?? []), ...added]);
-    }
-  }
-  return missing;
+function standingOf({ steps }: TerraformResource, holds: Edges): Standing {
+  if (steps === null) return 'left_out';
+  return steps.some((key) => holds.has(key)) ? 'held' : 'whole';
 }
 
-function playbookText(request: TerraformImport, translation: Translation, names: Names, order: Edges): string {
-  const { path, defaults } = request;
-  const { source, steps, leftOut } = translation;
-  const sections = sectionsOf(steps, ({ key, origin, tool }) => {
-    const step = { comment: [], step: names.get(key) ?? key, desc: origin, tool: withStepNames(tool, names) };
-    const dependsOn = order.get(key) ?? [];
-    return dependsOn.length === 0 ? step : { ...step, dependsOn };
-  });
+/** A `removed` block takes no instance key, so one instance that is not whole keeps the others in Terraform too. */
+function removedBlocks(resources: readonly TerraformResource[], holds: Edges): string {
+  return [...groupBy(resources, ({ block }) => block)]
+    .filter(([, instances]) => instances.every((one) => standingOf(one, holds) === 'whole'))
+    .map(([block]) => `removed {\n  from = ${block}\n  lifecycle { destroy = false }\n}\n`)
+    .join('');
+}
+
+const HELD =
+  'A held step is planned, and never applied or adopted. Mend what its comment says, then delete its dry_run.';
+const LET_GO =
+  'After infra adopt, replace these resources in Terraform with the blocks below, and run terraform apply.';
+
+function playbookText(
+  { path, valuesFrom, stack }: TerraformImport,
+  { leftOut, defaults, remarks }: Translation,
+  layout: Layout,
+  removed: string,
+): string {
   const comment = [
-    `The resources of a Terraform ${source}. The desc of each step is its Terraform address.`,
+    `Terraform's resources, with their values in the ${valuesFrom}. The desc of each step is its Terraform address.`,
     '',
     'To compare it with the cloud, and to record that the stack owns the existing resources:',
     '  infra plan <this file>',
     '  infra adopt <this file>, and again with --confirm <digest>',
+    ...(layout.holds.size === 0 ? [] : ['', HELD]),
+    ...(remarks.length === 0 ? [] : ['', ...remarks]),
     ...leftOut.flatMap((one) => leftOutLines(one)),
   ];
-  const words = path.replace(/^.*[/\\]|\.json$/g, '').match(/[A-Za-z0-9]+/g) ?? [];
-  return writePlaybook({ comment, name: ['terraform', ...words].join('-'), defaults, sections });
-}
-
-function withStepNames(values: ValueObject, names: Names): ValueObject {
-  const renamedPart = (part: string | Reference) =>
-    typeof part === 'string' ? part : { ...part, address: names.get(part.address) ?? '' };
-  const renamed = (value: Value): Value => {
-    if (Array.isArray(value)) return value.map(renamed);
-    if (typeof value !== 'object' || value === null) return value;
-    if (!isUnknown(value)) return withStepNames(value as ValueObject, names);
-    return unknownOf((value.parts ?? []).map(renamedPart));
-  };
-  return Object.fromEntries(Object.entries(values).map(([key, value]) => [key, renamed(value)]));
+  const words = path.replace(/^.*[/\\]|\.json$|(terraform)?\.tfstate$/g, '').match(/[A-Za-z0-9]+/g) ?? [];
+  return writePlaybook({
+    comment,
+    name: ['terraform', ...words].join('-'),
+    defaults: { ...(stack !== null && { stack }), reconcile: 'enforce', ...defaults },
+    sections: layOut(layout).sections,
+    hasShortSteps: true,
+    closingComment: removed === '' ? [] : [LET_GO, ...removed.trimEnd().split('\n')],
+  });
 }
 
 function nothingIn(path: string, { leftOut }: Translation): DiagnosticError {

@@ -1,6 +1,6 @@
 import { type Diagnostic, DiagnosticError, diagnostic, failure } from '../core/diagnostics.ts';
-import type { DraftedScope, LeftOut, StepDraft } from '../core/inventory.ts';
-import { type Json, type JsonObject, unknownOf, type Value, type ValueObject } from '../core/value.ts';
+import { type DraftedScope, type LeftOut, linkedInput, type StepDraft } from '../core/inventory.ts';
+import { type Json, type JsonObject, unknownOf, type ValueObject } from '../core/value.ts';
 import { MAX_STEPS } from '../playbook/loops.ts';
 import { MAX_BYTES } from '../playbook/read-bytes.ts';
 import { type StepText, writePlaybook } from '../playbook/write-playbook.ts';
@@ -123,21 +123,10 @@ export function sectionsOf<T extends Pick<StepDraft, 'section'>>(drafts: readonl
 }
 
 function stepOf(provider: string, draft: StepDraft, names: ReadonlyMap<string, string>): StepText {
-  let input: Value = draft.input;
-  for (const [path, { key, by }] of Object.entries(draft.within)) {
+  const input = linkedInput(draft, ({ key, by }) => {
     const address = names.get(key);
-    if (address === undefined) continue;
-    const reference = by === 'step' ? address : unknownOf([{ address, path: 'resource.name' }]);
-    input = withValue(input, path.split('.'), reference);
-  }
+    return by === 'step' || address === undefined ? address : unknownOf([{ address, path: 'resource.name' }]);
+  });
   const tool = { provider, action: draft.action, ...draft.tool, input };
   return { comment: draft.notes, step: names.get(draft.key) ?? draft.key, tool };
-}
-
-function withValue(into: Value, [key, ...rest]: readonly string[], value: Value): Value {
-  if (key === undefined) return value;
-  if (Array.isArray(into))
-    return into.map((item: Value, index) => (String(index) === key ? withValue(item, rest, value) : item));
-  const map = into as ValueObject;
-  return { ...map, [key]: withValue(map[key] ?? {}, rest, value) };
 }

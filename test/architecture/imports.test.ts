@@ -1,3 +1,4 @@
+import { existsSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { closureOf } from '../../src/core/graph.ts';
 import { type ImportSite, type SourceFile, sourceFiles } from './source-files.ts';
@@ -70,7 +71,8 @@ test('imports run one way', () => {
 });
 
 test('every import of ours leads to a file, with its suffix', () => {
-  expect(offending((site) => isOurs(site) && !KNOWN.has(site.target))).toEqual([]);
+  const isTable = (path: string) => path.endsWith('.json') && existsSync(new URL(`../../${path}`, import.meta.url));
+  expect(offending((site) => isOurs(site) && !KNOWN.has(site.target) && !isTable(site.target))).toEqual([]);
 });
 
 /** Files that lead back to themselves, those of one circle together. */

@@ -75,7 +75,7 @@ export async function openStoredPlan(call: Call, digest: string): Promise<Loaded
   return { ...loaded, notices: [...loaded.notices, ...overruledByStoredPlan(flags, stored.options)] };
 }
 
-async function openSource(call: Call, inputs: PlaybookInputs, storedDigest?: string): Promise<LoadedPlaybook> {
+export async function openSource(call: Call, inputs: PlaybookInputs, storedDigest?: string): Promise<LoadedPlaybook> {
   const { host, flags, command } = call;
   const { config, options } = inputs;
   const mustWrite = command === 'apply' || (WRITES_WHEN_CONFIRMED.has(command) && flags.confirm !== null);
@@ -127,7 +127,7 @@ export async function readText({ cwd }: Host, path: string): Promise<string> {
   return (await readNonEmptyFile(resolve(cwd, path), path)).text;
 }
 
-function optionsOf(flags: Flags, config: Configuration): VerbOptions {
+export function optionsOf(flags: Flags, config: Configuration): VerbOptions {
   return {
     stack: flags.stack ?? config.stack,
     reconcile: flags.reconcile,

@@ -1,9 +1,10 @@
 import type { ProviderFact } from '../../core/facts.ts';
-import type { Translator } from '../../core/inventory.ts';
 import type { Explanation } from '../../core/reports.ts';
 import type { ProviderCatalogue } from '../../core/resource.ts';
+import type { Translator } from '../../core/translation.ts';
 import { isJsonObject, type Json } from '../../core/value.ts';
 import { googleCatalogue } from '../../providers/google/catalogue.ts';
+import type { LiveImport, TerraformDocument } from '../../providers/kit/terraform/document.ts';
 
 type Catalogues = ReadonlyMap<string, ProviderCatalogue>;
 
@@ -38,6 +39,12 @@ export async function explainGoogle(name: string, version: string): Promise<Expl
   return (await import('../../providers/google/explain.ts')).explain(name, version);
 }
 
-export async function readTerraform(text: string, path: string): Promise<Translator> {
-  return (await import('../../providers/google/terraform/translate.ts')).terraformTranslator(text, path);
+export async function readTerraform(text: string, path: string): Promise<TerraformDocument> {
+  return (await import('../../providers/google/terraform/translate.ts')).readTerraformFile(text, path);
+}
+
+export async function offlineTranslator(provider: string, request: LiveImport): Promise<Translator> {
+  if (provider === 'yandex')
+    return (await import('../../providers/yandex/import/terraform.ts')).yandexTranslator(request);
+  return (await import('../../providers/google/terraform/translate.ts')).googleTranslator(request.document);
 }

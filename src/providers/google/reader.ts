@@ -1,5 +1,5 @@
 import { diagnostic } from '../../core/diagnostics.ts';
-import { READ_CAPABILITIES } from '../kit/reading.ts';
+import { discovery, READ_CAPABILITIES } from '../kit/reading.ts';
 import type { InventoryProvider } from '../lifecycle-provider.ts';
 import { discoverer } from './inventory/inventory.ts';
 import { createGoogleProvider, type GoogleProviderOptions } from './provider.ts';
@@ -26,6 +26,8 @@ export function createGoogleReader(client: GoogleClient, options: GoogleReaderOp
     checkAuthentication,
     openSession: () => openGoogleSession(open()),
     ...discoverer(identity.scopeId, open),
+    translateLive: (request) =>
+      discovery(async () => (await import('./terraform/live.ts')).liveTranslator(request, open())),
     close,
   };
 }

@@ -49,6 +49,8 @@ export function createYandexReader(yc: YandexOptions): InventoryProvider {
     getResource: (reference) => discovery(() => getResource(yc, reference)),
     discoverInventory: () => discovery(async () => (await listAll(openReads(yc), KINDS)).map(entryOf)),
     draftSteps: (request) => discovery(() => draftFolder(yc, request)),
+    translateLive: (request) =>
+      discovery(async () => (await import('./import/terraform.ts')).liveTranslator(request, yc)),
     close: () => Promise.resolve(),
   };
 }

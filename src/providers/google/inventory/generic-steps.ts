@@ -29,6 +29,9 @@ const BOOKKEEPING = /^(?:etag|selfLink|(?:\w+F|f)ingerprint|effectiveTime)$/;
 const TOP_IDS = ['name', 'id', 'kind', 'uid', 'generation', 'metageneration', 'projectNumber'];
 const TOP_TIMES = ['createTime', 'updateTime', 'creationTime', 'timeCreated', 'updated'];
 
+const ON_BY_DEFAULT =
+  /(^|\.)(autoCreateSubnetworks|exportSubnetRoutesWithPublicIp|automaticRestart|autoDelete|enableVtpm|enableIntegrityMonitoring|ipv4Enabled|storageAutoResize|useLegacySql)$/;
+
 /** A name that Google gives, such as `tagKeys/1`. Steps refer to it by its step. */
 const NUMBERED = /^\w{2,}\/\d+$/;
 
@@ -40,7 +43,7 @@ export function listedGeneric(kind: GenericDefinition, found: readonly Found[]):
     status: textAt(body, 'state') || textAt(body, 'status') || UNKNOWN_STATUS,
   }));
   const drafts = found.map((item) => {
-    const { fields, places } = leaveOutSecrets(fieldsOf(kind, item));
+    const { fields, places } = leaveOutSecrets(importedFields(kind.type, item.body, item.list));
     const byKey = withoutName(item, fields);
     return { item, fields, places, byKey, urn: byKey && new Resource(item.list.collection, byKey).urn };
   });
@@ -56,13 +59,24 @@ function titleOf(name: string, body: JsonObject): string {
   return textAt(body, 'displayName') || textAt(body, 'shortName') || textAt(body, 'email') || name.replace(/.*\//, '');
 }
 
-function fieldsOf({ type }: GenericDefinition, { body, list }: Found): JsonObject {
+/** The fields of a live resource that a step can declare. `list` has the options that it was read with. */
+export function importedFields(type: string, body: JsonObject, list: Resource): JsonObject {
   const parts = GENERIC_KINDS.refinements.flatMap(({ part }) => (part?.of === type ? part.list : []));
   const { schema, rules, options } = list;
   const own = omit(body, [...TOP_IDS, ...TOP_TIMES, ...parts, ...(rules.notImported ?? [])]);
-  const fields = filtered(own, schema, (value, field) => value !== null && !field.isOutputOnly && !field.isWriteOnly);
+  const fields = filtered(own, schema, (value, field) => value !== null && !field.isOutputOnly && isReadable(field));
   const areOptionsInline = Object.keys(options).length === 0 || rules.context !== undefined;
   return { ...objectOf(knownPart(fields, schema)), ...(areOptionsInline ? options : { '@options': options }) };
+}
+
+/** A machine takes `initializeParams` as input only, but a template, which shares the type, keeps them. */
+function isReadable({ isWriteOnly, path }: Field): boolean {
+  return !isWriteOnly || path === 'properties.disks.initializeParams';
+}
+
+/** Whether leaving `false` out would switch the field on. */
+export function keepsFalse(field: Field): boolean {
+  return field.isIn('keepFalse') || ON_BY_DEFAULT.test(field.path);
 }
 
 /** Drops default values, bookkeeping, and fields that are newer than the API table. The entries of maps all stay. */
@@ -73,13 +87,17 @@ function knownPart(value: Json, field: Field): Json {
     if (field.type !== 'object') return true;
     if (!field.has(key) || BOOKKEEPING.test(key) || (key === 'kind' && String(member).includes('#'))) return false;
     const isDefault = member === false || member === '' || jsonEquals(member, []);
-    return !isDefault || field.at(key).isIn('keepFalse') || key in (field.rules.defaults ?? {});
+    const isMeant = keepsFalse(field.at(key)) || (member === false && field.at(key).hasPresence);
+    return !isDefault || isMeant || key in (field.rules.defaults ?? {});
   });
   return Object.fromEntries(kept.map(([key, member]) => [key, knownPart(member, field.at(key))]));
 }
 
 /** If Google gives the name, the step has the natural key, so that it could create the resource again. */
-function withoutName({ list: { collection, fields: asked }, name }: Found, fields: JsonObject): JsonObject | null {
+export function withoutName(
+  { list: { collection, fields: asked }, name }: Pick<Found, 'list' | 'name'>,
+  fields: JsonObject,
+): JsonObject | null {
   if (!mayOmitName(collection) || (collection.create?.carries !== undefined && collection.rules.key === undefined))
     return null;
   return collection.parentPattern.includes('*')

@@ -6,7 +6,10 @@ import { isJsonObject, type Json, type JsonObject, objectOf } from '../../../cor
  * Leaves the secrets out of imported fields, so that their live values stay as they are. A list of texts goes whole,
  * because a declared list would lose the element.
  */
-export function leaveOutSecrets(fields: JsonObject): {
+export function leaveOutSecrets(
+  fields: JsonObject,
+  isSecretAt = isSecretLeaf,
+): {
   readonly fields: JsonObject;
   readonly places: readonly string[];
 } {
@@ -14,7 +17,7 @@ export function leaveOutSecrets(fields: JsonObject): {
   const isSecret = (value: Json, keys: Keys): boolean =>
     Array.isArray(value)
       ? value.some((item, index) => isSecret(item, [...keys, String(index)]))
-      : isSecretLeaf(value, fields, keys);
+      : isSecretAt(value, fields, keys);
   const publicPart = (value: Json, keys: Keys): Json => {
     if (Array.isArray(value)) return value.map((item, index) => publicPart(item, [...keys, String(index)]));
     if (!isJsonObject(value)) return value;

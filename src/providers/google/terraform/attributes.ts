@@ -1,4 +1,6 @@
-import type { JsonObject } from '../../../core/value.ts';
+import { REDACTED } from '../../../core/redaction.ts';
+import type { Json, JsonObject } from '../../../core/value.ts';
+import { memberAt } from '../../kit/terraform/json.ts';
 
 /** The reasons under which the playbook and `left_out` list things. */
 export const WHY = {
@@ -6,10 +8,15 @@ export const WHY = {
   data: 'data sources; their values are written where they are used',
   leaving: 'objects that Terraform is about to destroy or forget',
   noKind: 'resources that have no counterpart',
+  needsLive: 'resources that come over only with --live',
+  secret: 'resources that hold a secret',
+  gone: 'resources that no longer exist',
+  unreadable: 'resources that Google does not show to this credential',
   incomplete: 'resources that lack a value that they need',
   refused: 'steps that infra plan would refuse',
   invalid: 'values that infra would refuse',
   noField: 'attributes that have no counterpart',
+  short: 'short names that only Google can resolve',
   sensitive: 'sensitive values',
   unknown: 'values that are known only after terraform apply',
   inferred: 'any literal values beside the references in these attributes, which a plan does not show',
@@ -51,14 +58,32 @@ export interface TranslatedStep {
   readonly action: string;
   readonly input: JsonObject;
   readonly tool?: JsonObject;
+  readonly createOnly?: readonly string[];
+  readonly notes?: readonly string[];
 }
 
 /** Attributes that Terraform or Google computes. */
 const COMPUTED =
   /^(id|etag|self_link.*|.*fingerprint|effective_.*|terraform_labels|(creat|updat)\w+_time(stamp)?|(generated|numeric|unique)_id|project_number)$/;
 
-/** Defaults of attributes without a counterpart, where they are not empty. */
-const DEFAULTS: Block = { auto_create_network: true, disable_on_destroy: true, unique_writer_identity: true };
+/** Attributes that tell Terraform how to create, update or delete, and are no values of the resource. */
+const SWITCHES = [
+  /^(timeouts|deletion_(policy|protection)|force_(destroy|delete)|skip_(delete|await_rollout|wait\w+)|\w+_(on|before)_destroy\w*|wait_for_\w+)$/,
+  /^(auto_create_network|delete_default_routes_on_create|remove_default_node_pool|unique_writer_identity|name_prefix)$/,
+  /^(disable_dependent_services|allow_stopping_for_update|create_ignore_already_exists|update_on_creation_fail)$/,
+  /^(send_\w+_if_(empty|zero)|ignore_(warnings|\w*schema\w*)|table_metadata_view|autogenerate_revision_name|graceful_decommission_timeout)$/,
+];
+
+export function isSwitch(key: string): boolean {
+  return SWITCHES.some((pattern) => pattern.test(key));
+}
+
+/** The provider credits itself with this label. */
+export const TERRAFORM_LABEL = 'goog-terraform-provisioned';
+
+export function isSensitive(value: Attribute | undefined): boolean {
+  return value instanceof Withheld && value.why === WHY.sensitive;
+}
 
 /** A resource's attributes. Tracks which ones were used, so that the others can be listed. */
 export class Attributes {
@@ -66,8 +91,26 @@ export class Attributes {
   readonly omissions: { readonly why: string; readonly detail: string }[] = [];
   readonly #used = new Set<string>();
 
-  constructor(values: Block) {
+  readonly #expressions: Json;
+
+  /** Only a plan has the `expressions` of the resource's block. */
+  constructor(values: Block, expressions: Json = null) {
     this.values = values;
+    this.#expressions = expressions;
+  }
+
+  /** A plan's values are all configured, until the resource exists. */
+  get isStored(): boolean {
+    return this.has('id') || this.#expressions === null;
+  }
+
+  /** Whether the configuration is known to set the attribute. */
+  isConfigured(path: readonly string[], block = this.#expressions): boolean {
+    const [key, ...rest] = path;
+    if (key === undefined) return block !== null;
+    const sets = (one: Json) => this.isConfigured(rest, memberAt(one, key));
+    // Until Terraform has read the resource, a block that leaves the attribute out has null for it.
+    return this.isStored ? [block].flat().every(sets) : [block].flat().some(sets);
   }
 
   has(key: string): boolean {
@@ -89,6 +132,13 @@ export class Attributes {
     const value = whole(this.take(key), key);
     if (typeof value !== 'object' && value !== '') return String(value);
     throw new Untranslatable(WHY.incomplete, `${keys.join(' or ')} is not set`);
+  }
+
+  /** Like `need`, but a sensitive text is redacted, so that a variable can take its place. */
+  secretText(key: string): string {
+    const value = this.take(key);
+    if (isSensitive(value)) return REDACTED;
+    return value === '' ? value : this.need(key);
   }
 
   /** A text, or '' if it is not set or is withheld. */
@@ -113,14 +163,20 @@ export class Attributes {
     this.omissions.push({ why, detail });
   }
 
-  /** Lists an attribute that has no counterpart, unless it has its default value. */
+  /** Lists an attribute that has no counterpart, unless it is empty. */
   omitUnmatched(key: string, value: Attribute, path = key): void {
-    const isUnset = Object.hasOwn(DEFAULTS, key) ? value === null || value === DEFAULTS[key] : isEmpty(value);
-    if (!isUnset && !COMPUTED.test(key)) this.omit(value instanceof Withheld ? value.why : WHY.noField, path);
+    if (isEmpty(value) || isSwitch(key) || (COMPUTED.test(key) && !this.isConfigured(path.split('.')))) return;
+    this.omit(value instanceof Withheld ? value.why : WHY.noField, path);
+  }
+
+  omitRest(isComputed: (key: string) => boolean): void {
+    for (const [key, value] of Object.entries(this.takeRest())) if (!isComputed(key)) this.omitUnmatched(key, value);
   }
 
   takeRest(): Block {
-    const keys = Object.keys(this.values).filter((key) => !this.#used.has(key) && !COMPUTED.test(key));
+    const keys = Object.keys(this.values).filter(
+      (key) => !this.#used.has(key) && !COMPUTED.test(key) && !isSwitch(key),
+    );
     return Object.fromEntries(keys.map((key) => [key, this.take(key)]));
   }
 }
@@ -131,6 +187,7 @@ export function mapValues<T, R>(values: Readonly<Record<string, T>>, map: (value
 
 /** Terraform stores these for attributes that are not set. */
 export function isEmpty(value: Attribute | undefined): boolean {
+  if (Array.isArray(value)) return value.length === 0;
   return !value || (typeof value === 'object' && Object.values(value).every((item) => item === null));
 }
 
@@ -159,4 +216,13 @@ export const LATE = '\0';
 
 export function late(position: number, field: string): string {
   return `${LATE}${position}.${field}${LATE}`;
+}
+
+/** Terraform holds some objects as `jsonencode` text. Null if the text is not JSON. */
+export function parsed(text: string): Json {
+  try {
+    return text.includes('\\u0000') ? null : JSON.parse(text);
+  } catch {
+    return null;
+  }
 }

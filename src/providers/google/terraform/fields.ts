@@ -1,9 +1,10 @@
-import { isJsonObject, type Json, type JsonObject } from '../../../core/value.ts';
+import { REDACTED } from '../../../core/redaction.ts';
+import { type Json, type JsonObject, objectOf } from '../../../core/value.ts';
 import { Field } from '../generic/field.ts';
-import { relativeName, singular } from '../generic/names.ts';
+import { singular } from '../generic/names.ts';
 import { mergePatch } from '../generic/tables.ts';
 import { Validator } from '../generic/validate.ts';
-import { leaveOutSecrets } from '../inventory/without-secrets.ts';
+import { keepsFalse } from '../inventory/generic-steps.ts';
 import {
   type Attribute,
   type Attributes,
@@ -11,117 +12,179 @@ import {
   blocksOf,
   isBlock,
   isEmpty,
+  isSensitive,
   itemsOf,
   mapValues,
+  parsed,
   type TranslatedStep,
   Untranslatable,
   WHY,
   Withheld,
 } from './attributes.ts';
-import { folded, locate } from './locate.ts';
-import { TYPES, type TypeRule } from './types.ts';
+import { folded, type Located, locate } from './locate.ts';
+import { respelled } from './spellings.ts';
+import { hasTrait } from './traits.ts';
+import { TYPES } from './types.ts';
+import { declaredOfState } from './unasked.ts';
 
 /** Without one of these attributes, a resource would allow or match more than it does. */
 const RESTRICTING =
   /^((source|target|destination)_(ranges|tags|secure_tags|service_accounts|resources)|allow|deny|match|attribute_condition|filter|spec|status|basic)$/;
 
-/** Fields whose `false` or `0` differs from Google's default. */
-const MEANT_WHEN_ZERO =
-  /(^|\.)(priority|enabled?|autoCreateSubnetworks|exportSubnetRoutesWithPublicIp|retentionDurationSeconds|flowSampling|ttl)$/;
+/** Fields whose `false` or `0` Terraform sends, because it may differ from Google's default. */
+const MEANT_WHEN_ZERO = [
+  /^enabled?$/,
+  /(^|\.)(priority|ttl|retentionDurationSeconds|flowSampling|maxRetries|retryCount|capacityScaler|useLegacySql)$/,
+  /(^|\.)(minNumReplicas|drainingTimeoutSec|targetSize|max(Surge|Unavailable)(\.fixed)?)$/,
+  /(^|\.)(ipv4Enabled|autoRepair|autoUpgrade|maintenanceWindow\.hour|cdnPolicy\.(default|client|max)Ttl)$/,
+];
+
+/** Zeros that say something to a reader. They stay where Google takes them for no value anyway. */
+const TELLING_ZERO = /\.(enabled?|min(Node|Instance)Count)$/;
 
 /** Translates a resource of any kind of the API tables. Throws Untranslatable. */
 export function genericStep(type: string, attributes: Attributes): TranslatedStep {
   const rule = TYPES.get(type) ?? {};
-  const { api, collection, input } = locate(type, attributes);
+  if (rule.needsLive) throw new Untranslatable(WHY.needsLive, '');
+  const located = locate(type, attributes);
+  const { api, collection, input } = located;
   const tool = rule.options ? { options: mapValues(rule.options, (template) => attributes.fill(template)) } : {};
   attributes.ignore('name', 'project', ...(rule.computed ?? []));
-  const { fields, places } = leaveOutSecrets(fieldsOf(rule, attributes, new Field(collection)));
-  for (const place of places) attributes.omit(WHY.sensitive, place);
+  const own = (rule.ownInputs ?? [])
+    .filter((key) => attributes.has(key))
+    .map((key) => [key, attributes.secretText(key)]);
+  const all = fieldsOf(type, attributes, located);
+  const { fields, createOnly } = attributes.isStored
+    ? declaredOfState(all, collection)
+    : { fields: all, createOnly: [] };
   for (const { why, detail } of attributes.omissions) {
     const [key = ''] = detail.split(/[.:]/);
-    const isLostBlock = why === WHY.noField && blocksOf(attributes.values[detail]).length > 0 && key !== 'timeouts';
-    if (isLostBlock && api.rules.example === undefined)
-      throw new Untranslatable(WHY.noKind, `google.${api.name} has no field for its ${key}`);
     const isKey =
       api.rules.key?.some((field) => folded(field) === folded(key)) ?? (!('name' in input) && key === 'display_name');
     if (why !== WHY.inferred && (isKey || RESTRICTING.test(key)))
       throw new Untranslatable(WHY.incomplete, `${detail} (${why})`);
   }
-  return { action: `${api.name}.ensure`, input: { ...input, ...fields }, tool };
+  return { action: `${api.name}.ensure`, input: { ...input, ...fields, ...Object.fromEntries(own) }, tool, createOnly };
 }
 
-/** Turns snake_case attributes and blocks into the API's fields. Null stands for a value that is left out. */
-function fieldsOf(rule: TypeRule, attributes: Attributes, schema: Field): JsonObject {
-  return ofBlock(attributes.takeRest(), schema, []);
+type Path = readonly string[];
 
-  function ofBlock(block: Block, parent: Field, path: readonly string[]): JsonObject {
-    let fields: JsonObject = {};
-    for (const [key, value] of Object.entries(ruleAt(rule.reshape, path.at(-1) ?? '')?.(block) ?? block)) {
-      const keys = ruleAt(rule.rename, key)?.split('.') ?? fieldNamed(key, parent);
-      if (keys === null) {
-        attributes.omitUnmatched(key, value, [...path, key].join('.'));
-        continue;
-      }
-      const field = keys.reduce((outer, one) => outer.at(one), parent);
-      if (field.isOutputOnly || key === 'etag' || (isEmpty(value) && !isMeant(value, field))) continue;
-      const converted = convert(value, field, [...path, key]);
-      const nested = keys.reduceRight<Json>((inner, one) => ({ [one]: inner }), converted);
-      if (converted !== null && isJsonObject(nested)) fields = mergePatch(fields, nested);
-    }
-    return fields;
+/** Turns snake_case attributes and blocks into the API's fields. Null stands for a value that is left out. */
+function fieldsOf(type: string, attributes: Attributes, located: Located): JsonObject {
+  const rule = TYPES.get(type) ?? {};
+  return ofBlock(attributes.takeRest(), new Field(located.collection), []);
+
+  function ofBlock(stored: Block, parent: Field, path: Path): JsonObject {
+    const settable = Object.entries(stored).filter(
+      ([key]) => key !== 'etag' && !isKindMark(key, stored[key]) && !hasTrait('computed', type, [...path, key]),
+    );
+    const block =
+      ruleAt(rule.reshape, path.at(-1) ?? '')?.(Object.fromEntries(settable)) ?? Object.fromEntries(settable);
+    return Object.keys(block).reduce<JsonObject>(
+      (fields, key) => mergePatch(fields, ofAttribute(block, parent, [...path, key])),
+      {},
+    );
   }
 
-  function convert(value: Attribute, field: Field, path: readonly string[]): Json {
+  function ofAttribute(block: Block, parent: Field, path: Path): JsonObject {
+    const key = path.at(-1) ?? '';
+    const value = block[key] ?? null;
+    const renamed = ruleAt(rule.rename, path.slice(-2).join('.')) ?? ruleAt(rule.rename, key);
+    const keys = renamed?.split('.') ?? fieldNamed(key, parent);
+    if (keys === null) {
+      const isMeantZero = isZero(value) && hasTrait('meantWhenZero', type, path);
+      attributes.omitUnmatched(key, isMeantZero ? String(value) : value, path.join('.'));
+      return {};
+    }
+    const field = keys.reduce((outer, one) => outer.at(one), parent);
+    if (field.isOutputOnly && isLostSetting(value, path)) omit(WHY.noField, path);
+    if (field.isOutputOnly || (isEmpty(value) && !(isZero(value) && isMeant(block, field, path)))) return {};
+    const converted = convert(value, field, path);
+    return converted === null ? {} : objectOf(keys.reduceRight<Json>((inner, one) => ({ [one]: inner }), converted));
+  }
+
+  /** Terraform sets some output-only fields through methods of their own. Others only repeat the name. */
+  function isLostSetting(value: Attribute, path: Path): boolean {
+    return !isEmpty(value) && attributes.isConfigured(path) && !located.input['name']?.includes(String(value));
+  }
+
+  /** Terraform stores `0` and `false` for attributes that nobody set, too. */
+  function isMeant(block: Block, field: Field, path: Path): boolean {
+    if (field.type === 'object') return false;
+    if (attributes.isConfigured(path) || hasTrait('meantWhenZero', type, path)) return true;
+    if (TELLING_ZERO.test(field.path) && !field.hasPresence) return true;
+    const isReasonOfBlock = path.length > 1 && Object.keys(block).length === 1;
+    const isRateOfLog = field.path.endsWith('sampleRate') && block['enable'] === true;
+    return (
+      isReasonOfBlock || isRateOfLog || keepsFalse(field) || MEANT_WHEN_ZERO.some((pattern) => pattern.test(field.path))
+    );
+  }
+
+  function convert(value: Attribute, field: Field, path: Path): Json {
+    const takesVariable = ['text', 'bytes', 'any'].includes(field.type) && !RESTRICTING.test(path[0] ?? '');
+    if (isSensitive(value) || field.isSecret) return takesVariable ? REDACTED : omit(WHY.sensitive, path);
     if (value instanceof Withheld) return omit(value.why, path);
-    if (field.isSecret) return omit(WHY.sensitive, path);
     if (field.type === 'list') return ofList(value, field, path);
-    if (field.type !== 'object' && field.type !== 'map') return ofScalar(value, field, path);
-    const [block = null, ...more] = itemsOf(typeof value === 'string' ? parsed(value) : value);
-    if (block instanceof Withheld) return omit(block.why, path);
+    return field.type === 'object' || field.type === 'map'
+      ? ofObject(value, field, path)
+      : ofScalar(value, field, path);
+  }
+
+  function ofObject(value: Attribute, field: Field, path: Path): Json {
     if (field.type === 'map' && Array.isArray(value)) return ofKeyedBlocks(value, field, path);
+    // A block without attributes may be stored as null.
+    const [block, ...more] = itemsOf(typeof value === 'string' ? parsed(value) : value).map((item) => item ?? {});
+    if (block instanceof Withheld) return omit(block.why, path);
     if (!isBlock(block) || more.length > 0) return omit(WHY.noField, path);
     const before = attributes.omissions.length;
     const members = field.type === 'map' ? ofMap(block, field, path) : ofBlock(block, field, path);
     return isEmpty(members) && attributes.omissions.length > before ? null : members;
   }
 
-  function ofMap(block: Block, field: Field, path: readonly string[]): JsonObject {
+  function ofMap(block: Block, field: Field, path: Path): JsonObject {
     const entries = Object.entries(block).map(([key, item]) => [key, convert(item, field.at(key), [...path, key])]);
     return Object.fromEntries(entries.filter(([, item]) => item !== null));
   }
 
   /** Terraform writes a map of objects as blocks that carry their key. */
-  function ofKeyedBlocks(blocks: readonly Attribute[], field: Field, path: readonly string[]): Json {
-    const entries = blocksOf(blocks).map((block) => [block['id'], block]);
-    const hasKeys = entries.length === blocks.length && entries.every(([id]) => typeof id === 'string');
-    return hasKeys ? ofMap(Object.fromEntries(entries), field, path) : omit(WHY.noField, path);
+  function ofKeyedBlocks(items: readonly Attribute[], field: Field, path: Path): Json {
+    const blocks = blocksOf(items);
+    const key = ['id', 'name'].find((one) => blocks.every((block) => typeof block[one] === 'string'));
+    if (key === undefined || blocks.length < items.length) return omit(WHY.noField, path);
+    const entries = blocks.map((block) => {
+      const element = field.at(String(block[key]));
+      return [block[key], ofBlock(element.has(key) ? block : { ...block, [key]: null }, element, path)];
+    });
+    return Object.fromEntries(entries);
   }
 
-  /** A step manages a list whole, so a partial list would remove the rest from the live resource. */
-  function ofList(value: Attribute, field: Field, path: readonly string[]): Json {
-    const before = attributes.omissions.length;
-    const items = itemsOf(value).map((item) => convert(item, field.item, path));
-    // A container is still the same one without its secret variables.
-    const lost = attributes.omissions
-      .slice(before)
-      .find(({ why, detail }) => why !== WHY.sensitive || !/\.env(\.value)?$/.test(detail));
-    return lost === undefined ? items.filter((item) => item !== null) : omit(lost.why, path);
+  function ofList(value: Attribute, field: Field, path: Path): Json {
+    const items = itemsOf(value)
+      .map((item) => convert(item, field.item, path))
+      .filter((item) => item !== null);
+    return items.length === 0 ? null : items;
   }
 
-  function ofScalar(value: Attribute, field: Field, path: readonly string[]): Json {
+  function ofScalar(value: Attribute, field: Field, path: Path): Json {
     if (field.type === 'any' && Array.isArray(value)) return ofList(value, field, path);
     if (field.type === 'any' && isBlock(value)) return ofMap(value, field, path);
     if (typeof value === 'object') return value === null ? null : omit(WHY.noField, path);
+    const spelled = typeof value === 'string' ? respelled(value, field, located) : value;
+    if (spelled === null) omit(WHY.short, path);
     const validator = new Validator('');
-    const checked = validator.value(typeof value === 'string' ? respelled(value, field) : value, field, path);
+    const checked = validator.value(spelled ?? value, field, path);
     if (typeof checked !== 'object') return checked;
     return omit(WHY.invalid, [`${path.join('.')}: ${validator.problems[0]?.detail}`]);
   }
 
-  function omit(why: string, path: readonly string[]): null {
+  function omit(why: string, path: Path): null {
     attributes.omit(why, path.join('.'));
     return null;
   }
+}
+
+function isZero(value: Attribute): boolean {
+  return value === 0 || value === false;
 }
 
 function ruleAt<T>(rules: Readonly<Record<string, T>> | undefined, key: string): T | undefined {
@@ -137,26 +200,7 @@ function fieldNamed(key: string, parent: Field): string[] | null {
   return found === undefined ? null : [found];
 }
 
-function isMeant(value: Attribute, field: Field): boolean {
-  if ((value !== false && value !== 0) || field.type === 'object') return false;
-  // Google's defaults are known for curated kinds only.
-  const mayDefaultToTrue = value === false && field.type === 'boolean' && field.rules.example === undefined;
-  return mayDefaultToTrue || field.isIn('keepFalse') || MEANT_WHEN_ZERO.test(field.path);
-}
-
-function respelled(value: string, field: Field): string {
-  if (field.type === 'enum') return field.values.find((one) => folded(one) === folded(value)) ?? value;
-  const compute = 'https://www.googleapis.com/compute/v1/';
-  // Cloud DNS takes only the URL of a network.
-  if (field.path.endsWith('networkUrl')) return compute + relativeName(value);
-  return value.startsWith(compute) ? relativeName(value) : value;
-}
-
-/** Terraform holds some objects as `jsonencode` text. Null if the text is not JSON. */
-export function parsed(text: string): Json {
-  try {
-    return text.includes('\\u0000') ? null : JSON.parse(text);
-  } catch {
-    return null;
-  }
+/** `kind: dns#dnsKeySpec` only names the block's type. */
+function isKindMark(key: string, value: Attribute | undefined): boolean {
+  return key === 'kind' && String(value).includes('#');
 }

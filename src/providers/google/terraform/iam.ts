@@ -12,13 +12,13 @@ import {
   isBlock,
   itemsOf,
   LATE,
+  parsed,
   type TranslatedStep,
   Untranslatable,
   WHY,
   Withheld,
   whole,
 } from './attributes.ts';
-import { parsed } from './fields.ts';
 import { grantedName, kindsOf } from './locate.ts';
 import { CONTAINERS } from './types.ts';
 
@@ -39,7 +39,7 @@ const CONTAINER_GRANTS: Readonly<Record<string, { action: string; key: string; n
 export function iamSteps(type: string, attributes: Attributes, declared: Set<string>): TranslatedStep[] {
   const [, holder = '', form] = IAM_TYPE.exec(type) ?? [];
   const container = Object.hasOwn(CONTAINER_GRANTS, holder) ? CONTAINER_GRANTS[holder] : undefined;
-  const resource = container === undefined ? fullName(holder, attributes) : attributes.fill(container.name);
+  const resource = grantedResource(holder, attributes);
   if (form === 'audit_config') return [auditStep(resource, attributes)];
   const policy = form === 'policy' ? policyOf(attributes.take('policy_data')) : { bindings: [bindingOf(attributes)] };
   if (form !== 'member') attributes.omit(WHY.authoritative);
@@ -73,7 +73,9 @@ export function iamSteps(type: string, attributes: Attributes, declared: Set<str
   return [...steps, ...audits];
 }
 
-function fullName(holder: string, attributes: Attributes): string {
+export function grantedResource(holder: string, attributes: Attributes): string {
+  const container = Object.hasOwn(CONTAINER_GRANTS, holder) ? CONTAINER_GRANTS[holder] : undefined;
+  if (container !== undefined) return attributes.fill(container.name);
   const name = grantedName(holder, attributes);
   return policyResource(`//${kindsOf(holder)[0]?.service}.googleapis.com/${name}`);
 }

@@ -1,10 +1,10 @@
 import { once } from '../../../core/value.ts';
 import { GENERIC_KINDS } from '../actions.ts';
 import { type ApiKind, type Collection, kindNames, mayOmitName } from '../generic/collections.ts';
-import { idsIn, relativeName, singular } from '../generic/names.ts';
-import { serviceNames } from '../generic/tables.ts';
+import { idsIn, kindsOfPath, relativeName, singular } from '../generic/names.ts';
+import { serviceNames, tableOf, versionsOf } from '../generic/tables.ts';
 import { type Attributes, LATE, mapValues, Untranslatable, WHY } from './attributes.ts';
-import { SERVICES, TYPES, UNSUPPORTED } from './types.ts';
+import { HOLDS_SECRET, SERVICES, TYPES } from './types.ts';
 
 // Finds the kind and the name of a Terraform resource in the API tables.
 
@@ -17,21 +17,26 @@ export interface Located {
 
 /** Makes `ip_protocol` and `IPProtocol` equal. */
 export const folded = (word: string) => word.replaceAll('_', '').toLowerCase();
-const snakeCase = (word: string) => word.replace(/[A-Z]/g, (letter) => `_${letter.toLowerCase()}`);
+export const snakeCase = (word: string) => word.replace(/[A-Z]/g, (letter) => `_${letter.toLowerCase()}`);
 
 /** The kinds that a type spells: `kms_crypto_key` is a service, then the last words of `keyRings.cryptoKeys`. */
 export const kindsOf = once((type: string): readonly ApiKind[] =>
   [TYPES.get(type)?.kind ?? spelledKinds(type)].flat().flatMap((name) => GENERIC_KINDS.named(name)?.api ?? []),
 );
 
-function spelledKinds(type: string): string[] {
+/** The services that a type starts with, each with the type's other words. */
+function servicesOf(type: string): { readonly service: string; readonly rest: string }[] {
   const words = type.split('_');
   const services = serviceNames();
   return words.flatMap((_, length) => {
     const prefix = words.slice(0, length).join('_');
     const service = SERVICES[prefix] ?? folded(prefix);
-    if (!services.includes(service)) return [];
-    const rest = words.slice(length).join('_');
+    return services.includes(service) ? { service, rest: words.slice(length).join('_') } : [];
+  });
+}
+
+function spelledKinds(type: string): string[] {
+  return servicesOf(type).flatMap(({ service, rest }) => {
     const noun = folded(rest.replace(/^(global|region|regional|v2)_/, ''));
     return kindNames(service).filter((kind) => {
       const nouns = kind.split('.').slice(1).map(singular);
@@ -40,13 +45,28 @@ function spelledKinds(type: string): string[] {
   });
 }
 
+function refuseSecret(type: string): void {
+  if (HOLDS_SECRET.test(type))
+    throw new Untranslatable(WHY.secret, 'its private key is a secret that Google shows only once');
+}
+
+/** Prefers the name in the id, which finds the resource whatever has changed since. Throws Untranslatable. */
+export function locateLive(type: string, attributes: Attributes): Located {
+  refuseSecret(type);
+  const found = byId(type, attributes);
+  const needsParent = found?.collection.get === undefined && TYPES.get(type)?.input !== undefined;
+  return found === null || needsParent ? locate(type, attributes) : found;
+}
+
 /** Throws Untranslatable unless the kind and the name are certain. */
 export function locate(type: string, attributes: Attributes): Located {
-  for (const [pattern, why] of UNSUPPORTED) if (pattern.test(type)) throw new Untranslatable(WHY.noKind, why);
+  refuseSecret(type);
+  const templates = TYPES.get(type)?.input;
+  const found = templates === undefined ? byId(type, attributes) : null;
+  if (found !== null) return byNaturalKey(found, attributes);
   const [api] = kindsOf(type);
   if (api === undefined) throw new Untranslatable(WHY.noKind, "no kind of Google's APIs matches this type");
-  const templates = TYPES.get(type)?.input;
-  if (templates === undefined) return byId(type, attributes) ?? byAttributes(type, attributes);
+  if (templates === undefined) return byAttributes(type, attributes);
   const input = mapValues(templates, (template) => attributes.fill(template));
   if (input['name']) input['name'] = relativeName(input['name']).replace('/policies/constraints/', '/policies/');
   const collection = api.byName(input['name'] ?? '') ?? api.collections()[0];
@@ -59,7 +79,7 @@ export function grantedName(type: string, attributes: Attributes): string {
   const [api] = kindsOf(type);
   if (api === undefined) throw new Untranslatable(WHY.noKind, "no kind of Google's APIs matches this type");
   const own = ownKeys(api.collections()[0]?.pattern ?? '', true).find((key) => attributes.has(key));
-  const given = own === undefined ? '' : relativeName(attributes.need(own));
+  const given = own === undefined ? '' : relativeName(attributes.need(own)).replace(/^v1\//, '');
   attributes.ignore('project', 'location', 'region', 'zone');
   if (given.startsWith(LATE) || api.byName(given) !== undefined) return given;
   // Cloud KMS also takes the ids alone: project/location/ring.
@@ -69,25 +89,66 @@ export function grantedName(type: string, attributes: Attributes): string {
   return byAttributes(type, attributes, true).input['name'] ?? '';
 }
 
-function candidatesOf(type: string): Omit<Located, 'input'>[] {
-  const all = kindsOf(type).flatMap((api) => api.collections().map((collection) => ({ api, collection })));
+function candidatesOf(type: string, kinds = kindsOf(type)): Omit<Located, 'input'>[] {
+  const version = TYPES.get(type)?.version;
+  const all = kinds.flatMap((api) => api.collections(version).map((collection) => ({ api, collection })));
   return all.filter(({ collection }) => collection.type !== undefined);
 }
 
+/** The one kind that has such a name: in the link's service, else in the type's, else in any. */
+function kindsNaming(id: string, type: string): readonly ApiKind[] {
+  const name = nameIn(id);
+  const host = /\/\/(?:www\.googleapis\.com\/)?(\w+)[./]/.exec(id)?.[1];
+  const likely = host === undefined ? servicesOf(type).map(({ service }) => service) : [host];
+  const kindsIn = (service: string) =>
+    versionsOf(service)
+      .flatMap((version) => Object.keys(tableOf(service, version).collections))
+      .filter((path) => /[a-z]/.test(path) && idsIn(name, path) !== null)
+      .flatMap((path) => GENERIC_KINDS.named(`${service}.${kindsOfPath(path)[0]}`)?.api ?? []);
+  const near = likely.flatMap(kindsIn);
+  const found = near.length > 0 || !name.includes('/') ? near : serviceNames().flatMap(kindsIn);
+  return new Set(found.map((api) => api.name)).size === 1 ? found : [];
+}
+
+/** Cloud Run's first API has its own form of names. */
+function nameIn(id: string): string {
+  return relativeName(id).replace(/^(locations\/[^/]+)\/namespaces(\/[^/]+)/, 'projects$2/$1');
+}
+
+/** A type such as `compute_network_peering_routes_config` has the id of the resource that it is a setting of. */
+function isSettingOf({ word }: Collection, name: string, type: string, { values }: Attributes): boolean {
+  const noun = folded(singular(word));
+  const isOwnName = String(values['name']).split('/').at(-1) === name.split('/').at(-1);
+  return folded(type).includes(noun) && !folded(type).endsWith(noun) && !isOwnName;
+}
+
 function byId(type: string, attributes: Attributes): Located | null {
-  for (const id of ['id', 'self_link', 'name'].map((key) => attributes.values[key])) {
-    const name = typeof id === 'string' ? relativeName(id) : '';
-    const found = candidatesOf(type).find(({ collection }) => idsIn(name, collection.pattern) !== null);
-    if (found === undefined) continue;
-    for (const key of slotsOf(found.collection.pattern).flat()) {
-      const part = attributes.values[key];
-      if (typeof part === 'string' && name.includes(relativeName(part))) attributes.ignore(key);
-    }
-    attributes.ignore(...ownKeys(found.collection.pattern, false));
-    if (!isNamedByGoogle(found.collection) || !attributes.has('display_name')) return { ...found, input: { name } };
-    return { ...found, input: { parent: name.split('/').slice(0, -2).join('/') } };
+  const ids = ['id', 'self_link', 'name'].map((key) => attributes.values[key]).filter((id) => typeof id === 'string');
+  const fitting = (id: string, kinds: readonly ApiKind[]) =>
+    candidatesOf(type, kinds)
+      .filter(({ collection }) => !id.includes('%') && idsIn(nameIn(id), collection.pattern) !== null)
+      .map((candidate) => ({ ...candidate, input: { name: nameIn(id) } }));
+  const ofAnyKind = (id: string) =>
+    fitting(id, kindsNaming(id, type)).filter(
+      ({ collection, input }) => !isSettingOf(collection, input.name, type, attributes),
+    );
+  const [spelled] = ids.flatMap((id) => fitting(id, kindsOf(type)));
+  return spelled ?? (TYPES.get(type)?.kind === undefined ? ids.flatMap(ofAnyKind)[0] : null) ?? null;
+}
+
+/** Uses up the attributes that repeat the name. Where Google gives the name, the step has the parent instead. */
+function byNaturalKey(found: Located, attributes: Attributes): Located {
+  const {
+    collection,
+    input: { name = '' },
+  } = found;
+  for (const key of [...slotsOf(collection.pattern).flat(), 'parent']) {
+    const part = attributes.values[key];
+    if (typeof part === 'string' && name.includes(relativeName(part))) attributes.ignore(key);
   }
-  return null;
+  attributes.ignore(...ownKeys(collection.pattern, false));
+  if (!isNamedByGoogle(collection) || !attributes.has('display_name')) return found;
+  return { ...found, input: { parent: name.split('/').slice(0, -2).join('/') } };
 }
 
 function isNamedByGoogle(collection: Collection): boolean {

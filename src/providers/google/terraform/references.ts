@@ -1,9 +1,11 @@
+import { append, closureOf } from '../../../core/graph.ts';
+import { expression } from '../../../core/translation.ts';
 import { isJsonObject, type Json, textAt, unknownOf, type Value, type ValueObject } from '../../../core/value.ts';
-import { type Attributes, LATE, late, mapValues, type TranslatedStep } from './attributes.ts';
-import type { Instance } from './document.ts';
+import type { Instance } from '../../kit/terraform/document.ts';
+import { type Attributes, blocksOf, LATE, late, mapValues, type TranslatedStep } from './attributes.ts';
 import { IAM_TYPE } from './iam.ts';
 
-// Names that people choose stay literal, because infra orders steps by them. Ids that Google gives become references.
+// A step spells out its own name. Other resources' names, and the values that Google gave them, become references.
 
 export interface Translated {
   readonly instance: Instance;
@@ -14,7 +16,7 @@ export interface Translated {
 
 /** Attributes that take a resource's name and nothing else. Others may have text around a reference. */
 const TAKES_NAME =
-  /(^|_)(parent|folder|projects?|(sub)?networks?|name|id|url|link|role|topic|subscription|bucket|secret|repository|router|zone|key|ring|policy|target|ips|address|resources|levels|channels|checks|service|map|certificates|group|instance|gateway|tunnel|connector)$|^tag_value$/;
+  /(^|_)(parent|folder|projects?|(sub)?networks?|name|id|url|link|role|topic|subscription|bucket|secret|repository|router|zone|key|ring|policy|target|ips|address|resources|levels|channels|checks|service|map|certificates|group|instance|gateway|tunnel|connector|template|vpc)$|^tag_value$/;
 const NAMING = /^(|id|name|self_link|number|folder_id)$/;
 
 /** The value of the attribute `key` in a plan, given that it refers to this attribute of the target. Null: uncertain. */
@@ -56,11 +58,22 @@ const PROJECT_INPUT = /^(project|project_id|host_project)$/;
 const GIVEN_ID =
   /\b(?:folders|tagKeys|tagValues|accessPolicies)\/\d+\b|(?<=firewallPolicies\/|projects\/|serviceAccount:(?:service-)?)\d+\b/g;
 
-/** Replaces the ids that Google gave with references to the steps of their resources. */
+/** The inputs that say which resource a step is about. A plan needs them before anything exists. */
+const IDENTIFYING = /^(name|parent|resource|secret)$/;
+/** The kinds whose `name` is answered in full. Compute has `selfLink` for that. */
+const FULLY_NAMED =
+  /^(pubsub|cloudkms|secretmanager|run|vpcaccess|artifactregistry|cloudfunctions|cloudtasks|workflows)\./;
+const GIVEN_ADDRESSES = ['address', 'host', 'uri'];
+const IS_ADDRESS = /^(\d+\.){3}\d+$|^https:/;
+
+/** Replaces names and ids with references to the steps of their resources. */
 export class References {
   readonly #all: ReadonlyMap<number, Translated>;
   readonly #given = new Map<string, string>();
   readonly #projects = new Map<string, string>();
+  /** Names and addresses, which stay literal where a reference would close a cycle or could mean two resources. */
+  readonly #named = new Map<string, { readonly position: number; readonly field: string }[]>();
+  readonly #edges = new Map<string, string[]>();
 
   constructor(all: readonly Translated[]) {
     this.#all = new Map(all.map((one) => [one.position, one]));
@@ -69,8 +82,8 @@ export class References {
       if (step === undefined || step.suffix !== undefined) continue;
       const add = (key: string, field: string, prefix = '') => {
         const id = attributes.values[key];
-        if (typeof id === 'string' && id !== '')
-          this.#given.set(id.includes('/') ? id : prefix + id, late(position, field));
+        const text = String(id).includes('/') ? String(id) : prefix + id;
+        if (typeof id === 'string' && id !== '') this.#given.set(text, late(position, field));
       };
       if (instance.type === 'google_project') {
         this.#projects.set(textAt(step.input, 'project_id'), late(position, 'projectId'));
@@ -79,12 +92,28 @@ export class References {
       else if (instance.type === 'google_project_service_identity') add('email', 'email');
       else if ('parent' in step.input)
         for (const key of ['id', 'name']) add(key, 'name', `${step.action.split('.').at(-2)}/`);
+      else if (step.action === 'iam.serviceAccounts.ensure')
+        this.#given.set(textAt(step.input, 'name').replace(/.*\//, ''), late(position, 'email'));
       else add('writer_identity', 'writerIdentity');
+      for (const [text, field] of resultsOf(step, attributes)) append(this.#named, text, { position, field });
     }
   }
 
+  #byName(value: string, path: readonly string[], { action, input }: TranslatedStep, position: number): string | null {
+    const key = path.at(-1) ?? '';
+    const [target, other] = this.#named.get(/bucket(Name)?$/i.test(key) ? `b/${value}` : value) ?? [];
+    if (target === undefined || other !== undefined || IDENTIFYING.test(path[0] ?? '')) return null;
+    // Other APIs don't all take Compute's links.
+    if (target.field === 'selfLink' && !action.startsWith('compute.')) return null;
+    const isOwnPart = value.startsWith(`${input['name']}/`);
+    if (isOwnPart || closureOf([String(target.position)], this.#edges).has(String(position))) return null;
+    append(this.#edges, String(position), String(target.position));
+    return late(target.position, target.field);
+  }
+
   /** The keys of a step's tool. References have the Terraform address of their target. */
-  toolOf({ action, tool, input, suffix }: TranslatedStep, position: number): ValueObject {
+  toolOf(step: TranslatedStep, position: number): ValueObject {
+    const { action, tool, input, suffix } = step;
     const isOwn = (value: string) => suffix === undefined && value.includes(`${LATE}${position}.`);
     const isGrant = /binding$|\.bindings\./.test(action);
     const link = (value: Json, path: readonly string[]): Value => {
@@ -92,7 +121,9 @@ export class References {
       if (isJsonObject(value)) return mapValues(value, (item, key) => link(item, [...path, key]));
       if (typeof value !== 'string') return value;
       const isLiteral = path.some((key) => LITERAL.test(key) || (isGrant && key === 'condition'));
-      const marked = isLiteral ? value : this.#marked(value, path[0] ?? '');
+      const marked = isLiteral
+        ? value
+        : (this.#byName(value, path, step, position) ?? this.#marked(value, path[0] ?? ''));
       return this.#valueOf(isOwn(marked) ? value : marked);
     };
     return { action: `google.${action}`, ...mapValues({ ...tool, input }, (value) => link(value, [])) };
@@ -105,16 +136,31 @@ export class References {
     const whole = /^\d+$/.test(value) ? undefined : this.#given.get(value);
     const marked = whole ?? value.replace(GIVEN_ID, (id) => this.#given.get(id) ?? id);
     // URNs name a project by its id.
-    return key === 'name' || key === 'resource' ? marked.replace(`.projectNumber${LATE}`, `.projectId${LATE}`) : marked;
+    return /^(name|resource|secret)$/.test(key) ? marked.replace(`.projectNumber${LATE}`, `.projectId${LATE}`) : marked;
   }
 
   #valueOf(marked: string): Value {
     if (!marked.includes(LATE)) return marked;
     const parts = marked.split(LATE).map((piece, index) => {
       if (index % 2 === 0) return piece;
-      const [position, field] = piece.split('.');
+      if (piece.startsWith('env.')) return expression(piece);
+      const [position, field] = piece.split(/\.(.*)/);
       return { address: this.#all.get(Number(position))?.instance.address ?? '', path: `resource.${field}` };
     });
     return unknownOf(parts.filter((part) => part !== ''));
   }
+}
+
+/** The texts by which others name a resource, each with the field of its result that gives it. */
+function resultsOf({ action, input }: TranslatedStep, { values }: Attributes): (readonly [string, string])[] {
+  const addresses = [
+    ...GIVEN_ADDRESSES.map((key) => [String(key in input ? '' : values[key]), key] as const),
+    ...blocksOf(values['ip_address']).map(
+      (one, index) => [String(one['ip_address']), `ipAddresses.${index}.ipAddress`] as const,
+    ),
+  ].filter(([text]) => IS_ADDRESS.test(text));
+  const name = textAt(input, 'name');
+  if (name === '') return addresses;
+  if (/^compute\.\w+\.ensure$/.test(action)) return [...addresses, [name, 'selfLink']];
+  return FULLY_NAMED.test(action) || action === 'storage.buckets.ensure' ? [...addresses, [name, 'name']] : addresses;
 }

@@ -1,4 +1,16 @@
-import { type Attributes, isBlock, mapValues, type TranslatedStep, Withheld } from './attributes.ts';
+import { REDACTED } from '../../../core/redaction.ts';
+import { relativeName } from '../generic/names.ts';
+import {
+  Attributes,
+  isBlock,
+  itemsOf,
+  mapValues,
+  type TranslatedStep,
+  Untranslatable,
+  WHY,
+  Withheld,
+  whole,
+} from './attributes.ts';
 import { genericStep } from './fields.ts';
 import { IAM_TYPE, iamSteps } from './iam.ts';
 
@@ -45,24 +57,68 @@ const PROTECTING: Readonly<Record<string, readonly unknown[]>> = {
   deletion_policy: ['PREVENT', 'ABANDON'],
 };
 
-/** The steps of one resource. Notes in `attributes` what they leave out, and throws Untranslatable. */
-export function stepsOf(type: string, attributes: Attributes, grants: Set<string>): TranslatedStep[] {
-  const protecting = Object.keys(PROTECTING).filter((key) => PROTECTING[key]?.includes(attributes.values[key]));
-  attributes.ignore(...protecting);
-  const steps = translate(type, attributes, grants);
-  for (const [key, value] of Object.entries(attributes.takeRest())) attributes.omitUnmatched(key, value);
-  if (protecting.length === 0) return steps;
+/** The types whose inputs take more than a template. */
+const OWN_TYPES = new Map(
+  Object.entries<(attributes: Attributes) => TranslatedStep[]>({
+    project: projectSteps,
+    service_networking_connection: connectionSteps,
+    secret_manager_secret_version: versionSteps,
+    secret_manager_regional_secret_version: versionSteps,
+    compute_project_metadata: metadataSteps,
+    compute_project_metadata_item: (attributes) => [
+      metadataStep(attributes, attributes.need('key', 'id'), attributes.secretText('value')),
+    ],
+  }),
+);
+
+export function isGeneric(type: string): boolean {
+  return !OWN_TYPES.has(type) && !PLAIN_TYPES.has(type) && !IAM_TYPE.test(type);
+}
+
+export function withProtection(steps: readonly TranslatedStep[], { values }: Attributes): readonly TranslatedStep[] {
+  if (!Object.keys(PROTECTING).some((key) => PROTECTING[key]?.includes(values[key]))) return steps;
   return steps.map((step, index) => (index === 0 ? { ...step, tool: { ...step.tool, protect: true } } : step));
 }
 
-function translate(type: string, attributes: Attributes, grants: Set<string>): TranslatedStep[] {
-  if (type === 'project') return projectSteps(attributes);
+/** The steps of one resource. Notes in `attributes` what they leave out, and throws Untranslatable. */
+export function stepsOf(type: string, attributes: Attributes, grants: Set<string>): TranslatedStep[] {
   if (IAM_TYPE.test(type)) return iamSteps(type, attributes, grants);
   const plain = PLAIN_TYPES.get(type);
-  if (plain === undefined) return [genericStep(type, attributes)];
+  if (plain === undefined) return OWN_TYPES.get(type)?.(attributes) ?? [genericStep(type, attributes)];
   attributes.ignore(...(plain.computed ?? []));
   const input = mapValues(plain.input, (template) => attributes.fill(template).replace(/^projects\//, ''));
   return [{ action: plain.action, input }];
+}
+
+function connectionSteps(attributes: Attributes): TranslatedStep[] {
+  const ranges = whole(attributes.take('reserved_peering_ranges'), 'reserved_peering_ranges');
+  const input = {
+    network: relativeName(attributes.fill('projects/{project}/global/networks/{network}')),
+    service: attributes.need('service'),
+    reservedPeeringRanges: itemsOf(ranges).map(String),
+  };
+  return [{ action: 'servicenetworking.services.connections.ensure', input }];
+}
+
+function versionSteps(attributes: Attributes): TranslatedStep[] {
+  if (attributes.take('enabled') === false) throw new Untranslatable(WHY.secret, 'a step has only an enabled version');
+  const secret = attributes.fill('projects/{project}/secrets/{secret|id}').replace(/\/versions\/\d+$/, '');
+  attributes.ignore('name', 'secret_data', 'secret_data_wo_version');
+  return [{ action: 'secretmanager.secrets.versions.ensure', input: { secret, data: REDACTED } }];
+}
+
+function metadataStep(attributes: Attributes, key: string, value: string): TranslatedStep {
+  return { action: 'compute.projects.metadata.ensure', input: { project: attributes.need('project'), key, value } };
+}
+
+function metadataSteps(attributes: Attributes): TranslatedStep[] {
+  const metadata = attributes.take('metadata');
+  if (metadata instanceof Withheld) whole(metadata, 'metadata');
+  const items = new Attributes(isBlock(metadata) ? metadata : {});
+  return Object.keys(items.values).map((key) => ({
+    ...metadataStep(attributes, key, items.secretText(key)),
+    suffix: key,
+  }));
 }
 
 function projectSteps(attributes: Attributes): TranslatedStep[] {

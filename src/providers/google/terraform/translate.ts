@@ -1,40 +1,91 @@
 import { append } from '../../../core/graph.ts';
-import type { Translation, TranslationStep, Translator } from '../../../core/inventory.ts';
-import { type Attribute, Attributes, LATE, Untranslatable, WHY } from './attributes.ts';
-import { Configuration, type Target } from './configuration.ts';
-import { type Instance, readDocument, type TerraformDocument } from './document.ts';
+import type { LeftOut } from '../../../core/inventory.ts';
+import type { Translation, TranslationStep, Translator } from '../../../core/translation.ts';
+import type { JsonObject } from '../../../core/value.ts';
+import { Configuration, type Target } from '../../kit/terraform/configuration.ts';
+import { type Instance, readDocument, type TerraformDocument } from '../../kit/terraform/document.ts';
+import { originOf, resourceAt, stepKey } from '../../kit/terraform/origins.ts';
+import { valueAt } from '../generic/requests.ts';
+import {
+  type Attribute,
+  Attributes,
+  type Block,
+  LATE,
+  type TranslatedStep,
+  Untranslatable,
+  WHY,
+} from './attributes.ts';
 import { plannedValue, References, type Translated } from './references.ts';
-import { stepsOf } from './steps.ts';
+import { stepsOf, withProtection } from './steps.ts';
+import { hasTrait } from './traits.ts';
+import { TYPES } from './types.ts';
 import { attributesOf } from './values.ts';
+import { Variables } from './variables.ts';
 
 const PREFIX = 'google_';
 const LATE_VALUES = new RegExp(`${LATE}.*?${LATE}`, 'g');
+/** These lose no configured value. */
+const HARMLESS: readonly string[] = [WHY.authoritative, WHY.repeated];
 
-/** Reads the output of `terraform show -json`. Throws DiagnosticError for any other text. */
-export function terraformTranslator(text: string, path: string): Translator {
-  const document = readDocument(text, path);
+export const typeOf = ({ type }: Pick<Instance, 'type'>) => type.slice(PREFIX.length);
+export const isGoogleResource = ({ type, isData }: Instance) => type.startsWith(PREFIX) && !isData;
+
+/** A resource as Google has it. */
+export interface LiveResource {
+  readonly values: Block;
+  /** Left out for kinds whose steps follow from `values`. */
+  readonly step?: TranslatedStep;
+  /** Redacts the values of an input that Terraform marks as sensitive. */
+  hide(input: JsonObject): JsonObject;
+}
+
+interface LiveValues {
+  readonly resources: ReadonlyMap<Instance, LiveResource | Untranslatable>;
+  readonly exposed: readonly string[];
+}
+
+/** Reads a state or a plan. Throws DiagnosticError for any other text. */
+export function readTerraformFile(text: string, path: string): TerraformDocument {
+  return readDocument(
+    text,
+    path,
+    (type, keys) => type.startsWith(PREFIX) && hasTrait('sensitive', typeOf({ type }), keys),
+  );
+}
+
+/** Translates Google's resources, and lists those that no provider takes. */
+export function googleTranslator(document: TerraformDocument, live: LiveValues | null = null): Translator {
   const configuration = new Configuration(document);
-  return (refusals) => translateAll(document, configuration, refusals);
+  return (refusals) => translateAll(document, configuration, live, refusals);
 }
 
 /** Translates every resource once. A resource that another one refers to is translated first. */
 function translateAll(
-  { instances, leaving, secrets, isPlan }: TerraformDocument,
+  document: TerraformDocument,
   configuration: Configuration,
+  live: LiveValues | null,
   refusals: ReadonlyMap<string, string>,
 ): Translation {
+  const { instances, leaving, secrets } = document;
   const translated = new Map<Instance, Translated>();
   const grants = new Set<string>();
-  const all = instances.map(translate);
+  const variables = new Variables(live?.exposed ?? null);
+  const types = [...new Set(instances.filter(isGoogleResource).map(typeOf))];
+  const all = instances.filter(({ type, isData }) => isData || !type.startsWith('yandex_')).map(translate);
   const references = new References(all);
-  const omitted = new Map(Object.values<string>(WHY).map((why) => [why, why === WHY.leaving ? [...leaving] : []]));
-  for (const { instance, attributes } of all)
-    for (const { why, detail } of attributes.omissions)
-      append(omitted, why, instance.address + (detail && `: ${detail.replace(LATE_VALUES, '(known after apply)')}`));
-  const leftOut = [...omitted]
-    .filter(([, what]) => what.length > 0)
-    .map(([why, what]) => ({ why, what: [...new Set(what)].map(secrets.redact) }));
-  return { source: isPlan ? 'plan' : 'state', steps: all.flatMap(written), leftOut };
+  const resources = all
+    .filter(({ instance }) => isGoogleResource(instance))
+    .map((one) => {
+      const keys = one.steps.map(({ suffix }) => stepKey(one.instance, suffix));
+      return resourceAt(one.instance.address, keys.length === 0 && lossesOf(one).length > 0 ? null : keys);
+    });
+  return {
+    steps: all.flatMap(written),
+    resources: [...resources, ...leaving.map((address) => resourceAt(address, null))],
+    leftOut: leftOutOf(all, document),
+    defaults: {},
+    remarks: [],
+  };
 
   function translate(instance: Instance): Translated {
     const known = translated.get(instance);
@@ -43,20 +94,32 @@ function translateAll(
     const placeholder = { instance, position: translated.size, attributes: new Attributes({}), steps: [] };
     translated.set(instance, placeholder);
     try {
-      if (!instance.type.startsWith(PREFIX)) throw new Untranslatable(WHY.foreign, '');
       if (instance.isData) throw new Untranslatable(WHY.data, '');
-      const attributes = read(instance);
-      const steps = stepsOf(instance.type.slice(PREFIX.length), attributes, grants).filter(({ suffix }) => {
-        const problem = refusals.get(keyOf(instance, suffix));
-        if (problem !== undefined) attributes.omit(WHY.refused, problem);
-        return problem === undefined;
-      });
-      translated.set(instance, { ...placeholder, attributes, steps });
+      if (!isGoogleResource(instance)) throw new Untranslatable(WHY.foreign, '');
+      translated.set(instance, { ...placeholder, ...stepsFor(instance) });
     } catch (error) {
       if (!(error instanceof Untranslatable)) throw error;
       placeholder.attributes.omit(error.why, error.message);
     }
     return translated.get(instance) ?? placeholder;
+  }
+
+  function stepsFor(instance: Instance): Pick<Translated, 'attributes' | 'steps'> {
+    const type = typeOf(instance);
+    const found = live?.resources.get(instance);
+    if (found instanceof Untranslatable) throw found;
+    const attributes = found === undefined ? read(instance) : new Attributes(found.values);
+    const drafts = found?.step === undefined ? stepsOf(type, attributes, grants) : [found.step];
+    if (found === undefined) attributes.omitRest((key) => hasTrait('computed', type, [key]));
+    const steps = withProtection(drafts, attributes)
+      .map((step) => variables.fill({ ...step, input: found?.hide(step.input) ?? step.input }, instance, attributes))
+      .map((step) => withCreateOnly(step, type, types))
+      .filter(({ suffix }) => {
+        const problem = refusals.get(stepKey(instance, suffix));
+        if (problem !== undefined) attributes.omit(WHY.refused, problem);
+        return problem === undefined;
+      });
+    return { attributes, steps };
   }
 
   function read(instance: Instance): Attributes {
@@ -68,21 +131,41 @@ function translateAll(
     return attributesOf(instance, { configuration, secrets, referenceTo });
   }
 
-  function written({ instance, position, steps }: Translated): TranslationStep[] {
-    const { address, module, type, name, index } = instance;
+  function written(resource: Translated): TranslationStep[] {
+    const { instance, position, steps } = resource;
     return steps.map((step) => ({
-      key: keyOf(instance, step.suffix),
-      names: ['', type.slice(PREFIX.length)].map((word) =>
-        secrets.redact([module.replace(/(^|\.)module\./g, ' '), word, name, index, step.suffix].join(' ').trim()),
-      ),
-      origin: secrets.redact(address),
-      section: secrets.redact(module.slice(0, -1)) || 'Root module',
-      tool: { provider: 'google', ...references.toolOf(step, position) },
+      ...originOf(instance, document, step.suffix),
+      tool: references.toolOf(step, position),
       after: configuration.dependenciesOf(instance).map((group) => group.map((other) => other.address)),
+      notes: (step.notes ?? []).map(secrets.redact),
+      losses: lossesOf(resource).map(secrets.redact),
     }));
   }
 }
 
-function keyOf({ address }: Instance, suffix: string | undefined): string {
-  return suffix === undefined ? address : `${address} ${suffix}`;
+/** A list that other resources add to is not enforced, or an apply would remove their elements. */
+function withCreateOnly(step: TranslatedStep, type: string, types: readonly string[]): TranslatedStep {
+  const { by, paths = [] } = TYPES.get(type)?.addedTo ?? {};
+  const shared = types.some((other) => by?.test(other)) ? paths.filter((path) => valueAt(step.input, path)) : [];
+  const createOnly = [...(step.createOnly ?? []), ...shared];
+  return createOnly.length === 0 ? step : { ...step, tool: { ...step.tool, create_only: createOnly } };
+}
+
+function shown(detail: string): string {
+  return detail.replace(LATE_VALUES, '(known after apply)');
+}
+
+function lossesOf({ attributes }: Translated): string[] {
+  const losses = attributes.omissions.filter(({ why }) => !HARMLESS.includes(why));
+  return [...new Set(losses.map(({ why, detail }) => `${shown(detail)} (${why})`))];
+}
+
+function leftOutOf(all: readonly Translated[], { leaving, secrets }: TerraformDocument): LeftOut[] {
+  const omitted = new Map(Object.values<string>(WHY).map((why) => [why, why === WHY.leaving ? [...leaving] : []]));
+  for (const { instance, attributes } of all)
+    for (const { why, detail } of attributes.omissions)
+      append(omitted, why, instance.address + (detail && `: ${shown(detail)}`));
+  return [...omitted]
+    .filter(([, what]) => what.length > 0)
+    .map(([why, what]) => ({ why, what: [...new Set(what)].map(secrets.redact) }));
 }

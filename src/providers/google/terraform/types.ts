@@ -1,18 +1,6 @@
 import { type Attribute, type Block, blocksOf, isEmpty, whole } from './attributes.ts';
-
-/** The exceptions of a Terraform type to the general rules in locate.ts and fields.ts. */
-export interface TypeRule {
-  /** The action without `google.` and the verb. */
-  readonly kind?: string;
-  /** Templates over attributes for `name`, or for `parent` where Google gives the name. */
-  readonly input?: Readonly<Record<string, string>>;
-  readonly options?: Readonly<Record<string, string>>;
-  /** The API's field for an attribute at any depth. A dotted path starts at the attribute's own block. */
-  readonly rename?: Readonly<Record<string, string>>;
-  readonly computed?: readonly string[];
-  /** Rewrites blocks by their attribute's name; '' is the resource itself. */
-  readonly reshape?: Readonly<Record<string, (block: Block) => Block>>;
-}
+import { named, type TypeRule, within } from './type-rule.ts';
+import { WORKLOAD_TYPES } from './workload-types.ts';
 
 /** By the word that types use for them: `google_logging_folder_sink`. */
 export const CONTAINERS = {
@@ -34,20 +22,8 @@ export const SERVICES: Readonly<Record<string, string>> = {
   vertex_ai: 'aiplatform',
 };
 
-export const UNSUPPORTED: readonly (readonly [RegExp, string])[] = [
-  [
-    /^service_account_key$|secret_version$|^sql_(user|ssl_cert)$|_hmac_key$/,
-    'it holds a secret, which a playbook never does',
-  ],
-  [/^storage_bucket_object$|^firestore_document$/, 'infra does not manage data inside a service'],
-  [
-    /^container_(cluster|node_pool)$|^cloud_run_service$|^cloudfunctions_function$/,
-    "Terraform's attributes differ too much from the API's fields",
-  ],
-];
-
-const named = (kind: string, name: string, more: TypeRule = {}): TypeRule => ({ kind, input: { name }, ...more });
-const within = (kind: string, parent: string, more: TypeRule = {}): TypeRule => ({ kind, input: { parent }, ...more });
+/** Google makes their keys, and shows them once. */
+export const HOLDS_SECRET = /^service_account_key$|^sql_ssl_cert$|_hmac_key$/;
 
 const ACCESS = 'accesscontextmanager.accessPolicies';
 const POOL = 'projects/{project}/locations/global/workloadIdentityPools/{workload_identity_pool_id}';
@@ -103,6 +79,8 @@ const SINGLE_TYPES: Readonly<Record<string, TypeRule>> = {
     },
     reshape: {
       condition: lifecycleCondition,
+      // Only a method of its own locks the policy, so the lock counts as lost.
+      retention_policy: ({ is_locked: lock = null, ...policy }) => ({ ...policy, lock }),
       soft_delete_policy: (policy) => ({ retention_duration_seconds: policy['retention_duration_seconds'] ?? null }),
     },
   }),
@@ -120,7 +98,6 @@ const SINGLE_TYPES: Readonly<Record<string, TypeRule>> = {
     reshape: { log_config: enabled },
     computed: ['enable_logging'],
   },
-  compute_disk: { rename: { size: 'sizeGb', image: 'sourceImage', snapshot: 'sourceSnapshot' } },
   compute_router_nat: named('compute.routers.nats', 'projects/{project}/regions/{region}/routers/{router}/nats/{name}'),
   compute_network_peering: named('compute.networks.peerings', '{network}/peerings/{name}', {
     rename: { peer_network: 'network' },
@@ -131,7 +108,9 @@ const SINGLE_TYPES: Readonly<Record<string, TypeRule>> = {
   }),
   access_context_manager_access_policy: within(ACCESS, '{parent}'),
   access_context_manager_access_level: named(`${ACCESS}.accessLevels`, '{parent}/accessLevels/{name}'),
-  access_context_manager_service_perimeter: named(`${ACCESS}.servicePerimeters`, '{parent}/servicePerimeters/{name}'),
+  access_context_manager_service_perimeter: named(`${ACCESS}.servicePerimeters`, '{parent}/servicePerimeters/{name}', {
+    addedTo: { by: /_service_perimeter_\w+/, paths: ['status', 'spec'] },
+  }),
   secret_manager_secret: named('secretmanager.secrets', 'projects/{project}/secrets/{secret_id}', {
     rename: { auto: 'automatic' },
     reshape: { replication: (block) => (block['automatic'] === true ? { auto: [{}] } : block) },
@@ -143,15 +122,13 @@ const SINGLE_TYPES: Readonly<Record<string, TypeRule>> = {
     'dns.managedZones.rrsets',
     'projects/{project}/managedZones/{managed_zone}/rrsets/{name}/{type}',
   ),
-  bigquery_dataset: named('bigquery.datasets', 'projects/{project}/datasets/{dataset_id}'),
-  sql_database_instance: { kind: 'sqladmin.instances' },
 };
 
 /** Keyed by Terraform's type without its `google_` prefix. */
 export const TYPES: ReadonlyMap<string, TypeRule> = new Map(allTypes());
 
 function* allTypes(): Generator<[string, TypeRule]> {
-  yield* Object.entries(SINGLE_TYPES);
+  yield* Object.entries({ ...SINGLE_TYPES, ...WORKLOAD_TYPES });
   for (const [word, parent] of Object.entries(CONTAINERS)) {
     const bucket = named('logging.buckets', `${parent}/locations/{location}/buckets/{bucket_id}`);
     const policy = named('orgpolicy.policies', `${parent}/policies/{constraint}`, { reshape: { '': legacyPolicy } });

@@ -1,4 +1,7 @@
 import type { Json } from '../../../core/value.ts';
+import type { Configuration, Target } from '../../kit/terraform/configuration.ts';
+import type { Instance, Secrets } from '../../kit/terraform/document.ts';
+import { memberAt } from '../../kit/terraform/json.ts';
 import {
   type Attribute,
   Attributes,
@@ -7,11 +10,10 @@ import {
   isEmpty,
   itemsOf,
   LATE,
+  TERRAFORM_LABEL,
   WHY,
   Withheld,
 } from './attributes.ts';
-import type { Configuration, Target } from './configuration.ts';
-import { type Instance, memberAt, type Secrets } from './document.ts';
 
 export interface ValueSources {
   readonly configuration: Configuration;
@@ -28,14 +30,15 @@ const PROVIDER_SETTINGS = ['project', 'region', 'zone'];
 /** A resource's attributes, with sensitive values withheld and a plan's unknown values resolved where possible. */
 export function attributesOf(instance: Instance, { configuration, secrets, referenceTo }: ValueSources): Attributes {
   const inferred: string[] = [];
-  const attributes = new Attributes(withDefaultLabels(read([])));
+  const attributes = new Attributes(withDefaultLabels(read([])), configuration.expressionsOf(instance));
   for (const path of inferred) attributes.omit(WHY.inferred, path);
   return attributes;
 
   function read(path: readonly string[]): Attribute {
     const value = memberAt(instance.values, ...path);
     const unknown = memberAt(instance.unknown, ...path);
-    if (instance.sensitive.some((mask) => memberAt(mask, ...path) === true))
+    if (unknown === true && resolve(path) === null) return null;
+    if (memberAt(instance.sensitive, ...path) === true)
       return isEmpty(value) && unknown !== true && value !== false && value !== 0 ? null : SENSITIVE;
     if (unknown === true) return resolve(path);
     if (typeof value === 'string') return checkedText(value);
@@ -99,7 +102,7 @@ function withDefaultLabels(values: Attribute): Block {
   if (!isBlock(values)) return {};
   const { labels, terraform_labels: all } = values;
   if (!isBlock(all) || labels === undefined || labels instanceof Withheld) return values;
-  const { 'goog-terraform-provisioned': _, ...defaults } = all;
+  const { [TERRAFORM_LABEL]: _, ...defaults } = all;
   return { ...values, labels: { ...defaults, ...(isBlock(labels) ? labels : {}) } };
 }
 

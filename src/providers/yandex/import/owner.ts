@@ -7,13 +7,13 @@ import { LABEL_LENGTH, labelRule, logicalIdRule } from '../inputs/formats.ts';
 import type { Live } from '../kind.ts';
 import { claimOf, type Owner, RESOURCE_LABEL } from '../ownership.ts';
 
-type Claim = Pick<Owner, 'project' | 'stack' | 'owner'>;
+export type Claim = Pick<Owner, 'project' | 'stack' | 'owner'>;
 
 const KEYS = ['stack', 'project', 'owner'] as const;
 const HASH_DIGITS = 8;
 
 /** The parts of the owner that the caller gave. Throws ReadFailed if one does not fit a label. */
-export function givenOwner({ stack, identity }: DraftRequest): Partial<Claim> {
+export function givenOwner({ stack, identity }: Pick<DraftRequest, 'stack' | 'identity'>): Partial<Claim> {
   const given: { -readonly [Key in keyof Claim]?: string } = {};
   for (const key of KEYS) {
     const [subject, value] = key === 'stack' ? ['The stack', stack] : [`identity.${key}`, objectOf(identity)[key]];

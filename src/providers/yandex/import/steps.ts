@@ -7,7 +7,7 @@ import { describeOwner, type Owner, RESOURCE_LABEL, standingOf } from '../owners
 import { addressIdOf } from '../session.ts';
 import { listAll, openReads, type Yc } from '../yc/reads.ts';
 import { asSpecified, type ImportedInput, inputOf } from './inputs.ts';
-import { givenOwner, logicalIdsAmong, ownerOfFolder } from './owner.ts';
+import { type Claim, givenOwner, logicalIdsAmong, ownerOfFolder } from './owner.ts';
 
 const UNREAD = [
   'Not imported, and left unchanged: route tables, DHCP options, DNS records, service accounts,',
@@ -17,6 +17,8 @@ const UNREAD = [
 /** The state of one import. */
 interface Drafting {
   readonly owner: Omit<Owner, 'logicalId'>;
+  /** Names a resource that is left out. */
+  readonly nameOf: (live: Live) => string;
   readonly liveIds: ReadonlySet<string>;
   readonly addresses: readonly Live[];
   /** The logical ids of the drafted resources, by resource id. */
@@ -32,11 +34,22 @@ interface Candidate extends ImportedInput {
 
 export async function draftFolder(yc: Yc, request: DraftRequest): Promise<DraftedScope> {
   const given = givenOwner(request);
-  const lives = inPlaybookOrder(await listAll(openReads(yc), KINDS));
-  const owner = ownerOfFolder(lives, yc.settings.folderId, given);
+  const nameOf = ({ kind, id, name }: Live) => `${kind.replaceAll('_', ' ')} ${id} ${name}`.trimEnd();
+  return draftLives(await listAll(openReads(yc), KINDS), yc.settings.folderId, given, nameOf);
+}
+
+/** The steps for these resources of one folder. */
+export function draftLives(
+  resources: readonly Live[],
+  folderId: string,
+  given: Partial<Claim>,
+  nameOf: Drafting['nameOf'],
+): DraftedScope {
+  const lives = inPlaybookOrder(resources);
+  const owner = ownerOfFolder(lives, folderId, given);
   const liveIds = new Set(lives.map(({ id }) => id));
   const addresses = lives.filter(({ kind, isBuiltIn }) => kindOf(kind).isUsedByIp && !isBuiltIn);
-  const drafting: Drafting = { owner, liveIds, addresses, drafted: new Map(), leftOut: new Map() };
+  const drafting: Drafting = { owner, nameOf, liveIds, addresses, drafted: new Map(), leftOut: new Map() };
 
   const candidates = lives.flatMap((live) => candidateOf(drafting, live));
   const logicalIdOf = logicalIdsAmong(candidates.map(({ live }) => live));
@@ -64,8 +77,8 @@ function placeholderRemarks(guessed: readonly string[]): readonly string[] {
   ];
 }
 
-function leaveOut({ leftOut }: Drafting, { kind, id, name }: Live, why: string, detail = ''): [] {
-  append(leftOut, why, `${kind.replaceAll('_', ' ')} ${id} ${name}`.trimEnd() + detail);
+function leaveOut({ leftOut, nameOf }: Drafting, live: Live, why: string, detail = ''): [] {
+  append(leftOut, why, nameOf(live) + detail);
   return [];
 }
 

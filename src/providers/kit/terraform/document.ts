@@ -1,8 +1,12 @@
 import { failure } from '../../../core/diagnostics.ts';
+import type { DraftRequest } from '../../../core/inventory.ts';
 import { REDACTED } from '../../../core/redaction.ts';
-import { isJsonObject, type Json, type JsonObject, objectOf, textAt } from '../../../core/value.ts';
+import { type Json, type JsonObject, objectOf, textAt } from '../../../core/value.ts';
+import { memberAt, objectsIn, textsIn } from './json.ts';
+import { asShown } from './raw-state.ts';
+import { type IsSensitive, markedIn, maskOf, WELL_KNOWN_SECRET } from './sensitive.ts';
 
-// Reads the output of `terraform show -json`.
+// Reads a `.tfstate`, or the output of `terraform show -json`.
 
 /** One instance of a `resource` or `data` block. */
 export interface Instance {
@@ -17,7 +21,7 @@ export interface Instance {
   readonly isData: boolean;
   readonly values: JsonObject;
   /** Masks have the shape of `values`, with `true` at each marked value. */
-  readonly sensitive: readonly Json[];
+  readonly sensitive: Json;
   readonly unknown: Json;
   readonly dependsOn: readonly string[];
 }
@@ -32,10 +36,17 @@ export interface TerraformDocument {
   readonly secrets: Secrets;
 }
 
+/** What a provider needs to read a document's resources from its cloud. */
+export interface LiveImport extends Pick<DraftRequest, 'stack' | 'identity'> {
+  readonly document: TerraformDocument;
+  /** The names of the environment variables that playbooks may read. */
+  readonly exposed: readonly string[];
+}
+
 const DEEPEST = 200;
 
 /** Throws DiagnosticError unless the text is a state or a plan. */
-export function readDocument(source: string, path: string): TerraformDocument {
+export function readDocument(source: string, path: string, isSensitive: IsSensitive): TerraformDocument {
   const root = parse(source, path);
   const isPlan = 'planned_values' in root;
   const values = objectOf(root[isPlan ? 'planned_values' : 'values']);
@@ -46,7 +57,9 @@ export function readDocument(source: string, path: string): TerraformDocument {
   // A plan has the data sources that it has already read in its prior state only.
   const resources = [...prior.filter(({ mode }) => mode === 'data'), ...current.filter((one) => !one['deposed_key'])];
   const byAddress = new Map(resources.map((one) => [textAt(one, 'address'), one]));
-  const instances = [...byAddress].map(([address, one]) => instanceOf(one, changeAt.get(address) ?? {}, path));
+  const instances = [...byAddress].map(([address, one]) =>
+    instanceOf(one, changeAt.get(address) ?? {}, path, isSensitive),
+  );
   const configuration = objectOf(root['configuration']);
   const variables = objectOf(root['variables']);
   const marked = [
@@ -71,14 +84,17 @@ function parse(source: string, path: string): JsonObject {
     throw unreadable(path, source.includes('"@level"') ? 'is the log of a Terraform run' : 'is not valid JSON');
   }
   const version = textAt(root, 'format_version');
-  if ('version' in root && ('resources' in root || 'lineage' in root))
-    throw unreadable(path, 'is a raw Terraform state');
+  if (isDeeperThan(DEEPEST, root)) throw unreadable(path, `is nested more than ${DEEPEST} levels deep`);
+  if ('encrypted_data' in root) throw unreadable(path, 'is an encrypted state; `tofu state pull` decrypts it');
+  if ('version' in root && ['resources', 'lineage', 'modules', 'backend'].some((key) => key in root)) {
+    if (root['version'] !== 4) throw unreadable(path, 'is a raw Terraform state, but not of version 4');
+    return asShown(root);
+  }
   if (version === '' && !('values' in root || 'planned_values' in root))
     throw unreadable(path, 'is neither a Terraform state nor a plan');
   if (Number.parseInt(version, 10) > 1)
     throw unreadable(path, 'has a format_version above 1, which infra does not know');
   if (root['errored'] === true) throw unreadable(path, 'is a plan that failed, so it may lack resources');
-  if (isDeeperThan(DEEPEST, root)) throw unreadable(path, `is nested more than ${DEEPEST} levels deep`);
   return root;
 }
 
@@ -98,10 +114,14 @@ function resourcesIn(module: Json | undefined): JsonObject[] {
   return [...own, ...objectsIn(children).flatMap(resourcesIn)];
 }
 
-function instanceOf(resource: JsonObject, change: JsonObject, path: string): Instance {
+function instanceOf(resource: JsonObject, change: JsonObject, path: string, isSensitive: IsSensitive): Instance {
   const [address, type, name] = ['address', 'type', 'name'].map((key) => textAt(resource, key));
   if (!address || !type || !name) throw unreadable(path, 'has a resource without an address, a type or a name');
   const isData = resource['mode'] === 'data';
+  const values = objectOf(resource['values']);
+  const masks = [resource['sensitive_values'] ?? null, change['after_sensitive'] ?? null];
+  const isMarked = (keys: readonly string[]) =>
+    isSensitive(type, keys) || WELL_KNOWN_SECRET.test(`${type}.${keys.join()}`);
   return {
     address,
     module: textAt(resource, 'module'),
@@ -110,8 +130,8 @@ function instanceOf(resource: JsonObject, change: JsonObject, path: string): Ins
     name,
     index: resource['index'] ?? null,
     isData,
-    values: objectOf(resource['values']),
-    sensitive: [resource['sensitive_values'] ?? null, change['after_sensitive'] ?? null],
+    values,
+    sensitive: maskOf(values, masks, isMarked),
     unknown: change['after_unknown'] ?? null,
     dependsOn: textsIn(resource['depends_on'] ?? null),
   };
@@ -119,46 +139,26 @@ function instanceOf(resource: JsonObject, change: JsonObject, path: string): Ins
 
 /** A shorter secret could be part of another text by chance. */
 const SHORTEST = 8;
-const NAMING = ['id', 'name', 'email', 'project', 'project_id', 'number', 'region', 'zone', 'location'];
+const NAMING = ['id', 'name', 'email', 'project', 'project_id', 'number', 'region', 'zone', 'location', 'folder_id'];
 
 export type Secrets = Readonly<ReturnType<typeof secretsOf>>;
 
 /** Finds copies of sensitive values. Terraform does not mark those that a provider computes, such as an `id`. */
 function secretsOf(instances: readonly Instance[], others: readonly string[]) {
-  const own = new Map(instances.map((one) => [one, one.sensitive.flatMap((mask) => markedTexts(one.values, mask))]));
+  const marksOf = ({ values, sensitive }: Instance) => markedIn(values, sensitive);
+  // A provider builds ids from top-level attributes, so their copies count at any length.
+  const topLevel = (one: Instance) => marksOf(one).flatMap(({ name, text }) => (one.values[name] === text ? text : []));
+  const own = new Map(instances.map((one) => [one, topLevel(one)]));
   // A project's id stays public when somebody also stores it in a CI secret.
-  const open = instances.filter((one) => one.type.startsWith('google_') && own.get(one)?.length === 0);
+  const open = instances.filter((one) => /^(google|yandex)_/.test(one.type) && own.get(one)?.length === 0);
   const names = new Set(open.flatMap(({ values }) => NAMING.map((key) => values[key])));
-  const all = new Set([...others, ...[...own.values()].flat()]);
+  const all = new Set([...others, ...instances.flatMap(marksOf).map(({ text }) => text)]);
   const long = [...all].filter((secret) => secret.length >= SHORTEST && !names.has(secret));
   return {
     areIn(value: string, instance: Instance): boolean {
-      const isSegment = (secret: string) => `/${value}/`.includes(`/${secret}/`);
+      const isSegment = (secret: string) => !names.has(secret) && `/${value}/`.includes(`/${secret}/`);
       return long.some((secret) => value.includes(secret)) || own.get(instance)?.some(isSegment) === true;
     },
     redact: (value: string): string => long.reduce((rest, secret) => rest.replaceAll(secret, REDACTED), value),
   };
-}
-
-function markedTexts(value: Json, mask: Json): string[] {
-  if (mask === true) return textsIn(value);
-  if (typeof mask !== 'object' || mask === null) return [];
-  return Object.entries(mask).flatMap(([key, inner]) => markedTexts(memberAt(value, key), inner));
-}
-
-export function textsIn(value: Json): string[] {
-  if (typeof value === 'string') return value === '' ? [] : [value];
-  return typeof value === 'object' && value !== null ? Object.values(value).flatMap(textsIn) : [];
-}
-
-export function objectsIn(list: Json | undefined): JsonObject[] {
-  return Array.isArray(list) ? list.filter(isJsonObject) : [];
-}
-
-/** Follows keys and list positions. Null where the path ends early. */
-export function memberAt(root: Json | undefined, ...path: readonly string[]): Json {
-  let value = root ?? null;
-  for (const key of path)
-    value = typeof value === 'object' && value !== null && Object.hasOwn(value, key) ? Object(value)[key] : null;
-  return value;
 }

@@ -1,6 +1,7 @@
 import { append } from '../../../core/graph.ts';
 import type { Json } from '../../../core/value.ts';
-import { type Instance, memberAt, objectsIn, type TerraformDocument, textsIn } from './document.ts';
+import type { Instance, TerraformDocument } from './document.ts';
+import { memberAt, objectsIn, textsIn } from './json.ts';
 
 // A plan's `configuration` has the references of each expression, but neither its text nor any `locals`.
 
@@ -18,7 +19,7 @@ interface Scope {
 }
 
 const INDEX = String.raw`\[(?:\d+|"(?:[^"\\]|\\.)*")\]`;
-const INDEXES = new RegExp(INDEX, 'g');
+export const INDEXES = new RegExp(INDEX, 'g');
 const LAST_CALL = new RegExp(String.raw`module\.([^.[]+)(${INDEX})?\.$`);
 const REFERENCE = new RegExp(String.raw`^((?:data\.)?[^.[]+\.[^.[]+)(${INDEX})?(?:\.([^.[]+))?`);
 const ITERATOR = /^(each|count)\./;
@@ -63,7 +64,9 @@ export class Configuration {
     const addresses = [...instance.dependsOn];
     for (let scope: Scope | null = this.#scopeOf(instance); scope !== null; scope = this.#callOf(scope.module))
       for (const address of textsIn(memberAt(scope.block, 'depends_on'))) addresses.push(scope.module + address);
-    return addresses.map((address) => this.#byDependency.get(address.replace(INDEXES, '')) ?? []);
+    const named = addresses.map((address) => this.#byDependency.get(address.replace(INDEXES, '')) ?? []);
+    const used = expressionsIn(this.expressionsOf(instance)).flatMap((one) => this.targetsOf(one, instance));
+    return [...named, ...used.flatMap((target) => (target === null ? [] : [[target.instance]]))];
   }
 
   /** Follows an expression through module variables and outputs. Null stands for a reference that can't be followed. */
@@ -139,7 +142,7 @@ export class Configuration {
   }
 }
 
-function indexIn(brackets: string): Json {
+export function indexIn(brackets: string): Json {
   if (brackets === '') return null;
   return brackets.startsWith('["') ? brackets.slice(2, -2).replace(/\\(.)/g, '$1') : Number(brackets.slice(1, -1));
 }
@@ -148,4 +151,9 @@ function indexIn(brackets: string): Json {
 function referencesOf(expression: Json): string[] {
   const all = [...new Set(textsIn(memberAt(expression, 'references')))];
   return all.filter((one) => !all.some((other) => other.startsWith(`${one}.`) || other.startsWith(`${one}[`)));
+}
+
+function expressionsIn(block: Json): Json[] {
+  if (typeof block !== 'object' || block === null || 'constant_value' in block) return [];
+  return 'references' in block ? [block] : Object.values(block).flatMap(expressionsIn);
 }

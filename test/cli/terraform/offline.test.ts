@@ -1,92 +1,32 @@
-import { readFileSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { parse } from 'yaml';
-import type { LeftOut } from '../../../src/core/inventory.ts';
 import { WHY } from '../../../src/providers/google/terraform/attributes.ts';
-import { infraInside } from '../../support/cli-host.ts';
 import { expectExit, ORG, openCloudInside } from '../../support/e2e/cloud.ts';
-import { temporaryFolder } from '../../support/temporary-folder.ts';
-
-const fixture = (name: string) => readFileSync(new URL(`../../../fixtures/terraform/${name}.json`, import.meta.url));
-
-function run(content: string | Buffer, ...flags: string[]) {
-  const cwd = temporaryFolder();
-  writeFileSync(join(cwd, 'tf.json'), content);
-  return infraInside(['import', '--from-terraform', 'tf.json', ...flags], { cwd, env: {} });
-}
-
-interface WrittenStep {
-  step: string;
-  depends_on?: string[];
-  tool: { action: string; input: Record<string, unknown> };
-}
-
-async function translate(document: object) {
-  const ended = await run(Buffer.isBuffer(document) ? document : JSON.stringify(document), '--format', 'json');
-  expectExit(ended, 0);
-  expect(ended.stdout + ended.stderr).not.toContain('canary');
-  const result: { playbook: string; left_out: LeftOut[] } = JSON.parse(ended.stdout);
-  const playbook: { workflow: WrittenStep[] } = parse(result.playbook);
-  return {
-    playbook,
-    inputs: Object.fromEntries(playbook.workflow.map(({ step, tool }) => [step, tool.input])),
-    leftOut: Object.fromEntries(result.left_out.map(({ why, what }) => [why, what])),
-  };
-}
-
-function resource(block: string, values: object, more = {}) {
-  const [type, name] = `google_${block}`.split(/[.[]/);
-  return { address: `google_${block}`, mode: 'managed', type, name, values, ...more };
-}
-
-const project = 'acme-logs';
-const FOLDER = resource('folder.top', { parent: ORG, display_name: 'top' });
-const state = (...resources: object[]) => ({
-  format_version: '1.0',
-  values: { root_module: { resources: [FOLDER, ...resources] } },
-});
-
-/** `unknown` has the references of each attribute that is known only after apply. */
-function plan(...resources: (ReturnType<typeof resource> & { unknown?: Record<string, string[]> })[]) {
-  const each = (unknown: object = {}, value: (references: string[]) => unknown) =>
-    Object.fromEntries(Object.entries(unknown).map(([key, references]) => [key, value(references)]));
-  const blocks = resources.map((one) => ({
-    ...one,
-    address: one.address.replace(/\[.*/, ''),
-    expressions: each(one.unknown, (references) => ({ references })),
-  }));
-  return {
-    format_version: '1.2',
-    planned_values: state(...resources).values,
-    resource_changes: resources.map(({ address, unknown }) => ({
-      address,
-      change: { after_unknown: each(unknown, () => true) },
-    })),
-    configuration: { root_module: { resources: blocks } },
-  };
-}
+import { FOLDER, fixture, plan, project, resource, run, state, translate } from '../../support/terraform.ts';
 
 describe('the fixture', () => {
   test('applies in an empty organisation and then plans without a change', async () => {
-    const { playbook } = await translate(fixture('state'));
+    const { playbook } = await translate(fixture('state.json'));
     const cloud = await openCloudInside();
     cloud.writeText(
       'playbook.yaml',
       JSON.stringify({ ...playbook, defaults: { ...cloud.defaults, poll: { interval_ms: 1 } } }),
     );
-    expectExit(await cloud.converge(), 0);
+    const { report } = await cloud.converge();
+    expect(new Set(report.steps.map(({ outcome }) => outcome))).toEqual(new Set(['changed', 'held']));
     const { steps, undeclared } = (await cloud.plan()).plan;
     expect(undeclared).toEqual([]);
-    expect(steps).toHaveLength(78);
-    expect(steps.filter(({ change }) => change !== 'none')).toEqual([]);
+    expect(steps).toHaveLength(79);
+    expect(steps.filter(({ change }) => change !== 'none').map(({ held }) => held)).toEqual(['dry_run', 'dry_run']);
   });
 
   test('keeps names and references, and lists the rest', async () => {
-    const { playbook, inputs, leftOut } = await translate(fixture('state'));
+    const { playbook, inputs, leftOut } = await translate(fixture('state.json'));
     expect(JSON.stringify(playbook)).not.toMatch(/8800\d\d|731000/);
     expect(inputs).toMatchObject({
-      app_dev: { parent: '{{ steps.env_dev.resource.name }}', labels: { env: 'dev', owner: 'platform' } },
+      app: {
+        parent: '{{ steps.folder_env[iter.each].resource.name }}',
+        labels: { env: '{{ iter.each }}', owner: 'platform' },
+      },
       sink: { member: '{{ steps.logging_organization_sink_audit.resource.writerIdentity }}' },
       net_ssh: { priority: 0, allowed: [{ IPProtocol: 'tcp', ports: ['22'] }] },
       keys: { spec: { rules: [{ enforce: false }] } },
@@ -99,9 +39,8 @@ describe('the fixture', () => {
     expect(leftOut).toEqual({
       [WHY.foreign]: ['random_password.db'],
       [WHY.data]: ['data.google_organization.this'],
-      [WHY.noKind]: [expect.stringContaining('account_key.deployer'), expect.stringContaining('secret_version.db')],
-      [WHY.noField]: ['google_project.core: auto_create_network', 'google_storage_bucket.audit: force_destroy'],
-      [WHY.sensitive]: ['google_pubsub_subscription.siem: push_config.push_endpoint'],
+      [WHY.secret]: [expect.stringContaining('account_key.deployer')],
+      [WHY.sensitive]: [expect.stringContaining('secret_version.db'), expect.stringContaining('siem: pushConfig')],
       [WHY.authoritative]: ['google_folder_iam_binding.auditors', 'google_project_iam_policy.dev'],
     });
   });
@@ -111,8 +50,8 @@ describe('the fixture', () => {
       office: _,
       access_context_manager_service_perimeter_core: __,
       ...expected
-    } = (await translate(fixture('state'))).inputs;
-    const { inputs, leftOut } = await translate(fixture('plan'));
+    } = (await translate(fixture('state.json'))).inputs;
+    const { inputs, leftOut } = await translate(fixture('plan.json'));
     expect(inputs).toEqual(expected);
     expect(leftOut[WHY.incomplete]).toHaveLength(2);
   });
@@ -125,7 +64,8 @@ describe('the file', () => {
   });
 
   test.each([
-    ['raw Terraform state', '{"version":4,"resources":[]}'],
+    ['not of version 4', '{"version":3,"modules":[]}'],
+    ['encrypted', '{"lineage":"x","encrypted_data":"canary"}'],
     ['tf.json', Buffer.from('504b0304140008000800ffc3', 'hex')],
     ['not valid JSON', '{"password": canary}'],
     ['log of a Terraform run', '{"@level":"info"}\n{"@level":"info"}'],
@@ -170,14 +110,12 @@ test.each([
 test('an unmarked value under a key that is named like a secret is not written', async () => {
   const labels = { db_password: 'canary', team: 'web' };
   const { inputs, leftOut } = await translate(state(resource('pubsub_topic.b', { project, name: 'b', labels })));
-  expect(inputs['b']?.['labels']).toEqual({ team: 'web' });
-  expect(leftOut[WHY.sensitive]).toEqual(['google_pubsub_topic.b: labels.db_password']);
+  expect(inputs['b']?.['labels']).toEqual({ db_password: '{{ env.B_DB_PASSWORD }}', team: 'web' });
+  expect(leftOut[WHY.sensitive]).toEqual([expect.stringContaining('google_pubsub_topic.b: labels.db_password')]);
 });
 
-test.each([
-  [[{ value: true }], [{ name: 'DSN' }]],
-  [true, undefined],
-])('a container stays if its variables are sensitive as %j', async (mask, env) => {
+test.each([[[{ value: true }]], [true]])('a container stays if its variables are sensitive as %j', async (mask) => {
+  const env = [{ name: 'DSN', value: '{{ env.WEB_DSN_SECRET_VALUE }}' }];
   const templateOf = (container: object) => [{ containers: [container] }];
   const template = templateOf({ image: 'app', env: [{ name: 'DSN', value: 'canary-value' }] });
   const sensitive_values = { template: templateOf({ env: mask }) };
@@ -193,7 +131,7 @@ test('an unmarked copy of a sensitive value is not written', async () => {
       resource('pubsub_topic.b', { project, name: 'b', labels: { copy: 'x-canary-password', team: 'web' } }),
     ),
   );
-  expect(inputs['b']?.['labels']).toEqual({ team: 'web' });
+  expect(inputs['b']?.['labels']).toEqual({ copy: '{{ env.B_COPY_SECRET_VALUE }}', team: 'web' });
 });
 
 test('steps that a plan would refuse are listed, and ids replace references to them', async () => {
@@ -224,7 +162,8 @@ test('other types are translated only where the API tables have them', async () 
     ),
   );
   expect(inputs['mail']).toEqual({ name, retryConfig: { maxAttempts: 5 } });
-  expect(leftOut[WHY.noKind]).toHaveLength(2);
+  expect(leftOut[WHY.noKind]).toHaveLength(1);
+  expect(leftOut[WHY.needsLive]).toEqual(['google_compute_instance.vm']);
 });
 
 test('a lifecycle rule keeps an age of 0 that is its only condition', async () => {
@@ -260,7 +199,7 @@ describe('a plan', () => {
     const { inputs } = await translate(
       plan(...teams, resource('folder.dev["ops"]', { display_name: 'dev' }, { index: 'ops', ...each })),
     );
-    expect(inputs['dev_ops']?.['parent']).toBe('{{ steps.team_ops.resource.name }}');
+    expect(inputs['dev_ops']?.['parent']).toBe("{{ steps.team['ops'].resource.name }}");
   });
 
   test('lists a set of members that it knows only by references, and objects to destroy', async () => {
@@ -274,7 +213,7 @@ describe('a plan', () => {
     );
     document.resource_changes.push({ address: 'google_folder.old', change: { after_unknown: {} } });
     const { inputs, leftOut } = await translate(document);
-    expect(inputs['x']?.['members']).toEqual([`serviceAccount:deployer@${project}.iam.gserviceaccount.com`]);
+    expect(inputs['x']?.['members']).toEqual(['serviceAccount:{{ steps.ci.resource.email }}']);
     expect(leftOut).toMatchObject({
       [WHY.inferred]: ['google_project_iam_binding.x: members'],
       [WHY.leaving]: ['google_folder.old'],

@@ -1,0 +1,144 @@
+import { resolve } from 'node:path';
+import { DiagnosticError, diagnosticsOf, failure } from '../../core/diagnostics.ts';
+import type { PlanStep } from '../../core/plan.ts';
+import { decodeText } from '../../core/text-encoding.ts';
+import type { Translator } from '../../core/translation.ts';
+import { textAt, type ValueObject } from '../../core/value.ts';
+import type { OwnAuthority } from '../../ownership/readers.ts';
+import { limitedBytes, TOO_LARGE } from '../../playbook/read-bytes.ts';
+import type { InventoryProvider } from '../../providers/lifecycle-provider.ts';
+import type { ImportResult } from '../../verbs/import.ts';
+import { importTerraform, type TerraformSource } from '../../verbs/import-terraform.ts';
+import { planPlaybook } from '../../verbs/plan.ts';
+import { EXIT } from '../exit-codes.ts';
+import { flagWords } from '../flags.ts';
+import { openSource, optionsOf, readText } from '../playbooks/open.ts';
+import { loadAllCatalogues, offlineTranslator, readTerraform } from '../wiring/catalogues.ts';
+import { withReaders } from '../wiring/providers.ts';
+import { authText, endpointText, noAuth, stackAuthority } from '../workspace/authority.ts';
+import { literalDefault } from '../workspace/configuration.ts';
+import { openWorkspace, type Workspace } from '../workspace/workspace.ts';
+import type { Call } from './call.ts';
+import { runPlaybook } from './playbook-run.ts';
+
+type LiveImport = Parameters<InventoryProvider['translateLive']>[0];
+
+/** An import with its own JSON keys, and its last lines for people. */
+export interface ImportReport extends ImportResult {
+  readonly keys: object;
+  readonly notes: readonly string[];
+}
+
+/** `infra import --from-terraform`. Throws DiagnosticError. */
+export async function fromTerraform(call: Call, path: string): Promise<ImportReport> {
+  const { flags } = call;
+  if (flagWords(flags, 'from', 'kinds', 'leaveOut').length > 0 || (flags.folder !== null && !flags.live)) {
+    const detail =
+      "--from-terraform takes all resources of a file. It can't be combined with --from, --kind or --leave-out, and with --folder only under --live.";
+    throw failure('USAGE', detail);
+  }
+  const document = await readInput(call, path);
+  const workspace = await openWorkspace(call);
+  const { config } = workspace;
+  const stack = flags.stack ?? config.stack;
+  const exposed = Object.keys(config.env).filter((name) => config.env[name] !== '');
+  const request = { document, stack, identity: literalDefault(config, 'identity'), exposed };
+  const catalogues = await loadAllCatalogues();
+  const sources: TerraformSource[] = [];
+  for (const provider of catalogues.keys()) sources.push(await sourceOf(call, workspace, provider, request));
+  const stored = document.isPlan ? 'plan' : 'state';
+  const result = await importTerraform({ path, valuesFrom: flags.live ? 'cloud' : stored, sources, catalogues, stack });
+  const { resources, held, removed } = result;
+  const counts = `${result.steps} steps for ${path}. Resources: ${resources.whole} whole, ${resources.held} held, ${resources.left_out} left out.`;
+  if (!flags.live) return { ...result, keys: { resources, held, removed }, notes: [counts] };
+  const steps = await planOf(call, workspace, result.text);
+  const differing = steps.filter((step) => !isAsDeclared(step)).map(({ address, change }) => ({ address, change }));
+  const plan = { steps: steps.length, as_declared: steps.length - differing.length, differing };
+  const verdict = `${plan.as_declared} of ${plan.steps} steps are as declared.`;
+  const notes = [counts, ...differing.map(({ address, change }) => `${address}: the plan says ${change}.`), verdict];
+  return { ...result, keys: { resources, held, removed, plan }, notes };
+}
+
+/** The first apply gives a Yandex resource its ownership labels, which no step declares. */
+function isAsDeclared({ change, provider, diff }: PlanStep): boolean {
+  return change === 'none' || (provider === 'yandex' && Object.keys(diff).join() === 'labels');
+}
+
+async function readInput({ host }: Call, path: string) {
+  try {
+    if (path !== '-') return await readTerraform(await readText(host, path), path);
+    const bytes = await limitedBytes(host.openStdin());
+    if (bytes === null) throw failure('FILE_UNREADABLE', `stdin ${TOO_LARGE}.`);
+    const decoded = decodeText(bytes);
+    if (decoded.kind !== 'text') throw failure('FILE_UNREADABLE', `stdin ${decoded.problem}.`);
+    return await readTerraform(decoded.text, 'stdin');
+  } catch (error) {
+    const hint = 'give a .tfstate, or the output of `terraform state pull` or `terraform show -json [PLANFILE]`';
+    throw new DiagnosticError(diagnosticsOf(error).map((one) => ({ ...one, hint })));
+  }
+}
+
+async function sourceOf(
+  call: Call,
+  workspace: Workspace,
+  provider: string,
+  request: LiveImport,
+): Promise<TerraformSource> {
+  const { flags } = call;
+  const isYandex = provider === 'yandex';
+  const given = stackAuthority(flags, workspace, provider);
+  // One --credential serves one of the two clouds. The other takes the stack's.
+  const suitsCloud = (given.auth?.type === 'yc_profile') === isYandex;
+  const { auth } = suitsCloud ? given : stackAuthority({ ...flags, credential: null }, workspace, provider);
+  const resources = request.document.instances.filter(({ type, isData }) => type.startsWith(`${provider}_`) && !isData);
+  const folder = flags.folder ?? resources.map(({ values }) => textAt(values, 'folder_id')).find(Boolean) ?? '';
+  const own = isYandex
+    ? { auth, endpoint: null, settings: { ...given.settings, folder_id: folder } }
+    : { ...given, auth };
+  const connection = isYandex && auth === null ? { auth: { type: 'yc_profile' } } : connectionOf(own);
+  const isRead = flags.live && resources.length > 0;
+  const translate = await (isRead
+    ? liveTranslator(call, workspace, { ...own, provider }, request)
+    : offlineTranslator(provider, request));
+  return { provider, translate, connection };
+}
+
+function connectionOf({ auth, endpoint }: Required<OwnAuthority>): ValueObject {
+  return {
+    ...(endpoint === null ? {} : { endpoint: endpointText(endpoint) }),
+    // Application default credentials are Terraform's default too, but they are for Google's hosts only.
+    ...(endpoint !== null && auth === null ? {} : { auth: authText(auth) }),
+  };
+}
+
+function liveTranslator(
+  call: Call,
+  workspace: Workspace,
+  own: Required<OwnAuthority> & { provider: string },
+  request: LiveImport,
+): Promise<Translator> {
+  if (own.auth === null && !call.flags.emulator)
+    throw new DiagnosticError([
+      noAuth(call.command, `or --stack <stack> with stacks.<stack>.credential there, for ${own.provider}`),
+    ]);
+  return withReaders(call, workspace, [], async (readers) => {
+    const opened = await readers.openOn('', own);
+    if (opened.kind === 'unusable') throw new DiagnosticError([{ ...opened.why, severity: 'error' }]);
+    const read = await opened.provider.translateLive(request);
+    if (read.kind === 'failed') throw new DiagnosticError([read.why]);
+    return read.found;
+  });
+}
+
+/** Plans the new playbook, and stores nothing. */
+async function planOf(call: Call, { config }: Workspace, text: string): Promise<readonly PlanStep[]> {
+  const path = 'imported.yaml';
+  const source = { files: [{ path, fullPath: resolve(call.host.cwd, path), text, data: {} }], sets: [], workloads: [] };
+  const loaded = await openSource(call, { config, source, options: optionsOf(call.flags, config) });
+  const steps: PlanStep[] = [];
+  await runPlaybook({ ...call, command: 'plan' }, loaded, async ({ ports, request }) => {
+    for (const step of (await planPlaybook({ ...ports, emit: () => {} }, request)).plan.steps) steps.push(step);
+    return EXIT.done;
+  });
+  return steps;
+}

@@ -1,0 +1,15 @@
+import { given } from '../inventory/listing.ts';
+import type { Answer } from '../reads.ts';
+import { Untranslatable, WHY } from './attributes.ts';
+
+/** A missing or forbidden resource is left out. Any other failure ends the import. */
+export function answered<T>(answer: Answer<T>): T {
+  if (answer.kind === 'ok') return answer.value;
+  if (answer.status === 404) return gone();
+  if ([400, 403, 501].includes(answer.status ?? 0)) throw new Untranslatable(WHY.unreadable, answer.why.detail);
+  return given(answer, 'A resource of the state');
+}
+
+export function gone(): never {
+  throw new Untranslatable(WHY.gone, '');
+}

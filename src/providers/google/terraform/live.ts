@@ -1,0 +1,210 @@
+import { REDACTED } from '../../../core/redaction.ts';
+import { mapLeaves } from '../../../core/secret.ts';
+import type { Translator } from '../../../core/translation.ts';
+import { type Json, type JsonObject, objectOf, omit, textAt } from '../../../core/value.ts';
+import { Configuration } from '../../kit/terraform/configuration.ts';
+import type { Instance, LiveImport } from '../../kit/terraform/document.ts';
+import { objectsIn } from '../../kit/terraform/json.ts';
+import { markedIn } from '../../kit/terraform/sensitive.ts';
+import { encodeName, relativeName } from '../generic/names.ts';
+import { lookUp } from '../generic/observe.ts';
+import { writtenAs } from '../generic/parse.ts';
+import { Resource } from '../generic/resource.ts';
+import { importedFields, withoutName } from '../inventory/generic-steps.ts';
+import { mapSome } from '../inventory/listing.ts';
+import { checksumOf } from '../objects/upload.ts';
+import type { Reads } from '../reads.ts';
+import { answered, gone } from './answers.ts';
+import {
+  type Attribute,
+  Attributes,
+  type Block,
+  isSensitive,
+  mapValues,
+  type TranslatedStep,
+  Untranslatable,
+  WHY,
+} from './attributes.ts';
+import { folded, type Located, locateLive, snakeCase } from './locate.ts';
+import { refreshed } from './refresh.ts';
+import { isGeneric } from './steps.ts';
+import { googleTranslator, isGoogleResource, type LiveResource, typeOf } from './translate.ts';
+import { TYPES } from './types.ts';
+import { declaredOfLive, movedPaths } from './unasked.ts';
+import { attributesOf } from './values.ts';
+import { leafName } from './variables.ts';
+
+/** Takes each resource's identity from Terraform, and its values from Google. Throws ReadFailed. */
+export async function liveTranslator(request: LiveImport, reads: Reads): Promise<Translator> {
+  const { document, exposed } = request;
+  const reader = new LiveReader(request, reads);
+  const read = await mapSome(
+    document.instances.filter(isGoogleResource),
+    async (instance) => [instance, await reader.read(instance)] as const,
+  );
+  return googleTranslator(document, { resources: new Map(read), exposed });
+}
+
+class LiveReader {
+  readonly #request: LiveImport;
+  readonly #reads: Reads;
+  readonly #configuration: Configuration;
+  /** The ids of the state's resources, and the IP addresses that it reserves. */
+  readonly #declared: ReadonlySet<Json>;
+
+  constructor(request: LiveImport, reads: Reads) {
+    const { document } = request;
+    this.#request = request;
+    this.#reads = reads;
+    this.#configuration = new Configuration(document);
+    this.#declared = new Set(document.instances.flatMap(({ values }) => [values['id'] ?? '', values['address'] ?? '']));
+  }
+
+  async read(instance: Instance): Promise<LiveResource | Untranslatable> {
+    const { secrets } = this.#request.document;
+    const { values } = attributesOf(instance, { configuration: this.#configuration, secrets, referenceTo: () => null });
+    const stored = new Attributes({ ...attributesInId(typeOf(instance), values['id']), ...values });
+    const hide = (input: JsonObject) => this.#withoutSensitive(input, instance);
+    const type = typeOf(instance);
+    try {
+      if (isGeneric(type)) return { ...(await this.#generic(type, stored)), hide };
+      return { values: await refreshed(type, stored, this.#reads), hide };
+    } catch (error) {
+      if (error instanceof Untranslatable) return error;
+      throw error;
+    }
+  }
+
+  async #generic(type: string, stored: Attributes): Promise<Omit<LiveResource, 'hide'>> {
+    const located = locateLive(type, stored);
+    const { api, collection } = located;
+    const asked = askedFor(type, located, stored);
+    const lookup = await lookUp(asked, this.#reads);
+    if (lookup.kind === 'failed') answered(lookup);
+    const { name, body } = lookup.kind === 'found' ? lookup.live : gone();
+    const imported = importedFields(api.name, body, asked);
+    const own = declaredOfLive(
+      await this.#ownPart(api.name, name, { ...imported, ...clusterNetwork(api.name, body) }),
+      collection,
+      this.#declared,
+    );
+    const fields = { ...own, ...unanswered(asked, stored, body) };
+    const list = new Resource(collection, omit(located.input, ['name']));
+    const byKey = this.#hasNamesake(type, stored) ? null : withoutName({ list, name }, fields);
+    const { input, modifiers } = writtenAs(byKey ?? { name, ...fields });
+    const { version } = TYPES.get(type) ?? {};
+    const lacksContent = type === 'storage_bucket_object' && !('content' in input);
+    const step: TranslatedStep = {
+      action: `${api.name}.ensure`,
+      input,
+      tool: { ...modifiers, ...(version && { version }) },
+      createOnly: movedPaths(own, body, collection),
+      notes: lacksContent ? ['Left as it is: the content. To manage it, give "file" or "content".'] : [],
+    };
+    return { step, values: { ...stored.values, ...givenValues(name, body) } };
+  }
+
+  /** Two resources with one display name can only be told apart by the names that Google gave them. */
+  #hasNamesake(type: string, stored: Attributes): boolean {
+    const isAlike = (other: Instance) =>
+      typeOf(other) === type && ['display_name', 'project'].every((key) => other.values[key] === stored.values[key]);
+    return stored.has('display_name') && this.#request.document.instances.filter(isAlike).length > 1;
+  }
+
+  /** Google shows some resources inside others. */
+  async #ownPart(kind: string, name: string, fields: JsonObject): Promise<JsonObject> {
+    if (kind === 'compute.instances')
+      return { ...fields, disks: await Promise.all(objectsIn(fields['disks']).map((disk) => this.#asCreated(disk))) };
+    if (kind === 'compute.sslCertificates' && fields['type'] === 'MANAGED') return omit(fields, ['certificate']);
+    if (kind !== 'container.clusters') return fields;
+    const isAutopilot = objectOf(fields['autopilot'])['enabled'] === true;
+    const nodePools = objectsIn(fields['nodePools'])
+      .filter((pool) => !isAutopilot && objectOf(pool['autoscaling'])['autoprovisioned'] !== true)
+      .filter((pool) => !this.#declared.has(`${name}/nodePools/${pool['name']}`));
+    const cluster = omit(fields, ['nodePools', 'nodeConfig']);
+    return nodePools.length === 0 ? cluster : { ...omit(cluster, ['initialNodeCount']), nodePools };
+  }
+
+  /** A boot disk that is no resource of the state was made with its machine. */
+  async #asCreated(attached: JsonObject): Promise<JsonObject> {
+    const name = relativeName(textAt(attached, 'source'));
+    if (attached['boot'] !== true || name === '' || this.#declared.has(name)) return attached;
+    const disk = await this.#reads.get({
+      service: 'compute.googleapis.com',
+      method: 'GET',
+      path: `compute/v1/${encodeName(name)}`,
+    });
+    if (disk.kind === 'failed' && disk.status === 404) return attached;
+    const { name: diskName, sourceImage, sizeGb: diskSizeGb, type: diskType } = answered(disk);
+    if (sourceImage === undefined) return attached;
+    const given = Object.entries({ diskName, sourceImage, diskSizeGb, diskType }).filter(([, value]) => value);
+    return { ...omit(attached, ['source']), initializeParams: objectOf(Object.fromEntries(given)) };
+  }
+
+  /** A value that Terraform marks stays hidden, even if it has changed since. */
+  #withoutSensitive(input: JsonObject, instance: Instance): JsonObject {
+    const { secrets } = this.#request.document;
+    const names = new Set(markedIn(instance.values, instance.sensitive).map(({ name }) => folded(name)));
+    const hidden = mapLeaves(input, (leaf, keys) => {
+      if (typeof leaf !== 'string' || keys.join() === 'name') return leaf;
+      const isMarked = [leafName(input, keys), keys.join()].some((name) => names.has(folded(name)));
+      if (isMarked || secrets.redact(leaf) !== leaf) return REDACTED;
+      const isLink = leaf.startsWith('https://www.googleapis.com/compute/') && keys.at(-1) !== 'networkUrl';
+      return isLink && typeOf(instance).startsWith('compute_') && keys.at(-1) !== 'value' ? relativeName(leaf) : leaf;
+    });
+    return objectOf(hidden);
+  }
+}
+
+/** Ids that are no names in Google's API. */
+const ID_FORMS: readonly (readonly [type: RegExp, id: RegExp])[] = [
+  [/^(storage_bucket|sql_database_instance)$/, /^(?<name>[^/]+)$/],
+  [/^sql_user$/, /^(?<name>[^/]+)\/(?<host>.*)\/(?<instance>[^/]+)$/],
+  [/^project_service$/, /^(?<project>[^/]+)\/(?<service>[^/]+)$/],
+  [/^compute_(project_metadata|shared_vpc_host_project)$/, /^(?<project>[^/]+)$/],
+  [/^compute_router_nat$/, /^(?<project>[^/]+)\/(?<region>[^/]+)\/(?<router>[^/]+)\/(?<name>[^/]+)$/],
+];
+
+function attributesInId(type: string, id: Attribute | undefined): Block {
+  const [, form] = ID_FORMS.find(([pattern]) => pattern.test(type)) ?? [];
+  return (typeof id === 'string' && form?.exec(id)?.groups) || {};
+}
+
+/** The resource as a read needs it: its name, or else the fields that find it in a list. */
+function askedFor(type: string, { collection, input }: Located, stored: Attributes): Resource {
+  const rule = TYPES.get(type) ?? {};
+  const options = mapValues(rule.options ?? {}, (template) => stored.fill(template));
+  // MySQL has one user for each name and host.
+  if (collection.get?.options?.['host'] !== undefined && stored.has('host')) options['host'] = stored.need('host');
+  if ('name' in input) return new Resource(collection, { ...input, '@options': options });
+  const values = rule.reshape?.['']?.(stored.values) ?? stored.values;
+  const key = (collection.rules.key ?? ['displayName'])
+    .map((field) => [field, values[snakeCase(field)]])
+    .filter(([, value]) => typeof value === 'string' && value !== '');
+  if (key.length === 0) throw new Untranslatable(WHY.incomplete, "its id is no name in Google's API");
+  return new Resource(collection, { ...Object.fromEntries(key), ...input, '@options': options });
+}
+
+/** A cluster answers short names, which would miss a shared network in another project. */
+function clusterNetwork(kind: string, { networkConfig }: JsonObject): JsonObject {
+  const { network, subnetwork } = kind === 'container.clusters' ? objectOf(networkConfig) : {};
+  return network && subnetwork ? { network, subnetwork } : {};
+}
+
+/** Secrets and an object's content, which no read shows. */
+function unanswered({ schema }: Resource, stored: Attributes, live: JsonObject): JsonObject {
+  const secrets = schema.writableKeys.filter(
+    (key) => schema.at(key).isWriteOnly && isSensitive(stored.values[snakeCase(key)]),
+  );
+  const { content } = 'md5Hash' in live ? stored.values : {};
+  const isCurrent = typeof content === 'string' && checksumOf(Buffer.from(content))['md5Hash'] === live['md5Hash'];
+  if (isSensitive(content)) secrets.push('content');
+  return { ...Object.fromEntries(secrets.map((key) => [key, REDACTED])), ...(isCurrent && { content }) };
+}
+
+/** The values that other steps refer to, under Terraform's names. */
+function givenValues(name: string, live: JsonObject): JsonObject {
+  const { address = null, host = null, uri = null, writerIdentity = null, ipAddresses } = live;
+  const addresses = objectsIn(ipAddresses).map(({ ipAddress = null }) => ({ ip_address: ipAddress }));
+  return { id: name, address, host, uri, writer_identity: writerIdentity, ip_address: addresses };
+}

@@ -1,0 +1,29 @@
+import { objectsIn } from '../../kit/terraform/json.ts';
+import { grantsIn } from '../kinds/binding.ts';
+import { normalizeMember } from '../members.ts';
+import { hasPolicy, readPolicy } from '../policy-requests.ts';
+import type { Reads } from '../reads.ts';
+import { answered, gone } from './answers.ts';
+import { type Attributes, type Block, blocksOf, Untranslatable, WHY, whole } from './attributes.ts';
+
+/** The attributes of an IAM resource as the live policy has them. Throws Untranslatable. */
+export async function freshGrants(resource: string, form: string, stored: Attributes, reads: Reads): Promise<Block> {
+  if (resource.startsWith('//') && !hasPolicy(resource))
+    throw new Untranslatable(WHY.noKind, `infra knows no policy of ${resource}`);
+  const answer = await readPolicy(resource, reads);
+  const policy = answered(answer);
+  const grants = grantsIn(resource, answer).filter(({ member }) => !member.startsWith('deleted:'));
+  const bindings = grants.map(({ role, member, condition }) => ({ role, members: [member], condition }));
+  if (form === 'policy') return { policy_data: { ...policy, bindings } };
+  if (form === 'audit_config') {
+    const audit = objectsIn(policy['auditConfigs']).find(({ service }) => service === stored.need('service'));
+    return { audit_log_config: audit?.['auditLogConfigs'] ?? gone() };
+  }
+  const [wanted] = blocksOf(whole(stored.take('condition'), 'condition'));
+  const members = grants
+    .filter(({ role }) => role === stored.need('role'))
+    .filter(({ condition }) => ['title', 'expression'].every((key) => condition?.[key] === wanted?.[key]))
+    .map(({ member }) => member);
+  if (form === 'binding') return members.length > 0 ? { members } : gone();
+  return members.map(normalizeMember).includes(normalizeMember(stored.need('member'))) ? {} : gone();
+}

@@ -1,0 +1,75 @@
+import type { Field } from '../generic/field.ts';
+import { projectOf, relativeName } from '../generic/names.ts';
+import { LATE } from './attributes.ts';
+import { folded, type Located } from './locate.ts';
+
+const COMPUTE = 'https://www.googleapis.com/compute/v1/';
+const SECONDS: Readonly<Record<string, number>> = { s: 1, m: 60, h: 3600, d: 86_400 };
+
+/**
+ * The collection, within the resource's project, of a name that Terraform lets people shorten. The patterns match
+ * `service.kind:path`. `{scope}` is the resource's own zone or region, or `global`. Null: only Google can tell.
+ */
+const SHORT_NAMES: readonly (readonly [RegExp, string | null])[] = [
+  [/^compute.*[:.]network$|[:.](networkUrl|privateNetwork|authorizedNetwork)$/, 'global/networks'],
+  [/^compute.*[:.](subnetwork|subnetworks\.name|natSubnets)$/, '{region}/subnetworks'],
+  [/^compute.disks:type$/, '{scope}/diskTypes'],
+  [/^compute.disks:replicaZones$|^compute.*distributionPolicy\.zones\.zone$/, 'zones'],
+  [/^compute.instances:machineType$/, '{scope}/machineTypes'],
+  [/^compute.*:sourceSnapshot$/, 'global/snapshots'],
+  [/^compute.*:resourcePolicies$/, '{region}/resourcePolicies'],
+  [/^compute.*:router$/, '{region}/routers'],
+  [/^compute.*:(natIps|drainNatIps)$/, '{region}/addresses'],
+  [/^compute.*:nextHopGateway$/, 'global/gateways'],
+  [/^compute.*:targetVpnGateway$/, '{region}/targetVpnGateways'],
+  [/^compute.*:(vpnGateway|peerGcpGateway)$/, '{region}/vpnGateways'],
+  [/^compute.*:urlMap$/, '{scope}/urlMaps'],
+  [/^compute.*:sslCertificates$/, '{scope}/sslCertificates'],
+  [/^compute.*:sslPolicy$/, '{scope}/sslPolicies'],
+  [/^compute.*:(securityPolicy|edgeSecurityPolicy)$/, '{scope}/securityPolicies'],
+  [/^compute.*:nodeTemplate$/, '{region}/nodeTemplates'],
+  [/^compute.autoscalers:target$/, '{scope}/instanceGroupManagers'],
+  [/^compute.targetPools:healthChecks$/, 'global/httpHealthChecks'],
+  [
+    /^compute.(urlMaps|target\w+|forwardingRules):(.*\.)?(service|defaultService|backendService)$/,
+    '{scope}/backendServices',
+  ],
+  [
+    /^compute.*[:.](sourceImage|sourceDisk|healthChecks?|instanceTemplate|instances?|nextHop(Instance|VpnTunnel))$/,
+    null,
+  ],
+  [/^pubsub.subscriptions:topic$/, 'topics'],
+  [/^spanner.instances:config$/, 'instanceConfigs'],
+  [/^pubsublite.*:topic$/, '{scope}/topics'],
+  [/^pubsublite.*throughputReservation$/, '{region}/reservations'],
+];
+
+/** A text as Terraform sends it. Null: it is a short name that can't be expanded. */
+export function respelled(value: string, field: Field, located: Located): string | null {
+  if (field.type === 'enum') return field.values.find((one) => folded(one) === folded(value)) ?? value;
+  if (field.type === 'duration') return inSeconds(value);
+  const name = expanded(value.startsWith(COMPUTE) ? relativeName(value) : value, field, located);
+  // Cloud DNS takes only the URL of a network.
+  return name !== null && field.path.endsWith('networkUrl') ? COMPUTE + relativeName(name) : name;
+}
+
+/** `30d`, `1h30m`. */
+function inSeconds(duration: string): string {
+  if (!/^(\d+[smhd])+$/.test(duration)) return duration;
+  const parts = [...duration.matchAll(/(\d+)(\D)/g)].map(
+    ([, count, unit = '']) => Number(count) * (SECONDS[unit] ?? 0),
+  );
+  return `${parts.reduce((sum, part) => sum + part)}s`;
+}
+
+function expanded(value: string, field: Field, { api, input }: Located): string | null {
+  if (value.includes(LATE) || /(^|\/)(projects|global|regions|zones)\//.test(value)) return value;
+  const [, collection] = SHORT_NAMES.find(([pattern]) => pattern.test(`${api.name}:${field.path}`)) ?? [];
+  if (collection === undefined) return value;
+  const own = input['name'] ?? input['parent'] ?? '';
+  const scope = /\b(regions|zones|locations)\/[^/]+/.exec(own)?.[0] ?? 'global';
+  const lacksPlace = projectOf(own) === '' || (scope === 'global' && collection?.includes('{region}'));
+  if (collection === null || lacksPlace || value.includes('/')) return null;
+  const region = scope.replace(/^zones/, 'regions').replace(/-[a-z]$/, '');
+  return `projects/${projectOf(own)}/${collection.replace('{scope}', scope).replace('{region}', region)}/${value}`;
+}

@@ -1,0 +1,237 @@
+import { isJsonObject, type Json, type JsonObject, jsonEquals, objectOf } from '../../../core/value.ts';
+import type { Collection } from '../generic/collections.ts';
+import { Field } from '../generic/field.ts';
+import { valueAt } from '../generic/requests.ts';
+
+// Values that Google answers although nobody asked for them, and that its documents don't mark as output only.
+
+/** A path also matches at the end of a longer one. With a leading dot it matches only at the top. */
+interface Unasked {
+  /** Google alone sets these. Separated by white space. */
+  readonly reported?: string;
+  /** Google picks these, unless the create does. */
+  readonly chosen?: string;
+  readonly defaults?: Readonly<Record<string, Json | RegExp>>;
+}
+
+const DEFAULT_ACCOUNT = /^\d+-compute@developer\.gserviceaccount\.com$/;
+const MACHINE_DEFAULTS = {
+  automaticRestart: true,
+  onHostMaintenance: 'MIGRATE',
+  provisioningModel: 'STANDARD',
+  'disks.mode': 'READ_WRITE',
+  'disks.type': 'PERSISTENT',
+  'disks.interface': 'SCSI',
+  deviceName: /^persistent-disk-\d+$/,
+};
+
+const EMPTY_IN_GKE =
+  'legacyAbac networkConfig autopilot autoscaling binaryAuthorization window networkPolicy pubsub variantConfig masterAuth';
+
+/** By service, and by kind. */
+const UNASKED: Readonly<Record<string, Unasked>> = {
+  artifactregistry: { defaults: { '.mode': 'STANDARD_REPOSITORY' } },
+  bigquery: { reported: '.datasetReference .tableReference', defaults: { maxTimeTravelHours: '168' } },
+  billingbudgets: { defaults: { creditTypesTreatment: 'INCLUDE_ALL_CREDITS' } },
+  cloudfunctions: {
+    chosen: 'eventTrigger.triggerRegion sourceUploadUrl',
+    defaults: { serviceAccountEmail: DEFAULT_ACCOUNT },
+  },
+  cloudkms: { defaults: { destroyScheduledDuration: '2592000s' } },
+  cloudscheduler: { defaults: { '.state': 'ENABLED', 'headers.User-Agent': 'Google-Cloud-Scheduler' } },
+  compute: {
+    reported: '.region .zone .status',
+    defaults: { networkTier: 'PREMIUM', stackType: 'IPV4_ONLY', logConfig: {}, iap: {} },
+  },
+  'compute.addresses': { chosen: '.address', defaults: { addressType: 'EXTERNAL' } },
+  'compute.backendServices': {
+    defaults: { '.port': 80, '.timeoutSec': 30, sessionAffinity: 'NONE', affinityCookieTtlSec: 0 },
+  },
+  'compute.disks': { reported: 'licenseCodes', defaults: { physicalBlockSizeBytes: '4096' } },
+  'compute.firewalls': { defaults: { priority: 1000, direction: 'INGRESS' } },
+  'compute.forwardingRules': { chosen: '.IPAddress' },
+  'compute.healthChecks': {
+    defaults: { checkIntervalSec: 5, timeoutSec: 5, healthyThreshold: 2, unhealthyThreshold: 2, proxyHeader: 'NONE' },
+  },
+  'compute.instances': {
+    reported: 'networkInterfaces.name disks.guestOsFeatures disks.diskSizeGb disks.licenses',
+    chosen: 'networkIP natIP',
+    defaults: MACHINE_DEFAULTS,
+  },
+  'compute.instanceTemplates': { reported: 'networkInterfaces.name', defaults: MACHINE_DEFAULTS },
+  'compute.networks': {
+    defaults: {
+      routingMode: 'REGIONAL',
+      bgpBestPathSelectionMode: 'LEGACY',
+      networkFirewallPolicyEnforcementOrder: 'AFTER_CLASSIC_FIREWALL',
+    },
+  },
+  'compute.routes': { defaults: { priority: 1000 } },
+  'compute.subnetworks': { defaults: { purpose: 'PRIVATE', privateIpv6GoogleAccess: 'DISABLE_GOOGLE_ACCESS' } },
+  container: {
+    reported: `.instanceGroupUrls .currentMasterVersion resourceVersion ipAllocationPolicy.clusterIpv4Cidr
+      ipAllocationPolicy.servicesIpv4Cidr upgradeOptions`,
+    chosen: '.initialClusterVersion .version nodePools.version .clusterIpv4Cidr',
+    defaults: {
+      ...Object.fromEntries(EMPTY_IN_GKE.split(' ').map((path) => [path, {}])),
+      'config.diskSizeGb': 100,
+      'config.diskType': 'pd-balanced',
+      imageType: 'COS_CONTAINERD',
+      serviceAccount: 'default',
+      management: { autoUpgrade: true, autoRepair: true },
+      defaultMaxPodsConstraint: { maxPodsPerNode: '110' },
+      clusterSecondaryRangeName: /^gke-.+-pods-\w{8}$/,
+      servicesSecondaryRangeName: /^gke-.+-services-\w{8}$/,
+      podRange: /^gke-.+-pods-\w{8}$/,
+    },
+  },
+  dns: { defaults: { visibility: 'public', privateVisibilityConfig: {} } },
+  monitoring: {
+    reported: 'conditions.name creationRecord mutationRecord mutationRecords verificationStatus',
+    defaults: { '.enabled': true },
+  },
+  pubsub: { defaults: { ackDeadlineSeconds: 10, pushConfig: {}, expirationPolicy: { ttl: '2678400s' } } },
+  'pubsub.subscriptions': { defaults: { messageRetentionDuration: '604800s' } },
+  redis: {
+    reported: 'maintenanceVersion availableMaintenanceVersions',
+    chosen: 'locationId alternativeLocationId reservedIpRange',
+    defaults: {
+      connectMode: 'DIRECT_PEERING',
+      transitEncryptionMode: 'DISABLED',
+      readReplicasMode: 'READ_REPLICAS_DISABLED',
+      persistenceConfig: { persistenceMode: 'DISABLED' },
+    },
+  },
+  run: {
+    chosen: '.client .clientVersion template.revision',
+    defaults: {
+      launchStage: 'GA',
+      ingress: 'INGRESS_TRAFFIC_ALL',
+      traffic: [{ type: 'TRAFFIC_TARGET_ALLOCATION_TYPE_LATEST', percent: 100 }],
+      serviceAccount: DEFAULT_ACCOUNT,
+      '.template.timeout': '300s',
+      '.template.template.timeout': '600s',
+      maxInstanceRequestConcurrency: 80,
+      maxRetries: 3,
+      taskCount: 1,
+      'ports.name': 'http1',
+      resources: { cpuIdle: true, limits: { cpu: '1000m', memory: '512Mi' } },
+      startupProbe: { timeoutSeconds: 240, periodSeconds: 240, failureThreshold: 1, tcpSocket: { port: 8080 } },
+    },
+  },
+  sqladmin: {
+    reported: `.project .instance .state backendType connectionName ipAddresses ipv6Address serverCaCert gceZone
+      secondaryGceZone serviceAccountEmailAddress maintenanceVersion settingsVersion replicaNames currentDiskSize
+      maxDiskSize sqlNetworkArchitecture satisfiesPzs suspensionReason scheduledMaintenance passwordPolicy.status`,
+    chosen: 'locationPreference',
+    defaults: {
+      instanceType: 'CLOUD_SQL_INSTANCE',
+      activationPolicy: 'ALWAYS',
+      availabilityType: 'ZONAL',
+      dataDiskType: 'PD_SSD',
+      pricingPlan: 'PER_USE',
+      replicationType: 'SYNCHRONOUS',
+      storageAutoResize: true,
+      storageAutoResizeLimit: '0',
+      connectorEnforcement: 'NOT_REQUIRED',
+      deletionProtectionEnabled: false,
+      requireSsl: false,
+      charset: 'UTF8',
+      collation: 'en_US.UTF8',
+    },
+  },
+  'storage.buckets': {
+    reported: 'locationType bucketPolicyOnly lockedTime satisfiesPZI satisfiesPZS .owner',
+    defaults: {
+      '.storageClass': 'STANDARD',
+      rpo: 'DEFAULT',
+      lifecycle: {},
+      uniformBucketLevelAccess: {},
+      hierarchicalNamespace: {},
+      publicAccessPrevention: 'inherited',
+      'softDeletePolicy.retentionDurationSeconds': '604800',
+    },
+  },
+  'storage.buckets.objects': {
+    reported: '.bucket .size .md5Hash .crc32c .mediaLink .owner timeStorageClassUpdated timeFinalized',
+    chosen: '.storageClass',
+  },
+};
+
+/** The labels of Terraform's provider and of Google's services. */
+const OWN_LABEL = /[lL]abels\.goog-[\w-]+$/;
+
+function isAt({ path }: Field, listed: string): boolean {
+  return listed.startsWith('.') ? listed === `.${path}` : `.${path}`.endsWith(`.${listed}`);
+}
+
+function rulesOf({ service, kind }: Collection) {
+  const rows = [service, `${service}.${kind}`].flatMap((key) => UNASKED[key] ?? []);
+  const lists = (column: 'reported' | 'chosen') => {
+    const paths = rows.flatMap((row) => row[column]?.split(/\s+/) ?? []);
+    return (field: Field) => paths.some((path) => isAt(field, path));
+  };
+  const defaults = rows.flatMap((row) => Object.entries(row.defaults ?? {}));
+  const isDefault = (value: Json, field: Field) =>
+    defaults.some(
+      ([path, usual]) =>
+        isAt(field, path) && (usual instanceof RegExp ? usual.test(String(value)) : jsonEquals(usual, value)),
+    );
+  return { isReported: lists('reported'), isChosen: lists('chosen'), isDefault };
+}
+
+/** Also drops the objects that are left empty, unless being there is their meaning. */
+function without(value: Json, field: Field, isDropped: (value: Json, field: Field) => boolean): Json {
+  if (Array.isArray(value)) return value.map((item) => without(item, field.item, isDropped));
+  if (!isJsonObject(value)) return value;
+  const members = Object.entries(value).flatMap(([key, member]) => {
+    const inner = field.at(key);
+    if (isDropped(member, inner)) return [];
+    const kept = without(member, inner, isDropped);
+    const isEmptied = jsonEquals(kept, {}) && !jsonEquals(member, {}) && !inner.hasPresence;
+    return isEmptied ? [] : [[key, kept]];
+  });
+  return Object.fromEntries(members);
+}
+
+export interface Declared {
+  readonly fields: JsonObject;
+  /** The paths that a create needs, and that are Google's afterwards. */
+  readonly createOnly: readonly string[];
+}
+
+/** The part of a live resource that a person would declare. `reserved` has the IP addresses of other resources. */
+export function declaredOfLive(live: JsonObject, collection: Collection, reserved: ReadonlySet<Json>): JsonObject {
+  const { isReported, isChosen, isDefault } = rulesOf(collection);
+  // People plan their internal addresses, but leave the range of a peering to Google.
+  const isPlanned = (value: Json) =>
+    collection.kind === 'addresses'
+      ? live['addressType'] === 'INTERNAL' && live['purpose'] !== 'VPC_PEERING'
+      : reserved.has(value);
+  const isUnasked = (value: Json, field: Field) =>
+    isReported(field) ||
+    isDefault(value, field) ||
+    OWN_LABEL.test(field.path) ||
+    (isChosen(field) && !isPlanned(value));
+  return objectOf(without(live, new Field(collection), isUnasked));
+}
+
+/** The declared fields that Google may raise by itself, such as the size of a disk that grows. */
+export function movedPaths(fields: JsonObject, live: JsonObject, { rules }: Collection): string[] {
+  return Object.entries(rules.movedByGoogle ?? {})
+    .filter(([path, causeOf]) => valueAt(fields, path) !== undefined && causeOf(0, valueAt(live, path), live) !== null)
+    .map(([path]) => path);
+}
+
+/** A state does not say who chose a value. One that Google may have chosen is kept for a create, and not enforced. */
+export function declaredOfState(stored: JsonObject, collection: Collection): Declared {
+  const { isReported, isChosen } = rulesOf(collection);
+  const createOnly = new Set<string>();
+  const isPublicAddress = collection.kind === 'addresses' && stored['addressType'] !== 'INTERNAL';
+  const fields = without(stored, new Field(collection), (_, field) => {
+    if (isReported(field) || (isPublicAddress && isChosen(field))) return true;
+    if (isChosen(field)) createOnly.add(field.path);
+    return false;
+  });
+  return { fields: objectOf(fields), createOnly: [...createOnly] };
+}

@@ -1,0 +1,56 @@
+import { REDACTED } from '../../../core/redaction.ts';
+import { elementName, type Keys, mapLeaves, memberAt, placeText } from '../../../core/secret.ts';
+import { isNamedLikeSecret, isSecretLeaf } from '../../../core/secret-places.ts';
+import { type JsonObject, objectOf } from '../../../core/value.ts';
+import type { Instance } from '../../kit/terraform/document.ts';
+import { leaveOutSecrets } from '../inventory/without-secrets.ts';
+import { type Attributes, LATE, type TranslatedStep, Untranslatable, WHY } from './attributes.ts';
+import { snakeCase } from './locate.ts';
+
+/** Their keys only look like secrets: `roles/secretmanager.secretAccessor`. */
+const TAKES_NO_SECRET = /^iam\.bindings\.|ensure_binding$/;
+
+/** The name of the field or pair that holds the leaf. */
+export function leafName(input: JsonObject, keys: Keys): string {
+  const key = keys.findLast((one) => !/^\d+$/.test(one)) ?? '';
+  return (key === 'value' && elementName(memberAt(input, keys.slice(0, -1)))) || key;
+}
+
+/** Gives each secret of a playbook an environment variable of its own. */
+export class Variables {
+  readonly #taken = new Set<string>();
+  readonly #exposed: readonly string[] | null;
+
+  /** A live import takes only the `exposed` variables, and leaves other secrets as they are. Null: any variable. */
+  constructor(exposed: readonly string[] | null) {
+    this.#exposed = exposed;
+  }
+
+  /** Replaces the secrets in a step. Throws Untranslatable if the resource is nothing but a secret that is not set. */
+  fill(step: TranslatedStep, { name: owner }: Instance, attributes: Attributes): TranslatedStep {
+    const notes = [...(step.notes ?? [])];
+    const input = mapLeaves(step.input, (leaf, keys) => {
+      if (leaf !== REDACTED && (TAKES_NO_SECRET.test(step.action) || !isSecretLeaf(leaf, step.input, keys)))
+        return leaf;
+      const place = placeText(step.input, keys);
+      const name = this.#newName(owner, leafName(step.input, keys));
+      if (this.#exposed === null) attributes.omit(WHY.sensitive, `${place} needs ${name}, listed under expose_env`);
+      if (this.#exposed?.includes(name) !== false) return `${LATE}env.${name}${LATE}`;
+      const remedy = `To manage it, set ${name}, list it under expose_env, and import again.`;
+      if (step.action.startsWith('secretmanager.secrets.versions')) throw new Untranslatable(WHY.secret, remedy);
+      notes.push(`Left as it is: ${place} is secret. ${remedy}`);
+      return REDACTED;
+    });
+    return { ...step, notes, input: leaveOutSecrets(objectOf(input), (leaf) => leaf === REDACTED).fields };
+  }
+
+  /** The name itself makes the variable a secret, wherever a playbook uses it. */
+  #newName(owner: string, field: string): string {
+    const words = `${owner}_${/^[a-z]/.test(field) ? snakeCase(field) : field}`.toUpperCase().replace(/\W+/g, '_');
+    const base = isNamedLikeSecret(words) ? words : `${words.replace(/KMS|SECRET_MANAGER/g, 'KEY')}_SECRET_VALUE`;
+    let name = base;
+    for (let count = 2; this.#taken.has(name); count++) name = `${base}_${count}`;
+    this.#taken.add(name);
+    return name;
+  }
+}

@@ -1,0 +1,41 @@
+import { isJsonObject, type Json } from '../../../core/value.ts';
+import { memberAt, textsIn } from './json.ts';
+
+/** Whether the provider's schema marks an attribute. Older states don't repeat those marks. */
+export type IsSensitive = (type: string, path: readonly string[]) => boolean;
+
+/** The secrets of providers whose schemas infra does not have, as `type.attribute`. */
+export const WELL_KNOWN_SECRET =
+  /^random_password\.(result|bcrypt_hash)$|\.(password|secret_key|private_key(_pem|_openssh)?)$/;
+
+/** One mask in the shape of `value`, from Terraform's masks and the schema's marks. */
+export function maskOf(
+  value: Json,
+  masks: readonly Json[],
+  isMarked: (path: readonly string[]) => boolean,
+  path: readonly string[] = [],
+): Json {
+  // One sensitive variable marks a container's whole set of them. Their names are no secret.
+  if (masks.includes(true) && isPairList(value)) return value.map(() => ({ value: true }));
+  if (masks.includes(true) || isMarked(path)) return true;
+  if (typeof value !== 'object' || value === null) return null;
+  const members = Object.keys(Object.assign({}, value, ...masks)).map((key) => {
+    const inner = masks.map((mask) => memberAt(mask, key));
+    return [key, maskOf(memberAt(value, key), inner, isMarked, Array.isArray(value) ? path : [...path, key])];
+  });
+  return Object.fromEntries(members);
+}
+
+function isPairList(value: Json): value is readonly Json[] {
+  return Array.isArray(value) && value.every((item) => isJsonObject(item) && 'name' in item && 'value' in item);
+}
+
+/** The marked texts, each under the name of its attribute, map entry or pair. */
+export function markedIn(value: Json, mask: Json, name = ''): { readonly name: string; readonly text: string }[] {
+  if (typeof value !== 'object' || value === null)
+    return mask === true ? textsIn(value).map((text) => ({ name, text })) : [];
+  return Object.entries(value).flatMap(([key, item]) => {
+    const own = key === 'value' ? String(memberAt(value, 'name') ?? key) : key;
+    return markedIn(item, mask === true || memberAt(mask, key), Array.isArray(value) ? name : own);
+  });
+}

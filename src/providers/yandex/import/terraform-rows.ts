@@ -1,0 +1,111 @@
+import { type Json, type JsonObject, listOf, objectOf, textAt } from '../../../core/value.ts';
+import { objectsIn } from '../../kit/terraform/json.ts';
+import { GIB } from '../yc/answers.ts';
+
+interface TerraformType {
+  readonly kind: string;
+  /** The members of `yc`'s JSON that Terraform spells differently. */
+  readonly row?: (values: JsonObject) => JsonObject;
+  /** Settings that no input declares. */
+  readonly undeclarable?: readonly string[];
+}
+
+export const RULE_TYPE = 'yandex_vpc_security_group_rule';
+export const DISK_TYPE = 'yandex_compute_disk';
+
+export const TYPES = new Map(
+  Object.entries<TerraformType>({
+    yandex_vpc_network: { kind: 'network' },
+    yandex_vpc_subnet: { kind: 'subnet', undeclarable: ['route_table_id', 'dhcp_options'] },
+    yandex_vpc_security_group: {
+      kind: 'security_group',
+      row: (group) => ({
+        rules: ['ingress', 'egress'].flatMap((direction) =>
+          objectsIn(group[direction]).map((rule) => ruleRow(rule, direction)),
+        ),
+      }),
+    },
+    yandex_vpc_address: {
+      kind: 'address',
+      row: ({ external_ipv4_address: external }) => ({
+        external_ipv4_address: blockOf(external),
+        internal_ipv4_address: null,
+        reserved: true,
+      }),
+      undeclarable: ['dns_record', 'external_ipv4_address.0.ddos_protection_provider'],
+    },
+    [DISK_TYPE]: {
+      kind: 'disk',
+      row: ({ type = null, size, image_id: image = null }) => ({
+        type_id: type,
+        size: Number(size) * GIB,
+        source_image_id: image,
+      }),
+      undeclarable: ['kms_key_id', 'snapshot_id', 'disk_placement_policy.0.disk_placement_group_id'],
+    },
+    yandex_compute_instance: {
+      kind: 'instance',
+      row: machineRow,
+      undeclarable: [
+        'service_account_id',
+        'secondary_disk',
+        'local_disk',
+        'filesystem',
+        'network_interface.1',
+        'resources.0.gpus',
+        'scheduling_policy.0.preemptible',
+        'placement_policy.0.placement_group_id',
+      ],
+    },
+  }),
+);
+
+export function blockOf(blocks: Json | undefined): JsonObject {
+  return objectOf([blocks].flat()[0]);
+}
+
+/** A resource of the state as `yc` would show it. */
+export function rowOf({ row }: TerraformType, values: JsonObject): Json {
+  return withoutUnset({
+    ...values,
+    zone_id: values['zone'] ?? null,
+    status: textAt(values, 'status').toUpperCase(),
+    ...row?.(values),
+  });
+}
+
+function withoutUnset(value: Json): Json {
+  if (Array.isArray(value)) return value.map(withoutUnset);
+  if (typeof value !== 'object' || value === null) return value;
+  const members = Object.entries(value).filter(([, member]) => member !== null && member !== '');
+  return Object.fromEntries(members.map(([key, member]) => [key, withoutUnset(member)]));
+}
+
+/** Terraform has -1 for a port that is not set. */
+function ruleRow(rule: JsonObject, direction: string): JsonObject {
+  const [port = -1, from = -1, to = -1] = ['port', 'from_port', 'to_port'].map((key) => Number(rule[key] ?? -1));
+  const range = to > 0 ? { from_port: from, to_port: to } : null;
+  return {
+    ...rule,
+    // A step does not name its rules.
+    id: 'rule',
+    direction,
+    protocol_name: rule['protocol'] || 'ANY',
+    ports: port > 0 ? { from_port: port, to_port: port } : range,
+    cidr_blocks: { v4_cidr_blocks: listOf(rule['v4_cidr_blocks']), v6_cidr_blocks: listOf(rule['v6_cidr_blocks']) },
+  };
+}
+
+function machineRow(machine: JsonObject): JsonObject {
+  const resources = blockOf(machine['resources']);
+  return {
+    resources: { ...resources, memory: Number(resources['memory']) * GIB },
+    fqdn: machine['fqdn'] ?? machine['hostname'] ?? null,
+    boot_disk: blockOf(machine['boot_disk']),
+    secondary_disks: listOf(machine['secondary_disk']),
+    network_interfaces: objectsIn(machine['network_interface']).map((nic) => ({
+      ...nic,
+      primary_v4_address: { one_to_one_nat: nic['nat'] === true ? { address: nic['nat_ip_address'] ?? null } : null },
+    })),
+  };
+}

@@ -1,0 +1,218 @@
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { describe, expect, test } from 'vitest';
+import { parse } from 'yaml';
+import { WHY } from '../../../src/providers/google/terraform/attributes.ts';
+import { type Cloud, expectExit, ORG, openCloudInside } from '../../support/e2e/cloud.ts';
+import { temporaryFolder } from '../../support/temporary-folder.ts';
+import { fixture, project, resource, translate } from '../../support/terraform.ts';
+
+const SECRETS = { PASSWORD_DATA: 'canary-of-the-database', SQL_USER_PASSWORD: 'canary-of-the-database' };
+const CONFIG = JSON.stringify({
+  credentials: { reader: { type: 'bearer', token_env: 'INFRA_TEST_TOKEN' } },
+  expose_env: Object.keys(SECRETS),
+});
+const knobs = { strictWorkloads: true };
+
+function runImport(cloud: Cloud, state: string, env = {}) {
+  cloud.writeText('.config/infra/config.yaml', CONFIG);
+  cloud.writeText('tf.json', state);
+  const flags = [
+    '--live',
+    '--credential',
+    'reader',
+    '--endpoint',
+    cloud.emulator.url,
+    '--stack',
+    's',
+    '--format',
+    'json',
+  ];
+  return cloud.run(['import', '--from-terraform', 'tf.json', ...flags], { ...env, INFRA_ALLOW_ENDPOINT: '' });
+}
+
+async function importLive(cloud: Cloud, state: string, env = {}) {
+  const ended = await runImport(cloud, state, env);
+  expectExit(ended, 0);
+  expect(ended.stdout + ended.stderr).not.toContain('canary');
+  const result = JSON.parse(ended.stdout);
+  cloud.writeText('playbook.yaml', result.playbook);
+  return result;
+}
+
+async function confirm(cloud: Cloud, preview: string, verb: string, env = {}): Promise<void> {
+  const shown = await cloud.run([preview, 'playbook.yaml', '--format', 'json'], env);
+  expectExit(shown, 0);
+  expectExit(await cloud.run([verb, 'playbook.yaml', '--confirm', JSON.parse(shown.stdout).digest], env), 0);
+}
+
+async function changesIn(cloud: Cloud) {
+  const planned = await cloud.plan();
+  expectExit(planned, 0);
+  return planned.plan.steps.filter(({ change }) => change !== 'none').map(({ address, diff }) => [address, diff]);
+}
+
+const BOOKKEEPING =
+  /^(etag|uid|id|kind|revision|\w*[fF]ingerprint|\w+Time(stamp)?|timeCreated|updated|goog-terraform-provisioned)$/;
+
+/** Every value of a world as a line, without the numbers and addresses that Google gives, and without empty values. */
+function factsOf({ state: { resources, policies, projects, folders } }: Cloud): string[] {
+  const lines = (value: unknown, path: string): string[] => {
+    if (typeof value !== 'object' || value === null) return value ? [`${path} = ${value}`] : [];
+    return Object.entries(value).flatMap(([key, inner]) =>
+      BOOKKEEPING.test(key) ? [] : lines(inner, Array.isArray(value) ? path : `${path} ${key}`),
+    );
+  };
+  return lines({ resources, policies, projects, folders }, '')
+    .filter((line) => !line.includes('/changes/'))
+    .map((line) => line.replace(/https:\S+?\/(?=projects\/)/, '').replace(/\d{9,}|(\d+\.){3}\d+$/g, '#'))
+    .sort();
+}
+
+describe.each([
+  ['landing-zone', 105, 0],
+  ['web-service', 39, 1],
+])('%s, as the real Terraform made it', (name, whole, secrets) => {
+  const state = fixture(`${name}/terraform.tfstate`);
+  const standing = () => {
+    const stateFile = join(temporaryFolder(), 'world.json');
+    writeFileSync(stateFile, fixture(`${name}/world.json`));
+    return openCloudInside({ stateFile, knobs });
+  };
+
+  test('is adopted without a change or a write', async () => {
+    const cloud = await standing();
+    const { plan, resources, steps } = await importLive(cloud, String(state));
+    expect(plan).toEqual({ steps, as_declared: steps, differing: [] });
+    expect(resources).toEqual({ whole, held: 0, left_out: secrets });
+    await confirm(cloud, 'adopt', 'adopt');
+    expect(await changesIn(cloud)).toEqual([]);
+    expect(cloud.writes).toEqual([]);
+  });
+
+  test('is built again in an empty organisation', async () => {
+    const [cloud, empty] = [await standing(), await openCloudInside({ knobs })];
+    const { playbook, plan } = await importLive(cloud, String(state), SECRETS);
+    expect(plan.differing).toEqual([]);
+    empty.writeText('.config/infra/config.yaml', CONFIG);
+    empty.writeText(
+      'playbook.yaml',
+      JSON.stringify({ ...parse(playbook), defaults: { ...empty.defaults, poll: { interval_ms: 1 } } }),
+    );
+    await confirm(empty, 'plan', 'apply', SECRETS);
+    expect(factsOf(empty)).toEqual(factsOf(cloud));
+  });
+
+  test('plans no change without --live either', async () => {
+    const cloud = await standing();
+    cloud.writeText(
+      'playbook.yaml',
+      JSON.stringify({ ...(await translate(state)).playbook, defaults: cloud.defaults }),
+    );
+    expect(await changesIn(cloud)).toEqual([]);
+  });
+});
+
+const P = `projects/${project}`;
+const stateOf = (...resources: object[]) => JSON.stringify({ values: { root_module: { resources } } });
+
+async function cloudWith(inputs: Record<string, object>): Promise<Cloud> {
+  const cloud = await openCloudInside({ seed: { projects: [{ projectId: project, parent: ORG }] }, knobs });
+  const workflow = Object.entries(inputs).map(([kind, input], index) => ({
+    step: `s${index}`,
+    action: `google.${kind}.ensure`,
+    input,
+  }));
+  cloud.writeText(
+    'playbook.yaml',
+    JSON.stringify({ apiVersion: 'infra/v1', metadata: { name: 'before' }, defaults: cloud.defaults, workflow }),
+  );
+  expectExit(await cloud.converge('--eventlog', 'before.jsonl'), 0);
+  return cloud;
+}
+
+test('an id is enough, and the values are the declared ones', async () => {
+  const zone = `${P}/zones/europe-west1-b`;
+  const initializeParams = { diskName: 'vm', sourceImage: 'projects/debian-cloud/global/images/debian-12' };
+  const disks = [{ boot: true, initializeParams }];
+  const inputs = {
+    'compute.instances': {
+      name: `${zone}/instances/vm`,
+      machineType: `${zone}/machineTypes/e2-small`,
+      disks,
+      scheduling: { automaticRestart: false },
+    },
+    'compute.instanceTemplates': {
+      name: `${P}/global/instanceTemplates/web`,
+      properties: { machineType: 'e2-small', disks },
+    },
+    'redis.instances': { name: `${P}/locations/europe-west1/instances/cache`, tier: 'BASIC', memorySizeGb: 1 },
+    'run.services': { name: `${P}/locations/europe-west1/services/web`, template: { containers: [{ image: 'app' }] } },
+    'storage.buckets': { name: 'b/acme-site', project, location: 'EU' },
+  };
+  const cloud = await cloudWith({
+    ...inputs,
+    'storage.buckets.objects': { bucket: 'acme-site', name: 'a/b.txt', content: 'hello' },
+    'compute.projects.metadata': { project, key: 'enable-oslogin', value: 'TRUE' },
+  });
+  const { playbook, plan } = await importLive(
+    cloud,
+    stateOf(
+      resource('compute_instance.vm', { id: inputs['compute.instances'].name, machine_type: 'stale' }),
+      resource('compute_instance_template.template', { id: inputs['compute.instanceTemplates'].name }),
+      resource('redis_instance.cache', { id: inputs['redis.instances'].name }),
+      resource('cloud_run_service.web', { id: `locations/europe-west1/namespaces/${project}/services/web` }),
+      resource('storage_bucket.site', { id: 'acme-site', project }),
+      resource('storage_bucket_object.page', {
+        id: 'acme-site-a/b.txt',
+        bucket: 'acme-site',
+        name: 'a/b.txt',
+        source: 'b.txt',
+      }),
+      resource('compute_project_metadata.all', { id: project }),
+    ),
+  );
+  expect(parse(playbook).workflow).toMatchObject(
+    [...Object.values(inputs), { name: 'b/acme-site/o/a/b.txt' }, { value: 'TRUE' }].map((input) => ({ input })),
+  );
+  expect(playbook).not.toMatch(/fingerprint|locationId|startupProbe|launchStage|md5Hash|status/);
+  expect(plan.differing).toEqual([]);
+});
+
+test('missing and forbidden resources stay in Terraform, and a rotated secret stays hidden', async () => {
+  const cloud = await cloudWith({ 'pubsub.topics': { name: `${P}/topics/here`, labels: { note: 'canary-new' } } });
+  cloud.deny(`/v1/${P}/topics/hidden`);
+  const { left_out: leftOut, removed } = await importLive(
+    cloud,
+    stateOf(
+      resource(
+        'pubsub_topic.here',
+        { id: `${P}/topics/here`, labels: { note: 'old' } },
+        { sensitive_values: { labels: { note: true } } },
+      ),
+      resource('pubsub_topic.gone', { id: `${P}/topics/gone` }),
+      resource('pubsub_topic.hidden', { id: `${P}/topics/hidden` }),
+      resource('project_iam_member.revoked', { project, role: 'roles/owner', member: 'user:ann@acme.example' }),
+    ),
+  );
+  expect(leftOut).toEqual([
+    { why: WHY.gone, what: ['google_pubsub_topic.gone', 'google_project_iam_member.revoked'] },
+    { why: WHY.unreadable, what: [expect.stringContaining('google_pubsub_topic.hidden')] },
+  ]);
+  expect(removed).toBe('removed {\n  from = google_pubsub_topic.here\n  lifecycle { destroy = false }\n}\n');
+});
+
+test('an edit of an imported resource leaves those that refer to it alone', async () => {
+  const [network, subnet] = [`${P}/global/networks/main`, `${P}/regions/europe-west1/subnetworks/apps`];
+  const cloud = await cloudWith({
+    'compute.networks': { name: network, routingConfig: { routingMode: 'GLOBAL' } },
+    'compute.subnetworks': { name: subnet, network, ipCidrRange: '10.0.0.0/24' },
+  });
+  const { playbook } = await importLive(
+    cloud,
+    stateOf(resource('compute_network.main', { id: network }), resource('compute_subnetwork.apps', { id: subnet })),
+  );
+  expect(playbook).toContain('network: "{{ steps.main.resource.selfLink }}"');
+  cloud.writeText('playbook.yaml', playbook.replace('GLOBAL', 'REGIONAL'));
+  expect((await changesIn(cloud)).map(([address]) => address)).toEqual(['main']);
+});

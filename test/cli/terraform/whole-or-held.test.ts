@@ -1,0 +1,164 @@
+import { expect, test } from 'vitest';
+import { infraInside } from '../../support/cli-host.ts';
+import { expectExit, ORG, openCloudInside } from '../../support/e2e/cloud.ts';
+import { plan, project, resource, state, translate } from '../../support/terraform.ts';
+
+const P = `projects/${project}`;
+const [region, zone] = ['europe-west1', 'europe-west1-b'];
+
+test.each([
+  [
+    'artifact_registry_repository',
+    { location: region, cleanup_policies: [{ id: 'old', condition: [{ older_than: '30d' }] }] },
+    { cleanupPolicies: { old: { id: 'old', condition: { olderThan: '2592000s' } } } },
+  ],
+  [
+    'cloud_run_v2_job',
+    {
+      location: region,
+      template: [{ parallelism: 0, template: [{ max_retries: 0, gpu_zonal_redundancy_disabled: false }] }],
+    },
+    { template: { template: { maxRetries: 0 } } },
+  ],
+  [
+    'compute_disk',
+    { zone, type: 'pd-ssd', disk_encryption_key: [{ kms_key_self_link: 'key', sha256: 'sum' }] },
+    { type: `${P}/zones/${zone}/diskTypes/pd-ssd`, diskEncryptionKey: { kmsKeyName: 'key' } },
+  ],
+  [
+    'compute_region_autoscaler',
+    { region, autoscaling_policy: [{ min_replicas: 0, cpu_utilization: [{ target: 0.7 }] }] },
+    { autoscalingPolicy: { minNumReplicas: 0, cpuUtilization: { utilizationTarget: 0.7 } } },
+  ],
+  [
+    'compute_health_check',
+    { tcp_health_check: [{ port: 22 }], http_health_check: [] },
+    { type: 'TCP', tcpHealthCheck: { port: 22 } },
+  ],
+  [
+    'bigquery_table',
+    { dataset_id: 'sales', schema: '[{"name":"id","type":"STRING"}]', clustering: ['id'] },
+    { schema: { fields: [{ name: 'id', type: 'STRING' }] }, clustering: { fields: ['id'] } },
+  ],
+  [
+    'sql_database_instance',
+    {
+      maintenance_version: 'old',
+      ip_address: [{ ip_address: '192.0.2.1' }],
+      settings: [{ disk_autoresize: false, version: 3 }],
+    },
+    { settings: { storageAutoResize: false } },
+  ],
+  [
+    'storage_bucket_object',
+    { bucket: 'acme-site', content_type: 'text/html', md5hash: 'sum' },
+    { contentType: 'text/html' },
+  ],
+  [
+    'pubsub_subscription',
+    { topic: 'orders', deletion_policy: 'DELETE', timeouts: { create: '5m' } },
+    { topic: `${P}/topics/orders` },
+  ],
+])('%s comes over whole', async (type, values, fields) => {
+  const { inputs, held, leftOut } = await translate(state(resource(`${type}.x`, { project, name: 'x', ...values })));
+  expect(leftOut).toEqual({});
+  expect(inputs['x']).toEqual({ name: expect.stringMatching(/\/x$/), ...fields });
+  expect(held).toEqual([]);
+});
+
+test.each([
+  ['compute_vpn_gateway', `regions/${region}/targetVpnGateways`, 'compute.targetVpnGateways'],
+  ['brand_new_thing', 'global/backendBuckets', 'compute.backendBuckets'],
+])('the id of %s gives its kind', async (type, collection, kind) => {
+  const { playbook } = await translate(state(resource(`${type}.x`, { id: `${P}/${collection}/x` })));
+  expect(playbook.workflow[1]?.action).toBe(`google.${kind}.ensure`);
+});
+
+test("a dataset's stored readers are not enforced", async () => {
+  const values = {
+    project,
+    dataset_id: 'x',
+    deletion_protection: true,
+    access: [{ role: 'OWNER', special_group: 'projectOwners' }],
+  };
+  const { playbook } = await translate(state(resource('bigquery_dataset.x', values)));
+  expect(playbook.workflow[1]).toMatchObject({ create_only: ['access'], protect: true });
+});
+
+const topic = (index: string, values = {}) =>
+  resource(`pubsub_topic.all["${index}"]`, { project, name: index, ...values }, { index });
+
+test('a loss holds the step and its dependants, and keeps their blocks in Terraform', async () => {
+  const { playbook, text, held, removed } = await translate(
+    state(
+      topic('lossy', { novelty: 'x' }),
+      topic('fine'),
+      resource('pubsub_subscription.reader', { project, name: 'reader', topic: 'lossy' }),
+      resource(
+        'pubsub_subscription.other',
+        { project, name: 'other', topic: 'fine' },
+        { depends_on: ['google_pubsub_topic.all'] },
+      ),
+      resource('compute_instance.vm', {}),
+      resource('pubsub_topic.late', { project, name: 'late' }, { depends_on: ['google_compute_instance.vm'] }),
+      resource('compute_disk.guess', { project, zone, name: 'guess', image: 'debian-cloud/debian-12' }),
+      resource('sql_user.app', { project, instance: 'db', name: 'app', password: 'canary-unmarked' }),
+    ),
+  );
+  expect(held).toEqual(['all_lossy', 'reader', 'late', 'guess', 'app']);
+  expect(text).toMatch(/# Held: novelty .*\n {2}- step: all_lossy/);
+  expect(removed).toEqual(['google_folder.top', 'google_pubsub_subscription.other']);
+
+  const cloud = await openCloudInside({ seed: { projects: [{ projectId: project, parent: ORG }] } });
+  const written = JSON.stringify({ ...playbook, defaults: cloud.defaults });
+  cloud.writeText('playbook.yaml', written);
+  expectExit(await cloud.plan(), 0);
+  await cloud.converge();
+  expect(cloud.writes.map((request) => request.replace(/.*\//, '')).sort()).toEqual(['fine', 'folders', 'other']);
+
+  cloud.writeText('playbook.yaml', written.replaceAll('"dry_run":true,', ''));
+  const released = await cloud.run(['plan', 'playbook.yaml']);
+  expectExit(released, 3);
+  expect(released.stderr).toContain('env has no "APP_PASSWORD"');
+});
+
+test('a value that a plan does not know holds the step', async () => {
+  const unknown = { kms_key_name: ['local.key'] };
+  expect((await translate(plan(resource('pubsub_topic.x', { project, name: 'x' }, { unknown })))).held).toEqual(['x']);
+});
+
+test('a loop gives each instance its own values and address', async () => {
+  const labels = { note: '{{ kept }}' };
+  const { playbook } = await translate(state(topic('one', { labels }), topic('two', { name: 'second' })));
+  expect(playbook.workflow.map(({ step }) => step)).toEqual(['top', 'all']);
+  const cloud = await openCloudInside({ seed: { projects: [{ projectId: project, parent: ORG }] } });
+  cloud.writeText('playbook.yaml', JSON.stringify({ ...playbook, defaults: cloud.defaults }));
+  const steps = (await cloud.plan()).plan.steps.filter(({ step }) => step === 'all');
+  expect(steps.map((step) => [step['desc'], step.desired])).toEqual([
+    ['google_pubsub_topic.all["one"]', { name: `${P}/topics/one`, labels }],
+    ['google_pubsub_topic.all["two"]', { name: `${P}/topics/second` }],
+  ]);
+});
+
+test('a raw state on stdin has modules, marks and deposed objects', async () => {
+  const mark = [
+    { type: 'get_attr', value: 'labels' },
+    { type: 'index', value: { value: 'note', type: 'string' } },
+  ];
+  const block = (name: string, ...instances: object[]) => ({
+    module: 'module.app["eu"]',
+    mode: 'managed',
+    type: 'google_pubsub_topic',
+    name,
+    instances: instances.map((one) => ({ attributes: { project, name }, ...one })),
+  });
+  const marked = { attributes: { project, name: 'marked', labels: { note: 'canary' } }, sensitive_attributes: [mark] };
+  const resources = [block('plain', { index_key: 0 }), block('marked', marked), block('twice', {}, { deposed: '1' })];
+  const ended = await infraInside(['import', '--from-terraform', '-'], {
+    input: JSON.stringify({ version: 4, resources }),
+  });
+  expectExit(ended, 0);
+  expect(ended.stdout).toContain('desc: module.app["eu"].google_pubsub_topic.plain[0]');
+  expect(ended.stdout).not.toContain('canary');
+  expect(ended.stdout.match(/from = .*/g)).toEqual(['from = module.app.google_pubsub_topic.plain']);
+});

@@ -1,0 +1,72 @@
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect } from 'vitest';
+import { parse } from 'yaml';
+import type { LeftOut } from '../../src/core/inventory.ts';
+import { infraInside } from './cli-host.ts';
+import { expectExit, ORG } from './e2e/cloud.ts';
+import { temporaryFolder } from './temporary-folder.ts';
+
+export const fixture = (path: string) => readFileSync(new URL(`../../fixtures/terraform/${path}`, import.meta.url));
+
+export function run(content: string | Buffer, ...flags: string[]) {
+  const cwd = temporaryFolder();
+  writeFileSync(join(cwd, 'tf.json'), content);
+  return infraInside(['import', '--from-terraform', 'tf.json', ...flags], { cwd, env: {} });
+}
+
+interface WrittenStep {
+  step: string;
+  depends_on?: string[];
+  dry_run?: boolean;
+  action: string;
+  input: Record<string, unknown>;
+}
+
+export async function translate(document: object) {
+  const ended = await run(Buffer.isBuffer(document) ? document : JSON.stringify(document), '--format', 'json');
+  expectExit(ended, 0);
+  expect(ended.stdout + ended.stderr).not.toContain('canary');
+  const result: { playbook: string; left_out: LeftOut[]; removed: string } = JSON.parse(ended.stdout);
+  const playbook: { workflow: WrittenStep[] } = parse(result.playbook);
+  return {
+    playbook,
+    text: result.playbook,
+    held: playbook.workflow.filter((step) => step.dry_run).map(({ step }) => step),
+    removed: result.removed.match(/(?<=from = ).*/g) ?? [],
+    inputs: Object.fromEntries(playbook.workflow.map(({ step, input }) => [step, input])),
+    leftOut: Object.fromEntries(result.left_out.map(({ why, what }) => [why, what])),
+  };
+}
+
+export function resource(block: string, values: object, more = {}) {
+  const [type, name] = `google_${block}`.split(/[.[]/);
+  return { address: `google_${block}`, mode: 'managed', type, name, values, ...more };
+}
+
+export const project = 'acme-logs';
+export const FOLDER = resource('folder.top', { parent: ORG, display_name: 'top' });
+export const state = (...resources: object[]) => ({
+  format_version: '1.0',
+  values: { root_module: { resources: [FOLDER, ...resources] } },
+});
+
+/** `unknown` has the references of each attribute that is known only after apply. */
+export function plan(...resources: (ReturnType<typeof resource> & { unknown?: Record<string, string[]> })[]) {
+  const each = (unknown: object = {}, value: (references: string[]) => unknown) =>
+    Object.fromEntries(Object.entries(unknown).map(([key, references]) => [key, value(references)]));
+  const blocks = resources.map((one) => ({
+    ...one,
+    address: one.address.replace(/\[.*/, ''),
+    expressions: each(one.unknown, (references) => ({ references })),
+  }));
+  return {
+    format_version: '1.2',
+    planned_values: state(...resources).values,
+    resource_changes: resources.map(({ address, unknown }) => ({
+      address,
+      change: { after_unknown: each(unknown, () => true) },
+    })),
+    configuration: { root_module: { resources: blocks } },
+  };
+}
