@@ -150,6 +150,7 @@ test.each(['--offline', '--untrusted'])('%s skips a shared log', async (flag) =>
 test.each<[Variables, number, string]>([
   [{}, 3, 'There is no event log'],
   [{ INFRA_EVENTLOG: 'gs://missing/team' }, 6, 'log copy'],
+  [{ INFRA_EVENTLOG: 'gs://missing' }, 6, 'LOG_UNAVAILABLE'],
   [{ INFRA_EVENTLOG: 's3://key:hunter2@bucket/team' }, 3, 'without user'],
   [{ INFRA_EVENTLOG: `${LOG}?token=hunter2` }, 3, 'query'],
   [{ INFRA_EVENTLOG: 'postgres://me:1/hunter2@127.0.0.1/db' }, 3, 'percent-encode'],
@@ -167,5 +168,6 @@ test("an S3 error's body is not shown", async () => {
   const keys = { AWS_ACCESS_KEY_ID: 'id', AWS_SECRET_ACCESS_KEY: 'key', AWS_SESSION_TOKEN: 'hunter2' };
   const result = await fresh({ ...keys, AWS_ENDPOINT_URL: store.url, INFRA_EVENTLOG: 's3://log' }).run('log', 'owned');
   expect(result).toMatchObject(ended(4, 'ExpiredToken'));
+  expect(result.json.diagnostics).toMatchObject([{ code: 'LOG_DENIED' }]);
   expect(result.text).not.toContain('hunter2');
 });

@@ -10,8 +10,9 @@ const MARKS = { pg: 'SCRAM-SHA-256', aws4: 'doNotModifyHeaders', chain: 'AWS_SHA
 const LIST_FILES =
   "process.on('exit', () => require('fs').writeFileSync('loaded', Object.keys(require.cache).join('\\n')))";
 
+await ensureBuilt();
+
 test('an apply loads only the libraries that its log needs', async () => {
-  await ensureBuilt();
   const cloud = await startCloud();
   const digest = await machine(cloud, {}, [topic('one')]).plan();
   const applyWith = async (variables: Variables) => {
