@@ -127,7 +127,7 @@ export class StepBuilder {
       ...readModifiers(tool, action, renderer),
       ...(renderer.usesDeclared ? digestedFields(entry, iteration, chosen) : {}),
       ...(iteration.isPositional || scope?.isPositional ? { isPositional: true } : {}),
-      ...(action.inputKeys.includes('was') ? elementOf(iteration) : {}),
+      ...(action.inputKeys.includes('was') && !isInLoopedModule(entry) ? elementOf(iteration) : {}),
       dependsOn: [...new Set([...renderer.dependencies, ...iteration.dependencies, ...(scope?.dependencies ?? [])])],
     };
     const rendered = { tool, writtenAs, dataReads: renderer.dataReads, locate: findings.locate };
@@ -140,6 +140,11 @@ export class StepBuilder {
       positions: new Positions(rendered, part.input),
     }));
   }
+}
+
+/** No template of the step can then tell all its instances apart. */
+function isInLoopedModule({ context }: WorkflowEntry): boolean {
+  return context.scope?.address.some(({ keys }) => keys.length > 0) === true;
 }
 
 function placeOf({ written, prefix, context: { scope, findings } }: WorkflowEntry) {

@@ -3,7 +3,7 @@ import { DiagnosticError, failure } from '../core/diagnostics.ts';
 import { mapLeaves, type Rendered, Secret } from '../core/secret.ts';
 import type { Json, Reference, ReferenceLookup, Value } from '../core/value.ts';
 import { DeferredTemplate, deferred, isKnown, OMITTED, readReference, resolveValue } from '../core/value.ts';
-import { lateSecret, sourceOfResult } from './late-secrets.ts';
+import { closePayload, lateSecret, sourceOfResult } from './late-secrets.ts';
 import type { Template } from './template/compiler.ts';
 import { evaluateTemplate, type Operand, readPaths, type Scope } from './template/evaluator.ts';
 import { TemplateError } from './template/expression.ts';
@@ -98,7 +98,7 @@ function settledAt(read: (path: Path) => Operand, path: Path, results: Reference
     return parent instanceof Missing ? parent : follow(parent, path.slice(-1), null, null);
   }
   if (value instanceof Missing || awaitedBy(value).length === 0) return value;
-  const settled = mapLeaves(value, (leaf) => (isPending(leaf) ? settle(leaf, results) : leaf));
+  const settled = mapLeaves(value, (leaf) => (isPending(leaf) ? settle(closePayload(leaf), results) : leaf));
   return settled === OMITTED ? new Missing(`"${path.at(-1)}" is omitted`) : settled;
 }
 

@@ -1,5 +1,5 @@
 // Secrets that wait for other steps: a payload, or a secret that is joined with a result.
-import { type Rendered, Secret } from '../core/secret.ts';
+import { mapLeaves, type Rendered, Secret } from '../core/secret.ts';
 import {
   isKnown,
   isUnknown,
@@ -24,12 +24,25 @@ export function lateSecret(
   const { sources, refs, publicParts } = origin;
   const payloads = refs.filter(({ isPayload }) => isPayload).map(sourceOfResult);
   const form =
-    payloads.length === 0 || publicParts === null ? null : sha256Hex(JSON.stringify(publicParts)).slice(0, 12);
+    payloads.length === 0 || publicParts === null
+      ? null
+      : sha256Hex(JSON.stringify(mapLeaves(publicParts, formOf))).slice(0, 12);
   return new Secret({ sources: [...sources, ...payloads], refs, form }, read);
 }
 
+/** The public text of a value that a module was given. It has no address, so that a step can be renamed. */
+function formOf(leaf: Rendered): Rendered {
+  if (leaf instanceof Secret) return leaf.form ?? leaf;
+  const value = leaf as Value;
+  return isUnknown(value) ? (value.template?.text ?? textsOf(value)) : leaf;
+}
+
+function textsOf({ parts }: Unknown): readonly (string | null)[] {
+  return parts?.map((part) => (typeof part === 'string' ? part : null)) ?? [];
+}
+
 export function secretOfUnknown(unknown: Unknown, sources: readonly string[] = []): Secret {
-  const texts = unknown.parts?.map((part) => (typeof part === 'string' ? part : null)) ?? [];
+  const texts = textsOf(unknown);
   return lateSecret({ sources, refs: unknown.refs, publicParts: texts.some(Boolean) ? texts : null }, (results) => {
     const value = resolveValue(unknown, results, (template) => template.evaluate(results));
     return isKnown(value) ? value : undefined;

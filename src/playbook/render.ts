@@ -66,6 +66,8 @@ export class Renderer implements Scope {
   /** The input of a `dry_run` step is never sent, so it needs no secret. */
   isDry = false;
   readsSkipped = false;
+  /** Leaves payloads as references, for another renderer to join with text and make secrets of. */
+  passesPayloads = false;
   readonly isTracing: boolean;
   readonly needsSecrets: boolean;
   readonly #context: RenderContext;
@@ -244,7 +246,7 @@ export class Renderer implements Scope {
 
   #take(passed: Passed): Rendered {
     const value = this.#context.variables.take(passed);
-    return value === undefined ? OMITTED : this.#noteAwaited(value);
+    return value === undefined ? OMITTED : this.#closed(this.#noteAwaited(value));
   }
 
   #map(node: MapNode, isUsedWhole: boolean): Rendered | undefined {
@@ -309,11 +311,16 @@ export class Renderer implements Scope {
       if (value === OMITTED) return value;
       if (this.isProse) this.#noteSecrets(Secret.of(null, ...markedIn(template)));
       if (isUsedWhole) this.budget.charge(value);
-      return this.#unknown.some(({ isPayload }) => isPayload) ? mapLeaves(value, closePayload) : value;
+      return this.#closed(value);
     } catch (error) {
       if (!(error instanceof NeedsResult)) throw error;
     }
     return this.#defer(text, template);
+  }
+
+  #closed(value: Rendered): Rendered {
+    const hasPayload = this.dependencies.size > 0 && awaitedBy(value).some(({ isPayload }) => isPayload);
+    return hasPayload && !this.passesPayloads ? mapLeaves(value, closePayload) : value;
   }
 
   #defer(text: string, template: Template): Rendered {

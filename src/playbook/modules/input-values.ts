@@ -116,6 +116,8 @@ function tracedSources([name = '', ...below]: Keys, { tracing }: Variables): rea
 function seal(leaf: Rendered, keys: Keys, variables: Variables): Rendered {
   if (leaf instanceof Secret || leaf === null) return leaf;
   const value = leaf as Value;
+  // The step that reads a payload makes a secret of it.
+  if (isUnknown(value) && value.refs.some(({ isPayload }) => isPayload)) return value;
   if (isUnknown(value)) return secretOfUnknown(value, value.refs.map(sourceOfResult));
   variables.environment.markSecret(tracedSources(keys, variables));
   if (value === '') return value;

@@ -1,5 +1,7 @@
 import { didYouMean } from '../../core/nearest.ts';
+import { mapLeaves } from '../../core/secret.ts';
 import type { Output } from '../../core/step.ts';
+import { closePayload } from '../late-secrets.ts';
 import { type RenderContext, Renderer } from '../render.ts';
 import { TemplateError } from '../template/expression.ts';
 import { follow, Missing, type Path } from '../template/paths.ts';
@@ -25,7 +27,7 @@ export class Outputs {
     const renderer = new Renderer(this.#context);
     return [...this.#entries].map(([name, { value: node }]) => {
       const passed = renderer.attempt(node, () => this.#passing.read(node, false));
-      return { name, value: redacted(passed?.value ?? null), source: positionOf(node) };
+      return { name, value: redacted(mapLeaves(passed?.value ?? null, closePayload)), source: positionOf(node) };
     });
   }
 

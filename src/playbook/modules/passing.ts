@@ -38,6 +38,7 @@ export class Passing {
   #render(node: TreeNode): Passed | PassedError {
     const findings = this.#context.findings.apart();
     const renderer = new Renderer({ ...this.#context, findings }, this.#options.loop);
+    renderer.passesPayloads = true;
     const value = renderer.optional(node);
     if (this.#options.omitsSkipped && renderer.readsSkipped) return { value: undefined, after: [] };
     return findings.failed ? new PassedError(findings.list(), node) : { value, after: [...renderer.declaredBy] };

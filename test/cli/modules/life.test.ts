@@ -1,8 +1,8 @@
-import { rmSync } from 'node:fs';
+import { readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { expectExit, ORG, stepAt } from '../../support/e2e/cloud.ts';
-import { project } from '../../support/e2e/playbooks.ts';
+import { google, grant, project } from '../../support/e2e/playbooks.ts';
 import { PROJECT } from '../../support/e2e/resources.ts';
 import { errorsIn, evaluate } from '../language/support.ts';
 import { LOOPED, openCaller, planned, QUEUE, topic, use, writeCaller, writeModule } from './support.ts';
@@ -172,4 +172,36 @@ it('links Yandex steps within their own use of a module', async () => {
     depends_on: ['queue[prod]/net'],
     urn: expect.stringMatching(/old-prod$/),
   });
+});
+
+it('destroys a grant that was named by a result, after its step has moved', async () => {
+  const workflow = [
+    google('sink', 'logging.sinks.ensure', {
+      name: `${PROJECT}/sinks/audit`,
+      destination: 'storage.googleapis.com/audit',
+    }),
+    grant('writer', {
+      project_id: 'acme-logs',
+      role: 'roles/browser',
+      member: '{{ steps.sink.resource.writerIdentity }}',
+    }),
+  ];
+  const cloud = await openCaller(workflow, {}, { workflow, outputs: {} });
+  expectExit(await cloud.converge(), 0);
+  writeCaller(cloud, [use('one')]);
+  expect(await planned(cloud, 'change', '--prune')).toEqual({ 'one/sink': 'none', 'one/writer': 'none' });
+  const { digest } = JSON.parse((await cloud.run(['destroy', 'playbook.yaml', '--format', 'json'])).stdout);
+  expectExit(await cloud.run(['destroy', 'playbook.yaml', '--confirm', digest]), 0);
+  expect(cloud.membersOf(PROJECT, 'roles/browser')).toEqual([]);
+});
+
+it('runs the first module of docs/modules.md in three commands', async () => {
+  const cloud = await openCaller([]);
+  const page = readFileSync(new URL('../../../docs/modules.md', import.meta.url), 'utf8');
+  for (const [, file = '', text = ''] of page.matchAll(/```yaml\n# (\S+)\n(.*?)```/gs)) cloud.writeText(file, text);
+  const { plan } = await cloud.planOf('shop.yaml', '--emulator');
+  expectExit(await cloud.run(['apply', 'shop.yaml', '--emulator', '--confirm', String(plan.digest)]), 0);
+  const { stdout } = await cloud.run(['output', 'shop.yaml', 'orders', '--emulator']);
+  expect(stdout).toBe('projects/acme-shop/topics/orders-prod\n');
+  expectExit(await cloud.run(['fmt', '--check', 'shop.yaml', 'modules/queue.yaml']), 0);
 });

@@ -1,5 +1,7 @@
 import { expect, it } from 'vitest';
 import { expectExit } from '../../support/e2e/cloud.ts';
+import { google } from '../../support/e2e/playbooks.ts';
+import { PROJECT } from '../../support/e2e/resources.ts';
 import { CANARY, openWatched, service } from '../secrets/support.ts';
 import { TEXT, use, writeCaller, writeModule } from './support.ts';
 
@@ -43,4 +45,32 @@ it('stores the text of a module that only declares a password', async () => {
   cloud.writeText('queue.yaml', `${cloud.readText('queue.yaml')}inputs:\n  password: { type: string, secret: true }\n`);
   writeCaller(cloud, [use('one', { password: '{{ env.PLAIN }}' })]);
   expectExit(await run('apply', '--confirm', (await plan()).digest), 0);
+});
+
+it('sends a payload only once, wherever its steps move', async () => {
+  const { cloud, converge, plan, liveVariables } = await openWatched();
+  const name = `${PROJECT}/secrets/db`;
+  const making = [
+    google('secret', 'secretmanager.secrets.ensure', { name, replication: { automatic: {} } }),
+    google('version', 'secretmanager.secrets.versions.ensure', { secret: name, generate: { length: 20 } }),
+  ];
+  writeCaller(cloud, [...making, service({ URL: 'db://{{ steps.version.value }}' })]);
+  await converge();
+  const before = await liveVariables();
+  writeModule(cloud, { workflow: making, outputs: { word: '{{ steps.version.value }}' } }, 'db.yaml');
+  const write = (db: string, URL: string, suffix = '') => {
+    const word = `{{ steps.${db}.outputs.word }}${suffix}`;
+    writeModule(cloud, { inputs: { word: SECRET }, workflow: [service({ URL })] });
+    writeCaller(cloud, [{ step: db, use: './db.yaml' }, use('one', { word })], { outputs: { word } });
+  };
+  const unchanged = { summary: { create: 0, update: 0, delete: 0 }, outputs: { word: '***redacted***' } };
+  write('db', 'db://{{ workload.word }}');
+  expect(await plan('--prune')).toMatchObject(unchanged);
+  write('db', 'DB://{{ workload.word | upper }}');
+  await converge();
+  expect((await liveVariables())['URL']).toBe(before['URL']?.toUpperCase());
+  write('renamed', 'DB://{{ workload.word | upper }}');
+  expect(await plan('--prune')).toMatchObject(unchanged);
+  write('renamed', 'DB://{{ workload.word | upper }}', '@host');
+  expect((await plan()).summary.update).toBe(1);
 });
