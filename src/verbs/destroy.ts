@@ -51,7 +51,7 @@ export async function intendDestroy(planning: Planning): Promise<Planning> {
   const { prepared: base } = planning;
   const settled = await settleEnsures({ ...planning, sessionOf: readSessions() });
   const ownership = planning.ownership.withFacts([...settled.values()].flatMap(({ facts }) => facts));
-  const all = ensuredResources(ownership, base);
+  const all = await ensuredResources(planning, ownership);
   const containment = new Containment(ownership);
   await holdRetained({ ...planning, ownership }, all, containment);
   blockForeign(all, ownership, containment);
@@ -85,14 +85,18 @@ async function settleEnsures(planning: Planning): Promise<ReadonlyMap<string, Se
   return new Map(await Promise.all(settling));
 }
 
-function ensuredResources(ownership: Ownership, base: Prepared): Teardowns {
+async function ensuredResources(planning: Planning, ownership: Ownership): Promise<Teardowns> {
+  const { prepared: base } = planning;
   const resources = new StepResources(ownership, base.declared);
   const all = new Map<string, Teardown>();
   for (const address of base.order) {
     const item = base.steps.get(address);
     if (item?.spec.kind !== 'ensure' || item.held !== null) continue;
     const byIds = resources.ownedOf(item);
-    const recorded = byIds === null ? recordedUrn(item, ownership, base) : null;
+    const recorded =
+      byIds === null && isNamedByResult(item, base)
+        ? (recordedUrn(item, ownership) ?? (await movedUrn(item, planning)))
+        : null;
     const urn = recorded ?? resources.urnOf(item);
     const owned = recorded === null ? byIds : ownership.entryOf(recorded);
     const tombstone = owned === null ? (ownership.model.tombstones.get(urn ?? '') ?? null) : null;
@@ -102,12 +106,23 @@ function ensuredResources(ownership: Ownership, base: Prepared): Teardowns {
   return all;
 }
 
-/** A URN may hold a result that the log lacks, such as a sink's writer. The step then means the resource that it recorded. */
-function recordedUrn(item: PreparedStep, { model }: Ownership, base: Prepared): string | null {
-  const { urn, desired, fields } = item.declaration;
+/** A URN may hold a result that the log lacks, such as a sink's writer. */
+function isNamedByResult({ declaration }: PreparedStep, base: Prepared): boolean {
   const isInLog = ({ address, path, tailOf = path }: Reference) =>
     tailOf === 'resource.name' && base.declared.get(address)?.spec.generic === undefined;
-  if (urn !== null || isRenamable(item.declaration) || referencesIn(desired).every(isInLog)) return null;
+  return declaration.urn === null && !isRenamable(declaration) && !referencesIn(declaration.desired).every(isInLog);
+}
+
+/** The fact has a former address if the step was renamed or moved into a module. The live result then tells the URN. */
+async function movedUrn({ step, catalogue, declaration }: PreparedStep, planning: Planning): Promise<string | null> {
+  if (planning.prepared.options.offline) return null;
+  const urn = catalogue.urnOf(declaration, (await readAsDeclared(planning, step.address)).desired);
+  return urn !== null && planning.ownership.entryOf(urn) !== null ? urn : null;
+}
+
+/** The resource that the step recorded under its address. */
+function recordedUrn(item: PreparedStep, { model }: Ownership): string | null {
+  const { desired, fields } = item.declaration;
   const identity = Object.keys(desired).filter((key) => fields[key] === 'identity' && isKnown(desired[key] ?? null));
   const isOfStep = ({ stack, playbook, step }: Owned | ProviderFact, type: string, values: Json | undefined) =>
     step === localAddress(item.step) &&

@@ -17,19 +17,23 @@ import { Passing } from './passing.ts';
 import type { Module } from './read.ts';
 import { type ModuleTool, tighten } from './use-step.ts';
 
+/** A use has variables of its own, and takes more memory than a step. */
+const MAX_USES = 50_000;
+
 /** Opens the uses of one playbook's modules, and counts their steps: nested uses multiply, even if all are skipped. */
 export function moduleOpener(
   modules: ReadonlyMap<string, Module>,
-  count = { steps: 0 },
+  count = { uses: 0, steps: 0 },
 ): PlaybookContext['openModule'] {
   return (entry, iteration) => {
     const { tool, node } = entry.written;
     const module = tool.kind === 'module' ? modules.get(tool.use) : undefined;
     if (tool.kind !== 'module' || module === undefined) return null;
     count.steps += module.written.steps.length;
-    if (count.steps <= MAX_STEPS)
+    count.uses += 1;
+    if (count.steps <= MAX_STEPS && count.uses <= MAX_USES)
       return openUse({ entry, iteration, tool, module }, moduleOpener(module.modules, count));
-    const detail = `The playbook has more than ${MAX_STEPS} steps after loops and modules.`;
+    const detail = `The playbook has more than ${MAX_STEPS} steps, or more than ${MAX_USES} uses of modules, after loops.`;
     return entry.context.findings.add('YAML_LIMIT', detail, node, { hint: SPLIT_HINT });
   };
 }

@@ -219,6 +219,7 @@ const eventTypes = [
   'owned_result',
   'inventory_result',
   'import_result',
+  'output_result',
   'summary',
 ] as const;
 
