@@ -95,7 +95,7 @@ export function detailWithUses({ detail, source }: Diagnostic): string {
   const uses: string[] = [];
   for (let use = source?.usedAt; use !== undefined; use = use.usedAt)
     uses.push(`${use.file}:${use.line}:${use.column}`);
-  return uses.length === 0 ? detail : `${detail} The module is used at ${uses.join(', from ')}.`;
+  return uses.length === 0 ? detail : `${detail} (module used at ${uses.join(', from ')})`;
 }
 
 /** Sorts by file position. Diagnostics without one come first. */
