@@ -23,6 +23,7 @@ it.each([
   ['explain DIGEST_ST', ['DIGEST_STALE']],
   ['explain infra/net', ['infra/network']],
   ['inventory --kind fol', ['folder']],
+  ['schema playbook --service spa', ['spanner']],
 ])('completes infra %s', async (line, expected) => {
   const ended = await infraInside(['completion', 'bash', '--', ...line.split(' ')], { cwd: completionFolder() });
   expect(ended).toMatchObject({ code: 0, stderr: '', stdout: expected.map((value) => `${value}\n`).join('') });

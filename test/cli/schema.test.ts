@@ -99,9 +99,21 @@ describe('the schema of a playbook', () => {
     const inputs = { names: { type: 'array', items: { type: 'text' } } };
     expect(await errorsOf('playbook', { ...playbookOf({ step: 'a' }), inputs })).toContain('/inputs/names/items/type');
   });
+
+  it('describes further kinds by --service', async () => {
+    const kind = 'google.dataproc.clusters';
+    const definitions = async (...flags: string[]) =>
+      JSON.parse((await runInfra(['schema', 'playbook', ...flags])).stdout).definitions;
+    expect((await definitions())[kind]).toBeUndefined();
+    expect((await definitions('--service', 'dataproc.googleapis.com'))[kind].properties).toHaveProperty('config');
+  });
 });
 
-it.each([['playbok', 'did you mean "playbook"?']])('infra schema %s is a usage error', async (words, expected) => {
+it.each([
+  ['playbok', 'did you mean "playbook"?'],
+  ['playbook --service spaner', 'did you mean "spanner"?'],
+  ['plan --service spanner', 'has no meaning'],
+])('infra schema %s is a usage error', async (words, expected) => {
   expect(await runInfra(['schema', ...words.split(' ')])).toMatchObject({
     code: 3,
     stderr: expect.stringContaining(expected),

@@ -19,17 +19,28 @@ const NAMES = [...SUBJECTS.keys()];
 export const command: CommandSpec = {
   operands: [[`<${NAMES.join('|')}>`, 'the file or output to describe']],
   flags: [
+    'services',
     { ...reworded('format', 'the output format'), unset: 'json', choices: ['json'] },
     reworded('color', 'no colour'),
   ],
-  examples: ['infra schema playbook > infra.schema.json', 'infra schema plan'],
+  examples: [
+    'infra schema playbook > infra.schema.json',
+    'infra schema playbook --service spanner > infra.schema.json',
+    'infra schema plan',
+  ],
   run: printSchema,
 };
 
-async function printSchema({ host, operands: [subject = ''] }: Invocation): Promise<ExitCode> {
+async function printSchema({ host, operands: [subject = ''], flags }: Invocation): Promise<ExitCode> {
   const textOf = SUBJECTS.get(subject);
   if (textOf === undefined)
     throw failure('USAGE', `infra schema ${subject}: the schemas are ${NAMES.join(', ')}.`, didYouMean(subject, NAMES));
-  host.stdout.write(await textOf([]));
+  if (subject !== 'playbook' && flags.services.length > 0)
+    throw failure(
+      'USAGE',
+      `--service has no meaning for infra schema ${subject}.`,
+      'use it with infra schema playbook',
+    );
+  host.stdout.write(await textOf(flags.services.flatMap((names) => names.split(','))));
   return EXIT.done;
 }
