@@ -3,7 +3,7 @@ import * as z from 'zod/mini';
 import { didYouMean } from '../../core/nearest.ts';
 import { type Json, lazily } from '../../core/value.ts';
 import type { Findings } from './findings.ts';
-import { type Field, literalValue } from './shape.ts';
+import { type Field, literalValue, parseShape } from './shape.ts';
 import { describeValue, type TreeNode } from './tree.ts';
 
 export interface ValueType<T = unknown> {
@@ -52,7 +52,7 @@ export function mappingOf(table: KeyTable) {
 
 /** Reads a number or boolean as its text, as playbooks do. */
 export function parseAs<T>({ schema }: ValueType<T>, value: Json) {
-  return schema().safeParse(typeof value === 'object' ? value : String(value));
+  return parseShape(schema(), typeof value === 'object' ? value : String(value));
 }
 
 /** Null: an error was reported, with the nearest value if the type is a choice. */

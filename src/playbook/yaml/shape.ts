@@ -16,10 +16,22 @@ export interface Field {
 /** Marks an issue whose schema has no message of its own, whichever locale zod has loaded. */
 export const NO_MESSAGE = 'no message';
 
+const lastParsed = new WeakMap<z.ZodMiniType, { readonly text: string; readonly result: unknown }>();
+
+/** Keeps each schema's last result, because `defaults` and loops give one value to thousands of steps. */
+export function parseShape<T>(schema: z.ZodMiniType<T>, value: Json): z.core.util.SafeParseResult<T> {
+  const text = JSON.stringify(value);
+  const last = lastParsed.get(schema);
+  if (last?.text === text) return last.result as z.core.util.SafeParseResult<T>;
+  const result = schema.safeParse(value, { error: () => NO_MESSAGE });
+  lastParsed.set(schema, { text, result });
+  return result;
+}
+
 /** Reports each violation of the schema at its position, and suggests the nearest key for a misspelt one. */
 export function checkShape<T>(schema: z.ZodMiniType<T>, field: Field, code?: Code): T | null {
   const { node, findings } = field;
-  const result = schema.safeParse(field.value, { error: () => NO_MESSAGE });
+  const result = parseShape(schema, field.value);
   if (result.success) return result.data;
   for (const issue of result.error.issues) {
     const path = issue.path.map(String);
