@@ -8,6 +8,11 @@ const SECRET_WORDS = `[a-z]*(password|passwd|passphrase|secret|token|apikey)|cre
 const HAS_SECRET_WORD = new RegExp(`\\b(${SECRET_WORDS})\\b| (pass|pwd|pw)$|^cookie$`);
 const ENDS_WITH_SECRET_WORD = new RegExp(`(\\b(${SECRET_WORDS})| (pass|pwd|pw))( string| value| data)?$`);
 
+/** A variable such as `STRIPE_KEY` holds a credential, unless it is one of the keys that are public or identify things. */
+const KEY_VARIABLE = /^[A-Z][A-Z\d_]*_KEY$/;
+const OPEN_KEY =
+  /\b(pub|public|publishable|ssh|site|crypto|cmek|partition|sort|primary|routing|ordering|cache|object|tag|label|project|env|stage|team|issue) key$/;
+
 /** The value names or locates a secret: `TOKEN_URL`, `DB_PASSWORD_SECRET`. */
 const LOCATES_SECRET =
   /\b(names?|ids?|file|path|dir|ur[il]|endpoint|version|ref|env|project|header|prefix)$|\b(password|passphrase|token|key|credentials?) secret$|\b(kms|secret manager|application credentials)\b/;
@@ -35,7 +40,8 @@ function wordsOf(name: string): string {
 export function isNamedLikeSecret(name: string): boolean {
   if (!MAY_BE_SECRET.test(name)) return false;
   const words = wordsOf(name);
-  return HAS_SECRET_WORD.test(words) && !LOCATES_SECRET.test(words) && !CONFIGURES_SECRET.test(words);
+  const isCredential = HAS_SECRET_WORD.test(words) || (KEY_VARIABLE.test(name) && !OPEN_KEY.test(words));
+  return isCredential && !LOCATES_SECRET.test(words) && !CONFIGURES_SECRET.test(words);
 }
 
 /** Narrower, for keys of an API or a workload. There `secret`, `db_secret` and `credential` usually hold a name. */

@@ -13,13 +13,16 @@ it('gives a secret to no way of printing', () => {
 });
 
 it.each(
-  'DB_PASSWORD X-Api-Key db-password PGPASSWORD DB_PASS SECRET_KEY_BASE apiKey GH_TOKEN_2 Authorization'.split(' '),
+  'DB_PASSWORD X-Api-Key db-password PGPASSWORD DB_PASS STRIPE_KEY SECRET_KEY_BASE apiKey GH_TOKEN_2 Authorization'.split(
+    ' ',
+  ),
 )('%s is named like a secret', (name) => expect(isNamedLikeSecret(name)).toBe(true));
 
-it.each('CI_COMMIT_SHA PWD MAX_TOKENS TOKEN_URL SECRET_NAME DB_PASSWORD_SECRET KMS_KEY password_encryption'.split(' '))(
-  '%s is not',
-  (name) => expect(isNamedLikeSecret(name)).toBe(false),
-);
+it.each(
+  'CI_COMMIT_SHA PWD MAX_TOKENS TOKEN_URL SECRET_NAME DB_PASSWORD_SECRET KMS_KEY SSH_KEY PARTITION_KEY password_encryption'.split(
+    ' ',
+  ),
+)('%s is not', (name) => expect(isNamedLikeSecret(name)).toBe(false));
 
 it.each<Json>([
   { items: [{ key: 'db-password', value: 'hunter2' }] },
