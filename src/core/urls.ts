@@ -7,3 +7,22 @@ export function withoutPassword(url: string): string {
   if (!/^[a-z][a-z0-9]+:\/\//i.test(url)) return url;
   return url.replace(/(?<=[?&])password=[^&]*&|[?&]password=[^&]*$/g, '').replace(/(:\/\/[^:/@]*):.*@/s, '$1@');
 }
+
+/** Why a base URL can't be used at all; null where it can. */
+export function baseUrlProblem(base: string): string | null {
+  const url = parseUrl(base);
+  if (url === null) return 'it is not a URL';
+  if (url.username !== '' || url.password !== '') return 'it carries a user name or password';
+  if (url.search !== '' || url.hash !== '') return 'it carries a query or a fragment';
+  if (url.protocol === 'https:') return null;
+  if (url.protocol !== 'http:') return 'only https is accepted, and http on loopback';
+  return isLoopback(url.hostname) ? null : 'plain http is accepted on loopback only';
+}
+
+export function parseUrl(text: string): URL | null {
+  try {
+    return new URL(text);
+  } catch {
+    return null;
+  }
+}

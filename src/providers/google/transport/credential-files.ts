@@ -4,8 +4,8 @@ import path from 'node:path';
 import * as z from 'zod/mini';
 import { type Code, DiagnosticError, diagnostic } from '../../../core/diagnostics.ts';
 import { decodeText } from '../../../core/text-encoding.ts';
+import { parseUrl } from '../../../core/urls.ts';
 import { isJsonObject, type JsonObject } from '../../../core/value.ts';
-import { parseUrl } from './endpoints.ts';
 
 export type Environment = Readonly<Record<string, string | undefined>>;
 

@@ -1,6 +1,7 @@
 import { causeOf, type Diagnostic } from '../../../core/diagnostics.ts';
 import { CLOUD_ENDPOINTS, namedUrls } from '../../../core/services.ts';
 import type { AuthSpec, EndpointSpec } from '../../../core/step.ts';
+import { baseUrlProblem, parseUrl } from '../../../core/urls.ts';
 import { type HttpProxy, readProxy } from '../../../http/proxy.ts';
 import { commandLine, safeId } from '../gcloud-command.ts';
 import {
@@ -13,7 +14,7 @@ import {
   type TokenSource,
 } from './auth.ts';
 import { type Environment, readDefaultCredentials, readKeyFile, readTokenFile, unusable } from './credential-files.ts';
-import { baseUrlProblem, parseUrl, type Reach } from './endpoints.ts';
+import type { Reach } from './endpoints.ts';
 
 /** A credential of the caller's own configuration. */
 export interface CallerCredential {

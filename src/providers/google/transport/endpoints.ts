@@ -1,7 +1,7 @@
 import { type Diagnostic, diagnostic } from '../../../core/diagnostics.ts';
 import { baseUrlOf, cloudUrl } from '../../../core/services.ts';
 import type { EndpointSpec } from '../../../core/step.ts';
-import { isLoopback } from '../../../core/urls.ts';
+import { baseUrlProblem, parseUrl } from '../../../core/urls.ts';
 import type { ApiCall } from './client.ts';
 
 /** `cloud`: a real credential, for Google's API hosts only. `anywhere`: a token that the caller meant for an endpoint. */
@@ -33,23 +33,4 @@ export function callUrl({ service, path }: ApiCall, endpoints: EndpointSpec, rea
 /** Whether every base URL that is given is exactly Google's own. */
 export function isCloud(endpoints: EndpointSpec): boolean {
   return Object.entries(endpoints).every(([service, url]) => url === null || url === cloudUrl(service));
-}
-
-/** Why a base URL can't be used at all; null where it can. */
-export function baseUrlProblem(base: string): string | null {
-  const url = parseUrl(base);
-  if (url === null) return 'it is not a URL';
-  if (url.username !== '' || url.password !== '') return 'it carries a user name or password';
-  if (url.search !== '' || url.hash !== '') return 'it carries a query or a fragment';
-  if (url.protocol === 'https:') return null;
-  if (url.protocol !== 'http:') return 'only https is accepted, and http on loopback';
-  return isLoopback(url.hostname) ? null : 'plain http is accepted on loopback only';
-}
-
-export function parseUrl(text: string): URL | null {
-  try {
-    return new URL(text);
-  } catch {
-    return null;
-  }
 }
