@@ -145,6 +145,19 @@ export const FLAGS = {
   ),
   live: toggle('--live', 'with --from-terraform: read the values from the cloud, and plan the result'),
 
+  // init, ci
+  project: single('--project <id>', 'the Google Cloud project'),
+  ci: single('--ci <forge>', 'also write a pipeline and its bootstrap playbook: github or gitlab'),
+  repositoryId: single('--repository-id <n>', 'the numeric id of the repository that may sign in'),
+  parent: single('--parent <name>', "the project's parent: organizations/N or folders/N"),
+  billingAccount: single('--billing-account <id>', 'link the project to this billing account'),
+  location: single('--location <location>', "the location of the log's bucket (default US)"),
+  branch: single('--branch <name>', 'the branch whose merges are applied (default main)'),
+  source: single('--source <tarball>', 'the path or URL from which jobs install infra (default ./vendor/infra.tgz)'),
+  issuer: single('--issuer <url>', 'the issuer of ID tokens, for a forge that you host'),
+  yes: toggle('-y, --yes', 'ask nothing, and take the defaults'),
+  name: single('--name <name>', 'names the comment and the drift issue; give each stack its own'),
+
   // recover, log, unlock
   rollbackInterrupted: toggle('--rollback', 'delete the resources that interrupted runs created'),
   abandon: repeated('--abandon <urn>', 'close the open request of this URN by hand (repeatable)'),

@@ -59,6 +59,8 @@ export const IDLE_FLAGS: readonly Idle[] = [
   [['emulator'], ['folder', 'config'], subcommand('google')],
   [['emulator'], ['port', 'latencyMs'], subcommand('yc')],
   [['emulator'], ['port', 'latencyMs', 'state', 'folder', 'seed'], subcommand('reset')],
+  [['ci'], ['confirm'], subcommand('plan')],
+  [['ci'], ['confirm'], subcommand('drift')],
   [['explain'], ['apiVersion'], FOR_A_CODE],
 ];
 

@@ -10,6 +10,7 @@ import { VERSION } from './version.ts';
 
 /** In the order of `--help`. Only the verb that is called is loaded. */
 export const VERBS: readonly Verb[] = [
+  ['init', 'write a first playbook, and a pipeline if you want one', () => import('./commands/init.ts')],
   ['plan', 'show what apply would do, and its digest', () => import('./commands/plan.ts')],
   ['apply', 'apply a reviewed plan, if it still holds', () => import('./commands/apply.ts')],
   ['output', "read a playbook's outputs from the cloud", () => import('./commands/output.ts')],
@@ -22,6 +23,7 @@ export const VERBS: readonly Verb[] = [
   ['exec', "run the steps one by one with NoETL's own per-step semantics", () => import('./commands/exec.ts')],
   ['inventory', 'list the resources in an organisation, folder or project', () => import('./commands/inventory.ts')],
   ['import', 'write a playbook from live resources', () => import('./commands/import.ts')],
+  ['ci', 'plan, apply or check drift in a job of GitHub or GitLab', () => import('./commands/ci.ts')],
   ['fmt', 'format playbooks, keeping their comments', () => import('./commands/fmt.ts')],
   ['console', 'evaluate expressions against a playbook', () => import('./commands/console.ts')],
   ['log', 'show the event log, verify its chain, or list owned resources', () => import('./commands/log.ts')],
@@ -108,7 +110,7 @@ function examplesText(examples: readonly string[]): string {
 
 // Reserved for a later version.
 const LATER_FLAGS = ['--preflight', '--record', '--replay'];
-const LATER_VERBS = ['graph', 'init', 'fleet'];
+const LATER_VERBS = ['graph', 'fleet'];
 
 /** Commander's message becomes the detail, and its suggestion the hint. */
 function usageError({ code, message }: CommanderError, verb: string | undefined): DiagnosticError {

@@ -10,6 +10,7 @@ const IMPORTS = FILES.flatMap((file) => file.imports);
 /** What each layer may import beside itself; what is not named here may import nothing of ours. */
 const MAY_IMPORT: Readonly<Record<string, readonly string[]>> = {
   cli: [
+    'forge',
     'verbs',
     'apply',
     'plan',
@@ -30,6 +31,7 @@ const MAY_IMPORT: Readonly<Record<string, readonly string[]>> = {
   providers: ['http', 'core'],
   eventlog: ['http', 'core'],
   http: ['core'],
+  forge: ['http', 'core'],
   views: ['core'],
   core: [],
   emulator: [],

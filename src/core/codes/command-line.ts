@@ -25,6 +25,16 @@ export const COMMAND_LINE = {
     'The event log can only be read',
     'This command records facts, so it needs a writable log. Pass a path or a file: URL to --eventlog.',
   ),
+  FORGE_REFUSED: entry(
+    'auth',
+    "The forge refused the job's token",
+    'GitHub or GitLab did not accept the token, or the token may not read or write comments or issues.',
+  ),
+  FORGE_FAILED: entry(
+    'provider',
+    'A request to the forge failed',
+    'GitHub or GitLab gave no usable answer. The job can be run again.',
+  ),
   NOT_AVAILABLE: entry(
     'usage',
     'Not available in this version',

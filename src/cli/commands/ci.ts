@@ -1,0 +1,86 @@
+import { failure } from '../../core/diagnostics.ts';
+import { listAt } from '../../core/value.ts';
+import { trackDrift } from '../../forge/drift-issue.ts';
+import type { Forge } from '../../forge/forge.ts';
+import { openGithub } from '../../forge/github.ts';
+import { openGitlab } from '../../forge/gitlab.ts';
+import { publishPlan, reviewedDigest } from '../../forge/plan-comment.ts';
+import { HttpClient } from '../../http/client.ts';
+import { readProxy } from '../../http/proxy.ts';
+import { runVerb } from '../ci/run-verb.ts';
+import type { CommandSpec, Invocation } from '../command.ts';
+import { EXIT, type ExitCode } from '../exit-codes.ts';
+import { reworded } from '../flags.ts';
+
+export const command: CommandSpec = {
+  operands: [
+    ['<verb>', 'comment on the pull request, apply its digest, or keep a drift issue', ['plan', 'apply', 'drift']],
+    ['<argument...>', "after --, the verb's playbooks and flags"],
+  ],
+  flags: [
+    'name',
+    reworded('confirm', 'apply: this digest, instead of the one on the merged pull request'),
+    reworded('color', 'no colour'),
+  ],
+  examples: ['infra ci plan --name prod -- prod.yaml --prune', 'infra ci apply --name prod -- prod.yaml --prune'],
+  run: runJob,
+};
+
+interface Job extends Invocation {
+  readonly forge: Forge;
+  readonly name: string;
+  /** The verb's playbooks and flags. */
+  readonly words: readonly string[];
+}
+
+async function runJob(invocation: Invocation): Promise<ExitCode> {
+  const { env } = invocation.host;
+  const [verb = '', ...words] = invocation.operands;
+  const name = invocation.flags.name ?? 'default';
+  if (!/^\w[\w./-]{0,99}$/.test(name))
+    throw failure('USAGE', '--name takes letters, digits, dots, slashes and hyphens.');
+  if (words.some((word) => /^--confirm(=|$)/.test(word)))
+    throw failure('USAGE', '--confirm after -- would replace the reviewed digest.', 'put it before --');
+  if (words.includes('--untrusted')) return (await runVerb(invocation, verb, words)).code;
+  if (!env['GITHUB_ACTIONS'] && !env['GITLAB_CI'])
+    throw failure('USAGE', 'infra ci runs in a job of GitHub Actions or GitLab CI.', `elsewhere, run infra ${verb}`);
+
+  const http = new HttpClient({}, readProxy(env));
+  try {
+    const forge = await (env['GITHUB_ACTIONS'] ? openGithub : openGitlab)(env, http);
+    const job = { ...invocation, forge, name, words };
+    if (verb === 'plan') return await plan(job);
+    return await (verb === 'apply' ? apply(job) : drift(job));
+  } finally {
+    await http.close();
+  }
+}
+
+/** A failed plan also replaces the comment, so that no older digest stays on show. */
+async function plan(job: Job): Promise<ExitCode> {
+  const { code, markdown, digest } = await runVerb(job, 'plan', job.words);
+  const shown = { markdown, digest: isComplete(code) ? digest : null };
+  job.host.stderr.write(`${await publishPlan(job.forge, job.name, shown)}\n`);
+  if (isComplete(code) && digest === null && !job.words.includes('--offline'))
+    throw failure('AUTH_REQUIRED', "The plan is not live, so it can't be applied.", "check the job's sign-in");
+  return code;
+}
+
+async function apply(job: Job): Promise<ExitCode> {
+  const digest = job.flags.confirm ?? (await reviewedDigest(job.forge, job.name));
+  return (await runVerb(job, 'apply', ['--confirm', digest, '--actor', job.forge.actor, ...job.words])).code;
+}
+
+/** Drift goes into the issue. The job fails only if the check did, and then the issue stays as it is. */
+async function drift(job: Job): Promise<ExitCode> {
+  const { code, markdown, json } = await runVerb(job, 'drift', job.words);
+  if (!isComplete(code)) return code;
+  if (listAt(json, 'resources').length === 0)
+    throw failure('USAGE', 'The drift check found no resource to compare.', "give --stack the playbook's own stack");
+  job.host.stderr.write(`${await trackDrift(job.forge, job.name, code === EXIT.pending ? markdown : null)}\n`);
+  return EXIT.done;
+}
+
+function isComplete(code: ExitCode): boolean {
+  return code === EXIT.done || code === EXIT.pending;
+}

@@ -1,0 +1,96 @@
+import { lstat, mkdir, writeFile } from 'node:fs/promises';
+import { dirname, join } from 'node:path';
+import { failure, messageOf } from '../../core/diagnostics.ts';
+import { escapeText } from '../../views/text.ts';
+import type { CommandSpec, Invocation } from '../command.ts';
+import { EXIT, type ExitCode } from '../exit-codes.ts';
+import { parseFormat } from '../flag-values.ts';
+import { ANSWER_FLAGS, reworded } from '../flags.ts';
+import { collectAnswers, placeholderFlags } from '../init/answers.ts';
+import { scaffoldOf } from '../init/scaffold.ts';
+import { printAnswer } from '../output/answer.ts';
+import { configuredPaths } from '../playbooks/other-playbooks.ts';
+import { playbookSchemaText } from '../schema/playbook.ts';
+import { readConfiguration } from '../workspace/configuration.ts';
+
+export const command: CommandSpec = {
+  operands: [],
+  flags: [
+    'project',
+    reworded('stack', 'the stack that owns the resources (default prod)'),
+    'ci',
+    'repositoryId',
+    'parent',
+    'billingAccount',
+    'location',
+    'branch',
+    'source',
+    'issuer',
+    'yes',
+    ...ANSWER_FLAGS,
+  ],
+  examples: [
+    'infra init',
+    'infra init --ci github --project acme-shop --parent organizations/123456789012 --repository-id 4711',
+  ],
+  run: init,
+};
+
+async function init(invocation: Invocation): Promise<ExitCode> {
+  const { host, flags } = invocation;
+  parseFormat(flags.format);
+  const config = (await exists(join(host.cwd, 'infra.yaml'))) ? await readConfiguration(invocation) : null;
+  const stack = flags.stack ?? config?.stack ?? null;
+  const answers = await collectAnswers({ ...invocation, flags: { ...flags, stack } });
+  if (answers === null) {
+    host.stderr.write('\nNothing was written.\n');
+    return EXIT.declined;
+  }
+  const listed = config === null ? [] : await configuredPaths(host.cwd, config);
+  const { files: filled, nextSteps } = await scaffoldOf(host.cwd, answers, listed);
+  const files = { ...filled, 'infra.schema.json': await playbookSchemaText() };
+  const written = await writeMissing(host.cwd, files);
+  const kept = Object.keys(files).filter((path) => !written.includes(path));
+  const placeholders = written.length === 0 ? [] : placeholderFlags(answers);
+  const madeUp = `The files have placeholders. For the real cloud, delete them and run infra init with ${placeholders.join(', ')}.`;
+  const lines = [
+    ...written.map((path) => `Wrote ${path}`),
+    ...kept.map((path) => `Kept ${path}: it already exists`),
+    ...(placeholders.length === 0 ? [] : ['', madeUp]),
+    ...(written.length === 0 ? [] : ['', 'Next:', ...nextSteps.map((step, index) => `  ${index + 1}. ${step}`)]),
+  ];
+  const text = lines.map((line) => `${escapeText(line)}\n`).join('');
+  printAnswer(invocation, 'init', { text, keys: { written, kept, placeholders, next_steps: nextSteps } });
+  return EXIT.done;
+}
+
+/** Returns the paths that it wrote. */
+async function writeMissing(cwd: string, files: Readonly<Record<string, string>>): Promise<readonly string[]> {
+  for (const path of Object.keys(files)) await requireRealFolders(cwd, path);
+  const written: string[] = [];
+  for (const [path, text] of Object.entries(files)) {
+    const fullPath = join(cwd, path);
+    if (await exists(fullPath)) continue;
+    try {
+      await mkdir(dirname(fullPath), { recursive: true });
+      await writeFile(fullPath, text, { flag: 'wx' });
+    } catch (error) {
+      throw failure('OUTPUT_WRITE', `${path} can't be written: ${messageOf(error)}.`);
+    }
+    written.push(path);
+  }
+  return written;
+}
+
+/** A symbolic link could lead out of the repository. */
+async function requireRealFolders(cwd: string, path: string): Promise<void> {
+  for (let folder = dirname(path); folder !== '.'; folder = dirname(folder)) {
+    const stats = await lstat(join(cwd, folder)).catch(() => null);
+    if (stats?.isDirectory() === false)
+      throw failure('USAGE', `${path} can't be written: ${folder} is a file or a symbolic link.`, 'move it away');
+  }
+}
+
+async function exists(path: string): Promise<boolean> {
+  return (await lstat(path).catch(() => null)) !== null;
+}

@@ -1,0 +1,46 @@
+import { failure } from '../core/diagnostics.ts';
+
+export type Environment = Readonly<Record<string, string | undefined>>;
+
+/** A comment or an issue. */
+export interface Post {
+  readonly id: number;
+  readonly body: string;
+  readonly updatedAt: number;
+}
+
+export interface PullRequest {
+  readonly number: number;
+  /** The last commit of its branch. */
+  readonly head: string;
+}
+
+export interface MergedPullRequest extends PullRequest {
+  readonly mergedAt: number;
+}
+
+/** GitHub or GitLab, as the running job sees it. "Own" posts are those of the job's account. */
+export interface Forge {
+  /** Who started the job. */
+  readonly actor: string;
+  /** The pull request that the job checked out; null in other jobs. */
+  readonly pullRequest: PullRequest | null;
+  /** Null once the pull request is closed or merged. */
+  openHead(pullRequest: number): Promise<string | null>;
+  /** The pull request whose merge made the job's commit. */
+  mergedPullRequest(): Promise<MergedPullRequest | null>;
+  /** Oldest first. */
+  ownComments(pullRequest: number): Promise<readonly Post[]>;
+  addComment(pullRequest: number, body: string): Promise<void>;
+  editComment(pullRequest: number, id: number, body: string): Promise<void>;
+  ownOpenIssues(): Promise<readonly Post[]>;
+  openIssue(title: string, body: string): Promise<void>;
+  editIssue(id: number, body: string): Promise<void>;
+  closeIssue(id: number): Promise<void>;
+}
+
+export function requireVariable(env: Environment, name: string, hint = 'see docs/ci.md'): string {
+  const value = env[name];
+  if (value) return value;
+  throw failure('USAGE', `infra ci needs the variable ${name}, which this job does not have.`, hint);
+}

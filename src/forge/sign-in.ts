@@ -1,0 +1,49 @@
+// Keyless sign-in: Google's library trades the job's ID token for a service account's token, and renews it.
+import { writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { failure } from '../core/diagnostics.ts';
+import { type Environment, requireVariable } from './forge.ts';
+
+const PROVIDER = /^projects\/\d+\/locations\/global\/workloadIdentityPools\/[a-z0-9-]+\/providers\/[a-z0-9-]+$/;
+const ACCOUNT = /^[a-z0-9-]+@[a-z0-9.-]+$/;
+
+/** Writes a credential file into a private folder, and returns the variable that selects it. Sends nothing. */
+export async function prepareSignIn(env: Environment, folder: string): Promise<Environment> {
+  if (!env['INFRA_IDENTITY_PROVIDER'] && !env['INFRA_SERVICE_ACCOUNT']) return {};
+  const provider = requireVariable(env, 'INFRA_IDENTITY_PROVIDER');
+  const account = requireVariable(env, 'INFRA_SERVICE_ACCOUNT');
+  if (!PROVIDER.test(provider)) {
+    const detail = `The identity provider "${provider}" is not projects/<number>/locations/global/workloadIdentityPools/<pool>/providers/<name>.`;
+    throw failure('USAGE', detail, "set the repository's variable INFRA_PROJECT_NUMBER");
+  }
+  if (!ACCOUNT.test(account)) throw failure('USAGE', 'INFRA_SERVICE_ACCOUNT is not the address of a service account.');
+  const audience = `//iam.googleapis.com/${provider}`;
+  const credential = {
+    type: 'external_account',
+    audience,
+    subject_token_type: 'urn:ietf:params:oauth:token-type:jwt',
+    token_url: 'https://sts.googleapis.com/v1/token',
+    service_account_impersonation_url: `https://iamcredentials.googleapis.com/v1/projects/-/serviceAccounts/${account}:generateAccessToken`,
+    credential_source: env['GITHUB_ACTIONS'] ? githubSource(env, audience) : await gitlabSource(env, folder),
+  };
+  const path = join(folder, 'credential.json');
+  await writeFile(path, JSON.stringify(credential), { mode: 0o600 });
+  return { GOOGLE_APPLICATION_CREDENTIALS: path };
+}
+
+/** GitHub's ID tokens last minutes, so each renewal asks for a new one. */
+function githubSource(env: Environment, audience: string): object {
+  const hint = 'give the job the permission id-token: write';
+  const url = requireVariable(env, 'ACTIONS_ID_TOKEN_REQUEST_URL', hint);
+  return {
+    url: `${url}${url.includes('?') ? '&' : '?'}${new URLSearchParams({ audience: `https:${audience}` })}`,
+    headers: { authorization: `Bearer ${requireVariable(env, 'ACTIONS_ID_TOKEN_REQUEST_TOKEN', hint)}` },
+    format: { type: 'json', subject_token_field_name: 'value' },
+  };
+}
+
+async function gitlabSource(env: Environment, folder: string): Promise<object> {
+  const file = join(folder, 'id-token');
+  await writeFile(file, requireVariable(env, 'GITLAB_ID_TOKEN', "list it under the job's id_tokens"), { mode: 0o600 });
+  return { file };
+}

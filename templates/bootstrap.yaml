@@ -1,0 +1,116 @@
+# yaml-language-server: $schema=./infra.schema.json
+# What the pipeline needs: the log's bucket, keyless sign-in and two identities.
+# An administrator applies this playbook. The pipeline can't, so it can't widen its own access.
+apiVersion: infra/v1
+metadata: { name: bootstrap }
+
+workload:
+  project: __project__
+  # For an existing project this must be its present parent, or the plan shows a move.
+  parent: __parent__
+  # Leave it null if the project already has billing.
+  billing_account: __billingAccount__
+  bucket: __bucket__
+  location: __location__
+  # A name can pass to a stranger when a repository is renamed or deleted. The id can't.
+  repository_id: "__repositoryId__"
+  apis: [cloudresourcemanager, iam, iamcredentials, pubsub, storage, sts]
+
+  # project_roles cover the example playbook. Add a viewer and an admin role for each service that you manage.
+  identities:
+    # Everyone who can push a branch can act as the planner. Give it no role that reads data or secrets.
+    plan:
+      project_roles: [roles/browser, roles/pubsub.viewer]
+      log_roles: [roles/storage.objectViewer]
+      condition: >-
+        __planCondition__
+    # The applier can add to the log, but can't replace or delete any of it.
+    apply:
+      project_roles: [roles/browser, roles/pubsub.editor]
+      log_roles: [roles/storage.objectViewer, roles/storage.objectCreator]
+      condition: >-
+        __applyCondition__
+
+defaults:
+  stack: bootstrap
+  reconcile: enforce
+  auth: { type: gcp_adc }
+
+workflow:
+  - step: project
+    action: google.cloudresourcemanager.projects.ensure
+    input: { project_id: "{{ workload.project }}", parent: "{{ workload.parent }}" }
+
+  - step: billing
+    when: "{{ workload.billing_account is not none }}"
+    action: google.cloudbilling.projects.link
+    input: { project_id: "{{ workload.project }}", billing_account: "{{ workload.billing_account }}" }
+
+  - step: apis
+    loop: { in: "{{ workload.apis }}", iterator: api }
+    action: google.serviceusage.services.enable
+    input: { project_id: "{{ workload.project }}", service_name: "{{ iter.api }}.googleapis.com" }
+
+  - step: log
+    action: google.storage.buckets.ensure
+    protect: true
+    input:
+      name: "{{ workload.bucket }}"
+      project: "{{ workload.project }}"
+      location: "{{ workload.location }}"
+      versioning: { enabled: true }
+      iamConfiguration: { uniformBucketLevelAccess: { enabled: true }, publicAccessPrevention: enforced }
+
+  - step: pool
+    action: google.iam.workloadIdentityPools.ensure
+    input: { project: "{{ workload.project }}", name: "infra-{{ workload.repository_id }}" }
+
+  # Each provider admits the jobs that meet its condition, and marks them with its identity's name.
+  - step: providers
+    loop: &identities { in: "{{ workload.identities }}", iterator: identity }
+    action: google.iam.workloadIdentityPools.providers.ensure
+    input:
+      project: "{{ workload.project }}"
+      pool: infra-{{ workload.repository_id }}
+      name: "{{ iter.identity.key }}"
+      oidc: { issuerUri: __issuer__ }
+      attributeCondition: assertion.__idClaim__ == '{{ workload.repository_id }}' && {{ iter.identity.value.condition }}
+      attributeMapping:
+        google.subject: "'{{ iter.identity.key }}:' + assertion.__runClaim__"
+        attribute.identity: "'{{ iter.identity.key }}-' + assertion.__idClaim__"
+
+  - step: accounts
+    loop: *identities
+    action: google.iam.serviceAccounts.ensure
+    input:
+      project: "{{ workload.project }}"
+      account_id: infra-{{ iter.identity.key }}-{{ workload.repository_id }}
+
+  - step: sign_in
+    depends_on: [pool]
+    loop: *identities
+    action: google.iam.bindings.ensure
+    input:
+      resource: //iam.googleapis.com/{{ steps.accounts[iter.identity.key].resource.name }}
+      role: roles/iam.workloadIdentityUser
+      member: principalSet://iam.googleapis.com/projects/{{ steps.project.resource.projectNumber }}/locations/global/workloadIdentityPools/infra-{{ workload.repository_id }}/attribute.identity/{{ iter.identity.key }}-{{ workload.repository_id }}
+
+  - step: log_access
+    loop: *identities
+    action: google.iam.bindings.ensure
+    input:
+      resource: "{{ steps.log.resource }}"
+      roles: "{{ iter.identity.value.log_roles }}"
+      member: serviceAccount:{{ steps.accounts[iter.identity.key].resource.email }}
+
+  - step: project_access
+    loop: *identities
+    action: google.cloudresourcemanager.projects.iam.ensure_binding
+    input:
+      project_id: "{{ workload.project }}"
+      roles: "{{ iter.identity.value.project_roles }}"
+      member: serviceAccount:{{ steps.accounts[iter.identity.key].resource.email }}
+
+outputs:
+  # The value of the repository's variable INFRA_PROJECT_NUMBER.
+  project_number: "{{ steps.project.resource.projectNumber }}"

@@ -1,0 +1,106 @@
+# Plans each pull request, applies the reviewed digest after the merge, and looks for drift every night.
+# bootstrap.yaml creates the bucket and the identities.
+name: infra
+
+on:
+  pull_request:
+    branches: ["__branch__"]
+  push:
+    branches: ["__branch__"]
+  schedule:
+    - cron: 17 3 * * *
+  workflow_dispatch:
+
+permissions: {}
+
+env:
+  # This overrides infra.yaml, so that a change there can't choose another log.
+  INFRA_EVENTLOG: gs://__bucket__/infra
+  INFRA_POOL: projects/${{ vars.INFRA_PROJECT_NUMBER }}/locations/global/workloadIdentityPools/infra-__repositoryId__
+  INFRA_SOURCE: __source__
+
+jobs:
+  # A fork's pull request is planned offline, without sign-in. The plan is in the job's summary.
+  fork:
+    if: github.event_name == 'pull_request' && github.event.pull_request.head.repo.full_name != github.repository
+    permissions: { contents: read }
+    strategy: &stacks
+      fail-fast: false
+      matrix:
+        # One line for each stack. All four jobs use this list.
+        include:
+          - { stack: "__stack__", playbooks: __playbooks__ }
+    timeout-minutes: 10
+    runs-on: ubuntu-latest
+    steps:
+      - uses: actions/checkout@v5
+        with: { persist-credentials: false }
+      - uses: ./.github/actions/infra
+        with:
+          command: plan
+          args: ${{ matrix.playbooks }} --untrusted
+          name: ${{ matrix.stack }}
+          source: ${{ env.INFRA_SOURCE }}
+
+  # infra plan, by the read-only identity. The result is one comment, updated in place.
+  plan:
+    if: github.event_name == 'pull_request' && github.event.pull_request.head.repo.full_name == github.repository
+    permissions: { contents: read, id-token: write, pull-requests: write }
+    strategy: *stacks
+    concurrency:
+      group: infra-plan-${{ matrix.stack }}-${{ github.event.pull_request.number }}
+      cancel-in-progress: true
+    timeout-minutes: 30
+    runs-on: ubuntu-latest
+    steps:
+      - uses: actions/checkout@v5
+        with: { persist-credentials: false }
+      - uses: ./.github/actions/infra
+        with:
+          command: plan
+          args: ${{ matrix.playbooks }} --prune
+          name: ${{ matrix.stack }}
+          source: ${{ env.INFRA_SOURCE }}
+          identity-provider: ${{ env.INFRA_POOL }}/providers/plan
+          service-account: infra-plan-__repositoryId__@__project__.iam.gserviceaccount.com
+
+  # infra apply --confirm, with the digest of that comment. The log's lease keeps two applies apart.
+  apply:
+    if: github.event_name == 'push'
+    # Only jobs of this environment can act as the applier. Give it required reviewers.
+    environment: infra-apply
+    permissions: { contents: read, id-token: write, pull-requests: read }
+    strategy: *stacks
+    timeout-minutes: 180
+    runs-on: ubuntu-latest
+    steps:
+      - uses: actions/checkout@v5
+        with: { persist-credentials: false }
+      - uses: ./.github/actions/infra
+        with:
+          command: apply
+          args: ${{ matrix.playbooks }} --prune --lock-timeout 30m
+          name: ${{ matrix.stack }}
+          source: ${{ env.INFRA_SOURCE }}
+          identity-provider: ${{ env.INFRA_POOL }}/providers/apply
+          service-account: infra-apply-__repositoryId__@__project__.iam.gserviceaccount.com
+
+  # infra drift. It opens an issue, and closes it when the drift is gone.
+  drift:
+    if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
+    permissions: { contents: read, id-token: write, issues: write }
+    strategy: *stacks
+    concurrency: infra-drift-${{ matrix.stack }}
+    timeout-minutes: 30
+    runs-on: ubuntu-latest
+    steps:
+      - uses: actions/checkout@v5
+        with: { persist-credentials: false }
+      - uses: ./.github/actions/infra
+        with:
+          command: drift
+          args: ${{ matrix.playbooks }} --stack ${{ matrix.stack }}
+          name: ${{ matrix.stack }}
+          source: ${{ env.INFRA_SOURCE }}
+          identity-provider: ${{ env.INFRA_POOL }}/providers/plan
+          service-account: infra-plan-__repositoryId__@__project__.iam.gserviceaccount.com

@@ -1,0 +1,73 @@
+# Plans each merge request, applies the reviewed digest after the merge, and looks for drift on a schedule.
+# bootstrap.yaml creates the bucket and the identities.
+
+.infra:
+  image: node:22
+  parallel:
+    # One line for each stack.
+    matrix:
+      - { STACK: "__stack__", PLAYBOOKS: __playbooks__ }
+  variables:
+    # This overrides infra.yaml, so that a change there can't choose another log.
+    INFRA_EVENTLOG: gs://__bucket__/infra
+    INFRA_SOURCE: __source__
+  before_script:
+    - npm install --global --ignore-scripts -- "$INFRA_SOURCE"
+
+.infra-planner:
+  extends: .infra
+  # Scope the variable GITLAB_TOKEN to the environments infra-*, so that no other job gets it.
+  environment: { name: infra-plan, action: verify }
+  id_tokens:
+    GITLAB_ID_TOKEN:
+      aud: https://iam.googleapis.com/projects/$INFRA_PROJECT_NUMBER/locations/global/workloadIdentityPools/infra-__repositoryId__/providers/plan
+  variables:
+    INFRA_IDENTITY_PROVIDER: projects/$INFRA_PROJECT_NUMBER/locations/global/workloadIdentityPools/infra-__repositoryId__/providers/plan
+    INFRA_SERVICE_ACCOUNT: infra-plan-__repositoryId__@__project__.iam.gserviceaccount.com
+  timeout: 30m
+
+# A fork's merge request is planned offline, without sign-in. The plan is in the job's log.
+infra-fork:
+  extends: .infra
+  rules:
+    - if: $CI_PIPELINE_SOURCE == "merge_request_event" && $CI_MERGE_REQUEST_SOURCE_PROJECT_ID != $CI_MERGE_REQUEST_PROJECT_ID
+  timeout: 10m
+  script:
+    - infra ci plan --name "$STACK" -- $PLAYBOOKS --untrusted
+
+# infra plan, by the read-only identity. The result is one comment, updated in place.
+infra-plan:
+  extends: .infra-planner
+  rules:
+    - if: $CI_PIPELINE_SOURCE == "merge_request_event" && $CI_MERGE_REQUEST_SOURCE_PROJECT_ID == $CI_MERGE_REQUEST_PROJECT_ID
+  interruptible: true
+  script:
+    - infra ci plan --name "$STACK" -- $PLAYBOOKS --prune
+
+# infra apply --confirm, with the digest of that comment. The log's lease keeps two applies apart.
+infra-apply:
+  extends: .infra
+  stage: deploy
+  rules:
+    - if: $CI_PIPELINE_SOURCE == "push" && $CI_COMMIT_BRANCH == "__branch__"
+      when: manual
+  # Only jobs of this environment can act as the applier, and only while it is protected.
+  environment: { name: infra-apply }
+  id_tokens:
+    GITLAB_ID_TOKEN:
+      aud: https://iam.googleapis.com/projects/$INFRA_PROJECT_NUMBER/locations/global/workloadIdentityPools/infra-__repositoryId__/providers/apply
+  variables:
+    INFRA_IDENTITY_PROVIDER: projects/$INFRA_PROJECT_NUMBER/locations/global/workloadIdentityPools/infra-__repositoryId__/providers/apply
+    INFRA_SERVICE_ACCOUNT: infra-apply-__repositoryId__@__project__.iam.gserviceaccount.com
+  timeout: 3h
+  script:
+    - infra ci apply --name "$STACK" -- $PLAYBOOKS --prune --lock-timeout 30m
+
+# infra drift. It opens an issue, and closes it when the drift is gone.
+infra-drift:
+  extends: .infra-planner
+  rules:
+    - if: $CI_PIPELINE_SOURCE == "schedule"
+  resource_group: infra-drift-$STACK
+  script:
+    - infra ci drift --name "$STACK" -- $PLAYBOOKS --stack "$STACK"

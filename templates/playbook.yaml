@@ -1,0 +1,32 @@
+# yaml-language-server: $schema=./infra.schema.json
+# A playbook declares what should exist. Try it without an account:
+#   infra plan playbook.yaml --emulator
+apiVersion: infra/v1
+metadata: { name: main }
+
+# Your variables. Override one with --set project=other.
+workload:
+  project: __project__
+
+# These keys apply to every step.
+defaults:
+  # enforce changes the cloud to match. report only shows the difference.
+  reconcile: enforce
+  # Sign in with: gcloud auth application-default login
+  auth: { type: gcp_adc }
+
+workflow:
+__projectSteps__
+  # To list a kind's fields: infra explain google.pubsub.topics
+  - step: topic
+    action: google.pubsub.topics.ensure
+    input:
+      name: projects/{{ workload.project }}/topics/events
+      labels: { team: platform }
+
+  # A step that uses another step's result runs after it.
+  - step: subscription
+    action: google.pubsub.subscriptions.ensure
+    input:
+      name: projects/{{ workload.project }}/subscriptions/worker
+      topic: "{{ steps.topic.resource.name }}"

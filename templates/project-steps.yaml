@@ -1,0 +1,8 @@
+  # Creates the project if it is missing. For an existing one, give its present parent, or the plan shows a move.
+  - step: project
+    action: google.cloudresourcemanager.projects.ensure
+    input: { project_id: "{{ workload.project }}", parent: __parent__ }
+
+  - step: apis
+    action: google.serviceusage.services.enable
+    input: { project_id: "{{ workload.project }}", services: [pubsub.googleapis.com] }

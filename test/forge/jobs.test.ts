@@ -1,0 +1,157 @@
+import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { describe, expect, test } from 'vitest';
+import { type CiEvent, FakeForge, FORGE_TOKEN, FORGES, type ForgeKind } from '../support/ci/forge.ts';
+import { edit } from '../support/ci/repository.ts';
+import { infraInside } from '../support/cli-host.ts';
+import { temporaryFolder } from '../support/temporary-folder.ts';
+
+const PLAYBOOK = `apiVersion: infra/v1
+metadata: { name: shop }
+defaults: { stack: prod, reconcile: enforce }
+workflow:
+  - step: project
+    action: google.cloudresourcemanager.projects.ensure
+    input: { project_id: acme-shop, parent: organizations/42 }
+  - step: topic
+    action: google.pubsub.topics.ensure
+    input: { name: projects/acme-shop/topics/first }
+`;
+const NIGHT: CiEvent = { name: 'schedule' };
+const ended = (code: number, said: string) => ({ code, output: expect.stringContaining(said) });
+
+async function openPull(kind: ForgeKind) {
+  const forge = await new FakeForge(kind).start();
+  const cwd = temporaryFolder();
+  writeFileSync(join(cwd, 'p.yaml'), PLAYBOOK);
+  const pull = forge.open();
+  const ci = async (line: string, event: CiEvent = { name: 'pull_request', pull }, more: object = {}) => {
+    const env = { ...forge.variables(event), [`${kind.toUpperCase()}_TOKEN`]: FORGE_TOKEN, ...more };
+    const whole = line.includes(' -- ') ? line : `${line} -- p.yaml --emulator`;
+    const { code, stdout, stderr } = await infraInside(['ci', ...whole.split(' ')], { cwd, env });
+    return { code, stdout, output: (stdout + stderr).replace(/\s+/g, ' ') };
+  };
+  const change = (from = 'first', to = 'second') => edit(cwd, 'p.yaml', from, to);
+  return { forge, cwd, pull, ci, change };
+}
+
+describe.each(FORGES)('%s', (kind) => {
+  test('each name has one comment, which is found beyond the first page and updated in place', async () => {
+    const { forge, pull, ci, change } = await openPull(kind);
+    for (let count = 0; count < 120; count++) forge.post(pull.comments, 'Looks good', 'bo');
+    await ci('plan --name prod-eu');
+    await ci('plan --name prod');
+    change();
+    pull.head = forge.commit();
+    await ci('plan --name prod');
+    expect(pull.comments.slice(120).map(({ body }) => /topics\/(\w+)/.exec(body)?.[1])).toEqual(['first', 'second']);
+    expect(await ci('apply --name prod', forge.merge(pull))).toMatchObject({ code: 0 });
+  });
+
+  test('a late job leaves the comment of a newer commit or a merged pull request alone', async () => {
+    const { forge, pull, ci, change } = await openPull(kind);
+    await ci('plan');
+    const before = structuredClone(pull.comments);
+    change();
+    await ci('plan', { name: 'pull_request', pull: { ...pull, head: forge.commit() } });
+    forge.merge(pull);
+    expect(await ci('plan')).toMatchObject(ended(0, 'stays as it is'));
+    expect(pull.comments).toEqual(before);
+  });
+
+  type Spoil = (opened: Awaited<ReturnType<typeof openPull>>) => unknown;
+  test.each<[string, Spoil, string]>([
+    ['the merge differs from the review', ({ change }) => change(), 'DIGEST_STALE'],
+    [
+      'the last commit was not planned',
+      ({ pull, forge }) => Object.assign(pull, { head: forge.commit() }),
+      'last commit',
+    ],
+    ['the last plan failed', ({ ci }) => ci('plan -- missing.yaml'), 'no live plan'],
+    [
+      'a person wrote the comment',
+      ({ forge, pull }) => forge.post(pull.comments, pull.comments.pop()?.body, 'bo'),
+      'no live plan',
+    ],
+    [
+      'the comment changed later',
+      ({ pull }) => Object.assign(pull.comments[0] ?? {}, { updatedAt: '2030-01-01' }),
+      'after the merge',
+    ],
+  ])('apply refuses when %s', async (_case, spoil, said) => {
+    const opened = await openPull(kind);
+    await opened.ci('plan');
+    await spoil(opened);
+    expect(await opened.ci('apply', opened.forge.merge(opened.pull))).toMatchObject(ended(5, said));
+  });
+
+  test('a direct push is applied only with --confirm', async () => {
+    const { forge, ci } = await openPull(kind);
+    const push: CiEvent = { name: 'push', commit: forge.commit() };
+    const digest = /[0-9a-f]{64}/.exec((await ci('plan', push)).output)?.[0];
+    expect(await ci('apply', push)).toMatchObject(ended(5, 'not the merge of a pull request'));
+    expect(await ci(`apply --confirm ${digest}`, push)).toMatchObject({ code: 0 });
+  });
+
+  test('a plan without sign-in fails the job', async () => {
+    const { pull, ci } = await openPull(kind);
+    expect(await ci('plan -- p.yaml')).toMatchObject({ code: 4 });
+    expect(pull.comments[0]?.body).toContain('no plan that can be applied');
+  });
+
+  test('drift keeps one issue, which a failed check does not close', async () => {
+    const { forge, pull, ci, change } = await openPull(kind);
+    forge.post(forge.issues, '<!-- infra drift: default -->', 'bo');
+    await ci('plan');
+    await ci('apply', forge.merge(pull));
+    change();
+    await ci('drift', NIGHT);
+    change('second', 'third');
+    expect(await ci('drift', NIGHT)).toMatchObject({ code: 0 });
+    expect(await ci('drift -- missing.yaml', NIGHT)).toMatchObject({ code: 3 });
+    expect(await ci('drift -- p.yaml --emulator --stack typo', NIGHT)).toMatchObject(ended(3, 'no resource'));
+    expect(forge.issues).toMatchObject([{ author: 'bo' }, { isOpen: true, body: expect.stringContaining('third') }]);
+    change('third', 'first');
+    await ci('drift', NIGHT);
+    expect(forge.issues).toMatchObject([{ isOpen: true }, { isOpen: false }]);
+  });
+
+  test('a failed read is repeated, and a failed create is not', async () => {
+    const { forge, ci } = await openPull(kind);
+    forge.faults.push({ method: 'GET', status: 502 }, { method: 'POST', status: 502 });
+    expect(await ci('plan')).toMatchObject(ended(6, 'FORGE_FAILED'));
+    expect(forge.requests.filter((line) => line.startsWith('POST'))).toHaveLength(1);
+  });
+
+  test('a missing or refused token is named and not shown', async () => {
+    const { ci } = await openPull(kind);
+    const name = `${kind.toUpperCase()}_TOKEN`;
+    expect(await ci('plan', undefined, { [name]: '' })).toMatchObject(ended(3, name));
+    const refused = await ci('plan', undefined, { [name]: 'an-expired-token' });
+    expect(refused).toMatchObject(ended(4, 'FORGE_REFUSED'));
+    expect(refused.output).not.toContain('an-expired-token');
+  });
+});
+
+test("GitHub gets a summary and the digest, obeys none of the verb's lines, and keeps no file", async () => {
+  const { cwd, ci } = await openPull('github');
+  const env = {
+    GITHUB_STEP_SUMMARY: join(cwd, 'summary'),
+    GITHUB_OUTPUT: join(cwd, 'out'),
+    RUNNER_TEMP: temporaryFolder(),
+  };
+  expect((await ci('plan', undefined, env)).stdout).toMatch(/^::stop-commands::(\S+)\n.*2 to create.*\n::\1::\n/s);
+  expect(readFileSync(env.GITHUB_STEP_SUMMARY, 'utf8')).toContain('2 to create');
+  expect(readFileSync(env.GITHUB_OUTPUT, 'utf8')).toMatch(/^digest=[0-9a-f]{64}\n$/);
+  expect(readdirSync(env.RUNNER_TEMP)).toEqual([]);
+});
+
+test.each([
+  ['plan', { GITHUB_ACTIONS: '' }, 'runs in a job'],
+  ['plan', { GITHUB_API_URL: 'nowhere' }, 'not a URL'],
+  ['plan --name a-->b', {}, '--name'],
+  ['apply -- p.yaml --confirm=1', {}, 'before --'],
+  ['plan', { INFRA_IDENTITY_PROVIDER: 'projects//locations', INFRA_SERVICE_ACCOUNT: 'a@b' }, 'INFRA_PROJECT_NUMBER'],
+])('ci %s with %j is a usage error', async (line, env, said) => {
+  expect(await (await openPull('github')).ci(line, undefined, env)).toMatchObject(ended(3, said));
+});
