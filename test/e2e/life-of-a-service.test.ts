@@ -114,6 +114,7 @@ async function addSidecar(shop: Shop): Promise<void> {
     'services/shop': {
       'template.containers[metrics].name': 'metrics',
       'template.containers[metrics].image': 'otel/collector:1',
+      'template.containers[metrics].resources.cpuIdle': true,
       'template.containers[metrics].resources.limits.cpu': '1000m',
       'template.containers[metrics].resources.limits.memory': '512Mi',
     },

@@ -97,10 +97,14 @@ function fieldsOf(type: string, attributes: Attributes, located: Located): JsonO
       return {};
     }
     const field = keys.reduce((outer, one) => outer.at(one), parent);
-    if (field.isOutputOnly && isLostSetting(value, path)) omit(WHY.noField, path);
-    if (field.isOutputOnly || (isEmpty(value) && !(isZero(value) && isMeant(block, field, path)))) return {};
-    const converted = convert(value, field, path);
+    const converted = isDeclared(block, value, field, path) ? convert(value, field, path) : null;
     return converted === null ? {} : objectOf(keys.reduceRight<Json>((inner, one) => ({ [one]: inner }), converted));
+  }
+
+  function isDeclared(block: Block, value: Attribute, field: Field, path: Path): boolean {
+    if (!field.isOutputOnly) return isZero(value) ? isMeant(block, field, path) : !isEmpty(value);
+    if (isLostSetting(value, path)) omit(WHY.noField, path);
+    return false;
   }
 
   /** Terraform sets some output-only fields through methods of their own. Others only repeat the name. */

@@ -17,6 +17,7 @@ export interface Translated {
 /** Attributes that take a resource's name and nothing else. Others may have text around a reference. */
 const TAKES_NAME =
   /(^|_)(parent|folder|projects?|(sub)?networks?|name|id|url|link|role|topic|subscription|bucket|secret|repository|router|zone|key|ring|policy|target|ips|address|resources|levels|channels|checks|service|map|certificates|group|instance|gateway|tunnel|connector|template|vpc)$|^tag_value$/;
+const TAKES_MEMBER = /(^|_)(members?|identities)$/;
 const NAMING = /^(|id|name|self_link|number|folder_id)$/;
 
 /** The value of the attribute `key` in a plan, given that it refers to this attribute of the target. Null: uncertain. */
@@ -27,17 +28,30 @@ export function plannedValue(target: Translated, attribute: string, key: string,
   // Compute answers a bare id as the name.
   const collection = instance.type === 'google_compute_firewall_policy' ? 'locations/global/firewallPolicies/' : '';
   const name = textAt(step.input, 'name') || collection + late(position, 'name');
-  const isMember = /(^|_)(members?|identities)$/.test(key);
-  if (isMember || /(service_accounts?|email)$/.test(key)) {
-    if (!['', 'email', 'member', 'writer_identity'].includes(attribute)) return null;
-    if (step.action === 'logging.sinks.ensure') return isMember ? late(position, 'writerIdentity') : null;
-    if (!/serviceAccounts|serviceIdentities/.test(step.action)) return null;
-    const email = 'name' in step.input ? name.replace(/.*\//, '') : late(position, 'email');
-    return isMember ? `serviceAccount:${email}` : email;
-  }
+  if (TAKES_MEMBER.test(key) || /(service_accounts?|email)$/.test(key))
+    return ['', 'email', 'member', 'writer_identity'].includes(attribute)
+      ? plannedAccount(step, position, TAKES_MEMBER.test(key))
+      : null;
   if (key === 'project')
     return textAt(step.input, 'project_id') || (attribute === key && /^projects\/([^/]+)/.exec(name)?.[1]) || null;
   if (!NAMING.test(attribute) || /^(display|short|friendly|dns)_name$/.test(key)) return null;
+  return plannedName(target, step, name, { key, type });
+}
+
+function plannedAccount({ action, input }: TranslatedStep, position: number, isMember: boolean): string | null {
+  if (action === 'logging.sinks.ensure') return isMember ? late(position, 'writerIdentity') : null;
+  if (!/serviceAccounts|serviceIdentities/.test(action)) return null;
+  const email = textAt(input, 'name').replace(/.*\//, '') || late(position, 'email');
+  return isMember ? `serviceAccount:${email}` : email;
+}
+
+/** The target's `name` in the form that the attribute `key` of a resource of `type` takes. */
+function plannedName(
+  { instance, position }: Translated,
+  step: TranslatedStep,
+  name: string,
+  { key, type }: { key: string; type: string },
+): string | null {
   const host = `${step.action.replace(/\..*/, '')}.googleapis.com/`;
   if (key === 'destination') return 'name' in step.input ? host + name.replace(/^b\//, '') : null;
   // Outside of grants, an attribute such as `account_id` is the resource's own id.

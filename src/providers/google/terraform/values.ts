@@ -37,10 +37,9 @@ export function attributesOf(instance: Instance, { configuration, secrets, refer
   function read(path: readonly string[]): Attribute {
     const value = memberAt(instance.values, ...path);
     const unknown = memberAt(instance.unknown, ...path);
-    if (unknown === true && resolve(path) === null) return null;
-    if (memberAt(instance.sensitive, ...path) === true)
-      return isEmpty(value) && unknown !== true && value !== false && value !== 0 ? null : SENSITIVE;
-    if (unknown === true) return resolve(path);
+    const isSensitive = memberAt(instance.sensitive, ...path) === true;
+    if (unknown === true) return isSensitive ? hidden(resolve(path)) : resolve(path);
+    if (isSensitive) return hidden(value);
     if (typeof value === 'string') return checkedText(value);
     if (typeof value !== 'object' || value === null) return value;
     if (Array.isArray(value)) return value.map((_, index) => read([...path, String(index)]));
@@ -60,12 +59,7 @@ export function attributesOf(instance: Instance, { configuration, secrets, refer
     const key = attribute.at(-1) ?? '';
     const block = expressionsAt(attribute.slice(0, -1));
     const expression = memberAt(block, key);
-    if (expression === null && path.length === 1 && PROVIDER_SETTINGS.includes(key)) {
-      const setting = configuration.providerSetting(instance, key);
-      return typeof setting === 'string' ? checkedText(setting) : UNSET;
-    }
-    // The provider computes what the configuration leaves out. A plan has no expressions of `dynamic` blocks.
-    if (expression === null) return (path.length > 1 && block === null) || key === 'condition' ? UNKNOWN : null;
+    if (expression === null) return withoutExpression(path, key, block);
     // Only a reference to an unknown value makes a value unknown.
     const targets = configuration
       .targetsOf(expression, instance)
@@ -82,6 +76,15 @@ export function attributesOf(instance: Instance, { configuration, secrets, refer
     return value;
   }
 
+  function withoutExpression(path: readonly string[], key: string, block: Json): Attribute {
+    if (path.length === 1 && PROVIDER_SETTINGS.includes(key)) {
+      const setting = configuration.providerSetting(instance, key);
+      return typeof setting === 'string' ? checkedText(setting) : UNSET;
+    }
+    // The provider computes what the configuration leaves out. A plan has no expressions of `dynamic` blocks.
+    return (path.length > 1 && block === null) || key === 'condition' ? UNKNOWN : null;
+  }
+
   /** Terraform reorders a set of blocks, so a block's expressions are found by its literal values. */
   function expressionsAt(path: readonly string[]): Json {
     let found = configuration.expressionsOf(instance);
@@ -95,6 +98,11 @@ export function attributesOf(instance: Instance, { configuration, secrets, refer
     }
     return memberAt(found, 'references') === null ? found : null;
   }
+}
+
+/** A sensitive attribute that nobody set has nothing to hide. */
+function hidden(value: Attribute): Attribute {
+  return isEmpty(value) && value !== false && value !== 0 ? null : SENSITIVE;
 }
 
 /** `terraform_labels` adds the provider's default labels, and a label that credits Terraform. */
