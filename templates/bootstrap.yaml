@@ -22,14 +22,14 @@ workload:
     plan:
       project_roles: [roles/browser, roles/pubsub.viewer]
       log_roles: [roles/storage.objectViewer]
-      condition: >-
-        __planCondition__
+      conditions:
+        - __planCondition__
     # The applier can add to the log, but can't replace or delete any of it.
     apply:
       project_roles: [roles/browser, roles/pubsub.editor]
       log_roles: [roles/storage.objectViewer, roles/storage.objectCreator]
-      condition: >-
-        __applyCondition__
+      conditions:
+        - __applyCondition__
 
 defaults:
   stack: bootstrap
@@ -65,7 +65,7 @@ workflow:
     action: google.iam.workloadIdentityPools.ensure
     input: { project: "{{ workload.project }}", name: "infra-{{ workload.repository_id }}" }
 
-  # Each provider admits the jobs that meet its condition, and marks them with its identity's name.
+  # Each provider admits the jobs that meet all its conditions, and marks them with its identity's name.
   - step: providers
     loop: &identities { in: "{{ workload.identities }}", iterator: identity }
     action: google.iam.workloadIdentityPools.providers.ensure
@@ -74,7 +74,7 @@ workflow:
       pool: infra-{{ workload.repository_id }}
       name: "{{ iter.identity.key }}"
       oidc: { issuerUri: __issuer__ }
-      attributeCondition: assertion.__idClaim__ == '{{ workload.repository_id }}' && {{ iter.identity.value.condition }}
+      attributeCondition: assertion.__idClaim__ == '{{ workload.repository_id }}' && {{ iter.identity.value.conditions | join(' && ') }}
       attributeMapping:
         google.subject: "'{{ iter.identity.key }}:' + assertion.__runClaim__"
         attribute.identity: "'{{ iter.identity.key }}-' + assertion.__idClaim__"

@@ -1,6 +1,7 @@
 import { lstat, mkdir, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { failure, messageOf } from '../../core/diagnostics.ts';
+import { lazily } from '../../core/value.ts';
 import { escapeText } from '../../views/text.ts';
 import type { CommandSpec, Invocation } from '../command.ts';
 import { EXIT, type ExitCode } from '../exit-codes.ts';
@@ -36,6 +37,8 @@ export const command: CommandSpec = {
   run: init,
 };
 
+const schemaText = lazily(() => playbookSchemaText());
+
 async function init(invocation: Invocation): Promise<ExitCode> {
   const { host, flags } = invocation;
   parseFormat(flags.format);
@@ -48,7 +51,7 @@ async function init(invocation: Invocation): Promise<ExitCode> {
   }
   const listed = config === null ? [] : await configuredPaths(host.cwd, config);
   const { files: filled, nextSteps } = await scaffoldOf(host.cwd, answers, listed);
-  const files = { ...filled, 'infra.schema.json': await playbookSchemaText() };
+  const files = { ...filled, 'infra.schema.json': await schemaText() };
   const written = await writeMissing(host.cwd, files);
   const kept = Object.keys(files).filter((path) => !written.includes(path));
   const placeholders = written.length === 0 ? [] : placeholderFlags(answers);

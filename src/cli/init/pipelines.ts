@@ -12,6 +12,8 @@ interface Pipeline {
 
 export const GITLAB_FILE = '.gitlab-ci.yml';
 const GITLAB_INCLUDE = '.gitlab/infra.yml';
+/** Starts another item of `conditions` in the bootstrap playbook. */
+const NEXT_CONDITION = '\n        - ';
 
 export function githubPipeline({ branch, issuer }: Answers): Pipeline {
   return {
@@ -26,7 +28,7 @@ export function githubPipeline({ branch, issuer }: Answers): Pipeline {
         "assertion.environment == 'infra-apply'",
         `assertion.ref == 'refs/heads/${branch}'`,
         "assertion.event_name == 'push'",
-      ].join(' && '),
+      ].join(NEXT_CONDITION),
     },
     settings: [`Protect the branch ${branch}, and create the environment infra-apply with required reviewers.`],
   };
@@ -47,7 +49,7 @@ export function gitlabPipeline({ branch, issuer }: Answers, hasOtherJobs: boolea
         `assertion.ref_path == 'refs/heads/${branch}'`,
         "assertion.ref_protected == 'true'",
         "assertion.pipeline_source == 'push'",
-      ].join(' && '),
+      ].join(NEXT_CONDITION),
     },
     settings: [
       ...(hasOtherJobs ? [`Add to ${GITLAB_FILE}: include: [{ local: ${GITLAB_INCLUDE} }]`] : []),

@@ -31,7 +31,7 @@ export async function scaffoldOf(cwd: string, answers: Answers, listed: readonly
   const { files, trust, settings } =
     answers.ci === 'github' ? githubPipeline(answers) : gitlabPipeline(answers, await hasOtherGitlabJobs(cwd));
   const bucket = `${answers.project}-infra-${answers.repositoryId}`;
-  const billingAccount = JSON.stringify(answers.billingAccount || null);
+  const billingAccount = answers.billingAccount || 'null';
   const projectSteps = `  # ${BOOTSTRAP} declares the project and its APIs. Apply it first, also on the emulator.`;
   const handOver = `If your playbooks declare the project or its APIs, remove those steps, and apply ${BOOTSTRAP} with --take-over ${answers.stack}.`;
   const values = { ...answers, ...trust, bucket, billingAccount, projectSteps, playbooks: playbooks.join(' ') };
