@@ -28,12 +28,13 @@ test.each([
   expect((await run(line)).stderr.split(warning)).toHaveLength(2);
 });
 
-test.each(['plan p.yaml --stack a --stack a --set a=1 --set b=2', 'log show --limit 1', 'destroy p.yaml --actor ann'])(
-  '%s does not warn',
-  async (line) => {
-    expect((await run(`${line} -q`)).stderr).toBe('');
-  },
-);
+test.each([
+  'plan p.yaml --stack a --stack a --allow-path . --allow-path ..',
+  'log show --limit 1',
+  'destroy p.yaml --actor ann',
+])('%s does not warn', async (line) => {
+  expect((await run(`${line} -q`)).stderr).toBe('');
+});
 
 test.each(['json', 'ndjson'])('the warning is part of the %s result', async (format) => {
   expect((await run(`plan p.yaml --fail-fast --format ${format}`)).stdout.match(/FLAG_UNUSED/g)).toHaveLength(1);

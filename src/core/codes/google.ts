@@ -103,7 +103,7 @@ export const GOOGLE = {
     'The machine is restarted',
     'The change needs a stopped machine, and the step has `allow_restart: true`.',
   ),
-  RESTART_UNUSED: warn('allow_restart has no effect', 'infra stops and starts only Compute instances.'),
+  RESTART_UNUSED: warn('The key allow_restart has no effect', 'infra stops and starts only Compute instances.'),
   MACHINE_STOPPED: warn('The machine is stopped', 'A machine that infra may restart is not running.'),
   BILLING_DISABLED: warn('Billing is not enabled', 'The project is linked, but the account is closed or suspended.'),
   BILLING_LINKED: note(

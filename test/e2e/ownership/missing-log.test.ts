@@ -17,7 +17,8 @@ it.each([
   for (const flag of ['--eventlog', '--read-eventlog']) {
     const failed = await cloud.fail([...verb, flag, 'typo.jsonl']);
     expectExit(failed, 3);
-    expect(codesOf(failed.failure.diagnostics)).toEqual(['FILE_UNREADABLE']);
+    const idle = verb[1] === 'verify' && flag === '--read-eventlog' ? ['FLAG_UNUSED'] : [];
+    expect(codesOf(failed.failure.diagnostics)).toEqual(['FILE_UNREADABLE', ...idle]);
     expect(failed.failure.diagnostics[0]?.detail).toContain('typo.jsonl');
   }
 });
