@@ -17,7 +17,10 @@ const NEXT_CONDITION = '\n        - ';
 
 export function githubPipeline({ branch, issuer }: Answers): Pipeline {
   return {
-    files: { '.github/workflows/infra.yml': 'templates/github.yml', '.github/actions/infra/action.yml': 'action.yml' },
+    files: {
+      '.github/workflows/infra.yml': 'src/cli/init/templates/github.yml',
+      '.github/actions/infra/action.yml': 'action.yml',
+    },
     trust: {
       issuer: issuer || 'https://token.actions.githubusercontent.com',
       idClaim: 'repository_id',
@@ -37,7 +40,7 @@ export function githubPipeline({ branch, issuer }: Answers): Pipeline {
 /** GitLab reads one file, so a repository that has other jobs must include ours. */
 export function gitlabPipeline({ branch, issuer }: Answers, hasOtherJobs: boolean): Pipeline {
   return {
-    files: { [hasOtherJobs ? GITLAB_INCLUDE : GITLAB_FILE]: 'templates/gitlab.yml' },
+    files: { [hasOtherJobs ? GITLAB_INCLUDE : GITLAB_FILE]: 'src/cli/init/templates/gitlab.yml' },
     trust: {
       issuer: issuer || 'https://gitlab.com',
       idClaim: 'project_id',

@@ -19,11 +19,11 @@ export async function scaffoldOf(cwd: string, answers: Answers, listed: readonly
   const own = listed.filter((path) => path !== BOOTSTRAP);
   const playbooks = own.length === 0 ? [STARTER] : own;
   const basics = {
-    ...(playbooks.includes(STARTER) && { [STARTER]: 'templates/playbook.yaml' }),
-    'infra.yaml': 'templates/config.yaml',
+    ...(playbooks.includes(STARTER) && { [STARTER]: 'src/cli/init/templates/playbook.yaml' }),
+    'infra.yaml': 'src/cli/init/templates/config.yaml',
   };
   if (answers.ci === 'none') {
-    const steps = await fill({ projectSteps: 'templates/project-steps.yaml' }, answers);
+    const steps = await fill({ projectSteps: 'src/cli/init/templates/project-steps.yaml' }, answers);
     return { files: await fill(basics, { ...answers, ...steps, bucket: 'BUCKET' }), nextSteps: [tryOut(playbooks)] };
   }
 
@@ -36,7 +36,7 @@ export async function scaffoldOf(cwd: string, answers: Answers, listed: readonly
   const handOver = `If your playbooks declare the project or its APIs, remove those steps, and apply ${BOOTSTRAP} with --take-over ${answers.stack}.`;
   const values = { ...answers, ...trust, bucket, billingAccount, projectSteps, playbooks: playbooks.join(' ') };
   return {
-    files: await fill({ ...basics, [BOOTSTRAP]: 'templates/bootstrap.yaml', ...files }, values),
+    files: await fill({ ...basics, [BOOTSTRAP]: 'src/cli/init/templates/bootstrap.yaml', ...files }, values),
     nextSteps: [
       ...(own.length === 0 ? [] : [handOver]),
       tryOut([BOOTSTRAP, ...playbooks]),

@@ -33,7 +33,7 @@ function build(folder: string): void {
   removeOldBuilds();
   const result = spawnSync(process.execPath, [join(ROOT, 'scripts/build.mjs'), '--out', folder], { encoding: 'utf8' });
   // The other files that the package ships.
-  for (const name of ['package.json', 'fixtures', 'templates', 'action.yml'])
+  for (const name of ['package.json', 'fixtures', 'src', 'action.yml'])
     symlinkSync(join(ROOT, name), join(dirname(folder), name));
   if (result.status !== 0) throw new Error(`the build failed:\n${result.stderr}`);
 }
