@@ -152,3 +152,8 @@ test("GitHub's jobs get only the permissions that they use, and no script holds 
   ]);
   for (const { run } of parse(read('.github/actions/infra/action.yml')).runs.steps) expect(run).not.toContain('{{');
 });
+
+test('the advice about placeholders names only the new files for deletion', async () => {
+  await succeed('init --project acme-shop --parent folders/7', { cwd });
+  expect(await succeed('init --ci gitlab', { cwd })).toContain('delete bootstrap.yaml, .gitlab-ci.yml and run');
+});

@@ -55,7 +55,7 @@ async function init(invocation: Invocation): Promise<ExitCode> {
   const written = await writeMissing(host.cwd, files);
   const kept = Object.keys(files).filter((path) => !written.includes(path));
   const placeholders = written.length === 0 ? [] : placeholderFlags(answers);
-  const madeUp = `The files have placeholders. For the real cloud, delete them and run infra init with ${placeholders.join(', ')}.`;
+  const madeUp = `The new files have placeholders. For the real cloud, delete ${written.join(', ')} and run infra init with ${placeholders.join(', ')}.`;
   const lines = [
     ...written.map((path) => `Wrote ${path}`),
     ...kept.map((path) => `Kept ${path}: it already exists`),

@@ -28,6 +28,7 @@ jobs:
       fail-fast: false
       matrix:
         # One line for each stack. All four jobs use this list.
+        # A further stack's playbooks must name it in defaults.stack.
         include:
           - { stack: "__stack__", playbooks: __playbooks__ }
     timeout-minutes: 10

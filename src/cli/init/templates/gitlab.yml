@@ -5,6 +5,7 @@
   image: node:22
   parallel:
     # One line for each stack.
+    # A further stack's playbooks must name it in defaults.stack.
     matrix:
       - { STACK: "__stack__", PLAYBOOKS: __playbooks__ }
   variables:
