@@ -6,7 +6,7 @@ const UNSAFE_ALL = new RegExp(UNSAFE.source, 'gu');
 // CI runners execute `##[command]` and `##vso[...]` anywhere in a line.
 const RUNNER_INLINE = /##(?=\w*\[)/g;
 // They also execute `::command::` at the start of a line.
-const RUNNER_LEADING = /^(\s*)::(?=[A-Za-z][^:]*::)/;
+const RUNNER_LEADING = /^(\s*)::(?=[A-Za-z][^: ]*(?: .*)?::)/;
 
 const NAMED: Readonly<Record<string, string>> = { '\n': '\\n', '\r': '\\r', '\t': '\\t' };
 
@@ -89,7 +89,7 @@ export function alignColumns(rows: readonly (readonly string[])[], limit: number
   return rows.map((row) => row.map((cell, index) => pad(cell, widths[index] ?? 0)));
 }
 
-const VERB = 'plan|apply|adopt|destroy|drift|orphans|forget|recover|doctor|why|unlock|log (?:show|verify|owned)';
+const VERB = 'plan|apply|adopt|destroy|drift|orphans|forget|recover|doctor|why|unlock|log (?:show|verify|owned|copy)';
 const QUOTED = String.raw`\$'(?:[^'\\]|\\.)*'|(?:'[^']*'|\\')+`;
 const BARE = String.raw`[\w@%+=:,./-]*[\w/]`;
 const ARGUMENT = [

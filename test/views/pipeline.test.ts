@@ -130,6 +130,10 @@ describe('a long plan in Markdown', () => {
     const resource = `//secretmanager.googleapis.com/projects/${id(index)}/secrets/s${index}`;
     return { ...grant(index), desired: { ...grant(index).desired, resource } };
   };
+  const longGrant = (index: number) => {
+    const resource = `//pubsub.googleapis.com/projects/acme/topics/${id(index)}`;
+    return { ...grant(index), desired: { ...grant(index).desired, resource } };
+  };
   const deletion = (index: number) =>
     planStep({
       address: `google:cloudresourcemanager:project:${id(index)}`,
@@ -150,6 +154,7 @@ describe('a long plan in Markdown', () => {
   test.each([
     ['grants', grant, member],
     ['grants on as many secrets', secretGrant, (index: number) => `${member(index)} on …/secrets/s${index}\n`],
+    ['grants with long names', longGrant, (index: number) => `runner@${id(index)}.iam… on …/topics/${id(index)}\n`],
     ['deletions', deletion, id],
     ['of both', (index: number) => (index % 2 === 0 ? grant : deletion)(index), id],
   ])('names each of 500 %s', (_, stepOf, nameOf) => {

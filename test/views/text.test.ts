@@ -27,6 +27,7 @@ describe('escapeText', () => {
     ['a ##vso[x]', 'a #\\#vso[x]'],
     ['## heading', '## heading'],
     ['  ::error::x', '  \\::error::x'],
+    ['::error title=a:b::x', '\\::error title=a:b::x'],
     ['::/0', '::/0'],
     ['fe80::1', 'fe80::1'],
   ])('%j becomes %j', (text, expected) => {
@@ -102,4 +103,9 @@ test('count', () => {
     '0 steps',
     '2 policies',
   ]);
+});
+
+test('log copy stays on one line, so that it can be copied', () => {
+  const command = 'infra log copy .infra/eventlog.jsonl gs://acme-log/prod';
+  expect(wrap(`create the bucket, then: ${command}`, 40)).toContain(command);
 });

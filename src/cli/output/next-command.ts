@@ -77,6 +77,7 @@ export function contextWords(run: HintContext, verb: string, hasOperand = true):
     const stack = playbook.length === 0 ? [] : flagWords(flags, 'stack');
     return [...playbook, ...stack, ...callerWords({ ...flags, allowEndpoints })];
   }
+  if (verb === 'log copy') return flagWords(flags, 'impersonate');
   if (verb === 'unlock') return flagWords(flags, 'emulator', 'eventlog', 'config', 'impersonate');
   const logs = flagWords(flags, 'emulator', 'eventlog', 'config', 'readEventlogs', 'skipInvalid');
   if (['why', 'log show', 'log verify'].includes(verb)) return logs;

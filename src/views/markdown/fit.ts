@@ -9,6 +9,8 @@ export interface Part {
   readonly lines: readonly string[];
   /** Ever shorter forms of the lines. */
   shorter(): readonly (readonly string[])[];
+  /** A form that is harder to read. It is used only if lines would otherwise be left out. */
+  abbreviated?(): readonly string[];
   frame(lines: readonly string[]): string;
 }
 
@@ -41,8 +43,9 @@ export function joinWithinLimit(parts: readonly Part[]): string {
   );
   let room = LIMIT - NOTICE_ROOM;
   for (const item of byPriority) {
-    const shortest = item.forms.at(-1) ?? [];
-    const kept = linesWithin(shortest, room - sizeOf(textOf(item.part, [''])));
+    const roomForLines = room - sizeOf(textOf(item.part, ['']));
+    const shortest = shortestForm(item, roomForLines);
+    const kept = linesWithin(shortest, roomForLines);
     item.text = textOf(item.part, kept);
     item.missing = shortest.length - kept.length;
     room -= sizeOf(item.text);
@@ -55,6 +58,12 @@ export function joinWithinLimit(parts: readonly Part[]): string {
   }
   const body = fitted.map(({ text }) => text).join('');
   return `${notice(byPriority)}\n\n${body.trimEnd()}\n`;
+}
+
+function shortestForm({ part, forms }: Fitted, room: number): readonly string[] {
+  const lines = forms.at(-1) ?? [];
+  const fits = linesWithin(lines, room).length === lines.length;
+  return fits ? lines : (part.abbreviated?.() ?? lines);
 }
 
 function linesWithin(lines: readonly string[], room: number): readonly string[] {

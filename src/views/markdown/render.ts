@@ -91,8 +91,17 @@ function dangerParts(dangers: readonly Danger[]): readonly Part[] {
       tree(members.map(({ parts }) => parts.map(clipped))).map(preformatted),
       tree(members.map(({ parts }) => withShortPath(parts.map(clipped)))).map(preformatted),
     ],
+    abbreviated: () =>
+      tree(members.map(({ parts }) => withShortPath(parts.map(withShortAccounts).map(clipped)))).map(preformatted),
     frame: (lines) => `#### ⚠️ ${title} (${members.length})\n\n<pre>\n${joined(lines)}\n</pre>`,
   }));
+}
+
+/** Leaves out the words that all service accounts share. */
+function withShortAccounts(text: string): string {
+  return text
+    .replace(/^serviceAccount:(?=.*\.iam\.gserviceaccount\.com$)/, '')
+    .replace(/\.iam\.gserviceaccount\.com(?="?$)/, '.iam…');
 }
 
 /** The last part names the resource. Of a long path it keeps the collection and the id. */
