@@ -1,5 +1,6 @@
 import { Argument, Command, CommanderError } from 'commander';
 import { type DiagnosticError, failure } from '../core/diagnostics.ts';
+import { withoutPassword } from '../core/urls.ts';
 import type { CommandSpec, Verb } from './command.ts';
 import { EXIT, type ExitCode } from './exit-codes.ts';
 import { addFlags, isCommonFlag, readFlags } from './flags.ts';
@@ -112,6 +113,8 @@ function examplesText(examples: readonly string[]): string {
 const LATER_FLAGS = ['--preflight', '--record', '--replay'];
 const LATER_VERBS = ['graph', 'fleet'];
 
+const QUOTED_URL = /[a-z][a-z0-9]+:\/\/.*(?=')/gi;
+
 /** Commander's message becomes the detail, and its suggestion the hint. */
 function usageError({ code, message }: CommanderError, verb: string | undefined): DiagnosticError {
   const help = verb === undefined ? 'infra --help' : `infra ${verb} --help`;
@@ -123,7 +126,10 @@ function usageError({ code, message }: CommanderError, verb: string | undefined)
     return failure('NOT_AVAILABLE', `${word} is not in this version.`);
   if (code === 'commander.unknownOption' && verb !== undefined && isCommonFlag(word))
     return failure('USAGE', `${word} has no meaning for infra ${verb}.`, `see ${help}`);
-  const [problem = '', suggestion = ''] = message.replace(/^error: /, '').split('\n');
+  const [problem = '', suggestion = ''] = message
+    .replace(/^error: /, '')
+    .replace(QUOTED_URL, withoutPassword)
+    .split('\n');
   const meant = /\(Did you mean (?:one of )?(.+)\?\)/.exec(suggestion)?.[1];
   const hint = meant === undefined ? `see ${help}` : `did you mean ${meant}?`;
   return failure('USAGE', `${problem.charAt(0).toUpperCase()}${problem.slice(1).replace(/\.$/, '')}.`, hint);

@@ -62,7 +62,8 @@ export async function sharePlan(
   const { files, workloads } = stored.source;
   const dataFiles = files.flatMap(({ data = {} }) => Object.values(data).flat());
   const paths = [...files, ...dataFiles, ...workloads].map(({ path }) => path);
-  const absolute = new Set([...paths, ...files.map(({ fullPath }) => fullPath)].filter(isAbsolute));
+  const stepFiles = stored.plan.steps.flatMap(({ source }) => source?.file ?? []);
+  const absolute = new Set([...paths, ...stepFiles, ...files.map(({ fullPath }) => fullPath)].filter(isAbsolute));
   const portable = (_key: string, value: unknown) =>
     typeof value === 'string' && absolute.has(value) ? relative(root, value) : value;
   const { source, plan, ...rest } = encode(stored);

@@ -1,6 +1,7 @@
 import { createReadStream, type Stats } from 'node:fs';
 import { readFile, stat } from 'node:fs/promises';
 import { failure } from '../core/diagnostics.ts';
+import { withoutPassword } from '../core/urls.ts';
 
 export const MAX_BYTES = 64 * 1024 * 1024;
 export const TOO_LARGE = 'is larger than 64 MiB';
@@ -23,7 +24,7 @@ export async function readBytes(path: string, shownAs: string): Promise<Buffer> 
   const result = await bytesOrReason(path).catch(
     ({ code = 'unknown reason' }: NodeJS.ErrnoException) => READ_ERRORS[code] ?? `could not be read (${code})`,
   );
-  if (typeof result === 'string') throw failure('FILE_UNREADABLE', `${shownAs} ${result}.`);
+  if (typeof result === 'string') throw failure('FILE_UNREADABLE', `${withoutPassword(shownAs)} ${result}.`);
   return result;
 }
 

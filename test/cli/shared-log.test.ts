@@ -171,3 +171,41 @@ test("an S3 error's body is not shown", async () => {
   expect(result.json.diagnostics).toMatchObject([{ code: 'LOG_DENIED' }]);
   expect(result.text).not.toContain('hunter2');
 });
+
+const DATABASE = 'postgres://me:hunter2@127.0.0.1:1/db';
+
+test.each([`"${LOG}"`, ` ${LOG}`, `${LOG} `, `jdbc:${DATABASE}`])(
+  'the mistyped URL <%s> starts no new log',
+  async (url) => {
+    const result = await (await team()).fresh({ INFRA_EVENTLOG: url }).run('plan', 'p.yaml');
+    expect(result).toMatchObject(ended(3, 'USAGE'));
+    expect(result.text).not.toContain('hunter2');
+  },
+);
+
+test.each([`plan p.yaml --event-log=${DATABASE}`, `plan p.yaml ${DATABASE}`, `log ${DATABASE}`])(
+  'the error of %s shows no password',
+  async (line) => {
+    const result = await (await team()).fresh().run(...line.split(' '));
+    expect(result).toMatchObject(ended(3, 'postgres://me@127.0.0.1'));
+    expect(result.text).not.toContain('hunter2');
+  },
+);
+
+test('a shared plan names its modules by relative paths', async () => {
+  const { fresh, created, object } = await team();
+  const planner = fresh({}, [{ step: 'topics', use: './topics.yaml' }]);
+  const topics = { apiVersion: 'infra/v1', metadata: { name: 'topics' }, workflow: STEPS };
+  writeFileSync(join(planner.cwd, 'topics.yaml'), JSON.stringify(topics));
+  const { digest } = (await planner.run('plan', join(planner.cwd, 'p.yaml'), '--share')).json;
+  expect(await (await object(created()[0])).text()).not.toContain(planner.cwd);
+  expect((await fresh().run('apply', '--confirm', digest)).code).toBe(0);
+});
+
+test('a report does not blame the cloud for an outcome that the store refused', async () => {
+  const { store, fresh } = await team();
+  store.addFault({ method: 'POST', path: 'jsonl', nth: 3, times: 1000, action: { kind: 'respond', status: 403 } });
+  const runner = fresh();
+  await runner.apply('--out', 'human=report');
+  expect(readFileSync(join(runner.cwd, 'report'), 'utf8')).toContain('uncertain: sent, but not recorded');
+});

@@ -1,5 +1,6 @@
 import { diagnostic, failure, hasErrors } from '../../core/diagnostics.ts';
 import { didYouMean } from '../../core/nearest.ts';
+import { withoutPassword } from '../../core/urls.ts';
 import { readTime } from '../../playbook/scalars.ts';
 import { listOwned } from '../../verbs/owned.ts';
 import { ownedDocument, verifyDocument } from '../../views/json/reports.ts';
@@ -59,7 +60,11 @@ function runSubcommand(invocation: Invocation): Promise<ExitCode> {
     throw failure('USAGE', `infra log ${name}: too many arguments.`, 'name the log with --eventlog');
   if (run !== undefined) return run(invocation);
   const names = [...SUBCOMMANDS.keys()];
-  throw failure('USAGE', `infra log ${name}: the subcommands are ${names.join(', ')}.`, didYouMean(name, names));
+  throw failure(
+    'USAGE',
+    `infra log ${withoutPassword(name)}: the subcommands are ${names.join(', ')}.`,
+    didYouMean(name, names),
+  );
 }
 
 async function verifyChain(call: Call): Promise<ExitCode> {

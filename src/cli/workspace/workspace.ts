@@ -102,6 +102,13 @@ function filePath(url: string, scheme: string | undefined, base: string): string
       'a path, a file:, gs://, s3:// or postgres:// URL, - for stdin, or the http(s):// URL of a NoETL server',
     );
   }
+  // As a file's name, it would start a log that the team never sees.
+  if (/\w{2}:\/\//.test(url))
+    throw failure(
+      'USAGE',
+      "The event log's URL has text before its scheme.",
+      'remove quotes, spaces or jdbc: from --eventlog or INFRA_EVENTLOG',
+    );
   if (url === '') throw failure('USAGE', '--eventlog is empty.');
   return resolve(base, url);
 }

@@ -26,6 +26,7 @@ export function storeLocation(url: string): StoreLocation | null {
 }
 
 function bucketLocation(store: BucketLocation['store'], url: string): BucketLocation {
+  if (url !== url.trimEnd()) throw failure('USAGE', "The event log's URL ends with white space.", 'remove it');
   const [, bucket, path = ''] = /^\w+:\/\/([a-z0-9][a-z0-9._-]*)(\/[^?#\\\p{Cc}]*)?$/u.exec(url) ?? [];
   const folders = path.split('/').filter((name) => name !== '');
   if (bucket === undefined || folders.includes('.') || folders.includes('..')) {

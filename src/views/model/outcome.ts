@@ -35,9 +35,16 @@ export function isAbsentAdoption({ outcome, reconcile, present }: AppliedStep): 
   return outcome === 'absent' && reconcile === 'adopt' && present === false;
 }
 
+const LOG_FAILURES = ['LOG_WRITE', 'LOG_DENIED', 'LOG_UNAVAILABLE', 'LEASE_LOST'];
+
+function isUnrecorded({ outcome, diagnostics }: AppliedStep): boolean {
+  return outcome === 'uncertain' && diagnostics.some(({ code }) => LOG_FAILURES.includes(code));
+}
+
 /** A step's outcome in words: `created`, `failed`, `still running`. */
 export function doneWords(step: AppliedStep): string {
   if (isAbsentAdoption(step)) return 'not there, not adopted';
   if (isNotStarted(step)) return 'not started';
+  if (isUnrecorded(step)) return 'uncertain: sent, but not recorded';
   return SHOWN_AS[step.outcome].words ?? verbOf(step.outcome === 'deleted' ? 'delete' : step.change, step.words).done;
 }
