@@ -121,7 +121,7 @@ test('core and views do no I/O: they know only a hash and the line diff', () => 
   const breaks = ({ file, target }: ImportSite) =>
     ['core', 'views'].includes(layerOf(file)) &&
     !target.startsWith('src/') &&
-    !['node:crypto', 'diff'].includes(target);
+    !['node:crypto', 'diff/lib/diff/array.js'].includes(target);
   expect(offending(breaks)).toEqual([]);
 });
 

@@ -1,4 +1,4 @@
-import { diffArrays } from 'diff';
+import { diffArrays } from 'diff/lib/diff/array.js';
 import type { FieldDiff, Leaf } from '../../core/comparison.ts';
 import type { Spelling } from '../../core/facts.ts';
 import { SOURCES } from '../../core/secret-sources.ts';
