@@ -97,7 +97,7 @@ const differences = [{ address: 'a', field: 'f', then: 'x', now: 'y' }];
 const failure = JSON.parse(renderJson(failureDocument('apply', [trouble], differences)));
 
 test.each<readonly [string, object, readonly string[]]>([
-  ['plan', plan, [...HEAD, 'summary', 'steps', 'diagnostics', 'batches', 'undeclared']],
+  ['plan', plan, [...HEAD, 'summary', 'steps', 'diagnostics', 'batches', 'undeclared', 'outputs']],
   ['plan.playbook', plan.playbook, ['path', 'name', 'sha256']],
   ['plan.summary', plan.summary, [...SUMMARY, 'undeclared']],
   ['plan.steps[]', plan.steps[0], STEP],
@@ -105,7 +105,11 @@ test.each<readonly [string, object, readonly string[]]>([
   ['plan.steps[].diagnostics[]', plan.steps[0].diagnostics[0], DIAGNOSTIC],
   ['plan.diagnostics[]', plan.diagnostics[0], DIAGNOSTIC],
   ['plan.batches[]', plan.batches[0], ['request', 'addresses']],
-  ['apply', apply, [...HEAD, 'summary', 'steps', 'diagnostics', 'batches', 'execution_id', 'head', 'undeclared']],
+  [
+    'apply',
+    apply,
+    [...HEAD, 'summary', 'steps', 'diagnostics', 'batches', 'execution_id', 'head', 'undeclared', 'outputs'],
+  ],
   ['apply.summary', apply.summary, [...OUTCOMES, 'undeclared']],
   ['apply.steps[]', apply.steps[0], [...STEP, 'outcome', 'resource', 'provider_fact', 'operation', 'duration_ms']],
   ['failure', failure, ['format_version', 'command', 'error', 'diagnostics', 'differences']],
@@ -147,6 +151,7 @@ test('a plan round-trips through JSON', () => {
       step.reconcile === 'adopt' ? { ...step, import: true } : step,
     ),
     summary: { ...document.summary, undeclared: 0 },
+    outputs: {},
   });
 });
 
