@@ -80,7 +80,7 @@ export class StepBuilder {
 
   /** A step that the plan lists and never runs. */
   skipped(entry: WorkflowEntry, index: number): Step {
-    const { address, written, skip, context } = entry;
+    const { address, written, skip } = entry;
     const text = scalarOf(child(written.node, 'desc'));
     const desc = typeof text === 'string' ? text : null;
     const step = {
@@ -92,12 +92,20 @@ export class StepBuilder {
       desc,
       skip,
     };
-    if (skip?.kind !== 'unreachable') return step;
-    // It still declares its resources. It need not render: its variables may exist only when it runs.
-    context.results.allowsSkipped = true;
-    const declares = context.findings.tentatively(() => this.#build(entry)) ?? [];
-    context.results.allowsSkipped = false;
+    const declares = this.#declaredBySkipped(entry);
     return declares.length === 0 ? step : { ...step, declares };
+  }
+
+  /** A skipped entry still declares its resources. It need not render: its variables may exist only when it runs. */
+  #declaredBySkipped(entry: WorkflowEntry): readonly Step[] {
+    if (entry.skip?.kind !== 'unreachable') return [];
+    const { results, findings } = entry.context;
+    results.allowsSkipped = true;
+    const own = findings.tentatively(() => this.#build(entry)) ?? [];
+    const inModule = entry.inner.flatMap((inner) => inner.withInner());
+    const ofSkippedInModule = inModule.flatMap((inner) => this.#declaredBySkipped(inner));
+    results.allowsSkipped = false;
+    return [...own, ...ofSkippedInModule];
   }
 
   #instance(entry: WorkflowEntry, iteration: Iteration, guard: GuardSpec | null): readonly Step[] {

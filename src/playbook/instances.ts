@@ -270,7 +270,7 @@ export class StepIndex implements StepResults {
     if (name === undefined)
       throw new TemplateError('TEMPLATE_INVALID', '`steps` alone is not a value.', 'write steps.<step>.<path>');
     const entry = this.find(String(name));
-    if (entry.skip !== null && !this.allowsSkipped) throw new SkippedResult(String(name), entry.skip.detail);
+    if (entry.skip !== null && !this.allowsSkipped) throw new SkippedResult(String(name), entry.skip);
     return { entry, rest };
   }
 }

@@ -1,4 +1,4 @@
-import { mapLeaves, memberAt, type Rendered, Secret } from '../core/secret.ts';
+import { memberAt, type Rendered, Secret } from '../core/secret.ts';
 import { isPublicText, isSecretField } from '../core/secret-places.ts';
 import { type Json, OMITTED } from '../core/value.ts';
 import { defer } from './deferring.ts';
@@ -8,7 +8,7 @@ import { Budget } from './template/budget.ts';
 import type { TemplateCompiler } from './template/compiler.ts';
 import { evaluateTemplate, type Scope } from './template/evaluator.ts';
 import { TemplateError } from './template/expression.ts';
-import type { Passed } from './template/passed.ts';
+import { bracedTextsIn, type Passed } from './template/passed.ts';
 import { childOf, follow, formatPath, Missing, type Path } from './template/paths.ts';
 import { NeedsResult } from './template/pending.ts';
 import { unlessFailing } from './template/secrecy.ts';
@@ -122,10 +122,7 @@ export class Variables implements Scope {
   /** Reads a value of another playbook for the current template. Its texts are data, also those with `{{`. */
   take({ value, after }: Passed): Rendered | undefined {
     this.#reads.addAfter(after);
-    mapLeaves(value ?? null, (leaf) => {
-      if (typeof leaf === 'string' && leaf.includes('{{')) this.#fileTexts.add(leaf);
-      return leaf;
-    });
+    for (const text of bracedTextsIn(value)) this.#fileTexts.add(text);
     return value;
   }
 

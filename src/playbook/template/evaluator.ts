@@ -7,6 +7,7 @@ import { compileFile, type Template } from './compiler.ts';
 import { type Expression, invalid, partsOf, TemplateError } from './expression.ts';
 import { filterNamed } from './filters.ts';
 import { exact, numberOf, operatorNamed, toText, truthy, typeName } from './operators.ts';
+import { SkippedResult } from './passed.ts';
 import { follow, Missing, type Path, type Segment } from './paths.ts';
 import { awaitedBy, isPending, NeedsResult } from './pending.ts';
 import {
@@ -55,13 +56,22 @@ export function visitPaths(template: Template, isWanted: (root: string) => boole
   const visit = (expression: Expression): void => {
     const root = rootOf(expression);
     if (root.kind === 'name' && isWanted(root.name)) member(expression, scope);
-    else partsOf(expression).forEach(visit);
+    else
+      for (const part of partsOf(expression)) {
+        if (part === optionalOperand(expression)) unlessSkipped(() => visit(part));
+        else visit(part);
+      }
   };
   try {
     for (const part of template.parts) if (typeof part === 'object') visit(part);
   } catch (error) {
     throw error instanceof NeedsResult ? invalid("A reference to a result can't depend on another result.") : error;
   }
+}
+
+function optionalOperand(expression: Expression): Expression | null {
+  if (expression.kind === 'filter' && expression.name === 'default') return expression.operand;
+  return expression.kind === 'test' && expression.test === 'defined' ? expression.operand : null;
 }
 
 /** The values of the wanted paths in all branches of a template, as far as they can be read now. */
@@ -122,8 +132,19 @@ function unary(operator: Of<'unary'>['operator'], value: Json): Json {
 }
 
 /** Whether a secret is set is no secret. */
+/** For `default` and `is defined`, to which the result of a skipped step is undefined. */
+function unlessSkipped<T>(read: () => T): T | Missing {
+  try {
+    return read();
+  } catch (error) {
+    if (error instanceof SkippedResult && error.isOptional) return new Missing('the step is skipped');
+    throw error;
+  }
+}
+
 function test(expression: Of<'test'>, scope: Scope): boolean {
-  const operand = evaluate(expression.operand, scope);
+  const read = () => evaluate(expression.operand, scope);
+  const operand = expression.test === 'defined' ? unlessSkipped(read) : read();
   if (isPending(operand)) {
     if (isGiven(expression.operand)) return expression.test === 'defined';
     throw new NeedsResult();
@@ -315,7 +336,7 @@ function argumentsOf({ args }: Of<'filter'>, parameters: readonly string[] | nul
 }
 
 function withDefault({ operand: expression, args }: Of<'filter'>, scope: Scope): Operand {
-  const operand = evaluate(expression, scope);
+  const operand = unlessSkipped(() => evaluate(expression, scope));
   const fallback = args.positional[0] ?? args.named.get('default_value');
   const emptyToo = args.positional[1] ?? args.named.get('boolean');
   const replacement = () => (fallback === undefined ? '' : evaluate(fallback, scope));

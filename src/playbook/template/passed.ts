@@ -1,5 +1,6 @@
 import type { Diagnostic } from '../../core/diagnostics.ts';
-import type { Rendered } from '../../core/secret.ts';
+import { isCollection, type Rendered } from '../../core/secret.ts';
+import type { Skip } from '../../core/step.ts';
 import type { Place } from '../yaml/tree.ts';
 import { TemplateError } from './expression.ts';
 
@@ -9,6 +10,16 @@ export interface Passed {
   readonly value: Rendered | undefined;
   /** The steps whose results it uses although they are known beforehand. Its readers still run after them. */
   readonly after: readonly string[];
+}
+
+const BRACED_TEXTS = new WeakMap<object, readonly string[]>();
+
+/** The texts with `{{`. Memoised, because each pass of a loop may read the same large output. */
+export function bracedTextsIn(value: Rendered | undefined): readonly string[] {
+  if (!isCollection(value)) return typeof value === 'string' && value.includes('{{') ? [value] : [];
+  const texts = BRACED_TEXTS.get(value) ?? [...new Set(Object.values(value).flatMap(bracedTextsIn))];
+  BRACED_TEXTS.set(value, texts);
+  return texts;
 }
 
 /** A passed value has errors. Each of its readers fails with the same diagnostics, so they are listed once. */
@@ -23,7 +34,11 @@ export class PassedError extends TemplateError {
 
 /** A template refers to a step that is skipped. */
 export class SkippedResult extends TemplateError {
-  constructor(step: string, why: string) {
-    super('UNKNOWN_STEP', `The step "${step}" has no result here: ${why}.`);
+  /** False for a step that infra never runs: a default would hide that. */
+  readonly isOptional: boolean;
+
+  constructor(step: string, { kind, detail }: Skip) {
+    super('UNKNOWN_STEP', `The step "${step}" has no result here: ${detail}.`);
+    this.isOptional = kind === 'unreachable';
   }
 }
