@@ -209,6 +209,8 @@ function finish(open: OpenPlaybook, order: Order, tokens: StepTokens): LoadResul
   const steps = built.map((step) => tokens.check(step, findings));
   context.variables.hideTokens = (value) => tokens.hideIn(value);
   const diagnostics = findings.list().map((item) => tokens.scrub(item));
+  // Checking the steps below a limit would take long, and bury the one error that matters.
+  if (diagnostics.some(({ code }) => code === 'YAML_LIMIT')) return { playbook: null, partial: null, diagnostics };
   if (findings.failed) return { playbook: null, partial: partialOf(built, open, tokens), diagnostics };
   const playbook = {
     path,

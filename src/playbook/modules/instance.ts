@@ -20,21 +20,31 @@ import { type ModuleTool, tighten } from './use-step.ts';
 /** A use has variables of its own, and takes more memory than a step. */
 const MAX_USES = 50_000;
 
+interface Count {
+  uses: number;
+  steps: number;
+  /** The entry that passed a limit. Later uses repeat its error, so that it is listed once. */
+  firstRefused?: WorkflowEntry;
+}
+
 /** Opens the uses of one playbook's modules, and counts their steps: nested uses multiply, even if all are skipped. */
 export function moduleOpener(
   modules: ReadonlyMap<string, Module>,
-  count = { uses: 0, steps: 0 },
+  count: Count = { uses: 0, steps: 0 },
 ): PlaybookContext['openModule'] {
   return (entry, iteration) => {
-    const { tool, node } = entry.written;
+    const { tool } = entry.written;
     const module = tool.kind === 'module' ? modules.get(tool.use) : undefined;
     if (tool.kind !== 'module' || module === undefined) return null;
     count.steps += module.written.steps.length;
     count.uses += 1;
-    if (count.steps <= MAX_STEPS && count.uses <= MAX_USES)
+    const stepsOfLoop = (entry.iterations()?.length ?? 1) * module.written.steps.length;
+    if (Math.max(count.steps, stepsOfLoop) <= MAX_STEPS && count.uses <= MAX_USES)
       return openUse({ entry, iteration, tool, module }, moduleOpener(module.modules, count));
     const detail = `The playbook has more than ${MAX_STEPS} steps, or more than ${MAX_USES} uses of modules, after loops.`;
-    return entry.context.findings.add('YAML_LIMIT', detail, node, { hint: SPLIT_HINT });
+    count.firstRefused ??= entry;
+    const { context, written } = count.firstRefused;
+    return context.findings.add('YAML_LIMIT', detail, written.node, { hint: SPLIT_HINT });
   };
 }
 

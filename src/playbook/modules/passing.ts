@@ -1,3 +1,4 @@
+import { isCollection } from '../../core/secret.ts';
 import { type LoopVariables, type RenderContext, Renderer } from '../render.ts';
 import { TemplateError } from '../template/expression.ts';
 import { type Passed, PassedError } from '../template/passed.ts';
@@ -40,6 +41,7 @@ export class Passing {
     const renderer = new Renderer({ ...this.#context, findings }, this.#options.loop);
     renderer.passesPayloads = true;
     const value = renderer.optional(node);
+    if (isCollection(value)) renderer.attempt(node, () => renderer.budget.checkPassed(value));
     if (this.#options.omitsSkipped && renderer.readsSkipped) return { value: undefined, after: [] };
     return findings.failed ? new PassedError(findings.list(), node) : { value, after: [...renderer.declaredBy] };
   }

@@ -7,6 +7,8 @@ const MAX_OUTPUT = 1 << 20;
 /** For a whole playbook: a few seconds of work. */
 const MAX_TOTAL_STEPS = 20_000_000;
 const MAX_TOTAL_OUTPUT = 1 << 28;
+/** For one input or output. A module copies what it is given, and nested modules can multiply it. */
+const MAX_PASSED = 1_000_000;
 /** A pass of a `$loop` takes about as long as this many steps. */
 const ELEMENT_COST = 20;
 /** Templates that wait for each other, through workload values or references. */
@@ -40,7 +42,8 @@ export class Budget {
 
   steps(count: number): void {
     this.#steps += count;
-    this.#totalSteps += count;
+    // Refused work is not done, so it must not use up the allowance of the other templates.
+    this.#totalSteps += Math.min(count, MAX_STEPS);
     if (this.#steps > MAX_STEPS) throw exceeded(`An expression takes more than ${MAX_STEPS} steps.`);
     if (this.#totalSteps > MAX_TOTAL_STEPS)
       throw exceeded(`The playbook's templates take more than ${MAX_TOTAL_STEPS} steps.`);
@@ -57,6 +60,10 @@ export class Budget {
   /** Charges a template's result at its full size. This reads all of it, and so evaluates the workload templates in it. */
   charge(value: Rendered): void {
     this.values(this.sizeOf(value));
+  }
+
+  checkPassed(value: Rendered): void {
+    if (this.sizeOf(value) > MAX_PASSED) throw exceeded(`An input or output holds more than ${MAX_PASSED} values.`);
   }
 
   /** Charges the passes of a `$loop`. */
