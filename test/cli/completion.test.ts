@@ -16,6 +16,7 @@ it.each([
   ['apply --confirm ', [DIGEST]],
   ['apply --emulator --confirm ', []],
   ['plan --reconcile e', ['enforce']],
+  ['init --ci ', ['github', 'gitlab']],
   ['plan --format nd', ['ndjson']],
   ['log ver', ['verify']],
   ['explain google.datapro', ['google.dataproc.']],

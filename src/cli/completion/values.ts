@@ -43,7 +43,7 @@ export async function valuesFor(call: Invocation, command: CommandSpec, line: Li
 
 /** The choices that `--help` shows, where the verb checks them itself. */
 function listedIn(placeholder: string, help: string): readonly string[] | undefined {
-  if (placeholder === '<format>') return help.split(': ')[1]?.split(', ');
+  if (['<format>', '<forge>'].includes(placeholder)) return help.split(': ')[1]?.split(/, | or /);
   return placeholder.includes('|') ? placeholder.slice(1, -1).split('|') : undefined;
 }
 
