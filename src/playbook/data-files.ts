@@ -12,7 +12,11 @@ import { type Entry, type MapNode, mapNode, positionOf, type TreeNode } from './
 const ENDING = /\.(?:ya?ml|json)$/;
 const WILDCARD = /[*?]/;
 
+/** Whose folder paths must stay in. */
+type FolderOwner = 'playbook' | 'module' | 'package';
+
 interface DataReading {
+  readonly owner: FolderOwner;
   readonly playbook: ParsedFile;
   /** The absolute folders of `--allow-path`. */
   readonly allowedFolders: readonly string[];
@@ -26,9 +30,10 @@ export async function readData(
   written: Readonly<Record<'data' | 'files', MapNode | null>>,
   playbook: ParsedFile,
   access: Pick<DataReading, 'allowedFolders' | 'isUntrusted'>,
+  owner: FolderOwner = 'playbook',
 ) {
   const before = playbook.findings.reports;
-  const reading: DataReading = { playbook, ...access, files: new Map(), bytes: 0 };
+  const reading: DataReading = { owner, playbook, ...access, files: new Map(), bytes: 0 };
   const data = written.data && (await parseData(written.data, reading));
   const texts = written.files === null ? undefined : await readTexts(written.files, reading);
   if (playbook.findings.reports > before) return null;
@@ -87,7 +92,8 @@ async function filesAt(node: TreeNode, what: string, read: FileReader, reading: 
     if (isTemplate(pattern))
       throw unreadable("A path can't be a template.", 'read all the files, and choose one by its name');
     const files = stored ? (new Map(Object.entries(stored)).get(pattern) ?? []) : await read(pattern, reading);
-    if (files.length === 0) throw unreadable(`No file matches ${pattern}.`, "paths start at the playbook's folder");
+    if (files.length === 0)
+      throw unreadable(`No file matches ${pattern}.`, `paths start at the ${reading.owner}'s folder`);
     reading.files.set(pattern, files);
     return files;
   } catch (error) {
@@ -100,7 +106,7 @@ async function filesAt(node: TreeNode, what: string, read: FileReader, reading: 
 async function readDataFiles(pattern: string, reading: DataReading): Promise<readonly TextFile[]> {
   const folder = dirname(reading.playbook.fullPath);
   const files: TextFile[] = [];
-  for (const found of await findFiles(pattern, folder, reading.allowedFolders)) {
+  for (const found of await findFiles(pattern, folder, reading)) {
     const path = shownPath(found, reading);
     if (!ENDING.test(path))
       throw unreadable(`${path} is not a .yaml, .yml or .json file.`, 'write a pattern such as data/*.yaml');
@@ -114,7 +120,7 @@ async function readDataFiles(pattern: string, reading: DataReading): Promise<rea
 async function readText(written: string, reading: DataReading): Promise<readonly TextFile[]> {
   if (WILDCARD.test(written)) throw unreadable(`${written} is a pattern.`, 'give each text file a name of its own');
   const folder = dirname(reading.playbook.fullPath);
-  const confine = await confinement(folder, reading.allowedFolders);
+  const confine = await confinement(folder, reading.allowedFolders, reading.owner);
   await confine(written);
   if (reading.isUntrusted && (await isHidden(written, folder)))
     throw unreadable(`${written} is a hidden file, which an untrusted playbook may not read.`, 'rename or move it');
@@ -147,19 +153,19 @@ function countBytes({ length }: Buffer, reading: DataReading): void {
 }
 
 /** A check that throws DiagnosticError if a path, with its links followed, leaves these folders. */
-export async function confinement(folder: string, allowedFolders: readonly string[]) {
+export async function confinement(folder: string, allowedFolders: readonly string[], owner: FolderOwner = 'playbook') {
   const roots = await Promise.all([folder, ...allowedFolders].map(real));
   return async (path: string): Promise<void> => {
     const target = await real(resolve(folder, path));
     if (roots.some((root) => root === target || isInside(target, root))) return;
     const hint = 'move the file, or allow its folder with --allow-path DIR';
-    throw unreadable(`${path} leads outside the playbook's folder.`, hint);
+    throw unreadable(`${path} leads outside the ${owner}'s folder.`, hint);
   };
 }
 
 /** The paths that a pattern matches. Throws DiagnosticError before it looks into any folder that is not allowed. */
-async function findFiles(pattern: string, folder: string, allowedFolders: readonly string[]): Promise<string[]> {
-  const confine = await confinement(folder, allowedFolders);
+async function findFiles(pattern: string, folder: string, { allowedFolders, owner }: DataReading): Promise<string[]> {
+  const confine = await confinement(folder, allowedFolders, owner);
   const wildcard = pattern.search(WILDCARD);
   const base = wildcard === -1 ? pattern : pattern.slice(0, pattern.lastIndexOf('/', wildcard) + 1);
   await confine(base);

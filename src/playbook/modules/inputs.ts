@@ -16,7 +16,7 @@ import {
 } from '../../core/value.ts';
 import type { Findings } from '../yaml/findings.ts';
 import { checkShape, literalValue } from '../yaml/shape.ts';
-import { describeValue, type Entry, type MapNode } from '../yaml/tree.ts';
+import { describeValue, type Entry, entryOf, type MapNode, nodeAt, type TreeNode } from '../yaml/tree.ts';
 
 const TYPE_NAMES = ['string', 'number', 'integer', 'boolean', 'array', 'object'] as const;
 type InputType = (typeof TYPE_NAMES)[number];
@@ -69,9 +69,32 @@ export function readInputs(inputs: MapNode, findings: Findings): ReadonlyMap<str
       entry.value.kind === 'map'
         ? checkShape(inputSchema(), field)
         : findings.invalid(`${field.key} must be a mapping with a type.`, entry, `${name}: { type: string }`);
-    if (spec !== null) declared.set(name, { spec, entry });
+    if (spec === null) continue;
+    refuseIdleKeys(spec, entry.value, findings);
+    declared.set(name, { spec, entry });
   }
   return declared;
+}
+
+/** The keys of a declaration that apply to some types only. */
+const TYPES_OF_KEY: Readonly<Record<string, readonly InputType[]>> = {
+  minimum: ['number', 'integer'],
+  maximum: ['number', 'integer'],
+  items: ['array'],
+  properties: ['object'],
+};
+
+/** Such a key would check nothing, while its author relies on it. */
+function refuseIdleKeys({ type, items, properties = {} }: InputSpec, node: TreeNode, findings: Findings): void {
+  for (const [key, types] of Object.entries(TYPES_OF_KEY)) {
+    const entry = entryOf(node, key);
+    if (!entry || types.includes(type)) continue;
+    const hint = `remove it, or write type: ${types.join(' or ')}`;
+    findings.invalid(`\`${key}\` does not apply to ${TYPES[type].noun}.`, entry, hint);
+  }
+  if (items) refuseIdleKeys(items, nodeAt(node, ['items']), findings);
+  for (const [name, spec] of Object.entries(properties))
+    refuseIdleKeys(spec, nodeAt(node, ['properties', name]), findings);
 }
 
 export function hasSecret({ secret, items, properties = {} }: InputSpec): boolean {

@@ -33,7 +33,7 @@ export async function readModuleFile(use: string, search: Search): Promise<Modul
   const { home, path } = RELATIVE.test(use)
     ? { home: resolve(root, search.from?.home ?? '.'), path: resolve(folder, use) }
     : await findInPackage(use, folder, { ...search, root });
-  const confine = await confinement(home, search.allowedFolders);
+  const confine = await confinement(home, search.allowedFolders, home === root ? 'playbook' : 'package');
   await confine(relative(home, path));
   const { text } = await readNonEmptyFile(path, use);
   return { path: relative(root, await realpath(path)), home: relative(root, home), text };

@@ -106,7 +106,7 @@ class ModuleReader {
     if (written === null) return null;
     refuseCallersKeys(written.defaults, findings);
     for (const { tool } of written.steps) if ('node' in tool) refuseCallersKeys(tool.node, findings);
-    const read = await readData(written, parsed, this.#access);
+    const read = await readData(written, parsed, this.#access, 'module');
     const dataFiles = Object.values(read?.files ?? {}).flat();
     for (const { text } of dataFiles) this.#count(text);
     const modules = await this.usedBy(written, user);

@@ -68,6 +68,12 @@ it.each([
   [{ workflow: [{ ...topic('topic', ''), input: { name: 'nonsense' } }] }, 'nonsense'],
   [{ workflow: [use('again')] }, 'circle: queue.yaml -> queue.yaml'],
   [{ inputs: { id: { type: 'text' } } }, 'inputs.id.type'],
+  [{ inputs: { id: { ...TEXT, maximum: 2 } } }, '`maximum` does not apply to a string'],
+  [
+    { inputs: { id: { type: 'array', items: { type: 'object', items: TEXT } } } },
+    '`items` does not apply to an object',
+  ],
+  [{ files: { script: '../start.sh' } }, "outside the module's folder"],
 ])('refuses a module with %j, at its line and the line that used it', async (module, message) => {
   const caller = { workload: { private: 1 }, defaults: { guard: { require_org: '123456789012' } } };
   const cloud = await openCaller([use('one'), topic('outer', 'outer')], caller, module);
