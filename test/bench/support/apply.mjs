@@ -20,7 +20,7 @@ export async function apply(bench) {
       unit: 's',
       against: '1,000 steps',
       ratio: round(large / small),
-      target: 'at most 3.2 x',
+      atMost: { ratio: 3.2 },
     },
   ];
 }

@@ -13,7 +13,12 @@ export async function bindings({ folder, cli }) {
     runs.push(await applyGrants(mkdtempSync(join(folder, 'grants-')), cli));
   const value = round(median(runs.map(({ ms }) => ms)), 0);
   const name = `apply of ${GRANTS} grants on one policy`;
-  return [{ name, value, unit: 'ms', target: 'one read, one write', note: runs[0].note }];
+  const { reads, writes } = runs[0];
+  return [
+    { name, value, unit: 'ms' },
+    { name: 'its reads beside those of its plan', value: reads, unit: 'requests', atMost: { value: 1 } },
+    { name: 'its writes', value: writes, unit: 'requests', atMost: { value: 1 } },
+  ];
 }
 
 async function applyGrants(folder, cli) {
@@ -24,7 +29,6 @@ async function applyGrants(folder, cli) {
     const plan = await requests();
     const { ms } = await run([cli, 'apply', file, '--confirm', planned.digest, '-q'], { cwd: folder, env });
     const apply = await requests();
-    const note = `plan ${plan.reads} read; apply ${apply.reads - plan.reads} read and ${apply.writes} write beside its re-plan`;
-    return { ms, note };
+    return { ms, reads: apply.reads - plan.reads, writes: apply.writes };
   });
 }

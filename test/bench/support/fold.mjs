@@ -25,8 +25,9 @@ export async function fold({ folder, checkout }) {
       unit: 'ms',
       against,
       ratio: round(cold.ms / reading),
-      target: '2500 ms, 150 MB',
-      note: `${size}, peak ${round(cold.mb, 0)} MB`,
+      memory: round(cold.mb, 0),
+      atMost: { value: 2500, memory: 150 },
+      note: size,
     },
     {
       name: 'the same from a checkpoint',
@@ -34,8 +35,8 @@ export async function fold({ folder, checkout }) {
       unit: 'ms',
       against,
       ratio: round(warm.ms / reading),
-      target: '200 ms',
-      note: `peak ${round(warm.mb, 0)} MB`,
+      memory: round(warm.mb, 0),
+      atMost: { value: 200 },
     },
   ];
 }

@@ -29,7 +29,7 @@ export async function genericStep({ folder, cli }) {
       name: `offline plan, extra time for ${step[0]}`,
       value: round(median(extra), 1),
       unit: 'ms',
-      target: '15 ms',
+      atMost: { value: 15 },
     });
   }
   return figures;

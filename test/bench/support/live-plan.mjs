@@ -43,7 +43,7 @@ export async function livePlan({ folder, cli }) {
           unit: 'ms',
           against: `ideal (${ideal} ms)`,
           ratio: round(value / ideal),
-          target: '1.2 x',
+          atMost: { ratio: 1.2 },
           note: `${count} requests`,
         },
       ];

@@ -65,13 +65,18 @@ export function round(value, digits = 2) {
   return Number(value.toFixed(digits));
 }
 
-/** Alternates two programs. Gives the first one's median, and its ratio to the second one's. */
+/** Alternates two programs. Gives the first one's median time, its ratio to the second one's, and its peak memory. */
 export async function compare(args, base, rounds, options) {
   const own = [];
   const other = [];
   for (let index = 0; index < rounds; index += 1) {
     other.push((await run(base, options)).ms);
-    own.push((await run(args, options)).ms);
+    own.push(await run(args, options));
   }
-  return { value: round(median(own), 1), ratio: round(median(own) / median(other)) };
+  const value = median(own.map(({ ms }) => ms));
+  return { value: round(value, 1), ratio: round(value / median(other)), memory: peakOfAll(own) };
+}
+
+export function peakOfAll(runs) {
+  return Math.max(...runs.map(({ memory }) => memory ?? 0)) || null;
 }

@@ -6,7 +6,8 @@ const USES = 1000;
 const LOOP = 'loop: { in: "{{ workload.projects }}", iterator: project }';
 
 /** Ten topics in each project, from one module and from ten loops. */
-export async function modules({ folder, cli }) {
+export async function modules({ folder, cli, isOther }) {
+  if (isOther) return [];
   const projects = Array.from({ length: USES }, (_, index) => `acme-project-${index}`);
   const root = `workload: { projects: [${projects.join(', ')}] }\ndefaults: { stack: bench, reconcile: enforce }`;
   const write = (name, keys, steps) => {
@@ -23,7 +24,7 @@ export async function modules({ folder, cli }) {
   const plan = (file) => [cli, 'plan', file, '--offline', '--no-save', '--format', 'json', '-q'];
   const measured = await compare(plan('uses.yaml'), plan('loops.yaml'), 7, { cwd: folder });
   const name = `offline plan, ${USES} uses of a ten-step module`;
-  return [{ name, unit: 'ms', ...measured, against: 'the same steps from loops', target: '1.3 x' }];
+  return [{ name, unit: 'ms', ...measured, against: 'the same steps from loops', atMost: { ratio: 1.3 } }];
 }
 
 function topics(project) {

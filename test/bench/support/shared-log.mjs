@@ -32,8 +32,8 @@ export async function sharedLog(bench) {
   );
 }
 
-const seconds = (name, ms, target) => ({ name, value: round(ms / 1000), unit: 's', target });
-const requests = (name, value, target) => ({ name, value, unit: 'requests', target });
+const seconds = (name, ms, limit) => ({ name, value: round(ms / 1000), unit: 's', atMost: { value: limit } });
+const requests = (name, value, limit) => ({ name, value, unit: 'requests', atMost: { value: limit } });
 
 /** Runs a command without a cache or `.infra`, and counts its requests to the store. */
 async function onFreshMachine({ folder, cli, store, cloud }, words) {
@@ -61,9 +61,9 @@ async function oneWriter(setup) {
   const listing = await fetch(`${setup.store.origin}/storage/v1/b/${setup.source.BUCKET}/o?prefix=one/log/`);
   const segments = (await listing.json()).items.length;
   return [
-    requests('1 writer, 100 steps', shared.total, '130'),
-    requests(`that apply, beyond one for each of its ${segments} segments`, shared.total - segments, '25'),
-    seconds('that apply, more than with a file', shared.ms - local.ms, 'under 3 s'),
+    requests('1 writer, 100 steps', shared.total, 130),
+    requests(`that apply, beyond one for each of its ${segments} segments`, shared.total - segments, 25),
+    seconds('that apply, more than with a file', shared.ms - local.ms, 3),
   ];
 }
 
@@ -95,9 +95,9 @@ async function eightWriters({ source, store, folder, logAt }) {
   const start = performance.now();
   await Promise.all(Array.from({ length: WRITERS }, write));
   return [
-    seconds('8 writers, 100 steps each', performance.now() - start, '35 s'),
-    requests('for each of their appends', round((await store.requests()).total / (WRITERS * STEPS * 2)), '3'),
-    seconds('their longest wait', Math.max(...waits), '10 s'),
+    seconds('8 writers, 100 steps each', performance.now() - start, 35),
+    requests('for each of their appends', round((await store.requests()).total / (WRITERS * STEPS * 2)), 3),
+    seconds('their longest wait', Math.max(...waits), 10),
   ];
 }
 
@@ -110,8 +110,8 @@ async function freshMachine(setup) {
   await onFreshMachine(setup, ['log', 'copy', file, logAt('large')]);
   const { plan, apply } = await planAndApply(setup, 'fresh', 1, logAt('large'));
   return [
-    seconds('a fresh machine plans one step beside 20,000 resources', plan.ms, '2 s'),
-    requests('that plan', plan.total, '15'),
-    requests('its apply', apply.total, '40'),
+    seconds('a fresh machine plans one step beside 20,000 resources', plan.ms, 2),
+    requests('that plan', plan.total, 15),
+    requests('its apply', apply.total, 40),
   ];
 }

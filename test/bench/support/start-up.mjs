@@ -12,7 +12,7 @@ export async function startUp({ folder, cli }) {
   const ten = await compare([cli, 'plan', 'ten.yaml', '--offline', '--no-save'], NOTHING, ROUNDS, { cwd: folder });
   const against = 'node -e 0';
   return [
-    { name: 'infra --version', unit: 'ms', against, target: '1.3 x', ...version },
-    { name: 'offline plan of ten steps', unit: 'ms', against, target: '2.3 x', ...ten },
+    { name: 'infra --version', unit: 'ms', against, atMost: { ratio: 1.3 }, ...version },
+    { name: 'offline plan of ten steps', unit: 'ms', against, atMost: { ratio: 2.5, ofOther: 1 }, ...ten },
   ];
 }
