@@ -11,7 +11,7 @@ export { describeShipped, shippedModules } from './src/playbook/describe-shipped
 export { CODES } from './src/core/diagnostics.ts';
 export { EXIT } from './src/cli/exit-codes.ts';
 export { ACTIONS, CURATED, GENERIC_KINDS } from './src/providers/google/actions.ts';
-export { showPattern } from './src/providers/google/generic/names.ts';
+export { showPattern } from './src/providers/google/tables/names.ts';
 export { ACTIONS as YANDEX_ACTIONS } from './src/providers/yandex/actions.ts';
 `;
 

@@ -11,7 +11,7 @@ export async function loadSource(text) {
   const folder = mkdtempSync(join(root, 'node_modules/.infra-source-'));
   // The module loads its API tables lazily, so the folder must stay until exit.
   process.on('exit', () => rmSync(folder, { recursive: true, force: true }));
-  symlinkSync(join(root, 'src/providers/google/generic/api-tables'), join(folder, 'api-tables'), 'junction');
+  symlinkSync(join(root, 'src/providers/google/tables/api-tables'), join(folder, 'api-tables'), 'junction');
   symlinkSync(join(root, 'src/playbook/shipped'), join(folder, 'shipped'), 'junction');
   const entry = join(root, 'source-entry.ts');
   const virtual = {

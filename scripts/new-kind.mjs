@@ -24,7 +24,7 @@ const { ACTIONS, GENERIC_KINDS, kindNames, showPattern, didYouMean } = await loa
 export { didYouMean } from './src/core/nearest.ts';
 export { ACTIONS, GENERIC_KINDS } from './src/providers/google/actions.ts';
 export { kindNames } from './src/providers/google/generic/collections.ts';
-export { showPattern } from './src/providers/google/generic/names.ts';
+export { showPattern } from './src/providers/google/tables/names.ts';
 `);
 
 if (ACTIONS.has(`google.${name}.ensure`) || GENERIC_KINDS.refinements.some(({ kind }) => kind === name))

@@ -16,7 +16,7 @@ const VERSION = /^(([a-z]+_)?v[\d.]+((p\d)?b(eta)?\d*)?|beta)$/;
 const { values } = parseArgs({
   options: { documents: { type: 'string' }, protos: { type: 'string' }, out: { type: 'string' } },
 });
-const out = values.out ?? fileURLToPath(new URL('../../src/providers/google/generic/api-tables', import.meta.url));
+const out = values.out ?? fileURLToPath(new URL('../../src/providers/google/tables/api-tables', import.meta.url));
 const downloads = mkdtempSync(join(tmpdir(), 'infra-api-tables-'));
 try {
   writeTables(packFolder(values.documents ?? downloadDocuments(), new Protos(values.protos ?? downloadProtos())));

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { memberProblem } from '../../src/providers/google/members.ts';
+import { memberProblem } from '../../src/providers/google/iam/members.ts';
 import { descriptionRule, nameRule } from '../../src/providers/yandex/inputs/formats.ts';
 import { word } from '../../src/providers/yandex/yc/answers.ts';
 import { linked, stepOf } from './google/support/steps.ts';

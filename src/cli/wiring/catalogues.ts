@@ -36,7 +36,7 @@ function withoutMasked(desired: Json): Json {
 }
 
 export async function explainGoogle(name: string, version: string): Promise<Explanation> {
-  return (await import('../../providers/google/explain.ts')).explain(name, version);
+  return (await import('../../providers/google/describe/explain.ts')).explain(name, version);
 }
 
 export async function readTerraform(text: string, path: string): Promise<TerraformDocument> {

@@ -4,8 +4,8 @@ import { allServicesAt } from '../../core/services.ts';
 import { once } from '../../core/value.ts';
 import type { GoogleEmulator } from '../../emulator/google/server.ts';
 import type { OwnAuthority } from '../../ownership/readers.ts';
+import type { GrantsFound, GrantsRequest } from '../../providers/google/live/uncovered-grants.ts';
 import type { GoogleClient } from '../../providers/google/transport/client.ts';
-import type { GrantsFound, GrantsRequest } from '../../providers/google/uncovered-grants.ts';
 import { AGENT } from '../version.ts';
 import { type Cloud, type CloudContext, modeOf, OFFLINE, openOnce, type Unusable } from './cloud.ts';
 
@@ -36,7 +36,7 @@ export function googleCloud(context: CloudContext): GoogleCloud {
       return connectToEmulator(context, await emulated);
     });
   const providerOf = once(async ({ client, about }: Connection) =>
-    (await import('../../providers/google/provider.ts')).createGoogleProvider(client, about),
+    (await import('../../providers/google/live/provider.ts')).createGoogleProvider(client, about),
   );
   return {
     connect,
@@ -47,14 +47,17 @@ export function googleCloud(context: CloudContext): GoogleCloud {
     openOn: async (scopeId, request) => {
       const opened = await connect(request);
       if (opened.kind === 'unusable') return opened;
-      const { createGoogleReader } = await import('../../providers/google/reader.ts');
+      const { createGoogleReader } = await import('../../providers/google/live/reader.ts');
       const options = { authenticationSource: opened.about.authenticationSource, scopeId, signal: context.signal };
       return { kind: 'open', provider: createGoogleReader(opened.client, options) };
     },
     findGrants: async (authority, request) => {
       const opened = await connect(authority);
       if (opened.kind === 'unusable') throw new DiagnosticError([{ ...opened.why, severity: 'error' }]);
-      return (await import('../../providers/google/uncovered-grants.ts')).findUncoveredGrants(opened.client, request);
+      return (await import('../../providers/google/live/uncovered-grants.ts')).findUncoveredGrants(
+        opened.client,
+        request,
+      );
     },
     close: async () => {
       for (const result of await Promise.allSettled(connections.values()))
@@ -95,7 +98,7 @@ async function openClient(
   const { createGoogleClient } = await import('../../providers/google/transport/http-client.ts');
   const concurrency = call.flags.parallelism ?? workspace.config.parallelism;
   const full = createGoogleClient({ ...options, signal, fence, userAgent: AGENT, ...(concurrency && { concurrency }) });
-  const client = readOnly ? (await import('../../providers/google/reader.ts')).readOnlyClient(full) : full;
+  const client = readOnly ? (await import('../../providers/google/live/reader.ts')).readOnlyClient(full) : full;
   const { credential, quotaProject } = options;
   return { kind: 'open', client, about: { authenticationSource: credential.description, quotaProject } };
 }

@@ -100,11 +100,11 @@ function missingAuth({ call, playbooks }: CloudContext, { auth }: ProviderReques
 }
 
 export async function providerSchemas(services: readonly string[]): Promise<readonly ProviderSchema[]> {
-  const { googleSchema } = await import('../../providers/google/json-schema.ts');
+  const { googleSchema } = await import('../../providers/google/describe/json-schema.ts');
   const { yandexSchema } = await import('../../providers/yandex/json-schema.ts');
   return [googleSchema(services), yandexSchema()];
 }
 
 export async function googleNames() {
-  return (await import('../../providers/google/completion.ts')).NAMES;
+  return (await import('../../providers/google/describe/completion.ts')).NAMES;
 }

@@ -3,7 +3,7 @@
 import type { ActionSpec, Declaration } from '../../core/resource.ts';
 import type { StepKind } from '../../core/step.ts';
 import { inputKeysOf } from '../kit/inputs.ts';
-import type { ActionDefinition, ReadDefinition, ResourceDefinition } from './define-resource.ts';
+import type { ActionDefinition, ReadDefinition, ResourceDefinition } from './definition/define-resource.ts';
 import { GenericKinds } from './generic/definition.ts';
 import type { Refinement } from './generic/refine.ts';
 

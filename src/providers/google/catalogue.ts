@@ -20,15 +20,16 @@ import {
   type ValueObject,
 } from '../../core/value.ts';
 import { ACTIONS, actionNamed, actionOf, definitionOf, findAction, GENERIC_KINDS, RESOURCES } from './actions.ts';
-import { CLASHES } from './clashes.ts';
-import type { ApiRequest, LinkedStep, ResourceDefinition } from './define-resource.ts';
+import type { LinkedStep, ResourceDefinition } from './definition/define-resource.ts';
+import { displayPath } from './definition/inputs.ts';
 import { dataStateOf } from './generic/data-kinds.ts';
 import { checkGuardOffline, placesOf } from './guard.ts';
-import { displayPath } from './inputs.ts';
 import { kind as projectKind } from './kinds/project.ts';
+import { CLASHES } from './link/clashes.ts';
 import { link } from './link/link.ts';
 import { usageIndex } from './link/name-index.ts';
 import { projectIdOf, projectUrn, type UrnsOf } from './names.ts';
+import type { ApiRequest } from './transport/client.ts';
 
 /** The offline half of the Google provider. Start-up depends on what this file imports. */
 export const googleCatalogue: ProviderCatalogue = {

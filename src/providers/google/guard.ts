@@ -3,10 +3,10 @@ import type { Declaration, InputProblem } from '../../core/resource.ts';
 import type { GuardSpec } from '../../core/step.ts';
 import { isMap, type Json, objectOf, textAt, type Value, type ValueObject } from '../../core/value.ts';
 import { actionNamed } from './actions.ts';
-import type { ResourceDefinition } from './define-resource.ts';
+import type { ResourceDefinition } from './definition/define-resource.ts';
+import { splitFullName } from './iam/requests.ts';
 import { nameSegments } from './names.ts';
-import { splitFullName } from './policy-requests.ts';
-import type { Reads } from './reads.ts';
+import type { Reads } from './reads/reads.ts';
 
 const PINNABLE = /(?:organizations|billingAccounts)\/[^/:\s]+/g;
 const PINNABLE_START = new RegExp(`^${PINNABLE.source}`, 'g');

@@ -35,3 +35,7 @@ export function segment(text: string): string {
 export function nameSegments(name: string): string {
   return name.startsWith('(known after apply') ? name : name.split('/').map(segment).join('/');
 }
+
+export function hasWildcard(value: string): boolean {
+  return /[*?[\]]/.test(value);
+}

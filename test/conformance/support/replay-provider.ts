@@ -13,8 +13,8 @@ import {
   omit,
 } from '../../../src/core/value.ts';
 import { Field } from '../../../src/providers/google/generic/field.ts';
-import { mergePatch } from '../../../src/providers/google/generic/tables.ts';
-import { createGoogleProvider } from '../../../src/providers/google/provider.ts';
+import { createGoogleProvider } from '../../../src/providers/google/live/provider.ts';
+import { mergePatch } from '../../../src/providers/google/tables/tables.ts';
 import type { Target } from '../../../src/providers/lifecycle-provider.ts';
 import { linked, stepOf } from '../../providers/google/support/steps.ts';
 import type { Sample } from './recorded.ts';

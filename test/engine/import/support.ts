@@ -13,8 +13,8 @@ import {
 import { openJsonlLog } from '../../../src/eventlog/file/jsonl-file.ts';
 import { DEFAULT_OPTIONS, type EnginePorts, type RunSettings, type VerbOptions } from '../../../src/plan/ports.ts';
 import { googleCatalogue } from '../../../src/providers/google/catalogue.ts';
-import { createGoogleProvider } from '../../../src/providers/google/provider.ts';
-import { createGoogleReader } from '../../../src/providers/google/reader.ts';
+import { createGoogleProvider } from '../../../src/providers/google/live/provider.ts';
+import { createGoogleReader } from '../../../src/providers/google/live/reader.ts';
 import { fixedToken } from '../../../src/providers/google/transport/auth.ts';
 import type { GoogleClient } from '../../../src/providers/google/transport/client.ts';
 import { createGoogleClient } from '../../../src/providers/google/transport/http-client.ts';

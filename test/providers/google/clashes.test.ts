@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { CLASHES } from '../../../src/providers/google/clashes.ts';
+import { CLASHES } from '../../../src/providers/google/link/clashes.ts';
 
 const OLD = {
   'compute.forwardingRules': { IPAddress: 'global/addresses/web', portRange: '443-443' },

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { DEFAULT_POLL } from '../../../src/core/step.ts';
-import { LOOKS_MS, looksWithin } from '../../../src/providers/google/observing.ts';
+import { LOOKS_MS, looksWithin } from '../../../src/providers/google/reads/observing.ts';
 
 test.each([
   [{}, LOOKS_MS],

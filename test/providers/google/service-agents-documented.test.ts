@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { SERVICE_AGENTS } from '../../../src/providers/google/members.ts';
+import { SERVICE_AGENTS } from '../../../src/providers/google/iam/members.ts';
 
 test('docs/ownership.md lists the service agents that are left out, and no others', () => {
   const text = readFileSync(new URL('../../../docs/ownership.md', import.meta.url), 'utf8');

@@ -21,7 +21,7 @@ import {
   type RunSettings,
 } from '../../../src/plan/ports.ts';
 import { googleCatalogue } from '../../../src/providers/google/catalogue.ts';
-import { createGoogleProvider } from '../../../src/providers/google/provider.ts';
+import { createGoogleProvider } from '../../../src/providers/google/live/provider.ts';
 import { fixedToken } from '../../../src/providers/google/transport/auth.ts';
 import { createGoogleClient } from '../../../src/providers/google/transport/http-client.ts';
 import type { Timing } from '../../../src/providers/google/transport/timing.ts';

@@ -1,7 +1,7 @@
 import { groupBy } from '../../../core/graph.ts';
 import { isJsonObject, type Json, type JsonObject, jsonEquals, listOf, objectOf } from '../../../core/value.ts';
-import { relativeName } from './names.ts';
-import type { CollectionTable, Method } from './tables.ts';
+import { relativeName } from '../tables/names.ts';
+import type { CollectionTable, Method } from '../tables/tables.ts';
 
 /** Values by their place in a request: `?name` in the query, a dotted path in the body. */
 export type Slots = readonly (readonly [string, Json | undefined])[];

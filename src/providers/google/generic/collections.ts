@@ -1,7 +1,7 @@
 import { once } from '../../../core/value.ts';
-import { idsIn, kindsOfPath, mayFit } from './names.ts';
+import { idsIn, kindsOfPath, mayFit } from '../tables/names.ts';
+import { type ApiTable, type CollectionTable, isStable, tableOf, versionsOf } from '../tables/tables.ts';
 import type { Rules } from './refine.ts';
-import { type ApiTable, type CollectionTable, isStable, tableOf, versionsOf } from './tables.ts';
 
 /** One collection in one version of an API. */
 export interface Collection extends CollectionTable {

@@ -14,8 +14,8 @@ import {
   omit,
   textAt,
 } from '../../../core/value.ts';
-import { found } from '../observing.ts';
-import type { Reads } from '../reads.ts';
+import { found } from '../reads/observing.ts';
+import type { Reads } from '../reads/reads.ts';
 import type { DeclaredSecrets } from './declared-secrets.ts';
 import type { Decided } from './edit.ts';
 import { Field } from './field.ts';

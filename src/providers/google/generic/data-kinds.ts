@@ -1,6 +1,6 @@
 import type { DataState } from '../../../core/resource.ts';
 import { type Json, type JsonObject, listOf, objectOf, textAt } from '../../../core/value.ts';
-import { relativeName } from './names.ts';
+import { relativeName } from '../tables/names.ts';
 
 // Google's API descriptions don't mark the kinds that hold data. A test checks these names against the API tables.
 

@@ -1,7 +1,7 @@
 import { type Diagnostic, diagnostic, shortList } from '../../../core/diagnostics.ts';
 import type { Observation, PresentObservation } from '../../../core/resource.ts';
 import { objectOf } from '../../../core/value.ts';
-import type { Reads } from '../reads.ts';
+import type { Reads } from '../reads/reads.ts';
 import { ApiKind } from './collections.ts';
 import { DELETED_WHEN_EMPTY, dataKindsNear, dataStateOf, holdsData } from './data-kinds.ts';
 import { listResources } from './observe.ts';

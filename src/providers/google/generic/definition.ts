@@ -15,10 +15,12 @@ import {
   type ValueObject,
 } from '../../../core/value.ts';
 import { type InputField, uncheckedField } from '../../kit/inputs.ts';
-import type { ActionDefinition, ApiRequest } from '../define-resource.ts';
-import { spelledNames } from '../link/spellings.ts';
+import type { ActionDefinition } from '../definition/define-resource.ts';
 import { projectUrn } from '../names.ts';
-import type { Answer, Reads } from '../reads.ts';
+import type { Answer, Reads } from '../reads/reads.ts';
+import { projectOf, relativeName, singular } from '../tables/names.ts';
+import { serviceNames } from '../tables/tables.ts';
+import type { ApiRequest } from '../transport/client.ts';
 import { ApiKind, type Collection, isFoundByFact, kindNames, mayOmitName } from './collections.ts';
 import { mergeBehind } from './comparison.ts';
 import { DELETION_GUARDS, holdsData } from './data-kinds.ts';
@@ -27,14 +29,13 @@ import { editOfFields, editToDigest, editToShow } from './edit.ts';
 import { Field } from './field.ts';
 import { fieldsAlong, withoutSecrets } from './live-secrets.ts';
 import { lockOf } from './locks.ts';
-import { projectOf, relativeName, singular } from './names.ts';
 import { listMember, listResources, lookUp, observe } from './observe.ts';
 import { parseStep, shortInputs, type Verb, writtenAs } from './parse.ts';
 import { type BuiltKind, type Refinement, usualPermissions } from './refine.ts';
 import { createWrite, deleteWrite, getRequest, listRequest, setAfterCreate, type Write } from './requests.ts';
 import { MODIFIER, REVISION, Resource } from './resource.ts';
 import { restartWrites } from './restart.ts';
-import { serviceNames } from './tables.ts';
+import { spelledNames } from './spelled-names.ts';
 import { updateWrites } from './update-requests.ts';
 
 export interface GenericDefinition extends BuiltKind {

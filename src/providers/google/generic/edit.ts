@@ -1,11 +1,11 @@
 import { REDACTED } from '../../../core/redaction.ts';
 import { isJsonObject, type Json, type JsonObject, objectOf, omit } from '../../../core/value.ts';
+import { mergePatch } from '../tables/tables.ts';
 import type { Field } from './field.ts';
 import { merge } from './merge/merge.ts';
 import { type Changed, type Merged, type MergeInput, ofKind, sentBack } from './merge/place.ts';
 import { filtered, withValue } from './requests.ts';
 import type { Resource } from './resource.ts';
-import { mergePatch } from './tables.ts';
 
 type Keys = readonly string[];
 

@@ -1,7 +1,7 @@
 import { type JsonObject, textAt } from '../../../core/value.ts';
-import type { Reads } from '../reads.ts';
+import type { Reads } from '../reads/reads.ts';
+import { encodeName, projectOf } from '../tables/names.ts';
 import type { MergeInput } from './merge/place.ts';
-import { encodeName, projectOf } from './names.ts';
 import { getRequest } from './requests.ts';
 import type { Resource } from './resource.ts';
 

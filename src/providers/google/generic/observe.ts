@@ -3,8 +3,8 @@ import { droppedKeys } from '../../../core/diff.ts';
 import type { Observation } from '../../../core/resource.ts';
 import { type JsonObject, listOf, objectOf, textAt } from '../../../core/value.ts';
 import type { Target } from '../../lifecycle-provider.ts';
-import { ABSENT, invisible, isInsidePending, placeUnknown, unreadable } from '../observing.ts';
-import type { Answer, Reads } from '../reads.ts';
+import { ABSENT, invisible, isInsidePending, placeUnknown, unreadable } from '../reads/observing.ts';
+import type { Answer, Reads } from '../reads/reads.ts';
 import { isFoundByFact } from './collections.ts';
 import { compareLive, hasDeclaredKey, mergeBehind, type Past } from './comparison.ts';
 import { DeclaredSecrets, sentSources } from './declared-secrets.ts';
@@ -122,7 +122,6 @@ export async function observe(resource: Resource, target: Target, reads: Reads):
       return invisible(lookup, target, resource.name);
     case 'found': {
       if (target.pendingCreate) {
-        const { isRunning } = await import('./operations.ts');
         if (await isRunning(resource, target.pendingCreate, reads)) return absent(resource, target);
       }
       const foreign = await inOtherProject(resource, lookup.live, reads);
@@ -204,4 +203,12 @@ function deleteBlockers({ collection, rules, name, urn }: Resource): Diagnostic[
     return [diagnostic('UNSUPPORTED', 'Google has no way to delete this resource.', { hint: `infra forget ${urn}` })];
   if (rules.deletes === undefined) return [];
   return [diagnostic('CONTENTS_GO', `Deleting it also deletes ${rules.deletes}.`, { severity: 'warning' })];
+}
+
+/** Many APIs show a resource while its create is still running, and may yet fail. */
+async function isRunning(resource: Resource, path: string, reads: Reads): Promise<boolean> {
+  const { isOperationPath, operationReader } = await import('../writes/operation-reader.ts');
+  const { service } = getRequest(resource, resource.name);
+  const answer = isOperationPath(path) ? await reads.get({ service, method: 'GET', path }) : null;
+  return answer?.kind === 'ok' && operationReader(resource)(service, answer.value).kind === 'running';
 }

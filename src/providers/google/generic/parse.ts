@@ -1,9 +1,9 @@
 import { didYouMean } from '../../../core/nearest.ts';
 import { display, isKnown, isMap, isUnknown, unknownOf, type Value, type ValueObject } from '../../../core/value.ts';
 import { type LinkProblem, scalar } from '../../kit/inputs.ts';
+import { showPattern } from '../tables/names.ts';
 import { type ApiKind, mayOmitName } from './collections.ts';
 import { Field } from './field.ts';
-import { showPattern } from './names.ts';
 import type { Rules } from './refine.ts';
 import { carriedName, valueAt } from './requests.ts';
 import { MODIFIER, Resource } from './resource.ts';

@@ -1,7 +1,8 @@
 import type { Code } from '../../../core/diagnostics.ts';
 import type { Json, JsonObject, ValueObject } from '../../../core/value.ts';
 import type { LinkProblem } from '../../kit/inputs.ts';
-import type { ApiRequest, OrderRules, Permissions, ResourceDefinition, Writer } from '../define-resource.ts';
+import type { OrderRules, Permissions, ResourceDefinition, Writer } from '../definition/define-resource.ts';
+import type { ApiRequest } from '../transport/client.ts';
 import type { CallsFor } from './calls.ts';
 
 /** Dotted paths of fields, without list positions: `spec.rules.enforce`. */

@@ -7,13 +7,13 @@ import {
   objectOf,
   scalarText,
 } from '../../../core/value.ts';
-import type { ApiRequest } from '../define-resource.ts';
+import { encodeName, fill, hostOf } from '../tables/names.ts';
+import { type Method, mergePatch } from '../tables/tables.ts';
+import type { ApiRequest } from '../transport/client.ts';
 import type { Slots } from './calls.ts';
 import type { Field } from './field.ts';
 import { isUnspecified } from './merge/scalars.ts';
-import { encodeName, fill, hostOf } from './names.ts';
 import type { Resource } from './resource.ts';
-import { type Method, mergePatch } from './tables.ts';
 
 /** A resource as it was last read. */
 export interface Live {

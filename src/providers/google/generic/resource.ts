@@ -12,9 +12,9 @@ import {
   textAt,
   type ValueObject,
 } from '../../../core/value.ts';
+import { idsIn, projectOf, relativeName } from '../tables/names.ts';
 import type { ApiKind, Collection } from './collections.ts';
 import { Field } from './field.ts';
-import { idsIn, projectOf, relativeName } from './names.ts';
 import type { Rules } from './refine.ts';
 
 /** A step's `options`, `version`, `create_only` and `revision` are kept in `desired` behind this sign, so facts have them. */

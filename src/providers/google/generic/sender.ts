@@ -2,13 +2,13 @@ import { type Diagnostic, diagnostic } from '../../../core/diagnostics.ts';
 import { REDACTED } from '../../../core/redaction.ts';
 import { sha256Hex } from '../../../core/value.ts';
 import type { WriteOperation } from '../../lifecycle-provider.ts';
-import type { ApiRequest, Writing } from '../define-resource.ts';
-import { looksWithin } from '../observing.ts';
-import type { ApiFailure } from '../transport/client.ts';
+import type { Writing } from '../definition/define-resource.ts';
+import { looksWithin } from '../reads/observing.ts';
+import type { ApiFailure, ApiRequest } from '../transport/client.ts';
 import type { OperationReader, Sent } from '../transport/operations.ts';
 import { BusyWait } from '../writes/busy.ts';
+import { isOperationPath, operationReader } from '../writes/operation-reader.ts';
 import { resume, send, waitToResend } from '../writes/writing.ts';
-import { isOperationPath, operationReader } from './operations.ts';
 import { getRequest, type Live, type Write } from './requests.ts';
 import type { Resource } from './resource.ts';
 

@@ -2,15 +2,15 @@ import type { Diagnostic } from '../../../core/diagnostics.ts';
 import { compareText } from '../../../core/graph.ts';
 import { type JsonObject, once, textAt } from '../../../core/value.ts';
 import { GENERIC_KINDS } from '../actions.ts';
+import { type Finder, given, mapSome, type Survey } from '../definition/listing.ts';
 import type { ApiKind, Collection } from '../generic/collections.ts';
-import { idsIn, kindsOfPath, relativeName } from '../generic/names.ts';
 import { isGone, listResources } from '../generic/observe.ts';
 import { listRequest } from '../generic/requests.ts';
 import { Resource } from '../generic/resource.ts';
 import { enabledServices } from '../kinds/service.ts';
 import { idOf } from '../names.ts';
-import type { Answer, Reads } from '../reads.ts';
-import { type Finder, given, mapSome, type Survey } from './listing.ts';
+import type { Answer, Reads } from '../reads/reads.ts';
+import { idsIn, kindsOfPath, relativeName } from '../tables/names.ts';
 
 /** A live resource of a generic kind. */
 export interface Found {

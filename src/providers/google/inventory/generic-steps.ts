@@ -2,17 +2,6 @@ import { groupBy } from '../../../core/graph.ts';
 import { UNKNOWN_STATUS } from '../../../core/inventory.ts';
 import { isJsonObject, type Json, type JsonObject, jsonEquals, objectOf, omit, textAt } from '../../../core/value.ts';
 import { GENERIC_KINDS } from '../actions.ts';
-import { mayOmitName } from '../generic/collections.ts';
-import type { GenericDefinition } from '../generic/definition.ts';
-import type { Field } from '../generic/field.ts';
-import { withoutSecrets } from '../generic/live-secrets.ts';
-import { parseStep, writtenAs } from '../generic/parse.ts';
-import { filtered } from '../generic/requests.ts';
-import { Resource } from '../generic/resource.ts';
-import { grantsIn, listedGrants } from '../kinds/binding.ts';
-import { idOf } from '../names.ts';
-import { hasPolicy, policyResource, readPolicy } from '../policy-requests.ts';
-import type { Found, GenericFinder } from './generic-finder.ts';
 import {
   type Listed,
   type ListedStep,
@@ -21,7 +10,18 @@ import {
   type Omission,
   type Survey,
   UNDECLARABLE,
-} from './listing.ts';
+} from '../definition/listing.ts';
+import { mayOmitName } from '../generic/collections.ts';
+import type { GenericDefinition } from '../generic/definition.ts';
+import type { Field } from '../generic/field.ts';
+import { withoutSecrets } from '../generic/live-secrets.ts';
+import { parseStep, writtenAs } from '../generic/parse.ts';
+import { filtered } from '../generic/requests.ts';
+import { Resource } from '../generic/resource.ts';
+import { hasPolicy, policyResource, readPolicy } from '../iam/requests.ts';
+import { grantsIn, listedGrants } from '../kinds/binding.ts';
+import { idOf } from '../names.ts';
+import type { Found, GenericFinder } from './generic-finder.ts';
 import { leaveOutSecrets } from './without-secrets.ts';
 
 /** Members that Google fills in, although the API documents don't mark them as output only. */

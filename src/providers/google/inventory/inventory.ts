@@ -10,12 +10,12 @@ import { didYouMean } from '../../../core/nearest.ts';
 import { discovery, ReadFailed } from '../../kit/reading.ts';
 import type { InventoryProvider } from '../../lifecycle-provider.ts';
 import { CURATED, GENERIC_KINDS, RESOURCES } from '../actions.ts';
-import type { Stage } from '../define-resource.ts';
+import type { Stage } from '../definition/define-resource.ts';
+import type { Listed, Survey } from '../definition/listing.ts';
 import { kindNames } from '../generic/collections.ts';
-import type { Reads } from '../reads.ts';
+import type { Reads } from '../reads/reads.ts';
 import { GenericFinder, listable } from './generic-finder.ts';
 import { grantsOn, listedGeneric } from './generic-steps.ts';
-import type { Listed, Survey } from './listing.ts';
 import { draftScope } from './steps.ts';
 import { parseScope, surveyOf } from './survey.ts';
 

@@ -3,8 +3,8 @@ import type { DraftedScope, StepDraft } from '../../../core/inventory.ts';
 import { type JsonObject, objectOf } from '../../../core/value.ts';
 import { type LinkProblem, readInput } from '../../kit/inputs.ts';
 import { actionNamed } from '../actions.ts';
+import { type Listed, type ListedStep, type Omission, type Survey, UNDECLARABLE } from '../definition/listing.ts';
 import { idOf } from '../names.ts';
-import { type Listed, type ListedStep, type Omission, type Survey, UNDECLARABLE } from './listing.ts';
 
 /** Checks the listed steps and sorts them into sections: folders, each project, then the levels above projects. */
 export function draftScope(

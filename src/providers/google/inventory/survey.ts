@@ -1,13 +1,13 @@
 import { failure } from '../../../core/diagnostics.ts';
 import { byId } from '../../../core/inventory.ts';
 import { type JsonObject, textAt } from '../../../core/value.ts';
-import { meantParent, scopeReference } from '../inputs.ts';
-import { memberMatcher, SERVICE_AGENTS } from '../members.ts';
+import { meantParent, scopeReference } from '../definition/inputs.ts';
+import { given, mapSome, type Survey } from '../definition/listing.ts';
+import { ScopeNames } from '../definition/scope-names.ts';
+import { memberMatcher, SERVICE_AGENTS } from '../iam/members.ts';
 import { idOf } from '../names.ts';
-import { isActive } from '../observing.ts';
-import type { Reads } from '../reads.ts';
-import { given, mapSome, type Survey } from './listing.ts';
-import { ScopeNames } from './names.ts';
+import { isActive } from '../reads/observing.ts';
+import type { Reads } from '../reads/reads.ts';
 
 const SCOPE = /^(?:(?:organizations|folders)\/[0-9]{1,19}|projects\/(?:[a-z0-9.-]+:)?[a-z0-9-]{1,63})$/;
 

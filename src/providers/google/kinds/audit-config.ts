@@ -11,13 +11,15 @@ import {
 } from '../../../core/value.ts';
 import { accepted, choiceField, listField, objectField, textField } from '../../kit/inputs.ts';
 import type { Target } from '../../lifecycle-provider.ts';
-import { type ApiRequest, type ResourceDefinition, resultShape } from '../define-resource.ts';
-import type { PolicyEdit } from '../iam-policy.ts';
-import { displayPath, identityField, serviceNameFormat, treeField } from '../inputs.ts';
-import { given, type Listed, mapSome, type Survey } from '../inventory/listing.ts';
-import { normalizeMember, removableMemberProblem } from '../members.ts';
-import { ABSENT, found } from '../observing.ts';
-import { linkResource, policyEntry, policyProject, policyWrite, readPolicy } from '../policy-requests.ts';
+import { type ResourceDefinition, resultShape } from '../definition/define-resource.ts';
+import { displayPath, identityField, serviceNameFormat, treeField } from '../definition/inputs.ts';
+import { given, type Listed, mapSome, type Survey } from '../definition/listing.ts';
+import { linkResource, policyEntry, policyProject } from '../definition/policy-entry.ts';
+import { normalizeMember, removableMemberProblem } from '../iam/members.ts';
+import type { PolicyEdit } from '../iam/policy.ts';
+import { policyWrite, readPolicy } from '../iam/requests.ts';
+import { ABSENT, found } from '../reads/observing.ts';
+import type { ApiRequest } from '../transport/client.ts';
 
 const URN = 'google:iam:auditConfigs:';
 

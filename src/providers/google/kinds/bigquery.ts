@@ -1,6 +1,6 @@
 import { type Json, type JsonObject, listOf, objectOf, textAt } from '../../../core/value.ts';
-import { grantedEntries, guardingAccess, iamRole } from '../dataset-access.ts';
 import { ignoreCase, refine, type Same } from '../generic/refine.ts';
+import { grantedEntries, guardingAccess, iamRole } from '../iam/dataset-access.ts';
 
 const dataset = refine('bigquery.datasets', {
   knownInDepth: true,

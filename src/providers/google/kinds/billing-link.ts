@@ -3,12 +3,13 @@ import type { ChangeContext, Observation } from '../../../core/resource.ts';
 import { display, type JsonObject, objectOf, textAt, type ValueObject } from '../../../core/value.ts';
 import { textField } from '../../kit/inputs.ts';
 import type { Target } from '../../lifecycle-provider.ts';
-import { type ApiRequest, type Foreign, IN_PROJECT, type ResourceDefinition, resultShape } from '../define-resource.ts';
-import { BILLING_ACCOUNT, projectIdField, projectIdIn, refuseWildcards } from '../inputs.ts';
-import { given, type Listed, mapSome, type Survey } from '../inventory/listing.ts';
+import { type Foreign, IN_PROJECT, type ResourceDefinition, resultShape } from '../definition/define-resource.ts';
+import { BILLING_ACCOUNT, projectIdField, projectIdIn, refuseWildcards } from '../definition/inputs.ts';
+import { given, type Listed, mapSome, type Survey } from '../definition/listing.ts';
 import { nameSegments, segment } from '../names.ts';
-import { ABSENT, found, invisible, isInsidePending, knownPlace } from '../observing.ts';
-import { type Answer, BILLING_INFO, type ListAnswer, type Reads, valueOr } from '../reads.ts';
+import { ABSENT, found, invisible, isInsidePending, knownPlace } from '../reads/observing.ts';
+import { type Answer, BILLING_INFO, type ListAnswer, type Reads, valueOr } from '../reads/reads.ts';
+import type { ApiRequest } from '../transport/client.ts';
 
 const URN = 'google:cloudbilling:billing-link:';
 

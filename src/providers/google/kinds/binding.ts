@@ -18,7 +18,7 @@ import {
 import { type FormatProblem, type InputField, textField } from '../../kit/inputs.ts';
 import { ReadFailed } from '../../kit/reading.ts';
 import type { Target } from '../../lifecycle-provider.ts';
-import { type ApiRequest, type Foreign, type ResourceDefinition, resultShape } from '../define-resource.ts';
+import { type Foreign, type ResourceDefinition, resultShape } from '../definition/define-resource.ts';
 import {
   CONDITION_FIELDS,
   GRANT_INPUT,
@@ -26,7 +26,21 @@ import {
   grantProblems,
   REMOVAL_INPUT,
   removalProblems,
-} from '../grant-inputs.ts';
+} from '../definition/grant-inputs.ts';
+import {
+  BILLING_ACCOUNT,
+  displayPath,
+  identityField,
+  meantParent,
+  organizationField,
+  parentFormat,
+  parentReference,
+  projectIdField,
+  treeField,
+} from '../definition/inputs.ts';
+import { given, type Listed, type ListedStep, type Listing, mapSome, type Survey } from '../definition/listing.ts';
+import { policyEntry, policyProject } from '../definition/policy-entry.ts';
+import { normalizeMember, type PolicyLimits, removableMemberProblem } from '../iam/members.ts';
 import {
   addGrant,
   type Grant,
@@ -38,24 +52,12 @@ import {
   type PolicyEdit,
   policyDowngraded,
   removeGrant,
-} from '../iam-policy.ts';
-import {
-  BILLING_ACCOUNT,
-  displayPath,
-  identityField,
-  meantParent,
-  organizationField,
-  parentFormat,
-  parentReference,
-  projectIdField,
-  treeField,
-} from '../inputs.ts';
-import { given, type Listed, type ListedStep, type Listing, mapSome, type Survey } from '../inventory/listing.ts';
-import { normalizeMember, type PolicyLimits, removableMemberProblem } from '../members.ts';
+} from '../iam/policy.ts';
+import { policyRead, policyWrite, readPolicy } from '../iam/requests.ts';
 import { idOf } from '../names.ts';
-import { ABSENT, found, unreadable } from '../observing.ts';
-import { policyEntry, policyProject, policyRead, policyWrite, readPolicy } from '../policy-requests.ts';
-import type { Answer, Reads } from '../reads.ts';
+import { ABSENT, found, unreadable } from '../reads/observing.ts';
+import type { Answer, Reads } from '../reads/reads.ts';
+import type { ApiRequest } from '../transport/client.ts';
 
 const URN = 'google:iam:binding:';
 

@@ -1,5 +1,5 @@
-import { projectOf, relativeName } from '../generic/names.ts';
 import { refine, type Same } from '../generic/refine.ts';
+import { projectOf, relativeName } from '../tables/names.ts';
 
 /** Google answers the image that a family had when the disk was made. */
 const ofFamily: Same = (declared, live) => {

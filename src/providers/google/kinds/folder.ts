@@ -26,14 +26,7 @@ import {
 } from '../../kit/inputs.ts';
 import { about } from '../../kit/linking.ts';
 import type { Target, WriteOperation, WriteResult } from '../../lifecycle-provider.ts';
-import {
-  type ApiRequest,
-  type Foreign,
-  type Refusal,
-  type ResourceDefinition,
-  resultShape,
-} from '../define-resource.ts';
-import { activeNamed, lookUpFolder } from '../folder-path.ts';
+import { type Foreign, type Refusal, type ResourceDefinition, resultShape } from '../definition/define-resource.ts';
 import {
   asOption,
   displayPath,
@@ -43,9 +36,10 @@ import {
   refuseWildcards,
   treeField,
   undeleteField,
-} from '../inputs.ts';
-import type { Listed, Survey } from '../inventory/listing.ts';
+} from '../definition/inputs.ts';
+import type { Listed, Survey } from '../definition/listing.ts';
 import { nameSegments, projectUrn } from '../names.ts';
+import { activeNamed, lookUpFolder } from '../reads/folder-path.ts';
 import {
   ABSENT,
   CLASH_LOOKS_MS,
@@ -59,8 +53,9 @@ import {
   stateOf,
   stillCreating,
   unreadable,
-} from '../observing.ts';
-import { folderList, type ListAnswer, mapAnswer, type Reads, valueOr } from '../reads.ts';
+} from '../reads/observing.ts';
+import { folderList, type ListAnswer, mapAnswer, type Reads, valueOr } from '../reads/reads.ts';
+import type { ApiRequest } from '../transport/client.ts';
 import { failed } from '../writes/results.ts';
 
 const URN = 'google:cloudresourcemanager:folder:';

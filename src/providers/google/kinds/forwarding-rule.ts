@@ -1,5 +1,5 @@
-import { projectOf, relativeName } from '../generic/names.ts';
 import { refine } from '../generic/refine.ts';
+import { projectOf, relativeName } from '../tables/names.ts';
 
 export const refinement = refine('compute.forwardingRules', {
   example: {

@@ -1,6 +1,6 @@
 import { textAt } from '../../../core/value.ts';
-import { type ReadDefinition, resultShape } from '../define-resource.ts';
-import { organizationField } from '../inputs.ts';
+import { type ReadDefinition, resultShape } from '../definition/define-resource.ts';
+import { organizationField } from '../definition/inputs.ts';
 import { nameSegments } from '../names.ts';
 
 const TIMES = ['createTime', 'updateTime', 'deleteTime'];

@@ -16,12 +16,13 @@ import {
 } from '../../../core/value.ts';
 import { textField } from '../../kit/inputs.ts';
 import type { Target, WriteOperation, WriteResult } from '../../lifecycle-provider.ts';
-import { apiAction } from '../api-action.ts';
-import { type ApiRequest, type ResourceDefinition, resultShape, type Writing } from '../define-resource.ts';
-import { identityField, projectField } from '../inputs.ts';
+import { apiAction } from '../definition/api-action.ts';
+import { type ResourceDefinition, resultShape, type Writing } from '../definition/define-resource.ts';
+import { identityField, projectField } from '../definition/inputs.ts';
 import { projectUrn, segment } from '../names.ts';
-import { ABSENT, afterFailedRead, found, isInsidePending } from '../observing.ts';
-import { type Answer, mapAnswer, type Reads } from '../reads.ts';
+import { ABSENT, afterFailedRead, found, isInsidePending } from '../reads/observing.ts';
+import { type Answer, mapAnswer, type Reads } from '../reads/reads.ts';
+import type { ApiRequest } from '../transport/client.ts';
 import { failed, noop, stale } from '../writes/results.ts';
 
 const TYPE = 'compute.projects.metadata';
@@ -78,7 +79,7 @@ export const kind: ResourceDefinition = {
   batchKey: (desired) => `compute:metadata of ${projectIn(desired)}`,
   batchLimit: () => 1,
   write: async (operation, writing) => {
-    const { withOpenSecrets } = await import('../transport/secrets.ts');
+    const { withOpenSecrets } = await import('../writes/secrets.ts');
     return withOpenSecrets(operation, writing, (secrets) =>
       write(operation, writing, secrets.fill(displayObject(operation.desired))),
     );

@@ -25,13 +25,7 @@ import {
   textField,
 } from '../../kit/inputs.ts';
 import type { Target, WriteResult } from '../../lifecycle-provider.ts';
-import {
-  type ApiRequest,
-  type Foreign,
-  type Refusal,
-  type ResourceDefinition,
-  resultShape,
-} from '../define-resource.ts';
+import { type Foreign, type Refusal, type ResourceDefinition, resultShape } from '../definition/define-resource.ts';
 import {
   asOption,
   identityField,
@@ -44,8 +38,8 @@ import {
   refuseWildcards,
   treeField,
   undeleteField,
-} from '../inputs.ts';
-import { type Listed, type ListedStep, labelsOf, type Omission, type Survey } from '../inventory/listing.ts';
+} from '../definition/inputs.ts';
+import { type Listed, type ListedStep, labelsOf, type Omission, type Survey } from '../definition/listing.ts';
 import { PROJECT_URN, projectUrn, segment } from '../names.ts';
 import {
   ABSENT,
@@ -58,8 +52,9 @@ import {
   looksWithin,
   stateOf,
   stillCreating,
-} from '../observing.ts';
-import { type Answer, isProject, NOT_EMPTY, type Reads, valueOr } from '../reads.ts';
+} from '../reads/observing.ts';
+import { type Answer, isProject, NOT_EMPTY, type Reads, valueOr } from '../reads/reads.ts';
+import type { ApiRequest } from '../transport/client.ts';
 import { failed } from '../writes/results.ts';
 
 const RESULT = resultShape(

@@ -1,6 +1,6 @@
 import { textAt } from '../../../core/value.ts';
-import { projectOf } from '../generic/names.ts';
 import { refine } from '../generic/refine.ts';
+import { projectOf } from '../tables/names.ts';
 
 const topic = refine('pubsub.topics', {
   knownInDepth: true,

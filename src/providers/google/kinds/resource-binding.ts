@@ -3,12 +3,13 @@ import type { Observation } from '../../../core/resource.ts';
 import { textAt, type ValueObject } from '../../../core/value.ts';
 import { type LinkProblem, textField } from '../../kit/inputs.ts';
 import type { Target } from '../../lifecycle-provider.ts';
-import { isDataset } from '../dataset-access.ts';
-import type { ResourceDefinition } from '../define-resource.ts';
-import { grantProblems } from '../grant-inputs.ts';
-import { ABSENT, isInsidePending, knownPlace, placeUnknown, unreadable } from '../observing.ts';
-import { hasPolicy, linkResource, policyResource, readPolicy, splitFullName } from '../policy-requests.ts';
-import type { Reads } from '../reads.ts';
+import type { ResourceDefinition } from '../definition/define-resource.ts';
+import { grantProblems } from '../definition/grant-inputs.ts';
+import { linkResource } from '../definition/policy-entry.ts';
+import { isDataset } from '../iam/dataset-access.ts';
+import { hasPolicy, policyResource, readPolicy, splitFullName } from '../iam/requests.ts';
+import { ABSENT, isInsidePending, knownPlace, placeUnknown, unreadable } from '../reads/observing.ts';
+import type { Reads } from '../reads/reads.ts';
 import { defineBinding, limitsOf } from './binding.ts';
 
 const CONTAINER =

@@ -26,13 +26,14 @@ import {
   textField,
 } from '../../kit/inputs.ts';
 import type { Target, WriteOperation, WriteResult } from '../../lifecycle-provider.ts';
-import { apiAction, linkName } from '../api-action.ts';
-import { type ApiRequest, type ResourceDefinition, resultShape, type Writing } from '../define-resource.ts';
-import { encodeName, hostOf, projectOf, relativeName } from '../generic/names.ts';
-import { projectField } from '../inputs.ts';
+import { apiAction, linkName } from '../definition/api-action.ts';
+import { type ResourceDefinition, resultShape, type Writing } from '../definition/define-resource.ts';
+import { projectField } from '../definition/inputs.ts';
 import { projectUrn } from '../names.ts';
-import { ABSENT, afterFailedRead, found, isInsidePending, placeUnknown } from '../observing.ts';
-import type { Reads } from '../reads.ts';
+import { ABSENT, afterFailedRead, found, isInsidePending, placeUnknown } from '../reads/observing.ts';
+import type { Reads } from '../reads/reads.ts';
+import { encodeName, hostOf, projectOf, relativeName } from '../tables/names.ts';
+import type { ApiRequest } from '../transport/client.ts';
 import { done } from '../writes/results.ts';
 
 const TYPE = 'secretmanager.secrets.versions';
@@ -110,7 +111,7 @@ export const kind: ResourceDefinition = {
   observe,
   requests: (context) => [context.change === 'delete' ? disabling(context) : addition(context.desired, REDACTED)],
   write: async (operation, writing) => {
-    const { withOpenSecrets } = await import('../transport/secrets.ts');
+    const { withOpenSecrets } = await import('../writes/secrets.ts');
     return withOpenSecrets(operation, writing, (secrets) =>
       write(operation, writing, secrets.fill(displayObject(operation.desired))),
     );

@@ -1,10 +1,11 @@
 import type { Observation } from '../../../core/resource.ts';
 import { displayObject, type JsonObject, textAt, type ValueObject } from '../../../core/value.ts';
 import type { Target, WriteOperation, WriteResult } from '../../lifecycle-provider.ts';
-import { type ApiRequest, IN_PROJECT, type ResourceDefinition, resultShape, type Writing } from '../define-resource.ts';
-import { identityField, projectIdField, projectIdIn, serviceNameFormat } from '../inputs.ts';
+import { IN_PROJECT, type ResourceDefinition, resultShape, type Writing } from '../definition/define-resource.ts';
+import { identityField, projectIdField, projectIdIn, serviceNameFormat } from '../definition/inputs.ts';
 import { nameSegments } from '../names.ts';
-import { ABSENT, found, isInsidePending } from '../observing.ts';
+import { ABSENT, found, isInsidePending } from '../reads/observing.ts';
+import type { ApiRequest } from '../transport/client.ts';
 import { failed, uncertain } from '../writes/results.ts';
 
 const URN = 'google:serviceusage:serviceIdentities:';

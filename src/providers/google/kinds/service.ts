@@ -3,13 +3,12 @@ import type { ChangeContext, Observation } from '../../../core/resource.ts';
 import { isMap, type JsonObject, textAt, type Value, type ValueObject } from '../../../core/value.ts';
 import type { Target } from '../../lifecycle-provider.ts';
 import {
-  type ApiRequest,
   type Foreign,
   IN_PROJECT,
   type ListInputs,
   type ResourceDefinition,
   resultShape,
-} from '../define-resource.ts';
+} from '../definition/define-resource.ts';
 import {
   badList,
   checkNames,
@@ -19,11 +18,12 @@ import {
   projectIdIn,
   refuseWildcards,
   serviceNameFormat,
-} from '../inputs.ts';
-import { given, type Listed, mapSome, type Survey, UNDECLARABLE } from '../inventory/listing.ts';
+} from '../definition/inputs.ts';
+import { given, type Listed, mapSome, type Survey, UNDECLARABLE } from '../definition/listing.ts';
 import { segment } from '../names.ts';
-import { ABSENT, found, isInsidePending, unreadable } from '../observing.ts';
-import { type Answer, mapAnswer, NOT_EMPTY, type Reads } from '../reads.ts';
+import { ABSENT, found, isInsidePending, unreadable } from '../reads/observing.ts';
+import { type Answer, mapAnswer, NOT_EMPTY, type Reads } from '../reads/reads.ts';
+import type { ApiRequest } from '../transport/client.ts';
 
 const SERVICE = resultShape(['name', 'parent', 'state'], ['config']);
 const URN = 'google:serviceusage:service:';

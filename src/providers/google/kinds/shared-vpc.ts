@@ -2,12 +2,13 @@ import type { Observation } from '../../../core/resource.ts';
 import { displayObject, type JsonObject, textAt, type ValueObject } from '../../../core/value.ts';
 import type { InputField } from '../../kit/inputs.ts';
 import type { Target } from '../../lifecycle-provider.ts';
-import { type ApiRequest, type ResourceDefinition, resultShape } from '../define-resource.ts';
-import { projectIdField, projectIdIn } from '../inputs.ts';
-import { type Finder, type Listed, mapSome, type Survey } from '../inventory/listing.ts';
+import { type ResourceDefinition, resultShape } from '../definition/define-resource.ts';
+import { projectIdField, projectIdIn } from '../definition/inputs.ts';
+import { type Finder, type Listed, mapSome, type Survey } from '../definition/listing.ts';
 import { idOf, projectUrn, segment } from '../names.ts';
-import { ABSENT, afterFailedRead, found, isInsidePending } from '../observing.ts';
-import type { Reads } from '../reads.ts';
+import { ABSENT, afterFailedRead, found, isInsidePending } from '../reads/observing.ts';
+import type { Reads } from '../reads/reads.ts';
+import type { ApiRequest } from '../transport/client.ts';
 
 /** A project's role in a Shared VPC. Compute switches it on and off by methods of the host project. */
 interface Role {

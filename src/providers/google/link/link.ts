@@ -7,8 +7,8 @@ import { displayObject, isUnknown, mapAt, omit, textAt, type Value, type ValueOb
 import { type LinkProblem, readInput } from '../../kit/inputs.ts';
 import { type DraftResult, draftAll, stepDiagnostic } from '../../kit/linking.ts';
 import { actionNamed, type GoogleAction } from '../actions.ts';
-import type { LinkedStep, ParsedInput } from '../define-resource.ts';
-import { displayPath, withOrganizationAsParent } from '../inputs.ts';
+import type { LinkedStep, ParsedInput } from '../definition/define-resource.ts';
+import { displayPath, withOrganizationAsParent } from '../definition/inputs.ts';
 import { Order } from './order.ts';
 import { type Draft, declaredTree, folderName, isFolder, Places } from './places.ts';
 

@@ -1,5 +1,5 @@
 import { append } from '../../../core/graph.ts';
-import type { LinkedStep } from '../define-resource.ts';
+import type { LinkedStep } from '../definition/define-resource.ts';
 import type { Draft } from './places.ts';
 
 /** A step, or an owned resource with its cloud id. */

@@ -1,6 +1,6 @@
 import { append, groupBy } from '../../../core/graph.ts';
 import { isMap, textAt } from '../../../core/value.ts';
-import type { Stage } from '../define-resource.ts';
+import type { Stage } from '../definition/define-resource.ts';
 import { DELETED_AFTER } from '../generic/data-kinds.ts';
 import { InferredEdges } from './edges.ts';
 import { alsoUsedBy, byName, parentOf, preparersOf, usedBy } from './name-index.ts';

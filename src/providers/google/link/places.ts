@@ -3,8 +3,8 @@ import type { ActionSpec, Declaration } from '../../../core/resource.ts';
 import type { Step } from '../../../core/step.ts';
 import { display, isUnknown, textAt, type Unknown, unknownOf, type ValueObject } from '../../../core/value.ts';
 import { type LinkProblem, notStatic, problem } from '../../kit/inputs.ts';
-import type { LinkedStep } from '../define-resource.ts';
-import { displayPath } from '../inputs.ts';
+import type { LinkedStep } from '../definition/define-resource.ts';
+import { displayPath } from '../definition/inputs.ts';
 
 /** A step whose input was read, before it has its place and order. */
 export interface Draft extends LinkedStep, Pick<Declaration, 'address' | 'options' | 'fields'> {

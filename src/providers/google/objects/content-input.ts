@@ -2,7 +2,7 @@ import { REDACTED } from '../../../core/redaction.ts';
 import type { Step } from '../../../core/step.ts';
 import { omit, type Value, type ValueObject } from '../../../core/value.ts';
 import { problem, readInput, textField } from '../../kit/inputs.ts';
-import type { ActionDefinition, ParsedInput } from '../define-resource.ts';
+import type { ActionDefinition, ParsedInput } from '../definition/define-resource.ts';
 import { checksumOf } from './upload.ts';
 
 const INPUT = [{ ...textField('content'), mayBeEmpty: true }, textField('file', { isStatic: true })];

@@ -15,11 +15,12 @@ import {
   textAt,
 } from '../../../core/value.ts';
 import type { Target, WriteOperation, WriteResult } from '../../lifecycle-provider.ts';
-import type { ApiRequest, Writing } from '../define-resource.ts';
+import type { Writing } from '../definition/define-resource.ts';
 import { mergeBehind } from '../generic/comparison.ts';
 import type { BuiltKind } from '../generic/refine.ts';
 import { REVISION } from '../generic/resource.ts';
-import type { Reads } from '../reads.ts';
+import type { Reads } from '../reads/reads.ts';
+import type { ApiRequest } from '../transport/client.ts';
 import { failed, stale } from '../writes/results.ts';
 import { takingContent } from './content-input.ts';
 import { checksumOf, uploadRequest, withBytes } from './upload.ts';
@@ -40,7 +41,7 @@ export function withContent(generic: BuiltKind): Partial<BuiltKind> {
     write: async (operation, writing) => {
       if (!needsUpload(operation))
         return withoutSecretHashes(await generic.write(ofFields(operation), writing), operation);
-      const { withOpenSecrets } = await import('../transport/secrets.ts');
+      const { withOpenSecrets } = await import('../writes/secrets.ts');
       return withOpenSecrets(operation, writing, (secrets) =>
         upload(generic, operation, writing, secrets.fill(displayObject(operation.desired))),
       );

@@ -1,10 +1,9 @@
 import { createHash } from 'node:crypto';
 import { extname } from 'node:path';
 import { type JsonObject, objectOf, omit, scalarText, sha256Hex, textAt } from '../../../core/value.ts';
-import type { ApiRequest } from '../define-resource.ts';
-import { encodeName } from '../generic/names.ts';
 import { writtenAs } from '../generic/parse.ts';
-import type { ApiCall } from '../transport/client.ts';
+import { encodeName } from '../tables/names.ts';
+import type { ApiCall, ApiRequest } from '../transport/client.ts';
 
 const BINARY = 'application/octet-stream';
 /** A browser needs the right type for these. */

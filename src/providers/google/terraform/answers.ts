@@ -1,5 +1,5 @@
-import { given } from '../inventory/listing.ts';
-import type { Answer } from '../reads.ts';
+import { given } from '../definition/listing.ts';
+import type { Answer } from '../reads/reads.ts';
 import { Untranslatable, WHY } from './attributes.ts';
 
 /** A missing or forbidden resource is left out. Any other failure ends the import. */

@@ -1,10 +1,10 @@
 import { REDACTED } from '../../../core/redaction.ts';
 import { type Json, type JsonObject, objectOf } from '../../../core/value.ts';
 import { Field } from '../generic/field.ts';
-import { singular } from '../generic/names.ts';
-import { mergePatch } from '../generic/tables.ts';
 import { Validator } from '../generic/validate.ts';
 import { keepsFalse } from '../inventory/generic-steps.ts';
+import { singular } from '../tables/names.ts';
+import { mergePatch } from '../tables/tables.ts';
 import {
   type Attribute,
   type Attributes,

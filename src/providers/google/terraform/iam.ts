@@ -1,9 +1,9 @@
 import { append, groupBy } from '../../../core/graph.ts';
 import { canonicalJson } from '../../../core/value.ts';
-import { grantProblems } from '../grant-inputs.ts';
+import { grantProblems } from '../definition/grant-inputs.ts';
+import { normalizeMember } from '../iam/members.ts';
+import { policyResource } from '../iam/requests.ts';
 import { limitsOf } from '../kinds/binding.ts';
-import { normalizeMember } from '../members.ts';
-import { policyResource } from '../policy-requests.ts';
 import {
   type Attribute,
   Attributes,

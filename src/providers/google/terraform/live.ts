@@ -6,14 +6,14 @@ import { Configuration } from '../../kit/terraform/configuration.ts';
 import type { Instance, LiveImport } from '../../kit/terraform/document.ts';
 import { objectsIn } from '../../kit/terraform/json.ts';
 import { markedIn } from '../../kit/terraform/sensitive.ts';
-import { encodeName, relativeName } from '../generic/names.ts';
+import { mapSome } from '../definition/listing.ts';
 import { lookUp } from '../generic/observe.ts';
 import { writtenAs } from '../generic/parse.ts';
 import { Resource } from '../generic/resource.ts';
 import { importedFields, withoutName } from '../inventory/generic-steps.ts';
-import { mapSome } from '../inventory/listing.ts';
 import { checksumOf } from '../objects/upload.ts';
-import type { Reads } from '../reads.ts';
+import type { Reads } from '../reads/reads.ts';
+import { encodeName, relativeName } from '../tables/names.ts';
 import { answered, gone } from './answers.ts';
 import {
   type Attribute,

@@ -1,8 +1,8 @@
 import { once } from '../../../core/value.ts';
 import { GENERIC_KINDS } from '../actions.ts';
 import { type ApiKind, type Collection, kindNames, mayOmitName } from '../generic/collections.ts';
-import { idsIn, kindsOfPath, relativeName, singular } from '../generic/names.ts';
-import { serviceNames, tableOf, versionsOf } from '../generic/tables.ts';
+import { idsIn, kindsOfPath, relativeName, singular } from '../tables/names.ts';
+import { serviceNames, tableOf, versionsOf } from '../tables/tables.ts';
 import { type Attributes, LATE, mapValues, Untranslatable, WHY } from './attributes.ts';
 import { HOLDS_SECRET, SERVICES, TYPES } from './types.ts';
 

@@ -1,8 +1,8 @@
 import { objectsIn } from '../../kit/terraform/json.ts';
+import { normalizeMember } from '../iam/members.ts';
+import { hasPolicy, readPolicy } from '../iam/requests.ts';
 import { grantsIn } from '../kinds/binding.ts';
-import { normalizeMember } from '../members.ts';
-import { hasPolicy, readPolicy } from '../policy-requests.ts';
-import type { Reads } from '../reads.ts';
+import type { Reads } from '../reads/reads.ts';
 import { answered, gone } from './answers.ts';
 import { type Attributes, type Block, blocksOf, Untranslatable, WHY, whole } from './attributes.ts';
 

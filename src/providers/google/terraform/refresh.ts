@@ -1,9 +1,9 @@
 import { type JsonObject, listOf, objectOf, textAt } from '../../../core/value.ts';
 import { objectsIn } from '../../kit/terraform/json.ts';
-import { encodeName, projectOf, relativeName } from '../generic/names.ts';
 import { enabledServices } from '../kinds/service.ts';
 import { idOf, segment } from '../names.ts';
-import type { Reads } from '../reads.ts';
+import type { Reads } from '../reads/reads.ts';
+import { encodeName, projectOf, relativeName } from '../tables/names.ts';
 import { answered, gone } from './answers.ts';
 import { type Attributes, type Block, TERRAFORM_LABEL } from './attributes.ts';
 import { grantedResource, IAM_TYPE } from './iam.ts';

@@ -1,5 +1,5 @@
 import type { Field } from '../generic/field.ts';
-import { projectOf, relativeName } from '../generic/names.ts';
+import { projectOf, relativeName } from '../tables/names.ts';
 import { LATE } from './attributes.ts';
 import { folded, type Located } from './locate.ts';
 

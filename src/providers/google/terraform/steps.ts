@@ -1,5 +1,5 @@
 import { REDACTED } from '../../../core/redaction.ts';
-import { relativeName } from '../generic/names.ts';
+import { relativeName } from '../tables/names.ts';
 import {
   Attributes,
   isBlock,

@@ -3,9 +3,9 @@ import { type Diagnostic, diagnostic } from '../../../core/diagnostics.ts';
 import { isJsonObject } from '../../../core/value.ts';
 import { isUntrustedCertificate } from '../../../http/client.ts';
 import { CERTIFICATE_HINT, type HttpProxy, PROXY_HINT } from '../../../http/proxy.ts';
-import { safeId } from '../gcloud-command.ts';
 import type { CredentialFile } from './credential-files.ts';
 import type { Reach } from './endpoints.ts';
+import { safeId } from './gcloud-command.ts';
 import { vendorText } from './vendor-text.ts';
 
 export type TokenResult =

@@ -31,6 +31,20 @@ export interface ApiCall {
   readonly budgetMs?: number | undefined;
 }
 
+/** A request that a kind asks for. The provider sends it and the plan shows it. */
+export interface ApiRequest extends Pick<ApiCall, 'ifMatch'> {
+  readonly service: GoogleService;
+  readonly method: ApiCall['method'];
+  /** Below the service's base URL, with encoded segments. */
+  readonly path: string;
+  readonly query?: Readonly<Record<string, string>>;
+  readonly body?: Json;
+  /** Enters the digest in place of the request, to keep etags and other people's data out of it. */
+  readonly logical?: Json;
+  /** The service that has the request's operation. Default: `service`. */
+  readonly polledAt?: GoogleService;
+}
+
 /** A decoded refusal of the API. */
 export interface ApiFailure {
   /** HTTP status; for an operation's error the status its gRPC code maps to. */

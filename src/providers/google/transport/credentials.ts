@@ -3,7 +3,6 @@ import { CLOUD_ENDPOINTS, namedUrls } from '../../../core/services.ts';
 import type { AuthSpec, EndpointSpec } from '../../../core/step.ts';
 import { baseUrlProblem, parseUrl } from '../../../core/urls.ts';
 import { type HttpProxy, readProxy } from '../../../http/proxy.ts';
-import { commandLine, safeId } from '../gcloud-command.ts';
 import {
   bearerSource,
   DEFAULT_SCOPES,
@@ -15,6 +14,7 @@ import {
 } from './auth.ts';
 import { type Environment, readDefaultCredentials, readKeyFile, readTokenFile, unusable } from './credential-files.ts';
 import type { Reach } from './endpoints.ts';
+import { commandLine, safeId } from './gcloud-command.ts';
 
 /** A credential of the caller's own configuration. */
 export interface CallerCredential {

@@ -1,5 +1,5 @@
-import { grantCommand } from '../gcloud-command.ts';
 import type { ApiCall, ApiFailure, GoogleService } from './client.ts';
+import { grantCommand } from './gcloud-command.ts';
 
 // Google names a project, a service or a permission in a refusal's metadata, in a violation or only in its message.
 

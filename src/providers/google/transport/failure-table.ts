@@ -1,6 +1,5 @@
 import type { Code } from '../../../core/diagnostics.ts';
 import { isShortName } from '../../../core/services.ts';
-import { grantCommand, safeId } from '../gcloud-command.ts';
 import {
   consumerOf,
   type Details,
@@ -16,6 +15,7 @@ import {
   unbilledProject,
   unsupportedRole,
 } from './failure-details.ts';
+import { grantCommand, safeId } from './gcloud-command.ts';
 
 interface Meaning {
   readonly code: Code;

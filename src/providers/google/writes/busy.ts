@@ -1,6 +1,6 @@
 import type { WriteOperation } from '../../lifecycle-provider.ts';
-import type { ApiRequest, Writing } from '../define-resource.ts';
-import type { ApiFailure } from '../transport/client.ts';
+import type { Writing } from '../definition/define-resource.ts';
+import type { ApiFailure, ApiRequest } from '../transport/client.ts';
 import { pauseBefore, type Sent } from '../transport/operations.ts';
 import { longestWaitSecs, type SendOptions, send, sleep } from './writing.ts';
 

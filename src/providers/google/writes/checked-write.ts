@@ -2,13 +2,13 @@ import { diagnostic } from '../../../core/diagnostics.ts';
 import { diffFields } from '../../../core/diff.ts';
 import type { Observation } from '../../../core/resource.ts';
 import type { WriteOperation, WriteResult } from '../../lifecycle-provider.ts';
-import type { ApiRequest, ResourceDefinition, Writing } from '../define-resource.ts';
-import { operationReader } from '../generic/operations.ts';
-import { looksWithin } from '../observing.ts';
-import type { Reads } from '../reads.ts';
-import type { ApiFailure } from '../transport/client.ts';
+import type { ResourceDefinition, Writing } from '../definition/define-resource.ts';
+import { looksWithin } from '../reads/observing.ts';
+import type { Reads } from '../reads/reads.ts';
+import type { ApiFailure, ApiRequest } from '../transport/client.ts';
 import type { OperationReader, Sent } from '../transport/operations.ts';
 import { sendWhenFree } from './busy.ts';
+import { operationReader } from './operation-reader.ts';
 import { done, uncertain, unfinished } from './results.ts';
 import { freshReads, PROPAGATION_MS, resume, SHORT_LOOKS_MS, sleep, waitToResend } from './writing.ts';
 

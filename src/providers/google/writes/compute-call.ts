@@ -1,7 +1,8 @@
 import type { WriteOperation, WriteResult } from '../../lifecycle-provider.ts';
-import type { ApiRequest, Writing } from '../define-resource.ts';
-import { operationReader } from '../generic/operations.ts';
+import type { Writing } from '../definition/define-resource.ts';
+import type { ApiRequest } from '../transport/client.ts';
 import { sendWhenFree } from './busy.ts';
+import { operationReader } from './operation-reader.ts';
 import { done, unfinished } from './results.ts';
 import { resume } from './writing.ts';
 

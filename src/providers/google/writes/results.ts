@@ -2,7 +2,7 @@ import { type Diagnostic, diagnostic } from '../../../core/diagnostics.ts';
 import type { Json, JsonObject } from '../../../core/value.ts';
 import { about } from '../../kit/linking.ts';
 import type { InPart, WriteOperation, WriteResult } from '../../lifecycle-provider.ts';
-import type { ApiRequest } from '../define-resource.ts';
+import type { ApiRequest } from '../transport/client.ts';
 import type { Unfinished } from '../transport/operations.ts';
 
 export type Results = Map<WriteOperation, WriteResult>;

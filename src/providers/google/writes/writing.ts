@@ -1,9 +1,9 @@
 import type { WriteOperation } from '../../lifecycle-provider.ts';
-import type { ApiRequest, Writing } from '../define-resource.ts';
-import { LOOKS_MS } from '../observing.ts';
-import { isPolicyWrite } from '../policy-requests.ts';
-import { Reads } from '../reads.ts';
-import type { ApiCall, Repeatability } from '../transport/client.ts';
+import type { Writing } from '../definition/define-resource.ts';
+import { isPolicyWrite } from '../iam/requests.ts';
+import { LOOKS_MS } from '../reads/observing.ts';
+import { Reads } from '../reads/reads.ts';
+import type { ApiCall, ApiRequest, Repeatability } from '../transport/client.ts';
 import { awaitOperation, type Polling, resumeOperation, type Sent } from '../transport/operations.ts';
 import { backoff } from '../transport/retry.ts';
 import type { Timing } from '../transport/timing.ts';

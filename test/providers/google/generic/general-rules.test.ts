@@ -2,7 +2,7 @@ import { execFileSync } from 'node:child_process';
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import type { ApiTable } from '../../../../src/providers/google/generic/tables.ts';
+import type { ApiTable } from '../../../../src/providers/google/tables/tables.ts';
 import { temporaryFolder } from '../../../support/temporary-folder.ts';
 
 const THING = { $ref: 'Thing' };

@@ -1,11 +1,11 @@
 import { expect, it } from 'vitest';
 import { isJsonObject, type Json, type JsonObject, jsonEquals, objectOf } from '../../../../src/core/value.ts';
 import { GENERIC_KINDS } from '../../../../src/providers/google/actions.ts';
-import type { ApiRequest } from '../../../../src/providers/google/define-resource.ts';
 import { type Collection, kindNames } from '../../../../src/providers/google/generic/collections.ts';
 import { Field } from '../../../../src/providers/google/generic/field.ts';
 import { valueAt } from '../../../../src/providers/google/generic/requests.ts';
-import { mergePatch, serviceNames } from '../../../../src/providers/google/generic/tables.ts';
+import { mergePatch, serviceNames } from '../../../../src/providers/google/tables/tables.ts';
+import type { ApiRequest } from '../../../../src/providers/google/transport/client.ts';
 import { applied, merging } from '../support/merging.ts';
 
 const SEED = 14;

@@ -4,17 +4,17 @@ import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { expect, it } from 'vitest';
 import { GENERIC_KINDS } from '../../../../src/providers/google/actions.ts';
-import { fill } from '../../../../src/providers/google/generic/names.ts';
 import { parseStep } from '../../../../src/providers/google/generic/parse.ts';
-import { policyMethods } from '../../../../src/providers/google/generic/policies.ts';
 import { createWrite, getRequest } from '../../../../src/providers/google/generic/requests.ts';
 import { Resource } from '../../../../src/providers/google/generic/resource.ts';
-import { serviceNames } from '../../../../src/providers/google/generic/tables.ts';
+import { policyMethods } from '../../../../src/providers/google/iam/methods.ts';
+import { fill } from '../../../../src/providers/google/tables/names.ts';
+import { serviceNames } from '../../../../src/providers/google/tables/tables.ts';
 import { temporaryFolder } from '../../../support/temporary-folder.ts';
 
 it('keeps the tables under 700 kB gzipped', () => {
   const sizes = serviceNames().map(
-    (service) => gzipSync(readFileSync(`src/providers/google/generic/api-tables/${service}.json`)).length,
+    (service) => gzipSync(readFileSync(`src/providers/google/tables/api-tables/${service}.json`)).length,
   );
   expect(sizes.reduce((sum, size) => sum + size)).toBeLessThan(700_000);
 });

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { memberMatcher, SERVICE_AGENTS } from '../../../../src/providers/google/members.ts';
-import { readOnlyClient } from '../../../../src/providers/google/reader.ts';
+import { memberMatcher, SERVICE_AGENTS } from '../../../../src/providers/google/iam/members.ts';
+import { readOnlyClient } from '../../../../src/providers/google/live/reader.ts';
 import type { ApiCall } from '../../../../src/providers/google/transport/client.ts';
 import { survey } from './support.ts';
 

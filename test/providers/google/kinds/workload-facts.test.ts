@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { type Json, type JsonObject, objectOf } from '../../../../src/core/value.ts';
-import { mergePatch } from '../../../../src/providers/google/generic/tables.ts';
+import { mergePatch } from '../../../../src/providers/google/tables/tables.ts';
 import { applied, merging } from '../support/merging.ts';
 
 /** `moved`: Google's value stays, with a note. `elsewhere`: blocked, and a replacement is not advised. */

@@ -9,7 +9,7 @@ import {
   type GoogleEmulatorOptions,
   startGoogleEmulator,
 } from '../../../../src/emulator/google/server.ts';
-import { createGoogleProvider } from '../../../../src/providers/google/provider.ts';
+import { createGoogleProvider } from '../../../../src/providers/google/live/provider.ts';
 import type { TokenSource } from '../../../../src/providers/google/transport/auth.ts';
 import { createGoogleClient } from '../../../../src/providers/google/transport/http-client.ts';
 import type { Timing } from '../../../../src/providers/google/transport/timing.ts';

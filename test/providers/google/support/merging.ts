@@ -5,7 +5,7 @@ import { compareLive, mergeBehind, type Past } from '../../../../src/providers/g
 import { editToSend, editToShow } from '../../../../src/providers/google/generic/edit.ts';
 import { Resource } from '../../../../src/providers/google/generic/resource.ts';
 import { updateWrites } from '../../../../src/providers/google/generic/update-requests.ts';
-import type { Reads } from '../../../../src/providers/google/reads.ts';
+import type { Reads } from '../../../../src/providers/google/reads/reads.ts';
 
 /** Every project has the number 7, and every address is 203.0.113.7. */
 const READS = {

@@ -1,6 +1,5 @@
 import { describe, expect, it } from 'vitest';
 import { REDACTED } from '../../../../src/core/redaction.ts';
-import { commandLine, grantCommand, safeId } from '../../../../src/providers/google/gcloud-command.ts';
 import type { ApiCall, ApiFailure } from '../../../../src/providers/google/transport/client.ts';
 import { missingMember, unsupportedRole } from '../../../../src/providers/google/transport/failure-details.ts';
 import {
@@ -8,6 +7,7 @@ import {
   failureOf,
   failureOfOperationError,
 } from '../../../../src/providers/google/transport/failures.ts';
+import { commandLine, grantCommand, safeId } from '../../../../src/providers/google/transport/gcloud-command.ts';
 import { vendorText } from '../../../../src/providers/google/transport/vendor-text.ts';
 import type { ErrorDetail } from './loopback.ts';
 import { CREATE, ENABLE, errorBody, errorInfo, precondition, READ } from './loopback.ts';

@@ -1,7 +1,7 @@
 import { OTHER_SECRET, REDACTED } from '../../../../core/redaction.ts';
 import { isJsonObject, type Json, type JsonObject, jsonEquals, memberOf, objectOf } from '../../../../core/value.ts';
+import { mergePatch } from '../../tables/tables.ts';
 import type { Field } from '../field.ts';
-import { mergePatch } from '../tables.ts';
 import { ListMerge, type Merger } from './lists.ts';
 import {
   changed,

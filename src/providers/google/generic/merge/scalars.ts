@@ -1,7 +1,7 @@
 import { REDACTED } from '../../../../core/redaction.ts';
 import { isJsonObject, type Json } from '../../../../core/value.ts';
+import { relativeName } from '../../tables/names.ts';
 import type { Field } from '../field.ts';
-import { relativeName } from '../names.ts';
 import type { Finding, MergeInput, Place } from './place.ts';
 
 // The spellings that hold for every kind. docs/editing.md lists them.

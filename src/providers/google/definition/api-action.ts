@@ -1,0 +1,50 @@
+import type { Declaration } from '../../../core/resource.ts';
+import type { Step } from '../../../core/step.ts';
+import { isUnknown, type ValueObject } from '../../../core/value.ts';
+import { type InputField, type LinkProblem, problem, readInput } from '../../kit/inputs.ts';
+import type { ActionDefinition, LinkedStep, ParsedInput } from './define-resource.ts';
+
+/** An action of a kind that is written by hand, because its API has no plain create, get and delete. */
+type ApiAction = Pick<ActionDefinition, 'name' | 'kind' | 'input' | 'desired' | 'check' | 'secrets'>;
+
+/** Gives the action the rules of the generic kinds for secrets, waiting and guards. */
+export function apiAction(fields: Declaration['fields'], action: ApiAction): ActionDefinition {
+  const parse = (step: Step): ParsedInput => {
+    const { values, problems } = readInput(action.input, { ...takenModifiers(step, action.input), ...step.input });
+    const unfit = [...problems, ...modifierProblems(step, action)];
+    return {
+      desired: action.desired?.(values) ?? values,
+      options: {},
+      fields,
+      problems: unfit.every(({ isFormat }) => isFormat) ? [...unfit, ...(action.check?.(values) ?? [])] : unfit,
+    };
+  };
+  return { ...action, parse, generic: { isWriteOnly: () => false } };
+}
+
+/** A modifier such as `revision` may stand beside `input` if the action has an input of that name. */
+function takenModifiers({ modifiers = {} }: Step, input: readonly InputField[]): ValueObject {
+  return Object.fromEntries(Object.entries(modifiers).filter(([name]) => input.some(({ key }) => key === name)));
+}
+
+function modifierProblems(step: Step, { name, input }: ApiAction): LinkProblem[] {
+  const taken = takenModifiers(step, input);
+  return Object.keys(step.modifiers ?? {}).flatMap((key) => {
+    if (!(key in taken)) return problem(['..', key], `google.${name} takes no "${key}".`, 'UNKNOWN_KEY', 'remove it');
+    const twice = `"${key}" stands both in "input" and beside it.`;
+    return key in step.input ? problem([key], twice, 'INPUT_CONFLICT', 'Keep one of them.') : [];
+  });
+}
+
+const NAMING_PATH = /^resource(?:_id|\.(?:name|selfLink|id))?$/;
+
+/** Turns `key: "{{ steps.x.resource.name }}"` into the name that step `x` declares, if it ensures a `type`. */
+export function linkName(key: string, type: string) {
+  return (desired: ValueObject, stepAt: (address: string) => LinkedStep | undefined): ValueObject => {
+    const value = desired[key];
+    const [ref] = isUnknown(value) && value.parts?.length === 1 ? value.refs : [];
+    const step = ref !== undefined && NAMING_PATH.test(ref.path) ? stepAt(ref.address) : undefined;
+    const name = step?.resource?.type === type ? step.desired['name'] : undefined;
+    return typeof name === 'string' ? { ...desired, [key]: name } : desired;
+  };
+}

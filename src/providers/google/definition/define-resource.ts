@@ -1,0 +1,233 @@
+import type { Code, Diagnostic } from '../../../core/diagnostics.ts';
+import type {
+  ActionSpec,
+  ChangeContext,
+  Declaration,
+  Expansion,
+  Identified,
+  Observation,
+  Placed,
+  RemovalStep,
+  ResourceTraits,
+  Words,
+  WriteChange,
+} from '../../../core/resource.ts';
+import type { ResultShape, ResultSources } from '../../../core/result-shape.ts';
+import type { Step, StepKind } from '../../../core/step.ts';
+import type { JsonObject, Value, ValueObject } from '../../../core/value.ts';
+import type { FormatProblem, InputField, LinkProblem } from '../../kit/inputs.ts';
+import type { Target, WriteHooks, WriteOperation, WriteResult } from '../../lifecycle-provider.ts';
+import type { PolicyEdit } from '../iam/policy.ts';
+import { projectUrn } from '../names.ts';
+import type { Answer, Reads } from '../reads/reads.ts';
+import type { ApiFailure, ApiRequest, GoogleClient } from '../transport/client.ts';
+import type { Timing } from '../transport/timing.ts';
+import { projectIdIn } from './inputs.ts';
+import type { Listing } from './listing.ts';
+
+/** A step's input, split into the resource's fields and the options that steer the change. */
+export interface ParsedInput extends Pick<Declaration, 'desired' | 'options' | 'fields'> {
+  readonly problems: readonly LinkProblem[];
+}
+
+/** One verb of a kind. */
+export interface ActionDefinition extends ResultSources {
+  /** The action without its `google.` prefix, such as `cloudresourcemanager.projects.ensure`. */
+  readonly name: string;
+  readonly kind: StepKind;
+  /** Default: `ensure_resource`, `destroy` or `single`, by `kind`. */
+  readonly converge?: string;
+  /** Replaces the kind's words. */
+  readonly words?: Words;
+  /** Replaces the kind's `result`. */
+  readonly result?: ResultShape;
+  readonly input: readonly InputField[];
+  readonly generic?: ActionSpec['generic'];
+  readonly secrets?: ActionSpec['secrets'];
+  readonly takesFile?: boolean;
+  readonly expand?: ListInputs;
+  /** Makes the resource's fields from the inputs that are not options. Default: they are the same. */
+  readonly desired?: (values: ValueObject) => ValueObject;
+  /** Replaces the kind's `fields`. */
+  readonly fields?: (options: ValueObject) => Declaration['fields'];
+  /** Reads the whole step itself; `input` then only documents it. */
+  readonly parse?: (step: Step) => ParsedInput;
+  /** Checks and normalises a desired value again after other steps' results were filled in. */
+  readonly reparse?: (desired: ValueObject) => Pick<ParsedInput, 'desired' | 'problems'>;
+  /** Finds problems that involve several inputs. */
+  readonly check?: (values: ValueObject) => readonly LinkProblem[];
+  /** The request that the plan shows for a read. */
+  readonly request?: (desired: ValueObject) => ApiRequest;
+  readonly read?: (desired: ValueObject, reads: Reads) => Promise<Answer<JsonObject>>;
+}
+
+/** Inputs that take a list or a map, and make one step of each element. */
+export interface ListInputs {
+  readonly keys: readonly string[];
+  /** A sentence for docs/actions.md. */
+  readonly description: string;
+  /** Null: the input is one step as it stands. */
+  split(input: ValueObject): Expansion | null;
+}
+
+export type Permissions = Readonly<Record<'create' | 'update' | 'delete' | 'read', readonly string[]>>;
+
+/** A fact's URN and desired value in our spelling. Null: the URN is not of this kind. */
+export type Foreign = { readonly urn: string; readonly desired: JsonObject } | null;
+
+/**
+ * When a kind is applied. `hierarchy` is above projects. In a project the order is `creation`, `billing`, `apis`,
+ * `access`. A `resource` waits for its project, the billing link and its own API. Deletes run backwards.
+ */
+export type Stage = 'hierarchy' | 'creation' | 'billing' | 'apis' | 'access' | 'resource';
+
+export interface OrderRules {
+  readonly stage: Stage;
+  /** The id of the resource's project, or '' if it has none. */
+  readonly project?: (desired: ValueObject) => string;
+  /** The API that the project needs for this kind: `pubsub.googleapis.com`. */
+  readonly api?: string;
+  /** The relative name, by which other steps refer to the resource; '' if it is not known yet. */
+  readonly name?: (desired: ValueObject) => string;
+  /** Other texts that refer to the resource, such as `serviceAccount:<email>`. */
+  readonly aliases?: (desired: ValueObject) => readonly string[];
+  /** A prefix that people put before its name: `gs://`. */
+  readonly scheme?: string;
+  /** The name of the resource that this one is part of. Default: the longest prefix of `name` that a step declares. */
+  readonly parent?: (desired: ValueObject) => string;
+  /** Texts that may name resources of other steps. Those steps run first. */
+  readonly references?: (desired: ValueObject) => readonly string[];
+  /** Like `references`, but these dependencies enter no digest. A released kind gets new ones here. */
+  readonly uses?: (desired: ValueObject) => readonly string[];
+  /** It makes another resource usable for these services. Their resources that name the other one need this one too. */
+  readonly prepares?: { readonly name: (desired: ValueObject) => string; readonly services: readonly string[] };
+  /** Names of resources that have to be deleted before this one. */
+  readonly dependants?: (desired: ValueObject) => readonly string[];
+  /** The resource whose IAM policy the step changes or reads. */
+  readonly policy?: (desired: ValueObject) => string;
+  /** A resource outside the hierarchy whose grants the step may need: a billing account. */
+  readonly needsAccessTo?: (desired: ValueObject) => string;
+}
+
+/** A kind that can only be read. */
+export interface ReadDefinition {
+  /** Type and service as facts carry them. */
+  readonly type: string;
+  readonly service: string;
+  /** Its name for people: `billing link`. */
+  readonly noun: string;
+  readonly words?: Omit<Words, 'noun'>;
+  /** An `input` of its first action, for the docs. */
+  readonly example?: JsonObject;
+  /** A paragraph for the docs. */
+  readonly notes?: string;
+  /** The shape of `steps.<step>.resource`. */
+  readonly result?: ResultShape;
+  readonly actions: readonly ActionDefinition[];
+}
+
+/** Everything about one kind of resource. It never decides that nothing has changed: the planner compares. */
+export interface ResourceDefinition extends ReadDefinition {
+  readonly fields: Declaration['fields'];
+  /** Replaces `fields` where they depend on the declaration. */
+  readonly fieldsOf?: (desired: ValueObject) => Declaration['fields'];
+  /** Checks the fields whose text came from another step's result. `labels.*` is each entry of that map. */
+  readonly lateFormats?: Readonly<Record<string, (text: string, key: string) => FormatProblem | null>>;
+  /** Gives fields from a result or a fact the form of written ones. Returns only those fields. */
+  readonly normalize?: (desired: ValueObject) => ValueObject;
+  readonly order: OrderRules;
+  readonly permissions: Permissions;
+  /** Default: unprotected, without contents, and gone when its container is deleted. */
+  readonly traits?: Partial<ResourceTraits>;
+  /** The time in which a deleted resource can be restored. */
+  readonly retention?: { readonly days: number; readonly undelete: boolean };
+
+  /** Null while a part of the name is unknown. */
+  readonly urn: (desired: ValueObject) => string | null;
+  /** The part of the URN before the project's id, if the URN has one. */
+  readonly beforeProject?: string;
+  /** The desired field that may refer to a folder by its step or by a path of display names. */
+  readonly placeKey?: string;
+  /** Replaces references to other steps by names that are known before those steps run. */
+  readonly linkSteps?: (desired: ValueObject, stepAt: (address: string) => LinkedStep | undefined) => ValueObject;
+  /** Set for the kind that `placeKey` refers to. */
+  readonly nesting?: {
+    /** The resource's segment in a path of display names, and in its URN. */
+    readonly nameOf: (desired: ValueObject) => string;
+    readonly mayHold: (outer: Identified, inner: Placed) => boolean;
+  };
+  /** The organisations, folders, projects and billing accounts that a guard checks, by the input that names each. */
+  readonly places: (desired: ValueObject) => Readonly<Record<string, Value | undefined>>;
+
+  /** Reads a fact, which another tool may have written. */
+  readonly fromForeign: (urn: string, desired: JsonObject) => Foreign;
+  /** Set if another tool spells the URNs with this prefix differently. */
+  readonly foreignUrns?: { readonly prefix: string; readonly translate: (urn: string) => string };
+  /** The containers of a recorded resource, as URNs or Google's ids. */
+  readonly containers: (urn: string, desired: JsonObject) => readonly string[];
+  /** The step that deletes a recorded resource. Default: the delete action, with the recorded fields as its input. */
+  readonly removal?: (desired: JsonObject) => Partial<RemovalStep>;
+  /** The resource whose policy `orphans --grants` checks when a stack owns this one. */
+  readonly policyOf?: (desired: JsonObject, resourceId: string | null) => string | null;
+
+  /** Finds resources of this kind for `inventory` and `import`. */
+  readonly listing?: Listing;
+  readonly observe: (target: Target, reads: Reads) => Promise<Observation>;
+  /** The writes of a change, the primary one last. */
+  readonly requests: (context: ChangeContext) => readonly ApiRequest[];
+  /** Steps with the same key are written together, and never at the same time as other steps with that key. */
+  readonly batchKey?: (desired: ValueObject) => string | null;
+  /** The most steps in one request. Default: all. */
+  readonly batchLimit?: (change: WriteChange) => number;
+  /** A writer from `writes/`, or the kind's own. Default: `requests` are sent one by one. */
+  readonly write?: 'services' | Writer;
+  /** For an entry of the IAM policy of `desired.resource`. All edits of one policy share one write. */
+  readonly policyEdit?: (change: ChangeContext) => PolicyEdit;
+  /** Explains a refused write by reading. Null: Google's answer stands. */
+  readonly onRefused?: (refusal: Refusal) => Promise<WriteResult | null>;
+  /** Refusals to wait out when this run has just created or deleted a dependency. */
+  readonly passesWhenFresh?: readonly Code[];
+  /** Checks that Google's answer to a write is about this resource. */
+  readonly answerProblem?: (operation: WriteOperation, resource: JsonObject) => string | null;
+  readonly answerWarnings?: (operation: WriteOperation, resource: JsonObject) => readonly Diagnostic[];
+}
+
+export interface LinkedStep {
+  readonly desired: ValueObject;
+  /** Null if the kind can only be read. */
+  readonly resource: ResourceDefinition | null;
+}
+
+export type Writer = (operation: WriteOperation, writing: Writing) => Promise<WriteResult>;
+
+export interface Refusal {
+  readonly operation: WriteOperation;
+  /** Null if an operation of an earlier run failed. */
+  readonly request: ApiRequest | null;
+  readonly failure: ApiFailure;
+  /** Opens reads with an empty cache. */
+  readonly reads: () => Reads;
+  /** Ends early when the run is interrupted. */
+  readonly sleep: (ms: number) => Promise<void>;
+}
+
+/** The state that all writes of a run share. */
+export interface Writing {
+  readonly client: GoogleClient;
+  readonly timing: Timing;
+  readonly hooks: WriteHooks;
+  readonly quotaProject: string | null;
+  /** Projects whose billing this run enabled. Other APIs take a while to notice. */
+  readonly linkedProjects: Set<string>;
+}
+
+/** For a kind whose resources are in the project `project_id`. */
+export const IN_PROJECT: Pick<ResourceDefinition, 'places' | 'containers'> = {
+  places: (desired) => ({ project_id: `projects/${projectIdIn(desired)}` }),
+  containers: (_urn, desired) => [projectUrn(projectIdIn(desired))],
+};
+
+/** The shape of a resource with these plain members, and others whose contents are not checked. */
+export function resultShape(values: readonly string[], open: readonly string[] = []): ResultShape {
+  return { keys: Object.fromEntries([...values.map((key) => [key, 'value']), ...open.map((key) => [key, 'any'])]) };
+}

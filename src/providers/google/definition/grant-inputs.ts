@@ -1,0 +1,177 @@
+import type { Expansion } from '../../../core/resource.ts';
+import {
+  display,
+  isMap,
+  isUnknown,
+  jsonEquals,
+  type Reference,
+  textAt,
+  type Value,
+  type ValueObject,
+} from '../../../core/value.ts';
+import {
+  accepted,
+  formatProblem,
+  type InputPath,
+  type LinkProblem,
+  objectField,
+  problem,
+  type Reading,
+} from '../../kit/inputs.ts';
+import {
+  hasMemberWildcard,
+  memberProblem,
+  normalizeMember,
+  type PolicyLimits,
+  PUBLIC_MEMBERS,
+  removableMemberProblem,
+} from '../iam/members.ts';
+import type { ListInputs } from './define-resource.ts';
+import { type BadList, badList, checkNames, elementKey, identityField, refuseWildcards } from './inputs.ts';
+
+// The role, member and condition of a grant, which are the same on every kind of resource.
+
+const ROLE = /^(?:projects\/[a-z0-9.:-]+\/|organizations\/[0-9]+\/)?roles\/[\w.]+$/;
+const BASIC_ROLES = ['roles/owner', 'roles/editor', 'roles/viewer'];
+
+const roleField = identityField('role', {
+  format: (role) => {
+    const detail = `"${role}" is not a role; expected roles/<name>, projects/<id>/roles/<name> or organizations/<number>/roles/<name>.`;
+    // `_withcond_` marks a role in a policy that was read without its conditions. No real role has it.
+    return ROLE.test(role) && !role.includes('_withcond_') ? null : { detail };
+  },
+});
+const memberField = identityField('member', { normalize: (member) => member.trim() });
+export const CONDITION_FIELDS = [
+  identityField('title'),
+  identityField('description', { required: false }),
+  identityField('expression'),
+];
+const conditionField = objectField('condition', CONDITION_FIELDS);
+
+export const GRANT_INPUT = [roleField, { ...memberField, read: readLateMember }, conditionField];
+export const REMOVAL_INPUT = [roleField, memberField, conditionField];
+
+/** The step results that a member may refer to. Each has a sample value, to check the member before the apply. */
+const LATE_IN_MEMBER: ReadonlyMap<string, string> = new Map([
+  ['resource.projectNumber', '123456789012'],
+  ['resource.name', 'projects/123456789012/locations/global/workloadIdentityPools/example'],
+  ['resource.email', 'agent@example.iam.gserviceaccount.com'],
+  ['resource.member', 'serviceAccount:agent@example.iam.gserviceaccount.com'],
+  ['resource.writerIdentity', 'serviceAccount:agent@example.iam.gserviceaccount.com'],
+]);
+
+function readLateMember(member: Value, at: InputPath): Reading {
+  // Of all names, only a pool's can be part of a member.
+  const mayWaitFor = ({ path }: Reference) =>
+    LATE_IN_MEMBER.has(path) && (path !== 'resource.name' || String(display(member)).startsWith('principal'));
+  return isUnknown(member) && member.refs.every(mayWaitFor) ? accepted(member) : memberField.read(member, at);
+}
+
+export function grantProblems(values: ValueObject, limits: PolicyLimits): readonly LinkProblem[] {
+  const parts = isUnknown(values['member']) ? (values['member'].parts ?? []) : [textAt(values, 'member')];
+  const member = parts.map((part) => (typeof part === 'string' ? part : LATE_IN_MEMBER.get(part.path))).join('');
+  const ofMember = member === '' ? null : memberProblem(member, limits);
+  const ofCondition = isMap(values['condition']) ? conditionProblems(textAt(values, 'role'), member, limits) : [];
+  return ofMember === null ? ofCondition : [formatProblem(['member'], ofMember), ...ofCondition];
+}
+
+function conditionProblems(role: string, member: string, { conditionWarning }: PolicyLimits): readonly LinkProblem[] {
+  const path = ['condition'];
+  if (BASIC_ROLES.includes(role)) return [problem(path, `The basic role ${role} can't be granted under a condition.`)];
+  if (PUBLIC_MEMBERS.includes(member)) return [problem(path, `${member} can't be granted a role under a condition.`)];
+  return conditionWarning === undefined ? [] : [formatProblem(path, { detail: conditionWarning, isDoubt: true })];
+}
+
+export function removalProblems(values: ValueObject): readonly LinkProblem[] {
+  const member = textAt(values, 'member');
+  const names = ['role', 'resource', 'organization', 'folder', 'project_id', 'billing_account'];
+  if (hasMemberWildcard(member)) return refuseWildcards([...names, 'member'])(values);
+  const wrong = member === '' ? null : removableMemberProblem(member);
+  return [...refuseWildcards(names)(values), ...(wrong === null ? [] : [formatProblem(['member'], wrong)])];
+}
+
+export const GRANT_LISTS: ListInputs = {
+  keys: ['role', 'roles', 'member', 'members'],
+  description:
+    '`role` (or `roles`) and `member` (or `members`) each take a text, a list or a map, and make one step of each grant: see [grants](playbook.md#grants).',
+  split: splitGrants,
+};
+
+/** Keeps the product of two long lists from filling the memory before the playbook's own limit is checked. */
+const MAX_GRANTS = 250_000;
+
+/** One of the two inputs of a grant, under the spelling that the step uses. */
+interface Side {
+  readonly name: 'role' | 'member';
+  readonly key: string;
+  readonly value: Value;
+}
+
+type Pair = readonly [role: Value, member: Value];
+
+function splitGrants(input: ValueObject): Expansion | null {
+  const [role, member] = [sideOf(input, 'role'), sideOf(input, 'member')];
+  for (const { name, key, value } of [role, member]) {
+    if (key === name || jsonEquals(display(input[name] ?? value), display(value))) continue;
+    const detail = `"${name}" and "${key}" are two spellings of one input and differ.`;
+    return badList([key], detail, 'Keep one of them.', 'INPUT_CONFLICT');
+  }
+  const map = [role, member].find(({ value }) => isMap(value));
+  const grants = map === undefined ? combinations(role, member) : grantsOfMap(map, map === role ? member : role);
+  if ('problem' in grants) return grants;
+  const hasBracket = [role, member].map(({ value }) => map !== undefined || Array.isArray(value));
+  if (!hasBracket.includes(true) && !('roles' in input) && !('members' in input)) return null;
+  const { roles: _roles, members: _members, ...rest } = input;
+  const parts = new Map<string, { keys: readonly string[]; input: ValueObject }>();
+  for (const grant of grants) {
+    const identity = `${elementKey(grant[0])} ${normalizeMember(elementKey(grant[1]))}`;
+    const keys = grant.filter((_, index) => hasBracket[index]).map(elementKey);
+    if (!parts.has(identity)) parts.set(identity, { keys, input: { ...rest, role: grant[0], member: grant[1] } });
+  }
+  return { parts: [...parts.values()], writtenAs: { role: (map ?? role).key, member: (map ?? member).key } };
+}
+
+function sideOf(input: ValueObject, name: Side['name']): Side {
+  const key = (input[`${name}s`] ?? null) === null ? name : `${name}s`;
+  return { name, key, value: input[key] ?? null };
+}
+
+/** Every role for every member. */
+function combinations(role: Side, member: Side): readonly Pair[] | BadList {
+  for (const { key, value } of [role, member]) {
+    const refusal = Array.isArray(value) ? checkNames(value, [key]) : null;
+    if (refusal !== null) return refusal;
+  }
+  const [roles, members] = [[role.value].flat(), [member.value].flat()];
+  if (roles.length * members.length > MAX_GRANTS)
+    return badList([member.key], `The step has more than ${MAX_GRANTS} grants.`, 'Grant the roles to a group.');
+  return roles.flatMap((one) => members.map((other): Pair => [one, other]));
+}
+
+/** `roles: { <member>: [<role>] }` or `members: { <role>: [<member>] }`. */
+function grantsOfMap(map: Side, other: Side): readonly Pair[] | BadList {
+  if (other.value !== null) {
+    const detail = `The map in "${map.key}" gives both roles and members, so "${other.key}" can't be used beside it.`;
+    return badList([other.key], detail, `Remove "${other.key}", or make "${map.key}" a list.`, 'INPUT_CONFLICT');
+  }
+  const grants: Pair[] = [];
+  for (const [key, leaves] of Object.entries(map.value as ValueObject)) {
+    const path = [map.key, key];
+    if (LOOKS_LIKE[map.name].test(key)) {
+      const detail = `The keys of "${map.key}" must be ${other.name}s, but ${JSON.stringify(key)} is a ${map.name}.`;
+      return badList(path, detail, `Write "${other.name}s" in place of "${map.key}".`);
+    }
+    const hint = `Turn the map round, under "${other.name}s".`;
+    if (key.includes('{{')) return badList(path, 'Templates in the keys of a map are not rendered.', hint);
+    const refusal = checkNames(leaves, path);
+    if (refusal !== null) return refusal;
+    for (const leaf of [leaves].flat()) grants.push(map.name === 'role' ? [leaf, key] : [key, leaf]);
+  }
+  return grants;
+}
+
+const LOOKS_LIKE = {
+  role: /^(?:(?:projects|organizations)\/[^/]+\/)?roles\//,
+  member: /^(?:[a-zA-Z]+:|all(?:Authenticated)?Users$)/,
+};

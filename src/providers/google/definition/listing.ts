@@ -1,0 +1,89 @@
+import type { ProviderResource, StepDraft } from '../../../core/inventory.ts';
+import { type JsonObject, objectOf } from '../../../core/value.ts';
+import { ReadFailed } from '../../kit/reading.ts';
+import type { Answer, Reads } from '../reads/reads.ts';
+import type { ScopeNames } from './scope-names.ts';
+
+/** The part of a kind in `inventory` and `import`. */
+export interface Listing {
+  /** The value of `--kind`, and of `kind` in an inventory. */
+  readonly name: string;
+  readonly list: (survey: Survey, finder: Finder) => Promise<Listed>;
+}
+
+/** For kinds whose API may be off, or closed to the caller. */
+export interface Finder {
+  /** The containers in which it is worth asking a service, such as `compute`. */
+  containersFor(service: string): Promise<readonly { readonly name: string }[]>;
+  /** Null if there is nothing, or if Google refuses, which becomes a warning. Throws ReadFailed on other failures. */
+  accept<T>(answer: Answer<T>, kind: string, place: string): T | null;
+}
+
+export interface Listed {
+  readonly resources: readonly (Pick<ProviderResource, 'id' | 'name'> &
+    Partial<Pick<ProviderResource, 'status' | 'labels'>>)[];
+  readonly steps: readonly (ListedStep | Omission)[];
+}
+
+/** A step that declares a live resource. */
+export interface ListedStep
+  extends Pick<StepDraft, 'key' | 'names' | 'action' | 'input'>,
+    Partial<Pick<StepDraft, 'tool' | 'within' | 'notes'>> {
+  /** The project, folder or organisation in whose section the step is written. Null: the section of the folders. */
+  readonly home: string | null;
+  /** The name of the resource if the step has to be left out. Default: `key`. */
+  readonly shown?: string;
+  /** Inputs to drop if `plan` would refuse their live values. Any other refused input drops the step. */
+  readonly droppable?: readonly string[];
+}
+
+/** A live resource that gets no step. */
+export interface Omission {
+  readonly why: string;
+  readonly what: string;
+}
+
+/** One look at a scope, shared by all kinds. */
+export interface Survey {
+  readonly reads: Reads;
+  /** Active folders, sorted by path. */
+  readonly folders: readonly JsonObject[];
+  /** Sorted by path, with those pending deletion. */
+  readonly projects: readonly JsonObject[];
+  /** The ids of the active projects. */
+  readonly projectIds: readonly string[];
+  /** The names of the active projects, of the scope, and of the folders. */
+  readonly containers: readonly string[];
+  readonly names: ScopeNames;
+  /** Whether `import` leaves out the grants to a member. */
+  readonly isLeftOut: (member: string, resource: string) => boolean;
+}
+
+export const UNDECLARABLE = 'resources that a playbook cannot declare';
+
+const AT_ONCE = 20;
+
+/** The value of a read. Throws ReadFailed, which ends the whole listing. */
+export function given<T>(answer: Answer<T>, what: string): T {
+  if (answer.kind === 'ok') return answer.value;
+  const detail = `${what} can't be read, so nothing is listed: ${answer.why.detail}`;
+  throw new ReadFailed({ ...answer.why, severity: 'error', detail });
+}
+
+/** Maps several items at a time and keeps their order. After a failure no further item is started. */
+export async function mapSome<T, R>(items: readonly T[], work: (item: T) => Promise<R>): Promise<readonly R[]> {
+  const results: R[] = [];
+  // A loop that throws closes the generator for the other workers too.
+  const entries = (function* () {
+    yield* items.entries();
+  })();
+  const worker = async (): Promise<void> => {
+    for (const [index, item] of entries) results[index] = await work(item);
+  };
+  await Promise.all(Array.from({ length: Math.min(AT_ONCE, items.length) }, worker));
+  return results;
+}
+
+export function labelsOf({ labels }: JsonObject): Readonly<Record<string, string>> {
+  return Object.fromEntries(Object.entries(objectOf(labels)).map(([key, value]) => [key, String(value)]));
+}

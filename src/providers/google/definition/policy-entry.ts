@@ -1,0 +1,59 @@
+import type { Observation } from '../../../core/resource.ts';
+import { display, isUnknown, type JsonObject, textAt, unknownOf, type ValueObject } from '../../../core/value.ts';
+import type { Target } from '../../lifecycle-provider.ts';
+import { policyResource, readPolicy, splitFullName } from '../iam/requests.ts';
+import { projectUrn } from '../names.ts';
+import { ABSENT, isInsidePending, knownPlace, placeUnknown, unreadable } from '../reads/observing.ts';
+import type { Reads } from '../reads/reads.ts';
+import type { LinkedStep, ResourceDefinition } from './define-resource.ts';
+
+type EntryReader = (policy: JsonObject, target: Target, reads: Reads) => Observation | Promise<Observation>;
+
+/** The common part of the kinds that are entries in the policy of `desired.resource`. */
+export function policyEntry(permissionPrefix: string, observeEntry: EntryReader) {
+  const read = [`${permissionPrefix}.getIamPolicy`];
+  const write = [...read, `${permissionPrefix}.setIamPolicy`];
+  return {
+    service: 'iam',
+    permissions: { create: write, update: write, delete: write, read },
+    places: ({ resource }) => ({ resource }),
+    batchKey: ({ resource = null }) => `iam:${display(resource)}`,
+    containers: (_urn, desired) => {
+      const [resource, project] = [textAt(desired, 'resource'), policyProject(desired)];
+      const holder = resource.startsWith('folders/') ? resource : splitFullName(resource)?.name;
+      return [holder, project === '' ? undefined : projectUrn(project)].filter((name) => name !== undefined);
+    },
+    observe: async (target, reads) => {
+      if (isInsidePending(target)) return ABSENT;
+      const resource = knownPlace(target, 'resource');
+      if (resource === null) return placeUnknown(target, 'resource');
+      const policy = await readPolicy(resource, reads);
+      return policy.kind === 'failed' ? unreadable(policy, target) : observeEntry(policy.value, target, reads);
+    },
+  } satisfies Partial<ResourceDefinition>;
+}
+
+/** The id of the project that has the resource with this policy, or ''. */
+export function policyProject(desired: ValueObject): string {
+  return /^(?:\/\/[^/]+\/)?projects\/([a-z0-9][^/]*)/.exec(textAt(desired, 'resource'))?.[1] ?? '';
+}
+
+const NAMING_PATH = /^resource(?:\.(?:name|selfLink|id|email))?$/;
+
+/** Turns `resource: "{{ steps.x.resource }}"` into the name of that step's resource. */
+export function linkResource(desired: ValueObject, stepAt: (address: string) => LinkedStep | undefined): ValueObject {
+  const { resource } = desired;
+  const parts = isUnknown(resource) ? resource.parts?.filter((part, index) => index > 0 || part !== 'gs://') : [];
+  const [ref] = isUnknown(resource) && parts?.length === 1 ? resource.refs : [];
+  const step = ref !== undefined && NAMING_PATH.test(ref.path) ? stepAt(ref.address) : undefined;
+  if (ref === undefined || step?.resource == null) return desired;
+  const { order, service, nesting } = step.resource;
+  if (String(display(resource ?? null)).startsWith('gs://') && order.scheme !== 'gs://') return desired;
+  if (nesting !== undefined) return { ...desired, resource: unknownOf([{ ...ref, path: 'resource.name' }]) };
+  if (order.stage === 'creation') return { ...desired, resource: `projects/${order.project?.(step.desired)}` };
+  const host = `//${service}.googleapis.com/`;
+  const name = order.name?.(step.desired) ?? '';
+  if (name === '' || name.endsWith('/') || name.includes('(known after'))
+    return { ...desired, resource: unknownOf([host, { ...ref, path: 'resource.name' }]) };
+  return { ...desired, resource: policyResource(host + name) };
+}

@@ -1,0 +1,148 @@
+import { type DiagnosticError, failure } from '../../../core/diagnostics.ts';
+import { didYouMean } from '../../../core/nearest.ts';
+import type { Explanation } from '../../../core/reports.ts';
+import { ACTIONS, GENERIC_KINDS } from '../actions.ts';
+import { type Collection, mayOmitName } from '../generic/collections.ts';
+import type { GenericDefinition } from '../generic/definition.ts';
+import { Field } from '../generic/field.ts';
+import { shortInputs } from '../generic/parse.ts';
+import { showPattern } from '../tables/names.ts';
+import { serviceNames } from '../tables/tables.ts';
+
+const IN_DEPTH = 'This kind is known in depth: infra has rules for its fixed fields and spellings.';
+const BY_GENERAL_RULES =
+  "This kind rests on general rules from Google's API description. Google may refuse a planned update.";
+const NOT_RUN_LIVE = 'No kind was run against the live cloud.';
+
+/** Explains `google`, a service, a kind, one of its actions, or a field below it: `google.storage.buckets.lifecycle`. */
+export function explain(name: string, version = ''): Explanation {
+  const words = name.split('.').slice(1);
+  const [service] = words;
+  if (service === undefined)
+    return { name, facts: { services: serviceNames(), ...knowledgeBelow(name) }, fields: [], example: null };
+  const builtIn = [...ACTIONS.keys()].map(withoutVerb).filter((kind) => kind.startsWith(`google.${service}.`));
+  const kinds = [...new Set([...builtIn, ...GENERIC_KINDS.kindsOf(service).map((kind) => `google.${kind}`)])].sort();
+  if (kinds.length === 0) throw unknown(`Google has no service "${service}".`, service, serviceNames());
+  if (words.length === 1) return { name, facts: { kinds, ...knowledgeBelow(name) }, fields: [], example: null };
+  if (ACTIONS.has(name) || builtIn.includes(name)) return explainBuiltIn(name);
+  for (let length = words.length; length > 1; length -= 1) {
+    const definition = GENERIC_KINDS.named(words.slice(0, length).join('.'));
+    if (definition === null) continue;
+    const isAction = definition.actions.some((action) => `google.${action.name}` === name);
+    return explainGeneric(definition, isAction ? [] : words.slice(length), version);
+  }
+  throw unknown(`There is no kind ${name}. \`infra explain google.${service}\` lists them.`, name, kinds);
+}
+
+/** Says which kinds of `google`, or of one service, are known in depth. */
+function knowledgeBelow(name: string): Explanation['facts'] {
+  const refined = GENERIC_KINDS.refinements.flatMap(({ kind, knownInDepth }) => (knownInDepth ? `google.${kind}` : []));
+  const all = new Set([...[...ACTIONS.keys()].map(withoutVerb), ...refined]);
+  const known = [...all].filter((kind) => kind.startsWith(`${name}.`)).sort();
+  const others = `${known.length === 0 ? 'All its' : 'The other'} kinds rest on general rules from Google's API description.`;
+  return { known_in_depth: known, knowledge: [others, NOT_RUN_LIVE] };
+}
+
+function withoutVerb(action: string): string {
+  return action.replace(/\.\w+$/, '');
+}
+
+function unknown(detail: string, name: string, known: readonly string[]): DiagnosticError {
+  return failure('USAGE', detail, didYouMean(name, known));
+}
+
+function explainBuiltIn(name: string): Explanation {
+  const actions = [...ACTIONS.values()].filter(({ spec }) => spec.name === name || withoutVerb(spec.name) === name);
+  const main = actions.find(({ spec }) => spec.kind === 'ensure') ?? actions[0];
+  const fields = (main?.action.input ?? []).map(({ key, required, aliases }) => ({
+    name: key,
+    type: 'input',
+    traits: [...(required ? ['required'] : []), ...aliases.map((alias) => `or ${alias}`)],
+  }));
+  // The API tables may add reads to a kind that is written by hand.
+  const reads = main?.spec.generic ? GENERIC_KINDS.byAction(main.spec.name)?.actions : undefined;
+  const names = [...actions.map(({ spec }) => spec.name), ...(reads ?? []).map((action) => `google.${action.name}`)];
+  const { notes, example = null } = main?.spec.generic ? main.definition : {};
+  const facts = {
+    actions: names,
+    ...(notes === undefined ? {} : { notes: [notes] }),
+    knowledge: [IN_DEPTH, NOT_RUN_LIVE],
+  };
+  return { name: main?.spec.name ?? name, facts, fields, example };
+}
+
+function explainGeneric(
+  { api, actions, notes }: GenericDefinition,
+  path: readonly string[],
+  version: string,
+): Explanation {
+  const collections = api.collections(version).filter(({ kind }) => `${api.service}.${kind}` === api.name);
+  const collection = collections.find(({ type }) => type !== undefined) ?? api.collections(version)[0];
+  if (collection === undefined)
+    throw unknown(`google.${api.name} has the versions ${api.versions.join(', ')}.`, version, api.versions);
+  let field = new Field(collection);
+  for (const key of path) {
+    const holder = innermost(field);
+    if (!holder.keys.includes(key))
+      throw unknown(`google.${api.name} has no field "${path.join('.')}".`, key, holder.keys);
+    field = holder.at(key);
+  }
+  const object = innermost(field);
+  const members = object.keys.filter((key) => path.length > 0 || key !== 'name').map((key) => object.at(key));
+  const fields = [...(path.length > 0 ? [field] : []), ...members].map((one) => ({
+    name: one.path,
+    type: typeOf(one),
+    traits: traitsOf(one, collection),
+  }));
+  const name = ['google', api.name, ...path].join('.');
+  if (path.length > 0) return { name, facts: {}, fields, example: null };
+  const methods = collections.flatMap((one) => [one.get, one.list, one.create, one.update, one.delete]);
+  const facts = {
+    actions: actions.map((action) => `google.${action.name}`),
+    names: collections.map(({ pattern }) => showPattern(pattern)),
+    short_inputs: shortInputs(api.rules).map(({ keys }) =>
+      [...keys, ...Object.keys(api.rules.context ?? {})].join(' + '),
+    ),
+    found_by:
+      mayOmitName(collection) && collection.create?.carries === undefined
+        ? (api.rules.key ?? ['displayName, shortName, title or email, else all declared fields'])
+        : [],
+    ...(notes === undefined ? {} : { notes: [notes] }),
+    version: [collection.version],
+    other_versions: api.versions.filter((other) => other !== collection.version),
+    options: methods.flatMap((method) => Object.keys(method?.options ?? {})).sort(),
+    knowledge: [collection.rules.knownInDepth ? IN_DEPTH : BY_GENERAL_RULES, NOT_RUN_LIVE],
+  };
+  const distinct = Object.entries(facts).map(([key, values]) => [key, [...new Set(values)]]);
+  return { name, facts: Object.fromEntries(distinct), fields, example: api.rules.example ?? null };
+}
+
+function innermost(field: Field): Field {
+  if (field.type === 'list') return innermost(field.item);
+  return field.type === 'map' ? innermost(field.at('*')) : field;
+}
+
+function typeOf(field: Field): string {
+  if (field.type === 'list') return `list of ${typeOf(field.item)}`;
+  if (field.type === 'map') return `map of ${typeOf(field.at('*'))}`;
+  return field.isOutputOnly ? '' : field.type;
+}
+
+function traitsOf(field: Field, { update, customUpdate, rules }: Collection): string[] {
+  if (field.isOutputOnly) return ['output only'];
+  const hasUpdate = update !== undefined || customUpdate !== undefined;
+  const { type, values } = innermost(field);
+  const traits = {
+    required: field.isRequired,
+    fixed: field.isIn('fixed') || (!field.hasOwnMethod && (field.isFixed || !hasUpdate)),
+    'changes one way only': rules.growing?.[field.path] !== undefined && !field.isIn('fixed'),
+    'write-only': field.isWriteOnly,
+    secret: field.isSecret,
+    ordered: field.type === 'list' && field.isOrdered,
+    'Google may refuse a change': field.isUnlisted || field.isIn('uncertain'),
+  };
+  return [
+    ...Object.entries(traits).flatMap(([trait, holds]) => (holds ? trait : [])),
+    ...(type === 'enum' ? [values.filter(Boolean).join(' | ')] : []),
+  ];
+}

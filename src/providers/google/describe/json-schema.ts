@@ -1,0 +1,147 @@
+// Google's part of the playbook's JSON Schema. Written kinds give their zod schemas, and generic kinds their tables.
+import { failure } from '../../../core/diagnostics.ts';
+import {
+  type ActionSchema,
+  anyOf,
+  closedObject,
+  described,
+  type JsonSchema,
+  listOf,
+  orTemplate,
+  type ProviderSchema,
+  ref,
+} from '../../../core/json-schema.ts';
+import { didYouMean } from '../../../core/nearest.ts';
+import { propertiesOf } from '../../kit/input-schema.ts';
+import { ACTIONS, GENERIC_KINDS, type GoogleAction } from '../actions.ts';
+import type { GenericDefinition } from '../generic/definition.ts';
+import { Field } from '../generic/field.ts';
+import { SCALARS } from '../generic/validate.ts';
+import { kindsOfPath } from '../tables/names.ts';
+import { serviceNames, tableOf, versionsOf } from '../tables/tables.ts';
+
+const VERB = '(ensure|delete|describe|list)';
+
+/** Describes the written and the refined kinds, and every kind of `services`. */
+export function googleSchema(services: readonly string[]): ProviderSchema {
+  const refined = GENERIC_KINDS.refinements.map(({ kind }) => kind);
+  const names = new Set([...refined, ...services.flatMap((service) => GENERIC_KINDS.kindsOf(knownService(service)))]);
+  const kinds = [...names].sort().flatMap((name) => GENERIC_KINDS.named(name) ?? []);
+  const types = new ApiTypes();
+  const generic = kinds.flatMap((kind) => genericActions(kind, types)).filter(({ name }) => !ACTIONS.has(name));
+  const actions = [...[...ACTIONS.values()].map(writtenAction), ...generic];
+  return { actions, otherActions: otherActions(actions), toolKeys: {}, definitions: types.definitions };
+}
+
+function knownService(given: string): string {
+  const service = given.replace(/^google\.|\.googleapis\.com$/g, '');
+  if (serviceNames().includes(service)) return service;
+  const hint = didYouMean(service, serviceNames()) ?? '`infra explain google` lists the services';
+  throw failure('USAGE', `Google has no service "${given}".`, hint);
+}
+
+/** A misspelt kind is found only in the services that have a described action. Listing all would read every table. */
+function otherActions(actions: readonly ActionSchema[]): string[] {
+  const inUse = new Set(actions.map(({ name }) => name.split('.')[1]));
+  const patternOf = (service: string) => {
+    const paths = versionsOf(service).flatMap((version) => Object.keys(tableOf(service, version).collections));
+    const kinds = [...new Set(paths.flatMap(kindsOfPath))].join('|').replaceAll('.', '\\.');
+    return `^google\\.${service}\\.(${kinds})\\.${VERB}$`;
+  };
+  const others = serviceNames().filter((service) => !inUse.has(service));
+  return [
+    ...serviceNames()
+      .filter((service) => inUse.has(service))
+      .map(patternOf),
+    `^google\\.(${others.join('|')})\\..+\\.${VERB}$`,
+  ];
+}
+
+function writtenAction({ spec, action: { input, expand } }: GoogleAction): ActionSchema {
+  const names = [ref('text'), listOf(ref('text'))];
+  const lists = {
+    description: expand?.description,
+    anyOf: [...names, { type: 'object', additionalProperties: { anyOf: names } }],
+  };
+  const expanded = Object.fromEntries((expand?.keys ?? []).map((key) => [key, lists]));
+  return { name: spec.name, input: closedObject({ ...propertiesOf(input), ...expanded }) };
+}
+
+/** All verbs but `list` share one input, because a delete or a read may repeat that of its ensure step. */
+function genericActions({ api, actions }: GenericDefinition, types: ApiTypes): ActionSchema[] {
+  const resources = api.collections().map((collection) => new Field(collection));
+  const keys = new Set([
+    ...actions.flatMap(({ input }) => input.map(({ key }) => key)),
+    ...(api.rules.ownInputs ?? []),
+    ...resources.flatMap(({ writableKeys }) => writableKeys),
+  ]);
+  // The step's name chooses the collection, so a key takes the values of any.
+  const schemaOf = (key: string): JsonSchema => {
+    const owners = resources.filter(({ writableKeys }) => writableKeys.includes(key));
+    const schemas = owners.map((resource) => types.member(resource.at(key)));
+    const distinct = [...new Map(schemas.map((schema) => [JSON.stringify(schema), schema])).values()];
+    return distinct.length > 1 ? anyOf(...distinct) : (distinct[0] ?? ref('text'));
+  };
+  const input = types.define(`google.${api.name}`, () =>
+    closedObject(Object.fromEntries([...keys].map((key) => [key, schemaOf(key)]))),
+  );
+  const listInput = closedObject({ parent: ref('text') });
+  return actions.map(({ name }) => ({ name: `google.${name}`, input: name.endsWith('.list') ? listInput : input }));
+}
+
+/** Defines each type of the API tables once. Types may contain themselves. */
+class ApiTypes {
+  readonly definitions: Record<string, JsonSchema> = {};
+
+  define(name: string, build: () => JsonSchema): JsonSchema {
+    if (!Object.hasOwn(this.definitions, name)) {
+      this.definitions[name] = {};
+      this.definitions[name] = build();
+    }
+    return ref(name);
+  }
+
+  member(field: Field): JsonSchema {
+    const schema = this.#value(field);
+    return field.isRequired ? described(schema, 'Required.') : schema;
+  }
+
+  #value(field: Field): JsonSchema {
+    const { type } = field;
+    switch (type) {
+      case 'any':
+        return {};
+      case 'list':
+        return field.item.type === 'text'
+          ? this.define('texts', () => listOf(ref('text')))
+          : listOf(this.#value(field.item));
+      case 'map':
+        return orTemplate({ type: 'object', additionalProperties: this.#value(field.at('*')) });
+      case 'object':
+        return orTemplate(this.define(field.typeName, () => this.#object(field)));
+      case 'enum':
+        return this.#choice(field);
+      case 'int64':
+        return ref('integer');
+      case 'bytes':
+        return ref('text');
+      case 'duration':
+      case 'time':
+        return this.define(type, () =>
+          orTemplate({ type: 'string', pattern: SCALARS[type]?.form.source, description: SCALARS[type]?.expected }),
+        );
+      default:
+        return ref(type);
+    }
+  }
+
+  #object(field: Field): JsonSchema {
+    return closedObject(Object.fromEntries(field.writableKeys.map((key) => [key, this.member(field.at(key))])));
+  }
+
+  #choice({ values }: Field): JsonSchema {
+    const named = [...new Set(values)].filter((value) => value !== '');
+    const unspecified = this.define('unspecified', () => ({ type: 'string', pattern: '^\\w+_UNSPECIFIED$' }));
+    return orTemplate(...(named.length > 0 ? [{ enum: named }] : []), ...(values.includes('') ? [unspecified] : []));
+  }
+}

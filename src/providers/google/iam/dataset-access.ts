@@ -1,0 +1,132 @@
+// A BigQuery dataset has no IAM policy. Its grants are entries of its `access` list, which this file presents as one.
+import { type Json, type JsonObject, listOf, objectOf, textAt } from '../../../core/value.ts';
+import { nameSegments } from '../names.ts';
+import type { ApiRequest } from '../transport/client.ts';
+import { type Grant, grantKey } from './policy.ts';
+
+const DATASET = /^\/\/bigquery\.googleapis\.com\/(projects\/([^/]+)\/datasets\/\w+)$/;
+/** Any lower version hides conditions. */
+const WITH_CONDITIONS = { accessPolicyVersion: '3' };
+
+/** BigQuery takes both spellings of these roles, and answers the older one. */
+const BASIC_ROLES: ReadonlyMap<string, string> = new Map([
+  ['OWNER', 'roles/bigquery.dataOwner'],
+  ['WRITER', 'roles/bigquery.dataEditor'],
+  ['READER', 'roles/bigquery.dataViewer'],
+]);
+
+/** The field of an entry for each prefix of a member. Any other member is an `iamMember`. */
+const MEMBER_FIELDS: ReadonlyMap<string, string> = new Map([
+  ['user', 'userByEmail'],
+  ['serviceAccount', 'userByEmail'],
+  ['group', 'groupByEmail'],
+  ['domain', 'domain'],
+]);
+
+export function isDataset(resource: string): boolean {
+  return DATASET.test(resource);
+}
+
+export function iamRole(role: string): string {
+  return BASIC_ROLES.get(role) ?? role;
+}
+
+/** The member that each `specialGroup` stands for. */
+function specialGroups(resource: string): ReadonlyMap<string, string> {
+  const project = DATASET.exec(resource)?.[2];
+  return new Map([
+    ['projectOwners', `projectOwner:${project}`],
+    ['projectWriters', `projectEditor:${project}`],
+    ['projectReaders', `projectViewer:${project}`],
+    ['allAuthenticatedUsers', 'allAuthenticatedUsers'],
+  ]);
+}
+
+function memberOf(entry: JsonObject, resource: string): string {
+  const email = textAt(entry, 'userByEmail');
+  if (email.endsWith('.gserviceaccount.com')) return `serviceAccount:${email}`;
+  for (const [prefix, field] of MEMBER_FIELDS) if (entry[field]) return `${prefix}:${entry[field]}`;
+  return specialGroups(resource).get(textAt(entry, 'specialGroup')) ?? textAt(entry, 'iamMember');
+}
+
+/** Null for an entry that authorises a view, a routine or a dataset. */
+function grantOfEntry(element: Json, resource: string): Grant | null {
+  const entry = objectOf(element);
+  const member = memberOf(entry, resource);
+  return member === '' ? null : { role: iamRole(textAt(entry, 'role')), member, condition: conditionOf(entry) };
+}
+
+/** A declared `access` leaves the entries of grant steps alone. Undefined if the dataset has no such grant. */
+export function grantedEntries(name: string, grants: readonly JsonObject[]) {
+  const resource = `//bigquery.googleapis.com/${name}`;
+  const own = grants.filter((grant) => grant['resource'] === resource);
+  const keys = new Set(
+    own.flatMap(({ member = '', ...grant }) => grantsOfBinding({ ...grant, members: [member] })).map(grantKey),
+  );
+  return keys.size === 0 ? undefined : { access: (entry: Json) => keys.has(keyOf(entry, resource) ?? '') };
+}
+
+/** A step that declares `access` reads and writes the conditions in it, and overwrites no newer grant. */
+export function guardingAccess(request: ApiRequest, dataset: JsonObject): ApiRequest {
+  const { access, etag } = objectOf(request.body);
+  const hasConditions = listOf(access).some((entry) => conditionOf(objectOf(entry)) !== null);
+  const needsVersion = request.method === 'GET' ? 'access' in dataset : hasConditions;
+  return {
+    ...request,
+    ...(needsVersion && { query: { ...WITH_CONDITIONS, ...request.query } }),
+    ...(access !== undefined && typeof etag === 'string' && { ifMatch: etag }),
+  };
+}
+
+function keyOf(entry: Json, resource: string): string | null {
+  const grant = grantOfEntry(entry, resource);
+  return grant && grantKey(grant);
+}
+
+function conditionOf({ condition }: JsonObject): JsonObject | null {
+  return condition == null ? null : objectOf(condition);
+}
+
+function entryOf({ role, member, condition }: Grant, resource: string): JsonObject {
+  const granted = { role, ...(condition && { condition }) };
+  const [prefix = ''] = member.split(':');
+  const field = MEMBER_FIELDS.get(prefix);
+  if (field !== undefined) return { ...granted, [field]: member.slice(prefix.length + 1) };
+  const [specialGroup] = [...specialGroups(resource)].find(([, one]) => one === member) ?? [];
+  return specialGroup === undefined ? { ...granted, iamMember: member } : { ...granted, specialGroup };
+}
+
+export function accessRead(resource: string): ApiRequest {
+  const path = `bigquery/v2/${nameSegments(DATASET.exec(resource)?.[1] ?? '')}`;
+  return { service: 'bigquery.googleapis.com', method: 'GET', path, query: WITH_CONDITIONS };
+}
+
+/** The policy keeps `access`, so that `accessWrite` can send other people's entries back as they came. */
+export function policyOfDataset({ access = [], etag = '' }: JsonObject, resource: string): JsonObject {
+  const grants = listOf(access).flatMap((entry) => grantOfEntry(entry, resource) ?? []);
+  return { etag, access, bindings: grants.map(({ member, ...binding }) => ({ ...binding, members: [member] })) };
+}
+
+export function accessWrite(resource: string, policy: JsonObject): ApiRequest {
+  const { bindings } = policy;
+  // A plan describes a removal in words.
+  const access = typeof bindings === 'string' ? bindings : entriesOf(policy, resource);
+  const etag = textAt(policy, 'etag');
+  return { ...accessRead(resource), method: 'PATCH', body: { access }, ...(etag === '' ? {} : { ifMatch: etag }) };
+}
+
+function entriesOf({ bindings, access }: JsonObject, resource: string): readonly Json[] {
+  const grants = listOf(bindings).map(objectOf).flatMap(grantsOfBinding);
+  const wanted = new Set([null, ...grants.map(grantKey)]);
+  const live = new Set(listOf(access).map((entry) => keyOf(entry, resource)));
+  const added = grants.filter((grant) => !live.has(grantKey(grant)));
+  return [
+    ...listOf(access).filter((entry) => wanted.has(keyOf(entry, resource))),
+    ...added.map((grant) => entryOf(grant, resource)),
+  ];
+}
+
+function grantsOfBinding(binding: JsonObject): Grant[] {
+  const shared = { role: textAt(binding, 'role'), condition: conditionOf(binding) };
+  return listOf(binding['members']).map((member) => ({ ...shared, member: String(member) }));
+}

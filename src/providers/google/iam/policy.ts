@@ -1,0 +1,114 @@
+import { type Diagnostic, diagnostic } from '../../../core/diagnostics.ts';
+import { isJsonObject, type Json, type JsonObject, objectOf, textAt } from '../../../core/value.ts';
+import { normalizeMember, sameMember } from './members.ts';
+
+export interface Grant {
+  readonly role: string;
+  readonly member: string;
+  readonly condition: JsonObject | null;
+}
+
+/** Entries of an unknown shape are kept untouched. */
+function bindingsOf(policy: JsonObject): readonly Json[] {
+  return Array.isArray(policy['bindings']) ? policy['bindings'] : [];
+}
+
+function membersOf(binding: JsonObject): readonly Json[] {
+  return Array.isArray(binding['members']) ? binding['members'] : [];
+}
+
+/** Conditions are compared by title, description and expression. Their `location` does not count. */
+function conditionKey(condition: Json | undefined): string {
+  if (!isJsonObject(condition)) return '';
+  return JSON.stringify(['title', 'description', 'expression'].map((key) => textAt(condition, key)));
+}
+
+function fits(binding: Json, grant: Grant): binding is JsonObject {
+  if (!isJsonObject(binding) || binding['role'] !== grant.role) return false;
+  return conditionKey(binding['condition']) === conditionKey(grant.condition);
+}
+
+function holds(binding: JsonObject, member: string): boolean {
+  return membersOf(binding).some((item) => typeof item === 'string' && sameMember(item, member));
+}
+
+/** Whether the member has the role under this condition, in any of the policy's bindings. */
+export function hasGrant(policy: JsonObject, grant: Grant): boolean {
+  return bindingsOf(policy).some((binding) => fits(binding, grant) && holds(binding, grant.member));
+}
+
+/** Adds the grant. Returns the same policy if it has the grant already. */
+export function addGrant(policy: JsonObject, grant: Grant): JsonObject {
+  if (hasGrant(policy, grant)) return policy;
+  const bindings = bindingsOf(policy);
+  const shared = bindings.find((binding) => fits(binding, grant));
+  const { role, member, condition } = grant;
+  if (shared === undefined)
+    return { ...policy, bindings: [...bindings, { role, members: [member], ...(condition && { condition }) }] };
+  const grown = { ...shared, members: [...membersOf(shared), member] };
+  return { ...policy, bindings: bindings.with(bindings.indexOf(shared), grown) };
+}
+
+/** Removes the grant from every binding, and drops bindings that become empty. */
+export function removeGrant(policy: JsonObject, grant: Grant): JsonObject {
+  if (!hasGrant(policy, grant)) return policy;
+  const bindings = bindingsOf(policy).flatMap((binding) => {
+    if (!fits(binding, grant) || !holds(binding, grant.member)) return [binding];
+    const members = membersOf(binding).filter((item) => typeof item !== 'string' || !sameMember(item, grant.member));
+    return members.length === 0 ? [] : [{ ...binding, members }];
+  });
+  return { ...policy, bindings };
+}
+
+/** Below version 3, Google replaces conditions with made-up role names. Writing such a policy back would lose them. */
+export function isDowngraded(policy: JsonObject): boolean {
+  return bindingsOf(policy).some((binding) =>
+    /_withcond_|_with_conditionalbinding_/.test(textAt(objectOf(binding), 'role')),
+  );
+}
+
+export function policyDowngraded(resource: string): Diagnostic {
+  const detail = `The policy of ${resource} came with roles named *_withcond_*: its conditions were lost on the way, and writing it back would erase them.`;
+  return diagnostic('POLICY_DOWNGRADED', detail);
+}
+
+/** The roles that let their holder set a container's policy, beside those in `SET_ANY_POLICY`. */
+const SETTERS: Readonly<Record<string, readonly string[]>> = {
+  organizations: ['roles/resourcemanager.organizationAdmin'],
+  folders: ['roles/resourcemanager.folderAdmin', 'roles/resourcemanager.folderIamAdmin'],
+  projects: ['roles/resourcemanager.projectIamAdmin'],
+  billingAccounts: ['roles/billing.admin'],
+};
+const SET_ANY_POLICY = ['roles/owner', 'roles/iam.securityAdmin'];
+
+/** Whether the grant lets its member set a container's policy. The permissions of custom roles are not known here. */
+export function grantsSetting({ role }: { readonly role?: Json }, resource: string): boolean {
+  return SETTERS[resource.split('/')[0] ?? '']?.concat(SET_ANY_POLICY).includes(String(role)) ?? false;
+}
+
+/** Whether any binding still lets someone set the policy. */
+export function isSettable(policy: JsonObject, resource: string): boolean {
+  const isAlive = (member: Json) => typeof member === 'string' && !member.startsWith('deleted:');
+  const bindings = bindingsOf(policy).map(objectOf);
+  return bindings.some((binding) => grantsSetting(binding, resource) && membersOf(binding).some(isAlive));
+}
+
+/** Two grants have the same key if Google treats them as one. */
+export function grantKey(grant: Grant): string {
+  return JSON.stringify([grant.role, normalizeMember(grant.member), conditionKey(grant.condition)]);
+}
+
+export interface PlacedGrant extends Grant {
+  readonly resource: string;
+}
+
+/** One step's change to a policy. */
+export interface PolicyEdit {
+  /** The member of the policy that it changes. */
+  readonly field: string;
+  readonly apply: (policy: JsonObject) => JsonObject;
+  readonly isDone: (policy: JsonObject) => boolean;
+  /** The step's result: its own entry, never the whole policy. */
+  readonly result: JsonObject;
+  readonly grant?: Grant;
+}

@@ -1,0 +1,69 @@
+import type { Clash } from '../../../core/resource.ts';
+import { type JsonObject, listAt, textAt } from '../../../core/value.ts';
+
+/** By kind: whether Google refuses to have two resources of different names at once. */
+export const CLASHES: ReadonlyMap<string, Clash> = new Map([
+  ['dns.managedZones.rrsets', recordsClash],
+  ['compute.forwardingRules', rulesClash],
+  ['compute.subnetworks', subnetsClash],
+  ['compute.addresses', addressesClash],
+]);
+
+/** A name has a CNAME or other records, never both. A record's `name` ends with its type. */
+function recordsClash(a: JsonObject, b: JsonObject): boolean {
+  return scopeOf(a) === scopeOf(b) && [a, b].some((record) => lastSegment(record, 'name') === 'CNAME');
+}
+
+function rulesClash(a: JsonObject, b: JsonObject): boolean {
+  const protocolOf = (rule: JsonObject) => textAt(rule, 'IPProtocol').toUpperCase() || 'TCP';
+  const sharesPort = portsOf(a).some((range) => portsOf(b).some((other) => overlap(range, other)));
+  return scopeOf(a) === scopeOf(b) && share(a, b, 'IPAddress') && protocolOf(a) === protocolOf(b) && sharesPort;
+}
+
+function subnetsClash(a: JsonObject, b: JsonObject): boolean {
+  const projectOf = (subnet: JsonObject) => scopeOf(subnet).split('/')[1];
+  return projectOf(a) === projectOf(b) && share(a, b, 'network') && overlap(addressesOf(a), addressesOf(b));
+}
+
+/** Only internal addresses: a public one can't be reserved again once it is released. */
+function addressesClash(a: JsonObject, b: JsonObject): boolean {
+  return scopeOf(a) === scopeOf(b) && share(a, b, 'address') && (share(a, b, 'subnetwork') || share(a, b, 'network'));
+}
+
+/** The name without its last segment. */
+function scopeOf(resource: JsonObject): string {
+  return textAt(resource, 'name')
+    .replace(/[^/]*$/, '')
+    .toLowerCase();
+}
+
+function lastSegment(resource: JsonObject, field: string): string {
+  return textAt(resource, field).replace(/.*\//, '');
+}
+
+/** Whether both set the field to one value. A link counts as its last segment. */
+function share(a: JsonObject, b: JsonObject, field: string): boolean {
+  return lastSegment(a, field) !== '' && lastSegment(a, field) === lastSegment(b, field);
+}
+
+/** Both ends are inside. They are NaN for a value that is not known yet, which then overlaps nothing. */
+type Range = readonly [first: number, last: number];
+
+function overlap([firstA, lastA]: Range, [firstB, lastB]: Range): boolean {
+  return firstA <= lastB && firstB <= lastA;
+}
+
+function portsOf(rule: JsonObject): readonly Range[] {
+  const written = [rule['portRange'], ...listAt(rule, 'ports')].filter((ports) => ports != null && ports !== '');
+  if (written.length === 0) return [[0, 65_535]];
+  return written.map((ports) => {
+    const [first, last = first] = String(ports).split('-');
+    return [Number(first), Number(last)];
+  });
+}
+
+function addressesOf(subnet: JsonObject): Range {
+  const [address = '', bits] = textAt(subnet, 'ipCidrRange').split('/');
+  const first = address.split('.').reduce((sum, octet) => sum * 256 + Number(octet), 0);
+  return [first, first + 2 ** (32 - Number(bits)) - 1];
+}

@@ -1,0 +1,202 @@
+import { type Diagnostic, diagnostic } from '../../../core/diagnostics.ts';
+import { type JsonObject, listAt, objectOf, textAt } from '../../../core/value.ts';
+import type { WriteOperation } from '../../lifecycle-provider.ts';
+import { kindOf } from '../actions.ts';
+import type { Writing } from '../definition/define-resource.ts';
+import {
+  type Grant,
+  grantsSetting,
+  isDowngraded,
+  isSettable,
+  type PolicyEdit,
+  policyDowngraded,
+} from '../iam/policy.ts';
+import { policyIn, policyWrite, readPolicy } from '../iam/requests.ts';
+import type { ApiFailure } from '../transport/client.ts';
+import { missingMember, unsupportedRole } from '../transport/failure-details.ts';
+import { done, failed, noop, type Results, uncertain } from '../writes/results.ts';
+import { type Batch, backOff, freshReads, PROPAGATION_MS, send, waitToResend } from '../writes/writing.ts';
+
+/** Attempts at a policy that others keep changing. */
+const MAX_ROUNDS = 8;
+
+interface Entry extends PolicyEdit {
+  readonly operation: WriteOperation;
+  readonly removes: boolean;
+}
+
+interface Progress {
+  readonly resource: string;
+  readonly writing: Writing;
+  readonly entries: readonly Entry[];
+  readonly results: Results;
+  /** A write without an answer: it may have happened. */
+  lost: Diagnostic | null;
+  /** Once a write was sent, a grant found as desired counts as this run's change. */
+  sent: boolean;
+  conflicts: number;
+  waits: number;
+}
+
+/** Writes all grants and removals of one policy in one read-modify-write, repeated after a conflict. */
+export async function writePolicy(resource: string, batch: Batch, writing: Writing): Promise<Results> {
+  const results: Results = new Map();
+  // Replaced grants come last, so that a split batch never removes one before adding its successor.
+  const rank = ({ declaration }: WriteOperation) => Number(declaration.successors !== undefined);
+  const entries = batch
+    .toSorted((a, b) => rank(a) - rank(b))
+    .flatMap((operation) => {
+      const edit = kindOf(operation.declaration).policyEdit?.(operation);
+      return edit === undefined ? [] : { ...edit, operation, removes: operation.change === 'delete' };
+    });
+  await settle({ resource, writing, entries, results, lost: null, sent: false, conflicts: 0, waits: 0 });
+  return results;
+}
+
+async function settle(progress: Progress): Promise<void> {
+  const { resource, writing } = progress;
+  while (openEntries(progress).length > 0) {
+    const answer = await readPolicy(resource, freshReads(writing, batchOf(openEntries(progress))));
+    if (answer.kind === 'failed') return giveUp(progress, answer.why);
+    const policy = answer.value;
+    const danger = unsafeToWrite(policy, resource);
+    if (danger !== null) return fail(progress, danger);
+    closeSatisfied(progress, policy);
+    keepUnreplaced(progress);
+    refuseLockouts(progress, policy);
+    if (openEntries(progress).length > 0) await writeRound(progress, policy);
+  }
+}
+
+function unsafeToWrite(policy: JsonObject, resource: string): Diagnostic | null {
+  if (isDowngraded(policy)) return policyDowngraded(resource);
+  // Some APIs answer `{}` for a policy that was never set.
+  const isUnset = resource.startsWith('//') && policy['bindings'] === undefined;
+  if (isUnset || textAt(policy, 'etag') !== '') return null;
+  const detail = `The policy of ${resource} came without an etag, so writing it could overwrite concurrent changes.`;
+  return diagnostic('INVALID_RESPONSE', detail);
+}
+
+function closeSatisfied(progress: Progress, policy: JsonObject): void {
+  for (const { operation, removes, result } of openEntries(progress).filter((entry) => entry.isDone(policy))) {
+    const resource = removes ? null : result;
+    progress.results.set(operation, progress.sent ? done({ resource }) : noop({ resource }));
+  }
+}
+
+function keepUnreplaced(progress: Progress): void {
+  for (const [{ declaration }, result] of [...progress.results]) {
+    if (!('why' in result)) continue;
+    const isReplaced = ({ operation }: Entry) => operation.declaration.successors?.includes(declaration.address);
+    const detail = `This grant stays, because its successor ${declaration.address} was not granted.`;
+    fail(progress, { ...result.why, detail }, openEntries(progress).filter(isReplaced));
+  }
+}
+
+/** A removal after which nobody could set this policy is refused, unless the caller allowed it. */
+function refuseLockouts(progress: Progress, policy: JsonObject): void {
+  const { resource, results } = progress;
+  const entries = openEntries(progress);
+  if (!isSettable(policy, resource) || isSettable(edited(policy, entries), resource)) return;
+  for (const { operation, removes, grant } of entries) {
+    if (!removes || operation.allowSelfLockout || !grant || !grantsSetting(grant, resource)) continue;
+    const detail = `${grant.role} for ${grant.member} is the last grant that allows changing the policy of ${resource}.`;
+    const hint = 'Grant it to someone else first, or pass --allow-self-lockout.';
+    results.set(operation, failed(operation, diagnostic('SELF_LOCKOUT', detail, { hint })));
+  }
+}
+
+function edited(policy: JsonObject, entries: readonly Entry[]): JsonObject {
+  return entries.reduce((result, { apply }) => apply(result), policy);
+}
+
+async function writeRound(progress: Progress, policy: JsonObject): Promise<void> {
+  const { resource, writing } = progress;
+  const entries = openEntries(progress);
+  const fields = entries.map(({ field }) => field);
+  const sent = await send(writing, batchOf(entries), policyWrite(resource, edited(policy, entries), fields));
+  if (sent.kind === 'refused') return afterRefusal(progress, policy, sent.failure);
+  if (sent.kind === 'unsent' || sent.kind === 'pending') return giveUp(progress, sent.why);
+  progress.sent = true;
+  progress.lost = sent.kind === 'lost' ? sent.why : null;
+  if (sent.kind === 'lost') return afterConflict(progress, sent.why.detail);
+  // Google returns the written policy. A change that is missing from it is checked by the next round's read.
+  closeSatisfied(progress, policyIn(sent.body ?? {}, resource));
+  if (openEntries(progress).length > 0)
+    await afterConflict(progress, `The policy of ${resource} was written, and the answer does not show the change.`);
+}
+
+/** Backs off before the next round, or gives up after the last one. */
+async function afterConflict(progress: Progress, cause: string): Promise<void> {
+  const { resource, writing } = progress;
+  progress.conflicts += 1;
+  if (progress.conflicts < MAX_ROUNDS && !writing.hooks.signal.aborted) return backOff(writing, progress.conflicts);
+  const detail = `The policy of ${resource} was changed by someone else in each of ${progress.conflicts} attempts: ${cause}`;
+  const hint = 'Find out what else writes this policy, then run again.';
+  giveUp(progress, diagnostic('CONFLICT', detail, { retryable: true, hint }));
+}
+
+async function afterRefusal(progress: Progress, policy: JsonObject, failure: ApiFailure): Promise<void> {
+  const { resource, writing } = progress;
+  const { status, canonical, diagnostic: why } = failure;
+  if (status === 412 || (status === 409 && canonical !== 'ALREADY_EXISTS')) return afterConflict(progress, why.detail);
+  const open = openEntries(progress);
+  const culprits = open.filter(({ grant, removes }) => !removes && grant && isBlamed(grant, failure));
+  const delay = PROPAGATION_MS[progress.waits];
+  const isUnknown =
+    why.code === 'MEMBER_NOT_FOUND' || /^(projects|organizations)\//.test(unsupportedRole(failure) ?? '');
+  const mayBeNew = isUnknown && culprits.some(({ operation }) => operation.freshDependencies);
+  if (mayBeNew && delay !== undefined && !writing.hooks.signal.aborted) {
+    progress.waits += 1;
+    return waitToResend(writing, batchOf(culprits), delay);
+  }
+  if (culprits.length > 0) return fail(progress, why, culprits);
+  const foreign = grantsIn(policy).filter((grant) => isBlamed(grant, failure));
+  if (foreign.length > 0) {
+    const named = foreign.map(({ role, member }) => `${role} to ${member}`).join(', ');
+    const detail = `The policy of ${resource} already grants ${named}. That is not an entry of this playbook, but it blocks the write. ${why.detail}`;
+    return fail(progress, { ...why, detail, hint: 'Remove that entry from the policy, then run again.' });
+  }
+  if (open.length === 1 || missingMember(failure) !== null || [401, 403].includes(status)) return fail(progress, why);
+  // Google blames no entry, so bisect.
+  const half = Math.ceil(open.length / 2);
+  for (const entries of [open.slice(0, half), open.slice(half)]) await settle({ ...progress, entries });
+}
+
+type RoleAndMember = Pick<Grant, 'role' | 'member'>;
+
+function isBlamed({ role, member }: RoleAndMember, failure: ApiFailure): boolean {
+  const addressOf = (name: string) => name.replace(/^(deleted:)?\w+:|\?uid=.*/g, '').toLowerCase();
+  const missing = missingMember(failure);
+  if (missing !== null) return addressOf(missing) === addressOf(member);
+  if (unsupportedRole(failure) !== null) return unsupportedRole(failure) === role;
+  const texts = [failure.message, ...failure.violations.flatMap(({ subject, description }) => [subject, description])];
+  // A 403 names the caller, who is often in the policy too.
+  const words = texts.slice(failure.status === 400 ? 0 : 1).flatMap((item) => item.split(/[\s'"`(),=]+|\.(?:\s|$)/));
+  return words.some((word) => addressOf(word) === addressOf(member));
+}
+
+function grantsIn(policy: JsonObject): readonly RoleAndMember[] {
+  return listAt(policy, 'bindings')
+    .map(objectOf)
+    .flatMap((one) => listAt(one, 'members').map((member) => ({ role: String(one['role']), member: String(member) })));
+}
+
+function openEntries({ entries, results }: Progress): readonly Entry[] {
+  return entries.filter(({ operation }) => !results.has(operation));
+}
+
+function batchOf(entries: readonly Entry[]): Batch {
+  return entries.map(({ operation }) => operation);
+}
+
+function fail(progress: Progress, why: Diagnostic, entries = openEntries(progress)): void {
+  for (const { operation } of entries) progress.results.set(operation, failed(operation, why));
+}
+
+/** Ends the open entries. After a lost write they are uncertain, not failed. */
+function giveUp(progress: Progress, why: Diagnostic): void {
+  const { lost, results } = progress;
+  for (const { operation } of openEntries(progress))
+    results.set(operation, lost === null ? failed(operation, why) : uncertain(operation, lost));
+}

@@ -1,0 +1,126 @@
+import { diagnostic } from '../../../core/diagnostics.ts';
+import { append } from '../../../core/graph.ts';
+import { textAt } from '../../../core/value.ts';
+import { ALL_CAPABILITIES } from '../../kit/reading.ts';
+import type {
+  LifecycleProvider,
+  ProviderIdentity,
+  ProviderStatus,
+  WriteOperation,
+  WriteResult,
+} from '../../lifecycle-provider.ts';
+import { kindOf } from '../actions.ts';
+import type { Writing } from '../definition/define-resource.ts';
+import { Reads } from '../reads/reads.ts';
+import type { GoogleClient } from '../transport/client.ts';
+import { SYSTEM_TIMING, type Timing } from '../transport/timing.ts';
+import { failed, type Results } from '../writes/results.ts';
+import { openSecrets } from '../writes/secrets.ts';
+import { writePolicy } from './iam-write.ts';
+import { ServiceWrite } from './service-write.ts';
+import { openGoogleSession } from './session.ts';
+import { SingleWrite } from './single-write.ts';
+
+export interface GoogleProviderOptions {
+  /** Shown by `doctor`: `application default credentials (authorized_user)`. */
+  readonly authenticationSource?: string;
+  /** The scope of an inventory. */
+  readonly scopeId?: string;
+  /** Sent as x-goog-user-project by the client. */
+  readonly quotaProject?: string | null;
+  readonly timing?: Timing;
+}
+
+/** The live half of the Google provider. Closing it closes the client. */
+export function createGoogleProvider(client: GoogleClient, options: GoogleProviderOptions = {}): LifecycleProvider {
+  const identity: ProviderIdentity = {
+    providerId: 'google',
+    scopeId: options.scopeId ?? '',
+    authenticationSource: options.authenticationSource ?? '',
+  };
+  const timing = options.timing ?? SYSTEM_TIMING;
+  const turns = new Turns();
+  const shared = { client, timing, linkedProjects: new Set<string>(), quotaProject: options.quotaProject ?? null };
+  return {
+    identity,
+    capabilities: ALL_CAPABILITIES,
+    checkAvailability: () => checkStatus(client, identity),
+    checkAuthentication: () => checkStatus(client, identity),
+    openSession: () => openGoogleSession(new Reads(client)),
+    write: (operations, hooks) => write(operations, { ...shared, hooks }, turns),
+    checkSecrets: async (operation, hooks) => {
+      const opened = await openSecrets(operation, { ...shared, hooks });
+      return opened.kind === 'failed' ? opened.why : null;
+    },
+    close: () => client.close(),
+  };
+}
+
+/** The cheapest call that any identity may make: a search of organisations, which may be empty. */
+async function checkStatus(client: GoogleClient, identity: ProviderIdentity): Promise<ProviderStatus> {
+  const answer = await client.call({
+    service: 'crm',
+    method: 'GET',
+    path: 'organizations:search',
+    query: { pageSize: '1' },
+    repeatability: 'read',
+  });
+  if (answer.kind === 'ok') return { identity, available: true, authenticated: true, errorCode: null };
+  const why = answer.kind === 'refused' ? answer.failure.diagnostic : answer.diagnostic;
+  if (why.code === 'AUTHENTICATION')
+    return { identity, available: true, authenticated: false, errorCode: why.code, hint: why.hint };
+  return {
+    identity,
+    available: answer.kind === 'refused' && answer.failure.status < 500,
+    authenticated: answer.kind === 'refused' ? true : null,
+    errorCode: why.code,
+    hint: why.hint,
+  };
+}
+
+/** Runs writes with the same batch key one after the other. */
+class Turns {
+  private readonly last = new Map<string, Promise<unknown>>();
+
+  take<T>(key: string, work: () => Promise<T>): Promise<T> {
+    const before = this.last.get(key) ?? Promise.resolve();
+    const mine = before.then(work, work);
+    this.last.set(key, mine);
+    return mine;
+  }
+}
+
+async function write(
+  operations: readonly WriteOperation[],
+  writing: Writing,
+  turns: Turns,
+): Promise<readonly WriteResult[]> {
+  const batches = new Map<string, WriteOperation[]>();
+  for (const operation of operations) {
+    const { declaration, desired } = operation;
+    append(batches, kindOf(declaration).batchKey?.(desired) ?? declaration.address, operation);
+  }
+  const written = await Promise.all(
+    [...batches].map(([key, batch]) => turns.take(key, () => writeBatch(batch, writing))),
+  );
+  const results = new Map(written.flatMap((batch) => [...batch]));
+  return operations.map(
+    (operation) => results.get(operation) ?? failed(operation, diagnostic('BUG', 'A write ended without a result.')),
+  );
+}
+
+async function writeBatch(operations: readonly WriteOperation[], writing: Writing): Promise<Results> {
+  const results: Results = new Map();
+  const [first] = operations;
+  if (first === undefined) return results;
+  const { write, policyEdit } = kindOf(first.declaration);
+  if (policyEdit !== undefined) return writePolicy(textAt(first.desired, 'resource'), operations, writing);
+  if (write === 'services') return new ServiceWrite(textAt(first.desired, 'project_id'), writing).apply(operations);
+  // Steps of different kinds share a batch key when they must not run at once.
+  for (const operation of operations) {
+    const own = kindOf(operation.declaration).write;
+    const result = typeof own === 'function' ? own(operation, writing) : new SingleWrite(operation, writing).apply();
+    results.set(operation, await result);
+  }
+  return results;
+}

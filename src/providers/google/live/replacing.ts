@@ -1,0 +1,213 @@
+import { type Diagnostic, diagnostic, shortList } from '../../../core/diagnostics.ts';
+import type { Declaration, PresentObservation, Replacement } from '../../../core/resource.ts';
+import { isJsonObject, type Json, type JsonObject, listOf, objectOf, textAt } from '../../../core/value.ts';
+import { discovery } from '../../kit/reading.ts';
+import { GENERIC_KINDS, kindOf } from '../actions.ts';
+import type { Collection } from '../generic/collections.ts';
+import { dataStateOf } from '../generic/data-kinds.ts';
+import type { Field } from '../generic/field.ts';
+import { canRestore, isGone, listMember } from '../generic/observe.ts';
+import { createWrite, listRequest, valueAt } from '../generic/requests.ts';
+import { Resource } from '../generic/resource.ts';
+import { isDataset } from '../iam/dataset-access.ts';
+import { grantKey } from '../iam/policy.ts';
+import { hasPolicy, policyResource, readPolicy } from '../iam/requests.ts';
+import { grantOf, grantsIn } from '../kinds/binding.ts';
+import type { Reads } from '../reads/reads.ts';
+import { relativeName } from '../tables/names.ts';
+
+/** The facts about a kind that only a replacement needs. */
+interface ReplaceRules {
+  /** Whether a deleted name can't be used again at once. Default: if the kind has a retention or an undelete. */
+  readonly reservesName?: boolean;
+  /** Fields that a create needs, though Google's document does not mark them as required. */
+  readonly needs?: readonly string[];
+  /** An input that a create needs, and that no read answers. */
+  readonly needsInput?: string;
+  /** The collections that hold its contents. Default: those below it that have a create and a delete. */
+  readonly contents?: readonly string[];
+  /** Whether an item of those collections is no loss: it comes with every new resource, or is empty. */
+  readonly isNoLoss?: (item: JsonObject) => boolean;
+}
+
+const SYSTEM_DATABASE = /^(postgres|mysql|sys|(information|performance)_schema|master|model|msdb|tempdb)$/;
+
+const RULES: Readonly<Record<string, ReplaceRules>> = {
+  'artifactregistry.repositories': { contents: ['packages'], needs: ['format'] },
+  'bigquery.datasets': { reservesName: false, contents: ['tables', 'routines', 'models'] },
+  'cloudkms.keyRings': { reservesName: true },
+  'cloudkms.keyRings.cryptoKeys': { reservesName: true },
+  'cloudtasks.queues': { reservesName: true },
+  'compute.instanceGroupManagers': { contents: [] },
+  'compute.instances': { needs: ['machineType', 'disks', 'networkInterfaces'] },
+  'compute.routers': { needs: ['network'] },
+  'compute.routes': { needs: ['network', 'destRange'] },
+  'compute.subnetworks': { needs: ['network', 'ipCidrRange'] },
+  'container.clusters': { isNoLoss: ({ name }) => name === 'default-pool' },
+  'dns.managedZones': { needs: ['dnsName'] },
+  'dns.managedZones.rrsets': { needs: ['rrdatas', 'routingPolicy'] },
+  'firestore.databases': { reservesName: true },
+  'iam.serviceAccounts': { reservesName: false, isNoLoss: ({ keyType }) => keyType === 'SYSTEM_MANAGED' },
+  'secretmanager.secrets': { contents: ['versions'], isNoLoss: ({ state }) => state === 'DESTROYED' },
+  'sqladmin.instances': {
+    needs: ['settings.tier'],
+    contents: ['databases'],
+    isNoLoss: ({ name }) => SYSTEM_DATABASE.test(String(name)),
+  },
+  'storage.buckets': { contents: ['o', 'managedFolders', 'notificationConfigs'] },
+  'storage.buckets.objects': { needsInput: 'content' },
+};
+
+const RENAME = 'Give the new resource another name, and use --prune.';
+
+/** The old resource, and the one that will take its place. */
+interface Replacing {
+  readonly next: Resource;
+  readonly rules: ReplaceRules;
+  readonly name: string;
+  readonly live: JsonObject;
+  readonly reads: Reads;
+}
+
+/** Errors that forbid the delete of a replacement, and warnings about the grants that go with the old resource. */
+export async function replacementBlockers(
+  declaration: Declaration,
+  { desired, grants }: Replacement,
+  seen: PresentObservation,
+  reads: Reads,
+): Promise<readonly Diagnostic[]> {
+  const kind = kindOf(declaration);
+  if (kind.retention !== undefined) return [reservedName(kind.noun, `for ${kind.retention.days} days`)];
+  const generic = GENERIC_KINDS.named(kind.type);
+  const next = generic === kind ? Resource.find(generic.api, desired) : null;
+  if (next === null) {
+    const hint = 'Edit the step instead. To remove it, take the step out and use --prune.';
+    return [refusal(`infra does not replace resources of this kind (${kind.noun}).`, hint)];
+  }
+  const rules = RULES[`${next.collection.service}.${next.collection.kind}`] ?? {};
+  if (rules.reservesName ?? (canRestore(next) && next.name !== '')) return [reservedName(kind.noun, 'afterwards')];
+  const replacing = { next, rules, name: seen.id ?? next.name, live: objectOf(seen.resource), reads };
+  const read = await Promise.all([
+    ...contentCollections(replacing).map((collection) => contentsIn(collection, replacing)),
+    lostGrants(replacing, grants),
+  ]);
+  return [...whyNotCreatable(replacing), ...lostDisks(kind.type, replacing), ...liveUsers(replacing), ...read.flat()];
+}
+
+function refusal(detail: string, hint: string): Diagnostic {
+  return diagnostic('NOT_REPLACEABLE', detail, { hint });
+}
+
+function reservedName(noun: string, howLong: string): Diagnostic {
+  const detail = `Google keeps a deleted ${noun} under its name ${howLong}, so a new one can't take its place.`;
+  return refusal(detail, `The name stays reserved. ${RENAME}`);
+}
+
+function whyNotCreatable({ next, rules, name, live }: Replacing): readonly Diagnostic[] {
+  const { create } = next.collection;
+  if (create === undefined || next.isSingleton)
+    return [refusal('Google has no way to create this resource again.', 'Keep the live value.')];
+  if (next.name !== '' && create.carries === undefined) {
+    const detail = `A create can't choose the name ${name}: Google gives it.`;
+    return [refusal(detail, `Leave "name" out, write parent: ${next.parent}, and apply that first.`)];
+  }
+  // The request also has the defaults, and the fields that follow from the name.
+  const sent = { name, ...next.fields, ...objectOf(createWrite(next).build({ name, body: {} }).body) };
+  const needed = [
+    ...requiredPaths(next.schema, sent),
+    ...(rules.needs ?? []),
+    ...(rules.needsInput ? [rules.needsInput] : []),
+  ];
+  // Google's documents call too much required. A field that the old resource does without is not.
+  const isUsed = (path: string) =>
+    path === rules.needsInput || valueAt(live, path) != null || fieldAt(next.schema, path).isWriteOnly;
+  const missing = [...new Set(needed)].filter((path) => valueAt(sent, path) == null && isUsed(path)).join(', ');
+  if (missing === '') return [];
+  return [refusal(`The create needs ${missing}, which the step does not declare.`, `Add ${missing} to the input.`)];
+}
+
+function fieldAt(schema: Field, path: string): Field {
+  return path.split('.').reduce((field, key) => field.at(key), schema);
+}
+
+/** The required members of the resource, and of the objects in it that are sent. */
+function requiredPaths(field: Field, sent: Json | undefined): readonly string[] {
+  if (!isJsonObject(sent)) return [];
+  return field.keys.flatMap((key) => {
+    const member = field.at(key);
+    return [...(member.isRequired ? [member.path] : []), ...requiredPaths(member, sent[key])];
+  });
+}
+
+function lostDisks(kind: string, { next, live }: Replacing): readonly Diagnostic[] {
+  const idOf = (link: string) => link.replace(/.*\//, '');
+  const attached = listOf(next.fields['disks']).map((disk) => idOf(textAt(objectOf(disk), 'source')));
+  const lost = shortList(dataStateOf(kind, live).takesAlong.filter((disk) => attached.includes(idOf(disk))));
+  if (lost === '') return [];
+  return [
+    refusal(`The delete takes ${lost} along, which the create needs.`, 'Turn autoDelete off for that disk first.'),
+  ];
+}
+
+/** Compute names the users of disks, addresses and networks, whoever made them. */
+function liveUsers({ next, live }: Replacing): readonly Diagnostic[] {
+  if (next.collection.service !== 'compute') return [];
+  const subnets = next.collection.kind === 'networks' && !live['autoCreateSubnetworks'] ? live['subnetworks'] : [];
+  const users = shortList([...listOf(live['users']), ...listOf(subnets)].map((link) => relativeName(String(link))));
+  return users === '' ? [] : [refusal(`Google says that it is used by ${users}.`, `It is in use. ${RENAME}`)];
+}
+
+/** Contents that the step declares as a field, such as a cluster's `nodePools`, come back with the create. */
+function contentCollections({ next, rules }: Replacing): readonly Collection[] {
+  const { service, version, pattern } = next.collection;
+  return GENERIC_KINDS.kindsOf(service)
+    .flatMap((kind) => GENERIC_KINDS.named(kind)?.api.collections(version) ?? [])
+    .filter(
+      ({ parentPattern, list, word }) => parentPattern === pattern && list !== undefined && !(word in next.fields),
+    )
+    .filter((one) => rules.contents?.includes(one.word) ?? (one.create !== undefined && one.delete !== undefined));
+}
+
+/** Google answers these where a resource does not have the feature that a list is about. */
+const NO_SUCH_LIST: ReadonlySet<number | null> = new Set([400, 404, 409, 412, 501]);
+
+/** Stops at the first page with contents: a bucket may have millions. */
+async function contentsIn(collection: Collection, replacing: Replacing): Promise<readonly Diagnostic[]> {
+  const { name, live, rules, reads } = replacing;
+  const inner = new Resource(collection, { parent: name });
+  const isLoss = (item: JsonObject) =>
+    !isGone(inner, item) && !collection.rules.isBuiltIn?.(item, live) && !rules.isNoLoss?.(item);
+  const pages =
+    collection.rules.part === undefined
+      ? reads.pages(listRequest(inner), listMember(inner), {})
+      : [{ kind: 'ok', value: listOf(live[collection.word]).map(objectOf) } as const];
+  for await (const page of pages) {
+    if (page.kind === 'failed') {
+      const detail = `Its contents in ${inner.collectionName} can't be listed: ${page.why.detail}`;
+      return NO_SUCH_LIST.has(page.status) ? [] : [{ ...page.why, severity: 'error', detail }];
+    }
+    const names = page.value.filter(isLoss).map((item) => inner.nameOf(item) || textAt(item, 'id'));
+    const hint = `A replacement would lose its contents: delete or move them first. Or: ${RENAME}`;
+    if (names.length > 0) return [refusal(`It has contents: ${shortList(names)}.`, hint)];
+  }
+  return [];
+}
+
+async function lostGrants({ next, name, reads }: Replacing, declared: Replacement['grants']): Promise<Diagnostic[]> {
+  const resource = policyResource(`//${next.collection.service}.googleapis.com/${name}`);
+  const losesAccess = isDataset(resource) && !('access' in next.fields);
+  if (!hasPolicy(resource) && !losesAccess) return [];
+  const policy = await readPolicy(resource, reads);
+  const read = await discovery(async () => grantsIn(resource, policy));
+  if (read.kind !== 'complete')
+    return [diagnostic('GRANTS_LOST', `The grants on it can't be read (${read.why.code}), so some may be lost.`)];
+  const madeAgain = new Set(declared.map((desired) => grantKey(grantOf(desired))));
+  const lost = read.found
+    .filter((grant) => !madeAgain.has(grantKey(grant)))
+    .map(({ role, member, condition }) => `${role} for ${member}${condition === null ? '' : ' (with a condition)'}`);
+  if (lost.length === 0) return [];
+  const hint = 'To keep a grant, declare it in a step of this plan.';
+  return [
+    diagnostic('GRANTS_LOST', `This plan does not make these grants again: ${lost.sort().join(', ')}.`, { hint }),
+  ];
+}

@@ -1,0 +1,205 @@
+import { diagnostic } from '../../../core/diagnostics.ts';
+import { groupBy } from '../../../core/graph.ts';
+import { type Json, listAt, objectOf, omit, textAt } from '../../../core/value.ts';
+import type { WriteOperation } from '../../lifecycle-provider.ts';
+import type { Writing } from '../definition/define-resource.ts';
+import { ENABLE_BATCH, enabledServices } from '../kinds/service.ts';
+import { segment } from '../names.ts';
+import { LOOKS_MS, looksWithin } from '../reads/observing.ts';
+import type { Reads } from '../reads/reads.ts';
+import type { ApiFailure, ApiRequest } from '../transport/client.ts';
+import type { Sent } from '../transport/operations.ts';
+import { done, failed, noop, type Results, uncertain, unfinished } from '../writes/results.ts';
+import {
+  type Batch,
+  freshReads,
+  PROPAGATION_MS,
+  resume,
+  SHORT_LOOKS_MS,
+  send,
+  sleep,
+  waitToResend,
+} from '../writes/writing.ts';
+
+/** Refusals of the caller, which hit every service of a batch alike. */
+const CALLER_REFUSED = new Set(['AUTHENTICATION', 'API_DISABLED', 'QUOTA_PROJECT', 'THROTTLED']);
+/** Refusals that a new project or grant causes for a while. */
+const NOT_READY = new Set(['PERMISSION_DENIED', 'SERVICE_NOT_FOUND', 'API_DISABLED', 'QUOTA_PROJECT']);
+const NO_BILLING = new Set(['BILLING_REQUIRED', 'BILLING_CLOSED']);
+
+const NOT_SHOWN = 'The operation is done, but the list of enabled services does not show it yet.';
+
+/** Changes the services of one project, one request after the other: enables in batches, then disables. */
+export class ServiceWrite {
+  readonly #project: string;
+  readonly #writing: Writing;
+  readonly #results: Results = new Map();
+
+  constructor(project: string, writing: Writing) {
+    this.#project = project;
+    this.#writing = writing;
+  }
+
+  async apply(batch: Batch): Promise<Results> {
+    for (const [name, waiting] of groupBy(batch, ({ pendingOperation }) => pendingOperation)) {
+      if (!name) continue;
+      const sent = await resume(this.#writing, waiting, 'serviceusage', name);
+      if (sent.kind === 'ok' || sent.kind === 'pending') await this.#conclude(waiting, sent);
+      // The earlier run's operation failed or expired. Changes that one read does not show are sent again.
+      else await this.#verify(waiting, [0]);
+    }
+    await this.#enableAll(this.#open(batch).filter(({ change }) => change !== 'delete'));
+    await this.#disableAll(this.#open(batch).filter(({ change }) => change === 'delete'));
+    return this.#results;
+  }
+
+  /** Enables the services that Google accepts now. Those whose refusal may pass wait together, and are sent again. */
+  async #enableAll(batch: Batch): Promise<void> {
+    const { timing, hooks } = this.#writing;
+    const started = timing.now();
+    let open = batch;
+    for (let round = 0; open.length > 0; round += 1) {
+      for (const operation of open) this.#results.delete(operation);
+      for (let at = 0; at < open.length; at += ENABLE_BATCH) await this.#enable(open.slice(at, at + ENABLE_BATCH));
+      const delay = PROPAGATION_MS[round];
+      if (delay === undefined) return;
+      const reads = freshReads(this.#writing);
+      const waits = await Promise.all(open.map((operation) => this.#waitsFor(operation, reads)));
+      const elapsed = timing.now() + delay - started;
+      open = open.filter(({ timeoutMs }, index) => round < (waits[index] ?? 0) && elapsed <= (timeoutMs ?? elapsed));
+      if (open.length > 0) await waitToResend(this.#writing, open, delay);
+      if (hooks.signal.aborted) return;
+    }
+  }
+
+  /** The number of PROPAGATION_MS waits that a refused service is worth. */
+  async #waitsFor(operation: WriteOperation, reads: Reads): Promise<number> {
+    const code = this.#failureCode(operation);
+    if (NO_BILLING.has(code)) return (await this.#wasJustLinked(operation, reads)) ? PROPAGATION_MS.length : 0;
+    if (!operation.freshDependencies || !NOT_READY.has(code)) return 0;
+    // Another service was accepted, so the project is ready and this name is most likely wrong.
+    if ([...this.#results.values()].some(({ kind }) => kind === 'done')) return 1;
+    return code === 'SERVICE_NOT_FOUND' && this.#results.size === 1 ? 2 : 4;
+  }
+
+  async #wasJustLinked({ freshDependencies }: WriteOperation, reads: Reads): Promise<boolean> {
+    if (this.#writing.linkedProjects.has(this.#project)) return true;
+    // The link may have been written with another credential, or under the project's number.
+    const link = freshDependencies ? await reads.billingInfo(this.#project) : null;
+    return link?.kind === 'ok' && link.value['billingEnabled'] === true;
+  }
+
+  async #enable(batch: Batch): Promise<void> {
+    const serviceIds = batch.map(serviceOf);
+    // Google refuses a batch of one.
+    const request =
+      batch.length === 1
+        ? this.#request(`/${segment(serviceIds[0] ?? '')}:enable`, {})
+        : this.#request(':batchEnable', { serviceIds });
+    const sent = await send(this.#writing, batch, request, { fresh: false });
+    if (sent.kind === 'refused') return this.#enableOthers(batch, sent.failure);
+    // A batch that is done may still list services that it left out.
+    const failures = sent.kind === 'ok' ? listAt(sent.body ?? {}, 'failures').map(objectOf) : [];
+    for (const operation of batch) {
+      const failure = failures.find(({ serviceId }) => serviceId === serviceOf(operation));
+      if (failure === undefined) continue;
+      const detail = `${serviceOf(operation)} was not enabled: ${textAt(failure, 'errorMessage')}`;
+      this.#results.set(operation, failed(operation, diagnostic('REQUEST_REFUSED', detail)));
+    }
+    await this.#conclude(this.#open(batch), sent);
+  }
+
+  /** Fails the services that Google names and resends the rest. If it names none, bisects the batch. */
+  async #enableOthers(batch: Batch, failure: ApiFailure): Promise<void> {
+    const named = wordsIn(failure);
+    const culprits = batch.filter((operation) => named.has(serviceOf(operation)));
+    if (hitsWholeBatch(failure, batch, culprits)) return this.#conclude(batch, { kind: 'refused', failure });
+    if (culprits.length > 0 && culprits.length < batch.length) {
+      await this.#conclude(culprits, { kind: 'refused', failure });
+      return this.#enable(this.#open(batch));
+    }
+    const half = Math.ceil(batch.length / 2);
+    await this.#enable(batch.slice(0, half));
+    await this.#enable(batch.slice(half));
+  }
+
+  /** Retries services that had dependants, until a round makes no progress. */
+  async #disableAll(batch: Batch): Promise<void> {
+    for (const operation of batch) await this.#disable(operation);
+    const blocked = batch.filter((operation) => this.#failureCode(operation) === 'SERVICE_HAS_DEPENDENTS');
+    if (blocked.length < batch.length) await this.#disableAll(blocked);
+  }
+
+  async #disable(operation: WriteOperation): Promise<void> {
+    if (operation.observation === null) return void this.#results.set(operation, noop());
+    this.#results.delete(operation);
+    const request = this.#request(`/${segment(serviceOf(operation))}:disable`, {
+      disableDependentServices: false,
+      checkIfServiceHasUsage: operation.allowUsedServices ? 'SKIP' : 'CHECK',
+    });
+    const sent = await send(this.#writing, [operation], request);
+    const list = sent.kind === 'refused' ? await enabledServices(this.#project, freshReads(this.#writing)) : null;
+    if (list?.kind === 'ok' && !list.value.has(serviceOf(operation))) this.#results.set(operation, noop());
+    else await this.#conclude([operation], sent);
+  }
+
+  async #conclude(batch: Batch, sent: Sent): Promise<void> {
+    if (sent.kind === 'ok') {
+      // If the list can't be read, the finished operation is trusted.
+      const isReadable = await this.#verify(batch, LOOKS_MS);
+      const why = diagnostic('OUTCOME_UNKNOWN', NOT_SHOWN);
+      for (const one of this.#open(batch)) this.#results.set(one, isReadable ? uncertain(one, why) : done());
+    } else {
+      if (sent.kind === 'lost') await this.#verify(batch, SHORT_LOOKS_MS);
+      for (const one of this.#open(batch)) this.#results.set(one, unfinished(one, sent));
+    }
+  }
+
+  /** Reads the enabled services after each delay, and marks the changes that show as done. False if a read fails. */
+  async #verify(batch: Batch, delays: readonly number[]): Promise<boolean> {
+    for (const delay of batch[0] === undefined ? [] : looksWithin(delays, batch[0].poll)) {
+      if (this.#open(batch).length === 0) break;
+      await sleep(this.#writing, delay);
+      const list = await enabledServices(this.#project, freshReads(this.#writing, batch));
+      if (list.kind === 'failed') return false;
+      for (const operation of this.#open(batch)) {
+        const resource = list.value.get(serviceOf(operation)) ?? null;
+        if ((operation.change === 'delete') === (resource === null)) this.#results.set(operation, done({ resource }));
+      }
+    }
+    return true;
+  }
+
+  #request(suffix: string, body: Json): ApiRequest {
+    const path = `projects/${segment(this.#project)}/services${suffix}`;
+    return { service: 'serviceusage', method: 'POST', path, body };
+  }
+
+  #open(batch: Batch): Batch {
+    return batch.filter((operation) => !this.#results.has(operation));
+  }
+
+  #failureCode(operation: WriteOperation): string {
+    const result = this.#results.get(operation);
+    return result?.kind === 'failed' ? result.why.code : '';
+  }
+}
+
+function serviceOf({ desired }: WriteOperation): string {
+  return textAt(desired, 'service');
+}
+
+function hitsWholeBatch({ diagnostic: { code }, metadata }: ApiFailure, batch: Batch, culprits: Batch): boolean {
+  if (batch.length === 1 || CALLER_REFUSED.has(code)) return true;
+  if (code !== 'PERMISSION_DENIED') return NO_BILLING.has(code) && culprits.length === batch.length;
+  if (culprits.length === 0) return true;
+  // A caller who may enable nothing is refused at the first service.
+  return metadata['permission'] === 'serviceusage.services.enable' && culprits[0] === batch[0];
+}
+
+/** The words of a refusal, without its `service`: that is the API that answered. */
+function wordsIn({ message, metadata, violations }: ApiFailure): Set<string> {
+  const subjects = violations.map(({ subject }) => subject.replace(/[?&]service=[^&]*/, ''));
+  const texts = [message, ...Object.values(omit(metadata, ['service'])), ...subjects];
+  return new Set(texts.join(' ').match(/[a-z0-9.-]*[a-z0-9]/g));
+}

@@ -1,0 +1,228 @@
+import { diagnostic } from '../../../core/diagnostics.ts';
+import { diffFields, managedFields } from '../../../core/diff.ts';
+import type { Observation } from '../../../core/resource.ts';
+import { display, isJsonObject, type JsonObject, jsonEquals, omit, textAt } from '../../../core/value.ts';
+import type { WriteOperation, WriteResult } from '../../lifecycle-provider.ts';
+import { kindOf } from '../actions.ts';
+import type { Writing } from '../definition/define-resource.ts';
+import { LOOKS_MS, looksWithin } from '../reads/observing.ts';
+import type { ApiFailure, ApiRequest } from '../transport/client.ts';
+import type { Sent, Unfinished } from '../transport/operations.ts';
+import { isCollision } from '../transport/retry.ts';
+import { done, failed, noop, partlyDone, stale, uncertain, unfinished } from '../writes/results.ts';
+import {
+  backOff,
+  freshReads,
+  PROPAGATION_MS,
+  repeatabilityOf,
+  resume,
+  SHORT_LOOKS_MS,
+  send,
+  sleep,
+  waitToResend,
+} from '../writes/writing.ts';
+
+/** Attempts at a create whose answers get lost. */
+const MAX_CREATES = 6;
+/** Attempts at a resource that others keep changing. */
+const MAX_COLLISIONS = 6;
+
+/** Writes a folder, a project or a billing link: one resource, its requests one after the other. */
+export class SingleWrite {
+  readonly #writing: Writing;
+  /** After a collision, it carries the newer observation. */
+  #operation: WriteOperation;
+  readonly #succeeded: ApiRequest[] = [];
+  /** Google's answer to the last of those. */
+  #answer: JsonObject | null = null;
+  #collisions = 0;
+
+  constructor(operation: WriteOperation, writing: Writing) {
+    this.#operation = operation;
+    this.#writing = writing;
+  }
+
+  async apply(): Promise<WriteResult> {
+    const planned = this.#operation;
+    if (planned.change === 'delete' && planned.observation === null) return noop();
+    const result = (await this.#resume()) ?? (await this.#sendAll());
+    if (result === null) return this.#confirm();
+    if (this.#succeeded.length === 0 || !('why' in result)) return result;
+    const reached = reachedFields(planned, await this.#read());
+    const hint = reached === null ? undefined : 'Confirm the same plan again to do the rest.';
+    return partlyDone(result, this.#succeeded, reached, hint);
+  }
+
+  /** Waits for an earlier run's operation. Null if the write still has to be sent. */
+  async #resume(): Promise<WriteResult | null> {
+    const name = this.#operation.pendingOperation;
+    if (!name) return null;
+    const sent = await resume(this.#writing, [this.#operation], 'crm', name);
+    if (sent.kind === 'pending' || sent.kind === 'refused') return this.#conclude(null, sent);
+    return this.#doneIfShown(await this.#read(sent.kind === 'ok' ? SHORT_LOOKS_MS : [0]));
+  }
+
+  /** Sends the kind's requests, an undelete first. Null if Google carried them all out. */
+  async #sendAll(): Promise<WriteResult | null> {
+    const { declaration, change, observation } = this.#operation;
+    const rank = ({ path }: ApiRequest) => Number(!path.endsWith(':undelete'));
+    const requests = kindOf(declaration).requests(this.#operation);
+    for (const request of requests.toSorted((a, b) => rank(a) - rank(b))) {
+      const sent = await this.#send(this.#withEtag(request));
+      if (sent.kind === 'lost' && change === 'create') return this.#createAgain(request, sent);
+      const mayResend = repeatabilityOf(request) !== 'once';
+      if (sent.kind === 'refused' && isCollision(sent.failure) && (change !== 'create' || mayResend))
+        return (await this.#afterCollision(sent.failure, mayResend)) ?? this.#sendAll();
+      if (sent.kind !== 'ok') return this.#conclude(request, sent);
+    }
+    return this.#succeeded.length === 0 ? noop(observation) : null;
+  }
+
+  /** A PATCH carries the latest etag: from the read, or from the answer to the previous request. */
+  #withEtag(request: ApiRequest): ApiRequest {
+    if (request.method !== 'PATCH' || !isJsonObject(request.body)) return request;
+    const etag = this.#succeeded.length === 0 ? this.#operation.observation?.etag : textAt(this.#answer ?? {}, 'etag');
+    return etag ? { ...request, body: { ...request.body, etag } } : request;
+  }
+
+  /** Waits out refusals that this run's own changes cause while they propagate. */
+  async #send(request: ApiRequest): Promise<Sent> {
+    const { declaration, freshDependencies } = this.#operation;
+    const transient: readonly string[] = kindOf(declaration).passesWhenFresh ?? [];
+    for (let attempt = 0; ; attempt += 1) {
+      const sent = await send(this.#writing, [this.#operation], request);
+      if (sent.kind === 'ok') {
+        this.#succeeded.push(request);
+        this.#answer = sent.body;
+      }
+      const delay = PROPAGATION_MS[attempt];
+      const mayPass = freshDependencies && sent.kind === 'refused' && transient.includes(sent.failure.diagnostic.code);
+      if (!mayPass || delay === undefined || this.#writing.hooks.signal.aborted) return sent;
+      await waitToResend(this.#writing, [this.#operation], delay);
+    }
+  }
+
+  /** Reads again. Null if the plan still holds, so that the requests can be built anew. */
+  async #afterCollision(failure: ApiFailure, mayResend: boolean): Promise<WriteResult | null> {
+    const operation = this.#operation;
+    await backOff(this.#writing, this.#collisions);
+    const seen = await this.#read();
+    const observation = seen.kind === 'present' ? seen : null;
+    if (isAsDesired(operation, seen))
+      return this.#succeeded.length === 0 ? noop(observation ?? operation.observation) : this.#doneIfShown(seen);
+    if (seen.kind === 'unreadable' || (seen.kind === 'not_visible' && operation.observation !== null))
+      return failed(operation, seen.why);
+    if (changedSincePlan(operation, seen)) return stale(operation, failure.diagnostic.detail);
+    this.#collisions += 1;
+    if (!mayResend || this.#collisions >= MAX_COLLISIONS || this.#writing.hooks.signal.aborted)
+      return failed(operation, failure.diagnostic);
+    this.#operation = { ...operation, observation };
+    return null;
+  }
+
+  /**
+   * Reads after a lost create, and resends it if the resource is absent. Project ids and sibling folder names are
+   * unique, so this makes no duplicate. Null if Google carried a resent create out.
+   */
+  async #createAgain(request: ApiRequest, first: Sent): Promise<WriteResult | null> {
+    const { timing, hooks } = this.#writing;
+    const { poll, timeoutMs } = this.#operation;
+    const deadline = timing.now() + Math.min(poll.maxWaitSecs * 1000, timeoutMs ?? Number.POSITIVE_INFINITY);
+    this.#operation = { ...this.#operation, repeat: true };
+    let sent = first;
+    for (let tries = 1; sent.kind === 'lost'; tries += 1) {
+      const unknown = uncertain(this.#operation, sent.why);
+      const seen = await this.#read(SHORT_LOOKS_MS);
+      const isAbsent = !sent.accepted && (seen.kind === 'absent' || seen.kind === 'not_visible');
+      if (!isAbsent || tries >= MAX_CREATES) return this.#doneIfShown(seen) ?? unknown;
+      await backOff(this.#writing, tries);
+      if (hooks.signal.aborted || timing.now() >= deadline) return unknown;
+      sent = await this.#send(request);
+      // The first attempt may still have taken effect.
+      if (sent.kind === 'unsent') return unknown;
+    }
+    return sent.kind === 'ok' ? null : this.#conclude(request, sent);
+  }
+
+  async #conclude(request: ApiRequest | null, sent: Unfinished): Promise<WriteResult> {
+    const operation = this.#operation;
+    if (sent.kind === 'lost') return this.#doneIfShown(await this.#read(SHORT_LOOKS_MS)) ?? unfinished(operation, sent);
+    if (sent.kind !== 'refused') return unfinished(operation, sent);
+    const { failure } = sent;
+    const explained = await kindOf(operation.declaration).onRefused?.({
+      operation,
+      request,
+      failure,
+      reads: () => freshReads(this.#writing),
+      sleep: (ms) => sleep(this.#writing, ms),
+    });
+    if (explained) return explained;
+    const mayBeGone = operation.change === 'delete' && (failure.status === 404 || failure.status === 403);
+    if (mayBeGone && isAsDesired(operation, await this.#read())) return noop({ id: operation.observation?.id ?? null });
+    if (isCollision(failure) && operation.change !== 'create') return stale(operation, failure.diagnostic.detail);
+    return failed(operation, failure.diagnostic);
+  }
+
+  /** Takes the resource from the last answer, or reads it if the answer has none. */
+  async #confirm(): Promise<WriteResult> {
+    const operation = this.#operation;
+    const answer = this.#answer ?? {};
+    const name = textAt(answer, 'name');
+    if (name === '') {
+      const why = diagnostic('OUTCOME_UNKNOWN', 'The API said that it is done, but a read does not show it yet.');
+      return this.#doneIfShown(await this.#read(LOOKS_MS)) ?? uncertain(operation, why);
+    }
+    const { answerProblem, answerWarnings } = kindOf(operation.declaration);
+    const problem = answerProblem?.(operation, answer);
+    if (problem) return failed(operation, diagnostic('INVALID_RESPONSE', problem));
+    const id = /^(folders|projects)\/\d+$/.test(name) ? name : (operation.observation?.id ?? null);
+    // An operation's response adds `@type` to the resource.
+    return { kind: 'done', id, resource: omit(answer, ['@type']), warnings: answerWarnings?.(operation, answer) ?? [] };
+  }
+
+  /** Reads the resource after each delay, until it is as desired. */
+  async #read(delays: readonly number[] = [0]): Promise<Observation> {
+    const { declaration, desired, observation, poll } = this.#operation;
+    const resourceId = observation?.id ?? null;
+    const target = { declaration, desired, resourceId, pending: new Set<string>(), forDelete: false };
+    let seen: Observation = { kind: 'absent' };
+    for (const delay of looksWithin(delays, poll)) {
+      await sleep(this.#writing, delay);
+      seen = await kindOf(declaration).observe(target, freshReads(this.#writing));
+      if (isAsDesired(this.#operation, seen)) break;
+    }
+    return seen;
+  }
+
+  #doneIfShown(seen: Observation): WriteResult | null {
+    if (!isAsDesired(this.#operation, seen)) return null;
+    if (seen.kind !== 'present') return done({ id: this.#operation.observation?.id ?? null });
+    return { kind: 'done', id: seen.id, resource: seen.resource, warnings: seen.warnings };
+  }
+}
+
+function isAsDesired({ change, desired, declaration }: WriteOperation, seen: Observation): boolean {
+  const isThere = seen.kind === 'present' && seen.state !== 'DELETE_REQUESTED';
+  if (change === 'delete') return seen.kind === 'absent' || (seen.kind === 'present' && !isThere);
+  return isThere && Object.keys(diffFields(desired, seen.actual, declaration.fields)).length === 0;
+}
+
+function changedSincePlan({ change, desired, declaration, observation }: WriteOperation, seen: Observation): boolean {
+  if (observation === null) return seen.kind === 'present';
+  if (seen.kind !== 'present' || observation.id !== seen.id || observation.state !== seen.state) return true;
+  if (change === 'delete') return observation.etag !== seen.etag || !jsonEquals(observation.actual, seen.actual);
+  // The remaining diff must be part of the confirmed one, with the same old values.
+  const confirmed = diffFields(desired, observation.actual, declaration.fields);
+  const left = Object.entries(diffFields(desired, seen.actual, declaration.fields));
+  return left.some(([key, { actual }]) => confirmed[key] === undefined || !jsonEquals(confirmed[key].actual, actual));
+}
+
+/** The fields after the partial write, or null if unknown. A field that someone else changed keeps its old value. */
+function reachedFields({ desired, declaration, observation }: WriteOperation, seen: Observation): JsonObject | null {
+  if (seen.kind !== 'present' || observation === null || seen.id !== observation.id) return null;
+  const then = managedFields(desired, observation.actual, declaration.fields);
+  const left = diffFields(desired, seen.actual, declaration.fields);
+  return Object.fromEntries(
+    Object.entries(desired).map(([field, wanted]) => [field, field in left ? (then[field] ?? null) : display(wanted)]),
+  );
+}

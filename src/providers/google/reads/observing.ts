@@ -1,0 +1,115 @@
+import { diagnostic } from '../../../core/diagnostics.ts';
+import type { Observation, PresentObservation } from '../../../core/resource.ts';
+import type { PollSpec } from '../../../core/step.ts';
+import { display, type JsonObject, textAt } from '../../../core/value.ts';
+import { about } from '../../kit/linking.ts';
+import type { Target, WriteOperation, WriteResult } from '../../lifecycle-provider.ts';
+import type { FailedRead, Reads } from './reads.ts';
+
+const DAY_MS = 86_400_000;
+
+export const ABSENT: Observation = { kind: 'absent' };
+
+export function found(
+  resource: JsonObject,
+  seen: Partial<PresentObservation> & Pick<PresentObservation, 'actual'>,
+): PresentObservation {
+  return {
+    kind: 'present',
+    id: null,
+    etag: null,
+    state: null,
+    softDeleted: seen.state === 'DELETE_REQUESTED',
+    purgeTime: null,
+    resource,
+    warnings: [],
+    blockers: [],
+    ...seen,
+  };
+}
+
+export function unreadable({ why }: Pick<FailedRead, 'why'>, target: Target): Observation {
+  return { kind: 'unreadable', why: about(target.declaration, why) };
+}
+
+/** A project has no resources of an API that this plan has yet to enable, and none once it is being deleted. */
+export async function afterFailedRead(
+  answer: FailedRead,
+  target: Target,
+  reads: Reads,
+  project: string,
+): Promise<Observation> {
+  const awaitsApi = answer.why.code === 'API_DISABLED' && target.pending.size > 0;
+  return awaitsApi || (await reads.isBeingDeleted(project)) ? ABSENT : unreadable(answer, target);
+}
+
+/** A 403 or 404 may mean that the resource does not exist. Any other failure leaves it unreadable. */
+export function invisible(answer: FailedRead, target: Target, name: string): Observation {
+  if (answer.status !== 403 && answer.status !== 404) return unreadable(answer, target);
+  const { detail, hint } = answer.why;
+  const why = diagnostic('NOT_VISIBLE', `${name}: ${detail}`, { severity: 'warning', hint });
+  return { kind: 'not_visible', why: about(target.declaration, why) };
+}
+
+/** Whether this plan has yet to create the resource's container. */
+export function isInsidePending(target: Target): boolean {
+  return target.declaration.needs.some((address) => target.pending.has(address));
+}
+
+export function knownPlace(target: Target, key: string): string | null {
+  const value = target.desired[key];
+  return typeof value === 'string' ? value : null;
+}
+
+export function placeUnknown(target: Target, key: string): Observation {
+  const shown = JSON.stringify(display(target.desired[key] ?? null));
+  return unreadable({ why: diagnostic('BLOCKED', `The parent or resource is not known yet: ${shown}.`) }, target);
+}
+
+/** Some answers leave the state of an active resource out. */
+export function stateOf(resource: JsonObject): string {
+  return textAt(resource, 'state') || 'ACTIVE';
+}
+
+export function isActive(resource: JsonObject): boolean {
+  return stateOf(resource) === 'ACTIVE';
+}
+
+/** A deleted folder or project can be restored for this long. */
+export const CONTAINER_RETENTION = { days: 30, undelete: true };
+
+/** The observation of a live folder or project. */
+export function foundContainer(resource: JsonObject, actual: JsonObject): PresentObservation {
+  const purged = Date.parse(textAt(resource, 'deleteTime')) + CONTAINER_RETENTION.days * DAY_MS;
+  return found(resource, {
+    id: textAt(resource, 'name'),
+    actual,
+    etag: textAt(resource, 'etag') || null,
+    state: stateOf(resource),
+    purgeTime: isActive(resource) || Number.isNaN(purged) ? null : new Date(purged).toISOString(),
+  });
+}
+
+/** Google refused a repeated create, and no read shows the resource: the first attempt is still running. */
+export function stillCreating({ declaration, pendingOperation }: WriteOperation, what: string): WriteResult {
+  const why = diagnostic(
+    'OPERATION_PENDING',
+    `An earlier attempt to create ${what} is under way, and not visible yet.`,
+  );
+  return { kind: 'pending', operation: pendingOperation ?? '', why: about(declaration, why) };
+}
+
+/** Waits before each read for a resource that an earlier attempt may have created. */
+export const CLASH_LOOKS_MS: readonly number[] = [0, 1_000, 3_000, 8_000];
+
+/** Waits before each read of a resource whose reads lag behind its writes. */
+export const LOOKS_MS: readonly number[] = [0, 1_000, 3_000, 8_000, 21_000];
+
+/** The waits that fit into the step's `poll` limits. */
+export function looksWithin(delays: readonly number[], { maxAttempts, maxWaitSecs }: PollSpec): readonly number[] {
+  let waited = 0;
+  return delays.slice(0, maxAttempts).filter((delay) => {
+    waited += delay;
+    return waited <= maxWaitSecs * 1000;
+  });
+}

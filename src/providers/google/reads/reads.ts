@@ -1,0 +1,197 @@
+import { type Code, type Diagnostic, diagnostic } from '../../../core/diagnostics.ts';
+import { isJsonObject, type Json, type JsonObject, objectOf, textAt } from '../../../core/value.ts';
+import { nameSegments, segment } from '../names.ts';
+import type { ApiCall, GoogleClient } from '../transport/client.ts';
+
+export type ReadRequest = Pick<ApiCall, 'service' | 'method' | 'path' | 'query' | 'body'>;
+
+/** `status` is null if no answer came. */
+export type FailedRead = { readonly kind: 'failed'; readonly status: number | null; readonly why: Diagnostic };
+export type Answer<T> = { readonly kind: 'ok'; readonly value: T } | FailedRead;
+export type ListAnswer = Answer<readonly JsonObject[]>;
+
+/** The members that infra relies on. A pattern demands a text; the others may be missing, as Google omits zeros. */
+type Shape = Readonly<Record<string, RegExp | 'string' | 'boolean' | 'number' | 'list' | 'labels'>>;
+
+export const NOT_EMPTY = /./s;
+const ORGANIZATION: Shape = { name: /^organizations\/\d+$/, displayName: 'string' };
+export const FOLDER: Shape = { name: /^folders\/\d+$/, parent: 'string', displayName: 'string', state: 'string' };
+const PROJECT: Shape = { ...FOLDER, name: /^projects\/\d+$/, projectId: NOT_EMPTY, labels: 'labels' };
+const ACCOUNT: Shape = { name: NOT_EMPTY, open: 'boolean', parent: 'string', masterBillingAccount: 'string' };
+export const BILLING_INFO: Shape = { projectId: 'string', billingAccountName: 'string', billingEnabled: 'boolean' };
+
+interface ReadOptions {
+  readonly signal?: AbortSignal | undefined;
+  /** This run has just created the resource, so refusals that may be propagation delays are waited out. */
+  readonly fresh?: boolean;
+  /** Lets `isBeingDeleted` send a request of its own. */
+  readonly looksAtProjects?: boolean;
+}
+
+/**
+ * The reads of one phase. Each request is sent once, however many steps ask for it. Only the containers, which all
+ * kinds need, have methods here; a kind builds its own reads from `get`, `list` and `cached`.
+ */
+export class Reads {
+  readonly #client: GoogleClient;
+  readonly #options: ReadOptions;
+  readonly #cache = new Map<string, unknown>();
+  readonly #projectLists: Promise<ListAnswer>[] = [];
+
+  constructor(client: GoogleClient, options: ReadOptions = {}) {
+    this.#client = client;
+    this.#options = options;
+  }
+
+  /** Runs `read` once for a key. Start the key with a word that no other caller uses. */
+  cached<T>(key: string, read: () => T): T {
+    if (!this.#cache.has(key)) this.#cache.set(key, read());
+    return this.#cache.get(key) as T;
+  }
+
+  /** The cache ignores `shape`, here and in `list`: all callers of one request must pass the same. */
+  get(request: ReadRequest, shape: Shape = {}): Promise<Answer<JsonObject>> {
+    return this.cached(JSON.stringify(request), async () => {
+      const answer = await this.#send(request);
+      const wrong = answer.kind === 'ok' ? invalidMember(answer.value, shape) : undefined;
+      if (wrong === undefined) return answer;
+      return badAnswer('INVALID_RESPONSE', `The answer to ${request.path} is malformed: it has no valid "${wrong}".`);
+    });
+  }
+
+  /** The items under `member` of all pages. `items.*.routers` joins the groups of an aggregated list. */
+  list(request: ReadRequest, member: string, shape: Shape = {}): Promise<ListAnswer> {
+    return this.cached(JSON.stringify([request, member]), async (): Promise<ListAnswer> => {
+      const items: JsonObject[] = [];
+      for await (const page of this.pages(request, member, shape)) {
+        if (page.kind === 'failed') return page;
+        items.push(...page.value);
+      }
+      return { kind: 'ok', value: items };
+    });
+  }
+
+  /** Not cached. A page may be empty and still have a token. A failure is the last item. */
+  async *pages(request: ReadRequest, member: string, shape: Shape): AsyncGenerator<ListAnswer> {
+    const malformed = (how: string) => badAnswer('INVALID_RESPONSE', `The list of ${member} ${how}.`);
+    const tokens = new Set<string>();
+    for (let pageToken = ''; !tokens.has(pageToken); ) {
+      tokens.add(pageToken);
+      const query = pageToken === '' ? { ...request.query } : { ...request.query, pageToken };
+      const answer = await this.#send({ ...request, query, method: 'GET' });
+      if (answer.kind === 'failed') return yield answer;
+      const items = itemsAt(answer.value, member);
+      if (!Array.isArray(items) || !items.every((item) => hasShape(item, shape)))
+        return yield malformed('has malformed entries');
+      yield { kind: 'ok', value: items };
+      pageToken = textAt(answer.value, 'nextPageToken');
+      if (pageToken === '') return;
+    }
+    yield malformed('came with one page token twice');
+  }
+
+  organization(name: string): Promise<Answer<JsonObject>> {
+    return this.get({ service: 'crm', method: 'GET', path: nameSegments(name) }, ORGANIZATION);
+  }
+
+  folder(name: string): Promise<Answer<JsonObject>> {
+    return this.get({ service: 'crm', method: 'GET', path: nameSegments(name) }, FOLDER);
+  }
+
+  async project(id: string): Promise<Answer<JsonObject>> {
+    const answer = await this.get({ service: 'crm', method: 'GET', path: `projects/${segment(id)}` }, PROJECT);
+    if (answer.kind === 'failed' || /^\d+$/.test(id) || answer.value['projectId'] === id) return answer;
+    return badAnswer('SCOPE_MISMATCH', `The project ${id} was asked for, and ${answer.value['projectId']} came back.`);
+  }
+
+  billingAccount(name: string): Promise<Answer<JsonObject>> {
+    return this.get({ service: 'billing', method: 'GET', path: nameSegments(name) }, ACCOUNT);
+  }
+
+  billingInfo(project: string): Promise<Answer<JsonObject>> {
+    const path = `projects/${segment(project)}/billingInfo`;
+    return this.get({ service: 'billing', method: 'GET', path }, BILLING_INFO);
+  }
+
+  /** Direct children that are not deleted. */
+  foldersIn(parent: string): Promise<ListAnswer> {
+    return this.cached(`folders ${parent}`, () => this.#children(parent, folderList(parent), FOLDER));
+  }
+
+  /** Direct children, with those pending deletion. */
+  projectsIn(parent: string): Promise<ListAnswer> {
+    return this.cached(`projects ${parent}`, () => {
+      const query = { parent, pageSize: '500', showDeleted: 'true' };
+      const listed = this.#children(parent, { service: 'crm', method: 'GET', path: 'projects', query }, PROJECT);
+      this.#projectLists.push(listed);
+      return listed;
+    });
+  }
+
+  /** Whether a project is known to be pending deletion. Google still lists its contents for a while. */
+  isBeingDeleted(projectId: string): Promise<boolean> {
+    return this.cached(`deleted ${projectId}`, async () => {
+      const listed = (await Promise.all(this.#projectLists)).flatMap((answer) => valueOr(answer, []));
+      let project = listed.find((item) => isProject(item, projectId));
+      if (this.#options.looksAtProjects) project ??= valueOr(await this.project(projectId), {});
+      return project?.['state'] === 'DELETE_REQUESTED';
+    });
+  }
+
+  async #children(parent: string, request: ReadRequest, shape: Shape): Promise<ListAnswer> {
+    const answer = await this.list(request, request.path, shape);
+    const stranger = valueOr(answer, []).find((item) => (item['parent'] || parent) !== parent);
+    if (stranger === undefined) return answer;
+    const detail = `${stranger['name']} was listed below ${parent}, but its parent is "${stranger['parent']}".`;
+    return badAnswer('SCOPE_MISMATCH', detail);
+  }
+
+  async #send(request: ReadRequest): Promise<Answer<JsonObject>> {
+    const { signal, fresh = false } = this.#options;
+    const result = await this.#client.call({ repeatability: 'read', fresh, signal, ...request });
+    if (result.kind === 'ok') return { kind: 'ok', value: result.body };
+    if (result.kind !== 'refused') return { kind: 'failed', status: null, why: result.diagnostic };
+    return { kind: 'failed', status: result.failure.status, why: result.failure.diagnostic };
+  }
+}
+
+export function folderList(parent: string) {
+  return { service: 'crm', method: 'GET', path: 'folders', query: { parent, pageSize: '300' } } as const;
+}
+
+export function isProject(resource: JsonObject, idOrNumber: string): boolean {
+  return resource['projectId'] === idOrNumber || textAt(resource, 'name').slice('projects/'.length) === idOrNumber;
+}
+
+function itemsAt(page: JsonObject, path: string): Json {
+  const [outer = '', inner] = path.split('.*.');
+  if (inner === undefined) return page[outer] ?? [];
+  return Object.values(objectOf(page[outer])).flatMap((group) => objectOf(group)[inner] ?? []);
+}
+
+function hasShape(resource: Json, shape: Shape): boolean {
+  return isJsonObject(resource) && invalidMember(resource, shape) === undefined;
+}
+
+function invalidMember(resource: JsonObject, shape: Shape): string | undefined {
+  return Object.keys(shape).find((key) => !hasType(resource[key], shape[key]));
+}
+
+function hasType(value: Json | undefined, type: Shape[string] | undefined): boolean {
+  if (type instanceof RegExp) return typeof value === 'string' && type.test(value);
+  if (value === undefined) return true;
+  if (type === 'labels') return isJsonObject(value) && Object.values(value).every((text) => typeof text === 'string');
+  return type === 'list' ? Array.isArray(value) : typeof value === type;
+}
+
+function badAnswer(code: Code, detail: string): FailedRead {
+  return { kind: 'failed', status: null, why: diagnostic(code, detail, { retryable: false }) };
+}
+
+export function mapAnswer<T, U>(answer: Answer<T>, convert: (value: T) => U): Answer<U> {
+  return answer.kind === 'ok' ? { kind: 'ok', value: convert(answer.value) } : answer;
+}
+
+export function valueOr<T>(answer: Answer<T>, fallback: NoInfer<T>): T {
+  return answer.kind === 'ok' ? answer.value : fallback;
+}

@@ -1,0 +1,102 @@
+import { causeOf, type Diagnostic, diagnostic } from '../../../core/diagnostics.ts';
+import { REDACTED } from '../../../core/redaction.ts';
+import { mapLeaves, type Secrets } from '../../../core/secret.ts';
+import { ResolvedSecrets } from '../../../core/secret-sources.ts';
+import { type Json, type JsonObject, mapAt, objectOf, textAt } from '../../../core/value.ts';
+import type { WriteOperation, WriteResult } from '../../lifecycle-provider.ts';
+import type { Writing } from '../definition/define-resource.ts';
+import type { Answer, Reads } from '../reads/reads.ts';
+import { encodeName, hostOf } from '../tables/names.ts';
+import { scrub } from '../transport/vendor-text.ts';
+import { failed } from './results.ts';
+import { freshReads } from './writing.ts';
+
+/** The plain secrets of one write. */
+export class OpenSecrets {
+  readonly #values: ReadonlyMap<string, Json>;
+  readonly #texts: readonly string[];
+
+  constructor(values: ReadonlyMap<string, Json>, payloads: Iterable<string>) {
+    this.#values = values;
+    this.#texts = [...values.values(), ...payloads].flatMap(textsIn);
+  }
+
+  /** Declared values with each secret back in its place. Use the result for requests alone. */
+  fill(declared: JsonObject): JsonObject {
+    return objectOf(
+      mapLeaves(declared, (leaf, keys) => (leaf === REDACTED ? (this.#values.get(keys.join('.')) ?? leaf) : leaf)),
+    );
+  }
+
+  /** Google's refusals may quote a secret, a part of it, or a live value that the request `carried`. */
+  scrub(why: Diagnostic, carried: readonly Json[] = []): Diagnostic {
+    const forms = [...this.#texts, ...carried.flatMap(textsIn)].flatMap(formsOf).sort((a, b) => b.length - a.length);
+    return { ...why, detail: scrub(why.detail, forms), hint: why.hint && scrub(why.hint, forms) };
+  }
+}
+
+function textsIn(value: Json): string[] {
+  return typeof value === 'object' ? Object.values(value ?? {}).flatMap(textsIn) : [String(value)];
+}
+
+function formsOf(text: string): string[] {
+  const bytes = Buffer.from(text);
+  const encoded = [JSON.stringify(text).slice(1, -1), bytes.toString('base64'), encodeURIComponent(bytes.toString())];
+  return [text, ...encoded, ...text.split(/\s+/), ...text.split(/[\s:@=;&]+/)];
+}
+
+/** Unwraps a step's secrets, and reads the payloads that they need. Nothing else reads a payload. */
+export async function openSecrets(operation: WriteOperation, writing: Writing): Promise<Answer<OpenSecrets>> {
+  const secrets: Secrets = (operation.change === 'delete' ? undefined : operation.declaration.secrets) ?? new Map();
+  const resolved = new ResolvedSecrets(secrets, operation.desired);
+  const payloads = new Map<string, string>();
+  for (const version of resolved.versions) {
+    const answer = await readPayload(version, freshReads(writing, [operation]));
+    if (answer.kind === 'failed') return answer;
+    payloads.set(version, answer.value);
+  }
+  const values = new Map<string, Json>();
+  try {
+    for (const [path, secret] of secrets) values.set(path, resolved.reveal(secret, payloads) ?? '');
+  } catch (error) {
+    return { kind: 'failed', status: null, why: causeOf(error) };
+  }
+  const [empty] = [...values].find(([, value]) => value === '') ?? [];
+  if (empty !== undefined)
+    return unusable(`"${empty}" is a secret, and it is empty.`, 'Give it a value, or leave it out.');
+  return { kind: 'ok', value: new OpenSecrets(values, payloads.values()) };
+}
+
+/** Runs a write with its step's secrets, and keeps them out of its failure. */
+export async function withOpenSecrets(
+  operation: WriteOperation,
+  writing: Writing,
+  write: (secrets: OpenSecrets) => Promise<WriteResult>,
+): Promise<WriteResult> {
+  const secrets = await openSecrets(operation, writing);
+  if (secrets.kind === 'failed') return failed(operation, secrets.why);
+  const result = await write(secrets.value);
+  return 'why' in result ? { ...result, why: secrets.value.scrub(result.why) } : result;
+}
+
+async function readPayload(version: string, reads: Reads): Promise<Answer<string>> {
+  const service = hostOf('secretmanager', 'secretmanager.googleapis.com', version);
+  const answer = await reads.get({ service, method: 'GET', path: `v1/${encodeName(version)}:access` });
+  if (answer.kind === 'failed') {
+    const detail = `The payload of ${version} could not be read. ${answer.why.detail}`;
+    const hint =
+      answer.status === 403
+        ? 'Give the applying identity roles/secretmanager.secretAccessor on the secret.'
+        : answer.why.hint;
+    return { ...answer, why: { ...answer.why, detail, hint } };
+  }
+  const bytes = Buffer.from(textAt(mapAt(answer.value, 'payload'), 'data'), 'base64');
+  const text = bytes.toString();
+  if (text !== '' && Buffer.from(text).equals(bytes)) return { kind: 'ok', value: text };
+  const detail = `The payload of ${version} is ${text === '' ? 'empty' : 'not UTF-8 text'}.`;
+  return unusable(detail, 'Change the "revision" of its step to add a version.');
+}
+
+function unusable(detail: string, hint: string): Answer<never> {
+  return { kind: 'failed', status: null, why: diagnostic('INVALID_VALUE', detail, { hint }) };
+}
