@@ -3,6 +3,7 @@ import { withoutPassword } from '../core/urls.ts';
 import {
   digest,
   FORMATS,
+  PLAN_FORMATS,
   parseDuration,
   REPORT_FORMATS,
   serviceAccounts,
@@ -190,8 +191,13 @@ export function reworded(name: FlagName, help: string, syntax = FLAGS[name].synt
   return { ...FLAGS[name], help, syntax };
 }
 
-const TERMINAL_FLAGS: FlagList = ['quiet', 'verbose', 'logFormat', 'color'];
+export const TERMINAL_FLAGS: FlagList = ['quiet', 'verbose', 'logFormat', 'color'];
 export const OUTPUT_FLAGS: FlagList = ['format', ...TERMINAL_FLAGS];
+/** For plan, apply, adopt and destroy. */
+export const PLAN_OUTPUT_FLAGS: FlagList = [
+  reworded('format', `the output format: ${PLAN_FORMATS.join(', ')}`),
+  ...TERMINAL_FLAGS,
+];
 /** For verbs that make no report. */
 export const ANSWER_FLAGS: FlagList = [
   reworded('format', `the output format: ${FORMATS.join(', ')}`),

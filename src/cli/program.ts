@@ -25,6 +25,7 @@ export const VERBS: readonly Verb[] = [
   ['inventory', 'list the resources in an organisation, folder or project', () => import('./commands/inventory.ts')],
   ['import', 'write a playbook from live resources', () => import('./commands/import.ts')],
   ['ci', 'plan, apply or check drift in a job of GitHub or GitLab', () => import('./commands/ci.ts')],
+  ['graph', "draw a playbook's steps and their dependencies", () => import('./commands/graph.ts')],
   ['fmt', 'format playbooks, keeping their comments', () => import('./commands/fmt.ts')],
   ['console', 'evaluate expressions against a playbook', () => import('./commands/console.ts')],
   ['log', 'show the event log, verify its chain, or list owned resources', () => import('./commands/log.ts')],
@@ -111,7 +112,7 @@ function examplesText(examples: readonly string[]): string {
 
 // Reserved for a later version.
 const LATER_FLAGS = ['--preflight', '--record', '--replay'];
-const LATER_VERBS = ['graph', 'fleet'];
+const LATER_VERBS = ['fleet'];
 
 const QUOTED_URL = /[a-z][a-z0-9]+:\/\/.*(?=')/gi;
 

@@ -1,7 +1,7 @@
 import type { FieldDetails, FieldDiff } from './comparison.ts';
 import type { Diagnostic, SourcePosition } from './diagnostics.ts';
 import type { ExecutionId, ProviderFact } from './facts.ts';
-import type { FORMAT_VERSION, UndeclaredEntry, Verdict } from './plan.ts';
+import type { FORMAT_VERSION, PlanStep, UndeclaredEntry, Verdict } from './plan.ts';
 import type { WriteChange } from './resource.ts';
 import type { ExactJson, Json, JsonObject } from './value.ts';
 
@@ -91,6 +91,22 @@ export interface OwnedReport {
   readonly owned: readonly OwnedEntry[];
   /** The number of forgotten or deleted resources. */
   readonly tombstoned: number;
+  readonly diagnostics: readonly Diagnostic[];
+}
+
+type PrintedInGraph = 'address' | 'step' | 'action' | 'provider' | 'urn' | 'stack' | 'depends_on' | 'source';
+type DescribesResource = 'words' | 'input' | 'desired' | 'actual' | 'resource_id';
+
+export interface GraphStep extends Pick<PlanStep, PrintedInGraph | DescribesResource> {
+  /** Steps that must have ended first, whether they succeed or fail. */
+  readonly after: readonly string[];
+}
+
+export interface GraphReport {
+  /** Their paths. */
+  readonly playbooks: readonly string[];
+  /** Dependencies first. */
+  readonly steps: readonly GraphStep[];
   readonly diagnostics: readonly Diagnostic[];
 }
 

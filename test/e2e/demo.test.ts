@@ -40,7 +40,7 @@ it('the demo shows what the README says, and is quiet where that is asked for', 
 it('the demo has only human-readable output', async () => {
   const { code, stdout } = await infra(['demo', '--format', 'json']);
   expect(code).toBe(3);
-  expect(JSON.parse(stdout).diagnostics).toMatchObject([{ code: 'NOT_AVAILABLE' }]);
+  expect(JSON.parse(stdout).diagnostics).toMatchObject([{ code: 'USAGE' }]);
 });
 
 it('the demo reports a missing temporary folder', async () => {

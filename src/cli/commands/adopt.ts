@@ -3,7 +3,7 @@ import { acceptedLines } from '../../verbs/adopt.ts';
 import { acceptedTexts } from '../../views/model/adopt.ts';
 import type { CommandSpec } from '../command.ts';
 import { EXIT, type ExitCode } from '../exit-codes.ts';
-import { type Flags, OUTPUT_FLAGS, PLAYBOOK_FLAGS, reworded } from '../flags.ts';
+import { type Flags, PLAN_OUTPUT_FLAGS, PLAYBOOK_FLAGS, reworded } from '../flags.ts';
 import { planOrApply } from '../run/apply-plan.ts';
 import { withOutput } from '../run/call.ts';
 import type { Appendix, PlaybookRun } from '../run/playbook-run.ts';
@@ -15,7 +15,7 @@ export const command: CommandSpec = {
     reworded('confirm', 'the digest of the reviewed adoption'),
     ...PLAYBOOK_FLAGS,
     'save',
-    ...OUTPUT_FLAGS,
+    ...PLAN_OUTPUT_FLAGS,
     'out',
   ],
   examples: [

@@ -3,7 +3,7 @@ import { hasChanges, isPending, type PlanStep } from '../../core/plan.ts';
 import { planView } from '../../views/model/plan.ts';
 import type { CommandSpec } from '../command.ts';
 import { EXIT, type ExitCode, exitOfPlan, interruptedBy, strongest } from '../exit-codes.ts';
-import { OUTPUT_FLAGS, PLAYBOOK_FLAGS, PRUNE_FLAGS } from '../flags.ts';
+import { PLAN_OUTPUT_FLAGS, PLAYBOOK_FLAGS, PRUNE_FLAGS } from '../flags.ts';
 import { applyCommandFor, asPlanned, completeReport } from '../output/next-command.ts';
 import { openPlaybook, openStoredPlan } from '../playbooks/open.ts';
 import { reviewedPlan } from '../playbooks/stored-plan.ts';
@@ -13,7 +13,7 @@ import { makePlan, type PlaybookRun, runPlaybook } from '../run/playbook-run.ts'
 
 export const command: CommandSpec = {
   operands: [['[playbook...]', 'the playbooks; without any, the stored plan of the digest is applied']],
-  flags: ['confirm', ...PLAYBOOK_FLAGS, ...PRUNE_FLAGS, 'replaces', 'maxAgeMs', ...OUTPUT_FLAGS, 'out'],
+  flags: ['confirm', ...PLAYBOOK_FLAGS, ...PRUNE_FLAGS, 'replaces', 'maxAgeMs', ...PLAN_OUTPUT_FLAGS, 'out'],
   examples: ['infra apply --confirm <digest>', 'infra apply org.yaml --confirm <digest>', 'infra apply org.yaml'],
   run: withOutput('apply', apply),
 };

@@ -36,7 +36,7 @@ async function demo(invocation: Invocation): Promise<ExitCode> {
   const { host, flags } = invocation;
   if (parseFormat(flags.format) !== 'human') {
     const hint = 'for other formats, run plan and apply with --emulator';
-    throw failure('NOT_AVAILABLE', `--format ${flags.format}: the demo has only the human format.`, hint);
+    throw failure('USAGE', `--format ${flags.format}: the demo has only the human format.`, hint);
   }
   const cwd = await temporaryFolder();
   try {

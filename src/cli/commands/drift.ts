@@ -4,6 +4,7 @@ import { DEFAULT_OPTIONS } from '../../plan/ports.ts';
 import { findDrift } from '../../verbs/drift.ts';
 import { driftDocument } from '../../views/json/reports.ts';
 import { driftView } from '../../views/model/drift.ts';
+import { withOwned } from '../../views/model/resources.ts';
 import type { CommandSpec } from '../command.ts';
 import { EXIT, type ExitCode, exitOfDiagnostics, strongest } from '../exit-codes.ts';
 import { REPORT_FLAGS, reworded } from '../flags.ts';
@@ -68,7 +69,7 @@ async function drift(call: Call): Promise<ExitCode> {
   const report = { ...found, diagnostics: [...notices, ...completeHints({ ...call, loaded }, found.diagnostics)] };
   output.stream({ type: 'summary', summary: { ...report.summary, undeclared: report.undeclared.length } });
   await output.result(report, {
-    view: (options) => driftView(report, options),
+    view: (options) => withOwned(driftView(report, options), state.model.owned),
     json: () => driftDocument(report),
   });
   return strongest([exitOfDiagnostics(report.diagnostics), hasDrift(report) ? EXIT.pending : EXIT.done]);

@@ -1,11 +1,13 @@
 import { type Diagnostic, DiagnosticError, diagnosticsOf, failure } from '../../core/diagnostics.ts';
 import { UNSCOPED } from '../../core/facts.ts';
+import type { OwnershipModel } from '../../core/fold.ts';
 import type { OrphansReport } from '../../core/reports.ts';
 import { jsonEquals } from '../../core/value.ts';
 import { DEFAULT_OPTIONS } from '../../plan/ports.ts';
 import { findOrphans } from '../../verbs/orphans.ts';
 import { orphansDocument } from '../../views/json/reports.ts';
 import { orphansView, type WrittenRemoval } from '../../views/model/orphans.ts';
+import { withOwned } from '../../views/model/resources.ts';
 import type { CommandSpec } from '../command.ts';
 import { EXIT, type ExitCode, exitOfDiagnostics, strongest } from '../exit-codes.ts';
 import { REPORT_FLAGS, reworded } from '../flags.ts';
@@ -80,18 +82,23 @@ async function listOrphans(call: Call): Promise<ExitCode> {
     const problems = [...found.report.diagnostics, ...(await ownedAtOtherTargets(log, state, found.report))];
     const diagnostics = [...playbooks.flatMap(({ notices }) => notices), ...completeHints(run, problems)];
     const removal = file === null ? null : await writeRemoval(run, { ...found, file, authority });
-    return printReport(call, { ...found.report, diagnostics }, removal);
+    return printReport(call, { ...found.report, diagnostics }, removal, state.model);
   }).catch((error: unknown) => {
     throw new DiagnosticError(completeHints(run, diagnosticsOf(error)));
   });
 }
 
-async function printReport({ output }: Call, report: OrphansReport, removal: WrittenRemoval | null): Promise<ExitCode> {
+async function printReport(
+  { output }: Call,
+  report: OrphansReport,
+  removal: WrittenRemoval | null,
+  { owned }: OwnershipModel,
+): Promise<ExitCode> {
   const { orphans, conflicts, aliases, grants } = report;
   for (const orphan of orphans) output.stream({ type: 'orphan_result', orphan });
   output.streamCounts({ orphans, conflicts, aliases, grants });
   await output.result(report, {
-    view: () => orphansView(report, removal),
+    view: () => withOwned(orphansView(report, removal), owned),
     json: () => orphansDocument(report),
   });
   const pending = orphans.length > 0 || grants.length > 0;

@@ -1,12 +1,12 @@
 import type { CommandSpec } from '../command.ts';
-import { OUTPUT_FLAGS, PLAYBOOK_FLAGS, PRUNE_FLAGS } from '../flags.ts';
+import { PLAN_OUTPUT_FLAGS, PLAYBOOK_FLAGS, PRUNE_FLAGS } from '../flags.ts';
 import { openPlaybook } from '../playbooks/open.ts';
 import { withOutput } from '../run/call.ts';
 import { printPlan, runPlaybook } from '../run/playbook-run.ts';
 
 export const command: CommandSpec = {
   operands: [['<playbook...>', 'one playbook, or several for one plan']],
-  flags: [...PLAYBOOK_FLAGS, ...PRUNE_FLAGS, 'replaces', 'save', 'share', 'untrusted', ...OUTPUT_FLAGS, 'out'],
+  flags: [...PLAYBOOK_FLAGS, ...PRUNE_FLAGS, 'replaces', 'save', 'share', 'untrusted', ...PLAN_OUTPUT_FLAGS, 'out'],
   examples: [
     'infra plan org.yaml',
     'infra plan org/*.yaml',

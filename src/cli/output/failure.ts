@@ -21,7 +21,7 @@ export async function reportFailure(
     const { renderForPipeline } = await import('./pipeline-formats.ts');
     const { failureView } = await import('../../views/model/failure.ts');
     host.stdout.write(
-      renderForPipeline(forPipeline, failureView(command, diagnostics), { host, command, operands: [] }),
+      await renderForPipeline(forPipeline, failureView(command, diagnostics), { host, command, operands: [] }),
     );
   } else if (format === 'ndjson') {
     const { ndjsonLine } = await import('../../views/json/events.ts');

@@ -1,7 +1,7 @@
 import { access, constants, lstat, stat, writeFile } from 'node:fs/promises';
 import { dirname, resolve } from 'node:path';
 import { type DiagnosticError, failure, messageOf } from '../../core/diagnostics.ts';
-import { type Format, parseFormat } from '../flag-values.ts';
+import { type Format, PICTURE_FORMATS, parseFormat } from '../flag-values.ts';
 
 export interface OutputFile {
   readonly format: Format;
@@ -16,6 +16,9 @@ const ENDINGS = {
   '.markdown': 'markdown',
   '.sarif': 'sarif',
   '.xml': 'junit',
+  '.dot': 'dot',
+  '.gv': 'dot',
+  '.mmd': 'mermaid',
 } as const;
 
 /** Reads `--out json=plan.json` or `--out plan.json`. A file whose name holds `=` needs its format in front. */
@@ -25,7 +28,12 @@ export function parseOut(value: string, format: Format, formats: readonly Format
   // A `--format` other than `human` applies to every file, because scripts rely on that.
   if (format !== 'human') return { format, path };
   const byEnding = Object.entries(ENDINGS).find(([ending]) => path.toLowerCase().endsWith(ending))?.[1];
-  return { format: formats.find((known) => known === byEnding) ?? format, path };
+  const known = formats.find((one) => one === byEnding);
+  if (known === undefined && PICTURE_FORMATS.some((one) => one === byEnding)) {
+    const detail = `--out ${path} asks for ${byEnding}, but the formats are ${formats.join(', ')}.`;
+    throw failure('USAGE', detail, `choose another ending, or name the format: --out json=${path}`);
+  }
+  return { format: known ?? formats[0] ?? format, path };
 }
 
 /** Fails before the run, so that its result is not lost. */

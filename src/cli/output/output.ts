@@ -14,7 +14,7 @@ import { verbatimView } from '../../views/model/verbatim.ts';
 import type { Detail, View } from '../../views/model/view.ts';
 import type { Invocation } from '../command.ts';
 import { type ExitCode, exitOfDiagnostics } from '../exit-codes.ts';
-import { FORMATS, type Format, parseFormat, REPORT_FORMATS } from '../flag-values.ts';
+import { type Format, formatsOf, PICTURE_FORMATS, parseFormat } from '../flag-values.ts';
 import { type StreamTraits, styleOf } from '../host/host.ts';
 import { VERSION } from '../version.ts';
 import { checkWritable, type OutputFile, parseOut, refuseExisting, writeNew } from './files.ts';
@@ -29,12 +29,17 @@ type Result = Renderers & Pick<View, 'diagnostics'>;
 
 type Diagnosed = { readonly diagnostics: readonly Diagnostic[]; readonly steps?: readonly Diagnosed[] };
 
+/** A test report also lists what passed, and a picture has the unchanged steps that others depend on. */
+const WITH_UNCHANGED: readonly Format[] = ['junit', ...PICTURE_FORMATS];
+
 /** Checks `--format` and `--out`. Throws DiagnosticError. */
 export async function openOutput(invocation: Invocation, command: string): Promise<Output> {
   const { host, flags } = invocation;
-  const formats = command === 'exec' || command === 'console' ? FORMATS : REPORT_FORMATS;
-  const asked = parseFormat(flags.format, formats);
-  const files = flags.out.map((value) => parseOut(value, asked, formats));
+  const formats = formatsOf(command);
+  // `human` stands for the verb's default, which is DOT for `graph`.
+  const given = flags.format === 'human' ? 'human' : parseFormat(flags.format, formats);
+  const files = flags.out.map((value) => parseOut(value, given, formats));
+  const asked = given === 'human' ? (formats[0] ?? given) : given;
   // `exec` prints its own JSON lines in every format.
   const format = command === 'exec' && asked === 'ndjson' ? 'human' : asked;
   const isPlaybook = command === 'import';
@@ -105,7 +110,7 @@ export class Output {
     const { host, format } = this.#settings;
     const result = { ...renderers, diagnostics: report.diagnostics };
     for (const diagnostic of report.diagnostics) this.stream({ type: 'diagnostic', diagnostic });
-    if (format !== 'ndjson') host.stdout.write(this.#render(result, format, host.stdout));
+    if (format !== 'ndjson') host.stdout.write(await this.#render(result, format, host.stdout));
     // Nobody may be reading a result that goes to a program or a file, so its problems go to stderr too.
     if (format !== 'human' || !host.stdout.isTTY) {
       const repeated = format === 'human' ? ['warning'] : ['warning', 'error'];
@@ -128,19 +133,19 @@ export class Output {
       json: () => failureDocument(command, reasons, differences),
       view: () => failureView(command, reasons, differences ?? []),
     };
-    if (format !== 'human' && format !== 'ndjson') host.stdout.write(this.#render(result, format));
+    if (format !== 'human' && format !== 'ndjson') host.stdout.write(await this.#render(result, format));
     if (flags.logFormat === 'json') this.log.diagnostics(reasons);
-    else host.stderr.write(this.#render(result, 'human', host.stderr));
+    else host.stderr.write(await this.#render(result, 'human', host.stderr));
     // A failed import writes no playbook file, which would block the next attempt.
     await this.writeFiles((wanted) => (isPlaybook && wanted === 'human' ? null : this.#render(result, wanted)));
     return exitOfDiagnostics(reasons);
   }
 
   /** Writes the `--out` files, skipping null texts. A failure is printed, not thrown: the run's changes remain. */
-  async writeFiles(render: (format: Format) => string | null): Promise<void> {
+  async writeFiles(render: (format: Format) => Promise<string> | string | null): Promise<void> {
     const { host, files, isPlaybook } = this.#settings;
     for (const { format, path } of files) {
-      const text = render(format);
+      const text = await render(format);
       if (text === null) continue;
       try {
         await (isPlaybook ? writeNew(host.cwd, path, '--out', text) : writeFile(resolve(host.cwd, path), text));
@@ -152,15 +157,18 @@ export class Output {
     }
   }
 
-  #render(result: Result, format: Format, stream: StreamTraits = { isTTY: false, columns: null }): string {
+  async #render(
+    result: Result,
+    format: Format,
+    stream: StreamTraits = { isTTY: false, columns: null },
+  ): Promise<string> {
     const { flagWarnings } = this.#settings;
     if (format === 'json') return renderJson(withDiagnostics(result.json(), flagWarnings));
     if (format === 'ndjson') return this.#lines?.join('') ?? '';
     const options = this.#optionsFor(stream);
     if (format === 'human')
       return 'human' in result ? result.human(options) : renderText(result.view(options), options);
-    // A test report also lists what passed.
-    const detail = { ...options, color: false, verbose: options.verbose || format === 'junit' };
+    const detail = { ...options, color: false, verbose: options.verbose || WITH_UNCHANGED.includes(format) };
     const view = 'view' in result ? result.view(detail) : verbatimView(result.human(detail));
     // These formats are read without stderr, so they carry its warnings too.
     const diagnostics = [...result.diagnostics, ...flagWarnings];

@@ -1,23 +1,39 @@
 import { relative, resolve, sep } from 'node:path';
 import { renderMarkdown } from '../../views/markdown/render.ts';
 import type { View } from '../../views/model/view.ts';
+import type { RunContext } from '../../views/pipeline/findings.ts';
 import { renderGithub } from '../../views/pipeline/github.ts';
 import { renderJunit } from '../../views/pipeline/junit.ts';
 import { renderSarif } from '../../views/pipeline/sarif.ts';
 import type { Invocation } from '../command.ts';
-import type { PipelineFormat } from '../flag-values.ts';
+import type { ViewFormat } from '../flag-values.ts';
 import { VERSION } from '../version.ts';
 
-const RENDERERS = { markdown: renderMarkdown, github: renderGithub, sarif: renderSarif, junit: renderJunit };
+type Renderer = (view: View, context: RunContext) => string;
+
+/** The pictures load lazily, so that no other format pays for them. */
+const RENDERERS: Readonly<Record<ViewFormat, () => Renderer | Promise<Renderer>>> = {
+  markdown: () => renderMarkdown,
+  github: () => renderGithub,
+  sarif: () => renderSarif,
+  junit: () => renderJunit,
+  dot: async () => (await import('../../views/graph/dot.ts')).renderDot,
+  mermaid: async () => (await import('../../views/graph/mermaid.ts')).renderMermaid,
+};
 
 interface Run extends Pick<Invocation, 'host' | 'operands'> {
   readonly command: string;
 }
 
-export function renderForPipeline(format: PipelineFormat, view: View, { host, operands, command }: Run): string {
+export async function renderForPipeline(
+  format: ViewFormat,
+  view: View,
+  { host, operands, command }: Run,
+): Promise<string> {
   const checkout = host.env['GITHUB_WORKSPACE'] || host.env['CI_PROJECT_DIR'] || host.cwd;
   const root = relative(checkout, host.cwd).split(sep)[0] === '..' ? host.cwd : checkout;
-  return RENDERERS[format](view, {
+  const render = await RENDERERS[format]();
+  return render(view, {
     command,
     version: VERSION,
     playbook: operands.find((operand) => /^[^:]*\.(ya?ml|json)$/i.test(operand)) ?? null,

@@ -12,7 +12,7 @@ import type { Workspace } from '../workspace/workspace.ts';
 
 type LogVerb = 'log show' | 'log verify' | 'log owned' | 'log copy' | 'why' | 'forget';
 type CloudVerb = 'drift' | 'orphans' | 'recover' | 'doctor' | 'inventory' | 'import';
-export type VerbName = PlanVerb | 'exec' | 'console' | 'output' | LogVerb | CloudVerb;
+export type VerbName = PlanVerb | 'exec' | 'console' | 'graph' | 'output' | LogVerb | CloudVerb;
 
 /** A verb's command line and output, before any playbook or log is opened. */
 export interface Call extends Invocation {

@@ -271,6 +271,20 @@ const REPORTS: Record<string, Shape> = {
     abandoned: requests,
     head: maybeText,
   },
+  graph: {
+    playbooks: listOf({ path: text }),
+    steps: listOf({
+      address: text,
+      step: text,
+      action: text,
+      provider: text,
+      urn: maybeText,
+      stack: maybeText,
+      depends_on: texts,
+      after: texts,
+      source,
+    }),
+  },
   output: { outputs: object },
   inventory: { resources: z.array(discovered) },
   import: {

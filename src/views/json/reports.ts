@@ -4,6 +4,7 @@ import type {
   DoctorReport,
   DriftEntry,
   DriftReport,
+  GraphReport,
   HistoryEntry,
   OrphanEntry,
   OrphansReport,
@@ -122,4 +123,12 @@ function resourceDocument(resource: ProviderResource): object {
 export function doctorDocument(report: DoctorReport): object {
   const checks = report.checks.map(({ name, status, detail }) => ({ name, status, detail }));
   return envelope('doctor', { checks }, report.diagnostics);
+}
+
+export function graphDocument({ playbooks, steps, diagnostics }: GraphReport): object {
+  const documents = steps.map(({ address, step, action, provider, urn, stack, depends_on, after, source }) => {
+    const { file, line, column } = source;
+    return { address, step, action, provider, urn, stack, depends_on, after, source: { file, line, column } };
+  });
+  return envelope('graph', { playbooks: playbooks.map((path) => ({ path })), steps: documents }, diagnostics);
 }

@@ -5,7 +5,8 @@ import { stepDangers } from './dangers.ts';
 import { doneWords, isAbsentAdoption, isNotStarted, type OutcomeClass, outcomeClass } from './outcome.ts';
 import { outputsSection } from './outputs.ts';
 import { type PlanOptions, playbookPaths } from './plan.ts';
-import { undeclaredSection } from './undeclared.ts';
+import { stepResource } from './resources.ts';
+import { undeclaredResources, undeclaredSection } from './undeclared.ts';
 import {
   type Detail,
   type Entry,
@@ -46,6 +47,7 @@ export function applyView(report: ApplyReport, options: ApplyOptions): View {
       undeclaredSection(report),
       outputsSection(report.outputs),
     ],
+    resources: () => [...steps.map(stepResource), ...undeclaredResources(report)],
     diagnostics: report.diagnostics,
     summary: resultLine(report),
     closing: [
@@ -78,6 +80,7 @@ function outcomeEntry(step: AppliedStep, { verbose }: Detail): Entry {
       (item) => verbose || item.severity !== 'note' || (kind !== 'done' && item.code !== 'NOT_VISIBLE'),
     ),
     source: step.source,
+    resource: step.address,
   });
 }
 

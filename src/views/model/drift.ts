@@ -4,6 +4,7 @@ import { type DriftEntry, type DriftReport, hasDrift } from '../../core/reports.
 import { count, escapeText, nonZero } from '../text.ts';
 import { driftDangers } from './dangers.ts';
 import { diffTexts, spellingCount, spellingTexts } from './diff.ts';
+import { urnResource } from './resources.ts';
 import { undeclaredSection } from './undeclared.ts';
 import { type Detail, type Entry, entry, type Ink, list, type Status, type View, view } from './view.ts';
 import { targetWords } from './words.ts';
@@ -35,6 +36,7 @@ export function driftView(report: DriftReport, { verbose }: Detail): View {
     headline: stack === null ? [verdict] : [`${verdict} in stack `, { code: stack }],
     dangers: driftDangers(report.resources),
     sections: [...lists, undeclaredSection(report)],
+    resources: () => report.resources.map(({ urn, desired }) => urnResource(urn, desired)),
     diagnostics: report.diagnostics,
     summary: isEmpty ? 'Nothing is owned here, so there is nothing to compare.' : `${verdict}: ${driftCounts(report)}.`,
     closing: [
@@ -59,6 +61,7 @@ function resourceEntry(item: DriftEntry, report: DriftReport, verbose: boolean):
     details: [...diffTexts(item, 'drift'), ...(verbose ? spellingTexts(item.spellings) : [])],
     remarks: [...(item.why === null ? [] : [item.why]), ...restorable, ...ignoredTexts(item)].map(escapeText),
     source: item.source ?? null,
+    resource: item.urn,
   });
 }
 

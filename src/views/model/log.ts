@@ -3,7 +3,8 @@ import type { ProviderFact } from '../../core/facts.ts';
 import { compareText, groupBy } from '../../core/graph.ts';
 import type { HistoryEntry, OwnedEntry, OwnedReport } from '../../core/reports.ts';
 import { count, escapeText } from '../text.ts';
-import { type Entry, entry, list, type View, view } from './view.ts';
+import { urnResource } from './resources.ts';
+import { type Entry, entry, type Ink, list, type View, view } from './view.ts';
 import { targetWords } from './words.ts';
 
 export function historyView(
@@ -12,14 +13,27 @@ export function historyView(
   diagnostics: readonly Diagnostic[],
 ): View {
   const sections = [{ layout: 'history', title: 'Rows', entries: rows.map(rowEntry) }] as const;
-  return view({ title: title && escapeText(title), sections, diagnostics });
+  const facts = () => rows.flatMap(({ item }) => (item.kind === 'fact' ? item.fact : []));
+  const resources = () => facts().map(({ urn, desired, resource_id }) => urnResource(urn, desired, resource_id));
+  return view({ title: title && escapeText(title), sections, resources, diagnostics });
 }
 
 function rowEntry(row: HistoryEntry): Entry {
   const [what = '', ...details] = wordsOf(row).map(escapeText);
   const text = row.actor === null ? what : `${what}  by ${escapeText(row.actor)}`;
-  return entry(escapeText(row.recordedAt ?? '(no time)'), { sign: String(row.sequence ?? '-'), text, details });
+  const { item } = row;
+  const rule = item.kind === 'fact' ? item.fact.outcome : item.kind;
+  return entry(escapeText(row.recordedAt ?? '(no time)'), {
+    sign: String(row.sequence ?? '-'),
+    text,
+    details,
+    rule,
+    ink: ROW_INKS[rule] ?? 'info',
+    resource: item.kind === 'fact' ? item.fact.urn : undefined,
+  });
 }
+
+const ROW_INKS: Readonly<Record<string, Ink>> = { changed: 'change', adopted: 'add', deleted: 'remove' };
 
 function wordsOf({ item }: HistoryEntry): readonly string[] {
   switch (item.kind) {
@@ -68,7 +82,9 @@ export function ownedView({ owned, target, at, tombstoned, diagnostics }: OwnedR
   const sections = stacks.map(([stack, items]) => list(`Stack ${escapeText(stack)}`, 'bold', items.map(ownedEntry)));
   const title = `Owned on ${targetWords(target)}${at === null ? '' : ` at ${escapeText(at)}`}`;
   const summary = `${count(owned.length, 'resource')} owned, ${tombstoned} deleted or given up.`;
-  return view({ title, sections, diagnostics, summary });
+  const resources = () =>
+    owned.map(({ urn, last_desired, resource_id }) => urnResource(urn, last_desired, resource_id));
+  return view({ title, sections, resources, diagnostics, summary });
 }
 
 function ownedEntry(item: OwnedEntry): Entry {
@@ -77,7 +93,8 @@ function ownedEntry(item: OwnedEntry): Entry {
     ...(item.since === null ? [] : [`since ${item.since}`]),
     ...(item.protected ? ['protected'] : []),
   ];
-  return entry(escapeText(item.urn), { details: facts.length === 0 ? [] : [escapeText(facts.join(', '))] });
+  const details = facts.length === 0 ? [] : [escapeText(facts.join(', '))];
+  return entry(escapeText(item.urn), { details, resource: item.urn });
 }
 
 export interface VerifyReport {

@@ -1,6 +1,7 @@
 import { hasErrors, isError } from '../../core/diagnostics.ts';
 import type { OrphanEntry, OrphansReport, UncoveredGrant } from '../../core/reports.ts';
 import { count, escapeText } from '../text.ts';
+import { urnResource } from './resources.ts';
 import { valueText } from './values.ts';
 import { type Entry, entry, type Line, list, type View, view } from './view.ts';
 import { targetWords } from './words.ts';
@@ -29,6 +30,7 @@ export function orphansView(report: OrphansReport, removal: WrittenRemoval | nul
       list('One resource under several names', 'bold', aliases.map(aliasEntry)),
       { ...list('Grants that the log does not record', 'bold', grants.map(grantEntry)), separator: ': ' },
     ],
+    resources: () => orphans.map(({ urn, last_desired }) => urnResource(urn, last_desired)),
     diagnostics,
     summary: summaryLine(report),
     closing: removal === null ? [] : removalLines(removal),
@@ -38,7 +40,8 @@ export function orphansView(report: OrphansReport, removal: WrittenRemoval | nul
 function orphanEntry(orphan: OrphanEntry): Entry {
   const since = orphan.since === null ? [] : [`since ${orphan.since}`];
   const facts = [...since, `execution ${orphan.last_execution_id}`, ...(orphan.protected ? ['protected'] : [])];
-  return entry(escapeText(orphan.urn), { status: 'deviates', rule: 'orphan', details: [escapeText(facts.join(', '))] });
+  const details = [escapeText(facts.join(', '))];
+  return entry(escapeText(orphan.urn), { status: 'deviates', rule: 'orphan', details, resource: orphan.urn });
 }
 
 function conflictEntry({ urn, stacks }: OrphansReport['conflicts'][number]): Entry {

@@ -5,8 +5,9 @@ import { count, escapeText, nonZero } from '../text.ts';
 import { stepDangers } from './dangers.ts';
 import { spellingCount } from './diff.ts';
 import { outputsSection } from './outputs.ts';
+import { stepResource } from './resources.ts';
 import { stepEntry, stopsWorkloads } from './step.ts';
-import { undeclaredSection } from './undeclared.ts';
+import { undeclaredResources, undeclaredSection } from './undeclared.ts';
 import { type Detail, type Line, type View, view } from './view.ts';
 import { targetWords } from './words.ts';
 
@@ -47,6 +48,7 @@ export function planView(plan: Plan, options: PlanOptions): View {
     title: titleLine(plan),
     dangers: stepDangers(plan.steps, ({ change }) => (change === 'unknown' ? 'unless it is so already' : null)),
     sections: [{ layout: 'steps', title: 'Steps', entries }, undeclaredSection(plan), outputsSection(plan.outputs)],
+    resources: () => [...plan.steps.map(stepResource), ...undeclaredResources(plan)],
     diagnostics: plan.diagnostics,
     summary: summaryLine(plan),
     closing: [

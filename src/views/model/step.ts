@@ -37,6 +37,7 @@ export function stepEntry(step: PlanStep, options: Detail): StepEntry {
     remarks: [],
     diagnostics: step.diagnostics,
     source: step.source,
+    resource: step.address,
     step,
     act,
     subject,

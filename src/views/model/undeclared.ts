@@ -1,7 +1,8 @@
 import type { Plan, UndeclaredEntry } from '../../core/plan.ts';
 import { isJsonObject } from '../../core/value.ts';
 import { escapeText } from '../text.ts';
-import { entry, type Section } from './view.ts';
+import { urnResource } from './resources.ts';
+import { entry, type Resource, type Section } from './view.ts';
 
 /** The section of a plan, an apply or a drift report that lists what the playbook no longer declares. */
 export function undeclaredSection({
@@ -11,10 +12,14 @@ export function undeclaredSection({
   const isPruning = steps.some(({ address, urn }) => address === urn);
   const entries = undeclared.map((item) => {
     const text = escapeText(undeclaredDetails(item).join(', '));
-    return entry(escapeText(item.urn), { text, status: 'doubtful', rule: 'undeclared' });
+    return entry(escapeText(item.urn), { text, status: 'doubtful', rule: 'undeclared', resource: item.urn });
   });
   const note = isPruning ? undefined : 'The stack still owns these. Plan with --prune to delete them.';
   return { layout: 'names', title: 'No longer declared', ink: 'warning', separator: ', ', entries, note };
+}
+
+export function undeclaredResources({ undeclared }: Pick<Plan, 'undeclared'>): readonly Resource[] {
+  return undeclared.map(({ urn, last_desired }) => urnResource(urn, last_desired));
 }
 
 /** The display name, the declaring step and the protection, none of which the URN shows. */

@@ -1,6 +1,7 @@
 // What a verb has to tell, apart from any format. Every text in a view has passed `escapeText`; diagnostics have not.
 import type { Diagnostic, SourcePosition } from '../../core/diagnostics.ts';
 import type { PlanStep } from '../../core/plan.ts';
+import type { JsonObject } from '../../core/value.ts';
 import type { Danger } from './danger-kinds.ts';
 
 /** Colour only emphasises: the output must say the same without it. */
@@ -33,6 +34,24 @@ export interface Entry {
   readonly remarks: readonly string[];
   readonly diagnostics: readonly Diagnostic[];
   readonly source: SourcePosition | null;
+  /** The key of the resource that it is about. */
+  readonly resource?: string | undefined;
+}
+
+/** What the tree and the drawings need to know of a step or an owned resource. Only `kind` is escaped. */
+export interface Resource {
+  /** A step's address, else a URN. */
+  readonly key: string;
+  readonly urn: string | null;
+  readonly id: string | null;
+  readonly kind: string;
+  /** The same for all instances of a loop. */
+  readonly loop: string;
+  /** They say where it is, and are never shown. */
+  readonly fields: JsonObject;
+  /** The keys of those that must succeed first, and of those that must only have ended. */
+  readonly needs: readonly string[];
+  readonly after: readonly string[];
 }
 
 /** A plan's step, with the parts by which the instances of a loop are grouped. */
@@ -74,6 +93,8 @@ export interface View {
   readonly dangers: readonly Danger[];
   /** None is empty. */
   readonly sections: readonly Section[];
+  /** A function, because most formats don't need them. */
+  readonly resources: () => readonly Resource[];
   /** About the whole run. */
   readonly diagnostics: readonly Diagnostic[];
   readonly summary: string | null;
@@ -81,15 +102,15 @@ export interface View {
   readonly closing: readonly Line[];
 }
 
-export function view({ sections = [], ...parts }: Partial<View>): View {
+export function view({ sections = [], resources = () => [], ...parts }: Partial<View>): View {
   const empty = { title: null, headline: null, dangers: [], diagnostics: [], summary: null, closing: [] };
-  return { ...empty, ...parts, sections: sections.filter(({ entries }) => entries.length > 0) };
+  return { ...empty, ...parts, resources, sections: sections.filter(({ entries }) => entries.length > 0) };
 }
 
 export function entry(name: string, parts: Partial<Entry> = {}): Entry {
   const { text = '', sign = '', ink = 'info', status = 'ok', rule = status } = parts;
-  const { details = [], remarks = [], diagnostics = [], source = null } = parts;
-  return { name, text, sign, ink, status, rule, details, remarks, diagnostics, source };
+  const { details = [], remarks = [], diagnostics = [], source = null, resource } = parts;
+  return { name, text, sign, ink, status, rule, details, remarks, diagnostics, source, resource };
 }
 
 export function list(title: string, ink: Ink, entries: readonly Entry[]): EntrySection {

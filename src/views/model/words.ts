@@ -9,6 +9,8 @@ export interface Subject {
   readonly mentioned: ReadonlySet<string>;
 }
 
+type Described = Pick<PlanStep, 'action' | 'words' | 'input' | 'desired' | 'actual' | 'resource_id' | 'urn'>;
+
 /** Names and ids longer than this (columns) are cut; real ones are far below. */
 const NAME_WIDTH = 1000;
 
@@ -33,7 +35,7 @@ export function kindOf(step: Pick<PlanStep, 'action' | 'words'>): string {
 /** The step's string fields. A Map, because a field may be called `constructor`. */
 type Texts = ReadonlyMap<string, string>;
 
-function texts(step: PlanStep): Texts {
+function texts(step: Described): Texts {
   const merged = [step.input, step.actual ?? {}, step.desired ?? {}].flatMap((fields) => Object.entries(fields));
   return new Map(merged.filter((entry): entry is [string, string] => typeof entry[1] === 'string'));
 }
@@ -49,7 +51,7 @@ function quoted(text: string): string {
 const SCOPES = ['resource', 'organization', 'folder', 'folder_id', 'project_id', 'project', 'billing_account'] as const;
 
 /** Kind, id, display name and location, such as `project p1 "Shop"`. */
-export function subjectOf(step: PlanStep): Subject {
+export function subjectOf(step: Described): Subject {
   const kind = kindOf(step);
   const values = texts(step);
   if (step.words?.subject !== undefined) return filledSubject(`${kind} ${step.words.subject}`, values);
@@ -65,7 +67,7 @@ interface Named {
   readonly keys: readonly string[];
 }
 
-function placeOf(step: PlanStep, values: Texts, name: Named | null): Named | null {
+function placeOf(step: Described, values: Texts, name: Named | null): Named | null {
   const project = values.get('project_id');
   if (project !== undefined && name?.keys.includes('project_id') !== true) {
     return { text: `of project ${short(project)}`, keys: ['project_id'] };

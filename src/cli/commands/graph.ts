@@ -1,0 +1,47 @@
+import { graphOfPlaybook } from '../../verbs/graph.ts';
+import { graphDocument } from '../../views/json/reports.ts';
+import { graphView } from '../../views/model/graph.ts';
+import type { CommandSpec } from '../command.ts';
+import { EXIT, type ExitCode } from '../exit-codes.ts';
+import { formatsOf } from '../flag-values.ts';
+import { reworded, TERMINAL_FLAGS } from '../flags.ts';
+import { openPlaybook } from '../playbooks/open.ts';
+import { type Call, withOutput } from '../run/call.ts';
+import { CATALOGUES } from '../wiring/catalogues.ts';
+
+export const command: CommandSpec = {
+  operands: [['<playbook...>', 'one playbook, or several for one graph']],
+  flags: [
+    'sets',
+    'workloads',
+    'stack',
+    'targets',
+    'steps',
+    'excludes',
+    'config',
+    'allowPaths',
+    reworded('untrusted', "for a playbook that you don't trust: hide your environment from it"),
+    reworded('offline', 'changes nothing: a graph never needs the network'),
+    // Without a default, so that the ending of an `--out` file can choose.
+    { ...reworded('format', `the output format, dot unless given: ${formatsOf('graph').join(', ')}`), unset: null },
+    ...TERMINAL_FLAGS,
+    'out',
+  ],
+  examples: [
+    'infra graph org.yaml | dot -Tsvg > org.svg',
+    'infra graph org.yaml --target projects --format mermaid',
+    'infra graph org/*.yaml --out graph.html',
+  ],
+  run: withOutput('graph', printGraph),
+};
+
+async function printGraph(call: Call): Promise<ExitCode> {
+  const { playbook, options, notices, source } = await openPlaybook(call);
+  const { steps, diagnostics } = graphOfPlaybook(CATALOGUES, playbook, options);
+  const report = { playbooks: source.files.map(({ path }) => path), steps, diagnostics: [...notices, ...diagnostics] };
+  await call.output.result(
+    { diagnostics: report.diagnostics },
+    { view: () => graphView(report), json: () => graphDocument(report) },
+  );
+  return EXIT.done;
+}

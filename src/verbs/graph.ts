@@ -1,0 +1,36 @@
+import { throwErrors } from '../core/diagnostics.ts';
+import type { GraphReport, GraphStep } from '../core/reports.ts';
+import type { Playbook } from '../core/step.ts';
+import { displayObject } from '../core/value.ts';
+import type { Catalogues } from '../ownership/identity.ts';
+import type { PreparedStep } from '../plan/link.ts';
+import type { VerbOptions } from '../plan/ports.ts';
+import { prepare, unknownTargets } from '../plan/prepare.ts';
+
+/** `infra graph`: the selected steps, dependencies first. Reads neither a cloud nor the log. Throws DiagnosticError. */
+export function graphOfPlaybook(
+  catalogues: Catalogues,
+  playbook: Playbook,
+  options: VerbOptions,
+): Omit<GraphReport, 'playbooks'> {
+  const { declared, steps, order, diagnostics } = prepare({ catalogues }, playbook, options, 'plan');
+  throwErrors(unknownTargets([...declared.values()], [...options.targets, ...options.excludes]));
+  const selected = (addresses: readonly string[]) => addresses.filter((address) => steps.has(address));
+  const graphStep = ({ step, spec, declaration, stack, dependsOn, after }: PreparedStep): GraphStep => ({
+    address: step.address,
+    step: step.name,
+    action: step.action,
+    provider: step.provider,
+    urn: declaration.urn,
+    stack,
+    depends_on: selected(dependsOn),
+    after: selected(after),
+    source: step.source,
+    words: spec.words,
+    input: {},
+    desired: displayObject(declaration.desired),
+    actual: null,
+    resource_id: null,
+  });
+  return { steps: order.flatMap((address) => steps.get(address) ?? []).map(graphStep), diagnostics };
+}

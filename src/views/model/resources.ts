@@ -1,0 +1,44 @@
+// The resources behind a view's entries. The tree and the drawings are made from them.
+import { withoutKeys } from '../../core/address.ts';
+import type { Owned } from '../../core/fold.ts';
+import type { PlanStep } from '../../core/plan.ts';
+import type { GraphStep } from '../../core/reports.ts';
+import { type Json, objectOf } from '../../core/value.ts';
+import type { Resource, View } from './view.ts';
+import { kindOf } from './words.ts';
+
+export function stepResource(step: PlanStep | GraphStep): Resource {
+  const { address, urn } = step;
+  return {
+    key: address,
+    urn,
+    id: step.resource_id,
+    kind: kindOf(step),
+    // A pruned resource has its URN for an address.
+    loop: address === urn ? step.step : withoutKeys(address),
+    fields: { ...step.input, ...step.actual, ...step.desired },
+    needs: step.depends_on,
+    after: 'after' in step ? step.after : [],
+  };
+}
+
+/** A resource that has no step, with the fields that were last applied. */
+export function urnResource(urn: string, fields: Json = null, id: string | null = null): Resource {
+  const [, , type = 'resource'] = urn.split(':');
+  const kind = kindOf({ action: `${type}.ensure` });
+  return { key: urn, urn, id, kind, loop: urn, fields: objectOf(fields), needs: [], after: [] };
+}
+
+/** Adds what only the log knows: ids, dependencies, and the projects and folders that the report does not list. */
+export function withOwned(shown: View, owned: ReadonlyMap<string, Owned>): View {
+  const recorded = ({ urn, lastDesired, resourceId, step, dependsOn = [] }: Owned): Resource => ({
+    ...urnResource(urn, lastDesired, resourceId),
+    loop: step === null ? urn : withoutKeys(step),
+    needs: dependsOn,
+  });
+  const resources = () => [
+    ...[...owned.values()].map(recorded),
+    ...shown.resources().filter(({ key }) => !owned.has(key)),
+  ];
+  return { ...shown, resources };
+}
