@@ -14,8 +14,8 @@ import { guardLatePlaces } from './guard.ts';
 // Reading during an apply: the last check before a write, and read steps that had to wait for one.
 
 /**
- * Fills in the results of earlier steps, and reads the resource again if the plan's read is old. Returns null if the
- * write may be sent, else how the step ends without one. Throws DiagnosticError.
+ * Fills in the results of earlier steps, and reads the resource again if the plan's read is old or came from a list.
+ * Returns null if the write may be sent, else how the step ends without one. Throws DiagnosticError.
  */
 export async function refresh(execution: Execution, run: StepRun): Promise<StepEnd | null> {
   const { item } = run;
@@ -23,7 +23,7 @@ export async function refresh(execution: Execution, run: StepRun): Promise<StepE
   const offline = checkGuardOffline(item, desired);
   const outside = offline.length > 0 ? offline : await guardLatePlaces(execution, run, desired);
   if (outside.length > 0) return ended('refused', ...outside);
-  const isFresh = execution.ports.clock.now() - run.observedAt <= FRESH_MS;
+  const isFresh = run.live?.isListed !== true && execution.ports.clock.now() - run.observedAt <= FRESH_MS;
   // A replacement's old resource is refreshed by the node that deletes it.
   const isReadLater = run.deletion !== null || item.catalogue.readsBeforeWrite?.(item.declaration) === true;
   if (isFresh || isReadLater) run.desired = desired;
@@ -67,7 +67,7 @@ async function resolveNames(session: ReadSession, target: Target): Promise<Targe
 /** The step as it would be planned now. */
 async function observeAgain(execution: Execution, run: StepRun, desired: ValueObject): Promise<StepRun> {
   const session = execution.freshSession(providerOf(run));
-  const target = await resolveNames(session, { ...run.target, desired });
+  const target = await resolveNames(session, { ...run.target, desired, readsAlone: true });
   const now = new StepRun(run.item, run.ownership);
   now.desired = target.desired;
   now.dependencies = run.dependencies;

@@ -135,6 +135,8 @@ export type Observation =
       readonly restart?: 'needed' | 'interrupted';
       /** Matched by name alone. Another resource may have taken that name, so compare the id. */
       readonly byName?: boolean;
+      /** Taken from a list, which may lag. A write needs a read of the resource itself. */
+      readonly isListed?: boolean;
       /** The field to change first, if the usual order would cause a collision. */
       readonly first?: string;
     }

@@ -28,7 +28,7 @@ export interface Planning extends Aliases {
 }
 
 /** Adds the parts in which a whole plan and one step of `exec` differ. */
-export interface PlanContext extends Planning, Pick<Target, 'readsAlone'> {
+export interface PlanContext extends Planning, Pick<Target, 'readsAlone' | 'peers'> {
   ownershipAfter(settlement: Settlement): Ownership;
   /** An earlier step, once it is planned. */
   planned(address: string): Promise<StepRun> | StepRun | undefined;

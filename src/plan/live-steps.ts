@@ -14,6 +14,7 @@ import {
   type Sessions,
   type Unreadable,
 } from '../ownership/readers.ts';
+import type { Selection } from '../ownership/selection.ts';
 import { StepResources } from '../ownership/step-resources.ts';
 import type { Target } from '../providers/lifecycle-provider.ts';
 import type { Planning } from './context.ts';
@@ -23,7 +24,7 @@ import { checkGuardOffline, type Prepared, prepare } from './prepare.ts';
 import type { StepResult } from './references.ts';
 import { StepRun } from './step-run.ts';
 
-interface LiveRequest {
+interface LiveRequest extends Pick<Target, 'peers'> {
   readonly access: CloudAccess;
   readonly prepared: Prepared;
   readonly ownership: Ownership;
@@ -61,7 +62,7 @@ class LiveSteps {
 
   /** Fills in references and display names. A reference to a missing resource stays unknown. */
   async resolve(item: PreparedStep): Promise<ReadyToRead | Unreadable> {
-    const { access, ownership, sessionOf, hiddenIsAbsent } = this.#request;
+    const { access, ownership, sessionOf, hiddenIsAbsent, peers } = this.#request;
     const run = new StepRun(item, ownership);
     const pending = new Set(hiddenIsAbsent ? await this.#missingNeeds(item) : []);
     for (const address of new Set(referencesIn(run.desired).map((ref) => ref.address))) {
@@ -78,7 +79,7 @@ class LiveSteps {
     const target = declaredTarget(item.declaration, this.resources.ownedOf(item)?.resourceId);
     return await resolveTarget(
       opened,
-      { ...target, desired: run.desired, pending, deletedId: run.deletedId },
+      { ...target, desired: run.desired, pending, peers, deletedId: run.deletedId },
       sessionOf,
     );
   }
@@ -177,15 +178,16 @@ export interface DeclaredResource {
 
 /** Every ensure step of a playbook, regardless of `--target`. Resources are read on demand. */
 export function declaredResources(
-  access: CloudAccess & { readonly options: VerbOptions },
+  access: CloudAccess & Selection & { readonly options: VerbOptions },
   ownership: Ownership,
   playbook: Playbook,
   sessionOf = readSessions(),
 ): readonly DeclaredResource[] {
   const prepared = prepare(ownership, playbook, { ...access.options, targets: [], excludes: [] }, 'plan');
-  const live = new LiveSteps({ access, prepared, ownership, sessionOf });
-  const { resources } = live;
   const ensures = [...prepared.steps.values()].filter(({ spec }) => spec.kind === 'ensure');
+  const peers = access.targets.length === 0 ? ensures.map(({ declaration }) => declaration) : [];
+  const live = new LiveSteps({ access, prepared, ownership, sessionOf, peers });
+  const { resources } = live;
   return ensures.map((item) => ({
     item,
     urn: resources.urnOf(item),

@@ -166,7 +166,7 @@ function isRejectedAuth({ kind, item }: StepRun, why: Diagnostic): boolean {
 }
 
 function targetOf(context: PlanContext, run: StepRun, dependencies: Dependencies): Target {
-  const { prepared, ownership, openIntents, readsAlone } = context;
+  const { prepared, ownership, openIntents, readsAlone, peers } = context;
   const hasFormerName = run.item.declaration.options['was'] !== undefined;
   const resources = hasFormerName ? new StepResources(ownership, prepared.declared) : null;
   const owned = resources?.awaitingRename(run.item) ?? run.owned ?? resources?.ownedOf(run.item);
@@ -178,6 +178,7 @@ function targetOf(context: PlanContext, run: StepRun, dependencies: Dependencies
     desired: run.desired,
     forDelete: run.kind === 'delete',
     readsAlone,
+    peers,
     resourceId: owned?.resourceId ?? updated?.resource_id ?? null,
     pending: new Set([...dependencies.values()].filter(isNotThereYet).map(({ address }) => address)),
     recorded: owned?.lastDesired,

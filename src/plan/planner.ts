@@ -40,7 +40,8 @@ export async function runPlan(planning: Planning, verb: PlanVerb): Promise<PlanR
   checkReplaceFlags(prepared);
   const started = new Map<string, Promise<StepRun>>();
   const planned = (address: string) => started.get(address);
-  const context: PlanContext = { ...planning, planned, ownershipAfter: settledOwnership(ownership) };
+  const peers = [...prepared.steps.values()].map(({ declaration }) => declaration);
+  const context: PlanContext = { ...planning, planned, peers, ownershipAfter: settledOwnership(ownership) };
   const shown = new Map<StepRun, PlanStep>();
   const planOne = async (within: PlanContext, item: PreparedStep) => {
     const run = new StepRun(item, ownership);

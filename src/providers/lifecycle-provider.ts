@@ -37,8 +37,10 @@ export interface Target {
   readonly pending: ReadonlySet<string>;
   /** Also read what would block a deletion. */
   readonly forDelete: boolean;
-  /** No other step shares the session, so one direct read is cheaper than a list. */
+  /** Read the resource itself: no other step would share a list, or a write is about to rely on the answer. */
   readonly readsAlone?: boolean | undefined;
+  /** All the declarations that the session is to read, in one shared array. Many in one parent are worth its list. */
+  readonly peers?: readonly Declaration[] | undefined;
   /** The last desired state, if the log owns the resource. */
   readonly recorded?: Json | undefined;
   readonly history?: FieldHistory | undefined;

@@ -50,8 +50,9 @@ interface Subject {
   readonly declaredUrn: string | null;
   readonly desired: Json;
   readonly isOwned: boolean;
-  readonly fields: Declaration['fields'];
-  observe(): Promise<Observation>;
+  /** Null for a kind that this version does not know. */
+  readonly declaration: Declaration | null;
+  observe(peers: readonly Declaration[]): Promise<Observation>;
 }
 
 /** `infra drift`: compares the owned resources in the log with the live ones. It writes nothing. */
@@ -77,8 +78,10 @@ export async function findDrift(request: DriftRequest): Promise<DriftReport> {
   const resolved = new Map<string, Resolved>();
   const remarks = new Map<string, readonly Diagnostic[]>();
   const sources = new Map(ensured.map(({ item }) => [item.step.address, item.step.source]));
-  const checks = select(request, ownership, merge(ownership, owned, declared)).map(async (subject) => {
-    const seen = await subject.observe();
+  const subjects = select(request, ownership, merge(ownership, owned, declared));
+  const peers = subjects.flatMap(({ declaration }) => declaration ?? []);
+  const checks = subjects.map(async (subject) => {
+    const seen = await subject.observe(peers);
     const id = seen.kind === 'present' ? seen.id : null;
     remarks.set(subject.urn, [...remarksOn(subject, seen), ...uncomparedSecrets(subject.urn, subject.desired, seen)]);
     const compared = () => [{ ...compare(request, subject, seen), source: sources.get(subject.step ?? '') }];
@@ -120,16 +123,16 @@ function ownedSubject(
   const { urn, stack, step, resourceId } = owned;
   const fromFact = ownership.declarationOf(owned);
   const declaration = fromFact && withSecretsOf(declaredBy, fromFact);
-  const observe = async (): Promise<Observation> => {
+  const observe: Subject['observe'] = async (peers): Promise<Observation> => {
     if (declaration === null) return { kind: 'unreadable', why: unknownKind(urn) };
     const opened = await openReader(request, stack, declaration);
     const target = { ...recordedTarget(declaration, resourceId, owned.memory), grants: () => ownedGrants(ownership) };
-    const seen = await readTarget(opened, target, sessions);
+    const seen = await readTarget(opened, { ...target, peers }, sessions);
     const isReplaced = namesakeOf(owned, seen) !== null || (isNameTaken(seen) && resourceId !== null);
     return isReplaced ? { kind: 'absent' } : seen;
   };
   const desired = declaration === null ? owned.lastDesired : displayObject(declaration.desired);
-  return { urn, stack, step, declaredUrn: null, desired, isOwned: true, fields: declaration?.fields ?? {}, observe };
+  return { urn, stack, step, declaredUrn: null, desired, isOwned: true, declaration, observe };
 }
 
 async function declaredSubject({ item, urn, owned, locate, observe }: DeclaredResource): Promise<Subject> {
@@ -143,7 +146,7 @@ async function declaredSubject({ item, urn, owned, locate, observe }: DeclaredRe
     declaredUrn: urn,
     desired,
     isOwned: false,
-    fields: declaration.fields,
+    declaration,
     observe,
   };
 }
@@ -179,7 +182,8 @@ function remarksOn({ urn, step }: Subject, seen: Observation): readonly Diagnost
 }
 
 function compare(request: DriftRequest, subject: Subject, seen: Observation): DriftEntry {
-  const { urn, stack, desired, isOwned, fields } = subject;
+  const { urn, stack, desired, isOwned } = subject;
+  const fields = subject.declaration?.fields ?? {};
   const drift = driftVerdict(isOwned ? desired : null, seen, fields);
   const live = seen.kind === 'present' ? seen : null;
   const diff = drift === 'modified' && live !== null ? driftBetween(desired, live.actual, fields) : {};

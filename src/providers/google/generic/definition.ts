@@ -29,10 +29,18 @@ import { editOfFields, editToDigest, editToShow } from './edit.ts';
 import { Field } from './field.ts';
 import { fieldsAlong, withoutSecrets } from './live-secrets.ts';
 import { lockOf } from './locks.ts';
-import { listMember, listResources, lookUp, observe } from './observe.ts';
+import { listResources, lookUp, observe } from './observe.ts';
 import { parseStep, shortInputs, type Verb, writtenAs } from './parse.ts';
 import { type BuiltKind, type Refinement, usualPermissions } from './refine.ts';
-import { createWrite, deleteWrite, getRequest, listRequest, setAfterCreate, type Write } from './requests.ts';
+import {
+  createWrite,
+  deleteWrite,
+  getRequest,
+  listMember,
+  listRequest,
+  setAfterCreate,
+  type Write,
+} from './requests.ts';
 import { MODIFIER, REVISION, Resource } from './resource.ts';
 import { restartWrites } from './restart.ts';
 import { spelledNames } from './spelled-names.ts';

@@ -11,9 +11,10 @@ import { DeclaredSecrets, sentSources } from './declared-secrets.ts';
 import { spellingsOfUnanswered } from './lessons.ts';
 import { projectNumber, withLookups } from './lookups.ts';
 import { writeOnlyNotes } from './remarks.ts';
-import { getRequest, type Live, listRequest, ownWrite } from './requests.ts';
+import { getRequest, type Live, listMember, listRequest, ownWrite } from './requests.ts';
 import { Resource } from './resource.ts';
 import { noteRestart } from './restart.ts';
+import { findInWholeList, mayBeSummary } from './whole-lists.ts';
 
 type Failure = Extract<Answer<unknown>, { kind: 'failed' }>;
 
@@ -35,10 +36,6 @@ export async function withProjectNumber(resource: Resource, reads: Reads): Promi
   if (rules.listedByFullName !== true || !/^projects\/[^/]*[a-z][^/]*$/.test(owner)) return resource;
   const parent = textAt(desired, 'parent').replace(/[^/]+$/, (await projectNumber(project, reads)) ?? project);
   return new Resource(collection, { ...desired, parent });
-}
-
-export function listMember({ collection }: Resource): string {
-  return collection.list?.member ?? collection.word.replace(/.*\//, '');
 }
 
 export function isGone({ rules }: Resource, live: JsonObject): boolean {
@@ -108,6 +105,11 @@ export async function observe(resource: Resource, target: Target, reads: Reads):
   if (isInsidePending(target) || (resource.urn === null && waits)) return absent(resource, target);
   if (resource.urn === null) return placeUnknown(target, resource.name === '' ? 'parent' : 'name');
   if (isNameLost(resource, target)) return unreadable(failedRead(nameLost(resource)), target);
+  const listed = await findInWholeList(resource, target, reads);
+  if (listed !== null && !isGone(resource, listed.body)) {
+    const seen = await observeLive(resource, listed, target, reads);
+    if (seen.kind === 'present' && !mayBeSummary(listed, seen)) return { ...seen, isListed: true };
+  }
   const lookup = await lookUp(resource, reads, resource.name, target.resourceId);
   switch (lookup.kind) {
     case 'missing':
@@ -120,18 +122,19 @@ export async function observe(resource: Resource, target: Target, reads: Reads):
         return ABSENT;
       if (lookup.why.code !== 'NOT_VISIBLE' || resource.name === '') return unreadable(lookup, target);
       return invisible(lookup, target, resource.name);
-    case 'found': {
-      if (target.pendingCreate) {
-        if (await isRunning(resource, target.pendingCreate, reads)) return absent(resource, target);
-      }
-      const foreign = await inOtherProject(resource, lookup.live, reads);
-      if (foreign !== null) return unreadable(failedRead(foreign), target);
-      const seen = await compareWithLog(resource, lookup.live, target, reads);
-      return target.forDelete
-        ? { ...seen, warnings: [], blockers: deleteBlockers(resource) }
-        : noteRestart(resource, seen, target.wasRestarting === true);
-    }
+    case 'found':
+      return observeLive(resource, lookup.live, target, reads);
   }
+}
+
+async function observeLive(resource: Resource, live: Live, target: Target, reads: Reads): Promise<Observation> {
+  if (target.pendingCreate && (await isRunning(resource, target.pendingCreate, reads))) return absent(resource, target);
+  const foreign = await inOtherProject(resource, live, reads);
+  if (foreign !== null) return unreadable(failedRead(foreign), target);
+  const seen = await compareWithLog(resource, live, target, reads);
+  return target.forDelete
+    ? { ...seen, warnings: [], blockers: deleteBlockers(resource) }
+    : noteRestart(resource, seen, target.wasRestarting === true);
 }
 
 async function compareWithLog(resource: Resource, live: Live, target: Target, reads: Reads) {

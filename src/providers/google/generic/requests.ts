@@ -114,6 +114,10 @@ export function listRequest(resource: Resource): ApiRequest {
   return standardRequest(resource, 'list', { path, name: '' });
 }
 
+export function listMember({ collection }: Resource): string {
+  return collection.list?.member ?? collection.word.replace(/.*\//, '');
+}
+
 /** The members of a declared object that `keep` accepts, at every depth. `*_UNSPECIFIED` declares nothing. */
 export function filtered(values: JsonObject, schema: Field, keep: (value: Json, field: Field) => boolean): JsonObject {
   const inner = (value: Json, field: Field): Json => {
