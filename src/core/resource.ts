@@ -1,8 +1,8 @@
 import type { Comparison } from './comparison.ts';
 import type { Code, Diagnostic } from './diagnostics.ts';
-import type { ResultShape, ResultSources } from './result-shape.ts';
+import type { ResultSources } from './result-shape.ts';
 import type { Keys, Secrets } from './secret.ts';
-import type { GuardSpec, Step, StepKind } from './step.ts';
+import type { StepKind } from './step.ts';
 import type { Json, JsonObject, ValueObject } from './value.ts';
 
 /** The static description of a provider's action. */
@@ -257,90 +257,6 @@ export interface MappedForeign {
   readonly urn: string;
   readonly desired: Json;
   readonly dropped?: readonly string[];
-}
-
-/** The pure, offline half of a provider: its actions, their inputs and the requests they would send. */
-export interface ProviderCatalogue {
-  readonly provider: string;
-  /** The JSON key `backend`: rest or yc. */
-  readonly backend: string;
-  /** Ownership fields that the provider generates. No playbook sets them. */
-  readonly marks?: readonly string[];
-  /** The keys of a resource that no update changes. Left out: `name` and `id`. */
-  readonly identifiers?: readonly string[];
-  /** Full or short form (with `service`); null: no such action. */
-  findAction(action: string, service: string | null): ActionSpec | null;
-  /** A provider with too many actions to list adds those that resemble `near`. */
-  actionNames(near?: string): readonly string[];
-  /** The shape of `resource` in the action's result. Default: any. */
-  resultOf?(action: ActionSpec): ResultShape;
-  /** Splits lists of services or grants. Null: the input is one step as it stands. */
-  expandInput(action: ActionSpec, input: ValueObject): Expansion | null;
-  /**
-   * Checks the inputs of this provider's unskipped steps, and derives their URNs, references and order. `stackOf`
-   * gives a step's effective stack.
-   */
-  link(
-    steps: readonly Step[],
-    strictness: (step: Step) => FormatStrictness,
-    stackOf: (step: Step) => string | null,
-    isDry?: (step: Step) => boolean,
-  ): LinkResult;
-  /** Null for reads, and while the URN depends on an unknown value. */
-  urnOf(declaration: Declaration, desired: ValueObject): string | null;
-  /**
-   * Rebuilds a declaration from a fact in our keys (see `fromForeign`). Its address is the URN. Null for an unknown
-   * type.
-   */
-  declarationOf(resourceType: string, urn: string, desired: Json): Declaration | null;
-  /** Connection settings that the URN implies, such as a Yandex folder. They override the caller's. */
-  settingsOf?(declaration: Declaration): JsonObject;
-  /** Instructions for checking an interrupted request by hand. */
-  lookupOf?(declaration: Declaration, interrupted: Interrupted): string | null;
-  /** The step that deletes an owned resource. Null for an unknown type. */
-  removalOf(resourceType: string, urn: string, desired: Json): RemovalStep | null;
-  /** The URNs or cloud ids of a resource's containers and dependencies, as far as its fact shows them. */
-  containersOf(resourceType: string, urn: string, desired: Json): readonly string[];
-  /** Indexes `candidates`. The result gives the URNs of those that a resource uses: its API, and what its fields name. */
-  usesAmong?(candidates: readonly Identified[]): (user: Placed) => readonly string[];
-  /** The resource's name with its scope, if that name must be unique. */
-  soleName?(resource: Placed): string | null;
-  /** Undefined for a type whose resources only need different names. */
-  clashOf?(resourceType: string): Clash | undefined;
-  /** Whether `inner` may be inside `outer` although `containersOf` does not list it. Default: false. */
-  mayLieIn?(inner: Placed, outer: Identified): boolean;
-  /**
-   * The canonical spelling of a URN, such as with the project's id for its number. `urnsOf` looks a cloud id up in the
-   * log.
-   */
-  oneUrn?(urn: string, urnsOf: (id: string) => readonly string[]): string;
-  /** Null if the URN has only one spelling. */
-  namedWithin?(urn: string): NamedWithin | null;
-  /** The most steps of one batch key in one request. Default: all. */
-  batchLimit?(declaration: Declaration, change: WriteChange): number;
-  traitsOf(resourceType: string): ResourceTraits;
-  /** Takes desired values or the cloud's JSON. */
-  dataStateOf?(resourceType: string, fields: JsonObject): DataState;
-  /** Checks values that were unknown when linked, once they are known. */
-  settle(declaration: Declaration, desired: ValueObject): readonly InputProblem[];
-  /** Normalises values that `settle` accepted, and adds the fields derived from them. Left out: nothing to do. */
-  complete?(declaration: Declaration, desired: ValueObject): ValueObject;
-  /** The reverse of `complete`, for digests: `desired` while the unknown values of `input` are still to come. */
-  defer?(declaration: Declaration, desired: ValueObject, input: ValueObject): ValueObject;
-  /** The guard's offline check: refuses references to any organisation or billing account but the pinned one. */
-  checkGuard(guard: GuardSpec, declaration: Declaration, desired: ValueObject): readonly InputProblem[];
-  /** The containers and accounts that the guard's live pass checks for a step. Left out: none. */
-  placesOf?(declaration: Declaration, desired: ValueObject, actual: Json): readonly string[];
-  /** The one of those places that the step itself creates, and that can't be read before. */
-  createdPlace?(declaration: Declaration, desired: ValueObject): string | null;
-  /** Whether the provider reads the resource as part of every write, so that an apply need not refresh it. */
-  readsBeforeWrite?(declaration: Declaration): boolean;
-  /** The writes of a change, the primary one last. `step` gives the endpoint. */
-  requests(context: ChangeContext, step: Step): readonly PlannedRequest[];
-  /** The requests of a read, in order. */
-  readRequests(declaration: Declaration, desired: ValueObject, step: Step): readonly PlannedRequest[];
-  /** Translates the URN and keys of another tool's fact to ours. */
-  fromForeign(resourceType: string, urn: string, desired: Json): MappedForeign;
 }
 
 /** A plan's words for a kind. */

@@ -1,16 +1,8 @@
+import type { Catalogues, OwnershipCatalogue } from '../core/catalogue.ts';
 import type { ProviderFact } from '../core/facts.ts';
 import { type Owned, type OwnershipFold, type OwnershipModel, startFold, urnsByResourceId } from '../core/fold.ts';
-import type {
-  DataState,
-  Declaration,
-  Observation,
-  PresentObservation,
-  ProviderCatalogue,
-  ResourceTraits,
-} from '../core/resource.ts';
+import type { DataState, Declaration, Observation, PresentObservation, ResourceTraits } from '../core/resource.ts';
 import { isJsonObject, isKnown, type Json, type ValueObject } from '../core/value.ts';
-
-export type Catalogues = ReadonlyMap<string, ProviderCatalogue>;
 
 /** Equal for all URNs of one real resource. Only `Ownership.keyOf` makes one; it is never printed or stored. */
 export type ResourceKey = string & { readonly brand: 'ResourceKey' };
@@ -59,7 +51,7 @@ class Index<Key, Item> {
  * container by its number or by its id), or when their facts have the same cloud id.
  */
 export class Ownership {
-  readonly catalogues: Catalogues;
+  readonly catalogues: Catalogues<OwnershipCatalogue>;
   #model: OwnershipModel;
   /** A private copy of the model, made by the first `advance`. */
   #fold: OwnershipFold | undefined;
@@ -74,7 +66,7 @@ export class Ownership {
   #byContainer: Index<string, Owned> | undefined;
   #byCanonical: Index<string, string> | undefined;
 
-  constructor(catalogues: Catalogues, model: OwnershipModel) {
+  constructor(catalogues: Catalogues<OwnershipCatalogue>, model: OwnershipModel) {
     this.catalogues = catalogues;
     this.#urnsById = urnsByResourceId(model);
     const owned = [...model.owned.values()];
@@ -150,7 +142,7 @@ export class Ownership {
     return logged.filter((other) => this.canonicalUrn(other) === this.canonicalUrn(urn));
   }
 
-  catalogueOf(urn: string): ProviderCatalogue | undefined {
+  catalogueOf(urn: string): OwnershipCatalogue | undefined {
     return this.catalogues.get(urn.slice(0, urn.indexOf(':')));
   }
 
@@ -291,7 +283,7 @@ export function isRenamable({ fields }: Pick<Declaration, 'fields'>): boolean {
 }
 
 /** A renamable resource's URN with its parent written as an id, however the playbook writes it. Null for other kinds. */
-export function placeOf(catalogue: ProviderCatalogue, declaration: Declaration, desired: ValueObject): string | null {
+export function placeOf(catalogue: OwnershipCatalogue, declaration: Declaration, desired: ValueObject): string | null {
   return isRenamable(declaration) && isKnown(desired) ? catalogue.urnOf({ ...declaration, urn: null }, desired) : null;
 }
 

@@ -1,10 +1,10 @@
+import type { Catalogues, OwnershipCatalogue } from '../core/catalogue.ts';
 import { type Diagnostic, diagnostic } from '../core/diagnostics.ts';
 import type { FieldMemory } from '../core/facts.ts';
 import type { Declaration, Observation } from '../core/resource.ts';
 import type { Step } from '../core/step.ts';
 import { once } from '../core/value.ts';
 import type { CloudProvider, ProviderRequest, ReadSession, Target } from '../providers/lifecycle-provider.ts';
-import type { Catalogues } from './identity.ts';
 
 export type OpenedReader =
   | { readonly kind: 'open'; readonly provider: CloudProvider }
@@ -20,7 +20,7 @@ export type OwnAuthority = Pick<ProviderRequest, 'auth' | 'endpoint' | 'settings
 
 /** Lets a verb read the clouds without planning. */
 export interface CloudAccess {
-  readonly catalogues: Catalogues;
+  readonly catalogues: Catalogues<OwnershipCatalogue>;
   readonly readers: ReaderPool;
   /** `step` is the one that declares the resource, if any does. */
   authOf(stack: string, provider: string, step?: Pick<Step, 'auth' | 'endpoint' | 'settings'>): OwnAuthority;
@@ -35,7 +35,7 @@ export function readSessions(): Sessions {
 
 /** The scope that the resource's URN names overrides the caller's settings. */
 export function providerRequest(
-  catalogues: Catalogues,
+  catalogues: Catalogues<OwnershipCatalogue>,
   declaration: Declaration,
   given: OwnAuthority,
 ): ProviderRequest {

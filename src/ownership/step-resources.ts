@@ -1,6 +1,7 @@
+import type { OwnershipCatalogue } from '../core/catalogue.ts';
 import { type Diagnostic, diagnostic } from '../core/diagnostics.ts';
 import { type Owned, stackName } from '../core/fold.ts';
-import type { ActionSpec, Declaration, ProviderCatalogue } from '../core/resource.ts';
+import type { ActionSpec, Declaration } from '../core/resource.ts';
 import { localAddress, type Step } from '../core/step.ts';
 import {
   isKnown,
@@ -17,7 +18,7 @@ import { stepNameOf } from './selection.ts';
 /** A step whose input its provider has read. */
 export interface LinkedStep {
   readonly step: Step;
-  readonly catalogue: ProviderCatalogue;
+  readonly catalogue: OwnershipCatalogue;
   readonly spec: ActionSpec;
   readonly declaration: Declaration;
   readonly stack: string | null;

@@ -1,3 +1,4 @@
+import type { ActionCatalogue, Catalogues, PlanCatalogue } from '../core/catalogue.ts';
 import { type Diagnostic, diagnostic, type SourcePosition } from '../core/diagnostics.ts';
 import type { Ordering } from '../core/graph.ts';
 import type { Hold } from '../core/hold.ts';
@@ -5,7 +6,6 @@ import { didYouMean } from '../core/nearest.ts';
 import { type Misfit, misfit, type ResultShape } from '../core/result-shape.ts';
 import type { Step } from '../core/step.ts';
 import { displayObject, isUnknown, knownAfterApply, unknownsIn, type ValueObject } from '../core/value.ts';
-import type { Catalogues } from '../ownership/identity.ts';
 import type { LinkedStep } from '../ownership/step-resources.ts';
 import { pathKeys, positionOf } from './references.ts';
 
@@ -92,7 +92,7 @@ const EXEC_KEYS = [
  * to the evaluator, where `default` may catch it.
  */
 export function impossibleReferences(
-  catalogues: Catalogues,
+  catalogues: Catalogues<ActionCatalogue & PlanCatalogue>,
   steps: readonly Step[],
   mayUseExecKeys: (step: Step) => boolean,
 ): readonly Diagnostic[] {
@@ -113,7 +113,11 @@ export function impossibleReferences(
   return found;
 }
 
-function resultShape(catalogues: Catalogues, step: Step, withExecKeys: boolean): ResultShape {
+function resultShape(
+  catalogues: Catalogues<ActionCatalogue & PlanCatalogue>,
+  step: Step,
+  withExecKeys: boolean,
+): ResultShape {
   const catalogue = catalogues.get(step.provider);
   const action = catalogue?.findAction(step.action, null) ?? null;
   const resource = action === null ? 'any' : (catalogue?.resultOf?.(action) ?? 'any');

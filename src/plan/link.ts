@@ -1,3 +1,4 @@
+import type { Catalogues, ProviderCatalogue } from '../core/catalogue.ts';
 import { type Diagnostic, DiagnosticError, isError } from '../core/diagnostics.ts';
 import type { Owned } from '../core/fold.ts';
 import { type Edges, topologicalOrder } from '../core/graph.ts';
@@ -6,7 +7,6 @@ import type { PlanVerb } from '../core/plan.ts';
 import type { ActionSpec, Declaration, FormatStrictness, LinkResult } from '../core/resource.ts';
 import { BLANK_STEP, type Reconcile, type Step } from '../core/step.ts';
 import { isJsonObject, type JsonObject } from '../core/value.ts';
-import type { Catalogues } from '../ownership/identity.ts';
 import { stepNameOf } from '../ownership/selection.ts';
 import type { LinkedStep } from '../ownership/step-resources.ts';
 import { cycles } from './checks.ts';
@@ -15,6 +15,7 @@ import { withUndigested } from './undigested.ts';
 
 /** A step with all that is known about it before anything is read. */
 export interface PreparedStep extends LinkedStep {
+  readonly catalogue: ProviderCatalogue;
   /** `metadata.name` of its playbook. */
   readonly playbook: string;
   /** After flags and defaults; null for reads and deletes. */

@@ -1,3 +1,4 @@
+import type { Catalogues } from '../core/catalogue.ts';
 import { causeOf, type Diagnostic, isError } from '../core/diagnostics.ts';
 import type { Owned } from '../core/fold.ts';
 import type { Observation } from '../core/resource.ts';
@@ -178,12 +179,12 @@ export interface DeclaredResource {
 
 /** Every ensure step of a playbook, regardless of `--target`. Resources are read on demand. */
 export function declaredResources(
-  access: CloudAccess & Selection & { readonly options: VerbOptions },
+  access: CloudAccess & Selection & { readonly catalogues: Catalogues; readonly options: VerbOptions },
   ownership: Ownership,
   playbook: Playbook,
   sessionOf = readSessions(),
 ): readonly DeclaredResource[] {
-  const prepared = prepare(ownership, playbook, { ...access.options, targets: [], excludes: [] }, 'plan');
+  const prepared = prepare(access, playbook, { ...access.options, targets: [], excludes: [] }, 'plan');
   const ensures = [...prepared.steps.values()].filter(({ spec }) => spec.kind === 'ensure');
   const peers = access.targets.length === 0 ? ensures.map(({ declaration }) => declaration) : [];
   const live = new LiveSteps({ access, prepared, ownership, sessionOf, peers });

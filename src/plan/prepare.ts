@@ -14,7 +14,6 @@ import type { Declaration } from '../core/resource.ts';
 import { namedUrls } from '../core/services.ts';
 import type { PartialPlaybook, Playbook, Step } from '../core/step.ts';
 import { localWords } from '../ownership/selection.ts';
-import type { LinkedStep } from '../ownership/step-resources.ts';
 import { cycles, duplicateUrns, impossibleReferences } from './checks.ts';
 import {
   graphOf,
@@ -147,7 +146,7 @@ export async function checkFiles(ports: EnginePorts, { steps, verb }: Prepared):
 }
 
 /** The guard's offline pass, over the known part of a step's input. */
-export function checkGuardOffline({ step, catalogue, declaration }: LinkedStep, desired = declaration.desired) {
+export function checkGuardOffline({ step, catalogue, declaration }: PreparedStep, desired = declaration.desired) {
   if (step.guard === null) return [];
   return catalogue.checkGuard(step.guard, declaration, desired).map((problem) => inputDiagnostic(step, problem));
 }

@@ -1,3 +1,4 @@
+import type { Catalogues } from '../core/catalogue.ts';
 import type { Comparison } from '../core/comparison.ts';
 import { diagnostic } from '../core/diagnostics.ts';
 import { driftVerdict, managedFields, withCleared } from '../core/diff.ts';
@@ -18,7 +19,6 @@ import {
   type Value,
   type ValueObject,
 } from '../core/value.ts';
-import type { Catalogues } from '../ownership/identity.ts';
 import { requestsOf } from './observe.ts';
 import type { VerbOptions } from './ports.ts';
 import type { Prepared } from './prepare.ts';

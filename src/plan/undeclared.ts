@@ -21,7 +21,7 @@ import type { EnginePorts, VerbOptions } from './ports.ts';
 import type { Prepared } from './prepare.ts';
 import type { StepRun } from './step-run.ts';
 
-type Ports = Pick<EnginePorts, 'otherPlaybooks'>;
+type Ports = Pick<EnginePorts, 'catalogues' | 'otherPlaybooks'>;
 
 /** The resource that a step turned out to mean when the cloud was read. */
 export interface Resolved {
@@ -59,7 +59,7 @@ export async function findUndeclared(ports: Ports, ownership: Ownership, query: 
   let left = [...ownership.resources.values()].filter((entries) => entries.every(isOurs)).flat();
   const declaredUrns: string[] = [];
   const subtract = (from: UndeclaredQuery) => {
-    const { urns, covers } = declaredBy(ownership, from);
+    const { urns, covers } = declaredBy(ports, ownership, from);
     for (const urn of urns) declaredUrns.push(urn);
     left = left.filter((owned) => !covers(owned));
   };
@@ -110,7 +110,7 @@ export function stacksOfPlaybooks(playbooks: readonly Playbook[], options: VerbO
 }
 
 /** Links the playbooks' steps. Skipped steps are included, unless one of them is invalid. Throws DiagnosticError. */
-function linkedSteps({ catalogues }: Ownership, query: UndeclaredQuery): ReadonlyMap<string, LinkedStep> {
+function linkedSteps({ catalogues }: Ports, query: UndeclaredQuery): ReadonlyMap<string, LinkedStep> {
   const link = (all: readonly Step[]) => {
     const runnable = all.filter(({ skip }) => skip === null);
     const { items, diagnostics } = linkSteps({ catalogues, options: query.options, verb: 'plan' }, runnable);
@@ -131,8 +131,8 @@ function linkedSteps({ catalogues }: Ownership, query: UndeclaredQuery): Readonl
 }
 
 /** The resources that ensure steps, delete steps and `was:` name. */
-function declaredBy(ownership: Ownership, query: UndeclaredQuery) {
-  const linked = linkedSteps(ownership, query);
+function declaredBy(ports: Ports, ownership: Ownership, query: UndeclaredQuery) {
+  const linked = linkedSteps(ports, query);
   const resources = new StepResources(ownership, linked);
   const urns = new Set<string>();
   const unresolved: LinkedStep[] = [];

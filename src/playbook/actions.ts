@@ -1,14 +1,11 @@
+import type { ActionCatalogue, Catalogues } from '../core/catalogue.ts';
 import type { Code } from '../core/diagnostics.ts';
 import { didYouMean } from '../core/nearest.ts';
-import type { ActionSpec, ProviderCatalogue } from '../core/resource.ts';
+import type { ActionSpec } from '../core/resource.ts';
 import { PROVIDERS, TOOL_KEYS } from './keys.ts';
 import type { Renderer } from './render.ts';
 import { readValue } from './yaml/key-table.ts';
 import { child, type MapNode, type TreeNode } from './yaml/tree.ts';
-
-/** The part of a provider's catalogue that the loader uses. */
-export type ActionCatalogue = Pick<ProviderCatalogue, 'provider' | 'findAction' | 'actionNames' | 'expandInput'>;
-export type Catalogues = ReadonlyMap<string, ActionCatalogue>;
 
 export interface ChosenAction {
   readonly catalogue: ActionCatalogue;
@@ -24,7 +21,7 @@ const ACTION_HINT = 'action: google.cloudresourcemanager.projects.ensure, for ex
 export function chooseAction(
   tool: MapNode,
   address: string,
-  { defaults, catalogues }: { readonly defaults: MapNode | null; readonly catalogues: Catalogues },
+  { defaults, catalogues }: { readonly defaults: MapNode | null; readonly catalogues: Catalogues<ActionCatalogue> },
   renderer: Renderer,
 ): ChosenAction | null {
   const { findings } = renderer;
@@ -63,7 +60,10 @@ function staticText(node: TreeNode, key: string, renderer: Renderer): string | n
   return typeof value === 'string' && value !== '' ? value : renderer.findings.mustBe(key, 'a text', node);
 }
 
-function providerProblem(name: string, catalogues: Catalogues): readonly [Code, detail: string, hint: string] {
+function providerProblem(
+  name: string,
+  catalogues: Catalogues<ActionCatalogue>,
+): readonly [Code, detail: string, hint: string] {
   if (!PROVIDER_NAMES.includes(name))
     return ['UNKNOWN_PROVIDER', `There is no provider "${name}".`, didYouMean(name, PROVIDER_NAMES) ?? PROVIDERS_HINT];
   const hint = `providers: ${[...catalogues.keys()].join(', ')}`;

@@ -1,15 +1,16 @@
 // Files that a step's input names, such as the content of a bucket object. They are read once, before the plan, so the
 // bytes that a run sends are the bytes under its digest.
+
 import { dirname, resolve } from 'node:path';
+import type { ActionCatalogue, Catalogues } from '../core/catalogue.ts';
 import { type Diagnostic, diagnostic, diagnosticsOf, failure, throwErrors } from '../core/diagnostics.ts';
 import type { Playbook, Step } from '../core/step.ts';
 import { once, textAt } from '../core/value.ts';
-import type { Catalogues } from './actions.ts';
 import type { PlaybookFile } from './files.ts';
 import { readBytes } from './read-bytes.ts';
 
 interface FileAccess {
-  readonly catalogues: Catalogues;
+  readonly catalogues: Catalogues<ActionCatalogue>;
   readonly files: readonly PlaybookFile[];
   /** The absolute folders of `--allow-path`. */
   readonly allowedFolders: readonly string[];
@@ -17,7 +18,7 @@ interface FileAccess {
   readonly tokens: ReadonlySet<string>;
 }
 
-function namedFiles({ steps }: Playbook, catalogues: Catalogues) {
+function namedFiles({ steps }: Playbook, catalogues: Catalogues<ActionCatalogue>) {
   return steps.flatMap((step) => {
     const path = step.skip === null ? textAt(step.input, 'file') : '';
     if (path === '' || catalogues.get(step.provider)?.findAction(step.action, null)?.takesFile !== true) return [];
@@ -26,7 +27,7 @@ function namedFiles({ steps }: Playbook, catalogues: Catalogues) {
 }
 
 /** An untrusted playbook must not learn which files the caller has. */
-export function unreadFileNotes(playbook: Playbook, catalogues: Catalogues): readonly Diagnostic[] {
+export function unreadFileNotes(playbook: Playbook, catalogues: Catalogues<ActionCatalogue>): readonly Diagnostic[] {
   return namedFiles(playbook, catalogues).map(({ path, place }) =>
     diagnostic('FILE_NOT_READ', `${path} is not opened for an untrusted playbook.`, place),
   );

@@ -1,8 +1,9 @@
 import { type Address, brackets } from '../core/address.ts';
+import type { ActionCatalogue, Catalogues } from '../core/catalogue.ts';
 import { didYouMean, nearest } from '../core/nearest.ts';
 import type { Skip, Step, StepModule } from '../core/step.ts';
 import type { ValueObject } from '../core/value.ts';
-import { type Catalogues, type ChosenAction, chooseAction } from './actions.ts';
+import { type ChosenAction, chooseAction } from './actions.ts';
 import type { ResolvedReference } from './deferring.ts';
 import type { GuardLevel } from './guard.ts';
 import { checkToolKeys, onlyKeys, withDefaults } from './keys.ts';
@@ -22,7 +23,7 @@ import { child, type MapNode, scalarOf } from './yaml/tree.ts';
 
 export interface PlaybookContext extends RenderContext {
   readonly results: StepIndex;
-  readonly catalogues: Catalogues;
+  readonly catalogues: Catalogues<ActionCatalogue>;
   readonly defaults: MapNode | null;
   /** The guards of defaults, infra.yaml and the caller, most specific first. */
   readonly guards: readonly GuardLevel[];

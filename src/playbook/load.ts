@@ -1,7 +1,7 @@
+import type { ActionCatalogue, Catalogues } from '../core/catalogue.ts';
 import type { Diagnostic } from '../core/diagnostics.ts';
 import { type GuardSpec, NO_GUARD, type PartialPlaybook, type Playbook, type Step } from '../core/step.ts';
 import type { JsonObject } from '../core/value.ts';
-import type { Catalogues } from './actions.ts';
 import { buildDefaults, StepBuilder } from './build.ts';
 import type { ProjectConfig } from './config/project.ts';
 import { Environment } from './environment.ts';
@@ -23,7 +23,7 @@ import { checkOverrides, readWorkload } from './workload.ts';
 import { nodeAt } from './yaml/tree.ts';
 
 export interface LoadSettings {
-  readonly catalogues: Catalogues;
+  readonly catalogues: Catalogues<ActionCatalogue>;
   /** The absolute folders of `--allow-path`. */
   readonly allowedFolders?: readonly string[];
   /** The variables that the caller exposes. */

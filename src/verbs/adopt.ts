@@ -1,8 +1,8 @@
+import type { Catalogues } from '../core/catalogue.ts';
 import type { SourcePosition } from '../core/diagnostics.ts';
 import type { PlanStep } from '../core/plan.ts';
 import type { Playbook, Step } from '../core/step.ts';
 import type { Json } from '../core/value.ts';
-import type { Catalogues } from '../ownership/identity.ts';
 import type { PreparedStep } from '../plan/link.ts';
 import type { Prepared } from '../plan/prepare.ts';
 

@@ -1,3 +1,4 @@
+import type { Catalogues } from '../core/catalogue.ts';
 import { type Diagnostic, DiagnosticError } from '../core/diagnostics.ts';
 import type { Owned } from '../core/fold.ts';
 import { closureOf, type Edges, topologicalOrder } from '../core/graph.ts';
@@ -13,6 +14,7 @@ import { DEFAULT_OPTIONS } from '../plan/ports.ts';
 import { nameSteps } from './import-names.ts';
 
 export interface CleanUpRequest {
+  readonly catalogues: Catalogues;
   readonly ownership: Ownership;
   readonly orphans: readonly Owned[];
   /** These stay, and so do their containers. */
@@ -41,9 +43,9 @@ export interface CleanUp {
 
 /** `infra orphans --plan-destroy`: the steps of a playbook that deletes the orphans, dependants first. */
 export function planCleanUp(request: CleanUpRequest): CleanUp {
-  const { ownership, orphans, endpointOf, logGap } = request;
+  const { catalogues, ownership, orphans, endpointOf, logGap } = request;
   if (logGap !== null && orphans.length > 0) throw new DiagnosticError([refusedByLogGap(logGap)]);
-  const linking: LinkRequest = { catalogues: ownership.catalogues, options: DEFAULT_OPTIONS, verb: 'plan' };
+  const linking: LinkRequest = { catalogues, options: DEFAULT_OPTIONS, verb: 'plan' };
   const { removals, undeletable } = linkRemovals(linking, orphans, (one) => ({ endpoint: endpointOf(one.provider) }));
   const containment = new Containment(ownership);
   const candidates = orphans.map((owned) => ({ owned, name: owned.urn, whyUndeletable: undeletable.get(owned.urn) }));

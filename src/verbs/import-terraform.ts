@@ -1,8 +1,8 @@
+import type { Catalogues } from '../core/catalogue.ts';
 import { type Diagnostic, DiagnosticError, diagnosticsOf, failure, isError } from '../core/diagnostics.ts';
 import { type Edges, groupBy } from '../core/graph.ts';
 import type { TerraformResource, Translation, TranslationStep, Translator } from '../core/translation.ts';
 import type { ValueObject } from '../core/value.ts';
-import type { Catalogues } from '../ownership/identity.ts';
 import { DEFAULT_OPTIONS } from '../plan/ports.ts';
 import { type Prepared, prepare } from '../plan/prepare.ts';
 import { loadPlaybooks } from '../playbook/load.ts';

@@ -36,7 +36,7 @@ export interface OrphansRequest extends ReportRequest {
 }
 
 /** The report, and what a clean-up needs. */
-export interface FoundOrphans extends Omit<CleanUpRequest, 'includeFound' | 'endpointOf'> {
+export interface FoundOrphans extends Omit<CleanUpRequest, 'catalogues' | 'includeFound' | 'endpointOf'> {
   readonly report: OrphansReport;
 }
 

@@ -1,9 +1,10 @@
+import type { Catalogues } from '../core/catalogue.ts';
 import { type Diagnostic, diagnostic, throwErrors } from '../core/diagnostics.ts';
 import { forStack, type Owned, type OwnershipModel, stacksOf } from '../core/fold.ts';
 import { FORMAT_VERSION } from '../core/plan.ts';
 import type { OrphanEntry, OwnedReport } from '../core/reports.ts';
 import type { LogState } from '../eventlog/event-log.ts';
-import { type Catalogues, Ownership } from '../ownership/identity.ts';
+import { Ownership } from '../ownership/identity.ts';
 import { byUrn } from '../ownership/orphans.ts';
 import type { CloudAccess } from '../ownership/readers.ts';
 import type { Selection } from '../ownership/selection.ts';
@@ -11,6 +12,7 @@ import type { VerbOptions } from '../plan/ports.ts';
 
 /** The part of a request that `drift` and `orphans` share. */
 export interface ReportRequest extends CloudAccess, Selection {
+  readonly catalogues: Catalogues;
   readonly state: LogState;
   readonly target: string;
   readonly options: VerbOptions;

@@ -8,6 +8,7 @@ import type { WrittenRemoval } from '../../views/model/orphans.ts';
 import { shellCommand } from '../../views/shell.ts';
 import { writeNew } from '../output/files.ts';
 import { contextWords, type HintContext, pathWord } from '../output/next-command.ts';
+import { CATALOGUES } from '../wiring/catalogues.ts';
 import { type Authority, authText, endpointText } from '../workspace/authority.ts';
 
 export interface RemovalToWrite extends FoundOrphans {
@@ -22,6 +23,7 @@ export async function writeRemoval(call: HintContext, request: RemovalToWrite): 
   const { includeFound, emulator } = call.flags;
   const removal = planCleanUp({
     ...request,
+    catalogues: CATALOGUES,
     includeFound,
     endpointOf: (provider) => (emulator ? null : authority.authOf(report.stack, provider).endpoint),
   });

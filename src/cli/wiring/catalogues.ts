@@ -1,12 +1,10 @@
+import type { Catalogues, ProviderCatalogue } from '../../core/catalogue.ts';
 import type { ProviderFact } from '../../core/facts.ts';
 import type { Explanation } from '../../core/reports.ts';
-import type { ProviderCatalogue } from '../../core/resource.ts';
 import type { Translator } from '../../core/translation.ts';
 import { isJsonObject, type Json } from '../../core/value.ts';
 import { googleCatalogue } from '../../providers/google/catalogue.ts';
 import type { LiveImport, TerraformDocument } from '../../providers/kit/terraform/document.ts';
-
-type Catalogues = ReadonlyMap<string, ProviderCatalogue>;
 
 const loaded = new Map<string, ProviderCatalogue>([['google', googleCatalogue]]);
 

@@ -1,3 +1,4 @@
+import type { ProviderCatalogue } from '../../core/catalogue.ts';
 import type {
   Declaration,
   InputProblem,
@@ -5,7 +6,6 @@ import type {
   NamedWithin,
   Placed,
   PlannedRequest,
-  ProviderCatalogue,
   ResourceTraits,
 } from '../../core/resource.ts';
 import { baseUrlOf, cloudUrl } from '../../core/services.ts';

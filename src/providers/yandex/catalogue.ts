@@ -1,10 +1,5 @@
-import type {
-  ChangeContext,
-  Declaration,
-  InputProblem,
-  PlannedRequest,
-  ProviderCatalogue,
-} from '../../core/resource.ts';
+import type { ProviderCatalogue } from '../../core/catalogue.ts';
+import type { ChangeContext, Declaration, InputProblem, PlannedRequest } from '../../core/resource.ts';
 import type { GuardSpec, Step } from '../../core/step.ts';
 import {
   display,

@@ -105,12 +105,14 @@ it('a resource with an invalid name is left out, except at an endpoint that allo
     factOf(inner, { parent: 'folders/12', display_name: 'F!' }, { protect: false }),
   ];
   const model = foldFacts(facts as never);
+  const catalogues = new Map([['google', googleCatalogue]]);
   const removal = (isFree: boolean) =>
     planCleanUp({
       excluded: [],
       live: new Map(),
       logGap: null,
-      ownership: new Ownership(new Map([['google', googleCatalogue]]), model),
+      catalogues,
+      ownership: new Ownership(catalogues, model),
       orphans: [...model.owned.values()],
       declared: [],
       includeFound: false,

@@ -1,3 +1,4 @@
+import type { ProviderCatalogue } from '../../../src/core/catalogue.ts';
 import { type Code, type Diagnostic, diagnostic } from '../../../src/core/diagnostics.ts';
 import { diffFields } from '../../../src/core/diff.ts';
 import type {
@@ -6,7 +7,6 @@ import type {
   InputProblem,
   LinkResult,
   PlannedRequest,
-  ProviderCatalogue,
 } from '../../../src/core/resource.ts';
 import type { GuardSpec, Step } from '../../../src/core/step.ts';
 import {
