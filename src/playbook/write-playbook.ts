@@ -6,6 +6,7 @@ import { isUnknown, type Reference, type Unknown, type Value, type ValueObject }
 export interface StepText {
   readonly comment: readonly string[];
   readonly step: string;
+  readonly dependsOn?: readonly string[];
   /** The keys of its tool beside `kind`, in this order. A short step has its own keys here too. */
   readonly tool: ValueObject;
 }
@@ -34,8 +35,11 @@ const NAME = /^[A-Za-z_][A-Za-z0-9_]*$/;
 /** Writes a playbook that loads back to the same values. Template syntax and control characters are escaped. */
 export function writePlaybook(playbook: PlaybookText): string {
   const { comment, name, defaults, sections, hasShortSteps = false, closingComment = [] } = playbook;
-  const entry = ({ step, tool }: StepText) =>
-    hasShortSteps ? { step, ...tool } : { step, tool: { kind: 'provider', ...tool } };
+  const entry = ({ step, dependsOn = [], tool }: StepText) => ({
+    step,
+    ...(dependsOn.length > 0 && { depends_on: dependsOn }),
+    ...(hasShortSteps ? tool : { tool: { kind: 'provider', ...tool } }),
+  });
   const version = hasShortSteps ? { apiVersion: 'infra/v1' } : { apiVersion: 'noetl.io/v2', kind: 'Playbook' };
   const head = { ...version, metadata: { name }, defaults };
   const parts = [...commentLines(comment, ''), ...yamlLines(head, ''), 'workflow:'];

@@ -1,7 +1,7 @@
 import { dirname, resolve, sep } from 'node:path';
 import { UNSCOPED } from '../../core/facts.ts';
 import type { JsonObject } from '../../core/value.ts';
-import { writePlaybook } from '../../playbook/write-playbook.ts';
+import { type StepText, writePlaybook } from '../../playbook/write-playbook.ts';
 import { type CleanUp, type CleanUpStep, planCleanUp } from '../../verbs/clean-up.ts';
 import type { FoundOrphans } from '../../verbs/orphans.ts';
 import type { WrittenRemoval } from '../../views/model/orphans.ts';
@@ -80,6 +80,6 @@ function credentialLines({ steps }: CleanUp): readonly string[] {
   return ['', `The log says they were made with: ${[...names].sort().slice(0, MAX_NAMED).join(', ')}`];
 }
 
-function stepText({ name, owned, tool, dependsOn }: CleanUpStep) {
-  return { comment: [owned.urn], step: name, ...(dependsOn.length === 0 ? {} : { dependsOn }), tool };
+function stepText({ name, owned, tool, dependsOn }: CleanUpStep): StepText {
+  return { comment: [owned.urn], step: name, dependsOn, tool };
 }
