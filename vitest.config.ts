@@ -19,6 +19,8 @@ export default defineConfig({
     testTimeout: 60_000,
     hookTimeout: 60_000,
     pool: 'forks',
+    // Transforming the source takes longer than running a few test files.
+    experimental: { fsModuleCache: true },
     // By default one core is left to the terminal; on two cores that would be half of the machine.
     maxWorkers: 2,
     projects: [
