@@ -1,8 +1,8 @@
+import type { Catalogues } from '../core/catalogue.ts';
 import { throwErrors } from '../core/diagnostics.ts';
 import type { GraphReport, GraphStep } from '../core/reports.ts';
 import type { Playbook } from '../core/step.ts';
 import { displayObject } from '../core/value.ts';
-import type { Catalogues } from '../ownership/identity.ts';
 import type { PreparedStep } from '../plan/link.ts';
 import type { VerbOptions } from '../plan/ports.ts';
 import { prepare, unknownTargets } from '../plan/prepare.ts';
