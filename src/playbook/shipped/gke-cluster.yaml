@@ -39,7 +39,7 @@ inputs:
         machine_type: { type: string, default: e2-standard-2, description: A change replaces the nodes. }
         disk_gb: { type: integer, minimum: 20, default: 50, description: A node's boot disk. }
         min_nodes: { type: integer, minimum: 0, default: 1, description: In each zone. }
-        max_nodes: { type: integer, minimum: 1, default: 3, description: In each zone. }
+        max_nodes: { type: integer, minimum: 1, default: 3, description: In each zone. It can't be below `min_nodes`. }
         spot: { type: boolean, default: false, description: Cheaper nodes that Google may stop. It can't change later. }
 workload:
   parent: projects/{{ workload.project }}

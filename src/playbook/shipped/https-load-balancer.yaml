@@ -14,7 +14,7 @@ inputs:
   create_dns_zone:
     type: boolean
     default: false
-    description: Creates a zone for `domain`. Delegate it to the output `name_servers`.
+    description: Creates a zone for `domain` and the aliases below it. Delegate it to the output `name_servers`.
   dns_zone:
     type: string
     default: null
@@ -100,7 +100,13 @@ workflow:
       dnsName: "{{ workload.domain }}."
       description: The public names of {{ workload.domain }}
   - step: records
-    loop: { in: "{{ workload.domains if workload.create_dns_zone or workload.dns_zone else [] }}", iterator: domain }
+    loop:
+      in:
+        - $loop: { in: "{{ workload.domains if workload.create_dns_zone or workload.dns_zone else [] }}", iterator: name }
+          # A zone takes no name outside its own.
+          $when: "{{ not workload.create_dns_zone or ('.' ~ workload.domain ~ ' ') in ('.' ~ iter.name ~ ' ') }}"
+          $value: "{{ iter.name }}"
+      iterator: domain
     action: google.dns.managedZones.rrsets.ensure
     input:
       project: "{{ workload.zone_project }}"

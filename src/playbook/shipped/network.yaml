@@ -23,7 +23,7 @@ inputs:
       properties:
         name: { type: string, description: The end of the rule's name. }
         from: { type: string, description: The source range. }
-        ports: { type: array, description: Ports or ranges such as `8000-8099`. }
+        ports: { type: array, description: Ports or ranges such as `8000-8099`. An empty list gives no rule. }
         protocol: { type: string, enum: [tcp, udp], default: tcp, description: The ports' protocol. }
         tags:
           type: array

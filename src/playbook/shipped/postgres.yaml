@@ -21,8 +21,12 @@ inputs:
     items: { type: string }
     default: [app]
     description: The output `connection` names the first.
-  user: { type: string, default: app, description: The application's user. }
-  rotation: { type: integer, minimum: 1, default: 1, description: Raise it to generate a new password. }
+  user: { type: string, default: app, description: The application's user. Google makes it a `cloudsqlsuperuser`. }
+  rotation:
+    type: integer
+    minimum: 1
+    default: 1
+    description: Raise it to generate a new password. The old one stops working at once.
   flags: { type: object, default: {}, description: "Database flags: `{ max_connections: 200 }`." }
   deletion_protection: { type: boolean, default: true, description: Google refuses to delete the instance. }
   alert_channels:
@@ -34,6 +38,7 @@ workload:
   parent: projects/{{ workload.project }}
   instance: "{{ workload.parent }}/instances/{{ workload.name }}"
   secret_name: "{{ workload.parent }}/secrets/{{ workload.name }}-db-password"
+  switches: { "true": "on", "false": "off" } # Cloud SQL takes no other spelling.
 # An optional step loops once or never. With `when`, it would still declare its resource, and --prune would keep that.
 workflow:
   - step: instance
@@ -43,7 +48,7 @@ workflow:
       region: "{{ workload.region }}"
       databaseVersion: POSTGRES_{{ workload.version }}
       settings:
-        edition: "{{ 'ENTERPRISE_PLUS' if 'perf-optimized' in workload.tier else 'ENTERPRISE' }}"
+        edition: "{{ 'ENTERPRISE_PLUS' if 'perf-optimized' in workload.tier or '-c4a-' in workload.tier else 'ENTERPRISE' }}"
         tier: "{{ workload.tier }}"
         availabilityType: "{{ 'REGIONAL' if workload.high_availability else 'ZONAL' }}"
         dataDiskSizeGb: "{{ workload.disk_gb }}"
@@ -55,7 +60,9 @@ workflow:
           privateNetwork: "{{ workload.parent ~ '/global/networks/main' if workload.network is none else workload.network }}"
         databaseFlags:
           - $loop: { in: "{{ workload.flags }}", iterator: flag }
-            $value: { name: "{{ iter.flag.key }}", value: "{{ iter.flag.value | string }}" }
+            $value:
+              name: "{{ iter.flag.key }}"
+              value: "{{ workload.switches[iter.flag.value | string] | default(iter.flag.value | string) }}"
   - step: secret
     action: google.secretmanager.secrets.ensure
     input: { name: "{{ workload.secret_name }}", replication: { automatic: {} } }

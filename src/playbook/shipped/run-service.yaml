@@ -27,9 +27,12 @@ inputs:
   roles: { type: array, items: { type: string }, default: [], description: The roles of its account in the project. }
   port: { type: integer, minimum: 1, maximum: 65535, default: 8080, description: The container's port. }
   cpu: { type: integer, enum: [1, 2, 4, 6, 8], default: 1, description: CPUs of an instance. }
-  memory: { type: string, default: 512Mi, description: Memory of an instance. }
+  memory:
+    type: string
+    default: null
+    description: Memory of an instance, up to 4Gi for each CPU. By default 512Mi, 2Gi with 4 CPUs, and 4Gi with more.
   min_instances: { type: integer, minimum: 0, default: 0, description: Instances that are kept warm. }
-  max_instances: { type: integer, minimum: 1, default: 10, description: Limits the cost. }
+  max_instances: { type: integer, minimum: 1, default: 10, description: Limits the cost. It can't be below `min_instances`. }
   env: { type: object, default: {}, description: Environment variables by name. }
   env_from:
     type: object
@@ -38,7 +41,7 @@ inputs:
   database:
     type: object
     default: null
-    description: The output `connection` of infra/postgres. Sets `DB_HOST`, `DB_NAME`, `DB_USER` and `DB_PASSWORD`.
+    description: The output `connection` of infra/postgres. Sets `DB_HOST`, `DB_NAME`, `DB_USER` and `DB_PASSWORD`. The client must use TLS.
     properties:
       host: { type: string, description: The private address. }
       name: { type: string, description: The database. }
@@ -58,6 +61,7 @@ workload:
   parent: projects/{{ workload.project }}
   service: "{{ workload.parent }}/locations/{{ workload.region }}/services/{{ workload.name }}"
   main_subnet: "{{ workload.parent }}/regions/{{ workload.region }}/subnetworks/main"
+  least_memory: "{{ '4Gi' if workload.cpu > 4 else '2Gi' if workload.cpu == 4 else '512Mi' }}"
   vpc_access:
     egress: PRIVATE_RANGES_ONLY
     networkInterfaces: [{ subnetwork: "{{ workload.main_subnet if workload.subnet is none else workload.subnet }}" }]
@@ -101,7 +105,9 @@ workflow:
             image: "{{ workload.image }}"
             ports: [{ containerPort: "{{ workload.port }}" }]
             resources:
-              limits: { cpu: "{{ workload.cpu | string }}", memory: "{{ workload.memory }}" }
+              limits:
+                cpu: "{{ workload.cpu | string }}"
+                memory: "{{ workload.least_memory if workload.memory is none else workload.memory }}"
               cpuIdle: true # With limits and without this, Google bills the CPU between requests too.
             env:
               - $loop: { in: "{{ workload.env }}", iterator: variable }

@@ -13,7 +13,11 @@ inputs:
     description: For the image's default user. Used only at creation.
   image_family: { type: string, default: ubuntu-2404-lts, description: A public image family. Used only at creation. }
   cores: { type: integer, minimum: 2, default: 2, description: A change needs `--replace`. }
-  memory_gib: { type: integer, minimum: 1, default: 2, description: A change needs `--replace`. }
+  memory_gib:
+    type: integer
+    minimum: 2
+    default: null
+    description: A multiple of `cores`; by default 1 GiB for each. A change needs `--replace`.
   disk_gib: { type: integer, minimum: 5, default: 20, description: The boot disk. It can only grow. }
   protect_disk:
     type: boolean
@@ -79,7 +83,7 @@ workflow:
       name: "{{ workload.name }}"
       zone_id: "{{ workload.zone }}"
       cores: "{{ workload.cores }}"
-      memory_gib: "{{ workload.memory_gib }}"
+      memory_gib: "{{ workload.cores if workload.memory_gib is none else workload.memory_gib }}"
       boot_disk_dependency: disk
       subnet_dependency: subnet
       security_group_dependency: firewall

@@ -53,12 +53,31 @@ function filledTemplate(template: JsonObject, { world, name }: StoreRequest): Js
   };
 }
 
+/** The least and the most memory in MiB, by the number of CPUs. */
+const MEMORY: Readonly<Record<string, readonly [number, number]>> = {
+  1: [128, 4096],
+  2: [128, 8192],
+  4: [2048, 16_384],
+  6: [4096, 24_576],
+  8: [4096, 32_768],
+};
+
+function checkMemory(container: JsonObject): void {
+  const cpu = String(valueAt(container, 'resources.limits.cpu'));
+  const [, amount, unit] = /^(\d+)([MG])i$/.exec(String(valueAt(container, 'resources.limits.memory'))) ?? [];
+  const [least = 0, most = Infinity] = MEMORY[cpu] ?? [];
+  const memory = Number(amount) * (unit === 'G' ? 1024 : 1);
+  if (memory < least || memory > most)
+    throw refusal(`For ${cpu}.0 CPU, memory must be between ${least}Mi and ${most}Mi inclusive.`);
+}
+
 function checkTemplate(template: JsonObject, live: JsonObject | undefined): void {
   const { revision } = template;
   if (revision && revision === valueAt(live, 'template.revision') && !isDeepStrictEqual(template, live?.['template']))
     throw new ApiError('ALREADY_EXISTS', `Revision named '${revision}' with different configuration already exists.`);
   if (objectsAt(template, 'containers').filter(({ ports }) => ports !== undefined).length !== 1)
     throw refusal('template.containers: exactly one container must have a port.');
+  objectsAt(template, 'containers').forEach(checkMemory);
 }
 
 const SERVICES: Habits = {
