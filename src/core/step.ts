@@ -65,6 +65,8 @@ export interface StepModule {
   readonly address: string;
   /** Where the files that the step names are, if not beside the playbook. Absolute. */
   readonly folder: string | null;
+  /** Stands for `address` in derived logical ids. Null unless this use, or one around it, has a `logical_id`. */
+  readonly logicalId: string | null;
 }
 
 /** A step after loops are expanded. References to other steps' results are still unknown values. */

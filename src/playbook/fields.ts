@@ -63,6 +63,12 @@ function readRendered<T>(type: ValueType<T>, { key, value, source, findings }: R
   return readValue(type, { key, value, node: source, findings });
 }
 
+/** The `logical_id` beside `use`. */
+export function readLogicalId(step: MapNode, renderer: Renderer): string | null {
+  const field = renderField(step, 'logical_id', renderer);
+  return field === null || field.value === null ? null : readRendered(TOOL_KEYS.logical_id, field);
+}
+
 /** Unlike other keys, a flag without a value is an error. */
 export function readFlag(field: RenderedField | null): boolean | null {
   return field && readRendered(FLAG, field);

@@ -19,7 +19,7 @@ import {
   STEP_KEYS,
   TOOL_KEYS,
 } from '../../playbook/keys.ts';
-import { HANDED_KEYS } from '../../playbook/modules/use-step.ts';
+import { USE_KEYS } from '../../playbook/modules/use-step.ts';
 import type { KeyTable } from '../../playbook/yaml/key-table.ts';
 import { providerSchemas } from '../wiring/providers.ts';
 import { schemaText, tableSchema, withTemplates } from './convert.ts';
@@ -106,7 +106,7 @@ function stepSchema(nested: Schemas): JsonSchema {
   const rules = [
     ref('input'),
     alone('tool', 'use', ...Object.keys(SHORT_KEYS)),
-    alone('use', ...Object.keys(omit(SHORT_KEYS, HANDED_KEYS))),
+    alone('use', ...Object.keys(omit(SHORT_KEYS, USE_KEYS))),
     ...[...shipped].map(([name, inputs]) => when(has('use', { const: name }), where('with', inputs))),
   ];
   return {

@@ -2,7 +2,7 @@
 import { printAddress } from '../../core/address.ts';
 import { didYouMean } from '../../core/nearest.ts';
 import { isCollection, memberAt } from '../../core/secret.ts';
-import { readFields } from '../fields.ts';
+import { readFields, readLogicalId } from '../fields.ts';
 import { decideFlow } from '../flow.ts';
 import { readGuard } from '../guard.ts';
 import { type ModuleUse, type PlaybookContext, StepIndex, WorkflowEntry } from '../instances.ts';
@@ -112,13 +112,20 @@ function scopeOf({ entry, iteration, module }: Call, inherited: MapNode): Playbo
   const { scope: outer, findings } = entry.context;
   const address = entry.addressOf(iteration.keys);
   const written = onlyKeys(inherited, ['dry_run', 'reconcile', 'protect']) as MapNode;
-  const safeguards = readFields(written, '', null, new Renderer(entry.context, iteration));
+  const renderer = new Renderer(entry.context, iteration);
+  const safeguards = readFields(written, '', null, renderer);
+  const ownId = readLogicalId(entry.written.node, renderer);
+  const outerId = outer?.module.logicalId ?? null;
   return {
     user: entry,
     address,
-    module: { address: entry.prefix + printAddress(address), folder: module.folder ?? outer?.module.folder ?? null },
+    module: {
+      address: entry.prefix + printAddress(address),
+      folder: module.folder ?? outer?.module.folder ?? null,
+      logicalId: ownId ?? (outerId && `${outerId}/${printAddress(address.slice(-1))}`),
+    },
     safeguards: outer ? tighten(outer.safeguards, safeguards, written, findings) : safeguards,
-    isPositional: iteration.isPositional || outer?.isPositional === true,
+    isPositional: ownId === null && (iteration.isPositional || outer?.isPositional === true),
     dependencies: [...iteration.dependencies, ...(outer?.dependencies ?? [])],
   };
 }

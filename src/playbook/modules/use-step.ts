@@ -8,7 +8,7 @@ import { entryOf, filled, type MapNode, mapNode, nodeAt, scalarOf } from '../yam
 
 const CALLERS_KEYS = ['auth', 'endpoint', 'stack', 'prune'];
 /** The tool keys that a step may hand to its module's steps. */
-export const HANDED_KEYS = [
+const HANDED_KEYS = [
   'stack',
   'reconcile',
   'dry_run',
@@ -22,6 +22,8 @@ export const HANDED_KEYS = [
   'timeout',
   'poll',
 ];
+/** The tool keys that may stand beside `use`. */
+export const USE_KEYS = [...HANDED_KEYS, 'logical_id'];
 
 export interface ModuleTool {
   readonly kind: 'module';
@@ -34,12 +36,12 @@ export function readUse(step: MapNode, name: string, findings: Findings): Module
   const what = `The step "${name}"`;
   const node = nodeAt(step, ['use']);
   const entries = [...step.entries.values()];
-  const ofAction = entries.find(({ key }) => key === 'tool' || (key in SHORT_KEYS && !HANDED_KEYS.includes(key)));
+  const ofAction = entries.find(({ key }) => key === 'tool' || (key in SHORT_KEYS && !USE_KEYS.includes(key)));
   if (ofAction !== undefined) {
     const detail = `${what} has both \`use\` and \`${ofAction.key}\`.`;
     return findings.invalid(detail, ofAction, "a module's inputs go under `with`");
   }
-  checkKeys(step, [...Object.keys(STEP_KEYS), ...HANDED_KEYS], what, findings);
+  checkKeys(step, [...Object.keys(STEP_KEYS), ...USE_KEYS], what, findings);
   const given = filled(step, 'with');
   if (given !== null && given.kind !== 'map' && !isTemplate(String(scalarOf(given))))
     return findings.mustBe('with', 'a mapping of inputs', given);

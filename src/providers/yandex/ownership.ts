@@ -1,5 +1,5 @@
 import type { Declaration } from '../../core/resource.ts';
-import type { Step } from '../../core/step.ts';
+import { localAddress, type Step } from '../../core/step.ts';
 import { type JsonObject, listAt, mapAt, textAt, type ValueObject } from '../../core/value.ts';
 import { kindOf } from './actions.ts';
 import type { KindDefinition, Labels, Live } from './kind.ts';
@@ -115,7 +115,17 @@ export function ownerOptions({ folderId, project, stack, owner, logicalId }: Own
 }
 
 /** The logical id of a step that sets none. */
-export function slugOf(address: string): string {
+export function derivedLogicalId(step: Step): string {
+  const { module, address } = step;
+  return slugOf(module?.logicalId ? module.logicalId + address.slice(module.address.length) : localAddress(step));
+}
+
+/** A module may be someone else's, so its caller can set the id too. */
+export function placeOfLogicalId({ module }: Step): string {
+  return module === undefined ? 'beside input' : 'beside input, or beside `use` with another value for each use';
+}
+
+function slugOf(address: string): string {
   return address
     .toLowerCase()
     .replace(/[^a-z0-9]+/g, '-')

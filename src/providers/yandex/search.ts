@@ -1,3 +1,4 @@
+import { withoutKeys } from '../../core/address.ts';
 import { type Diagnostic, DiagnosticError, diagnostic, failure } from '../../core/diagnostics.ts';
 import { isJsonObject, textAt, type ValueObject } from '../../core/value.ts';
 import type { OperationFinding, Target } from '../lifecycle-provider.ts';
@@ -131,7 +132,11 @@ export class Search {
     if (this.#isPositional) throw new NameTaken(live, { ...why, hint: keyHint(live) });
     const isSameSpec = specOf(this.#wanted.desired) === live.labels[SPEC_LABEL];
     const guess = isSameSpec ? 'It is exactly what this step declares: was the step renamed?' : 'Was the step renamed?';
-    const hint = `If so, set logical_id: ${live.labels[RESOURCE_LABEL]} beside input.`;
+    const isInModule = withoutKeys(this.#wanted.declaration.address).includes('/');
+    const ofUse = isInModule
+      ? ' For a renamed use of a module, set logical_id beside `use` to its former address.'
+      : '';
+    const hint = `If so, set logical_id: ${live.labels[RESOURCE_LABEL]} beside input.${ofUse}`;
     throw new NameTaken(live, { ...why, detail: `${why.detail} ${guess}`, hint });
   }
 

@@ -70,11 +70,15 @@ it('postgres', async () => {
   expect(live(cloud, '/instances/main')).toMatchObject({ ipAddresses: [{ type: 'PRIVATE' }] });
   const unprotected = (await planDestroy(cloud)).steps.filter(({ held }) => held === null);
   expect(unprotected.map(({ address }) => address)).toEqual(['network/subnet']);
-  const more = { disk_gb: 50, rotation: 2, flags: { max_connections: 200 }, deletion_protection: false };
+  const flags = { log_connections: true, log_lock_waits: false, log_temp_files: 0, max_parallel_workers: 1 };
+  const more = { disk_gb: 50, tier: 'db-c4a-highmem-2', rotation: 2, flags, deletion_protection: false };
   expect(await edit(more, { protect: false })).toEqual({
     'it/instance': 'update',
     'it/password': 'update',
     'it/user': 'update',
+  });
+  expect(live(cloud, '/instances/main')).toMatchObject({
+    settings: { edition: 'ENTERPRISE_PLUS', databaseFlags: ['on', 'off', '0', '1'].map((value) => ({ value })) },
   });
   await destroy(cloud);
   expect([live(cloud, '/instances/main'), live(cloud, '-password')]).toEqual([undefined, undefined]);
@@ -101,7 +105,7 @@ it('run-service', async () => {
   expect(isOpen()).toBe(false);
   await edit({ image: 'shop:2', access: 'public', env_from: { STRIPE: 'stripe' }, roles: ['roles/pubsub.publisher'] });
   expect(isOpen()).toBe(true);
-  await edit({ image: 'shop:3', deployed_elsewhere: true, invokers: [TEAM] });
+  await edit({ image: 'shop:3', deployed_elsewhere: true, cpu: 4, invokers: [TEAM] });
   expect(isOpen()).toBe(false);
   expect(live(cloud, '/services/app')).toMatchObject({
     template: { containers: [{ image: 'shop:2', env: [{ value: '4' }, { value: '1' }] }] },
@@ -114,7 +118,8 @@ it('https-load-balancer', async () => {
   const app = { step: 'app', use: 'infra/run-service', with: { ...SITE, image: 'shop:1', access: 'load-balancer' } };
   const inputs = { ...SITE, service: '{{ steps.app.outputs.name }}', domain: 'acme.example', create_dns_zone: true };
   const { cloud, edit } = await openModule('https-load-balancer', inputs, [app]);
-  expect(await edit({ aliases: ['www.acme.example'] })).toEqual({
+  expect(await edit({ aliases: ['www.acme.example', 'not-acme.example'] })).toEqual({
+    'it/certificates[not-acme.example]': 'create',
     'it/certificates[www.acme.example]': 'create',
     'it/https_proxy': 'update',
     'it/records[www.acme.example]': 'create',
@@ -141,16 +146,16 @@ it('gke-cluster', async () => {
 
 it('yandex-machine', async () => {
   const cloud = await openYcCloudInside();
-  const edit = (more: object, keys = {}) => {
+  const edit = (more: object, keys = {}, step = 'it') => {
     const workflow = [
       {
-        step: 'it',
+        step,
         use: 'infra/yandex-machine',
-        with: { name: 'web', ssh_public_keys: [KEY], public: true, ...more },
+        with: { name: 'web', ssh_public_keys: [KEY], public: true, cores: 4, ...more },
         ...keys,
       },
     ];
-    const rest = `workflow: ${JSON.stringify(workflow)}\noutputs: { ip: "{{ steps.it.outputs.address }}" }\n`;
+    const rest = `workflow: ${JSON.stringify(workflow)}\noutputs: { ip: "{{ steps.${step}.outputs.address }}" }\n`;
     cloud.gateway((text) => text.slice(0, text.indexOf('workflow:')).replace('noetl.io/v2', 'infra/v1') + rest);
     return change(cloud);
   };
@@ -158,6 +163,10 @@ it('yandex-machine', async () => {
   expect(cloud.counts).toEqual(ONE_EACH);
   expect((await cloud.run(['output', 'playbook.yaml', 'ip'])).stdout).toMatch(/^[\d.]+\n$/);
   expect(stepAt(await planDestroy(cloud), 'it/disk').held).not.toBeNull();
+  // A whole core needs at least 1 GiB.
+  expect(stepAt((await cloud.plan()).plan, 'it/machine').input).toMatchObject({ cores: 4, memory_gib: 4 });
+  await expect(edit({}, {}, 'site')).rejects.toThrow('beside `use`');
+  expect(await edit({}, { logical_id: 'it' }, 'site')).toEqual({});
   const allow = [{ from: '192.0.2.0/24', ports: [22, 443] }];
   expect(await edit({ disk_gib: 30, allow, protect_disk: false }, { protect: false })).toEqual({
     'it/disk': 'update',

@@ -1,13 +1,13 @@
 import type { Diagnostic } from '../../../core/diagnostics.ts';
 import type { InputProblem } from '../../../core/resource.ts';
-import { localAddress, type Step } from '../../../core/step.ts';
+import type { Step } from '../../../core/step.ts';
 import { textAt, type ValueObject } from '../../../core/value.ts';
 import { type InputField, problem, readInput, textField } from '../../kit/inputs.ts';
 import { type DraftResult, stepDiagnostic } from '../../kit/linking.ts';
 import { ACTIONS, kindOf, type YandexAction } from '../actions.ts';
 import { isId, LABEL_LENGTH, labelRule, logicalIdRule } from '../inputs/formats.ts';
 import { checkValues, type KindDefinition } from '../kind.ts';
-import { type Owner, slugOf } from '../ownership.ts';
+import { derivedLogicalId, type Owner, placeOfLogicalId } from '../ownership.ts';
 import { readSettings } from '../yc/settings.ts';
 
 /** A step whose own keys are valid. */
@@ -75,7 +75,7 @@ function readOwner({ step, folderId }: Draft, stack: string | null, report: Repo
   const { values, problems } = readInput(IDENTITY, step.identity ?? {}, 'identity key');
   for (const found of problems) report('identity', { hint: 'identity: { project: <name>, owner: <name> }', ...found });
   report('stack', ...stackProblems(stack));
-  const logicalId = step.logicalId ?? slugOf(localAddress(step));
+  const logicalId = step.logicalId ?? derivedLogicalId(step);
   report('logical_id', ...logicalIdProblems(step, logicalId));
   if (step.resourceId !== null && !isId(step.resourceId))
     report('resource_id', problem([], 'resource_id must be the id of a resource.'));
@@ -107,5 +107,5 @@ function logicalIdProblems(step: Step, id: string): readonly InputProblem[] {
     id === ''
       ? `No logical id can be made of the address ${JSON.stringify(step.address)}.`
       : `The logical id made of the address ${JSON.stringify(step.address)} has ${id.length} characters; a label holds ${LABEL_LENGTH}.`;
-  return [problem([], detail, 'INVALID_VALUE', 'Set logical_id beside input.')];
+  return [problem([], detail, 'INVALID_VALUE', `Set logical_id ${placeOfLogicalId(step)}.`)];
 }

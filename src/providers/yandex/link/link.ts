@@ -6,7 +6,7 @@ import { isMap, listAt, omit, textAt, unknownOf, type ValueObject } from '../../
 import { problem } from '../../kit/inputs.ts';
 import { draftAll, stepDiagnostic } from '../../kit/linking.ts';
 import { fieldKey } from '../kind.ts';
-import { ownerOptions, ownershipLabels, positionalIds, stackPath, urnFor } from '../ownership.ts';
+import { ownerOptions, ownershipLabels, placeOfLogicalId, positionalIds, stackPath, urnFor } from '../ownership.ts';
 import { withSpec } from '../spec.ts';
 import { addressOf, bindDependencies, deleteOrder, readOrder } from './dependencies.ts';
 import { type Draft, draftOf, hasResource, type ResourceDraft } from './drafts.ts';
@@ -104,7 +104,7 @@ function sameLogicalIds(drafts: readonly ResourceDraft[]): readonly Diagnostic[]
     if (first.definition === draft.definition && isOnPurpose) return [];
     const { step, action, owner } = draft;
     const detail = `${first.step.address} and ${step.address} (${action.spec.name}) have the same logical id "${owner.logicalId}", which is unique in a stack.`;
-    const hint = 'Set another logical_id beside input.';
+    const hint = `Set logical_id ${placeOfLogicalId(step)}.`;
     return stepDiagnostic(step, problem([], detail, 'INVALID_VALUE', hint), 'logical_id');
   });
 }
