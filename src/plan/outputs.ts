@@ -32,12 +32,16 @@ export function resolveOutput(output: Output, results: Results): { value: Value;
   }
 }
 
-/** The `outputs` of a plan or an apply. They enter no digest, and one that fails stops nothing. */
+/**
+ * The `outputs` of a plan or an apply. They enter no digest, and one that fails stops nothing.
+ * One that needs a step outside the targets is left out, because this apply will not know it either.
+ */
 export function showOutputs(
   { playbook, verb }: { readonly playbook: Playbook; readonly verb: LinkRequest['verb'] },
   steps: ReadonlyMap<string, { readonly result: StepResult }>,
 ) {
-  const all = verb === 'destroy' ? [] : (playbook.outputs ?? []);
+  const isCovered = ({ value }: Output) => referencesIn(value).every(({ address }) => steps.has(address));
+  const all = verb === 'destroy' ? [] : (playbook.outputs ?? []).filter(isCovered);
   const resolved = all.map((one) => ({ ...one, ...resolveOutput(one, (address) => steps.get(address)?.result) }));
   const outputs: JsonObject = Object.fromEntries(resolved.map(({ name, value }) => [name, display(value)]));
   const warnings = resolved.flatMap(({ errors }) => errors).map((one): Diagnostic => ({ ...one, severity: 'warning' }));

@@ -50,6 +50,6 @@ function choose(all: readonly Output[], name: string | null): readonly Output[] 
 }
 
 function notYet({ name, source }: Output, steps: readonly string[]): Diagnostic {
-  const detail = `The output "${name}" needs the resource of ${shortList(steps)}, which does not exist.`;
+  const detail = `The output "${name}" needs what does not exist yet: ${shortList(steps)}.`;
   return diagnostic('NOT_FOUND', detail, { source, hint: 'apply the playbook first' });
 }

@@ -126,6 +126,15 @@ it('shows outputs in plan, apply and console, and reads them live', async () => 
   expect((await cloud.run(['output', 'playbook.yaml'])).code).not.toBe(0);
 });
 
+it('leaves out the outputs of steps that are not targeted', async () => {
+  const outputs = { one: '{{ steps.one.outputs.topic }}', two: '{{ steps.two.outputs.topic }}', count: 2 };
+  const cloud = await openCaller([use('one'), use('two')], { outputs });
+  const planned = await cloud.plan('--target', 'one');
+  expect(Object.keys(JSON.parse(planned.stdout).outputs)).toEqual(['one', 'count']);
+  const applied = await cloud.run(['apply', '--confirm', planned.plan.digest ?? '', '--format', 'json']);
+  expect(JSON.parse(applied.stdout).outputs).toEqual({ one: `${PROJECT}/topics/one`, count: 2 });
+});
+
 it("renders inherited defaults with the caller's variables", async () => {
   const caller = { workload: { id: 'outer' }, defaults: { stack: '{{ workload.id }}' } };
   const cloud = await openCaller([use('one'), { ...LOOPED, stack: '{{ iter.tier }}' }], caller);
@@ -172,6 +181,15 @@ it('links Yandex steps within their own use of a module', async () => {
     depends_on: ['queue[prod]/net'],
     urn: expect.stringMatching(/old-prod$/),
   });
+
+  writeModule(cloud, { workflow: [LOOPED] }, 'outer.yaml');
+  const outer = { step: 'outer', use: './outer.yaml', logical_id: 'former' };
+  writeModule(cloud, { defaults, workflow: [outer] }, 'playbook.yaml');
+  const nested = (await cloud.plan('--offline')).plan;
+  expect(stepAt(nested, 'outer/queue[dev]/net').urn).toMatch(/\/former-queue-dev-net$/);
+  expect(stepAt(nested, 'outer/queue[dev]/sub').urn).toMatch(/\/old-dev$/);
+  writeModule(cloud, { defaults, workflow: [{ ...LOOPED, logical_id: 'same' }] }, 'playbook.yaml');
+  expect((await cloud.run(['plan', 'playbook.yaml', '--offline'])).stderr).toMatch(/same-net.*beside `use`/s);
 });
 
 it('destroys a grant that was named by a result, after its step has moved', async () => {
