@@ -18,6 +18,7 @@ it.each([
   ['plan --reconcile e', ['enforce']],
   ['init --ci ', ['github', 'gitlab']],
   ['plan --format nd', ['ndjson']],
+  ['output shop.yaml ', ['first']],
   ['log ver', ['verify']],
   ['explain google.datapro', ['google.dataproc.']],
   ['explain google.pubsub.sch', ['google.pubsub.schemas']],

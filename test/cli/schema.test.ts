@@ -69,6 +69,7 @@ describe('the schema of a playbook', () => {
     'action: google.dataproc.clusters.ensure, input: { anything: 1 }',
     'action: "{{ x }}", auth: { credential: admin }, next: { arcs: [{ step: b }] }',
     'use: ./queue.yaml, with: { tier: "{{ iter.t }}" }, loop: [{ in: [dev], iterator: t }], stack: prod',
+    'use: infra/postgres, with: { disk_gb: "{{ x }}", version: 17 }, logical_id: old',
     'tool: { kind: shell, command: ls }',
   ])('accepts %s', async (keys) => {
     expect(await stepErrors(keys)).toBe('');
@@ -89,6 +90,7 @@ describe('the schema of a playbook', () => {
     ['action: google.pubsub.topcs.ensure', '/action'],
     ['use: infra/netwrk', '/use'],
     ['use: infra/network, with: { projct: a }', 'projct'],
+    ['use: infra/postgres, with: { disk_gb: 5 }', '/with/disk_gb'],
     ['depend_on: [b]', 'depend_on'],
     ['with: { a: 1 }', '"use"'],
   ])('refuses %s', async (keys, expected) => {

@@ -14,6 +14,7 @@ workflow:
     input: { name: "projects/acme-shop/topics/orders-{{ iter.tier }}" }
   - step: two words
   - step: $(echo never)
+outputs: { first: 1 }
 `;
 
 /** A folder with a playbook, a broken one, a stored plan and a log. */

@@ -25,6 +25,7 @@ const SOURCES: Readonly<Record<string, Source>> = {
   '<service>': async () => (await googleNames()).services(),
   '<kind>': async (_, { typed }) => (await googleNames()).listableKinds(typed),
   '<subject>': subjects,
+  '[name]': outputs,
 };
 
 const MAX_LENGTH = 500;
@@ -93,6 +94,11 @@ async function steps(call: Invocation, line: Line): Promise<readonly string[]> {
   if (/[[/]/.test(line.typed)) return (await renderedSteps(call, line)).map(({ address }) => address);
   const workflows = (await playbookFiles(call, line)).flatMap((file) => child(parseFile(file).tree, 'workflow') ?? []);
   return workflows.flatMap(childrenOf).map(([, step]) => String(scalarOf(child(step, 'step')) ?? ''));
+}
+
+async function outputs(call: Invocation, line: Line): Promise<readonly string[]> {
+  const lists = (await playbookFiles(call, line)).flatMap((file) => child(parseFile(file).tree, 'outputs') ?? []);
+  return lists.flatMap(childrenOf).map(([name]) => String(name));
 }
 
 async function stacks(call: Invocation, line: Line): Promise<readonly string[]> {

@@ -15,9 +15,10 @@ function membersSchema(members: Readonly<Record<string, InputSpec>>): JsonSchema
   return orTemplate(closedObject(Object.fromEntries(entries)));
 }
 
-function valueSchema({ type, enum: choices, items, properties }: InputSpec): JsonSchema {
+function valueSchema({ type, enum: choices, items, properties, minimum, maximum }: InputSpec): JsonSchema {
   if (choices !== undefined) return orTemplate({ enum: choices });
   if (type === 'array') return listOf(items === undefined ? {} : valueSchema(items));
   if (type === 'object') return properties === undefined ? orTemplate({ type }) : membersSchema(properties);
+  if (type === 'integer' || type === 'number') return orTemplate({ type, minimum, maximum });
   return ref(type === 'string' ? 'text' : type);
 }
