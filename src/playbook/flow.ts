@@ -10,11 +10,11 @@ import type { WrittenStep } from './workflow.ts';
 import { Findings } from './yaml/findings.ts';
 import { child, childrenOf, describe, type TreeNode } from './yaml/tree.ts';
 
-/** Flags often arrive as text, from the environment or a quoted value. */
-
 /** `env != 'dev'` is meant for `workload.env`, and would always be true. */
 const BARE_ENV = /(?<![\w.]|\bin\s+)env\b(?!\s*[.[])/;
 const QUOTED = /'[^']*'|"[^"]*"/g;
+const ITER = /(?<![\w.])iter\b/;
+const PER_ELEMENT = "to leave elements out, filter the loop's `in`, with `selectattr` or `$when`";
 const HINT =
   'write one expression over `workload` and `env`, such as "{{ workload.env == \'prod\' }}", and choose with --set';
 
@@ -111,6 +111,8 @@ function evaluate(node: TreeNode | null, entry: WorkflowEntry): boolean | null {
   const [problem] = findings.list();
   if (problem?.code === 'SECRET_MISPLACED')
     return entry.context.findings.add(problem.code, problem.detail, node, { hint: problem.hint });
+  if (problem !== undefined && child(entry.written.node, 'loop') !== null && ITER.test(text.replace(QUOTED, '')))
+    return refuse(node, entry, "It is decided once for the whole step, so it can't read `iter`.", PER_ELEMENT);
   if (problem !== undefined) return refuse(node, entry, problem.detail, problem.hint ?? HINT);
   // "{{ a }} == b" renders to a text, which would always count as true.
   if (!entry.context.variables.compiler.compile(text).whole)

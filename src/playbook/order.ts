@@ -2,10 +2,13 @@ import { isMeantBy } from '../core/address.ts';
 import { didYouMean } from '../core/nearest.ts';
 import type { Step } from '../core/step.ts';
 import type { WorkflowEntry } from './instances.ts';
+import { isTemplate } from './template/compiler.ts';
 import { TemplateError } from './template/expression.ts';
 
 /** A dependency between two loops counts as the product of their lengths. */
 const MAX_EDGES = 5_000_000;
+
+const NO_TEMPLATE = 'depends_on takes no template: name the whole step, or use a result of one of its elements';
 
 /** A whole workflow entry, or the address of one step. */
 type Dependency = WorkflowEntry | string;
@@ -64,7 +67,8 @@ export class Order {
       } catch (error) {
         if (!(error instanceof TemplateError)) throw error;
         const detail = `depends_on of "${entry.address}": ${error.message}`;
-        entry.context.findings.add(error.code, detail, node, { address: entry.address, hint: error.hint });
+        const hint = isTemplate(name) ? NO_TEMPLATE : error.hint;
+        entry.context.findings.add(error.code, detail, node, { address: entry.address, hint });
       }
     }
   }

@@ -57,7 +57,13 @@ function compileValue(text: string, parse: Parse): Template {
 
 /** For the filter `render`, whose result is always a text. */
 export function compileFile(text: string, parse: Parse): Template {
-  return { parts: split(text, OPENING_IN_FILE, parse), whole: false };
+  try {
+    return { parts: split(text, OPENING_IN_FILE, parse), whole: false };
+  } catch (error) {
+    if (!(error instanceof TemplateError) || error.code !== 'TEMPLATE_INVALID') throw error;
+    // Scripts hold other programs' templates, such as `docker ps --format {{.Names}}`.
+    throw invalid(error.message, error.hint ?? "write {{ '{{' }} for the literal text");
+  }
 }
 
 /** As in Jinja, `{{-` and `-}}` remove the white space beside them. */

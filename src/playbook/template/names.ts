@@ -11,10 +11,17 @@ const OUT_OF_SCOPE: ReadonlyMap<string, string> = new Map([
   ['files', '`files` is only available in a playbook that names text files under `files:`.'],
 ]);
 
+/** What the author of a module may take for a variable. */
+const HINTS: ReadonlyMap<string, string> = new Map([
+  ['iter', "a module gets the elements of its caller's loop through `with`"],
+  ...['inputs', 'with', 'var'].map((name) => [name, 'read an input as workload.<name>'] as const),
+]);
+
 export function undefinedVariable(name: string, steps: Iterable<string>): TemplateError {
   const outOfScope = OUT_OF_SCOPE.get(name);
-  if (outOfScope !== undefined) return new TemplateError('TEMPLATE_UNDEFINED', outOfScope);
+  if (outOfScope !== undefined) return new TemplateError('TEMPLATE_UNDEFINED', outOfScope, HINTS.get(name));
   const hint =
+    HINTS.get(name) ??
     didYouMean(name, [...RESERVED_NAMES, 'data', ...steps]) ??
     'variables: workload.<key>, iter.<iterator>, data.<name>, env.<NAME>, steps.<step>.<path>';
   return new TemplateError('TEMPLATE_UNDEFINED', `There is no variable "${name}".`, hint);

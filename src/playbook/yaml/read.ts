@@ -108,6 +108,8 @@ class YamlReader {
     const [summary = ''] = message.split('\n', 1);
     const detail = /[.!?]$/.test(summary) ? summary : `${summary}.`;
     if (code === 'TAB_AS_INDENT') return this.#invalid(detail, this.#at(offset), 'indent with spaces');
+    if (code === 'BAD_SCALAR_START' && text[offset] === '@')
+      return this.#invalid(detail, this.#at(offset), 'put the value in quotes');
     const start = text.lastIndexOf('\n', offset - 1) + 1;
     const [line = ''] = text.slice(start).split('\n', 1);
     const column = line.replace(/"[^"]*"?|'[^']*'?/g, (quoted) => ' '.repeat(quoted.length)).search(/\{\{ *\w/);

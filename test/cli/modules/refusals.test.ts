@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { codesOf, expectExit } from '../../support/e2e/cloud.ts';
 import { errorsIn, evaluate } from '../language/support.ts';
-import { openCaller, planned, QUEUE, TEXT, topic, use, writeCaller, writeModule } from './support.ts';
+import { LOOPED, openCaller, planned, QUEUE, TEXT, topic, use, writeCaller, writeModule } from './support.ts';
 
 const RULES = {
   type: 'array',
@@ -65,6 +65,9 @@ it.each([
   [{ outputs: { x: '{{ env.HOME }}' } }, "can't read `env`"],
   [{ outputs: { x: '{{ steps.outer.resource.name }}' } }, 'no step "outer"'],
   [{ outputs: { x: '{{ workload.private }}' } }, 'no "private"'],
+  [{ outputs: { x: '{{ inputs.id }}' } }, 'read an input as workload.<name>'],
+  [{ outputs: { x: '{{ iter.tier }}' } }, 'through `with`'],
+  [{ outputs: { x: "{{ 'docker ps --format {{.Names}}' | render({}) }}" } }, "write {{ '{{' }}"],
   [{ workflow: [{ ...topic('topic', ''), input: { name: 'nonsense' } }] }, 'nonsense'],
   [{ workflow: [use('again')] }, 'circle: queue.yaml -> queue.yaml'],
   [{ inputs: { id: { type: 'text' } } }, 'inputs.id.type'],
@@ -120,4 +123,18 @@ it.each([
     writeModule(cloud, QUEUE, `${home}/queue.yaml`);
   symlinkSync('../queue.yaml', join(cloud.folder, 'app/link.yaml'));
   expectExit(await cloud.run(['plan', 'app/main.yaml', '--offline', ...flags]), code);
+});
+
+it.each([
+  [{ when: "{{ iter.tier == 'dev' }}" }, /decided once for the whole step.* filter the loop's `in`/],
+  [{ depends_on: ['one[{{ iter.tier }}]'] }, /depends_on takes no template/],
+  [{ logical_id: ['old'] }, /logical_id must be a text/],
+])('says what to write instead of %j on a loop of uses', async (keys, message) => {
+  expect(await errorsIn(await openCaller([use('one'), { ...LOOPED, ...keys }]))).toMatch(message);
+});
+
+it("asks for quotes around a package's scope", async () => {
+  const cloud = await openCaller([use('one')]);
+  cloud.writeText('playbook.yaml', cloud.readText('playbook.yaml').replace('./', '@acme/modules/'));
+  expect(await errorsIn(cloud)).toContain('put the value in quotes');
 });
