@@ -153,6 +153,20 @@ test("a checkpoint has every target's fold, the open intents and the leases", as
   expect((await fresh.walk(null)).diagnostics).toEqual([]);
 });
 
+test('a row that causes a warning prevents no checkpoint, and later readers are still warned', async () => {
+  const { open, put, gets } = world();
+  put(segmentName(1), `${JSON.stringify({ provider_fact: { urn: 'incomplete' } })}\n`);
+  const log = open();
+  const held = await log.lock(['prod'], 0);
+  for (let index = 0; index < 97; index += 1) await log.append(context(), [factRow(`p${index}`)]);
+  await held.release();
+  gets.length = 0;
+  const fresh = open();
+  expect((await fresh.read('cloud')).diagnostics).toMatchObject([{ code: 'FACT_INVALID', hidesFacts: true }]);
+  expect(gets).toEqual([checkpointName(100), segmentName(100)]);
+  expect((await fresh.walk(null)).diagnostics).toMatchObject([{ code: 'FACT_INVALID' }]);
+});
+
 test('a damaged checkpoint is skipped, and log verify finds a false one', async () => {
   const { open, put, bytesOf, name } = await withCheckpoint();
   const body = String(gunzipSync(bytesOf(name)))

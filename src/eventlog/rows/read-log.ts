@@ -154,21 +154,35 @@ export async function isDocument(file: LogFile, evenIfShort = false): Promise<bo
   return second !== undefined && (first.length === 1 || tryParse(second) === undefined);
 }
 
+/** A warning, the number of the first row that caused it, and how many more did. */
+export interface FoundWarning {
+  readonly warning: string;
+  readonly first: number;
+  readonly more: number;
+}
+
 /** Reports each kind of problem once, with its first place and a count. */
 export class RowWarnings {
   skipped = 0;
-  readonly #found = new Map<string, { readonly first: number; more: number }>();
+  readonly #found: Map<string, FoundWarning>;
+
+  constructor(earlier: readonly FoundWarning[] = []) {
+    this.#found = new Map(earlier.map((found) => [found.warning, found]));
+  }
+
+  get found(): readonly FoundWarning[] {
+    return [...this.#found.values()];
+  }
 
   add({ warning }: Entry, number: number): void {
     if (warning === undefined) return;
-    const known = this.#found.get(warning);
-    if (known === undefined) this.#found.set(warning, { first: number, more: 0 });
-    else known.more += 1;
+    const { first = number, more = -1 } = this.#found.get(warning) ?? {};
+    this.#found.set(warning, { warning, first, more: more + 1 });
   }
 
   list(unit: 'Line' | 'Row', path: string): readonly Diagnostic[] {
     const hint = 'correct the fact, or export the log again with all its fields';
-    const facts = [...this.#found].map(([warning, { first, more }]) => {
+    const facts = this.found.map(({ warning, first, more }) => {
       const others = more === 0 ? '' : ` (and ${more} more)`;
       return diagnostic('FACT_INVALID', `${unit} ${first} of ${path}${others}: ${warning}.`, {
         hint,

@@ -16,7 +16,7 @@ const MOST_TRIED = 5;
 const MOST_BYTES = 500 << 20;
 
 /** The first line. The folds' resources follow in this order, and then a checksum. */
-interface Header extends Pick<Snapshot, 'head' | 'order'> {
+interface Header extends Pick<Snapshot, 'head' | 'order' | 'warnings'> {
   readonly leases: readonly (Omit<Lease, 'renewedAt'> & { readonly ageMs: number })[];
   readonly folds: readonly (Omit<FoldContents, 'model' | 'marks'> & { target: string; lines: number })[];
 }
@@ -65,13 +65,13 @@ export function agrees(stored: Snapshot, folded: Snapshot): boolean {
   return isDeepStrictEqual(timeless(stored), timeless(decode(encode(folded), 0)));
 }
 
-function encode({ head, order, leases, folds }: Snapshot): string {
+function encode({ head, order, warnings, leases, folds }: Snapshot): string {
   const parts = [...folds].map(([target, { model, marks, ...rest }]) => {
     const resources = [...encodeResources({ model, marks })];
     return { about: { ...rest, target, lines: resources.length }, resources };
   });
   const aged = leases.map(({ renewedAt, ...rest }) => ({ ...rest, ageMs: Math.floor(performance.now() - renewedAt) }));
-  const header: Header = { head, order, leases: aged, folds: parts.map(({ about }) => about) };
+  const header: Header = { head, order, warnings, leases: aged, folds: parts.map(({ about }) => about) };
   return [JSON.stringify(header), ...parts.flatMap(({ resources }) => resources)].join('\n');
 }
 
@@ -83,5 +83,5 @@ function decode(text: string, checkpointAgeMs: number): Snapshot {
   const folds = new Map<string, FoldContents>();
   for (const { target, lines, ...rest } of header.folds)
     folds.set(target, { ...rest, ...decodeResources(resources.splice(0, lines)) });
-  return { head: header.head, order: header.order, leases, folds };
+  return { head: header.head, order: header.order, warnings: header.warnings, leases, folds };
 }

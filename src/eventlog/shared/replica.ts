@@ -7,7 +7,15 @@ import { UnreadableLog } from '../problems.ts';
 import { brokenChain, ChainWalk, FIRST_PREV } from '../rows/chain.ts';
 import { bytesOf, type Line, linesIn } from '../rows/lines.ts';
 import { sequenceIn, tryParse } from '../rows/lossless.ts';
-import { type ParsedRow, parseRows, type ReadOptions, RowWarnings, SKIP_INVALID, whyBroken } from '../rows/read-log.ts';
+import {
+  type FoundWarning,
+  type ParsedRow,
+  parseRows,
+  type ReadOptions,
+  RowWarnings,
+  SKIP_INVALID,
+  whyBroken,
+} from '../rows/read-log.ts';
 import { RowOrder, type SequenceState } from '../rows/row-order.ts';
 import { BrokenLog, brokenLog, segmentName } from './segments.ts';
 import { TargetFolds } from './target-folds.ts';
@@ -29,6 +37,7 @@ export interface Snapshot {
   readonly head: Head;
   readonly order: SequenceState;
   readonly leases: readonly Lease[];
+  readonly warnings: readonly FoundWarning[];
   readonly folds: ReadonlyMap<string, FoldContents>;
 }
 
@@ -48,7 +57,7 @@ export class Replica {
   readonly #options: ReadOptions;
   readonly #folds: TargetFolds;
   readonly #order: RowOrder;
-  readonly #warnings = new RowWarnings();
+  readonly #warnings: RowWarnings;
   #unfolded: Line[] = [];
   #keptBytes = 0;
 
@@ -59,6 +68,7 @@ export class Replica {
     this.leases = new Map(from?.leases.map((lease) => [lease.id, lease]));
     this.#folds = new TargetFolds(from?.folds);
     this.#order = new RowOrder(from?.order);
+    this.#warnings = new RowWarnings(from?.warnings);
   }
 
   /** Takes the next segment. Throws BrokenLog, and changes nothing, if it does not continue the chain. */
@@ -81,11 +91,13 @@ export class Replica {
     return this.#folds.stateOf(target, this.#url, this.#fold());
   }
 
-  /** Null if some rows cause warnings, which a checkpoint would hide from later readers. */
+  /** Null if `--skip-invalid` skipped lines, which a checkpoint would hide from later readers. */
   snapshot(): Snapshot | null {
-    if (this.#fold().length > 0) return null;
+    this.#fold();
+    if (this.#warnings.skipped > 0) return null;
     const leases = [...this.leases.values()];
-    return { head: this.head, order: this.#order.state, leases, folds: this.#folds.contents() };
+    const warnings = this.#warnings.found;
+    return { head: this.head, order: this.#order.state, leases, warnings, folds: this.#folds.contents() };
   }
 
   /** No rows for a line that `--skip-invalid` skips. */
