@@ -134,6 +134,12 @@ export interface LockingRun {
   readonly stop: AbortSignal;
 }
 
+/** A resource that a step would delete. `id` is the cloud's, if the resource was read. */
+export interface Doomed {
+  readonly urn: string;
+  readonly id: string | null;
+}
+
 export interface HeldLocks {
   release(): Promise<void>;
 }
@@ -153,5 +159,5 @@ export interface EventLog {
   append(context: RowContext, rows: readonly RowBody[]): Promise<readonly LogRow[]>;
   head(): Promise<string | null>;
   /** Whether deleting this resource would delete rows of the log. */
-  isStoredIn?(urn: string): boolean;
+  isStoredIn?(resource: Doomed): Promise<boolean>;
 }

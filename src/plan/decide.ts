@@ -34,7 +34,7 @@ export function decideStep(context: PlanContext, run: StepRun, sight: Sight): vo
 
   blockOnOtherOperation(run);
   noteOpenIntent(run);
-  if (run.change === 'delete') guardDeletion(run, logGap, context.ports.log);
+  if (run.change === 'delete') guardDeletion(run, logGap);
   // A report with nothing to report is not held. A dry run always is.
   if (run.change === 'none' && item.step.dryRun !== true) run.held = null;
   publishLive(run);

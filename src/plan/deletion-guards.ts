@@ -5,23 +5,24 @@ import { guardHint } from '../ownership/retention.ts';
 import type { StepRun } from './step-run.ts';
 
 /** The last checks of any planned delete. `logGap` says which part of the log could not be read. */
-export function guardDeletion(run: StepRun, logGap: Diagnostic | null, log: EventLog): void {
+export function guardDeletion(run: StepRun, logGap: Diagnostic | null): void {
   const protection = whyProtected(run);
   if (protection !== null) {
     run.decide('delete', diagnostic('PROTECTED', protection, { severity: 'warning' }), ...run.diagnostics);
     run.held ??= { reason: 'protected' };
   }
-  if (run.held !== null) return;
-  if (logGap !== null) run.block(refusedByLogGap(logGap));
-  else if (deletesLog(run, log)) {
-    const hint = 'Move the log first with log copy, and point --eventlog at the copy.';
-    run.block(diagnostic('BLOCKED', `deleting it would delete the event log ${log.url}.`, { hint }));
-  }
+  if (run.held === null && logGap !== null) run.block(refusedByLogGap(logGap));
 }
 
-function deletesLog(run: StepRun, log: EventLog): boolean {
-  if (log.isStoredIn === undefined) return false;
-  return [run, ...contentsOf(run)].some(({ urn }) => urn !== null && log.isStoredIn?.(urn));
+/** Blocks a planned delete that would take the event log along. */
+export async function guardLog(run: StepRun, log: EventLog): Promise<void> {
+  if (run.change !== 'delete' || run.held !== null || run.urn === null || log.isStoredIn === undefined) return;
+  const contents = contentsOf(run).map(({ urn }) => ({ urn, id: null }));
+  for (const resource of [...contents, { urn: run.urn, id: run.live?.id ?? null }]) {
+    if (!(await log.isStoredIn(resource))) continue;
+    const hint = 'Move the log first with log copy, and point --eventlog at the copy.';
+    return run.block(diagnostic('BLOCKED', `deleting it would delete the event log ${log.url}.`, { hint }));
+  }
 }
 
 export function logGapIn(diagnostics: readonly Diagnostic[]): Diagnostic | null {

@@ -18,6 +18,7 @@ import { StepResources } from '../ownership/step-resources.ts';
 import type { OpenedProvider, ReadSession, Target } from '../providers/lifecycle-provider.ts';
 import type { PlanContext } from './context.ts';
 import { decideStep } from './decide.ts';
+import { guardLog } from './deletion-guards.ts';
 import { readAsDeclared } from './live-steps.ts';
 import { addDeletionRisks, clearObstacles } from './obstacles.ts';
 import { findByNonce, noteOpenIntent } from './open-intents.ts';
@@ -93,6 +94,7 @@ async function observe(context: PlanContext, run: StepRun, { opened, dependencie
   clearObstacles(run, [...dependencies.values(), ...(await plannedSteps(context, item.after)).values()]);
   addDeletionRisks(context, run);
   decideStep(context, run, { seen: run.observation, finding });
+  await guardLog(run, context.ports.log);
 }
 
 /** The verb has decided this step from the log. Only a resource that is not owned is read, to say whether it exists. */

@@ -60,6 +60,19 @@ test.each<FaultAction>([
   expect((await fresh().run('log', 'verify')).json).toMatchObject({ ok: true, rows: 8 });
 });
 
+test('a 403 for a name that exists is a lost race: the writer may create, but not replace', async () => {
+  const { store, fresh } = await team();
+  const [late, early] = [fresh({}, [topic('late')]), fresh({}, [topic('early')])];
+  await early.apply();
+  // The late writer's listing misses all segments, as if they were created just after it.
+  const digest = await late.plan();
+  rmSync(join(late.cwd, '.cache'), { recursive: true });
+  store.addFault({ path: 'startOffset', times: 1, action: { kind: 'respond', status: 200, body: {} } });
+  store.addFault({ method: 'POST', path: '000000000001.jsonl', action: { kind: 'respond', status: 403 } });
+  expect(await late.run('apply', '--confirm', digest)).toMatchObject({ code: 0 });
+  expect(store.requests.filter(({ status }) => status === 403)).toHaveLength(1);
+});
+
 test.each([
   { status: 403, nth: 1, code: 4, writes: [] },
   { status: 503, nth: 1, code: 6, writes: [] },
@@ -141,6 +154,19 @@ test("a step that would delete the log's bucket is blocked", async () => {
   });
 });
 
+test("so is one that would delete the bucket's project, though the log does not own the bucket", async () => {
+  const cloud = await startCloud();
+  const tool = {
+    kind: 'provider',
+    action: 'google.cloudresourcemanager.projects.delete',
+    input: { project_id: PROJECT },
+  };
+  const laptop = machine(cloud, { INFRA_EVENTLOG: LOG, STORAGE_EMULATOR_HOST: cloud.url }, [{ step: 'project', tool }]);
+  expect(await laptop.run('plan', 'p.yaml')).toMatchObject(ended(0, 'delete the event log'));
+  cloud.addFault({ path: 'fields=projectNumber', action: { kind: 'respond', status: 403 } });
+  expect((await laptop.run('plan', 'p.yaml')).json.steps).toMatchObject([{ change: 'delete' }]);
+});
+
 test.each(['--offline', '--untrusted'])('%s skips a shared log', async (flag) => {
   const { store, fresh } = await team();
   expect(await fresh().run('plan', 'p.yaml', flag)).toMatchObject(ended(0, 'LOG_SKIPPED'));
@@ -170,6 +196,17 @@ test("an S3 error's body is not shown", async () => {
   expect(result).toMatchObject(ended(4, 'ExpiredToken'));
   expect(result.json.diagnostics).toMatchObject([{ code: 'LOG_DENIED' }]);
   expect(result.text).not.toContain('hunter2');
+});
+
+test.each([
+  [301, 'PermanentRedirect', 6, 'set AWS_REGION=eu-west-1'],
+  [403, 'RequestTimeTooSkewed', 4, "this machine's clock"],
+])("S3's %i %s gets its remedy", async (status, name, code, remedy) => {
+  const { store, fresh } = await team();
+  const headers = { 'x-amz-bucket-region': status === 301 ? 'eu-west-1' : 'us-east-1' };
+  store.addFault({ action: { kind: 'respond', status, headers, body: `<Error><Code>${name}</Code></Error>` } });
+  const s3 = { AWS_ACCESS_KEY_ID: 'id', AWS_SECRET_ACCESS_KEY: 'key', AWS_ENDPOINT_URL: store.url };
+  expect(await fresh({ ...s3, INFRA_EVENTLOG: 's3://log' }).run('log', 'owned')).toMatchObject(ended(code, remedy));
 });
 
 const DATABASE = 'postgres://me:hunter2@127.0.0.1:1/db';

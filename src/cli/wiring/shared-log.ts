@@ -35,16 +35,7 @@ export async function openSharedLog(
     store: await openStore(call, location),
     context: { execution_id: host.now() * 1000, actor, infra: VERSION, target: 'cloud' },
     now: () => host.now(),
-    isStoredIn: (urn) => isStoredIn(location, urn),
   });
-}
-
-/** Whether the URN names the log's bucket, or one of its segments. */
-function isStoredIn(location: StoreLocation, urn: string): boolean {
-  if (location.store !== 'gs') return false;
-  const { bucket, prefix } = location;
-  const name = /^google:storage:[\w.]+:(.*)$/.exec(urn)?.[1]?.replaceAll('%2F', '/') ?? '';
-  return name === `b/${bucket}` || name.startsWith(`b/${bucket}/o/${prefix}log/`);
 }
 
 function leaseTtl({ env }: Caller['host']): number {

@@ -11,6 +11,7 @@ import type { World } from './world/world.ts';
 const ALL_POWERFUL: Principal = { name: 'user:emulator@example.com', permissions: '*' };
 
 const OBJECTS_PATH = /^(\/upload)?\/storage\/v1\/b\/[^/]+\/o(\/|$)/;
+const BUCKET_PATH = /^\/storage\/v1\/b\/[^/]+$/;
 const DOMAIN = 'googleapis.com';
 const UNAUTHENTICATED =
   'Request had invalid authentication credentials. Expected OAuth 2 access token, login cookie or other valid ' +
@@ -33,7 +34,8 @@ export function authenticate(
     new ApiError('UNAUTHENTICATED', UNAUTHENTICATED, [errorInfo(reason, DOMAIN, { service: api, method: rpc })]);
   const token = /^Bearer\s+(\S+)\s*$/i.exec(request.headers.authorization ?? '')?.[1];
   // Clients send no token to STORAGE_EMULATOR_HOST.
-  if (token === undefined && tokens === undefined && OBJECTS_PATH.test(request.path)) return ALL_POWERFUL;
+  const isOpen = OBJECTS_PATH.test(request.path) || (request.method === 'GET' && BUCKET_PATH.test(request.path));
+  if (token === undefined && tokens === undefined && isOpen) return ALL_POWERFUL;
   if (token === undefined) throw unauthenticated('CREDENTIALS_MISSING');
   const principal = tokens === undefined ? ALL_POWERFUL : ownEntry(tokens, token);
   if (principal === undefined) throw unauthenticated('ACCESS_TOKEN_EXPIRED');

@@ -24,7 +24,8 @@ export function combineLogs(writable: InspectableLog, others: readonly Inspectab
     },
     verify: () => writable.verify(),
     lock: (stacks, timeoutMs, run) => writable.lock(stacks, timeoutMs, run),
-    isStoredIn: (urn) => [writable, ...others].some((log) => log.isStoredIn?.(urn)),
+    isStoredIn: async (resource) =>
+      (await Promise.all([writable, ...others].map((log) => log.isStoredIn?.(resource)))).includes(true),
     append: (context, rows) => writable.append(context, rows),
     head: () => writable.head(),
   };

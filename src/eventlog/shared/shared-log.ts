@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { setTimeout as pause } from 'node:timers/promises';
 import { causeOf, type Diagnostic, failure } from '../../core/diagnostics.ts';
 import type { ProviderFact } from '../../core/facts.ts';
-import type { HeldLocks, LockingRun, LogRow, LogState, RowBody, RowContext } from '../event-log.ts';
+import type { Doomed, HeldLocks, LockingRun, LogRow, LogState, RowBody, RowContext } from '../event-log.ts';
 import { type CheckedLog, FileLog } from '../file/file-log.ts';
 import { spool } from '../file/spool.ts';
 import { type HistoryRow, historyRow, type InspectableLog } from '../history.ts';
@@ -31,7 +31,6 @@ export interface SharedLogOptions extends ReadOptions {
   /** The wall clock, in milliseconds. */
   now(): number;
   readonly deadline?: AbortSignal;
-  isStoredIn?(urn: string): boolean;
 }
 
 const LOCK_POLL_MS = 500;
@@ -53,8 +52,8 @@ export class SharedLog extends FileLog<SharedLogOptions> implements InspectableL
   #broken: readonly Lease[] = [];
   #copy: LogFile | null = null;
 
-  isStoredIn(urn: string): boolean {
-    return this.options.isStoredIn?.(urn) ?? false;
+  isStoredIn(resource: Doomed): Promise<boolean> {
+    return this.#store.goesWith(resource);
   }
 
   /** A broken log exists: whoever reads it reports the damage. */

@@ -44,6 +44,11 @@ export function cloudStorage(location: BucketLocation, http: HttpClient, access:
     throw status === 401 || status === 403 ? accessDenied(url, why, PERMISSIONS) : unavailable(url, why);
   }
 
+  async function get(name: string, signal: AbortSignal): Promise<Buffer | null> {
+    const answer = await ask(`${objects}/${escaped(name)}?alt=media`, signal);
+    return answer.status === 404 ? null : bodyOf(answer, `reading ${name}`);
+  }
+
   return {
     url,
     endpoint,
@@ -52,13 +57,12 @@ export function cloudStorage(location: BucketLocation, http: HttpClient, access:
       const path = `upload/${objects}?uploadType=media&ifGenerationMatch=0&name=${escaped(name)}`;
       const answer = await ask(path, signal, bytes);
       if (answer.status === 412) return false;
+      // A writer that may not replace objects can be refused for that reason before the condition is checked.
+      if (answer.status === 403 && (await get(name, signal)) !== null) return false;
       bodyOf(answer, `creating ${name}`);
       return true;
     },
-    async get(name, signal) {
-      const answer = await ask(`${objects}/${escaped(name)}?alt=media`, signal);
-      return answer.status === 404 ? null : bodyOf(answer, `reading ${name}`);
-    },
+    get,
     async list(request, signal) {
       const query = [`prefix=${escaped(request.prefix)}`, `maxResults=${request.limit}`];
       if (request.after !== null) query.push(`startOffset=${escaped(request.after)}`);
@@ -73,6 +77,14 @@ export function cloudStorage(location: BucketLocation, http: HttpClient, access:
           ageMs: ageIn(answer, String(timeCreated ?? updated)),
         }));
       return { items, next: page['nextPageToken'] ? String(page['nextPageToken']) : null };
+    },
+    async goesWith({ urn, id }, signal) {
+      const name = /^google:storage:[\w.]+:(.*)$/.exec(urn)?.[1]?.replaceAll('%2F', '/') ?? '';
+      if (name === `b/${bucket}` || name.startsWith(`b/${bucket}/o/${prefix}log/`)) return true;
+      if (id === null || !urn.startsWith('google:cloudresourcemanager:project:')) return false;
+      // An identity that may use only the objects is refused, and learns nothing.
+      const { body } = await ask(`storage/v1/b/${bucket}?fields=projectNumber`, signal);
+      return id === `projects/${objectOf(tryParse(body.toString()))['projectNumber']}`;
     },
     close: () => http.close(),
   };

@@ -1,4 +1,5 @@
 import { type DiagnosticError, failure } from '../../core/diagnostics.ts';
+import type { Doomed } from '../event-log.ts';
 
 export interface Listed {
   readonly name: string;
@@ -33,6 +34,8 @@ export interface ObjectStore {
   create(name: string, bytes: Buffer, signal: AbortSignal): Promise<boolean>;
   get(name: string, signal: AbortSignal): Promise<Buffer | null>;
   list(request: PageRequest, signal: AbortSignal): Promise<Page>;
+  /** Whether deleting this resource would delete segments. Absent if infra manages no store of this kind. */
+  goesWith?(resource: Doomed, signal: AbortSignal): Promise<boolean>;
   close(): Promise<void>;
 }
 

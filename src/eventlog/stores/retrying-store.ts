@@ -1,6 +1,7 @@
 import { setMaxListeners } from 'node:events';
 import { setTimeout as pause } from 'node:timers/promises';
 import { failure } from '../../core/diagnostics.ts';
+import type { Doomed } from '../event-log.ts';
 import { type Listed, type ObjectStore, type Page, TryAgain, unavailable } from './object-store.ts';
 
 const PAGE_SIZE = 1000;
@@ -46,6 +47,10 @@ export class RetryingStore {
       token = page.next;
     } while (token !== null && items.length < most);
     return items.slice(0, most);
+  }
+
+  goesWith(resource: Doomed): Promise<boolean> {
+    return this.#retry(async (signal) => (await this.#store.goesWith?.(resource, signal)) ?? false);
   }
 
   /** Creates the name if it is free. Returns the bytes that it holds now: these, or a rival's. */

@@ -83,9 +83,16 @@ function refusal(location: BucketLocation, answer: BucketAnswer, action: string)
   const why = `HTTP ${status}${code && ` (${code})`} when ${action}`;
   if (status === 404) return noBucket(location);
   if (['RequestTimeout', 'BadDigest', 'IncompleteBody'].includes(code)) return new TryAgain(why);
+  if (code === 'RequestTimeTooSkewed') return accessDenied(location.url, why, "correct this machine's clock");
   if (status === 401 || status === 403 || code.includes('Token')) return accessDenied(location.url, why, PERMISSIONS);
-  const hint = status === 501 ? 'the store must support conditional writes' : 'check AWS_REGION and AWS_ENDPOINT_URL';
-  return unavailable(location.url, why, hint);
+  if (status === 501) return unavailable(location.url, why, 'the store must support conditional writes');
+  const region = /^[a-z0-9-]{1,30}$/.exec(String(answer.headers['x-amz-bucket-region'] ?? ''))?.[0];
+  const isElsewhere = region !== undefined && (status === 301 || code === 'AuthorizationHeaderMalformed');
+  return unavailable(
+    location.url,
+    why,
+    isElsewhere ? `set AWS_REGION=${region}` : 'check AWS_REGION and AWS_ENDPOINT_URL',
+  );
 }
 
 /** Nothing else of an error's body is shown: it may repeat the key id and the session token. */
