@@ -19,6 +19,12 @@ const PAGE_SIZE = 100;
 const MOST_PAGES = 100;
 const ATTEMPTS = 4;
 const LONGEST_PAUSE_S = 60;
+/** For answers that another run would get too. */
+const REMEDIES: Readonly<Record<number, string>> = {
+  301: 'the repository was renamed or moved: start a new job',
+  410: "turn issues on in the repository's settings",
+  422: 'the forge refused the request as invalid, or as one of too many: see its limits',
+};
 
 /** What the REST APIs of GitHub and GitLab have in common. Its errors never quote an answer, which could echo the token. */
 export class ForgeApi {
@@ -71,7 +77,7 @@ export class ForgeApi {
     // Both forges answer 404 for what a token may not see.
     if ([401, 403, 404].includes(result.status) && !isRateLimit(result))
       throw failure('FORGE_REFUSED', `${name} answered ${call} with HTTP ${result.status}.`, accessHint);
-    throw this.#failed(call, `HTTP ${result.status}`);
+    throw this.#failed(call, `HTTP ${result.status}`, REMEDIES[result.status]);
   }
 
   #failed(call: string, why: string, hint = 'run the job again'): DiagnosticError {

@@ -99,6 +99,33 @@ describe.each(FORGES)('%s', (kind) => {
     expect(pull.comments[0]?.body).toContain('no plan that can be applied');
   });
 
+  test('a plan with a blocked step fails the job, as its apply would', async () => {
+    const { pull, ci, change } = await openPull(kind);
+    change('input: { name:', 'depends_on: [lost]\n    input: { name:');
+    change(
+      'workflow:',
+      `workflow:\n  - { step: lost, action: google.pubsub.topics.ensure, reconcile: adopt, input: { name: projects/acme-shop/topics/lost } }`,
+    );
+    expect(await ci('plan')).toMatchObject(ended(5, 'BLOCKED'));
+    expect(pull.comments[0]?.body).toContain('blocked');
+  });
+
+  test("the comment's command needs nothing from the job's machine", async () => {
+    const { pull, ci } = await openPull(kind);
+    await ci('plan -- p.yaml --emulator --prune');
+    expect(pull.comments[0]?.body).toContain('infra apply p.yaml --prune --emulator --confirm');
+  });
+
+  test.each([
+    [410, 'turn issues on'],
+    [422, 'refused the request'],
+    [301, 'renamed or moved'],
+  ])('HTTP %i is not answered with "run the job again"', async (status, remedy) => {
+    const { forge, ci } = await openPull(kind);
+    forge.faults.push({ method: 'GET', status });
+    expect(await ci('plan')).toMatchObject(ended(6, remedy));
+  });
+
   test('drift keeps one issue, which a failed check does not close', async () => {
     const { forge, pull, ci, change } = await openPull(kind);
     forge.post(forge.issues, '<!-- infra drift: default -->', 'bo');
@@ -151,6 +178,7 @@ test.each([
   ['plan', { GITHUB_API_URL: 'nowhere' }, 'not a URL'],
   ['plan --name a-->b', {}, '--name'],
   ['apply -- p.yaml --confirm=1', {}, 'before --'],
+  [`plan --confirm ${'a'.repeat(64)}`, {}, 'is for infra ci apply'],
   ['plan', { INFRA_IDENTITY_PROVIDER: 'projects//locations', INFRA_SERVICE_ACCOUNT: 'a@b' }, 'INFRA_PROJECT_NUMBER'],
 ])('ci %s with %j is a usage error', async (line, env, said) => {
   expect(await (await openPull('github')).ci(line, undefined, env)).toMatchObject(ended(3, said));

@@ -1,5 +1,5 @@
 import { failure } from '../../core/diagnostics.ts';
-import { listAt } from '../../core/value.ts';
+import { listAt, mapAt } from '../../core/value.ts';
 import { trackDrift } from '../../forge/drift-issue.ts';
 import type { Forge } from '../../forge/forge.ts';
 import { openGithub } from '../../forge/github.ts';
@@ -7,7 +7,8 @@ import { openGitlab } from '../../forge/gitlab.ts';
 import { publishPlan, reviewedDigest } from '../../forge/plan-comment.ts';
 import { HttpClient } from '../../http/client.ts';
 import { readProxy } from '../../http/proxy.ts';
-import { runVerb } from '../ci/run-verb.ts';
+import { count } from '../../views/text.ts';
+import { runVerb, type VerbResult } from '../ci/run-verb.ts';
 import type { CommandSpec, Invocation } from '../command.ts';
 import { EXIT, type ExitCode } from '../exit-codes.ts';
 import { reworded } from '../flags.ts';
@@ -41,7 +42,9 @@ async function runJob(invocation: Invocation): Promise<ExitCode> {
     throw failure('USAGE', '--name takes letters, digits, dots, slashes and hyphens.');
   if (words.some((word) => /^--confirm(=|$)/.test(word)))
     throw failure('USAGE', '--confirm after -- would replace the reviewed digest.', 'put it before --');
-  if (words.includes('--untrusted')) return (await runVerb(invocation, verb, words)).code;
+  if (invocation.flags.confirm !== null && verb !== 'apply')
+    throw failure('USAGE', `--confirm is for infra ci apply, not for ${verb}.`);
+  if (words.includes('--untrusted')) return exitOfPlanJob(await runVerb(invocation, verb, words));
   if (!env['GITHUB_ACTIONS'] && !env['GITLAB_CI'])
     throw failure('USAGE', 'infra ci runs in a job of GitHub Actions or GitLab CI.', `elsewhere, run infra ${verb}`);
 
@@ -58,12 +61,22 @@ async function runJob(invocation: Invocation): Promise<ExitCode> {
 
 /** A failed plan also replaces the comment, so that no older digest stays on show. */
 async function plan(job: Job): Promise<ExitCode> {
-  const { code, markdown, digest } = await runVerb(job, 'plan', job.words);
+  // The job's machine is discarded. Without a saved plan, the command in the comment names the playbooks.
+  const result = await runVerb(job, 'plan', ['--no-save', ...job.words]);
+  const { code, markdown, digest } = result;
   const shown = { markdown, digest: isComplete(code) ? digest : null };
   job.host.stderr.write(`${await publishPlan(job.forge, job.name, shown)}\n`);
   if (isComplete(code) && digest === null && !job.words.includes('--offline'))
     throw failure('AUTH_REQUIRED', "The plan is not live, so it can't be applied.", "check the job's sign-in");
-  return code;
+  return exitOfPlanJob(result);
+}
+
+/** `plan` counts a blocked step as a valid result. A passed job would let a change be merged whose apply fails. */
+function exitOfPlanJob({ code, json }: VerbResult): ExitCode {
+  const blocked = Number(mapAt(json, 'summary')['blocked']);
+  if (!(isComplete(code) && blocked > 0)) return code;
+  const detail = `The plan has ${count(blocked, 'blocked step')}, so its apply would fail.`;
+  throw failure('BLOCKED', detail, 'fix the problems that the plan lists');
 }
 
 async function apply(job: Job): Promise<ExitCode> {
