@@ -30,6 +30,7 @@ export const command: CommandSpec = {
     'yc',
     'allowPaths',
     ...OUTPUT_FLAGS,
+    'out',
   ],
   examples: ['infra output shop.yaml', 'infra output shop.yaml url', 'infra output shop.yaml --format json'],
   run: withOutput('output', async (call) =>
