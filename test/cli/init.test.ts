@@ -1,4 +1,4 @@
-import { readdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeEach, expect, test } from 'vitest';
 import { parse } from 'yaml';
@@ -23,7 +23,7 @@ test.each([
   for (const path of written) expect(read(path)).not.toMatch(/__[a-z][a-zA-Z]+__/);
   const schema = /^# yaml-language-server: \$schema=(.+)/.exec(read(playbook))?.[1] ?? '';
   expect(JSON.parse(read(schema))).toHaveProperty('$schema');
-  await succeed(`fmt --check ${playbook}`, { cwd });
+  await succeed(`fmt --check ${playbook} infra.yaml`, { cwd });
   await planAndApply(`${playbook} --emulator`, { cwd });
   await succeed(`plan ${playbook} --emulator --detailed-exitcode`, { cwd });
 });
@@ -36,6 +36,8 @@ test('a pipeline that is added later takes the project over, and its first plan 
   await planAndApply('bootstrap.yaml --emulator --take-over prod', { cwd });
   await succeed('plan playbook.yaml --emulator --prune --detailed-exitcode', { cwd });
   expect(await succeed('output bootstrap.yaml project_number --emulator', { cwd })).toMatch(/^\d+\n$/);
+  await succeed('output bootstrap.yaml --emulator --out outputs.md', { cwd });
+  expect(read('outputs.md')).toContain('Outputs (1)');
 });
 
 test('the suggested first command plans and applies both playbooks', async () => {
@@ -151,6 +153,38 @@ test("GitHub's jobs get only the permissions that they use, and no script holds 
     ['drift', { ...signedIn, issues: 'write' }],
   ]);
   for (const { run } of parse(read('.github/actions/infra/action.yml')).runs.steps) expect(run).not.toContain('{{');
+});
+
+test('a given value is no placeholder, even if it is the example of the docs', async () => {
+  const line = 'init --ci github --project acme-shop --parent organizations/123456789012 --repository-id 4711';
+  expect(await succeed(line, { cwd })).not.toContain('placeholders');
+});
+
+test.each(['1.0', 'true', 'Null'])('the stack %s stays text', async (stack) => {
+  await succeed(`init --stack ${stack}`, { cwd });
+  expect(parse(read('infra.yaml')).stack).toBe(stack);
+});
+
+test.each(['s3://old/prod', 'state/log.jsonl'])(
+  'the steps move the present log %s, and set the missing stack',
+  async (log) => {
+    writeFileSync(join(cwd, 'infra.yaml'), `eventlog: ${log}\n`);
+    const printed = await succeed('init --ci github --stack web', { cwd });
+    expect(printed).toContain(`infra log copy ${log} gs://`);
+    expect(printed).toContain('Set stack: web in infra.yaml');
+  },
+);
+
+test("a pipeline is not written below the repository's root, where no forge would find it", async () => {
+  for (const folder of ['.git', 'cloud']) mkdirSync(join(cwd, folder));
+  const below = { cwd: join(cwd, 'cloud') };
+  expect(await runInfra(['init', '--ci', 'github'], below)).toMatchObject({
+    code: 3,
+    stderr: expect.stringContaining('root'),
+  });
+  expect(readdirSync(below.cwd)).toEqual([]);
+  await succeed('init', below);
+  await succeed('init --ci github', { cwd });
 });
 
 test('the advice about placeholders names only the new files for deletion', async () => {

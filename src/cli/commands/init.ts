@@ -1,5 +1,5 @@
 import { lstat, mkdir, writeFile } from 'node:fs/promises';
-import { dirname, join } from 'node:path';
+import { dirname, join, relative } from 'node:path';
 import { failure, messageOf } from '../../core/diagnostics.ts';
 import { lazily } from '../../core/value.ts';
 import { escapeText } from '../../views/text.ts';
@@ -7,12 +7,13 @@ import type { CommandSpec, Invocation } from '../command.ts';
 import { EXIT, type ExitCode } from '../exit-codes.ts';
 import { parseFormat } from '../flag-values.ts';
 import { ANSWER_FLAGS, reworded } from '../flags.ts';
-import { collectAnswers, placeholderFlags } from '../init/answers.ts';
+import { collectAnswers } from '../init/answers.ts';
 import { scaffoldOf } from '../init/scaffold.ts';
 import { printAnswer } from '../output/answer.ts';
 import { configuredPaths } from '../playbooks/other-playbooks.ts';
 import { playbookSchemaText } from '../schema/playbook.ts';
-import { readConfiguration } from '../workspace/configuration.ts';
+import { type Configuration, readConfiguration } from '../workspace/configuration.ts';
+import { eventlogSource } from '../workspace/workspace.ts';
 
 export const command: CommandSpec = {
   operands: [],
@@ -37,6 +38,7 @@ export const command: CommandSpec = {
   run: init,
 };
 
+const DEFAULT_LOG = '.infra/eventlog.jsonl';
 const schemaText = lazily(() => playbookSchemaText());
 
 async function init(invocation: Invocation): Promise<ExitCode> {
@@ -44,17 +46,22 @@ async function init(invocation: Invocation): Promise<ExitCode> {
   parseFormat(flags.format);
   const config = (await exists(join(host.cwd, 'infra.yaml'))) ? await readConfiguration(invocation) : null;
   const stack = flags.stack ?? config?.stack ?? null;
-  const answers = await collectAnswers({ ...invocation, flags: { ...flags, stack } });
-  if (answers === null) {
+  const collected = await collectAnswers({ ...invocation, flags: { ...flags, stack } });
+  if (collected === null) {
     host.stderr.write('\nNothing was written.\n');
     return EXIT.declined;
   }
-  const listed = config === null ? [] : await configuredPaths(host.cwd, config);
-  const { files: filled, nextSteps } = await scaffoldOf(host.cwd, answers, listed);
+  const { answers } = collected;
+  if (answers.ci !== 'none') await requireRepositoryRoot(host.cwd);
+  const { files: filled, nextSteps } = await scaffoldOf(host.cwd, answers, {
+    playbooks: config === null ? [] : await configuredPaths(host.cwd, config),
+    hasOtherStack: config !== null && config.stack !== answers.stack,
+    eventlog: presentLog(host, config),
+  });
   const files = { ...filled, 'infra.schema.json': await schemaText() };
   const written = await writeMissing(host.cwd, files);
   const kept = Object.keys(files).filter((path) => !written.includes(path));
-  const placeholders = written.length === 0 ? [] : placeholderFlags(answers);
+  const placeholders = written.length === 0 ? [] : collected.placeholders;
   const madeUp = `The new files have placeholders. For the real cloud, delete ${written.join(', ')} and run infra init with ${placeholders.join(', ')}.`;
   const lines = [
     ...written.map((path) => `Wrote ${path}`),
@@ -65,6 +72,24 @@ async function init(invocation: Invocation): Promise<ExitCode> {
   const text = lines.map((line) => `${escapeText(line)}\n`).join('');
   printAnswer(invocation, 'init', { text, keys: { written, kept, placeholders, next_steps: nextSteps } });
   return EXIT.done;
+}
+
+/** The log that the bootstrap's apply will write, without a password. */
+function presentLog({ cwd, env }: Invocation['host'], config: Configuration | null): string {
+  const source = eventlogSource(env['INFRA_EVENTLOG'] || config?.eventlog || DEFAULT_LOG, cwd, false);
+  if (source.kind === 'shared') return source.url;
+  return source.kind === 'file' ? relative(cwd, source.path) : DEFAULT_LOG;
+}
+
+async function requireRepositoryRoot(cwd: string): Promise<void> {
+  let folder = cwd;
+  while (!(await exists(join(folder, '.git')))) {
+    if (folder === dirname(folder)) return;
+    folder = dirname(folder);
+  }
+  if (folder === cwd) return;
+  const detail = `A forge finds a pipeline only at the repository's root, which is ${folder}.`;
+  throw failure('USAGE', detail, 'run the command there, or run git init here first');
 }
 
 /** Returns the paths that it wrote. */

@@ -90,41 +90,43 @@ type Key = keyof typeof QUESTIONS;
 export type Answers = Readonly<Record<Key, string>>;
 const ENTRIES = Object.entries(QUESTIONS) as readonly [Key, Question][];
 
+interface Collected {
+  readonly answers: Answers;
+  /** The flags whose values in the files are made up. */
+  readonly placeholders: readonly string[];
+}
+
 /** Takes each answer from its flag, else from the terminal, else its fallback. Null if the terminal's input ends. */
-export async function collectAnswers({ host, flags }: Invocation): Promise<Answers | null> {
+export async function collectAnswers({ host, flags }: Invocation): Promise<Collected | null> {
   for (const [key, { pattern, expected }] of ENTRIES) {
     if (flags[key] !== null && !pattern.test(flags[key]))
       throw failure('USAGE', `${flagWords(flags, key).join(' ')}: expected ${expected}.`, 'see infra init --help');
   }
   const canAsk = host.stdinIsTTY && host.stderr.isTTY && !flags.yes;
   const answers: Partial<Record<Key, string>> = {};
+  const placeholders: string[] = [];
   for (const [key, question] of ENTRIES) {
     const isIdle = question.needsPipeline && answers.ci === 'none';
     if (isIdle && flags[key] !== null)
       throw failure('USAGE', `${flagOf(key)} is for a pipeline.`, 'add --ci github or --ci gitlab');
-    const answer = flags[key] ?? (canAsk && !isIdle ? await ask(host, question) : question.fallback);
+    const answer = flags[key] ?? (canAsk && !isIdle ? await ask(host, question) : '');
     if (answer === null) return null;
-    answers[key] = answer;
+    if (answer === '' && question.isPlaceholder && !isIdle) placeholders.push(flagOf(key));
+    answers[key] = answer || question.fallback;
   }
-  return answers as Answers;
+  return { answers: answers as Answers, placeholders };
 }
 
+/** An empty answer asks for the fallback. */
 async function ask(host: Invocation['host'], { prompt, pattern, expected, fallback }: Question) {
-  if (prompt === undefined) return fallback;
+  if (prompt === undefined) return '';
   for (;;) {
     const typed = await host.ask(`${prompt}${fallback && ` [${fallback}]`}: `, new AbortController().signal);
     if (typed === null) return null;
-    const answer = typed.trim() || fallback;
-    if (pattern.test(answer)) return answer;
+    const answer = typed.trim();
+    if (answer === '' || pattern.test(answer)) return answer;
     host.stderr.write(`Expected ${expected}.\n`);
   }
-}
-
-/** The flags whose values in the files are made up. */
-export function placeholderFlags(answers: Answers): readonly string[] {
-  return ENTRIES.filter(([, { needsPipeline }]) => !needsPipeline || answers.ci !== 'none')
-    .filter(([key, { isPlaceholder, fallback }]) => isPlaceholder && answers[key] === fallback)
-    .map(([key]) => flagOf(key));
 }
 
 function flagOf(key: Key): string {

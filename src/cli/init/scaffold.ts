@@ -1,6 +1,7 @@
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { failure } from '../../core/diagnostics.ts';
+import { shellQuote } from '../../views/shell.ts';
 import { packageRoot } from '../host/package-root.ts';
 import type { Answers } from './answers.ts';
 import { GITLAB_FILE, githubPipeline, gitlabPipeline } from './pipelines.ts';
@@ -11,20 +12,35 @@ export interface Scaffold {
   readonly nextSteps: readonly string[];
 }
 
+/** What the folder has already. */
+interface Existing {
+  /** The playbooks of its infra.yaml, which take the example's place. */
+  readonly playbooks: readonly string[];
+  /** Its infra.yaml names no stack, or another one than the answers. */
+  readonly hasOtherStack: boolean;
+  readonly eventlog: string;
+}
+
 const STARTER = 'playbook.yaml';
 const BOOTSTRAP = 'bootstrap.yaml';
 
-/** `listed`: the playbooks of an existing infra.yaml, which take the example's place. */
-export async function scaffoldOf(cwd: string, answers: Answers, listed: readonly string[]): Promise<Scaffold> {
-  const own = listed.filter((path) => path !== BOOTSTRAP);
+export async function scaffoldOf(cwd: string, answers: Answers, existing: Existing): Promise<Scaffold> {
+  const own = existing.playbooks.filter((path) => path !== BOOTSTRAP);
   const playbooks = own.length === 0 ? [STARTER] : own;
   const basics = {
     ...(playbooks.includes(STARTER) && { [STARTER]: 'src/cli/init/templates/playbook.yaml' }),
     'infra.yaml': 'src/cli/init/templates/config.yaml',
   };
+  const stackValue = isPlainText(answers.stack) ? answers.stack : `"${answers.stack}"`;
+  const setStack = existing.hasOtherStack
+    ? [`Set stack: ${stackValue} in infra.yaml, unless the playbooks name it in defaults.stack.`]
+    : [];
   if (answers.ci === 'none') {
     const steps = await fill({ projectSteps: 'src/cli/init/templates/project-steps.yaml' }, answers);
-    return { files: await fill(basics, { ...answers, ...steps, bucket: 'BUCKET' }), nextSteps: [tryOut(playbooks)] };
+    return {
+      files: await fill(basics, { ...answers, ...steps, stackValue, bucket: 'BUCKET' }),
+      nextSteps: [...setStack, tryOut(playbooks)],
+    };
   }
 
   playbooks.forEach(requirePlainPath);
@@ -34,21 +50,35 @@ export async function scaffoldOf(cwd: string, answers: Answers, listed: readonly
   const billingAccount = answers.billingAccount || 'null';
   const projectSteps = `  # ${BOOTSTRAP} declares the project and its APIs. Apply it first, also on the emulator.`;
   const handOver = `If your playbooks declare the project or its APIs, remove those steps, and apply ${BOOTSTRAP} with --take-over ${answers.stack}.`;
-  const values = { ...answers, ...trust, bucket, billingAccount, projectSteps, playbooks: playbooks.join(' ') };
+  const values = {
+    ...answers,
+    ...trust,
+    stackValue,
+    bucket,
+    billingAccount,
+    projectSteps,
+    playbooks: playbooks.join(' '),
+  };
   return {
     files: await fill({ ...basics, [BOOTSTRAP]: 'src/cli/init/templates/bootstrap.yaml', ...files }, values),
     nextSteps: [
+      ...setStack,
       ...(own.length === 0 ? [] : [handOver]),
       tryOut([BOOTSTRAP, ...playbooks]),
       ...settings,
       `As an administrator: infra apply ${BOOTSTRAP}`,
-      `Share the log: infra log copy .infra/eventlog.jsonl gs://${bucket}/infra`,
+      `Share the log: infra log copy ${shellQuote(existing.eventlog)} gs://${bucket}/infra`,
       `Set in infra.yaml: eventlog: gs://${bucket}/infra`,
       `Set the repository's variable INFRA_PROJECT_NUMBER to the result of: infra output ${BOOTSTRAP} project_number`,
       `Run npm pack in a clone of infra, and put the tarball at ${answers.source}`,
       'Commit the files on a branch, and ask for a review. docs/ci.md of infra explains each step.',
     ],
   };
+}
+
+/** Whether YAML reads the word as text without quotes. */
+function isPlainText(word: string): boolean {
+  return /^(?!(true|false|null)$)[a-z]/i.test(word);
 }
 
 function tryOut(playbooks: readonly string[]): string {

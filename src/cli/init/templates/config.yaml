@@ -1,7 +1,7 @@
 # Settings for the playbooks in this folder and below. Credentials never go here.
 
 # The stack owns what its playbooks create.
-stack: "__stack__"
+stack: __stackValue__
 
 # List every playbook of the stack, so that --prune keeps what the others declare.
 playbooks: [playbook.yaml]
