@@ -32,7 +32,10 @@ export function orderByFreedNames(prepared: Prepared, model: OwnershipModel): Pr
   return ordering.kind === 'ordered' ? { ...prepared, steps, order: ordering.order } : prepared;
 }
 
-function uniqueName({ catalogue, declaration, spec }: PreparedStep, desired = declaration.desired): string | null {
+export function uniqueName(
+  { catalogue, declaration, spec }: PreparedStep,
+  desired = declaration.desired,
+): string | null {
   const { urn } = declaration;
   if (urn === null) return null;
   return catalogue.soleName?.({ resourceType: spec.resourceType, urn, lastDesired: displayObject(desired) }) ?? null;

@@ -14,6 +14,7 @@ import { type Reason, retainedFrom } from '../ownership/retention.ts';
 import { stepNameOf } from '../ownership/selection.ts';
 import type { Planning } from './context.ts';
 import { fullStepName, graphOf, linkRemovals, orderOf, type PreparedStep, type Removal, reconcileOf } from './link.ts';
+import { uniqueName } from './obstacles.ts';
 import { type Prepared, targetsOfStep } from './prepare.ts';
 import type { StepRun } from './step-run.ts';
 import { playbookOf, type Undeclared } from './undeclared.ts';
@@ -123,16 +124,26 @@ async function findAliases(context: Planning, pruned: readonly Removal[], declar
 }
 
 /** Reasons to keep a resource, by URN. The texts enter digests. */
-function unsafeToPrune({ ports, prepared }: Planning, resources: readonly Owned[], planned: readonly StepRun[]) {
+function unsafeToPrune(
+  { ports, prepared, ownership }: Planning,
+  resources: readonly Owned[],
+  planned: readonly StepRun[],
+) {
   const reasons = new Map<string, string>();
   // Usually a renamed step, which still needs its old resource.
   for (const { observation: seen, address } of planned)
     if (seen?.kind === 'unreadable' && seen.takenBy != null) reasons.set(seen.takenBy, `${address} declares its name`);
+  // A step that is blocked by its dependency has not looked for its name.
+  const blocked = planned.filter(({ change, item }) => change === 'blocked' && item.spec.kind === 'ensure');
+  const wantedBy = new Map(blocked.map(({ item, address }) => [uniqueName(item), address]));
   const active = new Set(planned.filter(({ held }) => held === null).map(({ item }) => fullStepName(item)));
   const isStuck = (run: StepRun) =>
     run.change === 'blocked' || isHeldChange(run) || !active.has(fullStepName(run.item));
   const stuck = new Map(planned.filter(isStuck).map((run) => [fullStepName(run.item), run]));
   for (const owned of resources) {
+    const name = ownership.catalogueOf(owned.urn)?.soleName?.(owned) ?? null;
+    if (name !== null && wantedBy.has(name) && !reasons.has(owned.urn))
+      reasons.set(owned.urn, `${wantedBy.get(name)} declares its name`);
     const successor = stuck.get(`${playbookOf(prepared, owned).name}/${stepNameOf(owned)}`);
     if (successor !== undefined)
       reasons.set(owned.urn, successor.held ? reasonText(successor.held) : `${successor.address} is blocked`);

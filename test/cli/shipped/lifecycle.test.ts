@@ -146,7 +146,7 @@ it('gke-cluster', async () => {
 
 it('yandex-machine', async () => {
   const cloud = await openYcCloudInside();
-  const edit = (more: object, keys = {}, step = 'it') => {
+  const write = (more: object, keys = {}, step = 'it') => {
     const workflow = [
       {
         step,
@@ -157,6 +157,9 @@ it('yandex-machine', async () => {
     ];
     const rest = `workflow: ${JSON.stringify(workflow)}\noutputs: { ip: "{{ steps.${step}.outputs.address }}" }\n`;
     cloud.gateway((text) => text.slice(0, text.indexOf('workflow:')).replace('noetl.io/v2', 'infra/v1') + rest);
+  };
+  const edit = (...changes: Parameters<typeof write>) => {
+    write(...changes);
     return change(cloud);
   };
   await edit({});
@@ -165,7 +168,10 @@ it('yandex-machine', async () => {
   expect(stepAt(await planDestroy(cloud), 'it/disk').held).not.toBeNull();
   // A whole core needs at least 1 GiB.
   expect(stepAt((await cloud.plan()).plan, 'it/machine').input).toMatchObject({ cores: 4, memory_gib: 4 });
-  await expect(edit({}, {}, 'site')).rejects.toThrow('beside `use`');
+  write({}, {}, 'site');
+  const renamed = await cloud.plan('--prune');
+  expect(renamed.stdout).toContain('beside `use`');
+  expect(renamed.plan.steps.filter(({ change, held }) => change === 'delete' && held === null)).toEqual([]);
   expect(await edit({}, { logical_id: 'it' }, 'site')).toEqual({});
   const allow = [{ from: '192.0.2.0/24', ports: [22, 443] }];
   expect(await edit({ disk_gib: 30, allow, protect_disk: false }, { protect: false })).toEqual({
