@@ -3,7 +3,7 @@ import type { FieldDetails } from '../../core/comparison.ts';
 import type { Code } from '../../core/diagnostics.ts';
 import { hasPendingWrite, type PlanStep } from '../../core/plan.ts';
 import type { DriftEntry } from '../../core/reports.ts';
-import { type JsonObject, objectOf } from '../../core/value.ts';
+import { type Json, type JsonObject, objectOf } from '../../core/value.ts';
 import { escapeText } from '../text.ts';
 import { type Grant, grantsIn, isPublic, newOpenings } from './access.ts';
 import { type Danger, type DangerKind, ranked } from './danger-kinds.ts';
@@ -20,6 +20,14 @@ const BY_CODE: ReadonlyMap<string, DangerKind> = new Map<Code, DangerKind>([
   ['OPEN_TO_EVERYBODY', 'public-access'],
   ['GRANTS_LOST', 'role-lost'],
 ]);
+
+/** Fields, and the value with which nothing runs. */
+const STOPS: readonly (readonly [path: string, value: Json])[] = [
+  ['settings.activationPolicy', 'NEVER'],
+  ['scaling.manualInstanceCount', 0],
+  ['targetSize', 0],
+  ['initialNodeCount', 0],
+];
 
 /** `doubtOf` says why a step's change may not take place, if there is such a reason. */
 export function stepDangers<Step extends PlanStep>(
@@ -80,6 +88,7 @@ function ofChange(step: PlanStep, replaced: ReadonlySet<string>): readonly Found
   return [
     ...removals(step, subject),
     ...warned,
+    ...(step.change === 'update' ? stops(before, after) : []).map((text) => about('stopped-workload', text)),
     ...newOpenings(before, after).map((text) => about('public-access', text)),
     ...roleChanges(grantsIn(before, subject), grantsIn(after, subject)),
     ...(isRemade ? [] : outsideChanges(step)).map((text) => about('outside-change', text)),
@@ -96,6 +105,13 @@ function sidesOf(step: PlanStep): readonly [JsonObject, JsonObject] {
 
 function asDeclared(live: JsonObject, diff: PlanStep['diff']): JsonObject {
   return { ...live, ...Object.fromEntries(Object.entries(diff).map(([field, { desired }]) => [field, desired])) };
+}
+
+function stops(before: JsonObject, after: JsonObject): readonly string[] {
+  const at = (fields: Json, path: string) =>
+    path.split('.').reduce((value, key) => objectOf(value)[key] ?? null, fields);
+  const reached = STOPS.filter(([path, value]) => at(after, path) === value && at(before, path) !== value);
+  return reached.map(([path, value]) => `${path} becomes ${value}, which stops it`);
 }
 
 function removals(step: PlanStep, subject: string): readonly Found[] {
