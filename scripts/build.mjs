@@ -11,6 +11,7 @@ import { viteImportGlobPlugin } from 'rolldown/experimental';
 import { thirdPartyLicences } from './third-party-licences.mjs';
 
 const root = fileURLToPath(new URL('..', import.meta.url));
+const require = nodeModule.createRequire(import.meta.url);
 const { values } = parseArgs({ options: { out: { type: 'string' } } });
 const dist = values.out === undefined ? join(root, 'dist') : resolve(values.out);
 const { version } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'));
@@ -78,6 +79,24 @@ const yamlWithoutDebugging = {
   },
 };
 
+/**
+ * Ordinary playbooks don't need yaml, but synchronous code may call it at any time. So it is a file of its own, which the
+ * first use of one of its exports loads.
+ */
+const yamlOnDemand = {
+  name: 'yaml-on-demand',
+  resolveId(source) {
+    if (source === './yaml.cjs') return { id: source, external: true };
+    return source === 'yaml' ? '\0yaml-on-demand' : null;
+  },
+  load: (id) =>
+    id === '\0yaml-on-demand'
+      ? `let yaml;
+         for (const name of ${JSON.stringify(Object.keys(require('yaml')))})
+           Object.defineProperty(exports, name, { enumerable: true, get: () => (yaml ??= require('./yaml.cjs'))[name] });`
+      : null,
+};
+
 const mainIsBuilt = {
   name: 'main-is-built',
   resolveId: (source) => (source === './main.ts' ? { id: './main.cjs', external: true } : null),
@@ -115,8 +134,9 @@ async function bundle() {
   await write(
     { main: 'src/cli/main.ts' },
     { codeSplitting: { groups: [{ name: chunkOf, debugName: 'main and workflow' }] } },
-    [lazyChildProcess, undiciAgentOnly, yamlWithoutDebugging],
+    [lazyChildProcess, undiciAgentOnly, yamlOnDemand],
   );
+  await write({ yaml: require.resolve('yaml') }, {}, [yamlWithoutDebugging]);
   // On its own, so that it shares nothing with the chunks and `--version` loads none of them.
   await write({ entry: 'src/cli/entry.ts' }, {}, [mainIsBuilt]);
   // A separate program, run by the fake `yc` executable.

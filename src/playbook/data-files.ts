@@ -5,7 +5,7 @@ import { type ParsedFile, readNonEmptyFile, readTextFile, type TextFile } from '
 import { expandGlobs, isInside } from './globs.ts';
 import { MAX_BYTES } from './read-bytes.ts';
 import { isTemplate } from './template/compiler.ts';
-import { readYaml } from './yaml/read.ts';
+import { readDataFile } from './yaml/read.ts';
 import { literalText } from './yaml/shape.ts';
 import { type Entry, type MapNode, mapNode, positionOf, type TreeNode } from './yaml/tree.ts';
 
@@ -70,7 +70,7 @@ async function parseFiles(node: TreeNode, what: string, reading: DataReading): P
       const key = basename(path).replace(ENDING, '');
       const earlier = byName.get(key)?.origin.file;
       if (earlier === undefined) {
-        const value = readYaml(text, path, findings);
+        const value = readDataFile(text, path, findings);
         if (value !== null) byName.set(key, { key, value, origin: value.origin, offset: 0 });
       } else if (earlier !== path) {
         const detail = `${what} has two files with the name "${key}": ${earlier} and ${path}.`;

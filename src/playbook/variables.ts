@@ -12,6 +12,7 @@ import { bracedTextsIn, type Passed } from './template/passed.ts';
 import { childOf, follow, formatPath, Missing, type Path } from './template/paths.ts';
 import { NeedsResult } from './template/pending.ts';
 import { unlessFailing } from './template/secrecy.ts';
+import { type JsonFile, JsonNode } from './yaml/large-json.ts';
 import { childrenOf, type MapNode, mayOmit, nodeAt, type Origin, type ScalarNode, type TreeNode } from './yaml/tree.ts';
 
 export interface VariableSources {
@@ -72,6 +73,8 @@ export class Variables implements Scope {
   readonly #written: Rendered;
   readonly #dataValues: Map<TreeNode, Json>;
   readonly #dataNodes: Map<Rendered, TreeNode>;
+  /** These know their own values and nodes. */
+  readonly #jsonFiles: Set<JsonFile>;
   /** The workload's keys that may turn out to be omitted. */
   readonly #optional: { readonly path: Path; get(): unknown }[] = [];
   /** Texts from `files` and from other playbooks, whose `{{` is no mistake. */
@@ -88,6 +91,7 @@ export class Variables implements Scope {
     this.budget = (isTracing ? root?.tracing : root)?.budget ?? new Budget();
     this.#dataValues = root ? root.#dataValues : new Map();
     this.#dataNodes = root ? root.#dataNodes : new Map();
+    this.#jsonFiles = root ? root.#jsonFiles : new Set();
     this.compiler = compiler;
     this.isTracing = isTracing;
     this.needsSecrets = environment.needsSecrets;
@@ -171,7 +175,8 @@ export class Variables implements Scope {
   /** The last node of a data file along a path. */
   dataNodeAt(value: Rendered | undefined, path: Path): TreeNode | null {
     if (value === undefined || !this.has('data')) return null;
-    const node = this.#dataNodes.get(value);
+    let node = this.#dataNodes.get(value);
+    for (const file of this.#jsonFiles) node ??= file.nodeOf(value);
     if (node !== undefined) return nodeAt(node, path);
     return path[0] === undefined ? null : this.dataNodeAt(childOf(value as Json, path[0]), path.slice(1));
   }
@@ -206,6 +211,10 @@ export class Variables implements Scope {
   /** Aliases share one value, as they share one node. */
   #dataValue(node: TreeNode): Json {
     if (node.kind === 'scalar') return node.value;
+    if (node instanceof JsonNode) {
+      this.#jsonFiles.add(node.file);
+      return node.value;
+    }
     const known = this.#dataValues.get(node);
     if (known !== undefined) return known;
     const entries = childrenOf(node).map(([key, item]) => [key, this.#dataValue(item)] as const);

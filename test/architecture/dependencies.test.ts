@@ -6,8 +6,8 @@ const manifest = json('package.json');
 const locked = Object.entries<{ license?: string; resolved?: string }>(json('package-lock.json').packages);
 
 const PERMISSIVE = /^(MIT|Apache-2\.0|ISC|BSD-[23]-Clause|0BSD)$/;
-/** Vite's CSS compiler is under MPL-2.0. Only the test runner loads it. */
-const NEVER_BUNDLED = /\/lightningcss/;
+/** Only the test runner loads Vite's CSS compiler (MPL-2.0), and only js-yaml's own command loads argparse (PSF-2.0). */
+const NEVER_BUNDLED = /\/(lightningcss|argparse$)/;
 
 test('the package has no run-time dependencies, because the build bundles them', () => {
   expect(manifest.dependencies).toBeUndefined();

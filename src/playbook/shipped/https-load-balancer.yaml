@@ -102,7 +102,8 @@ workflow:
   - step: records
     loop:
       in:
-        - $loop: { in: "{{ workload.domains if workload.create_dns_zone or workload.dns_zone else [] }}", iterator: name }
+        - $loop:
+            { in: "{{ workload.domains if workload.create_dns_zone or workload.dns_zone else [] }}", iterator: name }
           # A zone takes no name outside its own.
           $when: "{{ not workload.create_dns_zone or ('.' ~ workload.domain ~ ' ') in ('.' ~ iter.name ~ ' ') }}"
           $value: "{{ iter.name }}"

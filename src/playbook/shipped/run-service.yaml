@@ -32,7 +32,8 @@ inputs:
     default: null
     description: Memory of an instance, up to 4Gi for each CPU. By default 512Mi, 2Gi with 4 CPUs, and 4Gi with more.
   min_instances: { type: integer, minimum: 0, default: 0, description: Instances that are kept warm. }
-  max_instances: { type: integer, minimum: 1, default: 10, description: Limits the cost. It can't be below `min_instances`. }
+  max_instances:
+    { type: integer, minimum: 1, default: 10, description: Limits the cost. It can't be below `min_instances`. }
   env: { type: object, default: {}, description: Environment variables by name. }
   env_from:
     type: object

@@ -18,9 +18,8 @@ const MAX_WARNINGS = 10;
 
 /** Warns of characters that look like others: the error that they cause would name a key or value that looks right. */
 export function warnOfLookAlikes(text: string, origin: Origin, findings: Findings): void {
-  let start = 0;
   let warnings = 0;
-  for (const line of text.split('\n')) {
+  for (const { start, line } of linesBeyondAscii(text)) {
     const code = line.replace(PROSE, '');
     for (const [pattern, name, hint] of LOOK_ALIKES) {
       const at = code.search(pattern);
@@ -30,6 +29,13 @@ export function warnOfLookAlikes(text: string, origin: Origin, findings: Finding
       warnings += 1;
     }
     if (warnings >= MAX_WARNINGS) return;
-    start += line.length + 1;
+  }
+}
+
+/** No look-alike is ASCII. */
+function* linesBeyondAscii(text: string) {
+  for (const { index, 0: rest } of text.matchAll(/[\u00a0-\uffff][^\n]*/g)) {
+    const start = text.lastIndexOf('\n', index) + 1;
+    yield { start, line: text.slice(start, index + rest.length) };
   }
 }

@@ -55,6 +55,21 @@ test.each([
   );
 });
 
+test('a large JSON file gives the values and the errors of a small one', async () => {
+  const web = `"acme-web": { "parent": "${ORG}", "ids": [9007199254740993, 1.0, 2],\n "apis": ["no api"] }`;
+  const small = (text: string, padding = '') => ({
+    data: { p: 'p.json' },
+    files: { 'p.json': `\uFEFF{\r\n${text} }${padding}` },
+  });
+  const large = (text: string) => small(text, ' '.repeat(300_000));
+  expect(await evaluate(await cloudWith(large(web)), "data.p['acme-web'].ids")).toEqual(['9007199254740993', '1.0', 2]);
+  for (const text of [web, web.replace('parent', 'parents'), `${web}, ${web}`]) {
+    const errors = await errorsOf({ ...large(text), steps });
+    expect(errors).toMatch(/p\.json:[23]/);
+    expect(errors).toBe(await errorsOf({ ...small(text), steps }));
+  }
+});
+
 test('a file over the size limit is refused', async () => {
   const cloud = await cloudWith(withFile(PARENT));
   truncateSync(join(cloud.folder, 'd/acme-web.yaml'), 65 * 1024 * 1024);

@@ -1,0 +1,177 @@
+import { Composer, type CST, isAlias, isMap, isNode, isScalar, isSeq, Lexer, type Node, type Pair, Parser } from 'yaml';
+import type { Findings } from './findings.ts';
+import { isRefusedKey, MAX_DEPTH, refuseKey, refuseRepeatedKey } from './rules.ts';
+import { type Entry, type Origin, type Place, type ScalarNode, scalarNode, type TreeNode } from './tree.ts';
+
+/** Checked before the library's recursion can overflow. Its stack holds the document and two entries for each level. */
+const MAX_STACK = 2 * MAX_DEPTH + 2;
+const SHOWN_ERRORS = 20;
+/** For one slice or unsliced text: about 10 MB of YAML. Each token takes some 200 bytes. */
+const MAX_LEXEMES = 5_000_000;
+/** The most nodes that aliases may repeat in one file. */
+const MAX_ALIAS_NODES = 200_000;
+
+const TOO_DEEP = `The text nests deeper than ${MAX_DEPTH} levels.`;
+const TOO_MANY = `The text has more than ${MAX_LEXEMES} tokens in one piece. Write the workflow in block style, one step an entry.`;
+
+const OPTIONS = { uniqueKeys: false, version: '1.2', merge: false, prettyErrors: false, logLevel: 'silent' } as const;
+const TAG_PREFIX = 'tag:yaml.org,2002:';
+const JSON_TAGS = ['str', 'int', 'float', 'bool', 'null', 'map', 'seq'].map((name) => TAG_PREFIX + name);
+
+/** Reads all of YAML, and words its errors. The slices of a file share one reader, and so their anchors. */
+export class FullReader {
+  readonly #origin: Origin;
+  readonly #findings: Findings;
+  readonly #anchors = new Map<string, TreeNode>();
+  readonly #reportedLimits = new Set<string>();
+  #aliasNodes = 0;
+  #base = 0;
+
+  constructor(origin: Origin, findings: Findings) {
+    this.#origin = origin;
+    this.#findings = findings;
+  }
+
+  /** `base` is the text's offset in the file. Null: an error was reported. */
+  read(text: string, base: number): TreeNode | null {
+    const before = this.#findings.reports;
+    this.#base = base;
+    const root = this.#compose(text);
+    const tree = root && this.#convert(root);
+    return this.#findings.reports > before ? null : tree;
+  }
+
+  #tokenize(text: string): readonly CST.Token[] | null {
+    const parser = new Parser();
+    const tokens: CST.Token[] = [];
+    let lexemes = 0;
+    for (const lexeme of new Lexer().lex(text)) {
+      lexemes += 1;
+      for (const token of parser.next(lexeme)) tokens.push(token);
+      if (parser.stack.length > MAX_STACK) return this.#limit(TOO_DEEP, this.#at(parser.offset));
+      if (lexemes > MAX_LEXEMES) return this.#limit(TOO_MANY, this.#at(parser.offset));
+    }
+    return [...tokens, ...parser.end()];
+  }
+
+  #compose(text: string): Node | null {
+    const tokens = this.#tokenize(text);
+    const documents = tokens === null ? [] : [...new Composer(OPTIONS).compose(tokens, true, text.length)];
+    const problems = documents.flatMap(({ errors, warnings }) => [...errors, ...warnings]);
+    const fence = problems.length === 0 ? -1 : text.search(/^```/m);
+    if (fence !== -1)
+      return this.#invalid('This is a Markdown code fence, not YAML.', this.#at(fence), 'delete the lines with ```');
+
+    const reported = new Set<number>();
+    for (const { pos, code, message } of problems) {
+      // Further errors at one position follow from the first.
+      if (reported.has(pos[0]) || reported.size >= SHOWN_ERRORS) continue;
+      reported.add(pos[0]);
+      this.#syntaxError(text, pos[0], code, message);
+    }
+    const [first, second] = documents;
+    if (first === undefined || reported.size > 0) return null;
+    if (first.directives.yaml.version !== '1.2') {
+      const detail = `%YAML ${first.directives.yaml.version} is not supported: under YAML 1.2, \`no\` is a text and 0123 is not an octal number.`;
+      return this.#invalid(detail, this.#at(0));
+    }
+    if (second === undefined) return first.contents ?? this.#invalid('The file has no content.', this.#at(0));
+    const detail = 'A second document starts here; a playbook is one document. Remove the `---` or split the file.';
+    return this.#invalid(detail, this.#at(second.range[0]));
+  }
+
+  #syntaxError(text: string, offset: number, code: string, message: string): null {
+    const [summary = ''] = message.split('\n', 1);
+    const detail = /[.!?]$/.test(summary) ? summary : `${summary}.`;
+    if (code === 'TAB_AS_INDENT') return this.#invalid(detail, this.#at(offset), 'indent with spaces');
+    if (code === 'BAD_SCALAR_START' && text[offset] === '@')
+      return this.#invalid(detail, this.#at(offset), 'put the value in quotes');
+    const start = text.lastIndexOf('\n', offset - 1) + 1;
+    const [line = ''] = text.slice(start).split('\n', 1);
+    const column = line.replace(/"[^"]*"?|'[^']*'?/g, (quoted) => ' '.repeat(quoted.length)).search(/\{\{ *\w/);
+    return column === -1 ? this.#invalid(detail, this.#at(offset)) : this.#unquotedTemplate(this.#at(start + column));
+  }
+
+  #convert(node: unknown): TreeNode {
+    if (!isNode(node)) return scalarNode(null, this.#at(0));
+    const place = this.#at(node.range?.[0]);
+    if (isAlias(node)) return this.#resolveAlias(node.source, place) ?? scalarNode(null, place);
+    if (node.tag !== undefined && !JSON_TAGS.includes(node.tag))
+      this.#invalid(`The tag ${node.tag.replace(TAG_PREFIX, '!!')} is not accepted.`, place);
+    let tree: TreeNode;
+    if (isMap(node)) tree = this.#convertMap(node.items, place);
+    else if (isSeq(node)) tree = this.#convertList(node.items, place);
+    else tree = scalarNode(scalarValue(node.value, node.source), place);
+    // Registered only now: an alias inside its own anchor finds nothing and is refused.
+    if (node.anchor !== undefined) this.#anchors.set(node.anchor, tree);
+    return tree;
+  }
+
+  #convertList(nodes: readonly unknown[], place: Place): TreeNode {
+    const items = nodes.map((item) => this.#convert(item));
+    const { size, depth } = this.#measure(items, place);
+    return { kind: 'list', items, origin: place.origin, offset: place.offset, size, depth };
+  }
+
+  #convertMap(pairs: readonly Pair[], place: Place): TreeNode {
+    const entries = new Map<string, Entry>();
+    const values: TreeNode[] = [];
+    for (const pair of pairs) {
+      const keyPlace = isScalar(pair.key) ? this.#at(pair.key.range?.[0]) : place;
+      const key = this.#keyOf(pair, keyPlace);
+      if (key === null) continue;
+      const value = pair.value === null ? scalarNode(null, keyPlace) : this.#convert(pair.value);
+      if (entries.has(key)) refuseRepeatedKey(key, keyPlace, this.#findings);
+      entries.set(key, { key, origin: place.origin, offset: keyPlace.offset, value });
+      values.push(value);
+    }
+    const { size, depth } = this.#measure(values, place);
+    return { kind: 'map', entries, origin: place.origin, offset: place.offset, size, depth };
+  }
+
+  #keyOf({ key, value }: Pair, place: Place): string | null {
+    if (isMap(key) && value === null) return this.#unquotedTemplate(place);
+    if (!isScalar(key) || typeof key.value === 'object')
+      return this.#invalid('A key must be a plain text or number.', place);
+    const text = typeof key.value === 'string' ? key.value : (key.source ?? String(key.value));
+    return isRefusedKey(text) ? refuseKey(text, place, this.#findings) : text;
+  }
+
+  #resolveAlias(name: string, place: Place): TreeNode | null {
+    const target = this.#anchors.get(name);
+    if (!target) return this.#invalid(`The alias *${name} refers to no anchor that ends before it.`, place);
+    this.#aliasNodes += target.size;
+    if (this.#aliasNodes <= MAX_ALIAS_NODES) return target;
+    return this.#limit(`Aliases expand to more than ${MAX_ALIAS_NODES} nodes.`, place);
+  }
+
+  #measure(children: readonly TreeNode[], place: Place): Pick<TreeNode, 'size' | 'depth'> {
+    const depth = children.reduce((deepest, item) => Math.max(deepest, item.depth), 0);
+    if (depth > MAX_DEPTH) this.#limit(TOO_DEEP, place);
+    return { size: children.reduce((sum, item) => sum + item.size, 1), depth: depth + 1 };
+  }
+
+  #at(offset = 0): Place {
+    return { origin: this.#origin, offset: this.#base + offset };
+  }
+
+  #invalid(detail: string, place: Place, hint: string | null = null): null {
+    return this.#findings.add('YAML_INVALID', detail, place, { hint });
+  }
+
+  #unquotedTemplate(place: Place): null {
+    const detail = 'This template is not quoted, so YAML reads its {{ as the start of a mapping.';
+    return this.#invalid(detail, place, 'put the whole value in quotes: "{{ workload.name }}"');
+  }
+
+  #limit(detail: string, place: Place): null {
+    if (this.#reportedLimits.has(detail)) return null;
+    this.#reportedLimits.add(detail);
+    return this.#findings.add('YAML_LIMIT', detail, place);
+  }
+}
+
+function scalarValue(value: unknown, source = String(value)): ScalarNode['value'] {
+  if (value === null || typeof value === 'boolean' || typeof value === 'string') return value;
+  return typeof value === 'number' && String(value) === source ? value : source;
+}
