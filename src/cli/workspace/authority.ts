@@ -4,7 +4,7 @@ import { groupBy } from '../../core/graph.ts';
 import { didYouMean } from '../../core/nearest.ts';
 import { allServicesAt } from '../../core/services.ts';
 import type { AuthSpec, EndpointSpec, Step } from '../../core/step.ts';
-import { isJsonObject, type JsonObject } from '../../core/value.ts';
+import { isJsonObject, type JsonObject, once } from '../../core/value.ts';
 import type { OwnAuthority } from '../../ownership/readers.ts';
 import { prepare } from '../../plan/prepare.ts';
 import type { Flags } from '../flags.ts';
@@ -38,17 +38,25 @@ export function authorityOf(
       .filter((step) => step.skip === null && step.auth !== null)
       .map((step) => ({ step, stack: step.stack ?? options.stack ?? UNSCOPED })),
   );
+  // Drift asks for each resource, so the steps are counted once for each provider and stack.
+  const usualOf = once((provider: string | undefined) => {
+    const ofProvider = steps.filter((item) => provider === undefined || item.step.provider === provider);
+    return once((stack) => {
+      const ofStack = ofProvider.filter((item) => item.stack === stack);
+      const similar = ofStack.length > 0 ? ofStack : ofProvider;
+      const settings = mostCommon(ofStack, 'settings');
+      return { auth: mostCommon(similar, 'auth'), endpoint: mostCommon(similar, 'endpoint'), settings };
+    });
+  });
   return {
     target: logTarget ?? targetOf(flags, playbooks),
     authOf: (stack, provider, step) => {
-      const ofProvider = steps.filter((item) => provider === undefined || item.step.provider === provider);
-      const ofStack = ofProvider.filter((item) => item.stack === stack);
-      const similar = ofStack.length > 0 ? ofStack : ofProvider;
+      const usual = usualOf(provider)(stack);
       const callerAuth = chosen ?? stackCredential(workspace, stack, provider, given !== null);
       return {
-        auth: callerAuth ?? step?.auth ?? mostCommon(similar, 'auth'),
-        endpoint: given ?? recorded ?? step?.endpoint ?? mostCommon(similar, 'endpoint'),
-        settings: mergedSettings(workspace, stack, step?.settings ?? mostCommon(ofStack, 'settings')),
+        auth: callerAuth ?? step?.auth ?? usual.auth,
+        endpoint: given ?? recorded ?? step?.endpoint ?? usual.endpoint,
+        settings: mergedSettings(workspace, stack, step?.settings ?? usual.settings),
       };
     },
   };

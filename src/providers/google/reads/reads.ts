@@ -36,7 +36,8 @@ export class Reads {
   readonly #client: GoogleClient;
   readonly #options: ReadOptions;
   readonly #cache = new Map<string, unknown>();
-  readonly #projectLists: Promise<ListAnswer>[] = [];
+  /** For each list of projects so far: the projects by id and by number. */
+  readonly #projectLists: Promise<ReadonlyMap<string, JsonObject>>[] = [];
 
   constructor(client: GoogleClient, options: ReadOptions = {}) {
     this.#client = client;
@@ -123,7 +124,7 @@ export class Reads {
     return this.cached(`projects ${parent}`, () => {
       const query = { parent, pageSize: '500', showDeleted: 'true' };
       const listed = this.#children(parent, { service: 'crm', method: 'GET', path: 'projects', query }, PROJECT);
-      this.#projectLists.push(listed);
+      this.#projectLists.push(listed.then((answer) => byIdAndNumber(valueOr(answer, []))));
       return listed;
     });
   }
@@ -131,8 +132,7 @@ export class Reads {
   /** Whether a project is known to be pending deletion. Google still lists its contents for a while. */
   isBeingDeleted(projectId: string): Promise<boolean> {
     return this.cached(`deleted ${projectId}`, async () => {
-      const listed = (await Promise.all(this.#projectLists)).flatMap((answer) => valueOr(answer, []));
-      let project = listed.find((item) => isProject(item, projectId));
+      let project = (await Promise.all(this.#projectLists)).find((list) => list.has(projectId))?.get(projectId);
       if (this.#options.looksAtProjects) project ??= valueOr(await this.project(projectId), {});
       return project?.['state'] === 'DELETE_REQUESTED';
     });
@@ -160,7 +160,15 @@ export function folderList(parent: string) {
 }
 
 export function isProject(resource: JsonObject, idOrNumber: string): boolean {
-  return resource['projectId'] === idOrNumber || textAt(resource, 'name').slice('projects/'.length) === idOrNumber;
+  return idAndNumber(resource).includes(idOrNumber);
+}
+
+function idAndNumber(project: JsonObject): readonly string[] {
+  return [textAt(project, 'projectId'), textAt(project, 'name').slice('projects/'.length)];
+}
+
+function byIdAndNumber(projects: readonly JsonObject[]): ReadonlyMap<string, JsonObject> {
+  return new Map(projects.flatMap((project) => idAndNumber(project).map((key) => [key, project] as const)));
 }
 
 function itemsAt(page: JsonObject, path: string): Json {
