@@ -13,10 +13,12 @@ import { dataFile } from './support/data-file.mjs';
 import { fold } from './support/fold.mjs';
 import { genericStep } from './support/generic-step.mjs';
 import { livePlan } from './support/live-plan.mjs';
+import { manyResources } from './support/many-resources.mjs';
 import { modules } from './support/modules.mjs';
 import { largePlan, plans } from './support/plans.mjs';
 import { judge, linesOf, summaryOf } from './support/report.mjs';
 import { sharedLog } from './support/shared-log.mjs';
+import { slowApply, slowApplyOfBoth } from './support/slow-apply.mjs';
 import { startUp } from './support/start-up.mjs';
 
 /** The suites of `npm run bench -- targets`. Together they take under ten minutes, also with `--against`. */
@@ -24,6 +26,9 @@ const TARGET_SUITES = {
   'start-up': startUp,
   'large-plan': largePlan,
   'data-file': dataFile,
+  'live-plan': livePlan,
+  'many-resources': manyResources,
+  'slow-apply': slowApply,
   modules,
   'shared-log': sharedLog,
 };
@@ -32,7 +37,7 @@ const SUITES = {
   ...TARGET_SUITES,
   plans,
   'generic-step': genericStep,
-  'live-plan': livePlan,
+  'slow-apply-of-both': slowApplyOfBoth,
   bindings,
   apply,
   fold,

@@ -36,11 +36,12 @@ function firstLine(child) {
   });
 }
 
-/** How many calls came since the last time this was asked, by method. */
+/** The calls that came since the last time this was asked: how many, and their paths with the query. */
 async function requestsOf(origin) {
   const answer = await (await fetch(`${origin}/_emulator/requests`)).json();
   const requests = Array.isArray(answer) ? answer : answer.requests;
   await fetch(`${origin}/_emulator/requests`, { method: 'DELETE' });
   const writes = requests.filter(({ method, path }) => method !== 'GET' && !path.endsWith(':getIamPolicy'));
-  return { total: requests.length, writes: writes.length, reads: requests.length - writes.length };
+  const paths = requests.map(({ path, query }) => `${path}?${new URLSearchParams(query)}`);
+  return { total: requests.length, writes: writes.length, reads: requests.length - writes.length, paths };
 }
