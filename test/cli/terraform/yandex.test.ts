@@ -75,17 +75,36 @@ test.each([[[]], [['--live']]])('the six kinds are ready for adopt, with the fla
   expect(changed.filter((field) => field !== 'labels')).toEqual(['name']);
 });
 
+const yandex = (type: string, name: string, values: object) =>
+  resource(
+    `${type}.${name}`,
+    { id: name, name, folder_id: FOLDER, ...values },
+    { type: `yandex_${type}`, address: `yandex_${type}.${name}` },
+  );
+
 test('beside Google, Yandex steps have their own auth, and a lost setting holds one', async () => {
-  const yandex = (type: string, name: string, values: object) =>
-    resource(
-      `${type}.${name}`,
-      { id: name, name, folder_id: FOLDER, ...values },
-      { type: `yandex_${type}`, address: `yandex_${type}.${name}` },
-    );
   const subnet = { zone, network_id: 'main', v4_cidr_blocks: ['10.0.0.0/24'], route_table_id: 'routes' };
   const { playbook, held } = await translate(
     state(yandex('vpc_network', 'main', {}), yandex('vpc_subnet', 'apps', subnet)),
   );
   expect(playbook.workflow[1]).toMatchObject({ auth: { type: 'yc_profile' }, settings: { folder_id: FOLDER } });
   expect(held).toEqual(['apps']);
+});
+
+const DISK = { zone, type: 'network-ssd', size: 20, image_id: IMAGE };
+
+test.each([
+  ['compute_disk', { ...DISK, block_size: 4096 }, []],
+  ['compute_disk', { ...DISK, block_size: 8192 }, ['data']],
+  ['vpc_address', { external_ipv4_address: [{ zone_id: zone, outgoing_smtp_capability: 'direct' }] }, ['data']],
+])('%s with %j holds the steps %j', async (type, values, expected) => {
+  const { held, inputs } = await translate(state(yandex(type, 'data', values)));
+  expect(inputs).toHaveProperty('data');
+  expect(held).toEqual(expected);
+});
+
+test('a step says that it leaves the labels as they are', async () => {
+  const { text, held } = await translate(state(yandex('vpc_network', 'main', { labels: { env: 'prod' } })));
+  expect(text).toContain('# Left as it is: labels\n  - step: main');
+  expect(held).toEqual([]);
 });

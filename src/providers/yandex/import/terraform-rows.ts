@@ -10,6 +10,9 @@ interface TerraformType {
   readonly undeclarable?: readonly string[];
 }
 
+/** What Terraform stores for those settings where nobody chose them. */
+export const USUAL: JsonObject = { block_size: 4096, network_acceleration_type: 'standard' };
+
 export const RULE_TYPE = 'yandex_vpc_security_group_rule';
 export const DISK_TYPE = 'yandex_compute_disk';
 
@@ -32,7 +35,11 @@ export const TYPES = new Map(
         internal_ipv4_address: null,
         reserved: true,
       }),
-      undeclarable: ['dns_record', 'external_ipv4_address.0.ddos_protection_provider'],
+      undeclarable: [
+        'dns_record',
+        'external_ipv4_address.0.ddos_protection_provider',
+        'external_ipv4_address.0.outgoing_smtp_capability',
+      ],
     },
     [DISK_TYPE]: {
       kind: 'disk',
@@ -41,7 +48,7 @@ export const TYPES = new Map(
         size: Number(size) * GIB,
         source_image_id: image,
       }),
-      undeclarable: ['kms_key_id', 'snapshot_id', 'disk_placement_policy.0.disk_placement_group_id'],
+      undeclarable: ['kms_key_id', 'snapshot_id', 'block_size', 'disk_placement_policy.0.disk_placement_group_id'],
     },
     yandex_compute_instance: {
       kind: 'instance',
@@ -52,6 +59,12 @@ export const TYPES = new Map(
         'local_disk',
         'filesystem',
         'network_interface.1',
+        'network_interface.0.ipv6',
+        'network_interface.0.dns_record',
+        'network_interface.0.nat_dns_record',
+        'network_acceleration_type',
+        'gpu_cluster_id',
+        'placement_policy.0.host_affinity_rules',
         'resources.0.gpus',
         'scheduling_policy.0.preemptible',
         'placement_policy.0.placement_group_id',

@@ -1,7 +1,7 @@
 import { append, groupBy } from '../../../core/graph.ts';
 import { type DraftedScope, linkedInput, type StepDraft } from '../../../core/inventory.ts';
 import type { Translation, TranslationStep, Translator } from '../../../core/translation.ts';
-import { type JsonObject, jsonEquals, textAt, unknownOf } from '../../../core/value.ts';
+import { type JsonObject, jsonEquals, objectOf, textAt, unknownOf } from '../../../core/value.ts';
 import { Configuration } from '../../kit/terraform/configuration.ts';
 import type { Instance, LiveImport, TerraformDocument } from '../../kit/terraform/document.ts';
 import { memberAt, objectsIn, textsIn } from '../../kit/terraform/json.ts';
@@ -11,11 +11,13 @@ import type { Live } from '../kind.ts';
 import { listAll, openReads, type Yc } from '../yc/reads.ts';
 import { givenOwner } from './owner.ts';
 import { draftLives } from './steps.ts';
-import { blockOf, DISK_TYPE, RULE_TYPE, rowOf, TYPES } from './terraform-rows.ts';
+import { blockOf, DISK_TYPE, RULE_TYPE, rowOf, TYPES, USUAL } from './terraform-rows.ts';
 
 const NO_KIND = 'Yandex resources that have no counterpart';
 const NO_STEP = 'Yandex resources that a playbook cannot declare';
 const NO_FIELD = 'Yandex settings that have no counterpart';
+/** An apply leaves these alone, so they hold no step. */
+const UNMANAGED = ['labels', 'metadata'];
 const BOOT_DISK = 'boot disk';
 
 /** A resource of the state, or the boot disk that a machine's block made. */
@@ -83,12 +85,13 @@ export function yandexTranslator(request: LiveImport, listed: readonly Live[] | 
     const input = linkedInput(draft, ({ key }) => unknownOf([{ address: keys.get(key) ?? key, path: '' }]));
     const undeclared = undeclaredIn(source);
     const isLive = listed !== null;
+    const untouched = UNMANAGED.filter((key) => Object.keys(objectOf(source.values[key])).length > 0);
     return {
       ...originOf(source.instance, document, source.suffix),
       tool: { action: draft.action, ...settings, ...draft.tool, input },
       after: configuration.dependenciesOf(source.instance).map((group) => group.map(({ address }) => address)),
-      notes: [...draft.notes, ...(isLive ? undeclared.map((path) => `Left as it is: ${path}`) : [])],
-      losses: isLive ? [] : undeclared,
+      notes: [...draft.notes, ...[...untouched, ...(isLive ? undeclared : [])].map((path) => `Left as it is: ${path}`)],
+      losses: isLive ? [] : undeclared.map((path) => `no input declares ${path}`),
     };
   }
 }
@@ -150,6 +153,6 @@ function liveOf(
 function undeclaredIn({ type, values }: Stored): readonly string[] {
   return (TYPES.get(type)?.undeclarable ?? []).filter((path) => {
     const value = memberAt(values, ...path.split('.'));
-    return Boolean(value) && !jsonEquals(value, []);
+    return Boolean(value) && !jsonEquals(value, USUAL[path] ?? []);
   });
 }
