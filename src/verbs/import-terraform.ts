@@ -162,7 +162,7 @@ function playbookText(
     ...(remarks.length === 0 ? [] : ['', ...remarks]),
     ...leftOut.flatMap((one) => leftOutLines(one)),
   ];
-  const words = path.replace(/^.*[/\\]|\.json$|(terraform)?\.tfstate$/g, '').match(/[A-Za-z0-9]+/g) ?? [];
+  const words = path.replace(/^.*[/\\]|^stdin$|\.json$|(terraform)?\.tfstate$/g, '').match(/[A-Za-z0-9]+/g) ?? [];
   return writePlaybook({
     comment,
     name: ['terraform', ...words].join('-'),

@@ -30,14 +30,15 @@ export interface ImportReport extends ImportResult {
 }
 
 /** `infra import --from-terraform`. Throws DiagnosticError. */
-export async function fromTerraform(call: Call, path: string): Promise<ImportReport> {
+export async function fromTerraform(call: Call, file: string): Promise<ImportReport> {
   const { flags } = call;
   if (flagWords(flags, 'from', 'kinds', 'leaveOut').length > 0 || (flags.folder !== null && !flags.live)) {
     const detail =
       "--from-terraform takes all resources of a file. It can't be combined with --from, --kind or --leave-out, and with --folder only under --live.";
     throw failure('USAGE', detail);
   }
-  const document = await readInput(call, path);
+  const document = await readInput(call, file);
+  const path = file === '-' ? 'stdin' : file;
   const workspace = await openWorkspace(call);
   const { config } = workspace;
   const stack = flags.stack ?? config.stack;

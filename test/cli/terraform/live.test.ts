@@ -133,7 +133,8 @@ async function cloudWith(inputs: Record<string, object>): Promise<Cloud> {
 
 test('an id is enough, and the values are the declared ones', async () => {
   const zone = `${P}/zones/europe-west1-b`;
-  const initializeParams = { diskName: 'vm', sourceImage: 'projects/debian-cloud/global/images/debian-12' };
+  const sourceImage = 'projects/debian-cloud/global/images/debian-12';
+  const initializeParams = { diskName: 'vm', sourceImage, labels: { backup: 'daily' }, provisionedIops: '3000' };
   const disks = [{ boot: true, initializeParams }];
   const inputs = {
     'compute.instances': {
@@ -177,6 +178,30 @@ test('an id is enough, and the values are the declared ones', async () => {
   );
   expect(playbook).not.toMatch(/fingerprint|locationId|startupProbe|launchStage|md5Hash|status/);
   expect(plan.differing).toEqual([]);
+});
+
+test("a dataset's grant and a NAT in the provider's region come over", async () => {
+  const [network, router] = [`${P}/global/networks/main`, `${P}/regions/europe-west1/routers/edge`];
+  const cloud = await cloudWith({
+    'bigquery.datasets': { name: `${P}/datasets/sales`, access: [{ role: 'READER', groupByEmail: 'bi@acme.example' }] },
+    'compute.networks': { name: network },
+    'compute.routers': { name: router, network },
+    'compute.routers.nats': {
+      name: `${router}/nats/out`,
+      natIpAllocateOption: 'AUTO_ONLY',
+      sourceSubnetworkIpRangesToNat: 'ALL_SUBNETWORKS_ALL_IP_RANGES',
+    },
+  });
+  const grant = { role: 'roles/bigquery.dataViewer', member: 'group:bi@acme.example' };
+  const { plan, left_out: leftOut } = await importLive(
+    cloud,
+    stateOf(
+      resource('bigquery_dataset_iam_member.reader', { project, dataset_id: 'sales', ...grant }),
+      resource('compute_router_nat.out', { id: `${project}/europe-west1/edge/out`, region: null }),
+    ),
+  );
+  expect(leftOut).toEqual([]);
+  expect(plan).toEqual({ steps: 2, as_declared: 2, differing: [] });
 });
 
 test('missing and forbidden resources stay in Terraform, and a rotated secret stays hidden', async () => {

@@ -1,16 +1,18 @@
 import { expect, test } from 'vitest';
+import { WHY } from '../../../src/providers/google/terraform/attributes.ts';
 import { infraInside } from '../../support/cli-host.ts';
 import { expectExit, ORG, openCloudInside } from '../../support/e2e/cloud.ts';
 import { plan, project, resource, state, translate } from '../../support/terraform.ts';
 
 const P = `projects/${project}`;
 const [region, zone] = ['europe-west1', 'europe-west1-b'];
+const NO_CACHE = { default_ttl: 0, max_ttl: 0, client_ttl: 0, serve_while_stale: 0 };
 
 test.each([
   [
     'artifact_registry_repository',
     { location: region, cleanup_policies: [{ id: 'old', condition: [{ older_than: '30d' }] }] },
-    { cleanupPolicies: { old: { id: 'old', condition: { olderThan: '2592000s' } } } },
+    { cleanupPolicies: { old: { condition: { olderThan: '2592000s' } } } },
   ],
   [
     'cloud_run_v2_job',
@@ -59,6 +61,54 @@ test.each([
     { topic: 'orders', deletion_policy: 'DELETE', timeouts: { create: '5m' } },
     { topic: `${P}/topics/orders` },
   ],
+  [
+    'compute_external_vpn_gateway',
+    { interface: [{ id: 0, ip_address: '192.0.2.1' }] },
+    { interfaces: [{ id: 0, ipAddress: '192.0.2.1' }] },
+  ],
+  [
+    'compute_backend_service',
+    {
+      cdn_policy: [
+        {
+          ...NO_CACHE,
+          cache_mode: 'FORCE_CACHE_ALL',
+          cache_key_policy: [{ include_host: true, include_query_string: false }],
+        },
+      ],
+    },
+    {
+      cdnPolicy: {
+        cacheMode: 'FORCE_CACHE_ALL',
+        defaultTtl: 0,
+        clientTtl: 0,
+        serveWhileStale: 0,
+        cacheKeyPolicy: { includeHost: true, includeQueryString: false },
+      },
+    },
+  ],
+  [
+    'compute_backend_bucket',
+    { cdn_policy: [{ ...NO_CACHE, cache_mode: 'USE_ORIGIN_HEADERS' }] },
+    { cdnPolicy: { cacheMode: 'USE_ORIGIN_HEADERS', serveWhileStale: 0 } },
+  ],
+  [
+    'compute_service_attachment',
+    {
+      region,
+      reconcile_connections: false,
+      propagated_connection_limit: 0,
+      send_propagated_connection_limit_if_zero: true,
+    },
+    { reconcileConnections: false, propagatedConnectionLimit: 0 },
+  ],
+  ['compute_forwarding_rule', { region, recreate_closed_psc: true }, {}],
+  [
+    'compute_router_nat',
+    { id: `${project}/${region}/edge/x`, region: null, router: 'edge', nat_ip_allocate_option: 'AUTO_ONLY' },
+    { natIpAllocateOption: 'AUTO_ONLY' },
+  ],
+  ['vmwareengine_cluster', { parent: `${P}/locations/${zone}/privateClouds/main` }, {}],
 ])('%s comes over whole', async (type, values, fields) => {
   const { inputs, held, leftOut } = await translate(state(resource(`${type}.x`, { project, name: 'x', ...values })));
   expect(leftOut).toEqual({});
@@ -83,6 +133,32 @@ test("a dataset's stored readers are not enforced", async () => {
   };
   const { playbook } = await translate(state(resource('bigquery_dataset.x', values)));
   expect(playbook.workflow[1]).toMatchObject({ create_only: ['access'], protect: true });
+});
+
+test("the generation of a function's source is not enforced", async () => {
+  const source = [{ storage_source: [{ bucket: 'acme-code', object: 'x.zip', generation: 7 }] }];
+  const values = { project, location: region, name: 'x', build_config: [{ source }] };
+  const { playbook } = await translate(state(resource('cloudfunctions2_function.x', values)));
+  expect(playbook.workflow[1]).toMatchObject({ create_only: ['buildConfig.source.storageSource.generation'] });
+});
+
+test('a protected Bigtable table stays protected', async () => {
+  const values = { id: `${P}/instances/main/tables/events`, deletion_protection: 'PROTECTED' };
+  const { playbook } = await translate(state(resource('bigtable_table.x', values)));
+  expect(playbook.workflow[1]).toMatchObject({ protect: true });
+});
+
+test('the weights of a DNS record convert', async () => {
+  const wrr = [0, 1].map((weight) => ({ weight, rrdatas: [`192.0.2.${weight}`] }));
+  const values = { project, managed_zone: 'shop', name: 'shop.example.', type: 'A', routing_policy: [{ wrr }] };
+  const { inputs, held } = await translate(state(resource('dns_record_set.x', values)));
+  expect(inputs['x']?.['routingPolicy']).toEqual({ wrr: { items: wrr } });
+  expect(held).toEqual([]);
+});
+
+test('a resource without a name says which attribute it lacks', async () => {
+  const { leftOut } = await translate(state(resource('redis_instance.x', { project, name: 'x' })));
+  expect(leftOut[WHY.incomplete]).toEqual(['google_redis_instance.x: location or region or zone is not set']);
 });
 
 const topic = (index: string, values = {}) =>
@@ -159,6 +235,7 @@ test('a raw state on stdin has modules, marks and deposed objects', async () => 
   });
   expectExit(ended, 0);
   expect(ended.stdout).toContain('desc: module.app["eu"].google_pubsub_topic.plain[0]');
+  expect(ended.stderr).toContain('3 steps for stdin.');
   expect(ended.stdout).not.toContain('canary');
   expect(ended.stdout.match(/from = .*/g)).toEqual(['from = module.app.google_pubsub_topic.plain']);
 });

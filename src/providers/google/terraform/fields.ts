@@ -36,7 +36,9 @@ const MEANT_WHEN_ZERO = [
   /^enabled?$/,
   /(^|\.)(priority|ttl|retentionDurationSeconds|flowSampling|maxRetries|retryCount|capacityScaler|useLegacySql)$/,
   /(^|\.)(minNumReplicas|drainingTimeoutSec|targetSize|max(Surge|Unavailable)(\.fixed)?)$/,
-  /(^|\.)(ipv4Enabled|autoRepair|autoUpgrade|maintenanceWindow\.hour|cdnPolicy\.(default|client|max)Ttl)$/,
+  /(^|\.)(ipv4Enabled|autoRepair|autoUpgrade|maintenanceWindow\.hour|adminEnabled|reconcileConnections)$/,
+  /(^|\.)(cdnPolicy\.((default|client|max)Ttl|serveWhileStale)|cacheKeyPolicy\.include(Host|Protocol|QueryString))$/,
+  /^interfaces\.id$/,
 ];
 
 /** Zeros that say something to a reader. They stay where Google takes them for no value anyway. */
@@ -116,6 +118,7 @@ function fieldsOf(type: string, attributes: Attributes, located: Located): JsonO
   function isMeant(block: Block, field: Field, path: Path): boolean {
     if (field.type === 'object') return false;
     if (attributes.isConfigured(path) || hasTrait('meantWhenZero', type, path)) return true;
+    if ((path.length === 1 ? attributes.values : block)[`send_${path.at(-1)}_if_zero`] === true) return true;
     if (TELLING_ZERO.test(field.path) && !field.hasPresence) return true;
     const isReasonOfBlock = path.length > 1 && Object.keys(block).length === 1;
     const isRateOfLog = field.path.endsWith('sampleRate') && block['enable'] === true;
@@ -155,10 +158,7 @@ function fieldsOf(type: string, attributes: Attributes, located: Located): JsonO
     const blocks = blocksOf(items);
     const key = ['id', 'name'].find((one) => blocks.every((block) => typeof block[one] === 'string'));
     if (key === undefined || blocks.length < items.length) return omit(WHY.noField, path);
-    const entries = blocks.map((block) => {
-      const element = field.at(String(block[key]));
-      return [block[key], ofBlock(element.has(key) ? block : { ...block, [key]: null }, element, path)];
-    });
+    const entries = blocks.map(({ [key]: own, ...block }) => [own, ofBlock(block, field.at(String(own)), path)]);
     return Object.fromEntries(entries);
   }
 

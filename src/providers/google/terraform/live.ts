@@ -11,20 +11,10 @@ import { lookUp } from '../generic/observe.ts';
 import { writtenAs } from '../generic/parse.ts';
 import { Resource } from '../generic/resource.ts';
 import { importedFields, withoutName } from '../inventory/generic-steps.ts';
-import { checksumOf } from '../objects/upload.ts';
 import type { Reads } from '../reads/reads.ts';
 import { encodeName, relativeName } from '../tables/names.ts';
 import { answered, gone } from './answers.ts';
-import {
-  type Attribute,
-  Attributes,
-  type Block,
-  isSensitive,
-  mapValues,
-  type TranslatedStep,
-  Untranslatable,
-  WHY,
-} from './attributes.ts';
+import { type Attributes, isSensitive, mapValues, type TranslatedStep, Untranslatable, WHY } from './attributes.ts';
 import { folded, type Located, locateLive, snakeCase } from './locate.ts';
 import { refreshed } from './refresh.ts';
 import { isGeneric } from './steps.ts';
@@ -33,6 +23,19 @@ import { TYPES } from './types.ts';
 import { declaredOfLive, movedPaths } from './unasked.ts';
 import { attributesOf } from './values.ts';
 import { leafName } from './variables.ts';
+
+/** The field of a disk that each of a machine's `initializeParams` sets. */
+const INITIAL_PARAMS = {
+  diskName: 'name',
+  sourceImage: 'sourceImage',
+  sourceSnapshot: 'sourceSnapshot',
+  diskSizeGb: 'sizeGb',
+  diskType: 'type',
+  labels: 'labels',
+  provisionedIops: 'provisionedIops',
+  provisionedThroughput: 'provisionedThroughput',
+  resourcePolicies: 'resourcePolicies',
+};
 
 /** Takes each resource's identity from Terraform, and its values from Google. Throws ReadFailed. */
 export async function liveTranslator(request: LiveImport, reads: Reads): Promise<Translator> {
@@ -62,8 +65,7 @@ class LiveReader {
 
   async read(instance: Instance): Promise<LiveResource | Untranslatable> {
     const { secrets } = this.#request.document;
-    const { values } = attributesOf(instance, { configuration: this.#configuration, secrets, referenceTo: () => null });
-    const stored = new Attributes({ ...attributesInId(typeOf(instance), values['id']), ...values });
+    const stored = attributesOf(instance, { configuration: this.#configuration, secrets, referenceTo: () => null });
     const hide = (input: JsonObject) => this.#withoutSensitive(input, instance);
     const type = typeOf(instance);
     try {
@@ -135,10 +137,10 @@ class LiveReader {
       path: `compute/v1/${encodeName(name)}`,
     });
     if (disk.kind === 'failed' && disk.status === 404) return attached;
-    const { name: diskName, sourceImage, sizeGb: diskSizeGb, type: diskType } = answered(disk);
-    if (sourceImage === undefined) return attached;
-    const given = Object.entries({ diskName, sourceImage, diskSizeGb, diskType }).filter(([, value]) => value);
-    return { ...omit(attached, ['source']), initializeParams: objectOf(Object.fromEntries(given)) };
+    const live = answered(disk);
+    if (!('sourceImage' in live || 'sourceSnapshot' in live)) return attached;
+    const given = Object.entries(INITIAL_PARAMS).flatMap(([key, field]) => (live[field] ? [[key, live[field]]] : []));
+    return { ...omit(attached, ['source']), initializeParams: Object.fromEntries(given) };
   }
 
   /** A value that Terraform marks stays hidden, even if it has changed since. */
@@ -154,20 +156,6 @@ class LiveReader {
     });
     return objectOf(hidden);
   }
-}
-
-/** Ids that are no names in Google's API. */
-const ID_FORMS: readonly (readonly [type: RegExp, id: RegExp])[] = [
-  [/^(storage_bucket|sql_database_instance)$/, /^(?<name>[^/]+)$/],
-  [/^sql_user$/, /^(?<name>[^/]+)\/(?<host>.*)\/(?<instance>[^/]+)$/],
-  [/^project_service$/, /^(?<project>[^/]+)\/(?<service>[^/]+)$/],
-  [/^compute_(project_metadata|shared_vpc_host_project)$/, /^(?<project>[^/]+)$/],
-  [/^compute_router_nat$/, /^(?<project>[^/]+)\/(?<region>[^/]+)\/(?<router>[^/]+)\/(?<name>[^/]+)$/],
-];
-
-function attributesInId(type: string, id: Attribute | undefined): Block {
-  const [, form] = ID_FORMS.find(([pattern]) => pattern.test(type)) ?? [];
-  return (typeof id === 'string' && form?.exec(id)?.groups) || {};
 }
 
 /** The resource as a read needs it: its name, or else the fields that find it in a list. */
@@ -196,10 +184,8 @@ function unanswered({ schema }: Resource, stored: Attributes, live: JsonObject):
   const secrets = schema.writableKeys.filter(
     (key) => schema.at(key).isWriteOnly && isSensitive(stored.values[snakeCase(key)]),
   );
-  const { content } = 'md5Hash' in live ? stored.values : {};
-  const isCurrent = typeof content === 'string' && checksumOf(Buffer.from(content))['md5Hash'] === live['md5Hash'];
-  if (isSensitive(content)) secrets.push('content');
-  return { ...Object.fromEntries(secrets.map((key) => [key, REDACTED])), ...(isCurrent && { content }) };
+  if ('md5Hash' in live && isSensitive(stored.values['content'])) secrets.push('content');
+  return Object.fromEntries(secrets.map((key) => [key, REDACTED]));
 }
 
 /** The values that other steps refer to, under Terraform's names. */

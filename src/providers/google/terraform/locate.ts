@@ -157,21 +157,36 @@ function isNamedByGoogle(collection: Collection): boolean {
 
 /** Takes the longest name pattern for which the resource has all attributes. */
 function byAttributes(type: string, attributes: Attributes, isGrant = false): Located {
-  const fitting = candidatesOf(type).flatMap((candidate) => {
-    const { pattern, parentPattern } = candidate.collection;
-    const key = !isGrant && isNamedByGoogle(candidate.collection) ? 'parent' : 'name';
-    const slots =
-      key === 'parent' ? slotsOf(parentPattern) : [...slotsOf(pattern).slice(0, -1), ownKeys(pattern, isGrant)];
-    const chosen = slots.map((keys) => keys.find((one) => attributes.has(one)));
-    const lastPath = chosen.findLastIndex((one = '') => String(attributes.values[one]).includes('projects/'));
-    if (chosen.includes(undefined, Math.max(lastPath, 0))) return [];
-    const template = (key === 'name' ? pattern : parentPattern).replaceAll('*', () => `{${chosen.shift() ?? 'id'}}`);
-    return { ...candidate, key, template, size: slots.length };
-  });
-  const [best] = fitting.sort((a, b) => b.size - a.size);
-  if (best === undefined || fitting.some(({ api, size }) => size === best.size && api !== best.api))
-    throw new Untranslatable(WHY.incomplete, "its attributes do not give its name in Google's API");
+  const all = candidatesOf(type).map((candidate) => ({
+    ...candidate,
+    ...templateOf(candidate.collection, attributes, isGrant),
+  }));
+  const fitting = all.filter(({ missing }) => missing.length === 0).sort((a, b) => b.size - a.size);
+  const [best] = fitting;
+  if (best === undefined || fitting.some(({ api, size }) => size === best.size && api !== best.api)) {
+    const [keys] = all.sort((a, b) => a.missing.length - b.missing.length)[0]?.missing ?? [];
+    const detail = keys ? `${keys.join(' or ')} is not set` : "its attributes do not give its name in Google's API";
+    throw new Untranslatable(WHY.incomplete, detail);
+  }
   return { ...best, input: { [best.key]: relativeName(attributes.fill(best.template)) } };
+}
+
+/** The resource's `name` or `parent` as a template over its attributes, and the ids for which it has none. */
+function templateOf(collection: Collection, attributes: Attributes, isGrant: boolean) {
+  const { pattern, parentPattern } = collection;
+  const key = !isGrant && isNamedByGoogle(collection) ? 'parent' : 'name';
+  const slots =
+    key === 'parent' ? slotsOf(parentPattern) : [...slotsOf(pattern).slice(0, -1), ownKeys(pattern, isGrant)];
+  const chosen = slots.map((keys) => keys.find((one) => attributes.has(one)));
+  const parent = attributes.values['parent'];
+  if (typeof parent === 'string' && idsIn(parent, parentPattern) !== null)
+    chosen[slotsOf(parentPattern).length - 1] = 'parent';
+  const lastPath = chosen.findLastIndex(
+    (one = '') => one === 'parent' || String(attributes.values[one]).includes('projects/'),
+  );
+  const missing = slots.filter((_, index) => index >= lastPath && chosen[index] === undefined);
+  const template = (key === 'name' ? pattern : parentPattern).replaceAll('*', () => `{${chosen.shift() ?? 'id'}}`);
+  return { key, template, size: slots.length, missing };
 }
 
 /** For each id of a pattern, the attributes that may hold it. */

@@ -1,4 +1,5 @@
 import { objectsIn } from '../../kit/terraform/json.ts';
+import { isDataset } from '../iam/dataset-access.ts';
 import { normalizeMember } from '../iam/members.ts';
 import { hasPolicy, readPolicy } from '../iam/requests.ts';
 import { grantsIn } from '../kinds/binding.ts';
@@ -8,7 +9,7 @@ import { type Attributes, type Block, blocksOf, Untranslatable, WHY, whole } fro
 
 /** The attributes of an IAM resource as the live policy has them. Throws Untranslatable. */
 export async function freshGrants(resource: string, form: string, stored: Attributes, reads: Reads): Promise<Block> {
-  if (resource.startsWith('//') && !hasPolicy(resource))
+  if (resource.startsWith('//') && !hasPolicy(resource) && !isDataset(resource))
     throw new Untranslatable(WHY.noKind, `infra knows no policy of ${resource}`);
   const answer = await readPolicy(resource, reads);
   const policy = answered(answer);

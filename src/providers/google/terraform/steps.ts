@@ -52,7 +52,7 @@ const PLAIN_TYPES = new Map(
 
 /** The attributes with which Terraform keeps a resource from being deleted. */
 const PROTECTING: Readonly<Record<string, readonly unknown[]>> = {
-  deletion_protection: [true],
+  deletion_protection: [true, 'PROTECTED'],
   disable_on_destroy: [false],
   deletion_policy: ['PREVENT', 'ABANDON'],
 };

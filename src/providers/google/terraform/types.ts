@@ -121,6 +121,7 @@ const SINGLE_TYPES: Readonly<Record<string, TypeRule>> = {
   dns_record_set: named(
     'dns.managedZones.rrsets',
     'projects/{project}/managedZones/{managed_zone}/rrsets/{name}/{type}',
+    { rename: { wrr: 'wrr.items', geo: 'geo.items', enable_geo_fencing: 'geo.enableFencing' } },
   ),
 };
 
@@ -158,16 +159,12 @@ function policyRule(rule: Block): Block {
   return { ...rule, allow_all: flag(rule['allow_all']), deny_all: flag(rule['deny_all']) };
 }
 
-/** A state has 0 for a number that is not set, and `send_<name>_if_zero` for a 0 that is meant. */
 function lifecycleCondition({ with_state: state = null, no_age: _, ...rest }: Block): Block {
-  const entries = Object.entries(rest)
-    .filter(([key]) => !key.startsWith('send_'))
-    .map(([key, value]) => [key, value === 0 && rest[`send_${key}_if_zero`] === true ? '0' : value]);
   let isLive = state === 'ANY' || state === '' ? null : state;
   if (typeof isLive === 'string') isLive = isLive === 'LIVE';
   // Google needs at least one condition.
-  const hasOnlyAge = rest['age'] === 0 && isLive === null && entries.every(([, value]) => isEmpty(value));
-  return { ...Object.fromEntries(entries), is_live: isLive, ...(hasOnlyAge ? { age: '0' } : {}) };
+  const hasOnlyAge = rest['age'] === 0 && isLive === null && Object.values(rest).every(isEmpty);
+  return { ...rest, is_live: isLive, ...(hasOnlyAge ? { age: '0' } : {}) };
 }
 
 /** Both of Google's policy APIs act on the same policies. */

@@ -34,7 +34,7 @@ const UNASKED: Readonly<Record<string, Unasked>> = {
   bigquery: { reported: '.datasetReference .tableReference', defaults: { maxTimeTravelHours: '168' } },
   billingbudgets: { defaults: { creditTypesTreatment: 'INCLUDE_ALL_CREDITS' } },
   cloudfunctions: {
-    chosen: 'eventTrigger.triggerRegion sourceUploadUrl',
+    chosen: 'eventTrigger.triggerRegion sourceUploadUrl storageSource.generation',
     defaults: { serviceAccountEmail: DEFAULT_ACCOUNT },
   },
   cloudkms: { defaults: { destroyScheduledDuration: '2592000s' } },

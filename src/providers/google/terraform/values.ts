@@ -30,7 +30,8 @@ const PROVIDER_SETTINGS = ['project', 'region', 'zone'];
 /** A resource's attributes, with sensitive values withheld and a plan's unknown values resolved where possible. */
 export function attributesOf(instance: Instance, { configuration, secrets, referenceTo }: ValueSources): Attributes {
   const inferred: string[] = [];
-  const attributes = new Attributes(withDefaultLabels(read([])), configuration.expressionsOf(instance));
+  const stored = withPartsOfId(instance.type, withDefaultLabels(read([])));
+  const attributes = new Attributes(stored, configuration.expressionsOf(instance));
   for (const path of inferred) attributes.omit(WHY.inferred, path);
   return attributes;
 
@@ -103,6 +104,23 @@ export function attributesOf(instance: Instance, { configuration, secrets, refer
 /** A sensitive attribute that nobody set has nothing to hide. */
 function hidden(value: Attribute): Attribute {
   return isEmpty(value) && value !== false && value !== 0 ? null : SENSITIVE;
+}
+
+/** Ids that are no names in Google's API. */
+const ID_FORMS: readonly (readonly [type: RegExp, id: RegExp])[] = [
+  [/^google_(storage_bucket|sql_database_instance)$/, /^(?<name>[^/]+)$/],
+  [/^google_sql_user$/, /^(?<name>[^/]+)\/(?<host>.*)\/(?<instance>[^/]+)$/],
+  [/^google_project_service$/, /^(?<project>[^/]+)\/(?<service>[^/]+)$/],
+  [/^google_compute_(project_metadata|shared_vpc_host_project)$/, /^(?<project>[^/]+)$/],
+  [/^google_compute_router_nat$/, /^(?<project>[^/]+)\/(?<region>[^/]+)\/(?<router>[^/]+)\/(?<name>[^/]+)$/],
+];
+
+/** A state may have a value in the id alone, such as the region that a NAT took from the provider. */
+function withPartsOfId(type: string, values: Block): Block {
+  const { id } = values;
+  const [, form] = ID_FORMS.find(([pattern]) => pattern.test(type)) ?? [];
+  const parts = Object.entries((typeof id === 'string' && form?.exec(id)?.groups) || {});
+  return { ...values, ...Object.fromEntries(parts.filter(([key]) => isEmpty(values[key]))) };
 }
 
 /** `terraform_labels` adds the provider's default labels, and a label that credits Terraform. */

@@ -30,7 +30,10 @@ const ALSO_REGIONAL: Readonly<Record<string, TypeRule>> = {
       'load_balancing_utilization.target': 'utilizationTarget',
     },
   },
-  backend_service: { rename: { connection_draining_timeout_sec: 'connectionDraining.drainingTimeoutSec' } },
+  backend_service: {
+    rename: { connection_draining_timeout_sec: 'connectionDraining.drainingTimeoutSec' },
+    reshape: { cdn_policy: withoutUnusedTtls },
+  },
   disk: { rename: { ...KEY, size: 'sizeGb', image: 'sourceImage', snapshot: 'sourceSnapshot' } },
   health_check: { reshape: { '': withCheckType } },
   instance_group_manager: {
@@ -73,6 +76,7 @@ export const WORKLOAD_TYPES: Readonly<Record<string, TypeRule>> = {
     computed: ['certificate_id'],
     reshape: { '': (certificate) => ({ ...certificate, type: 'MANAGED' }) },
   },
+  compute_backend_bucket: { reshape: { cdn_policy: withoutUnusedTtls } },
   compute_image: { rename: KEY },
   compute_snapshot: { rename: KEY, computed: ['zone'] },
   compute_target_ssl_proxy: { rename: { backend_service: 'service' } },
@@ -147,6 +151,13 @@ export const WORKLOAD_TYPES: Readonly<Record<string, TypeRule>> = {
 function withCheckType(check: Block): Block {
   const key = Object.keys(check).find((one) => one.endsWith('_health_check') && blocksOf(check[one]).length > 0);
   return { ...check, type: key?.replace('_health_check', '').replace('_tls', '_with_tls').toUpperCase() ?? null };
+}
+
+/** A state has 0 for the TTLs that the cache mode forbids. */
+function withoutUnusedTtls(policy: Block): Block {
+  if (policy['cache_mode'] === 'USE_ORIGIN_HEADERS')
+    return { ...policy, default_ttl: null, client_ttl: null, max_ttl: null };
+  return policy['cache_mode'] === 'FORCE_CACHE_ALL' ? { ...policy, max_ttl: null } : policy;
 }
 
 function withoutUsual(key: string, usual: string): (block: Block) => Block {
