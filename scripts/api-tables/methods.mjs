@@ -36,7 +36,24 @@ export function packMethod({ types }, method, usualVerb, usualPath, carries) {
     carries,
     options: objectOf(options),
     operation: isOperation && ('done' in answer || 'status' in answer) ? true : undefined,
+    validates: validationSlot(types, method),
   };
+}
+
+const CHANGES_NOTHING = /\b(not|no|without|only)\b|n't|dry-run|\bvalidates that\b/i;
+/** Some methods create a tenant project all the same, or heed the parameter for certain resources alone. */
+const MAY_CHANGE = /tenant project|only supported/i;
+
+/** The slot of `validateOnly`, if the method's own description promises that it then changes nothing. */
+function validationSlot(types, method) {
+  const inQuery = queryOf(method).find(([name]) => name === 'validateOnly')?.[1];
+  // A field of the resource itself may mean something else.
+  const inBody = /Request$/.test(method.request?.$ref) ? types.propertiesOf(method.request).validateOnly : undefined;
+  const { type, deprecated, description = '' } = inQuery ?? inBody ?? {};
+  const isSafe =
+    type === 'boolean' && !deprecated && CHANGES_NOTHING.test(description) && !MAY_CHANGE.test(description);
+  if (!isSafe || method.httpMethod === 'GET') return undefined;
+  return inQuery === undefined ? 'validateOnly' : '?validateOnly';
 }
 
 /** `own` has the methods that change one aspect of a resource; `lists` says which of them write a list. */

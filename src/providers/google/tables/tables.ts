@@ -19,6 +19,8 @@ export interface Method {
   readonly always?: ByName<string>;
   /** It answers with an operation. */
   readonly operation?: true;
+  /** The slot of `validateOnly`, with which Google checks the request and changes nothing. */
+  readonly validates?: string;
   /** The field of the request that holds the resource. */
   readonly wrapper?: string;
 }
