@@ -75,6 +75,7 @@ async function runGoogle(invocation: Invocation): Promise<ExitCode> {
     ...(state !== null && { stateFile: resolve(host.cwd, state) }),
     ...(latencyMs !== null && { latencyMs }),
     ...(seed !== null && { seed }),
+    ...(seed?.callers !== undefined && { tokens: seed.callers }),
   };
   const emulator = await startEmulator(startOptions, STATE_HINT).catch((error: unknown) => {
     throw error instanceof DiagnosticError ? error : failure('USAGE', `The emulator can't start: ${messageOf(error)}.`);

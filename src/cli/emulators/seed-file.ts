@@ -1,5 +1,5 @@
 import * as z from 'zod/mini';
-import type { EmulatorSeed } from '../../emulator/google/options.ts';
+import type { EmulatorSeed, Principal } from '../../emulator/google/options.ts';
 import type { FakeYcSeed } from '../../emulator/yc/options.ts';
 import { expectationOf, NO_MESSAGE } from '../../playbook/yaml/shape.ts';
 
@@ -7,7 +7,19 @@ const id = z.string().check(z.regex(/^\d{1,25}$/, 'digits only'));
 const state = z.optional(z.enum(['ACTIVE', 'DELETE_REQUESTED']));
 const text = z.optional(z.string());
 
+const texts = z.array(z.string());
+const permissions = z.union([texts, z.literal('*')]);
+const caller = z.strictObject({
+  name: z.string(),
+  permissions,
+  lacks: z.optional(texts),
+  resources: z.optional(z.record(z.string(), permissions)),
+  hidden: z.optional(texts),
+});
+
 const seed = z.strictObject({
+  /** By bearer token. */
+  callers: z.optional(z.record(z.string(), caller)),
   organizations: z.optional(z.array(z.strictObject({ id, displayName: z.string(), directoryCustomerId: text }))),
   billingAccounts: z.optional(
     z.array(
@@ -81,9 +93,11 @@ const ycSeed = z.strictObject({
   ),
 });
 
+type Seed = EmulatorSeed & { readonly callers?: Readonly<Record<string, Principal>> };
+
 /** Checks a `--seed` file. Throws an Error that names the invalid keys. */
-export function parseSeed(value: unknown): EmulatorSeed {
-  return parse(seed, value) as EmulatorSeed;
+export function parseSeed(value: unknown): Seed {
+  return parse(seed, value) as Seed;
 }
 
 export function parseYcSeed(value: unknown): FakeYcSeed {

@@ -1,28 +1,84 @@
-import { ApiError, errorInfo } from './wire/errors.ts';
+import { ownEntry } from '../json.ts';
+import { ApiError, errorInfo, invalidArgument } from './wire/errors.ts';
 import type { Call } from './wire/route.ts';
 import type { Project } from './world/state.ts';
 import type { World } from './world/world.ts';
 
 export type Caller = Pick<Call, 'world' | 'principal'>;
 
-/** Whether the caller holds the permission on an existing resource. The nearest grant in its lineage counts. */
-export function holds(caller: Caller, resource: string, permission: string): boolean {
+/** The permissions of the roles that the emulator knows, for a caller whom an IAM policy names. */
+const ROLES: Readonly<Record<string, RegExp>> = {
+  'roles/owner':
+    /^(?!billing\.|orgpolicy\.polic\w+\.(create|update|delete)|resourcemanager\.(folders\.|organizations\.|projects\.create$))/,
+  'roles/resourcemanager.folderAdmin': /^resourcemanager\.(folders\.|projects\.(get|list|move|[gs]etIamPolicy)$)/,
+  'roles/resourcemanager.folderEditor': /^resourcemanager\.folders\.(get|list|update|delete|undelete|getIamPolicy)$/,
+  'roles/resourcemanager.folderCreator': /^resourcemanager\.folders\.(create|get|list)$/,
+  'roles/resourcemanager.projectCreator': /^resourcemanager\.(projects\.create|organizations\.get)$/,
+  'roles/billing.user': /^billing\.(resourceAssociations\.create|accounts\.(get|getIamPolicy))$/,
+};
+
+/** Any other `roles/<service>.admin` or `.editor` has that service's permissions; an editor sets no policy. */
+function roleHas(role: string, permission: string): boolean {
+  const [, service, level] = /^roles\/(\w+)\.(admin|editor)$/.exec(role) ?? [];
+  if (service === undefined) return ownEntry(ROLES, role)?.test(permission) === true;
+  return permission.startsWith(`${service}.`) && (level === 'admin' || !permission.endsWith('.setIamPolicy'));
+}
+
+/**
+ * Whether the caller holds the permission on an existing container, or on a resource in it.
+ * `inside` has the store's keys of that resource and of those around it, innermost first.
+ */
+export function holds(caller: Caller, resource: string, permission: string, inside: readonly string[] = []): boolean {
   if (isHidden(caller, resource)) return false;
-  const granted = permissionsOn(caller, resource);
-  if (granted === '*') return true;
-  return granted.some((entry) =>
+  const { world, principal } = caller;
+  const lineage = [...inside, ...world.lineage(resource)];
+  const granted = permissionsOn(caller, lineage);
+  if ((granted === '*' || isListed(granted, permission)) && !isListed(principal.lacks ?? [], permission)) return true;
+  return lineage
+    .flatMap((name) => ownEntry(world.state.policies, world.canonicalName(name))?.bindings ?? [])
+    .some(
+      ({ role, members, condition }) => !condition && members.includes(principal.name) && roleHas(role, permission),
+    );
+}
+
+function isListed(entries: readonly string[], permission: string): boolean {
+  return entries.some((entry) =>
     entry.endsWith('*') ? permission.startsWith(entry.slice(0, -1)) : entry === permission,
   );
 }
 
-function permissionsOn({ world, principal }: Caller, resource: string): readonly string[] | '*' {
-  for (const name of world.lineage(resource)) {
-    for (const spelling of spellings(world, name)) {
-      const granted = principal.resources?.[spelling];
-      if (granted !== undefined) return granted;
-    }
+/** The nearest entry in the lineage counts. */
+function permissionsOn({ world, principal }: Caller, lineage: readonly string[]): readonly string[] | '*' {
+  for (const spelling of lineage.flatMap((name) => spellings(world, name))) {
+    const granted = principal.resources?.[spelling];
+    if (granted !== undefined) return granted;
   }
   return principal.permissions;
+}
+
+/** Whether the caller has any permission on the resource, apart from those of roles. */
+export function hasAnyPermission(caller: Caller, resource: string): boolean {
+  return !isHidden(caller, resource) && permissionsOn(caller, caller.world.lineage(resource)).length > 0;
+}
+
+/** Gives the creator of a project or folder its roles. A caller who may do everything is left out of policies. */
+export function grantToCreator({ world, principal }: Caller, resource: string, roles: readonly string[]): void {
+  if (principal.permissions === '*' && principal.lacks === undefined) return;
+  const bindings = roles.map((role) => ({ role, members: [principal.name] }));
+  world.put('policies', resource, { bindings, auditConfigs: [], micros: world.nextMicros() });
+}
+
+const MOST_PERMISSIONS = 100;
+/** Permissions that apply only above a project. */
+const ABOVE_PROJECTS = /^resourcemanager\.(folders\.|organizations\.|projects\.(create|list)$)|^billing\.accounts\./;
+
+/** Throws a 400 for a `testIamPermissions` that Google refuses as a whole. */
+export function checkTested(permissions: readonly string[], resource: string): void {
+  if (permissions.some((permission) => permission.includes('*')))
+    throw invalidArgument('Permissions with wildcards are not allowed.');
+  if (permissions.length > MOST_PERMISSIONS) throw invalidArgument('Too many permissions in one request.');
+  const invalid = resource.startsWith('projects/') ? permissions.find((one) => ABOVE_PROJECTS.test(one)) : undefined;
+  if (invalid !== undefined) throw invalidArgument(`Permission ${invalid} is not valid for this resource.`);
 }
 
 export function isHidden({ world, principal }: Caller, resource: string): boolean {

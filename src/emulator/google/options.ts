@@ -108,6 +108,8 @@ export interface Principal {
   readonly name: string;
   /** Permissions everywhere; a trailing `*` matches a prefix. */
   readonly permissions: readonly string[] | '*';
+  /** Exceptions to `permissions` and `resources`. A role in an IAM policy can still give them. */
+  readonly lacks?: readonly string[];
   /** Permissions on a resource and all below it, instead of `permissions`. */
   readonly resources?: Readonly<Record<string, readonly string[] | '*'>>;
   /** Resources (exact names; projects by id or number) that this principal has no permission on at all. */

@@ -1,5 +1,5 @@
 import type { Json, JsonObject } from '../../json.ts';
-import { requireEntry, requirePermission } from '../access.ts';
+import { grantToCreator, requireEntry, requirePermission } from '../access.ts';
 import { policyRoutes } from '../iam/routes.ts';
 import { lockedAmong, startOperation, statusJson } from '../operations.ts';
 import { PAGING } from '../wire/paging.ts';
@@ -87,7 +87,9 @@ function createFolder(call: Call<Decoded<typeof FOLDER>>): Json {
       }
       if (isNameTaken(world, parent, displayName))
         return { error: violationStatus('FOLDER_NAME_UNIQUENESS_VIOLATION', parent) };
-      return { response: folderResponse(call, insertFolder(world, parent, displayName)) };
+      const folder = insertFolder(world, parent, displayName);
+      grantToCreator(call, folder.name, ['roles/resourcemanager.folderAdmin', 'roles/resourcemanager.folderEditor']);
+      return { response: folderResponse(call, folder) };
     },
   });
 }

@@ -1,5 +1,5 @@
 import type { Json, JsonObject } from '../../json.ts';
-import { denied, requirePermission, requireProject } from '../access.ts';
+import { denied, grantToCreator, requirePermission, requireProject } from '../access.ts';
 import { policyRoutes } from '../iam/routes.ts';
 import { startOperation } from '../operations.ts';
 import type { RpcStatus } from '../options.ts';
@@ -112,7 +112,9 @@ function startCreate(call: Call, draft: Draft, metadata: JsonObject): Json {
     apply: () => {
       const quota = world.knobs.projectQuota;
       if (quota !== undefined && Object.keys(world.state.projects).length >= quota) return { error: QUOTA_EXCEEDED };
-      return { response: projectResponse(call, insertProject(world, draft)) };
+      const project = insertProject(world, draft);
+      grantToCreator(call, project.name, ['roles/owner']);
+      return { response: projectResponse(call, project) };
     },
   });
 }

@@ -1,5 +1,5 @@
 import { type Json, nonEmpty } from '../../json.ts';
-import { holds, requirePermission } from '../access.ts';
+import { checkTested, hasAnyPermission, holds, requirePermission } from '../access.ts';
 import { invalidArgument, precondition } from '../wire/errors.ts';
 import type { Decoded } from '../wire/request-decoder.ts';
 import { type Call, type Route, route } from '../wire/route.ts';
@@ -53,10 +53,10 @@ function setPolicy(call: Call<Decoded<typeof SET_BODY>>): Json {
 function testPermissions(call: Call<Decoded<typeof TEST_BODY>>): Json {
   const { world, name } = call;
   const { permissions = [] } = call.body;
-  if (permissions.some((permission) => permission.includes('*')))
-    throw invalidArgument('Permissions with wildcards are not allowed.');
+  checkTested(permissions, name);
   const held = world.exists(name) ? permissions.filter((permission) => holds(call, name, permission)) : [];
   // A forbidden resource must look the same as a missing one.
-  if (held.length === 0) requirePermission(call, name, permissionTo(call, 'get'));
+  if (held.length === 0 && !(world.exists(name) && hasAnyPermission(call, name)))
+    requirePermission(call, name, permissionTo(call, 'get'));
   return { permissions: nonEmpty(held) };
 }

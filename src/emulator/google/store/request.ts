@@ -85,7 +85,7 @@ export interface StoreRequest
 const PATH = /^(\/(?:[a-z]+\/)?(?:v\d\w*|beta)\/(?:admin\/)?)(.+?)(?::([a-z][A-Za-z]+))?$/;
 /** Compute and Storage write custom methods as one more segment. */
 const VERB_SEGMENT =
-  /^(?:iam|ddl|resize|wait|start|stop|restart|(?:attach|detach|delete|list|set|get|add|remove|patch|update|expand|enable|disable|switch)[A-Z]\w+)$/;
+  /^(?:iam|ddl|resize|wait|start|stop|restart|testIamPermissions|(?:attach|detach|delete|list|set|get|add|remove|patch|update|expand|enable|disable|switch)[A-Z]\w+)$/;
 
 export function parsePath(path: string, world: World): ResourcePath | undefined {
   const [, root, rest, colonVerb] = PATH.exec(path) ?? [];

@@ -1,12 +1,10 @@
 import { type Json, objectAt, ownEntry, stringAt } from '../../json.ts';
-import { holds } from '../access.ts';
-import { serviceDisabled } from '../authentication.ts';
 import { readPolicy, writePolicy } from '../iam/policy.ts';
 import { ApiError } from '../wire/errors.ts';
-import { isEnabled } from '../world/state.ts';
+import { checkAccess, testPermissions } from './access.ts';
 import { HOSTS } from './hosts.ts';
 import { pollOperation } from './operations.ts';
-import { notEmulated, ownerNumber, type ResourcePath, type StoreRequest, storeKey, withNumber } from './request.ts';
+import { notEmulated, type ResourcePath, type StoreRequest, storeKey } from './request.ts';
 import { callMethod, create, list, read, remove, update } from './resources.ts';
 
 /** `pubsub.googleapis.com`, `us-central1-aiplatform.googleapis.com`, `secretmanager.us-east1.rep.googleapis.com`. */
@@ -32,8 +30,11 @@ export function serveStored(asked: Omit<StoreRequest, 'habits'>): Json {
   const { service, collection, method, verb, id } = asked;
   const host = ownEntry(HOSTS, service);
   if (host === undefined) throw notEmulated(`${service}.googleapis.com`);
-  const request = { ...asked, habits: { ...host, ...host.collections?.[collection] } };
+  const isTrial = asked.query['validateOnly'] === 'true' || asked.body['validateOnly'] === true;
+  const world = isTrial ? asked.world.copy() : asked.world;
+  const request = { ...asked, world, habits: { ...host, ...host.collections?.[collection] } };
   if (collection === 'operations') return pollOperation(request);
+  if (verb === 'testIamPermissions' || asked.name.endsWith('/iam/testPermissions')) return testPermissions(request);
   checkAccess(request);
   if (asked.ifMatch !== undefined && asked.ifMatch !== read(request)['etag'])
     throw new ApiError('CONDITION_NOT_MET', 'Precondition check failed.');
@@ -58,29 +59,6 @@ const COMMON_METHODS = {
   getIamPolicy: policy,
   setIamPolicy: policy,
 };
-
-const PERMISSION_VERBS: Readonly<Record<string, string>> = { GET: 'get', POST: 'create', DELETE: 'delete' };
-const LONG_NAMES = { b: 'buckets', o: 'objects' };
-/** Services that work in a project where nobody enabled them. */
-const ALWAYS_ON = /^(essentialcontacts|iam|logging|orgpolicy|serviceusage|storage)$/;
-
-function checkAccess({ world, principal, service, name, collection, method, verb, id, query }: StoreRequest): void {
-  const path = query['project'] === undefined ? name : `projects/${query['project']}`;
-  const owner = /^(projects\/[^/]+|(folders|organizations)\/\d+|billingAccounts\/[^/]+)/.exec(path)?.[0];
-  const act = verb ?? (method === 'GET' && id === undefined ? 'list' : (PERMISSION_VERBS[method] ?? 'update'));
-  const permission = `${service.replace('cloudresource', 'resource')}.${ownEntry(LONG_NAMES, collection) ?? collection}.${act}`;
-  const resource = withNumber(world, owner ?? name);
-  const project = owner === undefined ? undefined : world.state.projects[resource];
-  const isMissing = owner !== undefined && (!world.exists(owner) || project?.state === 'DELETE_REQUESTED');
-  if (isMissing || !holds({ world, principal }, resource, permission))
-    throw new ApiError(
-      'PERMISSION_DENIED',
-      `Permission '${permission}' denied on resource '${path}' (or it may not exist).`,
-    );
-  const api = `${service}.googleapis.com`;
-  if (world.knobs.strictResources && project && !ALWAYS_ON.test(service) && !isEnabled(project, api))
-    throw serviceDisabled(ownerNumber(world, path), api);
-}
 
 function policy(request: StoreRequest): Json {
   const { world, verb, method, body, query } = request;

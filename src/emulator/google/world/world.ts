@@ -28,6 +28,13 @@ export class World {
     this.forcedPageSize = settings.forcedPageSize;
   }
 
+  /** A world whose changes are thrown away, for `validateOnly`. */
+  copy(): World {
+    const copy = new World(this);
+    copy.state = structuredClone(this.state);
+    return copy;
+  }
+
   put<Name extends Table>(table: Name, key: string, entry: WorldState[Name][string]): void {
     const entries: Record<string, unknown> = this.state[table];
     entries[key] = entry;

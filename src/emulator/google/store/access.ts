@@ -1,0 +1,69 @@
+import { isList, type Json, nonEmpty, ownEntry } from '../../json.ts';
+import { checkTested, holds } from '../access.ts';
+import { serviceDisabled } from '../authentication.ts';
+import { ApiError } from '../wire/errors.ts';
+import { isEnabled } from '../world/state.ts';
+import { ownerNumber, type StoreRequest, stored, storeKey, withNumber } from './request.ts';
+
+const VERBS: Readonly<Record<string, string>> = { GET: 'get', POST: 'create', DELETE: 'delete' };
+/** Google's permissions are `<service>.<collection>.<verb>`, but for these. */
+const RESPELLED: readonly (readonly [RegExp, string])[] = [
+  [/^cloudresourcemanager\./, 'resourcemanager.'],
+  [/^sqladmin\./, 'cloudsql.'],
+  [/^billingbudgets\./, 'billing.'],
+  [/^storage\.b\./, 'storage.buckets.'],
+  [/^storage\.o\./, 'storage.objects.'],
+  [/^dns\.rrsets\./, 'dns.resourceRecordSets.'],
+  [/^secretmanager\.secrets\.addVersion$/, 'secretmanager.versions.add'],
+  [/^container\.nodePools\.(?!get|list).*/, 'container.clusters.update'],
+];
+/** Services that work in a project where nobody enabled them. */
+const ALWAYS_ON = /^(essentialcontacts|iam|logging|orgpolicy|serviceusage|storage)$/;
+
+function permissionFor({ service, collection, method, verb, id }: StoreRequest): string {
+  const called = verb === 'iam' ? `${method === 'PUT' ? 'set' : 'get'}IamPolicy` : verb;
+  const act = called ?? (method === 'GET' && id === undefined ? 'list' : (ownEntry(VERBS, method) ?? 'update'));
+  return RESPELLED.reduce((name, [usual, own]) => name.replace(usual, own), `${service}.${collection}.${act}`);
+}
+
+/** The name by which a request is checked, and the project, folder, organisation or billing account in it. */
+function placeOf({ name, query }: StoreRequest) {
+  const path = query['project'] === undefined ? name : `projects/${query['project']}`;
+  return { path, owner: /^(projects\/[^/]+|(folders|organizations)\/\d+|billingAccounts\/[^/]+)/.exec(path)?.[0] };
+}
+
+function isHeld(request: StoreRequest, permission: string): boolean {
+  const { world, name } = request;
+  const parts = name.split('/');
+  const inside = parts.map((_, cut) => storeKey(request, parts.slice(0, parts.length - cut).join('/')));
+  // A bucket's name does not have its project.
+  const number = parts[0] === 'b' ? stored(request, parts.slice(0, 2).join('/'))?.['projectNumber'] : undefined;
+  const container = placeOf(request).owner ?? (number === undefined ? name : `projects/${number}`);
+  return holds(request, withNumber(world, container), permission, inside);
+}
+
+export function checkAccess(request: StoreRequest): void {
+  const { world, service } = request;
+  const { path, owner } = placeOf(request);
+  const permission = permissionFor(request);
+  const project = owner === undefined ? undefined : world.state.projects[withNumber(world, owner)];
+  const isMissing = owner !== undefined && (!world.exists(owner) || project?.state === 'DELETE_REQUESTED');
+  if (isMissing || !isHeld(request, permission))
+    throw new ApiError(
+      'PERMISSION_DENIED',
+      `Permission '${permission}' denied on resource '${path}' (or it may not exist).`,
+    );
+  const api = `${service}.googleapis.com`;
+  if (world.knobs.strictResources && project && !ALWAYS_ON.test(service) && !isEnabled(project, api))
+    throw serviceDisabled(ownerNumber(world, path), api);
+}
+
+/** It needs no permission. Cloud Storage has it as a GET of `iam/testPermissions`. */
+export function testPermissions(asked: StoreRequest): Json {
+  const request = { ...asked, name: asked.name.replace(/\/iam\/testPermissions$/, '') };
+  const sent = asked.query['permissions']?.split(',') ?? asked.body['permissions'];
+  const permissions = isList(sent) ? sent.map(String) : [];
+  checkTested(permissions, request.name);
+  if (stored(request) === undefined) throw new ApiError('NOT_FOUND', `The resource '${request.name}' was not found.`);
+  return { permissions: nonEmpty(permissions.filter((permission) => isHeld(request, permission))) };
+}
