@@ -111,6 +111,7 @@ const COMMON_FLAGS = {
     'also write the result to a file, in the format of --format or of its extension (repeatable)',
   ),
   detailedExitcode: toggle('--detailed-exitcode', 'exit with 2 if changes are pending'),
+  preflight: toggle('--preflight', 'ask the cloud first whether it would take each write; a "no" exits with 4'),
   showReads: toggle('--show-reads', 'list read steps, too'),
   grants: toggle('--grants', 'also list IAM grants on managed scopes that the log does not record'),
   planDestroy: single('--plan-destroy <file>', 'write a playbook that would delete the orphans, to be reviewed'),

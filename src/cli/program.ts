@@ -111,7 +111,7 @@ function examplesText(examples: readonly string[]): string {
 }
 
 // Reserved for a later version.
-const LATER_FLAGS = ['--preflight', '--record', '--replay'];
+const LATER_FLAGS = ['--record', '--replay'];
 const LATER_VERBS = ['fleet'];
 
 const QUOTED_URL = /[a-z][a-z0-9]+:\/\/.*(?=')/gi;

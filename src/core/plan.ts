@@ -105,10 +105,14 @@ export interface PlanStep extends FieldDetails {
   /** Why an unblocked change is not made: "reconcile is report", "dry_run", "no auth". */
   readonly held: string | null;
   readonly drift: Verdict | null;
+  /** Null without `--preflight`, and for a step that would not write. */
   readonly preflight: {
     readonly answer: 'yes' | 'no' | 'unknown';
     readonly missing: readonly string[];
     readonly role: string | null;
+    /** The cloud has checked the request itself. */
+    readonly validated?: boolean;
+    readonly notes?: readonly string[];
   } | null;
   readonly source: SourcePosition;
   readonly diagnostics: readonly Diagnostic[];

@@ -74,6 +74,8 @@ export interface RunSettings {
   /** Milliseconds for the whole verb; null: unbounded. */
   readonly timeoutMs: number | null;
   readonly failFast: boolean;
+  /** Ask the cloud whether it would take each write. */
+  readonly preflight?: boolean;
   readonly lockTimeoutMs: number;
   readonly actor: Actor;
   /** Version of infra. */

@@ -7,6 +7,7 @@ import type { AuthSpec, EndpointSpec, GuardSpec, PollSpec } from '../core/step.t
 import type { Translator } from '../core/translation.ts';
 import type { Json, JsonObject, ValueObject } from '../core/value.ts';
 import type { LiveImport } from './kit/terraform/document.ts';
+import type { CheckWrites } from './preflight.ts';
 
 /** The identity that a provider acts as. Holds no secrets. */
 export interface ProviderIdentity {
@@ -157,6 +158,8 @@ export interface LifecycleProvider extends CloudProvider {
   write(operations: readonly WriteOperation[], hooks: WriteHooks): Promise<readonly WriteResult[]>;
   /** Why a write's secrets can't be read, or null. A replacement asks before it deletes. */
   checkSecrets?(operation: WriteOperation, hooks: WriteHooks): Promise<Diagnostic | null>;
+  /** Only for clouds that can say whether they would take a write. */
+  readonly preflight?: CheckWrites;
   /** Only for clouds that store the nonce of a create on the resource. */
   readonly recovery?: Recovery;
 }

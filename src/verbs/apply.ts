@@ -51,7 +51,7 @@ async function applyLocked(ports: EnginePorts, request: ApplyRequest, prepared: 
   const creating = log.openIntents.filter(({ intent }) => intent.digest === confirm && intent.operation === 'create');
   const alreadyWritten = new Set([...recorded, ...creating.map(({ intent }) => intent.address)]);
   const planned = await planVerb({ ...planning, alreadyWritten }, request.verb);
-  const { plan, digestInput, steps } = planned;
+  const { digestInput, steps } = planned;
   const runs = [...steps.values()];
   const settlements = runs.flatMap(({ settlement }) => settlement ?? []);
   await journal.settle(settlements);
@@ -66,6 +66,11 @@ async function applyLocked(ports: EnginePorts, request: ApplyRequest, prepared: 
   const created = newPlaces(runs);
   const outside = await guardPlan(planned, created);
   if (hasErrors(outside)) return refusal([...outside, ...brokenLeases]);
+  const plan = settings.preflight
+    ? await (await import('../plan/preflight.ts')).withPreflight(planned, prepared.options)
+    : planned.plan;
+  const refused = plan.steps.flatMap((step) => step.diagnostics.filter(({ code }) => code === 'PREFLIGHT_REFUSED'));
+  if (refused.length > 0) return refusal([...refused, ...brokenLeases]);
   if (plan.digest === confirm) await request.keepPlan({ plan, digestInput });
 
   const shown = new Map(plan.steps.map((step) => [step.address, step]));

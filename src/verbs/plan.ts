@@ -17,9 +17,25 @@ export async function planPlaybook(ports: EnginePorts, request: PlanRequest): Pr
   const log = await ports.log.read(prepared.target);
   const planning = await startPlanning(ports, prepared, log);
   refuseUnknownTargets(planning);
-  const { plan, digestInput } = await planVerb(planning, request.verb);
+  const { plan, digestInput } = await (request.settings.preflight ? planWithPreflight : planVerb)(
+    planning,
+    request.verb,
+  );
   const diagnostics = [...plan.diagnostics, ...files, ...openElsewhere(log.openIntents, plan), ...log.diagnostics];
   return { plan: { ...plan, diagnostics }, digestInput };
+}
+
+/** The events of the steps wait for their answers. */
+async function planWithPreflight(planning: Planning, verb: PlanVerb): Promise<PlanResult> {
+  const { ports, prepared } = planning;
+  const emit: EnginePorts['emit'] = (event) => {
+    if (event.type !== 'step_planned' && event.type !== 'plan_summary') ports.emit(event);
+  };
+  const run = await planVerb({ ...planning, ports: { ...ports, emit } }, verb);
+  const plan = await (await import('../plan/preflight.ts')).withPreflight(run, prepared.options);
+  for (const step of plan.steps) if (run.steps.has(step.address)) ports.emit({ type: 'step_planned', step });
+  ports.emit({ type: 'plan_summary', summary: plan.summary, digest: plan.digest, undeclared: plan.undeclared });
+  return { plan, digestInput: run.digestInput };
 }
 
 /** Open intents for other resources block nothing here, but somebody should settle them. */

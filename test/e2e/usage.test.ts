@@ -31,7 +31,7 @@ describe('a command line that is not valid ends with 3', () => {
     ['a digest with a non-hex digit', ['apply', '--confirm', `${DIGEST.slice(1)}g`], '64 hex digits'],
     ['an unknown format', ['plan', 'x.yaml', '--format', 'jsno'], 'did you mean "json"?'],
     ['a format of later', ['plan', 'x.yaml', '--format', 'html'], 'not in this version'],
-    ['a flag of later', ['plan', 'x.yaml', '--preflight'], 'NOT_AVAILABLE'],
+    ['a flag of later', ['plan', 'x.yaml', '--replay'], 'NOT_AVAILABLE'],
     ['a flag of later with a value', ['plan', 'x.yaml', '--record=r.json'], '--record is not in this version'],
     ['a command of later', ['graph', 'x.yaml'], 'infra graph is not in this version'],
     ['an unknown code', ['explain', 'DIGEST_STAEL'], 'did you mean "DIGEST_STALE"?'],

@@ -14,6 +14,7 @@ export const command: CommandSpec = {
   flags: [
     reworded('confirm', 'the digest of the reviewed adoption'),
     ...PLAYBOOK_FLAGS,
+    'preflight',
     'save',
     ...PLAN_OUTPUT_FLAGS,
     'out',

@@ -13,7 +13,16 @@ import { makePlan, type PlaybookRun, runPlaybook } from '../run/playbook-run.ts'
 
 export const command: CommandSpec = {
   operands: [['[playbook...]', 'the playbooks; without any, the stored plan of the digest is applied']],
-  flags: ['confirm', ...PLAYBOOK_FLAGS, ...PRUNE_FLAGS, 'replaces', 'maxAgeMs', ...PLAN_OUTPUT_FLAGS, 'out'],
+  flags: [
+    'confirm',
+    ...PLAYBOOK_FLAGS,
+    ...PRUNE_FLAGS,
+    'replaces',
+    'preflight',
+    'maxAgeMs',
+    ...PLAN_OUTPUT_FLAGS,
+    'out',
+  ],
   examples: ['infra apply --confirm <digest>', 'infra apply org.yaml --confirm <digest>', 'infra apply org.yaml'],
   run: withOutput('apply', apply),
 };
@@ -56,7 +65,8 @@ async function askAndApply(run: PlaybookRun): Promise<ExitCode> {
   const applyCommand = applyCommandFor('apply', run, false);
   run.output.preview((options) => planView(completeReport(run, plan), { ...options, applyCommand }));
   if (plan.digest === null) return run.output.failure(plan.steps.flatMap(whyUnread));
-  if (!hasChanges(plan)) return exitOfPlan(plan, false);
+  const isRefused = plan.steps.some(({ preflight }) => preflight?.answer === 'no');
+  if (isRefused || !hasChanges(plan)) return exitOfPlan(plan, false);
   if (plan.steps.some(isPending) && !(await agreed(run))) {
     run.output.log.note('Nothing was changed.');
     return strongest([EXIT.declined, interruptedBy(run.interruptedBy())]);

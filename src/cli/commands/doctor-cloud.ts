@@ -115,46 +115,19 @@ function identityReason(code: Code): string {
   return IDENTITY_REASONS[code] ?? `${CODES[code].summary.toLowerCase()}.`;
 }
 
-/** Google refuses the whole test if one permission does not apply to the kind of resource. */
-const PROJECT_PERMISSIONS = [
-  'resourcemanager.projects.get',
-  'resourcemanager.projects.update',
-  'resourcemanager.projects.getIamPolicy',
-  'resourcemanager.projects.setIamPolicy',
-  'serviceusage.services.list',
-  'serviceusage.services.enable',
-];
-const PARENT_PERMISSIONS = [
-  'resourcemanager.folders.create',
-  'resourcemanager.folders.list',
-  'resourcemanager.projects.create',
-  'resourcemanager.projects.list',
-];
-
 async function checkGoogleAccess({ readers, request, scope }: Probe): Promise<readonly Finding[]> {
-  const opened = await readers.google.connect(request);
-  if (opened.kind === 'unusable') return [];
-  const { quotaProject } = opened.about;
-  const quota =
-    quotaProject === null
-      ? skipped('google quota project', "None is set: the credential's own is used.")
-      : ok('google quota project', quotaProject);
-  const name = 'google permissions';
-  if (scope === null) return [quota, skipped(name, 'No scope: give --from organizations/<number>.')];
-  const permissions = scope.startsWith('projects/') ? PROJECT_PERMISSIONS : PARENT_PERMISSIONS;
-  const answer = await opened.client.call({
-    service: 'crm',
-    method: 'POST',
-    path: `${scope}:testIamPermissions`,
-    body: { permissions },
-    repeatability: 'read',
-  });
-  if (answer.kind !== 'ok')
-    return [quota, failed(name, answer.kind === 'refused' ? answer.failure.diagnostic : answer.diagnostic)];
-  const granted = answer.body['permissions'];
-  const missing = permissions.filter((item) => !(Array.isArray(granted) && granted.includes(item)));
-  if (missing.length === 0) return [quota, ok(name, `All of ${permissions.length} on ${scope}.`)];
-  return [quota, warned(name, diagnostic('PERMISSION_DENIED', `Missing on ${scope}: ${missing.join(', ')}.`))];
+  const setup = await readers.google.checkSetup(request, scope);
+  if (setup === null) return [];
+  const { quotaProject, disabled, permissions } = setup;
+  const [quota, access] = ['google quota project', 'google permissions'];
+  const findings = [
+    quotaProject === null ? skipped(quota, "None is set: the credential's own is used.") : ok(quota, quotaProject),
+    ...(disabled === null ? [] : [warned('google APIs', disabled)]),
+  ];
+  if (permissions === null) return [...findings, skipped(access, 'No scope: give --from organizations/<number>.')];
+  const { asked, unanswered, missing } = permissions;
+  if (unanswered !== null) return [...findings, failed(access, unanswered)];
+  return [...findings, missing === null ? ok(access, `All of ${asked} on ${scope}.`) : warned(access, missing)];
 }
 
 /** Listing networks is the cheapest read that every run needs. */

@@ -6,10 +6,21 @@ import { printPlan, runPlaybook } from '../run/playbook-run.ts';
 
 export const command: CommandSpec = {
   operands: [['<playbook...>', 'one playbook, or several for one plan']],
-  flags: [...PLAYBOOK_FLAGS, ...PRUNE_FLAGS, 'replaces', 'save', 'share', 'untrusted', ...PLAN_OUTPUT_FLAGS, 'out'],
+  flags: [
+    ...PLAYBOOK_FLAGS,
+    ...PRUNE_FLAGS,
+    'replaces',
+    'preflight',
+    'save',
+    'share',
+    'untrusted',
+    ...PLAN_OUTPUT_FLAGS,
+    'out',
+  ],
   examples: [
     'infra plan org.yaml',
     'infra plan org/*.yaml',
+    'infra plan org.yaml --preflight',
     'infra plan org.yaml --emulator --out json=plan.json',
     'infra plan org.yaml --offline --detailed-exitcode',
   ],

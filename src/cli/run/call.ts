@@ -42,6 +42,7 @@ export function runSettings({ host, flags }: Call, { config }: Workspace, interr
     parallelism: flags.parallelism ?? config.parallelism ?? DEFAULT_PARALLELISM,
     timeoutMs: flags.timeoutMs,
     failFast: flags.failFast,
+    preflight: flags.preflight,
     lockTimeoutMs: flags.lockTimeoutMs ?? 0,
     actor: { user: flags.actor ?? host.user, host: host.hostname },
     version: VERSION,

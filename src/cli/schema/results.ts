@@ -88,7 +88,15 @@ const STEP_KEYS = {
   plan_digest: z.nullable(digest),
   held: maybeText,
   drift: z.nullable(z.enum(VERDICTS)),
-  preflight: z.nullable(z.object({ answer: z.enum(['yes', 'no', 'unknown']), missing: texts, role: maybeText })),
+  preflight: z.nullable(
+    z.object({
+      answer: z.enum(['yes', 'no', 'unknown']),
+      missing: texts,
+      role: maybeText,
+      validated: z.optional(z.boolean()),
+      notes: z.optional(texts),
+    }),
+  ),
   source,
   diagnostics,
   resource_id: maybeText,

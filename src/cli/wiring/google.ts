@@ -5,6 +5,7 @@ import { once } from '../../core/value.ts';
 import type { GoogleEmulator } from '../../emulator/google/server.ts';
 import type { OwnAuthority } from '../../ownership/readers.ts';
 import type { GrantsFound, GrantsRequest } from '../../providers/google/live/uncovered-grants.ts';
+import type { Setup } from '../../providers/google/preflight/setup.ts';
 import type { GoogleClient } from '../../providers/google/transport/client.ts';
 import { AGENT } from '../version.ts';
 import { type Cloud, type CloudContext, modeOf, OFFLINE, openOnce, type Unusable } from './cloud.ts';
@@ -19,6 +20,8 @@ interface Connection {
 export interface GoogleCloud extends Cloud {
   /** The client refuses writes if the run is read-only. */
   connect(authority: OwnAuthority): Promise<Connection | Unusable>;
+  /** For `doctor`. Null without usable auth. */
+  checkSetup(authority: OwnAuthority, scope: string | null): Promise<Setup | null>;
   /** Finds grants on a stack's resources that the log does not record. Throws DiagnosticError without usable auth. */
   findGrants(authority: OwnAuthority, request: GrantsRequest): Promise<GrantsFound>;
 }
@@ -50,6 +53,12 @@ export function googleCloud(context: CloudContext): GoogleCloud {
       const { createGoogleReader } = await import('../../providers/google/live/reader.ts');
       const options = { authenticationSource: opened.about.authenticationSource, scopeId, signal: context.signal };
       return { kind: 'open', provider: createGoogleReader(opened.client, options) };
+    },
+    checkSetup: async (authority, scope) => {
+      const opened = await connect(authority);
+      if (opened.kind === 'unusable') return null;
+      const { checkSetup } = await import('../../providers/google/preflight/setup.ts');
+      return checkSetup(opened.client, opened.about.quotaProject, scope);
     },
     findGrants: async (authority, request) => {
       const opened = await connect(authority);

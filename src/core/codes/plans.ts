@@ -17,6 +17,15 @@ export const PLANS = {
     'Planned without reading the cloud',
     'The run is offline or the step has no usable auth, so its change is unknown.',
   ),
+  PREFLIGHT_REFUSED: entry(
+    'auth',
+    'The preflight says no',
+    'The write would fail: a permission is missing, an API is off, billing is closed, or the cloud refuses the request. With `--preflight`, an apply then writes nothing at all.',
+  ),
+  PREFLIGHT_UNKNOWN: warn(
+    "The preflight can't tell",
+    'The cloud could not be asked, or the answer depends on earlier steps. An apply goes ahead, and the write may still fail.',
+  ),
   RECORD_MISMATCH: note(
     'The log decided the change',
     'The change depends on facts in the event log. A different log would give a different plan.',

@@ -5,6 +5,7 @@ import { stepDangers } from './dangers.ts';
 import { doneWords, isAbsentAdoption, isNotStarted, type OutcomeClass, outcomeClass } from './outcome.ts';
 import { outputsSection } from './outputs.ts';
 import { type PlanOptions, playbookPaths } from './plan.ts';
+import { preflightSummary } from './preflight.ts';
 import { stepResource } from './resources.ts';
 import { undeclaredResources, undeclaredSection } from './undeclared.ts';
 import {
@@ -51,6 +52,7 @@ export function applyView(report: ApplyReport, options: ApplyOptions): View {
     diagnostics: report.diagnostics,
     summary: resultLine(report),
     closing: [
+      ...preflightSummary(report.steps),
       ...(report.head === null ? [] : [`Log head: ${escapeText(report.head)}`]),
       ...continuation(report, options),
     ],

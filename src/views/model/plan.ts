@@ -5,6 +5,7 @@ import { count, escapeText, nonZero } from '../text.ts';
 import { stepDangers } from './dangers.ts';
 import { spellingCount } from './diff.ts';
 import { outputsSection } from './outputs.ts';
+import { preflightSummary } from './preflight.ts';
 import { stepResource } from './resources.ts';
 import { stepEntry, stopsWorkloads } from './step.ts';
 import { undeclaredResources, undeclaredSection } from './undeclared.ts';
@@ -52,6 +53,7 @@ export function planView(plan: Plan, options: PlanOptions): View {
     diagnostics: plan.diagnostics,
     summary: summaryLine(plan),
     closing: [
+      ...preflightSummary(plan.steps),
       ...batchLines(plan),
       ...stoppingLines(plan),
       ...spellingCount(plan.steps),

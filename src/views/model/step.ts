@@ -2,6 +2,7 @@ import { isPending, type PlanStep, type RecordKind, type Verdict } from '../../c
 import { shellCommand } from '../shell.ts';
 import { escapeText } from '../text.ts';
 import { diffTexts, spellingTexts } from './diff.ts';
+import { preflightTexts } from './preflight.ts';
 import { fieldTexts } from './values.ts';
 import type { Detail, Status, StepEntry } from './view.ts';
 import { MARKS, subjectOf, verbOf } from './words.ts';
@@ -112,7 +113,7 @@ function remarksOf(step: PlanStep, options: Detail): readonly string[] {
     idRemark(step),
     step.change === 'none' || step.record === null ? null : `the log: ${RECORDS[step.record]}`,
     step.drift === null || step.change === 'none' ? null : VERDICTS[step.drift],
-    preflightRemark(step),
+    ...preflightTexts(step),
     ...(options.verbose ? [...spellingTexts(step.spellings), ...step.would_call.map(callText)] : []),
   ];
   return remarks.filter((remark) => remark !== null);
@@ -137,13 +138,6 @@ function idRemark(step: PlanStep): string | null {
 /** A delete step's target exists, so a state that only says so is left out. */
 function isStateObvious({ change, state, resource_id: id }: PlanStep): boolean {
   return change === 'delete' && id === null && !/delet|pend|clos|disab/i.test(state ?? '');
-}
-
-function preflightRemark(step: PlanStep): string | null {
-  if (step.preflight === null || step.preflight.answer === 'yes') return null;
-  if (step.preflight.answer === 'unknown') return 'permission: could not be checked';
-  const role = step.preflight.role === null ? '' : `; ${step.preflight.role} has it`;
-  return escapeText(`permission: missing ${step.preflight.missing.join(', ')}${role}`);
 }
 
 function callText(call: PlanStep['would_call'][number]): string {

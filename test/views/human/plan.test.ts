@@ -100,7 +100,7 @@ test('one step of every kind', () => {
         org.yaml:12:5
         parent: folders/1
         not visible to this identity: if it already exists, the create will fail
-        permission: missing resourcemanager.projects.create; roles/resourcemanager.projectCreator has it
+        preflight: no, missing resourcemanager.projects.create (roles/resourcemanager.projectCreator)
 
     ~ renamed: change project acme-dns-prod "Acme DNS Prod"
         org.yaml:12:5
@@ -162,6 +162,7 @@ test('one step of every kind', () => {
       removed: delete project acme-old "Acme Old"
 
     Plan: 1 to create, 1 to change, 1 to move, 1 to undelete, 1 to delete, 1 to adopt, 1 to record in the log only; 1 already as declared, 1 to read, 1 held, 1 blocked, 1 not read, 1 skipped.
+    Preflight: 0 yes, 1 no, 0 can't tell. An apply would fail until each "no" is fixed.
     Digest: 3f9a3f9a3f9a3f9a3f9a3f9a3f9a3f9a3f9a3f9a3f9a3f9a3f9a3f9a3f9a3f9a
     Blocked steps and their dependants are left out; the rest can be applied.
 

@@ -52,6 +52,10 @@ export function createGoogleProvider(client: GoogleClient, options: GoogleProvid
       const opened = await openSecrets(operation, { ...shared, hooks });
       return opened.kind === 'failed' ? opened.why : null;
     },
+    preflight: async (writes, plan) => {
+      const { checkWrites } = await import('../preflight/preflight.ts');
+      return checkWrites({ client, reads: new Reads(client), quotaProject: shared.quotaProject, writes, plan });
+    },
     close: () => client.close(),
   };
 }

@@ -88,11 +88,15 @@ function parameter({ metadata, violations }: Details, key: string): readonly str
 
 /** The command that grants the denied permission, if its role is known. */
 export function missingGrant(details: Details): string | null {
-  const role = ROLES[deniedPermission(details) ?? ''];
+  const role = usualRole(deniedPermission(details) ?? '');
   return role === undefined ? null : grantCommand(deniedResource(details) ?? '', role);
 }
 
-/** The smallest predefined role that carries a permission. */
+/** The smallest predefined role that carries a permission of the hierarchy, of billing or of services. */
+export function usualRole(permission: string): string | undefined {
+  return Object.hasOwn(ROLES, permission) ? ROLES[permission] : undefined;
+}
+
 const ROLES: Readonly<Record<string, string>> = {
   'resourcemanager.projects.create': 'roles/resourcemanager.projectCreator',
   'resourcemanager.projects.get': 'roles/browser',

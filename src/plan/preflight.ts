@@ -1,0 +1,99 @@
+import { diagnostic } from '../core/diagnostics.ts';
+import { closureOf, groupBy } from '../core/graph.ts';
+import { hasPendingWrite, type Plan, type PlanStep } from '../core/plan.ts';
+import { once } from '../core/value.ts';
+import type { PlannedWrite, PreflightFinding, WriteCheck } from '../providers/preflight.ts';
+import type { PlanRun } from './planner.ts';
+import type { VerbOptions } from './ports.ts';
+import type { StepRun } from './step-run.ts';
+
+/** The plan with an answer on each step that would write. Its digest stays as it is. */
+export async function withPreflight({ plan, steps }: PlanRun, options: VerbOptions): Promise<Plan> {
+  const checks = await checkWrites(steps, options);
+  const answered = (step: PlanStep): PlanStep => {
+    const run = steps.get(step.address);
+    const own = run && (checks.get(run) ?? checkOfUnread(run, options));
+    return run === undefined || own === undefined ? step : withAnswer(step, run, own);
+  };
+  return { ...plan, steps: plan.steps.map(answered) };
+}
+
+/** Asks each provider about all its writes at once. A replacement has two. */
+async function checkWrites(steps: PlanRun['steps'], { allowUsedServices }: VerbOptions) {
+  const edges = new Map([...steps].map(([address, { item }]) => [address, [...item.dependsOn, ...item.after]]));
+  const writing = new Map([...steps].filter(([, run]) => hasPendingWrite(run)));
+  const earlier = once((address) => closureOf(edges.get(address) ?? [], edges));
+  const writes = [...writing.values()].flatMap((run) =>
+    (run.deletion === null ? [run] : [run.deletion, run]).map((part) => {
+      const write: PlannedWrite = {
+        declaration: part.item.declaration,
+        desired: part.desired,
+        change: part.write,
+        observation: part.write === 'create' ? null : part.live,
+        allowUsedServices,
+        isReplacement: part.change === 'replace',
+        waitsFor: (address) =>
+          address === undefined
+            ? [...earlier(run.address)].some((other) => writing.has(other))
+            : earlier(run.address).has(address),
+      };
+      return { run, write };
+    }),
+  );
+  const checks = new Map<StepRun, WriteCheck[]>();
+  const asking = [...groupBy(writes, ({ run }) => run.provider)].map(async ([provider, own]) => {
+    const cloud = own[0]?.run.item.step.provider;
+    const plan = writes.flatMap(({ run, write }) => (run.item.step.provider === cloud ? [write] : []));
+    const results = await provider?.preflight?.(
+      own.map(({ write }) => write),
+      plan,
+    );
+    const unasked = checkOf({
+      answer: 'unknown',
+      detail: `The provider ${cloud} has no way to test a write beforehand.`,
+    });
+    for (const [index, { run }] of own.entries())
+      checks.set(run, [...(checks.get(run) ?? []), results?.[index] ?? unasked]);
+  });
+  await Promise.all(asking);
+  return checks;
+}
+
+function checkOf(finding: PreflightFinding): WriteCheck {
+  return { findings: [finding], role: null, validated: false };
+}
+
+/** For a step that may need a write, but whose resource was not read. */
+function checkOfUnread(run: StepRun, { offline }: VerbOptions): readonly WriteCheck[] | undefined {
+  const isUnread = run.change === 'unknown' || (run.change === 'blocked' && run.present === 'unknown');
+  if (!isUnread || run.kind === 'read' || run.item.held !== null || run.held !== null) return undefined;
+  const disabled = run.diagnostics.find(({ code }) => code === 'API_DISABLED');
+  if (disabled !== undefined) return [checkOf({ answer: 'no', detail: disabled.detail, hint: disabled.hint })];
+  const detail = offline
+    ? 'The plan is offline, so nothing was asked.'
+    : 'The resource was not read, so its write is not known.';
+  return [checkOf({ answer: 'unknown', detail })];
+}
+
+function withAnswer(step: PlanStep, run: StepRun, checks: readonly WriteCheck[]): PlanStep {
+  const findings = [...new Map(checks.flatMap((check) => check.findings).map((one) => [one.detail, one])).values()];
+  const saying = (wanted: PreflightFinding['answer']) => findings.filter(({ answer }) => answer === wanted);
+  const told = (code: 'PREFLIGHT_REFUSED' | 'PREFLIGHT_UNKNOWN') => (finding: PreflightFinding) =>
+    run.locate(diagnostic(code, finding.detail, { hint: finding.hint ?? null }));
+  const [refusals, doubts] = [saying('no'), saying('unknown')];
+  return {
+    ...step,
+    preflight: {
+      answer: refusals.length > 0 ? 'no' : doubts.length > 0 ? 'unknown' : 'yes',
+      missing: [...new Set(refusals.flatMap(({ missing }) => missing ?? []))],
+      role: checks.find(({ role }) => role !== null)?.role ?? null,
+      validated: checks.every(({ validated }) => validated),
+      notes: saying('yes').map(({ detail }) => detail),
+    },
+    diagnostics: [
+      ...step.diagnostics,
+      ...refusals.map(told('PREFLIGHT_REFUSED')),
+      ...doubts.map(told('PREFLIGHT_UNKNOWN')),
+    ],
+  };
+}

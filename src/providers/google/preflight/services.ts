@@ -1,0 +1,175 @@
+import { groupBy } from '../../../core/graph.ts';
+import { cloudUrl, isShortName } from '../../../core/services.ts';
+import { listOf, textAt } from '../../../core/value.ts';
+import type { PlannedWrite, PreflightFinding } from '../../preflight.ts';
+import { kindOf } from '../actions.ts';
+import { enabledServices } from '../kinds/service.ts';
+import { nameSegments } from '../names.ts';
+import type { Reads } from '../reads/reads.ts';
+import { safeId } from '../transport/gcloud-command.ts';
+import type { Preflight } from './access.ts';
+import { containerName, isContainer, isKnownName } from './places.ts';
+
+const apis = (labels: string) => labels.split(/\s+/).map((label) => `${label}.googleapis.com`);
+
+/** Google wants these enabled in the caller's quota project, not in the resource's. */
+const OF_THE_CALLER = apis(`accesscontextmanager billingbudgets cloudbilling cloudidentity cloudresourcemanager
+  essentialcontacts iam orgpolicy serviceusage`);
+const NEVER_OFF = apis('logging storage');
+const ON_IN_NEW_PROJECTS = apis(
+  'analyticshub bigquery bigqueryconnection bigqueryreservation dataform dataplex monitoring',
+);
+/** Enabling the key also enables these. */
+const BRINGS: Readonly<Record<string, readonly string[]>> = {
+  cloudapis: apis('bigquery monitoring'),
+  cloudbuild: apis('artifactregistry pubsub'),
+  cloudfunctions: apis('pubsub'),
+  composer: apis('artifactregistry compute container pubsub'),
+  container: apis('artifactregistry bigquery compute dns monitoring pubsub'),
+  dataflow: apis('bigquery compute monitoring pubsub'),
+  dataproc: apis('compute'),
+  eventarc: apis('pubsub'),
+  notebooks: apis('compute'),
+  run: apis('artifactregistry pubsub'),
+  vpcaccess: apis('compute'),
+};
+/** Google enables these only in a project with an open billing account. */
+const PAID = apis(`artifactregistry cloudbuild cloudscheduler composer compute container dataflow dataproc dns file
+  redis run secretmanager vpcaccess`);
+
+/** The APIs that infra itself calls in every run. */
+export const BASE_APIS = apis('cloudresourcemanager cloudbilling serviceusage');
+
+export function enableCommand(apis: readonly string[], project: string): string {
+  return `gcloud services enable ${apis.map((api) => safeId('service', api)).join(' ')} --project=${safeId('project', project)}`;
+}
+
+const projectOf = ({ declaration, desired }: PlannedWrite) => kindOf(declaration).order.project?.(desired) ?? '';
+const isEnable = ({ declaration, change }: PlannedWrite) =>
+  kindOf(declaration).write === 'services' && change !== 'delete';
+const accountOf = ({ declaration, desired, change }: PlannedWrite) =>
+  change === 'delete' ? undefined : kindOf(declaration).order.needsAccessTo?.(desired);
+
+/** Checks that a write's API is on and its project is paid for, now or by this plan. */
+export class Services {
+  readonly #reads: Reads;
+  readonly #quotaProject: string | null;
+  readonly #newProjects: ReadonlySet<string | undefined>;
+  readonly #enables: ReadonlyMap<string, readonly PlannedWrite[]>;
+  readonly #links: ReadonlyMap<string, readonly PlannedWrite[]>;
+  readonly #linksTo: ReadonlyMap<string | undefined, readonly PlannedWrite[]>;
+
+  constructor({ reads, quotaProject, plan }: Preflight) {
+    const links = plan.filter((write) => accountOf(write) !== undefined);
+    this.#reads = reads;
+    this.#quotaProject = quotaProject;
+    this.#newProjects = new Set(plan.filter((one) => one.change === 'create' && isContainer(one)).map(containerName));
+    this.#enables = groupBy(plan.filter(isEnable), projectOf);
+    this.#links = groupBy(links, projectOf);
+    this.#linksTo = groupBy(links, accountOf);
+  }
+
+  async findings(write: PlannedWrite): Promise<readonly PreflightFinding[]> {
+    const account = accountOf(write);
+    const found = await Promise.all([
+      this.#api(write),
+      account === undefined ? this.#billing(write) : this.#account(account),
+      account === undefined ? null : this.#linkCount(account),
+    ]);
+    return found.filter((finding) => finding !== null);
+  }
+
+  /** Whether the plan has yet to make the write's project, or to enable an API in it. */
+  isProjectUnready(write: PlannedWrite): boolean {
+    const [project, { api = '' }] = [projectOf(write), kindOf(write.declaration).order];
+    return this.#newProjects.has(`projects/${project}`) || this.#willEnable(api, project);
+  }
+
+  #willEnable(api: string, project: string): boolean {
+    const enabled = this.#enables.get(project)?.map(({ desired }) => textAt(desired, 'service')) ?? [];
+    return enabled.some((one) => one === api || BRINGS[one.split('.')[0] ?? '']?.includes(api));
+  }
+
+  async #api(write: PlannedWrite): Promise<PreflightFinding | null> {
+    // The plan has just read the resource through this API.
+    if (write.observation !== null) return null;
+    const { service = '' } = kindOf(write.declaration).requests(write)[0] ?? {};
+    const api = isShortName(service) ? new URL(cloudUrl(service)).host : apiOf(write, service);
+    const isOfCaller = OF_THE_CALLER.includes(api) || projectOf(write) === '';
+    const project = isOfCaller ? this.#quotaProject : projectOf(write);
+    if (project === null || NEVER_OFF.includes(api) || this.#willEnable(api, project)) return null;
+    if (!isKnownName(project)) return { answer: 'unknown', detail: `The project that needs ${api} is not known yet.` };
+    const where = `the ${isOfCaller ? 'quota ' : ''}project ${project}`;
+    const off = {
+      answer: 'no',
+      detail: `${api} is not enabled in ${where}, and this plan does not enable it.`,
+    } as const;
+    if (this.#newProjects.has(`projects/${project}`))
+      return ON_IN_NEW_PROJECTS.includes(api)
+        ? null
+        : { ...off, hint: `Add a google.serviceusage.services.enable step.` };
+    const enabled = await enabledServices(project, this.#reads);
+    if (enabled.kind === 'ok') return enabled.value.has(api) ? null : { ...off, hint: enableCommand([api], project) };
+    const { code, detail, hint } = enabled.why;
+    if (code === 'API_DISABLED' && api === 'serviceusage.googleapis.com') return { answer: 'no', detail, hint };
+    // The questions about permissions and accounts go through these APIs, and fail if they are off.
+    if (BASE_APIS.includes(api)) return null;
+    return { answer: 'unknown', detail: `The APIs of ${where} can't be listed. ${detail}`, hint };
+  }
+
+  /** A paid API can't be enabled without billing. One that is on takes no new resources once the account has closed. */
+  async #billing(write: PlannedWrite): Promise<PreflightFinding | null> {
+    const project = projectOf(write);
+    const api = isEnable(write) ? textAt(write.desired, 'service') : (kindOf(write.declaration).order.api ?? '');
+    if (write.change !== 'create' || !PAID.includes(api) || project === '' || !isKnownName(project)) return null;
+    // The link's step has the answer about its account.
+    if (this.#links.has(project)) return null;
+    const isNew = this.#newProjects.has(`projects/${project}`);
+    const link = isNew ? null : await this.#reads.billingInfo(project);
+    if (link?.kind === 'failed') {
+      const detail = `${api} needs billing, and the link of ${project} can't be read. ${link.why.detail}`;
+      return isEnable(write) ? { answer: 'unknown', detail, hint: link.why.hint } : null;
+    }
+    const account = textAt(link?.value ?? {}, 'billingAccountName');
+    if (link?.value['billingEnabled'] === true || (account === '' && !isEnable(write))) return null;
+    const state = account === '' ? 'has no billing account' : `is linked to ${account}, which is closed or suspended`;
+    const hint = isNew
+      ? 'Add a google.cloudbilling.projects.link step.'
+      : `gcloud billing projects link ${safeId('project', project)} --billing-account=BILLING_ACCOUNT_ID`;
+    return { answer: 'no', detail: `${api} needs billing, and the project ${project} ${state}.`, hint };
+  }
+
+  /** Google accepts a link to a closed account, and leaves billing off. */
+  async #account(account: string): Promise<PreflightFinding | null> {
+    if (!isKnownName(account)) return { answer: 'unknown', detail: 'The billing account is not known yet.' };
+    const read = await this.#reads.billingAccount(account);
+    if (read.kind === 'failed') {
+      const { code, detail, hint } = read.why;
+      const willBeOn = [...this.#enables.keys()].some((one) => this.#willEnable('cloudbilling.googleapis.com', one));
+      if (code === 'API_DISABLED' && !willBeOn) return { answer: 'no', detail, hint };
+      return { answer: 'unknown', detail: `Google did not say whether ${account} is open. ${detail}`, hint };
+    }
+    if (read.value['open'] === true) return null;
+    return { answer: 'no', detail: `${account} is closed.`, hint: 'gcloud billing accounts list --filter=open=true' };
+  }
+
+  /** No API tells an account's limit of projects, so the user gets the count. */
+  async #linkCount(account: string): Promise<PreflightFinding | null> {
+    if (!isKnownName(account)) return null;
+    const query = { pageSize: '100' };
+    const request = { service: 'billing', method: 'GET', path: `${nameSegments(account)}/projects`, query } as const;
+    const page = await this.#reads.get(request);
+    if (page.kind === 'failed') return null;
+    const { projectBillingInfo, nextPageToken } = page.value;
+    const linked = `${nextPageToken ? 'more than ' : ''}${listOf(projectBillingInfo).length}`;
+    const added = this.#linksTo.get(account)?.length;
+    return { answer: 'yes', detail: `projects of ${account}: ${linked} linked, ${added} to link` };
+  }
+}
+
+/** A regional host belongs to its service's API. */
+function apiOf({ declaration, desired }: PlannedWrite, host: string): string {
+  const granted = /^\/\/([\w.]+)\//.exec(textAt(desired, 'resource'))?.[1];
+  const { api, policy } = kindOf(declaration).order;
+  return api ?? (policy && granted) ?? host;
+}

@@ -1,0 +1,69 @@
+import { type Diagnostic, diagnostic } from '../../../core/diagnostics.ts';
+import { enabledServices } from '../kinds/service.ts';
+import { Reads } from '../reads/reads.ts';
+import type { GoogleClient } from '../transport/client.ts';
+import { grantCommand } from '../transport/gcloud-command.ts';
+import { smallestRole } from './roles.ts';
+import { BASE_APIS, enableCommand } from './services.ts';
+import { testPermissions } from './test-permissions.ts';
+
+/** The preflight's questions without a plan, as `doctor` asks them. Each diagnostic is null if all is well. */
+export interface Setup {
+  readonly quotaProject: string | null;
+  /** About the APIs of the quota project. */
+  readonly disabled: Diagnostic | null;
+  /** Null without a scope. */
+  readonly permissions: {
+    readonly asked: number;
+    readonly unanswered: Diagnostic | null;
+    readonly missing: Diagnostic | null;
+  } | null;
+}
+
+const PROJECT_PERMISSIONS = [
+  'resourcemanager.projects.get',
+  'resourcemanager.projects.update',
+  'resourcemanager.projects.getIamPolicy',
+  'resourcemanager.projects.setIamPolicy',
+  'serviceusage.services.list',
+  'serviceusage.services.enable',
+];
+const PARENT_PERMISSIONS = [
+  'resourcemanager.folders.create',
+  'resourcemanager.folders.list',
+  'resourcemanager.projects.create',
+  'resourcemanager.projects.list',
+];
+
+export async function checkSetup(
+  client: GoogleClient,
+  quotaProject: string | null,
+  scope: string | null,
+): Promise<Setup> {
+  return {
+    quotaProject,
+    disabled: quotaProject === null ? null : await disabledApis(client, quotaProject),
+    permissions: scope === null ? null : await permissionsOn(client, scope),
+  };
+}
+
+async function disabledApis(client: GoogleClient, project: string): Promise<Diagnostic | null> {
+  const enabled = await enabledServices(project, new Reads(client));
+  if (enabled.kind === 'failed') return enabled.why.code === 'API_DISABLED' ? enabled.why : null;
+  const off = BASE_APIS.filter((api) => !enabled.value.has(api));
+  if (off.length === 0) return null;
+  const detail = `Not enabled in the quota project ${project}: ${off.join(', ')}.`;
+  return diagnostic('API_DISABLED', detail, { hint: enableCommand(off, project) });
+}
+
+async function permissionsOn(client: GoogleClient, scope: string): Promise<Setup['permissions']> {
+  const asked = scope.startsWith('projects/') ? PROJECT_PERMISSIONS : PARENT_PERMISSIONS;
+  const held = await testPermissions(client, scope, asked);
+  const unanswered = [...held.values()].find((answer) => typeof answer !== 'boolean') ?? null;
+  const lacking = asked.filter((permission) => held.get(permission) === false);
+  const role = smallestRole(lacking);
+  const named = lacking.map((permission) => `${permission} (${smallestRole([permission])})`);
+  const detail = `Missing on ${scope}: ${named.join(', ')}.`;
+  const missing = role === null ? null : diagnostic('PERMISSION_DENIED', detail, { hint: grantCommand(scope, role) });
+  return { asked: asked.length, unanswered, missing };
+}

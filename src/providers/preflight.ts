@@ -1,0 +1,33 @@
+import type { ChangeContext } from '../core/resource.ts';
+
+/** A write of a plan, as a preflight sees it. */
+export interface PlannedWrite extends ChangeContext {
+  /** It creates a resource that an earlier write of the same step deletes. */
+  readonly isReplacement: boolean;
+  /** Whether it runs after this step, directly or not. Without an address: after any other write. */
+  waitsFor(address?: string): boolean;
+}
+
+/** Why a write would fail or may fail. With `yes`, a fact that the user should know all the same. */
+export interface PreflightFinding {
+  readonly answer: 'yes' | 'no' | 'unknown';
+  readonly detail: string;
+  readonly hint?: string | null;
+  /** The permission that the caller lacks. */
+  readonly missing?: string;
+}
+
+/** A write without findings is expected to succeed. */
+export interface WriteCheck {
+  readonly findings: readonly PreflightFinding[];
+  /** The role that has the missing permissions. */
+  readonly role: string | null;
+  /** The cloud has checked the request itself. */
+  readonly validated: boolean;
+}
+
+/** Checks one identity's writes, in their order, and changes nothing. `plan` has all writes to the same cloud. */
+export type CheckWrites = (
+  writes: readonly PlannedWrite[],
+  plan: readonly PlannedWrite[],
+) => Promise<readonly WriteCheck[]>;
