@@ -8,6 +8,7 @@ import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
 import { rolldown } from 'rolldown';
 import { viteImportGlobPlugin } from 'rolldown/experimental';
+import { rawImports } from './raw-imports.mjs';
 import { thirdPartyLicences } from './third-party-licences.mjs';
 
 const root = fileURLToPath(new URL('..', import.meta.url));
@@ -154,7 +155,7 @@ async function write(input, output, plugins) {
     input,
     platform: 'node',
     preserveEntrySignatures: 'allow-extension',
-    plugins: [...plugins, viteImportGlobPlugin({ root })],
+    plugins: [...plugins, rawImports, viteImportGlobPlugin({ root })],
     transform: { target: 'node20', define: CONSTANTS },
   });
   const { output: files } = await build.write({

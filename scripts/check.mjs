@@ -9,6 +9,7 @@ const root = fileURLToPath(new URL('..', import.meta.url));
 
 run('format and lint', 'npx', ['biome', 'check', '--error-on-warnings']);
 run('types', 'npx', ['tsc', '-p', '.']);
+run("types of the page's script", 'npx', ['tsc', '-p', 'src/views/html/browser']);
 run('dead code', 'npx', ['knip']);
 run('code that only tests call', 'npx', ['knip', '--production', '--include', 'files,exports']);
 run('generated docs', process.execPath, ['scripts/docs.mjs', '--check']);

@@ -3,13 +3,13 @@ import { failure } from '../core/diagnostics.ts';
 import { didYouMean } from '../core/nearest.ts';
 
 export const PIPELINE_FORMATS = ['markdown', 'github', 'sarif', 'junit'] as const;
-export const PICTURE_FORMATS = ['dot', 'mermaid'] as const;
+export const PICTURE_FORMATS = ['html', 'dot', 'mermaid'] as const;
 /** The formats that are rendered from a view alone. */
 export type ViewFormat = (typeof PIPELINE_FORMATS | typeof PICTURE_FORMATS)[number];
 export type Format = 'human' | 'json' | 'ndjson' | ViewFormat;
 export const FORMATS: readonly Format[] = ['human', 'json', 'ndjson'];
 /** For verbs that report. */
-export const REPORT_FORMATS: readonly Format[] = [...FORMATS, ...PIPELINE_FORMATS];
+export const REPORT_FORMATS: readonly Format[] = [...FORMATS, ...PIPELINE_FORMATS, 'html'];
 /** For verbs that have a plan. */
 export const PLAN_FORMATS: readonly Format[] = [...REPORT_FORMATS, 'dot', 'mermaid'];
 
@@ -18,7 +18,7 @@ const OWN_FORMATS: Readonly<Record<string, readonly Format[]>> = {
   apply: PLAN_FORMATS,
   adopt: PLAN_FORMATS,
   destroy: PLAN_FORMATS,
-  graph: ['dot', 'mermaid', 'json'],
+  graph: ['dot', 'mermaid', 'json', 'html'],
   exec: FORMATS,
   console: FORMATS,
 };

@@ -6,8 +6,8 @@ const manifest = json('package.json');
 const locked = Object.entries<{ license?: string; resolved?: string }>(json('package-lock.json').packages);
 
 const PERMISSIVE = /^(MIT|Apache-2\.0|ISC|BSD-[23]-Clause|0BSD)$/;
-/** Only the test runner loads Vite's CSS compiler (MPL-2.0), and only js-yaml's own command loads argparse (PSF-2.0). */
-const NEVER_BUNDLED = /\/(lightningcss|argparse$)/;
+/** Only tests load Vite's CSS compiler and axe (MPL-2.0), and only js-yaml's own command loads argparse (PSF-2.0). */
+const NEVER_BUNDLED = /\/(lightningcss|axe-core$|argparse$)/;
 
 test('the package has no run-time dependencies, because the build bundles them', () => {
   expect(manifest.dependencies).toBeUndefined();

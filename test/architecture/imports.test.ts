@@ -73,8 +73,9 @@ test('imports run one way', () => {
 });
 
 test('every import of ours leads to a file, with its suffix', () => {
-  const isTable = (path: string) => path.endsWith('.json') && existsSync(new URL(`../../${path}`, import.meta.url));
-  expect(offending((site) => isOurs(site) && !KNOWN.has(site.target) && !isTable(site.target))).toEqual([]);
+  const isAsset = (path: string) =>
+    /\.json$|\?raw$/.test(path) && existsSync(new URL(`../../${path}`, import.meta.url));
+  expect(offending((site) => isOurs(site) && !KNOWN.has(site.target) && !isAsset(site.target))).toEqual([]);
 });
 
 /** Files that lead back to themselves, those of one circle together. */
@@ -117,11 +118,11 @@ test('providers know nothing of each other', () => {
   expect(offending(breaks)).toEqual([]);
 });
 
-test('core and views do no I/O: they know only a hash and the line diff', () => {
+test('core and views do no I/O: they know only a hash, the line diff and the layout of a graph', () => {
   const breaks = ({ file, target }: ImportSite) =>
     ['core', 'views'].includes(layerOf(file)) &&
     !target.startsWith('src/') &&
-    !['node:crypto', 'diff/lib/diff/array.js'].includes(target);
+    !['node:crypto', 'diff/lib/diff/array.js', '@dagrejs/dagre'].includes(target);
   expect(offending(breaks)).toEqual([]);
 });
 

@@ -64,7 +64,7 @@ it("annotates a shipped module's steps at the line that uses it", async () => {
   expect([...files]).toEqual([`${basename(cloud.folder)}/playbook.yaml`]);
 });
 
-it.each(['markdown', 'github', 'sarif', 'junit'])('a wrong command line fails in %s', async (format) => {
+it.each(['markdown', 'github', 'sarif', 'junit', 'html'])('a wrong command line fails in %s', async (format) => {
   const cloud = await openCloudInside();
   const ended = await cloud.run(['plan', 'playbook.yaml', '--nonsense', '--format', format]);
   expectExit(ended, 3);

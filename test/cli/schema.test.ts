@@ -166,6 +166,12 @@ describe('the schemas of results', () => {
       `forget ${urn}`,
     ];
     for (const line of [...reports, `inventory ${scope}`, `import ${scope}`]) await run('report', ...line.split(' '));
+    expect(
+      await errorsOf(
+        'report',
+        JSON.parse((await infraInside(['graph', playbook, '--format', 'json'], { cwd })).stdout),
+      ),
+    ).toBe('');
     await run('report', 'orphans', join(ROOT, 'fixtures/playbooks/org-foundation/playbook.yaml'), '--stack', stack);
     await run('plan', 'destroy', playbook, '--confirm', await run('plan', 'destroy', playbook));
     for (const row of rows()) expect(await errorsOf('event', row)).toBe('');

@@ -6,7 +6,16 @@ import { foundationPlaybook } from '../support/safety/foundation.ts';
 import { type Answer, echoing, type HostileServer, hostileServer, json, page } from '../support/safety/hostile.ts';
 import { type Ended, Site, type SiteOptions } from '../support/safety/site.ts';
 
-const FILES = ['json=out.json', 'ndjson=out.ndjson', 'out.txt', 'out.md', 'out.sarif', 'out.xml', 'github=out.gh'];
+const FILES = [
+  'json=out.json',
+  'ndjson=out.ndjson',
+  'out.txt',
+  'out.md',
+  'out.sarif',
+  'out.xml',
+  'out.html',
+  'github=out.gh',
+];
 const FORMATS = [
   ['--format', 'human', '-v'],
   ['--format', 'json', '-v', '--log-format', 'json'],

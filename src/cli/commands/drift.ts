@@ -1,5 +1,6 @@
 import { hasDrift } from '../../core/reports.ts';
 import { overtakenClaims } from '../../ownership/claims.ts';
+import { dependenciesOfOwned } from '../../ownership/dependencies.ts';
 import { DEFAULT_OPTIONS } from '../../plan/ports.ts';
 import { findDrift } from '../../verbs/drift.ts';
 import { driftDocument } from '../../views/json/reports.ts';
@@ -69,7 +70,8 @@ async function drift(call: Call): Promise<ExitCode> {
   const report = { ...found, diagnostics: [...notices, ...completeHints({ ...call, loaded }, found.diagnostics)] };
   output.stream({ type: 'summary', summary: { ...report.summary, undeclared: report.undeclared.length } });
   await output.result(report, {
-    view: (options) => withOwned(driftView(report, options), state.model.owned),
+    view: (options) =>
+      withOwned(driftView(report, options), state.model, () => dependenciesOfOwned(catalogues, state.model)),
     json: () => driftDocument(report),
   });
   return strongest([exitOfDiagnostics(report.diagnostics), hasDrift(report) ? EXIT.pending : EXIT.done]);

@@ -3,6 +3,7 @@ import { UNSCOPED } from '../../core/facts.ts';
 import type { OwnershipModel } from '../../core/fold.ts';
 import type { OrphansReport } from '../../core/reports.ts';
 import { jsonEquals } from '../../core/value.ts';
+import { dependenciesOfOwned } from '../../ownership/dependencies.ts';
 import { DEFAULT_OPTIONS } from '../../plan/ports.ts';
 import { findOrphans } from '../../verbs/orphans.ts';
 import { orphansDocument } from '../../views/json/reports.ts';
@@ -17,7 +18,7 @@ import { openPlaybook } from '../playbooks/open.ts';
 import { configuredPaths, mayNeedOtherPlaybook, requireComplete } from '../playbooks/other-playbooks.ts';
 import { type Call, withOutput } from '../run/call.ts';
 import { ownedAtOtherTargets } from '../run/log-target.ts';
-import { loadAllCatalogues } from '../wiring/catalogues.ts';
+import { CATALOGUES, loadAllCatalogues } from '../wiring/catalogues.ts';
 import { withLogs } from '../wiring/logs.ts';
 import { withReaders } from '../wiring/providers.ts';
 import { authorityOf } from '../workspace/authority.ts';
@@ -92,13 +93,13 @@ async function printReport(
   { output }: Call,
   report: OrphansReport,
   removal: WrittenRemoval | null,
-  { owned }: OwnershipModel,
+  model: OwnershipModel,
 ): Promise<ExitCode> {
   const { orphans, conflicts, aliases, grants } = report;
   for (const orphan of orphans) output.stream({ type: 'orphan_result', orphan });
   output.streamCounts({ orphans, conflicts, aliases, grants });
   await output.result(report, {
-    view: () => withOwned(orphansView(report, removal), owned),
+    view: () => withOwned(orphansView(report, removal), model, () => dependenciesOfOwned(CATALOGUES, model)),
     json: () => orphansDocument(report),
   });
   const pending = orphans.length > 0 || grants.length > 0;

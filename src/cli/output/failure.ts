@@ -16,7 +16,7 @@ export async function reportFailure(
   const message = error instanceof Error ? `${error.name}: ${error.message}` : String(error);
   const diagnostics = error instanceof DiagnosticError ? error.diagnostics : [diagnostic('BUG', message)];
   const format = formatOf(argv);
-  const forPipeline = PIPELINE_FORMATS.find((known) => known === format);
+  const forPipeline = [...PIPELINE_FORMATS, 'html' as const].find((known) => known === format);
   if (forPipeline !== undefined) {
     const { renderForPipeline } = await import('./pipeline-formats.ts');
     const { failureView } = await import('../../views/model/failure.ts');

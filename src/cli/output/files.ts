@@ -16,6 +16,8 @@ const ENDINGS = {
   '.markdown': 'markdown',
   '.sarif': 'sarif',
   '.xml': 'junit',
+  '.html': 'html',
+  '.htm': 'html',
   '.dot': 'dot',
   '.gv': 'dot',
   '.mmd': 'mermaid',

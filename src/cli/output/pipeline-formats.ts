@@ -17,6 +17,7 @@ const RENDERERS: Readonly<Record<ViewFormat, () => Renderer | Promise<Renderer>>
   github: () => renderGithub,
   sarif: () => renderSarif,
   junit: () => renderJunit,
+  html: async () => (await import('../../views/html/render.ts')).renderHtml,
   dot: async () => (await import('../../views/graph/dot.ts')).renderDot,
   mermaid: async () => (await import('../../views/graph/mermaid.ts')).renderMermaid,
 };

@@ -3,7 +3,7 @@ import { block } from '../text.ts';
 import { COLOURS, drawingOf, membersOf, type Node } from './drawing.ts';
 import { captionLines, nodeLines } from './labels.ts';
 
-/** Every step and every dependency, for Graphviz. */
+/** A node for every step, however many there are. */
 export function renderDot(view: View): string {
   const { nodes, edges } = drawingOf(membersOf(view));
   const { fill, line } = COLOURS.plain;

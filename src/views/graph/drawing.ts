@@ -1,17 +1,17 @@
 // The nodes and edges of a view, for DOT, Mermaid and the page.
 import { groupBy } from '../../core/graph.ts';
-import { DANGERS } from '../model/danger-kinds.ts';
-import type { Entry, Ink, Resource, View } from '../model/view.ts';
+import { DANGERS, type DangerKind } from '../model/danger-kinds.ts';
+import type { Entry, Ink, Resource, Section, View } from '../model/view.ts';
 import { plural } from '../model/words.ts';
-import { escapeText } from '../text.ts';
+import { count, escapeText } from '../text.ts';
 
 /** An entry with its resource. */
 export interface Member {
   readonly entry: Entry;
   readonly resource: Resource;
   readonly tone: Tone;
-  /** The titles of its dangers, gravest first. */
-  readonly dangers: readonly string[];
+  /** Gravest first. */
+  readonly dangers: readonly DangerKind[];
 }
 
 /** One step, or several that are folded into one. Its texts are escaped. */
@@ -22,7 +22,7 @@ export interface Node {
   readonly text: string;
   /** The gravest among its members. */
   readonly tone: Tone;
-  readonly danger: string | null;
+  readonly danger: DangerKind | null;
   readonly members: readonly Member[];
 }
 
@@ -64,12 +64,12 @@ const TONE_OF: Readonly<Record<Ink, Tone>> = {
 };
 
 /** An entry without an ink of its own has that of its section. */
-export function toneOf({ ink, status }: Entry, sectionInk: Ink = 'info'): Tone {
+export function toneOf({ ink, status }: Entry, section: Section): Tone {
   if (ink !== 'info') return TONE_OF[ink];
-  return status === 'ok' ? 'plain' : TONE_OF[sectionInk];
+  return status === 'ok' || section.layout === 'steps' ? 'plain' : TONE_OF[section.ink ?? 'info'];
 }
 
-/** One for each resource that has an entry. Of several entries the last counts, as in a log. */
+/** One for each resource that has an entry. The first entry counts, except in a log. */
 export function membersOf(view: View, resources: readonly Resource[] = view.resources()): readonly Member[] {
   const byKey = new Map(resources.map((resource) => [resource.key, resource]));
   const dangers = groupBy(view.dangers, ({ name }) => name);
@@ -77,10 +77,9 @@ export function membersOf(view: View, resources: readonly Resource[] = view.reso
   for (const section of view.sections) {
     for (const entry of section.entries) {
       const resource = entry.resource === undefined ? undefined : byKey.get(entry.resource);
-      if (resource === undefined) continue;
-      const titles = new Set(dangers.get(entry.name)?.map(({ kind }) => DANGERS[kind].title));
-      const tone = toneOf(entry, 'ink' in section ? section.ink : undefined);
-      members.set(resource, { entry, resource, tone, dangers: [...titles] });
+      if (resource === undefined || (members.has(resource) && section.layout !== 'history')) continue;
+      const kinds = new Set(dangers.get(entry.name)?.map(({ kind }) => kind));
+      members.set(resource, { entry, resource, tone: toneOf(entry, section), dangers: [...kinds] });
     }
   }
   return [...members.values()];
@@ -91,6 +90,7 @@ const RULE_WORDS: ReadonlyMap<string, string> = new Map([
   ['none', 'unchanged'],
   ['noop', 'unchanged'],
   ['unknown', 'not read'],
+  ['orphan', 'orphaned'],
   ['undeclared', 'no longer declared'],
 ]);
 
@@ -108,6 +108,10 @@ interface Fold {
 const FOLDS: readonly Fold[] = [
   { folding: 'The instances of a loop share a box.', nameOf: ({ resource }) => escapeText(resource.loop) },
   { folding: 'Resources of one kind share a box.', nameOf: ({ resource }) => plural(resource.kind) },
+  {
+    folding: 'Resources of one API share a box.',
+    nameOf: ({ resource }) => escapeText(resource.urn?.split(':')[1] ?? 'others'),
+  },
   { folding: 'Steps with the same change share a box.', nameOf: ({ entry }) => ruleWords(entry.rule) },
 ];
 
@@ -125,29 +129,67 @@ function connected(groups: ReadonlyMap<string, readonly Member[]>, folding: stri
   const newId = idMaker();
   const nodes = [...groups].map(([name, members]) => nodeOf(newId(name), name, members));
   const byKey = new Map(nodes.flatMap((node) => node.members.map(({ resource }) => [resource.key, node] as const)));
+  const earlier = (to: Node, which: 'needs' | 'after') => {
+    const found = to.members.flatMap(({ resource }) => resource[which].flatMap((key) => byKey.get(key) ?? []));
+    return new Set(found.filter((from) => from !== to));
+  };
+  const needs = new Map(nodes.map((node) => [node, earlier(node, 'needs')]));
   const edges = nodes.flatMap((to) => {
-    const earlier = (which: 'needs' | 'after') =>
-      new Set(to.members.flatMap(({ resource }) => resource[which].flatMap((key) => byKey.get(key) ?? [])));
-    const needed = earlier('needs');
-    const others = [...new Set([...needed, ...earlier('after')])].filter((from) => from !== to);
-    return others.map((from) => ({ from, to, isOrderOnly: !needed.has(from) }));
+    const after = earlier(to, 'after');
+    const direct = needs.get(to) ?? new Set();
+    for (const implied of impliedNeeds(to, needs, after.size > 0)) {
+      direct.delete(implied);
+      after.delete(implied);
+    }
+    return [...new Set([...direct, ...after])].map((from) => ({ from, to, isOrderOnly: !direct.has(from) }));
   });
   return { nodes, edges, folding };
 }
 
-const DANGER_TITLES = Object.values(DANGERS).map(({ title }) => title);
+/**
+ * All that a node needs by way of another. An arrow from there would say nothing new, and nearly every step would have
+ * one from its project. Folded nodes can form circles, so no node counts as implied by itself.
+ */
+function impliedNeeds(
+  node: Node,
+  needs: ReadonlyMap<Node, ReadonlySet<Node>>,
+  hasOrderOnly: boolean,
+): ReadonlySet<Node> {
+  const implied = new Set<Node>();
+  const direct = needs.get(node) ?? new Set();
+  if (direct.size <= 1 && !hasOrderOnly) return implied;
+  for (const start of direct) {
+    const open = implied.has(start) ? [] : [start];
+    for (let next = open.pop(); next !== undefined; next = open.pop()) {
+      for (const further of needs.get(next) ?? []) {
+        if (further === node || further === start || implied.has(further)) continue;
+        implied.add(further);
+        open.push(further);
+      }
+    }
+  }
+  return implied;
+}
+
+/** Gravest first. */
+export function dangersAmong(members: readonly Member[]): readonly DangerKind[] {
+  const ranks = Object.keys(DANGERS);
+  return [...new Set(members.flatMap(({ dangers }) => dangers))].sort((a, b) => ranks.indexOf(a) - ranks.indexOf(b));
+}
 
 function nodeOf(id: string, name: string, members: readonly Member[]): Node {
   const tone = TONES.find((one) => members.some((member) => member.tone === one)) ?? 'plain';
-  const danger = DANGER_TITLES.find((title) => members.some(({ dangers }) => dangers.includes(title))) ?? null;
+  const [danger = null] = dangersAmong(members);
   const [only] = members;
   if (only !== undefined && members.length === 1) {
     const { entry } = only;
     return { id, name: `${entry.sign} ${entry.name}`.trim(), text: entry.text, tone, danger, members };
   }
-  const counts = tally(members).map(({ words, size }) => `${size} ${words === 'ok' ? 'steps' : words}`);
+  const counts = tally(members).map(({ phrase }) => phrase);
   return { id, name, text: counts.join(', '), tone, danger, members };
 }
+
+const VERBS = ['create', 'update', 'move', 'undelete', 'replace', 'delete', 'adopt'];
 
 /** Counts by `rule`, gravest first. */
 export function tally(members: readonly Pick<Member, 'entry' | 'tone'>[]) {
@@ -156,6 +198,10 @@ export function tally(members: readonly Pick<Member, 'entry' | 'tone'>[]) {
     words: ruleWords(rule),
     tone: same[0]?.tone ?? 'plain',
     size: same.length,
+    phrase:
+      rule === 'ok'
+        ? count(same.length, 'resource')
+        : `${same.length} ${VERBS.includes(rule) ? 'to ' : ''}${ruleWords(rule)}`,
   }));
   return counts.sort((a, b) => TONES.indexOf(a.tone) - TONES.indexOf(b.tone));
 }

@@ -1,6 +1,7 @@
 // The lines of text in DOT and Mermaid, before either format's own escapes.
 import { isError } from '../../core/diagnostics.ts';
-import type { View } from '../model/view.ts';
+import { DANGERS } from '../model/danger-kinds.ts';
+import { headlineText, type View } from '../model/view.ts';
 import { escapeText, truncate, wrap } from '../text.ts';
 import type { Node } from './drawing.ts';
 
@@ -18,14 +19,15 @@ function wrapped(texts: readonly string[], width: number): readonly string[] {
 }
 
 export function nodeLines({ name, text, danger }: Node): readonly string[] {
-  return wrapped([name, text, danger === null ? '' : `⚠ ${danger}`], NODE_WIDTH);
+  return wrapped([name, text, danger === null ? '' : `⚠ ${DANGERS[danger].title}`], NODE_WIDTH);
 }
 
 const ERRORS_SHOWN = 10;
 
 /** A run that failed has no nodes, so the caption has its errors. */
-export function captionLines({ title, headline, summary, diagnostics }: View, folding: string | null) {
-  const heading = title ?? headline?.map((span) => (typeof span === 'string' ? span : span.code)).join('') ?? '';
+export function captionLines(view: View, folding: string | null): readonly string[] {
+  const { title, summary, diagnostics } = view;
+  const heading = title ?? headlineText(view) ?? '';
   const errors = diagnostics.filter(isError).map(({ code, detail }) => escapeText(`error[${code}]: ${detail}`));
   const more = errors.length > ERRORS_SHOWN ? `… and ${errors.length - ERRORS_SHOWN} more errors` : '';
   return wrapped([heading, summary ?? '', folding ?? '', ...errors.slice(0, ERRORS_SHOWN), more], CAPTION_WIDTH);

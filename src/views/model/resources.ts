@@ -1,6 +1,7 @@
 // The resources behind a view's entries. The tree and the drawings are made from them.
 import { withoutKeys } from '../../core/address.ts';
-import type { Owned } from '../../core/fold.ts';
+import type { OwnershipModel } from '../../core/fold.ts';
+import type { Edges } from '../../core/graph.ts';
 import type { PlanStep } from '../../core/plan.ts';
 import type { GraphStep } from '../../core/reports.ts';
 import { type Json, objectOf } from '../../core/value.ts';
@@ -30,15 +31,15 @@ export function urnResource(urn: string, fields: Json = null, id: string | null 
 }
 
 /** Adds what only the log knows: ids, dependencies, and the projects and folders that the report does not list. */
-export function withOwned(shown: View, owned: ReadonlyMap<string, Owned>): View {
-  const recorded = ({ urn, lastDesired, resourceId, step, dependsOn = [] }: Owned): Resource => ({
-    ...urnResource(urn, lastDesired, resourceId),
-    loop: step === null ? urn : withoutKeys(step),
-    needs: dependsOn,
-  });
-  const resources = () => [
-    ...[...owned.values()].map(recorded),
-    ...shown.resources().filter(({ key }) => !owned.has(key)),
-  ];
+export function withOwned(shown: View, { owned }: OwnershipModel, dependencies: () => Edges): View {
+  const resources = () => {
+    const needs = dependencies();
+    const recorded = [...owned.values()].map(({ urn, lastDesired, resourceId, step }) => ({
+      ...urnResource(urn, lastDesired, resourceId),
+      loop: step === null ? urn : withoutKeys(step),
+      needs: needs.get(urn) ?? [],
+    }));
+    return [...recorded, ...shown.resources().filter(({ key }) => !owned.has(key))];
+  };
   return { ...shown, resources };
 }

@@ -18,8 +18,12 @@ export function undeclaredSection({
   return { layout: 'names', title: 'No longer declared', ink: 'warning', separator: ', ', entries, note };
 }
 
-export function undeclaredResources({ undeclared }: Pick<Plan, 'undeclared'>): readonly Resource[] {
-  return undeclared.map(({ urn, last_desired }) => urnResource(urn, last_desired));
+/** Without those that `--prune` gave a step. */
+export function undeclaredResources({ undeclared, steps }: Pick<Plan, 'undeclared' | 'steps'>): readonly Resource[] {
+  const addresses = new Set(steps.map(({ address }) => address));
+  return undeclared
+    .filter(({ urn }) => !addresses.has(urn))
+    .map(({ urn, last_desired }) => urnResource(urn, last_desired));
 }
 
 /** The display name, the declaring step and the protection, none of which the URN shows. */

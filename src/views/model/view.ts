@@ -121,6 +121,10 @@ export function withClosing(shown: View, lines: readonly Line[]): View {
   return { ...shown, closing: [...shown.closing, ...lines] };
 }
 
+export function headlineText({ headline }: View): string | null {
+  return headline?.map((span) => (typeof span === 'string' ? span : span.code)).join('') ?? null;
+}
+
 export function lineText(line: Line): string {
   if (typeof line === 'string') return line;
   if ('command' in line) return line.command;

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { parse, stringify } from 'yaml';
-import { PIPELINE_FORMATS } from '../../../src/cli/flag-values.ts';
+import { formatsOf } from '../../../src/cli/flag-values.ts';
 import { FILTERS } from '../../../src/playbook/template/filters.ts';
 import { expectExit } from '../../support/e2e/cloud.ts';
 import { google } from '../../support/e2e/playbooks.ts';
@@ -8,7 +8,10 @@ import { PROJECT } from '../../support/e2e/resources.ts';
 import { CANARY, container, openWatched, SERVICE, SERVICE_URN, service } from './support.ts';
 
 const FORMATS = ['human', 'json', 'ndjson'];
-const PIPELINE_FILES = PIPELINE_FORMATS.flatMap((format) => ['--out', `${format}=report.${format}`]);
+const filesOf = (verb = '') =>
+  formatsOf(verb)
+    .filter((format) => !FORMATS.includes(format))
+    .flatMap((format) => ['--out', `${format}=report.${format}`]);
 
 it('sends the canary, and leaves it in no output or file of any verb', async () => {
   const { cloud, env, run, json, plan, write, liveVariables, leaks } = await openWatched();
@@ -33,7 +36,7 @@ it('sends the canary, and leaves it in no output or file of any verb', async () 
       ['forget', SERVICE_URN, ...endpoint],
     ];
     for (const argv of reports) {
-      const ended = await run(...argv, '--format', format, '-v', ...PIPELINE_FILES);
+      const ended = await run(...argv, '--format', format, '-v', ...filesOf(argv[0]));
       expect(leaks()).toEqual([]);
       expect(ended.text).not.toMatch(/USAGE|a bug in infra/);
       if (argv[0] === 'apply') expectExit(ended, 0);
@@ -45,6 +48,7 @@ it('sends the canary, and leaves it in no output or file of any verb', async () 
     });
   }
   expectExit(await run('drift', 'playbook.yaml', '--out', 'markdown=drift.md'), 0);
+  expectExit(await run('graph', 'playbook.yaml', '--out', 'graph.json', ...filesOf('graph')), 0);
   expectExit(await run('exec', 'playbook.yaml'), 0);
   expectExit(await run('console', 'playbook.yaml', 'workload', 'env.DB_PASSWORD'), 0);
   expectExit(

@@ -1,5 +1,5 @@
 import { marked } from 'marked';
-import { type DefaultTreeAdapterMap, parseFragment } from 'parse5';
+import { type DefaultTreeAdapterMap, parse, parseFragment } from 'parse5';
 import { SaxesParser } from 'saxes';
 
 /** Markdown as a browser gets it. `prose` is the text outside code, where a forge looks for mentions. */
@@ -40,4 +40,16 @@ export function readAnnotations(output: string): readonly Record<string, string>
       const pairs = properties.split(',').map((pair) => pair.split(/=(.*)/).map(decoded));
       return { level, ...Object.fromEntries(pairs), message: decoded(message) };
     });
+}
+
+/** A page as a browser parses it. `shape` has each element with the names of its attributes. */
+export function readPage(html: string) {
+  const page = { shape: [] as string[], text: '' };
+  const visit = (node: DefaultTreeAdapterMap['node']): void => {
+    if ('value' in node) page.text += node.value;
+    if ('attrs' in node) page.shape.push([node.nodeName, ...node.attrs.map(({ name }) => name)].join(' '));
+    if ('childNodes' in node && !['style', 'script'].includes(node.nodeName)) node.childNodes.forEach(visit);
+  };
+  visit(parse(html));
+  return page;
 }

@@ -1,0 +1,20 @@
+import type { Catalogues } from '../core/catalogue.ts';
+import type { OwnershipModel } from '../core/fold.ts';
+import type { Edges } from '../core/graph.ts';
+import { Containment, usesAmong } from './containment.ts';
+import { Ownership } from './identity.ts';
+
+/** By URN, what each owned resource lies in, uses, or was recorded to depend on. */
+export function dependenciesOfOwned(catalogues: Catalogues, model: OwnershipModel): Edges {
+  const ownership = new Ownership(catalogues, model);
+  const containment = new Containment(ownership);
+  const all = [...model.owned.values()];
+  const uses = usesAmong(ownership, all);
+  return new Map(
+    all.map((owned) => {
+      const recorded = (owned.dependsOn ?? []).map((urn) => ownership.keyOf(urn));
+      const keys = new Set([...containment.parentsOf(ownership.keyOf(owned.urn)), ...uses(owned), ...recorded]);
+      return [owned.urn, [...keys].flatMap((key) => ownership.urnsOf(key)).filter((urn) => urn !== owned.urn)];
+    }),
+  );
+}

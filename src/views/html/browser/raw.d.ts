@@ -1,0 +1,5 @@
+/** A file's text. Vite does this for the tests, and `scripts/raw-imports.mjs` for the build. */
+declare module '*?raw' {
+  const text: string;
+  export = text;
+}

@@ -1,0 +1,104 @@
+import { compareText, groupBy } from '../../core/graph.ts';
+import { DANGERS, type Danger, type DangerKind } from '../model/danger-kinds.ts';
+import type { View } from '../model/view.ts';
+import { plural } from '../model/words.ts';
+import { count } from '../text.ts';
+import { type Content, html, type Markup } from './markup.ts';
+import type { Rows } from './rows.ts';
+
+/** For a reviewer who has not read the manual. */
+const MEANINGS: Readonly<Record<DangerKind, string>> = {
+  'data-loss': 'Deleted with their contents.',
+  replacement: 'Deleted, then created again.',
+  deletion: 'Not known to hold data.',
+  'stopped-workload': 'May stop or restart.',
+  'public-access': 'Open to the whole internet.',
+  'role-gained': 'Somebody gets new access.',
+  'role-lost': 'Somebody loses access.',
+  'dropped-field': 'Still live, but not declared.',
+  'outside-change': 'Edits by others are overwritten.',
+};
+const GRAVE: readonly DangerKind[] = ['data-loss', 'replacement', 'deletion', 'public-access'];
+export const dangerTone = (kind: DangerKind) => (GRAVE.includes(kind) ? 'remove' : 'warning');
+
+export function dangerFlag(kind: DangerKind): Markup {
+  return html`<span class="flag ${dangerTone(kind)}">${DANGERS[kind].title}</span> `;
+}
+
+/** More kinds than this may not fit on the first screen, so a row of counts comes first. */
+const KINDS_AT_A_GLANCE = 4;
+
+export function dangersSection({ dangers, sections }: View, rows: Rows): Content {
+  if (dangers.length === 0) {
+    const hasChanges = sections.some(
+      ({ layout, entries }) => layout === 'steps' && entries.some(({ status }) => status === 'changes'),
+    );
+    const text = 'No dangers found: no deletion, replacement, change of roles or known kind of public access.';
+    return hasChanges && html`<p class="no-dangers add">${text}</p>`;
+  }
+  const kinds = [...groupBy(dangers, ({ kind }) => kind)];
+  const tiles = kinds.map(
+    ([kind, { length }]) =>
+      html`<li><a class="tile ${dangerTone(kind)}" href="#${kind}"><b>${length}</b> ${DANGERS[kind].title}</a></li>`,
+  );
+  const groups = kinds.map(
+    ([kind, members]) => html`<div class="danger ${dangerTone(kind)}" id="${kind}">
+      <div class="sort"><h3><b>${members.length}</b> ${DANGERS[kind].title}</h3><p>${MEANINGS[kind]}</p></div>
+      <ul>${dangerItems(members, rows)}</ul>
+    </div>`,
+  );
+  return html`<section id="dangers" aria-labelledby="dangers-title">
+    <h2 id="dangers-title">Dangers</h2>
+    ${kinds.length > KINDS_AT_A_GLANCE && html`<ul class="tiles">${tiles}</ul>`}
+    <div class="card">${groups}</div>
+  </section>`;
+}
+
+/** A longer list folds what is alike. */
+const LISTED = 6;
+const SMALLEST_FOLD = 3;
+const BROAD_ROLE = /owner|editor|admin|tokenCreator/i;
+
+/** The one that differs must not drown among two hundred that don't: broad roles come first, then the rare. */
+function dangerItems(dangers: readonly Danger[], rows: Rows): readonly Markup[] {
+  const item = ({ name, text }: Danger) => {
+    const row = rows.named(name);
+    const link = row === undefined ? html`<code>${name}</code>` : html`<a href="#${row.id}">${name}</a>`;
+    const place = row?.path.at(-1);
+    const where = place !== undefined && !text.includes(place.name) && ` in ${place.kind} ${place.name}`;
+    return html`<li><span>${text}${where}</span> <span class="links">${link}</span></li>`;
+  };
+  if (dangers.length <= LISTED) return dangers.map(item);
+  const alike = [...groupBy(dangers, (danger) => roleOf(danger) ?? rows.named(danger.name)?.member?.resource.kind)];
+  const isBroad = ([first]: readonly Danger[]) => Number(BROAD_ROLE.test((first && roleOf(first)) ?? ''));
+  alike.sort(([x = '', a], [y = '', b]) => isBroad(b) - isBroad(a) || a.length - b.length || compareText(x, y));
+  return alike.flatMap(([likeness = 'resource', members]) =>
+    members.length < SMALLEST_FOLD
+      ? members.map(item)
+      : html`<li><details><summary><span>${foldWords(likeness, members, rows)}</span></summary><ul>${members.map(item)}</ul></details></li>`,
+  );
+}
+
+/** A grant's parts are its member, its role and its resource. */
+function roleOf({ parts }: Danger): string | undefined {
+  return parts.length === 3 ? parts[1] : undefined;
+}
+
+function foldWords(likeness: string, members: readonly Danger[], rows: Rows): Markup {
+  if (members.every((danger) => roleOf(danger) === undefined)) {
+    const places = members.map(({ name }) => rows.named(name)?.path.at(-1)?.name ?? '');
+    const where = places.includes('') ? '' : ` in ${named(places, 'place')}`;
+    return html`<b>${members.length} ${plural(likeness)}</b>${where}`;
+  }
+  const part = (index: number) => members.map(({ parts }) => parts[index] ?? '');
+  const resources = part(2).map((text) => text.replace(/^on /, ''));
+  return html`<b>${members.length} × ${likeness}</b> for ${named(part(0), 'member')} on ${named(resources, 'resource')}`;
+}
+
+const NAMED = 3;
+
+/** A few are named, and more are counted. */
+function named(names: readonly string[], noun: string): string {
+  const distinct = [...new Set(names)];
+  return distinct.length <= NAMED ? distinct.join(', ') : count(distinct.length, noun);
+}

@@ -1,0 +1,113 @@
+// A row that opens to its diff, and the sections that are not part of the tree.
+import { ruleWords } from '../graph/drawing.ts';
+import type { Section } from '../model/view.ts';
+import { position } from '../text.ts';
+import { dangerFlag } from './dangers.ts';
+import { diagnosticList } from './diagnostics.ts';
+import { type Content, html, type Markup } from './markup.ts';
+import type { Row, Rows } from './rows.ts';
+
+/** The page's script filters by these attributes. */
+function filterAttributes({ entry, member, isQuiet }: Row): Markup {
+  const rules = member?.dangers.length ? `${entry.rule} danger` : entry.rule;
+  return html`data-rules="${rules}"${isQuiet && html` data-quiet`}`;
+}
+
+/** `isCopy`: the row stands in its section too, and is counted there. */
+export function rowElement(row: Row, rows: Rows, isCopy = false): Markup {
+  const { id, entry, section, tone, member } = row;
+  const worst = ['error', 'warning'].find((one) => entry.diagnostics.some(({ severity }) => severity === one));
+  const problem =
+    worst !== undefined && html`<span class="flag ${worst === 'error' ? 'remove' : 'warning'}">${worst}</span>`;
+  const label = entry.rule === 'ok' ? entry.sign : ruleWords(entry.rule);
+  const sequence = section.layout === 'history' && html`<span class="sequence">${entry.sign}</span> `;
+  const identity = isCopy ? html`data-copy` : html`id="${id}"`;
+  return html`<details class="row ${tone}" ${identity} ${filterAttributes(row)}${section.layout === 'checks' && html` open`}>
+    <summary>${label !== '' && html`<span class="pill">${label}</span>`} <span class="head">${sequence}<code>${entry.name}</code> <span class="text">${textOf(row)}</span> ${member?.dangers.map(dangerFlag)}${problem}</span></summary>
+    <div class="body">${bodyOf(row, rows)}</div>
+  </details>`;
+}
+
+/** The pill already has a step's plain verb. */
+function textOf({ entry }: Row): string {
+  const verb = `${ruleWords(entry.rule)} `;
+  return entry.text.startsWith(verb) && 'step' in entry ? entry.text.slice(verb.length) : entry.text;
+}
+
+function bodyOf({ entry, section, member }: Row, rows: Rows): Content {
+  const desc = 'step' in entry ? entry.step.desc : null;
+  const isTitled = member !== null && section.layout !== 'steps';
+  const origin = [isTitled ? section.title : '', entry.source === null ? '' : position(entry.source)].filter(Boolean);
+  return [
+    desc !== null && html`<p>${desc}</p>`,
+    entry.details.length > 0 && html`<div class="diff">${entry.details.map(detailLine)}</div>`,
+    entry.remarks.map((remark) => html`<p>${remark}</p>`),
+    diagnosticList(entry.diagnostics, null),
+    member !== null && linksTo('Depends on', rows.dependenciesOf(member)),
+    member !== null && linksTo('Needed by', rows.dependantsOf(member)),
+    origin.length > 0 && html`<p class="links">${origin.join(' · ')}</p>`,
+  ];
+}
+
+const QUOTED = /"[^"\\]*(?:\\.[^"\\]*)*"/g;
+const ARROW = ' → ';
+
+/** Colours the two sides of `field: old → new`, and the lines of a text's diff. The words stay as they are. */
+function detailLine(line: string): Markup {
+  if (line.startsWith('  + ')) return html`<div><ins>${line}</ins></div>`;
+  if (line.startsWith('  - ')) return html`<div><del>${line}</del></div>`;
+  const unquoted = line.replace(QUOTED, (text) => '"'.repeat(text.length));
+  const colon = unquoted.search(/:( |$)/);
+  const arrow = unquoted.indexOf(ARROW);
+  if (colon < 0) return html`<div>${line}</div>`;
+  const field = html`<span class="field">${line.slice(0, colon + 2)}</span>`;
+  if (arrow < colon + 2) return html`<div>${field}${line.slice(colon + 2)}</div>`;
+  return html`<div>${field}<del>${line.slice(colon + 2, arrow)}</del>${ARROW}<ins>${line.slice(arrow + ARROW.length)}</ins></div>`;
+}
+
+const LINKED = 8;
+
+function linksTo(words: string, others: readonly Row[]): Content {
+  const links = others.slice(0, LINKED).map(({ id, entry }) => html`<a href="#${id}">${entry.name}</a> `);
+  const more = others.length > LINKED && `and ${others.length - LINKED} more`;
+  return others.length > 0 && html`<p class="links neighbours"><b>${words}</b> ${links}${more}</p>`;
+}
+
+/** The rows of a section that the tree does not have. A log has all its rows here, in their order. */
+export function otherSection(section: Section, rows: Rows): Content {
+  const own = rows.all.filter(
+    (row) => row.section === section && (row.member === null || section.layout === 'history'),
+  );
+  if (own.length === 0) return null;
+  return html`<section class="group">
+    <h2>${section.title} <span class="count">${own.length}</span></h2>
+    <div class="card">${sectionBody(section, own, rows)}</div>
+    ${section.note !== undefined && html`<p class="note">${section.note}</p>`}
+  </section>`;
+}
+
+function sectionBody(section: Section, own: readonly Row[], rows: Rows): Content {
+  if (section.layout === 'verbatim')
+    return html`<div class="diff">${own.flatMap(({ entry }) => entry.details.map((line) => html`<div>${line || ' '}</div>`))}</div>`;
+  if (section.layout !== 'table') return own.map((row) => (hasBody(row) ? rowElement(row, rows) : plainRow(row)));
+  const lines = own.map((row) => {
+    const cells = row.entry.details.map((cell) => html`<td>${cell}</td>`);
+    return html`<tr class="row" ${filterAttributes(row)}><th scope="row">${row.entry.name}</th>${cells}</tr>`;
+  });
+  const headings = section.columns?.map((column) => html`<th scope="col">${column}</th>`);
+  return html`<div class="scroll" tabindex="0" role="group" aria-label="${section.title}"><table><thead><tr>${headings}</tr></thead><tbody>${lines}</tbody></table></div>`;
+}
+
+function hasBody({ entry, section }: Row): boolean {
+  const { details, remarks, diagnostics, source, sign } = entry;
+  return (
+    details.length + remarks.length + diagnostics.length > 0 ||
+    source !== null ||
+    sign !== '' ||
+    section.layout === 'history'
+  );
+}
+
+function plainRow(row: Row): Markup {
+  return html`<p class="row flat" ${filterAttributes(row)}><code>${row.entry.name}</code> <span class="text">${row.entry.text}</span></p>`;
+}

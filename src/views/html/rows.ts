@@ -1,0 +1,80 @@
+// Every entry of a view as a row of the page, with the links between rows.
+import { append } from '../../core/graph.ts';
+import { type Member, membersOf, type Tone, toneOf } from '../graph/drawing.ts';
+import { type Place, Places } from '../model/places.ts';
+import type { Entry, Section, StepEntry, View } from '../model/view.ts';
+
+export interface Row {
+  /** Of its element. */
+  readonly id: string;
+  readonly entry: Entry | StepEntry;
+  readonly section: Section;
+  readonly tone: Tone;
+  /** Null if it is about no resource, or a later row is about the same one. */
+  readonly member: Member | null;
+  readonly path: readonly Place[];
+  /** Nothing is the matter with it, so it is hidden until a search or a filter asks for it. */
+  readonly isQuiet: boolean;
+}
+
+const QUIET_RULES = ['none', 'noop', 'read', 'skipped', 'in_sync'];
+
+function isQuiet({ rule, diagnostics }: Entry, { layout, title }: Section): boolean {
+  // An apply lists a step that it did not start as skipped too.
+  const isListedAsUndone = layout === 'outcomes' && title !== 'Unchanged';
+  const isRemarkable = diagnostics.some(({ code, severity }) => severity !== 'note' || code === 'FIELD_MOVED');
+  return layout !== 'history' && QUIET_RULES.includes(rule) && !isListedAsUndone && !isRemarkable;
+}
+
+export class Rows {
+  readonly all: readonly Row[];
+  readonly members: readonly Member[];
+  readonly #byKey = new Map<string, Row>();
+  readonly #byName = new Map<string, Row>();
+  readonly #dependants = new Map<string, Row[]>();
+
+  constructor(view: View) {
+    const resources = view.resources();
+    const places = new Places(resources);
+    this.members = membersOf(view, resources);
+    const members = new Map(this.members.map((member) => [member.entry, member]));
+    this.all = view.sections.flatMap((section, at) =>
+      section.entries.map((entry, index) => {
+        const member = members.get(entry) ?? null;
+        return {
+          id: `row-${at}-${index}`,
+          entry,
+          section,
+          tone: toneOf(entry, section),
+          member,
+          path: member === null ? [] : places.pathOf(member.resource),
+          isQuiet: isQuiet(entry, section) && entry.status !== 'changes' && !member?.dangers.length,
+        };
+      }),
+    );
+    for (const row of this.all) {
+      if (row.member === null) continue;
+      const { key, needs, after } = row.member.resource;
+      this.#byKey.set(key, row);
+      this.#byName.set(row.entry.name, row);
+      for (const other of [...needs, ...after]) append(this.#dependants, other, row);
+    }
+  }
+
+  /** By the escaped address or URN, as a danger has it. */
+  named(name: string): Row | undefined {
+    return this.#byName.get(name);
+  }
+
+  of({ resource }: Member): Row | undefined {
+    return this.#byKey.get(resource.key);
+  }
+
+  dependenciesOf({ resource }: Member): readonly Row[] {
+    return [...resource.needs, ...resource.after].flatMap((key) => this.#byKey.get(key) ?? []);
+  }
+
+  dependantsOf({ resource }: Member): readonly Row[] {
+    return this.#dependants.get(resource.key) ?? [];
+  }
+}

@@ -1,0 +1,105 @@
+// Where a resource lies, as far as the names in a view tell. Nothing is read for it.
+import { objectOf } from '../../core/value.ts';
+import { escapeText } from '../text.ts';
+import type { Resource } from './view.ts';
+
+export interface Place {
+  readonly kind: 'organisation' | 'folder' | 'project' | 'billing account';
+  /** Escaped. */
+  readonly name: string;
+}
+
+/** Outermost first. Empty if nothing is known. */
+type Path = readonly Place[];
+
+const FOLDER = /^google:cloudresourcemanager:folder:(.*)/s;
+const PROJECT = /^google:cloudresourcemanager:project:(.*)/s;
+const YANDEX_FOLDER = /^yandex:[^:]*:[^:]*:([^/]+)\//;
+/** A container's id, and the display names of the folders below it. */
+const PARENT = /^((?:organizations|folders)\/\d+|)((?:\/[^/]+)*)$/;
+const BY_DISPLAY_NAME = 'folders/by-display-name/';
+const SCOPE = /(?:^|\/)((organizations|folders|projects|billingAccounts)\/([^/]+))/;
+const BUCKET = /(?:^b|\/_\/buckets)\/([^/]+)/;
+const REFERENCE = /\(known after apply: (.+?)\.resource\b/;
+const KINDS: Readonly<Record<string, Place['kind']>> = {
+  organizations: 'organisation',
+  folders: 'folder',
+  projects: 'project',
+  billingAccounts: 'billing account',
+};
+
+const place = (kind: Place['kind'], name: string): Place => ({ kind, name: escapeText(name) });
+const isText = (value: unknown) => typeof value === 'string';
+
+/** The path of a folder or a project ends with itself. */
+export class Places {
+  readonly #byKey = new Map<string, Resource>();
+  /** Folders and projects by their cloud ids, and all resources by their URNs. */
+  readonly #byName = new Map<string, Resource>();
+  readonly #organisations = new Set<string>();
+  readonly #paths = new Map<Resource, Path>();
+
+  constructor(resources: readonly Resource[]) {
+    for (const resource of resources) {
+      const { key, urn, id } = resource;
+      this.#byKey.set(key, resource);
+      if (urn === null) continue;
+      this.#byName.set(urn, resource);
+      const [organisation] = /(?<=:folder:)organizations\/\d+/.exec(urn) ?? [];
+      if (organisation !== undefined) this.#organisations.add(organisation);
+      const [, project] = PROJECT.exec(urn) ?? [];
+      if (project !== undefined) this.#byName.set(`projects/${project}`, resource);
+      if (id !== null && (project !== undefined || FOLDER.test(urn))) this.#byName.set(id, resource);
+    }
+  }
+
+  pathOf(resource: Resource): Path {
+    const known = this.#paths.get(resource);
+    if (known !== undefined) return known;
+    // Ends the search where folders name each other as parents.
+    this.#paths.set(resource, []);
+    const path = this.#find(resource);
+    this.#paths.set(resource, path);
+    return path;
+  }
+
+  #find(resource: Resource): Path {
+    const { fields } = resource;
+    const urn = resource.urn ?? '';
+    const [, yandexFolder] = YANDEX_FOLDER.exec(urn) ?? [];
+    if (yandexFolder !== undefined) return [place('folder', yandexFolder)];
+    const [, folder] = FOLDER.exec(urn) ?? [];
+    if (folder !== undefined) return this.#ofParent(folder);
+    const [, project] = PROJECT.exec(urn) ?? [];
+    if (project !== undefined)
+      return [...this.#ofParent([fields['parent']].find(isText) ?? ''), place('project', project)];
+    const inProject = [fields['project_id'], objectOf(fields['@options'])['project']].find(isText);
+    if (inProject !== undefined) return this.#ofName(`projects/${inProject.replace(/^projects\//, '')}`);
+    const inUrn = resource.urn?.split(':').slice(3).join(':');
+    return this.#ofName([fields['resource'], fields['parent'], inUrn, fields['name']].find(isText) ?? '');
+  }
+
+  #ofParent(parent: string): Path {
+    if (parent.startsWith(BY_DISPLAY_NAME))
+      return this.#ofParent(parent.replace(BY_DISPLAY_NAME, () => `${this.#organisation()}/`));
+    const [, container = parent, below = ''] = PARENT.exec(parent) ?? [];
+    const folders = below.split('/').slice(1);
+    return [...this.#ofName(container), ...folders.map((name) => place('folder', name))];
+  }
+
+  /** A path of display names does not say where it starts. Empty unless the folders have one organisation. */
+  #organisation(): string {
+    return this.#organisations.size === 1 ? [...this.#organisations].join() : '';
+  }
+
+  #ofName(name: string): Path {
+    const [, bucket] = BUCKET.exec(name) ?? [];
+    const [, scope = '', collection = '', id = ''] = (bucket === undefined && SCOPE.exec(name)) || [];
+    const known =
+      this.#byName.get(bucket === undefined ? scope : `google:storage:buckets:b/${bucket}`) ??
+      (scope === '' || id.startsWith('(') ? this.#byKey.get(REFERENCE.exec(name)?.[1] ?? '') : undefined);
+    const path = known === undefined ? [] : this.pathOf(known);
+    const kind = KINDS[collection];
+    return path.length > 0 || kind === undefined || id.startsWith('(') ? path : [place(kind, id)];
+  }
+}
