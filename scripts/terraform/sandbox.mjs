@@ -8,7 +8,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
 
-const INFRA = fileURLToPath(new URL('../../bin/infra.js', import.meta.url));
+export const INFRA = fileURLToPath(new URL('../../bin/infra.js', import.meta.url));
 const SUFFIX = '_custom_endpoint';
 
 /** Service and base path, where they are not the setting's name and `v1`. */
@@ -16,10 +16,12 @@ const BASES = {
   big_query: 'bigquery/bigquery/v2',
   billing: 'billingbudgets/v1',
   cloud_run_v2: 'run/v2',
+  cloud_tasks: 'cloudtasks/v2',
   compute: 'compute/compute/v1',
   core_billing: 'cloudbilling/v1',
   dns: 'dns/dns/v1',
   iam_beta: 'iam/v1',
+  kms: 'cloudkms/v1',
   logging: 'logging/v2',
   monitoring: 'monitoring',
   org_policy: 'orgpolicy/v2',
@@ -41,7 +43,9 @@ async function startRelay(emulatorUrl) {
       'x-forwarded-host': `${service}.googleapis.com`,
     };
     const forward = (answered) => answered.pipe(answer.writeHead(answered.statusCode, answered.headers));
-    asked.pipe(request(emulatorUrl + path, { method: asked.method, headers }, forward));
+    asked.pipe(
+      request(emulatorUrl + path, { method: asked.method, headers }, forward).on('error', () => answer.destroy()),
+    );
   });
   relay.on('connect', (_, socket) => socket.end('HTTP/1.1 403 Forbidden\r\n\r\n'));
   await once(relay.listen(0, '127.0.0.1'), 'listening');
