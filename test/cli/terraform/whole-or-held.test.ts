@@ -157,8 +157,16 @@ test('the weights of a DNS record convert', async () => {
 });
 
 test('a resource without a name says which attribute it lacks', async () => {
-  const { leftOut } = await translate(state(resource('redis_instance.x', { project, name: 'x' })));
-  expect(leftOut[WHY.incomplete]).toEqual(['google_redis_instance.x: location or region or zone is not set']);
+  const { leftOut } = await translate(
+    state(
+      resource('redis_instance.x', { project, name: 'x', region: null }),
+      resource('pubsub_topic.x', { name: 'x' }),
+    ),
+  );
+  expect(leftOut[WHY.incomplete]).toEqual([
+    'google_redis_instance.x: region is not set',
+    'google_pubsub_topic.x: project is not set',
+  ]);
 });
 
 const topic = (index: string, values = {}) =>

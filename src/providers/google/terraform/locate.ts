@@ -164,8 +164,9 @@ function byAttributes(type: string, attributes: Attributes, isGrant = false): Lo
   const fitting = all.filter(({ missing }) => missing.length === 0).sort((a, b) => b.size - a.size);
   const [best] = fitting;
   if (best === undefined || fitting.some(({ api, size }) => size === best.size && api !== best.api)) {
-    const [keys] = all.sort((a, b) => a.missing.length - b.missing.length)[0]?.missing ?? [];
-    const detail = keys ? `${keys.join(' or ')} is not set` : "its attributes do not give its name in Google's API";
+    const [missing = []] = all.map((one) => one.missing).sort((a, b) => a.length - b.length);
+    const unset = missing.flat().find((key) => key in attributes.values || (key === 'project' && missing.length === 1));
+    const detail = unset ? `${unset} is not set` : "its attributes do not give its name in Google's API";
     throw new Untranslatable(WHY.incomplete, detail);
   }
   return { ...best, input: { [best.key]: relativeName(attributes.fill(best.template)) } };
