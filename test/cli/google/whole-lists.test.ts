@@ -104,6 +104,9 @@ describe('a resource is read alone', () => {
       denied: refusal(403, 'PERMISSION_DENIED'),
       missing: refusal(404, 'NOT_FOUND'),
       unimplemented: refusal(501, 'UNIMPLEMENTED'),
+      unavailable: refusal(503, 'UNAVAILABLE'),
+      'no JSON': answer('<html>'),
+      reset: { kind: 'reset' } as const,
       html: answer('Not found', 404),
       empty: answer({}),
       garbage: answer({ topics: [7, null, 'x', {}, { name: 7 }], nextPageToken: 7 }),
@@ -174,6 +177,14 @@ it('follows the pages of a list, also for steps that wait for one another', asyn
   const cloud = await cloudWith(chain, 7);
   await cloud.plan();
   expect(cloud.requests).toEqual(Array(3).fill(`GET ${TOPICS}`));
+});
+
+it('meets a rate limit on a list by asking for it again, not by single reads', async () => {
+  const cloud = await cloudWith(topics(5));
+  const body = { error: { code: 429, status: 'RESOURCE_EXHAUSTED', message: 'Quota exceeded' } };
+  cloud.emulator.addFault({ nth: 1, action: { kind: 'respond', status: 429, body } });
+  await cloud.plan();
+  expect(cloud.requests).toEqual([`GET ${TOPICS}`, `GET ${TOPICS}`]);
 });
 
 it('lists for the drift of resources that no stack owns', async () => {

@@ -1,3 +1,4 @@
+import type { Leaf } from '../../../core/comparison.ts';
 import { groupBy } from '../../../core/graph.ts';
 import type { Declaration, PresentObservation } from '../../../core/resource.ts';
 import { isJsonObject, type JsonObject, listOf, textAt } from '../../../core/value.ts';
@@ -71,8 +72,6 @@ export const WHOLE_LISTS: Readonly<Record<string, WholeLists>> = {
 
 /** Each page has to be earned by this many declared resources, so a huge collection costs a fifth more at worst. */
 const RESOURCES_WORTH_A_PAGE = 5;
-/** Single reads can stand in, so a list that fails is not retried for long. */
-const RETRY_BUDGET_MS = 1000;
 
 /**
  * The resource as its parent's list has it. Null: read it alone. The requests follow from the declarations and not from
@@ -89,7 +88,7 @@ export async function findInWholeList(resource: Resource, target: Target, reads:
   const request = listRequest(resource);
   let query = { ...request.query, ...lists.page };
   for (let count = 0; count < mostPages; count += 1) {
-    const page = await readPage(resource, { ...request, query, budgetMs: RETRY_BUDGET_MS }, reads);
+    const page = await readPage(resource, { ...request, query }, reads);
     const body = page.byName.get(name);
     if (body !== undefined) return { name, body };
     if (page.next === '') return null;
@@ -106,8 +105,7 @@ function isAnsweredByList(resource: Resource): boolean {
 
 /** A declared value that a listed resource lacks may be one that the list leaves out. No list has only some labels. */
 export function mayBeSummary({ body }: Live, { comparison }: PresentObservation): boolean {
-  const isLacking = ({ field, actual }: { field: string; actual: unknown }) =>
-    actual === null && !(field === 'labels' && field in body);
+  const isLacking = ({ field, actual }: Leaf) => actual === null && !(field === 'labels' && field in body);
   return comparison?.leaves.some(isLacking) === true;
 }
 
@@ -142,7 +140,7 @@ interface Page {
 /** A page that is refused, malformed or partial counts as empty, and as the last. */
 function readPage(resource: Resource, request: ReadRequest, reads: Reads): Promise<Page> {
   return reads.cached(`page ${JSON.stringify(request)}`, async () => {
-    const answer = await reads.get(request);
+    const answer = await reads.get({ ...request, hasFallback: true });
     const page = answer.kind === 'ok' && !isPartial(answer.value) ? answer.value : {};
     const bodies = listOf(page[listMember(resource)]).filter(isJsonObject);
     return {

@@ -3,7 +3,7 @@ import { isJsonObject, type Json, type JsonObject, objectOf, textAt } from '../.
 import { nameSegments, segment } from '../names.ts';
 import type { ApiCall, GoogleClient } from '../transport/client.ts';
 
-export type ReadRequest = Pick<ApiCall, 'service' | 'method' | 'path' | 'query' | 'body' | 'budgetMs'>;
+export type ReadRequest = Pick<ApiCall, 'service' | 'method' | 'path' | 'query' | 'body' | 'hasFallback'>;
 
 /** `status` is null if no answer came. */
 export type FailedRead = { readonly kind: 'failed'; readonly status: number | null; readonly why: Diagnostic };

@@ -24,6 +24,8 @@ export interface ApiCall {
   readonly repeatability: Repeatability;
   /** The call depends on a resource from this run, so permission and "API disabled" refusals are retried. */
   readonly fresh?: boolean;
+  /** Other calls can stand in for it, so a fault is not retried. A rate limit is still waited out. */
+  readonly hasFallback?: boolean;
   /** Leave x-goog-user-project out (calls on a project created in this run). */
   readonly omitQuotaProject?: boolean;
   readonly signal?: AbortSignal | undefined;

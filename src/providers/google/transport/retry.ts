@@ -75,6 +75,7 @@ export class Retries {
   }
 
   #afterFault(floorMs: number): number | null {
+    if (this.#call.hasFallback === true) return null;
     const earlier = this.#waits.fault++;
     return earlier + 1 < MAX_TRIES ? Math.max(floorMs, backoff(earlier, this.#random)) : null;
   }
