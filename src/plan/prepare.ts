@@ -13,6 +13,7 @@ import type { Skip } from '../core/hold.ts';
 import type { Declaration } from '../core/resource.ts';
 import { namedUrls } from '../core/services.ts';
 import type { PartialPlaybook, Playbook, Step } from '../core/step.ts';
+import { once } from '../core/value.ts';
 import { localWords } from '../ownership/selection.ts';
 import { cycles, duplicateUrns, impossibleReferences } from './checks.ts';
 import {
@@ -157,8 +158,10 @@ function targetOf(items: Prepared['steps'], { defaults = [] }: Playbook, options
   return [...new Set(steps.flatMap(targetsOfStep))].sort().join(' ') || 'cloud';
 }
 
+const originOf = once((url) => new URL(url).origin);
+
 export function targetsOfStep({ endpoint }: Step): readonly string[] {
-  return endpoint === null ? ['cloud'] : namedUrls(endpoint).map((url) => new URL(url).origin);
+  return endpoint === null ? ['cloud'] : namedUrls(endpoint).map(originOf);
 }
 
 /** A step whose input is wrong has no declaration. */

@@ -4,7 +4,7 @@ import * as z from 'zod/mini';
 import { didYouMean } from '../core/nearest.ts';
 import { allServicesAt, isGoogleHost, isShortName, NO_URLS, SHORT_NAMES, serviceAt } from '../core/services.ts';
 import type { AuthSpec, EndpointSpec } from '../core/step.ts';
-import { isJsonObject, lazily } from '../core/value.ts';
+import { isJsonObject, lazily, once } from '../core/value.ts';
 import { valueType } from './yaml/key-table.ts';
 import { checkShape, type Field } from './yaml/shape.ts';
 import { child, entryOf } from './yaml/tree.ts';
@@ -118,8 +118,11 @@ function readServiceUrl(service: string, field: Field): string | null {
   return base !== null && base === new URL(base).origin ? serviceAt(base, service) : base;
 }
 
+/** Thousands of steps may share one endpoint. */
+const parseUrl = once((value: unknown) => urlSchema().safeParse(value));
+
 function readUrl({ key, value, node, findings }: Field): string | null {
-  const result = urlSchema().safeParse(value);
+  const result = parseUrl(value);
   if (result.success) return result.data.href.replace(/\/{1,100}$/, '');
   const message = result.error.issues[0]?.message;
   return findings.invalid(`${key} ${message}.`, node, message === HAS_LOGIN ? 'remove them, and use `auth`' : null);

@@ -86,11 +86,18 @@ export class TokenBucket {
   }
 }
 
+interface Waiter {
+  readonly signal: AbortSignal | undefined;
+  readonly resolve: (isAdmitted: boolean) => void;
+}
+
 /** Bounds the requests in flight. A rate limit halves the bound, and successes raise it again. */
 export class ConcurrencyLimit {
   readonly #max: number;
   readonly #timing: Timing;
-  readonly #waiting: (() => void)[] = [];
+  #waiting: Waiter[] = [];
+  /** Each gets one listener, because adding a listener searches all the others. */
+  readonly #watched = new WeakSet<AbortSignal>();
   #limit: number;
   #active = 0;
   #limitedAt = Number.NEGATIVE_INFINITY;
@@ -112,19 +119,11 @@ export class ConcurrencyLimit {
       this.#active += 1;
       return Promise.resolve(true);
     }
-    return new Promise((resolve) => {
-      const admit = () => {
-        signal?.removeEventListener('abort', drop);
-        this.#active += 1;
-        resolve(true);
-      };
-      const drop = () => {
-        this.#waiting.splice(this.#waiting.indexOf(admit), 1);
-        resolve(false);
-      };
-      this.#waiting.push(admit);
-      signal?.addEventListener('abort', drop, { once: true });
-    });
+    if (signal !== undefined && !this.#watched.has(signal)) {
+      this.#watched.add(signal);
+      signal.addEventListener('abort', () => this.#drop(signal), { once: true });
+    }
+    return new Promise((resolve) => this.#waiting.push({ signal, resolve }));
   }
 
   leave(): void {
@@ -148,7 +147,13 @@ export class ConcurrencyLimit {
     while (this.#active < this.limit) {
       const next = this.#waiting.shift();
       if (next === undefined) return;
-      next();
+      this.#active += 1;
+      next.resolve(true);
     }
+  }
+
+  #drop(aborted: AbortSignal): void {
+    for (const { signal, resolve } of this.#waiting) if (signal === aborted) resolve(false);
+    this.#waiting = this.#waiting.filter(({ signal }) => signal !== aborted);
   }
 }

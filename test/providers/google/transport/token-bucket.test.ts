@@ -1,3 +1,4 @@
+import { getEventListeners } from 'node:events';
 import { describe, expect, it } from 'vitest';
 import { ConcurrencyLimit, TokenBucket } from '../../../../src/providers/google/transport/token-bucket.ts';
 import { clientFor, fakeTiming, ok, READ, refuse, serve } from './loopback.ts';
@@ -81,6 +82,17 @@ describe('concurrency', () => {
     room.leave();
     await third;
     expect(order).toEqual(['second', 'third']);
+  });
+
+  it('listens once to a signal that many wait with, and drops only those', async () => {
+    const controller = new AbortController();
+    const room = new ConcurrencyLimit(1, fakeTiming());
+    await room.enter();
+    const waiting = [room.enter(controller.signal), room.enter(controller.signal), room.enter()];
+    expect(getEventListeners(controller.signal, 'abort')).toHaveLength(1);
+    controller.abort();
+    room.leave();
+    expect(await Promise.all(waiting)).toEqual([false, false, true]);
   });
 
   it('drops an interrupted waiter', async () => {
