@@ -79,7 +79,9 @@ export async function runPlan(planning: Planning, verb: PlanVerb): Promise<PlanR
 
   const { target, stacks, playbook, skipped } = prepared;
   const byAddress = new Map(runs.map((run) => [run.address, run]));
-  const digestInput = digestInputOf(prepared, byAddress);
+  const hasDigest = !runs.some(isUndecided);
+  // `plan` stores nothing without a digest. The verbs that write compare the steps even then.
+  const digestInput = digestInputOf(prepared, hasDigest || verb !== 'plan' ? byAddress : new Map());
   const inOrder =
     reordered.size === 0 ? runs : orderOf(runs.map(({ item }) => item)).flatMap((one) => byAddress.get(one) ?? []);
   const steps = [
@@ -92,7 +94,7 @@ export async function runPlan(planning: Planning, verb: PlanVerb): Promise<PlanR
     command: verb,
     mode: modeOf(runs),
     target,
-    digest: runs.some(isUndecided) ? null : digestOf(digestInput),
+    digest: hasDigest ? digestOf(digestInput) : null,
     stack: stacks.length === 1 ? (stacks[0] ?? null) : null,
     stacks,
     playbook: { path: playbook.path, name: playbook.name, sha256: playbook.sha256 },

@@ -96,7 +96,7 @@ export interface PlanRequest {
 /** A plan and the input of its digest. The store keeps both, to explain a stale digest and to resume a partial apply. */
 export interface PlanResult {
   readonly plan: Plan;
-  /** `digestOf(digestInput)` is the plan's digest. */
+  /** `digestOf(digestInput)` is the plan's digest. Where `plan` gives no digest, the steps are left out. */
   readonly digestInput: DigestInput;
 }
 

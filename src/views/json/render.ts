@@ -15,6 +15,8 @@ function escapeUnits(text: string): string {
 
 /** Escapes the characters that JSON allows but a terminal may act on, such as C1 controls and bidi marks. */
 function harmless(json: string): string {
+  // These three tests are several times faster than the patterns, and a large plan has megabytes.
+  if (Buffer.byteLength(json) === json.length && !json.includes('\x7f') && !json.includes('##')) return json;
   return json
     .replace(BEYOND_ASCII, (character) => (isUnsafe(character) ? escapeUnits(character) : character))
     .replace(RUNNER, '#\\u0023');
@@ -23,9 +25,21 @@ function harmless(json: string): string {
 /** These fields hold integers beyond 2^53 as strings in memory, and are printed as numbers. */
 const ID_KEYS: ReadonlySet<string> = new Set(['execution_id', 'last_execution_id']);
 const INTEGER = /^-?[1-9]\d{15,19}$/;
+const QUOTED_ID = /execution_id": ?"-?\d{16}/;
 
 /** Like JSON.stringify, but keeps every digit of integers beyond 2^53. */
 function exactJson(value: object | Json, indent: number): string {
+  try {
+    const text = JSON.stringify(value, null, indent);
+    if (!QUOTED_ID.test(text)) return text;
+  } catch {
+    // The value holds a bigint.
+  }
+  return withLongIntegers(value, indent);
+}
+
+/** A replacer makes JSON.stringify three times slower. */
+function withLongIntegers(value: object | Json, indent: number): string {
   // Random, so that no string in a log can imitate it.
   const mark = `integer ${randomBytes(16).toString('hex')} `;
   let isMarked = false;
