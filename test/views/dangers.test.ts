@@ -50,6 +50,12 @@ test.each(RANKED)('%s: %j', (kind, step) => {
   expect(kindsOf(step)).toEqual([kind]);
 });
 
+test('a pruned field undoes no outside change', () => {
+  const step = update({ m: { a: 1 } }, { m: { a: 1, b: 2 } }, { m: { a: 1 } });
+  const leaves = [{ field: 'm', path: 'm.b', desired: null, actual: 2, changeable: 'yes' } as const];
+  expect(kindsOf({ ...step, leaves, dropped: [{ path: 'm.b', actual: 2 }] })).toEqual(['dropped-field']);
+});
+
 test('the gravest come first', () => {
   expect(kindsOf(...RANKED.map(([, step]) => step).reverse())).toEqual(RANKED.map(([kind]) => kind));
 });

@@ -7,7 +7,7 @@ import { isModifier } from './values.ts';
 
 /** A line for each change that somebody made since the last apply, and that the step overwrites. */
 export function outsideChanges(step: PlanStep): readonly string[] {
-  const { change, recorded, desired, diff, leaves } = step;
+  const { change, recorded, desired, diff, leaves, dropped = [] } = step;
   if (!isJsonObject(recorded) || !['create', 'undelete', 'update', 'move', 'replace'].includes(change)) return [];
   if (change === 'undelete') return ['it was deleted outside, and is restored'];
   if (change === 'create') return step.present === false ? ['it was removed outside, and comes back'] : [];
@@ -16,6 +16,7 @@ export function outsideChanges(step: PlanStep): readonly string[] {
     if (applied === undefined || isModifier(field)) return [];
     const isDeclaredAsBefore = jsonEquals(applied, memberOf(desired, field) ?? null);
     return differencesOf({ diff: { [field]: sides }, leaves })
+      .filter(({ path }) => !dropped.some((one) => one.path === path))
       .filter((difference) => difference.desired !== REDACTED && (isDeclaredAsBefore || movedOutside(step, difference)))
       .map((one) => `${escapeText(one.path)}: ${sidesText(one.actual, one.desired, 'change')}`);
   });
