@@ -10,6 +10,7 @@ const BUSY: readonly RegExp[] = [
   /\b(operations?|update|change)\b[^.]{0,120}\b(in progress|already running|still running)/i,
   /\b(another|incompatible|conflicting|ongoing) operation/i,
   /\boperation \S+ is currently \w+ing\b|is currently being (created|updated|upgraded|repaired)/i,
+  /\bin state:? (CREATING|UPDATING)\b/,
   /unable to queue the operation|cannot be queued|too many concurrent edits|\bcontention\b|\bis busy\b/i,
 ];
 /** These count only if the request itself is refused. An operation also says them of a container that crashes. */

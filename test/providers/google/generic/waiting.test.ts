@@ -50,6 +50,7 @@ it.each([
   [400, 'Cluster is running incompatible operation op-1.', ''],
   [400, 'There is a peering operation in progress.', ''],
   [400, 'The resource is not ready', ''],
+  [400, 'Cannot update environment in state UPDATING.', ''],
 ])('waits out %i "%s" %s', async (status, message, reason) => {
   const cloud = await open();
   refuse(cloud, 40, status, message, reason);
@@ -59,6 +60,7 @@ it.each([
 
 it.each([
   [409, 'Refused.', 'instanceAlreadyExists'],
+  [400, 'Cannot update environment in state ERROR.', ''],
   [400, "Revision 'r' is not ready and cannot serve traffic.", ''],
   [400, 'The network is already being used.', 'resourceInUseByAnotherResource'],
 ])('does not wait for %i "%s" %s', async (status, message, reason) => {
