@@ -23,6 +23,11 @@ it.each([
   ['version:', 'must be one of v1', topic({}, { version: 'v9' })],
   ['force:', 'option "force"', topic({}, { options: { force: true } })],
   ['- lables', 'did you mean "labels"', topic({}, { create_only: ['lables'] })],
+  [
+    '- messageTransforms',
+    'write messageTransforms.disabled',
+    topic({}, { create_only: ['messageTransforms[0].disabled'] }),
+  ],
   ['name:', 'option "project"', google('it', 'storage.buckets.ensure', { name: 'b/logs' })],
   ['rootPassword:', 'must come from the environment', database('in-plain-text')],
   ['action:', 'did you mean "google.pubsub.topics.ensure"', google('it', 'pubsub.topic.ensure', {})],

@@ -201,7 +201,9 @@ function checkCreateOnly({ createOnly, schema }: Resource, validator: Validator)
           'UNKNOWN_KEY',
           ['..', 'create_only', String(index)],
           `create_only names "${path}", which is not a field.`,
-          didYouMean(key, field.writableKeys),
+          key.includes('[')
+            ? `write ${path.replace(/\[.*?\]/g, '')}, which stands for the field of every element`
+            : didYouMean(key, field.writableKeys),
         );
       field = field.at(key);
     }
