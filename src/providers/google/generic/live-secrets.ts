@@ -45,6 +45,12 @@ export function withoutCarriedValues(live: Json, schema: Field, managed: Json): 
   );
 }
 
+/** The texts that `withoutCarriedValues` hides. */
+export function carriedTexts(live: Json, schema: Field, managed: Json): string[] {
+  const places = redactedPlaces(withoutCarriedValues(live, schema, managed));
+  return places.map((keys) => String(memberAt(live, keys)));
+}
+
 /** The name of a pair stays visible. */
 function isInside({ path }: Field, outer: readonly string[]): boolean {
   return outer.some((one) => path === one || (path.startsWith(`${one}.`) && !/\.(name|key)$/.test(path)));

@@ -2,6 +2,7 @@ import { type Diagnostic, diagnostic } from '../../../core/diagnostics.ts';
 import { type JsonObject, listOf, objectOf, textAt } from '../../../core/value.ts';
 import { type Decided, writeOnlyFields } from './edit.ts';
 import { type Finding, ofKind, type Stay } from './merge/place.ts';
+import { isFreeText } from './merge/scalars.ts';
 import { valueAt } from './requests.ts';
 import type { Resource } from './resource.ts';
 
@@ -22,14 +23,16 @@ export function remarksOn(
 
 export function writeOnlyNotes(
   { fields, schema }: Resource,
-  live: JsonObject = {},
+  live?: JsonObject,
   hasFact = false,
   comparedSecrets: readonly string[] = [],
 ): Diagnostic[] {
   const compared = comparedSecrets.map((path) => path.replace(/\.\d+(?=\.|$)/g, ''));
   const details = writeOnlyFields(fields, schema)
     .filter(({ path }) => !compared.includes(path))
-    .filter((field) => field.isSecret || valueAt(live, field.path) === undefined)
+    // Google will answer a new resource's variables and arguments, secret or not.
+    .filter((field) => live !== undefined || field.isWriteOnly || !isFreeText(field))
+    .filter((field) => field.isSecret || valueAt(live ?? {}, field.path) === undefined)
     .map((field) => {
       const isRecorded = hasFact && !field.isSecret && (field.isWriteOnly || field.isIn('unanswered'));
       return `${field.path}: write-only, ${isRecorded ? 'compared with the last applied value' : 'not compared'}`;

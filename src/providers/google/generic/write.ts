@@ -1,5 +1,5 @@
-import type { Leaf } from '../../../core/comparison.ts';
-import { type Diagnostic, diagnostic } from '../../../core/diagnostics.ts';
+import type { Comparison, Leaf } from '../../../core/comparison.ts';
+import { type Diagnostic, diagnostic, shortList } from '../../../core/diagnostics.ts';
 import type { PresentObservation } from '../../../core/resource.ts';
 import { displayObject, type Json, type JsonObject, jsonEquals, omit } from '../../../core/value.ts';
 import { about } from '../../kit/linking.ts';
@@ -10,6 +10,7 @@ import type { Reads } from '../reads/reads.ts';
 import type { ApiFailure } from '../transport/client.ts';
 import type { Unfinished } from '../transport/operations.ts';
 import { backoff } from '../transport/retry.ts';
+import { scrub } from '../transport/vendor-text.ts';
 import { done, failed, noop, partlyDone, uncertain, unfinished } from '../writes/results.ts';
 import { type OpenSecrets, openSecrets } from '../writes/secrets.ts';
 import { freshReads, SHORT_LOOKS_MS, sleep } from '../writes/writing.ts';
@@ -18,7 +19,7 @@ import { compareLive, mergeBehind } from './comparison.ts';
 import { DeclaredSecrets } from './declared-secrets.ts';
 import { editToSend } from './edit.ts';
 import { Lessons } from './lessons.ts';
-import { liveSecrets } from './live-secrets.ts';
+import { carriedTexts, liveSecrets } from './live-secrets.ts';
 import { canRestore, inOtherProject, type Lookup, lookUp, withProjectNumber } from './observe.ts';
 import { createWrite, deleteWrite, type Live, ownWrite, setAfterCreate } from './requests.ts';
 import { Resource } from './resource.ts';
@@ -90,8 +91,12 @@ class Change {
   }
 
   #scrub(why: Diagnostic): Diagnostic {
-    const { live = {}, applied = {} } = this.#lastSeen === null ? {} : mergeBehind(this.#lastSeen).input;
-    return this.#secrets.scrub(why, [...liveSecrets(live, this.#resource.schema, { models: [applied] }).values()]);
+    if (this.#lastSeen === null) return this.#secrets.scrub(why);
+    const { schema } = this.#resource;
+    const { input, merged } = mergeBehind(this.#lastSeen);
+    const secrets = liveSecrets(input.live, schema, { models: [input.applied ?? {}] });
+    const scrubbed = this.#secrets.scrub(why, [...secrets.values()]);
+    return { ...scrubbed, detail: scrub(scrubbed.detail, carriedTexts(input.live, schema, merged.seen ?? null)) };
   }
 
   async #run(): Promise<WriteResult> {
@@ -322,9 +327,18 @@ class Change {
     if (sent.kind !== 'refused') return unfinished(this.#operation, sent);
     const { status, diagnostic: why } = sent.failure;
     if (status !== 400 || updated.length === 0 || why.hint !== null) return failed(this.#operation, why);
-    const hint = `If Google can't change ${updated.join(', ')} in place, keep the live value or list the field under create_only. To have plans block the change, add the field to \`fixed\` in the kind's refinement (docs/any-resource.md).`;
-    return failed(this.#operation, { ...why, hint });
+    return failed(this.#operation, { ...why, hint: refusalHint(updated, this.#lastSeen?.comparison) });
   }
+}
+
+/** Guesses why Google refused an update of these top-level fields. */
+function refusalHint(updated: readonly string[], comparison: Comparison | undefined): string | null {
+  const { leaves = [], dropped = [] } = comparison ?? {};
+  const kept = dropped.map(({ path }) => path).filter((path) => !leaves.some((leaf) => leaf.path === path));
+  if (kept.length > 0)
+    return `The update kept ${shortList(kept)}, which left the playbook. If Google objects to that, clear it with null or --prune.`;
+  if (leaves.every(({ changeable }) => changeable === 'yes')) return null;
+  return `If Google can't change ${updated.join(', ')} in place, keep the live value or list the field under create_only. To have plans block the change, add the field to \`fixed\` in the kind's refinement (docs/any-resource.md).`;
 }
 
 /** The top-level fields that are not as declared. */

@@ -164,6 +164,40 @@ it('keeps a secret out of a refusal that quotes it', async () => {
   expect(sent(cloud, 'POST', /./)[0]?.body).toEqual({ name: 'db', rootPassword: 'too-weak-1' });
 });
 
+const functionWith = (step: string, environmentVariables: Record<string, string>, more = {}) =>
+  stepOf(
+    step,
+    'cloudfunctions.functions.ensure',
+    { name: `${P}/locations/europe-west1/functions/hook`, serviceConfig: { environmentVariables } },
+    more,
+  );
+
+it("keeps somebody else's variable out of a refusal that quotes it", async () => {
+  const cloud = await open();
+  await make(cloud, functionWith('theirs', { DSN: 'their-own-value', MODE: 'our-old-value' }));
+  answerOnce(cloud, 'PATCH', 400, { message: 'Bad values: their-own-value, our-old-value' });
+  expect(await apply(cloud, functionWith('ours', { MODE: 'new' }))).toMatchObject({
+    why: { detail: expect.stringContaining(`Bad values: ${REDACTED}, our-old-value`) },
+  });
+});
+
+it('names the dropped field that a refused update kept', async () => {
+  const cloud = await open();
+  const recorded = { name: `${P}/topics/audit`, messageRetentionDuration: '600s' };
+  const history = { memory: {}, isOurs: true, prunes: false };
+  await make(cloud, topic(recorded));
+  answerOnce(cloud, 'PATCH', 400, { message: 'These do not go together.' });
+  expect(await apply(cloud, topic({ labels: { a: 'b' } }), {}, { recorded, history })).toMatchObject({
+    why: { hint: expect.stringContaining('kept messageRetentionDuration') },
+  });
+});
+
+it('does not call a new secret variable write-only, because Google answers it', async () => {
+  const secrets = new Map([['serviceConfig.environmentVariables.DSN', Secret.of('made-up-value', 'env.DSN')]]);
+  const { observation } = await see(await open(), functionWith('hook', { DSN: REDACTED }, { secrets }));
+  expect(observation).toMatchObject({ kind: 'absent', warnings: [] });
+});
+
 it('keeps the unmanaged fields where a PATCH replaces the resource', async () => {
   const cloud = await open();
   const job = (fields: object) =>
