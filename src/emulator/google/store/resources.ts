@@ -183,7 +183,7 @@ function withoutZeros(resource: JsonObject, request: StoreRequest): JsonObject {
   };
   return Object.fromEntries(
     Object.entries(resource).flatMap(([key, value = null]) =>
-      isZero(key, value) ? [] : [[key, /labels$|annotations$/i.test(key) ? value : inner(value)]],
+      isZero(key, value) ? [] : [[key, /(labels|annotations|pypiPackages)$/i.test(key) ? value : inner(value)]],
     ),
   );
 }

@@ -36,6 +36,9 @@ type PathRule =
 /** Lists whose order is their meaning in every API. */
 const SEQUENCE = /(^|\.)(args|commands?|steps|stages)$|^fields$/;
 
+/** The flag of a map's entry. No table has it. */
+const ENTRY = 'e';
+
 /** Parts of a create request that infra fills in. */
 const REQUEST_PLUMBING = ['parent', 'requestId', 'validateOnly'];
 
@@ -98,7 +101,12 @@ export class Field {
 
   /** Whether `0`, `false` and `{}` differ from no value. */
   get hasPresence(): boolean {
-    return this.#flags.includes('?') || this.isIn('keepFalse');
+    return this.#flags.includes('?') || this.isEntry || this.isIn('keepFalse');
+  }
+
+  /** An entry of a map. Its key says something even if its value is empty, as a package without a version does. */
+  get isEntry(): boolean {
+    return this.#flags === ENTRY;
   }
 
   /** Whether Google's documents or the refinement say that an update can change it. */
@@ -182,8 +190,13 @@ export class Field {
 
   /** A member of an object or map. One that the table does not know has the type `any`. */
   at(key: string): Field {
-    const notation = this.type === 'map' ? this.#detail : Object.hasOwn(this.#notations, key) && this.#notations[key];
+    const notation = this.type === 'map' ? this.#entry : Object.hasOwn(this.#notations, key) && this.#notations[key];
     return new Field(this.#collection, notation || '?', this.path === '' ? key : `${this.path}.${key}`);
+  }
+
+  /** The members of a free-form object are no entries. */
+  get #entry(): string {
+    return this.#detail === '?' ? '?' : `${this.#detail}~${ENTRY}`;
   }
 
   /** A live value without its output-only fields. */

@@ -121,6 +121,8 @@ export interface Rules {
   readonly exact?: Paths;
   /** Members of an object that Google refuses together. Declaring the one clears the listed ones. */
   readonly excludes?: ByPath<readonly string[]>;
+  /** Fields that Google refuses beside certain values of their declared siblings. The update clears them. */
+  readonly ruledOut?: ByPath<(siblings: JsonObject) => boolean>;
   /** Fields whose `false`, `0` or `{}` differs from no value. */
   readonly keepFalse?: Paths;
   /** Whether a resource that can still be read is deleted. Default: the usual markers of a soft delete. */

@@ -164,6 +164,28 @@ it.each([
   expect((await merging('tpu.nodes', { [key]: 'b' }, { [key]: 'a' })).codes).toEqual(codes);
 });
 
+describe('empty values', () => {
+  const packages = (pypiPackages: JsonObject) => ({ config: { softwareConfig: { pypiPackages } } });
+
+  it.each<[string, string, JsonObject, JsonObject]>([
+    ['composer.environments', 'config.softwareConfig.pypiPackages.numpy', packages({ numpy: '' }), packages({})],
+    ['bigtableadmin.instances.tables', 'columnFamilies.b', { columnFamilies: { b: {} } }, { columnFamilies: {} }],
+  ])("count in a map's entry: %s %s", async (kind, path, withEntry, without) => {
+    expect(Object.keys((await merging(kind, withEntry, without, applied(without))).changes)).toEqual([path]);
+    expect((await merging(kind, withEntry, withEntry)).leaves).toEqual([]);
+    expect((await merging(kind, without, withEntry, applied(withEntry))).dropped).toMatchObject([{ path }]);
+  });
+
+  it('are sent once as a new object, which may turn on its defaults', async () => {
+    const declared = { retryPolicy: {} };
+    const { changes, sent } = await merging('pubsub.subscriptions', declared, {}, applied({}));
+    expect(changes).toEqual({ retryPolicy: [null, {}] });
+    expect(sent).toMatchObject([{ body: { subscription: declared } }]);
+    for (const past of [applied(declared), { ...applied({}), isWritten: true }])
+      expect((await merging('pubsub.subscriptions', declared, {}, past)).leaves).toEqual([]);
+  });
+});
+
 describe('variables and arguments', () => {
   const variables = (environmentVariables: JsonObject) => ({ serviceConfig: { environmentVariables } });
 

@@ -45,3 +45,24 @@ it('reads the full view where the usual one lacks declared fields', async () => 
   const read = cloud.emulator.requests.find(({ path }) => path.endsWith('/orders'));
   expect(read?.query).toMatchObject({ view: ['FULL'] });
 });
+
+it('installs a Composer package that names no version', async () => {
+  const cloud = await openProject();
+  const steps = (pypiPackages: Record<string, string>) => [
+    google('flows', 'composer.environments.ensure', {
+      name: `${REGION}/environments/flows`,
+      config: { softwareConfig: { pypiPackages } },
+    }),
+  ];
+  await applySteps(cloud, steps({ numpy: '>=2' }));
+  const { writes } = await applySteps(cloud, steps({ numpy: '>=2', pandas: '' }));
+  expect(writes).toMatchObject([{ body: { config: { softwareConfig: { pypiPackages: { pandas: '' } } } } }]);
+});
+
+it("creates a Firestore database's backup schedule, which needs no operation", async () => {
+  const input = { parent: `${PROJECT}/databases/shop`, retention: '86400s', dailyRecurrence: {} };
+  const { writes } = await applySteps(await openProject(), [
+    google('daily', 'firestore.databases.backupSchedules.ensure', input),
+  ]);
+  expect(writes).toHaveLength(1);
+});

@@ -16,7 +16,7 @@ import {
   sentBack,
   shownLive,
 } from './place.ts';
-import { isAbsent, isGuard, isUnsentEntry, isUnspecified, respelling, sameScalar } from './scalars.ts';
+import { isAbsent, isEmptyEntry, isGuard, isUnsent, isUnspecified, respelling, sameScalar } from './scalars.ts';
 import { cleared, isLetGo, mergeUndeclared, wasApplied } from './undeclared.ts';
 
 /**
@@ -114,7 +114,7 @@ function mergeScalar(input: MergeInput, place: Place, declared: Json): Merged {
 function isSameScalar(input: MergeInput, place: Place, declared: Json): boolean {
   const { field, live } = place;
   if (declared === null) return isAbsent(live, field) || isDefaultZero(input, place);
-  if (live === undefined) return isAbsent(declared, field) && !isUnsentEntry(input, place);
+  if (live === undefined) return isEmptyEntry(declared, field) ? !isUnsent(input, place) : isAbsent(declared, field);
   if (typeof live === 'object') return false;
   const [ours, theirs] = [String(declared), String(live)];
   return sameScalar(ours, theirs, field, input.numberOf) || input.resolvesTo(ours, theirs, field);
@@ -154,9 +154,12 @@ function mergeObject(merger: Merger, place: Place, declared: JsonObject): Merged
   const keys = Object.keys({ ...declared, ...objectOf(live) });
   const merged = joinMembers(keys.map((key) => [key, member(key)]));
   if (isJsonObject(live)) return merged;
-  const appears = field.hasPresence && !isChanged(merged);
+  // Many objects turn a feature on with its defaults, although no table says so.
+  const isNewSwitch = field.type === 'object' && keys.length === 0 && isUnsent(input, place);
+  const hasPresence = field.hasPresence || isNewSwitch;
+  const appears = hasPresence && !isChanged(merged);
   const findings = appears ? [changed(place, null, declared)] : merged.findings;
-  const actual = field.hasPresence || jsonEquals(merged.actual, {}) ? undefined : merged.actual;
+  const actual = hasPresence || jsonEquals(merged.actual, {}) ? undefined : merged.actual;
   return { ...merged, seen: undefined, actual, findings };
 }
 
@@ -172,7 +175,8 @@ function isDisplaced(input: MergeInput, object: Place, key: string, declared: Js
     isChosen(value, rival.field) && (wasApplied(input, member) || (rival.live === undefined && !rival.isInputOnly));
   const rivals = isChosen(member.live, member.field) ? field.alternativesTo(key) : [];
   if (rivals.some((other) => takesOver(placeIn(object, other), declared[other]))) return true;
-  return !isAbsent(member.live, member.field) && (field.isIn('exact') || Object.keys(declared).some(excludes));
+  const isRuledOut = field.rules.ruledOut?.[member.field.path]?.(declared) || Object.keys(declared).some(excludes);
+  return !isAbsent(member.live, member.field) && (field.isIn('exact') || isRuledOut);
 }
 
 /** Even an empty object chooses its alternative. */

@@ -31,9 +31,14 @@ export function isAbsent(value: Json | undefined, field: Field): boolean {
   return !value || value === field.zero || isUnspecified(value, field);
 }
 
-/** An empty variable is sent once. After that, an answer without it is no difference. */
-export function isUnsentEntry({ isWritten }: MergeInput, { field, applied }: Place): boolean {
-  return applied === null && !isWritten && LABEL_OR_VARIABLE.test(field.path);
+/** Whether an answer may lack this value although Google has taken it. */
+export function isEmptyEntry(value: Json, { isEntry, path }: Field): boolean {
+  return !value && (isEntry || LABEL_OR_VARIABLE.test(path)) && !LABEL.test(path);
+}
+
+/** An empty entry or object is sent once. After that, an answer without it is no difference. */
+export function isUnsent({ isWritten }: MergeInput, { applied }: Place): boolean {
+  return applied === null && !isWritten;
 }
 
 export function isUnspecified(value: Json | undefined, field: Field): boolean {
