@@ -135,7 +135,7 @@ function traitsOf(field: Field, { update, customUpdate, rules }: Collection): st
   const traits = {
     required: field.isRequired,
     fixed: field.isIn('fixed') || (!field.hasOwnMethod && (field.isFixed || !hasUpdate)),
-    'changes one way only': rules.growing?.[field.path] !== undefined && !field.isIn('fixed'),
+    'some changes are fixed': rules.growing?.[field.path] !== undefined && !field.isIn('fixed'),
     'write-only': field.isWriteOnly,
     secret: field.isSecret,
     ordered: field.type === 'list' && field.isOrdered,

@@ -1,4 +1,4 @@
-import type { Json } from '../../../core/value.ts';
+import type { Json, JsonObject } from '../../../core/value.ts';
 import type { Same } from './refine.ts';
 
 // Rules that the refinements of several services use.
@@ -6,6 +6,11 @@ import type { Same } from './refine.ts';
 /** The paths of some members of an object. */
 export function within(object: string, members: readonly string[]): string[] {
   return members.map((member) => `${object}.${member}`);
+}
+
+/** Rules a field out if its sibling `key` is declared with none of these values. */
+export function unless(key: string, ...values: readonly Json[]) {
+  return ({ [key]: value }: JsonObject) => value !== undefined && !values.includes(value);
 }
 
 /** Google answers the name of an allocated range, or `auto`, as the block that it took. */

@@ -99,9 +99,9 @@ function ownCall({ rules, collection, fields, schema }: Resource, key: string): 
   const found = methods.find(([name]) => name.slice(1) === method)?.[1];
   if (method === undefined || found === undefined) return null;
   if (typeof own === 'object') return { method, content: () => ({ body: {} }) };
-  // Without its parameter, `setDeletionProtection` turns the protection on. GKE requires the object that it sets.
+  // A setter needs its switch: without it, `setDeletionProtection` turns the protection on. GKE needs its object.
   const { type } = schema.at(key);
-  const cleared = slot.startsWith('?') || type === 'object' ? EMPTY[type] : undefined;
+  const cleared = slot.startsWith('?') || type === 'object' || type === 'boolean' ? EMPTY[type] : undefined;
   const isLabels = key === 'labels' || key === 'resourceLabels';
   const content: MethodCall['content'] = (after, live) => {
     if (slot === '') return { body: { ...objectOf(after[key]), ...guardsOf(objectOf(live[key])) } };

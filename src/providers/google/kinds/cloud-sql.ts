@@ -41,6 +41,8 @@ const instance = refine('sqladmin.instances', {
     databaseVersion: (declared, live) => String(live).startsWith(`${declared}_`),
     [`${AUTHORIZED}.value`]: (declared, live) => declared === `${live}/32` || live === `${declared}/32`,
   },
+  // An instance can't be without a tier, and has a public address by default.
+  keptByPrune: { 'settings.tier': true, 'settings.edition': true, 'settings.ipConfiguration.ipv4Enabled': true },
   keyed: { [AUTHORIZED]: 'value' },
   unanswered: ['replicaConfiguration.mysqlReplicaConfiguration'],
   ownUpdates: [['databaseVersion'], ['maintenanceVersion'], ['settings.edition', 'settings.tier']],

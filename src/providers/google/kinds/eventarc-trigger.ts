@@ -1,3 +1,4 @@
+import { objectOf, textAt } from '../../../core/value.ts';
 import { refine } from '../generic/refine.ts';
 
 export const refinement = refine('eventarc.triggers', {
@@ -5,4 +6,10 @@ export const refinement = refine('eventarc.triggers', {
   fixed: ['eventFilters', 'transport', 'channel'],
   sets: ['eventFilters'],
   keyed: { eventFilters: 'attribute' },
+  // The conditions are a map from a field to its status code.
+  failure: ({ conditions }) => {
+    const codes = Object.entries(objectOf(conditions)).map(([path, one]) => [path, textAt(objectOf(one), 'code')]);
+    const [path, code] = codes.find(([, code]) => code !== '' && code !== 'OK') ?? [];
+    return path === undefined ? null : `the condition of ${path} is ${code}`;
+  },
 });

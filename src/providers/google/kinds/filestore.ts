@@ -14,6 +14,7 @@ export const refinement = refine('file.instances', {
   uncertain: ['directoryServices', 'replication'],
   // Shares are matched by name, so a renamed one would look like one that goes and one that comes.
   growing: { fileShares: keepsShares },
+  keptByPrune: { 'fileShares.capacityGb': true },
   same: { 'networks.reservedIpRange': allocatedRange },
 });
 

@@ -56,6 +56,8 @@ export const refinement = refine('compute.firewalls', {
   ],
   knownInDepth: true,
   fixed: ['network', 'direction'],
+  // A rule allows or denies for life.
+  growing: { allowed: (_, __, rule) => lacks(rule, ['denied']), denied: (_, __, rule) => lacks(rule, ['allowed']) },
   sets: ['sourceRanges', 'destinationRanges', 'sourceTags', 'targetTags', 'allowed.ports', 'denied.ports'],
   // An entry without ports means all ports.
   exact: ['allowed', 'denied'],

@@ -1,3 +1,4 @@
+import { unless } from '../generic/common-rules.ts';
 import { refine } from '../generic/refine.ts';
 import { withNetworkPath } from './network.ts';
 
@@ -28,6 +29,10 @@ const nat = refine('compute.routers.nats', {
   part: { of: router.kind, list: 'nats', key: 'name', type: 'RouterNat' },
   knownInDepth: true,
   fixed: ['type', 'endpointTypes'],
+  ruledOut: {
+    natIps: unless('natIpAllocateOption', 'MANUAL_ONLY'),
+    subnetworks: unless('sourceSubnetworkIpRangesToNat', 'LIST_OF_SUBNETWORKS'),
+  },
   // Google rounds up to a power of two.
   same: { minPortsPerVm: (declared, live) => 2 ** Math.ceil(Math.log2(Number(declared))) === live },
   permissions: { create: CHANGE, update: CHANGE, delete: CHANGE, read: ['compute.routers.get'] },

@@ -1,5 +1,6 @@
 import { type Json, objectOf } from '../../../core/value.ts';
 import { elementChanges, listCalls } from '../generic/calls.ts';
+import { unless } from '../generic/common-rules.ts';
 import { refine } from '../generic/refine.ts';
 
 const DEFAULT_PRIORITY = 2_147_483_647;
@@ -18,6 +19,10 @@ export const refinement = refine('compute.securityPolicies', {
     ['rules.rateLimitOptions', 'rules.redirectOptions'],
     ['rules.rateLimitOptions.enforceOnKey', 'rules.rateLimitOptions.enforceOnKeyConfigs'],
   ],
+  ruledOut: {
+    'rules.redirectOptions': unless('action', 'redirect'),
+    'rules.rateLimitOptions': unless('action', 'throttle', 'rate_based_ban', 'fairshare'),
+  },
   calls: {
     rules: (edit, collection) =>
       elementChanges(edit, 'rules').removed.some(isDefaultRule) ? null : listCalls(edit, collection),

@@ -111,6 +111,7 @@ const FACTS: Record<string, Fact[]> = {
     ...fixed('tier', 'protocol', 'networks[].network', 'kmsKeyName', 'fileShares[].name', 'fileShares[].sourceBackup'),
     ['fileShares[]', { name: 'a', capacityGb: '1024' }, { name: 'a', capacityGb: 2048 }, 'update'],
   ],
+  'bigtableadmin.instances.tables': [['columnFamilies.a.gcRule.maxNumVersions', 1, 2, 'elsewhere']],
   'alloydb.clusters': fixed('encryptionConfig.kmsKeyName'),
   'run.services': [
     swapped('template.containers[].env', { name: 'A' }, { name: 'B' }, 'same'),
@@ -193,6 +194,7 @@ it.each([
 it.each<[string, JsonObject]>([
   ['sqladmin.instances', { state: 'SUSPENDED' }],
   ['cloudscheduler.jobs', { state: 'DISABLED' }],
+  ['eventarc.triggers', { conditions: { 'transport.pubsub.topic': { code: 'NOT_FOUND' } } }],
   ['monitoring.alertPolicies', { validity: { code: 3, message: 'No such metric' } }],
 ])('%s warns of %j', async (kind, live) => {
   expect((await merging(kind, {}, live)).codes).toEqual(['FAILED_STATE']);
@@ -236,4 +238,45 @@ it('updates one aspect of a Composer environment at a time', async () => {
     'config.softwareConfig.pypiPackages',
     'labels',
   ]);
+});
+
+it.each([
+  ['allowed', 'denied'],
+  ['denied', 'allowed'],
+])("can't turn a firewall rule's %s into %s", async (before, after) => {
+  const rule = (action: string) => ({ [action]: [{ IPProtocol: 'tcp' }] });
+  expect(await verdictOn('compute.firewalls', rule(after), rule(before))).toBe('fixed');
+});
+
+it.each<[string, JsonObject, JsonObject]>([
+  ['sqladmin.instances', { settings: { tier: 'db-f1-micro', edition: 'ENTERPRISE' } }, {}],
+  ['sqladmin.instances', { settings: { ipConfiguration: { ipv4Enabled: false } } }, {}],
+  ['file.instances', { fileShares: [{ name: 'a', capacityGb: '1024' }] }, { fileShares: [{ name: 'a' }] }],
+  ['bigtableadmin.instances.tables', { columnFamilies: { a: { gcRule: { maxNumVersions: 1 } } } }, {}],
+])('%s keeps %j from --prune', async (kind, live, declared) => {
+  const { leaves, dropped } = await merging(kind, declared, live, applied(live, { prunes: true }));
+  expect(leaves).toEqual([]);
+  expect(dropped).not.toEqual([]);
+});
+
+it('clears the addresses and subnets of a NAT gateway that no longer lists any', async () => {
+  const declared = { natIpAllocateOption: 'AUTO_ONLY', sourceSubnetworkIpRangesToNat: 'ALL_SUBNETWORKS_ALL_IP_RANGES' };
+  const live = { natIps: ['a'], subnetworks: [{ name: 's' }] };
+  expect((await merging('compute.routers.nats', declared, live)).next).toEqual(declared);
+});
+
+it('sends false to the setter of a cleared switch', async () => {
+  const live = { privateIpGoogleAccess: true };
+  const { sent } = await merging('compute.subnetworks', {}, live, applied(live, { prunes: true }));
+  expect(sent.map(({ body }) => body)).toEqual([{ privateIpGoogleAccess: false }]);
+});
+
+it.each([
+  ['redirect', { redirectOptions: { type: 'GOOGLE_RECAPTCHA' } }],
+  ['throttle', { rateLimitOptions: { conformAction: 'allow' } }],
+])("clears the options of a Cloud Armor rule's former action: %s", async (action, options) => {
+  const live = { rules: [{ priority: 1, action, ...options }] };
+  const rule = { priority: 1, action: 'deny(403)' };
+  const { sent } = await merging('compute.securityPolicies', { rules: [rule] }, live, applied(live));
+  expect(sent.map(({ body }) => body)).toEqual([rule]);
 });
