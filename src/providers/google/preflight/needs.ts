@@ -21,7 +21,7 @@ export function needsOf(write: PlannedWrite, places: Places): readonly Need[] {
   const { declaration, desired, change } = write;
   const kind = kindOf(declaration);
   const place = places.around(write);
-  if (kind.order.policy !== undefined) return [{ permission: policyPermission(write, place), place }];
+  if (kind.policyEdit !== undefined) return [{ permission: policyPermission(write, place), place }];
   const requests = kind.requests(write);
   if (isContainer(write)) return requests.flatMap((request) => containerNeeds(write, request, places));
   const resource = genericResource(write);

@@ -75,10 +75,10 @@ export class Places {
   /** The place in which a write creates its resource, or the resource that it changes. */
   around(write: PlannedWrite): Place {
     const { declaration, desired, change, observation } = write;
-    const { order } = kindOf(declaration);
+    const { order, policyEdit } = kindOf(declaration);
     if (isContainer(write))
       return change === 'create' ? this.ofField(write, 'parent') : existing(containerName(write) ?? null);
-    if (order.policy !== undefined) return this.ofField(write, 'resource');
+    if (policyEdit !== undefined) return this.ofField(write, 'resource');
     const resource = genericResource(write);
     if (resource !== null) return this.#aroundGeneric(write, resource);
     const project = order.project?.(desired) ?? '';

@@ -170,6 +170,6 @@ export class Services {
 /** A regional host belongs to its service's API. */
 function apiOf({ declaration, desired }: PlannedWrite, host: string): string {
   const granted = /^\/\/([\w.]+)\//.exec(textAt(desired, 'resource'))?.[1];
-  const { api, policy } = kindOf(declaration).order;
-  return api ?? (policy && granted) ?? host;
+  const { order, policyEdit } = kindOf(declaration);
+  return order.api ?? (policyEdit && granted) ?? host;
 }
