@@ -12,6 +12,7 @@ const GOOGLE = {
   projects: [{ projectId: 'acme-web', number: '77', labels: { env: 'prod' }, services: ['run.googleapis.com'] }],
   policies: [{ resource: 'projects/acme-web', policy: { bindings: [], etag: 'x' } }],
   knownServices: ['run.googleapis.com'],
+  callers: { token: { name: 'user:a@acme.example', permissions: '*', lacks: ['pubsub.*'] } },
 };
 const YC = {
   folders: [{ id: 'b1gfolder', name: 'f', status: 'ACTIVE', forbidden: false }],

@@ -103,9 +103,10 @@ interface ApplyContext extends Omit<HintContext, 'loaded'> {
 /** The command that applies a plan, without ` --confirm <digest>`. */
 export function applyCommandFor(planned: PlanVerb, { flags, loaded, host }: ApplyContext, isSaved: boolean): string {
   const verb = planned === 'plan' ? 'apply' : planned;
+  const own = [...callerWords(flags), ...flagWords(flags, 'preflight')];
   // Only `apply` can find a saved plan by its digest alone.
   if (verb === 'apply' && isSaved && hasTexts(loaded.source) && isFoundFrom(loaded.config.file, host.cwd))
-    return shellCommand(['infra', verb, ...callerWords(flags)]);
+    return shellCommand(['infra', verb, ...own]);
   const options = flagWords(
     flags,
     'stack',
@@ -117,7 +118,7 @@ export function applyCommandFor(planned: PlanVerb, { flags, loaded, host }: Appl
     'prune',
     'rollback',
   );
-  return shellCommand(['infra', verb, ...sourceWords(loaded.source), ...options, ...callerWords(flags)]);
+  return shellCommand(['infra', verb, ...sourceWords(loaded.source), ...options, ...own]);
 }
 
 /** Flags that a stored plan never keeps, because only the caller may set them. */

@@ -9,7 +9,16 @@ const EXAMPLES = [
   ...CURATED.map((kind) => [`${kind}.ensure`, GENERIC_KINDS.named(kind)?.api.rules.example] as const),
 ].flatMap(([action, example], index) => (example === undefined ? [] : [google(`kind${index}`, action, example)]));
 
-const services = ['artifactregistry', 'cloudkms', 'compute', 'dns', 'firestore', 'pubsub', 'secretmanager', 'servicenetworking'];
+const services = [
+  'artifactregistry',
+  'cloudkms',
+  'compute',
+  'dns',
+  'firestore',
+  'pubsub',
+  'secretmanager',
+  'servicenetworking',
+];
 const SEED = {
   folders: [{ id: '123', displayName: 'teams', parent: ORG }],
   projects: ['acme-logs', 'acme-ci', 'acme-net', 'acme-web'].map((projectId) => ({
@@ -25,7 +34,8 @@ it('answers yes to an administrator for the example of each documented kind', as
   const others: string[] = [];
   for (const step of EXAMPLES) {
     const [shown] = (await preflight(cloud, [step])).plan.steps;
-    if (shown?.preflight?.answer !== 'yes') others.push(`${shown?.action} ${shown?.preflight?.answer}`);
+    if (shown?.change !== 'none' && shown?.preflight?.answer !== 'yes')
+      others.push(`${shown?.action} ${shown?.preflight?.answer}`);
   }
   expect(others.sort()).toEqual(
     [

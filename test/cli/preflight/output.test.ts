@@ -34,6 +34,11 @@ describe('the answers', () => {
     ]);
   });
 
+  it('are asked again by the command that the plan prints', async () => {
+    const { stdout } = await (await lacking()).run(['plan', 'playbook.yaml', '--preflight']);
+    expect(stdout).toMatch(/infra apply --preflight --confirm [0-9a-f]{64}/);
+  });
+
   it('keep apply on a terminal from asking', async () => {
     const cloud = await lacking();
     const options = { cwd: cloud.folder, env: cloud.env(), tty: true, answers: ['yes'] };

@@ -74,7 +74,7 @@ export class Places {
 
   /** The place in which a write creates its resource, or the resource that it changes. */
   around(write: PlannedWrite): Place {
-    const { declaration, desired, change, observation } = write;
+    const { declaration, desired, change } = write;
     const { order, policyEdit } = kindOf(declaration);
     if (isContainer(write))
       return change === 'create' ? this.ofField(write, 'parent') : existing(containerName(write) ?? null);
@@ -85,7 +85,7 @@ export class Places {
     const within = order.parent?.(desired) ?? '';
     const { service } = declaration.action;
     const written = Object.values(desired);
-    if (within === '' || observation?.id === within) return this.of(`projects/${project}`, written);
+    if (within === '') return this.of(`projects/${project}`, written);
     return this.of(`//${service}.googleapis.com/${within}`, written);
   }
 
