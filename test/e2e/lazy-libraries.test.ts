@@ -6,19 +6,24 @@ import { machine, startCloud, type Variables } from '../support/team.ts';
 import { topic } from '../support/team-project.ts';
 
 /** A text that only that library's code has. */
-const MARKS = { pg: 'SCRAM-SHA-256', aws4: 'doNotModifyHeaders', chain: 'AWS_SHARED_CREDENTIALS_FILE' };
+const MARKS = {
+  pg: 'SCRAM-SHA-256',
+  aws4: 'doNotModifyHeaders',
+  chain: 'AWS_SHARED_CREDENTIALS_FILE',
+  dagre: 'network-simplex',
+};
 const LIST_FILES =
   "process.on('exit', () => require('fs').writeFileSync('loaded', Object.keys(require.cache).join('\\n')))";
 
 await ensureBuilt();
 
-test('an apply loads only the libraries that its log needs', async () => {
+test('an apply loads only the libraries that its log and its formats need', async () => {
   const cloud = await startCloud();
   const digest = await machine(cloud, {}, [topic('one')]).plan();
-  const applyWith = async (variables: Variables) => {
+  const applyWith = async (variables: Variables, ...flags: readonly string[]) => {
     const { cwd, start } = machine(cloud, { ...variables, NODE_OPTIONS: '--require ./list.cjs' }, [topic('one')]);
     writeFileSync(join(cwd, 'list.cjs'), LIST_FILES);
-    const { code } = await start('apply', 'p.yaml', '--confirm', digest).ended;
+    const { code } = await start('apply', 'p.yaml', '--confirm', digest, ...flags).ended;
     const files = readFileSync(join(cwd, 'loaded'), 'utf8').split('\n');
     const loaded = files.map((file) => readFileSync(file, 'latin1')).join('');
     return [code, ...Object.entries(MARKS).flatMap(([name, mark]) => (loaded.includes(mark) ? name : []))];
@@ -26,6 +31,11 @@ test('an apply loads only the libraries that its log needs', async () => {
   const s3 = { INFRA_EVENTLOG: 's3://missing', AWS_ENDPOINT_URL: cloud.url };
   const postgres = `postgres://me@${new URL(cloud.url).host}/db?sslmode=require`;
   expect(await applyWith({})).toEqual([0]);
+  expect(await applyWith({ ...s3, AWS_ACCESS_KEY_ID: 'id', AWS_SECRET_ACCESS_KEY: 'key' }, '--out', 'r.html')).toEqual([
+    6,
+    'aws4',
+    'dagre',
+  ]);
   expect(await applyWith({ ...s3, AWS_ACCESS_KEY_ID: 'id', AWS_SECRET_ACCESS_KEY: 'key' })).toEqual([6, 'aws4']);
   expect(await applyWith(s3)).toEqual([4, 'aws4', 'chain']);
   expect(await applyWith({ INFRA_EVENTLOG: postgres })).toEqual([6, 'pg']);

@@ -17,6 +17,8 @@ const MOST_LOOSE_BOXES = 6;
 const BOX = { width: 148, height: 46 };
 const NAME_COLUMNS = 17;
 const TEXT_COLUMNS = 21;
+/** A box has the kind in its second line, so of a URN it needs only the last segment. */
+const URN_START = /^(\S )?[a-z]+:[a-z]+:.*[:/](?=.)/;
 /** A drawing this wide shrinks only a little to fit the page. */
 const PAGE_WIDTH = 1100 / 0.85;
 
@@ -113,10 +115,10 @@ function box(node: Node, { x, y }: Point, rows: Rows): Markup {
   const words = [name, text, danger && DANGERS[danger].title].filter(Boolean).join(': ');
   const outline = (offset: number) =>
     html`<rect x="${offset}" y="${offset}" width="${BOX.width}" height="${BOX.height}" rx="7"/>`;
-  return html`<a class="node ${tone}" id="${id}" href="#${isStack ? 'resources' : ids[0]}" aria-label="${words}"${isStack && html` data-name="${name}" data-rows="${ids.join(' ')}"`}>
-    <g transform="translate(${Math.round(x - BOX.width / 2)} ${Math.round(y - BOX.height / 2)})"><title>${words}</title>
+  return html`<a class="node ${tone}" id="${id}" href="#${isStack ? 'resources' : ids[0]}"${isStack && html` data-name="${name}" data-rows="${ids.join(' ')}"`}>
+    <title>${words}</title><g transform="translate(${Math.round(x - BOX.width / 2)} ${Math.round(y - BOX.height / 2)})">
     ${isStack && outline(4)}${outline(0)}
-    <text class="name" x="10" y="19">${shortened(name, NAME_COLUMNS)}</text><text x="10" y="36">${truncate(isStack ? text : (members[0]?.resource.kind ?? ''), TEXT_COLUMNS)}</text>
+    <text class="name" x="10" y="19">${shortened(isStack ? name : name.replace(URN_START, '$1'), NAME_COLUMNS)}</text><text x="10" y="36">${truncate(isStack ? text : (members[0]?.resource.kind ?? ''), TEXT_COLUMNS)}</text>
     ${danger !== null && html`<g class="alarm ${dangerTone(danger)}"><circle cx="${BOX.width - 2}" cy="2" r="8"/><text x="${BOX.width - 2}" y="6">!</text></g>`}
   </g></a>`;
 }

@@ -23,7 +23,9 @@ function isQuiet({ rule, diagnostics }: Entry, { layout, title }: Section): bool
   // An apply lists a step that it did not start as skipped too.
   const isListedAsUndone = layout === 'outcomes' && title !== 'Unchanged';
   const isRemarkable = diagnostics.some(({ code, severity }) => severity !== 'note' || code === 'FIELD_MOVED');
-  return layout !== 'history' && QUIET_RULES.includes(rule) && !isListedAsUndone && !isRemarkable;
+  return (
+    layout !== 'history' && layout !== 'checks' && QUIET_RULES.includes(rule) && !isListedAsUndone && !isRemarkable
+  );
 }
 
 export class Rows {

@@ -9,6 +9,7 @@ import type { Row, Rows } from './rows.ts';
 
 /** The tree starts as an overview of about this many lines. */
 const OPEN_LINES = 45;
+const FEW_ROOTS = 3;
 const BY_NAME = new Intl.Collator('en', { numeric: true });
 const KIND_ORDER: readonly Place['kind'][] = ['organisation', 'folder', 'project', 'billing account'];
 
@@ -43,12 +44,12 @@ export function treeSection(rows: Rows): Content {
   </section>`;
 }
 
-/** How many levels of places start open. */
+/** How many levels of places start open. A few outermost places always do. */
 function levelsThatFit(rows: readonly Row[]): number {
   const linesWith = (levels: number) =>
     new Set(rows.map(({ id, path }) => (path.length <= levels ? id : JSON.stringify(path.slice(0, levels + 1))))).size;
   const deepest = rows.reduce((most, { path }) => Math.max(most, path.length), 0);
-  let levels = 0;
+  let levels = linesWith(0) <= FEW_ROOTS ? Math.min(1, deepest) : 0;
   while (levels < deepest && (linesWith(levels) === 1 || linesWith(levels + 1) <= OPEN_LINES)) levels += 1;
   return levels === deepest ? Number.POSITIVE_INFINITY : levels;
 }

@@ -175,6 +175,9 @@ const SMALLEST_SCALE = 0.6;
 for (const svg of all('.canvas svg'))
   svg.style.setProperty('--least-width', `${Number(svg.getAttribute('width')) * SMALLEST_SCALE}px`);
 
+for (const button of all('#zoom'))
+  button.hidden = all('.canvas svg').every((svg) => svg.clientWidth >= Number(svg.getAttribute('width')));
+
 document.body.classList.add('has-script');
 if (toolbar) filter();
 reveal(location.hash.slice(1));
