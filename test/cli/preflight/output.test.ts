@@ -15,10 +15,10 @@ async function lacking() {
 }
 
 describe('the answers', () => {
-  it.each(['human', 'markdown', 'github', 'sarif', 'junit'])('show in the format %s', async (format) => {
+  it.each(['human', 'markdown', 'github', 'sarif', 'junit', 'html'])('show in the format %s', async (format) => {
     const ended = await (await lacking()).run(['plan', 'playbook.yaml', '--preflight', '--format', format]);
     expectExit(ended, 4);
-    const shown = ended.stdout.replaceAll('\\', '');
+    const shown = ended.stdout.replace(/\\|<\/span>/g, '');
     expect(shown).toContain('preflight: no, missing pubsub.topics.create (roles/pubsub.editor)');
     expect(shown).toContain('preflight: yes');
     expect(shown).toContain('PREFLIGHT_REFUSED');
