@@ -164,6 +164,14 @@ describe('a resource is read alone', () => {
     expect(cloud.writes).toEqual([]);
   });
 
+  it('before its update, which then goes ahead', async () => {
+    const cloud = await cloudWith(topics(5));
+    declare(cloud, [topic(0, { labels: { team: 'ours' } }), ...topics(5).slice(1)]);
+    expectExit(await cloud.converge(), 0);
+    const [list, own] = [`GET ${TOPICS}`, `${TOPICS}/topic-0`];
+    expect(cloud.requests).toEqual([list, list, `GET ${own}`, `PATCH ${own}`, `GET ${own}`]);
+  });
+
   it('before its deletion', async () => {
     const cloud = await cloudWith(topics(5));
     expectExit(await cloud.run(['destroy', 'playbook.yaml']), 0);
