@@ -3,7 +3,7 @@ import { spawnSync } from 'node:child_process';
 import { cpSync, mkdtempSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import nodeModule from 'node:module';
 import { tmpdir } from 'node:os';
-import { join, resolve } from 'node:path';
+import { dirname, join, relative, resolve, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
 import { rolldown } from 'rolldown';
@@ -47,6 +47,9 @@ const lazyInFakeYc = lazily({
 });
 
 /** One character beyond Latin-1 doubles the memory that V8 needs for a source file, and slows parsing. */
+const MINIFY = { compress: true, mangle: true, codegen: { removeWhitespace: true, asciiOnly: true } };
+
+/** The minifier does not escape licence comments and tagged templates. */
 const asciiOnly = {
   name: 'ascii-only',
   generateBundle(_options, files) {
@@ -76,7 +79,7 @@ const yamlWithoutDebugging = {
   name: 'yaml-without-debugging',
   transform: {
     filter: { id: /node_modules[\\/]yaml[\\/]/ },
-    handler: (code) => code.replace(/node_process\.env\.LOG_(TOKENS|STREAM)/g, 'false'),
+    handler: (code) => ({ code: code.replace(/node_process\.env\.LOG_(TOKENS|STREAM)/g, 'false'), map: null }),
   },
 };
 
@@ -162,7 +165,12 @@ async function write(input, output, plugins) {
     plugins: [asciiOnly],
     dir: `${dist}.next`,
     format: 'cjs',
-    minify: true,
+    minify: MINIFY,
+    // For src/cli/output/crash.ts. Node's wrapper shifts the columns of the first line, so that line has no code.
+    postBanner: '// infra',
+    sourcemap: 'hidden',
+    sourcemapExcludeSources: true,
+    sourcemapPathTransform: (path, map) => relative(root, resolve(dirname(map), path)).replaceAll(sep, '/'),
     dynamicImportInCjs: false,
     entryFileNames: '[name].cjs',
     chunkFileNames: '[name].cjs',

@@ -12,16 +12,11 @@ async function report(argv: readonly string[], error: unknown) {
 describe('an unexpected exception', () => {
   const bug = new TypeError('boom\nand more');
 
-  it('is one line, without a stack', async () => {
+  it('is one line, with its stack and the versions', async () => {
     const { code, stdout, stderr } = await report(['plan'], bug);
     expect({ code, stdout }).toEqual({ code: 1, stdout: '' });
-    expect(stderr).toMatch(/^infra: a bug in infra: TypeError: boom\\nand more\. Please report it .*\n$/);
-  });
-
-  it('has its stack with -v', async () => {
-    const { code, stderr } = await report(['plan', '-v'], bug);
-    expect(code).toBe(1);
-    expect(stderr).toContain('    at ');
+    expect(stderr).toMatch(/^infra: a bug in infra: TypeError: boom\\nand more\.\n {4}at .*failure\.test\.ts/);
+    expect(stderr).toContain(`Node ${process.version}`);
   });
 
   it('is a JSON document when JSON is requested', async () => {

@@ -38,11 +38,7 @@ export async function reportFailure(
     host.stderr.write(renderDiagnostics(diagnostics, style));
     return exitOfDiagnostics(diagnostics);
   }
-  const { escapeText } = await import('../../views/text.ts');
-  const verbose = argv.includes('-v') || argv.includes('--verbose');
-  const more = `Please report it with ${verbose ? 'this output' : 'the output of the same command and -v'}.`;
-  host.stderr.write(`infra: a bug in infra: ${escapeText(message)}. ${more}\n`);
-  if (verbose && error instanceof Error && error.stack !== undefined) host.stderr.write(`${error.stack}\n`);
+  host.stderr.write((await import('./crash.ts')).crashReport(command, message, error));
   return EXIT.bug;
 }
 

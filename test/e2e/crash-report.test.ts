@@ -1,0 +1,21 @@
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, it } from 'vitest';
+import { ensureBuilt, infra, ROOT } from '../support/cli-process.ts';
+import { temporaryFolder } from '../support/temporary-folder.ts';
+
+it("names the source's functions, files and lines in the stack trace of the built program", async () => {
+  await ensureBuilt();
+  const cwd = temporaryFolder();
+  const sabotage = join(cwd, 'sabotage.cjs');
+  writeFileSync(sabotage, "require('node:crypto').createHash = () => { throw new TypeError('sabotaged'); };");
+  const playbook = join(ROOT, 'fixtures/playbooks/org-foundation/playbook.yaml');
+  const env = { NODE_OPTIONS: `--require ${sabotage}` };
+  const { code, stderr } = await infra(['plan', playbook, '--offline'], { cwd, env });
+  expect(code).toBe(1);
+  const [, line] = /at sha256Hex \(src\/core\/value\.ts:(\d+):\d+\)/.exec(stderr) ?? [];
+  expect(readFileSync(join(ROOT, 'src/core/value.ts'), 'utf8').split('\n')[Number(line) - 1], stderr).toContain(
+    'createHash',
+  );
+  expect(stderr).not.toContain('dist/');
+});
