@@ -104,14 +104,17 @@ const ARGUMENT = [
 
 /** An `infra` command inside a sentence. Its groups are the verb and the arguments. */
 export const COMMAND = new RegExp(String.raw`\binfra (${VERB})\b((?: (?:${ARGUMENT}))*)`, 'g');
-const WORD = new RegExp(`(?<=^| )(?:[(\`]?${COMMAND.source})?[^ ]*`, 'g');
+const GCLOUD = String.raw`\bgcloud(?: [a-z][a-z-]+){2}(?: [^ \`;]*[^ \`;.,])*`;
+/** A command that a person may paste. */
+export const PASTED = `[(\`]?(?:${COMMAND.source}|${GCLOUD})`;
+const WORD = new RegExp(`(?<=^| )(?:${PASTED})?[^ ]*`, 'g');
 
 /** Breaks at blanks, but never inside a command, so that lines take at most `width` columns; a longer word gets a line of its own. */
 export function wrap(text: string, width: number): readonly string[] {
   if (!text.startsWith(' ') && displayWidth(text) <= width) return [text];
   const lines: string[] = [];
   let line = '';
-  for (const word of text.includes('infra ') ? (text.match(WORD) ?? []) : text.split(' ')) {
+  for (const word of /infra |gcloud /.test(text) ? (text.match(WORD) ?? []) : text.split(' ')) {
     const joined = line === '' ? word : `${line} ${word}`;
     if (line !== '' && displayWidth(joined) > width) {
       lines.push(line);

@@ -7,6 +7,7 @@ import { failureDocument } from '../../src/views/json/diagnostic.ts';
 import { ndjsonLine } from '../../src/views/json/events.ts';
 import { applyDocument, planDocument } from '../../src/views/json/plan.ts';
 import { renderJson } from '../../src/views/json/render.ts';
+import { block } from '../../src/views/text.ts';
 import {
   anyName,
   HOSTILE_NAMES,
@@ -31,10 +32,7 @@ const FORMATS: Readonly<Record<string, (name: string) => string>> = {
   'human apply': (name) => renderApply(hostileReport(name), VERBOSE),
   'human refusal': (name) => renderRefusal([diagnostic('DIGEST_STALE', name)], [difference(name)], PLAIN),
   'human diagnostics': (name) => renderDiagnostics([diagnostic('BUG', name, { urn: name, hint: name })], PLAIN),
-  progress: (name) =>
-    hostileEvents(name)
-      .map((event) => progressLine(event, VERBOSE) ?? '')
-      .join(''),
+  progress: (name) => block(hostileEvents(name).flatMap((event) => progressLine(event, VERBOSE) ?? [])),
   'json plan': (name) => renderJson(planDocument(hostilePlan(name))),
   'json apply': (name) => renderJson(applyDocument(hostileReport(name))),
   'json failure': (name) => renderJson(failureDocument(name, [diagnostic('BUG', name)], [difference(name)])),

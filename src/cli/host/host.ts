@@ -7,6 +7,7 @@ export interface OutputStream {
   readonly isTTY: boolean;
   /** Null if the stream is not a terminal. */
   readonly columns: number | null;
+  readonly rows?: number | null;
   write(text: string): void;
 }
 
@@ -35,13 +36,23 @@ export interface Host {
   now(): number;
 }
 
+/** Unlike a spread, this leaves the host's getters unread: they may be slow, or change. */
+export function hostWith(host: Host, parts: Partial<Host>): Host {
+  return Object.defineProperties(
+    {},
+    { ...Object.getOwnPropertyDescriptors(host), ...Object.getOwnPropertyDescriptors(parts) },
+  ) as Host;
+}
+
 export type StreamTraits = Omit<OutputStream, 'write'>;
 
-/** Used for pipes and files, so that their output never depends on a window. */
+/** For pipes and files, unless COLUMNS is exported. */
 const DEFAULT_WIDTH = 100;
 const NARROWEST = 40;
 
 export function styleOf({ isTTY, columns }: StreamTraits, env: Host['env'], flags: { readonly color: boolean }): Style {
   const color = isTTY && flags.color && !env['NO_COLOR'] && env['TERM'] !== 'dumb';
-  return { color, width: Math.max(NARROWEST, columns ?? DEFAULT_WIDTH) };
+  // A terminal that nobody has sized says 0.
+  const window = columns || Number.parseInt(env['COLUMNS'] ?? '', 10) || null;
+  return { color, width: Math.max(NARROWEST, window ?? DEFAULT_WIDTH), hasWindow: window !== null };
 }

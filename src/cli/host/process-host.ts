@@ -66,7 +66,13 @@ function openStream(fd: 1 | 2): ProcessStream {
   const device = isDevice(fd) ? process[name].on('error', fail) : null;
   return {
     isTTY: device?.isTTY === true,
-    columns: device?.isTTY === true ? device.columns : null,
+    // The window may be resized during a run.
+    get columns() {
+      return device?.columns ?? null;
+    },
+    get rows() {
+      return device?.rows ?? null;
+    },
     write: (text) => {
       if (errorCode !== null || text === '') return;
       try {

@@ -1,6 +1,8 @@
 import { FORMAT_VERSION } from '../../core/plan.ts';
+import { fitted } from '../../views/human/fit.ts';
 import { jsonLine, renderJson } from '../../views/json/render.ts';
 import type { Invocation } from '../command.ts';
+import { styleOf } from '../host/host.ts';
 
 interface Answer {
   readonly text: string;
@@ -15,6 +17,8 @@ export function printAnswer({ host, flags }: Invocation, command: string, { text
     const time = new Date(host.now()).toISOString();
     host.stdout.write(jsonLine({ type: 'summary', '@timestamp': time, '@level': 'info', ...document }));
   } else {
-    host.stdout.write(flags.format === 'json' ? renderJson(document) : text);
+    host.stdout.write(
+      flags.format === 'json' ? renderJson(document) : fitted(text, styleOf(host.stdout, host.env, flags)),
+    );
   }
 }

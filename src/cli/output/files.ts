@@ -38,14 +38,14 @@ export function parseOut(value: string, format: Format, formats: readonly Format
   return { format: known ?? formats[0] ?? format, path };
 }
 
-/** Fails before the run, so that its result is not lost. */
+/** Fails before the run, so that its result is not lost. `given` is the flag with its value. */
 export async function checkWritable(path: string, given: string): Promise<void> {
   try {
     const stats = await stat(path).catch(() => null);
     if (stats?.isDirectory() === true) throw new Error('it is a folder');
     await access(stats === null ? dirname(path) : path, constants.W_OK);
   } catch (error) {
-    throw failure('USAGE', `--out ${given} can't be written: ${messageOf(error)}.`);
+    throw failure('USAGE', `${given} can't be written: ${messageOf(error)}.`);
   }
 }
 

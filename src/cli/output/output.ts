@@ -19,7 +19,8 @@ import { type StreamTraits, styleOf } from '../host/host.ts';
 import { VERSION } from '../version.ts';
 import { checkWritable, type OutputFile, parseOut, refuseExisting, writeNew } from './files.ts';
 import { renderForPipeline } from './pipeline-formats.ts';
-import { openStderrLog, type StderrLog } from './stderr-log.ts';
+import { openProgress } from './progress.ts';
+import type { Progress, StderrLog } from './stderr-log.ts';
 
 type ViewOf = (detail: Detail) => View;
 
@@ -31,6 +32,8 @@ type Diagnosed = { readonly diagnostics: readonly Diagnostic[]; readonly steps?:
 
 /** A test report also lists what passed, and a picture has the unchanged steps that others depend on. */
 const WITH_UNCHANGED: readonly Format[] = ['junit', ...PICTURE_FORMATS];
+
+const FILE: StreamTraits = { isTTY: false, columns: null };
 
 /** Checks `--format` and `--out`. Throws DiagnosticError. */
 export async function openOutput(invocation: Invocation, command: string): Promise<Output> {
@@ -45,9 +48,10 @@ export async function openOutput(invocation: Invocation, command: string): Promi
   const isPlaybook = command === 'import';
   for (const { path } of files) {
     if (isPlaybook) await refuseExisting(host.cwd, path, '--out');
-    await checkWritable(resolve(host.cwd, path), path);
+    await checkWritable(resolve(host.cwd, path), `--out ${path}`);
   }
-  return new Output({ ...invocation, command, format, files, isPlaybook }, await openStderrLog(host, flags));
+  const progress = await openProgress(invocation, command, format === 'ndjson' || command === 'exec');
+  return new Output({ ...invocation, host: progress.host, command, format, files, isPlaybook }, progress);
 }
 
 interface OutputSettings extends Invocation {
@@ -60,6 +64,7 @@ interface OutputSettings extends Invocation {
 
 /** Sends a verb's result to stdout and the `--out` files, and everything else to stderr. */
 export class Output {
+  readonly progress: Progress;
   readonly log: StderrLog;
   /** Whether stdout or a file takes NDJSON. */
   readonly isStreaming: boolean;
@@ -69,8 +74,9 @@ export class Output {
   /** Null if no `--out` file takes NDJSON. */
   readonly #lines: string[] | null;
 
-  constructor(settings: OutputSettings, log: StderrLog) {
-    this.log = log;
+  constructor(settings: OutputSettings, progress: Progress) {
+    this.progress = progress;
+    this.log = progress.log;
     this.#settings = settings;
     this.#lines = settings.files.some(({ format }) => format === 'ndjson') ? [] : null;
     this.isStreaming = settings.format === 'ndjson' || this.#lines !== null;
@@ -81,7 +87,7 @@ export class Output {
   /** Writes the event to the NDJSON stream and as a progress line. */
   emit(event: EngineEvent): void {
     this.stream(event);
-    this.log.progress(event);
+    this.progress.show(event);
   }
 
   stream(event: StreamEvent): void {
@@ -109,6 +115,7 @@ export class Output {
   async result(report: Diagnosed, renderers: Renderers): Promise<void> {
     const { host, format } = this.#settings;
     const result = { ...renderers, diagnostics: report.diagnostics };
+    this.progress.stop();
     for (const diagnostic of report.diagnostics) this.stream({ type: 'diagnostic', diagnostic });
     if (format !== 'ndjson') host.stdout.write(await this.#render(result, format, host.stdout));
     // Nobody may be reading a result that goes to a program or a file, so its problems go to stderr too.
@@ -123,6 +130,7 @@ export class Output {
   /** The reasons go to stderr in every format. Returns their exit code. */
   async failure(reasons: readonly Diagnostic[], differences: readonly Difference[] | null = null): Promise<ExitCode> {
     const { host, flags, format, command, isPlaybook } = this.#settings;
+    this.progress.stop();
     for (const [index, diagnostic] of reasons.entries()) {
       const extra = index === 0 && differences !== null && differences.length > 0 ? { differences } : {};
       this.stream({ type: 'diagnostic', diagnostic, ...extra });
@@ -157,17 +165,15 @@ export class Output {
     }
   }
 
-  async #render(
-    result: Result,
-    format: Format,
-    stream: StreamTraits = { isTTY: false, columns: null },
-  ): Promise<string> {
+  async #render(result: Result, format: Format, stream = FILE): Promise<string> {
     const { flagWarnings } = this.#settings;
     if (format === 'json') return renderJson(withDiagnostics(result.json(), flagWarnings));
     if (format === 'ndjson') return this.#lines?.join('') ?? '';
-    const options = this.#optionsFor(stream);
-    if (format === 'human')
-      return 'human' in result ? result.human(options) : renderText(result.view(options), options);
+    const options = this.#optionsFor(format === 'human' ? stream : FILE);
+    if (format === 'human') {
+      if ('human' in result) return result.human(options);
+      return renderText(stream.isTTY ? this.progress.unseen(result.view(options)) : result.view(options), options);
+    }
     const detail = { ...options, color: false, verbose: options.verbose || WITH_UNCHANGED.includes(format) };
     const view = 'view' in result ? result.view(detail) : verbatimView(result.human(detail));
     // These formats are read without stderr, so they carry its warnings too.
@@ -177,6 +183,8 @@ export class Output {
 
   #optionsFor(stream: StreamTraits): HumanOptions {
     const { host, flags } = this.#settings;
-    return { ...styleOf(stream, host.env, flags), verbose: flags.verbose, showReads: flags.showReads };
+    // A file's lines do not depend on COLUMNS.
+    const env = stream === FILE ? {} : host.env;
+    return { ...styleOf(stream, env, flags), verbose: flags.verbose, showReads: flags.showReads };
   }
 }

@@ -1,31 +1,43 @@
 import type { Diagnostic } from '../../core/diagnostics.ts';
 import type { EngineEvent } from '../../core/events.ts';
 import { renderDiagnostics } from '../../views/human/diagnostics.ts';
-import { progressLine } from '../../views/human/progress.ts';
+import { fitted } from '../../views/human/fit.ts';
+import type { View } from '../../views/model/view.ts';
 import { block, escapeText } from '../../views/text.ts';
 import type { Flags } from '../flags.ts';
 import { type Host, styleOf } from '../host/host.ts';
 
 /** Progress and diagnostics on stderr. */
 export interface StderrLog {
-  progress(event: EngineEvent): void;
+  /** `text` is the event's line, already escaped. Suppressed by --quiet. */
+  progress(event: EngineEvent, text: string): void;
   diagnostics(diagnostics: readonly Diagnostic[]): void;
   /** Suppressed by --quiet. */
   note(text: string): void;
+}
+
+/** Shows on stderr what a verb is doing. */
+export interface Progress {
+  /** The verb prints through this host, so that no text lands between live lines. */
+  readonly host: Host;
+  readonly log: StderrLog;
+  show(event: EngineEvent): void;
+  /** The part of a report that the same terminal has not shown yet. */
+  unseen(view: View): View;
+  stop(): void;
 }
 
 /** Text for people, or JSON lines for machines (`--log-format json`). */
 export async function openStderrLog(host: Host, flags: Flags): Promise<StderrLog> {
   if (flags.logFormat === 'json') return openJsonLog(host, flags);
   const style = styleOf(host.stderr, host.env, flags);
+  const say = (line: string): void => {
+    if (!flags.quiet) host.stderr.write(fitted(block([line]), style));
+  };
   return {
-    progress: (event) => {
-      if (!flags.quiet) host.stderr.write(progressLine(event, flags) ?? '');
-    },
+    progress: (_event, text) => say(text),
     diagnostics: (diagnostics) => host.stderr.write(renderDiagnostics(diagnostics, style)),
-    note: (text) => {
-      if (!flags.quiet) host.stderr.write(block([escapeText(text)]));
-    },
+    note: (text) => say(escapeText(text)),
   };
 }
 
@@ -38,10 +50,7 @@ async function openJsonLog(host: Host, flags: Flags): Promise<StderrLog> {
     { write: (line: string) => host.stderr.write(line) },
   );
   return {
-    progress: (event) => {
-      const text = progressLine(event, flags)?.trimEnd();
-      if (text !== undefined) logger.info({ type: event.type, ...loggedFields(event) }, text);
-    },
+    progress: (event, text) => logger.info({ type: event.type, ...loggedFields(event) }, text),
     diagnostics: (diagnostics) => {
       for (const { severity, code, summary, detail, address, urn, hint } of diagnostics) {
         logger[LEVELS[severity]]({ type: 'diagnostic', code, detail, address, urn, hint }, summary);

@@ -5,6 +5,7 @@ import { groupBy } from '../../core/graph.ts';
 import { jsonEquals } from '../../core/value.ts';
 import type { Ink } from '../model/view.ts';
 import { alignColumns, block, count, escapeText, paragraph, position } from '../text.ts';
+import { fitted } from './fit.ts';
 import { paint, type Style } from './style.ts';
 
 const ORDER: readonly Severity[] = ['error', 'warning', 'note'];
@@ -51,7 +52,7 @@ function diagnosticLines([item, ...repeats]: readonly Diagnostic[], indent: stri
   const label = paint(style, INKS[item.severity], `${item.severity}[${escapeText(item.code)}]`);
   const lines = [`${indent}${label}: ${escapeText(item.summary)}`];
   if (item.source !== null) lines.push(`${inner}--> ${position(item.source)}`);
-  if (repeats.length > 0) lines.push(`${inner}and ${placesOf(repeats)}`);
+  if (repeats.length > 0) lines.push(`${inner}and ${placesOf(repeats, item.source)}`);
   const subject = item.address ?? item.urn;
   if (subject !== null) lines.push(`${inner}at ${escapeText(subject)}`);
   if (item.detail !== '') lines.push(...paragraph(detailWithUses(item), inner, width));
@@ -64,10 +65,15 @@ function diagnosticLines([item, ...repeats]: readonly Diagnostic[], indent: stri
   return lines;
 }
 
-function placesOf(items: readonly Diagnostic[]): string {
+/** The instances of a loop share their position, so they are named by their addresses. */
+function placesOf(items: readonly Diagnostic[], first: SourcePosition | null): string {
   const shown = items
     .slice(0, PLACES_SHOWN)
-    .map(({ source, address, urn }) => (source === null ? escapeText(address ?? urn ?? '?') : position(source)));
+    .map(({ source, address, urn }) =>
+      source === null || (jsonEquals(source, first) && address !== null)
+        ? escapeText(address ?? urn ?? '?')
+        : position(source),
+    );
   const hidden = items.length - shown.length;
   return hidden === 0 ? shown.join(', ') : `${shown.join(', ')} and ${hidden} more`;
 }
@@ -83,7 +89,8 @@ export function renderDiagnostics(diagnostics: readonly Diagnostic[], style: Sty
   const sorted = sortDiagnostics(diagnostics);
   const groups = [...groupBy(sorted, diagnosticKey).values()];
   const counts = [...groupBy(sorted, (item) => item.severity)].map(([severity, { length }]) => count(length, severity));
-  return block([...groups.flatMap((repeats) => [...diagnosticLines(repeats, '', style), '']), counts.join(', ')]);
+  const lines = groups.flatMap((repeats) => [...diagnosticLines(repeats, '', style), '']);
+  return fitted(block([...lines, counts.join(', ')]), style);
 }
 
 /** Differences beyond this many are counted only; the JSON has them all. */
@@ -102,5 +109,6 @@ export function renderRefusal(
   const hidden = differences.length - rows.length;
   if (hidden > 0) table.push(`  … and ${hidden} more (--format json lists them all)`);
   const advice = 'Review the new plan, then confirm its digest.';
-  return renderDiagnostics(reasons, style) + block(['', 'What differs from the reviewed plan:', ...table, '', advice]);
+  const whatDiffers = block(['', 'What differs from the reviewed plan:', ...table, '', advice]);
+  return renderDiagnostics(reasons, style) + fitted(whatDiffers, style);
 }

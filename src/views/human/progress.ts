@@ -2,16 +2,11 @@ import type { EngineEvent } from '../../core/events.ts';
 import type { AppliedStep } from '../../core/plan.ts';
 import { doneWords } from '../model/outcome.ts';
 import { duration, verbOf } from '../model/words.ts';
-import { block, count, escapeText } from '../text.ts';
+import { count, escapeText } from '../text.ts';
 import type { HumanOptions } from './style.ts';
 
-/** Includes the newline. Null for events that print no progress. */
-export function progressLine(event: EngineEvent, options: Pick<HumanOptions, 'verbose'>): string | null {
-  const text = progressText(event, options.verbose);
-  return text === null ? null : block([text]);
-}
-
-function progressText(event: EngineEvent, verbose: boolean): string | null {
+/** An event as a plain line. Null for events that print no progress. */
+export function progressLine(event: EngineEvent, { verbose }: Pick<HumanOptions, 'verbose'>): string | null {
   switch (event.type) {
     case 'plan_start':
       return `planning ${escapeText(event.playbook)}: ${count(event.steps, 'step')}`;
@@ -22,7 +17,7 @@ function progressText(event: EngineEvent, verbose: boolean): string | null {
     case 'step_progress':
       return `${escapeText(event.address)}: ${escapeText(event.message)}`;
     case 'operation':
-      return operationText(event);
+      return verbose || event.attempt <= 1 ? operationText(event) : null;
     case 'step_outcome':
       return outcomeText(event.step, verbose);
     // The final report covers these.

@@ -2,6 +2,7 @@ import { type Danger, dangerGroups } from '../model/danger-kinds.ts';
 import { entryHead, type Line, type View } from '../model/view.ts';
 import { block, hanging, truncate, wrap } from '../text.ts';
 import { renderDiagnostics } from './diagnostics.ts';
+import { fitted, foldCommand } from './fit.ts';
 import { sectionLines } from './sections.ts';
 import { type HumanOptions, paint } from './style.ts';
 
@@ -18,7 +19,7 @@ export function renderText(view: View, options: HumanOptions): string {
     block(dangerLines(view.dangers, options)),
     block(ending),
   ];
-  return paragraphs.filter((text) => text !== '').join('\n');
+  return fitted(paragraphs.filter((text) => text !== '').join('\n'), options);
 }
 
 const PLAIN_DANGERS_LISTED = 10;
@@ -37,7 +38,7 @@ function dangerLines(dangers: readonly Danger[], options: HumanOptions): readonl
 
 function closingLines(line: Line, options: HumanOptions): readonly string[] {
   if (typeof line === 'string') return [line];
-  if ('command' in line) return [`  ${line.command}`];
+  if ('command' in line) return foldCommand(`  ${line.command}`, options.hasWindow ? options.width : Infinity);
   if ('warning' in line) return [paint(options, 'warning', line.warning)];
   return options.verbose ? wrap(line.aside, options.width) : [truncate(line.aside, options.width)];
 }

@@ -16,6 +16,8 @@ export interface Style {
   readonly color: boolean;
   /** Columns. */
   readonly width: number;
+  /** The width is a window's, so no line may exceed it. Otherwise only sentences are wrapped. */
+  readonly hasWindow?: boolean;
 }
 
 export type HumanOptions = Style & Detail;

@@ -23,6 +23,8 @@ import { duration, MARKS, subjectOf, targetWords } from './words.ts';
 
 const INKS: Readonly<Record<OutcomeClass, Ink>> = { done: 'add', idle: 'dim', undone: 'error', open: 'warning' };
 
+const DONE = 'Done';
+
 interface ApplyOptions extends PlanOptions {
   /** `infra recover` with the flags of this run. */
   readonly recoverCommand: string;
@@ -41,7 +43,7 @@ export function applyView(report: ApplyReport, options: ApplyOptions): View {
     title: escapeText(`${title}, execution ${report.execution_id}`),
     dangers: stepDangers(steps.filter(mayHaveHappened), doubtOf),
     sections: [
-      section('Done', 'done'),
+      section(DONE, 'done'),
       section('Not done', 'undone'),
       section('Uncertain or still running', 'open'),
       ...(options.verbose ? [section('Unchanged', 'idle')] : []),
@@ -57,6 +59,24 @@ export function applyView(report: ApplyReport, options: ApplyOptions): View {
       ...continuation(report, options),
     ],
   });
+}
+
+/** A step's line while the apply goes on. Its diagnostics wait for the report. */
+export function finishedEntry(step: AppliedStep): Entry {
+  return { ...outcomeEntry(withKnownValues(step), { verbose: false, showReads: false }), diagnostics: [] };
+}
+
+/** The report without the finished steps of these names, unless they have a warning or were rolled back since. */
+export function withoutSteps(report: View, names: ReadonlySet<string>): View {
+  const isTold = ({ name, status, diagnostics }: Entry) =>
+    names.has(name) && status === 'changes' && diagnostics.length === 0;
+  const told = new Set(report.sections.flatMap(({ entries }) => entries.filter(isTold).map(({ name }) => name)));
+  if (told.size === 0) return report;
+  const sections = report.sections.map((section) => {
+    if (section.layout !== 'outcomes' || section.title !== DONE) return section;
+    return { ...section, title: 'Done, with remarks', entries: section.entries.filter(({ name }) => !told.has(name)) };
+  });
+  return view({ ...report, sections, dangers: report.dangers.filter(({ name }) => !told.has(name)) });
 }
 
 /** A replacement that failed may have deleted the old resource. */

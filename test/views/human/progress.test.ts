@@ -36,10 +36,6 @@ const TOLD: readonly (readonly [EngineEvent, string])[] = [
     { type: 'operation', address, operation: 'operations/cp.1', attempt: 1 },
     `${address}: operation operations/cp.1 is running`,
   ],
-  [
-    { type: 'operation', address, operation: 'operations/cp.1', attempt: 4 },
-    `${address}: operation operations/cp.1 is still running (asked 4 times)`,
-  ],
   [step('changed'), `${address}: created in 3.1 s`],
   [step('changed', { action: 'google.serviceusage.services.enable' }), `${address}: enabled in 3.1 s`],
   [step('deleted', { change: 'delete', duration_ms: 0 }), `${address}: deleted`],
@@ -48,7 +44,13 @@ const TOLD: readonly (readonly [EngineEvent, string])[] = [
 ];
 
 test.each(TOLD)('%j', (event, line) => {
-  expect(progressLine(event, { verbose: false })).toBe(`${line}\n`);
+  expect(progressLine(event, { verbose: false })).toBe(line);
+});
+
+test('the later polls of an operation are shown only when verbose', () => {
+  const poll = { type: 'operation', address, operation: 'operations/cp.1', attempt: 4 } as const;
+  expect(progressLine(poll, { verbose: false })).toBeNull();
+  expect(progressLine(poll, { verbose: true })).toContain('is still running (asked 4 times)');
 });
 
 test.each(['noop', 'read', 'held', 'skipped'] as const)('%s is shown only when verbose', (outcome) => {

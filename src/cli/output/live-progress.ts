@@ -1,0 +1,119 @@
+import type { AppliedStep } from '../../core/plan.ts';
+import { type Activity, FRAME_MS } from '../../views/human/activity.ts';
+import { fitted, visibleWidth } from '../../views/human/fit.ts';
+import { progressLine } from '../../views/human/progress.ts';
+import { entryLines } from '../../views/human/sections.ts';
+import { finishedEntry, withoutSteps } from '../../views/model/apply.ts';
+import { outcomeClass } from '../../views/model/outcome.ts';
+import { block } from '../../views/text.ts';
+import type { Invocation } from '../command.ts';
+import { type Host, hostWith, type OutputStream, styleOf } from '../host/host.ts';
+import { openStderrLog, type Progress } from './stderr-log.ts';
+
+/** A quicker run draws nothing, and so does not flicker. */
+const FIRST_FRAME_MS = 300;
+const MOST_ROWS = 12;
+
+/** Progress on a terminal: finished steps scroll past, and the running ones are redrawn below them. */
+export async function liveProgress({ host: outer, flags }: Invocation, activity: Activity): Promise<Progress> {
+  const terminal = outer.stderr;
+  const style = () => styleOf(terminal, outer.env, flags);
+  // The cursor can't go back to lines that have scrolled out of the window.
+  const rows = () => Math.max(1, Math.min(MOST_ROWS, (terminal.rows || MOST_ROWS + 1) - 1));
+  const area = new LiveArea(terminal, () => activity.liveLines(outer.now(), style(), rows()));
+  const host = hostSharing(outer, area);
+  const log = await openStderrLog(host, flags);
+  const finished = new Set<string>();
+
+  const scrollPast = (step: AppliedStep): void => {
+    if (outcomeClass(step) !== 'done') return;
+    const entry = finishedEntry(step);
+    const options = { ...style(), verbose: false, showReads: false };
+    finished.add(entry.name);
+    host.stderr.write(fitted(block(entryLines({ layout: 'outcomes', title: '', entries: [entry] }, options)), options));
+  };
+  area.start();
+  return {
+    host,
+    log,
+    show: (event) => {
+      activity.observe(event, host.now());
+      if (event.type === 'step_outcome') scrollPast(event.step);
+      // A failure is told at once. Its cause follows in the report.
+      const isFailure =
+        event.type === 'step_outcome' && event.step.duration_ms > 0 && outcomeClass(event.step) !== 'done';
+      const line = isFailure || (flags.verbose && event.type === 'operation') ? progressLine(event, flags) : null;
+      if (line !== null) log.progress(event, line);
+    },
+    unseen: (view) => {
+      if (finished.size > 0) host.stderr.write('\n');
+      return withoutSteps(view, finished);
+    },
+    stop: () => area.stop(),
+  };
+}
+
+/** Lines at the bottom of a terminal that are redrawn in place. The cursor stays visible, so a kill leaves no harm. */
+class LiveArea {
+  readonly #terminal: OutputStream;
+  readonly #lines: () => readonly string[];
+  #drawn: readonly string[] = [];
+  #timer: NodeJS.Timeout | undefined;
+
+  constructor(terminal: OutputStream, lines: () => readonly string[]) {
+    this.#terminal = terminal;
+    this.#lines = lines;
+  }
+
+  start(delayMs = FIRST_FRAME_MS): void {
+    this.#timer = setTimeout(() => {
+      this.#draw(this.#lines());
+      this.start(FRAME_MS);
+    }, delayMs).unref();
+  }
+
+  stop(): void {
+    clearTimeout(this.#timer);
+    this.erase();
+  }
+
+  /** The next frame draws the lines again. */
+  erase(): void {
+    this.#draw([]);
+  }
+
+  #draw(lines: readonly string[]): void {
+    // A window that has become narrower wraps the old lines.
+    const columns = this.#terminal.columns || Infinity;
+    const height = this.#drawn.reduce((sum, line) => sum + Math.max(1, Math.ceil(visibleWidth(line) / columns)), 0);
+    const erasure = height === 0 ? '' : `\r\u001b[${height}A\u001b[J`;
+    this.#terminal.write(erasure + block(lines));
+    this.#drawn = lines;
+  }
+}
+
+/** A host that takes the live lines away before it prints, asks or quits. */
+function hostSharing(host: Host, area: LiveArea): Host {
+  const shared = (stream: OutputStream): OutputStream => ({
+    isTTY: stream.isTTY,
+    get columns() {
+      return stream.columns;
+    },
+    write: (text) => {
+      area.erase();
+      stream.write(text);
+    },
+  });
+  return hostWith(host, {
+    stdout: shared(host.stdout),
+    stderr: shared(host.stderr),
+    ask: (question, signal) => {
+      area.stop();
+      return host.ask(question, signal).finally(() => area.start());
+    },
+    quit: (code) => {
+      area.stop();
+      host.quit(code);
+    },
+  });
+}

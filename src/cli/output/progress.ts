@@ -1,0 +1,42 @@
+import { Activity } from '../../views/human/activity.ts';
+import { progressLine } from '../../views/human/progress.ts';
+import type { Invocation } from '../command.ts';
+import { type Host, hostWith } from '../host/host.ts';
+import { openStderrLog, type Progress } from './stderr-log.ts';
+
+const HEARTBEAT_MS = 10_000;
+
+/** Live lines need a terminal that nothing else writes to. `isStreaming`: stdout gets lines while the verb runs. */
+export async function openProgress(invocation: Invocation, command: string, isStreaming: boolean): Promise<Progress> {
+  const { host, flags } = invocation;
+  const activity = new Activity(command, host.now());
+  const readsTerminal = command === 'console';
+  const hasScreen = host.stderr.isTTY && host.env['TERM'] !== 'dumb' && flags.logFormat === 'pretty';
+  if (hasScreen && !flags.quiet && !isStreaming && !readsTerminal)
+    return (await import('./live-progress.ts')).liveProgress(invocation, activity);
+
+  const log = await openStderrLog(host, flags);
+  let isWaitingForUser = readsTerminal;
+  const heartbeat = setInterval(() => {
+    if (!isWaitingForUser) log.note(activity.heartbeat(host.now()));
+  }, HEARTBEAT_MS).unref();
+  const ask: Host['ask'] = (question, signal) => {
+    isWaitingForUser = true;
+    return host.ask(question, signal).finally(() => {
+      isWaitingForUser = false;
+    });
+  };
+  return {
+    host: hostWith(host, { ask }),
+    log,
+    show: (event) => {
+      activity.observe(event, host.now());
+      const line = progressLine(event, flags);
+      if (line === null) return;
+      log.progress(event, event.type === 'step_outcome' ? line + activity.tally : line);
+      heartbeat.refresh();
+    },
+    unseen: (view) => view,
+    stop: () => clearInterval(heartbeat),
+  };
+}

@@ -1,0 +1,111 @@
+import type { EngineEvent } from '../../core/events.ts';
+import { isPending } from '../../core/plan.ts';
+import { verbOf } from '../model/words.ts';
+import { columnWidth, displayWidth, escapeText, pad, truncate } from '../text.ts';
+import { paint, type Style } from './style.ts';
+
+interface RunningStep {
+  readonly name: string;
+  readonly since: number;
+  doing: string;
+}
+
+const NAMED_IN_HEARTBEAT = 3;
+const SPINNER = [...'⠋⠙⠹⠸⠼⠴⠦⠧⠇⠏'];
+export const FRAME_MS = 100;
+
+/** What a verb is busy with, folded from its events. */
+export class Activity {
+  readonly #startedAt: number;
+  #phase: string;
+  /** The steps that the phase counts. */
+  #total = 0;
+  #done = 0;
+  /** The planned steps that an apply has yet to finish, by address. */
+  readonly #pending = new Set<string>();
+  /** By address, oldest first. */
+  readonly #running = new Map<string, RunningStep>();
+
+  constructor(command: string, now: number) {
+    this.#phase = `infra ${command}`;
+    this.#startedAt = now;
+  }
+
+  observe(event: EngineEvent, now: number): void {
+    switch (event.type) {
+      case 'plan_start':
+        this.#pending.clear();
+        this.#enter(`planning ${escapeText(event.playbook)}`, event.steps);
+        break;
+      case 'step_planned':
+        if (isPending(event.step)) this.#pending.add(event.step.address);
+        // `--prune` plans steps that the playbook does not have.
+        this.#total = Math.max(this.#total, ++this.#done);
+        break;
+      case 'step_start': {
+        this.#startApplying();
+        const { doing } = verbOf(event.change, event.words);
+        this.#running.set(event.address, { name: escapeText(event.address), since: now, doing });
+        break;
+      }
+      case 'step_progress': {
+        const step = this.#running.get(event.address);
+        if (step !== undefined) step.doing = escapeText(event.message);
+        break;
+      }
+      case 'step_outcome':
+        this.#startApplying();
+        this.#running.delete(event.step.address);
+        if (this.#pending.delete(event.step.address)) this.#done += 1;
+        break;
+    }
+  }
+
+  #startApplying(): void {
+    if (this.#phase !== 'applying') this.#enter('applying', this.#pending.size);
+  }
+
+  #enter(phase: string, total: number): void {
+    this.#phase = phase;
+    this.#total = total;
+    this.#done = 0;
+  }
+
+  /** ` (12/34)`, or nothing in a phase without steps. */
+  get tally(): string {
+    return this.#total === 0 ? '' : ` (${this.#done}/${this.#total})`;
+  }
+
+  /** One line that shows a silent run to be alive. */
+  heartbeat(now: number): string {
+    const running = [...this.#running.values()];
+    const named = running.slice(0, NAMED_IN_HEARTBEAT).map(({ name, since }) => `${name} (${elapsed(now - since)})`);
+    const more = running.length > named.length ? ` and ${running.length - named.length} more` : '';
+    const steps = named.length === 0 ? '' : `: ${named.join(', ')}${more}`;
+    return `${this.#phase}${this.tally}, still running after ${elapsed(now - this.#startedAt)}${steps}`;
+  }
+
+  /** The running steps, then the total. At most `rows` lines, each narrower than the window. */
+  liveLines(now: number, style: Style, rows: number): readonly string[] {
+    const width = style.width - 1;
+    const running = [...this.#running.values()];
+    const listed = running.slice(0, running.length < rows ? rows : Math.max(0, rows - 2));
+    const names = listed.map(({ name }) => name);
+    const column = columnWidth(names, width >> 1);
+    const steps = listed.map(({ name, doing, since }) => {
+      const time = `, ${elapsed(now - since)}`;
+      const text = `    ${pad(truncate(name, column), column)}  ${doing}`;
+      return truncate(text, width - time.length) + paint(style, 'dim', time);
+    });
+    const more = running.length > listed.length ? [`    … and ${running.length - listed.length} more`] : [];
+    const spinner = SPINNER[Math.floor(now / FRAME_MS) % SPINNER.length];
+    const ending = `${this.tally}, ${elapsed(now - this.#startedAt)}`;
+    const total = `${truncate(`${spinner} ${this.#phase}`, width - displayWidth(ending))}${ending}`;
+    return [...steps, ...more, paint(style, 'bold', total)].slice(-rows);
+  }
+}
+
+function elapsed(ms: number): string {
+  const seconds = Math.floor(Math.max(0, ms) / 1000);
+  return seconds < 60 ? `${seconds} s` : `${Math.floor(seconds / 60)} min ${seconds % 60} s`;
+}
