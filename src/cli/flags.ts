@@ -113,6 +113,8 @@ const COMMON_FLAGS = {
   detailedExitcode: toggle('--detailed-exitcode', 'exit with 2 if changes are pending'),
   preflight: toggle('--preflight', 'ask the cloud first whether it would take each write; a "no" exits with 4'),
   showReads: toggle('--show-reads', 'list read steps, too'),
+  record: single('--record <file>', 'also write the reads of the cloud and the log to a file, without secrets'),
+  replay: single('--replay <file>', 'plan from such a file: offline, and without a digest'),
   grants: toggle('--grants', 'also list IAM grants on managed scopes that the log does not record'),
   planDestroy: single('--plan-destroy <file>', 'write a playbook that would delete the orphans, to be reviewed'),
 };

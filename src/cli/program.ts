@@ -9,39 +9,51 @@ import { idleFlags, watchRepeats } from './idle-flags.ts';
 import { reportFailure } from './output/failure.ts';
 import { VERSION } from './version.ts';
 
-/** In the order of `--help`. Only the verb that is called is loaded. */
-export const VERBS: readonly Verb[] = [
-  ['init', 'write a first playbook, and a pipeline if you want one', () => import('./commands/init.ts')],
-  ['plan', 'show what apply would do, and its digest', () => import('./commands/plan.ts')],
-  ['apply', 'apply a reviewed plan, if it still holds', () => import('./commands/apply.ts')],
-  ['output', "read a playbook's outputs from the cloud", () => import('./commands/output.ts')],
-  ['drift', 'compare owned resources with the cloud', () => import('./commands/drift.ts')],
-  ['orphans', 'list owned resources that no playbook declares', () => import('./commands/orphans.ts')],
-  ['adopt', 'take ownership of live resources as they are', () => import('./commands/adopt.ts')],
-  ['destroy', "delete the playbook's resources that its stack owns", () => import('./commands/destroy.ts')],
-  ['forget', 'stop owning a resource, without touching it', () => import('./commands/forget.ts')],
-  ['recover', 'settle or roll back interrupted runs', () => import('./commands/recover.ts')],
-  ['exec', "run the steps one by one with NoETL's own per-step semantics", () => import('./commands/exec.ts')],
-  ['inventory', 'list the resources in an organisation, folder or project', () => import('./commands/inventory.ts')],
-  ['import', 'write a playbook from live resources', () => import('./commands/import.ts')],
-  ['ci', 'plan, apply or check drift in a job of GitHub or GitLab', () => import('./commands/ci.ts')],
-  ['graph', "draw a playbook's steps and their dependencies", () => import('./commands/graph.ts')],
-  ['fmt', 'format playbooks, keeping their comments', () => import('./commands/fmt.ts')],
-  ['console', 'evaluate expressions against a playbook', () => import('./commands/console.ts')],
-  ['log', 'show the event log, verify its chain, or list owned resources', () => import('./commands/log.ts')],
-  ['why', 'show the history of a resource', () => import('./commands/why.ts')],
-  ['unlock', "remove a dead process's lock", () => import('./commands/unlock.ts')],
-  ['doctor', 'check credentials, permissions, the log and locks', () => import('./commands/doctor.ts')],
-  ['explain', 'explain an error code, or the fields of a Google kind', () => import('./commands/explain.ts')],
-  ['schema', 'print a JSON Schema, for editors and scripts', () => import('./commands/schema.ts')],
-  [
-    'completion',
-    "print a shell's completion script",
-    async () => (await import('./commands/completion.ts')).completing(VERBS),
+/** By the headings of `--help`. Only the verb that is called is loaded. */
+const VERB_GROUPS: Readonly<Record<string, readonly Verb[]>> = {
+  'Get started': [
+    ['demo', 'plan and apply example playbooks on the emulators', () => import('./commands/demo.ts')],
+    ['init', 'write a first playbook, and a pipeline if you want one', () => import('./commands/init.ts')],
+    ['import', 'write a playbook from live resources', () => import('./commands/import.ts')],
+    ['inventory', 'list the resources in an organisation, folder or project', () => import('./commands/inventory.ts')],
   ],
-  ['emulator', 'run or reset the emulators of the clouds', () => import('./commands/emulator.ts')],
-  ['demo', 'plan and apply two example playbooks on the emulators', () => import('./commands/demo.ts')],
-];
+  'Make a change': [
+    ['plan', 'show what apply would do, and its digest', () => import('./commands/plan.ts')],
+    ['apply', 'apply a reviewed plan, if it still holds', () => import('./commands/apply.ts')],
+    ['output', "read a playbook's outputs from the cloud", () => import('./commands/output.ts')],
+    ['destroy', "delete the playbook's resources that its stack owns", () => import('./commands/destroy.ts')],
+    ['exec', "run the steps one by one with NoETL's own per-step semantics", () => import('./commands/exec.ts')],
+    ['ci', 'plan, apply or check drift in a job of GitHub or GitLab', () => import('./commands/ci.ts')],
+  ],
+  'Keep track': [
+    ['drift', 'compare owned resources with the cloud', () => import('./commands/drift.ts')],
+    ['orphans', 'list owned resources that no playbook declares', () => import('./commands/orphans.ts')],
+    ['adopt', 'take ownership of live resources as they are', () => import('./commands/adopt.ts')],
+    ['forget', 'stop owning a resource, without touching it', () => import('./commands/forget.ts')],
+    ['why', 'show the history of a resource', () => import('./commands/why.ts')],
+    ['log', 'show the event log, verify its chain, or list owned resources', () => import('./commands/log.ts')],
+  ],
+  'Write playbooks': [
+    ['explain', 'explain an error code, or the fields of a Google kind', () => import('./commands/explain.ts')],
+    ['fmt', 'format playbooks, keeping their comments', () => import('./commands/fmt.ts')],
+    ['console', 'evaluate expressions against a playbook', () => import('./commands/console.ts')],
+    ['graph', "draw a playbook's steps and their dependencies", () => import('./commands/graph.ts')],
+    ['schema', 'print a JSON Schema, for editors and scripts', () => import('./commands/schema.ts')],
+    [
+      'completion',
+      "print a shell's completion script",
+      async () => (await import('./commands/completion.ts')).completing(VERBS),
+    ],
+    ['emulator', 'run or reset the emulators of the clouds', () => import('./commands/emulator.ts')],
+  ],
+  'Find and mend trouble': [
+    ['doctor', 'check credentials, permissions, the log and locks', () => import('./commands/doctor.ts')],
+    ['recover', 'settle or roll back interrupted runs', () => import('./commands/recover.ts')],
+    ['unlock', "remove a dead process's lock", () => import('./commands/unlock.ts')],
+  ],
+};
+
+export const VERBS: readonly Verb[] = Object.values(VERB_GROUPS).flat();
 
 const ABOUT =
   'Declarative cloud infrastructure without a state file: plan a playbook against the live cloud, apply exactly what was reviewed.';
@@ -54,8 +66,13 @@ export async function runCli(given: readonly string[], host: Host): Promise<Exit
   try {
     let code: ExitCode = EXIT.done;
     const program = rootCommand(host);
+    if (argv.includes('--help') || argv.includes('-h')) (await import('./help.ts')).fitHelp(program, host);
     for (const [name, summary, load] of VERBS) {
-      const parser = program.command(name).description(summary).helpOption('-h, --help', 'show this help');
+      const parser = program
+        .command(name)
+        .description(summary)
+        .helpGroup(headingOf(name))
+        .helpOption('-h, --help', 'show this help');
       if (name !== verb) continue;
       const { command } = await load();
       const repeats = watchRepeats(configure(parser, command));
@@ -80,6 +97,11 @@ export async function runCli(given: readonly string[], host: Host): Promise<Exit
   }
 }
 
+function headingOf(verb: string): string {
+  const [heading] = Object.entries(VERB_GROUPS).find(([, verbs]) => verbs.some(([name]) => name === verb)) ?? [];
+  return `${heading}:`;
+}
+
 function rootCommand(host: Host): Command {
   return new Command('infra')
     .description(ABOUT)
@@ -92,7 +114,6 @@ function rootCommand(host: Host): Command {
       writeOut: (text) => host.stdout.write(text),
       // Usage errors are reported like all others.
       writeErr: () => {},
-      getOutHelpWidth: () => host.stdout.columns ?? 100,
       getOutHasColors: () => false,
     });
 }
@@ -110,10 +131,6 @@ function examplesText(examples: readonly string[]): string {
   return `\n${examples.length === 1 ? 'Example' : 'Examples'}:\n${examples.map((line) => `  $ ${line}\n`).join('')}`;
 }
 
-// Reserved for a later version.
-const LATER_FLAGS = ['--record', '--replay'];
-const LATER_VERBS = ['fleet'];
-
 const QUOTED_URL = /[a-z][a-z0-9]+:\/\/.*(?=')/gi;
 
 /** Commander's message becomes the detail, and its suggestion the hint. */
@@ -121,10 +138,6 @@ function usageError({ code, message }: CommanderError, verb: string | undefined)
   const help = verb === undefined ? 'infra --help' : `infra ${verb} --help`;
   const word = /'([^'=]+)/.exec(message)?.[1] ?? '';
   if (code === 'commander.help') return failure('USAGE', `A command is missing. \`${help}\` lists them.`);
-  if (code === 'commander.unknownCommand' && LATER_VERBS.includes(word))
-    return failure('NOT_AVAILABLE', `infra ${word} is not in this version.`);
-  if (code === 'commander.unknownOption' && LATER_FLAGS.includes(word))
-    return failure('NOT_AVAILABLE', `${word} is not in this version.`);
   if (code === 'commander.unknownOption' && verb !== undefined && isCommonFlag(word))
     return failure('USAGE', `${word} has no meaning for infra ${verb}.`, `see ${help}`);
   const [problem = '', suggestion = ''] = message

@@ -171,6 +171,8 @@ export interface Plan {
   readonly batches: readonly PlannedBatch[];
   /** Missing in the stored plans of earlier versions. */
   readonly outputs?: JsonObject;
+  /** The recording that answered the plan's reads. */
+  readonly replay?: { readonly file: string; readonly recorded_at: string; readonly target: string } | undefined;
   /** About the whole run. Each step has its own diagnostics. */
   readonly diagnostics: readonly Diagnostic[];
 }

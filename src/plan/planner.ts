@@ -42,6 +42,8 @@ export async function runPlan(planning: Planning, verb: PlanVerb): Promise<PlanR
   const planned = (address: string) => started.get(address);
   const peers = [...prepared.steps.values()].map(({ declaration }) => declaration);
   const context: PlanContext = { ...planning, planned, peers, ownershipAfter: settledOwnership(ownership) };
+  const { replay } = ports;
+  const show = (run: StepRun): PlanStep => (replay ? { ...showStep(run), plan_digest: null } : showStep(run));
   const shown = new Map<StepRun, PlanStep>();
   const planOne = async (within: PlanContext, item: PreparedStep) => {
     const run = new StepRun(item, ownership);
@@ -51,7 +53,7 @@ export async function runPlan(planning: Planning, verb: PlanVerb): Promise<PlanR
     run.settlement = planning.settledBefore?.get(run.address) ?? null;
     await planStep(within, run);
     if (wantsReplacement(within, run)) await planReplacement(within, run);
-    const step = showStep(run);
+    const step = show(run);
     shown.set(run, step);
     ports.emit({ type: 'step_planned', step });
     return run;
@@ -71,7 +73,7 @@ export async function runPlan(planning: Planning, verb: PlanVerb): Promise<PlanR
   const { runs, all, entries, diagnostics } = await planUndeclared(context, own, planAll);
   warnOfClashes(runs, all);
   const reordered = deleteClashingFirst(runs);
-  for (const run of reordered) shown.set(run, showStep(run));
+  for (const run of reordered) shown.set(run, show(run));
   if (runs.length > own.length) {
     pruneGrantsAfterReplacements(runs);
     (await import('./prune.ts')).schedulePruning(runs);
@@ -104,6 +106,7 @@ export async function runPlan(planning: Planning, verb: PlanVerb): Promise<PlanR
     undeclared: entries,
     batches: batchesOf(runs),
     outputs,
+    ...(replay && { replay, mode: 'offline', target: replay.target, digest: null }),
     diagnostics: [
       ...withoutSettledDoubts(prepared.diagnostics, byAddress),
       ...diagnostics,

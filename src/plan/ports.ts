@@ -4,7 +4,7 @@ import type { Difference, EngineEvent } from '../core/events.ts';
 import type { ApplyReport, DigestInput, Plan, PlanVerb } from '../core/plan.ts';
 import type { Declaration, InputProblem } from '../core/resource.ts';
 import type { GuardSpec, Playbook, Reconcile } from '../core/step.ts';
-import type { Actor, EventLog } from '../eventlog/event-log.ts';
+import type { Actor, EventLog, LogState } from '../eventlog/event-log.ts';
 import type { Selection } from '../ownership/selection.ts';
 import type { ProviderPool } from '../providers/lifecycle-provider.ts';
 
@@ -26,6 +26,10 @@ export interface EnginePorts {
   otherPlaybooks?(): Promise<readonly Playbook[]>;
   /** Checks the local files that a step would send. Left out: no step sends one. */
   checkFiles?(declaration: Declaration): Promise<readonly InputProblem[]>;
+  /** Set if the providers and the log answer from a recording. The plan then has no digest. */
+  readonly replay?: Plan['replay'];
+  /** Lets a recording keep what a plan read from the log. */
+  onLogRead?(target: string, state: LogState): void;
 }
 
 /** The flags that shape a plan. A stored plan keeps them. */

@@ -15,6 +15,7 @@ export async function planPlaybook(ports: EnginePorts, request: PlanRequest): Pr
   const prepared = prepare(ports, request.playbook, request.options, request.verb);
   const files = await checkFiles(ports, prepared);
   const log = await ports.log.read(prepared.target);
+  ports.onLogRead?.(prepared.target, log);
   const planning = await startPlanning(ports, prepared, log);
   refuseUnknownTargets(planning);
   const { plan, digestInput } = await (request.settings.preflight ? planWithPreflight : planVerb)(

@@ -147,7 +147,7 @@ test('reports that it is read-only without a request', async () => {
   expect(log.url).toBe(`${origin}${PATH}`);
   await expect(log.append(context(), [factRow('a')])).rejects.toThrow('LOG_READ_ONLY');
   await expect(log.lock(['prod'], 0)).rejects.toThrow('LOG_READ_ONLY');
-  await expect(log.verify()).rejects.toThrow('NOT_AVAILABLE');
+  await expect(log.verify()).rejects.toThrow('USAGE');
   expect(await log.head()).toBeNull();
   expect(requests).toEqual([]);
 });

@@ -1,7 +1,8 @@
 import type { CommandSpec } from '../command.ts';
+import type { ExitCode } from '../exit-codes.ts';
 import { PLAN_OUTPUT_FLAGS, PLAYBOOK_FLAGS, PRUNE_FLAGS } from '../flags.ts';
 import { openPlaybook } from '../playbooks/open.ts';
-import { withOutput } from '../run/call.ts';
+import { type Call, withOutput } from '../run/call.ts';
 import { printPlan, runPlaybook } from '../run/playbook-run.ts';
 
 export const command: CommandSpec = {
@@ -14,6 +15,8 @@ export const command: CommandSpec = {
     'save',
     'share',
     'untrusted',
+    'record',
+    'replay',
     ...PLAN_OUTPUT_FLAGS,
     'out',
   ],
@@ -24,5 +27,12 @@ export const command: CommandSpec = {
     'infra plan org.yaml --emulator --out json=plan.json',
     'infra plan org.yaml --offline --detailed-exitcode',
   ],
-  run: withOutput('plan', async (call) => runPlaybook(call, await openPlaybook(call), printPlan)),
+  run: withOutput('plan', plan),
 };
+
+async function plan(call: Call): Promise<ExitCode> {
+  const { record, replay } = call.flags;
+  if (record !== null) return (await import('../recording/plan.ts')).recordPlan(call, record);
+  if (replay !== null) return (await import('../recording/plan.ts')).replayPlan(call, replay);
+  return runPlaybook(call, await openPlaybook(call), printPlan);
+}

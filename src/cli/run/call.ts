@@ -1,7 +1,9 @@
 import { withTimeLimit } from '../../apply/time-limit.ts';
 import { diagnosticsOf } from '../../core/diagnostics.ts';
 import type { PlanVerb } from '../../core/plan.ts';
+import type { InspectableLog } from '../../eventlog/history.ts';
 import type { RunSettings } from '../../plan/ports.ts';
+import type { Tape } from '../../providers/tape.ts';
 import type { CommandSpec, Invocation } from '../command.ts';
 import { EXIT, type ExitCode } from '../exit-codes.ts';
 import type { Interrupts } from '../host/signals.ts';
@@ -20,6 +22,10 @@ export interface Call extends Invocation {
   readonly output: Output;
   /** Aborts when --timeout expires. */
   readonly deadline: AbortSignal;
+  /** Under `--record` and `--replay`. */
+  readonly tape?: Tape;
+  /** Under `--replay`, it stands in for every event log. */
+  readonly replayedLog?: InspectableLog;
 }
 
 /** Makes a command's `run`, which opens the output, runs `body`, and prints any DiagnosticError that it throws. */
@@ -27,9 +33,9 @@ export function withOutput(command: VerbName, body: (call: Call) => Promise<Exit
   return async (invocation: Invocation): Promise<ExitCode> => {
     const output = await openOutput(invocation, command);
     const deadline = withTimeLimit(new AbortController().signal, invocation.flags.timeoutMs);
-    const code = await body({ ...invocation, command, output, deadline }).catch((error: unknown) =>
-      output.failure(completeHints(invocation, diagnosticsOf(error))),
-    );
+    const code = await body({ ...invocation, host: output.progress.host, command, output, deadline })
+      .catch((error: unknown) => output.failure(completeHints(invocation, diagnosticsOf(error))))
+      .finally(output.progress.stop);
     // An unwritten `--out` file changes the exit code only of a successful run.
     return code === EXIT.done && output.hasUnwrittenFile ? EXIT.provider : code;
   };

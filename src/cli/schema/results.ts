@@ -142,6 +142,7 @@ const PLAN_KEYS = {
   batches: listOf({ request: text, addresses: texts }),
   undeclared,
   outputs: z.optional(object),
+  replay: z.optional(z.object({ file: text, recorded_at: text })),
 };
 
 const failure = named('failure', { ...ENVELOPE, error: z.literal(true), differences });

@@ -7,6 +7,7 @@ import type { OwnAuthority } from '../../ownership/readers.ts';
 import type { GrantsFound, GrantsRequest } from '../../providers/google/live/uncovered-grants.ts';
 import type { Setup } from '../../providers/google/preflight/setup.ts';
 import type { GoogleClient } from '../../providers/google/transport/client.ts';
+import type { Tape } from '../../providers/tape.ts';
 import { AGENT } from '../version.ts';
 import { type Cloud, type CloudContext, modeOf, OFFLINE, openOnce, type Unusable } from './cloud.ts';
 
@@ -29,15 +30,21 @@ export interface GoogleCloud extends Cloud {
 /** Google's APIs: one client for each distinct auth and endpoint. The emulator ignores both. */
 export function googleCloud(context: CloudContext): GoogleCloud {
   const { offline, emulator } = modeOf(context);
+  const { tape } = context.call;
   const connections = new Map<string, Promise<Connection | Unusable>>();
   let emulated: Promise<GoogleEmulator> | undefined;
   const connect = (authority: OwnAuthority) =>
-    openOnce(connections, emulator ? null : [authority.auth, authority.endpoint], async () => {
-      if (offline) return OFFLINE;
-      if (!emulator) return connectToCloud(context, authority);
-      emulated = (await import('../emulators/google.ts')).startEmbeddedEmulator(context);
-      return connectToEmulator(context, await emulated);
-    });
+    openOnce(
+      connections,
+      emulator ? null : [authority.auth, authority.endpoint],
+      async (): Promise<Connection | Unusable> => {
+        if (offline) return OFFLINE;
+        if (tape?.isReplay) return { kind: 'open', client: await taped(tape, null), about: REPLAYED };
+        if (!emulator) return connectToCloud(context, authority);
+        emulated = (await import('../emulators/google.ts')).startEmbeddedEmulator(context);
+        return connectToEmulator(context, await emulated);
+      },
+    );
   const providerOf = once(async ({ client, about }: Connection) =>
     (await import('../../providers/google/live/provider.ts')).createGoogleProvider(client, about),
   );
@@ -107,9 +114,16 @@ async function openClient(
   const { createGoogleClient } = await import('../../providers/google/transport/http-client.ts');
   const concurrency = call.flags.parallelism ?? workspace.config.parallelism;
   const full = createGoogleClient({ ...options, signal, fence, userAgent: AGENT, ...(concurrency && { concurrency }) });
-  const client = readOnly ? (await import('../../providers/google/live/reader.ts')).readOnlyClient(full) : full;
+  const allowed = readOnly ? (await import('../../providers/google/live/reader.ts')).readOnlyClient(full) : full;
+  const client = call.tape === undefined ? allowed : await taped(call.tape, allowed);
   const { credential, quotaProject } = options;
   return { kind: 'open', client, about: { authenticationSource: credential.description, quotaProject } };
+}
+
+const REPLAYED = { authenticationSource: 'a recording', quotaProject: null };
+
+async function taped(tape: Tape, client: GoogleClient | null): Promise<GoogleClient> {
+  return (await import('../../providers/google/live/taped-client.ts')).tapedClient(tape, client);
 }
 
 /** Normalises a `--from` value. Throws DiagnosticError (USAGE). */

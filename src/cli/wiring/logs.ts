@@ -30,6 +30,8 @@ export async function withLogs<T>(
   workspace: Workspace,
   body: (logs: OpenedLogs) => Promise<T>,
 ): Promise<T> {
+  const { replayedLog } = call;
+  if (replayedLog !== undefined) return body({ log: replayedLog, parts: [replayedLog], chained: null, shared: null });
   const parts: AnyLog[] = [];
   const open = async (source: LogSource): Promise<AnyLog> => {
     const log = await openLog(call, workspace, source);

@@ -27,8 +27,13 @@ export function withPorts<T>(
 ): Promise<T> {
   return withLogs(context.call, context.workspace, ({ log, shared }) => {
     const { named, close } = cloudsOf({ ...context, fence: shared?.fence.bind(shared) });
-    const open = async (request: ProviderRequest) =>
-      missingAuth(context, request) ?? named(request.provider).open(request);
+    const { tape } = context.call;
+    const open = async (request: ProviderRequest) => {
+      const connect = async () => missingAuth(context, request) ?? named(request.provider).open(request);
+      return tape === undefined
+        ? connect()
+        : (await import('../../providers/tape.ts')).openTaped(tape, request, connect);
+    };
     const checkFiles = async (step: Declaration) => named(step.action.provider).checkFiles?.(step) ?? [];
     const ports = { ...logPorts(context.call, log), pool: { open, close }, checkFiles };
     return body(ports, shared?.plans ?? null).finally(close);

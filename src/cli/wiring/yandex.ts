@@ -21,9 +21,12 @@ const EMULATOR_AUTH = { type: 'yc_profile', credential: null, scopes: [], token:
 export function yandexCloud(context: CloudContext): YandexCloud {
   const { call, workspace, readOnly, signal } = context;
   const { offline, emulator } = modeOf(context);
+  const { tape } = call;
   const load = () => import('../../providers/yandex/open.ts');
   let emulated: Promise<EmulatedYc> | undefined;
   const executable = once<Promise<ResolvedExecutable>, void>(async () => {
+    // A replay runs no command.
+    if (tape?.isReplay) return { kind: 'found', path: '' };
     if (!emulator) return findYc(context);
     emulated = (await import('../emulators/yc.ts')).installEmulatedYc(context);
     return { kind: 'found', path: (await emulated).path };
@@ -31,12 +34,13 @@ export function yandexCloud(context: CloudContext): YandexCloud {
   const program = { executable, environment: call.host.env, runnerOf: call.host.runnerOf, signal };
   const requestOf = ({ auth, settings = null }: ProviderRequest): OpenYandexRequest => ({
     ...program,
-    auth: emulator ? EMULATOR_AUTH : auth,
+    auth: emulator || tape?.isReplay ? EMULATOR_AUTH : auth,
     settings,
     credentials: workspace.config.credentials,
     userData: userDataPlace(context),
     readOnly,
     fence: context.fence,
+    tape,
   });
   const opened = new Map<string, Promise<OpenedProvider>>();
   return {

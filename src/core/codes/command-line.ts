@@ -35,9 +35,9 @@ export const COMMAND_LINE = {
     'A request to the forge failed',
     'GitHub or GitLab gave no usable answer. The job can be run again.',
   ),
-  NOT_AVAILABLE: entry(
+  NOT_RECORDED: entry(
     'usage',
-    'Not available in this version',
-    'The command or option is known but not part of this version.',
+    'The recording lacks an answer',
+    'Under `--replay`, the plan made a read that the recorded plan did not make. Its playbook, flags or version of infra differ.',
   ),
 } as const satisfies Record<string, CodeEntry>;

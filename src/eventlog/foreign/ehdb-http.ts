@@ -37,7 +37,7 @@ export function openEhdbLog(options: EhdbLogOptions): InspectableLog {
     },
     // Success would suggest that a chain was checked.
     async verify() {
-      throw failure('NOT_AVAILABLE', `The event log ${url} is on a server, so it has no hash chain to check.`);
+      throw failure('USAGE', `The event log ${url} is on a server, so it has no hash chain to check.`);
     },
     head: async () => null,
     lock: () => refuseWriting(`The event log ${url}`),

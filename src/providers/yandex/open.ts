@@ -31,6 +31,7 @@ export interface OpenYandexRequest {
   /** Refuses every command that could write. */
   readonly readOnly: boolean;
   readonly fence?: YandexOptions['fence'];
+  readonly tape?: YandexOptions['tape'];
 }
 
 type ProgramRequest = Pick<OpenYandexRequest, 'executable' | 'runnerOf' | 'environment' | 'signal'>;
@@ -63,10 +64,8 @@ async function open<T>(request: OpenYandexRequest, providerOf: (options: YandexO
   const found = await findRunner(request);
   if ('why' in found) return found;
   const runner = request.readOnly ? readOnlyRunner(found) : found;
-  return {
-    kind: 'open',
-    provider: providerOf({ runner, settings, profile, userData: request.userData, fence: request.fence }),
-  };
+  const { userData, fence, tape } = request;
+  return { kind: 'open', provider: providerOf({ runner, settings, profile, userData, fence, tape }) };
 }
 
 async function findRunner(request: ProgramRequest): Promise<CommandRunner | Unusable> {

@@ -65,6 +65,7 @@ export function planDocument(plan: Plan): object {
     ...sharedKeys(plan, planSummary(plan), plan.steps.map(stepDocument)),
     undeclared: plan.undeclared,
     outputs: plan.outputs ?? {},
+    ...(plan.replay && { replay: { file: plan.replay.file, recorded_at: plan.replay.recorded_at } }),
   };
 }
 

@@ -78,7 +78,8 @@ export function playbookPaths({ playbook, playbooks }: Pick<Plan, 'playbook' | '
 function titleLine(plan: Plan): string {
   const { path, name } = plan.playbook;
   const title = name === '' || plan.playbooks.length > 1 ? playbookPaths(plan) : `${path} (${name})`;
-  const parts = [escapeText(`${wordsOf(plan).title} ${title}`), `on ${targetWords(plan.target)}`, MODES[plan.mode]];
+  const mode = plan.replay ? escapeText(`as recorded at ${plan.replay.recorded_at}`) : MODES[plan.mode];
+  const parts = [escapeText(`${wordsOf(plan).title} ${title}`), `on ${targetWords(plan.target)}`, mode];
   const { stacks } = plan;
   if (stacks.length > 0) parts.push(escapeText(`${stacks.length === 1 ? 'stack' : 'stacks'} ${stacks.join(', ')}`));
   return parts.join(', ');
@@ -124,6 +125,8 @@ function batchLines(plan: Plan): readonly Line[] {
 
 /** The closing lines: the command that applies the plan, or why there is none. */
 function nextStepLines(plan: Plan, options: PlanOptions): readonly Line[] {
+  if (plan.replay)
+    return [`No digest: this plan is replayed from ${escapeText(plan.replay.file)}, so it can't be applied.`];
   if (!hasChanges(plan) && plan.undeclared.length > 0)
     return ['An apply would leave the undeclared resources in place, and no step needs a change.'];
   if (!hasChanges(plan)) return [heldDestroyLine(plan) ?? wordsOf(plan).nothing(escapeText(playbookPaths(plan)))];

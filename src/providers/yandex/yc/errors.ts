@@ -4,7 +4,7 @@ import { ReadFailed } from '../../kit/reading.ts';
 import type { Words } from '../kind.ts';
 
 /** Why a command failed. It never quotes the output, which may hold secrets. */
-interface YcFailure {
+export interface YcFailure {
   readonly code: Code;
   readonly detail: string;
   readonly hint?: string;

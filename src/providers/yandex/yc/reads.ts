@@ -4,12 +4,14 @@ import { byId } from '../../../core/inventory.ts';
 import { once } from '../../../core/value.ts';
 import type { CommandResult, CommandRunner } from '../../command-runner.ts';
 import { ReadFailed } from '../../kit/reading.ts';
+import type { Tape } from '../../tape.ts';
 import { nameRule } from '../inputs/formats.ts';
 import { type KindDefinition, type Live, type Words, withArticle } from '../kind.ts';
 import { id, oneDocument, word } from './answers.ts';
 import { getWords, listWords, suffix } from './commands.ts';
 import { type Asked, failureOf, GONE, OTHER_NOT_FOUND, saysGone, YcError } from './errors.ts';
 import { API_LIMIT, listLimit, type YandexSettings } from './settings.ts';
+import { tapedRead, type YcAnswer } from './taped-read.ts';
 
 /** `yc` for one folder and profile. */
 export interface Yc {
@@ -18,6 +20,7 @@ export interface Yc {
   readonly fence?: (() => Promise<void>) | undefined;
   readonly settings: YandexSettings;
   readonly profile: string;
+  readonly tape?: Tape | undefined;
 }
 
 export function runYc({ runner, profile, settings }: Yc, words: Words, timeoutSeconds: number): Promise<CommandResult> {
@@ -26,12 +29,19 @@ export function runYc({ runner, profile, settings }: Yc, words: Words, timeoutSe
 
 /** Throws YcError, as every read does. With `asked`, NOT_FOUND always means that very resource. */
 async function readDocument(yc: Yc, words: Words, subject: string, asked?: Asked): Promise<unknown> {
+  const ask = () => askYc(yc, words, asked);
+  const answer = await (yc.tape === undefined ? ask() : yc.tape.exchange(tapedRead(words, yc.settings.folderId, ask)));
+  if ('body' in answer) return answer.body;
+  throw new YcError(subject, 'failure' in answer ? answer.failure : GONE);
+}
+
+async function askYc(yc: Yc, words: Words, asked?: Asked): Promise<YcAnswer> {
   const result = await runYc(yc, words, yc.settings.commandTimeout);
-  const document = result.isSuccess ? oneDocument(result.stdout) : undefined;
-  if (document !== undefined) return document;
-  const reason = failureOf(result, words);
-  if (asked === undefined || reason.code !== 'NOT_FOUND') throw new YcError(subject, reason);
-  throw new YcError(subject, saysGone(result, asked) ? GONE : OTHER_NOT_FOUND);
+  const body = result.isSuccess ? oneDocument(result.stdout) : undefined;
+  if (body !== undefined) return { body };
+  const failure = failureOf(result, words);
+  if (asked === undefined || failure.code !== 'NOT_FOUND') return { failure };
+  return saysGone(result, asked) ? { gone: true } : { failure: OTHER_NOT_FOUND };
 }
 
 function badAnswer(subject: string, detail: string, code: Code = 'INVALID_RESPONSE'): YcError {

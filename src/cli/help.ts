@@ -1,0 +1,25 @@
+import type { Command } from 'commander';
+import { fitted } from '../views/human/fit.ts';
+import { hanging, pad, wrap } from '../views/text.ts';
+import { type Host, styleOf } from './host/host.ts';
+
+/** Where less room is left beside the terms, each description goes below its term. */
+const NARROWEST_DESCRIPTION = 36;
+
+/** Makes the help of the program, and of the verbs added after this call, fit the window. */
+export function fitHelp(program: Command, host: Host): void {
+  const style = styleOf(host.stdout, host.env, { color: false });
+  program
+    .configureHelp({ formatItem: (term, column, text) => itemLines(term, column, text, style.width).join('\n') })
+    .configureOutput({
+      getOutHelpWidth: () => style.width,
+      writeOut: (text) => host.stdout.write(fitted(text, style)),
+    });
+}
+
+function itemLines(term: string, column: number, description: string, width: number): readonly string[] {
+  const indent = ' '.repeat(column + 4);
+  if (width - indent.length < NARROWEST_DESCRIPTION) return [`  ${term}`, ...hanging(description, '      ', width)];
+  const [first, ...rest] = wrap(description, width - indent.length);
+  return [`  ${pad(term, column)}  ${first}`, ...rest.map((line) => indent + line)];
+}

@@ -1,0 +1,60 @@
+import * as z from 'zod/mini';
+import type { Diagnostic } from '../../core/diagnostics.ts';
+import type { ProviderFact } from '../../core/facts.ts';
+import type { Owned } from '../../core/fold.ts';
+import type { LogState, OpenIntent } from '../../eventlog/event-log.ts';
+import type { InspectableLog } from '../../eventlog/history.ts';
+import { refuseWriting } from '../../eventlog/problems.ts';
+import { RECORDED_DIAGNOSTIC } from '../../providers/tape.ts';
+
+/** What a plan knows from the log, as JSON. It has neither the rows nor their actors. */
+export interface LogSnapshot {
+  readonly owned: readonly Owned[];
+  readonly tombstones: readonly (readonly [urn: string, fact: ProviderFact])[];
+  /** Newest last. */
+  readonly protection: readonly (readonly [urn: string, isProtected: boolean])[];
+  readonly open_intents: readonly OpenIntent[];
+  readonly targets: readonly string[];
+  readonly diagnostics: readonly Diagnostic[];
+}
+
+const text = z.string();
+export const LOG_SNAPSHOT = z.object({
+  owned: z.array(z.object({ urn: text, stack: text, provider: text, resourceType: text })),
+  tombstones: z.array(z.tuple([text, z.object({ urn: text })])),
+  protection: z.array(z.tuple([text, z.boolean()])),
+  open_intents: z.array(z.object({ intent: z.object({ urn: text, address: text }) })),
+  targets: z.array(text),
+  diagnostics: z.array(RECORDED_DIAGNOSTIC),
+});
+
+export function snapshotOf({ model, openIntents, targets, diagnostics }: LogState): LogSnapshot {
+  const { owned, tombstones, protection } = model;
+  const resources = { owned: [...owned.values()], tombstones: [...tombstones], protection: [...protection] };
+  return { ...resources, open_intents: openIntents, targets, diagnostics };
+}
+
+/** A log that answers the snapshot for any target, and takes no rows. */
+export function snapshotLog(url: string, snapshot: LogSnapshot): InspectableLog {
+  const owned = new Map(snapshot.owned.map((one) => [one.urn, one]));
+  const read = async (): Promise<LogState> => ({
+    model: { owned, tombstones: new Map(snapshot.tombstones), protection: new Map(snapshot.protection) },
+    openIntents: snapshot.open_intents,
+    targets: snapshot.targets,
+    diagnostics: snapshot.diagnostics,
+    factsOf: async () => [],
+    head: null,
+  });
+  const refuse = () => refuseWriting('The log of a recording');
+  return {
+    url,
+    writable: false,
+    read,
+    readAt: read,
+    history: async () => undefined,
+    verify: async () => undefined,
+    head: async () => null,
+    lock: refuse,
+    append: refuse,
+  };
+}

@@ -1,0 +1,34 @@
+import { diagnostic } from '../../core/diagnostics.ts';
+import { groupBy } from '../../core/graph.ts';
+import type { Step } from '../../core/step.ts';
+import { canonicalJson, type Json, type JsonObject, jsonEquals, omit } from '../../core/value.ts';
+import type { Tape, TapedRead } from '../../providers/tape.ts';
+import { restorer } from './concealer.ts';
+import type { Exchange } from './file.ts';
+
+/** Answers a plan's reads from a recording. */
+export class Player implements Tape {
+  readonly isReplay = true;
+  readonly #exchanges: ReadonlyMap<string, readonly Exchange[]>;
+  readonly #restore: (recorded: Json) => Json;
+
+  constructor(exchanges: readonly Exchange[], steps: readonly Step[]) {
+    this.#exchanges = groupBy(exchanges, ({ request }) => keyOf(request));
+    this.#restore = restorer(steps);
+  }
+
+  async exchange<Answer extends object>({ request, words, shape, unanswered }: TapedRead<Answer>): Promise<Answer> {
+    const candidates = this.#exchanges.get(keyOf(request)) ?? [];
+    const isSame = (exchange: Exchange) => jsonEquals(this.#restore(exchange.request), request);
+    const answer = candidates.find(isSame)?.answer;
+    if (answer !== undefined && shape.safeParse(answer).success) return this.#restore(answer) as unknown as Answer;
+    const detail = `The recording has ${answer === undefined ? 'no' : 'a damaged'} answer to ${words}.`;
+    const hint = 'replay with the playbook, flags and version of infra that made the recording';
+    return unanswered(diagnostic('NOT_RECORDED', detail, { hint }));
+  }
+}
+
+/** A recorded body may lack secrets, so it is compared apart. */
+function keyOf(request: JsonObject): string {
+  return canonicalJson(omit(request, ['body']));
+}

@@ -1,0 +1,27 @@
+import * as z from 'zod/mini';
+import { CODES } from '../../../core/diagnostics.ts';
+import { REDACTED } from '../../../core/redaction.ts';
+import { mapLeaves } from '../../../core/secret.ts';
+import type { Json } from '../../../core/value.ts';
+import type { TapedRead } from '../../tape.ts';
+import type { Words } from '../kind.ts';
+import type { YcFailure } from './errors.ts';
+
+/** A read's outcome, without the text of stderr. */
+export type YcAnswer = { readonly body: unknown } | { readonly failure: YcFailure } | { readonly gone: true };
+
+export function tapedRead(words: Words, folderId: string, ask: () => Promise<YcAnswer>): TapedRead<YcAnswer> {
+  return {
+    request: { service: 'yc', argv: words, folder_id: folderId },
+    words: `yc ${words.join(' ')}`,
+    ask,
+    // A machine's metadata has its user data.
+    hide: (body) => mapLeaves(body, (leaf, keys) => (keys.includes('metadata') ? REDACTED : leaf)) as Json,
+    shape: z.union([
+      z.strictObject({ body: z.unknown() }),
+      z.strictObject({ failure: z.object({ code: z.enum(Object.keys(CODES)), detail: z.string() }) }),
+      z.strictObject({ gone: z.literal(true) }),
+    ]),
+    unanswered: ({ detail, hint }) => ({ failure: { code: 'NOT_RECORDED', detail, hint: hint ?? '' } }),
+  };
+}

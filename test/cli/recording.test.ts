@@ -1,0 +1,138 @@
+import { expect, it } from 'vitest';
+import { infraInside } from '../support/cli-host.ts';
+import { type Cloud, codesOf, expectExit, ORG, stepAt } from '../support/e2e/cloud.ts';
+import { folder, google } from '../support/e2e/playbooks.ts';
+import { applySteps, openProject, PROJECT } from '../support/e2e/resources.ts';
+import { temporaryFolder } from '../support/temporary-folder.ts';
+import { CANARY, container, openWatched, service } from './secrets/support.ts';
+import { converged, declare, NET, SUB } from './yandex/support.ts';
+
+const JSON_FORMAT = ['--format', 'json'];
+const topic = (id: string, labels = {}) =>
+  google(id, 'pubsub.topics.ensure', { name: `${PROJECT}/topics/${id}`, labels });
+const withoutDigests = (steps: readonly object[]) => steps.map((step) => ({ ...step, plan_digest: null }));
+
+/** Replays in an empty folder, as a maintainer would: without the log, a credential or a configuration. */
+function replayElsewhere({ folder: reporter }: Pick<Cloud, 'folder'>, ...flags: string[]) {
+  const files = [`${reporter}/playbook.yaml`, '--replay', `${reporter}/bug.json`];
+  return infraInside(['plan', ...files, ...flags], { cwd: temporaryFolder(), env: { PATH: '' } });
+}
+
+const decisions = ({ steps }: { steps: Record<string, unknown>[] }) =>
+  steps.map(({ address, change, diff, record, would_call }) => ({ address, change, diff, record, would_call }));
+
+it('replays a plan with its ownership and pages, offline and without a digest', async () => {
+  const cloud = await openProject();
+  const many = Array.from({ length: 12 }, (_, index) => topic(`topic${index}`));
+  const team = folder('team', { parent: ORG, display_name: 'team' });
+  await applySteps(cloud, [team, topic('old'), topic('edited', { tier: 'a' }), ...many]);
+  cloud.write({ steps: [team, topic('edited', { tier: 'b' }), topic('new'), ...many], defaults: { stack: 'prod' } });
+  const live = JSON.parse(
+    (await cloud.run(['plan', 'playbook.yaml', '--prune', '--record', 'bug.json', ...JSON_FORMAT])).stdout,
+  );
+  expect(live).toMatchObject({ digest: expect.any(String), summary: { create: 1, update: 1, delete: 1 } });
+
+  cloud.resetRequests();
+  const ended = await cloud.run(['plan', 'playbook.yaml', '--prune', '--replay', 'bug.json', ...JSON_FORMAT]);
+  expectExit(ended, 0);
+  const replayed = JSON.parse(ended.stdout);
+  expect(replayed).toMatchObject({
+    digest: null,
+    mode: 'offline',
+    summary: live.summary,
+    replay: { file: 'bug.json' },
+  });
+  expect(replayed.steps).toEqual(withoutDigests(live.steps));
+
+  const elsewhere = await replayElsewhere(cloud, '--prune', '--untrusted', '--detailed-exitcode');
+  expectExit(elsewhere, 2);
+  expect(elsewhere.stdout).toContain('Plan: 1 to create, 1 to change, 1 to delete');
+  expect(elsewhere.stdout).toMatch(/No digest: .* replayed/);
+  expect((await replayElsewhere(cloud, '--prune', '--format', 'ndjson')).stdout).not.toMatch(/digest":"/);
+  expect(cloud.requests).toEqual([]);
+});
+
+it('records a refusal, and replays it with the same exit code', async () => {
+  const cloud = await openProject();
+  cloud.write({ steps: [topic('closed')] });
+  cloud.deny('topics');
+  const live = await cloud.run(['plan', 'playbook.yaml', '--record', 'bug.json', ...JSON_FORMAT]);
+  const replayed = await cloud.run(['plan', 'playbook.yaml', '--replay', 'bug.json', ...JSON_FORMAT]);
+  expect(replayed.code).toBe(live.code);
+  expect(JSON.parse(replayed.stdout).steps).toEqual(JSON.parse(live.stdout).steps);
+  expect(JSON.parse(live.stdout).steps[0].diagnostics).not.toEqual([]);
+});
+
+it('says which read a recording lacks, and never takes it for an absent resource', async () => {
+  const cloud = await openProject();
+  cloud.write({ steps: [topic('first')] });
+  await cloud.run(['plan', 'playbook.yaml', '--record', 'bug.json']);
+  cloud.write({ steps: [topic('first'), topic('second')] });
+  const ended = await replayElsewhere(cloud, ...JSON_FORMAT);
+  expectExit(ended, 3);
+  const second = stepAt<{ address: string; change: string; diagnostics: [] }>(JSON.parse(ended.stdout), 'second');
+  expect(second.change).not.toBe('create');
+  expect(codesOf(second.diagnostics)).toContain('NOT_RECORDED');
+});
+
+it("keeps tokens, declared secrets, payloads and other people's variables out of the file", async () => {
+  const { cloud, env, run, json, write, converge, api, leaks } = await openWatched();
+  const secret = `${PROJECT}/secrets/db`;
+  const declared = { DB_PASSWORD: '{{ env.DB_PASSWORD }}', DSN: 'x-{{ env.PLAIN | secret }}', MODE: 'fast' };
+  write([
+    google('secret', 'secretmanager.secrets.ensure', { name: secret, replication: { automatic: {} } }),
+    google('password', 'secretmanager.secrets.versions.ensure', { secret, data: '{{ env.DB_PASSWORD | upper }}' }),
+    service(declared, { args: ['--login', '{{ steps.password.value }}'] }),
+  ]);
+  await converge();
+  const [app] = (await api('GET')).template.containers;
+  await api('PATCH', { template: { containers: [app] }, annotations: { 'acme/api-token': `${CANARY}-theirs` } });
+  const live = await json('plan', 'playbook.yaml', '--record', 'bug.json');
+  expect(leaks(/canary|token-of-the-test/i)).toEqual([]);
+  expect(cloud.readText('bug.json')).toContain('"fast"');
+
+  Object.assign(env, { DB_PASSWORD: 'any other value', PLAIN: 'and another one' });
+  expect(decisions(await json('plan', 'playbook.yaml', '--replay', 'bug.json'))).toEqual(decisions(live));
+
+  await api('PATCH', { template: { containers: [container({ INNOCENT: `${CANARY}-3` })] } });
+  await run('plan', 'playbook.yaml', '--record', 'bug.json');
+  expect(cloud.readText('bug.json')).not.toMatch(/canary/i);
+});
+
+it('hides a field that only its API marks as secret', async () => {
+  const cloud = await openProject();
+  const name = `${PROJECT}/locations/global/keys/maps`;
+  cloud.write({ steps: [google('key', 'apikeys.keys.ensure', { name })] });
+  const body = { name, keyString: CANARY };
+  cloud.emulator.addFault({ method: 'GET', path: 'keys/maps', action: { kind: 'respond', status: 200, body } });
+  expectExit(await cloud.run(['plan', 'playbook.yaml', '--record', 'bug.json']), 0);
+  expect(cloud.readText('bug.json')).toContain('"keyString": "***redacted***"');
+});
+
+it('replays a plan of Yandex Cloud without yc', async () => {
+  const cloud = await converged([NET]);
+  declare(cloud, [NET, SUB]);
+  const live = await cloud.run(['plan', 'playbook.yaml', '--record', 'bug.json', ...JSON_FORMAT]);
+  const replayed = await replayElsewhere(cloud, ...JSON_FORMAT);
+  expectExit(replayed, 0);
+  expect(decisions(JSON.parse(replayed.stdout))).toEqual(decisions(JSON.parse(live.stdout)));
+  expect(JSON.parse(replayed.stdout).summary).toMatchObject({ none: 1, create: 1 });
+});
+
+it.each([
+  [['--replay', 'missing.json'], 'missing.json does not exist'],
+  [['--replay', 'playbook.yaml'], 'playbook.yaml is not a recording'],
+  [['--replay', 'plan.json'], '"kind" is missing or wrong'],
+  [['--record', 'no/folder.json'], "--record no/folder.json can't be written"],
+  [['--record', 'playbook.yaml'], 'playbook.yaml is no recording'],
+  [['--record', 'bug.json', '--offline'], '--record needs a plan that reads the cloud'],
+  [['--record', 'bug.json', '--replay', 'plan.json'], '--record needs a plan that reads the cloud'],
+])('refuses %j before any request', async (flags, words) => {
+  const cloud = await openProject();
+  cloud.write({ steps: [topic('first')] });
+  cloud.writeText('plan.json', '{ "format_version": "1.0" }');
+  const ended = await cloud.run(['plan', 'playbook.yaml', ...flags]);
+  expectExit(ended, 3);
+  expect(ended.stderr.replace(/\s+/g, ' ')).toContain(words);
+  expect(cloud.requests).toEqual([]);
+});
