@@ -30,6 +30,7 @@ describe('a command line that is not valid ends with 3', () => {
     ['a short digest', ['apply', 'x.yaml', '--confirm', 'abc'], '64 hex digits'],
     ['a digest with a non-hex digit', ['apply', '--confirm', `${DIGEST.slice(1)}g`], '64 hex digits'],
     ['an unknown format', ['plan', 'x.yaml', '--format', 'jsno'], 'did you mean "json"?'],
+    ['a format of another verb', ['drift', '--format', 'dot'], 'infra plan has dot; this command does not'],
     ['an unknown code', ['explain', 'DIGEST_STAEL'], 'did you mean "DIGEST_STALE"?'],
     ['a result file in no folder', ['plan', 'x.yaml', '--out', 'no/where.json'], '--out no/where.json'],
     ['an apply offline', ['apply', 'x.yaml', '--confirm', DIGEST, '--offline'], '--offline'],
