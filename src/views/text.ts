@@ -1,8 +1,8 @@
 import type { SourcePosition } from '../core/diagnostics.ts';
 
 // Control and format characters (bidi controls, zero-width ones, tags), lone surrogates, line and paragraph separators.
-const UNSAFE = /[\p{Cc}\p{Cf}\p{Cs}\p{Zl}\p{Zp}]/u;
-const UNSAFE_ALL = new RegExp(UNSAFE.source, 'gu');
+// A function, because Unicode classes are slow to compile, and most runs print only ASCII.
+const unsafe = () => /[\p{Cc}\p{Cf}\p{Cs}\p{Zl}\p{Zp}]/gu;
 // CI runners execute `##[command]` and `##vso[...]` anywhere in a line.
 const RUNNER_INLINE = /##(?=\w*\[)/g;
 // They also execute `::command::` at the start of a line.
@@ -12,7 +12,7 @@ const NAMED: Readonly<Record<string, string>> = { '\n': '\\n', '\r': '\\r', '\t'
 
 /** Whether a text holds a character that must not reach a terminal as it is. */
 export function isUnsafe(text: string): boolean {
-  return !ASCII.test(text) && UNSAFE.test(text);
+  return !ASCII.test(text) && unsafe().test(text);
 }
 
 function escapeCharacter(character: string): string {
@@ -33,7 +33,7 @@ function escapeRunnerCommands(line: string): string {
  * must pass through here.
  */
 export function escapeText(text: string): string {
-  const visible = isUnsafe(text) ? text.replace(UNSAFE_ALL, escapeCharacter) : text;
+  const visible = isUnsafe(text) ? text.replace(unsafe(), escapeCharacter) : text;
   return escapeRunnerCommands(visible);
 }
 
@@ -44,12 +44,11 @@ export function block(lines: readonly string[]): string {
 
 const WIDE =
   /[\u1100-\u115f\u2e80-\u303e\u3041-\u33ff\u3400-\u4dbf\u4e00-\u9fff\ua000-\ua4cf\uac00-\ud7a3\uf900-\ufaff\ufe30-\ufe6f\uff00-\uff60\uffe0-\uffe6\u{1f300}-\u{1f64f}\u{1f680}-\u{1f6ff}\u{1f900}-\u{1f9ff}\u{20000}-\u{3fffd}]/u;
-const ZERO_WIDTH = /[\p{Mn}\p{Me}]/u;
 const ASCII = /^[\x20-\x7e]*$/;
 
 function characterWidth(character: string): number {
   if (character.charCodeAt(0) < 0x300) return 1;
-  if (ZERO_WIDTH.test(character)) return 0;
+  if (/[\p{Mn}\p{Me}]/u.test(character)) return 0;
   return WIDE.test(character) ? 2 : 1;
 }
 

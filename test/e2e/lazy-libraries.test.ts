@@ -1,9 +1,10 @@
 import { readFileSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 import { expect, test } from 'vitest';
-import { ensureBuilt } from '../support/cli-process.ts';
+import { ensureBuilt, infra } from '../support/cli-process.ts';
 import { machine, startCloud, type Variables } from '../support/team.ts';
 import { topic } from '../support/team-project.ts';
+import { temporaryFolder } from '../support/temporary-folder.ts';
 
 /** A text that only that library's code has. */
 const MARKS = {
@@ -39,4 +40,20 @@ test('an apply loads only the libraries that its log and its formats need', asyn
   expect(await applyWith({ ...s3, AWS_ACCESS_KEY_ID: 'id', AWS_SECRET_ACCESS_KEY: 'key' })).toEqual([6, 'aws4']);
   expect(await applyWith(s3)).toEqual([4, 'aws4', 'chain']);
   expect(await applyWith({ INFRA_EVENTLOG: postgres })).toEqual([6, 'pg']);
+});
+
+test('an offline plan loads two chunks, and the full YAML reader only for a rare form', async () => {
+  const chunksFor = async (projectId: string) => {
+    const cwd = temporaryFolder();
+    const input = `{ project_id: ${projectId}, service_name: dns.googleapis.com }`;
+    const step = `  - step: api\n    action: google.serviceusage.services.enable\n    input: ${input}\n`;
+    writeFileSync(join(cwd, 'p.yaml'), `apiVersion: infra/v1\nmetadata: { name: p }\nworkflow:\n${step}`);
+    writeFileSync(join(cwd, 'list.cjs'), LIST_FILES);
+    const { stdout } = await infra(['plan', 'p.yaml', '--offline'], { cwd, env: { NODE_OPTIONS: '-r ./list.cjs' } });
+    expect(stdout).toContain('acme-web');
+    const files = readFileSync(join(cwd, 'loaded'), 'utf8').split('\n');
+    return files.map((file) => basename(file, '.cjs')).filter((name) => !/^(list|infra|entry|rolldown)/.test(name));
+  };
+  expect(await chunksFor('acme-web')).toEqual(['main', 'workflow']);
+  expect(await chunksFor('&id acme-web')).toEqual(['main', 'workflow', 'yaml']);
 });

@@ -16,8 +16,8 @@ const CONVENIENCE_PREFIXES = ['projectOwner', 'projectEditor', 'projectViewer'];
 const KNOWN_PREFIXES = [...ADDRESS_PREFIXES, 'domain', ...PRINCIPAL_PREFIXES, 'deleted'];
 const WORKLOAD = /^[^@\s]+\.svc\.id\.goog\[[^/\]\s]+\/[^\]\s]+\]$/i;
 /** Loose patterns: no server accepts a member that fails them. */
-const ADDRESS = /^[^@\s\p{Cc}]+@[^@\s\p{Cc}]+$/u;
-const DOMAIN = /^[^@\s\p{Cc}]+$/u;
+const isAddress = (text: string) => /^[^@\s\p{Cc}]+@[^@\s\p{Cc}]+$/u.test(text);
+const isDomain = (text: string) => /^[^@\s\p{Cc}]+$/u.test(text);
 const isHost = (host: string) =>
   host.includes('.') && host.split('.').every((label) => /^(?!-)[\p{L}\p{N}-]+(?<!-)$/u.test(label));
 /** Characters that need quotes in an email address. Google's accounts never have them. */
@@ -78,10 +78,10 @@ function deletedProblem(member: string, rest: string): FormatProblem | null {
 
 /** Checks that the value fits its type prefix. */
 function shapeProblem(member: string, prefix: string, value: string): FormatProblem | null {
-  if (prefix === 'domain' && !DOMAIN.test(value))
+  if (prefix === 'domain' && !isDomain(value))
     return certainly(`"${member}" must name a domain such as domain:example.com.`);
   const isWorkload = prefix === 'serviceAccount' && WORKLOAD.test(value);
-  if (!ADDRESS_PREFIXES.includes(prefix) || isWorkload || ADDRESS.test(value)) return null;
+  if (!ADDRESS_PREFIXES.includes(prefix) || isWorkload || isAddress(value)) return null;
   return certainly(`"${member}" must name an e-mail address.`);
 }
 

@@ -70,7 +70,8 @@ const FIELDS: Readonly<Record<string, FieldRule>> = {
 };
 
 const RESERVED_WORDS = ['google', 'ssl', 'null', 'undefined'];
-const LABEL_CHARACTER = /[\p{Ll}\p{Lo}\p{Lm}\p{M}\p{N}_-]/u;
+/** A function, so that its Unicode classes are not compiled at every start. */
+const labelCharacter = () => /[\p{Ll}\p{Lo}\p{Lm}\p{M}\p{N}_-]/u;
 const MAX_LABELS = 64;
 
 export const kind: ResourceDefinition = {
@@ -197,11 +198,11 @@ function labelFormat(value: string, key: string): FormatProblem | null {
   const characters = 'lower-case letters, digits, hyphens and underscores';
   if (!/^[\p{Ll}\p{Lo}][\p{Ll}\p{Lo}\p{Lm}\p{M}\p{N}_-]{0,62}$/u.test(key))
     return {
-      detail: `The label key "${key}" must have 1 to 63 ${characters}, and start with a letter.${refusedCharacter(key, LABEL_CHARACTER)}`,
+      detail: `The label key "${key}" must have 1 to 63 ${characters}, and start with a letter.${refusedCharacter(key, labelCharacter())}`,
     };
   if (/^[\p{Ll}\p{Lo}\p{Lm}\p{M}\p{N}_-]{0,63}$/u.test(value)) return null;
   return {
-    detail: `The value "${value}" of the label "${key}" must have at most 63 ${characters}.${refusedCharacter(value, LABEL_CHARACTER)}`,
+    detail: `The value "${value}" of the label "${key}" must have at most 63 ${characters}.${refusedCharacter(value, labelCharacter())}`,
   };
 }
 
