@@ -101,6 +101,32 @@ const yamlOnDemand = {
       : null,
 };
 
+/** Only js-yaml's parser is used. Its other parts build their schemas and patterns at load, so they are blanked. */
+const jsYamlParserOnly = {
+  name: 'js-yaml-parser-only',
+  transform: {
+    filter: { id: /node_modules[\\/]js-yaml[\\/]/ },
+    handler(code) {
+      const unused = /^\/\/#region src\/(?!common\/(exception|snippet)|parser\/(events|parser)).*?^\/\/#endregion/gms;
+      const parser = code.replace(unused, (region) => region.replace(/.+/g, ''));
+      const exported = 'export { COLLECTION_STYLE, EVENT_ID, getScalarValue, parseEvents, SCALAR_STYLE };';
+      return { code: parser.replace(/^export \{.*/m, exported), map: null };
+    },
+  },
+};
+
+/** A chunk ends with a getter for each export, and hundreds take milliseconds. A constant needs none. */
+const constantExports = {
+  name: 'constant-exports',
+  renderChunk(code) {
+    const declared = code.matchAll(/^(?:const|(?:async )?function\*?) ([\w$]+)/gm);
+    const constants = new Set(Array.from(declared, ([, name]) => name));
+    const getter = /^Object\.defineProperty\(exports, ["']([\w$]+)["'], \{[^}]*return ([\w$]+);\s*\}\s*\}\);/gm;
+    const plain = (text, name, value) => (constants.has(value) ? `exports.${name} = ${value};` : text);
+    return { code: code.replace(getter, plain), map: null };
+  },
+};
+
 const mainIsBuilt = {
   name: 'main-is-built',
   resolveId: (source) => (source === './main.ts' ? { id: './main.cjs', external: true } : null),
@@ -138,7 +164,7 @@ async function bundle() {
   await write(
     { main: 'src/cli/main.ts' },
     { codeSplitting: { groups: [{ name: chunkOf, debugName: 'main and workflow' }] } },
-    [lazyChildProcess, undiciAgentOnly, yamlOnDemand],
+    [lazyChildProcess, undiciAgentOnly, yamlOnDemand, jsYamlParserOnly, constantExports],
   );
   await write({ yaml: require.resolve('yaml') }, {}, [yamlWithoutDebugging]);
   // On its own, so that it shares nothing with the chunks and `--version` loads none of them.
