@@ -32,7 +32,7 @@ test('an apply loads only the libraries that its log and its formats need', asyn
   const s3 = { INFRA_EVENTLOG: 's3://missing', AWS_ENDPOINT_URL: cloud.url };
   const postgres = `postgres://me@${new URL(cloud.url).host}/db?sslmode=require`;
   expect(await applyWith({})).toEqual([0]);
-  expect(await applyWith({ ...s3, AWS_ACCESS_KEY_ID: 'id', AWS_SECRET_ACCESS_KEY: 'key' }, '--out', 'r.html')).toEqual([
+  expect(await applyWith({ ...s3, AWS_ACCESS_KEY_ID: 'id', AWS_SECRET_ACCESS_KEY: 'key' }, '--out', 'html=r')).toEqual([
     6,
     'aws4',
     'dagre',

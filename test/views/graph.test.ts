@@ -46,6 +46,15 @@ it('folds loops first, then kinds, and a box keeps its gravest change and danger
   expect(drawn(steps, ({ nodes }) => nodes.length <= 1).nodes).toMatchObject([{ text: '1 to delete, 2 to create' }]);
 });
 
+it('leaves skipped steps out, and keeps unchanged and held ones', () => {
+  const steps = [
+    planStep({ address: 'a', change: 'skipped' }),
+    planStep({ address: 'b', change: 'none' }),
+    planStep({ address: 'c', held: 'dry_run' }),
+  ];
+  expect(drawn(steps).nodes.map(({ id }) => id)).toEqual(['n_b', 'n_c']);
+});
+
 it('gives addresses that differ only in punctuation a node each', () => {
   const { nodes } = drawn(['a[b]', 'a/b', 'a_b', 'a_b__2', '日本', '本'].map((address) => planStep({ address })));
   expect(new Set(nodes.map(({ id }) => id)).size).toBe(6);

@@ -115,8 +115,9 @@ const FOLDS: readonly Fold[] = [
   { folding: 'Steps with the same change share a box.', nameOf: ({ entry }) => ruleWords(entry.rule) },
 ];
 
-/** The finest drawing that `fits`, else the coarsest. */
-export function drawingOf(members: readonly Member[], fits: (drawing: Drawing) => boolean = () => true): Drawing {
+/** The finest drawing that `fits`, else the coarsest. Steps that `--target` or `when` leave out are not in it. */
+export function drawingOf(all: readonly Member[], fits: (drawing: Drawing) => boolean = () => true): Drawing {
+  const members = all.filter(({ entry }) => entry.rule !== 'skipped' || entry.status !== 'skipped');
   let drawing = connected(new Map(members.map((member) => [member.resource.key, [member]])), null);
   for (const { folding, nameOf } of FOLDS) {
     if (fits(drawing)) break;

@@ -17,8 +17,6 @@ const MOST_LOOSE_BOXES = 6;
 const BOX = { width: 148, height: 46 };
 const NAME_COLUMNS = 17;
 const TEXT_COLUMNS = 21;
-/** A box has the kind in its second line, so of a URN it needs only the last segment. */
-const URN_START = /^(\S )?[a-z]+:[a-z]+:.*[:/](?=.)/;
 /** A drawing this wide shrinks only a little to fit the page. */
 const PAGE_WIDTH = 1100 / 0.85;
 
@@ -37,7 +35,7 @@ export function dependenciesSection(rows: Rows): Content {
   if (linked.size === 0) return null;
   const notable = drawing.nodes.filter((node) => linked.has(node) || node.tone !== 'plain');
   const nodes = notable.length - linked.size <= MOST_LOOSE_BOXES ? notable : notable.filter((node) => linked.has(node));
-  const alone = rows.members.length - nodes.reduce((sum, { members }) => sum + members.length, 0);
+  const alone = drawing.nodes.filter((node) => !nodes.includes(node)).flatMap(({ members }) => members).length;
   const caption = [
     'An arrow leads to what depends on its box.',
     nodes.some(({ members }) => members.length > 1) && drawing.folding,
@@ -118,15 +116,15 @@ function box(node: Node, { x, y }: Point, rows: Rows): Markup {
   return html`<a class="node ${tone}" id="${id}" href="#${isStack ? 'resources' : ids[0]}"${isStack && html` data-name="${name}" data-rows="${ids.join(' ')}"`}>
     <title>${words}</title><g transform="translate(${Math.round(x - BOX.width / 2)} ${Math.round(y - BOX.height / 2)})">
     ${isStack && outline(4)}${outline(0)}
-    <text class="name" x="10" y="19">${shortened(isStack ? name : name.replace(URN_START, '$1'), NAME_COLUMNS)}</text><text x="10" y="36">${truncate(isStack ? text : (members[0]?.resource.kind ?? ''), TEXT_COLUMNS)}</text>
+    <text class="name" x="10" y="19">${shortName(node)}</text><text x="10" y="36">${truncate(isStack ? text : (members[0]?.resource.kind ?? ''), TEXT_COLUMNS)}</text>
     ${danger !== null && html`<g class="alarm ${dangerTone(danger)}"><circle cx="${BOX.width - 2}" cy="2" r="8"/><text x="${BOX.width - 2}" y="6">!</text></g>`}
   </g></a>`;
 }
 
-/** Addresses and URNs differ at their ends, so the middle goes. */
-function shortened(name: string, columns: number): string {
-  const backwards = (text: string) => [...text].reverse().join('');
-  if (truncate(name, columns) === name) return name;
-  const start = truncate(name, Math.floor(columns / 3));
-  return start + backwards(truncate(backwards(name), columns - start.length + 1)).slice(1);
+/** Addresses and URNs differ at their ends, and a box has the kind in its second line. */
+function shortName({ name, members: [only, ...others] }: Node): string {
+  if (only === undefined || truncate(name, NAME_COLUMNS) === name) return name;
+  const last = name.match(/[^:/[\]]+/g)?.at(-1) ?? name;
+  const sign = others.length === 0 && only.entry.sign !== '' && !name.startsWith(last) ? `${only.entry.sign} ` : '';
+  return truncate(sign + last, NAME_COLUMNS);
 }
