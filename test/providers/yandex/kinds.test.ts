@@ -9,10 +9,10 @@ test('each file in kinds/ exports the kind of its name, and nothing else', () =>
   expect(files.sort()).toEqual(readdirSync(new URL('kinds', SOURCE)).sort());
 });
 
-test('no file outside kinds/ imports or names a kind', () => {
+test("no file outside kinds/ imports or names a kind, except the table of Terraform's types", () => {
   const mention = new RegExp(`kinds/[a-z]|'(${KINDS.map(({ kind }) => kind).join('|')})'`);
   const others = readdirSync(SOURCE, { recursive: true, encoding: 'utf8' }).filter(
-    (file) => file.endsWith('.ts') && !file.startsWith('kinds/'),
+    (file) => file.endsWith('.ts') && !file.startsWith('kinds/') && file !== 'import/terraform-rows.ts',
   );
   expect(others.filter((file) => mention.test(readFileSync(new URL(file, SOURCE), 'utf8')))).toEqual([]);
 });
