@@ -1,6 +1,7 @@
 import { failure } from '../../core/diagnostics.ts';
 import { runImport } from '../../verbs/import.ts';
 import { envelope } from '../../views/json/diagnostic.ts';
+import { count } from '../../views/text.ts';
 import type { CommandSpec } from '../command.ts';
 import { EXIT, type ExitCode } from '../exit-codes.ts';
 import { OUTPUT_FLAGS } from '../flags.ts';
@@ -61,6 +62,6 @@ async function fromScope(call: Call): Promise<ImportReport> {
     }),
   );
   const left = result.leftOut.reduce((sum, { what }) => sum + what.length, 0);
-  const note = `${result.steps} steps for ${result.scope}; ${left} left out, as the playbook's comment says.`;
+  const note = `${count(result.steps, 'step')} for ${result.scope}; ${left} left out, as the playbook's comment says.`;
   return { ...result, keys: {}, notes: [note] };
 }

@@ -85,6 +85,11 @@ it('warns of a refused list, and finds nothing where the API is off', async () =
   ]);
 });
 
+it('counts one step in the singular', async () => {
+  const imported = await discover(await openProject(), 'import', '--kind', 'project');
+  expect(imported.stderr).toContain('1 step for');
+});
+
 it('names the nearest kind', async () => {
   const listed = await discover(await openProject(), 'inventory', '--kind', 'storage.bucket');
   expectExit(listed, 3);
