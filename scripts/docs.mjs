@@ -72,6 +72,20 @@ function errorsPage({ CODES, EXIT }) {
     uncertain: 'Pending and uncertain',
     bug: 'Bugs',
   };
+  const exitMeanings = {
+    done: 'Success. A plan with changes or blocked steps succeeds too.',
+    bug: 'A [bug](bug-reports.md) in `infra`.',
+    pending:
+      'Something is left to do: changes under `--detailed-exitcode`, a held change after an apply, drift, orphans, or files under `fmt --check`.',
+    usage: 'The command line, playbook or configuration is not valid.',
+    auth: 'Authentication failed, or a permission is missing.',
+    refused: '`infra` refused: for example a stale digest, a guard, a lock or a blocked step.',
+    provider: 'The cloud or the log failed.',
+    uncertain: 'The apply is partly done, or the outcome of a request is not known. Run it again.',
+    declined: 'You declined at a prompt.',
+    sigint: 'Interrupted by SIGINT.',
+    sigterm: 'Interrupted by SIGTERM.',
+  };
   const entries = Object.entries(CODES);
   const sections = Object.entries(titles).map(([fault, title]) => {
     const errors = entries.filter(([, entry]) => entry.fault === fault && entry.severity === 'error');
@@ -86,7 +100,13 @@ function errorsPage({ CODES, EXIT }) {
   });
   const intro = [
     'Every diagnostic has one of these codes. `infra explain CODE` prints its entry, and `--format json` has the code in `diagnostics[].code`.',
-    'If several exit codes apply, the first of these wins: 1, 7, 130/143, 5, 4, 6, 3, 8, 2, 0. An error code appears as a warning or a note when the run can continue.',
+    'An error code appears as a warning or a note when the run can continue.',
+    '## Exit codes',
+    table(
+      ['exit', 'meaning'],
+      Object.entries(EXIT).map(([name, exit]) => [exit, exitMeanings[name]]),
+    ),
+    'If several apply, the first of these wins: 1, 7, 130/143, 5, 4, 6, 3, 8, 2, 0.',
   ];
   return page('Error codes', intro, [...sections, ...milder]);
 }

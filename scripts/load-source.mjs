@@ -23,6 +23,7 @@ export async function loadSource(text) {
     cwd: root,
     input: entry,
     platform: 'node',
+    checks: { ineffectiveDynamicImport: false },
     plugins: [virtual, viteImportGlobPlugin({ root })],
   });
   await build.write({ dir: folder, format: 'esm', entryFileNames: 'source.mjs', chunkFileNames: '[name].mjs' });

@@ -2,6 +2,7 @@
 
 export const PLAYBOOK_EXPORTS = `
 export { LOOP_KEYS, ROOT_KEYS, STEP_KEYS, TOOL_KEYS } from './src/playbook/keys.ts';
+export { CALLER_KEYS } from './src/playbook/config/caller.ts';
 export { Budget } from './src/playbook/template/budget.ts';
 export { evaluateTemplate } from './src/playbook/template/evaluator.ts';
 export { FILTERS } from './src/playbook/template/filters.ts';
@@ -58,7 +59,8 @@ function keysText(keys) {
   const rows = Object.entries(keys).map(([name, key]) => [codeSpan(name), key?.description ?? null]);
   const used = rows.filter(([, description]) => description !== null);
   const ignored = rows.filter(([, description]) => description === null).map(([key]) => key);
-  return `${table(['key', 'meaning'], used)}\n\nNoETL's ${ignored.join(', ')} are accepted and have no effect.`;
+  const note = ignored.length === 0 ? '' : `\n\nNoETL's ${ignored.join(', ')} are accepted and have no effect.`;
+  return table(['key', 'meaning'], used) + note;
 }
 
 function table(head, rows) {

@@ -168,14 +168,14 @@ export const FLAGS = {
   limit: single('--limit <n>', 'show: only the newest rows', wholeNumber(1, 999_999_999)),
   head: single('--head <sequence:hash>', 'verify: require this row, as an apply printed it'),
   at: single('--at <time>', 'owned: at this time (RFC 3339), or at the end of this day'),
-  force: toggle('--force', "remove the lock even if this host can't tell whether its holder is alive"),
+  force: toggle('--force', 'also break a live lease, or remove the lock of a process on another host'),
 
   // emulator, explain, fmt
   port: single('--port <n>', 'port on 127.0.0.1 (default: any free one)', wholeNumber(0, 65_535)),
   state: single('--state <file>', 'keep the state in this file'),
   seed: single(
     '--seed <file>',
-    'JSON or YAML: organizations, billingAccounts, folders, projects, policies; for yc: folders, images, profiles, knobs',
+    'JSON or YAML: organizations, billingAccounts, folders, projects, policies, callers; for yc: folders, images, profiles, knobs',
   ),
   latencyMs: single('--latency <ms>', 'wait this long before each answer', wholeNumber(0, 60_000)),
   services: repeated('--service <service>', 'also describe every kind of this Google service (repeatable)'),

@@ -31,10 +31,10 @@ const VERB_GROUPS: Readonly<Record<string, readonly Verb[]>> = {
     ['adopt', 'take ownership of live resources as they are', () => import('./commands/adopt.ts')],
     ['forget', 'stop owning a resource, without touching it', () => import('./commands/forget.ts')],
     ['why', 'show the history of a resource', () => import('./commands/why.ts')],
-    ['log', 'show the event log, verify its chain, or list owned resources', () => import('./commands/log.ts')],
+    ['log', 'show, verify or copy the event log, or list owned resources', () => import('./commands/log.ts')],
   ],
   'Write playbooks': [
-    ['explain', 'explain an error code, or the fields of a Google kind', () => import('./commands/explain.ts')],
+    ['explain', 'explain an error code, a Google kind or a shipped module', () => import('./commands/explain.ts')],
     ['fmt', 'format playbooks, keeping their comments', () => import('./commands/fmt.ts')],
     ['console', 'evaluate expressions against a playbook', () => import('./commands/console.ts')],
     ['graph', "draw a playbook's steps and their dependencies", () => import('./commands/graph.ts')],
@@ -49,7 +49,7 @@ const VERB_GROUPS: Readonly<Record<string, readonly Verb[]>> = {
   'Find and mend trouble': [
     ['doctor', 'check credentials, permissions, the log and locks', () => import('./commands/doctor.ts')],
     ['recover', 'settle or roll back interrupted runs', () => import('./commands/recover.ts')],
-    ['unlock', "remove a dead process's lock", () => import('./commands/unlock.ts')],
+    ['unlock', "remove a dead run's lock or lease", () => import('./commands/unlock.ts')],
   ],
 };
 

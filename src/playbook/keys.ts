@@ -72,7 +72,7 @@ export const LOOP_KEYS = {
 } satisfies KeyTable;
 
 export const TOOL_KEYS = {
-  kind: optional(choice('provider'), 'Required on every tool: `provider`. Steps of other kinds are skipped.'),
+  kind: optional(choice('provider'), 'Required under `tool`: `provider`. Steps of other kinds are skipped.'),
   provider: optional(choice('google', 'yandex'), '`google` or `yandex`. A full action name implies it.'),
   runtime: optional(choice('rest', 'rust-sdk'), "Google: `rest`. NoETL's `rust-sdk` means the same."),
   service: optional(

@@ -23,7 +23,7 @@ export const COMMAND_LINE = {
   LOG_READ_ONLY: entry(
     'usage',
     'The event log can only be read',
-    'This command records facts, so it needs a writable log. Pass a path or a file: URL to --eventlog.',
+    'This command records facts, so it needs a writable log. Pass a file of JSON lines, or a gs://, s3:// or postgres:// URL, to --eventlog.',
   ),
   FORGE_REFUSED: entry(
     'auth',

@@ -120,7 +120,7 @@ export const GOOGLE = {
   ),
   FIELD_DROPPED: warn(
     'A field left the playbook and is still live',
-    'infra applied this field earlier. It stays until `--prune` or a declared `null` clears it. Naming it in `create_only` lets go of it.',
+    'infra applied this field earlier. It stays until `--prune` or a declared `null` clears it. To leave it to others, name it in `create_only`.',
   ),
   FIELD_UNLISTED: warn(
     'Google does not list a changed field as changeable',

@@ -3,7 +3,7 @@ import { type CodeEntry, entry, note, warn } from './entry.ts';
 export const PLANS = {
   CONTENTS_GO: note(
     'Its contents are deleted too',
-    'Deleting this resource also deletes owned resources inside it, which have no steps in the plan.',
+    'Deleting this resource also deletes the data or resources inside it, which have no steps in the plan.',
   ),
   GRANTS_LOST: warn(
     'Grants are lost with the old resource',

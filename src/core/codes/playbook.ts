@@ -57,7 +57,7 @@ export const PLAYBOOK = {
   TEMPLATE_INVALID: entry(
     'usage',
     'A template is not valid',
-    'Only expressions with the allowed filters and tests are accepted, without statements. The only call is dict(). docs/playbook.md lists them.',
+    'Only expressions with the allowed filters and tests are accepted, without statements. The only calls are dict() and range(). docs/playbook.md lists them.',
   ),
   TEMPLATE_UNDEFINED: entry(
     'usage',
@@ -82,7 +82,7 @@ export const PLAYBOOK = {
   CONDITIONAL_ROUTE: entry(
     'usage',
     "A condition can't be evaluated",
-    'infra decides which steps run before it runs any. So `when` and admission rules may use `workload`, `data` and `env`, but not a result from the cloud, `ctx` or `event`.',
+    'infra decides which steps run before it runs any. So `when` and admission rules may use `workload`, `data`, `files` and `env`, but not a result from the cloud, `ctx` or `event`.',
   ),
   GUARD_CONTRADICTION: entry(
     'usage',

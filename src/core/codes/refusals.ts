@@ -77,7 +77,7 @@ export const REFUSALS = {
   UNSAFE_FILE: entry(
     'usage',
     'The file is not safe to send',
-    "A file that a playbook names must be a regular file that you own and only you can read. It must be inside the playbook's folder or an --allow-path folder, with no symlink in its path. Nothing was run.",
+    "A `user_data_file` must be a regular file that you own and only you can read. It must be inside the playbook's folder or an --allow-path folder, with no symlink in its path. A bucket object's `file` may not contain a token of the run. Nothing was run.",
   ),
   EMULATOR_NOT_ASKED: note(
     'The emulator is not read',
