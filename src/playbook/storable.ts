@@ -17,7 +17,7 @@ export function maySpellSecret(
   tokens: ReadonlySet<string>,
 ): boolean {
   if (playbooksIn(playbook).some(({ hasWrittenSecret }) => hasWrittenSecret)) return true;
-  if (containsSecret([...texts, ...sets].join('\n'), tokens)) return true;
+  if ([...texts, ...sets].some((text) => containsSecret(text, tokens))) return true;
   if ([...playbook.steps, ...(playbook.defaults ?? [])].some(({ auth }) => auth?.token != null)) return true;
   const setsAsYaml = sets.map((set) => set.replace(/^.*?([^.[\]=]+)=/, '$1: '));
   const suspects = [...texts, ...setsAsYaml].flatMap(suspectMembers);
