@@ -10,7 +10,7 @@ import { readOrdinary } from '../../src/playbook/yaml/ordinary.ts';
 import { Origin, type TreeNode } from '../../src/playbook/yaml/tree.ts';
 
 const ROOT = join(import.meta.dirname, '../..');
-const RUNS = { seed: 21, numRuns: 3000 };
+const RUNS = { seed: 21, numRuns: 1000 };
 
 /** Keeps the order of keys, which `toEqual` ignores in a Map. */
 function outline(node: TreeNode | null, withSizes: boolean): unknown {

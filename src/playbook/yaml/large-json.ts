@@ -44,7 +44,8 @@ export function readLargeJson(text: string, origin: Origin, findings: Findings):
 export class JsonFile {
   readonly origin: Origin;
   readonly #text: string;
-  readonly #nodes = new Map<unknown, JsonList | JsonMap>();
+  /** For each collection its node, or until that is made, its offset. */
+  readonly #nodes = new Map<unknown, TreeNode | number>();
 
   constructor(text: string, origin: Origin) {
     this.origin = origin;
@@ -53,7 +54,11 @@ export class JsonFile {
 
   /** Undefined for anything but a list or map of this file. */
   nodeOf(value: unknown): TreeNode | undefined {
-    return this.#nodes.get(value);
+    const known = this.#nodes.get(value);
+    if (typeof known !== 'number') return known;
+    const node = new (Array.isArray(value) ? JsonList : JsonMap)(this, value as Collection, known);
+    this.#nodes.set(value, node);
+    return node;
   }
 
   /** Checks the keys of a collection, and puts back the text of numbers that parsing altered. Answers where it ends. */
@@ -62,7 +67,8 @@ export class JsonFile {
     const keys = text[start] === '{' ? new Set<string>() : null;
     // Below a repeated key, the value is that of its last use. The tree is then dropped.
     const members = ((keys ? isJsonObject(value) : Array.isArray(value)) ? value : {}) as Collection;
-    const end = visitMembers(text, start, (key, keyStart, at) => {
+    this.#nodes.set(members, start);
+    return visitMembers(text, start, (key, keyStart, at) => {
       if (typeof key === 'string') {
         if (isRefusedKey(key)) {
           refuseKey(key, { origin: this.origin, offset: keyStart }, findings);
@@ -76,20 +82,18 @@ export class JsonFile {
       if (typeof members[key] === 'number') members[key] = numberOrText(text.slice(at, scalarEnd));
       return scalarEnd;
     });
-    this.#nodes.set(members, new (keys ? JsonMap : JsonList)(this, members, start, end));
-    return end;
   }
 
-  entriesOf({ value, offset }: JsonNode): readonly Entry[] {
-    const { origin } = this;
-    const entries: Entry[] = [];
+  /** Calls `take` for each member, in written order. */
+  eachMember(
+    { value, offset }: JsonNode,
+    take: (node: TreeNode, key: string | number, keyStart: number) => void,
+  ): void {
     visitMembers(this.#text, offset, (key, keyStart, start) => {
-      const inner = this.#nodes.get(value[key]);
-      const node = inner ?? scalarNode(value[key] as ScalarNode['value'], { origin, offset: start });
-      entries.push({ key: String(key), origin, offset: keyStart, value: node });
-      return inner?.end ?? endOfValue(this.#text, start);
+      const place = { origin: this.origin, offset: start };
+      take(this.nodeOf(value[key]) ?? scalarNode(value[key] as ScalarNode['value'], place), key, keyStart);
+      return endOfValue(this.#text, start);
     });
-    return entries;
   }
 }
 
@@ -97,13 +101,11 @@ export abstract class JsonNode {
   readonly file: JsonFile;
   readonly value: Collection;
   readonly offset: number;
-  readonly end: number;
 
-  constructor(file: JsonFile, value: Collection, offset: number, end: number) {
+  constructor(file: JsonFile, value: Collection, offset: number) {
     this.file = file;
     this.value = value;
     this.offset = offset;
-    this.end = end;
   }
 
   get origin(): Origin {
@@ -122,11 +124,14 @@ export abstract class JsonNode {
 
 class JsonList extends JsonNode implements ListNode {
   readonly kind = 'list';
-  #items: ListNode['items'] | undefined;
+  #items: TreeNode[] | undefined;
 
   get items(): ListNode['items'] {
-    this.#items ??= this.file.entriesOf(this).map(({ value }) => value);
-    return this.#items;
+    if (this.#items !== undefined) return this.#items;
+    const items: TreeNode[] = [];
+    this.file.eachMember(this, (item) => items.push(item));
+    this.#items = items;
+    return items;
   }
 }
 
@@ -135,8 +140,13 @@ class JsonMap extends JsonNode implements MapNode {
   #entries: MapNode['entries'] | undefined;
 
   get entries(): MapNode['entries'] {
-    this.#entries ??= new Map(this.file.entriesOf(this).map((entry) => [entry.key, entry]));
-    return this.#entries;
+    if (this.#entries !== undefined) return this.#entries;
+    const entries = new Map<string, Entry>();
+    this.file.eachMember(this, (value, key, offset) =>
+      entries.set(String(key), { key: String(key), origin: this.origin, offset, value }),
+    );
+    this.#entries = entries;
+    return entries;
   }
 }
 
@@ -174,8 +184,13 @@ function visitMembers(text: string, start: number, visit: Visitor): number {
 }
 
 function endOfValue(text: string, start: number): number {
-  if (opensCollection(text, start)) return visitMembers(text, start, (_key, _keyStart, at) => endOfValue(text, at));
-  return text[start] === '"' ? endOfString(text, start) : skip(WORD, text, start);
+  if (!opensCollection(text, start)) return text[start] === '"' ? endOfString(text, start) : skip(WORD, text, start);
+  let at = start + 1;
+  for (let depth = 1; depth > 0; at = text[at] === '"' ? endOfString(text, at) : at + 1) {
+    if (opensCollection(text, at)) depth += 1;
+    else if (text[at] === '}' || text[at] === ']') depth -= 1;
+  }
+  return at;
 }
 
 function endOfString(text: string, start: number): number {
