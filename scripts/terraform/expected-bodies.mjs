@@ -9,6 +9,17 @@ const ASSET_TYPES = {
 
 /** Expected bodies in the spelling of a step's input. */
 const RESPELLED = {
+  // The converter makes each cluster an asset, and misspells `serveNodes`.
+  'bigtableadmin.instances': (instance, assets) => {
+    const clusters = assets
+      .filter(({ asset_type: type }) => type.endsWith('/Cluster'))
+      .map(({ resource }) => resource.data);
+    const entries = clusters.map(({ name, serverNodes, ...rest }) => [
+      lastOf(name),
+      { ...rest, serveNodes: serverNodes },
+    ]);
+    return { ...instance, clusters: Object.fromEntries(entries) };
+  },
   'cloudbilling.projects': ({ billingAccountName }) => ({ billing_account: billingAccountName }),
   'cloudresourcemanager.projects': ({ name, parent, projectNumber: _, ...rest }) => ({
     ...rest,
@@ -16,6 +27,14 @@ const RESPELLED = {
     parent: parent && `${parent.type}s/${parent.id}`,
   }),
   'compute.securityPolicies': ({ rule, ...rest }) => ({ ...rest, rules: rule }),
+  // The converter leaves Terraform's names in the initialization actions.
+  'dataproc.clusters': ({ clusterName: _, config, ...rest }) => {
+    const actions = config.initializationActions?.map(({ script, timeout_sec: seconds }) => ({
+      executableFile: script,
+      executionTimeout: `${seconds}s`,
+    }));
+    return { ...rest, config: { ...config, initializationActions: actions } };
+  },
   'serviceusage.services': ({ name, parent }) => ({ service_name: name, project_id: parent }),
   'spanner.instances': ({ instance }) => instance,
   'spanner.instances.databases': ({ createStatement: _, ...rest }) => rest,
@@ -25,6 +44,10 @@ const RESPELLED = {
 const EXPLAINED = [
   [/ lacks (id|uniqueId|(.*\.)?kind|.*\.goog-terraform-provisioned) =/i, 'bookkeeping'],
   [/ adds (name|parent|project_id) =/, "the asset's own name"],
+  [
+    /^bigtableadmin.instances adds (displayName|type = "PRODUCTION"|.*"NODE_SCALING_FACTOR_1X")/,
+    "the provider's defaults, which the converter omits",
+  ],
   [/^compute.nodeGroups adds initialNodeCount/, 'a parameter of the request'],
   [/^bigquery.datasets.tables adds schema\./, 'the converter drops the configured schema'],
   [/^compute.forwardingRules has backendService = .*\/backendServices\//i, 'the expected link has no collection'],
@@ -49,7 +72,9 @@ export function differences({ action, input, options }, assets, configuration) {
   const bodies = assets.flatMap((asset) => {
     if (kind === 'orgpolicy.policies') return policiesOf(asset);
     const { data } = asset.resource ?? {};
-    return data && type.test(asset.asset_type) ? { name: asset.name, data: RESPELLED[kind]?.(data) ?? data } : [];
+    return data && type.test(asset.asset_type)
+      ? { name: asset.name, data: RESPELLED[kind]?.(data, assets) ?? data }
+      : [];
   });
   const named = bodies.filter(({ name }) => lastOf(name) === lastOf(input.name));
   const zeros = configuredZeros(configuration);

@@ -241,3 +241,14 @@ test('an edit of an imported resource leaves those that refer to it alone', asyn
   cloud.writeText('playbook.yaml', playbook.replace('GLOBAL', 'REGIONAL'));
   expect((await changesIn(cloud)).map(([address]) => address)).toEqual(['main']);
 });
+
+test.each([
+  [{ protocol: 'HTTP', connectionDraining: { drainingTimeoutSec: 300 } }, ['connectionDraining']],
+  [{ protocol: 'TCP', consistentHash: { minimumRingSize: '1024' } }, ['protocol', 'consistentHash']],
+])("of %j, only Google's documented defaults are dropped, and no object is emptied", async (fields, kept) => {
+  const input = { name: `${P}/global/backendServices/web`, loadBalancingScheme: 'INTERNAL_SELF_MANAGED', ...fields };
+  const cloud = await cloudWith({ 'compute.backendServices': input });
+  const { playbook } = await importLive(cloud, stateOf(resource('compute_backend_service.x', { id: input.name })));
+  const expected = Object.entries(input).filter(([key]) => !(key in fields) || kept.includes(key));
+  expect(parse(playbook).workflow[0].input).toEqual(Object.fromEntries(expected));
+});

@@ -68,7 +68,7 @@ const COMPUTED =
 
 /** Attributes that tell Terraform how to create, update or delete, and are no values of the resource. */
 const SWITCHES = [
-  /^(timeouts|deletion_(policy|protection)|force_(destroy|delete)|skip_(delete|await_rollout|wait\w+)|\w+_(on|before)_destroy\w*|wait_for_\w+)$/,
+  /^(timeouts|deletion_(policy|protection)|force_(destroy|delete)|skip_(delete|await_\w+|wait\w+)|\w+_(on|before)_destroy\w*|wait_for_\w+)$/,
   /^(auto_create_network|delete_default_routes_on_create|remove_default_node_pool|unique_writer_identity|name_prefix)$/,
   /^(disable_dependent_services|allow_stopping_for_update|create_ignore_already_exists|update_on_creation_fail|recreate_closed_psc)$/,
   /^(send_\w+_if_(empty|zero)|ignore_(warnings|\w*schema\w*)|table_metadata_view|autogenerate_revision_name|graceful_decommission_timeout)$/,

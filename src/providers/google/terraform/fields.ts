@@ -1,5 +1,5 @@
 import { REDACTED } from '../../../core/redaction.ts';
-import { type Json, type JsonObject, objectOf } from '../../../core/value.ts';
+import { isJsonObject, type Json, type JsonObject, objectOf } from '../../../core/value.ts';
 import { Field } from '../generic/field.ts';
 import { Validator } from '../generic/validate.ts';
 import { keepsFalse } from '../inventory/generic-steps.ts';
@@ -23,7 +23,7 @@ import {
 } from './attributes.ts';
 import { folded, type Located, locate } from './locate.ts';
 import { respelled } from './spellings.ts';
-import { hasTrait } from './traits.ts';
+import { hasTrait, traitAt } from './traits.ts';
 import { TYPES } from './types.ts';
 import { declaredOfState } from './unasked.ts';
 
@@ -31,15 +31,16 @@ import { declaredOfState } from './unasked.ts';
 const RESTRICTING =
   /^((source|target|destination)_(ranges|tags|secure_tags|service_accounts|resources)|allow|deny|match|attribute_condition|filter|spec|status|basic)$/;
 
-/** Fields whose `false` or `0` Terraform sends, because it may differ from Google's default. */
+/** Fields whose `false` or `0` may differ from Google's default, where traits.json does not say so. */
 const MEANT_WHEN_ZERO = [
   /^enabled?$/,
   /(^|\.)(priority|ttl|retentionDurationSeconds|flowSampling|maxRetries|retryCount|capacityScaler|useLegacySql)$/,
-  /(^|\.)(minNumReplicas|drainingTimeoutSec|targetSize|max(Surge|Unavailable)(\.fixed)?)$/,
-  /(^|\.)(ipv4Enabled|autoRepair|autoUpgrade|maintenanceWindow\.hour|adminEnabled|reconcileConnections)$/,
-  /(^|\.)(cdnPolicy\.((default|client|max)Ttl|serveWhileStale)|cacheKeyPolicy\.include(Host|Protocol|QueryString))$/,
-  /^interfaces\.id$/,
+  /(^|\.)(minNumReplicas|targetSize|max(Surge|Unavailable)(\.fixed)?|caOptions\.isCa)$/,
+  /(^|\.)cdnPolicy\.(default|client|max)Ttl$/,
 ];
+
+/** Their API tables don't mark every field that has presence. */
+const PRESENCE_UNKNOWN = ['compute', 'dns', 'sqladmin', 'storage'];
 
 /** Zeros that say something to a reader. They stay where Google takes them for no value anyway. */
 const TELLING_ZERO = /\.(enabled?|min(Node|Instance)Count)$/;
@@ -74,14 +75,25 @@ type Path = readonly string[];
 /** Turns snake_case attributes and blocks into the API's fields. Null stands for a value that is left out. */
 function fieldsOf(type: string, attributes: Attributes, located: Located): JsonObject {
   const rule = TYPES.get(type) ?? {};
-  return ofBlock(attributes.takeRest(), new Field(located.collection), []);
+  const root = new Field(located.collection);
+  const body = rule.body === undefined ? {} : ofBody(rule.body);
+  return { ...body, ...ofBlock(attributes.takeRest(), root, []) };
+
+  /** The text is in the API's own form, so each of its zeros and empty objects is meant. */
+  function ofBody(key: string): JsonObject {
+    const text = attributes.need(key);
+    const given = parsed(text);
+    if (!isJsonObject(given)) throw new Untranslatable(WHY.incomplete, `${key} is no JSON object`);
+    const { name: _name, etag: _etag, ...fields } = objectOf(root.writablePart(given));
+    return fields;
+  }
 
   function ofBlock(stored: Block, parent: Field, path: Path): JsonObject {
     const settable = Object.entries(stored).filter(
       ([key]) => key !== 'etag' && !isKindMark(key, stored[key]) && !hasTrait('computed', type, [...path, key]),
     );
-    const block =
-      ruleAt(rule.reshape, path.at(-1) ?? '')?.(Object.fromEntries(settable)) ?? Object.fromEntries(settable);
+    const given = Object.fromEntries(settable);
+    const block = ruleAt(rule.reshape, path.at(-1) ?? '')?.(given, attributes.values) ?? given;
     return Object.keys(block).reduce<JsonObject>(
       (fields, key) => mergePatch(fields, ofAttribute(block, parent, [...path, key])),
       {},
@@ -91,8 +103,7 @@ function fieldsOf(type: string, attributes: Attributes, located: Located): JsonO
   function ofAttribute(block: Block, parent: Field, path: Path): JsonObject {
     const key = path.at(-1) ?? '';
     const value = block[key] ?? null;
-    const renamed = ruleAt(rule.rename, path.slice(-2).join('.')) ?? ruleAt(rule.rename, key);
-    const keys = renamed?.split('.') ?? fieldNamed(key, parent);
+    const keys = fieldOf(parent, path);
     if (keys === null) {
       const isMeantZero = isZero(value) && hasTrait('meantWhenZero', type, path);
       attributes.omitUnmatched(key, isMeantZero ? String(value) : value, path.join('.'));
@@ -101,6 +112,14 @@ function fieldsOf(type: string, attributes: Attributes, located: Located): JsonO
     const field = keys.reduce((outer, one) => outer.at(one), parent);
     const converted = isDeclared(block, value, field, path) ? convert(value, field, path) : null;
     return converted === null ? {} : objectOf(keys.reduceRight<Json>((inner, one) => ({ [one]: inner }), converted));
+  }
+
+  function fieldOf(parent: Field, path: Path): string[] | null {
+    const key = path.at(-1) ?? '';
+    const renamed = ruleAt(rule.rename, path.slice(-2).join('.')) ?? ruleAt(rule.rename, key);
+    const known = traitAt('field', type, path)?.split('.');
+    // The provider may speak of another version of the API than the table does.
+    return renamed?.split('.') ?? fieldNamed(key, parent) ?? (known && hasPath(parent, known) ? known : null);
   }
 
   function isDeclared(block: Block, value: Attribute, field: Field, path: Path): boolean {
@@ -119,6 +138,8 @@ function fieldsOf(type: string, attributes: Attributes, located: Located): JsonO
     if (field.type === 'object') return false;
     if (attributes.isConfigured(path) || hasTrait('meantWhenZero', type, path)) return true;
     if ((path.length === 1 ? attributes.values : block)[`send_${path.at(-1)}_if_zero`] === true) return true;
+    const mayDiffer = field.hasPresence || (path.length > 1 && PRESENCE_UNKNOWN.includes(located.collection.service));
+    if (mayDiffer && hasTrait('sentWhenZero', type, path)) return true;
     if (TELLING_ZERO.test(field.path) && !field.hasPresence) return true;
     const isReasonOfBlock = path.length > 1 && Object.keys(block).length === 1;
     const isRateOfLog = field.path.endsWith('sampleRate') && block['enable'] === true;
@@ -156,7 +177,9 @@ function fieldsOf(type: string, attributes: Attributes, located: Located): JsonO
   /** Terraform writes a map of objects as blocks that carry their key. */
   function ofKeyedBlocks(items: readonly Attribute[], field: Field, path: Path): Json {
     const blocks = blocksOf(items);
-    const key = ['id', 'name'].find((one) => blocks.every((block) => typeof block[one] === 'string'));
+    const key = [traitAt('mapKey', type, path) ?? 'id', 'name'].find((one) =>
+      blocks.every((block) => typeof block[one] === 'string'),
+    );
     if (key === undefined || blocks.length < items.length) return omit(WHY.noField, path);
     const entries = blocks.map(({ [key]: own, ...block }) => [own, ofBlock(block, field.at(String(own)), path)]);
     return Object.fromEntries(entries);
@@ -193,6 +216,10 @@ function isZero(value: Attribute): boolean {
 
 function ruleAt<T>(rules: Readonly<Record<string, T>> | undefined, key: string): T | undefined {
   return rules !== undefined && Object.hasOwn(rules, key) ? rules[key] : undefined;
+}
+
+function hasPath(parent: Field, [key, ...rest]: Path): boolean {
+  return key === undefined || (parent.keys.includes(key) && hasPath(parent.at(key), rest));
 }
 
 /** Terraform names a repeated block in the singular. */

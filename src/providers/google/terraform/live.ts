@@ -20,7 +20,7 @@ import { refreshed } from './refresh.ts';
 import { isGeneric } from './steps.ts';
 import { googleTranslator, isGoogleResource, type LiveResource, typeOf } from './translate.ts';
 import { TYPES } from './types.ts';
-import { declaredOfLive, movedPaths } from './unasked.ts';
+import { declaredOfLive, movedPaths, withoutDocumentedDefaults } from './unasked.ts';
 import { attributesOf } from './values.ts';
 import { leafName } from './variables.ts';
 
@@ -90,7 +90,7 @@ class LiveReader {
       collection,
       this.#declared,
     );
-    const fields = { ...own, ...unanswered(asked, stored, body) };
+    const fields = { ...withoutDocumentedDefaults(own, type, collection), ...unanswered(asked, stored, body) };
     const list = new Resource(collection, omit(located.input, ['name']));
     const byKey = this.#hasNamesake(type, stored) ? null : withoutName({ list, name }, fields);
     const { input, modifiers } = writtenAs(byKey ?? { name, ...fields });
@@ -165,7 +165,7 @@ function askedFor(type: string, { collection, input }: Located, stored: Attribut
   // MySQL has one user for each name and host.
   if (collection.get?.options?.['host'] !== undefined && stored.has('host')) options['host'] = stored.need('host');
   if ('name' in input) return new Resource(collection, { ...input, '@options': options });
-  const values = rule.reshape?.['']?.(stored.values) ?? stored.values;
+  const values = rule.reshape?.['']?.(stored.values, stored.values) ?? stored.values;
   const key = (collection.rules.key ?? ['displayName'])
     .map((field) => [field, values[snakeCase(field)]])
     .filter(([, value]) => typeof value === 'string' && value !== '');

@@ -1,9 +1,27 @@
+import { once } from '../../../core/value.ts';
 import TRAITS from './traits.json' with { type: 'json' };
 
-// traits.json comes from the provider's schema: scripts/terraform/traits.mjs.
+// traits.json comes from the provider's schema and source: scripts/terraform/traits.mjs.
 
-/** `type` is without its `google_` prefix, and `path` without list positions. */
-export function hasTrait(trait: keyof typeof TRAITS, type: string, path: readonly string[]): boolean {
+type Trait = keyof typeof TRAITS;
+
+/** A row has the words `name` or `name=value`. */
+const valuesIn = once(
+  (row: string) =>
+    new Map([...row.matchAll(/([^ =]+)=?(\S*)/g)].map(([, name = '', value = '']) => [name, value] as const)),
+);
+
+/** A trait's values by `attribute` or `block.attribute`. `type` is without its `google_` prefix. */
+export function traitsOf(trait: Trait, type: string): ReadonlyMap<string, string> {
   const byType: Readonly<Record<string, string>> = TRAITS[trait];
-  return Object.hasOwn(byType, type) && ` ${byType[type]} `.includes(` ${path.slice(-2).join('.')} `);
+  return valuesIn((Object.hasOwn(byType, type) && byType[type]) || '');
+}
+
+/** `path` is without list positions. */
+export function traitAt(trait: Trait, type: string, path: readonly string[]): string | undefined {
+  return traitsOf(trait, type).get(path.slice(-2).join('.'));
+}
+
+export function hasTrait(trait: Trait, type: string, path: readonly string[]): boolean {
+  return traitAt(trait, type, path) !== undefined;
 }

@@ -65,7 +65,6 @@ const SINGLE_TYPES: Readonly<Record<string, TypeRule>> = {
   resource_manager_lien: within('cloudresourcemanager.liens', 'projects/{parent}'),
   essential_contacts_contact: within('essentialcontacts.contacts', '{parent}'),
   billing_budget: within('billingbudgets.budgets', CONTAINERS.billing_account, {
-    rename: { all_updates_rule: 'notificationsRule' },
     reshape: { amount: (amount) => (amount['last_period_amount'] === true ? { last_period_amount: [{}] } : amount) },
   }),
   storage_bucket: named('storage.buckets', 'b/{name}', {
@@ -94,7 +93,6 @@ const SINGLE_TYPES: Readonly<Record<string, TypeRule>> = {
   },
   compute_subnetwork: { reshape: { log_config: enabled }, computed: ['subnetwork_id'] },
   compute_firewall: {
-    rename: { allow: 'allowed', deny: 'denied', protocol: 'IPProtocol' },
     reshape: { log_config: enabled },
     computed: ['enable_logging'],
   },
@@ -112,7 +110,6 @@ const SINGLE_TYPES: Readonly<Record<string, TypeRule>> = {
     addedTo: { by: /_service_perimeter_\w+/, paths: ['status', 'spec'] },
   }),
   secret_manager_secret: named('secretmanager.secrets', 'projects/{project}/secrets/{secret_id}', {
-    rename: { auto: 'automatic' },
     reshape: { replication: (block) => (block['automatic'] === true ? { auto: [{}] } : block) },
   }),
   dns_managed_zone: named('dns.managedZones', 'projects/{project}/managedZones/{name}', {

@@ -2,6 +2,9 @@ import { isJsonObject, type Json, type JsonObject, jsonEquals, objectOf } from '
 import type { Collection } from '../generic/collections.ts';
 import { Field } from '../generic/field.ts';
 import { valueAt } from '../generic/requests.ts';
+import { singular } from '../tables/names.ts';
+import { folded } from './locate.ts';
+import { traitsOf } from './traits.ts';
 
 // Values that Google answers although nobody asked for them, and that its documents don't mark as output only.
 
@@ -214,6 +217,31 @@ export function declaredOfLive(live: JsonObject, collection: Collection, reserve
     OWN_LABEL.test(field.path) ||
     (isChosen(field) && !isPlanned(value));
   return objectOf(without(live, new Field(collection), isUnasked));
+}
+
+/** Drops the defaults that Google documents for a Terraform type. An object that has no other member keeps them: being there may be its meaning. */
+export function withoutDocumentedDefaults(fields: JsonObject, type: string, collection: Collection): JsonObject {
+  const plain = (path: string) =>
+    path
+      .split('.')
+      .slice(-2)
+      .map((key) => folded(singular(key)))
+      .join('.');
+  const defaults = new Map([...traitsOf('usual', type)].map(([path, usual]) => [plain(path), usual]));
+  const isDefault = (value: Json, field: Field) => {
+    // Without presence, Google reads no value as `false`, whatever its documents say.
+    if (typeof value === 'object' || field.isRequired || (value === true && !field.hasPresence)) return false;
+    const usual = defaults.get(plain(field.path));
+    return typeof value === 'number' ? Number(usual) === value : usual === String(value);
+  };
+  const strip = (value: Json, field: Field): Json => {
+    if (Array.isArray(value)) return value.map((item) => strip(item, field.item));
+    if (!isJsonObject(value)) return value;
+    const kept = Object.entries(value).filter(([key, member]) => !isDefault(member, field.at(key)));
+    if (kept.length === 0 && field.path !== '') return value;
+    return Object.fromEntries(kept.map(([key, member]) => [key, strip(member, field.at(key))]));
+  };
+  return objectOf(strip(fields, new Field(collection)));
 }
 
 /** The declared fields that Google may raise by itself, such as the size of a disk that grows. */

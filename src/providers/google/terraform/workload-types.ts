@@ -1,4 +1,4 @@
-import { type Attribute, type Block, blocksOf, isEmpty, itemsOf, parsed } from './attributes.ts';
+import { type Attribute, type Block, blocksOf, isBlock, isEmpty, itemsOf, parsed } from './attributes.ts';
 import { named, type TypeRule } from './type-rule.ts';
 
 const KEY = { kms_key_self_link: 'kmsKeyName' };
@@ -17,32 +17,13 @@ const NODES = {
 
 /** Compute types that have a `compute_region_` twin. */
 const ALSO_REGIONAL: Readonly<Record<string, TypeRule>> = {
-  autoscaler: {
-    rename: {
-      min_replicas: 'minNumReplicas',
-      max_replicas: 'maxNumReplicas',
-      cooldown_period: 'coolDownPeriodSec',
-      metric: 'customMetricUtilizations',
-      'metric.name': 'metric',
-      'metric.type': 'utilizationTargetType',
-      'metric.target': 'utilizationTarget',
-      'cpu_utilization.target': 'utilizationTarget',
-      'load_balancing_utilization.target': 'utilizationTarget',
-    },
-  },
   backend_service: {
-    rename: { connection_draining_timeout_sec: 'connectionDraining.drainingTimeoutSec' },
     reshape: { cdn_policy: withoutUnusedTtls },
   },
   disk: { rename: { ...KEY, size: 'sizeGb', image: 'sourceImage', snapshot: 'sourceSnapshot' } },
   health_check: { reshape: { '': withCheckType } },
   instance_group_manager: {
     rename: {
-      max_surge_fixed: 'maxSurge.fixed',
-      max_surge_percent: 'maxSurge.percent',
-      max_unavailable_fixed: 'maxUnavailable.fixed',
-      max_unavailable_percent: 'maxUnavailable.percent',
-      distribution_policy_target_shape: 'distributionPolicy.targetShape',
       distribution_policy_zones: 'distributionPolicy.zones',
     },
     reshape: {
@@ -50,6 +31,7 @@ const ALSO_REGIONAL: Readonly<Record<string, TypeRule>> = {
         ...group,
         distribution_policy_zones: itemsOf(group['distribution_policy_zones']).map((zone) => ({ zone })),
       }),
+      target_size: (size) => (isEmpty(size['percent']) ? size : { ...size, fixed: null }),
       update_policy: (policy) => ({
         ...policy,
         ...(!isEmpty(policy['max_surge_percent']) && { max_surge_fixed: null }),
@@ -77,6 +59,7 @@ export const WORKLOAD_TYPES: Readonly<Record<string, TypeRule>> = {
     reshape: { '': (certificate) => ({ ...certificate, type: 'MANAGED' }) },
   },
   compute_backend_bucket: { reshape: { cdn_policy: withoutUnusedTtls } },
+  compute_vpn_tunnel: { reshape: { '': withInterfaces } },
   compute_image: { rename: KEY },
   compute_snapshot: { rename: KEY, computed: ['zone'] },
   compute_target_ssl_proxy: { rename: { backend_service: 'service' } },
@@ -104,7 +87,6 @@ export const WORKLOAD_TYPES: Readonly<Record<string, TypeRule>> = {
   cloud_scheduler_job: {
     reshape: { '': ({ paused, ...job }) => ({ ...job, state: paused === true ? 'PAUSED' : null }) },
   },
-  eventarc_trigger: { rename: { matching_criteria: 'eventFilters', cloud_run_service: 'cloudRun' } },
   bigquery_dataset: named('bigquery.datasets', 'projects/{project}/datasets/{dataset_id}', {
     // Terraform stores the entries that it last read, whoever made them.
     addedTo: { by: /bigquery_dataset/, paths: ['access'] },
@@ -124,13 +106,6 @@ export const WORKLOAD_TYPES: Readonly<Record<string, TypeRule>> = {
         read_pool_auto_scale_config: blocksOf(scaling).filter(({ enabled }) => enabled),
       }),
     },
-    rename: {
-      disk_size: 'dataDiskSizeGb',
-      disk_type: 'dataDiskType',
-      disk_autoresize: 'storageAutoResize',
-      disk_autoresize_limit: 'storageAutoResizeLimit',
-      encryption_key_name: 'diskEncryptionConfiguration.kmsKeyName',
-    },
   },
   sql_database: named('sqladmin.instances.databases', `${SQL_INSTANCE}/databases/{name}`),
   sql_user: named('sqladmin.instances.users', `${SQL_INSTANCE}/users/{name}`),
@@ -138,6 +113,53 @@ export const WORKLOAD_TYPES: Readonly<Record<string, TypeRule>> = {
     computed: ['detect_md5hash', 'source_md5hash'],
     ownInputs: ['content'],
   }),
+  monitoring_dashboard: { body: 'dashboard_json' },
+  bigtable_instance: {
+    rename: {
+      instance_type: 'type',
+      zone: 'location',
+      num_nodes: 'serveNodes',
+      storage_type: 'defaultStorageType',
+      kms_key_name: 'encryptionConfig.kmsKeyName',
+      autoscaling_config: 'clusterConfig.clusterAutoscalingConfig',
+      min_nodes: 'autoscalingLimits.minServeNodes',
+      max_nodes: 'autoscalingLimits.maxServeNodes',
+      cpu_target: 'autoscalingTargets.cpuUtilizationPercent',
+      storage_target: 'autoscalingTargets.storageUtilizationGibPerNode',
+      cluster: 'clusters',
+    },
+    reshape: {
+      '': (instance, { name = null }) => ({
+        ...instance,
+        display_name: instance['display_name'] || name,
+        cluster: itemsOf(instance['cluster']).map((one) => (isBlock(one) ? bigtableCluster(one) : one)),
+      }),
+    },
+  },
+  dataproc_cluster: {
+    rename: {
+      cluster_config: 'config',
+      'cluster_config.staging_bucket': 'configBucket',
+      'encryption_config.kms_key_name': 'gcePdKmsKeyName',
+      preemptible_worker_config: 'secondaryWorkerConfig',
+      override_properties: 'properties',
+      script: 'executableFile',
+      timeout_sec: 'executionTimeout',
+      'gce_cluster_config.zone': 'zoneUri',
+      'gce_cluster_config.network': 'networkUri',
+      'gce_cluster_config.subnetwork': 'subnetworkUri',
+      'master_config.machine_type': 'machineTypeUri',
+      'worker_config.machine_type': 'machineTypeUri',
+      'node_group_config.machine_type': 'machineTypeUri',
+      'accelerators.accelerator_type': 'acceleratorTypeUri',
+    },
+    reshape: {
+      initialization_action: ({ timeout_sec: seconds = null, ...action }) => ({
+        ...action,
+        timeout_sec: typeof seconds === 'number' ? `${seconds}s` : seconds,
+      }),
+    },
+  },
   logging_metric: named('logging.metrics', 'projects/{project}/metrics/{name}'),
   cloud_tasks_queue: { reshape: { '': withoutUsual('desired_state', 'RUNNING') } },
   filestore_instance: { computed: ['zone'], reshape: { '': withoutUsual('desired_replica_state', 'READY') } },
@@ -151,6 +173,18 @@ export const WORKLOAD_TYPES: Readonly<Record<string, TypeRule>> = {
 function withCheckType(check: Block): Block {
   const key = Object.keys(check).find((one) => one.endsWith('_health_check') && blocksOf(check[one]).length > 0);
   return { ...check, type: key?.replace('_health_check', '').replace('_tls', '_with_tls').toUpperCase() ?? null };
+}
+
+/** Interfaces count from 0, and a tunnel has one only beside its gateway. */
+function withInterfaces(tunnel: Block): Block {
+  const gateways = ['vpn_gateway', 'peer_external_gateway'].filter((key) => !isEmpty(tunnel[key]));
+  const firsts = gateways.map((key) => `${key}_interface`).filter((key) => tunnel[key] === 0);
+  return { ...tunnel, ...Object.fromEntries(firsts.map((key) => [key, '0'])) };
+}
+
+/** A state has the current size of an autoscaled cluster, which a create may not give. */
+function bigtableCluster({ cluster_id: id = null, ...cluster }: Block): Block {
+  return { ...cluster, id, ...(!isEmpty(cluster['autoscaling_config']) && { num_nodes: null }) };
 }
 
 /** A state has 0 for the TTLs that the cache mode forbids. */

@@ -1,0 +1,118 @@
+// Reads from a checkout of GoogleCloudPlatform/magic-modules what the provider's schema does not say about an attribute.
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { parseDocument } from 'yaml';
+
+export const folded = (word) => word.replaceAll('_', '').toLowerCase();
+const read = (...path) => readFileSync(join(...path), 'utf8');
+/** Go's reader is more lenient, and a template's directives are no YAML. */
+const readYaml = (...path) =>
+  parseDocument(read(...path).replace(/^\s*\{\{.*\}\}$/gm, ''), { uniqueKeys: false, logLevel: 'error' }).toJS();
+
+/**
+ * Gives `factsOf(type, path)`. Each fact may be missing:
+ * `usual` is the provider's own default, `sendsZero` whether it sends `0` and `false` (`maySendZero`: under some condition),
+ * `field` the API's path from the attribute's block, `mapKey` the attribute that holds a map's keys, and `service` the API.
+ */
+export function readSource(checkout) {
+  const root = join(checkout, 'mmv1');
+  const byType = new Map([...generatedTypes(root), ...handwrittenTypes(join(root, 'third_party/terraform/services'))]);
+  return (type, path) => byType.get(folded(type))?.(path.map(folded)) ?? {};
+}
+
+function* generatedTypes(root) {
+  for (const folder of readdirSync(join(root, 'products'))) {
+    const { 'product.yaml': product, ...resources } = Object.fromEntries(
+      readdirSync(join(root, 'products', folder))
+        .filter((file) => file.endsWith('.yaml'))
+        .map((file) => [file, readYaml(root, 'products', folder, file)]),
+    );
+    for (const resource of Object.values(resources).filter((one) => !one.exclude && !one.exclude_resource)) {
+      const encoder = join(root, resource.custom_code?.encoder ?? 'none');
+      const properties = [resource.virtual_fields, resource.parameters, resource.properties].flatMap(
+        (all) => all ?? [],
+      );
+      const facts = new Map(propertyFacts(properties, { encoder: existsSync(encoder) ? read(encoder) : '' }));
+      const type = resource.legacy_name ?? `google_${product.legacy_name ?? product.name}${resource.name}`;
+      const service = /(\w+)\.(rep\.)?googleapis/.exec(product.versions[0].base_url)?.[1];
+      yield [folded(type), (path) => ({ ...facts.get(path.join('.')), service })];
+    }
+  }
+}
+
+/** The provider's own code may rewrite a value on its way. Then nothing is known of what it sends. */
+function* propertyFacts(properties, { encoder, path = [], flattened = [], isRewritten = false }) {
+  for (const property of properties) {
+    const { name, api_name: apiName = name, custom_expand: expand = '' } = property;
+    const isOwnCode = isRewritten || expand !== '';
+    const isAsGiven = !isOwnCode && !encoder.includes(`"${apiName}"`) && !property.url_param_only;
+    const own = [...path, folded(name)];
+    const field = [...flattened, apiName];
+    const inner = (property.item_type ?? property.value_type ?? property).properties ?? [];
+    const place = property.flatten_object ? { path, flattened: field } : { path: own };
+    yield* propertyFacts(inner, { encoder, isRewritten: isOwnCode, ...place });
+    if (property.flatten_object) continue;
+    const facts = {
+      // Where the provider hides a difference, a state need not have the default.
+      usual: property.diff_suppress_func ? undefined : property.default_value,
+      sendsZero: isAsGiven && property.send_empty_value === true,
+      field: isAsGiven ? field.join('.') : undefined,
+      mapKey: property.key_name,
+    };
+    yield [own.join('.'), facts];
+  }
+}
+
+function* handwrittenTypes(services) {
+  for (const service of readdirSync(services)) {
+    const files = readdirSync(join(services, service));
+    const textOf = (names) => names.map((file) => read(services, service, file)).join('\n');
+    const shared = files.filter((file) => /^(node_config|\w+_helpers)\.go/.test(file));
+    for (const file of files.filter((one) => /_meta\.yaml/.test(one))) {
+      const meta = readYaml(services, service, file);
+      const own = files.filter((one) => one.startsWith(file.replace(/_meta\..*/, '.go')));
+      const code = textOf([...own, ...shared]);
+      const [defaults, fields] = [new Map(defaultsIn(code)), new Map(fieldsIn(meta))];
+      const [always, later] = [/ForceSendFields:(.*)/g, /ForceSendFields = (.*)/g].map((form) => forcedIn(code, form));
+      const factsAt = (path) => ({
+        usual: defaults.get(path.slice(-2).join('.')),
+        sendsZero: always.has(path.at(-1)),
+        maySendZero: later.has(path.at(-1)),
+        field: fields.get(path.join('.')),
+        service: meta.api_service_name?.split('.')[0],
+      });
+      yield [folded(meta.resource), factsAt];
+    }
+  }
+}
+
+/** Each literal `Default:` of a Go schema, by `block.attribute`. */
+function* defaultsIn(code) {
+  const open = [];
+  for (const line of code.split('\n')) {
+    const [, usual] = /^\s*Default:\s+(true|false|[\d.]+),/.exec(line) ?? [];
+    if (usual) yield [open.filter(Boolean).slice(-2).join('.'), JSON.parse(usual)];
+    const key = /^\s*"(\w+)":/.exec(line)?.[1];
+    for (const [brace] of line.replace(/"(\\.|[^"\\])*"|`[^`]*`/g, '').matchAll(/[{}]/g)) {
+      if (brace === '{') open.push(key && folded(key));
+      else open.pop();
+    }
+  }
+}
+
+function forcedIn(code, pattern) {
+  return new Set([...code.matchAll(pattern)].flatMap(([, names]) => names.match(/(?<=")\w+(?=")/g) ?? []).map(folded));
+}
+
+/** A type's metadata pairs whole paths. An attribute's field is certain where its block is named as in the API. */
+function* fieldsIn({ fields }) {
+  for (const { field, api_field: apiField } of fields ?? []) {
+    if (!field || !apiField || apiField.includes('*')) continue;
+    const [path, keys] = [field.split('.').map(folded), apiField.split('.')];
+    const depth = path.length - 1;
+    const isSameBlock = path
+      .slice(0, depth)
+      .every((block, at) => [block, `${block}s`].includes(folded(keys[at] ?? '')));
+    if (isSameBlock && keys.length > depth) yield [path.join('.'), keys.slice(depth).join('.')];
+  }
+}
