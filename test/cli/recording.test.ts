@@ -99,6 +99,72 @@ it("keeps tokens, declared secrets, payloads and other people's variables out of
   expect(cloud.readText('bug.json')).not.toMatch(/canary/i);
 });
 
+it('hides the commands, scripts, bodies and secret addresses that the playbook does not have', async () => {
+  const cloud = await openProject();
+  const name = `${PROJECT}/locations/europe-west1/jobs/nightly`;
+  cloud.write({ steps: [google('job', 'cloudscheduler.jobs.ensure', { name, schedule: '0 3 * * *' })] });
+  const kept = { selfLink: 'https://www.googleapis.com/compute/v1/projects/p', uri: 'https://web-abc.a.run.app/' };
+  const body = {
+    name,
+    ...kept,
+    annotations: { applied: `{"env":"${CANARY}"}` },
+    containers: [{ args: ['--token', CANARY], command: ['sh', '-c', `login ${CANARY}`] }],
+    steps: [{ env: [`NPM=${CANARY}`], script: `echo ${CANARY}` }],
+    userEnvVars: { FOO: CANARY },
+    config: { metadata: { foo: CANARY } },
+    httpTarget: { body: CANARY },
+    pushEndpoint: `https://web-abc.a.run.app/?t=${CANARY}`,
+    labels: { url: `https://hooks.example/services/${CANARY}`, chat: `https://chat.googleapis.com/v1/x?k=${CANARY}` },
+    source: `main:\n  - call: ${CANARY}`,
+  };
+  cloud.emulator.addFault({ method: 'GET', path: 'jobs/nightly', action: { kind: 'respond', status: 200, body } });
+  expectExit(await cloud.run(['plan', 'playbook.yaml', '--record', 'bug.json']), 0);
+  expect(cloud.readText('bug.json')).not.toContain(CANARY);
+  for (const address of Object.values(kept)) expect(cloud.readText('bug.json')).toContain(address);
+});
+
+it('replays the change that undoes hidden arguments', async () => {
+  const { cloud, json, write, converge, api } = await openWatched();
+  write([service({}, { args: ['serve', '--port=80'] })]);
+  await converge();
+  await api('PATCH', { template: { containers: [container({}, { args: ['serve', CANARY] })] } });
+  expect(await json('plan', 'playbook.yaml', '--record', 'bug.json')).toMatchObject({ summary: { update: 1 } });
+  expect(cloud.readText('bug.json')).not.toContain(CANARY);
+  expect(await json('plan', 'playbook.yaml', '--replay', 'bug.json')).toMatchObject({ summary: { update: 1 } });
+});
+
+it("hides the variables that another stack has written into the team's log", async () => {
+  const { cloud, run, write, converge } = await openWatched();
+  write([service({ INNOCENT: `${CANARY}-theirs` })]);
+  await converge();
+  cloud.write({ steps: [topic('mine')], defaults: { stack: 'other' } });
+  await run('plan', 'playbook.yaml', '--record', 'bug.json');
+  expect(cloud.readText('bug.json')).toContain('INNOCENT');
+  expect(cloud.readText('bug.json')).not.toContain(CANARY);
+});
+
+it('replays a playbook that reads variables on a machine that has none', async () => {
+  const { cloud, env, json, write, converge } = await openWatched();
+  // The password is also part of a public text.
+  env['PLAIN'] = 'shop';
+  const variables = { DB_PASSWORD: '{{ env.DB_PASSWORD }}', PIN: '{{ env.PLAIN | secret }}' };
+  write([service({ ...variables, RELEASE: 'v-{{ env.CI_COMMIT_SHA }}' })]);
+  await converge();
+  env['CI_COMMIT_SHA'] = '543210fedcba';
+  const live = await json('plan', 'playbook.yaml', '--record', 'bug.json');
+  expect(JSON.parse(cloud.readText('bug.json')).env).toEqual({
+    DB_PASSWORD: null,
+    PLAIN: null,
+    CI_COMMIT_SHA: '543210fedcba',
+  });
+  for (const flags of [[], ['--untrusted']]) {
+    const replayed = await replayElsewhere(cloud, ...flags, ...JSON_FORMAT);
+    expectExit(replayed, 0);
+    expect(decisions(JSON.parse(replayed.stdout))).toEqual(decisions(live));
+    expect(replayed.stderr).toContain('env.DB_PASSWORD, env.PLAIN');
+  }
+});
+
 it('hides a field that only its API marks as secret', async () => {
   const cloud = await openProject();
   const name = `${PROJECT}/locations/global/keys/maps`;

@@ -17,8 +17,15 @@ import { loadPlaybook, type PlaybookInputs } from './load-playbook.ts';
 import { overruledByPlaybook, overruledByStoredPlan } from './overruled-flags.ts';
 import { asDamagedPlan, planToApply } from './stored-plan.ts';
 
-/** Reads one playbook, or several for one plan. Throws DiagnosticError with every error. */
-export async function openPlaybook(call: Call, paths = call.operands): Promise<LoadedPlaybook> {
+/**
+ * Reads one playbook, or several for one plan. `variablesFor` lets a replay exchange the exposed variables.
+ * Throws DiagnosticError with every error.
+ */
+export async function openPlaybook(
+  call: Call,
+  paths = call.operands,
+  variablesFor = (env: Configuration['env']) => env,
+): Promise<LoadedPlaybook> {
   const { host, flags } = call;
   const files = await readPlaybookFiles(host.cwd, paths);
   const [first, ...others] = files.map(({ path }) => path);
@@ -28,7 +35,8 @@ export async function openPlaybook(call: Call, paths = call.operands): Promise<L
   );
   const read = await sharedConfiguration(call, first, others);
   // An untrusted playbook gets neither environment variables nor credentials.
-  const config = flags.untrusted ? { ...read, env: {}, credentials: {} } : read;
+  const granted = flags.untrusted ? { ...read, env: {}, credentials: {} } : read;
+  const config = { ...granted, env: variablesFor(granted.env) };
   const source = { files, sets: flags.sets, workloads };
   return openSource(call, { config, source, options: optionsOf(flags, config) });
 }

@@ -1,12 +1,26 @@
-import type { Owned } from '../../core/fold.ts';
+import type { ProviderFact } from '../../core/facts.ts';
 import { REDACTED } from '../../core/redaction.ts';
 import { type Keys, mapLeaves, memberAt, type Rendered, redactedPlaces } from '../../core/secret.ts';
-import { hideCopies, hideLike, hideSecretPlaces } from '../../core/secret-places.ts';
+import { hideCopies, hideLike, hideSecretPlaces, isNamedLikeSecret, isPublicText } from '../../core/secret-places.ts';
 import type { Step } from '../../core/step.ts';
-import { display, type Json } from '../../core/value.ts';
+import { display, type Json, type JsonObject } from '../../core/value.ts';
+import type { LogSnapshot } from './log.ts';
 
-/** Variables, headers, metadata and payloads, where people keep secrets under any name. */
-const FREE_FORM = /(\.env|metadata\.items)\.value$|(variables|headers|substitutions)\.|^\.payload\.data$/i;
+/** Fields in which people keep secrets under any name, by their path. */
+const FREE_FORM_FIELDS: readonly RegExp[] = [
+  /\.(env|metadata\.items)\.value$/i,
+  /(variables|envVars|headers|substitutions|annotations|config\.metadata|configOverrides|softwareConfig\.properties)\./i,
+  /\.(env|args|arguments?|commands?|script|body|payload\.data)$/i,
+];
+/** A webhook's path or query is its password. */
+const URL_WITH_PATH = /^https?:\/\/[^/?]+(\?|\/.)/i;
+const GOOGLE_LINK = /^https:\/\/[\w.-]+\.(googleapis\.com|cloudfunctions\.net)\/[^?]*$/;
+
+/** Text of several lines is a script, a file or a query. */
+function isFreeForm(text: string, path: string): boolean {
+  const isWebhook = URL_WITH_PATH.test(text) && !GOOGLE_LINK.test(text);
+  return isWebhook || text.trim().includes('\n') || FREE_FORM_FIELDS.some((field) => field.test(path));
+}
 
 /**
  * A live value that equals a declared secret is recorded as that secret's name. A replay puts the value that it is given
@@ -21,30 +35,43 @@ function namedSecrets(steps: readonly Step[]): readonly (readonly [name: string,
   );
 }
 
+/** The playbook of the recorded plan. */
+export interface RecordedPlaybook {
+  readonly steps: readonly Step[];
+  readonly stacks: ReadonlySet<string>;
+  /** The exposed variables. */
+  readonly env: JsonObject;
+}
+
 /** Takes the secrets out of a recording. It hides all that a plan hides, and in doubt more. */
 export class Concealer {
-  /** The log's resources. Release 0.2.0 recorded some secrets in clear. */
-  readonly owned: readonly Owned[];
+  readonly log: LogSnapshot;
+  /** A variable has its value only if the steps show it anyway. */
+  readonly env: JsonObject;
   readonly #texts: readonly string[];
   readonly #names: ReadonlyMap<Rendered | undefined, string>;
-  /** The declared and recorded values that are no secret. */
-  readonly #public: ReadonlySet<Rendered>;
+  /** The texts that the playbook declares or its stacks have applied, and that are no secret. Google trims some. */
+  readonly #public: ReadonlySet<string>;
   readonly #secretPaths: readonly string[];
 
-  constructor(steps: readonly Step[], owned: readonly Owned[]) {
+  constructor({ steps, stacks, env }: RecordedPlaybook, log: LogSnapshot) {
     const secrets = namedSecrets(steps);
     this.#texts = secrets.flatMap(([, value]) => leavesOf(value).map(String));
     this.#names = new Map(secrets.map(([name, value]) => [value, name]));
     const inputs = new Map(steps.map(({ address, input }) => [address, display(input)]));
-    this.owned = owned.map((one) => {
+    // Release 0.2.0 recorded some secrets in clear.
+    const owned = log.owned.map((one) => {
       const lastDesired = hideLike(one.lastDesired, [inputs.get(one.step ?? '')]);
       return { ...one, lastDesired: this.withoutCopies(lastDesired) };
     });
-    const declared = [...inputs.values(), ...this.owned.map(({ lastDesired }) => lastDesired)];
-    this.#public = new Set(declared.flatMap(leavesOf));
+    const applied = owned.filter(({ stack }) => stacks.has(stack)).map(({ lastDesired }) => lastDesired);
+    this.#public = new Set([...inputs.values(), ...applied].flatMap(textsOf));
+    const places = [...inputs.values(), ...owned.map(({ lastDesired }) => lastDesired)].flatMap(redactedPlaces);
     const dropped = owned.flatMap(({ memory }) => memory?.dropped ?? []).filter(({ secret }) => secret);
     const droppedPaths = dropped.map(({ path }) => `.${path.replace(/\[.*?\]/g, '')}`);
-    this.#secretPaths = [...new Set([...declared.flatMap(redactedPlaces).map(pathOf), ...droppedPaths])];
+    this.#secretPaths = [...new Set([...places.map(pathOf), ...droppedPaths])];
+    this.log = this.#concealLog({ ...log, owned }, stacks);
+    this.env = shownVariables(env, steps, [...inputs].flatMap(textsOf));
   }
 
   withoutCopies(value: Json): Json {
@@ -58,11 +85,37 @@ export class Concealer {
     ) as Json;
   }
 
-  #mayBeSecret(leaf: Rendered, keys: Keys): boolean {
-    if (typeof leaf !== 'string' || leaf === '' || this.#public.has(leaf)) return false;
-    const path = pathOf(keys);
-    return FREE_FORM.test(path) || this.#secretPaths.some((secretPath) => `${path}.`.includes(`${secretPath}.`));
+  /** Other stacks' values are treated as live ones, because their playbooks are not sent along. */
+  #concealLog(log: LogSnapshot, stacks: ReadonlySet<string>): LogSnapshot {
+    const fields = (stack: string, value: Json) => (stacks.has(stack) ? value : this.conceal(value, value));
+    const fact = (one: ProviderFact) => ({ ...one, desired: fields(one.stack, one.desired) });
+    const concealed: LogSnapshot = {
+      ...log,
+      owned: log.owned.map((one) => ({ ...one, lastDesired: fields(one.stack, one.lastDesired) })),
+      tombstones: log.tombstones.map(([urn, one]) => [urn, fact(one)]),
+      open_intents: log.open_intents.map(({ intent, ...open }) => ({
+        ...open,
+        intent: { ...intent, provider_fact: fact(intent.provider_fact) },
+      })),
+    };
+    return this.withoutCopies(concealed as unknown as Json) as unknown as LogSnapshot;
   }
+
+  #mayBeSecret(leaf: Rendered, keys: Keys): boolean {
+    if (typeof leaf !== 'string' || leaf === '' || this.#public.has(leaf.trim())) return false;
+    const path = pathOf(keys);
+    return isFreeForm(leaf, path) || this.#secretPaths.some((secretPath) => `${path}.`.includes(`${secretPath}.`));
+  }
+}
+
+function shownVariables(env: JsonObject, steps: readonly Step[], shown: readonly string[]): JsonObject {
+  const sources = new Set(steps.flatMap(({ secrets }) => [...(secrets?.values() ?? [])].flatMap((one) => one.sources)));
+  const isShown = (name: string, value: string) =>
+    !sources.has(`env.${name}`) &&
+    (isPublicText(value) || (!isNamedLikeSecret(name) && shown.some((text) => text.includes(value))));
+  return Object.fromEntries(
+    Object.entries(env).map(([name, value]) => [name, isShown(name, String(value)) ? value : null]),
+  );
 }
 
 /** Gives a function that puts this run's secrets where a recording has their names. */
@@ -81,4 +134,8 @@ function leavesOf(value: Json): readonly Rendered[] {
   const leaves: Rendered[] = [];
   mapLeaves(value, (leaf) => leaves.push(leaf));
   return leaves;
+}
+
+function textsOf(value: Json): readonly string[] {
+  return leavesOf(value).map((leaf) => String(leaf).trim());
 }

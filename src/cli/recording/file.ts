@@ -20,6 +20,8 @@ export interface Recording {
   readonly infra: string;
   readonly recorded_at: string;
   readonly target: string;
+  /** The exposed variables. Null: the value may be a secret. */
+  readonly env: JsonObject;
   readonly log: LogSnapshot;
   readonly exchanges: readonly Exchange[];
 }
@@ -31,6 +33,7 @@ const RECORDING = z.object({
   infra: z.string(),
   recorded_at: z.string(),
   target: z.string(),
+  env: z.record(z.string(), z.nullable(z.string())),
   log: LOG_SNAPSHOT,
   exchanges: z.array(z.object({ request: z.looseObject({}), answer: z.looseObject({}) })),
 });

@@ -1,5 +1,7 @@
 // `plan --record` and `plan --replay`.
 import { failure } from '../../core/diagnostics.ts';
+import type { JsonObject } from '../../core/value.ts';
+import { stacksOfPlaybooks } from '../../plan/undeclared.ts';
 import type { ExitCode } from '../exit-codes.ts';
 import { openPlaybook } from '../playbooks/open.ts';
 import type { Call } from '../run/call.ts';
@@ -22,7 +24,9 @@ export async function recordPlan(call: Call, file: string): Promise<ExitCode> {
   const loaded = await openPlaybook(call);
   const tape = new Recorder();
   const save = async (): Promise<void> => {
-    const recording = tape.recording(loaded.playbook.steps);
+    const { playbook, options, config } = loaded;
+    const stacks = stacksOfPlaybooks([playbook], options);
+    const recording = tape.recording({ steps: playbook.steps, stacks, env: config.env });
     if (recording === null) return;
     const recordedAt = new Date(host.now()).toISOString();
     await writeRecording(host.cwd, file, { infra: VERSION, recorded_at: recordedAt, ...recording });
@@ -38,7 +42,7 @@ export async function recordPlan(call: Call, file: string): Promise<ExitCode> {
 export async function replayPlan(call: Call, file: string): Promise<ExitCode> {
   if (call.flags.share) throw failure('USAGE', '--share: a replayed plan has no digest, so it is not stored.');
   const recording = await readRecording(call.host.cwd, file);
-  const opened = await openPlaybook(call);
+  const opened = await openPlaybook(call, call.operands, (own) => replayedVariables(call, recording.env, own));
   if (recording.infra !== VERSION)
     call.output.log.note(`infra ${recording.infra} made ${file}, and this is ${VERSION}.`);
   // The steps are read as in a live plan, though nothing leaves the process.
@@ -48,4 +52,12 @@ export async function replayPlan(call: Call, file: string): Promise<ExitCode> {
   return runPlaybook({ ...call, tape, replayedLog: snapshotLog(file, recording.log) }, loaded, (run) =>
     printPlan({ ...run, ports: { ...run.ports, replay } }),
   );
+}
+
+/** A variable whose value was not recorded has the caller's `own`, or else a stand-in. */
+function replayedVariables({ output }: Call, recorded: JsonObject, own: JsonObject): JsonObject {
+  const values = Object.entries(recorded).map(([name, value]) => [name, value ?? own[name] ?? null] as const);
+  const lacking = values.filter(([, value]) => value === null).map(([name]) => `env.${name}`);
+  if (lacking.length > 0) output.log.note(`Not recorded, and replaced by a stand-in: ${lacking.join(', ')}.`);
+  return Object.fromEntries(values.map(([name, value]) => [name, value ?? `stand-in-for-${name}`]));
 }

@@ -1,9 +1,8 @@
 import { compareText } from '../../core/graph.ts';
-import type { Step } from '../../core/step.ts';
-import { canonicalJson, type Json, type JsonObject, objectOf } from '../../core/value.ts';
+import { canonicalJson, type JsonObject, objectOf } from '../../core/value.ts';
 import type { LogState } from '../../eventlog/event-log.ts';
 import type { Tape, TapedRead } from '../../providers/tape.ts';
-import { Concealer } from './concealer.ts';
+import { Concealer, type RecordedPlaybook } from './concealer.ts';
 import type { Exchange, Recording } from './file.ts';
 import { type LogSnapshot, snapshotOf } from './log.ts';
 
@@ -25,10 +24,10 @@ export class Recorder implements Tape {
   }
 
   /** Null if the run ended before it read the log, and so before any request. */
-  recording(steps: readonly Step[]): Pick<Recording, 'target' | 'log' | 'exchanges'> | null {
+  recording(playbook: RecordedPlaybook): Omit<Recording, 'infra' | 'recorded_at'> | null {
     if (this.#read === null) return null;
     const { target, log } = this.#read;
-    const concealer = new Concealer(steps, log.owned);
+    const concealer = new Concealer(playbook, log);
     // Answers arrive in any order. Sorted, two recordings can be compared.
     const sorted = [...this.#kept].sort(([a], [b]) => compareText(a, b));
     const exchanges = sorted.map(([, { request, answer, hide }]) => {
@@ -38,7 +37,6 @@ export class Recorder implements Tape {
       });
       return { request: clean(request), answer: clean(answer) };
     });
-    const facts = concealer.withoutCopies({ ...log, owned: concealer.owned } as unknown as Json);
-    return { target, log: facts as unknown as LogSnapshot, exchanges };
+    return { target, env: concealer.env, log: concealer.log, exchanges };
   }
 }
