@@ -69,6 +69,7 @@ describe('a caller who lacks one permission (D3)', () => {
       'storage.editor',
       google('it', 'storage.buckets.ensure', { project: 'acme-web', name: 'acme-files' }),
     ],
+    [CREATE, 'pubsub.editor', topic('audit')],
     [
       'compute.networks.create',
       'compute.networkAdmin',

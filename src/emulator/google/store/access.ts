@@ -22,8 +22,10 @@ const ALWAYS_ON = /^(essentialcontacts|iam|logging|orgpolicy|serviceusage|storag
 
 function permissionFor({ service, collection, method, verb, id }: StoreRequest): string {
   const called = verb === 'iam' ? `${method === 'PUT' ? 'set' : 'get'}IamPolicy` : verb;
-  const act = called ?? (method === 'GET' && id === undefined ? 'list' : (ownEntry(VERBS, method) ?? 'update'));
-  return RESPELLED.reduce((name, [usual, own]) => name.replace(usual, own), `${service}.${collection}.${act}`);
+  // Pub/Sub creates with PUT.
+  const usual = service === 'pubsub' && method === 'PUT' ? 'create' : (ownEntry(VERBS, method) ?? 'update');
+  const act = called ?? (method === 'GET' && id === undefined ? 'list' : usual);
+  return RESPELLED.reduce((name, [pattern, own]) => name.replace(pattern, own), `${service}.${collection}.${act}`);
 }
 
 /** The name by which a request is checked, and the project, folder, organisation or billing account in it. */
