@@ -101,6 +101,9 @@ const ARGUMENT = [
   '[0-9a-f]{12,}',
 ].join('|');
 
+/** Any blank but that between a time and its unit. */
+const BREAKABLE_BLANK = /(?<!\d) | (?!(?:ms|s|min)\b)/;
+
 /** An `infra` command inside a sentence. Its groups are the verb and the arguments. */
 export const COMMAND = new RegExp(String.raw`\binfra (${VERB})\b((?: (?:${ARGUMENT}))*)`, 'g');
 const GCLOUD = String.raw`\bgcloud(?: [a-z][a-z-]+){2}(?: [^ \`;]*[^ \`;.,])*`;
@@ -113,7 +116,7 @@ export function wrap(text: string, width: number): readonly string[] {
   if (!text.startsWith(' ') && displayWidth(text) <= width) return [text];
   const lines: string[] = [];
   let line = '';
-  for (const word of /infra |gcloud /.test(text) ? (text.match(WORD) ?? []) : text.split(' ')) {
+  for (const word of /infra |gcloud /.test(text) ? (text.match(WORD) ?? []) : text.split(BREAKABLE_BLANK)) {
     const joined = line === '' ? word : `${line} ${word}`;
     if (line !== '' && displayWidth(joined) > width) {
       lines.push(line);

@@ -1,9 +1,11 @@
 import { copyFileSync } from 'node:fs';
 import xterm from '@xterm/headless';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
+import { listenForInterrupts } from '../../src/cli/host/signals.ts';
 import { openProgress } from '../../src/cli/output/progress.ts';
 import { runCli, VERBS } from '../../src/cli/program.ts';
-import { displayWidth } from '../../src/views/text.ts';
+import { Activity } from '../../src/views/human/activity.ts';
+import { displayWidth, wrap } from '../../src/views/text.ts';
 import { fakeHost, runInfra } from '../support/cli-host.ts';
 import { environment } from '../support/cli-process.ts';
 import { google } from '../support/e2e/playbooks.ts';
@@ -79,6 +81,30 @@ it('prints a heartbeat with the running steps where there is no terminal', async
   expect(host.written.stderr.trimEnd().split('\n').at(-1)).toBe(
     'applying (0/2), still running after 1 min 10 s: db (1 min 10 s)',
   );
+});
+
+it('does not count the wait at the prompt as time of the apply', () => {
+  const activity = new Activity('apply', 0);
+  activity.observe({ type: 'step_planned', step: planStep({ address: 'db' }) }, 0);
+  activity.observe({ type: 'step_start', address: 'db', action: 'a', change: 'create', urn: null }, 600_000);
+  expect(activity.heartbeat(605_000)).toBe('applying (0/1), still running after 5 s: db (5 s)');
+});
+
+it('keeps a time together with its unit', () => {
+  expect(wrap('created: topic, 852 ms', 19)).toEqual(['created: topic,', '852 ms']);
+});
+
+it('starts the answer to Ctrl-C on a line of its own, and fits it to the window', async () => {
+  const { host, text } = terminal(temporaryFolder(), {}, 60);
+  let interrupt = (_signal: 'SIGINT') => {};
+  const onSignal = (listener: typeof interrupt) => {
+    interrupt = listener;
+    return () => {};
+  };
+  listenForInterrupts({ ...host, onSignal }, true);
+  host.stderr.write('^C');
+  interrupt('SIGINT');
+  expect(await text()).toBe('^C\nInterrupted: nothing new starts. Interrupt again to give up\n    on the run.');
 });
 
 describe.each([60, 80, 140])('in %i columns', (columns) => {

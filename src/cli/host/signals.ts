@@ -1,5 +1,6 @@
+import { fitted } from '../../views/human/fit.ts';
 import { EXIT } from '../exit-codes.ts';
-import type { Host, SignalName } from './host.ts';
+import { type Host, type SignalName, styleOf } from './host.ts';
 
 /** How long a run may continue after the second interrupt. */
 const GRACE_MS = 10_000;
@@ -29,6 +30,11 @@ export function listenForInterrupts(
   let first: SignalName | null = null;
   let timer: NodeJS.Timeout | undefined;
   const quit = (): void => host.quit(first === 'SIGTERM' ? EXIT.sigterm : EXIT.sigint);
+  const say = (line: string): void => {
+    // A terminal has echoed `^C`.
+    const start = host.stderr.isTTY ? '\n' : '';
+    host.stderr.write(`${start}${fitted(line, styleOf(host.stderr, host.env, { color: false }))}\n`);
+  };
   const giveUp = (): void => {
     abort.abort();
     timer = setTimeout(quit, GRACE_MS);
@@ -37,13 +43,13 @@ export function listenForInterrupts(
   const stopListening = host.onSignal((signal) => {
     if (abort.signal.aborted) return quit();
     if (first !== null) {
-      host.stderr.write('Interrupted again: requests in flight are recorded as uncertain.\n');
+      say('Interrupted again: requests in flight are recorded as uncertain.');
       return giveUp();
     }
     first = signal;
     stop.abort();
     if (!settles) return quit();
-    host.stderr.write(`${firstMessage(waitingFor())}\n`);
+    say(firstMessage(waitingFor()));
   });
   return {
     stop: stop.signal,

@@ -16,7 +16,8 @@ export const FRAME_MS = 100;
 
 /** What a verb is busy with, folded from its events. */
 export class Activity {
-  readonly #startedAt: number;
+  /** Of the phase, so that the wait at a prompt does not count. */
+  #startedAt: number;
   #phase: string;
   /** The steps that the phase counts. */
   #total = 0;
@@ -35,7 +36,7 @@ export class Activity {
     switch (event.type) {
       case 'plan_start':
         this.#pending.clear();
-        this.#enter(`planning ${escapeText(event.playbook)}`, event.steps);
+        this.#enter(`planning ${escapeText(event.playbook)}`, event.steps, now);
         break;
       case 'step_planned':
         if (isPending(event.step)) this.#pending.add(event.step.address);
@@ -43,7 +44,7 @@ export class Activity {
         this.#total = Math.max(this.#total, ++this.#done);
         break;
       case 'step_start': {
-        this.#startApplying();
+        this.#startApplying(now);
         const { doing } = verbOf(event.change, event.words);
         this.#running.set(event.address, { name: escapeText(event.address), since: now, doing });
         break;
@@ -54,18 +55,19 @@ export class Activity {
         break;
       }
       case 'step_outcome':
-        this.#startApplying();
+        this.#startApplying(now);
         this.#running.delete(event.step.address);
         if (this.#pending.delete(event.step.address)) this.#done += 1;
         break;
     }
   }
 
-  #startApplying(): void {
-    if (this.#phase !== 'applying') this.#enter('applying', this.#pending.size);
+  #startApplying(now: number): void {
+    if (this.#phase !== 'applying') this.#enter('applying', this.#pending.size, now);
   }
 
-  #enter(phase: string, total: number): void {
+  #enter(phase: string, total: number, now: number): void {
+    this.#startedAt = now;
     this.#phase = phase;
     this.#total = total;
     this.#done = 0;
