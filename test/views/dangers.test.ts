@@ -36,6 +36,7 @@ const RANKED: readonly (readonly [string, Fields])[] = [
   ['public-access', { desired: { address_id: 'e9b1' } }],
   ['public-access', { desired: { networkInterfaces: [{ accessConfigs: [{}] }] } }],
   ['public-access', update(OPEN, OPEN, { allowed: [{ ports: ['22'] }] })],
+  ['move', { ...update({}, { parent: 'folders/1' }, { parent: 'folders/2' }), change: 'move' }],
   ['role-gained', grant('user:ann@example.com')],
   ['role-gained', update({}, {}, { access: [{ role: 'READER', userByEmail: 'ann@example.com' }] })],
   ['role-lost', { ...grant('allUsers'), ...DELETE }],

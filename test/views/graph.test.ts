@@ -46,6 +46,16 @@ it('folds loops first, then kinds, and a box keeps its gravest change and danger
   expect(drawn(steps, ({ nodes }) => nodes.length <= 1).nodes).toMatchObject([{ text: '1 to delete, 2 to create' }]);
 });
 
+it('keeps kinds of two APIs apart, though they have one name', () => {
+  const step = (address: string, api: string, kind: string) =>
+    planStep({ address, action: `google.${api}.${kind}.ensure`, urn: `google:${api}:${kind}:${address}` });
+  const machines = [step('a', 'compute', 'instances'), step('b', 'compute', 'instances')];
+  const databases = [step('c', 'sqladmin', 'instances'), step('d', 'sqladmin', 'instances')];
+  const topics = [step('e', 'pubsub', 'topics'), step('f', 'pubsub', 'topics')];
+  const { nodes } = drawn([...machines, ...databases, ...topics], ({ nodes }) => nodes.length <= 3);
+  expect(nodes.map(({ name }) => name)).toEqual(['compute instances', 'sqladmin instances', 'topics']);
+});
+
 it('leaves skipped steps out, and keeps unchanged and held ones', () => {
   const steps = [
     planStep({ address: 'a', change: 'skipped' }),

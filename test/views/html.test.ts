@@ -84,6 +84,21 @@ it('puts one broad grant before two hundred narrow ones, and folds those', () =>
   expect(text).toContain('200 × roles/viewer for group:a@example.com on 200 resources');
 });
 
+it('does not fold the deletion of a database into those of machines', () => {
+  const deletion = (api: string, at: number) =>
+    planStep({
+      address: `${api}${at}`,
+      action: `google.${api}.instances.delete`,
+      urn: `google:${api}:instances:${at}`,
+      change: 'delete',
+      present: true,
+      losesData: true,
+    });
+  const machines = Array.from({ length: 9 }, (_, at) => deletion('compute', at));
+  const { text } = readPage(pageOf(fullView(planOf([...machines, deletion('sqladmin', 0)]))));
+  expect(text).toMatch(/sqladmin0.*9 compute instances/s);
+});
+
 it('says that it found no danger only where something changes', () => {
   const textOf = (step: Parameters<typeof planStep>[0]) => readPage(pageOf(fullView(planOf([planStep(step)])))).text;
   expect(textOf({})).toContain('No dangers found');

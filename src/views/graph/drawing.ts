@@ -99,19 +99,28 @@ export function ruleWords(rule: string): string {
   return RULE_WORDS.get(rule) ?? rule.replace(/[_-]/g, ' ');
 }
 
+function apiOf({ resource }: Member): string {
+  return escapeText(resource.urn?.split(':')[1] ?? 'others');
+}
+
+/** Names a member's kind, with its API where two APIs use the word: a machine and a database are both an instance. */
+export function kindNames(members: readonly Member[]): (member: Member) => string {
+  const withUrn = members.filter(({ resource }) => resource.urn !== null);
+  const namesakes = [...groupBy(withUrn, ({ resource }) => resource.kind)];
+  const shared = new Set(namesakes.filter(([, same]) => new Set(same.map(apiOf)).size > 1).map(([kind]) => kind));
+  return (member) => (shared.has(member.resource.kind) ? `${apiOf(member)} ` : '') + member.resource.kind;
+}
+
 interface Fold {
   readonly folding: string;
-  nameOf(member: Member): string;
+  nameOf(member: Member, kind: string): string;
 }
 
 /** Finest first. The last one leaves a dozen nodes at most. */
 const FOLDS: readonly Fold[] = [
   { folding: 'The instances of a loop share a box.', nameOf: ({ resource }) => escapeText(resource.loop) },
-  { folding: 'Resources of one kind share a box.', nameOf: ({ resource }) => plural(resource.kind) },
-  {
-    folding: 'Resources of one API share a box.',
-    nameOf: ({ resource }) => escapeText(resource.urn?.split(':')[1] ?? 'others'),
-  },
+  { folding: 'Resources of one kind share a box.', nameOf: (_, kind) => plural(kind) },
+  { folding: 'Resources of one API share a box.', nameOf: apiOf },
   { folding: 'Steps with the same change share a box.', nameOf: ({ entry }) => ruleWords(entry.rule) },
 ];
 
@@ -119,9 +128,13 @@ const FOLDS: readonly Fold[] = [
 export function drawingOf(all: readonly Member[], fits: (drawing: Drawing) => boolean = () => true): Drawing {
   const members = all.filter(({ entry }) => entry.rule !== 'skipped' || entry.status !== 'skipped');
   let drawing = connected(new Map(members.map((member) => [member.resource.key, [member]])), null);
+  const kindName = kindNames(members);
   for (const { folding, nameOf } of FOLDS) {
     if (fits(drawing)) break;
-    drawing = connected(groupBy(members, nameOf), folding);
+    drawing = connected(
+      groupBy(members, (member) => nameOf(member, kindName(member))),
+      folding,
+    );
   }
   return drawing;
 }

@@ -1,4 +1,5 @@
 import { compareText, groupBy } from '../../core/graph.ts';
+import { kindNames } from '../graph/drawing.ts';
 import { DANGERS, type Danger, type DangerKind } from '../model/danger-kinds.ts';
 import type { View } from '../model/view.ts';
 import { plural } from '../model/words.ts';
@@ -13,6 +14,7 @@ const MEANINGS: Readonly<Record<DangerKind, string>> = {
   deletion: 'Not known to hold data.',
   'stopped-workload': 'May stop or restart.',
   'public-access': 'Open to the whole internet.',
+  move: 'Other grants and policies apply.',
   'role-gained': 'Somebody gets new access.',
   'role-lost': 'Somebody loses access.',
   'dropped-field': 'Still live, but not declared.',
@@ -33,7 +35,7 @@ export function dangersSection({ dangers, sections }: View, rows: Rows): Content
     const hasChanges = sections.some(
       ({ layout, entries }) => layout === 'steps' && entries.some(({ status }) => status === 'changes'),
     );
-    const text = 'No dangers found: no deletion, replacement, change of roles or known kind of public access.';
+    const text = 'No dangers found: no deletion, replacement, move, change of roles or known kind of public access.';
     return hasChanges && html`<p class="no-dangers add">${text}</p>`;
   }
   const kinds = [...groupBy(dangers, ({ kind }) => kind)];
@@ -69,7 +71,12 @@ function dangerItems(dangers: readonly Danger[], rows: Rows): readonly Markup[] 
     return html`<li><span>${text}${where}</span> <span class="links">${link}</span></li>`;
   };
   if (dangers.length <= LISTED) return dangers.map(item);
-  const alike = [...groupBy(dangers, (danger) => roleOf(danger) ?? rows.named(danger.name)?.member?.resource.kind)];
+  const kindName = kindNames(rows.members);
+  const likenessOf = (danger: Danger) => {
+    const member = rows.named(danger.name)?.member;
+    return roleOf(danger) ?? (member ? kindName(member) : undefined);
+  };
+  const alike = [...groupBy(dangers, likenessOf)];
   const isBroad = ([first]: readonly Danger[]) => Number(BROAD_ROLE.test((first && roleOf(first)) ?? ''));
   alike.sort(([x = '', a], [y = '', b]) => isBroad(b) - isBroad(a) || a.length - b.length || compareText(x, y));
   return alike.flatMap(([likeness = 'resource', members]) =>

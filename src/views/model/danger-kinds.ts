@@ -11,6 +11,7 @@ export const DANGERS = {
   deletion: { title: 'Deletions', isKept: true, isPlain: true },
   'stopped-workload': { title: 'Stopped workloads', isKept: false, isPlain: true },
   'public-access': { title: 'Public access', isKept: true, isPlain: false },
+  move: { title: 'Moves', isKept: false, isPlain: true },
   'role-gained': { title: 'Roles gained', isKept: true, isPlain: true },
   'role-lost': { title: 'Roles lost', isKept: true, isPlain: true },
   'dropped-field': { title: 'Dropped fields', isKept: false, isPlain: true },

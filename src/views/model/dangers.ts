@@ -90,6 +90,7 @@ function ofChange(step: PlanStep, replaced: ReadonlySet<string>): readonly Found
     ...warned,
     ...(step.change === 'update' ? stops(before, after) : []).map((text) => about('stopped-workload', text)),
     ...newOpenings(before, after).map((text) => about('public-access', text)),
+    ...(step.change === 'move' ? [about('move', moveText(step))] : []),
     ...roleChanges(grantsIn(before, subject), grantsIn(after, subject)),
     ...(isRemade ? [] : outsideChanges(step)).map((text) => about('outside-change', text)),
   ];
@@ -105,6 +106,11 @@ function sidesOf(step: PlanStep): readonly [JsonObject, JsonObject] {
 
 function asDeclared(live: JsonObject, diff: PlanStep['diff']): JsonObject {
   return { ...live, ...Object.fromEntries(Object.entries(diff).map(([field, { desired }]) => [field, desired])) };
+}
+
+function moveText({ diff: { parent } }: PlanStep): string {
+  const [from, to] = [parent?.actual, parent?.desired].map((name = null) => valueText(name));
+  return `moves from ${from} to ${to}, and inherits other grants and policies`;
 }
 
 function stops(before: JsonObject, after: JsonObject): readonly string[] {

@@ -160,6 +160,9 @@ test('one step of every kind', () => {
 
     Deletions (1):
       removed: delete project acme-old "Acme Old"
+    Moves (1):
+      moved: project acme-dns-prod "Acme DNS Prod": moves from folders/1 to folders/2, and inherits
+          other grants and policies
 
     Plan: 1 to create, 1 to change, 1 to move, 1 to undelete, 1 to delete, 1 to adopt, 1 to record in the log only; 1 already as declared, 1 to read, 1 held, 1 blocked, 1 not read, 1 skipped.
     Preflight: 0 yes, 1 no, 0 can't tell. An apply would fail until each "no" is fixed.

@@ -43,7 +43,7 @@ export function writtenOut(length: number, kinds: number): readonly PlanStep[] {
     planStep({
       address: `step_${at}`,
       action: `google.example.kind${at % kinds}s.ensure`,
-      urn: `google:api${at % 30}:things:projects/p${at % 20}/things/t${at}`,
+      urn: `google:api${(at % kinds) % 30}:things:projects/p${at % 20}/things/t${at}`,
       desired: { name: `t${at}` },
       depends_on: at === 0 ? [] : [`step_${Math.floor(at / 2)}`, `step_${Math.floor(at / 3)}`],
     }),
