@@ -1,3 +1,4 @@
+import { printAddress } from '../core/address.ts';
 import type { Code, Diagnostic } from '../core/diagnostics.ts';
 import { driftBetween, driftVerdict } from '../core/diff.ts';
 import { type Owned, stackName } from '../core/fold.ts';
@@ -46,6 +47,8 @@ interface Subject {
   readonly stack: string;
   /** The address of the step that declares it, or declared it last. */
   readonly step: string | null;
+  /** The same step as a fact names it: apart from its playbook. */
+  readonly author: Pick<Owned, 'step' | 'playbook'>;
   /** The URN that the step gives it, which differs while a rename is pending. */
   readonly declaredUrn: string | null;
   readonly desired: Json;
@@ -132,7 +135,7 @@ function ownedSubject(
     return isReplaced ? { kind: 'absent' } : seen;
   };
   const desired = declaration === null ? owned.lastDesired : displayObject(declaration.desired);
-  return { urn, stack, step, declaredUrn: null, desired, isOwned: true, declaration, observe };
+  return { urn, stack, step, author: owned, declaredUrn: null, desired, isOwned: true, declaration, observe };
 }
 
 async function declaredSubject({ item, urn, owned, locate, observe }: DeclaredResource): Promise<Subject> {
@@ -143,6 +146,7 @@ async function declaredSubject({ item, urn, owned, locate, observe }: DeclaredRe
     urn: (owned ?? live?.owned)?.urn ?? urn ?? live?.urn ?? catalogue.urnOf(declaration, desired) ?? step.address,
     stack: stackName(item.stack),
     step: step.address,
+    author: { step: printAddress(step.segments), playbook: item.playbook },
     declaredUrn: urn,
     desired,
     isOwned: false,
@@ -158,17 +162,17 @@ function merge(ownership: Ownership, owned: readonly Subject[], declared: readon
   for (const subject of owned) {
     const canonical = ownership.canonicalUrn(subject.urn);
     const own = steps.get(ownership.keyOf(subject.urn));
-    const { step, declaredUrn } = own ?? subject;
+    const { step, author, declaredUrn } = own ?? subject;
     const slot = `${subject.stack} ${canonical}`;
     if (!merged.has(slot) || subject.urn === (own?.urn ?? canonical))
-      merged.set(slot, { ...subject, step, declaredUrn });
+      merged.set(slot, { ...subject, step, author, declaredUrn });
   }
   return [...merged.values(), ...declared.filter(({ urn }) => ownership.entryOf(urn) === null)].sort(byUrn);
 }
 
 function select(request: DriftRequest, ownership: Ownership, subjects: readonly Subject[]): readonly Subject[] {
   const matches = (subject: Subject, word: string) =>
-    word === subject.declaredUrn || isNameOf(ownership, subject, word);
+    word === subject.declaredUrn || isNameOf(ownership, { ...subject.author, urn: subject.urn }, word);
   refuseUnknown(request, (word) => subjects.some((subject) => matches(subject, word)));
   return subjects.filter((subject) => isSelected(request, (word) => matches(subject, word)));
 }
