@@ -10,6 +10,7 @@ import type { InventoryProvider } from '../../providers/lifecycle-provider.ts';
 import type { ImportResult } from '../../verbs/import.ts';
 import { importTerraform, type TerraformSource } from '../../verbs/import-terraform.ts';
 import { planPlaybook } from '../../verbs/plan.ts';
+import { count } from '../../views/text.ts';
 import { EXIT } from '../exit-codes.ts';
 import { flagWords } from '../flags.ts';
 import { openSource, optionsOf, readText } from '../playbooks/open.ts';
@@ -50,7 +51,7 @@ export async function fromTerraform(call: Call, file: string): Promise<ImportRep
   const stored = document.isPlan ? 'plan' : 'state';
   const result = await importTerraform({ path, valuesFrom: flags.live ? 'cloud' : stored, sources, catalogues, stack });
   const { resources, held, removed } = result;
-  const counts = `${result.steps} steps for ${path}. Resources: ${resources.whole} whole, ${resources.held} held, ${resources.left_out} left out.`;
+  const counts = `${count(result.steps, 'step')} for ${path}. Resources: ${resources.whole} whole, ${resources.held} held, ${resources.left_out} left out.`;
   if (!flags.live) return { ...result, keys: { resources, held, removed }, notes: [counts] };
   const steps = await planOf(call, workspace, result.text);
   const differing = steps.filter((step) => !isAsDeclared(step)).map(({ address, change }) => ({ address, change }));
