@@ -152,6 +152,6 @@ describe('the command that applies a plan', () => {
 
 it('narrow terminals still get lines', () => {
   const style = (columns: number) => styleOf({ isTTY: true, columns }, {}, { color: true });
-  expect(style(10)).toEqual({ color: true, width: 40 });
-  expect(style(200)).toEqual({ color: true, width: 200 });
+  expect(style(10)).toEqual({ color: true, width: 40, hasWindow: true });
+  expect(style(200)).toEqual({ color: true, width: 200, hasWindow: true });
 });

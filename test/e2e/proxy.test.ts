@@ -44,7 +44,8 @@ async function behindProxy(status = 200) {
   const [key, cert] = ['key.pem', 'cert.pem'].map((file) => readFileSync(join(cwd, file)));
   const google = createTlsServer({ key, cert }, async (request, response) => {
     calls.push({ url: request.url, headers: request.headers, body: await text(request) });
-    response.setHeader('content-type', 'application/json').end(JSON.stringify(TOKENS));
+    const answer = request.url?.endsWith(':testIamPermissions') ? {} : TOKENS;
+    response.setHeader('content-type', 'application/json').end(JSON.stringify(answer));
   });
   const proxy = createServer().on('connect', (request, socket) => {
     tunnels.push(request);
