@@ -77,7 +77,12 @@ workflow:
     tool:
       kind: provider
       action: google.iam.bindings.ensure
-      input: { resource: //storage.googleapis.com/projects/_/buckets/acme-assets, role: roles/storage.objectViewer, member: allUsers }
+      input:
+        {
+          resource: //storage.googleapis.com/projects/_/buckets/acme-assets,
+          role: roles/storage.objectViewer,
+          member: allUsers,
+        }
   - step: contractor
     when: "{{ workload.next }}"
     tool:
