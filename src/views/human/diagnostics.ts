@@ -52,9 +52,9 @@ function diagnosticLines([item, ...repeats]: readonly Diagnostic[], indent: stri
   const label = paint(style, INKS[item.severity], `${item.severity}[${escapeText(item.code)}]`);
   const lines = [`${indent}${label}: ${escapeText(item.summary)}`];
   if (item.source !== null) lines.push(`${inner}--> ${position(item.source)}`);
-  if (repeats.length > 0) lines.push(`${inner}and ${placesOf(repeats, item.source)}`);
   const subject = item.address ?? item.urn;
   if (subject !== null) lines.push(`${inner}at ${escapeText(subject)}`);
+  if (repeats.length > 0) lines.push(`${inner}and ${placesOf(repeats, item.source)}`);
   if (item.detail !== '') lines.push(...paragraph(detailWithUses(item), inner, width));
   if (item.operation !== null) lines.push(...paragraph(`operation: ${item.operation}`, inner, width));
   // Only this hint ends with a line to copy; any other line break may come from outside, and is escaped.

@@ -17,7 +17,8 @@ export function progressLine(event: EngineEvent, { verbose }: Pick<HumanOptions,
     case 'step_progress':
       return `${escapeText(event.address)}: ${escapeText(event.message)}`;
     case 'operation':
-      return verbose || event.attempt <= 1 ? operationText(event) : null;
+      // Attempt 0 is the start, which a resumed operation lacks.
+      return event.attempt === 1 || (verbose && event.attempt > 1) ? operationText(event) : null;
     case 'step_outcome':
       return outcomeText(event.step, verbose);
     // The final report covers these.
@@ -32,7 +33,7 @@ export function progressLine(event: EngineEvent, { verbose }: Pick<HumanOptions,
 
 function operationText({ address, operation, attempt }: Extract<EngineEvent, { type: 'operation' }>): string {
   const name = escapeText(operation);
-  return attempt <= 1
+  return attempt === 1
     ? `${escapeText(address)}: operation ${name} is running`
     : `${escapeText(address)}: operation ${name} is still running (asked ${attempt} times)`;
 }

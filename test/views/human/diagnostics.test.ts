@@ -55,6 +55,11 @@ test('sorts by severity, then position, and shows each position, reason and hint
   `);
 });
 
+test('the first step is named before the further ones', () => {
+  const items = ['a', 'b'].map((address) => diagnostic('KEY_IGNORED', 'x', { ...at(1), address }));
+  expect(renderDiagnostics(items, PLAIN)).toContain('  --> org.yaml:1:1\n  at a\n  and b\n');
+});
+
 test('the same problem at several positions is reported once', () => {
   const items = [1, 2, 3, 4, 5, 6].map((line) => diagnostic('KEY_IGNORED', 'retry has no effect.', at(line)));
   expect(renderDiagnostics(items, PLAIN)).toMatchInlineSnapshot(`

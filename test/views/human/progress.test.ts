@@ -47,6 +47,13 @@ test.each(TOLD)('%j', (event, line) => {
   expect(progressLine(event, { verbose: false })).toBe(line);
 });
 
+test('the start of an operation and its first poll make one line', () => {
+  const lines = [0, 1].map((attempt) =>
+    progressLine({ type: 'operation', address, operation: 'operations/cp.1', attempt }, { verbose: true }),
+  );
+  expect(lines.filter((line) => line !== null)).toHaveLength(1);
+});
+
 test('the later polls of an operation are shown only when verbose', () => {
   const poll = { type: 'operation', address, operation: 'operations/cp.1', attempt: 4 } as const;
   expect(progressLine(poll, { verbose: false })).toBeNull();
