@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { Concealer } from '../../src/cli/recording/concealer.ts';
 import { infraInside } from '../support/cli-host.ts';
 import { type Cloud, codesOf, expectExit, ORG, stepAt } from '../support/e2e/cloud.ts';
 import { folder, google } from '../support/e2e/playbooks.ts';
@@ -141,6 +142,18 @@ it("hides the variables that another stack has written into the team's log", asy
   await run('plan', 'playbook.yaml', '--record', 'bug.json');
   expect(cloud.readText('bug.json')).toContain('INNOCENT');
   expect(cloud.readText('bug.json')).not.toContain(CANARY);
+});
+
+it("keeps the cloud's spelling of an applied text, but only for the playbook's own stacks", () => {
+  const spelt = (stack: string) => {
+    const spellings = [{ path: 'script', sent: `echo ${stack}`, answered: `echo  ${stack};` }];
+    return { stack, step: null, lastDesired: {}, memory: { spellings } };
+  };
+  const log = { owned: [spelt('mine'), spelt(CANARY)], tombstones: [], open_intents: [] } as never;
+  const concealer = new Concealer({ steps: [], stacks: new Set(['mine']), env: {} }, log);
+  const live = { script: 'echo  mine;' };
+  expect(concealer.conceal(live, live)).toEqual(live);
+  expect(concealer.log.owned.map(({ memory }) => memory?.spellings?.length)).toEqual([1, undefined]);
 });
 
 it('replays a playbook that reads variables on a machine that has none', async () => {

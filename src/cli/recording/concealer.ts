@@ -1,4 +1,5 @@
 import type { ProviderFact } from '../../core/facts.ts';
+import type { Owned } from '../../core/fold.ts';
 import { REDACTED } from '../../core/redaction.ts';
 import { type Keys, mapLeaves, memberAt, type Rendered, redactedPlaces } from '../../core/secret.ts';
 import { hideCopies, hideLike, hideSecretPlaces, isNamedLikeSecret, isPublicText } from '../../core/secret-places.ts';
@@ -64,7 +65,9 @@ export class Concealer {
       const lastDesired = hideLike(one.lastDesired, [inputs.get(one.step ?? '')]);
       return { ...one, lastDesired: this.withoutCopies(lastDesired) };
     });
-    const applied = owned.filter(({ stack }) => stacks.has(stack)).map(({ lastDesired }) => lastDesired);
+    const applied = owned
+      .filter(({ stack }) => stacks.has(stack))
+      .flatMap(({ lastDesired, memory }) => [lastDesired, memory?.spellings ?? null]);
     this.#public = new Set([...inputs.values(), ...applied].flatMap(textsOf));
     const places = [...inputs.values(), ...owned.map(({ lastDesired }) => lastDesired)].flatMap(redactedPlaces);
     const dropped = owned.flatMap(({ memory }) => memory?.dropped ?? []).filter(({ secret }) => secret);
@@ -87,11 +90,13 @@ export class Concealer {
 
   /** Other stacks' values are treated as live ones, because their playbooks are not sent along. */
   #concealLog(log: LogSnapshot, stacks: ReadonlySet<string>): LogSnapshot {
-    const fields = (stack: string, value: Json) => (stacks.has(stack) ? value : this.conceal(value, value));
-    const fact = (one: ProviderFact) => ({ ...one, desired: fields(one.stack, one.desired) });
+    const fact = (one: ProviderFact): ProviderFact =>
+      stacks.has(one.stack) ? one : { ...one, desired: this.conceal(one.desired, one.desired), memory: {} };
+    const resource = (one: Owned): Owned =>
+      stacks.has(one.stack) ? one : { ...one, lastDesired: this.conceal(one.lastDesired, one.lastDesired), memory: {} };
     const concealed: LogSnapshot = {
       ...log,
-      owned: log.owned.map((one) => ({ ...one, lastDesired: fields(one.stack, one.lastDesired) })),
+      owned: log.owned.map(resource),
       tombstones: log.tombstones.map(([urn, one]) => [urn, fact(one)]),
       open_intents: log.open_intents.map(({ intent, ...open }) => ({
         ...open,
