@@ -4,7 +4,7 @@ import type { ProviderFact } from '../../core/facts.ts';
 import type { Owned } from '../../core/fold.ts';
 import type { LogState, OpenIntent } from '../../eventlog/event-log.ts';
 import type { InspectableLog } from '../../eventlog/history.ts';
-import { refuseWriting } from '../../eventlog/problems.ts';
+import { standInLog } from '../../eventlog/stand-in-logs.ts';
 import { RECORDED_DIAGNOSTIC } from '../../providers/tape.ts';
 
 /** What a plan knows from the log, as JSON. It has neither the rows nor their actors. */
@@ -45,16 +45,5 @@ export function snapshotLog(url: string, snapshot: LogSnapshot): InspectableLog 
     factsOf: async () => [],
     head: null,
   });
-  const refuse = () => refuseWriting('The log of a recording');
-  return {
-    url,
-    writable: false,
-    read,
-    readAt: read,
-    history: async () => undefined,
-    verify: async () => undefined,
-    head: async () => null,
-    lock: refuse,
-    append: refuse,
-  };
+  return standInLog(url, 'The log of a recording', read);
 }

@@ -102,7 +102,7 @@ async function openLog(call: LogCall, { folder }: Workspace, source: LogSource):
   if (source.kind === 'stdin')
     return (await import('../../eventlog/file/stdin.ts')).openStreamLog({ ...common, input: host.openStdin() });
   if (source.kind === 'shared' && (flags.offline || flags.untrusted)) {
-    const { skippedLog } = await import('../../eventlog/shared/skipped-log.ts');
+    const { skippedLog } = await import('../../eventlog/stand-in-logs.ts');
     return skippedLog(source.url, flags.untrusted ? '--untrusted' : '--offline');
   }
   if (source.kind === 'shared') {
