@@ -18,7 +18,6 @@ import { type Format, formatsOf, PICTURE_FORMATS, parseFormat } from '../flag-va
 import { type StreamTraits, styleOf } from '../host/host.ts';
 import { VERSION } from '../version.ts';
 import { checkWritable, type OutputFile, parseOut, refuseExisting, writeNew } from './files.ts';
-import { renderForPipeline } from './pipeline-formats.ts';
 import { openProgress } from './progress.ts';
 import type { Progress, StderrLog } from './stderr-log.ts';
 
@@ -178,6 +177,7 @@ export class Output {
     const view = 'view' in result ? result.view(detail) : verbatimView(result.human(detail));
     // These formats are read without stderr, so they carry its warnings too.
     const diagnostics = [...result.diagnostics, ...flagWarnings];
+    const { renderForPipeline } = await import('./pipeline-formats.ts');
     return renderForPipeline(format, { ...view, diagnostics }, this.#settings);
   }
 
