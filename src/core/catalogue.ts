@@ -28,7 +28,7 @@ export interface ProviderCatalogue extends ActionCatalogue, OwnershipCatalogue, 
 /** By the provider's name. */
 export type Catalogues<Part = ProviderCatalogue> = ReadonlyMap<string, Part>;
 
-/** What the playbook loader needs: the actions, and how their inputs become steps. */
+/** The playbook loader's part: the actions, and how their inputs become steps. */
 export interface ActionCatalogue {
   readonly provider: string;
   /** Full or short form (with `service`); null: no such action. */
@@ -39,7 +39,7 @@ export interface ActionCatalogue {
   expandInput(action: ActionSpec, input: ValueObject): Expansion | null;
 }
 
-/** What ownership needs: the identity, place and protection of a resource, from its fact alone. */
+/** Ownership's part: the identity, place and protection of a resource, from its fact alone. */
 export interface OwnershipCatalogue {
   /** Ownership fields that the provider generates. No playbook sets them. */
   readonly marks?: readonly string[];
@@ -78,7 +78,7 @@ export interface OwnershipCatalogue {
   dataStateOf?(resourceType: string, fields: JsonObject): DataState;
 }
 
-/** What the planner needs: checked inputs, and the requests that a change would send. */
+/** The planner's part: checked inputs, and the requests that a change would send. */
 export interface PlanCatalogue {
   /** The JSON key `backend`: rest or yc. */
   readonly backend: string;
@@ -112,7 +112,7 @@ export interface PlanCatalogue {
   readRequests(declaration: Declaration, desired: ValueObject, step: Step): readonly PlannedRequest[];
 }
 
-/** What `apply` and `recover` need around a write. */
+/** The part of `apply` and `recover`: the checks and lookups around a write. */
 export interface ApplyCatalogue {
   /** The containers and accounts that the guard's live pass checks for a step. Left out: none. */
   placesOf?(declaration: Declaration, desired: ValueObject, actual: Json): readonly string[];

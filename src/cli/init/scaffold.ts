@@ -12,7 +12,7 @@ export interface Scaffold {
   readonly nextSteps: readonly string[];
 }
 
-/** What the folder has already. */
+/** The state of the folder before `init` writes to it. */
 interface Existing {
   /** The playbooks of its infra.yaml, which take the example's place. */
   readonly playbooks: readonly string[];

@@ -6,7 +6,7 @@ import { VERSION } from '../version.ts';
 /** `at name (file:line:column)` or `at file:line:column`, in a bundled file. */
 const FRAME = /^\s+at (?:async )?(?:(.*?) \()?(.+\.cjs):(\d+):(\d+)\)?$/;
 
-/** What a person can paste into a bug report. */
+/** The message, stack trace and versions, ready to paste into a bug report. */
 export function crashReport(command: string, message: string, error: unknown): string {
   const stack = error instanceof Error ? (error.stack ?? '') : '';
   const frames = stack.split('\n').filter((line) => /^\s+at /.test(line));

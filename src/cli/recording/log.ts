@@ -7,7 +7,7 @@ import type { InspectableLog } from '../../eventlog/history.ts';
 import { standInLog } from '../../eventlog/stand-in-logs.ts';
 import { RECORDED_DIAGNOSTIC } from '../../providers/tape.ts';
 
-/** What a plan knows from the log, as JSON. It has neither the rows nor their actors. */
+/** The log's folded state, as JSON. It has neither the rows nor their actors. */
 export interface LogSnapshot {
   readonly owned: readonly Owned[];
   readonly tombstones: readonly (readonly [urn: string, fact: ProviderFact])[];

@@ -11,7 +11,7 @@ const OUT_OF_SCOPE: ReadonlyMap<string, string> = new Map([
   ['files', '`files` is only available in a playbook that names text files under `files:`.'],
 ]);
 
-/** What the author of a module may take for a variable. */
+/** Hints for names that a module's author may mistake for variables. */
 const HINTS: ReadonlyMap<string, string> = new Map([
   ['iter', "a module gets the elements of its caller's loop through `with`"],
   ...['inputs', 'with', 'var'].map((name) => [name, 'read an input as workload.<name>'] as const),

@@ -15,7 +15,7 @@ import {
 
 /** Bounds the memory of `JSON.parse`. A text with more values also has too many tokens for the full reader. */
 const MAX_VALUES = 5_000_000;
-/** What stands between keys and values. */
+/** The white space and punctuation between keys and values. */
 const GAP = /[ \t\r\n,:]*/y;
 /** A number, `true`, `false` or `null`. */
 const WORD = /[\w.+-]*/y;

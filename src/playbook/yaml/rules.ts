@@ -1,4 +1,4 @@
-// What every reader of this folder must decide in the same way.
+// The rules that all readers of this folder share.
 import type { Findings } from './findings.ts';
 import type { Place } from './tree.ts';
 

@@ -14,7 +14,7 @@ const NAMED_IN_HEARTBEAT = 3;
 const SPINNER = [...'⠋⠙⠹⠸⠼⠴⠦⠧⠇⠏'];
 export const FRAME_MS = 100;
 
-/** What a verb is busy with, folded from its events. */
+/** A verb's phase and running steps, folded from its events. */
 export class Activity {
   /** Of the phase, so that the wait at a prompt does not count. */
   #startedAt: number;

@@ -38,7 +38,7 @@ export interface Entry {
   readonly resource?: string | undefined;
 }
 
-/** What the tree and the drawings need to know of a step or an owned resource. Only `kind` is escaped. */
+/** A step or an owned resource, as the tree and the drawings show it. Only `kind` is escaped. */
 export interface Resource {
   /** A step's address, else a URN. */
   readonly key: string;

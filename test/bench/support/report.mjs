@@ -1,5 +1,5 @@
 /**
- * What a suite returns, one for each thing that it measures.
+ * A suite returns one figure for each thing that it measures.
  *
  * @typedef {object} Figure
  * @property {string} name

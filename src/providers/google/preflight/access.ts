@@ -13,7 +13,7 @@ import { containerName, isContainer, isKnownName, type Place, Places } from './p
 import { roleHas, roleMayHave, smallestRole } from './roles.ts';
 import { type Held, testPermissions } from './test-permissions.ts';
 
-/** What the checks of one identity's writes share. */
+/** The shared context of the checks of one identity's writes. */
 export interface Preflight {
   readonly client: GoogleClient;
   readonly reads: Reads;

@@ -10,7 +10,7 @@ interface TerraformType {
   readonly undeclarable?: readonly string[];
 }
 
-/** What Terraform stores for those settings where nobody chose them. */
+/** The values that Terraform stores for those settings where nobody chose them. */
 export const USUAL: JsonObject = { block_size: 4096, network_acceleration_type: 'standard' };
 
 export const RULE_TYPE = 'yandex_vpc_security_group_rule';
