@@ -226,10 +226,13 @@ function topLevelFields({ api, type = '', create, rules, own = {} }: Collection)
     if ((fields[key] ?? '-') === '-') fields[key] = `${notation}${notation.includes('~') ? '' : '~'}<!+`;
   }
   for (const { sets = '' } of Object.values(own)) if (fields[sets] === '-') fields[sets] = '?';
-  for (const [key, method] of Object.entries(rules.own ?? {})) {
-    if (fields[key] !== '-') continue;
-    if (typeof method === 'string') fields[key] = '?';
-    else fields[key] = 'true' in method ? 'b' : `=|${Object.keys(method).join('|')}`;
-  }
+  for (const [key, method] of Object.entries(rules.own ?? {}))
+    if (fields[key] === '-') fields[key] = notationOf(method);
   return fields;
+}
+
+/** One method sets any value. With a method for each value, the field is a boolean or an enum of those values. */
+function notationOf(method: string | object): string {
+  if (typeof method === 'string') return '?';
+  return 'true' in method ? 'b' : `=|${Object.keys(method).join('|')}`;
 }

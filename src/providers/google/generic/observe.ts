@@ -105,11 +105,8 @@ export async function observe(resource: Resource, target: Target, reads: Reads):
   if (isInsidePending(target) || (resource.urn === null && waits)) return absent(resource, target);
   if (resource.urn === null) return placeUnknown(target, resource.name === '' ? 'parent' : 'name');
   if (isNameLost(resource, target)) return unreadable(failedRead(nameLost(resource)), target);
-  const listed = await findInWholeList(resource, target, reads);
-  if (listed !== null && !isGone(resource, listed.body)) {
-    const seen = await observeLive(resource, listed, target, reads);
-    if (seen.kind === 'present' && !mayBeSummary(listed, seen)) return { ...seen, isListed: true };
-  }
+  const listed = await observeInList(resource, target, reads);
+  if (listed !== null) return listed;
   const lookup = await lookUp(resource, reads, resource.name, target.resourceId);
   switch (lookup.kind) {
     case 'missing':
@@ -118,13 +115,24 @@ export async function observe(resource: Resource, target: Target, reads: Reads):
       return absent(resource, target, canRestore(resource) ? [RESTORED] : []);
     case 'failed':
       if (lookup.why.code === 'API_DISABLED' && waits) return absent(resource, target);
-      if (lookup.status === 403 && resource.project !== '' && (await reads.isBeingDeleted(resource.project)))
-        return ABSENT;
-      if (lookup.why.code !== 'NOT_VISIBLE' || resource.name === '') return unreadable(lookup, target);
-      return invisible(lookup, target, resource.name);
+      return observeFailure(resource, lookup, target, reads);
     case 'found':
       return observeLive(resource, lookup.live, target, reads);
   }
+}
+
+/** Null if the parent's list can't stand in for a read of the resource. */
+async function observeInList(resource: Resource, target: Target, reads: Reads): Promise<Observation | null> {
+  const listed = await findInWholeList(resource, target, reads);
+  if (listed === null || isGone(resource, listed.body)) return null;
+  const seen = await observeLive(resource, listed, target, reads);
+  return seen.kind === 'present' && !mayBeSummary(listed, seen) ? { ...seen, isListed: true } : null;
+}
+
+async function observeFailure(resource: Resource, read: Failure, target: Target, reads: Reads): Promise<Observation> {
+  if (read.status === 403 && resource.project !== '' && (await reads.isBeingDeleted(resource.project))) return ABSENT;
+  if (read.why.code !== 'NOT_VISIBLE' || resource.name === '') return unreadable(read, target);
+  return invisible(read, target, resource.name);
 }
 
 async function observeLive(resource: Resource, live: Live, target: Target, reads: Reads): Promise<Observation> {

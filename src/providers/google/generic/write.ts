@@ -131,7 +131,12 @@ class Change {
     if (read?.kind === 'failed' && !canRestore(resource)) return failed(this.#operation, read.why);
     const blank = { name: this.#name, body: {}, holder: (read?.kind === 'missing' && read.holder) || {} };
     if (resource.isSingleton) return this.#update(await this.#compare(blank));
-    if (read?.kind === 'deleted') return this.#restore(read.live);
+    return read?.kind === 'deleted' ? this.#restore(read.live) : this.#sendCreate(blank);
+  }
+
+  /** Repeats a create only after a read has shown that the lost one made nothing. */
+  async #sendCreate(blank: Live): Promise<WriteResult> {
+    const resource = this.#resource;
     const create = createWrite(await withProjectNumber(this.#toSend, this.#reads()));
     for (let tries = 1; ; tries += 1) {
       const sent = await this.#sender.send(create, blank, true);
@@ -256,15 +261,8 @@ class Change {
     let read = first;
     for (let tries = 1; read.kind === 'found'; tries += 1) {
       const sent = await this.#sender.send(deleteWrite(this.#resource), read.live);
-      if (sent.kind === 'ok' || sent.kind === 'lost') {
-        // Some APIs answer 403 for a resource that is gone.
-        const isGone = (now: Read) =>
-          now.kind === 'failed' ? now.status === 403 && sent.kind === 'ok' : now.kind !== 'found';
-        if (sent.kind === 'lost' && !isFoundByFact(this.#resource.collection)) this.#name = this.#resource.name;
-        const now = await this.#readUntil(isGone, sent.kind === 'ok' ? LOOKS_MS : SHORT_LOOKS_MS);
-        if (isGone(now)) return done({ id: read.live.name });
-        return uncertain(this.#operation, sent.kind === 'ok' ? UNCONFIRMED : sent.why);
-      }
+      if (sent.kind === 'ok') return this.#confirmDelete(read.live, null);
+      if (sent.kind === 'lost') return this.#confirmDelete(read.live, sent.why);
       if (sent.kind !== 'refused' || !(isConflict(sent.failure) || sent.failure.status === 404))
         return this.#ended(sent);
       const now = await this.#read();
@@ -276,6 +274,15 @@ class Change {
       read = now;
     }
     return noop({ id: this.#name });
+  }
+
+  /** Reads until the resource is gone. `lost` says why the delete got no answer. */
+  async #confirmDelete(deleted: Live, lost: Diagnostic | null): Promise<WriteResult> {
+    // Some APIs answer 403 for a resource that is gone.
+    const isGone = (now: Read) => (now.kind === 'failed' ? now.status === 403 && lost === null : now.kind !== 'found');
+    if (lost !== null && !isFoundByFact(this.#resource.collection)) this.#name = this.#resource.name;
+    const now = await this.#readUntil(isGone, lost === null ? LOOKS_MS : SHORT_LOOKS_MS);
+    return isGone(now) ? done({ id: deleted.name }) : uncertain(this.#operation, lost ?? UNCONFIRMED);
   }
 
   /** The operation that kept Google busy may have changed the values that a request carries along. */

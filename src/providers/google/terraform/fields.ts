@@ -137,15 +137,20 @@ function fieldsOf(type: string, attributes: Attributes, located: Located): JsonO
   function isMeant(block: Block, field: Field, path: Path): boolean {
     if (field.type === 'object') return false;
     if (attributes.isConfigured(path) || hasTrait('meantWhenZero', type, path)) return true;
-    if ((path.length === 1 ? attributes.values : block)[`send_${path.at(-1)}_if_zero`] === true) return true;
-    const mayDiffer = field.hasPresence || (path.length > 1 && PRESENCE_UNKNOWN.includes(located.collection.service));
-    if (mayDiffer && hasTrait('sentWhenZero', type, path)) return true;
+    if (isSentByProvider(block, field, path)) return true;
     if (TELLING_ZERO.test(field.path) && !field.hasPresence) return true;
     const isReasonOfBlock = path.length > 1 && Object.keys(block).length === 1;
     const isRateOfLog = field.path.endsWith('sampleRate') && block['enable'] === true;
     return (
       isReasonOfBlock || isRateOfLog || keepsFalse(field) || MEANT_WHEN_ZERO.some((pattern) => pattern.test(field.path))
     );
+  }
+
+  /** Whether the provider sends this zero, and Google can tell it from no value. */
+  function isSentByProvider(block: Block, field: Field, path: Path): boolean {
+    if ((path.length === 1 ? attributes.values : block)[`send_${path.at(-1)}_if_zero`] === true) return true;
+    const mayDiffer = field.hasPresence || (path.length > 1 && PRESENCE_UNKNOWN.includes(located.collection.service));
+    return mayDiffer && hasTrait('sentWhenZero', type, path);
   }
 
   function convert(value: Attribute, field: Field, path: Path): Json {

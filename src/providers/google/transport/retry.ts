@@ -46,8 +46,8 @@ export class Retries {
   }
 
   #afterRefusal(failure: ApiFailure): number | null {
-    const { status, canonical, retryDelayMs } = failure;
-    const { repeatability, fresh, path } = this.#call;
+    const { status, retryDelayMs } = failure;
+    const { repeatability, fresh } = this.#call;
     const waits = this.#waits;
     if (isQuotaUsedUp(failure)) return null;
     // Bounded by the call's budget alone: a rate limit slows a run down and doesn't fail it.
@@ -67,11 +67,18 @@ export class Retries {
     if (status === 408 || (isCollision(failure) && ['read', 'idempotent'].includes(repeatability)))
       return this.#afterFault(retryDelayMs);
     if (repeatability !== 'once') return [500, 502, 503, 504].includes(status) ? this.#afterFault(retryDelayMs) : null;
-    // After 503 UNAVAILABLE the request most likely never ran, so a custom verb (`:move`) is sent once more. A create
-    // is not: if it did run, the retry's "already exists" would look like someone else's resource.
+    return this.#afterUnrepeatable(failure);
+  }
+
+  /**
+   * After 503 UNAVAILABLE the request most likely never ran, so a custom verb (`:move`) is sent once more. A create
+   * is not: if it did run, the retry's "already exists" would look like someone else's resource.
+   */
+  #afterUnrepeatable({ status, canonical, retryDelayMs }: ApiFailure): number | null {
+    const { path } = this.#call;
     const isCustomVerb = path.includes(':') && !path.endsWith(':addVersion');
     const mayRepeat = status === 503 && canonical === 'UNAVAILABLE' && isCustomVerb;
-    return mayRepeat && waits.unavailable++ === 0 ? this.#afterFault(retryDelayMs) : null;
+    return mayRepeat && this.#waits.unavailable++ === 0 ? this.#afterFault(retryDelayMs) : null;
   }
 
   #afterFault(floorMs: number): number | null {
