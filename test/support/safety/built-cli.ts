@@ -31,10 +31,10 @@ export async function builtCli(): Promise<string> {
 
 function build(folder: string): void {
   removeOldBuilds();
-  const result = spawnSync(process.execPath, [join(ROOT, 'scripts/build.mjs'), '--out', folder], { encoding: 'utf8' });
-  // The other files that the package ships.
+  // The other files that the package ships. They come first: other workers start as soon as the entry exists.
   for (const name of ['package.json', 'fixtures', 'src', 'action.yml'])
     symlinkSync(join(ROOT, name), join(dirname(folder), name));
+  const result = spawnSync(process.execPath, [join(ROOT, 'scripts/build.mjs'), '--out', folder], { encoding: 'utf8' });
   if (result.status !== 0) throw new Error(`the build failed:\n${result.stderr}`);
 }
 
