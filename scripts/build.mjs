@@ -188,7 +188,7 @@ async function bundle() {
   // A separate program, run by the fake `yc` executable.
   await write({ 'fake-yc': 'src/emulator/yc/main.ts' }, {}, [lazyInFakeYc]);
   cpSync(join(root, 'src/providers/google/tables/api-tables'), join(next, 'api-tables'), { recursive: true });
-  cpSync(join(root, 'src/playbook/shipped'), join(next, 'shipped'), { recursive: true });
+  cpSync(join(root, 'src/playbook/modules/shipped'), join(next, 'shipped'), { recursive: true });
   writeFileSync(join(next, 'THIRD-PARTY-LICENCES.txt'), thirdPartyLicences(bundled));
   rmSync(dist, { recursive: true, force: true });
   renameSync(next, dist);

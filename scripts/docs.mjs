@@ -7,7 +7,7 @@ import { PLAYBOOK_EXPORTS, playbookPage } from './playbook-page.mjs';
 
 const NOTICE = '<!-- Written by `node scripts/docs.mjs` from the code. Do not edit. -->';
 const ENTRY = `${PLAYBOOK_EXPORTS}
-export { describeShipped, shippedModules } from './src/playbook/describe-shipped.ts';
+export { describeShipped, shippedModules } from './src/playbook/modules/describe-shipped.ts';
 export { CODES } from './src/core/diagnostics.ts';
 export { RETIRED_CODES } from './src/core/codes/retired.ts';
 export { EXIT } from './src/cli/exit-codes.ts';

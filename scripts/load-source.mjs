@@ -12,7 +12,7 @@ export async function loadSource(text) {
   // The module loads its API tables lazily, so the folder must stay until exit.
   process.on('exit', () => rmSync(folder, { recursive: true, force: true }));
   symlinkSync(join(root, 'src/providers/google/tables/api-tables'), join(folder, 'api-tables'), 'junction');
-  symlinkSync(join(root, 'src/playbook/shipped'), join(folder, 'shipped'), 'junction');
+  symlinkSync(join(root, 'src/playbook/modules/shipped'), join(folder, 'shipped'), 'junction');
   const entry = join(root, 'source-entry.ts');
   const virtual = {
     name: 'source-entry',

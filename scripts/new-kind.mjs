@@ -21,14 +21,14 @@ const [, name, service] = /^google\.((\w+)(?:\.\w+)+)$/.exec(process.argv[2] ?? 
 if (name === undefined) fail('Usage: npm run new:kind -- google.<service>.<kind>, such as google.pubsub.schemas');
 
 const { ACTIONS, GENERIC_KINDS, kindNames, showPattern, didYouMean } = await loadSource(`
-export { didYouMean } from './src/core/nearest.ts';
+export { didYouMean } from './src/core/text/nearest.ts';
 export { ACTIONS, GENERIC_KINDS } from './src/providers/google/actions.ts';
-export { kindNames } from './src/providers/google/generic/collections.ts';
+export { kindNames } from './src/providers/google/generic/model/collections.ts';
 export { showPattern } from './src/providers/google/tables/names.ts';
 `);
 
 if (ACTIONS.has(`google.${name}.ensure`) || GENERIC_KINDS.refinements.some(({ kind }) => kind === name))
-  fail(`google.${name} already has a file in src/providers/google/kinds.`);
+  fail(`google.${name} already has a file in src/providers/google/services.`);
 const kind = GENERIC_KINDS.named(name);
 const collections = kind?.api.collections().filter(({ type }) => type !== undefined) ?? [];
 if (collections.length === 0)
@@ -40,8 +40,8 @@ const collection = collections.find(({ pattern }) => pattern.startsWith('project
 const stem = `${service}-${kind.noun.replaceAll(' ', '-')}`;
 const rules = firstRules(collection);
 const files = {
-  [`src/providers/google/kinds/${stem}.ts`]: kindText(),
-  [`test/providers/google/kinds/${stem}.test.ts`]: testText(),
+  [`src/providers/google/services/${service}/${stem}.ts`]: kindText(),
+  [`test/providers/google/services/${service}/${stem}.test.ts`]: testText(),
   [`fixtures/kinds/${stem}.yaml`]: fixtureText(),
 };
 const paths = Object.keys(files);

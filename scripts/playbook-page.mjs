@@ -1,7 +1,7 @@
 // Fills the generated parts of docs/playbook.md. The values of the examples come from the real evaluator.
 
 export const PLAYBOOK_EXPORTS = `
-export { LOOP_KEYS, ROOT_KEYS, STEP_KEYS, TOOL_KEYS } from './src/playbook/keys.ts';
+export { LOOP_KEYS, ROOT_KEYS, STEP_KEYS, TOOL_KEYS } from './src/playbook/syntax/keys.ts';
 export { CALLER_KEYS } from './src/playbook/config/caller.ts';
 export { Budget } from './src/playbook/template/budget.ts';
 export { evaluateTemplate } from './src/playbook/template/evaluator.ts';

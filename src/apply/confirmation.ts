@@ -1,8 +1,8 @@
 import { type Diagnostic, diagnostic, faultOf, isError, onePerCause } from '../core/diagnostics.ts';
-import type { Difference } from '../core/events.ts';
+import type { Difference } from '../core/documents/events.ts';
+import { CHANGE_TRAITS, CHANGES, type DigestEntry, type DigestInput } from '../core/documents/plan.ts';
 import { closureOf, groupBy, reversed } from '../core/graph.ts';
-import { CHANGE_TRAITS, CHANGES, type DigestEntry, type DigestInput } from '../core/plan.ts';
-import { hashForDigest, isSensitiveKey } from '../core/redaction.ts';
+import { hashForDigest, isSensitiveKey } from '../core/secrets/redaction.ts';
 import {
   canonicalJson,
   digestOf,
@@ -20,10 +20,10 @@ import {
   omit,
   referencesIn,
   type Value,
-} from '../core/value.ts';
+} from '../core/values/value.ts';
 import { isUndecided, type PlanRun } from '../plan/planner.ts';
 import type { ApplyRequest, Refusal, VerbOptions } from '../plan/ports.ts';
-import { followPath } from '../plan/references.ts';
+import { followPath } from '../plan/prepare/references.ts';
 import { asDigested, digestEntry } from '../plan/show.ts';
 import type { StepRun } from '../plan/step-run.ts';
 import { withValuesHidden } from './older-plans.ts';

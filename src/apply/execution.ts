@@ -1,6 +1,6 @@
 import { setMaxListeners } from 'node:events';
 import { type Diagnostic, diagnostic, diagnosticsOf } from '../core/diagnostics.ts';
-import type { Outcome } from '../core/plan.ts';
+import type { Outcome } from '../core/documents/plan.ts';
 import type { LogState } from '../eventlog/event-log.ts';
 import { readSessions, type Sessions } from '../ownership/readers.ts';
 import type { PlanContext } from '../plan/context.ts';

@@ -1,7 +1,7 @@
 import { type Diagnostic, onePerCause, throwErrors } from '../core/diagnostics.ts';
+import { isPending } from '../core/documents/plan.ts';
 import { groupBy } from '../core/graph.ts';
-import { isPending } from '../core/plan.ts';
-import { isKnown, jsonEquals, type ValueObject } from '../core/value.ts';
+import { isKnown, jsonEquals, type ValueObject } from '../core/values/value.ts';
 import type { PlanRun } from '../plan/planner.ts';
 import type { StepRun } from '../plan/step-run.ts';
 import type { ReadSession } from '../providers/lifecycle-provider.ts';

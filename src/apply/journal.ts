@@ -1,8 +1,8 @@
 import { causeOf, type Diagnostic, failure } from '../core/diagnostics.ts';
-import type { ProviderFact } from '../core/facts.ts';
-import type { WriteChange } from '../core/resource.ts';
+import type { ProviderFact } from '../core/log/facts.ts';
+import type { WriteChange } from '../core/steps/resource.ts';
 import type { LogRow, OpenIntent, RowBody, RowContext } from '../eventlog/event-log.ts';
-import { isCertain } from '../plan/open-intents.ts';
+import { isCertain } from '../plan/decide/open-intents.ts';
 import type { EnginePorts, RunSettings } from '../plan/ports.ts';
 import type { LoggedIntent, Settlement } from '../plan/step-run.ts';
 import type { WriteResult } from '../providers/lifecycle-provider.ts';
@@ -113,7 +113,7 @@ export class Journal {
   }
 
   /** Closes the earlier intents whose outcome is certain by now. Their facts keep the earlier run's id and digest. */
-  async settle(settlements: readonly Settlement[]): Promise<void> {
+  async resolveIntents(settlements: readonly Settlement[]): Promise<void> {
     const rowsOf = ({ open, verdict, facts }: Settlement) => [
       closing(open, verdict === 'done' ? 'done' : 'failed'),
       ...facts.map(factRow),

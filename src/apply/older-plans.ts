@@ -1,9 +1,9 @@
-import { isCredentialText } from '../core/credential-texts.ts';
-import { undeclaredValues } from '../core/named-values.ts';
-import type { DigestEntry, DigestInput } from '../core/plan.ts';
-import { hashForDigest, REDACTED } from '../core/redaction.ts';
-import { mapLeaves, memberAt } from '../core/secret.ts';
-import { displayObject, type Json, type JsonObject } from '../core/value.ts';
+import type { DigestEntry, DigestInput } from '../core/documents/plan.ts';
+import { isCredentialText } from '../core/secrets/credential-texts.ts';
+import { undeclaredValues } from '../core/secrets/named-values.ts';
+import { hashForDigest, REDACTED } from '../core/secrets/redaction.ts';
+import { mapLeaves, memberAt } from '../core/secrets/secret.ts';
+import { displayObject, type Json, type JsonObject } from '../core/values/value.ts';
 import type { PlanRun } from '../plan/planner.ts';
 import type { StepRun } from '../plan/step-run.ts';
 

@@ -1,5 +1,5 @@
-import type { ProviderFact } from '../core/facts.ts';
-import { originOf } from '../core/fold.ts';
+import type { ProviderFact } from '../core/log/facts.ts';
+import { originOf } from '../core/log/fold.ts';
 import type { LogState } from '../eventlog/event-log.ts';
 import type { RecentChange } from '../providers/lifecycle-provider.ts';
 

@@ -1,11 +1,11 @@
 import { type Diagnostic, DiagnosticError, diagnostic } from '../core/diagnostics.ts';
-import type { ProviderFact } from '../core/facts.ts';
-import { isKnown, type JsonObject, jsonEquals, type ValueObject } from '../core/value.ts';
-import { compareWithLive } from '../plan/decide.ts';
-import { clearObstacles } from '../plan/obstacles.ts';
-import { fulfilledFact, isCertain, settleIntent } from '../plan/open-intents.ts';
-import { checkGuardOffline } from '../plan/prepare.ts';
-import { factsWithoutWrite, ownFact } from '../plan/step-facts.ts';
+import type { ProviderFact } from '../core/log/facts.ts';
+import { isKnown, type JsonObject, jsonEquals, type ValueObject } from '../core/values/value.ts';
+import { compareWithLive } from '../plan/decide/decide.ts';
+import { fulfilledFact, isCertain, settleIntent } from '../plan/decide/open-intents.ts';
+import { clearObstacles } from '../plan/deletion/obstacles.ts';
+import { factsWithoutWrite, ownFact } from '../plan/facts/step-facts.ts';
+import { checkGuardOffline } from '../plan/prepare/prepare.ts';
 import { type StepEnd, StepRun } from '../plan/step-run.ts';
 import type { ReadSession, Target } from '../providers/lifecycle-provider.ts';
 import { dependenciesOf, type Execution, ended, FRESH_MS, providerOf, waitingStep } from './execution.ts';
@@ -134,7 +134,7 @@ async function recordAlreadyDone({ journal }: Execution, run: StepRun, now: Step
     if (settled.verdict === 'done') facts = settled.facts;
     // Readers keep an intent open until a fact follows its outcome.
     if (facts.length === 0) facts = [fulfilledFact(open, now.liveId)];
-    await journal.settle([{ open, verdict: 'done', facts }]);
+    await journal.resolveIntents([{ open, verdict: 'done', facts }]);
   }
   const resource = now.live?.resource ?? null;
   run.desired = now.desired;

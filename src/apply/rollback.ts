@@ -1,6 +1,6 @@
 import { causeOf, type Diagnostic, diagnostic } from '../core/diagnostics.ts';
-import type { ProviderFact } from '../core/facts.ts';
 import { closureOf } from '../core/graph.ts';
+import type { ProviderFact } from '../core/log/facts.ts';
 import { Retention } from '../ownership/retention.ts';
 import type { LoggedIntent, StepRun } from '../plan/step-run.ts';
 import type { LifecycleProvider, Target, WriteResult } from '../providers/lifecycle-provider.ts';

@@ -1,5 +1,5 @@
-import type { ActionSpec } from '../core/resource.ts';
-import { DEFAULT_POLL, type PollSpec, type Step } from '../core/step.ts';
+import type { ActionSpec } from '../core/steps/resource.ts';
+import { DEFAULT_POLL, type PollSpec, type Step } from '../core/steps/step.ts';
 
 const LONG_POLL: PollSpec = { maxAttempts: Number.POSITIVE_INFINITY, intervalMs: 10_000, maxWaitSecs: 7200 };
 

@@ -1,9 +1,9 @@
 import { causeOf, type Diagnostic, diagnostic } from '../core/diagnostics.ts';
+import { type Change, hasPendingWrite, type Outcome } from '../core/documents/plan.ts';
 import { append, type Edges, reversed } from '../core/graph.ts';
-import { type Change, hasPendingWrite, type Outcome } from '../core/plan.ts';
-import { graphOf } from '../plan/link.ts';
+import { ownFact } from '../plan/facts/step-facts.ts';
 import { batchOf } from '../plan/planner.ts';
-import { ownFact } from '../plan/step-facts.ts';
+import { graphOf } from '../plan/prepare/link.ts';
 import type { StepEnd, StepRun } from '../plan/step-run.ts';
 import {
   dependenciesOf,

@@ -1,7 +1,7 @@
 import { causeOf, type Diagnostic, diagnostic } from '../core/diagnostics.ts';
-import type { ProviderFact } from '../core/facts.ts';
+import type { ProviderFact } from '../core/log/facts.ts';
 import type { OpenIntent } from '../eventlog/event-log.ts';
-import { factsOfWrite, intendedFact, ownFact } from '../plan/step-facts.ts';
+import { factsOfWrite, intendedFact, ownFact } from '../plan/facts/step-facts.ts';
 import type { LoggedIntent, StepEnd, StepRun } from '../plan/step-run.ts';
 import type { WriteOperation, WriteResult } from '../providers/lifecycle-provider.ts';
 import {

@@ -7,7 +7,7 @@ import {
   type Outcome,
   type Plan,
   type PlanStep,
-} from '../core/plan.ts';
+} from '../core/documents/plan.ts';
 import type { ExecReport } from '../verbs/exec.ts';
 import type { ExecLine } from '../verbs/exec-lines.ts';
 import type { SignalName } from './host/host.ts';

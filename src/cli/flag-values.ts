@@ -1,6 +1,6 @@
 import { InvalidArgumentError } from 'commander';
 import { failure } from '../core/diagnostics.ts';
-import { didYouMean } from '../core/nearest.ts';
+import { didYouMean } from '../core/text/nearest.ts';
 
 export const PIPELINE_FORMATS = ['markdown', 'github', 'sarif', 'junit'] as const;
 export const PICTURE_FORMATS = ['html', 'dot', 'mermaid'] as const;

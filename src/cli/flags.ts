@@ -1,5 +1,5 @@
 import { type Command, Option } from 'commander';
-import { withoutPassword } from '../core/urls.ts';
+import { withoutPassword } from '../core/text/urls.ts';
 import {
   digest,
   FORMATS,

@@ -1,6 +1,6 @@
 import { Argument, Command, CommanderError } from 'commander';
 import { type DiagnosticError, failure } from '../core/diagnostics.ts';
-import { withoutPassword } from '../core/urls.ts';
+import { withoutPassword } from '../core/text/urls.ts';
 import type { CommandSpec, Verb } from './command.ts';
 import { EXIT, type ExitCode } from './exit-codes.ts';
 import { addFlags, isCommonFlag, readFlags } from './flags.ts';

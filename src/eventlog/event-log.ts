@@ -1,6 +1,6 @@
 import type { Diagnostic } from '../core/diagnostics.ts';
-import type { ProviderFact } from '../core/facts.ts';
-import type { Claims, OwnershipModel } from '../core/fold.ts';
+import type { ProviderFact } from '../core/log/facts.ts';
+import type { Claims, OwnershipModel } from '../core/log/fold.ts';
 
 /** The writer of a row or holder of a lock. `--actor` overrides the user. */
 export interface Actor {
@@ -135,7 +135,7 @@ export interface LockingRun {
 }
 
 /** A resource that a step would delete. `id` is the cloud's, if the resource was read. */
-export interface Doomed {
+export interface DeletionTarget {
   readonly urn: string;
   readonly id: string | null;
 }
@@ -159,5 +159,5 @@ export interface EventLog {
   append(context: RowContext, rows: readonly RowBody[]): Promise<readonly LogRow[]>;
   head(): Promise<string | null>;
   /** Whether deleting this resource would delete rows of the log. */
-  isStoredIn?(resource: Doomed): Promise<boolean>;
+  isStoredIn?(resource: DeletionTarget): Promise<boolean>;
 }

@@ -1,7 +1,7 @@
 import type { Diagnostic } from '../core/diagnostics.ts';
-import type { ProviderFact } from '../core/facts.ts';
-import { hideSecretPlaces } from '../core/secret-places.ts';
-import { type ExactJson, isJsonObject, type Json, objectOf } from '../core/value.ts';
+import type { ProviderFact } from '../core/log/facts.ts';
+import { hideSecretPlaces } from '../core/secrets/secret-places.ts';
+import { type ExactJson, isJsonObject, type Json, objectOf } from '../core/values/value.ts';
 import type { EventLog, LogState } from './event-log.ts';
 import { withoutSecrets } from './rows/lossless.ts';
 import type { Entry } from './rows/own-rows.ts';

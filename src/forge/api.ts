@@ -1,6 +1,6 @@
 import { type DiagnosticError, failure } from '../core/diagnostics.ts';
-import { baseUrlProblem } from '../core/urls.ts';
-import { isJsonObject, type JsonObject, mapAt, objectOf } from '../core/value.ts';
+import { baseUrlProblem } from '../core/text/urls.ts';
+import { isJsonObject, type JsonObject, mapAt, objectOf } from '../core/values/value.ts';
 import type { Answered, HttpClient, Unanswered } from '../http/client.ts';
 import type { Clock } from './forge.ts';
 import { rateLimitPause, reasonOf } from './refusals.ts';

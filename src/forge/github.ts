@@ -1,6 +1,6 @@
 import { readFile } from 'node:fs/promises';
 import { failure, messageOf } from '../core/diagnostics.ts';
-import { type JsonObject, mapAt, objectOf, textAt } from '../core/value.ts';
+import { type JsonObject, mapAt, objectOf, textAt } from '../core/values/value.ts';
 import type { HttpClient } from '../http/client.ts';
 import { ForgeApi } from './api.ts';
 import { type Clock, type Environment, type Forge, type Post, type PullRequest, requireVariable } from './forge.ts';

@@ -1,4 +1,4 @@
-import { type JsonObject, mapAt, textAt } from '../core/value.ts';
+import { type JsonObject, mapAt, textAt } from '../core/values/value.ts';
 import type { HttpClient } from '../http/client.ts';
 import { ForgeApi } from './api.ts';
 import {

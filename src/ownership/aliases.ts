@@ -1,7 +1,7 @@
 import type { Diagnostic } from '../core/diagnostics.ts';
-import { urnsByResourceId } from '../core/fold.ts';
 import { groupBy } from '../core/graph.ts';
-import type { Declaration, NamedWithin, Observation } from '../core/resource.ts';
+import { urnsByResourceId } from '../core/log/fold.ts';
+import type { Declaration, NamedWithin, Observation } from '../core/steps/resource.ts';
 import { Ownership } from './identity.ts';
 import { declaredTarget, type OpenedReader, readSessions, readTarget } from './readers.ts';
 

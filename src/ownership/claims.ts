@@ -1,5 +1,5 @@
 import { type Diagnostic, diagnostic } from '../core/diagnostics.ts';
-import { foldFacts, type Owned } from '../core/fold.ts';
+import { foldFacts, type Owned } from '../core/log/fold.ts';
 import type { LogState } from '../eventlog/event-log.ts';
 import { type HasHistory, historyOf } from '../eventlog/history.ts';
 

@@ -1,6 +1,6 @@
-import type { Owned } from '../core/fold.ts';
 import { closureOf, type Edges, groupBy, reversed } from '../core/graph.ts';
-import { once } from '../core/value.ts';
+import type { Owned } from '../core/log/fold.ts';
+import { once } from '../core/values/value.ts';
 import type { Ownership, Placed, ResourceKey } from './identity.ts';
 
 /** The parents of the owned resources, across all stacks. A parent is a container or a dependency. */
@@ -48,10 +48,10 @@ export class Containment {
   /** Every owned resource that could be the parent, if the facts name none. */
   possibleParents(placed: Placed): readonly ResourceKey[] {
     const { catalogues, model } = this.#ownership;
-    const mayLieIn = catalogues.get(placed.provider)?.mayLieIn;
-    if (mayLieIn === undefined || this.#namedParents(placed).length > 0) return [];
+    const mayBeInside = catalogues.get(placed.provider)?.mayBeInside;
+    if (mayBeInside === undefined || this.#namedParents(placed).length > 0) return [];
     return [...model.owned.values()]
-      .filter((outer) => outer.urn !== placed.urn && outer.provider === placed.provider && mayLieIn(placed, outer))
+      .filter((outer) => outer.urn !== placed.urn && outer.provider === placed.provider && mayBeInside(placed, outer))
       .map(({ urn }) => this.#ownership.keyOf(urn));
   }
 

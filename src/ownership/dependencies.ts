@@ -1,6 +1,6 @@
-import type { Catalogues } from '../core/catalogue.ts';
-import type { OwnershipModel } from '../core/fold.ts';
 import type { Edges } from '../core/graph.ts';
+import type { OwnershipModel } from '../core/log/fold.ts';
+import type { Catalogues } from '../core/steps/catalogue.ts';
 import { Containment, usesAmong } from './containment.ts';
 import { Ownership } from './identity.ts';
 

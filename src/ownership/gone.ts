@@ -1,5 +1,5 @@
-import type { Owned } from '../core/fold.ts';
-import type { Observation } from '../core/resource.ts';
+import type { Owned } from '../core/log/fold.ts';
+import type { Observation } from '../core/steps/resource.ts';
 import { namesakeOf, Ownership, type ResourceKey } from './identity.ts';
 import { type Deleted, readOwned } from './live-guards.ts';
 import type { Sessions } from './readers.ts';

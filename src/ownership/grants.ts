@@ -1,4 +1,4 @@
-import { type JsonObject, objectOf } from '../core/value.ts';
+import { type JsonObject, objectOf } from '../core/values/value.ts';
 import type { Ownership } from './identity.ts';
 
 /** The desired values of the grants that any stack owns. */

@@ -1,8 +1,14 @@
-import type { Catalogues, OwnershipCatalogue } from '../core/catalogue.ts';
-import type { ProviderFact } from '../core/facts.ts';
-import { type Owned, type OwnershipFold, type OwnershipModel, startFold, urnsByResourceId } from '../core/fold.ts';
-import type { DataState, Declaration, Observation, PresentObservation, ResourceTraits } from '../core/resource.ts';
-import { isJsonObject, isKnown, type Json, type ValueObject } from '../core/value.ts';
+import type { ProviderFact } from '../core/log/facts.ts';
+import { type Owned, type OwnershipFold, type OwnershipModel, startFold, urnsByResourceId } from '../core/log/fold.ts';
+import type { Catalogues, OwnershipCatalogue } from '../core/steps/catalogue.ts';
+import type {
+  DataState,
+  Declaration,
+  Observation,
+  PresentObservation,
+  ResourceTraits,
+} from '../core/steps/resource.ts';
+import { isJsonObject, isKnown, type Json, type ValueObject } from '../core/values/value.ts';
 
 /** Equal for all URNs of one real resource. Only `Ownership.keyOf` makes one; it is never printed or stored. */
 export type ResourceKey = string & { readonly brand: 'ResourceKey' };
@@ -131,7 +137,7 @@ export class Ownership {
       this.#spellingIds.add(id);
       return this.#urnsById.get(id) ?? [];
     };
-    const canonical = this.catalogueOf(urn)?.oneUrn?.(urn, urnsOf) ?? urn;
+    const canonical = this.catalogueOf(urn)?.canonicalUrn?.(urn, urnsOf) ?? urn;
     this.#canonical.set(urn, canonical);
     return canonical;
   }

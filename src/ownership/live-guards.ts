@@ -1,6 +1,6 @@
-import type { Owned } from '../core/fold.ts';
-import type { Declaration } from '../core/resource.ts';
-import type { Json } from '../core/value.ts';
+import type { Owned } from '../core/log/fold.ts';
+import type { Declaration } from '../core/steps/resource.ts';
+import type { Json } from '../core/values/value.ts';
 import { Containment } from './containment.ts';
 import type { Ownership, ResourceKey } from './identity.ts';
 import { declaredTarget, type OpenedReader, readTarget, type Sessions } from './readers.ts';

@@ -1,7 +1,7 @@
-import type { WithLive } from '../core/catalogue.ts';
-import type { Owned } from '../core/fold.ts';
 import { append, groupBy } from '../core/graph.ts';
-import { once } from '../core/value.ts';
+import type { Owned } from '../core/log/fold.ts';
+import type { WithLive } from '../core/steps/catalogue.ts';
+import { once } from '../core/values/value.ts';
 import type { Ownership, Placed, ResourceKey } from './identity.ts';
 
 /** A resource that may need others. `dependsOn` has the URNs that its step depends on, or did. */

@@ -1,5 +1,5 @@
-import type { Owned } from '../core/fold.ts';
 import { compareText } from '../core/graph.ts';
+import type { Owned } from '../core/log/fold.ts';
 import type { Ownership } from './identity.ts';
 
 /** The URNs that playbooks declare, and the cloud ids of the resources that were read. */

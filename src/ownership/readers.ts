@@ -1,9 +1,9 @@
-import type { Catalogues, OwnershipCatalogue } from '../core/catalogue.ts';
 import { type Diagnostic, diagnostic } from '../core/diagnostics.ts';
-import type { FieldMemory } from '../core/facts.ts';
-import type { Declaration, Observation } from '../core/resource.ts';
-import type { Step } from '../core/step.ts';
-import { once } from '../core/value.ts';
+import type { FieldMemory } from '../core/log/facts.ts';
+import type { Catalogues, OwnershipCatalogue } from '../core/steps/catalogue.ts';
+import type { Declaration, Observation } from '../core/steps/resource.ts';
+import type { Step } from '../core/steps/step.ts';
+import { once } from '../core/values/value.ts';
 import type { CloudProvider, ProviderRequest, ReadSession, Target } from '../providers/lifecycle-provider.ts';
 
 export type OpenedReader =

@@ -1,7 +1,7 @@
-import { type Owned, originOf } from '../core/fold.ts';
 import { append } from '../core/graph.ts';
-import type { ResourceTraits } from '../core/resource.ts';
-import type { Json } from '../core/value.ts';
+import { type Owned, originOf } from '../core/log/fold.ts';
+import type { ResourceTraits } from '../core/steps/resource.ts';
+import type { Json } from '../core/values/value.ts';
 import type { Containment, Uses } from './containment.ts';
 import type { Ownership, Placed, ResourceKey } from './identity.ts';
 import type { LiveResources } from './live-guards.ts';

@@ -1,5 +1,5 @@
-import { isWithin, withoutKeys } from '../core/address.ts';
-import type { Owned } from '../core/fold.ts';
+import type { Owned } from '../core/log/fold.ts';
+import { isWithin, withoutKeys } from '../core/steps/address.ts';
 import type { Ownership } from './identity.ts';
 
 /** `--target` and `--exclude`. */

@@ -1,8 +1,8 @@
-import type { OwnershipCatalogue } from '../core/catalogue.ts';
 import { type Diagnostic, diagnostic } from '../core/diagnostics.ts';
-import { type Owned, stackName } from '../core/fold.ts';
-import type { ActionSpec, Declaration } from '../core/resource.ts';
-import { localAddress, type Step } from '../core/step.ts';
+import { type Owned, stackName } from '../core/log/fold.ts';
+import type { OwnershipCatalogue } from '../core/steps/catalogue.ts';
+import type { ActionSpec, Declaration } from '../core/steps/resource.ts';
+import { localAddress, type Step } from '../core/steps/step.ts';
 import {
   isKnown,
   objectOf,
@@ -11,7 +11,7 @@ import {
   resolveValue,
   unknownsIn,
   type ValueObject,
-} from '../core/value.ts';
+} from '../core/values/value.ts';
 import { isRenamable, type Ownership, placeOf } from './identity.ts';
 import { stepNameOf } from './selection.ts';
 

@@ -1,15 +1,15 @@
 import { type Diagnostic, diagnostic, quoteArgument } from '../core/diagnostics.ts';
-import { withoutMovedValues } from '../core/moved-values.ts';
+import { withoutMovedValues } from '../core/secrets/moved-values.ts';
 import type { LogState, OpenIntent } from '../eventlog/event-log.ts';
 import { type Aliases, resolveAliases } from '../ownership/aliases.ts';
 import { Ownership } from '../ownership/identity.ts';
 import { readSessions, type Sessions } from '../ownership/readers.ts';
 import { StepResources } from '../ownership/step-resources.ts';
 import type { OpenedProvider, Target } from '../providers/lifecycle-provider.ts';
-import { logGapIn } from './deletion-guards.ts';
-import type { PreparedStep } from './link.ts';
+import { logGapIn } from './deletion/deletion-guards.ts';
 import type { EnginePorts } from './ports.ts';
-import type { Prepared } from './prepare.ts';
+import type { PreparedStep } from './prepare/link.ts';
+import type { Prepared } from './prepare/prepare.ts';
 import type { Settlement, StepRun } from './step-run.ts';
 
 /** The state that a `plan`, `apply` or `exec` starts from. */

@@ -1,5 +1,4 @@
 import { type Diagnostic, diagnostic, shortList, throwErrors } from '../core/diagnostics.ts';
-import { groupBy } from '../core/graph.ts';
 import {
   FORMAT_VERSION,
   hasPendingWrite,
@@ -8,27 +7,33 @@ import {
   type PlanStep,
   type PlanVerb,
   summarize,
-} from '../core/plan.ts';
-import { playbooksIn } from '../core/step.ts';
-import { digestOf } from '../core/value.ts';
+} from '../core/documents/plan.ts';
+import { groupBy } from '../core/graph.ts';
+import { playbooksIn } from '../core/steps/step.ts';
+import { digestOf } from '../core/values/value.ts';
 import type { Ownership } from '../ownership/identity.ts';
-import { lateWarnings } from '../playbook/deferring.ts';
-import { duplicateUrns, futureGrantUrn } from './checks.ts';
+import { lateWarnings } from '../playbook/render/deferring.ts';
 import type { PlanContext, Planning } from './context.ts';
-import { deleteClashingFirst, warnOfClashes } from './delete-first.ts';
-import { withoutSettledDoubts } from './doubts.ts';
-import { awaitFormerUsers, blockNeededDeletes } from './former-users.ts';
-import { orderOf, type PreparedStep } from './link.ts';
-import { planStep, wayToRead } from './observe.ts';
-import { settledOwnership } from './open-intents.ts';
-import { showOutputs } from './outputs.ts';
+import { dropWarningsForLiveValues } from './decide/live-value-warnings.ts';
+import { planStep, wayToRead } from './decide/observe.ts';
+import { settledOwnership } from './decide/open-intents.ts';
+import {
+  checkReplaceFlags,
+  planReplacement,
+  pruneGrantsAfterReplacements,
+  wantsReplacement,
+} from './decide/replacement.ts';
+import { deleteClashingFirst, warnOfClashes } from './deletion/delete-first.ts';
+import { awaitFormerUsers, blockNeededDeletes } from './deletion/former-users.ts';
+import { askAboutRenames, findUndeclared, isPruning } from './deletion/undeclared.ts';
+import { withDroppedLabels } from './facts/step-facts.ts';
 import type { PlanResult } from './ports.ts';
-import { isConverging, type Prepared } from './prepare.ts';
-import { checkReplaceFlags, planReplacement, pruneGrantsAfterReplacements, wantsReplacement } from './replacement.ts';
+import { duplicateUrns, futureGrantUrn } from './prepare/checks.ts';
+import { orderOf, type PreparedStep } from './prepare/link.ts';
+import { showOutputs } from './prepare/outputs.ts';
+import { isConverging, type Prepared } from './prepare/prepare.ts';
 import { digestInputOf, showSkipped, showStep } from './show.ts';
-import { withDroppedLabels } from './step-facts.ts';
 import { StepRun } from './step-run.ts';
-import { askAboutRenames, findUndeclared, isPruning } from './undeclared.ts';
 
 /** A plan, with the steps and sessions that applying it needs. */
 export interface PlanRun extends PlanResult, Pick<PlanContext, 'sessionOf'> {
@@ -87,7 +92,7 @@ export async function runPlan(planning: Planning, verb: PlanVerb): Promise<PlanR
   awaitFormerUsers(context, runs);
   if (runs.length > own.length) {
     pruneGrantsAfterReplacements(runs);
-    (await import('./prune.ts')).schedulePruning(runs);
+    (await import('./deletion/prune.ts')).schedulePruning(runs);
   }
 
   const { target, stacks, playbook, skipped } = prepared;
@@ -119,7 +124,7 @@ export async function runPlan(planning: Planning, verb: PlanVerb): Promise<PlanR
     outputs,
     ...(replay && { replay, mode: 'offline', target: replay.target, digest: null }),
     diagnostics: [
-      ...withoutSettledDoubts(prepared.diagnostics, byAddress),
+      ...dropWarningsForLiveValues(prepared.diagnostics, byAddress),
       ...diagnostics,
       ...warnings,
       ...undecidedNote(runs),
@@ -147,7 +152,7 @@ async function planUndeclared(context: PlanContext, own: readonly StepRun[], pla
   askAboutRenames(prepared, own, undeclared.all);
   const selected = undeclared.selected.filter((owned) => isPruning(prepared, owned));
   if (selected.length === 0) return { ...undeclared, runs: own };
-  const { pruneSteps } = await import('./prune.ts');
+  const { pruneSteps } = await import('./deletion/prune.ts');
   const { steps, diagnostics } = await pruneSteps(context, { ...undeclared, selected }, own);
   const widened = new Map([...declared, ...steps.map((item) => [item.step.address, item] as const)]);
   const runs = await planAll({ ...context, prepared: { ...prepared, declared: widened } }, steps);

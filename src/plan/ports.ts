@@ -1,9 +1,9 @@
-import type { Catalogues } from '../core/catalogue.ts';
 import type { Diagnostic } from '../core/diagnostics.ts';
-import type { Difference, EngineEvent } from '../core/events.ts';
-import type { ApplyReport, DigestInput, Plan, PlanVerb } from '../core/plan.ts';
-import type { Declaration, InputProblem } from '../core/resource.ts';
-import type { GuardSpec, Playbook, Reconcile } from '../core/step.ts';
+import type { Difference, EngineEvent } from '../core/documents/events.ts';
+import type { ApplyReport, DigestInput, Plan, PlanVerb } from '../core/documents/plan.ts';
+import type { Catalogues } from '../core/steps/catalogue.ts';
+import type { Declaration, InputProblem } from '../core/steps/resource.ts';
+import type { GuardSpec, Playbook, Reconcile } from '../core/steps/step.ts';
 import type { Actor, EventLog, LogState } from '../eventlog/event-log.ts';
 import type { Selection } from '../ownership/selection.ts';
 import type { ProviderPool } from '../providers/lifecycle-provider.ts';

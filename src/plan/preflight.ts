@@ -1,7 +1,7 @@
 import { diagnostic } from '../core/diagnostics.ts';
+import { hasPendingWrite, type Plan, type PlanStep } from '../core/documents/plan.ts';
 import { closureOf, groupBy } from '../core/graph.ts';
-import { hasPendingWrite, type Plan, type PlanStep } from '../core/plan.ts';
-import { once } from '../core/value.ts';
+import { once } from '../core/values/value.ts';
 import type { PlannedWrite, PreflightFinding, WriteCheck } from '../providers/preflight.ts';
 import type { PlanRun } from './planner.ts';
 import type { VerbOptions } from './ports.ts';

@@ -1,12 +1,12 @@
-import type { Catalogues } from '../core/catalogue.ts';
-import type { Comparison } from '../core/comparison.ts';
+import type { Comparison } from '../core/changes/comparison.ts';
+import { driftVerdict, managedFields, withCleared } from '../core/changes/diff.ts';
 import { diagnostic } from '../core/diagnostics.ts';
-import { driftVerdict, managedFields, withCleared } from '../core/diff.ts';
+import { type DigestEntry, type DigestInput, hasPendingWrite, type PlanStep } from '../core/documents/plan.ts';
 import { compareText } from '../core/graph.ts';
-import { reasonText, type Skip } from '../core/hold.ts';
-import { type DigestEntry, type DigestInput, hasPendingWrite, type PlanStep } from '../core/plan.ts';
-import { redact, redactForDigest } from '../core/redaction.ts';
-import type { Step } from '../core/step.ts';
+import { redact, redactForDigest } from '../core/secrets/redaction.ts';
+import type { Catalogues } from '../core/steps/catalogue.ts';
+import { reasonText, type Skip } from '../core/steps/hold.ts';
+import type { Step } from '../core/steps/step.ts';
 import {
   digestOf,
   displayObject,
@@ -18,11 +18,11 @@ import {
   resolveValue,
   type Value,
   type ValueObject,
-} from '../core/value.ts';
-import { requestsOf } from './observe.ts';
+} from '../core/values/value.ts';
+import { requestsOf } from './decide/observe.ts';
 import type { VerbOptions } from './ports.ts';
-import type { Prepared } from './prepare.ts';
-import { followPath, resolveReferences } from './references.ts';
+import type { Prepared } from './prepare/prepare.ts';
+import { followPath, resolveReferences } from './prepare/references.ts';
 import { StepRun } from './step-run.ts';
 import { digestedDependencies, inDigestOrder } from './undigested.ts';
 

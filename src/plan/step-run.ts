@@ -1,18 +1,18 @@
-import type { FieldDiff } from '../core/comparison.ts';
+import type { FieldDiff } from '../core/changes/comparison.ts';
 import { type Diagnostic, DiagnosticError } from '../core/diagnostics.ts';
-import type { ProviderFact } from '../core/facts.ts';
-import { type Owned, stackName } from '../core/fold.ts';
-import type { Hold } from '../core/hold.ts';
-import { CHANGE_TRAITS, type Change, type Outcome, type RecordKind } from '../core/plan.ts';
-import type { Observation, PlannedRequest, PresentObservation, WriteChange } from '../core/resource.ts';
-import { hideLike } from '../core/secret-places.ts';
-import type { StepKind } from '../core/step.ts';
-import { display, isKnown, type Json, type ValueObject } from '../core/value.ts';
+import { CHANGE_TRAITS, type Change, type Outcome, type RecordKind } from '../core/documents/plan.ts';
+import type { ProviderFact } from '../core/log/facts.ts';
+import { type Owned, stackName } from '../core/log/fold.ts';
+import { hideLike } from '../core/secrets/secret-places.ts';
+import type { Hold } from '../core/steps/hold.ts';
+import type { Observation, PlannedRequest, PresentObservation, WriteChange } from '../core/steps/resource.ts';
+import type { StepKind } from '../core/steps/step.ts';
+import { display, isKnown, type Json, type ValueObject } from '../core/values/value.ts';
 import type { OpenIntent } from '../eventlog/event-log.ts';
 import type { Ownership } from '../ownership/identity.ts';
 import type { LifecycleProvider, Target } from '../providers/lifecycle-provider.ts';
-import type { PreparedStep } from './link.ts';
-import { inputDiagnostic, NO_RESULT, type Results, resolveReferences, type StepResult } from './references.ts';
+import type { PreparedStep } from './prepare/link.ts';
+import { inputDiagnostic, NO_RESULT, type Results, resolveReferences, type StepResult } from './prepare/references.ts';
 
 /** The verdict of a read on an open intent: a request that an earlier run sent without recording how it ended. */
 export interface Settlement {
@@ -169,7 +169,7 @@ export class StepRun {
     if (isKnown(this.desired)) return this.desired;
     const { step, catalogue, declaration } = this.item;
     const resolved = resolveReferences(step, this.desired, results) as ValueObject;
-    const problems = catalogue.settle(declaration, resolved);
+    const problems = catalogue.validateResolved(declaration, resolved);
     if (problems.length > 0) throw new DiagnosticError(problems.map((problem) => inputDiagnostic(step, problem)));
     return catalogue.complete?.(declaration, resolved) ?? resolved;
   }

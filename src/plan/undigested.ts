@@ -1,5 +1,5 @@
 import { closureOf, groupBy, topologicalOrder } from '../core/graph.ts';
-import type { Declaration } from '../core/resource.ts';
+import type { Declaration } from '../core/steps/resource.ts';
 
 // A digest covers each step's dependencies and the order of the steps. Stored digests must stay valid, so the
 // dependencies that 0.2.0 did not infer count everywhere except there.

@@ -1,25 +1,31 @@
-import type { ActionCatalogue, Catalogues } from '../core/catalogue.ts';
 import type { Diagnostic } from '../core/diagnostics.ts';
-import { type GuardSpec, NO_GUARD, type PartialPlaybook, type Playbook, type Step } from '../core/step.ts';
-import type { JsonObject } from '../core/value.ts';
-import { buildDefaults, StepBuilder } from './build.ts';
+import type { ActionCatalogue, Catalogues } from '../core/steps/catalogue.ts';
+import { type GuardSpec, NO_GUARD, type PartialPlaybook, type Playbook, type Step } from '../core/steps/step.ts';
+import type { JsonObject } from '../core/values/value.ts';
 import type { ProjectConfig } from './config/project.ts';
-import { Environment } from './environment.ts';
-import { type DataFiles, type ParsedFile, type PlanSource, type PlaybookFile, parseFile } from './files.ts';
-import { decideFlow } from './flow.ts';
-import { readGuard } from './guard.ts';
-import { type PlaybookContext, type SharedSteps, StepIndex, WorkflowEntry } from './instances.ts';
-import { mergeDefaults } from './keys.ts';
+import {
+  type DataFiles,
+  type ParsedFile,
+  type PlanSource,
+  type PlaybookFile,
+  parseFile,
+} from './files/playbook-files.ts';
 import { InputValues } from './modules/input-values.ts';
 import { moduleOpener } from './modules/instance.ts';
 import { Outputs } from './modules/outputs.ts';
-import { Order } from './order.ts';
-import type { RenderContext } from './render.ts';
+import { Environment } from './render/environment.ts';
+import type { RenderContext } from './render/render.ts';
+import { Variables } from './render/variables.ts';
+import { checkOverrides, readWorkload } from './render/workload.ts';
+import { StepTokens, type TokenOf } from './secrets/tokens.ts';
+import { buildDefaults, StepBuilder } from './steps/build.ts';
+import { decideFlow } from './steps/flow.ts';
+import { type PlaybookContext, type SharedSteps, StepIndex, WorkflowEntry } from './steps/instances.ts';
+import { Order } from './steps/order.ts';
+import { readGuard } from './syntax/guard.ts';
+import { mergeDefaults } from './syntax/keys.ts';
+import { readPlaybook } from './syntax/workflow.ts';
 import { ParserNeeded, TemplateCompiler } from './template/compiler.ts';
-import { StepTokens, type TokenOf } from './tokens.ts';
-import { Variables } from './variables.ts';
-import { readPlaybook } from './workflow.ts';
-import { checkOverrides, readWorkload } from './workload.ts';
 import { nodeAt } from './yaml/tree.ts';
 
 export interface LoadSettings {
@@ -108,7 +114,7 @@ async function readSources(file: ParsedFile, source: PlanSource, settings: LoadS
   const workload = readWorkload(written, { ...source, isExec: executionId !== null }, findings);
   const access = { allowedFolders, isUntrusted };
   const namesFiles = written.data !== null || written.files !== null;
-  const read = namesFiles ? await (await import('./data-files.ts')).readData(written, file, access) : undefined;
+  const read = namesFiles ? await (await import('./files/data-files.ts')).readData(written, file, access) : undefined;
   const used = written.steps.some(({ tool }) => tool.kind === 'module')
     ? await (await import('./modules/read.ts')).readModules(file, written, access)
     : undefined;

@@ -1,11 +1,17 @@
-import type { FieldHistory } from '../core/comparison.ts';
+import type { FieldHistory } from '../core/changes/comparison.ts';
 import type { Diagnostic } from '../core/diagnostics.ts';
-import type { FieldMemory, ProviderFact } from '../core/facts.ts';
-import type { Discovery, DraftedScope, DraftRequest, ProviderResource, ResourceReference } from '../core/inventory.ts';
-import type { ChangeContext, Declaration, Identified, Observation } from '../core/resource.ts';
-import type { AuthSpec, EndpointSpec, GuardSpec, PollSpec } from '../core/step.ts';
-import type { Translator } from '../core/translation.ts';
-import type { Json, JsonObject, ValueObject } from '../core/value.ts';
+import type {
+  Discovery,
+  DraftedScope,
+  DraftRequest,
+  ProviderResource,
+  ResourceReference,
+} from '../core/documents/inventory.ts';
+import type { Translator } from '../core/documents/translation.ts';
+import type { FieldMemory, ProviderFact } from '../core/log/facts.ts';
+import type { ChangeContext, Declaration, Identified, Observation } from '../core/steps/resource.ts';
+import type { AuthSpec, EndpointSpec, GuardSpec, PollSpec } from '../core/steps/step.ts';
+import type { Json, JsonObject, ValueObject } from '../core/values/value.ts';
 import type { LiveImport } from './kit/terraform/document.ts';
 import type { CheckWrites } from './preflight.ts';
 
@@ -129,7 +135,7 @@ export interface WriteOperation extends ChangeContext, WaitingStep {
 }
 
 /** The progress of a write that stopped between its requests. */
-export interface InPart {
+export interface PartialWrite {
   /** Says which requests succeeded. */
   readonly partly?: Diagnostic;
   /** The managed fields after those requests. */
@@ -150,9 +156,9 @@ export type WriteResult =
     }
   /** Already as desired: nothing was sent. */
   | { readonly kind: 'noop'; readonly id: string | null; readonly resource: Json }
-  | ({ readonly kind: 'failed'; readonly why: Diagnostic } & InPart)
-  | ({ readonly kind: 'uncertain'; readonly why: Diagnostic } & InPart)
-  | ({ readonly kind: 'pending'; readonly operation: string; readonly why: Diagnostic } & InPart)
+  | ({ readonly kind: 'failed'; readonly why: Diagnostic } & PartialWrite)
+  | ({ readonly kind: 'uncertain'; readonly why: Diagnostic } & PartialWrite)
+  | ({ readonly kind: 'pending'; readonly operation: string; readonly why: Diagnostic } & PartialWrite)
   /** The resource changed since the plan; nothing was sent. */
   | { readonly kind: 'stale'; readonly why: Diagnostic };
 
@@ -191,7 +197,7 @@ export type OperationFinding =
   | { readonly kind: 'conflict'; readonly why: Diagnostic };
 
 /** A created resource, and the nonce that it must carry. */
-export interface Made {
+export interface CreatedResource {
   readonly id: string;
   readonly nonce: string;
 }
@@ -200,7 +206,7 @@ export interface Made {
 export interface Recovery {
   findOperation(target: Target, nonce: string): Promise<OperationFinding>;
   /** Deletes the resource if it carries the nonce and nothing uses it; `noop` if it is gone. Call it newest first. */
-  rollBack(target: Target, made: Made, timeoutMs: number | null): Promise<WriteResult>;
+  rollBack(target: Target, made: CreatedResource, timeoutMs: number | null): Promise<WriteResult>;
 }
 
 /** A run opens one provider for each distinct request. */

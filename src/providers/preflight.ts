@@ -1,4 +1,4 @@
-import type { ChangeContext } from '../core/resource.ts';
+import type { ChangeContext } from '../core/steps/resource.ts';
 
 /** A write of a plan, as a preflight sees it. */
 export interface PlannedWrite extends ChangeContext {

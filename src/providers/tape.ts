@@ -1,6 +1,6 @@
 import * as z from 'zod/mini';
 import type { Diagnostic } from '../core/diagnostics.ts';
-import type { Json, JsonObject } from '../core/value.ts';
+import type { Json, JsonObject } from '../core/values/value.ts';
 import type { OpenedProvider, ProviderRequest } from './lifecycle-provider.ts';
 
 /** One read of a cloud. The cloud's own data is in the `body` of the request and of the answer. */

@@ -1,10 +1,10 @@
-import type { Catalogues } from '../core/catalogue.ts';
 import type { SourcePosition } from '../core/diagnostics.ts';
-import type { PlanStep } from '../core/plan.ts';
-import type { Playbook, Step } from '../core/step.ts';
-import { type Json, referencesIn } from '../core/value.ts';
-import type { PreparedStep } from '../plan/link.ts';
-import type { Prepared } from '../plan/prepare.ts';
+import type { PlanStep } from '../core/documents/plan.ts';
+import type { Catalogues } from '../core/steps/catalogue.ts';
+import type { Playbook, Step } from '../core/steps/step.ts';
+import { type Json, referencesIn } from '../core/values/value.ts';
+import type { PreparedStep } from '../plan/prepare/link.ts';
+import type { Prepared } from '../plan/prepare/prepare.ts';
 
 /**
  * `infra adopt`: runs only the selected ensure steps, each as `reconcile: adopt`. A step that `dry_run` or `--reconcile

@@ -5,16 +5,16 @@ import { Journal, requireWritable } from '../apply/journal.ts';
 import { rollBack } from '../apply/rollback.ts';
 import { walk } from '../apply/walk.ts';
 import { hasErrors } from '../core/diagnostics.ts';
-import { UNSCOPED } from '../core/facts.ts';
-import { stackName } from '../core/fold.ts';
-import { hideAt, namedValuesIn } from '../core/named-values.ts';
-import { type AppliedStep, type ApplyReport, type PlanStep, summarizeOutcomes } from '../core/plan.ts';
+import { type AppliedStep, type ApplyReport, type PlanStep, summarizeOutcomes } from '../core/documents/plan.ts';
+import { UNSCOPED } from '../core/log/facts.ts';
+import { stackName } from '../core/log/fold.ts';
+import { hideAt, namedValuesIn } from '../core/secrets/named-values.ts';
 import { startPlanning } from '../plan/context.ts';
-import { showOutputs } from '../plan/outputs.ts';
+import { stacksOfPlaybooks } from '../plan/deletion/undeclared.ts';
 import type { ApplyRequest, ApplyResult, EnginePorts } from '../plan/ports.ts';
-import { checkFiles, isConverging, type Prepared, prepare } from '../plan/prepare.ts';
+import { showOutputs } from '../plan/prepare/outputs.ts';
+import { checkFiles, isConverging, type Prepared, prepare } from '../plan/prepare/prepare.ts';
 import type { StepEnd, StepRun } from '../plan/step-run.ts';
-import { stacksOfPlaybooks } from '../plan/undeclared.ts';
 import { planVerb, refuseUnknownTargets } from './plan.ts';
 
 /**
@@ -55,7 +55,7 @@ async function applyLocked(ports: EnginePorts, request: ApplyRequest, prepared: 
   const { digestInput, steps } = planned;
   const runs = [...steps.values()];
   const settlements = runs.flatMap(({ settlement }) => settlement ?? []);
-  await journal.settle(settlements);
+  await journal.resolveIntents(settlements);
 
   const begun = new Set([
     ...recorded,

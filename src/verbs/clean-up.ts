@@ -1,18 +1,18 @@
-import type { Catalogues } from '../core/catalogue.ts';
 import { type Diagnostic, DiagnosticError } from '../core/diagnostics.ts';
-import type { Owned } from '../core/fold.ts';
 import { closureOf, type Edges, topologicalOrder } from '../core/graph.ts';
-import type { EndpointSpec } from '../core/step.ts';
-import type { Json, JsonObject } from '../core/value.ts';
+import type { Owned } from '../core/log/fold.ts';
+import type { Catalogues } from '../core/steps/catalogue.ts';
+import type { EndpointSpec } from '../core/steps/step.ts';
+import type { Json, JsonObject } from '../core/values/value.ts';
 import { Containment, usesAmong } from '../ownership/containment.ts';
 import { type ReadOwned, retainedUnlessGone } from '../ownership/gone.ts';
 import type { Ownership, Placed } from '../ownership/identity.ts';
 import type { LiveResources } from '../ownership/live-guards.ts';
 import { needsAmong } from '../ownership/needs.ts';
-import { refusedByLogGap } from '../plan/deletion-guards.ts';
-import type { OutdatedUser } from '../plan/former-users.ts';
-import { graphOf, type LinkRequest, linkRemovals, type Removal } from '../plan/link.ts';
+import { refusedByLogGap } from '../plan/deletion/deletion-guards.ts';
+import type { OutdatedUser } from '../plan/deletion/former-users.ts';
 import { DEFAULT_OPTIONS } from '../plan/ports.ts';
+import { graphOf, type LinkRequest, linkRemovals, type Removal } from '../plan/prepare/link.ts';
 import { nameSteps } from './import-names.ts';
 
 export interface CleanUpRequest {

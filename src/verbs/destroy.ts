@@ -1,11 +1,11 @@
 import { type Diagnostic, diagnostic, quoteArgument, throwErrors } from '../core/diagnostics.ts';
-import type { ProviderFact } from '../core/facts.ts';
-import { type Owned, stackName } from '../core/fold.ts';
 import { type Edges, reversed } from '../core/graph.ts';
-import type { Hold, Skip } from '../core/hold.ts';
-import type { ActionSpec, Declaration } from '../core/resource.ts';
-import { hideLike } from '../core/secret-places.ts';
-import { localAddress, playbooksIn, type Step } from '../core/step.ts';
+import type { ProviderFact } from '../core/log/facts.ts';
+import { type Owned, stackName } from '../core/log/fold.ts';
+import { hideLike } from '../core/secrets/secret-places.ts';
+import type { Hold, Skip } from '../core/steps/hold.ts';
+import type { ActionSpec, Declaration } from '../core/steps/resource.ts';
+import { localAddress, playbooksIn, type Step } from '../core/steps/step.ts';
 import {
   displayObject,
   isJsonObject,
@@ -14,8 +14,7 @@ import {
   jsonEquals,
   type Reference,
   referencesIn,
-} from '../core/value.ts';
-import type { OpenIntent } from '../eventlog/event-log.ts';
+} from '../core/values/value.ts';
 import { Containment, usesAmong } from '../ownership/containment.ts';
 import { ownedReader, type ReadOwned, retainedUnlessGone } from '../ownership/gone.ts';
 import { isRenamable, type Ownership, type ResourceKey } from '../ownership/identity.ts';
@@ -23,11 +22,18 @@ import { readLiveGuards } from '../ownership/live-guards.ts';
 import { readSessions } from '../ownership/readers.ts';
 import { StepResources, shiftedPosition } from '../ownership/step-resources.ts';
 import type { Planning } from '../plan/context.ts';
-import { type IntendedVerdict, type Linked, linkSteps, nodeOf, orderOf, type PreparedStep } from '../plan/link.ts';
-import { readAsDeclared } from '../plan/live-steps.ts';
-import { findByNonce, settleIntent } from '../plan/open-intents.ts';
-import type { Prepared } from '../plan/prepare.ts';
-import { type Settlement, StepRun } from '../plan/step-run.ts';
+import { readAsDeclared } from '../plan/decide/live-steps.ts';
+import { resolveInterruptedCreates } from '../plan/deletion/interrupted-creates.ts';
+import {
+  type IntendedVerdict,
+  type Linked,
+  linkSteps,
+  nodeOf,
+  orderOf,
+  type PreparedStep,
+} from '../plan/prepare/link.ts';
+import type { Prepared } from '../plan/prepare/prepare.ts';
+import type { Settlement } from '../plan/step-run.ts';
 import { digestedDependencies, withUndigested } from '../plan/undigested.ts';
 
 /** An ensure step, its resource in the log, and destroy's decision about it. */
@@ -49,7 +55,7 @@ type Teardowns = ReadonlyMap<string, Teardown>;
 /** `infra destroy`: a delete step for each resource that the playbook ensures and the stack created or adopted. */
 export async function intendDestroy(planning: Planning): Promise<Planning> {
   const { prepared: base } = planning;
-  const settled = await settleEnsures({ ...planning, sessionOf: readSessions() });
+  const settled = await resolveInterruptedCreates({ ...planning, sessionOf: readSessions() });
   const ownership = planning.ownership.withFacts([...settled.values()].flatMap(({ facts }) => facts));
   const all = await ensuredResources(planning, ownership);
   const containment = new Containment(ownership);
@@ -66,26 +72,6 @@ export async function intendDestroy(planning: Planning): Promise<Planning> {
   const diagnostics = [...base.diagnostics, ...formerResources(base, all, ownership)];
   const prepared = asDeleteSteps({ ...base, diagnostics }, taking, containment);
   return { ...planning, ownership, settledBefore: settled, prepared };
-}
-
-/** An interrupted create may have made a resource that `destroy` must delete too. Returns settlements by address. */
-async function settleEnsures(planning: Planning): Promise<ReadonlyMap<string, Settlement>> {
-  const { prepared, ownership, openIntents } = planning;
-  const resources = new StepResources(ownership, prepared.declared);
-  const settle = async (run: StepRun, open: OpenIntent): Promise<Settlement> => {
-    const opened = await planning.open(run.item);
-    if (opened.kind === 'unusable') return { open, verdict: 'unresolved', facts: [] };
-    const finding = await findByNonce(open, opened.provider, run.target);
-    const seen = finding === null ? (await readAsDeclared(planning, run.address)).seen : ({ kind: 'absent' } as const);
-    return settleIntent(run, open, { seen, finding });
-  };
-  const settling = [...prepared.steps].flatMap(([address, item]) => {
-    if (item.spec.kind !== 'ensure' || item.held !== null) return [];
-    const open = openIntents.get(resources.urnOf(item) ?? '');
-    if (open === undefined || open.intent.operation === 'delete') return [];
-    return [settle(new StepRun(item, ownership), open).then((settlement) => [address, settlement] as const)];
-  });
-  return new Map(await Promise.all(settling));
 }
 
 async function ensuredResources(planning: Planning, ownership: Ownership): Promise<Teardowns> {

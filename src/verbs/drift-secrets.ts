@@ -1,10 +1,10 @@
 import { type Diagnostic, diagnostic } from '../core/diagnostics.ts';
-import type { Declaration, Observation } from '../core/resource.ts';
-import { placeText, redactedPlaces } from '../core/secret.ts';
-import { hideLike } from '../core/secret-places.ts';
-import { placedSecrets } from '../core/secret-sources.ts';
-import type { Step } from '../core/step.ts';
-import { display, type Json, objectOf } from '../core/value.ts';
+import { placeText, redactedPlaces } from '../core/secrets/secret.ts';
+import { hideLike } from '../core/secrets/secret-places.ts';
+import { placedSecrets } from '../core/secrets/secret-sources.ts';
+import type { Declaration, Observation } from '../core/steps/resource.ts';
+import type { Step } from '../core/steps/step.ts';
+import { display, type Json, objectOf } from '../core/values/value.ts';
 
 /** A fact's declaration, with the secrets that its step has today. An older fact may hold them in clear. */
 export function withSecretsOf(step: Step | undefined, fromFact: Declaration): Declaration {

@@ -1,13 +1,13 @@
-import { printAddress } from '../core/address.ts';
+import { driftBetween, driftVerdict } from '../core/changes/diff.ts';
 import type { Code, Diagnostic } from '../core/diagnostics.ts';
-import { driftBetween, driftVerdict } from '../core/diff.ts';
-import { type Owned, stackName } from '../core/fold.ts';
-import { withoutMovedValues } from '../core/moved-values.ts';
-import { countEach, FORMAT_VERSION, VERDICTS, type Verdict } from '../core/plan.ts';
-import type { DriftEntry, DriftReport } from '../core/reports.ts';
-import type { Declaration, Observation } from '../core/resource.ts';
-import type { Playbook, Step } from '../core/step.ts';
-import { displayObject, type Json } from '../core/value.ts';
+import { countEach, FORMAT_VERSION, VERDICTS, type Verdict } from '../core/documents/plan.ts';
+import type { DriftEntry, DriftReport } from '../core/documents/reports.ts';
+import { type Owned, stackName } from '../core/log/fold.ts';
+import { withoutMovedValues } from '../core/secrets/moved-values.ts';
+import { printAddress } from '../core/steps/address.ts';
+import type { Declaration, Observation } from '../core/steps/resource.ts';
+import type { Playbook, Step } from '../core/steps/step.ts';
+import { displayObject, type Json } from '../core/values/value.ts';
 import { resolveAliases } from '../ownership/aliases.ts';
 import { contestedWarning } from '../ownership/claims.ts';
 import { ownedGrants } from '../ownership/grants.ts';
@@ -22,10 +22,10 @@ import {
   unknownKind,
 } from '../ownership/readers.ts';
 import { isNameOf, isSelected } from '../ownership/selection.ts';
-import { type DeclaredResource, declaredResources } from '../plan/live-steps.ts';
+import { type DeclaredResource, declaredResources } from '../plan/decide/live-steps.ts';
+import { findUndeclared, type Resolved } from '../plan/deletion/undeclared.ts';
 import type { EnginePorts } from '../plan/ports.ts';
-import { findUndeclared, type Resolved } from '../plan/undeclared.ts';
-import { readTime } from '../playbook/scalars.ts';
+import { readTime } from '../playbook/syntax/scalars.ts';
 import { uncomparedSecrets, withSecretsOf } from './drift-secrets.ts';
 import { type ReportRequest, refuseUnknown, stackNotice } from './owned.ts';
 

@@ -1,14 +1,14 @@
 import { type Execution, hasFailed } from '../apply/execution.ts';
+import { driftBetween, driftVerdict } from '../core/changes/diff.ts';
 import { type Diagnostic, diagnostic, faultOf } from '../core/diagnostics.ts';
-import { driftBetween, driftVerdict } from '../core/diff.ts';
-import { redact } from '../core/redaction.ts';
-import type { PlannedRequest } from '../core/resource.ts';
-import { displayObject, isJsonObject, type Json, type JsonObject, jsonEquals, objectOf } from '../core/value.ts';
-import type { PreparedStep } from '../plan/link.ts';
-import { requestsOf, wayToRead } from '../plan/observe.ts';
-import { NO_RESULT, type StepResult } from '../plan/references.ts';
+import { redact } from '../core/secrets/redaction.ts';
+import type { PlannedRequest } from '../core/steps/resource.ts';
+import { displayObject, isJsonObject, type Json, type JsonObject, jsonEquals, objectOf } from '../core/values/value.ts';
+import { requestsOf, wayToRead } from '../plan/decide/observe.ts';
+import { liveValues, ownFact, stepFact } from '../plan/facts/step-facts.ts';
+import type { PreparedStep } from '../plan/prepare/link.ts';
+import { NO_RESULT, type StepResult } from '../plan/prepare/references.ts';
 import { ownDigest } from '../plan/show.ts';
-import { liveValues, ownFact, stepFact } from '../plan/step-facts.ts';
 import type { StepRun } from '../plan/step-run.ts';
 
 // The view of an ended StepRun that `infra exec` prints. Scripts rely on its keys.

@@ -13,20 +13,20 @@ import { Journal, requireWritable } from '../apply/journal.ts';
 import { rollBack } from '../apply/rollback.ts';
 import { walk } from '../apply/walk.ts';
 import { causeOf, type Diagnostic, diagnostic, failure, faultOf, isError } from '../core/diagnostics.ts';
-import { altersFold, stackName } from '../core/fold.ts';
-import type { Outcome } from '../core/plan.ts';
-import type { Step } from '../core/step.ts';
-import { display, isKnown, type Value, type ValueObject } from '../core/value.ts';
+import type { Outcome } from '../core/documents/plan.ts';
+import { altersFold, stackName } from '../core/log/fold.ts';
+import type { Step } from '../core/steps/step.ts';
+import { display, isKnown, type Value, type ValueObject } from '../core/values/value.ts';
 import type { Ownership } from '../ownership/identity.ts';
 import { readSessions } from '../ownership/readers.ts';
 import { blockUnresolved, type PlanContext, type Planning, startPlanning } from '../plan/context.ts';
-import { withoutSettledDoubts } from '../plan/doubts.ts';
-import type { PreparedStep } from '../plan/link.ts';
-import { planStep, requestsOf } from '../plan/observe.ts';
-import { isCertain } from '../plan/open-intents.ts';
+import { dropWarningsForLiveValues } from '../plan/decide/live-value-warnings.ts';
+import { planStep, requestsOf } from '../plan/decide/observe.ts';
+import { isCertain } from '../plan/decide/open-intents.ts';
 import type { EnginePorts, PlanRequest } from '../plan/ports.ts';
-import { checkFiles, type Prepared, prepare } from '../plan/prepare.ts';
-import { resolveReferences, type StepResult } from '../plan/references.ts';
+import type { PreparedStep } from '../plan/prepare/link.ts';
+import { checkFiles, type Prepared, prepare } from '../plan/prepare/prepare.ts';
+import { resolveReferences, type StepResult } from '../plan/prepare/references.ts';
 import { ownDigest } from '../plan/show.ts';
 import { type Settlement, type StepEnd, StepRun } from '../plan/step-run.ts';
 import { diagnosticsOfLine, type ExecLine, execLine, isDry, isPreview, onlyLooks, resultOfLine } from './exec-lines.ts';
@@ -93,7 +93,7 @@ async function execSteps(exec: Exec, onLine: OnLine): Promise<ExecReport> {
   }
   const runs = [...steps.values()];
   const diagnostics = [
-    ...withoutSettledDoubts(exec.prepared.diagnostics, exec.steps),
+    ...dropWarningsForLiveValues(exec.prepared.diagnostics, exec.steps),
     ...runs.flatMap(diagnosticsOfLine),
     ...(await rollBackAndTell(exec)),
   ];
@@ -118,7 +118,7 @@ async function execStep(exec: Exec, run: StepRun): Promise<StepEnd> {
   if (run.kind === 'read') await guardStep(run, session);
   await planStep(context, run);
   if (writes(run.item) && run.settlement !== null && isCertain(run.settlement)) {
-    await exec.journal.settle([run.settlement]);
+    await exec.journal.resolveIntents([run.settlement]);
     exec.openIntents.delete(run.settlement.open.intent.urn);
   }
   const why = run.diagnostics.find(isError) ?? run.diagnostics[0] ?? diagnostic('BLOCKED', "the step can't be done.");

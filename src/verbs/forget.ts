@@ -1,8 +1,8 @@
 import { Journal, type JournalPorts, requireWritable } from '../apply/journal.ts';
 import { type Code, DiagnosticError, diagnostic } from '../core/diagnostics.ts';
-import type { ProviderFact } from '../core/facts.ts';
-import type { Owned } from '../core/fold.ts';
-import { digestOf } from '../core/value.ts';
+import type { ProviderFact } from '../core/log/facts.ts';
+import type { Owned } from '../core/log/fold.ts';
+import { digestOf } from '../core/values/value.ts';
 import type { LogState } from '../eventlog/event-log.ts';
 import { claimantsOf } from '../ownership/claims.ts';
 import { Ownership } from '../ownership/identity.ts';

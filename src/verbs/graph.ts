@@ -1,11 +1,11 @@
-import type { Catalogues } from '../core/catalogue.ts';
 import { throwErrors } from '../core/diagnostics.ts';
-import type { GraphReport, GraphStep } from '../core/reports.ts';
-import type { Playbook } from '../core/step.ts';
-import { displayObject } from '../core/value.ts';
-import type { PreparedStep } from '../plan/link.ts';
+import type { GraphReport, GraphStep } from '../core/documents/reports.ts';
+import type { Catalogues } from '../core/steps/catalogue.ts';
+import type { Playbook } from '../core/steps/step.ts';
+import { displayObject } from '../core/values/value.ts';
 import type { VerbOptions } from '../plan/ports.ts';
-import { prepare, unknownTargets } from '../plan/prepare.ts';
+import type { PreparedStep } from '../plan/prepare/link.ts';
+import { prepare, unknownTargets } from '../plan/prepare/prepare.ts';
 
 /** `infra graph`: the selected steps, dependencies first. Reads neither a cloud nor the log. Throws DiagnosticError. */
 export function graphOfPlaybook(

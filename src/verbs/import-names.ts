@@ -1,6 +1,6 @@
+import type { StepDraft } from '../core/documents/inventory.ts';
 import { groupBy } from '../core/graph.ts';
-import type { StepDraft } from '../core/inventory.ts';
-import { sha256Hex } from '../core/value.ts';
+import { sha256Hex } from '../core/values/value.ts';
 
 /** A longer name is cut and gets a hash. */
 const LONGEST = 80;

@@ -1,12 +1,12 @@
-import type { Catalogues } from '../core/catalogue.ts';
 import { type Diagnostic, DiagnosticError, diagnosticsOf, failure, isError } from '../core/diagnostics.ts';
+import type { TerraformResource, Translation, TranslationStep, Translator } from '../core/documents/translation.ts';
 import { type Edges, groupBy } from '../core/graph.ts';
-import type { TerraformResource, Translation, TranslationStep, Translator } from '../core/translation.ts';
-import type { ValueObject } from '../core/value.ts';
+import type { Catalogues } from '../core/steps/catalogue.ts';
+import type { ValueObject } from '../core/values/value.ts';
 import { DEFAULT_OPTIONS } from '../plan/ports.ts';
-import { type Prepared, prepare } from '../plan/prepare.ts';
+import { type Prepared, prepare } from '../plan/prepare/prepare.ts';
 import { loadPlaybooks } from '../playbook/load.ts';
-import { writePlaybook } from '../playbook/write-playbook.ts';
+import { writePlaybook } from '../playbook/syntax/write-playbook.ts';
 import { type ImportResult, leftOutLines } from './import.ts';
 import { type Layout, layOut } from './terraform/layout.ts';
 import { loopsAmong } from './terraform/loops.ts';

@@ -1,9 +1,9 @@
 import { type Diagnostic, DiagnosticError, diagnostic, failure } from '../core/diagnostics.ts';
-import { type DraftedScope, type LeftOut, linkedInput, type StepDraft } from '../core/inventory.ts';
-import { type Json, type JsonObject, unknownOf, type ValueObject } from '../core/value.ts';
-import { MAX_STEPS } from '../playbook/loops.ts';
-import { MAX_BYTES } from '../playbook/read-bytes.ts';
-import { type StepText, writePlaybook } from '../playbook/write-playbook.ts';
+import { type DraftedScope, type LeftOut, linkedInput, type StepDraft } from '../core/documents/inventory.ts';
+import { type Json, type JsonObject, unknownOf, type ValueObject } from '../core/values/value.ts';
+import { MAX_BYTES } from '../playbook/files/read-bytes.ts';
+import { MAX_STEPS } from '../playbook/steps/loops.ts';
+import { type StepText, writePlaybook } from '../playbook/syntax/write-playbook.ts';
 import { nameSteps } from './import-names.ts';
 import type { InventoryRequest } from './inventory.ts';
 

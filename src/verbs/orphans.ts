@@ -1,11 +1,11 @@
 import { type Diagnostic, DiagnosticError, diagnostic, throwErrors } from '../core/diagnostics.ts';
-import { forStack, type Owned, type OwnershipModel, type StackConflict, stackConflicts } from '../core/fold.ts';
-import { withoutMovedValues } from '../core/moved-values.ts';
-import { FORMAT_VERSION } from '../core/plan.ts';
-import type { OrphansReport, UncoveredGrant } from '../core/reports.ts';
-import type { Declaration } from '../core/resource.ts';
-import type { Playbook } from '../core/step.ts';
-import { displayObject, isKnown } from '../core/value.ts';
+import { FORMAT_VERSION } from '../core/documents/plan.ts';
+import type { OrphansReport, UncoveredGrant } from '../core/documents/reports.ts';
+import { forStack, type Owned, type OwnershipModel, type StackConflict, stackConflicts } from '../core/log/fold.ts';
+import { withoutMovedValues } from '../core/secrets/moved-values.ts';
+import type { Declaration } from '../core/steps/resource.ts';
+import type { Playbook } from '../core/steps/step.ts';
+import { displayObject, isKnown } from '../core/values/value.ts';
 import type { Marks } from '../eventlog/event-log.ts';
 import { resolveAliases } from '../ownership/aliases.ts';
 import { ownedReader, type ReadOwned } from '../ownership/gone.ts';
@@ -16,9 +16,9 @@ import { byUrn, detectAliases, detectOrphans, detectOrphansScoped } from '../own
 import { openReader, readSessions } from '../ownership/readers.ts';
 import { isNameOf, isSelected } from '../ownership/selection.ts';
 import { shiftedPosition } from '../ownership/step-resources.ts';
-import { logGapIn } from '../plan/deletion-guards.ts';
-import { isOutdated, type OutdatedUser } from '../plan/former-users.ts';
-import { type DeclaredResource, declaredResources } from '../plan/live-steps.ts';
+import { type DeclaredResource, declaredResources } from '../plan/decide/live-steps.ts';
+import { logGapIn } from '../plan/deletion/deletion-guards.ts';
+import { isOutdated, type OutdatedUser } from '../plan/deletion/former-users.ts';
 import type { CleanUpRequest } from './clean-up.ts';
 import { type ReportRequest, refuseUnknown, reportEntry, stackNotice } from './owned.ts';
 
@@ -168,12 +168,12 @@ function addNewlyKeyed(declared: Declarations, ownership: Ownership, stack: stri
   const names = new Set(
     declared.resources.flatMap(({ item: { spec, declaration, catalogue }, urn, owned }) => {
       if (owned !== null || urn === null || declaration.options['positional_ids'] === undefined) return [];
-      return catalogue.soleName?.({ ...spec, urn, lastDesired: displayObject(declaration.desired) }) ?? [];
+      return catalogue.uniqueName?.({ ...spec, urn, lastDesired: displayObject(declaration.desired) }) ?? [];
     }),
   );
   if (names.size === 0) return;
   for (const owned of detectOrphansScoped(ownership, stack, declared)) {
-    const name = ownership.catalogues.get(owned.provider)?.soleName?.(owned);
+    const name = ownership.catalogues.get(owned.provider)?.uniqueName?.(owned);
     if (names.has(name ?? '') && /\[\d+\]/.test(owned.step ?? '')) declared.urns.add(owned.urn);
   }
 }

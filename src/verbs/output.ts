@@ -1,12 +1,12 @@
 import { type Diagnostic, diagnostic, failure, onePerCause, shortList } from '../core/diagnostics.ts';
-import { didYouMean } from '../core/nearest.ts';
-import type { Output } from '../core/step.ts';
-import { isKnown, type JsonObject, referencesIn } from '../core/value.ts';
+import type { Output } from '../core/steps/step.ts';
+import { didYouMean } from '../core/text/nearest.ts';
+import { isKnown, type JsonObject, referencesIn } from '../core/values/value.ts';
 import { Ownership } from '../ownership/identity.ts';
-import { liveResults } from '../plan/live-steps.ts';
-import { resolveOutput } from '../plan/outputs.ts';
+import { liveResults } from '../plan/decide/live-steps.ts';
 import type { EnginePorts, PlanRequest } from '../plan/ports.ts';
-import { prepare } from '../plan/prepare.ts';
+import { resolveOutput } from '../plan/prepare/outputs.ts';
+import { prepare } from '../plan/prepare/prepare.ts';
 
 export interface OutputReport {
   /** An output that could not be worked out is null, and has a diagnostic. */

@@ -1,8 +1,8 @@
-import type { Catalogues } from '../core/catalogue.ts';
 import { type Diagnostic, diagnostic, throwErrors } from '../core/diagnostics.ts';
-import { forStack, type Owned, type OwnershipModel, stacksOf } from '../core/fold.ts';
-import { FORMAT_VERSION } from '../core/plan.ts';
-import type { OrphanEntry, OwnedReport } from '../core/reports.ts';
+import { FORMAT_VERSION } from '../core/documents/plan.ts';
+import type { OrphanEntry, OwnedReport } from '../core/documents/reports.ts';
+import { forStack, type Owned, type OwnershipModel, stacksOf } from '../core/log/fold.ts';
+import type { Catalogues } from '../core/steps/catalogue.ts';
 import type { LogState } from '../eventlog/event-log.ts';
 import { Ownership } from '../ownership/identity.ts';
 import { byUrn } from '../ownership/orphans.ts';

@@ -1,12 +1,12 @@
 import { type Diagnostic, diagnostic, throwErrors } from '../core/diagnostics.ts';
-import type { Plan, PlanVerb } from '../core/plan.ts';
+import type { Plan, PlanVerb } from '../core/documents/plan.ts';
 import type { OpenIntent } from '../eventlog/event-log.ts';
 import { isNameOf } from '../ownership/selection.ts';
 import { blockUnresolved, type Planning, startPlanning } from '../plan/context.ts';
-import { orderByFreedNames } from '../plan/obstacles.ts';
+import { orderByFreedNames } from '../plan/deletion/obstacles.ts';
 import { type PlanRun, runPlan } from '../plan/planner.ts';
 import type { EnginePorts, PlanRequest, PlanResult } from '../plan/ports.ts';
-import { checkFiles, prepare, unknownTargets } from '../plan/prepare.ts';
+import { checkFiles, prepare, unknownTargets } from '../plan/prepare/prepare.ts';
 import { intendAdopt } from './adopt.ts';
 import { intendDestroy } from './destroy.ts';
 

@@ -1,17 +1,17 @@
 import { Journal, requireWritable } from '../apply/journal.ts';
 import { type Create, type Undone, undoCreates } from '../apply/rollback.ts';
 import { type Diagnostic, diagnostic, throwErrors } from '../core/diagnostics.ts';
-import type { ProviderFact } from '../core/facts.ts';
-import { FORMAT_VERSION } from '../core/plan.ts';
-import type { RecoverEntry, RecoverReport } from '../core/reports.ts';
-import type { Observation } from '../core/resource.ts';
+import { FORMAT_VERSION } from '../core/documents/plan.ts';
+import type { RecoverEntry, RecoverReport } from '../core/documents/reports.ts';
+import type { ProviderFact } from '../core/log/facts.ts';
+import type { Observation } from '../core/steps/resource.ts';
 import type { IntentBody, LogState, OpenIntent } from '../eventlog/event-log.ts';
 import type { HasHistory } from '../eventlog/history.ts';
 import { Containment } from '../ownership/containment.ts';
 import { ownedGrants } from '../ownership/grants.ts';
 import { Ownership } from '../ownership/identity.ts';
 import { type OwnAuthority, providerRequest, recordedTarget, unknownKind } from '../ownership/readers.ts';
-import { findByNonce, isCertain, type Sight, settleIntent } from '../plan/open-intents.ts';
+import { findByNonce, type IntentEvidence, isCertain, settleIntent } from '../plan/decide/open-intents.ts';
 import type { EnginePorts, RunSettings } from '../plan/ports.ts';
 import type { Settlement } from '../plan/step-run.ts';
 
@@ -74,7 +74,7 @@ async function recoverLocked(ports: EnginePorts, request: RecoverRequest, journa
       const hint = found.entry.verdict === 'found' ? 'The resource exists: infra plan shows its state.' : null;
       abandoned.push({ ...found.entry, happened: null, hint });
     } else {
-      await journal.settle([found]);
+      await journal.resolveIntents([found]);
       inspected.push(found);
     }
   }
@@ -127,12 +127,12 @@ async function inspect(recovering: Recovering, open: OpenIntent): Promise<Inspec
 }
 
 /** Reads the resource of an open intent, going by the log alone. */
-async function settleByReading(recovering: Recovering, open: OpenIntent): Promise<[Settlement, Sight]> {
+async function settleByReading(recovering: Recovering, open: OpenIntent): Promise<[Settlement, IntentEvidence]> {
   const { ownership } = recovering;
   const { urn, stack, operation, provider_fact: fact } = open.intent;
   const access = await accessTo(recovering, fact);
   if ('code' in access) {
-    const sight: Sight = { seen: { kind: 'unreadable', why: access }, finding: null };
+    const sight: IntentEvidence = { seen: { kind: 'unreadable', why: access }, finding: null };
     return [{ open, verdict: 'unresolved', facts: [] }, sight];
   }
   const recorded = ownership.model.owned.get(urn)?.lastDesired;
@@ -165,7 +165,10 @@ async function accessTo({ ports, request }: Recovering, fact: ProviderFact): Ret
   return { provider: opened.provider, target, timeoutMs: request.settings.timeoutMs };
 }
 
-function lastSeen(settlement: Settlement, { seen, finding }: Sight): Pick<RecoverEntry, 'verdict' | 'resource_id'> {
+function lastSeen(
+  settlement: Settlement,
+  { seen, finding }: IntentEvidence,
+): Pick<RecoverEntry, 'verdict' | 'resource_id'> {
   const { intent } = settlement.open;
   const known = intent.provider_fact.resource_id ?? null;
   if (finding !== null) return { verdict: finding.kind, resource_id: finding.kind === 'found' ? finding.id : null };

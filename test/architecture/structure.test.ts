@@ -20,15 +20,15 @@ test('only the journal appends to the log', () => {
 
 test('no file outside the kinds switches on a kind', () => {
   const kind = "'(project|folder|binding|service|billing-link|network|subnet|security.group|address|disk|instance)'";
-  const outside = PATHS.filter((path) => !/\/(kinds|terraform)\/|^src\/emulator/.test(path));
+  const outside = PATHS.filter((path) => !/\/(kinds|services|terraform)\/|^src\/emulator/.test(path));
   expect(matching(new RegExp(`(case|([tT]ype|kind) [=!]==) ${kind}`), outside)).toEqual([]);
 });
 
 test('no list of Google kinds has to be edited for a new one', () => {
   const importers = sourceFiles().filter(
-    ({ imports }) => imports.filter(({ target }) => target.includes('google/kinds/')).length > 1,
+    ({ imports }) => imports.filter(({ target }) => target.includes('google/services/')).length > 1,
   );
-  expect(importers.map(({ path }) => path).filter((path) => !path.includes('/kinds/'))).toEqual([]);
+  expect(importers.map(({ path }) => path).filter((path) => !path.includes('/services/'))).toEqual([]);
 });
 
 test('every file that docs/architecture.md names exists', () => {

@@ -16,7 +16,7 @@ import {
   type PlanStep,
   summarize,
   summarizeOutcomes,
-} from '../../src/core/plan.ts';
+} from '../../src/core/documents/plan.ts';
 import type { ExecLine } from '../../src/verbs/exec-lines.ts';
 
 const STEP: PlanStep = {

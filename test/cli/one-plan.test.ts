@@ -2,7 +2,7 @@ import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { parse } from 'yaml';
-import { sha256Hex } from '../../src/core/value.ts';
+import { sha256Hex } from '../../src/core/values/value.ts';
 import { type Cloud, expectExit, ORG, openCloudInside, stepAt } from '../support/e2e/cloud.ts';
 import { folder, grant, playbookText, project } from '../support/e2e/playbooks.ts';
 import { ONE_EACH, openYcCloudInside } from '../support/e2e/yandex.ts';

@@ -1,7 +1,7 @@
 import { mkdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { beforeEach, describe, expect, it } from 'vitest';
-import { expandGlobs } from '../../src/playbook/globs.ts';
+import { expandGlobs } from '../../src/playbook/files/globs.ts';
 import { runInfra } from '../support/cli-host.ts';
 import { FOLDER_PLAYBOOK } from '../support/cli-playbooks.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';

@@ -6,7 +6,7 @@ import { styleOf } from '../../src/cli/host/host.ts';
 import { listenForInterrupts } from '../../src/cli/host/signals.ts';
 import { applyCommandFor } from '../../src/cli/output/next-command.ts';
 import { eventlogSource } from '../../src/cli/workspace/workspace.ts';
-import type { PlanSource } from '../../src/playbook/files.ts';
+import type { PlanSource } from '../../src/playbook/files/playbook-files.ts';
 import { fakeHost } from '../support/cli-host.ts';
 
 describe('durations', () => {

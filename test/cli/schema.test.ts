@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { Ajv } from 'ajv';
 import { describe, expect, it } from 'vitest';
 import { parse } from 'yaml';
-import { once } from '../../src/core/value.ts';
+import { once } from '../../src/core/values/value.ts';
 import { ACTIONS, GENERIC_KINDS } from '../../src/providers/google/actions.ts';
 import { infraInside, runInfra } from '../support/cli-host.ts';
 import { ROOT } from '../support/cli-process.ts';
@@ -34,7 +34,7 @@ const linesOf = (text: string) =>
     .map((line) => JSON.parse(line));
 
 describe('the schema of a playbook', () => {
-  const playbooks = ['fixtures', 'src/playbook/shipped']
+  const playbooks = ['fixtures', 'src/playbook/modules/shipped']
     .flatMap(filesBelow)
     .filter((path) => path.endsWith('.yaml') && !path.includes('mistakes') && /^workflow:/m.test(read(path)));
 

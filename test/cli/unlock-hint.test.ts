@@ -2,7 +2,7 @@ import { spawnSync } from 'node:child_process';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { beforeEach, expect, it } from 'vitest';
-import { sha256Hex } from '../../src/core/value.ts';
+import { sha256Hex } from '../../src/core/values/value.ts';
 import { type LockHolder, thisProcess } from '../../src/eventlog/leases/lock-holder.ts';
 import { runInfra } from '../support/cli-host.ts';
 import { FOLDER_PLAYBOOK } from '../support/cli-playbooks.ts';

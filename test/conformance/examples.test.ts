@@ -1,6 +1,6 @@
 // One made-up life for each style of Google's APIs. The provider and the emulator must both follow it.
 import { describe, expect, test } from 'vitest';
-import type { JsonObject } from '../../src/core/value.ts';
+import type { JsonObject } from '../../src/core/values/value.ts';
 import type { Exchange, Sample } from './support/recorded.ts';
 import { emulatorDifference } from './support/replay-emulator.ts';
 import { replayProvider } from './support/replay-provider.ts';

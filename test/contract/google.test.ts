@@ -1,4 +1,4 @@
-import type { ValueObject } from '../../src/core/value.ts';
+import type { ValueObject } from '../../src/core/values/value.ts';
 import type { EmulatorSeed } from '../../src/emulator/google/options.ts';
 import { type GoogleEmulator, startGoogleEmulator } from '../../src/emulator/google/server.ts';
 import { googleCatalogue } from '../../src/providers/google/catalogue.ts';

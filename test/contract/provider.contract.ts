@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
-import { hasChanges, hasPendingWrite } from '../../src/core/plan.ts';
+import { hasChanges, hasPendingWrite } from '../../src/core/documents/plan.ts';
 import { House, outcomesOf, type Providers } from '../support/in-memory/house.ts';
 import { playbookOf, type StepMaker, type StepOverrides } from '../support/in-memory/playbooks.ts';
 

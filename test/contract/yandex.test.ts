@@ -1,4 +1,4 @@
-import type { ValueObject } from '../../src/core/value.ts';
+import type { ValueObject } from '../../src/core/values/value.ts';
 import { KINDS } from '../../src/providers/yandex/actions.ts';
 import { cloudOf } from '../providers/yandex/support/cloud.ts';
 import { providersOn } from '../providers/yandex/support/house.ts';

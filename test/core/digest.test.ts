@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { digestOf, sha256Hex } from '../../src/core/value.ts';
+import { digestOf, sha256Hex } from '../../src/core/values/value.ts';
 
 const input = {
   verb: 'apply',

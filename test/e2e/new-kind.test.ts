@@ -17,8 +17,12 @@ const COPIED = [
   'tsconfig.json',
   'vitest.config.ts',
 ];
-const OWN_TEST = 'test/providers/google/kinds/pubsub-schema.test.ts';
-const WRITTEN = ['src/providers/google/kinds/pubsub-schema.ts', 'fixtures/kinds/pubsub-schema.yaml', OWN_TEST];
+const OWN_TEST = 'test/providers/google/services/pubsub/pubsub-schema.test.ts';
+const WRITTEN = [
+  'src/providers/google/services/pubsub/pubsub-schema.ts',
+  'fixtures/kinds/pubsub-schema.yaml',
+  OWN_TEST,
+];
 
 test('a kind as new:kind writes it passes its own test and the test of all examples', {
   timeout: 200_000,

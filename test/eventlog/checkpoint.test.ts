@@ -15,7 +15,7 @@ import {
 import { join } from 'node:path';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { sha256Hex } from '../../src/core/value.ts';
+import { sha256Hex } from '../../src/core/values/value.ts';
 import type { LogState, RowBody } from '../../src/eventlog/event-log.ts';
 import type { CheckpointCache } from '../../src/eventlog/file/checkpoint-file.ts';
 import type { JsonlLog } from '../../src/eventlog/file/jsonl-file.ts';

@@ -1,8 +1,8 @@
 import { join } from 'node:path';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import type { ProviderFact } from '../../src/core/facts.ts';
-import { detectStackConflicts, stackConflicts } from '../../src/core/fold.ts';
+import type { ProviderFact } from '../../src/core/log/facts.ts';
+import { detectStackConflicts, stackConflicts } from '../../src/core/log/fold.ts';
 import { combineModels } from '../../src/eventlog/fold/combine-logs.ts';
 import { startMarkedFold } from '../../src/eventlog/fold/fold-log.ts';
 import { context, factOf } from './support/facts.ts';

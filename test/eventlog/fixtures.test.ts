@@ -1,7 +1,7 @@
 import { readdir, readFile } from 'node:fs/promises';
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
-import type { ProviderFact } from '../../src/core/facts.ts';
+import type { ProviderFact } from '../../src/core/log/facts.ts';
 import type { LogState } from '../../src/eventlog/event-log.ts';
 import { historyOf } from '../../src/eventlog/history.ts';
 import { parseLossless } from '../../src/eventlog/rows/lossless.ts';

@@ -1,7 +1,7 @@
 import { appendFile, readdir, readFile, stat, symlink, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { sha256Hex } from '../../src/core/value.ts';
+import { sha256Hex } from '../../src/core/values/value.ts';
 import { context, DIGEST, factOf, factRow, intentRow, outcomeRow } from './support/facts.ts';
 import { openLog, temporaryFolder } from './support/log.ts';
 

@@ -1,8 +1,8 @@
 import { readdir, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { foldFacts } from '../../src/core/fold.ts';
-import { sha256Hex } from '../../src/core/value.ts';
+import { foldFacts } from '../../src/core/log/fold.ts';
+import { sha256Hex } from '../../src/core/values/value.ts';
 import { context, factOf, factRow } from './support/facts.ts';
 import { openLog, temporaryFolder } from './support/log.ts';
 

@@ -2,7 +2,7 @@ import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { foldFacts } from '../../src/core/fold.ts';
+import { foldFacts } from '../../src/core/log/fold.ts';
 import { context, DIGEST, factOf, factRow, intentRow, outcomeRow } from './support/facts.ts';
 import { facts, plain } from './support/histories.ts';
 import { openLog, temporaryFolder } from './support/log.ts';

@@ -1,6 +1,6 @@
 import { gunzipSync, gzipSync } from 'node:zlib';
 import { expect, test } from 'vitest';
-import { sha256Hex } from '../../src/core/value.ts';
+import { sha256Hex } from '../../src/core/values/value.ts';
 import { checkpointName } from '../../src/eventlog/shared/checkpoints.ts';
 import { segmentName } from '../../src/eventlog/shared/segments.ts';
 import { SharedLog } from '../../src/eventlog/shared/shared-log.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { formatPlaybook } from '../../src/playbook/format.ts';
+import { formatPlaybook } from '../../src/playbook/syntax/format.ts';
 import { Findings } from '../../src/playbook/yaml/findings.ts';
 import { compareReaders } from './yaml.ts';
 

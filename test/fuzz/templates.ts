@@ -1,7 +1,7 @@
-import { Environment } from '../../src/playbook/environment.ts';
-import { Renderer } from '../../src/playbook/render.ts';
+import { Environment } from '../../src/playbook/render/environment.ts';
+import { Renderer } from '../../src/playbook/render/render.ts';
+import { Variables } from '../../src/playbook/render/variables.ts';
 import { TemplateCompiler } from '../../src/playbook/template/compiler.ts';
-import { Variables } from '../../src/playbook/variables.ts';
 import { Findings } from '../../src/playbook/yaml/findings.ts';
 import { readYaml } from '../../src/playbook/yaml/read.ts';
 import { Origin, scalarNode } from '../../src/playbook/yaml/tree.ts';

@@ -1,6 +1,6 @@
 import { deepStrictEqual, equal, ok } from 'node:assert/strict';
 import { stringify } from 'yaml';
-import { formatPlaybook } from '../../src/playbook/format.ts';
+import { formatPlaybook } from '../../src/playbook/syntax/format.ts';
 import { Findings } from '../../src/playbook/yaml/findings.ts';
 import { FullReader } from '../../src/playbook/yaml/full-reader.ts';
 import { readLargeJson } from '../../src/playbook/yaml/large-json.ts';
@@ -10,7 +10,10 @@ import { Origin, type TreeNode } from '../../src/playbook/yaml/tree.ts';
 import { damaged, failedOn, someLines, textsIn } from './damage.ts';
 import { type Draw, drawFrom, pick } from './expressions.ts';
 
-const PLAYBOOKS = [...textsIn('src/playbook/shipped', /\.yaml$/), ...textsIn('fixtures/playbooks', /playbook\.yaml$/)];
+const PLAYBOOKS = [
+  ...textsIn('src/playbook/modules/shipped', /\.yaml$/),
+  ...textsIn('fixtures/playbooks', /playbook\.yaml$/),
+];
 const WORDS = [
   ...['0', '-0', '7', '1.0', '1e3', '1e+21', '1E400', '9007199254740993', '007', '0x1F', '0o7', '.inf', '1_000'],
   ...['a', 'b c', '~', 'null', 'True', 'no', 'é', '😀', '<<', '__proto__', 'workflow', '{{ a }}', 'x:y'],

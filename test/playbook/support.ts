@@ -1,10 +1,10 @@
-import type { ActionCatalogue } from '../../src/core/catalogue.ts';
 import type { Diagnostic } from '../../src/core/diagnostics.ts';
-import type { ActionSpec } from '../../src/core/resource.ts';
-import type { Step } from '../../src/core/step.ts';
-import type { ValueObject } from '../../src/core/value.ts';
+import type { ActionCatalogue } from '../../src/core/steps/catalogue.ts';
+import type { ActionSpec } from '../../src/core/steps/resource.ts';
+import type { Step } from '../../src/core/steps/step.ts';
+import type { ValueObject } from '../../src/core/values/value.ts';
 import type { LoadResult } from '../../src/playbook/load.ts';
-import { SERVICE_LISTS } from '../../src/providers/google/kinds/service.ts';
+import { SERVICE_LISTS } from '../../src/providers/google/services/serviceusage/service.ts';
 import { type LoadRequest, loadPlaybook, loadRequest } from '../support/load-request.ts';
 
 function action(name: string, kind: ActionSpec['kind'], inputKeys: readonly string[]): ActionSpec {

@@ -1,6 +1,6 @@
 import { readFile } from 'node:fs/promises';
 import { describe, expect, it } from 'vitest';
-import { isUnknown } from '../../src/core/value.ts';
+import { isUnknown } from '../../src/core/values/value.ts';
 import { brief, load } from './support.ts';
 
 async function fixture(name: string) {

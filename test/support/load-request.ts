@@ -1,4 +1,4 @@
-import type { TextFile } from '../../src/playbook/files.ts';
+import type { TextFile } from '../../src/playbook/files/playbook-files.ts';
 import { type LoadResult, type LoadSettings, loadPlaybooks } from '../../src/playbook/load.ts';
 
 /** One playbook in memory, with the settings to load it. */

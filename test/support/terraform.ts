@@ -2,7 +2,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect } from 'vitest';
 import { parse } from 'yaml';
-import type { LeftOut } from '../../src/core/inventory.ts';
+import type { LeftOut } from '../../src/core/documents/inventory.ts';
 import { infraInside } from './cli-host.ts';
 import { expectExit, ORG } from './e2e/cloud.ts';
 import { temporaryFolder } from './temporary-folder.ts';

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { diagnostic } from '../../src/core/diagnostics.ts';
-import type { PlanStep } from '../../src/core/plan.ts';
-import type { JsonObject } from '../../src/core/value.ts';
+import type { PlanStep } from '../../src/core/documents/plan.ts';
+import type { JsonObject } from '../../src/core/values/value.ts';
 import { applyView } from '../../src/views/model/apply.ts';
 import { planView } from '../../src/views/model/plan.ts';
 import { appliedStep, PLAIN, planOf, planStep, reportOf } from './support/plans.ts';

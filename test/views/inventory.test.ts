@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import type { Inventory, ProviderResource } from '../../src/core/inventory.ts';
+import type { Inventory, ProviderResource } from '../../src/core/documents/inventory.ts';
 import { renderJson } from '../../src/views/json/render.ts';
 import { inventoryDocument } from '../../src/views/json/reports.ts';
 import { anyName, HOSTILE_NAMES, whyUnprintable } from './support/hostile.ts';

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { diagnostic } from '../../src/core/diagnostics.ts';
-import type { HistoryEntry, OwnedReport } from '../../src/core/reports.ts';
+import type { HistoryEntry, OwnedReport } from '../../src/core/documents/reports.ts';
 import { renderJson } from '../../src/views/json/render.ts';
 import { driftDocument, orphansDocument, rowsDocument, verifyDocument } from '../../src/views/json/reports.ts';
 import { anyName, HOSTILE_NAMES, whyUnprintable } from './support/hostile.ts';

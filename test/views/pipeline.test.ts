@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { diagnostic } from '../../src/core/diagnostics.ts';
-import type { PlanStep } from '../../src/core/plan.ts';
+import type { PlanStep } from '../../src/core/documents/plan.ts';
 import { renderMarkdown } from '../../src/views/markdown/render.ts';
 import { applyView } from '../../src/views/model/apply.ts';
 import { failureView } from '../../src/views/model/failure.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { diagnostic } from '../../src/core/diagnostics.ts';
-import type { DoctorReport, RecoverEntry, RecoverReport } from '../../src/core/reports.ts';
+import type { DoctorReport, RecoverEntry, RecoverReport } from '../../src/core/documents/reports.ts';
 import { renderJson } from '../../src/views/json/render.ts';
 import { doctorDocument, recoverDocument } from '../../src/views/json/reports.ts';
 import { HOSTILE_NAMES, whyUnprintable } from './support/hostile.ts';

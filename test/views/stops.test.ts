@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import type { PlanStep } from '../../src/core/plan.ts';
-import type { JsonObject } from '../../src/core/value.ts';
+import type { PlanStep } from '../../src/core/documents/plan.ts';
+import type { JsonObject } from '../../src/core/values/value.ts';
 import { planView } from '../../src/views/model/plan.ts';
 import { PLAIN, planOf, planStep } from './support/plans.ts';
 

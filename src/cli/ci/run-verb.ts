@@ -2,7 +2,7 @@ import { randomUUID } from 'node:crypto';
 import { appendFile, mkdtemp, readFile, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { type JsonObject, objectOf, omit, textAt } from '../../core/value.ts';
+import { type JsonObject, objectOf, omit, textAt } from '../../core/values/value.ts';
 import type { ShownPlan } from '../../forge/plan-comment.ts';
 import { prepareSignIn } from '../../forge/sign-in.ts';
 import type { Invocation } from '../command.ts';

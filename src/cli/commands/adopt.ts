@@ -1,4 +1,4 @@
-import type { PlanStep } from '../../core/plan.ts';
+import type { PlanStep } from '../../core/documents/plan.ts';
 import { acceptedLines } from '../../verbs/adopt.ts';
 import { acceptedTexts } from '../../views/model/adopt.ts';
 import type { CommandSpec } from '../command.ts';

@@ -1,5 +1,5 @@
 import { type Diagnostic, diagnostic, failure } from '../../core/diagnostics.ts';
-import { hasChanges, isPending, type PlanStep } from '../../core/plan.ts';
+import { hasChanges, isPending, type PlanStep } from '../../core/documents/plan.ts';
 import { planView } from '../../views/model/plan.ts';
 import type { CommandSpec } from '../command.ts';
 import { EXIT, type ExitCode, exitOfPlan, interruptedBy, strongest } from '../exit-codes.ts';

@@ -1,6 +1,6 @@
 import { setTimeout as pause } from 'node:timers/promises';
 import { failure } from '../../core/diagnostics.ts';
-import { listAt, mapAt } from '../../core/value.ts';
+import { listAt, mapAt } from '../../core/values/value.ts';
 import { trackDrift } from '../../forge/drift-issue.ts';
 import type { Clock, Forge } from '../../forge/forge.ts';
 import { openGithub } from '../../forge/github.ts';

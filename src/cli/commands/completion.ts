@@ -1,5 +1,5 @@
 import { failure } from '../../core/diagnostics.ts';
-import { didYouMean } from '../../core/nearest.ts';
+import { didYouMean } from '../../core/text/nearest.ts';
 import type { CommandSpec, Invocation, Verb } from '../command.ts';
 import { flagsOf, readLine } from '../completion/line.ts';
 import { SCRIPTS, type VerbWords } from '../completion/scripts.ts';

@@ -1,7 +1,7 @@
 import { createInterface } from 'node:readline';
 import type { Diagnostic } from '../../core/diagnostics.ts';
-import { display } from '../../core/value.ts';
-import { type RenderContext, Renderer } from '../../playbook/render.ts';
+import { display } from '../../core/values/value.ts';
+import { type RenderContext, Renderer } from '../../playbook/render/render.ts';
 import { Findings } from '../../playbook/yaml/findings.ts';
 import { Origin, scalarNode } from '../../playbook/yaml/tree.ts';
 import { jsonLine } from '../../views/json/render.ts';

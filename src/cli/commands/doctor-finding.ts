@@ -1,5 +1,5 @@
 import type { Diagnostic } from '../../core/diagnostics.ts';
-import type { Check } from '../../core/reports.ts';
+import type { Check } from '../../core/documents/reports.ts';
 
 export interface Finding extends Check {
   readonly why?: Diagnostic;

@@ -1,8 +1,8 @@
 import { access, constants, stat } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import { causeOf, diagnostic } from '../../core/diagnostics.ts';
-import { FORMAT_VERSION } from '../../core/plan.ts';
-import type { DoctorReport } from '../../core/reports.ts';
+import { FORMAT_VERSION } from '../../core/documents/plan.ts';
+import type { DoctorReport } from '../../core/documents/reports.ts';
 import { describeLease } from '../../eventlog/leases/lease.ts';
 import { listLocks } from '../../eventlog/leases/lock.ts';
 import { describeHolder } from '../../eventlog/leases/lock-holder.ts';

@@ -1,4 +1,4 @@
-import { hasDrift } from '../../core/reports.ts';
+import { hasDrift } from '../../core/documents/reports.ts';
 import { overtakenClaims } from '../../ownership/claims.ts';
 import { dependenciesOfOwned } from '../../ownership/dependencies.ts';
 import { DEFAULT_OPTIONS } from '../../plan/ports.ts';

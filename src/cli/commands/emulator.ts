@@ -2,7 +2,7 @@ import { rm } from 'node:fs/promises';
 import { resolve } from 'node:path';
 import { DiagnosticError, failure, messageOf } from '../../core/diagnostics.ts';
 import type { FakeYcSeed } from '../../emulator/yc/options.ts';
-import { readTextFile } from '../../playbook/files.ts';
+import { readTextFile } from '../../playbook/files/playbook-files.ts';
 import type { CommandSpec, Invocation } from '../command.ts';
 import { EXIT, type ExitCode } from '../exit-codes.ts';
 import { parseFormat } from '../flag-values.ts';

@@ -1,8 +1,8 @@
 import type { CodeEntry } from '../../core/codes/entry.ts';
 import { RETIRED_CODES } from '../../core/codes/retired.ts';
 import { CODES, failure } from '../../core/diagnostics.ts';
-import { didYouMean } from '../../core/nearest.ts';
-import { scalarText } from '../../core/value.ts';
+import { didYouMean } from '../../core/text/nearest.ts';
+import { scalarText } from '../../core/values/value.ts';
 import { explanationText } from '../../views/human/explanation.ts';
 import type { CommandSpec, Invocation } from '../command.ts';
 import { EXIT, type ExitCode } from '../exit-codes.ts';
@@ -39,12 +39,12 @@ function answerOn(subject: string, version: string | null) {
 }
 
 async function listModules() {
-  const modules = (await import('../../playbook/describe-shipped.ts')).shippedModules();
+  const modules = (await import('../../playbook/modules/describe-shipped.ts')).shippedModules();
   return { text: `${modules.join('\n')}\n`, keys: { modules } };
 }
 
 async function explainModule(name: string) {
-  const module = (await import('../../playbook/describe-shipped.ts')).describeShipped(name);
+  const module = (await import('../../playbook/modules/describe-shipped.ts')).describeShipped(name);
   const inputs = module.inputs.map((input) => {
     const optional = input.default === null ? 'optional' : `default ${scalarText(input.default)}`;
     return `  ${input.name} (${input.type}, ${input.required ? 'required' : optional})\n      ${input.description}`;

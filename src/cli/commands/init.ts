@@ -1,7 +1,7 @@
 import { lstat, mkdir, writeFile } from 'node:fs/promises';
 import { dirname, join, relative } from 'node:path';
 import { failure, messageOf } from '../../core/diagnostics.ts';
-import { lazily } from '../../core/value.ts';
+import { lazily } from '../../core/values/value.ts';
 import { escapeText } from '../../views/text.ts';
 import type { CommandSpec, Invocation } from '../command.ts';
 import { EXIT, type ExitCode } from '../exit-codes.ts';

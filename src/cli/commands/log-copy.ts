@@ -1,6 +1,6 @@
 import { failure } from '../../core/diagnostics.ts';
 import { copyLog } from '../../eventlog/copy.ts';
-import { Environment } from '../../playbook/environment.ts';
+import { Environment } from '../../playbook/render/environment.ts';
 import { envelope } from '../../views/json/diagnostic.ts';
 import { view } from '../../views/model/view.ts';
 import { count, escapeText } from '../../views/text.ts';

@@ -1,10 +1,10 @@
-import { isWithin } from '../../core/address.ts';
 import type { Diagnostic } from '../../core/diagnostics.ts';
-import type { HistoryEntry } from '../../core/reports.ts';
-import { hideCopies } from '../../core/secret-places.ts';
-import { type ExactJson, isJsonObject, type Json, type JsonObject } from '../../core/value.ts';
+import type { HistoryEntry } from '../../core/documents/reports.ts';
+import { hideCopies } from '../../core/secrets/secret-places.ts';
+import { isWithin } from '../../core/steps/address.ts';
+import { type ExactJson, isJsonObject, type Json, type JsonObject } from '../../core/values/value.ts';
 import { type HasHistory, type HistoryRow, newestRows, startWindow, type Warn } from '../../eventlog/history.ts';
-import { Environment } from '../../playbook/environment.ts';
+import { Environment } from '../../playbook/render/environment.ts';
 import { rowsDocument } from '../../views/json/reports.ts';
 import { historyView } from '../../views/model/log.ts';
 import { EXIT, type ExitCode } from '../exit-codes.ts';

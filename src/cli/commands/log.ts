@@ -1,7 +1,7 @@
 import { diagnostic, failure, hasErrors } from '../../core/diagnostics.ts';
-import { didYouMean } from '../../core/nearest.ts';
-import { withoutPassword } from '../../core/urls.ts';
-import { readTime } from '../../playbook/scalars.ts';
+import { didYouMean } from '../../core/text/nearest.ts';
+import { withoutPassword } from '../../core/text/urls.ts';
+import { readTime } from '../../playbook/syntax/scalars.ts';
 import { listOwned } from '../../verbs/owned.ts';
 import { ownedDocument, verifyDocument } from '../../views/json/reports.ts';
 import { ownedView, type VerifyReport, verificationView } from '../../views/model/log.ts';

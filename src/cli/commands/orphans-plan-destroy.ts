@@ -1,7 +1,7 @@
 import { dirname, resolve, sep } from 'node:path';
-import { UNSCOPED } from '../../core/facts.ts';
-import type { JsonObject } from '../../core/value.ts';
-import { type StepText, writePlaybook } from '../../playbook/write-playbook.ts';
+import { UNSCOPED } from '../../core/log/facts.ts';
+import type { JsonObject } from '../../core/values/value.ts';
+import { type StepText, writePlaybook } from '../../playbook/syntax/write-playbook.ts';
 import { type CleanUp, type CleanUpStep, planCleanUp } from '../../verbs/clean-up.ts';
 import type { FoundOrphans } from '../../verbs/orphans.ts';
 import type { WrittenRemoval } from '../../views/model/orphans.ts';

@@ -1,8 +1,8 @@
 import { type Diagnostic, DiagnosticError, diagnosticsOf, failure } from '../../core/diagnostics.ts';
-import { UNSCOPED } from '../../core/facts.ts';
-import type { OwnershipModel } from '../../core/fold.ts';
-import type { OrphansReport } from '../../core/reports.ts';
-import { jsonEquals } from '../../core/value.ts';
+import type { OrphansReport } from '../../core/documents/reports.ts';
+import { UNSCOPED } from '../../core/log/facts.ts';
+import type { OwnershipModel } from '../../core/log/fold.ts';
+import { jsonEquals } from '../../core/values/value.ts';
 import { dependenciesOfOwned } from '../../ownership/dependencies.ts';
 import { DEFAULT_OPTIONS } from '../../plan/ports.ts';
 import { findOrphans } from '../../verbs/orphans.ts';

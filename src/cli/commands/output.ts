@@ -1,6 +1,6 @@
 import { failure, throwErrors } from '../../core/diagnostics.ts';
-import { REDACTED } from '../../core/redaction.ts';
-import { type JsonObject, scalarText } from '../../core/value.ts';
+import { REDACTED } from '../../core/secrets/redaction.ts';
+import { type JsonObject, scalarText } from '../../core/values/value.ts';
 import { readOutputs } from '../../verbs/output.ts';
 import { envelope } from '../../views/json/diagnostic.ts';
 import { outputsTable } from '../../views/model/outputs.ts';

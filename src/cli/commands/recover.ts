@@ -1,5 +1,5 @@
 import { hasErrors } from '../../core/diagnostics.ts';
-import type { RecoverReport } from '../../core/reports.ts';
+import type { RecoverReport } from '../../core/documents/reports.ts';
 import { recover } from '../../verbs/recover.ts';
 import { recoverDocument } from '../../views/json/reports.ts';
 import { recoveryView } from '../../views/model/recover.ts';
@@ -36,11 +36,11 @@ export const command: CommandSpec = {
     'infra recover --stack gateway --credential sandbox --rollback',
     'infra recover --abandon yandex:vpc:network:b1gexamplefolder0001/acme/gateway/network',
   ],
-  run: withOutput('recover', settle),
+  run: withOutput('recover', runRecover),
 };
 
 /** Only reads, unless `--rollback` is given. That deletes only resources that carry the interrupted run's nonce. */
-async function settle(call: Call): Promise<ExitCode> {
+async function runRecover(call: Call): Promise<ExitCode> {
   const { host } = call;
   const { stack, abandon, emulator, rollbackInterrupted: rollback } = call.flags;
   await loadAllCatalogues();

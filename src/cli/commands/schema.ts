@@ -1,5 +1,5 @@
 import { failure } from '../../core/diagnostics.ts';
-import { didYouMean } from '../../core/nearest.ts';
+import { didYouMean } from '../../core/text/nearest.ts';
 import type { CommandSpec, Invocation } from '../command.ts';
 import { EXIT, type ExitCode } from '../exit-codes.ts';
 import { reworded } from '../flags.ts';

@@ -1,12 +1,12 @@
 // The values that a shell offers. Only local files are read: no request is sent, and nothing is written.
 import { readdir } from 'node:fs/promises';
 import { CODES, DiagnosticError } from '../../core/diagnostics.ts';
-import { UNSCOPED } from '../../core/facts.ts';
-import { parseFile, readPlaybookFiles, readTextFile } from '../../playbook/files.ts';
-import { expandGlobs } from '../../playbook/globs.ts';
+import { UNSCOPED } from '../../core/log/facts.ts';
+import { expandGlobs } from '../../playbook/files/globs.ts';
+import { parseFile, readPlaybookFiles, readTextFile } from '../../playbook/files/playbook-files.ts';
 import { loadPlaybooks } from '../../playbook/load.ts';
-import { isOneLine } from '../../playbook/scalars.ts';
-import { shippedNames } from '../../playbook/shipped-modules.ts';
+import { shippedNames } from '../../playbook/modules/shipped-modules.ts';
+import { isOneLine } from '../../playbook/syntax/scalars.ts';
 import { child, childrenOf, scalarOf } from '../../playbook/yaml/tree.ts';
 import type { CommandSpec, Invocation } from '../command.ts';
 import { loadAllCatalogues } from '../wiring/catalogues.ts';

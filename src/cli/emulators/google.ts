@@ -1,7 +1,7 @@
 import { lstat } from 'node:fs/promises';
 import { type Code, failure, shortList } from '../../core/diagnostics.ts';
-import type { Step } from '../../core/step.ts';
-import { isUnknown, once, type Value } from '../../core/value.ts';
+import type { Step } from '../../core/steps/step.ts';
+import { isUnknown, once, type Value } from '../../core/values/value.ts';
 import type { EmulatorSeed } from '../../emulator/google/options.ts';
 import { type GoogleEmulator, type GoogleEmulatorOptions, startGoogleEmulator } from '../../emulator/google/server.ts';
 import type { SeedWithAssumptions } from '../../emulator/google/world/seed.ts';

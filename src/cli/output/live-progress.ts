@@ -1,4 +1,4 @@
-import type { AppliedStep } from '../../core/plan.ts';
+import type { AppliedStep } from '../../core/documents/plan.ts';
 import { type Activity, FRAME_MS } from '../../views/human/activity.ts';
 import { fitted, visibleWidth } from '../../views/human/fit.ts';
 import { progressLine } from '../../views/human/progress.ts';

@@ -1,8 +1,8 @@
 import { dirname, sep } from 'node:path';
 import type { Diagnostic } from '../../core/diagnostics.ts';
-import type { EngineEvent } from '../../core/events.ts';
-import type { ApplyReport, Plan, PlanStep, PlanVerb } from '../../core/plan.ts';
-import { hasTexts, type PlanSource } from '../../playbook/files.ts';
+import type { EngineEvent } from '../../core/documents/events.ts';
+import type { ApplyReport, Plan, PlanStep, PlanVerb } from '../../core/documents/plan.ts';
+import { hasTexts, type PlanSource } from '../../playbook/files/playbook-files.ts';
 import { shellCommand, shellQuote } from '../../views/shell.ts';
 import { COMMAND } from '../../views/text.ts';
 import { type Flags, flagWords, OVERRIDE_FLAGS } from '../flags.ts';

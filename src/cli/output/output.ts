@@ -1,8 +1,8 @@
 import { writeFile } from 'node:fs/promises';
 import { resolve } from 'node:path';
 import { type Diagnostic, diagnostic, messageOf } from '../../core/diagnostics.ts';
-import type { Difference, EngineEvent, StreamEvent } from '../../core/events.ts';
-import { FORMAT_VERSION } from '../../core/plan.ts';
+import type { Difference, EngineEvent, StreamEvent } from '../../core/documents/events.ts';
+import { FORMAT_VERSION } from '../../core/documents/plan.ts';
 import { renderRefusal } from '../../views/human/diagnostics.ts';
 import { renderText } from '../../views/human/render.ts';
 import type { HumanOptions } from '../../views/human/style.ts';

@@ -1,5 +1,5 @@
 import type { Diagnostic } from '../../core/diagnostics.ts';
-import type { EngineEvent } from '../../core/events.ts';
+import type { EngineEvent } from '../../core/documents/events.ts';
 import { renderDiagnostics } from '../../views/human/diagnostics.ts';
 import { fitted } from '../../views/human/fit.ts';
 import type { View } from '../../views/model/view.ts';

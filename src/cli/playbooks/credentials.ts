@@ -1,8 +1,8 @@
 import { type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
-import { didYouMean } from '../../core/nearest.ts';
-import type { AuthSpec, Playbook } from '../../core/step.ts';
+import type { AuthSpec, Playbook } from '../../core/steps/step.ts';
+import { didYouMean } from '../../core/text/nearest.ts';
 import type { CallerConfig } from '../../playbook/config/caller.ts';
-import type { TokenOf } from '../../playbook/tokens.ts';
+import type { TokenOf } from '../../playbook/secrets/tokens.ts';
 import type { Call } from '../run/call.ts';
 import { tokenInFile } from '../wiring/google.ts';
 

@@ -1,10 +1,10 @@
 import { resolve } from 'node:path';
 import { byPlace, DiagnosticError } from '../../core/diagnostics.ts';
-import { combinePlaybooks } from '../../core/step.ts';
-import { partialErrors } from '../../plan/prepare.ts';
-import { mentions } from '../../playbook/files.ts';
+import { combinePlaybooks } from '../../core/steps/step.ts';
+import { partialErrors } from '../../plan/prepare/prepare.ts';
+import { mentions } from '../../playbook/files/playbook-files.ts';
 import { type LoadSettings, loadPlaybooks } from '../../playbook/load.ts';
-import type { TokenOf } from '../../playbook/tokens.ts';
+import type { TokenOf } from '../../playbook/secrets/tokens.ts';
 import type { Call, VerbName } from '../run/call.ts';
 import { CATALOGUES, loadAllCatalogues } from '../wiring/catalogues.ts';
 import type { LoadedPlaybook } from '../workspace/workspace.ts';

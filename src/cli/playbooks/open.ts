@@ -1,10 +1,10 @@
 import { dirname, resolve } from 'node:path';
 import { type Diagnostic, diagnostic, failure, throwErrors } from '../../core/diagnostics.ts';
-import { type GuardSpec, NO_GUARD } from '../../core/step.ts';
+import { type GuardSpec, NO_GUARD } from '../../core/steps/step.ts';
 import type { VerbOptions } from '../../plan/ports.ts';
-import { hasTexts, readNonEmptyFile, readPlaybookFiles, storableSource } from '../../playbook/files.ts';
-import { unreadFileNotes, withInputFiles } from '../../playbook/input-files.ts';
-import { writtenTokens } from '../../playbook/tokens.ts';
+import { unreadFileNotes, withInputFiles } from '../../playbook/files/input-files.ts';
+import { hasTexts, readNonEmptyFile, readPlaybookFiles, storableSource } from '../../playbook/files/playbook-files.ts';
+import { writtenTokens } from '../../playbook/secrets/tokens.ts';
 import { type Flags, flagWords } from '../flags.ts';
 import type { Host } from '../host/host.ts';
 import { applyCommandFor, asPlanned } from '../output/next-command.ts';

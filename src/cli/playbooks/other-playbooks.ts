@@ -1,10 +1,10 @@
 import { lstat } from 'node:fs/promises';
 import { dirname, join, relative, resolve } from 'node:path';
 import { type Diagnostic, diagnostic, diagnosticsOf, throwErrors } from '../../core/diagnostics.ts';
-import type { Playbook } from '../../core/step.ts';
-import { linkSteps } from '../../plan/link.ts';
-import { type PlaybookFile, readPlaybookFiles } from '../../playbook/files.ts';
-import { expandGlobs } from '../../playbook/globs.ts';
+import type { Playbook } from '../../core/steps/step.ts';
+import { linkSteps } from '../../plan/prepare/link.ts';
+import { expandGlobs } from '../../playbook/files/globs.ts';
+import { type PlaybookFile, readPlaybookFiles } from '../../playbook/files/playbook-files.ts';
 import type { Call } from '../run/call.ts';
 import { CATALOGUES } from '../wiring/catalogues.ts';
 import type { Configuration } from '../workspace/configuration.ts';

@@ -1,10 +1,10 @@
 // Flags that a verb uses, but that a playbook or a stored plan leaves without effect.
 import { type Diagnostic, diagnostic, failure } from '../../core/diagnostics.ts';
-import type { ActionSpec } from '../../core/resource.ts';
-import type { Playbook, Step } from '../../core/step.ts';
-import { reconcileOf } from '../../plan/link.ts';
+import type { ActionSpec } from '../../core/steps/resource.ts';
+import type { Playbook, Step } from '../../core/steps/step.ts';
+import { stacksOfPlaybooks } from '../../plan/deletion/undeclared.ts';
 import type { VerbOptions } from '../../plan/ports.ts';
-import { stacksOfPlaybooks } from '../../plan/undeclared.ts';
+import { reconcileOf } from '../../plan/prepare/link.ts';
 import type { Flags } from '../flags.ts';
 import { withoutEffect } from '../idle-flags.ts';
 import type { Call } from '../run/call.ts';

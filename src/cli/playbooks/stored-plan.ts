@@ -1,8 +1,8 @@
 import { dirname, resolve } from 'node:path';
 import { causeOf, type Diagnostic, DiagnosticError, diagnostic, failure } from '../../core/diagnostics.ts';
 import type { PlanToShare, SharedPlans } from '../../eventlog/shared/plans.ts';
-import { loadPlan, loadSharedPlan, type StoredPlan, savePlan, sharePlan } from '../../plan/plan-store.ts';
 import type { PlanResult } from '../../plan/ports.ts';
+import { loadPlan, loadSharedPlan, type StoredPlan, savePlan, sharePlan } from '../../plan/store/plan-store.ts';
 import type { Call } from '../run/call.ts';
 import { withLog } from '../wiring/logs.ts';
 import type { Configuration } from '../workspace/configuration.ts';
@@ -77,7 +77,7 @@ const MOST_NAMED = 10;
 
 /** Null if the files on disk are as the plan stored them. */
 export async function changedPlaybookWarning({ host, flags, loaded }: PlanPlaces): Promise<Diagnostic | null> {
-  const { changedFiles } = await import('../../playbook/changed-files.ts');
+  const { changedFiles } = await import('../../playbook/files/changed-files.ts');
   const allowedFolders = flags.allowPaths.map((path) => resolve(host.cwd, path));
   const changes = await changedFiles(loaded.fullSource, { cwd: host.cwd, allowedFolders });
   if (changes.length === 0) return null;

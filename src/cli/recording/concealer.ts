@@ -1,13 +1,19 @@
-import { isCredentialText } from '../../core/credential-texts.ts';
-import type { ProviderFact } from '../../core/facts.ts';
-import type { Owned } from '../../core/fold.ts';
-import { hideMovedValues } from '../../core/moved-values.ts';
-import { namedValueAt } from '../../core/named-values.ts';
-import { REDACTED } from '../../core/redaction.ts';
-import { type Keys, mapLeaves, memberAt, type Rendered, redactedPlaces } from '../../core/secret.ts';
-import { hideCopies, hideLike, hideSecretPlaces, isNamedLikeSecret, isPublicText } from '../../core/secret-places.ts';
-import type { Step } from '../../core/step.ts';
-import { display, type Json, type JsonObject } from '../../core/value.ts';
+import type { ProviderFact } from '../../core/log/facts.ts';
+import type { Owned } from '../../core/log/fold.ts';
+import { isCredentialText } from '../../core/secrets/credential-texts.ts';
+import { hideMovedValues } from '../../core/secrets/moved-values.ts';
+import { namedValueAt } from '../../core/secrets/named-values.ts';
+import { REDACTED } from '../../core/secrets/redaction.ts';
+import { type Keys, mapLeaves, memberAt, type Rendered, redactedPlaces } from '../../core/secrets/secret.ts';
+import {
+  hideCopies,
+  hideLike,
+  hideSecretPlaces,
+  isNamedLikeSecret,
+  isPublicText,
+} from '../../core/secrets/secret-places.ts';
+import type { Step } from '../../core/steps/step.ts';
+import { display, type Json, type JsonObject } from '../../core/values/value.ts';
 import type { LogSnapshot } from './log.ts';
 
 /** Fields in which people keep secrets under any name, by their path. */

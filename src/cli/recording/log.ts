@@ -1,7 +1,7 @@
 import * as z from 'zod/mini';
 import type { Diagnostic } from '../../core/diagnostics.ts';
-import type { ProviderFact } from '../../core/facts.ts';
-import type { Owned } from '../../core/fold.ts';
+import type { ProviderFact } from '../../core/log/facts.ts';
+import type { Owned } from '../../core/log/fold.ts';
 import type { LogState, OpenIntent } from '../../eventlog/event-log.ts';
 import type { InspectableLog } from '../../eventlog/history.ts';
 import { standInLog } from '../../eventlog/stand-in-logs.ts';

@@ -1,7 +1,7 @@
 // `plan --record` and `plan --replay`.
 import { failure } from '../../core/diagnostics.ts';
-import type { JsonObject } from '../../core/value.ts';
-import { stacksOfPlaybooks } from '../../plan/undeclared.ts';
+import type { JsonObject } from '../../core/values/value.ts';
+import { stacksOfPlaybooks } from '../../plan/deletion/undeclared.ts';
 import type { ExitCode } from '../exit-codes.ts';
 import { openPlaybook } from '../playbooks/open.ts';
 import type { Call } from '../run/call.ts';

@@ -1,7 +1,7 @@
 import { diagnostic } from '../../core/diagnostics.ts';
 import { groupBy } from '../../core/graph.ts';
-import type { Step } from '../../core/step.ts';
-import { canonicalJson, type Json, type JsonObject, jsonEquals, omit } from '../../core/value.ts';
+import type { Step } from '../../core/steps/step.ts';
+import { canonicalJson, type Json, type JsonObject, jsonEquals, omit } from '../../core/values/value.ts';
 import type { Tape, TapedRead } from '../../providers/tape.ts';
 import { restorer } from './concealer.ts';
 import type { Exchange } from './file.ts';

@@ -1,5 +1,5 @@
 import { compareText } from '../../core/graph.ts';
-import { canonicalJson, type JsonObject, objectOf } from '../../core/value.ts';
+import { canonicalJson, type JsonObject, objectOf } from '../../core/values/value.ts';
 import type { LogState } from '../../eventlog/event-log.ts';
 import type { Tape, TapedRead } from '../../providers/tape.ts';
 import { Concealer, type RecordedPlaybook } from './concealer.ts';

@@ -1,5 +1,5 @@
 import { type Diagnostic, failure } from '../../core/diagnostics.ts';
-import { isPending } from '../../core/plan.ts';
+import { isPending } from '../../core/documents/plan.ts';
 import type { ApplyRequest, PlanResult } from '../../plan/ports.ts';
 import { applyPlaybook } from '../../verbs/apply.ts';
 import { applyDocument } from '../../views/json/plan.ts';

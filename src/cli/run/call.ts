@@ -1,6 +1,6 @@
 import { withTimeLimit } from '../../apply/time-limit.ts';
 import { diagnosticsOf } from '../../core/diagnostics.ts';
-import type { PlanVerb } from '../../core/plan.ts';
+import type { PlanVerb } from '../../core/documents/plan.ts';
 import type { InspectableLog } from '../../eventlog/history.ts';
 import type { RunSettings } from '../../plan/ports.ts';
 import type { Tape } from '../../providers/tape.ts';

@@ -1,5 +1,5 @@
 import { DiagnosticError, failure } from '../../core/diagnostics.ts';
-import type { Json } from '../../core/value.ts';
+import type { Json } from '../../core/values/value.ts';
 import type { OwnAuthority } from '../../ownership/readers.ts';
 import type { InventoryProvider } from '../../providers/lifecycle-provider.ts';
 import { CONNECTION_FLAGS, FLAGS, type FlagList, type Flags, reworded } from '../flags.ts';

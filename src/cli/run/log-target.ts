@@ -1,6 +1,6 @@
 import { type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
-import { forStack } from '../../core/fold.ts';
-import type { OrphansReport } from '../../core/reports.ts';
+import type { OrphansReport } from '../../core/documents/reports.ts';
+import { forStack } from '../../core/log/fold.ts';
 import type { EventLog, LogState } from '../../eventlog/event-log.ts';
 import { count } from '../../views/text.ts';
 import { type Authority, authorityOf, targetOf } from '../workspace/authority.ts';

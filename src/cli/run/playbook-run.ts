@@ -1,6 +1,6 @@
 import { DiagnosticError, diagnosticsOf, failure } from '../../core/diagnostics.ts';
-import type { EngineEvent } from '../../core/events.ts';
-import type { ApplyReport, Plan } from '../../core/plan.ts';
+import type { EngineEvent } from '../../core/documents/events.ts';
+import type { ApplyReport, Plan } from '../../core/documents/plan.ts';
 import type { SharedPlans } from '../../eventlog/shared/plans.ts';
 import type { EnginePorts, PlanRequest, PlanResult } from '../../plan/ports.ts';
 import { planPlaybook } from '../../verbs/plan.ts';

@@ -1,11 +1,11 @@
 import { resolve } from 'node:path';
 import { DiagnosticError, diagnosticsOf, failure } from '../../core/diagnostics.ts';
-import type { PlanStep } from '../../core/plan.ts';
-import { decodeText } from '../../core/text-encoding.ts';
-import type { Translator } from '../../core/translation.ts';
-import { textAt, type ValueObject } from '../../core/value.ts';
+import type { PlanStep } from '../../core/documents/plan.ts';
+import type { Translator } from '../../core/documents/translation.ts';
+import { decodeText } from '../../core/text/text-encoding.ts';
+import { textAt, type ValueObject } from '../../core/values/value.ts';
 import type { OwnAuthority } from '../../ownership/readers.ts';
-import { limitedBytes, TOO_LARGE } from '../../playbook/read-bytes.ts';
+import { limitedBytes, TOO_LARGE } from '../../playbook/files/read-bytes.ts';
 import type { InventoryProvider } from '../../providers/lifecycle-provider.ts';
 import type { ImportResult } from '../../verbs/import.ts';
 import { importTerraform, type TerraformSource } from '../../verbs/import-terraform.ts';

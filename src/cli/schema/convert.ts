@@ -1,6 +1,6 @@
 import * as z from 'zod/mini';
-import { CONVERSION, described, type JsonSchema, listOf, orTemplate } from '../../core/json-schema.ts';
-import { isJsonObject, omit } from '../../core/value.ts';
+import { CONVERSION, described, type JsonSchema, listOf, orTemplate } from '../../core/values/json-schema.ts';
+import { isJsonObject, omit } from '../../core/values/value.ts';
 import { type KeyTable, mappingOf } from '../../playbook/yaml/key-table.ts';
 
 type Converted = z.core.JSONSchema.BaseSchema;

@@ -6,10 +6,11 @@ import {
   type ProviderSchema,
   ref,
   SCALAR_DEFINITIONS,
-} from '../../core/json-schema.ts';
-import { omit } from '../../core/value.ts';
+} from '../../core/values/json-schema.ts';
+import { omit } from '../../core/values/value.ts';
 import { CALLER_KEYS } from '../../playbook/config/caller.ts';
 import { PROJECT_KEYS, REFUSED_DEFAULTS } from '../../playbook/config/project.ts';
+import { USE_KEYS } from '../../playbook/modules/use-step.ts';
 import {
   DEFAULTS_KEYS,
   LOOP_KEYS,
@@ -18,8 +19,7 @@ import {
   SHORT_KEYS,
   STEP_KEYS,
   TOOL_KEYS,
-} from '../../playbook/keys.ts';
-import { USE_KEYS } from '../../playbook/modules/use-step.ts';
+} from '../../playbook/syntax/keys.ts';
 import type { KeyTable } from '../../playbook/yaml/key-table.ts';
 import { providerSchemas } from '../wiring/providers.ts';
 import { schemaText, tableSchema, withTemplates } from './convert.ts';

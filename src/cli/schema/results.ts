@@ -1,8 +1,8 @@
 // The schemas of what infra prints and logs. Later versions add keys, so no object here refuses unknown ones.
 import * as z from 'zod/mini';
-import type { StreamEvent } from '../../core/events.ts';
-import type { ProviderFact } from '../../core/facts.ts';
-import { CHANGES, FORMAT_VERSION, OUTCOMES, type PlanStep, SUMMARY_KEYS, VERDICTS } from '../../core/plan.ts';
+import type { StreamEvent } from '../../core/documents/events.ts';
+import { CHANGES, FORMAT_VERSION, OUTCOMES, type PlanStep, SUMMARY_KEYS, VERDICTS } from '../../core/documents/plan.ts';
+import type { ProviderFact } from '../../core/log/facts.ts';
 
 type Shape<Key extends PropertyKey = string> = Record<Key, z.ZodMiniType>;
 

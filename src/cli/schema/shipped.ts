@@ -1,8 +1,8 @@
 import { parse } from 'yaml';
-import { closedObject, described, type JsonSchema, listOf, orTemplate, ref } from '../../core/json-schema.ts';
-import { ROOT_KEYS } from '../../playbook/keys.ts';
+import { closedObject, described, type JsonSchema, listOf, orTemplate, ref } from '../../core/values/json-schema.ts';
 import type { InputSpec } from '../../playbook/modules/inputs.ts';
-import { shippedNames, shippedText } from '../../playbook/shipped-modules.ts';
+import { shippedNames, shippedText } from '../../playbook/modules/shipped-modules.ts';
+import { ROOT_KEYS } from '../../playbook/syntax/keys.ts';
 
 /** The schema of `with` for each module that ships with infra, by its `use`. */
 export function shippedInputs(): ReadonlyMap<string, JsonSchema> {

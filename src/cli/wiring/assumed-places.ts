@@ -1,6 +1,6 @@
 import { groupBy } from '../../core/graph.ts';
-import type { Step } from '../../core/step.ts';
-import { sha256Hex } from '../../core/value.ts';
+import type { Step } from '../../core/steps/step.ts';
+import { sha256Hex } from '../../core/values/value.ts';
 import type { EmulatorSeed, ProjectSeed } from '../../emulator/google/options.ts';
 import { actionNamed } from '../../providers/google/actions.ts';
 import { placesOf } from '../../providers/google/guard.ts';

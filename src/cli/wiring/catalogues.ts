@@ -1,8 +1,8 @@
-import type { Catalogues, ProviderCatalogue } from '../../core/catalogue.ts';
-import type { ProviderFact } from '../../core/facts.ts';
-import type { Explanation } from '../../core/reports.ts';
-import type { Translator } from '../../core/translation.ts';
-import { isJsonObject, type Json } from '../../core/value.ts';
+import type { Explanation } from '../../core/documents/reports.ts';
+import type { Translator } from '../../core/documents/translation.ts';
+import type { ProviderFact } from '../../core/log/facts.ts';
+import type { Catalogues, ProviderCatalogue } from '../../core/steps/catalogue.ts';
+import { isJsonObject, type Json } from '../../core/values/value.ts';
 import { googleCatalogue } from '../../providers/google/catalogue.ts';
 import type { LiveImport, TerraformDocument } from '../../providers/kit/terraform/document.ts';
 

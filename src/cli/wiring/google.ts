@@ -1,7 +1,7 @@
 import { randomBytes } from 'node:crypto';
 import { DiagnosticError } from '../../core/diagnostics.ts';
-import { allServicesAt } from '../../core/services.ts';
-import { once } from '../../core/value.ts';
+import { allServicesAt } from '../../core/steps/services.ts';
+import { once } from '../../core/values/value.ts';
 import type { GoogleEmulator } from '../../emulator/google/server.ts';
 import type { OwnAuthority } from '../../ownership/readers.ts';
 import type { GrantsFound, GrantsRequest } from '../../providers/google/live/uncovered-grants.ts';

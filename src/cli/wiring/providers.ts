@@ -1,8 +1,8 @@
 import { randomBytes } from 'node:crypto';
 import { firstOf } from '../../apply/time-limit.ts';
 import { diagnostic } from '../../core/diagnostics.ts';
-import type { ProviderSchema } from '../../core/json-schema.ts';
-import type { Declaration } from '../../core/resource.ts';
+import type { Declaration } from '../../core/steps/resource.ts';
+import type { ProviderSchema } from '../../core/values/json-schema.ts';
 import type { InspectableLog } from '../../eventlog/history.ts';
 import type { SharedPlans } from '../../eventlog/shared/plans.ts';
 import type { ReaderPool } from '../../ownership/readers.ts';

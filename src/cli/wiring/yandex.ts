@@ -1,6 +1,6 @@
 import { tmpdir } from 'node:os';
 import { dirname, resolve } from 'node:path';
-import { once } from '../../core/value.ts';
+import { once } from '../../core/values/value.ts';
 import type { OpenedProvider, ProviderRequest } from '../../providers/lifecycle-provider.ts';
 import type { OpenYandexRequest, ProgramCheck } from '../../providers/yandex/open.ts';
 import type { UserDataPlace } from '../../providers/yandex/user-data/file.ts';

@@ -1,12 +1,12 @@
 import { type Diagnostic, diagnostic, failure } from '../../core/diagnostics.ts';
-import { UNSCOPED } from '../../core/facts.ts';
 import { groupBy } from '../../core/graph.ts';
-import { didYouMean } from '../../core/nearest.ts';
-import { allServicesAt } from '../../core/services.ts';
-import type { AuthSpec, EndpointSpec, Step } from '../../core/step.ts';
-import { isJsonObject, type JsonObject, once } from '../../core/value.ts';
+import { UNSCOPED } from '../../core/log/facts.ts';
+import { allServicesAt } from '../../core/steps/services.ts';
+import type { AuthSpec, EndpointSpec, Step } from '../../core/steps/step.ts';
+import { didYouMean } from '../../core/text/nearest.ts';
+import { isJsonObject, type JsonObject, once } from '../../core/values/value.ts';
 import type { OwnAuthority } from '../../ownership/readers.ts';
-import { prepare } from '../../plan/prepare.ts';
+import { prepare } from '../../plan/prepare/prepare.ts';
 import type { Flags } from '../flags.ts';
 import { CATALOGUES } from '../wiring/catalogues.ts';
 import { endpointOrigin, literalDefault } from './configuration.ts';

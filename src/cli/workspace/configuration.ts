@@ -1,6 +1,6 @@
 import { type Diagnostic, failure, throwErrors } from '../../core/diagnostics.ts';
-import type { GuardSpec } from '../../core/step.ts';
-import type { Json, JsonObject } from '../../core/value.ts';
+import type { GuardSpec } from '../../core/steps/step.ts';
+import type { Json, JsonObject } from '../../core/values/value.ts';
 import { type CallerConfig, loadCallerConfig, NO_CALLER_CONFIG } from '../../playbook/config/caller.ts';
 import { type DriftIgnore, loadProjectConfig, type ProjectConfig } from '../../playbook/config/project.ts';
 import { literalValue } from '../../playbook/yaml/shape.ts';

@@ -1,11 +1,11 @@
 import { resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { type Diagnostic, diagnostic, failure } from '../../core/diagnostics.ts';
-import type { Playbook } from '../../core/step.ts';
+import type { Playbook } from '../../core/steps/step.ts';
 import { type StoreLocation, storeLocation } from '../../eventlog/stores/location.ts';
 import type { VerbOptions } from '../../plan/ports.ts';
-import type { PlanSource } from '../../playbook/files.ts';
-import type { RenderContext } from '../../playbook/render.ts';
+import type { PlanSource } from '../../playbook/files/playbook-files.ts';
+import type { RenderContext } from '../../playbook/render/render.ts';
 import type { Invocation } from '../command.ts';
 import type { Flags } from '../flags.ts';
 import type { Host } from '../host/host.ts';

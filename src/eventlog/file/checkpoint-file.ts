@@ -2,7 +2,7 @@ import { createHash, randomBytes } from 'node:crypto';
 import type { BigIntStats, Stats } from 'node:fs';
 import { lstat, mkdir, realpath, rename, unlink, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { sha256Hex } from '../../core/value.ts';
+import { sha256Hex } from '../../core/values/value.ts';
 import type { LogState } from '../event-log.ts';
 import { CHECKPOINT_FORMAT, decodeResources, encodeResources } from '../fold/checkpoint.ts';
 import { type Checkpoint, type FoldOptions, foldFile } from '../fold/fold-log.ts';

@@ -1,6 +1,6 @@
 import { basename, dirname, resolve } from 'node:path';
 import { failure } from '../../core/diagnostics.ts';
-import type { ProviderFact } from '../../core/facts.ts';
+import type { ProviderFact } from '../../core/log/facts.ts';
 import type { Actor, HeldLocks, LogRow, LogState, RowBody, RowContext } from '../event-log.ts';
 import type { FoldOptions } from '../fold/fold-log.ts';
 import type { InspectableLog } from '../history.ts';

@@ -1,5 +1,5 @@
-import type { ProviderFact } from '../../core/facts.ts';
-import { type Owned, startFold } from '../../core/fold.ts';
+import type { ProviderFact } from '../../core/log/facts.ts';
+import { type Owned, startFold } from '../../core/log/fold.ts';
 import type { Mark } from '../event-log.ts';
 import type { Checkpoint } from './fold-log.ts';
 

@@ -1,5 +1,5 @@
-import type { ProviderFact } from '../../core/facts.ts';
-import { contest, type Owned, startFold } from '../../core/fold.ts';
+import type { ProviderFact } from '../../core/log/facts.ts';
+import { contest, type Owned, startFold } from '../../core/log/fold.ts';
 import type { LogState, Mark } from '../event-log.ts';
 import type { InspectableLog } from '../history.ts';
 import { NO_MARK } from './fold-log.ts';

@@ -1,5 +1,5 @@
 import { type Diagnostic, diagnostic, shortList } from '../../core/diagnostics.ts';
-import type { ProviderFact } from '../../core/facts.ts';
+import type { ProviderFact } from '../../core/log/facts.ts';
 import {
   assertsOwnership,
   endsOwnership,
@@ -9,7 +9,7 @@ import {
   type MutableModel,
   NO_CLAIMS,
   startFold,
-} from '../../core/fold.ts';
+} from '../../core/log/fold.ts';
 import type { LogState, Mark } from '../event-log.ts';
 import type { Line, LinePlace, LogFile } from '../rows/lines.ts';
 import { type Entry, type ScannedFact, scanFact } from '../rows/own-rows.ts';
@@ -126,8 +126,16 @@ export class LogFold {
     let row = this.#deferred.get(urn);
     if (row === undefined || (row.fields & ~fields) !== 0 || row.stack !== stack) {
       this.#parseDeferred(urn);
-      row = { reader, stack: ownCopy(stack), firstAt: timeOf(recordedAt), fields, number: 0, offset: 0, length: 0 };
-      this.#deferred.set(ownCopy(urn), row);
+      row = {
+        reader,
+        stack: serverRewritten(stack),
+        firstAt: timeOf(recordedAt),
+        fields,
+        number: 0,
+        offset: 0,
+        length: 0,
+      };
+      this.#deferred.set(serverRewritten(urn), row);
     }
     // Changed in place: a lasting allocation per row would dominate the time of a long log.
     row.fields = fields;
@@ -182,7 +190,7 @@ export class LogFold {
 }
 
 /** V8 keeps a whole string alive for any slice of it. */
-function ownCopy(text: string): string {
+function serverRewritten(text: string): string {
   return Buffer.from(text, 'utf8').toString('utf8');
 }
 

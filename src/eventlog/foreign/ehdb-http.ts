@@ -1,5 +1,5 @@
 import { type Diagnostic, failure } from '../../core/diagnostics.ts';
-import { isLoopback } from '../../core/urls.ts';
+import { isLoopback } from '../../core/text/urls.ts';
 import type { LogState } from '../event-log.ts';
 import { LogFold } from '../fold/fold-log.ts';
 import { historyRow, type InspectableLog } from '../history.ts';

@@ -1,5 +1,5 @@
-import { type ProviderFact, UNSCOPED } from '../../core/facts.ts';
-import { foldFacts, type OwnershipModel } from '../../core/fold.ts';
+import { type ProviderFact, UNSCOPED } from '../../core/log/facts.ts';
+import { foldFacts, type OwnershipModel } from '../../core/log/fold.ts';
 import {
   integerOf,
   isLosslessObject,

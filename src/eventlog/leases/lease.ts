@@ -1,5 +1,5 @@
 import { type Diagnostic, type DiagnosticError, diagnostic, failure } from '../../core/diagnostics.ts';
-import { type JsonObject, listOf, objectOf } from '../../core/value.ts';
+import { type JsonObject, listOf, objectOf } from '../../core/values/value.ts';
 import type { Actor, LeaseBody } from '../event-log.ts';
 
 /** A lease that was taken, and neither released nor broken. It may have expired. */

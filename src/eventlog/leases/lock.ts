@@ -2,7 +2,7 @@ import { lstat, readdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import { failure } from '../../core/diagnostics.ts';
-import { sha256Hex } from '../../core/value.ts';
+import { sha256Hex } from '../../core/values/value.ts';
 import type { Actor, HeldLocks } from '../event-log.ts';
 import { makeFolder } from '../file/safe-file.ts';
 import { reason, systemCode } from '../problems.ts';

@@ -1,5 +1,5 @@
 import { type Diagnostic, diagnostic, failure } from '../../core/diagnostics.ts';
-import { sha256Hex } from '../../core/value.ts';
+import { sha256Hex } from '../../core/values/value.ts';
 import { bytesOf, eachLine, type Line, type LogFile, linesFromEnd } from './lines.ts';
 import { sequenceIn } from './lossless.ts';
 

@@ -1,5 +1,5 @@
-import type { ProviderFact } from '../../core/facts.ts';
-import { sha256Hex } from '../../core/value.ts';
+import type { ProviderFact } from '../../core/log/facts.ts';
+import { sha256Hex } from '../../core/values/value.ts';
 import type { LogRow, RowBody, RowContext } from '../event-log.ts';
 
 // `desired` comes last, so that the short fields are near the front of the row.

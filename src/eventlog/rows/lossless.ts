@@ -1,6 +1,6 @@
 import { randomBytes } from 'node:crypto';
-import { REDACTED, redactRow } from '../../core/redaction.ts';
-import type { Json } from '../../core/value.ts';
+import { REDACTED, redactRow } from '../../core/secrets/redaction.ts';
+import type { Json } from '../../core/values/value.ts';
 import { bytesOf, type Line } from './lines.ts';
 
 /** JSON with integers beyond 2^53 as bigint. */

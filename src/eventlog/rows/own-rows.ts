@@ -1,5 +1,5 @@
-import type { FactOutcome, FactVerb, Origin, ProviderFact } from '../../core/facts.ts';
-import { hideSecretPlaces } from '../../core/secret-places.ts';
+import type { FactOutcome, FactVerb, Origin, ProviderFact } from '../../core/log/facts.ts';
+import { hideSecretPlaces } from '../../core/secrets/secret-places.ts';
 import { type IntentBody, OPERATIONS, type OutcomeBody, STATUSES } from '../event-log.ts';
 import { endsWithSeal, SEAL_BYTES } from './chain.ts';
 import type { Line } from './lines.ts';

@@ -1,7 +1,7 @@
 import { isUtf8 } from 'node:buffer';
 import { readSync } from 'node:fs';
 import { type Diagnostic, diagnostic, messageOf } from '../../core/diagnostics.ts';
-import { encodingOf } from '../../core/text-encoding.ts';
+import { encodingOf } from '../../core/text/text-encoding.ts';
 import { eachDocumentRow, wrapsRows } from '../foreign/document.ts';
 import { exportedFact, type ForeignMap, foreignEntry, NO_STACK } from '../foreign/foreign-rows.ts';
 import { Coverage, NotALog, wrappedRecords } from '../foreign/replies.ts';

@@ -1,6 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
 import { gunzipSync, gzipSync } from 'node:zlib';
-import { sha256Hex } from '../../core/value.ts';
+import { sha256Hex } from '../../core/values/value.ts';
 import { CHECKPOINT_FORMAT, decodeResources, encodeResources } from '../fold/checkpoint.ts';
 import type { FoldContents } from '../fold/fold-log.ts';
 import type { Lease } from '../leases/lease.ts';

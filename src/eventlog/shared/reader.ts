@@ -1,5 +1,5 @@
 import { type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
-import { sha256Hex } from '../../core/value.ts';
+import { sha256Hex } from '../../core/values/value.ts';
 import type { Lease } from '../leases/lease.ts';
 import type { ReadOptions } from '../rows/read-log.ts';
 import type { Listed } from '../stores/object-store.ts';

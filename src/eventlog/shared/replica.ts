@@ -1,5 +1,5 @@
 import type { Diagnostic } from '../../core/diagnostics.ts';
-import { objectOf, sha256Hex } from '../../core/value.ts';
+import { objectOf, sha256Hex } from '../../core/values/value.ts';
 import type { LogState } from '../event-log.ts';
 import type { FoldContents } from '../fold/fold-log.ts';
 import { foldLeaseRow, type Lease } from '../leases/lease.ts';

@@ -1,7 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import { mkdir, readFile, rename, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
-import { objectOf, sha256Hex } from '../../core/value.ts';
+import { objectOf, sha256Hex } from '../../core/values/value.ts';
 import { tryParse } from '../rows/lossless.ts';
 import type { ObjectStore } from '../stores/object-store.ts';
 import type { Head } from './replica.ts';

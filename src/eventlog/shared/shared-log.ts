@@ -2,8 +2,8 @@ import { randomBytes } from 'node:crypto';
 import { tmpdir } from 'node:os';
 import { setTimeout as pause } from 'node:timers/promises';
 import { causeOf, type Diagnostic, failure } from '../../core/diagnostics.ts';
-import type { ProviderFact } from '../../core/facts.ts';
-import type { Doomed, HeldLocks, LockingRun, LogRow, LogState, RowBody, RowContext } from '../event-log.ts';
+import type { ProviderFact } from '../../core/log/facts.ts';
+import type { DeletionTarget, HeldLocks, LockingRun, LogRow, LogState, RowBody, RowContext } from '../event-log.ts';
 import { type CheckedLog, FileLog } from '../file/file-log.ts';
 import { spool } from '../file/spool.ts';
 import { type HistoryRow, historyRow, type InspectableLog } from '../history.ts';
@@ -52,7 +52,7 @@ export class SharedLog extends FileLog<SharedLogOptions> implements InspectableL
   #broken: readonly Lease[] = [];
   #copy: LogFile | null = null;
 
-  isStoredIn(resource: Doomed): Promise<boolean> {
+  isStoredIn(resource: DeletionTarget): Promise<boolean> {
     return this.#store.goesWith(resource);
   }
 

@@ -1,4 +1,4 @@
-import { listOf, objectOf, textAt } from '../../core/value.ts';
+import { listOf, objectOf, textAt } from '../../core/values/value.ts';
 import { tryParse } from '../rows/lossless.ts';
 import { type BucketAnswer, type Cause, type Reason, reasonAmong } from './bucket.ts';
 

@@ -1,4 +1,4 @@
-import { isJsonObject, listOf, objectOf } from '../../core/value.ts';
+import { isJsonObject, listOf, objectOf } from '../../core/values/value.ts';
 import type { HttpClient } from '../../http/client.ts';
 import { tryParse } from '../rows/lossless.ts';
 import { ageIn, askBucket, type BucketAnswer, isPassing, noBucket, refusal } from './bucket.ts';

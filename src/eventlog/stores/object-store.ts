@@ -1,5 +1,5 @@
 import { type Diagnostic, type DiagnosticError, failure } from '../../core/diagnostics.ts';
-import type { Doomed } from '../event-log.ts';
+import type { DeletionTarget } from '../event-log.ts';
 
 export interface Listed {
   readonly name: string;
@@ -35,7 +35,7 @@ export interface ObjectStore {
   get(name: string, signal: AbortSignal): Promise<Buffer | null>;
   list(request: PageRequest, signal: AbortSignal): Promise<Page>;
   /** Whether deleting this resource would delete segments. Absent if infra manages no store of this kind. */
-  goesWith?(resource: Doomed, signal: AbortSignal): Promise<boolean>;
+  goesWith?(resource: DeletionTarget, signal: AbortSignal): Promise<boolean>;
   /** The problems that the calls so far have shown. */
   warnings?(): readonly Diagnostic[];
   close(): Promise<void>;

@@ -4,7 +4,7 @@ import { unescape as percentDecode } from 'node:querystring';
 import { setTimeout as pause } from 'node:timers/promises';
 import pg from 'pg';
 import { type Diagnostic, failure } from '../../core/diagnostics.ts';
-import { isLoopback } from '../../core/urls.ts';
+import { isLoopback } from '../../core/text/urls.ts';
 import { reason, systemCode } from '../problems.ts';
 import type { DatabaseLocation } from './location.ts';
 import { type Listed, type ObjectStore, TryAgain } from './object-store.ts';

@@ -1,7 +1,7 @@
 import { setMaxListeners } from 'node:events';
 import { setTimeout as pause } from 'node:timers/promises';
 import { failure } from '../../core/diagnostics.ts';
-import type { Doomed } from '../event-log.ts';
+import type { DeletionTarget } from '../event-log.ts';
 import { type Listed, type ObjectStore, type Page, TryAgain, unavailable } from './object-store.ts';
 
 const PAGE_SIZE = 1000;
@@ -49,7 +49,7 @@ export class RetryingStore {
     return items.slice(0, most);
   }
 
-  goesWith(resource: Doomed): Promise<boolean> {
+  goesWith(resource: DeletionTarget): Promise<boolean> {
     return this.#retry(async (signal) => (await this.#store.goesWith?.(resource, signal)) ?? false);
   }
 

@@ -2,9 +2,9 @@
 
 import * as z from 'zod/mini';
 import type { Code } from '../../core/diagnostics.ts';
-import { didYouMean } from '../../core/nearest.ts';
-import { isCollection, type Keys, mapLeaves, memberAt, type Rendered, Secret } from '../../core/secret.ts';
-import { isNamedLikeSecret } from '../../core/secret-places.ts';
+import { isCollection, type Keys, mapLeaves, memberAt, type Rendered, Secret } from '../../core/secrets/secret.ts';
+import { isNamedLikeSecret } from '../../core/secrets/secret-places.ts';
+import { didYouMean } from '../../core/text/nearest.ts';
 import {
   isJsonObject,
   isKnown,
@@ -14,7 +14,7 @@ import {
   lazily,
   scalarText,
   type Value,
-} from '../../core/value.ts';
+} from '../../core/values/value.ts';
 import { asNumber, asWritten, withoutDecimals } from '../template/known.ts';
 import type { Findings } from '../yaml/findings.ts';
 import { checkShape, literalValue } from '../yaml/shape.ts';

@@ -1,15 +1,16 @@
 // One use of a module: its variables, defaults and steps, in a context of their own.
-import { printAddress } from '../../core/address.ts';
-import { didYouMean } from '../../core/nearest.ts';
-import { isCollection, memberAt } from '../../core/secret.ts';
-import { readFields, readLogicalId } from '../fields.ts';
-import { decideFlow } from '../flow.ts';
-import { readGuard } from '../guard.ts';
-import { type ModuleUse, type PlaybookContext, StepIndex, WorkflowEntry } from '../instances.ts';
-import { mergeDefaults, onlyKeys } from '../keys.ts';
-import { type Iteration, MAX_STEPS, SPLIT_HINT } from '../loops.ts';
-import { Renderer } from '../render.ts';
-import { mentionsKey } from '../workload.ts';
+
+import { isCollection, memberAt } from '../../core/secrets/secret.ts';
+import { printAddress } from '../../core/steps/address.ts';
+import { didYouMean } from '../../core/text/nearest.ts';
+import { Renderer } from '../render/render.ts';
+import { mentionsKey } from '../render/workload.ts';
+import { readFields, readLogicalId } from '../steps/fields.ts';
+import { decideFlow } from '../steps/flow.ts';
+import { type ModuleUse, type PlaybookContext, StepIndex, WorkflowEntry } from '../steps/instances.ts';
+import { type Iteration, MAX_STEPS, SPLIT_HINT } from '../steps/loops.ts';
+import { readGuard } from '../syntax/guard.ts';
+import { mergeDefaults, onlyKeys } from '../syntax/keys.ts';
 import { entryOf, filled, type MapNode, nodeAt, positionOf } from '../yaml/tree.ts';
 import { type Arguments, InputValues } from './input-values.ts';
 import { Outputs } from './outputs.ts';

@@ -2,11 +2,11 @@
 import { realpath, stat } from 'node:fs/promises';
 import { dirname, join, relative, resolve } from 'node:path';
 import { failure } from '../../core/diagnostics.ts';
-import { didYouMean } from '../../core/nearest.ts';
-import { confinement } from '../data-files.ts';
-import { type ModuleFile, readNonEmptyFile } from '../files.ts';
-import { isInside } from '../globs.ts';
-import { shippedNames, shippedText } from '../shipped-modules.ts';
+import { didYouMean } from '../../core/text/nearest.ts';
+import { confinement } from '../files/data-files.ts';
+import { isInside } from '../files/globs.ts';
+import { type ModuleFile, readNonEmptyFile } from '../files/playbook-files.ts';
+import { shippedNames, shippedText } from './shipped-modules.ts';
 
 const SHIPPED = /^infra\/([^./]*)$/;
 const RELATIVE = /^\.\.?\//;

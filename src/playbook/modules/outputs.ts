@@ -1,13 +1,13 @@
-import { didYouMean } from '../../core/nearest.ts';
-import { mapLeaves } from '../../core/secret.ts';
-import type { Output } from '../../core/step.ts';
-import { closePayload } from '../late-secrets.ts';
-import { type RenderContext, Renderer } from '../render.ts';
+import { mapLeaves } from '../../core/secrets/secret.ts';
+import type { Output } from '../../core/steps/step.ts';
+import { didYouMean } from '../../core/text/nearest.ts';
+import { type RenderContext, Renderer } from '../render/render.ts';
+import type { Variables } from '../render/variables.ts';
+import { closePayload } from '../secrets/late-secrets.ts';
 import { TemplateError } from '../template/expression.ts';
 import { withoutDecimals } from '../template/known.ts';
 import { follow, Missing, type Path } from '../template/paths.ts';
 import { redacted } from '../template/secrecy.ts';
-import type { Variables } from '../variables.ts';
 import { type Entry, type MapNode, positionOf } from '../yaml/tree.ts';
 import { Passing } from './passing.ts';
 

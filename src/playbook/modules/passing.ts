@@ -1,5 +1,5 @@
-import { isCollection } from '../../core/secret.ts';
-import { type LoopVariables, type RenderContext, Renderer } from '../render.ts';
+import { isCollection } from '../../core/secrets/secret.ts';
+import { type LoopVariables, type RenderContext, Renderer } from '../render/render.ts';
 import { TemplateError } from '../template/expression.ts';
 import { type Passed, PassedError } from '../template/passed.ts';
 import type { TreeNode } from '../yaml/tree.ts';

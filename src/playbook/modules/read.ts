@@ -1,12 +1,12 @@
 // Reads and parses the modules of one playbook, each once, before anything is rendered.
 import { dirname, join, normalize, resolve } from 'node:path';
 import { diagnosticsOf, failure } from '../../core/diagnostics.ts';
-import { readData } from '../data-files.ts';
-import { type ModuleFile, type ParsedFile, parseFile } from '../files.ts';
-import { MAX_BYTES } from '../read-bytes.ts';
-import type { VariableSources } from '../variables.ts';
-import { readPlaybook, type WrittenPlaybook } from '../workflow.ts';
-import { ownWorkload } from '../workload.ts';
+import { readData } from '../files/data-files.ts';
+import { type ModuleFile, type ParsedFile, parseFile } from '../files/playbook-files.ts';
+import { MAX_BYTES } from '../files/read-bytes.ts';
+import type { VariableSources } from '../render/variables.ts';
+import { ownWorkload } from '../render/workload.ts';
+import { readPlaybook, type WrittenPlaybook } from '../syntax/workflow.ts';
 import type { Findings } from '../yaml/findings.ts';
 import { nodeAt, positionOf, type TreeNode } from '../yaml/tree.ts';
 import { readModuleFile, type Search } from './locate.ts';

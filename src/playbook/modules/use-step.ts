@@ -1,6 +1,6 @@
 // A step that uses a module, and what a module may not say.
-import type { Reconcile, Step } from '../../core/step.ts';
-import { SHORT_KEYS, STEP_KEYS } from '../keys.ts';
+import type { Reconcile, Step } from '../../core/steps/step.ts';
+import { SHORT_KEYS, STEP_KEYS } from '../syntax/keys.ts';
 import { isTemplate } from '../template/compiler.ts';
 import type { Findings } from '../yaml/findings.ts';
 import { checkKeys, literalText } from '../yaml/shape.ts';

@@ -1,7 +1,7 @@
 // Finds attributes that no item has. `rejectattr('extrenal')` would keep everybody without a word.
 import { type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
-import { didYouMean } from '../../core/nearest.ts';
-import { type Place, positionOf } from '../yaml/tree.ts';
+import { didYouMean } from '../../core/text/nearest.ts';
+import { positionOf, type SourceLocation } from '../yaml/tree.ts';
 import { isKnownMap, type Known } from './known.ts';
 import { type Arguments, attributeOf, attributePath } from './list-filters.ts';
 import { valueAt } from './paths.ts';
@@ -44,7 +44,7 @@ export class AttributeUses {
   /** By template and attribute. Null: some item had it. */
   readonly #warnings = new Map<string, Diagnostic | null>();
 
-  note(template: Place, { attribute, warning }: AttributeUse): void {
+  note(template: SourceLocation, { attribute, warning }: AttributeUse): void {
     const key = `${template.origin.file}:${template.offset}:${attribute}`;
     if (this.#warnings.get(key) !== null)
       this.#warnings.set(key, warning && { ...warning, source: positionOf(template) });

@@ -1,4 +1,4 @@
-import type { Rendered } from '../../core/secret.ts';
+import type { Rendered } from '../../core/secrets/secret.ts';
 import { exceeded } from './expression.ts';
 
 /** For one template. A step is a node evaluated or a list element touched. */

@@ -1,4 +1,4 @@
-import { isCollection, type Rendered, type RenderedObject } from '../../core/secret.ts';
+import { isCollection, type Rendered, type RenderedObject } from '../../core/secrets/secret.ts';
 import { mapOf } from './arguments.ts';
 import type { Budget } from './budget.ts';
 import { invalid } from './expression.ts';

@@ -1,7 +1,7 @@
 import { isUtf8 } from 'node:buffer';
 import { type ScalarTag, stringify } from 'yaml';
-import { Decimal } from '../../core/decimal.ts';
-import { canonicalJson, type Json, sha256Hex } from '../../core/value.ts';
+import { Decimal } from '../../core/values/decimal.ts';
+import { canonicalJson, type Json, sha256Hex } from '../../core/values/value.ts';
 import { integerArgument, shown, textArgument } from './arguments.ts';
 import type { Budget } from './budget.ts';
 import { exceeded, invalid } from './expression.ts';

@@ -1,5 +1,5 @@
-import { isCollection, type Rendered, Secret } from '../../core/secret.ts';
-import { isUnknown, OMITTED, type Reference, unknownOf, type Value } from '../../core/value.ts';
+import { isCollection, type Rendered, Secret } from '../../core/secrets/secret.ts';
+import { isUnknown, OMITTED, type Reference, unknownOf, type Value } from '../../core/values/value.ts';
 import { bindArguments, textArgument } from './arguments.ts';
 import { type AttributeUse, attributeUse } from './attributes.ts';
 import type { Budget } from './budget.ts';

@@ -1,5 +1,5 @@
 import type { Code } from '../../core/diagnostics.ts';
-import type { Place } from '../yaml/tree.ts';
+import type { SourceLocation } from '../yaml/tree.ts';
 import type { Known } from './known.ts';
 
 /** All the syntax that a template can use. */
@@ -29,9 +29,14 @@ export class TemplateError extends Error {
   readonly code: Code;
   readonly hint: string | null;
   /** Set if the fault is not in the template but in a workload value or data file that it reads. */
-  readonly place: Place | null;
+  readonly place: SourceLocation | null;
 
-  constructor(code: TemplateError['code'], detail: string, hint: string | null = null, place: Place | null = null) {
+  constructor(
+    code: TemplateError['code'],
+    detail: string,
+    hint: string | null = null,
+    place: SourceLocation | null = null,
+  ) {
     super(detail);
     this.name = 'TemplateError';
     this.code = code;

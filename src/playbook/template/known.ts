@@ -1,7 +1,8 @@
 // The values that operators and filters compute with: JSON, and decimals.
-import { Decimal } from '../../core/decimal.ts';
-import { isCollection, mapLeaves, type Rendered } from '../../core/secret.ts';
-import type { Json } from '../../core/value.ts';
+
+import { isCollection, mapLeaves, type Rendered } from '../../core/secrets/secret.ts';
+import { Decimal } from '../../core/values/decimal.ts';
+import type { Json } from '../../core/values/value.ts';
 
 export type Known = Json | Decimal | readonly Known[] | KnownMap;
 export interface KnownMap {

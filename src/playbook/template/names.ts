@@ -1,4 +1,4 @@
-import { didYouMean } from '../../core/nearest.ts';
+import { didYouMean } from '../../core/text/nearest.ts';
 import { TemplateError } from './expression.ts';
 
 /** Variables of every playbook. No step can have these names. */

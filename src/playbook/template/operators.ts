@@ -1,4 +1,4 @@
-import { isCollection } from '../../core/secret.ts';
+import { isCollection } from '../../core/secrets/secret.ts';
 import type { Budget } from './budget.ts';
 import { invalid } from './expression.ts';
 import { asNumber, asWritten, isKnownMap, jsonText, type Known, type KnownMap } from './known.ts';

@@ -1,6 +1,6 @@
 import { parse, tokenize } from '@huggingface/jinja';
-import { Decimal } from '../../core/decimal.ts';
-import { didYouMean } from '../../core/nearest.ts';
+import { didYouMean } from '../../core/text/nearest.ts';
+import { Decimal } from '../../core/values/decimal.ts';
 import { type Expression, exceeded, type FilterArguments, invalid } from './expression.ts';
 import { FILTERS } from './filters.ts';
 import { operatorNamed } from './operators.ts';

@@ -1,7 +1,7 @@
 import type { Diagnostic } from '../../core/diagnostics.ts';
-import { isCollection, type Rendered } from '../../core/secret.ts';
-import type { Skip } from '../../core/step.ts';
-import type { Place } from '../yaml/tree.ts';
+import { isCollection, type Rendered } from '../../core/secrets/secret.ts';
+import type { Skip } from '../../core/steps/step.ts';
+import type { SourceLocation } from '../yaml/tree.ts';
 import { TemplateError } from './expression.ts';
 
 /** A value that is rendered in one playbook and read in another: an input, an output or an inherited default. */
@@ -26,7 +26,7 @@ export function bracedTextsIn(value: Rendered | undefined): readonly string[] {
 export class PassedError extends TemplateError {
   readonly diagnostics: readonly Diagnostic[];
 
-  constructor(diagnostics: readonly Diagnostic[], place: Place) {
+  constructor(diagnostics: readonly Diagnostic[], place: SourceLocation) {
     super('TEMPLATE_INVALID', diagnostics[0]?.detail ?? '', null, place);
     this.diagnostics = diagnostics;
   }

@@ -1,6 +1,6 @@
-import { didYouMean } from '../../core/nearest.ts';
-import { type Rendered, Secret } from '../../core/secret.ts';
-import type { Place } from '../yaml/tree.ts';
+import { type Rendered, Secret } from '../../core/secrets/secret.ts';
+import { didYouMean } from '../../core/text/nearest.ts';
+import type { SourceLocation } from '../yaml/tree.ts';
 import { invalid } from './expression.ts';
 import { isKnownMap, type Known } from './known.ts';
 import { typeName } from './operators.ts';
@@ -16,9 +16,9 @@ export class Missing {
   readonly what: string;
   readonly hint: () => string | null;
   /** The place in a data file that lacks the value. */
-  readonly place: Place | null;
+  readonly place: SourceLocation | null;
 
-  constructor(what: string, hint: () => string | null = () => null, place: Place | null = null) {
+  constructor(what: string, hint: () => string | null = () => null, place: SourceLocation | null = null) {
     this.what = what;
     this.hint = hint;
     this.place = place;
@@ -26,7 +26,12 @@ export class Missing {
 }
 
 /** Follows a path from a variable, or from the value of an expression if `variable` is null. */
-export function follow(base: Rendered, path: Path, variable: string | null, place: Place | null): Rendered | Missing {
+export function follow(
+  base: Rendered,
+  path: Path,
+  variable: string | null,
+  place: SourceLocation | null,
+): Rendered | Missing {
   const upTo = (length: number) => formatPath([variable ?? 'value', ...path.slice(0, length)]);
   let current = base;
   for (const [index, key] of path.entries()) {
@@ -50,7 +55,7 @@ function followSecret(secret: Secret, path: Path): Rendered | Missing {
   return derive('A key', [secret], (value) => valueAt(value, path) ?? null);
 }
 
-function missing(value: Known, key: Segment, where: string, place: Place | null): Missing {
+function missing(value: Known, key: Segment, where: string, place: SourceLocation | null): Missing {
   const name = JSON.stringify(key);
   const expose =
     where === 'env' ? 'set it and list it under expose_env in your config.yaml, or use `| default(...)`' : null;

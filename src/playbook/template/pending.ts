@@ -1,6 +1,6 @@
 // Values that wait for the result of a step.
-import { isCollection, memberAt, type Rendered, Secret } from '../../core/secret.ts';
-import { isUnknown, type Reference, type Unknown, type Value } from '../../core/value.ts';
+import { isCollection, memberAt, type Rendered, Secret } from '../../core/secrets/secret.ts';
+import { isUnknown, type Reference, type Unknown, type Value } from '../../core/values/value.ts';
 import { unlessFailing } from './secrecy.ts';
 
 /** Thrown when a filter, operator or condition needs a result that is not known yet. */

@@ -1,7 +1,7 @@
 // Whatever a template computes from a secret is a secret.
-import { REDACTED } from '../../core/redaction.ts';
-import { isCollection, mapLeaves, memberAt, type Rendered, Secret, WRITTEN } from '../../core/secret.ts';
-import type { Value } from '../../core/value.ts';
+import { REDACTED } from '../../core/secrets/redaction.ts';
+import { isCollection, mapLeaves, memberAt, type Rendered, Secret, WRITTEN } from '../../core/secrets/secret.ts';
+import type { Value } from '../../core/values/value.ts';
 import { type Expression, partsOf, TemplateError } from './expression.ts';
 import { holdsDecimal, type Known, withoutDecimals } from './known.ts';
 

@@ -6,7 +6,7 @@ import {
   diagnostic,
   type SourcePosition,
 } from '../../core/diagnostics.ts';
-import { describe, type Place, positionOf, type TreeNode } from './tree.ts';
+import { describe, positionOf, type SourceLocation, type TreeNode } from './tree.ts';
 
 /** More than anyone reads. Keeps a broken file from filling the memory. */
 const MAX_FINDINGS = 1000;
@@ -37,12 +37,12 @@ export class Findings {
   }
 
   /** Returns null, which is how readers answer after an error. */
-  add(code: Code, detail: string, place: Place | null, fields: DiagnosticFields = {}): null {
+  add(code: Code, detail: string, place: SourceLocation | null, fields: DiagnosticFields = {}): null {
     this.push(diagnostic(code, detail, { source: place && positionOf(place), ...fields }));
     return null;
   }
 
-  invalid(detail: string, place: Place, hint: string | null = null): null {
+  invalid(detail: string, place: SourceLocation, hint: string | null = null): null {
     return this.add('INVALID_VALUE', detail, place, { hint });
   }
 
@@ -50,7 +50,7 @@ export class Findings {
     return this.invalid(`${what} must be ${expected}, not ${describe(node)}.`, node, hint);
   }
 
-  missing(what: string, key: string, place: Place, hint: string | null = null): null {
+  missing(what: string, key: string, place: SourceLocation, hint: string | null = null): null {
     return this.add('MISSING_KEY', `${what} lacks the key "${key}".`, place, { hint });
   }
 

@@ -1,8 +1,8 @@
 import { Composer, type CST, isAlias, isMap, isNode, isScalar, isSeq, Lexer, type Node, type Pair, Parser } from 'yaml';
-import type { Decimal } from '../../core/decimal.ts';
+import type { Decimal } from '../../core/values/decimal.ts';
 import type { Findings } from './findings.ts';
 import { isRefusedKey, MAX_DEPTH, numberOrText, refuseKey, refuseRepeatedKey } from './rules.ts';
-import { type Entry, type Origin, type Place, type ScalarNode, scalarNode, type TreeNode } from './tree.ts';
+import { type Entry, type Origin, type ScalarNode, type SourceLocation, scalarNode, type TreeNode } from './tree.ts';
 
 /** Checked before the library's recursion can overflow. Its stack holds the document and two entries for each level. */
 const MAX_STACK = 2 * MAX_DEPTH + 2;
@@ -108,13 +108,13 @@ export class FullReader {
     return tree;
   }
 
-  #convertList(nodes: readonly unknown[], place: Place): TreeNode {
+  #convertList(nodes: readonly unknown[], place: SourceLocation): TreeNode {
     const items = nodes.map((item) => this.#convert(item));
     const { size, depth } = this.#measure(items, place);
     return { kind: 'list', items, origin: place.origin, offset: place.offset, size, depth };
   }
 
-  #convertMap(pairs: readonly Pair[], place: Place): TreeNode {
+  #convertMap(pairs: readonly Pair[], place: SourceLocation): TreeNode {
     const entries = new Map<string, Entry>();
     const values: TreeNode[] = [];
     for (const pair of pairs) {
@@ -130,7 +130,7 @@ export class FullReader {
     return { kind: 'map', entries, origin: place.origin, offset: place.offset, size, depth };
   }
 
-  #keyOf({ key, value }: Pair, place: Place): string | null {
+  #keyOf({ key, value }: Pair, place: SourceLocation): string | null {
     if (isMap(key) && value === null) return this.#unquotedTemplate(place);
     if (!isScalar(key) || typeof key.value === 'object')
       return this.#invalid('A key must be a plain text or number.', place);
@@ -138,7 +138,7 @@ export class FullReader {
     return isRefusedKey(text) ? refuseKey(text, place, this.#findings) : text;
   }
 
-  #resolveAlias(name: string, place: Place): TreeNode | null {
+  #resolveAlias(name: string, place: SourceLocation): TreeNode | null {
     const target = this.#anchors.get(name);
     if (!target) return this.#invalid(`The alias *${name} refers to no anchor that ends before it.`, place);
     this.#aliasNodes += target.size;
@@ -146,26 +146,26 @@ export class FullReader {
     return this.#limit(`Aliases expand to more than ${MAX_ALIAS_NODES} nodes.`, place);
   }
 
-  #measure(children: readonly TreeNode[], place: Place): Pick<TreeNode, 'size' | 'depth'> {
+  #measure(children: readonly TreeNode[], place: SourceLocation): Pick<TreeNode, 'size' | 'depth'> {
     const depth = children.reduce((deepest, item) => Math.max(deepest, item.depth), 0);
     if (depth > MAX_DEPTH) this.#limit(TOO_DEEP, place);
     return { size: children.reduce((sum, item) => sum + item.size, 1), depth: depth + 1 };
   }
 
-  #at(offset = 0): Place {
+  #at(offset = 0): SourceLocation {
     return { origin: this.#origin, offset: this.#base + offset };
   }
 
-  #invalid(detail: string, place: Place, hint: string | null = null): null {
+  #invalid(detail: string, place: SourceLocation, hint: string | null = null): null {
     return this.#findings.add('YAML_INVALID', detail, place, { hint });
   }
 
-  #unquotedTemplate(place: Place): null {
+  #unquotedTemplate(place: SourceLocation): null {
     const detail = 'This template is not quoted, so YAML reads its {{ as the start of a mapping.';
     return this.#invalid(detail, place, 'put the whole value in quotes: "{{ workload.name }}"');
   }
 
-  #limit(detail: string, place: Place): null {
+  #limit(detail: string, place: SourceLocation): null {
     if (this.#reportedLimits.has(detail)) return null;
     this.#reportedLimits.add(detail);
     return this.#findings.add('YAML_LIMIT', detail, place);

@@ -1,7 +1,7 @@
 // A table defines the keys of one mapping. Checks, types, the docs' tables and the JSON Schema all come from it.
 import * as z from 'zod/mini';
-import { didYouMean } from '../../core/nearest.ts';
-import { type Json, lazily } from '../../core/value.ts';
+import { didYouMean } from '../../core/text/nearest.ts';
+import { type Json, lazily } from '../../core/values/value.ts';
 import type { Findings } from './findings.ts';
 import { type Field, literalValue, parseShape } from './shape.ts';
 import { describeValue, type TreeNode } from './tree.ts';

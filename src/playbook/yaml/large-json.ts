@@ -1,7 +1,7 @@
 // A tree takes several times the memory of the values, and a plan reads few places of a large export. So `JSON.parse`
 // makes the values, one pass over the text finds their lists and maps, and other nodes are made when someone asks.
-import type { Decimal } from '../../core/decimal.ts';
-import { isJsonObject, type Json } from '../../core/value.ts';
+import type { Decimal } from '../../core/values/decimal.ts';
+import { isJsonObject, type Json } from '../../core/values/value.ts';
 import type { Findings } from './findings.ts';
 import { isRefusedKey, MAX_DEPTH, numberOrText, refuseKey, refuseRepeatedKey } from './rules.ts';
 import {

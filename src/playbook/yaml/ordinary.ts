@@ -12,9 +12,9 @@ import {
   type ScalarEvent,
   type SequenceEvent,
 } from 'js-yaml';
-import type { Decimal } from '../../core/decimal.ts';
+import type { Decimal } from '../../core/values/decimal.ts';
 import { isRefusedKey, MAX_DEPTH, numberOrText } from './rules.ts';
-import { type Entry, type Origin, type Place, type ScalarNode, scalarNode, type TreeNode } from './tree.ts';
+import { type Entry, type Origin, type ScalarNode, type SourceLocation, scalarNode, type TreeNode } from './tree.ts';
 
 /** A longer text may exceed the full reader's limit on tokens. */
 const MAX_LENGTH = 3_000_000;
@@ -35,7 +35,7 @@ const WORDS = new Map<string, boolean | null>([
 ]);
 
 /** Null if the text is not ordinary. `start` is its place in the file. */
-export function readOrdinary(text: string, start: Place): TreeNode | null {
+export function readOrdinary(text: string, start: SourceLocation): TreeNode | null {
   if (text.length > MAX_LENGTH || RARE_CHARACTER.test(text) || RARE_LINE.test(text)) return null;
   let events: readonly Event[];
   try {
@@ -54,7 +54,7 @@ class EventReader {
   readonly #base: number;
   #next = 0;
 
-  constructor(text: string, events: readonly Event[], { origin, offset }: Place) {
+  constructor(text: string, events: readonly Event[], { origin, offset }: SourceLocation) {
     this.#text = text;
     this.#events = events;
     this.#origin = origin;
@@ -121,7 +121,7 @@ class EventReader {
     return node.kind === 'scalar' && this.#startsLine(node);
   }
 
-  #startsLine({ offset }: Place): boolean {
+  #startsLine({ offset }: SourceLocation): boolean {
     let before = offset - this.#base - 1;
     while (this.#text[before] === ' ') before -= 1;
     return this.#text[before] === '\n';

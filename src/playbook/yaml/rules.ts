@@ -1,7 +1,7 @@
 // The rules that all readers of this folder share.
-import { Decimal } from '../../core/decimal.ts';
+import { Decimal } from '../../core/values/decimal.ts';
 import type { Findings } from './findings.ts';
-import type { Place } from './tree.ts';
+import type { SourceLocation } from './tree.ts';
 
 export const MAX_DEPTH = 64;
 
@@ -10,13 +10,13 @@ export function isRefusedKey(key: string): boolean {
   return key === '<<' || key === '__proto__';
 }
 
-export function refuseKey(key: string, place: Place, findings: Findings): null {
+export function refuseKey(key: string, place: SourceLocation, findings: Findings): null {
   if (key !== '<<') return findings.add('YAML_INVALID', `The key "${key}" is not accepted.`, place);
   const hint = 'use `defaults`, or write the keys out';
   return findings.add('YAML_INVALID', 'Merge keys `<<` are not part of YAML 1.2.', place, { hint });
 }
 
-export function refuseRepeatedKey(key: string, place: Place, findings: Findings): null {
+export function refuseRepeatedKey(key: string, place: SourceLocation, findings: Findings): null {
   return findings.add('DUPLICATE_KEY', `The key ${JSON.stringify(key)} appears here for the second time.`, place);
 }
 

@@ -1,7 +1,7 @@
 import type * as z from 'zod/mini';
 import type { Code } from '../../core/diagnostics.ts';
-import { didYouMean } from '../../core/nearest.ts';
-import type { Json } from '../../core/value.ts';
+import { didYouMean } from '../../core/text/nearest.ts';
+import type { Json } from '../../core/values/value.ts';
 import type { Findings } from './findings.ts';
 import { describe, type Entry, entryOf, type MapNode, nodeAt, type TreeNode } from './tree.ts';
 

@@ -1,6 +1,6 @@
-import { Decimal } from '../../core/decimal.ts';
 import type { SourcePosition } from '../../core/diagnostics.ts';
-import type { Json } from '../../core/value.ts';
+import { Decimal } from '../../core/values/decimal.ts';
+import type { Json } from '../../core/values/value.ts';
 
 /** The file that nodes come from. Turns offsets into lines and columns (UTF-16 units), both from 1. */
 export class Origin {
@@ -24,12 +24,12 @@ export class Origin {
   }
 }
 
-export interface Place {
+export interface SourceLocation {
   readonly origin: Origin;
   readonly offset: number;
 }
 
-interface NodeBase extends Place {
+interface NodeBase extends SourceLocation {
   /** The number of nodes in this subtree, with aliases expanded. */
   readonly size: number;
   readonly depth: number;
@@ -46,7 +46,7 @@ export interface ScalarNode extends NodeBase {
 }
 
 /** A mapping's entry. Its place is that of the key. */
-export interface Entry extends Place {
+export interface Entry extends SourceLocation {
   readonly key: string;
   readonly value: TreeNode;
 }
@@ -64,21 +64,21 @@ export interface ListNode extends NodeBase {
 /** Parsed YAML with positions. Keys are checked and aliases resolved. */
 export type TreeNode = ScalarNode | MapNode | ListNode;
 
-export function positionOf(place: Place): SourcePosition {
+export function positionOf(place: SourceLocation): SourcePosition {
   return place.origin.position(place.offset);
 }
 
-export function positionText(place: Place): string {
+export function positionText(place: SourceLocation): string {
   const { file, line, column } = positionOf(place);
   return `${file}:${line}:${column}`;
 }
 
-export function scalarNode(value: ScalarNode['value'] | Decimal, { origin, offset }: Place): ScalarNode {
+export function scalarNode(value: ScalarNode['value'] | Decimal, { origin, offset }: SourceLocation): ScalarNode {
   if (value instanceof Decimal) return { ...scalarNode(String(value), { origin, offset }), decimal: value };
   return { kind: 'scalar', value, origin, offset, size: 1, depth: 1 };
 }
 
-export function mapNode(entries: readonly Entry[], { origin, offset }: Place): MapNode {
+export function mapNode(entries: readonly Entry[], { origin, offset }: SourceLocation): MapNode {
   const byKey = new Map(entries.map((entry) => [entry.key, entry]));
   return { kind: 'map', entries: byKey, origin, offset, size: 1, depth: 1 };
 }

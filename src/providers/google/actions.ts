@@ -1,17 +1,19 @@
 /// <reference types="vite/types/importMeta.d.ts" />
 
-import type { ActionSpec, Declaration } from '../../core/resource.ts';
-import type { StepKind } from '../../core/step.ts';
+import type { ActionSpec, Declaration } from '../../core/steps/resource.ts';
+import type { StepKind } from '../../core/steps/step.ts';
 import { inputKeysOf } from '../kit/inputs.ts';
 import type { ActionDefinition, ReadDefinition, ResourceDefinition } from './definition/define-resource.ts';
 import { GenericKinds } from './generic/definition.ts';
-import type { Refinement } from './generic/refine.ts';
+import type { Refinement } from './generic/model/refine.ts';
 
 type Kind = ReadDefinition | ResourceDefinition;
 
-/** A file in `kinds/` exports a kind, its variants, or a refinement. The bundler finds the files. */
+/** A file in `services/` exports a kind, its variants, or a refinement. The bundler finds the files. */
 const FILES = Object.values(
-  import.meta.glob<{ kind?: Kind | Kind[]; refinement?: Refinement | Refinement[] }>('./kinds/*.ts', { eager: true }),
+  import.meta.glob<{ kind?: Kind | Kind[]; refinement?: Refinement | Refinement[] }>('./services/*/*.ts', {
+    eager: true,
+  }),
 );
 const KINDS = FILES.flatMap(({ kind }) => kind ?? []);
 export const GENERIC_KINDS = new GenericKinds(FILES.flatMap(({ refinement }) => refinement ?? []));
@@ -62,7 +64,7 @@ function actionsOf(definition: Kind): readonly (readonly [string, GoogleAction])
   });
 }
 
-/** The actions of the kinds that are written out in `kinds/`, by full name. */
+/** The actions of the kinds that are written out in `services/`, by full name. */
 export const ACTIONS: ReadonlyMap<string, GoogleAction> = new Map(KINDS.flatMap(actionsOf));
 
 const resolved = new Map(ACTIONS);

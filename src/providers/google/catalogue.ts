@@ -1,4 +1,4 @@
-import type { ProviderCatalogue } from '../../core/catalogue.ts';
+import type { ProviderCatalogue } from '../../core/steps/catalogue.ts';
 import type {
   Declaration,
   InputProblem,
@@ -7,9 +7,9 @@ import type {
   Placed,
   PlannedRequest,
   ResourceTraits,
-} from '../../core/resource.ts';
-import { baseUrlOf, cloudUrl } from '../../core/services.ts';
-import type { EndpointSpec } from '../../core/step.ts';
+} from '../../core/steps/resource.ts';
+import { baseUrlOf, cloudUrl } from '../../core/steps/services.ts';
+import type { EndpointSpec } from '../../core/steps/step.ts';
 import {
   displayObject,
   isJsonObject,
@@ -18,18 +18,18 @@ import {
   mapAt,
   objectOf,
   type ValueObject,
-} from '../../core/value.ts';
+} from '../../core/values/value.ts';
 import { ACTIONS, actionNamed, actionOf, definitionOf, findAction, GENERIC_KINDS, RESOURCES } from './actions.ts';
 import type { LinkedStep, ResourceDefinition } from './definition/define-resource.ts';
 import { displayPath } from './definition/inputs.ts';
-import { dataStateOf } from './generic/data-kinds.ts';
+import { dataStateOf } from './generic/deletion/data-kinds.ts';
 import { checkGuardOffline, placesOf } from './guard.ts';
-import { kind as projectKind } from './kinds/project.ts';
 import { CLASHES } from './link/clashes.ts';
 import { link } from './link/link.ts';
 import { usageIndex } from './link/name-index.ts';
 import { isRollingOut, needsIndex, PINS_REVISIONS, pinnedMayNeed, pinsRevision } from './link/needs.ts';
 import { projectIdOf, projectUrn, type UrnsOf } from './names.ts';
+import { kind as projectKind } from './services/cloudresourcemanager/project.ts';
 import type { ApiRequest } from './transport/client.ts';
 
 /** The offline half of the Google provider. Start-up depends on what this file imports. */
@@ -68,18 +68,18 @@ export const googleCatalogue: ProviderCatalogue = {
     const known = (one: typeof user) => ({ ...one, ...readFact(one) });
     return candidates.filter((one) => pinnedMayNeed(known(user), known(one))).map(({ urn }) => urn);
   },
-  mayLieIn: (inner, outer) => {
+  mayBeInside: (inner, outer) => {
     const nesting = definitionOf(outer.resourceType, outer.urn)?.nesting;
     if (nesting === undefined || definitionOf(inner.resourceType, inner.urn)?.placeKey !== 'parent') return false;
     const { desired } = fromForeign(inner.resourceType, inner.urn, inner.lastDesired);
     return nesting.mayHold(outer, { ...inner, lastDesired: desired });
   },
   clashOf: (resourceType) => CLASHES.get(resourceType),
-  oneUrn,
+  canonicalUrn,
   namedWithin,
   traitsOf: (resourceType) => ({ ...USUAL_TRAITS, ...definitionOf(resourceType, '')?.traits }),
   dataStateOf,
-  settle: (declaration, desired) =>
+  validateResolved: (declaration, desired) =>
     reparsed(declaration, desired)?.problems.filter(({ isDoubt }) => !isDoubt) ?? lateProblems(declaration, desired),
   complete: (declaration, desired) => reparsed(declaration, desired)?.desired ?? desired,
   placesOf,
@@ -158,7 +158,7 @@ const FOREIGN_URNS = RESOURCES.flatMap(({ foreignUrns }) => foreignUrns ?? []);
 const BEFORE_PROJECT = RESOURCES.flatMap(({ beforeProject }) => beforeProject ?? []);
 
 /** The canonical URN: our form instead of another tool's, and a project's id instead of its number. */
-function oneUrn(urn: string, urnsOf: UrnsOf): string {
+function canonicalUrn(urn: string, urnsOf: UrnsOf): string {
   const ours = FOREIGN_URNS.find(({ prefix }) => urn.startsWith(prefix))?.translate(urn) ?? urn;
   const parts = splitAtProject(ours);
   return parts?.isNumber ? parts.before + projectIdOf(parts.project, urnsOf) + parts.after : ours;

@@ -1,7 +1,7 @@
 import { type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
-import type { Declaration, InputProblem } from '../../core/resource.ts';
-import type { GuardSpec } from '../../core/step.ts';
-import { isMap, type Json, objectOf, textAt, type Value, type ValueObject } from '../../core/value.ts';
+import type { Declaration, InputProblem } from '../../core/steps/resource.ts';
+import type { GuardSpec } from '../../core/steps/step.ts';
+import { isMap, type Json, objectOf, textAt, type Value, type ValueObject } from '../../core/values/value.ts';
 import { actionNamed } from './actions.ts';
 import type { ResourceDefinition } from './definition/define-resource.ts';
 import { splitFullName } from './iam/requests.ts';

@@ -1,6 +1,6 @@
 // Turns the definitions of inputs into JSON Schema. Only `infra schema` and `infra init` load this file.
 import * as z from 'zod/mini';
-import { inAnyCase } from '../../core/characters.ts';
+import { inAnyCase } from '../../core/text/characters.ts';
 import {
   CONVERSION,
   closedObject,
@@ -9,8 +9,8 @@ import {
   listOf,
   orTemplate,
   ref,
-} from '../../core/json-schema.ts';
-import { omit } from '../../core/value.ts';
+} from '../../core/values/json-schema.ts';
+import { omit } from '../../core/values/value.ts';
 import type { InputField } from './inputs.ts';
 
 /** No key is required here, because `defaults` may give it. */

@@ -1,8 +1,8 @@
 import * as z from 'zod/mini';
 import type { Code } from '../../core/diagnostics.ts';
-import { nearest } from '../../core/nearest.ts';
-import type { InputProblem } from '../../core/resource.ts';
-import { isMap, isUnknown, jsonEquals, lazily, type Value, type ValueObject } from '../../core/value.ts';
+import type { InputProblem } from '../../core/steps/resource.ts';
+import { nearest } from '../../core/text/nearest.ts';
+import { isMap, isUnknown, jsonEquals, lazily, type Value, type ValueObject } from '../../core/values/value.ts';
 
 export type InputPath = readonly string[];
 

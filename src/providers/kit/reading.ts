@@ -1,5 +1,5 @@
 import { type Diagnostic, DiagnosticError, diagnostic } from '../../core/diagnostics.ts';
-import type { Discovery } from '../../core/inventory.ts';
+import type { Discovery } from '../../core/documents/inventory.ts';
 import type { Capability } from '../lifecycle-provider.ts';
 
 export const READ_CAPABILITIES: readonly Capability[] = ['inventory', 'resource_lookup'];

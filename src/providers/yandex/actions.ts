@@ -1,4 +1,4 @@
-import type { ActionSpec } from '../../core/resource.ts';
+import type { ActionSpec } from '../../core/steps/resource.ts';
 import { type InputField, inputKeysOf, textField } from '../kit/inputs.ts';
 import { idRule } from './inputs/formats.ts';
 import type { KindDefinition } from './kind.ts';

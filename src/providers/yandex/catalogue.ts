@@ -1,6 +1,6 @@
-import type { ProviderCatalogue } from '../../core/catalogue.ts';
-import type { ChangeContext, Declaration, InputProblem, PlannedRequest } from '../../core/resource.ts';
-import type { GuardSpec, Step } from '../../core/step.ts';
+import type { ProviderCatalogue } from '../../core/steps/catalogue.ts';
+import type { ChangeContext, Declaration, InputProblem, PlannedRequest } from '../../core/steps/resource.ts';
+import type { GuardSpec, Step } from '../../core/steps/step.ts';
 import {
   display,
   displayObject,
@@ -14,7 +14,7 @@ import {
   omit,
   textAt,
   type ValueObject,
-} from '../../core/value.ts';
+} from '../../core/values/value.ts';
 import { type InputReading, readInput } from '../kit/inputs.ts';
 import { ACTIONS, actionName, actionNamed, findKind, KINDS } from './actions.ts';
 import { checkValues, peerIds, sendsUserData, type Words } from './kind.ts';
@@ -40,7 +40,7 @@ export const yandexCatalogue: ProviderCatalogue = {
   lookupOf: lookupCommands,
   removalOf,
   containersOf,
-  soleName: ({ resourceType, urn, lastDesired }) => {
+  uniqueName: ({ resourceType, urn, lastDesired }) => {
     const [owner, name] = [ownerOfUrn(urn, {}), textAt(objectOf(lastDesired), 'name')];
     return owner === null || name === '' ? null : [owner.folderId, resourceType, name].join('/');
   },
@@ -51,7 +51,7 @@ export const yandexCatalogue: ProviderCatalogue = {
     isContainer: findKind(resourceType)?.isContainer ?? false,
     endsWithContainer: false,
   }),
-  settle,
+  validateResolved,
   complete,
   defer,
   checkGuard,
@@ -97,7 +97,7 @@ function readLate(declaration: Declaration, desired: ValueObject): InputReading 
   return readInput(late, Object.fromEntries(late.map(({ key }) => [key, desired[key] ?? null])));
 }
 
-function settle(declaration: Declaration, desired: ValueObject): readonly InputProblem[] {
+function validateResolved(declaration: Declaration, desired: ValueObject): readonly InputProblem[] {
   const { definition, verb } = actionNamed(declaration.action.name);
   const { problems } = readLate(declaration, desired);
   if (problems.length > 0 || definition === null || verb !== 'ensure') return problems;

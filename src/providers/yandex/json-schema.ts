@@ -1,4 +1,4 @@
-import { closedObject, type ProviderSchema } from '../../core/json-schema.ts';
+import { closedObject, type ProviderSchema } from '../../core/values/json-schema.ts';
 import { propertiesOf } from '../kit/input-schema.ts';
 import type { InputField } from '../kit/inputs.ts';
 import { ACTIONS } from './actions.ts';

@@ -1,8 +1,8 @@
 import type { Diagnostic } from '../../core/diagnostics.ts';
-import { UNKNOWN_STATUS } from '../../core/inventory.ts';
-import type { FieldRule, InputProblem } from '../../core/resource.ts';
-import type { Step } from '../../core/step.ts';
-import { type JsonObject, listAt, objectOf, textAt, type ValueObject } from '../../core/value.ts';
+import { UNKNOWN_STATUS } from '../../core/documents/inventory.ts';
+import type { FieldRule, InputProblem } from '../../core/steps/resource.ts';
+import type { Step } from '../../core/steps/step.ts';
+import { type JsonObject, listAt, objectOf, textAt, type ValueObject } from '../../core/values/value.ts';
 import { type InputField, problem, textField } from '../kit/inputs.ts';
 import { descriptionRule, nameRule, zoneRule } from './inputs/formats.ts';
 import type { BaseRow } from './yc/answers.ts';

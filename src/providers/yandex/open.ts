@@ -1,6 +1,6 @@
 import type { Code } from '../../core/diagnostics.ts';
-import type { AuthSpec } from '../../core/step.ts';
-import type { JsonObject } from '../../core/value.ts';
+import type { AuthSpec } from '../../core/steps/step.ts';
+import type { JsonObject } from '../../core/values/value.ts';
 import type { CommandRunner, Program } from '../command-runner.ts';
 import type { InventoryProvider, LifecycleProvider } from '../lifecycle-provider.ts';
 import { checkVersion, createYandexProvider, createYandexReader, type YandexOptions } from './provider.ts';

@@ -1,6 +1,6 @@
-import type { Declaration } from '../../core/resource.ts';
-import { localAddress, type Step } from '../../core/step.ts';
-import { type JsonObject, listAt, mapAt, textAt, type ValueObject } from '../../core/value.ts';
+import type { Declaration } from '../../core/steps/resource.ts';
+import { localAddress, type Step } from '../../core/steps/step.ts';
+import { type JsonObject, listAt, mapAt, textAt, type ValueObject } from '../../core/values/value.ts';
 import { kindOf } from './actions.ts';
 import type { KindDefinition, Labels, Live } from './kind.ts';
 

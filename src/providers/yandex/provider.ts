@@ -1,6 +1,6 @@
 import { type Code, causeOf, diagnostic, failure } from '../../core/diagnostics.ts';
-import type { ProviderResource, ResourceReference } from '../../core/inventory.ts';
-import { isKnown } from '../../core/value.ts';
+import type { ProviderResource, ResourceReference } from '../../core/documents/inventory.ts';
+import { isKnown } from '../../core/values/value.ts';
 import type { CommandRunner } from '../command-runner.ts';
 import { ALL_CAPABILITIES, discovery, READ_CAPABILITIES, ReadFailed, unknownKind } from '../kit/reading.ts';
 import type {

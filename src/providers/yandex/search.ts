@@ -1,6 +1,6 @@
-import { withoutKeys } from '../../core/address.ts';
 import { type Diagnostic, DiagnosticError, diagnostic, failure } from '../../core/diagnostics.ts';
-import { isJsonObject, textAt, type ValueObject } from '../../core/value.ts';
+import { withoutKeys } from '../../core/steps/address.ts';
+import { isJsonObject, textAt, type ValueObject } from '../../core/values/value.ts';
 import type { OperationFinding, Target } from '../lifecycle-provider.ts';
 import { kindOf } from './actions.ts';
 import type { KindDefinition, Live } from './kind.ts';

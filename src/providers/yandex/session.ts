@@ -1,8 +1,8 @@
 import { causeOf, type Diagnostic, diagnostic, diagnosticsOf, failure } from '../../core/diagnostics.ts';
-import { UNKNOWN_STATUS } from '../../core/inventory.ts';
-import type { Declaration, Observation, PresentObservation } from '../../core/resource.ts';
-import type { GuardSpec } from '../../core/step.ts';
-import { type Json, textAt, type ValueObject } from '../../core/value.ts';
+import { UNKNOWN_STATUS } from '../../core/documents/inventory.ts';
+import type { Declaration, Observation, PresentObservation } from '../../core/steps/resource.ts';
+import type { GuardSpec } from '../../core/steps/step.ts';
+import { type Json, textAt, type ValueObject } from '../../core/values/value.ts';
 import { about } from '../kit/linking.ts';
 import type { ReadSession, Target } from '../lifecycle-provider.ts';
 import { actionNamed, KINDS, kindOf } from './actions.ts';

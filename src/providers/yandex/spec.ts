@@ -1,6 +1,6 @@
 import { diagnostic } from '../../core/diagnostics.ts';
-import type { Declaration, PresentObservation } from '../../core/resource.ts';
-import type { ResultShape } from '../../core/result-shape.ts';
+import type { Declaration, PresentObservation } from '../../core/steps/resource.ts';
+import type { ResultShape } from '../../core/steps/result-shape.ts';
 import {
   canonicalJson,
   isKnown,
@@ -10,7 +10,7 @@ import {
   sha256Hex,
   textAt,
   type ValueObject,
-} from '../../core/value.ts';
+} from '../../core/values/value.ts';
 import { kindOf } from './actions.ts';
 import { fieldKey, type KindDefinition, type Labels, type Live } from './kind.ts';
 import { managedLabels, SPEC_LABEL } from './ownership.ts';

@@ -1,11 +1,11 @@
+import type { TranslationStep } from '../../core/documents/translation.ts';
 import { type Edges, groupBy } from '../../core/graph.ts';
-import type { TranslationStep } from '../../core/translation.ts';
-import { objectOf, type ValueObject } from '../../core/value.ts';
+import { objectOf, type ValueObject } from '../../core/values/value.ts';
+import type { SectionText, StepText } from '../../playbook/syntax/write-playbook.ts';
 import { RESERVED_NAMES } from '../../playbook/template/names.ts';
-import type { SectionText, StepText } from '../../playbook/write-playbook.ts';
 import { sectionsOf } from '../import.ts';
 import { nameSteps } from '../import-names.ts';
-import { addressAt, asLoop, type PlaceOf, placed } from './loops.ts';
+import { addressAt, asLoop, placed, type SlotOf } from './loops.ts';
 
 export interface Layout {
   readonly steps: readonly TranslationStep[];
@@ -29,7 +29,7 @@ export function layOut({ steps, loops, added, holds }: Layout): {
       .map((step) => looped.get(step.key) ?? step)
       .map(({ key, names }) => ({ key, names: names.filter((name) => !RESERVED_NAMES.has(name.toLowerCase())) })),
   );
-  const placeOf: PlaceOf = (key) => ({
+  const placeOf: SlotOf = (key) => ({
     name: names.get(looped.get(key)?.key ?? key) ?? key,
     element: looped.get(key)?.element ?? null,
   });

@@ -1,5 +1,5 @@
+import { expression, isExpression, type TranslationStep } from '../../core/documents/translation.ts';
 import { groupBy } from '../../core/graph.ts';
-import { expression, isExpression, type TranslationStep } from '../../core/translation.ts';
 import {
   canonicalJson,
   display,
@@ -13,34 +13,34 @@ import {
   unknownOf,
   type Value,
   type ValueObject,
-} from '../../core/value.ts';
-import { resultText } from '../../playbook/write-playbook.ts';
+} from '../../core/values/value.ts';
+import { resultText } from '../../playbook/syntax/write-playbook.ts';
 
 /** Where a translated step stands in the playbook. */
-export interface Place {
+export interface StepSlot {
   readonly name: string;
   /** Its key in that step's loop. */
   readonly element: string | null;
 }
 
-export type PlaceOf = (key: string) => Place;
+export type SlotOf = (key: string) => StepSlot;
 
 const ITERATOR = 'each';
 const PLAIN_KEY = /^[\w .:@/=,+-]{1,200}$/;
 
-export function addressAt({ name, element }: Place): string {
+export function addressAt({ name, element }: StepSlot): string {
   return element === null ? name : `${name}[${element}]`;
 }
 
 /** Turns references by step key into templates, and those without a path into addresses. */
-export function placed(value: Value, placeOf: PlaceOf): Value {
+export function placed(value: Value, placeOf: SlotOf): Value {
   if (Array.isArray(value)) return value.map((item) => placed(item, placeOf));
   if (isMap(value)) return Object.fromEntries(Object.entries(value).map(([key, item]) => [key, placed(item, placeOf)]));
   if (!isUnknown(value)) return value;
   return unknownOf((value.parts ?? []).map((part) => placedPart(part, placeOf)));
 }
 
-function placedPart(part: string | Reference, placeOf: PlaceOf): string | Reference {
+function placedPart(part: string | Reference, placeOf: SlotOf): string | Reference {
   if (typeof part === 'string' || isExpression(part)) return part;
   const { name, element } = placeOf(part.address);
   if (part.path === '') return addressAt({ name, element });
@@ -51,7 +51,7 @@ function placedPart(part: string | Reference, placeOf: PlaceOf): string | Refere
 export function loopsAmong(steps: readonly TranslationStep[]): ReadonlyMap<string, readonly TranslationStep[]> {
   const loops = new Map([...groupBy(steps, ({ loop }) => loop?.key ?? '')].filter(([, group]) => areAlike(group)));
   const byKey = new Map(steps.map((step) => [step.key, step.loop]));
-  const placeOf: PlaceOf = (key) => {
+  const placeOf: SlotOf = (key) => {
     const loop = byKey.get(key);
     return loop && loops.has(loop.key) ? { name: loop.key, element: loop.element } : { name: key, element: null };
   };
@@ -80,7 +80,7 @@ function allEqual(values: readonly (Value | undefined)[]): boolean {
 }
 
 /** The `loop`, `desc` and tool of one step for all of these. Null if they differ in more than values. */
-export function asLoop(group: readonly TranslationStep[], placeOf: PlaceOf): ValueObject | null {
+export function asLoop(group: readonly TranslationStep[], placeOf: SlotOf): ValueObject | null {
   const elements = group.map(({ loop }) => loop?.element ?? '');
   const steps = group.map(({ origin, tool }) => ({ desc: origin, ...tool }));
   const overList = new Template(elements, placeOf, `iter.${ITERATOR}`);
@@ -102,10 +102,10 @@ type Cells<T> = readonly (T | undefined)[];
 class Template {
   readonly columns = new Map<string, Cells<Json>>();
   readonly #elements: readonly string[];
-  readonly #placeOf: PlaceOf;
+  readonly #placeOf: SlotOf;
   readonly #key: string;
 
-  constructor(elements: readonly string[], placeOf: PlaceOf, key: string) {
+  constructor(elements: readonly string[], placeOf: SlotOf, key: string) {
     this.#elements = elements;
     this.#placeOf = placeOf;
     this.#key = key;

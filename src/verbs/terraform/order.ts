@@ -1,6 +1,6 @@
+import type { Translation, TranslationStep } from '../../core/documents/translation.ts';
 import { append, closureOf, type Edges, groupBy, reversed } from '../../core/graph.ts';
-import type { Translation, TranslationStep } from '../../core/translation.ts';
-import type { Prepared } from '../../plan/prepare.ts';
+import type { Prepared } from '../../plan/prepare/prepare.ts';
 
 /** By step key. */
 export interface Order {

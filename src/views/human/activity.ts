@@ -1,5 +1,5 @@
-import type { EngineEvent } from '../../core/events.ts';
-import { isPending } from '../../core/plan.ts';
+import type { EngineEvent } from '../../core/documents/events.ts';
+import { isPending } from '../../core/documents/plan.ts';
 import { verbOf } from '../model/words.ts';
 import { columnWidth, displayWidth, escapeText, pad, truncate } from '../text.ts';
 import { paint, type Style } from './style.ts';

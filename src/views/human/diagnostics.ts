@@ -1,8 +1,8 @@
 import type { Severity } from '../../core/codes/entry.ts';
 import { type Diagnostic, detailWithUses, type SourcePosition } from '../../core/diagnostics.ts';
-import type { Difference } from '../../core/events.ts';
+import type { Difference } from '../../core/documents/events.ts';
 import { groupBy } from '../../core/graph.ts';
-import { jsonEquals } from '../../core/value.ts';
+import { jsonEquals } from '../../core/values/value.ts';
 import type { Ink } from '../model/view.ts';
 import { alignColumns, block, count, escapeText, paragraph, position } from '../text.ts';
 import { fitted } from './fit.ts';

@@ -1,4 +1,4 @@
-import type { Explanation } from '../../core/reports.ts';
+import type { Explanation } from '../../core/documents/reports.ts';
 
 const MAX_LINE = 80;
 

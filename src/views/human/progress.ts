@@ -1,5 +1,5 @@
-import type { EngineEvent } from '../../core/events.ts';
-import type { AppliedStep } from '../../core/plan.ts';
+import type { EngineEvent } from '../../core/documents/events.ts';
+import type { AppliedStep } from '../../core/documents/plan.ts';
 import { doneWords } from '../model/outcome.ts';
 import { duration, verbOf } from '../model/words.ts';
 import { count, escapeText } from '../text.ts';

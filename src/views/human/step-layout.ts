@@ -1,5 +1,5 @@
-import { withoutKeys } from '../../core/address.ts';
-import type { PlanStep } from '../../core/plan.ts';
+import type { PlanStep } from '../../core/documents/plan.ts';
+import { withoutKeys } from '../../core/steps/address.ts';
 import { stopsWorkloads } from '../model/step.ts';
 import type { StepEntry } from '../model/view.ts';
 import { kindOf, plural } from '../model/words.ts';

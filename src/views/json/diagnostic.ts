@@ -1,6 +1,6 @@
 import { type Diagnostic, detailWithUses } from '../../core/diagnostics.ts';
-import type { Difference } from '../../core/events.ts';
-import { FORMAT_VERSION } from '../../core/plan.ts';
+import type { Difference } from '../../core/documents/events.ts';
+import { FORMAT_VERSION } from '../../core/documents/plan.ts';
 
 export function diagnosticDocument(item: Diagnostic): object {
   const { code, severity, summary, address, urn, hint, operation, retryable } = item;

@@ -1,6 +1,6 @@
 import type { Severity } from '../../core/codes/entry.ts';
-import type { StreamEvent } from '../../core/events.ts';
-import type { Outcome } from '../../core/plan.ts';
+import type { StreamEvent } from '../../core/documents/events.ts';
+import type { Outcome } from '../../core/documents/plan.ts';
 import { diagnosticDocument, differenceDocument } from './diagnostic.ts';
 import { appliedStepDocument, planSummary, stepDocument } from './plan.ts';
 import { jsonLine } from './render.ts';

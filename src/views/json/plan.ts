@@ -1,4 +1,4 @@
-import type { FieldDetails } from '../../core/comparison.ts';
+import type { FieldDetails } from '../../core/changes/comparison.ts';
 import {
   type AppliedStep,
   type ApplyReport,
@@ -6,7 +6,7 @@ import {
   type Plan,
   type PlanStep,
   SUMMARY_KEYS,
-} from '../../core/plan.ts';
+} from '../../core/documents/plan.ts';
 import { diagnosticDocument, envelope } from './diagnostic.ts';
 
 /** Key order is part of the output format: add new keys at the end. */

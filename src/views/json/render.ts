@@ -1,5 +1,5 @@
 import { randomBytes } from 'node:crypto';
-import { isJsonObject, type Json } from '../../core/value.ts';
+import { isJsonObject, type Json } from '../../core/values/value.ts';
 import { isUnsafe } from '../text.ts';
 
 const BEYOND_ASCII = /[^\n\x20-\x7e]/gu;

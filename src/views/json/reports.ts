@@ -1,5 +1,5 @@
 import type { Diagnostic } from '../../core/diagnostics.ts';
-import type { Inventory, ProviderResource } from '../../core/inventory.ts';
+import type { Inventory, ProviderResource } from '../../core/documents/inventory.ts';
 import type {
   DoctorReport,
   DriftEntry,
@@ -12,7 +12,7 @@ import type {
   OwnedReport,
   RecoverEntry,
   RecoverReport,
-} from '../../core/reports.ts';
+} from '../../core/documents/reports.ts';
 import type { Forgotten } from '../model/forget.ts';
 import type { VerifyReport } from '../model/log.ts';
 import { envelope } from './diagnostic.ts';

@@ -1,5 +1,5 @@
 // Who can reach a resource, as far as its fields tell.
-import { isJsonObject, type Json, type JsonObject, objectOf } from '../../core/value.ts';
+import { isJsonObject, type Json, type JsonObject, objectOf } from '../../core/values/value.ts';
 import { escapeText } from '../text.ts';
 import { valueText } from './values.ts';
 

@@ -1,5 +1,5 @@
 import type { SourcePosition } from '../../core/diagnostics.ts';
-import type { Json } from '../../core/value.ts';
+import type { Json } from '../../core/values/value.ts';
 import { escapeText, position } from '../text.ts';
 import { valueText } from './values.ts';
 

@@ -1,5 +1,5 @@
-import type { AppliedStep, ApplyReport, Outcome } from '../../core/plan.ts';
-import { isJsonObject } from '../../core/value.ts';
+import type { AppliedStep, ApplyReport, Outcome } from '../../core/documents/plan.ts';
+import { isJsonObject } from '../../core/values/value.ts';
 import { count, escapeText, nonZero } from '../text.ts';
 import { stepDangers } from './dangers.ts';
 import { doneWords, isAbsentAdoption, isNotStarted, type OutcomeClass, outcomeClass } from './outcome.ts';

@@ -1,9 +1,9 @@
 // Dangers come from changes, codes and values. A diagnostic's text may be quoted, but never decides.
-import type { FieldDetails } from '../../core/comparison.ts';
+import type { FieldDetails } from '../../core/changes/comparison.ts';
 import type { Code } from '../../core/diagnostics.ts';
-import { hasPendingWrite, type PlanStep } from '../../core/plan.ts';
-import type { DriftEntry } from '../../core/reports.ts';
-import { type Json, type JsonObject, objectOf } from '../../core/value.ts';
+import { hasPendingWrite, type PlanStep } from '../../core/documents/plan.ts';
+import type { DriftEntry } from '../../core/documents/reports.ts';
+import { type Json, type JsonObject, objectOf } from '../../core/values/value.ts';
 import { escapeText } from '../text.ts';
 import { type Grant, grantsIn, isPublic, newOpenings } from './access.ts';
 import { type Danger, type DangerKind, ranked } from './danger-kinds.ts';

@@ -1,8 +1,8 @@
 import { diffArrays } from 'diff/lib/diff/array.js';
-import type { FieldDiff, Leaf } from '../../core/comparison.ts';
-import type { Spelling } from '../../core/facts.ts';
-import { SOURCES } from '../../core/secret-sources.ts';
-import { isJsonObject, type Json, type JsonObject, jsonEquals, memberOf } from '../../core/value.ts';
+import type { FieldDiff, Leaf } from '../../core/changes/comparison.ts';
+import type { Spelling } from '../../core/log/facts.ts';
+import { SOURCES } from '../../core/secrets/secret-sources.ts';
+import { isJsonObject, type Json, type JsonObject, jsonEquals, memberOf } from '../../core/values/value.ts';
 import { count, escapeText } from '../text.ts';
 import { fieldName, sourcesByPlace, valueText } from './values.ts';
 

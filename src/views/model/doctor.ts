@@ -1,4 +1,4 @@
-import type { CheckStatus, DoctorReport } from '../../core/reports.ts';
+import type { CheckStatus, DoctorReport } from '../../core/documents/reports.ts';
 import { count, escapeText } from '../text.ts';
 import { entry, type Ink, type Status, type View, view } from './view.ts';
 

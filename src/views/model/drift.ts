@@ -1,6 +1,6 @@
+import type { Verdict } from '../../core/documents/plan.ts';
+import { type DriftEntry, type DriftReport, hasDrift } from '../../core/documents/reports.ts';
 import { groupBy } from '../../core/graph.ts';
-import type { Verdict } from '../../core/plan.ts';
-import { type DriftEntry, type DriftReport, hasDrift } from '../../core/reports.ts';
 import { count, escapeText, nonZero } from '../text.ts';
 import { driftDangers } from './dangers.ts';
 import { diffTexts, spellingCount, spellingTexts } from './diff.ts';

@@ -1,5 +1,5 @@
 import type { Diagnostic } from '../../core/diagnostics.ts';
-import type { Difference } from '../../core/events.ts';
+import type { Difference } from '../../core/documents/events.ts';
 import { escapeText } from '../text.ts';
 import { entry, type View, view } from './view.ts';
 

@@ -1,5 +1,5 @@
-import type { ProviderFact } from '../../core/facts.ts';
-import type { Owned } from '../../core/fold.ts';
+import type { ProviderFact } from '../../core/log/facts.ts';
+import type { Owned } from '../../core/log/fold.ts';
 import { escapeText } from '../text.ts';
 import { type View, view } from './view.ts';
 import { targetWords } from './words.ts';

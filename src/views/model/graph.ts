@@ -1,5 +1,5 @@
 import { shortList } from '../../core/diagnostics.ts';
-import type { GraphReport, GraphStep } from '../../core/reports.ts';
+import type { GraphReport, GraphStep } from '../../core/documents/reports.ts';
 import { count, escapeText } from '../text.ts';
 import { stepResource } from './resources.ts';
 import { type Entry, entry, list, type View, view } from './view.ts';

@@ -1,5 +1,5 @@
+import type { Inventory, ProviderResource } from '../../core/documents/inventory.ts';
 import { groupBy } from '../../core/graph.ts';
-import type { Inventory, ProviderResource } from '../../core/inventory.ts';
 import { count, escapeText } from '../text.ts';
 import { type Entry, entry, type Section, type View, view } from './view.ts';
 

@@ -1,7 +1,7 @@
 import type { Diagnostic } from '../../core/diagnostics.ts';
-import type { ProviderFact } from '../../core/facts.ts';
+import type { HistoryEntry, OwnedEntry, OwnedReport } from '../../core/documents/reports.ts';
 import { compareText, groupBy } from '../../core/graph.ts';
-import type { HistoryEntry, OwnedEntry, OwnedReport } from '../../core/reports.ts';
+import type { ProviderFact } from '../../core/log/facts.ts';
 import { count, escapeText } from '../text.ts';
 import { urnResource } from './resources.ts';
 import { type Entry, entry, type Ink, list, type View, view } from './view.ts';

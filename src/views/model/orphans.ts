@@ -1,5 +1,5 @@
 import { hasErrors, isError } from '../../core/diagnostics.ts';
-import type { OrphanEntry, OrphansReport, UncoveredGrant } from '../../core/reports.ts';
+import type { OrphanEntry, OrphansReport, UncoveredGrant } from '../../core/documents/reports.ts';
 import { count, escapeText } from '../text.ts';
 import { urnResource } from './resources.ts';
 import { valueText } from './values.ts';

@@ -1,4 +1,4 @@
-import { type AppliedStep, isPending, type Outcome } from '../../core/plan.ts';
+import { type AppliedStep, isPending, type Outcome } from '../../core/documents/plan.ts';
 import { doubtAbout } from './step.ts';
 import { verbOf } from './words.ts';
 

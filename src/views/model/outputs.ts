@@ -1,4 +1,4 @@
-import { type JsonObject, scalarText } from '../../core/value.ts';
+import { type JsonObject, scalarText } from '../../core/values/value.ts';
 import { escapeText } from '../text.ts';
 import { type EntrySection, entry, list } from './view.ts';
 

@@ -1,6 +1,6 @@
-import type { PlanStep } from '../../core/plan.ts';
-import { REDACTED } from '../../core/redaction.ts';
-import { isJsonObject, type Json, jsonEquals, memberOf, objectOf } from '../../core/value.ts';
+import type { PlanStep } from '../../core/documents/plan.ts';
+import { REDACTED } from '../../core/secrets/redaction.ts';
+import { isJsonObject, type Json, jsonEquals, memberOf, objectOf } from '../../core/values/value.ts';
 import { escapeText } from '../text.ts';
 import { type Difference, differencesOf, sidesText } from './diff.ts';
 import { isModifier } from './values.ts';

@@ -1,5 +1,5 @@
 // Where a resource lies, as far as the names in a view tell. Nothing is read for it.
-import { objectOf } from '../../core/value.ts';
+import { objectOf } from '../../core/values/value.ts';
 import { escapeText } from '../text.ts';
 import type { Resource } from './view.ts';
 

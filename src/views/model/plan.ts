@@ -1,6 +1,6 @@
 import { faultOf, shortList } from '../../core/diagnostics.ts';
-import { reasonText } from '../../core/hold.ts';
-import { hasChanges, isHeldChange, isPending, type Plan, type PlanStep } from '../../core/plan.ts';
+import { hasChanges, isHeldChange, isPending, type Plan, type PlanStep } from '../../core/documents/plan.ts';
+import { reasonText } from '../../core/steps/hold.ts';
 import { count, escapeText, nonZero } from '../text.ts';
 import { stepDangers } from './dangers.ts';
 import { spellingCount } from './diff.ts';

@@ -1,4 +1,4 @@
-import type { PlanStep } from '../../core/plan.ts';
+import type { PlanStep } from '../../core/documents/plan.ts';
 import { escapeText } from '../text.ts';
 import type { Line } from './view.ts';
 

@@ -1,4 +1,4 @@
-import type { RecoverEntry, RecoverReport, RecoverVerdict } from '../../core/reports.ts';
+import type { RecoverEntry, RecoverReport, RecoverVerdict } from '../../core/documents/reports.ts';
 import { count, escapeText, nonZero } from '../text.ts';
 import { entry, list, type Section, type View, view } from './view.ts';
 import { targetWords } from './words.ts';

@@ -1,10 +1,11 @@
 // The resources behind a view's entries. The tree and the drawings are made from them.
-import { withoutKeys } from '../../core/address.ts';
-import type { OwnershipModel } from '../../core/fold.ts';
+
+import type { PlanStep } from '../../core/documents/plan.ts';
+import type { GraphStep } from '../../core/documents/reports.ts';
 import type { Edges } from '../../core/graph.ts';
-import type { PlanStep } from '../../core/plan.ts';
-import type { GraphStep } from '../../core/reports.ts';
-import { type Json, objectOf } from '../../core/value.ts';
+import type { OwnershipModel } from '../../core/log/fold.ts';
+import { withoutKeys } from '../../core/steps/address.ts';
+import { type Json, objectOf } from '../../core/values/value.ts';
 import type { Resource, View } from './view.ts';
 import { kindOf } from './words.ts';
 

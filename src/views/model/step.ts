@@ -1,5 +1,5 @@
+import { isPending, type PlanStep, type RecordKind, type Verdict } from '../../core/documents/plan.ts';
 import { groupBy } from '../../core/graph.ts';
-import { isPending, type PlanStep, type RecordKind, type Verdict } from '../../core/plan.ts';
 import { shellCommand } from '../shell.ts';
 import { escapeText } from '../text.ts';
 import { diffTexts, spellingTexts } from './diff.ts';

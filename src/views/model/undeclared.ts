@@ -1,5 +1,5 @@
-import type { Plan, UndeclaredEntry } from '../../core/plan.ts';
-import { isJsonObject } from '../../core/value.ts';
+import type { Plan, UndeclaredEntry } from '../../core/documents/plan.ts';
+import { isJsonObject } from '../../core/values/value.ts';
 import { escapeText } from '../text.ts';
 import { urnResource } from './resources.ts';
 import { entry, type Resource, type Section } from './view.ts';

@@ -1,5 +1,5 @@
-import { SOURCES } from '../../core/secret-sources.ts';
-import { isJsonObject, type Json, objectOf } from '../../core/value.ts';
+import { SOURCES } from '../../core/secrets/secret-sources.ts';
+import { isJsonObject, type Json, objectOf } from '../../core/values/value.ts';
 import { escapeText } from '../text.ts';
 
 const BARE = /^[A-Za-z][\w./:@-]*$/;

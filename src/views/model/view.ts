@@ -1,7 +1,7 @@
 // What a verb has to tell, apart from any format. Every text in a view has passed `escapeText`; diagnostics have not.
 import type { Diagnostic, SourcePosition } from '../../core/diagnostics.ts';
-import type { PlanStep } from '../../core/plan.ts';
-import type { JsonObject } from '../../core/value.ts';
+import type { PlanStep } from '../../core/documents/plan.ts';
+import type { JsonObject } from '../../core/values/value.ts';
 import type { Danger } from './danger-kinds.ts';
 
 /** Colour only emphasises: the output must say the same without it. */

@@ -1,5 +1,5 @@
-import type { Change, PlanStep } from '../../core/plan.ts';
-import type { Words } from '../../core/resource.ts';
+import type { Change, PlanStep } from '../../core/documents/plan.ts';
+import type { Words } from '../../core/steps/resource.ts';
 import { escapeText, truncate } from '../text.ts';
 import type { Ink } from './view.ts';
 

@@ -1,4 +1,4 @@
-import { digestOf } from '../../core/value.ts';
+import { digestOf } from '../../core/values/value.ts';
 import { renderJson } from '../json/render.ts';
 import type { View } from '../model/view.ts';
 import { escapeText } from '../text.ts';

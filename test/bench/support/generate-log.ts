@@ -1,5 +1,5 @@
 import { open } from 'node:fs/promises';
-import type { ProviderFact } from '../../../src/core/facts.ts';
+import type { ProviderFact } from '../../../src/core/log/facts.ts';
 import type { RowContext } from '../../../src/eventlog/event-log.ts';
 import { FIRST_PREV } from '../../../src/eventlog/rows/chain.ts';
 import { encodeRow } from '../../../src/eventlog/rows/encode.ts';

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import type { JsonObject } from '../../../src/core/value.ts';
-import { spelledNames } from '../../../src/providers/google/generic/spelled-names.ts';
+import type { JsonObject } from '../../../src/core/values/value.ts';
+import { spelledNames } from '../../../src/providers/google/generic/model/spelled-names.ts';
 import { type Cloud, stepAt } from '../../support/e2e/cloud.ts';
 import { google } from '../../support/e2e/playbooks.ts';
 import { applySteps, openProject, PROJECT as P } from '../../support/e2e/resources.ts';

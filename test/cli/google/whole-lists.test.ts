@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { FaultAction } from '../../../src/emulator/google/options.ts';
-import { ApiKind } from '../../../src/providers/google/generic/collections.ts';
-import { WHOLE_LISTS } from '../../../src/providers/google/generic/whole-lists.ts';
+import { ApiKind } from '../../../src/providers/google/generic/model/collections.ts';
+import { WHOLE_LISTS } from '../../../src/providers/google/generic/read/whole-lists.ts';
 import { type Cloud, expectExit, ORG, openCloudInside } from '../../support/e2e/cloud.ts';
 import { google, type Step } from '../../support/e2e/playbooks.ts';
 import { applySteps, openProject, PROJECT } from '../../support/e2e/resources.ts';

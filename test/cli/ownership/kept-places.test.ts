@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { foldFacts } from '../../../src/core/fold.ts';
+import { foldFacts } from '../../../src/core/log/fold.ts';
 import { Ownership } from '../../../src/ownership/identity.ts';
 import { googleCatalogue } from '../../../src/providers/google/catalogue.ts';
 import { planCleanUp } from '../../../src/verbs/clean-up.ts';

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { stringify } from 'yaml';
-import { shippedModules } from '../../../src/playbook/describe-shipped.ts';
+import { shippedModules } from '../../../src/playbook/modules/describe-shipped.ts';
 import { ACCOUNT, type Cloud, ORG } from '../../support/e2e/cloud.ts';
 import { openRealisticCloud } from '../../support/realistic-cloud.ts';
 import { applyInOneRun, SLOW } from './support.ts';

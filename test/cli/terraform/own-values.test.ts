@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import type { JsonObject } from '../../../src/core/value.ts';
+import type { JsonObject } from '../../../src/core/values/value.ts';
 import { GENERIC_KINDS } from '../../../src/providers/google/actions.ts';
-import { Resource } from '../../../src/providers/google/generic/resource.ts';
+import { Resource } from '../../../src/providers/google/generic/model/resource.ts';
 import { importedFields } from '../../../src/providers/google/inventory/generic-steps.ts';
 import { WHY } from '../../../src/providers/google/terraform/attributes.ts';
 import { meansFalse } from '../../../src/providers/google/terraform/unasked.ts';

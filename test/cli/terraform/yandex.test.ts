@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { objectOf, textAt } from '../../../src/core/value.ts';
+import { objectOf, textAt } from '../../../src/core/values/value.ts';
 import { expectExit } from '../../support/e2e/cloud.ts';
 import { FOLDER, IMAGE, openYcCloudInside, type YcCloud } from '../../support/e2e/yandex.ts';
 import { resource, state, translate } from '../../support/terraform.ts';

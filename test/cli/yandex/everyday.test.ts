@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { parse } from 'yaml';
-import { sha256Hex } from '../../../src/core/value.ts';
+import { sha256Hex } from '../../../src/core/values/value.ts';
 import { KEY, ZONE } from '../../providers/yandex/support/steps.ts';
 import { expectExit, stepAt } from '../../support/e2e/cloud.ts';
 import { EMPTY, FOLDER, openYcCloudInside, type YcCloud } from '../../support/e2e/yandex.ts';

@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import type { JsonObject } from '../../../src/core/value.ts';
+import type { JsonObject } from '../../../src/core/values/value.ts';
 
 export interface Exchange {
   /** `absent` and `gone` are the reads before the create and after the delete; `own` is a method such as `setLabels`. */

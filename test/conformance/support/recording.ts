@@ -1,8 +1,8 @@
-import { REDACTED } from '../../../src/core/redaction.ts';
-import { isJsonObject, type Json, type JsonObject, objectOf, omit } from '../../../src/core/value.ts';
+import { REDACTED } from '../../../src/core/secrets/redaction.ts';
+import { isJsonObject, type Json, type JsonObject, objectOf, omit } from '../../../src/core/values/value.ts';
 import { GENERIC_KINDS } from '../../../src/providers/google/actions.ts';
-import type { Collection } from '../../../src/providers/google/generic/collections.ts';
-import { Field } from '../../../src/providers/google/generic/field.ts';
+import type { Collection } from '../../../src/providers/google/generic/model/collections.ts';
+import { Field } from '../../../src/providers/google/generic/model/field.ts';
 import type { ApiCall, ApiResult, GoogleClient } from '../../../src/providers/google/transport/client.ts';
 import { failureOf } from '../../../src/providers/google/transport/failures.ts';
 import type { Exchange, Sample } from './recorded.ts';

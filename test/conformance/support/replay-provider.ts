@@ -1,8 +1,8 @@
-import { diffFields, withCleared } from '../../../src/core/diff.ts';
-import { REDACTED } from '../../../src/core/redaction.ts';
-import type { WriteChange } from '../../../src/core/resource.ts';
-import { Secret } from '../../../src/core/secret.ts';
-import { DEFAULT_POLL } from '../../../src/core/step.ts';
+import { diffFields, withCleared } from '../../../src/core/changes/diff.ts';
+import { REDACTED } from '../../../src/core/secrets/redaction.ts';
+import { Secret } from '../../../src/core/secrets/secret.ts';
+import type { WriteChange } from '../../../src/core/steps/resource.ts';
+import { DEFAULT_POLL } from '../../../src/core/steps/step.ts';
 import {
   canonicalJson,
   displayObject,
@@ -11,8 +11,8 @@ import {
   type JsonObject,
   objectOf,
   omit,
-} from '../../../src/core/value.ts';
-import { Field } from '../../../src/providers/google/generic/field.ts';
+} from '../../../src/core/values/value.ts';
+import { Field } from '../../../src/providers/google/generic/model/field.ts';
 import { createGoogleProvider } from '../../../src/providers/google/live/provider.ts';
 import { mergePatch } from '../../../src/providers/google/tables/tables.ts';
 import type { Target } from '../../../src/providers/lifecycle-provider.ts';

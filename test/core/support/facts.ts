@@ -1,5 +1,5 @@
 import fc from 'fast-check';
-import type { ProviderFact } from '../../../src/core/facts.ts';
+import type { ProviderFact } from '../../../src/core/log/facts.ts';
 
 export function fact(name: string, fields: Partial<ProviderFact> = {}): ProviderFact {
   return {

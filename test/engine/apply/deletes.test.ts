@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { diagnostic } from '../../../src/core/diagnostics.ts';
-import { hasChanges } from '../../../src/core/plan.ts';
+import { hasChanges } from '../../../src/core/documents/plan.ts';
 import { at, boxFact, codesOf, House, outcomesOf } from '../../support/in-memory/house.ts';
 import { box, boxUrn, dropBox, playbookOf, stepOf } from '../../support/in-memory/playbooks.ts';
 

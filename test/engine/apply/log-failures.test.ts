@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { hasChanges } from '../../../src/core/plan.ts';
+import { hasChanges } from '../../../src/core/documents/plan.ts';
 import { at, codesOf, digestOf, House, outcomesOf, thrownBy } from '../../support/in-memory/house.ts';
 import { box, boxUrn, grant, playbookOf, ref } from '../../support/in-memory/playbooks.ts';
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { hasChanges } from '../../../src/core/plan.ts';
+import { hasChanges } from '../../../src/core/documents/plan.ts';
 import {
   at,
   boxFact,

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { hasChanges } from '../../../src/core/plan.ts';
-import type { Playbook } from '../../../src/core/step.ts';
+import { hasChanges } from '../../../src/core/documents/plan.ts';
+import type { Playbook } from '../../../src/core/steps/step.ts';
 import { boxFact, digestOf, House, type RunOptions } from '../../support/in-memory/house.ts';
 import { type Death, MortalProcess } from '../../support/in-memory/mortal.ts';
 import {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { hasChanges } from '../../../src/core/plan.ts';
+import { hasChanges } from '../../../src/core/documents/plan.ts';
 import { digestOf, House, reportOf } from '../../support/in-memory/house.ts';
 import { type Death, MortalProcess } from '../../support/in-memory/mortal.ts';
 import { box, playbookOf, ref, shelf } from '../../support/in-memory/playbooks.ts';

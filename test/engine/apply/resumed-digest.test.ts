@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { checkConfirmation } from '../../../src/apply/confirmation.ts';
-import { digestOf } from '../../../src/core/value.ts';
+import { digestOf } from '../../../src/core/values/value.ts';
 import type { PlanRun } from '../../../src/plan/planner.ts';
 import { type ApplyRequest, DEFAULT_OPTIONS } from '../../../src/plan/ports.ts';
 

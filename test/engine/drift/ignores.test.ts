@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { Verdict } from '../../../src/core/plan.ts';
+import type { Verdict } from '../../../src/core/documents/plan.ts';
 import { type DriftIgnore, ignoredOf } from '../../../src/verbs/drift.ts';
 
 const URN = 'google:cloudresourcemanager:project:acme-web';

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import type { ProviderFact } from '../../../src/core/facts.ts';
-import { startFold } from '../../../src/core/fold.ts';
+import type { ProviderFact } from '../../../src/core/log/facts.ts';
+import { startFold } from '../../../src/core/log/fold.ts';
 import { Ownership } from '../../../src/ownership/identity.ts';
 import { googleCatalogue } from '../../../src/providers/google/catalogue.ts';
 import { factOf } from '../../eventlog/support/facts.ts';
@@ -64,11 +64,11 @@ it.each([1, 2, 3, 4, 5])('ownership updated fact by fact matches a fresh index (
 
 it('a new fact indexes only its own resource', () => {
   const indexed: string[] = [];
-  const oneUrn = (urn: string) => {
+  const canonicalUrn = (urn: string) => {
     indexed.push(urn);
     return urn;
   };
-  let ownership = empty({ ...googleCatalogue, oneUrn });
+  let ownership = empty({ ...googleCatalogue, canonicalUrn });
   for (let at = 0; at < 100; at += 1)
     ownership = ownership.advance(factOf(`acme-${at}`, { resource_id: `projects/${at}` }));
   expect(indexed).toHaveLength(100);

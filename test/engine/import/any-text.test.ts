@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { unknownOf } from '../../../src/core/value.ts';
-import { writePlaybook } from '../../../src/playbook/write-playbook.ts';
+import { unknownOf } from '../../../src/core/values/value.ts';
+import { writePlaybook } from '../../../src/playbook/syntax/write-playbook.ts';
 import { nameSteps } from '../../../src/verbs/import-names.ts';
 import { load } from './support.ts';
 

@@ -3,8 +3,8 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { onTestFinished } from 'vitest';
-import type { ApplyReport, Plan } from '../../../src/core/plan.ts';
-import type { Playbook } from '../../../src/core/step.ts';
+import type { ApplyReport, Plan } from '../../../src/core/documents/plan.ts';
+import type { Playbook } from '../../../src/core/steps/step.ts';
 import {
   type GoogleEmulator,
   type GoogleEmulatorOptions,

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import type { Playbook } from '../../../src/core/step.ts';
+import type { Playbook } from '../../../src/core/steps/step.ts';
 import { at, boxFact, digestOf, House, type RunOptions } from '../../support/in-memory/house.ts';
 import {
   AUTH,

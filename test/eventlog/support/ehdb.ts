@@ -1,5 +1,5 @@
 import { type Diagnostic, DiagnosticError } from '../../../src/core/diagnostics.ts';
-import type { ProviderFact } from '../../../src/core/facts.ts';
+import type { ProviderFact } from '../../../src/core/log/facts.ts';
 import { type EhdbLogOptions, openEhdbLog } from '../../../src/eventlog/foreign/ehdb-http.ts';
 import type { InspectableLog } from '../../../src/eventlog/history.ts';
 import { type TierRow, tierRow } from '../../support/ehdb/server.ts';

@@ -1,4 +1,4 @@
-import type { ProviderFact } from '../../../src/core/facts.ts';
+import type { ProviderFact } from '../../../src/core/log/facts.ts';
 import type { FactBody, IntentBody, OutcomeBody, RowContext } from '../../../src/eventlog/event-log.ts';
 
 export const ACTOR = { user: 'tester', host: 'testhost' };

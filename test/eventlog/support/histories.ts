@@ -1,6 +1,6 @@
 import fc from 'fast-check';
-import type { ProviderFact } from '../../../src/core/facts.ts';
-import type { OwnershipModel } from '../../../src/core/fold.ts';
+import type { ProviderFact } from '../../../src/core/log/facts.ts';
+import type { OwnershipModel } from '../../../src/core/log/fold.ts';
 import { DIGEST, factOf } from './facts.ts';
 
 /** The model without the insertion order of its maps, except that of the protect values. */

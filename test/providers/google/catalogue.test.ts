@@ -3,8 +3,8 @@ import { readFileSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it, test } from 'vitest';
-import type { ValueObject } from '../../../src/core/value.ts';
-import { unknownOf } from '../../../src/core/value.ts';
+import type { ValueObject } from '../../../src/core/values/value.ts';
+import { unknownOf } from '../../../src/core/values/value.ts';
 import { googleCatalogue } from '../../../src/providers/google/catalogue.ts';
 import { declared, linked, stepOf } from './support/steps.ts';
 
@@ -665,7 +665,10 @@ describe('inputs', () => {
       stepOf('s', 'cloudresourcemanager.projects.ensure', { project_id: 'acme-prod', parent: 'folders/1', labels }),
     );
     expect(declaration.desired['labels']).toEqual(labels);
-    const settled = googleCatalogue.settle(declaration, { ...declaration.desired, labels: { 'Not ok': 'x', ok: 'y' } });
+    const settled = googleCatalogue.validateResolved(declaration, {
+      ...declaration.desired,
+      labels: { 'Not ok': 'x', ok: 'y' },
+    });
     expect(settled.map(({ path }) => path)).toEqual([['labels', 'Not ok']]);
   });
 
@@ -677,11 +680,11 @@ describe('inputs', () => {
         labels: { a: unknownOf([{ address: 'x', path: 'id' }]) },
       }),
     );
-    const settle = (parent: string, a: string) =>
-      googleCatalogue.settle(declaration, { project_id: 'acme-prod', parent, labels: { a } });
-    expect(settle('folders/1', 'ok')).toEqual([]);
-    expect(settle('folders/by-display-name/media', 'ok')).toEqual([]);
-    expect(settle('projects/1', 'Not ok').map(({ path }) => path)).toEqual([['parent'], ['labels', 'a']]);
+    const validateResolved = (parent: string, a: string) =>
+      googleCatalogue.validateResolved(declaration, { project_id: 'acme-prod', parent, labels: { a } });
+    expect(validateResolved('folders/1', 'ok')).toEqual([]);
+    expect(validateResolved('folders/by-display-name/media', 'ok')).toEqual([]);
+    expect(validateResolved('projects/1', 'Not ok').map(({ path }) => path)).toEqual([['parent'], ['labels', 'a']]);
   });
 });
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { Json } from '../../../src/core/value.ts';
+import type { Json } from '../../../src/core/values/value.ts';
 import {
   ACCOUNT,
   type Cloud,

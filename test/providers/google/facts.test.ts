@@ -1,5 +1,5 @@
 import { describe, expect, it, test } from 'vitest';
-import type { Json } from '../../../src/core/value.ts';
+import type { Json } from '../../../src/core/values/value.ts';
 import { googleCatalogue } from '../../../src/providers/google/catalogue.ts';
 import { declared, guardOf, stepOf } from './support/steps.ts';
 
@@ -137,7 +137,7 @@ it.each([
   const known: Readonly<Record<string, readonly string[]>> = {
     'projects/1001': ['google:cloudresourcemanager:project:1001', NAMED],
   };
-  expect(googleCatalogue.oneUrn?.(urn, (id) => known[id] ?? [])).toBe(one ?? urn);
+  expect(googleCatalogue.canonicalUrn?.(urn, (id) => known[id] ?? [])).toBe(one ?? urn);
 });
 
 const DECLARED: readonly (readonly [action: string, input: Record<string, Json>])[] = [

@@ -1,20 +1,23 @@
 import { describe, expect, it } from 'vitest';
 import { decodeFailure, failureOfOperationError } from '../../../src/providers/google/transport/failures.ts';
 import { lateChange } from '../../../src/providers/google/writes/late-effects.ts';
-import { justMade, type Made } from './support/cloud.ts';
+import { type CreatedResource, justMade } from './support/cloud.ts';
 
 const P = 'projects/acme-shop';
 const APP = 'app-run@acme-shop.iam.gserviceaccount.com';
 const TYPO = 'app-rum@acme-shop.iam.gserviceaccount.com';
 const ACCESSOR = 'roles/secretmanager.secretAccessor';
 
-const api = (name: string, project = 'acme-shop'): Made => [
+const api = (name: string, project = 'acme-shop'): CreatedResource => [
   'service',
   { project_id: project, service: `${name}.googleapis.com` },
 ];
-const grant = (resource: string, role: string, member: string): Made => ['binding', { resource, role, member }];
-const named = (type: string, name: string): Made => [type, { name }, name];
-const project: Made = ['project', { project_id: 'acme-shop' }, 'projects/77'];
+const grant = (resource: string, role: string, member: string): CreatedResource => [
+  'binding',
+  { resource, role, member },
+];
+const named = (type: string, name: string): CreatedResource => [type, { name }, name];
+const project: CreatedResource = ['project', { project_id: 'acme-shop' }, 'projects/77'];
 const account = named('iam.serviceAccounts', `${P}/serviceAccounts/${APP}`);
 const reads = (secret: string) =>
   grant(`//secretmanager.googleapis.com/${P}/secrets/${secret}`, ACCESSOR, `serviceAccount:${APP}`);
@@ -59,7 +62,7 @@ const noAgent = (domain: string) =>
 const network = named('compute.networks', `${P}/global/networks/main`);
 const instance = named('sqladmin.instances', `${P}/instances/main`);
 
-const explains = (refused: ReturnType<typeof answer>, made: readonly Made[]) =>
+const explains = (refused: ReturnType<typeof answer>, made: readonly CreatedResource[]) =>
   lateChange(refused, justMade(...made).recentChanges());
 
 describe('a refusal is waited out', () => {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { DEFAULT_POLL } from '../../../src/core/step.ts';
+import { DEFAULT_POLL } from '../../../src/core/steps/step.ts';
 import { LOOKS_MS, looksWithin } from '../../../src/providers/google/reads/observing.ts';
 
 test.each([

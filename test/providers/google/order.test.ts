@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import type { Step } from '../../../src/core/step.ts';
-import { unknownOf } from '../../../src/core/value.ts';
+import type { Step } from '../../../src/core/steps/step.ts';
+import { unknownOf } from '../../../src/core/values/value.ts';
 import { guardOf, linked, stepOf } from './support/steps.ts';
 
 const GUARD = { guard: guardOf({ requireOrg: '1' }) };

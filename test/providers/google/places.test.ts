@@ -1,6 +1,6 @@
 import { describe, expect, it, test } from 'vitest';
-import type { Step } from '../../../src/core/step.ts';
-import { isUnknown, referencesIn, unknownOf } from '../../../src/core/value.ts';
+import type { Step } from '../../../src/core/steps/step.ts';
+import { isUnknown, referencesIn, unknownOf } from '../../../src/core/values/value.ts';
 import { googleCatalogue } from '../../../src/providers/google/catalogue.ts';
 import { guardOf, linked, stepOf } from './support/steps.ts';
 

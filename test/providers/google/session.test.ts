@@ -1,5 +1,5 @@
 import { describe, expect, it, test } from 'vitest';
-import type { Json } from '../../../src/core/value.ts';
+import type { Json } from '../../../src/core/values/value.ts';
 import { ACCOUNT, type Cloud, cloudOf, ORG, OTHER_ACCOUNT, see, sent, targetOf } from './support/cloud.ts';
 import { declared, guardOf, stepOf } from './support/steps.ts';
 

@@ -1,6 +1,6 @@
 import { generateKeyPairSync } from 'node:crypto';
 import { describe, expect, it, test } from 'vitest';
-import { isKnown, unknownOf } from '../../../src/core/value.ts';
+import { isKnown, unknownOf } from '../../../src/core/values/value.ts';
 import { yandexCatalogue } from '../../../src/providers/yandex/catalogue.ts';
 import { bareSshKey } from '../../../src/providers/yandex/inputs/formats.ts';
 import { platformProblem } from '../../../src/providers/yandex/inputs/platforms.ts';
@@ -364,8 +364,10 @@ describe("an input from another step's result", () => {
     const declaration = declared(late);
     expect(JSON.stringify(declaration.desired['labels'])).not.toContain('infra-spec');
     const known = (description: string) => ({ ...declaration.desired, description });
-    expect(yandexCatalogue.settle(declaration, known('fine'))).toEqual([]);
-    expect(yandexCatalogue.settle(declaration, known('a\nb')).map(({ path }) => path)).toEqual([['description']]);
+    expect(yandexCatalogue.validateResolved(declaration, known('fine'))).toEqual([]);
+    expect(yandexCatalogue.validateResolved(declaration, known('a\nb')).map(({ path }) => path)).toEqual([
+      ['description'],
+    ]);
     expect(withSpec(declaration, known('fine'))['labels']).toMatchObject({ 'infra-spec': expect.any(String) });
     expect(withSpec(declaration, declaration.desired)).toBe(declaration.desired);
   });
@@ -381,7 +383,7 @@ describe("an input from another step's result", () => {
     expect(diagnostics).toEqual([]);
     const declaration = declarations.get('instance');
     if (declaration === undefined) throw new Error('no declaration');
-    const problems = yandexCatalogue.settle(declaration, { ...declaration.desired, cores: 18 });
+    const problems = yandexCatalogue.validateResolved(declaration, { ...declaration.desired, cores: 18 });
     expect(problems.map(({ path }) => path)).toEqual([['cores']]);
   });
 });

@@ -1,7 +1,7 @@
 import { readdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { sha256Hex } from '../../../src/core/value.ts';
+import { sha256Hex } from '../../../src/core/values/value.ts';
 import type { FakeYcFaultAction } from '../../../src/emulator/yc/options.ts';
 import type { CommandRunner } from '../../../src/providers/command-runner.ts';
 import { type Cloud, cloudOf, mutations, ownProcesses, results, run, whyOf } from './support/cloud.ts';

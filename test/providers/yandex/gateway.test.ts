@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { ValueObject } from '../../../src/core/value.ts';
+import type { ValueObject } from '../../../src/core/values/value.ts';
 import { changes, cloudOf, idOf, mutations, results, run, targetOf, whyOf } from './support/cloud.ts';
 import {
   address,

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { DraftedScope, DraftRequest } from '../../../src/core/inventory.ts';
+import type { DraftedScope, DraftRequest } from '../../../src/core/documents/inventory.ts';
 import { CommandResult, type CommandRunner } from '../../../src/providers/command-runner.ts';
 import { yandexCatalogue } from '../../../src/providers/yandex/catalogue.ts';
 import { createYandexReader } from '../../../src/providers/yandex/provider.ts';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { PlanStep } from '../../../src/core/plan.ts';
+import type { PlanStep } from '../../../src/core/documents/plan.ts';
 import { outcomesOf } from '../../support/in-memory/house.ts';
 import { cloudOf, mutations } from './support/cloud.ts';
 import { houseOn, playbook } from './support/house.ts';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { Step } from '../../../src/core/step.ts';
+import type { Step } from '../../../src/core/steps/step.ts';
 import { address, gateway, linked, network, said, stepOf } from './support/steps.ts';
 
 const OTHER_FOLDER = 'b1gexamplefolder0002';

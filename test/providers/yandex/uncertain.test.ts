@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { childProcesses } from '../../../src/cli/host/child-process.ts';
-import type { Step } from '../../../src/core/step.ts';
+import type { Step } from '../../../src/core/steps/step.ts';
 import type { FakeYcFaultAction } from '../../../src/emulator/yc/options.ts';
 import { yandexCatalogue } from '../../../src/providers/yandex/catalogue.ts';
 import {

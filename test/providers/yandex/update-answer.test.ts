@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { Step } from '../../../src/core/step.ts';
+import type { Step } from '../../../src/core/steps/step.ts';
 import type { FakeYcFaultAction } from '../../../src/emulator/yc/options.ts';
 import { cloudOf, idOf, mutations, OTHER_FOLDER, results, run, type Turn, whyOf } from './support/cloud.ts';
 import { address, disk, firewall, gateway, instance, network, OUT_RULE, subnet } from './support/steps.ts';

@@ -2,7 +2,7 @@ import { execFileSync } from 'node:child_process';
 import { chmod, mkdir, readdir, symlink, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { describe, expect, it, test } from 'vitest';
-import { sha256Hex } from '../../../src/core/value.ts';
+import { sha256Hex } from '../../../src/core/values/value.ts';
 import type { UserDataError } from '../../../src/providers/yandex/user-data/cloud-config.ts';
 import { type UserDataPlace, userDataOf, userDataProblems } from '../../../src/providers/yandex/user-data/file.ts';
 import { type Cloud, cloudOf, HOOKS, mutations, operationOf, results, run } from './support/cloud.ts';

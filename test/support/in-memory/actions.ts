@@ -1,4 +1,4 @@
-import type { ActionSpec, FieldRule } from '../../../src/core/resource.ts';
+import type { ActionSpec, FieldRule } from '../../../src/core/steps/resource.ts';
 
 export const PROVIDER = 'mem';
 

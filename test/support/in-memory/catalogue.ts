@@ -1,14 +1,14 @@
-import type { ProviderCatalogue } from '../../../src/core/catalogue.ts';
+import { diffFields } from '../../../src/core/changes/diff.ts';
 import { type Code, type Diagnostic, diagnostic } from '../../../src/core/diagnostics.ts';
-import { diffFields } from '../../../src/core/diff.ts';
+import type { ProviderCatalogue } from '../../../src/core/steps/catalogue.ts';
 import type {
   ChangeContext,
   Declaration,
   InputProblem,
   LinkResult,
   PlannedRequest,
-} from '../../../src/core/resource.ts';
-import type { GuardSpec, Step } from '../../../src/core/step.ts';
+} from '../../../src/core/steps/resource.ts';
+import type { GuardSpec, Step } from '../../../src/core/steps/step.ts';
 import {
   display,
   displayObject,
@@ -19,7 +19,7 @@ import {
   unknownOf,
   type Value,
   type ValueObject,
-} from '../../../src/core/value.ts';
+} from '../../../src/core/values/value.ts';
 import { ACTIONS, actionNamed, type MemoryType, PROVIDER, TYPES } from './actions.ts';
 
 const BY_NAME = 'by-name/';
@@ -62,14 +62,14 @@ export const memoryCatalogue: ProviderCatalogue = {
           typeof box === 'string' ? [`mem:store:box:${box}`, box] : [],
         )
       : [],
-  oneUrn: byBoxName,
+  canonicalUrn: byBoxName,
   traitsOf: (resourceType) => ({
     protectedByDefault: false,
     takesContents: resourceType === 'box',
     isContainer: true,
     endsWithContainer: resourceType !== 'box',
   }),
-  settle: (declaration, desired) => placeProblems(declaration.desired['parent'], desired['parent']),
+  validateResolved: (declaration, desired) => placeProblems(declaration.desired['parent'], desired['parent']),
   checkGuard,
   placesOf: (_declaration, desired, actual) =>
     [desired['parent'], desired['resource'], isJsonObject(actual) ? actual['parent'] : null].filter(

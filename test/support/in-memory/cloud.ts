@@ -1,5 +1,5 @@
 import type { Diagnostic } from '../../../src/core/diagnostics.ts';
-import type { JsonObject } from '../../../src/core/value.ts';
+import type { JsonObject } from '../../../src/core/values/value.ts';
 import { newSignal } from './signal.ts';
 
 export interface Box {

@@ -1,7 +1,7 @@
 import { DiagnosticError, diagnostic } from '../../../src/core/diagnostics.ts';
-import type { ProviderFact } from '../../../src/core/facts.ts';
-import { startFold } from '../../../src/core/fold.ts';
-import { sha256Hex } from '../../../src/core/value.ts';
+import type { ProviderFact } from '../../../src/core/log/facts.ts';
+import { startFold } from '../../../src/core/log/fold.ts';
+import { sha256Hex } from '../../../src/core/values/value.ts';
 import type {
   EventLog,
   HeldLocks,

@@ -1,9 +1,9 @@
 import { expect } from 'vitest';
 import { type Code, type Diagnostic, DiagnosticError } from '../../../src/core/diagnostics.ts';
-import type { EngineEvent } from '../../../src/core/events.ts';
-import type { ProviderFact } from '../../../src/core/facts.ts';
-import type { AppliedStep, ApplyReport, PlanStep, PlanVerb } from '../../../src/core/plan.ts';
-import type { Playbook } from '../../../src/core/step.ts';
+import type { EngineEvent } from '../../../src/core/documents/events.ts';
+import type { AppliedStep, ApplyReport, PlanStep, PlanVerb } from '../../../src/core/documents/plan.ts';
+import type { ProviderFact } from '../../../src/core/log/facts.ts';
+import type { Playbook } from '../../../src/core/steps/step.ts';
 import {
   type ApplyResult,
   DEFAULT_OPTIONS,

@@ -6,7 +6,7 @@ import {
   NO_GUARD,
   type Playbook,
   type Step,
-} from '../../../src/core/step.ts';
+} from '../../../src/core/steps/step.ts';
 import {
   DeferredTemplate,
   deferred,
@@ -15,7 +15,7 @@ import {
   unknownOf,
   type Value,
   type ValueObject,
-} from '../../../src/core/value.ts';
+} from '../../../src/core/values/value.ts';
 import { PROVIDER } from './actions.ts';
 
 export const AUTH: AuthSpec = { type: 'mem', credential: null, scopes: [], token: null, tokenEnv: null };

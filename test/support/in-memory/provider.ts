@@ -1,5 +1,5 @@
 import { diagnostic } from '../../../src/core/diagnostics.ts';
-import { displayObject, isJsonObject, type Json, type JsonObject } from '../../../src/core/value.ts';
+import { displayObject, isJsonObject, type Json, type JsonObject } from '../../../src/core/values/value.ts';
 import type {
   LifecycleProvider,
   OpenedProvider,

@@ -1,7 +1,7 @@
 import { type Diagnostic, diagnostic } from '../../../src/core/diagnostics.ts';
-import type { Declaration, Observation } from '../../../src/core/resource.ts';
-import type { GuardSpec } from '../../../src/core/step.ts';
-import { displayObject, type JsonObject, type ValueObject } from '../../../src/core/value.ts';
+import type { Declaration, Observation } from '../../../src/core/steps/resource.ts';
+import type { GuardSpec } from '../../../src/core/steps/step.ts';
+import { displayObject, type JsonObject, type ValueObject } from '../../../src/core/values/value.ts';
 import type { ReadResult, ReadSession, Resolution, Target } from '../../../src/providers/lifecycle-provider.ts';
 import { memoryCatalogue } from './catalogue.ts';
 import type { Box, MemoryCloud, Shelf } from './cloud.ts';

@@ -1,7 +1,7 @@
 import { readdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { exitOfApply, exitOfDiagnostics } from '../../../src/cli/exit-codes.ts';
-import { hasChanges } from '../../../src/core/plan.ts';
+import { hasChanges } from '../../../src/core/documents/plan.ts';
 import type { Fault } from '../../../src/emulator/google/options.ts';
 import type { RunSettings } from '../../../src/plan/ports.ts';
 import { type Ended, EngineHouse, type HouseOptions } from './engine-house.ts';

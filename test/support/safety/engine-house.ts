@@ -3,9 +3,9 @@ import { mkdtemp, readFile, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { type Diagnostic, DiagnosticError } from '../../../src/core/diagnostics.ts';
-import type { Difference } from '../../../src/core/events.ts';
-import type { ApplyReport } from '../../../src/core/plan.ts';
-import type { Playbook } from '../../../src/core/step.ts';
+import type { Difference } from '../../../src/core/documents/events.ts';
+import type { ApplyReport } from '../../../src/core/documents/plan.ts';
+import type { Playbook } from '../../../src/core/steps/step.ts';
 import {
   type GoogleEmulator,
   type GoogleEmulatorOptions,

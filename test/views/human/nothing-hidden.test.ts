@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { diagnostic } from '../../../src/core/diagnostics.ts';
-import type { PlanStep } from '../../../src/core/plan.ts';
+import type { PlanStep } from '../../../src/core/documents/plan.ts';
 import { PLAIN, planOf, planStep } from '../support/plans.ts';
 import { renderPlan } from '../support/render.ts';
 

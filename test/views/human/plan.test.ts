@@ -1,7 +1,7 @@
 import { stripVTControlCharacters } from 'node:util';
 import { describe, expect, test } from 'vitest';
 import { diagnostic } from '../../../src/core/diagnostics.ts';
-import type { PlanStep } from '../../../src/core/plan.ts';
+import type { PlanStep } from '../../../src/core/documents/plan.ts';
 import { DIGEST, foundationPlan, mixedPlan, PLAIN, planOf, planStep } from '../support/plans.ts';
 import { renderPlan } from '../support/render.ts';
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { diagnostic } from '../../../src/core/diagnostics.ts';
-import type { EngineEvent } from '../../../src/core/events.ts';
+import type { EngineEvent } from '../../../src/core/documents/events.ts';
 import { progressLine } from '../../../src/views/human/progress.ts';
 import { duration } from '../../../src/views/model/words.ts';
 import { appliedStep, planStep, reportOf, wordsOf } from '../support/plans.ts';

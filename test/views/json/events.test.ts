@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { diagnostic } from '../../../src/core/diagnostics.ts';
-import type { StreamEvent } from '../../../src/core/events.ts';
-import type { ProviderFact } from '../../../src/core/facts.ts';
+import type { StreamEvent } from '../../../src/core/documents/events.ts';
+import type { ProviderFact } from '../../../src/core/log/facts.ts';
 import { ndjsonLine } from '../../../src/views/json/events.ts';
 import { appliedStep, planOf, planStep, reportOf } from '../support/plans.ts';
 import { driftEntry, orphanEntry } from '../support/reports.ts';

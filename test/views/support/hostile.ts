@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { diagnostic } from '../../../src/core/diagnostics.ts';
-import type { EngineEvent } from '../../../src/core/events.ts';
-import type { ProviderFact } from '../../../src/core/facts.ts';
-import { CHANGES, OUTCOMES, type Plan, type PlanStep } from '../../../src/core/plan.ts';
+import type { EngineEvent } from '../../../src/core/documents/events.ts';
+import { CHANGES, OUTCOMES, type Plan, type PlanStep } from '../../../src/core/documents/plan.ts';
+import type { ProviderFact } from '../../../src/core/log/facts.ts';
 import { appliedStep, planOf, planStep, reportOf } from './plans.ts';
 
 /** Names that attack whoever prints them: a terminal, a reader, a CI runner. */

@@ -1,4 +1,4 @@
-import type { Plan, PlanStep } from '../../../src/core/plan.ts';
+import type { Plan, PlanStep } from '../../../src/core/documents/plan.ts';
 import { renderHtml } from '../../../src/views/html/render.ts';
 import { planView } from '../../../src/views/model/plan.ts';
 import type { View } from '../../../src/views/model/view.ts';

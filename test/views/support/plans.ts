@@ -7,7 +7,7 @@ import {
   type PlanStep,
   summarize,
   summarizeOutcomes,
-} from '../../../src/core/plan.ts';
+} from '../../../src/core/documents/plan.ts';
 import { actionNamed } from '../../../src/providers/google/actions.ts';
 
 export const DIGEST = '3f9a'.repeat(16);

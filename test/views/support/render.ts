@@ -1,5 +1,5 @@
 import type { Diagnostic } from '../../../src/core/diagnostics.ts';
-import type { DriftReport, HistoryEntry, OrphansReport } from '../../../src/core/reports.ts';
+import type { DriftReport, HistoryEntry, OrphansReport } from '../../../src/core/documents/reports.ts';
 import { renderText } from '../../../src/views/human/render.ts';
 import type { HumanOptions } from '../../../src/views/human/style.ts';
 import { renderMarkdown } from '../../../src/views/markdown/render.ts';

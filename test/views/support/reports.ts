@@ -1,4 +1,4 @@
-import type { DriftEntry, DriftReport, OrphanEntry, OrphansReport } from '../../../src/core/reports.ts';
+import type { DriftEntry, DriftReport, OrphanEntry, OrphansReport } from '../../../src/core/documents/reports.ts';
 
 export function driftEntry(parts: Partial<DriftEntry> = {}): DriftEntry {
   return {

@@ -1,6 +1,6 @@
-import type { Declaration } from '../../../core/resource.ts';
-import type { Step } from '../../../core/step.ts';
-import { isUnknown, type ValueObject } from '../../../core/value.ts';
+import type { Declaration } from '../../../core/steps/resource.ts';
+import type { Step } from '../../../core/steps/step.ts';
+import { isUnknown, type ValueObject } from '../../../core/values/value.ts';
 import { type InputField, type LinkProblem, problem, readInput } from '../../kit/inputs.ts';
 import type { ActionDefinition, LinkedStep, ParsedInput } from './define-resource.ts';
 

@@ -11,10 +11,10 @@ import type {
   ResourceTraits,
   Words,
   WriteChange,
-} from '../../../core/resource.ts';
-import type { ResultShape, ResultSources } from '../../../core/result-shape.ts';
-import type { Step, StepKind } from '../../../core/step.ts';
-import type { JsonObject, Value, ValueObject } from '../../../core/value.ts';
+} from '../../../core/steps/resource.ts';
+import type { ResultShape, ResultSources } from '../../../core/steps/result-shape.ts';
+import type { Step, StepKind } from '../../../core/steps/step.ts';
+import type { JsonObject, Value, ValueObject } from '../../../core/values/value.ts';
 import type { FormatProblem, InputField, LinkProblem } from '../../kit/inputs.ts';
 import type { Target, WriteHooks, WriteOperation, WriteResult } from '../../lifecycle-provider.ts';
 import type { PolicyEdit } from '../iam/policy.ts';

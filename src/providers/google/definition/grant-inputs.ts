@@ -1,4 +1,4 @@
-import type { Expansion } from '../../../core/resource.ts';
+import type { Expansion } from '../../../core/steps/resource.ts';
 import {
   display,
   isMap,
@@ -8,7 +8,7 @@ import {
   textAt,
   type Value,
   type ValueObject,
-} from '../../../core/value.ts';
+} from '../../../core/values/value.ts';
 import {
   accepted,
   formatProblem,

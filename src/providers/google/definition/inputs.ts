@@ -1,7 +1,7 @@
-import { refusedCharacter } from '../../../core/characters.ts';
 import type { Code } from '../../../core/diagnostics.ts';
-import type { InputProblem } from '../../../core/resource.ts';
-import { display, isMap, isUnknown, textAt, type Value, type ValueObject } from '../../../core/value.ts';
+import type { InputProblem } from '../../../core/steps/resource.ts';
+import { refusedCharacter } from '../../../core/text/characters.ts';
+import { display, isMap, isUnknown, textAt, type Value, type ValueObject } from '../../../core/values/value.ts';
 import {
   booleanField,
   type FormatProblem,

@@ -1,5 +1,5 @@
-import type { ProviderResource, StepDraft } from '../../../core/inventory.ts';
-import { type JsonObject, objectOf } from '../../../core/value.ts';
+import type { ProviderResource, StepDraft } from '../../../core/documents/inventory.ts';
+import { type JsonObject, objectOf } from '../../../core/values/value.ts';
 import { ReadFailed } from '../../kit/reading.ts';
 import type { Answer, Reads } from '../reads/reads.ts';
 import type { ScopeNames } from './scope-names.ts';

@@ -1,5 +1,12 @@
-import type { Observation } from '../../../core/resource.ts';
-import { display, isUnknown, type JsonObject, textAt, unknownOf, type ValueObject } from '../../../core/value.ts';
+import type { Observation } from '../../../core/steps/resource.ts';
+import {
+  display,
+  isUnknown,
+  type JsonObject,
+  textAt,
+  unknownOf,
+  type ValueObject,
+} from '../../../core/values/value.ts';
 import type { Target } from '../../lifecycle-provider.ts';
 import { policyResource, readPolicy, splitFullName } from '../iam/requests.ts';
 import { projectUrn } from '../names.ts';

@@ -1,4 +1,4 @@
-import { type JsonObject, textAt } from '../../../core/value.ts';
+import { type JsonObject, textAt } from '../../../core/values/value.ts';
 import type { PlacedGrant } from '../iam/policy.ts';
 import { idOf } from '../names.ts';
 

@@ -1,11 +1,11 @@
 import { type DiagnosticError, failure } from '../../../core/diagnostics.ts';
-import { didYouMean } from '../../../core/nearest.ts';
-import type { Explanation } from '../../../core/reports.ts';
+import type { Explanation } from '../../../core/documents/reports.ts';
+import { didYouMean } from '../../../core/text/nearest.ts';
 import { ACTIONS, GENERIC_KINDS } from '../actions.ts';
-import { type Collection, mayOmitName } from '../generic/collections.ts';
 import type { GenericDefinition } from '../generic/definition.ts';
-import { Field } from '../generic/field.ts';
-import { shortInputs } from '../generic/parse.ts';
+import { shortInputs } from '../generic/input/parse.ts';
+import { type Collection, mayOmitName } from '../generic/model/collections.ts';
+import { Field } from '../generic/model/field.ts';
 import { showPattern } from '../tables/names.ts';
 import { serviceNames } from '../tables/tables.ts';
 
@@ -135,7 +135,7 @@ function traitsOf(field: Field, { update, customUpdate, rules }: Collection): st
   const traits = {
     required: field.isRequired,
     fixed: field.isIn('fixed') || (!field.hasOwnMethod && (field.isFixed || !hasUpdate)),
-    'some changes are fixed': rules.growing?.[field.path] !== undefined && !field.isIn('fixed'),
+    'some changes are fixed': rules.canUpdateTo?.[field.path] !== undefined && !field.isIn('fixed'),
     'write-only': field.isWriteOnly,
     secret: field.isSecret,
     ordered: field.type === 'list' && field.isOrdered,

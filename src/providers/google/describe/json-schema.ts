@@ -1,5 +1,6 @@
 // Google's part of the playbook's JSON Schema. Written kinds give their zod schemas, and generic kinds their tables.
 import { failure } from '../../../core/diagnostics.ts';
+import { didYouMean } from '../../../core/text/nearest.ts';
 import {
   type ActionSchema,
   anyOf,
@@ -10,13 +11,12 @@ import {
   orTemplate,
   type ProviderSchema,
   ref,
-} from '../../../core/json-schema.ts';
-import { didYouMean } from '../../../core/nearest.ts';
+} from '../../../core/values/json-schema.ts';
 import { propertiesOf } from '../../kit/input-schema.ts';
 import { ACTIONS, GENERIC_KINDS, type GoogleAction } from '../actions.ts';
 import type { GenericDefinition } from '../generic/definition.ts';
-import { Field } from '../generic/field.ts';
-import { SCALARS } from '../generic/validate.ts';
+import { SCALARS } from '../generic/input/validate.ts';
+import { Field } from '../generic/model/field.ts';
 import { kindsOfPath } from '../tables/names.ts';
 import { serviceNames, tableOf, versionsOf } from '../tables/tables.ts';
 

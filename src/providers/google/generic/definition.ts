@@ -1,8 +1,8 @@
 import { diagnostic } from '../../../core/diagnostics.ts';
-import { nearest } from '../../../core/nearest.ts';
-import type { ChangeContext, FieldRule } from '../../../core/resource.ts';
-import type { DeclaredResult, ResultShape } from '../../../core/result-shape.ts';
-import { SOURCES } from '../../../core/secret-sources.ts';
+import { SOURCES } from '../../../core/secrets/secret-sources.ts';
+import type { ChangeContext, FieldRule } from '../../../core/steps/resource.ts';
+import type { DeclaredResult, ResultShape } from '../../../core/steps/result-shape.ts';
+import { nearest } from '../../../core/text/nearest.ts';
 import {
   isKnown,
   isUnknown,
@@ -13,7 +13,7 @@ import {
   textAt,
   type Value,
   type ValueObject,
-} from '../../../core/value.ts';
+} from '../../../core/values/value.ts';
 import { type InputField, uncheckedField } from '../../kit/inputs.ts';
 import type { ActionDefinition } from '../definition/define-resource.ts';
 import { projectUrn } from '../names.ts';
@@ -21,18 +21,14 @@ import type { Answer, Reads } from '../reads/reads.ts';
 import { projectOf, relativeName, singular } from '../tables/names.ts';
 import { serviceNames } from '../tables/tables.ts';
 import type { ApiRequest } from '../transport/client.ts';
-import { ApiKind, type Collection, isFoundByFact, kindNames, mayOmitName } from './collections.ts';
-import { mergeBehind } from './comparison.ts';
-import { DELETION_GUARDS, holdsData } from './data-kinds.ts';
-import { withDataLoss } from './data-loss.ts';
-import { editOfFields, editToDigest, editToShow } from './edit.ts';
-import { Field } from './field.ts';
-import { fieldsAlong, withoutSecrets } from './live-secrets.ts';
-import { lockOf } from './locks.ts';
-import { listResources, lookUp, observe } from './observe.ts';
-import { explainRefusedDelete, withOccupants } from './occupants.ts';
-import { parseStep, shortInputs, type Verb, writtenAs } from './parse.ts';
-import { type BuiltKind, type Refinement, usualPermissions } from './refine.ts';
+import { DELETION_GUARDS, holdsData } from './deletion/data-kinds.ts';
+import { withDataLoss } from './deletion/data-loss.ts';
+import { explainRefusedDelete, withOccupants } from './deletion/occupants.ts';
+import { parseStep, shortInputs, type Verb, writtenAs } from './input/parse.ts';
+import { mergeBehind } from './merge/comparison.ts';
+import { ApiKind, type Collection, isFoundByFact, kindNames, mayOmitName } from './model/collections.ts';
+import { Field } from './model/field.ts';
+import { type BuiltKind, type Refinement, usualPermissions } from './model/refine.ts';
 import {
   createWrite,
   deleteWrite,
@@ -41,11 +37,15 @@ import {
   listRequest,
   setAfterCreate,
   type Write,
-} from './requests.ts';
-import { MODIFIER, REVISION, Resource } from './resource.ts';
-import { restartWrites } from './restart.ts';
-import { spelledNames } from './spelled-names.ts';
-import { updateWrites } from './update-requests.ts';
+} from './model/requests.ts';
+import { MODIFIER, REVISION, Resource } from './model/resource.ts';
+import { spelledNames } from './model/spelled-names.ts';
+import { listResources, lookUp, observe } from './read/observe.ts';
+import { fieldsAlong, withoutSecrets } from './secrets/live-secrets.ts';
+import { editOfFields, editToDigest, editToShow } from './write/edit.ts';
+import { lockOf } from './write/locks.ts';
+import { restartWrites } from './write/restart.ts';
+import { updateWrites } from './write/update-requests.ts';
 
 export interface GenericDefinition extends BuiltKind {
   readonly api: ApiKind;
@@ -161,7 +161,7 @@ function define(api: ApiKind): GenericDefinition {
     batchKey: (desired) => lockOf(of(desired)),
     batchLimit: () => 1,
     write: async (operation, writing) => {
-      const { applyChange } = await import('./write.ts');
+      const { applyChange } = await import('./write/write.ts');
       const { freshReads } = await import('../writes/writing.ts');
       const resource = of(operation.desired);
       const result = await applyChange(resource, operation, writing);

@@ -1,5 +1,5 @@
 // A BigQuery dataset has no IAM policy. Its grants are entries of its `access` list, which this file presents as one.
-import { type Json, type JsonObject, listOf, objectOf, textAt } from '../../../core/value.ts';
+import { type Json, type JsonObject, listOf, objectOf, textAt } from '../../../core/values/value.ts';
 import { nameSegments } from '../names.ts';
 import type { ApiRequest } from '../transport/client.ts';
 import { type Grant, grantKey } from './policy.ts';

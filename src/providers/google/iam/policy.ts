@@ -1,5 +1,5 @@
 import { type Diagnostic, diagnostic } from '../../../core/diagnostics.ts';
-import { isJsonObject, type Json, type JsonObject, objectOf, textAt } from '../../../core/value.ts';
+import { isJsonObject, type Json, type JsonObject, objectOf, textAt } from '../../../core/values/value.ts';
 import { normalizeMember, sameMember } from './members.ts';
 
 export interface Grant {

@@ -1,4 +1,4 @@
-import type { JsonObject } from '../../../core/value.ts';
+import type { JsonObject } from '../../../core/values/value.ts';
 import { nameSegments } from '../names.ts';
 import { type Answer, mapAnswer, type Reads } from '../reads/reads.ts';
 import type { ApiRequest } from '../transport/client.ts';

@@ -1,15 +1,15 @@
 import type { Diagnostic } from '../../../core/diagnostics.ts';
 import { compareText } from '../../../core/graph.ts';
-import { type JsonObject, once, textAt } from '../../../core/value.ts';
+import { type JsonObject, once, textAt } from '../../../core/values/value.ts';
 import { GENERIC_KINDS } from '../actions.ts';
 import { type Finder, given, mapSome, type Survey } from '../definition/listing.ts';
-import type { ApiKind, Collection } from '../generic/collections.ts';
-import { isGone, listResources } from '../generic/observe.ts';
-import { listRequest } from '../generic/requests.ts';
-import { Resource } from '../generic/resource.ts';
-import { enabledServices } from '../kinds/service.ts';
+import type { ApiKind, Collection } from '../generic/model/collections.ts';
+import { listRequest } from '../generic/model/requests.ts';
+import { Resource } from '../generic/model/resource.ts';
+import { isGone, listResources } from '../generic/read/observe.ts';
 import { idOf } from '../names.ts';
 import type { Answer, Reads } from '../reads/reads.ts';
+import { enabledServices } from '../services/serviceusage/service.ts';
 import { idsIn, kindsOfPath, relativeName } from '../tables/names.ts';
 
 /** A live resource of a generic kind. */

@@ -1,9 +1,17 @@
-import { isHeldBack } from '../../../core/credential-texts.ts';
+import { UNKNOWN_STATUS } from '../../../core/documents/inventory.ts';
 import { groupBy } from '../../../core/graph.ts';
-import { UNKNOWN_STATUS } from '../../../core/inventory.ts';
-import { REDACTED } from '../../../core/redaction.ts';
-import { mapLeaves } from '../../../core/secret.ts';
-import { isJsonObject, type Json, type JsonObject, jsonEquals, objectOf, omit, textAt } from '../../../core/value.ts';
+import { isHeldBack } from '../../../core/secrets/credential-texts.ts';
+import { REDACTED } from '../../../core/secrets/redaction.ts';
+import { mapLeaves } from '../../../core/secrets/secret.ts';
+import {
+  isJsonObject,
+  type Json,
+  type JsonObject,
+  jsonEquals,
+  objectOf,
+  omit,
+  textAt,
+} from '../../../core/values/value.ts';
 import { GENERIC_KINDS } from '../actions.ts';
 import {
   type Listed,
@@ -14,16 +22,16 @@ import {
   type Survey,
   UNDECLARABLE,
 } from '../definition/listing.ts';
-import { mayOmitName } from '../generic/collections.ts';
 import type { GenericDefinition } from '../generic/definition.ts';
-import type { Field } from '../generic/field.ts';
-import { withoutSecrets } from '../generic/live-secrets.ts';
-import { parseStep, writtenAs } from '../generic/parse.ts';
-import { filtered } from '../generic/requests.ts';
-import { Resource } from '../generic/resource.ts';
+import { parseStep, writtenAs } from '../generic/input/parse.ts';
+import { mayOmitName } from '../generic/model/collections.ts';
+import type { Field } from '../generic/model/field.ts';
+import { filtered } from '../generic/model/requests.ts';
+import { Resource } from '../generic/model/resource.ts';
+import { withoutSecrets } from '../generic/secrets/live-secrets.ts';
 import { hasPolicy, policyResource, readPolicy } from '../iam/requests.ts';
-import { grantsIn, listedGrants } from '../kinds/binding.ts';
 import { idOf } from '../names.ts';
+import { grantsIn, listedGrants } from '../services/cloudresourcemanager/binding.ts';
 import type { Found, GenericFinder } from './generic-finder.ts';
 import { without, withoutReported } from './reported.ts';
 import { leaveOutSecrets } from './without-secrets.ts';

@@ -5,14 +5,14 @@ import {
   type DraftRequest,
   type ProviderResource,
   UNKNOWN_STATUS,
-} from '../../../core/inventory.ts';
-import { didYouMean } from '../../../core/nearest.ts';
+} from '../../../core/documents/inventory.ts';
+import { didYouMean } from '../../../core/text/nearest.ts';
 import { discovery, ReadFailed } from '../../kit/reading.ts';
 import type { InventoryProvider } from '../../lifecycle-provider.ts';
 import { CURATED, GENERIC_KINDS, RESOURCES } from '../actions.ts';
 import type { Stage } from '../definition/define-resource.ts';
 import type { Listed, Survey } from '../definition/listing.ts';
-import { kindNames } from '../generic/collections.ts';
+import { kindNames } from '../generic/model/collections.ts';
 import type { Reads } from '../reads/reads.ts';
 import { GenericFinder, listable } from './generic-finder.ts';
 import { grantsOn, listedGeneric } from './generic-steps.ts';

@@ -1,7 +1,7 @@
-import { isJsonObject, type Json, type JsonObject, jsonEquals, objectOf } from '../../../core/value.ts';
+import { isJsonObject, type Json, type JsonObject, jsonEquals, objectOf } from '../../../core/values/value.ts';
 import { isGeneratedLabel } from '../definition/generated-labels.ts';
-import type { Collection } from '../generic/collections.ts';
-import { Field } from '../generic/field.ts';
+import type { Collection } from '../generic/model/collections.ts';
+import { Field } from '../generic/model/field.ts';
 
 // Values that Google alone sets, although its documents don't mark them as output only. No import declares them:
 // Google moves them, and the step would never be as declared again.

@@ -1,6 +1,6 @@
+import type { DraftedScope, StepDraft } from '../../../core/documents/inventory.ts';
 import { append } from '../../../core/graph.ts';
-import type { DraftedScope, StepDraft } from '../../../core/inventory.ts';
-import { type JsonObject, objectOf } from '../../../core/value.ts';
+import { type JsonObject, objectOf } from '../../../core/values/value.ts';
 import { type LinkProblem, readInput } from '../../kit/inputs.ts';
 import { actionNamed } from '../actions.ts';
 import { type Listed, type ListedStep, type Omission, type Survey, UNDECLARABLE } from '../definition/listing.ts';

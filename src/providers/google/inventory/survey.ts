@@ -1,6 +1,6 @@
 import { failure } from '../../../core/diagnostics.ts';
-import { byId } from '../../../core/inventory.ts';
-import { type JsonObject, textAt } from '../../../core/value.ts';
+import { byId } from '../../../core/documents/inventory.ts';
+import { type JsonObject, textAt } from '../../../core/values/value.ts';
 import { meantParent, scopeReference } from '../definition/inputs.ts';
 import { given, mapSome, type Survey } from '../definition/listing.ts';
 import { ScopeNames } from '../definition/scope-names.ts';

@@ -1,6 +1,6 @@
-import { isHeldBack } from '../../../core/credential-texts.ts';
-import { type Keys, placeText } from '../../../core/secret.ts';
-import { isJsonObject, type Json, type JsonObject, objectOf } from '../../../core/value.ts';
+import { isHeldBack } from '../../../core/secrets/credential-texts.ts';
+import { type Keys, placeText } from '../../../core/secrets/secret.ts';
+import { isJsonObject, type Json, type JsonObject, objectOf } from '../../../core/values/value.ts';
 
 /**
  * Leaves the secrets out of imported fields, so that their live values stay as they are. A list of texts goes whole,

@@ -1,5 +1,5 @@
-import type { Clash } from '../../../core/resource.ts';
-import { type JsonObject, listAt, textAt } from '../../../core/value.ts';
+import type { Clash } from '../../../core/steps/resource.ts';
+import { type JsonObject, listAt, textAt } from '../../../core/values/value.ts';
 
 /** By kind: whether Google refuses to have two resources of different names at once. */
 export const CLASHES: ReadonlyMap<string, Clash> = new Map([

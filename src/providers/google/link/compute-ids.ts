@@ -1,8 +1,8 @@
 import type { Diagnostic } from '../../../core/diagnostics.ts';
-import { isUnknown, type Reference, textAt, type Unknown, type Value } from '../../../core/value.ts';
+import { isUnknown, type Reference, textAt, type Unknown, type Value } from '../../../core/values/value.ts';
 import { stepDiagnostic } from '../../kit/linking.ts';
 import { GENERIC_KINDS } from '../actions.ts';
-import { Field } from '../generic/field.ts';
+import { Field } from '../generic/model/field.ts';
 import type { Draft } from './places.ts';
 
 // In Terraform a Compute resource's `id` is its path. In Google's answer it is a number, which no link field takes.

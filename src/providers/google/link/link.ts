@@ -1,9 +1,17 @@
 import type { Diagnostic } from '../../../core/diagnostics.ts';
-import { REDACTED } from '../../../core/redaction.ts';
-import type { Declaration, FormatStrictness, LinkResult } from '../../../core/resource.ts';
-import { SOURCES, sourcesOf } from '../../../core/secret-sources.ts';
-import type { Step } from '../../../core/step.ts';
-import { displayObject, isUnknown, mapAt, omit, textAt, type Value, type ValueObject } from '../../../core/value.ts';
+import { REDACTED } from '../../../core/secrets/redaction.ts';
+import { SOURCES, sourcesOf } from '../../../core/secrets/secret-sources.ts';
+import type { Declaration, FormatStrictness, LinkResult } from '../../../core/steps/resource.ts';
+import type { Step } from '../../../core/steps/step.ts';
+import {
+  displayObject,
+  isUnknown,
+  mapAt,
+  omit,
+  textAt,
+  type Value,
+  type ValueObject,
+} from '../../../core/values/value.ts';
 import { type LinkProblem, readInput } from '../../kit/inputs.ts';
 import { type DraftResult, draftAll, stepDiagnostic } from '../../kit/linking.ts';
 import { actionNamed, type GoogleAction } from '../actions.ts';

@@ -1,5 +1,13 @@
 import { append } from '../../../core/graph.ts';
-import { isJsonObject, type Json, type JsonObject, listOf, objectOf, omit, textAt } from '../../../core/value.ts';
+import {
+  isJsonObject,
+  type Json,
+  type JsonObject,
+  listOf,
+  objectOf,
+  omit,
+  textAt,
+} from '../../../core/values/value.ts';
 import type { LinkedStep } from '../definition/define-resource.ts';
 import { splitFullName } from '../iam/requests.ts';
 import { relativeName } from '../tables/names.ts';

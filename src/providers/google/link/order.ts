@@ -1,7 +1,7 @@
 import { append, groupBy } from '../../../core/graph.ts';
-import { isMap, textAt } from '../../../core/value.ts';
+import { isMap, textAt } from '../../../core/values/value.ts';
 import type { Stage } from '../definition/define-resource.ts';
-import { DELETED_AFTER } from '../generic/data-kinds.ts';
+import { DELETED_AFTER } from '../generic/deletion/data-kinds.ts';
 import { InferredEdges } from './edges.ts';
 import { alsoUsedBy, byName, parentOf, preparersOf, usedBy } from './name-index.ts';
 import { type Draft, declaredTree, isEnsure, isFolder, type Places } from './places.ts';

@@ -1,7 +1,7 @@
 import { groupBy } from '../../../core/graph.ts';
-import type { ActionSpec, Declaration } from '../../../core/resource.ts';
-import type { Step } from '../../../core/step.ts';
-import { display, isUnknown, textAt, type Unknown, unknownOf, type ValueObject } from '../../../core/value.ts';
+import type { ActionSpec, Declaration } from '../../../core/steps/resource.ts';
+import type { Step } from '../../../core/steps/step.ts';
+import { display, isUnknown, textAt, type Unknown, unknownOf, type ValueObject } from '../../../core/values/value.ts';
 import { type LinkProblem, notStatic, problem } from '../../kit/inputs.ts';
 import type { LinkedStep } from '../definition/define-resource.ts';
 import { displayPath } from '../definition/inputs.ts';
@@ -16,7 +16,7 @@ export interface Draft extends LinkedStep, Pick<Declaration, 'address' | 'option
   readonly folderReference: Unknown | readonly string[] | null;
 }
 
-interface Place {
+interface FolderResolution {
   /** The step that ensures or deletes the folder. */
   readonly folder?: Draft;
   /** Set if a path of display names became a reference to that step. */
@@ -25,13 +25,13 @@ interface Place {
 }
 
 /** Ends the recursion where folders contain each other. */
-const RESOLVING: Place = {};
+const RESOLVING: FolderResolution = {};
 
 /** Resolves references to folders that the playbook declares. Other folders are looked up live, later. */
 export class Places {
   readonly #byAddress: ReadonlyMap<string, Draft>;
   readonly #byName: ReadonlyMap<string, readonly Draft[]>;
-  readonly #places = new Map<Draft, Place>();
+  readonly #places = new Map<Draft, FolderResolution>();
 
   constructor(drafts: readonly Draft[]) {
     const folders = drafts.filter(isFolder);
@@ -39,7 +39,7 @@ export class Places {
     this.#byName = groupBy(folders, folderName);
   }
 
-  resolve(draft: Draft): Place {
+  resolve(draft: Draft): FolderResolution {
     const { folderReference: to } = draft;
     if (to === null) return {};
     if (!this.#places.has(draft)) {
@@ -79,7 +79,7 @@ export class Places {
     return place === RESOLVING ? '' : textAt(place.desired ?? outermost.desired, placeKey(outermost));
   }
 
-  #byResult(draft: Draft, value: Unknown): Place {
+  #byResult(draft: Draft, value: Unknown): FolderResolution {
     if (String(display(value)).startsWith('//')) return {};
     const [ref] = value.parts?.length === 1 ? value.refs : [];
     const isId = ref?.path === 'resource.name' || ref?.path === 'resource_id';
@@ -90,7 +90,7 @@ export class Places {
     return isInUrn ? { problem: notStatic(placeKey(draft), [placeKey(draft)]) } : {};
   }
 
-  #byPath(draft: Draft, names: readonly string[]): Place {
+  #byPath(draft: Draft, names: readonly string[]): FolderResolution {
     const [key, tree] = [placeKey(draft), declaredTree(draft)];
     if (tree === null) return { problem: noTree(key, textAt(draft.desired, key)) };
     const matches = this.#matching(draft, names, tree);

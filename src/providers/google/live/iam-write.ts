@@ -1,5 +1,5 @@
 import { type Diagnostic, diagnostic } from '../../../core/diagnostics.ts';
-import { type JsonObject, listAt, objectOf, textAt } from '../../../core/value.ts';
+import { type JsonObject, listAt, objectOf, textAt } from '../../../core/values/value.ts';
 import type { WriteOperation } from '../../lifecycle-provider.ts';
 import { kindOf } from '../actions.ts';
 import type { Writing } from '../definition/define-resource.ts';
@@ -48,11 +48,11 @@ export async function writePolicy(resource: string, batch: Batch, writing: Writi
       const edit = kindOf(operation.declaration).policyEdit?.(operation);
       return edit === undefined ? [] : { ...edit, operation, removes: operation.change === 'delete' };
     });
-  await settle({ resource, writing, entries, results, lost: null, sent: false, conflicts: 0 });
+  await writeEntries({ resource, writing, entries, results, lost: null, sent: false, conflicts: 0 });
   return results;
 }
 
-async function settle(progress: Progress): Promise<void> {
+async function writeEntries(progress: Progress): Promise<void> {
   const { resource, writing } = progress;
   while (openEntries(progress).length > 0) {
     const answer = await readPolicy(resource, patientReads(writing));
@@ -154,7 +154,7 @@ async function afterRefusal(progress: Progress, policy: JsonObject, failure: Api
   if (open.length === 1 || missingMember(failure) !== null || [401, 403].includes(status)) return fail(progress, why);
   // Google blames no entry, so bisect.
   const half = Math.ceil(open.length / 2);
-  for (const entries of [open.slice(0, half), open.slice(half)]) await settle({ ...progress, entries });
+  for (const entries of [open.slice(0, half), open.slice(half)]) await writeEntries({ ...progress, entries });
 }
 
 type RoleAndMember = Pick<Grant, 'role' | 'member'>;

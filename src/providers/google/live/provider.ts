@@ -1,6 +1,6 @@
 import { diagnostic } from '../../../core/diagnostics.ts';
 import { append } from '../../../core/graph.ts';
-import { textAt } from '../../../core/value.ts';
+import { textAt } from '../../../core/values/value.ts';
 import { ALL_CAPABILITIES } from '../../kit/reading.ts';
 import type {
   LifecycleProvider,

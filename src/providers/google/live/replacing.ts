@@ -1,20 +1,20 @@
 import { type Diagnostic, diagnostic, shortList } from '../../../core/diagnostics.ts';
-import type { Declaration, PresentObservation, Replacement } from '../../../core/resource.ts';
-import { isJsonObject, type Json, type JsonObject, listOf, objectOf, textAt } from '../../../core/value.ts';
+import type { Declaration, PresentObservation, Replacement } from '../../../core/steps/resource.ts';
+import { isJsonObject, type Json, type JsonObject, listOf, objectOf, textAt } from '../../../core/values/value.ts';
 import { discovery } from '../../kit/reading.ts';
 import { GENERIC_KINDS, kindOf } from '../actions.ts';
-import type { Collection } from '../generic/collections.ts';
-import { dataStateOf } from '../generic/data-kinds.ts';
-import type { Field } from '../generic/field.ts';
-import { canRestore, isGone } from '../generic/observe.ts';
-import { NO_SUCH_LIST } from '../generic/occupants.ts';
-import { createWrite, listMember, listRequest, valueAt } from '../generic/requests.ts';
-import { Resource } from '../generic/resource.ts';
+import { dataStateOf } from '../generic/deletion/data-kinds.ts';
+import { NO_SUCH_LIST } from '../generic/deletion/occupants.ts';
+import type { Collection } from '../generic/model/collections.ts';
+import type { Field } from '../generic/model/field.ts';
+import { createWrite, listMember, listRequest, valueAt } from '../generic/model/requests.ts';
+import { Resource } from '../generic/model/resource.ts';
+import { canRestore, isGone } from '../generic/read/observe.ts';
 import { isDataset } from '../iam/dataset-access.ts';
 import { grantKey } from '../iam/policy.ts';
 import { hasPolicy, policyResource, readPolicy } from '../iam/requests.ts';
-import { grantOf, grantsIn } from '../kinds/binding.ts';
 import type { Reads } from '../reads/reads.ts';
+import { grantOf, grantsIn } from '../services/cloudresourcemanager/binding.ts';
 import { relativeName } from '../tables/names.ts';
 
 /** The facts about a kind that only a replacement needs. */

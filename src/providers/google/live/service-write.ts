@@ -1,11 +1,11 @@
 import { diagnostic } from '../../../core/diagnostics.ts';
 import { groupBy } from '../../../core/graph.ts';
-import { type Json, listAt, objectOf, omit, textAt } from '../../../core/value.ts';
+import { type Json, listAt, objectOf, omit, textAt } from '../../../core/values/value.ts';
 import type { WriteOperation } from '../../lifecycle-provider.ts';
 import type { Writing } from '../definition/define-resource.ts';
-import { ENABLE_BATCH, enabledServices } from '../kinds/service.ts';
 import { projectUrn, segment } from '../names.ts';
 import { LOOKS_MS, looksWithin } from '../reads/observing.ts';
+import { ENABLE_BATCH, enabledServices } from '../services/serviceusage/service.ts';
 import type { ApiFailure, ApiRequest } from '../transport/client.ts';
 import type { Sent } from '../transport/operations.ts';
 import { done, failed, noop, type Results, uncertain, unfinished } from '../writes/results.ts';

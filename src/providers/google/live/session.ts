@@ -1,7 +1,7 @@
 import { diagnostic } from '../../../core/diagnostics.ts';
-import type { Observation } from '../../../core/resource.ts';
-import { hideLike } from '../../../core/secret-places.ts';
-import { display, listAt, textAt } from '../../../core/value.ts';
+import { hideLike } from '../../../core/secrets/secret-places.ts';
+import type { Observation } from '../../../core/steps/resource.ts';
+import { display, listAt, textAt } from '../../../core/values/value.ts';
 import { about } from '../../kit/linking.ts';
 import type { ReadSession, Resolution, Target } from '../../lifecycle-provider.ts';
 import { actionNamed, kindOf } from '../actions.ts';

@@ -1,7 +1,7 @@
+import { diffFields, managedFields } from '../../../core/changes/diff.ts';
 import { diagnostic } from '../../../core/diagnostics.ts';
-import { diffFields, managedFields } from '../../../core/diff.ts';
-import type { Observation } from '../../../core/resource.ts';
-import { display, isJsonObject, type JsonObject, jsonEquals, omit, textAt } from '../../../core/value.ts';
+import type { Observation } from '../../../core/steps/resource.ts';
+import { display, isJsonObject, type JsonObject, jsonEquals, omit, textAt } from '../../../core/values/value.ts';
 import type { WriteOperation, WriteResult } from '../../lifecycle-provider.ts';
 import { kindOf } from '../actions.ts';
 import type { Writing } from '../definition/define-resource.ts';

@@ -1,10 +1,10 @@
 import * as z from 'zod/mini';
-import { type Json, objectOf, once } from '../../../core/value.ts';
+import { type Json, objectOf, once } from '../../../core/values/value.ts';
 import { RECORDED_DIAGNOSTIC, type Tape } from '../../tape.ts';
 import { GENERIC_KINDS } from '../actions.ts';
-import { kindNames } from '../generic/collections.ts';
-import { Field } from '../generic/field.ts';
-import { withoutSecrets } from '../generic/live-secrets.ts';
+import { kindNames } from '../generic/model/collections.ts';
+import { Field } from '../generic/model/field.ts';
+import { withoutSecrets } from '../generic/secrets/live-secrets.ts';
 import { serviceNames } from '../tables/tables.ts';
 import type { ApiCall, ApiResult, GoogleClient } from '../transport/client.ts';
 

@@ -1,15 +1,15 @@
 import type { Diagnostic } from '../../../core/diagnostics.ts';
-import { type Owned, type OwnershipModel, urnsByResourceId } from '../../../core/fold.ts';
-import type { UncoveredGrant } from '../../../core/reports.ts';
-import { objectOf, textAt } from '../../../core/value.ts';
+import type { UncoveredGrant } from '../../../core/documents/reports.ts';
+import { type Owned, type OwnershipModel, urnsByResourceId } from '../../../core/log/fold.ts';
+import { objectOf, textAt } from '../../../core/values/value.ts';
 import { discovery } from '../../kit/reading.ts';
 import { definitionOf } from '../actions.ts';
 import { memberMatcher, SERVICE_AGENTS } from '../iam/members.ts';
 import { grantKey } from '../iam/policy.ts';
 import { hasPolicy, readPolicy } from '../iam/requests.ts';
-import { grantOf, grantsIn } from '../kinds/binding.ts';
 import { projectIdOf } from '../names.ts';
 import { Reads } from '../reads/reads.ts';
+import { grantOf, grantsIn } from '../services/cloudresourcemanager/binding.ts';
 import type { GoogleClient } from '../transport/client.ts';
 import { readOnlyClient } from './reader.ts';
 

@@ -1,7 +1,7 @@
 // A bucket object is a generic kind, which manages its fields. This file adds its content.
-import { OTHER_SECRET, REDACTED } from '../../../core/redaction.ts';
-import type { ChangeContext, Observation, PresentObservation } from '../../../core/resource.ts';
-import { ResolvedSecrets, SOURCES } from '../../../core/secret-sources.ts';
+import { OTHER_SECRET, REDACTED } from '../../../core/secrets/redaction.ts';
+import { ResolvedSecrets, SOURCES } from '../../../core/secrets/secret-sources.ts';
+import type { ChangeContext, Observation, PresentObservation } from '../../../core/steps/resource.ts';
 import {
   displayObject,
   isJsonObject,
@@ -13,12 +13,12 @@ import {
   scalarText,
   sha256Hex,
   textAt,
-} from '../../../core/value.ts';
+} from '../../../core/values/value.ts';
 import type { Target, WriteOperation, WriteResult } from '../../lifecycle-provider.ts';
 import type { Writing } from '../definition/define-resource.ts';
-import { mergeBehind } from '../generic/comparison.ts';
-import type { BuiltKind } from '../generic/refine.ts';
-import { REVISION } from '../generic/resource.ts';
+import { mergeBehind } from '../generic/merge/comparison.ts';
+import type { BuiltKind } from '../generic/model/refine.ts';
+import { REVISION } from '../generic/model/resource.ts';
 import type { Reads } from '../reads/reads.ts';
 import type { ApiRequest } from '../transport/client.ts';
 import { failed, stale } from '../writes/results.ts';

@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import { extname } from 'node:path';
-import { type JsonObject, objectOf, omit, scalarText, sha256Hex, textAt } from '../../../core/value.ts';
-import { writtenAs } from '../generic/parse.ts';
+import { type JsonObject, objectOf, omit, scalarText, sha256Hex, textAt } from '../../../core/values/value.ts';
+import { writtenAs } from '../generic/input/parse.ts';
 import { encodeName } from '../tables/names.ts';
 import type { ApiCall, ApiRequest } from '../transport/client.ts';
 

@@ -1,6 +1,6 @@
 import type { Diagnostic } from '../../../core/diagnostics.ts';
 import { groupBy } from '../../../core/graph.ts';
-import { listOf, objectOf, once, textAt } from '../../../core/value.ts';
+import { listOf, objectOf, once, textAt } from '../../../core/values/value.ts';
 import type { PlannedWrite, PreflightFinding } from '../../preflight.ts';
 import { kindOf } from '../actions.ts';
 import { isDataset } from '../iam/dataset-access.ts';
@@ -9,7 +9,7 @@ import { type Reads, valueOr } from '../reads/reads.ts';
 import type { GoogleClient } from '../transport/client.ts';
 import { grantCommand } from '../transport/gcloud-command.ts';
 import { type Need, needsOf } from './needs.ts';
-import { containerName, isContainer, isKnownName, type Place, Places } from './places.ts';
+import { containerName, isContainer, isKnownName, Places, type ResourceScope } from './places.ts';
 import { roleHas, roleMayHave, smallestRole } from './roles.ts';
 import { type Held, testPermissions } from './test-permissions.ts';
 
@@ -39,7 +39,7 @@ const CREATOR_MAY_GET: Readonly<Record<string, string>> = {
 interface Question {
   readonly write: PlannedWrite;
   readonly permission: string;
-  readonly place: Place;
+  readonly place: ResourceScope;
   /** The resources around the place that have a policy of their own, innermost first. */
   readonly holders: readonly string[];
 }
@@ -200,7 +200,7 @@ function mayComeBefore(grant: PlannedWrite, write: PlannedWrite): boolean {
   return !grant.waitsFor(write.declaration.address);
 }
 
-function holdersOf({ resource }: Place): readonly string[] {
+function holdersOf({ resource }: ResourceScope): readonly string[] {
   if (resource === undefined) return [];
   const parts = resource.name.split('/');
   return parts

@@ -1,20 +1,20 @@
-import { mapLeaves } from '../../../core/secret.ts';
-import { objectOf, textAt, type ValueObject } from '../../../core/value.ts';
+import { mapLeaves } from '../../../core/secrets/secret.ts';
+import { objectOf, textAt, type ValueObject } from '../../../core/values/value.ts';
 import type { PlannedWrite } from '../../preflight.ts';
 import { kindOf } from '../actions.ts';
-import { mergeBehind } from '../generic/comparison.ts';
-import type { Resource } from '../generic/resource.ts';
+import { mergeBehind } from '../generic/merge/comparison.ts';
+import type { Resource } from '../generic/model/resource.ts';
 import { policyResource, splitFullName } from '../iam/requests.ts';
 import { relativeName } from '../tables/names.ts';
 import type { ApiRequest } from '../transport/client.ts';
 import { permissionFor, wordsOf } from './permission-names.ts';
-import { existing, genericResource, isContainer, type Place, type Places } from './places.ts';
+import { existing, genericResource, isContainer, type Places, type ResourceScope } from './places.ts';
 import { knownPermission } from './roles.ts';
 
 /** A permission that a write needs. Undefined: infra does not know which one Google checks. */
 export interface Need {
   readonly permission: string | undefined;
-  readonly place: Place;
+  readonly place: ResourceScope;
 }
 
 /** The permissions for the requests of a write. Never one that only reads. */
@@ -48,7 +48,7 @@ function usualVerb({ change }: PlannedWrite): 'create' | 'update' | 'delete' {
 }
 
 /** The plan has read the policy, so only its write is in question. */
-function policyPermission({ desired }: PlannedWrite, { created: [creator] }: Place): string | undefined {
+function policyPermission({ desired }: PlannedWrite, { created: [creator] }: ResourceScope): string | undefined {
   const written = textAt(desired, 'resource');
   if (written === '' && creator !== undefined) {
     const [permission = ''] = kindOf(creator.declaration).permissions.create;

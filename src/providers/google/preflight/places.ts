@@ -1,11 +1,11 @@
-import { referencesIn, textAt, type Value } from '../../../core/value.ts';
+import { referencesIn, textAt, type Value } from '../../../core/values/value.ts';
 import type { PlannedWrite } from '../../preflight.ts';
 import { GENERIC_KINDS, kindOf } from '../actions.ts';
-import { Resource } from '../generic/resource.ts';
+import { Resource } from '../generic/model/resource.ts';
 import { splitFullName } from '../iam/requests.ts';
 
 /** Where a permission is needed. */
-export interface Place {
+export interface ResourceScope {
   /** The nearest project, folder, organisation or billing account that exists. Null: the name does not tell. */
   readonly container: string | null;
   /** The writes that create what lies between the container and the resource, innermost first. */
@@ -25,7 +25,7 @@ export function isKnownName(name: string): boolean {
   return !name.includes('(known after apply');
 }
 
-/** Null for a kind that is written out in `kinds/`. */
+/** Null for a kind that is written out in `services/`. */
 export function genericResource({ declaration, desired }: PlannedWrite): Resource | null {
   const kind = declaration.action.generic === undefined ? null : GENERIC_KINDS.byAction(declaration.action.name);
   return kind === kindOf(declaration) ? Resource.find(kind.api, desired) : null;
@@ -56,7 +56,7 @@ export class Places {
   }
 
   /** The place of a container or full resource name. `written` is the same value with its references to other steps. */
-  of(name: string, written: Value = null): Place {
+  of(name: string, written: Value = null): ResourceScope {
     const resource = splitFullName(name) ?? undefined;
     const path = resource?.name ?? name;
     const container = CONTAINER.exec(path)?.[0] ?? null;
@@ -73,7 +73,7 @@ export class Places {
   }
 
   /** The place in which a write creates its resource, or the resource that it changes. */
-  around(write: PlannedWrite): Place {
+  around(write: PlannedWrite): ResourceScope {
     const { declaration, desired, change } = write;
     const { order, policyEdit } = kindOf(declaration);
     if (isContainer(write))
@@ -89,11 +89,11 @@ export class Places {
     return this.of(`//${service}.googleapis.com/${within}`, written);
   }
 
-  ofField({ desired }: PlannedWrite, field: string): Place {
+  ofField({ desired }: PlannedWrite, field: string): ResourceScope {
     return this.of(textAt(desired, field), desired[field]);
   }
 
-  #aroundGeneric({ declaration, desired, change, observation }: PlannedWrite, resource: Resource): Place {
+  #aroundGeneric({ declaration, desired, change, observation }: PlannedWrite, resource: Resource): ResourceScope {
     const { service } = resource.collection;
     const written = ['name', 'parent', '@options'].map((key) => desired[key] ?? null);
     const full = (name: string) => `//${service}.googleapis.com/${name}`;
@@ -109,6 +109,6 @@ export class Places {
   }
 }
 
-export function existing(container: string | null): Place {
+export function existing(container: string | null): ResourceScope {
   return { container, created: [] };
 }

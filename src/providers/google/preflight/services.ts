@@ -1,11 +1,11 @@
 import { groupBy } from '../../../core/graph.ts';
-import { cloudUrl, isShortName } from '../../../core/services.ts';
-import { listOf, textAt } from '../../../core/value.ts';
+import { cloudUrl, isShortName } from '../../../core/steps/services.ts';
+import { listOf, textAt } from '../../../core/values/value.ts';
 import type { PlannedWrite, PreflightFinding } from '../../preflight.ts';
 import { kindOf } from '../actions.ts';
-import { enabledServices } from '../kinds/service.ts';
 import { nameSegments } from '../names.ts';
 import type { Reads } from '../reads/reads.ts';
+import { enabledServices } from '../services/serviceusage/service.ts';
 import { safeId } from '../transport/gcloud-command.ts';
 import type { Preflight } from './access.ts';
 import { containerName, isContainer, isKnownName } from './places.ts';

@@ -1,6 +1,6 @@
 import { type Diagnostic, diagnostic } from '../../../core/diagnostics.ts';
-import { enabledServices } from '../kinds/service.ts';
 import { Reads } from '../reads/reads.ts';
+import { enabledServices } from '../services/serviceusage/service.ts';
 import type { GoogleClient } from '../transport/client.ts';
 import { grantCommand } from '../transport/gcloud-command.ts';
 import { smallestRole, smallestRoles } from './roles.ts';

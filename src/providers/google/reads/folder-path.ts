@@ -1,5 +1,5 @@
 import { type Diagnostic, diagnostic } from '../../../core/diagnostics.ts';
-import { type JsonObject, textAt } from '../../../core/value.ts';
+import { type JsonObject, textAt } from '../../../core/values/value.ts';
 import { isActive } from './observing.ts';
 import { type Answer, FOLDER, type Reads, valueOr } from './reads.ts';
 

@@ -1,7 +1,7 @@
 import { diagnostic } from '../../../core/diagnostics.ts';
-import type { Observation, PresentObservation } from '../../../core/resource.ts';
-import type { PollSpec } from '../../../core/step.ts';
-import { display, type JsonObject, textAt } from '../../../core/value.ts';
+import type { Observation, PresentObservation } from '../../../core/steps/resource.ts';
+import type { PollSpec } from '../../../core/steps/step.ts';
+import { display, type JsonObject, textAt } from '../../../core/values/value.ts';
 import { about } from '../../kit/linking.ts';
 import type { Target, WriteOperation, WriteResult } from '../../lifecycle-provider.ts';
 import type { FailedRead, Reads } from './reads.ts';

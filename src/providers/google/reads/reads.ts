@@ -1,5 +1,5 @@
 import { type Code, type Diagnostic, diagnostic } from '../../../core/diagnostics.ts';
-import { isJsonObject, type Json, type JsonObject, objectOf, textAt } from '../../../core/value.ts';
+import { isJsonObject, type Json, type JsonObject, objectOf, textAt } from '../../../core/values/value.ts';
 import { nameSegments, segment } from '../names.ts';
 import type { ApiCall, GoogleClient } from '../transport/client.ts';
 

@@ -1,4 +1,4 @@
-import { once } from '../../../core/value.ts';
+import { once } from '../../../core/values/value.ts';
 
 // Relative names (`projects/p/topics/t`) and their patterns, which have `*` for each id.
 

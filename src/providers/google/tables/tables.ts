@@ -1,7 +1,7 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { isJsonObject, type Json, type JsonObject, once } from '../../../core/value.ts';
+import { isJsonObject, type Json, type JsonObject, once } from '../../../core/values/value.ts';
 import type { ApiCall } from '../transport/client.ts';
 
 // Reads api-tables/. docs/api-tables.md describes the format.

@@ -1,5 +1,5 @@
-import { REDACTED } from '../../../core/redaction.ts';
-import type { Json, JsonObject } from '../../../core/value.ts';
+import { REDACTED } from '../../../core/secrets/redaction.ts';
+import type { Json, JsonObject } from '../../../core/values/value.ts';
 import { memberAt } from '../../kit/terraform/json.ts';
 
 /** The reasons under which the playbook and `left_out` list things. */

@@ -1,7 +1,7 @@
-import { REDACTED } from '../../../core/redaction.ts';
-import { isJsonObject, type Json, type JsonObject, objectOf } from '../../../core/value.ts';
-import { Field } from '../generic/field.ts';
-import { Validator } from '../generic/validate.ts';
+import { REDACTED } from '../../../core/secrets/redaction.ts';
+import { isJsonObject, type Json, type JsonObject, objectOf } from '../../../core/values/value.ts';
+import { Validator } from '../generic/input/validate.ts';
+import { Field } from '../generic/model/field.ts';
 import { keepsFalse } from '../inventory/generic-steps.ts';
 import { singular } from '../tables/names.ts';
 import { mergePatch } from '../tables/tables.ts';

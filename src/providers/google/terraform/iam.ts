@@ -1,9 +1,9 @@
 import { append, groupBy } from '../../../core/graph.ts';
-import { canonicalJson } from '../../../core/value.ts';
+import { canonicalJson } from '../../../core/values/value.ts';
 import { grantProblems } from '../definition/grant-inputs.ts';
 import { normalizeMember } from '../iam/members.ts';
 import { policyResource } from '../iam/requests.ts';
-import { limitsOf } from '../kinds/binding.ts';
+import { limitsOf } from '../services/cloudresourcemanager/binding.ts';
 import {
   type Attribute,
   Attributes,

@@ -1,6 +1,6 @@
-import { once } from '../../../core/value.ts';
+import { once } from '../../../core/values/value.ts';
 import { GENERIC_KINDS } from '../actions.ts';
-import { type ApiKind, type Collection, kindNames, mayOmitName } from '../generic/collections.ts';
+import { type ApiKind, type Collection, kindNames, mayOmitName } from '../generic/model/collections.ts';
 import { idsIn, kindsOfPath, relativeName, singular } from '../tables/names.ts';
 import { serviceNames, tableOf, versionsOf } from '../tables/tables.ts';
 import { type Attributes, LATE, mapValues, Untranslatable, WHY } from './attributes.ts';

@@ -1,6 +1,13 @@
+import { expression } from '../../../core/documents/translation.ts';
 import { append, closureOf } from '../../../core/graph.ts';
-import { expression } from '../../../core/translation.ts';
-import { isJsonObject, type Json, textAt, unknownOf, type Value, type ValueObject } from '../../../core/value.ts';
+import {
+  isJsonObject,
+  type Json,
+  textAt,
+  unknownOf,
+  type Value,
+  type ValueObject,
+} from '../../../core/values/value.ts';
 import type { Instance } from '../../kit/terraform/document.ts';
 import { type Attributes, blocksOf, LATE, late, mapValues, type TranslatedStep } from './attributes.ts';
 import { IAM_TYPE } from './iam.ts';

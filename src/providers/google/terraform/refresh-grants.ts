@@ -2,8 +2,8 @@ import { objectsIn } from '../../kit/terraform/json.ts';
 import { isDataset } from '../iam/dataset-access.ts';
 import { normalizeMember } from '../iam/members.ts';
 import { hasPolicy, readPolicy } from '../iam/requests.ts';
-import { grantsIn } from '../kinds/binding.ts';
 import type { Reads } from '../reads/reads.ts';
+import { grantsIn } from '../services/cloudresourcemanager/binding.ts';
 import { answered, gone } from './answers.ts';
 import { type Attributes, type Block, blocksOf, Untranslatable, WHY, whole } from './attributes.ts';
 

@@ -1,8 +1,8 @@
-import { type JsonObject, listOf, objectOf, textAt } from '../../../core/value.ts';
+import { type JsonObject, listOf, objectOf, textAt } from '../../../core/values/value.ts';
 import { objectsIn } from '../../kit/terraform/json.ts';
-import { enabledServices } from '../kinds/service.ts';
 import { idOf, segment } from '../names.ts';
 import type { Reads } from '../reads/reads.ts';
+import { enabledServices } from '../services/serviceusage/service.ts';
 import { encodeName, projectOf, relativeName } from '../tables/names.ts';
 import { answered, gone } from './answers.ts';
 import type { Attributes, Block } from './attributes.ts';

@@ -1,4 +1,4 @@
-import type { Field } from '../generic/field.ts';
+import type { Field } from '../generic/model/field.ts';
 import { projectOf, relativeName } from '../tables/names.ts';
 import { LATE } from './attributes.ts';
 import { folded, type Located } from './locate.ts';

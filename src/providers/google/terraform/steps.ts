@@ -1,4 +1,4 @@
-import { REDACTED } from '../../../core/redaction.ts';
+import { REDACTED } from '../../../core/secrets/redaction.ts';
 import { isGeneratedLabel } from '../definition/generated-labels.ts';
 import { relativeName } from '../tables/names.ts';
 import {

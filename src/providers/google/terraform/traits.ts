@@ -1,4 +1,4 @@
-import { once } from '../../../core/value.ts';
+import { once } from '../../../core/values/value.ts';
 import TRAITS from './traits.json' with { type: 'json' };
 
 // traits.json comes from the provider's schema and source: scripts/terraform/traits.mjs.

@@ -1,7 +1,7 @@
-import { isJsonObject, type Json, type JsonObject, jsonEquals, objectOf } from '../../../core/value.ts';
-import type { Collection } from '../generic/collections.ts';
-import { Field } from '../generic/field.ts';
-import { valueAt } from '../generic/requests.ts';
+import { isJsonObject, type Json, type JsonObject, jsonEquals, objectOf } from '../../../core/values/value.ts';
+import type { Collection } from '../generic/model/collections.ts';
+import { Field } from '../generic/model/field.ts';
+import { valueAt } from '../generic/model/requests.ts';
 import { isAt, without, withoutReported } from '../inventory/reported.ts';
 import { singular } from '../tables/names.ts';
 import { folded } from './locate.ts';

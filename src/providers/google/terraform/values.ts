@@ -1,4 +1,4 @@
-import type { Json } from '../../../core/value.ts';
+import type { Json } from '../../../core/values/value.ts';
 import type { Configuration, Target } from '../../kit/terraform/configuration.ts';
 import type { Instance, Secrets } from '../../kit/terraform/document.ts';
 import { memberAt } from '../../kit/terraform/json.ts';

@@ -1,8 +1,8 @@
-import { isHeldBack } from '../../../core/credential-texts.ts';
-import { REDACTED } from '../../../core/redaction.ts';
-import { elementName, type Keys, mapLeaves, memberAt, placeText } from '../../../core/secret.ts';
-import { isNamedLikeSecret } from '../../../core/secret-places.ts';
-import { type JsonObject, objectOf } from '../../../core/value.ts';
+import { isHeldBack } from '../../../core/secrets/credential-texts.ts';
+import { REDACTED } from '../../../core/secrets/redaction.ts';
+import { elementName, type Keys, mapLeaves, memberAt, placeText } from '../../../core/secrets/secret.ts';
+import { isNamedLikeSecret } from '../../../core/secrets/secret-places.ts';
+import { type JsonObject, objectOf } from '../../../core/values/value.ts';
 import type { Instance } from '../../kit/terraform/document.ts';
 import { leaveOutSecrets } from '../inventory/without-secrets.ts';
 import { type Attributes, LATE, type TranslatedStep, Untranslatable, WHY } from './attributes.ts';

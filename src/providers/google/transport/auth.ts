@@ -1,6 +1,6 @@
 import type { AuthClient } from 'google-auth-library';
 import { type Diagnostic, diagnostic } from '../../../core/diagnostics.ts';
-import { isJsonObject, objectOf, textAt } from '../../../core/value.ts';
+import { isJsonObject, objectOf, textAt } from '../../../core/values/value.ts';
 import { isUntrustedCertificate } from '../../../http/client.ts';
 import { CERTIFICATE_HINT, type HttpProxy, PROXY_HINT } from '../../../http/proxy.ts';
 import type { CredentialFile } from './credential-files.ts';

@@ -1,7 +1,7 @@
 import type { Diagnostic } from '../../../core/diagnostics.ts';
-import type { Json, JsonObject } from '../../../core/value.ts';
+import type { Json, JsonObject } from '../../../core/values/value.ts';
 
-/** A short name from `core/services.ts`, or a host such as `pubsub.googleapis.com`. */
+/** A short name from `core/steps/services.ts`, or a host such as `pubsub.googleapis.com`. */
 export type GoogleService = string;
 
 /**

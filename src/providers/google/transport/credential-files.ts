@@ -3,9 +3,9 @@ import { platform } from 'node:os';
 import path from 'node:path';
 import * as z from 'zod/mini';
 import { type Code, DiagnosticError, diagnostic } from '../../../core/diagnostics.ts';
-import { decodeText } from '../../../core/text-encoding.ts';
-import { parseUrl } from '../../../core/urls.ts';
-import { isJsonObject, type JsonObject } from '../../../core/value.ts';
+import { decodeText } from '../../../core/text/text-encoding.ts';
+import { parseUrl } from '../../../core/text/urls.ts';
+import { isJsonObject, type JsonObject } from '../../../core/values/value.ts';
 
 export type Environment = Readonly<Record<string, string | undefined>>;
 

@@ -1,7 +1,7 @@
 import { causeOf, type Diagnostic } from '../../../core/diagnostics.ts';
-import { CLOUD_ENDPOINTS, namedUrls } from '../../../core/services.ts';
-import type { AuthSpec, EndpointSpec } from '../../../core/step.ts';
-import { baseUrlProblem, parseUrl } from '../../../core/urls.ts';
+import { CLOUD_ENDPOINTS, namedUrls } from '../../../core/steps/services.ts';
+import type { AuthSpec, EndpointSpec } from '../../../core/steps/step.ts';
+import { baseUrlProblem, parseUrl } from '../../../core/text/urls.ts';
 import { type HttpProxy, readProxy } from '../../../http/proxy.ts';
 import {
   bearerSource,

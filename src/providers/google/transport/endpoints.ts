@@ -1,7 +1,7 @@
 import { type Diagnostic, diagnostic } from '../../../core/diagnostics.ts';
-import { baseUrlOf, cloudUrl } from '../../../core/services.ts';
-import type { EndpointSpec } from '../../../core/step.ts';
-import { baseUrlProblem, parseUrl } from '../../../core/urls.ts';
+import { baseUrlOf, cloudUrl } from '../../../core/steps/services.ts';
+import type { EndpointSpec } from '../../../core/steps/step.ts';
+import { baseUrlProblem, parseUrl } from '../../../core/text/urls.ts';
 import type { ApiCall } from './client.ts';
 
 /** `cloud`: a real credential, for Google's API hosts only. `anywhere`: a token that the caller meant for an endpoint. */

@@ -1,5 +1,5 @@
 import type { IncomingHttpHeaders } from 'node:http';
-import { isJsonObject, type Json, type JsonObject } from '../../../core/value.ts';
+import { isJsonObject, type Json, type JsonObject } from '../../../core/values/value.ts';
 import { type Answered, HttpClient, type Limits, type Unanswered } from '../../../http/client.ts';
 import type { HttpProxy } from '../../../http/proxy.ts';
 import type { ApiCall } from './client.ts';

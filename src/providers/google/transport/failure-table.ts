@@ -1,4 +1,4 @@
-import { isShortName } from '../../../core/services.ts';
+import { isShortName } from '../../../core/steps/services.ts';
 import { CONTAINER_FAILURES } from './container-failures.ts';
 import {
   consumerOf,

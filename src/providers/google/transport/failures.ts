@@ -1,5 +1,5 @@
 import { type Code, type Diagnostic, diagnostic } from '../../../core/diagnostics.ts';
-import { isJsonObject, type Json, type JsonObject, mapAt, textAt } from '../../../core/value.ts';
+import { isJsonObject, type Json, type JsonObject, mapAt, textAt } from '../../../core/values/value.ts';
 import type { ApiFailure, GoogleService } from './client.ts';
 import type { Details, FailureSource } from './failure-details.ts';
 import { meaningOf } from './failure-table.ts';

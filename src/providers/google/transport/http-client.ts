@@ -1,8 +1,8 @@
 import { setMaxListeners } from 'node:events';
 import { causeOf, type Diagnostic, diagnostic } from '../../../core/diagnostics.ts';
-import { isGoogleHost } from '../../../core/services.ts';
-import type { EndpointSpec } from '../../../core/step.ts';
-import { once } from '../../../core/value.ts';
+import { isGoogleHost } from '../../../core/steps/services.ts';
+import type { EndpointSpec } from '../../../core/steps/step.ts';
+import { once } from '../../../core/values/value.ts';
 import { INTERRUPTED, isTimeUp, type Limits } from '../../../http/client.ts';
 import type { HttpProxy } from '../../../http/proxy.ts';
 import type { TokenSource } from './auth.ts';

@@ -1,6 +1,6 @@
 import { type Diagnostic, diagnostic } from '../../../core/diagnostics.ts';
-import type { PollSpec } from '../../../core/step.ts';
-import { isJsonObject, type JsonObject } from '../../../core/value.ts';
+import type { PollSpec } from '../../../core/steps/step.ts';
+import { isJsonObject, type JsonObject } from '../../../core/values/value.ts';
 import { isTimeUp } from '../../../http/client.ts';
 import type { ApiFailure, GoogleClient, GoogleService } from './client.ts';
 import { failureOfOperationError } from './failures.ts';

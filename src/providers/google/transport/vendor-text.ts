@@ -1,4 +1,4 @@
-import { REDACTED } from '../../../core/redaction.ts';
+import { REDACTED } from '../../../core/secrets/redaction.ts';
 
 const MAX_TEXT = 1000;
 /** Shorter values are words rather than secrets; replacing them would garble texts. */

@@ -1,7 +1,7 @@
+import { diffFields } from '../../../core/changes/diff.ts';
 import { diagnostic } from '../../../core/diagnostics.ts';
-import { diffFields } from '../../../core/diff.ts';
-import type { Observation } from '../../../core/resource.ts';
-import { displayObject } from '../../../core/value.ts';
+import type { Observation } from '../../../core/steps/resource.ts';
+import { displayObject } from '../../../core/values/value.ts';
 import { about } from '../../kit/linking.ts';
 import type { WriteOperation, WriteResult } from '../../lifecycle-provider.ts';
 import type { ResourceDefinition, Writing } from '../definition/define-resource.ts';

@@ -1,4 +1,4 @@
-import { objectOf, textAt } from '../../../core/value.ts';
+import { objectOf, textAt } from '../../../core/values/value.ts';
 import type { RecentChange } from '../../lifecycle-provider.ts';
 import { splitFullName } from '../iam/requests.ts';
 import { relativeName } from '../tables/names.ts';

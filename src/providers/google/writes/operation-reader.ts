@@ -1,4 +1,4 @@
-import { isJsonObject, type JsonObject, listOf, objectOf, textAt } from '../../../core/value.ts';
+import { isJsonObject, type JsonObject, listOf, objectOf, textAt } from '../../../core/values/value.ts';
 import { encodeName } from '../tables/names.ts';
 import type { ApiFailure } from '../transport/client.ts';
 import { failureOf, failureOfOperationError } from '../transport/failures.ts';

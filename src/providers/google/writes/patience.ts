@@ -1,4 +1,4 @@
-import { displayObject } from '../../../core/value.ts';
+import { displayObject } from '../../../core/values/value.ts';
 import type { WaitingStep } from '../../lifecycle-provider.ts';
 import type { Patience, Writing } from '../definition/define-resource.ts';
 import type { ApiFailure, ApiRequest, GoogleClient } from '../transport/client.ts';

@@ -1,5 +1,5 @@
 import { type Diagnostic, diagnostic } from '../../../core/diagnostics.ts';
-import type { Json, JsonObject } from '../../../core/value.ts';
+import type { Json, JsonObject } from '../../../core/values/value.ts';
 import { about } from '../../kit/linking.ts';
 import type { WriteOperation, WriteResult } from '../../lifecycle-provider.ts';
 import type { ApiRequest } from '../transport/client.ts';

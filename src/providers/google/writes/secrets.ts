@@ -1,8 +1,8 @@
 import { causeOf, type Diagnostic, diagnostic } from '../../../core/diagnostics.ts';
-import { REDACTED } from '../../../core/redaction.ts';
-import { mapLeaves, type Secrets } from '../../../core/secret.ts';
-import { ResolvedSecrets } from '../../../core/secret-sources.ts';
-import { type Json, type JsonObject, mapAt, objectOf, textAt } from '../../../core/value.ts';
+import { REDACTED } from '../../../core/secrets/redaction.ts';
+import { mapLeaves, type Secrets } from '../../../core/secrets/secret.ts';
+import { ResolvedSecrets } from '../../../core/secrets/secret-sources.ts';
+import { type Json, type JsonObject, mapAt, objectOf, textAt } from '../../../core/values/value.ts';
 import type { WriteOperation, WriteResult } from '../../lifecycle-provider.ts';
 import type { Writing } from '../definition/define-resource.ts';
 import type { Answer, Reads } from '../reads/reads.ts';

@@ -1,5 +1,5 @@
 import { append } from '../../../core/graph.ts';
-import type { Json } from '../../../core/value.ts';
+import type { Json } from '../../../core/values/value.ts';
 import type { Instance, TerraformDocument } from './document.ts';
 import { memberAt, objectsIn, textsIn } from './json.ts';
 

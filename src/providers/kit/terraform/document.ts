@@ -1,7 +1,7 @@
 import { failure } from '../../../core/diagnostics.ts';
-import type { DraftRequest } from '../../../core/inventory.ts';
-import { REDACTED } from '../../../core/redaction.ts';
-import { type Json, type JsonObject, objectOf, textAt } from '../../../core/value.ts';
+import type { DraftRequest } from '../../../core/documents/inventory.ts';
+import { REDACTED } from '../../../core/secrets/redaction.ts';
+import { type Json, type JsonObject, objectOf, textAt } from '../../../core/values/value.ts';
 import { memberAt, objectsIn, textsIn } from './json.ts';
 import { asShown } from './raw-state.ts';
 import { type IsSensitive, markedIn, maskOf, WELL_KNOWN_SECRET } from './sensitive.ts';

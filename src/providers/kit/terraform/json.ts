@@ -1,4 +1,4 @@
-import { isJsonObject, type Json, type JsonObject } from '../../../core/value.ts';
+import { isJsonObject, type Json, type JsonObject } from '../../../core/values/value.ts';
 
 export function textsIn(value: Json): string[] {
   if (typeof value === 'string') return value === '' ? [] : [value];

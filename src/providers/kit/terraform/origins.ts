@@ -1,4 +1,4 @@
-import type { TerraformResource, TranslationStep } from '../../../core/translation.ts';
+import type { TerraformResource, TranslationStep } from '../../../core/documents/translation.ts';
 import { INDEXES, indexIn } from './configuration.ts';
 import type { Instance, TerraformDocument } from './document.ts';
 

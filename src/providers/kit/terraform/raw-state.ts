@@ -1,4 +1,4 @@
-import { isJsonObject, type Json, type JsonObject, listOf, textAt } from '../../../core/value.ts';
+import { isJsonObject, type Json, type JsonObject, listOf, textAt } from '../../../core/values/value.ts';
 import { memberAt, objectsIn } from './json.ts';
 
 /** A `.tfstate` of version 4 in the layout of `terraform show -json`. */

@@ -1,4 +1,4 @@
-import { isJsonObject, type Json } from '../../../core/value.ts';
+import { isJsonObject, type Json } from '../../../core/values/value.ts';
 import { memberAt, textsIn } from './json.ts';
 
 /** Whether the provider's schema marks an attribute. Older states don't repeat those marks. */

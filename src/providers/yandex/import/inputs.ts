@@ -1,4 +1,4 @@
-import { isMap, type JsonObject, listAt, omit } from '../../../core/value.ts';
+import { isMap, type JsonObject, listAt, omit } from '../../../core/values/value.ts';
 import { type InputField, type LinkProblem, readInput } from '../../kit/inputs.ts';
 import { kindOf } from '../actions.ts';
 import { checkValues, type KindDefinition, type Live } from '../kind.ts';

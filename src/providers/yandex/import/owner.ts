@@ -1,7 +1,7 @@
 import { diagnostic } from '../../../core/diagnostics.ts';
+import type { DraftRequest } from '../../../core/documents/inventory.ts';
 import { compareText, groupBy } from '../../../core/graph.ts';
-import type { DraftRequest } from '../../../core/inventory.ts';
-import { objectOf, sha256Hex } from '../../../core/value.ts';
+import { objectOf, sha256Hex } from '../../../core/values/value.ts';
 import { ReadFailed } from '../../kit/reading.ts';
 import { LABEL_LENGTH, labelRule, logicalIdRule } from '../inputs/formats.ts';
 import type { Live } from '../kind.ts';

@@ -1,6 +1,6 @@
+import type { DraftedScope, DraftLink, DraftRequest, StepDraft } from '../../../core/documents/inventory.ts';
 import { append } from '../../../core/graph.ts';
-import type { DraftedScope, DraftLink, DraftRequest, StepDraft } from '../../../core/inventory.ts';
-import { type JsonObject, listAt, objectOf, omit, textAt } from '../../../core/value.ts';
+import { type JsonObject, listAt, objectOf, omit, textAt } from '../../../core/values/value.ts';
 import { actionName, KINDS, kindOf } from '../actions.ts';
 import { type KindDefinition, type Live, peerIds } from '../kind.ts';
 import { describeOwner, type Owner, RESOURCE_LABEL, standingOf } from '../ownership.ts';

@@ -1,4 +1,4 @@
-import { type Json, type JsonObject, listOf, objectOf, textAt } from '../../../core/value.ts';
+import { type Json, type JsonObject, listOf, objectOf, textAt } from '../../../core/values/value.ts';
 import { objectsIn } from '../../kit/terraform/json.ts';
 import { GIB } from '../yc/answers.ts';
 

@@ -1,7 +1,7 @@
+import { type DraftedScope, linkedInput, type StepDraft } from '../../../core/documents/inventory.ts';
+import type { Translation, TranslationStep, Translator } from '../../../core/documents/translation.ts';
 import { append, groupBy } from '../../../core/graph.ts';
-import { type DraftedScope, linkedInput, type StepDraft } from '../../../core/inventory.ts';
-import type { Translation, TranslationStep, Translator } from '../../../core/translation.ts';
-import { type JsonObject, jsonEquals, objectOf, textAt, unknownOf } from '../../../core/value.ts';
+import { type JsonObject, jsonEquals, objectOf, textAt, unknownOf } from '../../../core/values/value.ts';
 import { Configuration } from '../../kit/terraform/configuration.ts';
 import type { Instance, LiveImport, TerraformDocument } from '../../kit/terraform/document.ts';
 import { memberAt, objectsIn, textsIn } from '../../kit/terraform/json.ts';

@@ -1,5 +1,5 @@
 import { isIPv4 } from 'node:net';
-import { refusedCharacter } from '../../../core/characters.ts';
+import { refusedCharacter } from '../../../core/text/characters.ts';
 import type { Rule } from '../../kit/inputs.ts';
 
 export const LABEL_LENGTH = 63;

@@ -1,5 +1,5 @@
 import * as z from 'zod/mini';
-import { type JsonObject, textAt, type ValueObject } from '../../../core/value.ts';
+import { type JsonObject, textAt, type ValueObject } from '../../../core/values/value.ts';
 import { choiceField, numberField, problem, textField } from '../../kit/inputs.ts';
 import { idRule, slugRule } from '../inputs/formats.ts';
 import { defineKind, type Words, ZONE } from '../kind.ts';

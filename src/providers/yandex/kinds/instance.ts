@@ -1,7 +1,7 @@
 import * as z from 'zod/mini';
 import { type Diagnostic, diagnostic } from '../../../core/diagnostics.ts';
-import type { InputProblem } from '../../../core/resource.ts';
-import { type JsonObject, listAt, omit, textAt, type ValueObject } from '../../../core/value.ts';
+import type { InputProblem } from '../../../core/steps/resource.ts';
+import { type JsonObject, listAt, omit, textAt, type ValueObject } from '../../../core/values/value.ts';
 import { booleanField, choiceField, listField, numberField, problem, textField } from '../../kit/inputs.ts';
 import { stepDiagnostic } from '../../kit/linking.ts';
 import { bareSshKey, digestRule, pathRule, slugRule, sshKeyRule, usernameRule } from '../inputs/formats.ts';

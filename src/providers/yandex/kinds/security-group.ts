@@ -10,7 +10,7 @@ import {
   omit,
   type Value,
   type ValueObject,
-} from '../../../core/value.ts';
+} from '../../../core/values/value.ts';
 import {
   accepted,
   choiceField,

@@ -1,6 +1,6 @@
 import * as z from 'zod/mini';
 import type { Diagnostic } from '../../../core/diagnostics.ts';
-import { textAt } from '../../../core/value.ts';
+import { textAt } from '../../../core/values/value.ts';
 import { problem, textField } from '../../kit/inputs.ts';
 import { stepDiagnostic } from '../../kit/linking.ts';
 import { parseCidr, subnetCidrRule } from '../inputs/formats.ts';

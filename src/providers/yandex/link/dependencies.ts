@@ -1,9 +1,9 @@
 import type { Diagnostic } from '../../../core/diagnostics.ts';
 import { closureOf, reversed } from '../../../core/graph.ts';
-import { didYouMean } from '../../../core/nearest.ts';
-import type { Declaration, InputProblem } from '../../../core/resource.ts';
-import type { Step } from '../../../core/step.ts';
-import { isMap, listAt, textAt } from '../../../core/value.ts';
+import type { Declaration, InputProblem } from '../../../core/steps/resource.ts';
+import type { Step } from '../../../core/steps/step.ts';
+import { didYouMean } from '../../../core/text/nearest.ts';
+import { isMap, listAt, textAt } from '../../../core/values/value.ts';
 import { type InputPath, problem } from '../../kit/inputs.ts';
 import { stepDiagnostic } from '../../kit/linking.ts';
 import { KINDS } from '../actions.ts';

@@ -1,7 +1,7 @@
 import type { Diagnostic } from '../../../core/diagnostics.ts';
-import type { InputProblem } from '../../../core/resource.ts';
-import type { Step } from '../../../core/step.ts';
-import { textAt, type ValueObject } from '../../../core/value.ts';
+import type { InputProblem } from '../../../core/steps/resource.ts';
+import type { Step } from '../../../core/steps/step.ts';
+import { textAt, type ValueObject } from '../../../core/values/value.ts';
 import { type InputField, problem, readInput, textField } from '../../kit/inputs.ts';
 import { type DraftResult, stepDiagnostic } from '../../kit/linking.ts';
 import { ACTIONS, kindOf, type YandexAction } from '../actions.ts';

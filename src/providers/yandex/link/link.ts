@@ -1,8 +1,8 @@
 import type { Diagnostic } from '../../../core/diagnostics.ts';
 import { groupBy } from '../../../core/graph.ts';
-import type { Declaration, LinkResult } from '../../../core/resource.ts';
-import type { Step } from '../../../core/step.ts';
-import { isMap, listAt, omit, textAt, unknownOf, type ValueObject } from '../../../core/value.ts';
+import type { Declaration, LinkResult } from '../../../core/steps/resource.ts';
+import type { Step } from '../../../core/steps/step.ts';
+import { isMap, listAt, omit, textAt, unknownOf, type ValueObject } from '../../../core/values/value.ts';
 import { problem } from '../../kit/inputs.ts';
 import { draftAll, stepDiagnostic } from '../../kit/linking.ts';
 import { fieldKey } from '../kind.ts';

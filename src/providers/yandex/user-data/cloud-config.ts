@@ -1,8 +1,15 @@
 import { isUtf8 } from 'node:buffer';
 import { type Document, isMap, isScalar, isSeq, parseDocument } from 'yaml';
 import { type Code, DiagnosticError, diagnostic } from '../../../core/diagnostics.ts';
-import type { InputProblem } from '../../../core/resource.ts';
-import { display, isJsonObject, type JsonObject, listAt, textAt, type ValueObject } from '../../../core/value.ts';
+import type { InputProblem } from '../../../core/steps/resource.ts';
+import {
+  display,
+  isJsonObject,
+  type JsonObject,
+  listAt,
+  textAt,
+  type ValueObject,
+} from '../../../core/values/value.ts';
 import { problem } from '../../kit/inputs.ts';
 
 export interface UserData {

@@ -1,5 +1,5 @@
 import { type Diagnostic, diagnostic, failure } from '../../../core/diagnostics.ts';
-import { displayObject, mapAt, textAt } from '../../../core/value.ts';
+import { displayObject, mapAt, textAt } from '../../../core/values/value.ts';
 import type { WriteResult } from '../../lifecycle-provider.ts';
 import { type Live, sendsUserData } from '../kind.ts';
 import { hasLabels, NONCE_LABEL, ownershipLabels, SPEC_LABEL, standingOf } from '../ownership.ts';

@@ -1,6 +1,6 @@
+import { diffFields } from '../../../core/changes/diff.ts';
 import { failure } from '../../../core/diagnostics.ts';
-import { diffFields } from '../../../core/diff.ts';
-import type { PresentObservation } from '../../../core/resource.ts';
+import type { PresentObservation } from '../../../core/steps/resource.ts';
 import type { WriteResult } from '../../lifecycle-provider.ts';
 import type { Live, Words } from '../kind.ts';
 import { mayManage } from '../ownership.ts';

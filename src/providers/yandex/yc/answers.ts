@@ -1,6 +1,6 @@
 import { isIPv4 } from 'node:net';
 import * as z from 'zod/mini';
-import { UNKNOWN_STATUS } from '../../../core/inventory.ts';
+import { UNKNOWN_STATUS } from '../../../core/documents/inventory.ts';
 
 /** Schemas for the JSON of `yc`. They drop every member that they don't name. */
 export const id = z.string().check(z.regex(/^[a-z0-9]{3,50}$/));

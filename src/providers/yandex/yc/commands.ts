@@ -1,5 +1,5 @@
-import type { Declaration, Interrupted } from '../../../core/resource.ts';
-import { displayObject, type JsonObject, jsonEquals, objectOf, type ValueObject } from '../../../core/value.ts';
+import type { Declaration, Interrupted } from '../../../core/steps/resource.ts';
+import { displayObject, type JsonObject, jsonEquals, objectOf, type ValueObject } from '../../../core/values/value.ts';
 import { kindOf } from '../actions.ts';
 import { isId } from '../inputs/formats.ts';
 import {

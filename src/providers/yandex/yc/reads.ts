@@ -1,7 +1,7 @@
 import * as z from 'zod/mini';
 import { type Code, type Diagnostic, diagnostic } from '../../../core/diagnostics.ts';
-import { byId } from '../../../core/inventory.ts';
-import { once } from '../../../core/value.ts';
+import { byId } from '../../../core/documents/inventory.ts';
+import { once } from '../../../core/values/value.ts';
 import type { CommandResult, CommandRunner } from '../../command-runner.ts';
 import { ReadFailed } from '../../kit/reading.ts';
 import type { Tape } from '../../tape.ts';

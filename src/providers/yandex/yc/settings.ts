@@ -1,5 +1,5 @@
-import type { InputProblem } from '../../../core/resource.ts';
-import { textAt, type ValueObject } from '../../../core/value.ts';
+import type { InputProblem } from '../../../core/steps/resource.ts';
+import { textAt, type ValueObject } from '../../../core/values/value.ts';
 import { type InputField, numberField, problem, readInput, textField } from '../../kit/inputs.ts';
 import { idRule } from '../inputs/formats.ts';
 

@@ -1,8 +1,8 @@
 import * as z from 'zod/mini';
 import { CODES } from '../../../core/diagnostics.ts';
-import { REDACTED } from '../../../core/redaction.ts';
-import { mapLeaves } from '../../../core/secret.ts';
-import type { Json } from '../../../core/value.ts';
+import { REDACTED } from '../../../core/secrets/redaction.ts';
+import { mapLeaves } from '../../../core/secrets/secret.ts';
+import type { Json } from '../../../core/values/value.ts';
 import type { TapedRead } from '../../tape.ts';
 import type { Words } from '../kind.ts';
 import type { YcFailure } from './errors.ts';

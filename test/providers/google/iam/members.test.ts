@@ -7,7 +7,7 @@ import {
   removableMemberProblem,
   sameMember,
 } from '../../../../src/providers/google/iam/members.ts';
-import { limitsOf } from '../../../../src/providers/google/kinds/binding.ts';
+import { limitsOf } from '../../../../src/providers/google/services/cloudresourcemanager/binding.ts';
 
 describe('normalizeMember', () => {
   test.each([

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import type { JsonObject } from '../../../../src/core/value.ts';
+import type { JsonObject } from '../../../../src/core/values/value.ts';
 import {
   addGrant,
   type Grant,

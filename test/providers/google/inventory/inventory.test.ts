@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { DiagnosticError } from '../../../../src/core/diagnostics.ts';
-import { bindingUrn } from '../../../../src/providers/google/kinds/binding.ts';
+import { bindingUrn } from '../../../../src/providers/google/services/cloudresourcemanager/binding.ts';
 import { ACCOUNT, failure, found, isWrite, ORG, SEED, survey } from './support.ts';
 
 const IDS = {

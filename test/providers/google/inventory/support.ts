@@ -1,5 +1,5 @@
 import { onTestFinished } from 'vitest';
-import type { Discovery } from '../../../../src/core/inventory.ts';
+import type { Discovery } from '../../../../src/core/documents/inventory.ts';
 import type { EmulatorSeed } from '../../../../src/emulator/google/options.ts';
 import {
   type GoogleEmulator,

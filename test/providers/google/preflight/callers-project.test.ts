@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { allServicesAt } from '../../../../src/core/services.ts';
+import { allServicesAt } from '../../../../src/core/steps/services.ts';
 import { startGoogleEmulator } from '../../../../src/emulator/google/server.ts';
 import { createGoogleProvider } from '../../../../src/providers/google/live/provider.ts';
 import { fixedToken } from '../../../../src/providers/google/transport/auth.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { allServicesAt } from '../../../../src/core/services.ts';
+import { allServicesAt } from '../../../../src/core/steps/services.ts';
 import { type GoogleEmulatorOptions, startGoogleEmulator } from '../../../../src/emulator/google/server.ts';
 import { permissionFor, wordsOf } from '../../../../src/providers/google/preflight/permission-names.ts';
 import { smallestRoles } from '../../../../src/providers/google/preflight/roles.ts';

@@ -1,9 +1,9 @@
 import { onTestFinished } from 'vitest';
-import { changeOf, diffFields } from '../../../../src/core/diff.ts';
-import type { Declaration, Observation, WriteChange } from '../../../../src/core/resource.ts';
-import type { Step } from '../../../../src/core/step.ts';
-import { DEFAULT_POLL } from '../../../../src/core/step.ts';
-import type { JsonObject, ValueObject } from '../../../../src/core/value.ts';
+import { changeOf, diffFields } from '../../../../src/core/changes/diff.ts';
+import type { Declaration, Observation, WriteChange } from '../../../../src/core/steps/resource.ts';
+import type { Step } from '../../../../src/core/steps/step.ts';
+import { DEFAULT_POLL } from '../../../../src/core/steps/step.ts';
+import type { JsonObject, ValueObject } from '../../../../src/core/values/value.ts';
 import {
   type GoogleEmulator,
   type GoogleEmulatorOptions,
@@ -155,10 +155,10 @@ export function operationOf(
   };
 }
 
-export type Made = readonly [type: string, desired: JsonObject, id?: string];
+export type CreatedResource = readonly [type: string, desired: JsonObject, id?: string];
 
 /** The part of an operation which says that the stack has just made these resources. */
-export function justMade(...made: readonly Made[]) {
+export function justMade(...made: readonly CreatedResource[]) {
   const changes = made.map(([resourceType, lastDesired, resourceId = null]) => {
     const urn = resourceType === 'project' ? projectUrn(String(lastDesired['project_id'])) : '';
     return { urn, resourceType, lastDesired, resourceId, isDeletion: false, ageMs: 0 };

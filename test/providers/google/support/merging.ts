@@ -1,10 +1,14 @@
-import type { JsonObject } from '../../../../src/core/value.ts';
+import type { JsonObject } from '../../../../src/core/values/value.ts';
 import { GENERIC_KINDS } from '../../../../src/providers/google/actions.ts';
-import type { Collection } from '../../../../src/providers/google/generic/collections.ts';
-import { compareLive, mergeBehind, type Past } from '../../../../src/providers/google/generic/comparison.ts';
-import { editToSend, editToShow } from '../../../../src/providers/google/generic/edit.ts';
-import { Resource } from '../../../../src/providers/google/generic/resource.ts';
-import { updateWrites } from '../../../../src/providers/google/generic/update-requests.ts';
+import {
+  compareLive,
+  type MergeHistory,
+  mergeBehind,
+} from '../../../../src/providers/google/generic/merge/comparison.ts';
+import type { Collection } from '../../../../src/providers/google/generic/model/collections.ts';
+import { Resource } from '../../../../src/providers/google/generic/model/resource.ts';
+import { editToSend, editToShow } from '../../../../src/providers/google/generic/write/edit.ts';
+import { updateWrites } from '../../../../src/providers/google/generic/write/update-requests.ts';
 import type { Reads } from '../../../../src/providers/google/reads/reads.ts';
 
 /** Every project has the number 7, and every address is 203.0.113.7. */
@@ -14,7 +18,12 @@ const READS = {
 } as unknown as Reads;
 
 /** Merges one resource without a cloud, and builds the requests of its update. */
-export async function merging(kind: string | Collection, declared: JsonObject, live: JsonObject, past: Past = {}) {
+export async function merging(
+  kind: string | Collection,
+  declared: JsonObject,
+  live: JsonObject,
+  past: MergeHistory = {},
+) {
   const collection = typeof kind === 'string' ? GENERIC_KINDS.named(kind)?.api.collections()[0] : kind;
   if (collection === undefined) throw new Error(`no kind ${kind}`);
   const name = collection.pattern.replaceAll('*', 'p');
@@ -31,6 +40,6 @@ export async function merging(kind: string | Collection, declared: JsonObject, l
 }
 
 /** The past of a resource that this release applied with these fields. */
-export function applied(recorded: JsonObject, more: Partial<NonNullable<Past['history']>> = {}): Past {
+export function applied(recorded: JsonObject, more: Partial<NonNullable<MergeHistory['history']>> = {}): MergeHistory {
   return { recorded, history: { memory: {}, isOurs: true, prunes: false, ...more } };
 }

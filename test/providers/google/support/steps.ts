@@ -1,7 +1,7 @@
-import type { Declaration, FormatStrictness } from '../../../../src/core/resource.ts';
-import type { GuardSpec, Step } from '../../../../src/core/step.ts';
-import { DEFAULT_POLL, NO_GUARD } from '../../../../src/core/step.ts';
-import type { ValueObject } from '../../../../src/core/value.ts';
+import type { Declaration, FormatStrictness } from '../../../../src/core/steps/resource.ts';
+import type { GuardSpec, Step } from '../../../../src/core/steps/step.ts';
+import { DEFAULT_POLL, NO_GUARD } from '../../../../src/core/steps/step.ts';
+import type { ValueObject } from '../../../../src/core/values/value.ts';
 import { googleCatalogue } from '../../../../src/providers/google/catalogue.ts';
 
 let written = 0;

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { REDACTED } from '../../../../src/core/redaction.ts';
+import { REDACTED } from '../../../../src/core/secrets/redaction.ts';
 import type { ApiCall, ApiFailure } from '../../../../src/providers/google/transport/client.ts';
 import { missingMember, unsupportedRole } from '../../../../src/providers/google/transport/failure-details.ts';
 import {

@@ -1,8 +1,8 @@
 import type { HttpResponseResolver } from 'msw';
 import { describe, expect, it } from 'vitest';
 import { diagnostic } from '../../../../src/core/diagnostics.ts';
-import type { PollSpec } from '../../../../src/core/step.ts';
-import type { JsonObject } from '../../../../src/core/value.ts';
+import type { PollSpec } from '../../../../src/core/steps/step.ts';
+import type { JsonObject } from '../../../../src/core/values/value.ts';
 import type { ApiResult } from '../../../../src/providers/google/transport/client.ts';
 import { awaitOperation, resumeOperation } from '../../../../src/providers/google/transport/operations.ts';
 import { clientFor, fakeTiming, interrupt, json, raw, refuse, reset, serve } from './loopback.ts';

@@ -1,7 +1,7 @@
 import { HttpResponse, http } from 'msw';
 import { expect, it } from 'vitest';
-import { readLink } from '../../../../src/providers/google/kinds/billing-link.ts';
 import { Reads } from '../../../../src/providers/google/reads/reads.ts';
+import { readLink } from '../../../../src/providers/google/services/cloudbilling/billing-link.ts';
 import { clientFor, json, refuse, serve, serveHandlers } from './loopback.ts';
 
 const ORG = 'organizations/1';

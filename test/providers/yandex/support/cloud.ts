@@ -3,15 +3,15 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { onTestFinished } from 'vitest';
 import { childProcesses } from '../../../../src/cli/host/child-process.ts';
-import { changeOf, diffFields } from '../../../../src/core/diff.ts';
-import type { Declaration, Observation, WriteChange } from '../../../../src/core/resource.ts';
-import { DEFAULT_POLL, type Step } from '../../../../src/core/step.ts';
-import { isKnown, resolveValue, type ValueObject } from '../../../../src/core/value.ts';
+import { changeOf, diffFields } from '../../../../src/core/changes/diff.ts';
+import type { Declaration, Observation, WriteChange } from '../../../../src/core/steps/resource.ts';
+import { DEFAULT_POLL, type Step } from '../../../../src/core/steps/step.ts';
+import { isKnown, resolveValue, type ValueObject } from '../../../../src/core/values/value.ts';
 import { installFakeYc } from '../../../../src/emulator/yc/install.ts';
 import type { FakeYcSeed } from '../../../../src/emulator/yc/options.ts';
 import { applySeed } from '../../../../src/emulator/yc/world/state.ts';
 import { createOrTransact } from '../../../../src/emulator/yc/world/store.ts';
-import { followPath } from '../../../../src/plan/references.ts';
+import { followPath } from '../../../../src/plan/prepare/references.ts';
 import type { CommandRunner } from '../../../../src/providers/command-runner.ts';
 import type {
   InventoryProvider,

@@ -1,5 +1,5 @@
 import { readFile } from 'node:fs/promises';
-import type { Playbook } from '../../../../src/core/step.ts';
+import type { Playbook } from '../../../../src/core/steps/step.ts';
 import type { ProviderPool } from '../../../../src/providers/lifecycle-provider.ts';
 import { yandexCatalogue } from '../../../../src/providers/yandex/catalogue.ts';
 import { House, type Providers } from '../../../support/in-memory/house.ts';

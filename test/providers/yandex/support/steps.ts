@@ -1,8 +1,8 @@
 import { readFile } from 'node:fs/promises';
 import type { Diagnostic } from '../../../../src/core/diagnostics.ts';
-import type { Declaration, LinkResult } from '../../../../src/core/resource.ts';
-import { DEFAULT_POLL, type Step } from '../../../../src/core/step.ts';
-import type { ValueObject } from '../../../../src/core/value.ts';
+import type { Declaration, LinkResult } from '../../../../src/core/steps/resource.ts';
+import { DEFAULT_POLL, type Step } from '../../../../src/core/steps/step.ts';
+import type { ValueObject } from '../../../../src/core/values/value.ts';
 import { yandexCatalogue } from '../../../../src/providers/yandex/catalogue.ts';
 import { loadPlaybook, loadRequest } from '../../../support/load-request.ts';
 

@@ -7,7 +7,7 @@ import {
   memberOf,
   objectOf,
   scalarText,
-} from '../../../../core/value.ts';
+} from '../../../../core/values/value.ts';
 import {
   type Fits,
   idOf,
@@ -21,12 +21,12 @@ import {
 } from './pairing.ts';
 import {
   changed,
+  type FieldNode,
   type Finding,
   isChanged,
   type Merged,
   type MergeInput,
   ofKind,
-  type Place,
   sentBack,
   shownLive,
 } from './place.ts';
@@ -36,11 +36,11 @@ import { respelling } from './scalars.ts';
 export interface Merger {
   readonly input: MergeInput;
   readonly fits: Fits;
-  value(place: Place, declared: Json): Merged;
+  value(place: FieldNode, declared: Json): Merged;
 }
 
 /** The live elements of a list, split into those that the step manages and those that others have added. */
-export function splitShared({ input, fits }: Merger, place: Place, declared: readonly Json[]) {
+export function splitShared({ input, fits }: Merger, place: FieldNode, declared: readonly Json[]) {
   const { field } = place;
   const live = field.isIn('sets') ? distinct(listOf(place.live)) : listOf(place.live);
   const mayBeTheirs = field.rules.shared?.[field.path];
@@ -57,14 +57,14 @@ export function splitShared({ input, fits }: Merger, place: Place, declared: rea
 }
 
 /** The path by which a fact remembers one element of a shared list. */
-export function sharedPath({ path, field }: Place, element: Json): string {
+export function sharedPath({ path, field }: FieldNode, element: Json): string {
   return `${path}[${idOf(element, keyOf(field, [], [element])) ?? scalarText(element)}]`;
 }
 
 /** Merges a declared list. An update writes a list whole, so each element carries its undeclared live members. */
 export class ListMerge {
   readonly #merger: Merger;
-  readonly #place: Place;
+  readonly #place: FieldNode;
   readonly #declared: readonly Json[];
   readonly #live: readonly Json[];
   readonly #foreign: readonly Json[];
@@ -74,7 +74,7 @@ export class ListMerge {
   /** The last applied element, by the position of its live one. */
   readonly #applied = new Map<number, Json | undefined>();
 
-  constructor(merger: Merger, place: Place, declared: readonly Json[]) {
+  constructor(merger: Merger, place: FieldNode, declared: readonly Json[]) {
     const { field } = place;
     const { ours: live, foreign } = splitShared(merger, place, declared);
     this.#merger = merger;
@@ -121,7 +121,7 @@ export class ListMerge {
     return this.#merger.value({ ...place, isRewritten }, this.#declared[our] ?? null);
   }
 
-  #placeOf(position: number, their: number | undefined, named = this.#live[position]): Place {
+  #placeOf(position: number, their: number | undefined, named = this.#live[position]): FieldNode {
     const list = this.#place;
     return {
       ...list,

@@ -1,7 +1,7 @@
-import type { Spelling } from '../../../../core/facts.ts';
-import { isJsonObject, type Json, objectOf } from '../../../../core/value.ts';
+import type { Spelling } from '../../../../core/log/facts.ts';
+import { isJsonObject, type Json, objectOf } from '../../../../core/values/value.ts';
 import { relativeName } from '../../tables/names.ts';
-import { sameQuantity } from '../common-rules.ts';
+import { sameQuantity } from '../model/common-rules.ts';
 
 // Tells another spelling of a text from another text. docs/editing.md has the rules.
 

@@ -1,18 +1,25 @@
-import { OTHER_SECRET, REDACTED } from '../../../../core/redaction.ts';
-import { isJsonObject, type Json, type JsonObject, jsonEquals, memberOf, objectOf } from '../../../../core/value.ts';
+import { OTHER_SECRET, REDACTED } from '../../../../core/secrets/redaction.ts';
+import {
+  isJsonObject,
+  type Json,
+  type JsonObject,
+  jsonEquals,
+  memberOf,
+  objectOf,
+} from '../../../../core/values/value.ts';
 import { mergePatch } from '../../tables/tables.ts';
-import type { Field } from '../field.ts';
+import type { Field } from '../model/field.ts';
 import { ListMerge, type Merger } from './lists.ts';
 import { isCutIntoStrings } from './meaning.ts';
 import {
   changed,
+  type FieldNode,
   type Finding,
   isChanged,
   joinMembers,
   type Merged,
   type MergeInput,
   ofKind,
-  type Place,
   placeIn,
   sentBack,
   shownLive,
@@ -48,11 +55,11 @@ function mergerOf(input: MergeInput): Merger {
   return merger;
 }
 
-function placeOf(field: Field, live: Json | undefined): Place {
+function placeOf(field: Field, live: Json | undefined): FieldNode {
   return { field, path: field.path, keys: [], list: null, applied: undefined, live };
 }
 
-function mergeValue(merger: Merger, place: Place, declared: Json): Merged {
+function mergeValue(merger: Merger, place: FieldNode, declared: Json): Merged {
   const { input } = merger;
   const { field, live } = place;
   if (isUnspecified(declared, field) || isGuard(field))
@@ -74,7 +81,7 @@ function mergeValue(merger: Merger, place: Place, declared: Json): Merged {
   return cause === null ? markFixed(input, merged, place, declared) : yielded(input, place, declared, cause);
 }
 
-function mergeByShape(merger: Merger, place: Place, declared: Json): Merged {
+function mergeByShape(merger: Merger, place: FieldNode, declared: Json): Merged {
   const { field } = place;
   if (isJsonObject(declared)) return mergeObject(merger, place, declared);
   if (Array.isArray(declared)) return new ListMerge(merger, place, declared).result();
@@ -83,12 +90,12 @@ function mergeByShape(merger: Merger, place: Place, declared: Json): Merged {
 }
 
 /** Whether Google's answer says nothing about the value that it was sent. */
-function isUnanswered({ field, live, isInputOnly }: Place): boolean {
-  return field.isBeside || field.isIn('ownCopy') || (isInputOnly === true && isAbsent(live, field));
+function isUnanswered({ field, live, isInputOnly }: FieldNode): boolean {
+  return field.isBeside || field.isIn('serverRewritten') || (isInputOnly === true && isAbsent(live, field));
 }
 
 /** Puts the last applied value in place of the live one. Without a fact, the declared value has to be believed. */
-function asLastApplied({ isWritten }: MergeInput, place: Place, declared: Json): Place {
+function asLastApplied({ isWritten }: MergeInput, place: FieldNode, declared: Json): FieldNode {
   const known = isWritten || place.applied === undefined ? declared : place.applied;
   // Members that left the playbook are not known to be live, so they are neither dropped nor sent.
   return { ...place, live: declaredPart(known, declared) ?? undefined, isInputOnly: false, isAssumed: true };
@@ -100,7 +107,7 @@ function declaredPart(value: Json, declared: Json): Json {
   return Object.fromEntries(members.map(([key, item]) => [key, declaredPart(item, declared[key] ?? null)]));
 }
 
-function mergeScalar(input: MergeInput, place: Place, declared: Json): Merged {
+function mergeScalar(input: MergeInput, place: FieldNode, declared: Json): Merged {
   const { field, live } = place;
   const seen = place.isAssumed ? live : shownLive(input, place);
   const merged = { next: declared ?? undefined, managed: declared, seen, actual: seen, findings: [] };
@@ -113,7 +120,7 @@ function mergeScalar(input: MergeInput, place: Place, declared: Json): Merged {
   return { ...merged, findings: [changed(place, seen, declared), ...respelling(field, declared, seen)] };
 }
 
-function isSameScalar(input: MergeInput, place: Place, declared: Json): boolean {
+function isSameScalar(input: MergeInput, place: FieldNode, declared: Json): boolean {
   const { field, live } = place;
   if (declared === null) return isAbsent(live, field) || isDefaultZero(input, place);
   if (live === undefined) return isEmptyEntry(declared, field) ? !isUnsent(input, place) : isAbsent(declared, field);
@@ -123,12 +130,12 @@ function isSameScalar(input: MergeInput, place: Place, declared: Json): boolean 
 }
 
 /** Some APIs answer `false` or `0` for a cleared field. Such a value is cleared only if a step applied it. */
-function isDefaultZero({ isWritten }: MergeInput, { field, live, applied }: Place): boolean {
+function isDefaultZero({ isWritten }: MergeInput, { field, live, applied }: FieldNode): boolean {
   const isZero = live === false || live === 0 || (live === '0' && field.type === 'int64');
   return isZero && !field.isIn('keepFalse') && (isWritten || applied == null);
 }
 
-function mergeSecret(input: MergeInput, place: Place, declared: Json): Merged {
+function mergeSecret(input: MergeInput, place: FieldNode, declared: Json): Merged {
   const seen = liveSecret(input, place, declared);
   const findings = seen === declared ? [] : [changed(place, seen, declared)];
   const next = input.secretAt?.(place.keys) ?? declared ?? undefined;
@@ -136,15 +143,15 @@ function mergeSecret(input: MergeInput, place: Place, declared: Json): Merged {
 }
 
 /** The declared value, unless the secret is known to be missing or to differ. */
-function liveSecret(input: MergeInput, place: Place, declared: Json): Json | undefined {
+function liveSecret(input: MergeInput, place: FieldNode, declared: Json): Json | undefined {
   const { keys, live, applied, isAssumed, isInputOnly } = place;
-  if (isAssumed || place.field.isIn('ownCopy')) return declared;
+  if (isAssumed || place.field.isIn('serverRewritten')) return declared;
   if (live !== undefined) return input.sameSecret?.(keys, live) === false ? OTHER_SECRET : declared;
   const wasNeverSent = applied === null && !isInputOnly && !input.isWritten;
   return wasNeverSent || (declared === REDACTED && input.sameSecret?.(keys, null) === false) ? undefined : declared;
 }
 
-function mergeObject(merger: Merger, place: Place, declared: JsonObject): Merged {
+function mergeObject(merger: Merger, place: FieldNode, declared: JsonObject): Merged {
   const { input } = merger;
   const { field, live } = place;
   const member = (key: string): Merged => {
@@ -166,14 +173,14 @@ function mergeObject(merger: Merger, place: Place, declared: JsonObject): Merged
 }
 
 /** Whether a live member that the step leaves out has to go, because of the members that it declares. */
-function isDisplaced(input: MergeInput, object: Place, key: string, declared: JsonObject): boolean {
+function isDisplaced(input: MergeInput, object: FieldNode, key: string, declared: JsonObject): boolean {
   const { field } = object;
   const member = placeIn(object, key);
   if (member.field.isOutputOnly || isGuard(member.field) || isLetGo(input, member)) return false;
   const excludes = (other: string) =>
     field.rules.excludes?.[`${field.path}.${other}`]?.includes(key) && !isAbsent(declared[other], field.at(other));
   // Google refuses two alternatives together, so a new one displaces the live one, whoever set that.
-  const takesOver = (rival: Place, value: Json | undefined) =>
+  const takesOver = (rival: FieldNode, value: Json | undefined) =>
     isChosen(value, rival.field) && (wasApplied(input, member) || (rival.live === undefined && !rival.isInputOnly));
   const rivals = isChosen(member.live, member.field) ? field.alternativesTo(key) : [];
   if (rivals.some((other) => takesOver(placeIn(object, other), declared[other]))) return true;
@@ -187,13 +194,13 @@ function isChosen(value: Json | undefined, field: Field): boolean {
 }
 
 /** Where Google does not answer the field, a request that replaces its object repeats the declared value. */
-function mergeCreateOnly(input: MergeInput, place: Place, declared: Json): Merged {
+function mergeCreateOnly(input: MergeInput, place: FieldNode, declared: Json): Merged {
   if (place.live !== undefined || !place.isInputOnly) return yielded(input, place, declared, null);
   return mergerOf({ ...input, createOnly: [], isWritten: true }).value(place, declared);
 }
 
 /** Keeps the live value in place of the declared one. */
-function yielded(input: MergeInput, place: Place, declared: Json, cause: string | null): Merged {
+function yielded(input: MergeInput, place: FieldNode, declared: Json, cause: string | null): Merged {
   const { live, field } = place;
   const seen = shownLive(input, place);
   const findings: Finding[] = [{ kind: 'yielded', place, actual: seen ?? null, cause }];
@@ -202,9 +209,9 @@ function yielded(input: MergeInput, place: Place, declared: Json, cause: string 
   return { next, managed, seen: managed, actual: declared, findings };
 }
 
-/** A fixed field forbids every change inside it. A growing one forbids them if the declared value can't be reached. */
-function markFixed(input: MergeInput, merged: Merged, { field, live }: Place, declared: Json): Merged {
-  const canReach = field.rules.growing?.[field.path]?.(declared, live, input.live);
+/** A fixed field forbids every change inside it. One with `canUpdateTo` forbids them if the declared value can't be reached. */
+function markFixed(input: MergeInput, merged: Merged, { field, live }: FieldNode, declared: Json): Merged {
+  const canReach = field.rules.canUpdateTo?.[field.path]?.(declared, live, input.live);
   const isFixed = canReach === undefined ? field.isFixed : !canReach;
   if (!isFixed && (canReach === undefined || field.type === 'list')) return merged;
   const changes = ofKind(merged.findings, 'changed').map((one) => ({ ...one, fixedAt: isFixed ? field.path : null }));

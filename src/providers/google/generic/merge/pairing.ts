@@ -1,6 +1,6 @@
 import { groupBy } from '../../../../core/graph.ts';
-import { canonicalJson, type Json, memberOf, scalarText } from '../../../../core/value.ts';
-import type { Field } from '../field.ts';
+import { canonicalJson, type Json, memberOf, scalarText } from '../../../../core/values/value.ts';
+import type { Field } from '../model/field.ts';
 
 // Says which live element of a list is which declared one.
 

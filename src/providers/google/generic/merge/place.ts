@@ -1,7 +1,7 @@
-import type { FieldHistory } from '../../../../core/comparison.ts';
-import type { Spelling } from '../../../../core/facts.ts';
-import { isJsonObject, type Json, type JsonObject, memberOf } from '../../../../core/value.ts';
-import type { Field } from '../field.ts';
+import type { FieldHistory } from '../../../../core/changes/comparison.ts';
+import type { Spelling } from '../../../../core/log/facts.ts';
+import { isJsonObject, type Json, type JsonObject, memberOf } from '../../../../core/values/value.ts';
+import type { Field } from '../model/field.ts';
 
 // The words of the merge: its input, one place in a resource, and the result for that place.
 
@@ -27,7 +27,7 @@ export interface MergeInput {
   /** Whether a declared reference stands for the live value, as a named address does for its number. */
   resolvesTo(declared: string, live: string, field: Field): boolean;
   /** Whether an update can take the value at this place away. */
-  canClear(place: Place): boolean;
+  canClear(place: FieldNode): boolean;
   /** A live value without its secrets. */
   conceal(live: Json, field: Field): Json;
   /** Compares the secret that is declared at `keys`. Undefined: it can't be compared. */
@@ -37,7 +37,7 @@ export interface MergeInput {
 }
 
 /** One field or list element, with its last applied and its live value. */
-export interface Place {
+export interface FieldNode {
   readonly field: Field;
   /** For people and facts: `template.containers[app].image`. */
   readonly path: string;
@@ -62,7 +62,7 @@ export interface Place {
 /** A difference that the update removes. */
 export interface Changed {
   readonly kind: 'changed';
-  readonly place: Place;
+  readonly place: FieldNode;
   readonly before: Json;
   readonly after: Json;
   /** The path of the field that forbids the change: this one, or one above it. */
@@ -80,7 +80,7 @@ export type Finding =
   | { readonly kind: 'dropped'; readonly path: string; readonly actual: Json; readonly stays: Stay | null }
   | { readonly kind: 'remembered'; readonly path: string; readonly prunable: boolean; readonly secret?: true }
   /** The declared value yields to the live one. `cause` is null under `create_only`. */
-  | { readonly kind: 'yielded'; readonly place: Place; readonly actual: Json; readonly cause: string | null }
+  | { readonly kind: 'yielded'; readonly place: FieldNode; readonly actual: Json; readonly cause: string | null }
   /** A live value that no step has declared stays. */
   | { readonly kind: 'carried'; readonly path: string }
   | { readonly kind: 'doubtful'; readonly path: string; readonly carried: readonly string[] }
@@ -109,12 +109,12 @@ export function isChanged({ findings }: Pick<Merged, 'findings'>): boolean {
   return findings.some(({ kind }) => kind === 'changed');
 }
 
-export function changed(place: Place, before: Json | undefined, after: Json | undefined): Changed {
+export function changed(place: FieldNode, before: Json | undefined, after: Json | undefined): Changed {
   const fixedAt = place.field.isFixed ? place.field.path : null;
   return { kind: 'changed', place, before: before ?? null, after: after ?? null, fixedAt, isImplied: false };
 }
 
-export function placeIn(object: Place, key: string): Place {
+export function placeIn(object: FieldNode, key: string): FieldNode {
   const field = object.field.at(key);
   return {
     ...object,
@@ -124,7 +124,7 @@ export function placeIn(object: Place, key: string): Place {
     applied: object.applied === undefined ? undefined : (memberOf(object.applied, key) ?? null),
     live: memberOf(object.live, key) ?? undefined,
     isElement: false,
-    isInputOnly: object.isInputOnly || field.isWriteOnly || field.isIn('unanswered'),
+    isInputOnly: object.isInputOnly || field.isWriteOnly || field.isIn('notReturned'),
   };
 }
 
@@ -137,7 +137,7 @@ export function joinMembers(members: readonly (readonly [string, Merged])[]): Me
 }
 
 /** The live value as a plan may show it. */
-export function shownLive({ conceal }: MergeInput, { live, field }: Place): Json | undefined {
+export function shownLive({ conceal }: MergeInput, { live, field }: FieldNode): Json | undefined {
   return live === undefined ? undefined : conceal(field.writablePart(live), field);
 }
 

@@ -1,9 +1,9 @@
-import { REDACTED } from '../../../../core/redaction.ts';
-import { isJsonObject, type Json } from '../../../../core/value.ts';
+import { REDACTED } from '../../../../core/secrets/redaction.ts';
+import { isJsonObject, type Json } from '../../../../core/values/value.ts';
 import { relativeName } from '../../tables/names.ts';
-import type { Field } from '../field.ts';
+import type { Field } from '../model/field.ts';
 import { keepsMeaning } from './meaning.ts';
-import type { Finding, MergeInput, Place } from './place.ts';
+import type { FieldNode, Finding, MergeInput } from './place.ts';
 
 // The spellings that hold for every kind. docs/editing.md lists them.
 
@@ -38,7 +38,7 @@ export function isEmptyEntry(value: Json, { isEntry, path }: Field): boolean {
 }
 
 /** An empty entry or object is sent once. After that, an answer without it is no difference. */
-export function isUnsent({ isWritten }: MergeInput, { applied }: Place): boolean {
+export function isUnsent({ isWritten }: MergeInput, { applied }: FieldNode): boolean {
   return applied === null && !isWritten;
 }
 

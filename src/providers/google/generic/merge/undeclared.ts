@@ -1,8 +1,9 @@
-import { REDACTED } from '../../../../core/redaction.ts';
-import { isJsonObject, type Json, objectOf } from '../../../../core/value.ts';
+import { REDACTED } from '../../../../core/secrets/redaction.ts';
+import { isJsonObject, type Json, objectOf } from '../../../../core/values/value.ts';
 import { type Merger, sharedPath, splitShared } from './lists.ts';
 import {
   changed,
+  type FieldNode,
   type Finding,
   isChanged,
   isSentBack,
@@ -10,7 +11,6 @@ import {
   type Merged,
   type MergeInput,
   ofKind,
-  type Place,
   placeIn,
   type Stay,
   sentBack,
@@ -24,7 +24,7 @@ import { isAbsent, isFreeText, isGuard } from './scalars.ts';
 const SAFEGUARD =
   /protection|backup|pointInTime|(?<!message)retention|versioning|softDelete|timeTravel|destroyTtl|persistenceConfig|kms|cmek|encryption|customerManagedKey/i;
 
-export function mergeUndeclared(merger: Merger, place: Place): Merged {
+export function mergeUndeclared(merger: Merger, place: FieldNode): Merged {
   const { input } = merger;
   const { field, keys, live } = place;
   const [top, label = ''] = keys;
@@ -38,24 +38,24 @@ export function mergeUndeclared(merger: Merger, place: Place): Merged {
   return isJsonObject(live) && hasAppliedMembers ? droppedObject(merger, place) : dropped(input, place, [place.path]);
 }
 
-export function cleared(input: MergeInput, place: Place): Merged {
+export function cleared(input: MergeInput, place: FieldNode): Merged {
   const seen = shownLive(input, place);
   const findings = [{ ...changed(place, seen, null), isImplied: true }];
   return { next: undefined, managed: null, seen, actual: seen, findings };
 }
 
 /** Whether the step's stack has declared this field, or one inside it, and has not let go of it. */
-export function wasApplied(input: MergeInput, place: Place): boolean {
+export function wasApplied(input: MergeInput, place: FieldNode): boolean {
   if (input.history === null || isLetGo(input, place)) return false;
   return place.applied != null || rememberedOf(input).some(({ path }) => isAtOrBelow(path, place.path));
 }
 
-export function isLetGo({ letGo, createOnly }: MergeInput, { path, field }: Place): boolean {
+export function isLetGo({ letGo, createOnly }: MergeInput, { path, field }: FieldNode): boolean {
   return createOnly.includes(field.path) || letGo.includes(field.path) || letGo.includes(path);
 }
 
 /** Only the facts know that such a field holds a secret, so they go on remembering it. */
-function secretLetGo(input: MergeInput, { field, path, applied }: Place): Finding[] {
+function secretLetGo(input: MergeInput, { field, path, applied }: FieldNode): Finding[] {
   if (!input.createOnly.includes(field.path)) return [];
   const isRemembered = rememberedOf(input).some((one) => one.secret && isAtOrBelow(one.path, path));
   return isRemembered || holdsSecret(applied) ? [{ kind: 'remembered', path, prunable: false, secret: true }] : [];
@@ -73,23 +73,23 @@ function rememberedOf({ history }: MergeInput) {
   return history?.memory?.dropped ?? [];
 }
 
-function isRememberedBelow(input: MergeInput, place: Place): boolean {
+function isRememberedBelow(input: MergeInput, place: FieldNode): boolean {
   return rememberedOf(input).some(({ path }) => path !== place.path && isAtOrBelow(path, place.path));
 }
 
-function kept({ live, field }: Place, findings: readonly Finding[]): Merged {
+function kept({ live, field }: FieldNode, findings: readonly Finding[]): Merged {
   const next = live !== undefined && isSentBack(field) ? sentBack(live, field) : undefined;
   return { next, managed: undefined, seen: undefined, actual: undefined, findings };
 }
 
-function byMembers(merger: Merger, place: Place): Merged {
+function byMembers(merger: Merger, place: FieldNode): Merged {
   const keys = Object.keys(objectOf(place.live));
   const merged = joinMembers(keys.map((key) => [key, mergeUndeclared(merger, placeIn(place, key))]));
   return isChanged(merged) ? merged : kept(place, merged.findings);
 }
 
 /** An object is dropped whole if all of it was applied. Otherwise its members are, so that other people's stay. */
-function droppedObject(merger: Merger, place: Place): Merged {
+function droppedObject(merger: Merger, place: FieldNode): Merged {
   const { input } = merger;
   const members = byMembers(merger, place);
   const fates = new Set(ofKind(members.findings, 'dropped').map(({ stays }) => stays));
@@ -104,7 +104,7 @@ function droppedObject(merger: Merger, place: Place): Merged {
 }
 
 /** Of a shared list only the applied elements are dropped. */
-function droppedElements(merger: Merger, place: Place): Merged {
+function droppedElements(merger: Merger, place: FieldNode): Merged {
   const { ours, foreign } = splitShared(merger, place, []);
   const others: Finding[] = foreign.length === 0 ? [] : [{ kind: 'carried', path: place.path }];
   if (ours.length === 0) return kept(place, others);
@@ -117,7 +117,7 @@ function droppedElements(merger: Merger, place: Place): Merged {
 }
 
 /** `paths` are those by which later facts remember the field. */
-function dropped(input: MergeInput, place: Place, paths: readonly string[]): Merged {
+function dropped(input: MergeInput, place: FieldNode, paths: readonly string[]): Merged {
   const earlier = rememberedOf(input).find(({ path }) => paths.includes(path));
   const prunable = earlier?.prunable ?? input.history?.memory !== undefined;
   const isSecret = earlier?.secret === true || holdsSecret(place.applied);
@@ -127,20 +127,20 @@ function dropped(input: MergeInput, place: Place, paths: readonly string[]): Mer
   return concluded(input, place, reasonToKeep(input, place) ?? reasonToWait(input, place, prunable), remembered);
 }
 
-function concluded(input: MergeInput, place: Place, stays: Stay | null, remembered: readonly Finding[]): Merged {
+function concluded(input: MergeInput, place: FieldNode, stays: Stay | null, remembered: readonly Finding[]): Merged {
   const finding = { kind: 'dropped', path: place.path, actual: shownLive(input, place) ?? null, stays } as const;
   if (stays !== null) return kept(place, [finding, ...remembered]);
   const merged = cleared(input, place);
   return { ...merged, findings: [...merged.findings, finding] };
 }
 
-function reasonToWait({ history }: MergeInput, { isRewritten }: Place, prunable: boolean): Stay | null {
+function reasonToWait({ history }: MergeInput, { isRewritten }: FieldNode, prunable: boolean): Stay | null {
   if (isRewritten) return null;
   if (!prunable) return 'old fact';
   return history?.prunes === true ? null : 'not pruning';
 }
 
-function reasonToKeep(input: MergeInput, place: Place): Stay | null {
+function reasonToKeep(input: MergeInput, place: FieldNode): Stay | null {
   const { field } = place;
   if (!input.canClear(place)) return 'fixed';
   const rule = field.rules.keptByPrune?.[field.path];

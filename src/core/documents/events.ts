@@ -1,0 +1,63 @@
+import type { Diagnostic } from '../diagnostics.ts';
+import type { ProviderFact } from '../log/facts.ts';
+import type { Words } from '../steps/resource.ts';
+import type { JsonObject } from '../values/value.ts';
+import type { ProviderResource } from './inventory.ts';
+import type { AppliedStep, Outcome, PlanStep, PlanSummary, UndeclaredEntry } from './plan.ts';
+import type { DriftEntry, OrphanEntry, OwnedEntry } from './reports.ts';
+
+/** Emitted while a verb runs. The views turn events into progress lines or NDJSON. */
+export type EngineEvent =
+  | { readonly type: 'plan_start'; readonly playbook: string; readonly steps: number }
+  | { readonly type: 'step_planned'; readonly step: PlanStep }
+  | {
+      readonly type: 'plan_summary';
+      readonly summary: PlanSummary;
+      readonly digest: string | null;
+      readonly undeclared: readonly UndeclaredEntry[];
+    }
+  | { readonly type: 'lock_acquired'; readonly stacks: readonly string[] }
+  | {
+      readonly type: 'step_start';
+      readonly words?: Words | undefined;
+      readonly address: string;
+      readonly action: string;
+      readonly change: string;
+      readonly urn: string | null;
+    }
+  | { readonly type: 'step_progress'; readonly address: string; readonly message: string }
+  | { readonly type: 'operation'; readonly address: string; readonly operation: string; readonly attempt: number }
+  | { readonly type: 'step_outcome'; readonly step: AppliedStep }
+  | { readonly type: 'fact'; readonly provider_fact: ProviderFact; readonly target?: string }
+  | {
+      readonly type: 'diagnostic';
+      readonly diagnostic: Diagnostic;
+      /** Set when the run was refused because it differs from the reviewed plan. */
+      readonly differences?: readonly Difference[];
+    }
+  | {
+      readonly type: 'summary';
+      readonly summary: Readonly<Record<Outcome, number>>;
+      readonly execution_id: number;
+    };
+
+/** Adds the events that only NDJSON has: its first line, and the results of verbs without a plan. */
+export type StreamEvent =
+  | EngineEvent
+  | { readonly type: 'version'; readonly infra: string; readonly format_version: string }
+  | { readonly type: 'drift_result'; readonly resource: DriftEntry }
+  | { readonly type: 'orphan_result'; readonly orphan: OrphanEntry }
+  | { readonly type: 'owned_result'; readonly resource: OwnedEntry }
+  | { readonly type: 'inventory_result'; readonly resource: ProviderResource }
+  | { readonly type: 'output_result'; readonly outputs: JsonObject }
+  /** The playbook, as YAML. */
+  | { readonly type: 'import_result'; readonly playbook: string }
+  | { readonly type: 'summary'; readonly summary: Readonly<Record<string, number>> };
+
+/** One difference between the reviewed plan and the current one. */
+export interface Difference {
+  readonly address: string;
+  readonly field: string;
+  readonly then: string;
+  readonly now: string;
+}

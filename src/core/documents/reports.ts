@@ -1,0 +1,187 @@
+import type { FieldDetails, FieldDiff } from '../changes/comparison.ts';
+import type { Diagnostic, SourcePosition } from '../diagnostics.ts';
+import type { ExecutionId, ProviderFact } from '../log/facts.ts';
+import type { WriteChange } from '../steps/resource.ts';
+import type { ExactJson, Json, JsonObject } from '../values/value.ts';
+import type { FORMAT_VERSION, PlanStep, UndeclaredEntry, Verdict } from './plan.ts';
+
+/** One resource of a drift report, with its printed keys. */
+export interface DriftEntry extends FieldDetails {
+  readonly urn: string;
+  readonly stack: string;
+  readonly drift: Verdict;
+  /** The fields that differ. */
+  readonly fields: readonly string[];
+  readonly diff: Readonly<Record<string, FieldDiff>>;
+  readonly desired: Json;
+  readonly actual: Json;
+  /** Why it is unchecked. */
+  readonly why: string | null;
+  /** The reason from infra.yaml, if every difference is ignored. */
+  readonly ignored: string | null;
+  /** The reason for each ignored field, even if other fields are not ignored. */
+  readonly ignored_fields: Readonly<Record<string, string>>;
+  readonly purge_time: string | null;
+  /** The step that declares it, if a playbook was given. Not part of the JSON. */
+  readonly source?: SourcePosition | undefined;
+}
+
+export type DriftSummary = Readonly<Record<Verdict | 'ignored', number>>;
+
+export interface DriftReport {
+  readonly format_version: typeof FORMAT_VERSION;
+  readonly command: 'drift';
+  readonly target: string;
+  readonly stack: string | null;
+  readonly resources: readonly DriftEntry[];
+  readonly undeclared: readonly UndeclaredEntry[];
+  readonly summary: DriftSummary;
+  readonly diagnostics: readonly Diagnostic[];
+}
+
+/** Whether any resource is neither in sync nor ignored. */
+export function hasDrift(report: DriftReport): boolean {
+  return report.resources.some((entry) => entry.drift !== 'in_sync' && entry.ignored === null);
+}
+
+export interface OrphanEntry {
+  readonly urn: string;
+  readonly stack: string;
+  readonly resource_type: string;
+  readonly last_desired: Json;
+  readonly last_execution_id: ExecutionId;
+  /** When the stack came to own it; null where the log's rows carry no time. */
+  readonly since: string | null;
+  readonly protected: boolean;
+}
+
+/** An IAM grant on a managed scope that the log does not record. */
+export interface UncoveredGrant {
+  readonly resource: string;
+  readonly role: string;
+  readonly member: string;
+  readonly condition: Json;
+}
+
+export interface OrphansReport {
+  readonly format_version: typeof FORMAT_VERSION;
+  readonly command: 'orphans';
+  readonly target: string;
+  readonly stack: string;
+  readonly orphans: readonly OrphanEntry[];
+  readonly conflicts: readonly { readonly urn: string; readonly stacks: readonly string[] }[];
+  /** Owned URNs that name the same resource. `resource_id` falls back to the name in the URN. */
+  readonly aliases: readonly { readonly resource_id: string; readonly urns: readonly string[] }[];
+  readonly grants: readonly UncoveredGrant[];
+  readonly diagnostics: readonly Diagnostic[];
+}
+
+export interface OwnedEntry extends OrphanEntry {
+  readonly provider: string;
+  readonly resource_id: string | null;
+}
+
+export interface OwnedReport {
+  readonly format_version: typeof FORMAT_VERSION;
+  readonly command: 'log owned';
+  readonly target: string;
+  readonly stack: string | null;
+  /** RFC 3339; null: now. */
+  readonly at: string | null;
+  readonly owned: readonly OwnedEntry[];
+  /** The number of forgotten or deleted resources. */
+  readonly tombstoned: number;
+  readonly diagnostics: readonly Diagnostic[];
+}
+
+type PrintedInGraph = 'address' | 'step' | 'action' | 'provider' | 'urn' | 'stack' | 'depends_on' | 'source';
+type DescribesResource = 'words' | 'input' | 'desired' | 'actual' | 'resource_id';
+
+export interface GraphStep extends Pick<PlanStep, PrintedInGraph | DescribesResource> {
+  /** Steps that must have ended first, whether they succeed or fail. */
+  readonly after: readonly string[];
+}
+
+export interface GraphReport {
+  /** Their paths. */
+  readonly playbooks: readonly string[];
+  /** Dependencies first. */
+  readonly steps: readonly GraphStep[];
+  readonly diagnostics: readonly Diagnostic[];
+}
+
+export interface HistoryEntry {
+  readonly sequence: number | null;
+  readonly recordedAt: string | null;
+  readonly actor: string | null;
+  readonly item:
+    | { readonly kind: 'fact'; readonly fact: ProviderFact }
+    | { readonly kind: 'intent'; readonly urn: string; readonly address: string; readonly operation: string }
+    | {
+        readonly kind: 'outcome';
+        readonly intentSequence: number;
+        readonly status: string;
+        readonly code: string | null;
+        readonly operationName: string | null;
+      }
+    | { readonly kind: 'other'; readonly type: string };
+  /** The unchanged row. */
+  readonly json: ExactJson;
+}
+
+export type CheckStatus = 'ok' | 'warn' | 'fail' | 'skipped';
+
+export interface Check {
+  readonly name: string;
+  readonly status: CheckStatus;
+  readonly detail: string;
+}
+
+export interface DoctorReport {
+  readonly format_version: typeof FORMAT_VERSION;
+  readonly command: 'doctor';
+  readonly checks: readonly Check[];
+  /** From the checks that failed or warned. */
+  readonly diagnostics: readonly Diagnostic[];
+}
+
+/** The result of the last read of a request's resource, for any kind of request. */
+export type RecoverVerdict = 'found' | 'not_found' | 'unreadable' | 'conflict';
+
+/** One interrupted request, with its printed keys. */
+export interface RecoverEntry {
+  readonly urn: string;
+  readonly address: string;
+  /** The nonce of the request. */
+  readonly operation_id: string;
+  readonly verdict: RecoverVerdict;
+  /** The cloud's id of the resource, from the read or from the log. */
+  readonly resource_id: string | null;
+  /** Null if the user has nothing left to do. */
+  readonly hint: string | null;
+  /** Not printed in JSON. */
+  readonly operation: WriteChange;
+  /** Whether the request took effect; null if unknown. Not printed in JSON. */
+  readonly happened: boolean | null;
+}
+
+export interface RecoverReport {
+  readonly format_version: typeof FORMAT_VERSION;
+  readonly command: 'recover';
+  readonly target: string;
+  readonly resolved: readonly RecoverEntry[];
+  readonly unresolved: readonly RecoverEntry[];
+  readonly rolled_back: readonly RecoverEntry[];
+  readonly abandoned: readonly RecoverEntry[];
+  readonly head: string | null;
+  readonly diagnostics: readonly Diagnostic[];
+}
+
+/** The result of `infra explain` for a provider, a service, a kind or a field. It is also the command's JSON. */
+export interface Explanation {
+  readonly name: string;
+  /** Lists by heading: `actions`, `names`, `versions`, `options`, `kinds`. */
+  readonly facts: Readonly<Record<string, readonly string[]>>;
+  readonly fields: readonly { readonly name: string; readonly type: string; readonly traits: readonly string[] }[];
+  readonly example: JsonObject | null;
+}

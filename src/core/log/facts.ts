@@ -1,0 +1,55 @@
+import type { Json } from '../values/value.ts';
+
+export const UNSCOPED = '<unscoped>';
+
+export type FactVerb = 'ensure' | 'delete' | 'adopt';
+export type FactOutcome = 'planned' | 'changed' | 'noop' | 'deleted' | 'absent' | 'adopted';
+export type Origin = 'created' | 'adopted' | 'found';
+
+/** A 64-bit integer: a number while it is safe, its decimal text beyond 2^53. */
+export type ExecutionId = number | string;
+
+/**
+ * One recorded outcome, in the shape of NoETL's provider tool; the keys after `outcome` are ours and ignored by strict
+ * readers of that shape. Keys are snake_case because this is the wire format.
+ */
+export interface ProviderFact {
+  readonly urn: string;
+  readonly provider: string;
+  readonly service: string;
+  readonly resource_type: string;
+  readonly verb: FactVerb;
+  /** `<unscoped>` when the step sets none. */
+  readonly stack: string;
+  readonly desired: Json;
+  readonly execution_id: ExecutionId;
+  readonly outcome: FactOutcome;
+  readonly resource_id?: string;
+  readonly origin?: Origin;
+  readonly protect?: boolean;
+  /** The address of the step. */
+  readonly step?: string;
+  /** `metadata.name` of the step's playbook. Older facts have none. */
+  readonly playbook?: string;
+  /** The digest it was confirmed under. */
+  readonly digest?: string;
+  /** The name of the caller's credential. */
+  readonly credential?: string;
+  readonly forgotten?: boolean;
+  readonly renamed_to?: string;
+  readonly renamed_from?: string;
+  /** The URNs of resources to delete only after this one. They enter no digest. */
+  readonly depends_on?: readonly string[];
+  /** Releases up to 0.2.0 wrote none. */
+  readonly memory?: FieldMemory;
+}
+
+/** The knowledge about single fields that each fact of a resource passes on to the next. It enters no digest. */
+export type FieldMemory = {
+  /** Fields that left the playbook and are still live. `prunable`: a release after 0.2.0 applied the field. */
+  readonly dropped?: readonly { readonly path: string; readonly prunable: boolean; readonly secret?: true }[];
+  readonly spellings?: readonly Spelling[];
+};
+
+/** The text that the cloud answers for a text that it was sent. `path` names no list element. */
+export type Spelling = { readonly path: string; readonly sent: string; readonly answered: string };

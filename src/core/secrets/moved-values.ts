@@ -1,0 +1,92 @@
+// A value that a playbook once declared in plain text may now be on its way into a secret store. The log keeps the
+// text, but a run that has the new playbook reads the fact without it.
+
+import { groupBy } from '../graph.ts';
+import type { Owned, OwnershipModel } from '../log/fold.ts';
+import { localAddress, type Step } from '../steps/step.ts';
+import { isUnknown, type Json, objectOf, omit, textAt, type Unknown, type Value } from '../values/value.ts';
+import { hideAt, mentionsSecret, type NamedValue, namedValuesIn } from './named-values.ts';
+import { mapLeaves } from './secret.ts';
+
+/** A shorter secret is too often part of a public text. */
+const SHORTEST_PART = 10;
+
+export function withoutMovedValues(model: OwnershipModel, steps: readonly Step[]): OwnershipModel {
+  const changed = hideMovedValues([...model.owned.values()], steps).filter((one) => one !== model.owned.get(one.urn));
+  if (changed.length === 0) return model;
+  return { ...model, owned: new Map([...model.owned, ...changed.map((one) => [one.urn, one] as const)]) };
+}
+
+/** An entry without a moved value is returned as it is. */
+export function hideMovedValues(entries: readonly Owned[], steps: readonly Step[]): readonly Owned[] {
+  let finder: MoveFinder | undefined;
+  return entries.map((owned) => {
+    const applied = namedValuesIn(owned.lastDesired);
+    if (applied.length === 0) return owned;
+    finder ??= new MoveFinder(steps);
+    const moved = finder.movedAmong(applied, owned);
+    return moved.length === 0 ? owned : { ...owned, lastDesired: hideAt(owned.lastDesired, moved) };
+  });
+}
+
+class MoveFinder {
+  readonly #byName: ReadonlyMap<string, readonly Step[]>;
+  readonly #byAddress: ReadonlyMap<string, readonly Step[]>;
+  /** The addresses of the steps that keep secrets. */
+  readonly #stores: ReadonlySet<string>;
+  /** The secrets that this run knows without reading a payload, such as the data of a new secret version. */
+  readonly #secrets: string[] = [];
+
+  constructor(steps: readonly Step[]) {
+    const ensuring = steps.filter(({ action }) => action.endsWith('.ensure'));
+    this.#byName = groupBy(ensuring, ({ input }) => textAt(input, 'name'));
+    this.#byAddress = groupBy(ensuring, localAddress);
+    this.#stores = new Set(steps.flatMap(({ action, address }) => (mentionsSecret(action) ? address : [])));
+    for (const secret of steps.flatMap(({ secrets }) => [...(secrets?.values() ?? [])]))
+      if (secret.refs.length === 0) mapLeaves(secret.reveal() ?? [], (leaf) => this.#secrets.push(String(leaf).trim()));
+  }
+
+  movedAmong(applied: readonly NamedValue[], owned: Owned): readonly NamedValue[] {
+    const inputs = this.#stepsOf(owned).map((step) => this.#knownInput(step));
+    const declared = inputs.flatMap(({ input }) => namedValuesIn(input));
+    const unknownPaths = inputs.flatMap((one) => one.unknownPaths);
+    // An adoption of release 0.3.0 recorded values that no playbook declared.
+    const hidesRemoved = inputs.some(
+      ({ input }) => mentionsSecret(JSON.stringify(input)) || owned.origin === 'adopted',
+    );
+    return applied.filter(({ id, text }) => {
+      const successors = declared.flatMap((one) => (one.id === id ? one.text : []));
+      const mayStay = successors.includes(text) || unknownPaths.some((path) => id.startsWith(`${path}.`));
+      if (text === '' || mayStay) return false;
+      if (successors.length === 0) return hidesRemoved || this.#isSecret(text);
+      return successors.some(mentionsSecret) ? !mentionsSecret(text) : !successors.includes('') && this.#isSecret(text);
+    });
+  }
+
+  #isSecret(text: string): boolean {
+    return this.#secrets.some((secret) => text === secret || (secret.length >= SHORTEST_PART && text.includes(secret)));
+  }
+
+  /** A step may have been renamed, or may give the resource's name in parts. */
+  #stepsOf({ lastDesired, step, resourceType }: Owned): readonly Step[] {
+    const name = textAt(objectOf(lastDesired), 'name');
+    const named = name === '' ? undefined : this.#byName.get(name);
+    return (named ?? this.#byAddress.get(step ?? '') ?? []).filter(
+      ({ action, input }) => action.includes(resourceType) && name.endsWith(textAt(input, 'name')),
+    );
+  }
+
+  /** A value that is not known yet reads `secret` if it will be a secret's name, else ''. */
+  #knownInput(step: Step): { readonly input: Json; readonly unknownPaths: readonly string[] } {
+    const unknownPaths: string[] = [];
+    const namesSecret = ({ parts, refs }: Unknown) =>
+      parts !== null && refs.some(({ address, path }) => this.#stores.has(address) && path === 'resource.name');
+    const input = mapLeaves(omit(step.input, ['name']), (leaf, keys) => {
+      const value = leaf as Value;
+      if (!isUnknown(value)) return leaf;
+      unknownPaths.push(keys.join('.').replace(/\.\d+(?=\.|$)|\.(name|key)$/g, ''));
+      return namesSecret(value) ? 'secret' : '';
+    });
+    return { input: input as Json, unknownPaths };
+  }
+}

@@ -1,0 +1,83 @@
+// A named value is a variable, a header or a metadata item. People keep secrets in them under any name, so a live one
+// is shown only as far as the playbook has declared it.
+
+import type { Json } from '../values/value.ts';
+import { REDACTED } from './redaction.ts';
+import { type Keys, mapLeaves, memberAt, type Rendered } from './secret.ts';
+
+/** The fields that hold named values, as a map or as a list of pairs. */
+const HOLDER = /(^env|Env|[eE]nvVars|[vV]ariables|[hH]eaders?|HeadersToAdds?|[mM]etadata|^substitutions)$/;
+/** Their elements are texts: `NAME=value`, `Name: value`. */
+const TEXT_HOLDER = /^(env|custom(Request|Response)Headers)$/;
+const PAIR_VALUE = /^(values?|stringValue|headerValue)$/;
+const PAIR_NAMES = ['name', 'key', 'variable', 'header', 'headerName'];
+/** The members of an object called `metadata` that describe its resource. */
+const ENVELOPE =
+  /^(name|namespace|kind|fingerprint|uid|selfLink|resourceVersion|generation|creationTimestamp|@type|(cre|upd)ateTime)$/;
+/** `debug`, `FALSE`, `8080`. */
+const PLAIN_WORD = /^([a-z][a-z_-]{0,15}|[A-Z][A-Z_-]{0,15}|[\d.]{1,5})$/;
+
+export interface NamedValue {
+  readonly keys: Keys;
+  readonly name: string;
+  /** The name with its holder's path. It is the same on the live and the declared side. */
+  readonly id: string;
+  readonly text: string;
+}
+
+export function namedValuesIn(root: Json): readonly NamedValue[] {
+  const found: NamedValue[] = [];
+  mapLeaves(root, (leaf, keys) => {
+    const named = typeof leaf === 'string' || typeof leaf === 'number' ? namedValueAt(root, keys) : null;
+    if (named !== null) found.push(named);
+    return leaf;
+  });
+  return found;
+}
+
+/** Null if the leaf at `keys` is no named value. */
+export function namedValueAt(root: Rendered, keys: Keys): NamedValue | null {
+  const fields = keys.filter((key) => !/^\d+$/.test(key));
+  const [key = '', holder = '', outer = ''] = fields.toReversed();
+  const named = (name: string, path: Keys): NamedValue => {
+    return { keys, name, id: [...path, name].join('.'), text: String(memberAt(root, keys)) };
+  };
+  if (TEXT_HOLDER.test(key) && keys.at(-1) !== key)
+    return named(String(memberAt(root, keys)).replace(/[=:].*/s, ''), fields);
+  const isInHolder = HOLDER.test(holder) || (holder === 'items' && HOLDER.test(outer));
+  // A project's metadata item is a resource of its own.
+  if (PAIR_VALUE.test(key) && (isInHolder || keys.length === 1)) {
+    const pair = memberAt(root, keys.slice(0, keys.lastIndexOf(key)));
+    const name = (isInHolder ? PAIR_NAMES : ['key']).map((one) => memberAt(pair, [one])).find(Boolean);
+    if (typeof name === 'string') return named(name, fields.slice(0, -1));
+  }
+  const isEntry = isInHolder && keys.at(-2) === holder && holder !== 'header';
+  return isEntry && !(holder === 'metadata' && ENVELOPE.test(key)) ? named(key, fields.slice(0, -1)) : null;
+}
+
+/** `value` with `***redacted***` at each of these places. */
+export function hideAt(value: Json, places: readonly Pick<NamedValue, 'keys'>[]): Json {
+  if (places.length === 0) return value;
+  const paths = new Set(places.map(({ keys }) => keys.join('\n')));
+  return mapLeaves(value, (leaf, keys) => (paths.has(keys.join('\n')) ? REDACTED : leaf)) as Json;
+}
+
+/** Whether a text is a secret, or may say where one is kept. */
+export function mentionsSecret(text: string): boolean {
+  return /secret|^(sm|berglas|vault):/i.test(text) || text.includes(REDACTED);
+}
+
+/**
+ * The live named values that neither the step nor its last fact has. If the step declares the name with a plain text,
+ * a plain word in its place is shown too, so that drift can say `info → debug`.
+ */
+export function undeclaredValues(live: Json, declared: Json, applied: Json): readonly NamedValue[] {
+  const found = namedValuesIn(live);
+  if (found.length === 0) return found;
+  const [now, before] = [namedValuesIn(declared), namedValuesIn(applied)];
+  const known = new Set([...now, ...before].map(({ id, text }) => `${id}\n${text.trim()}`));
+  const plain = new Set(now.flatMap(({ id, text }) => (mentionsSecret(text) ? [] : id)));
+  const isShown = ({ id, text }: NamedValue) =>
+    text === '' || known.has(`${id}\n${text.trim()}`) || (plain.has(id) && PLAIN_WORD.test(text));
+  return found.filter((one) => !isShown(one));
+}

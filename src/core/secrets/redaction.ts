@@ -1,0 +1,67 @@
+import { canonicalJson, type ExactJson, type Json, sha256Hex } from '../values/value.ts';
+
+/** Replaces a secret in all printed and stored data. */
+export const REDACTED = '***redacted***';
+
+/** Stands for a live secret that is not the declared one. */
+export const OTHER_SECRET = `${REDACTED} (differs)`;
+
+const SENSITIVE = /token|authorization|secret|password|passwd|credential|private_key|api_key|apikey|access_key/;
+/** Nothing below these keys is redacted, whatever its name. */
+const PUBLIC_SUBTREES: ReadonlySet<string> = new Set(['labels', 'condition', 'conditions', 'description', 'desc']);
+
+export function isSensitiveKey(key: string): boolean {
+  return SENSITIVE.test(key.toLowerCase());
+}
+
+/** Whether a text, or an object's JSON, contains one of the secrets, plain or escaped for JSON. */
+export function containsSecret(value: string | object, secrets: Iterable<string>): boolean {
+  const text = typeof value === 'string' ? value : JSON.stringify(value);
+  return [...secrets].some((secret) => text.includes(secret) || text.includes(JSON.stringify(secret).slice(1, -1)));
+}
+
+/** The value with `***redacted***` in place of every value whose key names a secret. */
+export function redact(value: Json): Json {
+  return replaceSecrets(value, { secret: () => REDACTED }) as Json;
+}
+
+/** Redacts a log row, and passes its other strings through `text`. */
+export function redactRow(row: ExactJson, text: (value: string) => string): ExactJson {
+  return replaceSecrets(row, { secret: () => REDACTED, text });
+}
+
+/** Replaces each value whose key sounds like a secret with its SHA-256. Real secrets are redacted before that. */
+export function redactForDigest(value: Json): Json {
+  return replaceSecrets(value, { secret: hashForDigest }) as Json;
+}
+
+export function hashForDigest(value: ExactJson): string {
+  return sha256Hex(canonicalJson(value));
+}
+
+interface Replacements {
+  secret(value: ExactJson): string;
+  text?(value: string): string;
+}
+
+type ExactObject = Readonly<Record<string, ExactJson>>;
+
+function replaceSecrets(value: ExactJson, replace: Replacements, parentKey?: string): ExactJson {
+  if (typeof value === 'string') return replace.text?.(value) ?? value;
+  if (typeof value !== 'object' || value === null) return value;
+  if (Array.isArray(value)) return value.map((item: ExactJson) => replaceSecrets(item, replace));
+  const copy = { ...(value as ExactObject) };
+  for (const key of Object.keys(copy)) {
+    const item = copy[key] as ExactJson;
+    // A null is no secret.
+    if (item === null || PUBLIC_SUBTREES.has(key) || namesCredential(copy, key, parentKey)) continue;
+    copy[key] = isSensitiveKey(key) ? replace.secret(item) : replaceSecrets(item, replace, key);
+  }
+  return copy;
+}
+
+/** In an auth block or a fact, `credential` is only the credential's name. */
+function namesCredential(parent: ExactObject, key: string, parentKey: string | undefined): boolean {
+  if (key !== 'credential' || typeof parent[key] !== 'string') return false;
+  return parentKey === 'auth' || (typeof parent['urn'] === 'string' && typeof parent['verb'] === 'string');
+}

@@ -1,0 +1,126 @@
+// Tells from names alone where a value is secret. Playbooks, live resources and log rows share these rules.
+
+import { isJsonObject, type Json, listOf, objectOf } from '../values/value.ts';
+import { REDACTED } from './redaction.ts';
+import { elementName, type Keys, mapLeaves, memberAt, type Rendered } from './secret.ts';
+
+const KEY_KINDS = 'api|private|secret|access|signing|encryption|license|service|account|master|auth';
+const SECRET_WORDS = `[a-z]*(password|passwd|passphrase|secret|token|apikey)|credentials?|authorization|(${KEY_KINDS}) ?key`;
+const HAS_SECRET_WORD = new RegExp(`\\b(${SECRET_WORDS})\\b| (pass|pwd|pw)$|^cookie$`);
+const ENDS_WITH_SECRET_WORD = new RegExp(`(\\b(${SECRET_WORDS})| (pass|pwd|pw))( string| value| data)?$`);
+
+/** A variable such as `STRIPE_KEY` holds a credential, unless it is one of the keys that are public or identify things. */
+const KEY_VARIABLE = /^[A-Z][A-Z\d_]*_KEY$/;
+const OPEN_KEY =
+  /\b(pub|public|publishable|ssh|site|crypto|cmek|partition|sort|primary|routing|ordering|cache|object|tag|label|project|env|stage|team|issue) key$/;
+
+/** The value names or locates a secret: `TOKEN_URL`, `DB_PASSWORD_SECRET`. */
+const LOCATES_SECRET =
+  /\b(names?|ids?|file|path|dir|ur[il]|endpoint|version|ref|env|project|header|prefix)$|\b(password|passphrase|token|key|credentials?) secret$|\b(kms|secret manager|application credentials)\b/;
+/** The value is a setting: `password_encryption`, `TOKEN_TTL`, `pageToken`. */
+const CONFIGURES_SECRET =
+  /\b(ttl|length|size|count|limit|type|mode|policy|encryption|algorithm|issuer|audience|lifetime|expiry|timeout|interval|history|seconds|minutes|days|enabled|revision)$|\b(page|sync|execution) token$/;
+
+const SWITCH = /^(true|false|on|off|yes|no|none|enabled|disabled|)$/i;
+const NAME_OF_SECRET_OR_KEY = /^(\S*\/)?projects\/[^/\s]+\/(locations\/[^/\s]+\/)?(secrets|keyRings)\/\S+$/;
+/** A URL with a password, or a private key. */
+const CREDENTIAL_TEXT = /:\/\/[^\s:/@]*:(?![$%{<])[^\s/@]+@|-----BEGIN [A-Z ]{0,20}PRIVATE KEY-----/;
+/** A connection string. In a script, the same words are mostly code. */
+const INLINE_PASSWORD = /^(?!.*\n).*[\s;&?]password=[^\s$%{<'"]/i;
+/** A pair written as one element of a list: `--db-password=x`, `X-Api-Key: x`. `$X` only refers to a variable. */
+const PAIR_TEXT = /^-{0,2}(\w[\w.-]*)(?:=|: ?)([^$\s].*)$/;
+/** Spares most keys the work of being split into words. */
+const MAY_BE_SECRET = /pass|pw|secret|token|key|credential|authorization|cookie/i;
+
+function wordsOf(name: string): string {
+  const spaced = name.replace(/([a-z\d])([A-Z])/g, '$1 $2').toLowerCase();
+  return spaced.replace(/[^a-z]+/g, ' ').trim();
+}
+
+/** For a variable, a header or a pair: `DB_PASSWORD`, `X-Api-Key`, `db-password`. */
+export function isNamedLikeSecret(name: string): boolean {
+  if (!MAY_BE_SECRET.test(name)) return false;
+  const words = wordsOf(name);
+  const isCredential = HAS_SECRET_WORD.test(words) || (KEY_VARIABLE.test(name) && !OPEN_KEY.test(words));
+  return isCredential && !LOCATES_SECRET.test(words) && !CONFIGURES_SECRET.test(words);
+}
+
+/** Narrower, for keys of an API or a workload. There `secret`, `db_secret` and `credential` usually hold a name. */
+export function isSecretField(key: string): boolean {
+  if (!isNamedLikeSecret(key)) return false;
+  const words = wordsOf(key);
+  if (/\b(secret|credentials?)$/.test(words)) return /\b(client|consumer|shared|site|jwt|signing) secret$/.test(words);
+  return ENDS_WITH_SECRET_WORD.test(words);
+}
+
+/** A switch, or the name of a secret or KMS key, is public wherever it stands. */
+export function isPublicText(text: string): boolean {
+  return SWITCH.test(text) || NAME_OF_SECRET_OR_KEY.test(text);
+}
+
+/** Whether the leaf at `keys` has a key, or is the value of a pair, that is named like a secret. */
+export function isSecretPlace(root: Rendered, keys: Keys): boolean {
+  const [key = '', above] = [keys.at(-1), keys.slice(0, -1)];
+  const parent = memberAt(root, above);
+  if (Array.isArray(parent)) return isSecretPairText(memberAt(parent, [key])) || isSecretPlace(root, above);
+  if (/^(values?|stringValue|headerValue)$/.test(key)) {
+    const name = elementName(parent) ?? memberAt(parent, ['headerName']);
+    return typeof name === 'string' && isNamedLikeSecret(name);
+  }
+  const isApiField = /^[a-z][a-zA-Z\d]*$/.test(key) && !/(headers|variables|metadata)$/i.test(above.at(-1) ?? '');
+  return isApiField ? isSecretField(key) : isNamedLikeSecret(key);
+}
+
+function isSecretPairText(element: Rendered | undefined): boolean {
+  const [, name = '', value = ''] = (typeof element === 'string' && PAIR_TEXT.exec(element)) || [];
+  return isNamedLikeSecret(name) && name !== 'secret' && !isPublicText(value);
+}
+
+/** Whether a plain leaf is secret, by its place or by its form. */
+export function isSecretLeaf(leaf: Rendered, root: Rendered, keys: Keys): boolean {
+  if (typeof leaf !== 'string' && typeof leaf !== 'number') return false;
+  const text = String(leaf);
+  return (isSecretPlace(root, keys) && !isPublicText(text)) || CREDENTIAL_TEXT.test(text) || INLINE_PASSWORD.test(text);
+}
+
+/** Also hides the copies of those secrets elsewhere in the value. */
+export function hideSecretPlaces(value: Json): Json {
+  const secrets: string[] = [];
+  const hidden = mapLeaves(value, (leaf, keys) => {
+    // An adoption records the live side of a diff, where the placeholder may have a remark.
+    if (typeof leaf === 'string' && leaf.startsWith(REDACTED)) return REDACTED;
+    if (!isSecretLeaf(leaf, value, keys)) return leaf;
+    secrets.push(String(leaf));
+    return REDACTED;
+  });
+  return hideCopies(hidden as Json, secrets);
+}
+
+/** A shorter secret, such as `postgres`, is too often part of a public text. */
+const SHORTEST_COPY = 10;
+const IDENTIFIER_KEYS = ['name', 'id', 'urn', 'selfLink'];
+
+/** Hides the texts that contain one of the secrets, wherever they stand. */
+export function hideCopies(value: Json, secrets: readonly string[], shortest = SHORTEST_COPY): Json {
+  const long = secrets.filter(({ length }) => length >= shortest);
+  if (long.length === 0) return value;
+  const isCopy = (leaf: Rendered) => typeof leaf === 'string' && long.some((secret) => leaf.includes(secret));
+  return mapLeaves(value, (leaf, keys) =>
+    isCopy(leaf) && !IDENTIFIER_KEYS.includes(keys.at(-1) ?? '') ? REDACTED : leaf,
+  ) as Json;
+}
+
+/** Hides what stands where one of `models` has a secret. An element is held against its namesakes, else against all. */
+export function hideLike(value: Json, models: readonly (Json | undefined)[]): Json {
+  if (value === null || models.every((model) => model === undefined)) return value;
+  if (models.includes(REDACTED) && !models.includes(value)) return REDACTED;
+  if (Array.isArray(value)) {
+    const elements = models.flatMap(listOf);
+    const modelsOf = (name: string | null) =>
+      elements.filter((model) => name === null || [null, name, REDACTED].includes(elementName(model)));
+    return value.map((item) => hideLike(item, modelsOf(elementName(item))));
+  }
+  if (!isJsonObject(value)) return value;
+  const modelsAt = (key: string) => models.map((model) => objectOf(model)[key]);
+  return Object.fromEntries(Object.entries(value).map(([key, item]) => [key, hideLike(item, modelsAt(key))]));
+}

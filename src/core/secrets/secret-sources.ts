@@ -1,0 +1,64 @@
+// A secret that is made from other steps' results is never recorded. The results are, so that a plan sees them change.
+
+import type { Step } from '../steps/step.ts';
+import {
+  isKnown,
+  type Json,
+  listAt,
+  objectOf,
+  type Reference,
+  unknownOf,
+  type Value,
+  type ValueObject,
+} from '../values/value.ts';
+import { placeText, redactedPlaces, type Secret, type Secrets } from './secret.ts';
+
+/** The key of `desired` that lists those results. For a payload it has the version's name. */
+export const SOURCES = '@sources';
+
+/** Each secret of a step with its place in the input, in the order of `step.secrets`. */
+export function placedSecrets({ input, secrets }: Pick<Step, 'input' | 'secrets'>) {
+  if (secrets === undefined) return [];
+  const places = new Map(redactedPlaces(input).map((keys) => [keys.join('.'), placeText(input, keys)]));
+  return [...secrets].map(([path, secret]) => ({ path, secret, place: places.get(path) ?? path }));
+}
+
+/** The value for `SOURCES`. Empty if no secret of the step refers to a result. */
+export function sourcesOf(step: Step): readonly Value[] {
+  const recorded = (ref: Reference) =>
+    unknownOf([ref.isPayload ? { address: ref.address, path: 'resource.name' } : ref]);
+  return placedSecrets(step).flatMap(({ place, secret: { refs, form } }) =>
+    refs.length === 0 ? [] : [{ name: place, from: refs.map(recorded), ...(form === null ? {} : { form }) }],
+  );
+}
+
+/** A step's secrets, with the results that its `desired` has for them by now. */
+export class ResolvedSecrets {
+  readonly #results = new Map<Reference, Json>();
+
+  constructor(secrets: Secrets, desired: ValueObject) {
+    const waiting = [...secrets.values()].filter(({ refs }) => refs.length > 0);
+    for (const [index, { refs }] of waiting.entries()) {
+      const from = listAt(objectOf(listAt(desired, SOURCES)[index]), 'from');
+      for (const [position, ref] of refs.entries()) {
+        const result = from[position];
+        if (result !== undefined && isKnown(result)) this.#results.set(ref, result);
+      }
+    }
+  }
+
+  /** The names of the secret versions whose payloads are needed. */
+  get versions(): readonly string[] {
+    return [...new Set([...this.#results].flatMap(([ref, name]) => (ref.isPayload ? [String(name)] : [])))];
+  }
+
+  /** Undefined while a variable, a result or a payload is missing. Throws DiagnosticError. */
+  reveal(secret: Secret, payloads: ReadonlyMap<string, string> = new Map()): Json | undefined {
+    return secret.reveal(({ address, path }) => {
+      const ofStep = secret.refs.filter((one) => one.address === address);
+      const ref = ofStep.find((one) => one.path === path) ?? ofStep.find((one) => one.tailOf === path);
+      const result = ref && this.#results.get(ref);
+      return ref?.isPayload ? payloads.get(String(result)) : result;
+    });
+  }
+}

@@ -1,0 +1,110 @@
+import { Decimal } from '../values/decimal.ts';
+import { isUnknown, type Json, type Reference, type ReferenceLookup, type Value } from '../values/value.ts';
+import { REDACTED } from './redaction.ts';
+
+/** The source of a secret that is spelt out in a playbook, a data file, `--workload` or `--set`. */
+export const WRITTEN = 'the playbook or its workload';
+
+interface SecretOrigin {
+  readonly sources: readonly string[];
+  readonly refs?: readonly Reference[];
+  readonly form?: string | null;
+}
+
+/** A value that must not be shown or stored. Printing or serialising it gives `***redacted***`. */
+export class Secret {
+  /** As a plan names them: `env.DB_PASSWORD`, `steps.password.value`. */
+  readonly sources: readonly string[];
+  /** The results of other steps that the value is made from. */
+  readonly refs: readonly Reference[];
+  /** Identifies the public text around a payload, so that a plan sees an edit without reading the payload. */
+  readonly form: string | null;
+  readonly #read: (results: ReferenceLookup) => Json | undefined;
+
+  constructor({ sources, refs = [], form = null }: SecretOrigin, read: (results: ReferenceLookup) => Json | undefined) {
+    this.sources = [...new Set(sources)];
+    this.refs = refs;
+    this.form = form;
+    this.#read = read;
+  }
+
+  /** Without a value, the secret stands for one that this run was not given. */
+  static of(value: Json | undefined, ...sources: readonly string[]): Secret {
+    return new Secret({ sources }, () => value);
+  }
+
+  /** Whether the value is in a text that a stored plan would keep. */
+  get isWritten(): boolean {
+    return this.sources.some((source) => !/^(env|steps)\./.test(source));
+  }
+
+  /** For transports, and for making another secret. Undefined if this run lacks the value. Throws DiagnosticError. */
+  reveal(results: ReferenceLookup = () => undefined): Json | undefined {
+    return this.#read(results);
+  }
+
+  toJSON(): string {
+    return REDACTED;
+  }
+
+  toString(): string {
+    return REDACTED;
+  }
+}
+
+/** The secrets of a step, by the dotted path of the `***redacted***` that stands for each in its input. */
+export type Secrets = ReadonlyMap<string, Secret>;
+
+/** A template's result: a value that may hold secrets and decimals anywhere. */
+export type Rendered = Value | Secret | Decimal | readonly Rendered[] | RenderedObject;
+export interface RenderedObject {
+  readonly [key: string]: Rendered;
+}
+
+export function isCollection(value: Rendered | undefined): value is readonly Rendered[] | RenderedObject {
+  if (typeof value !== 'object' || value === null) return false;
+  return !(value instanceof Secret || value instanceof Decimal || isUnknown(value as Value));
+}
+
+export type Keys = readonly string[];
+
+/** A copy with each scalar, unknown value and secret replaced. */
+export function mapLeaves(
+  value: Rendered,
+  change: (leaf: Rendered, keys: Keys) => Rendered,
+  keys: Keys = [],
+): Rendered {
+  if (!isCollection(value)) return change(value, keys);
+  if (Array.isArray(value)) return value.map((item, index) => mapLeaves(item, change, [...keys, String(index)]));
+  return Object.fromEntries(Object.entries(value).map(([key, item]) => [key, mapLeaves(item, change, [...keys, key])]));
+}
+
+export function memberAt(value: Rendered | undefined, [key, ...rest]: Keys): Rendered | undefined {
+  if (key === undefined) return value;
+  return isCollection(value) && Object.hasOwn(value, key) ? memberAt((value as RenderedObject)[key], rest) : undefined;
+}
+
+/** The `name` or `key` of a list's element. */
+export function elementName(element: Rendered | undefined): string | null {
+  const name = memberAt(element, ['name']) ?? memberAt(element, ['key']);
+  return typeof name === 'string' || name instanceof Decimal ? String(name) : null;
+}
+
+/** A path as people read it: `containers[app].env[DB_PASSWORD].value`. */
+export function placeText(root: Rendered, keys: Keys): string {
+  const parts = keys.map((key, index) => {
+    const parent = memberAt(root, keys.slice(0, index));
+    return Array.isArray(parent) ? `[${elementName(memberAt(parent, [key])) ?? key}]` : `.${key}`;
+  });
+  return parts.join('').slice(1);
+}
+
+/** The keys of each `***redacted***` in a value. */
+export function redactedPlaces(value: Value): readonly Keys[] {
+  const places: Keys[] = [];
+  mapLeaves(value, (leaf, keys) => {
+    if (leaf === REDACTED) places.push(keys);
+    return leaf;
+  });
+  return places;
+}

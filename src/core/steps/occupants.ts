@@ -1,0 +1,24 @@
+import { type Diagnostic, diagnostic, shortList } from '../diagnostics.ts';
+import { groupBy } from '../graph.ts';
+
+/** Something that makes the cloud refuse a resource's delete: it is inside the resource, or uses it. */
+export interface Occupant {
+  readonly relation: 'contents' | 'user';
+  /** As people call it. */
+  readonly name: string;
+  /** Its cloud id and its URN, by which a plan finds its step. Null if no step can take it out of the way. */
+  readonly id: string | null;
+  readonly urn: string | null;
+  readonly remedy: string;
+}
+
+/** The words of a plan, and of an apply that the cloud refuses. */
+export function occupiedBy(occupants: readonly Occupant[]): readonly Diagnostic[] {
+  return [...groupBy(occupants, ({ relation }) => relation)].map(([relation, group]) => {
+    const names = shortList([...new Set(group.map(({ name }) => name))]);
+    const hint = [...new Set(group.map(({ remedy }) => remedy))].join(' ');
+    return relation === 'contents'
+      ? diagnostic('NOT_EMPTY', `It can't be deleted while it contains ${names}.`, { hint })
+      : diagnostic('IN_USE', `It can't be deleted while it is used by ${names}.`, { hint });
+  });
+}

@@ -1,0 +1,254 @@
+import { changeOf, diffFields, withCleared } from '../../core/changes/diff.ts';
+import { type Code, type Diagnostic, diagnostic, hasErrors, isError, quoteArgument } from '../../core/diagnostics.ts';
+import { groupBy } from '../../core/graph.ts';
+import type { Observation, PresentObservation } from '../../core/steps/resource.ts';
+import { displayObject, isJsonObject, jsonEquals } from '../../core/values/value.ts';
+import { namesakeOf } from '../../ownership/identity.ts';
+import type { PlanContext } from '../context.ts';
+import { guardDeletion } from '../deletion/deletion-guards.ts';
+import { isAdopted, owningStacks } from '../facts/step-facts.ts';
+import type { IntendedVerdict, PreparedStep } from '../prepare/link.ts';
+import { isNamed, type Prepared } from '../prepare/prepare.ts';
+import type { StepRun } from '../step-run.ts';
+import {
+  blockOnOtherOperation,
+  type IntentEvidence,
+  noteOpenIntent,
+  settleIntent,
+  unsettledIntent,
+} from './open-intents.ts';
+
+type Failure = NonNullable<PresentObservation['failure']>;
+
+/** Decides a step's change from the live resource and the log. */
+export function decideStep(context: PlanContext, run: StepRun, sight: IntentEvidence): void {
+  const { prepared, openIntents, ownershipAfter, logGap } = context;
+  const { item } = run;
+  const { seen } = sight;
+  run.observation = seen;
+  const open = openIntents.get(run.urn ?? '');
+  if (open !== undefined) run.settlement ??= settleIntent(run, open, sight);
+  if (run.settlement !== null) run.ownership = ownershipAfter(run.settlement);
+  const unsettled = unsettledIntent(run);
+  if (unsettled !== null) {
+    run.block(unsettled);
+    return;
+  }
+
+  if (item.verdict?.kind === 'unowned') decideUnowned(run, seen, item.verdict);
+  else if (run.kind === 'delete') decideDelete(prepared, run, seen);
+  else if (item.reconcile === 'adopt') decideAdopt(prepared, run, seen);
+  else decideEnsure(run, seen);
+
+  blockOnOtherOperation(run);
+  noteOpenIntent(run);
+  if (run.change === 'delete') guardDeletion(run, logGap);
+  // A report with nothing to report is not held. A dry run always is.
+  if (run.change === 'none' && item.step.dryRun !== true) run.held = null;
+  publishLive(run);
+}
+
+/** Compares an ensure or delete step with the live resource, whoever owns it. */
+export function compareWithLive(run: StepRun, seen: Observation): void {
+  run.present = presence(seen);
+  if (seen.kind === 'unreadable') run.block(seen.why);
+  else if (run.kind === 'delete') compareForDelete(run, seen);
+  else if (seen.kind === 'present') compareFields(run, seen);
+  else if (seen.uncreatable !== undefined) run.block(seen.uncreatable);
+  else if (seen.kind === 'absent') run.decide('create', ...(seen.warnings ?? []));
+  else run.decide('create', notVisible(seen.why, 'That is normal before a first apply. The create shows which it is.'));
+}
+
+function presence(seen: Observation): StepRun['present'] {
+  if (seen.kind === 'present') return !seen.softDeleted;
+  return seen.kind === 'absent' ? false : 'unknown';
+}
+
+function compareFields(run: StepRun, live: PresentObservation): void {
+  const { fields, options, hindrances = {} } = run.item.declaration;
+  // A soft-deleted resource still holds its name.
+  run.present = true;
+  if (live.softDeleted && options['undelete'] !== true) {
+    const why = softDeleted('PENDING_DELETION', live, "Its name can't be used for a new one until then.");
+    run.block(why, ...live.warnings);
+    return;
+  }
+  run.diff = diffFields(withCleared(run.desired, live), live.actual, fields);
+  const cleared = live.comparison?.cleared.map((field) => [field, 'mutable'] as const) ?? [];
+  const { change, fixed } = changeOf(run.diff, { ...fields, ...Object.fromEntries(cleared) });
+  if (live.softDeleted) run.decide('undelete', ...live.warnings);
+  else if (change !== 'none' && hasErrors(live.blockers)) run.block(...live.blockers.filter(isError), ...live.warnings);
+  else if (fixed.length > 0) run.block(immutableFields(fixed, hindrances), ...live.warnings);
+  else run.decide(live.restart === 'interrupted' ? 'update' : change, ...live.warnings);
+  if (run.change === 'blocked') offerReplacement(run);
+  if (run.change === 'none' && live.failure !== undefined) decideFailed(run, live.failure, live.warnings);
+}
+
+/** A resource whose fields are as declared, and that does not work. */
+function decideFailed(run: StepRun, { reason, isRepairable }: Failure, warnings: readonly Diagnostic[]): void {
+  const others = warnings.filter(({ code }) => code !== 'FAILED_STATE');
+  if (isRepairable) {
+    const hint = "If that fails too, look at the resource's logs.";
+    run.decide('update', diagnostic('FAILED_STATE', `${reason} The update deploys it again.`, { hint }), ...others);
+  } else if (run.item.reconcile !== 'report') {
+    const hint = `Mend it with the cloud's own tools, or plan with --replace ${quoteArgument(run.address)} (apply protect: false first if it holds data). To apply the steps that need it meanwhile, give it reconcile: report.`;
+    run.block(diagnostic('FAILED_STATE', `${reason} No update repairs that.`, { hint, severity: 'error' }), ...others);
+  }
+}
+
+/** The resource of a stopped container can't be read. If the playbook asks nothing new of it, other steps go on. */
+function presumeUnchanged(run: StepRun, seen: Observation): void {
+  if (seen.kind !== 'unreadable' || seen.presumed === undefined) return;
+  const isAsApplied = run.owned?.stack === run.stack && jsonEquals(run.recorded, displayObject(run.desired));
+  if (!isAsApplied) return;
+  const detail = `It was not checked, and is taken to be as last applied. ${seen.why.detail}`;
+  run.decide('none', { ...seen.why, severity: 'warning', detail, hint: null });
+  run.publish(seen.presumed);
+}
+
+/** The differing fields that only a new resource can change. */
+export function fixedFields({ item, live, diff }: StepRun): readonly string[] {
+  const { fields, changedByHand = [] } = item.declaration;
+  return [...(live?.fixed ?? []), ...changeOf(diff, fields).fixed.filter((field) => !changedByHand.includes(field))];
+}
+
+/** A change that infra merely has no method for comes with a hint of its own, which stays. */
+function offerReplacement(run: StepRun): void {
+  if (fixedFields(run).length === 0) return;
+  const hint = `Keep the live value, or plan with --replace ${quoteArgument(run.address)} to delete the resource and create it again.`;
+  const isOfFixedField = (found: Diagnostic) => found.code === 'UNSUPPORTED' && isError(found) && found.hint === null;
+  run.diagnostics = run.diagnostics.map((found) => (isOfFixedField(found) ? { ...found, hint } : found));
+}
+
+function compareForDelete(run: StepRun, seen: Observation): void {
+  if (seen.kind === 'present' && run.present === true) {
+    const outside = liveOutsideGuard(run.item, seen);
+    const found = outside.length > 0 ? outside : [...seen.blockers, ...seen.warnings];
+    run.decide(hasErrors(found) ? 'blocked' : 'delete', ...found);
+  } else if (seen.kind === 'not_visible' && !run.ownership.model.tombstones.has(run.urn ?? '')) {
+    run.block({ ...seen.why, hint: seen.why.hint ?? "It may be someone else's. infra deletes only what it can read." });
+  } else run.decide('none');
+}
+
+/** A delete step names only the identity, so the guard checks the live fields. apply/guard.ts checks the ancestry. */
+function liveOutsideGuard({ step, catalogue, declaration }: PreparedStep, live: PresentObservation): Diagnostic[] {
+  if (step.guard === null) return [];
+  const guard = { ...step.guard, requireOrg: null, requireOrgDisplayName: null };
+  return catalogue
+    .checkGuard(guard, declaration, live.actual)
+    .map(({ code, detail, hint }) => diagnostic(code, detail, { hint: hint ?? null }));
+}
+
+function decideEnsure(run: StepRun, seen: Observation): void {
+  compareWithLive(run, seen);
+  presumeUnchanged(run, seen);
+  const namesake = namesakeWarning(run, 'which this step manages from now on');
+  if (namesake !== null) run.note(namesake);
+  const other = owningStacks(run).find((stack) => stack !== run.stack);
+  if (other === undefined) return;
+  const detail = `stack ${JSON.stringify(other)} owns this resource too. Two stacks that manage one resource will undo each other's changes.`;
+  run.note(diagnostic('OTHER_STACK', detail));
+}
+
+function decideDelete({ verb, options }: Prepared, run: StepRun, seen: Observation): void {
+  // Under exec, the step's own digest names the live id, so whoever confirms it has seen the namesake.
+  const namesake = verb === 'exec' ? null : namesakeWarning(run, 'which is left alone');
+  if (namesake !== null) {
+    const hint = `To delete the new resource, give up the old one first: infra forget ${run.urn}`;
+    run.present = verb !== 'destroy' && !run.item.isPruned;
+    if (run.present) run.block({ ...namesake, severity: 'error', hint });
+    else run.decide('none', namesake);
+    return;
+  }
+  compareWithLive(run, seen);
+  const owners = owningStacks(run);
+  const other = owners.find((stack) => stack !== options.takeOver);
+  if (run.change !== 'delete' || other === undefined || owners.includes(run.stack)) return;
+  const hint = `Delete it in that stack, or give it up there (infra forget). --take-over ${quoteArgument(other)} deletes it from here.`;
+  const detail = `stack ${JSON.stringify(other)} owns it, so this one does not delete it.`;
+  run.block(diagnostic('NOT_OURS', detail, { hint }));
+}
+
+/** Clouds answer a read of a deleted resource with one of these. */
+const DENIED: ReadonlySet<string> = new Set(['PERMISSION_DENIED', 'NOT_FOUND', 'NOT_VISIBLE']);
+
+/** `destroy` meets a declared resource that the stack does not own: fine if it is absent, blocked if it exists. */
+function decideUnowned(run: StepRun, seen: Observation, { why, wasOurs }: IntendedVerdict & { kind: 'unowned' }): void {
+  run.present = presence(seen);
+  if (run.present === true) run.block(why);
+  else if (seen.kind === 'unreadable' && !(wasOurs && DENIED.has(seen.why.code))) run.block(seen.why);
+  else if (seen.kind === 'not_visible' && !wasOurs)
+    run.decide('none', notVisible(seen.why, 'The log does not show that this stack made it, so it is left alone.'));
+  else run.decide('none');
+}
+
+function decideAdopt(prepared: Prepared, run: StepRun, seen: Observation): void {
+  const { item } = run;
+  const other = owningStacks(run).find((stack) => stack !== run.stack && stack !== prepared.options.takeOver);
+  run.present = presence(seen);
+  if (seen.kind === 'unreadable' || seen.kind === 'not_visible') run.block(seen.why);
+  else if (seen.kind === 'absent' || run.present === false) {
+    const absent =
+      seen.kind === 'absent' ? NOTHING_TO_ADOPT : softDeleted('ADOPT_ABSENT', seen, "It can't be adopted.");
+    // When `infra adopt` offers many resources, an absent one does not stop the others.
+    if (prepared.verb === 'adopt' && !isOnlyTarget(prepared, item))
+      run.decide('none', { ...absent, severity: 'warning' });
+    else run.block(absent);
+  } else if (other !== undefined) {
+    const detail = `stack ${JSON.stringify(other)} owns it. Pass --take-over ${quoteArgument(other)} to take it over.`;
+    run.block(diagnostic('NOT_OURS', detail));
+  } else {
+    const known = item.step.knownDesired === null ? null : run.recorded;
+    run.diff = diffFields(isJsonObject(known) ? known : run.desired, seen.actual, item.declaration.fields);
+    // An exec step keeps its change, so that its `confirm` still matches when it runs again.
+    run.decide(isAdopted(run) && prepared.verb !== 'exec' ? 'none' : 'adopt', ...seen.warnings);
+  }
+}
+
+function isOnlyTarget({ steps, options: { targets } }: Prepared, item: PreparedStep): boolean {
+  const isTarget = (other: PreparedStep) => targets.some((word) => isNamed(other, word));
+  return steps.size === 1 || (isTarget(item) && [...steps.values()].filter(isTarget).length === 1);
+}
+
+/** Other steps see all of a resource that stays as it is, and only the identifiers of one that will change. */
+function publishLive(run: StepRun): void {
+  const { live, change } = run;
+  if (live === null || change === 'blocked' || change === 'delete') return;
+  if (change === 'none' || change === 'adopt') run.publish(live.resource);
+  else {
+    const { identifiers = ['name', 'id'] } = run.item.catalogue;
+    const fields = Object.entries(isJsonObject(live.resource) ? live.resource : {});
+    run.publish(Object.fromEntries(fields.filter(([key]) => identifiers.includes(key))), false);
+  }
+}
+
+const NOTHING_TO_ADOPT = diagnostic(
+  'ADOPT_ABSENT',
+  'it does not exist, so there is nothing to adopt. Create it with reconcile: enforce, or correct the step.',
+);
+
+const NEVER_REPLACED = "can't be changed in place, and infra never replaces a resource as a side effect";
+
+function immutableFields(fields: readonly string[], reasons: Readonly<Record<string, string>>): Diagnostic {
+  const byReason = [...groupBy(fields, (field) => reasons[field] ?? NEVER_REPLACED)];
+  return diagnostic('UNSUPPORTED', byReason.map(([reason, names]) => `${names.join(', ')} ${reason}.`).join(' '));
+}
+
+function notVisible({ retryable }: Diagnostic, consequence: string): Diagnostic {
+  const detail = `It does not exist, or this identity may not see it: the cloud answers both alike. ${consequence}`;
+  return diagnostic('NOT_VISIBLE', detail, { severity: 'note', retryable });
+}
+
+function softDeleted(code: Code, { purgeTime }: PresentObservation, consequence: string): Diagnostic {
+  const when = purgeTime === null ? 'within about 30 days' : `on ${purgeTime}`;
+  const hint = "Set undelete: true in the step's input, under reconcile: enforce, to restore it.";
+  return diagnostic(code, `it was deleted and will be purged ${when}. ${consequence}`, { hint });
+}
+
+function namesakeWarning({ owned, observation }: StepRun, consequence: string): Diagnostic | null {
+  const namesake = namesakeOf(owned, observation);
+  // A folder whose rename is blocked does not have the name.
+  if (namesake === null || namesake.blockers.some(({ code }) => code === 'FOLDER_NAME_TAKEN')) return null;
+  const detail = `the log knows ${owned?.resourceId}, which is gone; its name now belongs to ${namesake.id}, ${consequence}.`;
+  return diagnostic('NAMESAKE', detail, { severity: 'warning' });
+}

@@ -1,0 +1,204 @@
+import { causeOf, type Diagnostic, isError } from '../../core/diagnostics.ts';
+import type { Owned } from '../../core/log/fold.ts';
+import type { Catalogues } from '../../core/steps/catalogue.ts';
+import type { Observation } from '../../core/steps/resource.ts';
+import { BLANK_STEP, type Playbook } from '../../core/steps/step.ts';
+import { isKnown, type Json, once, referencesIn, type ValueObject } from '../../core/values/value.ts';
+import { isNameTaken, type Ownership } from '../../ownership/identity.ts';
+import {
+  type CloudAccess,
+  declaredTarget,
+  openReader,
+  type ReadyToRead,
+  readSessions,
+  resolveTarget,
+  type Sessions,
+  type Unreadable,
+} from '../../ownership/readers.ts';
+import type { Selection } from '../../ownership/selection.ts';
+import { StepResources } from '../../ownership/step-resources.ts';
+import type { Target } from '../../providers/lifecycle-provider.ts';
+import type { Planning } from '../context.ts';
+import type { VerbOptions } from '../ports.ts';
+import type { PreparedStep } from '../prepare/link.ts';
+import { checkGuardOffline, type Prepared, prepare } from '../prepare/prepare.ts';
+import type { StepResult } from '../prepare/references.ts';
+import { StepRun } from '../step-run.ts';
+
+interface LiveRequest extends Pick<Target, 'peers'> {
+  readonly access: CloudAccess;
+  readonly prepared: Prepared;
+  readonly ownership: Ownership;
+  readonly sessionOf: Sessions;
+  /**
+   * Counts a resource and its contents as absent, not unreadable, when the cloud hides it, its parent does not exist,
+   * or another resource has its name.
+   */
+  readonly hiddenIsAbsent?: boolean;
+}
+
+const ABSENT: Observation = { kind: 'absent' };
+
+/** Reads the resources of a playbook's steps on demand, parents first, without planning them. */
+class LiveSteps {
+  readonly resources: StepResources;
+  readonly #request: LiveRequest;
+  readonly results = new Map<string, StepResult>();
+
+  constructor(request: LiveRequest) {
+    this.#request = request;
+    this.resources = new StepResources(request.ownership, request.prepared.declared);
+  }
+
+  /** Reads the resource of an ensure step. */
+  readonly observe = once(async (item: PreparedStep): Promise<Observation> => {
+    const { hiddenIsAbsent } = this.#request;
+    const resolved = await this.resolve(item);
+    // NOT_FOUND: the parent's path of display names matches nothing.
+    if (resolved.kind === 'unreadable') return hiddenIsAbsent && resolved.why.code === 'NOT_FOUND' ? ABSENT : resolved;
+    const seen = await resolved.session.observe(resolved.target);
+    if (seen.kind === 'present') this.#publish(item, resolved.target, seen.resource);
+    return hiddenIsAbsent && isNameTaken(seen) ? ABSENT : seen;
+  });
+
+  /** Fills in references and display names. A reference to a missing resource stays unknown. */
+  async resolve(item: PreparedStep): Promise<ReadyToRead | Unreadable> {
+    const { access, ownership, sessionOf, hiddenIsAbsent, peers } = this.#request;
+    const run = new StepRun(item, ownership);
+    const pending = new Set(hiddenIsAbsent ? await this.#missingNeeds(item) : []);
+    for (const address of new Set(referencesIn(run.desired).map((ref) => ref.address))) {
+      const seen = await this.readReferred(address);
+      if (seen?.kind === 'absent' || (seen?.kind === 'not_visible' && hiddenIsAbsent)) pending.add(address);
+      else if (seen !== null && 'why' in seen) return { kind: 'unreadable', why: seen.why };
+    }
+    try {
+      run.desired = run.desiredWith((address) => this.results.get(address));
+    } catch (error) {
+      return { kind: 'unreadable', why: causeOf(error) };
+    }
+    const opened = await openReader(access, run.stack, item.declaration, item.step);
+    const target = declaredTarget(item.declaration, this.resources.ownedOf(item)?.resourceId);
+    return await resolveTarget(
+      opened,
+      { ...target, desired: run.desired, pending, peers, deletedId: run.deletedId },
+      sessionOf,
+    );
+  }
+
+  /** The needed steps whose resources are absent or being deleted, and so have no contents. */
+  async #missingNeeds({ declaration }: PreparedStep): Promise<readonly string[]> {
+    const missing = declaration.needs.map(async (address) => {
+      const item = this.#request.prepared.declared.get(address);
+      if (item?.spec.kind !== 'ensure') return [];
+      const seen = await this.observe(item);
+      const isDeleted = seen.kind === 'present' && seen.softDeleted;
+      return isDeleted || seen.kind === 'absent' || seen.kind === 'not_visible' ? [address] : [];
+    });
+    return (await Promise.all(missing)).flat();
+  }
+
+  /** Publishes a step's result if it is known without an apply. Returns an ensure step's observation, or a failed read. */
+  async readReferred(address: string): Promise<Observation | null> {
+    const item = this.#request.prepared.declared.get(address);
+    if (item === undefined || item.spec.kind === 'delete') return null;
+    if (item.spec.kind === 'ensure') return await this.observe(item);
+    const resolved = await this.resolve(item);
+    if (resolved.kind === 'unreadable') return resolved;
+    if (!isKnown(resolved.target.desired)) return null;
+    const answer = await resolved.session.read(item.declaration, resolved.target.desired);
+    if (answer.kind === 'failed') return { kind: 'unreadable', why: answer.why };
+    this.#publish(item, resolved.target, answer.resource);
+    return null;
+  }
+
+  #publish(item: PreparedStep, { desired }: Target, resource: Json): void {
+    const run = new StepRun(item, this.#request.ownership);
+    run.desired = desired;
+    run.publish(resource);
+    this.results.set(run.address, run.result);
+  }
+}
+
+/** Reads with each step's own auth. */
+function accessOfSteps({ catalogues, pool }: Planning['ports']): CloudAccess {
+  return { catalogues, readers: pool, authOf: (_stack, _provider, step) => step ?? BLANK_STEP };
+}
+
+/** The results of some steps as the cloud has them now. A step whose resource does not exist has none. */
+export async function liveResults(
+  from: Pick<Planning, 'ports' | 'prepared' | 'ownership'>,
+  addresses: ReadonlySet<string>,
+) {
+  const live = new LiveSteps({
+    ...from,
+    access: accessOfSteps(from.ports),
+    sessionOf: readSessions(),
+    hiddenIsAbsent: true,
+  });
+  const reads = [...addresses].map(async (address): Promise<readonly Diagnostic[]> => {
+    const seen = await live.readReferred(address);
+    const item = from.prepared.declared.get(address);
+    // A cloud may hide what does not exist. For an owned resource, a missing permission is more likely.
+    const isDenied = seen?.kind === 'not_visible' && item !== undefined && live.resources.ownedOf(item) !== null;
+    return seen?.kind === 'unreadable' || isDenied ? [{ ...seen.why, address, severity: 'error' }] : [];
+  });
+  const failures = (await Promise.all(reads)).flat();
+  return { results: (address: string) => live.results.get(address), failures };
+}
+
+/** One for each plan, so that its steps read a shared parent once. */
+const LIVE_STEPS = new WeakMap<Planning, LiveSteps>();
+
+/** Reads a resource as its ensure step declares it, with that step's auth. Destroy does this where the log has no facts. */
+export async function readAsDeclared(
+  planning: Planning,
+  address: string,
+): Promise<{ desired: ValueObject; seen: Observation }> {
+  const item = planning.prepared.declared.get(address);
+  if (item === undefined) throw new TypeError(`${address} is not a step of the playbook`);
+  const access = accessOfSteps(planning.ports);
+  const live = LIVE_STEPS.get(planning) ?? new LiveSteps({ ...planning, access, hiddenIsAbsent: true });
+  LIVE_STEPS.set(planning, live);
+  const resolved = await live.resolve(item);
+  if (resolved.kind === 'unreadable') return { desired: item.declaration.desired, seen: await live.observe(item) };
+  const { desired } = resolved.target;
+  const why = checkGuardOffline(item, desired).find(isError);
+  return { desired, seen: why === undefined ? await live.observe(item) : { kind: 'unreadable', why } };
+}
+
+/** The resource of an ensure step, for the verbs that read without planning: drift and orphans. */
+export interface DeclaredResource {
+  readonly item: PreparedStep;
+  /** By the log alone; null where it does not tell. */
+  readonly urn: string | null;
+  readonly owned: Owned | null;
+  /** The same after reading the resource's parents; `why` is the read that failed. */
+  locate(): Promise<{ readonly urn: string | null; readonly owned: Owned | null; readonly why: Diagnostic | null }>;
+  observe(): Promise<Observation>;
+}
+
+/** Every ensure step of a playbook, regardless of `--target`. Resources are read on demand. */
+export function declaredResources(
+  access: CloudAccess & Selection & { readonly catalogues: Catalogues; readonly options: VerbOptions },
+  ownership: Ownership,
+  playbook: Playbook,
+  sessionOf = readSessions(),
+): readonly DeclaredResource[] {
+  const prepared = prepare(access, playbook, { ...access.options, targets: [], excludes: [] }, 'plan');
+  const ensures = [...prepared.steps.values()].filter(({ spec }) => spec.kind === 'ensure');
+  const peers = access.targets.length === 0 ? ensures.map(({ declaration }) => declaration) : [];
+  const live = new LiveSteps({ access, prepared, ownership, sessionOf, peers });
+  const { resources } = live;
+  return ensures.map((item) => ({
+    item,
+    urn: resources.urnOf(item),
+    owned: resources.ownedOf(item),
+    observe: () => live.observe(item),
+    locate: async () => {
+      const found = await live.resolve(item);
+      if (found.kind === 'unreadable') return { urn: null, owned: null, why: found.why };
+      const { declaration, desired } = found.target;
+      return { urn: item.catalogue.urnOf(declaration, desired), owned: resources.ownedAt(item, desired), why: null };
+    },
+  }));
+}

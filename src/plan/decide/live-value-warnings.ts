@@ -1,0 +1,21 @@
+import type { Diagnostic } from '../../core/diagnostics.ts';
+import { jsonEquals } from '../../core/values/value.ts';
+import type { StepRun } from '../step-run.ts';
+
+/** Drops the warnings that a cloud may refuse a value, where the live resource already has that value. */
+export function dropWarningsForLiveValues(
+  diagnostics: readonly Diagnostic[],
+  steps: ReadonlyMap<string, StepRun>,
+): readonly Diagnostic[] {
+  return diagnostics.filter((found) => {
+    const run = steps.get(found.address ?? '');
+    if (found.code !== 'DOUBTFUL_VALUE' || run?.present !== true) return true;
+    return Object.keys(run.diff).length > 0 && !isAboutIdentity(found, run);
+  });
+}
+
+function isAboutIdentity({ source }: Diagnostic, { item }: StepRun): boolean {
+  return Object.entries(item.declaration.fields).some(
+    ([field, rule]) => rule === 'identity' && jsonEquals(source, item.step.positions.get(`input.${field}`)),
+  );
+}

@@ -1,0 +1,147 @@
+import { diffFields, withCleared } from '../../core/changes/diff.ts';
+import { type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
+import type { ProviderFact } from '../../core/log/facts.ts';
+import type { Declaration, Observation } from '../../core/steps/resource.ts';
+import { displayObject, isJsonObject, jsonEquals } from '../../core/values/value.ts';
+import type { OpenIntent } from '../../eventlog/event-log.ts';
+import type { Ownership } from '../../ownership/identity.ts';
+import type { LifecycleProvider, OperationFinding, Target } from '../../providers/lifecycle-provider.ts';
+import type { PlanContext } from '../context.ts';
+import { type Author, withDroppedLabels, withRename } from '../facts/step-facts.ts';
+import type { Settlement, StepRun } from '../step-run.ts';
+
+// An intent stays open when a run ends between sending a request and recording its outcome. This module works out
+// from a read what happened, and what that means for the step's plan. apply/journal.ts records it.
+
+/** The result of a read. `finding` is set if the cloud keeps a create's nonce, and then it alone counts. */
+export interface IntentEvidence {
+  readonly seen: Observation;
+  readonly finding: OperationFinding | null;
+}
+
+/** Null unless the intent is a create and the provider can search by nonce. */
+export async function findByNonce(open: OpenIntent | undefined, { recovery }: LifecycleProvider, target: Target) {
+  if (open?.intent.operation !== 'create' || recovery === undefined) return null;
+  return await recovery.findOperation(target, open.intent.operation_id);
+}
+
+export function settleIntent(author: Author, open: OpenIntent, sight: IntentEvidence): Settlement {
+  const verdict = verdictOn(author, open, sight);
+  const answer = sight.finding ?? sight.seen;
+  const fact = withSpellings(fulfilledFact(open, 'id' in answer ? answer.id : null), sight.seen);
+  return { open, verdict, facts: verdict === 'done' ? withRename(author, fact) : [] };
+}
+
+/** The interrupted run never saw how the cloud spells the texts that it sent. */
+function withSpellings(fact: ProviderFact, seen: Observation): ProviderFact {
+  const spellings = seen.kind === 'present' ? seen.comparison?.memory.spellings : undefined;
+  return spellings === undefined || fact.memory === undefined
+    ? fact
+    : { ...fact, memory: { ...fact.memory, spellings } };
+}
+
+function verdictOn(author: Author, open: OpenIntent, { seen, finding }: IntentEvidence): Settlement['verdict'] {
+  // The nonce proves a create. Its absence proves nothing: the resource may still appear.
+  if (finding !== null) return finding.kind === 'found' ? 'done' : 'unresolved';
+  if (seen.kind === 'present' && seen.restart === 'interrupted') return 'pending';
+  const isDone =
+    open.intent.operation === 'delete' ? isGone(seen) : isAsIntended(withDroppedLabels(author), open, seen);
+  if (isDone === null) return 'unresolved';
+  if (isDone) return 'done';
+  if (open.operationName !== null) return 'pending';
+  return seen.kind === 'not_visible' ? 'hidden' : 'not_applied';
+}
+
+/** Whether the settlement closes its intent. */
+export function isCertain({ verdict }: Settlement): boolean {
+  return verdict === 'done' || verdict === 'not_applied';
+}
+
+/** Null: the read does not tell. */
+function isGone(seen: Observation): boolean | null {
+  if (seen.kind === 'absent') return true;
+  if (seen.kind !== 'present' || seen.state === 'DELETING') return null;
+  return seen.softDeleted === true;
+}
+
+/** Null: the read does not tell. */
+function isAsIntended({ fields }: Declaration, { intent }: OpenIntent, seen: Observation): boolean | null {
+  if (seen.kind === 'absent') return false;
+  // "Not visible" can mean "absent" only for a resource that did not exist before.
+  if (seen.kind === 'not_visible') return intent.operation === 'create' ? false : null;
+  if (seen.kind === 'unreadable') return null;
+  const intended = intent.provider_fact.desired;
+  if (!isJsonObject(intended) || seen.softDeleted) return false;
+  return Object.keys(diffFields(withCleared(intended, seen), seen.actual, fields)).length === 0;
+}
+
+/** The fact that the interrupted run would have written. */
+export function fulfilledFact({ intent }: OpenIntent, id: string | null): ProviderFact {
+  const outcome = intent.operation === 'delete' ? 'deleted' : 'changed';
+  return { ...intent.provider_fact, outcome, ...(id === null ? {} : { resource_id: id }) };
+}
+
+/**
+ * Gives a step the ownership that includes its settlement. An interrupted batch can leave thousands of intents open, so
+ * its steps share one copy: a single fact without a cloud id says nothing about another step's resource.
+ */
+export function settledOwnership(logged: Ownership): PlanContext['ownershipAfter'] {
+  let shared: Ownership | undefined;
+  return ({ facts }) => {
+    const [fact] = facts;
+    if (fact === undefined || facts.length > 1 || fact.resource_id !== undefined) return logged.withFacts(facts);
+    shared = shared?.advance(fact) ?? logged.withFacts(facts);
+    return shared;
+  };
+}
+
+/** Why the step can't be decided until its open intent is settled; null if it can. */
+export function unsettledIntent({ settlement, kind }: StepRun): Diagnostic | null {
+  if (settlement === null) return null;
+  const { open, verdict } = settlement;
+  const hint = '`infra recover` shows what is known about the request, and how to check it.';
+  if (verdict === 'unresolved' || (verdict === 'hidden' && kind === 'delete')) {
+    const detail = 'an earlier run was interrupted here, and a read does not show whether its request succeeded.';
+    return diagnostic('OUTCOME_UNKNOWN', detail, { hint });
+  }
+  if (verdict !== 'pending' || kind !== 'delete' || open.intent.operation === 'delete') return null;
+  const detail = `${stillRunning(open)}. The resource can't be deleted until it ends.`;
+  return diagnostic('OUTCOME_UNKNOWN', detail, { hint, operation: open.operationName });
+}
+
+/** A pending operation is resumed only if the step still asks for the same thing. */
+export function blockOnOtherOperation(run: StepRun): void {
+  const { settlement, change } = run;
+  if (settlement?.verdict !== 'pending' || change === 'none' || change === 'blocked') return;
+  const { intent, operationName: operation } = settlement.open;
+  // An interrupted restart is pending without an operation, and any update finishes it.
+  if (operation === null) return;
+  const isSameWay = (intent.operation === 'delete') === (change === 'delete');
+  if (isSameWay && jsonEquals(intent.provider_fact.desired, displayObject(run.desired))) return;
+  const hint = 'Plan again when it has ended, or settle it with `infra recover`.';
+  const detail = `${stillRunning(settlement.open)}, and the step has changed since.`;
+  run.block(diagnostic('BLOCKED', detail, { hint, operation }));
+}
+
+export function noteOpenIntent(run: StepRun): void {
+  if (run.settlement === null) return;
+  const { open, verdict } = run.settlement;
+  const isSentAgain = (open.intent.operation === 'delete') === (run.kind === 'delete');
+  const finding = {
+    done: 'A read shows that it was done, and the confirmed run records that',
+    not_applied: `A read shows no effect, ${isSentAgain ? 'so the request is sent again' : 'and the confirmed run records that'}`,
+    hidden: 'The resource is absent or hidden, so the request is sent again to find out',
+    pending: `Its ${operationText(open)} may still be running, and is resumed`,
+    unresolved: 'The outcome is unknown',
+  }[verdict];
+  const detail = `an earlier run was interrupted while trying to ${open.intent.operation} this resource. ${finding}.`;
+  run.note(diagnostic('OPEN_INTENT', detail, { urn: open.intent.urn }));
+}
+
+function stillRunning(open: OpenIntent): string {
+  return `the ${operationText(open)} of an earlier run (${open.intent.operation}) may still be under way`;
+}
+
+function operationText({ operationName }: OpenIntent): string {
+  return `operation ${operationName ?? ''}`.trimEnd();
+}

@@ -1,0 +1,197 @@
+import { type Diagnostic, diagnostic, isError, quoteArgument, shortList, throwErrors } from '../../core/diagnostics.ts';
+import type { Owned } from '../../core/log/fold.ts';
+import { REDACTED } from '../../core/secrets/redaction.ts';
+import { displayObject, isJsonObject, type Json, jsonEquals, objectOf, referencesIn } from '../../core/values/value.ts';
+import { Containment } from '../../ownership/containment.ts';
+import { namesakeOf, type Placed } from '../../ownership/identity.ts';
+import { readLiveGuards } from '../../ownership/live-guards.ts';
+import { retainedFrom } from '../../ownership/retention.ts';
+import type { PlanContext } from '../context.ts';
+import { linkSteps, type PreparedStep } from '../prepare/link.ts';
+import { isConverging, isNamed, type Prepared, unknownTargets } from '../prepare/prepare.ts';
+import { NO_RESULT } from '../prepare/references.ts';
+import { StepRun } from '../step-run.ts';
+import { fixedFields } from './decide.ts';
+import { readAsDeclared } from './live-steps.ts';
+import { planStep, requestsOf } from './observe.ts';
+import { secretNotes } from './secret-notes.ts';
+
+// A replacement is two nodes under one address: `run.deletion`, an ordinary delete step, and then the step's own create.
+
+/** Throws DiagnosticError for a word of `--replace` that could have no effect. */
+export function checkReplaceFlags({ declared, steps, options: { replaces = [] } }: Prepared): void {
+  throwErrors(unknownTargets([...declared.values()], replaces));
+  const idle = replaces.filter(
+    (word) => ![...steps.values()].some((item) => isReplaceable(item) && isNamed(item, word)),
+  );
+  const hint = 'Name an ensure step that does not adopt, and that --target and --exclude leave in the plan.';
+  throwErrors(
+    idle.map((word) => diagnostic('USAGE', `--replace ${quoteArgument(word)} has nothing to replace.`, { hint })),
+  );
+}
+
+function isReplaceable({ spec, reconcile }: PreparedStep): boolean {
+  return spec.kind === 'ensure' && reconcile !== 'adopt';
+}
+
+/** Whether `--replace` or `replace: true` asks to replace the live resource of a planned step. */
+export function wantsReplacement({ prepared, alreadyWritten }: PlanContext, run: StepRun): boolean {
+  const { item, live } = run;
+  if (live === null || live.softDeleted || !isReplaceable(item)) return false;
+  if (!isConverging(prepared) || alreadyWritten?.has(run.address)) return false;
+  if (prepared.options.replaces?.some((word) => isNamed(item, word))) return true;
+  return item.step.replace === true && fixedFields(run).some((path) => isEdited(run, path));
+}
+
+/** A difference that the playbook did not cause, such as the cloud's own spelling, would come back after each replacement. */
+function isEdited(run: StepRun, path: string): boolean {
+  let before: Json | undefined = run.recorded;
+  let now: Json | undefined = displayObject(run.desired);
+  for (const key of path.split(/[.[]/)) {
+    if (!isJsonObject(before) || !isJsonObject(now) || !(key in before || key in now)) break;
+    before = before[key];
+    now = now[key];
+  }
+  if (now !== REDACTED) return !jsonEquals(before, now);
+  // No fact has a secret's value. The playbook changes one by a new revision or source, which the diff shows.
+  return Object.entries(run.diff).some(([field, { desired }]) => !jsonEquals(objectOf(run.recorded)[field], desired));
+}
+
+/** Turns a planned step into a replacement, or blocks it. */
+export async function planReplacement(context: PlanContext, run: StepRun): Promise<void> {
+  // Other steps wait for the values of the new resource.
+  run.result = NO_RESULT;
+  run.facts = [];
+  run.record = null;
+  const owned = run.ownership.entryOf(run.urn ?? '', run.stack);
+  if (owned?.stack === run.stack && namesakeOf(owned, run.live) === null) await replaceOwned(context, run, owned);
+  else run.block(notOurs(run, owned));
+  run.requests = requestsOf(run, context.prepared.options);
+}
+
+async function replaceOwned(context: PlanContext, run: StepRun, owned: Owned): Promise<void> {
+  const item = deleteStep(context, run, owned);
+  if (item === null) return run.block(diagnostic('NOT_REPLACEABLE', 'infra has no step that deletes this resource.'));
+  const deletion = new StepRun(item, run.ownership);
+  deletion.settlement = run.settlement;
+  await planStep(context, deletion);
+  const obstacles = [
+    ...(await whyRetained(context, run, owned)),
+    ...(await whyNeeded(context, run, owned)),
+    ...whyNotCreatable(run),
+    ...deletion.diagnostics.filter(isError),
+  ];
+  if (obstacles.length > 0) return run.block(...obstacles);
+  if (deletion.change !== 'delete' || deletion.held !== null)
+    return run.block(diagnostic('NOT_REPLACEABLE', "The old resource can't be deleted."), ...deletion.diagnostics);
+  run.decide('replace', ...deletion.diagnostics, ...secretNotes(run.item.step));
+  run.deletion = deletion;
+  run.held = run.item.held;
+}
+
+/** A grant on the old resource is pruned after the replacement, because there is no policy in between. */
+export function pruneGrantsAfterReplacements(runs: readonly StepRun[]): void {
+  for (const { address, ownership, urn } of runs.filter(({ deletion }) => deletion !== null)) {
+    const containment = new Containment(ownership);
+    const isOnIt = (run: StepRun) =>
+      containment.parentsOf(ownership.keyOf(run.address)).includes(ownership.keyOf(urn ?? ''));
+    for (const run of runs.filter((one) => one.item.isPruned && isOnIt(one)))
+      run.item = { ...run.item, after: [...run.item.after, address] };
+  }
+}
+
+function notOurs({ stack }: StepRun, owned: Owned | null): Diagnostic {
+  if (owned !== null && owned.stack !== stack) {
+    const detail = `stack ${JSON.stringify(owned.stack)} owns it, so this one does not replace it.`;
+    return diagnostic('NOT_OURS', detail, { hint: 'Replace it in that stack.' });
+  }
+  const detail = 'the log does not show that this stack created or adopted it, so it is not replaced.';
+  return diagnostic('NOT_OURS', detail, { hint: 'Adopt it first: infra adopt' });
+}
+
+/** The step that `destroy` would use. It does not wait for anything itself: the replaced step does. */
+function deleteStep(context: PlanContext, run: StepRun, owned: Owned): PreparedStep | null {
+  const { step, catalogue, playbook } = run.item;
+  const removal = catalogue.removalOf(owned.resourceType, owned.urn, owned.lastDesired);
+  if (removal === null) return null;
+  const { action, input } = removal;
+  const deleting = { ...step, action, input, dependsOn: [], reconcile: null, dryRun: null, knownDesired: null };
+  const item = linkSteps(context.prepared, [deleting], playbook).items.get(step.address);
+  if (item === undefined) return null;
+  const grants = [...context.prepared.steps.values()]
+    .filter((other) => isGrantOn(other, run) && other.reconcile === 'enforce' && other.held === null)
+    .map(({ declaration }) => declaration.desired);
+  return { ...item, declaration: { ...item.declaration, urn: run.urn, replacedBy: { desired: run.desired, grants } } };
+}
+
+function isGrantOn({ spec, declaration }: PreparedStep, { address }: StepRun): boolean {
+  if (spec.isGrant !== true) return false;
+  // A name that the cloud gives is still a reference.
+  const referenced = referencesIn(declaration.desired['resource'] ?? null).map((ref) => ref.address);
+  return [...declaration.needs, ...referenced].includes(address);
+}
+
+/** The rules of `destroy`. As under `--prune`, a container that is protected only by default does not keep its contents. */
+async function whyRetained({ prepared, open, sessionOf }: PlanContext, run: StepRun, owned: Owned) {
+  const { ownership, address, item } = run;
+  const reason = retainedFrom({
+    ownership,
+    live: await readLiveGuards(ownership, [{ owned, open: () => open(item) }], sessionOf),
+    containment: new Containment(ownership),
+    candidates: [{ owned, name: address, isProtected: item.step.protect === true }],
+    includeFound: prepared.options.includeFound,
+    shieldsByDefault: () => false,
+  }).get(ownership.keyOf(owned.urn));
+  if (reason === undefined) return [];
+  const detail = `A replacement deletes the resource, but destroy would keep it: ${reason.text}.`;
+  if (reason.hint !== undefined) return [diagnostic('PROTECTED', detail, { hint: reason.hint })];
+  if (reason.kind === 'found') return [diagnostic('NOT_OURS', detail, { hint: 'Adopt it, or pass --include-found.' })];
+  if (reason.kind === 'needed')
+    return [diagnostic('NOT_REPLACEABLE', detail, { hint: `It is ${reason.text}. ${RENAME}` })];
+  const hint = `Apply protect: false to ${quoteArgument(address)} first, with its fields as they are live. Then replace it.`;
+  return [diagnostic('PROTECTED', detail, { hint })];
+}
+
+const RENAME = 'To create the new resource first, give it another name and use --prune.';
+
+/** Resources that exist, and are inside the old one or name it. Grants on it don't count: they are made again, or listed. */
+async function whyNeeded(context: PlanContext, run: StepRun, owned: Owned): Promise<readonly Diagnostic[]> {
+  const { ownership } = run;
+  const key = ownership.keyOf(owned.urn);
+  const containment = new Containment(ownership);
+  const usedBy = run.item.catalogue.usesAmong?.([owned]) ?? (() => []);
+  const needsIt = (other: Placed) => {
+    if (other.provider !== owned.provider || ownership.keyOf(other.urn) === key) return false;
+    return containment.around(other).includes(key) ? !ownership.hasTrait(other, 'isGrant') : usedBy(other).length > 0;
+  };
+  const users = [...ownership.model.owned.values(), ...(await liveDependants(context, run))].filter(needsIt);
+  if (users.length === 0) return [];
+  const names = shortList([...new Set(users.map(({ step, urn }) => step ?? urn))]);
+  const detail = `Other resources are inside it or use it: ${shortList([...new Set(users.map(({ urn }) => urn))])}.`;
+  return [diagnostic('NOT_REPLACEABLE', detail, { hint: `It is needed by ${names}. ${RENAME}` })];
+}
+
+/** The log does not know a declared resource that was never applied here. */
+async function liveDependants(context: PlanContext, run: StepRun) {
+  const unrecorded = [...context.prepared.declared.values()]
+    .filter((item) => item.spec.kind === 'ensure' && item.dependsOn.includes(run.address) && !isGrantOn(item, run))
+    .filter(({ declaration }) => run.ownership.entryOf(declaration.urn ?? '') === null);
+  const reads = unrecorded.map(async ({ step: { address }, spec, catalogue, declaration }) => {
+    const { desired, seen } = await readAsDeclared(context, address);
+    // A resource whose create failed may refuse to answer for contents that it never had.
+    if (seen.kind === 'absent' || (seen.kind !== 'present' && run.live?.failure !== undefined)) return [];
+    const urn = catalogue.urnOf(declaration, desired) ?? address;
+    return [{ ...spec, urn, step: address, lastDesired: displayObject(desired) }];
+  });
+  return (await Promise.all(reads)).flat();
+}
+
+/** These block only an update. Others, such as a name that is taken, would also stop the create. */
+const ABOUT_UPDATES: readonly string[] = ['UNSUPPORTED', 'DOUBTFUL_MATCH', 'FAILED_STATE'];
+
+function whyNotCreatable({ item, live }: StepRun): readonly Diagnostic[] {
+  const blockers = (live?.blockers ?? []).filter((found) => isError(found) && !ABOUT_UPDATES.includes(found.code));
+  if (item.step.resourceId === null) return blockers;
+  const detail = 'The step names the old resource by resource_id, and the new one gets another id.';
+  return [...blockers, diagnostic('NOT_REPLACEABLE', detail, { hint: 'Remove resource_id from the step.' })];
+}

@@ -1,0 +1,58 @@
+import { type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
+import type { EventLog } from '../../eventlog/event-log.ts';
+import { guardHint } from '../../ownership/retention.ts';
+import type { StepRun } from '../step-run.ts';
+
+/** The last checks of any planned delete. `logGap` says which part of the log could not be read. */
+export function guardDeletion(run: StepRun, logGap: Diagnostic | null): void {
+  const protection = whyProtected(run);
+  if (protection !== null) {
+    run.decide('delete', diagnostic('PROTECTED', protection, { severity: 'warning' }), ...run.diagnostics);
+    run.held ??= { reason: 'protected' };
+  }
+  if (run.held === null && logGap !== null) run.block(refusedByLogGap(logGap));
+}
+
+/** Blocks a planned delete that would take the event log along. */
+export async function guardLog(run: StepRun, log: EventLog): Promise<void> {
+  if (run.change !== 'delete' || run.held !== null || run.urn === null || log.isStoredIn === undefined) return;
+  const contents = contentsOf(run).map(({ urn }) => ({ urn, id: null }));
+  for (const resource of [...contents, { urn: run.urn, id: run.live?.id ?? null }]) {
+    if (!(await log.isStoredIn(resource))) continue;
+    const hint = 'Move the log first with log copy, and point --eventlog at the copy.';
+    return run.block(diagnostic('BLOCKED', `deleting it would delete the event log ${log.url}.`, { hint }));
+  }
+}
+
+export function logGapIn(diagnostics: readonly Diagnostic[]): Diagnostic | null {
+  return diagnostics.find(({ hidesFacts }) => hidesFacts) ?? null;
+}
+
+export function refusedByLogGap(gap: Diagnostic): Diagnostic {
+  const detail = `infra deletes nothing while part of the event log is unreadable. That part may protect a resource, or give it to another stack. ${gap.detail}`;
+  return diagnostic('BLOCKED', detail, { hint: gap.hint ?? 'Repair or remove the broken lines, then plan again.' });
+}
+
+/** Only stated protection holds a delete step. A kind's default applies to `destroy` and `--prune` alone. */
+function whyProtected(run: StepRun): string | null {
+  const { urn, ownership, item, live } = run;
+  const isStated = (name: string) => ownership.model.protection.get(name) === true;
+  const urns = urn === null ? [] : [urn, ...ownership.ownedAs(urn).map((owned) => owned.urn)];
+  if (item.step.protect === true || urns.some(isStated))
+    return 'a fact or the step says protect: true. Set protect: false on its ensure step and apply that first.';
+  const guard = ownership.guardOf(item.spec, live?.resource);
+  if (guard !== null) return guardHint(guard);
+  const data = contentsOf(run).find(
+    (owned) => ownership.guardOf(owned) !== null || (ownership.holdsData(owned) && isStated(owned.urn)),
+  );
+  return data === undefined ? null : `it contains ${data.urn}, which is protected. Release that resource first.`;
+}
+
+/** The owned resources that the step's delete takes along. */
+export function contentsOf({ urn, live, ownership, dependencies, item: { spec, gone } }: StepRun) {
+  const inside = [urn ?? '', live?.id ?? ''].flatMap((name) => ownership.deletedWith(name));
+  const all = new Set([...inside, ...ownership.takenAlongBy(spec, live?.resource)]);
+  const absent = dependencies.filter(({ kind, present }) => kind === 'delete' && present === false);
+  const keys = new Set([...(gone ?? []), ...absent.map((other) => ownership.keyOf(other.urn ?? ''))]);
+  return [...all].filter((owned) => !keys.has(ownership.keyOf(owned.urn)));
+}

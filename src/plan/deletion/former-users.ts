@@ -1,0 +1,211 @@
+import { diagnostic } from '../../core/diagnostics.ts';
+import { hasPendingWrite } from '../../core/documents/plan.ts';
+import { closureOf, reversed } from '../../core/graph.ts';
+import type { Owned } from '../../core/log/fold.ts';
+import { reasonText } from '../../core/steps/hold.ts';
+import type { Observation } from '../../core/steps/resource.ts';
+import {
+  displayObject,
+  isJsonObject,
+  isKnown,
+  isMap,
+  isUnknown,
+  type Json,
+  jsonEquals,
+  type Value,
+  type ValueObject,
+} from '../../core/values/value.ts';
+import type { Ownership } from '../../ownership/identity.ts';
+import { needsAmong, type User } from '../../ownership/needs.ts';
+import { StepResources } from '../../ownership/step-resources.ts';
+import type { Planning } from '../context.ts';
+import { readAsDeclared } from '../decide/live-steps.ts';
+import { awaiting, graphOf, type PreparedStep } from '../prepare/link.ts';
+import type { StepRun } from '../step-run.ts';
+
+// A resource goes on needing what it needed until its own update has succeeded. If the plan has that update, a deletion
+// waits for it. If the plan does not, the deletion is not made.
+
+/** A declared resource that is not as the playbook has it, and that this plan does not update. */
+export interface OutdatedUser {
+  readonly user: User;
+  /** Completes "needed by ...". It enters digests. */
+  readonly name: string;
+}
+
+/** Among the declared resources, selected or not. An unselected one is read only if its fact shows any `needs`. */
+export async function outdatedUsers(
+  context: Planning,
+  planned: readonly StepRun[],
+  needs: (user: User) => readonly unknown[],
+): Promise<readonly OutdatedUser[]> {
+  const { prepared, ownership } = context;
+  const resources = new StepResources(ownership, prepared.declared);
+  const selected = planned.flatMap((run) => {
+    if (!staysOutdated(run, resources)) return [];
+    const why = run.held === null ? (STATES[run.change] ?? 'is blocked') : `is held (${reasonText(run.held)})`;
+    return outdated(run.item, userOf(context, run.item, recordOf(run, resources), run.observation), why);
+  });
+  const unselected = [...prepared.declared.values()]
+    .filter(({ spec, step }) => spec.kind === 'ensure' && !prepared.steps.has(step.address))
+    .map(async (item) => {
+      const owned = resources.ownedOf(item);
+      const recorded = userOf(context, item, owned, null);
+      if (recorded === null || needs(recorded).length === 0) return [];
+      const { desired, seen } = await readAsDeclared(context, item.step.address);
+      if (!isOutdated(item, desired, owned, seen)) return [];
+      return outdated(item, userOf(context, item, owned, seen), 'this run leaves out');
+    });
+  return [...selected, ...(await Promise.all(unselected)).flat()];
+}
+
+/** Ends the name of a user in `pinnedUsers`. It enters digests. */
+export const PINNED = 'whose pinned revision may use it';
+
+/** The declared resources, selected or not, that send traffic to an earlier revision, with the `candidates` it may need. */
+export async function pinnedUsers(context: Planning, planned: readonly StepRun[], candidates: readonly Owned[]) {
+  const { prepared, ownership } = context;
+  const resources = new StepResources(ownership, prepared.declared);
+  const runs = new Map(planned.map((run) => [run.address, run]));
+  const ensured = [...prepared.declared.values()].filter(({ spec }) => spec.kind === 'ensure');
+  const users = ensured.map(async (item) => {
+    const { catalogue, spec, step } = item;
+    const run = runs.get(step.address);
+    const owned = run === undefined ? resources.ownedOf(item) : recordOf(run, resources);
+    const user = userOf(context, item, owned, run?.observation ?? null);
+    const needed = user === null ? [] : (catalogue.pinnedMayNeed?.(user, candidates) ?? []);
+    if (needed.length === 0) return [];
+    const { desired, seen } =
+      run === undefined ? await readAsDeclared(context, step.address) : { desired: run.desired, seen: run.observation };
+    if (seen?.kind === 'absent') return [];
+    const live = seen?.kind === 'present' ? seen.resource : owned?.lastDesired;
+    const isDue = isOutdated(item, desired, owned, seen);
+    if (!catalogue.pinsRevision?.(spec.resourceType, displayObject(desired), live, isDue)) return [];
+    return [{ name: `${step.address}, ${PINNED}`, needs: needed.map((urn) => ownership.keyOf(urn)) }];
+  });
+  return (await Promise.all(users)).flat();
+}
+
+const STATES: Partial<Record<StepRun['change'], string>> = { none: 'has not finished', unknown: 'was not planned' };
+
+function outdated({ step }: PreparedStep, user: User | null, why: string): readonly OutdatedUser[] {
+  return user === null ? [] : [{ user, name: `${step.address} until its update, which ${why}` }];
+}
+
+function staysOutdated(run: StepRun, resources: StepResources): boolean {
+  const { item, desired, observation, change } = run;
+  if (run.kind !== 'ensure' || hasPendingWrite(run) || observation?.kind === 'absent') return false;
+  if (change === 'none' || change === 'adopt') return isUnfinished(item, observation);
+  return !isKnown(desired) || isOutdated(item, desired, recordOf(run, resources), observation);
+}
+
+/** Whether the playbook has changed since the resource's last fact, or the live resource does not follow it. */
+export function isOutdated(item: PreparedStep, desired: ValueObject, owned: Owned | null, seen: Observation | null) {
+  if (seen?.kind === 'absent') return false;
+  const differs = seen?.kind === 'present' && (seen.comparison?.leaves.length ?? 0) > 0;
+  return differs || !mayEqual(desired, owned?.lastDesired) || isUnfinished(item, seen);
+}
+
+/** Its fields may be as declared, while the cloud is still at work or has given up. */
+function isUnfinished({ catalogue }: PreparedStep, seen: Observation | null): boolean {
+  if (seen?.kind !== 'present') return false;
+  return seen.failure !== undefined || catalogue.isRollingOut?.(seen.resource) === true;
+}
+
+/** A value that is not known may be any. */
+function mayEqual(value: Value | undefined, recorded: Json | undefined): boolean {
+  if (isUnknown(value)) return true;
+  if (Array.isArray(value) && Array.isArray(recorded))
+    return value.length === recorded.length && value.every((item, index) => mayEqual(item, recorded[index]));
+  if (!isMap(value) || !isJsonObject(recorded)) return jsonEquals(value, recorded);
+  return Object.keys({ ...value, ...recorded }).every((key) => mayEqual(value[key], recorded[key]));
+}
+
+function recordOf({ ownership, urn, item }: StepRun, resources: StepResources): Owned | null {
+  return urn === null ? resources.ownedOf(item) : ownership.entryOf(urn, item.stack);
+}
+
+/** The step's resource as it is before its update. Null if neither the log nor the cloud has it. */
+function userOf(
+  { prepared }: Planning,
+  { spec, declaration, dependsOn }: PreparedStep,
+  owned: Owned | null,
+  seen: Observation | null,
+): User | null {
+  const live = seen?.kind === 'present' ? seen.resource : undefined;
+  if (owned === null && (live === undefined || declaration.urn === null)) return null;
+  // Facts of early releases have no dependencies. Those of today still lead to the contents of a data store.
+  const stores = dependsOn
+    .flatMap((address) => (declaration.needs.includes(address) ? [] : (prepared.declared.get(address) ?? [])))
+    .flatMap((other) => (other.spec.kind === 'ensure' ? (other.declaration.urn ?? []) : []));
+  const placed = owned ?? { ...spec, urn: declaration.urn ?? '', lastDesired: displayObject(declaration.desired) };
+  return { ...placed, live, dependsOn: [...(owned?.dependsOn ?? []), ...stores] };
+}
+
+/** The values that stay live although the step no longer declares them, or declares others. */
+export function leftoversOf({ item, urn, desired, live }: StepRun): readonly User[] {
+  const { dropped = [], yielding = {} } = live?.comparison ?? {};
+  const values = [
+    ...dropped.map(({ path, actual }) => [path, actual]),
+    ...Object.entries(yielding).map(([field, sides]) => [field, sides.desired]),
+  ];
+  if (urn === null || values.length === 0) return [];
+  return [{ ...item.spec, urn, lastDesired: { ...displayObject(desired), ...Object.fromEntries(values) } }];
+}
+
+const isDeletion = (run: StepRun) => run.change === 'delete' && hasPendingWrite(run);
+
+function needsOfDeletions(ownership: Ownership, deletions: readonly StepRun[]) {
+  const resources = deletions.map(({ item, urn, desired, live, liveId }) => ({
+    ...(ownership.entryOf(urn ?? '') ?? { ...item.spec, urn: urn ?? '', lastDesired: displayObject(desired) }),
+    resourceId: liveId,
+    live: live?.resource,
+  }));
+  const needs = needsAmong(ownership, resources);
+  const byKey = new Map(deletions.map((run) => [ownership.keyOf(run.urn ?? ''), run]));
+  return (user: User | null) => (user === null ? [] : needs(user).flatMap((key) => byKey.get(key) ?? []));
+}
+
+/** Blocks the playbook's own delete steps that an outdated resource needs. `--prune` holds its steps instead. */
+export async function blockNeededDeletes(context: Planning, deletes: readonly StepRun[], all: readonly StepRun[]) {
+  const deletions = deletes.filter(isDeletion);
+  if (deletions.length === 0) return;
+  const neededBy = needsOfDeletions(context.ownership, deletions);
+  const dependants = reversed(new Map(deletes.map(({ address, item }) => [address, item.dependsOn])));
+  for (const { user, name } of await outdatedUsers(context, all, neededBy)) {
+    const blocked = closureOf(
+      neededBy(user).map(({ address }) => address),
+      dependants,
+    );
+    const hint = 'Apply that update first, or in the same plan.';
+    for (const run of deletions.filter((one) => blocked.has(one.address) && isDeletion(one))) {
+      run.block(diagnostic('BLOCKED', `it is needed by ${name}.`, { hint }));
+      run.requests = [];
+    }
+  }
+}
+
+/** Makes each deletion wait for the update or the deletion of the resources that need it. This enters no digest. */
+export function awaitFormerUsers(context: Planning, runs: readonly StepRun[]): void {
+  const deletions = runs.filter(isDeletion);
+  if (deletions.length === 0) return;
+  const neededBy = needsOfDeletions(context.ownership, deletions);
+  const resources = new StepResources(context.ownership, context.prepared.declared);
+  const edges = graphOf(runs.map(({ item }) => item));
+  for (const writer of runs.filter((run) => hasPendingWrite(run) && run.live !== null)) {
+    const owned = recordOf(writer, resources);
+    // Of a resource that is to go, only the fact counts. The order among deletions has its dependencies already.
+    const user =
+      writer.kind === 'delete'
+        ? owned && { ...owned, dependsOn: [] }
+        : userOf(context, writer.item, owned, writer.observation);
+    // Pruned resources go after the playbook's own steps.
+    const needed = neededBy(user).filter(({ item }) => item.isPruned || !writer.item.isPruned);
+    const unordered = needed.filter(({ item }) => !item.dependsOn.includes(writer.address));
+    const earlier = unordered.length === 0 ? new Set() : closureOf([writer.address], edges);
+    for (const deletion of unordered.filter(({ address }) => !earlier.has(address))) {
+      edges.get(deletion.address)?.push(writer.address);
+      deletion.item = awaiting(deletion.item, writer.address);
+    }
+  }
+}

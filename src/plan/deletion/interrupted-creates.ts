@@ -1,0 +1,26 @@
+import type { OpenIntent } from '../../eventlog/event-log.ts';
+import { StepResources } from '../../ownership/step-resources.ts';
+import type { Planning } from '../context.ts';
+import { readAsDeclared } from '../decide/live-steps.ts';
+import { findByNonce, settleIntent } from '../decide/open-intents.ts';
+import { type Settlement, StepRun } from '../step-run.ts';
+
+/** An interrupted create may have made a resource that `destroy` must delete too. Returns settlements by address. */
+export async function resolveInterruptedCreates(planning: Planning): Promise<ReadonlyMap<string, Settlement>> {
+  const { prepared, ownership, openIntents } = planning;
+  const resources = new StepResources(ownership, prepared.declared);
+  const resolve = async (run: StepRun, open: OpenIntent): Promise<Settlement> => {
+    const opened = await planning.open(run.item);
+    if (opened.kind === 'unusable') return { open, verdict: 'unresolved', facts: [] };
+    const finding = await findByNonce(open, opened.provider, run.target);
+    const seen = finding === null ? (await readAsDeclared(planning, run.address)).seen : ({ kind: 'absent' } as const);
+    return settleIntent(run, open, { seen, finding });
+  };
+  const settling = [...prepared.steps].flatMap(([address, item]) => {
+    if (item.spec.kind !== 'ensure' || item.held !== null) return [];
+    const open = openIntents.get(resources.urnOf(item) ?? '');
+    if (open === undefined || open.intent.operation === 'delete') return [];
+    return [resolve(new StepRun(item, ownership), open).then((settlement) => [address, settlement] as const)];
+  });
+  return new Map(await Promise.all(settling));
+}

@@ -1,0 +1,127 @@
+import { type Diagnostic, diagnostic, isError, shortList } from '../../core/diagnostics.ts';
+import { closureOf, topologicalOrder } from '../../core/graph.ts';
+import type { Owned, OwnershipModel } from '../../core/log/fold.ts';
+import { displayObject } from '../../core/values/value.ts';
+import type { PlanContext } from '../context.ts';
+import { graphOf, type PreparedStep } from '../prepare/link.ts';
+import type { Prepared } from '../prepare/prepare.ts';
+import type { StepRun } from '../step-run.ts';
+import { contentsOf } from './deletion-guards.ts';
+
+// Resources get in each other's way by a unique name that is taken, contents that block a deletion, and contents
+// that a deletion takes along.
+
+/** Runs a step that needs a unique name after the step that frees it. Two steps that swap names end up blocked. */
+export function orderByFreedNames(prepared: Prepared, model: OwnershipModel): Prepared {
+  const freedBy = new Map<string | null, string>();
+  for (const [address, item] of prepared.steps) {
+    const owned = model.owned.get(item.declaration.urn ?? '');
+    const name = owned === undefined || item.held !== null ? null : (item.catalogue.uniqueName?.(owned) ?? null);
+    if (name !== null && (item.spec.kind === 'delete' || uniqueName(item) !== name)) freedBy.set(name, address);
+  }
+  if (freedBy.size === 0) return prepared;
+  const steps = new Map(prepared.steps);
+  const edges = graphOf([...steps.values()]);
+  for (const [address, item] of steps) {
+    const first = item.spec.kind === 'ensure' ? freedBy.get(uniqueName(item)) : undefined;
+    if (first === undefined || edges.get(address)?.includes(first) || closureOf([first], edges).has(address)) continue;
+    edges.get(address)?.push(first);
+    steps.set(address, { ...item, after: [...item.after, first].sort() });
+  }
+  const ordering = topologicalOrder(edges);
+  return ordering.kind === 'ordered' ? { ...prepared, steps, order: ordering.order } : prepared;
+}
+
+export function uniqueName(
+  { catalogue, declaration, spec }: PreparedStep,
+  desired = declaration.desired,
+): string | null {
+  const { urn } = declaration;
+  if (urn === null) return null;
+  return catalogue.uniqueName?.({ resourceType: spec.resourceType, urn, lastDesired: displayObject(desired) }) ?? null;
+}
+
+/** Drops from the observation the obstacles that earlier steps delete or rename, and makes the step depend on those steps. */
+export function clearObstacles(run: StepRun, earlier: readonly StepRun[]): void {
+  const { item, live, observation: seen } = run;
+  const isTaken = seen?.kind === 'unreadable' && seen.takenBy !== undefined;
+  const obstacles = isTaken ? [{ ...seen.why, urn: seen.takenBy ?? null }] : (live?.blockers ?? []);
+  if (obstacles.length === 0) return;
+  const urnsById = new Map(earlier.map(({ liveId, urn }) => [liveId, urn]));
+  const urnOf = ({ urn, resourceId = '' }: Diagnostic) => urnsById.get(resourceId) ?? urn;
+  const urns = new Set(obstacles.map(urnOf));
+  const inTheWay = earlier.filter((other) => urnsOf(other).some((urn) => urns.has(urn)));
+  const cleared = new Set<string | null>(inTheWay.filter((other) => givesWay(other, run)).flatMap(urnsOf));
+  const blockers = obstacles.filter((obstacle) => !cleared.has(urnOf(obstacle)));
+  if (live !== null) run.observation = { ...live, blockers };
+  else if (blockers.length === 0) run.observation = { kind: 'absent' };
+
+  // A warning means that the provider could not list the resource's users, so every possible user counts.
+  const possible = obstacles.every(isError) ? [] : (item.declaration.mayUse ?? []);
+  const needed = new Set([...inTheWay.map(({ address }) => address), ...possible]);
+  const added = item.after.filter((address) => needed.has(address));
+  if (added.length === 0) return;
+  const after = item.after.filter((address) => !needed.has(address));
+  run.item = { ...item, dependsOn: [...item.dependsOn, ...added].sort(), after };
+}
+
+/** A step may refer to a resource by id, while the log and the obstacle use its parent and name. */
+function urnsOf({ urn, ownership, live }: StepRun): readonly string[] {
+  return [...(urn === null ? [] : [urn]), ...ownership.withId(live?.id).map((owned) => owned.urn)];
+}
+
+function givesWay(other: StepRun, run: StepRun): boolean {
+  if (other.held !== null) return false;
+  if (other.change === 'delete' || (other.change === 'move' && run.item.isPruned)) return true;
+  if (run.kind !== 'ensure' || other.change !== 'update') return false;
+  return uniqueName(other.item, other.desired) !== uniqueName(run.item);
+}
+
+/** Makes a self-lockout an error unless the caller allows it, and warns of owned contents that have no step here. */
+export function addDeletionRisks(context: PlanContext, run: StepRun): void {
+  const { live } = run;
+  if (live === null) return;
+  const { allowSelfLockout } = context.prepared.options;
+  const isRefused = ({ code }: Diagnostic) => code === 'SELF_LOCKOUT' && !allowSelfLockout;
+  const blockers = live.blockers.map((one): Diagnostic => (isRefused(one) ? { ...one, severity: 'error' } : one));
+  if (run.kind === 'delete') blockers.push(...contentsWarnings(context, run));
+  if (blockers.length > 0) run.observation = { ...live, blockers };
+}
+
+function contentsWarnings(context: PlanContext, run: StepRun): readonly Diagnostic[] {
+  const { urn, stack, item } = run;
+  if (urn === null) return [];
+  const { ownership } = context;
+  const contents = contentsOf(run);
+  const theirs = contents.filter((owned) => owned.stack !== stack);
+  const ours = contents.filter((owned) => owned.stack === stack && !hasStep(context, owned));
+  const listed = (all: readonly Owned[]) => shortList(all.map((owned) => `${owned.urn} (stack ${owned.stack})`));
+  const warnings: Diagnostic[] = [];
+  if (theirs.length > 0) {
+    const detail = `Deleting it also deletes resources that other stacks own: ${listed(theirs)}.`;
+    const hint = 'Ask their owners first. If they apply protect: true to one of them, destroy keeps its container.';
+    warnings.push(diagnostic('NOT_OURS', detail, { severity: 'warning', urn, hint }));
+  }
+  if (ours.length > 0) {
+    const detail = `Deleting it also deletes resources of this stack that have no step here: ${listed(ours)}.`;
+    warnings.push(diagnostic('CONTENTS_GO', detail, { urn }));
+  }
+  // A data store's provider lists its live contents.
+  const data = ownership.hasTrait(item.spec, 'takesContents') ? contents.filter((one) => ownership.holdsData(one)) : [];
+  if (data.length > 0) {
+    const detail = `Deleting it also deletes the data in ${data.map((owned) => owned.urn).join(', ')}.`;
+    warnings.push(diagnostic('CONTENTS_GO', detail, { severity: 'warning', urn }));
+  }
+  return warnings;
+}
+
+/** Built once per plan, and only if it deletes something. */
+const DECLARED = new WeakMap<Prepared, ReadonlySet<string>>();
+
+function hasStep({ ownership, prepared }: PlanContext, { urn }: Owned): boolean {
+  if (!DECLARED.has(prepared)) {
+    const items = [...prepared.declared.values(), ...prepared.steps.values()];
+    DECLARED.set(prepared, new Set(items.map(({ declaration }) => ownership.canonicalUrn(declaration.urn ?? ''))));
+  }
+  return DECLARED.get(prepared)?.has(ownership.canonicalUrn(urn)) === true;
+}

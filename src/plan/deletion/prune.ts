@@ -1,0 +1,366 @@
+import { diagnostic, throwErrors } from '../../core/diagnostics.ts';
+import { hasPendingWrite, isHeldChange } from '../../core/documents/plan.ts';
+import { append, closureOf, groupBy } from '../../core/graph.ts';
+import { UNSCOPED } from '../../core/log/facts.ts';
+import { type Owned, stackName } from '../../core/log/fold.ts';
+import { reasonText } from '../../core/steps/hold.ts';
+import { localAddress, type Step } from '../../core/steps/step.ts';
+import { displayObject, isKnown, jsonEquals, objectOf, textAt } from '../../core/values/value.ts';
+import { resolveAliases } from '../../ownership/aliases.ts';
+import { Containment, type Uses, usesAmong } from '../../ownership/containment.ts';
+import { ownedReader, type ReadOwned, retainedUnlessGone } from '../../ownership/gone.ts';
+import type { Ownership, Placed, ResourceKey } from '../../ownership/identity.ts';
+import { readLiveGuards } from '../../ownership/live-guards.ts';
+import { needsAmong } from '../../ownership/needs.ts';
+import type { Deletion, Reason } from '../../ownership/retention.ts';
+import { stepNameOf } from '../../ownership/selection.ts';
+import type { Planning } from '../context.ts';
+import {
+  fullStepName,
+  graphOf,
+  linkRemovals,
+  orderOf,
+  type PreparedStep,
+  type Removal,
+  reconcileOf,
+} from '../prepare/link.ts';
+import { type Prepared, targetsOfStep } from '../prepare/prepare.ts';
+import type { StepRun } from '../step-run.ts';
+import { withUndigested } from '../undigested.ts';
+import { leftoversOf, outdatedUsers, PINNED, pinnedUsers } from './former-users.ts';
+import { uniqueName } from './obstacles.ts';
+import { playbookOf, type Undeclared } from './undeclared.ts';
+
+const UNNAMED = 'no fact names its playbook';
+const LEFTOVER = 'in which a live value still names it';
+const GONE = { kind: 'gone' } as const;
+
+/** `--prune`: a delete step for each undeclared resource, dependants first. The playbook's own steps are planned already. */
+export async function pruneSteps(context: Planning, undeclared: Undeclared, planned: readonly StepRun[]) {
+  // A playbook that does not load may declare any of them.
+  throwErrors(undeclared.errors);
+  const { pruned, undeletable, diagnostics } = deleteSteps(context.prepared, undeclared.selected);
+  const { ownership, doubtful } = await findAliases(context, pruned, undeclared.declaredUrns);
+  for (const { owned } of doubtful) undeletable.set(owned.urn, 'it may be declared or owned under another name');
+  for (const [urn, why] of unsafeToPrune(context, undeclared.selected, planned)) undeletable.set(urn, why);
+  const leaving = leavingSteps(ownership, planned);
+  const unlisted = new Set(undeclared.all);
+  const selected = new Set(undeclared.selected);
+  const uses = usesAmong(ownership, undeclared.selected);
+  // After an update, the step says what the resource needs; its fact is out of date.
+  const updated = new Set(planned.filter((run) => run.change === 'update' && run.held === null).map(({ urn }) => urn));
+  const staysPut = (owned: Owned) => !unlisted.has(owned) && !leaving.has(ownership.keyOf(owned.urn));
+  const readers = pruned.map(({ owned, item }) => ({ owned, open: () => context.open(item) }));
+  const read = ownedReader(ownership, readers, context.sessionOf, context.openIntents);
+  const needs = needsAmong(ownership, undeclared.selected);
+  const leftovers = planned
+    .flatMap(leftoversOf)
+    .map((user) => ({ name: `${user.urn}, ${LEFTOVER}`, needs: uses(user) }));
+  const deletion: Deletion = {
+    ownership,
+    live: await readLiveGuards(ownership, readers, context.sessionOf),
+    containment: new Containment(ownership, new Set(leaving.keys())),
+    candidates: [...selected].map((owned) => ({ owned, name: owned.urn, whyUndeletable: undeletable.get(owned.urn) })),
+    declared: [...[...ownership.model.owned.values()].filter(staysPut), ...planned.flatMap(placeAfterApply)],
+    excluded: undeclared.all.filter((owned) => !selected.has(owned)),
+    whyExcluded: 'this run does not prune',
+    uses: (user) => (updated.has(user.urn) && user === ownership.model.owned.get(user.urn) ? [] : uses(user)),
+    needs: (user) => needs({ ...user, dependsOn: [] }),
+    users: [
+      ...(await outdatedNeeds({ ...context, ownership }, planned, undeclared.selected, read)),
+      ...leftovers,
+      ...(await pinnedUsers({ ...context, ownership }, planned, undeclared.selected)),
+    ],
+    includeFound: context.prepared.options.includeFound,
+    shieldsByDefault: (container) => unlisted.has(container),
+  };
+  const { retained, gone } = await retainedUnlessGone(deletion, read);
+  const kept = pruned.flatMap(({ owned, item }) => {
+    const reason = retained.get(ownership.keyOf(owned.urn));
+    return reason === undefined ? [] : [keptStep(item, reason, undeletable.get(owned.urn) === UNNAMED)];
+  });
+  const going = pruned
+    .filter(({ owned }) => !retained.has(ownership.keyOf(owned.urn)))
+    .map((one) => {
+      const verdict = gone.has(ownership.keyOf(one.owned.urn)) ? GONE : null;
+      return { ...one, item: { ...one.item, gone, verdict } };
+    });
+  const deletions = withSuccessors(dependantsFirst(ownership, going, leaving, uses), planned);
+  return { steps: [...deletions, ...kept], diagnostics };
+}
+
+/** The resources that each outdated user needs. They are read for their addresses, by which a user may name them. */
+async function outdatedNeeds(context: Planning, planned: readonly StepRun[], all: readonly Owned[], read: ReadOwned) {
+  const users = await outdatedUsers(context, planned, needsAmong(context.ownership, all));
+  if (users.length === 0) return [];
+  const withLive = all.map(async (owned) => {
+    const seen = await read(owned);
+    return { ...owned, live: seen?.kind === 'present' ? seen.resource : undefined };
+  });
+  const needs = needsAmong(context.ownership, await Promise.all(withLive));
+  return users.map(({ user, name }) => ({ name, needs: needs(user) }));
+}
+
+function deleteSteps(prepared: Prepared, resources: readonly Owned[]) {
+  const { options } = prepared;
+  const { removals, undeletable } = linkRemovals(prepared, resources, accessIn(prepared));
+  const pruned = removals.map(({ owned, item: linked, tool }): Removal => {
+    if (!options.emulator && targetsOfStep(linked.step).some((target) => !prepared.target.split(' ').includes(target)))
+      undeletable.set(owned.urn, 'the playbook has no step or defaults for its cloud');
+    const mode = reconcileOf(linked.step, options);
+    const item: PreparedStep = {
+      ...linked,
+      playbook: playbookOf(prepared, owned).name,
+      declaration: { ...linked.declaration, urn: owned.urn },
+      stack: owned.stack === UNSCOPED ? null : owned.stack,
+      held: linked.held ?? (mode === 'enforce' ? null : { reason: mode }),
+      dependsOn: [],
+      undigested: [],
+      after: [],
+      isPruned: true,
+    };
+    return { owned, item, tool };
+  });
+  const withStep = new Set(pruned.map(({ owned }) => owned));
+  const notPruned = ({ urn }: Owned) =>
+    diagnostic('NOT_PRUNED', undeletable.get(urn) ?? '', { urn, hint: `Delete it by hand, then: infra forget ${urn}` });
+  return { pruned, undeletable, diagnostics: resources.filter((owned) => !withStep.has(owned)).map(notPruned) };
+}
+
+/** A deletion borrows auth, endpoint and guard from the step that declared the resource, else from a like step or `defaults`. */
+function accessIn(prepared: Prepared): (owned: Owned) => Partial<Step> {
+  const steps = [...prepared.declared.values()].filter(({ spec }) => spec.kind !== 'read');
+  const byStack = groupBy(steps, ({ step, stack, playbook }) => `${playbook} ${step.provider} ${stackName(stack)}`);
+  return (owned) => {
+    const playbook = playbookOf(prepared, owned);
+    const defaults = playbook.defaults?.find(({ provider }) => provider === owned.provider);
+    const alike = byStack.get(`${playbook.name} ${owned.provider} ${owned.stack}`) ?? [];
+    const name = stepNameOf(owned);
+    const own =
+      alike.find(({ step }) => localAddress(step) === owned.step) ?? alike.find(({ step }) => step.name === name);
+    const lender =
+      (own ?? alike.find(({ step }) => jsonEquals(step.auth, defaults?.auth ?? null)) ?? alike[0])?.step ?? defaults;
+    const source = own?.step.source ?? { file: playbook.path, line: 1, column: 1 };
+    if (lender === undefined) return { source };
+    const { auth, endpoint, guard, poll, timeoutMs, settings } = lender;
+    const { dryRun } = defaults ?? lender;
+    const reconcile = defaults?.reconcile ?? lender.reconcile;
+    return { source, auth, endpoint, guard, poll, timeoutMs, settings, dryRun, reconcile };
+  };
+}
+
+/** The undeclared resources were found without requests. The cloud must rule out that one is an alias of another. */
+async function findAliases(context: Planning, pruned: readonly Removal[], declaredUrns: readonly string[]) {
+  const ask = (urn: string, item: PreparedStep) => ({ urn, open: () => context.open(item) });
+  const lenders = new Map(pruned.map(({ item }) => [item.catalogue, item]));
+  const { ownership, unresolved } = await resolveAliases(context.ownership, [
+    ...pruned.map(({ owned, item }) => ({ ...ask(owned.urn, item), isDeleted: true })),
+    ...[...lenders].flatMap(([catalogue, item]) =>
+      declaredUrns.filter((urn) => context.ownership.catalogueOf(urn) === catalogue).map((urn) => ask(urn, item)),
+    ),
+  ]);
+  const keys = new Set([...declaredUrns, ...unresolved.flatMap(({ urns }) => urns)].map((urn) => ownership.keyOf(urn)));
+  const isDoubtful = ({ owned: { urn, stack } }: Removal) =>
+    keys.has(ownership.keyOf(urn)) || ownership.ownedAs(urn).some((entry) => entry.stack !== stack);
+  return { ownership, doubtful: pruned.filter(isDoubtful) };
+}
+
+/** Reasons to keep a resource, by URN. The texts enter digests. */
+function unsafeToPrune(
+  { ports, prepared, ownership }: Planning,
+  resources: readonly Owned[],
+  planned: readonly StepRun[],
+) {
+  const reasons = new Map<string, string>();
+  // Usually a renamed step, which still needs its old resource.
+  for (const { observation: seen, address } of planned)
+    if (seen?.kind === 'unreadable' && seen.takenBy != null) reasons.set(seen.takenBy, `${address} declares its name`);
+  // Often an ensure step that became a describe step. Without its resource, every later plan would be blocked.
+  for (const { kind, desired, result, address } of planned) {
+    const names = kind === 'read' ? [textAt(desired, 'name'), textAt(objectOf(result.data['resource']), 'name')] : [];
+    for (const { urn } of names.flatMap((name) => ownership.withId(name))) reasons.set(urn, `${address} reads it`);
+  }
+  // A step that is blocked by its dependency has not looked for its name.
+  const blocked = planned.filter(({ change, item }) => change === 'blocked' && item.spec.kind === 'ensure');
+  const wantedBy = new Map(blocked.map(({ item, address }) => [uniqueName(item), address]));
+  const active = new Set(planned.filter(({ held }) => held === null).map(({ item }) => fullStepName(item)));
+  const isStuck = (run: StepRun) =>
+    run.change === 'blocked' || isHeldChange(run) || !active.has(fullStepName(run.item));
+  const stuck = new Map(planned.filter(isStuck).map((run) => [fullStepName(run.item), run]));
+  for (const owned of resources) {
+    const name = ownership.catalogueOf(owned.urn)?.uniqueName?.(owned) ?? null;
+    if (name !== null && wantedBy.has(name) && !reasons.has(owned.urn))
+      reasons.set(owned.urn, `${wantedBy.get(name)} declares its name`);
+    const successor = stuck.get(`${playbookOf(prepared, owned).name}/${stepNameOf(owned)}`);
+    if (successor !== undefined)
+      reasons.set(owned.urn, successor.held ? reasonText(successor.held) : `${successor.address} is blocked`);
+    if (owned.playbook === null && ports.otherPlaybooks === undefined) reasons.set(owned.urn, UNNAMED);
+  }
+  return reasons;
+}
+
+/** The steps that take an owned resource out of its container, by moving or deleting it. */
+function leavingSteps(ownership: Ownership, planned: readonly StepRun[]): ReadonlyMap<ResourceKey, PreparedStep> {
+  const leaving = planned.filter((run) => hasPendingWrite(run) && ['move', 'delete'].includes(run.change));
+  const keyOf = ({ liveId, urn }: StepRun) => ownership.keyOf(ownership.withId(liveId)[0]?.urn ?? urn ?? '');
+  return new Map(leaving.map((run) => [keyOf(run), run.item]));
+}
+
+/** A parent that is not known yet is one that this plan creates, so it keeps nothing. */
+function placeAfterApply({ item: { spec, declaration }, urn, address, desired }: StepRun): readonly Placed[] {
+  const parents = Object.entries(desired).filter(([field]) => declaration.fields[field] === 'movable');
+  if (spec.kind !== 'ensure' || !parents.every(([, value]) => isKnown(value))) return [];
+  return [{ ...spec, urn: urn ?? address, lastDesired: displayObject(desired) }];
+}
+
+const RELEASE: Partial<Record<Reason['kind'], string>> = {
+  protected: 'Declare it again with protect: false, apply that, then remove the step.',
+  contained: 'Apply protect: false to it or to its container, then remove the step.',
+  part: 'It is deleted with its container, once no other resource needs that.',
+  needed:
+    'Change or prune the resource that needs it; with --target, name both. To keep it unmanaged, use infra forget.',
+  found: 'Pass --include-found to delete it.',
+};
+const UNPIN =
+  'Send all traffic to the latest revision and drop the tags of earlier ones, apply that, then prune again. Or use a delete step.';
+const NAME_PLAYBOOKS = 'List every playbook of the stack in infra.yaml, such as';
+
+function keptStep(item: PreparedStep, { kind, text, hint: release }: Reason, isUnnamed: boolean): PreparedStep {
+  const { address, source } = item.step;
+  const hints = [
+    release ?? (text.includes(PINNED) ? UNPIN : RELEASE[kind]) ?? [],
+    isUnnamed ? `${NAME_PLAYBOOKS} playbooks: [${source.file}]` : [],
+  ].flat();
+  const hint = hints.join(' ') || null;
+  const why = diagnostic('NOT_PRUNED', `It stays: ${text}.`, { address, urn: address, source, hint });
+  return { ...item, held: { reason: 'retained', text }, verdict: { kind: 'kept', why } };
+}
+
+function dependantsFirst(
+  ownership: Ownership,
+  going: readonly Removal[],
+  leaving: ReadonlyMap<ResourceKey, PreparedStep>,
+  uses: Uses,
+): readonly PreparedStep[] {
+  const containment = new Containment(ownership);
+  const removers = new Map(going.map(({ owned, item }) => [ownership.keyOf(owned.urn), item]));
+  for (const [key, item] of leaving) removers.set(key, item);
+  const carriers = new Map(going.map((one) => [one.owned.urn, carrierOf(one, ownership, containment, removers)]));
+  const isSent = (address: string) => carriers.get(address) === null;
+  const contents = new Map<ResourceKey, string[]>();
+  for (const [key, { step }] of removers)
+    if (leaving.has(key) || isSent(step.address))
+      for (const outer of containment.ancestorsOf(key)) append(contents, outer, step.address);
+  const addresses = new Set([...removers.values()].map(({ step }) => step.address));
+  const steps = going.map(({ owned, item }): PreparedStep => {
+    const container = carriers.get(owned.urn) ?? null;
+    if (container !== null) {
+      const dependsOn = addresses.has(container) ? [container] : [];
+      return { ...item, verdict: { kind: 'within', container }, dependsOn };
+    }
+    if (item.spec.isGrant) return item;
+    const { dependsOn, after = [] } = item.declaration;
+    const first = new Set([...dependsOn.filter(isSent), ...(contents.get(ownership.keyOf(owned.urn)) ?? [])]);
+    return { ...item, dependsOn: [...first].sort(), after: after.filter((one) => isSent(one) && !first.has(one)) };
+  });
+  const byAddress = new Map(steps.map((item) => [item.step.address, item]));
+  const edges = graphOf(steps);
+  // Delete steps have only names. The facts also tell what a resource uses.
+  for (const { owned } of going.filter(({ owned }) => isSent(owned.urn)))
+    for (const address of uses(owned).flatMap((key) => removers.get(key)?.step.address ?? [])) {
+      const used = byAddress.get(address);
+      if (used === undefined || !isSent(address) || used.dependsOn.includes(owned.urn)) continue;
+      if (used.declaration.undigested?.includes(owned.urn) || closureOf([owned.urn], edges).has(address)) continue;
+      edges.get(address)?.push(owned.urn);
+      byAddress.set(address, { ...used, dependsOn: [...used.dependsOn, owned.urn].sort() });
+    }
+  const dependants = containment.dependantsAmong(going.map(({ owned }) => owned));
+  const ordered = withUndigested([...byAddress.values()], ({ step, declaration: { undigested = [] } }) =>
+    isSent(step.address) ? [...undigested, ...(dependants.get(step.address) ?? [])].filter(isSent) : [],
+  );
+  for (const item of ordered) byAddress.set(item.step.address, item);
+  return orderOf(ordered).flatMap((address) => byAddress.get(address) ?? []);
+}
+
+/** The deletion that takes this resource along: of its alias, or of its container, in this plan or an earlier one. */
+function carrierOf(
+  { owned, item }: Removal,
+  ownership: Ownership,
+  containment: Containment,
+  removers: ReadonlyMap<ResourceKey, PreparedStep>,
+): string | null {
+  const { catalogue } = item;
+  const key = ownership.keyOf(owned.urn);
+  const alias = removers.get(key) ?? item;
+  if (alias !== item) return alias.step.address;
+  if (!catalogue.traitsOf(owned.resourceType).endsWithContainer) return null;
+  for (const { spec, step } of containment.ancestorsOf(key).flatMap((outer) => removers.get(outer) ?? []))
+    if (spec.kind === 'delete' && catalogue.traitsOf(spec.resourceType).takesContents) return step.address;
+  const deleted = catalogue.containersOf(owned.resourceType, owned.urn, owned.lastDesired).find((urn) => {
+    const fact = ownership.model.tombstones.get(urn);
+    return fact?.outcome === 'deleted' && catalogue.traitsOf(fact.resource_type).takesContents;
+  });
+  return deleted ?? null;
+}
+
+/**
+ * Ties each deletion to its successors: the resources that its former step now creates. A grant waits only for
+ * successors in its own policy, so that each policy is written once.
+ */
+function withSuccessors(deletions: readonly PreparedStep[], planned: readonly StepRun[]): readonly PreparedStep[] {
+  const creates = planned.filter((run) => run.change === 'create' && hasPendingWrite(run));
+  const byStep = groupBy(creates, (run) => fullStepName(run.item));
+  const byPolicy = grantsByPolicy(creates);
+  return deletions.map((item) => {
+    const gains = item.spec.isGrant ? (byPolicy.get(item.declaration.batchKey) ?? []) : [];
+    const near = gains.filter((run) => fullStepName(run.item) === fullStepName(item));
+    const successors = (near.length > 0 ? near : (byStep.get(fullStepName(item)) ?? [])).map((run) => run.address);
+    const alongside = gains.map(({ desired }) => desired);
+    return { ...item, declaration: { ...item.declaration, successors, alongside } };
+  });
+}
+
+/**
+ * Pruned resources go after the playbook's own writes. Grants go earlier, in the request that adds their policy's new
+ * grants. This changes only the steps' `after` and batch keys, which are not part of the digest.
+ */
+export function schedulePruning(planned: readonly StepRun[]): void {
+  const edges = graphOf(planned.map(({ item }) => item));
+  const writes = planned.filter(hasPendingWrite);
+  const own = writes.flatMap(({ item, address }) => (item.isPruned ? [] : [address]));
+  // A deletion that makes way for one of those writes can't wait for them: see delete-first.ts.
+  const awaited = closureOf(own, edges);
+  for (const run of writes.filter(({ item }) => item.isPruned)) {
+    const { item } = run;
+    if (awaited.has(run.address)) run.item = { ...item, declaration: { ...item.declaration, successors: [] } };
+    else if (goesLast(item)) run.item = { ...item, after: [...item.after, ...own] };
+  }
+  for (const [batchKey, grants] of grantsByPolicy(writes.filter(({ item }) => !goesLast(item)))) {
+    if (!grants.some(({ item }) => item.isPruned)) continue;
+    // Steps that wait for the same steps become ready together, and the walker batches them.
+    const members = new Set(grants.map(({ address }) => address));
+    const successors = grants.flatMap(({ item }) => item.declaration.successors ?? []);
+    const elsewhere = successors.filter((address) => !members.has(address));
+    const after = [...new Set([...elsewhere, ...grants.flatMap(({ address }) => edges.get(address) ?? [])])];
+    // A new grant that another one depends on has to be written on its own, earlier.
+    const earlier = closureOf(after, edges);
+    for (const run of grants.filter(({ address }) => !earlier.has(address))) {
+      edges.set(run.address, after);
+      run.item = { ...run.item, after, declaration: { ...run.item.declaration, batchKey } };
+    }
+  }
+}
+
+/** A grant outlasts the update or the deletion of a resource that needed it. */
+function goesLast({ isPruned, spec, dependsOn, awaits }: PreparedStep): boolean {
+  return isPruned === true && (!spec.isGrant || dependsOn.length > 0 || awaits !== undefined);
+}
+
+/** Groups grants by their batch key with references resolved, as a step made from a fact has it. */
+function grantsByPolicy(runs: readonly StepRun[]): ReadonlyMap<string | null, readonly StepRun[]> {
+  const grants = runs.filter(({ item }) => item.spec.isGrant);
+  return groupBy(grants, ({ item: { catalogue, spec, declaration }, urn, desired }) => {
+    const resolved = urn === null ? null : catalogue.declarationOf(spec.resourceType, urn, displayObject(desired));
+    return (resolved ?? declaration).batchKey;
+  });
+}

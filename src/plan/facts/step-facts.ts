@@ -1,0 +1,244 @@
+import { managedFields, withDroppedKeys } from '../../core/changes/diff.ts';
+import { CHANGE_TRAITS, type RecordKind } from '../../core/documents/plan.ts';
+import type { FactOutcome, Origin, ProviderFact } from '../../core/log/facts.ts';
+import { altersFold, type Owned, originOf, stackName } from '../../core/log/fold.ts';
+import type { Declaration } from '../../core/steps/resource.ts';
+import { localAddress } from '../../core/steps/step.ts';
+import { displayObject, isJsonObject, type Json, type JsonObject, jsonEquals } from '../../core/values/value.ts';
+import { namesakeOf, type Ownership, placeOf } from '../../ownership/identity.ts';
+import type { LinkedStep } from '../../ownership/step-resources.ts';
+import type { WriteResult } from '../../providers/lifecycle-provider.ts';
+import type { StepRun } from '../step-run.ts';
+import { recordedDependencies } from './recorded-dependencies.ts';
+
+// Builds the facts that a step leads to. apply/journal.ts adds the run's id and digest, and writes them.
+
+interface FactOverrides extends Partial<Pick<ProviderFact, 'verb' | 'urn' | 'desired'>> {
+  readonly resourceId?: string | null;
+  readonly origin?: Origin | null;
+}
+
+/** Keys without a value are left out. */
+export function stepFact(run: StepRun, outcome: FactOutcome, overrides: FactOverrides = {}): ProviderFact {
+  const { step, spec, playbook } = run.item;
+  const { desired = displayObject(run.desired), resourceId = run.liveId, origin = null } = overrides;
+  const dependsOn = recordedDependencies(run);
+  return {
+    urn: overrides.urn ?? run.urn ?? '',
+    provider: spec.provider,
+    service: spec.service,
+    resource_type: spec.resourceType,
+    verb: overrides.verb ?? (run.kind === 'delete' ? 'delete' : 'ensure'),
+    stack: run.stack,
+    desired,
+    execution_id: 0,
+    outcome,
+    ...(resourceId === null ? {} : { resource_id: resourceId }),
+    ...(origin === null ? {} : { origin }),
+    ...(step.protect === null || run.kind === 'delete' ? {} : { protect: step.protect }),
+    step: localAddress(step),
+    ...(step.auth?.credential == null ? {} : { credential: step.auth.credential }),
+    ...(playbook === '' ? {} : { playbook }),
+    ...(spec.generic === undefined || run.kind === 'delete' ? {} : { memory: run.live?.comparison?.memory ?? {} }),
+    ...(dependsOn.length === 0 ? {} : { depends_on: dependsOn }),
+  };
+}
+
+/** The fact that a write will lead to if it succeeds. Its intent carries it, so that a later run can record it. */
+export function intendedFact(run: StepRun, resourceId = run.liveId): ProviderFact {
+  if (run.change === 'delete') return stepFact(run, 'deleted', { resourceId });
+  return stepFact(run, 'changed', { resourceId, origin: originAfterWrite(run) });
+}
+
+function originAfterWrite(run: StepRun): Origin | null {
+  if (CHANGE_TRAITS[run.change].makesResource) return 'created';
+  const ours = ownEntry(run);
+  if (ours !== null) return originOf(ours);
+  // A step that names an id chose this resource on purpose.
+  return run.item.step.resourceId === null ? 'found' : 'adopted';
+}
+
+/** The entry by which the step's stack owns this very resource, and not a former one of its name. */
+function ownEntry({ owned, stack, observation }: StepRun): Owned | null {
+  return owned?.stack === stack && namesakeOf(owned, observation) === null ? owned : null;
+}
+
+export function factsOfWrite(run: StepRun, result: WriteResult): readonly ProviderFact[] {
+  if (result.kind === 'stale') return [];
+  const learned = result.kind === 'noop' || result.memory === undefined ? {} : { memory: result.memory };
+  // If only some of a step's requests succeeded, the next run needs their effect to find the resource.
+  if (result.kind !== 'done' && result.kind !== 'noop')
+    return result.reached === undefined
+      ? []
+      : withRename(run, { ...partialFact(run, result.id), desired: result.reached, ...learned });
+  const fact = intendedFact(run, result.id ?? run.liveId);
+  if (result.kind === 'done') return withRename(run, { ...fact, ...learned });
+  if (fact.verb === 'delete') return withRename(run, { ...fact, outcome: 'absent' });
+  // An update that turns out needless leaves the resource as much the stack's own as it was.
+  if (!CHANGE_TRAITS[run.change].makesResource) return withRename(run, { ...fact, outcome: 'noop' });
+  // A grant whose member was not known at the plan may turn out to be one that the stack has made before.
+  const earlier = run.item.spec.isGrant ? ownEntry(run) : null;
+  const origin = (earlier && originOf(earlier)) ?? 'found';
+  return withRename(run, { ...fact, outcome: 'noop', origin });
+}
+
+/** The write did not succeed, so the resource may still use its former dependencies. */
+function partialFact(run: StepRun, id: string | null | undefined): ProviderFact {
+  const fact = intendedFact(run, id ?? run.liveId);
+  const dependsOn = [...new Set([...(fact.depends_on ?? []), ...(ownEntry(run)?.dependsOn ?? [])])];
+  return dependsOn.length === 0 ? fact : { ...fact, depends_on: dependsOn };
+}
+
+/** The facts that need no cloud write: ownership, protection, a tombstone, a new URN, or an adoption. */
+export function factsWithoutWrite(run: StepRun): readonly ProviderFact[] {
+  const { item, ownership } = run;
+  if (run.urn === null || run.held !== null || item.held !== null) return [];
+  if (run.change === 'adopt') return adoption(run);
+  if (run.change === 'blocked') return protectionOfFailed(run);
+  if (run.change !== 'none') return [];
+  if (run.kind === 'delete') return tombstone(run);
+  if (item.reconcile === 'adopt') return newProtection(run);
+  const desired = run.live?.asRecorded ?? displayObject(run.desired);
+  const fact = stepFact(run, 'noop', { desired, origin: ownEntry(run) === null ? 'found' : null });
+  return altersFold(ownership.model, fact) || formerEntries(run, fact).length > 0 ? withRename(run, fact) : [];
+}
+
+export function recordKind(run: StepRun): RecordKind | null {
+  const fact = ownFact(run.facts);
+  if (fact === null) return null;
+  if (fact.verb === 'delete') return 'tombstone';
+  if (formerEntries(run, fact).length > 0) return 'rename';
+  const { protect: _protect, ...rest } = fact;
+  return run.change === 'adopt' || altersFold(run.ownership.model, rest) ? 'own' : 'protect';
+}
+
+/** The fact about the step's own URN, among those that give up a former URN or another stack's claim. */
+export function ownFact(facts: readonly ProviderFact[]): ProviderFact | null {
+  return facts.findLast((fact) => fact.renamed_to === undefined && fact.forgotten !== true) ?? facts.at(-1) ?? null;
+}
+
+/** The tombstone keeps the recorded id, because other facts may refer to the resource by it. */
+function tombstone(run: StepRun): readonly ProviderFact[] {
+  const { owned, live } = run;
+  const liveId = namesakeOf(owned, live) === null ? run.liveId : null;
+  const fact = stepFact(run, 'absent', { resourceId: liveId ?? owned?.resourceId ?? null });
+  return owned !== undefined || formerEntries(run, fact).length > 0 ? withRename(run, fact) : [];
+}
+
+/** Under `--take-over`, the other stack gives the resource up first. */
+function adoption(run: StepRun): readonly ProviderFact[] {
+  const adopted = stepFact(run, 'adopted', { verb: 'adopt', desired: adoptedDesired(run), origin: 'adopted' });
+  const foreign = entriesOf(run, adopted).filter(({ stack }) => stack !== run.stack);
+  const givenUp = foreign.map(({ urn, stack, resourceId, lastDesired }): ProviderFact => {
+    const desired = urn === adopted.urn ? displayObject(run.desired) : lastDesired;
+    const { protect: _protect, ...fact } = stepFact(run, 'absent', { verb: 'delete', urn, resourceId, desired });
+    return { ...fact, stack, forgotten: true };
+  });
+  return [...givenUp, ...withRename(run, adopted)];
+}
+
+/** A resource that is adopted already gets a fact only if the step's `protect` is new. */
+function newProtection(run: StepRun): readonly ProviderFact[] {
+  const { owned, ownership } = run;
+  const { protect } = run.item.step;
+  if (owned === undefined || protect === null || ownership.model.protection.get(owned.urn) === protect) return [];
+  const { lastDesired: desired, resourceId } = owned;
+  return [stepFact(run, 'adopted', { verb: 'adopt', desired, resourceId, origin: originOf(owned) })];
+}
+
+/** A failed resource blocks its step. Its new `protect` is recorded all the same, or it could never be deleted. */
+function protectionOfFailed(run: StepRun): readonly ProviderFact[] {
+  const ours = run.kind === 'ensure' && run.live?.failure !== undefined ? ownEntry(run) : null;
+  const { protect } = run.item.step;
+  if (ours === null || protect === null || run.ownership.model.protection.get(ours.urn) === protect) return [];
+  return [{ ...partialFact(run, ours.resourceId), outcome: 'noop', desired: ours.lastDesired }];
+}
+
+/** Whether the step's stack has adopted the resource with the values that it has now. */
+export function isAdopted(run: StepRun): boolean {
+  const ours = ownEntry(run);
+  return ours !== null && [liveValues(run), adoptedDesired(run)].some((values) => jsonEquals(ours.lastDesired, values));
+}
+
+/** The identity, and the live values of the fields that the step manages. */
+export function liveValues({ item, desired, live }: StepRun): JsonObject {
+  const actual = live?.actual ?? {};
+  const { fields } = item.declaration;
+  const managed = Object.keys(desired).filter((field) => fields[field] === 'identity' || Object.hasOwn(actual, field));
+  return Object.fromEntries(managed.map((field) => [field, actual[field] ?? (desired[field] as Json)]));
+}
+
+/** An adoption takes on the declared keys of a merged map, and leaves other people's alone. */
+function adoptedDesired(run: StepRun): JsonObject {
+  const live = liveValues(run);
+  if (run.item.catalogue.marks !== undefined) return live;
+  const { desired, fields } = run.item.declaration;
+  const maps = Object.entries(desired).filter(([field]) => fields[field] === 'merged' && field in live);
+  return { ...live, ...managedFields(Object.fromEntries(maps), live, fields) };
+}
+
+/** The step behind a fact, and the log before it. `recover` gives no catalogue, and goes by ids and URNs alone. */
+export interface Author {
+  readonly item: Pick<LinkedStep, 'stack' | 'declaration'> & Partial<Pick<LinkedStep, 'catalogue'>>;
+  readonly ownership: Ownership;
+}
+
+/** The stacks that own the step's resource, under any URN. */
+export function owningStacks(run: StepRun): readonly string[] {
+  const { urn, desired, liveId } = run;
+  if (urn === null) return [];
+  return entriesOf(run, { urn, desired: displayObject(desired), resource_id: liveId }).map(({ stack }) => stack);
+}
+
+type Subject = Pick<ProviderFact, 'urn' | 'desired'> & { readonly resource_id?: string | null };
+
+function entriesOf({ ownership, item }: Author, { urn, desired, resource_id: id }: Subject): readonly Owned[] {
+  const { catalogue, declaration } = item;
+  const place = catalogue !== undefined && isJsonObject(desired) ? placeOf(catalogue, declaration, desired) : null;
+  return ownership.entriesFor(urn, id, place).filter((entry) => entry.resourceType === declaration.action.resourceType);
+}
+
+/** The entries by which the step's own stack owns the resource under other URNs. */
+function formerEntries(author: Author, fact: ProviderFact): readonly Owned[] {
+  return entriesOf(author, fact).filter(({ urn, stack }) => urn !== fact.urn && stack === stackName(author.item.stack));
+}
+
+/**
+ * The fact, with the facts that give up the resource's former URNs. The new URN is written first, so a log that is cut
+ * between them still owns the resource.
+ */
+export function withRename(author: Author, fact: ProviderFact): readonly ProviderFact[] {
+  const former = formerEntries(author, fact);
+  if (fact.verb === 'delete')
+    return [...former.map(({ urn, lastDesired }) => ({ ...fact, urn, desired: lastDesired })), fact];
+  const [first] = former;
+  if (first === undefined) return [fact];
+  // If the new URN is owned already, its protection and origin outrank those of the former one.
+  const { model } = author.ownership;
+  const own = model.owned.get(fact.urn);
+  const protect = fact.protect ?? (own === undefined ? undefined : model.protection.get(fact.urn));
+  const origin = (own?.stack === fact.stack ? originOf(own) : null) ?? originOf(first);
+  const renamed: ProviderFact = {
+    ...fact,
+    ...(protect === undefined ? {} : { protect }),
+    ...(fact.verb === 'adopt' ? {} : { outcome: 'changed', ...(origin === null ? {} : { origin }) }),
+    renamed_from: first.urn,
+  };
+  return [renamed, ...former.map((owned) => renamedAway(owned, fact))];
+}
+
+function renamedAway({ urn, lastDesired }: Owned, fact: ProviderFact): ProviderFact {
+  const { protect: _protect, origin: _origin, ...rest } = fact;
+  return { ...rest, urn, verb: 'delete', outcome: 'absent', desired: lastDesired, renamed_to: fact.urn };
+}
+
+/** The declaration, set to remove the labels that its stack applied last and that it no longer has. */
+export function withDroppedLabels({ ownership, item: { declaration, catalogue, stack } }: Author): Declaration {
+  const owned = declaration.urn === null ? null : ownership.entryOf(declaration.urn, stack);
+  // A provider's ownership marks are not the playbook's to remove.
+  if (owned?.stack !== stackName(stack) || catalogue?.marks !== undefined) return declaration;
+  // An adoption that names no playbook is from a version that recorded other people's labels too.
+  if (owned.playbook === null && owned.origin === 'adopted') return declaration;
+  const fields = withDroppedKeys(declaration.fields, owned.lastDesired, declaration.desired);
+  return fields === declaration.fields ? declaration : { ...declaration, fields };
+}

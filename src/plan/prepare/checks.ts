@@ -1,0 +1,133 @@
+import { type Diagnostic, diagnostic, type SourcePosition } from '../../core/diagnostics.ts';
+import type { Ordering } from '../../core/graph.ts';
+import type { ActionCatalogue, Catalogues, PlanCatalogue } from '../../core/steps/catalogue.ts';
+import type { Hold } from '../../core/steps/hold.ts';
+import { type Misfit, misfit, type ResultShape } from '../../core/steps/result-shape.ts';
+import type { Step } from '../../core/steps/step.ts';
+import { didYouMean } from '../../core/text/nearest.ts';
+import { displayObject, isUnknown, knownAfterApply, unknownsIn, type ValueObject } from '../../core/values/value.ts';
+import type { LinkedStep } from '../../ownership/step-resources.ts';
+import { pathKeys, positionOf } from './references.ts';
+
+// Mistakes that involve several steps of a playbook. All are found before any request is sent.
+
+export function cycles(ordering: Ordering, nodes: readonly { readonly step: Step }[]): readonly Diagnostic[] {
+  if (ordering.kind === 'ordered') return [];
+  const sources = new Map(nodes.map(({ step }) => [step.address, step.source]));
+  return ordering.cycles.map((cycle) => {
+    const path = cycle.map((address) => `${address} (${place(sources.get(address))})`).join(' -> ');
+    const detail = `each of these steps waits for the next one: ${path}. Remove one of the dependencies.`;
+    return diagnostic('CYCLE', detail, { source: sources.get(cycle[0] ?? '') ?? null });
+  });
+}
+
+interface Managed {
+  readonly step: Step;
+  readonly held: Hold | null;
+  readonly urn: string | null;
+  readonly futureUrn?: string | null;
+}
+
+/** A resource may have only one step that is not held. */
+export function duplicateUrns(steps: readonly Managed[]): readonly Diagnostic[] {
+  const first = new Map<string, Step>();
+  const found: Diagnostic[] = [];
+  for (const { step, urn, futureUrn = null, held } of steps) {
+    const name = urn ?? futureUrn;
+    if (name === null || held !== null) continue;
+    const other = first.get(name);
+    if (other === undefined) first.set(name, step);
+    else {
+      const detail = `${other.address} at ${place(other.source)} and ${step.address} at ${place(step.source)} both manage ${name}. Keep one, or hold one with dry_run: true.`;
+      found.push(diagnostic('DUPLICATE_URN', detail, { address: step.address, urn, source: step.source }));
+    }
+  }
+  return found;
+}
+
+/** The URN of a grant whose member waits for a result, with "(known after apply: ...)" in that place. */
+export function futureGrantUrn({ catalogue, declaration }: LinkedStep, desired: ValueObject): string | null {
+  const { member } = desired;
+  if (!isUnknown(member) || member.parts === null) return null;
+  const urn = catalogue.urnOf(declaration, displayObject(desired));
+  if (urn === null) return null;
+  // A URN has its member in lower case, but the addresses of two steps may differ by case alone.
+  return member.refs.map(knownAfterApply).reduce((text, late) => text.replace(late.toLowerCase(), () => late), urn);
+}
+
+function place(source: SourcePosition | undefined): string {
+  return source === undefined ? 'unknown' : `${source.file}:${source.line}:${source.column}`;
+}
+
+/** Every result has these keys, beside `resource`. */
+const RESULT_KEYS = { provider: 'value', action: 'value', backend: 'value', urn: 'value' } as const;
+
+/** The keys that lines of `infra exec` add. */
+const EXEC_KEYS = [
+  'dry_run',
+  'changed',
+  'converge',
+  'would_call',
+  'input',
+  'provider_fact',
+  'reconcile',
+  'drift',
+  'diff',
+  'desired',
+  'actual',
+  'present',
+  'note',
+  'adopt',
+  'adopted',
+  'import',
+  'destroy',
+  'plan',
+  'plan_digest',
+  'confirm_hint',
+  'already_absent',
+];
+
+/**
+ * References to keys that a result never has, which would stop an apply half-way. A reference inside a filter is left
+ * to the evaluator, where `default` may catch it.
+ */
+export function impossibleReferences(
+  catalogues: Catalogues<ActionCatalogue & PlanCatalogue>,
+  steps: readonly Step[],
+  mayUseExecKeys: (step: Step) => boolean,
+): readonly Diagnostic[] {
+  const byAddress = new Map(steps.map((step) => [step.address, step]));
+  const found: Diagnostic[] = [];
+  // Every reference is a dependency too.
+  for (const step of steps.filter(({ dependsOn }) => dependsOn.length > 0))
+    for (const { path, unknown } of unknownsIn(step.input))
+      for (const ref of (unknown.parts ?? []).filter((part) => typeof part !== 'string')) {
+        const other = byAddress.get(ref.address);
+        if (other === undefined) continue;
+        const wrong = misfit(resultShape(catalogues, other, mayUseExecKeys(step)), pathKeys(ref.path));
+        if (wrong === null) continue;
+        const detail = `the result of step ${ref.address} never has ${JSON.stringify(ref.path)}${EXEC_KEYS.includes(ref.path) ? ' outside of infra exec' : ''}.`;
+        const at = { address: step.address, source: positionOf(step, `input.${path}`) };
+        found.push(diagnostic('TEMPLATE_UNDEFINED', detail, { ...at, hint: misfitHint(wrong) }));
+      }
+  return found;
+}
+
+function resultShape(
+  catalogues: Catalogues<ActionCatalogue & PlanCatalogue>,
+  step: Step,
+  withExecKeys: boolean,
+): ResultShape {
+  const catalogue = catalogues.get(step.provider);
+  const action = catalogue?.findAction(step.action, null) ?? null;
+  const resource = action === null ? 'any' : (catalogue?.resultOf?.(action) ?? 'any');
+  const more = withExecKeys ? Object.fromEntries(EXEC_KEYS.map((key) => [key, 'any' as const])) : {};
+  return { keys: { ...RESULT_KEYS, resource, ...more } };
+}
+
+function misfitHint({ before, key, within }: Misfit): string {
+  if (within === 'value') return `${before.join('.')} is one plain value: refer to it as a whole`;
+  if ('items' in within) return `${before.join('.')} is a list: choose an item, such as [0]`;
+  const known = Object.keys(within.keys);
+  return didYouMean(key, known) ?? `it has ${known.join(', ')}`;
+}

@@ -1,0 +1,201 @@
+import {
+  byPlace,
+  type Diagnostic,
+  DiagnosticError,
+  diagnostic,
+  hasErrors,
+  isError,
+  throwErrors,
+} from '../../core/diagnostics.ts';
+import { closureOf, reversed, topologicalOrder } from '../../core/graph.ts';
+import { isMeantBy } from '../../core/steps/address.ts';
+import type { Skip } from '../../core/steps/hold.ts';
+import type { Declaration } from '../../core/steps/resource.ts';
+import { namedUrls } from '../../core/steps/services.ts';
+import type { PartialPlaybook, Playbook, Step } from '../../core/steps/step.ts';
+import { once } from '../../core/values/value.ts';
+import { localWords } from '../../ownership/selection.ts';
+import type { EnginePorts, VerbOptions } from '../ports.ts';
+import { cycles, duplicateUrns, impossibleReferences } from './checks.ts';
+import {
+  graphOf,
+  type Linked,
+  type LinkRequest,
+  linkSteps,
+  nodeOf,
+  type PreparedStep,
+  type StepNode,
+  whyHeld,
+} from './link.ts';
+import { outputAsStep } from './outputs.ts';
+import { inputDiagnostic } from './references.ts';
+
+export interface Prepared extends LinkRequest {
+  readonly playbook: Playbook;
+  /** `cloud`, `emulator`, or the origins of the steps' endpoints. */
+  readonly target: string;
+  /** The named stacks of the selected steps, sorted. */
+  readonly stacks: readonly string[];
+  /** The selected steps, by address. */
+  readonly steps: ReadonlyMap<string, PreparedStep>;
+  /** The same, with those that `--target` and `--exclude` leave out. */
+  readonly declared: ReadonlyMap<string, PreparedStep>;
+  /** The selected addresses: dependencies first, ties by address. */
+  readonly order: readonly string[];
+  readonly skipped: readonly { readonly step: Step; readonly why: Skip }[];
+  readonly diagnostics: readonly Diagnostic[];
+}
+
+/** Links, checks, orders and selects a playbook's steps. Offline. Throws DiagnosticError with every mistake. */
+export function prepare(
+  { catalogues }: Pick<EnginePorts, 'catalogues'>,
+  playbook: Playbook,
+  options: VerbOptions,
+  verb: Prepared['verb'],
+): Prepared {
+  const request = { catalogues, options, verb };
+  const runnable = playbook.steps.filter((step) => step.skip === null);
+  const linked = linkSteps(request, runnable, playbook.name);
+  const { items: declared } = linked;
+  const addresses = new Set(runnable.map(({ address }) => address));
+  const unlinked = (step: Step) => ({
+    ...nodeOf(step, undefined, addresses),
+    playbook: step.playbook ?? playbook.name,
+  });
+  const nodes = runnable.map((step) => declared.get(step.address) ?? unlinked(step));
+  const selection = selectSteps(request, nodes);
+  const steps = new Map([...declared].filter(([address]) => selection.has(address)));
+  const ordering = topologicalOrder(graphOf(nodes));
+  const duplicates = duplicatesIn(request, { ...linked, items: steps });
+  const mistakes = [
+    ...linked.diagnostics,
+    ...badReferences(request, [...runnable, ...(playbook.outputs ?? []).map(outputAsStep)]),
+    ...cycles(ordering, nodes),
+  ];
+  // A plan may also target a step that has left the playbook. The planner checks that against the log.
+  if (hasErrors(mistakes) || !isConverging(request))
+    mistakes.push(...unknownTargets(nodes, [...options.targets, ...options.excludes]));
+  if (ordering.kind === 'cycles' || hasErrors(mistakes))
+    throw new DiagnosticError(byPlace([...mistakes, ...duplicates]));
+
+  const diagnostics = [...mistakes, ...duplicates, ...[...steps.values()].flatMap((item) => checkGuardOffline(item))];
+  throwErrors(diagnostics);
+  return {
+    ...request,
+    playbook,
+    target: targetOf(steps.size === 0 ? declared : steps, playbook, options),
+    stacks: [...new Set([...steps.values()].flatMap(({ stack }) => stack ?? []))].sort(),
+    steps,
+    declared,
+    order: ordering.order.filter((address) => steps.has(address)),
+    skipped: playbook.steps
+      .filter(({ address, skip }) => skip !== null || !selection.has(address))
+      .sort((a, b) => a.index - b.index)
+      .map((step) => ({
+        step,
+        why: step.skip ? { reason: 'condition', text: step.skip.detail } : { reason: 'unselected' },
+      })),
+    diagnostics,
+  };
+}
+
+/** Further errors in a playbook that failed to load, so that one run reports them all. */
+export function partialErrors(request: LinkRequest, { steps, sound }: PartialPlaybook): readonly Diagnostic[] {
+  const loaded = steps.filter(({ address }) => sound.has(address));
+  const linked = linkSteps(request, loaded);
+  const addresses = new Set(steps.map(({ address }) => address));
+  const nodes = steps.map((step) => nodeOf(step, linked.items.get(step.address)?.declaration, addresses));
+  return [
+    // A step that seems to be missing may be one that failed to load.
+    ...linked.diagnostics.filter((item) => isError(item) && item.code !== 'UNKNOWN_STEP'),
+    ...badReferences(request, steps),
+    ...cycles(topologicalOrder(graphOf(nodes)), nodes),
+    ...duplicatesIn(request, linked),
+  ];
+}
+
+/** A held step runs under `exec` or not at all, so it may refer to the keys of `exec`. */
+function badReferences({ catalogues, options, verb }: LinkRequest, steps: readonly Step[]): readonly Diagnostic[] {
+  return impossibleReferences(catalogues, steps, (step) => {
+    const spec = catalogues.get(step.provider)?.findAction(step.action, null);
+    return verb === 'exec' || (spec != null && whyHeld(step, spec, options) !== null);
+  });
+}
+
+/** Under `exec`, a dry step and the step that confirms it name one resource on purpose. */
+function duplicatesIn({ verb }: LinkRequest, { items, diagnostics }: Linked): readonly Diagnostic[] {
+  if (verb === 'exec') return [];
+  const broken = new Set(diagnostics.filter(isError).map(({ address }) => address));
+  const sound = [...items.values()].filter(({ step }) => !broken.has(step.address));
+  return duplicateUrns(sound.map(({ step, held, declaration }) => ({ step, held, urn: declaration.urn })));
+}
+
+/** `plan` and `apply` take the steps as written, and share one digest. */
+export function isConverging({ verb }: LinkRequest): boolean {
+  return verb === 'plan' || verb === 'apply';
+}
+
+/** Checks the local files that the selected steps would send. Returns warnings, and throws DiagnosticError on errors. */
+export async function checkFiles(ports: EnginePorts, { steps, verb }: Prepared): Promise<readonly Diagnostic[]> {
+  if (ports.checkFiles === undefined || verb === 'destroy') return [];
+  const found: Diagnostic[] = [];
+  for (const { step, spec, declaration } of steps.values())
+    if (spec.kind === 'ensure')
+      for (const problem of await ports.checkFiles(declaration)) found.push(inputDiagnostic(step, problem));
+  throwErrors(found);
+  return found;
+}
+
+/** The guard's offline pass, over the known part of a step's input. */
+export function checkGuardOffline({ step, catalogue, declaration }: PreparedStep, desired = declaration.desired) {
+  if (step.guard === null) return [];
+  return catalogue.checkGuard(step.guard, declaration, desired).map((problem) => inputDiagnostic(step, problem));
+}
+
+function targetOf(items: Prepared['steps'], { defaults = [] }: Playbook, options: VerbOptions): string {
+  if (options.emulator) return 'emulator';
+  const steps = items.size === 0 ? defaults.slice(0, 1) : [...items.values()].map(({ step }) => step);
+  return [...new Set(steps.flatMap(targetsOfStep))].sort().join(' ') || 'cloud';
+}
+
+const originOf = once((url) => new URL(url).origin);
+
+export function targetsOfStep({ endpoint }: Step): readonly string[] {
+  return endpoint === null ? ['cloud'] : namedUrls(endpoint).map(originOf);
+}
+
+/** A step whose input is wrong has no declaration. */
+type Selectable = StepNode & { readonly playbook: string; readonly declaration?: Declaration };
+
+/** The targets with their dependencies, without the excluded steps and their dependants. */
+function selectSteps({ verb, options }: LinkRequest, steps: readonly Selectable[]): ReadonlySet<string> {
+  const { targets, excludes } = options;
+  const dependencies = new Map(steps.map(({ step, dependsOn }) => [step.address, dependsOn]));
+  // A deletion waits for the resource's dependants, so targeting it selects them too.
+  const edges = verb === 'destroy' ? reversed(dependencies) : dependencies;
+  const named = (words: readonly string[]) =>
+    steps.filter((item) => words.some((word) => isNamed(item, word))).map(({ step }) => step.address);
+  // The grants on a replaced resource go with it, so they have to be in the plan that makes them again.
+  const replaced = named(options.replaces ?? []);
+  const grants = steps
+    .filter(({ declaration }) => declaration?.action.isGrant && declaration.needs.some((one) => replaced.includes(one)))
+    .map(({ step }) => step.address);
+  const wanted = targets.length === 0 ? new Set(edges.keys()) : closureOf([...named(targets), ...grants], edges);
+  if (excludes.length === 0) return wanted;
+  const excluded = closureOf(named(excludes), reversed(edges));
+  return new Set([...wanted].filter((address) => !excluded.has(address)));
+}
+
+export function unknownTargets(steps: readonly Selectable[], words: readonly string[]): readonly Diagnostic[] {
+  const unknown = [...new Set(words)].filter((word) => !steps.some((item) => isNamed(item, word)));
+  return unknown.map((word) => {
+    const hint = `The steps are: ${[...new Set(steps.map(({ step }) => step.name))].slice(0, 20).join(', ')}`;
+    return diagnostic('UNKNOWN_STEP', `no step has the address, name or URN ${JSON.stringify(word)}.`, { hint });
+  });
+}
+
+/** A word of `--target` or `--exclude` is an address, a step's name (all its instances) or a URN. */
+export function isNamed({ step, playbook, declaration }: Selectable, word: string): boolean {
+  if ([step.address, step.name, declaration?.urn].includes(word)) return true;
+  return localWords(word, playbook).some((local) => isMeantBy(step.segments, local));
+}

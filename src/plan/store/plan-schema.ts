@@ -1,0 +1,131 @@
+import * as z from 'zod/mini';
+import { CHANGES, type Plan } from '../../core/documents/plan.ts';
+import { digestOf, type Json } from '../../core/values/value.ts';
+
+/** The values come from `JSON.parse`, so any that is there is JSON. */
+const json = z.custom<Json>((value) => value !== undefined);
+const nullableText = z.nullable(z.string());
+const texts = z.array(z.string());
+const reconcile = z.nullable(z.enum(['report', 'enforce', 'adopt']));
+
+const guard = z.object({
+  requireOrg: nullableText,
+  requireOrgDisplayName: nullableText,
+  requireBillingAccount: nullableText,
+  requireCloudId: nullableText,
+  requireFolder: nullableText,
+});
+
+const options = z.object({
+  stack: nullableText,
+  reconcile,
+  targets: texts,
+  excludes: texts,
+  offline: z.boolean(),
+  emulator: z.boolean(),
+  guard: z.nullable(guard),
+  allowSelfLockout: z.boolean(),
+  // Older plans lack this key.
+  allowUsedServices: z._default(z.boolean(), false),
+  takeOver: nullableText,
+  includeFound: z.boolean(),
+  prune: z.optional(z.boolean()),
+  replaces: z.optional(texts),
+  rollback: z.boolean(),
+});
+
+/** Other keys are kept unchecked. */
+const step = z.looseObject({
+  address: z.string(),
+  step: z.string(),
+  action: z.string(),
+  provider: z.string(),
+  urn: nullableText,
+  stack: nullableText,
+  reconcile,
+  change: z.enum(CHANGES),
+  present: z.union([z.boolean(), z.literal('unknown')]),
+  record: nullableText,
+  depends_on: texts,
+  input: z.record(z.string(), json),
+  desired: z.nullable(z.record(z.string(), json)),
+  actual: z.nullable(z.record(z.string(), json)),
+  diff: z.record(z.string(), z.object({ desired: json, actual: json })),
+  unknown: texts,
+  would_call: z.array(json),
+  held: nullableText,
+  diagnostics: z.array(z.looseObject({ code: z.string() })),
+});
+
+const plan = z.looseObject({
+  format_version: z.literal('1.0'),
+  command: z.enum(['plan', 'apply', 'adopt', 'destroy']),
+  target: z.string(),
+  digest: z.string(),
+  stacks: texts,
+  steps: z.array(step),
+  diagnostics: z.array(z.looseObject({ code: z.string() })),
+});
+
+const digestInput = z.object({
+  verb: z.string(),
+  target: z.string(),
+  stacks: texts,
+  steps: z.array(z.catchall(z.object({ address: z.string() }), json)),
+});
+
+const dataFiles = z.optional(z.record(z.string(), z.array(z.object({ path: z.string(), text: z.string() }))));
+
+const playbookFile = {
+  path: z.string(),
+  full_path: z.string(),
+  text: nullableText,
+  data: dataFiles,
+  modules: z.optional(
+    z.record(z.string(), z.object({ path: z.string(), home: nullableText, text: z.string(), data: dataFiles })),
+  ),
+};
+
+/** The format of `.infra/plans/<digest>.json`. */
+const storedPlan = z.object({
+  verb: z.enum(['plan', 'apply', 'adopt', 'destroy']),
+  options,
+  source: z.object({
+    ...playbookFile,
+    sets: texts,
+    workloads: z._default(z.array(z.object({ path: z.string(), text: nullableText })), []),
+    // Up to 0.2.0, a plan had one workload file and did not keep its path.
+    workload: z.optional(nullableText),
+    others: z.optional(z.array(z.object(playbookFile))),
+  }),
+  saved_at: z.iso.datetime(),
+  plan,
+  digest_input: digestInput,
+});
+
+/** Null if the text is not the plan of that digest. */
+export function parseStoredPlan(text: string, digest: string) {
+  const { data: file } = storedPlan.safeParse(parseJson(text));
+  if (file?.plan.digest !== digest || digestOf(file.digest_input) !== digest) return null;
+  const { verb, options, saved_at: savedAt, digest_input: digestInput } = file;
+  const { sets, workload, workloads: listed, others = [], ...first } = file.source;
+  const workloads = typeof workload === 'string' ? [{ path: '<workload file>', text: workload }] : listed;
+  const files = [first, ...others].map(({ full_path, ...rest }) => ({ ...rest, fullPath: full_path }));
+  // The plan's unchecked keys are only printed.
+  return {
+    verb,
+    options,
+    source: { files, sets, workloads },
+    savedAt,
+    plan: file.plan as unknown as Plan,
+    digestInput,
+  };
+}
+
+function parseJson(text: string): unknown {
+  try {
+    return JSON.parse(text);
+  } catch {
+    return undefined;
+  }
+}

@@ -1,0 +1,112 @@
+import { randomUUID } from 'node:crypto';
+import { mkdir, rename } from 'node:fs/promises';
+import { isAbsolute, join, relative, resolve } from 'node:path';
+import { DiagnosticError, failure } from '../../core/diagnostics.ts';
+import type { PlanVerb } from '../../core/documents/plan.ts';
+import { openForReading, writeNewFile } from '../../eventlog/file/safe-file.ts';
+import type { PlanToShare, SharedPlans } from '../../eventlog/shared/plans.ts';
+import type { PlanSource } from '../../playbook/files/playbook-files.ts';
+import type { PlanResult, VerbOptions } from '../ports.ts';
+
+/** Nothing trusts a stored plan: `apply` always plans again and compares digests. */
+export interface StoredPlan extends PlanResult {
+  readonly verb: PlanVerb;
+  readonly options: VerbOptions;
+  readonly source: PlanSource;
+  /** RFC 3339. */
+  readonly savedAt: string;
+}
+
+/** No stored plan of a playbook within the limits comes near this. */
+const LARGEST_BYTES = 1024 * 1024 * 1024;
+
+/** Stores a plan under its digest, atomically and readable only by its owner. */
+export async function savePlan(folder: string, stored: StoredPlan): Promise<void> {
+  if (stored.plan.digest === null) return;
+  const path = planPath(folder, stored.plan.digest);
+  const temporary = `${path}.${randomUUID()}.tmp`;
+  try {
+    await mkdir(folder, { recursive: true, mode: 0o700 });
+    await writeNewFile(temporary, Buffer.from(JSON.stringify(encode(stored))), false);
+    await rename(temporary, path);
+  } catch (error) {
+    if (error instanceof DiagnosticError || !(error instanceof Error)) throw error;
+    throw failure('LOG_WRITE', `The plan can't be kept in ${folder}: ${error.message}.`, 'plan with --no-save');
+  }
+}
+
+/** Null if no such plan is stored. Throws DiagnosticError if the file does not match the digest. */
+export async function loadPlan(folder: string, digest: string): Promise<StoredPlan | null> {
+  const path = planPath(folder, digest);
+  const text = await readText(path);
+  if (text === null) return null;
+  const { parseStoredPlan } = await import('./plan-schema.ts');
+  const stored = parseStoredPlan(text, digest);
+  if (stored !== null) return stored;
+  throw failure(
+    'FILE_UNREADABLE',
+    `${path} is not the stored plan of this digest.`,
+    'give the playbook, or plan again',
+  );
+}
+
+/** Stores a plan beside a shared log. Its paths become relative to `root`, because every machine has its own checkout. */
+export async function sharePlan(
+  plans: SharedPlans,
+  root: string,
+  stored: StoredPlan,
+  by: PlanToShare['by'],
+): Promise<void> {
+  const { digest } = stored.plan;
+  if (digest === null) return;
+  const { files, workloads } = stored.source;
+  const dataFiles = files.flatMap(({ data = {} }) => Object.values(data).flat());
+  const paths = [...files, ...dataFiles, ...workloads].map(({ path }) => path);
+  const stepFiles = stored.plan.steps.flatMap(({ source }) => source?.file ?? []);
+  const absolute = new Set([...paths, ...stepFiles, ...files.map(({ fullPath }) => fullPath)].filter(isAbsolute));
+  const portable = (_key: string, value: unknown) =>
+    typeof value === 'string' && absolute.has(value) ? relative(root, value) : value;
+  const { source, plan, ...rest } = encode(stored);
+  const document = { ...rest, ...JSON.parse(JSON.stringify({ source, plan }, portable)) };
+  await plans.save({ digest, savedAt: stored.savedAt, by, document });
+}
+
+/** The newest whole copy, or null. A plan is at least as old as the store says, whatever its writer's clock said. */
+export async function loadSharedPlan(
+  plans: SharedPlans,
+  root: string,
+  digest: string,
+  now: number,
+): Promise<StoredPlan | null> {
+  const { parseStoredPlan } = await import('./plan-schema.ts');
+  for await (const { text, ageMs } of plans.copiesOf(digest)) {
+    const stored = parseStoredPlan(text, digest);
+    if (stored === null) continue;
+    const files = stored.source.files.map((file) => ({ ...file, fullPath: resolve(root, file.fullPath) }));
+    const savedAt = new Date(Math.min(Date.parse(stored.savedAt), now - ageMs)).toISOString();
+    return { ...stored, savedAt, source: { ...stored.source, files } };
+  }
+  return null;
+}
+
+function encode({ verb, options, source: { files, sets, workloads }, savedAt, plan, digestInput }: StoredPlan) {
+  const [first, ...others] = files.map(({ fullPath, ...rest }) => ({ ...rest, full_path: fullPath }));
+  const source = { ...first, sets, workloads, others: others.length === 0 ? undefined : others };
+  return { verb, options, source, saved_at: savedAt, plan, digest_input: digestInput };
+}
+
+function planPath(folder: string, digest: string): string {
+  return join(folder, `${digest}.json`);
+}
+
+async function readText(path: string): Promise<string | null> {
+  const handle = await openForReading(path);
+  if (handle === null) return null;
+  try {
+    const { size } = await handle.stat();
+    if (size > LARGEST_BYTES) throw failure('FILE_UNREADABLE', `${path} is too large to be a stored plan.`);
+    return await handle.readFile('utf8');
+  } finally {
+    await handle.close();
+  }
+}

@@ -1,0 +1,109 @@
+// The texts of a run: read from disk, parsed, and stored with a plan unless they hold a secret.
+import { realpath } from 'node:fs/promises';
+import { resolve } from 'node:path';
+import { failure } from '../../core/diagnostics.ts';
+import type { Playbook } from '../../core/steps/step.ts';
+import { decodeText } from '../../core/text/text-encoding.ts';
+import { sha256Hex } from '../../core/values/value.ts';
+import { Findings } from '../yaml/findings.ts';
+import { readYaml } from '../yaml/read.ts';
+import { MAX_BYTES, readBytes, TOO_LARGE } from './read-bytes.ts';
+import { maySpellSecret } from './storable.ts';
+
+export interface TextFile {
+  readonly path: string;
+  readonly text: string;
+}
+
+/** The files of a playbook's `data`, by the path or pattern that named them. */
+export type DataFiles = Readonly<Record<string, readonly TextFile[]>>;
+
+export interface ModuleFile {
+  /** From the playbook's folder, or `infra/<name>`. */
+  readonly path: string;
+  /** From the playbook's folder: the folder that the module's own `use` paths stay in. Null if it ships with infra. */
+  readonly home: string | null;
+  readonly text: string;
+  readonly data?: DataFiles | undefined;
+}
+
+export interface PlaybookFile {
+  /** As given on the command line. */
+  readonly path: string;
+  readonly fullPath: string;
+  /** Null if the source holds a secret. The playbook must then be given again. */
+  readonly text: string | null;
+  /** Set once the data files have been read. They are never read from disk again. */
+  readonly data?: DataFiles | undefined;
+  /** The same for modules, by the file that uses one and the text of its `use`. */
+  readonly modules?: Readonly<Record<string, ModuleFile>> | undefined;
+}
+
+/** The playbooks of one plan, with the caller's changes to their workload. */
+export interface PlanSource {
+  readonly files: readonly PlaybookFile[];
+  /** Each `--set` as typed: `a.b=value`. */
+  readonly sets: readonly string[];
+  /** The `--workload` files, in order. */
+  readonly workloads: readonly Pick<PlaybookFile, 'path' | 'text'>[];
+}
+
+/** A file that is given twice, under whatever path, counts once. */
+export async function readPlaybookFiles(cwd: string, paths: readonly string[]): Promise<readonly PlaybookFile[]> {
+  const files = new Map<string, PlaybookFile>();
+  for (const path of paths) {
+    const fullPath = resolve(cwd, path);
+    const key = paths.length === 1 ? fullPath : await realpath(fullPath).catch(() => fullPath);
+    if (!files.has(key)) files.set(key, { path, fullPath, text: (await readNonEmptyFile(fullPath, path)).text });
+  }
+  return [...files.values()];
+}
+
+export async function readNonEmptyFile(path: string, shownAs: string): ReturnType<typeof readTextFile> {
+  const file = await readTextFile(path, shownAs);
+  if (file.text.trim() === '') throw failure('FILE_UNREADABLE', `${shownAs} is empty.`);
+  return file;
+}
+
+/** Throws DiagnosticError, which calls the file `shownAs`. */
+export async function readTextFile(path: string, shownAs = path): Promise<{ bytes: Buffer; text: string }> {
+  const bytes = await readBytes(path, shownAs);
+  const decoded = decodeText(bytes);
+  if (decoded.kind === 'text') return { bytes, text: decoded.text };
+  throw failure('FILE_UNREADABLE', `${shownAs} ${decoded.problem}.`, decoded.hint);
+}
+
+/** A playbook as a YAML tree. If `tree` is null, the findings say why. */
+export type ParsedFile = ReturnType<typeof parseFile>;
+
+export function parseFile({ text: stored, ...file }: PlaybookFile, findings = new Findings()) {
+  const text = stored ?? '';
+  const own = new Findings();
+  // The text of a stored plan has not passed `readNonEmptyFile`.
+  if (Buffer.byteLength(text) > MAX_BYTES) own.add('FILE_UNREADABLE', `${file.path} ${TOO_LARGE}.`, null);
+  else if (text.trim() === '') own.add('FILE_UNREADABLE', `${file.path} is empty.`, null);
+  const tree = own.failed ? null : readYaml(text, file.path, own);
+  for (const item of own.list()) findings.push(item);
+  return { ...file, sha256: sha256Hex(text), tree, findings };
+}
+
+export function mentions({ files, sets, workloads }: PlanSource, word: string): boolean {
+  return [...[...files, ...workloads].map(({ text }) => text), ...sets].some((text) => text?.includes(word));
+}
+
+/** False if `storableSource` has dropped the texts. */
+export function hasTexts({ files }: PlanSource): boolean {
+  return files[0]?.text !== null;
+}
+
+/** Drops all texts from the source if any of them may contain a secret, even in a step that infra skips. */
+export function storableSource(source: PlanSource, playbook: Playbook, tokens: ReadonlySet<string>): PlanSource {
+  const modules = source.files.flatMap((file) => Object.values(file.modules ?? {})).filter(({ home }) => home !== null);
+  const files = [...source.files, ...modules].flatMap((file) => [file, ...Object.values(file.data ?? {}).flat()]);
+  const texts = [...files, ...source.workloads].map(({ text }) => text ?? '');
+  if (!maySpellSecret({ texts, sets: source.sets }, playbook, tokens)) return source;
+  const withoutTexts = source.files.map(({ path, fullPath }) => ({ path, fullPath, text: null }));
+  // Keys and paths stay, so that a hint can repeat the command.
+  const sets = source.sets.map((set) => `${set.split('=', 1)[0]}=...`);
+  return { files: withoutTexts, sets, workloads: source.workloads.map(({ path }) => ({ path, text: null })) };
+}

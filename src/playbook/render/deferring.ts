@@ -1,0 +1,163 @@
+// Templates that compute with a step's result. They are evaluated again once it is known.
+
+import { type Diagnostic, DiagnosticError, failure } from '../../core/diagnostics.ts';
+import { mapLeaves, type Rendered, Secret } from '../../core/secrets/secret.ts';
+import type { Reference, ReferenceLookup, Unknown, Value } from '../../core/values/value.ts';
+import {
+  DeferredTemplate,
+  deferred,
+  OMITTED,
+  readReference,
+  resolveValue,
+  undecidedIn,
+} from '../../core/values/value.ts';
+import { closePayload, lateSecret, sourceOfResult } from '../secrets/late-secrets.ts';
+import type { Template } from '../template/compiler.ts';
+import { evaluateTemplate, type Operand, readPaths, type Scope } from '../template/evaluator.ts';
+import { TemplateError } from '../template/expression.ts';
+import { type Known, withoutDecimals } from '../template/known.ts';
+import { follow, Missing, type Path } from '../template/paths.ts';
+import { awaitedBy, isPending, NeedsResult } from '../template/pending.ts';
+import { markedSources, revealed, sourcesIn } from '../template/secrecy.ts';
+
+export interface ResolvedReference {
+  readonly reference: Reference;
+  /** The value, if the other step's input already gives it. */
+  readonly declared?: string | undefined;
+}
+
+interface Deferral {
+  readonly text: string;
+  readonly template: Template;
+  /** Looks up the variables. */
+  readonly scope: Scope;
+  readonly hideTokens: <T extends Rendered>(value: T) => T;
+  /** Missing where a template can't name a step. */
+  readonly steps?: {
+    /** The results that the template names. */
+    readonly refs: readonly Reference[];
+    /** The outputs of modules that it names. They are looked up like variables. */
+    readonly outputs: readonly Rendered[];
+    has(name: string): boolean;
+    isOutput(name: string, path: Path): boolean;
+    lookup(name: string, path: Path, results: ReferenceLookup): Operand;
+  };
+}
+
+/** A DeferredTemplate gives only JSON. Its decimals and warnings are reached through its deferral. */
+const DEFERRALS = new WeakMap<DeferredTemplate, Deferral>();
+const WARNINGS = new WeakMap<Deferral, readonly Diagnostic[]>();
+
+/** The warnings of the deferred templates in a value, from when each was last evaluated. */
+export function lateWarnings(value: Value): readonly Diagnostic[] {
+  return undecidedIn(value).flatMap(({ template }) => {
+    const deferral = DEFERRALS.get(template);
+    return (deferral && WARNINGS.get(deferral)) ?? [];
+  });
+}
+
+/** The result is secret if any branch of the template has a secret. */
+export function defer(deferral: Deferral): Rendered {
+  const { text, template, scope, steps } = deferral;
+  const later = (results: ReferenceLookup) => {
+    const value = evaluateLater(deferral, results);
+    return value && withoutDecimals(value);
+  };
+  const variables = [...readPaths(template, (name) => steps?.has(name) !== true, scope), ...(steps?.outputs ?? [])];
+  const refs = [...(steps?.refs ?? []), ...awaitedBy(variables)];
+  const marked = markedIn(template);
+  const sources = [...sourcesIn(variables), ...marked];
+  if (sources.length === 0 && !refs.some(({ isPayload }) => isPayload)) {
+    const waiting = new DeferredTemplate(text, later);
+    DEFERRALS.set(waiting, deferral);
+    return deferred(waiting, refs);
+  }
+  // The filter `secret` may hide any of the template's parts.
+  return lateSecret({ sources, refs, publicParts: marked.length > 0 ? null : [text, variables] }, (results) => {
+    const value = later(results);
+    if (value !== OMITTED) return value;
+    throw failure('TEMPLATE_INVALID', "A step's result can't decide to omit a secret.", 'decide by a workload value');
+  });
+}
+
+export function markedIn({ parts }: Template): readonly string[] {
+  return parts.flatMap((part) => (typeof part === 'string' ? [] : markedSources(part)));
+}
+
+function evaluateLater(deferral: Deferral, results: ReferenceLookup): Known | undefined {
+  const { template, scope, steps, hideTokens } = deferral;
+  const { budget } = scope;
+  const warnings: Diagnostic[] = [];
+  const noteAttribute: Scope['noteAttribute'] = ({ warning }) => {
+    if (warning !== null) warnings.push({ ...warning, ...hideTokens({ detail: warning.detail, hint: warning.hint }) });
+  };
+  const lookup: Scope['lookup'] = (name, path) => {
+    if (steps?.has(name) && !steps.isOutput(name, path)) return steps.lookup(name, path, results);
+    const value = settledAt((upTo) => scope.lookup(name, upTo), path, results);
+    return value instanceof Missing ? value : hideTokens(value);
+  };
+  try {
+    return budget.template(() => {
+      const value = evaluateTemplate(template, { lookup, budget, noteAttribute });
+      WARNINGS.set(deferral, warnings);
+      budget.charge(value);
+      return value === OMITTED ? OMITTED : revealed(value);
+    });
+  } catch (error) {
+    if (error instanceof NeedsResult) return undefined;
+    if (!(error instanceof TemplateError)) throw error;
+    throw failure(error.code, hideTokens(error.message), error.hint);
+  }
+}
+
+/** The value at a path, or the pending value that the path leads into. */
+export function reachedAt(read: (path: Path) => Operand, path: Path): Operand {
+  try {
+    return read(path);
+  } catch (error) {
+    if (!(error instanceof NeedsResult) || path.length === 0) throw error;
+    return reachedAt(read, path.slice(0, -1));
+  }
+}
+
+/** The value at a path with all results filled in. The path may lead into a result. Throws NeedsResult. */
+function settledAt(read: (path: Path) => Operand, path: Path, results: ReferenceLookup): Operand {
+  let value: Operand;
+  try {
+    value = read(path);
+  } catch (error) {
+    if (!(error instanceof NeedsResult) || path.length === 0) throw error;
+    const parent = settledAt(read, path.slice(0, -1), results);
+    return parent instanceof Missing ? parent : follow(parent, path.slice(-1), null, null);
+  }
+  if (value instanceof Missing || awaitedBy(value).length === 0) return value;
+  const settled = mapLeaves(value, (leaf) => (isPending(leaf) ? resolve(closePayload(leaf), results) : leaf));
+  return settled === OMITTED ? new Missing(`"${path.at(-1)}" is omitted`) : settled;
+}
+
+function resolve(pending: Rendered, results: ReferenceLookup): Rendered {
+  if (pending instanceof Secret) {
+    const plain = pending.reveal(results);
+    if (plain !== undefined) return Secret.of(plain, ...pending.sources);
+  } else {
+    const { template } = pending as Unknown;
+    const deferral = template && DEFERRALS.get(template);
+    const value = deferral
+      ? evaluateLater(deferral, results)
+      : resolveValue(pending as Value, results, (inner) => inner.evaluate(results));
+    if (value !== undefined && awaitedBy(value).length === 0) return value;
+  }
+  throw new NeedsResult();
+}
+
+/** A path that the finished step lacks is Missing, which `default` and `is defined` can handle. */
+export function resultOf({ reference, declared }: ResolvedReference, results: ReferenceLookup): Operand {
+  try {
+    const value = declared ?? readReference(reference, results);
+    if (value !== undefined) return reference.isPayload ? Secret.of(value, sourceOfResult(reference)) : value;
+  } catch (error) {
+    if (!(error instanceof DiagnosticError && error.diagnostics[0]?.code === 'TEMPLATE_UNDEFINED')) throw error;
+    return new Missing(`the result of step ${reference.address} has no ${JSON.stringify(reference.path)}`);
+  }
+  throw new NeedsResult();
+}

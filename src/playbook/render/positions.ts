@@ -1,0 +1,104 @@
+import type { SourcePosition } from '../../core/diagnostics.ts';
+import type { StepPositions } from '../../core/steps/step.ts';
+import { displayObject, type ValueObject } from '../../core/values/value.ts';
+import { valueAt } from '../template/paths.ts';
+import { childrenOf, entryOf, type MapNode, nodeAt, positionOf, scalarNode, type TreeNode } from '../yaml/tree.ts';
+
+export interface RenderedTool {
+  readonly tool: MapNode;
+  readonly locate: (source: SourcePosition) => SourcePosition;
+  readonly dataReads: ReadonlyMap<TreeNode, readonly TreeNode[]>;
+  /** For an input that was taken out of a list or map, the key it was written under: `{ role: 'roles' }`. */
+  readonly writtenAs: Readonly<Record<string, string>>;
+}
+
+/** Finds where a step's values were written, in the playbook or a data file. Valid steps never ask, so it is lazy. */
+export class Positions implements StepPositions {
+  readonly #rendered: RenderedTool;
+  readonly #input: ValueObject;
+
+  constructor(rendered: RenderedTool, input: ValueObject) {
+    this.#rendered = rendered;
+    this.#input = input;
+  }
+
+  keys(): Iterable<string> {
+    return nodesByPath(this.#rendered.tool).keys();
+  }
+
+  get(path: string): SourcePosition | undefined {
+    const { tool, writtenAs } = this.#rendered;
+    const keys = path.split('.');
+    const list = keys[0] === 'input' && keys.length === 2 ? writtenAs[keys[1] ?? ''] : undefined;
+    const written = list === undefined ? keys : ['input', list];
+    const value = valueAt({ input: displayObject(this.#input) }, keys);
+    const text = typeof value === 'object' || value === undefined ? null : String(value);
+    const node = nodesByPath(tool).get(written.join('.'));
+    const found = node === undefined ? this.#insideTemplate(written, text) : this.#sourceOf(node, text);
+    return found === undefined ? undefined : this.#rendered.locate(positionOf(found));
+  }
+
+  keyAt(path: readonly string[]): SourcePosition | undefined {
+    const map = nodesByPath(this.#rendered.tool).get(path.slice(0, -1).join('.'));
+    const entry = entryOf(map ?? null, path.at(-1) ?? '');
+    return entry && this.#rendered.locate(positionOf(entry));
+  }
+
+  #sourceOf(node: TreeNode, text: string | null): TreeNode {
+    if (text === null) return this.#rendered.dataReads.get(node)?.at(-1) ?? node;
+    const reads = [node, ...nodesByPath(node).values()].flatMap((item) => this.#rendered.dataReads.get(item) ?? []);
+    const isPart = (read: TreeNode) => read.kind === 'scalar' && text.includes(String(read.value));
+    return findText([node, ...reads], text) ?? reads.findLast(isPart) ?? node;
+  }
+
+  /** The path goes on inside a map or list that a template took from a data file. */
+  #insideTemplate(path: readonly string[], text: string | null): TreeNode | undefined {
+    const { tool, dataReads } = this.#rendered;
+    const template = nodeAt(tool, path);
+    const rest = path.slice(path.findIndex((_, length) => nodeAt(tool, path.slice(0, length)) === template));
+    const reads = dataReads.get(template) ?? [];
+    const exact = reads.flatMap((read) => nodesByPath(read).get(rest.join('.')) ?? []);
+    return (text === null ? undefined : findText([...exact, ...reads], text)) ?? exact[0];
+  }
+}
+
+const PATHS = new WeakMap<TreeNode, ReadonlyMap<string, TreeNode>>();
+
+/** The nodes below `root` by dotted path: `input.rules.0.cidr`. */
+function nodesByPath(root: TreeNode): ReadonlyMap<string, TreeNode> {
+  const known = PATHS.get(root);
+  if (known !== undefined) return known;
+  const nodes = new Map<string, TreeNode>();
+  const add = (node: TreeNode, prefix: string): void => {
+    for (const [key, item] of childrenOf(node)) {
+      nodes.set(prefix + key, item);
+      add(item, `${prefix}${key}.`);
+    }
+  };
+  add(root, '');
+  PATHS.set(root, nodes);
+  return nodes;
+}
+
+const TEXTS = new WeakMap<TreeNode, ReadonlyMap<string, TreeNode>>();
+
+/** The scalar or key with this text in the first root that has one, nearest to the top. */
+export function findText(roots: readonly TreeNode[], text: string): TreeNode | undefined {
+  for (const root of roots) {
+    const found = (TEXTS.get(root) ?? indexTexts(root)).get(text);
+    if (found !== undefined) return found;
+  }
+  return undefined;
+}
+
+function indexTexts(root: TreeNode): ReadonlyMap<string, TreeNode> {
+  const texts = new Map<string, TreeNode>();
+  const queue = new Set([root]);
+  for (const node of queue) {
+    if (node.kind === 'scalar' && !texts.has(String(node.value))) texts.set(String(node.value), node);
+    if (node.kind === 'map') for (const [key, entry] of node.entries) queue.add(scalarNode(key, entry));
+    for (const [, item] of childrenOf(node)) queue.add(item);
+  }
+  TEXTS.set(root, texts);
+  return texts;
+}

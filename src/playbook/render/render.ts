@@ -1,0 +1,395 @@
+import { elementName, mapLeaves, type Rendered, type RenderedObject, Secret } from '../../core/secrets/secret.ts';
+import type { Json, Reference, Value, ValueObject } from '../../core/values/value.ts';
+import { isKnown, OMITTED, unknownOf } from '../../core/values/value.ts';
+import { closePayload } from '../secrets/late-secrets.ts';
+import type { Budget } from '../template/budget.ts';
+import { isRenderedMap } from '../template/combine.ts';
+import { isTemplate, type Template } from '../template/compiler.ts';
+import { evaluateTemplate, type Operand, type Scope, visitPaths } from '../template/evaluator.ts';
+import { TemplateError } from '../template/expression.ts';
+import { asWritten, type Known, withoutDecimals } from '../template/known.ts';
+import { undefinedVariable } from '../template/names.ts';
+import { type Passed, PassedError, SkippedResult } from '../template/passed.ts';
+import { Missing, type Path } from '../template/paths.ts';
+import { awaitedBy, NeedsResult } from '../template/pending.ts';
+import { holdsSecret, redacted, revealed, secretsIn, sourcesIn } from '../template/secrecy.ts';
+import { Findings } from '../yaml/findings.ts';
+import { type ListNode, type MapNode, mayOmit, positionText, scalarOf, type TreeNode } from '../yaml/tree.ts';
+import { defer, markedIn, reachedAt, resultOf } from './deferring.ts';
+import { expandElement, type Iterators, isForm, type ListElement, refuseStrayForm } from './elements.ts';
+import { findText } from './positions.ts';
+import type { StepResults } from './step-results.ts';
+import { Reads, type Variables } from './variables.ts';
+
+export interface RenderContext {
+  readonly variables: Variables;
+  readonly results: StepResults;
+  readonly findings: Findings;
+  /** Null outside of `infra exec`. */
+  readonly executionId: Json;
+  /** In a module: renders a node of the caller's defaults with the caller's variables. Null for its own nodes. */
+  readonly inherited?: (node: TreeNode) => ((isTracing: boolean) => Passed) | null;
+}
+
+export interface LoopVariables {
+  readonly iter: Iterators;
+  /** The nodes of data files that the loops' lists come from, innermost loop first. */
+  readonly sources: readonly TreeNode[];
+}
+
+/** Renders the YAML nodes of one step instance. Methods report errors to `findings` and return undefined. */
+export class Renderer implements Scope {
+  readonly findings: Findings;
+  readonly budget: Budget;
+  /** For each template node, the nodes of data files that it read. */
+  readonly dataReads = new Map<TreeNode, readonly TreeNode[]>();
+  /** The addresses of the steps that the rendered templates refer to. */
+  readonly dependencies = new Set<string>();
+  /** A template has used a result that is known beforehand. */
+  usesDeclared = false;
+  /** The steps of such results, also where an input or an output passed them on. */
+  readonly declaredBy: string[] = [];
+  /** Treats such results as unknown. */
+  keepsReferences = false;
+  /** A template has given a secret. */
+  hasSecrets = false;
+  isProse = false;
+  /** The input of a `dry_run` step is never sent, so it needs no secret. */
+  isDry = false;
+  readsSkipped = false;
+  /** Leaves payloads as references, for another renderer to join with text and make secrets of. */
+  passesPayloads = false;
+  readonly isTracing: boolean;
+  readonly needsSecrets: boolean;
+  /** Of the current template. */
+  noteAttribute: Scope['noteAttribute'];
+  readonly #context: RenderContext;
+  readonly #loop: LoopVariables;
+  readonly #unknown: Reference[] = [];
+  #reads = new Reads();
+  /** The step's iterators, and those of the `$loop`s around the current node. */
+  #iter: Iterators;
+  /** Decides which elements a list has. A trace must have the same ones as the value that it explains. */
+  #shaper: Renderer = this;
+
+  constructor(context: RenderContext, loop: LoopVariables = { iter: null, sources: [] }) {
+    this.findings = context.findings;
+    this.budget = context.variables.budget;
+    this.needsSecrets = context.variables.needsSecrets;
+    this.isTracing = context.variables.isTracing;
+    this.#context = context;
+    this.#loop = loop;
+    this.#iter = loop.iter;
+  }
+
+  /** Whether a node renders to `omit`, so that its key counts as missing. */
+  omits(node: TreeNode): boolean {
+    return mayOmit(node) && this.#member(node, false) === OMITTED;
+  }
+
+  /** A value with its secrets and decimals. Also undefined if it is omitted. */
+  optional(node: TreeNode): Rendered | undefined {
+    const value = this.#member(node, true);
+    return value === OMITTED ? undefined : value;
+  }
+
+  /** A value that may not hold a secret. */
+  value(node: TreeNode, what: string): Value | undefined {
+    const value = this.withDecimals(node, what);
+    return (value && withoutDecimals(value)) as Value | undefined;
+  }
+
+  /** Like `value`, for a condition: to that, `0.0` is a number. */
+  withDecimals(node: TreeNode, what: string): Rendered | undefined {
+    const value = this.#render(node, true);
+    return value !== undefined && this.hasSecrets && holdsSecret(value) ? this.refuseSecret(node, what, value) : value;
+  }
+
+  /** A value with `***redacted***` for its secrets. */
+  shown(node: TreeNode): Value | undefined {
+    const value = this.#finished(node);
+    return value !== undefined && this.hasSecrets ? redacted(value) : (value as Value);
+  }
+
+  /** A missing `input` is empty. Secrets are redacted. Null: an error was reported. */
+  input(node: TreeNode | null, step: string): ValueObject | null {
+    const input = this.inputWithSecrets(node, step);
+    return (this.hasSecrets ? redacted(input) : input) as ValueObject | null;
+  }
+
+  inputWithSecrets(node: TreeNode | null, step: string): RenderedObject | null {
+    if (node === null || scalarOf(node) === null || this.omits(node)) return {};
+    const value = this.#finished(node);
+    if (value === undefined) return null;
+    if (value instanceof Secret) return this.refuseSecret(node, 'A whole input', value) ?? null;
+    if (isRenderedMap(value)) return value;
+    return this.findings.mustBe(`input of step "${step}"`, 'a mapping', node);
+  }
+
+  /** A value that must be known before anything runs. */
+  static(node: TreeNode, what: string): Json | undefined {
+    const value = what === 'auth' ? this.#auth(node) : this.value(node, what);
+    return value === undefined || isKnown(value) ? value : this.#refuseUnknown(node, what);
+  }
+
+  /**
+   * Like `static`, but a workload template inside the value fails only when it is read, which must be inside `attempt`.
+   * The value may hold secrets, and results below its keys.
+   */
+  lazy(node: TreeNode, what: string): Known | undefined {
+    const value = this.#render(node, false);
+    if (value === undefined || awaitedBy(value).length === 0 || hasKnownKeys(value)) return value as Known;
+    return holdsSecret(value) ? this.refuseSecret(node, what, value) : this.#refuseUnknown(node, what);
+  }
+
+  /** Renders a node again with every variable of the environment as a secret. A template that fails gives null. */
+  trace(node: TreeNode): Rendered {
+    const variables = this.#context.variables.tracing;
+    const quiet = { ...this.#context, findings: new Findings() };
+    const tracer = new Renderer({ ...quiet, variables }, this.#loop);
+    tracer.#shaper = new Renderer(quiet, this.#loop);
+    return tracer.#render(node, true) ?? null;
+  }
+
+  refuseSecret(node: TreeNode, what: string, value: Rendered): undefined {
+    const detail = `${what} can't use the secret from ${sourcesIn(value).join(', ')}: it would be shown and recorded.`;
+    const hint = 'use a public value; if this one is no secret, rename it and keep it out of secret places';
+    this.findings.add('SECRET_MISPLACED', detail, node, { hint });
+    return undefined;
+  }
+
+  /** The node of a data file that gave a rendered node its value, else that node itself. */
+  sourceOf(node: TreeNode): TreeNode {
+    return this.dataReads.get(node)?.at(-1) ?? node;
+  }
+
+  /** Runs `work` as the template at `node`, and reports its TemplateError. */
+  attempt<T>(node: TreeNode, work: () => T): T | undefined {
+    const reads = new Reads();
+    this.#reads = reads;
+    this.noteAttribute = (use) => this.#context.variables.attributes.note(node, use);
+    try {
+      const result = this.#context.variables.run(this.#reads, work);
+      if (this.#reads.size > 0) this.dataReads.set(node, [...this.#reads]);
+      for (const address of reads.after) this.dependencies.add(address);
+      this.declaredBy.push(...reads.after);
+      return result;
+    } catch (error) {
+      if (!(error instanceof TemplateError)) throw error;
+      this.#report(error, node);
+      return undefined;
+    }
+  }
+
+  #report(error: TemplateError, node: TreeNode): void {
+    if (error instanceof PassedError) {
+      for (const found of error.diagnostics) this.findings.push(found);
+      return;
+    }
+    this.readsSkipped ||= error instanceof SkippedResult;
+    const wrongType = error.code === 'TEMPLATE_INVALID' ? [...this.#reads].at(-1) : undefined;
+    const place = error.place ?? wrongType ?? node;
+    const reader = place.origin === node.origin ? '' : ` The template at ${positionText(node)} reads it.`;
+    this.findings.add(error.code, error.message + reader, place, { hint: error.hint });
+  }
+
+  lookup(name: string, path: Path): Operand {
+    if (!this.#isResult(name)) return this.#noteAwaited(this.#variable(name, path));
+    const { results, variables } = this.#context;
+    if (results.isOutput(name, path)) return this.#noteAwaited(results.output(name, path, variables));
+    const { reference, declared } = results.resolve(name, path);
+    if (declared !== undefined) this.declaredBy.push(reference.address);
+    this.dependencies.add(reference.address);
+    this.usesDeclared ||= declared !== undefined;
+    if (declared !== undefined && !this.keepsReferences) return declared;
+    this.#unknown.push(reference);
+    return unknownOf([reference]);
+  }
+
+  #noteAwaited<T extends Operand>(value: T): T {
+    if (!(value instanceof Missing)) for (const { address } of awaitedBy(value)) this.dependencies.add(address);
+    return value;
+  }
+
+  /** The token goes to the transport alone. The other keys of `auth` are recorded. */
+  #auth(node: TreeNode): Value | undefined {
+    const auth = this.#finished(node);
+    if (auth === undefined || !this.hasSecrets) return auth as Value;
+    const opened = mapLeaves(auth, (leaf, keys) =>
+      keys.join() === 'token' ? asWritten(revealed(leaf) ?? null) : leaf,
+    );
+    return holdsSecret(opened) ? this.refuseSecret(node, 'auth', opened) : (opened as Value);
+  }
+
+  #finished(node: TreeNode): Rendered | undefined {
+    const value = this.#render(node, true);
+    return value && withoutDecimals(value);
+  }
+
+  /** For a value that can't be left out. */
+  #render(node: TreeNode, isUsedWhole: boolean): Rendered | undefined {
+    const value = this.#member(node, isUsedWhole);
+    if (value !== OMITTED) return value;
+    this.findings.add('TEMPLATE_INVALID', "This value can't be left out with `omit`.", node, {
+      hint: 'give it a value',
+    });
+    return undefined;
+  }
+
+  /** May give OMITTED. */
+  #member(node: TreeNode, isUsedWhole: boolean): Rendered | undefined {
+    if (node.kind === 'map') return this.#map(node, isUsedWhole);
+    if (node.kind === 'scalar' && (typeof node.value !== 'string' || !isTemplate(node.value)))
+      return node.decimal ?? node.value;
+    const inherited = this.#context.inherited?.(node);
+    if (inherited) return this.#noteSecrets(this.attempt(node, () => this.#take(inherited(this.isTracing))));
+    if (node.kind === 'list') return this.#list(node, isUsedWhole);
+    const unset = this.isDry ? this.#context.variables.environment.unsetSecret(String(node.value)) : null;
+    const value = unset ?? this.attempt(node, () => this.#template(String(node.value), isUsedWhole));
+    if (value === OMITTED && node.overrides) return this.#member(node.overrides, isUsedWhole);
+    return this.isTracing ? (value ?? null) : this.#noteSecrets(value);
+  }
+
+  #take(passed: Passed): Rendered {
+    const value = this.#context.variables.take(passed);
+    return value === undefined ? OMITTED : this.#closed(this.#noteAwaited(value));
+  }
+
+  #map(node: MapNode, isUsedWhole: boolean): Rendered | undefined {
+    const before = this.findings.reports;
+    if (isForm(node)) this.attempt(node, () => refuseStrayForm(node));
+    if (this.findings.reports > before) return undefined;
+    const members: Record<string, Rendered> = {};
+    let isComplete = true;
+    for (const [key, entry] of node.entries) {
+      const value = this.#member(entry.value, isUsedWhole);
+      if (value === undefined) isComplete = false;
+      else if (value !== OMITTED) members[key] = value;
+    }
+    return isComplete ? members : undefined;
+  }
+
+  #list(list: ListNode, isUsedWhole: boolean): Rendered | undefined {
+    const items: Rendered[] = [];
+    let isComplete = true;
+    for (const written of list.items) {
+      const before = this.findings.reports;
+      for (const { node, iter } of this.#shaper.#elements({ node: written, iter: this.#iter })) {
+        items.push(this.#within(iter, () => this.#member(node, isUsedWhole)) ?? null);
+        if (this.findings.reports > before && !this.isTracing) break;
+      }
+      isComplete &&= this.findings.reports === before;
+    }
+    return isComplete || this.isTracing ? items : undefined;
+  }
+
+  /** Empty if an error was reported. */
+  #elements(written: ListElement): readonly ListElement[] {
+    const render = (node: TreeNode, iter: Iterators) => this.#within(iter, () => this.#render(node, true));
+    const all = isForm(written.node)
+      ? this.attempt(written.node, () => expandElement(written, { budget: this.budget, render }))
+      : [written];
+    return all?.filter(({ node, iter }) => !this.#within(iter, () => this.omits(node))) ?? [];
+  }
+
+  #within<T>(iter: Iterators, work: () => T): T {
+    const outer = this.#iter;
+    this.#iter = iter;
+    try {
+      return work();
+    } finally {
+      this.#iter = outer;
+    }
+  }
+
+  #noteSecrets(value: Rendered | undefined): Rendered | undefined {
+    for (const { isWritten } of secretsIn(value)) {
+      this.hasSecrets = true;
+      if (isWritten) this.#context.variables.noteWrittenSecret();
+    }
+    return value;
+  }
+
+  #template(text: string, isUsedWhole: boolean): Rendered {
+    const template = this.#context.variables.compiler.compile(text);
+    try {
+      const value = evaluateTemplate(template, this);
+      if (value === OMITTED) return value;
+      if (this.isProse) this.#noteSecrets(Secret.of(null, ...markedIn(template)));
+      if (isUsedWhole) this.budget.charge(value);
+      return this.#closed(value);
+    } catch (error) {
+      if (!(error instanceof NeedsResult)) throw error;
+    }
+    return this.#defer(text, template);
+  }
+
+  #closed(value: Rendered): Rendered {
+    const hasPayload = this.dependencies.size > 0 && awaitedBy(value).some(({ isPayload }) => isPayload);
+    return hasPayload && !this.passesPayloads ? mapLeaves(value, closePayload) : value;
+  }
+
+  #defer(text: string, template: Template): Rendered {
+    const { variables, results } = this.#context;
+    const [from, iter] = [this.#unknown.length, this.#iter];
+    const has = (name: string) => this.#isResult(name);
+    const isOutput = (name: string, path: Path) => has(name) && results.isOutput(name, path);
+    const outputs: Rendered[] = [];
+    const visit: Scope['lookup'] = (name, path) => {
+      if (!isOutput(name, path)) return this.lookup(name, path);
+      const value = reachedAt((upTo) => this.lookup(name, upTo), path);
+      if (!(value instanceof Missing)) outputs.push(value);
+      return value;
+    };
+    const { budget, isTracing, needsSecrets } = this;
+    visitPaths(template, has, { lookup: visit, budget, isTracing, needsSecrets });
+    const lookup: Scope['lookup'] = (name, path) => this.#within(iter, () => this.lookup(name, path));
+    return defer({
+      text,
+      template,
+      scope: { lookup, budget, isTracing, needsSecrets },
+      hideTokens: (value) => variables.hideTokens(value),
+      steps: {
+        has,
+        isOutput,
+        outputs,
+        refs: this.#unknown.slice(from),
+        lookup: (name, path, known) => resultOf(results.resolve(name, path), known),
+      },
+    });
+  }
+
+  #isResult(name: string): boolean {
+    return name === 'steps' || (!this.#context.variables.has(name) && this.#context.results.has(name));
+  }
+
+  #variable(name: string, path: Path): Operand {
+    const { variables, results, executionId } = this.#context;
+    const [iter, { sources }] = [this.#iter, this.#loop];
+    if (variables.has(name)) return variables.lookup(name, path);
+    if (name === 'execution_id' && executionId !== null) return variables.read(executionId, name, path);
+    if (name !== 'iter' || iter === null) throw undefinedVariable(name, results.names());
+    const value = variables.read(iter, name, path);
+    // A map's key or a scalar element has no identity, so it is traced to its data file by its text.
+    const text = asWritten(value);
+    const source = typeof text === 'string' && variables.dataNodeAt(iter, path) === null && findText(sources, text);
+    if (source) this.#reads.add(source);
+    return this.isTracing && !(value instanceof Missing) ? mapLeaves(value, (leaf) => this.#traceElement(leaf)) : value;
+  }
+
+  /** A loop's list is rendered already, so only its text shows that it came from a variable. */
+  #traceElement(leaf: Rendered): Rendered {
+    const source = typeof leaf === 'string' && this.#context.variables.environment.sourceOf(leaf);
+    return source ? Secret.of(String(leaf), source) : leaf;
+  }
+
+  #refuseUnknown(node: TreeNode, what: string): undefined {
+    const detail = `${what} can't wait for another step's result; it must be known before anything runs.`;
+    this.findings.add('STATIC_REQUIRED', detail, node, { hint: 'use literals, workload, data and env' });
+    return undefined;
+  }
+}
+
+function hasKnownKeys(list: Rendered): boolean {
+  return Array.isArray(list) ? list.every((element) => elementName(element) !== null) : isRenderedMap(list);
+}

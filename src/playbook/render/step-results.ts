@@ -1,0 +1,15 @@
+import type { Operand } from '../template/evaluator.ts';
+import type { Path } from '../template/paths.ts';
+import type { ResolvedReference } from './deferring.ts';
+import type { Variables } from './variables.ts';
+
+/** The steps that a playbook's templates can refer to. */
+export interface StepResults {
+  has(name: string): boolean;
+  names(): Iterable<string>;
+  /** `root` is `steps` or a step's name. Throws TemplateError. */
+  resolve(root: string, path: Path): ResolvedReference;
+  /** Whether the step uses a module, so that `output` answers in place of `resolve`. */
+  isOutput(root: string, path: Path): boolean;
+  output(root: string, path: Path, reader: Variables): Operand;
+}

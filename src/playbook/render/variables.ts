@@ -1,0 +1,356 @@
+import { memberAt, type Rendered, Secret } from '../../core/secrets/secret.ts';
+import { isPublicText, isSecretField } from '../../core/secrets/secret-places.ts';
+import { OMITTED } from '../../core/values/value.ts';
+import { type AttributeUse, AttributeUses } from '../template/attributes.ts';
+import { Budget } from '../template/budget.ts';
+import type { TemplateCompiler } from '../template/compiler.ts';
+import { evaluateTemplate, type Scope } from '../template/evaluator.ts';
+import { TemplateError } from '../template/expression.ts';
+import { asWritten, type Known } from '../template/known.ts';
+import { bracedTextsIn, type Passed } from '../template/passed.ts';
+import { childOf, follow, formatPath, Missing, type Path } from '../template/paths.ts';
+import { NeedsResult } from '../template/pending.ts';
+import { secretOf, unlessFailing } from '../template/secrecy.ts';
+import { type JsonFile, JsonNode } from '../yaml/large-json.ts';
+import {
+  childrenOf,
+  type MapNode,
+  mayOmit,
+  nodeAt,
+  type Origin,
+  type ScalarNode,
+  type TreeNode,
+} from '../yaml/tree.ts';
+import { defer } from './deferring.ts';
+import { expandElement, type Iterators, isForm, type ListElement, refuseStrayForm } from './elements.ts';
+import type { Environment } from './environment.ts';
+
+export interface VariableSources {
+  /** The playbook's file. Only workload values written there are templates. */
+  readonly origin: Origin;
+  readonly workload: TreeNode;
+  /** The parsed files by name; null if the playbook has no `data`. */
+  readonly data: MapNode | null;
+  /** The texts of `files` by name. */
+  readonly files?: Readonly<Record<string, string>> | undefined;
+  readonly environment: Environment;
+  readonly inputs?: InputSource;
+  /** For a module: the variables of the playbook that is run. They hold the limits, and the knowledge of secrets. */
+  readonly root?: Variables;
+}
+
+/** Gives some keys of the workload their values. */
+export interface InputSource {
+  readonly names: readonly string[];
+  /** Undefined if the key is omitted. Throws TemplateError. */
+  read(name: string, variables: Variables): Rendered | undefined;
+}
+
+/** The nodes of data files that a template has read. */
+export class Reads extends Set<TreeNode> {
+  /** Of the passed values that it has read. */
+  after: Passed['after'] = [];
+
+  addAfter(addresses: Passed['after']): void {
+    if (addresses.length > 0) this.after = [...new Set([...this.after, ...addresses])];
+  }
+}
+
+const USES_FILE = /(?<![\w.])files\s*[.[]/;
+const USES_VARIABLE = /(?<![\w.])(?:workload|data|files|env)\s*[.[|}]/;
+
+/**
+ * `workload`, `data` and `env` of one playbook.
+ *
+ * A template in the workload becomes a getter, so it is evaluated only if something reads it. Reading a workload value
+ * can therefore throw a TemplateError.
+ */
+export class Variables implements Scope {
+  readonly compiler: TemplateCompiler;
+  readonly budget: Budget;
+  /** Shared with the playbook's modules. */
+  readonly attributes: AttributeUses;
+  /** Removes tokens from the values that deferred templates read. The loader sets it once it knows the tokens. */
+  hideTokens: <T extends Rendered>(value: T) => T = (value) =>
+    this.#sources.root ? this.#sources.root.hideTokens(value) : value;
+  readonly isTracing: boolean;
+  readonly needsSecrets: boolean;
+  readonly environment: Environment;
+  /** A secret is spelt out in the playbook or its workload, so their texts must not be stored. */
+  hasWrittenSecret = false;
+  readonly #sources: VariableSources;
+  #tracing: Variables | undefined;
+  readonly #roots = new Map<string, Rendered>();
+  /** The workload without its inputs' checks and its caller's values. */
+  readonly #written: Rendered;
+  readonly #dataValues: Map<TreeNode, Known>;
+  readonly #dataNodes: Map<Rendered, TreeNode>;
+  /** These know their own values and nodes. */
+  readonly #jsonFiles: Set<JsonFile>;
+  /** The workload's keys that may turn out to be omitted. */
+  readonly #optional: { readonly path: Path; get(): unknown }[] = [];
+  /** Texts from `files` and from other playbooks, whose `{{` is no mistake. */
+  readonly #fileTexts: Set<string>;
+  /** Decides which elements a list has. A trace must have the same ones as the value that it explains. */
+  #shaper: Variables = this;
+  /** The workload values under evaluation, outermost first. */
+  readonly #open: string[] = [];
+  /** Of the current template. */
+  #reads = new Reads();
+
+  constructor(sources: VariableSources, compiler: TemplateCompiler, isTracing = false) {
+    const { workload, data, files, environment, inputs, root } = sources;
+    this.budget = (isTracing ? root?.tracing : root)?.budget ?? new Budget();
+    this.attributes = root && !isTracing ? root.attributes : new AttributeUses();
+    this.#dataValues = root ? root.#dataValues : new Map();
+    this.#dataNodes = root ? root.#dataNodes : new Map();
+    this.#jsonFiles = root ? root.#jsonFiles : new Set();
+    this.compiler = compiler;
+    this.isTracing = isTracing;
+    this.needsSecrets = environment.needsSecrets;
+    this.environment = environment;
+    this.#sources = sources;
+    this.#fileTexts = new Set(Object.values(files ?? {}));
+    this.#written = this.#workloadValue(workload, ['workload']);
+    this.#roots.set('workload', inputs?.names.length ? this.#withInputs(inputs) : this.#written);
+    this.#roots.set('env', root ? {} : environment.values(isTracing));
+    if (data !== null) this.#roots.set('data', this.#dataValue(data));
+    if (files !== undefined) this.#roots.set('files', files);
+  }
+
+  /** The same variables with all of `env` secret. A result's sources then tell which of them it came from. */
+  get tracing(): Variables {
+    this.#tracing ??= new Variables(this.#sources, this.compiler, true);
+    this.#tracing.#shaper = this;
+    return this.#tracing;
+  }
+
+  forModule(sources: Omit<VariableSources, 'environment'>): Variables {
+    return new Variables(
+      { ...sources, environment: this.environment, root: this.#sources.root ?? this },
+      this.compiler,
+    );
+  }
+
+  noteWrittenSecret(): void {
+    (this.#sources.root ?? this).hasWrittenSecret = true;
+  }
+
+  /** Reads a value of another playbook for the current template. Its texts are data, also those with `{{`. */
+  take({ value, after }: Passed): Rendered | undefined {
+    this.#reads.addAfter(after);
+    for (const text of bracedTextsIn(value)) this.#fileTexts.add(text);
+    return value;
+  }
+
+  /** A key of the workload as the playbook and the command line have it. */
+  written(name: string): Rendered | undefined {
+    this.#dropOmitted([name]);
+    return memberAt(this.#written, [name]);
+  }
+
+  has(name: string): boolean {
+    return this.#roots.has(name);
+  }
+
+  lookup(name: string, path: Path): Rendered | Missing {
+    if (name === 'env' && this.#sources.root)
+      return new Missing("A module can't read `env`", () => 'declare an input, and let the caller pass the variable');
+    const standIn = name === 'env' && path.length === 1 && this.environment.standIn(String(path[0]), this.isTracing);
+    if (standIn) return standIn;
+    if (name === 'workload') this.#dropOmitted(path);
+    const root = this.#roots.get(name);
+    if (root !== undefined) return this.read(root, name, path);
+    const hint = 'a workload value can use workload, env, and data if the playbook has `data:`';
+    throw new TemplateError('TEMPLATE_UNDEFINED', `There is no variable "${name}" in the workload's templates.`, hint);
+  }
+
+  /** Follows a path from a variable's value, and notes the node if it leads into a data file. */
+  read(root: Rendered, name: string, path: Path): Rendered | Missing {
+    const node = this.dataNodeAt(root, path);
+    if (node !== null) this.#reads.add(node);
+    const value = follow(root, path, name, node);
+    if (typeof value !== 'string' || !value.includes('{{') || this.#fileTexts.has(value)) return value;
+    const detail = `${formatPath([name, ...path])} is itself a template, which is not rendered here.`;
+    const hint = "only the playbook's own workload can hold templates, and they can use only workload, data and env";
+    throw new TemplateError('TEMPLATE_INVALID', detail, hint, node);
+  }
+
+  /** Evaluates the optional keys below a path, so that nothing lists one that is omitted. */
+  #dropOmitted(path: Path): void {
+    for (const { path: keys, get } of this.#optional) {
+      // The first key is `workload`.
+      const isBelow = keys.length > path.length + 1 && path.every((key, at) => String(key) === String(keys[at + 1]));
+      if (isBelow) unlessFailing(get);
+    }
+  }
+
+  /** The last node of a data file along a path. */
+  dataNodeAt(value: Rendered | undefined, path: Path): TreeNode | null {
+    if (value === undefined || !this.has('data')) return null;
+    let node = this.#dataNodes.get(value);
+    for (const file of this.#jsonFiles) node ??= file.nodeOf(value);
+    if (node !== undefined) return nodeAt(node, path);
+    return path[0] === undefined ? null : this.dataNodeAt(childOf(value as Known, path[0]), path.slice(1));
+  }
+
+  /** Runs one template within its budget, and collects in `reads` the nodes of data files that it reads. */
+  run<T>(reads: Reads, work: () => T): T {
+    const outer = this.#reads;
+    this.#reads = reads;
+    try {
+      return this.budget.template(work);
+    } finally {
+      this.#reads = outer;
+    }
+  }
+
+  /** Evaluates a template of the workload. */
+  #evaluate(node: ScalarNode, iter: Iterators): Rendered {
+    const { budget, isTracing, needsSecrets } = this;
+    const text = String(node.value);
+    const noteAttribute = (use: AttributeUse) => this.attributes.note(node, use);
+    const lookup: Scope['lookup'] = (name, path) =>
+      name === 'iter' && iter !== null ? this.read(iter, name, path) : this.lookup(name, path);
+    const [template, scope] = [this.compiler.compile(text), { budget, isTracing, needsSecrets, lookup }];
+    try {
+      const value = evaluateTemplate(template, { ...scope, noteAttribute });
+      budget.charge(value);
+      return value;
+    } catch (error) {
+      if (!(error instanceof NeedsResult)) throw error;
+      return defer({ text, template, scope, hideTokens: (value) => this.hideTokens(value) });
+    }
+  }
+
+  /** Aliases share one value, as they share one node. */
+  #dataValue(node: TreeNode): Known {
+    if (node.kind === 'scalar') return node.decimal ?? node.value;
+    if (node instanceof JsonNode) {
+      this.#jsonFiles.add(node.file);
+      return node.value;
+    }
+    const known = this.#dataValues.get(node);
+    if (known !== undefined) return known;
+    const entries = childrenOf(node).map(([key, item]) => [key, this.#dataValue(item)] as const);
+    const value = node.kind === 'list' ? entries.map(([, item]) => item) : Object.fromEntries(entries);
+    this.#dataValues.set(node, value);
+    this.#dataNodes.set(value, node);
+    return value;
+  }
+
+  #workloadValue(node: TreeNode, path: Path): Rendered {
+    if (node.kind === 'scalar') {
+      const value = secretByKey(node.decimal ?? node.value, path);
+      if (value instanceof Secret) this.noteWrittenSecret();
+      return value;
+    }
+    const value = node.kind === 'list' ? [] : {};
+    for (const [key, item] of childrenOf(node)) {
+      const below = [...path, key];
+      if (this.#isComputed(item)) this.#defineComputed(value, item, below);
+      else Reflect.set(value, key, this.#workloadValue(item, below));
+    }
+    return value;
+  }
+
+  /** A template, or a list whose length depends on one. */
+  #isComputed(node: TreeNode): boolean {
+    if (node.origin !== this.#sources.origin) return false;
+    if (node.kind === 'list') return node.items.some((item) => isForm(item) || mayOmit(item));
+    return node.kind === 'scalar' ? String(node.value).includes('{{') : isForm(node);
+  }
+
+  #withInputs(inputs: InputSource): Rendered {
+    const workload = {};
+    for (const key of new Set([...Object.keys(this.#written ?? {}), ...inputs.names])) {
+      const get = this.#defineLazy(workload, key, () => {
+        const value = inputs.names.includes(key) ? inputs.read(key, this) : memberAt(this.#written, [key]);
+        return value === undefined ? OMITTED : value;
+      });
+      this.#optional.push({ path: ['workload', key], get });
+    }
+    return workload;
+  }
+
+  #defineComputed(owner: object, node: TreeNode, path: Path): void {
+    const get = this.#defineLazy(owner, String(path.at(-1)), () => this.#computeOnce(node, path));
+    if (mayOmit(node)) this.#optional.push({ path, get });
+  }
+
+  #defineLazy(owner: object, key: string, compute: () => Rendered): () => Rendered | undefined {
+    const reads = new Reads();
+    let value: Rendered | undefined;
+    const get = () => {
+      if (value === undefined) value = this.run(reads, compute);
+      this.#reads.addAfter(reads.after);
+      for (const read of reads) this.#reads.add(read);
+      if (value !== OMITTED) return value;
+      Reflect.deleteProperty(owner, key);
+      return undefined;
+    };
+    Object.defineProperty(owner, key, { enumerable: true, configurable: true, get });
+    return get;
+  }
+
+  #computeOnce(node: TreeNode, path: Path): Rendered {
+    const name = formatPath(path);
+    if (this.#open.includes(name)) {
+      const circle = [...this.#open.slice(this.#open.indexOf(name)), name].join(' -> ');
+      const detail = `Workload values refer to each other in a circle: ${circle}.`;
+      throw new TemplateError('TEMPLATE_INVALID', detail, 'give one of them a plain value', node);
+    }
+    this.#open.push(name);
+    try {
+      return this.#compute({ node, iter: null }, path);
+    } finally {
+      this.#open.pop();
+    }
+  }
+
+  #compute({ node, iter }: ListElement, path: Path): Rendered {
+    if (node.kind === 'scalar')
+      return this.#isComputed(node)
+        ? secretByKey(this.#workloadTemplate(node, iter), path)
+        : this.#workloadValue(node, path);
+    if (node.kind === 'map') {
+      refuseStrayForm(node);
+      const members = childrenOf(node).map(([key, item]) => [key, this.#compute({ node: item, iter }, [...path, key])]);
+      return Object.fromEntries(members.filter(([, item]) => item !== OMITTED));
+    }
+    const render = (part: TreeNode, within: Iterators) => this.#shaper.#decide({ node: part, iter: within });
+    return node.items
+      .flatMap((item) => expandElement({ node: item, iter }, { budget: this.budget, render }))
+      .map((element, index) => this.#compute(element, [...path, index]))
+      .filter((item) => item !== OMITTED);
+  }
+
+  /** The list or condition of an element, which is never a template for another tool. */
+  #decide({ node, iter }: ListElement): Rendered {
+    if (node.kind !== 'scalar') return this.#compute({ node, iter }, ['workload']);
+    return this.budget.template(() => this.#evaluate(node, iter));
+  }
+
+  #workloadTemplate(node: ScalarNode, iter: Iterators): Rendered {
+    const text = String(node.value);
+    try {
+      const value = this.#evaluate(node, iter);
+      if (typeof value === 'string' && USES_FILE.test(text)) this.#fileTexts.add(value);
+      return value;
+    } catch (error) {
+      if (!(error instanceof TemplateError)) throw error;
+      // A template for another tool (NoETL's keychain, cloud-init) stays text.
+      if (iter === null && !USES_VARIABLE.test(text)) return text;
+      throw error.place === null ? new TemplateError(error.code, error.message, error.hint, node) : error;
+    }
+  }
+}
+
+/** Makes a secret of a workload's `db_password`. Keys of labels, and of a map of secrets' names, say nothing. */
+export function secretByKey(value: Rendered, path: Path): Rendered {
+  const text = asWritten(value);
+  if (typeof text !== 'string' || !isSecretField(String(path.at(-1)))) return value;
+  const isForOtherTool = /\{\{.*\}\}/.test(text);
+  const isPublic = isPublicText(text) || /labels$|secret/i.test(String(path.at(-2)));
+  return isPublic || isForOtherTool ? value : secretOf(value as Known, formatPath(path));
+}

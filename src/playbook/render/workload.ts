@@ -1,0 +1,158 @@
+import { isNamedLikeSecret } from '../../core/secrets/secret-places.ts';
+import { didYouMean } from '../../core/text/nearest.ts';
+import type { PlanSource } from '../files/playbook-files.ts';
+import { hasSecret } from '../modules/inputs.ts';
+import type { WrittenPlaybook } from '../syntax/workflow.ts';
+import type { Path } from '../template/paths.ts';
+import { Findings } from '../yaml/findings.ts';
+import { readYaml } from '../yaml/read.ts';
+import { asMap } from '../yaml/shape.ts';
+import {
+  child,
+  childrenOf,
+  filled,
+  type MapNode,
+  mapNode,
+  mergeMaps,
+  Origin,
+  scalarNode,
+  type TreeNode,
+} from '../yaml/tree.ts';
+
+interface WorkloadOverrides extends PlanSource {
+  /** Only `infra exec` keeps the playbook's `workload.action`. */
+  readonly isExec: boolean;
+}
+
+const COMMAND_LINE = { origin: new Origin('--set', ''), offset: 0 };
+
+export function isFromSet({ origin }: TreeNode): boolean {
+  return origin.file === COMMAND_LINE.origin.file;
+}
+
+/** The playbook's `workload`, over the defaults of its inputs. */
+export function ownWorkload({ inputs, workload }: WrittenPlaybook): MapNode {
+  const defaults = [...(inputs?.values() ?? [])].flatMap(({ entry }) => {
+    const value = child(entry.value, 'default');
+    return value === null ? [] : [{ ...entry, value }];
+  });
+  return mapNode([...defaults, ...(workload?.entries.values() ?? [])], workload ?? COMMAND_LINE);
+}
+
+/** `workload | tojson` and `workload[iter.name]` may read any key. */
+const READS_ANY_KEY = /\{\{.{0,1024}\bworkload\b(?!\.|\[['"])/s;
+
+/** Whether a playbook's `workload` has a key, or one of its expressions may read it. */
+export function mentionsKey(root: TreeNode, key: string): boolean {
+  const mentions = (node: TreeNode): boolean => {
+    if (node.kind !== 'scalar') return childrenOf(node).some(([, item]) => mentions(item));
+    const text = String(node.value);
+    if (!text.includes('workload')) return false;
+    const isNamed = /\W/.test(key) ? text.includes(key) : text.split(/\W/).includes(key);
+    return isNamed || READS_ANY_KEY.test(text);
+  };
+  return child(child(root, 'workload'), key) !== null || mentions(root);
+}
+
+/** Reports the keys of `--set` and `--workload` that no playbook takes. `defaults` are those of infra.yaml. */
+export function checkOverrides(
+  workload: TreeNode,
+  playbooks: readonly WrittenPlaybook[],
+  defaults: MapNode | null,
+  findings: Findings,
+): void {
+  const known = playbooks.flatMap(({ inputs, workload: own }) => [
+    ...(inputs?.keys() ?? []),
+    ...(own?.entries.keys() ?? []),
+  ]);
+  const taken = new Set([...known, 'action']);
+  const unchecked = playbooks.filter(({ inputs }) => inputs === null).map(({ root }) => root);
+  for (const [key, entry] of workload.kind === 'map' ? workload.entries : []) {
+    if (taken.has(key) || [...unchecked, defaults].some((tree) => tree && mentionsKey(tree, key))) continue;
+    const hint = didYouMean(key, known);
+    if (unchecked.length > 0)
+      findings.add('UNUSED_VARIABLE', `The playbook never mentions workload.${key}.`, entry, { hint });
+    else
+      findings.add('UNKNOWN_KEY', `The playbook has no input "${key}".`, entry, {
+        hint: hint ?? `inputs: ${known.join(', ')}`,
+      });
+  }
+}
+
+/** Overrides the playbook's workload with the verb's action, then each `--workload`, then each `--set`. */
+export function readWorkload(written: WrittenPlaybook, overrides: WorkloadOverrides, findings: Findings): TreeNode {
+  const { isExec, workloads, sets } = overrides;
+  let workload = ownWorkload(written);
+  if (!isExec && !written.inputs?.has('action'))
+    workload = withEntry(workload, 'action', scalarNode('apply', COMMAND_LINE));
+  for (const { path, text } of workloads) {
+    const tree = text === null ? null : readYaml(text, path, findings);
+    const map = asMap(tree, 'A workload file', findings);
+    if (map !== null) workload = mergeMaps(workload, map);
+  }
+  return sets.reduce<TreeNode>(
+    (before, set) => applySet(before, set, shownSet(set, written), findings) ?? before,
+    workload,
+  );
+}
+
+function applySet(workload: TreeNode, set: string, shown: string, findings: Findings): TreeNode | null {
+  const refuse = (why: string) => findings.add('USAGE', `--set ${shown} ${why}.`, null);
+  const equals = set.indexOf('=');
+  const path = equals === -1 ? null : parseSetPath(set.slice(0, equals).trim());
+  if (path === null) return refuse('is not path=value, such as projects[0].id=acme');
+  const inside = path[0] === 'workload' ? path.slice(1) : path;
+  if (inside.length === 0) return refuse('names no key of the workload');
+  const value = parseSetValue(set.slice(equals + 1), shown, findings);
+  if (value === null) return null;
+  return put(workload, inside, value) ?? refuse('leads through a value that is not a map, or past the end of a list');
+}
+
+function shownSet(set: string, { inputs }: WrittenPlaybook): string {
+  const [key = ''] = set.split('=', 1);
+  const isSecretInput = [...(inputs ?? [])].some(([name, { spec }]) => hasSecret(spec) && key.includes(name));
+  return key !== set && (isSecretInput || isNamedLikeSecret(key)) ? `${key}=...` : set;
+}
+
+function parseSetValue(text: string, shown: string, findings: Findings): TreeNode | null {
+  if (text.trim() === '') return scalarNode(null, COMMAND_LINE);
+  // A command line has no comments, anchors or tags: YAML would drop that part of the text.
+  if (!/^\s*["'[{]/.test(text) && /(^|\s)#|^\s*[&!]/.test(text)) return scalarNode(text, COMMAND_LINE);
+  const isPublic = shown.endsWith(`=${text}`);
+  const own = new Findings();
+  const tree = readYaml(text, '--set', own);
+  for (const item of own.list()) if (item.severity === 'warning' && isPublic) findings.push(item);
+  if (tree !== null && !own.failed) return tree;
+  const first = own.list().find((item) => item.severity === 'error');
+  const why = isPublic ? first?.detail : '';
+  const detail = `--set ${shown}: the value is not valid YAML. ${why ?? ''}`.trim();
+  return findings.add('USAGE', detail, null, { hint: 'quote it as YAML wants it: --set \'a="x: y"\'' });
+}
+
+/** A key at the start or after a dot, or a position in brackets. */
+const SEGMENT = /(?:^|\.)([^.[\]]+)|\.?\[(\d{1,6})\]/g;
+
+/** Parses `a.b` or `list[0].c`. */
+function parseSetPath(text: string): Path | null {
+  if (text === '' || text.startsWith('.') || text.replace(SEGMENT, '') !== '') return null;
+  const path = [...text.matchAll(SEGMENT)].map(([, key, position]) => key ?? Number(position));
+  return path.includes('__proto__') ? null : path;
+}
+
+/** A copy of `target` with `value` at `path`, creating missing maps. Null if the path can't be followed. */
+function put(target: TreeNode | null, [head, ...rest]: Path, value: TreeNode): TreeNode | null {
+  if (head === undefined) return value;
+  if (typeof head === 'number') {
+    if (target?.kind !== 'list' || head >= target.items.length) return null;
+    const item = put(target.items[head] ?? null, rest, value);
+    return item === null ? null : { ...target, items: target.items.with(head, item) };
+  }
+  const map = filled(target) ?? mapNode([], COMMAND_LINE);
+  if (map.kind !== 'map') return null;
+  const item = put(child(map, head), rest, value);
+  return item === null ? null : withEntry(map, head, item);
+}
+
+function withEntry(map: MapNode, key: string, value: TreeNode): MapNode {
+  return { ...map, entries: new Map(map.entries).set(key, { key, value, ...COMMAND_LINE }) };
+}

@@ -1,0 +1,139 @@
+import { compareText } from '../../core/graph.ts';
+import { REDACTED } from '../../core/secrets/redaction.ts';
+import {
+  type Keys,
+  mapLeaves,
+  memberAt,
+  placeText,
+  type Rendered,
+  Secret,
+  WRITTEN,
+} from '../../core/secrets/secret.ts';
+import { isSecretLeaf, isSecretPlace } from '../../core/secrets/secret-places.ts';
+import { placedSecrets } from '../../core/secrets/secret-sources.ts';
+import type { ActionSpec } from '../../core/steps/resource.ts';
+import type { Step } from '../../core/steps/step.ts';
+import { isUnknown, type Unknown, type Value, type ValueObject } from '../../core/values/value.ts';
+import type { Environment } from '../render/environment.ts';
+import type { Renderer } from '../render/render.ts';
+import { nodeAt, type TreeNode } from '../yaml/tree.ts';
+import { secretOfUnknown, sourceOfResult } from './late-secrets.ts';
+import { SHORTEST } from './tokens.ts';
+
+interface InputOfStep {
+  readonly step: string;
+  readonly action: ActionSpec;
+  readonly node: TreeNode;
+  readonly renderer: Renderer;
+  readonly environment: Environment;
+}
+
+/** Renders a step's input and takes its secrets out, so that no later stage can show or store one. */
+export class SecretInput {
+  readonly #of: InputOfStep;
+  readonly #secrets = new Map<string, Secret>();
+  /** Null if it has an error. */
+  readonly #input: Rendered;
+  #trace: Rendered | undefined;
+
+  constructor(of: InputOfStep) {
+    this.#of = of;
+    this.#input = of.renderer.inputWithSecrets(of.node, of.step);
+  }
+
+  split(): Pick<Step, 'input' | 'secrets'> {
+    const { action, renderer } = this.#of;
+    const takesSecrets = action.generic !== undefined || action.secrets !== undefined;
+    if (this.#input === null) {
+      // The error may quote a variable that turns out to be secret, or miss one that this verb does not need.
+      if (takesSecrets) mapLeaves(this.#traced, (_, keys) => this.#markVariables(this.#traced, keys));
+      return { input: {} };
+    }
+    if (!takesSecrets && !renderer.hasSecrets) return { input: this.#input as ValueObject };
+    const input = mapLeaves(this.#input, (leaf, keys) => this.#takeOut(leaf, keys)) as ValueObject;
+    if (this.#secrets.size === 0) return { input };
+    // Facts list the sources in this order, which must not depend on the order of the playbook's keys.
+    const placed = placedSecrets({ input, secrets: this.#secrets }).sort((a, b) => compareText(a.place, b.place));
+    return { input, secrets: new Map(placed.map(({ path, secret }) => [path, secret])) };
+  }
+
+  #takeOut(leaf: Rendered, keys: Keys): Rendered {
+    const { action, renderer, node } = this.#of;
+    const secret = leaf instanceof Secret ? leaf : this.#secretByPlace(leaf as Value, keys);
+    if (secret === null) return leaf;
+    this.#markVariables(this.#input, keys);
+    const place = `"${placeText(this.#input, keys)}"`;
+    const { inputs = [], mayBeSecret = [] } = action.secrets ?? {};
+    if (action.generic === undefined && ![...inputs, ...mayBeSecret].includes(keys.join('.')))
+      renderer.refuseSecret(nodeAt(node, keys), `${place} of ${action.name}`, secret);
+    else if (secret.refs.length === 0 && secret.reveal() === '' && this.#of.environment.needsSecrets)
+      renderer.findings.invalid(
+        `${place} is a secret, and it is empty.`,
+        nodeAt(node, keys),
+        'give it a value, or leave it out',
+      );
+    this.#secrets.set(keys.join('.'), secret);
+    return REDACTED;
+  }
+
+  /** Null if the value is public, or is a literal that the kind will refuse. */
+  #secretByPlace(leaf: Value, keys: Keys): Secret | null {
+    const { generic } = this.#of.action;
+    if (isUnknown(leaf)) return this.#resultByPlace(leaf, keys);
+    if ((typeof leaf !== 'string' && typeof leaf !== 'number') || leaf === REDACTED) return null;
+    const isSecret =
+      leaf === ''
+        ? this.#isSecretPlace(this.#input, keys)
+        : this.#isMarked(keys) ||
+          (generic !== undefined && isSecretLeaf(leaf, this.#input, keys)) ||
+          this.#isVariableInWriteOnlyField(String(leaf), keys);
+    if (!isSecret) return null;
+    const traced = memberAt(this.#traced, keys);
+    if (traced instanceof Secret) {
+      const isFallback = traced.reveal() === undefined;
+      return Secret.of(String(leaf), ...(isFallback ? [WRITTEN] : traced.sources));
+    }
+    const isFromVariable = this.#isVariableInWriteOnlyField(String(leaf), keys);
+    const isRefused = this.#refusesLiteral(keys) && !isFromVariable;
+    return leaf === '' || isRefused ? null : Secret.of(String(leaf), WRITTEN);
+  }
+
+  #resultByPlace(result: Unknown, keys: Keys): Secret | null {
+    const isName = result.refs.every(({ path }) => path === 'resource.name') && !this.#isMarked(keys);
+    if (isName || this.#refusesLiteral(keys) || !this.#isSecretPlace(this.#input, keys)) return null;
+    return secretOfUnknown(result, result.refs.map(sourceOfResult));
+  }
+
+  #refusesLiteral(keys: Keys): boolean {
+    const { kind, generic } = this.#of.action;
+    return kind === 'ensure' && generic?.refusesLiteral?.(keys) === true;
+  }
+
+  #isMarked(keys: Keys): boolean {
+    const { generic, secrets } = this.#of.action;
+    return generic?.isSecret?.(keys) === true || secrets?.inputs?.includes(keys.join('.')) === true;
+  }
+
+  #isSecretPlace(root: Rendered, keys: Keys): boolean {
+    return this.#isMarked(keys) || (this.#of.action.generic !== undefined && isSecretPlace(root, keys));
+  }
+
+  /** The tables don't mark every secret. Such a variable is hidden in this field, and stays visible elsewhere. */
+  #isVariableInWriteOnlyField(text: string, keys: Keys): boolean {
+    const { environment, action } = this.#of;
+    const isInText = (value: string) => text === value || (value.length >= SHORTEST && text.includes(value.trim()));
+    return Object.values(environment.exposed).map(String).some(isInText) && action.generic?.isWriteOnly(keys) === true;
+  }
+
+  /** A variable that reaches one secret place is secret everywhere. */
+  #markVariables(root: Rendered, keys: Keys): null {
+    const traced = this.#isSecretPlace(root, keys) ? memberAt(this.#traced, keys) : null;
+    if (traced instanceof Secret) this.#of.environment.markSecret(traced.sources);
+    return null;
+  }
+
+  get #traced(): Rendered {
+    this.#trace ??= this.#of.renderer.trace(this.#of.node);
+    return this.#trace;
+  }
+}

@@ -1,0 +1,269 @@
+import { brackets } from '../../core/steps/address.ts';
+import type { ExpandedInput } from '../../core/steps/resource.ts';
+import { BLANK_STEP, type GuardSpec, type Playbook, type Step } from '../../core/steps/step.ts';
+import { didYouMean } from '../../core/text/nearest.ts';
+import { display, omit, scalarText, type ValueObject } from '../../core/values/value.ts';
+import { tighten } from '../modules/use-step.ts';
+import { Positions } from '../render/positions.ts';
+import { Renderer } from '../render/render.ts';
+import { SecretInput } from '../secrets/secret-input.ts';
+import { addGuards, readGuard } from '../syntax/guard.ts';
+import { PROVIDERS, withDefaults } from '../syntax/keys.ts';
+import { child, entryOf, filled, type MapNode, mapNode, nodeAt, positionOf, scalarOf } from '../yaml/tree.ts';
+import { readFields, readFlag, readModifiers, renderField } from './fields.ts';
+import type { ChosenTool, PlaybookContext, WorkflowEntry } from './instances.ts';
+import { elementOf, type Iteration, MAX_STEPS, SPLIT_HINT } from './loops.ts';
+
+/** Stands for `execution_id` in a `desc` outside of `infra exec`. */
+const FUTURE_EXECUTION = '(known after apply: execution_id)';
+
+/** Renders the workflow entries of one playbook into steps. `Order` adds `depends_on` and `next` afterwards. */
+export class StepBuilder {
+  /** The names of the entries that have an error. */
+  readonly broken = new Set<string>();
+  #count = 0;
+
+  /** Gives each entry that is not skipped its steps. */
+  buildAll({ results }: PlaybookContext): void {
+    for (const entry of results.own.values()) if (entry.skip === null) entry.steps = this.#build(entry);
+  }
+
+  #build(entry: WorkflowEntry): readonly Step[] {
+    return entry.written.tool.kind === 'module' ? this.#buildUses(entry) : this.#buildInstances(entry);
+  }
+
+  #buildUses(entry: WorkflowEntry): readonly Step[] {
+    for (const iteration of entry.iterations() ?? []) {
+      const use = entry.useOf(iteration);
+      if (use === null) continue;
+      const build = () => {
+        use.decideFlow();
+        this.buildAll(use.context);
+      };
+      if (!use.checkInputs()) {
+        // The steps would only repeat the error, but they show which variables are secret.
+        use.context.findings.tentatively(build);
+        continue;
+      }
+      build();
+      // Reports the errors of outputs that nothing reads.
+      use.outputs.list();
+      for (const inner of use.context.results.own.values()) entry.inner.push(inner);
+    }
+    return entry.inner.flatMap(({ steps }) => steps);
+  }
+
+  /** One step for each iteration, and for each service or grant of a list input. */
+  #buildInstances(entry: WorkflowEntry): readonly Step[] {
+    if (this.#count > MAX_STEPS) return [];
+    const { findings } = entry.context;
+    const { node } = entry.written;
+    const before = findings.reports;
+    const iterations = entry.iterations() ?? [];
+    const guard = iterations.length === 0 ? null : guardOf(entry);
+    const steps = new Map<string, Step>();
+    for (const iteration of iterations) {
+      for (const step of this.#instance(entry, iteration, guard)) {
+        const { address } = step;
+        if (steps.has(address))
+          findings.add('DUPLICATE_STEP', `Two steps have the address "${address}".`, node, { address });
+        steps.set(address, step);
+      }
+      if (this.#count <= MAX_STEPS) continue;
+      const detail = `The playbook has more than ${MAX_STEPS} steps after loops.`;
+      findings.add('YAML_LIMIT', detail, node, { hint: SPLIT_HINT });
+      return [];
+    }
+    if (findings.reports > before) this.broken.add(entry.name);
+    return [...steps.values()];
+  }
+
+  /** A step that the plan lists and never runs. */
+  skipped(entry: WorkflowEntry, index: number): Step {
+    const { address, written, skip } = entry;
+    const text = scalarOf(child(written.node, 'desc'));
+    const desc = typeof text === 'string' ? text : null;
+    const step = {
+      ...blankStep(entry.name, written.node),
+      ...placeOf(entry),
+      address,
+      segments: entry.addressOf([]),
+      index,
+      desc,
+      skip,
+    };
+    const declares = this.#declaredBySkipped(entry);
+    return declares.length === 0 ? step : { ...step, declares };
+  }
+
+  /** A skipped entry still declares its resources. It need not render: its variables may exist only when it runs. */
+  #declaredBySkipped(entry: WorkflowEntry): readonly Step[] {
+    if (entry.skip?.kind !== 'unreachable') return [];
+    const { results, findings } = entry.context;
+    results.allowsSkipped = true;
+    const own = findings.tentatively(() => this.#build(entry)) ?? [];
+    const inModule = entry.inner.flatMap((inner) => inner.withInner());
+    const ofSkippedInModule = inModule.flatMap((inner) => this.#declaredBySkipped(inner));
+    results.allowsSkipped = false;
+    return [...own, ...ofSkippedInModule];
+  }
+
+  #instance(entry: WorkflowEntry, iteration: Iteration, guard: GuardSpec | null): readonly Step[] {
+    const chosen = entry.toolOf(iteration);
+    if (chosen === null) return [];
+    const { tool, catalogue, action } = chosen;
+    const { node } = entry.written;
+    const { scope, findings } = entry.context;
+    const renderer = new Renderer(entry.context, iteration);
+    const { input: given, secrets } = readInput(entry, chosen, renderer);
+    const input = action.generic === undefined ? checkInputKeys(entry, chosen, renderer, given) : given;
+    const { parts, writtenAs } = expand(entry, chosen, renderer, input);
+    this.#count += Math.max(1, parts.length);
+    const fields = readFields(tool, catalogue.provider, node, renderer);
+    if (scope) Object.assign(fields, tighten(scope.safeguards, fields, tool, findings));
+    const shared = {
+      name: entry.name,
+      index: 0,
+      desc: descriptionOf(entry, iteration),
+      ...placeOf(entry),
+      skip: null,
+      provider: catalogue.provider,
+      action: action.name,
+      guard,
+      ...(secrets && { secrets }),
+      ...fields,
+      ...readModifiers(tool, action, renderer),
+      ...(renderer.usesDeclared ? digestedFields(entry, iteration, chosen) : {}),
+      ...(iteration.isPositional || scope?.isPositional ? { isPositional: true } : {}),
+      ...(action.inputKeys.includes('was') && !isInLoopedModule(entry) ? elementOf(iteration) : {}),
+      dependsOn: [...new Set([...renderer.dependencies, ...iteration.dependencies, ...(scope?.dependencies ?? [])])],
+    };
+    const rendered = { tool, writtenAs, dataReads: renderer.dataReads, locate: findings.locate };
+    const address = entry.address + brackets(iteration.keys);
+    return parts.map((part) => ({
+      address: address + brackets(part.keys),
+      segments: entry.addressOf([...iteration.keys, ...part.keys]),
+      ...shared,
+      input: part.input,
+      positions: new Positions(rendered, part.input),
+    }));
+  }
+}
+
+/** No template of the step can then tell all its instances apart. */
+function isInLoopedModule({ context }: WorkflowEntry): boolean {
+  return context.scope?.address.some(({ keys }) => keys.length > 0) === true;
+}
+
+function placeOf({ written, prefix, context: { scope, findings } }: WorkflowEntry) {
+  const source = findings.locate(positionOf(written.node));
+  return { source, ...(prefix === '' ? {} : { prefix }), ...(scope && { module: scope.module }) };
+}
+
+function readInput(
+  { written, context }: WorkflowEntry,
+  { tool, action }: ChosenTool,
+  renderer: Renderer,
+): Pick<Step, 'input' | 'secrets'> {
+  const { variables } = context;
+  const node = child(tool, 'input');
+  if (node === null) return { input: {} };
+  renderer.isDry = scalarOf(child(tool, 'dry_run')) === true;
+  const read = new SecretInput({
+    step: written.name,
+    action,
+    node,
+    renderer,
+    environment: variables.environment,
+  }).split();
+  renderer.isDry = false;
+  for (const { isWritten } of read.secrets?.values() ?? []) if (isWritten) variables.noteWrittenSecret();
+  return read;
+}
+
+function guardOf({ written: { name, node, tool }, context: { guards, findings } }: WorkflowEntry): GuardSpec | null {
+  const own = tool.kind === 'provider' ? readGuard(tool.node, 'the step', findings) : null;
+  return addGuards(own === null ? guards : [own, ...guards], name, node, findings);
+}
+
+function expand({ address }: WorkflowEntry, chosen: ChosenTool, renderer: Renderer, input: ValueObject): ExpandedInput {
+  const { catalogue, action, tool } = chosen;
+  const expansion = catalogue.expandInput(action, input);
+  if (expansion !== null && 'parts' in expansion) return expansion;
+  if (expansion !== null) {
+    const { code, detail, hint = null } = expansion.problem;
+    const path = ['input', ...expansion.problem.path];
+    const positions = new Positions(
+      { tool, dataReads: renderer.dataReads, writtenAs: {}, locate: renderer.findings.locate },
+      input,
+    );
+    const source = positions.get(path.join('.')) ?? positionOf(renderer.sourceOf(nodeAt(tool, path)));
+    renderer.findings.add(code, detail, null, { address, hint, source });
+  }
+  return { parts: [{ keys: [], input }], writtenAs: {} };
+}
+
+/** Version 0.1.0 accepted references in these places, and its digests must stay valid. */
+function digestedFields({ context }: WorkflowEntry, iteration: Iteration, { action, tool }: ChosenTool) {
+  const isProject = action.name === 'google.cloudresourcemanager.projects.ensure';
+  if (!isProject && action.provider !== 'yandex' && action.kind !== 'read') return {};
+  const renderer = new Renderer(context, iteration);
+  renderer.keepsReferences = true;
+  const input = context.findings.tentatively(() => renderer.input(child(tool, 'input'), '')) ?? {};
+  if (action.provider === 'yandex') return { digestedFields: input };
+  const { labels = null, displayName = null, display_name = displayName, parent = null } = input;
+  const resource = input['folder'] ?? input['folder_id'] ?? null;
+  return { digestedFields: isProject ? { labels, display_name } : { parent, resource } };
+}
+
+/** NoETL passes every input on, so `infra exec` refuses only keys that look like a typo, and drops the others. */
+function checkInputKeys(entry: WorkflowEntry, { action, tool }: ChosenTool, renderer: Renderer, input: ValueObject) {
+  const node = child(tool, 'input');
+  if (node === null) return input;
+  const ignored: string[] = [];
+  for (const key of node.kind === 'map' ? node.entries.keys() : Object.keys(input)) {
+    if (action.inputKeys.includes(key)) continue;
+    const place = entryOf(renderer.sourceOf(node), key) ?? node;
+    const near = didYouMean(key, action.inputKeys);
+    const isIgnored = near === null && entry.context.executionId !== null;
+    if (isIgnored) ignored.push(key);
+    const detail = `The input of ${action.name} has no key "${key}"${isIgnored ? ': it has no effect' : ''}.`;
+    const hint = near ?? `keys: ${action.inputKeys.join(', ')}`;
+    renderer.findings.add(isIgnored ? 'KEY_IGNORED' : 'UNKNOWN_KEY', detail, place, { hint, address: entry.address });
+  }
+  return ignored.length === 0 ? input : omit(input, ignored);
+}
+
+/** Uses a renderer of its own, because a reference in `desc` gives no order. */
+function descriptionOf({ written, context }: WorkflowEntry, iteration: Iteration): string | null {
+  const node = filled(written.node, 'desc');
+  if (node === null) return null;
+  const executionId = context.executionId ?? FUTURE_EXECUTION;
+  const renderer = new Renderer({ ...context, executionId }, iteration);
+  renderer.isProse = true;
+  if (renderer.omits(node)) return null;
+  const value = renderer.shown(node);
+  return value === undefined ? null : scalarText(display(value));
+}
+
+function blankStep(name: string, node: MapNode): Step {
+  return { ...BLANK_STEP, address: name, name, source: positionOf(node), provider: '', action: '', input: {} };
+}
+
+/** Reads `defaults` on their own, for resources that have no step any more. */
+export function buildDefaults(context: PlaybookContext): Pick<Playbook, 'prune' | 'defaults'> {
+  const { defaults, guards, findings } = context;
+  if (defaults === null) return {};
+  const renderer = new Renderer(context);
+  const stepFor = (provider: string): Step => ({
+    ...blankStep('defaults', defaults),
+    ...readFields(withDefaults(mapNode([], defaults), defaults, { provider, inputKeys: [] }), provider, null, renderer),
+    guard: addGuards(guards, 'defaults', defaults, findings),
+    provider,
+  });
+  return {
+    prune: readFlag(renderField(defaults, 'prune', renderer)) === true,
+    // Defaults may suit only one provider, or need a loop's `iter`. The real steps report real mistakes.
+    defaults: PROVIDERS.flatMap((provider) => findings.tentatively(() => stepFor(provider)) ?? []),
+  };
+}

@@ -1,0 +1,129 @@
+import { closureOf, reversed } from '../../core/graph.ts';
+import type { Skip } from '../../core/steps/step.ts';
+import { Renderer } from '../render/render.ts';
+import type { Route } from '../syntax/routes.ts';
+import type { WrittenStep } from '../syntax/workflow.ts';
+import { isTemplate } from '../template/compiler.ts';
+import type { Known } from '../template/known.ts';
+import { conditionHolds } from '../template/operators.ts';
+import { awaitedBy } from '../template/pending.ts';
+import { Findings } from '../yaml/findings.ts';
+import { child, childrenOf, describe, type TreeNode } from '../yaml/tree.ts';
+import type { WorkflowEntry } from './instances.ts';
+
+/** `env != 'dev'` is meant for `workload.env`, and would always be true. */
+const BARE_ENV = /(?<![\w.]|\bin\s+)env\b(?!\s*[.[])/;
+const QUOTED = /'[^']*'|"[^"]*"/g;
+const ITER = /(?<![\w.])iter\b/;
+const PER_ELEMENT = "to leave elements out, filter the loop's `in`, with `selectattr` or `$when`";
+const HINT =
+  'write one expression over `workload` and `env`, such as "{{ workload.env == \'prod\' }}", and choose with --set';
+
+/** Sets each entry's `skip` and `routes`. This happens before anything runs, so every verb takes the same path. */
+export function decideFlow(entries: ReadonlyMap<string, WorkflowEntry>, findings: Findings): void {
+  const steps = [...entries.values()].map(({ written }) => written);
+  if (steps.every(alwaysRuns)) return;
+  const arcs = new Map(steps.map(({ name, routes }) => [name, routes.map(({ to }) => to)]));
+  const providerSteps = steps
+    .filter(({ tool }) => tool.kind === 'provider' || tool.kind === 'module')
+    .map(({ name }) => name);
+  // Conditions elsewhere choose only among steps that infra never runs.
+  const relevant = closureOf(providerSteps, reversed(arcs));
+  const reached = new Set(entryPoints(steps));
+  const connected = closureOf(reached, arcs);
+  const denials = new Map<string, string>();
+  // Iterating a Set also visits the names that are added on the way.
+  for (const name of reached) {
+    const entry = entries.get(name);
+    if (entry === undefined || !relevant.has(name)) continue;
+    const denial = denialOf(entry);
+    if (denial !== null) denials.set(name, denial);
+    entry.routes = denial === null ? takenArcs(entry, relevant) : [];
+    for (const { to } of entry.routes) reached.add(to);
+  }
+  for (const [name, entry] of entries) {
+    const unreached = connected.has(name) ? 'no arc that leads to it is taken' : 'no `next` leads to it';
+    entry.skip = skipOf(entry.written, reached.has(name) ? denials.get(name) : unreached);
+    // A module's optional steps are its own business.
+    const isOptional = entry.context.scope !== null && denials.has(name);
+    if (entry.skip === null || entry.skip.kind === 'routing' || isOptional) continue;
+    const detail = `The step "${name}" is skipped: ${entry.skip.detail}.`;
+    findings.add('STEP_SKIPPED', detail, entry.written.node, { address: name });
+  }
+}
+
+function alwaysRuns({ name, tool, when, admission, routes }: WrittenStep): boolean {
+  return 'node' in tool && name !== 'start' && when === null && admission.length + routes.length === 0;
+}
+
+/** The details enter the plan's digest: do not reword them. */
+function skipOf({ tool }: WrittenStep, whyNotRun: string | undefined): Skip | null {
+  if (tool.kind === 'routing') return { kind: 'routing', detail: 'it only routes' };
+  if (tool.kind === 'other')
+    return { kind: 'not_provider', detail: `its tool is ${tool.what}, which infra never runs` };
+  return whyNotRun === undefined ? null : { kind: 'unreachable', detail: whyNotRun };
+}
+
+function entryPoints(steps: readonly WrittenStep[]): readonly string[] {
+  const names = steps.map(({ name }) => name);
+  if (names.includes('start')) return ['start'];
+  return steps.some(({ routes }) => routes.length > 0) ? names.slice(0, 1) : names;
+}
+
+/** Why a step is not entered, or null. The first admission rule that matches decides. */
+function denialOf(entry: WorkflowEntry): string | null {
+  if (evaluate(entry.written.when, entry) === false) return 'its `when` is false';
+  const rule = entry.written.admission.find(({ when }) => evaluate(when, entry));
+  if (rule === undefined) return null;
+  if (rule.allow === null) refuse(rule.node, entry, 'The admission rule has no `allow`.', 'then: { allow: true }');
+  return evaluate(rule.allow, entry) === false ? 'an admission rule denies it' : null;
+}
+
+function takenArcs(entry: WorkflowEntry, relevant: ReadonlySet<string>): readonly Route[] {
+  const step = entry.written;
+  const last = step.routes.findLastIndex(({ to }) => relevant.has(to));
+  const cases = child(step.node, 'case');
+  if (last >= 0 && cases !== null && namesStep(cases))
+    refuse(cases, entry, '`case` can override `next` at run time.', 'write the cases as arcs of `next` with `when`');
+  const taken: Route[] = [];
+  for (const route of step.routes.slice(0, last + 1)) {
+    if (!step.isExclusive && !relevant.has(route.to)) continue;
+    const holds = evaluate(route.when, entry);
+    // After a refusal the arc is followed, so that errors behind it are reported in the same run.
+    if (holds !== false) taken.push(route);
+    if (holds === true && step.isExclusive) break;
+  }
+  return taken;
+}
+
+function namesStep(node: TreeNode): boolean {
+  return childrenOf(node).some(([key, value]) => key === 'step' || key === 'next' || namesStep(value));
+}
+
+/** Whether a condition is true; a missing one is. Null: it was refused. */
+function evaluate(node: TreeNode | null, entry: WorkflowEntry): boolean | null {
+  if (node === null) return true;
+  if (node.kind !== 'scalar') return refuse(node, entry, `It is ${describe(node)}, not a quoted expression.`);
+  const written = String(node.value).trim();
+  const text = isTemplate(written) ? written : `{{ ${written} }}`;
+  const findings = new Findings();
+  const value = new Renderer({ ...entry.context, findings }).withDecimals({ ...node, value: text }, 'A condition');
+  if (awaitedBy(value).length > 0) return refuse(node, entry, 'It needs the result of a step.');
+  const [problem] = findings.list();
+  if (problem?.code === 'SECRET_MISPLACED')
+    return entry.context.findings.add(problem.code, problem.detail, node, { hint: problem.hint });
+  if (problem !== undefined && child(entry.written.node, 'loop') !== null && ITER.test(text.replace(QUOTED, '')))
+    return refuse(node, entry, "It is decided once for the whole step, so it can't read `iter`.", PER_ELEMENT);
+  if (problem !== undefined) return refuse(node, entry, problem.detail, problem.hint ?? HINT);
+  // "{{ a }} == b" renders to a text, which would always count as true.
+  if (!entry.context.variables.compiler.compile(text).whole)
+    return refuse(node, entry, 'It has text outside of {{ }}.');
+  if (BARE_ENV.test(text.replace(QUOTED, '')))
+    return refuse(node, entry, '`env` is the map of environment variables. Write workload.env or env.<NAME>.');
+  return conditionHolds(value as Known);
+}
+
+function refuse(node: TreeNode, { written: step, context }: WorkflowEntry, why: string, hint = HINT): null {
+  const detail = `A condition of step "${step.name}" can't be evaluated before the run. ${why}`;
+  return context.findings.add('CONDITIONAL_ROUTE', detail, node, { address: step.name, hint });
+}

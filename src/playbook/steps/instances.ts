@@ -1,0 +1,285 @@
+import { type Address, brackets } from '../../core/steps/address.ts';
+import type { ActionCatalogue, Catalogues } from '../../core/steps/catalogue.ts';
+import type { Skip, Step, StepModule } from '../../core/steps/step.ts';
+import { didYouMean, nearest } from '../../core/text/nearest.ts';
+import type { ValueObject } from '../../core/values/value.ts';
+import type { Outputs } from '../modules/outputs.ts';
+import type { Safeguards } from '../modules/use-step.ts';
+import type { ResolvedReference } from '../render/deferring.ts';
+import { type RenderContext, Renderer } from '../render/render.ts';
+import type { StepResults } from '../render/step-results.ts';
+import type { Variables } from '../render/variables.ts';
+import type { GuardLevel } from '../syntax/guard.ts';
+import { checkToolKeys, onlyKeys, withDefaults } from '../syntax/keys.ts';
+import type { Route } from '../syntax/routes.ts';
+import type { WrittenStep } from '../syntax/workflow.ts';
+import { isTemplate } from '../template/compiler.ts';
+import type { Operand } from '../template/evaluator.ts';
+import { TemplateError } from '../template/expression.ts';
+import { SkippedResult } from '../template/passed.ts';
+import { formatPath, type Path } from '../template/paths.ts';
+import { child, type MapNode, scalarOf } from '../yaml/tree.ts';
+import { type ChosenAction, chooseAction } from './actions.ts';
+import { type Iteration, iterationsOf } from './loops.ts';
+
+export interface PlaybookContext extends RenderContext {
+  readonly results: StepIndex;
+  readonly catalogues: Catalogues<ActionCatalogue>;
+  readonly defaults: MapNode | null;
+  /** The guards of defaults, infra.yaml and the caller, most specific first. */
+  readonly guards: readonly GuardLevel[];
+  /** The valid tools that no template chooses. The uses of a module share them, while their defaults are the same. */
+  readonly tools: Map<WrittenStep, { readonly defaults: MapNode | null; readonly chosen: ChosenTool }>;
+  /** Null outside of a module. */
+  readonly scope: ModuleScope | null;
+  /** Null: an error was reported. */
+  readonly openModule: (entry: WorkflowEntry, iteration: Iteration) => ModuleUse | null;
+}
+
+/** What the steps of a module take from the step that uses it, and from those around that. */
+interface ModuleScope extends Pick<Iteration, 'isPositional' | 'dependencies'> {
+  readonly user: WorkflowEntry;
+  readonly address: Address;
+  readonly module: StepModule;
+  readonly safeguards: Safeguards;
+}
+
+/** A module, opened for one iteration of the step that uses it. */
+export interface ModuleUse {
+  readonly context: PlaybookContext;
+  readonly outputs: Outputs;
+  /** Only the first call has an effect. */
+  decideFlow(): void;
+  /** False: an error was reported. */
+  checkInputs(): boolean;
+}
+
+export interface ChosenTool extends ChosenAction {
+  /** The step's tool, filled from the defaults. */
+  readonly tool: MapNode;
+}
+
+/**
+ * One entry of a workflow, expanded on demand. No fixed order works, because a loop may use a later step's declared
+ * project id.
+ */
+export class WorkflowEntry {
+  readonly written: WrittenStep;
+  readonly context: PlaybookContext;
+  /** `<playbook>/` if another playbook of the plan has a step of this name. */
+  readonly prefix: string;
+  readonly address: string;
+  /** With the names of the steps that use its module: `queue/topic`. */
+  readonly name: string;
+  skip: Skip | null = null;
+  /** The arcs that give an order: those that neither a condition nor `mode: exclusive` has ruled out. */
+  routes: readonly Route[];
+  /** The built steps, until `Order` has copied them. A skipped entry has none. */
+  steps: readonly Step[] = [];
+  /** The entries of the module that it uses, for all iterations. Their steps are its own. */
+  readonly inner: WorkflowEntry[] = [];
+  #cache: Map<string, unknown> | undefined;
+
+  constructor(written: WrittenStep, context: PlaybookContext, prefix: string) {
+    this.written = written;
+    this.context = context;
+    this.prefix = prefix;
+    this.address = (context.scope ? `${context.scope.module.address}/` : prefix) + written.name;
+    this.name = context.scope ? `${context.scope.user.name}/${written.name}` : written.name;
+    this.routes = written.routes;
+  }
+
+  addressOf(keys: readonly string[]): Address {
+    return [...(this.context.scope?.address ?? []), { name: this.written.name, keys }];
+  }
+
+  /** Itself, and the entries of its module at any depth. */
+  withInner(found: WorkflowEntry[] = []): readonly WorkflowEntry[] {
+    found.push(this);
+    for (const entry of this.inner) entry.withInner(found);
+    return found;
+  }
+
+  useOf(iteration: Iteration): ModuleUse | null {
+    return this.#once(`use${brackets(iteration.keys)}`, () => this.context.openModule(this, iteration));
+  }
+
+  /** Follows the path after the name of a step that uses a module. */
+  output(path: Path, reader: Variables): Operand {
+    const iterations = this.iterations();
+    const iteration = iterations && pick(iterations, path, this.address, 'loop');
+    const use = iteration && this.useOf(iteration);
+    if (iteration === null || use === null)
+      throw new TemplateError('UNKNOWN_STEP', `"${this.name}" has no outputs: it has an error, or needs them itself.`);
+    use.decideFlow();
+    return use.outputs.lookup(this.written.name, path.slice(iteration.keys.length), reader);
+  }
+
+  iterations(): readonly Iteration[] | null {
+    const read = () => iterationsOf(this.written, this.context);
+    return this.written.node.entries.has('loop') ? this.#once('loop', read) : read();
+  }
+
+  /** Iterations share one tool, unless a template chooses the action. */
+  toolOf(iteration: Iteration): ChosenTool | null {
+    const { defaults, findings, tools } = this.context;
+    const { name, tool } = this.written;
+    if (tool.kind !== 'provider') return null;
+    const shared = tools.get(this.written);
+    if (shared?.defaults === defaults) return shared.chosen;
+    const varies = ['action', 'provider', 'service', 'runtime'].some((key) =>
+      isTemplate(String(scalarOf(child(tool.node, key) ?? child(defaults, key)))),
+    );
+    return this.#once(varies ? `tool${brackets(iteration.keys)}` : 'tool', () => {
+      const before = findings.reports;
+      const chosen = chooseAction(tool.node, name, this.context, new Renderer(this.context, iteration));
+      if (chosen === null) return null;
+      checkToolKeys(tool.node, chosen.catalogue.provider, name, findings);
+      const filled = { ...chosen, tool: withDefaults(tool.node, defaults, chosen.action) };
+      if (!varies && findings.reports === before) tools.set(this.written, { defaults, chosen: filled });
+      return filled;
+    });
+  }
+
+  /** Splits the path after the step's name into an instance's keys and a path in its result. */
+  resolve(path: Path, toResultPath: (rest: Path) => string): ResolvedReference {
+    const iterations = this.iterations();
+    const iteration = iterations && pick(iterations, path, this.address, 'loop');
+    const tool = iteration && this.toolOf(iteration);
+    // The step has an error of its own, or the reference closes a cycle. Both are reported elsewhere.
+    if (iteration === null || tool === null) return { reference: { address: this.address, path: formatPath(path) } };
+    const { action, catalogue } = tool;
+    const instance = this.address + brackets(iteration.keys);
+    const parts = this.#once(`parts ${instance}`, () => {
+      const lists = action.listKeys === undefined ? null : this.#inputs(iteration, tool, action.listKeys);
+      const expansion = lists && catalogue.expandInput(action, lists);
+      return expansion === null || 'problem' in expansion ? null : expansion.parts;
+    });
+    const below = path.slice(iteration.keys.length);
+    const keys = parts === null ? [] : pick(parts, below, instance, `list of ${action.resourceType}s`).keys;
+    const reference = { address: instance + brackets(keys), path: toResultPath(below.slice(keys.length)) };
+    if (action.secrets?.hasPayload && reference.path === 'value')
+      return { reference: { ...reference, isPayload: true } };
+    const tailOf = action.derivedResults?.find((result) => result.path === reference.path)?.tailOf;
+    if (tailOf !== undefined) return { reference: { ...reference, tailOf } };
+    const given = action.declaredResults?.find((result) => result.path === reference.path);
+    const inputs = given && this.#once(`${given.path} ${instance}`, () => this.#inputs(iteration, tool, given.inputs));
+    return { reference, declared: inputs ? given?.read(inputs) : undefined };
+  }
+
+  /** Renders some keys of the input. The other keys may refer back to the step that asks. */
+  #inputs(iteration: Iteration, { tool }: ChosenTool, keys: readonly string[]): ValueObject | null {
+    const input = child(tool, 'input');
+    return new Renderer(this.context, iteration).input(input && onlyKeys(input, keys), this.written.name);
+  }
+
+  /** Memoises `work`. A call from within `work` itself gets null. */
+  #once<T>(key: string, work: () => T | null): T | null {
+    this.#cache ??= new Map();
+    if (!this.#cache.has(key)) this.#cache.set(key, null).set(key, work());
+    return this.#cache.get(key) as T | null;
+  }
+}
+
+interface Keyed {
+  readonly keys: readonly string[];
+}
+
+const POSITIONS = new WeakMap<readonly Keyed[], ReadonlyMap<string, number>>();
+const SHOWN_KEYS = 8;
+
+/** The item whose keys `path` begins with. Throws TemplateError, naming the first key that is wrong. */
+function pick<T extends Keyed>(items: readonly T[], path: Path, address: string, what: string): T {
+  const positions = POSITIONS.get(items) ?? new Map(items.map(({ keys }, index) => [brackets(keys), index]));
+  POSITIONS.set(items, positions);
+  const found = items[positions.get(brackets(path.slice(0, items[0]?.keys.length))) ?? -1];
+  if (found !== undefined) return found;
+  let [depth, candidates] = [0, items];
+  const matches = ({ keys }: Keyed) => keys[depth] === String(path[depth]);
+  for (; candidates.some(matches); depth += 1) candidates = candidates.filter(matches);
+  const known = [...new Set(candidates.flatMap(({ keys }) => keys[depth] ?? []))];
+  const wrong = path[depth];
+  const near = wrong === undefined ? null : nearest(String(wrong), known);
+  const shown = known.slice(0, SHOWN_KEYS).map((key) => `'${key}'`);
+  if (known.length > SHOWN_KEYS) shown.push(`... (${known.length})`);
+  const problem = wrong === undefined ? ': say which one' : ` without ${JSON.stringify(wrong)}`;
+  const hint = near === null ? `keys: ${shown.join(', ') || 'none'}` : `did you mean '${near}'?`;
+  const matched = address + brackets(path.slice(0, depth));
+  throw new TemplateError('UNKNOWN_STEP', `"${matched}" is a ${what}${problem}.`, hint);
+}
+
+/** The workflow entries of every playbook in a plan, by step name and by `<playbook>/<step>`. */
+export type SharedSteps = Map<string, WorkflowEntry[]>;
+
+/** Finds steps by name: in one playbook first, then in the other playbooks of the plan. */
+export class StepIndex implements StepResults {
+  readonly own = new Map<string, WorkflowEntry>();
+  /** True while skipped steps are rendered: they may refer to each other. */
+  allowsSkipped = false;
+  readonly #playbook: string;
+  /** Null in a module, which sees only its own steps. */
+  readonly #shared: SharedSteps | null;
+
+  constructor(playbook: string, shared: SharedSteps | null) {
+    this.#playbook = playbook;
+    this.#shared = shared;
+  }
+
+  add(entry: WorkflowEntry): void {
+    const { name } = entry.written;
+    this.own.set(name, entry);
+    if (this.#shared === null) return;
+    for (const key of [name, `${this.#playbook}/${name}`])
+      this.#shared.set(key, [...(this.#shared.get(key) ?? []), entry]);
+  }
+
+  has(name: string): boolean {
+    return (this.#shared ?? this.own).has(name);
+  }
+
+  names(): Iterable<string> {
+    return (this.#shared ?? this.own).keys();
+  }
+
+  /** Throws TemplateError unless exactly one step is meant. */
+  find(name: string): WorkflowEntry {
+    const all = this.#shared?.get(name) ?? [];
+    const entry = this.own.get(name) ?? (all.length === 1 ? all[0] : undefined);
+    if (entry !== undefined) return entry;
+    if (all.length === 0)
+      throw new TemplateError('UNKNOWN_STEP', `There is no step "${name}".`, didYouMean(name, this.names()));
+    const hint = `write ${all.map(({ address }) => `'${address}'`).join(' or ')}`;
+    throw new TemplateError('UNKNOWN_STEP', `Several other playbooks have a step "${name}".`, hint);
+  }
+
+  resolve(root: string, path: Path): ResolvedReference {
+    const { entry, rest } = this.#referred(root, path);
+    return entry.resolve(rest, root === 'steps' ? formatPath : (below) => noetlPath(root, below));
+  }
+
+  isOutput(root: string, [first]: Path): boolean {
+    const name = root === 'steps' ? first : root;
+    return name !== undefined && this.find(String(name)).written.tool.kind === 'module';
+  }
+
+  output(root: string, path: Path, reader: Variables): Operand {
+    const { entry, rest } = this.#referred(root, path);
+    return entry.output(rest, reader);
+  }
+
+  #referred(root: string, path: Path) {
+    const [name, ...rest] = root === 'steps' ? path : [root, ...path];
+    if (name === undefined)
+      throw new TemplateError('TEMPLATE_INVALID', '`steps` alone is not a value.', 'write steps.<step>.<path>');
+    const entry = this.find(String(name));
+    if (entry.skip !== null && !this.allowsSkipped) throw new SkippedResult(String(name), entry.skip);
+    return { entry, rest };
+  }
+}
+
+/** NoETL writes `<step>.data.<path>` or `<step>.result.<path>`. */
+function noetlPath(step: string, path: Path): string {
+  if (path[0] === 'data' || path[0] === 'result') return formatPath(path.slice(1));
+  const detail = `"${step}" is a step; its result is \`steps.${step}\` or \`${step}.data\`.`;
+  throw new TemplateError('TEMPLATE_UNDEFINED', detail, `write steps.${step}.${formatPath(path) || '<path>'}`);
+}

@@ -1,0 +1,198 @@
+import { isCollection, memberAt, type Rendered, Secret } from '../../core/secrets/secret.ts';
+import type { Step } from '../../core/steps/step.ts';
+import { canonicalJson } from '../../core/values/value.ts';
+import { type LoopVariables, type RenderContext, Renderer } from '../render/render.ts';
+import { checkStepKeys, LOOP_KEYS } from '../syntax/keys.ts';
+import { isOneLine } from '../syntax/scalars.ts';
+import type { WrittenStep } from '../syntax/workflow.ts';
+import { TemplateError } from '../template/expression.ts';
+import { asWritten, isKnownMap, type Known, withoutDecimals } from '../template/known.ts';
+import { isScalar } from '../template/operators.ts';
+import { holdsSecret, secretsIn, unlessFailing } from '../template/secrecy.ts';
+import type { Findings } from '../yaml/findings.ts';
+import { readLiteral } from '../yaml/key-table.ts';
+import { asMap, literalValue } from '../yaml/shape.ts';
+import { child, type MapNode, nodeAt, type TreeNode } from '../yaml/tree.ts';
+
+/** The most steps in a playbook after loops and list inputs. */
+export const MAX_STEPS = 250_000;
+export const SPLIT_HINT = 'split the playbook; infra import --from folders/ID writes one folder at a time';
+
+const MAX_KEY = 300;
+const KEY_FIELDS = ['key', 'id', 'name'];
+const INDEX = 'iter.index';
+const USES_INDEX = /\biter\W+index\b/;
+
+/** One pass through a step's loops. */
+export interface Iteration extends LoopVariables {
+  /** One key for each loop: the brackets of the address. */
+  readonly keys: readonly string[];
+  /** For each loop, the expression that gives its key: `iter.team.id`. */
+  readonly keyExpressions: readonly string[];
+  /** Some element has no key of its own, so its position is used. */
+  readonly isPositional: boolean;
+  /** The addresses of the steps that the loops' lists refer to. */
+  readonly dependencies: readonly string[];
+}
+
+interface Loop {
+  readonly step: string;
+  readonly iterator: string;
+  readonly list: TreeNode;
+  /** Equal elements without a key give different resources, because the step reads their position. */
+  readonly usesIndex: boolean;
+}
+
+const ONCE: readonly Iteration[] = [
+  { keys: [], keyExpressions: [], iter: null, sources: [], isPositional: false, dependencies: [] },
+];
+
+interface LoopContext extends RenderContext {
+  readonly defaults: MapNode | null;
+}
+
+/** A step without a loop has one iteration. Null: an error was reported. */
+export function iterationsOf(step: WrittenStep, context: LoopContext): readonly Iteration[] | null {
+  const node = child(step.node, 'loop');
+  if (node === null) return ONCE;
+  const loops = readLoops(node, step, context);
+  if (loops === null) return null;
+  let iterations = ONCE;
+  let isValid = true;
+  for (const loop of loops) {
+    const inner: Iteration[] = [];
+    for (const outer of iterations) {
+      const found = iterate(loop, outer, context);
+      isValid &&= found !== null;
+      for (const iteration of found ?? []) inner.push(iteration);
+      if (inner.length <= MAX_STEPS) continue;
+      const detail = `The loop of "${step.name}" has more than ${MAX_STEPS} elements.`;
+      return context.findings.add('YAML_LIMIT', detail, node, { hint: SPLIT_HINT });
+    }
+    iterations = inner;
+  }
+  return isValid ? iterations : null;
+}
+
+function readLoops(node: TreeNode, step: WrittenStep, { defaults, findings }: LoopContext): readonly Loop[] | null {
+  const what = `The loop of step "${step.name}"`;
+  const items = node.kind === 'list' && node.items.length > 0 ? node.items : [node];
+  const usesIndex = [step.node, defaults].some((map) => map && USES_INDEX.test(JSON.stringify(literalValue(map))));
+  const loops: Loop[] = [];
+  for (const item of items) {
+    const map = asMap(item, what, findings);
+    if (map === null) return null;
+    checkStepKeys(map, LOOP_KEYS, what, step.name, findings);
+    const [list, name] = [child(map, 'in'), child(map, 'iterator')];
+    if (list === null) findings.missing(what, 'in', map, 'in: "{{ workload.<list> }}"');
+    if (name === null) findings.missing(what, 'iterator', map, 'iterator: <name>, used as {{ iter.<name> }}');
+    const iterator = name === null ? null : readIterator(name, loops, findings);
+    if (list !== null && iterator !== null) loops.push({ step: step.name, iterator, list, usesIndex });
+  }
+  return loops.length === items.length ? loops : null;
+}
+
+function readIterator(node: TreeNode, outer: readonly Loop[], findings: Findings): string | null {
+  const name = readLiteral(LOOP_KEYS.iterator, 'loop.iterator', node, findings);
+  if (!outer.some(({ iterator }) => iterator === name)) return name;
+  return findings.invalid(`An outer loop already has the iterator "${name}". Each loop needs its own.`, node);
+}
+
+/** The iterations of one loop within one iteration of the loops around it. */
+function iterate(loop: Loop, outer: Iteration, context: RenderContext): readonly Iteration[] | null {
+  const renderer = new Renderer(context, outer);
+  const value = renderer.lazy(loop.list, "A loop's list");
+  if (value === undefined) return null;
+  if (isSecretList(value)) return renderer.refuseSecret(loop.list, "A loop's list", value) ?? null;
+  if (!isCollection(value)) {
+    const detail = `loop.in must be a list or a map, not ${JSON.stringify(value).slice(0, 60)}.`;
+    const hint = value === null ? 'write [] or add `| default([], true)`' : null;
+    return context.findings.invalid(detail, renderer.sourceOf(loop.list), hint);
+  }
+  const sources = [...[...renderer.dataReads.values()].flat(), ...outer.sources];
+  const dependencies = [...outer.dependencies, ...renderer.dependencies];
+  const elements = renderer.attempt(loop.list, () => {
+    const list = isKnownMap(value) ? Object.entries(value).map(([key, item]) => ({ key, value: item })) : value;
+    return distinctElements(list, loop, context);
+  });
+  if (!elements) return null;
+  return elements.map(({ key, element, index }) => ({
+    keys: [...outer.keys, key?.text ?? String(index)],
+    keyExpressions: [...outer.keyExpressions, key === null ? INDEX : `iter.${loop.iterator}${key.path}`],
+    iter: { ...outer.iter, [loop.iterator]: element, index },
+    isPositional: outer.isPositional || key === null,
+    sources,
+    dependencies,
+  }));
+}
+
+/** Only the workload's own secrets may ride along in a loop, and never as an element or its key. */
+function isSecretList(list: Rendered): boolean {
+  if (!holdsSecret(list)) return false;
+  if (list instanceof Secret || secretsIn(list).some(({ isWritten }) => !isWritten)) return true;
+  const keysOf = (element: Rendered) => [element, ...KEY_FIELDS.map((field) => memberAt(element, [field]))];
+  const keys = Array.isArray(list) ? unlessFailing(() => list.flatMap(keysOf)) : [];
+  return keys?.some((key) => key instanceof Secret) === true;
+}
+
+interface Element {
+  readonly key: { readonly text: string; readonly path: string } | null;
+  readonly element: Known;
+  readonly index: number;
+}
+
+/** Drops repeated elements. Null: a key is not valid or belongs to two different elements. */
+function distinctElements(
+  list: readonly Known[],
+  loop: Loop,
+  { variables, findings }: RenderContext,
+): Element[] | null {
+  const byKey = new Map<string, Element>();
+  const keyless = new Set<string | symbol>();
+  const placeOf = (index: number) => variables.dataNodeAt(list, [index]) ?? nodeAt(loop.list, [index]);
+  const contentOf = (element: Known): string | symbol => {
+    try {
+      variables.budget.charge(element);
+      return canonicalJson(withoutDecimals(element));
+    } catch (error) {
+      // A workload template that fails is an error only where a step uses it.
+      if (error instanceof TemplateError && error.code !== 'TEMPLATE_LIMIT') return Symbol('unlike any other');
+      throw error;
+    }
+  };
+  for (const [index, element] of list.entries()) {
+    const key = keyOf(element);
+    if (key === null && !loop.usesIndex) {
+      const content = contentOf(element);
+      if (keyless.has(content)) continue;
+      keyless.add(content);
+    }
+    const text = key?.text ?? String(index);
+    if (!isOneLine(text, MAX_KEY)) {
+      const detail = `Element ${index} of the loop has the key ${JSON.stringify(text.slice(0, 60))}: a key has 1 to 300 characters, none of them invisible.`;
+      return findings.invalid(detail, placeOf(index));
+    }
+    const earlier = byKey.get(text);
+    if (earlier === undefined) byKey.set(text, { key, element, index });
+    else if (contentOf(earlier.element) !== contentOf(element)) {
+      const detail = `Elements ${earlier.index} and ${index} of the loop of "${loop.step}" differ but have the same key "${text}".`;
+      const hint = 'give the elements distinct `key`, `id` or `name`';
+      return findings.add('DUPLICATE_STEP', detail, placeOf(index), { hint, address: loop.step });
+    }
+  }
+  return [...byKey.values()];
+}
+
+/** The element if it is a scalar, else its `key`, `id` or `name`. */
+function keyOf(element: Known): Element['key'] {
+  if (!isKnownMap(element)) return isScalar(element) ? { text: String(asWritten(element)), path: '' } : null;
+  const field = KEY_FIELDS.find((name) => isScalar(element[name] ?? null));
+  return field === undefined ? null : { text: String(asWritten(element[field])), path: `.${field}` };
+}
+
+/** Empty if an outer loop is keyed by position, which no template can read. */
+export function elementOf({ keys, keyExpressions }: Iteration): Pick<Step, 'element'> {
+  if (keys.length === 0 || keyExpressions.slice(0, -1).includes(INDEX)) return {};
+  const expression = keys.length === 1 ? `${keyExpressions[0]} | string` : keyExpressions.join(" ~ '/' ~ ");
+  return { element: { expression, key: keys.join('/') } };
+}

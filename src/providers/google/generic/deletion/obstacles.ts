@@ -1,0 +1,103 @@
+import type { Leaf } from '../../../../core/changes/comparison.ts';
+import { type Diagnostic, diagnostic, shortList } from '../../../../core/diagnostics.ts';
+import { isKnown, isUnknown, type Value, type ValueObject } from '../../../../core/values/value.ts';
+import { type Changed, type FieldNode, isChanged, ofKind } from '../merge/place.ts';
+import type { Field } from '../model/field.ts';
+import type { Resource } from '../model/resource.ts';
+import { type Decided, editToShow, pathOfChange, revisedFields, writeOnlyFields } from '../write/edit.ts';
+import { methodFor, routedParts } from '../write/routes.ts';
+
+// Says which of a merge's changes Google can make in place.
+
+export function changeability(resource: Resource, change: Changed): Leaf['changeable'] {
+  const method = methodFor(resource, pathOfChange(change));
+  if (method === null || fixedPath(resource, change) !== null) return 'no';
+  const { field, keys } = change.place;
+  return method === 'own' || keys[0] === 'labels' || field.isKnownChangeable ? 'yes' : 'unknown';
+}
+
+export function canClear(resource: Resource, place: FieldNode): boolean {
+  const { field, keys } = place;
+  if (field.isRequired || field.rules.canUpdateTo?.[field.path] !== undefined) return false;
+  const method = methodFor(resource, pathOfChange({ place }));
+  const forbids = (one: Field) => (method === 'own' ? one.isIn('fixed') : one.isFixed);
+  return method !== null && !fieldsAlong(resource.schema, keys).some(forbids);
+}
+
+function fieldsAlong(object: Field, [key, ...rest]: readonly string[]): Field[] {
+  if (key === undefined) return [];
+  const field = object.type === 'list' ? object.item : object.at(key);
+  return [field, ...fieldsAlong(field, rest)];
+}
+
+/** The reasons why no update can be sent. `fixed` lists the changed fields that only a replacement changes. */
+export function findObstacles(resource: Resource, decided: Decided) {
+  const { merged, isRevised } = decided;
+  const { fields, schema, desired } = resource;
+  // A value that is not known yet may turn out to be the live one. The write checks again.
+  const changes = ofKind(merged.findings, 'changed').filter((change) => isKnownAt(desired, keysToKnow(change)));
+  const unrevisable = isRevised && revisedFields(resource).length === 0 ? writeOnlyFields(fields, schema) : [];
+  const fixed = new Set([
+    ...changes.flatMap((change) => fixedPath(resource, change) ?? []),
+    ...unrevisable.map(({ path }) => path),
+  ]);
+  const unrouted = changes
+    .filter((change) => fixedPath(resource, change) === null && methodFor(resource, pathOfChange(change)) === null)
+    .map(pathOfChange);
+  const parts = fixed.size === 0 && isChanged(merged) ? routedParts(resource, editToShow(resource, decided)) : [];
+  const beyondMethods = parts.flatMap(({ paths, calls }) => (calls === null ? paths : []));
+  const unwritable = [...unrouted, ...beyondMethods].map((keys) => keys.join('.'));
+  const elsewhere = resource.rules.changedElsewhere ?? {};
+  const blockers = [
+    ...[...fixed].map((path) => (path in elsewhere ? needsOtherTool(path, elsewhere[path]) : isFixed(path))),
+    ...[...new Set(unwritable)].map((path) => hasNoMethod(resource, path)),
+    ...ofKind(merged.findings, 'doubtful').map(isDoubtful),
+  ];
+  return { fixed: [...fixed].filter((path) => !(path in elsewhere)), blockers };
+}
+
+/** The field that Google can't change; null if nothing says so. */
+function fixedPath(resource: Resource, change: Changed): string | null {
+  const { collection, rules } = resource;
+  const { fixedAt, place } = change;
+  const method = methodFor(resource, pathOfChange(change));
+  const hasUpdate = (collection.update ?? collection.customUpdate) !== undefined;
+  if (fixedAt === null) return method === null && !hasUpdate ? place.field.path : null;
+  // A table's mark is about the kind's update. A method of the field's own may still change it.
+  const isRefined = rules.fixed?.includes(fixedAt) === true || rules.canUpdateTo?.[fixedAt] !== undefined;
+  return method === 'own' && !isRefined ? null : fixedAt;
+}
+
+/** A removed element may turn out to be one whose key is not known yet, so its whole list counts. */
+function keysToKnow({ place }: Changed): readonly string[] {
+  return place.isElement ? place.keys.slice(0, -1) : place.keys;
+}
+
+function isKnownAt(value: Value | undefined, [key, ...rest]: readonly string[]): boolean {
+  if (key === undefined || typeof value !== 'object' || value === null || isUnknown(value))
+    return isKnown(value ?? null);
+  return isKnownAt((value as ValueObject)[key], rest);
+}
+
+function isFixed(path: string): Diagnostic {
+  return diagnostic('UNSUPPORTED', `${path} can't be changed in place, and infra never replaces a resource by itself.`);
+}
+
+function needsOtherTool(path: string, hint = ''): Diagnostic {
+  return diagnostic('UNSUPPORTED', `infra has no method for this change of ${path}.`, { hint });
+}
+
+function hasNoMethod({ rules }: Resource, path: string): Diagnostic {
+  return diagnostic('UNSUPPORTED', `infra has no method to change ${path}. Google may have one.`, {
+    hint:
+      rules.changedElsewhere?.[path.replace(/\..*/, '')] ??
+      "Change it with Google's own tools, keep the live value, or list the field under create_only.",
+  });
+}
+
+function isDoubtful({ path, carried }: { readonly path: string; readonly carried: readonly string[] }): Diagnostic {
+  const detail = `The elements of ${path} have no keys, so infra can't tell which of them keeps the live ${shortList(carried)}.`;
+  const hint =
+    'Name the elements, or declare those fields in each, and apply that before you add or remove an element.';
+  return diagnostic('DOUBTFUL_MATCH', detail, { hint });
+}

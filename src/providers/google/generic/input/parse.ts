@@ -1,0 +1,231 @@
+import { didYouMean } from '../../../../core/text/nearest.ts';
+import {
+  display,
+  isKnown,
+  isMap,
+  isUnknown,
+  unknownOf,
+  type Value,
+  type ValueObject,
+} from '../../../../core/values/value.ts';
+import { type LinkProblem, scalar } from '../../../kit/inputs.ts';
+import { showPattern } from '../../tables/names.ts';
+import { type ApiKind, mayOmitName } from '../model/collections.ts';
+import { Field } from '../model/field.ts';
+import type { Rules } from '../model/refine.ts';
+import { carriedName, valueAt } from '../model/requests.ts';
+import { MODIFIER, Resource } from '../model/resource.ts';
+import { Validator } from './validate.ts';
+
+export type Verb = 'ensure' | 'delete' | 'describe' | 'list';
+
+/** A step's `input`, and its `options`, `version`, `create_only` and `revision`. */
+export interface Written {
+  readonly input: ValueObject;
+  readonly modifiers?: ValueObject | undefined;
+}
+
+/** Reads a step of a generic kind, without any request. */
+export function parseStep(
+  kind: ApiKind,
+  verb: Verb,
+  step: Written,
+): { desired: ValueObject; problems: readonly LinkProblem[] } {
+  const validator = new Validator(kind.name);
+  const written = withShortInputs(kind, verb, {
+    ...(kind.rules.normalize?.(step.input) ?? step.input),
+    ...readModifiers(kind, step.modifiers ?? {}, validator),
+  });
+  for (const key of Object.keys(step.input).filter((one) => one.startsWith(MODIFIER)))
+    validator.report('UNKNOWN_KEY', [key], `google.${kind.name} has no field "${key}".`);
+  const resource = validator.problems.length > 0 ? null : locate(kind, verb, written, validator);
+  if (resource === null) return { desired: {}, problems: validator.problems };
+  const desired = { ...written, ...readFields(resource, verb, validator) };
+  checkOptions(resource, verb, validator);
+  if (verb !== 'ensure') return { desired, problems: validator.problems };
+  checkCreateOnly(resource, validator);
+  checkCarriers(resource, validator);
+  return {
+    desired,
+    problems: [...validator.problems, ...idleRestart(resource), ...(resource.rules.check?.(desired) ?? [])],
+  };
+}
+
+function idleRestart({ rules, desired }: Resource): LinkProblem[] {
+  if (rules.needsStop !== undefined || !('@allow_restart' in desired)) return [];
+  const detail = '"allow_restart" has no effect here: infra stops and starts only Compute instances.';
+  return [
+    { path: ['..', 'allow_restart'], code: 'RESTART_UNUSED', detail, hint: 'remove it', isFormat: true, isDoubt: true },
+  ];
+}
+
+/** The step that `parseStep` reads as this desired value. */
+export function writtenAs<T extends Value>(desired: Readonly<Record<string, T>>) {
+  const entries = Object.entries(desired);
+  return {
+    input: Object.fromEntries(entries.filter(([key]) => !key.startsWith(MODIFIER))),
+    modifiers: Object.fromEntries(
+      entries.flatMap(([key, value]) => (key.startsWith(MODIFIER) ? [[key.slice(1), value] as const] : [])),
+    ),
+  };
+}
+
+function readModifiers(kind: ApiKind, modifiers: ValueObject, validator: Validator): ValueObject {
+  const { options, version, create_only: createOnly, revision, allow_restart: allowRestart } = modifiers;
+  const refuse = (key: string, expected: string) =>
+    validator.report('INVALID_VALUE', ['..', key], `"${key}" must be ${expected}.`);
+  if (options != null && !isMap(options)) refuse('options', 'a map of query parameters');
+  if (allowRestart != null && typeof allowRestart !== 'boolean') refuse('allow_restart', 'true or false');
+  if (revision != null && scalar(revision) === null) refuse('revision', 'a number or text');
+  if (createOnly != null && !(Array.isArray(createOnly) && createOnly.every((path) => typeof path === 'string')))
+    refuse('create_only', 'a list of field paths, such as [settings.tier]');
+  if (version != null && (typeof version !== 'string' || kind.collections(version).length === 0))
+    refuse(
+      'version',
+      `one of ${kind.versions.join(', ')} for google.${kind.name}, not ${JSON.stringify(display(version))}`,
+    );
+  return Object.fromEntries(
+    Object.entries(modifiers).flatMap(([key, value]) => (value === null ? [] : [[MODIFIER + key, value]])),
+  );
+}
+
+/** The inputs that each of a refinement's name templates takes. */
+export function shortInputs({ name = [] }: Rules): { template: string; keys: string[] }[] {
+  return [name].flat().map((template) => ({ template, keys: [...new Set(template.match(/(?<=\{)\w+/g))] }));
+}
+
+function withShortInputs(kind: ApiKind, verb: Verb, written: ValueObject): ValueObject {
+  const values = { ...written };
+  const { name, project, '@options': options } = written;
+  if (kind.rules.context !== undefined && project !== undefined) {
+    const id = typeof project === 'string' ? project.replace(/^projects\//, '') : project;
+    values['@options'] = { project: id, ...(isMap(options) ? options : {}) };
+    delete values['project'];
+  }
+  const base = kind.collections()[0]?.base ?? '';
+  if (typeof name === 'string' && name.startsWith(base)) values['name'] = name.slice(base.length);
+  const short = shortInputs(kind.rules).find(({ keys }) => keys.every((key) => partsOf(values[key]) !== null));
+  const isFull = name !== undefined && (String(display(name)).includes('/') || !short?.keys.includes('name'));
+  if (short === undefined || isFull || verb === 'list') return values;
+  const parts = short.template.split(/[{}]/).flatMap((piece, index) => {
+    const value = values[piece];
+    if (index % 2 === 0) return [piece];
+    // `project: projects/p` means `project: p`.
+    return partsOf(typeof value === 'string' ? value.replace(new RegExp(`^${piece}s/`), '') : value) ?? [];
+  });
+  for (const key of short.keys) delete values[key];
+  return { name: parts.every((part) => typeof part === 'string') ? parts.join('') : unknownOf(parts), ...values };
+}
+
+export function partsOf(value: Value | undefined) {
+  if (isUnknown(value)) return value.parts;
+  return typeof value === 'string' || typeof value === 'number' ? [String(value)] : null;
+}
+
+/** Finds the collection that the step's `name` or `parent` means. */
+function locate(kind: ApiKind, verb: Verb, written: ValueObject, validator: Validator): Resource | null {
+  const all = kind.collections(String(written['@version'] ?? ''));
+  const forms = (patterns: readonly string[]) => [...new Set(patterns.map(showPattern))].join(' or ');
+  const short = shortInputs(kind.rules).map(({ keys }) => `, or give ${keys.join(', ')}`);
+  const hints = {
+    name: `write name: ${forms(all.map(({ pattern }) => pattern))}${short.join('')}`,
+    parent: `write parent: ${forms(all.map(({ parentPattern }) => parentPattern))}`,
+  };
+  if (verb === 'list' && 'name' in written)
+    return validator.report('UNKNOWN_KEY', ['name'], 'A list takes no "name".', hints.parent);
+  const isListed = (one: (typeof all)[number]) =>
+    mayOmitName(one) && ('parent' in written || one.create?.carries === undefined || one.parentPattern === '');
+  const key = verb === 'list' || (!('name' in written) && all.some(isListed)) ? 'parent' : 'name';
+  const resource = key === 'name' && !(key in written) ? null : Resource.find(kind, written);
+  if (resource === null && !(key in written))
+    return validator.report('MISSING_KEY', [], `The input of google.${kind.name}.${verb} needs "${key}".`, hints[key]);
+  const given = JSON.stringify(display(written[key] ?? null));
+  const path = resource === null ? '' : resource.name || resource.collectionName;
+  if (resource === null || /(^|\/)\.\.?(\/|$)|\/\/|[\p{Cc}\p{Cs}?#]/u.test(path))
+    return validator.report('INVALID_VALUE', [key], `${given} is not a ${key} of google.${kind.name}.`, hints[key]);
+  if ((verb === 'ensure' || verb === 'delete') && /\/[-*](\/|$)/.test(path) && kind.service !== 'firestore') {
+    const detail = `${given} has a wildcard, and a step changes exactly one resource.`;
+    return validator.report('WILDCARD', [key], detail, hints[key]);
+  }
+  if (verb !== 'list' && resource.name === '' && resource.key.every((field) => field === 'parent')) {
+    const needed = resource.rules.key?.join(', ') ?? 'displayName, or the other fields that tell it from its siblings';
+    const detail = 'Google gives this resource its name, so infra finds it by its fields.';
+    return validator.report('MISSING_KEY', [], detail, `declare ${needed}`);
+  }
+  return resource;
+}
+
+function readFields(resource: Resource, verb: Verb, validator: Validator): ValueObject {
+  const { schema, desired, collection } = resource;
+  const fields = Object.fromEntries(Object.entries(desired).filter(([key]) => key in resource.fields));
+  if (verb === 'ensure') return validator.members(fields, schema, []);
+  if (verb === 'list') {
+    const hint = 'write query parameters under "options", beside "input"';
+    for (const key of Object.keys(fields).filter((one) => one !== 'parent' || !collection.list?.options?.[one]))
+      validator.report('UNKNOWN_KEY', [key], `This list takes no "${key}".`, hint);
+    return fields;
+  }
+  // A delete may repeat its ensure step's input, or a fact's. Only the key has to be valid; the rest gives order.
+  const checked = Object.entries(fields).filter(([key]) => resource.key.includes(key) || !schema.has(key));
+  return {
+    ...new Validator('').members(fields, schema, []),
+    ...validator.members(Object.fromEntries(checked), schema, []),
+  };
+}
+
+function checkOptions({ collection, desired, fields, name, rules }: Resource, verb: Verb, validator: Validator): void {
+  const { get, list, create, update, delete: remove, own = {} } = collection;
+  const methods = [get, list, create, update, remove, ...Object.values(own)];
+  const known = new Map(methods.flatMap((method) => Object.entries(method?.options ?? {})));
+  const options = isMap(desired['@options']) ? desired['@options'] : {};
+  for (const [key, value] of Object.entries(options)) {
+    const notation = known.get(key);
+    const path = ['..', 'options', key];
+    const hint = didYouMean(key, known.keys()) ?? `options: ${[...known.keys()].join(', ') || 'none'}`;
+    if (notation === undefined)
+      validator.report('UNKNOWN_KEY', path, `No method of this kind has the option "${key}".`, hint);
+    else validator.value(value, new Field(collection, notation, `?${key}`), path);
+  }
+  const read = name === '' ? 'list' : 'get';
+  const write = ({ ensure: 'create', delete: 'delete', describe: read, list: read } as const)[verb];
+  for (const used of [read, write] as const) {
+    const given = { ...rules.always?.[used], ...fields, ...options };
+    const offered = Object.entries(collection[used]?.options ?? {});
+    const missing = offered.find(([key, type]) => type.endsWith('*') && !(key in given))?.[0];
+    if (missing === undefined) continue;
+    const hint = `write options: { ${missing}: ... } beside "input"`;
+    validator.report('MISSING_KEY', [], `Google needs the option "${missing}" to ${used} this kind.`, hint);
+    return;
+  }
+}
+
+function checkCreateOnly({ createOnly, schema }: Resource, validator: Validator): void {
+  for (const [index, path] of createOnly.entries()) {
+    let field = schema;
+    for (const key of path.split('.')) {
+      if (field.type === 'list') field = field.item;
+      if (!field.has(key))
+        validator.report(
+          'UNKNOWN_KEY',
+          ['..', 'create_only', String(index)],
+          `create_only names "${path}", which is not a field.`,
+          key.includes('[')
+            ? `write ${path.replace(/\[.*?\]/g, '')}, which stands for the field of every element`
+            : didYouMean(key, field.writableKeys),
+        );
+      field = field.at(key);
+    }
+  }
+}
+
+/** A field that repeats the name must agree with it, or the create would make another resource than the plan names. */
+function checkCarriers(resource: Resource, validator: Validator): void {
+  if (resource.name === '' || !isKnown(resource.desired)) return;
+  const words = (text: unknown) => String(text).replace(/[`"]/g, '').toLowerCase();
+  for (const [slot, expected] of carriedName(resource, resource.collection.create ?? {}, resource.name)) {
+    const declared = valueAt(resource.fields, slot);
+    if (declared === undefined || words(declared) === words(expected)) continue;
+    const detail = `"${slot}" disagrees with "name", which gives ${JSON.stringify(expected)}.`;
+    validator.report('INPUT_CONFLICT', slot.split('.'), detail, `leave "${slot}" out`);
+  }
+}

@@ -1,0 +1,112 @@
+import type { Code } from '../../../../core/diagnostics.ts';
+import { REDACTED } from '../../../../core/secrets/redaction.ts';
+import { MODIFIER_KEYS } from '../../../../core/steps/step.ts';
+import { didYouMean } from '../../../../core/text/nearest.ts';
+import { isMap, isUnknown, type Value, type ValueObject } from '../../../../core/values/value.ts';
+import type { LinkProblem } from '../../../kit/inputs.ts';
+import type { Field, FieldType } from '../model/field.ts';
+
+type Path = readonly string[];
+
+const WHOLE_NUMBER = { form: /^-?\d+$/, expected: 'a whole number' };
+export const SCALARS: Partial<Record<FieldType, { readonly form: RegExp; readonly expected: string }>> = {
+  text: { form: /^/, expected: 'text' },
+  integer: WHOLE_NUMBER,
+  int64: WHOLE_NUMBER,
+  number: { form: /^-?(\d+\.?\d*|\.\d+)(e[+-]?\d{1,2})?$/i, expected: 'a number' },
+  boolean: { form: /^(true|false)$/i, expected: 'true or false' },
+  duration: { form: /^(-?\d+(\.\d{1,9})?s)?$/, expected: 'a duration in seconds, such as 86400s' },
+  time: {
+    form: /^(\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d+)?(Z|[+-]\d\d:\d\d))?$/,
+    expected: 'a time such as 2030-01-31T12:00:00Z',
+  },
+  bytes: { form: /^[\w+/-]*={0,2}$/, expected: 'base64 text' },
+};
+
+/** Checks declared values against their fields, gives them the fields' JSON types, and collects the problems. */
+export class Validator {
+  readonly problems: LinkProblem[] = [];
+  readonly #kind: string;
+
+  constructor(kind: string) {
+    this.#kind = kind;
+  }
+
+  report(code: Code, path: Path, detail: string, hint: string | null = null): null {
+    this.problems.push({ code, path, detail, isFormat: false, ...(hint === null ? {} : { hint }) });
+    return null;
+  }
+
+  members(values: ValueObject, field: Field, path: Path): ValueObject {
+    const read = (key: string, value: Value) =>
+      field.has(key) && !field.at(key).isOutputOnly
+        ? this.value(value, field.at(key), [...path, key])
+        : this.#refuseKey(key, field, path);
+    return Object.fromEntries(Object.entries(values).map(([key, value]) => [key, read(key, value)]));
+  }
+
+  value(value: Value, field: Field, path: Path): Value {
+    if (value === null || value === REDACTED) return value;
+    if (field.refusesLiteral && value !== '') {
+      const detail = `${quote(path)} is a secret, so its value must come from the environment or from a secret version.`;
+      const hint = 'write "{{ env.NAME }}", and list NAME under expose_env in your config.yaml';
+      return this.report('INVALID_VALUE', path, detail, hint);
+    }
+    if (isUnknown(value)) return value;
+    switch (field.type) {
+      case 'any':
+        return value;
+      case 'list':
+        if (!Array.isArray(value) || value.includes(null))
+          return this.#expect(path, Array.isArray(value) ? 'a list without empty elements' : 'a list');
+        return value.map((item, index) => this.value(item, field.item, [...path, String(index)]));
+      case 'map':
+      case 'object':
+        return isMap(value) ? this.members(value, field, path) : this.#expect(path, 'a map');
+      case 'enum':
+        return this.#choice(value, field, path);
+      default:
+        return this.#scalar(value, field.type, path);
+    }
+  }
+
+  #scalar(value: Value, type: FieldType, path: Path): Value {
+    const text = String(value);
+    if (typeof value === 'object' || !SCALARS[type]?.form.test(text))
+      return this.#expect(path, SCALARS[type]?.expected ?? type);
+    if (type === 'int64') return value;
+    if (type === 'boolean') return text.toLowerCase() === 'true';
+    return type === 'integer' || type === 'number' ? Number(text) : text;
+  }
+
+  #choice(value: Value, { values }: Field, path: Path): Value {
+    if (typeof value === 'string' && (value === '' || values.includes(value.replace(/^\w+_UNSPECIFIED$/, ''))))
+      return value;
+    const named = values.filter((one) => one !== '');
+    const given = typeof value === 'object' ? '' : `, not ${JSON.stringify(value)}`;
+    return this.#expect(path, `one of ${named.join(', ')}${given}`, didYouMean(String(value), named));
+  }
+
+  #expect(path: Path, expected: string, hint: string | null = null): null {
+    return this.report('INVALID_VALUE', path, `${quote(path)} must be ${expected}.`, hint);
+  }
+
+  #refuseKey(key: string, field: Field, parent: Path): null {
+    const path = [...parent, key];
+    if (field.has(key)) {
+      const hint = `remove it; other steps can read it as steps.<step>.resource.${path.join('.')}`;
+      return this.report('UNKNOWN_KEY', path, `${quote(path)} is output only: Google sets it.`, hint);
+    }
+    const isModifier = parent.length === 0 && MODIFIER_KEYS.includes(key);
+    const hint = isModifier
+      ? `write "${key}" beside "input", not inside it`
+      : (didYouMean(key, field.writableKeys) ??
+        `\`infra explain google.${[this.#kind, field.path].filter(Boolean).join('.')}\` lists the fields`);
+    return this.report('UNKNOWN_KEY', path, `google.${this.#kind} has no field ${quote(path)}.`, hint);
+  }
+}
+
+/** The path of a problem with a key beside `input` starts with `..`. */
+function quote(path: Path): string {
+  return JSON.stringify(path.filter((key) => key !== '..').join('.'));
+}

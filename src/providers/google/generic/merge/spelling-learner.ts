@@ -1,0 +1,119 @@
+import { type Diagnostic, diagnostic } from '../../../../core/diagnostics.ts';
+import type { Spelling } from '../../../../core/log/facts.ts';
+import { type Json, type JsonObject, jsonEquals } from '../../../../core/values/value.ts';
+import { isWithin } from '../write/routes.ts';
+import type { MergeHistory } from './comparison.ts';
+import { type Changed, type Finding, ofKind } from './place.ts';
+
+/** Learns Google's spellings and defaults from its answers after one successful write. */
+export class SpellingLearner {
+  past: MergeHistory;
+  readonly warnings: Diagnostic[] = [];
+  /** The paths of the fields that the write gave a new text. Any other text that moves was changed by somebody else. */
+  #written: readonly string[] = [];
+  #oldValues: readonly Json[] = [];
+  #before: readonly Finding[] = [];
+
+  constructor(past: MergeHistory) {
+    this.past = past;
+  }
+
+  created(fields: JsonObject): void {
+    this.#written = Object.keys(fields);
+    this.past = { ...this.past, isWritten: true };
+  }
+
+  /** An earlier run's operation has ended. It may have carried only some of the planned changes. */
+  resumed(planned: readonly Finding[]): void {
+    this.#written = writtenPaths(planned);
+    this.#oldValues = ofKind(planned, 'changed').map(({ before }) => before);
+  }
+
+  /** `before`: the findings of the merge that the write came from. */
+  updated(before: readonly Finding[]): void {
+    this.#written = writtenPaths(before);
+    this.#oldValues = ofKind(before, 'changed').flatMap((change) => oldValuesOf(change, this.past));
+    this.#before = [...this.#before, ...before];
+    this.past = { ...this.past, isWritten: true };
+  }
+
+  /** Returns whether `past` has changed, so that the answer has to be merged again. */
+  learnFrom(answer: readonly Finding[]): boolean {
+    const spellings = learnSpellings(answer, this.#written, this.#oldValues);
+    const defaults = findDefaults(this.#before, answer);
+    const { learned = [], defaulted = [] } = this.past;
+    this.past = {
+      ...this.past,
+      learned: [...learned, ...spellings],
+      defaulted: [...defaulted, ...defaults.map(({ path }) => path)],
+    };
+    const unchanged = defaults.filter(({ isUnchanged }) => isUnchanged);
+    this.warnings.push(...spellings.map(learnedWarning), ...unchanged.map(({ path }) => defaultWarning(path)));
+    return spellings.length + defaults.length > 0;
+  }
+}
+
+/**
+ * The spellings that a killed run would have learned. Somebody may have edited the resource since, so the two texts may
+ * differ only in case, white space, and a final dot or slash.
+ */
+export function spellingsOfUnanswered(findings: readonly Finding[], past: MergeHistory, intended: Json): Spelling[] {
+  const plain = (text: string) => text.toLowerCase().replace(/\s|[./]$/g, '');
+  const oldValues = ofKind(findings, 'changed').flatMap((change) => oldValuesOf(change, past));
+  return learnSpellings(findings, writtenPaths(findings), oldValues).filter(
+    ({ sent, answered }) => plain(sent) === plain(answered) && JSON.stringify(intended).includes(JSON.stringify(sent)),
+  );
+}
+
+/** A text with a learned spelling counts too, because Google may spell it anew at each write. */
+function writtenPaths(findings: readonly Finding[]): string[] {
+  return [
+    ...ofKind(findings, 'changed').map(({ place }) => place.field.path),
+    ...ofKind(findings, 'spelled').map(({ spelling }) => spelling.path),
+  ];
+}
+
+/** After a write without an answer, the live value may be the new text already. The log then has the old one. */
+function oldValuesOf({ before, after, place: { applied } }: Changed, { unanswered, history }: MergeHistory): Json[] {
+  if (unanswered === 'create') return [];
+  const isEdited = applied !== undefined && !jsonEquals(applied, after);
+  if (unanswered === undefined || !isEdited) return [before];
+  return [applied, ...(history?.memory?.spellings ?? []).map(({ answered }) => answered)];
+}
+
+/** The texts that Google answers in place of the sent ones. An old value that is still there is no spelling. */
+function learnSpellings(now: readonly Finding[], written: readonly string[], oldValues: readonly Json[]): Spelling[] {
+  const oldTexts = JSON.stringify(oldValues);
+  return ofKind(now, 'respelled')
+    .map(({ spelling }) => spelling)
+    .filter(
+      ({ path, answered }) =>
+        written.some((outer) => isWithin([path], outer)) && !oldTexts.includes(JSON.stringify(answered)),
+    );
+}
+
+/** The cleared fields to which Google has given its default. `isUnchanged`: the default is the value that it had. */
+function findDefaults(before: readonly Finding[], now: readonly Finding[]) {
+  const implied = (findings: readonly Finding[]) => ofKind(findings, 'changed').filter(({ isImplied }) => isImplied);
+  return implied(before).flatMap((then) => {
+    const { path } = then.place;
+    const still = implied(now).find(({ place }) => place.path === path || place.path.startsWith(`${path}.`));
+    const isUnchanged = jsonEquals(still?.before, then.before);
+    return still === undefined || (isUnchanged && !mayBeDefault(then)) ? [] : [{ path, isUnchanged }];
+  });
+}
+
+/** Texts, lists and maps are empty by default, so one that stays was not cleared. */
+function mayBeDefault({ place }: Changed): boolean {
+  return !['text', 'list', 'map', 'any'].includes(place.field.type);
+}
+
+function learnedWarning({ path, sent, answered }: Spelling): Diagnostic {
+  const detail = `${path}: Google answers ${JSON.stringify(answered)} for ${JSON.stringify(sent)}. From now on the two count as equal.`;
+  return diagnostic('SPELLING_LEARNED', detail, { hint: 'Check that they mean the same.' });
+}
+
+function defaultWarning(path: string): Diagnostic {
+  const detail = `${path} was cleared, and Google still answers the same value, probably its default. infra no longer manages the field.`;
+  return diagnostic('VALUE_NOT_KEPT', detail, { severity: 'warning' });
+}

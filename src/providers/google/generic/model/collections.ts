@@ -1,0 +1,121 @@
+import { once } from '../../../../core/values/value.ts';
+import { idsIn, kindsOfPath, mayFit } from '../../tables/names.ts';
+import { type ApiTable, type CollectionTable, isStable, tableOf, versionsOf } from '../../tables/tables.ts';
+import type { Rules } from './refine.ts';
+
+/** One collection in one version of an API. */
+export interface Collection extends CollectionTable {
+  readonly service: string;
+  readonly version: string;
+  /** `keyRings.cryptoKeys`. */
+  readonly kind: string;
+  readonly api: ApiTable;
+  readonly rules: Rules;
+  /** The pattern of its resources' names. */
+  readonly pattern: string;
+  /** Words of the path that are no part of a name: Pub/Sub Lite's `admin/`. */
+  readonly base: string;
+  /** The pattern of `parent`; '' for a top-level collection. */
+  readonly parentPattern: string;
+  /** The words between `parent` and a resource's id. */
+  readonly word: string;
+}
+
+/** The collections behind one action: global, regional and zonal, in each version of the API. */
+export class ApiKind {
+  /** `cloudkms.keyRings.cryptoKeys`. */
+  readonly name: string;
+  readonly service: string;
+  readonly rules: Rules;
+  readonly #rulesOf: (kind: string) => Rules;
+  readonly #byVersion = once((version) => this.#find(version));
+
+  constructor(name: string, rulesOf: (kind: string) => Rules) {
+    this.name = name;
+    this.service = name.split('.', 1)[0] ?? '';
+    this.rules = rulesOf(name);
+    this.#rulesOf = rulesOf;
+  }
+
+  get versions(): readonly string[] {
+    return versionsOf(this.service).filter((version) => this.collections(version).length > 0);
+  }
+
+  /** Newest first. Without a version: those of the stable versions, or of the betas if no stable one has the kind. */
+  collections(version = ''): readonly Collection[] {
+    return this.#byVersion(version);
+  }
+
+  byName(name: string, version = ''): Collection | undefined {
+    const all = this.collections(version);
+    return (
+      all.find(({ pattern, slashes }) => idsIn(name, pattern, slashes !== undefined) !== null) ??
+      all.find(({ pattern }) => mayFit(name, pattern))
+    );
+  }
+
+  byParent(parent: string, version = ''): Collection | undefined {
+    const all = this.collections(version).filter((one) => one.list !== undefined || isFoundByFact(one));
+    return (
+      all.find(({ parentPattern }) => idsIn(parent, parentPattern) !== null) ??
+      // Compute's `global` belongs to the path, and people leave it out.
+      all.find(({ parentPattern }) => idsIn(parent, parentPattern.replace(/(^locations)?\/global$/, '')) !== null) ??
+      all.find(({ parentPattern }) => mayFit(parent, parentPattern))
+    );
+  }
+
+  #find(version: string): readonly Collection[] {
+    const { service, rules } = this;
+    const versions = versionsOf(service);
+    if (version === '') {
+      const stable = versions.filter(isStable).flatMap((one) => this.collections(one));
+      return stable.length > 0 ? stable : versions.flatMap((one) => this.collections(one));
+    }
+    if (!versions.includes(version)) return [];
+    const api = tableOf(service, version);
+    const { part } = rules;
+    const wanted = (part?.of ?? this.name).slice(service.length + 1);
+    const found = Object.entries(api.collections).flatMap(([path, table]): Collection[] => {
+      const kinds = kindsOfPath(path);
+      if (!kinds.includes(wanted)) return [];
+      const kind = part === undefined ? (kinds[0] ?? wanted) : this.name.slice(service.length + 1);
+      const shared = { service, version, kind, api, rules: this.#rulesOf(`${service}.${kind}`) };
+      if (part === undefined) return [{ ...table, ...shared, ...patternsOf(path) }];
+      const update = table.update ?? {};
+      // Every write of a part is an update of its holder.
+      const create = { ...update, carries: {} };
+      const methods = { get: {}, list: { member: part.list }, create, update, delete: update };
+      return [{ type: part.type, ...methods, ...shared, ...patternsOf(`${path}/${part.list}/*`) }];
+    });
+    const isCatchAll = ({ pattern }: Collection) => Number(pattern.startsWith('*'));
+    return found.sort((a, b) => isCatchAll(a) - isCatchAll(b));
+  }
+}
+
+function patternsOf(path: string): Pick<Collection, 'base' | 'pattern' | 'parentPattern' | 'word'> {
+  const base = /^\w+\/(?=projects\/)/.exec(path)?.[0] ?? '';
+  const pattern = path.slice(base.length);
+  const [, parentPattern = '', word = ''] =
+    /^(?:(.*(?:\*|global))\/)?([^*]+)$/.exec(pattern.replace(/(\/\*)+$/, '')) ?? [];
+  return { base, pattern, parentPattern, word };
+}
+
+/** Google names these resources and has no list of them. The create's answer has the name, and then only the log. */
+export function isFoundByFact({ create, get, list, api, type = '' }: Collection): boolean {
+  const isNamedByGoogle = create !== undefined && create.carries === undefined;
+  const answersName = ['name', 'id'].some((key) => key in (api.types[type] ?? {}));
+  return isNamedByGoogle && answersName && get !== undefined && list === undefined;
+}
+
+/** Whether a step may leave the name to Google, and find the resource by a list or by its fact. */
+export function mayOmitName(collection: Collection): boolean {
+  const { create, list, rules } = collection;
+  if (create === undefined || list === undefined) return isFoundByFact(collection);
+  return create.carries === undefined || create.mayOmitName === true || rules.key !== undefined;
+}
+
+/** The kinds of a service, in any version: `pubsub.topics`. */
+export function kindNames(service: string): string[] {
+  const paths = versionsOf(service).flatMap((version) => Object.keys(tableOf(service, version).collections));
+  return [...new Set(paths.map((path) => `${service}.${kindsOfPath(path)[0]}`))].sort();
+}

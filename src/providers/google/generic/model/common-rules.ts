@@ -1,0 +1,52 @@
+import type { Json, JsonObject } from '../../../../core/values/value.ts';
+import type { Same } from './refine.ts';
+
+// Rules that the refinements of several services use.
+
+/** The paths of some members of an object. */
+export function within(object: string, members: readonly string[]): string[] {
+  return members.map((member) => `${object}.${member}`);
+}
+
+/** Rules a field out if its sibling `key` is declared with none of these values. */
+export function unless(key: string, ...values: readonly Json[]) {
+  return ({ [key]: value }: JsonObject) => value !== undefined && !values.includes(value);
+}
+
+/** Google answers the name of an allocated range, or `auto`, as the block that it took. */
+export const allocatedRange: Same = (declared, live) =>
+  typeof declared === 'string' && /^[a-z][^/]*$/.test(declared) && /^[\d.]+\/\d+$/.test(String(live));
+
+const UNITS: Readonly<Record<string, number>> = {
+  '': 1,
+  m: 1e-3,
+  k: 1e3,
+  M: 1e6,
+  G: 1e9,
+  Ki: 2 ** 10,
+  Mi: 2 ** 20,
+  Gi: 2 ** 30,
+};
+
+/** `1` and `1000m` processors, `1Gi` and `1024Mi` of memory. */
+export const sameQuantity: Same = (declared, live) => thousandthsOf(declared) === thousandthsOf(live);
+
+function thousandthsOf(quantity: Json | undefined): number {
+  const [, amount, unit = ''] = /^([\d.]+)([a-z]*)$/i.exec(String(quantity)) ?? [];
+  return Math.round(Number(amount) * Number(UNITS[unit]) * 1000);
+}
+
+/** Whether a version such as `POSTGRES_16` is of the live one's engine, and not older. */
+export function isUpgrade(declared: Json, live: Json | undefined): boolean {
+  if (live === undefined) return true;
+  const engineOf = (version: Json) => String(version).split('_')[0];
+  const numberOf = (version: Json) => String(version).match(/\d+/g)?.join('_') ?? '';
+  const isOlder = numberOf(declared).localeCompare(numberOf(live), 'en', { numeric: true }) < 0;
+  return engineOf(declared) === engineOf(live) && !isOlder;
+}
+
+/** Each rotation moves the time of the next one forward. */
+export function rotated(declared: Json, live: Json | undefined): string | null {
+  const hasPassed = Date.parse(String(declared)) < Math.min(Date.now(), Date.parse(String(live)));
+  return hasPassed ? 'rotation' : null;
+}

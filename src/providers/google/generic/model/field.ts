@@ -1,0 +1,238 @@
+import { isJsonObject, type Json } from '../../../../core/values/value.ts';
+import type { Collection } from './collections.ts';
+import type { Rules } from './refine.ts';
+
+const TYPES = {
+  s: 'text',
+  i: 'integer',
+  l: 'int64',
+  d: 'number',
+  b: 'boolean',
+  t: 'time',
+  D: 'duration',
+  y: 'bytes',
+  '=': 'enum',
+  '#': 'object',
+  '[': 'list',
+  '{': 'map',
+} as const;
+
+export type FieldType = (typeof TYPES)[keyof typeof TYPES] | 'any';
+
+type PathRule =
+  | 'fixed'
+  | 'writeOnly'
+  | 'secret'
+  | 'uncertain'
+  | 'sets'
+  | 'ordered'
+  | 'exact'
+  | 'keepFalse'
+  | 'removeFirst'
+  | 'notReturned'
+  | 'serverRewritten'
+  | 'notSentBack';
+
+/** Lists whose order is their meaning in every API. */
+const SEQUENCE = /(^|\.)(args|commands?|steps|stages)$|^fields$/;
+
+/** The flag of a map's entry. No table has it. */
+const ENTRY = 'e';
+
+/** Parts of a create request that infra fills in. */
+const REQUEST_PLUMBING = ['parent', 'requestId', 'validateOnly'];
+
+/** A field of a resource at any depth, as the API table and the refinement describe it. */
+export class Field {
+  readonly type: FieldType;
+  /** Dotted, without list positions; '' for the resource itself. */
+  readonly path: string;
+  readonly rules: Rules;
+  readonly #collection: Collection;
+  /** The notation after the type's sign: the element of a list, the name of an object's type, an enum's values. */
+  readonly #detail: string;
+  readonly #flags: string;
+  #members: Readonly<Record<string, string>> | undefined;
+
+  constructor(collection: Collection, notation = `#${collection.type}`, path = '') {
+    const [type = '', flags = ''] = notation.split('~');
+    this.type = TYPES[type[0] as keyof typeof TYPES] ?? 'any';
+    this.path = path;
+    this.rules = collection.rules;
+    this.#collection = collection;
+    this.#detail = type.slice(1);
+    this.#flags = type === '-' ? type : flags;
+  }
+
+  get isOutputOnly(): boolean {
+    return this.#flags === '-';
+  }
+
+  get isRequired(): boolean {
+    return this.#flags.includes('*');
+  }
+
+  get isFixed(): boolean {
+    return this.#flags.includes('!') || this.isIn('fixed');
+  }
+
+  get isSecret(): boolean {
+    return this.refusesLiteral || this.#flags.includes('%') || this.isIn('secret');
+  }
+
+  /** A secret that a playbook may not spell out. */
+  get refusesLiteral(): boolean {
+    return this.#flags.includes('$') || this.isIn('writeOnly');
+  }
+
+  /** Google takes it and does not answer it. */
+  get isWriteOnly(): boolean {
+    return this.#flags.includes('<') || this.isSecret;
+  }
+
+  /** The create request takes it beside the resource. */
+  get isBeside(): boolean {
+    return this.#flags.includes('+');
+  }
+
+  get isOrdered(): boolean {
+    return this.#flags.includes('>') || this.isIn('ordered') || SEQUENCE.test(this.path);
+  }
+
+  /** Whether `0`, `false` and `{}` differ from no value. */
+  get hasPresence(): boolean {
+    return this.#flags.includes('?') || this.isEntry || this.isIn('keepFalse');
+  }
+
+  /** An entry of a map. Its key says something even if its value is empty, as a package without a version does. */
+  get isEntry(): boolean {
+    return this.#flags === ENTRY;
+  }
+
+  /** Whether Google's documents or the refinement say that an update can change it. */
+  get isKnownChangeable(): boolean {
+    const { path, rules } = this;
+    if (this.isFixed || rules.uncertain?.some((other) => isWithin(path, other))) return false;
+    if (rules.knownInDepth === true || this.hasOwnMethod) return true;
+    const listed = this.#collection.update === undefined ? [] : (this.#listedPaths ?? ['labels']);
+    return [...listed, ...Object.keys(rules.canUpdateTo ?? {})].some((other) => isWithin(path, other));
+  }
+
+  /** The update method lists the fields that it takes, and not this one. Such lists go out of date. */
+  get isUnlisted(): boolean {
+    if (this.#listedPaths === undefined || this.isFixed || this.isKnownChangeable) return false;
+    return !this.#listedPaths.some((listed) => isWithin(listed, this.path));
+  }
+
+  /** A setter, or the methods of a list, write the top-level field that it is or lies in. */
+  get hasOwnMethod(): boolean {
+    const { own = {}, lists, rules } = this.#collection;
+    const written = [
+      ...Object.values(own).flatMap(({ sets }) => sets ?? []),
+      ...Object.keys({ ...lists, ...rules.own }),
+    ];
+    return written.some((key) => isWithin(this.path, key));
+  }
+
+  get #listedPaths(): readonly string[] | undefined {
+    return this.#collection.update?.takes?.split(' ');
+  }
+
+  /** The members of this object that can't be set together with `key`. */
+  alternativesTo(key: string): readonly string[] {
+    const member = this.at(key);
+    const groups = this.rules.alternatives?.filter((group) => group.includes(member.path)) ?? [];
+    const named = groups.flat().map((path) => path.replace(/.*\./, ''));
+    const inOneof = member.#oneof === '' ? [] : this.keys.filter((other) => this.at(other).#oneof === member.#oneof);
+    return [...new Set([...named, ...inOneof])].filter((other) => other !== key);
+  }
+
+  /** The number of its `oneof` in its object; '' without one. */
+  get #oneof(): string {
+    return this.#flags.replace(/\D/g, '');
+  }
+
+  isIn(rule: PathRule): boolean {
+    return this.rules[rule]?.includes(this.path) === true;
+  }
+
+  /** An enum's values, with '' for `*_UNSPECIFIED`. */
+  get values(): readonly string[] {
+    return this.#detail.split('|');
+  }
+
+  /** The value that Google leaves out of its answers. Compute's enums are sorted by name and have none. */
+  get zero(): string | undefined {
+    return this.type === 'enum' && this.#collection.service !== 'compute' ? this.values[0] : undefined;
+  }
+
+  /** An object's type, unique among all tables. */
+  get typeName(): string {
+    return `${this.#collection.service}.${this.#collection.version}.${this.#detail}`;
+  }
+
+  get keys(): readonly string[] {
+    return Object.keys(this.#notations);
+  }
+
+  get writableKeys(): readonly string[] {
+    return this.keys.filter((key) => this.#notations[key] !== '-');
+  }
+
+  has(key: string): boolean {
+    return this.type !== 'object' || Object.hasOwn(this.#notations, key);
+  }
+
+  /** A list's element. */
+  get item(): Field {
+    return new Field(this.#collection, this.type === 'list' ? this.#detail : '?', this.path);
+  }
+
+  /** A member of an object or map. One that the table does not know has the type `any`. */
+  at(key: string): Field {
+    const notation = this.type === 'map' ? this.#entry : Object.hasOwn(this.#notations, key) && this.#notations[key];
+    return new Field(this.#collection, notation || '?', this.path === '' ? key : `${this.path}.${key}`);
+  }
+
+  /** The members of a free-form object are no entries. */
+  get #entry(): string {
+    return this.#detail === '?' ? '?' : `${this.#detail}~${ENTRY}`;
+  }
+
+  /** A live value without its output-only fields. */
+  writablePart(live: Json): Json {
+    if (Array.isArray(live)) return live.map((item) => this.item.writablePart(item));
+    if (!isJsonObject(live)) return live;
+    const entries = Object.entries(live).filter(([key]) => !this.at(key).isOutputOnly);
+    return Object.fromEntries(entries.map(([key, value]) => [key, this.at(key).writablePart(value)]));
+  }
+
+  get #notations(): Readonly<Record<string, string>> {
+    if (this.type !== 'object') return {};
+    this.#members ??= this.path === '' ? topLevelFields(this.#collection) : this.#collection.api.types[this.#detail];
+    return this.#members ?? {};
+  }
+}
+
+function isWithin(path: string, outer: string): boolean {
+  return path === outer || path.startsWith(`${outer}.`);
+}
+
+/** The resource's own fields, the extra fields of its create request, and the fields that have setter methods. */
+function topLevelFields({ api, type = '', create, rules, own = {} }: Collection): Readonly<Record<string, string>> {
+  const fields = { ...api.types[type] };
+  for (const [key, notation] of Object.entries(api.types[create?.request ?? ''] ?? {})) {
+    if (key === create?.wrapper || REQUEST_PLUMBING.includes(key) || notation === '-') continue;
+    if ((fields[key] ?? '-') === '-') fields[key] = `${notation}${notation.includes('~') ? '' : '~'}<!+`;
+  }
+  for (const { sets = '' } of Object.values(own)) if (fields[sets] === '-') fields[sets] = '?';
+  for (const [key, method] of Object.entries(rules.own ?? {}))
+    if (fields[key] === '-') fields[key] = notationOf(method);
+  return fields;
+}
+
+/** One method sets any value. With a method for each value, the field is a boolean or an enum of those values. */
+function notationOf(method: string | object): string {
+  if (typeof method === 'string') return '?';
+  return 'true' in method ? 'b' : `=|${Object.keys(method).join('|')}`;
+}

@@ -1,0 +1,201 @@
+import type { Json, JsonObject, ValueObject } from '../../../../core/values/value.ts';
+import type { LinkProblem } from '../../../kit/inputs.ts';
+import type { OrderRules, Permissions, ResourceDefinition, Writer } from '../../definition/define-resource.ts';
+import type { ApiRequest } from '../../transport/client.ts';
+import type { CallsFor } from './calls.ts';
+
+/** Dotted paths of fields, without list positions: `spec.rules.enforce`. */
+type Paths = readonly string[];
+type ByPath<T> = Readonly<Record<string, T>>;
+
+/** True if Google's value is the declared one in another spelling. False leaves the decision to the general rules. */
+export type Same = (declared: Json, live: Json | undefined, resource: JsonObject, step: JsonObject) => boolean;
+
+/** A call of a method of the resource that holds a part: `{ suffix: '/addPeering', body }`. POST by default. */
+export type PartCall = Partial<Pick<ApiRequest, 'method' | 'query'>> & {
+  readonly suffix: string;
+  readonly body?: JsonObject;
+};
+
+/** One request that sets fields. It has only those that change. */
+export interface Setter {
+  /** One of the resource's own methods. Default: its update whose request is not the resource. */
+  readonly method?: string;
+  /** Each field's place in the request. */
+  readonly slots: ByPath<string>;
+  /** It is sent after the step's other requests. */
+  readonly isLast?: boolean;
+}
+
+/** A kind as the API tables and its rules make it. */
+export type BuiltKind = ResourceDefinition & { readonly write: Writer };
+
+/** The facts about a kind that Google's discovery documents leave out. */
+export interface Rules {
+  /** Its name in messages. Default: the singular of the collection. */
+  readonly noun?: string;
+  /** An `input`, for docs/actions.md and `infra explain`. */
+  readonly example?: JsonObject;
+  readonly permissions?: Permissions;
+  /** It needs a delete of its own before its project's. */
+  readonly outlivesContainer?: boolean;
+
+  /** Replaces parts of the built kind, where no rule can say what it needs. */
+  readonly extend?: (built: BuiltKind) => Partial<BuiltKind>;
+
+  /** Short inputs: `projects/{project}/topics/{name}`. The first template whose inputs are all there makes the name. */
+  readonly name?: string | readonly string[];
+  /** Fields of the result that follow from the name, so other steps know them before it exists. */
+  readonly fromName?: ByPath<(name: string) => string>;
+  /** The fields that find a resource whose name Google gives. */
+  readonly key?: readonly string[];
+  /** Google's list also has the resources of other parents. */
+  readonly listsOtherParents?: boolean;
+  /** For names without a project: `project` is an input and option, and this live field has the project's number. */
+  readonly context?: { readonly project: string };
+  /** It always exists, so a create is an update and there is no delete. */
+  readonly singleton?: (name: string) => boolean;
+  /** An element of a list in another kind, named `<holder>/<list>/<key>`. Without `calls`, the whole list is patched. */
+  readonly part?: {
+    readonly of: string;
+    readonly list: string;
+    readonly key: string;
+    /** The element's type in the API table. */
+    readonly type: string;
+    readonly calls?: Readonly<Record<'create' | 'update' | 'delete', (element: JsonObject, id: string) => PartCall>>;
+  };
+  /** Rewrites the input before it is read, and again when unknown values have become known. */
+  readonly normalize?: (input: ValueObject) => ValueObject;
+  /** Inputs that are no writable fields, and that `normalize` takes away. */
+  readonly ownInputs?: readonly string[];
+  /** Further checks of an ensure step's name and fields. */
+  readonly check?: (desired: ValueObject) => readonly LinkProblem[];
+  /** `references` add to the declared texts; the other rules replace the general ones. */
+  readonly order?: Partial<OrderRules>;
+
+  /** Its fixed fields are all listed, so every other field is known to be changeable. */
+  readonly knownInDepth?: boolean;
+  /** Exceptions to `knownInDepth`: Google may refuse a change of these. */
+  readonly uncertain?: Paths;
+  readonly fixed?: Paths;
+  /** Fields that change in one direction only. The function says whether the declared value can be reached. */
+  readonly canUpdateTo?: ByPath<(declared: Json, live: Json | undefined, resource: JsonObject) => boolean>;
+  /** The hints for changes that Google can make and this step cannot. A plan advises no replacement for them. */
+  readonly changedElsewhere?: ByPath<string>;
+  /** Secrets: taken from the environment, never shown or compared. */
+  readonly writeOnly?: Paths;
+  /** Secrets that a playbook may also spell out. */
+  readonly secret?: Paths;
+  /** On a list, the function is asked about the whole list and then about pairs of elements. */
+  readonly same?: ByPath<Same>;
+  /** Lists in which a repeated element counts once. Order is ignored in other lists too. */
+  readonly sets?: Paths;
+  /** Lists whose order is their meaning. A keyed list can be ordered too. */
+  readonly ordered?: Paths;
+  /** The member that identifies a list's elements. Default: `name`, `key`, `group` or `priority`, if it is unique. */
+  readonly keyed?: ByPath<string>;
+  /** Lists that others add to. An element that no step declared stays: any, or one that the function accepts. */
+  readonly shared?: ByPath<true | ((element: Json, declared: JsonObject) => boolean)>;
+  /** The lists that grant steps add to, as `shared` has them. `grants` are those of all resources. */
+  readonly sharedWithGrants?: (name: string, grants: readonly JsonObject[]) => Rules['shared'];
+  /** Groups of sibling fields. Declaring one clears the others of its group that were applied earlier. */
+  readonly alternatives?: readonly Paths[];
+  /** Fields that Google changes because the resource asks for it. The function names the cause, or null for none. */
+  readonly movedByGoogle?: ByPath<(declared: Json, live: Json | undefined, resource: JsonObject) => string | null>;
+  /** Google leaves these out of its answers, so they are compared with the last applied value. */
+  readonly notReturned?: Paths;
+  /** Google answers a copy of its own, so these are compared with the last applied value. */
+  readonly serverRewritten?: Paths;
+  /** Live fields that an update leaves out unless the step declares them. */
+  readonly notSentBack?: Paths;
+  /** Top-level fields that every update repeats as declared while Google answers another value that is the `same`. */
+  readonly sentAlong?: Paths;
+  /** Dropped fields that `--prune` keeps, beyond protection, backups, retention and keys. Only `null` clears them. */
+  readonly keptByPrune?: ByPath<true | ((declared: JsonObject) => boolean)>;
+  /** References that Google answers as a `field` of the resource with that `name`. Null: the text is no reference. */
+  readonly resolved?: ByPath<{ readonly field: string; name(declared: string, parent: string): string | null }>;
+  /** Describes a failed state that the usual `state`, `status` and conditions don't show. */
+  readonly failure?: (live: JsonObject) => string | null;
+  /** An update of these top-level fields, with these query options, deploys a failed resource again. */
+  readonly repair?: { readonly fields: Paths; readonly options?: JsonObject };
+  /** Objects and maps that are managed whole: a key that is left out has to be empty. */
+  readonly exact?: Paths;
+  /** Members of an object that Google refuses together. Declaring the one clears the listed ones. */
+  readonly excludes?: ByPath<readonly string[]>;
+  /** Fields that Google refuses beside certain values of their declared siblings. The update clears them. */
+  readonly ruledOut?: ByPath<(siblings: JsonObject) => boolean>;
+  /** Fields whose `false`, `0` or `{}` differs from no value. */
+  readonly keepFalse?: Paths;
+  /** Whether a resource that can still be read is deleted. Default: the usual markers of a soft delete. */
+  readonly gone?: (live: JsonObject) => boolean;
+
+  /** Fields that a create sends unless the step declares them. */
+  readonly defaults?: JsonObject;
+  /** Options that are sent unless the step gives them. */
+  readonly always?: Readonly<Partial<Record<'get' | 'list' | 'create' | 'update' | 'delete', JsonObject>>>;
+  /** Top-level fields with a method of their own, which takes the field; or one method without a body for each value. */
+  readonly own?: ByPath<string | Readonly<Record<string, string>>>;
+  /** Requests for fields at any depth that the API table links to no method. */
+  readonly setters?: readonly Setter[];
+  /** For an update whose request is not the resource: what it puts before the names of an object's members. */
+  readonly slotPrefixes?: ByPath<string>;
+  /** Top-level fields whose calls depend on what changes in them. */
+  readonly calls?: ByPath<CallsFor>;
+  /** Fields that change only between the resource's `stop` and `start`. */
+  readonly needsStop?: Paths;
+  /** Its PATCH replaces the resource, although the API table does not say `replaces`. */
+  readonly replacesWhole?: boolean;
+  readonly maskPrefix?: string;
+  /** Each changed field needs an update of its own. */
+  readonly oneFieldPerUpdate?: boolean;
+  /** A change of a group's first field needs an update of its own, which also takes the group's other fields. */
+  readonly ownUpdates?: readonly Paths[];
+  /** Keyed lists that can't lose and gain elements in one update. */
+  readonly removeFirst?: Paths;
+  /** Rewrites every finished request, reads included. */
+  readonly request?: (request: ApiRequest, desired: JsonObject) => ApiRequest;
+  /** Puts declared values into the form that Google reads them in. Facts and digests keep them as declared. */
+  readonly encode?: ((body: Json) => Json) | undefined;
+  /** A new resource has to be readable this often in a row before other steps use it. */
+  readonly waitUntilReadable?: { readonly reads: number };
+  readonly retention?: { readonly days: number; readonly undelete: boolean };
+  /** The contents that a delete destroys, for the plan's warning: `all its versions`. */
+  readonly deletes?: string;
+
+  /** For `import`, where the path has no parent: the patterns of the parents that a list takes, such as `tagKeys/*`. */
+  readonly listedIn?: readonly string[];
+  /** List and create take the parent as a full resource name, with a project's number. */
+  readonly listedByFullName?: boolean;
+  /** Top-level fields that `import` leaves out, because they repeat another field or change by themselves. */
+  readonly notImported?: Paths;
+  /** The locations that `import` looks in. Default: all. */
+  readonly locations?: readonly string[];
+  /** Google creates and deletes this resource itself, so `import` leaves it out. Default: `singleton`. */
+  readonly isBuiltIn?: (live: JsonObject, parent: JsonObject) => boolean;
+}
+
+export interface Refinement extends Rules {
+  /** The action without `google.` and the verb: `storage.buckets`. */
+  readonly kind: string;
+}
+
+/** A file in `services/` exports the result as `refinement`. */
+export function refine(kind: string, rules: Rules): Refinement {
+  return { kind, ...rules };
+}
+
+export const ignoreCase: Same = (declared, live) =>
+  typeof declared === 'string' && typeof live === 'string' && declared.toLowerCase() === live.toLowerCase();
+
+export const trimmed: Same = (declared, live = '') =>
+  typeof declared === 'string' && typeof live === 'string' && declared.trim() === live.trim();
+
+/** The permissions of a kind that follows Google's convention: `<prefix>.create` and so on. */
+export function usualPermissions(prefix: string): Permissions {
+  return {
+    create: [`${prefix}.create`],
+    update: [`${prefix}.update`],
+    delete: [`${prefix}.delete`],
+    read: [`${prefix}.get`],
+  };
+}

@@ -1,0 +1,216 @@
+import {
+  displayObject,
+  isJsonObject,
+  type Json,
+  type JsonObject,
+  listOf,
+  objectOf,
+  scalarText,
+} from '../../../../core/values/value.ts';
+import { encodeName, fill, hostOf } from '../../tables/names.ts';
+import { type Method, mergePatch } from '../../tables/tables.ts';
+import type { ApiRequest } from '../../transport/client.ts';
+import { isUnspecified } from '../merge/scalars.ts';
+import type { Slots } from './calls.ts';
+import type { Field } from './field.ts';
+import type { Resource } from './resource.ts';
+
+/** A resource as it was last read. */
+export interface Live {
+  readonly name: string;
+  readonly body: JsonObject;
+  /** For a part: the resource that holds it. */
+  readonly holder?: JsonObject;
+}
+
+/** One planned write. It is built from the newest read, which supplies the etag and the unmanaged values. */
+export interface Write {
+  readonly method: Method;
+  readonly build: (live: Live) => ApiRequest;
+}
+
+interface Call {
+  readonly method: Method;
+  /** Verb and path, unless the method has its own. */
+  readonly verb: ApiRequest['method'];
+  readonly path: string;
+  readonly name: string;
+  readonly always?: JsonObject | undefined;
+  readonly body?: JsonObject | undefined;
+  readonly slots?: Slots;
+}
+
+export function valueAt(value: Json | undefined, path: string): Json | undefined {
+  return path.split('.').reduce((inner, key) => objectOf(inner)[key], value);
+}
+
+export function withValue(object: JsonObject, [key = '', ...rest]: readonly string[], value: Json): JsonObject {
+  return { ...object, [key]: rest.length === 0 ? value : withValue(objectOf(object[key]), rest, value) };
+}
+
+export function carriedName(resource: Resource, { carries = {} }: Method, name: string): Slots {
+  if (name === '') return [];
+  const ids = resource.idsOf(name);
+  const id = ids.at(-1) ?? '';
+  const named: Readonly<Record<string, string>> = { name, id, user: id.replace(/@.*/, '') };
+  const part = (_: string, key: string) => named[key] ?? ids.at(Number(key) > 0 ? Number(key) - 1 : Number(key)) ?? '';
+  return Object.entries(carries).map(([slot, template]) => [slot, template.replace(/\{(.+?)\}/g, part)]);
+}
+
+const USUAL_VERBS = { get: 'GET', list: 'GET', create: 'POST', update: 'PATCH', delete: 'DELETE' } as const;
+type Content = Omit<Call, 'method' | 'verb' | 'always'>;
+
+export function standardRequest(resource: Resource, which: keyof typeof USUAL_VERBS, content: Content): ApiRequest {
+  const method = resource.collection[which] ?? {};
+  return requestOf(resource, { method, verb: USUAL_VERBS[which], always: resource.rules.always?.[which], ...content });
+}
+
+function requestOf(resource: Resource, call: Call): ApiRequest {
+  const { collection, rules, fields } = resource;
+  const { method, name, slots = [] } = call;
+  const offered = Object.entries(method.options ?? {}).map(([key, type]) => {
+    // Cloud SQL tells users of one name apart by their `host`.
+    const ownField = type.endsWith('*') || key === 'parent' || key === 'host' ? fields[key] : undefined;
+    return [`?${key}`, resource.options[key] ?? call.always?.[key] ?? method.always?.[key] ?? ownField] as const;
+  });
+  const query: Record<string, string> = {};
+  let { body } = call;
+  const carried = carriedName(resource, method, name).filter(([slot]) => valueAt(body, slot) === undefined);
+  for (const [slot, value] of [...offered, ...carried, ...slots]) {
+    if (value == null) continue;
+    if (slot.startsWith('?')) query[slot.slice(1)] = scalarText(value);
+    else body = withValue(body ?? {}, slot.split('.'), value);
+  }
+  const request = {
+    service: hostOf(collection.service, collection.api.host, resource.collectionName),
+    method: method.verb ?? call.verb,
+    path:
+      collection.api.prefix +
+      (method.path === undefined ? collection.base + call.path : unusualPath(resource, method.path, name)),
+    ...(Object.keys(query).length === 0 ? {} : { query }),
+    ...(body === undefined ? {} : { body: objectOf(rules.encode?.(body) ?? body) }),
+  };
+  return rules.request?.(request, displayObject(resource.desired)) ?? request;
+}
+
+function unusualPath(resource: Resource, pattern: string, name: string): string {
+  if (pattern === resource.collection.pattern) return pathOf(resource, name);
+  return fill(pattern, resource.idsOf(name || `${resource.collectionName}/-`).map(encodeName));
+}
+
+export function pathOf({ collection, collectionName }: Resource, name: string): string {
+  if (collection.slashes !== 'encoded') return encodeName(name);
+  return `${encodeName(collectionName)}/${encodeURIComponent(name.slice(collectionName.length + 1))}`;
+}
+
+/** Reads the resource, or the holder of a part. */
+export function getRequest(resource: Resource, name: string): ApiRequest {
+  const path = pathOf(resource, resource.rules.part === undefined ? name : resource.parent);
+  return standardRequest(resource, 'get', { path, name });
+}
+
+export function listRequest(resource: Resource): ApiRequest {
+  const path = encodeName(resource.rules.part === undefined ? resource.collectionName : resource.parent);
+  return standardRequest(resource, 'list', { path, name: '' });
+}
+
+export function listMember({ collection }: Resource): string {
+  return collection.list?.member ?? collection.word.replace(/.*\//, '');
+}
+
+/** The members of a declared object that `keep` accepts, at every depth. `*_UNSPECIFIED` declares nothing. */
+export function filtered(values: JsonObject, schema: Field, keep: (value: Json, field: Field) => boolean): JsonObject {
+  const inner = (value: Json, field: Field): Json => {
+    if (Array.isArray(value)) return value.map((item) => inner(item, field.item));
+    return isJsonObject(value) && field.type !== 'any' ? filtered(value, field, keep) : value;
+  };
+  return Object.fromEntries(
+    Object.entries(values).flatMap(([key, value]) => {
+      const field = schema.at(key);
+      return keep(value, field) && !isUnspecified(value, field) ? [[key, inner(value, field)]] : [];
+    }),
+  );
+}
+
+/** The top-level fields that a create does not take, and that an update sets after it. */
+export function setAfterCreate({ collection, fields, schema }: Resource): string[] {
+  const { create, api, type = '' } = collection;
+  const taken = api.types[create?.wrapper === undefined ? (create?.request ?? type) : type] ?? {};
+  return Object.keys(fields).filter((key) => (taken[key] ?? '-') === '-' && !schema.at(key).isBeside);
+}
+
+export function createWrite(resource: Resource): Write {
+  const { collection, rules, schema, name } = resource;
+  const method = collection.create ?? {};
+  const later = setAfterCreate(resource);
+  const isSent = (value: Json, { type, path }: Field) =>
+    value !== null && (value !== '' || type === 'text' || type === 'any') && !later.includes(path);
+  const fields = mergePatch(rules.defaults, filtered(resource.fields, schema, isSent));
+  if (rules.part !== undefined) return partWrite(resource, 'create', () => fields);
+  const where = (isBeside: boolean) =>
+    Object.fromEntries(Object.entries(fields).filter(([key]) => schema.at(key).isBeside === isBeside));
+  const body = method.wrapper === undefined ? fields : { ...where(true), [method.wrapper]: where(false) };
+  const path = encodeName(resource.collectionName);
+  return { method, build: () => standardRequest(resource, 'create', { path, name, body }) };
+}
+
+export function deleteWrite(resource: Resource): Write {
+  if (resource.rules.part !== undefined) return partWrite(resource, 'delete', ({ body }) => body);
+  const method = resource.collection.delete ?? {};
+  const build = ({ name, body }: Live) => {
+    const slots: Slots = method.options?.['etag'] === undefined ? [] : [['?etag', body['etag']]];
+    return standardRequest(resource, 'delete', { path: pathOf(resource, name), name, slots });
+  };
+  return { method, build };
+}
+
+/** A call of a method on the resource, which may go by its name (`setLabels`). Null if the API has no such method. */
+export function ownWrite(
+  resource: Resource,
+  wanted: string | Method,
+  content: (live: JsonObject) => Pick<Call, 'body' | 'slots'>,
+): Write | null {
+  const named = Object.entries(resource.collection.own ?? {}).find(([key]) => key.slice(1) === wanted) ?? [];
+  const [suffix, method] = typeof wanted === 'string' ? named : ['', wanted];
+  if (method === undefined) return null;
+  return {
+    method,
+    build: ({ name, body }) =>
+      requestOf(resource, { method, verb: 'POST', path: pathOf(resource, name) + suffix, name, ...content(body) }),
+  };
+}
+
+export function guardsOf(live: JsonObject): JsonObject {
+  return Object.fromEntries(
+    Object.entries(live).filter(([key, value]) => (key === 'etag' || key === 'fingerprint') && value),
+  );
+}
+
+/** Changes one element of the holder's list: by the API's method for that, or by a PATCH of the whole list. */
+export function partWrite(
+  resource: Resource,
+  change: 'create' | 'update' | 'delete',
+  fieldsOf: (live: Live) => JsonObject,
+): Write {
+  const { collection, rules, schema, name } = resource;
+  const { list = '', key = '', calls } = rules.part ?? {};
+  const method = collection.update ?? {};
+  const id = name.slice(resource.collectionName.length + 1);
+  const path = encodeName(resource.parent);
+  const typedId = schema.at(key).type === 'integer' && /^\d+$/.test(id) ? Number(id) : id;
+  const build = (live: Live) => {
+    const element = { ...fieldsOf(live), [key]: typedId };
+    if (calls !== undefined) {
+      const { suffix, method: verb = 'POST', query = {}, body } = calls[change](element, id);
+      const slots = Object.entries(query).map(([option, value]) => [`?${option}`, value] as const);
+      return requestOf(resource, { method, verb, path: path + suffix, name, slots, body });
+    }
+    const elements = [...listOf(live.holder?.[list])];
+    const index = elements.findIndex((other) => String(objectOf(other)[key]) === id);
+    elements.splice(index < 0 ? elements.length : index, 1, ...(change === 'delete' ? [] : [element]));
+    const slots: Slots = method.mask === undefined ? [] : [[method.mask, list]];
+    const body = { [list]: elements, ...guardsOf(live.holder ?? {}) };
+    return requestOf(resource, { method, verb: 'PATCH', path, name, slots, body });
+  };
+  return { method, build };
+}

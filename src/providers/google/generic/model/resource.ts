@@ -1,0 +1,161 @@
+import { SOURCES } from '../../../../core/secrets/secret-sources.ts';
+import {
+  canonicalJson,
+  display,
+  displayObject,
+  isKnown,
+  type JsonObject,
+  jsonEquals,
+  objectOf,
+  scalarText,
+  sha256Hex,
+  textAt,
+  type ValueObject,
+} from '../../../../core/values/value.ts';
+import { idsIn, projectOf, relativeName } from '../../tables/names.ts';
+import type { ApiKind, Collection } from './collections.ts';
+import { Field } from './field.ts';
+import type { Rules } from './refine.ts';
+
+/** A step's `options`, `version`, `create_only` and `revision` are kept in `desired` behind this sign, so facts have them. */
+export const MODIFIER = '@';
+export const REVISION = '@revision';
+
+const NATURAL_KEYS = ['displayName', 'shortName', 'title', 'email'];
+
+/** A declared resource in its collection. Values that are not known yet appear as placeholders. */
+export class Resource {
+  readonly collection: Collection;
+  readonly rules: Rules;
+  readonly schema: Field;
+  readonly desired: ValueObject;
+  /** '' where Google gives the name. */
+  readonly name: string;
+  /** The collection's own name: `projects/p/topics`. */
+  readonly collectionName: string;
+  /** The declared fields of the API. */
+  readonly fields: JsonObject;
+  readonly options: JsonObject;
+  readonly createOnly: readonly string[];
+
+  /** Null if the name or parent fits no collection of the kind. */
+  static find(kind: ApiKind, desired: ValueObject): Resource | null {
+    const shown = displayObject(desired);
+    const version = textAt(shown, '@version');
+    const collection =
+      'name' in shown
+        ? kind.byName(textAt(shown, 'name'), version)
+        : (kind.byParent(textAt(shown, 'parent'), version) ?? kind.byParent('', version));
+    return collection === undefined ? null : new Resource(collection, desired);
+  }
+
+  constructor(collection: Collection, desired: ValueObject) {
+    const shown = displayObject(desired);
+    const createOnly = shown['@create_only'];
+    this.collection = collection;
+    this.rules = collection.rules;
+    this.schema = new Field(collection);
+    this.desired = desired;
+    this.name = textAt(shown, 'name');
+    this.options = objectOf(shown['@options']);
+    this.createOnly = Array.isArray(createOnly) ? createOnly.map(String) : [];
+    this.collectionName = this.#collectionName(textAt(shown, 'parent'));
+    const { parentPattern } = collection;
+    const isInParent = this.name === '' && (parentPattern.includes('*') || shown['parent'] === parentPattern);
+    const locator = isInParent ? 'parent' : 'name';
+    this.fields = Object.fromEntries(
+      Object.entries(shown).filter(([key]) => key !== locator && !key.startsWith(MODIFIER)),
+    );
+  }
+
+  #collectionName(parent: string): string {
+    const { parentPattern, word, pattern } = this.collection;
+    if (this.name !== '') {
+      const ownIds = (/(\/\*)*$/.exec(pattern)?.[0].length ?? 0) / 2;
+      return ownIds === 0 ? this.name : this.name.slice(0, -this.idsOf(this.name).slice(-ownIds).join('/').length - 1);
+    }
+    if (!parentPattern.includes('*')) return parentPattern === '' ? word : `${parentPattern}/${word}`;
+    return `${parentPattern.endsWith('/global') ? parent.replace(/(\/global)?$/, '/global') : parent}/${word}`;
+  }
+
+  /** The ids in a name of this collection. Of a name with placeholders only the last ids are right. */
+  idsOf(name: string): readonly string[] {
+    const { pattern, slashes } = this.collection;
+    return idsIn(name, pattern, slashes !== undefined) ?? name.split('/');
+  }
+
+  /** The name of the resource that holds the collection; '' if there is none. */
+  get parent(): string {
+    return this.collectionName.slice(0, -this.collection.word.length - 1);
+  }
+
+  /** The resource above this one where the path does not name it: a tag's `parent`, a bucket's project. */
+  get owner(): string {
+    const { project, projectId = project, parentId, parent = parentId } = this.options;
+    if (projectId !== undefined) return `projects/${projectId}`;
+    return this.collection.parentPattern.includes('*')
+      ? ''
+      : relativeName(String(this.fields['parent'] ?? parent ?? '')).replace(/^projects\/_\/buckets/, 'b');
+  }
+
+  get project(): string {
+    return projectOf(this.collectionName) || projectOf(this.owner);
+  }
+
+  get isSingleton(): boolean {
+    const { create, update } = this.collection;
+    return this.rules.singleton?.(this.name) ?? (create === undefined && update !== undefined);
+  }
+
+  /** Whether the step has a new `revision` or a new secret version, which sends its write-only fields again. */
+  isRevised(actual: JsonObject): boolean {
+    return [REVISION, SOURCES].some(
+      (key) => key in this.desired && !jsonEquals(display(this.desired[key] ?? null), actual[key]),
+    );
+  }
+
+  /** The fields that find the resource in a list. Empty if it has a name. */
+  get key(): readonly string[] {
+    if (this.name !== '') return [];
+    const natural = NATURAL_KEYS.find((key) => key in this.fields);
+    const declared = (keys: readonly string[]) => keys.filter((key) => key in this.fields);
+    if (this.rules.key !== undefined) return declared(this.rules.key);
+    if (natural !== undefined) return declared(['parent', natural]);
+    return Object.keys(this.fields)
+      .filter((key) => !this.schema.at(key).isWriteOnly && !this.createOnly.includes(key))
+      .sort();
+  }
+
+  /** Null while a part of the name or key is unknown. */
+  get urn(): string | null {
+    const { service, kind } = this.collection;
+    const parts = this.name === '' ? ['parent', '@options', ...this.key] : ['name'];
+    if (!parts.every((key) => isKnown(this.desired[key] ?? null))) return null;
+    return `google:${service}:${kind}:${this.name || `${this.collectionName}/${this.#keyText}`}`;
+  }
+
+  get #keyText(): string {
+    const values = this.key.map((key) => this.fields[key] ?? null);
+    const owner = this.key.includes('parent') || this.owner === '' ? '' : `${this.owner}/`;
+    const isNatural = this.rules.key !== undefined || NATURAL_KEYS.some((key) => key in this.fields);
+    return (
+      owner + (isNatural ? values.map(scalarText).join('/') : sha256Hex(canonicalJson([this.key, values])).slice(0, 16))
+    );
+  }
+
+  /** The relative name of a resource that Google listed or created in this collection; '' if the answer has none. */
+  nameOf(live: JsonObject): string {
+    const { pattern, slashes, create, rules } = this.collection;
+    const full = [textAt(live, 'name'), textAt(live, 'selfLink')]
+      .map(relativeName)
+      .find((name) => idsIn(name, pattern, slashes !== undefined) !== null);
+    if (full !== undefined) return full.replace(/^projects\/\d+(?=\/)/, `projects/${this.project}`);
+    const carriers = Object.entries(create?.carries ?? {}).filter(([slot]) => !/^\?|projectId$/.test(slot));
+    const carried = carriers.map(([slot]) => slot.split('.').reduce<unknown>((value, key) => Object(value)[key], live));
+    const ownId = carried.slice(pattern.endsWith('/*/*') ? -2 : -1).join('/');
+    const id = ownId || String(live[rules.part?.key ?? 'name'] ?? live['id'] ?? '');
+    return id === ''
+      ? ''
+      : `${this.collectionName}/${slashes === undefined && ownId === '' ? id.split('/').at(-1) : id}`;
+  }
+}

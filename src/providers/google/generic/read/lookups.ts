@@ -1,0 +1,54 @@
+import { type JsonObject, textAt } from '../../../../core/values/value.ts';
+import type { Reads } from '../../reads/reads.ts';
+import { encodeName, projectOf } from '../../tables/names.ts';
+import type { MergeInput } from '../merge/place.ts';
+import { getRequest } from '../model/requests.ts';
+import type { Resource } from '../model/resource.ts';
+
+export type Lookups = Pick<MergeInput, 'numberOf' | 'resolvesTo'>;
+
+export async function projectNumber(projectId: string, reads: Reads): Promise<string | undefined> {
+  const answer = await reads.project(projectId);
+  return answer.kind === 'ok' ? projectOf(textAt(answer.value, 'name')) : undefined;
+}
+
+/** Runs merges. If they ask for a project's number or a referenced value, reads that and runs them again. */
+export async function withLookups<T>(
+  resource: Resource,
+  reads: Reads,
+  work: (lookupsFor: (live: JsonObject) => Lookups) => T,
+): Promise<T> {
+  const known = new Map<string, string | undefined>();
+  const wanted = new Map<string, () => Promise<string | undefined>>();
+  const ask = (name: string, read: () => Promise<string | undefined>) => {
+    wanted.set(name, read);
+    return known.get(name);
+  };
+  const lookupsFor = (live: JsonObject): Lookups => ({
+    numberOf: (id) => {
+      const own = projectOf(textAt(live, 'name'));
+      return id === resource.project && /^\d+$/.test(own) ? own : ask(id, () => projectNumber(id, reads));
+    },
+    resolvesTo: (declared, answered, { path }) => {
+      const rule = resource.rules.resolved?.[path];
+      const name = rule?.name(declared, resource.parent) ?? null;
+      if (rule === undefined || name === null) return false;
+      // An identity that may not read the other resource can only believe the reference.
+      return (ask(name, () => referencedValue(resource, name, rule.field, reads)) ?? answered) === answered;
+    },
+  });
+  for (;;) {
+    const result = work(lookupsFor);
+    const missing = [...wanted].filter(([name]) => !known.has(name));
+    if (missing.length === 0) return result;
+    await Promise.all(missing.map(async ([name, read]) => known.set(name, await read())));
+  }
+}
+
+/** '' if the resource does not exist; undefined if it can't be read. */
+async function referencedValue(resource: Resource, name: string, field: string, reads: Reads) {
+  const { service } = getRequest(resource, resource.name);
+  const answer = await reads.get({ service, method: 'GET', path: resource.collection.api.prefix + encodeName(name) });
+  if (answer.kind === 'ok') return textAt(answer.value, field);
+  return answer.status === 404 ? '' : undefined;
+}

@@ -1,0 +1,230 @@
+import { droppedKeys } from '../../../../core/changes/diff.ts';
+import { type Diagnostic, diagnostic } from '../../../../core/diagnostics.ts';
+import type { Observation } from '../../../../core/steps/resource.ts';
+import { type JsonObject, listOf, objectOf, textAt } from '../../../../core/values/value.ts';
+import { about } from '../../../kit/linking.ts';
+import type { Target } from '../../../lifecycle-provider.ts';
+import { ABSENT, invisible, isInsidePending, placeUnknown, unreadable } from '../../reads/observing.ts';
+import type { Answer, Reads } from '../../reads/reads.ts';
+import { compareLive, hasDeclaredKey, type MergeHistory, mergeBehind } from '../merge/comparison.ts';
+import { spellingsOfUnanswered } from '../merge/spelling-learner.ts';
+import { isFoundByFact } from '../model/collections.ts';
+import { getRequest, type Live, listMember, listRequest, ownWrite } from '../model/requests.ts';
+import { Resource } from '../model/resource.ts';
+import { DeclaredSecrets, sentSources } from '../secrets/declared-secrets.ts';
+import { noteRestart } from '../write/restart.ts';
+import { projectNumber, withLookups } from './lookups.ts';
+import { writeOnlyNotes } from './remarks.ts';
+import { findInWholeList, mayBeSummary } from './whole-lists.ts';
+
+type Failure = Extract<Answer<unknown>, { kind: 'failed' }>;
+
+/** `deleted` can still be read, and perhaps restored. `holder` is the resource that would hold a missing part. */
+export type Lookup =
+  | { readonly kind: 'found' | 'deleted'; readonly live: Live }
+  | { readonly kind: 'missing'; readonly holder?: JsonObject }
+  | Failure;
+
+const MISSING = { kind: 'missing' } as const;
+
+export async function listResources(resource: Resource, reads: Reads): Promise<Answer<readonly JsonObject[]>> {
+  return reads.list(listRequest(await withProjectNumber(resource, reads)), listMember(resource));
+}
+
+/** Puts the project's number into `parent`, for kinds whose list and create take no project id. */
+export async function withProjectNumber(resource: Resource, reads: Reads): Promise<Resource> {
+  const { rules, owner, project, collection, desired } = resource;
+  if (rules.listedByFullName !== true || !/^projects\/[^/]*[a-z][^/]*$/.test(owner)) return resource;
+  const parent = textAt(desired, 'parent').replace(/[^/]+$/, (await projectNumber(project, reads)) ?? project);
+  return new Resource(collection, { ...desired, parent });
+}
+
+export function isGone({ rules }: Resource, live: JsonObject): boolean {
+  if (rules.gone !== undefined) return rules.gone(live);
+  const isMarked =
+    live['deleted'] === true || live['state'] === 'DELETED' || live['lifecycleState'] === 'DELETE_REQUESTED';
+  return isMarked || (live['state'] === undefined && Date.parse(textAt(live, 'deleteTime')) > 0);
+}
+
+/** Reads a resource by its name, else finds it by its key. `recordedName` finds one whose key somebody has changed. */
+export async function lookUp(
+  resource: Resource,
+  reads: Reads,
+  name = resource.name,
+  recordedName: string | null = null,
+): Promise<Lookup> {
+  if (name === '' && isFoundByFact(resource.collection))
+    return recordedName ? lookUp(resource, reads, recordedName) : MISSING;
+  if (name === '' || resource.collection.get === undefined) return findInList(resource, reads, recordedName);
+  const answer = await reads.get(getRequest(resource, name));
+  if (answer.kind === 'failed') return answer.status === 404 ? MISSING : answer;
+  const { part } = resource.rules;
+  if (part === undefined)
+    return { kind: isGone(resource, answer.value) ? 'deleted' : 'found', live: { name, body: answer.value } };
+  const holder = answer.value;
+  const body = listOf(holder[part.list])
+    .map(objectOf)
+    .find((element) => resource.nameOf(element) === name);
+  return body === undefined ? { ...MISSING, holder } : { kind: 'found', live: { name, body, holder } };
+}
+
+async function findInList(resource: Resource, reads: Reads, recordedName: string | null): Promise<Lookup> {
+  const answer = await listResources(resource, reads);
+  if (answer.kind === 'failed') return answer.status === 404 ? MISSING : answer;
+  const { key, fields } = resource;
+  const listed = answer.value
+    .filter((body) => !isGone(resource, body))
+    .map((body) => ({ name: resource.nameOf(body), body }))
+    .filter(({ name }) => resource.rules.listsOtherParents !== true || name.startsWith(`${resource.collectionName}/`));
+  const matches = await withLookups(resource, reads, (lookupsFor) =>
+    listed.filter(({ name, body }) =>
+      resource.name === '' ? hasDeclaredKey(resource, body, lookupsFor(body)) : name === resource.name,
+    ),
+  );
+  if (matches.length > 1) {
+    const detail = `${matches.length} resources have the declared ${key.join(', ')}: ${matches.map(({ name }) => name).join(', ')}.`;
+    return failedRead(
+      diagnostic('AMBIGUOUS', detail, { hint: 'Give the step the "name" of one of them, or delete the others.' }),
+    );
+  }
+  const live = matches[0] ?? listed.find(({ name }) => name === recordedName);
+  if (live === undefined) return MISSING;
+  if (live.name === '') return failedRead(diagnostic('INVALID_RESPONSE', 'Google lists the resource without a name.'));
+  // Some lists show only a summary of each resource.
+  const lacksFields = Object.keys(fields).some((field) => fields[field] && !(field in live.body));
+  return resource.collection.get !== undefined && lacksFields
+    ? lookUp(resource, reads, live.name)
+    : { kind: 'found', live };
+}
+
+function failedRead(why: Diagnostic): Failure {
+  return { kind: 'failed', status: null, why };
+}
+
+export async function observe(resource: Resource, target: Target, reads: Reads): Promise<Observation> {
+  const waits = target.pending.size > 0;
+  if (isInsidePending(target) || (resource.urn === null && waits)) return absent(resource, target);
+  if (resource.urn === null) return placeUnknown(target, resource.name === '' ? 'parent' : 'name');
+  if (isNameLost(resource, target)) return unreadable(failedRead(nameLost(resource)), target);
+  const listed = await observeInList(resource, target, reads);
+  if (listed !== null) return listed;
+  const lookup = await lookUp(resource, reads, resource.name, target.resourceId);
+  switch (lookup.kind) {
+    case 'missing':
+      return absent(resource, target);
+    case 'deleted':
+      return absent(resource, target, canRestore(resource) ? [RESTORED] : []);
+    case 'failed':
+      if (lookup.why.code === 'API_DISABLED' && waits) return absent(resource, target);
+      return observeFailure(resource, lookup, target, reads);
+    case 'found':
+      return observeLive(resource, lookup.live, target, reads);
+  }
+}
+
+/** Null if the parent's list can't stand in for a read of the resource. */
+async function observeInList(resource: Resource, target: Target, reads: Reads): Promise<Observation | null> {
+  const listed = await findInWholeList(resource, target, reads);
+  if (listed === null || isGone(resource, listed.body)) return null;
+  const seen = await observeLive(resource, listed, target, reads);
+  return seen.kind === 'present' && !mayBeSummary(listed, seen) ? { ...seen, isListed: true } : null;
+}
+
+async function observeFailure(resource: Resource, read: Failure, target: Target, reads: Reads): Promise<Observation> {
+  if (read.status === 403 && resource.project !== '' && (await reads.isBeingDeleted(resource.project))) return ABSENT;
+  if (read.why.code === 'INSTANCE_STOPPED') {
+    const presumed = { ...resource.fields, name: resource.idsOf(resource.name).at(-1) ?? '' };
+    return { kind: 'unreadable', why: about(target.declaration, read.why), presumed };
+  }
+  if (read.why.code !== 'NOT_VISIBLE' || resource.name === '') return unreadable(read, target);
+  return invisible(read, target, resource.name);
+}
+
+async function observeLive(resource: Resource, live: Live, target: Target, reads: Reads): Promise<Observation> {
+  if (target.pendingCreate && (await isRunning(resource, target.pendingCreate, reads))) return absent(resource, target);
+  const foreign = await inOtherProject(resource, live, reads);
+  if (foreign !== null) return unreadable(failedRead(foreign), target);
+  const seen = await compareWithLog(resource, live, target, reads);
+  return target.forDelete
+    ? { ...seen, warnings: [], blockers: deleteBlockers(resource) }
+    : noteRestart(resource, seen, target.wasRestarting === true);
+}
+
+async function compareWithLog(resource: Resource, live: Live, target: Target, reads: Reads) {
+  const { recorded, history, declaration, interrupted } = target;
+  const past: MergeHistory = {
+    recorded,
+    history,
+    shared: resource.rules.sharedWithGrants?.(resource.name, target.grants?.() ?? []),
+    droppedLabels: droppedKeys(declaration.fields, 'labels'),
+    secrets: new DeclaredSecrets(resource, target),
+    sources: sentSources(resource, target),
+    unanswered: unansweredWrite(target),
+  };
+  const seen = await compareLive(resource, live, past, reads);
+  if (interrupted === undefined) return seen;
+  const learned = spellingsOfUnanswered(mergeBehind(seen).merged.findings, past, interrupted.desired);
+  return learned.length === 0 ? seen : compareLive(resource, live, { ...past, learned }, reads);
+}
+
+function unansweredWrite({ interrupted }: Target): MergeHistory['unanswered'] {
+  if (interrupted === undefined) return undefined;
+  return interrupted.resource_id === undefined ? 'create' : 'update';
+}
+
+/** A create was sent and its answer never recorded. No read can find that resource, and a second create would double it. */
+function isNameLost({ name, collection }: Resource, target: Target): boolean {
+  return name === '' && unansweredWrite(target) === 'create' && !target.pendingCreate && isFoundByFact(collection);
+}
+
+function nameLost({ urn }: Resource): Diagnostic {
+  const hint = `Look for it in the console. If it exists, give the step its "name". Then: infra recover --abandon ${urn}`;
+  return diagnostic('OUTCOME_UNKNOWN', 'An earlier create got no answer, and Google has no list of this kind.', {
+    hint,
+  });
+}
+
+export function canRestore(resource: Resource): boolean {
+  return ownWrite(resource, 'undelete', () => ({})) !== null;
+}
+
+const RESTORED = diagnostic(
+  'RESTORES',
+  'A deleted resource still has this name. `apply` undeletes it and then sets the declared fields.',
+);
+
+function absent(resource: Resource, target: Target, warnings: readonly Diagnostic[] = []): Observation {
+  const { name, collection, isSingleton } = resource;
+  if (name === '' || isSingleton || collection.create?.carries !== undefined || target.forDelete)
+    return { kind: 'absent', warnings: [...warnings, ...writeOnlyNotes(resource)] };
+  const detail = `${name} does not exist, and a create can't choose its name: Google gives it.`;
+  const hint = `Leave "name" out${resource.parent === '' ? '' : ` and write parent: ${resource.parent}`}.`;
+  return { kind: 'absent', uncreatable: diagnostic('NOT_FOUND', detail, { hint }) };
+}
+
+/** A bucket's name is global, so a bucket of that name may be another project's. */
+export async function inOtherProject(
+  { rules, project }: Resource,
+  { name, body }: Live,
+  reads: Reads,
+): Promise<Diagnostic | null> {
+  const live = String(body[rules.context?.project ?? ''] ?? '');
+  if (live === '' || project === '' || live === ((await projectNumber(project, reads)) ?? live)) return null;
+  const detail = `${name} belongs to projects/${live}, not to ${project}, and its project can't be changed in place.`;
+  return diagnostic('ALREADY_EXISTS', detail, { hint: 'Choose another name, or correct "project".' });
+}
+
+function deleteBlockers({ collection, rules, name, urn }: Resource): Diagnostic[] {
+  if (collection.delete === undefined || rules.singleton?.(name) === true)
+    return [diagnostic('UNSUPPORTED', 'Google has no way to delete this resource.', { hint: `infra forget ${urn}` })];
+  if (rules.deletes === undefined) return [];
+  return [diagnostic('CONTENTS_GO', `Deleting it also deletes ${rules.deletes}.`, { severity: 'warning' })];
+}
+
+/** Many APIs show a resource while its create is still running, and may yet fail. */
+async function isRunning(resource: Resource, path: string, reads: Reads): Promise<boolean> {
+  const { isOperationPath, operationReader } = await import('../../writes/operation-reader.ts');
+  const { service } = getRequest(resource, resource.name);
+  const answer = isOperationPath(path) ? await reads.get({ service, method: 'GET', path }) : null;
+  return answer?.kind === 'ok' && operationReader(resource)(service, answer.value).kind === 'running';
+}

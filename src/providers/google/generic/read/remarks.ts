@@ -1,0 +1,74 @@
+import { type Diagnostic, diagnostic } from '../../../../core/diagnostics.ts';
+import type { JsonObject } from '../../../../core/values/value.ts';
+import { type Finding, ofKind, type Stay } from '../merge/place.ts';
+import { isFreeText } from '../merge/scalars.ts';
+import { valueAt } from '../model/requests.ts';
+import type { Resource } from '../model/resource.ts';
+import { type Decided, writeOnlyFields } from '../write/edit.ts';
+import { failureIn } from './failed-state.ts';
+
+/** The warnings and notes about a live resource. None of them blocks its step. */
+export function remarksOn(
+  resource: Resource,
+  { input, merged: { findings } }: Decided,
+  comparedSecrets: Iterable<string>,
+): Diagnostic[] {
+  return [
+    ...failureWarning(failureIn(resource, input.live)),
+    ...ofKind(findings, 'dropped').flatMap(droppedWarning),
+    ...ofKind(findings, 'yielded').flatMap(movedNote),
+    ...unlistedWarning(findings),
+    ...writeOnlyNotes(resource, input.live, input.applied !== undefined, [...comparedSecrets]),
+  ];
+}
+
+export function writeOnlyNotes(
+  { fields, schema }: Resource,
+  live?: JsonObject,
+  hasFact = false,
+  comparedSecrets: readonly string[] = [],
+): Diagnostic[] {
+  const compared = comparedSecrets.map((path) => path.replace(/\.\d+(?=\.|$)/g, ''));
+  const details = writeOnlyFields(fields, schema)
+    .filter(({ path }) => !compared.includes(path))
+    // Google will answer a new resource's variables and arguments, secret or not.
+    .filter((field) => live !== undefined || field.isWriteOnly || !isFreeText(field))
+    .filter((field) => field.isSecret || valueAt(live ?? {}, field.path) === undefined)
+    .map((field) => {
+      const isRecorded = hasFact && !field.isSecret && (field.isWriteOnly || field.isIn('notReturned'));
+      return `${field.path}: write-only, ${isRecorded ? 'compared with the last applied value' : 'not compared'}`;
+    });
+  return [...new Set(details)].map((detail) => diagnostic('WRITE_ONLY', detail));
+}
+
+const WAYS_TO_CLEAR: Readonly<Record<Stay, string>> = {
+  'not pruning': '--prune clears it.',
+  'old fact': '--prune keeps it, because infra 0.2.0 applied it. Declare it as null to clear it.',
+  safeguard: '--prune keeps it, because it guards data or access. Declare it as null to clear it.',
+  fixed: 'No update can clear it.',
+};
+
+function droppedWarning({ path, actual, stays }: Extract<Finding, { kind: 'dropped' }>): Diagnostic[] {
+  if (stays === null) return [];
+  const detail = `${path} is no longer declared, and is still ${JSON.stringify(actual)}.`;
+  const hint = `${WAYS_TO_CLEAR[stays]} To let go of it, write create_only: [${path.replace(/\[.*?\]/g, '')}].`;
+  return [diagnostic('FIELD_DROPPED', detail, { hint })];
+}
+
+function movedNote({ place, actual, cause }: Extract<Finding, { kind: 'yielded' }>): Diagnostic[] {
+  if (cause === null) return [];
+  return [diagnostic('FIELD_MOVED', `${place.path} stays ${JSON.stringify(actual)}: Google changed it (${cause}).`)];
+}
+
+function unlistedWarning(findings: readonly Finding[]): Diagnostic[] {
+  const unlisted = ofKind(findings, 'changed').filter(
+    ({ place, fixedAt }) => fixedAt === null && place.field.isUnlisted,
+  );
+  const paths = [...new Set(unlisted.map(({ place }) => place.field.path))];
+  const detail = `Google's list of the fields that an update takes lacks ${paths.join(', ')}. Google may refuse the change.`;
+  return paths.length === 0 ? [] : [diagnostic('FIELD_UNLISTED', detail)];
+}
+
+function failureWarning(reason: string | null): Diagnostic[] {
+  return reason === null ? [] : [diagnostic('FAILED_STATE', reason, { hint: "Look at the resource's logs." })];
+}

@@ -1,0 +1,156 @@
+import type { Leaf } from '../../../../core/changes/comparison.ts';
+import { groupBy } from '../../../../core/graph.ts';
+import type { Declaration, PresentObservation } from '../../../../core/steps/resource.ts';
+import { isJsonObject, type JsonObject, listOf, textAt } from '../../../../core/values/value.ts';
+import type { Target } from '../../../lifecycle-provider.ts';
+import type { ReadRequest, Reads } from '../../reads/reads.ts';
+import { getRequest, type Live, listMember, listRequest } from '../model/requests.ts';
+import { Resource } from '../model/resource.ts';
+
+// Reads many resources of one parent by its list. The list only saves requests: it never shows that one is absent.
+
+interface WholeLists {
+  readonly version: string;
+  /** The query for a large page that the API allows. */
+  readonly page: Readonly<Record<string, string>>;
+  readonly kinds: readonly string[];
+}
+
+const PAGE_SIZE = { pageSize: '500' };
+const MAX_RESULTS = { maxResults: '500' };
+
+/**
+ * The kinds whose list answers each resource as a read does, by service. In Google's documents both answer the same
+ * type, and neither has a `view`. That is not proof, so a kind in doubt stays out. A test checks the names.
+ */
+export const WHOLE_LISTS: Readonly<Record<string, WholeLists>> = {
+  artifactregistry: { version: 'v1', page: PAGE_SIZE, kinds: ['repositories'] },
+  certificatemanager: {
+    version: 'v1',
+    page: PAGE_SIZE,
+    kinds: ['certificateMaps', 'certificateMaps.certificateMapEntries', 'dnsAuthorizations'],
+  },
+  cloudkms: { version: 'v1', page: PAGE_SIZE, kinds: ['keyRings'] },
+  cloudscheduler: { version: 'v1', page: PAGE_SIZE, kinds: ['jobs'] },
+  cloudtasks: { version: 'v2', page: PAGE_SIZE, kinds: ['queues'] },
+  compute: {
+    version: 'v1',
+    page: MAX_RESULTS,
+    kinds: [
+      'addresses',
+      'backendBuckets',
+      'backendServices',
+      'disks',
+      'firewalls',
+      'healthChecks',
+      'instanceTemplates',
+      'instances',
+      'networks',
+      'routers',
+      'routes',
+      'subnetworks',
+      'targetHttpProxies',
+      'targetHttpsProxies',
+      'urlMaps',
+    ],
+  },
+  dns: { version: 'v1', page: MAX_RESULTS, kinds: ['managedZones', 'managedZones.rrsets'] },
+  eventarc: { version: 'v1', page: PAGE_SIZE, kinds: ['triggers'] },
+  iam: {
+    version: 'v1',
+    page: { pageSize: '100' },
+    kinds: ['serviceAccounts', 'workloadIdentityPools', 'workloadIdentityPools.providers'],
+  },
+  logging: { version: 'v2', page: PAGE_SIZE, kinds: ['exclusions', 'metrics', 'sinks'] },
+  pubsub: { version: 'v1', page: PAGE_SIZE, kinds: ['subscriptions', 'topics'] },
+  redis: { version: 'v1', page: PAGE_SIZE, kinds: ['instances'] },
+  run: { version: 'v2', page: PAGE_SIZE, kinds: ['jobs', 'services'] },
+  secretmanager: { version: 'v1', page: PAGE_SIZE, kinds: ['secrets'] },
+  servicedirectory: { version: 'v1', page: PAGE_SIZE, kinds: ['namespaces'] },
+  storage: { version: 'v1', page: MAX_RESULTS, kinds: ['buckets'] },
+};
+
+/** Each page has to be earned by this many declared resources, so a huge collection costs a fifth more at worst. */
+const RESOURCES_WORTH_A_PAGE = 5;
+
+/**
+ * The resource as its parent's list has it. Null: read it alone. The requests follow from the declarations and not from
+ * the order of answers, so that a recorded plan replays.
+ */
+export async function findInWholeList(resource: Resource, target: Target, reads: Reads): Promise<Live | null> {
+  const { name, collection } = resource;
+  const lists = WHOLE_LISTS[collection.service];
+  if (lists?.version !== collection.version || !lists.kinds.includes(collection.kind)) return null;
+  // A deletion, and the verdict on an interrupted write, rest on a read of the resource itself.
+  if (name === '' || target.forDelete || target.interrupted !== undefined) return null;
+  const mostPages = Math.floor(countSiblings(resource, target) / RESOURCES_WORTH_A_PAGE);
+  if (mostPages === 0 || !isAnsweredByList(resource)) return null;
+  const request = listRequest(resource);
+  let query = { ...request.query, ...lists.page };
+  for (let count = 0; count < mostPages; count += 1) {
+    const page = await readPage(resource, { ...request, query }, reads);
+    const body = page.byName.get(name);
+    if (body !== undefined) return { name, body };
+    if (page.next === '') return null;
+    query = { ...query, pageToken: page.next };
+  }
+  return null;
+}
+
+/** An option such as a bucket's `projection` changes what a read answers. Buckets are listed by their project. */
+function isAnsweredByList(resource: Resource): boolean {
+  const lacksProject = resource.rules.context !== undefined && resource.project === '';
+  return !lacksProject && getRequest(resource, resource.name).query === undefined;
+}
+
+/** A declared value that a listed resource lacks may be one that the list leaves out. No list has only some labels. */
+export function mayBeSummary({ body }: Live, { comparison }: PresentObservation): boolean {
+  const isLacking = ({ field, actual }: Leaf) => actual === null && !(field === 'labels' && field in body);
+  return comparison?.leaves.some(isLacking) === true;
+}
+
+/** For each list of peers: by action, the declarations in each collection. */
+const siblings = new WeakMap<readonly Declaration[], Map<string, ReadonlyMap<string, readonly Declaration[]>>>();
+
+/** The peers that are declared in the target's collection. A parent that another step supplies counts by its reference. */
+function countSiblings({ collection }: Resource, { declaration, peers }: Target): number {
+  if (peers === undefined) return 0;
+  const placeOf = ({ desired }: Declaration) => {
+    const { collectionName, owner } = new Resource(collection, desired);
+    return `${collectionName} ${owner}`;
+  };
+  const { name } = declaration.action;
+  const byAction = siblings.get(peers) ?? new Map<string, ReadonlyMap<string, readonly Declaration[]>>();
+  const byPlace =
+    byAction.get(name) ??
+    groupBy(
+      peers.filter(({ action }) => action.name === name),
+      placeOf,
+    );
+  siblings.set(peers, byAction.set(name, byPlace));
+  return byPlace.get(placeOf(declaration))?.length ?? 0;
+}
+
+interface Page {
+  readonly byName: ReadonlyMap<string, JsonObject>;
+  /** '' after the last page. */
+  readonly next: string;
+}
+
+/** A page that is refused, malformed or partial counts as empty, and as the last. */
+function readPage(resource: Resource, request: ReadRequest, reads: Reads): Promise<Page> {
+  return reads.cached(`page ${JSON.stringify(request)}`, async () => {
+    const answer = await reads.get({ ...request, hasFallback: true });
+    const page = answer.kind === 'ok' && !isPartial(answer.value) ? answer.value : {};
+    const bodies = listOf(page[listMember(resource)]).filter(isJsonObject);
+    return {
+      byName: new Map(bodies.map((body) => [resource.nameOf(body), body])),
+      next: textAt(page, 'nextPageToken'),
+    };
+  });
+}
+
+/** Google names the locations that did not answer. Compute has a `warning` for that. */
+function isPartial({ unreachable, unreachables, warning }: JsonObject): boolean {
+  return listOf(unreachable ?? unreachables).length > 0 || warning !== undefined;
+}

@@ -1,0 +1,92 @@
+import { DiagnosticError } from '../../../../core/diagnostics.ts';
+import type { Keys, Secret } from '../../../../core/secrets/secret.ts';
+import { ResolvedSecrets, SOURCES } from '../../../../core/secrets/secret-sources.ts';
+import { isJsonObject, type Json, listAt, listOf, objectOf, textAt } from '../../../../core/values/value.ts';
+import type { Target } from '../../../lifecycle-provider.ts';
+import type { Resource } from '../model/resource.ts';
+import { revisedFields } from '../write/edit.ts';
+import { fieldsAlong } from './live-secrets.ts';
+
+/** Google's ways to answer a secret without giving it away. */
+const MASKED = /\*{3}|•{3}|^\.{3}|\.{3}$|^\W?(redacted|hidden)\W?$/i;
+/** Google always answers variables, so a missing one was removed. */
+const VARIABLE = /(^|\.)(env\.\d+\.value|(env|environment)Variables\.[^.]+)$/;
+
+/** Compares a step's secrets with live values, in memory. It reads no payload. */
+export class DeclaredSecrets {
+  /** The paths for which `matches` has had an answer. */
+  readonly compared = new Set<string>();
+  readonly #resource: Resource;
+  readonly #values = new Map<string, Json>();
+
+  constructor(
+    resource: Resource,
+    { declaration: { secrets = new Map() }, desired }: Pick<Target, 'declaration' | 'desired'>,
+  ) {
+    this.#resource = resource;
+    const resolved = new ResolvedSecrets(secrets, desired);
+    for (const [path, secret] of secrets) {
+      const value = valueIfKnown(resolved, secret);
+      if (value !== undefined) this.#values.set(path, value);
+    }
+  }
+
+  /** For finding their copies in a live resource. */
+  get texts(): readonly string[] {
+    return [...this.#values.values()].filter((value) => typeof value === 'string');
+  }
+
+  /** Undefined if this run lacks the secret, or Google does not answer it. */
+  matches(keys: Keys, live: Json): boolean | undefined {
+    const verdict = this.#verdict(keys, live);
+    if (verdict !== undefined) this.compared.add(keys.join('.'));
+    return verdict;
+  }
+
+  #verdict(keys: Keys, live: Json): boolean | undefined {
+    const path = keys.join('.');
+    if (live === null || live === '') return VARIABLE.test(path) ? false : undefined;
+    const declared = this.#values.get(path);
+    const fields = fieldsAlong(this.#resource.schema, keys);
+    if (declared === undefined || fields.some((field) => field.refusesLiteral)) return undefined;
+    const isSame = this.#resource.rules.same?.[fields.at(-1)?.path ?? ''];
+    if (covers(live, declared) || isSame?.(declared, live, {}, {})) return true;
+    const isCutShort = fields.some((field) => field.isWriteOnly) && String(declared).includes(String(live));
+    return isCutShort || (MASKED.test(String(live)) && !VARIABLE.test(path)) ? undefined : false;
+  }
+}
+
+/** A template that fails is reported when the secret is sent. */
+function valueIfKnown(resolved: ResolvedSecrets, secret: Secret): Json | undefined {
+  try {
+    return resolved.reveal(secret);
+  } catch (error) {
+    if (error instanceof DiagnosticError) return undefined;
+    throw error;
+  }
+}
+
+/** A live object may have more members than the declared one. */
+function covers(live: Json | undefined, declared: Json): boolean {
+  if (Array.isArray(declared))
+    return (
+      listOf(live).length === declared.length && declared.every((item, index) => covers(listOf(live)[index], item))
+    );
+  if (isJsonObject(declared)) return Object.entries(declared).every(([key, item]) => covers(objectOf(live)[key], item));
+  return live === undefined ? !declared : String(live) === String(declared);
+}
+
+/** The versions and results from which the live resource got its secrets. Undefined: take the declared ones. */
+export function sentSources(resource: Resource, { declaration, recorded, interrupted }: Target): Json | undefined {
+  const paths = listAt(resource.desired, SOURCES).map((source) =>
+    textAt(objectOf(source), 'name').replace(/\[.*?\]/g, ''),
+  );
+  const isSentOnce = (path: string) => resource.createOnly.some((outer) => `${path}.`.startsWith(`${outer}.`));
+  if (paths.every(isSentOnce)) return undefined;
+  // A resource shows by its existence that a create arrived. No read shows that of an update.
+  const wasCreated = interrupted !== undefined && interrupted.resource_id === undefined;
+  const applied = wasCreated ? interrupted.desired : recorded;
+  if (isJsonObject(applied)) return applied[SOURCES] ?? null;
+  const isFromStep = [...(declaration.secrets?.values() ?? [])].some(({ refs }) => refs.length > 0);
+  return (isFromStep || interrupted !== undefined) && revisedFields(resource).length > 0 ? null : undefined;
+}

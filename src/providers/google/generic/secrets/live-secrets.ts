@@ -1,0 +1,124 @@
+import { isCredentialText } from '../../../../core/secrets/credential-texts.ts';
+import { namedValuesIn, undeclaredValues } from '../../../../core/secrets/named-values.ts';
+import { REDACTED } from '../../../../core/secrets/redaction.ts';
+import { type Keys, mapLeaves, memberAt, redactedPlaces } from '../../../../core/secrets/secret.ts';
+import { hideCopies, hideLike, hideSecretPlaces } from '../../../../core/secrets/secret-places.ts';
+import { isJsonObject, type Json, type JsonObject } from '../../../../core/values/value.ts';
+import type { Field } from '../model/field.ts';
+
+/** Output-only fields that hold a credential. */
+const ISSUED_SECRET = /(^|\.)(secret|token|clientSecret|clientKey|keyString|credentials|\w+(Password|Token))$/;
+
+/** What a step and its facts know about the secrets of a resource. */
+interface KnownSecrets {
+  /** Declared and recorded fields, with `***redacted***` for each secret. */
+  readonly models?: readonly Json[];
+  /** The paths of dropped fields that held a secret. */
+  readonly dropped?: readonly string[];
+  readonly texts?: readonly string[];
+}
+
+/** Some APIs answer a secret as it was sent, and some issue their own. */
+export function withoutSecrets(
+  live: Json,
+  schema: Field,
+  { models = [], dropped = [], texts = [] }: KnownSecrets = {},
+): Json {
+  const droppedPaths = dropped.map((path) => path.replace(/\[.*?\]/g, ''));
+  const withSecrets = models.some((model) => redactedPlaces(model).length > 0) ? models : [];
+  const hidden = hideCopies(hideLike(hideSecretPlaces(live), withSecrets), texts);
+  return hideWhere(
+    hidden,
+    schema,
+    (value, field) => isMarked(value, field) || (typeof value !== 'object' && isInside(field, droppedPaths)),
+  );
+}
+
+/** The live named values and credentials that are not in the managed part. An update sends them back. */
+export function carriedTexts(live: Json, schema: Field, managed: Json): string[] {
+  const places = undeclaredPlaces(live, schema, { declared: managed, applied: null });
+  return quotedForms(places.map((keys) => String(memberAt(live, keys))));
+}
+
+/** A refusal may quote a text as it is, escaped, or on one line. The longest form comes first. */
+export function quotedForms(texts: readonly string[]): string[] {
+  const forms = texts.flatMap((text) => [text, JSON.stringify(text).slice(1, -1), text.replace(/\s+/g, ' ').trim()]);
+  return [...new Set(forms)].sort((a, b) => b.length - a.length);
+}
+
+/** The fields of a step, and those of its last fact. */
+interface Declared {
+  readonly declared: Json;
+  readonly applied: Json;
+}
+
+/** The places of the named values and credential texts that somebody else gave a live resource. */
+function undeclaredPlaces(live: Json, schema: Field, { declared, applied }: Declared): readonly Keys[] {
+  const places = undeclaredValues(live, declared, applied).map(({ keys }) => keys);
+  mapLeaves(live, (leaf, keys) => {
+    const isCredential = typeof leaf === 'string' && isCredentialText(leaf);
+    if (
+      isCredential &&
+      !JSON.stringify([declared, applied]).includes(JSON.stringify(leaf).slice(1, -1).replace(/\/$/, ''))
+    )
+      places.push(keys);
+    return leaf;
+  });
+  return places.filter((keys) => !fieldsAlong(schema, keys, live).some(({ isOutputOnly }) => isOutputOnly));
+}
+
+/** The name of a pair stays visible. */
+function isInside({ path }: Field, outer: readonly string[]): boolean {
+  return outer.some((one) => path === one || (path.startsWith(`${one}.`) && !/\.(name|key)$/.test(path)));
+}
+
+function isMarked(value: Json, field: Field): boolean {
+  if (field.isSecret || (field.isWriteOnly && field.type === 'text' && !field.isBeside)) return true;
+  return field.isOutputOnly && typeof value !== 'boolean' && ISSUED_SECRET.test(field.path);
+}
+
+function hideWhere(value: Json, field: Field, isHidden: (value: Json, field: Field) => boolean): Json {
+  if (isHidden(value, field)) return REDACTED;
+  if (Array.isArray(value)) return value.map((item) => hideWhere(item, field.item, isHidden));
+  if (!isJsonObject(value)) return value;
+  return Object.fromEntries(
+    Object.entries(value).map(([key, item]) => [key, hideWhere(item, field.at(key), isHidden)]),
+  );
+}
+
+/** The secrets in a live resource, by the path of their field. */
+export function liveSecrets(live: JsonObject, schema: Field, known: KnownSecrets = {}): ValuesByPath {
+  return valuesAt(live, schema, redactedPlaces(withoutSecrets(live, schema, known)));
+}
+
+type ValuesByPath = ReadonlyMap<string, readonly Json[]>;
+
+function valuesAt(live: JsonObject, schema: Field, places: readonly Keys[]): ValuesByPath {
+  const found = new Map<string, Json[]>();
+  const note = (leaf: Json, keys: Keys) => {
+    const { path } = fieldsAlong(schema, keys, live).at(-1) ?? schema;
+    found.set(path, [...(found.get(path) ?? []), leaf]);
+    return leaf;
+  };
+  for (const keys of places) mapLeaves(memberAt(live, keys) ?? null, (leaf, inner) => note(leaf as Json, inner), keys);
+  return found;
+}
+
+/** Hides the secrets and undeclared values in any part of a live resource. A part alone lacks the name of its pair. */
+export function concealer(live: JsonObject, schema: Field, known: KnownSecrets & Declared) {
+  const secrets = liveSecrets(live, schema, known);
+  const declared = new Set(namedValuesIn(known.declared).map(({ text }) => text));
+  // Hiding goes by path and text, so an undeclared `1` would hide the step's own `1` beside it.
+  const places = undeclaredPlaces(live, schema, known).filter((keys) => !declared.has(String(memberAt(live, keys))));
+  const undeclared = valuesAt(live, schema, places);
+  const isHidden = (value: Json, field: Field) =>
+    isMarked(value, field) || [secrets, undeclared].some((values) => values.get(field.path)?.includes(value));
+  return (part: Json, field: Field) => hideWhere(part, field, isHidden);
+}
+
+/** The fields on the way to a place. `value` shows the lists of which the table knows nothing. */
+export function fieldsAlong(field: Field, [key, ...rest]: Keys, value: Json = null): Field[] {
+  if (key === undefined) return [field];
+  const inner = field.type === 'list' || Array.isArray(value) ? field.item : field.at(key);
+  return [field, ...fieldsAlong(inner, rest, memberAt(value, [key]) as Json)];
+}

@@ -1,0 +1,152 @@
+import { REDACTED } from '../../../../core/secrets/redaction.ts';
+import { isJsonObject, type Json, type JsonObject, objectOf, omit } from '../../../../core/values/value.ts';
+import { mergePatch } from '../../tables/tables.ts';
+import { merge } from '../merge/merge.ts';
+import { type Changed, type Merged, type MergeInput, ofKind, sentBack } from '../merge/place.ts';
+import type { Field } from '../model/field.ts';
+import { filtered, withValue } from '../model/requests.ts';
+import type { Resource } from '../model/resource.ts';
+import { repairFields } from '../read/failed-state.ts';
+
+type Keys = readonly string[];
+
+/** One update, as the merge decided it. update-requests.ts turns it into requests. */
+export interface Edit {
+  /** The changed fields, through objects down to a scalar or a list. */
+  readonly paths: readonly Keys[];
+  readonly changes: readonly Changed[];
+  /** The live resource that was merged. */
+  readonly before: JsonObject;
+  /** The whole resource as it will be, given its newest read. `only` limits the edit to those top-level fields. */
+  after(live: JsonObject, only?: readonly string[]): JsonObject;
+  /** The changed top-level fields as a JSON merge patch. */
+  patch(live: JsonObject): JsonObject;
+}
+
+/** A merge with its input. */
+export interface Decided {
+  readonly input: MergeInput;
+  readonly merged: Merged;
+  /** The step has a new `revision`. */
+  readonly isRevised: boolean;
+}
+
+/** The edit that `apply` sends: with secrets, and with the live values that it carries along. */
+export function editToSend(resource: Resource, decided: Decided, secretAt: (keys: Keys) => Json | undefined): Edit {
+  return editOf(resource, scopeOf(resource, decided), (live) => {
+    const { managed, next } = merge({ ...decided.input, live, secretAt });
+    return { managed, next, untouched: objectOf(sentBack(live, resource.schema)) };
+  });
+}
+
+/** The edit that a plan shows: the managed values alone. */
+export function editToShow(resource: Resource, decided: Decided): Edit {
+  return editOfValues(resource, scopeOf(resource, decided), objectOf(decided.merged.managed));
+}
+
+/** The edit that enters a digest: the declared values, and the dropped fields that are cleared. */
+export function editToDigest(resource: Resource, decided: Decided): Edit {
+  const scope = scopeOf(resource, decided);
+  const isPruned = ({ place }: Changed) =>
+    place.list === null && ofKind(decided.merged.findings, 'dropped').some(({ path }) => path === place.path);
+  const labels = resource.fields['labels'] === null ? [] : decided.input.droppedLabels.map((key) => ['labels', key]);
+  const cleared = [...scope.changes.filter(isPruned).map(({ place }) => place.keys), ...labels];
+  const values = cleared.reduce((object, keys) => withValue(object, keys, null), declaredValues(resource));
+  return editOfValues(resource, scope, values);
+}
+
+/** Sets top-level fields of a resource that has not been read. */
+export function editOfFields(resource: Resource, keys: readonly string[]): Edit {
+  const scope = { paths: keys.map((key) => [key]), changes: [], before: {} };
+  return editOfValues(resource, scope, declaredValues(resource));
+}
+
+/** The part of an edit that concerns some of its paths. Values are limited by their top-level field. */
+export function narrowed(edit: Edit, paths: Edit['paths']): Edit {
+  const keys = topLevelKeys({ paths });
+  const others = topLevelKeys(edit).filter((key) => !keys.includes(key));
+  return {
+    ...edit,
+    paths,
+    changes: edit.changes.filter((change) => paths.some((path) => path.join() === pathOfChange(change).join())),
+    after: (live) => edit.after(live, keys),
+    patch: (live) => omit(edit.patch(live), others),
+  };
+}
+
+/** The field that a request writes for this change. */
+export function pathOfChange({ place }: Pick<Changed, 'place'>): Keys {
+  return place.list ?? place.keys;
+}
+
+export function topLevelKeys({ paths }: Pick<Edit, 'paths'>): string[] {
+  return [...new Set(paths.map(([key = '']) => key))];
+}
+
+/** The declared fields that Google does not answer, at any depth. */
+export function writeOnlyFields(value: Json, field: Field): Field[] {
+  if (field.isWriteOnly || field.isIn('notReturned') || value === REDACTED) return [field];
+  if (Array.isArray(value)) return value.flatMap((item) => writeOnlyFields(item, field.item));
+  return Object.entries(objectOf(value)).flatMap(([key, item]) => writeOnlyFields(item, field.at(key)));
+}
+
+/** The top-level fields that a new `revision` sends again. */
+export function revisedFields({ fields, schema, createOnly, collection }: Resource): string[] {
+  const canChange = (field: Field) => !field.isFixed && !createOnly.includes(field.path);
+  if (collection.update === undefined) return [];
+  return Object.keys(fields).filter(
+    (key) => canChange(schema.at(key)) && writeOnlyFields(fields[key] ?? null, schema.at(key)).some(canChange),
+  );
+}
+
+type Scope = Pick<Edit, 'paths' | 'changes' | 'before'>;
+type Values = Pick<Merged, 'managed' | 'next'> & { readonly untouched: JsonObject };
+
+function scopeOf(resource: Resource, { input, merged, isRevised }: Decided): Scope {
+  const changes = ofKind(merged.findings, 'changed');
+  const paths = [...changes.map(pathOfChange), ...(isRevised ? revisedFields(resource).map((key) => [key]) : [])];
+  paths.push(
+    ...repairFields(resource, input.live).flatMap((key) => (topLevelKeys({ paths }).includes(key) ? [] : [[key]])),
+  );
+  const isAnsweredOtherwise = (key: string) => key in resource.fields && resource.fields[key] !== input.live[key];
+  if (paths.length > 0) paths.push(...(resource.rules.sentAlong ?? []).filter(isAnsweredOtherwise).map((key) => [key]));
+  return { paths: [...new Map(paths.map((keys) => [keys.join('.'), keys])).values()], changes, before: input.live };
+}
+
+function declaredValues({ fields, schema }: Resource): JsonObject {
+  return filtered(fields, schema, () => true);
+}
+
+function editOfValues(resource: Resource, scope: Scope, managed: JsonObject): Edit {
+  return editOf(resource, scope, () => ({ managed, next: withoutNulls(managed), untouched: {} }));
+}
+
+function editOf(resource: Resource, scope: Scope, valuesFor: (live: JsonObject) => Values): Edit {
+  const keys = topLevelKeys(scope);
+  return {
+    ...scope,
+    after: (live, only = keys) => {
+      const { next, untouched } = valuesFor(live);
+      // Google does not answer write-only values, so a replacement without them would erase them.
+      const written = [...revisedFields(resource), ...only].map((key) => [key, objectOf(next)[key] ?? null] as const);
+      const members = Object.entries({ ...untouched, ...Object.fromEntries(written) });
+      return Object.fromEntries(members.filter(([, value]) => value !== null));
+    },
+    patch: (live) => {
+      const { managed, next } = valuesFor(live);
+      return Object.fromEntries(keys.map((key) => [key, patchOf(objectOf(managed)[key], objectOf(next)[key])]));
+    },
+  };
+}
+
+/** A patch names the managed members of an object, and has a list whole. */
+function patchOf(managed: Json | undefined, next: Json | undefined): Json {
+  if (!isJsonObject(managed)) return next ?? null;
+  return Object.fromEntries(Object.keys(managed).map((key) => [key, patchOf(managed[key], objectOf(next)[key])]));
+}
+
+function withoutNulls(value: Json): Json {
+  if (Array.isArray(value)) return value.map(withoutNulls);
+  if (!isJsonObject(value)) return value;
+  return Object.fromEntries(Object.entries(mergePatch({}, value)).map(([key, item]) => [key, withoutNulls(item)]));
+}

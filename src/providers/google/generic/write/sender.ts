@@ -1,0 +1,116 @@
+import { type Diagnostic, diagnostic } from '../../../../core/diagnostics.ts';
+import { REDACTED } from '../../../../core/secrets/redaction.ts';
+import { sha256Hex } from '../../../../core/values/value.ts';
+import type { WriteOperation } from '../../../lifecycle-provider.ts';
+import type { Writing } from '../../definition/define-resource.ts';
+import type { ApiFailure, ApiRequest } from '../../transport/client.ts';
+import type { OperationReader, Sent } from '../../transport/operations.ts';
+import { isCollision } from '../../transport/retry.ts';
+import { BusyWait } from '../../writes/busy.ts';
+import { isOperationPath, operationReader } from '../../writes/operation-reader.ts';
+import { backOff, resume, sendOnce } from '../../writes/writing.ts';
+import { getRequest, type Live, type Write } from '../model/requests.ts';
+import type { Resource } from '../model/resource.ts';
+
+/** Attempts at a request that collides with others, or whose operation meets a rate limit. */
+const MAX_COLLISIONS = 6;
+
+/** The reads that the sender needs before it repeats a request. */
+interface Rereads {
+  /** The resource to build the request from after a wait, or why the request must not be sent any more. */
+  afterWait(before: Live): Promise<Live | Diagnostic>;
+  /** Whether a create's failed operation has left the resource behind. */
+  isLeftBehind(): Promise<boolean>;
+}
+
+const answeredAtOnce: OperationReader = (_, body) => ({ kind: 'ok', body });
+
+/** Sends the requests of one step and waits for their operations. */
+export class Sender {
+  /** The requests that Google has carried out. */
+  readonly done: ApiRequest[] = [];
+  /** An operation has failed. Google may have stored its values all the same. */
+  hasFailedOperation = false;
+  readonly #resource: Resource;
+  readonly #operation: WriteOperation;
+  readonly #writing: Writing;
+  readonly #rereads: Rereads;
+
+  constructor(resource: Resource, operation: WriteOperation, writing: Writing, rereads: Rereads) {
+    this.#resource = resource;
+    this.#operation = operation;
+    this.#writing = writing;
+    this.#rereads = rereads;
+  }
+
+  /** Repeats a refused request, or one whose operation failed, while the cause may pass. */
+  async send(write: Write, first: Live, isCreate = false): Promise<Sent> {
+    const busy = new BusyWait(this.#writing, this.#operation);
+    let live = first;
+    for (let attempt = 0; ; attempt += 1) {
+      const answer = await this.#sendOnce(write, live, isCreate, attempt);
+      if (answer.kind !== 'refused') return answer;
+      if (this.#noteFailure(answer.failure) && isCreate && (await this.#rereads.isLeftBehind())) return answer;
+      const sent = await busy.after(answer);
+      const mayPass = sent === null || (await this.#outlasts(answer.failure, write.build(live), isCreate, attempt));
+      if (!mayPass) return sent;
+      const now = await this.#rereads.afterWait(live);
+      if ('code' in now) return { kind: 'unsent', why: now };
+      live = now;
+    }
+  }
+
+  /** True, after a pause, if the request is worth sending again. */
+  async #outlasts(failure: ApiFailure, request: ApiRequest, isCreate: boolean, attempt: number): Promise<boolean> {
+    // A create has no etag that could be stale, and the transport has retried no operation.
+    const isCrowded =
+      (isCreate && isCollision(failure)) || (failure.isOfOperation && failure.diagnostic.code === 'THROTTLED');
+    if (!isCrowded) return await this.#writing.patience.outlasts(failure, request);
+    if (attempt + 1 >= MAX_COLLISIONS) return false;
+    await backOff(this.#writing, attempt + 1);
+    return this.#writing.hooks.stop?.aborted !== true;
+  }
+
+  /** Whether an operation failed that may have changed the resource. */
+  #noteFailure({ isOfOperation, status, canonical, message }: ApiFailure): boolean {
+    const isDuplicate = canonical === 'ALREADY_EXISTS' || (status === 409 && /already[ _]?exists/i.test(message));
+    const mayHaveChanged = isOfOperation === true && !isDuplicate;
+    this.hasFailedOperation ||= mayHaveChanged;
+    return mayHaveChanged;
+  }
+
+  async #sendOnce({ method, build }: Write, live: Live, isCreate: boolean, attempt: number): Promise<Sent> {
+    const planned = build(live);
+    if (JSON.stringify(planned).includes(REDACTED)) {
+      const detail = `The step has ${REDACTED} in place of a secret.`;
+      return { kind: 'unsent', why: diagnostic('INVALID_VALUE', detail, { hint: 'write "{{ env.NAME }}"' }) };
+    }
+    const takesId = isCreate && method.options?.['requestId'] !== undefined;
+    const repeatability = !takesId && (isCreate || planned.method === 'POST') ? 'once' : 'decided';
+    const read = method.operation === true ? operationReader(this.#resource) : answeredAtOnce;
+    const request = takesId
+      ? { ...planned, query: { requestId: this.#requestId(attempt), ...planned.query } }
+      : planned;
+    const sent = await sendOnce(this.#writing, [this.#operation], request, { repeatability, read });
+    if (sent.kind === 'ok') this.done.push(planned);
+    return sent;
+  }
+
+  /** Waits for the operation that an earlier run left pending. Null: there is none. */
+  async resume(): Promise<Sent | null> {
+    const path = this.#operation.pendingOperation;
+    if (path === null || !isOperationPath(path)) return null;
+    const { service } = getRequest(this.#resource, this.#resource.name);
+    const sent = await resume(this.#writing, [this.#operation], service, path, operationReader(this.#resource));
+    if (sent.kind === 'refused') this.#noteFailure(sent.failure);
+    return sent;
+  }
+
+  /** The intent's nonce as a UUID. Google repeats a refusal for the same id, so each new attempt gets its own. */
+  #requestId(attempt: number): string {
+    const { nonce, declaration } = this.#operation;
+    const digits =
+      attempt === 0 && declaration.batchKey === null ? nonce : sha256Hex(`${nonce} ${declaration.address} ${attempt}`);
+    return digits.replace(/^(.{8})(.{4})(.{4})(.{4})(.{12}).*/, '$1-$2-$3-$4-$5');
+  }
+}

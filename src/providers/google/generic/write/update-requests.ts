@@ -1,0 +1,102 @@
+import { type Json, type JsonObject, listOf, objectOf } from '../../../../core/values/value.ts';
+import { elementChanges, type Slots } from '../model/calls.ts';
+import type { Field } from '../model/field.ts';
+import {
+  guardsOf,
+  type Live,
+  ownWrite,
+  partWrite,
+  pathOf,
+  standardRequest,
+  valueAt,
+  type Write,
+  withValue,
+} from '../model/requests.ts';
+import type { Resource } from '../model/resource.ts';
+import { repairFields } from '../read/failed-state.ts';
+import { type Edit, narrowed, topLevelKeys } from './edit.ts';
+import { isWithin, methodFor, type Route, routedParts } from './routes.ts';
+
+/** The writes that carry an edit out. */
+export function updateWrites(resource: Resource, edit: Edit): Write[] {
+  const parts = routedParts(resource, edit);
+  const writesOf = (turn: Route['turn']) =>
+    parts
+      .filter((part) => part.turn === turn)
+      .flatMap(({ calls }) => calls ?? [])
+      .flatMap(({ method, content }) => ownWrite(resource, method, (live) => content(edit.after(live), live)) ?? []);
+  const usual = edit.paths.filter((keys) => methodFor(resource, keys) === 'update');
+  return [...writesOf('before'), ...usualWrites(resource, edit, usual), ...writesOf('after'), ...writesOf('last')];
+}
+
+/** The calls of the kind's update method. */
+function usualWrites(resource: Resource, edit: Edit, paths: Edit['paths']): Write[] {
+  const { rules, schema } = resource;
+  const within = (fields: readonly string[]) => paths.filter((keys) => fields.some((field) => isWithin(keys, field)));
+  const alone = rules.ownUpdates?.filter((fields) => within(fields.slice(0, 1)).length > 0) ?? [];
+  const rest = paths.filter((keys) => !within(alone.flat()).includes(keys));
+  const keys = topLevelKeys({ paths: rest });
+  const groups = rules.oneFieldPerUpdate === true ? keys.map((key) => within([key])) : [rest];
+  return [
+    ...keys
+      .filter((key) => schema.at(key).isIn('removeFirst'))
+      .flatMap((key) => removalWrite(resource, key, edit) ?? []),
+    ...alone.map((fields) => updateWrite(resource, patchingOnly(narrowed(edit, within(fields)), fields), fields)),
+    ...groups.filter((group) => group.length > 0).map((group) => updateWrite(resource, narrowed(edit, group))),
+  ];
+}
+
+function patchingOnly(edit: Edit, fields: readonly string[]): Edit {
+  const patch = (live: JsonObject) =>
+    fields.reduce<JsonObject>((part, field) => {
+      const value = valueAt(edit.patch(live), field);
+      return value === undefined ? part : withValue(part, field.split('.'), value);
+    }, {});
+  return { ...edit, patch };
+}
+
+function removalWrite(resource: Resource, list: string, edit: Edit): Write | null {
+  const idOf = (element: Json | undefined) => objectOf(element)[resource.rules.keyed?.[list] ?? ''];
+  const { added, edited, removed } = elementChanges(edit, list);
+  const leaving = [...removed, ...edited.map(({ position }) => listOf(resource.fields[list])[position])].map(idOf);
+  if (leaving.length === 0 || added.length + edited.length === 0) return null;
+  const patch = (live: JsonObject) => ({ [list]: listOf(live[list]).filter((one) => !leaving.includes(idOf(one))) });
+  const after = (live: JsonObject) => ({ ...edit.after(live, []), ...patch(live) });
+  return updateWrite(resource, { ...edit, paths: [[list]], patch, after });
+}
+
+function updateWrite(resource: Resource, edit: Edit, masked?: readonly string[]): Write {
+  const { collection, rules, schema } = resource;
+  const method = collection.update ?? {};
+  const { mask, wrapper, repeats = '', replaces = rules.replacesWhole } = method;
+  const keys = topLevelKeys(edit);
+  if (rules.part !== undefined) return partWrite(resource, 'update', ({ body }) => edit.after(body));
+  const build = ({ name, body: live }: Live) => {
+    const values = mask !== undefined || replaces ? edit.after(live) : edit.patch(live);
+    // A masked field is replaced, so it carries the live values that the step does not manage.
+    const sent = Object.entries(values).filter(([key]) => mask === undefined || keys.includes(key));
+    const fields = { ...Object.fromEntries(sent), ...guardsOf(live) };
+    const paths = masked ?? maskPaths(edit.paths, live, schema);
+    const repairOptions = (repairFields(resource, live).length > 0 && rules.repair?.options) || {};
+    const slots: Slots = [
+      [mask ?? '', mask && paths.map((path) => (rules.maskPrefix ?? '') + path).join(',')],
+      [repeats, resource.fields[repeats] ?? live[repeats]],
+      ['?ifMetagenerationMatch', method.options?.['ifMetagenerationMatch'] && live['metageneration']],
+      ...Object.entries(repairOptions).map(([option, value]) => [`?${option}`, value] as const),
+    ];
+    const body = wrapper === undefined ? fields : { [wrapper]: fields };
+    return standardRequest(resource, 'update', { path: pathOf(resource, name), name, body, slots });
+  };
+  return { method, build };
+}
+
+/** Most APIs take top-level fields in a mask. An object with a fixed member is refused whole, so its members are named. */
+function maskPaths(paths: Edit['paths'], live: JsonObject, object: Field): string[] {
+  return topLevelKeys({ paths }).flatMap((key) => {
+    const field = object.at(key);
+    const below = paths.filter(([first]) => first === key).map((keys) => keys.slice(1));
+    const hasFixedMember = Object.keys(objectOf(live[key])).some((member) => field.at(member).isFixed);
+    const isWhole = !hasFixedMember || below.some((keys) => keys.length === 0);
+    return isWhole ? [field.path] : maskPaths(below, objectOf(live[key]), field);
+  });
+}

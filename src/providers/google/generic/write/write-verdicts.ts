@@ -1,0 +1,71 @@
+import type { Comparison, Leaf } from '../../../../core/changes/comparison.ts';
+import { type Diagnostic, diagnostic, shortList } from '../../../../core/diagnostics.ts';
+import type { PresentObservation } from '../../../../core/steps/resource.ts';
+import { jsonEquals } from '../../../../core/values/value.ts';
+import type { WriteResult } from '../../../lifecycle-provider.ts';
+import type { ApiFailure } from '../../transport/client.ts';
+import { mergeBehind } from '../merge/comparison.ts';
+
+// Judges the reads around a write, and words its failures.
+
+/** Guesses why Google refused an update of these top-level fields. */
+export function refusalHint(updated: readonly string[], comparison: Comparison | undefined): string | null {
+  const { leaves = [], dropped = [] } = comparison ?? {};
+  const kept = dropped.map(({ path }) => path).filter((path) => !leaves.some((leaf) => leaf.path === path));
+  if (kept.length > 0)
+    return `The update kept ${shortList(kept)}, which left the playbook. If Google objects to that, clear it with null or --prune.`;
+  if (leaves.every(({ changeable }) => changeable === 'yes')) return null;
+  return `If Google can't change ${updated.join(', ')} in place, keep the live value or list the field under create_only. To have plans block the change, add the field to \`fixed\` in the kind's refinement (docs/adding-a-kind.md).`;
+}
+
+/** The top-level fields that are not as declared. */
+export function differing({ comparison }: PresentObservation): string[] {
+  return [...new Set(comparison?.leaves.map(({ field }) => field))];
+}
+
+export function isPending(seen: PresentObservation): boolean {
+  return differing(seen).length > 0 || mergeBehind(seen).isRevised;
+}
+
+/** Whether each value that still differs has the live value that was reviewed. */
+export function isAsPlanned(then: PresentObservation, now: PresentObservation): boolean {
+  const wasReviewed = ({ field, path, actual }: Leaf) =>
+    jsonEquals(then.actual[field], now.actual[field]) ||
+    then.comparison?.leaves.some((leaf) => leaf.path === path && jsonEquals(leaf.actual, actual));
+  return (now.comparison?.leaves ?? []).every(wasReviewed);
+}
+
+export function isConflict({ status }: ApiFailure): boolean {
+  return status === 409 || status === 412;
+}
+
+export const STALE: WriteResult & { kind: 'stale' } = {
+  kind: 'stale',
+  why: diagnostic('STALE', 'Somebody changed the resource after the plan read it.', { hint: 'Plan again.' }),
+};
+
+export const UNCONFIRMED = diagnostic(
+  'OUTCOME_UNKNOWN',
+  'Google accepted the request, but a read does not confirm it.',
+);
+
+export function changedMeanwhile(fields: readonly string[]): Diagnostic {
+  const detail = `${fields.join(', ')} changed during the update. The plan did not show that difference, so infra left it.`;
+  return diagnostic('VALUE_NOT_KEPT', detail, { hint: 'Plan again to see the live value.' });
+}
+
+export function notKept(fields: readonly string[]): Diagnostic {
+  const detail = `Google accepted the request, but answers another value for ${fields.join(', ')}.`;
+  const hint = 'Plan again to see the live value. Declare it as Google spells it, or list the field under create_only.';
+  return diagnostic('VALUE_NOT_KEPT', detail, { hint });
+}
+
+export function stillFailed({ reason }: { readonly reason: string }): Diagnostic {
+  const hint = "Look at the resource's logs, mend the cause, and plan again.";
+  return diagnostic('FAILED_STATE', reason, { hint, severity: 'error' });
+}
+
+export function mayBeLeft({ detail }: Diagnostic): Diagnostic {
+  const unread = 'The create failed, and no read shows whether it has left the resource behind.';
+  return diagnostic('OUTCOME_UNKNOWN', `${unread} ${detail}`, { hint: 'Plan again when the resource can be read.' });
+}

@@ -1,0 +1,392 @@
+import { type Diagnostic, diagnostic } from '../../../../core/diagnostics.ts';
+import type { PresentObservation } from '../../../../core/steps/resource.ts';
+import { displayObject, type Json, type JsonObject, jsonEquals, omit } from '../../../../core/values/value.ts';
+import { about } from '../../../kit/linking.ts';
+import type { WriteOperation, WriteResult } from '../../../lifecycle-provider.ts';
+import type { Writing } from '../../definition/define-resource.ts';
+import { LOOKS_MS, looksWithin } from '../../reads/observing.ts';
+import type { Reads } from '../../reads/reads.ts';
+import type { Unfinished } from '../../transport/operations.ts';
+import { backoff } from '../../transport/retry.ts';
+import { scrub } from '../../transport/vendor-text.ts';
+import { done, failed, noop, partlyDone, uncertain, unfinished } from '../../writes/results.ts';
+import { type OpenSecrets, openSecrets } from '../../writes/secrets.ts';
+import { freshReads, longestWaitSecs, patientReads, SHORT_LOOKS_MS, sleep } from '../../writes/writing.ts';
+import { compareLive, mergeBehind } from '../merge/comparison.ts';
+import { SpellingLearner } from '../merge/spelling-learner.ts';
+import { isFoundByFact } from '../model/collections.ts';
+import { createWrite, deleteWrite, type Live, ownWrite, setAfterCreate } from '../model/requests.ts';
+import { Resource } from '../model/resource.ts';
+import { canRestore, inOtherProject, type Lookup, lookUp, withProjectNumber } from '../read/observe.ts';
+import { DeclaredSecrets } from '../secrets/declared-secrets.ts';
+import { carriedTexts, liveSecrets } from '../secrets/live-secrets.ts';
+import { editToSend } from './edit.ts';
+import { withRestart } from './restart.ts';
+import { Sender } from './sender.ts';
+import { updateWrites } from './update-requests.ts';
+import {
+  changedMeanwhile,
+  differing,
+  isAsPlanned,
+  isConflict,
+  isPending,
+  mayBeLeft,
+  notKept,
+  refusalHint,
+  STALE,
+  stillFailed,
+  UNCONFIRMED,
+} from './write-verdicts.ts';
+
+/** Attempts at a write that meets other people's changes or gets no answer. */
+const MAX_TRIES = 4;
+
+type Read = Exclude<Lookup, { live: Live }> | { readonly kind: 'deleted'; readonly live: Live } | Found;
+type Found = { readonly kind: 'found'; readonly live: Live; readonly seen: PresentObservation };
+
+export async function applyChange(
+  resource: Resource,
+  operation: WriteOperation,
+  writing: Writing,
+): Promise<WriteResult> {
+  const secrets = await openSecrets(operation, writing);
+  if (secrets.kind === 'failed') return failed(operation, secrets.why);
+  return new Change(resource, operation, writing, secrets.value).apply();
+}
+
+/** One planned change of a generic resource, from its first request to the read that confirms it. */
+class Change {
+  readonly #resource: Resource;
+  readonly #operation: WriteOperation;
+  readonly #writing: Writing;
+  readonly #sender: Sender;
+  readonly #secrets: OpenSecrets;
+  /** The resource with its secrets, to build requests from. */
+  readonly #toSend: Resource;
+  readonly #lessons: SpellingLearner;
+  /** '' until Google has given a name. */
+  #name: string;
+  #lastSeen: PresentObservation | null;
+
+  constructor(resource: Resource, operation: WriteOperation, writing: Writing, secrets: OpenSecrets) {
+    this.#secrets = secrets;
+    this.#resource = resource;
+    this.#operation = operation;
+    this.#writing = writing;
+    this.#sender = new Sender(resource, operation, writing, {
+      afterWait: (live) => this.#readAfterWait(live),
+      isLeftBehind: async () => (await this.#read()).kind === 'found',
+    });
+    this.#toSend = new Resource(resource.collection, secrets.fill(displayObject(resource.desired)));
+    this.#lessons = new SpellingLearner(
+      operation.observation === null
+        ? { secrets: new DeclaredSecrets(resource, operation) }
+        : mergeBehind(operation.observation).past,
+    );
+    this.#name = operation.observation?.id ?? resource.name;
+    this.#lastSeen = operation.observation;
+  }
+
+  async apply(): Promise<WriteResult> {
+    const result = await withRestart(this.#resource, this.#operation, {
+      run: () => this.#run(),
+      send: (write) => this.#sender.send(write, { name: this.#name, body: {} }),
+      read: () => this.#read().then((now) => (now.kind === 'found' ? now.seen : null)),
+    });
+    if (result.kind === 'done' || result.kind === 'noop') return result;
+    const { declaration, change, observation } = this.#operation;
+    const { done: succeeded, hasFailedOperation } = this.#sender;
+    const left = hasFailedOperation && change !== 'delete' ? await this.#read() : null;
+    const stopped = { ...result, why: about(declaration, this.#scrub(result.why)) };
+    const seen = this.#lastSeen;
+    // The intent stays open, so that the next run's read settles who owns the resource.
+    if (seen === null && left?.kind === 'failed') return uncertain(this.#operation, mayBeLeft(stopped.why));
+    if (seen === null || change === 'delete') return stopped;
+    const wasKept = hasFailedOperation && !jsonEquals(seen.actual, observation?.actual);
+    if (succeeded.length === 0 && !wasKept) return stopped;
+    // The stack owns a resource that it has half made.
+    return { ...partlyDone(stopped, succeeded, seen.actual), id: seen.id, memory: seen.comparison?.memory };
+  }
+
+  #scrub(why: Diagnostic): Diagnostic {
+    if (this.#lastSeen === null) return this.#secrets.scrub(why);
+    const { schema } = this.#resource;
+    const { input, merged } = mergeBehind(this.#lastSeen);
+    const secrets = liveSecrets(input.live, schema, { models: [input.applied ?? {}] });
+    const scrubbed = this.#secrets.scrub(why, [...secrets.values()]);
+    return { ...scrubbed, detail: scrub(scrubbed.detail, carriedTexts(input.live, schema, merged.seen ?? null)) };
+  }
+
+  async #run(): Promise<WriteResult> {
+    const { change, observation } = this.#operation;
+    const resumed = await this.#sender.resume();
+    if (resumed?.kind === 'refused' && change === 'create') return this.#afterFailedCreate(resumed);
+    if (resumed?.kind === 'pending' || resumed?.kind === 'refused') return this.#ended(resumed);
+    if (change === 'create') return resumed?.kind === 'ok' ? this.#afterCreate(resumed.body) : this.#create();
+    if (observation === null) return noop();
+    if (resumed?.kind === 'ok') this.#lessons.resumed(mergeBehind(observation).merged.findings);
+    // The plan's read will do, unless it lacks the holder of a part, or the machine was stopped since.
+    const isEnough = resumed === null && this.#resource.rules.part === undefined && observation.restart === undefined;
+    const read = await (isEnough
+      ? this.#compare({ name: this.#name, body: mergeBehind(observation).input.live })
+      : this.#read());
+    if (read.kind === 'failed') return failed(this.#operation, read.why);
+    if (change === 'delete') return this.#delete(read);
+    if (read.kind !== 'found' || !(isEnough || isAsPlanned(observation, read.seen))) return STALE;
+    return this.#update(read, { repairs: observation.failure?.isRepairable === true });
+  }
+
+  async #create(): Promise<WriteResult> {
+    const resource = this.#resource;
+    const { freshDependencies } = this.#operation;
+    // A create was perhaps planned without a read, and Google refuses no duplicate of a resource that it names itself.
+    const readsFirst =
+      resource.isSingleton ||
+      resource.rules.part !== undefined ||
+      canRestore(resource) ||
+      (resource.name === '' && freshDependencies);
+    const read = readsFirst ? await this.#read(!canRestore(resource)) : null;
+    if (read?.kind === 'found') return resource.isSingleton ? this.#update(read) : this.#existing(read);
+    if (read?.kind === 'failed' && !canRestore(resource)) return failed(this.#operation, read.why);
+    const blank = { name: this.#name, body: {}, holder: (read?.kind === 'missing' && read.holder) || {} };
+    if (resource.isSingleton) return this.#update(await this.#compare(blank));
+    return read?.kind === 'deleted' ? this.#restore(read.live) : this.#sendCreate(blank);
+  }
+
+  /** Repeats a create only after a read has shown that the lost one made nothing. */
+  async #sendCreate(blank: Live): Promise<WriteResult> {
+    const resource = this.#resource;
+    const create = createWrite(await withProjectNumber(this.#toSend, this.#reads()));
+    for (let tries = 1; ; tries += 1) {
+      const sent = await this.#sender.send(create, blank, true);
+      if (sent.kind === 'ok') return this.#afterCreate(sent.body);
+      if (sent.kind === 'refused' && this.#lastSeen !== null) return this.#afterFailedCreate(sent);
+      const exists = sent.kind === 'refused' && sent.failure.status === 409;
+      if (sent.kind === 'unsent' && tries > 1) return uncertain(this.#operation, sent.why);
+      if (sent.kind !== 'lost' && !exists) return this.#ended(sent);
+      const mayBeOurs = sent.kind === 'lost' || tries > 1 || this.#operation.repeat;
+      const now = await this.#readUntil(({ kind }) => kind === 'found', mayBeOurs ? SHORT_LOOKS_MS : [0]);
+      if (now.kind === 'found') return mayBeOurs ? this.#afterLostCreate(now) : this.#existing(now);
+      if (sent.kind === 'refused' && tries > 1) return uncertain(this.#operation, sent.failure.diagnostic);
+      const canRepeat = sent.kind === 'lost' && !sent.accepted && now.kind === 'missing' && resource.name !== '';
+      if (!canRepeat || tries === MAX_TRIES) return this.#ended(sent);
+    }
+  }
+
+  /** The operation may have left the resource behind. If a recent change explains the failure, an update repairs it. */
+  async #afterFailedCreate(sent: Unfinished & { kind: 'refused' }): Promise<WriteResult> {
+    if (!this.#sender.hasFailedOperation) return this.#ended(sent);
+    this.#lessons.created(omit(this.#resource.fields, setAfterCreate(this.#resource)));
+    const left = await this.#read();
+    const request = createWrite(this.#resource).build({ name: this.#name, body: {} });
+    const isRepairable = left.kind === 'found' && left.seen.failure?.isRepairable === true;
+    if (!isRepairable || !(await this.#writing.patience.outlasts(sent.failure, request))) return this.#ended(sent);
+    const now = await this.#read();
+    return now.kind === 'found' ? this.#update(now, { repairs: true }) : this.#ended(sent);
+  }
+
+  /** The plan showed a create, so a resource that somebody else has made is not changed. */
+  #existing({ seen }: Found): WriteResult {
+    const fields = differing(seen);
+    if (fields.length === 0)
+      return seen.failure === undefined ? noop(seen) : failed(this.#operation, stillFailed(seen.failure));
+    const detail = `${seen.id} exists already, with other values of ${fields.join(', ')}.`;
+    return failed(this.#operation, diagnostic('ALREADY_EXISTS', detail, { hint: 'Plan again to see the update.' }));
+  }
+
+  async #restore(live: Live): Promise<WriteResult> {
+    const undelete = ownWrite(this.#toSend, 'undelete', () => ({ body: {} })) ?? createWrite(this.#toSend);
+    const sent = await this.#sender.send(undelete, live);
+    return sent.kind === 'ok' || sent.kind === 'lost' ? this.#finishCreate(null) : this.#ended(sent);
+  }
+
+  #afterCreate(answer: JsonObject | null): Promise<WriteResult> {
+    this.#lessons.created(omit(this.#resource.fields, setAfterCreate(this.#resource)));
+    return this.#finishCreate(answer);
+  }
+
+  #afterLostCreate(found: Found): Promise<WriteResult> {
+    this.#lessons.past = { ...this.#lessons.past, unanswered: 'create' };
+    return this.#update(found);
+  }
+
+  async #finishCreate(answer: JsonObject | null): Promise<WriteResult> {
+    const given = this.#resource.nameOf(answer ?? {});
+    this.#name ||= given;
+    let inARow = 0;
+    const needed = this.#resource.rules.waitUntilReadable?.reads ?? 1;
+    const isSettled = ({ kind }: Read) => {
+      inARow = kind === 'found' ? inARow + 1 : 0;
+      return inARow >= needed;
+    };
+    const delays = LOOKS_MS.flatMap((delay) => [delay, ...Array<number>(needed - 1).fill(0)]);
+    // A kind that needs several reads may answer 403 or 404 for minutes.
+    const appearsLate = needed > 1 && this.#operation.reportsAtOnce !== true;
+    let read = await this.#readUntil(isSettled, delays, !appearsLate);
+    while (appearsLate && read.kind !== 'found' && (await this.#waitToAppear())) read = await this.#read();
+    if (read.kind === 'found') return this.#update(read, { rounds: 1 });
+    // No later run could find this name, so it is recorded on Google's word.
+    if (given !== '' && isFoundByFact(this.#resource.collection)) return done({ id: given, resource: { name: given } });
+    const isRenamed = given !== '' && given !== this.#name;
+    const hint = isRenamed ? `Google named it ${given}. Write that "name", or declare it by "parent".` : null;
+    const detail = 'Google accepted the create, but a read does not show the resource.';
+    return uncertain(this.#operation, diagnostic('OUTCOME_UNKNOWN', detail, { hint }));
+  }
+
+  #waitToAppear(): Promise<boolean> {
+    const reason = `the new ${this.#name.replace(/.*\//, '')} to appear`;
+    return this.#writing.patience.pause(reason, longestWaitSecs(this.#operation) * 1000);
+  }
+
+  /**
+   * Sends the differing fields and reads. If a field is still missing, it is sent again while `rounds` last. `repairs`:
+   * a failed resource gets one update even if no field differs.
+   */
+  async #update(first: Found, { rounds = 2, repairs = false } = {}): Promise<WriteResult> {
+    let read = first;
+    const awaitsRepair = (round: number) => repairs && round === 0 && read.seen.failure !== undefined;
+    for (let round = 0, tries = 0; isPending(read.seen) || awaitsRepair(round); ) {
+      const [blocker] = read.seen.blockers;
+      if (blocker !== undefined && this.#sender.done.length === 0) return failed(this.#operation, blocker);
+      if (blocker !== undefined || round === rounds) return failed(this.#operation, notKept(differing(read.seen)));
+      const sent = await this.#sendUpdates(read);
+      const isOvertaken = sent?.kind === 'refused' && isConflict(sent.failure);
+      const next = isOvertaken ? await this.#afterConflict(read, sent, tries) : await this.#confirm(read, sent);
+      if (next.kind !== 'found') return next;
+      read = next;
+      if (isOvertaken) tries += 1;
+      else round += 1;
+    }
+    if (read.seen.failure !== undefined) return failed(this.#operation, stillFailed(read.seen.failure));
+    const isUntouched =
+      read === first && this.#operation.change === 'update' && this.#operation.pendingOperation === null;
+    if (isUntouched) return noop(read.seen);
+    const { id, resource, comparison } = read.seen;
+    const located = this.#lessons.warnings.map((one) => about(this.#operation.declaration, one));
+    return { kind: 'done', id, resource, warnings: located, memory: comparison?.memory };
+  }
+
+  /** Reads again, to go on only if the difference is still the planned one. */
+  async #afterConflict(read: Found, sent: Unfinished, tries: number): Promise<Found | WriteResult> {
+    const now = await this.#readUntil(() => true, [backoff(tries, this.#writing.timing.random)]);
+    if (now.kind === 'failed' || tries + 1 === MAX_TRIES) return this.#ended(sent);
+    return now.kind === 'found' && isAsPlanned(read.seen, now.seen) ? now : STALE;
+  }
+
+  /** The resource after an update. `sent` is null if Google carried all of it out. */
+  async #confirm(read: Found, sent: Unfinished | null): Promise<Found | WriteResult> {
+    const decided = mergeBehind(read.seen);
+    // No read tells whether a write-only value arrived.
+    if (sent !== null && (sent.kind !== 'lost' || decided.isRevised)) return this.#ended(sent, differing(read.seen));
+    if (sent === null) this.#lessons.updated(decided.merged.findings);
+    const isDone = (now: Read) => now.kind === 'found' && !isPending(now.seen);
+    const isSound = (now: Read) => isDone(now) && now.kind === 'found' && now.seen.failure === undefined;
+    const now = await this.#readUntil(isSound, SHORT_LOOKS_MS, true);
+    if (sent !== null && !isDone(now)) return this.#ended(sent);
+    if (now.kind !== 'found') return uncertain(this.#operation, UNCONFIRMED);
+    const unplanned = differing(now.seen).filter((field) => !differing(read.seen).includes(field));
+    return unplanned.length === 0 ? now : failed(this.#operation, changedMeanwhile(unplanned));
+  }
+
+  /** Null if all were carried out. Each write changes the etag, so the next one needs a new read. */
+  async #sendUpdates(first: Found): Promise<Unfinished | null> {
+    const { fields } = this.#toSend;
+    const secretAt = (keys: readonly string[]) =>
+      keys.reduce<Json | undefined>((inner, key) => Object(inner)[key], fields);
+    const edit = editToSend(this.#resource, mergeBehind(first.seen), secretAt);
+    for (const [index, write] of updateWrites(this.#resource, edit).entries()) {
+      const read = index === 0 ? first : await this.#read();
+      if (read.kind !== 'found') return { kind: 'lost', accepted: true, why: UNCONFIRMED };
+      const sent = await this.#sender.send(write, read.live);
+      if (sent.kind !== 'ok') return sent;
+    }
+    return null;
+  }
+
+  async #delete(first: Read): Promise<WriteResult> {
+    let read = first;
+    for (let tries = 1; read.kind === 'found'; tries += 1) {
+      const sent = await this.#sender.send(deleteWrite(this.#resource), read.live);
+      if (sent.kind === 'ok') return this.#confirmDelete(read.live, null);
+      if (sent.kind === 'lost') return this.#confirmDelete(read.live, sent.why);
+      if (sent.kind !== 'refused' || !(isConflict(sent.failure) || sent.failure.status === 404))
+        return this.#ended(sent);
+      const now = await this.#read();
+      if (now.kind === 'failed' || tries === MAX_TRIES || (now.kind === 'found' && now.seen.etag === read.seen.etag))
+        return this.#ended(sent);
+      // Deleting its contents in this run moves a resource's etag. Any other change needs a new review.
+      if (now.kind === 'found' && !(this.#operation.freshDependencies && jsonEquals(now.seen.actual, read.seen.actual)))
+        return STALE;
+      read = now;
+    }
+    return noop({ id: this.#name });
+  }
+
+  /** Reads until the resource is gone. `lost` says why the delete got no answer. */
+  async #confirmDelete(deleted: Live, lost: Diagnostic | null): Promise<WriteResult> {
+    // Some APIs answer 403 for a resource that is gone.
+    const isGone = (now: Read) => (now.kind === 'failed' ? now.status === 403 && lost === null : now.kind !== 'found');
+    if (lost !== null && !isFoundByFact(this.#resource.collection)) this.#name = this.#resource.name;
+    const now = await this.#readUntil(isGone, lost === null ? LOOKS_MS : SHORT_LOOKS_MS);
+    return isGone(now) ? done({ id: deleted.name }) : uncertain(this.#operation, lost ?? UNCONFIRMED);
+  }
+
+  /** The operation that kept Google busy may have changed the values that a request carries along. */
+  async #readAfterWait(before: Live): Promise<Live | Diagnostic> {
+    const then = this.#lastSeen;
+    const { change } = this.#operation;
+    const carriesNothing = (then === null || change === 'delete') && this.#resource.rules.part === undefined;
+    if (carriesNothing) return before;
+    const now = await this.#read();
+    if (now.kind === 'failed') return now.why;
+    // A resource that no update repairs is "not ready" for good.
+    if (now.kind === 'found' && now.seen.failure?.isRepairable === false) return stillFailed(now.seen.failure);
+    if (now.kind === 'missing' && change !== 'update') return { ...before, holder: now.holder ?? {} };
+    return now.kind === 'found' && then !== null && isAsPlanned(then, now.seen) ? now.live : STALE.why;
+  }
+
+  /** A read that may find nothing does not wait for access, because some APIs answer 403 for a missing resource. */
+  #reads(waitsForAccess = false): Reads {
+    return waitsForAccess ? patientReads(this.#writing) : freshReads(this.#writing);
+  }
+
+  async #read(waitsForAccess = false): Promise<Read> {
+    const lookup = await lookUp(this.#resource, this.#reads(waitsForAccess), this.#name);
+    if (!('live' in lookup)) return lookup;
+    if (lookup.kind === 'deleted') return { kind: 'deleted', live: lookup.live };
+    const isNew = this.#lastSeen === null && this.#sender.done.length === 0;
+    const foreign = isNew ? await inOtherProject(this.#resource, lookup.live, this.#reads()) : null;
+    return foreign === null ? this.#compare(lookup.live) : { kind: 'failed', status: null, why: foreign };
+  }
+
+  async #compare(live: Live): Promise<Found> {
+    this.#name = live.name;
+    const compare = () => compareLive(this.#resource, live, this.#lessons.past, this.#reads());
+    const seen = await compare();
+    this.#lastSeen = this.#lessons.learnFrom(mergeBehind(seen).merged.findings) ? await compare() : seen;
+    return { kind: 'found', live, seen: this.#lastSeen };
+  }
+
+  async #readUntil(
+    isEnough: (read: Read) => boolean,
+    delays: readonly number[],
+    waitsForAccess = false,
+  ): Promise<Read> {
+    let read: Read | null = null;
+    for (const delay of looksWithin(delays, this.#operation.poll)) {
+      if (delay > 0) await sleep(this.#writing, delay);
+      if (this.#writing.hooks.signal.aborted) break;
+      read = await this.#read(waitsForAccess);
+      if (isEnough(read)) break;
+    }
+    return read ?? this.#read();
+  }
+
+  #ended(sent: Unfinished, updated: readonly string[] = []): WriteResult {
+    if (sent.kind === 'unsent' && sent.why === STALE.why) return STALE;
+    if (sent.kind !== 'refused') return unfinished(this.#operation, sent);
+    const { status, diagnostic: why } = sent.failure;
+    if (status !== 400 || updated.length === 0 || why.hint !== null) return failed(this.#operation, why);
+    return failed(this.#operation, { ...why, hint: refusalHint(updated, this.#lastSeen?.comparison) });
+  }
+}

@@ -1,7 +1,0 @@
-import { refine } from '../generic/refine.ts';
-
-export const refinement = refine('firestore.databases', {
-  knownInDepth: true,
-  fixed: ['locationId', 'cmekConfig', 'databaseEdition'],
-  uncertain: ['firestoreDataAccessMode', 'mongodbCompatibleDataAccessMode'],
-});

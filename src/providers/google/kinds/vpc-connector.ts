@@ -1,6 +1,0 @@
-import { refine } from '../generic/refine.ts';
-
-export const refinement = refine('vpcaccess.connectors', {
-  knownInDepth: true,
-  fixed: ['network', 'ipCidrRange', 'subnet', 'minThroughput', 'maxThroughput'],
-});

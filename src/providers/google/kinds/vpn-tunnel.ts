@@ -1,6 +1,0 @@
-import { refine } from '../generic/refine.ts';
-
-export const refinement = refine('compute.vpnTunnels', {
-  knownInDepth: true,
-  sets: ['localTrafficSelector', 'remoteTrafficSelector'],
-});

@@ -1,0 +1,103 @@
+import { type Json, type JsonObject, listOf, objectOf, textAt } from '../../../../core/values/value.ts';
+import { ignoreCase, refine, type Same } from '../../generic/model/refine.ts';
+import { grantedEntries, guardingAccess, iamRole } from '../../iam/dataset-access.ts';
+
+const dataset = refine('bigquery.datasets', {
+  knownInDepth: true,
+  fixed: ['location', 'externalDatasetReference'],
+  uncertain: ['replicas'],
+  sets: ['access'],
+  sharedWithGrants: grantedEntries,
+  request: guardingAccess,
+  // An entry names one grantee, so it must not inherit the grantee of the entry that it replaces.
+  exact: ['access'],
+  same: {
+    location: ignoreCase,
+    'access.role': (declared, live) => iamRole(String(declared)) === iamRole(String(live)),
+    'access.userByEmail': ignoreCase,
+    'access.groupByEmail': ignoreCase,
+  },
+});
+
+const MAX_NESTING = 15;
+/** The columns of a table, those of its records, and so on. */
+const COLUMN_LISTS = Array.from({ length: MAX_NESTING + 1 }, (_, depth) => `schema.fields${'.fields'.repeat(depth)}`);
+
+function atEveryDepth<T>(rulesFor: (columns: string) => Record<string, T>): Record<string, T> {
+  return Object.assign({}, ...COLUMN_LISTS.map(rulesFor));
+}
+
+/** BigQuery answers one name for each type. */
+const TYPES = new Map([
+  ['INT64', 'INTEGER'],
+  ['FLOAT64', 'FLOAT'],
+  ['BOOL', 'BOOLEAN'],
+  ['STRUCT', 'RECORD'],
+  ['DECIMAL', 'NUMERIC'],
+  ['BIGDECIMAL', 'BIGNUMERIC'],
+]);
+
+function typeOf(type: Json | undefined): string {
+  const name = String(type).toUpperCase();
+  return TYPES.get(name) ?? name;
+}
+
+function modeOf(mode: Json | undefined): string {
+  return String(mode || 'NULLABLE').toUpperCase();
+}
+
+/** An update can't drop a column, or add one that the existing rows would have to fill. */
+function onlyAddsColumns(declared: Json, live: Json | undefined): boolean {
+  const nameOf = (column: Json) => textAt(objectOf(column), 'name').toLowerCase();
+  const wanted = new Set(listOf(declared).map(nameOf));
+  const existing = new Set(listOf(live).map(nameOf));
+  const added = listOf(declared).filter((column) => !existing.has(nameOf(column)));
+  const addsRequired = existing.size > 0 && added.some((column) => modeOf(objectOf(column)['mode']) === 'REQUIRED');
+  return !addsRequired && [...existing].every((name) => wanted.has(name));
+}
+
+function relaxesMode(declared: Json, live: Json | undefined): boolean {
+  return modeOf(declared) === 'NULLABLE' && modeOf(live) === 'REQUIRED';
+}
+
+/** A view or an external table stores no rows, so its columns change freely. */
+function ifRowsAreStored(canReach: (declared: Json, live: Json | undefined) => boolean) {
+  return (declared: Json, live: Json | undefined, table: JsonObject) =>
+    'view' in table || 'externalDataConfiguration' in table || canReach(declared, live);
+}
+
+const table = refine('bigquery.datasets.tables', {
+  knownInDepth: true,
+  fixed: [
+    'timePartitioning.field',
+    'rangePartitioning.field',
+    'materializedView.query',
+    'biglakeConfiguration',
+    'tableReplicationInfo',
+    ...COLUMN_LISTS.map((columns) => `${columns}.type`),
+  ],
+  uncertain: [
+    'encryptionConfiguration',
+    'externalDataConfiguration.schema',
+    'rangePartitioning',
+    'timePartitioning.type',
+  ],
+  canUpdateTo: atEveryDepth((columns) => ({
+    [columns]: ifRowsAreStored(onlyAddsColumns),
+    [`${columns}.mode`]: ifRowsAreStored(relaxesMode),
+    [`${columns}.type`]: ifRowsAreStored(() => false),
+  })),
+  changedElsewhere: {
+    'schema.fields':
+      'An update only adds columns that are not REQUIRED. Drop or rename a column with an ALTER TABLE query, and plan again.',
+  },
+  same: atEveryDepth<Same>((columns) => ({
+    [`${columns}.name`]: ignoreCase,
+    [`${columns}.type`]: (declared, live) => typeOf(declared) === typeOf(live),
+    [`${columns}.mode`]: (declared, live) => modeOf(declared) === modeOf(live),
+  })),
+  // BigQuery answers it as the table's own schema.
+  notReturned: ['externalDataConfiguration.schema'],
+});
+
+export const refinement = [dataset, table];

@@ -1,0 +1,373 @@
+import { diffFields, droppedKeys } from '../../../../core/changes/diff.ts';
+import { type Diagnostic, diagnostic } from '../../../../core/diagnostics.ts';
+import type { ChangeContext, FieldRule, Observation, PresentObservation } from '../../../../core/steps/resource.ts';
+import { sameAsInput } from '../../../../core/steps/result-shape.ts';
+import { refusedCharacter } from '../../../../core/text/characters.ts';
+import {
+  displayObject,
+  isMap,
+  isUnknown,
+  type JsonObject,
+  objectOf,
+  omit,
+  textAt,
+  type ValueObject,
+} from '../../../../core/values/value.ts';
+import {
+  booleanField,
+  type FormatProblem,
+  formatProblem,
+  type InputPath,
+  mapField,
+  problem,
+  type Reading,
+  scalar,
+  textField,
+} from '../../../kit/inputs.ts';
+import type { Target, WriteResult } from '../../../lifecycle-provider.ts';
+import { type Foreign, type Refusal, type ResourceDefinition, resultShape } from '../../definition/define-resource.ts';
+import { isGeneratedLabel } from '../../definition/generated-labels.ts';
+import {
+  asOption,
+  identityField,
+  parentField,
+  parentFormat,
+  parentReference,
+  projectIdField,
+  projectIdFormat,
+  projectIdIn,
+  refuseWildcards,
+  treeField,
+  undeleteField,
+} from '../../definition/inputs.ts';
+import { type Listed, type ListedStep, labelsOf, type Omission, type Survey } from '../../definition/listing.ts';
+import { PROJECT_URN, projectUrn, segment } from '../../names.ts';
+import {
+  ABSENT,
+  CLASH_LOOKS_MS,
+  CONTAINER_RETENTION,
+  foundContainer,
+  invisible,
+  isActive,
+  isInsidePending,
+  looksWithin,
+  stateOf,
+  stillCreating,
+} from '../../reads/observing.ts';
+import { type Answer, isProject, NOT_EMPTY, type Reads, valueOr } from '../../reads/reads.ts';
+import type { ApiRequest } from '../../transport/client.ts';
+import { failed } from '../../writes/results.ts';
+
+const RESULT = resultShape(
+  ['name', 'state', 'etag', 'displayName', 'createTime', 'updateTime', 'deleteTime', 'parent', 'projectId'],
+  ['labels', 'tags', 'configuredCapabilities', 'projectNumber'],
+);
+const derivedResults = [{ path: 'resource.projectNumber', tailOf: 'resource.name' }];
+const FIELDS: Readonly<Record<string, FieldRule>> = {
+  project_id: 'identity',
+  parent: 'movable',
+  display_name: 'mutable',
+  labels: 'merged',
+};
+
+const RESERVED_WORDS = ['google', 'ssl', 'null', 'undefined'];
+/** A function, so that its Unicode classes are not compiled at every start. */
+const labelCharacter = () => /[\p{Ll}\p{Lo}\p{Lm}\p{M}\p{N}_-]/u;
+const MAX_LABELS = 64;
+
+export const kind: ResourceDefinition = {
+  type: 'project',
+  service: 'cloudresourcemanager',
+  noun: 'project',
+  example: { project_id: 'acme-logs', parent: 'folders/123', labels: { team: 'security' } },
+  notes: 'Labels that others have set stay, unless `labels_authoritative` is true.',
+  fields: FIELDS,
+  result: RESULT,
+  actions: [
+    {
+      name: 'cloudresourcemanager.projects.ensure',
+      kind: 'ensure',
+      converge: 'ensure_project',
+      declaredResults: [
+        // project_id may also hold the project's number.
+        sameAsInput('resource.projectId', ['project_id', 'projectId'], /\D/),
+        sameAsInput('resource.displayName', ['display_name', 'displayName']),
+      ],
+      derivedResults,
+      input: [
+        identityField('project_id', { aliases: ['projectId'], format: newIdFormat }),
+        parentField,
+        textField('display_name', { aliases: ['displayName'], format: nameFormat }),
+        mapField('labels', readLabels, false),
+        asOption(booleanField('labels_authoritative')),
+        undeleteField,
+        treeField,
+      ],
+      fields: (options) => (options['labels_authoritative'] === true ? { ...FIELDS, labels: 'mutable' } : FIELDS),
+    },
+    {
+      name: 'cloudresourcemanager.projects.delete',
+      kind: 'delete',
+      derivedResults,
+      input: [projectIdField],
+      check: refuseWildcards(['project_id']),
+    },
+    {
+      name: 'cloudresourcemanager.projects.describe',
+      kind: 'read',
+      derivedResults,
+      input: [projectIdField],
+      request: (desired) => ({ service: 'crm', method: 'GET', path: `projects/${segment(projectIdIn(desired))}` }),
+      read: (desired, reads) => reads.project(projectIdIn(desired)),
+    },
+  ],
+  lateFormats: { parent: parentFormat, display_name: nameFormat, 'labels.*': labelFormat },
+  normalize: ({ parent, display_name, labels }) => ({
+    ...(typeof parent === 'string' && { parent: parentReference(parent) }),
+    ...(display_name !== undefined && { display_name: scalar(display_name) ?? display_name }),
+    ...(isMap(labels) && { labels: withTextValues(labels) }),
+  }),
+  order: { stage: 'creation', project: projectIdIn },
+  traits: { protectedByDefault: true, takesContents: true, isContainer: true, endsWithContainer: false },
+  retention: CONTAINER_RETENTION,
+  permissions: {
+    create: ['resourcemanager.projects.create'],
+    update: ['resourcemanager.projects.update', 'resourcemanager.projects.move'],
+    delete: ['resourcemanager.projects.delete'],
+    read: ['resourcemanager.projects.get', 'resourcemanager.projects.list'],
+  },
+  urn: (desired) => projectUrn(projectIdIn(desired)),
+  beforeProject: PROJECT_URN,
+  placeKey: 'parent',
+  places: (desired) => ({ parent: desired['parent'], project_id: `projects/${projectIdIn(desired)}` }),
+  policyOf: (desired) => `projects/${projectIdIn(desired)}`,
+  fromForeign,
+  // No stack owns an organisation.
+  containers: (_urn, { parent }) => (String(parent).startsWith('folders/') ? [String(parent)] : []),
+  removal: (desired) => ({ input: { project_id: projectIdIn(desired) } }),
+  listing: { name: 'project', list },
+  observe,
+  requests,
+  onRefused,
+  answerProblem: ({ desired }, resource) =>
+    isProject(resource, projectIdIn(desired))
+      ? null
+      : `The answer is about "${textAt(resource, 'projectId')}", not about ${projectIdIn(desired)}.`,
+};
+
+/** Why Google creates no project with this id, although an existing project may have it. */
+function whyNotCreatable(id: string): string | null {
+  if (/^[0-9]+$/.test(id)) return 'it is a number';
+  if (id.includes(':')) return 'it has a domain';
+  if (/^[0-9]/.test(id)) return 'it starts with a digit';
+  const word = RESERVED_WORDS.find((reserved) => id.includes(reserved));
+  return word === undefined ? null : `it contains "${word}", a reserved word`;
+}
+
+function newIdFormat(id: string): FormatProblem | null {
+  const why = whyNotCreatable(id);
+  const detail = `The project "${id}" must exist already. A new project can't have this id: ${why}.`;
+  return projectIdFormat(id) ?? (why === null ? null : { detail, isDoubt: true });
+}
+
+function nameFormat(name: string): FormatProblem | null {
+  const detail = `The project's display name "${name}" must have 4 to 30 letters, digits, spaces, hyphens, quotes or exclamation points.${refusedCharacter(name, /[A-Za-z0-9\-'" !]/)}`;
+  return /^[A-Za-z0-9\-'" !]{4,30}$/.test(name) ? null : { detail };
+}
+
+function withTextValues(labels: ValueObject): ValueObject {
+  return Object.fromEntries(Object.entries(labels).map(([key, value]) => [key, scalar(value) ?? value]));
+}
+
+function readLabels(written: ValueObject, path: InputPath): Reading {
+  const labels = withTextValues(written);
+  const problems = Object.entries(labels).flatMap(([key, value]) => {
+    if (isUnknown(value)) return [];
+    const hint = "Write '' for an empty value, or add | default('') to the template.";
+    if (value === null) return problem([...path, key], `The label "${key}" has no value.`, 'INVALID_VALUE', hint);
+    if (typeof value !== 'string') return problem([...path, key], `The label "${key}" must be text.`);
+    const wrong = labelFormat(value, key);
+    return wrong === null ? [] : formatProblem([...path, key], wrong);
+  });
+  const count = Object.keys(labels).length;
+  const detail = `A project has at most ${MAX_LABELS} labels; ${count} are given.`;
+  return { value: labels, problems: count > MAX_LABELS ? [formatProblem(path, { detail }), ...problems] : problems };
+}
+
+/** Letters are lower case, or from a script without case. */
+function labelFormat(value: string, key: string): FormatProblem | null {
+  const characters = 'lower-case letters, digits, hyphens and underscores';
+  if (!/^[\p{Ll}\p{Lo}][\p{Ll}\p{Lo}\p{Lm}\p{M}\p{N}_-]{0,62}$/u.test(key))
+    return {
+      detail: `The label key "${key}" must have 1 to 63 ${characters}, and start with a letter.${refusedCharacter(key, labelCharacter())}`,
+    };
+  if (/^[\p{Ll}\p{Lo}\p{Lm}\p{M}\p{N}_-]{0,63}$/u.test(value)) return null;
+  return {
+    detail: `The value "${value}" of the label "${key}" must have at most 63 ${characters}.${refusedCharacter(value, labelCharacter())}`,
+  };
+}
+
+async function observe(target: Target, reads: Reads): Promise<Observation> {
+  const id = textAt(target.desired, 'project_id');
+  const answer = await read(id, target, reads);
+  if (answer.kind === 'ok')
+    return target.forDelete ? observeForDelete(answer.value, target, reads) : foundProject(answer.value);
+  const unseen = invisible(answer, target, `The project ${id}`);
+  const why = whyNotCreatable(id);
+  if (unseen.kind !== 'not_visible' || why === null) return unseen;
+  const detail = `No project "${id}" is visible, and a new project can't have this id: ${why}.`;
+  const hint = 'Choose another project_id. If the project exists, ask for access to it.';
+  return { ...unseen, uncreatable: diagnostic('INVALID_VALUE', detail, { hint }) };
+}
+
+/** Tries the parent's list first, which thousands of steps may share. */
+async function read(id: string, target: Target, reads: Reads): Promise<Answer<JsonObject>> {
+  const { parent } = target.desired;
+  if (typeof parent !== 'string' || target.readsAlone || isInsidePending(target)) return reads.project(id);
+  const siblings = valueOr(await reads.projectsIn(parent), []);
+  const index = reads.cached(`siblings ${parent}`, () => new Map(siblings.map((one) => [one['projectId'], one])));
+  const listed = index.get(id);
+  return listed === undefined ? reads.project(id) : { kind: 'ok', value: listed };
+}
+
+function foundProject(resource: JsonObject): PresentObservation {
+  const { projectId = '', parent = '', displayName = '', labels = {} } = resource;
+  return foundContainer(resource, { project_id: projectId, parent, display_name: displayName, labels });
+}
+
+/** A lien blocks the delete. A billing link gets a note, because the delete removes it. */
+async function observeForDelete(resource: JsonObject, target: Target, reads: Reads): Promise<Observation> {
+  if (!isActive(resource)) return ABSENT;
+  const { address } = target.declaration;
+  const id = textAt(resource, 'projectId');
+  const [liens, billing] = await Promise.all([liensOn(resource, address, reads), reads.billingInfo(id)]);
+  const account = textAt(valueOr(billing, {}), 'billingAccountName');
+  if (account === '') return { ...foundProject(resource), blockers: liens };
+  const detail = `The project is linked to ${account}; the deletion cuts that link and an undelete does not bring it back.`;
+  return {
+    ...foundProject(resource),
+    blockers: [...liens, diagnostic('BILLING_LINKED', detail, { address })],
+    warnings: [diagnostic('STOPS_WORKLOADS', `Deleting ${id} stops all its workloads.`, { address })],
+  };
+}
+
+async function liensOn(project: JsonObject, address: string, reads: Reads): Promise<readonly Diagnostic[]> {
+  const query = { parent: textAt(project, 'name'), pageSize: '100' };
+  const liens = await reads.list({ service: 'crm', method: 'GET', path: 'liens', query }, 'liens', { name: NOT_EMPTY });
+  if (liens.kind === 'failed')
+    return [
+      diagnostic('LIEN', `The project's liens can't be read: ${liens.why.detail}`, { address, severity: 'warning' }),
+    ];
+  return liens.value.map((lien) => {
+    const detail = `${lien['name']} of "${textAt(lien, 'origin')}" keeps the project from being deleted: ${textAt(lien, 'reason')}`;
+    const hint = `Remove it first: gcloud alpha resource-manager liens delete ${textAt(lien, 'name').replace('liens/', '')}`;
+    return diagnostic('LIEN', detail, { address, hint });
+  });
+}
+
+function requests(context: ChangeContext): readonly ApiRequest[] {
+  const { change, declaration, desired, observation } = context;
+  const { project_id: projectId = null, parent = null, display_name, labels } = displayObject(desired);
+  const service = 'crm';
+  const path = `projects/${segment(String(projectId))}`;
+  // The display name defaults to the id, as in gcloud.
+  const body = { projectId, displayName: display_name ?? projectId, parent, ...(labels !== undefined && { labels }) };
+  if (change === 'create') return [{ service, method: 'POST', path: 'projects', body }];
+  if (change === 'delete') return [{ service, method: 'DELETE', path }];
+  const diff = diffFields(desired, observation?.actual ?? {}, declaration.fields);
+  const patched = Object.keys(diff).filter((field) => field === 'display_name' || field === 'labels');
+  const writes = patched.length === 0 ? [] : [patch(path, patched, context)];
+  if ('parent' in diff)
+    writes.push({ service, method: 'POST', path: `${path}:move`, body: { destinationParent: parent } });
+  if (change === 'undelete') writes.push({ service, method: 'POST', path: `${path}:undelete`, body: {} });
+  return writes;
+}
+
+/** Google replaces `labels` whole, so other people's labels are sent back too. They stay out of the digest. */
+function patch(
+  path: string,
+  fields: readonly string[],
+  { declaration, desired, observation }: ChangeContext,
+): ApiRequest {
+  const { display_name: displayName = null, labels } = displayObject(desired);
+  const bodyWith = (others: JsonObject) => ({
+    ...(fields.includes('display_name') && { displayName }),
+    ...(fields.includes('labels') && { labels: { ...others, ...objectOf(labels) } }),
+  });
+  const live = declaration.fields['labels'] === 'merged' ? objectOf(observation?.actual['labels']) : {};
+  const body = bodyWith(omit(live, droppedKeys(declaration.fields, 'labels')));
+  const updateMask = fields.join(',').replace('display_name', 'displayName');
+  const call = { service: 'crm', method: 'PATCH', path } as const;
+  return { ...call, query: { updateMask }, body, logical: { ...call, updateMask, body: bodyWith({}) } };
+}
+
+/** Reads the project after "already exists": it is ours, in another parent, pending deletion, or someone else's. */
+async function onRefused({ operation, failure, reads, sleep }: Refusal): Promise<WriteResult | null> {
+  const { change, desired, repeat } = operation;
+  const isTaken = failure.status === 409 && failure.canonical !== 'ABORTED';
+  if (change !== 'create' || !(isTaken || (repeat && failure.status === 403))) return null;
+  const id = projectIdIn(desired);
+  let seen = await reads().project(id);
+  for (const delay of repeat ? looksWithin(CLASH_LOOKS_MS, operation.poll) : []) {
+    if (seen.kind === 'ok') break;
+    await sleep(delay);
+    seen = await reads().project(id);
+  }
+  if (seen.kind === 'failed' && repeat) return stillCreating(operation, id);
+  if (seen.kind === 'ok' && isActive(seen.value) && textAt(seen.value, 'parent') === textAt(desired, 'parent'))
+    return { kind: 'done', id: textAt(seen.value, 'name'), resource: seen.value, warnings: [] };
+  return failed(operation, whyTaken(seen, desired));
+}
+
+function whyTaken(seen: Answer<JsonObject>, { project_id: id, parent }: ValueObject): Diagnostic {
+  if (seen.kind === 'failed') {
+    const detail = `The id ${id} is taken: someone else has it, or it was deleted within 30 days. Ids are unique for ever.`;
+    return diagnostic('PROJECT_ID_TAKEN', detail, { hint: 'Choose another project_id.' });
+  }
+  const { actual, purgeTime } = foundProject(seen.value);
+  if (isActive(seen.value)) {
+    const detail = `${id} exists already, in ${actual['parent'] || 'no parent'} and not in ${parent}; the next plan shows the move.`;
+    return diagnostic('ALREADY_EXISTS', detail, { hint: 'Plan again.' });
+  }
+  const detail = `${id} in ${actual['parent']} is pending deletion${purgeTime === null ? '' : ` and is gone for good after ${purgeTime}`}.`;
+  return diagnostic('PENDING_DELETION', detail, { hint: 'Set undelete: true to restore it.' });
+}
+
+function fromForeign(urn: string, desired: JsonObject): Foreign {
+  if (!urn.startsWith(PROJECT_URN)) return null;
+  const displayName = textAt(desired, 'display_name') || textAt(desired, 'displayName');
+  const labels = objectOf(desired['labels']);
+  return {
+    urn: urn.toLowerCase(),
+    desired: {
+      project_id: textAt(desired, 'project_id') || textAt(desired, 'projectId') || urn.slice(PROJECT_URN.length),
+      ...(textAt(desired, 'parent') === '' ? {} : { parent: textAt(desired, 'parent') }),
+      ...(displayName === '' ? {} : { display_name: displayName }),
+      ...(Object.keys(labels).length === 0 ? {} : { labels }),
+    },
+  };
+}
+
+async function list({ projects }: Survey): Promise<Listed> {
+  const resources = projects.map((project) => ({
+    id: textAt(project, 'projectId'),
+    name: textAt(project, 'displayName'),
+    status: stateOf(project),
+    labels: labelsOf(project),
+  }));
+  const steps = projects.map((project): ListedStep | Omission => {
+    const id = textAt(project, 'projectId');
+    if (!isActive(project)) return { why: 'projects pending deletion', what: id };
+    const labels = omit(labelsOf(project), Object.keys(labelsOf(project)).filter(isGeneratedLabel));
+    return {
+      key: `projects/${id}`,
+      names: [`project ${id}`],
+      home: `projects/${id}`,
+      action: 'google.cloudresourcemanager.projects.ensure',
+      input: fromForeign(projectUrn(id), { ...project, labels })?.desired ?? {},
+      within: { parent: { key: textAt(project, 'parent'), by: 'result' } },
+      droppable: ['display_name', 'labels'],
+    };
+  });
+  return { resources, steps };
+}

@@ -1,0 +1,76 @@
+import type { Json, JsonObject } from '../../../../core/values/value.ts';
+import { within } from '../../generic/model/common-rules.ts';
+import { refine, type Same } from '../../generic/model/refine.ts';
+import { valueAt } from '../../generic/model/requests.ts';
+
+const IMAGE = 'config.softwareConfig.imageVersion';
+
+/** `composer-2-airflow-2.9` and `composer-latest-airflow-2` are answered as the full version that they stood for. */
+const resolvesAlias: Same = (declared, live) => {
+  const versionsIn = (image: Json | undefined) => /^composer-(.+)-airflow-(.+)$/.exec(String(image))?.slice(1) ?? [];
+  const [aliases, versions] = [versionsIn(declared), versionsIn(live)];
+  const fits = (version: string, alias = '') =>
+    alias === 'latest' || alias === version || ['.', '-'].some((separator) => version.startsWith(alias + separator));
+  return versions.length > 0 && versions.every((version, index) => fits(version, aliases[index]));
+};
+
+/** Only Composer 3 moves to another network. */
+const isComposer3 = (_declared: Json, _live: Json | undefined, environment: JsonObject) =>
+  String(valueAt(environment, IMAGE)).startsWith('composer-3');
+
+/** An update takes one of these, and its mask has to name exactly that path. */
+const UPDATED_ALONE = [
+  ...within('config', [
+    'dataRetentionConfig.airflowMetadataRetentionConfig',
+    'dataRetentionConfig.taskLogsRetentionConfig.storageMode',
+    'databaseConfig.machineType',
+    'environmentSize',
+    'maintenanceWindow',
+    'masterAuthorizedNetworksConfig',
+    'nodeConfig.composerNetworkAttachment',
+    'nodeCount',
+    'recoveryConfig.scheduledSnapshotsConfig',
+    'resilienceMode',
+    'webServerConfig.machineType',
+    'webServerNetworkAccessControl',
+    'workloadsConfig',
+  ]),
+  ...within('config.privateEnvironmentConfig', [
+    'enablePrivateBuildsOnly',
+    'enablePrivateEnvironment',
+    'networkingType',
+  ]),
+  ...within('config.softwareConfig', [
+    'imageVersion',
+    'airflowConfigOverrides',
+    'airflowRbacConfig',
+    'auditLogsReplicationMode',
+    'cloudDataLineageIntegration',
+    'envVariables',
+    'pypiPackages',
+    'schedulerCount',
+    'webServerPluginsMode',
+  ]),
+];
+
+export const refinement = refine('composer.environments', {
+  knownInDepth: true,
+  fixed: [
+    'storageConfig',
+    'config.encryptionConfig',
+    ...within('config.nodeConfig', ['location', 'machineType', 'enableIpMasqAgent', 'ipAllocationPolicy']),
+    ...within('config.privateEnvironmentConfig', [
+      'cloudComposerConnectionSubnetwork',
+      'cloudComposerNetworkIpv4CidrBlock',
+      'cloudSqlIpv4CidrBlock',
+      'enablePrivatelyUsedPublicIps',
+      'networkingConfig',
+      'privateClusterConfig',
+      'webServerIpv4CidrBlock',
+    ]),
+  ],
+  uncertain: ['mode', 'config.privateEnvironmentConfig.enablePrivateEnvironment'],
+  canUpdateTo: { 'config.nodeConfig.network': isComposer3, 'config.nodeConfig.subnetwork': isComposer3 },
+  ownUpdates: [...UPDATED_ALONE.map((path) => [path]), within('config.nodeConfig', ['subnetwork', 'network'])],
+  same: { [IMAGE]: resolvesAlias },
+});

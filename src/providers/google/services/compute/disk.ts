@@ -1,0 +1,40 @@
+import { refine, type Same } from '../../generic/model/refine.ts';
+import { projectOf, relativeName } from '../../tables/names.ts';
+
+/** Google answers the image that a family had when the disk was made. */
+const ofFamily: Same = (declared, live) => {
+  const project = projectOf(relativeName(String(declared)));
+  const isFamily = String(declared).includes('images/family/');
+  return isFamily && typeof live === 'string' && ['', projectOf(relativeName(live))].includes(project);
+};
+
+export const refinement = refine('compute.disks', {
+  example: { project: 'acme-web', zone: 'europe-west1-b', name: 'data', sizeGb: 100 },
+  name: ['projects/{project}/zones/{zone}/disks/{name}', 'projects/{project}/regions/{region}/disks/{name}'],
+  knownInDepth: true,
+  fixed: [
+    'description',
+    'type',
+    'sourceImage',
+    'sourceSnapshot',
+    'sourceDisk',
+    'sourceInstantSnapshot',
+    'sourceStorageObject',
+    'sourceMachineImage',
+    'sourceImageEncryptionKey',
+    'sourceSnapshotEncryptionKey',
+    'diskEncryptionKey',
+    'architecture',
+    'guestOsFeatures',
+    'storagePool',
+    'enableConfidentialCompute',
+    'replicaZones',
+    'physicalBlockSizeBytes',
+  ],
+  canUpdateTo: { sizeGb: (declared, live) => Number(declared) >= Number(live ?? 0) },
+  // The image adds its own.
+  shared: { guestOsFeatures: true, licenses: true },
+  keptByPrune: { sizeGb: true, resourcePolicies: true },
+  same: { sourceImage: ofFamily },
+  deletes: 'its data',
+});

@@ -1,0 +1,71 @@
+import type { JsonObject } from '../../../../core/values/value.ts';
+import { refine } from '../../generic/model/refine.ts';
+import { sameProtocol } from './firewall-rule.ts';
+
+const POLICY = 'projects/acme-net/global/firewallPolicies/baseline';
+const CHANGE = ['compute.firewallPolicies.update'];
+const permissions = { create: CHANGE, update: CHANGE, delete: CHANGE, read: ['compute.firewallPolicies.get'] };
+
+const policy = refine('compute.firewallPolicies', {
+  example: { project: 'acme-net', name: 'baseline', description: 'Rules for every network' },
+  name: [
+    'projects/{project}/regions/{region}/firewallPolicies/{name}',
+    'projects/{project}/global/firewallPolicies/{name}',
+  ],
+  fixed: ['shortName', 'policyType'],
+  // The two kinds below add elements, and Google adds default rules.
+  shared: { rules: true, packetMirroringRules: true, associations: true },
+  keyed: { rules: 'priority' },
+  listedIn: ['organizations/*', 'folders/*'],
+});
+
+const rule = refine('compute.firewallPolicies.rules', {
+  noun: 'firewall policy rule',
+  example: {
+    policy: POLICY,
+    priority: 1000,
+    action: 'deny',
+    direction: 'INGRESS',
+    match: { srcIpRanges: ['0.0.0.0/0'], layer4Configs: [{ ipProtocol: 'tcp', ports: ['3389'] }] },
+  },
+  name: '{policy}/rules/{priority}',
+  part: {
+    of: policy.kind,
+    list: 'rules',
+    key: 'priority',
+    type: 'FirewallPolicyRule',
+    calls: {
+      create: (body) => ({ suffix: '/addRule', body }),
+      update: (body, priority) => ({ suffix: '/patchRule', query: { priority }, body }),
+      delete: (_, priority) => ({ suffix: '/removeRule', query: { priority } }),
+    },
+  },
+  exact: ['match.layer4Configs'],
+  same: { 'match.layer4Configs.ipProtocol': sameProtocol },
+  permissions,
+  // Google's default rules have the lowest priorities.
+  isBuiltIn: ({ priority }) => Number(priority) > 2_147_483_540,
+});
+
+const associate = (body: JsonObject) => ({ suffix: '/addAssociation', body });
+
+const association = refine('compute.firewallPolicies.associations', {
+  noun: 'firewall policy association',
+  example: { policy: POLICY, name: 'shared', attachmentTarget: 'projects/acme-net/global/networks/shared' },
+  name: '{policy}/associations/{name}',
+  part: {
+    of: policy.kind,
+    list: 'associations',
+    key: 'name',
+    type: 'FirewallPolicyAssociation',
+    calls: {
+      create: associate,
+      update: associate,
+      delete: (_, name) => ({ suffix: '/removeAssociation', query: { name } }),
+    },
+  },
+  fixed: ['attachmentTarget', 'priority'],
+  permissions,
+});
+
+export const refinement = [policy, rule, association];

@@ -1,0 +1,65 @@
+import { jsonEquals, type ValueObject } from '../../../../core/values/value.ts';
+import { type LinkProblem, problem } from '../../../kit/inputs.ts';
+import { refine, type Same } from '../../generic/model/refine.ts';
+import { withNetworkPath } from './network.ts';
+
+const PROTOCOLS: Readonly<Record<string, string>> = {
+  1: 'icmp',
+  6: 'tcp',
+  17: 'udp',
+  50: 'esp',
+  51: 'ah',
+  132: 'sctp',
+};
+
+const protocolName = (protocol: string) => PROTOCOLS[protocol] ?? protocol.toLowerCase();
+export const sameProtocol: Same = (declared, live) => protocolName(String(declared)) === protocolName(String(live));
+
+const SOURCES = ['sourceRanges', 'sourceTags', 'sourceServiceAccounts'];
+
+function lacks(rule: ValueObject, lists: readonly string[]): boolean {
+  return lists.map((list) => rule[list] ?? []).every((list) => Array.isArray(list) && list.length === 0);
+}
+
+function warnIfOpen(rule: ValueObject): LinkProblem[] {
+  if (rule['direction'] === 'EGRESS' || lacks(rule, ['allowed']) || !lacks(rule, SOURCES)) return [];
+  const detail = 'This ingress rule declares no source. Without one, it is open to everybody (0.0.0.0/0).';
+  const hint =
+    'Declare sourceRanges, sourceTags or sourceServiceAccounts. For everybody, write sourceRanges: [0.0.0.0/0].';
+  return [{ ...problem([], detail, 'OPEN_TO_EVERYBODY', hint), isFormat: true, isDoubt: true }];
+}
+
+const openedByGoogle: Same = (_, live, __, rule) => lacks(rule, SOURCES) && jsonEquals(live, ['0.0.0.0/0']);
+
+/** A rule that loses the last of these lists applies to everything. */
+function keptIfLast(lists: readonly string[]) {
+  return Object.fromEntries(lists.map((list) => [list, (declared: ValueObject) => lacks(declared, lists)]));
+}
+
+export const refinement = refine('compute.firewalls', {
+  noun: 'firewall rule',
+  example: {
+    project: 'acme-net',
+    name: 'ssh-from-iap',
+    network: 'shared',
+    sourceRanges: ['35.235.240.0/20'],
+    allowed: [{ IPProtocol: 'tcp', ports: ['22'] }],
+  },
+  name: 'projects/{project}/global/firewalls/{name}',
+  normalize: withNetworkPath,
+  check: warnIfOpen,
+  keptByPrune: { ...keptIfLast(SOURCES), ...keptIfLast(['destinationRanges']) },
+  // Google refuses a rule that has both tags and service accounts.
+  alternatives: [
+    ['sourceTags', 'sourceServiceAccounts'],
+    ['targetTags', 'targetServiceAccounts'],
+  ],
+  knownInDepth: true,
+  fixed: ['network', 'direction'],
+  // A rule allows or denies for life.
+  canUpdateTo: { allowed: (_, __, rule) => lacks(rule, ['denied']), denied: (_, __, rule) => lacks(rule, ['allowed']) },
+  sets: ['sourceRanges', 'destinationRanges', 'sourceTags', 'targetTags', 'allowed.ports', 'denied.ports'],
+  // An entry without ports means all ports.
+  exact: ['allowed', 'denied'],
+  same: { sourceRanges: openedByGoogle, 'allowed.IPProtocol': sameProtocol, 'denied.IPProtocol': sameProtocol },
+});

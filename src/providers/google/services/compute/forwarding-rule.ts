@@ -1,0 +1,47 @@
+import { refine } from '../../generic/model/refine.ts';
+import { projectOf, relativeName } from '../../tables/names.ts';
+
+export const refinement = refine('compute.forwardingRules', {
+  example: {
+    project: 'acme-web',
+    name: 'https',
+    portRange: '443',
+    target: 'projects/acme-web/global/targetHttpsProxies/site',
+  },
+  name: [
+    'projects/{project}/regions/{region}/forwardingRules/{name}',
+    'projects/{project}/global/forwardingRules/{name}',
+  ],
+  knownInDepth: true,
+  fixed: [
+    'IPAddress',
+    'IPProtocol',
+    'description',
+    'loadBalancingScheme',
+    'network',
+    'portRange',
+    'ports',
+    'subnetwork',
+    'ipVersion',
+    'allPorts',
+    'backendService',
+    'serviceLabel',
+    'sourceIpRanges',
+    'isMirroringCollector',
+    'noAutomateDnsZone',
+  ],
+  notReturned: ['noAutomateDnsZone'],
+  same: {
+    portRange: (declared, live) => live === `${declared}-${declared}`,
+  },
+  // Google answers the number of an address that was given by its name.
+  resolved: { IPAddress: { field: 'address', name: addressName } },
+});
+
+/** The address lies in the rule's own project and region, unless its name says otherwise. */
+function addressName(declared: string, parent: string): string | null {
+  const name = relativeName(declared);
+  if (/^[a-z][a-z\d-]*$/.test(name)) return `${parent.replace(/^projects\/[^/]+$/, '$&/global')}/addresses/${name}`;
+  if (!/^(projects\/[^/]+\/)?(global|regions\/[\w-]+)\/addresses\/[\w-]+$/.test(name)) return null;
+  return name.startsWith('projects/') ? name : `projects/${projectOf(parent)}/${name}`;
+}

@@ -1,0 +1,140 @@
+import { type JsonObject, listOf, objectOf } from '../../../../core/values/value.ts';
+import { type CallsFor, callWithQuery, elementAt, elementChanges, type MethodCall } from '../../generic/model/calls.ts';
+import { within } from '../../generic/model/common-rules.ts';
+import { refine, type Same } from '../../generic/model/refine.ts';
+
+const defaultAccount: Same = (declared, live) =>
+  declared === 'default' && /^\d+-compute@developer\.gserviceaccount\.com$/.test(String(live));
+
+const accountCalls: CallsFor = () => [
+  { method: 'setServiceAccount', content: (after) => ({ body: elementAt(after, 'serviceAccounts', 0) }) },
+];
+
+const diskCalls: CallsFor = (edit) => {
+  const { added, removed, edited, isReordered } = elementChanges(edit, 'disks');
+  const disks = listOf(edit.after(edit.before)['disks']).map(objectOf);
+  const kept = listOf(edit.before['disks'])
+    .map(objectOf)
+    .filter(({ source }) => !removed.some((disk) => disk['source'] === source));
+  const attached = added.map((position) => disks[position] ?? {});
+  const isDataDisk = (disk: JsonObject) => disk['boot'] !== true && disk['source'] !== undefined;
+  // Google puts an attached disk last.
+  const keepsOrder = !isReordered && added.every((position) => position >= disks.length - added.length);
+  const editsAutoDeleteOnly = edited.every(({ members }) => members.join() === 'autoDelete');
+  if (!keepsOrder || !editsAutoDeleteOnly || ![...attached, ...removed].every(isDataDisk)) return null;
+  return [
+    ...removed.map(({ deviceName }) => callWithQuery('detachDisk', { deviceName })),
+    ...added.map(
+      (at): MethodCall => ({ method: 'attachDisk', content: (after) => ({ body: elementAt(after, 'disks', at) }) }),
+    ),
+    ...edited.map(({ position }) => {
+      const { autoDelete = false } = disks[position] ?? {};
+      const { deviceName } = kept[position] ?? {};
+      return callWithQuery('setDiskAutoDelete', { deviceName, autoDelete });
+    }),
+  ];
+};
+
+const interfaceCalls: CallsFor = (edit) => {
+  const { added, removed, edited, isReordered } = elementChanges(edit, 'networkInterfaces');
+  if (added.length + removed.length > 0 || isReordered) return null;
+  return edited.flatMap(({ position, members }) => {
+    const nicOf = (machine: JsonObject) => elementAt(machine, 'networkInterfaces', position);
+    const name = String(nicOf(edit.before)['name'] ?? `nic${position}`);
+    const patched = members.filter((member) => member !== 'accessConfigs');
+    const update: MethodCall = {
+      method: 'updateNetworkInterface',
+      content: (after, live) => ({
+        body: Object.fromEntries(patched.map((member) => [member, nicOf(after)[member] ?? null])),
+        slots: [
+          ['?networkInterface', name],
+          ['fingerprint', nicOf(live)['fingerprint']],
+        ],
+      }),
+    };
+    const access = members.includes('accessConfigs')
+      ? accessCalls(name, nicOf(edit.before), nicOf(edit.after({})))
+      : [];
+    return patched.length === 0 ? access : [update, ...access];
+  });
+};
+
+/** An interface has at most one external address. Another address or tier means giving up the old one. */
+function accessCalls(networkInterface: string, live: JsonObject, declared: JsonObject): MethodCall[] {
+  const [old, wanted] = [live, declared].map((nic) => listOf(nic['accessConfigs']).map(objectOf)[0]);
+  const call = (method: string, body: JsonObject): MethodCall => ({
+    method,
+    content: () => ({ body, slots: [['?networkInterface', networkInterface]] }),
+  });
+  const isKept = (key: string) => wanted?.[key] === undefined || wanted[key] === old?.[key];
+  if (old && wanted && ['name', 'natIP', 'networkTier'].every(isKept))
+    return [call('updateAccessConfig', { name: old['name'] ?? null, ...wanted })];
+  return [
+    ...(old ? [callWithQuery('deleteAccessConfig', { networkInterface, accessConfig: old['name'] })] : []),
+    ...(wanted ? [call('addAccessConfig', wanted)] : []),
+  ];
+}
+
+const SETS = ['tags.items', 'serviceAccounts.scopes', 'resourcePolicies'];
+const ORDERED = ['disks', 'networkInterfaces'];
+
+const machine = refine('compute.instances', {
+  knownInDepth: true,
+  fixed: [
+    'hostname',
+    'guestAccelerators',
+    'instanceEncryptionKey',
+    'reservationAffinity',
+    'networkPerformanceConfig',
+    'keyRevocationActionType',
+    'confidentialInstanceConfig',
+    'sourceMachineImage',
+    'localSsdEncryptionMode',
+    ...within('scheduling', ['provisioningModel', 'preemptible']),
+    ...within('networkInterfaces', ['nicType', 'queueCount']),
+    ...within('disks.initializeParams', ['sourceImage', 'sourceSnapshot', 'diskType', 'diskName']),
+  ],
+  keyed: { 'metadata.items': 'key', disks: 'source' },
+  // The console and gcloud add `ssh-keys`.
+  shared: { 'metadata.items': true },
+  ordered: ORDERED,
+  sets: SETS,
+  same: { 'serviceAccounts.email': defaultAccount },
+  // A machine can't be without these.
+  keptByPrune: { machineType: true, disks: true, networkInterfaces: true },
+  calls: { serviceAccounts: accountCalls, disks: diskCalls, networkInterfaces: interfaceCalls },
+  changedElsewhere: {
+    disks:
+      'Declare the disk as google.compute.disks to create or resize it. A machine attaches data disks by "source", at the end of its list.',
+    networkInterfaces: 'Keep the number and order of the interfaces, or change them with gcloud first.',
+  },
+  needsStop: [
+    'machineType',
+    'serviceAccounts',
+    'minCpuPlatform',
+    'shieldedInstanceConfig',
+    'displayDevice',
+    'advancedMachineFeatures',
+    ...within('networkInterfaces', ['network', 'subnetwork', 'networkIP']),
+    ...within('scheduling', [
+      'nodeAffinities',
+      'minNodeCpus',
+      'availabilityDomain',
+      'instanceTerminationAction',
+      'maxRunDuration',
+      'terminationTime',
+      'onInstanceStopAction',
+      'localSsdRecoveryTimeout',
+    ]),
+  ],
+});
+
+const template = refine('compute.instanceTemplates', {
+  knownInDepth: true,
+  fixed: ['properties', 'description', 'sourceInstance', 'sourceInstanceParams'],
+  ordered: within('properties', ORDERED),
+  sets: within('properties', SETS),
+  same: { 'properties.serviceAccounts.email': defaultAccount },
+});
+
+export const refinement = [machine, template];

@@ -1,0 +1,30 @@
+import { objectOf, textAt } from '../../../../core/values/value.ts';
+import type { CallsFor } from '../../generic/model/calls.ts';
+import { refine } from '../../generic/model/refine.ts';
+
+/** The ports belong to the instance group that has the manager's name. */
+const portCalls: CallsFor = (_, { pattern }) => [
+  {
+    method: { path: `${pattern.replace('instanceGroupManagers', 'instanceGroups')}/setNamedPorts`, operation: true },
+    content: ({ namedPorts = [] }) => ({ body: { namedPorts } }),
+  },
+];
+
+const manager = refine('compute.instanceGroupManagers', {
+  knownInDepth: true,
+  fixed: ['baseInstanceName', 'distributionPolicy.zones'],
+  alternatives: ['updatePolicy.maxSurge', 'updatePolicy.maxUnavailable', 'versions.targetSize'].map((amount) => [
+    `${amount}.fixed`,
+    `${amount}.percent`,
+  ]),
+  movedByGoogle: {
+    targetSize: (_, __, { status }) => (textAt(objectOf(status), 'autoscaler') === '' ? null : 'autoscaler'),
+  },
+  // Clearing these would delete machines, or the disks that they keep.
+  keptByPrune: { targetSize: true, instanceTemplate: true, versions: true, statefulPolicy: true },
+  calls: { namedPorts: portCalls },
+});
+
+const autoscaler = refine('compute.autoscalers', { knownInDepth: true });
+
+export const refinement = [manager, autoscaler];

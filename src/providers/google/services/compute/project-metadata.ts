@@ -1,0 +1,194 @@
+import { diagnostic } from '../../../../core/diagnostics.ts';
+import { undeclaredValues } from '../../../../core/secrets/named-values.ts';
+import { OTHER_SECRET, REDACTED } from '../../../../core/secrets/redaction.ts';
+import { isSecretLeaf } from '../../../../core/secrets/secret-places.ts';
+import { ResolvedSecrets, SOURCES } from '../../../../core/secrets/secret-sources.ts';
+import type { ChangeContext, Observation } from '../../../../core/steps/resource.ts';
+import {
+  displayObject,
+  type Json,
+  type JsonObject,
+  listOf,
+  objectOf,
+  omit,
+  scalarText,
+  textAt,
+  type ValueObject,
+} from '../../../../core/values/value.ts';
+import { textField } from '../../../kit/inputs.ts';
+import type { Target, WriteOperation, WriteResult } from '../../../lifecycle-provider.ts';
+import { apiAction } from '../../definition/api-action.ts';
+import { type ResourceDefinition, resultShape, type Writing } from '../../definition/define-resource.ts';
+import { identityField, projectField } from '../../definition/inputs.ts';
+import { quotedForms } from '../../generic/secrets/live-secrets.ts';
+import { projectUrn, segment } from '../../names.ts';
+import { ABSENT, afterFailedRead, found, isInsidePending } from '../../reads/observing.ts';
+import { type Answer, mapAnswer, type Reads } from '../../reads/reads.ts';
+import type { ApiRequest } from '../../transport/client.ts';
+import { scrub } from '../../transport/vendor-text.ts';
+import { failed, noop, stale } from '../../writes/results.ts';
+
+const TYPE = 'compute.projects.metadata';
+const URN = 'google:compute:projects.metadata:';
+const API = 'compute.googleapis.com';
+/** Attempts at metadata that others keep changing. */
+const MAX_ROUNDS = 6;
+
+const FIELDS = { project: 'identity', key: 'identity', value: 'mutable' } as const;
+
+const KEY = identityField('key', {
+  rule: (key) =>
+    /^[\w-]{1,127}$/.test(key) ? null : `The key "${key}" must have 1 to 127 letters, digits, "-" and "_".`,
+});
+const VALUE = { ...textField('value'), mayBeEmpty: true };
+
+/** One item of the metadata that all machines of a project share. */
+export const kind: ResourceDefinition = {
+  type: TYPE,
+  service: 'compute',
+  noun: 'project metadata item',
+  notes: "One item of a project's `commonInstanceMetadata`. The other items stay.",
+  words: { subject: '{key} of project {project}', verbs: ['add', 'remove'] },
+  example: { project: 'acme-web', key: 'enable-oslogin', value: 'TRUE' },
+  fields: FIELDS,
+  result: resultShape(['key', 'value']),
+  actions: [
+    apiAction(FIELDS, {
+      name: `${TYPE}.ensure`,
+      kind: 'ensure',
+      input: [projectField, KEY, { ...VALUE, required: true }],
+    }),
+    apiAction(FIELDS, {
+      name: `${TYPE}.delete`,
+      kind: 'delete',
+      input: [projectField, KEY, VALUE],
+      desired: (values) => omit(values, ['value']),
+    }),
+  ],
+  order: { stage: 'resource', api: API, project: projectIn },
+  permissions: {
+    create: ['compute.projects.setCommonInstanceMetadata'],
+    update: ['compute.projects.setCommonInstanceMetadata'],
+    delete: ['compute.projects.setCommonInstanceMetadata'],
+    read: ['compute.projects.get'],
+  },
+  urn: (desired) => URN + nameOf(desired),
+  places: (desired) => ({ project: `projects/${projectIn(desired)}` }),
+  fromForeign: (urn, desired) => (urn.startsWith(URN) ? { urn, desired } : null),
+  containers: (_urn, desired) => [projectUrn(projectIn(desired))],
+  removal: (desired) => ({ input: omit(desired, ['value']) }),
+  observe,
+  requests: (context) => [request(context, { items: ['(the other items, as read)'] })],
+  batchKey: (desired) => `compute:metadata of ${projectIn(desired)}`,
+  batchLimit: () => 1,
+  write: async (operation, writing) => {
+    const { withOpenSecrets } = await import('../../writes/secrets.ts');
+    return withOpenSecrets(operation, writing, (secrets) =>
+      write(operation, writing, secrets.fill(displayObject(operation.desired))),
+    );
+  },
+};
+
+function projectIn(desired: ValueObject): string {
+  return textAt(desired, 'project');
+}
+
+function nameOf(desired: ValueObject): string {
+  return `projects/${projectIn(desired)}/metadata/${textAt(desired, 'key')}`;
+}
+
+function pathOf(desired: ValueObject): string {
+  return `compute/v1/projects/${segment(projectIn(desired))}`;
+}
+
+async function readMetadata(desired: ValueObject, reads: Reads): Promise<Answer<JsonObject>> {
+  const project = await reads.get({ service: API, method: 'GET', path: pathOf(desired) });
+  return mapAnswer(project, ({ commonInstanceMetadata }) => objectOf(commonInstanceMetadata));
+}
+
+/** Google takes the whole list, guarded by its fingerprint. */
+function request({ change, desired }: ChangeContext, metadata: JsonObject): ApiRequest {
+  const { key = '', value = '' } = displayObject(desired);
+  const others = listOf(metadata['items']).filter((item) => objectOf(item)['key'] !== key);
+  const items = change === 'delete' ? others : [...others, { key, value: scalarText(value) }];
+  return {
+    service: API,
+    method: 'POST',
+    path: `${pathOf(desired)}/setCommonInstanceMetadata`,
+    body: { ...metadata, items },
+  };
+}
+
+/** Undefined if there is no such item. Another step's result may be a number, which equals its text. */
+function liveValue(metadata: JsonObject, desired: ValueObject): Json | undefined {
+  const { key, value = '' } = displayObject(desired);
+  const item = listOf(metadata['items'])
+    .map(objectOf)
+    .find((one) => one['key'] === key);
+  if (item === undefined) return undefined;
+  return textAt(item, 'value') === scalarText(value) ? value : textAt(item, 'value');
+}
+
+/** Undefined unless the step's value is a secret that this run knows without a payload. */
+function knownSecret({ declaration: { secrets }, desired }: Target): Json | undefined {
+  const secret = secrets?.get('value');
+  return secrets && secret && new ResolvedSecrets(secrets, desired).reveal(secret);
+}
+
+function shownValue(value: Json, { desired, recorded }: Target, secret: Json | undefined): Json {
+  if (desired['value'] === REDACTED)
+    return secret === undefined || scalarText(secret) === value ? REDACTED : OTHER_SECRET;
+  const isSecret = objectOf(recorded)['value'] === REDACTED || isSecretLeaf(value, { ...desired, value }, ['value']);
+  const declared = displayObject(desired);
+  const isUndeclared = undeclaredValues({ ...declared, value }, declared, recorded ?? null).length > 0;
+  return (isSecret || isUndeclared) && value !== desired['value'] ? REDACTED : value;
+}
+
+async function observe(target: Target, reads: Reads, secret = knownSecret(target)): Promise<Observation> {
+  const { desired, recorded = target.interrupted?.desired } = target;
+  if (isInsidePending(target)) return ABSENT;
+  const metadata = await readMetadata(desired, reads);
+  if (metadata.kind === 'failed') return afterFailedRead(metadata, target, reads, projectIn(desired));
+  const live = liveValue(metadata.value, desired);
+  if (live === undefined) return ABSENT;
+  const value = shownValue(live, target, secret);
+  // Without a step, the target is the fact itself.
+  const applied = recorded ?? (target.declaration.secrets?.has('value') ? {} : desired);
+  const sources = secret === undefined && SOURCES in desired && { [SOURCES]: objectOf(applied)[SOURCES] ?? null };
+  return found(
+    { key: textAt(desired, 'key'), value },
+    {
+      id: nameOf(desired),
+      actual: { ...displayObject(desired), value, ...sources },
+      comparedSecrets: secret === undefined ? [] : ['value'],
+    },
+  );
+}
+
+/** `plain` is the desired value with its secret. */
+async function write(operation: WriteOperation, writing: Writing, plain: JsonObject): Promise<WriteResult> {
+  const { CheckedWrite } = await import('../../writes/checked-write.ts');
+  const checked = new CheckedWrite(operation, writing);
+  const { desired, observation, pendingOperation } = operation;
+  const operations = { prefix: 'compute/v1/', scope: `projects/${projectIn(desired)}/global` };
+  for (let round = 0; round < MAX_ROUNDS; round += 1) {
+    const metadata = await readMetadata(desired, checked.reads());
+    if (metadata.kind === 'failed') return failed(operation, metadata.why);
+    const value = liveValue(metadata.value, plain);
+    if (pendingOperation === null && value === plain['value'])
+      return noop({ id: nameOf(desired), resource: omit(displayObject(desired), ['project']) });
+    const reviewed = observation?.actual['value'];
+    const isAsReviewed = reviewed === REDACTED || reviewed === OTHER_SECRET ? value !== undefined : value === reviewed;
+    if (pendingOperation === null && !isAsReviewed) return stale(operation, 'its value differs.');
+    const sent = await checked.send(request({ ...operation, desired: plain }, metadata.value), operations);
+    if (sent.kind === 'refused' && sent.failure.status === 412) continue;
+    const result = await checked.conclude(sent, (target, reads) => observe(target, reads, plain['value']));
+    // The request carries all items, so a refusal may quote any of them.
+    const carried = listOf(metadata.value['items']).map((item) => textAt(objectOf(item), 'value'));
+    return 'why' in result
+      ? { ...result, why: { ...result.why, detail: scrub(result.why.detail, quotedForms(carried)) } }
+      : result;
+  }
+  const detail = `Somebody else changed the project's metadata in each of ${MAX_ROUNDS} attempts.`;
+  return failed(operation, diagnostic('CONFLICT', detail, { retryable: true, hint: 'Run again.' }));
+}

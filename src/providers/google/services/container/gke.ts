@@ -1,0 +1,147 @@
+import { type Json, objectOf } from '../../../../core/values/value.ts';
+import { within } from '../../generic/model/common-rules.ts';
+import { ignoreCase, refine, type Same } from '../../generic/model/refine.ts';
+import { valueAt } from '../../generic/model/requests.ts';
+
+/** `latest`, `-`, `1.34` and `1.34.1` are answered as a full version, such as `1.34.1-gke.100`. */
+function meansVersion(declared: Json, live: Json | undefined): boolean {
+  if (declared === 'latest' || declared === '-') return true;
+  return live === declared || ['.', '-'].some((separator) => String(live).startsWith(`${declared}${separator}`));
+}
+
+function isNewer(live: Json | undefined, declared: Json): boolean {
+  return typeof live === 'string' && live.localeCompare(String(declared), 'en', { numeric: true }) > 0;
+}
+
+/** A range may be given by its size alone: `/14`. */
+const sameRange: Same = (declared, live) => String(declared).startsWith('/') && String(live).endsWith(String(declared));
+
+const FIXED_IN_NODES = [
+  'serviceAccount',
+  'oauthScopes',
+  'metadata',
+  'spot',
+  'preemptible',
+  'localSsdCount',
+  'bootDiskKmsKey',
+  'shieldedInstanceConfig',
+];
+const RANGES = within('ipAllocationPolicy', ['clusterIpv4CidrBlock', 'servicesIpv4CidrBlock', 'nodeIpv4CidrBlock']);
+const POOL_HINT = 'Declare the pool as google.container.clusters.nodePools, and list this field under create_only.';
+
+/** The fields of a cluster whose place in an update does not follow from their name. */
+const DESIRED = {
+  initialClusterVersion: 'MasterVersion',
+  autoscaling: 'ClusterAutoscaling',
+  enableK8sBetaApis: 'K8sBetaApis',
+  'autopilot.privilegedAdmissionConfig': 'PrivilegedAdmissionConfig',
+  'ipAllocationPolicy.additionalIpRangesConfigs': 'AdditionalIpRangesConfig.additionalIpRangesConfigs',
+  'networkConfig.enableIntraNodeVisibility': 'IntraNodeVisibilityConfig.enabled',
+  'networkConfig.enableL4ilbSubsetting': 'L4ilbSubsettingConfig.enabled',
+  'nodePoolAutoConfig.nodeKubeletConfig': 'NodePoolAutoConfigKubeletConfig',
+  'nodePoolDefaults.nodeConfigDefaults.loggingConfig': 'NodePoolLoggingConfig',
+  'privateClusterConfig.enablePrivateEndpoint': 'EnablePrivateEndpoint',
+  'privateClusterConfig.enablePrivateNodes': 'DefaultEnablePrivateNodes',
+  'privateClusterConfig.masterGlobalAccessConfig': 'PrivateClusterConfig.masterGlobalAccessConfig',
+};
+
+const cluster = refine('container.clusters', {
+  knownInDepth: true,
+  fixed: [
+    'network',
+    'subnetwork',
+    'description',
+    'autopilot.enabled',
+    'clusterIpv4Cidr',
+    ...RANGES,
+    ...within('ipAllocationPolicy', ['useIpAliases', 'clusterSecondaryRangeName', 'servicesSecondaryRangeName']),
+    ...within('ipAllocationPolicy', ['clusterIpv4Cidr', 'servicesIpv4Cidr']),
+    'privateClusterConfig.masterIpv4CidrBlock',
+    'defaultMaxPodsConstraint',
+    'confidentialNodes',
+    'initialNodeCount',
+    'enableKubernetesAlpha',
+  ],
+  same: {
+    initialClusterVersion: (declared, live, { currentMasterVersion = live }) =>
+      meansVersion(declared, currentMasterVersion),
+    'nodePools.version': (declared, live) => meansVersion(declared, live) || isNewer(live, declared),
+    'nodePools.config.imageType': ignoreCase,
+    'nodeConfig.imageType': ignoreCase,
+    ...Object.fromEntries(RANGES.map((path) => [path, sameRange])),
+  },
+  movedByGoogle: {
+    // GKE upgrades every control plane.
+    initialClusterVersion: (declared, live, { currentMasterVersion = live }) =>
+      isNewer(currentMasterVersion, declared) ? 'auto-upgrade' : null,
+  },
+  // Other steps and node auto-provisioning add pools.
+  shared: { nodePools: true },
+  sets: ['locations'],
+  alternatives: [within('maintenancePolicy.window', ['dailyMaintenanceWindow', 'recurringWindow'])],
+  keptByPrune: { initialClusterVersion: true, locations: true, masterAuthorizedNetworksConfig: true },
+  slotPrefixes: {
+    '': 'update.desired',
+    networkConfig: 'update.desired',
+    ipAllocationPolicy: 'update.desired',
+    'nodePoolDefaults.nodeConfigDefaults': 'update.desired',
+    autopilot: 'update.desiredAutopilot',
+    nodePoolAutoConfig: 'update.desiredNodePoolAutoConfig',
+  },
+  setters: [
+    ...Object.entries(DESIRED).map(([path, name]) => ({ slots: { [path]: `update.desired${name}` } })),
+    { slots: { gkeAutoUpgradeConfig: 'update.gkeAutoUpgradeConfig' } },
+    { method: 'setLegacyAbac', slots: { 'legacyAbac.enabled': 'enabled' } },
+  ],
+  changedElsewhere: { nodePools: POOL_HINT, nodeConfig: POOL_HINT },
+});
+
+/** GKE taints nodes with accelerators, Arm processors, Windows or a sandbox. */
+const OWN_TAINT = /^(nvidia\.com|google\.com|(node\.)?kubernetes\.io|\w+\.gke\.io)\//;
+
+const pool = refine('container.clusters.nodePools', {
+  knownInDepth: true,
+  fixed: [
+    'maxPodsConstraint',
+    'placementPolicy',
+    ...within('networkConfig', ['podRange', 'podIpv4CidrBlock', 'createPodRange']),
+    ...within('config', FIXED_IN_NODES),
+  ],
+  same: { version: meansVersion, 'config.imageType': ignoreCase, 'networkConfig.podIpv4CidrBlock': sameRange },
+  movedByGoogle: {
+    version: (declared, live, nodes) =>
+      valueAt(nodes, 'management.autoUpgrade') === true && isNewer(live, declared) ? 'auto-upgrade' : null,
+    initialNodeCount: (_, __, nodes) => (valueAt(nodes, 'autoscaling.enabled') === true ? 'autoscaler' : null),
+  },
+  shared: { 'config.taints': (taint) => OWN_TAINT.test(String(objectOf(taint)['key'])) },
+  sets: ['locations', 'config.oauthScopes', 'config.tags'],
+  alternatives: ['minNodeCount', 'maxNodeCount'].flatMap((perZone) =>
+    ['totalMinNodeCount', 'totalMaxNodeCount'].map((total) => within('autoscaling', [perZone, total])),
+  ),
+  // Clearing the count would remove every node, and the others have no empty value.
+  keptByPrune: Object.fromEntries(
+    [
+      'initialNodeCount',
+      'version',
+      'locations',
+      ...within('config', ['machineType', 'diskSizeGb', 'diskType', 'imageType']),
+    ].map((path) => [path, true]),
+  ),
+  slotPrefixes: { '': '', config: '' },
+  setters: [
+    // In one request, so that the nodes are made anew only once.
+    {
+      slots: { 'config.machineType': 'machineType', 'config.diskSizeGb': 'diskSizeGb', 'config.diskType': 'diskType' },
+    },
+    { slots: { version: 'nodeVersion' } },
+    { slots: { networkConfig: 'nodeNetworkConfig' } },
+    { slots: { 'config.labels': 'labels.labels' } },
+    { slots: { 'config.resourceLabels': 'resourceLabels.labels' } },
+    { slots: { 'config.tags': 'tags.tags' } },
+    { slots: { 'config.taints': 'taints.taints' } },
+    // Google then answers the new size in this field. An autoscaler that is still on would undo it.
+    { method: 'setSize', slots: { initialNodeCount: 'nodeCount' }, isLast: true },
+  ],
+});
+
+export const refinement = [cluster, pool];

@@ -1,0 +1,7 @@
+import { refine } from '../../generic/model/refine.ts';
+
+export const refinement = refine('firestore.databases', {
+  knownInDepth: true,
+  fixed: ['locationId', 'cmekConfig', 'databaseEdition'],
+  uncertain: ['firestoreDataAccessMode', 'mongodbCompatibleDataAccessMode'],
+});

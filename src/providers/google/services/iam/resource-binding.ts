@@ -1,0 +1,69 @@
+import { diagnostic } from '../../../../core/diagnostics.ts';
+import type { Observation } from '../../../../core/steps/resource.ts';
+import { textAt, type ValueObject } from '../../../../core/values/value.ts';
+import { type LinkProblem, textField } from '../../../kit/inputs.ts';
+import type { Target } from '../../../lifecycle-provider.ts';
+import type { ResourceDefinition } from '../../definition/define-resource.ts';
+import { grantProblems } from '../../definition/grant-inputs.ts';
+import { linkResource } from '../../definition/policy-entry.ts';
+import { isDataset } from '../../iam/dataset-access.ts';
+import { hasPolicy, policyResource, readPolicy, splitFullName } from '../../iam/requests.ts';
+import { ABSENT, isInsidePending, knownPlace, placeUnknown, unreadable } from '../../reads/observing.ts';
+import type { Reads } from '../../reads/reads.ts';
+import { defineBinding, limitsOf } from '../cloudresourcemanager/binding.ts';
+
+const CONTAINER =
+  /^(?:(?:organizations|folders)\/\d+|(?:projects|billingAccounts)\/[\w.:-]+|folders\/by-display-name\/.+)$/;
+
+function resourceProblem(resource: string): string | null {
+  if (CONTAINER.test(resource) || isDataset(resource) || hasPolicy(resource)) return null;
+  return splitFullName(resource) === null
+    ? `"${resource}" is not a full resource name. Write it like //pubsub.googleapis.com/projects/acme-logs/topics/audit, or as "{{ steps.<step>.resource }}".`
+    : `Google's API has no getIamPolicy for "${resource}". Check the name, or grant the role on the project.`;
+}
+
+const grant = defineBinding({
+  start: '//',
+  actions: 'iam',
+  permissions: '<service>.<collection>',
+  field: textField('resource', { required: true, normalize: policyResource, rule: resourceProblem }),
+  takesFolder: true,
+});
+
+/** A grant on any resource with an IAM policy. On a container it has the same URN as that container's own action. */
+export const kind: ResourceDefinition = {
+  ...grant,
+  notes:
+    '`google.iam.bindings` works on any resource that has an IAM policy, and on BigQuery datasets. Its `resource` is a full name, a `gs://` URL, or `{{ steps.<step>.resource }}`.',
+  example: {
+    resource: '//pubsub.googleapis.com/projects/acme-logs/topics/audit',
+    role: 'roles/pubsub.publisher',
+    member: 'group:security@acme.example',
+  },
+  actions: grant.actions.flatMap((action) => {
+    if (action.kind === 'read') return [];
+    return { ...action, name: `iam.bindings.${action.kind}`, ...(action.kind === 'ensure' ? { check } : {}) };
+  }),
+  order: { ...grant.order, parent: (desired) => splitFullName(textAt(desired, 'resource'))?.name ?? '' },
+  places: ({ resource }) => ({
+    resource: typeof resource === 'string' ? (splitFullName(resource)?.name ?? resource) : resource,
+  }),
+  linkSteps: linkResource,
+  observe,
+};
+
+function check(values: ValueObject): readonly LinkProblem[] {
+  return grantProblems(values, limitsOf(textAt(values, 'resource')));
+}
+
+async function observe(target: Target, reads: Reads): Promise<Observation> {
+  const resource = knownPlace(target, 'resource');
+  if (resource === null) return target.pending.size > 0 ? ABSENT : placeUnknown(target, 'resource');
+  // The name may have come from another step.
+  const wrong = resourceProblem(resource);
+  if (wrong !== null) return unreadable({ why: diagnostic('INVALID_VALUE', wrong) }, target);
+  const policy = CONTAINER.test(resource) || isInsidePending(target) ? null : await readPolicy(resource, reads);
+  if (policy?.kind !== 'failed' || policy.status !== 404) return grant.observe(target, reads);
+  const detail = `${resource} does not exist, so Google will refuse the grant unless the resource is created first.`;
+  return { kind: 'absent', warnings: [diagnostic('NOT_FOUND', detail, { severity: 'warning' })] };
+}

@@ -1,0 +1,49 @@
+import { refusedCharacter } from '../../../../core/text/characters.ts';
+import { textAt, type ValueObject } from '../../../../core/values/value.ts';
+import { formatProblem, type LinkProblem } from '../../../kit/inputs.ts';
+import { refine, usualPermissions } from '../../generic/model/refine.ts';
+
+const SPELLINGS = new Map([
+  ['project_id', 'project'],
+  ['accountId', 'account_id'],
+  ['display_name', 'displayName'],
+]);
+
+const emailOf = (desired: ValueObject) => textAt(desired, 'name').replace(/.*\//, '');
+
+export const refinement = refine('iam.serviceAccounts', {
+  knownInDepth: true,
+  example: { project: 'acme-ci', account_id: 'deployer', displayName: 'Deploys from CI' },
+  name: 'projects/{project}/serviceAccounts/{account_id}@{project}.iam.gserviceaccount.com',
+  normalize: (input) =>
+    Object.fromEntries(
+      Object.entries(input).map(([key, value]) => {
+        const usual = SPELLINGS.get(key) ?? key;
+        // Beside a full name, `accountId` is the API's own field.
+        return [usual in input || (key === 'accountId' && 'name' in input) ? key : usual, value];
+      }),
+    ),
+  check,
+  own: { disabled: { true: 'disable', false: 'enable' } },
+  waitUntilReadable: { reads: 3 },
+  deletes: 'its keys and its access: a new account with the same name is another identity',
+  order: { aliases: (desired) => [emailOf(desired), `serviceAccount:${emailOf(desired)}`] },
+  permissions: {
+    ...usualPermissions('iam.serviceAccounts'),
+    update: ['update', 'disable', 'enable'].map((verb) => `iam.serviceAccounts.${verb}`),
+  },
+  fromName: { name: (name) => name, email: (name) => emailOf({ name }) },
+  isBuiltIn: ({ email }) => /@(developer|appspot)\.gserviceaccount\.com$/.test(String(email)),
+});
+
+function check(desired: ValueObject): readonly LinkProblem[] {
+  const [, project, , email] = textAt(desired, 'name').split('/');
+  if (project === undefined || email === undefined) return [];
+  const [id = '', host] = email.split('@');
+  const expected = `${project.split(':').reverse().join('.')}.iam.gserviceaccount.com`;
+  // A create takes only the id, so any other address would make a different account than the plan names.
+  const misnamed = `A service account of ${project} is named projects/${project}/serviceAccounts/${id}@${expected}.`;
+  if (host !== expected) return [formatProblem(['name'], { detail: misnamed })];
+  const detail = `The account id "${id}" must have 6 to 30 lower-case letters, digits and hyphens, start with a letter and not end with a hyphen.${refusedCharacter(id, /[a-z0-9-]/)}`;
+  return /^[a-z][a-z0-9-]{4,28}[a-z0-9]$/.test(id) ? [] : [formatProblem(['account_id'], { detail })];
+}

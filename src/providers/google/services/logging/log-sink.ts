@@ -1,0 +1,20 @@
+import { refine, trimmed } from '../../generic/model/refine.ts';
+
+/** Google refuses a sink of an organisation or folder that has no writer of its own. */
+const OWN_WRITER = { uniqueWriterIdentity: true };
+
+export const refinement = refine('logging.sinks', {
+  noun: 'log sink',
+  knownInDepth: true,
+  example: {
+    parent: 'organizations/123456789012',
+    name: 'audit',
+    destination: 'storage.googleapis.com/acme-audit',
+    filter: 'logName:"cloudaudit.googleapis.com"',
+    includeChildren: true,
+  },
+  name: ['{parent}/sinks/{name}', 'projects/{project}/sinks/{name}'],
+  singleton: (name) => /\/_(Default|Required)$/.test(name),
+  always: { create: OWN_WRITER, update: OWN_WRITER },
+  same: { filter: trimmed, 'exclusions.filter': trimmed },
+});

@@ -1,0 +1,34 @@
+import { textAt } from '../../../../core/values/value.ts';
+import { refine, type Same, usualPermissions } from '../../generic/model/refine.ts';
+
+const inBothSpecs = (...paths: string[]) => paths.flatMap((path) => [`spec.${path}`, `dryRunSpec.${path}`]);
+
+/** Google may answer a condition on tags in the older words for them. */
+const sameCondition: Same = (declared, live) => inTagWords(String(declared)) === inTagWords(String(live));
+
+function inTagWords(expression: string): string {
+  return expression.replaceAll('matchLabels', 'matchTagId').replace(/\blabel(Keys|Values)\//g, 'tag$1/');
+}
+
+export const refinement = refine('orgpolicy.policies', {
+  noun: 'organisation policy',
+  knownInDepth: true,
+  example: {
+    resource: 'organizations/123456789012',
+    constraint: 'iam.disableServiceAccountKeyCreation',
+    spec: { rules: [{ enforce: true }] },
+  },
+  name: ['{resource}/policies/{constraint}', '{parent}/policies/{constraint}'],
+  sets: inBothSpecs('rules', 'rules.values.allowedValues', 'rules.values.deniedValues'),
+  // A condition or value that somebody adds to a rule changes what the rule allows.
+  exact: inBothSpecs('rules', 'rules.values'),
+  excludes: Object.fromEntries([
+    ...inBothSpecs('reset').map((path) => [path, ['rules', 'inheritFromParent']]),
+    ...inBothSpecs('rules', 'inheritFromParent').map((path) => [path, ['reset']]),
+  ]),
+  keepFalse: inBothSpecs('rules.enforce'),
+  same: Object.fromEntries(inBothSpecs('rules.condition.expression').map((path) => [path, sameCondition])),
+  maskPrefix: 'policy.',
+  permissions: { ...usualPermissions('orgpolicy.policies'), read: ['orgpolicy.policy.get'] },
+  order: { references: (desired) => [textAt(desired, 'name').replace(/.*\/policies\//, 'customConstraints/')] },
+});

@@ -1,0 +1,63 @@
+import { type Json, listOf, objectOf } from '../../../../core/values/value.ts';
+import { sameQuantity, within } from '../../generic/model/common-rules.ts';
+import { type Rules, refine, type Same } from '../../generic/model/refine.ts';
+import { valueAt } from '../../generic/model/requests.ts';
+
+const STAGES: readonly Json[] = ['ALPHA', 'BETA', 'GA'];
+
+/** Google answers the stage of the features in use, which may be more mature than the one that the step allows. */
+const allowsStage: Same = (declared, live = 'GA') =>
+  STAGES.includes(declared) && STAGES.indexOf(live) >= STAGES.indexOf(declared);
+
+/** Google mounts a Cloud SQL volume even if no container asks for it. The mount has to go when its volume does. */
+function isMountedByGoogle(mount: Json, declaredVolumes: Json | undefined): boolean {
+  const { name, mountPath } = objectOf(mount);
+  const keepsVolume =
+    declaredVolumes === undefined || listOf(declaredVolumes).some((volume) => objectOf(volume)['name'] === name);
+  return mountPath === '/cloudsql' && keepsVolume;
+}
+
+/** `template` is the path of the object that has the containers. */
+function containerRules(template: string): Rules {
+  const containers = `${template}.containers`;
+  return {
+    knownInDepth: true,
+    sets: [`${containers}.env`, `${template}.volumes.cloudSqlInstance.instances`],
+    shared: {
+      [`${containers}.volumeMounts`]: (mount, declared) =>
+        isMountedByGoogle(mount, valueAt(declared, `${template}.volumes`)),
+    },
+    alternatives: [within(`${template}.vpcAccess`, ['connector', 'networkInterfaces'])],
+    // Google checks each update's features against the stage in the request.
+    sentAlong: ['launchStage'],
+    same: {
+      launchStage: allowsStage,
+      [`${containers}.resources.limits.cpu`]: sameQuantity,
+      [`${containers}.resources.limits.memory`]: sameQuantity,
+    },
+  };
+}
+
+/** An unchanged template makes no new revision by itself. */
+const NEW_REVISION = { fields: ['template'], options: { forceNewRevision: true } };
+
+const serviceRules = containerRules('template');
+
+const service = refine('run.services', {
+  ...serviceRules,
+  // The first version of the API does not mark these as a choice.
+  alternatives: [
+    ...(serviceRules.alternatives ?? []),
+    within('spec.template.spec.containers.env', ['value', 'valueFrom']),
+  ],
+  // Google refuses a changed template under the name of an existing revision.
+  // It also refuses a pinned revision beside the type that means the latest one.
+  notSentBack: ['template.revision', 'traffic.revision'],
+  repair: NEW_REVISION,
+});
+
+const job = refine('run.jobs', { ...containerRules('template.template'), repair: { fields: ['template'] } });
+
+const workerPool = refine('run.workerPools', { repair: NEW_REVISION });
+
+export const refinement = [service, job, workerPool];

@@ -1,0 +1,280 @@
+import { randomInt } from 'node:crypto';
+import { type Diagnostic, diagnostic } from '../../../../core/diagnostics.ts';
+import { REDACTED } from '../../../../core/secrets/redaction.ts';
+import { SOURCES } from '../../../../core/secrets/secret-sources.ts';
+import type { ChangeContext, Observation } from '../../../../core/steps/resource.ts';
+import {
+  display,
+  displayObject,
+  isJsonObject,
+  type Json,
+  type JsonObject,
+  jsonEquals,
+  mapAt,
+  omit,
+  scalarText,
+  textAt,
+  type ValueObject,
+} from '../../../../core/values/value.ts';
+import {
+  accepted,
+  type FormatProblem,
+  type LinkProblem,
+  numberField,
+  objectField,
+  problem,
+  textField,
+} from '../../../kit/inputs.ts';
+import type { Target, WriteOperation, WriteResult } from '../../../lifecycle-provider.ts';
+import { apiAction, linkName } from '../../definition/api-action.ts';
+import { type ResourceDefinition, resultShape, type Writing } from '../../definition/define-resource.ts';
+import { projectField } from '../../definition/inputs.ts';
+import { projectUrn } from '../../names.ts';
+import { ABSENT, afterFailedRead, found, isInsidePending, placeUnknown } from '../../reads/observing.ts';
+import type { Reads } from '../../reads/reads.ts';
+import { encodeName, hostOf, projectOf, relativeName } from '../../tables/names.ts';
+import type { ApiRequest } from '../../transport/client.ts';
+import { done } from '../../writes/results.ts';
+
+const TYPE = 'secretmanager.secrets.versions';
+const URN = 'google:secretmanager:secrets.versions:';
+const API = 'secretmanager.googleapis.com';
+const SECRET = /^projects\/[a-z\d][\w.:-]*\/(locations\/[a-z\d-]+\/)?secrets\/[\w-]+$/;
+const ALPHABET = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789';
+const DEFAULT_LENGTH = 32;
+/** Google's limit for a payload. */
+const MAX_LENGTH = 65_536;
+
+const FIELDS = { parent: 'identity', generate: 'identity', data: 'identity', revision: 'mutable' } as const;
+
+const INPUT = [
+  textField('secret', { aliases: ['parent'], required: true, normalize: relativeName }),
+  { ...projectField, required: false },
+  objectField('generate', [numberField('length', { min: 1, max: MAX_LENGTH, isStatic: true })], (given) =>
+    accepted({ length: DEFAULT_LENGTH, ...given }),
+  ),
+  textField('data'),
+  textField('revision', { isStatic: true }),
+];
+
+/** The version that a stack uses of a secret. Its URN names the secret, and its id the version. */
+export const kind: ResourceDefinition = {
+  type: TYPE,
+  service: 'secretmanager',
+  noun: 'secret version',
+  notes:
+    'Adds a version, from `generate` or `data`, if the secret has none or if `revision` changes. `steps.<step>.value` is the payload. A delete disables the version.',
+  words: { subject: 'of {parent}', verbs: ['add', 'disable'] },
+  example: { secret: 'projects/acme-ci/secrets/deploy-key', generate: { length: DEFAULT_LENGTH } },
+  fields: FIELDS,
+  result: resultShape(['name', 'version', 'state', 'createTime', 'etag'], ['replicationStatus']),
+  actions: [
+    apiAction(FIELDS, {
+      name: `${TYPE}.ensure`,
+      kind: 'ensure',
+      input: INPUT,
+      secrets: { inputs: ['data'], hasPayload: true },
+      desired: desiredOf,
+      check: (values) => [...nameProblems(values), ...payloadProblems(values)],
+    }),
+    apiAction(FIELDS, {
+      name: `${TYPE}.delete`,
+      kind: 'delete',
+      input: INPUT,
+      secrets: { inputs: ['data'] },
+      desired: (values) => omit(desiredOf(values), ['generate', 'data', 'revision']),
+      check: nameProblems,
+    }),
+  ],
+  lateFormats: { parent: secretFormat },
+  linkSteps: linkName('parent', 'secretmanager.secrets'),
+  order: {
+    stage: 'resource',
+    api: API,
+    project: (desired) => projectOf(secretOf(desired)),
+    parent: secretOf,
+    aliases: (desired) => [`${secretOf(desired)}/versions/latest`],
+    // These refuse to start with a secret that has no version.
+    prepares: { name: secretOf, services: ['run', 'cloudfunctions'] },
+  },
+  permissions: {
+    create: ['secretmanager.versions.add'],
+    update: ['secretmanager.versions.add'],
+    delete: ['secretmanager.versions.disable'],
+    read: ['secretmanager.versions.list'],
+  },
+  urn: (desired) => (secretOf(desired) === '' ? null : `${URN}${secretOf(desired)}/versions`),
+  places: (desired) => ({ secret: secretOf(desired) }),
+  fromForeign: (urn, desired) => (urn.startsWith(URN) && SECRET.test(secretOf(desired)) ? { urn, desired } : null),
+  containers: (_urn, desired) => [secretOf(desired), projectUrn(projectOf(secretOf(desired)))],
+  removal: (desired) => ({ input: { secret: secretOf(desired) } }),
+  observe,
+  requests: (context) => [context.change === 'delete' ? disabling(context) : addition(context.desired, REDACTED)],
+  write: async (operation, writing) => {
+    const { withOpenSecrets } = await import('../../writes/secrets.ts');
+    return withOpenSecrets(operation, writing, (secrets) =>
+      write(operation, writing, secrets.fill(displayObject(operation.desired))),
+    );
+  },
+};
+
+function secretOf(desired: ValueObject): string {
+  return textAt(desired, 'parent');
+}
+
+function desiredOf({ secret = '', project, ...rest }: ValueObject): ValueObject {
+  const isShort = typeof secret === 'string' && !secret.includes('/') && project !== undefined;
+  return { parent: isShort ? `projects/${project}/secrets/${secret}` : secret, ...rest };
+}
+
+/** Never quotes the text: somebody may have put the payload here. */
+function secretFormat(name: string): FormatProblem | null {
+  const hint = 'write secret: projects/{project}/secrets/{secret}, or give project and the short name';
+  return SECRET.test(name) ? null : { detail: '"secret" is not the name of a secret.', hint };
+}
+
+function nameProblems(values: ValueObject): LinkProblem[] {
+  const { parent } = desiredOf(values);
+  const wrong = typeof parent === 'string' ? secretFormat(parent) : null;
+  return wrong === null ? [] : [problem(['secret'], wrong.detail, 'INVALID_VALUE', wrong.hint)];
+}
+
+function payloadProblems({ generate, data }: ValueObject): LinkProblem[] {
+  if (generate !== undefined && data !== undefined)
+    return [problem(['data'], 'A version has either "generate" or "data".', 'INPUT_CONFLICT', 'Keep one of them.')];
+  if (generate !== undefined || data !== undefined) return [];
+  const hint = 'write generate: { length: 32 }, or data: "{{ env.NAME }}"';
+  return [problem([], 'A version needs "generate", or "data" that is not empty.', 'MISSING_KEY', hint)];
+}
+
+function callOn(name: string, suffix: string) {
+  return { service: hostOf('secretmanager', API, name), path: `v1/${encodeName(name)}${suffix}` };
+}
+
+function addition({ parent = null }: ValueObject, data: string): ApiRequest {
+  return { ...callOn(String(display(parent)), ':addVersion'), method: 'POST', body: { payload: { data } } };
+}
+
+function disabling({ desired, observation }: ChangeContext): ApiRequest {
+  const name = observation?.id ?? `${secretOf(desired)}/versions/(known after apply: id)`;
+  return { ...callOn(name, ':disable'), method: 'POST', body: observation?.etag ? { etag: observation.etag } : {} };
+}
+
+interface Version {
+  /** With the project as the step spells it. Google answers its number. */
+  readonly id: string;
+  readonly number: number;
+  readonly state: string;
+  readonly resource: JsonObject;
+}
+
+function versionOf(secret: string, answer: JsonObject): Version {
+  const number = numberOf(textAt(answer, 'name'));
+  const id = `${secret}/versions/${number}`;
+  const resource = { ...omit(answer, ['payload']), name: id, version: String(number) };
+  return { id, number, state: textAt(answer, 'state') || 'ENABLED', resource };
+}
+
+/** Versions count from 1, so 0 stands for none. */
+function numberOf(name: string | null | undefined): number {
+  return Number(/\/versions\/(\d+)$/.exec(name ?? '')?.[1] ?? 0);
+}
+
+const isEnabled = ({ state }: Version) => state === 'ENABLED';
+
+/** Reads names and states, never a payload. */
+async function observe(target: Target, reads: Reads): Promise<Observation> {
+  const secret = secretOf(target.desired);
+  if (secret === '') return target.pending.size > 0 ? ABSENT : placeUnknown(target, 'parent');
+  if (isInsidePending(target)) return ABSENT;
+  const listed = await reads.list({ ...callOn(secret, '/versions'), method: 'GET' }, 'versions', { name: /\/\d+$/ });
+  if (listed.kind === 'failed' && listed.status !== 404)
+    return afterFailedRead(listed, target, reads, projectOf(secret));
+  if (listed.kind === 'failed') {
+    const detail = `${secret} does not exist, so Google will refuse the version unless the secret is created first.`;
+    return { kind: 'absent', warnings: [diagnostic('NOT_FOUND', detail, { severity: 'warning' })] };
+  }
+  const versions = listed.value.map((answer) => versionOf(secret, answer)).sort((a, b) => b.number - a.number);
+  const own = versions.find(({ number }) => number === numberOf(target.resourceId));
+  if (target.forDelete) return own !== undefined && isEnabled(own) ? inUse(own, target) : ABSENT;
+  const usable = usableVersions(versions, target);
+  if (usable.length === 0) return ABSENT;
+  return chooseVersion(own, usable.find(isEnabled), target);
+}
+
+/** A step that is declared again after its delete starts afresh, and never falls back to an older password. */
+function usableVersions(versions: readonly Version[], { deletedId }: Target): readonly Version[] {
+  const deleted = versions.find((version) => version.number === numberOf(deletedId) && !isEnabled(version));
+  return versions.filter(({ number, state }) => state !== 'DESTROYED' && number > (deleted?.number ?? 0));
+}
+
+/** `own` is the version of the step's fact, and `newest` the newest enabled one. */
+function chooseVersion(own: Version | undefined, newest: Version | undefined, target: Target): Observation {
+  const { interrupted, recorded } = target;
+  const wasAdded =
+    interrupted !== undefined && newest !== undefined && newest.number > numberOf(interrupted.resource_id);
+  if (wasAdded) return rotation(newest, interrupted.desired, target) ?? inUse(newest, target);
+  if (own === undefined)
+    return newest === undefined ? { kind: 'absent', uncreatable: allDisabled(target) } : inUse(newest, target);
+  const rotating = rotation(newest ?? own, recorded, target);
+  if (rotating !== null) return rotating;
+  if (!isEnabled(own)) return { kind: 'absent', uncreatable: notEnabled(own, target) };
+  return inUse(own, target, newest === undefined || newest === own ? [] : [superseded(own, newest, target)]);
+}
+
+function inUse({ id, state, resource }: Version, { desired }: Target, warnings: Diagnostic[] = []): Observation {
+  const notes = 'data' in desired ? [diagnostic('WRITE_ONLY', 'data: write-only, not compared')] : [];
+  const etag = textAt(resource, 'etag') || null;
+  return found(resource, { id, state, etag, actual: displayObject(desired), warnings: [...warnings, ...notes] });
+}
+
+/**
+ * Null unless the step asks for a new version. The intent then records the newest version so far, by which a resumed
+ * run tells whether one was added. The resource is empty, so that other steps wait for the new name.
+ */
+function rotation({ id, state }: Version, applied: Json | undefined, { desired }: Target): Observation | null {
+  if (!isJsonObject(applied)) return null;
+  const declared = displayObject(desired);
+  const changed = ['revision', SOURCES].filter((key) => key in declared && !jsonEquals(declared[key], applied[key]));
+  const before = Object.fromEntries(changed.map((key) => [key, applied[key] ?? null]));
+  return changed.length === 0 ? null : found({}, { id, state, actual: { ...declared, ...before } });
+}
+
+function allDisabled({ desired }: Target): Diagnostic {
+  const detail = `All versions of ${secretOf(desired)} are disabled. A new one would undo that, so infra adds none.`;
+  return diagnostic('BLOCKED', detail, { hint: 'Enable a version, or add one with `gcloud secrets versions add`.' });
+}
+
+function notEnabled({ id, state }: Version, target: Target): Diagnostic {
+  return diagnostic('BLOCKED', `The step's version ${id} is ${state.toLowerCase()}.`, { hint: waysOn(target) });
+}
+
+function superseded(own: Version, newest: Version, target: Target): Diagnostic {
+  const detail = `Somebody added version ${newest.number}, which readers of "latest" get. This step still uses version ${own.number}.`;
+  return diagnostic('NEWER_VERSION', detail, { hint: waysOn(target) });
+}
+
+function waysOn({ desired }: Target): string {
+  return `Change "revision" to add a version. To take over the newest enabled one: infra forget ${kind.urn(desired)}`;
+}
+
+function payloadOf(desired: ValueObject): string {
+  if ('data' in desired) return scalarText(display(desired['data']));
+  const length = Number(mapAt(desired, 'generate')['length'] ?? DEFAULT_LENGTH);
+  return Array.from({ length }, () => ALPHABET[randomInt(ALPHABET.length)]).join('');
+}
+
+/** `plain` is the desired value with its secret. */
+async function write(operation: WriteOperation, writing: Writing, plain: JsonObject): Promise<WriteResult> {
+  const { CheckedWrite } = await import('../../writes/checked-write.ts');
+  const checked = new CheckedWrite(operation, writing);
+  const { change, desired, observation } = operation;
+  if (change === 'delete') return checked.conclude(await checked.send(disabling(operation)), observe);
+  const sent = await checked.send(addition(desired, Buffer.from(payloadOf(plain)).toString('base64')));
+  const added = versionOf(secretOf(desired), sent.kind === 'ok' ? (sent.body ?? {}) : {});
+  if (added.number > 0) return done(added);
+  return checked.conclude(sent, async (target, reads) => {
+    const newest = await observe({ ...target, resourceId: null }, reads);
+    return newest.kind === 'present' && numberOf(newest.id) > numberOf(observation?.id) ? newest : ABSENT;
+  });
+}

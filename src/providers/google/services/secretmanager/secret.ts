@@ -1,0 +1,38 @@
+import { displayObject, type JsonObject, jsonEquals, objectOf, omit } from '../../../../core/values/value.ts';
+import type { Target } from '../../../lifecycle-provider.ts';
+import { rotated } from '../../generic/model/common-rules.ts';
+import { refine } from '../../generic/model/refine.ts';
+
+/** The secret alone. secret-version.ts gives it a value. */
+export const refinement = refine('secretmanager.secrets', {
+  knownInDepth: true,
+  example: { project: 'acme-ci', name: 'deploy-key', replication: { automatic: {} } },
+  name: ['projects/{project}/locations/{location}/secrets/{name}', 'projects/{project}/secrets/{name}'],
+  fixed: ['replication'],
+  movedByGoogle: { 'rotation.nextRotationTime': rotated },
+  keepFalse: ['replication.automatic'],
+  deletes: 'all its versions, at once and for good',
+  // Regional secrets have a host for each region, and no list across them.
+  locations: [],
+  extend: (generic) => ({
+    observe: async (target, reads) => {
+      const seen = await generic.observe(target, reads);
+      const isKept = seen.kind === 'present' && staysAutomatic(target, objectOf(seen.resource));
+      return isKept ? { ...seen, asRecorded: objectOf(target.recorded) } : seen;
+    },
+  }),
+});
+
+/**
+ * Whether the step has only begun to name a region for new secrets, as infra/postgres did after 0.3.0. That says nothing
+ * new about a secret that is replicated automatically.
+ */
+function staysAutomatic({ desired, recorded }: Target, live: JsonObject): boolean {
+  const declared = displayObject(desired);
+  return (
+    jsonEquals(declared['@create_only'], ['replication']) &&
+    'userManaged' in objectOf(declared['replication']) &&
+    'automatic' in objectOf(live['replication']) &&
+    jsonEquals(recorded, { ...omit(declared, ['@create_only']), replication: { automatic: {} } })
+  );
+}

@@ -1,0 +1,43 @@
+import { type Json, type JsonObject, listOf } from '../../../../core/values/value.ts';
+import type { CallsFor } from '../../generic/model/calls.ts';
+import { refine } from '../../generic/model/refine.ts';
+
+const autoscaled = (_declared: Json, _live: Json | undefined, { autoscalingConfig }: JsonObject) =>
+  autoscalingConfig === undefined ? null : 'autoscalingConfig';
+
+const instance = refine('spanner.instances', {
+  knownInDepth: true,
+  fixed: ['config'],
+  changedElsewhere: { config: 'Move the instance with `gcloud spanner instances move`, and plan again.' },
+  uncertain: ['instanceType', 'tags'],
+  movedByGoogle: { nodeCount: autoscaled, processingUnits: autoscaled },
+  // Google answers the capacity in both units, and takes it in one.
+  notSentBack: ['nodeCount', 'processingUnits'],
+});
+
+const UPDATE_DDL = { verb: 'PATCH', path: 'projects/*/instances/*/databases/*/ddl', operation: true } as const;
+
+/** The statements are the schema's history: those that were applied stay, and the new ones are run. */
+const runAppended: CallsFor = ({ changes: [change] }) => {
+  const [applied, declared] = [listOf(change?.before), listOf(change?.after)];
+  const onlyAppends = declared.length > applied.length && applied.every((statement, at) => statement === declared[at]);
+  if (!onlyAppends) return null;
+  return [
+    {
+      method: UPDATE_DDL,
+      content: (after) => ({ body: { statements: listOf(after['extraStatements']).slice(applied.length) } }),
+    },
+  ];
+};
+
+const database = refine('spanner.instances.databases', {
+  knownInDepth: true,
+  fixed: ['databaseDialect', 'encryptionConfig'],
+  ordered: ['extraStatements'],
+  calls: { extraStatements: runAppended },
+  changedElsewhere: {
+    extraStatements: 'Keep the applied statements as they are, and append one that alters the schema.',
+  },
+});
+
+export const refinement = [instance, database];

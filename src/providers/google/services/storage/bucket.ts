@@ -1,0 +1,46 @@
+import { type Json, objectOf, textAt } from '../../../../core/values/value.ts';
+import { ignoreCase, refine } from '../../generic/model/refine.ts';
+
+export const refinement = refine('storage.buckets', {
+  knownInDepth: true,
+  example: {
+    name: 'acme-audit',
+    project: 'acme-logs',
+    location: 'EU',
+    iamConfiguration: { uniformBucketLevelAccess: { enabled: true } },
+  },
+  name: 'b/{name}',
+  context: { project: 'projectNumber' },
+  fixed: ['location', 'hierarchicalNamespace', 'customPlacementConfig', 'objectRetention'],
+  canUpdateTo: { retentionPolicy: respectsLock },
+  // A condition that the step does not name changes which objects a rule deletes.
+  exact: ['lifecycle.rule.condition'],
+  keyed: { acl: 'entity', defaultObjectAcl: 'entity' },
+  keepFalse: ['lifecycle.rule.condition.isLive'],
+  same: {
+    location: ignoreCase,
+    'customPlacementConfig.dataLocations': ignoreCase,
+    // Google answers STANDARD while Autoclass is on, whatever was sent.
+    storageClass: (_declared, _live, bucket) => objectOf(bucket['autoclass'])['enabled'] === true,
+  },
+  // Google answers ACLs only in the full projection, which needs a further permission.
+  request: (request, bucket) =>
+    request.method === 'GET' && ('acl' in bucket || 'defaultObjectAcl' in bucket)
+      ? { ...request, query: { projection: 'full', ...request.query } }
+      : request,
+  order: {
+    scheme: 'gs://',
+    aliases: (desired) => {
+      const bucket = textAt(desired, 'name').slice('b/'.length);
+      return bucket === '' ? [] : [bucket, `gs://${bucket}`, `projects/_/buckets/${bucket}`];
+    },
+  },
+});
+
+/** A locked retention policy can only get longer. */
+function respectsLock(declared: Json, live: Json | undefined): boolean {
+  const { isLocked, retentionPeriod } = objectOf(live);
+  const wanted = { isLocked, retentionPeriod, ...objectOf(declared) };
+  const isKept = declared !== null && wanted.isLocked === true;
+  return isLocked !== true || (isKept && Number(wanted.retentionPeriod) >= Number(retentionPeriod));
+}

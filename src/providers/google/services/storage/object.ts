@@ -1,0 +1,23 @@
+import { display, unknownOf, type ValueObject } from '../../../../core/values/value.ts';
+import { partsOf } from '../../generic/input/parse.ts';
+import { refine } from '../../generic/model/refine.ts';
+import { withContent } from '../../objects/content.ts';
+
+export const refinement = refine('storage.buckets.objects', {
+  noun: 'bucket object',
+  normalize: withFullName,
+  ownInputs: ['bucket'],
+  extend: withContent,
+});
+
+/** `bucket` and a plain `name` make the full name. The usual short inputs can't, because this name may have slashes. */
+function withFullName(input: ValueObject): ValueObject {
+  const { bucket, name, ...fields } = input;
+  if (typeof name === 'string' && name.startsWith('gs://'))
+    return { ...input, name: name.replace(/^gs:\/\/([^/]+)\//, 'b/$1/o/') };
+  const inBucket = partsOf(typeof bucket === 'string' ? bucket.replace(/^(gs:\/|b)\//, '') : bucket);
+  const own = partsOf(name);
+  if (inBucket === null || own === null || /^b\/[^/]+\/o\//.test(String(display(name ?? '')))) return input;
+  const parts = ['b/', ...inBucket, '/o/', ...own];
+  return { name: parts.every((part) => typeof part === 'string') ? parts.join('') : unknownOf(parts), ...fields };
+}

@@ -1,0 +1,107 @@
+import { expect, test } from 'vitest';
+import { detectStackConflicts, foldFacts } from '../../../src/core/log/fold.ts';
+import { Ownership } from '../../../src/ownership/identity.ts';
+import { detectAliases, detectOrphans, detectOrphansScoped } from '../../../src/ownership/orphans.ts';
+import { googleCatalogue } from '../../../src/providers/google/catalogue.ts';
+import { fact } from '../support/facts.ts';
+
+/** Here `1` is another spelling of `one`. */
+const catalogue = { ...googleCatalogue, canonicalUrn: (urn: string) => urn.replace(/:1(?=\/|$)/, ':one') };
+const ownershipOf = (facts: Parameters<typeof foldFacts>[0]) =>
+  new Ownership(new Map([['google', catalogue]]), foldFacts(facts));
+const gone = { verb: 'delete', outcome: 'deleted' } as const;
+const urnsOf = (items: readonly { readonly urn: string }[]): readonly string[] => items.map((item) => item.urn);
+const declared = (...names: string[]) => ({ urns: new Set(names.map((name) => fact(name).urn)) });
+
+test('an owned, undeclared resource is an orphan; a deleted or only planned one is not', () => {
+  const ownership = ownershipOf([
+    fact('z'),
+    fact('a'),
+    fact('kept'),
+    fact('gone'),
+    fact('gone', gone),
+    fact('plan', { outcome: 'planned' }),
+  ]);
+  expect(urnsOf(detectOrphans(ownership, declared('kept')))).toEqual([fact('a').urn, fact('z').urn]);
+});
+
+test("another stack's resources are never orphans of this one", () => {
+  const ownership = ownershipOf([fact('a'), fact('b', { stack: 'test' })]);
+  expect(urnsOf(detectOrphans(ownership, declared()))).toHaveLength(2);
+  expect(urnsOf(detectOrphansScoped(ownership, 'prod', declared()))).toEqual([fact('a').urn]);
+  expect(detectOrphansScoped(ownership, 'none', declared())).toEqual([]);
+});
+
+test('a resource declared by its id is not an orphan', () => {
+  const ownership = ownershipOf([fact('a', { resource_id: 'projects/1' })]);
+  expect(detectOrphans(ownership, { ...declared(), resourceIds: new Set(['projects/1']) })).toEqual([]);
+  expect(detectOrphans(ownership, { ...declared(), resourceIds: new Set(['projects/2']) })).toHaveLength(1);
+});
+
+test('two URNs of one resource are aliases; none is an orphan while the other is declared', () => {
+  const ownership = ownershipOf([
+    fact('new', { resource_id: 'projects/1' }),
+    fact('old', { resource_id: 'projects/1' }),
+    fact('none'),
+    fact('neither'),
+  ]);
+  expect(detectAliases(ownership).map(urnsOf)).toEqual([[fact('new').urn, fact('old').urn]]);
+  expect(urnsOf(detectOrphansScoped(ownership, 'prod', declared('new', 'none', 'neither')))).toEqual([]);
+  expect(urnsOf(detectOrphans(ownership, declared('none', 'neither')))).toEqual([fact('new').urn, fact('old').urn]);
+});
+
+test('the same id of another type is another resource', () => {
+  const ownership = ownershipOf([
+    fact('a', { resource_id: '1' }),
+    fact('b', { resource_id: '1', resource_type: 'folder' }),
+  ]);
+  expect(detectAliases(ownership)).toEqual([]);
+  expect(urnsOf(detectOrphans(ownership, declared('a')))).toEqual([fact('b').urn]);
+});
+
+test('two ways to write one URN are aliases, with and without an id', () => {
+  const ownership = ownershipOf([
+    fact('1/a'),
+    fact('one/a'),
+    fact('1', { resource_id: 'projects/1' }),
+    fact('one'),
+    fact('2/a'),
+  ]);
+  expect(detectAliases(ownership).map(urnsOf)).toEqual([
+    [fact('1').urn, fact('one').urn],
+    [fact('1/a').urn, fact('one/a').urn],
+  ]);
+  expect(urnsOf(detectOrphansScoped(ownership, 'prod', declared('one', 'one/a')))).toEqual([fact('2/a').urn]);
+});
+
+const forgotten = { verb: 'delete', outcome: 'absent', forgotten: true } as const;
+
+test.each<[string, Parameters<typeof detectStackConflicts>[0], readonly string[]]>([
+  ['two stacks that ensure one resource', [fact('a'), fact('a', { stack: 'test' })], ['prod', 'test']],
+  ['two stacks, in turn', [fact('a'), fact('a', { stack: 'test' }), fact('a')], ['prod', 'test']],
+  ['one stack', [fact('a'), fact('a')], []],
+  ['a planned second', [fact('a'), fact('a', { stack: 'test', outcome: 'planned' })], []],
+  ['a transfer', [fact('a'), fact('a', gone), fact('a', { stack: 'test', verb: 'adopt', outcome: 'adopted' })], []],
+  [
+    'a take-over',
+    [fact('a'), fact('a', forgotten), fact('a', { stack: 'test', verb: 'adopt', outcome: 'adopted' })],
+    [],
+  ],
+  [
+    'a third that forgets',
+    [fact('a'), fact('a', { ...forgotten, stack: 'other' }), fact('a', { stack: 'test' })],
+    ['prod', 'test'],
+  ],
+  [
+    'a conflict that was resolved later is still reported',
+    [fact('a'), fact('a', { stack: 'test' }), fact('a', gone)],
+    ['prod', 'test'],
+  ],
+])('%s', (_, facts, stacks) => {
+  expect(detectStackConflicts(facts)).toEqual(stacks.length === 0 ? [] : [{ urn: fact('a').urn, stacks }]);
+});
+
+test('conflicts are sorted by URN', () => {
+  const both = (name: string) => [fact(name), fact(name, { stack: 'test' })];
+  expect(urnsOf(detectStackConflicts([...both('b'), ...both('a')]))).toEqual([fact('a').urn, fact('b').urn]);
+});

@@ -1,0 +1,195 @@
+import { describe, expect, it } from 'vitest';
+import { error, errors, load, playbook, steps } from '../support.ts';
+
+const TOOL = 'tool: { kind: provider, action: google.cloudresourcemanager.projects.ensure, input: { project_id: p } }';
+
+function step(name: string, more = '', tool = TOOL): string {
+  const keys = [`step: ${name}`, more, tool].filter((part) => part !== '');
+  return `  - ${keys.join('\n    ')}\n`;
+}
+
+async function order(workflow: string): Promise<Record<string, string>> {
+  return Object.fromEntries(
+    (await steps(playbook(workflow))).map((item) => [
+      item.address,
+      item.skip === null ? item.dependsOn.join(' ') : item.skip.kind,
+    ]),
+  );
+}
+
+describe('order', () => {
+  it.each([
+    ['next: [{ step: b }]'],
+    ['next: b'],
+    ['next: [b]'],
+    ['next: { step: b }'],
+    ['next: { arcs: [{ step: b }] }'],
+    ['next: { spec: { mode: exclusive }, arcs: [{ step: b, when: true }] }'],
+    ['next: { arcs: [b] }'],
+  ])('comes from %s', async (next) => {
+    expect(await order(step('a', next) + step('b'))).toEqual({ a: '', b: 'a' });
+  });
+
+  it('comes from depends_on: a name means all instances, an address one', async () => {
+    const loop = step('l', 'loop: { in: [x, y], iterator: i }');
+    expect(await order(`${loop}${step('a', 'depends_on: [l]')}${step('b', 'depends_on: "l[y]"')}`)).toEqual({
+      'l[x]': '',
+      'l[y]': '',
+      a: 'l[x] l[y]',
+      b: 'l[y]',
+    });
+  });
+
+  it('survives steps that are not run', async () => {
+    const workflow =
+      step('a', 'next: r') +
+      step('r', 'next: [s]', '') +
+      step('s', 'next: b', 'tool: { kind: http, url: x }') +
+      step('b') +
+      step('c', 'depends_on: r');
+    expect(await order(`${step('start', 'next: [a, c]', '')}${workflow}`)).toEqual({
+      start: 'routing',
+      a: '',
+      r: 'routing',
+      s: 'not_provider',
+      b: 'a',
+      c: 'a',
+    });
+  });
+
+  it('does not hang on cyclic routes', async () => {
+    expect(
+      await order(step('a', 'next: r') + step('r', 'next: q', '') + step('q', 'next: [r, b]', '') + step('b')),
+    ).toMatchObject({ b: 'a' });
+    expect(await order(step('a', 'next: b') + step('b', 'next: a'))).toEqual({ a: 'b', b: 'a' });
+  });
+
+  it.each([
+    [
+      step('a', 'depends_on: [aa, bb]') + step('bbb'),
+      ['UNKNOWN_STEP: depends_on of "a": There is no step "aa"', 'did you mean "bbb"?'],
+    ],
+    [step('a', 'next: [{ step: c }]') + step('b'), ['UNKNOWN_STEP: next of "a" names a step "c"', '']],
+    [step('a', 'depends_on: { x: 1 }'), ['INVALID_VALUE: depends_on must be', '']],
+    [step('a', 'next: { arc: [] }'), ['UNKNOWN_KEY: next has no key "arc". (did you mean "arcs"?)', '']],
+    [step('a', 'next: { arcs: x }'), ['INVALID_VALUE: next.arcs must be a list', '']],
+    [step('a', 'next: [{ stp: b }]'), ['UNKNOWN_KEY: An arc of next has no key "stp"', '']],
+    [step('a', 'next: [[a]]'), ['INVALID_VALUE: An arc of next must be a mapping', '']],
+  ])('is refused: %#', async (workflow, expected) => {
+    const found = (await errors(playbook(workflow))).join('\n');
+    for (const part of expected) expect(found).toContain(part);
+  });
+
+  it('may route to an implicit end step', async () => {
+    expect(await order(step('a', 'next: end'))).toEqual({ a: '' });
+  });
+});
+
+describe('an unreachable step', () => {
+  it('does not occur in a playbook without routes', async () => {
+    expect(await order(step('a') + step('b'))).toEqual({ a: '', b: '' });
+  });
+
+  it('is determined from start, else from the first step, and noted', async () => {
+    const { playbook: loaded, diagnostics } = await load(
+      playbook(step('z') + step('start', 'next: a', '') + step('a') + step('b')),
+    );
+    expect(loaded?.steps.map((item) => item.skip?.kind ?? 'run')).toEqual([
+      'unreachable',
+      'routing',
+      'run',
+      'unreachable',
+    ]);
+    expect(diagnostics.map((item) => [item.code, item.severity, item.address])).toEqual([
+      ['STEP_SKIPPED', 'note', 'z'],
+      ['STEP_SKIPPED', 'note', 'b'],
+    ]);
+    expect(await order(step('a', 'next: b') + step('b') + step('c'))).toEqual({ a: '', b: 'a', c: 'unreachable' });
+  });
+
+  it('has no result to refer to', async () => {
+    const text = playbook(
+      step('a', 'next: b') + step('b', '', TOOL.replace('p }', '"{{ steps.c.id }}" }')) + step('c'),
+    );
+    expect(await error(text)).toContain('UNKNOWN_STEP: The step "c" has no result here: no `next` leads to it');
+  });
+});
+
+describe('a condition on a route', () => {
+  const admitted = (admit: string) => step('a', `spec: { policy: { admit: ${admit} } }`);
+  const DEV = `"{{ workload.env == 'dev' }}"`;
+  const PROD = `"{{ workload.env == 'prod' }}"`;
+  const running = async (workflow: string) => {
+    const loaded = await load(playbook(workflow), { sets: ['env=dev', 'flag="False"'] });
+    expect(loaded.diagnostics.filter(({ severity }) => severity === 'error')).toEqual([]);
+    return loaded.playbook?.steps.flatMap(({ skip, name }) => (skip === null ? [name] : [])).join(' ');
+  };
+
+  it.each([
+    [`next: { arcs: [{ step: b, when: ${PROD} }, { step: c, when: ${DEV} }] }`, 'a c'],
+    [`next: [{ step: b, when: ${DEV} }, c]`, 'a b'],
+    [`next: [{ step: end, when: ${DEV} }, c]`, 'a'],
+    [`next: { spec: { mode: inclusive }, arcs: [{ step: b, when: ${DEV} }, c] }`, 'a b c'],
+    ['next: { spec: { mode: exclusive }, arcs: [b, c] }', 'a b'],
+    ['next: [b, c]\n    spec: { next_mode: exclusive }', 'a b'],
+    ['next: [b, c]', 'a b c'],
+    [`when: ${PROD}`, 'b c'],
+    [`when: ${PROD}\n    next: b`, ''],
+    [`when: ${DEV}\n    next: b`, 'a b'],
+    ["when: workload.env == 'prod'", 'b c'],
+    ['when: "{{ workload.flag }}"', 'b c'],
+    ['when: false', 'b c'],
+    [
+      `spec: { policy: { admit: { rules: [{ when: ${DEV}, then: { allow: true } }, { else: { then: { allow: false } } }] } } }`,
+      'a b c',
+    ],
+    [
+      `spec: { policy: { admit: { rules: [{ when: ${PROD}, then: { allow: true } }, { else: { then: { allow: false } } }] } } }`,
+      'b c',
+    ],
+  ])('with env dev, %s runs "%s"', async (keys, expected) => {
+    expect(await running(step('a', keys) + step('b') + step('c'))).toBe(expected);
+  });
+
+  it.each([
+    ['next: [{ step: b, when: "{{ a.data.x }}" }]', 'needs the result of a step'],
+    ['next: [{ step: end, when: "{{ a.data.x | default(false) }}" }, b]', 'needs the result of a step'],
+    ['when: "{{ ctx.go | default(true) }}"', 'no variable "ctx"'],
+    ['when: "{{ workload.missing }}"', 'missing'],
+    ['when: "{{ 1 }} == 2"', 'text outside'],
+    ['when: [x]', 'not a quoted expression'],
+    ['spec: { policy: { admit: { mode: x } } }', 'has no `allow`'],
+    ['next: { spec: { mode: exclusiv }, arcs: [b, end] }', 'exclusive or inclusive'],
+  ])('%s is refused', async (keys, reason) => {
+    expect(await error(playbook(step('a', keys) + step('b')))).toContain(reason);
+  });
+
+  it('is refused as a `case` that can bypass a provider step', async () => {
+    const router = step('a', 'next: b\n    case: [{ when: x, then: [{ step: end }] }]', 'tool: { kind: shell }');
+    expect(await error(playbook(router + step('b')))).toContain('`case` can override');
+  });
+
+  it('is not evaluated where no provider step depends on it', async () => {
+    const notify = step('notify', 'when: "{{ ctx.x }}"', 'tool: { kind: http }');
+    expect(await running(step('a', 'next: [{ step: notify, when: "{{ a.data.changed }}" }]') + notify)).toBe('a');
+  });
+
+  it('gives no order where it is false', async () => {
+    expect(await order(step('a', 'next: b') + step('b', 'next: [{ step: a, when: false }]'))).toEqual({
+      a: '',
+      b: 'a',
+    });
+  });
+
+  it.each(['true', '', '{}', '{ rules: [] }', '{ rules: [{ then: { allow: true } }] }', '[{ allow: true }]', '[true]'])(
+    'admission %s: open',
+    async (admit) => {
+      expect(await order(admitted(admit))).toEqual({ a: '' });
+    },
+  );
+
+  it("in the rest of spec is NoETL's: a note", async () => {
+    const { diagnostics } = await load(playbook(step('a', 'spec: { mode: x, policy: { lifecycle: y } }')));
+    expect(diagnostics.map((item) => item.code)).toEqual(['KEY_IGNORED', 'KEY_IGNORED']);
+  });
+});

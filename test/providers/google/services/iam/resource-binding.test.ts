@@ -1,0 +1,87 @@
+import { expect, it } from 'vitest';
+import { expectExit, ORG, openCloudInside, stepAt } from '../../../../support/e2e/cloud.ts';
+import { google } from '../../../../support/e2e/playbooks.ts';
+import { declared, linked, stepOf } from '../../support/steps.ts';
+
+const GRANT = { role: 'roles/viewer', member: 'group:ops@acme.example' };
+const seed = { projects: [{ projectId: 'acme-logs', parent: ORG }, { projectId: 'no-parent' }] };
+const defaults = { guard: { require_org: ORG } };
+const grantOn = (resource: string) => google('g', 'iam.bindings.ensure', { resource, ...GRANT });
+
+it.each([
+  [
+    'pubsub.topics',
+    { name: 'projects/acme-logs/topics/audit' },
+    '//pubsub.googleapis.com/projects/acme-logs/topics/audit',
+  ],
+  [
+    'iam.serviceAccounts',
+    { name: 'projects/acme-logs/serviceAccounts/deployer@acme-logs.iam.gserviceaccount.com' },
+    '{{ steps.it.resource }}',
+  ],
+  ['compute.images', { name: 'projects/acme-logs/global/images/base' }, '{{ steps.it.resource.selfLink }}'],
+  ['cloudresourcemanager.tagKeys', { parent: ORG, shortName: 'env' }, '{{ steps.it.resource.name }}'],
+  ['cloudresourcemanager.folders', { parent: ORG, display_name: 'prod' }, '{{ steps.it.resource }}'],
+  ['cloudresourcemanager.projects', { parent: ORG, project_id: 'acme-new' }, '{{ steps.it.resource }}'],
+])('grants on %s of the same run, and destroys both', async (kind, input, resource) => {
+  const cloud = await openCloudInside({ seed });
+  cloud.write({ defaults, steps: [grantOn(resource), google('it', `${kind}.ensure`, input, { protect: false })] });
+  expectExit(await cloud.converge(), 0);
+  expect(cloud.writes.at(-1)).toMatch(/setIamPolicy$/);
+  expectExit(await cloud.plan('--detailed-exitcode'), 0);
+  expectExit(await cloud.run(['drift', 'playbook.yaml']), 0);
+  const { digest } = JSON.parse((await cloud.run(['destroy', 'playbook.yaml', '--format', 'json'])).stdout);
+  expectExit(await cloud.run(['destroy', 'playbook.yaml', '--confirm', digest]), 0);
+  expect(JSON.parse((await cloud.run(['log', 'owned', '--format', 'json'])).stdout).owned).toEqual([]);
+});
+
+it("writes a bucket's policy, if the guard covers the bucket's project", async () => {
+  const cloud = await openCloudInside({ seed });
+  await cloud.outOfBand('POST', '/storage/v1/b?project=acme-logs', { name: 'ours' });
+  await cloud.outOfBand('POST', '/storage/v1/b?project=no-parent', { name: 'theirs' });
+  cloud.write({ defaults, steps: [grantOn('gs://ours')] });
+  expect(stepAt((await cloud.converge()).report, 'g').outcome).toBe('changed');
+  expect(cloud.writes).toEqual(['PUT /storage/v1/b/ours/iam']);
+  cloud.write({ defaults, steps: [grantOn('//storage.googleapis.com/theirs')] });
+  expectExit(await cloud.run(['apply', '--confirm', (await cloud.plan()).plan.digest ?? '']), 5);
+});
+
+it("keeps a container's URN", () => {
+  const { urn } = declared(
+    stepOf('g', 'iam.bindings.ensure', { resource: `//cloudresourcemanager.googleapis.com/${ORG}`, ...GRANT }),
+  );
+  expect(urn).toBe(`google:iam:binding:${ORG}/${GRANT.role}/${GRANT.member}`);
+});
+
+it.each([
+  ['projects/p/topics/t', 'not a full resource name'],
+  ['//logging.googleapis.com/projects/p/sinks/s', 'no getIamPolicy'],
+])('refuses %s', (resource, detail) => {
+  expect(linked([stepOf('g', 'iam.bindings.ensure', { resource, ...GRANT })]).diagnostics).toMatchObject([
+    { detail: expect.stringContaining(detail) },
+  ]);
+});
+
+it('takes its role and its pool from other steps', async () => {
+  const cloud = await openCloudInside({ seed });
+  cloud.write({
+    steps: [
+      google('role', 'iam.roles.ensure', {
+        parent: ORG,
+        name: 'lister',
+        includedPermissions: ['storage.buckets.list'],
+      }),
+      google('pool', 'iam.workloadIdentityPools.ensure', { project: 'acme-logs', name: 'github' }),
+      google('g', 'iam.bindings.ensure', {
+        resource: 'projects/acme-logs',
+        roles: ['{{ steps.role.resource.name }}'],
+        member: 'principalSet://iam.googleapis.com/{{ steps.pool.resource.name }}/*',
+      }),
+    ],
+  });
+  expectExit(await cloud.converge(), 0);
+  const pool = `${cloud.projectOf('acme-logs').name}/locations/global/workloadIdentityPools/github`;
+  expect(cloud.policyOf('projects/acme-logs')?.bindings).toMatchObject([
+    { role: `${ORG}/roles/lister`, members: [`principalSet://iam.googleapis.com/${pool}/*`] },
+  ]);
+});

@@ -1,0 +1,93 @@
+import { expect, it } from 'vitest';
+import { codesOf, expectExit, stepAt } from '../../../../support/e2e/cloud.ts';
+import { google } from '../../../../support/e2e/playbooks.ts';
+import { applySteps, FOREIGN_PROJECT, openProject, PROJECT } from '../../../../support/e2e/resources.ts';
+import { confirmed, deviations, expectGuarded, planSteps, refusalOf } from '../../../../support/e2e/verbs.ts';
+
+const NETWORK = `${PROJECT}/global/networks/main`;
+const PEERING = '/v1/services/servicenetworking.googleapis.com/connections/servicenetworking-googleapis-com';
+const network = google('network', 'compute.networks.ensure', { name: NETWORK, autoCreateSubnetworks: false });
+const range = (name: string) =>
+  google(name, 'compute.addresses.ensure', {
+    name: `${PROJECT}/global/addresses/${name}`,
+    purpose: 'VPC_PEERING',
+    addressType: 'INTERNAL',
+    prefixLength: 16,
+    network: NETWORK,
+  });
+const connection = (reservedPeeringRanges: string[], name = NETWORK) =>
+  google('connection', 'servicenetworking.services.connections.ensure', { network: name, reservedPeeringRanges });
+const database = (privateNetwork: string) =>
+  google(
+    'db',
+    'sqladmin.instances.ensure',
+    {
+      name: `${PROJECT}/instances/db`,
+      region: 'us-east1',
+      databaseVersion: 'POSTGRES_16',
+      settings: { tier: 'db-f1-micro', ipConfiguration: { privateNetwork } },
+    },
+    { protect: false },
+  );
+
+const DELETES = [/instances\/db$/, /connections/, /addresses\/a$/, /networks\/main$/].map((end) =>
+  expect.stringMatching(end),
+);
+
+it.each([
+  [NETWORK, 'a'],
+  ['{{ steps.network.resource.selfLink }}', '{{ steps.a.resource.name }}'],
+])('comes between its range and a private database on %s, and goes in reverse', async (name, address) => {
+  const cloud = await openProject(1);
+  const { plan } = await applySteps(cloud, [database(name), connection([address], name), range('a'), network]);
+  expect(plan.steps.map((step) => step.address)).toEqual(['network', 'a', 'connection', 'db']);
+  expect(await deviations(cloud)).toEqual([]);
+  expect(await confirmed(cloud, 'destroy')).toEqual(DELETES);
+  expect(await confirmed(cloud, 'destroy')).toEqual([]);
+});
+
+it('is pruned after the database, and stays while the database does', async () => {
+  const cloud = await openProject();
+  const topic = google('topic', 'pubsub.topics.ensure', { name: `${PROJECT}/topics/other` });
+  await applySteps(cloud, [topic, database(NETWORK), connection(['a']), range('a'), network]);
+  cloud.resetRequests();
+  await cloud.apply((await planSteps(cloud, [topic, database(NETWORK)], '--prune')).digest, '--prune');
+  expect(cloud.writes).toEqual([]);
+  expectExit(await cloud.apply((await planSteps(cloud, [topic], '--prune')).digest, '--prune'), 0);
+  expect(cloud.writes).toEqual(DELETES);
+});
+
+it('compares its ranges as a set, and forces only a removal', async () => {
+  const cloud = await openProject();
+  const apply = async (...ranges: string[]) =>
+    (await applySteps(cloud, [network, range('a'), range('b'), connection(ranges)])).writes;
+  await apply('a');
+  expect((await apply('a', 'b')).map(({ path, query }) => [path, Object.keys(query)])).toEqual([
+    [PEERING, ['updateMask']],
+  ]);
+  expect(await apply('b', `${PROJECT}/global/addresses/a`)).toEqual([]);
+  expect(await apply('b')).toMatchObject([
+    { query: { force: expect.anything() }, body: { reservedPeeringRanges: ['b'] } },
+  ]);
+});
+
+it('resumes the operation of an earlier run', async () => {
+  const cloud = await openProject(3);
+  await applySteps(cloud, [network, range('a')]);
+  const { digest } = await planSteps(cloud, [network, range('a'), connection(['a'])]);
+  expect(stepAt((await cloud.apply(digest)).report, 'connection').outcome).toBe('pending');
+  cloud.resetRequests();
+  expectExit(await cloud.apply(digest), 0);
+  expect(cloud.writes).toEqual([]);
+});
+
+it.each([
+  [connection([]), 'INVALID_VALUE'],
+  [connection(['a'], 'main'), 'INVALID_VALUE'],
+])('refuses bad input %#', async (step, code) => {
+  expect(codesOf(await refusalOf(await openProject(), [step]))).toEqual([code]);
+});
+
+it('obeys the guard', async () => {
+  await expectGuarded(await openProject(), connection(['a'], `${FOREIGN_PROJECT}/global/networks/main`));
+});
