@@ -50,31 +50,6 @@ const lazyInFakeYc = lazily({
 /** One character beyond Latin-1 doubles the memory that V8 needs for a source file, and slows parsing. */
 const MINIFY = { compress: true, mangle: true, codegen: { removeWhitespace: true, asciiOnly: true } };
 
-/** The minifier does not escape licence comments and tagged templates. */
-const asciiOnly = {
-  name: 'ascii-only',
-  generateBundle(_options, files) {
-    for (const file of Object.values(files)) {
-      if (file.type === 'chunk')
-        file.code = file.code.replace(
-          /[^\0-\x7f]/g,
-          (unit) => `\\u${unit.charCodeAt(0).toString(16).padStart(4, '0')}`,
-        );
-    }
-  },
-};
-
-/** Only undici's connection pool is used. Loading its whole index takes longer than a request. */
-const undiciAgentOnly = {
-  name: 'undici-agent-only',
-  resolveId: (source) => (source === 'undici' ? '\0undici-agent-only' : null),
-  load: (id) =>
-    id === '\0undici-agent-only'
-      ? `Object.assign(require('undici/lib/dispatcher/dispatcher.js').prototype, require('undici/lib/api'));
-         exports.Agent = require('undici/lib/dispatcher/agent.js');`
-      : null,
-};
-
 /** For every token, yaml looks up two debugging switches in the environment. That is slow, and they would print secrets. */
 const yamlWithoutDebugging = {
   name: 'yaml-without-debugging',
@@ -114,32 +89,6 @@ const onDemand = ([name, entries]) => ({
   },
 });
 
-/** Only js-yaml's parser is used. Its other parts build their schemas and patterns at load, so they are blanked. */
-const jsYamlParserOnly = {
-  name: 'js-yaml-parser-only',
-  transform: {
-    filter: { id: /node_modules[\\/]js-yaml[\\/]/ },
-    handler(code) {
-      const unused = /^\/\/#region src\/(?!common\/(exception|snippet)|parser\/(events|parser)).*?^\/\/#endregion/gms;
-      const parser = code.replace(unused, (region) => region.replace(/.+/g, ''));
-      const exported = 'export { COLLECTION_STYLE, EVENT_ID, getScalarValue, parseEvents, SCALAR_STYLE };';
-      return { code: parser.replace(/^export \{.*/m, exported), map: null };
-    },
-  },
-};
-
-/** A chunk ends with a getter for each export, and hundreds take milliseconds. A constant needs none. */
-const constantExports = {
-  name: 'constant-exports',
-  renderChunk(code) {
-    const declared = code.matchAll(/^(?:const|(?:async )?function\*?) ([\w$]+)/gm);
-    const constants = new Set(Array.from(declared, ([, name]) => name));
-    const getter = /^Object\.defineProperty\(exports, ["']([\w$]+)["'], \{[^}]*return ([\w$]+);\s*\}\s*\}\);/gm;
-    const plain = (text, name, value) => (constants.has(value) ? `exports.${name} = ${value};` : text);
-    return { code: code.replace(getter, plain), map: null };
-  },
-};
-
 const mainIsBuilt = {
   name: 'main-is-built',
   resolveId: (source) => (source === './main.ts' ? { id: './main.cjs', external: true } : null),
@@ -177,7 +126,7 @@ async function bundle() {
   await write(
     { main: 'src/cli/main.ts' },
     { codeSplitting: { groups: [{ name: chunkOf, debugName: 'main and workflow' }] } },
-    [lazyChildProcess, undiciAgentOnly, ...Object.entries(ON_DEMAND).map(onDemand), jsYamlParserOnly, constantExports],
+    [lazyChildProcess, ...Object.entries(ON_DEMAND).map(onDemand)],
   );
   for (const name of Object.keys(ON_DEMAND))
     await write({ [name]: `\0whole:${name}` }, {}, [wholePackage, yamlWithoutDebugging]);
@@ -204,7 +153,6 @@ async function write(input, output, plugins) {
     transform: { target: 'node20', define: CONSTANTS },
   });
   const { output: files } = await build.write({
-    plugins: [asciiOnly],
     dir: `${dist}.next`,
     format: 'cjs',
     minify: MINIFY,

@@ -79,9 +79,12 @@ export class HttpClient {
     await Promise.all(agents.map((agent) => agent.destroy()));
   }
 
-  /** Loads undici only here: verbs that send nothing don't pay for it. */
+  /**
+   * Loads undici only here: verbs that send nothing don't pay for it. Its index takes 20 ms more than the agent alone,
+   * and installs a global dispatcher, which the `fetch` of a program that imports infra would then use.
+   */
   async #openAgent(target: URL): Promise<Dispatcher> {
-    const { Agent } = await import('undici');
+    const { default: Agent } = await import('undici/lib/dispatcher/agent.js');
     const proxy = proxyFor(target, this.#proxy);
     return new Agent({
       connections: this.#limits.connections,

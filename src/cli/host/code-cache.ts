@@ -27,8 +27,7 @@ function compileThroughCache(loader: ModuleInternals, folder: string): void {
   loader._extensions['.js'] = (chunk, filename) => {
     const cachedData = dirname(filename) === folder ? stored(join(cache, `${basename(filename)}.bin`)) : null;
     if (cachedData === null) return load(chunk, filename);
-    // The build writes ASCII only, and Latin-1 is decoded faster than UTF-8.
-    const run = new Script(loader.wrap(readFileSync(filename, 'latin1')), { filename, cachedData }).runInThisContext();
+    const run = new Script(loader.wrap(readFileSync(filename, 'utf8')), { filename, cachedData }).runInThisContext();
     return run.call(chunk.exports, chunk.exports, chunk.require.bind(chunk), chunk, filename, folder);
   };
 }

@@ -1,0 +1,6 @@
+/** undici declares types for its index only. */
+declare module 'undici/lib/dispatcher/agent.js' {
+  import { Agent } from 'undici';
+
+  export = Agent;
+}
