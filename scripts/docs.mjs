@@ -176,7 +176,10 @@ function writtenKind(variants) {
 
 function curatedKind(kind, showPattern) {
   const { noun, service, type, actions, api } = kind;
-  const { example, name = [], key = [], fixed = [], deletes } = api.rules;
+  const { example, naming, changes, deletion } = api.rules;
+  const { templates: name = [], foundBy: key = [] } = naming;
+  const { fixed = [] } = changes;
+  const { alsoDeletes: deletes } = deletion;
   const text = [
     exampleText(`${type}.ensure`, example),
     ...facts({

@@ -66,17 +66,17 @@ function firstRules({ pattern, parentPattern, create }) {
   const idOf = (key) => IDS[key] ?? 'example';
   if (create !== undefined && create.carries === undefined) {
     const parent = showPattern(parentPattern).replace(/\{(\w+)\}/g, (_, key) => idOf(key));
-    return { key: ['displayName'], example: { parent, displayName: 'Example' } };
+    return { naming: { foundBy: ['displayName'] }, example: { parent, displayName: 'Example' } };
   }
   const template = showPattern(pattern).replace(/\{\w+\}$/, '{name}');
   return {
-    name: template,
+    naming: { templates: template },
     example: Object.fromEntries((template.match(/(?<=\{)\w+/g) ?? []).map((key) => [key, idOf(key)])),
   };
 }
 
 function kindText() {
-  return `import { refine } from '../generic/refine.ts';
+  return `import { refine } from '../../generic/model/refine.ts';
 
 export const refinement = refine('${name}', ${JSON.stringify({ noun: kind.noun, ...rules }, null, 2)});
 `;
@@ -84,7 +84,7 @@ export const refinement = refine('${name}', ${JSON.stringify({ noun: kind.noun, 
 
 function testText() {
   return `import { it } from 'vitest';
-import { expectLifecycle } from '../../../support/kind-lifecycle.ts';
+import { expectLifecycle } from '../../../../support/kind-lifecycle.ts';
 
 it('is created, planned again without a change, and destroyed', async () => {
   await expectLifecycle('${stem}');

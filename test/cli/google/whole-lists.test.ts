@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { FaultAction } from '../../../src/emulator/google/options.ts';
 import { ApiKind } from '../../../src/providers/google/generic/model/collections.ts';
+import { NO_RULES } from '../../../src/providers/google/generic/model/refine.ts';
 import { WHOLE_LISTS } from '../../../src/providers/google/generic/read/whole-lists.ts';
 import { type Cloud, expectExit, ORG, openCloudInside } from '../../support/e2e/cloud.ts';
 import { google, type Step } from '../../support/e2e/playbooks.ts';
@@ -206,7 +207,7 @@ it('lists for the drift of resources that no stack owns', async () => {
 it('names only kinds that have a read and a list, neither of them with a view', () => {
   const unfit = Object.entries(WHOLE_LISTS).flatMap(([service, { version, kinds }]) =>
     kinds.filter((kind) => {
-      const collections = new ApiKind(`${service}.${kind}`, () => ({})).collections(version);
+      const collections = new ApiKind(`${service}.${kind}`, () => NO_RULES).collections(version);
       const hasView = collections.some(({ get, list }) => /view"/i.test(JSON.stringify([get, list])));
       const hasBoth = collections.some((one) => one.kind === kind && one.get !== undefined && one.list !== undefined);
       return hasView || !hasBoth;

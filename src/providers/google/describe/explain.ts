@@ -36,7 +36,9 @@ export function explain(name: string, version = ''): Explanation {
 
 /** Says which kinds of `google`, or of one service, are known in depth. */
 function knowledgeBelow(name: string): Explanation['facts'] {
-  const refined = GENERIC_KINDS.refinements.flatMap(({ kind, knownInDepth }) => (knownInDepth ? `google.${kind}` : []));
+  const refined = GENERIC_KINDS.refinements.flatMap(({ kind, changes: { knownInDepth } }) =>
+    knownInDepth ? `google.${kind}` : [],
+  );
   const all = new Set([...[...ACTIONS.keys()].map(withoutVerb), ...refined]);
   const known = [...all].filter((kind) => kind.startsWith(`${name}.`)).sort();
   const others = `${known.length === 0 ? 'All its' : 'The other'} kinds rest on general rules from Google's API description.`;
@@ -101,17 +103,17 @@ function explainGeneric(
     actions: actions.map((action) => `google.${action.name}`),
     names: collections.map(({ pattern }) => showPattern(pattern)),
     short_inputs: shortInputs(api.rules).map(({ keys }) =>
-      [...keys, ...Object.keys(api.rules.context ?? {})].join(' + '),
+      [...keys, ...Object.keys(api.rules.naming.context ?? {})].join(' + '),
     ),
     found_by:
       mayOmitName(collection) && collection.create?.carries === undefined
-        ? (api.rules.key ?? ['displayName, shortName, title or email, else all declared fields'])
+        ? (api.rules.naming.foundBy ?? ['displayName, shortName, title or email, else all declared fields'])
         : [],
     ...(notes === undefined ? {} : { notes: [notes] }),
     version: [collection.version],
     other_versions: api.versions.filter((other) => other !== collection.version),
     options: methods.flatMap((method) => Object.keys(method?.options ?? {})).sort(),
-    knowledge: [collection.rules.knownInDepth ? IN_DEPTH : BY_GENERAL_RULES, NOT_RUN_LIVE],
+    knowledge: [collection.rules.changes.knownInDepth ? IN_DEPTH : BY_GENERAL_RULES, NOT_RUN_LIVE],
   };
   const distinct = Object.entries(facts).map(([key, values]) => [key, [...new Set(values)]]);
   return { name, facts: Object.fromEntries(distinct), fields, example: api.rules.example ?? null };
@@ -135,7 +137,7 @@ function traitsOf(field: Field, { update, customUpdate, rules }: Collection): st
   const traits = {
     required: field.isRequired,
     fixed: field.isIn('fixed') || (!field.hasOwnMethod && (field.isFixed || !hasUpdate)),
-    'some changes are fixed': rules.canUpdateTo?.[field.path] !== undefined && !field.isIn('fixed'),
+    'some changes are fixed': rules.changes.canUpdateTo?.[field.path] !== undefined && !field.isIn('fixed'),
     'write-only': field.isWriteOnly,
     secret: field.isSecret,
     ordered: field.type === 'list' && field.isOrdered,

@@ -72,7 +72,7 @@ function genericActions({ api, actions }: GenericDefinition, types: ApiTypes): A
   const resources = api.collections().map((collection) => new Field(collection));
   const keys = new Set([
     ...actions.flatMap(({ input }) => input.map(({ key }) => key)),
-    ...(api.rules.ownInputs ?? []),
+    ...(api.rules.input.extraKeys ?? []),
     ...resources.flatMap(({ writableKeys }) => writableKeys),
   ]);
   // The step's name chooses the collection, so a key takes the values of any.

@@ -28,7 +28,7 @@ import { parseStep, shortInputs, type Verb, writtenAs } from './input/parse.ts';
 import { mergeBehind } from './merge/comparison.ts';
 import { ApiKind, type Collection, isFoundByFact, kindNames, mayOmitName } from './model/collections.ts';
 import { Field } from './model/field.ts';
-import { type BuiltKind, type Refinement, usualPermissions } from './model/refine.ts';
+import { type BuiltKind, NO_RULES, type Refinement, usualPermissions } from './model/refine.ts';
 import {
   createWrite,
   deleteWrite,
@@ -63,7 +63,7 @@ export class GenericKinds {
   /** By its name without `google.` and the verb: `pubsub.topics`. */
   named(name: string): GenericDefinition | null {
     if (!this.#built.has(name)) {
-      const api = new ApiKind(name, (wanted) => this.refinements.find(({ kind }) => kind === wanted) ?? {});
+      const api = new ApiKind(name, (wanted) => this.refinements.find(({ kind }) => kind === wanted) ?? NO_RULES);
       const built = /^\w+\.\w/.test(name) && api.collections().length > 0 ? define(api) : null;
       this.#built.set(name, built && { ...built, ...api.rules.extend?.(built) });
     }
@@ -71,7 +71,7 @@ export class GenericKinds {
   }
 
   kindsOf(service: string): string[] {
-    const parts = this.refinements.filter(({ part }) => part?.of.startsWith(`${service}.`));
+    const parts = this.refinements.filter(({ naming }) => naming.part?.of.startsWith(`${service}.`));
     return [...kindNames(service), ...parts.map(({ kind }) => kind)];
   }
 
@@ -119,9 +119,9 @@ function define(api: ApiKind): GenericDefinition {
       canBeGuarded: type in DELETION_GUARDS,
       takesContents: false,
       isContainer: true,
-      endsWithContainer: rules.outlivesContainer !== true,
+      endsWithContainer: rules.deletion.outlivesContainer !== true,
     },
-    ...(rules.retention === undefined ? {} : { retention: rules.retention }),
+    ...(rules.deletion.retention === undefined ? {} : { retention: rules.deletion.retention }),
     order: {
       stage: 'resource',
       api: `${service}.googleapis.com`,
@@ -229,7 +229,7 @@ function marksOf(api: ApiKind): NonNullable<ActionDefinition['generic']> {
 
 function declaredResults(api: ApiKind): DeclaredResult[] {
   const inputs = ['name', ...shortInputs(api.rules).flatMap(({ keys }) => keys)];
-  return Object.entries(api.rules.fromName ?? {}).map(([field, derive]) => ({
+  return Object.entries(api.rules.naming.fromName ?? {}).map(([field, derive]) => ({
     path: `resource.${field}`,
     inputs,
     read: (input) => {
@@ -251,7 +251,7 @@ function inputsOf(api: ApiKind, verb: Verb): InputField[] {
     'name',
     ...(collections.some((one) => mayOmitName(one) && one.create?.carries === undefined) ? ['parent'] : []),
     ...shortInputs(api.rules).flatMap((short) => short.keys),
-    ...(api.rules.context === undefined ? [] : ['project']),
+    ...(api.rules.naming.context === undefined ? [] : ['project']),
     ...collections.slice(0, 1).flatMap((collection) => new Field(collection).writableKeys),
   ];
   return [...new Set(verb === 'list' ? ['parent'] : keys)].map(uncheckedField);
@@ -320,8 +320,11 @@ function plannedRequests(resource: Resource, context: ChangeContext): ApiRequest
 
 function withoutEncoding(resource: Resource): Resource {
   const { collection, rules, desired } = resource;
-  if (rules.encode === undefined) return resource;
-  return new Resource({ ...collection, rules: { ...rules, encode: undefined } }, desired);
+  if (rules.requests.encode === undefined) return resource;
+  return new Resource(
+    { ...collection, rules: { ...rules, requests: { ...rules.requests, encode: undefined } } },
+    desired,
+  );
 }
 
 function textsIn(value: Value): string[] {
@@ -343,7 +346,9 @@ function placesOf(resource: Resource | null): Record<string, string> {
     'projects',
   );
   const isPlacedByOwner =
-    owner !== '' && (name === '' || resource.rules.context !== undefined) && !collection.parentPattern.includes('*');
+    owner !== '' &&
+    (name === '' || resource.rules.naming.context !== undefined) &&
+    !collection.parentPattern.includes('*');
   return { ...Object.fromEntries(pinnable), [name === '' ? 'parent' : 'name']: isPlacedByOwner ? owner : path };
 }
 

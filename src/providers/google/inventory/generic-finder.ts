@@ -78,7 +78,7 @@ export class GenericFinder implements Finder {
   async #parentsOf({ service, parentPattern, rules, list }: Collection): Promise<readonly Parent[]> {
     const own = parentPattern.replace(LOCATION, '').replace(/(^locations|\/locations)?\/global$/, '');
     const byQuery = ['project', 'projectId'].some((key) => list?.options?.[key]) ? ['projects/*'] : ['*/*'];
-    const patterns = own === '' ? (rules.listedIn ?? byQuery) : [own];
+    const patterns = own === '' ? (rules.import.listedIn ?? byQuery) : [own];
     const parents = patterns.map(async (pattern) => {
       const candidates = await this.#candidates(service, pattern);
       return candidates.filter(({ name }) => idsIn(name, pattern) !== null);
@@ -120,7 +120,7 @@ export class GenericFinder implements Finder {
   }
 
   async #list(collection: Collection, { name: parent, home, body: above = {} }: Parent): Promise<readonly Found[]> {
-    const list = listIn(collection, collection.rules.listedByFullName ? this.#fullName(parent) : parent);
+    const list = listIn(collection, collection.rules.import.listedByFullName ? this.#fullName(parent) : parent);
     const read = LOCATION.test(collection.parentPattern) ? inAllLocations : listResources;
     const answer = await read(list, this.#survey.reads);
     const items = this.accept(answer, `${collection.service}.${collection.kind}`, parent) ?? [];
@@ -154,7 +154,7 @@ async function inAllLocations(list: Resource, reads: Reads): Promise<Items> {
   const { service, word, pattern, rules } = list.collection;
   const inOne = (location: string) =>
     listResources(new Resource(list.collection, { parent: list.parent.replace(/-$/, location) }), reads);
-  if (rules.locations !== undefined) return joined(await mapSome(rules.locations, inOne));
+  if (rules.import.locations !== undefined) return joined(await mapSome(rules.import.locations, inOne));
   if (service === 'compute') {
     const path = request.path.replace(/\w+\/-\//, 'aggregated/');
     const all = await reads.list({ ...request, path }, `items.*.${word}`);

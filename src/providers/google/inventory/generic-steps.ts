@@ -97,11 +97,11 @@ export function importedFields(
   list: Resource,
   meansFalse: FieldTest = () => false,
 ): JsonObject {
-  const parts = GENERIC_KINDS.refinements.flatMap(({ part }) => (part?.of === type ? part.list : []));
+  const parts = GENERIC_KINDS.refinements.flatMap(({ naming: { part } }) => (part?.of === type ? part.list : []));
   const { schema, rules, options } = list;
-  const own = omit(body, [...TOP_IDS, ...TOP_TIMES, ...parts, ...(rules.notImported ?? [])]);
+  const own = omit(body, [...TOP_IDS, ...TOP_TIMES, ...parts, ...(rules.import.omits ?? [])]);
   const fields = filtered(own, schema, (value, field) => value !== null && !field.isOutputOnly && isReadable(field));
-  const areOptionsInline = Object.keys(options).length === 0 || rules.context !== undefined;
+  const areOptionsInline = Object.keys(options).length === 0 || rules.naming.context !== undefined;
   const known = objectOf(knownPart(withoutReported(fields, list.collection), schema, meansFalse));
   return { ...known, ...(areOptionsInline ? options : { '@options': options }) };
 }
@@ -126,7 +126,7 @@ function knownPart(value: Json, field: Field, meansFalse: FieldTest): Json {
     const isDefault = member === false || member === '' || jsonEquals(member, []);
     const isMeant =
       keepsFalse(field.at(key)) || (member === false && (field.at(key).hasPresence || meansFalse(field.at(key))));
-    return !isDefault || isMeant || key in (field.rules.defaults ?? {});
+    return !isDefault || isMeant || key in (field.rules.requests.defaults ?? {});
   });
   return Object.fromEntries(kept.map(([key, member]) => [key, knownPart(member, field.at(key), meansFalse)]));
 }
@@ -136,7 +136,10 @@ export function withoutName(
   { list: { collection, fields: asked }, name }: Pick<Found, 'list' | 'name'>,
   fields: JsonObject,
 ): JsonObject | null {
-  if (!mayOmitName(collection) || (collection.create?.carries !== undefined && collection.rules.key === undefined))
+  if (
+    !mayOmitName(collection) ||
+    (collection.create?.carries !== undefined && collection.rules.naming.foundBy === undefined)
+  )
     return null;
   return collection.parentPattern.includes('*')
     ? { parent: new Resource(collection, { name }).parent, ...fields }
@@ -149,7 +152,7 @@ function stepOf(
   desired: JsonObject,
   secretPlaces: readonly string[],
 ): ListedStep | Omission {
-  if (api.rules.isBuiltIn?.(body, above) ?? api.rules.singleton?.(name))
+  if (api.rules.import.isBuiltIn?.(body, above) ?? api.rules.naming.singleton?.(name))
     return { why: 'resources that Google creates itself', what: name };
   const problemsOf = (values: JsonObject) =>
     parseStep(api, 'ensure', writtenAs(values)).problems.filter(({ isDoubt }) => isDoubt !== true);

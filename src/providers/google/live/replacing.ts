@@ -174,9 +174,9 @@ async function contentsIn(collection: Collection, replacing: Replacing): Promise
   const { name, live, rules, reads } = replacing;
   const inner = new Resource(collection, { parent: name });
   const isLoss = (item: JsonObject) =>
-    !isGone(inner, item) && !collection.rules.isBuiltIn?.(item, live) && !rules.isNoLoss?.(item);
+    !isGone(inner, item) && !collection.rules.import.isBuiltIn?.(item, live) && !rules.isNoLoss?.(item);
   const pages =
-    collection.rules.part === undefined
+    collection.rules.naming.part === undefined
       ? reads.pages(listRequest(inner), listMember(inner), {})
       : [{ kind: 'ok', value: listOf(live[collection.word]).map(objectOf) } as const];
   for await (const page of pages) {

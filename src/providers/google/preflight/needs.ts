@@ -85,7 +85,7 @@ function methodPermission(write: PlannedWrite, resource: Resource, request: ApiR
   const verb = method?.slice(1) ?? (fields['addressType'] === 'INTERNAL' ? `${usual}Internal` : usual);
   const [listed] = rules.permissions?.[usual] ?? [];
   const derived = (name: string) => permissionFor(service, words, name);
-  if (rules.part !== undefined) return listed ?? permissionFor(service, words.slice(0, -1), 'update');
+  if (rules.naming.part !== undefined) return listed ?? permissionFor(service, words.slice(0, -1), 'update');
   // A kind lists its permissions where they can't be derived. Compute's differ between a global and a regional resource.
   return (service === 'compute' || verb !== usual ? derived(verb) : undefined) ?? listed ?? derived(usual);
 }

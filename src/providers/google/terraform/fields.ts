@@ -75,7 +75,8 @@ export function genericStep(type: string, attributes: Attributes): TranslatedSte
   for (const { why, detail } of attributes.omissions) {
     const [key = ''] = detail.split(/[.:]/);
     const isKey =
-      api.rules.key?.some((field) => folded(field) === folded(key)) ?? (!('name' in input) && key === 'display_name');
+      api.rules.naming.foundBy?.some((field) => folded(field) === folded(key)) ??
+      (!('name' in input) && key === 'display_name');
     if (why !== WHY.inferred && (isKey || RESTRICTING.test(key)))
       throw new Untranslatable(WHY.incomplete, `${detail} (${why})`);
   }

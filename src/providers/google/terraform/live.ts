@@ -166,7 +166,7 @@ function askedFor(type: string, { collection, input }: Located, stored: Attribut
   if (collection.get?.options?.['host'] !== undefined && stored.has('host')) options['host'] = stored.need('host');
   if ('name' in input) return new Resource(collection, { ...input, '@options': options });
   const values = rule.reshape?.['']?.(stored.values, stored.values) ?? stored.values;
-  const key = (collection.rules.key ?? ['displayName'])
+  const key = (collection.rules.naming.foundBy ?? ['displayName'])
     .map((field) => [field, values[snakeCase(field)]])
     .filter(([, value]) => typeof value === 'string' && value !== '');
   if (key.length === 0) throw new Untranslatable(WHY.incomplete, "its id is no name in Google's API");

@@ -216,7 +216,7 @@ export function withoutDocumentedDefaults(fields: JsonObject, type: string, coll
 
 /** The declared fields that Google may raise by itself, such as the size of a disk that grows. */
 export function movedPaths(fields: JsonObject, live: JsonObject, { rules }: Collection): string[] {
-  return Object.entries(rules.movedByGoogle ?? {})
+  return Object.entries(rules.compare.movedByGoogle ?? {})
     .filter(([path, causeOf]) => valueAt(fields, path) !== undefined && causeOf(0, valueAt(live, path), live) !== null)
     .map(([path]) => path);
 }

@@ -3,6 +3,7 @@ import type { Observation, PresentObservation } from '../../../../core/steps/res
 import { objectOf } from '../../../../core/values/value.ts';
 import type { Reads } from '../../reads/reads.ts';
 import { ApiKind } from '../model/collections.ts';
+import { NO_RULES } from '../model/refine.ts';
 import { Resource } from '../model/resource.ts';
 import { listResources } from '../read/observe.ts';
 import { dataKindsNear, dataStateOf, holdsData } from './data-kinds.ts';
@@ -25,13 +26,13 @@ async function dataLoss(resource: Resource, seen: PresentObservation, reads: Rea
   const innerKinds = dataKindsNear(kind).filter((inner) => inner.replace(/\.\w+$/, '') === kind);
   const parent = seen.id ?? resource.name;
   const contents = (await Promise.all(innerKinds.map((inner) => namesIn(parent, inner, reads)))).flat();
-  const refinementWarns = contents.length === 0 && rules.deletes !== undefined;
+  const refinementWarns = contents.length === 0 && rules.deletion.alsoDeletes !== undefined;
   return refinementWarns ? [] : [alsoDeletes('its data', contents)];
 }
 
 /** Empty if they can't be listed: the warning then names nothing. */
 async function namesIn(parent: string, kind: string, reads: Reads): Promise<readonly string[]> {
-  const inner = Resource.find(new ApiKind(kind, () => ({})), { parent });
+  const inner = Resource.find(new ApiKind(kind, () => NO_RULES), { parent });
   if (inner === null) return [];
   const listed = await listResources(inner, reads);
   return listed.kind === 'ok' ? listed.value.map((item) => inner.nameOf(item).split('/').slice(-2).join('/')) : [];

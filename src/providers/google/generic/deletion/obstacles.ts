@@ -18,7 +18,7 @@ export function changeability(resource: Resource, change: Changed): Leaf['change
 
 export function canClear(resource: Resource, place: FieldNode): boolean {
   const { field, keys } = place;
-  if (field.isRequired || field.rules.canUpdateTo?.[field.path] !== undefined) return false;
+  if (field.isRequired || field.rules.changes.canUpdateTo?.[field.path] !== undefined) return false;
   const method = methodFor(resource, pathOfChange({ place }));
   const forbids = (one: Field) => (method === 'own' ? one.isIn('fixed') : one.isFixed);
   return method !== null && !fieldsAlong(resource.schema, keys).some(forbids);
@@ -47,7 +47,7 @@ export function findObstacles(resource: Resource, decided: Decided) {
   const parts = fixed.size === 0 && isChanged(merged) ? routedParts(resource, editToShow(resource, decided)) : [];
   const beyondMethods = parts.flatMap(({ paths, calls }) => (calls === null ? paths : []));
   const unwritable = [...unrouted, ...beyondMethods].map((keys) => keys.join('.'));
-  const elsewhere = resource.rules.changedElsewhere ?? {};
+  const elsewhere = resource.rules.changes.changedElsewhere ?? {};
   const blockers = [
     ...[...fixed].map((path) => (path in elsewhere ? needsOtherTool(path, elsewhere[path]) : isFixed(path))),
     ...[...new Set(unwritable)].map((path) => hasNoMethod(resource, path)),
@@ -64,7 +64,8 @@ function fixedPath(resource: Resource, change: Changed): string | null {
   const hasUpdate = (collection.update ?? collection.customUpdate) !== undefined;
   if (fixedAt === null) return method === null && !hasUpdate ? place.field.path : null;
   // A table's mark is about the kind's update. A method of the field's own may still change it.
-  const isRefined = rules.fixed?.includes(fixedAt) === true || rules.canUpdateTo?.[fixedAt] !== undefined;
+  const isRefined =
+    rules.changes.fixed?.includes(fixedAt) === true || rules.changes.canUpdateTo?.[fixedAt] !== undefined;
   return method === 'own' && !isRefined ? null : fixedAt;
 }
 
@@ -90,7 +91,7 @@ function needsOtherTool(path: string, hint = ''): Diagnostic {
 function hasNoMethod({ rules }: Resource, path: string): Diagnostic {
   return diagnostic('UNSUPPORTED', `infra has no method to change ${path}. Google may have one.`, {
     hint:
-      rules.changedElsewhere?.[path.replace(/\..*/, '')] ??
+      rules.changes.changedElsewhere?.[path.replace(/\..*/, '')] ??
       "Change it with Google's own tools, keep the live value, or list the field under create_only.",
   });
 }

@@ -6,6 +6,7 @@ import type { WriteResult } from '../../../lifecycle-provider.ts';
 import type { FailedRead, ListAnswer, Reads } from '../../reads/reads.ts';
 import { encodeName, relativeName } from '../../tables/names.ts';
 import { ApiKind } from '../model/collections.ts';
+import { NO_RULES } from '../model/refine.ts';
 import { type Live, listMember, listRequest } from '../model/requests.ts';
 import { Resource } from '../model/resource.ts';
 import { isGone, listResources, lookUp } from '../read/observe.ts';
@@ -86,7 +87,7 @@ async function occupantsOf(resource: Resource, live: Live, reads: Reads): Promis
 }
 
 function collectionIn(parent: string, kind: string): Resource | null {
-  return Resource.find(new ApiKind(kind, () => ({})), { parent });
+  return Resource.find(new ApiKind(kind, () => NO_RULES), { parent });
 }
 
 function named(kind: string, id: string) {

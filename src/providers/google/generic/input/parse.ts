@@ -33,7 +33,7 @@ export function parseStep(
 ): { desired: ValueObject; problems: readonly LinkProblem[] } {
   const validator = new Validator(kind.name);
   const written = withShortInputs(kind, verb, {
-    ...(kind.rules.normalize?.(step.input) ?? step.input),
+    ...(kind.rules.input.normalize?.(step.input) ?? step.input),
     ...readModifiers(kind, step.modifiers ?? {}, validator),
   });
   for (const key of Object.keys(step.input).filter((one) => one.startsWith(MODIFIER)))
@@ -47,12 +47,12 @@ export function parseStep(
   checkCarriers(resource, validator);
   return {
     desired,
-    problems: [...validator.problems, ...idleRestart(resource), ...(resource.rules.check?.(desired) ?? [])],
+    problems: [...validator.problems, ...idleRestart(resource), ...(resource.rules.input.check?.(desired) ?? [])],
   };
 }
 
 function idleRestart({ rules, desired }: Resource): LinkProblem[] {
-  if (rules.needsStop !== undefined || !('@allow_restart' in desired)) return [];
+  if (rules.changes.needsStop !== undefined || !('@allow_restart' in desired)) return [];
   const detail = '"allow_restart" has no effect here: infra stops and starts only Compute instances.';
   return [
     { path: ['..', 'allow_restart'], code: 'RESTART_UNUSED', detail, hint: 'remove it', isFormat: true, isDoubt: true },
@@ -90,14 +90,14 @@ function readModifiers(kind: ApiKind, modifiers: ValueObject, validator: Validat
 }
 
 /** The inputs that each of a refinement's name templates takes. */
-export function shortInputs({ name = [] }: Rules): { template: string; keys: string[] }[] {
-  return [name].flat().map((template) => ({ template, keys: [...new Set(template.match(/(?<=\{)\w+/g))] }));
+export function shortInputs({ naming: { templates = [] } }: Rules): { template: string; keys: string[] }[] {
+  return [templates].flat().map((template) => ({ template, keys: [...new Set(template.match(/(?<=\{)\w+/g))] }));
 }
 
 function withShortInputs(kind: ApiKind, verb: Verb, written: ValueObject): ValueObject {
   const values = { ...written };
   const { name, project, '@options': options } = written;
-  if (kind.rules.context !== undefined && project !== undefined) {
+  if (kind.rules.naming.context !== undefined && project !== undefined) {
     const id = typeof project === 'string' ? project.replace(/^projects\//, '') : project;
     values['@options'] = { project: id, ...(isMap(options) ? options : {}) };
     delete values['project'];
@@ -148,7 +148,8 @@ function locate(kind: ApiKind, verb: Verb, written: ValueObject, validator: Vali
     return validator.report('WILDCARD', [key], detail, hints[key]);
   }
   if (verb !== 'list' && resource.name === '' && resource.key.every((field) => field === 'parent')) {
-    const needed = resource.rules.key?.join(', ') ?? 'displayName, or the other fields that tell it from its siblings';
+    const needed =
+      resource.rules.naming.foundBy?.join(', ') ?? 'displayName, or the other fields that tell it from its siblings';
     const detail = 'Google gives this resource its name, so infra finds it by its fields.';
     return validator.report('MISSING_KEY', [], detail, `declare ${needed}`);
   }
@@ -189,7 +190,7 @@ function checkOptions({ collection, desired, fields, name, rules }: Resource, ve
   const read = name === '' ? 'list' : 'get';
   const write = ({ ensure: 'create', delete: 'delete', describe: read, list: read } as const)[verb];
   for (const used of [read, write] as const) {
-    const given = { ...rules.always?.[used], ...fields, ...options };
+    const given = { ...rules.requests.options?.[used], ...fields, ...options };
     const offered = Object.entries(collection[used]?.options ?? {});
     const missing = offered.find(([key, type]) => type.endsWith('*') && !(key in given))?.[0];
     if (missing === undefined) continue;

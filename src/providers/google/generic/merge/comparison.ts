@@ -37,7 +37,7 @@ export interface MergeHistory {
   readonly history?: FieldHistory | undefined;
   readonly droppedLabels?: readonly string[];
   /** The lists that hold other steps' grants. */
-  readonly shared?: Rules['shared'];
+  readonly shared?: Rules['lists']['shared'];
   readonly learned?: readonly Spelling[];
   /** The paths of cleared fields to which Google has given its default. */
   readonly defaulted?: readonly string[];
@@ -97,7 +97,10 @@ export function hasDeclaredKey(resource: Resource, live: JsonObject, lookups: Lo
 function inputOf(resource: Resource, live: JsonObject, past: MergeHistory, lookups: Lookups): MergeInput {
   const { collection, rules, fields, createOnly, desired } = resource;
   const schema = past.shared
-    ? new Field({ ...collection, rules: { ...rules, shared: { ...rules.shared, ...past.shared } } })
+    ? new Field({
+        ...collection,
+        rules: { ...rules, lists: { ...rules.lists, shared: { ...rules.lists.shared, ...past.shared } } },
+      })
     : resource.schema;
   const { recorded, history = null, droppedLabels = [], learned = [], defaulted = [], isWritten = false } = past;
   const applied = isJsonObject(recorded) ? recorded : undefined;

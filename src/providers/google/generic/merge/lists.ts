@@ -43,7 +43,7 @@ export interface Merger {
 export function splitShared({ input, fits }: Merger, place: FieldNode, declared: readonly Json[]) {
   const { field } = place;
   const live = field.isIn('sets') ? distinct(listOf(place.live)) : listOf(place.live);
-  const mayBeTheirs = field.rules.shared?.[field.path];
+  const mayBeTheirs = field.rules.lists.shared?.[field.path];
   if (mayBeTheirs === undefined) return { ours: live, foreign: [] };
   const claimed = [declared, listOf(place.applied)].flatMap((list) => [
     ...pairSurely(field, list, live, fits).values(),
@@ -104,7 +104,7 @@ export class ListMerge {
     const inner = elements.flatMap(({ findings }, our) => (this.#pairs.has(our) ? findings : []));
     const findings = [...this.#membership(seen, managed), ...inner, ...this.#respellings()];
     const foreign = this.#foreign.map((element) => sentBack(element, this.#place.field.item));
-    const isLive = this.#place.live !== undefined || this.#place.field.rules.shared?.[this.#place.field.path];
+    const isLive = this.#place.live !== undefined || this.#place.field.rules.lists.shared?.[this.#place.field.path];
     return {
       next: [...elements.map(({ next }) => next ?? null), ...foreign],
       managed,

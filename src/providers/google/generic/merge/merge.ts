@@ -69,14 +69,15 @@ function mergeValue(merger: Merger, place: FieldNode, declared: Json): Merged {
 
   const merged = mergeByShape(merger, isUnanswered(place) ? asLastApplied(input, place, declared) : place, declared);
   if (!isChanged(merged)) return { ...merged, actual: declared };
-  if (field.rules.same?.[field.path]?.(declared, live, input.live, input.declared) === true) {
+  if (field.rules.compare.same?.[field.path]?.(declared, live, input.live, input.declared) === true) {
     const findings = merged.findings.filter(({ kind }) => kind === 'carried');
     const next = typeof live === 'object' ? sentBack(live, field) : merged.next;
     return { next, managed: declared, seen: merged.seen, actual: declared, findings };
   }
   // A list's elements have its path, and the remaining rules are about the list.
   if (place.isElement) return merged;
-  const causeIn = (resource: JsonObject) => field.rules.movedByGoogle?.[field.path]?.(declared, live, resource) ?? null;
+  const causeIn = (resource: JsonObject) =>
+    field.rules.compare.movedByGoogle?.[field.path]?.(declared, live, resource) ?? null;
   const cause = causeIn(input.live) && causeIn(input.updated ?? input.live);
   return cause === null ? markFixed(input, merged, place, declared) : yielded(input, place, declared, cause);
 }
@@ -85,7 +86,7 @@ function mergeByShape(merger: Merger, place: FieldNode, declared: Json): Merged 
   const { field } = place;
   if (isJsonObject(declared)) return mergeObject(merger, place, declared);
   if (Array.isArray(declared)) return new ListMerge(merger, place, declared).result();
-  const clearsSharedList = declared === null && field.rules.shared?.[field.path] !== undefined;
+  const clearsSharedList = declared === null && field.rules.lists.shared?.[field.path] !== undefined;
   return clearsSharedList ? new ListMerge(merger, place, []).result() : mergeScalar(merger.input, place, declared);
 }
 
@@ -178,13 +179,15 @@ function isDisplaced(input: MergeInput, object: FieldNode, key: string, declared
   const member = placeIn(object, key);
   if (member.field.isOutputOnly || isGuard(member.field) || isLetGo(input, member)) return false;
   const excludes = (other: string) =>
-    field.rules.excludes?.[`${field.path}.${other}`]?.includes(key) && !isAbsent(declared[other], field.at(other));
+    field.rules.choices.excludes?.[`${field.path}.${other}`]?.includes(key) &&
+    !isAbsent(declared[other], field.at(other));
   // Google refuses two alternatives together, so a new one displaces the live one, whoever set that.
   const takesOver = (rival: FieldNode, value: Json | undefined) =>
     isChosen(value, rival.field) && (wasApplied(input, member) || (rival.live === undefined && !rival.isInputOnly));
   const rivals = isChosen(member.live, member.field) ? field.alternativesTo(key) : [];
   if (rivals.some((other) => takesOver(placeIn(object, other), declared[other]))) return true;
-  const isRuledOut = field.rules.ruledOut?.[member.field.path]?.(declared) || Object.keys(declared).some(excludes);
+  const isRuledOut =
+    field.rules.choices.ruledOut?.[member.field.path]?.(declared) || Object.keys(declared).some(excludes);
   return !isAbsent(member.live, member.field) && (field.isIn('exact') || isRuledOut);
 }
 
@@ -211,7 +214,7 @@ function yielded(input: MergeInput, place: FieldNode, declared: Json, cause: str
 
 /** A fixed field forbids every change inside it. One with `canUpdateTo` forbids them if the declared value can't be reached. */
 function markFixed(input: MergeInput, merged: Merged, { field, live }: FieldNode, declared: Json): Merged {
-  const canReach = field.rules.canUpdateTo?.[field.path]?.(declared, live, input.live);
+  const canReach = field.rules.changes.canUpdateTo?.[field.path]?.(declared, live, input.live);
   const isFixed = canReach === undefined ? field.isFixed : !canReach;
   if (!isFixed && (canReach === undefined || field.type === 'list')) return merged;
   const changes = ofKind(merged.findings, 'changed').map((one) => ({ ...one, fixedAt: isFixed ? field.path : null }));

@@ -19,7 +19,7 @@ export function keyOf(list: Field, declared: readonly Json[], live: readonly Jso
     const isUsed = (declared.length === 0 ? theirs : ours).length > 0;
     return isUsed && [ours, theirs].every((ids) => new Set(ids).size === ids.length);
   };
-  return [list.rules.keyed?.[list.path] ?? USUAL_KEYS].flat().find(isKey) ?? '';
+  return [list.rules.lists.keyed?.[list.path] ?? USUAL_KEYS].flat().find(isKey) ?? '';
 }
 
 export function idOf(element: Json | undefined, key: string): string | null {
@@ -29,7 +29,7 @@ export function idOf(element: Json | undefined, key: string): string | null {
 
 /** Whether the elements can have no key, so that only their values say which is which. */
 export function isAnonymous({ item, rules, path }: Field): boolean {
-  return rules.keyed?.[path] === undefined && !USUAL_KEYS.some((key) => item.keys.includes(key));
+  return rules.lists.keyed?.[path] === undefined && !USUAL_KEYS.some((key) => item.keys.includes(key));
 }
 
 /** Pairs the elements that have the same key, and then those without keys that are as declared. */

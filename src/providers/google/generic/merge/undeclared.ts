@@ -33,7 +33,7 @@ export function mergeUndeclared(merger: Merger, place: FieldNode): Merged {
   if (!isSentBack(field) || isGuard(field) || isAbsent(live, field)) return kept(place, []);
   if (top === 'labels' || !wasApplied(input, place))
     return kept(place, [{ kind: 'carried', path: place.path }, ...secretLetGo(input, place)]);
-  if (field.rules.shared?.[field.path] !== undefined) return droppedElements(merger, place);
+  if (field.rules.lists.shared?.[field.path] !== undefined) return droppedElements(merger, place);
   const hasAppliedMembers = Object.keys(objectOf(place.applied)).length > 0 || isRememberedBelow(input, place);
   return isJsonObject(live) && hasAppliedMembers ? droppedObject(merger, place) : dropped(input, place, [place.path]);
 }
@@ -143,7 +143,7 @@ function reasonToWait({ history }: MergeInput, { isRewritten }: FieldNode, pruna
 function reasonToKeep(input: MergeInput, place: FieldNode): Stay | null {
   const { field } = place;
   if (!input.canClear(place)) return 'fixed';
-  const rule = field.rules.keptByPrune?.[field.path];
+  const rule = field.rules.compare.keptByPrune?.[field.path];
   const isGuarded = typeof rule === 'function' ? rule(input.declared) : rule;
   return (isGuarded ?? (SAFEGUARD.test(field.path) && !isFreeText(field))) ? 'safeguard' : null;
 }

@@ -73,7 +73,7 @@ export class ApiKind {
     }
     if (!versions.includes(version)) return [];
     const api = tableOf(service, version);
-    const { part } = rules;
+    const { part } = rules.naming;
     const wanted = (part?.of ?? this.name).slice(service.length + 1);
     const found = Object.entries(api.collections).flatMap(([path, table]): Collection[] => {
       const kinds = kindsOfPath(path);
@@ -111,7 +111,7 @@ export function isFoundByFact({ create, get, list, api, type = '' }: Collection)
 export function mayOmitName(collection: Collection): boolean {
   const { create, list, rules } = collection;
   if (create === undefined || list === undefined) return isFoundByFact(collection);
-  return create.carries === undefined || create.mayOmitName === true || rules.key !== undefined;
+  return create.carries === undefined || create.mayOmitName === true || rules.naming.foundBy !== undefined;
 }
 
 /** The kinds of a service, in any version: `pubsub.topics`. */

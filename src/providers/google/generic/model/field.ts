@@ -19,19 +19,21 @@ const TYPES = {
 
 export type FieldType = (typeof TYPES)[keyof typeof TYPES] | 'any';
 
-type PathRule =
-  | 'fixed'
-  | 'writeOnly'
-  | 'secret'
-  | 'uncertain'
-  | 'sets'
-  | 'ordered'
-  | 'exact'
-  | 'keepFalse'
-  | 'removeFirst'
-  | 'notReturned'
-  | 'serverRewritten'
-  | 'notSentBack';
+/** The rules that are lists of paths. */
+const PATH_RULES = {
+  fixed: (rules: Rules) => rules.changes.fixed,
+  uncertain: (rules: Rules) => rules.changes.uncertain,
+  writeOnly: (rules: Rules) => rules.secrets.writeOnly,
+  mayBeLiteral: (rules: Rules) => rules.secrets.mayBeLiteral,
+  sets: (rules: Rules) => rules.lists.sets,
+  ordered: (rules: Rules) => rules.lists.ordered,
+  exact: (rules: Rules) => rules.compare.exact,
+  keepFalse: (rules: Rules) => rules.compare.keepFalse,
+  notReturned: (rules: Rules) => rules.compare.notReturned,
+  serverRewritten: (rules: Rules) => rules.compare.serverRewritten,
+  removeFirst: (rules: Rules) => rules.update.removeFirst,
+  notSentBack: (rules: Rules) => rules.update.notSentBack,
+};
 
 /** Lists whose order is their meaning in every API. */
 const SEQUENCE = /(^|\.)(args|commands?|steps|stages)$|^fields$/;
@@ -77,7 +79,7 @@ export class Field {
   }
 
   get isSecret(): boolean {
-    return this.refusesLiteral || this.#flags.includes('%') || this.isIn('secret');
+    return this.refusesLiteral || this.#flags.includes('%') || this.isIn('mayBeLiteral');
   }
 
   /** A secret that a playbook may not spell out. */
@@ -112,10 +114,10 @@ export class Field {
   /** Whether Google's documents or the refinement say that an update can change it. */
   get isKnownChangeable(): boolean {
     const { path, rules } = this;
-    if (this.isFixed || rules.uncertain?.some((other) => isWithin(path, other))) return false;
-    if (rules.knownInDepth === true || this.hasOwnMethod) return true;
+    if (this.isFixed || rules.changes.uncertain?.some((other) => isWithin(path, other))) return false;
+    if (rules.changes.knownInDepth === true || this.hasOwnMethod) return true;
     const listed = this.#collection.update === undefined ? [] : (this.#listedPaths ?? ['labels']);
-    return [...listed, ...Object.keys(rules.canUpdateTo ?? {})].some((other) => isWithin(path, other));
+    return [...listed, ...Object.keys(rules.changes.canUpdateTo ?? {})].some((other) => isWithin(path, other));
   }
 
   /** The update method lists the fields that it takes, and not this one. Such lists go out of date. */
@@ -129,7 +131,7 @@ export class Field {
     const { own = {}, lists, rules } = this.#collection;
     const written = [
       ...Object.values(own).flatMap(({ sets }) => sets ?? []),
-      ...Object.keys({ ...lists, ...rules.own }),
+      ...Object.keys({ ...lists, ...rules.update.methods }),
     ];
     return written.some((key) => isWithin(this.path, key));
   }
@@ -141,7 +143,7 @@ export class Field {
   /** The members of this object that can't be set together with `key`. */
   alternativesTo(key: string): readonly string[] {
     const member = this.at(key);
-    const groups = this.rules.alternatives?.filter((group) => group.includes(member.path)) ?? [];
+    const groups = this.rules.choices.alternatives?.filter((group) => group.includes(member.path)) ?? [];
     const named = groups.flat().map((path) => path.replace(/.*\./, ''));
     const inOneof = member.#oneof === '' ? [] : this.keys.filter((other) => this.at(other).#oneof === member.#oneof);
     return [...new Set([...named, ...inOneof])].filter((other) => other !== key);
@@ -152,8 +154,8 @@ export class Field {
     return this.#flags.replace(/\D/g, '');
   }
 
-  isIn(rule: PathRule): boolean {
-    return this.rules[rule]?.includes(this.path) === true;
+  isIn(rule: keyof typeof PATH_RULES): boolean {
+    return PATH_RULES[rule](this.rules)?.includes(this.path) === true;
   }
 
   /** An enum's values, with '' for `*_UNSPECIFIED`. */
@@ -226,7 +228,7 @@ function topLevelFields({ api, type = '', create, rules, own = {} }: Collection)
     if ((fields[key] ?? '-') === '-') fields[key] = `${notation}${notation.includes('~') ? '' : '~'}<!+`;
   }
   for (const { sets = '' } of Object.values(own)) if (fields[sets] === '-') fields[sets] = '?';
-  for (const [key, method] of Object.entries(rules.own ?? {}))
+  for (const [key, method] of Object.entries(rules.update.methods ?? {}))
     if (fields[key] === '-') fields[key] = notationOf(method);
   return fields;
 }

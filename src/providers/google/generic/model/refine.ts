@@ -30,25 +30,14 @@ export interface Setter {
 /** A kind as the API tables and its rules make it. */
 export type BuiltKind = ResourceDefinition & { readonly write: Writer };
 
-/** The facts about a kind that Google's discovery documents leave out. */
-export interface Rules {
-  /** Its name in messages. Default: the singular of the collection. */
-  readonly noun?: string;
-  /** An `input`, for docs/actions.md and `infra explain`. */
-  readonly example?: JsonObject;
-  readonly permissions?: Permissions;
-  /** It needs a delete of its own before its project's. */
-  readonly outlivesContainer?: boolean;
-
-  /** Replaces parts of the built kind, where no rule can say what it needs. */
-  readonly extend?: (built: BuiltKind) => Partial<BuiltKind>;
-
+/** How a step names the resource, and how it is found. */
+interface NamingRules {
   /** Short inputs: `projects/{project}/topics/{name}`. The first template whose inputs are all there makes the name. */
-  readonly name?: string | readonly string[];
+  readonly templates?: string | readonly string[];
   /** Fields of the result that follow from the name, so other steps know them before it exists. */
   readonly fromName?: ByPath<(name: string) => string>;
   /** The fields that find a resource whose name Google gives. */
-  readonly key?: readonly string[];
+  readonly foundBy?: readonly string[];
   /** Google's list also has the resources of other parents. */
   readonly listsOtherParents?: boolean;
   /** For names without a project: `project` is an input and option, and this live field has the project's number. */
@@ -64,15 +53,20 @@ export interface Rules {
     readonly type: string;
     readonly calls?: Readonly<Record<'create' | 'update' | 'delete', (element: JsonObject, id: string) => PartCall>>;
   };
+}
+
+/** Inputs that are no plain fields. */
+interface InputRules {
   /** Rewrites the input before it is read, and again when unknown values have become known. */
   readonly normalize?: (input: ValueObject) => ValueObject;
   /** Inputs that are no writable fields, and that `normalize` takes away. */
-  readonly ownInputs?: readonly string[];
+  readonly extraKeys?: readonly string[];
   /** Further checks of an ensure step's name and fields. */
   readonly check?: (desired: ValueObject) => readonly LinkProblem[];
-  /** `references` add to the declared texts; the other rules replace the general ones. */
-  readonly order?: Partial<OrderRules>;
+}
 
+/** Which fields an update can change. */
+interface ChangeRules {
   /** Its fixed fields are all listed, so every other field is known to be changeable. */
   readonly knownInDepth?: boolean;
   /** Exceptions to `knownInDepth`: Google may refuse a change of these. */
@@ -82,12 +76,32 @@ export interface Rules {
   readonly canUpdateTo?: ByPath<(declared: Json, live: Json | undefined, resource: JsonObject) => boolean>;
   /** The hints for changes that Google can make and this step cannot. A plan advises no replacement for them. */
   readonly changedElsewhere?: ByPath<string>;
-  /** Secrets: taken from the environment, never shown or compared. */
-  readonly writeOnly?: Paths;
-  /** Secrets that a playbook may also spell out. */
-  readonly secret?: Paths;
+  /** Fields that change only between the resource's `stop` and `start`. */
+  readonly needsStop?: Paths;
+}
+
+/** When a live value counts as the declared one. */
+interface CompareRules {
   /** On a list, the function is asked about the whole list and then about pairs of elements. */
   readonly same?: ByPath<Same>;
+  /** References that Google answers as a `field` of the resource with that `name`. Null: the text is no reference. */
+  readonly resolved?: ByPath<{ readonly field: string; name(declared: string, parent: string): string | null }>;
+  /** Fields that Google changes because the resource asks for it. The function names the cause, or null for none. */
+  readonly movedByGoogle?: ByPath<(declared: Json, live: Json | undefined, resource: JsonObject) => string | null>;
+  /** Google leaves these out of its answers, so they are compared with the last applied value. */
+  readonly notReturned?: Paths;
+  /** Google answers a copy of its own, so these are compared with the last applied value. */
+  readonly serverRewritten?: Paths;
+  /** Fields whose `false`, `0` or `{}` differs from no value. */
+  readonly keepFalse?: Paths;
+  /** Objects and maps that are managed whole: a key that is left out has to be empty. */
+  readonly exact?: Paths;
+  /** Dropped fields that `--prune` keeps, beyond protection, backups, retention and keys. Only `null` clears them. */
+  readonly keptByPrune?: ByPath<true | ((declared: JsonObject) => boolean)>;
+}
+
+/** How a list's elements are matched. */
+interface ListRules {
   /** Lists in which a repeated element counts once. Order is ignored in other lists too. */
   readonly sets?: Paths;
   /** Lists whose order is their meaning. A keyed list can be ordered too. */
@@ -97,52 +111,61 @@ export interface Rules {
   /** Lists that others add to. An element that no step declared stays: any, or one that the function accepts. */
   readonly shared?: ByPath<true | ((element: Json, declared: JsonObject) => boolean)>;
   /** The lists that grant steps add to, as `shared` has them. `grants` are those of all resources. */
-  readonly sharedWithGrants?: (name: string, grants: readonly JsonObject[]) => Rules['shared'];
+  readonly sharedWithGrants?: (name: string, grants: readonly JsonObject[]) => Rules['lists']['shared'];
+}
+
+/** Fields that exclude each other. */
+interface ChoiceRules {
   /** Groups of sibling fields. Declaring one clears the others of its group that were applied earlier. */
   readonly alternatives?: readonly Paths[];
-  /** Fields that Google changes because the resource asks for it. The function names the cause, or null for none. */
-  readonly movedByGoogle?: ByPath<(declared: Json, live: Json | undefined, resource: JsonObject) => string | null>;
-  /** Google leaves these out of its answers, so they are compared with the last applied value. */
-  readonly notReturned?: Paths;
-  /** Google answers a copy of its own, so these are compared with the last applied value. */
-  readonly serverRewritten?: Paths;
-  /** Live fields that an update leaves out unless the step declares them. */
-  readonly notSentBack?: Paths;
-  /** Top-level fields that every update repeats as declared while Google answers another value that is the `same`. */
-  readonly sentAlong?: Paths;
-  /** Dropped fields that `--prune` keeps, beyond protection, backups, retention and keys. Only `null` clears them. */
-  readonly keptByPrune?: ByPath<true | ((declared: JsonObject) => boolean)>;
-  /** References that Google answers as a `field` of the resource with that `name`. Null: the text is no reference. */
-  readonly resolved?: ByPath<{ readonly field: string; name(declared: string, parent: string): string | null }>;
-  /** Describes a failed state that the usual `state`, `status` and conditions don't show. */
-  readonly failure?: (live: JsonObject) => string | null;
-  /** An update of these top-level fields, with these query options, deploys a failed resource again. */
-  readonly repair?: { readonly fields: Paths; readonly options?: JsonObject };
-  /** Objects and maps that are managed whole: a key that is left out has to be empty. */
-  readonly exact?: Paths;
   /** Members of an object that Google refuses together. Declaring the one clears the listed ones. */
   readonly excludes?: ByPath<readonly string[]>;
   /** Fields that Google refuses beside certain values of their declared siblings. The update clears them. */
   readonly ruledOut?: ByPath<(siblings: JsonObject) => boolean>;
-  /** Fields whose `false`, `0` or `{}` differs from no value. */
-  readonly keepFalse?: Paths;
+}
+
+/** Fields that are secret although the API table does not say so. */
+interface SecretRules {
+  /** Secrets: taken from the environment, never shown or compared. */
+  readonly writeOnly?: Paths;
+  /** Secrets that a playbook may also spell out. */
+  readonly mayBeLiteral?: Paths;
+}
+
+/** States of a live resource: failed, deleted, not yet readable. */
+interface HealthRules {
+  /** Describes a failed state that the usual `state`, `status` and conditions don't show. */
+  readonly failure?: (live: JsonObject) => string | null;
+  /** An update of these top-level fields, with these query options, deploys a failed resource again. */
+  readonly repair?: { readonly fields: Paths; readonly options?: JsonObject };
   /** Whether a resource that can still be read is deleted. Default: the usual markers of a soft delete. */
   readonly gone?: (live: JsonObject) => boolean;
+  /** A new resource has to be readable this often in a row before other steps use it. */
+  readonly waitUntilReadable?: { readonly reads: number };
+}
 
+/** Additions to every request. */
+interface RequestRules {
   /** Fields that a create sends unless the step declares them. */
   readonly defaults?: JsonObject;
   /** Options that are sent unless the step gives them. */
-  readonly always?: Readonly<Partial<Record<'get' | 'list' | 'create' | 'update' | 'delete', JsonObject>>>;
+  readonly options?: Readonly<Partial<Record<'get' | 'list' | 'create' | 'update' | 'delete', JsonObject>>>;
+  /** Rewrites every finished request, reads included. */
+  readonly rewrite?: (request: ApiRequest, desired: JsonObject) => ApiRequest;
+  /** Puts declared values into the form that Google reads them in. Facts and digests keep them as declared. */
+  readonly encode?: ((body: Json) => Json) | undefined;
+}
+
+/** How changed fields become update requests. */
+interface UpdateRules {
   /** Top-level fields with a method of their own, which takes the field; or one method without a body for each value. */
-  readonly own?: ByPath<string | Readonly<Record<string, string>>>;
+  readonly methods?: ByPath<string | Readonly<Record<string, string>>>;
   /** Requests for fields at any depth that the API table links to no method. */
   readonly setters?: readonly Setter[];
   /** For an update whose request is not the resource: what it puts before the names of an object's members. */
   readonly slotPrefixes?: ByPath<string>;
   /** Top-level fields whose calls depend on what changes in them. */
   readonly calls?: ByPath<CallsFor>;
-  /** Fields that change only between the resource's `stop` and `start`. */
-  readonly needsStop?: Paths;
   /** Its PATCH replaces the resource, although the API table does not say `replaces`. */
   readonly replacesWhole?: boolean;
   readonly maskPrefix?: string;
@@ -152,27 +175,76 @@ export interface Rules {
   readonly ownUpdates?: readonly Paths[];
   /** Keyed lists that can't lose and gain elements in one update. */
   readonly removeFirst?: Paths;
-  /** Rewrites every finished request, reads included. */
-  readonly request?: (request: ApiRequest, desired: JsonObject) => ApiRequest;
-  /** Puts declared values into the form that Google reads them in. Facts and digests keep them as declared. */
-  readonly encode?: ((body: Json) => Json) | undefined;
-  /** A new resource has to be readable this often in a row before other steps use it. */
-  readonly waitUntilReadable?: { readonly reads: number };
-  readonly retention?: { readonly days: number; readonly undelete: boolean };
-  /** The contents that a delete destroys, for the plan's warning: `all its versions`. */
-  readonly deletes?: string;
+  /** Live fields that an update leaves out unless the step declares them. */
+  readonly notSentBack?: Paths;
+  /** Top-level fields that every update repeats as declared while Google answers another value that is the `same`. */
+  readonly sentAlong?: Paths;
+}
 
+/** The effects of a delete. */
+interface DeletionRules {
+  /** The contents that a delete destroys, for the plan's warning: `all its versions`. */
+  readonly alsoDeletes?: string;
+  readonly retention?: { readonly days: number; readonly undelete: boolean };
+  /** It needs a delete of its own before its project's. */
+  readonly outlivesContainer?: boolean;
+}
+
+/** How `import` finds and writes it. */
+interface ImportRules {
   /** For `import`, where the path has no parent: the patterns of the parents that a list takes, such as `tagKeys/*`. */
   readonly listedIn?: readonly string[];
   /** List and create take the parent as a full resource name, with a project's number. */
   readonly listedByFullName?: boolean;
   /** Top-level fields that `import` leaves out, because they repeat another field or change by themselves. */
-  readonly notImported?: Paths;
+  readonly omits?: Paths;
   /** The locations that `import` looks in. Default: all. */
   readonly locations?: readonly string[];
   /** Google creates and deletes this resource itself, so `import` leaves it out. Default: `singleton`. */
   readonly isBuiltIn?: (live: JsonObject, parent: JsonObject) => boolean;
 }
+
+/** The facts about a kind that Google's discovery documents leave out. */
+export interface Rules {
+  /** Its name in messages. Default: the singular of the collection. */
+  readonly noun?: string;
+  /** An `input`, for docs/actions.md and `infra explain`. */
+  readonly example?: JsonObject;
+  readonly permissions?: Permissions;
+  /** Replaces parts of the built kind, where no rule can say what it needs. */
+  readonly extend?: (built: BuiltKind) => Partial<BuiltKind>;
+  /** `references` add to the declared texts; the other rules replace the general ones. */
+  readonly order?: Partial<OrderRules>;
+
+  readonly naming: NamingRules;
+  readonly input: InputRules;
+  readonly changes: ChangeRules;
+  readonly compare: CompareRules;
+  readonly lists: ListRules;
+  readonly choices: ChoiceRules;
+  readonly secrets: SecretRules;
+  readonly health: HealthRules;
+  readonly requests: RequestRules;
+  readonly update: UpdateRules;
+  readonly deletion: DeletionRules;
+  readonly import: ImportRules;
+}
+
+/** The rules of a kind that no file refines. */
+export const NO_RULES: Rules = {
+  naming: {},
+  input: {},
+  changes: {},
+  compare: {},
+  lists: {},
+  choices: {},
+  secrets: {},
+  health: {},
+  requests: {},
+  update: {},
+  deletion: {},
+  import: {},
+};
 
 export interface Refinement extends Rules {
   /** The action without `google.` and the verb: `storage.buckets`. */
@@ -180,8 +252,8 @@ export interface Refinement extends Rules {
 }
 
 /** A file in `services/` exports the result as `refinement`. */
-export function refine(kind: string, rules: Rules): Refinement {
-  return { kind, ...rules };
+export function refine(kind: string, rules: Partial<Rules>): Refinement {
+  return { kind, ...NO_RULES, ...rules };
 }
 
 export const ignoreCase: Same = (declared, live) =>

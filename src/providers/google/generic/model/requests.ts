@@ -62,7 +62,12 @@ type Content = Omit<Call, 'method' | 'verb' | 'always'>;
 
 export function standardRequest(resource: Resource, which: keyof typeof USUAL_VERBS, content: Content): ApiRequest {
   const method = resource.collection[which] ?? {};
-  return requestOf(resource, { method, verb: USUAL_VERBS[which], always: resource.rules.always?.[which], ...content });
+  return requestOf(resource, {
+    method,
+    verb: USUAL_VERBS[which],
+    always: resource.rules.requests.options?.[which],
+    ...content,
+  });
 }
 
 function requestOf(resource: Resource, call: Call): ApiRequest {
@@ -88,9 +93,9 @@ function requestOf(resource: Resource, call: Call): ApiRequest {
       collection.api.prefix +
       (method.path === undefined ? collection.base + call.path : unusualPath(resource, method.path, name)),
     ...(Object.keys(query).length === 0 ? {} : { query }),
-    ...(body === undefined ? {} : { body: objectOf(rules.encode?.(body) ?? body) }),
+    ...(body === undefined ? {} : { body: objectOf(rules.requests.encode?.(body) ?? body) }),
   };
-  return rules.request?.(request, displayObject(resource.desired)) ?? request;
+  return rules.requests.rewrite?.(request, displayObject(resource.desired)) ?? request;
 }
 
 function unusualPath(resource: Resource, pattern: string, name: string): string {
@@ -105,12 +110,12 @@ export function pathOf({ collection, collectionName }: Resource, name: string): 
 
 /** Reads the resource, or the holder of a part. */
 export function getRequest(resource: Resource, name: string): ApiRequest {
-  const path = pathOf(resource, resource.rules.part === undefined ? name : resource.parent);
+  const path = pathOf(resource, resource.rules.naming.part === undefined ? name : resource.parent);
   return standardRequest(resource, 'get', { path, name });
 }
 
 export function listRequest(resource: Resource): ApiRequest {
-  const path = encodeName(resource.rules.part === undefined ? resource.collectionName : resource.parent);
+  const path = encodeName(resource.rules.naming.part === undefined ? resource.collectionName : resource.parent);
   return standardRequest(resource, 'list', { path, name: '' });
 }
 
@@ -145,8 +150,8 @@ export function createWrite(resource: Resource): Write {
   const later = setAfterCreate(resource);
   const isSent = (value: Json, { type, path }: Field) =>
     value !== null && (value !== '' || type === 'text' || type === 'any') && !later.includes(path);
-  const fields = mergePatch(rules.defaults, filtered(resource.fields, schema, isSent));
-  if (rules.part !== undefined) return partWrite(resource, 'create', () => fields);
+  const fields = mergePatch(rules.requests.defaults, filtered(resource.fields, schema, isSent));
+  if (rules.naming.part !== undefined) return partWrite(resource, 'create', () => fields);
   const where = (isBeside: boolean) =>
     Object.fromEntries(Object.entries(fields).filter(([key]) => schema.at(key).isBeside === isBeside));
   const body = method.wrapper === undefined ? fields : { ...where(true), [method.wrapper]: where(false) };
@@ -155,7 +160,7 @@ export function createWrite(resource: Resource): Write {
 }
 
 export function deleteWrite(resource: Resource): Write {
-  if (resource.rules.part !== undefined) return partWrite(resource, 'delete', ({ body }) => body);
+  if (resource.rules.naming.part !== undefined) return partWrite(resource, 'delete', ({ body }) => body);
   const method = resource.collection.delete ?? {};
   const build = ({ name, body }: Live) => {
     const slots: Slots = method.options?.['etag'] === undefined ? [] : [['?etag', body['etag']]];
@@ -193,7 +198,7 @@ export function partWrite(
   fieldsOf: (live: Live) => JsonObject,
 ): Write {
   const { collection, rules, schema, name } = resource;
-  const { list = '', key = '', calls } = rules.part ?? {};
+  const { list = '', key = '', calls } = rules.naming.part ?? {};
   const method = collection.update ?? {};
   const id = name.slice(resource.collectionName.length + 1);
   const path = encodeName(resource.parent);

@@ -104,7 +104,7 @@ export class Resource {
 
   get isSingleton(): boolean {
     const { create, update } = this.collection;
-    return this.rules.singleton?.(this.name) ?? (create === undefined && update !== undefined);
+    return this.rules.naming.singleton?.(this.name) ?? (create === undefined && update !== undefined);
   }
 
   /** Whether the step has a new `revision` or a new secret version, which sends its write-only fields again. */
@@ -119,7 +119,7 @@ export class Resource {
     if (this.name !== '') return [];
     const natural = NATURAL_KEYS.find((key) => key in this.fields);
     const declared = (keys: readonly string[]) => keys.filter((key) => key in this.fields);
-    if (this.rules.key !== undefined) return declared(this.rules.key);
+    if (this.rules.naming.foundBy !== undefined) return declared(this.rules.naming.foundBy);
     if (natural !== undefined) return declared(['parent', natural]);
     return Object.keys(this.fields)
       .filter((key) => !this.schema.at(key).isWriteOnly && !this.createOnly.includes(key))
@@ -137,7 +137,7 @@ export class Resource {
   get #keyText(): string {
     const values = this.key.map((key) => this.fields[key] ?? null);
     const owner = this.key.includes('parent') || this.owner === '' ? '' : `${this.owner}/`;
-    const isNatural = this.rules.key !== undefined || NATURAL_KEYS.some((key) => key in this.fields);
+    const isNatural = this.rules.naming.foundBy !== undefined || NATURAL_KEYS.some((key) => key in this.fields);
     return (
       owner + (isNatural ? values.map(scalarText).join('/') : sha256Hex(canonicalJson([this.key, values])).slice(0, 16))
     );
@@ -153,7 +153,7 @@ export class Resource {
     const carriers = Object.entries(create?.carries ?? {}).filter(([slot]) => !/^\?|projectId$/.test(slot));
     const carried = carriers.map(([slot]) => slot.split('.').reduce<unknown>((value, key) => Object(value)[key], live));
     const ownId = carried.slice(pattern.endsWith('/*/*') ? -2 : -1).join('/');
-    const id = ownId || String(live[rules.part?.key ?? 'name'] ?? live['id'] ?? '');
+    const id = ownId || String(live[rules.naming.part?.key ?? 'name'] ?? live['id'] ?? '');
     return id === ''
       ? ''
       : `${this.collectionName}/${slashes === undefined && ownId === '' ? id.split('/').at(-1) : id}`;

@@ -7,13 +7,13 @@ const FAILED = /(^|_)(FAILED|ERROR|DEGRADED)(_|$)/;
 
 /** The sentence that says why the live resource does not work; null if Google reports no failure. */
 export function failureIn({ rules }: Resource, live: JsonObject): string | null {
-  const failure = rules.failure?.(live) ?? failedStatus(live) ?? failedCondition(live);
+  const failure = rules.health.failure?.(live) ?? failedStatus(live) ?? failedCondition(live);
   return failure === null ? null : `Google reports a failure: ${failure.replace(/\.$/, '')}.`;
 }
 
 /** The top-level fields that an update sends again to repair the live resource. Empty if it works, or no update helps. */
 export function repairFields(resource: Resource, live: JsonObject): readonly string[] {
-  const declared = resource.rules.repair?.fields.filter((key) => key in resource.fields) ?? [];
+  const declared = resource.rules.health.repair?.fields.filter((key) => key in resource.fields) ?? [];
   return declared.length > 0 && failureIn(resource, live) !== null ? declared : [];
 }
 

@@ -30,7 +30,7 @@ export async function withLookups<T>(
       return id === resource.project && /^\d+$/.test(own) ? own : ask(id, () => projectNumber(id, reads));
     },
     resolvesTo: (declared, answered, { path }) => {
-      const rule = resource.rules.resolved?.[path];
+      const rule = resource.rules.compare.resolved?.[path];
       const name = rule?.name(declared, resource.parent) ?? null;
       if (rule === undefined || name === null) return false;
       // An identity that may not read the other resource can only believe the reference.

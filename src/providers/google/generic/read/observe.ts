@@ -34,13 +34,13 @@ export async function listResources(resource: Resource, reads: Reads): Promise<A
 /** Puts the project's number into `parent`, for kinds whose list and create take no project id. */
 export async function withProjectNumber(resource: Resource, reads: Reads): Promise<Resource> {
   const { rules, owner, project, collection, desired } = resource;
-  if (rules.listedByFullName !== true || !/^projects\/[^/]*[a-z][^/]*$/.test(owner)) return resource;
+  if (rules.import.listedByFullName !== true || !/^projects\/[^/]*[a-z][^/]*$/.test(owner)) return resource;
   const parent = textAt(desired, 'parent').replace(/[^/]+$/, (await projectNumber(project, reads)) ?? project);
   return new Resource(collection, { ...desired, parent });
 }
 
 export function isGone({ rules }: Resource, live: JsonObject): boolean {
-  if (rules.gone !== undefined) return rules.gone(live);
+  if (rules.health.gone !== undefined) return rules.health.gone(live);
   const isMarked =
     live['deleted'] === true || live['state'] === 'DELETED' || live['lifecycleState'] === 'DELETE_REQUESTED';
   return isMarked || (live['state'] === undefined && Date.parse(textAt(live, 'deleteTime')) > 0);
@@ -58,7 +58,7 @@ export async function lookUp(
   if (name === '' || resource.collection.get === undefined) return findInList(resource, reads, recordedName);
   const answer = await reads.get(getRequest(resource, name));
   if (answer.kind === 'failed') return answer.status === 404 ? MISSING : answer;
-  const { part } = resource.rules;
+  const { part } = resource.rules.naming;
   if (part === undefined)
     return { kind: isGone(resource, answer.value) ? 'deleted' : 'found', live: { name, body: answer.value } };
   const holder = answer.value;
@@ -75,7 +75,9 @@ async function findInList(resource: Resource, reads: Reads, recordedName: string
   const listed = answer.value
     .filter((body) => !isGone(resource, body))
     .map((body) => ({ name: resource.nameOf(body), body }))
-    .filter(({ name }) => resource.rules.listsOtherParents !== true || name.startsWith(`${resource.collectionName}/`));
+    .filter(
+      ({ name }) => resource.rules.naming.listsOtherParents !== true || name.startsWith(`${resource.collectionName}/`),
+    );
   const matches = await withLookups(resource, reads, (lookupsFor) =>
     listed.filter(({ name, body }) =>
       resource.name === '' ? hasDeclaredKey(resource, body, lookupsFor(body)) : name === resource.name,
@@ -155,7 +157,7 @@ async function compareWithLog(resource: Resource, live: Live, target: Target, re
   const past: MergeHistory = {
     recorded,
     history,
-    shared: resource.rules.sharedWithGrants?.(resource.name, target.grants?.() ?? []),
+    shared: resource.rules.lists.sharedWithGrants?.(resource.name, target.grants?.() ?? []),
     droppedLabels: droppedKeys(declaration.fields, 'labels'),
     secrets: new DeclaredSecrets(resource, target),
     sources: sentSources(resource, target),
@@ -208,17 +210,19 @@ export async function inOtherProject(
   { name, body }: Live,
   reads: Reads,
 ): Promise<Diagnostic | null> {
-  const live = String(body[rules.context?.project ?? ''] ?? '');
+  const live = String(body[rules.naming.context?.project ?? ''] ?? '');
   if (live === '' || project === '' || live === ((await projectNumber(project, reads)) ?? live)) return null;
   const detail = `${name} belongs to projects/${live}, not to ${project}, and its project can't be changed in place.`;
   return diagnostic('ALREADY_EXISTS', detail, { hint: 'Choose another name, or correct "project".' });
 }
 
 function deleteBlockers({ collection, rules, name, urn }: Resource): Diagnostic[] {
-  if (collection.delete === undefined || rules.singleton?.(name) === true)
+  if (collection.delete === undefined || rules.naming.singleton?.(name) === true)
     return [diagnostic('UNSUPPORTED', 'Google has no way to delete this resource.', { hint: `infra forget ${urn}` })];
-  if (rules.deletes === undefined) return [];
-  return [diagnostic('CONTENTS_GO', `Deleting it also deletes ${rules.deletes}.`, { severity: 'warning' })];
+  if (rules.deletion.alsoDeletes === undefined) return [];
+  return [
+    diagnostic('CONTENTS_GO', `Deleting it also deletes ${rules.deletion.alsoDeletes}.`, { severity: 'warning' }),
+  ];
 }
 
 /** Many APIs show a resource while its create is still running, and may yet fail. */

@@ -99,7 +99,7 @@ export async function findInWholeList(resource: Resource, target: Target, reads:
 
 /** An option such as a bucket's `projection` changes what a read answers. Buckets are listed by their project. */
 function isAnsweredByList(resource: Resource): boolean {
-  const lacksProject = resource.rules.context !== undefined && resource.project === '';
+  const lacksProject = resource.rules.naming.context !== undefined && resource.project === '';
   return !lacksProject && getRequest(resource, resource.name).query === undefined;
 }
 

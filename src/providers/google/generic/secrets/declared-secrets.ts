@@ -49,7 +49,7 @@ export class DeclaredSecrets {
     const declared = this.#values.get(path);
     const fields = fieldsAlong(this.#resource.schema, keys);
     if (declared === undefined || fields.some((field) => field.refusesLiteral)) return undefined;
-    const isSame = this.#resource.rules.same?.[fields.at(-1)?.path ?? ''];
+    const isSame = this.#resource.rules.compare.same?.[fields.at(-1)?.path ?? ''];
     if (covers(live, declared) || isSame?.(declared, live, {}, {})) return true;
     const isCutShort = fields.some((field) => field.isWriteOnly) && String(declared).includes(String(live));
     return isCutShort || (MASKED.test(String(live)) && !VARIABLE.test(path)) ? undefined : false;

@@ -109,7 +109,8 @@ function scopeOf(resource: Resource, { input, merged, isRevised }: Decided): Sco
     ...repairFields(resource, input.live).flatMap((key) => (topLevelKeys({ paths }).includes(key) ? [] : [[key]])),
   );
   const isAnsweredOtherwise = (key: string) => key in resource.fields && resource.fields[key] !== input.live[key];
-  if (paths.length > 0) paths.push(...(resource.rules.sentAlong ?? []).filter(isAnsweredOtherwise).map((key) => [key]));
+  if (paths.length > 0)
+    paths.push(...(resource.rules.update.sentAlong ?? []).filter(isAnsweredOtherwise).map((key) => [key]));
   return { paths: [...new Map(paths.map((keys) => [keys.join('.'), keys])).values()], changes, before: input.live };
 }
 

@@ -70,7 +70,7 @@ export const LOCKS: Readonly<Record<string, readonly Lock[]>> = {
 export function lockOf(resource: Resource): string | null {
   const { service, kind } = resource.collection;
   const lock = LOCKS[service]?.find(({ kinds }) => kinds.includes(kind));
-  if (lock === undefined) return resource.rules.part === undefined ? null : `${service}:${resource.parent}`;
+  if (lock === undefined) return resource.rules.naming.part === undefined ? null : `${service}:${resource.parent}`;
   const name = `${service}:${lock.kinds[0]?.split('.').at(-1)}`;
   return lock.per === 'run' ? name : `${name}:${scopeOf(resource, lock.per)}`;
 }

@@ -20,7 +20,7 @@ const hasStatus = (machine: JsonObject, statuses: readonly string[]) => statuses
 
 /** Adds to an observation that its machine has to be stopped, or has to be started after an interrupted restart. */
 export function noteRestart(resource: Resource, seen: PresentObservation, wasRestarting: boolean): PresentObservation {
-  const { needsStop } = resource.rules;
+  const { needsStop } = resource.rules.changes;
   if (needsStop === undefined) return seen;
   const { input, merged } = mergeBehind(seen);
   const { live } = input;

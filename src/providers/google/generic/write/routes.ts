@@ -22,7 +22,7 @@ export interface Route {
 /** How a changed field is written: by a method of its own, by the kind's update, or not at all. */
 export function methodFor(resource: Resource, keys: Keys): 'own' | 'update' | null {
   if (routeOf(resource, keys) !== null) return 'own';
-  return resource.collection.update === undefined || resource.rules.own?.[keys[0] ?? ''] !== undefined
+  return resource.collection.update === undefined || resource.rules.update.methods?.[keys[0] ?? ''] !== undefined
     ? null
     : 'update';
 }
@@ -45,9 +45,9 @@ export function isWithin(keys: Keys, path: string): boolean {
 function routeOf(resource: Resource, keys: Keys): Route | null {
   const { rules, collection } = resource;
   const [key = ''] = keys;
-  const calls = rules.calls?.[key] ?? (collection.lists?.[key] && listCalls);
+  const calls = rules.update.calls?.[key] ?? (collection.lists?.[key] && listCalls);
   if (calls !== undefined) return { id: key, calls, turn: 'before' };
-  const named = rules.setters?.find(({ slots }) => Object.keys(slots).some((path) => isWithin(keys, path)));
+  const named = rules.update.setters?.find(({ slots }) => Object.keys(slots).some((path) => isWithin(keys, path)));
   const setter = named ?? setterByName(resource, keys);
   if (setter !== undefined)
     return {
@@ -63,7 +63,7 @@ function routeOf(resource: Resource, keys: Keys): Route | null {
 function setterByName({ rules, collection }: Resource, keys: Keys): Setter | undefined {
   if (collection.customUpdate === undefined) return undefined;
   const request = new Field(collection, `#${collection.customUpdate.request}`, 'request');
-  const prefixes = rules.slotPrefixes ?? { '': '' };
+  const prefixes = rules.update.slotPrefixes ?? { '': '' };
   for (const [depth, key] of keys.entries()) {
     const prefix = prefixes[keys.slice(0, depth).join('.')];
     if (prefix === undefined) continue;
@@ -92,7 +92,7 @@ function fieldAt(object: Field, path: string): Field {
 
 /** The call of a top-level field's own method. Null: it has none for the declared value. */
 function ownCall({ rules, collection, fields, schema }: Resource, key: string): MethodCall | null {
-  const own = rules.own?.[key];
+  const own = rules.update.methods?.[key];
   const methods = Object.entries(collection.own ?? {});
   const [suffix = '', { as: slot = key } = {}] = methods.find(([, { sets }]) => sets === key) ?? [];
   const method = typeof own === 'object' ? own[String(fields[key] ?? false)] : (own ?? suffix.slice(1));

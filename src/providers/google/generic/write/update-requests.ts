@@ -33,10 +33,10 @@ export function updateWrites(resource: Resource, edit: Edit): Write[] {
 function usualWrites(resource: Resource, edit: Edit, paths: Edit['paths']): Write[] {
   const { rules, schema } = resource;
   const within = (fields: readonly string[]) => paths.filter((keys) => fields.some((field) => isWithin(keys, field)));
-  const alone = rules.ownUpdates?.filter((fields) => within(fields.slice(0, 1)).length > 0) ?? [];
+  const alone = rules.update.ownUpdates?.filter((fields) => within(fields.slice(0, 1)).length > 0) ?? [];
   const rest = paths.filter((keys) => !within(alone.flat()).includes(keys));
   const keys = topLevelKeys({ paths: rest });
-  const groups = rules.oneFieldPerUpdate === true ? keys.map((key) => within([key])) : [rest];
+  const groups = rules.update.oneFieldPerUpdate === true ? keys.map((key) => within([key])) : [rest];
   return [
     ...keys
       .filter((key) => schema.at(key).isIn('removeFirst'))
@@ -56,7 +56,7 @@ function patchingOnly(edit: Edit, fields: readonly string[]): Edit {
 }
 
 function removalWrite(resource: Resource, list: string, edit: Edit): Write | null {
-  const idOf = (element: Json | undefined) => objectOf(element)[resource.rules.keyed?.[list] ?? ''];
+  const idOf = (element: Json | undefined) => objectOf(element)[resource.rules.lists.keyed?.[list] ?? ''];
   const { added, edited, removed } = elementChanges(edit, list);
   const leaving = [...removed, ...edited.map(({ position }) => listOf(resource.fields[list])[position])].map(idOf);
   if (leaving.length === 0 || added.length + edited.length === 0) return null;
@@ -68,18 +68,18 @@ function removalWrite(resource: Resource, list: string, edit: Edit): Write | nul
 function updateWrite(resource: Resource, edit: Edit, masked?: readonly string[]): Write {
   const { collection, rules, schema } = resource;
   const method = collection.update ?? {};
-  const { mask, wrapper, repeats = '', replaces = rules.replacesWhole } = method;
+  const { mask, wrapper, repeats = '', replaces = rules.update.replacesWhole } = method;
   const keys = topLevelKeys(edit);
-  if (rules.part !== undefined) return partWrite(resource, 'update', ({ body }) => edit.after(body));
+  if (rules.naming.part !== undefined) return partWrite(resource, 'update', ({ body }) => edit.after(body));
   const build = ({ name, body: live }: Live) => {
     const values = mask !== undefined || replaces ? edit.after(live) : edit.patch(live);
     // A masked field is replaced, so it carries the live values that the step does not manage.
     const sent = Object.entries(values).filter(([key]) => mask === undefined || keys.includes(key));
     const fields = { ...Object.fromEntries(sent), ...guardsOf(live) };
     const paths = masked ?? maskPaths(edit.paths, live, schema);
-    const repairOptions = (repairFields(resource, live).length > 0 && rules.repair?.options) || {};
+    const repairOptions = (repairFields(resource, live).length > 0 && rules.health.repair?.options) || {};
     const slots: Slots = [
-      [mask ?? '', mask && paths.map((path) => (rules.maskPrefix ?? '') + path).join(',')],
+      [mask ?? '', mask && paths.map((path) => (rules.update.maskPrefix ?? '') + path).join(',')],
       [repeats, resource.fields[repeats] ?? live[repeats]],
       ['?ifMetagenerationMatch', method.options?.['ifMetagenerationMatch'] && live['metageneration']],
       ...Object.entries(repairOptions).map(([option, value]) => [`?${option}`, value] as const),

@@ -126,7 +126,8 @@ class Change {
     if (observation === null) return noop();
     if (resumed?.kind === 'ok') this.#lessons.resumed(mergeBehind(observation).merged.findings);
     // The plan's read will do, unless it lacks the holder of a part, or the machine was stopped since.
-    const isEnough = resumed === null && this.#resource.rules.part === undefined && observation.restart === undefined;
+    const isEnough =
+      resumed === null && this.#resource.rules.naming.part === undefined && observation.restart === undefined;
     const read = await (isEnough
       ? this.#compare({ name: this.#name, body: mergeBehind(observation).input.live })
       : this.#read());
@@ -142,7 +143,7 @@ class Change {
     // A create was perhaps planned without a read, and Google refuses no duplicate of a resource that it names itself.
     const readsFirst =
       resource.isSingleton ||
-      resource.rules.part !== undefined ||
+      resource.rules.naming.part !== undefined ||
       canRestore(resource) ||
       (resource.name === '' && freshDependencies);
     const read = readsFirst ? await this.#read(!canRestore(resource)) : null;
@@ -214,7 +215,7 @@ class Change {
     const given = this.#resource.nameOf(answer ?? {});
     this.#name ||= given;
     let inARow = 0;
-    const needed = this.#resource.rules.waitUntilReadable?.reads ?? 1;
+    const needed = this.#resource.rules.health.waitUntilReadable?.reads ?? 1;
     const isSettled = ({ kind }: Read) => {
       inARow = kind === 'found' ? inARow + 1 : 0;
       return inARow >= needed;
@@ -335,7 +336,7 @@ class Change {
   async #readAfterWait(before: Live): Promise<Live | Diagnostic> {
     const then = this.#lastSeen;
     const { change } = this.#operation;
-    const carriesNothing = (then === null || change === 'delete') && this.#resource.rules.part === undefined;
+    const carriesNothing = (then === null || change === 'delete') && this.#resource.rules.naming.part === undefined;
     if (carriesNothing) return before;
     const now = await this.#read();
     if (now.kind === 'failed') return now.why;

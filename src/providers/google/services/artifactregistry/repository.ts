@@ -4,17 +4,19 @@ const UPSTREAMS = ['apt', 'common', 'docker', 'maven', 'npm', 'python', 'yum'];
 
 export const refinement = refine('artifactregistry.repositories', {
   noun: 'artifact repository',
-  knownInDepth: true,
   example: { project: 'acme-ci', location: 'europe', name: 'images', format: 'DOCKER' },
-  name: 'projects/{project}/locations/{location}/repositories/{name}',
-  // Of a remote repository's upstream only the credentials can change.
-  fixed: [
-    'format',
-    'mode',
-    'kmsKeyName',
-    'mavenConfig',
-    ...UPSTREAMS.map((name) => `remoteRepositoryConfig.${name}Repository`),
-  ],
-  sets: ['virtualRepositoryConfig.upstreamPolicies'],
-  deletes: 'all its packages and images',
+  naming: { templates: 'projects/{project}/locations/{location}/repositories/{name}' },
+  changes: {
+    knownInDepth: true,
+    // Of a remote repository's upstream only the credentials can change.
+    fixed: [
+      'format',
+      'mode',
+      'kmsKeyName',
+      'mavenConfig',
+      ...UPSTREAMS.map((name) => `remoteRepositoryConfig.${name}Repository`),
+    ],
+  },
+  lists: { sets: ['virtualRepositoryConfig.upstreamPolicies'] },
+  deletion: { alsoDeletes: 'all its packages and images' },
 });

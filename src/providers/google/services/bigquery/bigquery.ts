@@ -3,20 +3,19 @@ import { ignoreCase, refine, type Same } from '../../generic/model/refine.ts';
 import { grantedEntries, guardingAccess, iamRole } from '../../iam/dataset-access.ts';
 
 const dataset = refine('bigquery.datasets', {
-  knownInDepth: true,
-  fixed: ['location', 'externalDatasetReference'],
-  uncertain: ['replicas'],
-  sets: ['access'],
-  sharedWithGrants: grantedEntries,
-  request: guardingAccess,
-  // An entry names one grantee, so it must not inherit the grantee of the entry that it replaces.
-  exact: ['access'],
-  same: {
-    location: ignoreCase,
-    'access.role': (declared, live) => iamRole(String(declared)) === iamRole(String(live)),
-    'access.userByEmail': ignoreCase,
-    'access.groupByEmail': ignoreCase,
+  changes: { knownInDepth: true, fixed: ['location', 'externalDatasetReference'], uncertain: ['replicas'] },
+  compare: {
+    // An entry names one grantee, so it must not inherit the grantee of the entry that it replaces.
+    exact: ['access'],
+    same: {
+      location: ignoreCase,
+      'access.role': (declared, live) => iamRole(String(declared)) === iamRole(String(live)),
+      'access.userByEmail': ignoreCase,
+      'access.groupByEmail': ignoreCase,
+    },
   },
+  lists: { sets: ['access'], sharedWithGrants: grantedEntries },
+  requests: { rewrite: guardingAccess },
 });
 
 const MAX_NESTING = 15;
@@ -67,37 +66,41 @@ function ifRowsAreStored(canReach: (declared: Json, live: Json | undefined) => b
 }
 
 const table = refine('bigquery.datasets.tables', {
-  knownInDepth: true,
-  fixed: [
-    'timePartitioning.field',
-    'rangePartitioning.field',
-    'materializedView.query',
-    'biglakeConfiguration',
-    'tableReplicationInfo',
-    ...COLUMN_LISTS.map((columns) => `${columns}.type`),
-  ],
-  uncertain: [
-    'encryptionConfiguration',
-    'externalDataConfiguration.schema',
-    'rangePartitioning',
-    'timePartitioning.type',
-  ],
-  canUpdateTo: atEveryDepth((columns) => ({
-    [columns]: ifRowsAreStored(onlyAddsColumns),
-    [`${columns}.mode`]: ifRowsAreStored(relaxesMode),
-    [`${columns}.type`]: ifRowsAreStored(() => false),
-  })),
-  changedElsewhere: {
-    'schema.fields':
-      'An update only adds columns that are not REQUIRED. Drop or rename a column with an ALTER TABLE query, and plan again.',
+  changes: {
+    knownInDepth: true,
+    fixed: [
+      'timePartitioning.field',
+      'rangePartitioning.field',
+      'materializedView.query',
+      'biglakeConfiguration',
+      'tableReplicationInfo',
+      ...COLUMN_LISTS.map((columns) => `${columns}.type`),
+    ],
+    uncertain: [
+      'encryptionConfiguration',
+      'externalDataConfiguration.schema',
+      'rangePartitioning',
+      'timePartitioning.type',
+    ],
+    canUpdateTo: atEveryDepth((columns) => ({
+      [columns]: ifRowsAreStored(onlyAddsColumns),
+      [`${columns}.mode`]: ifRowsAreStored(relaxesMode),
+      [`${columns}.type`]: ifRowsAreStored(() => false),
+    })),
+    changedElsewhere: {
+      'schema.fields':
+        'An update only adds columns that are not REQUIRED. Drop or rename a column with an ALTER TABLE query, and plan again.',
+    },
   },
-  same: atEveryDepth<Same>((columns) => ({
-    [`${columns}.name`]: ignoreCase,
-    [`${columns}.type`]: (declared, live) => typeOf(declared) === typeOf(live),
-    [`${columns}.mode`]: (declared, live) => modeOf(declared) === modeOf(live),
-  })),
-  // BigQuery answers it as the table's own schema.
-  notReturned: ['externalDataConfiguration.schema'],
+  compare: {
+    same: atEveryDepth<Same>((columns) => ({
+      [`${columns}.name`]: ignoreCase,
+      [`${columns}.type`]: (declared, live) => typeOf(declared) === typeOf(live),
+      [`${columns}.mode`]: (declared, live) => modeOf(declared) === modeOf(live),
+    })),
+    // BigQuery answers it as the table's own schema.
+    notReturned: ['externalDataConfiguration.schema'],
+  },
 });
 
 export const refinement = [dataset, table];

@@ -1,18 +1,22 @@
 import { refine, usualPermissions } from '../../generic/model/refine.ts';
 
 export const refinement = refine('billingbudgets.budgets', {
-  knownInDepth: true,
   example: {
     parent: 'billingAccounts/0A1B2C-3D4E5F-6A7B8C',
     displayName: 'Monthly',
     amount: { specifiedAmount: { currencyCode: 'EUR', units: '1000' } },
     thresholdRules: [{ thresholdPercent: 0.9 }],
   },
-  key: ['displayName'],
-  sets: ['thresholdRules', 'budgetFilter.projects', 'budgetFilter.services'],
-  // The amount is either specified or last period's, which is an empty object.
-  exact: ['amount'],
-  excludes: { 'budgetFilter.customPeriod': ['calendarPeriod'], 'budgetFilter.calendarPeriod': ['customPeriod'] },
-  keepFalse: ['amount.lastPeriodAmount'],
+  naming: { foundBy: ['displayName'] },
+  changes: { knownInDepth: true },
+  compare: {
+    // The amount is either specified or last period's, which is an empty object.
+    exact: ['amount'],
+    keepFalse: ['amount.lastPeriodAmount'],
+  },
+  lists: { sets: ['thresholdRules', 'budgetFilter.projects', 'budgetFilter.services'] },
+  choices: {
+    excludes: { 'budgetFilter.customPeriod': ['calendarPeriod'], 'budgetFilter.calendarPeriod': ['customPeriod'] },
+  },
   permissions: usualPermissions('billing.budgets'),
 });

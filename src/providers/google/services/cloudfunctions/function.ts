@@ -2,12 +2,15 @@ import { sameQuantity, within } from '../../generic/model/common-rules.ts';
 import { refine } from '../../generic/model/refine.ts';
 
 export const refinement = refine('cloudfunctions.functions', {
-  knownInDepth: true,
-  uncertain: ['environment', ...within('eventTrigger', ['eventType', 'triggerRegion'])],
-  sets: ['eventTrigger.eventFilters'],
-  keyed: { 'eventTrigger.eventFilters': 'attribute' },
-  // Google copies the archive into a bucket of its own.
-  serverRewritten: ['buildConfig.source.storageSource'],
-  repair: { fields: ['buildConfig', 'serviceConfig'] },
-  same: { 'serviceConfig.availableCpu': sameQuantity, 'serviceConfig.availableMemory': sameQuantity },
+  changes: {
+    knownInDepth: true,
+    uncertain: ['environment', ...within('eventTrigger', ['eventType', 'triggerRegion'])],
+  },
+  compare: {
+    // Google copies the archive into a bucket of its own.
+    serverRewritten: ['buildConfig.source.storageSource'],
+    same: { 'serviceConfig.availableCpu': sameQuantity, 'serviceConfig.availableMemory': sameQuantity },
+  },
+  lists: { sets: ['eventTrigger.eventFilters'], keyed: { 'eventTrigger.eventFilters': 'attribute' } },
+  health: { repair: { fields: ['buildConfig', 'serviceConfig'] } },
 });

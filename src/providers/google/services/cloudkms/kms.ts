@@ -4,19 +4,21 @@ import { refine, usualPermissions } from '../../generic/model/refine.ts';
 const RINGS = 'projects/{project}/locations/{location}/keyRings';
 
 const ring = refine('cloudkms.keyRings', {
-  knownInDepth: true,
   example: { project: 'acme-logs', location: 'europe', name: 'main' },
-  name: `${RINGS}/{name}`,
+  naming: { templates: `${RINGS}/{name}` },
+  changes: { knownInDepth: true },
   permissions: { ...usualPermissions('cloudkms.keyRings'), update: [] },
 });
 
 const key = refine('cloudkms.keyRings.cryptoKeys', {
-  knownInDepth: true,
   example: { project: 'acme-logs', location: 'europe', key_ring: 'main', name: 'audit', purpose: 'ENCRYPT_DECRYPT' },
-  name: [`${RINGS}/{key_ring}/cryptoKeys/{name}`, '{key_ring}/cryptoKeys/{name}'],
-  fixed: ['purpose', 'importOnly', 'destroyScheduledDuration', 'cryptoKeyBackend', 'versionTemplate.protectionLevel'],
-  movedByGoogle: { nextRotationTime: rotated },
-  deletes: 'access to all data that it encrypted',
+  naming: { templates: [`${RINGS}/{key_ring}/cryptoKeys/{name}`, '{key_ring}/cryptoKeys/{name}'] },
+  changes: {
+    knownInDepth: true,
+    fixed: ['purpose', 'importOnly', 'destroyScheduledDuration', 'cryptoKeyBackend', 'versionTemplate.protectionLevel'],
+  },
+  compare: { movedByGoogle: { nextRotationTime: rotated } },
+  deletion: { alsoDeletes: 'access to all data that it encrypted' },
 });
 
 export const refinement = [ring, key];

@@ -3,18 +3,19 @@ import { refine } from '../../generic/model/refine.ts';
 const CHANGE = ['resourcemanager.projects.updateLiens'];
 
 export const refinement = refine('cloudresourcemanager.liens', {
-  knownInDepth: true,
   example: {
     parent: 'projects/acme-logs',
     origin: 'infra',
     reason: 'Holds the audit logs',
     restrictions: ['resourcemanager.projects.delete'],
   },
-  key: ['parent', 'origin', 'reason'],
-  sets: ['restrictions'],
-  // A project with a lien can't be deleted.
-  outlivesContainer: true,
+  naming: { foundBy: ['parent', 'origin', 'reason'] },
+  changes: { knownInDepth: true },
+  lists: { sets: ['restrictions'] },
+  deletion: {
+    // A project with a lien can't be deleted.
+    outlivesContainer: true,
+  },
+  import: { listedIn: ['projects/*'], isBuiltIn: ({ origin }) => String(origin).endsWith('.googleapis.com') },
   permissions: { create: CHANGE, update: [], delete: CHANGE, read: ['resourcemanager.projects.get'] },
-  listedIn: ['projects/*'],
-  isBuiltIn: ({ origin }) => String(origin).endsWith('.googleapis.com'),
 });

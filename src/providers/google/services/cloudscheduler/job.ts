@@ -4,12 +4,14 @@ import { refine } from '../../generic/model/refine.ts';
 const withoutFinalSlash = (uri: Json | undefined) => String(uri).replace(/^([^?]*)\/(?=\?|$)/, '$1');
 
 export const refinement = refine('cloudscheduler.jobs', {
-  knownInDepth: true,
-  own: { state: { PAUSED: 'pause', ENABLED: 'resume' } },
-  same: {
-    'httpTarget.uri': (declared, live) => withoutFinalSlash(declared) === withoutFinalSlash(live),
-    // Google ignores the deadline of a job that publishes a message.
-    attemptDeadline: (_declared, live, job) => live === undefined && 'pubsubTarget' in job,
+  changes: { knownInDepth: true },
+  compare: {
+    same: {
+      'httpTarget.uri': (declared, live) => withoutFinalSlash(declared) === withoutFinalSlash(live),
+      // Google ignores the deadline of a job that publishes a message.
+      attemptDeadline: (_declared, live, job) => live === undefined && 'pubsubTarget' in job,
+    },
   },
-  failure: ({ state }) => (state === 'UPDATE_FAILED' || state === 'DISABLED' ? `state is ${state}` : null),
+  health: { failure: ({ state }) => (state === 'UPDATE_FAILED' || state === 'DISABLED' ? `state is ${state}` : null) },
+  update: { methods: { state: { PAUSED: 'pause', ENABLED: 'resume' } } },
 });

@@ -54,23 +54,27 @@ const UPDATED_ALONE = [
 ];
 
 export const refinement = refine('composer.environments', {
-  knownInDepth: true,
-  fixed: [
-    'storageConfig',
-    'config.encryptionConfig',
-    ...within('config.nodeConfig', ['location', 'machineType', 'enableIpMasqAgent', 'ipAllocationPolicy']),
-    ...within('config.privateEnvironmentConfig', [
-      'cloudComposerConnectionSubnetwork',
-      'cloudComposerNetworkIpv4CidrBlock',
-      'cloudSqlIpv4CidrBlock',
-      'enablePrivatelyUsedPublicIps',
-      'networkingConfig',
-      'privateClusterConfig',
-      'webServerIpv4CidrBlock',
-    ]),
-  ],
-  uncertain: ['mode', 'config.privateEnvironmentConfig.enablePrivateEnvironment'],
-  canUpdateTo: { 'config.nodeConfig.network': isComposer3, 'config.nodeConfig.subnetwork': isComposer3 },
-  ownUpdates: [...UPDATED_ALONE.map((path) => [path]), within('config.nodeConfig', ['subnetwork', 'network'])],
-  same: { [IMAGE]: resolvesAlias },
+  changes: {
+    knownInDepth: true,
+    fixed: [
+      'storageConfig',
+      'config.encryptionConfig',
+      ...within('config.nodeConfig', ['location', 'machineType', 'enableIpMasqAgent', 'ipAllocationPolicy']),
+      ...within('config.privateEnvironmentConfig', [
+        'cloudComposerConnectionSubnetwork',
+        'cloudComposerNetworkIpv4CidrBlock',
+        'cloudSqlIpv4CidrBlock',
+        'enablePrivatelyUsedPublicIps',
+        'networkingConfig',
+        'privateClusterConfig',
+        'webServerIpv4CidrBlock',
+      ]),
+    ],
+    uncertain: ['mode', 'config.privateEnvironmentConfig.enablePrivateEnvironment'],
+    canUpdateTo: { 'config.nodeConfig.network': isComposer3, 'config.nodeConfig.subnetwork': isComposer3 },
+  },
+  compare: { same: { [IMAGE]: resolvesAlias } },
+  update: {
+    ownUpdates: [...UPDATED_ALONE.map((path) => [path]), within('config.nodeConfig', ['subnetwork', 'network'])],
+  },
 });

@@ -3,9 +3,11 @@ import { withNetworkPath } from './network.ts';
 
 export const refinement = refine('compute.addresses', {
   example: { project: 'acme-net', region: 'europe-west1', name: 'egress', labels: { team: 'net' } },
-  name: ['projects/{project}/regions/{region}/addresses/{name}', 'projects/{project}/global/addresses/{name}'],
-  knownInDepth: true,
-  normalize: withNetworkPath,
+  naming: {
+    templates: ['projects/{project}/regions/{region}/addresses/{name}', 'projects/{project}/global/addresses/{name}'],
+  },
+  input: { normalize: withNetworkPath },
+  changes: { knownInDepth: true },
+  deletion: { alsoDeletes: 'the reservation of its IP address, which may not be available again' },
   permissions: { ...usualPermissions('compute.addresses'), update: ['compute.addresses.setLabels'] },
-  deletes: 'the reservation of its IP address, which may not be available again',
 });

@@ -8,15 +8,19 @@ const permissions = { create: CHANGE, update: CHANGE, delete: CHANGE, read: ['co
 
 const policy = refine('compute.firewallPolicies', {
   example: { project: 'acme-net', name: 'baseline', description: 'Rules for every network' },
-  name: [
-    'projects/{project}/regions/{region}/firewallPolicies/{name}',
-    'projects/{project}/global/firewallPolicies/{name}',
-  ],
-  fixed: ['shortName', 'policyType'],
-  // The two kinds below add elements, and Google adds default rules.
-  shared: { rules: true, packetMirroringRules: true, associations: true },
-  keyed: { rules: 'priority' },
-  listedIn: ['organizations/*', 'folders/*'],
+  naming: {
+    templates: [
+      'projects/{project}/regions/{region}/firewallPolicies/{name}',
+      'projects/{project}/global/firewallPolicies/{name}',
+    ],
+  },
+  changes: { fixed: ['shortName', 'policyType'] },
+  lists: {
+    // The two kinds below add elements, and Google adds default rules.
+    shared: { rules: true, packetMirroringRules: true, associations: true },
+    keyed: { rules: 'priority' },
+  },
+  import: { listedIn: ['organizations/*', 'folders/*'] },
 });
 
 const rule = refine('compute.firewallPolicies.rules', {
@@ -28,23 +32,26 @@ const rule = refine('compute.firewallPolicies.rules', {
     direction: 'INGRESS',
     match: { srcIpRanges: ['0.0.0.0/0'], layer4Configs: [{ ipProtocol: 'tcp', ports: ['3389'] }] },
   },
-  name: '{policy}/rules/{priority}',
-  part: {
-    of: policy.kind,
-    list: 'rules',
-    key: 'priority',
-    type: 'FirewallPolicyRule',
-    calls: {
-      create: (body) => ({ suffix: '/addRule', body }),
-      update: (body, priority) => ({ suffix: '/patchRule', query: { priority }, body }),
-      delete: (_, priority) => ({ suffix: '/removeRule', query: { priority } }),
+  naming: {
+    templates: '{policy}/rules/{priority}',
+    part: {
+      of: policy.kind,
+      list: 'rules',
+      key: 'priority',
+      type: 'FirewallPolicyRule',
+      calls: {
+        create: (body) => ({ suffix: '/addRule', body }),
+        update: (body, priority) => ({ suffix: '/patchRule', query: { priority }, body }),
+        delete: (_, priority) => ({ suffix: '/removeRule', query: { priority } }),
+      },
     },
   },
-  exact: ['match.layer4Configs'],
-  same: { 'match.layer4Configs.ipProtocol': sameProtocol },
+  compare: { exact: ['match.layer4Configs'], same: { 'match.layer4Configs.ipProtocol': sameProtocol } },
+  import: {
+    // Google's default rules have the lowest priorities.
+    isBuiltIn: ({ priority }) => Number(priority) > 2_147_483_540,
+  },
   permissions,
-  // Google's default rules have the lowest priorities.
-  isBuiltIn: ({ priority }) => Number(priority) > 2_147_483_540,
 });
 
 const associate = (body: JsonObject) => ({ suffix: '/addAssociation', body });
@@ -52,19 +59,21 @@ const associate = (body: JsonObject) => ({ suffix: '/addAssociation', body });
 const association = refine('compute.firewallPolicies.associations', {
   noun: 'firewall policy association',
   example: { policy: POLICY, name: 'shared', attachmentTarget: 'projects/acme-net/global/networks/shared' },
-  name: '{policy}/associations/{name}',
-  part: {
-    of: policy.kind,
-    list: 'associations',
-    key: 'name',
-    type: 'FirewallPolicyAssociation',
-    calls: {
-      create: associate,
-      update: associate,
-      delete: (_, name) => ({ suffix: '/removeAssociation', query: { name } }),
+  naming: {
+    templates: '{policy}/associations/{name}',
+    part: {
+      of: policy.kind,
+      list: 'associations',
+      key: 'name',
+      type: 'FirewallPolicyAssociation',
+      calls: {
+        create: associate,
+        update: associate,
+        delete: (_, name) => ({ suffix: '/removeAssociation', query: { name } }),
+      },
     },
   },
-  fixed: ['attachmentTarget', 'priority'],
+  changes: { fixed: ['attachmentTarget', 'priority'] },
   permissions,
 });
 

@@ -45,21 +45,29 @@ export const refinement = refine('compute.firewalls', {
     sourceRanges: ['35.235.240.0/20'],
     allowed: [{ IPProtocol: 'tcp', ports: ['22'] }],
   },
-  name: 'projects/{project}/global/firewalls/{name}',
-  normalize: withNetworkPath,
-  check: warnIfOpen,
-  keptByPrune: { ...keptIfLast(SOURCES), ...keptIfLast(['destinationRanges']) },
-  // Google refuses a rule that has both tags and service accounts.
-  alternatives: [
-    ['sourceTags', 'sourceServiceAccounts'],
-    ['targetTags', 'targetServiceAccounts'],
-  ],
-  knownInDepth: true,
-  fixed: ['network', 'direction'],
-  // A rule allows or denies for life.
-  canUpdateTo: { allowed: (_, __, rule) => lacks(rule, ['denied']), denied: (_, __, rule) => lacks(rule, ['allowed']) },
-  sets: ['sourceRanges', 'destinationRanges', 'sourceTags', 'targetTags', 'allowed.ports', 'denied.ports'],
-  // An entry without ports means all ports.
-  exact: ['allowed', 'denied'],
-  same: { sourceRanges: openedByGoogle, 'allowed.IPProtocol': sameProtocol, 'denied.IPProtocol': sameProtocol },
+  naming: { templates: 'projects/{project}/global/firewalls/{name}' },
+  input: { normalize: withNetworkPath, check: warnIfOpen },
+  changes: {
+    knownInDepth: true,
+    fixed: ['network', 'direction'],
+    // A rule allows or denies for life.
+    canUpdateTo: {
+      allowed: (_, __, rule) => lacks(rule, ['denied']),
+      denied: (_, __, rule) => lacks(rule, ['allowed']),
+    },
+  },
+  compare: {
+    keptByPrune: { ...keptIfLast(SOURCES), ...keptIfLast(['destinationRanges']) },
+    // An entry without ports means all ports.
+    exact: ['allowed', 'denied'],
+    same: { sourceRanges: openedByGoogle, 'allowed.IPProtocol': sameProtocol, 'denied.IPProtocol': sameProtocol },
+  },
+  lists: { sets: ['sourceRanges', 'destinationRanges', 'sourceTags', 'targetTags', 'allowed.ports', 'denied.ports'] },
+  choices: {
+    // Google refuses a rule that has both tags and service accounts.
+    alternatives: [
+      ['sourceTags', 'sourceServiceAccounts'],
+      ['targetTags', 'targetServiceAccounts'],
+    ],
+  },
 });

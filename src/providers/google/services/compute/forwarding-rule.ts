@@ -8,34 +8,40 @@ export const refinement = refine('compute.forwardingRules', {
     portRange: '443',
     target: 'projects/acme-web/global/targetHttpsProxies/site',
   },
-  name: [
-    'projects/{project}/regions/{region}/forwardingRules/{name}',
-    'projects/{project}/global/forwardingRules/{name}',
-  ],
-  knownInDepth: true,
-  fixed: [
-    'IPAddress',
-    'IPProtocol',
-    'description',
-    'loadBalancingScheme',
-    'network',
-    'portRange',
-    'ports',
-    'subnetwork',
-    'ipVersion',
-    'allPorts',
-    'backendService',
-    'serviceLabel',
-    'sourceIpRanges',
-    'isMirroringCollector',
-    'noAutomateDnsZone',
-  ],
-  notReturned: ['noAutomateDnsZone'],
-  same: {
-    portRange: (declared, live) => live === `${declared}-${declared}`,
+  naming: {
+    templates: [
+      'projects/{project}/regions/{region}/forwardingRules/{name}',
+      'projects/{project}/global/forwardingRules/{name}',
+    ],
   },
-  // Google answers the number of an address that was given by its name.
-  resolved: { IPAddress: { field: 'address', name: addressName } },
+  changes: {
+    knownInDepth: true,
+    fixed: [
+      'IPAddress',
+      'IPProtocol',
+      'description',
+      'loadBalancingScheme',
+      'network',
+      'portRange',
+      'ports',
+      'subnetwork',
+      'ipVersion',
+      'allPorts',
+      'backendService',
+      'serviceLabel',
+      'sourceIpRanges',
+      'isMirroringCollector',
+      'noAutomateDnsZone',
+    ],
+  },
+  compare: {
+    notReturned: ['noAutomateDnsZone'],
+    same: {
+      portRange: (declared, live) => live === `${declared}-${declared}`,
+    },
+    // Google answers the number of an address that was given by its name.
+    resolved: { IPAddress: { field: 'address', name: addressName } },
+  },
 });
 
 /** The address lies in the rule's own project and region, unless its name says otherwise. */

@@ -79,62 +79,66 @@ const SETS = ['tags.items', 'serviceAccounts.scopes', 'resourcePolicies'];
 const ORDERED = ['disks', 'networkInterfaces'];
 
 const machine = refine('compute.instances', {
-  knownInDepth: true,
-  fixed: [
-    'hostname',
-    'guestAccelerators',
-    'instanceEncryptionKey',
-    'reservationAffinity',
-    'networkPerformanceConfig',
-    'keyRevocationActionType',
-    'confidentialInstanceConfig',
-    'sourceMachineImage',
-    'localSsdEncryptionMode',
-    ...within('scheduling', ['provisioningModel', 'preemptible']),
-    ...within('networkInterfaces', ['nicType', 'queueCount']),
-    ...within('disks.initializeParams', ['sourceImage', 'sourceSnapshot', 'diskType', 'diskName']),
-  ],
-  keyed: { 'metadata.items': 'key', disks: 'source' },
-  // The console and gcloud add `ssh-keys`.
-  shared: { 'metadata.items': true },
-  ordered: ORDERED,
-  sets: SETS,
-  same: { 'serviceAccounts.email': defaultAccount },
-  // A machine can't be without these.
-  keptByPrune: { machineType: true, disks: true, networkInterfaces: true },
-  calls: { serviceAccounts: accountCalls, disks: diskCalls, networkInterfaces: interfaceCalls },
-  changedElsewhere: {
-    disks:
-      'Declare the disk as google.compute.disks to create or resize it. A machine attaches data disks by "source", at the end of its list.',
-    networkInterfaces: 'Keep the number and order of the interfaces, or change them with gcloud first.',
+  changes: {
+    knownInDepth: true,
+    fixed: [
+      'hostname',
+      'guestAccelerators',
+      'instanceEncryptionKey',
+      'reservationAffinity',
+      'networkPerformanceConfig',
+      'keyRevocationActionType',
+      'confidentialInstanceConfig',
+      'sourceMachineImage',
+      'localSsdEncryptionMode',
+      ...within('scheduling', ['provisioningModel', 'preemptible']),
+      ...within('networkInterfaces', ['nicType', 'queueCount']),
+      ...within('disks.initializeParams', ['sourceImage', 'sourceSnapshot', 'diskType', 'diskName']),
+    ],
+    changedElsewhere: {
+      disks:
+        'Declare the disk as google.compute.disks to create or resize it. A machine attaches data disks by "source", at the end of its list.',
+      networkInterfaces: 'Keep the number and order of the interfaces, or change them with gcloud first.',
+    },
+    needsStop: [
+      'machineType',
+      'serviceAccounts',
+      'minCpuPlatform',
+      'shieldedInstanceConfig',
+      'displayDevice',
+      'advancedMachineFeatures',
+      ...within('networkInterfaces', ['network', 'subnetwork', 'networkIP']),
+      ...within('scheduling', [
+        'nodeAffinities',
+        'minNodeCpus',
+        'availabilityDomain',
+        'instanceTerminationAction',
+        'maxRunDuration',
+        'terminationTime',
+        'onInstanceStopAction',
+        'localSsdRecoveryTimeout',
+      ]),
+    ],
   },
-  needsStop: [
-    'machineType',
-    'serviceAccounts',
-    'minCpuPlatform',
-    'shieldedInstanceConfig',
-    'displayDevice',
-    'advancedMachineFeatures',
-    ...within('networkInterfaces', ['network', 'subnetwork', 'networkIP']),
-    ...within('scheduling', [
-      'nodeAffinities',
-      'minNodeCpus',
-      'availabilityDomain',
-      'instanceTerminationAction',
-      'maxRunDuration',
-      'terminationTime',
-      'onInstanceStopAction',
-      'localSsdRecoveryTimeout',
-    ]),
-  ],
+  compare: {
+    same: { 'serviceAccounts.email': defaultAccount },
+    // A machine can't be without these.
+    keptByPrune: { machineType: true, disks: true, networkInterfaces: true },
+  },
+  lists: {
+    keyed: { 'metadata.items': 'key', disks: 'source' },
+    // The console and gcloud add `ssh-keys`.
+    shared: { 'metadata.items': true },
+    ordered: ORDERED,
+    sets: SETS,
+  },
+  update: { calls: { serviceAccounts: accountCalls, disks: diskCalls, networkInterfaces: interfaceCalls } },
 });
 
 const template = refine('compute.instanceTemplates', {
-  knownInDepth: true,
-  fixed: ['properties', 'description', 'sourceInstance', 'sourceInstanceParams'],
-  ordered: within('properties', ORDERED),
-  sets: within('properties', SETS),
-  same: { 'properties.serviceAccounts.email': defaultAccount },
+  changes: { knownInDepth: true, fixed: ['properties', 'description', 'sourceInstance', 'sourceInstanceParams'] },
+  compare: { same: { 'properties.serviceAccounts.email': defaultAccount } },
+  lists: { ordered: within('properties', ORDERED), sets: within('properties', SETS) },
 });
 
 export const refinement = [machine, template];

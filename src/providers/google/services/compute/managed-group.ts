@@ -11,20 +11,23 @@ const portCalls: CallsFor = (_, { pattern }) => [
 ];
 
 const manager = refine('compute.instanceGroupManagers', {
-  knownInDepth: true,
-  fixed: ['baseInstanceName', 'distributionPolicy.zones'],
-  alternatives: ['updatePolicy.maxSurge', 'updatePolicy.maxUnavailable', 'versions.targetSize'].map((amount) => [
-    `${amount}.fixed`,
-    `${amount}.percent`,
-  ]),
-  movedByGoogle: {
-    targetSize: (_, __, { status }) => (textAt(objectOf(status), 'autoscaler') === '' ? null : 'autoscaler'),
+  changes: { knownInDepth: true, fixed: ['baseInstanceName', 'distributionPolicy.zones'] },
+  compare: {
+    movedByGoogle: {
+      targetSize: (_, __, { status }) => (textAt(objectOf(status), 'autoscaler') === '' ? null : 'autoscaler'),
+    },
+    // Clearing these would delete machines, or the disks that they keep.
+    keptByPrune: { targetSize: true, instanceTemplate: true, versions: true, statefulPolicy: true },
   },
-  // Clearing these would delete machines, or the disks that they keep.
-  keptByPrune: { targetSize: true, instanceTemplate: true, versions: true, statefulPolicy: true },
-  calls: { namedPorts: portCalls },
+  choices: {
+    alternatives: ['updatePolicy.maxSurge', 'updatePolicy.maxUnavailable', 'versions.targetSize'].map((amount) => [
+      `${amount}.fixed`,
+      `${amount}.percent`,
+    ]),
+  },
+  update: { calls: { namedPorts: portCalls } },
 });
 
-const autoscaler = refine('compute.autoscalers', { knownInDepth: true });
+const autoscaler = refine('compute.autoscalers', { changes: { knownInDepth: true } });
 
 export const refinement = [manager, autoscaler];

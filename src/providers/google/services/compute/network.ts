@@ -3,13 +3,13 @@ import { refine } from '../../generic/model/refine.ts';
 
 export const refinement = refine('compute.networks', {
   example: { project: 'acme-net', name: 'shared', routingConfig: { routingMode: 'GLOBAL' } },
-  name: 'projects/{project}/global/networks/{name}',
-  // Without this field Google creates a legacy network.
-  defaults: { autoCreateSubnetworks: false },
-  own: { autoCreateSubnetworks: { false: 'switchToCustomMode' } },
-  knownInDepth: true,
-  fixed: ['description', 'internalIpv6Range', 'networkProfile', 'IPv4Range'],
-  oneFieldPerUpdate: true,
+  naming: { templates: 'projects/{project}/global/networks/{name}' },
+  changes: { knownInDepth: true, fixed: ['description', 'internalIpv6Range', 'networkProfile', 'IPv4Range'] },
+  requests: {
+    // Without this field Google creates a legacy network.
+    defaults: { autoCreateSubnetworks: false },
+  },
+  update: { methods: { autoCreateSubnetworks: { false: 'switchToCustomMode' } }, oneFieldPerUpdate: true },
 });
 
 /** Compute refuses a network's bare name, so `network: shared` becomes the network in the resource's own project. */

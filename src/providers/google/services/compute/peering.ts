@@ -9,22 +9,23 @@ export const refinement = refine('compute.networks.peerings', {
     network: 'projects/acme-data/global/networks/data',
     exportCustomRoutes: true,
   },
-  name: '{from}/peerings/{name}',
-  part: {
-    of: 'compute.networks',
-    list: 'peerings',
-    key: 'name',
-    type: 'NetworkPeering',
-    calls: {
-      create: (networkPeering) => ({ suffix: '/addPeering', body: { networkPeering } }),
-      update: (networkPeering) => ({ suffix: '/updatePeering', method: 'PATCH', body: { networkPeering } }),
-      delete: (_, name) => ({ suffix: '/removePeering', body: { name } }),
+  naming: {
+    templates: '{from}/peerings/{name}',
+    part: {
+      of: 'compute.networks',
+      list: 'peerings',
+      key: 'name',
+      type: 'NetworkPeering',
+      calls: {
+        create: (networkPeering) => ({ suffix: '/addPeering', body: { networkPeering } }),
+        update: (networkPeering) => ({ suffix: '/updatePeering', method: 'PATCH', body: { networkPeering } }),
+        delete: (_, name) => ({ suffix: '/removePeering', body: { name } }),
+      },
     },
   },
-  normalize: withNetworkPath,
-  defaults: { exchangeSubnetRoutes: true },
-  knownInDepth: true,
-  fixed: ['network'],
+  input: { normalize: withNetworkPath },
+  changes: { knownInDepth: true, fixed: ['network'] },
+  requests: { defaults: { exchangeSubnetRoutes: true } },
   permissions: {
     create: ['compute.networks.addPeering'],
     update: ['compute.networks.updatePeering'],

@@ -11,12 +11,14 @@ export const refinement = refine('compute.routes', {
     destRange: '199.36.153.8/30',
     nextHopGateway: INTERNET,
   },
-  name: 'projects/{project}/global/routes/{name}',
-  knownInDepth: true,
-  normalize: (input) =>
-    withNetworkPath(
-      input['nextHopGateway'] === INTERNET ? { ...input, nextHopGateway: `global/gateways/${INTERNET}` } : input,
-    ),
-  sets: ['tags'],
-  isBuiltIn: ({ name }) => /^(default|peering)-route-/.test(String(name)),
+  naming: { templates: 'projects/{project}/global/routes/{name}' },
+  input: {
+    normalize: (input) =>
+      withNetworkPath(
+        input['nextHopGateway'] === INTERNET ? { ...input, nextHopGateway: `global/gateways/${INTERNET}` } : input,
+      ),
+  },
+  changes: { knownInDepth: true },
+  lists: { sets: ['tags'] },
+  import: { isBuiltIn: ({ name }) => /^(default|peering)-route-/.test(String(name)) },
 });

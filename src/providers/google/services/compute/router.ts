@@ -4,13 +4,14 @@ import { withNetworkPath } from './network.ts';
 
 const router = refine('compute.routers', {
   example: { project: 'acme-net', region: 'europe-west1', name: 'egress', network: 'shared' },
-  name: 'projects/{project}/regions/{region}/routers/{name}',
-  normalize: withNetworkPath,
-  knownInDepth: true,
-  fixed: ['network', 'encryptedInterconnectRouter'],
-  // A PATCH replaces these lists, and other steps and tools add to them.
-  shared: { nats: true, interfaces: true, bgpPeers: true },
-  keyed: { nats: 'name', interfaces: 'name', bgpPeers: 'name' },
+  naming: { templates: 'projects/{project}/regions/{region}/routers/{name}' },
+  input: { normalize: withNetworkPath },
+  changes: { knownInDepth: true, fixed: ['network', 'encryptedInterconnectRouter'] },
+  lists: {
+    // A PATCH replaces these lists, and other steps and tools add to them.
+    shared: { nats: true, interfaces: true, bgpPeers: true },
+    keyed: { nats: 'name', interfaces: 'name', bgpPeers: 'name' },
+  },
 });
 
 const CHANGE = ['compute.routers.update'];
@@ -25,16 +26,21 @@ const nat = refine('compute.routers.nats', {
     natIpAllocateOption: 'AUTO_ONLY',
     sourceSubnetworkIpRangesToNat: 'ALL_SUBNETWORKS_ALL_IP_RANGES',
   },
-  name: ['projects/{project}/regions/{region}/routers/{router}/nats/{name}', '{router}/nats/{name}'],
-  part: { of: router.kind, list: 'nats', key: 'name', type: 'RouterNat' },
-  knownInDepth: true,
-  fixed: ['type', 'endpointTypes'],
-  ruledOut: {
-    natIps: unless('natIpAllocateOption', 'MANUAL_ONLY'),
-    subnetworks: unless('sourceSubnetworkIpRangesToNat', 'LIST_OF_SUBNETWORKS'),
+  naming: {
+    templates: ['projects/{project}/regions/{region}/routers/{router}/nats/{name}', '{router}/nats/{name}'],
+    part: { of: router.kind, list: 'nats', key: 'name', type: 'RouterNat' },
   },
-  // Google rounds up to a power of two.
-  same: { minPortsPerVm: (declared, live) => 2 ** Math.ceil(Math.log2(Number(declared))) === live },
+  changes: { knownInDepth: true, fixed: ['type', 'endpointTypes'] },
+  compare: {
+    // Google rounds up to a power of two.
+    same: { minPortsPerVm: (declared, live) => 2 ** Math.ceil(Math.log2(Number(declared))) === live },
+  },
+  choices: {
+    ruledOut: {
+      natIps: unless('natIpAllocateOption', 'MANUAL_ONLY'),
+      subnetworks: unless('sourceSubnetworkIpRangesToNat', 'LIST_OF_SUBNETWORKS'),
+    },
+  },
   permissions: { create: CHANGE, update: CHANGE, delete: CHANGE, read: ['compute.routers.get'] },
 });
 

@@ -7,27 +7,35 @@ const DEFAULT_PRIORITY = 2_147_483_647;
 const isDefaultRule = (rule: Json) => Number(objectOf(rule)['priority']) === DEFAULT_PRIORITY;
 
 export const refinement = refine('compute.securityPolicies', {
-  knownInDepth: true,
-  fixed: ['type', 'shortName'],
-  keyed: { rules: 'priority' },
-  // Google adds the default rule. Any other foreign rule is a difference.
-  shared: { rules: isDefaultRule },
-  sets: ['rules.match.config.srcIpRanges'],
-  alternatives: [
-    ['rules.match.expr', 'rules.match.versionedExpr'],
-    ['rules.match.expr', 'rules.match.config'],
-    ['rules.rateLimitOptions', 'rules.redirectOptions'],
-    ['rules.rateLimitOptions.enforceOnKey', 'rules.rateLimitOptions.enforceOnKeyConfigs'],
-  ],
-  ruledOut: {
-    'rules.redirectOptions': unless('action', 'redirect'),
-    'rules.rateLimitOptions': unless('action', 'throttle', 'rate_based_ban', 'fairshare'),
+  changes: {
+    knownInDepth: true,
+    fixed: ['type', 'shortName'],
+    changedElsewhere: {
+      rules: `Every policy has a default rule. Declare priority ${DEFAULT_PRIORITY} with the action that you want.`,
+    },
   },
-  calls: {
-    rules: (edit, collection) =>
-      elementChanges(edit, 'rules').removed.some(isDefaultRule) ? null : listCalls(edit, collection),
+  lists: {
+    keyed: { rules: 'priority' },
+    // Google adds the default rule. Any other foreign rule is a difference.
+    shared: { rules: isDefaultRule },
+    sets: ['rules.match.config.srcIpRanges'],
   },
-  changedElsewhere: {
-    rules: `Every policy has a default rule. Declare priority ${DEFAULT_PRIORITY} with the action that you want.`,
+  choices: {
+    alternatives: [
+      ['rules.match.expr', 'rules.match.versionedExpr'],
+      ['rules.match.expr', 'rules.match.config'],
+      ['rules.rateLimitOptions', 'rules.redirectOptions'],
+      ['rules.rateLimitOptions.enforceOnKey', 'rules.rateLimitOptions.enforceOnKeyConfigs'],
+    ],
+    ruledOut: {
+      'rules.redirectOptions': unless('action', 'redirect'),
+      'rules.rateLimitOptions': unless('action', 'throttle', 'rate_based_ban', 'fairshare'),
+    },
+  },
+  update: {
+    calls: {
+      rules: (edit, collection) =>
+        elementChanges(edit, 'rules').removed.some(isDefaultRule) ? null : listCalls(edit, collection),
+    },
   },
 });

@@ -12,19 +12,27 @@ export const refinement = refine('compute.subnetworks', {
     ipCidrRange: '10.0.0.0/24',
     privateIpGoogleAccess: true,
   },
-  name: 'projects/{project}/regions/{region}/subnetworks/{name}',
-  knownInDepth: true,
-  fixed: ['network', 'region', 'description', 'reservedInternalRange', 'internalIpv6Prefix', 'externalIpv6Prefix'],
-  own: { ipCidrRange: 'expandIpCidrRange' },
-  canUpdateTo: { ipCidrRange: containsRange },
-  // GKE adds ranges of its own.
-  shared: { secondaryIpRanges: true },
-  keyed: { secondaryIpRanges: 'rangeName' },
-  removeFirst: ['secondaryIpRanges'],
-  oneFieldPerUpdate: true,
-  normalize: withNetworkPath,
-  // The older spelling of `logConfig.enable`.
-  notImported: ['enableFlowLogs'],
+  naming: { templates: 'projects/{project}/regions/{region}/subnetworks/{name}' },
+  input: { normalize: withNetworkPath },
+  changes: {
+    knownInDepth: true,
+    fixed: ['network', 'region', 'description', 'reservedInternalRange', 'internalIpv6Prefix', 'externalIpv6Prefix'],
+    canUpdateTo: { ipCidrRange: containsRange },
+  },
+  lists: {
+    // GKE adds ranges of its own.
+    shared: { secondaryIpRanges: true },
+    keyed: { secondaryIpRanges: 'rangeName' },
+  },
+  update: {
+    methods: { ipCidrRange: 'expandIpCidrRange' },
+    removeFirst: ['secondaryIpRanges'],
+    oneFieldPerUpdate: true,
+  },
+  import: {
+    // The older spelling of `logConfig.enable`.
+    omits: ['enableFlowLogs'],
+  },
 });
 
 function containsRange(outer: Json, inner: Json | undefined): boolean {

@@ -1,6 +1,6 @@
 import { refine } from '../../generic/model/refine.ts';
 
 export const refinement = refine('compute.vpnTunnels', {
-  knownInDepth: true,
-  sets: ['localTrafficSelector', 'remoteTrafficSelector'],
+  changes: { knownInDepth: true },
+  lists: { sets: ['localTrafficSelector', 'remoteTrafficSelector'] },
 });

@@ -46,102 +46,124 @@ const DESIRED = {
 };
 
 const cluster = refine('container.clusters', {
-  knownInDepth: true,
-  fixed: [
-    'network',
-    'subnetwork',
-    'description',
-    'autopilot.enabled',
-    'clusterIpv4Cidr',
-    ...RANGES,
-    ...within('ipAllocationPolicy', ['useIpAliases', 'clusterSecondaryRangeName', 'servicesSecondaryRangeName']),
-    ...within('ipAllocationPolicy', ['clusterIpv4Cidr', 'servicesIpv4Cidr']),
-    'privateClusterConfig.masterIpv4CidrBlock',
-    'defaultMaxPodsConstraint',
-    'confidentialNodes',
-    'initialNodeCount',
-    'enableKubernetesAlpha',
-  ],
-  same: {
-    initialClusterVersion: (declared, live, { currentMasterVersion = live }) =>
-      meansVersion(declared, currentMasterVersion),
-    'nodePools.version': (declared, live) => meansVersion(declared, live) || isNewer(live, declared),
-    'nodePools.config.imageType': ignoreCase,
-    'nodeConfig.imageType': ignoreCase,
-    ...Object.fromEntries(RANGES.map((path) => [path, sameRange])),
+  changes: {
+    knownInDepth: true,
+    fixed: [
+      'network',
+      'subnetwork',
+      'description',
+      'autopilot.enabled',
+      'clusterIpv4Cidr',
+      ...RANGES,
+      ...within('ipAllocationPolicy', ['useIpAliases', 'clusterSecondaryRangeName', 'servicesSecondaryRangeName']),
+      ...within('ipAllocationPolicy', ['clusterIpv4Cidr', 'servicesIpv4Cidr']),
+      'privateClusterConfig.masterIpv4CidrBlock',
+      'defaultMaxPodsConstraint',
+      'confidentialNodes',
+      'initialNodeCount',
+      'enableKubernetesAlpha',
+    ],
+    changedElsewhere: { nodePools: POOL_HINT, nodeConfig: POOL_HINT },
   },
-  movedByGoogle: {
-    // GKE upgrades every control plane.
-    initialClusterVersion: (declared, live, { currentMasterVersion = live }) =>
-      isNewer(currentMasterVersion, declared) ? 'auto-upgrade' : null,
+  compare: {
+    same: {
+      initialClusterVersion: (declared, live, { currentMasterVersion = live }) =>
+        meansVersion(declared, currentMasterVersion),
+      'nodePools.version': (declared, live) => meansVersion(declared, live) || isNewer(live, declared),
+      'nodePools.config.imageType': ignoreCase,
+      'nodeConfig.imageType': ignoreCase,
+      ...Object.fromEntries(RANGES.map((path) => [path, sameRange])),
+    },
+    movedByGoogle: {
+      // GKE upgrades every control plane.
+      initialClusterVersion: (declared, live, { currentMasterVersion = live }) =>
+        isNewer(currentMasterVersion, declared) ? 'auto-upgrade' : null,
+    },
+    keptByPrune: { initialClusterVersion: true, locations: true, masterAuthorizedNetworksConfig: true },
   },
-  // Other steps and node auto-provisioning add pools.
-  shared: { nodePools: true },
-  sets: ['locations'],
-  alternatives: [within('maintenancePolicy.window', ['dailyMaintenanceWindow', 'recurringWindow'])],
-  keptByPrune: { initialClusterVersion: true, locations: true, masterAuthorizedNetworksConfig: true },
-  slotPrefixes: {
-    '': 'update.desired',
-    networkConfig: 'update.desired',
-    ipAllocationPolicy: 'update.desired',
-    'nodePoolDefaults.nodeConfigDefaults': 'update.desired',
-    autopilot: 'update.desiredAutopilot',
-    nodePoolAutoConfig: 'update.desiredNodePoolAutoConfig',
+  lists: {
+    // Other steps and node auto-provisioning add pools.
+    shared: { nodePools: true },
+    sets: ['locations'],
   },
-  setters: [
-    ...Object.entries(DESIRED).map(([path, name]) => ({ slots: { [path]: `update.desired${name}` } })),
-    { slots: { gkeAutoUpgradeConfig: 'update.gkeAutoUpgradeConfig' } },
-    { method: 'setLegacyAbac', slots: { 'legacyAbac.enabled': 'enabled' } },
-  ],
-  changedElsewhere: { nodePools: POOL_HINT, nodeConfig: POOL_HINT },
+  choices: { alternatives: [within('maintenancePolicy.window', ['dailyMaintenanceWindow', 'recurringWindow'])] },
+  update: {
+    slotPrefixes: {
+      '': 'update.desired',
+      networkConfig: 'update.desired',
+      ipAllocationPolicy: 'update.desired',
+      'nodePoolDefaults.nodeConfigDefaults': 'update.desired',
+      autopilot: 'update.desiredAutopilot',
+      nodePoolAutoConfig: 'update.desiredNodePoolAutoConfig',
+    },
+    setters: [
+      ...Object.entries(DESIRED).map(([path, name]) => ({ slots: { [path]: `update.desired${name}` } })),
+      { slots: { gkeAutoUpgradeConfig: 'update.gkeAutoUpgradeConfig' } },
+      { method: 'setLegacyAbac', slots: { 'legacyAbac.enabled': 'enabled' } },
+    ],
+  },
 });
 
 /** GKE taints nodes with accelerators, Arm processors, Windows or a sandbox. */
 const OWN_TAINT = /^(nvidia\.com|google\.com|(node\.)?kubernetes\.io|\w+\.gke\.io)\//;
 
 const pool = refine('container.clusters.nodePools', {
-  knownInDepth: true,
-  fixed: [
-    'maxPodsConstraint',
-    'placementPolicy',
-    ...within('networkConfig', ['podRange', 'podIpv4CidrBlock', 'createPodRange']),
-    ...within('config', FIXED_IN_NODES),
-  ],
-  same: { version: meansVersion, 'config.imageType': ignoreCase, 'networkConfig.podIpv4CidrBlock': sameRange },
-  movedByGoogle: {
-    version: (declared, live, nodes) =>
-      valueAt(nodes, 'management.autoUpgrade') === true && isNewer(live, declared) ? 'auto-upgrade' : null,
-    initialNodeCount: (_, __, nodes) => (valueAt(nodes, 'autoscaling.enabled') === true ? 'autoscaler' : null),
+  changes: {
+    knownInDepth: true,
+    fixed: [
+      'maxPodsConstraint',
+      'placementPolicy',
+      ...within('networkConfig', ['podRange', 'podIpv4CidrBlock', 'createPodRange']),
+      ...within('config', FIXED_IN_NODES),
+    ],
   },
-  shared: { 'config.taints': (taint) => OWN_TAINT.test(String(objectOf(taint)['key'])) },
-  sets: ['locations', 'config.oauthScopes', 'config.tags'],
-  alternatives: ['minNodeCount', 'maxNodeCount'].flatMap((perZone) =>
-    ['totalMinNodeCount', 'totalMaxNodeCount'].map((total) => within('autoscaling', [perZone, total])),
-  ),
-  // Clearing the count would remove every node, and the others have no empty value.
-  keptByPrune: Object.fromEntries(
-    [
-      'initialNodeCount',
-      'version',
-      'locations',
-      ...within('config', ['machineType', 'diskSizeGb', 'diskType', 'imageType']),
-    ].map((path) => [path, true]),
-  ),
-  slotPrefixes: { '': '', config: '' },
-  setters: [
-    // In one request, so that the nodes are made anew only once.
-    {
-      slots: { 'config.machineType': 'machineType', 'config.diskSizeGb': 'diskSizeGb', 'config.diskType': 'diskType' },
+  compare: {
+    same: { version: meansVersion, 'config.imageType': ignoreCase, 'networkConfig.podIpv4CidrBlock': sameRange },
+    movedByGoogle: {
+      version: (declared, live, nodes) =>
+        valueAt(nodes, 'management.autoUpgrade') === true && isNewer(live, declared) ? 'auto-upgrade' : null,
+      initialNodeCount: (_, __, nodes) => (valueAt(nodes, 'autoscaling.enabled') === true ? 'autoscaler' : null),
     },
-    { slots: { version: 'nodeVersion' } },
-    { slots: { networkConfig: 'nodeNetworkConfig' } },
-    { slots: { 'config.labels': 'labels.labels' } },
-    { slots: { 'config.resourceLabels': 'resourceLabels.labels' } },
-    { slots: { 'config.tags': 'tags.tags' } },
-    { slots: { 'config.taints': 'taints.taints' } },
-    // Google then answers the new size in this field. An autoscaler that is still on would undo it.
-    { method: 'setSize', slots: { initialNodeCount: 'nodeCount' }, isLast: true },
-  ],
+    // Clearing the count would remove every node, and the others have no empty value.
+    keptByPrune: Object.fromEntries(
+      [
+        'initialNodeCount',
+        'version',
+        'locations',
+        ...within('config', ['machineType', 'diskSizeGb', 'diskType', 'imageType']),
+      ].map((path) => [path, true]),
+    ),
+  },
+  lists: {
+    shared: { 'config.taints': (taint) => OWN_TAINT.test(String(objectOf(taint)['key'])) },
+    sets: ['locations', 'config.oauthScopes', 'config.tags'],
+  },
+  choices: {
+    alternatives: ['minNodeCount', 'maxNodeCount'].flatMap((perZone) =>
+      ['totalMinNodeCount', 'totalMaxNodeCount'].map((total) => within('autoscaling', [perZone, total])),
+    ),
+  },
+  update: {
+    slotPrefixes: { '': '', config: '' },
+    setters: [
+      // In one request, so that the nodes are made anew only once.
+      {
+        slots: {
+          'config.machineType': 'machineType',
+          'config.diskSizeGb': 'diskSizeGb',
+          'config.diskType': 'diskType',
+        },
+      },
+      { slots: { version: 'nodeVersion' } },
+      { slots: { networkConfig: 'nodeNetworkConfig' } },
+      { slots: { 'config.labels': 'labels.labels' } },
+      { slots: { 'config.resourceLabels': 'resourceLabels.labels' } },
+      { slots: { 'config.tags': 'tags.tags' } },
+      { slots: { 'config.taints': 'taints.taints' } },
+      // Google then answers the new size in this field. An autoscaler that is still on would undo it.
+      { method: 'setSize', slots: { initialNodeCount: 'nodeCount' }, isLast: true },
+    ],
+  },
 });
 
 export const refinement = [cluster, pool];

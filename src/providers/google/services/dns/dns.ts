@@ -9,27 +9,33 @@ const VALUE_LISTS = [
 ];
 
 /** `record` is the start of the paths of a record's fields. */
-function txtRules(record: string): Rules {
-  return { encode: withQuotedTxt, same: Object.fromEntries(VALUE_LISTS.map((path) => [record + path, isSameTxt])) };
+function txtRules(record: string): Partial<Rules> {
+  const same = Object.fromEntries(VALUE_LISTS.map((path) => [record + path, isSameTxt]));
+  return { compare: { same }, requests: { encode: withQuotedTxt } };
 }
 
 const zone = refine('dns.managedZones', {
   noun: 'DNS zone',
-  knownInDepth: true,
   example: { project: 'acme-net', name: 'acme', dnsName: 'acme.example.', description: 'Public zone' },
-  name: 'projects/{project}/managedZones/{name}',
-  // Google refuses a zone without this field, but takes an empty one.
-  defaults: { description: '' },
-  fixed: ['dnsName', 'visibility'],
-  uncertain: ['reverseLookupConfig', 'serviceDirectoryConfig'],
-  // Google sets these, though its document does not mark them as output only.
-  notImported: ['nameServers', 'creationTime', 'id'],
-  same: { dnsName: ignoreCase, visibility: ignoreCase },
+  naming: { templates: 'projects/{project}/managedZones/{name}' },
+  changes: {
+    knownInDepth: true,
+    fixed: ['dnsName', 'visibility'],
+    uncertain: ['reverseLookupConfig', 'serviceDirectoryConfig'],
+  },
+  compare: { same: { dnsName: ignoreCase, visibility: ignoreCase } },
+  requests: {
+    // Google refuses a zone without this field, but takes an empty one.
+    defaults: { description: '' },
+  },
+  import: {
+    // Google sets these, though its document does not mark them as output only.
+    omits: ['nameServers', 'creationTime', 'id'],
+  },
 });
 
 const record = refine('dns.managedZones.rrsets', {
   noun: 'DNS record',
-  knownInDepth: true,
   example: {
     project: 'acme-net',
     zone: 'acme',
@@ -38,13 +44,14 @@ const record = refine('dns.managedZones.rrsets', {
     ttl: 300,
     rrdatas: ['203.0.113.10'],
   },
-  name: 'projects/{project}/managedZones/{zone}/rrsets/{name}/{type}',
-  sets: ['rrdatas'],
-  alternatives: [['rrdatas', 'routingPolicy']],
   ...txtRules(''),
-  replacesWhole: true,
+  naming: { templates: 'projects/{project}/managedZones/{zone}/rrsets/{name}/{type}' },
+  changes: { knownInDepth: true },
+  lists: { sets: ['rrdatas'] },
+  choices: { alternatives: [['rrdatas', 'routingPolicy']] },
+  update: { replacesWhole: true },
+  import: { isBuiltIn: ({ type, name }, zone) => type === 'SOA' || (type === 'NS' && name === zone['dnsName']) },
   permissions: usualPermissions('dns.resourceRecordSets'),
-  isBuiltIn: ({ type, name }, zone) => type === 'SOA' || (type === 'NS' && name === zone['dnsName']),
 });
 
 const responseRule = refine('dns.responsePolicies.rules', txtRules('localData.localDatas.'));

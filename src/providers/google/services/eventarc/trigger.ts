@@ -2,14 +2,14 @@ import { objectOf, textAt } from '../../../../core/values/value.ts';
 import { refine } from '../../generic/model/refine.ts';
 
 export const refinement = refine('eventarc.triggers', {
-  knownInDepth: true,
-  fixed: ['eventFilters', 'transport', 'channel'],
-  sets: ['eventFilters'],
-  keyed: { eventFilters: 'attribute' },
-  // The conditions are a map from a field to its status code.
-  failure: ({ conditions }) => {
-    const codes = Object.entries(objectOf(conditions)).map(([path, one]) => [path, textAt(objectOf(one), 'code')]);
-    const [path, code] = codes.find(([, code]) => code !== '' && code !== 'OK') ?? [];
-    return path === undefined ? null : `the condition of ${path} is ${code}`;
+  changes: { knownInDepth: true, fixed: ['eventFilters', 'transport', 'channel'] },
+  lists: { sets: ['eventFilters'], keyed: { eventFilters: 'attribute' } },
+  health: {
+    // The conditions are a map from a field to its status code.
+    failure: ({ conditions }) => {
+      const codes = Object.entries(objectOf(conditions)).map(([path, one]) => [path, textAt(objectOf(one), 'code')]);
+      const [path, code] = codes.find(([, code]) => code !== '' && code !== 'OK') ?? [];
+      return path === undefined ? null : `the condition of ${path} is ${code}`;
+    },
   },
 });

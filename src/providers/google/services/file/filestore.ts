@@ -3,19 +3,20 @@ import { allocatedRange, within } from '../../generic/model/common-rules.ts';
 import { refine } from '../../generic/model/refine.ts';
 
 export const refinement = refine('file.instances', {
-  knownInDepth: true,
-  fixed: [
-    'tier',
-    'protocol',
-    'networks',
-    'kmsKeyName',
-    ...within('fileShares', ['name', 'sourceBackup', 'sourceBackupdrBackup']),
-  ],
-  uncertain: ['directoryServices', 'replication'],
-  // Shares are matched by name, so a renamed one would look like one that goes and one that comes.
-  canUpdateTo: { fileShares: keepsShares },
-  keptByPrune: { 'fileShares.capacityGb': true },
-  same: { 'networks.reservedIpRange': allocatedRange },
+  changes: {
+    knownInDepth: true,
+    fixed: [
+      'tier',
+      'protocol',
+      'networks',
+      'kmsKeyName',
+      ...within('fileShares', ['name', 'sourceBackup', 'sourceBackupdrBackup']),
+    ],
+    uncertain: ['directoryServices', 'replication'],
+    // Shares are matched by name, so a renamed one would look like one that goes and one that comes.
+    canUpdateTo: { fileShares: keepsShares },
+  },
+  compare: { keptByPrune: { 'fileShares.capacityGb': true }, same: { 'networks.reservedIpRange': allocatedRange } },
 });
 
 function keepsShares(declared: Json, live: Json | undefined): boolean {

@@ -7,7 +7,6 @@ const withoutName = (fields: Json | undefined) =>
 
 export const refinement = refine('firestore.databases.collectionGroups.indexes', {
   noun: 'Firestore index',
-  knownInDepth: true,
   example: {
     parent: 'projects/acme-web/databases/main/collectionGroups/orders',
     queryScope: 'COLLECTION',
@@ -16,6 +15,7 @@ export const refinement = refine('firestore.databases.collectionGroups.indexes',
       { fieldPath: 'placed', order: 'DESCENDING' },
     ],
   },
-  listsOtherParents: true,
-  same: { fields: (declared, live) => Array.isArray(declared) && jsonEquals(declared, withoutName(live)) },
+  naming: { listsOtherParents: true },
+  changes: { knownInDepth: true },
+  compare: { same: { fields: (declared, live) => Array.isArray(declared) && jsonEquals(declared, withoutName(live)) } },
 });

@@ -1,7 +1,9 @@
 import { refine } from '../../generic/model/refine.ts';
 
 export const refinement = refine('firestore.databases', {
-  knownInDepth: true,
-  fixed: ['locationId', 'cmekConfig', 'databaseEdition'],
-  uncertain: ['firestoreDataAccessMode', 'mongodbCompatibleDataAccessMode'],
+  changes: {
+    knownInDepth: true,
+    fixed: ['locationId', 'cmekConfig', 'databaseEdition'],
+    uncertain: ['firestoreDataAccessMode', 'mongodbCompatibleDataAccessMode'],
+  },
 });

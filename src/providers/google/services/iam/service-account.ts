@@ -12,28 +12,32 @@ const SPELLINGS = new Map([
 const emailOf = (desired: ValueObject) => textAt(desired, 'name').replace(/.*\//, '');
 
 export const refinement = refine('iam.serviceAccounts', {
-  knownInDepth: true,
   example: { project: 'acme-ci', account_id: 'deployer', displayName: 'Deploys from CI' },
-  name: 'projects/{project}/serviceAccounts/{account_id}@{project}.iam.gserviceaccount.com',
-  normalize: (input) =>
-    Object.fromEntries(
-      Object.entries(input).map(([key, value]) => {
-        const usual = SPELLINGS.get(key) ?? key;
-        // Beside a full name, `accountId` is the API's own field.
-        return [usual in input || (key === 'accountId' && 'name' in input) ? key : usual, value];
-      }),
-    ),
-  check,
-  own: { disabled: { true: 'disable', false: 'enable' } },
-  waitUntilReadable: { reads: 3 },
-  deletes: 'its keys and its access: a new account with the same name is another identity',
+  naming: {
+    templates: 'projects/{project}/serviceAccounts/{account_id}@{project}.iam.gserviceaccount.com',
+    fromName: { name: (name) => name, email: (name) => emailOf({ name }) },
+  },
+  input: {
+    normalize: (input) =>
+      Object.fromEntries(
+        Object.entries(input).map(([key, value]) => {
+          const usual = SPELLINGS.get(key) ?? key;
+          // Beside a full name, `accountId` is the API's own field.
+          return [usual in input || (key === 'accountId' && 'name' in input) ? key : usual, value];
+        }),
+      ),
+    check,
+  },
+  changes: { knownInDepth: true },
+  health: { waitUntilReadable: { reads: 3 } },
+  update: { methods: { disabled: { true: 'disable', false: 'enable' } } },
+  deletion: { alsoDeletes: 'its keys and its access: a new account with the same name is another identity' },
+  import: { isBuiltIn: ({ email }) => /@(developer|appspot)\.gserviceaccount\.com$/.test(String(email)) },
   order: { aliases: (desired) => [emailOf(desired), `serviceAccount:${emailOf(desired)}`] },
   permissions: {
     ...usualPermissions('iam.serviceAccounts'),
     update: ['update', 'disable', 'enable'].map((verb) => `iam.serviceAccounts.${verb}`),
   },
-  fromName: { name: (name) => name, email: (name) => emailOf({ name }) },
-  isBuiltIn: ({ email }) => /@(developer|appspot)\.gserviceaccount\.com$/.test(String(email)),
 });
 
 function check(desired: ValueObject): readonly LinkProblem[] {

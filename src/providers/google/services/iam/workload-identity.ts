@@ -5,19 +5,16 @@ const POOLS = 'projects/{project}/locations/global/workloadIdentityPools';
 const retention = { days: 30, undelete: true };
 
 const pool = refine('iam.workloadIdentityPools', {
-  knownInDepth: true,
   example: { project: 'acme-ci', name: 'github', displayName: 'GitHub Actions' },
-  name: `${POOLS}/{name}`,
-  fixed: ['mode'],
-  retention,
+  naming: { templates: `${POOLS}/{name}` },
+  changes: { knownInDepth: true, fixed: ['mode'] },
+  deletion: { retention },
+  import: { locations: ['global'], isBuiltIn: ({ name }) => String(name).endsWith('.goog') },
   permissions: usualPermissions('iam.googleapis.com/workloadIdentityPools'),
-  locations: ['global'],
-  isBuiltIn: ({ name }) => String(name).endsWith('.goog'),
 });
 
 const provider = refine('iam.workloadIdentityPools.providers', {
   noun: 'workload identity provider',
-  knownInDepth: true,
   example: {
     project: 'acme-ci',
     pool: 'github',
@@ -26,9 +23,10 @@ const provider = refine('iam.workloadIdentityPools.providers', {
     attributeMapping: { 'google.subject': 'assertion.sub' },
     attributeCondition: "assertion.repository_owner == 'acme'",
   },
-  name: [`${POOLS}/{pool}/providers/{name}`, '{pool}/providers/{name}'],
-  same: { 'oidc.jwksJson': (declared, live) => normalJson(String(declared)) === normalJson(String(live)) },
-  retention,
+  naming: { templates: [`${POOLS}/{pool}/providers/{name}`, '{pool}/providers/{name}'] },
+  changes: { knownInDepth: true },
+  compare: { same: { 'oidc.jwksJson': (declared, live) => normalJson(String(declared)) === normalJson(String(live)) } },
+  deletion: { retention },
   permissions: usualPermissions('iam.googleapis.com/workloadIdentityPoolProviders'),
 });
 

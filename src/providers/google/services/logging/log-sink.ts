@@ -5,7 +5,6 @@ const OWN_WRITER = { uniqueWriterIdentity: true };
 
 export const refinement = refine('logging.sinks', {
   noun: 'log sink',
-  knownInDepth: true,
   example: {
     parent: 'organizations/123456789012',
     name: 'audit',
@@ -13,8 +12,11 @@ export const refinement = refine('logging.sinks', {
     filter: 'logName:"cloudaudit.googleapis.com"',
     includeChildren: true,
   },
-  name: ['{parent}/sinks/{name}', 'projects/{project}/sinks/{name}'],
-  singleton: (name) => /\/_(Default|Required)$/.test(name),
-  always: { create: OWN_WRITER, update: OWN_WRITER },
-  same: { filter: trimmed, 'exclusions.filter': trimmed },
+  naming: {
+    templates: ['{parent}/sinks/{name}', 'projects/{project}/sinks/{name}'],
+    singleton: (name) => /\/_(Default|Required)$/.test(name),
+  },
+  changes: { knownInDepth: true },
+  compare: { same: { filter: trimmed, 'exclusions.filter': trimmed } },
+  requests: { options: { create: OWN_WRITER, update: OWN_WRITER } },
 });

@@ -3,29 +3,33 @@ import { within } from '../../generic/model/common-rules.ts';
 import { refine } from '../../generic/model/refine.ts';
 
 const alertPolicy = refine('monitoring.alertPolicies', {
-  knownInDepth: true,
-  ordered: ['conditions.conditionThreshold.denominatorAggregations'],
-  sets: ['notificationChannels'],
-  failure: ({ validity }) => {
-    const { code, message = `code ${code}` } = objectOf(validity);
-    return code ? `the policy is invalid: ${message}` : null;
+  changes: { knownInDepth: true },
+  lists: { ordered: ['conditions.conditionThreshold.denominatorAggregations'], sets: ['notificationChannels'] },
+  health: {
+    failure: ({ validity }) => {
+      const { code, message = `code ${code}` } = objectOf(validity);
+      return code ? `the policy is invalid: ${message}` : null;
+    },
   },
 });
 
 const CREDENTIALS = within('labels', ['auth_token', 'password', 'service_key']);
 
 const channel = refine('monitoring.notificationChannels', {
-  knownInDepth: true,
-  uncertain: ['type', 'verificationStatus'],
-  secret: CREDENTIALS,
-  // Google answers them cut short, or not at all.
-  serverRewritten: CREDENTIALS,
+  changes: { knownInDepth: true, uncertain: ['type', 'verificationStatus'] },
+  compare: {
+    // Google answers them cut short, or not at all.
+    serverRewritten: CREDENTIALS,
+  },
+  secrets: { mayBeLiteral: CREDENTIALS },
 });
 
 const uptimeCheck = refine('monitoring.uptimeCheckConfigs', {
-  knownInDepth: true,
-  fixed: ['monitoredResource', 'resourceGroup', 'syntheticMonitor', 'checkerType', 'httpCheck.requestMethod'],
-  same: { 'httpCheck.path': (declared, live) => live === `/${declared}` },
+  changes: {
+    knownInDepth: true,
+    fixed: ['monitoredResource', 'resourceGroup', 'syntheticMonitor', 'checkerType', 'httpCheck.requestMethod'],
+  },
+  compare: { same: { 'httpCheck.path': (declared, live) => live === `/${declared}` } },
 });
 
 export const refinement = [alertPolicy, channel, uptimeCheck];

@@ -1,7 +1,6 @@
 import { refine, trimmed } from '../../generic/model/refine.ts';
 
 export const refinement = refine('orgpolicy.customConstraints', {
-  knownInDepth: true,
   example: {
     parent: 'organizations/123456789012',
     name: 'custom.gkeAutoUpgrade',
@@ -10,9 +9,9 @@ export const refinement = refine('orgpolicy.customConstraints', {
     condition: 'resource.management.autoUpgrade == false',
     actionType: 'DENY',
   },
-  name: '{parent}/customConstraints/{name}',
-  fixed: ['resourceTypes'],
-  sets: ['resourceTypes', 'methodTypes'],
-  same: { condition: trimmed },
-  replacesWhole: true,
+  naming: { templates: '{parent}/customConstraints/{name}' },
+  changes: { knownInDepth: true, fixed: ['resourceTypes'] },
+  compare: { same: { condition: trimmed } },
+  lists: { sets: ['resourceTypes', 'methodTypes'] },
+  update: { replacesWhole: true },
 });

@@ -12,23 +12,27 @@ function inTagWords(expression: string): string {
 
 export const refinement = refine('orgpolicy.policies', {
   noun: 'organisation policy',
-  knownInDepth: true,
   example: {
     resource: 'organizations/123456789012',
     constraint: 'iam.disableServiceAccountKeyCreation',
     spec: { rules: [{ enforce: true }] },
   },
-  name: ['{resource}/policies/{constraint}', '{parent}/policies/{constraint}'],
-  sets: inBothSpecs('rules', 'rules.values.allowedValues', 'rules.values.deniedValues'),
-  // A condition or value that somebody adds to a rule changes what the rule allows.
-  exact: inBothSpecs('rules', 'rules.values'),
-  excludes: Object.fromEntries([
-    ...inBothSpecs('reset').map((path) => [path, ['rules', 'inheritFromParent']]),
-    ...inBothSpecs('rules', 'inheritFromParent').map((path) => [path, ['reset']]),
-  ]),
-  keepFalse: inBothSpecs('rules.enforce'),
-  same: Object.fromEntries(inBothSpecs('rules.condition.expression').map((path) => [path, sameCondition])),
-  maskPrefix: 'policy.',
+  naming: { templates: ['{resource}/policies/{constraint}', '{parent}/policies/{constraint}'] },
+  changes: { knownInDepth: true },
+  compare: {
+    // A condition or value that somebody adds to a rule changes what the rule allows.
+    exact: inBothSpecs('rules', 'rules.values'),
+    keepFalse: inBothSpecs('rules.enforce'),
+    same: Object.fromEntries(inBothSpecs('rules.condition.expression').map((path) => [path, sameCondition])),
+  },
+  lists: { sets: inBothSpecs('rules', 'rules.values.allowedValues', 'rules.values.deniedValues') },
+  choices: {
+    excludes: Object.fromEntries([
+      ...inBothSpecs('reset').map((path) => [path, ['rules', 'inheritFromParent']]),
+      ...inBothSpecs('rules', 'inheritFromParent').map((path) => [path, ['reset']]),
+    ]),
+  },
+  update: { maskPrefix: 'policy.' },
   permissions: { ...usualPermissions('orgpolicy.policies'), read: ['orgpolicy.policy.get'] },
   order: { references: (desired) => [textAt(desired, 'name').replace(/.*\/policies\//, 'customConstraints/')] },
 });

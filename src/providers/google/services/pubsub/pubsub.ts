@@ -3,30 +3,35 @@ import { refine } from '../../generic/model/refine.ts';
 import { projectOf } from '../../tables/names.ts';
 
 const topic = refine('pubsub.topics', {
-  knownInDepth: true,
   example: { project: 'acme-logs', name: 'audit', messageRetentionDuration: '86400s' },
-  name: 'projects/{project}/topics/{name}',
-  sets: ['messageStoragePolicy.allowedPersistenceRegions'],
-  deletes: 'its link to its subscriptions, which a new topic of that name does not get back',
+  naming: { templates: 'projects/{project}/topics/{name}' },
+  changes: { knownInDepth: true },
+  lists: { sets: ['messageStoragePolicy.allowedPersistenceRegions'] },
+  deletion: { alsoDeletes: 'its link to its subscriptions, which a new topic of that name does not get back' },
 });
 
 const subscription = refine('pubsub.subscriptions', {
-  knownInDepth: true,
   example: { project: 'acme-logs', name: 'siem', topic: 'projects/acme-logs/topics/audit', expirationPolicy: {} },
-  name: 'projects/{project}/subscriptions/{name}',
-  // Google refuses a topic's bare name.
-  normalize: (input) => {
-    const project = projectOf(textAt(input, 'name')) || textAt(input, 'project').replace(/^projects\//, '');
-    const id = textAt(input, 'topic');
-    return project !== '' && /^[a-z][^/]*$/i.test(id) ? { ...input, topic: `projects/${project}/topics/${id}` } : input;
+  naming: { templates: 'projects/{project}/subscriptions/{name}' },
+  input: {
+    // Google refuses a topic's bare name.
+    normalize: (input) => {
+      const project = projectOf(textAt(input, 'name')) || textAt(input, 'project').replace(/^projects\//, '');
+      const id = textAt(input, 'topic');
+      return project !== '' && /^[a-z][^/]*$/i.test(id)
+        ? { ...input, topic: `projects/${project}/topics/${id}` }
+        : input;
+    },
   },
-  fixed: ['topic', 'filter', 'enableMessageOrdering'],
-  // An empty policy means "never expires", and Google's default is 31 days.
-  exact: ['expirationPolicy'],
-  alternatives: [['pushConfig', 'bigqueryConfig', 'bigtableConfig', 'cloudStorageConfig']],
-  // Google does not answer the default version.
-  same: { 'pushConfig.attributes.x-goog-version': (declared, live = 'v1') => declared === live },
-  deletes: 'the messages that it has not delivered',
+  changes: { knownInDepth: true, fixed: ['topic', 'filter', 'enableMessageOrdering'] },
+  compare: {
+    // An empty policy means "never expires", and Google's default is 31 days.
+    exact: ['expirationPolicy'],
+    // Google does not answer the default version.
+    same: { 'pushConfig.attributes.x-goog-version': (declared, live = 'v1') => declared === live },
+  },
+  choices: { alternatives: [['pushConfig', 'bigqueryConfig', 'bigtableConfig', 'cloudStorageConfig']] },
+  deletion: { alsoDeletes: 'the messages that it has not delivered' },
 });
 
 export const refinement = [topic, subscription];

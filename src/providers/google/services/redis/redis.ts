@@ -2,21 +2,27 @@ import { allocatedRange, isUpgrade } from '../../generic/model/common-rules.ts';
 import { refine } from '../../generic/model/refine.ts';
 
 export const refinement = refine('redis.instances', {
-  knownInDepth: true,
-  fixed: [
-    'tier',
-    'authorizedNetwork',
-    'connectMode',
-    'locationId',
-    'alternativeLocationId',
-    'transitEncryptionMode',
-    'customerManagedKey',
-    'reservedIpRange',
-  ],
-  // Redis has no state FAILED. An instance under repair may be unusable.
-  failure: ({ state }) => (state === 'REPAIRING' ? 'state is REPAIRING' : null),
-  canUpdateTo: { redisVersion: isUpgrade },
-  // Google answers the block that it took from the range.
-  serverRewritten: ['reservedIpRange'],
-  same: { reservedIpRange: (declared, live) => declared === live, secondaryIpRange: allocatedRange },
+  changes: {
+    knownInDepth: true,
+    fixed: [
+      'tier',
+      'authorizedNetwork',
+      'connectMode',
+      'locationId',
+      'alternativeLocationId',
+      'transitEncryptionMode',
+      'customerManagedKey',
+      'reservedIpRange',
+    ],
+    canUpdateTo: { redisVersion: isUpgrade },
+  },
+  compare: {
+    // Google answers the block that it took from the range.
+    serverRewritten: ['reservedIpRange'],
+    same: { reservedIpRange: (declared, live) => declared === live, secondaryIpRange: allocatedRange },
+  },
+  health: {
+    // Redis has no state FAILED. An instance under repair may be unusable.
+    failure: ({ state }) => (state === 'REPAIRING' ? 'state is REPAIRING' : null),
+  },
 });

@@ -1,4 +1,4 @@
-import { type Json, listOf, objectOf } from '../../../../core/values/value.ts';
+import { type Json, type JsonObject, listOf, objectOf } from '../../../../core/values/value.ts';
 import { sameQuantity, within } from '../../generic/model/common-rules.ts';
 import { type Rules, refine, type Same } from '../../generic/model/refine.ts';
 import { valueAt } from '../../generic/model/requests.ts';
@@ -18,24 +18,28 @@ function isMountedByGoogle(mount: Json, declaredVolumes: Json | undefined): bool
 }
 
 /** `template` is the path of the object that has the containers. */
-function containerRules(template: string): Rules {
+function containerRules(template: string) {
   const containers = `${template}.containers`;
   return {
-    knownInDepth: true,
-    sets: [`${containers}.env`, `${template}.volumes.cloudSqlInstance.instances`],
-    shared: {
-      [`${containers}.volumeMounts`]: (mount, declared) =>
-        isMountedByGoogle(mount, valueAt(declared, `${template}.volumes`)),
+    changes: { knownInDepth: true },
+    compare: {
+      same: {
+        launchStage: allowsStage,
+        [`${containers}.resources.limits.cpu`]: sameQuantity,
+        [`${containers}.resources.limits.memory`]: sameQuantity,
+      },
     },
-    alternatives: [within(`${template}.vpcAccess`, ['connector', 'networkInterfaces'])],
+    lists: {
+      sets: [`${containers}.env`, `${template}.volumes.cloudSqlInstance.instances`],
+      shared: {
+        [`${containers}.volumeMounts`]: (mount: Json, declared: JsonObject) =>
+          isMountedByGoogle(mount, valueAt(declared, `${template}.volumes`)),
+      },
+    },
+    choices: { alternatives: [within(`${template}.vpcAccess`, ['connector', 'networkInterfaces'])] },
     // Google checks each update's features against the stage in the request.
-    sentAlong: ['launchStage'],
-    same: {
-      launchStage: allowsStage,
-      [`${containers}.resources.limits.cpu`]: sameQuantity,
-      [`${containers}.resources.limits.memory`]: sameQuantity,
-    },
-  };
+    update: { sentAlong: ['launchStage'] },
+  } satisfies Partial<Rules>;
 }
 
 /** An unchanged template makes no new revision by itself. */
@@ -45,19 +49,27 @@ const serviceRules = containerRules('template');
 
 const service = refine('run.services', {
   ...serviceRules,
-  // The first version of the API does not mark these as a choice.
-  alternatives: [
-    ...(serviceRules.alternatives ?? []),
-    within('spec.template.spec.containers.env', ['value', 'valueFrom']),
-  ],
-  // Google refuses a changed template under the name of an existing revision.
-  // It also refuses a pinned revision beside the type that means the latest one.
-  notSentBack: ['template.revision', 'traffic.revision'],
-  repair: NEW_REVISION,
+  choices: {
+    // The first version of the API does not mark these as a choice.
+    alternatives: [
+      ...serviceRules.choices.alternatives,
+      within('spec.template.spec.containers.env', ['value', 'valueFrom']),
+    ],
+  },
+  health: { repair: NEW_REVISION },
+  update: {
+    ...serviceRules.update,
+    // Google refuses a changed template under the name of an existing revision.
+    // It also refuses a pinned revision beside the type that means the latest one.
+    notSentBack: ['template.revision', 'traffic.revision'],
+  },
 });
 
-const job = refine('run.jobs', { ...containerRules('template.template'), repair: { fields: ['template'] } });
+const job = refine('run.jobs', {
+  ...containerRules('template.template'),
+  health: { repair: { fields: ['template'] } },
+});
 
-const workerPool = refine('run.workerPools', { repair: NEW_REVISION });
+const workerPool = refine('run.workerPools', { health: { repair: NEW_REVISION } });
 
 export const refinement = [service, job, workerPool];

@@ -5,15 +5,17 @@ import { refine } from '../../generic/model/refine.ts';
 
 /** The secret alone. secret-version.ts gives it a value. */
 export const refinement = refine('secretmanager.secrets', {
-  knownInDepth: true,
   example: { project: 'acme-ci', name: 'deploy-key', replication: { automatic: {} } },
-  name: ['projects/{project}/locations/{location}/secrets/{name}', 'projects/{project}/secrets/{name}'],
-  fixed: ['replication'],
-  movedByGoogle: { 'rotation.nextRotationTime': rotated },
-  keepFalse: ['replication.automatic'],
-  deletes: 'all its versions, at once and for good',
-  // Regional secrets have a host for each region, and no list across them.
-  locations: [],
+  naming: {
+    templates: ['projects/{project}/locations/{location}/secrets/{name}', 'projects/{project}/secrets/{name}'],
+  },
+  changes: { knownInDepth: true, fixed: ['replication'] },
+  compare: { movedByGoogle: { 'rotation.nextRotationTime': rotated }, keepFalse: ['replication.automatic'] },
+  deletion: { alsoDeletes: 'all its versions, at once and for good' },
+  import: {
+    // Regional secrets have a host for each region, and no list across them.
+    locations: [],
+  },
   extend: (generic) => ({
     observe: async (target, reads) => {
       const seen = await generic.observe(target, reads);

@@ -6,13 +6,17 @@ const autoscaled = (_declared: Json, _live: Json | undefined, { autoscalingConfi
   autoscalingConfig === undefined ? null : 'autoscalingConfig';
 
 const instance = refine('spanner.instances', {
-  knownInDepth: true,
-  fixed: ['config'],
-  changedElsewhere: { config: 'Move the instance with `gcloud spanner instances move`, and plan again.' },
-  uncertain: ['instanceType', 'tags'],
-  movedByGoogle: { nodeCount: autoscaled, processingUnits: autoscaled },
-  // Google answers the capacity in both units, and takes it in one.
-  notSentBack: ['nodeCount', 'processingUnits'],
+  changes: {
+    knownInDepth: true,
+    fixed: ['config'],
+    changedElsewhere: { config: 'Move the instance with `gcloud spanner instances move`, and plan again.' },
+    uncertain: ['instanceType', 'tags'],
+  },
+  compare: { movedByGoogle: { nodeCount: autoscaled, processingUnits: autoscaled } },
+  update: {
+    // Google answers the capacity in both units, and takes it in one.
+    notSentBack: ['nodeCount', 'processingUnits'],
+  },
 });
 
 const UPDATE_DDL = { verb: 'PATCH', path: 'projects/*/instances/*/databases/*/ddl', operation: true } as const;
@@ -31,13 +35,15 @@ const runAppended: CallsFor = ({ changes: [change] }) => {
 };
 
 const database = refine('spanner.instances.databases', {
-  knownInDepth: true,
-  fixed: ['databaseDialect', 'encryptionConfig'],
-  ordered: ['extraStatements'],
-  calls: { extraStatements: runAppended },
-  changedElsewhere: {
-    extraStatements: 'Keep the applied statements as they are, and append one that alters the schema.',
+  changes: {
+    knownInDepth: true,
+    fixed: ['databaseDialect', 'encryptionConfig'],
+    changedElsewhere: {
+      extraStatements: 'Keep the applied statements as they are, and append one that alters the schema.',
+    },
   },
+  lists: { ordered: ['extraStatements'] },
+  update: { calls: { extraStatements: runAppended } },
 });
 
 export const refinement = [instance, database];

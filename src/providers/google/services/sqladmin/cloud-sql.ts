@@ -7,59 +7,63 @@ const PRIVATE_NETWORK = 'settings.ipConfiguration.privateNetwork';
 const AUTHORIZED = 'settings.ipConfiguration.authorizedNetworks';
 
 const instance = refine('sqladmin.instances', {
-  knownInDepth: true,
-  fixed: [
-    'region',
-    'diskEncryptionConfiguration',
-    'settings.collation',
-    ...within('replicaConfiguration', ['failoverTarget', 'mysqlReplicaConfiguration']),
-  ],
-  uncertain: [
-    'instanceType',
-    'masterInstanceName',
-    'onPremisesConfiguration',
-    'replicaConfiguration',
-    'settings.dataDiskType',
-    'settings.timeZone',
-  ],
-  canUpdateTo: {
-    databaseVersion: isUpgrade,
-    [DISK_SIZE]: (declared, live = 0) => Number(declared) >= Number(live),
-    // A private address can move to another network, but can't be taken away.
-    [PRIVATE_NETWORK]: (declared) => Boolean(declared),
-  },
-  movedByGoogle: {
-    [DISK_SIZE]: (declared, live, { settings }) => {
-      const resizesItself = objectOf(settings)['storageAutoResize'] !== false;
-      return resizesItself && Number(live) > Number(declared) ? 'storageAutoResize' : null;
+  changes: {
+    knownInDepth: true,
+    fixed: [
+      'region',
+      'diskEncryptionConfiguration',
+      'settings.collation',
+      ...within('replicaConfiguration', ['failoverTarget', 'mysqlReplicaConfiguration']),
+    ],
+    uncertain: [
+      'instanceType',
+      'masterInstanceName',
+      'onPremisesConfiguration',
+      'replicaConfiguration',
+      'settings.dataDiskType',
+      'settings.timeZone',
+    ],
+    canUpdateTo: {
+      databaseVersion: isUpgrade,
+      [DISK_SIZE]: (declared, live = 0) => Number(declared) >= Number(live),
+      // A private address can move to another network, but can't be taken away.
+      [PRIVATE_NETWORK]: (declared) => Boolean(declared),
     },
-    nodeCount: (_declared, _live, { settings }) =>
-      objectOf(objectOf(settings)['readPoolAutoScaleConfig'])['enabled'] === true ? 'readPoolAutoScaleConfig' : null,
   },
-  same: {
-    // MYSQL_8_0 leaves the minor version to Google.
-    databaseVersion: (declared, live) => String(live).startsWith(`${declared}_`),
-    [`${AUTHORIZED}.value`]: (declared, live) => declared === `${live}/32` || live === `${declared}/32`,
+  compare: {
+    movedByGoogle: {
+      [DISK_SIZE]: (declared, live, { settings }) => {
+        const resizesItself = objectOf(settings)['storageAutoResize'] !== false;
+        return resizesItself && Number(live) > Number(declared) ? 'storageAutoResize' : null;
+      },
+      nodeCount: (_declared, _live, { settings }) =>
+        objectOf(objectOf(settings)['readPoolAutoScaleConfig'])['enabled'] === true ? 'readPoolAutoScaleConfig' : null,
+    },
+    same: {
+      // MYSQL_8_0 leaves the minor version to Google.
+      databaseVersion: (declared, live) => String(live).startsWith(`${declared}_`),
+      [`${AUTHORIZED}.value`]: (declared, live) => declared === `${live}/32` || live === `${declared}/32`,
+    },
+    // An instance can't be without a tier, and has a public address by default.
+    keptByPrune: { 'settings.tier': true, 'settings.edition': true, 'settings.ipConfiguration.ipv4Enabled': true },
+    notReturned: ['replicaConfiguration.mysqlReplicaConfiguration'],
   },
-  // An instance can't be without a tier, and has a public address by default.
-  keptByPrune: { 'settings.tier': true, 'settings.edition': true, 'settings.ipConfiguration.ipv4Enabled': true },
-  keyed: { [AUTHORIZED]: 'value' },
-  notReturned: ['replicaConfiguration.mysqlReplicaConfiguration'],
-  ownUpdates: [['databaseVersion'], ['maintenanceVersion'], ['settings.edition', 'settings.tier']],
-  failure: ({ state }) => (state === 'SUSPENDED' ? 'state is SUSPENDED' : null),
+  lists: { keyed: { [AUTHORIZED]: 'value' } },
+  health: { failure: ({ state }) => (state === 'SUSPENDED' ? 'state is SUSPENDED' : null) },
+  update: { ownUpdates: [['databaseVersion'], ['maintenanceVersion'], ['settings.edition', 'settings.tier']] },
 });
 
 const database = refine('sqladmin.instances.databases', {
-  knownInDepth: true,
-  // MySQL changes them, and PostgreSQL does not.
-  uncertain: ['charset', 'collation'],
-  same: { charset: ignoreCase },
+  changes: {
+    knownInDepth: true,
+    // MySQL changes them, and PostgreSQL does not.
+    uncertain: ['charset', 'collation'],
+  },
+  compare: { same: { charset: ignoreCase } },
 });
 
 const user = refine('sqladmin.instances.users', {
-  knownInDepth: true,
-  fixed: ['host', 'type'],
-  uncertain: ['databaseRoles', 'serverRoles', 'iamEmail'],
+  changes: { knownInDepth: true, fixed: ['host', 'type'], uncertain: ['databaseRoles', 'serverRoles', 'iamEmail'] },
 });
 
 export const refinement = [instance, database, user];

@@ -2,32 +2,37 @@ import { type Json, objectOf, textAt } from '../../../../core/values/value.ts';
 import { ignoreCase, refine } from '../../generic/model/refine.ts';
 
 export const refinement = refine('storage.buckets', {
-  knownInDepth: true,
   example: {
     name: 'acme-audit',
     project: 'acme-logs',
     location: 'EU',
     iamConfiguration: { uniformBucketLevelAccess: { enabled: true } },
   },
-  name: 'b/{name}',
-  context: { project: 'projectNumber' },
-  fixed: ['location', 'hierarchicalNamespace', 'customPlacementConfig', 'objectRetention'],
-  canUpdateTo: { retentionPolicy: respectsLock },
-  // A condition that the step does not name changes which objects a rule deletes.
-  exact: ['lifecycle.rule.condition'],
-  keyed: { acl: 'entity', defaultObjectAcl: 'entity' },
-  keepFalse: ['lifecycle.rule.condition.isLive'],
-  same: {
-    location: ignoreCase,
-    'customPlacementConfig.dataLocations': ignoreCase,
-    // Google answers STANDARD while Autoclass is on, whatever was sent.
-    storageClass: (_declared, _live, bucket) => objectOf(bucket['autoclass'])['enabled'] === true,
+  naming: { templates: 'b/{name}', context: { project: 'projectNumber' } },
+  changes: {
+    knownInDepth: true,
+    fixed: ['location', 'hierarchicalNamespace', 'customPlacementConfig', 'objectRetention'],
+    canUpdateTo: { retentionPolicy: respectsLock },
   },
-  // Google answers ACLs only in the full projection, which needs a further permission.
-  request: (request, bucket) =>
-    request.method === 'GET' && ('acl' in bucket || 'defaultObjectAcl' in bucket)
-      ? { ...request, query: { projection: 'full', ...request.query } }
-      : request,
+  compare: {
+    // A condition that the step does not name changes which objects a rule deletes.
+    exact: ['lifecycle.rule.condition'],
+    keepFalse: ['lifecycle.rule.condition.isLive'],
+    same: {
+      location: ignoreCase,
+      'customPlacementConfig.dataLocations': ignoreCase,
+      // Google answers STANDARD while Autoclass is on, whatever was sent.
+      storageClass: (_declared, _live, bucket) => objectOf(bucket['autoclass'])['enabled'] === true,
+    },
+  },
+  lists: { keyed: { acl: 'entity', defaultObjectAcl: 'entity' } },
+  requests: {
+    // Google answers ACLs only in the full projection, which needs a further permission.
+    rewrite: (request, bucket) =>
+      request.method === 'GET' && ('acl' in bucket || 'defaultObjectAcl' in bucket)
+        ? { ...request, query: { projection: 'full', ...request.query } }
+        : request,
+  },
   order: {
     scheme: 'gs://',
     aliases: (desired) => {

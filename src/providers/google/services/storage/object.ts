@@ -5,8 +5,7 @@ import { withContent } from '../../objects/content.ts';
 
 export const refinement = refine('storage.buckets.objects', {
   noun: 'bucket object',
-  normalize: withFullName,
-  ownInputs: ['bucket'],
+  input: { normalize: withFullName, extraKeys: ['bucket'] },
   extend: withContent,
 });
 

@@ -1,6 +1,5 @@
 import { refine } from '../../generic/model/refine.ts';
 
 export const refinement = refine('vpcaccess.connectors', {
-  knownInDepth: true,
-  fixed: ['network', 'ipCidrRange', 'subnet', 'minThroughput', 'maxThroughput'],
+  changes: { knownInDepth: true, fixed: ['network', 'ipCidrRange', 'subnet', 'minThroughput', 'maxThroughput'] },
 });

@@ -84,20 +84,20 @@ class Author {
 function isPlain(field: Field): boolean {
   const isSpecial = (['notReturned', 'serverRewritten', 'notSentBack'] as const).some((rule) => field.isIn(rule));
   const isPlumbing = /^(name|parent)$|etag$|ingerprint$|secret|password|token|credential|key$/i.test(field.path);
-  const isRespelled = field.rules.same?.[field.path] !== undefined;
+  const isRespelled = field.rules.compare.same?.[field.path] !== undefined;
   return !(field.isFixed || field.isWriteOnly || field.hasOwnMethod || isSpecial || isPlumbing || isRespelled);
 }
 
 /** An update as Google's API guidelines define it: by mask, by replacement, or as a merge patch. */
 function serve({ update = {}, rules }: Collection, live: JsonObject, request: ApiRequest): JsonObject {
-  const { mask, wrapper, replaces = rules.replacesWhole } = update;
+  const { mask, wrapper, replaces = rules.update.replacesWhole } = update;
   const body = objectOf(wrapper === undefined ? request.body : objectOf(request.body)[wrapper]);
   if (mask === undefined) return replaces ? body : mergePatch(live, body);
   const paths = String(mask.startsWith('?') ? request.query?.[mask.slice(1)] : valueAt(request.body, mask)).split(',');
   const at = (path: string, value: Json) =>
     objectOf(path.split('.').reduceRight<Json>((inner, key) => ({ [key]: inner }), value));
   return paths
-    .map((path) => path.replace(rules.maskPrefix ?? '', ''))
+    .map((path) => path.replace(rules.update.maskPrefix ?? '', ''))
     .reduce((now, path) => mergePatch(mergePatch(now, at(path, null)), at(path, valueAt(body, path) ?? null)), live);
 }
 
@@ -138,7 +138,7 @@ async function checkEdit(collection: Collection, author: Author): Promise<boolea
 
   const showable = scalars(declared).map((text) => text.replace(/.*=/, ''));
   const carried = scalars(shown[0]?.body).filter((text) => !showable.includes(text.replace(/.*=/, '')));
-  if (collection.rules.movedByGoogle === undefined && collection.update?.repeats === undefined)
+  if (collection.rules.compare.movedByGoogle === undefined && collection.update?.repeats === undefined)
     expect(carried, context).toEqual([]);
   expect((await merging(collection, declared, after, applied(declared, { memory }))).changes, context).toEqual({});
   return true;
