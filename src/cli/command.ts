@@ -1,6 +1,6 @@
 import type { Diagnostic } from '../core/diagnostics.ts';
-import type { ExitCode } from './exit-codes.ts';
-import type { FlagList, Flags } from './flags.ts';
+import type { ExitCode } from '../library/exit-codes.ts';
+import type { FlagList, Flags } from '../library/flags.ts';
 import type { Host } from './host/host.ts';
 
 /** Each file in `commands/` exports one of these as `command`. */

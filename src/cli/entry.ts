@@ -1,7 +1,7 @@
 // The entry point. Keep its imports few: loading modules takes most of a short command's time.
 import { writeSync } from 'node:fs';
+import { VERSION } from '../library/version.ts';
 import { setUpCodeCache } from './host/code-cache.ts';
-import { VERSION } from './version.ts';
 
 if (process.argv.length === 3 && process.argv[2] === '--version') {
   printVersion();

@@ -1,5 +1,5 @@
 import { DiagnosticError } from '../core/diagnostics.ts';
-import { EXIT, type ExitCode } from './exit-codes.ts';
+import { EXIT, type ExitCode } from '../library/exit-codes.ts';
 import { processHost, silenceDebugging } from './host/process-host.ts';
 import { reportFailure } from './output/failure.ts';
 import { runCli } from './program.ts';

@@ -1,13 +1,14 @@
 import { Argument, Command, CommanderError } from 'commander';
 import { type DiagnosticError, failure } from '../core/diagnostics.ts';
 import { withoutPassword } from '../core/text/urls.ts';
+import { EXIT, type ExitCode } from '../library/exit-codes.ts';
+import { isCommonFlag } from '../library/flags.ts';
+import { idleFlags } from '../library/idle-flags.ts';
+import { VERSION } from '../library/version.ts';
 import type { CommandSpec, Verb } from './command.ts';
-import { EXIT, type ExitCode } from './exit-codes.ts';
-import { addFlags, isCommonFlag, readFlags } from './flags.ts';
 import type { Host } from './host/host.ts';
-import { idleFlags, watchRepeats } from './idle-flags.ts';
 import { reportFailure } from './output/failure.ts';
-import { VERSION } from './version.ts';
+import { addFlags, readFlags, watchRepeats } from './parse-flags.ts';
 
 /** By the headings of `--help`. Only the verb that is called is loaded. */
 const VERB_GROUPS: Readonly<Record<string, readonly Verb[]>> = {

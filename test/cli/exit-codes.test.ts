@@ -1,12 +1,4 @@
 import { describe, expect, it } from 'vitest';
-import {
-  type ExitCode,
-  exitOfApply,
-  exitOfDiagnostics,
-  exitOfExec,
-  exitOfPlan,
-  strongest,
-} from '../../src/cli/exit-codes.ts';
 import { diagnostic } from '../../src/core/diagnostics.ts';
 import {
   type AppliedStep,
@@ -17,6 +9,14 @@ import {
   summarize,
   summarizeOutcomes,
 } from '../../src/core/documents/plan.ts';
+import {
+  type ExitCode,
+  exitOfApply,
+  exitOfDiagnostics,
+  exitOfExec,
+  exitOfPlan,
+  strongest,
+} from '../../src/library/exit-codes.ts';
 import type { ExecLine } from '../../src/verbs/exec-lines.ts';
 
 const STEP: PlanStep = {

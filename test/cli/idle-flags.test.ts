@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { FLAGS } from '../../src/cli/flags.ts';
-import { IDLE_FLAGS } from '../../src/cli/idle-flags.ts';
+import { FLAGS } from '../../src/library/flags.ts';
+import { IDLE_FLAGS } from '../../src/library/idle-flags.ts';
 import { infraInside } from '../support/cli-host.ts';
 import { expectExit, ORG, openCloudInside } from '../support/e2e/cloud.ts';
 import { folder } from '../support/e2e/playbooks.ts';

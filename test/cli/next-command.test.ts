@@ -1,12 +1,11 @@
-import { Command } from 'commander';
 import { expect, it } from 'vitest';
-import { readFlags } from '../../src/cli/flags.ts';
-import { completeCommands } from '../../src/cli/output/next-command.ts';
+import { flagsFrom } from '../../src/library/flags.ts';
+import { completeCommands } from '../../src/library/hints/next-command.ts';
 import { wrap } from '../../src/views/text.ts';
 import { expectExit, ORG, openCloudInside } from '../support/e2e/cloud.ts';
 import { google, grant } from '../support/e2e/playbooks.ts';
 
-const run = { host: { cwd: '/' }, flags: { ...readFlags(new Command()), emulator: true, eventlog: 'my log' } };
+const run = { host: { cwd: '/' }, flags: { ...flagsFrom(() => undefined), emulator: true, eventlog: 'my log' } };
 const FLAGS = "--emulator --eventlog 'my log'";
 
 it.each([
@@ -50,7 +49,7 @@ it('quotes the URN of a protected resource that may be the one to delete', async
 });
 
 it('adds --impersonate only once to a hint that is completed twice', () => {
-  const impersonating = { ...run, flags: { ...readFlags(new Command()), impersonate: 'ci@acme.example' } };
+  const impersonating = { ...run, flags: { ...flagsFrom(() => undefined), impersonate: 'ci@acme.example' } };
   const completed = completeCommands(impersonating, 'infra recover');
   expect(completeCommands(impersonating, completed)).toBe('infra recover --impersonate ci@acme.example');
 });

@@ -1,11 +1,10 @@
-import { Command } from 'commander';
 import { describe, expect, it } from 'vitest';
-import { parseDuration } from '../../src/cli/flag-values.ts';
-import { readFlags } from '../../src/cli/flags.ts';
 import { styleOf } from '../../src/cli/host/host.ts';
 import { listenForInterrupts } from '../../src/cli/host/signals.ts';
-import { applyCommandFor } from '../../src/cli/output/next-command.ts';
-import { eventlogSource } from '../../src/cli/workspace/workspace.ts';
+import { parseDuration } from '../../src/library/flag-values.ts';
+import { flagsFrom } from '../../src/library/flags.ts';
+import { applyCommandFor } from '../../src/library/hints/next-command.ts';
+import { eventlogSource } from '../../src/library/workspace/workspace.ts';
 import type { PlanSource } from '../../src/playbook/files/playbook-files.ts';
 import { fakeHost } from '../support/cli-host.ts';
 
@@ -103,7 +102,7 @@ describe('interrupts', () => {
 });
 
 describe('the command that applies a plan', () => {
-  const flags = { ...readFlags(new Command()), stack: 'prod', targets: ['x[1]'], emulator: true };
+  const flags = { ...flagsFrom(() => undefined), stack: 'prod', targets: ['x[1]'], emulator: true };
   const source = { files: [{ path: '-p.yaml', fullPath: '/x/-p.yaml', text: 'text' }], sets: ['a=b c'], workloads: [] };
 
   const context = (change: Partial<PlanSource> = {}, file: string | null = null) => ({
@@ -130,7 +129,7 @@ describe('the command that applies a plan', () => {
     ['plan', 'emulator', '-x.yaml', 'infra apply ./-x.yaml --emulator'],
   ] as const)('%s on %s of %s is confirmed by %s', (command, target, path, line) => {
     const run = context({ sets: [], files: [{ path, fullPath: `/x/${path}`, text: 'text' }] });
-    const given = { ...readFlags(new Command()), emulator: target === 'emulator' };
+    const given = { ...flagsFrom(() => undefined), emulator: target === 'emulator' };
     expect(applyCommandFor(command, { ...run, flags: given }, false)).toBe(line);
   });
 

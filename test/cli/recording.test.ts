@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { Concealer } from '../../src/cli/recording/concealer.ts';
+import { Concealer } from '../../src/library/recording/concealer.ts';
 import { infraInside } from '../support/cli-host.ts';
 import { type Cloud, codesOf, expectExit, ORG, stepAt } from '../support/e2e/cloud.ts';
 import { folder, google } from '../support/e2e/playbooks.ts';

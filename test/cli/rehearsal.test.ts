@@ -1,7 +1,7 @@
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { emulatorHint } from '../../src/cli/output/emulator-hints.ts';
+import { emulatorHint } from '../../src/library/hints/emulator-hints.ts';
 import { infraInside } from '../support/cli-host.ts';
 import { expectExit, ORG, parsed, stepAt } from '../support/e2e/cloud.ts';
 import { applySchema, planSchema } from '../support/e2e/contract.ts';

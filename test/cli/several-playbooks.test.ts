@@ -1,15 +1,16 @@
 import { chmodSync, cpSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { Command } from 'commander';
 import { afterEach, expect, it } from 'vitest';
-import { EXIT } from '../../src/cli/exit-codes.ts';
-import { readFlags } from '../../src/cli/flags.ts';
+import { listenForInterrupts } from '../../src/cli/host/signals.ts';
 import { openOutput } from '../../src/cli/output/output.ts';
-import { openPlaybook } from '../../src/cli/playbooks/open.ts';
-import type { Call } from '../../src/cli/run/call.ts';
-import { withReaders } from '../../src/cli/wiring/providers.ts';
-import type { LoadedPlaybook } from '../../src/cli/workspace/workspace.ts';
+import { EXIT } from '../../src/library/exit-codes.ts';
+import { flagsFrom } from '../../src/library/flags.ts';
+import { openPlaybook } from '../../src/library/playbooks/open.ts';
+import type { Call } from '../../src/library/run/call.ts';
+import { ProviderCatalogues } from '../../src/library/wiring/catalogues.ts';
+import { withReaders } from '../../src/library/wiring/providers.ts';
+import type { LoadedPlaybook } from '../../src/library/workspace/workspace.ts';
 import { fakeHost } from '../support/cli-host.ts';
 import { ROOT } from '../support/cli-process.ts';
 
@@ -31,7 +32,7 @@ function repository(): { readonly playbook: string; readonly yc: string } {
 }
 
 async function callWith(yc: string): Promise<Call> {
-  const flags = { ...readFlags(new Command()), yc };
+  const flags = { ...flagsFrom(() => undefined), yc };
   const invocation = {
     host: fakeHost({ cwd: '/' }),
     operands: [],
@@ -40,7 +41,16 @@ async function callWith(yc: string): Promise<Call> {
     runOther: async () => EXIT.done,
   };
   const output = await openOutput(invocation, 'orphans');
-  return { ...invocation, command: 'orphans', output, deadline: new AbortController().signal };
+  return {
+    ...invocation,
+    command: 'orphans',
+    output,
+    deadline: new AbortController().signal,
+    catalogues: new ProviderCatalogues(),
+    listenForInterrupts: (settles) => listenForInterrupts(invocation.host, settles),
+    canAsk: () => false,
+    agrees: async () => false,
+  };
 }
 
 it('a yc in the repository of any of the playbooks is refused, not only of the first', async () => {

@@ -1,12 +1,12 @@
 import { deepStrictEqual, equal, ok } from 'node:assert/strict';
 import { writeSync } from 'node:fs';
 import type { FileHandle } from 'node:fs/promises';
-import { loadAllCatalogues, toOurs } from '../../src/cli/wiring/catalogues.ts';
 import { DiagnosticError } from '../../src/core/diagnostics.ts';
 import type { LogState } from '../../src/eventlog/event-log.ts';
 import { FileLog, type FileLogOptions } from '../../src/eventlog/file/file-log.ts';
 import type { HistoryRow } from '../../src/eventlog/history.ts';
 import type { LogFile } from '../../src/eventlog/rows/lines.ts';
+import { ProviderCatalogues } from '../../src/library/wiring/catalogues.ts';
 import { damaged, failedOn, someLines, textsIn } from './damage.ts';
 import { type Draw, drawFrom, pick } from './expressions.ts';
 import { JSON_SNIPPETS, jsonFrom } from './json.ts';
@@ -18,7 +18,7 @@ const VALUES = ['"delete"', '"adopt"', '"deleted"', '"provider.fact"', '"provide
 /** A key with its number, text or word. */
 const MEMBER = /("\w+": ?)("(?:[^"\\]|\\.)*"|[\w.-]+|(?=[[{]))/g;
 
-await loadAllCatalogues();
+const { toOurs } = await new ProviderCatalogues().loadAll();
 
 /** Reads without the thread pool, which would take most of the time. `fd` has the same bytes, for synchronous reads. */
 class LogInMemory extends FileLog<FileLogOptions & { readonly bytes: Buffer; readonly fd: number }> {

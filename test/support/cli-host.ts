@@ -1,7 +1,8 @@
 import { Readable } from 'node:stream';
-import { childProcesses } from '../../src/cli/host/child-process.ts';
-import type { Host, OutputStream, SignalName } from '../../src/cli/host/host.ts';
+import type { Host, OutputStream } from '../../src/cli/host/host.ts';
 import { runCli } from '../../src/cli/program.ts';
+import type { SignalName } from '../../src/library/exit-codes.ts';
+import { childProcesses } from '../../src/library/system/child-process.ts';
 import { type Ended, environment, type SpawnOptions } from './cli-process.ts';
 import { temporaryFolder } from './temporary-folder.ts';
 

@@ -5,8 +5,8 @@ import { join } from 'node:path';
 import { type JsonObject, objectOf, omit, textAt } from '../../core/values/value.ts';
 import type { ShownPlan } from '../../forge/plan-comment.ts';
 import { prepareSignIn } from '../../forge/sign-in.ts';
+import type { ExitCode } from '../../library/exit-codes.ts';
 import type { Invocation } from '../command.ts';
-import type { ExitCode } from '../exit-codes.ts';
 import type { Host } from '../host/host.ts';
 
 export interface VerbResult extends ShownPlan {

@@ -8,11 +8,11 @@ import { openGitlab } from '../../forge/gitlab.ts';
 import { publishPlan, requireSameInQueue, reviewedDigest } from '../../forge/plan-comment.ts';
 import { HttpClient } from '../../http/client.ts';
 import { readProxy } from '../../http/proxy.ts';
+import { EXIT, type ExitCode } from '../../library/exit-codes.ts';
+import { reworded } from '../../library/flags.ts';
 import { count } from '../../views/text.ts';
 import { runVerb, type VerbResult } from '../ci/run-verb.ts';
 import type { CommandSpec, Invocation } from '../command.ts';
-import { EXIT, type ExitCode } from '../exit-codes.ts';
-import { reworded } from '../flags.ts';
 
 export const command: CommandSpec = {
   operands: [

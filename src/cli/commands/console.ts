@@ -1,15 +1,15 @@
 import { createInterface } from 'node:readline';
 import type { Diagnostic } from '../../core/diagnostics.ts';
 import { display } from '../../core/values/value.ts';
+import { EXIT, type ExitCode } from '../../library/exit-codes.ts';
+import { reworded } from '../../library/flags.ts';
+import { openPlaybook } from '../../library/playbooks/open.ts';
 import { type RenderContext, Renderer } from '../../playbook/render/render.ts';
 import { Findings } from '../../playbook/yaml/findings.ts';
 import { Origin, scalarNode } from '../../playbook/yaml/tree.ts';
 import { jsonLine } from '../../views/json/render.ts';
 import type { CommandSpec } from '../command.ts';
-import { EXIT, type ExitCode } from '../exit-codes.ts';
-import { reworded } from '../flags.ts';
-import { openPlaybook } from '../playbooks/open.ts';
-import { type Call, withOutput } from '../run/call.ts';
+import { type PrintingCall, withOutput } from '../run/with-output.ts';
 
 export const command: CommandSpec = {
   operands: [
@@ -21,7 +21,7 @@ export const command: CommandSpec = {
   run: withOutput('console', evaluateAll),
 };
 
-async function evaluateAll(call: Call): Promise<ExitCode> {
+async function evaluateAll(call: PrintingCall): Promise<ExitCode> {
   const { host } = call;
   const [path = '', ...given] = call.operands;
   const { scope } = await openPlaybook(call, [path]);
@@ -37,7 +37,7 @@ async function evaluateAll(call: Call): Promise<ExitCode> {
 }
 
 /** Prints an expression's value or its error. False: it was an error. */
-async function answer(expression: string, scope: RenderContext, { host, output }: Call): Promise<boolean> {
+async function answer(expression: string, scope: RenderContext, { host, output }: PrintingCall): Promise<boolean> {
   const text = /^[^'"]*\{\{/.test(expression) ? expression : `{{ ${expression} }}`;
   const findings = new Findings();
   const value = new Renderer({ ...scope, findings }).shown(

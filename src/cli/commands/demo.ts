@@ -2,12 +2,12 @@ import { copyFile, mkdtemp, readdir, realpath, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { failure, messageOf } from '../../core/diagnostics.ts';
+import { EXIT, type ExitCode } from '../../library/exit-codes.ts';
+import { parseFormat } from '../../library/flag-values.ts';
+import { ANSWER_FLAGS, flagWords } from '../../library/flags.ts';
+import { packageRoot } from '../../library/system/package-root.ts';
 import { shellCommand } from '../../views/shell.ts';
 import type { CommandSpec, Invocation } from '../command.ts';
-import { EXIT, type ExitCode } from '../exit-codes.ts';
-import { parseFormat } from '../flag-values.ts';
-import { ANSWER_FLAGS, flagWords } from '../flags.ts';
-import { packageRoot } from '../host/package-root.ts';
 
 export const command: CommandSpec = {
   operands: [],

@@ -1,11 +1,11 @@
 import { CODES, type Code, diagnostic } from '../../core/diagnostics.ts';
+import type { Flags } from '../../library/flags.ts';
+import type { Call } from '../../library/run/call.ts';
+import { googleScopeName } from '../../library/wiring/google.ts';
+import { type Readers, withReaders } from '../../library/wiring/providers.ts';
+import { stackAuthority } from '../../library/workspace/authority.ts';
+import type { Workspace } from '../../library/workspace/workspace.ts';
 import type { InventoryProvider, ProviderRequest, ProviderStatus } from '../../providers/lifecycle-provider.ts';
-import type { Flags } from '../flags.ts';
-import type { Call } from '../run/call.ts';
-import { googleScopeName } from '../wiring/google.ts';
-import { type Readers, withReaders } from '../wiring/providers.ts';
-import { stackAuthority } from '../workspace/authority.ts';
-import type { Workspace } from '../workspace/workspace.ts';
 import { type Finding, failed, ok, skipped, warned } from './doctor-finding.ts';
 
 interface Probe {
@@ -20,7 +20,7 @@ export async function checkCloud(call: Call, workspace: Workspace, provider: str
   const { flags } = call;
   if (provider === 'yandex' && flags.provider === null && /^(organizations|folders|projects)\//.test(flags.from ?? ''))
     return [skipped('yandex availability', '--from names a scope of Google Cloud.')];
-  const request = { ...stackAuthority(flags, workspace, provider), provider };
+  const request = { ...stackAuthority(call, workspace, provider), provider };
   const scope = await scopeOf(flags, workspace, request);
   const hasAuth = request.auth !== null || flags.emulator;
   if (!hasAuth && flags.provider !== provider) return [skipped(`${provider} availability`, NO_CREDENTIAL)];

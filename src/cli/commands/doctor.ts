@@ -7,19 +7,19 @@ import { describeLease } from '../../eventlog/leases/lease.ts';
 import { listLocks } from '../../eventlog/leases/lock.ts';
 import { describeHolder } from '../../eventlog/leases/lock-holder.ts';
 import { brokenChain } from '../../eventlog/rows/chain.ts';
+import { type ExitCode, exitOfDiagnostics } from '../../library/exit-codes.ts';
+import { CONNECTION_FLAGS, LOG_FLAGS, OUTPUT_FLAGS, reworded } from '../../library/flags.ts';
+import { completeCommands, completeHints } from '../../library/hints/next-command.ts';
+import type { Call } from '../../library/run/call.ts';
+import { readTargetState } from '../../library/run/log-target.ts';
+import { type OpenedLogs, withLogs } from '../../library/wiring/logs.ts';
+import { authorityOf } from '../../library/workspace/authority.ts';
+import { localLogWarning, openWorkspace, type Workspace } from '../../library/workspace/workspace.ts';
 import { doctorDocument } from '../../views/json/reports.ts';
 import { doctorView } from '../../views/model/doctor.ts';
 import { count } from '../../views/text.ts';
 import type { CommandSpec } from '../command.ts';
-import { type ExitCode, exitOfDiagnostics } from '../exit-codes.ts';
-import { CONNECTION_FLAGS, LOG_FLAGS, OUTPUT_FLAGS, reworded } from '../flags.ts';
-import { completeCommands, completeHints } from '../output/next-command.ts';
-import { type Call, withOutput } from '../run/call.ts';
-import { readTargetState } from '../run/log-target.ts';
-import { loadAllCatalogues } from '../wiring/catalogues.ts';
-import { type OpenedLogs, withLogs } from '../wiring/logs.ts';
-import { authorityOf } from '../workspace/authority.ts';
-import { localLogWarning, openWorkspace, type Workspace } from '../workspace/workspace.ts';
+import { withOutput } from '../run/with-output.ts';
 import { checkCloud } from './doctor-cloud.ts';
 import { type Finding, failed, ok, skipped, warned } from './doctor-finding.ts';
 
@@ -45,10 +45,10 @@ export const command: CommandSpec = {
 };
 
 async function doctor(call: Call): Promise<ExitCode> {
-  await loadAllCatalogues();
+  await call.catalogues.loadAll();
   const workspace = await openWorkspace(call);
   // Throws for a mistyped --endpoint or --credential, which is a usage error and no finding.
-  authorityOf(call.flags, workspace);
+  authorityOf(call, workspace);
   const findings = [checkNode(), ...(await checkLog(call, workspace))];
   const providers = call.flags.provider === null ? ['google', 'yandex'] : [call.flags.provider];
   for (const provider of providers) findings.push(...(await checkCloud(call, workspace, provider)));

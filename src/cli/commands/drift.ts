@@ -1,78 +1,15 @@
-import { hasDrift } from '../../core/documents/reports.ts';
-import { overtakenClaims } from '../../ownership/claims.ts';
-import { dependenciesOfOwned } from '../../ownership/dependencies.ts';
-import { DEFAULT_OPTIONS } from '../../plan/ports.ts';
-import { findDrift } from '../../verbs/drift.ts';
-import { driftDocument } from '../../views/json/reports.ts';
-import { driftView } from '../../views/model/drift.ts';
-import { withOwned } from '../../views/model/resources.ts';
+import { OUTPUT_FLAGS } from '../../library/flags.ts';
+import { method } from '../../library/methods/drift.ts';
 import type { CommandSpec } from '../command.ts';
-import { EXIT, type ExitCode, exitOfDiagnostics, strongest } from '../exit-codes.ts';
-import { REPORT_FLAGS, reworded } from '../flags.ts';
-import { completeHints } from '../output/next-command.ts';
-import { openPlaybook } from '../playbooks/open.ts';
-import { type Call, withOutput } from '../run/call.ts';
-import { authorityAt } from '../run/log-target.ts';
-import { otherPlaybooksPort } from '../run/playbook-run.ts';
-import { loadAllCatalogues } from '../wiring/catalogues.ts';
-import { requireSomeLog, withLogs } from '../wiring/logs.ts';
-import { withReaders } from '../wiring/providers.ts';
-import { openWorkspace } from '../workspace/workspace.ts';
+import { withOutput } from '../run/with-output.ts';
 
 export const command: CommandSpec = {
   operands: [['[playbook...]', 'use their auth, and also report unowned and no longer declared resources']],
-  flags: [
-    reworded('stack', "only this stack's resources"),
-    reworded('targets', 'only this URN, or this address or step of the playbook (repeatable)'),
-    'steps',
-    reworded('excludes', 'not this URN, address or step (repeatable)'),
-    ...REPORT_FLAGS,
-  ],
+  flags: [...method.flags, ...OUTPUT_FLAGS, 'out'],
   examples: [
     'infra drift org.yaml',
     'infra drift --stack prod --credential reader --format json',
     'infra drift org.yaml --out markdown=drift.md',
   ],
-  run: withOutput('drift', drift),
+  run: withOutput('drift', method.run),
 };
-
-async function drift(call: Call): Promise<ExitCode> {
-  const { host, flags, output } = call;
-  const catalogues = await loadAllCatalogues();
-  const loaded = call.operands.length === 0 ? null : await openPlaybook(call);
-  const workspace = loaded ?? (await openWorkspace(call));
-  const { stack } = flags;
-  const { authOf, target, state, overtaken } = await withLogs(call, workspace, async ({ log, parts }) => {
-    const authority = await authorityAt(call, workspace, loaded, log);
-    return { ...authority, overtaken: stack === null ? [] : await overtakenClaims(parts, { ...authority, stack }) };
-  });
-  const found = await withReaders(call, workspace, loaded === null ? [] : [loaded], (readers) =>
-    findDrift({
-      ...otherPlaybooksPort(call, loaded),
-      state,
-      catalogues,
-      readers,
-      target,
-      stack,
-      overtaken,
-      targets: flags.targets,
-      excludes: flags.excludes,
-      playbook: loaded?.playbook ?? null,
-      options: loaded?.options ?? { ...DEFAULT_OPTIONS, emulator: flags.emulator },
-      authOf,
-      ignores: workspace.config.ignore,
-      now: host.now(),
-      onResult: (resource) => output.stream({ type: 'drift_result', resource }),
-    }),
-  );
-  if (stack !== null && found.resources.length === 0) await requireSomeLog(workspace, stack);
-  const { notices } = loaded ?? workspace.config;
-  const report = { ...found, diagnostics: [...notices, ...completeHints({ ...call, loaded }, found.diagnostics)] };
-  output.stream({ type: 'summary', summary: { ...report.summary, undeclared: report.undeclared.length } });
-  await output.result(report, {
-    view: (options) =>
-      withOwned(driftView(report, options), state.model, () => dependenciesOfOwned(catalogues, state.model)),
-    json: () => driftDocument(report),
-  });
-  return strongest([exitOfDiagnostics(report.diagnostics), hasDrift(report) ? EXIT.pending : EXIT.done]);
-}

@@ -2,14 +2,14 @@ import { rm } from 'node:fs/promises';
 import { resolve } from 'node:path';
 import { DiagnosticError, failure, messageOf } from '../../core/diagnostics.ts';
 import type { FakeYcSeed } from '../../emulator/yc/options.ts';
+import { EXIT, type ExitCode } from '../../library/exit-codes.ts';
+import { parseFormat } from '../../library/flag-values.ts';
+import { ANSWER_FLAGS, reworded } from '../../library/flags.ts';
+import { openWorkspace } from '../../library/workspace/workspace.ts';
 import { readTextFile } from '../../playbook/files/playbook-files.ts';
 import type { CommandSpec, Invocation } from '../command.ts';
-import { EXIT, type ExitCode } from '../exit-codes.ts';
-import { parseFormat } from '../flag-values.ts';
-import { ANSWER_FLAGS, reworded } from '../flags.ts';
 import { printAnswer } from '../output/answer.ts';
 import { openStderrLog } from '../output/stderr-log.ts';
-import { openWorkspace } from '../workspace/workspace.ts';
 
 const ACTIONS = 'google: run the emulator; yc: install a fake yc; reset: delete the state of --emulator';
 
@@ -45,8 +45,8 @@ const YC_SEED: FakeYcSeed = { folders: [{ id: 'b1gexamplefolder0001' }], knobs: 
 async function installYc(invocation: Invocation): Promise<ExitCode> {
   const { host, flags } = invocation;
   const { installFakeYc } = await import('../../emulator/yc/install.ts');
-  const { fakeYcProgram } = await import('../emulators/yc.ts');
-  const seed = await readSeed(invocation, (await import('../emulators/seed-file.ts')).parseYcSeed);
+  const { fakeYcProgram } = await import('../../library/emulators/yc.ts');
+  const seed = await readSeed(invocation, (await import('./emulator-seed.ts')).parseYcSeed);
   const { folder } = await openWorkspace(invocation);
   if (flags.folder === null || flags.state === null) await folder.prepare();
   const path = await installFakeYc({
@@ -68,8 +68,8 @@ async function runGoogle(invocation: Invocation): Promise<ExitCode> {
   const { host, flags } = invocation;
   const { port, state, latencyMs } = flags;
   const log = await openStderrLog(host, flags);
-  const seed = await readSeed(invocation, (await import('../emulators/seed-file.ts')).parseSeed);
-  const { startEmulator } = await import('../emulators/google.ts');
+  const seed = await readSeed(invocation, (await import('./emulator-seed.ts')).parseSeed);
+  const { startEmulator } = await import('../../library/emulators/google.ts');
   const stopped = new Promise((done) => host.onSignal(done));
   const startOptions = {
     ...(port !== null && { port }),

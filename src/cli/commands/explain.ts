@@ -3,11 +3,11 @@ import { RETIRED_CODES } from '../../core/codes/retired.ts';
 import { CODES, failure } from '../../core/diagnostics.ts';
 import { didYouMean } from '../../core/text/nearest.ts';
 import { scalarText } from '../../core/values/value.ts';
+import { EXIT, type ExitCode } from '../../library/exit-codes.ts';
+import { parseFormat } from '../../library/flag-values.ts';
+import { ANSWER_FLAGS } from '../../library/flags.ts';
 import { explanationText } from '../../views/human/explanation.ts';
 import type { CommandSpec, Invocation } from '../command.ts';
-import { EXIT, type ExitCode } from '../exit-codes.ts';
-import { parseFormat } from '../flag-values.ts';
-import { ANSWER_FLAGS } from '../flags.ts';
 import { printAnswer } from '../output/answer.ts';
 
 export const command: CommandSpec = {
@@ -60,7 +60,7 @@ async function explainModule(name: string) {
 }
 
 async function explainKind(name: string, version: string | null) {
-  const { explainGoogle } = await import('../wiring/catalogues.ts');
+  const { explainGoogle } = await import('../../library/wiring/catalogues.ts');
   const { facts, ...kind } = await explainGoogle(name.replace(/^(?!google\b)/, 'google.'), version ?? '');
   return { text: explanationText({ ...kind, facts }), keys: { ...kind, ...facts } };
 }

@@ -2,13 +2,13 @@ import { randomUUID } from 'node:crypto';
 import { chmod, realpath, rename, rm, stat, writeFile } from 'node:fs/promises';
 import { resolve } from 'node:path';
 import { causeOf, DiagnosticError } from '../../core/diagnostics.ts';
+import { EXIT, type ExitCode } from '../../library/exit-codes.ts';
+import { reworded } from '../../library/flags.ts';
 import { readNonEmptyFile } from '../../playbook/files/playbook-files.ts';
 import { formatPlaybook } from '../../playbook/syntax/format.ts';
 import { Findings } from '../../playbook/yaml/findings.ts';
 import { escapeText } from '../../views/text.ts';
 import type { CommandSpec, Invocation } from '../command.ts';
-import { EXIT, type ExitCode } from '../exit-codes.ts';
-import { reworded } from '../flags.ts';
 
 export const command: CommandSpec = {
   operands: [['<file...>', 'playbooks, or YAML files of their data']],

@@ -1,17 +1,17 @@
+import { EXIT, type ExitCode } from '../../library/exit-codes.ts';
+import { flagWords, LOG_FLAGS, OUTPUT_FLAGS, reworded } from '../../library/flags.ts';
+import { contextWords } from '../../library/hints/next-command.ts';
+import { type Call, runSettings } from '../../library/run/call.ts';
+import { readTargetState } from '../../library/run/log-target.ts';
+import { withLogs } from '../../library/wiring/logs.ts';
+import { logPorts } from '../../library/wiring/providers.ts';
+import { localLogWarning, openWorkspace } from '../../library/workspace/workspace.ts';
 import { forget } from '../../verbs/forget.ts';
 import { forgetDocument } from '../../views/json/reports.ts';
 import { forgetView } from '../../views/model/forget.ts';
 import { shellCommand } from '../../views/shell.ts';
 import type { CommandSpec } from '../command.ts';
-import { EXIT, type ExitCode } from '../exit-codes.ts';
-import { flagWords, LOG_FLAGS, OUTPUT_FLAGS, reworded } from '../flags.ts';
-import { listenForInterrupts } from '../host/signals.ts';
-import { contextWords } from '../output/next-command.ts';
-import { type Call, runSettings, withOutput } from '../run/call.ts';
-import { readTargetState } from '../run/log-target.ts';
-import { withLogs } from '../wiring/logs.ts';
-import { logPorts } from '../wiring/providers.ts';
-import { localLogWarning, openWorkspace } from '../workspace/workspace.ts';
+import { withOutput } from '../run/with-output.ts';
 
 export const command: CommandSpec = {
   operands: [['<urn>', 'the resource to stop owning']],
@@ -43,7 +43,7 @@ async function runForget(call: Call): Promise<ExitCode> {
   const mustWrite = confirm !== null;
   const workspace = await openWorkspace(call, { mustWrite });
   const diagnostics = mustWrite ? localLogWarning(host, workspace, flags.emulator) : [];
-  const interrupts = listenForInterrupts(host, mustWrite);
+  const interrupts = call.listenForInterrupts(mustWrite);
   const report = await withLogs(call, workspace, async ({ log }) => {
     const { target } = await readTargetState(call, log);
     const settings = runSettings(call, workspace, interrupts);

@@ -1,13 +1,13 @@
+import { EXIT, type ExitCode } from '../../library/exit-codes.ts';
+import { formatsOf } from '../../library/flag-values.ts';
+import { reworded, TERMINAL_FLAGS } from '../../library/flags.ts';
+import { openPlaybook } from '../../library/playbooks/open.ts';
+import type { Call } from '../../library/run/call.ts';
 import { graphOfPlaybook } from '../../verbs/graph.ts';
 import { graphDocument } from '../../views/json/reports.ts';
 import { graphView } from '../../views/model/graph.ts';
 import type { CommandSpec } from '../command.ts';
-import { EXIT, type ExitCode } from '../exit-codes.ts';
-import { formatsOf } from '../flag-values.ts';
-import { reworded, TERMINAL_FLAGS } from '../flags.ts';
-import { openPlaybook } from '../playbooks/open.ts';
-import { type Call, withOutput } from '../run/call.ts';
-import { CATALOGUES } from '../wiring/catalogues.ts';
+import { withOutput } from '../run/with-output.ts';
 
 export const command: CommandSpec = {
   operands: [['<playbook...>', 'one playbook, or several for one graph']],
@@ -37,7 +37,7 @@ export const command: CommandSpec = {
 
 async function printGraph(call: Call): Promise<ExitCode> {
   const { playbook, options, notices, source } = await openPlaybook(call);
-  const { steps, diagnostics } = graphOfPlaybook(CATALOGUES, playbook, options);
+  const { steps, diagnostics } = graphOfPlaybook(call.catalogues, playbook, options);
   const report = { playbooks: source.files.map(({ path }) => path), steps, diagnostics: [...notices, ...diagnostics] };
   await call.output.result(
     { diagnostics: report.diagnostics },

@@ -1,15 +1,16 @@
 import { failure } from '../../core/diagnostics.ts';
+import { EXIT, type ExitCode } from '../../library/exit-codes.ts';
+import { OUTPUT_FLAGS } from '../../library/flags.ts';
+import { completeCommands } from '../../library/hints/next-command.ts';
+import type { Call } from '../../library/run/call.ts';
+import { authText, endpointText } from '../../library/workspace/authority.ts';
 import { runImport } from '../../verbs/import.ts';
 import { envelope } from '../../views/json/diagnostic.ts';
 import { count } from '../../views/text.ts';
 import type { CommandSpec } from '../command.ts';
-import { EXIT, type ExitCode } from '../exit-codes.ts';
-import { OUTPUT_FLAGS } from '../flags.ts';
-import { completeCommands } from '../output/next-command.ts';
-import { type Call, withOutput } from '../run/call.ts';
 import { SCOPE_FLAGS, withScope } from '../run/cloud-scope.ts';
 import type { ImportReport } from '../run/terraform-import.ts';
-import { authText, endpointText } from '../workspace/authority.ts';
+import { withOutput } from '../run/with-output.ts';
 
 export const command: CommandSpec = {
   operands: [],

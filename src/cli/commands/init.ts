@@ -2,18 +2,18 @@ import { lstat, mkdir, writeFile } from 'node:fs/promises';
 import { dirname, join, relative } from 'node:path';
 import { failure, messageOf } from '../../core/diagnostics.ts';
 import { lazily } from '../../core/values/value.ts';
+import { EXIT, type ExitCode } from '../../library/exit-codes.ts';
+import { parseFormat } from '../../library/flag-values.ts';
+import { ANSWER_FLAGS, reworded } from '../../library/flags.ts';
+import { configuredPaths } from '../../library/playbooks/other-playbooks.ts';
+import { type Configuration, readConfiguration } from '../../library/workspace/configuration.ts';
+import { eventlogSource } from '../../library/workspace/workspace.ts';
 import { escapeText } from '../../views/text.ts';
 import type { CommandSpec, Invocation } from '../command.ts';
-import { EXIT, type ExitCode } from '../exit-codes.ts';
-import { parseFormat } from '../flag-values.ts';
-import { ANSWER_FLAGS, reworded } from '../flags.ts';
 import { collectAnswers } from '../init/answers.ts';
 import { scaffoldOf } from '../init/scaffold.ts';
 import { printAnswer } from '../output/answer.ts';
-import { configuredPaths } from '../playbooks/other-playbooks.ts';
 import { playbookSchemaText } from '../schema/playbook.ts';
-import { type Configuration, readConfiguration } from '../workspace/configuration.ts';
-import { eventlogSource } from '../workspace/workspace.ts';
 
 export const command: CommandSpec = {
   operands: [],

@@ -1,11 +1,13 @@
+import { EXIT, type ExitCode } from '../../library/exit-codes.ts';
+import { OUTPUT_FLAGS } from '../../library/flags.ts';
+import type { Call } from '../../library/run/call.ts';
+import { streamCounts } from '../../library/run/reporter.ts';
 import { runInventory } from '../../verbs/inventory.ts';
 import { inventoryDocument } from '../../views/json/reports.ts';
 import { inventoryView } from '../../views/model/inventory.ts';
 import type { CommandSpec } from '../command.ts';
-import { EXIT, type ExitCode } from '../exit-codes.ts';
-import { OUTPUT_FLAGS } from '../flags.ts';
-import { type Call, withOutput } from '../run/call.ts';
 import { SCOPE_FLAGS, withScope } from '../run/cloud-scope.ts';
+import { withOutput } from '../run/with-output.ts';
 
 export const command: CommandSpec = {
   operands: [],
@@ -21,7 +23,7 @@ async function inventory(call: Call): Promise<ExitCode> {
   const { warnings, ...found } = await withScope(call, runInventory);
   const report = { ...found, diagnostics: warnings };
   for (const resource of report.resources) call.output.stream({ type: 'inventory_result', resource });
-  call.output.streamCounts({ resources: report.resources });
+  streamCounts(call.output, { resources: report.resources });
   await call.output.result(report, {
     view: () => inventoryView(report),
     json: () => inventoryDocument(report, warnings),

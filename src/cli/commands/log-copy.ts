@@ -1,14 +1,13 @@
 import { failure } from '../../core/diagnostics.ts';
 import { copyLog } from '../../eventlog/copy.ts';
+import { EXIT, type ExitCode } from '../../library/exit-codes.ts';
+import type { Call } from '../../library/run/call.ts';
+import { withLog, withLogs } from '../../library/wiring/logs.ts';
+import { eventlogSource, openWorkspace } from '../../library/workspace/workspace.ts';
 import { Environment } from '../../playbook/render/environment.ts';
 import { envelope } from '../../views/json/diagnostic.ts';
 import { view } from '../../views/model/view.ts';
 import { count, escapeText } from '../../views/text.ts';
-import { EXIT, type ExitCode } from '../exit-codes.ts';
-import type { Call } from '../run/call.ts';
-import { toOurs } from '../wiring/catalogues.ts';
-import { withLog, withLogs } from '../wiring/logs.ts';
-import { eventlogSource, openWorkspace } from '../workspace/workspace.ts';
 
 /** `infra log copy FROM TO`. */
 export async function copyRows(call: Call): Promise<ExitCode> {
@@ -19,7 +18,10 @@ export async function copyRows(call: Call): Promise<ExitCode> {
   const workspace = await openWorkspace(call);
   const source = { ...workspace, eventlog: eventlogSource(fromUrl, host.cwd, false), readEventlogs: [] };
   const target = { ...workspace, eventlog: eventlogSource(toUrl, host.cwd, true) };
-  const options = { mapForeign: toOurs, secrets: new Environment(workspace.config.env, false).secretTexts };
+  const options = {
+    mapForeign: call.catalogues.toOurs,
+    secrets: new Environment(workspace.config.env, false).secretTexts,
+  };
   const { diagnostics, ...summary } = await withLogs(call, source, ({ chained: from }) =>
     withLog(call, target, async (to) => {
       if (from === null || !('extend' in to))

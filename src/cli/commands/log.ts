@@ -1,18 +1,18 @@
 import { diagnostic, failure, hasErrors } from '../../core/diagnostics.ts';
 import { didYouMean } from '../../core/text/nearest.ts';
 import { withoutPassword } from '../../core/text/urls.ts';
+import { EXIT, type ExitCode, exitOfDiagnostics } from '../../library/exit-codes.ts';
+import { LOG_FLAGS, OUTPUT_FLAGS, reworded } from '../../library/flags.ts';
+import type { Call } from '../../library/run/call.ts';
+import { readTargetState } from '../../library/run/log-target.ts';
+import { withLogs } from '../../library/wiring/logs.ts';
+import { openWorkspace } from '../../library/workspace/workspace.ts';
 import { readTime } from '../../playbook/syntax/scalars.ts';
 import { listOwned } from '../../verbs/owned.ts';
 import { ownedDocument, verifyDocument } from '../../views/json/reports.ts';
 import { ownedView, type VerifyReport, verificationView } from '../../views/model/log.ts';
 import type { CommandSpec, Invocation } from '../command.ts';
-import { EXIT, type ExitCode, exitOfDiagnostics } from '../exit-codes.ts';
-import { LOG_FLAGS, OUTPUT_FLAGS, reworded } from '../flags.ts';
-import { type Call, withOutput } from '../run/call.ts';
-import { readTargetState } from '../run/log-target.ts';
-import { CATALOGUES } from '../wiring/catalogues.ts';
-import { withLogs } from '../wiring/logs.ts';
-import { openWorkspace } from '../workspace/workspace.ts';
+import { withOutput } from '../run/with-output.ts';
 import { showRows } from './log-show.ts';
 
 export const command: CommandSpec = {
@@ -103,7 +103,7 @@ async function showOwned(call: Call): Promise<ExitCode> {
   const { target, state } = await withLogs(call, await openWorkspace(call), ({ log }) =>
     readTargetState(call, at === null ? log : { read: (name) => log.readAt(name, at) }),
   );
-  const report = listOwned({ catalogues: CATALOGUES, state, target, stack: flags.stack, at });
+  const report = listOwned({ catalogues: call.catalogues, state, target, stack: flags.stack, at });
   for (const resource of report.owned) output.stream({ type: 'owned_result', resource });
   output.stream({ type: 'summary', summary: { owned: report.owned.length, tombstoned: report.tombstoned } });
   await output.result(report, {

@@ -1,72 +1,14 @@
-import { failure, throwErrors } from '../../core/diagnostics.ts';
-import { REDACTED } from '../../core/secrets/redaction.ts';
-import { type JsonObject, scalarText } from '../../core/values/value.ts';
-import { readOutputs } from '../../verbs/output.ts';
-import { envelope } from '../../views/json/diagnostic.ts';
-import { outputsTable } from '../../views/model/outputs.ts';
-import { view } from '../../views/model/view.ts';
-import { escapeText } from '../../views/text.ts';
+import { OUTPUT_FLAGS } from '../../library/flags.ts';
+import { method } from '../../library/methods/output.ts';
 import type { CommandSpec } from '../command.ts';
-import { type ExitCode, exitOfDiagnostics } from '../exit-codes.ts';
-import { INPUT_FLAGS, OUTPUT_FLAGS } from '../flags.ts';
-import { completeHints } from '../output/next-command.ts';
-import { openPlaybook } from '../playbooks/open.ts';
-import { withOutput } from '../run/call.ts';
-import { type PlaybookRun, runPlaybook } from '../run/playbook-run.ts';
+import { withOutput } from '../run/with-output.ts';
 
 export const command: CommandSpec = {
   operands: [
     ['<playbook>', 'the playbook'],
     ['[name]', 'print only this output, as bare text'],
   ],
-  flags: [
-    ...INPUT_FLAGS,
-    'stack',
-    'config',
-    'timeoutMs',
-    'emulator',
-    'parallelism',
-    'allowEndpoints',
-    'impersonate',
-    'yc',
-    'allowPaths',
-    ...OUTPUT_FLAGS,
-    'out',
-  ],
+  flags: [...method.flags, ...OUTPUT_FLAGS, 'out'],
   examples: ['infra output shop.yaml', 'infra output shop.yaml url', 'infra output shop.yaml --format json'],
-  run: withOutput('output', async (call) =>
-    runPlaybook(call, await openPlaybook(call, call.operands.slice(0, 1)), printOutputs),
-  ),
+  run: withOutput('output', method.run),
 };
-
-async function printOutputs(run: PlaybookRun): Promise<ExitCode> {
-  const { ports, request, operands, output, loaded } = run;
-  const name = operands[1] ?? null;
-  const { outputs, diagnostics: found } = await readOutputs(ports, request, name);
-  const diagnostics = [...loaded.notices.filter(({ severity }) => severity !== 'note'), ...completeHints(run, found)];
-  if (name !== null) {
-    throwErrors(diagnostics);
-    refuseSecret(outputs, name);
-  }
-  output.stream({ type: 'output_result', outputs });
-  output.streamCounts({ outputs: Object.keys(outputs) });
-  const summary = Object.keys(outputs).length === 0 ? 'The playbook has no outputs.' : null;
-  const shown =
-    name === null
-      ? { view: () => view({ sections: [outputsTable(outputs)], diagnostics, summary }) }
-      : { human: () => bare(outputs, name) };
-  await output.result({ diagnostics }, { ...shown, json: () => envelope('output', { outputs }, diagnostics) });
-  return exitOfDiagnostics(diagnostics);
-}
-
-/** A script would take the placeholder for the value. */
-function refuseSecret(outputs: JsonObject, name: string): void {
-  if (outputs[name] !== REDACTED) return;
-  const detail = `The output "${name}" is a secret (${REDACTED}), and infra prints none.`;
-  throw failure('SECRET_MISPLACED', detail, "output the secret's name, and read it from the secret manager");
-}
-
-/** Lines and tabs stay, so that a certificate or a script can be piped into a file. */
-function bare(outputs: JsonObject, name: string): string {
-  return `${scalarText(outputs[name] ?? '').replace(/[^\n\t]+/g, escapeText)}\n`;
-}

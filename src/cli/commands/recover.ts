@@ -1,20 +1,20 @@
 import { hasErrors } from '../../core/diagnostics.ts';
 import type { RecoverReport } from '../../core/documents/reports.ts';
+import { EXIT, type ExitCode, exitOfDiagnostics, strongest } from '../../library/exit-codes.ts';
+import { CONNECTION_FLAGS, INPUT_FLAGS, OUTPUT_FLAGS, reworded } from '../../library/flags.ts';
+import { completeHints, type HintContext } from '../../library/hints/next-command.ts';
+import { openPlaybook } from '../../library/playbooks/open.ts';
+import { type Call, runSettings } from '../../library/run/call.ts';
+import { authorityAt } from '../../library/run/log-target.ts';
+import { streamCounts } from '../../library/run/reporter.ts';
+import { removeLeftCopies } from '../../library/system/left-copies.ts';
+import { withPorts } from '../../library/wiring/providers.ts';
+import { localLogWarning, openWorkspace } from '../../library/workspace/workspace.ts';
 import { recover } from '../../verbs/recover.ts';
 import { recoverDocument } from '../../views/json/reports.ts';
 import { recoveryView } from '../../views/model/recover.ts';
 import type { CommandSpec } from '../command.ts';
-import { EXIT, type ExitCode, exitOfDiagnostics, strongest } from '../exit-codes.ts';
-import { CONNECTION_FLAGS, INPUT_FLAGS, OUTPUT_FLAGS, reworded } from '../flags.ts';
-import { removeLeftCopies } from '../host/left-copies.ts';
-import { listenForInterrupts } from '../host/signals.ts';
-import { completeHints, type HintContext } from '../output/next-command.ts';
-import { openPlaybook } from '../playbooks/open.ts';
-import { type Call, runSettings, withOutput } from '../run/call.ts';
-import { authorityAt } from '../run/log-target.ts';
-import { loadAllCatalogues } from '../wiring/catalogues.ts';
-import { withPorts } from '../wiring/providers.ts';
-import { localLogWarning, openWorkspace } from '../workspace/workspace.ts';
+import { withOutput } from '../run/with-output.ts';
 
 export const command: CommandSpec = {
   operands: [['[playbook...]', 'playbooks whose auth is used']],
@@ -43,11 +43,11 @@ export const command: CommandSpec = {
 async function runRecover(call: Call): Promise<ExitCode> {
   const { host } = call;
   const { stack, abandon, emulator, rollbackInterrupted: rollback } = call.flags;
-  await loadAllCatalogues();
+  await call.catalogues.loadAll();
   await removeLeftCopies(host);
   const loaded = call.operands.length === 0 ? null : await openPlaybook(call);
   const workspace = loaded ?? (await openWorkspace(call, { mustWrite: true }));
-  const interrupts = listenForInterrupts(host, true);
+  const interrupts = call.listenForInterrupts(true);
   try {
     const settings = runSettings(call, workspace, interrupts);
     const playbooks = loaded === null ? [] : [loaded];
@@ -74,7 +74,7 @@ async function printReport(run: Call & HintContext, found: RecoverReport): Promi
     abandoned: completeHints(run, found.abandoned),
   };
   const report = { ...found, ...lists, diagnostics: completeHints(run, found.diagnostics) };
-  run.output.streamCounts(lists);
+  streamCounts(run.output, lists);
   await run.output.result(report, {
     view: () => recoveryView(report),
     json: () => recoverDocument(report),

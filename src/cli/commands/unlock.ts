@@ -3,16 +3,17 @@ import { DiagnosticError, diagnosticsOf, failure } from '../../core/diagnostics.
 import { describeLease, type Lease } from '../../eventlog/leases/lease.ts';
 import { listLocks, removeLock } from '../../eventlog/leases/lock.ts';
 import { describeHolder } from '../../eventlog/leases/lock-holder.ts';
+import { EXIT, type ExitCode } from '../../library/exit-codes.ts';
+import { parseFormat } from '../../library/flag-values.ts';
+import { ANSWER_FLAGS, reworded } from '../../library/flags.ts';
+import { completeHints } from '../../library/hints/next-command.ts';
+import { removeLeftCopies } from '../../library/system/left-copies.ts';
+import { ProviderCatalogues } from '../../library/wiring/catalogues.ts';
+import { type OpenedLogs, withLog } from '../../library/wiring/logs.ts';
+import { openWorkspace } from '../../library/workspace/workspace.ts';
 import { block, escapeText } from '../../views/text.ts';
 import type { CommandSpec, Invocation } from '../command.ts';
-import { EXIT, type ExitCode } from '../exit-codes.ts';
-import { parseFormat } from '../flag-values.ts';
-import { ANSWER_FLAGS, reworded } from '../flags.ts';
-import { removeLeftCopies } from '../host/left-copies.ts';
 import { printAnswer } from '../output/answer.ts';
-import { completeHints } from '../output/next-command.ts';
-import { type OpenedLogs, withLog } from '../wiring/logs.ts';
-import { openWorkspace } from '../workspace/workspace.ts';
 
 export const command: CommandSpec = {
   operands: [['<id>', "the lock's id, from the error message"]],
@@ -40,7 +41,7 @@ async function unlock(invocation: Invocation): Promise<ExitCode> {
   const [id = ''] = invocation.operands;
   parseFormat(flags.format);
   const workspace = await openWorkspace(invocation, { mustWrite: true });
-  const { text, unlocked } = await withLog(invocation, workspace, (log) =>
+  const { text, unlocked } = await withLog({ ...invocation, catalogues: new ProviderCatalogues() }, workspace, (log) =>
     'breakLease' in log ? breakLease(log, id, flags.force) : removeLockFile(invocation, dirname(log.url), id),
   ).catch((error: unknown) => {
     throw new DiagnosticError(completeHints(invocation, diagnosticsOf(error)));

@@ -1,16 +1,16 @@
 import { historyOf } from '../../eventlog/history.ts';
+import { EXIT, type ExitCode } from '../../library/exit-codes.ts';
+import { LOG_FLAGS, OUTPUT_FLAGS, reworded } from '../../library/flags.ts';
+import { completeCommands } from '../../library/hints/next-command.ts';
+import type { Call } from '../../library/run/call.ts';
+import { withLogs } from '../../library/wiring/logs.ts';
+import { targetOf } from '../../library/workspace/authority.ts';
+import { openWorkspace } from '../../library/workspace/workspace.ts';
 import { Ownership } from '../../ownership/identity.ts';
 import { whyDocument } from '../../views/json/reports.ts';
 import { historyView } from '../../views/model/log.ts';
 import type { CommandSpec } from '../command.ts';
-import { EXIT, type ExitCode } from '../exit-codes.ts';
-import { LOG_FLAGS, OUTPUT_FLAGS, reworded } from '../flags.ts';
-import { completeCommands } from '../output/next-command.ts';
-import { type Call, withOutput } from '../run/call.ts';
-import { CATALOGUES } from '../wiring/catalogues.ts';
-import { withLogs } from '../wiring/logs.ts';
-import { targetOf } from '../workspace/authority.ts';
-import { openWorkspace } from '../workspace/workspace.ts';
+import { withOutput } from '../run/with-output.ts';
 import { historyEntries } from './log-show.ts';
 
 export const command: CommandSpec = {
@@ -32,10 +32,10 @@ async function why(call: Call): Promise<ExitCode> {
   const [urn = ''] = call.operands;
   const workspace = await openWorkspace(call);
   const report = await withLogs(call, workspace, async ({ log, parts }) => {
-    const likeliest = targetOf(call.flags);
+    const likeliest = targetOf(call);
     const first = await log.read(likeliest);
     const others = await Promise.all(first.targets.filter((name) => name !== likeliest).map((name) => log.read(name)));
-    const aliases = [first, ...others].flatMap(({ model }) => new Ownership(CATALOGUES, model).spellingsOf(urn));
+    const aliases = [first, ...others].flatMap(({ model }) => new Ownership(call.catalogues, model).spellingsOf(urn));
     const rows = await historyOf(parts, [urn, ...aliases]);
     return { entries: historyEntries(rows, workspace.config.env), diagnostics: first.diagnostics };
   });

@@ -1,6 +1,6 @@
 import { Option } from 'commander';
+import { FLAGS, type Flag } from '../../library/flags.ts';
 import type { CommandSpec } from '../command.ts';
-import { FLAGS, type Flag } from '../flags.ts';
 
 export interface NamedFlag extends Flag {
   /** `--stack`. */

@@ -1,7 +1,12 @@
 // The values that a shell offers. Only local files are read: no request is sent, and nothing is written.
+
 import { readdir } from 'node:fs/promises';
 import { CODES, DiagnosticError } from '../../core/diagnostics.ts';
 import { UNSCOPED } from '../../core/log/facts.ts';
+import { ProviderCatalogues } from '../../library/wiring/catalogues.ts';
+import { googleNames } from '../../library/wiring/providers.ts';
+import { readConfiguration } from '../../library/workspace/configuration.ts';
+import { workspaceOf } from '../../library/workspace/workspace.ts';
 import { expandGlobs } from '../../playbook/files/globs.ts';
 import { parseFile, readPlaybookFiles, readTextFile } from '../../playbook/files/playbook-files.ts';
 import { loadPlaybooks } from '../../playbook/load.ts';
@@ -9,10 +14,6 @@ import { shippedNames } from '../../playbook/modules/shipped-modules.ts';
 import { isOneLine } from '../../playbook/syntax/scalars.ts';
 import { child, childrenOf, scalarOf } from '../../playbook/yaml/tree.ts';
 import type { CommandSpec, Invocation } from '../command.ts';
-import { loadAllCatalogues } from '../wiring/catalogues.ts';
-import { googleNames } from '../wiring/providers.ts';
-import { readConfiguration } from '../workspace/configuration.ts';
-import { workspaceOf } from '../workspace/workspace.ts';
 import type { Line } from './line.ts';
 
 type Source = (call: Invocation, line: Line) => Promise<readonly string[]>;
@@ -85,7 +86,11 @@ async function playbookFiles(call: Invocation, line: Line) {
 async function renderedSteps(call: Invocation, line: Line) {
   const { project } = (await workspaceFor(call, line)).config;
   const source = { files: await playbookFiles(call, line), sets: [], workloads: [] };
-  const results = await loadPlaybooks(source, { catalogues: await loadAllCatalogues(), project, needsSecrets: false });
+  const results = await loadPlaybooks(source, {
+    catalogues: await new ProviderCatalogues().loadAll(),
+    project,
+    needsSecrets: false,
+  });
   return results.flatMap(({ playbook, partial }) => (playbook ?? partial)?.steps ?? []);
 }
 

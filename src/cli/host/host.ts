@@ -1,5 +1,5 @@
-import type { Readable } from 'node:stream';
-import type { CommandRunner, Program } from '../../providers/command-runner.ts';
+import type { SignalName } from '../../library/exit-codes.ts';
+import type { System } from '../../library/system/system.ts';
 import type { Style } from '../../views/human/style.ts';
 
 /** `write` never throws. */
@@ -11,31 +11,17 @@ export interface OutputStream {
   write(text: string): void;
 }
 
-export type SignalName = 'SIGINT' | 'SIGTERM';
-
-/** The process, as commands see it. Tests pass their own. */
-export interface Host {
-  readonly cwd: string;
-  readonly env: Readonly<Record<string, string | undefined>>;
-  readonly home: string;
-  readonly user: string;
-  /** Null where the system has none. */
-  readonly uid: number | null;
-  readonly hostname: string;
+/** The process with its terminal and signals, as commands see it. Tests pass their own. */
+export interface Host extends System {
   readonly stdinIsTTY: boolean;
-  openStdin(): Readable;
   readonly stdout: OutputStream;
   readonly stderr: OutputStream;
   /** Asks on stderr and reads one line of stdin; null when stdin ends or the question is aborted. */
   ask(question: string, signal: AbortSignal): Promise<string | null>;
-  runnerOf(program: Program): CommandRunner;
   /** Calls back on each SIGINT and SIGTERM until the returned function is called. */
   onSignal(listener: (signal: SignalName) => void): () => void;
   /** Exits at once, without flushing. */
   quit(code: number): void;
-  now(): number;
-  /** The clock and the jitter of a cloud's client. By default the system's. */
-  readonly timing?: { now(): number; sleep(ms: number, signal?: AbortSignal): Promise<void>; random(): number };
 }
 
 /** Unlike a spread, this leaves the host's getters unread: they may be slow, or change. */

@@ -1,9 +1,8 @@
 import { fstatSync, writeSync } from 'node:fs';
-import { homedir, hostname, userInfo } from 'node:os';
-import { debuglog } from 'node:util';
-import { type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
-import { childProcesses } from './child-process.ts';
-import type { Host, OutputStream, SignalName } from './host.ts';
+import type { Diagnostic } from '../../core/diagnostics.ts';
+import type { SignalName } from '../../library/exit-codes.ts';
+import { debugLeak, processSystem } from '../../library/system/system.ts';
+import type { Host, OutputStream } from './host.ts';
 
 const SIGNALS: readonly SignalName[] = ['SIGINT', 'SIGTERM'];
 
@@ -15,34 +14,17 @@ export interface ProcessHost extends Host {
   readonly stderr: ProcessStream;
 }
 
-/** `process.cwd()` throws if the folder was deleted. Each file is then reported as missing. */
-function currentFolder(): string {
-  try {
-    return process.cwd();
-  } catch {
-    return '/nonexistent';
-  }
-}
-
 export function processHost(): ProcessHost {
   return {
-    cwd: currentFolder(),
-    env: process.env,
-    home: homedir(),
-    user: userName(),
-    uid: process.getuid?.() ?? null,
-    hostname: hostname(),
+    ...processSystem(),
     get stdinIsTTY() {
       return isDevice(0) && process.stdin.isTTY === true;
     },
-    openStdin: () => process.stdin,
     stdout: openStream(1),
     stderr: openStream(2),
     ask,
-    runnerOf: (program) => childProcesses(program),
     onSignal,
     quit: (code) => process.exit(code),
-    now: () => Date.now(),
   };
 }
 
@@ -110,15 +92,6 @@ function writeAll(fd: number, bytes: Buffer): void {
   }
 }
 
-function userName(): string {
-  try {
-    return userInfo().username;
-  } catch {
-    // A container's numeric user without an entry in the user database.
-    return process.env['USER'] ?? `uid-${process.getuid?.() ?? 'unknown'}`;
-  }
-}
-
 async function ask(question: string, signal: AbortSignal): Promise<string | null> {
   const { createInterface } = await import('node:readline');
   process.stderr.write(question);
@@ -150,18 +123,9 @@ function onSignal(listener: (signal: SignalName) => void): () => void {
 
 /** These variables make libraries print their requests and responses. */
 const DEBUG_VARIABLES = ['DEBUG', 'GOOGLE_SDK_NODE_LOGGING'];
-/** NODE_DEBUG sections that print headers, bodies or a child's environment. */
-const LEAKING_SECTIONS = ['child_process', 'http', 'http2', 'https', 'net', 'stream', 'tls'];
 
-/**
- * Removes debug variables before libraries load and read them. Node has already read NODE_DEBUG, so a value that would
- * print secrets is an error.
- */
+/** Removes debug variables before libraries load and read them. Returns the problem with one that Node has read. */
 export function silenceDebugging(environment: Record<string, string | undefined>): Diagnostic | null {
   for (const name of DEBUG_VARIABLES) delete environment[name];
-  if (environment['NODE_DEBUG'] === undefined) return null;
-  const leaking = LEAKING_SECTIONS.filter((section) => debuglog(section).enabled);
-  if (leaking.length === 0) return null;
-  const detail = `NODE_DEBUG makes Node print requests, their tokens and environments to stderr (${leaking.join(', ')}); nothing was run.`;
-  return diagnostic('USAGE', detail, { hint: 'Unset NODE_DEBUG; -v says what infra does.' });
+  return debugLeak(environment);
 }

@@ -1,20 +1,10 @@
+import { EXIT, type SignalName } from '../../library/exit-codes.ts';
+import type { Interrupts } from '../../library/run/call.ts';
 import { fitted } from '../../views/human/fit.ts';
-import { EXIT } from '../exit-codes.ts';
-import { type Host, type SignalName, styleOf } from './host.ts';
+import { type Host, styleOf } from './host.ts';
 
 /** How long a run may continue after the second interrupt. */
 const GRACE_MS = 10_000;
-
-/** The two stages of an interrupt. */
-export interface Interrupts {
-  /** Nothing new starts. */
-  readonly stop: AbortSignal;
-  /** Requests in flight are abandoned. */
-  readonly abort: AbortSignal;
-  /** The first signal, if any. */
-  received(): SignalName | null;
-  dispose(): void;
-}
 
 /**
  * The first SIGINT or SIGTERM stops new work, the second aborts requests, the third quits. Without `settles`, the

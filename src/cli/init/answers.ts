@@ -1,6 +1,6 @@
 import { failure } from '../../core/diagnostics.ts';
+import { FLAGS, flagWords } from '../../library/flags.ts';
 import type { Invocation } from '../command.ts';
-import { FLAGS, flagWords } from '../flags.ts';
 
 interface Question {
   /** Answers go into YAML, shell lines and IAM conditions, so no pattern admits a quote, a space or `$`. */

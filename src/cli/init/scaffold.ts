@@ -1,8 +1,8 @@
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { failure } from '../../core/diagnostics.ts';
+import { packageRoot } from '../../library/system/package-root.ts';
 import { shellQuote } from '../../views/shell.ts';
-import { packageRoot } from '../host/package-root.ts';
 import type { Answers } from './answers.ts';
 import { GITLAB_FILE, githubPipeline, gitlabPipeline } from './pipelines.ts';
 

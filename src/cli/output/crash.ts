@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { SourceMap } from 'node:module';
+import { VERSION } from '../../library/version.ts';
 import { block, escapeText } from '../../views/text.ts';
-import { VERSION } from '../version.ts';
 
 /** `at name (file:line:column)` or `at file:line:column`, in a bundled file. */
 const FRAME = /^\s+at (?:async )?(?:(.*?) \()?(.+\.cjs):(\d+):(\d+)\)?$/;

@@ -1,6 +1,6 @@
 import { DiagnosticError, diagnostic } from '../../core/diagnostics.ts';
-import { EXIT, type ExitCode, exitOfDiagnostics } from '../exit-codes.ts';
-import { PIPELINE_FORMATS } from '../flag-values.ts';
+import { EXIT, type ExitCode, exitOfDiagnostics } from '../../library/exit-codes.ts';
+import { PIPELINE_FORMATS } from '../../library/flag-values.ts';
 import { type Host, styleOf } from '../host/host.ts';
 
 /**

@@ -3,6 +3,11 @@ import { resolve } from 'node:path';
 import { type Diagnostic, diagnostic, messageOf } from '../../core/diagnostics.ts';
 import type { Difference, EngineEvent, StreamEvent } from '../../core/documents/events.ts';
 import { FORMAT_VERSION } from '../../core/documents/plan.ts';
+import { type ExitCode, exitOfDiagnostics } from '../../library/exit-codes.ts';
+import { type Format, formatsOf, PICTURE_FORMATS, parseFormat } from '../../library/flag-values.ts';
+import type { Diagnosed, Renderers, Reporter, ViewOf } from '../../library/run/reporter.ts';
+import { checkWritable, refuseExisting, writeNew } from '../../library/system/new-files.ts';
+import { VERSION } from '../../library/version.ts';
 import { renderRefusal } from '../../views/human/diagnostics.ts';
 import { renderText } from '../../views/human/render.ts';
 import type { HumanOptions } from '../../views/human/style.ts';
@@ -11,23 +16,14 @@ import { ndjsonLine } from '../../views/json/events.ts';
 import { renderJson } from '../../views/json/render.ts';
 import { failureView } from '../../views/model/failure.ts';
 import { verbatimView } from '../../views/model/verbatim.ts';
-import type { Detail, View } from '../../views/model/view.ts';
+import type { View } from '../../views/model/view.ts';
 import type { Invocation } from '../command.ts';
-import { type ExitCode, exitOfDiagnostics } from '../exit-codes.ts';
-import { type Format, formatsOf, PICTURE_FORMATS, parseFormat } from '../flag-values.ts';
 import { type StreamTraits, styleOf } from '../host/host.ts';
-import { VERSION } from '../version.ts';
-import { checkWritable, type OutputFile, parseOut, refuseExisting, writeNew } from './files.ts';
+import { type OutputFile, parseOut } from './files.ts';
 import { openProgress } from './progress.ts';
 import type { Progress, StderrLog } from './stderr-log.ts';
 
-type ViewOf = (detail: Detail) => View;
-
-/** A verb's result. `human` is for one that is a text in itself, such as a playbook. NDJSON is written as events. */
-type Renderers = { json(): object } & ({ readonly view: ViewOf } | { human(options: HumanOptions): string });
 type Result = Renderers & Pick<View, 'diagnostics'>;
-
-type Diagnosed = { readonly diagnostics: readonly Diagnostic[]; readonly steps?: readonly Diagnosed[] };
 
 /** A test report also lists what passed, and a picture has the unchanged steps that others depend on. */
 const WITH_UNCHANGED: readonly Format[] = ['junit', ...PICTURE_FORMATS];
@@ -62,7 +58,7 @@ interface OutputSettings extends Invocation {
 }
 
 /** Sends a verb's result to stdout and the `--out` files, and everything else to stderr. */
-export class Output {
+export class Output implements Reporter {
   readonly progress: Progress;
   readonly log: StderrLog;
   /** Whether stdout or a file takes NDJSON. */
@@ -105,12 +101,6 @@ export class Output {
     const line = ndjsonLine(event, new Date(host.now()).toISOString());
     if (format === 'ndjson') host.stdout.write(line);
     this.#lines?.push(line);
-  }
-
-  /** Streams a summary that has the length of each list. */
-  streamCounts(lists: Readonly<Record<string, readonly unknown[]>>): void {
-    const counts = Object.entries(lists).map(([key, { length }]) => [key, length]);
-    this.stream({ type: 'summary', summary: Object.fromEntries(counts) });
   }
 
   /** Shows a plan before the prompt. With a machine format it goes to stderr. */

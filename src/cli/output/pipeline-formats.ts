@@ -1,4 +1,6 @@
 import { relative, resolve, sep } from 'node:path';
+import type { ViewFormat } from '../../library/flag-values.ts';
+import { VERSION } from '../../library/version.ts';
 import { renderMarkdown } from '../../views/markdown/render.ts';
 import type { View } from '../../views/model/view.ts';
 import type { RunContext } from '../../views/pipeline/findings.ts';
@@ -6,8 +8,6 @@ import { renderGithub } from '../../views/pipeline/github.ts';
 import { renderJunit } from '../../views/pipeline/junit.ts';
 import { renderSarif } from '../../views/pipeline/sarif.ts';
 import type { Invocation } from '../command.ts';
-import type { ViewFormat } from '../flag-values.ts';
-import { VERSION } from '../version.ts';
 
 type Renderer = (view: View, context: RunContext) => string;
 

@@ -1,13 +1,13 @@
 import { DiagnosticError, failure } from '../../core/diagnostics.ts';
 import type { Json } from '../../core/values/value.ts';
+import { CONNECTION_FLAGS, FLAGS, type FlagList, type Flags, reworded } from '../../library/flags.ts';
+import type { Call } from '../../library/run/call.ts';
+import { withReaders } from '../../library/wiring/providers.ts';
+import { noAuth, stackAuthority } from '../../library/workspace/authority.ts';
+import { literalDefault } from '../../library/workspace/configuration.ts';
+import { openWorkspace } from '../../library/workspace/workspace.ts';
 import type { OwnAuthority } from '../../ownership/readers.ts';
 import type { InventoryProvider } from '../../providers/lifecycle-provider.ts';
-import { CONNECTION_FLAGS, FLAGS, type FlagList, type Flags, reworded } from '../flags.ts';
-import { withReaders } from '../wiring/providers.ts';
-import { noAuth, stackAuthority } from '../workspace/authority.ts';
-import { literalDefault } from '../workspace/configuration.ts';
-import { openWorkspace } from '../workspace/workspace.ts';
-import type { Call } from './call.ts';
 
 /** The organisation, folder or project that `inventory` and `import` read. */
 interface OpenedScope extends OwnAuthority {
@@ -36,7 +36,7 @@ export async function withScope<T>(call: Call, body: (scope: OpenedScope) => Pro
   if (kinds !== undefined && provider !== 'google')
     throw failure('USAGE', '--kind works for Google only. A Yandex folder is listed whole.');
   const workspace = await openWorkspace(call);
-  const own = stackAuthority(flags, workspace, provider);
+  const own = stackAuthority(call, workspace, provider);
   const scope = provider === 'yandex' ? yandexScope(flags, own) : googleScope(flags);
   const settings = provider === 'yandex' ? { ...own.settings, folder_id: scope } : own.settings;
   if (own.auth === null && !flags.emulator)

@@ -4,6 +4,17 @@ import type { PlanStep } from '../../core/documents/plan.ts';
 import type { Translator } from '../../core/documents/translation.ts';
 import { decodeText } from '../../core/text/text-encoding.ts';
 import { textAt, type ValueObject } from '../../core/values/value.ts';
+import { EXIT } from '../../library/exit-codes.ts';
+import { flagWords } from '../../library/flags.ts';
+import { completeCommands } from '../../library/hints/next-command.ts';
+import { openSource, optionsOf, readText } from '../../library/playbooks/open.ts';
+import type { Call } from '../../library/run/call.ts';
+import { runPlaybook } from '../../library/run/playbook-run.ts';
+import { offlineTranslator, readTerraform } from '../../library/wiring/catalogues.ts';
+import { withReaders } from '../../library/wiring/providers.ts';
+import { authText, endpointText, noAuth, stackAuthority } from '../../library/workspace/authority.ts';
+import { literalDefault } from '../../library/workspace/configuration.ts';
+import { openWorkspace, type Workspace } from '../../library/workspace/workspace.ts';
 import type { OwnAuthority } from '../../ownership/readers.ts';
 import { limitedBytes, TOO_LARGE } from '../../playbook/files/read-bytes.ts';
 import type { InventoryProvider } from '../../providers/lifecycle-provider.ts';
@@ -11,17 +22,6 @@ import type { ImportResult } from '../../verbs/import.ts';
 import { importTerraform, type TerraformSource } from '../../verbs/import-terraform.ts';
 import { planPlaybook } from '../../verbs/plan.ts';
 import { count } from '../../views/text.ts';
-import { EXIT } from '../exit-codes.ts';
-import { flagWords } from '../flags.ts';
-import { completeCommands } from '../output/next-command.ts';
-import { openSource, optionsOf, readText } from '../playbooks/open.ts';
-import { loadAllCatalogues, offlineTranslator, readTerraform } from '../wiring/catalogues.ts';
-import { withReaders } from '../wiring/providers.ts';
-import { authText, endpointText, noAuth, stackAuthority } from '../workspace/authority.ts';
-import { literalDefault } from '../workspace/configuration.ts';
-import { openWorkspace, type Workspace } from '../workspace/workspace.ts';
-import type { Call } from './call.ts';
-import { runPlaybook } from './playbook-run.ts';
 
 type LiveImport = Parameters<InventoryProvider['translateLive']>[0];
 
@@ -46,7 +46,7 @@ export async function fromTerraform(call: Call, file: string): Promise<ImportRep
   const stack = flags.stack ?? config.stack;
   const exposed = Object.keys(config.env).filter((name) => config.env[name] !== '');
   const request = { document, stack, identity: literalDefault(config, 'identity'), exposed };
-  const catalogues = await loadAllCatalogues();
+  const catalogues = await call.catalogues.loadAll();
   const sources: TerraformSource[] = [];
   for (const provider of catalogues.keys()) sources.push(await sourceOf(call, workspace, provider, request));
   const stored = document.isPlan ? 'plan' : 'state';
@@ -96,10 +96,12 @@ async function sourceOf(
 ): Promise<TerraformSource> {
   const { flags } = call;
   const isYandex = provider === 'yandex';
-  const given = stackAuthority(flags, workspace, provider);
+  const given = stackAuthority(call, workspace, provider);
   // One --credential serves one of the two clouds. The other takes the stack's.
   const suitsCloud = (given.auth?.type === 'yc_profile') === isYandex;
-  const { auth } = suitsCloud ? given : stackAuthority({ ...flags, credential: null }, workspace, provider);
+  const { auth } = suitsCloud
+    ? given
+    : stackAuthority({ ...call, flags: { ...flags, credential: null } }, workspace, provider);
   const resources = request.document.instances.filter(({ type, isData }) => type.startsWith(`${provider}_`) && !isData);
   const folder = flags.folder ?? resources.map(({ values }) => textAt(values, 'folder_id')).find(Boolean) ?? '';
   const own = isYandex

@@ -3,7 +3,7 @@ import { realpath, stat } from 'node:fs/promises';
 import { dirname, isAbsolute, join, normalize, relative, resolve, sep } from 'node:path';
 import { causeOf } from '../../core/diagnostics.ts';
 import { findFiles } from './data-files.ts';
-import { type DataFiles, type PlanSource, type PlaybookFile, readTextFile } from './playbook-files.ts';
+import { type DataFiles, isObjectPath, type PlanSource, type PlaybookFile, readTextFile } from './playbook-files.ts';
 import { SHELL_PIPE } from './read-bytes.ts';
 
 interface Disk {
@@ -32,7 +32,7 @@ async function changesOfPlaybook(playbook: PlaybookFile, disk: Disk): Promise<re
   if (SHELL_PIPE.test(playbook.fullPath)) return [];
   // The project may have been moved, or checked out in another folder, together with its `.infra`.
   const fullPath = await firstExisting([playbook.fullPath, resolve(disk.cwd, path)]);
-  const changes = [...(await changeOf({ path, fullPath }, text))];
+  const changes = isObjectPath(path) ? [] : [...(await changeOf({ path, fullPath }, text))];
   const folder = await realpath(dirname(fullPath)).catch(() => null);
   if (folder === null) return changes;
   changes.push(...(await changesOfData({ path, fullPath }, data, disk)));

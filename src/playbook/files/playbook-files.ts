@@ -48,13 +48,27 @@ export interface PlanSource {
   readonly workloads: readonly Pick<PlaybookFile, 'path' | 'text'>[];
 }
 
-/** A file that is given twice, under whatever path, counts once. */
-export async function readPlaybookFiles(cwd: string, paths: readonly string[]): Promise<readonly PlaybookFile[]> {
+/** Stands for the path of a playbook that a program gave as an object. It counts as a file in the current folder. */
+export function objectPath(index: number): string {
+  return `<playbooks[${index}]>`;
+}
+
+export function isObjectPath(path: string): boolean {
+  return /^<playbooks\[\d+\]>$/.test(path);
+}
+
+/** A file that is given twice, under whatever path, counts once. A path that is in `texts` is not read. */
+export async function readPlaybookFiles(
+  cwd: string,
+  paths: readonly string[],
+  texts?: ReadonlyMap<string, string>,
+): Promise<readonly PlaybookFile[]> {
   const files = new Map<string, PlaybookFile>();
   for (const path of paths) {
     const fullPath = resolve(cwd, path);
     const key = paths.length === 1 ? fullPath : await realpath(fullPath).catch(() => fullPath);
-    if (!files.has(key)) files.set(key, { path, fullPath, text: (await readNonEmptyFile(fullPath, path)).text });
+    if (files.has(key)) continue;
+    files.set(key, { path, fullPath, text: texts?.get(path) ?? (await readNonEmptyFile(fullPath, path)).text });
   }
   return [...files.values()];
 }

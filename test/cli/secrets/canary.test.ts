@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { parse, stringify } from 'yaml';
-import { formatsOf } from '../../../src/cli/flag-values.ts';
+import { formatsOf } from '../../../src/library/flag-values.ts';
 import { FILTERS } from '../../../src/playbook/template/filters.ts';
 import { expectExit } from '../../support/e2e/cloud.ts';
 import { google } from '../../support/e2e/playbooks.ts';

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { childProcesses } from '../../../src/cli/host/child-process.ts';
 import type { Step } from '../../../src/core/steps/step.ts';
 import type { FakeYcFaultAction } from '../../../src/emulator/yc/options.ts';
+import { childProcesses } from '../../../src/library/system/child-process.ts';
 import { yandexCatalogue } from '../../../src/providers/yandex/catalogue.ts';
 import {
   type Cloud,

@@ -1,6 +1,7 @@
 // Usage: appender NAME BATCHES ROWS. Appends facts to INFRA_EVENTLOG, and prints the last row of each confirmed batch.
-import { openSharedLog } from '../../../src/cli/wiring/shared-log.ts';
+
 import { storeLocation } from '../../../src/eventlog/stores/location.ts';
+import { openSharedLog } from '../../../src/library/wiring/shared-log.ts';
 import { context, factRow } from '../../eventlog/support/facts.ts';
 
 const [name = '', batches, size] = process.argv.slice(2);

@@ -1,8 +1,8 @@
 import { readdir } from 'node:fs/promises';
 import { join } from 'node:path';
-import { exitOfApply, exitOfDiagnostics } from '../../../src/cli/exit-codes.ts';
 import { hasChanges } from '../../../src/core/documents/plan.ts';
 import type { Fault } from '../../../src/emulator/google/options.ts';
+import { exitOfApply, exitOfDiagnostics } from '../../../src/library/exit-codes.ts';
 import type { RunSettings } from '../../../src/plan/ports.ts';
 import { type Ended, EngineHouse, type HouseOptions } from './engine-house.ts';
 import { FOUNDATION_STEPS, isDone, shapeOf } from './foundation.ts';

@@ -2,7 +2,6 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { onTestFinished } from 'vitest';
-import { childProcesses } from '../../../../src/cli/host/child-process.ts';
 import { changeOf, diffFields } from '../../../../src/core/changes/diff.ts';
 import type { Declaration, Observation, WriteChange } from '../../../../src/core/steps/resource.ts';
 import { DEFAULT_POLL, type Step } from '../../../../src/core/steps/step.ts';
@@ -11,6 +10,7 @@ import { installFakeYc } from '../../../../src/emulator/yc/install.ts';
 import type { FakeYcSeed } from '../../../../src/emulator/yc/options.ts';
 import { applySeed } from '../../../../src/emulator/yc/world/state.ts';
 import { createOrTransact } from '../../../../src/emulator/yc/world/store.ts';
+import { childProcesses } from '../../../../src/library/system/child-process.ts';
 import { followPath } from '../../../../src/plan/prepare/references.ts';
 import type { CommandRunner } from '../../../../src/providers/command-runner.ts';
 import type {

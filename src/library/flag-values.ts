@@ -1,0 +1,75 @@
+import { failure } from '../core/diagnostics.ts';
+import { didYouMean } from '../core/text/nearest.ts';
+
+export const PIPELINE_FORMATS = ['markdown', 'github', 'sarif', 'junit'] as const;
+export const PICTURE_FORMATS = ['html', 'dot', 'mermaid'] as const;
+/** The formats that are rendered from a view alone. */
+export type ViewFormat = (typeof PIPELINE_FORMATS | typeof PICTURE_FORMATS)[number];
+export type Format = 'human' | 'json' | 'ndjson' | ViewFormat;
+export const FORMATS: readonly Format[] = ['human', 'json', 'ndjson'];
+/** For verbs that report. */
+export const REPORT_FORMATS: readonly Format[] = [...FORMATS, ...PIPELINE_FORMATS, 'html'];
+/** For verbs that have a plan. */
+export const PLAN_FORMATS: readonly Format[] = [...REPORT_FORMATS, 'dot', 'mermaid'];
+
+const OWN_FORMATS: Readonly<Record<string, readonly Format[]>> = {
+  plan: PLAN_FORMATS,
+  apply: PLAN_FORMATS,
+  adopt: PLAN_FORMATS,
+  destroy: PLAN_FORMATS,
+  graph: ['dot', 'mermaid', 'json', 'html'],
+  exec: FORMATS,
+  console: FORMATS,
+};
+
+/** The formats of a verb that has an Output. The first is its default. */
+export function formatsOf(command: string): readonly Format[] {
+  return OWN_FORMATS[command] ?? REPORT_FORMATS;
+}
+
+export function parseFormat(value: string, formats = FORMATS): Format {
+  const known = formats.find((format) => format === value);
+  if (known !== undefined) return known;
+  const isOfOtherVerb = PLAN_FORMATS.some((format) => format === value);
+  const hint = isOfOtherVerb ? `infra plan has ${value}; this command does not` : didYouMean(value, formats);
+  throw failure('USAGE', `--format ${value}: the formats are ${formats.join(', ')}.`, hint);
+}
+
+/** Its message says how to write the value. The caller names the flag or the option. */
+export class InvalidFlagValue extends Error {}
+
+export function wholeNumber(least: number, most: number): (value: string) => number {
+  return (value) => {
+    const parsed = /^\d{1,9}$/.test(value) ? Number(value) : Number.NaN;
+    if (!(parsed >= least && parsed <= most))
+      throw new InvalidFlagValue(`Write a whole number from ${least} to ${most}.`);
+    return parsed;
+  };
+}
+
+export function digest(value: string): string {
+  if (!/^[0-9a-fA-F]{64}$/.test(value))
+    throw new InvalidFlagValue('A digest has 64 hex digits; give it whole, as the plan printed it.');
+  return value.toLowerCase();
+}
+
+export function stackName(text: string): string {
+  if (text.trim() === '') throw new InvalidFlagValue('Name a stack, or leave --stack out.');
+  return text;
+}
+
+export function serviceAccounts(value: string): string {
+  if (value.split(',').every((account) => /^[a-z0-9-]+@[a-z0-9.-]+$/.test(account.trim()))) return value;
+  throw new InvalidFlagValue('Expected the e-mail addresses of service accounts, separated by commas.');
+}
+
+const UNITS: Readonly<Record<string, number>> = { ms: 1, s: 1000, m: 60_000, h: 3_600_000, d: 86_400_000 };
+const LONGEST_MS = 365 * 86_400_000;
+
+/** Milliseconds of `250ms`, `30s`, `5m`, `1h`, `7d` or a bare number of seconds. */
+export function parseDuration(text: string): number {
+  const [, amount, unit = 's'] = /^(\d{1,9}(?:\.\d{1,3})?)(ms|s|m|h|d)?$/.exec(text.trim()) ?? [];
+  const milliseconds = Math.round(Number(amount) * (UNITS[unit] ?? 1000));
+  if (amount !== undefined && milliseconds <= LONGEST_MS) return milliseconds;
+  throw new InvalidFlagValue('Write a duration such as 30s, 5m or 1h.');
+}

@@ -1,0 +1,277 @@
+import { withoutPassword } from '../core/text/urls.ts';
+import {
+  digest,
+  FORMATS,
+  PLAN_FORMATS,
+  parseDuration,
+  REPORT_FORMATS,
+  serviceAccounts,
+  stackName,
+  wholeNumber,
+} from './flag-values.ts';
+
+export interface Flag<Value = unknown> {
+  /** As commander reads it: `-q, --quiet`, `--stack <stack>`. */
+  readonly syntax: string;
+  readonly help: string;
+  /** The value when the flag is not given. The help shows it if it is a text. */
+  readonly unset: Value;
+  readonly choices?: readonly string[];
+  parse?(text: string, previous?: Value): Value;
+}
+
+function toggle(syntax: string, help: string): Flag<boolean> {
+  return { syntax, help, unset: syntax.startsWith('--no-') };
+}
+
+function single<Value = string>(syntax: string, help: string, parse?: (text: string) => Value): Flag<Value | null> {
+  return { syntax, help, unset: null, ...(parse && { parse }) };
+}
+
+function repeated(syntax: string, help: string): Flag<readonly string[]> {
+  return { syntax, help, unset: [], parse: (text, previous = []) => [...previous, text] };
+}
+
+function oneOf<Value extends string>(syntax: string, choices: readonly Value[], help: string): Flag<Value | null> {
+  return { syntax, help, unset: null, choices };
+}
+
+/** Unset unless `--prune` or `--no-prune` is given, so that the playbook's `defaults` can decide. */
+const PRUNE: Flag<boolean | undefined> = {
+  syntax: '--prune',
+  help: 'also delete owned resources that the playbook no longer declares',
+  unset: undefined,
+};
+export const PRUNE_FLAGS = [
+  PRUNE,
+  toggle('--no-prune', "don't prune, even if the playbook's defaults say prune: true"),
+];
+
+/** A verb that lacks one of these says that it has no meaning there, not that it is unknown. */
+const COMMON_FLAGS = {
+  sets: repeated('--set <path=value>', 'set a workload value, such as projects[0].id=p1 (repeatable)'),
+  workloads: repeated('--workload <file>', 'a YAML file that is merged into workload (repeatable; later files win)'),
+  stack: single('--stack <stack>', 'the stack for steps that set none', stackName),
+  reconcile: oneOf(
+    '--reconcile <mode>',
+    ['report', 'enforce', 'adopt'],
+    'the mode for steps that set none; report holds every ensure step',
+  ),
+  targets: repeated('--target <address>', 'only this address, step or URN, and its dependencies (repeatable)'),
+  /** `flagsFrom` adds these to `targets`. */
+  steps: repeated('--step <address>', 'the same as --target'),
+  excludes: repeated('--exclude <address>', 'not this address, step or URN (repeatable)'),
+  replaces: repeated('--replace <address>', "delete this step's resource and create it again (repeatable)"),
+  prune: PRUNE,
+
+  config: single('--config <file>', 'use this infra.yaml instead of the nearest one'),
+  eventlog: single('--eventlog <url>', 'the event log (env INFRA_EVENTLOG; default .infra/eventlog.jsonl)'),
+  readEventlogs: repeated('--read-eventlog <url>', 'also read ownership from this log (repeatable)'),
+  skipInvalid: toggle('--skip-invalid', 'skip broken lines of the event log instead of failing'),
+  actor: single('--actor <name>', 'the name to record in the log'),
+  lockTimeoutMs: single('--lock-timeout <duration>', "wait for another run's lock (default 0s)", parseDuration),
+
+  offline: toggle('--offline', 'no network and no credential'),
+  untrusted: toggle(
+    '--untrusted',
+    "for a playbook that you don't trust: plan offline, and hide your environment from it",
+  ),
+  emulator: toggle('--emulator', 'use the embedded emulator, with its own log and plans'),
+  credential: single(
+    '--credential <name>',
+    "a credential from your config.yaml (default: the stack's, or the playbook's)",
+  ),
+  impersonate: single(
+    '--impersonate <account>',
+    'act as this Google service account; delegates go before it, comma-separated (env GOOGLE_IMPERSONATE_SERVICE_ACCOUNT)',
+    serviceAccounts,
+  ),
+  endpoint: single('--endpoint <url>', "the base URL of the cloud's APIs; implies --allow-endpoint"),
+  yc: single('--yc <path>', 'the executable yc (env INFRA_YC; default: the first one in PATH)'),
+  parallelism: single('--parallelism <n>', 'requests at once (default 10)', wholeNumber(1, 1000)),
+  timeoutMs: single('--timeout <duration>', 'the time limit of the whole run, such as 30s, 5m or 1h', parseDuration),
+  failFast: toggle('--fail-fast', 'start nothing new after a failure'),
+  rollback: toggle('--no-rollback', 'after a failure, keep the resources that this run created'),
+
+  allowEndpoints: repeated(
+    '--allow-endpoint <origin>',
+    "allow a playbook's endpoint at this origin (repeatable; env INFRA_ALLOW_ENDPOINT)",
+  ),
+  allowPaths: repeated('--allow-path <dir>', 'let the playbook read files in this folder too (repeatable)'),
+  allowSelfLockout: toggle('--allow-self-lockout', 'allow removing your own last grant on a policy'),
+  allowUsedServices: toggle('--allow-used-services', 'disable services without the check for recent use'),
+  takeOver: single('--take-over <stack>', 'take over resources that this other stack owns'),
+  includeFound: toggle('--include-found', 'also delete resources that existed before the stack declared them'),
+  guardOrg: single('--guard-org <org>', 'refuse any other organisation, whatever the playbook says'),
+  maxAgeMs: single('--max-age <duration>', 'refuse a plan older than this', parseDuration),
+
+  out: repeated(
+    '--out <[format=]file>',
+    'also write the result to a file, in the format of --format or of its extension (repeatable)',
+  ),
+  detailedExitcode: toggle('--detailed-exitcode', 'exit with 2 if changes are pending'),
+  preflight: toggle('--preflight', 'ask the cloud first whether it would take each write; a "no" exits with 4'),
+  showReads: toggle('--show-reads', 'list read steps, too'),
+  record: single('--record <file>', 'also write the reads of the cloud and the log to a file, without secrets'),
+  replay: single('--replay <file>', 'plan from such a file: offline, and without a digest'),
+  grants: toggle('--grants', 'also list IAM grants on managed scopes that the log does not record'),
+  planDestroy: single('--plan-destroy <file>', 'write a playbook that would delete the orphans, to be reviewed'),
+};
+
+/** Every flag, under the name by which the code reads it. The library's options are derived from it. */
+export const FLAGS = {
+  ...COMMON_FLAGS,
+  format: { syntax: '--format <format>', help: `the output format: ${REPORT_FORMATS.join(', ')}`, unset: 'human' },
+  quiet: toggle('-q, --quiet', 'no progress on stderr'),
+  verbose: toggle('-v, --verbose', 'more detail, including unchanged steps'),
+  logFormat: { ...oneOf('--log-format <format>', ['pretty', 'json'], 'the format of stderr'), unset: 'pretty' },
+  color: toggle('--no-color', 'no colour (also with NO_COLOR, or if stdout is not a terminal)'),
+  confirm: single('--confirm <digest>', 'the digest of the reviewed plan', digest),
+  share: toggle('--share', 'also store the plan beside the shared log, so that any machine can apply it'),
+  save: toggle('--no-save', "don't keep the plan in .infra/plans"),
+
+  // inventory, import, doctor
+  provider: oneOf('--provider <family>', ['google', 'yandex'], 'the cloud to read'),
+  from: single(
+    '--from <scope>',
+    "organizations/N, folders/N, projects/p, a console URL, a folder's number, or the id of a Yandex folder",
+  ),
+  folder: single('--folder <id>', 'the same as --from folders/<id>, or --from <id> for Yandex'),
+  kinds: repeated('--kind <kind>', 'only this Google kind, such as project or storage.buckets (repeatable)'),
+  leaveOut: repeated(
+    '--leave-out <member>',
+    "members whose grants to leave out instead of Google's service agents; # is a number, * any text (repeatable)",
+  ),
+  fromTerraform: single(
+    '--from-terraform <file>',
+    'take the resources of a .tfstate, or of terraform show -json (a state or a plan); - is stdin',
+  ),
+  live: toggle('--live', 'with --from-terraform: read the values from the cloud, and plan the result'),
+
+  // init, ci
+  project: single('--project <id>', 'the Google Cloud project'),
+  ci: single('--ci <forge>', 'also write a pipeline and its bootstrap playbook: github or gitlab'),
+  repositoryId: single('--repository-id <n>', 'the numeric id of the repository that may sign in'),
+  parent: single('--parent <name>', "the project's parent: organizations/N or folders/N"),
+  billingAccount: single('--billing-account <id>', 'link the project to this billing account'),
+  location: single('--location <location>', "the location of the log's bucket (default US)"),
+  branch: single('--branch <name>', 'the branch whose merges are applied (default main)'),
+  source: single('--source <tarball>', 'the path or URL from which jobs install infra (default ./vendor/infra.tgz)'),
+  issuer: single('--issuer <url>', 'the issuer of ID tokens, for a forge that you host'),
+  yes: toggle('-y, --yes', 'ask nothing, and take the defaults'),
+  name: single('--name <name>', 'names the comment and the drift issue; give each stack its own'),
+
+  // recover, log, unlock
+  rollbackInterrupted: toggle('--rollback', 'delete the resources that interrupted runs created'),
+  abandon: repeated('--abandon <urn>', 'close the open request of this URN by hand (repeatable)'),
+  limit: single('--limit <n>', 'show: only the newest rows', wholeNumber(1, 999_999_999)),
+  head: single('--head <sequence:hash>', 'verify: require this row, as an apply printed it'),
+  at: single('--at <time>', 'owned: at this time (RFC 3339), or at the end of this day'),
+  force: toggle('--force', 'also break a live lease, or remove the lock of a process on another host'),
+
+  // emulator, explain, fmt
+  port: single('--port <n>', 'port on 127.0.0.1 (default: any free one)', wholeNumber(0, 65_535)),
+  state: single('--state <file>', 'keep the state in this file'),
+  seed: single(
+    '--seed <file>',
+    'JSON or YAML: organizations, billingAccounts, folders, projects, policies, callers; for yc: folders, images, profiles, knobs',
+  ),
+  latencyMs: single('--latency <ms>', 'wait this long before each answer', wholeNumber(0, 60_000)),
+  realistic: toggle('--realistic', "with Google's delays, quotas and organisation policies"),
+  services: repeated('--service <service>', 'also describe every kind of this Google service (repeatable)'),
+  apiVersion: single('--api-version <version>', 'the API version of a kind (default: the newest stable one)'),
+  check: toggle('--check', 'write nothing; list the files that would change, and exit 2 if there are any'),
+};
+
+export type FlagName = keyof typeof FLAGS;
+/** The values of a command line. Flags that the verb does not have are unset. */
+export type Flags = { readonly [Name in FlagName]: (typeof FLAGS)[Name]['unset'] };
+/** A command's flags, in the order that `--help` lists them. */
+export type FlagList = readonly (FlagName | Flag)[];
+
+/** A flag with a verb's own help text. */
+export function reworded(name: FlagName, help: string, syntax = FLAGS[name].syntax): Flag {
+  return { ...FLAGS[name], help, syntax };
+}
+
+export const TERMINAL_FLAGS: FlagList = ['quiet', 'verbose', 'logFormat', 'color'];
+export const OUTPUT_FLAGS: FlagList = ['format', ...TERMINAL_FLAGS];
+/** For plan, apply, adopt and destroy. */
+export const PLAN_OUTPUT_FLAGS: FlagList = [
+  reworded('format', `the output format: ${PLAN_FORMATS.join(', ')}`),
+  ...TERMINAL_FLAGS,
+];
+/** For verbs that make no report. */
+export const ANSWER_FLAGS: FlagList = [
+  reworded('format', `the output format: ${FORMATS.join(', ')}`),
+  ...TERMINAL_FLAGS,
+];
+export const LOG_FLAGS: FlagList = ['eventlog', 'readEventlogs', 'skipInvalid'];
+/** The workload of a playbook, and the logs that it is compared with. */
+export const INPUT_FLAGS: FlagList = ['sets', 'workloads', ...LOG_FLAGS];
+const ACCESS_FLAGS: FlagList = ['allowEndpoints', 'impersonate', 'yc'];
+const STEP_FLAGS: FlagList = ['stack', 'reconcile', 'targets', 'steps', 'excludes'];
+const RUN_FLAGS: FlagList = ['timeoutMs', 'offline', 'emulator', 'parallelism', 'failFast', 'lockTimeoutMs'];
+/** Each lifts a safety check. A stored plan keeps them. */
+export const OVERRIDE_FLAGS = ['allowSelfLockout', 'allowUsedServices', 'takeOver', 'includeFound'] as const;
+
+/** For plan, apply, adopt, destroy and exec. */
+export const PLAYBOOK_FLAGS: FlagList = [
+  ...INPUT_FLAGS,
+  ...STEP_FLAGS,
+  'config',
+  ...RUN_FLAGS,
+  'detailedExitcode',
+  'showReads',
+  'actor',
+  'rollback',
+  ...ACCESS_FLAGS,
+  'allowPaths',
+  'guardOrg',
+  ...OVERRIDE_FLAGS,
+];
+
+/** For verbs that can reach a cloud without a playbook. */
+export const CONNECTION_FLAGS: FlagList = [
+  ...ACCESS_FLAGS,
+  'timeoutMs',
+  'credential',
+  'endpoint',
+  reworded('emulator', 'use the embedded emulator and its own log'),
+  'parallelism',
+];
+
+/** The flags that `drift` and `orphans` share. */
+export const REPORT_FLAGS: FlagList = [
+  ...INPUT_FLAGS,
+  ...CONNECTION_FLAGS,
+  'allowPaths',
+  'guardOrg',
+  reworded('offline', 'use only the log: no network and no credential'),
+  'config',
+];
+
+export function longName({ syntax }: Flag): string {
+  return /--[a-z-]+/.exec(syntax)?.[0] ?? syntax;
+}
+
+export function isCommonFlag(word: string): boolean {
+  return [...Object.values(COMMON_FLAGS), ...PRUNE_FLAGS].some((flag) => longName(flag) === word);
+}
+
+/** `given` answers undefined for a flag that is not given. */
+export function flagsFrom(given: (name: FlagName) => unknown): Flags {
+  const values = Object.entries(FLAGS).map(([name, flag]) => [name, given(name as FlagName) ?? flag.unset]);
+  const flags: Flags = Object.fromEntries(values);
+  return { ...flags, targets: [...flags.targets, ...flags.steps] };
+}
+
+/** Turns flags back into the words of a command line. Unset flags give none. */
+export function flagWords(flags: Flags, ...names: readonly FlagName[]): readonly string[] {
+  return names.flatMap((name) => {
+    const [word, value] = [longName(FLAGS[name]), flags[name]];
+    if (value === FLAGS[name].unset) return [];
+    if (typeof value === 'boolean') return value ? word : word.replace(/^--(no-)?/, '--no-');
+    return [value].flat().flatMap((item) => [word, withoutPassword(String(item))]);
+  });
+}

@@ -1,0 +1,150 @@
+import { type Diagnostic, DiagnosticError, diagnosticsOf, failure } from '../../core/diagnostics.ts';
+import type { OrphansReport } from '../../core/documents/reports.ts';
+import { UNSCOPED } from '../../core/log/facts.ts';
+import type { OwnershipModel } from '../../core/log/fold.ts';
+import { jsonEquals } from '../../core/values/value.ts';
+import { dependenciesOfOwned } from '../../ownership/dependencies.ts';
+import { DEFAULT_OPTIONS } from '../../plan/ports.ts';
+import { findOrphans } from '../../verbs/orphans.ts';
+import { orphansDocument } from '../../views/json/reports.ts';
+import { orphansView, type WrittenRemoval } from '../../views/model/orphans.ts';
+import { withOwned } from '../../views/model/resources.ts';
+import { EXIT, type ExitCode, exitOfDiagnostics, strongest } from '../exit-codes.ts';
+import { REPORT_FLAGS, reworded } from '../flags.ts';
+import { completeHints } from '../hints/next-command.ts';
+import { openPlaybook } from '../playbooks/open.ts';
+import { configuredPaths, mayNeedOtherPlaybook, requireComplete } from '../playbooks/other-playbooks.ts';
+import type { Call, Method } from '../run/call.ts';
+import { ownedAtOtherTargets } from '../run/log-target.ts';
+import { streamCounts } from '../run/reporter.ts';
+import { refuseExisting } from '../system/new-files.ts';
+import { withLogs } from '../wiring/logs.ts';
+import { withReaders } from '../wiring/providers.ts';
+import { authorityOf } from '../workspace/authority.ts';
+import { type LoadedPlaybook, openWorkspace } from '../workspace/workspace.ts';
+import { writeRemoval } from './orphans-plan-destroy.ts';
+
+export const method: Method = {
+  flags: [
+    reworded('stack', "the stack (default: infra.yaml's, or the only one of the playbooks)"),
+    'grants',
+    reworded(
+      'leaveOut',
+      "with --grants: members to leave out instead of Google's service agents; # is a number, * any text (repeatable)",
+    ),
+    'planDestroy',
+    reworded('includeFound', 'with --plan-destroy: also resources that existed before the stack declared them'),
+    reworded('targets', 'only this URN (repeatable)', '--target <urn>'),
+    reworded('steps', 'the same as --target', '--step <urn>'),
+    reworded('excludes', 'not this URN (repeatable)', '--exclude <urn>'),
+    ...REPORT_FLAGS,
+  ],
+  run: listOrphans,
+};
+
+async function listOrphans(call: Call): Promise<ExitCode> {
+  const { flags } = call;
+  const catalogues = await call.catalogues.loadAll();
+  const playbooks = await openEach(call);
+  const loaded = sharedWorkspace(playbooks);
+  const authority = authorityOf(call, loaded, playbooks);
+  const run = { ...call, loaded };
+  const stack = flags.stack ?? onlyStackOf(playbooks);
+  const file = flags.planDestroy;
+  if (file !== null) await refuseExisting(call.host.cwd, file, '--plan-destroy');
+  const leaveOut = flags.leaveOut.length === 0 ? null : flags.leaveOut;
+  return withLogs(call, loaded, async ({ log }) => {
+    const state = await log.read(authority.target);
+    const found = await withReaders(call, loaded, playbooks, (readers) =>
+      findOrphans({
+        ...authority,
+        state,
+        catalogues,
+        readers,
+        stack,
+        playbooks: playbooks.map(({ playbook }) => playbook),
+        targets: flags.targets,
+        excludes: flags.excludes,
+        forCleanUp: file !== null,
+        isStackGiven: flags.stack !== null,
+        options: { ...DEFAULT_OPTIONS, emulator: flags.emulator, stack: loaded.options.stack },
+        grants: flags.grants
+          ? (mine, all) => readers.google.findGrants(authority.authOf(stack), { mine, all, leaveOut })
+          : null,
+      }),
+    );
+    const problems = [...found.report.diagnostics, ...(await ownedAtOtherTargets(log, state, found.report))];
+    const diagnostics = [...playbooks.flatMap(({ notices }) => notices), ...completeHints(run, problems)];
+    const removal = file === null ? null : await writeRemoval(run, { ...found, file, authority });
+    return printReport(call, { ...found.report, diagnostics }, removal, state.model);
+  }).catch((error: unknown) => {
+    throw new DiagnosticError(completeHints(run, diagnosticsOf(error)));
+  });
+}
+
+async function printReport(
+  { output, catalogues }: Call,
+  report: OrphansReport,
+  removal: WrittenRemoval | null,
+  model: OwnershipModel,
+): Promise<ExitCode> {
+  const { orphans, conflicts, aliases, grants } = report;
+  for (const orphan of orphans) output.stream({ type: 'orphan_result', orphan });
+  streamCounts(output, { orphans, conflicts, aliases, grants });
+  await output.result(report, {
+    view: () => withOwned(orphansView(report, removal), model, () => dependenciesOfOwned(catalogues, model)),
+    json: () => orphansDocument(report),
+  });
+  const pending = orphans.length > 0 || grants.length > 0;
+  return strongest([exitOfDiagnostics(report.diagnostics), pending ? EXIT.pending : EXIT.done]);
+}
+
+/** Opens the given playbooks, or those of infra.yaml. Each must load, or its resources would look orphaned. */
+async function openEach(call: Call): Promise<readonly LoadedPlaybook[]> {
+  const listing = call.operands.length > 0 ? null : (await openWorkspace(call)).config;
+  const paths = listing === null ? call.operands : await configuredPaths(call.host.cwd, listing);
+  const config = listing?.file ?? null;
+  const playbooks: LoadedPlaybook[] = [];
+  const problems: Diagnostic[] = [];
+  for (const path of paths) {
+    try {
+      const loaded = await openUnder(call, [path], config);
+      if (paths.length > 1) requireComplete(call, loaded);
+      playbooks.push(loaded);
+    } catch (error) {
+      problems.push(...diagnosticsOf(error));
+    }
+  }
+  if (paths.length > 1 && problems.some(mayNeedOtherPlaybook)) return [await openUnder(call, paths, config)];
+  if (problems.length > 0) throw new DiagnosticError(problems);
+  return playbooks;
+}
+
+/** A playbook without an infra.yaml of its own gets the one that lists it. */
+async function openUnder(call: Call, paths: readonly string[], config: string | null): Promise<LoadedPlaybook> {
+  const loaded = await openPlaybook(call, paths);
+  if (config === null || loaded.config.file !== null) return loaded;
+  return await openPlaybook({ ...call, flags: { ...call.flags, config } }, paths);
+}
+
+/** The first playbook. Throws DiagnosticError (USAGE) unless all have its event log. */
+function sharedWorkspace([first, ...others]: readonly LoadedPlaybook[]): LoadedPlaybook {
+  if (first === undefined) {
+    const hint = 'infra orphans <playbook...>, or playbooks: [...] in infra.yaml';
+    throw failure('USAGE', 'No playbook is given, and playbooks: of infra.yaml matches no file.', hint);
+  }
+  const other = others.find(({ eventlog }) => !jsonEquals(eventlog, first.eventlog));
+  if (other === undefined) return first;
+  const detail = `${first.playbook.path} and ${other.playbook.path} belong to different event logs.`;
+  throw failure('USAGE', detail, 'give --eventlog or --config, or the playbooks of one folder');
+}
+
+/** The stack of infra.yaml, else the only one that the playbooks name, else `<unscoped>`. */
+function onlyStackOf(playbooks: readonly LoadedPlaybook[]): string {
+  const steps = playbooks.flatMap(({ playbook }) => playbook.steps.filter(({ skip }) => skip === null));
+  const configured = playbooks.flatMap(({ config }) => config.stack ?? []);
+  const stacks = [...new Set(configured.length > 0 ? configured : steps.flatMap(({ stack }) => stack ?? []))].sort();
+  if (stacks.length <= 1) return stacks[0] ?? UNSCOPED;
+  const detail = `The playbooks name several stacks (${stacks.join(', ')}), but orphans checks one at a time.`;
+  throw failure('USAGE', detail, `--stack ${stacks[0]}, then again for each other stack`);
+}

@@ -1,0 +1,61 @@
+import { resolve } from 'node:path';
+import { byPlace, DiagnosticError } from '../../core/diagnostics.ts';
+import { combinePlaybooks } from '../../core/steps/step.ts';
+import { partialErrors } from '../../plan/prepare/prepare.ts';
+import { mentions } from '../../playbook/files/playbook-files.ts';
+import { type LoadSettings, loadPlaybooks } from '../../playbook/load.ts';
+import type { TokenOf } from '../../playbook/secrets/tokens.ts';
+import type { Call, VerbName } from '../run/call.ts';
+import type { LoadedPlaybook } from '../workspace/workspace.ts';
+
+export type PlaybookInputs = Pick<LoadedPlaybook, 'config' | 'source' | 'options'> & {
+  /** The playbooks are not part of the run, so its `--set` and `--workload` need not suit them. */
+  readonly isBystander?: boolean;
+};
+
+const NEEDS_SECRETS: readonly VerbName[] = ['plan', 'apply', 'adopt', 'exec'];
+
+/** Loads the source's playbooks as one, and adds their data files to it. Throws DiagnosticError with every error. */
+export async function loadPlaybook(
+  call: Call,
+  { config, source, options, isBystander }: PlaybookInputs,
+  tokenOf: TokenOf,
+) {
+  const { host, flags, command, catalogues } = call;
+  const settings: LoadSettings = {
+    catalogues,
+    allowedFolders: flags.allowPaths.map((path) => resolve(host.cwd, path)),
+    env: config.env,
+    needsSecrets: NEEDS_SECRETS.includes(command),
+    project: config.project,
+    callerGuard: options.guard,
+    executionId: command === 'exec' ? host.now() : null,
+    tokenOf,
+    isUntrusted: flags.untrusted,
+    // `orphans` loads its playbooks one by one.
+    checksOverrides: !isBystander && command !== 'orphans',
+  };
+  if (mentions(source, 'yandex')) await catalogues.loadAll();
+  let results = await loadPlaybooks(source, settings);
+  // A template, a module or a data file may have given the provider's name.
+  if (results.some(({ diagnostics }) => diagnostics.some(({ code }) => code === 'PROVIDER_NOT_IMPLEMENTED'))) {
+    await catalogues.loadAll();
+    results = await loadPlaybooks(source, settings);
+  }
+  // Every playbook reports the problems of infra.yaml's defaults.
+  const repeated = results.flatMap((result) => result.diagnostics);
+  const diagnostics = [...new Map(repeated.map((found) => [JSON.stringify(found), found])).values()];
+  const [first, ...others] = results.flatMap((result) => result.playbook ?? []);
+  const scope = results[0]?.scope;
+  if (first && scope && results.every(({ playbook }) => playbook !== null)) {
+    const files = source.files.map((file, index) => ({
+      ...file,
+      data: results[index]?.data,
+      modules: results[index]?.modules,
+    }));
+    return { playbook: combinePlaybooks(first, others), diagnostics, scope, source: { ...source, files } };
+  }
+  const verb = command === 'exec' ? 'exec' : 'plan';
+  const more = results.flatMap(({ partial }) => (partial ? partialErrors({ catalogues, options, verb }, partial) : []));
+  throw new DiagnosticError(byPlace([...diagnostics, ...more]));
+}

@@ -1,0 +1,180 @@
+import { dirname, resolve } from 'node:path';
+import { type Diagnostic, diagnostic, failure, throwErrors } from '../../core/diagnostics.ts';
+import { type GuardSpec, NO_GUARD } from '../../core/steps/step.ts';
+import type { VerbOptions } from '../../plan/ports.ts';
+import { unreadFileNotes, withInputFiles } from '../../playbook/files/input-files.ts';
+import { hasTexts, readNonEmptyFile, readPlaybookFiles, storableSource } from '../../playbook/files/playbook-files.ts';
+import { writtenTokens } from '../../playbook/secrets/tokens.ts';
+import { type Flags, flagWords } from '../flags.ts';
+import { applyCommandFor, asPlanned } from '../hints/next-command.ts';
+import type { Call, VerbName } from '../run/call.ts';
+import type { System } from '../system/system.ts';
+import { type Configuration, readConfiguration } from '../workspace/configuration.ts';
+import { type LoadedPlaybook, localLogWarning, workspaceOf } from '../workspace/workspace.ts';
+import { checkCredentialNames, knownTokens } from './credentials.ts';
+import { loadPlaybook, type PlaybookInputs } from './load-playbook.ts';
+import { overruledByPlaybook, overruledByStoredPlan } from './overruled-flags.ts';
+import { asDamagedPlan, planToApply } from './stored-plan.ts';
+
+/**
+ * Reads one playbook, or several for one plan. `variablesFor` lets a replay exchange the exposed variables.
+ * Throws DiagnosticError with every error.
+ */
+export async function openPlaybook(
+  call: Call,
+  paths = call.operands,
+  variablesFor = (env: Configuration['env']) => env,
+): Promise<LoadedPlaybook> {
+  const { host, flags } = call;
+  const files = await readPlaybookFiles(host.cwd, paths, call.playbookTexts);
+  const [first, ...others] = files.map(({ path }) => path);
+  if (first === undefined) throw failure('USAGE', 'No playbook is given.');
+  const workloads = await Promise.all(
+    flags.workloads.map(async (path) => ({ path, text: await readText(host, path) })),
+  );
+  const read = await sharedConfiguration(call, first, others);
+  // An untrusted playbook gets neither environment variables nor credentials.
+  const granted = flags.untrusted ? { ...read, env: {}, credentials: {} } : read;
+  const config = { ...granted, env: variablesFor(granted.env) };
+  const source = { files, sets: flags.sets, workloads };
+  return openSource(call, { config, source, options: optionsOf(flags, config) });
+}
+
+/** A plan has one event log and one plan store, so its playbooks must have the same infra.yaml. */
+async function sharedConfiguration(call: Call, first: string, others: readonly string[]) {
+  const config = await readConfiguration(call, first);
+  for (const path of others) {
+    if (dirname(resolve(call.host.cwd, path)) === dirname(resolve(call.host.cwd, first))) continue;
+    const { file } = await readConfiguration(call, path);
+    if (file === config.file) continue;
+    const detail = `${first} and ${path} have different infra.yaml files (${config.file ?? 'none'} and ${file ?? 'none'}), and a plan can use only one.`;
+    throw failure('USAGE', detail, 'choose one with --config, or plan them separately');
+  }
+  return config;
+}
+
+/** Reads the playbook of a stored plan, with the options that it was planned with. */
+export async function openStoredPlan(call: Call, digest: string): Promise<LoadedPlaybook> {
+  const { flags } = call;
+  refusePlaybookFlags(flags);
+  const config = await readConfiguration(call);
+  const stored = await planToApply(call, config, digest);
+  const { verb, source } = stored;
+  const planned = { ...asPlanned(call, { options: stored.options, config }), loaded: { source, config } };
+  const confirmation = `${applyCommandFor(verb, planned, false)} --confirm ${digest}`;
+  if (verb === 'adopt' || verb === 'destroy') {
+    const detail = `The digest ${digest} belongs to infra ${verb}, and only that command can confirm it. Nothing was sent.`;
+    throw failure('DIGEST_STALE', detail, confirmation);
+  }
+  if (!hasTexts(source)) {
+    const detail =
+      'The playbook of this plan may hold a token or another secret, so it is not kept: give the playbook again.';
+    throw failure('CONFIRM_REQUIRED', detail, confirmation);
+  }
+  const options = {
+    ...stored.options,
+    guard: mergeGuards(stored.options.guard, callerGuard(flags, config)),
+    prune: flags.prune ?? stored.options.prune,
+    allowUsedServices: flags.allowUsedServices || stored.options.allowUsedServices,
+    rollback: flags.rollback && stored.options.rollback,
+  };
+  const loaded = await openSource(call, { config, source, options }, digest);
+  return { ...loaded, notices: [...loaded.notices, ...overruledByStoredPlan(flags, stored.options)] };
+}
+
+export async function openSource(call: Call, inputs: PlaybookInputs, storedDigest?: string): Promise<LoadedPlaybook> {
+  const { host, flags, command, catalogues } = call;
+  const { config, options } = inputs;
+  const mustWrite = command === 'apply' || (WRITES_WHEN_CONFIRMED.has(command) && flags.confirm !== null);
+  const workspace = workspaceOf(host, { ...flags, emulator: options.emulator }, config, mustWrite);
+  const tokenOf = await knownTokens(call, config.credentials);
+  const { playbook, diagnostics, scope, source } = await loadPlaybook(call, inputs, tokenOf).catch((error: unknown) => {
+    throw storedDigest === undefined ? error : asDamagedPlan(error, storedDigest);
+  });
+  const notices = [...config.notices, ...diagnostics];
+  if (RUNS_STEPS.has(command)) {
+    const credentials = options.emulator ? [] : checkCredentialNames(playbook, Object.keys(config.credentials));
+    throwErrors(credentials);
+    if (storedDigest === undefined) notices.push(...overruledByPlaybook(call, { playbook, options }));
+    notices.push(...(options.offline ? offlineEmulatorNote(flags, options) : credentials));
+  }
+  const mayWrite = mustWrite || (command === 'exec' && playbook.steps.some((step) => step.dryRun === false));
+  if (mayWrite) notices.push(...localLogWarning(host, workspace, options.emulator));
+  const tokens = writtenTokens(playbook.steps, tokenOf);
+  const storable = storableSource(source, playbook, tokens);
+  const opensFiles = RUNS_STEPS.has(command) && command !== 'destroy' && !flags.untrusted;
+  const allowedFolders = flags.allowPaths.map((path) => resolve(host.cwd, path));
+  const access = { catalogues, files: source.files, allowedFolders, tokens };
+  if (flags.untrusted) notices.push(...unreadFileNotes(playbook, catalogues));
+  return {
+    ...workspace,
+    playbook: opensFiles ? await withInputFiles(playbook, access) : playbook,
+    scope,
+    source: storable,
+    fullSource: source,
+    options,
+    mayWrite,
+    notices,
+  };
+}
+
+/** Offline wins over --emulator. The note keeps the user from thinking that the emulator was read. */
+function offlineEmulatorNote(flags: Flags, { emulator }: VerbOptions): readonly Diagnostic[] {
+  if (!emulator) return [];
+  const detail = `${flags.offline ? '--offline' : '--untrusted'}: nothing is read, not even from the emulator. --emulator only chooses its log and plans.`;
+  return [diagnostic('EMULATOR_NOT_ASKED', detail)];
+}
+
+/** Verbs that run the steps, and take their auth from the playbook. */
+const RUNS_STEPS: ReadonlySet<VerbName> = new Set<VerbName>(['plan', 'apply', 'exec', 'adopt', 'destroy']);
+const WRITES_WHEN_CONFIRMED: ReadonlySet<VerbName> = new Set<VerbName>(['adopt', 'destroy']);
+
+/** Messages show the path as given, so that they don't depend on the current folder. */
+export async function readText({ cwd }: System, path: string): Promise<string> {
+  return (await readNonEmptyFile(resolve(cwd, path), path)).text;
+}
+
+export function optionsOf(flags: Flags, config: Configuration): VerbOptions {
+  return {
+    stack: flags.stack ?? config.stack,
+    reconcile: flags.reconcile,
+    targets: flags.targets,
+    excludes: flags.excludes,
+    offline: flags.offline || flags.untrusted,
+    emulator: flags.emulator,
+    guard: callerGuard(flags, config),
+    allowSelfLockout: flags.allowSelfLockout,
+    allowUsedServices: flags.allowUsedServices,
+    takeOver: flags.takeOver,
+    includeFound: flags.includeFound,
+    prune: flags.prune,
+    replaces: flags.replaces,
+    rollback: flags.rollback,
+  };
+}
+
+function callerGuard(flags: Flags, config: Configuration): GuardSpec | null {
+  if (flags.guardOrg === null) return config.guard;
+  const requireOrg = /^(?:organizations\/)?(\d{1,25})$/.exec(flags.guardOrg)?.[1];
+  if (requireOrg !== undefined) return mergeGuards(config.guard, { ...NO_GUARD, requireOrg });
+  const detail = `--guard-org ${flags.guardOrg}: an organisation is written 123456789012 or organizations/123456789012.`;
+  throw failure('USAGE', detail);
+}
+
+/** Throws DiagnosticError if the guards pin different organisations. */
+function mergeGuards(a: GuardSpec | null, b: GuardSpec | null): GuardSpec | null {
+  if (a === null || b === null) return a ?? b;
+  if (a.requireOrg !== null && b.requireOrg !== null && a.requireOrg !== b.requireOrg) {
+    const detail = `The caller pins both organizations/${a.requireOrg} and organizations/${b.requireOrg}.`;
+    throw failure('GUARD_CONTRADICTION', detail);
+  }
+  return { ...b, ...Object.fromEntries(Object.entries(a).filter(([, pinned]) => pinned !== null)) };
+}
+
+/** A stored plan already has its own values for these flags. */
+function refusePlaybookFlags(flags: Flags): void {
+  const names = ['sets', 'workloads', 'stack', 'reconcile', 'targets', 'excludes', 'replaces'] as const;
+  const given = names.flatMap((name) => flagWords(flags, name)[0] ?? []);
+  if (given.length > 0)
+    throw failure('USAGE', `${given.join(', ')}: without a playbook the stored plan is applied as it was planned.`);
+}

@@ -1,0 +1,65 @@
+import { type Diagnostic, failure } from '../../core/diagnostics.ts';
+import { isPending } from '../../core/documents/plan.ts';
+import type { ApplyRequest, PlanResult } from '../../plan/ports.ts';
+import { applyPlaybook } from '../../verbs/apply.ts';
+import { applyDocument } from '../../views/json/plan.ts';
+import { applyView } from '../../views/model/apply.ts';
+import { withClosing } from '../../views/model/view.ts';
+import { type ExitCode, exitOfApply, exitOfDiagnostics, strongest } from '../exit-codes.ts';
+import { applyCommandFor, completeCommands, completeHints, completeReport } from '../hints/next-command.ts';
+import { openPlaybook } from '../playbooks/open.ts';
+import { keepPlan, keepSharedPlan, reviewedPlan } from '../playbooks/stored-plan.ts';
+import type { Call } from './call.ts';
+import { type Appendix, NO_APPENDIX, type PlaybookRun, printPlan, runPlaybook } from './playbook-run.ts';
+
+/** Runs `adopt` or `destroy`: prints the plan, or applies it if `--confirm` is given. */
+export async function planOrApply(call: Call, appendixOf?: (run: PlaybookRun) => Appendix): Promise<ExitCode> {
+  const { offline, confirm } = call.flags;
+  if (offline) throw failure('USAGE', `--offline: infra ${call.command} has to read the live resources.`);
+  return runPlaybook(call, await openPlaybook(call), async (run) => {
+    if (confirm === null) return printPlan(run, appendixOf?.(run));
+    return applyPlan(run, { confirm, reviewed: await reviewedPlan(run, confirm) }, appendixOf?.(run));
+  });
+}
+
+interface Confirmed {
+  readonly confirm: string;
+  readonly reviewed: (PlanResult & { readonly savedAt?: string }) | null;
+}
+
+/** Applies a confirmed plan, and prints the report or the refusal. */
+export async function applyPlan(run: PlaybookRun, confirmed: Confirmed, appendix = NO_APPENDIX): Promise<ExitCode> {
+  const { loaded, host, output } = run;
+  const request: ApplyRequest = {
+    ...run.request,
+    ...confirmed,
+    keepPlan: async (result) => {
+      await keepPlan(loaded, result, host.now());
+      // Another machine needs the plan to resume. Applying does not make the review any younger.
+      if (result.plan.steps.some(isPending)) await keepSharedPlan(run, result, 'apply', confirmed.reviewed?.savedAt);
+    },
+  };
+  const result = await applyPlaybook(run.ports, request);
+  if (result.kind === 'refused') {
+    const reasons = loaded.options.emulator ? result.diagnostics.map(withEmulatorHint) : result.diagnostics;
+    await output.failure(completeHints(run, reasons), result.differences);
+    return exitOfDiagnostics(reasons, run.interruptedBy());
+  }
+  const diagnostics = [...loaded.notices, ...result.report.diagnostics];
+  const report = completeReport(run, { ...result.report, diagnostics });
+  const applyCommand = applyCommandFor(report.command, run, true);
+  const recoverCommand = completeCommands(run, 'infra recover');
+  const { lines, keys, exit } = appendix(report);
+  await output.result(report, {
+    view: (options) => withClosing(applyView(report, { ...options, applyCommand, recoverCommand }), lines),
+    json: () => ({ ...applyDocument(report), ...keys }),
+  });
+  return strongest([exitOfApply(report, run.interruptedBy()), exit]);
+}
+
+/** The emulator keeps the organisation name of its first run, so a changed guard needs a reset. */
+function withEmulatorHint(item: Diagnostic): Diagnostic {
+  if (item.code !== 'GUARD' || item.hint !== null || !/ is called ".*", but the guard pins /s.test(item.detail))
+    return item;
+  return { ...item, hint: 'infra emulator reset: the emulator still has the organisation of an earlier run' };
+}

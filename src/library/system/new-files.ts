@@ -1,0 +1,38 @@
+// Files that a flag asks for.
+import { access, constants, lstat, stat, writeFile } from 'node:fs/promises';
+import { dirname, resolve } from 'node:path';
+import { type DiagnosticError, failure, messageOf } from '../../core/diagnostics.ts';
+
+/** Fails before the run, so that its result is not lost. `given` is the flag with its value. */
+export async function checkWritable(path: string, given: string): Promise<void> {
+  try {
+    const stats = await stat(path).catch(() => null);
+    if (stats?.isDirectory() === true) throw new Error('it is a folder');
+    await access(stats === null ? dirname(path) : path, constants.W_OK);
+  } catch (error) {
+    throw failure('USAGE', `${given} can't be written: ${messageOf(error)}.`);
+  }
+}
+
+const CREATE_ONLY = constants.O_WRONLY | constants.O_CREAT | constants.O_EXCL | constants.O_NOFOLLOW;
+
+/** Fails early, before any work is done. Throws DiagnosticError (USAGE). */
+export async function refuseExisting(cwd: string, file: string, flag: string): Promise<void> {
+  const stats = await lstat(resolve(cwd, file)).catch(() => null);
+  if (stats !== null) throw alreadyExists(file, flag);
+}
+
+/** Never overwrites a file or follows a symlink. Throws DiagnosticError (USAGE). */
+export async function writeNew(cwd: string, file: string, flag: string, text: string): Promise<void> {
+  try {
+    await writeFile(resolve(cwd, file), text, { flag: CREATE_ONLY, mode: 0o600 });
+  } catch (error) {
+    if (error instanceof Error && 'code' in error && error.code === 'EEXIST') throw alreadyExists(file, flag);
+    throw failure('USAGE', `${flag} ${file} can't be written: ${messageOf(error)}.`);
+  }
+}
+
+function alreadyExists(file: string, flag: string): DiagnosticError {
+  const detail = `${flag} ${file} already exists, and a playbook is never written over another file.`;
+  return failure('USAGE', detail, 'choose another name, or move that file away first');
+}

@@ -1,0 +1,66 @@
+import { homedir, hostname, userInfo } from 'node:os';
+import type { Readable } from 'node:stream';
+import { debuglog } from 'node:util';
+import { type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
+import type { CommandRunner, Program } from '../../providers/command-runner.ts';
+import { childProcesses } from './child-process.ts';
+
+/** The process, as a verb sees it. It has no way to print, to exit or to take a signal. Tests pass their own. */
+export interface System {
+  readonly cwd: string;
+  readonly env: Readonly<Record<string, string | undefined>>;
+  readonly home: string;
+  readonly user: string;
+  /** Null where the system has none. */
+  readonly uid: number | null;
+  readonly hostname: string;
+  openStdin(): Readable;
+  runnerOf(program: Program): CommandRunner;
+  now(): number;
+  /** The clock and the jitter of a cloud's client. By default the system's. */
+  readonly timing?: { now(): number; sleep(ms: number, signal?: AbortSignal): Promise<void>; random(): number };
+}
+
+export function processSystem(): System {
+  return {
+    cwd: currentFolder(),
+    env: process.env,
+    home: homedir(),
+    user: userName(),
+    uid: process.getuid?.() ?? null,
+    hostname: hostname(),
+    openStdin: () => process.stdin,
+    runnerOf: (program) => childProcesses(program),
+    now: () => Date.now(),
+  };
+}
+
+/** `process.cwd()` throws if the folder was deleted. Each file is then reported as missing. */
+function currentFolder(): string {
+  try {
+    return process.cwd();
+  } catch {
+    return '/nonexistent';
+  }
+}
+
+function userName(): string {
+  try {
+    return userInfo().username;
+  } catch {
+    // A container's numeric user without an entry in the user database.
+    return process.env['USER'] ?? `uid-${process.getuid?.() ?? 'unknown'}`;
+  }
+}
+
+/** NODE_DEBUG sections that print headers, bodies or a child's environment. */
+const LEAKING_SECTIONS = ['child_process', 'http', 'http2', 'https', 'net', 'stream', 'tls'];
+
+/** Node has read NODE_DEBUG at its start, so a value that would print secrets is an error. */
+export function debugLeak(env: System['env']): Diagnostic | null {
+  if (env['NODE_DEBUG'] === undefined) return null;
+  const leaking = LEAKING_SECTIONS.filter((section) => debuglog(section).enabled);
+  if (leaking.length === 0) return null;
+  const detail = `NODE_DEBUG makes Node print requests, their tokens and environments to stderr (${leaking.join(', ')}); nothing was run.`;
+  return diagnostic('USAGE', detail, { hint: 'Unset NODE_DEBUG; -v says what infra does.' });
+}

@@ -1,0 +1,49 @@
+import type { Explanation } from '../../core/documents/reports.ts';
+import type { Translator } from '../../core/documents/translation.ts';
+import type { ProviderFact } from '../../core/log/facts.ts';
+import type { ProviderCatalogue } from '../../core/steps/catalogue.ts';
+import { isJsonObject, type Json } from '../../core/values/value.ts';
+import { googleCatalogue } from '../../providers/google/catalogue.ts';
+import type { LiveImport, TerraformDocument } from '../../providers/kit/terraform/document.ts';
+
+/** The providers' offline halves that one call has loaded so far. */
+export class ProviderCatalogues extends Map<string, ProviderCatalogue> {
+  constructor() {
+    super([['google', googleCatalogue]]);
+  }
+
+  /** Yandex loads lazily, because most playbooks don't use it. */
+  async loadAll(): Promise<this> {
+    const { yandexCatalogue } = await import('../../providers/yandex/catalogue.ts');
+    return this.set('yandex', yandexCatalogue);
+  }
+
+  /** Translates the URN and keys of another tool's fact. */
+  readonly toOurs = (fact: ProviderFact, onDropped: (key: string) => void = () => undefined): ProviderFact => {
+    const catalogue = this.get(fact.provider);
+    if (catalogue === undefined) return fact;
+    const { urn, desired, dropped } = catalogue.fromForeign(fact.resource_type, fact.urn, withoutMasked(fact.desired));
+    dropped?.forEach(onDropped);
+    return { ...fact, urn, desired };
+  };
+}
+
+/** NoETL's `--facts-out` masks members and billing accounts. A masked value is unknown, so it is never compared. */
+function withoutMasked(desired: Json): Json {
+  if (!isJsonObject(desired) || !Object.values(desired).includes('<masked>')) return desired;
+  return Object.fromEntries(Object.entries(desired).filter(([, value]) => value !== '<masked>'));
+}
+
+export async function explainGoogle(name: string, version: string): Promise<Explanation> {
+  return (await import('../../providers/google/describe/explain.ts')).explain(name, version);
+}
+
+export async function readTerraform(text: string, path: string): Promise<TerraformDocument> {
+  return (await import('../../providers/google/terraform/translate.ts')).readTerraformFile(text, path);
+}
+
+export async function offlineTranslator(provider: string, request: LiveImport): Promise<Translator> {
+  if (provider === 'yandex')
+    return (await import('../../providers/yandex/import/terraform.ts')).yandexTranslator(request);
+  return (await import('../../providers/google/terraform/translate.ts')).googleTranslator(request.document);
+}

@@ -1,0 +1,162 @@
+import { randomBytes } from 'node:crypto';
+import { DiagnosticError } from '../../core/diagnostics.ts';
+import { allServicesAt } from '../../core/steps/services.ts';
+import { once } from '../../core/values/value.ts';
+import type { GoogleEmulator } from '../../emulator/google/server.ts';
+import type { OwnAuthority } from '../../ownership/readers.ts';
+import type { GrantsFound, GrantsRequest } from '../../providers/google/live/uncovered-grants.ts';
+import type { Setup } from '../../providers/google/preflight/setup.ts';
+import type { GoogleClient } from '../../providers/google/transport/client.ts';
+import type { Tape } from '../../providers/tape.ts';
+import type { System } from '../system/system.ts';
+import { AGENT } from '../version.ts';
+import { type Cloud, type CloudContext, modeOf, OFFLINE, openOnce, type Unusable } from './cloud.ts';
+
+/** A Google API client, with a description of its credential. */
+interface Connection {
+  readonly kind: 'open';
+  readonly client: GoogleClient;
+  readonly about: {
+    readonly authenticationSource: string;
+    readonly quotaProject: string | null;
+    readonly account?: string | undefined;
+  };
+}
+
+export interface GoogleCloud extends Cloud {
+  /** The client refuses writes if the run is read-only. */
+  connect(authority: OwnAuthority): Promise<Connection | Unusable>;
+  /** For `doctor`. Null without usable auth. */
+  checkSetup(authority: OwnAuthority, scope: string | null): Promise<Setup | null>;
+  /** Finds grants on a stack's resources that the log does not record. Throws DiagnosticError without usable auth. */
+  findGrants(authority: OwnAuthority, request: GrantsRequest): Promise<GrantsFound>;
+}
+
+/** Google's APIs: one client for each distinct auth and endpoint. The emulator ignores both. */
+export function googleCloud(context: CloudContext): GoogleCloud {
+  const { offline, emulator } = modeOf(context);
+  const { tape, host } = context.call;
+  const connections = new Map<string, Promise<Connection | Unusable>>();
+  let emulated: Promise<GoogleEmulator> | undefined;
+  const connect = (authority: OwnAuthority) =>
+    openOnce(
+      connections,
+      emulator ? null : [authority.auth, authority.endpoint],
+      async (): Promise<Connection | Unusable> => {
+        if (offline) return OFFLINE;
+        if (tape?.isReplay) return { kind: 'open', client: await taped(tape, null), about: REPLAYED };
+        if (!emulator) return connectToCloud(context, authority);
+        emulated = (await import('../emulators/google.ts')).startEmbeddedEmulator(context);
+        return connectToEmulator(context, await emulated);
+      },
+    );
+  const providerOf = once(async ({ client, about }: Connection) =>
+    (await import('../../providers/google/live/provider.ts')).createGoogleProvider(client, {
+      ...about,
+      ...timingOf(host),
+    }),
+  );
+  return {
+    connect,
+    open: async (request) => {
+      const opened = await connect(request);
+      return opened.kind === 'unusable' ? opened : { kind: 'open', provider: await providerOf(opened) };
+    },
+    openOn: async (scopeId, request) => {
+      const opened = await connect(request);
+      if (opened.kind === 'unusable') return opened;
+      const { createGoogleReader } = await import('../../providers/google/live/reader.ts');
+      const options = { authenticationSource: opened.about.authenticationSource, scopeId, signal: context.signal };
+      return { kind: 'open', provider: createGoogleReader(opened.client, options) };
+    },
+    checkSetup: async (authority, scope) => {
+      const opened = await connect(authority);
+      if (opened.kind === 'unusable') return null;
+      const { checkSetup } = await import('../../providers/google/preflight/setup.ts');
+      return checkSetup(opened.client, opened.about.quotaProject, scope);
+    },
+    findGrants: async (authority, request) => {
+      const opened = await connect(authority);
+      if (opened.kind === 'unusable') throw new DiagnosticError([{ ...opened.why, severity: 'error' }]);
+      return (await import('../../providers/google/live/uncovered-grants.ts')).findUncoveredGrants(
+        opened.client,
+        request,
+      );
+    },
+    close: async () => {
+      for (const result of await Promise.allSettled(connections.values()))
+        if (result.status === 'fulfilled' && result.value.kind === 'open') await result.value.client.close();
+      await (await emulated)?.close();
+    },
+  };
+}
+
+/** Google itself, or an endpoint that the caller allows. */
+async function connectToCloud(context: CloudContext, { auth, endpoint }: OwnAuthority): Promise<Connection | Unusable> {
+  const { host, flags, output } = context.call;
+  const { credentials, allowedEndpoints } = context.workspace.config;
+  const caller = { credentials, allowedEndpoints, environment: host.env, impersonate: flags.impersonate };
+  const { resolveCredential } = await import('../../providers/google/transport/credentials.ts');
+  const credential = await resolveCredential({ auth, endpoint, ...caller });
+  if (credential.kind === 'unusable') return credential;
+  const { tokenSource, quotaProject, endpoints, proxy } = credential;
+  const onWait = (service: string, ms: number, limited: boolean): void => {
+    const why = limited ? 'the cloud limits the rate' : 'no usable answer';
+    output.log.note(`${service}: ${why}, trying again in ${Math.round(ms / 1000)} s`);
+  };
+  return openClient(context, { endpoints, credential: tokenSource, quotaProject, proxy, onWait });
+}
+
+async function connectToEmulator(context: CloudContext, { url }: GoogleEmulator): Promise<Connection> {
+  const { fixedToken } = await import('../../providers/google/transport/auth.ts');
+  const credential = fixedToken('anywhere', 'token of the emulator', randomBytes(24).toString('base64url'));
+  return openClient(context, { endpoints: allServicesAt(url), credential, quotaProject: null });
+}
+
+type ClientOptions = Parameters<typeof import('../../providers/google/transport/http-client.ts').createGoogleClient>[0];
+
+async function openClient(
+  { call, workspace, readOnly, signal, fence }: CloudContext,
+  options: Omit<ClientOptions, 'userAgent' | 'signal'>,
+): Promise<Connection> {
+  const { createGoogleClient } = await import('../../providers/google/transport/http-client.ts');
+  const concurrency = call.flags.parallelism ?? workspace.config.parallelism;
+  const full = createGoogleClient({
+    ...options,
+    signal,
+    fence,
+    userAgent: AGENT,
+    ...timingOf(call.host),
+    ...(concurrency && { concurrency }),
+  });
+  const allowed = readOnly ? (await import('../../providers/google/live/reader.ts')).readOnlyClient(full) : full;
+  const client = call.tape === undefined ? allowed : await taped(call.tape, allowed);
+  const { credential, quotaProject } = options;
+  return {
+    kind: 'open',
+    client,
+    about: { authenticationSource: credential.description, quotaProject, account: credential.account },
+  };
+}
+
+function timingOf({ timing }: System) {
+  return timing && { timing };
+}
+
+const REPLAYED = { authenticationSource: 'a recording', quotaProject: null };
+
+async function taped(tape: Tape, client: GoogleClient | null): Promise<GoogleClient> {
+  return (await import('../../providers/google/live/taped-client.ts')).tapedClient(tape, client);
+}
+
+/** Normalises a `--from` value. Throws DiagnosticError (USAGE). */
+export async function googleScopeName(written: string): Promise<string> {
+  const { parseScope } = await import('../../providers/google/inventory/survey.ts');
+  return parseScope(written);
+}
+
+/** Null if the file can't be read. */
+export async function tokenInFile(path: string): Promise<string | null> {
+  const { readTokenFile } = await import('../../providers/google/transport/credential-files.ts');
+  return readTokenFile(path);
+}

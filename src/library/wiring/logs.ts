@@ -1,0 +1,130 @@
+import { lstat } from 'node:fs/promises';
+import { isAbsolute, join } from 'node:path';
+import { failure } from '../../core/diagnostics.ts';
+import { type JsonlLog, openJsonlLog } from '../../eventlog/file/jsonl-file.ts';
+import type { StreamLog } from '../../eventlog/file/stdin.ts';
+import type { InspectableLog } from '../../eventlog/history.ts';
+import { systemCode } from '../../eventlog/problems.ts';
+import type { SharedLog } from '../../eventlog/shared/shared-log.ts';
+import type { Call } from '../run/call.ts';
+import type { System } from '../system/system.ts';
+import { AGENT, VERSION } from '../version.ts';
+import type { LogSource, Workspace } from '../workspace/workspace.ts';
+
+export interface OpenedLogs {
+  /** All logs, folded as one. */
+  readonly log: InspectableLog;
+  /** The `--read-eventlog` logs, then the main log. */
+  readonly parts: readonly InspectableLog[];
+  /** The main log, if it has a hash chain. */
+  readonly chained: JsonlLog | StreamLog | SharedLog | null;
+  /** The main log, if it is in a bucket or database. */
+  readonly shared: SharedLog | null;
+}
+
+/** Opens the main log and those of `--read-eventlog`, runs `body`, and closes them. */
+export async function withLogs<T>(
+  call: Call,
+  workspace: Workspace,
+  body: (logs: OpenedLogs) => Promise<T>,
+): Promise<T> {
+  const { replayedLog } = call;
+  if (replayedLog !== undefined) return body({ log: replayedLog, parts: [replayedLog], chained: null, shared: null });
+  const parts: AnyLog[] = [];
+  const open = async (source: LogSource): Promise<AnyLog> => {
+    const log = await openLog(call, workspace, source);
+    parts.push(log);
+    await checkExists(call, workspace, source, log);
+    return log;
+  };
+  try {
+    const others: AnyLog[] = [];
+    for (const source of workspace.readEventlogs) others.push(await open(source));
+    const main = await open(workspace.eventlog);
+    const log =
+      others.length === 0 ? main : (await import('../../eventlog/fold/combine-logs.ts')).combineLogs(main, others);
+    return await body({ log, parts, chained: 'walk' in main ? main : null, shared: 'plans' in main ? main : null });
+  } finally {
+    for (const part of parts) if ('close' in part) await part.close();
+  }
+}
+
+/** Opens the main log alone, whether or not it exists. */
+export async function withLog<T>(call: LogCall, workspace: Workspace, body: (log: AnyLog) => Promise<T>): Promise<T> {
+  const log = await openLog(call, workspace, workspace.eventlog);
+  try {
+    return await body(log);
+  } finally {
+    if ('close' in log) await log.close();
+  }
+}
+
+/** Verbs that may start a new log. */
+const STARTERS: ReadonlySet<string> = new Set(['plan', 'apply', 'adopt', 'destroy', 'exec']);
+
+/** A mistyped path would look like "nothing is owned", so other verbs refuse a missing log. */
+async function checkExists(
+  { command, output }: Call,
+  workspace: Workspace,
+  source: LogSource,
+  log: AnyLog,
+): Promise<void> {
+  // `doctor` must go on to its other checks.
+  if (command === 'doctor') return;
+  // The default log is missing until the first apply, which is not an error.
+  const isNamedFile = source.kind === 'file' && source.path !== workspace.folder.eventlog;
+  const isAbsent = 'exists' in log ? !(await log.exists()) : isNamedFile && (await isMissing(source.path));
+  if (!isAbsent) return;
+  if (source !== workspace.eventlog || !STARTERS.has(command))
+    throw failure('FILE_UNREADABLE', `There is no event log at ${log.url}.`);
+  output.log.note(`There is no event log at ${log.url} yet: a new log is started there.`);
+}
+
+/** On a fresh CI runner, an empty report would pass for "all is well". Throws DiagnosticError. */
+export async function requireSomeLog({ eventlog, readEventlogs }: Workspace, stack: string): Promise<void> {
+  if (readEventlogs.length > 0 || eventlog.kind !== 'file' || !(await isMissing(eventlog.path))) return;
+  const detail = `There is no event log at ${eventlog.path}, so nothing of stack ${stack} can be checked.`;
+  throw failure('FILE_UNREADABLE', detail, 'point --eventlog or INFRA_EVENTLOG at the log that apply wrote');
+}
+
+async function isMissing(path: string): Promise<boolean> {
+  return (await lstat(path).catch(systemCode)) === 'ENOENT';
+}
+
+type AnyLog = JsonlLog | StreamLog | SharedLog | InspectableLog;
+type LogCall = Pick<Call, 'host' | 'flags' | 'catalogues'> & Partial<Pick<Call, 'deadline'>>;
+
+async function openLog(call: LogCall, { folder }: Workspace, source: LogSource): Promise<AnyLog> {
+  const { host, flags, deadline } = call;
+  const common = { mapForeign: call.catalogues.toOurs, skipInvalid: flags.skipInvalid };
+  if (source.kind === 'stdin')
+    return (await import('../../eventlog/file/stdin.ts')).openStreamLog({ ...common, input: host.openStdin() });
+  if (source.kind === 'shared' && (flags.offline || flags.untrusted)) {
+    const { skippedLog } = await import('../../eventlog/stand-in-logs.ts');
+    return skippedLog(source.url, flags.untrusted ? '--untrusted' : '--offline');
+  }
+  if (source.kind === 'shared') {
+    const { openSharedLog } = await import('./shared-log.ts');
+    return openSharedLog(call, source, { ...common, cacheFolder: cacheFolder(host), ...(deadline && { deadline }) });
+  }
+  if (source.kind === 'server') {
+    const { openEhdbLog } = await import('../../eventlog/foreign/ehdb-http.ts');
+    const token = host.env['INFRA_EVENTLOG_TOKEN'] || null;
+    const proxy = /^https:/i.test(source.url) ? (await import('../../http/proxy.ts')).readProxy(host.env) : null;
+    return openEhdbLog({ ...common, proxy, url: source.url, token, userAgent: AGENT, signal: deadline });
+  }
+  return openJsonlLog({
+    ...common,
+    path: source.path,
+    infraFolder: source.path.startsWith(`${folder.root}/`) ? folder.root : null,
+    actor: { user: flags.actor ?? host.user, host: host.hostname },
+    now: () => new Date(host.now()),
+    cache: { folder: cacheFolder(host), version: VERSION },
+  });
+}
+
+/** The XDG specification says to ignore a relative XDG_CACHE_HOME. */
+function cacheFolder({ env, home }: Pick<System, 'env' | 'home'>): string {
+  const base = env['XDG_CACHE_HOME'];
+  return join(base !== undefined && isAbsolute(base) ? base : join(home, '.cache'), 'infra');
+}

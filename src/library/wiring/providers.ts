@@ -1,0 +1,113 @@
+import { randomBytes } from 'node:crypto';
+import { firstOf } from '../../apply/time-limit.ts';
+import { diagnostic } from '../../core/diagnostics.ts';
+import type { Declaration } from '../../core/steps/resource.ts';
+import type { ProviderSchema } from '../../core/values/json-schema.ts';
+import type { InspectableLog } from '../../eventlog/history.ts';
+import type { SharedPlans } from '../../eventlog/shared/plans.ts';
+import type { ReaderPool } from '../../ownership/readers.ts';
+import type { EnginePorts } from '../../plan/ports.ts';
+import type { ProviderRequest } from '../../providers/lifecycle-provider.ts';
+import type { Call } from '../run/call.ts';
+import { noAuth } from '../workspace/authority.ts';
+import type { LoadedPlaybook, Workspace } from '../workspace/workspace.ts';
+import { type Cloud, type CloudContext, type OpenedInventory, openOnce, type Unusable } from './cloud.ts';
+import { type GoogleCloud, googleCloud } from './google.ts';
+import { withLogs } from './logs.ts';
+import { type YandexCloud, yandexCloud } from './yandex.ts';
+
+type Ports = EnginePorts & { readonly log: InspectableLog };
+
+/** Connects the engine to concrete providers and logs, runs `body`, and closes them. */
+export function withPorts<T>(
+  context: CloudContext,
+  body: (ports: Ports, plans: SharedPlans | null) => Promise<T>,
+): Promise<T> {
+  return withLogs(context.call, context.workspace, ({ log, shared }) => {
+    const { named, close } = cloudsOf({ ...context, fence: shared?.fence.bind(shared) });
+    const { tape } = context.call;
+    const open = async (request: ProviderRequest) => {
+      const connect = async () => missingAuth(context, request) ?? named(request.provider).open(request);
+      return tape === undefined
+        ? connect()
+        : (await import('../../providers/tape.ts')).openTaped(tape, request, connect);
+    };
+    const checkFiles = async (step: Declaration) => named(step.action.provider).checkFiles?.(step) ?? [];
+    const ports = { ...logPorts(context.call, log), pool: { open, close }, checkFiles };
+    return body(ports, shared?.plans ?? null).finally(close);
+  });
+}
+
+/** The ports of a verb that calls no cloud. */
+export function logPorts({ host, output, catalogues }: Call, log: InspectableLog): Omit<Ports, 'pool'> {
+  return {
+    catalogues,
+    log,
+    clock: { now: () => host.now() },
+    randomHex: (bytes) => randomBytes(bytes).toString('hex'),
+    emit: (event) => output.emit(event),
+  };
+}
+
+/** Read-only providers. */
+export interface Readers extends ReaderPool, Pick<Cloud, 'openOn'> {
+  readonly google: GoogleCloud;
+  readonly yandex: YandexCloud;
+}
+
+/** The first interrupt ends the verb, because reads leave nothing to settle. */
+export async function withReaders<T>(
+  call: Call,
+  workspace: Workspace,
+  playbooks: readonly LoadedPlaybook[],
+  body: (readers: Readers) => Promise<T>,
+): Promise<T> {
+  const interrupts = call.listenForInterrupts(false);
+  const signal = firstOf(interrupts.abort, call.deadline);
+  const context = { call, workspace, playbooks, mayWrite: false, readOnly: true, signal };
+  const { google, yandex, named, close } = cloudsOf(context);
+  const opened = new Map<string, Promise<OpenedInventory>>();
+  const openOn: Cloud['openOn'] = (scopeId, request) => named(request.provider).openOn(scopeId, request);
+  const open = (request: ProviderRequest) =>
+    openOnce(opened, request, async () => missingAuth(context, request) ?? openOn('', request));
+  try {
+    return await body({ google, yandex, open, openOn });
+  } finally {
+    interrupts.dispose();
+    await close();
+  }
+}
+
+function cloudsOf(context: CloudContext) {
+  const clouds = { google: googleCloud(context), yandex: yandexCloud(context) };
+  const byName = new Map<string, Cloud>(Object.entries(clouds));
+  return {
+    ...clouds,
+    named: (provider: string) => byName.get(provider) ?? unknownCloud(provider),
+    close: async () => {
+      for (const cloud of byName.values()) await cloud.close();
+    },
+  };
+}
+
+function unknownCloud(provider: string): Cloud {
+  const why = diagnostic('PROVIDER_NOT_IMPLEMENTED', `The provider ${provider} is not part of this version.`);
+  const refuse = async (): Promise<Unusable> => ({ kind: 'unusable', why });
+  return { open: refuse, openOn: refuse, close: async () => {} };
+}
+
+/** Without a playbook, missing auth gets its own error: the provider's would tell the user to edit a step. */
+function missingAuth({ call, playbooks }: CloudContext, { auth }: ProviderRequest): Unusable | null {
+  if (auth !== null || playbooks.length > 0 || call.flags.offline || call.flags.emulator) return null;
+  return { kind: 'unusable', why: noAuth(call.command, 'stacks.<stack>.credential there, or the playbook') };
+}
+
+export async function providerSchemas(services: readonly string[]): Promise<readonly ProviderSchema[]> {
+  const { googleSchema } = await import('../../providers/google/describe/json-schema.ts');
+  const { yandexSchema } = await import('../../providers/yandex/json-schema.ts');
+  return [googleSchema(services), yandexSchema()];
+}
+
+export async function googleNames() {
+  return (await import('../../providers/google/describe/completion.ts')).NAMES;
+}

@@ -1,0 +1,86 @@
+import { tmpdir } from 'node:os';
+import { dirname, resolve } from 'node:path';
+import { once } from '../../core/values/value.ts';
+import type { OpenedProvider, ProviderRequest } from '../../providers/lifecycle-provider.ts';
+import type { OpenYandexRequest, ProgramCheck } from '../../providers/yandex/open.ts';
+import type { UserDataPlace } from '../../providers/yandex/user-data/file.ts';
+import type { ResolvedExecutable } from '../../providers/yandex/yc/executable.ts';
+import type { EmulatedYc } from '../emulators/yc.ts';
+import { claimOf, removeLeftCopies } from '../system/left-copies.ts';
+import { type Cloud, type CloudContext, modeOf, OFFLINE, openOnce } from './cloud.ts';
+
+export interface YandexCloud extends Cloud {
+  /** Checks that the `yc` executable exists and is `yc`. Needs no credential. */
+  checkYc(): Promise<ProgramCheck>;
+}
+
+/** The fake accepts any profile. */
+const EMULATOR_AUTH = { type: 'yc_profile', credential: null, scopes: [], token: null, tokenEnv: null };
+
+/** Yandex Cloud through `yc`: one provider for each distinct auth and settings, one executable for all of them. */
+export function yandexCloud(context: CloudContext): YandexCloud {
+  const { call, workspace, readOnly, signal } = context;
+  const { offline, emulator } = modeOf(context);
+  const { tape } = call;
+  const load = () => import('../../providers/yandex/open.ts');
+  let emulated: Promise<EmulatedYc> | undefined;
+  const executable = once<Promise<ResolvedExecutable>, void>(async () => {
+    // A replay runs no command.
+    if (tape?.isReplay) return { kind: 'found', path: '' };
+    if (!emulator) return findYc(context);
+    emulated = (await import('../emulators/yc.ts')).installEmulatedYc(context);
+    return { kind: 'found', path: (await emulated).path };
+  });
+  const program = { executable, environment: call.host.env, runnerOf: call.host.runnerOf, signal };
+  const requestOf = ({ auth, settings = null }: ProviderRequest): OpenYandexRequest => ({
+    ...program,
+    auth: emulator || tape?.isReplay ? EMULATOR_AUTH : auth,
+    settings,
+    credentials: workspace.config.credentials,
+    userData: userDataPlace(context),
+    readOnly,
+    fence: context.fence,
+    tape,
+  });
+  const opened = new Map<string, Promise<OpenedProvider>>();
+  return {
+    open: (request) =>
+      openOnce(opened, [request.auth, request.settings], async () =>
+        offline ? OFFLINE : (await load()).openYandex(requestOf(request)),
+      ),
+    openOn: async (_scopeId, request) => (offline ? OFFLINE : (await load()).openYandexReader(requestOf(request))),
+    checkYc: async () => (await load()).checkProgram(program),
+    checkFiles: async (declaration) => {
+      const { userDataProblems } = await import('../../providers/yandex/user-data/file.ts');
+      // An untrusted playbook must not learn which files the caller has.
+      return userDataProblems(declaration, call.flags.untrusted ? null : userDataPlace(context));
+    },
+    close: async () => (await emulated)?.close(),
+  };
+}
+
+async function findYc({ call, workspace, playbooks }: CloudContext): Promise<ResolvedExecutable> {
+  const { resolveExecutable } = await import('../../providers/yandex/yc/executable.ts');
+  const { cwd, env } = call.host;
+  // Anyone may have put a `yc` beside a playbook or its infra.yaml.
+  const files = playbooks.flatMap(({ source, config }) => [...source.files.map((file) => file.fullPath), config.file]);
+  const untrusted = [...new Set([...files, workspace.config.file].filter((file) => file !== null).map(dirname))];
+  return resolveExecutable({ given: call.flags.yc ?? (env['INFRA_YC'] || null), path: env['PATH'], cwd, untrusted });
+}
+
+function userDataPlace({ call: { host, flags }, playbooks: [loaded] }: CloudContext): UserDataPlace {
+  const folders = loaded?.source.files.map(({ fullPath }) => dirname(fullPath)) ?? [];
+  return {
+    folder: folders[0] ?? null,
+    folderOf: (address) => {
+      const index = loaded?.playbook.parts?.findIndex(({ steps }) => steps.some((step) => step.address === address));
+      const module = loaded?.playbook.steps.find((step) => step.address === address)?.module;
+      return module?.folder ?? folders[index ?? 0] ?? null;
+    },
+    allowed: flags.allowPaths.map((path) => resolve(host.cwd, path)),
+    uid: host.uid,
+    tempFolder: tmpdir(),
+    claim: () => claimOf(host),
+    sweep: () => removeLeftCopies(host),
+  };
+}

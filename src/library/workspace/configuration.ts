@@ -1,0 +1,83 @@
+import { type Diagnostic, failure, throwErrors } from '../../core/diagnostics.ts';
+import type { GuardSpec } from '../../core/steps/step.ts';
+import type { Json, JsonObject } from '../../core/values/value.ts';
+import { type CallerConfig, loadCallerConfig, NO_CALLER_CONFIG } from '../../playbook/config/caller.ts';
+import { type DriftIgnore, loadProjectConfig, type ProjectConfig } from '../../playbook/config/project.ts';
+import { literalValue } from '../../playbook/yaml/shape.ts';
+import { child } from '../../playbook/yaml/tree.ts';
+import type { Flags } from '../flags.ts';
+import type { System } from '../system/system.ts';
+
+/** infra.yaml, the caller's config.yaml and the environment, combined. */
+export interface Configuration {
+  /** Full path of infra.yaml; null where there is none. */
+  readonly file: string | null;
+  readonly stack: string | null;
+  readonly parallelism: number | null;
+  readonly eventlog: string | null;
+  readonly project: ProjectConfig | null;
+  readonly credentials: CallerConfig['credentials'];
+  /** Environment variables that playbooks may see, with their values. */
+  readonly env: JsonObject;
+  readonly allowedEndpoints: readonly string[];
+  /** The caller's own guard. */
+  readonly guard: GuardSpec | null;
+  /** Each stack's credential and settings, for verbs without a playbook. */
+  readonly stacks: CallerConfig['stacks'];
+  /** Globs, relative to the folder of infra.yaml. */
+  readonly playbooks: readonly string[];
+  readonly ignore: readonly DriftIgnore[];
+  readonly notices: readonly Diagnostic[];
+}
+
+export interface ConfigurationRequest {
+  readonly host: System;
+  readonly flags: Flags;
+}
+
+/** Looks for infra.yaml from the playbook's folder, or else the current one. Throws the problems of both files. */
+export async function readConfiguration(
+  { host, flags }: ConfigurationRequest,
+  playbook?: string,
+): Promise<Configuration> {
+  const [project, caller] = await Promise.all([
+    loadProjectConfig({ cwd: host.cwd, playbook: playbook ?? null, override: flags.config }),
+    loadCallerConfig({ env: host.env, home: host.home, uid: host.uid }),
+  ]);
+  const notices = [...project.diagnostics, ...caller.diagnostics];
+  throwErrors(notices);
+  return { ...combine(host.env, project.config, caller.config ?? NO_CALLER_CONFIG), notices };
+}
+
+function combine(env: System['env'], project: ProjectConfig | null, caller: CallerConfig) {
+  const allowed = env['INFRA_ALLOW_ENDPOINT']?.match(/[^\s,]+/g) ?? [];
+  const origins = allowed.map((word) => endpointOrigin(word, 'INFRA_ALLOW_ENDPOINT'));
+  return {
+    file: project?.path ?? null,
+    stack: project?.stack ?? null,
+    parallelism: project?.parallelism ?? null,
+    // The caller's config wins, because anyone may have written infra.yaml.
+    eventlog: caller.eventlog ?? project?.eventlog ?? null,
+    project,
+    credentials: caller.credentials,
+    env: Object.fromEntries(caller.exposeEnv.flatMap((name) => (env[name] === undefined ? [] : [[name, env[name]]]))),
+    allowedEndpoints: [...caller.allowEndpoints, ...origins],
+    guard: caller.guard,
+    stacks: caller.stacks,
+    playbooks: project?.playbooks ?? [],
+    ignore: project?.ignore ?? [],
+  };
+}
+
+/** A value under `defaults` of infra.yaml, without rendering its templates. */
+export function literalDefault({ project }: Configuration, key: string): Json {
+  const node = child(project?.defaults ?? null, key);
+  return node === null ? null : literalValue(node);
+}
+
+/** Throws DiagnosticError (USAGE) unless `word` is an http(s) URL without credentials. */
+export function endpointOrigin(word: string, where: string): string {
+  const url = URL.canParse(word) ? new URL(word) : null;
+  if (url?.username === '' && url.password === '' && ['http:', 'https:'].includes(url.protocol)) return url.origin;
+  throw failure('USAGE', `${where}: an origin is written like http://127.0.0.1:8089, without user and password.`);
+}

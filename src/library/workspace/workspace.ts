@@ -1,0 +1,123 @@
+import { resolve } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { type Diagnostic, diagnostic, failure } from '../../core/diagnostics.ts';
+import type { Playbook } from '../../core/steps/step.ts';
+import { type StoreLocation, storeLocation } from '../../eventlog/stores/location.ts';
+import type { VerbOptions } from '../../plan/ports.ts';
+import type { PlanSource } from '../../playbook/files/playbook-files.ts';
+import type { RenderContext } from '../../playbook/render/render.ts';
+import type { Flags } from '../flags.ts';
+import type { System } from '../system/system.ts';
+import { type Configuration, type ConfigurationRequest, endpointOrigin, readConfiguration } from './configuration.ts';
+import { type InfraFolder, infraFolder } from './infra-folder.ts';
+
+/** A run's configuration, `.infra` folder and event logs. */
+export interface Workspace {
+  readonly config: Configuration;
+  readonly folder: InfraFolder;
+  readonly eventlog: LogSource;
+  /** `--read-eventlog`, in order. */
+  readonly readEventlogs: readonly LogSource[];
+}
+
+/** A loaded playbook with its configuration and options. */
+export interface LoadedPlaybook extends Workspace {
+  readonly playbook: Playbook;
+  /** The variables of the playbook's templates. */
+  readonly scope: RenderContext;
+  /** Safe to store and to print. */
+  readonly source: PlanSource;
+  /** With its texts, even if they hold a secret. */
+  readonly fullSource: PlanSource;
+  readonly options: VerbOptions;
+  /** Whether the run may change the cloud. */
+  readonly mayWrite: boolean;
+  /** Warnings and notes from loading, to be printed with the result. */
+  readonly notices: readonly Diagnostic[];
+}
+
+/** The workspace of a verb without a playbook. `mustWrite` refuses a log that can only be read. */
+export async function openWorkspace(call: ConfigurationRequest, { mustWrite = false } = {}): Promise<Workspace> {
+  return workspaceOf(call.host, call.flags, await readConfiguration(call), mustWrite);
+}
+
+/** Throws DiagnosticError for an invalid endpoint or log URL. */
+export function workspaceOf({ cwd, env }: System, flags: Flags, config: Configuration, mustWrite: boolean): Workspace {
+  const folder = infraFolder(cwd, config.file, flags.emulator);
+  const allowed = flags.allowEndpoints.map((word) => endpointOrigin(word, '--allow-endpoint'));
+  // `--endpoint` implies `--allow-endpoint`.
+  if (flags.endpoint !== null) allowed.push(endpointOrigin(flags.endpoint, '--endpoint'));
+  // The emulator keeps its own log unless the command line names another.
+  const log = flags.eventlog ?? (flags.emulator ? null : env['INFRA_EVENTLOG'] || config.eventlog);
+  return {
+    config: { ...config, allowedEndpoints: [...config.allowedEndpoints, ...allowed] },
+    folder,
+    eventlog: log === null ? { kind: 'file', path: folder.eventlog } : eventlogSource(log, cwd, mustWrite),
+    readEventlogs: flags.readEventlogs.map((url) => eventlogSource(url, cwd, false)),
+  };
+}
+
+/** Warns when a CI job writes to the default log, which is lost with the job's folder. */
+export function localLogWarning(
+  { env }: System,
+  { eventlog, folder }: Workspace,
+  emulator: boolean,
+): readonly Diagnostic[] {
+  if (emulator || env['CI'] !== 'true' || eventlog.kind !== 'file' || eventlog.path !== folder.eventlog) return [];
+  const detail = `CI is set and facts go to ${folder.eventlog}. If the job's folder is discarded, the record of ownership is lost.`;
+  return [diagnostic('LOG_NOT_KEPT', detail, { hint: 'point --eventlog or INFRA_EVENTLOG at persistent storage' })];
+}
+
+export type LogSource =
+  | { readonly kind: 'file'; readonly path: string }
+  | ({ readonly kind: 'shared' } & StoreLocation)
+  /** Can only be read. */
+  | { readonly kind: 'stdin' }
+  /** A NoETL server: can only be read. */
+  | { readonly kind: 'server'; readonly url: string };
+
+/** Throws DiagnosticError for an invalid URL, and for a read-only log if `mustWrite` is set. */
+export function eventlogSource(url: string, base: string, mustWrite: boolean): LogSource {
+  const scheme = /^([a-z][a-z0-9+.-]*):/i.exec(url)?.[1]?.toLowerCase();
+  if (url === '-') return readOnly({ kind: 'stdin' }, 'stdin', mustWrite);
+  if (scheme === 'http' || scheme === 'https') return readOnly({ kind: 'server', url }, 'a NoETL server', mustWrite);
+  const location = storeLocation(url);
+  if (location !== null) return { kind: 'shared', ...location };
+  return { kind: 'file', path: filePath(url, scheme, base) };
+}
+
+function readOnly(source: LogSource, what: string, mustWrite: boolean): LogSource {
+  if (!mustWrite) return source;
+  throw failure('LOG_READ_ONLY', `An event log on ${what} can only be read, and this verb has to write.`);
+}
+
+function filePath(url: string, scheme: string | undefined, base: string): string {
+  if (scheme === 'file') return fromFileUrl(url, base);
+  // A one-letter scheme is a Windows drive.
+  if (scheme !== undefined && scheme.length > 1 && /^[a-z0-9+.-]+:\/\//i.test(url)) {
+    throw failure(
+      'USAGE',
+      `--eventlog: ${scheme}:// is not a supported kind of event log.`,
+      'a path, a file:, gs://, s3:// or postgres:// URL, - for stdin, or the http(s):// URL of a NoETL server',
+    );
+  }
+  // As a file's name, it would start a log that the team never sees.
+  if (/\w{2}:\/\//.test(url))
+    throw failure(
+      'USAGE',
+      "The event log's URL has text before its scheme.",
+      'remove quotes, spaces or jdbc: from --eventlog or INFRA_EVENTLOG',
+    );
+  if (url === '') throw failure('USAGE', '--eventlog is empty.');
+  return resolve(base, url);
+}
+
+function fromFileUrl(url: string, base: string): string {
+  const path = url.slice('file:'.length);
+  if (!path.startsWith('//')) return resolve(base, path);
+  try {
+    return fileURLToPath(url);
+  } catch {
+    throw failure('USAGE', '--eventlog: the file: URL must name a local file.');
+  }
+}
