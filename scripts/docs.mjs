@@ -10,7 +10,7 @@ const ENTRY = `${PLAYBOOK_EXPORTS}
 export { describeShipped, shippedModules } from './src/playbook/modules/describe-shipped.ts';
 export { CODES } from './src/core/diagnostics.ts';
 export { RETIRED_CODES } from './src/core/codes/retired.ts';
-export { EXIT } from './src/cli/exit-codes.ts';
+export { EXIT } from './src/library/exit-codes.ts';
 export { ACTIONS, CURATED, GENERIC_KINDS } from './src/providers/google/actions.ts';
 export { showPattern } from './src/providers/google/tables/names.ts';
 export { ACTIONS as YANDEX_ACTIONS } from './src/providers/yandex/actions.ts';
