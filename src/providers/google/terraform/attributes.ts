@@ -16,6 +16,7 @@ export const WHY = {
   refused: 'steps that infra plan would refuse',
   invalid: 'values that infra would refuse',
   noField: 'attributes that have no counterpart',
+  noSwitch: "Terraform's own switches that have no counterpart",
   zero: 'zeros and false that may or may not be configured; a plan or --live tells',
   short: 'short names that only Google can resolve',
   sensitive: 'sensitive values',
@@ -68,15 +69,22 @@ const COMPUTED =
   /^(id|etag|self_link.*|.*fingerprint|effective_.*|terraform_labels|(creat|updat)\w+_time(stamp)?|(generated|numeric|unique)_id|project_number)$/;
 
 /** Attributes that tell Terraform how to create, update or delete, and are no values of the resource. */
-const SWITCHES = [
-  /^(timeouts|deletion_(policy|protection)|force_(destroy|delete)|skip_(delete|await_\w+|wait\w+)|\w+_(on|before)_destroy\w*|wait_for_\w+)$/,
-  /^(auto_create_network|delete_default_routes_on_create|remove_default_node_pool|unique_writer_identity|name_prefix)$/,
-  /^(disable_dependent_services|allow_stopping_for_update|create_ignore_already_exists|update_on_creation_fail|recreate_closed_psc)$/,
-  /^(send_\w+_if_(empty|zero)|ignore_(warnings|\w*schema\w*)|table_metadata_view|autogenerate_revision_name|graceful_decommission_timeout)$/,
-];
+const SWITCHES = {
+  /** These change what Terraform makes or deletes: see switches.ts. */
+  effect: [
+    /^(deletion_(policy|protection)|force_(destroy|delete)|skip_delete|\w+_(on|before)_destroy\w*|disable_dependent_services)$/,
+    /^(auto_create_network|delete_default_routes_on_create|remove_default_node_pool|unique_writer_identity)$/,
+    /^(autogenerate_revision_name|graceful_decommission_timeout|send_\w+_if_empty)$/,
+  ],
+  /** These only say how Terraform waits, reads and retries, or they have shaped another attribute already. */
+  manner: [
+    /^(timeouts|skip_(await_\w+|wait\w+)|wait_for_\w+|name_prefix|send_\w+_if_zero|table_metadata_view|recreate_closed_psc)$/,
+    /^(allow_stopping_for_update|create_ignore_already_exists|update_on_creation_fail|ignore_(warnings|\w*schema\w*))$/,
+  ],
+};
 
-export function isSwitch(key: string): boolean {
-  return SWITCHES.some((pattern) => pattern.test(key));
+export function switchRole(key: string): keyof typeof SWITCHES | null {
+  return (['effect', 'manner'] as const).find((role) => SWITCHES[role].some((pattern) => pattern.test(key))) ?? null;
 }
 
 export function isSensitive(value: Attribute | undefined): boolean {
@@ -167,7 +175,8 @@ export class Attributes {
 
   /** Lists an attribute that has no counterpart, unless it is empty. */
   omitUnmatched(key: string, value: Attribute, path = key): void {
-    if (isEmpty(value) || isSwitch(key) || (COMPUTED.test(key) && !this.isConfigured(path.split('.')))) return;
+    if (isEmpty(value) || switchRole(key) === 'manner') return;
+    if (COMPUTED.test(key) && !this.isConfigured(path.split('.'))) return;
     this.omit(value instanceof Withheld ? value.why : WHY.noField, path);
   }
 
@@ -178,7 +187,7 @@ export class Attributes {
 
   takeRest(): Block {
     const keys = Object.keys(this.values).filter(
-      (key) => !this.#used.has(key) && !COMPUTED.test(key) && !isSwitch(key),
+      (key) => !this.#used.has(key) && !COMPUTED.test(key) && switchRole(key) === null,
     );
     return Object.fromEntries(keys.map((key) => [key, this.take(key)]));
   }

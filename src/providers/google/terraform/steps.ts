@@ -51,13 +51,6 @@ const PLAIN_TYPES = new Map(
   }),
 );
 
-/** The attributes with which Terraform keeps a resource from being deleted. */
-const PROTECTING: Readonly<Record<string, readonly unknown[]>> = {
-  deletion_protection: [true, 'PROTECTED'],
-  disable_on_destroy: [false],
-  deletion_policy: ['PREVENT', 'ABANDON'],
-};
-
 /** The types whose inputs take more than a template. */
 const OWN_TYPES = new Map(
   Object.entries<(attributes: Attributes) => TranslatedStep[]>({
@@ -74,11 +67,6 @@ const OWN_TYPES = new Map(
 
 export function isGeneric(type: string): boolean {
   return !OWN_TYPES.has(type) && !PLAIN_TYPES.has(type) && !IAM_TYPE.test(type);
-}
-
-export function withProtection(steps: readonly TranslatedStep[], { values }: Attributes): readonly TranslatedStep[] {
-  if (!Object.keys(PROTECTING).some((key) => PROTECTING[key]?.includes(values[key]))) return steps;
-  return steps.map((step, index) => (index === 0 ? { ...step, tool: { ...step.tool, protect: true } } : step));
 }
 
 /** The steps of one resource. Notes in `attributes` what they leave out, and throws Untranslatable. */

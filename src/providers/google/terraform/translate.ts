@@ -16,7 +16,8 @@ import {
   WHY,
 } from './attributes.ts';
 import { plannedValue, References, type Translated } from './references.ts';
-import { stepsOf, withProtection } from './steps.ts';
+import { stepsOf } from './steps.ts';
+import { withSwitches } from './switches.ts';
 import { hasTrait } from './traits.ts';
 import { TYPES } from './types.ts';
 import { attributesOf } from './values.ts';
@@ -115,7 +116,7 @@ function translateAll(
         (key) => hasTrait('computed', type, [key]),
         (key) => hasTrait('meantWhenZero', type, [key]),
       );
-    const steps = withProtection(drafts, attributes)
+    const steps = withSwitches(type, drafts, attributes, found !== undefined)
       .map((step) => variables.fill({ ...step, input: found?.hide(step.input) ?? step.input }, instance, attributes))
       .map((step) => withCreateOnly(step, type, types))
       .filter(({ suffix }) => {

@@ -1,0 +1,78 @@
+import { objectOf } from '../../../core/values/value.ts';
+import { type Attribute, type Attributes, isEmpty, switchRole, type TranslatedStep, WHY } from './attributes.ts';
+import { hasTrait } from './traits.ts';
+
+// Terraform's own switches have no field in Google's API. Each is at its default, is carried over, or is a loss.
+
+type Carry = (step: TranslatedStep) => TranslatedStep;
+
+const withTool =
+  (keys: object): Carry =>
+  (step) => ({ ...step, tool: { ...step.tool, ...keys } });
+
+const withOption =
+  (option: string): Carry =>
+  (step) =>
+    withTool({ options: { ...objectOf(step.tool?.['options']), [option]: true } })(step);
+
+const PROTECTED = withTool({ protect: true });
+const AS_IT_IS: Carry = (step) => step;
+
+/** By `attribute=value`, or by `type attribute=value`. */
+const CARRIED: ReadonlyMap<string, Carry> = new Map([
+  ['deletion_protection=true', PROTECTED],
+  ['deletion_protection=PROTECTED', PROTECTED],
+  ['deletion_protection=false', (step) => withTool({ protect: step.tool?.['protect'] ?? false })(step)],
+  ['deletion_policy=PREVENT', PROTECTED],
+  ['deletion_policy=ABANDON', PROTECTED],
+  ['disable_on_destroy=false', PROTECTED],
+  ['disable_on_destroy=true', AS_IT_IS],
+  ['skip_delete=true', PROTECTED],
+  ['keep_on_destroy=true', PROTECTED],
+  ['bigquery_dataset delete_contents_on_destroy=true', withOption('deleteContents')],
+  ['monitoring_notification_channel force_delete=true', withOption('force')],
+  ['alloydb_cluster deletion_policy=FORCE', withOption('force')],
+  [
+    'send_secondary_ip_range_if_empty=true',
+    (step) => ({ ...step, input: { ...step.input, secondaryIpRanges: step.input['secondaryIpRanges'] ?? [] } }),
+  ],
+]);
+
+/** Their `false` is never just the state's filler for no value. */
+const MEANT_WHEN_FALSE = ['auto_create_network', 'unique_writer_identity', 'disable_on_destroy'];
+const USUAL = [
+  'auto_create_network=true',
+  'unique_writer_identity=true',
+  'deletion_policy=DELETE',
+  'deletion_policy=DEFAULT',
+  'deletion_protection=UNPROTECTED',
+];
+
+function isUsual(type: string, key: string, value: Attribute): boolean {
+  if (value === false) return !MEANT_WHEN_FALSE.includes(key) && !hasTrait('meantWhenZero', type, [key]);
+  return isEmpty(value) || USUAL.includes(`${key}=${value}`);
+}
+
+/**
+ * Gives the resource's main step the meaning of its switches. A switch without a counterpart holds the step. A live
+ * import describes a resource that the switch has shaped already, so there it is only named.
+ */
+export function withSwitches(
+  type: string,
+  steps: readonly TranslatedStep[],
+  attributes: Attributes,
+  isLive: boolean,
+): readonly TranslatedStep[] {
+  const carries: Carry[] = [];
+  for (const [key, value] of Object.entries(attributes.values)) {
+    if (switchRole(key) !== 'effect' || isUsual(type, key, value)) continue;
+    const setting = typeof value === 'object' ? key : `${key}=${value}`;
+    const carry = CARRIED.get(`${type} ${setting}`) ?? CARRIED.get(setting);
+    const shown = setting.replace('=', ' = ');
+    const note = `Left as it is: Terraform's ${shown}, which has no counterpart.`;
+    if (carry !== undefined) carries.push(carry);
+    else if (isLive) carries.push((step) => ({ ...step, notes: [...(step.notes ?? []), note] }));
+    else attributes.omit(WHY.noSwitch, shown);
+  }
+  return steps.map((step, index) => (index === 0 ? carries.reduce((one, carry) => carry(one), step) : step));
+}

@@ -1,0 +1,48 @@
+import { expect, test } from 'vitest';
+import { WHY } from '../../../src/providers/google/terraform/attributes.ts';
+import { project, resource, state, translate } from '../../support/terraform.ts';
+
+const PROJECT = { project_id: project, org_id: '123456789012' };
+const BUCKET = { project, name: 'acme-files', location: 'EU' };
+const NAMED = { project, name: 'main' };
+const SINK = { ...NAMED, destination: 'storage.googleapis.com/acme-files' };
+const SERVICE = { project, service: 'run.googleapis.com' };
+const SQL = { ...NAMED, region: 'europe-west1' };
+
+async function imported(type: string, values: object) {
+  const { playbook, held, leftOut } = await translate(state(resource(`${type}.one`, values)));
+  return { step: playbook.workflow.find(({ step }) => step === 'one'), held, leftOut };
+}
+
+test.each([
+  ['project', PROJECT, 'auto_create_network', false],
+  ['compute_network', NAMED, 'delete_default_routes_on_create', true],
+  ['logging_project_sink', SINK, 'unique_writer_identity', false],
+  ['storage_bucket', BUCKET, 'force_destroy', true],
+  ['project_service', SERVICE, 'disable_dependent_services', true],
+])('holds a %s with a switch that has no counterpart, and not at its default', async (type, values, key, value) => {
+  const { held, leftOut } = await imported(type, { ...values, [key]: value });
+  expect(held).toEqual(['one']);
+  expect(leftOut[WHY.noSwitch]).toEqual([`google_${type}.one: ${key} = ${value}`]);
+  expect((await imported(type, { ...values, [key]: !value })).held).toEqual([]);
+});
+
+test.each([
+  ['project', { ...PROJECT, skip_delete: true }, { protect: true }],
+  ['sql_database_instance', { ...SQL, deletion_protection: false }, { protect: false }],
+  ['sql_database_instance', { ...SQL, deletion_policy: 'ABANDON', deletion_protection: false }, { protect: true }],
+  [
+    'bigquery_dataset',
+    { project, dataset_id: 'sales', delete_contents_on_destroy: true },
+    { options: { deleteContents: true } },
+  ],
+  [
+    'compute_subnetwork',
+    { ...SQL, network: 'main', send_secondary_ip_range_if_empty: true },
+    { input: { secondaryIpRanges: [] } },
+  ],
+])('carries the switches of a %s over', async (type, values, expected) => {
+  const { step, held } = await imported(type, values);
+  expect(step).toMatchObject(expected);
+  expect(held).toEqual([]);
+});
