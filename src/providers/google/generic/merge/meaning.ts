@@ -12,6 +12,11 @@ const NAME_BY_PROJECT = /^projects\/([^/]+)\/(.+)$/;
 const OPERATOR = /\b(not|or|and)\b|[!<>=&|*,~+]|(?<=^|\s)-(?=\w)/g;
 const IPV4 = /^\d{1,3}(\.\d{1,3}){3}$/;
 const CRON = /^[\d*][\d*/,-]*( +[\w*/,-]+){4}$/;
+const WEB_ADDRESS = /^[a-z][a-z\d+.-]*:\/\/\S+$/i;
+/** Paths, quoted strings and compared values: `/Admin` is not `/admin`. */
+const CASE_MATTERS = /"[^"]*"|'[^']*'|(?<!\S)[^\s/]*\/\S*|(?<==) *[^\s"']+/g;
+/** Hosts, e-mail addresses and locations have no case, wherever they stand. */
+const CASELESS = /(?<![\w+.-])([\w+.-]+:\/\/[^\s/?#"]*|[\w+.-]+@[\w.-]+|(locations|regions|zones)\/[\w-]+)/gi;
 const SECONDS: Readonly<Record<string, number>> = { d: 86_400, h: 3600, m: 60, s: 1, ms: 0.001 };
 
 /** `a b` came back as `"a" "b"`, which reads `ab`. Release 0.3.0 learned such pairs. */
@@ -30,9 +35,11 @@ export function keepsMeaning(spelling: Spelling): boolean {
   if ((IPV4.test(sent) || isIPv6(sent)) && answered.startsWith(`${sent}/`))
     return answered === `${sent}/${isIPv6(sent) ? 128 : 32}`;
   if (CRON.test(sent) && CRON.test(answered)) return fieldsOf(sent) === fieldsOf(answered);
-  if (ALIAS.test(sent) || sameQuantity(sent, answered, {}, {}) || secondsOf(sent) === secondsOf(answered)) return true;
   const [name, answeredName] = [relativeName(sent), relativeName(answered)];
+  if (WEB_ADDRESS.test(name)) return plainUrl(name) === plainUrl(answered);
+  if (ALIAS.test(sent) || sameQuantity(sent, answered, {}, {}) || secondsOf(sent) === secondsOf(answered)) return true;
   if (!/\s/.test(sent) && name.includes('/')) return isSameName(name, answeredName);
+  if (!keepsCase(sent, answered)) return false;
   return hasAllWords(sent.toLowerCase(), answered.toLowerCase());
 }
 
@@ -68,6 +75,26 @@ function addressOf(address: string): string {
   return new URL(`http://[${address}]`).hostname;
 }
 
+/** A URL keeps its path and query. Only its host's case, its default port, its escapes and a last slash may differ. */
+function plainUrl(text: string): string {
+  if (!URL.canParse(text)) return text;
+  const unescaped = (code: string) => {
+    const character = String.fromCharCode(Number.parseInt(code.slice(1), 16));
+    return /[\w.~-]/.test(character) ? character : code.toUpperCase();
+  };
+  return new URL(text).href.replace(/%[\da-f]{2}/gi, unescaped).replace(/\/$/, '');
+}
+
+function keepsCase(sent: string, answered: string): boolean {
+  const folded = (text: string) => text.replace(CASELESS, (part) => part.toLowerCase());
+  const answeredWords = new Set(wordsOf(folded(answered)));
+  return (folded(sent).match(CASE_MATTERS) ?? []).flatMap(wordsOf).every((word) => answeredWords.has(word));
+}
+
+function wordsOf(text: string): readonly string[] {
+  return text.match(/\p{L}+|\p{N}+/gu) ?? [];
+}
+
 /** `1h30m` in seconds. NaN for any other text. */
 function secondsOf(text: string): number {
   if (!/^([\d.]+(ms|[dhms]))+$/.test(text)) return Number.NaN;
@@ -81,13 +108,15 @@ function isSameName(sent: string, answered: string): boolean {
   const [, project = '', rest = sent] = NAME_BY_PROJECT.exec(sent) ?? [];
   const [, answeredProject = '', answeredRest = answered] = NAME_BY_PROJECT.exec(answered) ?? [];
   const isOtherProject = project !== answeredProject && [project, answeredProject].every((id) => /^[a-z]/.test(id));
-  const plain = (path: string) => path.replace(/^global\//, '').toLowerCase();
-  return !isOtherProject && hasAllWords(plain(rest), plain(answeredRest));
+  const [path = '', answeredPath = ''] = [rest, answeredRest].map((one) => one.replace(/^global\//, ''));
+  return (
+    !isOtherProject && keepsCase(path, answeredPath) && hasAllWords(path.toLowerCase(), answeredPath.toLowerCase())
+  );
 }
 
 /** Each word is still there and in order, perhaps written out: `mins` as `minutes`. */
 function hasAllWords(sent: string, answered: string): boolean {
-  const [ours = [], theirs = []] = [sent, answered].map((text) => text.match(/\p{L}+|\p{N}+/gu) ?? []);
+  const [ours, theirs] = [wordsOf(sent), wordsOf(answered)];
   const operatorsOf = (text: string) => String(text.match(OPERATOR));
   if (operatorsOf(sent) !== operatorsOf(answered)) return false;
   const isWrittenOut = (word: string, other: string) =>

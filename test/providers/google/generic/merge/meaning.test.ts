@@ -24,6 +24,11 @@ it.each([
   ['projects/p/global/zones/us-central1-a', `${LINK}projects/p/zones/us-central1-a`],
   ['projects/p/global/networks/main', 'main'],
   ['projects/p/topics/t', 'projects/7/topics/t'],
+  ['HTTPS://Shop.Example:443/In/%7ea', 'https://shop.example/In/~a'],
+  ['https://shop.example', 'https://shop.example/'],
+  ['gs://files/In', 'gs://files/In/'],
+  ['projects/p/locations/EU/keyRings/Main', 'projects/7/locations/eu/keyRings/Main'],
+  ['10 Mail.Example.', '10 mail.example.'],
 ])('%j may be spelt %j', (sent, answered) => expect(keepsMeaning({ path: 'x', sent, answered })).toBe(true));
 
 it.each([
@@ -47,4 +52,16 @@ it.each([
   ['projects/p/topics/t', 'projects/q/topics/t'],
   ['projects/p/topics/t', 'projects/p/topics/u'],
   ['https://shop.example/in', 'http://shop.example/in'],
+  ['https://shop.example/Hook', 'https://shop.example/hook'],
+  ['https://shop.example?token=aB', 'https://shop.example/?token=ab'],
+  ['https://shop.example/a-b', 'https://shop.example/a_b'],
+  ['https://shop.example/in', 'https://shop.example/in/admin'],
+  ['https://shop.example/latest', 'https://other.example/'],
+  ['gs://files/In', 'gs://files/in'],
+  ['/Healthz', '/healthz'],
+  ['shop.example/Hook', 'shop.example/hook'],
+  ['projects/p/topics/Orders', 'projects/p/topics/orders'],
+  ['GET https://shop.example/Hook', 'GET https://shop.example/hook'],
+  ['labels.tier = "Gold"', 'labels.tier = "gold"'],
+  ['tier=Gold', 'tier = "gold"'],
 ])('%j does not mean %j', (sent, answered) => expect(keepsMeaning({ path: 'x', sent, answered })).toBe(false));
