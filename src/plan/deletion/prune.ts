@@ -165,38 +165,64 @@ async function findAliases(context: Planning, pruned: readonly Removal[], declar
   return { ownership, doubtful: pruned.filter(isDoubtful) };
 }
 
-/** Reasons to keep a resource, by URN. The texts enter digests. */
-function unsafeToPrune(
-  { ports, prepared, ownership }: Planning,
-  resources: readonly Owned[],
-  planned: readonly StepRun[],
-) {
-  const reasons = new Map<string, string>();
-  // Usually a renamed step, which still needs its old resource.
-  for (const { observation: seen, address } of planned)
-    if (seen?.kind === 'unreadable' && seen.takenBy != null) reasons.set(seen.takenBy, `${address} declares its name`);
-  // Often an ensure step that became a describe step. Without its resource, every later plan would be blocked.
-  for (const { kind, desired, result, address } of planned) {
-    const names = kind === 'read' ? [textAt(desired, 'name'), textAt(objectOf(result.data['resource']), 'name')] : [];
-    for (const { urn } of names.flatMap((name) => ownership.withId(name))) reasons.set(urn, `${address} reads it`);
-  }
-  // A step that is blocked by its dependency has not looked for its name.
+/** A URN, and the reason to keep its resource. The texts enter digests. */
+type Kept = readonly [urn: string, why: string];
+
+/** Of several reasons for one resource, the last one stands. */
+function unsafeToPrune(context: Planning, resources: readonly Owned[], planned: readonly StepRun[]) {
+  const { ports, prepared, ownership } = context;
+  return new Map([
+    ...wantedByBlockedSteps(ownership, resources, planned),
+    ...holdingDeclaredNames(planned),
+    ...readBySteps(ownership, planned),
+    ...withStuckSuccessors(prepared, resources, planned),
+    ...(ports.otherPlaybooks === undefined ? withoutPlaybook(resources) : []),
+  ]);
+}
+
+/** A step that is blocked by its dependency has not looked for its name. */
+function wantedByBlockedSteps(ownership: Ownership, resources: readonly Owned[], planned: readonly StepRun[]): Kept[] {
   const blocked = planned.filter(({ change, item }) => change === 'blocked' && item.spec.kind === 'ensure');
   const wantedBy = new Map(blocked.map(({ item, address }) => [uniqueName(item), address]));
+  return resources.flatMap((owned) => {
+    const name = ownership.catalogueOf(owned.urn)?.uniqueName?.(owned) ?? null;
+    return name !== null && wantedBy.has(name) ? [[owned.urn, `${wantedBy.get(name)} declares its name`]] : [];
+  });
+}
+
+/** Usually a renamed step, which still needs its old resource. */
+function holdingDeclaredNames(planned: readonly StepRun[]): Kept[] {
+  return planned.flatMap(({ observation: seen, address }) =>
+    seen?.kind === 'unreadable' && seen.takenBy != null ? [[seen.takenBy, `${address} declares its name`]] : [],
+  );
+}
+
+/** Often an ensure step that became a describe step. Without its resource, every later plan would be blocked. */
+function readBySteps(ownership: Ownership, planned: readonly StepRun[]): Kept[] {
+  return planned
+    .filter(({ kind }) => kind === 'read')
+    .flatMap(({ desired, result, address }) =>
+      [textAt(desired, 'name'), textAt(objectOf(result.data['resource']), 'name')]
+        .flatMap((name) => ownership.withId(name))
+        .map(({ urn }): Kept => [urn, `${address} reads it`]),
+    );
+}
+
+/** The step that declared the resource is blocked or held, so its new resource may never come. */
+function withStuckSuccessors(prepared: Prepared, resources: readonly Owned[], planned: readonly StepRun[]): Kept[] {
   const active = new Set(planned.filter(({ held }) => held === null).map(({ item }) => fullStepName(item)));
   const isStuck = (run: StepRun) =>
     run.change === 'blocked' || isHeldChange(run) || !active.has(fullStepName(run.item));
   const stuck = new Map(planned.filter(isStuck).map((run) => [fullStepName(run.item), run]));
-  for (const owned of resources) {
-    const name = ownership.catalogueOf(owned.urn)?.uniqueName?.(owned) ?? null;
-    if (name !== null && wantedBy.has(name) && !reasons.has(owned.urn))
-      reasons.set(owned.urn, `${wantedBy.get(name)} declares its name`);
+  return resources.flatMap((owned) => {
     const successor = stuck.get(`${playbookOf(prepared, owned).name}/${stepNameOf(owned)}`);
-    if (successor !== undefined)
-      reasons.set(owned.urn, successor.held ? reasonText(successor.held) : `${successor.address} is blocked`);
-    if (owned.playbook === null && ports.otherPlaybooks === undefined) reasons.set(owned.urn, UNNAMED);
-  }
-  return reasons;
+    if (successor === undefined) return [];
+    return [[owned.urn, successor.held ? reasonText(successor.held) : `${successor.address} is blocked`]];
+  });
+}
+
+function withoutPlaybook(resources: readonly Owned[]): Kept[] {
+  return resources.filter(({ playbook }) => playbook === null).map(({ urn }) => [urn, UNNAMED]);
 }
 
 /** The steps that take an owned resource out of its container, by moving or deleting it. */
