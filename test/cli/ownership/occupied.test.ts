@@ -40,6 +40,28 @@ const CASES: readonly (readonly [string, Step[], string])[] = [
   ],
   ['a network', [network(), subnet('inner')], 'is used by regions/europe-west1/subnetworks/main'],
   [
+    'a peered network',
+    [
+      network(),
+      ensure('peer', 'compute.networks', { name: `${NETWORK}-2` }),
+      ensure('inner', 'compute.networks.peerings', { name: `${NETWORK}/peerings/out`, network: `${NETWORK}-2` }),
+    ],
+    'is used by global/networks/main/peerings/out',
+  ],
+  [
+    'a network with private services',
+    [
+      network(),
+      ensure('range', 'compute.addresses', {
+        name: `${PROJECT}/global/addresses/range`,
+        purpose: 'VPC_PEERING',
+        network: NETWORK,
+      }),
+      ensure('inner', 'servicenetworking.services.connections', { network: NETWORK, reservedPeeringRanges: ['range'] }),
+    ],
+    'global/networks/main/connections/servicenetworking.googleapis.com',
+  ],
+  [
     'the network of a classic VPN',
     [
       network(),
@@ -176,5 +198,48 @@ it('explains a refusal at apply in the words of a plan', async () => {
       detail: expect.stringMatching(/^It can't be deleted while it contains the object late\.txt\. Google says/),
       hint: expect.stringContaining('gcloud storage rm'),
     },
+  ]);
+});
+
+it("names a Bigtable instance's protected tables, and deletes it once they are not", async () => {
+  const name = `${PROJECT}/instances/events`;
+  const instance = ensure('outer', 'bigtableadmin.instances', { name, displayName: 'Events' });
+  const tableOf = (id: string, deletionProtection: boolean) =>
+    ensure(id, 'bigtableadmin.instances.tables', { name: `${name}/tables/${id}`, deletionProtection });
+  const drop = google('outer', 'bigtableadmin.instances.delete', { name });
+  const cloud = await given(instance, tableOf('kept', true), tableOf('free', false));
+  const forget = ['forget', `google:bigtableadmin:instances.tables:${name}/tables/kept`, '--format', 'json'];
+  await cloud.run([...forget, '--confirm', JSON.parse((await cloud.run(forget)).stdout).digest]);
+  declare(cloud, drop);
+  const { diagnostics } = stepAt((await cloud.plan()).plan, 'outer');
+  expect(diagnostics.filter(({ code }) => code === 'NOT_EMPTY')).toMatchObject([
+    {
+      detail: "It can't be deleted while it contains tables/kept.",
+      hint: expect.stringContaining('deletionProtection'),
+    },
+  ]);
+  await applySteps(cloud, [tableOf('kept', false)]);
+  await applySteps(cloud, [drop]);
+  expect(Object.keys(cloud.state.resources)).toEqual([]);
+});
+
+it('says how to find the bindings of a tag value, which no read shows', async () => {
+  const key = ensure('key', 'cloudresourcemanager.tagKeys', { parent: ORG, shortName: 'tier' });
+  const value = ensure('outer', 'cloudresourcemanager.tagValues', {
+    parent: '{{ steps.key.resource.name }}',
+    shortName: 'a',
+  });
+  const cloud = await given(key, value);
+  const tagValue = /tagValues\/\d+/.exec(Object.keys(cloud.state.resources).join())?.[0];
+  const headers = {
+    authorization: 'Bearer other',
+    'x-forwarded-host': 'cloudresourcemanager.googleapis.com',
+    'content-type': 'application/json',
+  };
+  const body = JSON.stringify({ parent: `//cloudresourcemanager.googleapis.com/${ORG}`, tagValue });
+  expect((await fetch(`${cloud.emulator.url}/v3/tagBindings`, { method: 'POST', headers, body })).ok).toBe(true);
+  const { done } = await confirmed(cloud, 'destroy', 'playbook.yaml');
+  expect(stepAt(done.document, 'outer').diagnostics).toMatchObject([
+    { code: 'IN_USE', hint: expect.stringContaining(`tagValueIds:${tagValue}`) },
   ]);
 });

@@ -1,5 +1,5 @@
 import { type JsonObject, ownEntry, stringAt } from '../../json.ts';
-import { ApiError } from '../wire/errors.ts';
+import { ApiError, precondition } from '../wire/errors.ts';
 import {
   escapeId,
   type Habits,
@@ -12,6 +12,7 @@ import {
 } from './request.ts';
 import { create, read } from './resources.ts';
 import { BIGQUERY } from './services/bigquery.ts';
+import { BIGTABLE } from './services/bigtable.ts';
 import { COMPUTE } from './services/compute.ts';
 import { GKE } from './services/container.ts';
 import { DNS } from './services/dns.ts';
@@ -82,12 +83,17 @@ const TAG: Habits = {
   },
 };
 
+function refuseBoundValue(_value: JsonObject, request: StoreRequest): void {
+  if (storedBelow(request, 'tagBindings/').some(([, { tagValue }]) => tagValue === request.name))
+    throw precondition([], `Cannot delete tag value ${request.name}, because it is still attached to resources.`);
+}
+
 const TAGS: Host = {
   ...LONG,
   rewrites: ({ parent }, { world }) => ({ parent: withNumber(world, String(parent)) }),
   collections: {
     tagKeys: TAG,
-    tagValues: TAG,
+    tagValues: { ...TAG, beforeDelete: refuseBoundValue },
     tagBindings: {
       id: ({ parent, tagValue }, { world }) => `${escapeId(withNumber(world, String(parent)))}/${tagValue}`,
     },
@@ -188,7 +194,7 @@ export const HOSTS: Readonly<Record<string, Host>> = {
   alloydb: { ...LONG, collections: { users: AT_ONCE } },
   apigee: { ...LONG, names: 'short', collections: { environments: { operations: 'cd' } } },
   bigquery: BIGQUERY,
-  bigtableadmin: { operations: 'cu', collections: { backups: { operations: 'c' }, tables: { operations: 'u' } } },
+  bigtableadmin: BIGTABLE,
   composer: { collections: { environments: LONG } },
   container: GKE,
   dataproc: { ...idIn('id'), collections: { sessions: LONG } },

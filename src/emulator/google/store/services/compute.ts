@@ -98,6 +98,13 @@ export const COMPUTE: Host = {
         routingConfig: { routingMode: 'REGIONAL' },
         networkFirewallPolicyEnforcementOrder: 'AFTER_CLASSIC_FIREWALL',
       }),
+      beforeDelete: (network, request) => {
+        refuseInUse(network, request);
+        const [peering] = objectsAt(network, 'peerings');
+        if (peering === undefined) return;
+        const message = `The network '${request.name}' is already being used by the peering '${peering['name']}'.`;
+        throw refusal(message, 'resourceInUseByAnotherResource');
+      },
     },
     projects: COMPUTE_PROJECTS,
     routes: { defaults: () => ({ priority: 1000 }) },

@@ -3,6 +3,7 @@ import { type Occupant, occupiedBy } from '../../../../core/steps/occupants.ts';
 import type { Observation } from '../../../../core/steps/resource.ts';
 import { type JsonObject, listOf, objectOf, omit, textAt } from '../../../../core/values/value.ts';
 import type { WriteResult } from '../../../lifecycle-provider.ts';
+import { mapSome } from '../../definition/listing.ts';
 import type { FailedRead, ListAnswer, Reads } from '../../reads/reads.ts';
 import { encodeName, relativeName } from '../../tables/names.ts';
 import { ApiKind } from '../model/collections.ts';
@@ -37,7 +38,7 @@ function unlisted({ why }: FailedRead): Diagnostic {
 }
 
 const SAYS_NOT_EMPTY = /not ?empty|non-empty|(nested|child) resources|has children|Dataset \S+ is still in use/i;
-const SAYS_IN_USE = /\bin use\b|being used|still (using|referenced)|resourceInUse/i;
+const SAYS_IN_USE = /\bin use\b|being used|still (using|referenced|attached)|resourceInUse/i;
 /** The codes of a refusal that the table of failures has judged by its status alone. */
 const BY_STATUS = ['ALREADY_EXISTS', 'CONFLICT', 'REQUEST_REFUSED'];
 
@@ -48,15 +49,16 @@ export async function explainRefusedDelete(resource: Resource, id: string, resul
   const quote = /Google says: .*/s.exec(detail)?.[0] ?? detail;
   const now = kindOf(resource) in REFUSED_DELETES ? await lookUp(resource, reads, id) : null;
   const found = now?.kind === 'found' ? await occupantsOf(resource, now.live, reads) : [];
-  const why = occupiedBy(found.filter((one) => 'relation' in one))[0] ?? byWords(resource, quote);
+  const why = occupiedBy(found.filter((one) => 'relation' in one))[0] ?? byWords(resource, id, quote);
   return why === null ? result : { ...result, why: { ...why, address, urn, detail: `${why.detail} ${quote}` } };
 }
 
-function byWords(resource: Resource, quote: string): Diagnostic | null {
+function byWords(resource: Resource, id: string, quote: string): Diagnostic | null {
   if (SAYS_NOT_EMPTY.test(quote))
     return diagnostic('NOT_EMPTY', "It can't be deleted while it has contents.", { hint: remedy(resource, EMPTY_IT) });
   if (!SAYS_IN_USE.test(quote)) return null;
-  return diagnostic('IN_USE', "It can't be deleted while it is in use.", { hint: remedy(resource, FREE_IT) });
+  const hint = remedy(resource, REFUSED_DELETES[kindOf(resource)]?.unlistedUsers?.replace('{name}', id) ?? FREE_IT);
+  return diagnostic('IN_USE', "It can't be deleted while it is in use.", { hint });
 }
 
 const EMPTY_IT = 'Empty it first: delete or move its contents.';
@@ -110,10 +112,20 @@ async function contentsIn(outer: Resource, live: Live, contents: Contents, reads
   const found: Occupant[] = [];
   for await (const page of reads.pages({ ...request, query }, listMember(inner), {})) {
     if (page.kind === 'failed') return [...found, page];
-    found.push(...page.value.filter((item) => !isGone(inner, item) && isInTheWay(item, live.body)).map(occupant));
+    const items = contents.listsNamesOnly ? await readEach(inner, page.value, reads) : page;
+    if (items.kind === 'failed') return [...found, items];
+    found.push(...items.value.filter((item) => !isGone(inner, item) && isInTheWay(item, live.body)).map(occupant));
     if (found.length >= MOST_CONTENTS) break;
   }
   return found;
+}
+
+async function readEach(list: Resource, items: readonly JsonObject[], reads: Reads): Promise<ListAnswer> {
+  const lookups = await mapSome(items, (item) =>
+    lookUp(new Resource(list.collection, { name: list.nameOf(item) }), reads),
+  );
+  const value = lookups.flatMap((one) => (one.kind === 'found' ? [one.live.body] : []));
+  return lookups.find((one) => one.kind === 'failed') ?? { kind: 'ok', value };
 }
 
 /** Under versioning, a deleted object stays as a noncurrent version, so its step does not empty the bucket. */
@@ -132,14 +144,18 @@ function objectIn(bucket: Live, object: JsonObject): Occupant {
 /** Google makes these for a cluster, a connector, a peering or a network, and removes them with it. */
 const MADE_BY_GOOGLE = /\/(gke-|gk3-|k8s\d?-|aet-|serverless-ipv[46]-|(default|peering)-route-)[^/]*$/;
 
-function listedUsers({ name, body }: Live, { field, nameOf, remedy = FREE_IT }: OwnList): readonly Occupant[] {
+function listedUsers({ name, body }: Live, list: OwnList): readonly Occupant[] {
+  const { field, nameOf, isInTheWay = () => true, remedy = FREE_IT } = list;
   return listOf(body[field])
+    .filter((element) => isInTheWay(objectOf(element)))
     .map((element) => nameOf?.(element, name) ?? relativeName(String(element)))
     .filter((id) => !MADE_BY_GOOGLE.test(id))
     .map((id) => ({ ...named(kindOfUser(id, field), id), relation: 'user', remedy }));
 }
 
 function kindOfUser(id: string, field: string): string {
+  if (field === 'peerings')
+    return id.includes('/peerings/') ? 'compute.networks.peerings' : 'servicenetworking.services.connections';
   return field === 'replicaNames' ? 'sqladmin.instances' : `compute.${id.split('/').at(-2)}`;
 }
 

@@ -12,6 +12,8 @@ export interface Contents {
   readonly below?: string;
   /** Default: every item is. */
   readonly isInTheWay?: (item: JsonObject, outer: JsonObject) => boolean;
+  /** The list has only names, so each item is read. */
+  readonly listsNamesOnly?: true;
   readonly remedy?: string;
 }
 
@@ -20,6 +22,8 @@ export interface OwnList {
   readonly field: string;
   /** The relative name of what an element stands for. Default: the element is a link. */
   readonly nameOf?: (element: Json, outer: string) => string;
+  /** Default: every element is. */
+  readonly isInTheWay?: (element: JsonObject) => boolean;
   readonly remedy?: string;
 }
 
@@ -29,6 +33,8 @@ export interface RefusedDelete {
   /** The kinds that can use it, which are looked for in its project. */
   readonly users?: readonly string[];
   readonly listsUsers?: OwnList;
+  /** The remedy for users that no read shows before Google refuses. `{name}` stands for the resource's name. */
+  readonly unlistedUsers?: string;
   /** The option with which Google deletes it all the same. */
   readonly option?: string;
   /** It has no data but its contents, so an empty one loses nothing. */
@@ -131,28 +137,61 @@ const COMPUTE_USERS: Readonly<Record<string, readonly string[]>> = {
   vpnGateways: ['vpnTunnels'],
 };
 
+const computeUsersOf = (word: string) => (COMPUTE_USERS[word] ?? []).map((one) => `compute.${one}`);
+
 const BOUND_NETWORKS: OwnList = {
   field: 'networks',
   nameOf: (network) => relativeName(textAt(objectOf(network), 'networkUrl')),
   remedy: 'Apply networks: [] to its step first.',
 };
 
+const PRIVATE_SERVICES = 'servicenetworking-googleapis-com';
+
+const PEERINGS: OwnList = {
+  field: 'peerings',
+  nameOf: (peering, network) => {
+    const name = textAt(objectOf(peering), 'name');
+    return name === PRIVATE_SERVICES
+      ? `${network}/connections/${name.replaceAll('-', '.')}`
+      : `${network}/peerings/${name}`;
+  },
+  // Google peers a network with a tenant project for an instance, and removes that peering with the instance.
+  isInTheWay: ({ name, network }) =>
+    name === PRIVATE_SERVICES || !/^(redis|filestore)-peer-|-tp\/global\//.test(`${name} ${network}`),
+  remedy: 'Delete its peerings and its private services connection first.',
+};
+
+const protectedIn = (kind: string, what: string): Contents => ({
+  kind,
+  listsNamesOnly: true,
+  isInTheWay: ({ deletionProtection }) => deletionProtection === true,
+  remedy: `Turn deletionProtection off for those ${what} first.`,
+});
+
 export const REFUSED_DELETES: Readonly<Record<string, RefusedDelete>> = {
   ...Object.fromEntries(Object.entries(UNLESS_FORCED).map(([kind, contents]) => [kind, { contents, option: 'force' }])),
-  ...Object.fromEntries(
-    Object.entries(COMPUTE_USERS).map(([word, users]) => [
-      `compute.${word}`,
-      { users: users.map((one) => `compute.${one}`) },
-    ]),
-  ),
+  ...Object.fromEntries(Object.keys(COMPUTE_USERS).map((word) => [`compute.${word}`, { users: computeUsersOf(word) }])),
   'bigquery.datasets': { contents: ['tables', 'models', 'routines'], option: 'deleteContents', isMereContainer: true },
   'bigqueryreservation.reservations': { contents: ['assignments'] },
-  'bigtableadmin.instances': { contents: [{ kind: 'bigtableadmin.instances.clusters.backups', below: '/clusters/-' }] },
+  'bigtableadmin.instances': {
+    contents: [
+      { kind: 'bigtableadmin.instances.clusters.backups', below: '/clusters/-' },
+      protectedIn('bigtableadmin.instances.tables', 'tables'),
+    ],
+  },
   'bigtableadmin.instances.clusters': { contents: ['backups'] },
+  'bigtableadmin.instances.tables': {
+    contents: [protectedIn('bigtableadmin.instances.tables.authorizedViews', 'views')],
+  },
   'cloudkms.keyRings': { contents: ['cryptoKeys'] },
   'cloudkms.keyRings.cryptoKeys': { contents: ['cryptoKeyVersions'] },
   'cloudresourcemanager.tagKeys': { contents: [{ kind: 'cloudresourcemanager.tagValues' }] },
-  'cloudresourcemanager.tagValues': { contents: ['tagHolds'] },
+  'cloudresourcemanager.tagValues': {
+    contents: ['tagHolds'],
+    // Bindings are listed only by the resource that they are on.
+    unlistedUsers:
+      "Delete its tag bindings first; a deleted resource keeps them until it is purged. Find them with: gcloud asset search-all-resources --scope=organizations/ID --query='tagValueIds:{name}'",
+  },
   'compute.addresses': { listsUsers: { field: 'users' } },
   'compute.disks': { listsUsers: { field: 'users', remedy: 'Detach the disk first.' } },
   'compute.firewallPolicies': {
@@ -162,6 +201,7 @@ export const REFUSED_DELETES: Readonly<Record<string, RefusedDelete>> = {
       remedy: 'Remove those associations first.',
     },
   },
+  'compute.networks': { users: computeUsersOf('networks'), listsUsers: PEERINGS },
   'dataplex.dataProducts': { contents: ['dataAssets'] },
   'dataplex.glossaries': { contents: ['categories', 'terms'] },
   'dns.managedZones': {
