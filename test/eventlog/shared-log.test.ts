@@ -106,6 +106,17 @@ test("only the store's clock ends a lease, and the break fences its holder", asy
   expect((await open().walk(null)).rows).toBe(3);
 });
 
+test('the fence stops a holder who has seen its lease broken, though the lease is still fresh', async () => {
+  const { open } = world();
+  const [holder, other] = [open(), open()];
+  await holder.lock(['prod'], 0);
+  await holder.fence();
+  const [lease] = await other.leases();
+  await other.breakLease(lease?.id ?? '', true);
+  await expect(holder.append(context(), [factRow('late')])).rejects.toThrow('LEASE_LOST');
+  await expect(holder.fence()).rejects.toThrow('LEASE_LOST');
+});
+
 test('the fence renews after two thirds of the TTL, and a renewal beats a taker who saw the lease expired', async () => {
   const { open, clocks, actionsIn, store } = world();
   const holder = open();

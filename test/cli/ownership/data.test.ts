@@ -1,4 +1,4 @@
-import { expect, it, onTestFinished, vi } from 'vitest';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { type Cloud, expectExit, ORG, stepAt } from '../../support/e2e/cloud.ts';
 import { folder, google, project, type Step } from '../../support/e2e/playbooks.ts';
 import { applySteps, openProject, PROJECT } from '../../support/e2e/resources.ts';
@@ -95,6 +95,44 @@ it.each([
   const cloud = await given(...steps);
   declare(cloud, google('main', 'sqladmin.instances.delete', { name: SQL }));
   expect(stepAt((await cloud.plan()).plan, 'main')).toMatchObject({ change: 'delete', held });
+});
+
+describe("a project's delete and the deletion protection of an instance in it", () => {
+  const shop = project('shop', { project_id: 'acme-shop', parent: ORG }, FREE);
+  const name = 'projects/acme-shop/instances/main';
+
+  it.each([
+    ['on', 'protected', GUARDED],
+    ['off', null, {}],
+  ])('declared %s: the delete step is held as %s', async (_, held, fields) => {
+    const cloud = await given(shop, instance(FREE, { name, ...fields }));
+    declare(cloud, google('shop', 'cloudresourcemanager.projects.delete', { project_id: 'acme-shop' }));
+    expect(stepAt((await cloud.plan()).plan, 'shop')).toMatchObject({ change: 'delete', held });
+  });
+
+  it.each(BOTH)('turned on by hand: %s keeps the project', async (how) => {
+    const cloud = await given(shop, instance(FREE, { name }));
+    await byHand(cloud, 'PATCH', name, GUARDED);
+    expect(await remove(cloud, how)).toMatchObject({ code: 2, deleted: [] });
+  });
+
+  it.each([
+    ['on', `needed by google:sqladmin:instances:${name}, which is protected`, GUARDED],
+    ['off', null, {}],
+  ])('turned %s by hand in another stack: destroy holds the project as %s', async (_, held, fields) => {
+    const cloud = await given(shop);
+    await applySteps(cloud, [instance(FREE, { name })], { stack: 'data' });
+    await byHand(cloud, 'PATCH', name, fields);
+    declare(cloud, shop);
+    const { stdout } = await cloud.run(['destroy', 'playbook.yaml', '--format', 'json']);
+    expect(JSON.parse(stdout).steps).toMatchObject([{ change: 'delete', held }]);
+  });
+});
+
+it('keeps a user whose declared instance got deletion protection by hand', async () => {
+  const cloud = await given(instance(FREE), user());
+  await byHand(cloud, 'PATCH', SQL, GUARDED);
+  expect(await remove(cloud, 'prune', instance(FREE))).toMatchObject({ code: 2, deleted: [] });
 });
 
 const DISK = `${PROJECT}/zones/z/disks/data`;
