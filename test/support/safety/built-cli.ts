@@ -1,5 +1,15 @@
 import { spawnSync } from 'node:child_process';
-import { existsSync, mkdirSync, readdirSync, rmdirSync, rmSync, symlinkSync } from 'node:fs';
+import {
+  cpSync,
+  existsSync,
+  mkdirSync,
+  readdirSync,
+  renameSync,
+  rmdirSync,
+  rmSync,
+  statSync,
+  symlinkSync,
+} from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
@@ -7,9 +17,10 @@ import { fileURLToPath } from 'node:url';
 
 const ROOT = fileURLToPath(new URL('../../..', import.meta.url));
 const PREFIX = 'infra-safety-build-';
-const BUILD_MS = 60_000;
+const BUILD_MS = 180_000;
+const DIST = join(ROOT, 'dist');
 
-/** Builds the program once per test run and returns its entry path. It avoids dist/, which may be rebuilt meanwhile. */
+/** The entry of this test run's own copy of the program, since dist/ may be rebuilt meanwhile. */
 export async function builtCli(): Promise<string> {
   // All workers of a run have the same parent.
   const folder = join(tmpdir(), `${PREFIX}${process.ppid}`);
@@ -34,8 +45,23 @@ function build(folder: string): void {
   // The other files that the package ships. They come first: other workers start as soon as the entry exists.
   for (const name of ['package.json', 'fixtures', 'src', 'action.yml'])
     symlinkSync(join(ROOT, name), join(dirname(folder), name));
+  if (isDistFresh()) {
+    cpSync(DIST, `${folder}.next`, { recursive: true });
+    renameSync(`${folder}.next`, folder);
+    return;
+  }
   const result = spawnSync(process.execPath, [join(ROOT, 'scripts/build.mjs'), '--out', folder], { encoding: 'utf8' });
   if (result.status !== 0) throw new Error(`the build failed:\n${result.stderr}`);
+}
+
+/** A folder's time counts too: it moves when a file is deleted. */
+function isDistFresh(): boolean {
+  const changedAt = (path: string) => statSync(path, { throwIfNoEntry: false })?.ctimeMs ?? 0;
+  const builtAt = changedAt(join(DIST, 'entry.cjs'));
+  const sources = ['src', 'scripts'].flatMap((name) =>
+    readdirSync(join(ROOT, name), { recursive: true, encoding: 'utf8' }).map((path) => join(name, path)),
+  );
+  return [...sources, 'package.json', 'package-lock.json'].every((path) => changedAt(join(ROOT, path)) < builtAt);
 }
 
 function takeLock(folder: string): boolean {
