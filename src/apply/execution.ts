@@ -67,6 +67,12 @@ export function startExecution(request: ExecutionRequest): Execution {
       stop,
       idle: (pause) => slots.idle(pause),
       onOperation: (address, operation, attempt) => ports.emit({ type: 'operation', address, operation, attempt }),
+      logOperation: async (address, operation) => {
+        const run = request.steps.get(address);
+        const intent = run?.intent ?? run?.deletion?.intent;
+        // The journal keeps its own failure, which stops further writes.
+        if (intent != null) await request.journal.markPending(intent, operation).catch(() => undefined);
+      },
       onProgress: (address, message) => ports.emit({ type: 'step_progress', address, message }),
     },
     recent: new RecentChanges(() => ports.clock.now(), request.log),

@@ -107,6 +107,13 @@ export class Journal {
     await this.#append(conclusions.flatMap((conclusion) => [outcomeRow(conclusion), ...conclusion.facts.map(factRow)]));
   }
 
+  /** Records the operation that a write is about to wait for. The intent stays open. */
+  async markPending({ sequence }: LoggedIntent, operation: string): Promise<void> {
+    await this.#append([
+      { type: 'provider.outcome', intent_sequence: sequence, status: 'pending', code: null, operation_name: operation },
+    ]);
+  }
+
   /** Records facts that needed no cloud write. */
   async record(facts: readonly ProviderFact[]): Promise<void> {
     await this.#append(facts.map(factRow));

@@ -59,9 +59,9 @@ export class CommandResult {
   }
 }
 
-/** Runs one command to its end; never rejects, whatever the command does. */
+/** Runs one command to its end; never rejects, whatever the command does. Stdin is closed, or has `secret` alone. */
 export interface CommandRunner {
-  run(command: readonly string[], timeoutSeconds: number): Promise<CommandResult>;
+  run(command: readonly string[], timeoutSeconds: number, secret?: string): Promise<CommandResult>;
 }
 
 export interface Program {

@@ -55,6 +55,8 @@ export interface Target {
   readonly wasRestarting?: boolean | undefined;
   /** The operation of a create that an earlier run left pending. Until it is done, the resource counts as absent. */
   readonly pendingCreate?: string | null | undefined;
+  /** The state of the operation that an open intent has logged, if the provider can ask for it. */
+  readonly operationState?: OperationState | null | undefined;
   /** The fact that an earlier run's create or update intended, if the log has no outcome for it. */
   readonly interrupted?: ProviderFact | undefined;
   /** The desired values of the grants that a stack owns or the playbook declares. */
@@ -170,6 +172,8 @@ export interface WriteHooks {
   idle?(pause: () => Promise<void>): Promise<void>;
   /** A long-running operation was issued or is still being polled. */
   onOperation(address: string, operation: string, attempt: number): void;
+  /** Puts an operation into the log before it is awaited, so that a killed run can resume it. Never rejects. */
+  logOperation?(address: string, operation: string): Promise<void>;
   /** Tells the user why a step takes long. */
   onProgress?(address: string, message: string): void;
 }
@@ -190,11 +194,14 @@ export interface LifecycleProvider extends CloudProvider {
 
 /** The result of searching for a nonce. `not_found` does not prove that the create failed. */
 export type OperationFinding =
-  | { readonly kind: 'found'; readonly id: string; readonly resource: Json }
+  /** `isUnproven`: the resource can't carry a nonce, so somebody else may have made it. */
+  | { readonly kind: 'found'; readonly id: string; readonly resource: Json; readonly isUnproven?: boolean }
   | { readonly kind: 'not_found' }
   | { readonly kind: 'unreadable'; readonly why: Diagnostic }
   /** Several resources carry the nonce, or one of another owner does. */
   | { readonly kind: 'conflict'; readonly why: Diagnostic };
+
+export type OperationState = 'running' | 'succeeded' | 'failed';
 
 /** A created resource, and the nonce that it must carry. */
 export interface CreatedResource {
@@ -205,6 +212,8 @@ export interface CreatedResource {
 /** Finds a create whose answer was lost, and undoes one whose run failed. */
 export interface Recovery {
   findOperation(target: Target, nonce: string): Promise<OperationFinding>;
+  /** The state of a logged long-running operation; null if the cloud does not say. */
+  stateOf?(operation: string): Promise<OperationState | null>;
   /** Deletes the resource if it carries the nonce and nothing uses it; `noop` if it is gone. Call it newest first. */
   rollBack(target: Target, made: CreatedResource, timeoutMs: number | null): Promise<WriteResult>;
 }

@@ -11,7 +11,13 @@ import { Containment } from '../ownership/containment.ts';
 import { ownedGrants } from '../ownership/grants.ts';
 import { Ownership } from '../ownership/identity.ts';
 import { type OwnAuthority, providerRequest, recordedTarget, unknownKind } from '../ownership/readers.ts';
-import { findByNonce, type IntentEvidence, isCertain, settleIntent } from '../plan/decide/open-intents.ts';
+import {
+  findByNonce,
+  type IntentEvidence,
+  isCertain,
+  operationStateOf,
+  settleIntent,
+} from '../plan/decide/open-intents.ts';
 import type { EnginePorts, RunSettings } from '../plan/ports.ts';
 import type { Settlement } from '../plan/step-run.ts';
 
@@ -120,6 +126,8 @@ async function inspect(recovering: Recovering, open: OpenIntent): Promise<Inspec
   const hints: string[] = [];
   if (settlement.verdict === 'hidden')
     hints.push('An apply sends the create again, and the answer shows whether the resource exists.');
+  if (sight.operationState === 'running')
+    hints.push('Its operation is still running, and the next apply waits for it.');
   if (answer.kind === 'conflict') hints.push(answer.why.detail);
   hints.push(howToCheck(recovering, open));
   const why = 'why' in answer ? answer.why : null;
@@ -136,8 +144,10 @@ async function settleByReading(recovering: Recovering, open: OpenIntent): Promis
     return [{ open, verdict: 'unresolved', facts: [] }, sight];
   }
   const recorded = ownership.model.owned.get(urn)?.lastDesired;
+  const operationState = await operationStateOf(open, access.provider);
   const target = {
     ...access.target,
+    operationState,
     recorded,
     interrupted: operation === 'delete' ? undefined : fact,
     grants: () => ownedGrants(ownership),
@@ -147,7 +157,7 @@ async function settleByReading(recovering: Recovering, open: OpenIntent): Promis
   };
   const finding = await findByNonce(open, access.provider, target);
   const seen: Observation = finding === null ? await access.provider.openSession().observe(target) : { kind: 'absent' };
-  const sight = { seen, finding };
+  const sight = { seen, finding, operationState };
   return [settleIntent({ item: { declaration: target.declaration, stack }, ownership }, open, sight), sight];
 }
 

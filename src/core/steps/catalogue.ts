@@ -47,6 +47,8 @@ export interface ActionCatalogue {
 export interface OwnershipCatalogue {
   /** Ownership fields that the provider generates. No playbook sets them. */
   readonly marks?: readonly string[];
+  /** Recorded values without the keys that the provider generated inside its `marks`. */
+  withoutMarks?(desired: Json): Json;
   /** Null for reads, and while the URN depends on an unknown value. */
   urnOf(declaration: Declaration, desired: ValueObject): string | null;
   /**

@@ -27,6 +27,8 @@ export interface ActionSpec extends ResultSources {
   readonly inputKeys: readonly string[];
   /** Its input `file` is a path from the playbook's folder. */
   readonly takesFile?: boolean | undefined;
+  /** The `MODIFIER_KEYS` that an action takes although it is not generic. */
+  readonly modifiers?: readonly string[] | undefined;
   /** The inputs that `expandInput` reads. */
   readonly listKeys?: readonly string[] | undefined;
   /** Set if the input is an API's own fields. The provider then checks its keys, and the step takes modifiers. */
@@ -81,6 +83,8 @@ export interface Declaration {
   readonly dependsOn: readonly string[];
   /** Further inferred dependencies, which enter no digest. */
   readonly undigested?: readonly string[];
+  /** The inferred dependencies that no fact shows, so that the log must record them. */
+  readonly recordedOrder?: readonly string[];
   /** The dependencies without which this resource can't exist, such as its project. The others only set the order. */
   readonly needs: readonly string[];
   /** Steps to wait for, whether they succeed or fail. */

@@ -27,7 +27,7 @@ import { checkGuardOffline, isConverging } from '../prepare/prepare.ts';
 import type { StepRun } from '../step-run.ts';
 import { decideStep } from './decide.ts';
 import { readAsDeclared } from './live-steps.ts';
-import { findByNonce, noteOpenIntent } from './open-intents.ts';
+import { findByNonce, noteOpenIntent, operationStateOf } from './open-intents.ts';
 import { secretNotes } from './secret-notes.ts';
 
 /** Plans one step, once the steps that it depends on are planned. A problem blocks the step and is not thrown. */
@@ -88,15 +88,16 @@ async function observe(context: PlanContext, run: StepRun, { opened, dependencie
   if (outside.length > 0) return run.block(...outside);
   if (run.kind === 'read') return await planRead(run, session, dependencies);
 
-  const target = { ...named, desired: run.desired };
+  const open = run.settlement === null ? context.openIntents.get(run.urn ?? '') : undefined;
+  const operationState = await operationStateOf(open, opened.provider);
+  const target = { ...named, desired: run.desired, operationState };
   const seen = await session.observe(target);
   if (seen.kind === 'unreadable' && isRejectedAuth(run, seen.why)) return run.decide('unknown', seen.why);
-  const open = run.settlement === null ? context.openIntents.get(run.urn ?? '') : undefined;
   const finding = await findByNonce(open, opened.provider, target);
   run.observation = seen;
   clearObstacles(run, [...dependencies.values(), ...(await plannedSteps(context, item.after)).values()]);
   addDeletionRisks(context, run);
-  decideStep(context, run, { seen: run.observation, finding });
+  decideStep(context, run, { seen: run.observation, finding, operationState });
   await guardLog(run, context.ports.log);
   await blockIfOccupied(context, run);
 }

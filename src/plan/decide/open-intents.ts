@@ -5,7 +5,12 @@ import type { Declaration, Observation } from '../../core/steps/resource.ts';
 import { displayObject, isJsonObject, jsonEquals } from '../../core/values/value.ts';
 import type { OpenIntent } from '../../eventlog/event-log.ts';
 import type { Ownership } from '../../ownership/identity.ts';
-import type { LifecycleProvider, OperationFinding, Target } from '../../providers/lifecycle-provider.ts';
+import type {
+  LifecycleProvider,
+  OperationFinding,
+  OperationState,
+  Target,
+} from '../../providers/lifecycle-provider.ts';
 import type { PlanContext } from '../context.ts';
 import { type Author, withDroppedLabels, withRename } from '../facts/step-facts.ts';
 import type { Settlement, StepRun } from '../step-run.ts';
@@ -17,6 +22,12 @@ import type { Settlement, StepRun } from '../step-run.ts';
 export interface IntentEvidence {
   readonly seen: Observation;
   readonly finding: OperationFinding | null;
+  readonly operationState?: OperationState | null;
+}
+
+/** Ask before reading the resource: a read that is older than the operation's end proves nothing. */
+export async function operationStateOf(open: OpenIntent | undefined, { recovery }: LifecycleProvider) {
+  return open?.operationName == null ? null : ((await recovery?.stateOf?.(open.operationName)) ?? null);
 }
 
 /** Null unless the intent is a create and the provider can search by nonce. */
@@ -28,7 +39,9 @@ export async function findByNonce(open: OpenIntent | undefined, { recovery }: Li
 export function settleIntent(author: Author, open: OpenIntent, sight: IntentEvidence): Settlement {
   const verdict = verdictOn(author, open, sight);
   const answer = sight.finding ?? sight.seen;
-  const fact = withSpellings(fulfilledFact(open, 'id' in answer ? answer.id : null), sight.seen);
+  const fulfilled = withSpellings(fulfilledFact(open, 'id' in answer ? answer.id : null), sight.seen);
+  const fact: ProviderFact =
+    answer.kind === 'found' && answer.isUnproven ? { ...fulfilled, origin: 'found' } : fulfilled;
   return { open, verdict, facts: verdict === 'done' ? withRename(author, fact) : [] };
 }
 
@@ -40,16 +53,24 @@ function withSpellings(fact: ProviderFact, seen: Observation): ProviderFact {
     : { ...fact, memory: { ...fact.memory, spellings } };
 }
 
-function verdictOn(author: Author, open: OpenIntent, { seen, finding }: IntentEvidence): Settlement['verdict'] {
-  // The nonce proves a create. Its absence proves nothing: the resource may still appear.
-  if (finding !== null) return finding.kind === 'found' ? 'done' : 'unresolved';
+function verdictOn(author: Author, open: OpenIntent, sight: IntentEvidence): Settlement['verdict'] {
+  const { seen, finding, operationState = null } = sight;
+  if (finding !== null) return verdictOnCreate(finding, operationState);
   if (seen.kind === 'present' && seen.restart === 'interrupted') return 'pending';
   const isDone =
     open.intent.operation === 'delete' ? isGone(seen) : isAsIntended(withDroppedLabels(author), open, seen);
-  if (isDone === null) return 'unresolved';
   if (isDone) return 'done';
-  if (open.operationName !== null) return 'pending';
+  if (operationState === 'running' && seen.kind === 'present') return 'pending';
+  if (isDone === null) return 'unresolved';
+  if (open.operationName !== null && operationState === null) return 'pending';
   return seen.kind === 'not_visible' ? 'hidden' : 'not_applied';
+}
+
+/** The nonce proves a create. Its absence proves nothing unless the operation failed: the resource may still appear. */
+function verdictOnCreate(finding: OperationFinding, state: OperationState | null): Settlement['verdict'] {
+  if (state === 'running') return 'pending';
+  if (finding.kind === 'found') return 'done';
+  return finding.kind === 'not_found' && state === 'failed' ? 'not_applied' : 'unresolved';
 }
 
 /** Whether the settlement closes its intent. */

@@ -10,7 +10,7 @@ const MOST_RECORDED = 200;
 export function recordedDependencies({ kind, item, dependencies }: StepRun): readonly string[] {
   if (kind !== 'ensure' || dependencies.length === 0) return [];
   const isGeneric = item.spec.generic !== undefined;
-  const stated = new Set(item.step.dependsOn);
+  const stated = new Set([...item.step.dependsOn, ...(item.declaration.recordedOrder ?? [])]);
   const isRecorded = ({ address, item: { spec } }: StepRun) => {
     if (item.declaration.needs.includes(address)) return false;
     if (isGeneric) return stated.has(address) || spec.waitsLong === true;

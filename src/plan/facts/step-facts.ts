@@ -235,10 +235,12 @@ function renamedAway({ urn, lastDesired }: Owned, fact: ProviderFact): ProviderF
 /** The declaration, set to remove the labels that its stack applied last and that it no longer has. */
 export function withDroppedLabels({ ownership, item: { declaration, catalogue, stack } }: Author): Declaration {
   const owned = declaration.urn === null ? null : ownership.entryOf(declaration.urn, stack);
-  // A provider's ownership marks are not the playbook's to remove.
-  if (owned?.stack !== stackName(stack) || catalogue?.marks !== undefined) return declaration;
+  if (owned?.stack !== stackName(stack)) return declaration;
   // An adoption that names no playbook is from a version that recorded other people's labels too.
   if (owned.playbook === null && owned.origin === 'adopted') return declaration;
-  const fields = withDroppedKeys(declaration.fields, owned.lastDesired, declaration.desired);
+  // A provider's ownership marks are not the playbook's to remove.
+  const applied =
+    catalogue?.marks === undefined ? owned.lastDesired : (catalogue.withoutMarks?.(owned.lastDesired) ?? {});
+  const fields = withDroppedKeys(declaration.fields, applied, declaration.desired);
   return fields === declaration.fields ? declaration : { ...declaration, fields };
 }

@@ -4,7 +4,7 @@ import { MODIFIER_KEYS, type Step } from '../../core/steps/step.ts';
 import type { Value } from '../../core/values/value.ts';
 import type { Renderer } from '../render/render.ts';
 import { readAuth, readEndpoint } from '../syntax/connection.ts';
-import { TOOL_KEYS } from '../syntax/keys.ts';
+import { TOOL_KEYS, takesKey } from '../syntax/keys.ts';
 import { FLAG } from '../syntax/value-types.ts';
 import { readValue, type TypesOf, type ValuesOf, type ValueType } from '../yaml/key-table.ts';
 import { checkShape, type Field } from '../yaml/shape.ts';
@@ -83,14 +83,16 @@ function readPoll(field: Field): Step['poll'] | null {
   return poll && { maxAttempts: poll.max_attempts, intervalMs: poll.interval_ms, maxWaitSecs: poll.max_wait_secs };
 }
 
-/** Renders the keys beside `input` that only a generic kind takes. The provider checks their values. */
+/** Renders the keys beside `input` that only some kinds take. The provider checks their values. */
 export function readModifiers(tool: MapNode, action: ActionSpec, renderer: Renderer): Pick<Step, 'modifiers'> {
+  const taken = action.generic === undefined ? action.modifiers : MODIFIER_KEYS;
   const modifiers: Record<string, Value> = {};
-  for (const key of action.provider === 'google' ? MODIFIER_KEYS : []) {
+  for (const key of MODIFIER_KEYS) {
     const entry = tool.entries.get(key);
     if (entry === undefined || renderer.omits(entry.value)) continue;
-    if (action.generic !== undefined) modifiers[key] = renderer.value(entry.value, key) ?? null;
-    else renderer.findings.add('UNKNOWN_KEY', `${action.name} takes no "${key}".`, entry, { hint: 'remove it' });
+    if (taken?.includes(key)) modifiers[key] = renderer.value(entry.value, key) ?? null;
+    else if (takesKey(action.provider, key))
+      renderer.findings.add('UNKNOWN_KEY', `${action.name} takes no "${key}".`, entry, { hint: 'remove it' });
   }
-  return action.generic === undefined ? {} : { modifiers };
+  return taken === undefined ? {} : { modifiers };
 }

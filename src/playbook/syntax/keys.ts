@@ -107,7 +107,7 @@ export const TOOL_KEYS = {
     TEXTS,
     'Generic Google kinds: fields that are sent at create and never compared, such as `[settings.tier]`.',
   ),
-  revision: optional(TEXT, 'Generic Google kinds: a new value sends the write-only fields again.'),
+  revision: optional(TEXT, 'A new value sends the write-only fields again, or makes a new secret version or key.'),
   input: optional(MAPPING, "The action's input: `{ project_id: acme-web }`."),
 } satisfies KeyTable;
 
@@ -116,9 +116,14 @@ export const SHORT_KEYS: KeyTable = omit<Key>(TOOL_KEYS, ['kind', ...Object.keys
 
 const PROVIDER_KEYS: Readonly<Record<string, KeyTable>> = {
   google: omit<Key>(TOOL_KEYS, ['settings', 'identity', 'logical_id', 'resource_id']),
-  yandex: omit<Key>(TOOL_KEYS, ['runtime', 'service', 'endpoint', ...MODIFIER_KEYS]),
+  yandex: omit<Key>(TOOL_KEYS, ['runtime', 'service', 'endpoint', 'options', 'version', 'create_only']),
 };
 export const PROVIDERS = Object.keys(PROVIDER_KEYS);
+
+/** Whether any tool of the provider may have the key. */
+export function takesKey(provider: string, key: string): boolean {
+  return Object.hasOwn(PROVIDER_KEYS[provider] ?? TOOL_KEYS, key);
+}
 
 export const DEFAULTS_KEYS = {
   ...omit<Key>(TOOL_KEYS, ['kind', ...MODIFIER_KEYS]),
