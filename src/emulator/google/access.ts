@@ -19,6 +19,9 @@ const ROLES: Readonly<Record<string, RegExp>> = {
     /^resourcemanager\.(tagValueBindings\.|tagBindings\.|tag(Key|Value)s\.(get|list)$)|TagBinding$/,
   'roles/iam.serviceAccountUser': /^iam\.serviceAccounts\.(actAs|get|list)$/,
   'roles/secretmanager.secretAccessor': /^secretmanager\.versions\.access$/,
+  'roles/logging.viewer': /^logging\.\w+\.(get|list)$/,
+  'roles/cloudasset.viewer': /^cloudasset\.assets\./,
+  'roles/iam.securityReviewer': /\.(getIamPolicy|list)$/,
   'roles/billing.user': /^billing\.(resourceAssociations\.create|accounts\.(get|getIamPolicy))$/,
 };
 

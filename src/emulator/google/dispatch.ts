@@ -9,11 +9,14 @@ import { OPERATION_APIS } from './operations.ts';
 import { SERVICE_USAGE_API } from './serviceusage/services.ts';
 import { parsePath, type StoreRequest } from './store/request.ts';
 import { serveStored, serviceOfHost, serviceOfPath } from './store/serve.ts';
+import { searchAssets } from './watching/asset-search.ts';
+import { listEntries } from './watching/audit-log.ts';
+import { handleAndLog } from './watching/route-writes.ts';
 import { ApiError } from './wire/errors.ts';
 import { applyFields } from './wire/field-mask.ts';
 import { type Answer, type HttpRequest, jsonAnswer, notFoundPage, UPLOAD_PREFIX } from './wire/http.ts';
 import { camelCase, decodeMessage, decodeQuery, parseBody } from './wire/request-decoder.ts';
-import { type Api, createRouter } from './wire/route.ts';
+import { type Api, createRouter, decodeSegment } from './wire/route.ts';
 
 const findRoute = createRouter([
   ...ORGANIZATION_APIS,
@@ -40,9 +43,9 @@ export function dispatch(request: HttpRequest, context: Context): Answer {
     const { headers } = request;
     const host = serviceOfHost(String(headers['x-forwarded-host'] ?? headers.host));
     const hasRoutes = host === undefined || Object.values<string>(PREFIXES).includes(host);
-    const json = hasRoutes
-      ? (callRoute(request, context) ?? callStore(request, context))
-      : callStore(request, context, host);
+    const json =
+      callWatching(request, context) ??
+      (hasRoutes ? (callRoute(request, context) ?? callStore(request, context)) : callStore(request, context, host));
     if (request.query['alt']?.at(-1) === 'media' && isObject(json) && 'data' in json) return download(json);
     return json === undefined ? notFoundPage(request.path) : jsonAnswer(200, json, isPretty(request));
   } catch (error) {
@@ -66,6 +69,21 @@ function isPretty({ query }: HttpRequest): boolean {
   return query['prettyPrint']?.at(-1) !== 'false' && query['$prettyPrint']?.at(-1) !== 'false';
 }
 
+/** The audit log and the asset search. Undefined for any other request. */
+function callWatching(request: HttpRequest, context: Context): Json | undefined {
+  const { method, path, query } = request;
+  const callerOf = (service: string) => ({ ...context, principal: authenticate(request, context, service, method) });
+  if (method === 'POST' && path === '/v2/entries:list')
+    return listEntries(callerOf('logging'), parseBody(request.bodyText));
+  const scope = /^\/v1\/(\w+\/[^/]+):searchAllResources$/.exec(path)?.[1];
+  if (method !== 'GET' || scope === undefined) return undefined;
+  return searchAssets(callerOf('cloudasset'), decodeSegment(scope), flatQuery(query));
+}
+
+function flatQuery(query: HttpRequest['query']): Record<string, string> {
+  return Object.fromEntries(Object.entries(query).map(([key, values]) => [camelCase(key), values.join(',')]));
+}
+
 /** Undefined if no route matches. */
 function callRoute(request: HttpRequest, context: Context): Json | undefined {
   const { world, lroError = context.lroErrorAfter } = context;
@@ -78,7 +96,8 @@ function callRoute(request: HttpRequest, context: Context): Json | undefined {
   const query = decodeQuery(accepts.query ?? [], request.query);
   const body = accepts.body ? decodeMessage(accepts.body, parseBody(request.bodyText), accepts.bodyField) : {};
   const hasPrefix = prefix !== undefined;
-  const json = handle({ world, principal, api, hasPrefix, name, id, childId, query, body, lroError });
+  const call = { world, principal, api, hasPrefix, name, id, childId, query, body, lroError };
+  const json = handleAndLog(call, rpc, request.headers['user-agent'], () => handle(call));
   const fields = (request.query['fields'] ?? request.query['$fields'])?.at(-1);
   return fields ? applyFields(fields, json) : json;
 }
@@ -93,9 +112,7 @@ function callStore(request: HttpRequest, context: Context, host?: string): Json 
   if (service === undefined || (prefix !== undefined && prefix !== service)) return undefined;
   const { method, upload, headers } = request;
   const principal = authenticate(request, context, service, method);
-  const query = Object.fromEntries(
-    Object.entries(request.query).map(([key, values]) => [camelCase(key), values.join(',')]),
-  );
+  const query = flatQuery(request.query);
   const body = parseBody(request.bodyText);
   return serveStored({
     world,
@@ -105,6 +122,7 @@ function callStore(request: HttpRequest, context: Context, host?: string): Json 
     query,
     body,
     upload,
+    userAgent: headers['user-agent'],
     ifMatch: headers['if-match'],
     lroError,
     lroErrorAfter,

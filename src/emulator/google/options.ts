@@ -72,6 +72,8 @@ export const KNOBS = {
   apiSeconds: 'number',
   /** With `realistic`: how long an API's agent lacks its role after that operation. */
   agentSeconds: 'number',
+  /** How long the asset search misses a new resource. */
+  assetSeconds: 'number',
   /** With `realistic`: a project's SSD and balanced disks in one region. */
   diskQuotaGb: 'number',
   /** Answer SERVICE_DISABLED when the quota project lacks the called API. */
@@ -125,6 +127,7 @@ export const REALISTIC_KNOBS = {
   agentSeconds: 180,
   accountSeconds: 120,
   grantSeconds: 120,
+  assetSeconds: 120,
 } as const satisfies EmulatorKnobs;
 
 /** The identity behind a bearer token. */

@@ -37,6 +37,7 @@ export interface GoogleEmulator {
   /** `http://127.0.0.1:PORT`, without a slash at the end. */
   readonly url: string;
   readonly requests: readonly RecordedRequest[];
+  /** The state, without the log of writes. */
   snapshot(): unknown;
   close(): Promise<void>;
   addFault(fault: Fault): void;
@@ -110,7 +111,7 @@ export async function startGoogleEmulator(options: GoogleEmulatorOptions): Promi
   return {
     url: `http://127.0.0.1:${(server.address() as AddressInfo).port}`,
     requests,
-    snapshot: () => structuredClone(world.state),
+    snapshot: () => structuredClone({ ...world.state, writes: {} }),
     addFault: (fault) => faults.push(arm(fault)),
     clearFaults: () => faults.splice(0),
     resetRequests: () => requests.splice(0),

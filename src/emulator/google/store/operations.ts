@@ -3,8 +3,9 @@ import { keepOperation, lockedAmong, operationJson, poll, statusJson } from '../
 import type { RpcStatus } from '../options.ts';
 import { checkDeletion } from '../realistic/checks.ts';
 import { LAG, lasting, secondsOf, startLag, type Write } from '../realistic/delays.ts';
+import { containerOf, logWrite } from '../watching/writes.ts';
 import { OperationFailure } from '../wire/errors.ts';
-import type { Operation } from '../world/state.ts';
+import type { LoggedWrite, Operation } from '../world/state.ts';
 import { kindOf, playsGoogle, type StoreRequest, stored, storeKey } from './request.ts';
 import { statesOf } from './states.ts';
 
@@ -13,7 +14,15 @@ const SCOPE = /^(?:projects\/[^/]+\/)?(?:(?:locations|regions|zones)\/[^/]+\/|gl
 /** Makes a change, and answers its result or an operation, as the collection does for this kind of write. */
 export function answerWrite(request: StoreRequest, write: Write, change: () => JsonObject): Json {
   const { world, service } = request;
-  if (request.habits.operations?.includes(write) !== true) return change();
+  // A deleted bucket no longer tells its project.
+  const known = containerOf(world, service, request.name);
+  const log = (ends?: number) =>
+    logStored(request, request.verb ?? VERBS[write], { ends, ...(known && { container: known }) });
+  if (request.habits.operations?.includes(write) !== true) {
+    const resource = change();
+    log();
+    return resource;
+  }
   const seconds = secondsOf(kindOf(request), write);
   const operation: Operation = {
     name: `${SCOPE.exec(request.name)?.[0] ?? ''}operations/operation-${world.nextOperationNumber()}`,
@@ -25,7 +34,17 @@ export function answerWrite(request: StoreRequest, write: Write, change: () => J
   };
   if (write === 'c') startLag(world, LAG.creating(storeKey(request)), seconds);
   keepOperation(world, operation);
+  log(operation.error?.code ?? 0);
   return show(operation, request);
+}
+
+const VERBS: Readonly<Record<Write, string>> = { c: 'create', u: 'update', d: 'delete' };
+
+/** A DNS change is logged by its records, and an object's write is no admin activity. */
+export function logStored(request: StoreRequest, verb: string, more: Partial<LoggedWrite> = {}): void {
+  const { world, service, name } = request;
+  if (['dns.changes', 'storage.o'].includes(kindOf(request))) return;
+  logWrite(request, { service, verb, name, container: containerOf(world, service, name), ...more });
 }
 
 type Outcome = Pick<Operation, 'response' | 'error'>;

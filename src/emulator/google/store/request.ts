@@ -88,6 +88,7 @@ export interface StoreRequest
   readonly method: string;
   /** An injected fault: this write is made, and its operation ends with this error. */
   readonly lroErrorAfter: RpcStatus | undefined;
+  readonly userAgent: string | undefined;
   readonly upload?: Media | undefined;
   readonly ifMatch?: string | undefined;
   /** Keys in camel case. */

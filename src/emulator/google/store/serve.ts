@@ -4,10 +4,11 @@ import { startAccountLags } from '../realistic/accounts.ts';
 import { checkRequest } from '../realistic/checks.ts';
 import { checkPublicAccess } from '../realistic/constraints.ts';
 import { isLagging, LAG } from '../realistic/delays.ts';
+import { withDeltas } from '../watching/writes.ts';
 import { ApiError } from '../wire/errors.ts';
 import { checkAccess, testPermissions } from './access.ts';
 import { HOSTS } from './hosts.ts';
-import { pollOperation } from './operations.ts';
+import { logStored, pollOperation } from './operations.ts';
 import { kindOf, notEmulated, type ResourcePath, type StoreRequest, storeKey } from './request.ts';
 import { callMethod, create, list, read, remove, update } from './resources.ts';
 import { statesOf } from './states.ts';
@@ -88,7 +89,12 @@ function policy(request: StoreRequest): Json {
   if (verb === 'setIamPolicy' || method === 'PUT') {
     const sent = objectAt(body, 'policy') ?? body;
     if (world.knobs.realistic && kindOf(request) === 'storage.b') checkPublicAccess(resource, sent, request);
-    return writePolicy(world, storeKey(request), sent, stringAt(body, 'updateMask'));
+    const key = storeKey(request);
+    const { answer, deltas } = withDeltas(world, key, () =>
+      writePolicy(world, key, sent, stringAt(body, 'updateMask')),
+    );
+    logStored(request, 'SetIamPolicy', { deltas });
+    return answer;
   }
   const version =
     query['options.requestedPolicyVersion'] ??

@@ -82,6 +82,7 @@ const MEMBERS: Readonly<Record<Exclude<keyof WorldState, 'format'>, Check>> = {
   knownServices: isTexts,
   resources: mapOf(isObject),
   lags: tableOf({ until: isNumber }),
+  writes: tableOf({ at: isNumber, by: isText, service: isText, verb: isText, name: isText, container: isText }),
 };
 
 /** Whether a parsed file is a valid state. Missing members count as empty. */

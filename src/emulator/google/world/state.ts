@@ -24,6 +24,8 @@ export interface WorldState {
   resources: Record<string, JsonObject>;
   /** The changes that have not spread yet in the realistic mode. `until` is in milliseconds since the epoch. */
   lags: Record<string, { readonly until: number }>;
+  /** The latest writes, oldest first, by `w` and a rising number. */
+  writes: Record<string, LoggedWrite>;
 }
 
 export type Table = Exclude<keyof WorldState, 'format' | 'counter' | 'lastMicros' | 'knownServices'>;
@@ -128,6 +130,27 @@ export interface Operation {
   readonly locks: readonly string[];
 }
 
+/** A write as the audit log and the asset search need it. */
+export interface LoggedWrite {
+  /** Milliseconds since the epoch. */
+  readonly at: number;
+  /** The caller, as an IAM member. */
+  readonly by: string;
+  readonly agent?: string | undefined;
+  readonly service: string;
+  /** `create`, `update`, `delete`, a custom method, or the name of an RPC. */
+  readonly verb: string;
+  readonly name: string;
+  /** The project, folder, organisation or billing account whose log has it. */
+  readonly container: string;
+  /** Set for an operation: the gRPC code that it ends with. */
+  readonly ends?: number | undefined;
+  /** Set for a write of a policy: the grants that changed. */
+  readonly deltas?: readonly JsonObject[] | undefined;
+  /** The APIs of a batch. */
+  readonly ids?: readonly string[] | undefined;
+}
+
 export function emptyState(): WorldState {
   return {
     format: 1,
@@ -144,6 +167,7 @@ export function emptyState(): WorldState {
     knownServices: [],
     resources: {},
     lags: {},
+    writes: {},
   };
 }
 

@@ -1,6 +1,7 @@
 import { isList, type Json, type JsonObject, objectsAt, stringAt } from '../../../json.ts';
 import { ApiError } from '../../wire/errors.ts';
 import { refusal } from '../fields.ts';
+import { logStored } from '../operations.ts';
 import { about, type Habits, type Host, isStrict, type StoreRequest, stored, storedBelow } from '../request.ts';
 import { create, list, read, remove, saveNew } from '../resources.ts';
 
@@ -53,7 +54,10 @@ function applyChange(request: StoreRequest): Json {
     .find((added) => stored(added) && !deletions.some(({ name }) => name === added.name));
   if (taken !== undefined) throw new ApiError('ALREADY_EXISTS', `The resource '${taken.name}' already exists.`);
   for (const deleted of deletions) if (stored(deleted)) remove(deleted);
-  for (const record of additions) saveNew(recordIn(request, record), record);
+  for (const record of additions) {
+    saveNew(recordIn(request, record), record);
+    logStored(recordIn(request, record), 'create');
+  }
   return create(request);
 }
 
