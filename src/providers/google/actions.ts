@@ -9,12 +9,14 @@ import type { Refinement } from './generic/model/refine.ts';
 
 type Kind = ReadDefinition | ResourceDefinition;
 
-/** A file in `services/` exports a kind, its variants, or a refinement. The bundler finds the files. */
-const FILES = Object.values(
-  import.meta.glob<{ kind?: Kind | Kind[]; refinement?: Refinement | Refinement[] }>('./services/*/*.ts', {
-    eager: true,
-  }),
-);
+/** The exports of a file in `services/`. */
+interface ServiceFile {
+  readonly kind?: Kind | Kind[];
+  readonly refinement?: Refinement | Refinement[];
+}
+
+// The bundler finds the files. With a type argument, vitest would not see the call, and would cache a stale list.
+const FILES = Object.values(import.meta.glob('./services/*/*.ts', { eager: true })) as ServiceFile[];
 const KINDS = FILES.flatMap(({ kind }) => kind ?? []);
 export const GENERIC_KINDS = new GenericKinds(FILES.flatMap(({ refinement }) => refinement ?? []));
 

@@ -19,11 +19,13 @@ import {
   objectOf,
   type ValueObject,
 } from '../../core/values/value.ts';
+import { fieldDangers } from '../kit/dangers.ts';
 import { ACTIONS, actionNamed, actionOf, definitionOf, findAction, GENERIC_KINDS, RESOURCES } from './actions.ts';
 import type { LinkedStep, ResourceDefinition } from './definition/define-resource.ts';
 import { displayPath } from './definition/inputs.ts';
 import { dataStateOf } from './generic/deletion/data-kinds.ts';
 import { checkGuardOffline, placesOf } from './guard.ts';
+import { fieldGrants } from './iam/field-grants.ts';
 import { CLASHES } from './link/clashes.ts';
 import { link } from './link/link.ts';
 import { usageIndex } from './link/name-index.ts';
@@ -90,6 +92,12 @@ export const googleCatalogue: ProviderCatalogue = {
   },
   readsBeforeWrite: ({ action }) => action.isGrant === true,
   checkGuard: checkGuardOffline,
+  dangersOf: (resourceType, before, after) =>
+    fieldDangers(definitionOf(resourceType, '')?.dangers ?? {}, before, after),
+  grantsIn: (resourceType, fields) => {
+    const grants = definitionOf(resourceType, '')?.grants;
+    return grants === undefined ? [] : fieldGrants(grants, fields);
+  },
   batchLimit: (declaration, change) => resourceOf(declaration)?.batchLimit?.(change) ?? Number.POSITIVE_INFINITY,
   requests: (context, step) =>
     (resourceOf(context.declaration)?.requests(context) ?? []).map((request) => plannedRequest(request, step.endpoint)),

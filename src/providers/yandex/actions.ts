@@ -4,7 +4,8 @@ import { idRule } from './inputs/formats.ts';
 import type { KindDefinition } from './kind.ts';
 
 /** Each file in `kinds/` exports one kind. The bundler finds the files. */
-const FILES = Object.values(import.meta.glob<Record<string, KindDefinition>>('./kinds/*.ts', { eager: true }));
+// With a type argument, vitest would not see the call, and would cache a stale list.
+const FILES = Object.values(import.meta.glob('./kinds/*.ts', { eager: true })) as Record<string, KindDefinition>[];
 
 export const KINDS: readonly KindDefinition[] = FILES.flatMap((file) => Object.values(file)).sort(
   (a, b) => a.order.inventory - b.order.inventory,

@@ -15,6 +15,7 @@ import {
   textAt,
   type ValueObject,
 } from '../../core/values/value.ts';
+import { fieldDangers } from '../kit/dangers.ts';
 import { type InputReading, readInput } from '../kit/inputs.ts';
 import { ACTIONS, actionName, actionNamed, findKind, KINDS } from './actions.ts';
 import { checkValues, peerIds, sendsUserData, type Words } from './kind.ts';
@@ -55,6 +56,8 @@ export const yandexCatalogue: ProviderCatalogue = {
   complete,
   defer,
   checkGuard,
+  dangersOf: (resourceType, before, after) => fieldDangers(findKind(resourceType)?.dangers ?? {}, before, after),
+  grantsIn: () => [],
   requests,
   readRequests,
   fromForeign: (_resourceType, urn, desired) => ({ urn, desired }),

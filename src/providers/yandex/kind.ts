@@ -3,6 +3,7 @@ import { UNKNOWN_STATUS } from '../../core/documents/inventory.ts';
 import type { FieldRule, InputProblem } from '../../core/steps/resource.ts';
 import type { Step } from '../../core/steps/step.ts';
 import { type JsonObject, listAt, objectOf, textAt, type ValueObject } from '../../core/values/value.ts';
+import type { DangerRules } from '../kit/dangers.ts';
 import { type InputField, problem, textField } from '../kit/inputs.ts';
 import { descriptionRule, nameRule, zoneRule } from './inputs/formats.ts';
 import type { BaseRow } from './yc/answers.ts';
@@ -115,6 +116,8 @@ interface KindTraits {
   readonly isContainer?: true;
   /** Deleting it destroys data. */
   readonly losesData?: boolean;
+  /** Its dangerous values and changes, by field. */
+  readonly dangers?: DangerRules;
   /** Its dependants refer to it by its IP address, not by its id. */
   readonly isUsedByIp?: true;
   /** `yc` has no `add-labels` for it, so the whole map is sent. */

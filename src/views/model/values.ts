@@ -1,24 +1,11 @@
 import { SOURCES } from '../../core/secrets/secret-sources.ts';
-import { isJsonObject, type Json, objectOf } from '../../core/values/value.ts';
+import { inlineValue } from '../../core/text/inline-value.ts';
+import { type Json, objectOf } from '../../core/values/value.ts';
 import { escapeText } from '../text.ts';
 
-const BARE = /^[A-Za-z][\w./:@-]*$/;
-const SCALAR_WORDS: ReadonlySet<string> = new Set(['true', 'false', 'null', 'yes', 'no']);
-const KNOWN_LATER = /^\(known after apply: .*\)$/;
-
-/** One value on one line, never cut: plain words bare, other texts quoted, lists and maps inline. */
+/** One value on one line, escaped. */
 export function valueText(value: Json): string {
-  if (typeof value === 'string') return stringText(value);
-  if (Array.isArray(value)) return `[${value.map((item: Json) => valueText(item)).join(', ')}]`;
-  if (!isJsonObject(value)) return JSON.stringify(value);
-  const members = Object.entries(value).map(([key, item]) => `${escapeText(key)}: ${valueText(item)}`);
-  return members.length === 0 ? '{}' : `{ ${members.join(', ')} }`;
-}
-
-function stringText(value: string): string {
-  if (KNOWN_LATER.test(value)) return escapeText(value);
-  if (BARE.test(value) && !SCALAR_WORDS.has(value)) return value;
-  return `"${escapeText(value.replace(/["\\]/g, '\\$&'))}"`;
+  return escapeText(inlineValue(value));
 }
 
 /** One `field: value` line per field that the subject does not already mention. */

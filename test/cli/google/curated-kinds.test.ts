@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { parse } from 'yaml';
-import { findAction, GENERIC_KINDS } from '../../../src/providers/google/actions.ts';
+import { CURATED, findAction, GENERIC_KINDS } from '../../../src/providers/google/actions.ts';
 import { type Cloud, expectExit, ORG, openCloudInside } from '../../support/e2e/cloud.ts';
 import { google } from '../../support/e2e/playbooks.ts';
 import { applySteps } from '../../support/e2e/resources.ts';
@@ -27,7 +27,7 @@ function examples(edits: Record<string, object> = {}) {
 }
 
 function openOrganization() {
-  const services = [...new Set(GENERIC_KINDS.refinements.map(({ kind }) => `${kind.split('.')[0]}.googleapis.com`))];
+  const services = [...new Set(CURATED.map((kind) => `${kind.split('.')[0]}.googleapis.com`))];
   const projects = ['ci', 'logs', 'net', 'data', 'web'].map((name) => ({
     projectId: `acme-${name}`,
     parent: ORG,

@@ -27,6 +27,8 @@ const PLACE = /^(folders|organizations)\/\d+$/;
 
 /** The offline half of the in-memory cloud. */
 export const memoryCatalogue: ProviderCatalogue = {
+  dangersOf: () => [],
+  grantsIn: () => [],
   provider: PROVIDER,
   backend: 'rest',
   findAction: (action) => ACTIONS.get(action)?.spec ?? null,

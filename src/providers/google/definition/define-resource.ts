@@ -15,8 +15,10 @@ import type {
 import type { ResultShape, ResultSources } from '../../../core/steps/result-shape.ts';
 import type { Step, StepKind } from '../../../core/steps/step.ts';
 import type { JsonObject, Value, ValueObject } from '../../../core/values/value.ts';
+import type { DangerRules } from '../../kit/dangers.ts';
 import type { FormatProblem, InputField, LinkProblem } from '../../kit/inputs.ts';
 import type { Target, WriteHooks, WriteOperation, WriteResult } from '../../lifecycle-provider.ts';
+import type { GrantFields } from '../iam/field-grants.ts';
 import type { PolicyEdit } from '../iam/policy.ts';
 import { projectUrn } from '../names.ts';
 import type { Answer, Reads } from '../reads/reads.ts';
@@ -139,6 +141,10 @@ export interface ResourceDefinition extends ReadDefinition {
   readonly permissions: Permissions;
   /** Default: unprotected, without contents, and gone when its container is deleted. */
   readonly traits?: Partial<ResourceTraits>;
+  /** Its dangerous values and changes, by field. */
+  readonly dangers?: DangerRules;
+  /** The fields that give roles, which a plan lists as gained or lost. */
+  readonly grants?: GrantFields;
   /** The time in which a deleted resource can be restored. */
   readonly retention?: { readonly days: number; readonly undelete: boolean };
 

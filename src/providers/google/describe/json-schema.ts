@@ -17,6 +17,7 @@ import { ACTIONS, GENERIC_KINDS, type GoogleAction } from '../actions.ts';
 import type { GenericDefinition } from '../generic/definition.ts';
 import { SCALARS } from '../generic/input/validate.ts';
 import { Field } from '../generic/model/field.ts';
+import type { Rules } from '../generic/model/refine.ts';
 import { kindsOfPath } from '../tables/names.ts';
 import { serviceNames, tableOf, versionsOf } from '../tables/tables.ts';
 
@@ -24,13 +25,20 @@ const VERB = '(ensure|delete|describe|list)';
 
 /** Describes the written and the refined kinds, and every kind of `services`. */
 export function googleSchema(services: readonly string[]): ProviderSchema {
-  const refined = GENERIC_KINDS.refinements.map(({ kind }) => kind);
+  const refined = GENERIC_KINDS.refinements.filter(describesFields).map(({ kind }) => kind);
   const names = new Set([...refined, ...services.flatMap((service) => GENERIC_KINDS.kindsOf(knownService(service)))]);
   const kinds = [...names].sort().flatMap((name) => GENERIC_KINDS.named(name) ?? []);
   const types = new ApiTypes();
   const generic = kinds.flatMap((kind) => genericActions(kind, types)).filter(({ name }) => !ACTIONS.has(name));
   const actions = [...[...ACTIONS.values()].map(writtenAction), ...generic];
   return { actions, otherActions: otherActions(actions), toolKeys: {}, definitions: types.definitions };
+}
+
+/** Many kinds have rules for their deletion, lock or dangers alone. Their fields would multiply the schema's size. */
+function describesFields({ naming, input, changes, compare, lists, choices, health, update }: Rules): boolean {
+  return (
+    Object.keys({ ...naming, ...input, ...changes, ...compare, ...lists, ...choices, ...health, ...update }).length > 0
+  );
 }
 
 function knownService(given: string): string {

@@ -14,6 +14,7 @@ import {
   type Value,
   type ValueObject,
 } from '../../../core/values/value.ts';
+import { type DangerRules, protects } from '../../kit/dangers.ts';
 import { type InputField, uncheckedField } from '../../kit/inputs.ts';
 import type { ActionDefinition } from '../definition/define-resource.ts';
 import { projectUrn } from '../names.ts';
@@ -21,7 +22,7 @@ import type { Answer, Reads } from '../reads/reads.ts';
 import { projectOf, relativeName, singular } from '../tables/names.ts';
 import { serviceNames } from '../tables/tables.ts';
 import type { ApiRequest } from '../transport/client.ts';
-import { DELETION_GUARDS, holdsData } from './deletion/data-kinds.ts';
+import { DELETION_GUARDS, GUARD_IS_ON, holdsData } from './deletion/data-kinds.ts';
 import { withDataLoss } from './deletion/data-loss.ts';
 import { explainRefusedDelete, withOccupants } from './deletion/occupants.ts';
 import { parseStep, shortInputs, type Verb, writtenAs } from './input/parse.ts';
@@ -122,6 +123,8 @@ function define(api: ApiKind): GenericDefinition {
       endsWithContainer: rules.deletion.outlivesContainer !== true,
     },
     ...(rules.deletion.retention === undefined ? {} : { retention: rules.deletion.retention }),
+    dangers: dangersOf(api),
+    ...(rules.grants === undefined ? {} : { grants: rules.grants }),
     order: {
       stage: 'resource',
       api: `${service}.googleapis.com`,
@@ -169,6 +172,11 @@ function define(api: ApiKind): GenericDefinition {
       return explainRefusedDelete(resource, operation.observation?.id ?? resource.name, result, freshReads(writing));
     },
   };
+}
+
+function dangersOf({ name, rules }: ApiKind): DangerRules {
+  const guard = DELETION_GUARDS[name];
+  return { ...(guard && { [guard]: protects(...GUARD_IS_ON) }), ...rules.dangers };
 }
 
 interface VerbRule extends Required<Pick<ActionDefinition, 'kind' | 'converge'>> {

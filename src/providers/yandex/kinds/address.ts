@@ -1,4 +1,5 @@
 import * as z from 'zod/mini';
+import { protects } from '../../kit/dangers.ts';
 import { booleanField } from '../../kit/inputs.ts';
 import { defineKind, type Live, ZONE } from '../kind.ts';
 import { base, bool, ipv4, word } from '../yc/answers.ts';
@@ -16,6 +17,7 @@ export const address = defineKind({
   kind: 'address',
   service: 'vpc',
   noun: 'address',
+  dangers: { deletion_protection: protects() },
   plural: 'addresses',
   order: { inventory: 5, import: 4, delete: 2 },
   isUsedByIp: true,

@@ -11,6 +11,7 @@ import {
   type Value,
   type ValueObject,
 } from '../../../core/values/value.ts';
+import { opensToInternet } from '../../kit/dangers.ts';
 import {
   accepted,
   choiceField,
@@ -79,10 +80,16 @@ type RuleRow = z.infer<typeof ruleRow>;
 
 const IS_DEFAULT = { detail: 'It is the default group of its network, and is deleted with the network.', isUse: false };
 
+const OPEN_RULE = opensToInternet({
+  ports: ['protocol', 'port', 'from_port', 'to_port'],
+  letsNothingIn: ({ direction }) => direction === 'egress',
+});
+
 export const securityGroup = defineKind({
   kind: 'security_group',
   service: 'vpc',
   noun: 'security group',
+  dangers: { 'rules.cidr': OPEN_RULE, 'rules.cidrs': OPEN_RULE },
   plural: 'security groups',
   order: { inventory: 6, import: 3, delete: 2 },
   readyStatus: 'ACTIVE',

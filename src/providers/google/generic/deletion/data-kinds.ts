@@ -105,7 +105,7 @@ export const DELETION_GUARDS: Readonly<Record<string, string>> = {
   'spanner.instances.databases': 'enableDropProtection',
   'sqladmin.instances': 'settings.deletionProtectionEnabled',
 };
-const GUARD_IS_ON: readonly (Json | undefined)[] = [true, 'true', 'DELETE_PROTECTION_ENABLED'];
+export const GUARD_IS_ON: readonly Json[] = [true, 'true', 'DELETE_PROTECTION_ENABLED'];
 
 /** Kinds whose delete waits for that of their siblings. PostgreSQL can't drop a user who owns tables. */
 export const DELETED_AFTER: Readonly<Record<string, string>> = {
@@ -129,7 +129,7 @@ export function dataStateOf(kind: string, fields: JsonObject): DataState {
   const disks = kind === 'compute.instances' ? listOf(fields['disks']).map(objectOf) : [];
   const deletedDisks = disks.filter((disk) => disk['autoDelete'] === true);
   return {
-    deletionGuard: path !== undefined && GUARD_IS_ON.includes(value) ? path : null,
+    deletionGuard: path !== undefined && GUARD_IS_ON.includes(value ?? null) ? path : null,
     holdsData: deletedDisks.length > 0,
     takesAlong: deletedDisks.map((disk) => relativeName(textAt(disk, 'source'))).filter((name) => name !== ''),
   };

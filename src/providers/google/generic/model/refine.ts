@@ -1,6 +1,8 @@
 import type { Json, JsonObject, ValueObject } from '../../../../core/values/value.ts';
+import type { DangerRules } from '../../../kit/dangers.ts';
 import type { LinkProblem } from '../../../kit/inputs.ts';
 import type { OrderRules, Permissions, ResourceDefinition, Writer } from '../../definition/define-resource.ts';
+import type { GrantFields } from '../../iam/field-grants.ts';
 import type { ApiRequest } from '../../transport/client.ts';
 import type { CallsFor } from './calls.ts';
 
@@ -211,6 +213,10 @@ export interface Rules {
   /** An `input`, for docs/actions.md and `infra explain`. */
   readonly example?: JsonObject;
   readonly permissions?: Permissions;
+  /** Its dangerous values and changes, by field. */
+  readonly dangers?: DangerRules;
+  /** The fields that give roles, which a plan lists as gained or lost. */
+  readonly grants?: GrantFields;
   /** Replaces parts of the built kind, where no rule can say what it needs. */
   readonly extend?: (built: BuiltKind) => Partial<BuiltKind>;
   /** `references` add to the declared texts; the other rules replace the general ones. */

@@ -1,3 +1,4 @@
+import { protects } from '../../../kit/dangers.ts';
 import { refine } from '../../generic/model/refine.ts';
 
 const cluster = refine('alloydb.clusters', {
@@ -7,6 +8,7 @@ const cluster = refine('alloydb.clusters', {
     uncertain: ['databaseVersion', 'network', 'networkConfig', 'pscConfig'],
   },
   compare: { notReturned: ['displayName'] },
+  dangers: { 'automatedBackupPolicy.enabled': protects(), 'continuousBackupConfig.enabled': protects() },
 });
 
 const instance = refine('alloydb.clusters.instances', {

@@ -1,4 +1,5 @@
 import { type Json, type JsonObject, listOf, objectOf, textAt } from '../../../../core/values/value.ts';
+import { expiresAfter, protects } from '../../../kit/dangers.ts';
 import { ignoreCase, refine, type Same } from '../../generic/model/refine.ts';
 import { grantedEntries, guardingAccess, iamRole } from '../../iam/dataset-access.ts';
 
@@ -16,6 +17,12 @@ const dataset = refine('bigquery.datasets', {
   },
   lists: { sets: ['access'], sharedWithGrants: grantedEntries },
   requests: { rewrite: guardingAccess },
+  dangers: {
+    defaultTableExpirationMs: expiresAfter,
+    defaultPartitionExpirationMs: expiresAfter,
+    'defaultEncryptionConfiguration.kmsKeyName': protects(),
+  },
+  grants: { lists: ['access'], member: ['iamMember', 'userByEmail', 'groupByEmail', 'specialGroup', 'domain'] },
 });
 
 const MAX_NESTING = 15;
@@ -101,6 +108,7 @@ const table = refine('bigquery.datasets.tables', {
     // BigQuery answers it as the table's own schema.
     notReturned: ['externalDataConfiguration.schema'],
   },
+  dangers: { expirationTime: expiresAfter, 'timePartitioning.expirationMs': expiresAfter },
 });
 
 export const refinement = [dataset, table];

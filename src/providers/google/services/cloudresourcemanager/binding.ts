@@ -163,6 +163,7 @@ export function defineBinding(holder: Holder): ResourceDefinition {
     lateFormats: { member: removableMemberProblem },
     order: { stage: 'access', project: policyProject, policy: resourceOf, references },
     traits: { isGrant: true },
+    grants: { member: ['member'] },
     urn: bindingUrn,
     ...(takesFolder && { placeKey: 'resource' }),
     ...(isProjectId && { beforeProject: URN + start }),

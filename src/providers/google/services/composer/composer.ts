@@ -1,4 +1,5 @@
 import type { Json, JsonObject } from '../../../../core/values/value.ts';
+import { opensToInternet } from '../../../kit/dangers.ts';
 import { within } from '../../generic/model/common-rules.ts';
 import { refine, type Same } from '../../generic/model/refine.ts';
 import { valueAt } from '../../generic/model/requests.ts';
@@ -77,4 +78,5 @@ export const refinement = refine('composer.environments', {
   update: {
     ownUpdates: [...UPDATED_ALONE.map((path) => [path]), within('config.nodeConfig', ['subnetwork', 'network'])],
   },
+  dangers: { 'config.masterAuthorizedNetworksConfig.cidrBlocks.cidrBlock': opensToInternet() },
 });

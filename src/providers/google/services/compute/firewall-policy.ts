@@ -1,6 +1,8 @@
 import type { JsonObject } from '../../../../core/values/value.ts';
+import { protects } from '../../../kit/dangers.ts';
 import { refine } from '../../generic/model/refine.ts';
 import { sameProtocol } from './firewall-rule.ts';
+import { DENIES, DENIES_BY_PRIORITY, OPEN_SOURCES } from './traffic-rules.ts';
 
 const POLICY = 'projects/acme-net/global/firewallPolicies/baseline';
 const CHANGE = ['compute.firewallPolicies.update'];
@@ -21,6 +23,11 @@ const policy = refine('compute.firewallPolicies', {
     keyed: { rules: 'priority' },
   },
   import: { listedIn: ['organizations/*', 'folders/*'] },
+  dangers: {
+    'rules.match.srcIpRanges': OPEN_SOURCES,
+    'packetMirroringRules.match.srcIpRanges': OPEN_SOURCES,
+    'rules.action': DENIES_BY_PRIORITY,
+  },
 });
 
 const rule = refine('compute.firewallPolicies.rules', {
@@ -51,6 +58,7 @@ const rule = refine('compute.firewallPolicies.rules', {
     // Google's default rules have the lowest priorities.
     isBuiltIn: ({ priority }) => Number(priority) > 2_147_483_540,
   },
+  dangers: { 'match.srcIpRanges': OPEN_SOURCES, action: DENIES, enableLogging: protects() },
   permissions,
 });
 

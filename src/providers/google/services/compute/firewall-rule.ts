@@ -1,7 +1,9 @@
 import { jsonEquals, type ValueObject } from '../../../../core/values/value.ts';
+import { protects } from '../../../kit/dangers.ts';
 import { type LinkProblem, problem } from '../../../kit/inputs.ts';
 import { refine, type Same } from '../../generic/model/refine.ts';
 import { withNetworkPath } from './network.ts';
+import { DENIES, OPEN_SOURCES } from './traffic-rules.ts';
 
 const PROTOCOLS: Readonly<Record<string, string>> = {
   1: 'icmp',
@@ -70,4 +72,5 @@ export const refinement = refine('compute.firewalls', {
       ['targetTags', 'targetServiceAccounts'],
     ],
   },
+  dangers: { sourceRanges: OPEN_SOURCES, denied: DENIES, 'logConfig.enable': protects() },
 });

@@ -1,3 +1,4 @@
+import { protects, restricts } from '../../../kit/dangers.ts';
 import { refine } from '../../generic/model/refine.ts';
 
 const PROTOCOLS = ['tcp', 'ssl', 'http', 'https', 'http2', 'grpc', 'grpcTls'];
@@ -29,6 +30,7 @@ const backendService = refine('compute.backendServices', {
       ),
     ],
   },
+  dangers: { 'iap.enabled': restricts(), securityPolicy: protects(), 'logConfig.enable': protects() },
 });
 
 const backendBucket = refine('compute.backendBuckets', {

@@ -1,4 +1,5 @@
 import { type JsonObject, listOf, objectOf } from '../../../../core/values/value.ts';
+import { externalAddress } from '../../../kit/dangers.ts';
 import { type CallsFor, callWithQuery, elementAt, elementChanges, type MethodCall } from '../../generic/model/calls.ts';
 import { within } from '../../generic/model/common-rules.ts';
 import { refine, type Same } from '../../generic/model/refine.ts';
@@ -133,12 +134,14 @@ const machine = refine('compute.instances', {
     sets: SETS,
   },
   update: { calls: { serviceAccounts: accountCalls, disks: diskCalls, networkInterfaces: interfaceCalls } },
+  dangers: { 'networkInterfaces.accessConfigs': externalAddress },
 });
 
 const template = refine('compute.instanceTemplates', {
   changes: { knownInDepth: true, fixed: ['properties', 'description', 'sourceInstance', 'sourceInstanceParams'] },
   compare: { same: { 'properties.serviceAccounts.email': defaultAccount } },
   lists: { ordered: within('properties', ORDERED), sets: within('properties', SETS) },
+  dangers: { 'properties.networkInterfaces.accessConfigs': externalAddress },
 });
 
 export const refinement = [machine, template];

@@ -1,4 +1,5 @@
 import { objectOf, textAt } from '../../../../core/values/value.ts';
+import { stopsAt } from '../../../kit/dangers.ts';
 import type { CallsFor } from '../../generic/model/calls.ts';
 import { refine } from '../../generic/model/refine.ts';
 
@@ -26,6 +27,7 @@ const manager = refine('compute.instanceGroupManagers', {
     ]),
   },
   update: { calls: { namedPorts: portCalls } },
+  dangers: { targetSize: stopsAt(0) },
 });
 
 const autoscaler = refine('compute.autoscalers', { changes: { knownInDepth: true } });

@@ -2,6 +2,7 @@ import { type Json, objectOf } from '../../../../core/values/value.ts';
 import { elementChanges, listCalls } from '../../generic/model/calls.ts';
 import { unless } from '../../generic/model/common-rules.ts';
 import { refine } from '../../generic/model/refine.ts';
+import { DENIES_BY_PRIORITY, OPEN_SOURCES } from './traffic-rules.ts';
 
 const DEFAULT_PRIORITY = 2_147_483_647;
 const isDefaultRule = (rule: Json) => Number(objectOf(rule)['priority']) === DEFAULT_PRIORITY;
@@ -37,5 +38,10 @@ export const refinement = refine('compute.securityPolicies', {
       rules: (edit, collection) =>
         elementChanges(edit, 'rules').removed.some(isDefaultRule) ? null : listCalls(edit, collection),
     },
+  },
+  dangers: {
+    'rules.match.config.srcIpRanges': OPEN_SOURCES,
+    'rules.networkMatch.srcIpRanges': OPEN_SOURCES,
+    'rules.action': DENIES_BY_PRIORITY,
   },
 });

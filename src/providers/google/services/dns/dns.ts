@@ -1,5 +1,5 @@
 import { ignoreCase, type Rules, refine, usualPermissions } from '../../generic/model/refine.ts';
-import { isSameTxt, withQuotedTxt } from '../../generic/txt-values.ts';
+import { isSameTxt, withQuotedTxt } from './txt-values.ts';
 
 const VALUE_LISTS = [
   'rrdatas',

@@ -1,3 +1,4 @@
+import { protects } from '../../../kit/dangers.ts';
 import { refine } from '../../generic/model/refine.ts';
 
 export const refinement = refine('firestore.databases', {
@@ -6,4 +7,5 @@ export const refinement = refine('firestore.databases', {
     fixed: ['locationId', 'cmekConfig', 'databaseEdition'],
     uncertain: ['firestoreDataAccessMode', 'mongodbCompatibleDataAccessMode'],
   },
+  dangers: { pointInTimeRecoveryEnablement: protects('POINT_IN_TIME_RECOVERY_ENABLED') },
 });

@@ -1,4 +1,5 @@
 import { textAt } from '../../../../core/values/value.ts';
+import { protects } from '../../../kit/dangers.ts';
 import { refine } from '../../generic/model/refine.ts';
 import { projectOf } from '../../tables/names.ts';
 
@@ -8,6 +9,7 @@ const topic = refine('pubsub.topics', {
   changes: { knownInDepth: true },
   lists: { sets: ['messageStoragePolicy.allowedPersistenceRegions'] },
   deletion: { alsoDeletes: 'its link to its subscriptions, which a new topic of that name does not get back' },
+  dangers: { kmsKeyName: protects() },
 });
 
 const subscription = refine('pubsub.subscriptions', {

@@ -1,3 +1,4 @@
+import { protects } from '../../../kit/dangers.ts';
 import { allocatedRange, isUpgrade } from '../../generic/model/common-rules.ts';
 import { refine } from '../../generic/model/refine.ts';
 
@@ -25,4 +26,5 @@ export const refinement = refine('redis.instances', {
     // Redis has no state FAILED. An instance under repair may be unusable.
     failure: ({ state }) => (state === 'REPAIRING' ? 'state is REPAIRING' : null),
   },
+  dangers: { authEnabled: protects() },
 });

@@ -1,4 +1,5 @@
 import { displayObject, type JsonObject, jsonEquals, objectOf, omit } from '../../../../core/values/value.ts';
+import { expiresAfter } from '../../../kit/dangers.ts';
 import type { Target } from '../../../lifecycle-provider.ts';
 import { rotated } from '../../generic/model/common-rules.ts';
 import { refine } from '../../generic/model/refine.ts';
@@ -16,6 +17,7 @@ export const refinement = refine('secretmanager.secrets', {
     // Regional secrets have a host for each region, and no list across them.
     locations: [],
   },
+  dangers: { expireTime: expiresAfter },
   extend: (generic) => ({
     observe: async (target, reads) => {
       const seen = await generic.observe(target, reads);

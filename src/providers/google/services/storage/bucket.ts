@@ -1,5 +1,8 @@
 import { type Json, objectOf, textAt } from '../../../../core/values/value.ts';
+import { deletesData, opensWith, protects, restricts } from '../../../kit/dangers.ts';
 import { ignoreCase, refine } from '../../generic/model/refine.ts';
+
+export const PUBLIC_ACL = opensWith('publicRead', 'publicReadWrite', 'authenticatedRead');
 
 export const refinement = refine('storage.buckets', {
   example: {
@@ -33,6 +36,19 @@ export const refinement = refine('storage.buckets', {
         ? { ...request, query: { projection: 'full', ...request.query } }
         : request,
   },
+  dangers: {
+    '@options.predefinedAcl': PUBLIC_ACL,
+    '@options.predefinedDefaultObjectAcl': PUBLIC_ACL,
+    'iamConfiguration.publicAccessPrevention': restricts('enforced'),
+    'iamConfiguration.uniformBucketLevelAccess.enabled': protects(),
+    'versioning.enabled': protects(),
+    'softDeletePolicy.retentionDurationSeconds': protects(),
+    'retentionPolicy.retentionPeriod': protects(),
+    'encryption.defaultKmsKeyName': protects(),
+    'logging.logBucket': protects(),
+    'lifecycle.rule': deletesData((rule) => (objectOf(objectOf(rule)['action'])['type'] === 'Delete' ? [rule] : [])),
+  },
+  grants: { lists: ['acl', 'defaultObjectAcl'], member: ['entity', 'domain'] },
   order: {
     scheme: 'gs://',
     aliases: (desired) => {

@@ -1,11 +1,14 @@
 import { display, unknownOf, type ValueObject } from '../../../../core/values/value.ts';
 import { partsOf } from '../../generic/input/parse.ts';
 import { refine } from '../../generic/model/refine.ts';
-import { withContent } from '../../objects/content.ts';
+import { PUBLIC_ACL } from './bucket.ts';
+import { withContent } from './object-content.ts';
 
 export const refinement = refine('storage.buckets.objects', {
   noun: 'bucket object',
   input: { normalize: withFullName, extraKeys: ['bucket'] },
+  dangers: { '@options.predefinedAcl': PUBLIC_ACL },
+  grants: { lists: ['acl'], member: ['entity', 'domain'] },
   extend: withContent,
 });
 

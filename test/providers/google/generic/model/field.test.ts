@@ -19,6 +19,7 @@ function fieldOf(kind: string, path: string): Field | undefined {
 it('finds every path of every refinement in its API table', () => {
   const missing = GENERIC_KINDS.refinements.flatMap((rules) => {
     const lists = [
+      rules.grants?.lists,
       rules.changes.fixed,
       rules.changes.uncertain,
       rules.secrets.writeOnly,
@@ -40,6 +41,7 @@ it('finds every path of every refinement in its API table', () => {
       rules.update.ownUpdates?.flat(),
     ];
     const maps = [
+      rules.dangers,
       rules.changes.canUpdateTo,
       rules.changes.changedElsewhere,
       rules.compare.resolved,
@@ -56,7 +58,9 @@ it('finds every path of every refinement in its API table', () => {
       ...maps.flatMap((map) => Object.keys(map ?? {})),
       ...Object.entries(rules.lists.keyed ?? {}).map(([list, key]) => `${list}.${key}`),
     ];
-    return paths.filter((path) => fieldOf(rules.kind, path) === undefined).map((path) => `${rules.kind} ${path}`);
+    return paths
+      .filter((path) => !path.startsWith('@options.') && fieldOf(rules.kind, path) === undefined)
+      .map((path) => `${rules.kind} ${path}`);
   });
   expect(missing).toEqual([]);
 });

@@ -1,8 +1,8 @@
-import { REDACTED } from '../../../core/secrets/redaction.ts';
-import type { Step } from '../../../core/steps/step.ts';
-import { omit, type Value, type ValueObject } from '../../../core/values/value.ts';
-import { problem, readInput, textField } from '../../kit/inputs.ts';
-import type { ActionDefinition, ParsedInput } from '../definition/define-resource.ts';
+import { REDACTED } from '../../../../core/secrets/redaction.ts';
+import type { Step } from '../../../../core/steps/step.ts';
+import { omit, type Value, type ValueObject } from '../../../../core/values/value.ts';
+import { problem, readInput, textField } from '../../../kit/inputs.ts';
+import type { ActionDefinition, ParsedInput } from '../../definition/define-resource.ts';
 import { checksumOf } from './upload.ts';
 
 const INPUT = [{ ...textField('content'), mayBeEmpty: true }, textField('file', { isStatic: true })];

@@ -1,4 +1,5 @@
 import { type Json, type JsonObject, listOf, objectOf } from '../../../../core/values/value.ts';
+import { opensWith, restricts, stopsAt } from '../../../kit/dangers.ts';
 import { sameQuantity, within } from '../../generic/model/common-rules.ts';
 import { type Rules, refine, type Same } from '../../generic/model/refine.ts';
 import { valueAt } from '../../generic/model/requests.ts';
@@ -47,7 +48,7 @@ const NEW_REVISION = { fields: ['template'], options: { forceNewRevision: true }
 
 const serviceRules = containerRules('template');
 
-const service = refine('run.services', {
+const runService = refine('run.services', {
   ...serviceRules,
   choices: {
     // The first version of the API does not mark these as a choice.
@@ -63,6 +64,15 @@ const service = refine('run.services', {
     // It also refuses a pinned revision beside the type that means the latest one.
     notSentBack: ['template.revision', 'traffic.revision'],
   },
+  dangers: {
+    invokerIamDisabled: opensWith(true),
+    ingress: restricts(
+      'INGRESS_TRAFFIC_INTERNAL_ONLY',
+      'INGRESS_TRAFFIC_INTERNAL_LOAD_BALANCER',
+      'INGRESS_TRAFFIC_NONE',
+    ),
+    'scaling.manualInstanceCount': stopsAt(0),
+  },
 });
 
 const job = refine('run.jobs', {
@@ -70,6 +80,14 @@ const job = refine('run.jobs', {
   health: { repair: { fields: ['template'] } },
 });
 
-const workerPool = refine('run.workerPools', { health: { repair: NEW_REVISION } });
+const workerPool = refine('run.workerPools', {
+  health: { repair: NEW_REVISION },
+  dangers: { 'scaling.manualInstanceCount': stopsAt(0) },
+});
 
-export const refinement = [service, job, workerPool];
+export const refinement = [
+  runService,
+  job,
+  workerPool,
+  refine('run.instances', { dangers: { invokerIamDisabled: opensWith(true) } }),
+];

@@ -1,3 +1,5 @@
+import { objectOf } from '../../../../core/values/value.ts';
+import { deletesData } from '../../../kit/dangers.ts';
 import { refine } from '../../generic/model/refine.ts';
 
 const UPSTREAMS = ['apt', 'common', 'docker', 'maven', 'npm', 'python', 'yum'];
@@ -19,4 +21,9 @@ export const refinement = refine('artifactregistry.repositories', {
   },
   lists: { sets: ['virtualRepositoryConfig.upstreamPolicies'] },
   deletion: { alsoDeletes: 'all its packages and images' },
+  dangers: {
+    cleanupPolicies: deletesData((policies) =>
+      Object.values(objectOf(policies)).filter((policy) => objectOf(policy)['action'] === 'DELETE'),
+    ),
+  },
 });

@@ -1,9 +1,9 @@
 import { createHash } from 'node:crypto';
 import { extname } from 'node:path';
-import { type JsonObject, objectOf, omit, scalarText, sha256Hex, textAt } from '../../../core/values/value.ts';
-import { writtenAs } from '../generic/input/parse.ts';
-import { encodeName } from '../tables/names.ts';
-import type { ApiCall, ApiRequest } from '../transport/client.ts';
+import { type JsonObject, objectOf, omit, scalarText, sha256Hex, textAt } from '../../../../core/values/value.ts';
+import { writtenAs } from '../../generic/input/parse.ts';
+import { encodeName } from '../../tables/names.ts';
+import type { ApiCall, ApiRequest } from '../../transport/client.ts';
 
 const BINARY = 'application/octet-stream';
 /** A browser needs the right type for these. */

@@ -1,4 +1,5 @@
 import { objectOf } from '../../../../core/values/value.ts';
+import { opensToInternet, opensWith, protects, stopsAt } from '../../../kit/dangers.ts';
 import { isUpgrade, within } from '../../generic/model/common-rules.ts';
 import { ignoreCase, refine } from '../../generic/model/refine.ts';
 
@@ -51,6 +52,15 @@ const instance = refine('sqladmin.instances', {
   lists: { keyed: { [AUTHORIZED]: 'value' } },
   health: { failure: ({ state }) => (state === 'SUSPENDED' ? 'state is SUSPENDED' : null) },
   update: { ownUpdates: [['databaseVersion'], ['maintenanceVersion'], ['settings.edition', 'settings.tier']] },
+  dangers: {
+    'settings.activationPolicy': stopsAt('NEVER'),
+    [`${AUTHORIZED}.value`]: opensToInternet(),
+    'settings.ipConfiguration.ipv4Enabled': opensWith(true),
+    'settings.ipConfiguration.sslMode': protects('ENCRYPTED_ONLY', 'TRUSTED_CLIENT_CERTIFICATE_REQUIRED'),
+    'settings.backupConfiguration.enabled': protects(),
+    'settings.backupConfiguration.pointInTimeRecoveryEnabled': protects(),
+    'settings.backupConfiguration.binaryLogEnabled': protects(),
+  },
 });
 
 const database = refine('sqladmin.instances.databases', {

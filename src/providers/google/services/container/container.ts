@@ -1,4 +1,5 @@
 import { type Json, objectOf } from '../../../../core/values/value.ts';
+import { opensToInternet, protects, restricts, stopsAt } from '../../../kit/dangers.ts';
 import { within } from '../../generic/model/common-rules.ts';
 import { ignoreCase, refine, type Same } from '../../generic/model/refine.ts';
 import { valueAt } from '../../generic/model/requests.ts';
@@ -102,6 +103,13 @@ const cluster = refine('container.clusters', {
       { method: 'setLegacyAbac', slots: { 'legacyAbac.enabled': 'enabled' } },
     ],
   },
+  dangers: {
+    initialNodeCount: stopsAt(0),
+    'masterAuthorizedNetworksConfig.enabled': restricts(),
+    'masterAuthorizedNetworksConfig.cidrBlocks.cidrBlock': opensToInternet(),
+    'controlPlaneEndpointsConfig.ipEndpointsConfig.authorizedNetworksConfig.cidrBlocks.cidrBlock': opensToInternet(),
+    'databaseEncryption.keyName': protects(),
+  },
 });
 
 /** GKE taints nodes with accelerators, Arm processors, Windows or a sandbox. */
@@ -164,6 +172,7 @@ const pool = refine('container.clusters.nodePools', {
       { method: 'setSize', slots: { initialNodeCount: 'nodeCount' }, isLast: true },
     ],
   },
+  dangers: { initialNodeCount: stopsAt(0) },
 });
 
 export const refinement = [cluster, pool];

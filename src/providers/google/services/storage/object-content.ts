@@ -1,7 +1,7 @@
 // A bucket object is a generic kind, which manages its fields. This file adds its content.
-import { OTHER_SECRET, REDACTED } from '../../../core/secrets/redaction.ts';
-import { ResolvedSecrets, SOURCES } from '../../../core/secrets/secret-sources.ts';
-import type { ChangeContext, Observation, PresentObservation } from '../../../core/steps/resource.ts';
+import { OTHER_SECRET, REDACTED } from '../../../../core/secrets/redaction.ts';
+import { ResolvedSecrets, SOURCES } from '../../../../core/secrets/secret-sources.ts';
+import type { ChangeContext, Observation, PresentObservation } from '../../../../core/steps/resource.ts';
 import {
   displayObject,
   isJsonObject,
@@ -13,16 +13,16 @@ import {
   scalarText,
   sha256Hex,
   textAt,
-} from '../../../core/values/value.ts';
-import type { Target, WriteOperation, WriteResult } from '../../lifecycle-provider.ts';
-import type { Writing } from '../definition/define-resource.ts';
-import { mergeBehind } from '../generic/merge/comparison.ts';
-import type { BuiltKind } from '../generic/model/refine.ts';
-import { REVISION } from '../generic/model/resource.ts';
-import type { Reads } from '../reads/reads.ts';
-import type { ApiRequest } from '../transport/client.ts';
-import { failed, stale } from '../writes/results.ts';
-import { takingContent } from './content-input.ts';
+} from '../../../../core/values/value.ts';
+import type { Target, WriteOperation, WriteResult } from '../../../lifecycle-provider.ts';
+import type { Writing } from '../../definition/define-resource.ts';
+import { mergeBehind } from '../../generic/merge/comparison.ts';
+import type { BuiltKind } from '../../generic/model/refine.ts';
+import { REVISION } from '../../generic/model/resource.ts';
+import type { Reads } from '../../reads/reads.ts';
+import type { ApiRequest } from '../../transport/client.ts';
+import { failed, stale } from '../../writes/results.ts';
+import { takingContent } from './object-input.ts';
 import { checksumOf, uploadRequest, withBytes } from './upload.ts';
 
 /** A difference in one of these keys of `desired` takes an upload. */
@@ -41,7 +41,7 @@ export function withContent(generic: BuiltKind): Partial<BuiltKind> {
     write: async (operation, writing) => {
       if (!needsUpload(operation))
         return withoutSecretHashes(await generic.write(ofFields(operation), writing), operation);
-      const { withOpenSecrets } = await import('../writes/secrets.ts');
+      const { withOpenSecrets } = await import('../../writes/secrets.ts');
       return withOpenSecrets(operation, writing, (secrets) =>
         upload(generic, operation, writing, secrets.fill(displayObject(operation.desired))),
       );
@@ -137,7 +137,7 @@ async function upload(
   writing: Writing,
   plain: JsonObject,
 ): Promise<WriteResult> {
-  const { CheckedWrite } = await import('../writes/checked-write.ts');
+  const { CheckedWrite } = await import('../../writes/checked-write.ts');
   const checked = new CheckedWrite(operation, writing);
   const { declaration, observation } = operation;
   const patched = changesFields(operation) ? await generic.write(ofFields(operation), writing) : null;

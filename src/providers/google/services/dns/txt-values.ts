@@ -1,4 +1,4 @@
-import { isJsonObject, type Json } from '../../../core/values/value.ts';
+import { isJsonObject, type Json } from '../../../../core/values/value.ts';
 
 // Cloud DNS reads a TXT value as a zone file does: without quotes, each word is a string of its own, and a reader
 // joins the strings without blanks.

@@ -1,0 +1,20 @@
+import { isJsonObject, type Json } from '../values/value.ts';
+
+const BARE = /^[A-Za-z][\w./:@-]*$/;
+const SCALAR_WORDS: ReadonlySet<string> = new Set(['true', 'false', 'null', 'yes', 'no']);
+const KNOWN_LATER = /^\(known after apply: .*\)$/;
+
+/** One value on one line, never cut: plain words bare, other texts quoted, lists and maps inline. Not escaped. */
+export function inlineValue(value: Json): string {
+  if (typeof value === 'string') return stringText(value);
+  if (Array.isArray(value)) return `[${value.map((item: Json) => inlineValue(item)).join(', ')}]`;
+  if (!isJsonObject(value)) return JSON.stringify(value);
+  const members = Object.entries(value).map(([key, item]) => `${key}: ${inlineValue(item)}`);
+  return members.length === 0 ? '{}' : `{ ${members.join(', ')} }`;
+}
+
+function stringText(value: string): string {
+  if (KNOWN_LATER.test(value)) return value;
+  if (BARE.test(value) && !SCALAR_WORDS.has(value)) return value;
+  return `"${value.replace(/["\\]/g, '\\$&')}"`;
+}

@@ -1,0 +1,23 @@
+import type { FieldGrant } from '../../../core/changes/field-dangers.ts';
+import { type JsonObject, listOf, objectOf } from '../../../core/values/value.ts';
+
+/** The objects among a resource's fields that give a `role` to somebody. */
+export interface GrantFields {
+  /** Top-level lists of them. Default: the resource is one. */
+  readonly lists?: readonly string[];
+  /** The keys that may name the member. The first one that is set counts. */
+  readonly member: readonly string[];
+}
+
+const EVERYBODY = ['allUsers', 'allAuthenticatedUsers'];
+
+export function fieldGrants({ lists, member: keys }: GrantFields, fields: JsonObject): readonly FieldGrant[] {
+  const entries = lists?.flatMap((list) => listOf(fields[list]).map(objectOf)) ?? [fields];
+  return entries.flatMap((entry) => {
+    const { role, resource, condition = null } = entry;
+    const member = keys.map((key) => entry[key]).find((value) => typeof value === 'string');
+    if (typeof role !== 'string' || member === undefined) return [];
+    const isPublic = EVERYBODY.includes(member);
+    return { member, role, resource: typeof resource === 'string' ? resource : null, condition, isPublic };
+  });
+}

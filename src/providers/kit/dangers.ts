@@ -1,0 +1,177 @@
+import type { FieldDanger, FieldDangerKind } from '../../core/changes/field-dangers.ts';
+import { inlineValue } from '../../core/text/inline-value.ts';
+import { isJsonObject, type Json, type JsonObject, jsonEquals, objectOf } from '../../core/values/value.ts';
+
+// The rules from which a kind says which of its values and changes are dangerous.
+
+/** A value at a path. A path through a list has one for each element. */
+interface Occurrence {
+  readonly value: Json;
+  /** The objects around it, outermost first. */
+  readonly holders: readonly JsonObject[];
+}
+
+export interface DangerRule {
+  readonly kind: FieldDangerKind;
+  /** It says nothing about a resource that is created or deleted. */
+  readonly needsBothSides: boolean;
+  /** A text for each danger that `after` has and `before` has not. */
+  find(path: string, before: readonly Occurrence[], after: readonly Occurrence[]): readonly string[];
+}
+
+/** By the field's dotted path, without list positions. */
+export type DangerRules = Readonly<Record<string, DangerRule | readonly DangerRule[]>>;
+
+/** `before` is empty for a create, and `after` for a delete. A field that only `before` has counts as cleared. */
+export function fieldDangers(rules: DangerRules, before: JsonObject, after: JsonObject): readonly FieldDanger[] {
+  const hasBothSides = [before, after].every((fields) => Object.keys(fields).length > 0);
+  const found = Object.entries(rules).flatMap(([path, own]) => {
+    const keys = path.split('.');
+    return [own]
+      .flat()
+      .filter(({ needsBothSides }) => hasBothSides || !needsBothSides)
+      .flatMap(({ kind, find }) =>
+        find(path, occurrences(before, keys), occurrences(after, keys)).map((text) => ({ kind, path, text })),
+      );
+  });
+  return [...new Map(found.map((danger) => [danger.text, danger])).values()];
+}
+
+function occurrences(value: Json, keys: readonly string[], holders: readonly JsonObject[] = []): readonly Occurrence[] {
+  if (Array.isArray(value)) return value.flatMap((item: Json) => occurrences(item, keys, holders));
+  const [key, ...rest] = keys;
+  if (key === undefined) return value === null ? [] : [{ value, holders }];
+  return isJsonObject(value) ? occurrences(value[key] ?? null, rest, [...holders, value]) : [];
+}
+
+/** A value is dangerous while `describe` has a text for it. Only a new text is reported. */
+function opening(describe: (path: string, found: Occurrence) => string | null): DangerRule {
+  return {
+    kind: 'public-access',
+    needsBothSides: false,
+    find: (path, before, after) => {
+      const known = new Set(before.map((found) => describe(path, found)));
+      return after.flatMap((found) => describe(path, found) ?? []).filter((text) => !known.has(text));
+    },
+  };
+}
+
+/** These values let everybody in. */
+export function opensWith(...values: readonly Json[]): DangerRule {
+  return opening((path, { value }) => (values.includes(value) ? `${path} ${inlineValue(value)}` : null));
+}
+
+const ANY_ADDRESS: readonly Json[] = ['0.0.0.0/0', '::/0', '0::0/0'];
+
+interface AddressRule {
+  /** The fields beside the range that name ports. A rule that is open already lets more in when they change. */
+  readonly ports?: readonly string[];
+  /** Asked about each object around the range: it denies, is turned off, or is about outgoing traffic. */
+  readonly letsNothingIn?: (holder: JsonObject) => boolean;
+}
+
+/** The field has the ranges of addresses that may connect. */
+export function opensToInternet({ ports = [], letsNothingIn = () => false }: AddressRule = {}): DangerRule {
+  return opening((path, { value, holders }) => {
+    if (!ANY_ADDRESS.includes(value) || holders.some(letsNothingIn)) return null;
+    const rule = objectOf(holders.at(-1));
+    const named = ports.flatMap((key) => (rule[key] == null ? [] : `${key} ${inlineValue(rule[key])}`));
+    return [`${path} ${inlineValue(value)}`, ...named].join(', ');
+  });
+}
+
+/** Any value of the field gives a machine a public address. */
+export const externalAddress: DangerRule = opening((_, { value }) => (value ? 'it has an external address' : null));
+
+/** With this value nothing runs. */
+export function stopsAt(stopped: Json): DangerRule {
+  const isStopped = (side: readonly Occurrence[]) => side.some(({ value }) => value === stopped);
+  return {
+    kind: 'stopped-workload',
+    needsBothSides: true,
+    find: (path, before, after) =>
+      isStopped(after) && !isStopped(before) ? [`${path} becomes ${stopped}, which stops it`] : [],
+  };
+}
+
+type IsOn = (value: Json) => boolean;
+
+/** APIs spell large numbers, and some flags, as text. */
+const isSet: IsOn = (value) => ![false, 'false', 0, '0', ''].some((off) => off === value);
+
+function losing(kind: FieldDangerKind, isOn: IsOn, describe: (path: string) => string): DangerRule {
+  const isOnIn = (side: readonly Occurrence[]) => side.some(({ value }) => isOn(value));
+  return {
+    kind,
+    needsBothSides: true,
+    find: (path, before, after) => (isOnIn(before) && !isOnIn(after) ? [describe(path)] : []),
+  };
+}
+
+/** The field turns on deletion protection, backups, encryption or logging: with these values, or else with any. */
+export function protects(...values: readonly Json[]): DangerRule {
+  const [only] = values.length === 1 ? values : [];
+  return losing('protection-off', oneOf(values), (path) => `${path}${only ? ` ${only}` : ''} is turned off`);
+}
+
+/** The field's `true` disables a resource that protects, such as a sink for audit logs. */
+export const turnsOff: DangerRule = {
+  kind: 'protection-off',
+  needsBothSides: true,
+  find: (path, [before], [after]) => (after?.value === true && before?.value !== true ? [`${path} becomes true`] : []),
+};
+
+/** The field keeps the public out: with these values, or else with any. */
+export function restricts(...values: readonly Json[]): DangerRule {
+  const describe = (path: string) =>
+    values.length === 1 ? `${path.replace(/.*\./, '')} is no longer ${values[0]}` : `${path} no longer limits access`;
+  return losing('public-access', oneOf(values), describe);
+}
+
+function oneOf(values: readonly Json[]): IsOn {
+  return values.length === 0 ? isSet : (value) => values.includes(value);
+}
+
+/** The field is part of a rule that refuses traffic. `nameOf` names the rule while it is in force, else gives null. */
+export function denies(nameOf: (rule: JsonObject) => string | null): DangerRule {
+  const inForce = (side: readonly Occurrence[]) =>
+    side.flatMap(({ holders }) => nameOf(objectOf(holders.at(-1))) ?? []);
+  return {
+    kind: 'protection-off',
+    needsBothSides: true,
+    find: (_, before, after) =>
+      inForce(before)
+        .filter((name) => !inForce(after).includes(name))
+        .map((name) => `${name} no longer denies`),
+  };
+}
+
+/** The cloud deletes data after this age, or at this time. A new limit is dangerous, and so is an earlier one. */
+export const expiresAfter: DangerRule = {
+  kind: 'data-expiry',
+  needsBothSides: true,
+  find: (path, [before], [after]) => {
+    if (after === undefined || !isSet(after.value)) return [];
+    const wasLater = before === undefined || !isSet(before.value) || amountOf(after.value) < amountOf(before.value);
+    return wasLater ? [`${path} becomes ${inlineValue(after.value)}, which deletes data`] : [];
+  },
+};
+
+/** Of a number, a duration in seconds, or a time. */
+function amountOf(limit: Json): number {
+  const text = String(limit);
+  return /^[\d.]+s?$/.test(text) ? Number.parseFloat(text) : Date.parse(text);
+}
+
+/** The field has rules. `deletingIn` gives those of a value that delete data, and each new one is dangerous. */
+export function deletesData(deletingIn: (value: Json) => readonly Json[]): DangerRule {
+  const rulesIn = (side: readonly Occurrence[]) => side.flatMap(({ value }) => deletingIn(value));
+  return {
+    kind: 'data-expiry',
+    needsBothSides: true,
+    find: (path, before, after) =>
+      rulesIn(after)
+        .filter((rule) => !rulesIn(before).some((known) => jsonEquals(known, rule)))
+        .map((rule) => `${path} gains ${inlineValue(rule)}, which deletes data`),
+  };
+}

@@ -1,0 +1,109 @@
+import { describe, expect, it } from 'vitest';
+import type { JsonObject } from '../../../src/core/values/value.ts';
+import { googleCatalogue } from '../../../src/providers/google/catalogue.ts';
+import { yandexCatalogue } from '../../../src/providers/yandex/catalogue.ts';
+
+const ANY = ['0.0.0.0/0'];
+const SSH = [{ IPProtocol: 'tcp', ports: ['22'] }];
+const DELETE_OLD = { action: { type: 'Delete' }, condition: { age: 30 } };
+const armor = (action: string) => ({ rules: [{ priority: 9, action, match: { config: { srcIpRanges: ANY } } }] });
+const backups = (enabled: boolean) => ({ settings: { backupConfiguration: { enabled } } });
+
+const told = (kind: string, before: JsonObject, after: JsonObject) =>
+  googleCatalogue.dangersOf(kind, before, after).map(({ kind, text }) => `${kind}: ${text}`);
+
+describe('an update', () => {
+  it.each<[string, JsonObject, JsonObject, ...string[]]>([
+    ['compute.firewalls', { sourceRanges: ANY }, { sourceRanges: ANY }],
+    [
+      'compute.firewalls',
+      { sourceRanges: ANY, allowed: [{ IPProtocol: 'icmp' }] },
+      { sourceRanges: ANY, allowed: SSH },
+      'public-access: sourceRanges "0.0.0.0/0", allowed [{ IPProtocol: tcp, ports: ["22"] }]',
+    ],
+    ['compute.firewalls', {}, { sourceRanges: ANY, denied: SSH }],
+    ['compute.firewalls', {}, { sourceRanges: ANY, disabled: true }],
+    [
+      'compute.firewalls',
+      { denied: SSH },
+      { denied: SSH, disabled: true },
+      'protection-off: the rule no longer denies',
+    ],
+    ['compute.securityPolicies', {}, armor('deny(403)')],
+    [
+      'compute.securityPolicies',
+      armor('deny(403)'),
+      armor('allow'),
+      'public-access: rules.match.config.srcIpRanges "0.0.0.0/0"',
+      'protection-off: rule 9 no longer denies',
+    ],
+    ['compute.instances', {}, { networkInterfaces: [{ accessConfigs: [] }] }],
+    ['compute.instances', { deletionProtection: true }, {}, 'protection-off: deletionProtection is turned off'],
+    ['compute.instanceGroupManagers', {}, { targetSize: 0 }, 'stopped-workload: targetSize becomes 0, which stops it'],
+    ['sqladmin.instances', backups(false), backups(true)],
+    [
+      'sqladmin.instances',
+      backups(true),
+      backups(false),
+      'protection-off: settings.backupConfiguration.enabled is turned off',
+    ],
+    [
+      'storage.buckets',
+      { iamConfiguration: { publicAccessPrevention: 'enforced' } },
+      { iamConfiguration: { publicAccessPrevention: 'inherited' } },
+      'public-access: publicAccessPrevention is no longer enforced',
+    ],
+    ['storage.buckets', { lifecycle: { rule: [DELETE_OLD] } }, { lifecycle: { rule: [DELETE_OLD] } }],
+    [
+      'storage.buckets',
+      {},
+      { lifecycle: { rule: [DELETE_OLD, { action: { type: 'SetStorageClass' } }] } },
+      'data-expiry: lifecycle.rule gains { action: { type: Delete }, condition: { age: 30 } }, which deletes data',
+    ],
+    ['logging.buckets', { retentionDays: 30 }, { retentionDays: 400 }],
+    [
+      'logging.buckets',
+      { retentionDays: 400 },
+      { retentionDays: 30 },
+      'data-expiry: retentionDays becomes 30, which deletes data',
+    ],
+    ['logging.sinks', {}, { disabled: true }, 'protection-off: disabled becomes true'],
+    ['secretmanager.secrets', { expireTime: '2030-01-01T00:00:00Z' }, { expireTime: '2031-01-01T00:00:00Z' }],
+    ['pubsub.topics', {}, { sourceRanges: ANY }],
+    ['no.such.kind', {}, { sourceRanges: ANY }],
+  ])('of %s from %j to %j', (kind, before, after, ...expected) => {
+    expect(told(kind, { name: 'a', ...before }, { name: 'a', ...after })).toEqual(expected);
+  });
+});
+
+it('reports only openings for a create, and nothing for a delete', () => {
+  const fields = {
+    settings: { activationPolicy: 'NEVER', deletionProtectionEnabled: true, ipConfiguration: { ipv4Enabled: true } },
+  };
+  expect(googleCatalogue.dangersOf('sqladmin.instances', {}, fields)).toEqual([
+    {
+      kind: 'public-access',
+      path: 'settings.ipConfiguration.ipv4Enabled',
+      text: 'settings.ipConfiguration.ipv4Enabled true',
+    },
+  ]);
+  expect(told('sqladmin.instances', fields, {})).toEqual([]);
+});
+
+it("knows Yandex's kinds", () => {
+  const rules = ['ingress', 'egress'].map((direction) => ({ direction, cidr: ANY[0] ?? '', port: direction.length }));
+  const texts = (kind: string, after: JsonObject) => yandexCatalogue.dangersOf(kind, {}, after).map(({ text }) => text);
+  expect(texts('security_group', { rules })).toEqual(['rules.cidr "0.0.0.0/0", port 7']);
+  expect(texts('instance', { nat: true, address_id: 'e9b' })).toEqual(['it has an external address']);
+  expect(texts('instance', { nat: false })).toEqual([]);
+});
+
+it.each<[string, JsonObject, string | null]>([
+  ['binding', { resource: 'projects/a', role: 'READER', member: 'allUsers' }, 'projects/a'],
+  ['storage.buckets', { acl: [{ role: 'READER', entity: 'allUsers' }] }, null],
+  ['bigquery.datasets', { access: [{ role: 'READER', iamMember: 'allUsers' }, { view: {} }] }, null],
+])('finds the grants of %s', (kind, fields, resource) => {
+  expect(googleCatalogue.grantsIn(kind, fields)).toEqual([
+    { member: 'allUsers', role: 'READER', resource, condition: null, isPublic: true },
+  ]);
+});
