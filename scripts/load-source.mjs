@@ -1,30 +1,37 @@
-import { mkdtempSync, rmSync, symlinkSync } from 'node:fs';
+import { existsSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { rolldown } from 'rolldown';
 import { viteImportGlobPlugin } from 'rolldown/experimental';
+import { rawImports } from './raw-imports.mjs';
 
 export const root = fileURLToPath(new URL('..', import.meta.url));
 
-/** Imports a module that re-exports from src/. It is bundled first, because Node 20 does not read TypeScript. */
-export async function loadSource(text) {
+/**
+ * Imports a module that re-exports from the src/ of `checkout`. It is bundled first, because Node 20 does not read
+ * TypeScript. `besides` has further files for the bundle's folder, by name.
+ */
+export async function loadSource(text, checkout = root, besides = {}) {
   const folder = mkdtempSync(join(root, 'node_modules/.infra-source-'));
   // The module loads its API tables lazily, so the folder must stay until exit.
   process.on('exit', () => rmSync(folder, { recursive: true, force: true }));
-  symlinkSync(join(root, 'src/providers/google/tables/api-tables'), join(folder, 'api-tables'), 'junction');
-  symlinkSync(join(root, 'src/playbook/modules/shipped'), join(folder, 'shipped'), 'junction');
-  const entry = join(root, 'source-entry.ts');
+  symlinkSync(join(checkout, 'src/providers/google/tables/api-tables'), join(folder, 'api-tables'), 'junction');
+  // An older checkout has its modules in the second place.
+  const shipped = ['src/playbook/modules/shipped', 'src/playbook/shipped'].map((path) => join(checkout, path));
+  symlinkSync(shipped.find(existsSync), join(folder, 'shipped'), 'junction');
+  for (const [name, content] of Object.entries(besides)) writeFileSync(join(folder, name), content);
+  const entry = join(checkout, 'source-entry.ts');
   const virtual = {
     name: 'source-entry',
     resolveId: (source) => (source === entry ? entry : null),
     load: (id) => (id === entry ? text : null),
   };
   const build = await rolldown({
-    cwd: root,
+    cwd: checkout,
     input: entry,
     platform: 'node',
     checks: { ineffectiveDynamicImport: false },
-    plugins: [virtual, viteImportGlobPlugin({ root })],
+    plugins: [virtual, rawImports, viteImportGlobPlugin({ root: checkout })],
   });
   await build.write({ dir: folder, format: 'esm', entryFileNames: 'source.mjs', chunkFileNames: '[name].mjs' });
   await build.close();
