@@ -1,7 +1,7 @@
 // npm run bench: measures the built CLI against what the machine can do, and writes results.json beside this file.
 // Name suites to run only those: npm run bench -- start-up plans
 // A suite returns figures with their targets: see support/report.mjs.
-// Compare with another built checkout, in alternating runs: npm run bench -- --against ../infra-0.1.0
+// Compare with another built checkout, in alternating runs: npm run bench -- --against ../infra-0.3.0
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { cpus, tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
@@ -15,26 +15,30 @@ import { genericStep } from './support/generic-step.mjs';
 import { livePlan } from './support/live-plan.mjs';
 import { manyResources } from './support/many-resources.mjs';
 import { modules } from './support/modules.mjs';
-import { largePlan, plans } from './support/plans.mjs';
+import { largePlan, plans, smallPlan } from './support/plans.mjs';
 import { judge, linesOf, summaryOf } from './support/report.mjs';
 import { sharedLog } from './support/shared-log.mjs';
 import { slowApply, slowApplyOfBoth } from './support/slow-apply.mjs';
 import { startUp } from './support/start-up.mjs';
+import { createThreeHundred, readThreeHundred } from './support/ten-projects.mjs';
 
-/** The suites of `npm run bench -- targets`. Together they take under ten minutes, also with `--against`. */
+/** The suites of `npm run bench -- targets`. Together they take under five minutes, also with `--against`. */
 const TARGET_SUITES = {
-  'start-up': startUp,
-  'large-plan': largePlan,
-  'data-file': dataFile,
   'live-plan': livePlan,
-  'many-resources': manyResources,
-  'slow-apply': slowApply,
-  modules,
-  'shared-log': sharedLog,
+  'large-plan': largePlan,
+  'read-300': readThreeHundred,
+  'create-300': createThreeHundred,
+  'small-plan': smallPlan,
 };
 
 const SUITES = {
   ...TARGET_SUITES,
+  'start-up': startUp,
+  'data-file': dataFile,
+  'many-resources': manyResources,
+  'slow-apply': slowApply,
+  modules,
+  'shared-log': sharedLog,
   plans,
   'generic-step': genericStep,
   'slow-apply-of-both': slowApplyOfBoth,

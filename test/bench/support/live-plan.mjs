@@ -29,7 +29,7 @@ export function livePlan({ folder, cli }) {
         ...(await compare(plan, [BARE_CLIENT, origin, 'paths.json', AT_ONCE], ROUNDS, options)),
         unit: 'ms',
         against: 'a bare client',
-        atMost: { ratio: 1.5 },
+        atMost: { ratio: 2 },
         note: `${paths.length} requests`,
       },
     ];

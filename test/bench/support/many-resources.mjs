@@ -2,10 +2,10 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { withEmulator } from './emulated.mjs';
 import { round, run } from './measure.mjs';
+import { resourcesIn, seedOfProjects } from './playbooks.mjs';
 
 const PROJECTS = Array.from({ length: 20 }, (_, index) => `bench-project-${index}`);
 const EACH = 20;
-/** By action: the input. `$project` and `$id` stand for the loop's values. */
 const KINDS = {
   'pubsub.topics': { name: 'projects/$project/topics/$id', labels: { team: 'web' } },
   'secretmanager.secrets': { name: 'projects/$project/secrets/$id', replication: { automatic: {} } },
@@ -18,12 +18,8 @@ const RESOURCES = PROJECTS.length * EACH * Object.keys(KINDS).length;
 /** The requests that a plan and a drift check send for 2,000 generic resources that are as declared. */
 export async function manyResources({ folder, cli, isOther }) {
   if (isOther) return [];
-  const seed = {
-    organizations: [{ id: '1000', displayName: 'bench.example' }],
-    projects: PROJECTS.map((projectId) => ({ projectId, parent: 'organizations/1000' })),
-  };
-  return await withEmulator({ folder, cli }, seed, 0, async ({ origin, requests, env }) => {
-    writeFileSync(join(folder, 'resources.yaml'), JSON.stringify(playbook(origin)));
+  return await withEmulator({ folder, cli }, seedOfProjects(PROJECTS), 0, async ({ origin, requests, env }) => {
+    writeFileSync(join(folder, 'resources.yaml'), resourcesIn(origin, PROJECTS, EACH, KINDS));
     const infra = async (...args) => {
       const { ms, stdout } = await run([cli, ...args, 'resources.yaml', '--format', 'json', '-q'], {
         cwd: folder,
@@ -45,25 +41,4 @@ export async function manyResources({ folder, cli, isOther }) {
     };
     return [await figureOf('plan', 'none'), await figureOf('drift', 'in_sync')];
   });
-}
-
-function playbook(origin) {
-  const places = PROJECTS.flatMap((project) =>
-    Array.from({ length: EACH }, (_, index) => ({ project, id: `${project}-thing-${index}` })),
-  );
-  const workflow = Object.entries(KINDS).map(([kind, { name, ...fields }]) => ({
-    step: kind.replace('.', '_'),
-    loop: { in: '{{ workload.places }}', iterator: 'place' },
-    action: `google.${kind}.ensure`,
-    input: { name: name.replace(/\$(\w+)/g, '{{ iter.place.$1 }}'), ...fields },
-  }));
-  const auth = { type: 'bearer', token_env: 'INFRA_BENCH_TOKEN' };
-  return {
-    apiVersion: 'infra/v1',
-    kind: 'Playbook',
-    metadata: { name: 'resources' },
-    workload: { places },
-    defaults: { stack: 'bench', reconcile: 'enforce', endpoint: origin, auth, poll: { interval_ms: 1 } },
-    workflow,
-  };
 }

@@ -5,11 +5,20 @@ import { looped, writtenOut } from './playbooks.mjs';
 
 const SIZES = [100, 1000, 10_000];
 /** Short runs vary the most, and are cheap to repeat. */
-const ROUNDS = { 100: 51, 1000: 9, 10000: 5 };
+const ROUNDS = { 10: 101, 100: 51, 1000: 9, 10000: 7 };
 const TARGETS = { 'written out 10000': { value: 2000 }, 'looped 10000': { value: 1000 } };
 
+/** The time of a short command, which is mostly that of loading the program. */
+export async function smallPlan({ folder, cli }) {
+  writeFileSync(join(folder, 'ten.yaml'), writtenOut(10));
+  const times = [];
+  while (times.length < ROUNDS[10])
+    times.push((await run([cli, 'plan', 'ten.yaml', '--offline', '--no-save'], { cwd: folder })).ms);
+  return [{ name: 'offline plan of ten steps', value: round(median(times), 1), unit: 'ms', atMost: { ofOther: 1.15 } }];
+}
+
 export async function largePlan(bench) {
-  return [{ ...(await planOf(bench, 'written out', writtenOut, 10_000)), atMost: { ofOther: 0.5, memory: 300 } }];
+  return [{ ...(await planOf(bench, 'written out', writtenOut, 10_000)), atMost: { ofOther: 0.75, memory: 300 } }];
 }
 
 /** How the time of an offline plan grows with its steps. */

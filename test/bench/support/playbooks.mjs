@@ -92,6 +92,36 @@ function projectsOf(folders, each) {
   );
 }
 
+/** `each` resources of every kind in every project. In a kind's input, `$project` and `$id` stand for the loop's values. */
+export function resourcesIn(origin, projects, each, inputsByKind) {
+  const places = projects.flatMap((project) =>
+    Array.from({ length: each }, (_, index) => ({ project, id: `${project}-thing-${index}` })),
+  );
+  const workflow = Object.entries(inputsByKind).map(([kind, input]) => ({
+    step: kind.replace('.', '_'),
+    loop: { in: '{{ workload.places }}', iterator: 'place' },
+    action: `google.${kind}.ensure`,
+    input,
+  }));
+  const auth = { type: 'bearer', token_env: 'INFRA_BENCH_TOKEN' };
+  const playbook = {
+    apiVersion: 'infra/v1',
+    kind: 'Playbook',
+    metadata: { name: 'resources' },
+    workload: { places },
+    defaults: { stack: 'bench', reconcile: 'enforce', endpoint: origin, auth, poll: { interval_ms: 1 } },
+    workflow,
+  };
+  return JSON.stringify(playbook).replace(/\$(project|id)/g, '{{ iter.place.$1 }}');
+}
+
+export function seedOfProjects(projects) {
+  return {
+    organizations: [{ id: ORG, displayName: 'bench.example' }],
+    projects: projects.map((projectId) => ({ projectId, parent: `organizations/${ORG}` })),
+  };
+}
+
 /** Many grants on the policy of one organisation. */
 export function grants(origin, count) {
   return `${head('grants')}workload: { members: [${Array.from({ length: count }, (_, index) => `"user:person${index}@example.com"`).join(', ')}] }
