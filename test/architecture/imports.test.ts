@@ -133,11 +133,11 @@ test('providers know nothing of each other', () => {
   expect(offending(breaks)).toEqual([]);
 });
 
-test('core and views do no I/O: they know only a hash, the line diff and the layout of a graph', () => {
+test('core and views do no I/O: they know only a hash, the line diff, IP addresses and the layout of a graph', () => {
   const breaks = ({ file, target }: ImportSite) =>
     ['core', 'views'].includes(layerOf(file)) &&
     !target.startsWith('src/') &&
-    !['node:crypto', 'diff/lib/diff/array.js', '@dagrejs/dagre'].includes(target);
+    !['node:crypto', 'diff/lib/diff/array.js', '@dagrejs/dagre', 'ipaddr.js'].includes(target);
   expect(offending(breaks)).toEqual([]);
 });
 

@@ -1,13 +1,14 @@
 // Texts that open a door to whoever reads them, although no password is named. A playbook may declare them in plain
 // text; an import does not write them, and a plan does not print a live one.
+
 import { namedValueAt } from './named-values.ts';
 import { type Keys, memberAt, type Rendered } from './secret.ts';
 import { isPublicText, isSecretLeaf } from './secret-places.ts';
+import { secretWords } from './secret-words.ts';
 
 const URL_PARTS = /\b([a-z][a-z\d+.-]{0,30}):\/\/([^\s/?#"']*)([^\s?#"']*)([^\s"']*)/gi;
 /** `$X`, `{x}` and `<x>` only stand for a value. */
-const QUERY_CREDENTIAL =
-  /[?&#;][\w.-]*(token|key|secret|password|pwd|sig|signature|auth|code|credential)=([^\s&$%{<]|%[\da-f]{2})/i;
+const QUERY_CREDENTIAL = new RegExp(String.raw`[?&#;][\w.-]*${secretWords('query')}=([^\s&$%{<]|%[\da-f]{2})`, 'i');
 const HOOK_HOST = /(^|[.-])(web)?hooks?[.-]/i;
 const HOOK_PATH = /\/(incoming-?)?(web)?hooks?\w*\/(.*\/)?(?=[\w-]*\d)(?=[\w-]*[a-z])[\w-]{8}/i;
 /** A long run of letters and digits, or a UUID. */

@@ -1,4 +1,5 @@
 import { canonicalJson, type ExactJson, type Json, sha256Hex } from '../values/value.ts';
+import { secretWords } from './secret-words.ts';
 
 /** Replaces a secret in all printed and stored data. */
 export const REDACTED = '***redacted***';
@@ -6,7 +7,7 @@ export const REDACTED = '***redacted***';
 /** Stands for a live secret that is not the declared one. */
 export const OTHER_SECRET = `${REDACTED} (differs)`;
 
-const SENSITIVE = /token|authorization|secret|password|passwd|credential|private_key|api_key|apikey|access_key/;
+const SENSITIVE = new RegExp(secretWords('key'));
 /** Nothing below these keys is redacted, whatever its name. */
 const PUBLIC_SUBTREES: ReadonlySet<string> = new Set(['labels', 'condition', 'conditions', 'description', 'desc']);
 

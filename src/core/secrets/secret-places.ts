@@ -3,11 +3,12 @@
 import { isJsonObject, type Json, listOf, objectOf } from '../values/value.ts';
 import { REDACTED } from './redaction.ts';
 import { elementName, type Keys, mapLeaves, memberAt, type Rendered } from './secret.ts';
+import { secretWords } from './secret-words.ts';
 
-const KEY_KINDS = 'api|private|secret|access|signing|encryption|license|service|account|master|auth';
-const SECRET_WORDS = `[a-z]*(password|passwd|passphrase|secret|token|apikey)|credentials?|authorization|(${KEY_KINDS}) ?key`;
-const HAS_SECRET_WORD = new RegExp(`\\b(${SECRET_WORDS})\\b| (pass|pwd|pw)$|^cookie$`);
-const ENDS_WITH_SECRET_WORD = new RegExp(`(\\b(${SECRET_WORDS})| (pass|pwd|pw))( string| value| data)?$`);
+const SECRET_WORD = `\\b([a-z]*${secretWords('word ending')}|${secretWords('word')})`;
+const LAST_WORD = ` ${secretWords('last word')}`;
+const HAS_SECRET_WORD = new RegExp(`${SECRET_WORD}\\b|${LAST_WORD}$|^${secretWords('whole name')}$`);
+const ENDS_WITH_SECRET_WORD = new RegExp(`(${SECRET_WORD}|${LAST_WORD})( string| value| data)?$`);
 
 /** A variable such as `STRIPE_KEY` holds a credential, unless it is one of the keys that are public or identify things. */
 const KEY_VARIABLE = /^[A-Z][A-Z\d_]*_KEY$/;
@@ -30,7 +31,7 @@ const INLINE_PASSWORD = /^(?!.*\n).*[\s;&?]password=[^\s$%{<'"]/i;
 /** A pair written as one element of a list: `--db-password=x`, `X-Api-Key: x`. `$X` only refers to a variable. */
 const PAIR_TEXT = /^-{0,2}(\w[\w.-]*)(?:=|: ?)([^$\s].*)$/;
 /** Spares most keys the work of being split into words. */
-const MAY_BE_SECRET = /pass|pw|secret|token|key|credential|authorization|cookie/i;
+const MAY_BE_SECRET = new RegExp(`key|${secretWords('word ending', 'word', 'last word', 'whole name')}`, 'i');
 
 function wordsOf(name: string): string {
   const spaced = name.replace(/([a-z\d])([A-Z])/g, '$1 $2').toLowerCase();

@@ -1,5 +1,6 @@
 import type { IncomingHttpHeaders } from 'node:http';
 import { setTimeout as pause } from 'node:timers/promises';
+import { backoff } from '../../core/backoff.ts';
 import type { HttpClient } from '../../http/client.ts';
 import type { HttpProxy } from '../../http/proxy.ts';
 
@@ -37,8 +38,7 @@ export type Exchange =
   | { readonly kind: 'lost'; readonly why: string; readonly isTransient: boolean };
 
 const MAX_TRIES = 5;
-const BASE_MS = 500;
-const CAP_MS = 30_000;
+const LONGEST_ASKED_MS = 30_000;
 const TRANSIENT_STATUS: ReadonlySet<number> = new Set([429, 500, 502, 503, 504]);
 
 /** Retries transient failures. Redirects are not followed: the token goes nowhere else. */
@@ -52,9 +52,7 @@ export async function getPage(server: EhdbServer, http: HttpClient, after: numbe
     const exchange = await getOnce(server, http, url);
     const isTransient = exchange.kind === 'lost' ? exchange.isTransient : TRANSIENT_STATUS.has(exchange.status);
     if (!isTransient || tries === MAX_TRIES) return exchange;
-    // Full jitter: between 0 and the exponential bound.
-    const backoff = timing.random() * Math.min(CAP_MS, BASE_MS * 2 ** tries);
-    await timing.sleep(Math.max(askedDelay(exchange), backoff), signal);
+    await timing.sleep(Math.max(askedDelay(exchange), backoff(tries, timing.random)), signal);
   }
 }
 
@@ -87,5 +85,5 @@ function lost(why: string, isTransient: boolean): Exchange {
 function askedDelay(exchange: Exchange): number {
   if (exchange.kind === 'lost') return 0;
   const asked = String(exchange.headers['retry-after'] ?? '');
-  return /^\d{1,6}$/.test(asked) ? Math.min(Number(asked) * 1000, CAP_MS) : 0;
+  return /^\d{1,6}$/.test(asked) ? Math.min(Number(asked) * 1000, LONGEST_ASKED_MS) : 0;
 }

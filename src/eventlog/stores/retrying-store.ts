@@ -1,11 +1,12 @@
 import { setMaxListeners } from 'node:events';
 import { setTimeout as pause } from 'node:timers/promises';
+import { type BackoffCurve, backoff } from '../../core/backoff.ts';
 import { failure } from '../../core/diagnostics.ts';
 import type { DeletionTarget } from '../event-log.ts';
 import { type Listed, type ObjectStore, type Page, TryAgain, unavailable } from './object-store.ts';
 
 const PAGE_SIZE = 1000;
-const BACKOFF_MS = { first: 50, longest: 2000 };
+const RETRIES: BackoffCurve = { firstMs: 50, longestMs: 2000, jitter: [0.5, 1] };
 const SHORTEST_ATTEMPT_MS = 1000;
 /** An upload gets the extra time that it takes on a line this slow. */
 const SLOWEST_BYTES_PER_MS = 100;
@@ -119,8 +120,9 @@ export class RetryingStore {
     const leftMs = failures.since + this.#patienceMs - performance.now();
     if (leftMs <= 0)
       throw unavailable(this.url, `${message}, and retrying for ${this.#patienceMs / 1000} s did not help`, hint);
-    const boundMs = Math.min(BACKOFF_MS.longest, this.#patienceMs / 8, BACKOFF_MS.first * 2 ** failures.count);
+    const curve = { ...RETRIES, longestMs: Math.min(RETRIES.longestMs, this.#patienceMs / 8) };
+    const waitMs = backoff(failures.count, Math.random, curve);
     failures.count += 1;
-    await pause(Math.min(leftMs, boundMs * (0.5 + Math.random() / 2)));
+    await pause(Math.min(leftMs, waitMs));
   }
 }

@@ -65,7 +65,11 @@ function unstarted(end: 'not_started' | 'prevented'): CommandResult {
 
 type Child = NonNullable<ReturnType<typeof start>>;
 
-/** Waits for a child, and kills it on a timeout, an abort or too much output. */
+/**
+ * Waits for a child, and kills it on a timeout, an abort or too much output. execa's `timeout`, `cancelSignal` and
+ * `maxBuffer` can't do this. They stop only the child, so the real `yc` behind a wrapper script would go on writing to
+ * the cloud. execa also waits until the pipes close, which such a process can put off for ever.
+ */
 function watch(child: Child, pid: number, options: Options, timeoutMs: number): Promise<CommandResult> {
   const { signal, graceMs = GRACE_MS, maxBytes = MAX_BYTES } = options;
   const started = Date.now();

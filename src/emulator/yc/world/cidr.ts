@@ -1,3 +1,5 @@
+import ipaddr from 'ipaddr.js';
+
 export interface Cidr {
   readonly first: number;
   readonly last: number;
@@ -17,10 +19,8 @@ export function parseCidr(text: string): Cidr | undefined {
 }
 
 export function parseIpv4(text: string): number | undefined {
-  const parts = text.split('.');
-  if (parts.length !== 4 || !parts.every((part) => /^(?:0|[1-9]\d{0,2})$/.test(part) && Number(part) < 256))
-    return undefined;
-  return parts.reduce((sum, part) => sum * 256 + Number(part), 0);
+  if (!ipaddr.IPv4.isValidFourPartDecimal(text)) return undefined;
+  return ipaddr.IPv4.parse(text).octets.reduce((sum, octet) => sum * 256 + octet, 0);
 }
 
 export function ipv4(value: number): string {

@@ -1,4 +1,5 @@
 import type { Clash } from '../../../core/steps/resource.ts';
+import { overlaps, parseCidr } from '../../../core/values/cidr.ts';
 import { type JsonObject, listAt, textAt } from '../../../core/values/value.ts';
 
 /** By kind: whether Google refuses to have two resources of different names at once. */
@@ -22,7 +23,11 @@ function rulesClash(a: JsonObject, b: JsonObject): boolean {
 
 function subnetsClash(a: JsonObject, b: JsonObject): boolean {
   const projectOf = (subnet: JsonObject) => scopeOf(subnet).split('/')[1];
-  return projectOf(a) === projectOf(b) && share(a, b, 'network') && overlap(addressesOf(a), addressesOf(b));
+  // A range that is not known yet overlaps nothing.
+  const [one, other] = [parseCidr(textAt(a, 'ipCidrRange')), parseCidr(textAt(b, 'ipCidrRange'))];
+  return (
+    projectOf(a) === projectOf(b) && share(a, b, 'network') && one !== null && other !== null && overlaps(one, other)
+  );
 }
 
 /** Only internal addresses: a public one can't be reserved again once it is released. */
@@ -60,10 +65,4 @@ function portsOf(rule: JsonObject): readonly Range[] {
     const [first, last = first] = String(ports).split('-');
     return [Number(first), Number(last)];
   });
-}
-
-function addressesOf(subnet: JsonObject): Range {
-  const [address = '', bits] = textAt(subnet, 'ipCidrRange').split('/');
-  const first = address.split('.').reduce((sum, octet) => sum * 256 + Number(octet), 0);
-  return [first, first + 2 ** (32 - Number(bits)) - 1];
 }

@@ -1,8 +1,9 @@
+import { type BackoffCurve, backoff } from '../../../core/backoff.ts';
 import { type Diagnostic, diagnostic } from '../../../core/diagnostics.ts';
 import type { PollSpec } from '../../../core/steps/step.ts';
 import { isJsonObject, type JsonObject } from '../../../core/values/value.ts';
 import { isTimeUp } from '../../../http/client.ts';
-import type { ApiFailure, GoogleClient, GoogleService } from './client.ts';
+import type { ApiFailure, ApiResult, GoogleClient, GoogleService } from './client.ts';
 import { failureOfOperationError } from './failures.ts';
 import type { Timing } from './timing.ts';
 
@@ -35,10 +36,7 @@ export interface Polling {
   readonly read?: OperationReader | undefined;
 }
 
-const FIRST_POLL_MS = 500;
-const GROWTH = 1.5;
-const JITTER = 0.2;
-const LONGEST_INTERVAL_MS = 10_000;
+const POLLS: BackoffCurve = { firstMs: 500, longestMs: 10_000, growth: 1.5, jitter: [0.8, 1.2] };
 /** One poll with its retries. */
 const POLL_BUDGET_MS = 30_000;
 /** An earlier run's operation counts as expired after this many 404s in a row. */
@@ -84,41 +82,57 @@ function readOperation(service: GoogleService, body: JsonObject): OperationState
 
 /** Pauses grow up to the step's interval. Attempts count from 1. */
 export function pauseBefore(attempt: number, { intervalMs }: PollSpec, timing: Timing): number {
-  const interval = Math.min(intervalMs, LONGEST_INTERVAL_MS, FIRST_POLL_MS * GROWTH ** (attempt - 1));
-  return interval * (1 - JITTER + 2 * JITTER * timing.random());
+  return backoff(attempt - 1, () => timing.random(), { ...POLLS, longestMs: Math.min(POLLS.longestMs, intervalMs) });
 }
 
 /** Outlasts server errors, rate limits and 404s. It keeps polling `name`, even if an answer has another. */
 async function pollUntilDone(name: string, polling: Polling, expiredAfter: number): Promise<Sent> {
-  const { client, service, poll, timing, signal, read = readOperation } = polling;
+  const { poll, timing, signal } = polling;
   const deadline = timing.now() + poll.maxWaitSecs * 1000;
-  let notFound = 0;
-  let failedPolls = 0;
-  for (let attempt = 1; attempt <= poll.maxAttempts && timing.now() < deadline; attempt += 1) {
-    await timing.sleep(Math.min(deadline - timing.now(), pauseBefore(attempt, poll, timing)), signal);
+  const leftMs = () => deadline - timing.now();
+  const inARow = { notFound: 0, failed: 0 };
+  for (let attempt = 1; attempt <= poll.maxAttempts && leftMs() > 0; attempt += 1) {
+    await timing.sleep(Math.min(leftMs(), pauseBefore(attempt, poll, timing)), signal);
     if (signal?.aborted === true) return interrupted(name, signal);
     polling.onOperation?.(name, attempt);
 
-    const budgetMs = Math.max(0, Math.min(POLL_BUDGET_MS, deadline - timing.now()));
-    const answer = await client.call({ service, method: 'GET', path: name, repeatability: 'read', budgetMs, signal });
-    notFound = answer.kind === 'refused' && answer.failure.status === 404 ? notFound + 1 : 0;
-    if (notFound >= expiredAfter) return expired(name);
-    failedPolls = answer.kind === 'ok' ? 0 : failedPolls + 1;
-    if (failedPolls >= MOST_FAILED_POLLS) return unanswered(name);
-    if (answer.kind === 'ok') {
-      const state = read(service, answer.body);
-      const isEmpty = state.kind === 'ok' && state.body === null && answer.body['done'] !== true;
-      if (state.kind !== 'running' && !isEmpty) return state;
-    } else if (answer.kind === 'refused') {
-      const { status, diagnostic: why } = answer.failure;
-      const isTransient = status >= 500 || [404, 408, 429].includes(status) || why.code === 'THROTTLED';
-      if (!isTransient) return status === 401 ? signedOut(name, why) : unconfirmed(why);
-    } else {
-      const end = afterNoAnswer(name, answer.diagnostic);
-      if (end !== null) return end;
-    }
+    const answer = await pollOnce(name, polling, leftMs());
+    inARow.notFound = isNotFound(answer) ? inARow.notFound + 1 : 0;
+    inARow.failed = answer.kind === 'ok' ? 0 : inARow.failed + 1;
+    if (inARow.notFound >= expiredAfter) return expired(name);
+    if (inARow.failed >= MOST_FAILED_POLLS) return unanswered(name);
+    const end = endOfPolling(name, answer, polling);
+    if (end !== null) return end;
   }
   return stillRunning(name, poll);
+}
+
+function pollOnce(name: string, { client, service, signal }: Polling, leftMs: number): Promise<ApiResult> {
+  const budgetMs = Math.max(0, Math.min(POLL_BUDGET_MS, leftMs));
+  return client.call({ service, method: 'GET', path: name, repeatability: 'read', budgetMs, signal });
+}
+
+function isNotFound(answer: ApiResult): boolean {
+  return answer.kind === 'refused' && answer.failure.status === 404;
+}
+
+/** Null: polling goes on. */
+function endOfPolling(name: string, answer: ApiResult, polling: Polling): Sent | null {
+  if (answer.kind === 'ok') return afterAnswer(answer.body, polling);
+  return answer.kind === 'refused' ? afterRefusal(name, answer.failure) : afterNoAnswer(name, answer.diagnostic);
+}
+
+/** An empty answer does not say that the operation is done. */
+function afterAnswer(body: JsonObject, { service, read = readOperation }: Polling): Sent | null {
+  const state = read(service, body);
+  const isEmpty = state.kind === 'ok' && state.body === null && body['done'] !== true;
+  return state.kind === 'running' || isEmpty ? null : state;
+}
+
+function afterRefusal(name: string, { status, diagnostic: why }: ApiFailure): Sent | null {
+  const isTransient = status >= 500 || [404, 408, 429].includes(status) || why.code === 'THROTTLED';
+  if (isTransient) return null;
+  return status === 401 ? signedOut(name, why) : unconfirmed(why);
 }
 
 /** Null if a later poll may succeed, also after a token could not be renewed for a moment. */

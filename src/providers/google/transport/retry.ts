@@ -1,3 +1,4 @@
+import { type BackoffCurve, backoff } from '../../../core/backoff.ts';
 import { type Diagnostic, diagnostic } from '../../../core/diagnostics.ts';
 import { isTimeUp, type Unanswered } from '../../../http/client.ts';
 import type { ApiCall, ApiFailure, ApiResult } from './client.ts';
@@ -10,12 +11,10 @@ export type Attempt =
   /** There is no token, or no lease. */
   | { readonly kind: 'withheld'; readonly why: Diagnostic };
 
-const BASE_MS = 500;
-const CAP_MS = 30_000;
 const MAX_TRIES = 6;
 /** Folder creates and moves have a quota of six a minute. */
 const FOLDER_FLOOR_MS = 10_000;
-const BUSY_MS = { least: 5_000, most: 60_000 } as const;
+const WHILE_BUSY: BackoffCurve = { firstMs: 10_000, longestMs: 60_000, shortestMs: 5_000 };
 
 /** Decides when one call is sent again, and what its attempts add up to. */
 export class Retries {
@@ -52,11 +51,8 @@ export class Retries {
     }
     // One retry, at once: the client refreshes the token first.
     if (status === 401) return waits.token++ === 0 ? 0 : null;
-    if (status === 400 && isActivationBusy(failure)) {
-      waits.busy += 1;
-      const bound = Math.min(BUSY_MS.most, BUSY_MS.least * 2 ** waits.busy);
-      return Math.max(retryDelayMs, BUSY_MS.least + this.#random() * (bound - BUSY_MS.least));
-    }
+    if (status === 400 && isActivationBusy(failure))
+      return Math.max(retryDelayMs, backoff(waits.busy++, this.#random, WHILE_BUSY));
     if (status === 408 || (isCollision(failure) && ['read', 'idempotent'].includes(repeatability)))
       return this.#afterFault(retryDelayMs);
     if (repeatability !== 'once') return [500, 502, 503, 504].includes(status) ? this.#afterFault(retryDelayMs) : null;
@@ -131,11 +127,6 @@ export class Retries {
 function outcomeUnknown(why: string): ApiResult {
   const detail = `The write was sent, and it is not known whether it was carried out (${why}).`;
   return { kind: 'lost', diagnostic: diagnostic('OUTCOME_UNKNOWN', detail) };
-}
-
-/** Full jitter: between 0 and the exponential bound. */
-export function backoff(attempt: number, random: () => number): number {
-  return random() * Math.min(CAP_MS, BASE_MS * 2 ** attempt);
 }
 
 function isQuotaUsedUp(failure: ApiFailure): boolean {

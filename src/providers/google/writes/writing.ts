@@ -1,3 +1,4 @@
+import { backoff } from '../../../core/backoff.ts';
 import type { WriteOperation } from '../../lifecycle-provider.ts';
 import type { Writing } from '../definition/define-resource.ts';
 import { isPolicyWrite } from '../iam/requests.ts';
@@ -5,7 +6,6 @@ import { LOOKS_MS } from '../reads/observing.ts';
 import { Reads } from '../reads/reads.ts';
 import type { ApiCall, ApiRequest, Repeatability } from '../transport/client.ts';
 import { awaitOperation, type Polling, resumeOperation, type Sent } from '../transport/operations.ts';
-import { backoff } from '../transport/retry.ts';
 import type { Timing } from '../transport/timing.ts';
 import { patientReader } from './patience.ts';
 

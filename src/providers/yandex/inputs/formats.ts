@@ -1,5 +1,5 @@
-import { isIPv4 } from 'node:net';
 import { refusedCharacter } from '../../../core/text/characters.ts';
+import { type Cidr, formatAddress, parseCidr } from '../../../core/values/cidr.ts';
 import type { Rule } from '../../kit/inputs.ts';
 
 export const LABEL_LENGTH = 63;
@@ -72,22 +72,19 @@ export function ruleDescriptionRule(value: string): string | null {
   return descriptionRule(value);
 }
 
-/** An IPv4 network, with its first and last address as numbers. Null if it has leading zeros or host bits. */
-export function parseCidr(text: string): { first: number; last: number; prefix: number } | null {
-  const [, address = '', bits] = /^([\d.]+)\/([12]?\d|3[0-2])$/.exec(text) ?? [];
-  if (!isIPv4(address)) return null;
-  const first = address.split('.').reduce((sum, octet) => sum * 256 + Number(octet), 0);
-  const size = 2 ** (32 - Number(bits));
-  return first % size === 0 ? { first, last: first + size - 1, prefix: Number(bits) } : null;
+/** Null if it has leading zeros or host bits. */
+export function ipv4Network(text: string): Cidr | null {
+  const cidr = parseCidr(text);
+  return cidr?.bits === 32 && text === `${formatAddress(cidr.first, 32)}/${cidr.prefix}` ? cidr : null;
 }
 
 export function cidrRule(text: string): string | null {
-  if (parseCidr(text) !== null) return null;
+  if (ipv4Network(text) !== null) return null;
   return `${quoted(text)} is not an IPv4 network such as 10.42.0.0/24; the host bits must be zero.`;
 }
 
 export function subnetCidrRule(text: string): string | null {
-  const cidr = parseCidr(text);
+  const cidr = ipv4Network(text);
   if (cidr === null) return cidrRule(text);
   return cidr.prefix >= 16 && cidr.prefix <= 28 ? null : `A subnet has a prefix from /16 to /28, not /${cidr.prefix}.`;
 }

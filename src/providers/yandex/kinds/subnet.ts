@@ -3,7 +3,7 @@ import type { Diagnostic } from '../../../core/diagnostics.ts';
 import { textAt } from '../../../core/values/value.ts';
 import { problem, textField } from '../../kit/inputs.ts';
 import { stepDiagnostic } from '../../kit/linking.ts';
-import { parseCidr, subnetCidrRule } from '../inputs/formats.ts';
+import { ipv4Network, subnetCidrRule } from '../inputs/formats.ts';
 import { DESCRIPTION, defineKind, dependency, type LinkedStep, ZONE } from '../kind.ts';
 import { base, id, listOf, word } from '../yc/answers.ts';
 import { network } from './network.ts';
@@ -40,10 +40,10 @@ export const subnet = defineKind({
 function overlappingRanges(subnets: readonly LinkedStep[]): readonly Diagnostic[] {
   const ranges = subnets.flatMap(({ step, values, needs }) => {
     const text = textAt(values, 'ipv4_cidr');
-    const [cidr, parent] = [parseCidr(text), needs.get('network_id')?.step.address];
+    const [cidr, parent] = [ipv4Network(text), needs.get('network_id')?.step.address];
     return cidr === null || parent === undefined ? [] : [{ step, text, cidr, parent }];
   });
-  ranges.sort((a, b) => a.cidr.first - b.cidr.first || a.cidr.prefix - b.cidr.prefix);
+  ranges.sort((a, b) => Number(a.cidr.first - b.cidr.first) || a.cidr.prefix - b.cidr.prefix);
   const last = new Map<string, (typeof ranges)[number]>();
   const found: Diagnostic[] = [];
   for (const range of ranges) {

@@ -1,3 +1,4 @@
+import { backoff } from '../../../../core/backoff.ts';
 import { type Diagnostic, diagnostic } from '../../../../core/diagnostics.ts';
 import type { PresentObservation } from '../../../../core/steps/resource.ts';
 import { displayObject, type Json, type JsonObject, jsonEquals, omit } from '../../../../core/values/value.ts';
@@ -7,7 +8,6 @@ import type { Writing } from '../../definition/define-resource.ts';
 import { LOOKS_MS, looksWithin } from '../../reads/observing.ts';
 import type { Reads } from '../../reads/reads.ts';
 import type { Unfinished } from '../../transport/operations.ts';
-import { backoff } from '../../transport/retry.ts';
 import { scrub } from '../../transport/vendor-text.ts';
 import { done, failed, noop, partlyDone, uncertain, unfinished } from '../../writes/results.ts';
 import { type OpenSecrets, openSecrets } from '../../writes/secrets.ts';

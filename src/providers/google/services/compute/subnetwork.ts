@@ -1,3 +1,4 @@
+import { contains, parseCidr } from '../../../../core/values/cidr.ts';
 import type { Json } from '../../../../core/values/value.ts';
 import { refine } from '../../generic/model/refine.ts';
 import { withNetworkPath } from './network.ts';
@@ -36,12 +37,6 @@ export const refinement = refine('compute.subnetworks', {
 });
 
 function containsRange(outer: Json, inner: Json | undefined): boolean {
-  const [wide, narrow] = [rangeOf(String(outer)), rangeOf(String(inner))];
-  return wide.start <= narrow.start && narrow.end <= wide.end;
-}
-
-function rangeOf(cidr: string): { start: number; end: number } {
-  const [address = '', length] = cidr.split('/');
-  const start = address.split('.').reduce((sum, byte) => sum * 256 + Number(byte), 0);
-  return { start, end: start + 2 ** (32 - Number(length)) };
+  const [wide, narrow] = [parseCidr(String(outer)), parseCidr(String(inner))];
+  return wide !== null && narrow !== null && contains(wide, narrow);
 }
