@@ -22,6 +22,8 @@ const CONSTANTS = {
   INFRA_VERSION: JSON.stringify(version),
   // AWS's warning is about its later versions, and the bundled one is pinned.
   'process.env.AWS_SDK_JS_NODE_VERSION_SUPPORT_WARNING_DISABLED': '"true"',
+  // With it, the probe of the metadata server prints its errors.
+  'process.env.DEBUG_AUTH': 'undefined',
 };
 
 /** Defers loading slow, rarely used Node modules until one of their functions is called. */
@@ -56,6 +58,15 @@ const yamlWithoutDebugging = {
   transform: {
     filter: { id: /node_modules[\\/]yaml[\\/]/ },
     handler: (code) => ({ code: code.replace(/node_process\.env\.LOG_(TOKENS|STREAM)/g, 'false'), map: null }),
+  },
+};
+
+/** These two would print requests and tokens under DEBUG and GOOGLE_SDK_NODE_LOGGING, and they write to the environment. */
+const signInWithoutDebugging = {
+  name: 'sign-in-without-debugging',
+  transform: {
+    filter: { id: /node_modules[\\/](debug|google-logging-utils)[\\/]/ },
+    handler: (code) => ({ code: code.replaceAll('process.env', 'Object({ })'), map: null }),
   },
 };
 
@@ -124,9 +135,9 @@ async function bundle() {
   const next = `${dist}.next`;
   rmSync(next, { recursive: true, force: true });
   await write(
-    { main: 'src/cli/main.ts' },
+    { main: 'src/cli/main.ts', library: 'src/library/entry.ts' },
     { codeSplitting: { groups: [{ name: chunkOf, debugName: 'main and workflow' }] } },
-    [lazyChildProcess, ...Object.entries(ON_DEMAND).map(onDemand)],
+    [lazyChildProcess, signInWithoutDebugging, ...Object.entries(ON_DEMAND).map(onDemand)],
   );
   for (const name of Object.keys(ON_DEMAND))
     await write({ [name]: `\0whole:${name}` }, {}, [wholePackage, yamlWithoutDebugging]);
@@ -138,6 +149,8 @@ async function bundle() {
   await write({ 'fake-yc': 'src/emulator/yc/main.ts' }, {}, [lazyInFakeYc]);
   cpSync(join(root, 'src/providers/google/tables/api-tables'), join(next, 'api-tables'), { recursive: true });
   cpSync(join(root, 'src/playbook/modules/shipped'), join(next, 'shipped'), { recursive: true });
+  // Both ways to load the library give the same InfraError.
+  writeFileSync(join(next, 'library.mjs'), "export { InfraError, openInfra } from './library.cjs';\n");
   writeFileSync(join(next, 'THIRD-PARTY-LICENCES.txt'), thirdPartyLicences(bundled));
   rmSync(dist, { recursive: true, force: true });
   renameSync(next, dist);

@@ -1,12 +1,13 @@
-// Writes the generated pages of docs/ from the tables in the code; with --check only says whether they are current.
+// Writes the generated pages of docs/ and the library's types from the tables in the code; with --check only says whether they are current.
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { stringify } from 'yaml';
+import { LIBRARY_EXPORTS, libraryTypes } from './library-types.mjs';
 import { loadSource, root } from './load-source.mjs';
 import { PLAYBOOK_EXPORTS, playbookPage } from './playbook-page.mjs';
 
 const NOTICE = '<!-- Written by `node scripts/docs.mjs` from the code. Do not edit. -->';
-const ENTRY = `${PLAYBOOK_EXPORTS}
+const ENTRY = `${PLAYBOOK_EXPORTS}${LIBRARY_EXPORTS}
 export { describeShipped, shippedModules } from './src/playbook/modules/describe-shipped.ts';
 export { CODES } from './src/core/diagnostics.ts';
 export { RETIRED_CODES } from './src/core/codes/retired.ts';
@@ -22,6 +23,7 @@ const pages = {
   'docs/actions.md': actionsPage(code),
   'docs/shipped-modules.md': shippedPage(code, current('docs/shipped-modules.md')),
   'docs/playbook.md': playbookPage(code, current('docs/playbook.md')),
+  'types/library.d.ts': await libraryTypes(code),
 };
 const stale = Object.entries(pages).filter(([path, text]) => current(path) !== text);
 

@@ -12,7 +12,7 @@ import { renderRefusal } from '../../views/human/diagnostics.ts';
 import { renderText } from '../../views/human/render.ts';
 import type { HumanOptions } from '../../views/human/style.ts';
 import { failureDocument, withDiagnostics } from '../../views/json/diagnostic.ts';
-import { ndjsonLine } from '../../views/json/events.ts';
+import { failureEvents, ndjsonLine } from '../../views/json/events.ts';
 import { renderJson } from '../../views/json/render.ts';
 import { failureView } from '../../views/model/failure.ts';
 import { verbatimView } from '../../views/model/verbatim.ts';
@@ -130,10 +130,7 @@ export class Output implements Reporter {
   async failure(reasons: readonly Diagnostic[], differences: readonly Difference[] | null = null): Promise<ExitCode> {
     const { host, flags, format, command, isPlaybook } = this.#settings;
     this.progress.stop();
-    for (const [index, diagnostic] of reasons.entries()) {
-      const extra = index === 0 && differences !== null && differences.length > 0 ? { differences } : {};
-      this.stream({ type: 'diagnostic', diagnostic, ...extra });
-    }
+    for (const event of failureEvents(reasons, differences)) this.stream(event);
     const result: Result = {
       diagnostics: reasons,
       human: (options) => renderRefusal(reasons, differences ?? [], options),

@@ -5,6 +5,10 @@ export const COMMAND_LINE = {
     'A flag has no effect',
     'The verb, the playbook or the stored plan does not use this flag, or a later flag replaces it. The run goes on without it.',
   ),
+  LISTENER_FAILED: warn(
+    'The listener of events failed',
+    'The `onEvent` that a program gave to the library threw an error. The run went on, so that no write is left without its record. To stop a run, abort its `signal`.',
+  ),
   USAGE: entry(
     'usage',
     'The command line is not valid',

@@ -1,5 +1,6 @@
 import type { Severity } from '../../core/codes/entry.ts';
-import type { StreamEvent } from '../../core/documents/events.ts';
+import type { Diagnostic } from '../../core/diagnostics.ts';
+import type { Difference, StreamEvent } from '../../core/documents/events.ts';
 import type { Outcome } from '../../core/documents/plan.ts';
 import { diagnosticDocument, differenceDocument } from './diagnostic.ts';
 import { appliedStepDocument, planSummary, stepDocument } from './plan.ts';
@@ -7,9 +8,22 @@ import { jsonLine } from './render.ts';
 
 type Level = 'info' | 'warn' | 'error';
 
-/** `type`, `@timestamp` and `@level` come first, then the event's own fields. */
 export function ndjsonLine(event: StreamEvent, isoTime: string): string {
-  return jsonLine({ type: event.type, '@timestamp': isoTime, '@level': levelOf(event), ...payload(event) });
+  return jsonLine(eventDocument(event, isoTime));
+}
+
+/** `type`, `@timestamp` and `@level` come first, then the event's own fields. */
+export function eventDocument(event: StreamEvent, isoTime: string): object {
+  return { type: event.type, '@timestamp': isoTime, '@level': levelOf(event), ...payload(event) };
+}
+
+/** The first reason carries the differences from the reviewed plan. */
+export function failureEvents(
+  reasons: readonly Diagnostic[],
+  differences: readonly Difference[] | null,
+): readonly StreamEvent[] {
+  const extra = differences !== null && differences.length > 0 ? { differences } : {};
+  return reasons.map((diagnostic, index) => ({ type: 'diagnostic', diagnostic, ...(index === 0 && extra) }));
 }
 
 const SEVERITIES: Readonly<Record<Severity, Level>> = { error: 'error', warning: 'warn', note: 'info' };

@@ -14,7 +14,7 @@ const WRITERS = 8;
 /** A log in the emulator's Cloud Storage. The store and the cloud are two emulators, each with its own latency. */
 export async function sharedLog(bench) {
   const source = await loadSource(`
-    export { openSharedLog } from '${bench.checkout}/src/cli/wiring/shared-log.ts';
+    export { openSharedLog } from '${bench.checkout}/src/library/wiring/shared-log.ts';
     export { storeLocation } from '${bench.checkout}/src/eventlog/stores/location.ts';
     export { openJsonlLog } from './src/eventlog/file/jsonl-file.ts';
     export * from './test/eventlog/support/facts.ts';

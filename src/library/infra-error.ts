@@ -1,0 +1,28 @@
+import type { Diagnostic, Difference, InfraError as Promised } from '../../types/library.d.ts';
+import type { ExitCode } from './exit-codes.ts';
+
+/** The JSON document that the command line prints for a failure. */
+export interface FailureDocument {
+  readonly diagnostics: Diagnostic[];
+  readonly differences?: Difference[];
+}
+
+export class InfraError extends Error implements Promised {
+  override readonly name = 'InfraError';
+  readonly diagnostics: Diagnostic[];
+  readonly differences: Difference[];
+  readonly exitCode: number;
+
+  constructor({ diagnostics, differences = [] }: FailureDocument, exitCode: ExitCode, options?: ErrorOptions) {
+    const errors = diagnostics.filter(({ severity }) => severity === 'error');
+    super(errors.map(lineOf).join('\n'), options);
+    this.diagnostics = diagnostics;
+    this.differences = differences;
+    this.exitCode = exitCode;
+  }
+}
+
+function lineOf({ code, source, detail, hint }: Diagnostic): string {
+  const place = source === null ? '' : ` at ${source.file}:${source.line}:${source.column}`;
+  return `${code}${place}: ${detail}${hint === null ? '' : ` (${hint})`}`;
+}

@@ -1,0 +1,37 @@
+import { failure } from '../../core/diagnostics.ts';
+import type { CallRequest } from './call.ts';
+
+/** Makes a program's `signal` act as the first Ctrl-C does on the command line. Throws DiagnosticError (INTERRUPTED). */
+export class AbortListener {
+  readonly #signal: AbortSignal;
+  #mayHaveWritten = false;
+
+  constructor(signal = new AbortController().signal) {
+    this.#signal = signal;
+    this.requireWholeResult();
+  }
+
+  readonly listen: CallRequest['listenForInterrupts'] = (settles) => {
+    this.requireWholeResult();
+    this.#mayHaveWritten ||= settles;
+    const [stop, abort] = [new AbortController(), new AbortController()];
+    const interrupt = (): void => {
+      stop.abort();
+      // A write that is abandoned would be uncertain. A read leaves nothing to settle.
+      if (!settles) abort.abort();
+    };
+    this.#signal.addEventListener('abort', interrupt, { once: true });
+    return {
+      stop: stop.signal,
+      abort: abort.signal,
+      received: () => (stop.signal.aborted ? 'SIGINT' : null),
+      dispose: () => this.#signal.removeEventListener('abort', interrupt),
+    };
+  };
+
+  /** Half a plan or half a drift check is no result. The report of an apply is one: it says which steps were done. */
+  requireWholeResult(): void {
+    if (this.#signal.aborted && !this.#mayHaveWritten)
+      throw failure('INTERRUPTED', 'The call was aborted by its signal. Nothing was changed.');
+  }
+}

@@ -1,0 +1,97 @@
+// The library as a user gets it: from the packed tarball, in a strict TypeScript project.
+import { spawnSync } from 'node:child_process';
+import { cpSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { beforeAll, expect, it } from 'vitest';
+import { environment, ROOT } from '../support/cli-process.ts';
+import { builtCli } from '../support/safety/built-cli.ts';
+import { temporaryFolder } from '../support/temporary-folder.ts';
+
+const GUIDE = readFileSync(join(ROOT, 'docs/library.md'), 'utf8');
+const blockOf = (language: string) => new RegExp(`\`\`\`${language}\n(.*?)\`\`\``, 's').exec(GUIDE)?.[1] ?? '';
+
+let project = '';
+
+function run(command: string, argv: readonly string[], { cwd = project, env = {} } = {}) {
+  const { status, stdout, stderr } = spawnSync(command, argv, {
+    cwd,
+    env: environment(project, env),
+    encoding: 'utf8',
+  });
+  return { status, stdout, stderr };
+}
+
+beforeAll(async () => {
+  project = temporaryFolder();
+  const [source, installed] = [temporaryFolder(), join(project, 'node_modules/@stateless-infra/infra')];
+  // Without its scripts, because `prepare` would build again.
+  const { scripts: _scripts, ...manifest } = JSON.parse(readFileSync(join(ROOT, 'package.json'), 'utf8'));
+  writeFileSync(join(source, 'package.json'), JSON.stringify(manifest));
+  for (const name of ['bin', 'types']) cpSync(join(ROOT, name), join(source, name), { recursive: true });
+  cpSync(join(dirname(await builtCli()), '../dist'), join(source, 'dist'), { recursive: true });
+  const tarball = run('npm', ['pack', '--silent', '--offline'], { cwd: source }).stdout.trim();
+  mkdirSync(installed, { recursive: true });
+  expect(run('tar', ['-xzf', join(source, tarball), '-C', installed, '--strip-components=1']).status).toBe(0);
+  writeFileSync(join(project, 'package.json'), '{ "type": "module" }');
+  mkdirSync(join(project, 'deploy'));
+});
+
+const MISTAKES = `
+import { openInfra } from '@stateless-infra/infra';
+// @ts-expect-error
+import type { CallOptions } from '@stateless-infra/infra';
+const infra = await openInfra();
+// @ts-expect-error
+await infra.plan({ targets: ['x'] });
+// @ts-expect-error
+await infra.apply({ playbooks: ['org.yaml'] });
+// @ts-expect-error
+(await infra.destroy({ playbooks: ['org.yaml'] })).steps[0]?.outcome;
+(await infra.destroy({ confirm: '', signal: AbortSignal.timeout(1) })).steps[0]?.outcome;
+`;
+
+it("compiles the guide's example, which prints what the guide says and nothing else", () => {
+  writeFileSync(join(project, 'example.ts'), blockOf('ts'));
+  writeFileSync(join(project, 'mistakes.ts'), MISTAKES);
+  const strict = {
+    strict: true,
+    exactOptionalPropertyTypes: true,
+    noUncheckedIndexedAccess: true,
+    skipLibCheck: false,
+  };
+  const node = { module: 'nodenext', lib: ['ES2023'], types: ['node'], typeRoots: [join(ROOT, 'node_modules/@types')] };
+  writeFileSync(join(project, 'tsconfig.json'), JSON.stringify({ compilerOptions: { ...strict, ...node } }));
+  expect(run(join(ROOT, 'node_modules/.bin/tsc'), ['-p', '.'])).toEqual({ status: 0, stdout: '', stderr: '' });
+  expect(run(process.execPath, ['example.js'])).toEqual({ status: 0, stdout: blockOf('text'), stderr: '' });
+});
+
+const PROGRAM = `
+import assert from 'node:assert/strict';
+import { createRequire } from 'node:module';
+const traits = () => [process.cwd(), { ...process.env }, process.eventNames(), process.exitCode];
+const before = traits();
+const library = await import('@stateless-infra/infra');
+const require = createRequire(import.meta.url);
+assert.deepEqual(Object.keys(library), ['InfraError', 'openInfra']);
+assert.deepEqual(Object.keys(require('@stateless-infra/infra')).sort(), ['InfraError', 'openInfra']);
+assert.equal(require('@stateless-infra/infra').InfraError, library.InfraError);
+assert.equal(require('@stateless-infra/infra/package.json').name, '@stateless-infra/infra');
+require.resolve('@stateless-infra/infra/bin/infra.js');
+assert.throws(() => require('@stateless-infra/infra/dist/main.cjs'), { code: 'ERR_PACKAGE_PATH_NOT_EXPORTED' });
+
+const infra = await library.openInfra({ cwd: 'deploy', emulator: true });
+const onEvent = () => assert.deepEqual(traits(), before);
+const plan = await infra.plan({ playbooks: [process.argv[2]], set: 'action=apply', target: 'network', onEvent });
+const report = await infra.apply({ confirm: plan.digest, onEvent });
+assert.equal(report.summary.changed, 1);
+await assert.rejects(infra.plan({ playbooks: ['missing.yaml'] }), library.InfraError);
+await infra.close();
+assert.deepEqual(traits(), before);
+`;
+
+it('exports only what it promises, and leaves the process as it was', () => {
+  writeFileSync(join(project, 'program.js'), PROGRAM);
+  const gateway = join(ROOT, 'fixtures/playbooks/yandex-gateway/playbook.yaml');
+  const ended = run(process.execPath, ['program.js', gateway], { env: { DEBUG: '*' } });
+  expect(ended).toEqual({ status: 0, stdout: '', stderr: '' });
+});

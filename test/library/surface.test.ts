@@ -1,0 +1,44 @@
+// Whatever the package exports is promised. A name may be added here, but never changed or removed.
+import { readFileSync } from 'node:fs';
+import { expect, it } from 'vitest';
+import * as entry from '../../src/library/entry.ts';
+import { METHODS } from '../../src/library/instance.ts';
+import { INSTANCE_FLAGS, optionsOfFlags } from '../../src/library/options.ts';
+
+const TYPES = readFileSync(new URL('../../types/library.d.ts', import.meta.url), 'utf8');
+const words = (text: string) => text.trim().split(/\s+/);
+
+it('exports two values, and an instance has eight methods', async () => {
+  expect(Object.keys(entry).sort()).toEqual(['InfraError', 'openInfra']);
+  expect(Object.keys(await entry.openInfra())).toEqual(words('plan apply adopt destroy drift orphans output close'));
+});
+
+it('declares these names, and imports no inner type', () => {
+  expect(TYPES.match(/(?<=^export (?:declare )?(?:function|class|interface|type) )\w+/gm)).toEqual(
+    words(`openInfra Infra InfraError Playbook
+      OpenOptions PlanOptions ApplyOptions AdoptOptions DestroyOptions DriftOptions OrphansOptions OutputOptions
+      Diagnostic Fact Plan PlannedStep ApplyReport AppliedStep DriftEntry Orphan
+      DriftReport OrphansReport OutputReport Difference InfraEvent`),
+  );
+  expect(TYPES).not.toMatch(/^import |import\(/m);
+});
+
+const EVERYWHERE = `set workload eventlog readEventlog skipInvalid stack config timeout emulator parallelism
+  allowEndpoint impersonate yc allowPath`;
+const SELECTING = `${EVERYWHERE} target step exclude offline guardOrg`;
+const PLANNING = `${SELECTING} reconcile failFast lockTimeout actor rollback noRollback allowSelfLockout
+  allowUsedServices takeOver includeFound preflight`;
+
+it.each([
+  ['open', `${EVERYWHERE} actor lockTimeout offline guardOrg`],
+  ['plan', `${PLANNING} prune noPrune replace save noSave share untrusted record replay`],
+  ['apply', `${PLANNING} confirm prune noPrune replace maxAge`],
+  ['adopt', `${PLANNING} confirm save noSave`],
+  ['destroy', `${PLANNING} confirm save noSave`],
+  ['drift', `${SELECTING} credential endpoint`],
+  ['orphans', `${SELECTING} credential endpoint grants leaveOut planDestroy includeFound`],
+  ['output', EVERYWHERE],
+] as const)('%s keeps its options', async (name, promised) => {
+  const flags = name === 'open' ? INSTANCE_FLAGS : (await METHODS[name]()).method.flags;
+  expect(optionsOfFlags(flags).map((option) => option.name)).toEqual(expect.arrayContaining(words(promised)));
+});
