@@ -34,12 +34,21 @@ export class RecentChanges {
     this.#changes.push({ ...resource, isDeletion: verb === 'delete', at: this.#now(), stack: null });
   }
 
+  hasAny(stack: string): boolean {
+    const now = this.#now();
+    return this.#changes.some((change) => isRecentFor(stack, change, now));
+  }
+
   /** Newest first. */
   of(stack: string): readonly RecentChange[] {
     const now = this.#now();
     return this.#changes
-      .filter((change) => (change.stack ?? stack) === stack && now - change.at < RECENT_MS)
+      .filter((change) => isRecentFor(stack, change, now))
       .map((change) => ({ ...change, ageMs: Math.max(0, now - change.at) }))
       .reverse();
   }
+}
+
+function isRecentFor(stack: string, change: TimedChange, now: number): boolean {
+  return (change.stack ?? stack) === stack && now - change.at < RECENT_MS;
 }

@@ -79,7 +79,7 @@ async function observeAgain(execution: Execution, run: StepRun, desired: ValueOb
   now.dependencies = run.dependencies;
   now.observation = await session.observe(target);
   // Steps share the first read. Only a step whose read has failed waits, and it does so alone.
-  if (now.observation.kind === 'unreadable' && execution.recent.of(run.stack).length > 0)
+  if (now.observation.kind === 'unreadable' && execution.recent.hasAny(run.stack))
     now.observation = (await patientSession(execution, run, target.desired)?.observe(target)) ?? now.observation;
   // A cached list may still show a name that this run has freed.
   if (run.kind === 'ensure') clearObstacles(now, dependenciesOf(execution, run));

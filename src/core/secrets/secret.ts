@@ -1,5 +1,5 @@
 import { Decimal } from '../values/decimal.ts';
-import { isUnknown, type Json, type Reference, type ReferenceLookup, type Value } from '../values/value.ts';
+import { isUnknown, type Json, mapMembers, type Reference, type ReferenceLookup, type Value } from '../values/value.ts';
 import { REDACTED } from './redaction.ts';
 
 /** The source of a secret that is spelt out in a playbook, a data file, `--workload` or `--set`. */
@@ -76,12 +76,14 @@ export function mapLeaves(
 ): Rendered {
   if (!isCollection(value)) return change(value, keys);
   if (Array.isArray(value)) return value.map((item, index) => mapLeaves(item, change, [...keys, String(index)]));
-  return Object.fromEntries(Object.entries(value).map(([key, item]) => [key, mapLeaves(item, change, [...keys, key])]));
+  return mapMembers(value as RenderedObject, (item, key) => mapLeaves(item, change, [...keys, key]));
 }
 
-export function memberAt(value: Rendered | undefined, [key, ...rest]: Keys): Rendered | undefined {
-  if (key === undefined) return value;
-  return isCollection(value) && Object.hasOwn(value, key) ? memberAt((value as RenderedObject)[key], rest) : undefined;
+export function memberAt(value: Rendered | undefined, keys: Keys): Rendered | undefined {
+  let member = value;
+  for (const key of keys)
+    member = isCollection(member) && Object.hasOwn(member, key) ? (member as RenderedObject)[key] : undefined;
+  return member;
 }
 
 /** The `name` or `key` of a list's element. */

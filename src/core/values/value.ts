@@ -38,11 +38,10 @@ export function canonicalJson(value: unknown): string {
 }
 
 function canonicalObject(value: Record<string, unknown>): string {
-  const members = Object.keys(value)
-    .filter((key) => value[key] !== undefined)
-    .sort()
-    .map((key) => `${JSON.stringify(key)}:${canonicalJson(value[key])}`);
-  return `{${members.join(',')}}`;
+  let members = '';
+  for (const key of Object.keys(value).sort())
+    if (value[key] !== undefined) members += `,${JSON.stringify(key)}:${canonicalJson(value[key])}`;
+  return `{${members.slice(1)}}`;
 }
 
 /** Lower-case hex SHA-256 of a text (UTF-8) or bytes. */
@@ -72,7 +71,9 @@ export function lazily<Schema extends object>(build: () => Schema): () => Schema
 
 /** Whether two JSON values are equal: key order doesn't matter, order in lists does. */
 export function jsonEquals(a: unknown, b: unknown): boolean {
-  return a === b || canonicalJson(a ?? null) === canonicalJson(b ?? null);
+  if (a === b) return true;
+  if (typeof a === 'string' || typeof b === 'string') return false;
+  return canonicalJson(a ?? null) === canonicalJson(b ?? null);
 }
 
 // A symbol, so that no text of a playbook can be taken for an unknown value.
@@ -161,12 +162,21 @@ export function omit<T>(values: Readonly<Record<string, T>>, keys: readonly stri
   return Object.fromEntries(Object.entries(values).filter(([key]) => !keys.includes(key)));
 }
 
+/** A copy with each member replaced. It is several times faster than a way through `Object.entries`. */
+export function mapMembers<T, U>(
+  values: Readonly<Record<string, T>>,
+  change: (value: T, key: string) => U,
+): Record<string, U> {
+  // The copy has every key already, so that assigning to `__proto__` sets a member too.
+  const copy: Record<string, T | U> = { ...values };
+  for (const key of Object.keys(copy)) copy[key] = change(copy[key] as T, key);
+  return copy as Record<string, U>;
+}
+
 /** Every reference inside a value, in order of appearance. */
 export function referencesIn(value: Value): readonly Reference[] {
   if (isUnknown(value)) return value.refs;
-  if (Array.isArray(value)) return value.flatMap((item: Value) => referencesIn(item));
-  if (isMap(value)) return Object.values(value).flatMap((item) => referencesIn(item));
-  return [];
+  return isKnown(value) ? [] : Object.values(value).flatMap((item: Value) => referencesIn(item));
 }
 
 /** Every unknown value inside a value, with its dotted path. */
@@ -183,13 +193,12 @@ export function undecidedIn(
   value: Value,
 ): readonly { readonly template: DeferredTemplate; readonly refs: readonly Reference[] }[] {
   if (isUnknown(value)) return value.template === null ? [] : [{ template: value.template, refs: value.refs }];
-  if (Array.isArray(value)) return value.flatMap((item: Value) => undecidedIn(item));
-  if (isMap(value)) return Object.values(value).flatMap((item) => undecidedIn(item));
-  return [];
+  return isKnown(value) ? [] : Object.values(value).flatMap((item: Value) => undecidedIn(item));
 }
 
 export function isKnown(value: Value): value is Json {
-  return referencesIn(value).length === 0;
+  if (typeof value !== 'object' || value === null) return true;
+  return isUnknown(value) ? value.refs.length === 0 : Object.values(value).every(isKnown);
 }
 
 export function knownAfterApply(ref: Reference): string {
@@ -203,12 +212,11 @@ export function display(value: Value): Json {
     return parts.map((part) => (typeof part === 'string' ? part : knownAfterApply(part))).join('');
   }
   if (Array.isArray(value)) return value.map((item: Value) => display(item));
-  if (isMap(value)) return Object.fromEntries(Object.entries(value).map(([key, item]) => [key, display(item)]));
-  return value as Json;
+  return isMap(value) ? displayObject(value) : (value as Json);
 }
 
 export function displayObject(value: ValueObject): { readonly [key: string]: Json } {
-  return Object.fromEntries(Object.entries(value).map(([key, item]) => [key, display(item)]));
+  return mapMembers(value, display);
 }
 
 /** Looks one reference up: its value, or undefined while it is not known. */

@@ -135,7 +135,7 @@ export class WorkflowEntry {
       const chosen = chooseAction(tool.node, name, this.context, new Renderer(this.context, iteration));
       if (chosen === null) return null;
       checkToolKeys(tool.node, chosen.catalogue.provider, name, findings);
-      const filled = { ...chosen, tool: withDefaults(tool.node, defaults, chosen.action) };
+      const filled = { tool: withDefaults(tool.node, defaults, chosen.action), ...chosen };
       if (!varies && findings.reports === before) tools.set(this.written, { defaults, chosen: filled });
       return filled;
     });

@@ -14,8 +14,10 @@ export interface Template {
   readonly whole: boolean;
 }
 
+const TEMPLATE_OPENING = /\{[{%#]/;
+
 export function isTemplate(text: string): boolean {
-  return text.includes('{{') || text.includes('{%') || text.includes('{#');
+  return text.includes('{') && TEMPLATE_OPENING.test(text);
 }
 
 /** Thrown when an expression is more than a plain path and `loadParser` has not been called. */

@@ -1,6 +1,8 @@
 // Reads the YAML that most files are written in, with js-yaml's parser. It reports nothing: a text with an error, an
 // anchor, a tag or a rare form is left to the full reader, whose trees this one must match to the last offset.
 
+// The `browser` entry has the same parser, compiled without object spread. Node 20 gives each result of
+// `{ ...defaults, key }` a hidden class of its own, so that the main entry is three times slower after a few slices.
 import {
   COLLECTION_STYLE,
   EVENT_ID,
@@ -11,7 +13,7 @@ import {
   SCALAR_STYLE,
   type ScalarEvent,
   type SequenceEvent,
-} from 'js-yaml';
+} from 'js-yaml/browser';
 import type { Decimal } from '../../core/values/decimal.ts';
 import { isRefusedKey, MAX_DEPTH, numberOrText } from './rules.ts';
 import { type Entry, type Origin, type ScalarNode, type SourceLocation, scalarNode, type TreeNode } from './tree.ts';

@@ -23,7 +23,9 @@ export function parseShape<T>(schema: z.ZodMiniType<T>, value: Json): z.core.uti
   const text = JSON.stringify(value);
   const last = lastParsed.get(schema);
   if (last?.text === text) return last.result as z.core.util.SafeParseResult<T>;
-  const result = schema.safeParse(value, { error: () => NO_MESSAGE });
+  // zod copies its options for every call, so only a failure gets them.
+  const plain = schema.safeParse(value);
+  const result = plain.success ? plain : schema.safeParse(value, { error: () => NO_MESSAGE });
   lastParsed.set(schema, { text, result });
   return result;
 }

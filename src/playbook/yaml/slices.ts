@@ -1,12 +1,12 @@
 import type { MapNode, TreeNode } from './tree.ts';
 
 const STEPS_PER_SLICE = 50;
-/** Captures a line's indent and the start of its text. */
-const LINE = /( *)([^\n]{0,80})[^\n]*\n?/g;
-const HEADING = /^workflow:[ \t]*(?:#.*)?\r?$/;
-const DOCUMENT_MARKER = /^(?:---|\.\.\.)/;
-const BLANK = /^(?:#|\r?$)/;
-const LIST_ITEM = /^-(?: |\r?$)/;
+const HEADING = /(?<=^|\n)workflow:[ \t]*(?:#.*)?\r?\n/;
+/** The indent of the next line that is neither blank nor a comment. */
+const NEXT_INDENT = /(?<=\n) *(?![ #\n]|\r\n|\r?$)/g;
+const UNINDENTED_LINE = /\n(?![ #\n]|\r\n|\r?$)/g;
+const DOCUMENT_MARKER = /\n(?:---|\.\.\.)/g;
+const LIST_ITEM = /-(?: |\r?\n|\r?$)/y;
 
 interface Range {
   readonly start: number;
@@ -39,23 +39,54 @@ export function readInSlices(text: string, read: (range: Range) => TreeNode | nu
 
 /** Cuts between the workflow's entries. Null if there are too few, or the text may hold several documents. */
 export function cutWorkflow(text: string): { head: Range; items: readonly Range[]; tail: Range } | null {
-  const starts: number[] = [];
-  let section: 'head' | 'workflow' | 'tail' = 'head';
-  let listIndent: number | undefined;
-  let end = text.length;
-  for (const match of text.matchAll(LINE)) {
-    const [, indent = '', line = ''] = match;
-    if (indent === '' && DOCUMENT_MARKER.test(line) && starts.length > 0) return null;
-    if (section === 'head' && indent === '' && HEADING.test(line)) section = 'workflow';
-    else if (section === 'workflow' && !BLANK.test(line)) {
-      listIndent ??= indent.length;
-      if (indent.length === listIndent && LIST_ITEM.test(line)) starts.push(match.index);
-      else if (starts.length === 0) return null;
-      else if (indent === '') [section, end] = ['tail', match.index];
-    }
-  }
+  const first = firstEntry(text);
+  if (first === null || search(text, DOCUMENT_MARKER, first.start) !== null) return null;
+  const end = endOfList(text, first);
+  const starts = entryStarts(text, first, end);
   if (starts.length <= STEPS_PER_SLICE) return null;
   const cuts = starts.filter((_, index) => index % STEPS_PER_SLICE === 0);
   const items = cuts.map((start, index) => ({ start, end: cuts[index + 1] ?? end }));
-  return { head: { start: 0, end: cuts[0] ?? end }, items, tail: { start: end, end: text.length } };
+  return { head: { start: 0, end: first.start }, items, tail: { start: end, end: text.length } };
+}
+
+/** The line of the workflow's first entry. Its other entries have the same indent. */
+interface FirstEntry {
+  readonly start: number;
+  readonly indent: string;
+}
+
+/** Null unless a block-style list follows the `workflow:` line. */
+function firstEntry(text: string): FirstEntry | null {
+  const heading = HEADING.exec(text);
+  const line = heading && search(text, NEXT_INDENT, heading.index + heading[0].length);
+  if (line === null) return null;
+  const [indent] = line;
+  return isListItem(text, line.index + indent.length) ? { start: line.index, indent } : null;
+}
+
+/** The list ends before the first line that has no indent and is none of its entries. */
+function endOfList(text: string, { start, indent }: FirstEntry): number {
+  for (let from = start; ; ) {
+    const lineBreak = search(text, UNINDENTED_LINE, from);
+    if (lineBreak === null) return text.length;
+    from = lineBreak.index + 1;
+    if (indent !== '' || !isListItem(text, from)) return from;
+  }
+}
+
+function entryStarts(text: string, { start, indent }: FirstEntry, end: number): readonly number[] {
+  const opening = `\n${indent}-`;
+  const starts: number[] = [];
+  for (let at = start - 1; at !== -1 && at + 1 < end; at = text.indexOf(opening, at + 1))
+    if (isListItem(text, at + 1 + indent.length)) starts.push(at + 1);
+  return starts;
+}
+
+function isListItem(text: string, offset: number): boolean {
+  return search(text, LIST_ITEM, offset) !== null;
+}
+
+function search(text: string, pattern: RegExp, from: number): RegExpExecArray | null {
+  pattern.lastIndex = from;
+  return pattern.exec(text);
 }

@@ -61,13 +61,23 @@ function parseStep(step: Step, strictness: FormatStrictness): DraftResult<Parsed
   if (named === null) return null;
   const { action, spec, resource } = named;
   const { problems, desired, options, fields } = withSecrets(
-    action.parse?.(step) ?? parseInput(named, step),
+    parseOnce(action, step) ?? parseInput(named, step),
     named,
     step,
   );
   const diagnostics = problems.map((problem) => linkDiagnostic(problem, step, strictness));
   if (problems.some((problem) => !problem.isFormat)) return { draft: null, diagnostics };
   return { draft: { step, address: step.address, spec, resource, desired, options, fields }, diagnostics };
+}
+
+const parsedSteps = new WeakMap<Step, ParsedInput>();
+
+/** `drift` links a playbook three times, and checking an input against its API table is most of that work. */
+function parseOnce({ parse }: GoogleAction['action'], step: Step): ParsedInput | undefined {
+  if (parse === undefined) return undefined;
+  const parsed = parsedSteps.get(step) ?? parse(step);
+  parsedSteps.set(step, parsed);
+  return parsed;
 }
 
 /** Refuses a secret in the resource's name, and adds the results that the step's secrets are made from. */

@@ -4,13 +4,14 @@ import {
   isKnown,
   isMap,
   isUnknown,
+  once,
   unknownOf,
   type Value,
   type ValueObject,
 } from '../../../../core/values/value.ts';
 import { type LinkProblem, scalar } from '../../../kit/inputs.ts';
 import { showPattern } from '../../tables/names.ts';
-import { type ApiKind, mayOmitName } from '../model/collections.ts';
+import { type ApiKind, type Collection, mayOmitName } from '../model/collections.ts';
 import { Field } from '../model/field.ts';
 import type { Rules } from '../model/refine.ts';
 import { carriedName, valueAt } from '../model/requests.ts';
@@ -91,8 +92,10 @@ function readModifiers(kind: ApiKind, modifiers: ValueObject, validator: Validat
 
 /** The inputs that each of a refinement's name templates takes. */
 export function shortInputs({ naming: { templates = [] } }: Rules): { template: string; keys: string[] }[] {
-  return [templates].flat().map((template) => ({ template, keys: [...new Set(template.match(/(?<=\{)\w+/g))] }));
+  return [templates].flat().map((template) => ({ template, keys: keysOfTemplate(template) }));
 }
+
+const keysOfTemplate = once((template) => [...new Set(template.match(/(?<=\{)\w+/g))]);
 
 function withShortInputs(kind: ApiKind, verb: Verb, written: ValueObject): ValueObject {
   const values = { ...written };
@@ -125,27 +128,22 @@ export function partsOf(value: Value | undefined) {
 /** Finds the collection that the step's `name` or `parent` means. */
 function locate(kind: ApiKind, verb: Verb, written: ValueObject, validator: Validator): Resource | null {
   const all = kind.collections(String(written['@version'] ?? ''));
-  const forms = (patterns: readonly string[]) => [...new Set(patterns.map(showPattern))].join(' or ');
-  const short = shortInputs(kind.rules).map(({ keys }) => `, or give ${keys.join(', ')}`);
-  const hints = {
-    name: `write name: ${forms(all.map(({ pattern }) => pattern))}${short.join('')}`,
-    parent: `write parent: ${forms(all.map(({ parentPattern }) => parentPattern))}`,
-  };
+  const hint = (key: 'name' | 'parent') => locatorHint(kind, all, key);
   if (verb === 'list' && 'name' in written)
-    return validator.report('UNKNOWN_KEY', ['name'], 'A list takes no "name".', hints.parent);
-  const isListed = (one: (typeof all)[number]) =>
+    return validator.report('UNKNOWN_KEY', ['name'], 'A list takes no "name".', hint('parent'));
+  const isListed = (one: Collection) =>
     mayOmitName(one) && ('parent' in written || one.create?.carries === undefined || one.parentPattern === '');
   const key = verb === 'list' || (!('name' in written) && all.some(isListed)) ? 'parent' : 'name';
   const resource = key === 'name' && !(key in written) ? null : Resource.find(kind, written);
   if (resource === null && !(key in written))
-    return validator.report('MISSING_KEY', [], `The input of google.${kind.name}.${verb} needs "${key}".`, hints[key]);
-  const given = JSON.stringify(display(written[key] ?? null));
+    return validator.report('MISSING_KEY', [], `The input of google.${kind.name}.${verb} needs "${key}".`, hint(key));
+  const given = () => JSON.stringify(display(written[key] ?? null));
   const path = resource === null ? '' : resource.name || resource.collectionName;
   if (resource === null || /(^|\/)\.\.?(\/|$)|\/\/|[\p{Cc}\p{Cs}?#]/u.test(path))
-    return validator.report('INVALID_VALUE', [key], `${given} is not a ${key} of google.${kind.name}.`, hints[key]);
+    return validator.report('INVALID_VALUE', [key], `${given()} is not a ${key} of google.${kind.name}.`, hint(key));
   if ((verb === 'ensure' || verb === 'delete') && /\/[-*](\/|$)/.test(path) && kind.service !== 'firestore') {
-    const detail = `${given} has a wildcard, and a step changes exactly one resource.`;
-    return validator.report('WILDCARD', [key], detail, hints[key]);
+    const detail = `${given()} has a wildcard, and a step changes exactly one resource.`;
+    return validator.report('WILDCARD', [key], detail, hint(key));
   }
   if (verb !== 'list' && resource.name === '' && resource.key.every((field) => field === 'parent')) {
     const needed =
@@ -154,6 +152,13 @@ function locate(kind: ApiKind, verb: Verb, written: ValueObject, validator: Vali
     return validator.report('MISSING_KEY', [], detail, `declare ${needed}`);
   }
   return resource;
+}
+
+function locatorHint(kind: ApiKind, all: readonly Collection[], key: 'name' | 'parent'): string {
+  const forms = (patterns: readonly string[]) => [...new Set(patterns.map(showPattern))].join(' or ');
+  if (key === 'parent') return `write parent: ${forms(all.map(({ parentPattern }) => parentPattern))}`;
+  const short = shortInputs(kind.rules).map(({ keys }) => `, or give ${keys.join(', ')}`);
+  return `write name: ${forms(all.map(({ pattern }) => pattern))}${short.join('')}`;
 }
 
 function readFields(resource: Resource, verb: Verb, validator: Validator): ValueObject {
@@ -174,17 +179,21 @@ function readFields(resource: Resource, verb: Verb, validator: Validator): Value
   };
 }
 
-function checkOptions({ collection, desired, fields, name, rules }: Resource, verb: Verb, validator: Validator): void {
-  const { get, list, create, update, delete: remove, own = {} } = collection;
+/** The query parameters of all methods, with their notations. */
+const optionsOf = once(({ get, list, create, update, delete: remove, own = {} }: Collection) => {
   const methods = [get, list, create, update, remove, ...Object.values(own)];
-  const known = new Map(methods.flatMap((method) => Object.entries(method?.options ?? {})));
+  return new Map(methods.flatMap((method) => Object.entries(method?.options ?? {})));
+});
+
+function checkOptions({ collection, desired, fields, name, rules }: Resource, verb: Verb, validator: Validator): void {
   const options = isMap(desired['@options']) ? desired['@options'] : {};
   for (const [key, value] of Object.entries(options)) {
+    const known = optionsOf(collection);
     const notation = known.get(key);
     const path = ['..', 'options', key];
-    const hint = didYouMean(key, known.keys()) ?? `options: ${[...known.keys()].join(', ') || 'none'}`;
+    const hint = () => didYouMean(key, known.keys()) ?? `options: ${[...known.keys()].join(', ') || 'none'}`;
     if (notation === undefined)
-      validator.report('UNKNOWN_KEY', path, `No method of this kind has the option "${key}".`, hint);
+      validator.report('UNKNOWN_KEY', path, `No method of this kind has the option "${key}".`, hint());
     else validator.value(value, new Field(collection, notation, `?${key}`), path);
   }
   const read = name === '' ? 'list' : 'get';

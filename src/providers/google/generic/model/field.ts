@@ -44,6 +44,8 @@ const ENTRY = 'e';
 /** Parts of a create request that infra fills in. */
 const REQUEST_PLUMBING = ['parent', 'requestId', 'validateOnly'];
 
+const schemas = new WeakMap<Collection, Field>();
+
 /** A field of a resource at any depth, as the API table and the refinement describe it. */
 export class Field {
   readonly type: FieldType;
@@ -55,6 +57,15 @@ export class Field {
   readonly #detail: string;
   readonly #flags: string;
   #members: Readonly<Record<string, string>> | undefined;
+  /** The members that the table knows, once they are asked for. The keys of a map have no limit, and stay out. */
+  #memberFields: Map<string, Field> | undefined;
+
+  /** The field of the resource itself, which all resources of the collection share. */
+  static of(collection: Collection): Field {
+    const schema = schemas.get(collection) ?? new Field(collection);
+    schemas.set(collection, schema);
+    return schema;
+  }
 
   constructor(collection: Collection, notation = `#${collection.type}`, path = '') {
     const [type = '', flags = ''] = notation.split('~');
@@ -192,8 +203,15 @@ export class Field {
 
   /** A member of an object or map. One that the table does not know has the type `any`. */
   at(key: string): Field {
-    const notation = this.type === 'map' ? this.#entry : Object.hasOwn(this.#notations, key) && this.#notations[key];
-    return new Field(this.#collection, notation || '?', this.path === '' ? key : `${this.path}.${key}`);
+    const known = this.#memberFields?.get(key);
+    if (known !== undefined) return known;
+    const path = this.path === '' ? key : `${this.path}.${key}`;
+    if (!Object.hasOwn(this.#notations, key))
+      return new Field(this.#collection, this.type === 'map' ? this.#entry : '?', path);
+    const member = new Field(this.#collection, this.#notations[key] || '?', path);
+    this.#memberFields ??= new Map();
+    this.#memberFields.set(key, member);
+    return member;
   }
 
   /** The members of a free-form object are no entries. */

@@ -54,7 +54,7 @@ export class Resource {
     const createOnly = shown['@create_only'];
     this.collection = collection;
     this.rules = collection.rules;
-    this.schema = new Field(collection);
+    this.schema = Field.of(collection);
     this.desired = desired;
     this.name = textAt(shown, 'name');
     this.options = objectOf(shown['@options']);

@@ -3,7 +3,7 @@ import { namedValuesIn, undeclaredValues } from '../../../../core/secrets/named-
 import { REDACTED } from '../../../../core/secrets/redaction.ts';
 import { type Keys, mapLeaves, memberAt, redactedPlaces } from '../../../../core/secrets/secret.ts';
 import { hideCopies, hideLike, hideSecretPlaces } from '../../../../core/secrets/secret-places.ts';
-import { isJsonObject, type Json, type JsonObject } from '../../../../core/values/value.ts';
+import { isJsonObject, type Json, type JsonObject, mapMembers } from '../../../../core/values/value.ts';
 import type { Field } from '../model/field.ts';
 
 /** Output-only fields that hold a credential. */
@@ -81,9 +81,7 @@ function hideWhere(value: Json, field: Field, isHidden: (value: Json, field: Fie
   if (isHidden(value, field)) return REDACTED;
   if (Array.isArray(value)) return value.map((item) => hideWhere(item, field.item, isHidden));
   if (!isJsonObject(value)) return value;
-  return Object.fromEntries(
-    Object.entries(value).map(([key, item]) => [key, hideWhere(item, field.at(key), isHidden)]),
-  );
+  return mapMembers(value, (item, key) => hideWhere(item, field.at(key), isHidden));
 }
 
 /** The secrets in a live resource, by the path of their field. */
