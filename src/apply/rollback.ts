@@ -1,3 +1,4 @@
+import { advice, infra } from '../core/advice.ts';
 import { causeOf, type Diagnostic, diagnostic } from '../core/diagnostics.ts';
 import { closureOf } from '../core/graph.ts';
 import type { ProviderFact } from '../core/log/facts.ts';
@@ -54,8 +55,8 @@ function incompleteRollback({ abort, steps }: Execution, stack: string, kept: re
   const why = abort.aborted ? ', because the run was stopped' : '';
   const detail = `A step failed in stack ${stack}, and the rollback is incomplete${why}. Kept: ${kept.map(({ address }) => address).join(', ')}.`;
   const hint = [...steps.values()].some(({ end }) => end?.outcome === 'uncertain')
-    ? 'infra recover --rollback continues the rollback. To keep the resources instead, run infra recover and apply again.'
-    : 'Apply again to go on, or remove the resources with infra destroy.';
+    ? advice`${infra('recover', '--rollback')} continues the rollback. To keep the resources instead, run ${infra('recover')} and apply again.`
+    : advice`Apply again to go on, or remove the resources with ${infra('destroy')}.`;
   return diagnostic('ROLLBACK_INCOMPLETE', detail, { hint });
 }
 

@@ -1,3 +1,4 @@
+import { type Hint, type Hinted, hinted } from './advice.ts';
 import { COMMAND_LINE } from './codes/command-line.ts';
 import { CREDENTIALS } from './codes/credentials.ts';
 import type { CodeEntry, Fault, Severity } from './codes/entry.ts';
@@ -20,7 +21,7 @@ export interface SourcePosition {
 }
 
 /** An expected problem. The summary is fixed text without user data; the detail says what, where and why. */
-export interface Diagnostic {
+export interface Diagnostic extends Hinted {
   readonly code: string;
   readonly severity: Severity;
   readonly summary: string;
@@ -28,7 +29,6 @@ export interface Diagnostic {
   readonly address: string | null;
   readonly urn: string | null;
   readonly source: SourcePosition | null;
-  readonly hint: string | null;
   readonly operation: string | null;
   readonly retryable: boolean | null;
   /** About an obstacle: its cloud id, because a step may know it under another URN. */
@@ -37,7 +37,9 @@ export interface Diagnostic {
   readonly hidesFacts?: boolean;
 }
 
-export type DiagnosticFields = Partial<Omit<Diagnostic, 'code' | 'summary' | 'detail'>>;
+export type DiagnosticFields = Partial<Omit<Diagnostic, 'code' | 'summary' | 'detail' | keyof Hinted>> & {
+  readonly hint?: Hint | null;
+};
 
 /** Every diagnostic code there is. docs/errors.md and `infra explain` are made from this table. */
 export const CODES = {
@@ -65,10 +67,10 @@ export function diagnostic(code: Code, detail: string, fields: DiagnosticFields 
     address: null,
     urn: null,
     source: null,
-    hint: null,
     operation: null,
     retryable: null,
     ...fields,
+    ...hinted(fields.hint ?? null),
   };
 }
 
@@ -78,7 +80,7 @@ export function faultOf(item: Diagnostic): Fault {
 }
 
 /** An error that carries one diagnostic. */
-export function failure(code: Code, detail: string, hint: string | null = null): DiagnosticError {
+export function failure(code: Code, detail: string, hint: Hint | null = null): DiagnosticError {
   return new DiagnosticError([diagnostic(code, detail, { hint })]);
 }
 
@@ -156,12 +158,4 @@ export function shortList(names: readonly string[]): string {
 
 export function messageOf(error: unknown): string {
   return error instanceof Error ? error.message : String(error);
-}
-
-// No leading `=` or `~`: shells expand those.
-const PLAIN_WORD = /^[A-Za-z0-9_@%+:,./-][A-Za-z0-9_@%+=:,./-]*$/;
-
-/** Quotes an argument of a suggested command for a POSIX shell, if it needs quotes. */
-export function quoteArgument(word: string): string {
-  return PLAIN_WORD.test(word) ? word : `'${word.replaceAll("'", "'\\''")}'`;
 }

@@ -1,4 +1,5 @@
-import { type Diagnostic, diagnostic, quoteArgument } from '../core/diagnostics.ts';
+import { quoteArgument } from '../core/advice.ts';
+import { type Diagnostic, diagnostic } from '../core/diagnostics.ts';
 import { withoutMovedValues } from '../core/secrets/moved-values.ts';
 import type { LogState, OpenIntent } from '../eventlog/event-log.ts';
 import { type Aliases, resolveAliases } from '../ownership/aliases.ts';

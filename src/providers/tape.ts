@@ -23,12 +23,16 @@ export interface Tape {
   exchange<Answer extends object>(read: TapedRead<Answer>): Promise<Answer>;
 }
 
+const word = z.union([z.string(), z.object({ placeholder: z.string() })]);
+const command = z.object({ verb: z.string(), words: z.array(word) });
+
 export const RECORDED_DIAGNOSTIC = z.looseObject({
   code: z.string(),
   severity: z.enum(['error', 'warning', 'note']),
   summary: z.string(),
   detail: z.string(),
   hint: z.nullable(z.string()),
+  advice: z.optional(z.array(z.union([z.string(), command]))),
 });
 
 type SignIn = Exclude<OpenedProvider, { kind: 'open' }> | { readonly kind: 'open' };

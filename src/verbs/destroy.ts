@@ -1,4 +1,5 @@
-import { type Diagnostic, diagnostic, quoteArgument, throwErrors } from '../core/diagnostics.ts';
+import { quoteArgument } from '../core/advice.ts';
+import { type Diagnostic, diagnostic, throwErrors } from '../core/diagnostics.ts';
 import { type Edges, reversed } from '../core/graph.ts';
 import type { ProviderFact } from '../core/log/facts.ts';
 import { type Owned, stackName } from '../core/log/fold.ts';

@@ -1,3 +1,4 @@
+import { advice, infra } from '../core/advice.ts';
 import { type Diagnostic, diagnostic, throwErrors } from '../core/diagnostics.ts';
 import { FORMAT_VERSION } from '../core/documents/plan.ts';
 import type { OrphanEntry, OwnedReport } from '../core/documents/reports.ts';
@@ -76,7 +77,7 @@ export function stackNotice(model: OwnershipModel, stack: string | null): readon
 
 /** A mistyped `--target` would otherwise give an empty report, which reads as "all is well". */
 export function refuseUnknown({ targets, excludes }: Selection, isKnown: (word: string) => boolean): void {
-  const hint = 'infra log owned lists what is owned';
+  const hint = advice`${infra('log owned')} lists what is owned`;
   const unknown = (word: string) =>
     diagnostic('UNKNOWN_STEP', `no resource has the URN, address or step name ${JSON.stringify(word)}.`, { hint });
   throwErrors([...targets, ...excludes].filter((word) => !isKnown(word)).map(unknown));

@@ -1,3 +1,4 @@
+import { infra } from '../core/advice.ts';
 import { type Diagnostic, diagnostic, throwErrors } from '../core/diagnostics.ts';
 import type { Plan, PlanVerb } from '../core/documents/plan.ts';
 import type { OpenIntent } from '../eventlog/event-log.ts';
@@ -46,7 +47,7 @@ function openElsewhere(open: readonly OpenIntent[], plan: Plan): readonly Diagno
     .filter(({ intent }) => !declared.has(intent.urn))
     .map(({ intent }) => {
       const detail = `an earlier run was interrupted while trying to ${intent.operation} ${intent.urn}, which this playbook does not declare.`;
-      return diagnostic('OPEN_INTENT', detail, { urn: intent.urn, hint: 'infra recover' });
+      return diagnostic('OPEN_INTENT', detail, { urn: intent.urn, hint: infra('recover') });
     });
 }
 

@@ -1,4 +1,4 @@
-import { quoteArgument } from '../core/diagnostics.ts';
+import { quoteArgument } from '../core/advice.ts';
 import { escapeText, isUnsafe } from './text.ts';
 
 /**

@@ -1,6 +1,8 @@
 import { expect, it } from 'vitest';
+import { advice, infra } from '../../src/core/advice.ts';
+import { diagnostic } from '../../src/core/diagnostics.ts';
 import { flagsFrom } from '../../src/library/flags.ts';
-import { completeCommands } from '../../src/library/hints/next-command.ts';
+import { completeHints } from '../../src/library/hints/next-command.ts';
 import { wrap } from '../../src/views/text.ts';
 import { expectExit, ORG, openCloudInside } from '../support/e2e/cloud.ts';
 import { google, grant } from '../support/e2e/playbooks.ts';
@@ -8,16 +10,25 @@ import { google, grant } from '../support/e2e/playbooks.ts';
 const run = { host: { cwd: '/' }, flags: { ...flagsFrom(() => undefined), emulator: true, eventlog: 'my log' } };
 const FLAGS = "--emulator --eventlog 'my log'";
 
+const URN = 'a:b/R&D team';
+
 it.each([
-  ['Then run infra recover.', `Then run infra recover ${FLAGS}.`],
-  ['`infra recover --rollback` goes on', `\`infra recover --rollback ${FLAGS}\` goes on`],
-  ['infra forget a:b/R&D team gives it up', `infra forget 'a:b/R&D team' ${FLAGS} gives it up`],
-  ['infra recover --abandon a:b/R&D team', `infra recover ${FLAGS} --abandon 'a:b/R&D team'`],
-  ['infra apply <this file> --confirm <digest>', `infra apply <this file> --confirm <digest> ${FLAGS}`],
+  [advice`Then run ${infra('recover')}.`, `Then run infra recover ${FLAGS}.`],
+  [advice`\`${infra('recover', '--rollback')}\` goes on`, `\`infra recover --rollback ${FLAGS}\` goes on`],
+  [advice`${infra('forget', URN)} gives it up`, `infra forget '${URN}' ${FLAGS} gives it up`],
+  [infra('forget', 'infra plan; --eventlog'), `infra forget 'infra plan; --eventlog' ${FLAGS}`],
+  [infra('recover', '--abandon', URN), `infra recover ${FLAGS} --abandon '${URN}'`],
+  [infra('apply', '--confirm', { placeholder: '<digest>' }), `infra apply --confirm <digest> ${FLAGS}`],
   ['infra never replaces a resource', 'infra never replaces a resource'],
-])('completes "%s" once', (hint, completed) => {
-  expect(completeCommands(run, hint, 'a:b/R&D team')).toBe(completed);
-  expect(completeCommands(run, completed, 'a:b/R&D team')).toBe(completed);
+])('completes hint %# once', (hint, completed) => {
+  const once = completeHints(run, [diagnostic('BLOCKED', 'It is blocked.', { hint })]);
+  expect(once).toMatchObject([{ hint: completed }]);
+  expect(completeHints(run, once)).toEqual(once);
+});
+
+it("does not bring back a hint that a diagnostic's copy has replaced", () => {
+  const copy = { ...diagnostic('BLOCKED', 'It is blocked.', { hint: infra('recover') }), hint: 'Wait.' };
+  expect(completeHints(run, [copy])).toMatchObject([{ hint: 'Wait.' }]);
 });
 
 it('keeps a command on one line', () => {
@@ -50,6 +61,6 @@ it('quotes the URN of a protected resource that may be the one to delete', async
 
 it('adds --impersonate only once to a hint that is completed twice', () => {
   const impersonating = { ...run, flags: { ...flagsFrom(() => undefined), impersonate: 'ci@acme.example' } };
-  const completed = completeCommands(impersonating, 'infra recover');
-  expect(completeCommands(impersonating, completed)).toBe('infra recover --impersonate ci@acme.example');
+  const completed = completeHints(impersonating, [diagnostic('BLOCKED', 'It is blocked.', { hint: infra('recover') })]);
+  expect(completeHints(impersonating, completed)[0]?.hint).toBe('infra recover --impersonate ci@acme.example');
 });

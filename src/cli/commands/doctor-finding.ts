@@ -1,7 +1,9 @@
+import { advice, type Hint, hintOf } from '../../core/advice.ts';
 import type { Diagnostic } from '../../core/diagnostics.ts';
 import type { Check } from '../../core/documents/reports.ts';
 
-export interface Finding extends Check {
+export interface Finding extends Omit<Check, 'detail'> {
+  readonly detail: Hint;
   readonly why?: Diagnostic;
 }
 
@@ -9,7 +11,8 @@ export const ok = (name: string, detail: string): Finding => ({ name, status: 'o
 export const skipped = (name: string, detail: string): Finding => ({ name, status: 'skipped', detail });
 
 export function failed(name: string, why: Diagnostic): Finding {
-  const detail = `${why.code}: ${why.detail}${why.hint === null ? '' : ` (${why.hint})`}`;
+  const hint = hintOf(why);
+  const detail = advice`${why.code}: ${why.detail}${hint === null ? '' : advice` (${hint})`}`;
   return { name, status: 'fail', detail, why: { ...why, severity: 'error' } };
 }
 

@@ -1,5 +1,6 @@
 import { access, constants, stat } from 'node:fs/promises';
 import { dirname } from 'node:path';
+import { infra } from '../../core/advice.ts';
 import { causeOf, diagnostic } from '../../core/diagnostics.ts';
 import { FORMAT_VERSION } from '../../core/documents/plan.ts';
 import type { DoctorReport } from '../../core/documents/reports.ts';
@@ -100,7 +101,7 @@ async function checkReadable(call: Call, log: OpenedLogs['log']): Promise<Findin
   if (openIntents.length === 0) return ok('log readable', `${model.owned.size} owned, nothing open.`);
   const { length } = openIntents;
   const detail = `${count(length, 'request')} of interrupted runs ${length === 1 ? 'is' : 'are'} open.`;
-  return warned('log readable', diagnostic('OUTCOME_UNKNOWN', detail, { hint: 'infra recover' }));
+  return warned('log readable', diagnostic('OUTCOME_UNKNOWN', detail, { hint: infra('recover') }));
 }
 
 async function checkWriteAccess({ eventlog }: Workspace): Promise<Finding> {
@@ -132,7 +133,7 @@ async function checkLocks({ host }: Call, { eventlog }: Workspace): Promise<Find
     .map(({ holder, liveness }) => `${holder.locks}: ${describeHolder(holder)}, ${liveness}`)
     .join('; ');
   if (dead === undefined) return warned('locks', diagnostic('LOCK_HELD', `${text}.`));
-  const hint = `infra unlock ${dead.holder.id}`;
+  const hint = infra('unlock', dead.holder.id);
   return failed('locks', diagnostic('LOCK_STALE', `${text}.`, { hint }));
 }
 
@@ -155,5 +156,5 @@ async function checkLeases(log: SharedLog): Promise<Finding> {
     .join(' ');
   const expired = leases.find(({ hasExpired }) => hasExpired);
   if (expired === undefined) return warned('locks', diagnostic('LOCK_HELD', text));
-  return warned('locks', diagnostic('LEASE_EXPIRED', text, { hint: `infra unlock ${expired.id}` }));
+  return warned('locks', diagnostic('LEASE_EXPIRED', text, { hint: infra('unlock', expired.id) }));
 }

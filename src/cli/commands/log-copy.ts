@@ -1,3 +1,4 @@
+import { infra } from '../../core/advice.ts';
 import { failure } from '../../core/diagnostics.ts';
 import { copyLog } from '../../eventlog/copy.ts';
 import { EXIT, type ExitCode } from '../../library/exit-codes.ts';
@@ -14,7 +15,11 @@ export async function copyRows(call: Call): Promise<ExitCode> {
   const { host, output } = call;
   const [, fromUrl, toUrl] = call.operands;
   if (fromUrl === undefined || toUrl === undefined)
-    throw failure('USAGE', 'log copy needs FROM and TO.', 'infra log copy .infra/eventlog.jsonl gs://bucket/prefix');
+    throw failure(
+      'USAGE',
+      'log copy needs FROM and TO.',
+      infra('log copy', '.infra/eventlog.jsonl', 'gs://bucket/prefix'),
+    );
   const workspace = await openWorkspace(call);
   const source = { ...workspace, eventlog: eventlogSource(fromUrl, host.cwd, false), readEventlogs: [] };
   const target = { ...workspace, eventlog: eventlogSource(toUrl, host.cwd, true) };

@@ -1,3 +1,4 @@
+import { infra } from '../../core/advice.ts';
 import { historyOf } from '../../eventlog/history.ts';
 import { EXIT, type ExitCode } from '../../library/exit-codes.ts';
 import { LOG_FLAGS, OUTPUT_FLAGS, reworded } from '../../library/flags.ts';
@@ -42,7 +43,7 @@ async function why(call: Call): Promise<ExitCode> {
   const { entries, diagnostics } = report;
   for (const { item } of entries)
     if (item.kind === 'fact') call.output.stream({ type: 'fact', provider_fact: item.fact });
-  const unknown = `The log knows nothing about ${urn}. \`${completeCommands(call, 'infra log owned')}\` lists the owned resources.`;
+  const unknown = `The log knows nothing about ${urn}. \`${completeCommands(call, infra('log owned'))}\` lists the owned resources.`;
   const title = entries.length === 0 ? unknown : urn;
   await call.output.result(report, {
     view: () => historyView(title, entries, diagnostics),

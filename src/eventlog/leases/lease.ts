@@ -1,3 +1,4 @@
+import { advice, infra } from '../../core/advice.ts';
 import { type Diagnostic, type DiagnosticError, diagnostic, failure } from '../../core/diagnostics.ts';
 import { type JsonObject, listOf, objectOf } from '../../core/values/value.ts';
 import type { Actor, LeaseBody } from '../event-log.ts';
@@ -48,7 +49,7 @@ export function describeLease({ id, stacks, actor, since, digest }: Lease): stri
 
 export function leaseHeld(lease: Lease): DiagnosticError {
   const detail = `The ${describeLease(lease)} is live. It expires ${lease.ttlMs / 1000} s after its holder stops.`;
-  const hint = `wait, or give --lock-timeout; to stop that run: infra unlock --force ${lease.id}`;
+  const hint = advice`wait, or give --lock-timeout; to stop that run: ${infra('unlock', '--force', lease.id)}`;
   return failure('LOCK_HELD', detail, hint);
 }
 

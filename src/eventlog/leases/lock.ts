@@ -1,6 +1,7 @@
 import { lstat, readdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
+import { advice, hintText, infra } from '../../core/advice.ts';
 import { failure } from '../../core/diagnostics.ts';
 import { sha256Hex } from '../../core/values/value.ts';
 import type { Actor, HeldLocks } from '../event-log.ts';
@@ -94,7 +95,7 @@ export async function removeLock(folder: string, id: string, host: string, force
     throw failure(
       'LOCK_HELD',
       `${describeHolder(found.holder)}: ${host} can't check whether that process is dead.`,
-      `make sure on ${found.holder.host} that it has ended, then: infra unlock --force ${found.holder.id}`,
+      advice`make sure on ${found.holder.host} that it has ended, then: ${infra('unlock', '--force', found.holder.id)}`,
     );
   }
   return (await breakLockFile(found.path, found.holder, host)) ? found.holder : null;
@@ -114,12 +115,12 @@ function heldError(holder: LockHolder, host: string): Error {
   const hint =
     livenessOf(holder, host) === 'alive'
       ? 'wait for that run to end, or give --lock-timeout'
-      : `wait for that run to end; if you have confirmed on ${holder.host} that it died: infra unlock --force ${holder.id}`;
+      : advice`wait for that run to end; if you have confirmed on ${holder.host} that it died: ${infra('unlock', '--force', holder.id)}`;
   return failure('LOCK_HELD', `The lock of ${holder.locks} is held by ${describeHolder(holder)}.`, hint);
 }
 
 function staleError(holder: LockHolder): Error {
-  const unlock = `infra unlock ${holder.id}`;
+  const unlock = infra('unlock', holder.id);
   const detail = `The lock of ${holder.locks} is held by ${describeHolder(holder)}, and that process is dead.`;
-  return failure('LOCK_STALE', `${detail} Remove it with: ${unlock}`, unlock);
+  return failure('LOCK_STALE', `${detail} Remove it with: ${hintText(unlock)}`, unlock);
 }

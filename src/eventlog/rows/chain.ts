@@ -1,3 +1,4 @@
+import { advice, infra } from '../../core/advice.ts';
 import { type Diagnostic, diagnostic, failure } from '../../core/diagnostics.ts';
 import { sha256Hex } from '../../core/values/value.ts';
 import { bytesOf, eachLine, type Line, type LogFile, linesFromEnd } from './lines.ts';
@@ -87,7 +88,7 @@ export function emptyChain(head: string | null): ChainReport {
 export function brokenChain(bad: NonNullable<ChainReport['firstBad']>, log: string): Diagnostic {
   const row = bad.sequence === null ? '' : ` (row ${bad.sequence})`;
   return diagnostic('CHAIN_BROKEN', `Line ${bad.line}${row} of ${log} does not fit: ${bad.why}.`, {
-    hint: 'restore the log from a backup, and check it with the head that the last apply printed: `infra log verify --head <sequence>:<hash>`',
+    hint: advice`restore the log from a backup, and check it with the head that the last apply printed: \`${infra('log verify', '--head', { placeholder: '<sequence>:<hash>' })}\``,
   });
 }
 

@@ -1,3 +1,4 @@
+import { advice, infra } from '../../core/advice.ts';
 import type { DiagnosticError } from '../../core/diagnostics.ts';
 import { failure } from '../../core/diagnostics.ts';
 import type { Answered, HttpClient, HttpRequest } from '../../http/client.ts';
@@ -66,7 +67,7 @@ export function ageIn(listing: BucketAnswer, created: string): number {
 }
 
 export function noBucket({ url, bucket }: BucketLocation): DiagnosticError {
-  const hint = `create the bucket while the log is still a local file, then: infra log copy .infra/eventlog.jsonl ${url}`;
+  const hint = advice`create the bucket while the log is still a local file, then: ${infra('log copy', '.infra/eventlog.jsonl', url)}`;
   return unavailable(url, `there is no bucket ${bucket}`, hint);
 }
 

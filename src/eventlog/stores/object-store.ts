@@ -1,3 +1,4 @@
+import type { Hint } from '../../core/advice.ts';
 import { type Diagnostic, type DiagnosticError, failure } from '../../core/diagnostics.ts';
 import type { DeletionTarget } from '../event-log.ts';
 
@@ -56,6 +57,6 @@ export function accessDenied(url: string, why: string, hint: string | null): Dia
   return failure('LOG_DENIED', `The store of ${url} refused: ${why}.`, hint);
 }
 
-export function unavailable(url: string, why: string, hint: string | null = null): DiagnosticError {
+export function unavailable(url: string, why: string, hint: Hint | null = null): DiagnosticError {
   return failure('LOG_UNAVAILABLE', `The store of ${url} can't be used: ${why}.`, hint);
 }

@@ -1,5 +1,14 @@
 import { dirname, sep } from 'node:path';
-import type { Diagnostic } from '../../core/diagnostics.ts';
+import {
+  type Command,
+  commandText,
+  type Hint,
+  type Hinted,
+  hintOf,
+  hintText,
+  PLAYBOOK,
+  type Word,
+} from '../../core/advice.ts';
 import type { EngineEvent } from '../../core/documents/events.ts';
 import type { ApplyReport, Plan, PlanStep, PlanVerb } from '../../core/documents/plan.ts';
 import { hasTexts, type PlanSource } from '../../playbook/files/playbook-files.ts';
@@ -16,9 +25,14 @@ export interface HintContext {
   readonly loaded?: LoadedPlaybook | null;
 }
 
-/** Adds the run's flags to each `infra` command in a text, and quotes `urn` where a command takes it. */
-export function completeCommands(run: HintContext, written: string, urn: string | null = null): string {
-  const text = run.flags.emulator ? withoutRealCloud(written) : written;
+/** The hint's text, with the run's flags in each of its commands. */
+export function completeCommands(run: HintContext, hint: Hint): string {
+  const text = withRunFlags(run, hint);
+  return run.flags.emulator ? withoutRealCloud(text) : text;
+}
+
+/** For hints whose commands are not data yet. */
+function completeByPattern(run: HintContext, text: string, urn: string | null): string {
   if (!text.includes('infra ') && urn === null) return text;
   let quoted = text;
   if (urn !== null)
@@ -39,19 +53,37 @@ export function completeCommands(run: HintContext, written: string, urn: string 
 const COMPLETED =
   / --(emulator|eventlog|read-eventlog|config|endpoint|allow-endpoint|credential|impersonate|yc|skip-invalid|guard-org|allow-path)\b/;
 
-type Hinted = Pick<Diagnostic, 'hint' | 'urn'> & { readonly detail?: string };
-
-function completeHint<T extends Hinted>(run: HintContext, item: T): T {
-  const { emulator } = run.flags;
-  const advice = emulator ? emulatorHint(item) : item.hint;
-  if (advice === null && !emulator) return item;
-  const hint = advice && completeCommands(run, advice, item.urn);
-  // A detail may repeat the hint.
-  const detail = item.hint && hint ? item.detail?.replace(item.hint, () => hint) : item.detail;
-  return { ...item, hint, ...(detail && { detail: emulator ? withoutRealCloud(detail) : detail }) };
+function withRunFlags(run: HintContext, hint: Hint, urn: string | null = null): string {
+  if (typeof hint === 'string') return completeByPattern(run, hint, urn);
+  return hintText(hint, (command) => commandText(completeCommand(run, command), shellQuote));
 }
 
-export function completeHints<T extends Hinted>(run: HintContext, items: readonly T[]): readonly T[] {
+function completeCommand(run: HintContext, { verb, words: given }: Command): Command {
+  const playbook = run.loaded && [...sourceWords(run.loaded.source), ...flagWords(run.flags, 'stack')];
+  const isPlaybook = (word: Word) => typeof word !== 'string' && word.placeholder === PLAYBOOK.placeholder;
+  const words = given.flatMap<Word>((word) => (isPlaybook(word) ? (playbook ?? word) : word));
+  const [first] = words;
+  const hasOperand = first !== undefined && !(typeof first === 'string' && first.startsWith('-'));
+  const context = contextWords(run, verb, hasOperand);
+  // The URN to abandon stays last, where its reader looks for it.
+  return { verb, words: words.includes('--abandon') ? [...context, ...words] : [...words, ...context] };
+}
+
+type Problem = Hinted & { readonly detail?: string; readonly urn: string | null };
+
+/** The result has no `advice`, so completing it again on its way out changes nothing. */
+function completeHint<T extends Problem>(run: HintContext, item: T): T {
+  const { emulator } = run.flags;
+  if (item.hint === null && !emulator) return item;
+  const given = hintOf(item);
+  const completed = given && withRunFlags(run, given, item.urn);
+  const hint = emulator ? emulatorHint({ ...item, hint: completed }) : completed;
+  // A detail may repeat the hint.
+  const detail = item.hint && hint ? item.detail?.replace(item.hint, () => hint) : item.detail;
+  return { ...item, hint, advice: undefined, ...(detail && { detail: emulator ? withoutRealCloud(detail) : detail }) };
+}
+
+export function completeHints<T extends Problem>(run: HintContext, items: readonly T[]): readonly T[] {
   return items.map((item) => completeHint(run, item));
 }
 

@@ -1,3 +1,4 @@
+import { advice, infra } from '../../core/advice.ts';
 import { type Diagnostic, diagnostic, failure } from '../../core/diagnostics.ts';
 import { hasChanges, isPending, type PlanStep } from '../../core/documents/plan.ts';
 import { planView } from '../../views/model/plan.ts';
@@ -20,11 +21,13 @@ async function apply(call: Call): Promise<ExitCode> {
   const { confirm, offline, maxAgeMs } = call.flags;
   const hasPlaybook = operands.length > 0;
   if (confirm === null && !(hasPlaybook && call.canAsk())) {
-    const hint = hasPlaybook ? 'run infra plan, review it, and confirm its digest' : 'infra apply --confirm <digest>';
+    const hint = hasPlaybook
+      ? advice`run ${infra('plan')}, review it, and confirm its digest`
+      : infra('apply', '--confirm', { placeholder: '<digest>' });
     throw failure('CONFIRM_REQUIRED', 'Without --confirm, apply needs a playbook and a terminal to ask on.', hint);
   }
   if (offline) {
-    const hint = 'leave --offline out, or preview with infra plan --offline';
+    const hint = advice`leave --offline out, or preview with ${infra('plan', '--offline')}`;
     throw failure('USAGE', '--offline: nothing can be applied without a network.', hint);
   }
   if (confirm === null) return runPlaybook(call, await openPlaybook(call), askAndApply);

@@ -1,4 +1,5 @@
 import { dirname, resolve } from 'node:path';
+import { advice, infra } from '../../core/advice.ts';
 import { causeOf, type Diagnostic, DiagnosticError, diagnostic, failure } from '../../core/diagnostics.ts';
 import type { PlanToShare, SharedPlans } from '../../eventlog/shared/plans.ts';
 import type { PlanResult } from '../../plan/ports.ts';
@@ -121,7 +122,7 @@ function planWriteError(error: unknown, plans: string): unknown {
   if (error instanceof DiagnosticError && known.every(({ code }) => code !== 'LOG_WRITE')) return error;
   if (!(error instanceof Error && (known.length > 0 || 'code' in error))) return error;
   const why = known[0]?.detail ?? `${error.message}.`;
-  const hint = 'infra plan --no-save shows a plan without keeping it';
+  const hint = advice`${infra('plan', '--no-save')} shows a plan without keeping it`;
   return failure('OUTPUT_WRITE', `The plan can't be kept in ${plans}. ${why}`, hint);
 }
 

@@ -1,6 +1,7 @@
 import { readFile, stat, writeFile } from 'node:fs/promises';
 import { resolve } from 'node:path';
 import * as z from 'zod/mini';
+import { advice, infra, PLAYBOOK } from '../../core/advice.ts';
 import { failure, messageOf } from '../../core/diagnostics.ts';
 import { FORMAT_VERSION } from '../../core/documents/plan.ts';
 import type { JsonObject } from '../../core/values/value.ts';
@@ -63,7 +64,7 @@ export async function readRecording(cwd: string, file: string): Promise<Recordin
     failure(
       'FILE_UNREADABLE',
       `${file} is not a recording: ${why}.`,
-      'infra plan <playbook> --record <file> writes one',
+      advice`${infra('plan', PLAYBOOK, '--record', { placeholder: '<file>' })} writes one`,
     );
   let document: unknown;
   try {

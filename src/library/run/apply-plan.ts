@@ -1,3 +1,4 @@
+import { infra } from '../../core/advice.ts';
 import { type Diagnostic, failure } from '../../core/diagnostics.ts';
 import { isPending } from '../../core/documents/plan.ts';
 import type { ApplyRequest, PlanResult } from '../../plan/ports.ts';
@@ -48,7 +49,7 @@ export async function applyPlan(run: PlaybookRun, confirmed: Confirmed, appendix
   const diagnostics = [...loaded.notices, ...result.report.diagnostics];
   const report = completeReport(run, { ...result.report, diagnostics });
   const applyCommand = applyCommandFor(report.command, run, true);
-  const recoverCommand = completeCommands(run, 'infra recover');
+  const recoverCommand = completeCommands(run, infra('recover'));
   const { lines, keys, exit } = appendix(report);
   await output.result(report, {
     view: (options) => withClosing(applyView(report, { ...options, applyCommand, recoverCommand }), lines),

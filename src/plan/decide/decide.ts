@@ -1,5 +1,6 @@
+import { quoteArgument } from '../../core/advice.ts';
 import { changeOf, diffFields, withCleared } from '../../core/changes/diff.ts';
-import { type Code, type Diagnostic, diagnostic, hasErrors, isError, quoteArgument } from '../../core/diagnostics.ts';
+import { type Code, type Diagnostic, diagnostic, hasErrors, isError } from '../../core/diagnostics.ts';
 import { groupBy } from '../../core/graph.ts';
 import type { Observation, PresentObservation } from '../../core/steps/resource.ts';
 import { displayObject, isJsonObject, jsonEquals } from '../../core/values/value.ts';

@@ -1,4 +1,5 @@
-import { type Diagnostic, diagnostic, isError, quoteArgument, shortList, throwErrors } from '../../core/diagnostics.ts';
+import { quoteArgument } from '../../core/advice.ts';
+import { type Diagnostic, diagnostic, isError, shortList, throwErrors } from '../../core/diagnostics.ts';
 import type { Owned } from '../../core/log/fold.ts';
 import { REDACTED } from '../../core/secrets/redaction.ts';
 import { displayObject, isJsonObject, type Json, jsonEquals, objectOf, referencesIn } from '../../core/values/value.ts';

@@ -1,3 +1,4 @@
+import { advice, infra } from '../../../core/advice.ts';
 import { causeOf, DiagnosticError, diagnostic } from '../../../core/diagnostics.ts';
 import type { CommandResult } from '../../command-runner.ts';
 import { about } from '../../kit/linking.ts';
@@ -17,11 +18,9 @@ type Operation = Pick<WriteOperation, 'declaration' | 'change' | 'desired' | 'no
 };
 
 const NEXT_STEP = {
-  create:
-    'Then run infra recover, which keeps what was made, or infra recover --rollback, which deletes what this run made.',
-  change: 'Then run infra recover.',
-  rollback:
-    'infra recover --rollback continues the rollback. A plain infra recover keeps the remaining resources, which infra destroy can remove.',
+  create: advice`Then run ${infra('recover')}, which keeps what was made, or ${infra('recover', '--rollback')}, which deletes what this run made.`,
+  change: advice`Then run ${infra('recover')}.`,
+  rollback: advice`${infra('recover', '--rollback')} continues the rollback. A plain ${infra('recover')} keeps the remaining resources, which ${infra('destroy')} can remove.`,
 };
 
 /** One change of one resource. No command is sent twice, and a failure after sending is uncertain. */
@@ -83,7 +82,7 @@ export class Write {
     const detail = `It is not known whether the ${change} of the ${definition.kind} in the folder ${owner.folderId} happened; after ${seconds} s: ${reason} Nothing is sent again.`;
     const look = lookupCommands(declaration, { change, nonce, resourceId: id, operation });
     const next = change === 'create' ? NEXT_STEP.create : NEXT_STEP.change;
-    const hint = `To look: ${look}. ${isRollback ? NEXT_STEP.rollback : next}`;
+    const hint = advice`To look: ${look}. ${isRollback ? NEXT_STEP.rollback : next}`;
     return new DiagnosticError([diagnostic('OUTCOME_UNKNOWN', detail, { hint, operation })]);
   }
 }

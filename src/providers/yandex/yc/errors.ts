@@ -1,3 +1,4 @@
+import { infra } from '../../../core/advice.ts';
 import { type Code, diagnostic } from '../../../core/diagnostics.ts';
 import type { CommandResult } from '../../command-runner.ts';
 import { ReadFailed } from '../../kit/reading.ts';
@@ -8,6 +9,7 @@ export interface YcFailure {
   readonly code: Code;
   readonly detail: string;
   readonly hint?: string;
+  readonly suggestsDoctor?: boolean;
   readonly retryable?: boolean;
   /** Nothing was sent: it never ran, or its own parser refused its arguments. */
   readonly isDefinite?: boolean;
@@ -17,7 +19,8 @@ export class YcError extends ReadFailed {
   readonly failure: YcFailure;
 
   constructor(subject: string, failure: YcFailure) {
-    const { code, detail, hint = null, retryable = false } = failure;
+    const { code, detail, retryable = false } = failure;
+    const hint = failure.suggestsDoctor ? infra('doctor') : (failure.hint ?? null);
     super(diagnostic(code, `${subject}: ${detail}`, { hint, retryable }));
     this.failure = failure;
   }
@@ -97,14 +100,14 @@ export const OTHER_NOT_FOUND: YcFailure = {
   code: 'COMMAND_FAILED',
   detail:
     'yc reports "not found", but not for this resource. The folder, the profile or another resource may be missing.',
-  hint: 'infra doctor',
+  suggestsDoctor: true,
 };
 
 export function failureOf(result: CommandResult, words: Words): YcFailure {
   if (result.end === 'exited') return exitFailure(result, words);
   const seconds = `${(result.elapsedMs / 1000).toFixed(1)} s`;
   const byEnd: Record<typeof result.end, YcFailure> = {
-    not_started: { code: 'UNAVAILABLE', detail: 'yc could not be started.', isDefinite: true, hint: 'infra doctor' },
+    not_started: { code: 'UNAVAILABLE', detail: 'yc could not be started.', isDefinite: true, suggestsDoctor: true },
     prevented: notSent('the run was interrupted before yc started'),
     timeout: { code: 'TIMEOUT', detail: `yc timed out and was stopped after ${seconds}.`, retryable: true },
     overflow: { code: 'INVALID_RESPONSE', detail: 'yc exceeded the output limit, and was stopped.' },

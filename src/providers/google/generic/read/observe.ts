@@ -1,3 +1,4 @@
+import { advice, infra, SOME_URN } from '../../../../core/advice.ts';
 import { droppedKeys } from '../../../../core/changes/diff.ts';
 import { type Diagnostic, diagnostic } from '../../../../core/diagnostics.ts';
 import type { Observation } from '../../../../core/steps/resource.ts';
@@ -180,7 +181,7 @@ function isNameLost({ name, collection }: Resource, target: Target): boolean {
 }
 
 function nameLost({ urn }: Resource): Diagnostic {
-  const hint = `Look for it in the console. If it exists, give the step its "name". Then: infra recover --abandon ${urn}`;
+  const hint = advice`Look for it in the console. If it exists, give the step its "name". Then: ${infra('recover', '--abandon', urn ?? SOME_URN)}`;
   return diagnostic('OUTCOME_UNKNOWN', 'An earlier create got no answer, and Google has no list of this kind.', {
     hint,
   });
@@ -218,7 +219,11 @@ export async function inOtherProject(
 
 function deleteBlockers({ collection, rules, name, urn }: Resource): Diagnostic[] {
   if (collection.delete === undefined || rules.naming.singleton?.(name) === true)
-    return [diagnostic('UNSUPPORTED', 'Google has no way to delete this resource.', { hint: `infra forget ${urn}` })];
+    return [
+      diagnostic('UNSUPPORTED', 'Google has no way to delete this resource.', {
+        hint: infra('forget', urn ?? SOME_URN),
+      }),
+    ];
   if (rules.deletion.alsoDeletes === undefined) return [];
   return [
     diagnostic('CONTENTS_GO', `Deleting it also deletes ${rules.deletion.alsoDeletes}.`, { severity: 'warning' }),

@@ -1,3 +1,4 @@
+import { advice, hinted, infra, PLAYBOOK } from '../../../../core/advice.ts';
 import { diffFields } from '../../../../core/changes/diff.ts';
 import { type Diagnostic, type DiagnosticFields, diagnostic } from '../../../../core/diagnostics.ts';
 import { groupBy } from '../../../../core/graph.ts';
@@ -313,8 +314,8 @@ async function onRefused({ operation, request, failure, reads, sleep }: Refusal)
     if (sibling === undefined) continue;
     if (isRepeat) return { kind: 'done', id: textAt(sibling, 'name'), resource: sibling, warnings: [] };
     const why = nameTaken(textAt(sibling, 'name'), parent, name);
-    const hint = 'Plan again to take it as it is, or adopt it: infra adopt <playbook> --target <step>.';
-    return failed(operation, change === 'create' ? { ...why, hint } : why);
+    const hint = advice`Plan again to take it as it is, or adopt it: ${infra('adopt', PLAYBOOK, '--target', { placeholder: '<step>' })}.`;
+    return failed(operation, change === 'create' ? { ...why, ...hinted(hint) } : why);
   }
   return isRepeat ? stillCreating(operation, `the folder "${name}" in ${parent}`) : null;
 }

@@ -1,4 +1,5 @@
 import { randomInt } from 'node:crypto';
+import { type Advice, advice, infra, SOME_URN } from '../../../../core/advice.ts';
 import { type Diagnostic, diagnostic } from '../../../../core/diagnostics.ts';
 import { REDACTED } from '../../../../core/secrets/redaction.ts';
 import { SOURCES } from '../../../../core/secrets/secret-sources.ts';
@@ -254,8 +255,8 @@ function superseded(own: Version, newest: Version, target: Target): Diagnostic {
   return diagnostic('NEWER_VERSION', detail, { hint: waysOn(target) });
 }
 
-function waysOn({ desired }: Target): string {
-  return `Change "revision" to add a version. To take over the newest enabled one: infra forget ${kind.urn(desired)}`;
+function waysOn({ desired }: Target): Advice {
+  return advice`Change "revision" to add a version. To take over the newest enabled one: ${infra('forget', kind.urn(desired) ?? SOME_URN)}`;
 }
 
 function payloadOf(desired: ValueObject): string {
