@@ -167,6 +167,7 @@ export class Ownership {
 
   /** The entry under exactly this URN, else under another URN of the resource, preferably that of `stack`. */
   entryOf(urn: string, stack: string | null = null): Owned | null {
+    if (this.model.owned.size === 0) return null;
     const all = this.ownedAs(urn);
     return this.model.owned.get(urn) ?? all.find((item) => item.stack === stack) ?? all[0] ?? null;
   }
