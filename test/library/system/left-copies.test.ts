@@ -2,8 +2,8 @@ import { spawnSync } from 'node:child_process';
 import { existsSync, mkdirSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { claimOf, removeLeftCopies } from '../../src/library/system/left-copies.ts';
-import { temporaryFolder } from '../support/temporary-folder.ts';
+import { claimOf, removeLeftCopies } from '../../../src/library/system/left-copies.ts';
+import { temporaryFolder } from '../../support/temporary-folder.ts';
 
 const HERE = { hostname: 'here', user: 'me', uid: process.getuid?.() ?? null };
 

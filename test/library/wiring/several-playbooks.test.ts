@@ -2,17 +2,17 @@ import { chmodSync, cpSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, expect, it } from 'vitest';
-import { listenForInterrupts } from '../../src/cli/host/signals.ts';
-import { openOutput } from '../../src/cli/output/output.ts';
-import { EXIT } from '../../src/library/exit-codes.ts';
-import { flagsFrom } from '../../src/library/flags.ts';
-import { openPlaybook } from '../../src/library/playbooks/open.ts';
-import type { Call } from '../../src/library/run/call.ts';
-import { ProviderCatalogues } from '../../src/library/wiring/catalogues.ts';
-import { withReaders } from '../../src/library/wiring/providers.ts';
-import type { LoadedPlaybook } from '../../src/library/workspace/workspace.ts';
-import { fakeHost } from '../support/cli-host.ts';
-import { ROOT } from '../support/cli-process.ts';
+import { listenForInterrupts } from '../../../src/cli/host/signals.ts';
+import { openOutput } from '../../../src/cli/output/output.ts';
+import { EXIT } from '../../../src/library/exit-codes.ts';
+import { flagsFrom } from '../../../src/library/flags.ts';
+import { openPlaybook } from '../../../src/library/playbooks/open.ts';
+import type { Call } from '../../../src/library/run/call.ts';
+import { ProviderCatalogues } from '../../../src/library/wiring/catalogues.ts';
+import { withReaders } from '../../../src/library/wiring/providers.ts';
+import type { LoadedPlaybook } from '../../../src/library/workspace/workspace.ts';
+import { fakeHost } from '../../support/cli-host.ts';
+import { ROOT } from '../../support/cli-process.ts';
 
 const folders: string[] = [];
 afterEach(() => {

@@ -1,11 +1,11 @@
 import { expect, it } from 'vitest';
-import { advice, infra } from '../../src/core/advice.ts';
-import { diagnostic } from '../../src/core/diagnostics.ts';
-import { flagsFrom } from '../../src/library/flags.ts';
-import { completeHints } from '../../src/library/hints/next-command.ts';
-import { wrap } from '../../src/views/text.ts';
-import { expectExit, ORG, openCloudInside } from '../support/e2e/cloud.ts';
-import { google, grant } from '../support/e2e/playbooks.ts';
+import { advice, infra } from '../../../src/core/advice.ts';
+import { diagnostic } from '../../../src/core/diagnostics.ts';
+import { flagsFrom } from '../../../src/library/flags.ts';
+import { completeHints } from '../../../src/library/hints/next-command.ts';
+import { wrap } from '../../../src/views/text.ts';
+import { expectExit, ORG, openCloudInside } from '../../support/e2e/cloud.ts';
+import { google, grant } from '../../support/e2e/playbooks.ts';
 
 const run = { host: { cwd: '/' }, flags: { ...flagsFrom(() => undefined), emulator: true, eventlog: 'my log' } };
 const FLAGS = "--emulator --eventlog 'my log'";

@@ -3,8 +3,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { inspect } from 'node:util';
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { type ChildProcessOptions, childProcesses } from '../../src/library/system/child-process.ts';
-import type { Program } from '../../src/providers/command-runner.ts';
+import { type ChildProcessOptions, childProcesses } from '../../../src/library/system/child-process.ts';
+import type { Program } from '../../../src/providers/command-runner.ts';
 
 const ENVIRONMENT = { PATH: process.env['PATH'] ?? '' };
 
