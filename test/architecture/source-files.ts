@@ -21,6 +21,8 @@ export interface SourceFile {
   readonly lines: number;
   readonly imports: readonly ImportSite[];
   readonly defaultExports: readonly string[];
+  /** Its strings, regular expressions and object keys. */
+  readonly texts: readonly string[];
   /** `process.env`, `console.log`, each as `<place> <name>`. */
   readonly ambient: readonly { readonly place: string; readonly name: string }[];
 }
@@ -39,6 +41,7 @@ function parse(path: string): SourceFile {
   const imports: ImportSite[] = [];
   const defaultExports: string[] = [];
   const ambient: { place: string; name: string }[] = [];
+  const texts: string[] = [];
   const placeOf = (node: Node) => `${path}:${text.slice(0, node.start).split('\n').length}`;
   const add = (node: Node, reExport: boolean): void => {
     if (typeof node.source?.value !== 'string') return;
@@ -50,19 +53,23 @@ function parse(path: string): SourceFile {
     if (node.type === 'ExportNamedDeclaration' || node.type === 'ExportAllDeclaration') add(node, true);
     if (node.type === 'ExportDefaultDeclaration') defaultExports.push(placeOf(node));
     if (node.type === 'ExportSpecifier' && node.exported?.name === 'default') defaultExports.push(placeOf(node));
+    if (['Literal', 'TemplateElement'].includes(node.type)) texts.push(text.slice(node.start, node.end));
+    if (node.type === 'Property' && node.key?.name !== undefined) texts.push(`'${node.key.name}'`);
     const owner = node.type === 'MemberExpression' && node.object?.type === 'Identifier' ? node.object.name : undefined;
     if (owner === 'process' || owner === 'console')
       ambient.push({ place: placeOf(node), name: `${owner}.${node.property?.name}` });
     for (const value of Object.values(node).flat()) if (isNode(value)) visit(value);
   };
   visit(parseAst(text, { lang: 'ts', astType: 'ts' }) as unknown as Node);
-  return { path, lines: text.split('\n').length - 1, imports, defaultExports, ambient };
+  return { path, lines: text.split('\n').length - 1, imports, defaultExports, texts, ambient };
 }
 
 /** What is looked at of a node of the syntax tree, whatever its type. */
 interface Node {
   readonly type: string;
   readonly start: number;
+  readonly end: number;
+  readonly key?: Node;
   readonly name?: string;
   readonly source?: { readonly value: unknown } | null;
   readonly exported?: Node;

@@ -40,6 +40,8 @@ export interface ActionCatalogue {
   findAction(action: string, service: string | null): ActionSpec | null;
   /** A provider with too many actions to list adds those that resemble `near`. */
   actionNames(near?: string): readonly string[];
+  /** A kind with its product, as people call it: `Cloud SQL instance`. Null or left out: its noun says enough. */
+  titleOf?(resourceType: string): string | null;
   /** Splits lists of services or grants. Null: the input is one step as it stands. */
   expandInput(action: ActionSpec, input: ValueObject): Expansion | null;
 }

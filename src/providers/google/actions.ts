@@ -6,19 +6,31 @@ import { inputKeysOf } from '../kit/inputs.ts';
 import type { ActionDefinition, ReadDefinition, ResourceDefinition } from './definition/define-resource.ts';
 import { GenericKinds } from './generic/definition.ts';
 import type { Refinement } from './generic/model/refine.ts';
+import { RuleBook } from './generic/model/rule-book.ts';
+import type { Service } from './generic/model/service-rules.ts';
 
 type Kind = ReadDefinition | ResourceDefinition;
 
 /** The exports of a file in `services/`. */
 interface ServiceFile {
+  readonly service?: Service;
   readonly kind?: Kind | Kind[];
   readonly refinement?: Refinement | Refinement[];
 }
 
-// The bundler finds the files. With a type argument, vitest would not see the call, and would cache a stale list.
-const FILES = Object.values(import.meta.glob('./services/*/*.ts', { eager: true })) as ServiceFile[];
+// The bundler finds the files. Those of Terraform and the preflight load only with their commands.
+// With a type argument, vitest would not see the call, and would cache a stale list.
+const FILES = Object.values(
+  import.meta.glob(['./services/*/*.ts', '!**/terraform.ts', '!**/terraform-*.ts', '!**/preflight.ts'], {
+    eager: true,
+  }),
+) as ServiceFile[];
 const KINDS = FILES.flatMap(({ kind }) => kind ?? []);
-export const GENERIC_KINDS = new GenericKinds(FILES.flatMap(({ refinement }) => refinement ?? []));
+export const RULE_BOOK = new RuleBook(
+  FILES.flatMap(({ refinement }) => refinement ?? []),
+  FILES.flatMap(({ service }) => service ?? []),
+);
+export const GENERIC_KINDS = new GenericKinds(RULE_BOOK);
 
 /** The refined kinds that have an example. They are documented, and listed by default. */
 export const CURATED = GENERIC_KINDS.refinements

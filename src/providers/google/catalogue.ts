@@ -20,16 +20,24 @@ import {
   type ValueObject,
 } from '../../core/values/value.ts';
 import { fieldDangers } from '../kit/dangers.ts';
-import { ACTIONS, actionNamed, actionOf, definitionOf, findAction, GENERIC_KINDS, RESOURCES } from './actions.ts';
+import {
+  ACTIONS,
+  actionNamed,
+  actionOf,
+  definitionOf,
+  findAction,
+  GENERIC_KINDS,
+  RESOURCES,
+  RULE_BOOK,
+} from './actions.ts';
 import type { LinkedStep, ResourceDefinition } from './definition/define-resource.ts';
 import { displayPath } from './definition/inputs.ts';
-import { dataStateOf } from './generic/deletion/data-kinds.ts';
+import { dataStateOf } from './generic/deletion/data-state.ts';
 import { checkGuardOffline, placesOf } from './guard.ts';
 import { fieldGrants } from './iam/field-grants.ts';
-import { CLASHES } from './link/clashes.ts';
 import { link } from './link/link.ts';
 import { usageIndex } from './link/name-index.ts';
-import { isRollingOut, needsIndex, PINS_REVISIONS, pinnedMayNeed, pinsRevision } from './link/needs.ts';
+import { isRollingOut, needsIndex, pinnedMayNeed } from './link/needs.ts';
 import { projectIdOf, projectUrn, type UrnsOf } from './names.ts';
 import { kind as projectKind } from './services/cloudresourcemanager/project.ts';
 import type { ApiRequest } from './transport/client.ts';
@@ -64,9 +72,10 @@ export const googleCatalogue: ProviderCatalogue = {
     return (user) => neededBy({ ...user, ...readFact(user) }).map(({ urn }) => urn);
   },
   isRollingOut,
-  pinsRevision,
+  pinsRevision: (resourceType, desired, live, isOutdated) =>
+    pinningOf(resourceType)?.pinsEarlier(desired, live, isOutdated) === true,
   pinnedMayNeed: (user, candidates) => {
-    if (user.resourceType !== PINS_REVISIONS) return [];
+    if (pinningOf(user.resourceType) === undefined) return [];
     const known = (one: typeof user) => ({ ...one, ...readFact(one) });
     return candidates.filter((one) => pinnedMayNeed(known(user), known(one))).map(({ urn }) => urn);
   },
@@ -76,11 +85,12 @@ export const googleCatalogue: ProviderCatalogue = {
     const { desired } = fromForeign(inner.resourceType, inner.urn, inner.lastDesired);
     return nesting.mayHold(outer, { ...inner, lastDesired: desired });
   },
-  clashOf: (resourceType) => CLASHES.get(resourceType),
+  clashOf: (resourceType) => RULE_BOOK.ofKind(resourceType).order?.clashes,
   canonicalUrn,
   namedWithin,
   traitsOf: (resourceType) => ({ ...USUAL_TRAITS, ...definitionOf(resourceType, '')?.traits }),
-  dataStateOf,
+  dataStateOf: (resourceType, fields) => dataStateOf(RULE_BOOK.ofKind(resourceType), fields),
+  titleOf,
   validateResolved: (declaration, desired) =>
     reparsed(declaration, desired)?.problems.filter(({ isDoubt }) => !isDoubt) ?? lateProblems(declaration, desired),
   complete: (declaration, desired) => reparsed(declaration, desired)?.desired ?? desired,
@@ -115,6 +125,20 @@ const USUAL_TRAITS: ResourceTraits = {
   isContainer: false,
   endsWithContainer: true,
 };
+
+function pinningOf(resourceType: string) {
+  return RULE_BOOK.ofKind(resourceType).order?.revisions?.pinning;
+}
+
+function titleOf(resourceType: string): string | null {
+  const kind = definitionOf(resourceType, '');
+  if (kind === null) return null;
+  const product = RULE_BOOK.ofService(kind.service).product ?? kind.service;
+  // A noun may start with the product's last word: Cloud DNS has DNS zones.
+  const [first = '', ...rest] = kind.noun.split(' ');
+  const isRepeated = rest.length > 0 && product.toLowerCase().split(' ').at(-1) === first.toLowerCase();
+  return [product, ...(isRepeated ? [] : [first]), ...rest].join(' ');
+}
 
 function reparsed({ action }: Declaration, desired: ValueObject) {
   return actionNamed(action.name)?.action.reparse?.(desired);

@@ -2,7 +2,7 @@ import { type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
 import type { Declaration, InputProblem } from '../../core/steps/resource.ts';
 import type { GuardSpec } from '../../core/steps/step.ts';
 import { isMap, type Json, objectOf, textAt, type Value, type ValueObject } from '../../core/values/value.ts';
-import { actionNamed } from './actions.ts';
+import { actionNamed, RULE_BOOK } from './actions.ts';
 import type { ResourceDefinition } from './definition/define-resource.ts';
 import { splitFullName } from './iam/requests.ts';
 import { nameSegments } from './names.ts';
@@ -49,13 +49,6 @@ function namedPlaces({ action }: Declaration, desired: ValueObject): NamedPlaces
 const PLACE = /^(?:(?:folders|organizations)\/\d+|(?:projects|billingAccounts)\/[^/]+)(?=\/|$)/;
 /** The outermost resource in the name of a generic kind. */
 const ROOT = /^(?:locations\/global\/)?\w+(?:\/[^/]+)?/;
-/** The APIs of the roots that name their owner in a field. */
-const ROOT_APIS: readonly (readonly [root: RegExp, service: string, prefix: string])[] = [
-  [/^(tagKeys|tagValues|liens)\//, 'cloudresourcemanager', 'v3'],
-  [/^accessPolicies\//, 'accesscontextmanager', 'v1'],
-  [/^locations\/global\/(firewall|security)Policies\//, 'compute', 'compute/v1'],
-  [/^b\//, 'storage', 'storage/v1'],
-];
 
 /** The places that the live pass checks for a step: its own, the live parent, and the owners of its role and members. */
 export function placesOf(declaration: Declaration, desired: ValueObject, actual: Json): readonly string[] {
@@ -125,7 +118,11 @@ function readOf(name: string, reads: Reads): ReturnType<Reads['folder']> | null 
   if (name.startsWith('folders/')) return reads.folder(name);
   if (name.startsWith('projects/')) return reads.project(name.slice('projects/'.length));
   if (name.startsWith('billingAccounts/')) return reads.billingAccount(name);
-  const [, service, prefix] = ROOT_APIS.find(([root]) => root.test(name)) ?? [];
-  if (service === undefined) return null;
-  return reads.get({ service: `${service}.googleapis.com`, method: 'GET', path: `${prefix}/${nameSegments(name)}` });
+  const { name: service, roots } = RULE_BOOK.services.find((one) => one.roots?.names.test(name)) ?? {};
+  if (roots === undefined) return null;
+  return reads.get({
+    service: `${service}.googleapis.com`,
+    method: 'GET',
+    path: `${roots.version}/${nameSegments(name)}`,
+  });
 }

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { JsonObject } from '../../../src/core/values/value.ts';
-import { spelledNames } from '../../../src/providers/google/generic/model/spelled-names.ts';
+import { RULE_BOOK } from '../../../src/providers/google/actions.ts';
 import { type Cloud, stepAt } from '../../support/e2e/cloud.ts';
 import { google } from '../../support/e2e/playbooks.ts';
 import { applySteps, openProject, PROJECT as P } from '../../support/e2e/resources.ts';
@@ -30,7 +30,7 @@ it.each<[JsonObject, string]>([
   [{ image: 'europe-west1-docker.pkg.dev/acme-logs/apps/web:1' }, `${REGION}/repositories/apps`],
   [{ storageSource: { bucket: 'code', object: 'a/b.zip' } }, 'b/code/o/a/b.zip'],
 ])('%j refers to %s', (fields, name) => {
-  expect(spelledNames(fields, `${REGION}-b/things`)).toContain(name);
+  expect(RULE_BOOK.spelledNames.in(fields, `${REGION}-b/things`)).toContain(name);
 });
 
 const GROUPS = `${P}/zones/europe-west1-b/instanceGroup`;

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import type { FaultAction } from '../../../src/emulator/google/options.ts';
+import { RULE_BOOK } from '../../../src/providers/google/actions.ts';
 import { ApiKind } from '../../../src/providers/google/generic/model/collections.ts';
 import { NO_RULES } from '../../../src/providers/google/generic/model/refine.ts';
-import { WHOLE_LISTS } from '../../../src/providers/google/generic/read/whole-lists.ts';
 import { type Cloud, expectExit, ORG, openCloudInside } from '../../support/e2e/cloud.ts';
 import { google, type Step } from '../../support/e2e/playbooks.ts';
 import { applySteps, openProject, PROJECT } from '../../support/e2e/resources.ts';
@@ -205,7 +205,10 @@ it('lists for the drift of resources that no stack owns', async () => {
 });
 
 it('names only kinds that have a read and a list, neither of them with a view', () => {
-  const unfit = Object.entries(WHOLE_LISTS).flatMap(([service, { version, kinds }]) =>
+  const lists = RULE_BOOK.services.flatMap(({ name, wholeLists }) =>
+    wholeLists ? { service: name, ...wholeLists } : [],
+  );
+  const unfit = lists.flatMap(({ service, version, kinds }) =>
     kinds.filter((kind) => {
       const collections = new ApiKind(`${service}.${kind}`, () => NO_RULES).collections(version);
       const hasView = collections.some(({ get, list }) => /view"/i.test(JSON.stringify([get, list])));

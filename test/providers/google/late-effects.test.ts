@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { RULE_BOOK } from '../../../src/providers/google/actions.ts';
 import { decodeFailure, failureOfOperationError } from '../../../src/providers/google/transport/failures.ts';
 import { lateChange } from '../../../src/providers/google/writes/late-effects.ts';
 import { type CreatedResource, justMade } from './support/cloud.ts';
@@ -63,7 +64,10 @@ const network = named('compute.networks', `${P}/global/networks/main`);
 const instance = named('sqladmin.instances', `${P}/instances/main`);
 
 const explains = (refused: ReturnType<typeof answer>, made: readonly CreatedResource[]) =>
-  lateChange(refused, justMade(...made).recentChanges());
+  lateChange(
+    { ...refused, agentOf: (service) => RULE_BOOK.ofService(service).agent },
+    justMade(...made).recentChanges(),
+  );
 
 describe('a refusal is waited out', () => {
   it.each([

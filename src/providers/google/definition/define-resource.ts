@@ -2,6 +2,7 @@ import type { Diagnostic } from '../../../core/diagnostics.ts';
 import type {
   ActionSpec,
   ChangeContext,
+  Clash,
   Declaration,
   Expansion,
   Identified,
@@ -14,7 +15,7 @@ import type {
 } from '../../../core/steps/resource.ts';
 import type { ResultShape, ResultSources } from '../../../core/steps/result-shape.ts';
 import type { Step, StepKind } from '../../../core/steps/step.ts';
-import type { JsonObject, Value, ValueObject } from '../../../core/values/value.ts';
+import type { Json, JsonObject, Value, ValueObject } from '../../../core/values/value.ts';
 import type { DangerRules } from '../../kit/dangers.ts';
 import type { FormatProblem, InputField, LinkProblem } from '../../kit/inputs.ts';
 import type { Target, WriteHooks, WriteOperation, WriteResult } from '../../lifecycle-provider.ts';
@@ -105,10 +106,32 @@ export interface OrderRules {
   readonly prepares?: { readonly name: (desired: ValueObject) => string; readonly services: readonly string[] };
   /** Names of resources that have to be deleted before this one. */
   readonly dependants?: (desired: ValueObject) => readonly string[];
+  /** Its delete waits for those of its siblings of this kind. */
+  readonly deletedAfter?: string;
+  /** A step that uses it also waits for its contents and its grants. */
+  readonly usedWithContents?: boolean;
+  /** Whether Google refuses to have two resources of different names at once. */
+  readonly clashes?: Clash;
+  readonly revisions?: Revisions;
   /** The resource whose IAM policy the step changes or reads. */
   readonly policy?: (desired: ValueObject) => string;
   /** A resource outside the hierarchy whose grants the step may need: a billing account. */
   readonly needsAccessTo?: (desired: ValueObject) => string;
+}
+
+/** An earlier revision may still serve, and need resources that neither the fact nor the live fields name. */
+export interface Revisions {
+  /** The kinds in its project that a revision can name. */
+  readonly mayName: RegExp;
+  /** Whether the latest revision does not work, so that an earlier one serves. */
+  readonly hasFailed: (live: JsonObject) => boolean;
+  /** Set if traffic can be sent to an earlier revision. */
+  readonly pinning?: {
+    /** `isOutdated`: an update is due, so the latest live revision is about to be an earlier one. */
+    readonly pinsEarlier: (desired: JsonObject, live: Json | undefined, isOutdated: boolean) => boolean;
+    /** The kinds that it may name in other projects too. */
+    readonly mayNameElsewhere: RegExp;
+  };
 }
 
 /** A kind that can only be read. */

@@ -22,14 +22,14 @@ import type { Answer, Reads } from '../reads/reads.ts';
 import { projectOf, relativeName, singular } from '../tables/names.ts';
 import { serviceNames } from '../tables/tables.ts';
 import type { ApiRequest } from '../transport/client.ts';
-import { DELETION_GUARDS, GUARD_IS_ON, holdsData } from './deletion/data-kinds.ts';
 import { withDataLoss } from './deletion/data-loss.ts';
+import { GUARD_IS_ON } from './deletion/data-state.ts';
 import { explainRefusedDelete, withOccupants } from './deletion/occupants.ts';
 import { parseStep, shortInputs, type Verb, writtenAs } from './input/parse.ts';
 import { mergeBehind } from './merge/comparison.ts';
 import { ApiKind, type Collection, isFoundByFact, kindNames, mayOmitName } from './model/collections.ts';
 import { Field } from './model/field.ts';
-import { type BuiltKind, NO_RULES, type Refinement, usualPermissions } from './model/refine.ts';
+import { type BuiltKind, type Refinement, type Rules, usualPermissions } from './model/refine.ts';
 import {
   createWrite,
   deleteWrite,
@@ -40,7 +40,7 @@ import {
   type Write,
 } from './model/requests.ts';
 import { MODIFIER, REVISION, Resource } from './model/resource.ts';
-import { spelledNames } from './model/spelled-names.ts';
+import type { RuleBook } from './model/rule-book.ts';
 import { listResources, lookUp, observe } from './read/observe.ts';
 import { fieldsAlong, withoutSecrets } from './secrets/live-secrets.ts';
 import { editOfFields, editToDigest, editToShow } from './write/edit.ts';
@@ -55,17 +55,19 @@ export interface GenericDefinition extends BuiltKind {
 /** Every kind of the API tables. A kind is built, and its table read, when it is first asked for. */
 export class GenericKinds {
   readonly refinements: readonly Refinement[];
+  readonly #book: RuleBook;
   readonly #built = new Map<string, GenericDefinition | null>();
 
-  constructor(refinements: readonly Refinement[]) {
-    this.refinements = refinements;
+  constructor(book: RuleBook) {
+    this.refinements = book.refinements;
+    this.#book = book;
   }
 
   /** By its name without `google.` and the verb: `pubsub.topics`. */
   named(name: string): GenericDefinition | null {
     if (!this.#built.has(name)) {
-      const api = new ApiKind(name, (wanted) => this.refinements.find(({ kind }) => kind === wanted) ?? NO_RULES);
-      const built = /^\w+\.\w/.test(name) && api.collections().length > 0 ? define(api) : null;
+      const api = new ApiKind(name, this.#book.ofKind);
+      const built = /^\w+\.\w/.test(name) && api.collections().length > 0 ? define(api, this.#book) : null;
       this.#built.set(name, built && { ...built, ...api.rules.extend?.(built) });
     }
     return this.#built.get(name) ?? null;
@@ -101,7 +103,7 @@ function resourceOf(api: ApiKind, desired: ValueObject): Resource {
   return resource;
 }
 
-function define(api: ApiKind): GenericDefinition {
+function define(api: ApiKind, book: RuleBook): GenericDefinition {
   const { rules, service, name: type } = api;
   const of = (desired: ValueObject) => resourceOf(api, desired);
   const word = type.replace(/.*\./, '');
@@ -115,15 +117,15 @@ function define(api: ApiKind): GenericDefinition {
     fieldsOf: (desired) => fieldRules(of(desired)),
     permissions: rules.permissions ?? usualPermissions(`${service}.${word}`),
     traits: {
-      protectedByDefault: holdsData(type),
-      holdsData: holdsData(type),
-      canBeGuarded: type in DELETION_GUARDS,
+      protectedByDefault: rules.deletion.holdsData === true,
+      holdsData: rules.deletion.holdsData === true,
+      canBeGuarded: rules.deletion.guard !== undefined,
       takesContents: false,
       isContainer: true,
       endsWithContainer: rules.deletion.outlivesContainer !== true,
     },
     ...(rules.deletion.retention === undefined ? {} : { retention: rules.deletion.retention }),
-    dangers: dangersOf(api),
+    dangers: dangersOf(rules),
     ...(rules.grants === undefined ? {} : { grants: rules.grants }),
     order: {
       stage: 'resource',
@@ -136,7 +138,7 @@ function define(api: ApiKind): GenericDefinition {
         ...(rules.order?.references?.(desired) ?? []),
       ],
       uses: (desired) => [
-        ...spelledNames(omit(desired, ['name', 'labels']), of(desired).collectionName),
+        ...book.spelledNames.in(omit(desired, ['name', 'labels']), of(desired).collectionName),
         ...(rules.order?.uses?.(desired) ?? []),
       ],
     },
@@ -158,7 +160,9 @@ function define(api: ApiKind): GenericDefinition {
     observe: async (target, reads) => {
       const resource = of(target.desired);
       const seen = await observe(resource, target, reads);
-      return target.forDelete ? await withOccupants(resource, await withDataLoss(resource, seen, reads), reads) : seen;
+      if (!target.forDelete) return seen;
+      const innerKinds = book.dataKindsIn(`${service}.${resource.collection.kind}`);
+      return withOccupants(resource, await withDataLoss(resource, seen, innerKinds, reads), reads);
     },
     requests: (context) => plannedRequests(of(context.desired), context),
     batchKey: (desired) => lockOf(of(desired)),
@@ -174,9 +178,8 @@ function define(api: ApiKind): GenericDefinition {
   };
 }
 
-function dangersOf({ name, rules }: ApiKind): DangerRules {
-  const guard = DELETION_GUARDS[name];
-  return { ...(guard && { [guard]: protects(...GUARD_IS_ON) }), ...rules.dangers };
+function dangersOf({ deletion: { guard }, dangers }: Rules): DangerRules {
+  return { ...(guard && { [guard]: protects(...GUARD_IS_ON) }), ...dangers };
 }
 
 interface VerbRule extends Required<Pick<ActionDefinition, 'kind' | 'converge'>> {
@@ -348,11 +351,8 @@ function placesOf(resource: Resource | null): Record<string, string> {
   const pinnable = named.filter(([, value]) => /^(organizations\/\d+|billingAccounts\/[\w-]+)(\/|$)/.test(value));
   if (!['name', 'parent', `${MODIFIER}options`].every((key) => isKnown(desired[key] ?? null)))
     return Object.fromEntries(pinnable);
-  // App Engine's apps and Apigee's organisations are named after their project.
-  const path = (name || collectionName).replace(
-    collection.service === 'apigee' ? /^organizations/ : /^apps/,
-    'projects',
-  );
+  const [own, alias] = [name || collectionName, resource.rules.service.projectCollection];
+  const path = alias !== undefined && own.startsWith(alias) ? own.replace(alias, 'projects') : own;
   const isPlacedByOwner =
     owner !== '' &&
     (name === '' || resource.rules.naming.context !== undefined) &&

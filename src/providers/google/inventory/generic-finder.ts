@@ -148,14 +148,14 @@ function listIn(collection: Collection, parent: string): Resource {
   return new Resource(collection, { '@options': { [option]: option === 'parentId' ? parent : idOf(parent) } });
 }
 
-/** Compute has aggregated lists. Most other APIs take `-` for all locations; the rest is asked location by location. */
+/** Most APIs without aggregated lists take `-` for all locations; the rest is asked location by location. */
 async function inAllLocations(list: Resource, reads: Reads): Promise<Items> {
   const request = listRequest(list);
-  const { service, word, pattern, rules } = list.collection;
+  const { word, pattern, rules } = list.collection;
   const inOne = (location: string) =>
     listResources(new Resource(list.collection, { parent: list.parent.replace(/-$/, location) }), reads);
   if (rules.import.locations !== undefined) return joined(await mapSome(rules.import.locations, inOne));
-  if (service === 'compute') {
+  if (rules.service.hasAggregatedLists) {
     const path = request.path.replace(/\w+\/-\//, 'aggregated/');
     const all = await reads.list({ ...request, path }, `items.*.${word}`);
     const fits = (item: JsonObject) => idsIn(relativeName(textAt(item, 'selfLink')), pattern) !== null;

@@ -13,48 +13,14 @@ const REPORTED_NAME =
 /** Inside another object, these may describe something that the user refers to. */
 const REPORTED_AT_TOP = /^(metadata\.)?(creat(e|ion)Time(stamp)?|updateTime|(created|lastModified)At|generation|uid)$/;
 
-/** By service, and by kind. A path also matches at the end of a longer one. With a leading dot it matches only at the top. */
-const REPORTED: Readonly<Record<string, string>> = {
-  apigee: 'metaData',
-  appengine: '.diskUsageBytes .createdBy .versionUrl managedCertificate.status',
-  bigquery: '.datasetReference .tableReference',
-  'cloudbuild.triggers': 'pubsubConfig.state pubsubConfig.subscription webhookConfig.state',
-  cloudresourcemanager: '.lifecycleState',
-  'composer.environments': '.state',
-  compute: '.region .zone .status',
-  'compute.disks': 'licenseCodes',
-  'compute.instances': 'networkInterfaces.name disks.guestOsFeatures disks.diskSizeGb disks.licenses',
-  'compute.instanceTemplates': 'networkInterfaces.name',
-  container: `.instanceGroupUrls .currentMasterVersion ipAllocationPolicy.clusterIpv4Cidr
-    ipAllocationPolicy.servicesIpv4Cidr upgradeOptions conditions`,
-  dataflow: '.currentState .currentStateTime .stageStates .startTime .replacedByJobId .executionInfo .jobMetadata',
-  datamigration: '.state',
-  'dlp.storedInfoTypes': '.currentVersion .pendingVersions',
-  'file.volumePools.volumes': '.state',
-  firestore: '.state',
-  'logging.metrics': 'metricDescriptor.name metricDescriptor.type',
-  monitoring: 'conditions.name verificationStatus .validity internalCheckers.state',
-  'pubsub.snapshots': '.expireTime',
-  redis: 'maintenanceVersion availableMaintenanceVersions',
-  run: '.status',
-  'sourcerepo.repos': '.url .size',
-  sqladmin: `.project .instance .state backendType connectionName ipAddresses ipv6Address serverCaCert gceZone
-    secondaryGceZone serviceAccountEmailAddress maintenanceVersion replicaNames currentDiskSize maxDiskSize
-    sqlNetworkArchitecture suspensionReason scheduledMaintenance passwordPolicy.status outOfDiskReport
-    diskEncryptionStatus failoverReplica.available`,
-  'storage.buckets': 'locationType bucketPolicyOnly lockedTime .owner toggleTime terminalStorageClassUpdateTime',
-  'storage.buckets.anywhereCaches': '.state .pendingUpdate',
-  'storage.buckets.objects': `.bucket .size .md5Hash .crc32c .mediaLink .owner timeStorageClassUpdated timeFinalized
-    componentCount`,
-};
-
+/** `listed` also matches at the end of a longer path. With a leading dot it matches only at the top. */
 export function isAt({ path }: Field, listed: string): boolean {
   return listed.startsWith('.') ? listed === `.${path}` : `.${path}`.endsWith(`.${listed}`);
 }
 
 export function withoutReported(fields: JsonObject, collection: Collection): JsonObject {
-  const { service, kind } = collection;
-  const paths = [service, `${service}.${kind}`].flatMap((key) => REPORTED[key]?.split(/\s+/) ?? []);
+  const { rules } = collection;
+  const paths = [...(rules.service.reported ?? []), ...(rules.import.reported ?? [])];
   const isReported = (_: Json, field: Field) => {
     const [, label] = /(?:[lL]abels|annotations)\.(.+)$/.exec(field.path) ?? [];
     if (label !== undefined) return isGeneratedLabel(label);

@@ -1,7 +1,7 @@
 import type { Diagnostic } from '../../../core/diagnostics.ts';
 import { isUnknown, type Reference, textAt, type Unknown, type Value } from '../../../core/values/value.ts';
 import { stepDiagnostic } from '../../kit/linking.ts';
-import { GENERIC_KINDS } from '../actions.ts';
+import { GENERIC_KINDS, RULE_BOOK } from '../actions.ts';
 import { Field } from '../generic/model/field.ts';
 import type { Draft } from './places.ts';
 
@@ -24,12 +24,13 @@ const WRITTEN_ID = /^\d{17,20}$/;
 
 /** Warns where an ensure step gives a Compute `id` as the whole value of a field that may want a link. */
 export function idsAsLinks({ step, spec }: Pick<Draft, 'step' | 'spec'>, draftAt: Drafts): readonly Diagnostic[] {
-  const isCompute = (address: string) => draftAt(address)?.spec.service === 'compute';
-  if (spec.kind !== 'ensure' || (spec.service !== 'compute' && !step.dependsOn.some(isCompute))) return [];
+  const hasNumericIds = (service = '') => RULE_BOOK.ofService(service).hasNumericIds === true;
+  const isCompute = (address: string) => hasNumericIds(draftAt(address)?.spec.service);
+  if (spec.kind !== 'ensure' || (!hasNumericIds(spec.service) && !step.dependsOn.some(isCompute))) return [];
   const isId = (value: Value) =>
     isUnknown(value)
       ? idReference(value, isCompute) !== undefined
-      : spec.service === 'compute' && typeof value === 'string' && WRITTEN_ID.test(value);
+      : hasNumericIds(spec.service) && typeof value === 'string' && WRITTEN_ID.test(value);
   const misplaced = leavesWhere(isId, step.input).filter(({ path }) => wantsLink(spec.resourceType, path));
   return misplaced.map(({ path, value }): Diagnostic => {
     const source = isUnknown(value) ? idReference(value, isCompute)?.address : undefined;

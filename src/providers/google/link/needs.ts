@@ -32,10 +32,6 @@ const SERVICE_AGENT = /^service-|@(cloudservices|gcp-sa-[\w.-]+)\./;
 const LOCATION = /^(projects|folders|organizations)\/[^/]+(\/global|\/(locations|regions|zones)\/[^/]+)?$/;
 const ADDRESS = /\b\d{1,3}(?:\.\d{1,3}){3}\b|https:\/\/[\w.-]+\.run\.app/g;
 
-/** The services of which a revision can name a resource. */
-const NEEDED_BY_REVISIONS =
-  /^(artifactregistry|cloudkms|compute\.(sub)?networks|iam\.|secretmanager|servicenetworking|sqladmin|storage|vpcaccess)/;
-
 /** Indexes `candidates`. The result gives those that a resource needs in order to work. */
 export function needsIndex(candidates: readonly Known[]): (user: Known) => readonly Known[] {
   const usedBy = usageIndex(candidates);
@@ -107,33 +103,17 @@ function addressesIn(value: Json): readonly string[] {
   return JSON.stringify(value).match(ADDRESS) ?? [];
 }
 
-/** Cloud Run and Cloud Functions store a change at once, and serve the last good revision until the new one works. */
 function servesEarlierRevision({ resource, live }: Known): boolean {
-  if (live === undefined || !['run.services', 'cloudfunctions.functions'].includes(resource?.type ?? '')) return false;
-  const { state, terminalCondition } = objectOf(live);
-  return isRollingOut(live) || state === 'FAILED' || objectOf(terminalCondition)['state'] === 'CONDITION_FAILED';
+  const revisions = resource?.order.revisions;
+  return live !== undefined && revisions !== undefined && (isRollingOut(live) || revisions.hasFailed(objectOf(live)));
 }
 
 const projectOf = ({ resource, desired }: Known) => resource?.order.project?.(desired);
 
-export const PINS_REVISIONS = 'run.services';
-
-/** A tag gives a revision an address of its own, so it serves even with no share of the traffic. */
-export function pinsRevision(type: string, desired: JsonObject, live: Json | undefined, isOutdated: boolean): boolean {
-  if (type !== PINS_REVISIONS) return false;
-  const revisionOf = (fields: Json | undefined) => textAt(objectOf(objectOf(fields)['template']), 'revision');
-  const created = textAt(objectOf(live), 'latestCreatedRevision') || revisionOf(live);
-  const latest = (revisionOf(desired) || (isOutdated ? '' : created)).split('/').at(-1);
-  return [desired, objectOf(live)]
-    .flatMap(({ traffic }) => listOf(traffic).map(objectOf))
-    .filter(({ type, percent, tag }) => type !== 'TRAFFIC_TARGET_ALLOCATION_TYPE_LATEST' && (percent || tag))
-    .some(({ revision }) => revision && String(revision).split('/').at(-1) !== latest);
-}
-
-/** A revision can name anything in a variable. Secrets, keys and images often lie in a project of their own. */
+/** A revision can name anything in a variable. */
 export function pinnedMayNeed(user: Known, other: Known): boolean {
   if (other.resource?.traits?.isGrant && memberAccount(other) === null) return false;
-  const isOftenShared = /^(artifactregistry|cloudkms|secretmanager)\./.test(other.resource?.type ?? '');
+  const isOftenShared = user.resource?.order.revisions?.pinning?.mayNameElsewhere.test(other.resource?.type ?? '');
   return isOftenShared || projectOf(user) === projectOf(other);
 }
 
@@ -141,5 +121,6 @@ export function pinnedMayNeed(user: Known, other: Known): boolean {
 function revisionMayNeed(user: Known, candidate: Known): boolean {
   if (projectOf(user) !== projectOf(candidate)) return false;
   const { resource } = candidate;
-  return resource?.traits?.isGrant ? memberAccount(candidate) !== null : NEEDED_BY_REVISIONS.test(resource?.type ?? '');
+  if (resource?.traits?.isGrant) return memberAccount(candidate) !== null;
+  return user.resource?.order.revisions?.mayName.test(resource?.type ?? '') === true;
 }

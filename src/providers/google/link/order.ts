@@ -1,7 +1,6 @@
 import { append, groupBy } from '../../../core/graph.ts';
 import { isMap, textAt } from '../../../core/values/value.ts';
 import type { Stage } from '../definition/define-resource.ts';
-import { DELETED_AFTER } from '../generic/deletion/data-kinds.ts';
 import { InferredEdges } from './edges.ts';
 import { alsoUsedBy, byName, parentOf, preparersOf, usedBy } from './name-index.ts';
 import { type Draft, declaredTree, isEnsure, isFolder, type Places } from './places.ts';
@@ -10,7 +9,7 @@ const PROJECT_STAGES: readonly Stage[] = ['creation', 'billing', 'apis', 'access
 
 const isDelete = ({ spec }: Draft) => spec.kind === 'delete';
 const isRead = ({ spec }: Draft) => spec.kind === 'read';
-const isSecret = ({ spec }: Draft) => spec.resourceType === 'secretmanager.secrets';
+const isUsedWithContents = ({ resource }: Draft) => resource?.order.usedWithContents === true;
 const stageOf = ({ resource }: Draft) => resource?.order.stage;
 
 /** Infers the dependencies between steps from their kinds' `order` rules. */
@@ -131,17 +130,16 @@ export class Order {
     const contents = groupBy([...this.#parents.keys()], (draft) => this.#parents.get(draft));
     for (const draft of ensures) {
       const used = alsoUsedBy(draft, index).filter((other) => other !== this.#parents.get(draft));
-      // A secret is of use only with its version and its grants.
-      const ofSecrets = used.filter(isSecret).flatMap((secret) => contents.get(secret) ?? []);
-      for (const { address } of [...used, ...ofSecrets]) append(this.#undigested, draft, address);
+      const inUsed = used.filter(isUsedWithContents).flatMap((holder) => contents.get(holder) ?? []);
+      for (const { address } of [...used, ...inUsed]) append(this.#undigested, draft, address);
     }
   }
 
   #orderSiblingDeletes(deletes: readonly Draft[]): void {
     const parentName = ({ desired }: Draft) => textAt(desired, 'name').split('/').slice(0, -2).join('/');
     const siblings = groupBy(deletes, (draft) => `${draft.spec.resourceType} ${parentName(draft)}`);
-    for (const draft of deletes.filter(({ spec }) => spec.resourceType in DELETED_AFTER)) {
-      const earlier = siblings.get(`${DELETED_AFTER[draft.spec.resourceType]} ${parentName(draft)}`) ?? [];
+    for (const draft of deletes.filter(({ resource }) => resource?.order.deletedAfter !== undefined)) {
+      const earlier = siblings.get(`${draft.resource?.order.deletedAfter} ${parentName(draft)}`) ?? [];
       for (const { address } of earlier) append(this.#undigested, draft, address);
     }
   }

@@ -10,7 +10,7 @@ import type {
   WriteOperation,
   WriteResult,
 } from '../../lifecycle-provider.ts';
-import { actionNamed, kindOf } from '../actions.ts';
+import { actionNamed, kindOf, RULE_BOOK } from '../actions.ts';
 import type { Writing } from '../definition/define-resource.ts';
 import { Reads } from '../reads/reads.ts';
 import type { GoogleClient } from '../transport/client.ts';
@@ -114,7 +114,8 @@ type Run = Omit<Writing, 'patience'>;
 function writingOf(steps: readonly WaitingStep[], run: Run): Writing {
   const [first] = steps;
   const project = first && actionNamed(first.declaration.action.name)?.resource?.order.project?.(first.desired);
-  return { ...run, patience: new StepPatience(steps, project ?? '', run) };
+  const agentOf = (service: string) => RULE_BOOK.ofService(service).agent;
+  return { ...run, patience: new StepPatience(steps, project ?? '', { ...run, agentOf }) };
 }
 
 async function write(operations: readonly WriteOperation[], run: Run, turns: Turns): Promise<readonly WriteResult[]> {

@@ -3,10 +3,10 @@ import type { Declaration, PresentObservation, Replacement } from '../../../core
 import { isJsonObject, type Json, type JsonObject, listOf, objectOf, textAt } from '../../../core/values/value.ts';
 import { discovery } from '../../kit/reading.ts';
 import { GENERIC_KINDS, kindOf } from '../actions.ts';
-import { dataStateOf } from '../generic/deletion/data-kinds.ts';
 import { NO_SUCH_LIST } from '../generic/deletion/occupants.ts';
 import type { Collection } from '../generic/model/collections.ts';
 import type { Field } from '../generic/model/field.ts';
+import type { Rules } from '../generic/model/refine.ts';
 import { createWrite, listMember, listRequest, valueAt } from '../generic/model/requests.ts';
 import { Resource } from '../generic/model/resource.ts';
 import { canRestore, isGone } from '../generic/read/observe.ts';
@@ -17,54 +17,12 @@ import type { Reads } from '../reads/reads.ts';
 import { grantOf, grantsIn } from '../services/cloudresourcemanager/binding.ts';
 import { relativeName } from '../tables/names.ts';
 
-/** The facts about a kind that only a replacement needs. */
-interface ReplaceRules {
-  /** Whether a deleted name can't be used again at once. Default: if the kind has a retention or an undelete. */
-  readonly reservesName?: boolean;
-  /** Fields that a create needs, though Google's document does not mark them as required. */
-  readonly needs?: readonly string[];
-  /** An input that a create needs, and that no read answers. */
-  readonly needsInput?: string;
-  /** The collections that hold its contents. Default: those below it that have a create and a delete. */
-  readonly contents?: readonly string[];
-  /** Whether an item of those collections is no loss: it comes with every new resource, or is empty. */
-  readonly isNoLoss?: (item: JsonObject) => boolean;
-}
-
-const SYSTEM_DATABASE = /^(postgres|mysql|sys|(information|performance)_schema|master|model|msdb|tempdb)$/;
-
-const RULES: Readonly<Record<string, ReplaceRules>> = {
-  'artifactregistry.repositories': { contents: ['packages'], needs: ['format'] },
-  'bigquery.datasets': { reservesName: false, contents: ['tables', 'routines', 'models'] },
-  'cloudkms.keyRings': { reservesName: true },
-  'cloudkms.keyRings.cryptoKeys': { reservesName: true },
-  'cloudtasks.queues': { reservesName: true },
-  'compute.instanceGroupManagers': { contents: [] },
-  'compute.instances': { needs: ['machineType', 'disks', 'networkInterfaces'] },
-  'compute.routers': { needs: ['network'] },
-  'compute.routes': { needs: ['network', 'destRange'] },
-  'compute.subnetworks': { needs: ['network', 'ipCidrRange'] },
-  'container.clusters': { isNoLoss: ({ name }) => name === 'default-pool' },
-  'dns.managedZones': { needs: ['dnsName'] },
-  'dns.managedZones.rrsets': { needs: ['rrdatas', 'routingPolicy'] },
-  'firestore.databases': { reservesName: true },
-  'iam.serviceAccounts': { reservesName: false, isNoLoss: ({ keyType }) => keyType === 'SYSTEM_MANAGED' },
-  'secretmanager.secrets': { contents: ['versions'], isNoLoss: ({ state }) => state === 'DESTROYED' },
-  'sqladmin.instances': {
-    needs: ['settings.tier'],
-    contents: ['databases'],
-    isNoLoss: ({ name }) => SYSTEM_DATABASE.test(String(name)),
-  },
-  'storage.buckets': { contents: ['o', 'managedFolders', 'notificationConfigs'] },
-  'storage.buckets.objects': { needsInput: 'content' },
-};
-
 const RENAME = 'Give the new resource another name, and use --prune.';
 
 /** The old resource, and the one that will take its place. */
 interface Replacing {
   readonly next: Resource;
-  readonly rules: ReplaceRules;
+  readonly rules: Rules['replacement'];
   readonly name: string;
   readonly live: JsonObject;
   readonly reads: Reads;
@@ -85,14 +43,14 @@ export async function replacementBlockers(
     const hint = 'Edit the step instead. To remove it, take the step out and use --prune.';
     return [refusal(`infra does not replace resources of this kind (${kind.noun}).`, hint)];
   }
-  const rules = RULES[`${next.collection.service}.${next.collection.kind}`] ?? {};
+  const rules = next.rules.replacement;
   if (rules.reservesName ?? (canRestore(next) && next.name !== '')) return [reservedName(kind.noun, 'afterwards')];
   const replacing = { next, rules, name: seen.id ?? next.name, live: objectOf(seen.resource), reads };
   const read = await Promise.all([
     ...contentCollections(replacing).map((collection) => contentsIn(collection, replacing)),
     lostGrants(replacing, grants),
   ]);
-  return [...whyNotCreatable(replacing), ...lostDisks(kind.type, replacing), ...liveUsers(replacing), ...read.flat()];
+  return [...whyNotCreatable(replacing), ...kindsOwnRefusal(replacing), ...liveUsers(replacing), ...read.flat()];
 }
 
 function refusal(detail: string, hint: string): Diagnostic {
@@ -140,21 +98,14 @@ function requiredPaths(field: Field, sent: Json | undefined): readonly string[] 
   });
 }
 
-function lostDisks(kind: string, { next, live }: Replacing): readonly Diagnostic[] {
-  const idOf = (link: string) => link.replace(/.*\//, '');
-  const attached = listOf(next.fields['disks']).map((disk) => idOf(textAt(objectOf(disk), 'source')));
-  const lost = shortList(dataStateOf(kind, live).takesAlong.filter((disk) => attached.includes(idOf(disk))));
-  if (lost === '') return [];
-  return [
-    refusal(`The delete takes ${lost} along, which the create needs.`, 'Turn autoDelete off for that disk first.'),
-  ];
+function kindsOwnRefusal({ next, rules, live }: Replacing): readonly Diagnostic[] {
+  const why = rules.refusal?.(next.fields, live);
+  return why == null ? [] : [refusal(why.detail, why.hint)];
 }
 
-/** Compute names the users of disks, addresses and networks, whoever made them. */
 function liveUsers({ next, live }: Replacing): readonly Diagnostic[] {
-  if (next.collection.service !== 'compute') return [];
-  const subnets = next.collection.kind === 'networks' && !live['autoCreateSubnetworks'] ? live['subnetworks'] : [];
-  const users = shortList([...listOf(live['users']), ...listOf(subnets)].map((link) => relativeName(String(link))));
+  const links = next.rules.service.liveUsers?.(next.collection.kind, live) ?? [];
+  const users = shortList(links.map((link) => relativeName(String(link))));
   return users === '' ? [] : [refusal(`Google says that it is used by ${users}.`, `It is in use. ${RENAME}`)];
 }
 

@@ -11,6 +11,7 @@ import { grantCommand } from '../transport/gcloud-command.ts';
 import { type Need, needsOf } from './needs.ts';
 import { containerName, isContainer, isKnownName, Places, type ResourceScope } from './places.ts';
 import { roleHas, roleMayHave, smallestRole } from './roles.ts';
+import { preflightRulesOf } from './service-rules.ts';
 import { type Held, testPermissions } from './test-permissions.ts';
 
 /** The shared context of the checks of one identity's writes. */
@@ -30,11 +31,8 @@ const CREATOR_GETS: Readonly<Record<string, readonly string[]>> = {
   project: ['roles/owner'],
   folder: ['roles/resourcemanager.folderAdmin', 'roles/resourcemanager.folderEditor'],
 };
-/** The roles that the first policy of a new resource may give its creator. */
-const CREATOR_MAY_GET: Readonly<Record<string, string>> = {
-  'storage.buckets': 'roles/storage.legacyBucketOwner',
-  'bigquery.datasets': 'roles/bigquery.dataOwner',
-};
+
+const creatorMayGet = (type: string) => preflightRulesOf(type).creatorMayGet?.[type] ?? '';
 
 interface Question {
   readonly write: PlannedWrite;
@@ -137,7 +135,7 @@ export class Access {
 
   /** Says how this plan may give the caller the permission. */
   async #mayGain({ write, permission, place, holders }: Question): Promise<string | null> {
-    const creator = place.created.find((one) => roleHas(CREATOR_MAY_GET[typeOf(one)] ?? '', permission));
+    const creator = place.created.find((one) => roleHas(creatorMayGet(typeOf(one)), permission));
     if (creator !== undefined) return `${creator.declaration.address} may give its creator that permission`;
     const grants = this.#grantsOf(permission).filter((grant) => mayComeBefore(grant, write));
     if (grants.length === 0 && this.#moved.size === 0) return null;

@@ -10,6 +10,7 @@ import type { ApiRequest } from '../transport/client.ts';
 import { permissionFor, wordsOf } from './permission-names.ts';
 import { existing, genericResource, isContainer, type Places, type ResourceScope } from './places.ts';
 import { knownPermission } from './roles.ts';
+import { preflightRulesOf } from './service-rules.ts';
 
 /** A permission that a write needs. Undefined: infra does not know which one Google checks. */
 export interface Need {
@@ -86,39 +87,10 @@ function methodPermission(write: PlannedWrite, resource: Resource, request: ApiR
   const [listed] = rules.permissions?.[usual] ?? [];
   const derived = (name: string) => permissionFor(service, words, name);
   if (rules.naming.part !== undefined) return listed ?? permissionFor(service, words.slice(0, -1), 'update');
-  // A kind lists its permissions where they can't be derived. Compute's differ between a global and a regional resource.
-  return (service === 'compute' || verb !== usual ? derived(verb) : undefined) ?? listed ?? derived(usual);
+  // A kind lists its permissions where they can't be derived.
+  const prefersDerived = preflightRulesOf(service).derivesPermissions === true || verb !== usual;
+  return (prefersDerived ? derived(verb) : undefined) ?? listed ?? derived(usual);
 }
-
-interface AlsoNeeded {
-  readonly permission: string;
-  readonly on: readonly ReturnType<typeof usualVerb>[];
-  /** Names the resource on which it is needed. Absent: the written resource's own place. */
-  readonly field?: string;
-  /** An update needs it only if its requests have such a field. */
-  readonly ifSent?: RegExp;
-}
-
-const EVERY_WRITE = ['create', 'update', 'delete'] as const;
-const NETWORK_POLICY = { permission: 'compute.networks.updatePolicy', field: 'network' };
-const NEW_MACHINES = { on: ['create', 'update'], ifSent: /"(instanceTemplate|versions)":/ } as const;
-
-/** The permissions that Google checks beside that of the method. */
-const ALSO_NEEDED: Readonly<Record<string, readonly AlsoNeeded[]>> = {
-  'bigquery.datasets.tables.rowAccessPolicies': [
-    { permission: 'bigquery.rowAccessPolicies.setIamPolicy', on: EVERY_WRITE },
-  ],
-  'compute.firewalls': [{ ...NETWORK_POLICY, on: EVERY_WRITE }],
-  'compute.instanceGroupManagers': [
-    { permission: 'compute.instances.create', ...NEW_MACHINES },
-    { permission: 'compute.disks.create', ...NEW_MACHINES },
-    { permission: 'compute.instanceGroups.delete', on: ['delete'] },
-  ],
-  'compute.routes': [{ ...NETWORK_POLICY, on: ['create'] }],
-  'compute.subnetworks': [{ ...NETWORK_POLICY, on: ['create'] }],
-  'dns.managedZones.rrsets': [{ permission: 'dns.changes.create', on: EVERY_WRITE }],
-  'pubsub.subscriptions': [{ permission: 'pubsub.topics.attachSubscription', on: ['create'], field: 'topic' }],
-};
 
 function furtherNeeds(
   write: PlannedWrite,
@@ -127,8 +99,9 @@ function furtherNeeds(
   places: Places,
 ): Need[] {
   const verb = usualVerb(write);
+  const { resourceType } = write.declaration.action;
   const isSent = (field: RegExp) => requests.some(({ body }) => field.test(JSON.stringify(body ?? {})));
-  return (ALSO_NEEDED[write.declaration.action.resourceType] ?? [])
+  return (preflightRulesOf(resourceType).alsoNeeded?.[resourceType] ?? [])
     .filter(({ on, ifSent }) => on.includes(verb) && (verb !== 'update' || ifSent === undefined || isSent(ifSent)))
     .map(({ permission, field = '' }) => {
       const name = relativeName(textAt(resource.fields, field));
@@ -159,11 +132,6 @@ function tagBindingNeeds(write: PlannedWrite, { fields }: Resource, places: Plac
   ];
 }
 
-/** In these APIs, whoever names the account that a resource runs as must be allowed to act as it. */
-const RUNS_AS = /^(cloudfunctions|cloudscheduler|composer|compute|container|eventarc|pubsub|run|workflows)$/;
-/** These requests need it for the resource's account even if they don't name it. */
-const RUNS_NEW_CODE =
-  /\/(functions|jobs|services|workerPools)\/[^/:]+$|\/instances\/[^/]+\/(setMetadata|setServiceAccount|attachDisk)$/;
 const ACCOUNT_FIELD = /(^|\.)serviceAccount(Email|s\.\d+\.email)?$/;
 const OWN_ACCOUNT = /[\w-]+@([a-z][a-z\d-]+)\.iam\.gserviceaccount\.com$/;
 
@@ -173,9 +141,10 @@ function accountsUsed(
   requests: readonly ApiRequest[],
   places: Places,
 ): Need[] {
-  if (write.change === 'delete' || !RUNS_AS.test(resource.collection.service)) return [];
+  const { runsAsAccount, runsNewCode } = preflightRulesOf(resource.collection.service);
+  if (write.change === 'delete' || runsAsAccount !== true) return [];
   const sent = requests.flatMap(({ body }) => accountsIn(objectOf(body)));
-  const keepsAccount = sent.length === 0 && requests.some(({ path }) => RUNS_NEW_CODE.test(path));
+  const keepsAccount = sent.length === 0 && requests.some(({ path }) => runsNewCode?.test(path));
   const names = new Set(keepsAccount ? accountsKept(write, resource) : sent);
   return [...names].map((name) => ({ permission: 'iam.serviceAccounts.actAs', place: places.of(name) }));
 }

@@ -1,58 +1,21 @@
 import { singular } from '../tables/names.ts';
 import { knownPermission } from './roles.ts';
+import { ALL_PREFLIGHT_RULES, preflightRulesOf } from './service-rules.ts';
 
-// Most permissions are `<service>.<collection>.<verb>`. These tables have the known exceptions.
+// Most permissions are `<service>.<collection>.<verb>`. Several APIs may share a prefix, and so their exceptions.
 
-const SERVICES: Readonly<Record<string, string>> = {
-  bigqueryconnection: 'bigquery',
-  bigquerydatapolicy: 'bigquery',
-  bigqueryreservation: 'bigquery',
-  bigtableadmin: 'bigtable',
-  billingbudgets: 'billing',
-  cloudbilling: 'billing',
-  cloudresourcemanager: 'resourcemanager',
-  firestore: 'datastore',
-  sourcerepo: 'source',
-  sqladmin: 'cloudsql',
-};
-
-const COLLECTIONS: Readonly<Record<string, string>> = {
-  'billing.billingAccounts': 'billing.accounts',
-  'certificatemanager.certificateIssuanceConfigs': 'certificatemanager.certissuanceconfigs',
-  'certificatemanager.certificateMapEntries': 'certificatemanager.certmapentries',
-  'certificatemanager.certificateMaps': 'certificatemanager.certmaps',
-  'certificatemanager.certificates': 'certificatemanager.certs',
-  'cloudbuild.triggers': 'cloudbuild.builds',
-  'logging.metrics': 'logging.logMetrics',
-  'monitoring.serviceLevelObjectives': 'monitoring.slos',
-  'storagetransfer.transferJobs': 'storagetransfer.jobs',
-  'storage.b': 'storage.buckets',
-  'storage.o': 'storage.objects',
-};
-
-/** Methods that take the permission of another collection or verb. */
-const METHODS: readonly (readonly [RegExp, string])[] = [
-  [/^container\.nodePools\..*/, 'container.clusters.update'],
-  [/^cloudbuild\.builds\..*/, 'cloudbuild.builds.create'],
-  [/^bigquery\.datasets\.setIamPolicy$/, 'bigquery.datasets.update'],
-  [/^bigquery\.transferConfigs\..*/, 'bigquery.transfers.update'],
-  [/^bigquery\.datasets\.undelete$/, 'bigquery.datasets.create'],
-  [/^cloudscheduler\.jobs\.resume$/, 'cloudscheduler.jobs.enable'],
-  [/^(compute\.backend\w+)\.setEdgeSecurityPolicy$/, '$1.setSecurityPolicy'],
-  [/^source\.repos\.update$/, 'source.repos.updateRepoConfig'],
-  [/^spanner\.databases\.delete$/, 'spanner.databases.drop'],
-  [/^storage\.notificationConfigs\..*/, 'storage.buckets.update'],
-];
+const COLLECTIONS = new Map(ALL_PREFLIGHT_RULES.flatMap(({ collections = {} }) => Object.entries(collections)));
+const METHODS = ALL_PREFLIGHT_RULES.flatMap(({ methods = [] }) => methods);
 
 /**
  * The permission for a method of a resource: `pubsub`, `['projects', 'topics']`, `delete`.
  * Undefined if no predefined role has such a permission.
  */
 export function permissionFor(service: string, words: readonly string[], verb: string): string | undefined {
-  const prefix = SERVICES[service] ?? service;
+  const prefix = preflightRulesOf(service).permissionPrefix ?? service;
   const [outer = '', word = ''] = ['', ...words].slice(-2);
   const usual = `${prefix}.${word}`;
-  const name = `${COLLECTIONS[usual] ?? usual}.${verb}`;
+  const name = `${COLLECTIONS.get(usual) ?? usual}.${verb}`;
   const exception = METHODS.find(([pattern]) => pattern.test(name));
   if (exception !== undefined) return knownPermission(name.replace(...exception));
   // `regionBackendServices`, `globalAddresses`, `workloadIdentityPoolProviders`.

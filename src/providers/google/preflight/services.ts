@@ -9,38 +9,12 @@ import { enabledServices } from '../services/serviceusage/service.ts';
 import { safeId } from '../transport/gcloud-command.ts';
 import type { Preflight } from './access.ts';
 import { containerName, isContainer, isKnownName } from './places.ts';
+import { preflightRulesOf } from './service-rules.ts';
 
-const apis = (labels: string) => labels.split(/\s+/).map((label) => `${label}.googleapis.com`);
-
-/** Google wants these enabled in the caller's quota project, not in the resource's. */
-const OF_THE_CALLER = apis(`accesscontextmanager billingbudgets cloudbilling cloudidentity cloudresourcemanager
-  essentialcontacts iam orgpolicy serviceusage`);
-/** So is this one. Without a quota project, a service account's calls count against the account's own project. */
-const SQL_ADMIN = 'sqladmin.googleapis.com';
-const NEVER_OFF = apis('logging storage');
-const ON_IN_NEW_PROJECTS = apis(
-  'analyticshub bigquery bigqueryconnection bigqueryreservation dataform dataplex monitoring',
-);
-/** Enabling the key also enables these. */
-const BRINGS: Readonly<Record<string, readonly string[]>> = {
-  cloudapis: apis('bigquery monitoring'),
-  cloudbuild: apis('artifactregistry pubsub'),
-  cloudfunctions: apis('pubsub'),
-  composer: apis('artifactregistry compute container pubsub'),
-  container: apis('artifactregistry bigquery compute dns monitoring pubsub'),
-  dataflow: apis('bigquery compute monitoring pubsub'),
-  dataproc: apis('compute'),
-  eventarc: apis('pubsub'),
-  notebooks: apis('compute'),
-  run: apis('artifactregistry pubsub'),
-  vpcaccess: apis('compute'),
-};
-/** Google enables these only in a project with an open billing account. */
-const PAID = apis(`artifactregistry cloudbuild cloudscheduler composer compute container dataflow dataproc dns file
-  redis run secretmanager vpcaccess`);
+const hostOf = (service: string) => `${service}.googleapis.com`;
 
 /** The APIs that infra itself calls in every run. */
-export const BASE_APIS = apis('cloudresourcemanager cloudbilling serviceusage');
+export const BASE_APIS = ['cloudresourcemanager', 'cloudbilling', 'serviceusage'].map(hostOf);
 
 export function enableCommand(apis: readonly string[], project: string): string {
   return `gcloud services enable ${apis.map((api) => safeId('service', api)).join(' ')} --project=${safeId('project', project)}`;
@@ -51,6 +25,14 @@ const isEnable = ({ declaration, change }: PlannedWrite) =>
   kindOf(declaration).write === 'services' && change !== 'delete';
 const accountOf = ({ declaration, desired, change }: PlannedWrite) =>
   change === 'delete' ? undefined : kindOf(declaration).order.needsAccessTo?.(desired);
+
+/** An API that a write calls, and the project in which it has to be enabled. */
+interface NeededApi {
+  readonly api: string;
+  readonly project: string;
+  /** The project in words. */
+  readonly where: string;
+}
 
 /** Checks that a write's API is on and its project is paid for, now or by this plan. */
 export class Services {
@@ -91,43 +73,37 @@ export class Services {
 
   #willEnable(api: string, project: string): boolean {
     const enabled = this.#enables.get(project)?.map(({ desired }) => textAt(desired, 'service')) ?? [];
-    return enabled.some((one) => one === api || BRINGS[one.split('.')[0] ?? '']?.includes(api));
+    return enabled.some((one) => one === api || preflightRulesOf(one).alsoEnables?.map(hostOf).includes(api));
   }
 
   async #api(write: PlannedWrite): Promise<PreflightFinding | null> {
     // The plan has just read the resource through this API.
     if (write.observation !== null) return null;
-    const { service = '' } = kindOf(write.declaration).requests(write)[0] ?? {};
-    const api = isShortName(service) ? new URL(cloudUrl(service)).host : apiOf(write, service);
-    const callers = this.#quotaProject ?? (api === SQL_ADMIN ? this.#projectOfAccount : null);
-    const isOfCaller =
-      OF_THE_CALLER.includes(api) || projectOf(write) === '' || (api === SQL_ADMIN && callers !== null);
-    const project = isOfCaller ? callers : projectOf(write);
-    if (project === null || NEVER_OFF.includes(api) || this.#willEnable(api, project)) return null;
+    const needed = this.#neededApi(write);
+    if (needed === null) return null;
+    const { api, project } = needed;
+    if (preflightRulesOf(api).isOn === 'always' || this.#willEnable(api, project)) return null;
     if (!isKnownName(project)) return { answer: 'unknown', detail: `The project that needs ${api} is not known yet.` };
-    const where = `the ${isOfCaller ? 'quota ' : ''}project ${project}`;
-    const off = {
-      answer: 'no',
-      detail: `${api} is not enabled in ${where}, and this plan does not enable it.`,
-    } as const;
-    if (this.#newProjects.has(`projects/${project}`))
-      return ON_IN_NEW_PROJECTS.includes(api)
-        ? null
-        : { ...off, hint: `Add a google.serviceusage.services.enable step.` };
-    const enabled = await enabledServices(project, this.#reads);
-    if (enabled.kind === 'ok') return enabled.value.has(api) ? null : { ...off, hint: enableCommand([api], project) };
-    const { code, detail, hint } = enabled.why;
-    if (code === 'API_DISABLED' && api === 'serviceusage.googleapis.com') return { answer: 'no', detail, hint };
-    // The questions about permissions and accounts go through these APIs, and fail if they are off.
-    if (BASE_APIS.includes(api)) return null;
-    return { answer: 'unknown', detail: `The APIs of ${where} can't be listed. ${detail}`, hint };
+    return this.#newProjects.has(`projects/${project}`) ? inNewProject(needed) : inLiveProject(needed, this.#reads);
+  }
+
+  /** Null if the API counts against the caller's project, and that is not known. */
+  #neededApi(write: PlannedWrite): NeededApi | null {
+    const api = apiOf(write);
+    const { enabledIn } = preflightRulesOf(api);
+    const own = projectOf(write);
+    const callers = this.#quotaProject ?? (enabledIn === "caller's project" ? this.#projectOfAccount : null);
+    const isOfCaller = own === '' || enabledIn === 'quota project' || (enabledIn !== undefined && callers !== null);
+    if (!isOfCaller) return { api, project: own, where: `the project ${own}` };
+    return callers === null ? null : { api, project: callers, where: `the quota project ${callers}` };
   }
 
   /** A paid API can't be enabled without billing. One that is on takes no new resources once the account has closed. */
   async #billing(write: PlannedWrite): Promise<PreflightFinding | null> {
     const project = projectOf(write);
     const api = isEnable(write) ? textAt(write.desired, 'service') : (kindOf(write.declaration).order.api ?? '');
-    if (write.change !== 'create' || !PAID.includes(api) || project === '' || !isKnownName(project)) return null;
+    if (write.change !== 'create' || !preflightRulesOf(api).needsBilling || project === '' || !isKnownName(project))
+      return null;
     // The link's step has the answer about its account.
     if (this.#links.has(project)) return null;
     const isNew = this.#newProjects.has(`projects/${project}`);
@@ -173,9 +149,31 @@ export class Services {
   }
 }
 
-/** A regional host belongs to its service's API. */
-function apiOf({ declaration, desired }: PlannedWrite, host: string): string {
-  const granted = /^\/\/([\w.]+)\//.exec(textAt(desired, 'resource'))?.[1];
-  const { order, policyEdit } = kindOf(declaration);
-  return order.api ?? (policyEdit && granted) ?? host;
+/** The API of a write's first request. A regional host belongs to its service's API. */
+function apiOf(write: PlannedWrite): string {
+  const { order, policyEdit, requests } = kindOf(write.declaration);
+  const { service = '' } = requests(write)[0] ?? {};
+  if (isShortName(service)) return new URL(cloudUrl(service)).host;
+  const granted = /^\/\/([\w.]+)\//.exec(textAt(write.desired, 'resource'))?.[1];
+  return order.api ?? (policyEdit && granted) ?? service;
+}
+
+function notEnabled({ api, where }: NeededApi, hint: string): PreflightFinding {
+  return { answer: 'no', detail: `${api} is not enabled in ${where}, and this plan does not enable it.`, hint };
+}
+
+function inNewProject(needed: NeededApi): PreflightFinding | null {
+  if (preflightRulesOf(needed.api).isOn === 'in new projects') return null;
+  return notEnabled(needed, 'Add a google.serviceusage.services.enable step.');
+}
+
+async function inLiveProject(needed: NeededApi, reads: Reads): Promise<PreflightFinding | null> {
+  const { api, project, where } = needed;
+  const enabled = await enabledServices(project, reads);
+  if (enabled.kind === 'ok') return enabled.value.has(api) ? null : notEnabled(needed, enableCommand([api], project));
+  const { code, detail, hint } = enabled.why;
+  if (code === 'API_DISABLED' && api === 'serviceusage.googleapis.com') return { answer: 'no', detail, hint };
+  // The questions about permissions and accounts go through these APIs, and fail if they are off.
+  if (BASE_APIS.includes(api)) return null;
+  return { answer: 'unknown', detail: `The APIs of ${where} can't be listed. ${detail}`, hint };
 }

@@ -25,7 +25,7 @@ import {
 import { folded, type Located, locate } from './locate.ts';
 import { respelled } from './spellings.ts';
 import { hasTrait, traitAt } from './traits.ts';
-import { TYPES } from './types.ts';
+import { TYPES, terraformRulesOf } from './types.ts';
 import { declaredOfState } from './unasked.ts';
 
 /** Without one of these attributes, a resource would allow or match more than it does. */
@@ -39,9 +39,6 @@ const MEANT_WHEN_ZERO = [
   /(^|\.)(minNumReplicas|targetSize|max(Surge|Unavailable)(\.fixed)?|caOptions\.isCa)$/,
   /(^|\.)cdnPolicy\.(default|client|max)Ttl$/,
 ];
-
-/** Their API tables don't mark every field that has presence. */
-const PRESENCE_UNKNOWN = ['compute', 'dns', 'sqladmin', 'storage'];
 
 /** Zeros that say something to a reader. They stay where Google takes them for no value anyway. */
 const TELLING_ZERO = /\.(enabled?|min(Node|Instance)Count)$/;
@@ -178,7 +175,8 @@ function fieldsOf(type: string, attributes: Attributes, located: Located): JsonO
   /** Whether the provider sends this zero, and Google can tell it from no value. */
   function isSentByProvider(block: Block, field: Field, path: Path): boolean {
     if ((path.length === 1 ? attributes.values : block)[`send_${path.at(-1)}_if_zero`] === true) return true;
-    const mayDiffer = field.hasPresence || (path.length > 1 && PRESENCE_UNKNOWN.includes(located.collection.service));
+    const mayDiffer =
+      field.hasPresence || (path.length > 1 && terraformRulesOf(located.collection.service).hidesPresence === true);
     return mayDiffer && hasTrait('sentWhenZero', type, path);
   }
 

@@ -20,7 +20,7 @@ import {
   whole,
 } from './attributes.ts';
 import { grantedName, kindsOf } from './locate.ts';
-import { CONTAINERS } from './types.ts';
+import { CONTAINERS } from './type-rule.ts';
 
 export const IAM_TYPE = /^(\w+)_iam_(member|binding|policy|audit_config)$/;
 

@@ -1,7 +1,7 @@
 import type { Translator } from '../../../core/documents/translation.ts';
 import { REDACTED } from '../../../core/secrets/redaction.ts';
 import { mapLeaves } from '../../../core/secrets/secret.ts';
-import { type Json, type JsonObject, objectOf, omit, textAt } from '../../../core/values/value.ts';
+import { type Json, type JsonObject, objectOf, omit } from '../../../core/values/value.ts';
 import { Configuration } from '../../kit/terraform/configuration.ts';
 import type { Instance, LiveImport } from '../../kit/terraform/document.ts';
 import { objectsIn } from '../../kit/terraform/json.ts';
@@ -12,30 +12,26 @@ import { Resource } from '../generic/model/resource.ts';
 import { lookUp } from '../generic/read/observe.ts';
 import { importedFields, withoutName } from '../inventory/generic-steps.ts';
 import type { Reads } from '../reads/reads.ts';
-import { encodeName, relativeName } from '../tables/names.ts';
+import { relativeName } from '../tables/names.ts';
 import { answered, gone } from './answers.ts';
-import { type Attributes, isSensitive, mapValues, type TranslatedStep, Untranslatable, WHY } from './attributes.ts';
+import {
+  type Attributes,
+  type Block,
+  isSensitive,
+  mapValues,
+  type TranslatedStep,
+  Untranslatable,
+  WHY,
+} from './attributes.ts';
+import { grantedResource, IAM_TYPE } from './iam.ts';
 import { folded, type Located, locateLive, snakeCase } from './locate.ts';
-import { refreshed } from './refresh.ts';
+import { freshGrants } from './refresh-grants.ts';
 import { isGeneric } from './steps.ts';
 import { googleTranslator, isGoogleResource, type LiveResource, typeOf } from './translate.ts';
-import { TYPES } from './types.ts';
+import { TYPES, terraformRulesOf, WRITTEN_TYPES } from './types.ts';
 import { declaredOfLive, meansFalse, movedPaths, withoutDocumentedDefaults } from './unasked.ts';
 import { attributesOf } from './values.ts';
 import { leafName } from './variables.ts';
-
-/** The field of a disk that each of a machine's `initializeParams` sets. */
-const INITIAL_PARAMS = {
-  diskName: 'name',
-  sourceImage: 'sourceImage',
-  sourceSnapshot: 'sourceSnapshot',
-  diskSizeGb: 'sizeGb',
-  diskType: 'type',
-  labels: 'labels',
-  provisionedIops: 'provisionedIops',
-  provisionedThroughput: 'provisionedThroughput',
-  resourcePolicies: 'resourcePolicies',
-};
 
 /** Takes each resource's identity from Terraform, and its values from Google. Throws ReadFailed. */
 export async function liveTranslator(request: LiveImport, reads: Reads): Promise<Translator> {
@@ -85,17 +81,15 @@ class LiveReader {
     if (lookup.kind === 'failed') answered(lookup);
     const { name, body } = lookup.kind === 'found' ? lookup.live : gone();
     const imported = importedFields(api.name, body, asked, meansFalse(type));
-    const own = declaredOfLive(
-      await this.#ownPart(api.name, name, { ...imported, ...clusterNetwork(api.name, body) }),
-      collection,
-      this.#declared,
-    );
+    const ownPart = terraformRulesOf(api.service).ownParts?.[api.name];
+    const read = { name, body, declared: this.#declared, reads: this.#reads };
+    const own = declaredOfLive((await ownPart?.(imported, read)) ?? imported, collection, this.#declared);
     const fields = { ...withoutDocumentedDefaults(own, type, collection), ...unanswered(asked, stored, body) };
     const list = new Resource(collection, omit(located.input, ['name']));
     const byKey = this.#hasNamesake(type, stored) ? null : withoutName({ list, name }, fields);
     const { input, modifiers } = writtenAs(byKey ?? { name, ...fields });
-    const { version } = TYPES.get(type) ?? {};
-    const lacksContent = type === 'storage_bucket_object' && !('content' in input);
+    const { version, ownInputs } = TYPES.get(type) ?? {};
+    const lacksContent = ownInputs?.includes('content') === true && !('content' in input);
     const step: TranslatedStep = {
       action: `${api.name}.ensure`,
       input,
@@ -111,36 +105,6 @@ class LiveReader {
     const isAlike = (other: Instance) =>
       typeOf(other) === type && ['display_name', 'project'].every((key) => other.values[key] === stored.values[key]);
     return stored.has('display_name') && this.#request.document.instances.filter(isAlike).length > 1;
-  }
-
-  /** Google shows some resources inside others. */
-  async #ownPart(kind: string, name: string, fields: JsonObject): Promise<JsonObject> {
-    if (kind === 'compute.instances')
-      return { ...fields, disks: await Promise.all(objectsIn(fields['disks']).map((disk) => this.#asCreated(disk))) };
-    if (kind === 'compute.sslCertificates' && fields['type'] === 'MANAGED') return omit(fields, ['certificate']);
-    if (kind !== 'container.clusters') return fields;
-    const isAutopilot = objectOf(fields['autopilot'])['enabled'] === true;
-    const nodePools = objectsIn(fields['nodePools'])
-      .filter((pool) => !isAutopilot && objectOf(pool['autoscaling'])['autoprovisioned'] !== true)
-      .filter((pool) => !this.#declared.has(`${name}/nodePools/${pool['name']}`));
-    const cluster = omit(fields, ['nodePools', 'nodeConfig']);
-    return nodePools.length === 0 ? cluster : { ...omit(cluster, ['initialNodeCount']), nodePools };
-  }
-
-  /** A boot disk that is no resource of the state was made with its machine. */
-  async #asCreated(attached: JsonObject): Promise<JsonObject> {
-    const name = relativeName(textAt(attached, 'source'));
-    if (attached['boot'] !== true || name === '' || this.#declared.has(name)) return attached;
-    const disk = await this.#reads.get({
-      service: 'compute.googleapis.com',
-      method: 'GET',
-      path: `compute/v1/${encodeName(name)}`,
-    });
-    if (disk.kind === 'failed' && disk.status === 404) return attached;
-    const live = answered(disk);
-    if (!('sourceImage' in live || 'sourceSnapshot' in live)) return attached;
-    const given = Object.entries(INITIAL_PARAMS).flatMap(([key, field]) => (live[field] ? [[key, live[field]]] : []));
-    return { ...omit(attached, ['source']), initializeParams: Object.fromEntries(given) };
   }
 
   /** A value that Terraform marks stays hidden, even if it has changed since. */
@@ -173,10 +137,14 @@ function askedFor(type: string, { collection, input }: Located, stored: Attribut
   return new Resource(collection, { ...Object.fromEntries(key), ...input, '@options': options });
 }
 
-/** A cluster answers short names, which would miss a shared network in another project. */
-function clusterNetwork(kind: string, { networkConfig }: JsonObject): JsonObject {
-  const { network, subnetwork } = kind === 'container.clusters' ? objectOf(networkConfig) : {};
-  return network && subnetwork ? { network, subnetwork } : {};
+/** A type with inputs of its own comes over live by getting fresh attributes. */
+async function refreshed(type: string, stored: Attributes, reads: Reads): Promise<Block> {
+  const [, holder, form = ''] = IAM_TYPE.exec(type) ?? [];
+  const fresh =
+    holder === undefined
+      ? WRITTEN_TYPES.get(type)?.refresh?.(stored, reads)
+      : freshGrants(grantedResource(holder, stored), form, stored, reads);
+  return { ...stored.values, ...(await fresh) };
 }
 
 /** Secrets and an object's content, which no read shows. */

@@ -4,7 +4,7 @@ import { type ApiKind, type Collection, kindNames, mayOmitName } from '../generi
 import { idsIn, kindsOfPath, relativeName, singular } from '../tables/names.ts';
 import { serviceNames, tableOf, versionsOf } from '../tables/tables.ts';
 import { type Attributes, LATE, mapValues, Untranslatable, WHY } from './attributes.ts';
-import { HOLDS_SECRET, SERVICES, TYPES } from './types.ts';
+import { SERVICES, TYPES } from './types.ts';
 
 // Finds the kind and the name of a Terraform resource in the API tables.
 
@@ -30,7 +30,7 @@ function servicesOf(type: string): { readonly service: string; readonly rest: st
   const services = serviceNames();
   return words.flatMap((_, length) => {
     const prefix = words.slice(0, length).join('_');
-    const service = SERVICES[prefix] ?? folded(prefix);
+    const service = SERVICES.get(prefix) ?? folded(prefix);
     return services.includes(service) ? { service, rest: words.slice(length).join('_') } : [];
   });
 }
@@ -46,7 +46,7 @@ function spelledKinds(type: string): string[] {
 }
 
 function refuseSecret(type: string): void {
-  if (HOLDS_SECRET.test(type))
+  if (TYPES.get(type)?.holdsSecret)
     throw new Untranslatable(WHY.secret, 'its private key is a secret that Google shows only once');
 }
 

@@ -11,6 +11,7 @@ import {
 import type { Instance } from '../../kit/terraform/document.ts';
 import { type Attributes, blocksOf, LATE, late, mapValues, type TranslatedStep } from './attributes.ts';
 import { IAM_TYPE } from './iam.ts';
+import { TYPES, terraformRulesOf } from './types.ts';
 
 // A step spells out its own name. Other resources' names, and the values that Google gave them, become references.
 
@@ -37,7 +38,7 @@ export function plannedValue(target: Translated, attribute: string, key: string,
   const name = textAt(step.input, 'name') || collection + late(position, 'name');
   if (TAKES_MEMBER.test(key) || /(service_accounts?|email)$/.test(key))
     return ['', 'email', 'member', 'writer_identity'].includes(attribute)
-      ? plannedAccount(step, position, TAKES_MEMBER.test(key))
+      ? plannedAccount(target, step, TAKES_MEMBER.test(key))
       : null;
   if (key === 'project')
     return textAt(step.input, 'project_id') || (attribute === key && /^projects\/([^/]+)/.exec(name)?.[1]) || null;
@@ -45,8 +46,13 @@ export function plannedValue(target: Translated, attribute: string, key: string,
   return plannedName(target, step, name, { key, type });
 }
 
-function plannedAccount({ action, input }: TranslatedStep, position: number, isMember: boolean): string | null {
-  if (action === 'logging.sinks.ensure') return isMember ? late(position, 'writerIdentity') : null;
+function plannedAccount(
+  { instance, position }: Translated,
+  { action, input }: TranslatedStep,
+  isMember: boolean,
+): string | null {
+  const { memberIn } = TYPES.get(instance.type.replace(/^google_/, '')) ?? {};
+  if (memberIn !== undefined) return isMember ? late(position, memberIn) : null;
   if (!/serviceAccounts|serviceIdentities/.test(action)) return null;
   const email = textAt(input, 'name').replace(/.*\//, '') || late(position, 'email');
   return isMember ? `serviceAccount:${email}` : email;
@@ -81,9 +87,6 @@ const GIVEN_ID =
 
 /** The inputs that say which resource a step is about. A plan needs them before anything exists. */
 const IDENTIFYING = /^(name|parent|resource|secret)$/;
-/** The kinds whose `name` is answered in full. Compute has `selfLink` for that. */
-const FULLY_NAMED =
-  /^(pubsub|cloudkms|secretmanager|run|vpcaccess|artifactregistry|cloudfunctions|cloudtasks|workflows)\./;
 const GIVEN_ADDRESSES = ['address', 'host', 'uri'];
 const IS_ADDRESS = /^(\d+\.){3}\d+$|^https:/;
 
@@ -181,7 +184,7 @@ function resultsOf({ action, input }: TranslatedStep, { values }: Attributes): (
     ),
   ].filter(([text]) => IS_ADDRESS.test(text));
   const name = textAt(input, 'name');
-  if (name === '') return addresses;
-  if (/^compute\.\w+\.ensure$/.test(action)) return [...addresses, [name, 'selfLink']];
-  return FULLY_NAMED.test(action) || action === 'storage.buckets.ensure' ? [...addresses, [name, 'name']] : addresses;
+  const { field, kinds } = terraformRulesOf(action).nameResult ?? {};
+  const isAnswered = field !== undefined && kinds?.test(action.replace(/\.ensure$/, '')) !== false;
+  return name !== '' && isAnswered ? [...addresses, [name, field]] : addresses;
 }

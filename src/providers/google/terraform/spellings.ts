@@ -2,51 +2,10 @@ import type { Field } from '../generic/model/field.ts';
 import { projectOf, relativeName } from '../tables/names.ts';
 import { LATE } from './attributes.ts';
 import { folded, type Located } from './locate.ts';
+import { SHORT_NAMES } from './types.ts';
 
 const COMPUTE = 'https://www.googleapis.com/compute/v1/';
 const SECONDS: Readonly<Record<string, number>> = { s: 1, m: 60, h: 3600, d: 86_400 };
-
-/**
- * The collection, within the resource's project, of a name that Terraform lets people shorten. The patterns match
- * `service.kind:path`. `{scope}` is the resource's own zone or region, or `global`. Null: only Google can tell.
- */
-const SHORT_NAMES: readonly (readonly [RegExp, string | null])[] = [
-  [/^compute.*[:.]network$|[:.](networkUrl|privateNetwork|authorizedNetwork)$/, 'global/networks'],
-  [/^compute.*[:.](subnetwork|subnetworks\.name|natSubnets)$/, '{region}/subnetworks'],
-  [/^compute.disks:type$/, '{scope}/diskTypes'],
-  [/^compute.disks:replicaZones$|^compute.*distributionPolicy\.zones\.zone$/, 'zones'],
-  [/^compute.instances:machineType$/, '{scope}/machineTypes'],
-  [/^compute.*:sourceSnapshot$/, 'global/snapshots'],
-  [/^compute.*:resourcePolicies$/, '{region}/resourcePolicies'],
-  [/^compute.*:router$/, '{region}/routers'],
-  [/^compute.*:(natIps|drainNatIps)$/, '{region}/addresses'],
-  [/^compute.*:nextHopGateway$/, 'global/gateways'],
-  [/^compute.*:targetVpnGateway$/, '{region}/targetVpnGateways'],
-  [/^compute.*:(vpnGateway|peerGcpGateway)$/, '{region}/vpnGateways'],
-  [/^compute.*:urlMap$/, '{scope}/urlMaps'],
-  [/^compute.*:sslCertificates$/, '{scope}/sslCertificates'],
-  [/^compute.*:sslPolicy$/, '{scope}/sslPolicies'],
-  [/^compute.*:(securityPolicy|edgeSecurityPolicy)$/, '{scope}/securityPolicies'],
-  [/^compute.*:nodeTemplate$/, '{region}/nodeTemplates'],
-  [/^compute.autoscalers:target$/, '{scope}/instanceGroupManagers'],
-  [/^compute.targetPools:healthChecks$/, 'global/httpHealthChecks'],
-  [
-    /^compute.(urlMaps|target\w+|forwardingRules):(.*\.)?(service|defaultService|backendService)$/,
-    '{scope}/backendServices',
-  ],
-  [
-    /^compute.*[:.](sourceImage|sourceDisk|healthChecks?|instanceTemplate|instances?|nextHop(Instance|VpnTunnel))$/,
-    null,
-  ],
-  [/^bigtableadmin.instances:clusters\..*\.location$/, 'locations'],
-  [/^dataproc.*\.networkUri$/, 'global/networks'],
-  [/^dataproc.*\.subnetworkUri$/, '{region}/subnetworks'],
-  [/^dataproc.*\.zoneUri$/, 'zones'],
-  [/^pubsub.subscriptions:topic$/, 'topics'],
-  [/^spanner.instances:config$/, 'instanceConfigs'],
-  [/^pubsublite.*:topic$/, '{scope}/topics'],
-  [/^pubsublite.*throughputReservation$/, '{region}/reservations'],
-];
 
 /** A text as Terraform sends it. Null: it is a short name that can't be expanded. */
 export function respelled(value: string, field: Field, located: Located): string | null {

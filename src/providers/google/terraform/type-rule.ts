@@ -1,4 +1,6 @@
-import type { Block } from './attributes.ts';
+import type { Json, JsonObject } from '../../../core/values/value.ts';
+import type { Reads } from '../reads/reads.ts';
+import { type Attributes, type Block, mapValues, type TranslatedStep } from './attributes.ts';
 
 /** The exceptions of a Terraform type to the general rules in locate.ts and fields.ts. */
 export interface TypeRule {
@@ -21,7 +23,71 @@ export interface TypeRule {
   /** Its attributes differ too much from the API's fields. */
   readonly needsLive?: true;
   readonly version?: string;
+  /** Google makes its key, and shows it once. */
+  readonly holdsSecret?: true;
+  /** The field of its result that has its own identity, as the member of a grant. */
+  readonly memberIn?: string;
 }
+
+/** A type whose action has inputs of its own, not the fields of an API. Both functions throw Untranslatable. */
+export interface WrittenType {
+  readonly steps: (attributes: Attributes) => TranslatedStep[];
+  /** For a live import: gives the attributes that replace the stored ones, as `terraform refresh` does. */
+  readonly refresh?: (stored: Attributes, reads: Reads) => Promise<Block>;
+}
+
+/**
+ * Values that a user may set, and that Google answers even if nobody did. A path also matches at the end of a longer
+ * one. With a leading dot it matches only at the top.
+ */
+interface Unasked {
+  /** Google picks these, unless the create does. Separated by white space. */
+  readonly chosen?: string;
+  readonly defaults?: Readonly<Record<string, Json | RegExp>>;
+}
+
+/** A resource that a live import has read. */
+export interface LiveRead {
+  readonly name: string;
+  readonly body: JsonObject;
+  /** The ids of the state's resources. */
+  readonly declared: ReadonlySet<Json>;
+  readonly reads: Reads;
+}
+
+/** `services/<service>/terraform.ts` exports these as `terraform`. They load only with the importer. */
+export interface TerraformRules {
+  /** The starts of its types, where they are not the name of the API. */
+  readonly prefixes?: readonly string[];
+  /** By Terraform's type without its `google_` prefix. */
+  readonly types?: Readonly<Record<string, TypeRule>>;
+  readonly writtenTypes?: Readonly<Record<string, WrittenType>>;
+  /**
+   * The collection, within the resource's project, of a name that Terraform lets people shorten. The patterns match
+   * `service.kind:path`. `{scope}` is the resource's own zone or region, or `global`. Null: only Google can tell.
+   */
+  readonly shortNames?: readonly (readonly [field: RegExp, collection: string | null])[];
+  /** By the service's name, and by kind. */
+  readonly unasked?: Readonly<Record<string, Unasked>>;
+  /** Its API table does not mark every field that has presence. */
+  readonly hidesPresence?: true;
+  /** The field of a result that has the resource's name in full: in all kinds, or in these. */
+  readonly nameResult?: { readonly field: string; readonly kinds?: RegExp };
+  /** By kind: the live fields without those of other resources, which Google shows inside this one. */
+  readonly ownParts?: Readonly<
+    Record<string, (fields: JsonObject, read: LiveRead) => JsonObject | Promise<JsonObject>>
+  >;
+}
+
+/** By the word that types use for them: `google_logging_folder_sink`. */
+export const CONTAINERS = {
+  organization: 'organizations/{org_id|organization}',
+  folder: 'folders/{folder}',
+  project: 'projects/{project}',
+  billing_account: 'billingAccounts/{billing_account_id|billing_account}',
+};
+
+export const DEFAULT_ACCOUNT = /^\d+-compute@developer\.gserviceaccount\.com$/;
 
 export const named = (kind: string, name: string, more: TypeRule = {}): TypeRule => ({
   kind,
@@ -33,3 +99,28 @@ export const within = (kind: string, parent: string, more: TypeRule = {}): TypeR
   input: { parent },
   ...more,
 });
+
+/** The types that exist for each of `CONTAINERS`. */
+export function inEachContainer(
+  typesIn: (word: string, parent: string) => Record<string, TypeRule>,
+): Record<string, TypeRule> {
+  return Object.assign({}, ...Object.entries(CONTAINERS).map(([word, parent]) => typesIn(word, parent)));
+}
+
+export function withoutUsual(key: string, usual: string): (block: Block) => Block {
+  return (block) => (block[key] === usual ? { ...block, [key]: null } : block);
+}
+
+interface PlainType {
+  readonly action: string;
+  /** Templates over attributes. */
+  readonly input: Readonly<Record<string, string>>;
+  readonly computed?: readonly string[];
+}
+
+export function plainSteps({ action, input, computed = [] }: PlainType): WrittenType['steps'] {
+  return (attributes) => {
+    attributes.ignore(...computed);
+    return [{ action, input: mapValues(input, (template) => attributes.fill(template).replace(/^projects\//, '')) }];
+  };
+}

@@ -19,6 +19,8 @@ export interface Refused {
   /** The step's desired value, as text. */
   readonly declared: string;
   readonly quotaProject: string | null;
+  /** A service's rule `agent`. */
+  readonly agentOf: (service: string) => RegExp | undefined;
 }
 
 /** Returns the words for the change if it explains the refusal. `all` has every recent change. */
@@ -45,22 +47,12 @@ const isStillDisabled: LateEffect = (change, refused) => {
   return isDisabled && isThisApi && concerns(refused, field(change, 'project_id')) && `the new API ${api}`;
 };
 
-/** The words in the addresses of an API's agents, where they lack the API's own name. */
-const AGENT_WORDS: Readonly<Record<string, RegExp>> = {
-  cloudfunctions: /gcf-admin-robot/,
-  compute: /@cloudservices\./,
-  container: /@cloudservices\./,
-  run: /serverless-robot/,
-  sqladmin: /cloud-sql/,
-  storage: /gs-project-accounts/,
-};
-
 const hasNoAgentYet: LateEffect = (change, refused) => {
   const { failure, service } = refused;
   const api = field(change, 'service');
   const [name = ''] = api.split('.');
   const isInAddress = emailsIn(failure).some((email) => email.replaceAll('-', '').includes(name));
-  const isOwnAgent = hostOf(service) === api || isInAddress || AGENT_WORDS[name]?.test(failure.message) === true;
+  const isOwnAgent = hostOf(service) === api || isInAddress || refused.agentOf(name)?.test(failure.message) === true;
   const isAboutAgent = failure.diagnostic.code === 'AGENT_DENIED' || namesAgent(failure) || deniesUnnamed(failure);
   const isLate = speaksOfAccess(failure) || isMissing(failure);
   const fits = isAboutAgent && isLate && isOwnAgent && concerns(refused, field(change, 'project_id'));

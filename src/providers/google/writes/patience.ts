@@ -2,7 +2,7 @@ import { displayObject } from '../../../core/values/value.ts';
 import type { WaitingStep } from '../../lifecycle-provider.ts';
 import type { Patience, Writing } from '../definition/define-resource.ts';
 import type { ApiFailure, ApiRequest, GoogleClient } from '../transport/client.ts';
-import { isAwaitedByExec, lateChange } from './late-effects.ts';
+import { isAwaitedByExec, lateChange, type Refused } from './late-effects.ts';
 
 /** Google's bound for a grant to spread ("Access change propagation"). APIs, accounts and agents are faster. */
 const PATIENCE_MS = 7 * 60_000;
@@ -11,7 +11,7 @@ const LONGEST_PAUSE_MS = 30_000;
 /** The same reason is repeated this seldom. */
 const REMINDER_MS = 60_000;
 
-type Surroundings = Pick<Writing, 'timing' | 'hooks' | 'quotaProject'>;
+type Surroundings = Pick<Writing, 'timing' | 'hooks' | 'quotaProject'> & Pick<Refused, 'agentOf'>;
 
 /** The one budget from which the requests, operations and reads of a write wait for recent changes. */
 export class StepPatience implements Patience {
@@ -37,9 +37,9 @@ export class StepPatience implements Patience {
     if (changes.length === 0) return false;
     const { service, path, isRead = false } = request;
     const declared = JSON.stringify(this.#steps.map(({ desired }) => displayObject(desired)));
-    const { quotaProject } = this.#surroundings;
+    const { quotaProject, agentOf } = this.#surroundings;
     const late = lateChange(
-      { failure, service, path, isRead, project: this.#project, declared, quotaProject },
+      { failure, service, path, isRead, project: this.#project, declared, quotaProject, agentOf },
       changes,
     );
     return late !== null && (await this.pause(`${late} to take effect (${failure.diagnostic.code})`));

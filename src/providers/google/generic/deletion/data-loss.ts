@@ -4,28 +4,37 @@ import { objectOf } from '../../../../core/values/value.ts';
 import type { Reads } from '../../reads/reads.ts';
 import { ApiKind } from '../model/collections.ts';
 import { NO_RULES } from '../model/refine.ts';
+import { isForced } from '../model/refused-delete.ts';
 import { Resource } from '../model/resource.ts';
 import { listResources } from '../read/observe.ts';
-import { dataKindsNear, dataStateOf, holdsData } from './data-kinds.ts';
-import { isForced, REFUSED_DELETES } from './refused-deletes.ts';
+import { dataStateOf } from './data-state.ts';
 
-/** Warns of the data that a delete destroys. It lists the live contents, because no step may declare them. */
-export async function withDataLoss(resource: Resource, seen: Observation, reads: Reads): Promise<Observation> {
+/**
+ * Warns of the data that a delete destroys. It lists the live resources of `innerKinds`, because no step may declare
+ * them.
+ */
+export async function withDataLoss(
+  resource: Resource,
+  seen: Observation,
+  innerKinds: readonly string[],
+  reads: Reads,
+): Promise<Observation> {
   if (seen.kind !== 'present') return seen;
-  return { ...seen, warnings: [...seen.warnings, ...(await dataLoss(resource, seen, reads))] };
+  return { ...seen, warnings: [...seen.warnings, ...(await dataLoss(resource, seen, innerKinds, reads))] };
 }
 
-async function dataLoss(resource: Resource, seen: PresentObservation, reads: Reads): Promise<Diagnostic[]> {
-  const { collection, options, rules } = resource;
-  const kind = `${collection.service}.${collection.kind}`;
-  const state = dataStateOf(kind, objectOf(seen.resource));
-  if (state.holdsData) return [alsoDeletes('the data on its disks with autoDelete', state.takesAlong)];
-  const refused = REFUSED_DELETES[kind];
+async function dataLoss(
+  { name, options, rules }: Resource,
+  seen: PresentObservation,
+  innerKinds: readonly string[],
+  reads: Reads,
+): Promise<Diagnostic[]> {
+  const { holdsData, refused, takesAlong } = rules.deletion;
+  const state = dataStateOf(rules, objectOf(seen.resource));
+  if (takesAlong !== undefined && state.holdsData) return [alsoDeletes(takesAlong.words, state.takesAlong)];
   const mustBeEmpty = refused?.isMereContainer === true && !isForced(refused, options);
-  if (!holdsData(kind) || mustBeEmpty) return [];
-  const innerKinds = dataKindsNear(kind).filter((inner) => inner.replace(/\.\w+$/, '') === kind);
-  const parent = seen.id ?? resource.name;
-  const contents = (await Promise.all(innerKinds.map((inner) => namesIn(parent, inner, reads)))).flat();
+  if (holdsData !== true || mustBeEmpty) return [];
+  const contents = (await Promise.all(innerKinds.map((inner) => namesIn(seen.id ?? name, inner, reads)))).flat();
   const refinementWarns = contents.length === 0 && rules.deletion.alsoDeletes !== undefined;
   return refinementWarns ? [] : [alsoDeletes('its data', contents)];
 }

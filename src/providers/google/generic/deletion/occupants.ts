@@ -5,15 +5,15 @@ import { type JsonObject, listOf, objectOf, omit, textAt } from '../../../../cor
 import type { WriteResult } from '../../../lifecycle-provider.ts';
 import { mapSome } from '../../definition/listing.ts';
 import type { FailedRead, ListAnswer, Reads } from '../../reads/reads.ts';
-import { encodeName, relativeName } from '../../tables/names.ts';
+import { relativeName } from '../../tables/names.ts';
 import { ApiKind } from '../model/collections.ts';
 import { NO_RULES } from '../model/refine.ts';
+import { type Contents, isForced, type OwnList, occupantNamed, type Users } from '../model/refused-delete.ts';
 import { type Live, listMember, listRequest } from '../model/requests.ts';
 import { Resource } from '../model/resource.ts';
 import { isGone, listResources, lookUp } from '../read/observe.ts';
-import { type Contents, isForced, type OwnList, REFUSED_DELETES } from './refused-deletes.ts';
 
-// Reads the contents and users that refused-deletes.ts lists for a kind.
+// Reads the contents and users that a kind's `deletion.refused` names.
 
 /** A bucket may have millions of objects. */
 const MOST_CONTENTS = 1000;
@@ -47,7 +47,7 @@ export async function explainRefusedDelete(resource: Resource, id: string, resul
   if (result.kind !== 'failed' || !BY_STATUS.includes(result.why.code)) return result;
   const { address, urn, detail } = result.why;
   const quote = /Google says: .*/s.exec(detail)?.[0] ?? detail;
-  const now = kindOf(resource) in REFUSED_DELETES ? await lookUp(resource, reads, id) : null;
+  const now = resource.rules.deletion.refused === undefined ? null : await lookUp(resource, reads, id);
   const found = now?.kind === 'found' ? await occupantsOf(resource, now.live, reads) : [];
   const why = occupiedBy(found.filter((one) => 'relation' in one))[0] ?? byWords(resource, id, quote);
   return why === null ? result : { ...result, why: { ...why, address, urn, detail: `${why.detail} ${quote}` } };
@@ -57,7 +57,7 @@ function byWords(resource: Resource, id: string, quote: string): Diagnostic | nu
   if (SAYS_NOT_EMPTY.test(quote))
     return diagnostic('NOT_EMPTY', "It can't be deleted while it has contents.", { hint: remedy(resource, EMPTY_IT) });
   if (!SAYS_IN_USE.test(quote)) return null;
-  const hint = remedy(resource, REFUSED_DELETES[kindOf(resource)]?.unlistedUsers?.replace('{name}', id) ?? FREE_IT);
+  const hint = remedy(resource, resource.rules.deletion.refused?.unlistedUsers?.replace('{name}', id) ?? FREE_IT);
   return diagnostic('IN_USE', "It can't be deleted while it is in use.", { hint });
 }
 
@@ -66,24 +66,20 @@ const FREE_IT = 'Delete or change its users first.';
 
 function remedy(resource: Resource, usual: string): string {
   const hasForce = resource.collection.delete?.options?.['force'] !== undefined;
-  const option = REFUSED_DELETES[kindOf(resource)]?.option ?? (hasForce ? 'force' : null);
+  const option = resource.rules.deletion.refused?.option ?? (hasForce ? 'force' : null);
   return option === null
     ? usual
     : `${usual} Or apply options: { ${option}: true } to its step, to delete it regardless.`;
 }
 
-function kindOf({ collection }: Resource): string {
-  return `${collection.service}.${collection.kind}`;
-}
-
 async function occupantsOf(resource: Resource, live: Live, reads: Reads): Promise<readonly Found[]> {
-  const kind = kindOf(resource);
-  const rule = REFUSED_DELETES[kind];
+  const kind = `${resource.collection.service}.${resource.collection.kind}`;
+  const rule = resource.rules.deletion.refused;
   if (rule === undefined || isForced(rule, resource.options)) return [];
   const collections = (rule.contents ?? []).map((one) => (typeof one === 'string' ? { kind: `${kind}.${one}` } : one));
   const lists = await Promise.all([
     ...collections.map((contents) => contentsIn(resource, live, contents, reads)),
-    ...(rule.users ?? []).map((users) => usersAmong(resource, live, users, reads)),
+    rule.users === undefined ? [] : usersOf(resource, live, rule.users, reads),
   ]);
   return [...lists.flat(), ...(rule.listsUsers === undefined ? [] : listedUsers(live, rule.listsUsers))];
 }
@@ -92,22 +88,22 @@ function collectionIn(parent: string, kind: string): Resource | null {
   return Resource.find(new ApiKind(kind, () => NO_RULES), { parent });
 }
 
-function named(kind: string, id: string) {
-  return { id, urn: `google:${kind.replace('.', ':')}:${id}`, name: id.replace(/^projects\/[^/]+\//, '') };
-}
-
 async function contentsIn(outer: Resource, live: Live, contents: Contents, reads: Reads): Promise<readonly Found[]> {
   const { kind, below = '', isInTheWay = () => true } = contents;
   const inner = collectionIn(live.name + below, kind);
   if (inner === null) return [];
-  const isObjects = kind === 'storage.buckets.objects';
   const request = listRequest(inner);
-  const query = { ...request.query, ...(isObjects && { versions: 'true' }) };
+  const query = { ...request.query, ...contents.query };
   const occupant = (item: JsonObject): Occupant => {
-    if (isObjects) return objectIn(live, item);
+    if (contents.describe !== undefined) return contents.describe(live, item);
     const id = inner.nameOf(item);
     const name = id.startsWith(`${live.name}/`) ? id.slice(live.name.length + 1) : textAt(item, 'namespacedName') || id;
-    return { ...named(kind, id), name, relation: 'contents', remedy: contents.remedy ?? remedy(outer, EMPTY_IT) };
+    return {
+      ...occupantNamed(kind, id),
+      name,
+      relation: 'contents',
+      remedy: contents.remedy ?? remedy(outer, EMPTY_IT),
+    };
   };
   const found: Occupant[] = [];
   for await (const page of reads.pages({ ...request, query }, listMember(inner), {})) {
@@ -128,66 +124,32 @@ async function readEach(list: Resource, items: readonly JsonObject[], reads: Rea
   return lookups.find((one) => one.kind === 'failed') ?? { kind: 'ok', value };
 }
 
-/** Under versioning, a deleted object stays as a noncurrent version, so its step does not empty the bucket. */
-function objectIn(bucket: Live, object: JsonObject): Occupant {
-  const name = textAt(object, 'name');
-  const isNoncurrent = object['timeDeleted'] !== undefined;
-  const stays = isNoncurrent || objectOf(bucket.body['versioning'])['enabled'] === true;
-  return {
-    ...(stays ? { id: null, urn: null } : named('storage.buckets.objects', `${bucket.name}/o/${name}`)),
-    name: `${isNoncurrent ? 'a noncurrent version of the object' : 'the object'} ${name}`,
-    relation: 'contents',
-    remedy: `Empty the bucket first: gcloud storage rm --all-versions '${bucket.name.replace('b/', 'gs://')}/**'`,
-  };
-}
-
-/** Google makes these for a cluster, a connector, a peering or a network, and removes them with it. */
-const MADE_BY_GOOGLE = /\/(gke-|gk3-|k8s\d?-|aet-|serverless-ipv[46]-|(default|peering)-route-)[^/]*$/;
-
 function listedUsers({ name, body }: Live, list: OwnList): readonly Occupant[] {
-  const { field, nameOf, isInTheWay = () => true, remedy = FREE_IT } = list;
+  const { field, nameOf, kindOf, goesByItself, isInTheWay = () => true, remedy = FREE_IT } = list;
   return listOf(body[field])
     .filter((element) => isInTheWay(objectOf(element)))
     .map((element) => nameOf?.(element, name) ?? relativeName(String(element)))
-    .filter((id) => !MADE_BY_GOOGLE.test(id))
-    .map((id) => ({ ...named(kindOfUser(id, field), id), relation: 'user', remedy }));
+    .filter((id) => !goesByItself?.(id))
+    .map((id) => ({ ...occupantNamed(kindOf(id), id), relation: 'user', remedy }));
 }
 
-function kindOfUser(id: string, field: string): string {
-  if (field === 'peerings')
-    return id.includes('/peerings/') ? 'compute.networks.peerings' : 'servicenetworking.services.connections';
-  return field === 'replicaNames' ? 'sqladmin.instances' : `compute.${id.split('/').at(-2)}`;
-}
-
-async function usersAmong(used: Resource, live: Live, kind: string, reads: Reads): Promise<readonly Found[]> {
-  const isCompute = kind.startsWith('compute.');
-  const inner = isCompute ? null : collectionIn(`projects/${used.project}`, kind);
+async function usersOf(used: Resource, live: Live, users: Users, reads: Reads): Promise<readonly Found[]> {
   if (used.project === '') return [];
-  const listed = await (inner === null ? computeList(used.project, kind, reads) : listResources(inner, reads));
-  if (listed.kind === 'failed') return [listed];
-  // Other APIs may spell the project by its number. Backends name a managed group as a plain one.
-  const ending = isCompute ? live.name : live.name.replace(/^projects\/[^/]+/, '');
-  const endings = [ending, ending.replace('/instanceGroupManagers/', '/instanceGroups/')].map((one) => `${one}"`);
-  return listed.value
-    .filter((item) => endings.some((one) => JSON.stringify(omit(item, ['selfLink', 'users'])).includes(one)))
-    .map((item) => ({ item, id: inner?.nameOf(item) ?? relativeName(textAt(item, 'selfLink')) }))
-    .filter(({ item, id }) => !goesByItself(id, item, live))
-    .map(({ id }) => ({ ...named(kind, id), relation: 'user', remedy: remedy(used, FREE_IT) }));
-}
-
-/** A group's machines go with the group, and the subnets and routes that Google made go with their network. */
-function goesByItself(id: string, item: JsonObject, used: Live): boolean {
-  const isOfGroup = listOf(objectOf(item['metadata'])['items']).some((one) => objectOf(one)['key'] === 'created-by');
-  const isAutomatic = used.body['autoCreateSubnetworks'] === true && id.endsWith(`/subnetworks/${used.body['name']}`);
-  return isOfGroup || isAutomatic || 'nextHopNetwork' in item || 'nextHopPeering' in item || MADE_BY_GOOGLE.test(id);
-}
-
-/** The resources of all regions and zones. */
-function computeList(project: string, kind: string, reads: Reads): Promise<ListAnswer> {
-  const word = kind.slice('compute.'.length);
-  const isGlobal = ['backendBuckets', 'firewalls', 'routes', 'targetSslProxies'].includes(word);
-  const path = `compute/v1/${encodeName(`projects/${project}`)}/${isGlobal ? 'global' : 'aggregated'}/${word}`;
-  const request = { service: 'compute.googleapis.com', method: 'GET', path } as const;
-  if (isGlobal) return reads.list(request, 'items');
-  return reads.list({ ...request, query: { returnPartialSuccess: 'true' } }, `items.*.${word}`);
+  // A user may spell the project by its number.
+  const endings = users.spellings?.(live.name) ?? [live.name.replace(/^projects\/[^/]+/, '')];
+  const refersToIt = (user: JsonObject) => {
+    const text = JSON.stringify(omit(user, ['selfLink', 'users']));
+    return endings.some((ending) => text.includes(`${ending}"`));
+  };
+  const usersIn = async (kind: string): Promise<readonly Found[]> => {
+    const inner = users.list === undefined ? collectionIn(`projects/${used.project}`, kind) : null;
+    const listed = await (inner === null ? users.list?.(used.project, kind, reads) : listResources(inner, reads));
+    if (listed?.kind !== 'ok') return listed === undefined ? [] : [listed];
+    return listed.value
+      .filter(refersToIt)
+      .map((item) => ({ item, id: inner?.nameOf(item) ?? relativeName(textAt(item, 'selfLink')) }))
+      .filter(({ item, id }) => !users.goesByItself?.(id, item, live))
+      .map(({ id }) => ({ ...occupantNamed(kind, id), relation: 'user', remedy: remedy(used, FREE_IT) }));
+  };
+  return (await Promise.all(users.kinds.map(usersIn))).flat();
 }

@@ -141,7 +141,7 @@ function locate(kind: ApiKind, verb: Verb, written: ValueObject, validator: Vali
   const path = resource === null ? '' : resource.name || resource.collectionName;
   if (resource === null || /(^|\/)\.\.?(\/|$)|\/\/|[\p{Cc}\p{Cs}?#]/u.test(path))
     return validator.report('INVALID_VALUE', [key], `${given()} is not a ${key} of google.${kind.name}.`, hint(key));
-  if ((verb === 'ensure' || verb === 'delete') && /\/[-*](\/|$)/.test(path) && kind.service !== 'firestore') {
+  if ((verb === 'ensure' || verb === 'delete') && /\/[-*](\/|$)/.test(path) && !kind.rules.service.hasWildcardIds) {
     const detail = `${given()} has a wildcard, and a step changes exactly one resource.`;
     return validator.report('WILDCARD', [key], detail, hint(key));
   }

@@ -174,9 +174,9 @@ export class Field {
     return this.#detail.split('|');
   }
 
-  /** The value that Google leaves out of its answers. Compute's enums are sorted by name and have none. */
+  /** The value that Google leaves out of its answers. */
   get zero(): string | undefined {
-    return this.type === 'enum' && this.#collection.service !== 'compute' ? this.values[0] : undefined;
+    return this.type === 'enum' && !this.rules.service.hasSortedEnums ? this.values[0] : undefined;
   }
 
   /** An object's type, unique among all tables. */

@@ -5,6 +5,8 @@ import type { OrderRules, Permissions, ResourceDefinition, Writer } from '../../
 import type { GrantFields } from '../../iam/field-grants.ts';
 import type { ApiRequest } from '../../transport/client.ts';
 import type { CallsFor } from './calls.ts';
+import type { RefusedDelete } from './refused-delete.ts';
+import type { ServiceRules } from './service-rules.ts';
 
 /** Dotted paths of fields, without list positions: `spec.rules.enforce`. */
 type Paths = readonly string[];
@@ -185,6 +187,14 @@ interface UpdateRules {
 
 /** The effects of a delete. */
 interface DeletionRules {
+  /** A delete loses data, so it is protected by default. Google's API descriptions don't mark this. */
+  readonly holdsData?: boolean;
+  /** The field that turns Google's own deletion protection on. */
+  readonly guard?: string;
+  /** Resources with data that are deleted with it, although they are not inside it. `words` are for the warning. */
+  readonly takesAlong?: { readonly words: string; readonly linksIn: (fields: JsonObject) => readonly string[] };
+  /** The contents and users with which Google refuses the delete. */
+  readonly refused?: RefusedDelete;
   /** The contents that a delete destroys, for the plan's warning: `all its versions`. */
   readonly alsoDeletes?: string;
   readonly retention?: { readonly days: number; readonly undelete: boolean };
@@ -192,8 +202,29 @@ interface DeletionRules {
   readonly outlivesContainer?: boolean;
 }
 
+/** The conditions under which `--replace` may delete it and create it again. */
+interface ReplacementRules {
+  /** Whether a deleted name can't be used again at once. Default: if the kind has a retention or an undelete. */
+  readonly reservesName?: boolean;
+  /** Fields that a create needs, though Google's document does not mark them as required. */
+  readonly needs?: readonly string[];
+  /** An input that a create needs, and that no read answers. */
+  readonly needsInput?: string;
+  /** The collections that hold its contents. Default: those below it that have a create and a delete. */
+  readonly contents?: readonly string[];
+  /** Whether an item of those collections is no loss: it comes with every new resource, or is empty. */
+  readonly isNoLoss?: (item: JsonObject) => boolean;
+  /** A further reason to refuse. */
+  readonly refusal?: (declared: JsonObject, live: JsonObject) => { detail: string; hint: string } | null;
+}
+
 /** How `import` finds and writes it. */
 interface ImportRules {
+  /**
+   * Fields that Google alone sets, although its documents don't mark them as output only. A path also matches at the
+   * end of a longer one. With a leading dot it matches only at the top.
+   */
+  readonly reported?: Paths;
   /** For `import`, where the path has no parent: the patterns of the parents that a list takes, such as `tagKeys/*`. */
   readonly listedIn?: readonly string[];
   /** List and create take the parent as a full resource name, with a project's number. */
@@ -206,6 +237,14 @@ interface ImportRules {
   readonly isBuiltIn?: (live: JsonObject, parent: JsonObject) => boolean;
 }
 
+/** Google takes one operation at a time, so steps with the same lock are written one after the other. */
+interface Lock {
+  /** One lock for each resource of this collection in the name, for each `parent`, or for the whole `run`. */
+  readonly per: string;
+  /** The last word of the service's kind whose lock it shares. */
+  readonly with?: string;
+}
+
 /** The facts about a kind that Google's discovery documents leave out. */
 export interface Rules {
   /** Its name in messages. Default: the singular of the collection. */
@@ -213,6 +252,7 @@ export interface Rules {
   /** An `input`, for docs/actions.md and `infra explain`. */
   readonly example?: JsonObject;
   readonly permissions?: Permissions;
+  readonly lock?: Lock;
   /** Its dangerous values and changes, by field. */
   readonly dangers?: DangerRules;
   /** The fields that give roles, which a plan lists as gained or lost. */
@@ -233,7 +273,11 @@ export interface Rules {
   readonly requests: RequestRules;
   readonly update: UpdateRules;
   readonly deletion: DeletionRules;
+  readonly replacement: ReplacementRules;
   readonly import: ImportRules;
+
+  /** The rules of its API. `describeService` gives them. */
+  readonly service: ServiceRules;
 }
 
 /** The rules of a kind that no file refines. */
@@ -249,7 +293,9 @@ export const NO_RULES: Rules = {
   requests: {},
   update: {},
   deletion: {},
+  replacement: {},
   import: {},
+  service: {},
 };
 
 export interface Refinement extends Rules {
@@ -258,7 +304,7 @@ export interface Refinement extends Rules {
 }
 
 /** A file in `services/` exports the result as `refinement`. */
-export function refine(kind: string, rules: Partial<Rules>): Refinement {
+export function refine(kind: string, rules: Partial<Omit<Rules, 'service'>>): Refinement {
   return { kind, ...NO_RULES, ...rules };
 }
 

@@ -1,4 +1,10 @@
 import { refine, usualPermissions } from '../../generic/model/refine.ts';
+import { describeService } from '../../generic/model/service-rules.ts';
+
+export const service = describeService('accesscontextmanager', {
+  product: 'Access Context Manager',
+  roots: { names: /^accessPolicies\//, version: 'v1' },
+});
 
 const POLICY = 'accessPolicies/1001';
 
@@ -8,6 +14,7 @@ const policy = refine('accesscontextmanager.accessPolicies', {
   changes: { knownInDepth: true, fixed: ['parent', 'scopes'] },
   deletion: { alsoDeletes: 'its access levels and perimeters' },
   import: { listedIn: ['organizations/*'] },
+  lock: { per: 'run' },
   permissions: usualPermissions('accesscontextmanager.policies'),
 });
 
@@ -24,6 +31,7 @@ const level = refine('accesscontextmanager.accessPolicies.accessLevels', {
     // A key that somebody adds to a condition, such as `negate`, changes who is let in.
     exact: ['basic.conditions'],
   },
+  lock: { per: 'run', with: 'accessPolicies' },
 });
 
 const perimeter = refine('accesscontextmanager.accessPolicies.servicePerimeters', {
@@ -36,6 +44,12 @@ const perimeter = refine('accesscontextmanager.accessPolicies.servicePerimeters'
   naming: { templates: '{policy}/servicePerimeters/{name}' },
   changes: { knownInDepth: true, fixed: ['perimeterType'] },
   lists: { sets: ['status.resources', 'status.restrictedServices', 'spec.resources', 'spec.restrictedServices'] },
+  lock: { per: 'run', with: 'accessPolicies' },
 });
 
-export const refinement = [policy, level, perimeter];
+export const refinement = [
+  policy,
+  level,
+  perimeter,
+  refine('accesscontextmanager.accessPolicies.authorizedOrgsDescs', { lock: { per: 'run', with: 'accessPolicies' } }),
+];

@@ -1,5 +1,8 @@
 import { protects } from '../../../kit/dangers.ts';
 import { refine } from '../../generic/model/refine.ts';
+import { describeService } from '../../generic/model/service-rules.ts';
+
+export const service = describeService('alloydb', { product: 'AlloyDB' });
 
 const cluster = refine('alloydb.clusters', {
   changes: {
@@ -9,11 +12,20 @@ const cluster = refine('alloydb.clusters', {
   },
   compare: { notReturned: ['displayName'] },
   dangers: { 'automatedBackupPolicy.enabled': protects(), 'continuousBackupConfig.enabled': protects() },
+  deletion: { holdsData: true, refused: { contents: ['instances'], option: 'force' } },
+  lock: { per: 'projects' },
 });
 
 const instance = refine('alloydb.clusters.instances', {
   changes: { knownInDepth: true, fixed: ['instanceType', 'networkConfig.allocatedIpRangeOverride'] },
   compare: { notReturned: ['displayName'] },
+  deletion: { holdsData: true },
+  lock: { per: 'clusters' },
 });
 
-export const refinement = [cluster, instance];
+export const refinement = [
+  cluster,
+  instance,
+  refine('alloydb.backups', { deletion: { holdsData: true } }),
+  refine('alloydb.clusters.users', { lock: { per: 'clusters', with: 'instances' } }),
+];

@@ -1,29 +1,42 @@
 import { objectOf } from '../../../../core/values/value.ts';
 import { deletesData } from '../../../kit/dangers.ts';
 import { refine } from '../../generic/model/refine.ts';
+import { describeService, PAGE_SIZE } from '../../generic/model/service-rules.ts';
+
+export const service = describeService('artifactregistry', {
+  product: 'Artifact Registry',
+  wholeLists: { version: 'v1', page: PAGE_SIZE, kinds: ['repositories'] },
+  referredTo: {
+    byText: [[/^([a-z\d-]+)-[a-z]+\.pkg\.dev\/([^/]+)\/([^/]+)/, 'projects/$2/locations/$1/repositories/$3']],
+  },
+});
 
 const UPSTREAMS = ['apt', 'common', 'docker', 'maven', 'npm', 'python', 'yum'];
 
-export const refinement = refine('artifactregistry.repositories', {
-  noun: 'artifact repository',
-  example: { project: 'acme-ci', location: 'europe', name: 'images', format: 'DOCKER' },
-  naming: { templates: 'projects/{project}/locations/{location}/repositories/{name}' },
-  changes: {
-    knownInDepth: true,
-    // Of a remote repository's upstream only the credentials can change.
-    fixed: [
-      'format',
-      'mode',
-      'kmsKeyName',
-      'mavenConfig',
-      ...UPSTREAMS.map((name) => `remoteRepositoryConfig.${name}Repository`),
-    ],
-  },
-  lists: { sets: ['virtualRepositoryConfig.upstreamPolicies'] },
-  deletion: { alsoDeletes: 'all its packages and images' },
-  dangers: {
-    cleanupPolicies: deletesData((policies) =>
-      Object.values(objectOf(policies)).filter((policy) => objectOf(policy)['action'] === 'DELETE'),
-    ),
-  },
-});
+export const refinement = [
+  refine('artifactregistry.repositories', {
+    noun: 'artifact repository',
+    example: { project: 'acme-ci', location: 'europe', name: 'images', format: 'DOCKER' },
+    naming: { templates: 'projects/{project}/locations/{location}/repositories/{name}' },
+    changes: {
+      knownInDepth: true,
+      // Of a remote repository's upstream only the credentials can change.
+      fixed: [
+        'format',
+        'mode',
+        'kmsKeyName',
+        'mavenConfig',
+        ...UPSTREAMS.map((name) => `remoteRepositoryConfig.${name}Repository`),
+      ],
+    },
+    lists: { sets: ['virtualRepositoryConfig.upstreamPolicies'] },
+    deletion: { alsoDeletes: 'all its packages and images', holdsData: true },
+    dangers: {
+      cleanupPolicies: deletesData((policies) =>
+        Object.values(objectOf(policies)).filter((policy) => objectOf(policy)['action'] === 'DELETE'),
+      ),
+    },
+    replacement: { contents: ['packages'], needs: ['format'] },
+  }),
+  refine('artifactregistry.repositories.packages', { deletion: { holdsData: true } }),
+];

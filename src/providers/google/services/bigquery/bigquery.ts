@@ -1,7 +1,28 @@
 import { type Json, type JsonObject, listOf, objectOf, textAt } from '../../../../core/values/value.ts';
 import { expiresAfter, protects } from '../../../kit/dangers.ts';
 import { ignoreCase, refine, type Same } from '../../generic/model/refine.ts';
+import { describeService } from '../../generic/model/service-rules.ts';
 import { grantedEntries, guardingAccess, iamRole } from '../../iam/dataset-access.ts';
+
+export const service = describeService('bigquery', {
+  product: 'BigQuery',
+  reported: ['.datasetReference', '.tableReference'],
+  referredTo: {
+    byText: [
+      [
+        /^(?:bq:\/\/)?([a-z][\w-]+)[.:](\w+)(?:\.([\w-]+))?$/,
+        'projects/$1/datasets/$2',
+        'projects/$1/datasets/$2/tables/$3',
+      ],
+    ],
+    byField: [[/\.(datasetId|destinationDatasetId)$/, 'datasets']],
+    byMembers: {
+      tableId: 'projects/{project}/datasets/{datasetId}/tables/{tableId}',
+      routineId: 'projects/{project}/datasets/{datasetId}/routines/{routineId}',
+    },
+    inCode: { fields: /\.(query|definitionBody)$/, namesIn: tablesInQuery },
+  },
+});
 
 const dataset = refine('bigquery.datasets', {
   changes: { knownInDepth: true, fixed: ['location', 'externalDatasetReference'], uncertain: ['replicas'] },
@@ -23,6 +44,11 @@ const dataset = refine('bigquery.datasets', {
     'defaultEncryptionConfiguration.kmsKeyName': protects(),
   },
   grants: { lists: ['access'], member: ['iamMember', 'userByEmail', 'groupByEmail', 'specialGroup', 'domain'] },
+  deletion: {
+    holdsData: true,
+    refused: { contents: ['tables', 'models', 'routines'], option: 'deleteContents', isMereContainer: true },
+  },
+  replacement: { reservesName: false, contents: ['tables', 'routines', 'models'] },
 });
 
 const MAX_NESTING = 15;
@@ -109,6 +135,15 @@ const table = refine('bigquery.datasets.tables', {
     notReturned: ['externalDataConfiguration.schema'],
   },
   dangers: { expirationTime: expiresAfter, 'timePartitioning.expirationMs': expiresAfter },
+  deletion: { holdsData: true },
 });
 
-export const refinement = [dataset, table];
+export const refinement = [dataset, table, refine('bigquery.datasets.models', { deletion: { holdsData: true } })];
+
+const TABLE_IN_QUERY = /(?<![\w-])(?:([a-z][\w-]+)[.:])?(\w+)\.([\w-]+)/g;
+
+function tablesInQuery(query: string): string[] {
+  return [...query.replaceAll('`', '').matchAll(TABLE_IN_QUERY)].flatMap(([, project = '{project}', dataset, id]) =>
+    ['tables', 'routines'].map((collection) => `projects/${project}/datasets/${dataset}/${collection}/${id}`),
+  );
+}

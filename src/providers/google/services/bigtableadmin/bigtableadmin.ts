@@ -1,11 +1,47 @@
 import { refine } from '../../generic/model/refine.ts';
+import type { Contents } from '../../generic/model/refused-delete.ts';
+import { describeService } from '../../generic/model/service-rules.ts';
+
+export const service = describeService('bigtableadmin', { product: 'Bigtable' });
+
+const protectedIn = (kind: string, what: string): Contents => ({
+  kind,
+  listsNamesOnly: true,
+  isInTheWay: ({ deletionProtection }) => deletionProtection === true,
+  remedy: `Turn deletionProtection off for those ${what} first.`,
+});
 
 // The update method's description names column families only to say that it refuses them.
-export const refinement = refine('bigtableadmin.instances.tables', {
-  changes: {
-    fixed: ['columnFamilies'],
-    changedElsewhere: {
-      columnFamilies: 'Change them with `cbt createfamily`, `cbt setgcpolicy` or `cbt deletefamily`, and plan again.',
+export const refinement = [
+  refine('bigtableadmin.instances.tables', {
+    changes: {
+      fixed: ['columnFamilies'],
+      changedElsewhere: {
+        columnFamilies: 'Change them with `cbt createfamily`, `cbt setgcpolicy` or `cbt deletefamily`, and plan again.',
+      },
     },
-  },
-});
+    deletion: {
+      holdsData: true,
+      guard: 'deletionProtection',
+      refused: {
+        contents: [protectedIn('bigtableadmin.instances.tables.authorizedViews', 'views')],
+      },
+    },
+  }),
+  refine('bigtableadmin.instances', {
+    deletion: {
+      holdsData: true,
+      refused: {
+        contents: [
+          { kind: 'bigtableadmin.instances.clusters.backups', below: '/clusters/-' },
+          protectedIn('bigtableadmin.instances.tables', 'tables'),
+        ],
+      },
+    },
+  }),
+  refine('bigtableadmin.instances.clusters', { deletion: { holdsData: true, refused: { contents: ['backups'] } } }),
+  refine('bigtableadmin.instances.clusters.backups', { deletion: { holdsData: true } }),
+  refine('bigtableadmin.instances.logicalViews', { deletion: { guard: 'deletionProtection' } }),
+  refine('bigtableadmin.instances.materializedViews', { deletion: { guard: 'deletionProtection' } }),
+  refine('bigtableadmin.instances.tables.authorizedViews', { deletion: { guard: 'deletionProtection' } }),
+];

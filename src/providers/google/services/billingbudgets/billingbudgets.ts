@@ -1,4 +1,7 @@
 import { refine, usualPermissions } from '../../generic/model/refine.ts';
+import { describeService } from '../../generic/model/service-rules.ts';
+
+export const service = describeService('billingbudgets', { product: 'Cloud Billing' });
 
 export const refinement = refine('billingbudgets.budgets', {
   example: {

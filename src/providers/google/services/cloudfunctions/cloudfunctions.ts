@@ -1,6 +1,14 @@
 import { restricts } from '../../../kit/dangers.ts';
 import { sameQuantity, within } from '../../generic/model/common-rules.ts';
 import { refine } from '../../generic/model/refine.ts';
+import { describeService } from '../../generic/model/service-rules.ts';
+import { REVISIONS } from '../run/revisions.ts';
+
+export const service = describeService('cloudfunctions', {
+  product: 'Cloud Run',
+  agent: /gcf-admin-robot/,
+  referredTo: { byField: [[/\.cloudFunction\.function$/, 'locations/{region}/functions']] },
+});
 
 export const refinement = refine('cloudfunctions.functions', {
   changes: {
@@ -15,4 +23,5 @@ export const refinement = refine('cloudfunctions.functions', {
   lists: { sets: ['eventTrigger.eventFilters'], keyed: { 'eventTrigger.eventFilters': 'attribute' } },
   health: { repair: { fields: ['buildConfig', 'serviceConfig'] } },
   dangers: { 'serviceConfig.ingressSettings': restricts('ALLOW_INTERNAL_ONLY', 'ALLOW_INTERNAL_AND_GCLB') },
+  order: { revisions: REVISIONS },
 });

@@ -1,5 +1,12 @@
 import { rotated } from '../../generic/model/common-rules.ts';
 import { refine, usualPermissions } from '../../generic/model/refine.ts';
+import { describeService, PAGE_SIZE } from '../../generic/model/service-rules.ts';
+
+export const service = describeService('cloudkms', {
+  product: 'Cloud KMS',
+  wholeLists: { version: 'v1', page: PAGE_SIZE, kinds: ['keyRings'] },
+  referredTo: { byText: [[/^(projects\/.+)\/cryptoKeyVersions\/\d+/, '$1']] },
+});
 
 const RINGS = 'projects/{project}/locations/{location}/keyRings';
 
@@ -7,6 +14,8 @@ const ring = refine('cloudkms.keyRings', {
   example: { project: 'acme-logs', location: 'europe', name: 'main' },
   naming: { templates: `${RINGS}/{name}` },
   changes: { knownInDepth: true },
+  deletion: { refused: { contents: ['cryptoKeys'] } },
+  replacement: { reservesName: true },
   permissions: { ...usualPermissions('cloudkms.keyRings'), update: [] },
 });
 
@@ -18,7 +27,16 @@ const key = refine('cloudkms.keyRings.cryptoKeys', {
     fixed: ['purpose', 'importOnly', 'destroyScheduledDuration', 'cryptoKeyBackend', 'versionTemplate.protectionLevel'],
   },
   compare: { movedByGoogle: { nextRotationTime: rotated } },
-  deletion: { alsoDeletes: 'access to all data that it encrypted' },
+  deletion: {
+    alsoDeletes: 'access to all data that it encrypted',
+    holdsData: true,
+    refused: { contents: ['cryptoKeyVersions'] },
+  },
+  replacement: { reservesName: true },
 });
 
-export const refinement = [ring, key];
+export const refinement = [
+  ring,
+  key,
+  refine('cloudkms.keyRings.cryptoKeys.cryptoKeyVersions', { deletion: { holdsData: true } }),
+];

@@ -6,6 +6,8 @@ const key = refine('cloudresourcemanager.tagKeys', {
   naming: { foundBy: ['parent', 'shortName'] },
   changes: { knownInDepth: true, fixed: ['parent', 'shortName', 'purpose', 'purposeData'] },
   import: { listedIn: ['organizations/*', 'projects/*'] },
+  deletion: { refused: { contents: [{ kind: 'cloudresourcemanager.tagValues' }] } },
+  lock: { per: 'parent' },
   permissions: usualPermissions('resourcemanager.tagKeys'),
 });
 
@@ -14,6 +16,15 @@ const value = refine('cloudresourcemanager.tagValues', {
   naming: { foundBy: ['parent', 'shortName'] },
   changes: { knownInDepth: true, fixed: ['parent', 'shortName'] },
   import: { listedIn: ['tagKeys/*'] },
+  deletion: {
+    refused: {
+      contents: ['tagHolds'],
+      // Bindings are listed only by the resource that they are on.
+      unlistedUsers:
+        "Delete its tag bindings first; a deleted resource keeps them until it is purged. Find them with: gcloud asset search-all-resources --scope=organizations/ID --query='tagValueIds:{name}'",
+    },
+  },
+  lock: { per: 'parent', with: 'tagKeys' },
   permissions: usualPermissions('resourcemanager.tagValues'),
 });
 
@@ -31,6 +42,7 @@ const binding = refine('cloudresourcemanager.tagBindings', {
     },
   },
   import: { listedByFullName: true, omits: ['tagValueNamespacedName'] },
+  lock: { per: 'parent', with: 'tagKeys' },
   permissions: {
     ...usualPermissions('resourcemanager.tagValueBindings'),
     update: [],

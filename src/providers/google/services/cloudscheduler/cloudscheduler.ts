@@ -1,5 +1,11 @@
 import type { Json } from '../../../../core/values/value.ts';
 import { refine } from '../../generic/model/refine.ts';
+import { describeService, PAGE_SIZE } from '../../generic/model/service-rules.ts';
+
+export const service = describeService('cloudscheduler', {
+  product: 'Cloud Scheduler',
+  wholeLists: { version: 'v1', page: PAGE_SIZE, kinds: ['jobs'] },
+});
 
 const withoutFinalSlash = (uri: Json | undefined) => String(uri).replace(/^([^?]*)\/(?=\?|$)/, '$1');
 

@@ -3,6 +3,9 @@ import { opensToInternet } from '../../../kit/dangers.ts';
 import { within } from '../../generic/model/common-rules.ts';
 import { refine, type Same } from '../../generic/model/refine.ts';
 import { valueAt } from '../../generic/model/requests.ts';
+import { describeService } from '../../generic/model/service-rules.ts';
+
+export const service = describeService('composer', { product: 'Cloud Composer' });
 
 const IMAGE = 'config.softwareConfig.imageVersion';
 
@@ -79,4 +82,6 @@ export const refinement = refine('composer.environments', {
     ownUpdates: [...UPDATED_ALONE.map((path) => [path]), within('config.nodeConfig', ['subnetwork', 'network'])],
   },
   dangers: { 'config.masterAuthorizedNetworksConfig.cidrBlocks.cidrBlock': opensToInternet() },
+  deletion: { holdsData: true },
+  import: { reported: ['.state'] },
 });

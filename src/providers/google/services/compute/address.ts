@@ -1,5 +1,7 @@
 import { refine, usualPermissions } from '../../generic/model/refine.ts';
+import { addressesClash } from './clashes.ts';
 import { withNetworkPath } from './network.ts';
+import { COMPUTE_LINKS } from './users.ts';
 
 export const refinement = refine('compute.addresses', {
   example: { project: 'acme-net', region: 'europe-west1', name: 'egress', labels: { team: 'net' } },
@@ -8,6 +10,10 @@ export const refinement = refine('compute.addresses', {
   },
   input: { normalize: withNetworkPath },
   changes: { knownInDepth: true },
-  deletion: { alsoDeletes: 'the reservation of its IP address, which may not be available again' },
+  deletion: {
+    alsoDeletes: 'the reservation of its IP address, which may not be available again',
+    refused: { listsUsers: { ...COMPUTE_LINKS, field: 'users' } },
+  },
+  order: { clashes: addressesClash },
   permissions: { ...usualPermissions('compute.addresses'), update: ['compute.addresses.setLabels'] },
 });

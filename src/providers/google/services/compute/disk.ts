@@ -1,5 +1,6 @@
 import { refine, type Same } from '../../generic/model/refine.ts';
 import { projectOf, relativeName } from '../../tables/names.ts';
+import { COMPUTE_LINKS } from './users.ts';
 
 /** Google answers the image that a family had when the disk was made. */
 const ofFamily: Same = (declared, live) => {
@@ -41,5 +42,10 @@ export const refinement = refine('compute.disks', {
     // The image adds its own.
     shared: { guestOsFeatures: true, licenses: true },
   },
-  deletion: { alsoDeletes: 'its data' },
+  deletion: {
+    alsoDeletes: 'its data',
+    holdsData: true,
+    refused: { listsUsers: { ...COMPUTE_LINKS, field: 'users', remedy: 'Detach the disk first.' } },
+  },
+  import: { reported: ['licenseCodes'] },
 });

@@ -1,8 +1,9 @@
-import type { JsonObject } from '../../../../core/values/value.ts';
+import { type JsonObject, objectOf, textAt } from '../../../../core/values/value.ts';
 import { protects } from '../../../kit/dangers.ts';
 import { refine } from '../../generic/model/refine.ts';
 import { sameProtocol } from './firewall-rule.ts';
 import { DENIES, DENIES_BY_PRIORITY, OPEN_SOURCES } from './traffic-rules.ts';
+import { COMPUTE_LINKS } from './users.ts';
 
 const POLICY = 'projects/acme-net/global/firewallPolicies/baseline';
 const CHANGE = ['compute.firewallPolicies.update'];
@@ -27,6 +28,16 @@ const policy = refine('compute.firewallPolicies', {
     'rules.match.srcIpRanges': OPEN_SOURCES,
     'packetMirroringRules.match.srcIpRanges': OPEN_SOURCES,
     'rules.action': DENIES_BY_PRIORITY,
+  },
+  deletion: {
+    refused: {
+      listsUsers: {
+        ...COMPUTE_LINKS,
+        field: 'associations',
+        nameOf: (association, policy) => `${policy}/associations/${textAt(objectOf(association), 'name')}`,
+        remedy: 'Remove those associations first.',
+      },
+    },
   },
 });
 

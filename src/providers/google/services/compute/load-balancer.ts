@@ -1,11 +1,13 @@
 import { protects, restricts } from '../../../kit/dangers.ts';
 import { refine } from '../../generic/model/refine.ts';
+import { usersAmong } from './users.ts';
 
 const PROTOCOLS = ['tcp', 'ssl', 'http', 'https', 'http2', 'grpc', 'grpcTls'];
 
 const healthCheck = refine('compute.healthChecks', {
   changes: { knownInDepth: true },
   choices: { alternatives: [PROTOCOLS.map((protocol) => `${protocol}HealthCheck`)] },
+  deletion: { refused: { users: usersAmong(['backendServices', 'instanceGroupManagers']) } },
 });
 
 const limits = (...names: string[]) => names.map((name) => `backends.max${name}`);
@@ -31,11 +33,13 @@ const backendService = refine('compute.backendServices', {
     ],
   },
   dangers: { 'iap.enabled': restricts(), securityPolicy: protects(), 'logConfig.enable': protects() },
+  deletion: { refused: { users: usersAmong(['forwardingRules', 'targetSslProxies', 'targetTcpProxies', 'urlMaps']) } },
 });
 
 const backendBucket = refine('compute.backendBuckets', {
   changes: { knownInDepth: true },
   lists: { sets: ['customResponseHeaders'] },
+  deletion: { refused: { users: usersAmong(['urlMaps']) } },
 });
 
 /** A redirect rules out both a service and a route action. Those two may go together. */
@@ -62,17 +66,29 @@ const urlMap = refine('compute.urlMaps', {
       ),
     ],
   },
+  deletion: { refused: { users: usersAmong(['targetHttpProxies', 'targetHttpsProxies']) } },
 });
 
 // The first certificate is the default one.
 const proxies = [
-  refine('compute.targetHttpProxies', { changes: { knownInDepth: true, fixed: ['description', 'proxyBind'] } }),
+  refine('compute.targetHttpProxies', {
+    changes: { knownInDepth: true, fixed: ['description', 'proxyBind'] },
+    deletion: { refused: { users: usersAmong(['forwardingRules']) } },
+  }),
   refine('compute.targetHttpsProxies', {
     changes: { knownInDepth: true, fixed: ['description', 'proxyBind', 'tlsEarlyData'] },
     lists: { ordered: ['sslCertificates'] },
+    deletion: { refused: { users: usersAmong(['forwardingRules']) } },
   }),
-  refine('compute.targetSslProxies', { changes: { knownInDepth: true }, lists: { ordered: ['sslCertificates'] } }),
-  refine('compute.targetTcpProxies', { changes: { knownInDepth: true } }),
+  refine('compute.targetSslProxies', {
+    changes: { knownInDepth: true },
+    lists: { ordered: ['sslCertificates'] },
+    deletion: { refused: { users: usersAmong(['forwardingRules']) } },
+  }),
+  refine('compute.targetTcpProxies', {
+    changes: { knownInDepth: true },
+    deletion: { refused: { users: usersAmong(['forwardingRules']) } },
+  }),
 ];
 
 const withoutFinalDot = (domain: string) => domain.replace(/\.$/, '');
@@ -85,8 +101,12 @@ const certificate = refine('compute.sslCertificates', {
         typeof declared === 'string' && withoutFinalDot(declared) === withoutFinalDot(String(live)),
     },
   },
+  deletion: { refused: { users: usersAmong(['targetHttpsProxies', 'targetSslProxies']) } },
 });
 
-const endpointGroup = refine('compute.networkEndpointGroups', { changes: { knownInDepth: true } });
+const endpointGroup = refine('compute.networkEndpointGroups', {
+  changes: { knownInDepth: true },
+  deletion: { refused: { users: usersAmong(['backendServices']) } },
+});
 
 export const refinement = [healthCheck, backendService, backendBucket, urlMap, ...proxies, certificate, endpointGroup];

@@ -1,8 +1,11 @@
-import { type JsonObject, listOf, objectOf } from '../../../../core/values/value.ts';
+import { shortList } from '../../../../core/diagnostics.ts';
+import { type JsonObject, listOf, objectOf, textAt } from '../../../../core/values/value.ts';
 import { externalAddress } from '../../../kit/dangers.ts';
 import { type CallsFor, callWithQuery, elementAt, elementChanges, type MethodCall } from '../../generic/model/calls.ts';
 import { within } from '../../generic/model/common-rules.ts';
 import { refine, type Same } from '../../generic/model/refine.ts';
+import { relativeName } from '../../tables/names.ts';
+import { usersAmong } from './users.ts';
 
 const defaultAccount: Same = (declared, live) =>
   declared === 'default' && /^\d+-compute@developer\.gserviceaccount\.com$/.test(String(live));
@@ -135,6 +138,12 @@ const machine = refine('compute.instances', {
   },
   update: { calls: { serviceAccounts: accountCalls, disks: diskCalls, networkInterfaces: interfaceCalls } },
   dangers: { 'networkInterfaces.accessConfigs': externalAddress },
+  deletion: {
+    guard: 'deletionProtection',
+    takesAlong: { words: 'the data on its disks with autoDelete', linksIn: autoDeletedDisks },
+  },
+  replacement: { refusal: lostDisks, needs: ['machineType', 'disks', 'networkInterfaces'] },
+  import: { reported: ['networkInterfaces.name', 'disks.guestOsFeatures', 'disks.diskSizeGb', 'disks.licenses'] },
 });
 
 const template = refine('compute.instanceTemplates', {
@@ -142,6 +151,22 @@ const template = refine('compute.instanceTemplates', {
   compare: { same: { 'properties.serviceAccounts.email': defaultAccount } },
   lists: { ordered: within('properties', ORDERED), sets: within('properties', SETS) },
   dangers: { 'properties.networkInterfaces.accessConfigs': externalAddress },
+  deletion: { refused: { users: usersAmong(['instanceGroupManagers']) } },
+  import: { reported: ['networkInterfaces.name'] },
 });
 
 export const refinement = [machine, template];
+
+function autoDeletedDisks(machine: JsonObject): readonly string[] {
+  const disks = listOf(machine['disks']).map(objectOf);
+  return disks.filter((disk) => disk['autoDelete'] === true).map((disk) => textAt(disk, 'source'));
+}
+
+function lostDisks(declared: JsonObject, live: JsonObject) {
+  const idOf = (link: string) => link.replace(/.*\//, '');
+  const attached = listOf(declared['disks']).map((disk) => idOf(textAt(objectOf(disk), 'source')));
+  const lost = autoDeletedDisks(live).filter((link) => link !== '' && attached.includes(idOf(link)));
+  if (lost.length === 0) return null;
+  const detail = `The delete takes ${shortList(lost.map(relativeName))} along, which the create needs.`;
+  return { detail, hint: 'Turn autoDelete off for that disk first.' };
+}

@@ -2,6 +2,7 @@ import { objectOf, textAt } from '../../../../core/values/value.ts';
 import { stopsAt } from '../../../kit/dangers.ts';
 import type { CallsFor } from '../../generic/model/calls.ts';
 import { refine } from '../../generic/model/refine.ts';
+import { usersAmong } from './users.ts';
 
 /** The ports belong to the instance group that has the manager's name. */
 const portCalls: CallsFor = (_, { pattern }) => [
@@ -28,6 +29,8 @@ const manager = refine('compute.instanceGroupManagers', {
   },
   update: { calls: { namedPorts: portCalls } },
   dangers: { targetSize: stopsAt(0) },
+  deletion: { refused: { users: usersAmong(['autoscalers', 'backendServices']) } },
+  replacement: { contents: [] },
 });
 
 const autoscaler = refine('compute.autoscalers', { changes: { knownInDepth: true } });

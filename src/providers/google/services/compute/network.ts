@@ -1,5 +1,25 @@
-import { textAt, type ValueObject } from '../../../../core/values/value.ts';
+import { objectOf, textAt, type ValueObject } from '../../../../core/values/value.ts';
 import { refine } from '../../generic/model/refine.ts';
+import type { OwnList } from '../../generic/model/refused-delete.ts';
+import { COMPUTE_LINKS, usersAmong } from './users.ts';
+
+const PRIVATE_SERVICES = 'servicenetworking-googleapis-com';
+
+const PEERINGS: OwnList = {
+  ...COMPUTE_LINKS,
+  field: 'peerings',
+  kindOf: (id) => (id.includes('/peerings/') ? 'compute.networks.peerings' : 'servicenetworking.services.connections'),
+  nameOf: (peering, network) => {
+    const name = textAt(objectOf(peering), 'name');
+    return name === PRIVATE_SERVICES
+      ? `${network}/connections/${name.replaceAll('-', '.')}`
+      : `${network}/peerings/${name}`;
+  },
+  // Google peers a network with a tenant project for an instance, and removes that peering with the instance.
+  isInTheWay: ({ name, network }) =>
+    name === PRIVATE_SERVICES || !/^(redis|filestore)-peer-|-tp\/global\//.test(`${name} ${network}`),
+  remedy: 'Delete its peerings and its private services connection first.',
+};
 
 export const refinement = refine('compute.networks', {
   example: { project: 'acme-net', name: 'shared', routingConfig: { routingMode: 'GLOBAL' } },
@@ -10,6 +30,24 @@ export const refinement = refine('compute.networks', {
     defaults: { autoCreateSubnetworks: false },
   },
   update: { methods: { autoCreateSubnetworks: { false: 'switchToCustomMode' } }, oneFieldPerUpdate: true },
+  deletion: {
+    refused: {
+      users: usersAmong([
+        'addresses',
+        'backendServices',
+        'firewalls',
+        'forwardingRules',
+        'instances',
+        'networkEndpointGroups',
+        'routers',
+        'routes',
+        'subnetworks',
+        'targetVpnGateways',
+        'vpnGateways',
+      ]),
+      listsUsers: PEERINGS,
+    },
+  },
 });
 
 /** Compute refuses a network's bare name, so `network: shared` becomes the network in the resource's own project. */

@@ -26,6 +26,8 @@ export const refinement = refine('compute.networks.peerings', {
   input: { normalize: withNetworkPath },
   changes: { knownInDepth: true, fixed: ['network'] },
   requests: { defaults: { exchangeSubnetRoutes: true } },
+  // A peering locks both of its networks, and a route can't change meanwhile.
+  lock: { per: 'run' },
   permissions: {
     create: ['compute.networks.addPeering'],
     update: ['compute.networks.updatePeering'],

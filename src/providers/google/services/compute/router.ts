@@ -1,6 +1,7 @@
 import { unless } from '../../generic/model/common-rules.ts';
 import { refine } from '../../generic/model/refine.ts';
 import { withNetworkPath } from './network.ts';
+import { usersAmong } from './users.ts';
 
 const router = refine('compute.routers', {
   example: { project: 'acme-net', region: 'europe-west1', name: 'egress', network: 'shared' },
@@ -12,6 +13,9 @@ const router = refine('compute.routers', {
     shared: { nats: true, interfaces: true, bgpPeers: true },
     keyed: { nats: 'name', interfaces: 'name', bgpPeers: 'name' },
   },
+  deletion: { refused: { users: usersAmong(['vpnTunnels']) } },
+  lock: { per: 'routers' },
+  replacement: { needs: ['network'] },
 });
 
 const CHANGE = ['compute.routers.update'];
@@ -41,6 +45,7 @@ const nat = refine('compute.routers.nats', {
       subnetworks: unless('sourceSubnetworkIpRangesToNat', 'LIST_OF_SUBNETWORKS'),
     },
   },
+  lock: { per: 'routers', with: 'routers' },
   permissions: { create: CHANGE, update: CHANGE, delete: CHANGE, read: ['compute.routers.get'] },
 });
 

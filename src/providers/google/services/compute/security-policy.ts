@@ -3,6 +3,7 @@ import { elementChanges, listCalls } from '../../generic/model/calls.ts';
 import { unless } from '../../generic/model/common-rules.ts';
 import { refine } from '../../generic/model/refine.ts';
 import { DENIES_BY_PRIORITY, OPEN_SOURCES } from './traffic-rules.ts';
+import { usersAmong } from './users.ts';
 
 const DEFAULT_PRIORITY = 2_147_483_647;
 const isDefaultRule = (rule: Json) => Number(objectOf(rule)['priority']) === DEFAULT_PRIORITY;
@@ -44,4 +45,5 @@ export const refinement = refine('compute.securityPolicies', {
     'rules.networkMatch.srcIpRanges': OPEN_SOURCES,
     'rules.action': DENIES_BY_PRIORITY,
   },
+  deletion: { refused: { users: usersAmong(['backendBuckets', 'backendServices']) } },
 });

@@ -1,7 +1,10 @@
 import { contains, parseCidr } from '../../../../core/values/cidr.ts';
 import type { Json } from '../../../../core/values/value.ts';
+import { protects } from '../../../kit/dangers.ts';
 import { refine } from '../../generic/model/refine.ts';
+import { subnetsClash } from './clashes.ts';
 import { withNetworkPath } from './network.ts';
+import { usersAmong } from './users.ts';
 
 export const refinement = refine('compute.subnetworks', {
   noun: 'subnet',
@@ -34,6 +37,14 @@ export const refinement = refine('compute.subnetworks', {
     // The older spelling of `logConfig.enable`.
     omits: ['enableFlowLogs'],
   },
+  dangers: { 'logConfig.enable': protects() },
+  deletion: {
+    refused: {
+      users: usersAmong(['addresses', 'forwardingRules', 'instances', 'networkEndpointGroups', 'serviceAttachments']),
+    },
+  },
+  replacement: { needs: ['network', 'ipCidrRange'] },
+  order: { clashes: subnetsClash },
 });
 
 function containsRange(outer: Json, inner: Json | undefined): boolean {

@@ -3,6 +3,21 @@ import { opensToInternet, protects, restricts, stopsAt } from '../../../kit/dang
 import { within } from '../../generic/model/common-rules.ts';
 import { ignoreCase, refine, type Same } from '../../generic/model/refine.ts';
 import { valueAt } from '../../generic/model/requests.ts';
+import { describeService } from '../../generic/model/service-rules.ts';
+
+export const service = describeService('container', {
+  product: 'GKE',
+  reported: [
+    '.instanceGroupUrls',
+    '.currentMasterVersion',
+    'ipAllocationPolicy.clusterIpv4Cidr',
+    'ipAllocationPolicy.servicesIpv4Cidr',
+    'upgradeOptions',
+    'conditions',
+  ],
+  agent: /@cloudservices\./,
+  referredTo: { byField: [[/\.gke\.cluster$/, 'locations/{zone}/clusters']] },
+});
 
 /** `latest`, `-`, `1.34` and `1.34.1` are answered as a full version, such as `1.34.1-gke.100`. */
 function meansVersion(declared: Json, live: Json | undefined): boolean {
@@ -110,6 +125,9 @@ const cluster = refine('container.clusters', {
     'controlPlaneEndpointsConfig.ipEndpointsConfig.authorizedNetworksConfig.cidrBlocks.cidrBlock': opensToInternet(),
     'databaseEncryption.keyName': protects(),
   },
+  deletion: { holdsData: true },
+  lock: { per: 'clusters' },
+  replacement: { isNoLoss: ({ name }) => name === 'default-pool' },
 });
 
 /** GKE taints nodes with accelerators, Arm processors, Windows or a sandbox. */
@@ -173,6 +191,7 @@ const pool = refine('container.clusters.nodePools', {
     ],
   },
   dangers: { initialNodeCount: stopsAt(0) },
+  lock: { per: 'clusters', with: 'clusters' },
 });
 
 export const refinement = [cluster, pool];

@@ -1,5 +1,21 @@
+import { type JsonObject, objectOf, textAt } from '../../../../core/values/value.ts';
 import { ignoreCase, type Rules, refine, usualPermissions } from '../../generic/model/refine.ts';
+import type { OwnList } from '../../generic/model/refused-delete.ts';
+import { describeService, MAX_RESULTS } from '../../generic/model/service-rules.ts';
+import { relativeName } from '../../tables/names.ts';
 import { isSameTxt, withQuotedTxt } from './txt-values.ts';
+
+export const service = describeService('dns', {
+  product: 'Cloud DNS',
+  wholeLists: { version: 'v1', page: MAX_RESULTS, kinds: ['managedZones', 'managedZones.rrsets'] },
+});
+
+const BOUND_NETWORKS: OwnList = {
+  field: 'networks',
+  kindOf: () => 'compute.networks',
+  nameOf: (network) => relativeName(textAt(objectOf(network), 'networkUrl')),
+  remedy: 'Apply networks: [] to its step first.',
+};
 
 const VALUE_LISTS = [
   'rrdatas',
@@ -32,6 +48,18 @@ const zone = refine('dns.managedZones', {
     // Google sets these, though its document does not mark them as output only.
     omits: ['nameServers', 'creationTime', 'id'],
   },
+  deletion: {
+    refused: {
+      contents: [
+        {
+          kind: 'dns.managedZones.rrsets',
+          isInTheWay: ({ type, name }, zone) => type !== 'SOA' && !(type === 'NS' && name === zone['dnsName']),
+          remedy: "Delete those records first. The zone's own SOA and NS records may stay.",
+        },
+      ],
+    },
+  },
+  replacement: { needs: ['dnsName'] },
 });
 
 const record = refine('dns.managedZones.rrsets', {
@@ -51,10 +79,28 @@ const record = refine('dns.managedZones.rrsets', {
   choices: { alternatives: [['rrdatas', 'routingPolicy']] },
   update: { replacesWhole: true },
   import: { isBuiltIn: ({ type, name }, zone) => type === 'SOA' || (type === 'NS' && name === zone['dnsName']) },
+  replacement: { needs: ['rrdatas', 'routingPolicy'] },
+  order: { clashes: recordsClash },
   permissions: usualPermissions('dns.resourceRecordSets'),
 });
 
 const responseRule = refine('dns.responsePolicies.rules', txtRules('localData.localDatas.'));
 const change = refine('dns.managedZones.changes', txtRules('additions.'));
 
-export const refinement = [zone, record, responseRule, change];
+export const refinement = [
+  zone,
+  record,
+  responseRule,
+  change,
+  refine('dns.policies', { deletion: { refused: { listsUsers: BOUND_NETWORKS } } }),
+  refine('dns.responsePolicies', { deletion: { refused: { contents: ['rules'], listsUsers: BOUND_NETWORKS } } }),
+];
+
+/** A name has a CNAME or other records, never both. A record's `name` ends with its type. */
+function recordsClash(a: JsonObject, b: JsonObject): boolean {
+  const ownerOf = (record: JsonObject) =>
+    textAt(record, 'name')
+      .replace(/[^/]*$/, '')
+      .toLowerCase();
+  return ownerOf(a) === ownerOf(b) && [a, b].some((record) => textAt(record, 'name').endsWith('/CNAME'));
+}

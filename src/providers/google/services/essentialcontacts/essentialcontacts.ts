@@ -1,4 +1,7 @@
 import { ignoreCase, refine } from '../../generic/model/refine.ts';
+import { describeService } from '../../generic/model/service-rules.ts';
+
+export const service = describeService('essentialcontacts', { product: 'Essential Contacts' });
 
 export const refinement = refine('essentialcontacts.contacts', {
   noun: 'essential contact',

@@ -1,5 +1,11 @@
 import { objectOf, textAt } from '../../../../core/values/value.ts';
 import { refine } from '../../generic/model/refine.ts';
+import { describeService, PAGE_SIZE } from '../../generic/model/service-rules.ts';
+
+export const service = describeService('eventarc', {
+  product: 'Eventarc',
+  wholeLists: { version: 'v1', page: PAGE_SIZE, kinds: ['triggers'] },
+});
 
 export const refinement = refine('eventarc.triggers', {
   changes: { knownInDepth: true, fixed: ['eventFilters', 'transport', 'channel'] },

@@ -1,23 +1,38 @@
 import { type Json, listOf, objectOf } from '../../../../core/values/value.ts';
 import { allocatedRange, within } from '../../generic/model/common-rules.ts';
 import { refine } from '../../generic/model/refine.ts';
+import { describeService } from '../../generic/model/service-rules.ts';
 
-export const refinement = refine('file.instances', {
-  changes: {
-    knownInDepth: true,
-    fixed: [
-      'tier',
-      'protocol',
-      'networks',
-      'kmsKeyName',
-      ...within('fileShares', ['name', 'sourceBackup', 'sourceBackupdrBackup']),
-    ],
-    uncertain: ['directoryServices', 'replication'],
-    // Shares are matched by name, so a renamed one would look like one that goes and one that comes.
-    canUpdateTo: { fileShares: keepsShares },
-  },
-  compare: { keptByPrune: { 'fileShares.capacityGb': true }, same: { 'networks.reservedIpRange': allocatedRange } },
-});
+export const service = describeService('file', { product: 'Filestore' });
+
+export const refinement = [
+  refine('file.instances', {
+    changes: {
+      knownInDepth: true,
+      fixed: [
+        'tier',
+        'protocol',
+        'networks',
+        'kmsKeyName',
+        ...within('fileShares', ['name', 'sourceBackup', 'sourceBackupdrBackup']),
+      ],
+      uncertain: ['directoryServices', 'replication'],
+      // Shares are matched by name, so a renamed one would look like one that goes and one that comes.
+      canUpdateTo: { fileShares: keepsShares },
+    },
+    compare: { keptByPrune: { 'fileShares.capacityGb': true }, same: { 'networks.reservedIpRange': allocatedRange } },
+    deletion: {
+      holdsData: true,
+      guard: 'deletionProtectionEnabled',
+      refused: { contents: ['snapshots'], option: 'force' },
+    },
+  }),
+  refine('file.backups', { deletion: { holdsData: true }, lock: { per: 'projects' } }),
+  refine('file.instances.shares', { deletion: { holdsData: true } }),
+  refine('file.instances.snapshots', { deletion: { holdsData: true }, lock: { per: 'projects', with: 'backups' } }),
+  refine('file.volumePools', { deletion: { holdsData: true, refused: { contents: ['volumes'], option: 'force' } } }),
+  refine('file.volumePools.volumes', { deletion: { holdsData: true }, import: { reported: ['.state'] } }),
+];
 
 function keepsShares(declared: Json, live: Json | undefined): boolean {
   const namesIn = (shares: Json | undefined) => listOf(shares).map((share) => objectOf(share)['name']);

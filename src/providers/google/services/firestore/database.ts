@@ -8,4 +8,6 @@ export const refinement = refine('firestore.databases', {
     uncertain: ['firestoreDataAccessMode', 'mongodbCompatibleDataAccessMode'],
   },
   dangers: { pointInTimeRecoveryEnablement: protects('POINT_IN_TIME_RECOVERY_ENABLED') },
+  deletion: { holdsData: true, guard: 'deleteProtectionState' },
+  replacement: { reservesName: true },
 });

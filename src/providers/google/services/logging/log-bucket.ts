@@ -19,6 +19,6 @@ export const refinement = refine('logging.buckets', {
     // 0 asks for Google's default.
     same: { retentionDays: (declared, live) => declared === 0 && live === 30 },
   },
-  deletion: { retention: { days: 7, undelete: true }, alsoDeletes: 'the log entries in it' },
+  deletion: { retention: { days: 7, undelete: true }, alsoDeletes: 'the log entries in it', holdsData: true },
   dangers: { retentionDays: expiresAfter },
 });

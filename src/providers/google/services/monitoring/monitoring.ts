@@ -1,6 +1,12 @@
 import { objectOf } from '../../../../core/values/value.ts';
 import { within } from '../../generic/model/common-rules.ts';
 import { refine } from '../../generic/model/refine.ts';
+import { describeService } from '../../generic/model/service-rules.ts';
+
+export const service = describeService('monitoring', {
+  product: 'Cloud Monitoring',
+  reported: ['conditions.name', 'verificationStatus', '.validity', 'internalCheckers.state'],
+});
 
 const alertPolicy = refine('monitoring.alertPolicies', {
   changes: { knownInDepth: true },
@@ -11,6 +17,7 @@ const alertPolicy = refine('monitoring.alertPolicies', {
       return code ? `the policy is invalid: ${message}` : null;
     },
   },
+  lock: { per: 'projects' },
 });
 
 const CREDENTIALS = within('labels', ['auth_token', 'password', 'service_key']);
@@ -22,6 +29,8 @@ const channel = refine('monitoring.notificationChannels', {
     serverRewritten: CREDENTIALS,
   },
   secrets: { mayBeLiteral: CREDENTIALS },
+  deletion: { refused: { users: { kinds: ['monitoring.alertPolicies'] }, option: 'force' } },
+  lock: { per: 'projects', with: 'alertPolicies' },
 });
 
 const uptimeCheck = refine('monitoring.uptimeCheckConfigs', {
@@ -30,6 +39,13 @@ const uptimeCheck = refine('monitoring.uptimeCheckConfigs', {
     fixed: ['monitoredResource', 'resourceGroup', 'syntheticMonitor', 'checkerType', 'httpCheck.requestMethod'],
   },
   compare: { same: { 'httpCheck.path': (declared, live) => live === `/${declared}` } },
+  lock: { per: 'projects', with: 'alertPolicies' },
 });
 
-export const refinement = [alertPolicy, channel, uptimeCheck];
+export const refinement = [
+  alertPolicy,
+  channel,
+  uptimeCheck,
+  refine('monitoring.groups', { lock: { per: 'projects', with: 'alertPolicies' } }),
+  refine('monitoring.services.serviceLevelObjectives', { lock: { per: 'parent' } }),
+];

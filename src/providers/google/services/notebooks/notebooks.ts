@@ -1,6 +1,10 @@
 import { externalAddress } from '../../../kit/dangers.ts';
 import { refine } from '../../generic/model/refine.ts';
+import { describeService } from '../../generic/model/service-rules.ts';
+
+export const service = describeService('notebooks', { product: 'Vertex AI Workbench' });
 
 export const refinement = refine('notebooks.instances', {
   dangers: { 'gceSetup.networkInterfaces.accessConfigs': externalAddress },
+  deletion: { holdsData: true, guard: 'enableDeletionProtection' },
 });

@@ -33,6 +33,7 @@ export const refinement = refine('orgpolicy.policies', {
     ]),
   },
   update: { maskPrefix: 'policy.' },
+  lock: { per: 'parent' },
   permissions: { ...usualPermissions('orgpolicy.policies'), read: ['orgpolicy.policy.get'] },
   order: { references: (desired) => [textAt(desired, 'name').replace(/.*\/policies\//, 'customConstraints/')] },
 });

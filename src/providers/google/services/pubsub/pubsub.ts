@@ -1,7 +1,14 @@
 import { textAt } from '../../../../core/values/value.ts';
 import { protects } from '../../../kit/dangers.ts';
 import { refine } from '../../generic/model/refine.ts';
+import { describeService, PAGE_SIZE } from '../../generic/model/service-rules.ts';
 import { projectOf } from '../../tables/names.ts';
+
+export const service = describeService('pubsub', {
+  product: 'Pub/Sub',
+  wholeLists: { version: 'v1', page: PAGE_SIZE, kinds: ['subscriptions', 'topics'] },
+  referredTo: { byField: [[/\.(topic|topicName|pubsubTopic)$/, 'topics']] },
+});
 
 const topic = refine('pubsub.topics', {
   example: { project: 'acme-logs', name: 'audit', messageRetentionDuration: '86400s' },
@@ -36,4 +43,4 @@ const subscription = refine('pubsub.subscriptions', {
   deletion: { alsoDeletes: 'the messages that it has not delivered' },
 });
 
-export const refinement = [topic, subscription];
+export const refinement = [topic, subscription, refine('pubsub.snapshots', { import: { reported: ['.expireTime'] } })];

@@ -1,30 +1,42 @@
 import { protects } from '../../../kit/dangers.ts';
 import { allocatedRange, isUpgrade } from '../../generic/model/common-rules.ts';
 import { refine } from '../../generic/model/refine.ts';
+import { describeService, PAGE_SIZE } from '../../generic/model/service-rules.ts';
 
-export const refinement = refine('redis.instances', {
-  changes: {
-    knownInDepth: true,
-    fixed: [
-      'tier',
-      'authorizedNetwork',
-      'connectMode',
-      'locationId',
-      'alternativeLocationId',
-      'transitEncryptionMode',
-      'customerManagedKey',
-      'reservedIpRange',
-    ],
-    canUpdateTo: { redisVersion: isUpgrade },
-  },
-  compare: {
-    // Google answers the block that it took from the range.
-    serverRewritten: ['reservedIpRange'],
-    same: { reservedIpRange: (declared, live) => declared === live, secondaryIpRange: allocatedRange },
-  },
-  health: {
-    // Redis has no state FAILED. An instance under repair may be unusable.
-    failure: ({ state }) => (state === 'REPAIRING' ? 'state is REPAIRING' : null),
-  },
-  dangers: { authEnabled: protects() },
+export const service = describeService('redis', {
+  product: 'Memorystore for Redis',
+  wholeLists: { version: 'v1', page: PAGE_SIZE, kinds: ['instances'] },
+  reported: ['maintenanceVersion', 'availableMaintenanceVersions'],
 });
+
+export const refinement = [
+  refine('redis.instances', {
+    changes: {
+      knownInDepth: true,
+      fixed: [
+        'tier',
+        'authorizedNetwork',
+        'connectMode',
+        'locationId',
+        'alternativeLocationId',
+        'transitEncryptionMode',
+        'customerManagedKey',
+        'reservedIpRange',
+      ],
+      canUpdateTo: { redisVersion: isUpgrade },
+    },
+    compare: {
+      // Google answers the block that it took from the range.
+      serverRewritten: ['reservedIpRange'],
+      same: { reservedIpRange: (declared, live) => declared === live, secondaryIpRange: allocatedRange },
+    },
+    health: {
+      // Redis has no state FAILED. An instance under repair may be unusable.
+      failure: ({ state }) => (state === 'REPAIRING' ? 'state is REPAIRING' : null),
+    },
+    dangers: { authEnabled: protects() },
+    deletion: { holdsData: true },
+  }),
+  refine('redis.clusters', { deletion: { holdsData: true, guard: 'deletionProtectionEnabled' } }),
+  refine('redis.clusters.tokenAuthUsers', { deletion: { refused: { contents: ['authTokens'], option: 'force' } } }),
+];

@@ -3,6 +3,22 @@ import { opensWith, restricts, stopsAt } from '../../../kit/dangers.ts';
 import { sameQuantity, within } from '../../generic/model/common-rules.ts';
 import { type Rules, refine, type Same } from '../../generic/model/refine.ts';
 import { valueAt } from '../../generic/model/requests.ts';
+import { describeService, PAGE_SIZE } from '../../generic/model/service-rules.ts';
+import { PINNABLE_REVISIONS } from './revisions.ts';
+
+export const service = describeService('run', {
+  product: 'Cloud Run',
+  wholeLists: { version: 'v2', page: PAGE_SIZE, kinds: ['jobs', 'services'] },
+  reported: ['.status'],
+  agent: /serverless-robot/,
+  referredTo: {
+    byText: [
+      // A method's URL, as a Scheduler job calls it.
+      [/^(projects\/.+)(?::run|\/executions)$/, '$1'],
+    ],
+    byField: [[/\.cloudRun\.service$/, 'locations/{region}/services']],
+  },
+});
 
 const STAGES: readonly Json[] = ['ALPHA', 'BETA', 'GA'];
 
@@ -73,6 +89,7 @@ const runService = refine('run.services', {
     ),
     'scaling.manualInstanceCount': stopsAt(0),
   },
+  order: { revisions: PINNABLE_REVISIONS },
 });
 
 const job = refine('run.jobs', {

@@ -12,12 +12,17 @@ export const refinement = refine('secretmanager.secrets', {
   },
   changes: { knownInDepth: true, fixed: ['replication'] },
   compare: { movedByGoogle: { 'rotation.nextRotationTime': rotated }, keepFalse: ['replication.automatic'] },
-  deletion: { alsoDeletes: 'all its versions, at once and for good' },
+  deletion: { alsoDeletes: 'all its versions, at once and for good', holdsData: true },
   import: {
     // Regional secrets have a host for each region, and no list across them.
     locations: [],
   },
   dangers: { expireTime: expiresAfter },
+  replacement: { contents: ['versions'], isNoLoss: ({ state }) => state === 'DESTROYED' },
+  order: {
+    // A secret is of use only with its version and its grants.
+    usedWithContents: true,
+  },
   extend: (generic) => ({
     observe: async (target, reads) => {
       const seen = await generic.observe(target, reads);

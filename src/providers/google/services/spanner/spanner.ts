@@ -1,6 +1,9 @@
 import { type Json, type JsonObject, listOf } from '../../../../core/values/value.ts';
 import type { CallsFor } from '../../generic/model/calls.ts';
 import { refine } from '../../generic/model/refine.ts';
+import { describeService } from '../../generic/model/service-rules.ts';
+
+export const service = describeService('spanner', { product: 'Spanner' });
 
 const autoscaled = (_declared: Json, _live: Json | undefined, { autoscalingConfig }: JsonObject) =>
   autoscalingConfig === undefined ? null : 'autoscalingConfig';
@@ -16,6 +19,19 @@ const instance = refine('spanner.instances', {
   update: {
     // Google answers the capacity in both units, and takes it in one.
     notSentBack: ['nodeCount', 'processingUnits'],
+  },
+  deletion: {
+    holdsData: true,
+    refused: {
+      contents: [
+        'backups',
+        {
+          kind: 'spanner.instances.databases',
+          isInTheWay: ({ enableDropProtection }) => enableDropProtection === true,
+          remedy: 'Turn enableDropProtection off for those databases first.',
+        },
+      ],
+    },
   },
 });
 
@@ -44,6 +60,12 @@ const database = refine('spanner.instances.databases', {
   },
   lists: { ordered: ['extraStatements'] },
   update: { calls: { extraStatements: runAppended } },
+  deletion: { holdsData: true, guard: 'enableDropProtection' },
 });
 
-export const refinement = [instance, database];
+export const refinement = [
+  instance,
+  database,
+  refine('spanner.instances.backups', { deletion: { holdsData: true } }),
+  refine('spanner.instanceConfigs', { deletion: { refused: { users: { kinds: ['spanner.instances'] } } } }),
+];

@@ -2,6 +2,46 @@ import { objectOf } from '../../../../core/values/value.ts';
 import { opensToInternet, opensWith, protects, stopsAt } from '../../../kit/dangers.ts';
 import { isUpgrade, within } from '../../generic/model/common-rules.ts';
 import { ignoreCase, refine } from '../../generic/model/refine.ts';
+import { describeService } from '../../generic/model/service-rules.ts';
+import { projectOf } from '../../tables/names.ts';
+
+export const service = describeService('sqladmin', {
+  product: 'Cloud SQL',
+  reported: [
+    '.project',
+    '.instance',
+    '.state',
+    'backendType',
+    'connectionName',
+    'ipAddresses',
+    'ipv6Address',
+    'serverCaCert',
+    'gceZone',
+    'secondaryGceZone',
+    'serviceAccountEmailAddress',
+    'maintenanceVersion',
+    'replicaNames',
+    'currentDiskSize',
+    'maxDiskSize',
+    'sqlNetworkArchitecture',
+    'suspensionReason',
+    'scheduledMaintenance',
+    'passwordPolicy.status',
+    'outOfDiskReport',
+    'diskEncryptionStatus',
+    'failoverReplica.available',
+  ],
+  agent: /cloud-sql/,
+  referredTo: {
+    byText: [
+      // A connection name, also inside a socket's path or a database URL.
+      [/(?<![\w-])([a-z][\w-]+):[a-z]+-[a-z]+\d+:([a-z][\w-]*)/, 'projects/$1/instances/$2'],
+    ],
+    byField: [[/\.masterInstanceName$/, 'instances']],
+  },
+});
+
+const SYSTEM_DATABASE = /^(postgres|mysql|sys|(information|performance)_schema|master|model|msdb|tempdb)$/;
 
 const DISK_SIZE = 'settings.dataDiskSizeGb';
 const PRIVATE_NETWORK = 'settings.ipConfiguration.privateNetwork';
@@ -61,6 +101,28 @@ const instance = refine('sqladmin.instances', {
     'settings.backupConfiguration.pointInTimeRecoveryEnabled': protects(),
     'settings.backupConfiguration.binaryLogEnabled': protects(),
   },
+  deletion: {
+    holdsData: true,
+    guard: 'settings.deletionProtectionEnabled',
+    refused: {
+      listsUsers: {
+        field: 'replicaNames',
+        kindOf: () => 'sqladmin.instances',
+        // A replica may have its project before a colon.
+        nameOf: (replica, primary) => {
+          const [, project = projectOf(primary), id] = /^(?:(.+):)?(.*)$/.exec(String(replica)) ?? [];
+          return `projects/${project}/instances/${id}`;
+        },
+        remedy: 'Delete or promote its replicas first.',
+      },
+    },
+  },
+  lock: { per: 'instances' },
+  replacement: {
+    needs: ['settings.tier'],
+    contents: ['databases'],
+    isNoLoss: ({ name }) => SYSTEM_DATABASE.test(String(name)),
+  },
 });
 
 const database = refine('sqladmin.instances.databases', {
@@ -70,10 +132,27 @@ const database = refine('sqladmin.instances.databases', {
     uncertain: ['charset', 'collation'],
   },
   compare: { same: { charset: ignoreCase } },
+  deletion: { holdsData: true },
+  lock: { per: 'instances', with: 'instances' },
 });
 
 const user = refine('sqladmin.instances.users', {
   changes: { knownInDepth: true, fixed: ['host', 'type'], uncertain: ['databaseRoles', 'serverRoles', 'iamEmail'] },
+  lock: { per: 'instances', with: 'instances' },
+  order: {
+    // PostgreSQL can't drop a user who owns tables.
+    deletedAfter: 'sqladmin.instances.databases',
+  },
 });
 
-export const refinement = [instance, database, user];
+export const refinement = [
+  instance,
+  database,
+  user,
+  refine('sqladmin.backups', { deletion: { holdsData: true } }),
+  refine('sqladmin.instances.backupRuns', {
+    deletion: { holdsData: true },
+    lock: { per: 'instances', with: 'instances' },
+  }),
+  refine('sqladmin.instances.sslCerts', { lock: { per: 'instances', with: 'instances' } }),
+];

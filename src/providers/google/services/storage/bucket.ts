@@ -1,6 +1,9 @@
-import { type Json, objectOf, textAt } from '../../../../core/values/value.ts';
+import type { Occupant } from '../../../../core/steps/occupants.ts';
+import { type Json, type JsonObject, objectOf, textAt } from '../../../../core/values/value.ts';
 import { deletesData, opensWith, protects, restricts } from '../../../kit/dangers.ts';
 import { ignoreCase, refine } from '../../generic/model/refine.ts';
+import { occupantNamed } from '../../generic/model/refused-delete.ts';
+import type { Live } from '../../generic/model/requests.ts';
 
 export const PUBLIC_ACL = opensWith('publicRead', 'publicReadWrite', 'authenticatedRead');
 
@@ -49,6 +52,25 @@ export const refinement = refine('storage.buckets', {
     'lifecycle.rule': deletesData((rule) => (objectOf(objectOf(rule)['action'])['type'] === 'Delete' ? [rule] : [])),
   },
   grants: { lists: ['acl', 'defaultObjectAcl'], member: ['entity', 'domain'] },
+  deletion: {
+    holdsData: true,
+    refused: {
+      contents: [{ kind: 'storage.buckets.objects', query: { versions: 'true' }, describe: objectIn }],
+      isMereContainer: true,
+    },
+  },
+  lock: { per: 'b' },
+  replacement: { contents: ['o', 'managedFolders', 'notificationConfigs'] },
+  import: {
+    reported: [
+      'locationType',
+      'bucketPolicyOnly',
+      'lockedTime',
+      '.owner',
+      'toggleTime',
+      'terminalStorageClassUpdateTime',
+    ],
+  },
   order: {
     scheme: 'gs://',
     aliases: (desired) => {
@@ -64,4 +86,17 @@ function respectsLock(declared: Json, live: Json | undefined): boolean {
   const wanted = { isLocked, retentionPeriod, ...objectOf(declared) };
   const isKept = declared !== null && wanted.isLocked === true;
   return isLocked !== true || (isKept && Number(wanted.retentionPeriod) >= Number(retentionPeriod));
+}
+
+/** Under versioning, a deleted object stays as a noncurrent version, so its step does not empty the bucket. */
+function objectIn(bucket: Live, object: JsonObject): Occupant {
+  const name = textAt(object, 'name');
+  const isNoncurrent = object['timeDeleted'] !== undefined;
+  const stays = isNoncurrent || objectOf(bucket.body['versioning'])['enabled'] === true;
+  return {
+    ...(stays ? { id: null, urn: null } : occupantNamed('storage.buckets.objects', `${bucket.name}/o/${name}`)),
+    name: `${isNoncurrent ? 'a noncurrent version of the object' : 'the object'} ${name}`,
+    relation: 'contents',
+    remedy: `Empty the bucket first: gcloud storage rm --all-versions '${bucket.name.replace('b/', 'gs://')}/**'`,
+  };
 }

@@ -9,6 +9,20 @@ export const refinement = refine('storage.buckets.objects', {
   input: { normalize: withFullName, extraKeys: ['bucket'] },
   dangers: { '@options.predefinedAcl': PUBLIC_ACL },
   grants: { lists: ['acl'], member: ['entity', 'domain'] },
+  replacement: { needsInput: 'content' },
+  import: {
+    reported: [
+      '.bucket',
+      '.size',
+      '.md5Hash',
+      '.crc32c',
+      '.mediaLink',
+      '.owner',
+      'timeStorageClassUpdated',
+      'timeFinalized',
+      'componentCount',
+    ],
+  },
   extend: withContent,
 });
 

@@ -1,13 +1,17 @@
 import { expect, it } from 'vitest';
 import { GENERIC_KINDS } from '../../../../../src/providers/google/actions.ts';
-import { REFUSED_DELETES } from '../../../../../src/providers/google/generic/deletion/refused-deletes.ts';
 
 const collectionsOf = (kind: string) => GENERIC_KINDS.named(kind)?.api.collections() ?? [];
 
 it('names only kinds, lists, fields and options that the API tables have', () => {
-  const wrong = Object.entries(REFUSED_DELETES).flatMap(([kind, { contents = [], users = [], listsUsers, option }]) => {
+  const wrong = GENERIC_KINDS.refinements.flatMap(({ kind, deletion: { refused } }) => {
+    if (refused === undefined) return [];
+    const { contents = [], users, listsUsers, option } = refused;
     const own = collectionsOf(kind).filter((one) => one.delete !== undefined && `${one.service}.${one.kind}` === kind);
-    const lists = [...users, ...contents.map((one) => (typeof one === 'string' ? `${kind}.${one}` : one.kind))];
+    const lists = [
+      ...(users?.kinds ?? []),
+      ...contents.map((one) => (typeof one === 'string' ? `${kind}.${one}` : one.kind)),
+    ];
     const hasField = (field: string) => own.some(({ api, type = '' }) => field in (api.types[type] ?? {}));
     return [
       ...(own.length === 0 ? [kind] : []),

@@ -2,7 +2,6 @@ import { expect, it } from 'vitest';
 import { pollLimits } from '../../../../../src/apply/time-limit.ts';
 import { DEFAULT_POLL, type Step } from '../../../../../src/core/steps/step.ts';
 import { GENERIC_KINDS } from '../../../../../src/providers/google/actions.ts';
-import { LOCKS } from '../../../../../src/providers/google/generic/write/locks.ts';
 import { apply, type Cloud, cloudOf, make, ORG, operationOf, see, sent } from '../../support/cloud.ts';
 import { declared, stepOf } from '../../support/steps.ts';
 
@@ -130,13 +129,15 @@ it.each([
 });
 
 it('locks only kinds that exist, by a collection in their names', () => {
-  const wrong = Object.entries(LOCKS).flatMap(([service, locks]) =>
-    locks.flatMap(({ kinds, per }) => {
-      const hasScope = (pattern: string) => ['run', 'parent'].includes(per) || pattern.includes(`${per}/*`);
-      const collections = (kind: string) => GENERIC_KINDS.named(`${service}.${kind}`)?.api.collections() ?? [];
-      return kinds.filter((kind) => !collections(kind).some((one) => one.kind === kind && hasScope(one.pattern)));
-    }),
-  );
+  const wrong = GENERIC_KINDS.refinements.flatMap(({ kind, lock }) => {
+    if (lock === undefined) return [];
+    const hasScope = (pattern: string) => ['run', 'parent'].includes(lock.per) || pattern.includes(`${lock.per}/*`);
+    const collections = GENERIC_KINDS.named(kind)?.api.collections() ?? [];
+    const isOwner = (other: string) => other.split('.')[0] === kind.split('.')[0] && other.endsWith(`.${lock.with}`);
+    const hasOwner = GENERIC_KINDS.refinements.some((other) => isOwner(other.kind) && other.lock?.per === lock.per);
+    const exists = collections.some((one) => `${one.service}.${one.kind}` === kind && hasScope(one.pattern));
+    return exists && (lock.with === undefined || hasOwner) ? [] : kind;
+  });
   expect(wrong).toEqual([]);
 });
 

@@ -1,0 +1,41 @@
+export const EVERY_WRITE = ['create', 'update', 'delete'] as const;
+
+interface AlsoNeeded {
+  readonly permission: string;
+  readonly on: readonly ('create' | 'update' | 'delete')[];
+  /** Names the resource on which it is needed. Absent: the written resource's own place. */
+  readonly field?: string;
+  /** An update needs it only if its requests have such a field. */
+  readonly ifSent?: RegExp;
+}
+
+/** `services/<service>/preflight.ts` exports these as `preflight`. They load only with the preflight. */
+export interface PreflightRules {
+  /** The first word of its permissions, where that is not the API's name. */
+  readonly permissionPrefix?: string;
+  /** Collections that have another name in their permissions. Both sides have the prefix. */
+  readonly collections?: Readonly<Record<string, string>>;
+  /** Methods that take the permission of another collection or verb. */
+  readonly methods?: readonly (readonly [usual: RegExp, needed: string])[];
+  /** A global and a regional resource need different permissions, so a kind's own list does not count. */
+  readonly derivesPermissions?: boolean;
+  /** By kind: the permissions that Google checks beside that of the method. */
+  readonly alsoNeeded?: Readonly<Record<string, readonly AlsoNeeded[]>>;
+  /** By kind: the role that the first policy of a new resource may give its creator. */
+  readonly creatorMayGet?: Readonly<Record<string, string>>;
+  /** Whoever names the account that a resource runs as must be allowed to act as it. */
+  readonly runsAsAccount?: boolean;
+  /** The paths of the requests that need that permission even if they don't name the account. */
+  readonly runsNewCode?: RegExp;
+
+  /**
+   * Where the API has to be enabled. Default: in the resource's project. The caller's project is the quota project,
+   * or else that of the calling service account.
+   */
+  readonly enabledIn?: 'quota project' | "caller's project";
+  readonly isOn?: 'always' | 'in new projects';
+  /** The services that Google enables together with this one. */
+  readonly alsoEnables?: readonly string[];
+  /** Google enables it only in a project with an open billing account. */
+  readonly needsBilling?: boolean;
+}

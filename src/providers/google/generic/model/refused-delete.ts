@@ -1,0 +1,72 @@
+import type { Occupant } from '../../../../core/steps/occupants.ts';
+import type { Json, JsonObject } from '../../../../core/values/value.ts';
+import type { ListAnswer, Reads } from '../../reads/reads.ts';
+
+// The contents and users with which Google refuses to delete a resource. The descriptions of the delete methods and
+// their options name them. A test checks each kind's rule against the API tables.
+
+interface Named {
+  readonly name: string;
+  readonly body: JsonObject;
+}
+
+/** A collection of contents. */
+export interface Contents {
+  readonly kind: string;
+  /** Follows the resource's name in the list's parent. */
+  readonly below?: string;
+  /** Default: every item is. */
+  readonly isInTheWay?: (item: JsonObject, outer: JsonObject) => boolean;
+  /** Further parameters of the list. */
+  readonly query?: Readonly<Record<string, string>>;
+  /** Replaces the usual name and remedy of an item. */
+  readonly describe?: (outer: Named, item: JsonObject) => Occupant;
+  /** The list has only names, so each item is read. */
+  readonly listsNamesOnly?: true;
+  readonly remedy?: string;
+}
+
+/** A list in the live resource. */
+export interface OwnList {
+  readonly field: string;
+  /** The relative name of what an element stands for. Default: the element is a link. */
+  readonly nameOf?: (element: Json, outer: string) => string;
+  readonly kindOf: (name: string) => string;
+  /** Google removes this user together with the resource. */
+  readonly goesByItself?: (name: string) => boolean;
+  /** Default: every element is. */
+  readonly isInTheWay?: (element: JsonObject) => boolean;
+  readonly remedy?: string;
+}
+
+/** The resources that can use it, which are looked for in its project. */
+export interface Users {
+  readonly kinds: readonly string[];
+  /** Lists a kind in all locations. Its items have a `selfLink`. Default: the kind's list in the project. */
+  readonly list?: (project: string, kind: string, reads: Reads) => Promise<ListAnswer>;
+  /** The endings of the texts by which users refer to it. Default: its name without the project. */
+  readonly spellings?: (name: string) => readonly string[];
+  /** Google removes this user together with the resource. */
+  readonly goesByItself?: (name: string, user: JsonObject, used: Named) => boolean;
+}
+
+export interface RefusedDelete {
+  /** A word stands for the collection of that name below the kind. */
+  readonly contents?: readonly (string | Contents)[];
+  readonly users?: Users;
+  readonly listsUsers?: OwnList;
+  /** The remedy for users that no read shows before Google refuses. `{name}` stands for the resource's name. */
+  readonly unlistedUsers?: string;
+  /** The option with which Google deletes it all the same. */
+  readonly option?: string;
+  /** It has no data but its contents, so an empty one loses nothing. */
+  readonly isMereContainer?: boolean;
+}
+
+export function isForced({ option = '' }: RefusedDelete, options: JsonObject): boolean {
+  return options[option] === true || options[option] === 'true';
+}
+
+export function occupantNamed(kind: string, id: string): Pick<Occupant, 'id' | 'urn' | 'name'> {
+  return { id, urn: `google:${kind.replace('.', ':')}:${id}`, name: id.replace(/^projects\/[^/]+\//, '') };
+}

@@ -1,0 +1,37 @@
+import { once } from '../../../../core/values/value.ts';
+import { NO_RULES, type Refinement, type Rules } from './refine.ts';
+import type { Service, ServiceRules } from './service-rules.ts';
+import { SpelledNames } from './spelled-names.ts';
+
+/** The indexes over the rules in `services/`. None of them reads an API table. */
+export class RuleBook {
+  readonly refinements: readonly Refinement[];
+  readonly services: readonly Service[];
+  readonly spelledNames: SpelledNames;
+  readonly #byKind: ReadonlyMap<string, Refinement>;
+  readonly #byService: ReadonlyMap<string, Service>;
+
+  constructor(refinements: readonly Refinement[], services: readonly Service[]) {
+    this.refinements = refinements;
+    this.services = services;
+    this.spelledNames = new SpelledNames(services.flatMap(({ referredTo }) => referredTo ?? []));
+    this.#byKind = new Map(refinements.map((one) => [one.kind, one]));
+    this.#byService = new Map(services.map((one) => [one.name, one]));
+  }
+
+  /** By the action without `google.` and the verb: `pubsub.topics`. */
+  readonly ofKind = once(
+    (kind): Rules => ({ ...(this.#byKind.get(kind) ?? NO_RULES), service: this.ofService(kind.replace(/\..*/, '')) }),
+  );
+
+  ofService(name: string): ServiceRules {
+    return this.#byService.get(name) ?? {};
+  }
+
+  /** The kinds directly below this one that hold data. */
+  dataKindsIn(kind: string): readonly string[] {
+    return this.refinements
+      .filter((inner) => inner.deletion.holdsData === true && inner.kind.replace(/\.\w+$/, '') === kind)
+      .map((inner) => inner.kind);
+  }
+}

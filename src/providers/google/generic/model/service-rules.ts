@@ -1,0 +1,54 @@
+import type { Json, JsonObject } from '../../../../core/values/value.ts';
+import type { References } from './spelled-names.ts';
+
+/**
+ * The kinds whose list answers each resource as a read does. In Google's documents both answer the same type, and
+ * neither has a `view`. That is not proof, so a kind in doubt stays out. A test checks the names.
+ */
+interface WholeLists {
+  readonly version: string;
+  /** The query for a large page that the API allows. */
+  readonly page: Readonly<Record<string, string>>;
+  readonly kinds: readonly string[];
+}
+
+export const PAGE_SIZE = { pageSize: '500' };
+export const MAX_RESULTS = { maxResults: '500' };
+
+/** The facts that hold for all kinds of one API. */
+export interface ServiceRules {
+  /** The name by which people know it: `Cloud SQL`. */
+  readonly product?: string;
+  readonly wholeLists?: WholeLists;
+  /** The ways in which fields of any kind refer to its resources, other than by their names. */
+  readonly referredTo?: References;
+  /** Matches the address of its service agent, where that lacks the API's own name. */
+  readonly agent?: RegExp;
+  /** Like a kind's `import.reported`. */
+  readonly reported?: readonly string[];
+
+  /** Its names that start outside any project, folder or organisation. A guard reads the owner under `version`. */
+  readonly roots?: { readonly names: RegExp; readonly version: string };
+  /** Its top-level resources are named after their project, in this collection. */
+  readonly projectCollection?: string;
+  /** `-` and `*` can be ids, so a name that has one still means one resource. */
+  readonly hasWildcardIds?: boolean;
+  /** A resource's `id` is a number, which no link field takes. */
+  readonly hasNumericIds?: boolean;
+  /** Its enums are sorted by name, so the first value is no default. */
+  readonly hasSortedEnums?: boolean;
+  /** `aggregated/<collection>` lists all regions and zones. */
+  readonly hasAggregatedLists?: boolean;
+  /** The links of the users that a live resource names. They forbid its replacement. */
+  readonly liveUsers?: (kind: string, live: JsonObject) => readonly Json[];
+}
+
+export interface Service extends ServiceRules {
+  /** The API's host without `.googleapis.com`, and the name of its folder. */
+  readonly name: string;
+}
+
+/** `services/<name>/<name>.ts` exports the result as `service`. */
+export function describeService(name: string, rules: ServiceRules): Service {
+  return { name, ...rules };
+}

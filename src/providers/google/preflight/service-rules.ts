@@ -1,0 +1,17 @@
+/// <reference types="vite/types/importMeta.d.ts" />
+
+import type { PreflightRules } from '../definition/preflight-rules.ts';
+
+const FILES = import.meta.glob('../services/*/preflight.ts', { eager: true }) as Record<
+  string,
+  { readonly preflight: PreflightRules }
+>;
+
+const BY_SERVICE = new Map(Object.entries(FILES).map(([path, { preflight }]) => [path.split('/').at(-2), preflight]));
+
+export const ALL_PREFLIGHT_RULES: readonly PreflightRules[] = [...BY_SERVICE.values()];
+
+/** Takes a service's name, its API's host, or one of its kinds. */
+export function preflightRulesOf(name: string): PreflightRules {
+  return BY_SERVICE.get(name.replace(/\..*/, '')) ?? {};
+}

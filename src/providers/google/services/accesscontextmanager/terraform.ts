@@ -1,0 +1,17 @@
+import { named, type TerraformRules, within } from '../../terraform/type-rule.ts';
+
+const ACCESS = 'accesscontextmanager.accessPolicies';
+
+export const terraform: TerraformRules = {
+  types: {
+    access_context_manager_access_policy: within(ACCESS, '{parent}'),
+    access_context_manager_access_level: named(`${ACCESS}.accessLevels`, '{parent}/accessLevels/{name}'),
+    access_context_manager_service_perimeter: named(
+      `${ACCESS}.servicePerimeters`,
+      '{parent}/servicePerimeters/{name}',
+      {
+        addedTo: { by: /_service_perimeter_\w+/, paths: ['status', 'spec'] },
+      },
+    ),
+  },
+};

@@ -1,0 +1,30 @@
+import { refine } from '../../generic/model/refine.ts';
+import { describeService } from '../../generic/model/service-rules.ts';
+
+export const service = describeService('aiplatform', { product: 'Vertex AI' });
+
+export const refinement = [
+  refine('aiplatform.datasets', { deletion: { holdsData: true } }),
+  refine('aiplatform.featureOnlineStores', {
+    deletion: { holdsData: true, refused: { contents: ['featureViews'], option: 'force' } },
+  }),
+  refine('aiplatform.featurestores', {
+    deletion: { holdsData: true, refused: { contents: ['entityTypes'], option: 'force' } },
+  }),
+  refine('aiplatform.featurestores.entityTypes', {
+    deletion: { holdsData: true, refused: { contents: ['features'], option: 'force' } },
+  }),
+  refine('aiplatform.indexes', { deletion: { holdsData: true } }),
+  refine('aiplatform.memoryBanks', { deletion: { holdsData: true } }),
+  refine('aiplatform.metadataStores', { deletion: { holdsData: true } }),
+  refine('aiplatform.models', { deletion: { holdsData: true } }),
+  refine('aiplatform.ragCorpora', {
+    deletion: { holdsData: true, refused: { contents: ['ragFiles'], option: 'force' } },
+  }),
+  refine('aiplatform.tensorboards', { deletion: { holdsData: true } }),
+  refine('aiplatform.agents', { deletion: { refused: { contents: ['tasks'], option: 'force' } } }),
+  refine('aiplatform.featureGroups', { deletion: { refused: { contents: ['features'], option: 'force' } } }),
+  refine('aiplatform.reasoningEngines', {
+    deletion: { refused: { contents: ['memories', 'sessions'], option: 'force' } },
+  }),
+];

@@ -1,0 +1,36 @@
+import { type Block, isBlock, isEmpty, itemsOf } from '../../terraform/attributes.ts';
+import type { TerraformRules } from '../../terraform/type-rule.ts';
+
+export const terraform: TerraformRules = {
+  prefixes: ['bigtable'],
+  types: {
+    bigtable_instance: {
+      rename: {
+        instance_type: 'type',
+        zone: 'location',
+        num_nodes: 'serveNodes',
+        storage_type: 'defaultStorageType',
+        kms_key_name: 'encryptionConfig.kmsKeyName',
+        autoscaling_config: 'clusterConfig.clusterAutoscalingConfig',
+        min_nodes: 'autoscalingLimits.minServeNodes',
+        max_nodes: 'autoscalingLimits.maxServeNodes',
+        cpu_target: 'autoscalingTargets.cpuUtilizationPercent',
+        storage_target: 'autoscalingTargets.storageUtilizationGibPerNode',
+        cluster: 'clusters',
+      },
+      reshape: {
+        '': (instance, { name = null }) => ({
+          ...instance,
+          display_name: instance['display_name'] || name,
+          cluster: itemsOf(instance['cluster']).map((one) => (isBlock(one) ? bigtableCluster(one) : one)),
+        }),
+      },
+    },
+  },
+  shortNames: [[/^bigtableadmin.instances:clusters\..*\.location$/, 'locations']],
+};
+
+/** A state has the current size of an autoscaled cluster, which a create may not give. */
+function bigtableCluster({ cluster_id: id = null, ...cluster }: Block): Block {
+  return { ...cluster, id, ...(!isEmpty(cluster['autoscaling_config']) && { num_nodes: null }) };
+}

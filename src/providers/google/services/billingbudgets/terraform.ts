@@ -1,0 +1,10 @@
+import { CONTAINERS, type TerraformRules, within } from '../../terraform/type-rule.ts';
+
+export const terraform: TerraformRules = {
+  types: {
+    billing_budget: within('billingbudgets.budgets', CONTAINERS.billing_account, {
+      reshape: { amount: (amount) => (amount['last_period_amount'] === true ? { last_period_amount: [{}] } : amount) },
+    }),
+  },
+  unasked: { billingbudgets: { defaults: { creditTypesTreatment: 'INCLUDE_ALL_CREDITS' } } },
+};

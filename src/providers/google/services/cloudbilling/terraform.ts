@@ -1,0 +1,23 @@
+import { textAt } from '../../../../core/values/value.ts';
+import { idOf } from '../../names.ts';
+import type { Reads } from '../../reads/reads.ts';
+import { answered, gone } from '../../terraform/answers.ts';
+import { plainSteps, type TerraformRules } from '../../terraform/type-rule.ts';
+
+export const terraform: TerraformRules = {
+  writtenTypes: {
+    billing_project_info: {
+      steps: plainSteps({
+        action: 'cloudbilling.projects.link',
+        input: { project_id: '{project}', billing_account: '{billing_account}' },
+      }),
+      refresh: async (stored, reads) => ({
+        billing_account: (await billingAccount(stored.need('project'), reads)) || gone(),
+      }),
+    },
+  },
+};
+
+export async function billingAccount(project: string, reads: Reads): Promise<string> {
+  return idOf(textAt(answered(await reads.billingInfo(project)), 'billingAccountName'));
+}

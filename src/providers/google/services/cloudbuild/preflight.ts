@@ -1,0 +1,8 @@
+import type { PreflightRules } from '../../definition/preflight-rules.ts';
+
+export const preflight: PreflightRules = {
+  collections: { 'cloudbuild.triggers': 'cloudbuild.builds' },
+  methods: [[/^cloudbuild\.builds\..*/, 'cloudbuild.builds.create']],
+  alsoEnables: ['artifactregistry', 'pubsub'],
+  needsBilling: true,
+};

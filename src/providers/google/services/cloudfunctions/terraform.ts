@@ -1,0 +1,15 @@
+import { DEFAULT_ACCOUNT, type TerraformRules } from '../../terraform/type-rule.ts';
+
+export const terraform: TerraformRules = {
+  prefixes: ['cloudfunctions2'],
+  types: {
+    cloudfunctions_function: { needsLive: true, version: 'v1' },
+  },
+  unasked: {
+    cloudfunctions: {
+      chosen: 'eventTrigger.triggerRegion sourceUploadUrl storageSource.generation',
+      defaults: { serviceAccountEmail: DEFAULT_ACCOUNT },
+    },
+  },
+  nameResult: { field: 'name' },
+};

@@ -1,0 +1,86 @@
+import { type JsonObject, objectOf, textAt } from '../../../../core/values/value.ts';
+import { isGeneratedLabel } from '../../definition/generated-labels.ts';
+import { idOf } from '../../names.ts';
+import { encodeName } from '../../tables/names.ts';
+import { answered, gone } from '../../terraform/answers.ts';
+import { type Attributes, isBlock, type TranslatedStep, Withheld } from '../../terraform/attributes.ts';
+import { plainSteps, type TerraformRules, within } from '../../terraform/type-rule.ts';
+import { billingAccount } from '../cloudbilling/terraform.ts';
+
+const TAG_BINDING = within('cloudresourcemanager.tagBindings', '{parent}', {
+  computed: ['location'],
+  reshape: {
+    '': ({ tag_value: value = null, ...rest }) => ({
+      ...rest,
+      [typeof value === 'string' && value.split('/').length > 2 ? 'tag_value_namespaced_name' : 'tag_value']: value,
+    }),
+  },
+});
+
+export const terraform: TerraformRules = {
+  prefixes: ['tags'],
+  types: {
+    tags_tag_key: within('cloudresourcemanager.tagKeys', '{parent}'),
+    tags_tag_value: within('cloudresourcemanager.tagValues', 'tagKeys/{parent}'),
+    tags_tag_binding: TAG_BINDING,
+    tags_location_tag_binding: TAG_BINDING,
+    resource_manager_lien: within('cloudresourcemanager.liens', 'projects/{parent}'),
+  },
+  writtenTypes: {
+    folder: {
+      steps: plainSteps({
+        action: 'cloudresourcemanager.folders.ensure',
+        input: { parent: '{parent}', display_name: '{display_name}' },
+        computed: ['name', 'folder_id', 'lifecycle_state'],
+      }),
+      refresh: async (stored, reads) => {
+        const { parent = null, displayName = null } = active(
+          answered(await reads.folder(encodeName(stored.fill('folders/{id|name}')))),
+        );
+        return { parent, display_name: displayName };
+      },
+    },
+    project: {
+      steps: projectSteps,
+      refresh: async (stored, reads) => {
+        const id = stored.need('project_id', 'id').replace(/^projects\//, '');
+        const live = active(answered(await reads.project(id)));
+        const parent = textAt(live, 'parent');
+        return {
+          project_id: id,
+          number: idOf(textAt(live, 'name')),
+          name: textAt(live, 'displayName'),
+          folder_id: parent.startsWith('folders/') ? parent : null,
+          org_id: parent,
+          labels: objectOf(live['labels']),
+          billing_account: stored.has('billing_account') ? await billingAccount(id, reads) : null,
+        };
+      },
+    },
+  },
+};
+
+function projectSteps(attributes: Attributes): TranslatedStep[] {
+  const id = attributes.need('project_id');
+  const parent = attributes.has('folder_id') ? 'folders/{folder_id}' : 'organizations/{org_id}';
+  const [name, account = ''] = ['name', 'billing_account'].map((key) => attributes.optional(attributes.take(key), key));
+  const given = attributes.take('labels');
+  if (given instanceof Withheld) attributes.omit(given.why, 'labels');
+  const labels = Object.entries(isBlock(given) ? given : {}).filter(
+    ([key, value]) => !isGeneratedLabel(key) && (value === '' || attributes.optional(value, `labels.${key}`)),
+  );
+  attributes.ignore('number', 'org_id');
+  const input = {
+    project_id: id,
+    ...(attributes.has('folder_id') || attributes.has('org_id') ? { parent: attributes.fill(parent) } : {}),
+    ...(name ? { display_name: name } : {}),
+    ...(labels.length === 0 ? {} : { labels: Object.fromEntries(labels.map(([key, value]) => [key, String(value)])) }),
+  };
+  const project = { action: 'cloudresourcemanager.projects.ensure', input };
+  const link = { project_id: id, billing_account: account };
+  return account ? [project, { suffix: 'billing', action: 'cloudbilling.projects.link', input: link }] : [project];
+}
+
+function active(container: JsonObject): JsonObject {
+  return container['state'] === 'DELETE_REQUESTED' ? gone() : container;
+}

@@ -1,0 +1,10 @@
+import type { TerraformRules } from '../../terraform/type-rule.ts';
+
+export const terraform: TerraformRules = {
+  types: {
+    cloud_scheduler_job: {
+      reshape: { '': ({ paused, ...job }) => ({ ...job, state: paused === true ? 'PAUSED' : null }) },
+    },
+  },
+  unasked: { cloudscheduler: { defaults: { '.state': 'ENABLED', 'headers.User-Agent': 'Google-Cloud-Scheduler' } } },
+};

@@ -1,0 +1,9 @@
+import { refine } from '../../generic/model/refine.ts';
+import { describeService, PAGE_SIZE } from '../../generic/model/service-rules.ts';
+
+export const service = describeService('cloudtasks', {
+  product: 'Cloud Tasks',
+  wholeLists: { version: 'v2', page: PAGE_SIZE, kinds: ['queues'] },
+});
+
+export const refinement = refine('cloudtasks.queues', { replacement: { reservesName: true } });

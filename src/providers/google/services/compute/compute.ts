@@ -1,0 +1,65 @@
+import { refine } from '../../generic/model/refine.ts';
+import { describeService, MAX_RESULTS } from '../../generic/model/service-rules.ts';
+import { liveUsers, usersAmong } from './users.ts';
+
+export const service = describeService('compute', {
+  product: 'Compute Engine',
+  wholeLists: {
+    version: 'v1',
+    page: MAX_RESULTS,
+    kinds: [
+      'addresses',
+      'backendBuckets',
+      'backendServices',
+      'disks',
+      'firewalls',
+      'healthChecks',
+      'instanceTemplates',
+      'instances',
+      'networks',
+      'routers',
+      'routes',
+      'subnetworks',
+      'targetHttpProxies',
+      'targetHttpsProxies',
+      'urlMaps',
+    ],
+  },
+  reported: ['.region', '.zone', '.status'],
+  agent: /@cloudservices\./,
+  hasSortedEnums: true,
+  hasAggregatedLists: true,
+  hasNumericIds: true,
+  liveUsers,
+  roots: { names: /^locations\/global\/(firewall|security)Policies\//, version: 'compute/v1' },
+  referredTo: {
+    byText: [
+      [/^((?:zones|regions)\/[^/]+)\/instanceGroups\/(.+)/, 'projects/{project}/$1/instanceGroupManagers/$2'],
+      [/^(projects\/.+\/)?instanceGroups\/(.+)/, '$1instanceGroupManagers/$2'],
+    ],
+    byField: [
+      [/\.(network|authorizedNetwork|privateNetwork)$/, 'global/networks'],
+      [/\.(subnetwork|subnet\.name)$/, 'regions/{region}/subnetworks'],
+      [/\.(allocatedIpRange|reservedIpRange)$/, 'global/addresses'],
+      [/\.IPAddress$/, 'global/addresses'],
+      [/\.IPAddress$/, 'regions/{region}/addresses'],
+    ],
+  },
+});
+
+export const refinement = [
+  refine('compute.images', { deletion: { holdsData: true } }),
+  refine('compute.instantSnapshotGroups', { deletion: { holdsData: true } }),
+  refine('compute.instantSnapshots', { deletion: { holdsData: true } }),
+  refine('compute.machineImages', { deletion: { holdsData: true } }),
+  refine('compute.snapshotGroups', { deletion: { holdsData: true } }),
+  refine('compute.snapshots', { deletion: { holdsData: true } }),
+  refine('compute.storagePools', { deletion: { holdsData: true } }),
+  refine('compute.instanceGroups', { deletion: { refused: { users: usersAmong(['backendServices']) } } }),
+  refine('compute.resourcePolicies', { deletion: { refused: { users: usersAmong(['disks', 'instances']) } } }),
+  refine('compute.sslPolicies', {
+    deletion: { refused: { users: usersAmong(['targetHttpsProxies', 'targetSslProxies']) } },
+  }),
+  refine('compute.targetPools', { deletion: { refused: { users: usersAmong(['forwardingRules']) } } }),
+  refine('compute.vpnGateways', { deletion: { refused: { users: usersAmong(['vpnTunnels']) } } }),
+];

@@ -1,0 +1,22 @@
+import { EVERY_WRITE, type PreflightRules } from '../../definition/preflight-rules.ts';
+
+const NETWORK_POLICY = { permission: 'compute.networks.updatePolicy', field: 'network' };
+const NEW_MACHINES = { on: ['create', 'update'], ifSent: /"(instanceTemplate|versions)":/ } as const;
+
+export const preflight: PreflightRules = {
+  methods: [[/^(compute\.backend\w+)\.setEdgeSecurityPolicy$/, '$1.setSecurityPolicy']],
+  derivesPermissions: true,
+  alsoNeeded: {
+    'compute.firewalls': [{ ...NETWORK_POLICY, on: EVERY_WRITE }],
+    'compute.instanceGroupManagers': [
+      { permission: 'compute.instances.create', ...NEW_MACHINES },
+      { permission: 'compute.disks.create', ...NEW_MACHINES },
+      { permission: 'compute.instanceGroups.delete', on: ['delete'] },
+    ],
+    'compute.routes': [{ ...NETWORK_POLICY, on: ['create'] }],
+    'compute.subnetworks': [{ ...NETWORK_POLICY, on: ['create'] }],
+  },
+  runsAsAccount: true,
+  runsNewCode: /\/instances\/[^/]+\/(setMetadata|setServiceAccount|attachDisk)$/,
+  needsBilling: true,
+};

@@ -1,0 +1,61 @@
+import { type JsonObject, objectOf } from '../../../../core/values/value.ts';
+import { objectsIn } from '../../../kit/terraform/json.ts';
+import { segment } from '../../names.ts';
+import type { Reads } from '../../reads/reads.ts';
+import { answered, gone } from '../../terraform/answers.ts';
+import { Attributes, isBlock, type TranslatedStep, Withheld, whole } from '../../terraform/attributes.ts';
+import { plainSteps, type WrittenType } from '../../terraform/type-rule.ts';
+
+/** The types that are settings of a project. */
+export const PROJECT_TYPES: Readonly<Record<string, WrittenType>> = {
+  compute_shared_vpc_host_project: {
+    steps: plainSteps({ action: 'compute.sharedVpcHosts.ensure', input: { project_id: '{project}' } }),
+    refresh: async (stored, reads) =>
+      (await computeProject(stored.need('project'), reads))['xpnProjectStatus'] === 'HOST' ? {} : gone(),
+  },
+  compute_shared_vpc_service_project: {
+    steps: plainSteps({
+      action: 'compute.sharedVpcServiceProjects.ensure',
+      input: { host_project: '{host_project}', project_id: '{service_project}' },
+    }),
+    refresh: async (stored, reads) => ({
+      host_project: (await computeProject(stored.need('service_project'), reads, '/getXpnHost'))['name'] ?? gone(),
+    }),
+  },
+  compute_project_metadata: {
+    steps: metadataSteps,
+    refresh: async (stored, reads) => ({ metadata: await projectMetadata(stored, reads) }),
+  },
+  compute_project_metadata_item: {
+    steps: (attributes) => [metadataStep(attributes, attributes.need('key', 'id'), attributes.secretText('value'))],
+    refresh: async (stored, reads) => ({
+      value: (await projectMetadata(stored, reads))[stored.need('key', 'id')] ?? gone(),
+    }),
+  },
+};
+
+function metadataStep(attributes: Attributes, key: string, value: string): TranslatedStep {
+  return { action: 'compute.projects.metadata.ensure', input: { project: attributes.need('project'), key, value } };
+}
+
+function metadataSteps(attributes: Attributes): TranslatedStep[] {
+  const metadata = attributes.take('metadata');
+  if (metadata instanceof Withheld) whole(metadata, 'metadata');
+  const items = new Attributes(isBlock(metadata) ? metadata : {});
+  return Object.keys(items.values).map((key) => ({
+    ...metadataStep(attributes, key, items.secretText(key)),
+    suffix: key,
+  }));
+}
+
+async function computeProject(project: string, reads: Reads, method = ''): Promise<JsonObject> {
+  const path = `compute/v1/projects/${segment(project)}${method}`;
+  return answered(await reads.get({ service: 'compute.googleapis.com', method: 'GET', path }));
+}
+
+async function projectMetadata(stored: Attributes, reads: Reads): Promise<JsonObject> {
+  const { commonInstanceMetadata } = await computeProject(stored.need('project'), reads);
+  return Object.fromEntries(
+    objectsIn(objectOf(commonInstanceMetadata)['items']).map(({ key, value = '' }) => [key, value]),
+  );
+}

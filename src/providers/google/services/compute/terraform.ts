@@ -1,0 +1,208 @@
+import { omit } from '../../../../core/values/value.ts';
+import { type Block, blocksOf, isEmpty, itemsOf } from '../../terraform/attributes.ts';
+import { named, type TerraformRules, type TypeRule, within } from '../../terraform/type-rule.ts';
+import { withDisksAsCreated } from './terraform-machines.ts';
+import { PROJECT_TYPES } from './terraform-projects.ts';
+
+const KEY = { kms_key_self_link: 'kmsKeyName' };
+
+/** Compute types that have a `compute_region_` twin. */
+const ALSO_REGIONAL: Readonly<Record<string, TypeRule>> = {
+  backend_service: {
+    reshape: { cdn_policy: withoutUnusedTtls },
+  },
+  disk: { rename: { ...KEY, size: 'sizeGb', image: 'sourceImage', snapshot: 'sourceSnapshot' } },
+  health_check: { reshape: { '': withCheckType } },
+  instance_group_manager: {
+    rename: {
+      distribution_policy_zones: 'distributionPolicy.zones',
+    },
+    reshape: {
+      '': (group) => ({
+        ...group,
+        distribution_policy_zones: itemsOf(group['distribution_policy_zones']).map((zone) => ({ zone })),
+      }),
+      target_size: (size) => (isEmpty(size['percent']) ? size : { ...size, fixed: null }),
+      update_policy: (policy) => ({
+        ...policy,
+        ...(!isEmpty(policy['max_surge_percent']) && { max_surge_fixed: null }),
+        ...(!isEmpty(policy['max_unavailable_percent']) && { max_unavailable_fixed: null }),
+      }),
+    },
+  },
+  target_tcp_proxy: { rename: { backend_service: 'service' } },
+  security_policy: { addedTo: { by: /security_policy_rule$/, paths: ['rules'] } },
+};
+
+const FIREWALL_POLICIES = {
+  compute: 'locations/global',
+  compute_network: 'projects/{project}/global',
+  compute_region_network: 'projects/{project}/regions/{region}',
+};
+
+const MACHINE_DEFAULTS = {
+  automaticRestart: true,
+  onHostMaintenance: 'MIGRATE',
+  provisioningModel: 'STANDARD',
+  'disks.mode': 'READ_WRITE',
+  'disks.type': 'PERSISTENT',
+  'disks.interface': 'SCSI',
+  deviceName: /^persistent-disk-\d+$/,
+};
+
+export const terraform: TerraformRules = {
+  types: {
+    ...withRegionalTwins(ALSO_REGIONAL),
+    ...Object.fromEntries(firewallPolicyTypes()),
+    compute_network: {
+      rename: {
+        routing_mode: 'routingConfig.routingMode',
+        bgp_best_path_selection_mode: 'routingConfig.bgpBestPathSelectionMode',
+        bgp_always_compare_med: 'routingConfig.bgpAlwaysCompareMed',
+        bgp_inter_region_cost: 'routingConfig.bgpInterRegionCost',
+      },
+    },
+    compute_subnetwork: { reshape: { log_config: enabled }, computed: ['subnetwork_id'] },
+    compute_firewall: {
+      reshape: { log_config: enabled },
+      computed: ['enable_logging'],
+    },
+    compute_router_nat: named(
+      'compute.routers.nats',
+      'projects/{project}/regions/{region}/routers/{router}/nats/{name}',
+    ),
+    compute_network_peering: named('compute.networks.peerings', '{network}/peerings/{name}', {
+      rename: { peer_network: 'network' },
+    }),
+    compute_firewall_policy: within('compute.firewallPolicies', 'locations/global', {
+      options: { parentId: '{parent}' },
+      computed: ['firewall_policy_id'],
+    }),
+    compute_vpn_gateway: { kind: 'compute.targetVpnGateways' },
+    compute_ha_vpn_gateway: { kind: 'compute.vpnGateways' },
+    compute_managed_ssl_certificate: {
+      kind: 'compute.sslCertificates',
+      computed: ['certificate_id'],
+      reshape: { '': (certificate) => ({ ...certificate, type: 'MANAGED' }) },
+    },
+    compute_backend_bucket: { reshape: { cdn_policy: withoutUnusedTtls } },
+    compute_vpn_tunnel: { reshape: { '': withInterfaces } },
+    compute_image: { rename: KEY },
+    compute_snapshot: { rename: KEY, computed: ['zone'] },
+    compute_target_ssl_proxy: { rename: { backend_service: 'service' } },
+    compute_node_group: { options: { initialNodeCount: '{initial_size}' } },
+    compute_instance: { needsLive: true },
+    compute_instance_from_template: { kind: 'compute.instances', needsLive: true },
+    compute_instance_template: { needsLive: true },
+    compute_region_instance_template: { needsLive: true },
+  },
+  shortNames: [
+    [/^compute.*[:.]network$|[:.](networkUrl|privateNetwork|authorizedNetwork)$/, 'global/networks'],
+    [/^compute.*[:.](subnetwork|subnetworks\.name|natSubnets)$/, '{region}/subnetworks'],
+    [/^compute.disks:type$/, '{scope}/diskTypes'],
+    [/^compute.disks:replicaZones$|^compute.*distributionPolicy\.zones\.zone$/, 'zones'],
+    [/^compute.instances:machineType$/, '{scope}/machineTypes'],
+    [/^compute.*:sourceSnapshot$/, 'global/snapshots'],
+    [/^compute.*:resourcePolicies$/, '{region}/resourcePolicies'],
+    [/^compute.*:router$/, '{region}/routers'],
+    [/^compute.*:(natIps|drainNatIps)$/, '{region}/addresses'],
+    [/^compute.*:nextHopGateway$/, 'global/gateways'],
+    [/^compute.*:targetVpnGateway$/, '{region}/targetVpnGateways'],
+    [/^compute.*:(vpnGateway|peerGcpGateway)$/, '{region}/vpnGateways'],
+    [/^compute.*:urlMap$/, '{scope}/urlMaps'],
+    [/^compute.*:sslCertificates$/, '{scope}/sslCertificates'],
+    [/^compute.*:sslPolicy$/, '{scope}/sslPolicies'],
+    [/^compute.*:(securityPolicy|edgeSecurityPolicy)$/, '{scope}/securityPolicies'],
+    [/^compute.*:nodeTemplate$/, '{region}/nodeTemplates'],
+    [/^compute.autoscalers:target$/, '{scope}/instanceGroupManagers'],
+    [/^compute.targetPools:healthChecks$/, 'global/httpHealthChecks'],
+    [
+      /^compute.(urlMaps|target\w+|forwardingRules):(.*\.)?(service|defaultService|backendService)$/,
+      '{scope}/backendServices',
+    ],
+    [
+      /^compute.*[:.](sourceImage|sourceDisk|healthChecks?|instanceTemplate|instances?|nextHop(Instance|VpnTunnel))$/,
+      null,
+    ],
+  ],
+  unasked: {
+    compute: {
+      defaults: { networkTier: 'PREMIUM', stackType: 'IPV4_ONLY', logConfig: {}, iap: {} },
+    },
+    'compute.addresses': { chosen: '.address', defaults: { addressType: 'EXTERNAL' } },
+    'compute.backendServices': {
+      defaults: { '.port': 80, '.timeoutSec': 30, sessionAffinity: 'NONE', affinityCookieTtlSec: 0 },
+    },
+    'compute.disks': { defaults: { physicalBlockSizeBytes: '4096' } },
+    'compute.firewalls': { defaults: { priority: 1000, direction: 'INGRESS' } },
+    'compute.forwardingRules': { chosen: '.IPAddress' },
+    'compute.healthChecks': {
+      defaults: { checkIntervalSec: 5, timeoutSec: 5, healthyThreshold: 2, unhealthyThreshold: 2, proxyHeader: 'NONE' },
+    },
+    'compute.instances': {
+      chosen: 'networkIP natIP',
+      defaults: MACHINE_DEFAULTS,
+    },
+    'compute.instanceTemplates': { defaults: MACHINE_DEFAULTS },
+    'compute.networks': {
+      defaults: {
+        routingMode: 'REGIONAL',
+        bgpBestPathSelectionMode: 'LEGACY',
+        networkFirewallPolicyEnforcementOrder: 'AFTER_CLASSIC_FIREWALL',
+      },
+    },
+    'compute.routes': { defaults: { priority: 1000 } },
+    'compute.subnetworks': { defaults: { purpose: 'PRIVATE', privateIpv6GoogleAccess: 'DISABLE_GOOGLE_ACCESS' } },
+  },
+  hidesPresence: true,
+  nameResult: { field: 'selfLink', kinds: /^compute\.\w+$/ },
+  ownParts: {
+    'compute.instances': withDisksAsCreated,
+    'compute.sslCertificates': (fields) => (fields['type'] === 'MANAGED' ? omit(fields, ['certificate']) : fields),
+  },
+  writtenTypes: PROJECT_TYPES,
+};
+
+function withRegionalTwins(rules: Readonly<Record<string, TypeRule>>): Record<string, TypeRule> {
+  const twins = Object.entries(rules).flatMap(([noun, rule]) => [
+    [`compute_${noun}`, rule],
+    [`compute_region_${noun}`, rule],
+  ]);
+  return Object.fromEntries(twins);
+}
+
+function* firewallPolicyTypes(): Generator<[string, TypeRule]> {
+  for (const [prefix, parent] of Object.entries(FIREWALL_POLICIES)) {
+    const [type, kind] = [`${prefix}_firewall_policy`, 'compute.firewallPolicies'];
+    const policy = `${parent}/firewallPolicies/{firewall_policy}`;
+    const computed = [`${type.replace('compute_', '')}_id`];
+    yield [`${type}_rule`, named(`${kind}.rules`, `${policy}/rules/{priority}`)];
+    yield [`${type}_association`, named(`${kind}.associations`, `${policy}/associations/{name}`)];
+    if (prefix !== 'compute') yield [type, named(kind, `${parent}/firewallPolicies/{name}`, { computed })];
+  }
+}
+
+/** Terraform turns logging on by the presence of the block. */
+function enabled(block: Block): Block {
+  return { enable: true, ...block };
+}
+
+/** The block that is there gives the type: `tcp_health_check`. */
+function withCheckType(check: Block): Block {
+  const key = Object.keys(check).find((one) => one.endsWith('_health_check') && blocksOf(check[one]).length > 0);
+  return { ...check, type: key?.replace('_health_check', '').replace('_tls', '_with_tls').toUpperCase() ?? null };
+}
+
+/** Interfaces count from 0, and a tunnel has one only beside its gateway. */
+function withInterfaces(tunnel: Block): Block {
+  const gateways = ['vpn_gateway', 'peer_external_gateway'].filter((key) => !isEmpty(tunnel[key]));
+  const firsts = gateways.map((key) => `${key}_interface`).filter((key) => tunnel[key] === 0);
+  return { ...tunnel, ...Object.fromEntries(firsts.map((key) => [key, '0'])) };
+}
+
+/** A state has 0 for the TTLs that the cache mode forbids. */
+function withoutUnusedTtls(policy: Block): Block {
+  if (policy['cache_mode'] === 'USE_ORIGIN_HEADERS')
+    return { ...policy, default_ttl: null, client_ttl: null, max_ttl: null };
+  return policy['cache_mode'] === 'FORCE_CACHE_ALL' ? { ...policy, max_ttl: null } : policy;
+}

@@ -1,0 +1,8 @@
+import type { PreflightRules } from '../../definition/preflight-rules.ts';
+
+export const preflight: PreflightRules = {
+  methods: [[/^container\.nodePools\..*/, 'container.clusters.update']],
+  runsAsAccount: true,
+  alsoEnables: ['artifactregistry', 'bigquery', 'compute', 'dns', 'monitoring', 'pubsub'],
+  needsBilling: true,
+};

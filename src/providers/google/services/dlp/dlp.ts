@@ -1,0 +1,8 @@
+import { refine } from '../../generic/model/refine.ts';
+import { describeService } from '../../generic/model/service-rules.ts';
+
+export const service = describeService('dlp', { product: 'Sensitive Data Protection' });
+
+export const refinement = refine('dlp.storedInfoTypes', {
+  import: { reported: ['.currentVersion', '.pendingVersions'] },
+});

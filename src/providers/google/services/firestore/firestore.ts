@@ -1,0 +1,7 @@
+import { describeService } from '../../generic/model/service-rules.ts';
+
+export const service = describeService('firestore', {
+  product: 'Firestore',
+  reported: ['.state'],
+  hasWildcardIds: true,
+});

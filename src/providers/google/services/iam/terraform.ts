@@ -1,0 +1,23 @@
+import { named, type TerraformRules } from '../../terraform/type-rule.ts';
+
+const POOL = 'projects/{project}/locations/global/workloadIdentityPools/{workload_identity_pool_id}';
+
+const ROLE = { rename: { permissions: 'includedPermissions' }, computed: ['deleted'] };
+
+export const terraform: TerraformRules = {
+  types: {
+    service_account: named(
+      'iam.serviceAccounts',
+      'projects/{project}/serviceAccounts/{account_id}@{project}.iam.gserviceaccount.com',
+      { computed: ['member', 'email'] },
+    ),
+    organization_iam_custom_role: named('iam.roles', 'organizations/{org_id}/roles/{role_id}', ROLE),
+    project_iam_custom_role: named('iam.roles', 'projects/{project}/roles/{role_id}', ROLE),
+    iam_workload_identity_pool: named('iam.workloadIdentityPools', POOL),
+    iam_workload_identity_pool_provider: named(
+      'iam.workloadIdentityPools.providers',
+      `${POOL}/providers/{workload_identity_pool_provider_id}`,
+    ),
+    service_account_key: { holdsSecret: true },
+  },
+};

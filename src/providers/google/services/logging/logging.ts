@@ -1,0 +1,15 @@
+import { refine } from '../../generic/model/refine.ts';
+import { describeService, PAGE_SIZE } from '../../generic/model/service-rules.ts';
+
+export const service = describeService('logging', {
+  product: 'Cloud Logging',
+  wholeLists: { version: 'v2', page: PAGE_SIZE, kinds: ['exclusions', 'metrics', 'sinks'] },
+});
+
+export const refinement = [
+  refine('logging.metrics', {
+    lock: { per: 'projects' },
+    import: { reported: ['metricDescriptor.name', 'metricDescriptor.type'] },
+  }),
+  refine('logging.exclusions', { lock: { per: 'parent' } }),
+];

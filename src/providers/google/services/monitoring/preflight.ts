@@ -1,0 +1,6 @@
+import type { PreflightRules } from '../../definition/preflight-rules.ts';
+
+export const preflight: PreflightRules = {
+  collections: { 'monitoring.serviceLevelObjectives': 'monitoring.slos' },
+  isOn: 'in new projects',
+};

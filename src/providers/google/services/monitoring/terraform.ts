@@ -1,0 +1,12 @@
+import type { TerraformRules } from '../../terraform/type-rule.ts';
+
+export const terraform: TerraformRules = {
+  types: {
+    monitoring_dashboard: { body: 'dashboard_json' },
+  },
+  unasked: {
+    monitoring: {
+      defaults: { '.enabled': true },
+    },
+  },
+};

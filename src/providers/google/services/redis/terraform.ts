@@ -1,0 +1,15 @@
+import type { TerraformRules } from '../../terraform/type-rule.ts';
+
+export const terraform: TerraformRules = {
+  unasked: {
+    redis: {
+      chosen: 'locationId alternativeLocationId reservedIpRange',
+      defaults: {
+        connectMode: 'DIRECT_PEERING',
+        transitEncryptionMode: 'DISABLED',
+        readReplicasMode: 'READ_REPLICAS_DISABLED',
+        persistenceConfig: { persistenceMode: 'DISABLED' },
+      },
+    },
+  },
+};

@@ -1,0 +1,27 @@
+import { type Json, type JsonObject, listOf, objectOf, textAt } from '../../../../core/values/value.ts';
+import type { Revisions } from '../../definition/define-resource.ts';
+
+/** Cloud Run stores a change at once, and serves the last good revision until the new one works. So do functions. */
+export const REVISIONS: Revisions = {
+  mayName:
+    /^(artifactregistry|cloudkms|compute\.(sub)?networks|iam\.|secretmanager|servicenetworking|sqladmin|storage|vpcaccess)/,
+  hasFailed: ({ state, terminalCondition }) =>
+    state === 'FAILED' || objectOf(terminalCondition)['state'] === 'CONDITION_FAILED',
+};
+
+export const PINNABLE_REVISIONS: Revisions = {
+  ...REVISIONS,
+  // Secrets, keys and images often lie in a project of their own.
+  pinning: { pinsEarlier, mayNameElsewhere: /^(artifactregistry|cloudkms|secretmanager)\./ },
+};
+
+/** A tag gives a revision an address of its own, so it serves even with no share of the traffic. */
+function pinsEarlier(desired: JsonObject, live: Json | undefined, isOutdated: boolean): boolean {
+  const revisionOf = (fields: Json | undefined) => textAt(objectOf(objectOf(fields)['template']), 'revision');
+  const created = textAt(objectOf(live), 'latestCreatedRevision') || revisionOf(live);
+  const latest = (revisionOf(desired) || (isOutdated ? '' : created)).split('/').at(-1);
+  return [desired, objectOf(live)]
+    .flatMap(({ traffic }) => listOf(traffic).map(objectOf))
+    .filter(({ type, percent, tag }) => type !== 'TRAFFIC_TARGET_ALLOCATION_TYPE_LATEST' && (percent || tag))
+    .some(({ revision }) => revision && String(revision).split('/').at(-1) !== latest);
+}

@@ -1,0 +1,23 @@
+import { REDACTED } from '../../../../core/secrets/redaction.ts';
+import { type Attributes, type TranslatedStep, Untranslatable, WHY } from '../../terraform/attributes.ts';
+import { named, type TerraformRules } from '../../terraform/type-rule.ts';
+
+export const terraform: TerraformRules = {
+  types: {
+    secret_manager_secret: named('secretmanager.secrets', 'projects/{project}/secrets/{secret_id}', {
+      reshape: { replication: (block) => (block['automatic'] === true ? { auto: [{}] } : block) },
+    }),
+  },
+  writtenTypes: {
+    secret_manager_secret_version: { steps: versionSteps },
+    secret_manager_regional_secret_version: { steps: versionSteps },
+  },
+  nameResult: { field: 'name' },
+};
+
+function versionSteps(attributes: Attributes): TranslatedStep[] {
+  if (attributes.take('enabled') === false) throw new Untranslatable(WHY.secret, 'a step has only an enabled version');
+  const secret = attributes.fill('projects/{project}/secrets/{secret|id}').replace(/\/versions\/\d+$/, '');
+  attributes.ignore('name', 'secret_data', 'secret_data_wo_version');
+  return [{ action: 'secretmanager.secrets.versions.ensure', input: { secret, data: REDACTED } }];
+}

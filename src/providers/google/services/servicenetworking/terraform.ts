@@ -1,0 +1,33 @@
+import { listOf, textAt } from '../../../../core/values/value.ts';
+import { segment } from '../../names.ts';
+import { projectOf, relativeName } from '../../tables/names.ts';
+import { answered, gone } from '../../terraform/answers.ts';
+import { type Attributes, itemsOf, type TranslatedStep, whole } from '../../terraform/attributes.ts';
+import type { TerraformRules } from '../../terraform/type-rule.ts';
+
+export const terraform: TerraformRules = {
+  writtenTypes: {
+    service_networking_connection: {
+      steps: connectionSteps,
+      refresh: async (stored, reads) => {
+        const name = relativeName(stored.fill('projects/{project}/global/networks/{network}'));
+        const project = answered(await reads.project(projectOf(name)));
+        const query = { network: name.replace(/^projects\/[^/]+/, textAt(project, 'name')) };
+        const path = `v1/services/${segment(stored.need('service'))}/connections`;
+        const request = { service: 'servicenetworking.googleapis.com', method: 'GET', path, query } as const;
+        const [live = gone()] = answered(await reads.list(request, 'connections'));
+        return { reserved_peering_ranges: listOf(live['reservedPeeringRanges']) };
+      },
+    },
+  },
+};
+
+function connectionSteps(attributes: Attributes): TranslatedStep[] {
+  const ranges = whole(attributes.take('reserved_peering_ranges'), 'reserved_peering_ranges');
+  const input = {
+    network: relativeName(attributes.fill('projects/{project}/global/networks/{network}')),
+    service: attributes.need('service'),
+    reservedPeeringRanges: itemsOf(ranges).map(String),
+  };
+  return [{ action: 'servicenetworking.services.connections.ensure', input }];
+}

@@ -1,0 +1,25 @@
+import { answered, gone } from '../../terraform/answers.ts';
+import { plainSteps, type TerraformRules } from '../../terraform/type-rule.ts';
+import { enabledServices } from './service.ts';
+
+export const terraform: TerraformRules = {
+  writtenTypes: {
+    project_service: {
+      steps: plainSteps({
+        action: 'serviceusage.services.enable',
+        input: { project_id: '{project}', service_name: '{service}' },
+      }),
+      refresh: async (stored, reads) => {
+        const enabled = answered(await enabledServices(stored.need('project').replace(/^projects\//, ''), reads));
+        return enabled.has(stored.need('service')) ? {} : gone();
+      },
+    },
+    project_service_identity: {
+      steps: plainSteps({
+        action: 'serviceusage.serviceIdentities.ensure',
+        input: { project_id: '{project}', service: '{service}' },
+        computed: ['email', 'member'],
+      }),
+    },
+  },
+};

@@ -1,0 +1,44 @@
+import { blocksOf } from '../../terraform/attributes.ts';
+import { named, type TerraformRules } from '../../terraform/type-rule.ts';
+
+const SQL_INSTANCE = 'projects/{project}/instances/{instance}';
+
+export const terraform: TerraformRules = {
+  prefixes: ['sql'],
+  types: {
+    sql_database_instance: {
+      kind: 'sqladmin.instances',
+      reshape: {
+        // Terraform makes this block up for every instance.
+        settings: ({ read_pool_auto_scale_config: scaling, ...settings }) => ({
+          ...settings,
+          read_pool_auto_scale_config: blocksOf(scaling).filter(({ enabled }) => enabled),
+        }),
+      },
+    },
+    sql_database: named('sqladmin.instances.databases', `${SQL_INSTANCE}/databases/{name}`),
+    sql_user: named('sqladmin.instances.users', `${SQL_INSTANCE}/users/{name}`),
+    sql_ssl_cert: { holdsSecret: true },
+  },
+  unasked: {
+    sqladmin: {
+      chosen: 'locationPreference',
+      defaults: {
+        instanceType: 'CLOUD_SQL_INSTANCE',
+        activationPolicy: 'ALWAYS',
+        availabilityType: 'ZONAL',
+        dataDiskType: 'PD_SSD',
+        pricingPlan: 'PER_USE',
+        replicationType: 'SYNCHRONOUS',
+        storageAutoResize: true,
+        storageAutoResizeLimit: '0',
+        connectorEnforcement: 'NOT_REQUIRED',
+        deletionProtectionEnabled: false,
+        requireSsl: false,
+        charset: 'UTF8',
+        collation: 'en_US.UTF8',
+      },
+    },
+  },
+  hidesPresence: true,
+};

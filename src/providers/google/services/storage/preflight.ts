@@ -1,0 +1,8 @@
+import type { PreflightRules } from '../../definition/preflight-rules.ts';
+
+export const preflight: PreflightRules = {
+  collections: { 'storage.b': 'storage.buckets', 'storage.o': 'storage.objects' },
+  methods: [[/^storage\.notificationConfigs\..*/, 'storage.buckets.update']],
+  creatorMayGet: { 'storage.buckets': 'roles/storage.legacyBucketOwner' },
+  isOn: 'always',
+};

@@ -1,0 +1,54 @@
+import { type Block, isEmpty } from '../../terraform/attributes.ts';
+import { named, type TerraformRules } from '../../terraform/type-rule.ts';
+
+export const terraform: TerraformRules = {
+  types: {
+    storage_bucket: named('storage.buckets', 'b/{name}', {
+      options: { project: '{project}' },
+      computed: ['url', 'time_created', 'updated'],
+      rename: {
+        uniform_bucket_level_access: 'iamConfiguration.uniformBucketLevelAccess.enabled',
+        public_access_prevention: 'iamConfiguration.publicAccessPrevention',
+        requester_pays: 'billing.requesterPays',
+        lifecycle_rule: 'lifecycle.rule',
+      },
+      reshape: {
+        condition: lifecycleCondition,
+        // Only a method of its own locks the policy, so the lock counts as lost.
+        retention_policy: ({ is_locked: lock = null, ...policy }) => ({ ...policy, lock }),
+        soft_delete_policy: (policy) => ({ retention_duration_seconds: policy['retention_duration_seconds'] ?? null }),
+      },
+    }),
+    storage_bucket_object: named('storage.buckets.objects', 'b/{bucket}/o/{name}', {
+      computed: ['detect_md5hash', 'source_md5hash'],
+      ownInputs: ['content'],
+    }),
+    storage_hmac_key: { holdsSecret: true },
+  },
+  unasked: {
+    'storage.buckets': {
+      defaults: {
+        '.storageClass': 'STANDARD',
+        rpo: 'DEFAULT',
+        lifecycle: {},
+        uniformBucketLevelAccess: {},
+        hierarchicalNamespace: {},
+        publicAccessPrevention: 'inherited',
+        'softDeletePolicy.retentionDurationSeconds': '604800',
+      },
+    },
+    'storage.buckets.objects': {
+      chosen: '.storageClass',
+    },
+  },
+  hidesPresence: true,
+  nameResult: { field: 'name', kinds: /^storage\.buckets$/ },
+};
+
+function lifecycleCondition({ with_state: state = null, no_age: _, ...rest }: Block): Block {
+  let isLive = state === 'ANY' || state === '' ? null : state;
+  if (typeof isLive === 'string') isLive = isLive === 'LIVE';
+  // Google needs at least one condition.
+  const hasOnlyAge = rest['age'] === 0 && isLive === null && Object.values(rest).every(isEmpty);
+  return { ...rest, is_live: isLive, ...(hasOnlyAge ? { age: '0' } : {}) };
+}
