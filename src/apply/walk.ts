@@ -159,7 +159,8 @@ async function recordUnwritten(execution: Execution, runs: readonly StepRun[]): 
   for (const [index, run] of runs.entries()) {
     const fact = ownFact(facts[index] ?? []);
     const hasNothingToAdopt = run.item.reconcile === 'adopt' && run.present === false;
-    const unchanged = run.kind === 'delete' || hasNothingToAdopt ? 'absent' : 'noop';
+    const isGone = run.kind === 'delete' && run.item.verdict?.kind !== 'shared';
+    const unchanged = isGone || hasNothingToAdopt ? 'absent' : 'noop';
     const outcome = OUTCOMES[run.change] ?? unchanged;
     if (failure !== null && fact !== null) finish(execution, run, ended('failed', failure));
     else finish(execution, run, { outcome, diagnostics: [], fact, resource: run.live?.resource ?? null });

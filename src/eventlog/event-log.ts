@@ -1,6 +1,6 @@
 import type { Diagnostic } from '../core/diagnostics.ts';
 import type { ProviderFact } from '../core/log/facts.ts';
-import type { Claims, OwnershipModel } from '../core/log/fold.ts';
+import type { Claims, Leaving, OwnershipModel } from '../core/log/fold.ts';
 
 /** The writer of a row or holder of a lock. `--actor` overrides the user. */
 export interface Actor {
@@ -105,6 +105,8 @@ export interface Mark extends Claims {
   readonly ended: boolean;
   /** Stacks that forgot the resource before this log knew an owner. An older log may name one of them as the owner. */
   readonly forgottenBy: readonly string[];
+  /** The facts that gave up one stack's claim. That claim may be in an older log. */
+  readonly left: readonly Leaving[];
   /** Former URNs. The resource inherits the protection of the first one that an older log knows. */
   readonly protectedLike: readonly string[];
 }

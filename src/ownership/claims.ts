@@ -1,7 +1,8 @@
-import { type Diagnostic, diagnostic } from '../core/diagnostics.ts';
-import { foldFacts, type Owned } from '../core/log/fold.ts';
+import { type Diagnostic, diagnostic, quoteArgument } from '../core/diagnostics.ts';
+import { claimsOn, foldFacts, type Owned, type OwnershipModel, ownedBy } from '../core/log/fold.ts';
 import type { LogState } from '../eventlog/event-log.ts';
 import { type HasHistory, historyOf } from '../eventlog/history.ts';
+import type { Ownership } from './identity.ts';
 
 /** The stacks that applied a resource and never gave it up. The last one to write is its owner. */
 export function claimantsOf({ marks }: LogState, urn: string): readonly string[] {
@@ -32,6 +33,47 @@ export function contestedWarning(state: LogState, urn: string): readonly Diagnos
   const stacks = claimantsOf(state, urn);
   if (stacks.length < 2) return [];
   const detail = `The stacks ${stacks.join(' and ')} claim ${urn}. They will undo each other's changes.`;
-  const hint = `Remove it from one stack's playbook, then give it up there: infra forget ${urn} --stack <stack>`;
+  const hint = `Remove it from one stack's playbook. Then plan the other with --take-over <stack>, or give it up: infra forget ${urn} --stack <stack>`;
   return [diagnostic('OTHER_STACK', detail, { urn, hint })];
+}
+
+/**
+ * How a run treats the other claims on a resource whose newest fact is of an earlier release. `ignored`: as that release
+ * did, for its pending plans. `respected`: nothing claimed is deleted, but the last stack to write stays the owner.
+ * `own`: a stack's claim is its own too, so that it can give it up.
+ */
+export type OlderClaims = 'ignored' | 'respected' | 'own';
+
+/** The model in which these stacks own whatever they claim. */
+export function asSeenBy(model: OwnershipModel, stacks: ReadonlySet<string>, older: OlderClaims): OwnershipModel {
+  const seen = (owned: Owned): Owned => {
+    if (owned.sharing?.isStated === true || older === 'own') return ownedBy(owned, stacks);
+    return older === 'ignored' ? { ...owned, sharing: undefined } : owned;
+  };
+  const shared = [...model.owned.values()].filter(({ sharing }) => sharing !== undefined);
+  if (shared.length === 0) return model;
+  return { ...model, owned: new Map([...model.owned, ...shared.map((owned) => [owned.urn, seen(owned)] as const)]) };
+}
+
+export function hasOlderClaims({ owned }: OwnershipModel): boolean {
+  return [...owned.values()].some(({ sharing }) => sharing?.isStated === false);
+}
+
+/** The other stacks' claims on the resource of `owned`. Earlier releases did not count those under another URN. */
+export function rivalsOf(ownership: Ownership, owned: Owned): readonly Owned[] {
+  const entries = ownership.ownedAs(owned.urn);
+  const counted = entries.some(({ sharing }) => sharing?.isStated) ? entries : [owned];
+  return counted.flatMap(claimsOn).filter(({ stack }) => stack !== owned.stack);
+}
+
+/** `stack "a"`, or `stacks "a" and "b"`. */
+export function stackWords(claims: readonly Pick<Owned, 'stack'>[]): string {
+  const names = [...new Set(claims.map(({ stack }) => JSON.stringify(stack)))].sort();
+  return `${names.length === 1 ? 'stack' : 'stacks'} ${names.join(' and ')}`;
+}
+
+export function twoOwnersWarning(other: string): Diagnostic {
+  const detail = `stack ${JSON.stringify(other)} owns this resource too. Two stacks that manage one resource will undo each other's changes.`;
+  const hint = `To move it to this stack, plan with --take-over ${quoteArgument(other)}, and remove it from that stack's playbook.`;
+  return diagnostic('OTHER_STACK', detail, { hint });
 }

@@ -33,7 +33,7 @@ export async function retainedUnlessGone(deletion: Deletion, read: ReadOwned): P
   const { ownership, containment, candidates } = deletion;
   const keyOf = ({ urn }: Pick<Owned, 'urn'>) => ownership.keyOf(urn);
   const retained = retainedFrom(deletion);
-  const ours = candidates.flatMap(({ owned, isForeign, whyUndeletable }) => (isForeign || whyUndeletable ? [] : owned));
+  const ours = candidates.flatMap((one) => (one.isForeign || one.isLeft || one.whyUndeletable ? [] : one.owned));
   const reads = ours
     .filter((owned) => retained.has(keyOf(owned)))
     .map(async (owned) => (isGone(owned, await read(owned)) ? [keyOf(owned)] : []));

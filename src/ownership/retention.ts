@@ -1,14 +1,16 @@
 import { append } from '../core/graph.ts';
-import { type Owned, originOf } from '../core/log/fold.ts';
+import { claimsOn, isMade, type Owned } from '../core/log/fold.ts';
 import type { ResourceTraits } from '../core/steps/resource.ts';
 import type { Json } from '../core/values/value.ts';
+import { rivalsOf, stackWords } from './claims.ts';
 import type { Containment, Uses } from './containment.ts';
 import type { Ownership, Placed, ResourceKey } from './identity.ts';
 import type { LiveResources } from './live-guards.ts';
 
 /** The reason that a resource stays. */
 export interface Reason {
-  readonly kind: 'protected' | 'found' | 'undeletable' | 'contained' | 'part' | 'needed';
+  /** `shared`: it stays for another stack alone, so this one can give up its claim. */
+  readonly kind: 'shared' | 'protected' | 'found' | 'undeletable' | 'contained' | 'part' | 'needed';
   /** Shown as a step's `held`. It is part of digests, so the wording must not change. */
   readonly text: string;
   /** How to release it, where `protect: false` on it would not. */
@@ -54,6 +56,8 @@ export interface Candidate {
   readonly name: string;
   /** Another stack owns it. */
   readonly isForeign?: boolean;
+  /** The stack has left it to its owner. */
+  readonly isLeft?: boolean;
   /** Its step says `protect: true`. */
   readonly isProtected?: boolean;
   /** Set if it can't be deleted at all. */
@@ -105,7 +109,15 @@ export function retainedFrom(deletion: Deletion): ReadonlyMap<ResourceKey, Reaso
     rules.keepContentsOfKeptStores();
     rules.keepPartsOfNeeded();
   }
+  rules.leaveSharedToRivals();
   return rules.retention.reasons;
+}
+
+/** Whether another stack claims a resource that one of these stacks claims too, or has left to it. */
+function wasShared(owned: Owned, stacks: ReadonlySet<string>): boolean {
+  const claimants = claimsOn(owned).map(({ stack }) => stack);
+  const involved = [...claimants, ...(owned.sharing?.former ?? [])];
+  return involved.some((stack) => stacks.has(stack)) && claimants.some((stack) => !stacks.has(stack));
 }
 
 class DeletionRules {
@@ -127,12 +139,15 @@ class DeletionRules {
 
   keepProtectedAndFound(): void {
     const { ownership, candidates, includeFound } = this.#deletion;
-    for (const { owned, isProtected, whyUndeletable } of candidates.filter(({ isForeign }) => !isForeign)) {
+    for (const candidate of candidates.filter(({ isForeign }) => !isForeign)) {
+      const { owned, isProtected, whyUndeletable } = candidate;
       const key = ownership.keyOf(owned.urn);
       const guard = this.#guardOf(owned);
       if (guard !== null) this.retention.keep(key, 'protected', 'protected', guardHint(guard));
       else if (isProtected || this.#isProtected(owned)) this.retention.keep(key, 'protected', 'protected');
-      else if (!includeFound && originOf(owned) === 'found') this.retention.keep(key, 'found', FOUND);
+      else if (this.#rivalsOf(candidate).length > 0)
+        this.retention.keep(key, 'undeletable', whyUndeletable ?? this.#claimedBy(candidate));
+      else if (!includeFound && !isMade(owned)) this.retention.keep(key, 'found', FOUND);
       else if (whyUndeletable !== undefined) this.retention.keep(key, 'undeletable', whyUndeletable);
     }
   }
@@ -183,9 +198,11 @@ class DeletionRules {
     const stacks = new Set([...ours].map(({ stack }) => stack));
     for (const owned of [...ownership.model.owned.values()].filter((item) => !ours.has(item))) {
       const key = ownership.keyOf(owned.urn);
-      const isFound = !this.#candidates.has(key) && stacks.has(owned.stack) && originOf(owned) === 'found';
+      const isFound = !this.#candidates.has(key) && stacks.has(owned.stack) && !isMade(owned);
       if (this.#isProtected(owned)) this.retention.keepNeedsOf(key, `${this.#nameOf(key)}, which is protected`);
       else if (isFound && !includeFound) this.retention.keepNeedsOf(key, `${this.#nameOf(key)}, which was ${FOUND}`);
+      else if (!this.#candidates.has(key) && wasShared(owned, stacks))
+        this.retention.keepNeedsOf(key, `${this.#nameOf(key)}, which is claimed by ${stackWords(claimsOn(owned))}`);
     }
     const needsOf = (placed: Placed) => [...containment.around(placed), ...this.#usedBy(placed)];
     for (const placed of declared)
@@ -226,6 +243,28 @@ class DeletionRules {
       if (kept !== undefined) this.retention.keepNeeded(needs(kept.owned), `${kept.name}, which is kept`);
     }
     return reasons.size > before;
+  }
+
+  /** A protected container stays the stack's own while it keeps contents of that stack, or they would lose its protection. */
+  leaveSharedToRivals(): void {
+    const { reasons } = this.retention;
+    const shared = new Map([...this.#candidates].filter(([, one]) => !one.isForeign && this.#rivalsOf(one).length > 0));
+    if (shared.size === 0) return;
+    const shielded = [...reasons].filter(([key, { kind }]) => kind === 'contained' && !shared.has(key));
+    const shields = new Set(shielded.flatMap(([key]) => this.#containersOf(key)));
+    for (const [key, one] of shared) {
+      const isShield = shields.has(key) && reasons.get(key)?.kind === 'protected';
+      if (one.isLeft || !(isShield || one.whyUndeletable))
+        reasons.set(key, { kind: 'shared', text: this.#claimedBy(one) });
+    }
+  }
+
+  #rivalsOf({ owned, isLeft }: Candidate): readonly Owned[] {
+    return isLeft ? claimsOn(owned) : rivalsOf(this.#deletion.ownership, owned);
+  }
+
+  #claimedBy(candidate: Candidate): string {
+    return `claimed by ${stackWords(this.#rivalsOf(candidate))}`;
   }
 
   #excludedName({ urn }: Placed): string {

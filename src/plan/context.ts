@@ -3,11 +3,13 @@ import { type Diagnostic, diagnostic } from '../core/diagnostics.ts';
 import { withoutMovedValues } from '../core/secrets/moved-values.ts';
 import type { LogState, OpenIntent } from '../eventlog/event-log.ts';
 import { type Aliases, resolveAliases } from '../ownership/aliases.ts';
+import { asSeenBy, type OlderClaims } from '../ownership/claims.ts';
 import { Ownership } from '../ownership/identity.ts';
 import { readSessions, type Sessions } from '../ownership/readers.ts';
 import { StepResources } from '../ownership/step-resources.ts';
 import type { OpenedProvider, Target } from '../providers/lifecycle-provider.ts';
 import { logGapIn } from './deletion/deletion-guards.ts';
+import { stacksOfPlaybooks } from './deletion/undeclared.ts';
 import type { EnginePorts } from './ports.ts';
 import type { PreparedStep } from './prepare/link.ts';
 import type { Prepared } from './prepare/prepare.ts';
@@ -37,9 +39,15 @@ export interface PlanContext extends Planning, Pick<Target, 'readsAlone' | 'peer
 }
 
 /** Indexes the log, and resolves the aliases of the steps' resources with each step's own auth. */
-export async function startPlanning(ports: EnginePorts, prepared: Prepared, log: LogState): Promise<Planning> {
+export async function startPlanning(
+  ports: EnginePorts,
+  prepared: Prepared,
+  log: LogState,
+  older = olderClaimsIn(prepared),
+): Promise<Planning> {
   const open = providerOpener(ports, prepared);
-  const logged = new Ownership(ports.catalogues, withoutMovedValues(log.model, prepared.playbook.steps));
+  const model = asSeenBy(log.model, stacksOfPlaybooks([prepared.playbook], prepared.options), older);
+  const logged = new Ownership(ports.catalogues, withoutMovedValues(model, prepared.playbook.steps));
   const resources = new StepResources(logged, prepared.declared);
   const questions = [...prepared.steps.values()].flatMap((item) => {
     const { spec } = item;
@@ -51,6 +59,11 @@ export async function startPlanning(ports: EnginePorts, prepared: Prepared, log:
   const openIntents = new Map(log.openIntents.map((one) => [one.intent.urn, one]));
   const logGap = logGapIn(log.diagnostics);
   return { ports, prepared, logGap, ownership, unresolved, openIntents, open, sessionOf: readSessions() };
+}
+
+/** Only a run that gives up claims needs them as its own. Other plans keep the digests of earlier releases. */
+function olderClaimsIn({ verb, options, playbook }: Prepared): OlderClaims {
+  return verb === 'destroy' || (options.prune ?? playbook.prune) ? 'own' : 'respected';
 }
 
 /** Opens one provider for each combination of auth, endpoint and settings. */

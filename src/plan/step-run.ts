@@ -76,6 +76,8 @@ export class StepRun {
   requests: readonly PlannedRequest[] = [];
   /** Of a replacement: the node that deletes the old resource. `requests` create the new one. */
   deletion: StepRun | null = null;
+  /** The other stack's claims that `--take-over` ends. */
+  takenClaims: readonly Owned[] = [];
   /** Facts to record without a cloud write, and what the plan calls them. */
   facts: readonly ProviderFact[] = [];
   record: RecordKind | null = null;

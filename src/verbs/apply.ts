@@ -9,6 +9,7 @@ import { type AppliedStep, type ApplyReport, type PlanStep, summarizeOutcomes } 
 import { UNSCOPED } from '../core/log/facts.ts';
 import { stackName } from '../core/log/fold.ts';
 import { hideAt, namedValuesIn } from '../core/secrets/named-values.ts';
+import { hasOlderClaims } from '../ownership/claims.ts';
 import { startPlanning } from '../plan/context.ts';
 import { stacksOfPlaybooks } from '../plan/deletion/undeclared.ts';
 import type { ApplyRequest, ApplyResult, EnginePorts } from '../plan/ports.ts';
@@ -26,7 +27,9 @@ export async function applyPlaybook(ports: EnginePorts, request: ApplyRequest): 
   const prepared = prepare(ports, request.playbook, request.options, request.verb);
   await checkFiles(ports, prepared);
   const journal = new Journal(ports, { target: prepared.target, settings: request.settings, digest: request.confirm });
-  const result = await journal.locked(stacksToLock(prepared), () => applyLocked(ports, request, prepared, journal));
+  const { takeOver } = prepared.options;
+  const stacks = [...stacksToLock(prepared), ...(takeOver === null ? [] : [takeOver])];
+  const result = await journal.locked(stacks, () => applyLocked(ports, request, prepared, journal));
   if (result.kind === 'refused') return result;
   // Releasing a lease adds a row, so the head is read last.
   return { ...result, report: { ...result.report, head: await ports.log.head() } };
@@ -51,7 +54,16 @@ async function applyLocked(ports: EnginePorts, request: ApplyRequest, prepared: 
   );
   const creating = log.openIntents.filter(({ intent }) => intent.digest === confirm && intent.operation === 'create');
   const alreadyWritten = new Set([...recorded, ...creating.map(({ intent }) => intent.address)]);
-  const planned = await planVerb({ ...planning, alreadyWritten }, request.verb);
+  let planned = await planVerb({ ...planning, alreadyWritten }, request.verb);
+  // An earlier release planned as if only the last stack to write had a claim.
+  if (planned.plan.digest !== confirm && hasOlderClaims(log.model)) {
+    const older = await startPlanning(ports, prepared, log, 'ignored');
+    const asReleased = await planVerb(
+      { ...older, ports: { ...ports, emit: () => undefined }, alreadyWritten },
+      request.verb,
+    );
+    if (asReleased.plan.digest === confirm) planned = asReleased;
+  }
   const { digestInput, steps } = planned;
   const runs = [...steps.values()];
   const settlements = runs.flatMap(({ settlement }) => settlement ?? []);

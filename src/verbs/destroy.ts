@@ -171,6 +171,7 @@ async function holdRetained(planning: Planning, all: Teardowns, containment: Con
     owned: one.owned,
     name: one.item.step.address,
     isForeign: isForeign(one),
+    isLeft: isLeft(one),
     isProtected: declaresProtection(one.item, ownership),
     needs: ownedNeeds(one, all, ownership),
   }));
@@ -180,7 +181,9 @@ async function holdRetained(planning: Planning, all: Teardowns, containment: Con
   const { retained, gone } = await retainedUnlessGone({ ownership, containment, candidates, live, ...rules }, read);
   for (const one of ownedOnes(all)) {
     const kept = retained.get(ownership.keyOf(one.owned.urn));
-    if (kept !== undefined) one.held = { reason: 'retained', text: kept.text };
+    if (kept?.kind === 'shared')
+      one.verdict ??= { kind: 'shared', claim: isLeft(one) ? null : one.owned, text: kept.text };
+    else if (kept !== undefined) one.held = { reason: 'retained', text: kept.text };
     one.release = kept?.hint;
     if (gone.has(ownership.keyOf(one.owned.urn))) one.verdict ??= { kind: 'gone' };
   }
@@ -237,7 +240,7 @@ function verdictFor(one: Teardown, all: Teardowns, settled: Settlement | undefin
 
 /** Also true of a container that an interrupted destroy has deleted already. */
 function takesContentsAlong(outer: Teardown | undefined): boolean {
-  if (outer === undefined || outer.held !== null) return false;
+  if (outer === undefined || outer.held !== null || outer.verdict?.kind === 'shared') return false;
   const { item, owned, tombstone } = outer;
   const isOurs = (owned ?? tombstone)?.stack === stackName(item.stack);
   return isOurs && item.catalogue.traitsOf(item.spec.resourceType).takesContents;
@@ -259,8 +262,13 @@ function ownedOnes(all: Teardowns) {
   return [...all.values()].filter((one): one is Teardown & { readonly owned: Owned } => one.owned !== null);
 }
 
-function isForeign({ item, owned }: Teardown): boolean {
-  return owned !== null && owned.stack !== stackName(item.stack);
+function isForeign(one: Teardown): boolean {
+  return one.owned !== null && one.owned.stack !== stackName(one.item.stack) && !isLeft(one);
+}
+
+/** The stack has given up its claim, and another one still has the resource. */
+function isLeft({ item, owned }: Teardown): boolean {
+  return owned?.sharing?.former.includes(stackName(item.stack)) === true;
 }
 
 function unowned({ item, tombstone }: Teardown): IntendedVerdict {

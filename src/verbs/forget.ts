@@ -1,7 +1,7 @@
 import { Journal, type JournalPorts, requireWritable } from '../apply/journal.ts';
 import { type Code, DiagnosticError, diagnostic } from '../core/diagnostics.ts';
 import type { ProviderFact } from '../core/log/facts.ts';
-import type { Owned } from '../core/log/fold.ts';
+import { claimsOn, type Owned } from '../core/log/fold.ts';
 import { digestOf } from '../core/values/value.ts';
 import type { LogState } from '../eventlog/event-log.ts';
 import { claimantsOf } from '../ownership/claims.ts';
@@ -40,9 +40,11 @@ export async function forget(ports: ForgetPorts, request: ForgetRequest): Promis
   requireWritable(ports, 'forget');
   const journal = new Journal(ports, { target, settings, digest: confirm });
   return await journal.locked([preview.owned.stack], async () => {
-    const owned = ownedEntry(ports, await log.read(target), request);
+    const state = await log.read(target);
+    const owned = ownedEntry(ports, state, request);
     if (forgetDigest(target, owned) !== confirm) throw stale(owned);
-    const fact = forgottenFact(owned, journal.executionId, confirm);
+    const hasRivals = claimsOn(state.model.owned.get(owned.urn)).some(({ stack }) => stack !== owned.stack);
+    const fact = { ...forgottenFact(owned, journal.executionId, confirm), ...(hasRivals && { shared: true }) };
     await journal.record([fact]);
     return { digest: confirm, owned, fact, head: await log.head(), already: false };
   });
@@ -52,8 +54,9 @@ export async function forget(ports: ForgetPorts, request: ForgetRequest): Promis
 async function previewOf(ports: ForgetPorts, request: ForgetRequest): Promise<ForgetResult> {
   const state = await ports.log.read(request.target);
   const { model, head } = state;
+  const written = request.confirm === null ? [] : await state.factsOf(request.confirm);
   for (const urn of new Ownership(ports.catalogues, model).spellingsOf(request.urn)) {
-    const fact = model.tombstones.get(urn);
+    const fact = model.tombstones.get(urn) ?? written.find((one) => one.urn === urn && one.shared === true);
     if (fact?.forgotten !== true || fact.digest !== request.confirm) continue;
     const owned = {
       urn,
@@ -74,7 +77,8 @@ function ownedEntry({ catalogues }: ForgetPorts, state: LogState, request: Forge
   const owned = new Ownership(catalogues, state.model).entryOf(urn, stack);
   if (owned === null)
     throw cannotForget('NOT_OURS', request, `no stack owns ${urn}.`, 'infra log owned lists what is owned');
-  if (stack !== null && owned.stack !== stack && !claimantsOf(state, owned.urn).includes(stack)) {
+  const claimants = [...claimsOn(owned).map((claim) => claim.stack), ...claimantsOf(state, owned.urn)];
+  if (stack !== null && !claimants.includes(stack)) {
     const detail = `${owned.urn} is owned by stack ${JSON.stringify(owned.stack)}, and --stack says ${stack}.`;
     throw cannotForget('NOT_OURS', owned, detail);
   }

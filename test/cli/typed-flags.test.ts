@@ -51,7 +51,7 @@ test.each([
   ['--stack preview-17', ['FLAG_UNUSED']],
   ['--reconcile adopt', ['FLAG_UNUSED']],
   ['--include-found', ['FLAG_UNUSED']],
-  ['--take-over dev', ['FLAG_UNUSED']],
+  ['--take-over dev', []],
   ['--stack prod --reconcile enforce --include-found --prune', []],
 ])('plan %s of an enforced playbook of prod gives %j', async (flags, codes) => {
   const { code, plan } = await (await open({ stack: 'prod' })).plan(...flags.split(' '));

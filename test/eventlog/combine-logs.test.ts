@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { ProviderFact } from '../../src/core/log/facts.ts';
-import { foldFacts } from '../../src/core/log/fold.ts';
+import { claimsOn, foldFacts, type OwnershipModel } from '../../src/core/log/fold.ts';
 import { combineLogs, combineModels } from '../../src/eventlog/fold/combine-logs.ts';
 import { startMarkedFold } from '../../src/eventlog/fold/fold-log.ts';
 import type { InspectableLog } from '../../src/eventlog/history.ts';
@@ -22,11 +22,20 @@ function folded(rows: readonly Recorded[]) {
   return fold;
 }
 
+/** Of the other stacks' claims, only their stacks are compared: a claim can't inherit from a log that it has not seen. */
+function byClaimants(model: OwnershipModel) {
+  const owned = [...model.owned].map(([urn, entry]) => {
+    const { sharing: _sharing, protect: _protect, ...own } = entry;
+    return [urn, { ...own, stacks: claimsOn(entry).map(({ stack }) => stack) }];
+  });
+  return { ...plain(model), owned: Object.fromEntries(owned) };
+}
+
 test('logs without timestamps fold like their concatenation', () => {
   fc.assert(
     fc.property(fc.array(fc.array(facts, { maxLength: 6 }), { minLength: 1, maxLength: 3 }), (logs) => {
-      const together = plain(combineModels(logs.map((log) => folded(log.map((fact) => [fact, null])))).model);
-      const inOne = plain(foldFacts(logs.flat()));
+      const together = byClaimants(combineModels(logs.map((log) => folded(log.map((fact) => [fact, null])))).model);
+      const inOne = byClaimants(foldFacts(logs.flat()));
       // Protection inherited through a rename across logs counts as its log's newest, so the order may differ.
       const inherits = logs.flat().some(({ renamed_from }) => renamed_from !== undefined);
       expect({ ...together, ...(inherits ? { newestLast: inOne.newestLast } : {}) }).toEqual(inOne);

@@ -73,7 +73,7 @@ export const VERDICTS = ['in_sync', 'missing', 'modified', 'untracked', 'not_man
 export type Verdict = (typeof VERDICTS)[number];
 
 /** A fact that a step records without writing to the cloud. */
-export type RecordKind = 'own' | 'protect' | 'tombstone' | 'rename';
+export type RecordKind = 'own' | 'protect' | 'tombstone' | 'rename' | 'release';
 export type PlanVerb = 'plan' | 'apply' | 'adopt' | 'destroy';
 
 export interface PlanStep extends FieldDetails {

@@ -36,6 +36,11 @@ export interface ProviderFact {
   /** The name of the caller's credential. */
   readonly credential?: string;
   readonly forgotten?: boolean;
+  /**
+   * The fact is about its stack's claim alone, and other stacks' claims stay as they are. With `forgotten`, an `origin`
+   * says that a destroy or prune left the resource to them, so its making still counts. Releases up to 0.3.0 wrote none.
+   */
+  readonly shared?: boolean;
   readonly renamed_to?: string;
   readonly renamed_from?: string;
   /** The URNs of resources to delete only after this one. They enter no digest. */

@@ -20,12 +20,16 @@ export function withoutMovedValues(model: OwnershipModel, steps: readonly Step[]
 /** An entry without a moved value is returned as it is. */
 export function hideMovedValues(entries: readonly Owned[], steps: readonly Step[]): readonly Owned[] {
   let finder: MoveFinder | undefined;
-  return entries.map((owned) => {
+  const hidden = (owned: Owned): Owned => {
     const applied = namedValuesIn(owned.lastDesired);
     if (applied.length === 0) return owned;
     finder ??= new MoveFinder(steps);
     const moved = finder.movedAmong(applied, owned);
     return moved.length === 0 ? owned : { ...owned, lastDesired: hideAt(owned.lastDesired, moved) };
+  };
+  return entries.map((owned) => {
+    const { sharing } = owned;
+    return sharing ? { ...hidden(owned), sharing: { ...sharing, rivals: sharing.rivals.map(hidden) } } : hidden(owned);
   });
 }
 

@@ -4,7 +4,7 @@ import type { Mark } from '../event-log.ts';
 import type { Checkpoint } from './fold-log.ts';
 
 /** Raise this when the stored fields or the reading of rows change. */
-export const CHECKPOINT_FORMAT = 9;
+export const CHECKPOINT_FORMAT = 10;
 const BATCH = 512;
 
 type Resources = Pick<Checkpoint, 'model' | 'marks'>;
@@ -12,7 +12,7 @@ type Resources = Pick<Checkpoint, 'model' | 'marks'>;
 /** Everything about one URN. Records are stored as lists, which are half the size and faster to parse. */
 type Item = readonly [
   urn: string,
-  owned: ReturnType<typeof packOwned> | null,
+  owned: ReturnType<typeof packEntry> | null,
   tombstone: ProviderFact | null,
   protection: boolean | null,
   mark: ReturnType<typeof packMark> | null,
@@ -25,7 +25,7 @@ export function* encodeResources({ model: { owned, tombstones, protection }, mar
     const mark = marks.get(urn);
     return [
       urn,
-      resource ? packOwned(resource) : null,
+      resource ? packEntry(resource) : null,
       tombstones.get(urn) ?? null,
       protection.get(urn) ?? null,
       mark ? packMark(mark) : null,
@@ -42,7 +42,7 @@ export function decodeResources(lines: Iterable<string>): Resources {
   const { model } = startFold();
   const marks = new Map<string, Mark>();
   const add = ({ 0: urn, 1: owned, 2: tombstone, 3: isProtected, 4: mark }: Item): void => {
-    if (owned !== null) model.owned.set(urn, unpackOwned(urn, owned));
+    if (owned !== null) model.owned.set(urn, unpackEntry(urn, owned));
     if (tombstone !== null) model.tombstones.set(urn, tombstone);
     if (isProtected !== null) model.protection.set(urn, isProtected);
     if (mark !== null) marks.set(urn, unpackMark(mark));
@@ -51,10 +51,21 @@ export function decodeResources(lines: Iterable<string>): Resources {
   return { model, marks };
 }
 
+function packEntry(owned: Owned) {
+  const { sharing } = owned;
+  return [packOwned(owned), sharing ? { ...sharing, rivals: sharing.rivals.map(packOwned) } : null] as const;
+}
+
+function unpackEntry(urn: string, { 0: own, 1: sharing }: ReturnType<typeof packEntry>): Owned {
+  const owned = unpackOwned(urn, own);
+  if (sharing === null) return owned;
+  return { ...owned, sharing: { ...sharing, rivals: sharing.rivals.map((rival) => unpackOwned(urn, rival)) } };
+}
+
 function packOwned(owned: Owned) {
   const identity = [owned.stack, owned.provider, owned.service, owned.resourceType, owned.resourceId] as const;
   const { lastDesired, lastExecutionId, origin, began, credential, step, playbook } = owned;
-  const optional = [owned.memory ?? null, owned.dependsOn ?? null] as const;
+  const optional = [owned.memory ?? null, owned.dependsOn ?? null, owned.protect ?? null] as const;
   return [...identity, lastDesired, lastExecutionId, origin, began, credential, step, playbook, ...optional] as const;
 }
 
@@ -75,12 +86,24 @@ function unpackOwned(urn: string, fields: ReturnType<typeof packOwned>): Owned {
     playbook: fields[11],
     memory: fields[12] ?? undefined,
     dependsOn: fields[13] ?? undefined,
+    protect: fields[14] ?? undefined,
   };
 }
 
 function packMark(mark: Mark) {
   const { ownedSince, decidedAt, protectedAt, asserted, ended, forgottenBy, protectedLike, claims, contested } = mark;
-  return [ownedSince, decidedAt, protectedAt, asserted, ended, forgottenBy, protectedLike, claims, contested] as const;
+  return [
+    ownedSince,
+    decidedAt,
+    protectedAt,
+    asserted,
+    ended,
+    forgottenBy,
+    protectedLike,
+    claims,
+    contested,
+    mark.left,
+  ] as const;
 }
 
 function unpackMark(fields: ReturnType<typeof packMark>): Mark {
@@ -94,12 +117,13 @@ function unpackMark(fields: ReturnType<typeof packMark>): Mark {
     protectedLike: shared(fields[6]),
     claims: shared(fields[7]),
     contested: shared(fields[8]),
+    left: shared(fields[9]),
   };
 }
 
-const NONE: readonly string[] = [];
+const NONE: readonly never[] = [];
 
 /** Most lists are empty. Sharing one saves memory and garbage collection. */
-function shared(list: readonly string[]): readonly string[] {
+function shared<T>(list: readonly T[]): readonly T[] {
   return list.length === 0 ? NONE : list;
 }

@@ -1,5 +1,15 @@
 import type { ProviderFact } from '../../core/log/facts.ts';
-import { contest, type Owned, startFold } from '../../core/log/fold.ts';
+import {
+  claimsOn,
+  contest,
+  jointProtection,
+  type Owned,
+  originOf,
+  startFold,
+  withClaims,
+  withOwnProtection,
+  withoutClaim,
+} from '../../core/log/fold.ts';
 import type { LogState, Mark } from '../event-log.ts';
 import type { InspectableLog } from '../history.ts';
 import { NO_MARK } from './fold-log.ts';
@@ -49,7 +59,9 @@ export function combineModels(logs: readonly MarkedModel[]): Required<MarkedMode
   for (const { model, marks } of logs) {
     const { owned, tombstones } = model;
     for (const urn of new Set([...owned.keys(), ...tombstones.keys()])) {
-      const next = { owned: owned.get(urn), tombstone: tombstones.get(urn), mark: marks?.get(urn) ?? UNTIMED };
+      const entry = owned.get(urn);
+      const mark = marks?.get(urn) ?? UNTIMED;
+      const next = { owned: entry && withOwnProtection(entry, model), tombstone: tombstones.get(urn), mark };
       const known = statements.get(urn);
       if (known === undefined) statements.set(urn, next);
       else if (isNewer(known.mark.decidedAt, next.mark.decidedAt)) statements.set(urn, compose(next, known));
@@ -60,11 +72,16 @@ export function combineModels(logs: readonly MarkedModel[]): Required<MarkedMode
   const { model } = startFold();
   const marks = new Map<string, Mark>();
   for (const [urn, { owned, tombstone, mark }] of statements) {
-    if (owned !== undefined) model.owned.set(urn, owned);
+    if (owned !== undefined) model.owned.set(urn, owned.sharing ? owned : { ...owned, protect: undefined });
     else if (tombstone !== undefined) model.tombstones.set(urn, tombstone);
     marks.set(urn, { ...mark, protectedAt: protection.get(urn)?.at ?? mark.protectedAt });
   }
   for (const [urn, { isProtected }] of protection) model.protection.set(urn, isProtected);
+  for (const owned of [...model.owned.values()].filter(({ sharing }) => sharing?.isStated)) {
+    const protect = jointProtection(claimsOn(owned));
+    if (protect === undefined) model.protection.delete(owned.urn);
+    else model.protection.set(owned.urn, protect);
+  }
   return { model, marks };
 }
 
@@ -77,19 +94,28 @@ function compose(older: Statement, newer: Statement): Statement {
   const mark = composeMarks(older.mark, newer.mark);
   if (older.owned === undefined || endsClaimOf(older.owned.stack, newer.mark)) return { ...newer, mark };
   const { ownedSince, decidedAt } = older.mark;
-  if (newer.owned === undefined) return { ...older, mark: { ...mark, ownedSince, decidedAt } };
-  const owned = inheriting(newer.owned, older.owned);
+  const standing = newer.mark.left.reduce<Owned | undefined>(
+    (one, left) => one && withoutClaim(one, left),
+    older.owned,
+  );
+  if (newer.owned === undefined)
+    return { owned: standing, tombstone: newer.tombstone, mark: { ...mark, ownedSince, decidedAt } };
+  const claim = newer.owned.sharing?.isStated ? sharing(newer.owned, standing) : inheriting(newer.owned, older.owned);
+  const owned = standing === undefined ? claim : withClaims(standing, claim, newer.owned.origin !== null);
   return { ...newer, owned, mark: owned.stack === older.owned.stack ? { ...mark, ownedSince } : mark };
 }
 
 function composeMarks(older: Mark, newer: Mark): Mark {
   const union = (first: readonly string[], second: readonly string[]) => [...new Set([...first, ...second])];
-  const standing = older.claims.filter((stack) => !endsClaimOf(stack, newer));
+  const standing = older.claims.filter(
+    (stack) => !endsClaimOf(stack, newer) && !newer.left.some((one) => one.stack === stack),
+  );
   return {
     ...newer,
     ...contest({ claims: union(standing, newer.claims), contested: union(older.contested, newer.contested) }),
     asserted: older.asserted || newer.asserted,
     ended: older.ended || newer.ended,
+    left: [...older.left, ...newer.left],
     forgottenBy: older.asserted || older.ended ? older.forgottenBy : union(older.forgottenBy, newer.forgottenBy),
   };
 }
@@ -97,6 +123,14 @@ function composeMarks(older: Mark, newer: Mark): Mark {
 /** An older log's claim stands unless the newer log ended ownership, or that same stack forgot the resource. */
 function endsClaimOf(stack: string, newer: Mark): boolean {
   return newer.ended || newer.forgottenBy.includes(stack);
+}
+
+/** A shared claim inherits only from its own stack's claim in the older log. */
+function sharing(newer: Owned, older: Owned | undefined): Owned {
+  const own = claimsOn(older).find(({ stack }) => stack === newer.stack);
+  if (own === undefined) return { ...newer, resourceId: newer.resourceId ?? older?.resourceId ?? null };
+  const origin = originOf(newer) === 'found' ? originOf(own) : newer.origin;
+  return { ...inheriting(newer, own), origin, protect: newer.protect ?? own.protect };
 }
 
 function inheriting(newer: Owned, older: Owned): Owned {

@@ -2,10 +2,11 @@ import { type Diagnostic, diagnostic, shortList } from '../../core/diagnostics.t
 import type { ProviderFact } from '../../core/log/facts.ts';
 import {
   assertsOwnership,
+  endsOneClaim,
   endsOwnership,
   foldClaims,
   foldFact,
-  forgetsAnother,
+  type Leaving,
   type MutableModel,
   NO_CLAIMS,
   startFold,
@@ -201,9 +202,14 @@ export const NO_MARK: Mark = {
   asserted: false,
   ended: false,
   forgottenBy: [],
+  left: [],
   protectedLike: [],
   ...NO_CLAIMS,
 };
+
+function leavingOf({ stack, origin = 'found', shared = false }: ProviderFact): Leaving {
+  return { stack, origin, shared };
+}
 
 /** Folds facts into `model`, and keeps each URN's mark up to date. */
 export function startMarkedFold(model = startFold().model, marks = new Map<string, Mark>()) {
@@ -219,12 +225,16 @@ export function startMarkedFold(model = startFold().model, marks = new Map<strin
       if (before?.stack !== fact.stack) mark.ownedSince = firstAt;
       mark.decidedAt = at;
       mark.asserted = true;
-    } else if (endsOwnership(fact) && !forgetsAnother(fact, before)) {
+    } else if (endsOwnership(fact) && !endsOneClaim(fact, before)) {
       mark.ownedSince = null;
       mark.decidedAt = at;
       // Forgetting a resource whose owner this log never knew ends only that stack's claim in older logs.
       mark.ended ||= mark.asserted || fact.forgotten !== true;
       if (!mark.ended) mark.forgottenBy = [...new Set([...mark.forgottenBy, fact.stack])];
+    }
+    if (endsOwnership(fact) && (fact.forgotten === true || fact.shared === true)) {
+      mark.left = [...mark.left.filter(({ stack }) => stack !== fact.stack), leavingOf(fact)];
+      if (before?.stack === fact.stack) mark.ownedSince = model.owned.has(fact.urn) ? at : null;
     }
     marks.set(fact.urn, withProtection(mark, fact, at));
   };

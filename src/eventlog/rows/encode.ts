@@ -20,6 +20,7 @@ const FACT_KEYS = [
   'credential',
   'playbook',
   'forgotten',
+  'shared',
   'renamed_to',
   'renamed_from',
   'desired',

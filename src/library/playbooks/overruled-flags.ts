@@ -62,16 +62,16 @@ function unusedReconcile({ flags, command, catalogues }: Call, { playbook, optio
   return withoutEffect(flags, ['reconcile'], 'here: the playbook sets another mode for every step');
 }
 
-/** These flags only permit a delete or an adoption. */
+/** These flags only permit a delete or a take-over. */
 function unusedPermissions({ flags, command, catalogues }: Call, { playbook, options }: Loaded): readonly Diagnostic[] {
   if (command !== 'plan' && command !== 'apply') return [];
   if (options.prune ?? playbook.prune) return [];
   const mayReplace = flags.replaces.length > 0 || playbook.steps.some(({ replace }) => replace);
   const found = mayReplace ? [] : withoutEffect(flags, ['includeFound'], 'without --prune');
   if (flags.takeOver === null) return found;
-  const adopts = stepsOfKind(catalogues, playbook, 'ensure').some((step) => reconcileOf(step, options) === 'adopt');
-  if (adopts || stepsOfKind(catalogues, playbook, 'delete').length > 0) return found;
-  return [...found, ...withoutEffect(flags, ['takeOver'], 'here: no step adopts or deletes')];
+  if (stepsOfKind(catalogues, playbook, 'ensure').length + stepsOfKind(catalogues, playbook, 'delete').length > 0)
+    return found;
+  return [...found, ...withoutEffect(flags, ['takeOver'], 'here: no step ensures or deletes')];
 }
 
 function stepsOfKind(catalogues: Catalogues, { steps }: Playbook, kind: ActionSpec['kind']): readonly Step[] {

@@ -4,10 +4,11 @@ import { type Code, type Diagnostic, diagnostic, hasErrors, isError } from '../.
 import { groupBy } from '../../core/graph.ts';
 import type { Observation, PresentObservation } from '../../core/steps/resource.ts';
 import { displayObject, isJsonObject, jsonEquals } from '../../core/values/value.ts';
+import { rivalsOf, twoOwnersWarning } from '../../ownership/claims.ts';
 import { namesakeOf } from '../../ownership/identity.ts';
 import type { PlanContext } from '../context.ts';
 import { guardDeletion } from '../deletion/deletion-guards.ts';
-import { isAdopted, owningStacks } from '../facts/step-facts.ts';
+import { isAdopted, otherClaims, owningStacks } from '../facts/step-facts.ts';
 import type { IntendedVerdict, PreparedStep } from '../prepare/link.ts';
 import { isNamed, type Prepared } from '../prepare/prepare.ts';
 import type { StepRun } from '../step-run.ts';
@@ -36,6 +37,9 @@ export function decideStep(context: PlanContext, run: StepRun, sight: IntentEvid
     return;
   }
 
+  const { takeOver } = prepared.options;
+  if (takeOver !== null && run.kind === 'ensure')
+    run.takenClaims = otherClaims(run).filter(({ stack }) => stack === takeOver);
   if (item.verdict?.kind === 'unowned') decideUnowned(run, seen, item.verdict);
   else if (run.kind === 'delete') decideDelete(prepared, run, seen);
   else if (item.reconcile === 'adopt') decideAdopt(prepared, run, seen);
@@ -92,9 +96,17 @@ function decideFailed(run: StepRun, { reason, isRepairable }: Failure, warnings:
     const hint = "If that fails too, look at the resource's logs.";
     run.decide('update', diagnostic('FAILED_STATE', `${reason} The update deploys it again.`, { hint }), ...others);
   } else if (run.item.reconcile !== 'report') {
-    const hint = `Mend it with the cloud's own tools, or plan with --replace ${quoteArgument(run.address)} (apply protect: false first if it holds data). To apply the steps that need it meanwhile, give it reconcile: report.`;
+    const hint = `${wayOutOfFailure(run)} To apply the steps that need it meanwhile, give it reconcile: report.`;
     run.block(diagnostic('FAILED_STATE', `${reason} No update repairs that.`, { hint, severity: 'error' }), ...others);
   }
+}
+
+/** A failed resource may take no update, so nothing can turn its deletion protection off. */
+function wayOutOfFailure({ ownership, item, live, address, urn }: StepRun): string {
+  const guard = ownership.guardOf(item.spec, live?.resource);
+  if (guard === null)
+    return `Mend it with the cloud's own tools, or plan with --replace ${quoteArgument(address)} (apply protect: false first if it holds data).`;
+  return `It can't be replaced while ${guard} is on, and the cloud may refuse to turn that off now. Give the resource another name and apply that. Then have the failed one deleted in the cloud, and give it up: \`infra forget ${urn}\`.`;
 }
 
 /** The resource of a stopped container can't be read. If the playbook asks nothing new of it, other steps go on. */
@@ -145,10 +157,8 @@ function decideEnsure(run: StepRun, seen: Observation): void {
   presumeUnchanged(run, seen);
   const namesake = namesakeWarning(run, 'which this step manages from now on');
   if (namesake !== null) run.note(namesake);
-  const other = owningStacks(run).find((stack) => stack !== run.stack);
-  if (other === undefined) return;
-  const detail = `stack ${JSON.stringify(other)} owns this resource too. Two stacks that manage one resource will undo each other's changes.`;
-  run.note(diagnostic('OTHER_STACK', detail));
+  const other = otherClaims(run).find((claim) => !run.takenClaims.includes(claim));
+  if (other !== undefined) run.note(twoOwnersWarning(other.stack));
 }
 
 function decideDelete({ verb, options }: Prepared, run: StepRun, seen: Observation): void {
@@ -163,8 +173,11 @@ function decideDelete({ verb, options }: Prepared, run: StepRun, seen: Observati
   }
   compareWithLive(run, seen);
   const owners = owningStacks(run);
-  const other = owners.find((stack) => stack !== options.takeOver);
-  if (run.change !== 'delete' || other === undefined || owners.includes(run.stack)) return;
+  const entry = run.ownership.entryOf(run.urn ?? '', run.stack);
+  const rivals = entry === null ? [] : rivalsOf(run.ownership, entry).map(({ stack }) => stack);
+  const others = [...(owners.includes(run.stack) ? [] : owners), ...rivals];
+  const other = others.find((stack) => stack !== options.takeOver && stack !== run.stack);
+  if (run.change !== 'delete' || other === undefined) return;
   const hint = `Delete it in that stack, or give it up there (infra forget). --take-over ${quoteArgument(other)} deletes it from here.`;
   const detail = `stack ${JSON.stringify(other)} owns it, so this one does not delete it.`;
   run.block(diagnostic('NOT_OURS', detail, { hint }));
@@ -202,7 +215,8 @@ function decideAdopt(prepared: Prepared, run: StepRun, seen: Observation): void 
     const known = item.step.knownDesired === null ? null : run.recorded;
     run.diff = diffFields(isJsonObject(known) ? known : run.desired, seen.actual, item.declaration.fields);
     // An exec step keeps its change, so that its `confirm` still matches when it runs again.
-    run.decide(isAdopted(run) && prepared.verb !== 'exec' ? 'none' : 'adopt', ...seen.warnings);
+    const isDone = isAdopted(run) && run.takenClaims.length === 0;
+    run.decide(isDone && prepared.verb !== 'exec' ? 'none' : 'adopt', ...seen.warnings);
   }
 }
 

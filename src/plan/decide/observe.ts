@@ -115,12 +115,17 @@ async function followVerdict(context: PlanContext, run: StepRun, { opened, depen
   } else {
     run.decide(verdict?.kind === 'kept' ? 'delete' : 'none');
     if (verdict?.kind === 'gone') run.present = false;
+    if (verdict?.kind === 'shared') run.note(staysForOthers(verdict.text));
     noteOpenIntent(run);
     if (verdict?.kind === 'kept' && opened.kind === 'unusable') run.note({ ...opened.why, severity: 'error' });
   }
   // A step with nothing to do still passes a block on, so that its container is not deleted either.
   const blocker = run.change === 'none' ? blockingDependency(run, dependencies) : null;
   if (blocker !== null) run.block(blocker, ...run.diagnostics);
+}
+
+function staysForOthers(text: string): Diagnostic {
+  return diagnostic('OTHER_STACK', `It is not deleted: it is ${text}.`, { severity: 'note' });
 }
 
 /** A dependency that is blocked, or that is held although this step needs its resource or its result. */

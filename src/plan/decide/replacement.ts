@@ -146,6 +146,8 @@ async function whyRetained({ prepared, open, sessionOf }: PlanContext, run: Step
   if (reason === undefined) return [];
   const detail = `A replacement deletes the resource, but destroy would keep it: ${reason.text}.`;
   if (reason.hint !== undefined) return [diagnostic('PROTECTED', detail, { hint: reason.hint })];
+  if (reason.kind === 'shared')
+    return [diagnostic('NOT_OURS', detail, { hint: 'Apply with --take-over for that stack first. Then replace it.' })];
   if (reason.kind === 'found') return [diagnostic('NOT_OURS', detail, { hint: 'Adopt it, or pass --include-found.' })];
   if (reason.kind === 'needed')
     return [diagnostic('NOT_REPLACEABLE', detail, { hint: `It is ${reason.text}. ${RENAME}` })];

@@ -1,6 +1,6 @@
 import { type Diagnostic, diagnostic, isError, shortList } from '../../core/diagnostics.ts';
 import { closureOf, topologicalOrder } from '../../core/graph.ts';
-import type { Owned, OwnershipModel } from '../../core/log/fold.ts';
+import { claimsOn, type Owned, type OwnershipModel } from '../../core/log/fold.ts';
 import { displayObject } from '../../core/values/value.ts';
 import type { PlanContext } from '../context.ts';
 import { graphOf, type PreparedStep } from '../prepare/link.ts';
@@ -93,7 +93,7 @@ function contentsWarnings(context: PlanContext, run: StepRun): readonly Diagnost
   if (urn === null) return [];
   const { ownership } = context;
   const contents = contentsOf(run);
-  const theirs = contents.filter((owned) => owned.stack !== stack);
+  const theirs = contents.flatMap(claimsOn).filter((owned) => owned.stack !== stack);
   const ours = contents.filter((owned) => owned.stack === stack && !hasStep(context, owned));
   const listed = (all: readonly Owned[]) => shortList(all.map((owned) => `${owned.urn} (stack ${owned.stack})`));
   const warnings: Diagnostic[] = [];

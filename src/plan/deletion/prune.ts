@@ -77,6 +77,8 @@ export async function pruneSteps(context: Planning, undeclared: Undeclared, plan
   const { retained, gone } = await retainedUnlessGone(deletion, read);
   const kept = pruned.flatMap(({ owned, item }) => {
     const reason = retained.get(ownership.keyOf(owned.urn));
+    if (reason?.kind === 'shared' && item.held === null)
+      return [{ ...item, verdict: { kind: 'shared', claim: owned, text: reason.text } } as const];
     return reason === undefined ? [] : [keptStep(item, reason, undeletable.get(owned.urn) === UNNAMED)];
   });
   const going = pruned

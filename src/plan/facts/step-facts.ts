@@ -1,7 +1,7 @@
 import { managedFields, withDroppedKeys } from '../../core/changes/diff.ts';
 import { CHANGE_TRAITS, type RecordKind } from '../../core/documents/plan.ts';
 import type { FactOutcome, Origin, ProviderFact } from '../../core/log/facts.ts';
-import { altersFold, type Owned, originOf, stackName } from '../../core/log/fold.ts';
+import { altersFold, claimsOn, type Owned, originOf, recordedProtection, stackName } from '../../core/log/fold.ts';
 import type { Declaration } from '../../core/steps/resource.ts';
 import { localAddress } from '../../core/steps/step.ts';
 import { displayObject, isJsonObject, type Json, type JsonObject, jsonEquals } from '../../core/values/value.ts';
@@ -36,12 +36,32 @@ export function stepFact(run: StepRun, outcome: FactOutcome, overrides: FactOver
     ...(resourceId === null ? {} : { resource_id: resourceId }),
     ...(origin === null ? {} : { origin }),
     ...(step.protect === null || run.kind === 'delete' ? {} : { protect: step.protect }),
+    ...(run.kind !== 'delete' && isShared(run) ? { shared: true } : {}),
     step: localAddress(step),
     ...(step.auth?.credential == null ? {} : { credential: step.auth.credential }),
     ...(playbook === '' ? {} : { playbook }),
     ...(spec.generic === undefined || run.kind === 'delete' ? {} : { memory: run.live?.comparison?.memory ?? {} }),
     ...(dependsOn.length === 0 ? {} : { depends_on: dependsOn }),
   };
+}
+
+/** Whether another stack still has, or had, a part in this very resource once the step's take-over is done. */
+function isShared(run: StepRun): boolean {
+  const entries = entriesOfStep(run).filter((entry) => namesakeOf(entry, run.observation) === null);
+  const staying = (entry: Owned) => claimsOn(entry).filter((claim) => !run.takenClaims.includes(claim));
+  return entries.some((entry) =>
+    staying(entry).some(({ stack }) => stack !== run.stack || entry.sharing !== undefined),
+  );
+}
+
+/** The origin that a claim passes on when it ends. Null if neither its stack nor a former one made the resource. */
+function madeOrigin(claim: Owned): Origin | null {
+  if (originOf(claim) === 'found' && claim.sharing?.wasMade !== true) return null;
+  return claim.origin === 'adopted' ? 'adopted' : 'created';
+}
+
+function takenOrigin({ takenClaims, observation }: StepRun): Origin | null {
+  return takenClaims.flatMap((claim) => (namesakeOf(claim, observation) ? [] : (madeOrigin(claim) ?? [])))[0] ?? null;
 }
 
 /** The fact that a write will lead to if it succeeds. Its intent carries it, so that a later run can record it. */
@@ -52,7 +72,8 @@ export function intendedFact(run: StepRun, resourceId = run.liveId): ProviderFac
 
 function originAfterWrite(run: StepRun): Origin | null {
   if (CHANGE_TRAITS[run.change].makesResource) return 'created';
-  const ours = ownEntry(run);
+  const [taken, ours] = [takenOrigin(run), ownEntry(run)];
+  if (taken !== null) return taken;
   if (ours !== null) return originOf(ours);
   // A step that names an id chose this resource on purpose.
   return run.item.step.resourceId === null ? 'found' : 'adopted';
@@ -64,6 +85,11 @@ function ownEntry({ owned, stack, observation }: StepRun): Owned | null {
 }
 
 export function factsOfWrite(run: StepRun, result: WriteResult): readonly ProviderFact[] {
+  const facts = ownFactsOfWrite(run, result);
+  return facts.length === 0 ? [] : [...takeOverFacts(run), ...facts];
+}
+
+function ownFactsOfWrite(run: StepRun, result: WriteResult): readonly ProviderFact[] {
   if (result.kind === 'stale') return [];
   const learned = result.kind === 'noop' || result.memory === undefined ? {} : { memory: result.memory };
   // If only some of a step's requests succeeded, the next run needs their effect to find the resource.
@@ -96,20 +122,26 @@ export function factsWithoutWrite(run: StepRun): readonly ProviderFact[] {
   if (run.change === 'adopt') return adoption(run);
   if (run.change === 'blocked') return protectionOfFailed(run);
   if (run.change !== 'none') return [];
+  if (item.verdict?.kind === 'shared') return item.verdict.claim === null ? [] : release(run, item.verdict.claim);
   if (run.kind === 'delete') return tombstone(run);
   if (item.reconcile === 'adopt') return newProtection(run);
   const desired = run.live?.asRecorded ?? displayObject(run.desired);
-  const fact = stepFact(run, 'noop', { desired, origin: ownEntry(run) === null ? 'found' : null });
+  const fact = stepFact(run, 'noop', {
+    desired,
+    origin: takenOrigin(run) ?? (ownEntry(run) === null ? 'found' : null),
+  });
+  if (run.takenClaims.length > 0) return [...takeOverFacts(run), ...withRename(run, fact)];
   return altersFold(ownership.model, fact) || formerEntries(run, fact).length > 0 ? withRename(run, fact) : [];
 }
 
 export function recordKind(run: StepRun): RecordKind | null {
   const fact = ownFact(run.facts);
   if (fact === null) return null;
-  if (fact.verb === 'delete') return 'tombstone';
+  if (fact.verb === 'delete') return fact.shared === true ? 'release' : 'tombstone';
   if (formerEntries(run, fact).length > 0) return 'rename';
   const { protect: _protect, ...rest } = fact;
-  return run.change === 'adopt' || altersFold(run.ownership.model, rest) ? 'own' : 'protect';
+  const isTaking = run.change === 'adopt' || run.takenClaims.length > 0;
+  return isTaking || altersFold(run.ownership.model, rest) ? 'own' : 'protect';
 }
 
 /** The fact about the step's own URN, among those that give up a former URN or another stack's claim. */
@@ -125,23 +157,38 @@ function tombstone(run: StepRun): readonly ProviderFact[] {
   return owned !== undefined || formerEntries(run, fact).length > 0 ? withRename(run, fact) : [];
 }
 
-/** Under `--take-over`, the other stack gives the resource up first. */
 function adoption(run: StepRun): readonly ProviderFact[] {
   const adopted = stepFact(run, 'adopted', { verb: 'adopt', desired: adoptedDesired(run), origin: 'adopted' });
-  const foreign = entriesOf(run, adopted).filter(({ stack }) => stack !== run.stack);
-  const givenUp = foreign.map(({ urn, stack, resourceId, lastDesired }): ProviderFact => {
-    const desired = urn === adopted.urn ? displayObject(run.desired) : lastDesired;
-    const { protect: _protect, ...fact } = stepFact(run, 'absent', { verb: 'delete', urn, resourceId, desired });
-    return { ...fact, stack, forgotten: true };
+  return [...takeOverFacts(run), ...withRename(run, adopted)];
+}
+
+/** Under `--take-over`, the other stack gives the resource up first. */
+function takeOverFacts(run: StepRun): readonly ProviderFact[] {
+  return run.takenClaims.map((claim) => {
+    const desired = claim.urn === run.urn ? displayObject(run.desired) : claim.lastDesired;
+    const hasRivals = claimsOn(run.ownership.model.owned.get(claim.urn)).length > 1;
+    return givingUp(run, { ...claim, lastDesired: desired }, hasRivals);
   });
-  return [...givenUp, ...withRename(run, adopted)];
+}
+
+/** The stack leaves the resource to the other claimants. Each of their URNs learns whether it was made. */
+function release(run: StepRun, claim: Owned): readonly ProviderFact[] {
+  const origin = madeOrigin(claim);
+  const urns = new Set([...run.ownership.ownedAs(claim.urn).map(({ urn }) => urn), claim.urn]);
+  return [...urns].map((urn) => ({ ...givingUp(run, { ...claim, urn }, true), ...(origin && { origin }) }));
+}
+
+function givingUp(run: StepRun, { urn, stack, resourceId, lastDesired }: Owned, isShared: boolean): ProviderFact {
+  const ending = stepFact(run, 'absent', { verb: 'delete', urn, resourceId, desired: lastDesired });
+  const { protect: _protect, shared: _shared, ...fact } = ending;
+  return { ...fact, stack, forgotten: true, ...(isShared && { shared: true }) };
 }
 
 /** A resource that is adopted already gets a fact only if the step's `protect` is new. */
 function newProtection(run: StepRun): readonly ProviderFact[] {
   const { owned, ownership } = run;
   const { protect } = run.item.step;
-  if (owned === undefined || protect === null || ownership.model.protection.get(owned.urn) === protect) return [];
+  if (owned === undefined || protect === null || recordedProtection(ownership.model, owned.urn) === protect) return [];
   const { lastDesired: desired, resourceId } = owned;
   return [stepFact(run, 'adopted', { verb: 'adopt', desired, resourceId, origin: originOf(owned) })];
 }
@@ -150,7 +197,7 @@ function newProtection(run: StepRun): readonly ProviderFact[] {
 function protectionOfFailed(run: StepRun): readonly ProviderFact[] {
   const ours = run.kind === 'ensure' && run.live?.failure !== undefined ? ownEntry(run) : null;
   const { protect } = run.item.step;
-  if (ours === null || protect === null || run.ownership.model.protection.get(ours.urn) === protect) return [];
+  if (ours === null || protect === null || recordedProtection(run.ownership.model, ours.urn) === protect) return [];
   return [{ ...partialFact(run, ours.resourceId), outcome: 'noop', desired: ours.lastDesired }];
 }
 
@@ -185,9 +232,19 @@ export interface Author {
 
 /** The stacks that own the step's resource, under any URN. */
 export function owningStacks(run: StepRun): readonly string[] {
+  return entriesOfStep(run).map(({ stack }) => stack);
+}
+
+/** The other stacks' claims on the step's resource, newest first. */
+export function otherClaims(run: StepRun): readonly Owned[] {
+  return entriesOfStep(run)
+    .flatMap((entry) => claimsOn(entry).toReversed())
+    .filter(({ stack }) => stack !== run.stack);
+}
+
+function entriesOfStep(run: StepRun): readonly Owned[] {
   const { urn, desired, liveId } = run;
-  if (urn === null) return [];
-  return entriesOf(run, { urn, desired: displayObject(desired), resource_id: liveId }).map(({ stack }) => stack);
+  return urn === null ? [] : entriesOf(run, { urn, desired: displayObject(desired), resource_id: liveId });
 }
 
 type Subject = Pick<ProviderFact, 'urn' | 'desired'> & { readonly resource_id?: string | null };
@@ -217,7 +274,9 @@ export function withRename(author: Author, fact: ProviderFact): readonly Provide
   const { model } = author.ownership;
   const own = model.owned.get(fact.urn);
   const protect = fact.protect ?? (own === undefined ? undefined : model.protection.get(fact.urn));
-  const origin = (own?.stack === fact.stack ? originOf(own) : null) ?? originOf(first);
+  const origin =
+    (own?.stack === fact.stack ? originOf(own) : null) ??
+    (first.sharing?.wasMade ? madeOrigin(first) : originOf(first));
   const renamed: ProviderFact = {
     ...fact,
     ...(protect === undefined ? {} : { protect }),
@@ -227,6 +286,7 @@ export function withRename(author: Author, fact: ProviderFact): readonly Provide
   return [renamed, ...former.map((owned) => renamedAway(owned, fact))];
 }
 
+/** If the fact is `shared`, the other stacks' claims stay with the former URN. */
 function renamedAway({ urn, lastDesired }: Owned, fact: ProviderFact): ProviderFact {
   const { protect: _protect, origin: _origin, ...rest } = fact;
   return { ...rest, urn, verb: 'delete', outcome: 'absent', desired: lastDesired, renamed_to: fact.urn };

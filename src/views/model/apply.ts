@@ -7,7 +7,7 @@ import { outputsSection } from './outputs.ts';
 import { type PlanOptions, playbookPaths } from './plan.ts';
 import { preflightSummary } from './preflight.ts';
 import { stepResource } from './resources.ts';
-import { countDoubts, doubtAbout } from './step.ts';
+import { countDoubts, doubtAbout, staysForOthers } from './step.ts';
 import { undeclaredResources, undeclaredSection } from './undeclared.ts';
 import {
   type Detail,
@@ -143,11 +143,13 @@ function resultLine({ steps, summary, undeclared }: ApplyReport): string {
   const absent = steps.filter(isAbsentAdoption).length;
   const notStarted = steps.filter(isNotStarted).length;
   const doubted = steps.filter((step) => step.outcome === 'noop' && doubtAbout(step) !== null);
+  const left = steps.filter((step) => step.outcome === 'noop' && staysForOthers(step)).length;
   const counts = nonZero({
     changed: summary.changed,
     deleted: summary.deleted,
     adopted: summary.adopted,
-    'already as declared': summary.noop - doubted.length,
+    'already as declared': summary.noop - doubted.length - left,
+    'left to another stack': left,
     ...countDoubts(doubted),
     'already gone': summary.absent - absent,
     read: summary.read,

@@ -1,5 +1,5 @@
 import { type AppliedStep, isPending, type Outcome } from '../../core/documents/plan.ts';
-import { doubtAbout } from './step.ts';
+import { doubtAbout, staysForOthers } from './step.ts';
 import { verbOf } from './words.ts';
 
 /** The sections of an apply report: done, unchanged, not done, uncertain or still running. */
@@ -47,6 +47,7 @@ export function doneWords(step: AppliedStep): string {
   if (isAbsentAdoption(step)) return 'not there, not adopted';
   if (isNotStarted(step)) return 'not started';
   if (isUnrecorded(step)) return 'uncertain: sent, but not recorded';
+  if (step.outcome === 'noop' && staysForOthers(step)) return 'left to another stack';
   const doubt = step.outcome === 'noop' ? doubtAbout(step) : null;
   if (doubt !== null) return doubt;
   return SHOWN_AS[step.outcome].words ?? verbOf(step.outcome === 'deleted' ? 'delete' : step.change, step.words).done;

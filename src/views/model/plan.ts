@@ -7,7 +7,7 @@ import { spellingCount } from './diff.ts';
 import { outputsSection } from './outputs.ts';
 import { preflightSummary } from './preflight.ts';
 import { stepResource } from './resources.ts';
-import { countDoubts, doubtAbout, stepEntry, stopsWorkloads } from './step.ts';
+import { countDoubts, doubtAbout, staysForOthers, stepEntry, stopsWorkloads } from './step.ts';
 import { undeclaredResources, undeclaredSection } from './undeclared.ts';
 import { type Detail, type Line, type View, view } from './view.ts';
 import { targetWords } from './words.ts';
@@ -89,6 +89,7 @@ function summaryLine(plan: Plan): string {
   const { create, update, move, undelete, replace, adopt, none, read, held, blocked, unknown, skipped } = plan.summary;
   const recorded = plan.steps.filter((step) => step.change === 'none' && isPending(step)).length;
   const doubted = plan.steps.filter((step) => doubtAbout(step) !== null && !isPending(step));
+  const left = plan.steps.filter((step) => staysForOthers(step) && !isPending(step)).length;
   const changes = [
     `${create} to create`,
     `${update} to change`,
@@ -97,7 +98,8 @@ function summaryLine(plan: Plan): string {
     ...nonZero({ 'to adopt': adopt, 'to record in the log only': recorded }),
   ];
   const rest = nonZero({
-    [wordsOf(plan).unchanged]: none - recorded - doubted.length,
+    [wordsOf(plan).unchanged]: none - recorded - doubted.length - left,
+    'left to another stack': left,
     ...countDoubts(doubted),
     'to read': read,
     held,

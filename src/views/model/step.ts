@@ -13,6 +13,7 @@ const RECORDS: Readonly<Record<RecordKind, string>> = {
   protect: 'record its changed protection',
   tombstone: 'record that it is gone',
   rename: 'record its new identity',
+  release: "give up this stack's claim",
 };
 
 const VERDICTS: Readonly<Record<Verdict, string | null>> = {
@@ -58,6 +59,11 @@ export function goesWithContainer({ change, reconcile, present, record }: PlanSt
   return change === 'none' && reconcile === null && present === 'unknown' && record === 'tombstone';
 }
 
+/** A destroy or prune leaves the resource to another stack that claims it. */
+export function staysForOthers({ change, reconcile, diagnostics }: PlanStep): boolean {
+  return change === 'none' && reconcile === null && diagnostics.some(({ code }) => code === 'OTHER_STACK');
+}
+
 /** The words for a step that changes nothing, although its resource is not known to be as declared. */
 export function doubtAbout({ change, reconcile, diagnostics }: PlanStep): string | null {
   if (change !== 'none' || reconcile === null) return null;
@@ -93,6 +99,7 @@ function unchangedWords(step: PlanStep): string {
   if (reconcile === 'adopt' && record === null) return present === false ? 'not there' : 'already owned as it is';
   const isDelete = reconcile === null;
   const recording = record === null ? '' : `, ${RECORDS[record]}`;
+  if (staysForOthers(step)) return `stays for another stack${recording}`;
   if (goesWithContainer(step)) return `deleted with its container${recording}`;
   return `${isDelete || present === false ? 'already gone' : (doubtAbout(step) ?? 'already as declared')}${recording}`;
 }

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { type Cloud, codesOf, expectExit } from '../../support/e2e/cloud.ts';
-import { google } from '../../support/e2e/playbooks.ts';
+import { confirmed } from '../../support/e2e/ownership.ts';
+import { google, type Step } from '../../support/e2e/playbooks.ts';
 import { applySteps, openProject, PROJECT } from '../../support/e2e/resources.ts';
 
 const topic = (env: string) => [
@@ -36,4 +37,47 @@ test('the overtaken stack gives up its claim, and the other keeps the resource',
 test('the drift of a stack is refused without any log', async () => {
   const ended = await (await openProject()).fail(['drift', '--stack', 'prod']);
   expect([ended.code, codesOf(ended.failure.diagnostics)]).toEqual([3, ['FILE_UNREADABLE']]);
+});
+
+const bucket = (tool = {}) => [
+  google('files', 'storage.buckets.ensure', { project: 'acme-logs', name: 'acme-files', location: 'EU' }, tool),
+];
+
+async function destroyed(cloud: Cloud, stack: string, steps: Step[]) {
+  cloud.write({ steps, defaults: { stack } });
+  return (await confirmed(cloud, 'destroy', 'playbook.yaml')).done;
+}
+
+test("the maker's destroy leaves the resource to the other stack, which then deletes it", async () => {
+  const cloud = await contested();
+  expect((await json(cloud, 'log', 'owned', '--stack', 'prod')).owned).toMatchObject([{ stack: 'prod' }]);
+  cloud.write({ steps: topic('prod'), defaults: { stack: 'prod' } });
+  const { stdout } = await cloud.run(['destroy', 'playbook.yaml']);
+  expect(stdout).toContain("stays for another stack, give up this stack's claim");
+  expectExit(await destroyed(cloud, 'prod', topic('prod')), 0);
+  expect((await json(cloud, 'log', 'owned')).owned).toMatchObject([{ stack: 'dev' }]);
+  expectExit(await destroyed(cloud, 'dev', topic('dev')), 0);
+  expect(cloud.state.resources).toEqual({});
+});
+
+test("a claimant's default protection outranks the other's protect: false", async () => {
+  const cloud = await openProject();
+  await applySteps(cloud, bucket(), { stack: 'prod' });
+  await applySteps(cloud, bucket({ protect: false }), { stack: 'dev' });
+  expectExit(await destroyed(cloud, 'prod', bucket()), 0);
+  expectExit(await destroyed(cloud, 'dev', bucket({ protect: false })), 2);
+  expect(Object.keys(cloud.state.resources)).toHaveLength(1);
+});
+
+test('--take-over renames a stack in one run', async () => {
+  const cloud = await openProject();
+  await applySteps(cloud, topic('prod'), { stack: 'old' });
+  cloud.write({ steps: topic('prod'), defaults: { stack: 'new' } });
+  const applied = await cloud.converge('--take-over', 'old');
+  expectExit(applied, 0);
+  expect(applied.stderr).not.toContain('warning');
+  expect((await json(cloud, 'log', 'owned', '--stack', 'old')).owned).toEqual([]);
+  expect(await json(cloud, 'orphans', 'playbook.yaml')).toMatchObject({ orphans: [], conflicts: [] });
+  expectExit(await destroyed(cloud, 'new', topic('prod')), 0);
+  expect(cloud.state.resources).toEqual({});
 });

@@ -11,14 +11,12 @@ const SIBLING = grant('ours', { box: 'top', member: 'user:b' });
 async function houseWhere(said: object, made: readonly StepMaker[] = [TOP]): Promise<House> {
   const house = new House();
   await house.applied(playbookOf([...made, INNER]));
-  house.log.remember(
-    boxFact('g', {
-      urn: grantUrn('top'),
-      resource_type: 'grant',
-      desired: { box: 'top', role: 'reader', member: 'user:a' },
-      ...said,
-    }),
-  );
+  const fact = boxFact('g', {
+    urn: grantUrn('top'),
+    resource_type: 'grant',
+    desired: { box: 'top', role: 'reader', member: 'user:a' },
+  });
+  house.log.remember({ ...fact, verb: 'delete', outcome: 'absent', forgotten: true }, { ...fact, ...said });
   return house;
 }
 

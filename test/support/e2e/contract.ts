@@ -71,7 +71,7 @@ const step = z.looseObject({
     'skipped',
   ]),
   present: z.union([z.boolean(), z.literal('unknown')]),
-  record: z.enum(['own', 'protect', 'tombstone', 'rename']).nullable(),
+  record: z.enum(['own', 'protect', 'tombstone', 'rename', 'release']).nullable(),
   depends_on: z.array(z.string()),
   input: anyObject,
   desired: anyObject.nullable(),
