@@ -1,4 +1,5 @@
-import { type Diagnostic, diagnostic, quoteArgument } from '../core/diagnostics.ts';
+import { quoteArgument } from '../core/advice.ts';
+import { type Diagnostic, diagnostic } from '../core/diagnostics.ts';
 import { claimsOn, foldFacts, type Owned, type OwnershipModel, ownedBy } from '../core/log/fold.ts';
 import type { LogState } from '../eventlog/event-log.ts';
 import { type HasHistory, historyOf } from '../eventlog/history.ts';
@@ -64,6 +65,11 @@ export function rivalsOf(ownership: Ownership, owned: Owned): readonly Owned[] {
   const entries = ownership.ownedAs(owned.urn);
   const counted = entries.some(({ sharing }) => sharing?.isStated) ? entries : [owned];
   return counted.flatMap(claimsOn).filter(({ stack }) => stack !== owned.stack);
+}
+
+/** A claim under each URN of its resource, so that the stacks that spell it differently learn of its end too. */
+export function underEachUrn(ownership: Ownership, claim: Owned): readonly Owned[] {
+  return ownership.ownedAs(claim.urn).map(({ urn }) => ({ ...claim, urn }));
 }
 
 /** `stack "a"`, or `stacks "a" and "b"`. */

@@ -16,6 +16,7 @@ import {
   type Reference,
   referencesIn,
 } from '../core/values/value.ts';
+import { underEachUrn } from '../ownership/claims.ts';
 import { Containment, usesAmong } from '../ownership/containment.ts';
 import { ownedReader, type ReadOwned, retainedUnlessGone } from '../ownership/gone.ts';
 import { isRenamable, type Ownership, type ResourceKey } from '../ownership/identity.ts';
@@ -182,7 +183,11 @@ async function holdRetained(planning: Planning, all: Teardowns, containment: Con
   for (const one of ownedOnes(all)) {
     const kept = retained.get(ownership.keyOf(one.owned.urn));
     if (kept?.kind === 'shared')
-      one.verdict ??= { kind: 'shared', claim: isLeft(one) ? null : one.owned, text: kept.text };
+      one.verdict ??= {
+        kind: 'shared',
+        claims: isLeft(one) ? [] : underEachUrn(ownership, one.owned),
+        text: kept.text,
+      };
     else if (kept !== undefined) one.held = { reason: 'retained', text: kept.text };
     one.release = kept?.hint;
     if (gone.has(ownership.keyOf(one.owned.urn))) one.verdict ??= { kind: 'gone' };

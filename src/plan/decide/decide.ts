@@ -1,4 +1,4 @@
-import { quoteArgument } from '../../core/advice.ts';
+import { advice, type Hint, infra, quoteArgument } from '../../core/advice.ts';
 import { changeOf, diffFields, withCleared } from '../../core/changes/diff.ts';
 import { type Code, type Diagnostic, diagnostic, hasErrors, isError } from '../../core/diagnostics.ts';
 import { groupBy } from '../../core/graph.ts';
@@ -96,17 +96,17 @@ function decideFailed(run: StepRun, { reason, isRepairable }: Failure, warnings:
     const hint = "If that fails too, look at the resource's logs.";
     run.decide('update', diagnostic('FAILED_STATE', `${reason} The update deploys it again.`, { hint }), ...others);
   } else if (run.item.reconcile !== 'report') {
-    const hint = `${wayOutOfFailure(run)} To apply the steps that need it meanwhile, give it reconcile: report.`;
+    const hint = advice`${wayOutOfFailure(run)} To apply the steps that need it meanwhile, give it reconcile: report.`;
     run.block(diagnostic('FAILED_STATE', `${reason} No update repairs that.`, { hint, severity: 'error' }), ...others);
   }
 }
 
 /** A failed resource may take no update, so nothing can turn its deletion protection off. */
-function wayOutOfFailure({ ownership, item, live, address, urn }: StepRun): string {
+function wayOutOfFailure({ ownership, item, live, address, urn }: StepRun): Hint {
   const guard = ownership.guardOf(item.spec, live?.resource);
   if (guard === null)
     return `Mend it with the cloud's own tools, or plan with --replace ${quoteArgument(address)} (apply protect: false first if it holds data).`;
-  return `It can't be replaced while ${guard} is on, and the cloud may refuse to turn that off now. Give the resource another name and apply that. Then have the failed one deleted in the cloud, and give it up: \`infra forget ${urn}\`.`;
+  return advice`It can't be replaced while ${guard} is on, and the cloud may refuse to turn that off now. Give the resource another name and apply that. Then have the failed one deleted in the cloud, and give it up: \`${infra('forget', urn ?? '')}\`.`;
 }
 
 /** The resource of a stopped container can't be read. If the playbook asks nothing new of it, other steps go on. */

@@ -7,6 +7,7 @@ import { reasonText } from '../../core/steps/hold.ts';
 import { localAddress, type Step } from '../../core/steps/step.ts';
 import { displayObject, isKnown, jsonEquals, objectOf, textAt } from '../../core/values/value.ts';
 import { resolveAliases } from '../../ownership/aliases.ts';
+import { rivalsOf, underEachUrn } from '../../ownership/claims.ts';
 import { Containment, type Uses, usesAmong } from '../../ownership/containment.ts';
 import { ownedReader, type ReadOwned, retainedUnlessGone } from '../../ownership/gone.ts';
 import type { Ownership, Placed, ResourceKey } from '../../ownership/identity.ts';
@@ -78,7 +79,9 @@ export async function pruneSteps(context: Planning, undeclared: Undeclared, plan
   const kept = pruned.flatMap(({ owned, item }) => {
     const reason = retained.get(ownership.keyOf(owned.urn));
     if (reason?.kind === 'shared' && item.held === null)
-      return [{ ...item, verdict: { kind: 'shared', claim: owned, text: reason.text } } as const];
+      return [
+        { ...item, verdict: { kind: 'shared', claims: underEachUrn(ownership, owned), text: reason.text } } as const,
+      ];
     return reason === undefined ? [] : [keptStep(item, reason, undeletable.get(owned.urn) === UNNAMED)];
   });
   const going = pruned
@@ -162,8 +165,9 @@ async function findAliases(context: Planning, pruned: readonly Removal[], declar
     ),
   ]);
   const keys = new Set([...declaredUrns, ...unresolved.flatMap(({ urns }) => urns)].map((urn) => ownership.keyOf(urn)));
-  const isDoubtful = ({ owned: { urn, stack } }: Removal) =>
-    keys.has(ownership.keyOf(urn)) || ownership.ownedAs(urn).some((entry) => entry.stack !== stack);
+  const isAlsoOthers = (owned: Owned) =>
+    rivalsOf(ownership, owned).length === 0 && ownership.ownedAs(owned.urn).some(({ stack }) => stack !== owned.stack);
+  const isDoubtful = ({ owned }: Removal) => keys.has(ownership.keyOf(owned.urn)) || isAlsoOthers(owned);
   return { ownership, doubtful: pruned.filter(isDoubtful) };
 }
 

@@ -12,6 +12,7 @@ import { type Owned, stackName } from '../../core/log/fold.ts';
 import { isWithin } from '../../core/steps/address.ts';
 import { localAddress, type Playbook, playbooksIn, type Step } from '../../core/steps/step.ts';
 import { displayObject, isJsonObject, isKnown, type Json, jsonEquals, objectOf } from '../../core/values/value.ts';
+import { rivalsOf } from '../../ownership/claims.ts';
 import { isRenamable, type Ownership } from '../../ownership/identity.ts';
 import { byUrn } from '../../ownership/orphans.ts';
 import { isNameOf, isSelected, stepNameOf } from '../../ownership/selection.ts';
@@ -56,7 +57,11 @@ export async function findUndeclared(ports: Ports, ownership: Ownership, query: 
   const names = new Set(playbooks.flatMap(playbooksIn).map(({ name }) => name));
   const stacks = stacksOfPlaybooks(playbooks, options);
   const isOurs = ({ stack, playbook }: Owned) => stacks.has(stack) && (playbook === null || names.has(playbook));
-  let left = [...ownership.resources.values()].filter((entries) => entries.every(isOurs)).flat();
+  // A stack can give up its claim on a resource that another one has under another URN.
+  const isShared = (owned: Owned) => rivalsOf(ownership, owned).length > 0;
+  let left = [...ownership.resources.values()].flatMap((entries) =>
+    entries.every(isOurs) ? entries : entries.filter((owned) => isOurs(owned) && isShared(owned)),
+  );
   const declaredUrns: string[] = [];
   const subtract = (from: UndeclaredQuery) => {
     const { urns, covers } = declaredBy(ports, ownership, from);

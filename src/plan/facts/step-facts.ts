@@ -122,7 +122,7 @@ export function factsWithoutWrite(run: StepRun): readonly ProviderFact[] {
   if (run.change === 'adopt') return adoption(run);
   if (run.change === 'blocked') return protectionOfFailed(run);
   if (run.change !== 'none') return [];
-  if (item.verdict?.kind === 'shared') return item.verdict.claim === null ? [] : release(run, item.verdict.claim);
+  if (item.verdict?.kind === 'shared') return item.verdict.claims.map((claim) => release(run, claim));
   if (run.kind === 'delete') return tombstone(run);
   if (item.reconcile === 'adopt') return newProtection(run);
   const desired = run.live?.asRecorded ?? displayObject(run.desired);
@@ -171,11 +171,10 @@ function takeOverFacts(run: StepRun): readonly ProviderFact[] {
   });
 }
 
-/** The stack leaves the resource to the other claimants. Each of their URNs learns whether it was made. */
-function release(run: StepRun, claim: Owned): readonly ProviderFact[] {
+/** The stack leaves the resource to the other claimants, and says whether it was made. */
+function release(run: StepRun, claim: Owned): ProviderFact {
   const origin = madeOrigin(claim);
-  const urns = new Set([...run.ownership.ownedAs(claim.urn).map(({ urn }) => urn), claim.urn]);
-  return [...urns].map((urn) => ({ ...givingUp(run, { ...claim, urn }, true), ...(origin && { origin }) }));
+  return { ...givingUp(run, claim, true), ...(origin && { origin }) };
 }
 
 function givingUp(run: StepRun, { urn, stack, resourceId, lastDesired }: Owned, isShared: boolean): ProviderFact {

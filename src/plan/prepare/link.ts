@@ -47,8 +47,8 @@ export type IntendedVerdict =
   | { readonly kind: 'unowned'; readonly why: Diagnostic; readonly wasOurs: boolean }
   /** It would be kept, but a read has shown that it no longer exists. */
   | { readonly kind: 'gone' }
-  /** It stays for another stack. `claim` is the one to give up; null if the stack has done so. */
-  | { readonly kind: 'shared'; readonly claim: Owned | null; readonly text: string }
+  /** It stays for another stack. `claims` has the one to give up under each URN of the resource; none if the stack has done so. */
+  | { readonly kind: 'shared'; readonly claims: readonly Owned[]; readonly text: string }
   /** It is deleted together with its container. */
   | { readonly kind: 'within'; readonly container: string };
 

@@ -1,7 +1,8 @@
 import { expect, test } from 'vitest';
 import { type Cloud, codesOf, expectExit } from '../../support/e2e/cloud.ts';
+import { NUMBER, openedWith } from '../../support/e2e/numbered.ts';
 import { confirmed } from '../../support/e2e/ownership.ts';
-import { google, type Step } from '../../support/e2e/playbooks.ts';
+import { enable, google, type Step } from '../../support/e2e/playbooks.ts';
 import { applySteps, openProject, PROJECT } from '../../support/e2e/resources.ts';
 
 const topic = (env: string) => [
@@ -80,4 +81,16 @@ test('--take-over renames a stack in one run', async () => {
   expect(await json(cloud, 'orphans', 'playbook.yaml')).toMatchObject({ orphans: [], conflicts: [] });
   expectExit(await destroyed(cloud, 'new', topic('prod')), 0);
   expect(cloud.state.resources).toEqual({});
+});
+
+test("the making passes to a stack that has the resource under the project's number", async () => {
+  const cloud = await openedWith([]);
+  const api = (project_id: string, id: string) => [enable(id, { project_id, service: `${id}.googleapis.com` })];
+  await applySteps(cloud, api('acme-web', 'redis'), { stack: 'prod' });
+  await applySteps(cloud, api(NUMBER, 'redis'), { stack: 'dev' });
+  cloud.write({ steps: api('acme-web', 'run'), defaults: { stack: 'prod' } });
+  expectExit(await cloud.converge('--prune'), 0);
+  expect(cloud.enabledServices('acme-web')).toContain('redis.googleapis.com');
+  expectExit(await destroyed(cloud, 'dev', api(NUMBER, 'redis')), 0);
+  expect(cloud.enabledServices('acme-web')).not.toContain('redis.googleapis.com');
 });
