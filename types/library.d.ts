@@ -543,6 +543,7 @@ export interface Fact {
   digest?: string;
   credential?: string;
   forgotten?: boolean;
+  shared?: boolean;
   renamed_to?: string;
   renamed_from?: string;
   depends_on?: Array<string>;
@@ -626,7 +627,7 @@ export interface PlannedStep {
   reconcile: 'report' | 'enforce' | 'adopt' | null;
   change: 'create' | 'update' | 'move' | 'undelete' | 'replace' | 'delete' | 'adopt' | 'none' | 'read' | 'blocked' | 'unknown' | 'skipped';
   present: boolean | 'unknown';
-  record: 'own' | 'protect' | 'tombstone' | 'rename' | null;
+  record: 'own' | 'protect' | 'tombstone' | 'rename' | 'release' | null;
   depends_on: Array<string>;
   input: Record<string, unknown>;
   desired: Record<string, unknown> | null;
@@ -754,7 +755,7 @@ export interface AppliedStep {
   reconcile: 'report' | 'enforce' | 'adopt' | null;
   change: 'create' | 'update' | 'move' | 'undelete' | 'replace' | 'delete' | 'adopt' | 'none' | 'read' | 'blocked' | 'unknown' | 'skipped';
   present: boolean | 'unknown';
-  record: 'own' | 'protect' | 'tombstone' | 'rename' | null;
+  record: 'own' | 'protect' | 'tombstone' | 'rename' | 'release' | null;
   depends_on: Array<string>;
   input: Record<string, unknown>;
   desired: Record<string, unknown> | null;
