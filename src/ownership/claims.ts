@@ -1,4 +1,4 @@
-import { quoteArgument } from '../core/advice.ts';
+import { advice, infra, quoteArgument } from '../core/advice.ts';
 import { type Diagnostic, diagnostic } from '../core/diagnostics.ts';
 import { claimsOn, foldFacts, type Owned, type OwnershipModel, ownedBy } from '../core/log/fold.ts';
 import type { LogState } from '../eventlog/event-log.ts';
@@ -34,7 +34,7 @@ export function contestedWarning(state: LogState, urn: string): readonly Diagnos
   const stacks = claimantsOf(state, urn);
   if (stacks.length < 2) return [];
   const detail = `The stacks ${stacks.join(' and ')} claim ${urn}. They will undo each other's changes.`;
-  const hint = `Remove it from one stack's playbook. Then plan the other with --take-over <stack>, or give it up: infra forget ${urn} --stack <stack>`;
+  const hint = advice`Remove it from one stack's playbook. Then plan the other with --take-over <stack>, or give it up: ${infra('forget', urn, '--stack', { placeholder: '<stack>' })}`;
   return [diagnostic('OTHER_STACK', detail, { urn, hint })];
 }
 

@@ -1,4 +1,4 @@
-import { quoteArgument } from '../core/advice.ts';
+import { advice, infra } from '../core/advice.ts';
 import { type Diagnostic, diagnostic } from '../core/diagnostics.ts';
 import { withoutMovedValues } from '../core/secrets/moved-values.ts';
 import type { LogState, OpenIntent } from '../eventlog/event-log.ts';
@@ -89,7 +89,7 @@ export function blockUnresolved(prepared: Prepared, { ownership, unresolved }: A
       if (item.spec.kind !== 'delete' || item.verdict !== null || other === undefined || !urns.includes(urn ?? ''))
         continue;
       const detail = `${other} is protected, and may be this resource or part of it. The read that would tell failed: ${why.detail}`;
-      const hint = `Use a credential that can read it, or give it up: infra forget ${quoteArgument(other)}`;
+      const hint = advice`Use a credential that can read it, or give it up: ${infra('forget', other)}`;
       const blocked = diagnostic('BLOCKED', detail, { address, urn, source: item.step.source, hint });
       steps.set(address, { ...item, verdict: { kind: 'blocked', why: blocked } });
     }

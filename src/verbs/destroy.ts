@@ -1,4 +1,4 @@
-import { quoteArgument } from '../core/advice.ts';
+import { advice, type Hint, infra } from '../core/advice.ts';
 import { type Diagnostic, diagnostic, throwErrors } from '../core/diagnostics.ts';
 import { type Edges, reversed } from '../core/graph.ts';
 import type { ProviderFact } from '../core/log/facts.ts';
@@ -155,8 +155,17 @@ function formerResources({ declared, playbook }: Prepared, all: Teardowns, owner
       .filter((owned) => isRecordOf(item, owned, owned.resourceType))
       .map(({ urn, stack }) => {
         const detail = `${item.step.address} now means another resource. The stack still owns ${urn}, and no step deletes it.`;
-        const words = [...paths, '--stack', stack, '--target', urn].map(quoteArgument).join(' ');
-        const hint = `To delete it, run \`infra orphans ${words} --plan-destroy clean-up.yaml\` with the same values, and apply that file.`;
+        const command = infra(
+          'orphans',
+          ...paths,
+          '--stack',
+          stack,
+          '--target',
+          urn,
+          '--plan-destroy',
+          'clean-up.yaml',
+        );
+        const hint = advice`To delete it, run \`${command}\` with the same values, and apply that file.`;
         return diagnostic('FORMER_RESOURCE', detail, { ...at(item, hint), urn });
       }),
   );
@@ -286,7 +295,7 @@ function notOurs(item: PreparedStep, reason: string, hint: string): Diagnostic {
   return diagnostic('NOT_OURS', `not ours: ${reason}, so it is not deleted.`, at(item, hint));
 }
 
-function at({ step, declaration }: PreparedStep, hint: string) {
+function at({ step, declaration }: PreparedStep, hint: Hint) {
   return { address: step.address, urn: declaration.urn, source: step.source, hint };
 }
 

@@ -1,4 +1,5 @@
 import { Journal, type JournalPorts, requireWritable } from '../apply/journal.ts';
+import { advice, type Hint, infra } from '../core/advice.ts';
 import { type Code, DiagnosticError, diagnostic } from '../core/diagnostics.ts';
 import type { ProviderFact } from '../core/log/facts.ts';
 import { claimsOn, type Owned } from '../core/log/fold.ts';
@@ -76,7 +77,7 @@ function ownedEntry({ catalogues }: ForgetPorts, state: LogState, request: Forge
   const { urn, stack } = request;
   const owned = new Ownership(catalogues, state.model).entryOf(urn, stack);
   if (owned === null)
-    throw cannotForget('NOT_OURS', request, `no stack owns ${urn}.`, 'infra log owned lists what is owned');
+    throw cannotForget('NOT_OURS', request, `no stack owns ${urn}.`, advice`${infra('log owned')} lists what is owned`);
   const claimants = [...claimsOn(owned).map((claim) => claim.stack), ...claimantsOf(state, owned.urn)];
   if (stack !== null && !claimants.includes(stack)) {
     const detail = `${owned.urn} is owned by stack ${JSON.stringify(owned.stack)}, and --stack says ${stack}.`;
@@ -84,17 +85,22 @@ function ownedEntry({ catalogues }: ForgetPorts, state: LogState, request: Forge
   }
   if (state.openIntents.some(({ intent }) => intent.urn === owned.urn)) {
     const detail = `an earlier run was interrupted while changing ${owned.urn}, and the outcome is not known yet.`;
-    throw cannotForget('BLOCKED', owned, detail, 'Apply its playbook again, or settle it with infra recover.');
+    throw cannotForget(
+      'BLOCKED',
+      owned,
+      detail,
+      advice`Apply its playbook again, or settle it with ${infra('recover')}.`,
+    );
   }
   return { ...owned, stack: stack ?? owned.stack };
 }
 
 function stale(owned: Owned): DiagnosticError {
   const detail = `the digest does not match the newest fact about ${owned.urn} (stack ${JSON.stringify(owned.stack)}, execution ${owned.lastExecutionId}). Nothing was written.`;
-  return cannotForget('DIGEST_STALE', owned, detail, `infra forget ${owned.urn} shows the digest`);
+  return cannotForget('DIGEST_STALE', owned, detail, advice`${infra('forget', owned.urn)} shows the digest`);
 }
 
-function cannotForget(code: Code, { urn }: { readonly urn: string }, detail: string, hint: string | null = null) {
+function cannotForget(code: Code, { urn }: { readonly urn: string }, detail: string, hint: Hint | null = null) {
   return new DiagnosticError([diagnostic(code, detail, { urn, hint })]);
 }
 

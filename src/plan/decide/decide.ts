@@ -1,4 +1,4 @@
-import { advice, type Hint, infra, quoteArgument } from '../../core/advice.ts';
+import { advice, type Hint, hinted, infra, quoteArgument, SOME_URN } from '../../core/advice.ts';
 import { changeOf, diffFields, withCleared } from '../../core/changes/diff.ts';
 import { type Code, type Diagnostic, diagnostic, hasErrors, isError } from '../../core/diagnostics.ts';
 import { groupBy } from '../../core/graph.ts';
@@ -106,7 +106,7 @@ function wayOutOfFailure({ ownership, item, live, address, urn }: StepRun): Hint
   const guard = ownership.guardOf(item.spec, live?.resource);
   if (guard === null)
     return `Mend it with the cloud's own tools, or plan with --replace ${quoteArgument(address)} (apply protect: false first if it holds data).`;
-  return advice`It can't be replaced while ${guard} is on, and the cloud may refuse to turn that off now. Give the resource another name and apply that. Then have the failed one deleted in the cloud, and give it up: \`${infra('forget', urn ?? '')}\`.`;
+  return advice`It can't be replaced while ${guard} is on, and the cloud may refuse to turn that off now. Give the resource another name and apply that. Then have the failed one deleted in the cloud, and give it up: \`${infra('forget', urn ?? SOME_URN)}\`.`;
 }
 
 /** The resource of a stopped container can't be read. If the playbook asks nothing new of it, other steps go on. */
@@ -165,9 +165,9 @@ function decideDelete({ verb, options }: Prepared, run: StepRun, seen: Observati
   // Under exec, the step's own digest names the live id, so whoever confirms it has seen the namesake.
   const namesake = verb === 'exec' ? null : namesakeWarning(run, 'which is left alone');
   if (namesake !== null) {
-    const hint = `To delete the new resource, give up the old one first: infra forget ${run.urn}`;
+    const hint = advice`To delete the new resource, give up the old one first: ${infra('forget', run.urn ?? SOME_URN)}`;
     run.present = verb !== 'destroy' && !run.item.isPruned;
-    if (run.present) run.block({ ...namesake, severity: 'error', hint });
+    if (run.present) run.block({ ...namesake, severity: 'error', ...hinted(hint) });
     else run.decide('none', namesake);
     return;
   }
@@ -178,7 +178,7 @@ function decideDelete({ verb, options }: Prepared, run: StepRun, seen: Observati
   const others = [...(owners.includes(run.stack) ? [] : owners), ...rivals];
   const other = others.find((stack) => stack !== options.takeOver && stack !== run.stack);
   if (run.change !== 'delete' || other === undefined) return;
-  const hint = `Delete it in that stack, or give it up there (infra forget). --take-over ${quoteArgument(other)} deletes it from here.`;
+  const hint = advice`Delete it in that stack, or give it up there (${infra('forget')}). --take-over ${quoteArgument(other)} deletes it from here.`;
   const detail = `stack ${JSON.stringify(other)} owns it, so this one does not delete it.`;
   run.block(diagnostic('NOT_OURS', detail, { hint }));
 }

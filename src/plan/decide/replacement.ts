@@ -1,4 +1,4 @@
-import { quoteArgument } from '../../core/advice.ts';
+import { advice, infra, quoteArgument } from '../../core/advice.ts';
 import { type Diagnostic, diagnostic, isError, shortList, throwErrors } from '../../core/diagnostics.ts';
 import type { Owned } from '../../core/log/fold.ts';
 import { REDACTED } from '../../core/secrets/redaction.ts';
@@ -107,7 +107,7 @@ function notOurs({ stack }: StepRun, owned: Owned | null): Diagnostic {
     return diagnostic('NOT_OURS', detail, { hint: 'Replace it in that stack.' });
   }
   const detail = 'the log does not show that this stack created or adopted it, so it is not replaced.';
-  return diagnostic('NOT_OURS', detail, { hint: 'Adopt it first: infra adopt' });
+  return diagnostic('NOT_OURS', detail, { hint: advice`Adopt it first: ${infra('adopt')}` });
 }
 
 /** The step that `destroy` would use. It does not wait for anything itself: the replaced step does. */

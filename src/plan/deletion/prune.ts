@@ -1,3 +1,4 @@
+import { advice, type Hint, infra } from '../../core/advice.ts';
 import { diagnostic, throwErrors } from '../../core/diagnostics.ts';
 import { hasPendingWrite, isHeldChange } from '../../core/documents/plan.ts';
 import { append, closureOf, groupBy } from '../../core/graph.ts';
@@ -128,7 +129,10 @@ function deleteSteps(prepared: Prepared, resources: readonly Owned[]) {
   });
   const withStep = new Set(pruned.map(({ owned }) => owned));
   const notPruned = ({ urn }: Owned) =>
-    diagnostic('NOT_PRUNED', undeletable.get(urn) ?? '', { urn, hint: `Delete it by hand, then: infra forget ${urn}` });
+    diagnostic('NOT_PRUNED', undeletable.get(urn) ?? '', {
+      urn,
+      hint: advice`Delete it by hand, then: ${infra('forget', urn)}`,
+    });
   return { pruned, undeletable, diagnostics: resources.filter((owned) => !withStep.has(owned)).map(notPruned) };
 }
 
@@ -245,12 +249,11 @@ function placeAfterApply({ item: { spec, declaration }, urn, address, desired }:
   return [{ ...spec, urn: urn ?? address, lastDesired: displayObject(desired) }];
 }
 
-const RELEASE: Partial<Record<Reason['kind'], string>> = {
+const RELEASE: Partial<Record<Reason['kind'], Hint>> = {
   protected: 'Declare it again with protect: false, apply that, then remove the step.',
   contained: 'Apply protect: false to it or to its container, then remove the step.',
   part: 'It is deleted with its container, once no other resource needs that.',
-  needed:
-    'Change or prune the resource that needs it; with --target, name both. To keep it unmanaged, use infra forget.',
+  needed: advice`Change or prune the resource that needs it; with --target, name both. To keep it unmanaged, use ${infra('forget')}.`,
   found: 'Pass --include-found to delete it.',
 };
 const UNPIN =
@@ -259,11 +262,9 @@ const NAME_PLAYBOOKS = 'List every playbook of the stack in infra.yaml, such as'
 
 function keptStep(item: PreparedStep, { kind, text, hint: release }: Reason, isUnnamed: boolean): PreparedStep {
   const { address, source } = item.step;
-  const hints = [
-    release ?? (text.includes(PINNED) ? UNPIN : RELEASE[kind]) ?? [],
-    isUnnamed ? `${NAME_PLAYBOOKS} playbooks: [${source.file}]` : [],
-  ].flat();
-  const hint = hints.join(' ') || null;
+  const way = release ?? (text.includes(PINNED) ? UNPIN : RELEASE[kind]) ?? null;
+  const naming = isUnnamed ? `${NAME_PLAYBOOKS} playbooks: [${source.file}]` : null;
+  const hint = way !== null && naming !== null ? advice`${way} ${naming}` : (way ?? naming);
   const why = diagnostic('NOT_PRUNED', `It stays: ${text}.`, { address, urn: address, source, hint });
   return { ...item, held: { reason: 'retained', text }, verdict: { kind: 'kept', why } };
 }
