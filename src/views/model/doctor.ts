@@ -1,5 +1,7 @@
+import { gapsOf } from '../../core/documents/gaps.ts';
 import type { CheckStatus, DoctorReport } from '../../core/documents/reports.ts';
 import { count, escapeText } from '../text.ts';
+import { verdictLine } from './all-clear.ts';
 import { entry, type Ink, type Status, type View, view } from './view.ts';
 
 const INKS: Readonly<Record<CheckStatus, Ink>> = { ok: 'add', warn: 'warning', fail: 'error', skipped: 'dim' };
@@ -25,6 +27,8 @@ export function doctorView({ checks }: DoctorReport): View {
     ...(bad === 0 ? [] : [`${count(bad, 'check')} failed`]),
     ...(doubtful === 0 ? [] : [count(doubtful, 'warning')]),
   ];
-  const summary = words.length === 0 ? 'All is well.' : `${words.join(', ')}.`;
+  const gaps = gapsOf({ skipped_checks: checks.filter(({ status }) => status === 'skipped').length });
+  const allClear = { whole: 'All is well.', partial: 'No check failed.' };
+  const summary = words.length === 0 ? verdictLine(allClear, gaps) : `${words.join(', ')}.`;
   return view({ sections: [{ layout: 'checks', title: 'Checks', entries }], summary });
 }
