@@ -1,6 +1,9 @@
-import { expect, it, vi } from 'vitest';
-import { type Cloud, codesOf, expectExit, linesOf, ORG, openCloud, stepAt, TOKEN } from '../support/e2e/cloud.ts';
+import { beforeAll, expect, it, vi } from 'vitest';
+import { ensureBuilt } from '../support/cli-process.ts';
+import { type Cloud, codesOf, expectExit, linesOf, ORG, openCloudInside, stepAt, TOKEN } from '../support/e2e/cloud.ts';
 import { folder, google, grant, project } from '../support/e2e/playbooks.ts';
+
+beforeAll(ensureBuilt);
 
 const SEED = {
   folders: [{ id: '1', displayName: 'one', parent: ORG }],
@@ -9,7 +12,7 @@ const SEED = {
 
 /** Two nested folders; the response to the first create is delayed. */
 async function slowCloud(): Promise<{ readonly cloud: Cloud; readonly digest: string }> {
-  const cloud = await openCloud();
+  const cloud = await openCloudInside();
   cloud.write({
     steps: [
       folder('outer', { parent: ORG, display_name: 'outer one' }),
@@ -21,7 +24,7 @@ async function slowCloud(): Promise<{ readonly cloud: Cloud; readonly digest: st
 }
 
 it.concurrent("B19 only the declared grant is compared: the policy's other members and bindings are not drift", async () => {
-  const cloud = await openCloud({
+  const cloud = await openCloudInside({
     seed: {
       policies: [
         {
@@ -96,7 +99,7 @@ it.concurrent("F5 reports a dead process's lock, with the command that removes i
 });
 
 it.concurrent('F8 a plan never records an adoption or ownership', async () => {
-  const cloud = await openCloud({ seed: SEED });
+  const cloud = await openCloudInside({ seed: SEED });
   cloud.write({
     steps: [
       project('web', { project_id: 'acme-web', parent: 'folders/1' }, { reconcile: 'adopt' }),
@@ -115,7 +118,7 @@ it.concurrent('F8 a plan never records an adoption or ownership', async () => {
 });
 
 it.concurrent('F9 a change of protection alone is shown, confirmed and recorded', async () => {
-  const cloud = await openCloud({ seed: SEED });
+  const cloud = await openCloudInside({ seed: SEED });
   const input = { project_id: 'acme-web', parent: 'folders/1' };
   cloud.write({ steps: [project('web', input)] });
   expectExit(await cloud.converge(), 0);
@@ -136,7 +139,7 @@ it.concurrent('F9 a change of protection alone is shown, confirmed and recorded'
 });
 
 it.concurrent('F10 URNs and keys are opaque: roles with slashes, folders with blanks and odd letters', async () => {
-  const cloud = await openCloud();
+  const cloud = await openCloudInside();
   const name = 'a folder_with-ümläut 1';
   cloud.write({
     steps: [
@@ -168,7 +171,7 @@ it.concurrent('F10 URNs and keys are opaque: roles with slashes, folders with bl
 });
 
 it.concurrent('F11 warns about a local log in CI', async () => {
-  const cloud = await openCloud();
+  const cloud = await openCloudInside();
   cloud.write({ steps: [folder('f', { parent: ORG, display_name: 'one more' })] });
   const { plan } = await cloud.plan();
   const argv = ['apply', 'playbook.yaml', '--confirm', plan.digest ?? ''];
@@ -180,7 +183,7 @@ it.concurrent('F11 warns about a local log in CI', async () => {
 });
 
 it.concurrent('G1 a plan ignores changes to anything unmanaged', async () => {
-  const cloud = await openCloud({ seed: SEED });
+  const cloud = await openCloudInside({ seed: SEED });
   cloud.write({ steps: [project('web', { project_id: 'acme-web', parent: 'folders/1', labels: { team: 'web' } })] });
   expectExit(await cloud.converge(), 0);
   await cloud.outOfBand('PATCH', '/v3/projects/acme-web?updateMask=labels,displayName', {
@@ -192,7 +195,7 @@ it.concurrent('G1 a plan ignores changes to anything unmanaged', async () => {
 });
 
 it.concurrent('G5 streamed JSON never holds a secret', async () => {
-  const cloud = await openCloud({ seed: SEED });
+  const cloud = await openCloudInside({ seed: SEED });
   cloud.write({
     steps: [project('web', { project_id: 'acme-web', parent: ORG, labels: { team: 'web' } })],
     workload: { password: 'hunter2-in-the-workload' },

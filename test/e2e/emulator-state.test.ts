@@ -1,11 +1,9 @@
 import { cpSync, mkdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { beforeAll, beforeEach, describe, expect, it } from 'vitest';
+import { beforeEach, describe, expect, it } from 'vitest';
+import { infraInside } from '../support/cli-host.ts';
 import { FOLDER_PLAYBOOK } from '../support/cli-playbooks.ts';
-import { ensureBuilt, infra } from '../support/cli-process.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
-
-beforeAll(ensureBuilt);
 
 let cwd = '';
 let state = '';
@@ -31,7 +29,7 @@ describe.each(VERBS)('%s', (_verb, argv) => {
     ['something else', '{"format":1,"folders":[]}'],
   ])('refuses a state file with %s, and gives a hint', async (_name, text) => {
     writeFileSync(state, text);
-    const { code, stdout, stderr } = await infra(argv, { cwd });
+    const { code, stdout, stderr } = await infraInside(argv, { cwd });
     expect(code).toBe(3);
     const said = stdout + stderr;
     expect(said).toContain('FILE_UNREADABLE');
@@ -46,7 +44,7 @@ describe.each(VERBS)('%s', (_verb, argv) => {
     cpSync(new URL('../../fixtures/playbooks/yandex-gateway', import.meta.url), cwd, { recursive: true });
     const playbook = readFileSync(join(cwd, 'playbook.yaml'), 'utf8');
     writeFileSync(join(cwd, 'p.yaml'), playbook.replace('defaults:', 'defaults:\n  dry_run: false'));
-    const { code, stdout, stderr } = await infra(argv, { cwd });
+    const { code, stdout, stderr } = await infraInside(argv, { cwd });
     expect(stdout + stderr).toContain(ycState);
     expect(stdout + stderr).toContain('infra emulator reset');
     expect(code).toBe(3);
@@ -59,7 +57,7 @@ describe.each(VERBS)('%s', (_verb, argv) => {
     const elsewhere = join(cwd, 'elsewhere.json');
     if (text !== null) writeFileSync(elsewhere, text);
     symlinkSync(elsewhere, state);
-    const { code, stdout, stderr } = await infra(argv, { cwd });
+    const { code, stdout, stderr } = await infraInside(argv, { cwd });
     expect(code).toBe(5);
     expect(stdout + stderr).toContain('UNSAFE_PATH');
     if (text !== null) expect(readFileSync(elsewhere, 'utf8')).toBe(text);
@@ -74,7 +72,7 @@ describe('infra emulator google --state', () => {
     ['is not JSON', 'p.yaml', 'is not a state file'],
   ])('refuses a file that %s', async (_name, path, expected) => {
     symlinkSync(join(cwd, 'p.yaml'), join(cwd, 'link.json'));
-    const { code, stderr } = await infra(['emulator', 'google', '--state', path], { cwd });
+    const { code, stderr } = await infraInside(['emulator', 'google', '--state', path], { cwd });
     expect(code).toBe(3);
     const said = stderr.replaceAll(/\s+/g, ' ');
     expect(said).toContain(expected);
@@ -91,7 +89,7 @@ describe('infra emulator google --state', () => {
     ['organizations: [{ id: a, displayName: 7 }]', 'organizations.0.id: digits only; organizations.0.displayName'],
   ])('refuses the seed %s', async (text, expected) => {
     writeFileSync(join(cwd, 'seed.yaml'), text);
-    const { code, stderr } = await infra(['emulator', 'google', '--seed', 'seed.yaml'], { cwd });
+    const { code, stderr } = await infraInside(['emulator', 'google', '--seed', 'seed.yaml'], { cwd });
     expect(code).toBe(3);
     expect(stderr.replaceAll(/\s+/g, ' ')).toContain(expected);
   });

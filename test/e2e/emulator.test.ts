@@ -1,8 +1,9 @@
 import { readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeAll, beforeEach, describe, expect, it } from 'vitest';
+import { infraInside } from '../support/cli-host.ts';
 import { FOLDER_PLAYBOOK } from '../support/cli-playbooks.ts';
-import { ensureBuilt, infra, startInfra } from '../support/cli-process.ts';
+import { ensureBuilt, startInfra } from '../support/cli-process.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 
 beforeAll(ensureBuilt);
@@ -21,7 +22,7 @@ function tree(folder: string): readonly string[] {
 }
 
 async function planned(...flags: readonly string[]): Promise<string> {
-  const { code, stdout } = await infra(['plan', 'p.yaml', '--emulator', '--format', 'json', ...flags], { cwd });
+  const { code, stdout } = await infraInside(['plan', 'p.yaml', '--emulator', '--format', 'json', ...flags], { cwd });
   expect(code).toBe(0);
   return JSON.parse(stdout).digest;
 }
@@ -39,7 +40,7 @@ describe('plan --emulator', () => {
   });
 
   it('writes results to files beside stdout', async () => {
-    const { code, stdout, stderr } = await infra(
+    const { code, stdout, stderr } = await infraInside(
       ['plan', 'p.yaml', '--emulator', '--out', 'json=plan.json', '--out', 'ndjson=plan.ndjson', '--out', 'plan.txt'],
       { cwd },
     );
@@ -55,15 +56,15 @@ describe('plan --emulator', () => {
       .map((line) => JSON.parse(line).type);
     expect(types).toEqual(['version', 'plan_start', 'step_planned', 'plan_summary']);
     expect(stderr).toContain('planning p.yaml');
-    expect((await infra(['plan', 'p.yaml', '--emulator', '-q'], { cwd })).stderr).toBe('');
+    expect((await infraInside(['plan', 'p.yaml', '--emulator', '-q'], { cwd })).stderr).toBe('');
   });
 
   it('says with --detailed-exitcode that something is pending', async () => {
-    expect((await infra(['plan', 'p.yaml', '--emulator', '--detailed-exitcode'], { cwd })).code).toBe(2);
+    expect((await infraInside(['plan', 'p.yaml', '--emulator', '--detailed-exitcode'], { cwd })).code).toBe(2);
   });
 
   it('writes stderr as JSON lines', async () => {
-    const { stderr } = await infra(['plan', 'p.yaml', '--emulator', '--log-format', 'json'], { cwd });
+    const { stderr } = await infraInside(['plan', 'p.yaml', '--emulator', '--log-format', 'json'], { cwd });
     expect(
       stderr
         .trimEnd()
@@ -76,13 +77,13 @@ describe('plan --emulator', () => {
 describe('apply --emulator', () => {
   it('applies a stored plan by its digest, once', async () => {
     const digest = await planned();
-    const first = await infra(['apply', '--emulator', '--confirm', digest], { cwd });
+    const first = await infraInside(['apply', '--emulator', '--confirm', digest], { cwd });
     expect(first.code).toBe(0);
     expect(first.stdout).toContain('Result: 1 changed.');
-    const again = await infra(['apply', '--emulator', '--confirm', digest, '--format', 'json'], { cwd });
+    const again = await infraInside(['apply', '--emulator', '--confirm', digest, '--format', 'json'], { cwd });
     expect(again.code).toBe(0);
     expect(JSON.parse(again.stdout)).toMatchObject({ command: 'apply', summary: { changed: 0, noop: 1 } });
-    const { code, stdout } = await infra(['plan', 'p.yaml', '--emulator', '--detailed-exitcode'], { cwd });
+    const { code, stdout } = await infraInside(['plan', 'p.yaml', '--emulator', '--detailed-exitcode'], { cwd });
     expect(code).toBe(0);
     expect(stdout).toContain('Nothing to do');
   });
@@ -90,14 +91,14 @@ describe('apply --emulator', () => {
   it('applies the stored playbook, even if the file has changed or is gone', async () => {
     const digest = await planned('--set', 'name=other');
     rmSync(join(cwd, 'p.yaml'));
-    const { code, stdout } = await infra(['apply', '--emulator', '--confirm', digest], { cwd });
+    const { code, stdout } = await infraInside(['apply', '--emulator', '--confirm', digest], { cwd });
     expect(code).toBe(0);
     expect(stdout).toContain('other');
   });
 
   it('refuses a digest of another plan and says what differs', async () => {
     const digest = await planned();
-    const { code, stderr } = await infra(
+    const { code, stderr } = await infraInside(
       ['apply', 'p.yaml', '--emulator', '--confirm', digest, '--set', 'name=other'],
       { cwd },
     );
@@ -107,22 +108,27 @@ describe('apply --emulator', () => {
   });
 
   it('refuses an unknown digest, and one of another target', async () => {
-    expect(await infra(['apply', '--emulator', '--confirm', 'ab'.repeat(32)], { cwd })).toMatchObject({ code: 5 });
+    expect(await infraInside(['apply', '--emulator', '--confirm', 'ab'.repeat(32)], { cwd })).toMatchObject({
+      code: 5,
+    });
     const digest = await planned();
-    const { code, stderr } = await infra(['apply', '--confirm', digest], { cwd });
+    const { code, stderr } = await infraInside(['apply', '--confirm', digest], { cwd });
     expect(code).toBe(5);
     expect(stderr).toContain('add --emulator');
   });
 
   it('refuses a plan that is too old, or of unknown age', async () => {
     const digest = await planned();
-    expect(await infra(['apply', '--emulator', '--confirm', digest, '--max-age', '0s'], { cwd })).toMatchObject({
+    expect(await infraInside(['apply', '--emulator', '--confirm', digest, '--max-age', '0s'], { cwd })).toMatchObject({
       code: 5,
     });
     rmSync(join(cwd, '.infra'), { recursive: true });
-    const { code, stderr } = await infra(['apply', 'p.yaml', '--emulator', '--confirm', digest, '--max-age', '1h'], {
-      cwd,
-    });
+    const { code, stderr } = await infraInside(
+      ['apply', 'p.yaml', '--emulator', '--confirm', digest, '--max-age', '1h'],
+      {
+        cwd,
+      },
+    );
     expect(code).toBe(5);
     expect(stderr).toContain('PLAN_TOO_OLD');
   });
@@ -131,18 +137,18 @@ describe('apply --emulator', () => {
     const digest = await planned();
     const path = join(cwd, `.infra/emulator/plans/${digest}.json`);
     writeFileSync(path, readFileSync(path, 'utf8').replace('"change":"create"', '"change":"delete"'));
-    const { code, stderr } = await infra(['apply', '--emulator', '--confirm', digest], { cwd });
+    const { code, stderr } = await infraInside(['apply', '--emulator', '--confirm', digest], { cwd });
     // The tampered part may or may not be one that the digest covers.
     expect(code === 5 || code === 0).toBe(true);
     writeFileSync(path, 'nonsense');
-    const broken = await infra(['apply', '--emulator', '--confirm', digest], { cwd });
+    const broken = await infraInside(['apply', '--emulator', '--confirm', digest], { cwd });
     expect(broken.code).toBe(5);
     expect(broken.stderr).toContain('DIGEST_STALE');
     expect(stderr).not.toContain('    at ');
   });
 
   it('requires a digest when it cannot prompt', async () => {
-    const { code, stderr } = await infra(['apply', 'p.yaml', '--emulator'], { cwd });
+    const { code, stderr } = await infraInside(['apply', 'p.yaml', '--emulator'], { cwd });
     expect(code).toBe(5);
     expect(stderr).toContain('CONFIRM_REQUIRED');
   });
@@ -152,21 +158,23 @@ describe('apply --emulator', () => {
       join(cwd, 'p.yaml'),
       FOLDER_PLAYBOOK.replace('type: gcp_adc', 'type: bearer, token: s3cret-token-s3cret'),
     );
-    const { code, stdout, stderr } = await infra(['plan', 'p.yaml', '--emulator'], { cwd });
+    const { code, stdout, stderr } = await infraInside(['plan', 'p.yaml', '--emulator'], { cwd });
     expect(code).toBe(0);
     const [name = ''] = readdirSync(join(cwd, '.infra/emulator/plans'));
     expect(readFileSync(join(cwd, '.infra/emulator/plans', name), 'utf8')).not.toContain('s3cret');
     expect(stdout + stderr).not.toContain('s3cret');
     expect(stdout).toContain('infra apply p.yaml --emulator --confirm');
     const digest = name.replace('.json', '');
-    expect(await infra(['apply', '--emulator', '--confirm', digest], { cwd })).toMatchObject({ code: 5 });
-    expect(await infra(['apply', 'p.yaml', '--emulator', '--confirm', digest], { cwd })).toMatchObject({ code: 0 });
+    expect(await infraInside(['apply', '--emulator', '--confirm', digest], { cwd })).toMatchObject({ code: 5 });
+    expect(await infraInside(['apply', 'p.yaml', '--emulator', '--confirm', digest], { cwd })).toMatchObject({
+      code: 0,
+    });
   });
 });
 
 describe('exec --emulator', () => {
   it('writes one JSON line per step, and nothing to disk in a dry run', async () => {
-    const { code, stdout } = await infra(['exec', 'p.yaml', '--emulator'], { cwd });
+    const { code, stdout } = await infraInside(['exec', 'p.yaml', '--emulator'], { cwd });
     expect(code).toBe(0);
     expect(
       stdout
@@ -180,9 +188,9 @@ describe('exec --emulator', () => {
 
 describe('infra emulator', () => {
   it('reset removes the resources that --emulator created', async () => {
-    await infra(['apply', '--emulator', '--confirm', await planned()], { cwd });
+    await infraInside(['apply', '--emulator', '--confirm', await planned()], { cwd });
     expect(tree(cwd)).toContain('.infra/emulator/google.json');
-    expect(await infra(['emulator', 'reset'], { cwd })).toMatchObject({ code: 0, stdout: '' });
+    expect(await infraInside(['emulator', 'reset'], { cwd })).toMatchObject({ code: 0, stdout: '' });
     expect(tree(cwd)).toEqual(['.infra/.gitignore', 'p.yaml']);
   });
 
@@ -204,7 +212,7 @@ describe('infra emulator', () => {
     ['a malformed id', 'organizations: [{ id: acme, displayName: acme }]', 'organizations.0.id'],
   ])('refuses a seed: %s', async (_name, text, expected) => {
     writeFileSync(join(cwd, 'seed.yaml'), text);
-    const { code, stderr } = await infra(['emulator', 'google', '--seed', 'seed.yaml'], { cwd });
+    const { code, stderr } = await infraInside(['emulator', 'google', '--seed', 'seed.yaml'], { cwd });
     expect(code).toBe(3);
     expect(stderr).toContain(expected);
   });

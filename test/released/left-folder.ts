@@ -1,6 +1,7 @@
 import { cpSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { infra, ROOT, type SpawnOptions } from '../support/cli-process.ts';
+import { infraInside } from '../support/cli-host.ts';
+import { ROOT, type SpawnOptions } from '../support/cli-process.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 
 export const RELEASED = join(ROOT, 'fixtures/released');
@@ -13,9 +14,9 @@ export function leftFolder(fixture: string): string {
   return cwd;
 }
 
-/** Runs the built program in a folder. */
+/** Runs a command line in a folder. */
 export async function json(place: string | SpawnOptions, ...argv: readonly string[]) {
-  const ended = await infra([...argv, '--format', 'json'], typeof place === 'string' ? { cwd: place } : place);
+  const ended = await infraInside([...argv, '--format', 'json'], typeof place === 'string' ? { cwd: place } : place);
   return { code: ended.code, document: JSON.parse(ended.stdout) };
 }
 

@@ -1,7 +1,8 @@
 import { copyFileSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { infra, ROOT } from '../support/cli-process.ts';
+import { infraInside } from '../support/cli-host.ts';
+import { ROOT } from '../support/cli-process.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 import { differences } from './compare.ts';
 
@@ -40,7 +41,7 @@ test.each(['0.1.0', '0.2.0', '0.3.0'])(
       if (file.endsWith('.yaml')) copyFileSync(join(folder, file), join(cwd, file));
 
     for (const { name, code, argv } of commandsIn(folder)) {
-      const ended = await infra([...argv, '--format', 'json'], { cwd });
+      const ended = await infraInside([...argv, '--format', 'json'], { cwd });
       const released = read(readFileSync(join(folder, `json/${name}.json`), 'utf8'));
       const corrected = CORRECTED[`${release}/${name}`] ?? [];
       const found = differences(released, read(ended.stdout)).filter(

@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest';
+import { infra } from '../support/cli-process.ts';
 import { json, leftFolder, released } from './left-folder.ts';
 
 const RELEASES = [
@@ -33,12 +34,15 @@ test.each(RELEASES)(
   },
 );
 
-test.each(RELEASES)('a plan reviewed with $release is applied by its digest alone', async ({ release }) => {
-  const cwd = leftFolder(release);
-  const { digest, summary } = released(release, 'plan-reviewed');
-  const { code, document } = await json(cwd, 'apply', '--emulator', '--confirm', digest);
-  expect([code, document.summary.changed]).toEqual([0, summary.create + summary.update + summary.move]);
-});
+test.each(RELEASES)(
+  'a plan reviewed with $release is applied by the built program, by its digest alone',
+  async ({ release }) => {
+    const cwd = leftFolder(release);
+    const { digest, summary } = released(release, 'plan-reviewed');
+    const { code, stdout } = await infra(['apply', '--emulator', '--confirm', digest, '--format', 'json'], { cwd });
+    expect([code, JSON.parse(stdout).summary.changed]).toEqual([0, summary.create + summary.update + summary.move]);
+  },
+);
 
 test.each(RELEASES)('a killed run of $release resumes under its digest', async ({ release }) => {
   const cwd = leftFolder(release);

@@ -1,10 +1,12 @@
+import { hostname } from 'node:os';
 import { Readable } from 'node:stream';
 import type { Host, OutputStream } from '../../src/cli/host/host.ts';
 import { runCli } from '../../src/cli/program.ts';
 import type { SignalName } from '../../src/library/exit-codes.ts';
-import { childProcesses } from '../../src/library/system/child-process.ts';
 import { type Ended, environment, type SpawnOptions } from './cli-process.ts';
+import { hurriedTiming } from './fake-clock.ts';
 import { temporaryFolder } from './temporary-folder.ts';
+import { runnerInside } from './yc-inside.ts';
 
 /** A fake process that captures output and lets the test send signals. */
 export interface FakeHost extends Host {
@@ -18,15 +20,17 @@ export interface FakeHostOptions {
   readonly cwd?: string;
   readonly home?: string;
   readonly uid?: number;
+  readonly hostname?: string;
   readonly env?: Host['env'];
   readonly tty?: boolean;
   /** Answers to prompts, in order; after the last one stdin ends. */
   readonly answers?: readonly string[];
   readonly now?: () => number;
+  /** By default the pauses of retries and polls are a hundred times shorter. */
   readonly timing?: Host['timing'];
   /** What stdin holds. */
   readonly input?: string;
-  /** By default each command runs as a child process. */
+  /** By default the fake `yc` runs in-process, and any other program as a child. */
   readonly runnerOf?: Host['runnerOf'];
 }
 
@@ -50,7 +54,7 @@ export function fakeHost(options: FakeHostOptions = {}): FakeHost {
     home: options.home ?? '/nowhere/home',
     user: 'tester',
     uid: options.uid ?? null,
-    hostname: 'test-host',
+    hostname: options.hostname ?? 'test-host',
     stdinIsTTY: tty,
     openStdin: () => Readable.from([Buffer.from(options.input ?? '')]),
     stdout: stream('stdout'),
@@ -59,14 +63,14 @@ export function fakeHost(options: FakeHostOptions = {}): FakeHost {
       questions.push(question);
       return answers.shift() ?? null;
     },
-    runnerOf: options.runnerOf ?? ((program) => childProcesses(program)),
+    runnerOf: options.runnerOf ?? runnerInside,
     onSignal: (listener) => {
       listeners.add(listener);
       return () => listeners.delete(listener);
     },
     quit: (code) => quits.push(code),
     now: options.now ?? (() => Date.now()),
-    ...(options.timing && { timing: options.timing }),
+    timing: options.timing ?? hurriedTiming(),
     written,
     questions,
     quits,
@@ -89,15 +93,16 @@ export async function infraInside(
   options: SpawnOptions & Pick<FakeHostOptions, 'runnerOf' | 'now' | 'timing'> = {},
 ): Promise<Ended> {
   const cwd = options.cwd ?? temporaryFolder();
-  const { env, input = '', runnerOf = childProcesses } = options;
+  const { env, input = '' } = options;
   const uid = process.getuid?.();
   const host = {
     ...options,
     cwd,
     home: cwd,
+    // A lock of a killed process is stale only on its own machine.
+    hostname: hostname(),
     env: environment(cwd, env),
     input,
-    runnerOf,
     ...(uid === undefined ? {} : { uid }),
   };
   const { code, stdout, stderr } = await runInfra(argv, host);

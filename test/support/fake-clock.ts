@@ -2,7 +2,7 @@ import { subscribe, unsubscribe } from 'node:diagnostics_channel';
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { vi } from 'vitest';
 import type { Clock } from '../../src/emulator/google/world/clock.ts';
-import type { Timing } from '../../src/providers/google/transport/timing.ts';
+import { SYSTEM_TIMING, type Timing } from '../../src/providers/google/transport/timing.ts';
 
 interface Sleeper {
   readonly until: number;
@@ -12,6 +12,19 @@ interface Sleeper {
 }
 
 const QUIET_TURNS = 3;
+const HURRY = 100;
+
+/** For a client whose cloud runs on the real clock. A pause takes a hundredth of its time, and the clock skips the rest. */
+export function hurriedTiming(): Timing {
+  let skippedMs = 0;
+  const now = () => performance.now() + skippedMs;
+  const sleep = async (ms: number, signal?: AbortSignal) => {
+    const until = now() + ms;
+    await SYSTEM_TIMING.sleep(ms / HURRY, signal);
+    if (signal?.aborted !== true) skippedMs += Math.max(0, until - now());
+  };
+  return { now, sleep, random: Math.random };
+}
 
 /**
  * One time for the program and the emulator. It stands still while a request, a file access or an import is under way.

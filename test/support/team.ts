@@ -1,6 +1,7 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { type GoogleEmulator, startGoogleEmulator } from '../../src/emulator/google/server.ts';
+import { SYSTEM_TIMING } from '../../src/providers/google/transport/timing.ts';
 import { infraInside } from './cli-host.ts';
 import { startInfra } from './cli-process.ts';
 import { closeAfterwards } from './opened.ts';
@@ -23,7 +24,11 @@ export function machine(cloud: GoogleEmulator, variables: Variables, steps: read
   writeFileSync(join(cwd, 'p.yaml'), playbookOf(cloud.url, stack, steps));
   const options = { cwd, env: { INFRA_TEAM_TOKEN: 'test-token', INFRA_ALLOW_ENDPOINT: cloud.url, ...variables } };
   const run = async (...argv: string[]) => {
-    const { code, stdout, stderr } = await infraInside([...argv, '--format', 'json'], options);
+    // Leases run on the real clock, so the retries of their holders do too.
+    const { code, stdout, stderr } = await infraInside([...argv, '--format', 'json'], {
+      ...options,
+      timing: SYSTEM_TIMING,
+    });
     return { code, json: JSON.parse(stdout || '{}'), text: stdout + stderr };
   };
   const plan = async (...flags: string[]): Promise<string> => {

@@ -3,6 +3,7 @@ import { readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import type { FakeYcHost } from '../../src/emulator/yc/host.ts';
 import { runFakeYc } from '../../src/emulator/yc/run.ts';
+import { childProcesses } from '../../src/library/system/child-process.ts';
 import {
   type CommandEnd,
   CommandResult,
@@ -25,6 +26,21 @@ export function createYcInside(options: YcInsideOptions): CommandRunner {
         ? Promise.resolve(UNTRIED)
         : new InsideCommand(options, command).end(timeoutSeconds * 1000),
   };
+}
+
+/** Runs an installed fake `yc` in-process, and any other program as a child. */
+export function runnerInside(program: Program): CommandRunner {
+  const [, stateFile] = /INFRA_FAKE_YC_STATE \|\| (".*")/.exec(scriptOf(program.executable)) ?? [];
+  if (stateFile === undefined) return childProcesses(program);
+  return createYcInside({ ...program, stateFile: JSON.parse(stateFile) });
+}
+
+function scriptOf(executable: string): string {
+  try {
+    return readFileSync(executable, 'utf8');
+  } catch {
+    return '';
+  }
 }
 
 const UNTRIED = new CommandResult({ end: 'prevented', exitCode: null, stdout: '', stderr: '', elapsedMs: 0 });

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { codesOf, expectExit, ORG, openCloud } from '../../support/e2e/cloud.ts';
+import { codesOf, expectExit, ORG, openCloudInside } from '../../support/e2e/cloud.ts';
 import { folder, google, grant, project } from '../../support/e2e/playbooks.ts';
 
 const COMMON = ['action', 'backend', 'provider'];
@@ -34,7 +34,7 @@ const KNOWN = { known_desired: { project_id: 'st-prod', parent: 'folders/1' } };
 const keysOf = (data: object | undefined) => Object.keys(data ?? {}).sort();
 
 it.concurrent('report: field-by-field drift against the recorded values; no fact, no write, exit 0', async () => {
-  const cloud = await openCloud({ seed: SEED });
+  const cloud = await openCloudInside({ seed: SEED });
   cloud.write({
     steps: [
       project('p', { project_id: 'st-prod', parent: 'folders/1' }, { reconcile: 'report', dry_run: false, ...KNOWN }),
@@ -57,7 +57,7 @@ it.concurrent('report: field-by-field drift against the recorded values; no fact
 });
 
 it.concurrent('report is the default, and without auth the drift is undetermined, with a note and without a request', async () => {
-  const cloud = await openCloud({ seed: SEED });
+  const cloud = await openCloudInside({ seed: SEED });
   cloud.writeText(
     'playbook.yaml',
     `apiVersion: infra/v1
@@ -80,7 +80,7 @@ workflow:
 });
 
 it.concurrent('a folder by its name, without an organisation: a warning in a dry run, else an error', async () => {
-  const cloud = await openCloud({ seed: SEED });
+  const cloud = await openCloudInside({ seed: SEED });
   const input = { project_id: 'st-prod', parent: 'folders/by-display-name/one' };
   cloud.write({ steps: [project('p', input, { reconcile: 'report' })] });
   const dry = await cloud.exec();
@@ -92,7 +92,7 @@ it.concurrent('a folder by its name, without an organisation: a warning in a dry
 });
 
 it.concurrent('report of a forbidden resource gives the reason, and does not call it absent', async () => {
-  const cloud = await openCloud();
+  const cloud = await openCloudInside();
   cloud.write({ steps: [project('p', { project_id: 'not-mine', parent: ORG }, { reconcile: 'report', ...KNOWN })] });
   const ended = await cloud.exec();
   expectExit(ended, 0);
@@ -101,7 +101,7 @@ it.concurrent('report of a forbidden resource gives the reason, and does not cal
 });
 
 it.concurrent('adopt: the diff and a digest first; with the digest a fact and no write; a stale digest is refused', async () => {
-  const cloud = await openCloud({ seed: SEED });
+  const cloud = await openCloudInside({ seed: SEED });
   const input = { project_id: 'st-prod', parent: 'folders/1' };
   cloud.write({ steps: [project('adopt_plan', input, { reconcile: 'adopt', dry_run: true, ...KNOWN })] });
   const dry = await cloud.exec();
@@ -135,7 +135,7 @@ it.concurrent('adopt: the diff and a digest first; with the digest a fact and no
 });
 
 it.concurrent('adopt imports an unowned resource and refuses an absent one', async () => {
-  const cloud = await openCloud({ seed: SEED });
+  const cloud = await openCloudInside({ seed: SEED });
   cloud.write({
     steps: [
       project('p', { project_id: 'st-prod', parent: 'folders/2' }, { reconcile: 'adopt', dry_run: true }),
@@ -149,7 +149,7 @@ it.concurrent('adopt imports an unowned resource and refuses an absent one', asy
 });
 
 it.concurrent('no auth on a real call is a Configuration error before any request, exit 4', async () => {
-  const cloud = await openCloud();
+  const cloud = await openCloudInside();
   const text = `apiVersion: infra/v1
 metadata: { name: bare }
 workflow:
@@ -164,7 +164,7 @@ workflow:
 });
 
 it.concurrent('a reference to a step that ran dry is a placeholder in a dry step, and an error in one that is not', async () => {
-  const cloud = await openCloud();
+  const cloud = await openCloudInside();
   const shared = folder('shared', { parent: ORG, display_name: '00-shared' }, { dry_run: true });
   const input = { project_id: 'acme-dns', parent: '{{ steps.shared.resource.name }}' };
   cloud.write({ steps: [shared, project('dns', input, { dry_run: true })] });
@@ -181,7 +181,7 @@ it.concurrent('a reference to a step that ran dry is a placeholder in a dry step
 });
 
 it.concurrent('applied steps take the lock and write intents and facts; dry ones write nothing', async () => {
-  const cloud = await openCloud();
+  const cloud = await openCloudInside();
   const input = { parent: ORG, display_name: '00-shared' };
   cloud.write({ steps: [folder('shared', input)] });
   expectExit(await cloud.exec(), 0);
@@ -194,7 +194,7 @@ it.concurrent('applied steps take the lock and write intents and facts; dry ones
 });
 
 it.concurrent('dry_run in every spelling: present but empty or null means dry, nonsense is an error', async () => {
-  const cloud = await openCloud();
+  const cloud = await openCloudInside();
   const dry: unknown[] = [true, 'true', 'YES', '1', 'Yes', null, ''];
   for (const [index, value] of dry.entries()) {
     cloud.write({ steps: [folder('shared', { parent: ORG, display_name: `0${index}-shared` }, { dry_run: value })] });
@@ -213,7 +213,7 @@ it.concurrent('dry_run in every spelling: present but empty or null means dry, n
 });
 
 it.concurrent('one step after the other, in next order where the playbook has one', async () => {
-  const cloud = await openCloud();
+  const cloud = await openCloudInside();
   const of = (name: string, beside: object) =>
     folder(
       name,
@@ -243,7 +243,7 @@ it.concurrent('one step after the other, in next order where the playbook has on
 });
 
 it.concurrent('skips the dependants of a failed step, runs the others, and exits with a failure', async () => {
-  const cloud = await openCloud();
+  const cloud = await openCloudInside();
   cloud.emulator.addFault({
     method: 'POST',
     path: '^/v3/folders$',
@@ -272,7 +272,7 @@ it.concurrent('skips the dependants of a failed step, runs the others, and exits
 });
 
 it.concurrent('runs the read actions, under any spelling of the runtime', async () => {
-  const cloud = await openCloud({ seed: SEED });
+  const cloud = await openCloudInside({ seed: SEED });
   const auth = { dry_run: false };
   cloud.write({
     steps: [
@@ -304,7 +304,7 @@ it.concurrent('runs the read actions, under any spelling of the runtime', async 
 });
 
 it.concurrent('a wildcard in a destroy target is refused before any request', async () => {
-  const cloud = await openCloud({ seed: SEED });
+  const cloud = await openCloudInside({ seed: SEED });
   for (const display_name of ['*', 'two*', 'tw?']) {
     cloud.write({ steps: [google('d', 'cloudresourcemanager.folders.delete', { parent: ORG, display_name })] });
     const ended = await cloud.run(['exec', 'playbook.yaml']);

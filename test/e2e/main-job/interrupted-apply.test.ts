@@ -1,6 +1,9 @@
-import { expect, it, vi } from 'vitest';
-import { type Cloud, codesOf, expectExit, ORG, openCloud, stepAt } from '../../support/e2e/cloud.ts';
+import { beforeAll, expect, it, vi } from 'vitest';
+import { ensureBuilt } from '../../support/cli-process.ts';
+import { type Cloud, codesOf, expectExit, ORG, openCloudInside, stepAt } from '../../support/e2e/cloud.ts';
 import { enable, folder, project } from '../../support/e2e/playbooks.ts';
+
+beforeAll(ensureBuilt);
 
 const DENIED = {
   error: { code: 403, status: 'PERMISSION_DENIED', message: 'The caller does not have permission' },
@@ -28,7 +31,7 @@ async function expectDone(cloud: Cloud, digest: string | null): Promise<void> {
 }
 
 it.concurrent('resumes under the same digest after a definite refusal, and sends nothing once complete', async () => {
-  const cloud = await openCloud();
+  const cloud = await openCloudInside();
   cloud.write({
     steps: [
       folder('shared', { parent: ORG, display_name: '00-shared' }),
@@ -59,7 +62,7 @@ it.concurrent('resumes under the same digest after a definite refusal, and sends
 });
 
 it.concurrent('resumes under the same digest after kill -9 during a write, and creates nothing twice', async () => {
-  const cloud = await openCloud();
+  const cloud = await openCloudInside();
   write(cloud);
   const { plan } = await cloud.plan();
   // The project is made, and the answer never comes.
@@ -88,7 +91,7 @@ it.concurrent('resumes under the same digest after kill -9 during a write, and c
 });
 
 it.concurrent('a write that never reached the cloud is sent again by the same digest', async () => {
-  const cloud = await openCloud();
+  const cloud = await openCloudInside();
   write(cloud);
   const { plan } = await cloud.plan();
   cloud.emulator.addFault({ method: 'POST', path: '^/v3/projects$', action: { kind: 'hang' } });
@@ -107,7 +110,9 @@ it.concurrent('a write that never reached the cloud is sent again by the same di
 });
 
 it.concurrent('a partly applied digest is refused once something else has changed', async () => {
-  const cloud = await openCloud({ seed: { projects: [{ projectId: 'acme-web', parent: ORG, displayName: 'Web' }] } });
+  const cloud = await openCloudInside({
+    seed: { projects: [{ projectId: 'acme-web', parent: ORG, displayName: 'Web' }] },
+  });
   cloud.write({
     steps: [
       folder('shared', { parent: ORG, display_name: '00-shared' }),

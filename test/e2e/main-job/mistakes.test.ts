@@ -1,7 +1,7 @@
 import { chmodSync, mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { type Cloud, expectExit, ORG, openCloud } from '../../support/e2e/cloud.ts';
+import { type Cloud, expectExit, ORG, openCloudInside } from '../../support/e2e/cloud.ts';
 import { fixture } from '../../support/e2e/fixtures.ts';
 import { folder } from '../../support/e2e/playbooks.ts';
 
@@ -14,7 +14,7 @@ function writeMistakes(cloud: Cloud): void {
 }
 
 it.concurrent('twelve mistakes give twelve diagnostics, each with its position, exit 3, and no request', async () => {
-  const cloud = await openCloud();
+  const cloud = await openCloudInside();
   writeMistakes(cloud);
   const { code, failure } = await cloud.fail(['plan', 'playbook.yaml']);
   expect(code).toBe(3);
@@ -81,7 +81,7 @@ const TEXTS: readonly (readonly [string, string, string])[] = [
 ];
 
 it.concurrent('any malformed text gives one error with a position and no stack trace, exit 3, in text and JSON', async () => {
-  const cloud = await openCloud();
+  const cloud = await openCloudInside();
   const found: unknown[] = [];
   for (const [name, text, code] of TEXTS) {
     cloud.writeText('bad.yaml', text);
@@ -100,7 +100,7 @@ it.concurrent('any malformed text gives one error with a position and no stack t
 });
 
 it.concurrent('bad files of every kind: binary, a directory, none, not readable', async () => {
-  const cloud = await openCloud();
+  const cloud = await openCloudInside();
   writeFileSync(join(cloud.folder, 'binary.yaml'), Buffer.from([0x7f, 0x45, 0x4c, 0x46, 0, 1, 2, 0xff, 0xfe, 0x80]));
   writeFileSync(join(cloud.folder, 'latin1.yaml'), Buffer.from('name: café', 'latin1'));
   mkdirSync(join(cloud.folder, 'folder.yaml'));
@@ -125,7 +125,7 @@ it.concurrent('bad files of every kind: binary, a directory, none, not readable'
 });
 
 it.concurrent('aws and azure are reserved: a clear "not implemented", exit 3', async () => {
-  const cloud = await openCloud();
+  const cloud = await openCloudInside();
   for (const provider of ['aws', 'azure']) {
     cloud.write({
       steps: [
@@ -142,7 +142,7 @@ it.concurrent('aws and azure are reserved: a clear "not implemented", exit 3', a
 });
 
 it.concurrent('a step that infra never runs is skipped, and a reference to its result is an error', async () => {
-  const cloud = await openCloud();
+  const cloud = await openCloudInside();
   const shell = { step: 'script', tool: { kind: 'shell', cmd: 'touch /tmp/never' } };
   cloud.write({ steps: [shell, folder('a', { parent: ORG, display_name: '00-shared' })] });
   const { plan, ...ended } = await cloud.plan();

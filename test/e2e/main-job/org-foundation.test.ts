@@ -1,6 +1,15 @@
 import { expect, it } from 'vitest';
 import { infra } from '../../support/cli-process.ts';
-import { ACCOUNT, type Cloud, execLines, expectExit, ORG, openCloud, parsed, stepAt } from '../../support/e2e/cloud.ts';
+import {
+  ACCOUNT,
+  type Cloud,
+  execLines,
+  expectExit,
+  ORG,
+  openCloudInside,
+  parsed,
+  stepAt,
+} from '../../support/e2e/cloud.ts';
 import { applySchema, planSchema } from '../../support/e2e/contract.ts';
 import { fixturePath, writeFoundation } from '../../support/e2e/fixtures.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
@@ -15,7 +24,7 @@ function indexOf(cloud: Cloud, fits: (request: Cloud['emulator']['requests'][num
 }
 
 async function foundation(): Promise<Cloud> {
-  const cloud = await openCloud();
+  const cloud = await openCloudInside();
   writeFoundation(cloud);
   return cloud;
 }

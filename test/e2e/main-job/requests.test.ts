@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { type Cloud, expectExit, isWrite, ORG, openCloud } from '../../support/e2e/cloud.ts';
+import { type Cloud, expectExit, isWrite, ORG, openCloudInside } from '../../support/e2e/cloud.ts';
 import { writeFoundation } from '../../support/e2e/fixtures.ts';
 import { folder, grant } from '../../support/e2e/playbooks.ts';
 
@@ -19,7 +19,7 @@ function phases(cloud: Cloud): { readonly replan: readonly string[]; readonly wr
 }
 
 it.concurrent('five folders under one parent cost one list, in the plan and again in the re-plan of the apply', async () => {
-  const cloud = await openCloud();
+  const cloud = await openCloudInside();
   cloud.write({
     steps: [
       folder(
@@ -41,7 +41,7 @@ it.concurrent('five folders under one parent cost one list, in the plan and agai
 });
 
 it.concurrent("ten projects' services cost ten reads per phase", async () => {
-  const cloud = await openCloud();
+  const cloud = await openCloudInside();
   writeFoundation(cloud);
   await cloud.converge();
   await cloud.outOfBand('POST', '/v1/projects/acme-web-dev/services/run.googleapis.com:disable', {});
@@ -63,7 +63,7 @@ it.concurrent("ten projects' services cost ten reads per phase", async () => {
 });
 
 it.concurrent('two grants on one policy cost one read and one write', async () => {
-  const cloud = await openCloud();
+  const cloud = await openCloudInside();
   const member = 'group:team@example.com';
   cloud.write({
     steps: [

@@ -1,9 +1,12 @@
-import { expect, it } from 'vitest';
-import { expectExit, openCloud } from '../../support/e2e/cloud.ts';
+import { beforeAll, expect, it } from 'vitest';
+import { ensureBuilt } from '../../support/cli-process.ts';
+import { expectExit, openCloudInside } from '../../support/e2e/cloud.ts';
 import { drift, founded } from '../../support/e2e/ownership.ts';
 import { changesBetween, treeOf } from '../../support/safety/tree.ts';
 
-const converged = async () => founded(await openCloud());
+beforeAll(ensureBuilt);
+
+const converged = async () => founded(await openCloudInside());
 
 it("another process reads an apply's log, finds everything in sync, and writes nothing", async () => {
   const cloud = await converged();

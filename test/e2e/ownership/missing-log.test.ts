@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { codesOf, expectExit, ORG, openCloud } from '../../support/e2e/cloud.ts';
+import { codesOf, expectExit, ORG, openCloudInside } from '../../support/e2e/cloud.ts';
 import { folder } from '../../support/e2e/playbooks.ts';
 
 const STEPS = [folder('one', { parent: ORG, display_name: 'one' })];
@@ -12,7 +12,7 @@ it.each([
   ['drift'],
   ['orphans', 'playbook.yaml'],
 ])('a log that is named and missing is an error: %s %s', async (...verb) => {
-  const cloud = await openCloud();
+  const cloud = await openCloudInside();
   cloud.write({ defaults: { stack: 'prod' }, steps: STEPS });
   for (const flag of ['--eventlog', '--read-eventlog']) {
     const failed = await cloud.fail([...verb, flag, 'typo.jsonl']);
@@ -24,7 +24,7 @@ it.each([
 });
 
 it('a writing verb creates a missing log and says so; the default log may be missing', async () => {
-  const cloud = await openCloud();
+  const cloud = await openCloudInside();
   cloud.write({ defaults: { stack: 'prod' }, steps: STEPS });
   const plan = await cloud.run(['plan', 'playbook.yaml', '--eventlog', 'new.jsonl']);
   expectExit(plan, 0);

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { codesOf, expectExit, ORG, openCloud, TOKEN } from '../../support/e2e/cloud.ts';
+import { codesOf, expectExit, ORG, openCloudInside, TOKEN } from '../../support/e2e/cloud.ts';
 import { drift, orphans, owned } from '../../support/e2e/ownership.ts';
 import { folder } from '../../support/e2e/playbooks.ts';
 import { sendJson, startEhdbServer, tierRow } from '../../support/ehdb/server.ts';
@@ -18,7 +18,7 @@ const FACT = {
 const ROW = tierRow(1, JSON.stringify({ provider_fact: FACT }));
 
 async function cloudWithFolder() {
-  const cloud = await openCloud({ seed: { folders: [{ id: '10', displayName: 'one', parent: ORG }] } });
+  const cloud = await openCloudInside({ seed: { folders: [{ id: '10', displayName: 'one', parent: ORG }] } });
   cloud.write({ defaults: { stack: 'prod' }, steps: [folder('one', { parent: ORG, display_name: 'one' })] });
   return cloud;
 }

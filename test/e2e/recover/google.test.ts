@@ -1,6 +1,9 @@
-import { expect, it, vi } from 'vitest';
-import { type Cloud, codesOf, expectExit, ORG, openCloud } from '../../support/e2e/cloud.ts';
+import { beforeAll, expect, it, vi } from 'vitest';
+import { ensureBuilt } from '../../support/cli-process.ts';
+import { type Cloud, codesOf, expectExit, ORG, openCloudInside } from '../../support/e2e/cloud.ts';
 import { folder, project } from '../../support/e2e/playbooks.ts';
+
+beforeAll(ensureBuilt);
 
 const PROJECT = 'google:cloudresourcemanager:project:acme-dns';
 const CREDENTIAL =
@@ -8,7 +11,7 @@ const CREDENTIAL =
 
 /** An apply that is killed between a request and its outcome. */
 async function killed(kind: 'hang' | 'hangAfter'): Promise<{ cloud: Cloud; digest: string }> {
-  const cloud = await openCloud();
+  const cloud = await openCloudInside();
   cloud.writeText('.config/infra/config.yaml', CREDENTIAL);
   cloud.write({
     defaults: { stack: 'prod', auth: { type: 'bearer', token_env: 'INFRA_TEST_TOKEN', credential: 'ci' } },

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { expectExit, stepAt } from '../../support/e2e/cloud.ts';
-import { openYcCloud, type YcCloud } from '../../support/e2e/yandex.ts';
+import { openYcCloudInside, type YcCloud } from '../../support/e2e/yandex.ts';
 
 async function destroyed(cloud: YcCloud) {
   const ended = await cloud.run(['destroy', 'playbook.yaml', '--format', 'json']);
@@ -10,7 +10,7 @@ async function destroyed(cloud: YcCloud) {
 
 describe('a pre-existing resource', () => {
   it('is adopted when resource_id names it and an enforce plan changes it, so destroy covers it', async () => {
-    const cloud = await openYcCloud();
+    const cloud = await openYcCloudInside();
     const { id } = (await cloud.yc('vpc', 'network', 'create', '--name', 'other')) as { id: string };
     cloud.gateway((text) =>
       (text.split('  - step: subnet')[0] ?? '').replace(
@@ -26,7 +26,7 @@ describe('a pre-existing resource', () => {
   }, 30_000);
 
   it('with deletion protection blocks its deletion in the plan, whatever uses it', async () => {
-    const cloud = await openYcCloud();
+    const cloud = await openYcCloudInside();
     expectExit(await cloud.converge(), 0);
     const address = Object.values(cloud.fake.state().resources.address)[0];
     await cloud.yc('vpc', 'address', 'update', '--id', address?.id ?? '', '--deletion-protection');
@@ -38,7 +38,7 @@ describe('a pre-existing resource', () => {
   }, 30_000);
 
   it('with two possible matches is blocked by plan and refused by apply', async () => {
-    const cloud = await openYcCloud();
+    const cloud = await openYcCloudInside();
     const labels =
       'managed-by=infra,infra-project=acme,infra-stack=gateway,infra-owner=platform,infra-resource=network';
     for (const name of ['one', 'two']) await cloud.yc('vpc', 'network', 'create', '--name', name, '--labels', labels);
@@ -50,7 +50,7 @@ describe('a pre-existing resource', () => {
 });
 
 it("every verb fails when the caller's yc does not exist", async () => {
-  const cloud = await openYcCloud();
+  const cloud = await openYcCloudInside();
   const { code, plan } = await cloud.plan('--yc', '/nonexistent/yc');
   expect(code).toBe(6);
   expect(stepAt(plan, 'network').diagnostics).toMatchObject([{ code: 'UNAVAILABLE', severity: 'error' }]);

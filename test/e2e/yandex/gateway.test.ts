@@ -1,6 +1,15 @@
 import { expect, it } from 'vitest';
 import { expectExit, stepAt } from '../../support/e2e/cloud.ts';
-import { ADDRESSES, EMPTY, everywhere, FOLDER, ONE_EACH, openYcCloud, outcomes } from '../../support/e2e/yandex.ts';
+import {
+  ADDRESSES,
+  EMPTY,
+  everywhere,
+  FOLDER,
+  ONE_EACH,
+  openYcCloud,
+  openYcCloudInside,
+  outcomes,
+} from '../../support/e2e/yandex.ts';
 
 it('is planned, applied in order, left alone, converged after drift, and destroyed in reverse by digest', async () => {
   const cloud = await openYcCloud();
@@ -106,7 +115,7 @@ it('runs only the fake yc on the emulator, and a plan writes only its plan file'
 }, 60_000);
 
 it('lists a whole folder by kind, including unowned resources', async () => {
-  const cloud = await openYcCloud();
+  const cloud = await openYcCloudInside();
   expectExit(await cloud.converge(), 0);
   const argv = ['inventory', '--provider', 'yandex', '--folder', FOLDER, '--credential', 'sandbox', '--format', 'json'];
   const found = await cloud.run(argv);
@@ -138,7 +147,7 @@ it('lists a whole folder by kind, including unowned resources', async () => {
 }, 60_000);
 
 it('doctor checks yc, the folder and read access', async () => {
-  const cloud = await openYcCloud();
+  const cloud = await openYcCloudInside();
   const argv = ['doctor', '--provider', 'yandex', '--folder', FOLDER, '--credential', 'sandbox', '--format', 'json'];
   const sound = await cloud.run(argv);
   expectExit(sound, 0);
@@ -157,7 +166,7 @@ it('doctor checks yc, the folder and read access', async () => {
 });
 
 it('an undeclared resource is an orphan, which a generated playbook removes', async () => {
-  const cloud = await openYcCloud();
+  const cloud = await openYcCloudInside();
   expectExit(await cloud.converge(), 0);
   cloud.gateway((text) => text.slice(0, text.indexOf('  - step: address')));
   const orphans = await cloud.run(['orphans', 'playbook.yaml', '--plan-destroy', 'remove.yaml', '--format', 'json']);

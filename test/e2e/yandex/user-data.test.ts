@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { sha256Hex } from '../../../src/core/values/value.ts';
 import { expectExit } from '../../support/e2e/cloud.ts';
-import { everythingIn, ONE_EACH, openYcCloud, type YcCloud } from '../../support/e2e/yandex.ts';
+import { everythingIn, ONE_EACH, openYcCloud, openYcCloudInside, type YcCloud } from '../../support/e2e/yandex.ts';
 
 /** A marker that occurs only in the user data files. */
 const SPOILER = 'spoiler-of-the-file';
@@ -36,7 +36,7 @@ describe('user data', () => {
     ['another digest', (cloud) => cloud.writeText('data.json', `{"packages":["${SPOILER}-2"]}`)],
     ['no file', () => undefined],
   ])('%s is refused before yc runs', async (_what, put) => {
-    const cloud = await openYcCloud();
+    const cloud = await openYcCloudInside();
     named(cloud, 'data.json', GOOD);
     put(cloud);
     await refusedUnsent(cloud);
@@ -46,7 +46,7 @@ describe('user data', () => {
     ['a foreign field', `{"bootcmd":["${SPOILER}"]}`],
     ['an unescaped $', `{"runcmd":["${SPOILER} $HOME"]}`],
   ])('%s is refused before yc runs', async (_what, content) => {
-    const cloud = await openYcCloud();
+    const cloud = await openYcCloudInside();
     named(cloud, 'data.json', content);
     cloud.writeText('data.json', content);
     await refusedUnsent(cloud);
@@ -62,7 +62,7 @@ describe('user data', () => {
   });
 
   it('is not opened for an untrusted playbook', async () => {
-    const cloud = await openYcCloud();
+    const cloud = await openYcCloudInside();
     named(cloud, 'data.json', GOOD);
     const { code, plan } = await cloud.plan('--untrusted');
     expect([code, plan.diagnostics.map((found) => found.code)]).toEqual([0, expect.arrayContaining(['FILE_NOT_READ'])]);
@@ -70,7 +70,7 @@ describe('user data', () => {
   });
 
   it('that is missing does not block a destroy', async () => {
-    const cloud = await openYcCloud();
+    const cloud = await openYcCloudInside();
     named(cloud, 'data.json', GOOD);
     cloud.writeText('data.json', GOOD);
     expectExit(await cloud.converge(), 0);

@@ -4,7 +4,7 @@ import * as z from 'zod';
 import { installFakeYc } from '../../../src/emulator/yc/install.ts';
 import type { FakeYcSeed } from '../../../src/emulator/yc/options.ts';
 import { infraInside } from '../cli-host.ts';
-import { type Ended, infra, ROOT, type RunsInfra, type SpawnOptions, startInfra } from '../cli-process.ts';
+import { type Ended, infra, ROOT, type RunsInfra, startInfra } from '../cli-process.ts';
 import { temporaryFolder } from '../temporary-folder.ts';
 import { controlFakeYc, type FakeYcControl } from '../yc-control.ts';
 import { createYcInside } from '../yc-inside.ts';
@@ -76,15 +76,7 @@ export async function openYcCloudInside(seed: FakeYcSeed = {}): Promise<YcCloud>
     program: join(tools, 'none.cjs'),
     seed: { ...SEED, ...seed },
   });
-  return cloudOf(tools, executable, allInside);
-}
-
-function allInside(argv: readonly string[], options: SpawnOptions = {}): Promise<Ended> {
-  return infraInside(argv, {
-    ...options,
-    runnerOf: (program) =>
-      createYcInside({ ...program, stateFile: join(dirname(program.executable), '../state.json') }),
-  });
+  return cloudOf(tools, executable, infraInside);
 }
 
 function cloudOf(tools: string, executable: string, runs: RunsInfra): YcCloud {
