@@ -3,6 +3,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { TemplateError } from '../../src/playbook/template/expression.ts';
 import { parseExpression } from '../../src/playbook/template/parser.ts';
+import { casesOf } from '../support/soak.ts';
 import { load } from './support.ts';
 
 const TEXTS = ['org-foundation', 'seed-steps', 'twelve-mistakes'].map((name) =>
@@ -72,7 +73,7 @@ describe('any text', () => {
           ).toBe(true);
         },
       ),
-      { numRuns: 400 },
+      { numRuns: casesOf(400) },
     );
   });
 

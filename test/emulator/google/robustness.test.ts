@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
+import { casesOf } from '../../support/soak.ts';
 import { ACCOUNT, ORG, PEOPLED, startEmulator } from './support.ts';
 
 const PATHS = [
@@ -95,6 +96,6 @@ it('refuses nonsense without an internal error', { timeout: 60_000 }, async () =
       // 501 is the deliberate answer to a method that the emulator does not implement.
       if (response.status !== 501) expect(response.status).toBeLessThan(500);
     }),
-    { numRuns: 1500 },
+    { numRuns: casesOf(1500) },
   );
 });

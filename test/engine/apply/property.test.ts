@@ -14,6 +14,7 @@ import {
   type StepMaker,
   shelf,
 } from '../../support/in-memory/playbooks.ts';
+import { casesOf } from '../../support/soak.ts';
 
 type Live = 'absent' | 'as declared' | 'differs' | 'owned' | 'elsewhere';
 
@@ -102,7 +103,7 @@ test('plan, apply, plan: nothing is left to do', async () => {
       expect(again.plan.steps.filter((step) => step.record !== null)).toEqual([]);
       expect((await house.log.read('cloud')).openIntents).toEqual([]);
     }),
-    { numRuns: 150 },
+    { numRuns: casesOf(150) },
   );
 });
 
@@ -114,7 +115,7 @@ test('step order in the file changes neither the plan nor the outcome', async ()
       const plan = await one.house.plan(one.playbook);
       expect((await two.house.plan(reversed)).plan.digest).toBe(plan.plan.digest);
     }),
-    { numRuns: 60 },
+    { numRuns: casesOf(60) },
   );
 });
 
@@ -166,7 +167,7 @@ test('killed at any append or write, an apply resumes under its digest without d
         expect((await house.log.read('cloud')).openIntents).toEqual([]);
       }
     }),
-    { numRuns: 25 },
+    { numRuns: casesOf(25) },
   );
 }, 60_000);
 
@@ -183,7 +184,7 @@ test('killed at any append or write and killed again at any other, a third run c
       expect(broken.house.cloud.creations).toEqual([...new Set(broken.house.cloud.creations)]);
       expect(hasChanges((await broken.house.plan(broken.playbook)).plan)).toBe(false);
     }),
-    { numRuns: 60 },
+    { numRuns: casesOf(60) },
   );
 });
 
@@ -226,7 +227,7 @@ test('any change between review and apply either leaves the plan intact or is re
       expect(house.cloud.writes).toEqual([]);
       expect(house.log.intents).toEqual([]);
     }),
-    { numRuns: 150 },
+    { numRuns: casesOf(150) },
   );
 });
 
@@ -248,7 +249,7 @@ test('a concurrent change to a managed field is never overwritten', async () => 
       await running;
       if (!done) expect(house.cloud.boxes.get(name)?.title).toBe('theirs');
     }),
-    { numRuns: 100 },
+    { numRuns: casesOf(100) },
   );
 });
 
@@ -286,6 +287,6 @@ test('killed at any append or write, a destroy resumes under its digest and keep
         );
       }
     }),
-    { numRuns: 20 },
+    { numRuns: casesOf(20) },
   );
 }, 60_000);

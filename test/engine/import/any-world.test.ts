@@ -1,6 +1,7 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import type { EmulatorSeed, FolderSeed, PolicySeed, ProjectSeed } from '../../../src/emulator/google/options.ts';
+import { casesOf } from '../../support/soak.ts';
 import { ACCOUNT, adopting, ImportHouse, load, ORG, tally } from './support.ts';
 
 /** Strings with a special meaning to YAML, templates or terminals. */
@@ -172,6 +173,6 @@ it('any organisation imports to a playbook that plans no change and, once adopte
         await close();
       }
     }),
-    { numRuns: 25, interruptAfterTimeLimit: 20_000 },
+    { numRuns: casesOf(25), interruptAfterTimeLimit: 20_000 },
   );
 });
