@@ -1,6 +1,6 @@
 // npm run new:kind -- google.<service>.<kind>: writes the kind's file, test and fixture, and updates docs/actions.md.
 import { spawnSync } from 'node:child_process';
-import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { stringify } from 'yaml';
 import { loadSource, root } from './load-source.mjs';
@@ -20,15 +20,17 @@ const IDS = {
 const [, name, service] = /^google\.((\w+)(?:\.\w+)+)$/.exec(process.argv[2] ?? '') ?? [];
 if (name === undefined) fail('Usage: npm run new:kind -- google.<service>.<kind>, such as google.pubsub.schemas');
 
-const { ACTIONS, GENERIC_KINDS, kindNames, showPattern, didYouMean } = await loadSource(`
+const { ACTIONS, GENERIC_KINDS, RULE_BOOK, kindNames, showPattern, didYouMean } = await loadSource(`
 export { didYouMean } from './src/core/text/nearest.ts';
-export { ACTIONS, GENERIC_KINDS } from './src/providers/google/actions.ts';
+export { ACTIONS, GENERIC_KINDS, RULE_BOOK } from './src/providers/google/actions.ts';
 export { kindNames } from './src/providers/google/generic/model/collections.ts';
 export { showPattern } from './src/providers/google/tables/names.ts';
 `);
 
-if (ACTIONS.has(`google.${name}.ensure`) || GENERIC_KINDS.refinements.some(({ kind }) => kind === name))
-  fail(`google.${name} already has a file in src/providers/google/services.`);
+const folder = `src/providers/google/services/${service}`;
+const known = GENERIC_KINDS.refinements.find(({ kind }) => kind === name);
+if (ACTIONS.has(`google.${name}.ensure`) || known?.example !== undefined)
+  fail(`google.${name} is already written out in ${folder}.`);
 const kind = GENERIC_KINDS.named(name);
 const collections = kind?.api.collections().filter(({ type }) => type !== undefined) ?? [];
 if (collections.length === 0)
@@ -39,46 +41,75 @@ if (collections.length === 0)
 const collection = collections.find(({ pattern }) => pattern.startsWith('projects/')) ?? collections[0];
 const stem = `${service}-${kind.noun.replaceAll(' ', '-')}`;
 const rules = firstRules(collection);
-const files = {
-  [`src/providers/google/services/${service}/${stem}.ts`]: kindText(),
-  [`test/providers/google/services/${service}/${stem}.test.ts`]: testText(),
+const testPath = `test/providers/google/services/${service}/${stem}.test.ts`;
+const created = {
+  ...(known === undefined && { [`${folder}/${stem}.ts`]: kindText() }),
+  ...(!RULE_BOOK.services.some((one) => one.name === service) && { [`${folder}/${service}.ts`]: serviceText() }),
+  [testPath]: testText(),
   [`fixtures/kinds/${stem}.yaml`]: fixtureText(),
 };
-const paths = Object.keys(files);
-for (const path of paths) if (existsSync(join(root, path))) fail(`${path} already exists.`);
-for (const path of paths) {
+for (const path of Object.keys(created)) if (existsSync(join(root, path))) fail(`${path} already exists.`);
+const files = { ...(known !== undefined && withRulesAdded()), ...created };
+for (const [path, text] of Object.entries(files)) {
   mkdirSync(dirname(join(root, path)), { recursive: true });
-  writeFileSync(join(root, path), files[path]);
-  console.log(`wrote ${path}`);
+  writeFileSync(join(root, path), text);
+  console.log(`${path in created ? 'wrote' : 'edited'} ${path}`);
 }
-spawnSync(process.execPath, ['node_modules/@biomejs/biome/bin/biome', 'format', '--write', paths[0], paths[1]], {
-  cwd: root,
-});
+const sources = Object.keys(files).filter((path) => path.endsWith('.ts'));
+spawnSync(process.execPath, ['node_modules/@biomejs/biome/bin/biome', 'format', '--write', ...sources], { cwd: root });
 spawnSync(process.execPath, ['scripts/docs.mjs'], { cwd: root, stdio: 'inherit' });
-console.log(`next: npx vitest run ${paths[1]}`);
+console.log(`next: npx vitest run ${testPath}`);
 
 function fail(message) {
   console.error(message);
   process.exit(1);
 }
 
+/** A kind that has rules for its naming keeps them, so its example has the full name. */
 function firstRules({ pattern, parentPattern, create }) {
   const idOf = (key) => IDS[key] ?? 'example';
+  const filled = (template) => template.replace(/\{(\w+)\}/g, (_, key) => idOf(key));
+  const hasNaming = Object.keys(known?.naming ?? {}).length > 0;
+  const noun = known?.noun === undefined && { noun: kind.noun };
   if (create !== undefined && create.carries === undefined) {
-    const parent = showPattern(parentPattern).replace(/\{(\w+)\}/g, (_, key) => idOf(key));
-    return { naming: { foundBy: ['displayName'] }, example: { parent, displayName: 'Example' } };
+    const example = { parent: filled(showPattern(parentPattern)), displayName: 'Example' };
+    return { ...noun, example, ...(!hasNaming && { naming: { foundBy: ['displayName'] } }) };
   }
   const template = showPattern(pattern).replace(/\{\w+\}$/, '{name}');
-  return {
-    naming: { templates: template },
-    example: Object.fromEntries((template.match(/(?<=\{)\w+/g) ?? []).map((key) => [key, idOf(key)])),
-  };
+  if (hasNaming) return { ...noun, example: { name: filled(template) } };
+  const example = Object.fromEntries((template.match(/(?<=\{)\w+/g) ?? []).map((key) => [key, idOf(key)]));
+  return { ...noun, example, naming: { templates: template } };
+}
+
+/** The members of `rules` as source, a line each. */
+function ruleLines() {
+  return Object.entries(rules)
+    .map(([key, value]) => `\n${key}: ${JSON.stringify(value)},`)
+    .join('');
+}
+
+/** The file that has the kind's rules already, with the new ones before them. */
+function withRulesAdded() {
+  const start = `refine('${name}', {`;
+  for (const file of readdirSync(join(root, folder))) {
+    const text = readFileSync(join(root, folder, file), 'utf8');
+    if (text.includes(start)) return { [`${folder}/${file}`]: text.replace(start, () => start + ruleLines()) };
+  }
+  return fail(`google.${name} has computed rules in ${folder}. Add an example to them by hand.`);
 }
 
 function kindText() {
   return `import { refine } from '../../generic/model/refine.ts';
 
-export const refinement = refine('${name}', ${JSON.stringify({ noun: kind.noun, ...rules }, null, 2)});
+export const refinement = refine('${name}', {${ruleLines()}
+});
+`;
+}
+
+function serviceText() {
+  return `import { describeService } from '../../generic/model/service-rules.ts';
+
+export const service = describeService('${service}', { product: '${service}' });
 `;
 }
 
