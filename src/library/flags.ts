@@ -114,7 +114,9 @@ const COMMON_FLAGS = {
   showReads: toggle('--show-reads', 'list read steps, too'),
   record: single('--record <file>', 'also write the reads of the cloud and the log to a file, without secrets'),
   replay: single('--replay <file>', 'plan from such a file: offline, and without a digest'),
-  grants: toggle('--grants', 'also list IAM grants on managed scopes that the log does not record'),
+  grants: toggle('--grants', 'also list IAM grants on managed resources that the log does not record'),
+  who: toggle('--who', "say who changed each finding, from Google's audit logs or Yandex's operations"),
+  unmanaged: toggle('--unmanaged', 'also list the live resources that no stack owns'),
   planDestroy: single('--plan-destroy <file>', 'write a playbook that would delete the orphans, to be reviewed'),
 };
 
@@ -137,7 +139,10 @@ export const FLAGS = {
     "organizations/N, folders/N, projects/p, a console URL, a folder's number, or the id of a Yandex folder",
   ),
   folder: single('--folder <id>', 'the same as --from folders/<id>, or --from <id> for Yandex'),
-  kinds: repeated('--kind <kind>', 'only this Google kind, such as project or storage.buckets (repeatable)'),
+  kinds: repeated(
+    '--kind <kind>',
+    'only this Google kind, such as project or storage.buckets (repeatable); all searches for every kind',
+  ),
   leaveOut: repeated(
     '--leave-out <member>',
     "members whose grants to leave out instead of Google's service agents; # is a number, * any text (repeatable)",
@@ -242,6 +247,14 @@ export const CONNECTION_FLAGS: FlagList = [
 ];
 
 /** The flags that `drift` and `orphans` share. */
+export const WATCH_FLAGS: FlagList = [
+  'who',
+  'grants',
+  reworded(
+    'leaveOut',
+    "with --grants: members to leave out instead of Google's service agents; # is a number, * any text (repeatable)",
+  ),
+];
 export const REPORT_FLAGS: FlagList = [
   ...INPUT_FLAGS,
   ...CONNECTION_FLAGS,

@@ -14,6 +14,7 @@ import type { AuthSpec, EndpointSpec, GuardSpec, PollSpec } from '../core/steps/
 import type { Json, JsonObject, ValueObject } from '../core/values/value.ts';
 import type { LiveImport } from './kit/terraform/document.ts';
 import type { CheckWrites } from './preflight.ts';
+import type { Watcher } from './watcher.ts';
 
 /** The identity that a provider acts as. Holds no secrets. */
 export interface ProviderIdentity {
@@ -90,6 +91,8 @@ export interface CloudProvider {
   checkAvailability(): Promise<ProviderStatus>;
   checkAuthentication(): Promise<ProviderStatus>;
   openSession(): ReadSession;
+  /** Only for clouds that keep a history and can be searched. */
+  readonly watcher?: Watcher;
   close(): Promise<void>;
 }
 

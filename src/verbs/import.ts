@@ -1,5 +1,12 @@
 import { type Diagnostic, DiagnosticError, diagnostic, failure } from '../core/diagnostics.ts';
-import { type DraftedScope, type LeftOut, linkedInput, type StepDraft } from '../core/documents/inventory.ts';
+import {
+  type DraftedScope,
+  type LeftOut,
+  linkedInput,
+  partialListLines,
+  type StepDraft,
+  type UnmanagedQuery,
+} from '../core/documents/inventory.ts';
 import { type Json, type JsonObject, unknownOf, type ValueObject } from '../core/values/value.ts';
 import { MAX_BYTES } from '../playbook/files/read-bytes.ts';
 import { MAX_STEPS } from '../playbook/steps/loops.ts';
@@ -18,6 +25,8 @@ export interface ImportRequest extends InventoryRequest {
   readonly endpoint?: JsonObject | null;
   /** Patterns of members whose grants are left out; null: the provider's own list. */
   readonly leaveOut: readonly string[] | null;
+  /** `--unmanaged`: writes only the resources that no stack owns, as short steps. */
+  readonly unmanaged?: UnmanagedQuery | undefined;
   /** Adds the run's flags to the commands in the playbook's comment. */
   readonly completeCommands?: (line: string) => string;
 }
@@ -29,6 +38,8 @@ export interface ImportResult {
   readonly text: string;
   readonly steps: number;
   readonly leftOut: readonly LeftOut[];
+  /** The kinds that were not looked for. */
+  readonly notSearched?: readonly string[];
   readonly warnings: readonly Diagnostic[];
 }
 
@@ -37,22 +48,31 @@ const NAMED = 20;
 
 /** Writes a playbook of the live resources in a scope. Throws DiagnosticError if any of the scope can't be read. */
 export async function runImport(request: ImportRequest): Promise<ImportResult> {
-  const { kinds, stack, identity = null, leaveOut, endpoint = null } = request;
-  const drafted = await request.reader.draftSteps({ kinds, stack, identity, leaveOut, isElsewhere: endpoint !== null });
+  const { kinds, stack, identity = null, leaveOut, unmanaged, endpoint = null } = request;
+  const drafted = await request.reader.draftSteps({
+    kinds,
+    stack,
+    identity,
+    leaveOut,
+    unmanaged,
+    isElsewhere: endpoint !== null,
+  });
   if (drafted.kind === 'failed') throw new DiagnosticError([drafted.why]);
   const { provider, scope, steps, leftOut } = drafted.found;
-  const { warnings = [] } = drafted;
-  if (steps.length === 0) throw new DiagnosticError([nothingIn(drafted.found), ...warnings]);
+  const { warnings = [], notSearched = [] } = drafted;
+  if (steps.length === 0) throw new DiagnosticError([nothingIn(drafted.found, request, notSearched), ...warnings]);
   const names = nameSteps(steps);
-  const comment = [...header(drafted.found), ...warnings.flatMap(({ detail }) => ['', detail])];
+  const gaps = [...partialListLines(notSearched), ...warnings.map(({ detail }) => detail)];
+  const comment = [...header(drafted.found, request), ...gaps.flatMap((line) => ['', line])];
   const text = writePlaybook({
     comment: comment.map((line) => request.completeCommands?.(line) ?? line),
     name: `import-${scope.replaceAll(/[^A-Za-z0-9]+/g, '-')}`,
     defaults: defaultsOf(request, drafted.found),
-    sections: sectionsOf(steps, (draft) => stepOf(provider, draft, names)),
+    hasShortSteps: unmanaged !== undefined,
+    sections: sectionsOf(steps, (draft) => stepOf(unmanaged === undefined ? { provider } : {}, draft, names)),
   });
   refuseTooLarge(scope, steps, text);
-  return { provider, scope, text, steps: steps.length, leftOut, warnings };
+  return { provider, scope, text, steps: steps.length, leftOut, notSearched, warnings };
 }
 
 /** A playbook that `plan` would refuse is not written. A list in a step's input may become a step for each element. */
@@ -64,10 +84,11 @@ function refuseTooLarge(scope: string, steps: readonly StepDraft[], text: string
   throw failure('YAML_LIMIT', detail, 'import one folder at a time: --from folders/ID');
 }
 
-function nothingIn({ scope, leftOut }: DraftedScope) {
+function nothingIn({ scope, leftOut }: DraftedScope, { unmanaged }: ImportRequest, notSearched: readonly string[]) {
   const reasons = leftOut.map(({ why, what }) => `${why} (${what.length})`);
   const hint = reasons.length === 0 ? null : `Left out: ${reasons.join('; ')}.`;
-  return diagnostic('NOT_FOUND', `${scope} has nothing that a playbook could declare.`, { hint, retryable: false });
+  const nothing = `${scope} has nothing ${unmanaged === undefined ? '' : 'unmanaged '}that a playbook could declare.`;
+  return diagnostic('NOT_FOUND', [nothing, ...partialListLines(notSearched)].join(' '), { hint, retryable: false });
 }
 
 function defaultsOf({ auth, endpoint = null }: ImportRequest, { stack, defaults }: DraftedScope): ValueObject {
@@ -80,9 +101,9 @@ function defaultsOf({ auth, endpoint = null }: ImportRequest, { stack, defaults 
   };
 }
 
-function header(drafted: DraftedScope): readonly string[] {
+function header(drafted: DraftedScope, { unmanaged }: ImportRequest): readonly string[] {
   return [
-    `What is live in ${drafted.scope}, as infra import found it.`,
+    `What is live in ${drafted.scope}${unmanaged === undefined ? '' : ' and owned by no stack'}, as infra import found it.`,
     '',
     ...(drafted.unmarked === 0 ? RECORDED : markedLines(drafted)),
     ...(drafted.remarks.length === 0 ? [] : ['', ...drafted.remarks]),
@@ -122,11 +143,12 @@ export function sectionsOf<T extends Pick<StepDraft, 'section'>>(drafts: readonl
   return sections;
 }
 
-function stepOf(provider: string, draft: StepDraft, names: ReadonlyMap<string, string>): StepText {
+/** A short step has no `provider`. */
+function stepOf(provider: JsonObject, draft: StepDraft, names: ReadonlyMap<string, string>): StepText {
   const input = linkedInput(draft, ({ key, by }) => {
     const address = names.get(key);
     return by === 'step' || address === undefined ? address : unknownOf([{ address, path: 'resource.name' }]);
   });
-  const tool = { provider, action: draft.action, ...draft.tool, input };
+  const tool = { ...provider, action: draft.action, ...draft.tool, input };
   return { comment: draft.notes, step: names.get(draft.key) ?? draft.key, tool };
 }

@@ -12,5 +12,6 @@ export async function runInventory({ reader, kinds }: InventoryRequest) {
   const discovered = await reader.discoverInventory(kinds);
   if (discovered.kind === 'failed') throw new DiagnosticError([discovered.why]);
   const { providerId, scopeId } = reader.identity;
-  return { provider: providerId, scope: scopeId, resources: discovered.found, warnings: discovered.warnings ?? [] };
+  const { found: resources, notSearched = [], warnings = [] } = discovered;
+  return { provider: providerId, scope: scopeId, resources, notSearched, warnings };
 }

@@ -1,6 +1,6 @@
 import { type Diagnostic, DiagnosticError, diagnostic, throwErrors } from '../core/diagnostics.ts';
 import { FORMAT_VERSION } from '../core/documents/plan.ts';
-import type { OrphansReport, UncoveredGrant } from '../core/documents/reports.ts';
+import type { FoundGrants, OrphansReport } from '../core/documents/reports.ts';
 import { forStack, type Owned, type OwnershipModel, type StackConflict, stackConflicts } from '../core/log/fold.ts';
 import { withoutMovedValues } from '../core/secrets/moved-values.ts';
 import type { Declaration } from '../core/steps/resource.ts';
@@ -21,12 +21,6 @@ import { logGapIn } from '../plan/deletion/deletion-guards.ts';
 import { isOutdated, type OutdatedUser } from '../plan/deletion/former-users.ts';
 import type { CleanUpRequest } from './clean-up.ts';
 import { type ReportRequest, refuseUnknown, reportEntry, stackNotice } from './owned.ts';
-
-/** The diagnostics name the policies that could not be read. */
-export interface FoundGrants {
-  readonly grants: readonly UncoveredGrant[];
-  readonly diagnostics: readonly Diagnostic[];
-}
 
 export interface OrphansRequest extends ReportRequest {
   readonly stack: string;

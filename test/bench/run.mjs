@@ -21,6 +21,7 @@ import { sharedLog } from './support/shared-log.mjs';
 import { slowApply, slowApplyOfBoth } from './support/slow-apply.mjs';
 import { startUp } from './support/start-up.mjs';
 import { createThreeHundred, readThreeHundred } from './support/ten-projects.mjs';
+import { watching } from './support/watching.mjs';
 
 /** The suites of `npm run bench -- targets`. Together they take under five minutes, also with `--against`. */
 const TARGET_SUITES = {
@@ -37,6 +38,7 @@ const SUITES = {
   'data-file': dataFile,
   'many-resources': manyResources,
   'slow-apply': slowApply,
+  watching,
   modules,
   'shared-log': sharedLog,
   plans,

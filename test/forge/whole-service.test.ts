@@ -1,5 +1,5 @@
 // Follows docs/ci.md, on a free plan: its commands, its playbooks and its edits are read from the page.
-import { readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { appendFileSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import type { Principal } from '../../src/emulator/google/options.ts';
@@ -18,6 +18,7 @@ const PAGE = readFileSync(join(ROOT, 'docs/ci.md'), 'utf8');
 const SERVICE = readFileSync(join(ROOT, 'fixtures/playbooks/small-service/playbook.yaml'), 'utf8');
 const PLANNER = 'infra-plan-4711@acme-ci.iam.gserviceaccount.com';
 const APPLIER = 'infra-apply-4711@acme-ci.iam.gserviceaccount.com';
+const WATCHER = 'infra-watch-4711@acme-ci.iam.gserviceaccount.com';
 const BILLING = '0A1B2C-3D4E5F-6A7B8C';
 const SHOP = {
   projectId: 'acme-shop',
@@ -69,6 +70,11 @@ async function followPage(kind: ForgeKind, hasProject: boolean) {
   edit(cwd, 'bootstrap.yaml', new RegExp(`.*${unavailable}.*\n`), '');
   if (kind === 'github') edit(cwd, '.github/workflows/infra.yml', / +environment: .*\n/, '');
   writeFileSync(join(cwd, 'playbook.yaml'), SERVICE);
+  // `principalOf` renames the applier.
+  appendFileSync(
+    join(cwd, 'infra.yaml'),
+    onPage(/```yaml\n(ignore:[^`]*)```/).replace(':infra-apply', ':only-infra-apply'),
+  );
   writeFileSync(join(cwd, 'access.yaml'), onPage(/```yaml\n(apiVersion[^`]*)```/));
   if (hasProject) edit(cwd, 'access.yaml', / {2}- step: creates.*/s, onPage(/```yaml\n( {2}- step: writes[^`]*)```/));
   const auth = 'auth: { type: bearer, token_env: INFRA_TOKEN }';
@@ -82,7 +88,7 @@ async function followPage(kind: ForgeKind, hasProject: boolean) {
   const declared = new Map<string, Declared>(
     steps.map((step: { address: string; desired: Declared }) => [step.address, step.desired ?? {}]),
   );
-  for (const account of [PLANNER, APPLIER]) tokens[account] = principalOf(account, [...declared.values()]);
+  for (const account of [PLANNER, APPLIER, WATCHER]) tokens[account] = principalOf(account, [...declared.values()]);
   await succeed(onPage(/`infra (log copy .*?)`/), admin);
   rmSync(join(cwd, '.infra'), { recursive: true });
 
@@ -108,7 +114,18 @@ async function followPage(kind: ForgeKind, hasProject: boolean) {
     await runJob({ name: 'pull_request', pull });
     return runJob(forge.merge(pull));
   };
-  return { forge, cwd, tokens, signsIn, runAs, runJob, merge };
+  const grantByHand = async () => {
+    const call = (verb: string, body: object) =>
+      fetch(`${cloud.url}/v3/projects/acme-shop:${verb}`, {
+        method: 'POST',
+        headers: { authorization: 'Bearer admin' },
+        body: JSON.stringify(body),
+      });
+    const { bindings = [], etag } = JSON.parse(await (await call('getIamPolicy', {})).text());
+    const added = { role: 'roles/editor', members: ['user:eve@acme.example'] };
+    expect((await call('setIamPolicy', { policy: { etag, bindings: [...bindings, added] } })).status).toBe(200);
+  };
+  return { forge, cwd, tokens, signsIn, runAs, runJob, merge, grantByHand };
 }
 
 test.each([
@@ -118,7 +135,7 @@ test.each([
   "%s creates, edits and prunes the README's service; its project exists: %s",
   { timeout: 180_000 },
   async (kind, hasProject) => {
-    const { forge, cwd, tokens, signsIn, runAs, runJob, merge } = await followPage(kind, hasProject);
+    const { forge, cwd, tokens, signsIn, runAs, runJob, merge, grantByHand } = await followPage(kind, hasProject);
 
     // The preflight also asks for the second permissions, which the emulator's writes do not check.
     const preflight = await runAs(APPLIER, ['plan', 'playbook.yaml', '--preflight']);
@@ -127,12 +144,17 @@ test.each([
     edit(cwd, 'playbook.yaml', 'container/hello', 'container/hello:2');
     edit(cwd, 'playbook.yaml', 'infra/postgres, with: {', 'infra/postgres, with: { rotation: 2,');
     expect(await merge()).toContain('app/service: changed');
-    await runJob({ name: 'schedule' });
+    expect(await runJob({ name: 'schedule' })).not.toContain('UNCHECKED');
     expect(forge.issues).toEqual([]);
+    await grantByHand();
+    await runJob({ name: 'schedule' });
+    expect(forge.issues).toMatchObject([{ body: expect.stringMatching(/roles\/editor to user:eve.*by admin/s) }]);
     edit(cwd, 'playbook.yaml', / {2}- step: app.*/s, '');
     expect(await merge()).toMatch(/services\/app: deleted/);
 
     expect(signsIn('apply', { name: 'pull_request', pull: forge.open() })).toBe(false);
+    expect(signsIn('watch', { name: 'pull_request', pull: forge.open() })).toBe(false);
+    expect(signsIn('watch', { name: 'push', commit: '' })).toBe(false);
     const ofPlanner = Object.values(tokens[PLANNER]?.resources ?? {}).flat();
     expect(ofPlanner.filter((permission) => !/\.(get|list|getIamPolicy)$/.test(permission))).toEqual([]);
     edit(cwd, 'playbook.yaml', 'rotation: 2', 'rotation: 3');

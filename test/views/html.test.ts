@@ -24,7 +24,9 @@ const VIEWS: Readonly<Record<string, (name: string) => View>> = {
     return driftView(driftReport(resources, { stack: name }), PLAIN);
   },
   orphans: (name) => {
-    const grants = [{ resource: name, role: name, member: name, condition: null }];
+    const grants = [
+      { urn: '', stack: 'prod', holder: null, resource: name, role: name, member: name, condition: null },
+    ];
     const removal = { file: name, command: 'infra plan x', steps: 1, kept: [{ urn: name, why: name }] };
     return orphansView(orphansReport({ orphans: [orphanEntry({ urn: name })], grants }), removal);
   },

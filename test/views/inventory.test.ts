@@ -93,7 +93,7 @@ describe('the table of an inventory', () => {
 describe('the JSON of an inventory', () => {
   it('has the keys of the contract and no others', () => {
     const document = JSON.parse(renderJson(inventoryDocument(inventory, []))) as Record<string, unknown>;
-    expect(Object.keys(document)).toEqual(['format_version', 'command', 'resources', 'diagnostics']);
+    expect(Object.keys(document)).toEqual(['format_version', 'command', 'resources', 'not_searched', 'diagnostics']);
     expect(document['command']).toBe('inventory');
     expect(document['resources']).toEqual(inventory.resources);
     expect(Object.keys((document['resources'] as object[])[0] ?? {})).toEqual([

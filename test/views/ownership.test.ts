@@ -45,7 +45,17 @@ function hostileOrphans(name: string) {
     orphans: [orphanEntry({ urn: name, stack: name, resource_type: name, since: name, last_execution_id: name })],
     conflicts: [{ urn: name, stacks: [name, name] }],
     aliases: [{ resource_id: name, urns: [name, name] }],
-    grants: [{ resource: name, role: name, member: name, condition: { title: name, [name]: name } }],
+    grants: [
+      {
+        urn: '',
+        stack: 'prod',
+        holder: null,
+        resource: name,
+        role: name,
+        member: name,
+        condition: { title: name, [name]: name },
+      },
+    ],
     diagnostics: [
       diagnostic('PERMISSION_DENIED', name, {
         source: { file: name, line: 1, column: 1 },

@@ -96,9 +96,13 @@ async function apply(job: Job): Promise<ExitCode> {
   return (await runVerb(job, 'apply', ['--confirm', digest, '--actor', job.forge.actor, ...job.words])).code;
 }
 
-/** Drift goes into the issue. The job fails only if the check did, and then the issue stays as it is. */
+/** Drift and unrecorded grants go into the issue. The job fails only if the check did, and then the issue stays as it is. */
 async function drift(job: Job): Promise<ExitCode> {
-  const { code, markdown, json } = await runVerb(job, 'drift', job.words);
+  const { code, markdown, json } = await runVerb(
+    job,
+    'drift',
+    job.words.includes('--grants') ? job.words : ['--grants', ...job.words],
+  );
   if (!isComplete(code)) return code;
   if (listAt(json, 'resources').length === 0)
     throw failure('USAGE', 'The drift check found no resource to compare.', "give --stack the playbook's own stack");

@@ -9,6 +9,7 @@ export const command: CommandSpec = {
   examples: [
     'infra drift org.yaml',
     'infra drift --stack prod --credential reader --format json',
+    'infra drift org.yaml --grants --who',
     'infra drift org.yaml --out markdown=drift.md',
   ],
   run: withOutput('drift', method.run),

@@ -1,6 +1,7 @@
 import { failure } from '../../core/diagnostics.ts';
+import { ALL_KINDS, partialListLines } from '../../core/documents/inventory.ts';
 import { EXIT, type ExitCode } from '../../library/exit-codes.ts';
-import { OUTPUT_FLAGS } from '../../library/flags.ts';
+import { LOG_FLAGS, OUTPUT_FLAGS, reworded } from '../../library/flags.ts';
 import { completeCommands } from '../../library/hints/next-command.ts';
 import type { Call } from '../../library/run/call.ts';
 import { authText, endpointText } from '../../library/workspace/authority.ts';
@@ -14,11 +15,21 @@ import { withOutput } from '../run/with-output.ts';
 
 export const command: CommandSpec = {
   operands: [],
-  flags: [...SCOPE_FLAGS, 'leaveOut', 'fromTerraform', 'live', ...OUTPUT_FLAGS, 'out'],
+  flags: [
+    ...SCOPE_FLAGS,
+    reworded('unmanaged', 'only the resources that no stack of the event log owns, of every kind'),
+    ...LOG_FLAGS,
+    'leaveOut',
+    'fromTerraform',
+    'live',
+    ...OUTPUT_FLAGS,
+    'out',
+  ],
   examples: [
     'infra import --from organizations/123456789012 --credential reader --out org.yaml',
     'infra import --from projects/acme-dns-prod --credential reader --stack prod > dns.yaml',
     'infra import --from projects/acme-logs --kind storage.buckets --credential reader',
+    'infra import --from projects/acme-shop --unmanaged --credential reader --stack prod > found.yaml',
     'infra import --from-terraform terraform.tfstate --live --credential reader --stack prod --out org.yaml',
     'infra import --provider yandex --folder b1gexamplefolder0001 --credential sandbox --stack gateway > gateway.yaml',
   ],
@@ -27,6 +38,11 @@ export const command: CommandSpec = {
 
 async function writeImport(call: Call): Promise<ExitCode> {
   const { flags, output } = call;
+  if (flags.unmanaged && (flags.fromTerraform !== null || flags.kinds.some((kind) => kind !== ALL_KINDS)))
+    throw failure(
+      'USAGE',
+      '--unmanaged searches a scope for every kind, so it takes neither --kind nor --from-terraform.',
+    );
   const result = await (flags.fromTerraform === null
     ? fromScope(call)
     : (await import('../run/terraform-import.ts')).fromTerraform(call, flags.fromTerraform));
@@ -50,12 +66,13 @@ async function fromScope(call: Call): Promise<ImportReport> {
   const { leaveOut, provider } = call.flags;
   if (leaveOut.length > 0 && provider === 'yandex')
     throw failure('USAGE', '--leave-out filters grants, and an import of Yandex Cloud has no grants.');
-  const result = await withScope(call, ({ reader, kinds, stack, identity, auth, endpoint }) =>
+  const result = await withScope(call, ({ reader, kinds, stack, identity, auth, endpoint, unmanaged }) =>
     runImport({
       reader,
       kinds,
       stack,
       identity,
+      unmanaged,
       completeCommands: (line) => completeCommands(call, line),
       auth: auth === null ? null : authText(auth),
       endpoint: endpoint === null ? null : endpointText(endpoint),
@@ -64,5 +81,6 @@ async function fromScope(call: Call): Promise<ImportReport> {
   );
   const left = result.leftOut.reduce((sum, { what }) => sum + what.length, 0);
   const note = `${count(result.steps, 'step')} for ${result.scope}; ${left} left out, as the playbook's comment says.`;
-  return { ...result, keys: {}, notes: [note] };
+  const { notSearched = [] } = result;
+  return { ...result, keys: { not_searched: notSearched }, notes: [note, ...partialListLines(notSearched)] };
 }

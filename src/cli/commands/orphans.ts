@@ -9,6 +9,7 @@ export const command: CommandSpec = {
   examples: [
     'infra orphans',
     'infra orphans org.yaml teams/*.yaml --stack prod --grants',
+    'infra orphans --unmanaged --who',
     'infra orphans --plan-destroy clean-up.yaml',
   ],
   run: withOutput('orphans', method.run),

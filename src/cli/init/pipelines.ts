@@ -5,7 +5,9 @@ interface Pipeline {
   /** The template of each file. */
   readonly files: Readonly<Record<string, string>>;
   /** For the bootstrap playbook. The claims are those of a job's ID token. */
-  readonly trust: Readonly<Record<'issuer' | 'idClaim' | 'runClaim' | 'planCondition' | 'applyCondition', string>>;
+  readonly trust: Readonly<
+    Record<'issuer' | 'idClaim' | 'runClaim' | 'planCondition' | 'applyCondition' | 'watchCondition', string>
+  >;
   /** What a person must set in the forge. */
   readonly settings: readonly string[];
   /** Where the project's number goes. */
@@ -32,15 +34,19 @@ export function githubPipeline({ branch, issuer, stack }: Answers): Pipeline {
       idClaim: 'repository_id',
       runClaim: 'run_id',
       // A stranger can start other events, such as pull_request_target and issue_comment.
+      // The last two are for workflows of earlier releases, whose drift check signs in as the planner.
       planCondition: "assertion.event_name in ['pull_request', 'merge_group', 'schedule', 'workflow_dispatch']",
       applyCondition: [
         "assertion.environment == 'infra-apply'",
         `assertion.ref == 'refs/heads/${branch}'`,
         "assertion.event_name == 'push'",
       ].join(NEXT_CONDITION),
+      watchCondition: [`assertion.ref == 'refs/heads/${branch}'`, "assertion.event_name == 'schedule'"].join(
+        NEXT_CONDITION,
+      ),
     },
     settings: [
-      `Protect the branch ${branch}, and require the check "plan (${stack})".`,
+      `Protect the branch ${branch}, and require the check "plan (${stack})". The nightly job runs only if it is the default branch.`,
       'Create the environment infra-apply with required reviewers. In a private repository they need GitHub Enterprise; without them, the merge is the approval.',
       'For a private repository on GitHub Free, delete the condition on assertion.environment from bootstrap.yaml. Everyone who can push can then apply.',
     ],
@@ -64,10 +70,15 @@ export function gitlabPipeline({ branch, issuer }: Answers, hasOtherJobs: boolea
         "assertion.ref_protected == 'true'",
         "assertion.pipeline_source == 'push'",
       ].join(NEXT_CONDITION),
+      watchCondition: [
+        `assertion.ref_path == 'refs/heads/${branch}'`,
+        "assertion.ref_protected == 'true'",
+        "assertion.pipeline_source == 'schedule'",
+      ].join(NEXT_CONDITION),
     },
     settings: [
       ...(hasOtherJobs ? INCLUDE_STEPS : []),
-      `Protect the branch ${branch} and the environment infra-apply, turn "Pipelines must succeed" on, and add a nightly schedule.`,
+      `Protect the branch ${branch} and the environment infra-apply, turn "Pipelines must succeed" on, and add a nightly schedule for that branch.`,
       'The Free tier has no protected environments: there, delete the condition on assertion.environment_protected from bootstrap.yaml.',
       "Set the masked, unprotected variable GITLAB_TOKEN, for the environments infra-*, to a project access token (Reporter, api). On GitLab.com's Free tier, use a service account's token.",
       'Turn ci_allow_fork_pipelines_to_run_in_parent_project off.',

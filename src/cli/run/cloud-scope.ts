@@ -1,13 +1,16 @@
-import { DiagnosticError, failure } from '../../core/diagnostics.ts';
+import { DiagnosticError, failure, throwErrors } from '../../core/diagnostics.ts';
+import { ALL_KINDS, type UnmanagedQuery } from '../../core/documents/inventory.ts';
 import type { Json } from '../../core/values/value.ts';
 import { CONNECTION_FLAGS, FLAGS, type FlagList, type Flags, reworded } from '../../library/flags.ts';
 import type { Call } from '../../library/run/call.ts';
+import { withLogs } from '../../library/wiring/logs.ts';
 import { withReaders } from '../../library/wiring/providers.ts';
-import { noAuth, stackAuthority } from '../../library/workspace/authority.ts';
+import { noAuth, stackAuthority, targetOf } from '../../library/workspace/authority.ts';
 import { literalDefault } from '../../library/workspace/configuration.ts';
-import { openWorkspace } from '../../library/workspace/workspace.ts';
+import { openWorkspace, type Workspace } from '../../library/workspace/workspace.ts';
 import type { OwnAuthority } from '../../ownership/readers.ts';
 import type { InventoryProvider } from '../../providers/lifecycle-provider.ts';
+import { unmanagedQuery } from '../../verbs/unmanaged.ts';
 
 /** The organisation, folder or project that `inventory` and `import` read. */
 interface OpenedScope extends OwnAuthority {
@@ -16,6 +19,8 @@ interface OpenedScope extends OwnAuthority {
   readonly stack: string | null;
   /** `defaults.identity` of infra.yaml, if it is a literal. */
   readonly identity: Json;
+  /** Set under `--unmanaged`. */
+  readonly unmanaged: UnmanagedQuery | undefined;
 }
 
 export const SCOPE_FLAGS: FlagList = [
@@ -33,7 +38,7 @@ export async function withScope<T>(call: Call, body: (scope: OpenedScope) => Pro
   const { flags } = call;
   const provider = flags.provider ?? 'google';
   const kinds = flags.kinds.length === 0 ? undefined : flags.kinds.flatMap((word) => word.split(','));
-  if (kinds !== undefined && provider !== 'google')
+  if (kinds?.some((kind) => kind !== ALL_KINDS) && provider !== 'google')
     throw failure('USAGE', '--kind works for Google only. A Yandex folder is listed whole.');
   const workspace = await openWorkspace(call);
   const own = stackAuthority(call, workspace, provider);
@@ -41,12 +46,28 @@ export async function withScope<T>(call: Call, body: (scope: OpenedScope) => Pro
   const settings = provider === 'yandex' ? { ...own.settings, folder_id: scope } : own.settings;
   if (own.auth === null && !flags.emulator)
     throw new DiagnosticError([noAuth(call.command, 'or --stack <stack> with stacks.<stack>.credential there')]);
+  const unmanaged = flags.unmanaged ? await readOwned(call, workspace, provider) : undefined;
   return withReaders(call, workspace, [], async (readers) => {
     const opened = await readers.openOn(scope, { ...own, provider, settings });
     if (opened.kind === 'unusable') throw new DiagnosticError([{ ...opened.why, severity: 'error' }]);
     const identity = literalDefault(workspace.config, 'identity');
-    return body({ ...own, reader: opened.provider, kinds, stack: flags.stack ?? workspace.config.stack, identity });
+    return body({
+      ...own,
+      reader: opened.provider,
+      kinds,
+      stack: flags.stack ?? workspace.config.stack,
+      identity,
+      unmanaged,
+    });
   });
+}
+
+async function readOwned(call: Call, workspace: Workspace, provider: string): Promise<UnmanagedQuery> {
+  const state = await withLogs(call, workspace, ({ log }) => log.read(targetOf(call)));
+  throwErrors(state.diagnostics);
+  if (state.model.owned.size === 0)
+    call.output.log.note('The event log records no owned resource here, so everything is unmanaged.');
+  return unmanagedQuery(state.model, provider, { ignores: workspace.config.ignore, now: call.host.now() });
 }
 
 const TWO_SCOPES = '--from and --folder name two scopes; give one of them.';

@@ -161,7 +161,17 @@ const plan = z.union([
 ]);
 
 const ORPHAN_KEYS = { ...RESOURCE_KEYS, last_execution_id: executionId, since: maybeText };
-const orphan = named('orphan', ORPHAN_KEYS);
+const author = named('author', {
+  who: text,
+  via: maybeText,
+  time: text,
+  method: text,
+  tool: z.nullable(z.enum(['console', 'gcloud', 'Terraform', 'Google', 'infra'])),
+});
+const AUTHORED = { changed_by: z.optional(z.nullable(z.array(author))) };
+const orphan = named('orphan', { ...ORPHAN_KEYS, ...AUTHORED });
+const grant = named('grant', { resource: text, role: text, member: text, condition: json, ...AUTHORED });
+const unmanaged = named('unmanaged', { urn: maybeText, name: text, kind: maybeText, ...AUTHORED });
 const owned = named('owned', { ...ORPHAN_KEYS, provider: text, resource_id: maybeText });
 const drifted = named('drifted', {
   urn: text,
@@ -175,6 +185,7 @@ const drifted = named('drifted', {
   ignored: maybeText,
   ignored_fields: z.record(text, text),
   purge_time: maybeText,
+  ...AUTHORED,
 });
 const discovered = named('discovered', {
   provider_id: text,
@@ -202,6 +213,8 @@ const STREAM: Record<StreamEvent['type'], Shape> = {
   diagnostic: { diagnostic, differences },
   drift_result: { resource: drifted },
   orphan_result: { orphan },
+  grant_result: { grant },
+  unmanaged_result: { resource: unmanaged },
   owned_result: { resource: owned },
   inventory_result: { resource: discovered },
   import_result: { playbook: text },
@@ -256,6 +269,7 @@ const REPORTS: Record<string, Shape> = {
     resources: z.array(drifted),
     summary: countsOf([...VERDICTS, 'ignored', 'undeclared']),
     undeclared,
+    grants: z.optional(z.array(grant)),
   },
   orphans: {
     target: text,
@@ -263,7 +277,11 @@ const REPORTS: Record<string, Shape> = {
     orphans: z.array(orphan),
     conflicts: listOf({ urn: text, stacks: texts }),
     aliases: listOf({ resource_id: text, urns: texts }),
-    grants: listOf({ resource: text, role: text, member: text, condition: json }),
+    grants: z.array(grant),
+    unmanaged: z.optional(z.array(unmanaged)),
+    managed: z.optional(count),
+    left_out: z.optional(listOf({ reason: text, count })),
+    not_searched: z.optional(texts),
   },
   forget: {
     target: text,
@@ -297,12 +315,13 @@ const REPORTS: Record<string, Shape> = {
     }),
   },
   output: { outputs: object },
-  inventory: { resources: z.array(discovered) },
+  inventory: { resources: z.array(discovered), not_searched: z.optional(texts) },
   import: {
     provider: text,
     playbook: text,
     steps: count,
     left_out: listOf({ why: text, what: json }),
+    not_searched: z.optional(texts),
     resources: z.optional(z.looseObject({ whole: count, held: count, left_out: count })),
     held: z.optional(listOf({ address: text, why: z.array(text) })),
     removed: z.optional(text),

@@ -30,6 +30,18 @@ export const PROVIDERS = {
     'The inventory may be incomplete',
     'A list reached its row limit, so resources may be missing from it.',
   ),
+  PARTIAL_SEARCH: warn(
+    'The search is partial',
+    "Cloud Asset Inventory is off or refused, so only the kinds that `infra` knows in depth were listed. Or a resource that the inventory has can't be read, and may be gone.",
+  ),
+  AUTHORS_UNREAD: warn(
+    "The authors can't be read",
+    "`--who` needs Google's Admin Activity log (`roles/logging.viewer`), or a Yandex resource's operations (`auditor`). Without them `changed_by` is null, and the exit code is the same.",
+  ),
+  GRANTS_UNCHECKED: warn(
+    "A resource's grants are unchecked",
+    "`--grants` can't read the resource's IAM policy. `roles/iam.securityReviewer` reads every policy.",
+  ),
   SCOPE_MISMATCH: entry(
     'provider',
     'The answer belongs to another scope',

@@ -4,7 +4,8 @@ import type { Words } from '../steps/resource.ts';
 import type { JsonObject } from '../values/value.ts';
 import type { ProviderResource } from './inventory.ts';
 import type { AppliedStep, Outcome, PlanStep, PlanSummary, UndeclaredEntry } from './plan.ts';
-import type { DriftEntry, OrphanEntry, OwnedEntry } from './reports.ts';
+import type { DriftEntry, OrphanEntry, OwnedEntry, UncoveredGrant } from './reports.ts';
+import type { UnmanagedEntry } from './watching.ts';
 
 /** Emitted while a verb runs. The views turn events into progress lines or NDJSON. */
 export type EngineEvent =
@@ -47,6 +48,8 @@ export type StreamEvent =
   | { readonly type: 'version'; readonly infra: string; readonly format_version: string }
   | { readonly type: 'drift_result'; readonly resource: DriftEntry }
   | { readonly type: 'orphan_result'; readonly orphan: OrphanEntry }
+  | { readonly type: 'grant_result'; readonly grant: UncoveredGrant }
+  | { readonly type: 'unmanaged_result'; readonly resource: UnmanagedEntry }
   | { readonly type: 'owned_result'; readonly resource: OwnedEntry }
   | { readonly type: 'inventory_result'; readonly resource: ProviderResource }
   | { readonly type: 'output_result'; readonly outputs: JsonObject }

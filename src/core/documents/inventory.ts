@@ -1,4 +1,5 @@
 import type { Diagnostic } from '../diagnostics.ts';
+import type { Identified } from '../steps/resource.ts';
 import type { Json, JsonObject, Value, ValueObject } from '../values/value.ts';
 
 /** The status of a resource for which the cloud reports none. */
@@ -27,15 +28,35 @@ export interface Inventory {
   readonly provider: string;
   readonly scope: string;
   readonly resources: readonly ProviderResource[];
+  /** The kinds that the list does not cover. */
+  readonly notSearched?: readonly string[];
 }
 
 /** Complete, or an error: any list that was left out is named in `warnings`. */
 export type Discovery<T> =
-  | { readonly kind: 'complete'; readonly found: T; readonly warnings?: readonly Diagnostic[] }
+  | {
+      readonly kind: 'complete';
+      readonly found: T;
+      readonly warnings?: readonly Diagnostic[];
+      readonly notSearched?: readonly string[];
+    }
   | { readonly kind: 'failed'; readonly why: Diagnostic };
+
+/** The value of `--kind` that searches for every kind. */
+export const ALL_KINDS = 'all';
+
+/** Tells the resources that nobody manages from the others. */
+export interface UnmanagedQuery {
+  /** The provider's resources that any stack of the log owns. */
+  readonly owned: readonly Identified[];
+  /** Whether `ignore` in infra.yaml covers a URN, or the name of a resource that has none. */
+  isIgnored(urn: string): boolean;
+}
 
 /** The options of `infra import`. */
 export interface DraftRequest {
+  /** `--unmanaged`: only the resources that no stack owns. */
+  readonly unmanaged?: UnmanagedQuery | undefined;
   /** Left out: the provider's usual kinds. */
   readonly kinds?: readonly string[] | undefined;
   /** The stack that will own the resources, if one was given. */
@@ -92,6 +113,11 @@ export interface DraftedScope {
   readonly unmarked: number;
   readonly steps: readonly StepDraft[];
   readonly leftOut: readonly LeftOut[];
+}
+
+/** Says that an inventory or an import is partial, if it is. */
+export function partialListLines(notSearched: readonly string[]): readonly string[] {
+  return notSearched.length === 0 ? [] : [`This covers only some kinds. Not searched: ${notSearched.join(', ')}.`];
 }
 
 export function byId(a: { readonly id: string }, b: { readonly id: string }): number {

@@ -4,9 +4,10 @@ import type { ExecutionId, ProviderFact } from '../log/facts.ts';
 import type { WriteChange } from '../steps/resource.ts';
 import type { ExactJson, Json, JsonObject } from '../values/value.ts';
 import type { FORMAT_VERSION, PlanStep, UndeclaredEntry, Verdict } from './plan.ts';
+import type { Authored, UnmanagedReport } from './watching.ts';
 
 /** One resource of a drift report, with its printed keys. */
-export interface DriftEntry extends FieldDetails {
+export interface DriftEntry extends FieldDetails, Authored {
   readonly urn: string;
   readonly stack: string;
   readonly drift: Verdict;
@@ -36,15 +37,18 @@ export interface DriftReport {
   readonly resources: readonly DriftEntry[];
   readonly undeclared: readonly UndeclaredEntry[];
   readonly summary: DriftSummary;
+  /** Only under `--grants`. */
+  readonly grants?: readonly UncoveredGrant[] | undefined;
   readonly diagnostics: readonly Diagnostic[];
 }
 
-/** Whether any resource is neither in sync nor ignored. */
+/** Whether any resource is neither in sync nor ignored, or has a grant that no stack owns. */
 export function hasDrift(report: DriftReport): boolean {
-  return report.resources.some((entry) => entry.drift !== 'in_sync' && entry.ignored === null);
+  const { resources, grants = [] } = report;
+  return grants.length > 0 || resources.some((entry) => entry.drift !== 'in_sync' && entry.ignored === null);
 }
 
-export interface OrphanEntry {
+export interface OrphanEntry extends Authored {
   readonly urn: string;
   readonly stack: string;
   readonly resource_type: string;
@@ -55,12 +59,23 @@ export interface OrphanEntry {
   readonly protected: boolean;
 }
 
-/** An IAM grant on a managed scope that the log does not record. */
-export interface UncoveredGrant {
+/** An IAM grant on a managed resource that the log does not record. */
+export interface UncoveredGrant extends Authored {
   readonly resource: string;
   readonly role: string;
   readonly member: string;
-  readonly condition: Json;
+  readonly condition: JsonObject | null;
+  /** The URN that a step would give it. Like the next two, it is not part of the JSON. */
+  readonly urn: string;
+  readonly stack: string;
+  /** The URN of its resource, if the stack owns that. */
+  readonly holder: string | null;
+}
+
+/** The diagnostics name the policies that could not be read. */
+export interface FoundGrants {
+  readonly grants: readonly UncoveredGrant[];
+  readonly diagnostics: readonly Diagnostic[];
 }
 
 export interface OrphansReport {
@@ -73,6 +88,8 @@ export interface OrphansReport {
   /** Owned URNs that name the same resource. `resource_id` falls back to the name in the URN. */
   readonly aliases: readonly { readonly resource_id: string; readonly urns: readonly string[] }[];
   readonly grants: readonly UncoveredGrant[];
+  /** Only under `--unmanaged`. */
+  readonly unmanaged?: UnmanagedReport | undefined;
   readonly diagnostics: readonly Diagnostic[];
 }
 

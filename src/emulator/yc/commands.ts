@@ -1,6 +1,7 @@
 import { FakeFailure, FlagFailure, PlainFailure } from './cli/failures.ts';
 import { GLOBAL_FLAGS, parseFlags } from './cli/flags.ts';
 import type { FakeYcKnobs } from './options.ts';
+import { accountCommands } from './resources/account.ts';
 import { addressCommands } from './resources/address.ts';
 import type { Command } from './resources/command.ts';
 import { diskCommands } from './resources/disk.ts';
@@ -22,6 +23,7 @@ export const COMMANDS: readonly Command[] = [
   ...instanceCommands,
   getImage,
   ...operationCommands,
+  ...accountCommands,
 ];
 
 export interface CommandLine {

@@ -65,6 +65,8 @@ export interface FakeYcKnobs {
   readonly emptyList?: '[]' | 'null' | '';
   /** Rules are shown in reverse order. */
   readonly reverseRules?: boolean;
+  /** The logins of accounts, by id. Any other account is not found. */
+  readonly logins?: Readonly<Record<string, string>>;
   /** Every well-formed image id is an image. */
   readonly anyImage?: boolean;
 }

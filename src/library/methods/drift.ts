@@ -1,20 +1,22 @@
-import { hasDrift } from '../../core/documents/reports.ts';
+import { type DriftReport, hasDrift } from '../../core/documents/reports.ts';
 import { overtakenClaims } from '../../ownership/claims.ts';
 import { dependenciesOfOwned } from '../../ownership/dependencies.ts';
 import { DEFAULT_OPTIONS } from '../../plan/ports.ts';
-import { findDrift } from '../../verbs/drift.ts';
+import { withDriftAuthors } from '../../verbs/authors.ts';
+import { type DriftRequest, findDrift } from '../../verbs/drift.ts';
+import { withGrants } from '../../verbs/unmanaged.ts';
 import { driftDocument } from '../../views/json/reports.ts';
 import { driftView } from '../../views/model/drift.ts';
 import { withOwned } from '../../views/model/resources.ts';
 import { EXIT, type ExitCode, exitOfDiagnostics, strongest } from '../exit-codes.ts';
-import { REPORT_FLAGS, reworded } from '../flags.ts';
+import { REPORT_FLAGS, reworded, WATCH_FLAGS } from '../flags.ts';
 import { completeHints } from '../hints/next-command.ts';
 import { openPlaybook } from '../playbooks/open.ts';
 import type { Call, Method } from '../run/call.ts';
 import { authorityAt } from '../run/log-target.ts';
 import { otherPlaybooksPort } from '../run/playbook-run.ts';
 import { requireSomeLog, withLogs } from '../wiring/logs.ts';
-import { withReaders } from '../wiring/providers.ts';
+import { type Readers, withReaders } from '../wiring/providers.ts';
 import { openWorkspace } from '../workspace/workspace.ts';
 
 export const method: Method = {
@@ -23,6 +25,7 @@ export const method: Method = {
     reworded('targets', 'only this URN, or this address or step of the playbook (repeatable)'),
     'steps',
     reworded('excludes', 'not this URN, address or step (repeatable)'),
+    ...WATCH_FLAGS,
     ...REPORT_FLAGS,
   ],
   run: drift,
@@ -39,7 +42,7 @@ async function drift(call: Call): Promise<ExitCode> {
     return { ...authority, overtaken: stack === null ? [] : await overtakenClaims(parts, { ...authority, stack }) };
   });
   const found = await withReaders(call, workspace, loaded === null ? [] : [loaded], (readers) =>
-    findDrift({
+    checkDrift(call, readers, {
       ...otherPlaybooksPort(call, loaded),
       state,
       catalogues,
@@ -54,17 +57,34 @@ async function drift(call: Call): Promise<ExitCode> {
       authOf,
       ignores: workspace.config.ignore,
       now: host.now(),
-      onResult: (resource) => output.stream({ type: 'drift_result', resource }),
+      onResult: (resource) => {
+        if (!flags.who) output.stream({ type: 'drift_result', resource });
+      },
     }),
   );
   if (stack !== null && found.resources.length === 0) await requireSomeLog(workspace, stack);
   const { notices } = loaded ?? workspace.config;
   const report = { ...found, diagnostics: [...notices, ...completeHints({ ...call, loaded }, found.diagnostics)] };
+  for (const resource of flags.who ? report.resources : []) output.stream({ type: 'drift_result', resource });
+  for (const grant of report.grants ?? []) output.stream({ type: 'grant_result', grant });
   output.stream({ type: 'summary', summary: { ...report.summary, undeclared: report.undeclared.length } });
   await output.result(report, {
     view: (options) =>
-      withOwned(driftView(report, options), state.model, () => dependenciesOfOwned(catalogues, state.model)),
+      withOwned(driftView(report, options, host.now()), state.model, () =>
+        dependenciesOfOwned(catalogues, state.model),
+      ),
     json: () => driftDocument(report),
   });
   return strongest([exitOfDiagnostics(report.diagnostics), hasDrift(report) ? EXIT.pending : EXIT.done]);
+}
+
+async function checkDrift({ flags }: Call, readers: Readers, request: DriftRequest): Promise<DriftReport> {
+  const compared = await findDrift(request);
+  const asked = { all: request.state.model, leaveOut: flags.leaveOut.length === 0 ? null : flags.leaveOut };
+  const report = flags.grants
+    ? await withGrants(request, compared, (stack, mine) =>
+        readers.google.findGrants(request.authOf(stack, 'google'), { ...asked, mine }),
+      )
+    : compared;
+  return flags.who ? withDriftAuthors(request, report) : report;
 }

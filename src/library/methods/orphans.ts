@@ -5,12 +5,14 @@ import type { OwnershipModel } from '../../core/log/fold.ts';
 import { jsonEquals } from '../../core/values/value.ts';
 import { dependenciesOfOwned } from '../../ownership/dependencies.ts';
 import { DEFAULT_OPTIONS } from '../../plan/ports.ts';
-import { findOrphans } from '../../verbs/orphans.ts';
+import { withOrphanAuthors } from '../../verbs/authors.ts';
+import { type FoundOrphans, findOrphans, type OrphansRequest } from '../../verbs/orphans.ts';
+import { findUnmanaged, type UnmanagedRequest } from '../../verbs/unmanaged.ts';
 import { orphansDocument } from '../../views/json/reports.ts';
 import { orphansView, type WrittenRemoval } from '../../views/model/orphans.ts';
 import { withOwned } from '../../views/model/resources.ts';
 import { EXIT, type ExitCode, exitOfDiagnostics, strongest } from '../exit-codes.ts';
-import { REPORT_FLAGS, reworded } from '../flags.ts';
+import { REPORT_FLAGS, reworded, WATCH_FLAGS } from '../flags.ts';
 import { completeHints } from '../hints/next-command.ts';
 import { openPlaybook } from '../playbooks/open.ts';
 import { configuredPaths, mayNeedOtherPlaybook, requireComplete } from '../playbooks/other-playbooks.ts';
@@ -27,11 +29,9 @@ import { writeRemoval } from './orphans-plan-destroy.ts';
 export const method: Method = {
   flags: [
     reworded('stack', "the stack (default: infra.yaml's, or the only one of the playbooks)"),
-    'grants',
-    reworded(
-      'leaveOut',
-      "with --grants: members to leave out instead of Google's service agents; # is a number, * any text (repeatable)",
-    ),
+    'unmanaged',
+    reworded('from', 'with --unmanaged: search this organisation, folder, project or Yandex folder instead'),
+    ...WATCH_FLAGS,
     'planDestroy',
     reworded('includeFound', 'with --plan-destroy: also resources that existed before the stack declared them'),
     reworded('targets', 'only this URN (repeatable)', '--target <urn>'),
@@ -56,7 +56,10 @@ async function listOrphans(call: Call): Promise<ExitCode> {
   return withLogs(call, loaded, async ({ log }) => {
     const state = await log.read(authority.target);
     const found = await withReaders(call, loaded, playbooks, (readers) =>
-      findOrphans({
+      checkOrphans(call, {
+        ignores: loaded.config.ignore,
+        now: call.host.now(),
+        from: flags.from === null ? null : scopeNamed(flags.from),
         ...authority,
         state,
         catalogues,
@@ -82,20 +85,43 @@ async function listOrphans(call: Call): Promise<ExitCode> {
   });
 }
 
+async function checkOrphans({ flags }: Call, request: OrphansRequest & UnmanagedRequest): Promise<FoundOrphans> {
+  const found = await findOrphans(request);
+  const search = flags.unmanaged ? await findUnmanaged(request) : null;
+  const diagnostics = [...found.report.diagnostics, ...(search?.diagnostics ?? [])];
+  const report = { ...found.report, unmanaged: search?.unmanaged, diagnostics };
+  return {
+    ...found,
+    report: flags.who ? await withOrphanAuthors(request, report, search?.inquiries ?? new Map()) : report,
+  };
+}
+
+/** No scope of Google's looks like the id of a Yandex folder. */
+function scopeNamed(scope: string): UnmanagedRequest['from'] {
+  if (/^[a-z][a-z0-9]{19}$/.test(scope)) return { provider: 'yandex', scope, settings: { folder_id: scope } };
+  return { provider: 'google', scope, settings: {} };
+}
+
 async function printReport(
-  { output, catalogues }: Call,
+  { host, output, catalogues }: Call,
   report: OrphansReport,
   removal: WrittenRemoval | null,
   model: OwnershipModel,
 ): Promise<ExitCode> {
   const { orphans, conflicts, aliases, grants } = report;
   for (const orphan of orphans) output.stream({ type: 'orphan_result', orphan });
-  streamCounts(output, { orphans, conflicts, aliases, grants });
+  const unmanaged = report.unmanaged?.resources;
+  for (const grant of grants) output.stream({ type: 'grant_result', grant });
+  for (const resource of unmanaged ?? []) output.stream({ type: 'unmanaged_result', resource });
+  streamCounts(output, { orphans, conflicts, aliases, grants, ...(unmanaged && { unmanaged }) });
   await output.result(report, {
-    view: () => withOwned(orphansView(report, removal), model, () => dependenciesOfOwned(catalogues, model)),
+    view: ({ verbose }) =>
+      withOwned(orphansView(report, removal, { verbose, now: host.now() }), model, () =>
+        dependenciesOfOwned(catalogues, model),
+      ),
     json: () => orphansDocument(report),
   });
-  const pending = orphans.length > 0 || grants.length > 0;
+  const pending = [orphans, grants, unmanaged ?? []].some(({ length }) => length > 0);
   return strongest([exitOfDiagnostics(report.diagnostics), pending ? EXIT.pending : EXIT.done]);
 }
 

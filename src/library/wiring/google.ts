@@ -1,10 +1,11 @@
 import { randomBytes } from 'node:crypto';
 import { DiagnosticError } from '../../core/diagnostics.ts';
+import type { FoundGrants } from '../../core/documents/reports.ts';
 import { allServicesAt } from '../../core/steps/services.ts';
 import { once } from '../../core/values/value.ts';
 import type { GoogleEmulator } from '../../emulator/google/server.ts';
 import type { OwnAuthority } from '../../ownership/readers.ts';
-import type { GrantsFound, GrantsRequest } from '../../providers/google/live/uncovered-grants.ts';
+import type { GrantsRequest } from '../../providers/google/live/uncovered-grants.ts';
 import type { Setup } from '../../providers/google/preflight/setup.ts';
 import type { GoogleClient } from '../../providers/google/transport/client.ts';
 import type { Tape } from '../../providers/tape.ts';
@@ -29,7 +30,7 @@ export interface GoogleCloud extends Cloud {
   /** For `doctor`. Null without usable auth. */
   checkSetup(authority: OwnAuthority, scope: string | null): Promise<Setup | null>;
   /** Finds grants on a stack's resources that the log does not record. Throws DiagnosticError without usable auth. */
-  findGrants(authority: OwnAuthority, request: GrantsRequest): Promise<GrantsFound>;
+  findGrants(authority: OwnAuthority, request: GrantsRequest): Promise<FoundGrants>;
 }
 
 /** Google's APIs: one client for each distinct auth and endpoint. The emulator ignores both. */
@@ -76,6 +77,8 @@ export function googleCloud(context: CloudContext): GoogleCloud {
       return checkSetup(opened.client, opened.about.quotaProject, scope);
     },
     findGrants: async (authority, request) => {
+      if (![...request.mine.owned.values()].some(({ provider }) => provider === 'google'))
+        return { grants: [], diagnostics: [] };
       const opened = await connect(authority);
       if (opened.kind === 'unusable') throw new DiagnosticError([{ ...opened.why, severity: 'error' }]);
       return (await import('../../providers/google/live/uncovered-grants.ts')).findUncoveredGrants(

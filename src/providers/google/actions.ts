@@ -21,9 +21,12 @@ interface ServiceFile {
 // The bundler finds the files. Those of Terraform and the preflight load only with their commands.
 // With a type argument, vitest would not see the call, and would cache a stale list.
 const FILES = Object.values(
-  import.meta.glob(['./services/*/*.ts', '!**/terraform.ts', '!**/terraform-*.ts', '!**/preflight.ts'], {
-    eager: true,
-  }),
+  import.meta.glob(
+    ['./services/*/*.ts', '!**/terraform.ts', '!**/terraform-*.ts', '!**/preflight.ts', '!**/spellings.ts'],
+    {
+      eager: true,
+    },
+  ),
 ) as ServiceFile[];
 const KINDS = FILES.flatMap(({ kind }) => kind ?? []);
 export const RULE_BOOK = new RuleBook(

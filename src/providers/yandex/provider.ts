@@ -1,5 +1,5 @@
 import { type Code, causeOf, diagnostic, failure } from '../../core/diagnostics.ts';
-import type { ProviderResource, ResourceReference } from '../../core/documents/inventory.ts';
+import type { Discovery, ProviderResource, ResourceReference } from '../../core/documents/inventory.ts';
 import { isKnown } from '../../core/values/value.ts';
 import type { CommandRunner } from '../command-runner.ts';
 import { ALL_CAPABILITIES, discovery, READ_CAPABILITIES, ReadFailed, unknownKind } from '../kit/reading.ts';
@@ -18,6 +18,7 @@ import { Search } from './search.ts';
 import { openSession } from './session.ts';
 import { resourceOf } from './spec.ts';
 import type { UserDataPlace } from './user-data/file.ts';
+import { OTHER_KINDS, yandexWatcher } from './watcher.ts';
 import { create } from './writes/create.ts';
 import { remove } from './writes/remove.ts';
 import { update } from './writes/update.ts';
@@ -47,12 +48,17 @@ export function createYandexReader(yc: YandexOptions): InventoryProvider {
     openSession: () => openSession(yc),
     listResources: (kind) => discovery(async () => (await listAll(openReads(yc), [knownKind(kind)])).map(entryOf)),
     getResource: (reference) => discovery(() => getResource(yc, reference)),
-    discoverInventory: () => discovery(async () => (await listAll(openReads(yc), KINDS)).map(entryOf)),
+    discoverInventory: () => discovery(async () => (await listAll(openReads(yc), KINDS)).map(entryOf)).then(partial),
     draftSteps: (request) => discovery(() => draftFolder(yc, request)),
+    watcher: yandexWatcher(yc),
     translateLive: (request) =>
       discovery(async () => (await import('./import/terraform.ts')).liveTranslator(request, yc)),
     close: () => Promise.resolve(),
   };
+}
+
+function partial<T>(listed: Discovery<T>): Discovery<T> {
+  return listed.kind === 'failed' ? listed : { ...listed, notSearched: [OTHER_KINDS] };
 }
 
 /** The live half of the Yandex provider: one folder under one profile. */

@@ -5,6 +5,7 @@ import type { Outcome } from '../../core/documents/plan.ts';
 import { diagnosticDocument, differenceDocument } from './diagnostic.ts';
 import { appliedStepDocument, planSummary, stepDocument } from './plan.ts';
 import { jsonLine } from './render.ts';
+import { grantDocument, unmanagedDocument } from './reports.ts';
 
 type Level = 'info' | 'warn' | 'error';
 
@@ -51,6 +52,10 @@ function payload(event: StreamEvent): object {
       return { step: appliedStepDocument(event.step) };
     case 'plan_summary':
       return { summary: planSummary(event), digest: event.digest, undeclared: event.undeclared };
+    case 'grant_result':
+      return { grant: grantDocument(event.grant) };
+    case 'unmanaged_result':
+      return { resource: unmanagedDocument(event.resource) };
     case 'diagnostic':
       return {
         diagnostic: diagnosticDocument(event.diagnostic),

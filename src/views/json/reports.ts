@@ -12,7 +12,9 @@ import type {
   OwnedReport,
   RecoverEntry,
   RecoverReport,
+  UncoveredGrant,
 } from '../../core/documents/reports.ts';
+import type { Authored, UnmanagedEntry, UnmanagedReport } from '../../core/documents/watching.ts';
 import type { Forgotten } from '../model/forget.ts';
 import type { VerifyReport } from '../model/log.ts';
 import { envelope } from './diagnostic.ts';
@@ -26,7 +28,11 @@ export function driftDocument(report: DriftReport): object {
   const counts = { in_sync, missing, modified, untracked, not_managed, unchecked, ignored };
   const summary = { ...counts, undeclared: undeclared.length };
   const resources = report.resources.map(driftEntryDocument);
-  return { ...envelope('drift', { target, stack, resources, summary }, diagnostics), undeclared };
+  return {
+    ...envelope('drift', { target, stack, resources, summary }, diagnostics),
+    undeclared,
+    ...(report.grants && { grants: report.grants.map(grantDocument) }),
+  };
 }
 
 function driftEntryDocument(entry: DriftEntry): object {
@@ -44,20 +50,51 @@ function driftEntryDocument(entry: DriftEntry): object {
     ignored_fields,
     purge_time,
     ...fieldDetails(entry),
+    ...authorsOf(entry),
   };
+}
+
+function authorsOf({ changed_by: authors }: Authored): object {
+  if (authors === undefined) return {};
+  return { changed_by: authors?.map(({ who, via, time, method, tool }) => ({ who, via, time, method, tool })) ?? null };
+}
+
+export function grantDocument(grant: UncoveredGrant): object {
+  const { resource, role, member, condition } = grant;
+  return { resource, role, member, condition, ...authorsOf(grant) };
+}
+
+export function unmanagedDocument(entry: UnmanagedEntry): object {
+  const { urn, name, kind } = entry;
+  return { urn, name, kind, ...authorsOf(entry) };
+}
+
+function unmanagedKeys({ resources, managed, leftOut, notSearched }: UnmanagedReport): object {
+  const left_out = leftOut.map(({ why, what }) => ({ reason: why, count: what.length }));
+  return { unmanaged: resources.map(unmanagedDocument), managed, left_out, not_searched: notSearched };
 }
 
 export function orphansDocument({ target, stack, diagnostics, ...report }: OrphansReport): object {
   const orphans = report.orphans.map(orphanDocument);
   const conflicts = report.conflicts.map(({ urn, stacks }) => ({ urn, stacks }));
   const aliases = report.aliases.map(({ resource_id, urns }) => ({ resource_id, urns }));
-  const grants = report.grants.map(({ resource, role, member, condition }) => ({ resource, role, member, condition }));
-  return envelope('orphans', { target, stack, orphans, conflicts, aliases, grants }, diagnostics);
+  const grants = report.grants.map(grantDocument);
+  const searched = report.unmanaged && unmanagedKeys(report.unmanaged);
+  return envelope('orphans', { target, stack, orphans, conflicts, aliases, grants, ...searched }, diagnostics);
 }
 
 function orphanDocument(entry: OrphanEntry): object {
   const { urn, stack, resource_type, last_desired, last_execution_id, since } = entry;
-  return { urn, stack, resource_type, last_desired, last_execution_id, since, protected: entry.protected };
+  return {
+    urn,
+    stack,
+    resource_type,
+    last_desired,
+    last_execution_id,
+    since,
+    protected: entry.protected,
+    ...authorsOf(entry),
+  };
 }
 
 export function ownedDocument({ target, stack, at, owned, tombstoned, diagnostics }: OwnedReport): object {
@@ -111,8 +148,11 @@ function requestDocument({ urn, address, operation_id, verdict, resource_id, hin
   return { urn, address, operation_id, verdict, resource_id, hint };
 }
 
-export function inventoryDocument({ resources }: Inventory, diagnostics: readonly Diagnostic[]): object {
-  return envelope('inventory', { resources: resources.map(resourceDocument) }, diagnostics);
+export function inventoryDocument(
+  { resources, notSearched = [] }: Inventory,
+  diagnostics: readonly Diagnostic[],
+): object {
+  return envelope('inventory', { resources: resources.map(resourceDocument), not_searched: notSearched }, diagnostics);
 }
 
 function resourceDocument(resource: ProviderResource): object {

@@ -2,8 +2,10 @@ import type { Verdict } from '../../core/documents/plan.ts';
 import { type DriftEntry, type DriftReport, hasDrift } from '../../core/documents/reports.ts';
 import { groupBy } from '../../core/graph.ts';
 import { count, escapeText, nonZero } from '../text.ts';
+import { authorTexts } from './authors.ts';
 import { driftDangers } from './dangers.ts';
 import { diffTexts, spellingCount, spellingTexts } from './diff.ts';
+import { grantsSection } from './grants.ts';
 import { urnResource } from './resources.ts';
 import { undeclaredSection } from './undeclared.ts';
 import { type Detail, type Entry, entry, type Ink, list, type Status, type View, view } from './view.ts';
@@ -22,10 +24,10 @@ const GROUPS: readonly (readonly [Group, string, Ink])[] = [
   ['in_sync', 'In sync', 'add'],
 ];
 
-export function driftView(report: DriftReport, { verbose }: Detail): View {
+export function driftView(report: DriftReport, { verbose }: Detail, now = 0): View {
   const groups = groupBy(report.resources, groupOf);
   const lists = GROUPS.filter(([group]) => verbose || group !== 'in_sync').map(([group, title, ink]) =>
-    list(title, ink, groups.get(group)?.map((item) => resourceEntry(item, report, verbose)) ?? []),
+    list(title, ink, groups.get(group)?.map((item) => resourceEntry(item, report, { verbose, now })) ?? []),
   );
   const stack = report.stack === null ? null : escapeText(report.stack);
   const verdict = hasDrift(report) ? 'Drift' : 'No drift';
@@ -35,7 +37,7 @@ export function driftView(report: DriftReport, { verbose }: Detail): View {
     title: `Drift${stack === null ? '' : ` of stack ${stack}`} on ${targetWords(report.target)}`,
     headline: stack === null ? [verdict] : [`${verdict} in stack `, { code: stack }],
     dangers: driftDangers(report.resources),
-    sections: [...lists, undeclaredSection(report)],
+    sections: [grantsSection(report.grants ?? [], now), ...lists, undeclaredSection(report)],
     resources: () => report.resources.map(({ urn, desired }) => urnResource(urn, desired)),
     diagnostics: report.diagnostics,
     summary: isEmpty ? 'Nothing is owned here, so there is nothing to compare.' : `${verdict}: ${driftCounts(report)}.`,
@@ -52,13 +54,21 @@ function groupOf({ ignored, drift }: DriftEntry): Group {
 
 const HARMLESS: Partial<Readonly<Record<Group, Status>>> = { in_sync: 'ok', ignored: 'skipped' };
 
-function resourceEntry(item: DriftEntry, report: DriftReport, verbose: boolean): Entry {
+function resourceEntry(
+  item: DriftEntry,
+  report: DriftReport,
+  { verbose, now }: { verbose: boolean; now: number },
+): Entry {
   const restorable = item.purge_time === null ? [] : [`deleted; it can be restored until ${item.purge_time}`];
   return entry(escapeText(item.urn), {
     text: report.stack === null ? `(stack ${escapeText(item.stack)})` : '',
     status: HARMLESS[groupOf(item)] ?? 'deviates',
     rule: groupOf(item),
-    details: [...diffTexts(item, 'drift'), ...(verbose ? spellingTexts(item.spellings) : [])],
+    details: [
+      ...diffTexts(item, 'drift'),
+      ...(verbose ? spellingTexts(item.spellings) : []),
+      ...authorTexts(item, now),
+    ],
     remarks: [...(item.why === null ? [] : [item.why]), ...restorable, ...ignoredTexts(item)].map(escapeText),
     source: item.source ?? null,
     resource: item.urn,
@@ -71,7 +81,7 @@ function ignoredTexts({ drift, ignored, ignored_fields }: DriftEntry): readonly 
 }
 
 /** `2 in sync, 1 missing`. */
-function driftCounts({ summary, undeclared, resources }: DriftReport): string {
+function driftCounts({ summary, undeclared, resources, grants = [] }: DriftReport): string {
   const withDropped = resources.filter(({ dropped = [] }) => dropped.length > 0).length;
   const { in_sync, missing, modified, untracked, not_managed, unchecked, ignored } = summary;
   const verdicts = { 'in sync': in_sync, missing, modified, untracked, 'not managed': not_managed, unchecked };
@@ -80,5 +90,6 @@ function driftCounts({ summary, undeclared, resources }: DriftReport): string {
     ignored,
     'no longer declared': undeclared.length,
     'with dropped fields': withDropped,
+    [`unrecorded ${grants.length === 1 ? 'grant' : 'grants'}`]: grants.length,
   }).join(', ');
 }

@@ -1,4 +1,4 @@
-import type { Inventory, ProviderResource } from '../../core/documents/inventory.ts';
+import { type Inventory, type ProviderResource, partialListLines } from '../../core/documents/inventory.ts';
 import { groupBy } from '../../core/graph.ts';
 import { count, escapeText } from '../text.ts';
 import { type Entry, entry, type Section, type View, view } from './view.ts';
@@ -16,7 +16,12 @@ export function inventoryView(inventory: Inventory): View {
     // An API's name for a kind, such as storage.buckets, is a plural already.
     counts.push(count(resources.length, noun, kind.includes('.') ? noun : `${noun}s`));
   }
-  return view({ sections, summary: `${counts.join(', ') || 'Nothing'} in ${escapeText(inventory.scope)}.` });
+  const { scope, notSearched = [] } = inventory;
+  return view({
+    sections,
+    summary: `${counts.join(', ') || 'Nothing'} in ${escapeText(scope)}.`,
+    closing: partialListLines(notSearched).map(escapeText),
+  });
 }
 
 function row({ id, name, status, zone_id, public_addresses, labels }: ProviderResource): Entry {

@@ -1,8 +1,10 @@
 import { hasErrors, isError } from '../../core/diagnostics.ts';
-import type { OrphanEntry, OrphansReport, UncoveredGrant } from '../../core/documents/reports.ts';
+import type { OrphanEntry, OrphansReport } from '../../core/documents/reports.ts';
 import { count, escapeText } from '../text.ts';
+import { authorTexts } from './authors.ts';
+import { grantsSection } from './grants.ts';
 import { urnResource } from './resources.ts';
-import { valueText } from './values.ts';
+import { leftOutLines, managedText, unmanagedSections } from './unmanaged.ts';
 import { type Entry, entry, type Line, list, type View, view } from './view.ts';
 import { targetWords } from './words.ts';
 
@@ -14,8 +16,12 @@ export interface WrittenRemoval {
   readonly kept: readonly { readonly urn: string; readonly why: string }[];
 }
 
-export function orphansView(report: OrphansReport, removal: WrittenRemoval | null): View {
-  const { orphans, conflicts, aliases, grants, diagnostics } = report;
+export function orphansView(
+  report: OrphansReport,
+  removal: WrittenRemoval | null,
+  { verbose = false, now = 0 } = {},
+): View {
+  const { orphans, conflicts, aliases, grants, unmanaged, diagnostics } = report;
   const stack = escapeText(report.stack);
   return view({
     title: `Orphans of stack ${stack} on ${targetWords(report.target)}`,
@@ -25,22 +31,30 @@ export function orphansView(report: OrphansReport, removal: WrittenRemoval | nul
       { code: stack },
     ],
     sections: [
-      list('Owned, and declared by no playbook', 'bold', orphans.map(orphanEntry)),
+      list(
+        'Owned, and declared by no playbook',
+        'bold',
+        orphans.map((orphan) => orphanEntry(orphan, now)),
+      ),
       { ...list('Claimed by several stacks', 'bold', conflicts.map(conflictEntry)), separator: ': ' },
       list('One resource under several names', 'bold', aliases.map(aliasEntry)),
-      { ...list('Grants that the log does not record', 'bold', grants.map(grantEntry)), separator: ': ' },
+      grantsSection(grants, now),
+      ...(unmanaged === undefined ? [] : unmanagedSections(unmanaged, verbose, now)),
     ],
     resources: () => orphans.map(({ urn, last_desired }) => urnResource(urn, last_desired)),
     diagnostics,
     summary: summaryLine(report),
-    closing: removal === null ? [] : removalLines(removal),
+    closing: [
+      ...(unmanaged === undefined ? [] : leftOutLines(unmanaged, verbose)),
+      ...(removal === null ? [] : removalLines(removal)),
+    ],
   });
 }
 
-function orphanEntry(orphan: OrphanEntry): Entry {
+function orphanEntry(orphan: OrphanEntry, now: number): Entry {
   const since = orphan.since === null ? [] : [`since ${orphan.since}`];
   const facts = [...since, `execution ${orphan.last_execution_id}`, ...(orphan.protected ? ['protected'] : [])];
-  const details = [escapeText(facts.join(', '))];
+  const details = [escapeText(facts.join(', ')), ...authorTexts(orphan, now)];
   return entry(escapeText(orphan.urn), { status: 'deviates', rule: 'orphan', details, resource: orphan.urn });
 }
 
@@ -52,13 +66,7 @@ function aliasEntry({ resource_id, urns }: OrphansReport['aliases'][number]): En
   return entry(escapeText(resource_id), { status: 'doubtful', rule: 'several-names', details: urns.map(escapeText) });
 }
 
-function grantEntry({ resource, role, member, condition }: UncoveredGrant): Entry {
-  const when = condition === null ? '' : `, when ${valueText(condition)}`;
-  const text = `${escapeText(role)} to ${escapeText(member)}${when}`;
-  return entry(escapeText(resource), { status: 'deviates', rule: 'unrecorded-grant', text });
-}
-
-function summaryLine({ orphans, conflicts, grants, diagnostics }: OrphansReport): string {
+function summaryLine({ orphans, conflicts, grants, unmanaged, diagnostics }: OrphansReport): string {
   const counts = [
     orphanCount({ orphans, diagnostics }),
     ...(conflicts.length === 0 ? [] : [count(conflicts.length, 'conflict')]),
@@ -68,7 +76,8 @@ function summaryLine({ orphans, conflicts, grants, diagnostics }: OrphansReport)
   ];
   const protectedOnes = orphans.filter((orphan) => orphan.protected).length;
   const kept = protectedOnes === 0 ? '' : `; ${protectedOnes} protected`;
-  return `${counts.join(', ')}${kept}.`;
+  const gaps = unmanaged?.notSearched.length ? `; not searched: ${escapeText(unmanaged.notSearched.join(', '))}` : '';
+  return `${counts.join(', ')}${kept}.${unmanaged === undefined ? '' : ` ${managedText(unmanaged)}${gaps}.`}`;
 }
 
 function removalLines({ file, command, steps, kept }: WrittenRemoval): readonly Line[] {

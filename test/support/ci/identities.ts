@@ -28,6 +28,13 @@ const READS: Readonly<Record<string, readonly string[]>> = {
     'projects.getIamPolicy',
     'projects.list',
   ].map((name) => `resourcemanager.${name}`),
+  'roles/iam.securityReviewer': [
+    'compute.subnetworks',
+    'iam.serviceAccounts',
+    'run.services',
+    'secretmanager.secrets',
+  ].map((kind) => `${kind}.getIamPolicy`),
+  'roles/logging.viewer': ['logging.logEntries.list'],
   'roles/secretmanager.admin': ['secretmanager.versions.access'],
   'roles/storage.objectViewer': ['storage.objects.get', 'storage.objects.list'],
 };

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=./infra.schema.json
-# What the pipeline needs: the log's bucket, keyless sign-in and two identities.
+# What the pipeline needs: the log's bucket, keyless sign-in and three identities.
 # An administrator applies this playbook. The pipeline can't, so it can't widen its own access.
 apiVersion: infra/v1
 metadata: { name: bootstrap }
@@ -14,7 +14,7 @@ workload:
   location: __location__
   # A name can pass to a stranger when a repository is renamed or deleted. The id can't.
   repository_id: "__repositoryId__"
-  apis: [cloudresourcemanager, iam, iamcredentials, pubsub, storage, sts]
+  apis: [cloudasset, cloudresourcemanager, iam, iamcredentials, logging, pubsub, storage, sts]
 
   # project_roles cover the example playbook. docs/ci.md of infra has the roles for a whole service.
   identities:
@@ -30,6 +30,18 @@ workload:
       log_roles: [roles/storage.objectViewer, roles/storage.objectCreator]
       conditions:
         - __applyCondition__
+    # Logs can hold secrets, so only scheduled runs of the branch can act as the watcher.
+    watch:
+      project_roles:
+        - roles/browser
+        - roles/pubsub.viewer
+        - roles/iam.securityReviewer
+        - roles/logging.viewer
+        - roles/cloudasset.viewer
+        - roles/serviceusage.serviceUsageConsumer
+      log_roles: [roles/storage.objectViewer]
+      conditions:
+        - __watchCondition__
 
 defaults:
   stack: bootstrap

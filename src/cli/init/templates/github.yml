@@ -12,7 +12,6 @@ on:
     branches: ["__branch__"]
   schedule:
     - cron: 17 3 * * *
-  workflow_dispatch:
 
 permissions: {}
 
@@ -99,10 +98,11 @@ jobs:
           identity-provider: ${{ env.INFRA_POOL }}/providers/apply
           service-account: infra-apply-__repositoryId__@__project__.iam.gserviceaccount.com
 
-  # infra drift. It opens an issue, and closes it when the drift is gone.
+  # infra drift, by the watcher. It opens an issue with the changes and their authors, and closes it when the drift is gone.
+  # Only a scheduled run can act as the watcher. To check again by hand, re-run the last one.
   drift:
     name: drift (${{ matrix.stack }})
-    if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
+    if: github.event_name == 'schedule'
     permissions: { contents: read, id-token: write, issues: write }
     strategy:
       fail-fast: false
@@ -118,8 +118,8 @@ jobs:
       - uses: ./.github/actions/infra
         with:
           command: drift
-          args: ${{ matrix.playbooks }} --stack ${{ matrix.stack }}
+          args: ${{ matrix.playbooks }} --stack ${{ matrix.stack }} --who
           name: ${{ matrix.stack }}
           source: ${{ env.INFRA_SOURCE }}
-          identity-provider: ${{ env.INFRA_POOL }}/providers/plan
-          service-account: infra-plan-__repositoryId__@__project__.iam.gserviceaccount.com
+          identity-provider: ${{ env.INFRA_POOL }}/providers/watch
+          service-account: infra-watch-__repositoryId__@__project__.iam.gserviceaccount.com

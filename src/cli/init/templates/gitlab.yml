@@ -28,18 +28,6 @@ workflow:
     # npm 12 installs from a URL only when told to.
     - npm_config_allow_remote=all npm install --global --ignore-scripts -- "$INFRA_SOURCE"
 
-.infra-planner:
-  extends: .infra
-  # Scope the variable GITLAB_TOKEN to the environments infra-*, so that no other job gets it.
-  environment: { name: infra-plan, action: verify }
-  id_tokens:
-    GITLAB_ID_TOKEN:
-      aud: https://iam.googleapis.com/projects/$INFRA_PROJECT_NUMBER/locations/global/workloadIdentityPools/infra-__repositoryId__/providers/plan
-  variables:
-    INFRA_IDENTITY_PROVIDER: projects/$INFRA_PROJECT_NUMBER/locations/global/workloadIdentityPools/infra-__repositoryId__/providers/plan
-    INFRA_SERVICE_ACCOUNT: infra-plan-__repositoryId__@__project__.iam.gserviceaccount.com
-  timeout: 30m
-
 # A fork's merge request is planned offline, without sign-in. The plan is in the job's log.
 infra-fork:
   extends: .infra
@@ -51,7 +39,16 @@ infra-fork:
 
 # infra plan, by the read-only identity. The result is one comment, updated in place.
 infra-plan:
-  extends: .infra-planner
+  extends: .infra
+  # Scope the variable GITLAB_TOKEN to the environments infra-*, so that no other job gets it.
+  environment: { name: infra-plan, action: verify }
+  id_tokens:
+    GITLAB_ID_TOKEN:
+      aud: https://iam.googleapis.com/projects/$INFRA_PROJECT_NUMBER/locations/global/workloadIdentityPools/infra-__repositoryId__/providers/plan
+  variables:
+    INFRA_IDENTITY_PROVIDER: projects/$INFRA_PROJECT_NUMBER/locations/global/workloadIdentityPools/infra-__repositoryId__/providers/plan
+    INFRA_SERVICE_ACCOUNT: infra-plan-__repositoryId__@__project__.iam.gserviceaccount.com
+  timeout: 30m
   rules:
     - if: $CI_PIPELINE_SOURCE == "merge_request_event" && $CI_MERGE_REQUEST_SOURCE_PROJECT_ID == $CI_MERGE_REQUEST_PROJECT_ID
   interruptible: true
@@ -77,11 +74,20 @@ infra-apply:
   script:
     - infra ci apply --name "$STACK" -- $PLAYBOOKS --prune --lock-timeout 30m
 
-# infra drift. It opens an issue, and closes it when the drift is gone.
+# infra drift, by the watcher. It opens an issue with the changes and their authors, and closes it when the drift is gone.
+# Only a schedule for the protected branch can act as the watcher.
 infra-drift:
-  extends: .infra-planner
+  extends: .infra
+  environment: { name: infra-watch, action: verify }
+  id_tokens:
+    GITLAB_ID_TOKEN:
+      aud: https://iam.googleapis.com/projects/$INFRA_PROJECT_NUMBER/locations/global/workloadIdentityPools/infra-__repositoryId__/providers/watch
+  variables:
+    INFRA_IDENTITY_PROVIDER: projects/$INFRA_PROJECT_NUMBER/locations/global/workloadIdentityPools/infra-__repositoryId__/providers/watch
+    INFRA_SERVICE_ACCOUNT: infra-watch-__repositoryId__@__project__.iam.gserviceaccount.com
+  timeout: 30m
   rules:
     - if: $CI_PIPELINE_SOURCE == "schedule"
   resource_group: infra-drift-$STACK
   script:
-    - infra ci drift --name "$STACK" -- $PLAYBOOKS --stack "$STACK"
+    - infra ci drift --name "$STACK" -- $PLAYBOOKS --stack "$STACK" --who

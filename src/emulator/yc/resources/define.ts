@@ -7,7 +7,7 @@ import type { KindName, Of, Resource } from '../world/state.ts';
 import type { World } from '../world/world.ts';
 import { type Call, type Command, folderOf, type Outcome, TARGET } from './command.ts';
 import { targetOf } from './lookup.ts';
-import { answerChange } from './operation.ts';
+import { answerChange, listOperations } from './operation.ts';
 
 const MAX_PAGE = 1000;
 
@@ -59,6 +59,11 @@ export function commandsOf<K extends KindName>(definition: Definition<K>): reado
   );
   return [
     { words: `${group} list`, flags: { limit: 'int' }, columns, run: (call) => list(definition, call) },
+    {
+      words: `${group} list-operations`,
+      flags: { ...TARGET, limit: 'int' },
+      run: (call) => listOperations(call, kind),
+    },
     { words: `${group} get`, flags: { ...TARGET, ...getFlags }, run: (call) => get(definition, call) },
     {
       words: `${group} create`,

@@ -5,7 +5,9 @@ import { isWellFormed, newId, VPC_PREFIX } from '../world/ids.ts';
 import { KINDS, nounOf } from '../world/kinds.ts';
 import type { KindName, Operation } from '../world/state.ts';
 import type { World } from '../world/world.ts';
+import { CALLER_ID } from './account.ts';
 import type { Call, Command, Outcome } from './command.ts';
+import { targetOf } from './lookup.ts';
 
 /** Older operations are forgotten, to keep the state file small. */
 const RETAINED = 500;
@@ -28,7 +30,7 @@ export function answerChange({ world, flags }: Call, { kind, verb, id, response 
   const operation: Operation = {
     id: newId(service === 'vpc' ? VPC_PREFIX : id.slice(0, 3)),
     description: `${verb} ${nounOf(kind)}`,
-    createdAt: world.now(),
+    createdAt: new Date().toISOString(),
     metadata: { '@type': `${types}${verb}${type}Metadata`, [`${kind}_id`]: id },
     response: response === undefined ? EMPTY : { '@type': `${types}${type}`, ...response },
     pollsLeft: isAsync ? (knobs.operationPolls ?? 1) : 0,
@@ -44,7 +46,7 @@ function operationJson(operation: Operation, running = operation.pollsLeft > 0):
     id: operation.id,
     description: operation.description,
     created_at: operation.createdAt,
-    created_by: 'ajefakeuser000000001',
+    created_by: CALLER_ID,
     modified_at: operation.createdAt,
     done: !running,
     metadata: operation.metadata,
@@ -67,6 +69,16 @@ export function failedOperation(world: World): RpcFailure {
     missingReads: 0,
   };
   return new RpcFailure('Internal', 'Internal error', `operation (id=${id}) failed: `);
+}
+
+/** Newest first. A deleted resource's operations are found by its id. */
+export function listOperations(call: Call, kind: KindName): Outcome {
+  const all = Object.values(call.world.state.operations).reverse();
+  const about = (id: string | undefined) =>
+    all.filter(({ metadata }) => id !== undefined && metadata[`${kind}_id`] === id);
+  const id = call.flags.text('id') ?? call.operands[0];
+  const isDeleted = about(id)[0]?.description.startsWith('Delete') === true;
+  return { output: about(isDeleted ? id : targetOf(call, kind).id).map((operation) => operationJson(operation)) };
 }
 
 function poll({ world, flags, operands }: Call, times: number): Outcome {

@@ -1,10 +1,12 @@
-import { diagnostic } from '../../../core/diagnostics.ts';
+import { type Diagnostic, diagnostic } from '../../../core/diagnostics.ts';
 import {
+  ALL_KINDS,
   byId,
   type Discovery,
   type DraftRequest,
   type ProviderResource,
   UNKNOWN_STATUS,
+  type UnmanagedQuery,
 } from '../../../core/documents/inventory.ts';
 import { didYouMean } from '../../../core/text/nearest.ts';
 import { discovery, ReadFailed } from '../../kit/reading.ts';
@@ -20,27 +22,44 @@ import { draftScope } from './steps.ts';
 import { parseScope, surveyOf } from './survey.ts';
 
 type Discovering = 'kinds' | 'listResources' | 'getResource' | 'discoverInventory' | 'draftSteps';
-type ListedKind = Listed & { readonly kind: string };
+export type ListedKind = Listed & { readonly kind: string };
+
+export interface Searched {
+  readonly listed: readonly ListedKind[];
+  readonly notSearched: readonly string[];
+  readonly warnings: readonly Diagnostic[];
+}
+
+/** Searches a scope for the resources that are neither owned nor `known`. */
+type Search = (scope: string, survey: Survey, query: UnmanagedQuery, known: readonly ListedKind[]) => Promise<Searched>;
+
+const OTHER_KINDS = `all other kinds (--kind ${ALL_KINDS} searches for them)`;
+const NOTHING_OWNED: UnmanagedQuery = { owned: [], isIgnored: () => false };
 
 const STAGES: readonly Stage[] = ['hierarchy', 'creation', 'billing', 'apis', 'access', 'resource'];
 const BY_STAGE = STAGES.flatMap((stage) => RESOURCES.filter(({ order }) => order.stage === stage));
-const LISTINGS = [...new Set(BY_STAGE.flatMap(({ listing }) => listing ?? []))];
+export const LISTINGS = [...new Set(BY_STAGE.flatMap(({ listing }) => listing ?? []))];
 const RESOURCE_GRANTS = 'iam.bindings';
 export const DEFAULT_KINDS = [...LISTINGS.map(({ name }) => name), ...CURATED, RESOURCE_GRANTS];
 
 /** Lists one scope. Each call reads anew. */
-export function discoverer(scopeId: string, open: () => Reads): Pick<InventoryProvider, Discovering> {
+export function discoverer(scopeId: string, open: () => Reads, search: Search): Pick<InventoryProvider, Discovering> {
   async function discover<T>(
-    request: Pick<DraftRequest, 'kinds' | 'leaveOut'>,
+    request: Pick<DraftRequest, 'kinds' | 'leaveOut' | 'unmanaged'>,
     report: (scope: string, listed: readonly ListedKind[], survey: Survey) => T,
   ): Promise<Discovery<T>> {
     const scope = parseScope(scopeId);
     const result = await discovery(async () => {
-      const kinds = request.kinds === undefined ? DEFAULT_KINDS : [...new Set(request.kinds.map(kindNamed))];
+      const named = request.kinds?.flatMap((kind) => (kind === ALL_KINDS ? DEFAULT_KINDS : kindNamed(kind)));
       const survey = await surveyOf(scope, open(), request.leaveOut);
-      const finder = new GenericFinder(survey, request.kinds !== undefined);
-      const lists = kinds.map(async (kind) => ({ kind, ...(await listKind(kind, kinds, survey, finder)) }));
-      return { found: report(scope, await Promise.all(lists), survey), warnings: finder.warnings };
+      const { listed, ...rest } = await (request.unmanaged === undefined
+        ? listKinds(
+            named,
+            survey,
+            request.kinds?.includes(ALL_KINDS) ? (known) => search(scope, survey, NOTHING_OWNED, known) : null,
+          )
+        : search(scope, survey, request.unmanaged, []));
+      return { found: report(scope, listed, survey), ...rest };
     });
     return result.kind === 'failed' ? result : { kind: 'complete', ...result.found };
   }
@@ -66,6 +85,27 @@ export function discoverer(scopeId: string, open: () => Reads): Pick<InventoryPr
         const drafted = draftScope(survey, steps, request.isElsewhere);
         return { provider: 'google', scope, stack: request.stack, defaults: {}, remarks: [], unmarked: 0, ...drafted };
       }),
+  };
+}
+
+/** Lists the named kinds, or the usual ones. `searchRest` adds what those lists do not have. */
+async function listKinds(
+  named: readonly string[] | undefined,
+  survey: Survey,
+  searchRest: ((known: readonly ListedKind[]) => Promise<Searched>) | null,
+): Promise<Searched> {
+  const kinds = [...new Set(named ?? DEFAULT_KINDS)];
+  const finder = new GenericFinder(survey, named !== undefined && searchRest === null);
+  const listed = await Promise.all(
+    kinds.map(async (kind) => ({ kind, ...(await listKind(kind, kinds, survey, finder)) })),
+  );
+  if (searchRest === null) return { listed, notSearched: [OTHER_KINDS], warnings: finder.warnings };
+  const rest = await searchRest(listed);
+  const warnings = [...finder.warnings, ...rest.warnings];
+  return {
+    listed: [...listed, ...rest.listed.filter(({ kind }) => !LISTINGS.some(({ name }) => name === kind))],
+    notSearched: rest.notSearched.filter((kind) => !kinds.includes(kind)),
+    warnings: [...new Map(warnings.map((warning) => [warning.detail, warning])).values()],
   };
 }
 

@@ -4,6 +4,7 @@ import type { InventoryProvider } from '../../lifecycle-provider.ts';
 import { discoverer } from '../inventory/inventory.ts';
 import { Reads } from '../reads/reads.ts';
 import type { GoogleClient } from '../transport/client.ts';
+import { googleWatcher } from '../watching/watcher.ts';
 import { createGoogleProvider, type GoogleProviderOptions } from './provider.ts';
 import { openGoogleSession } from './session.ts';
 
@@ -12,7 +13,7 @@ export interface GoogleReaderOptions extends Pick<GoogleProviderOptions, 'authen
 }
 
 /** POSTs that only read. */
-const READING_POST = /^[^?#]+[:/](?:getIamPolicy|testIamPermissions)$/;
+const READING_POST = /^[^?#]+[:/](?:getIamPolicy|testIamPermissions|listManagedInstances)$|^v2\/entries:list$/;
 
 /** The Google provider for drift, inventory, import and adopt. Its client refuses every write. */
 export function createGoogleReader(client: GoogleClient, options: GoogleReaderOptions = {}): InventoryProvider {
@@ -25,7 +26,10 @@ export function createGoogleReader(client: GoogleClient, options: GoogleReaderOp
     checkAvailability,
     checkAuthentication,
     openSession: () => openGoogleSession(open()),
-    ...discoverer(identity.scopeId, open),
+    ...discoverer(identity.scopeId, open, async (...asked) =>
+      (await import('../watching/listed.ts')).listUnmanaged(...asked),
+    ),
+    watcher: googleWatcher(open),
     translateLive: (request) =>
       discovery(async () => (await import('../terraform/live.ts')).liveTranslator(request, open())),
     close,

@@ -1,20 +1,25 @@
-import type { Diagnostic } from '../../../core/diagnostics.ts';
-import type { UncoveredGrant } from '../../../core/documents/reports.ts';
+import { diagnostic } from '../../../core/diagnostics.ts';
+import type { FoundGrants, UncoveredGrant } from '../../../core/documents/reports.ts';
+import { compareText } from '../../../core/graph.ts';
 import { type Owned, type OwnershipModel, urnsByResourceId } from '../../../core/log/fold.ts';
 import { objectOf, textAt } from '../../../core/values/value.ts';
 import { discovery } from '../../kit/reading.ts';
-import { definitionOf } from '../actions.ts';
+import { definitionOf, GENERIC_KINDS } from '../actions.ts';
+import { mapSome } from '../definition/listing.ts';
+import { isDataset } from '../iam/dataset-access.ts';
 import { memberMatcher, SERVICE_AGENTS } from '../iam/members.ts';
 import { grantKey } from '../iam/policy.ts';
-import { hasPolicy, readPolicy } from '../iam/requests.ts';
+import { hasPolicy, policyResource, readPolicy, splitFullName } from '../iam/requests.ts';
 import { projectIdOf } from '../names.ts';
 import { Reads } from '../reads/reads.ts';
-import { grantOf, grantsIn } from '../services/cloudresourcemanager/binding.ts';
+import { bindingUrn, grantOf, grantsIn } from '../services/cloudresourcemanager/binding.ts';
 import type { GoogleClient } from '../transport/client.ts';
+import { isContents, spellingsOf } from '../watching/services.ts';
+import { subjectOfFact } from '../watching/subjects.ts';
 import { readOnlyClient } from './reader.ts';
 
 export interface GrantsRequest {
-  /** The stack whose projects, folders and granted resources are checked. */
+  /** The stack whose resources, and the resources of whose grants, are checked. */
   readonly mine: OwnershipModel;
   /** All stacks: a grant that any of them owns is covered. */
   readonly all: OwnershipModel;
@@ -22,17 +27,12 @@ export interface GrantsRequest {
   readonly leaveOut: readonly string[] | null;
 }
 
-export interface GrantsFound {
-  readonly grants: readonly UncoveredGrant[];
-  readonly diagnostics: readonly Diagnostic[];
-}
-
 /** Finds the live grants that no stack owns. An unreadable policy is reported, and the others are still checked. */
-export async function findUncoveredGrants(client: GoogleClient, request: GrantsRequest): Promise<GrantsFound> {
+export async function findUncoveredGrants(client: GoogleClient, request: GrantsRequest): Promise<FoundGrants> {
   const reads = new Reads(readOnlyClient(client));
   const urns = urnsByResourceId(request.all);
   const withProjectId = (name: string) =>
-    name.replace(/(?<=^projects\/)\d+$/, (number) => projectIdOf(number, (id) => urns.get(id) ?? []));
+    name.replace(/(?<=(?:^|\/)projects\/)\d+(?=\/|$)/, (number) => projectIdOf(number, (id) => urns.get(id) ?? []));
   const covered = new Set<string>();
   for (const { provider, resourceType, lastDesired } of request.all.owned.values()) {
     if (provider !== 'google' || !definitionOf(resourceType, '')?.traits?.isGrant) continue;
@@ -40,9 +40,22 @@ export async function findUncoveredGrants(client: GoogleClient, request: GrantsR
     covered.add(`${withProjectId(textAt(desired, 'resource'))} ${grantKey(grantOf(desired))}`);
   }
   const isLeftOut = memberMatcher(request.leaveOut ?? SERVICE_AGENTS);
-  const names = new Set([...request.mine.owned.values()].map(policyOf).map(withProjectId));
-  const resources = [...names].filter((name) => /^[a-zA-Z]+\/[^/]+$/.test(name) || hasPolicy(name)).sort();
-  const results = await Promise.all(resources.map((resource) => liveGrants(resource, reads)));
+  const policies = new Map<string, Policy>();
+  for (const owned of request.mine.owned.values()) {
+    const { name, isOwn, isRequired } = policyOf(owned);
+    const resource = withProjectId(name);
+    if (!(/^[a-zA-Z]+\/[^/]+$/.test(resource) || hasPolicy(resource) || isDataset(resource))) continue;
+    const known = policies.get(resource);
+    const holder = isOwn ? owned : known?.holder;
+    policies.set(resource, {
+      resource,
+      holder,
+      isRequired: isRequired || known?.isRequired === true,
+      stack: owned.stack,
+    });
+  }
+  const sorted = [...policies.values()].sort((a, b) => compareText(a.resource, b.resource));
+  const results = await mapSome(sorted, (policy) => liveGrants(policy, reads));
   const live = results.flatMap(({ grants }) => grants);
   return {
     grants: live.filter((grant) => !isLeftOut(grant.member) && !covered.has(`${grant.resource} ${grantKey(grant)}`)),
@@ -50,16 +63,49 @@ export async function findUncoveredGrants(client: GoogleClient, request: GrantsR
   };
 }
 
-/** The resource whose policy concerns the owner of this one, or ''. */
-function policyOf({ provider, resourceType, resourceId, urn, lastDesired }: Owned): string {
-  const kind = provider === 'google' ? definitionOf(resourceType, urn) : null;
-  return kind?.policyOf?.(objectOf(lastDesired), resourceId) ?? '';
+interface Policy {
+  readonly resource: string;
+  readonly stack: string;
+  /** The resource itself, if the stack owns it. */
+  readonly holder: Owned | undefined;
+  /** The stack manages access there, so a failed read is an error. Elsewhere the caller may well lack the permission. */
+  readonly isRequired: boolean;
 }
 
-async function liveGrants(resource: string, reads: Reads) {
+/** The resource whose policy concerns the owner of this one; '' if there is none. */
+function policyOf(owned: Owned) {
+  const { provider, resourceType, resourceId, urn, lastDesired } = owned;
+  const kind = provider === 'google' ? definitionOf(resourceType, urn) : null;
+  if (kind === null || GENERIC_KINDS.named(resourceType) === null) {
+    const name = kind?.policyOf?.(objectOf(lastDesired), resourceId) ?? '';
+    return { name, isOwn: kind?.traits?.isGrant !== true, isRequired: !isDataset(name) };
+  }
+  const { service, names: [own] = [] } = subjectOfFact(owned) ?? {};
+  const name =
+    own === undefined || isContents(resourceType) ? '' : policyResource(`//${service}.googleapis.com/${own}`);
+  return { name, isOwn: true, isRequired: false };
+}
+
+async function liveGrants({ resource, stack, holder, isRequired }: Policy, reads: Reads): Promise<FoundGrants> {
   const policy = await readPolicy(resource, reads);
+  // `drift` reports a resource that is gone.
+  if (policy.kind === 'failed' && policy.status === 404 && !isRequired) return { grants: [], diagnostics: [] };
   const read = policy.kind === 'failed' ? policy : await discovery(async () => grantsIn(resource, policy));
-  if (read.kind === 'complete') return { grants: read.found, diagnostics: [] };
-  const detail = `The grants on ${resource} are unchecked: ${read.why.detail}`;
-  return { grants: [], diagnostics: [{ ...read.why, severity: 'error' as const, detail }] };
+  if (read.kind === 'failed') {
+    const detail = `The grants on ${resource} are unchecked: ${read.why.detail}`;
+    const warning = diagnostic('GRANTS_UNCHECKED', detail, { hint: read.why.hint });
+    return { grants: [], diagnostics: [isRequired ? { ...read.why, severity: 'error', detail } : warning] };
+  }
+  const { coversGrant } = spellingsOf(splitFullName(resource)?.service ?? '');
+  const grants = read.found
+    .filter((grant) => grant.condition !== null || coversGrant?.(grant, objectOf(holder?.lastDesired)) !== true)
+    .map(
+      (grant): UncoveredGrant => ({
+        ...grant,
+        urn: bindingUrn({ ...grant }) ?? '',
+        stack,
+        holder: holder?.urn ?? null,
+      }),
+    );
+  return { grants, diagnostics: [] };
 }

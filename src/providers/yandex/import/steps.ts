@@ -1,10 +1,18 @@
-import type { DraftedScope, DraftLink, DraftRequest, StepDraft } from '../../../core/documents/inventory.ts';
+import {
+  type DraftedScope,
+  type DraftLink,
+  type DraftRequest,
+  linkedInput,
+  type StepDraft,
+  type UnmanagedQuery,
+} from '../../../core/documents/inventory.ts';
 import { append } from '../../../core/graph.ts';
 import { type JsonObject, listAt, objectOf, omit, textAt } from '../../../core/values/value.ts';
 import { actionName, KINDS, kindOf } from '../actions.ts';
 import { type KindDefinition, type Live, peerIds } from '../kind.ts';
-import { describeOwner, type Owner, RESOURCE_LABEL, standingOf } from '../ownership.ts';
+import { describeOwner, type Owner, RESOURCE_LABEL, standingOf, urnOfLive } from '../ownership.ts';
 import { addressIdOf } from '../session.ts';
+import { BUILT_IN, sortByOwner } from '../watcher.ts';
 import { listAll, openReads, type Yc } from '../yc/reads.ts';
 import { asSpecified, type ImportedInput, inputOf } from './inputs.ts';
 import { type Claim, givenOwner, logicalIdsAmong, ownerOfFolder } from './owner.ts';
@@ -35,7 +43,29 @@ interface Candidate extends ImportedInput {
 export async function draftFolder(yc: Yc, request: DraftRequest): Promise<DraftedScope> {
   const given = givenOwner(request);
   const nameOf = ({ kind, id, name }: Live) => `${kind.replaceAll('_', ' ')} ${id} ${name}`.trimEnd();
-  return draftLives(await listAll(openReads(yc), KINDS), yc.settings.folderId, given, nameOf);
+  const lives = await listAll(openReads(yc), KINDS);
+  const drafted = draftLives(lives, yc.settings.folderId, given, nameOf);
+  return request.unmanaged === undefined ? drafted : onlyUnmanaged(drafted, lives, request.unmanaged);
+}
+
+/** A step names its dependencies by their steps, so the playbook must be planned beside the one that has those. */
+function onlyUnmanaged(drafted: DraftedScope, lives: readonly Live[], query: UnmanagedQuery): DraftedScope {
+  const { unmanaged, leftOut } = sortByOwner(lives, query);
+  const keys = new Set(unmanaged.map((live) => keyOf(live, live.id)));
+  const logicalIds = new Map(drafted.steps.map(({ key, tool }) => [key, textAt(tool, 'logical_id')]));
+  const steps = drafted.steps
+    .filter(({ key }) => keys.has(key))
+    .map((step) => {
+      const outside = ({ key }: DraftLink) => (keys.has(key) ? undefined : logicalIds.get(key));
+      const needed = Object.values(step.within).flatMap((link) => outside(link) ?? []);
+      const notes = needed.map(
+        (id) => `It needs the step of ${id}: plan this playbook together with the one that has it.`,
+      );
+      return { ...step, input: objectOf(linkedInput(step, outside)), notes: [...step.notes, ...notes] };
+    });
+  const ignored = leftOut.filter(({ why }) => why !== BUILT_IN);
+  const unmarked = unmanaged.filter((live) => logicalIds.has(keyOf(live, live.id)) && urnOfLive(live) === null).length;
+  return { ...drafted, steps, unmarked, leftOut: [...drafted.leftOut, ...ignored] };
 }
 
 /** The steps for these resources of one folder. */
@@ -85,7 +115,7 @@ function leaveOut({ leftOut, nameOf }: Drafting, live: Live, why: string, detail
 function candidateOf(drafting: Drafting, live: Live): Candidate | [] {
   const skip = (why: string, detail?: string) => leaveOut(drafting, live, why, detail);
   const standing = standingOf(live.labels, { ...drafting.owner, logicalId: live.labels[RESOURCE_LABEL] ?? '' });
-  if (live.isBuiltIn) return skip('resources that the cloud creates and deletes together with a network or a machine');
+  if (live.isBuiltIn) return skip(BUILT_IN);
   if (live.status === 'DELETING') return skip('resources that are being deleted');
   if (standing === 'foreign')
     return skip('resources whose labels name another owner', ` (${describeOwner(live.labels)})`);

@@ -33,6 +33,10 @@ export function getWords(definition: KindDefinition, value: string, by: 'id' | '
   return command(definition, 'get', `--${by}`, value);
 }
 
+export function operationsWords(definition: KindDefinition, id: string): Words {
+  return command(definition, 'list-operations', id);
+}
+
 export function deleteWords(definition: KindDefinition, id: string): Words {
   return command(definition, 'delete', '--id', id);
 }

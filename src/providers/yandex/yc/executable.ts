@@ -110,7 +110,10 @@ export function reducedEnvironment(environment: Readonly<Record<string, string |
 export function readOnlyRunner(runner: CommandRunner): CommandRunner {
   return {
     async run(command, timeoutSeconds) {
-      const isRead = command.length === 1 ? command[0] === '--version' : ['list', 'get'].includes(command[2] ?? '');
+      const isRead =
+        command.length === 1
+          ? command[0] === '--version'
+          : ['list', 'get', 'list-operations'].includes(command[2] ?? '');
       if (isRead) return await runner.run(command, timeoutSeconds);
       return new CommandResult({ end: 'not_started', exitCode: null, stdout: '', stderr: '', elapsedMs: 0 });
     },

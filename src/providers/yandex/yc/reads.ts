@@ -28,7 +28,7 @@ export function runYc({ runner, profile, settings }: Yc, words: Words, timeoutSe
 }
 
 /** Throws YcError, as every read does. With `asked`, NOT_FOUND always means that very resource. */
-async function readDocument(yc: Yc, words: Words, subject: string, asked?: Asked): Promise<unknown> {
+export async function readDocument(yc: Yc, words: Words, subject: string, asked?: Asked): Promise<unknown> {
   const ask = () => askYc(yc, words, asked);
   const answer = await (yc.tape === undefined ? ask() : yc.tape.exchange(tapedRead(words, yc.settings.folderId, ask)));
   if ('body' in answer) return answer.body;

@@ -1,0 +1,30 @@
+import { type JsonObject, listOf, objectOf, textAt } from '../../../../core/values/value.ts';
+import { type AuditEntry, BUILT_IN, type Spellings } from '../../definition/spellings.ts';
+import { isDataset, policyOfDataset } from '../../iam/dataset-access.ts';
+
+/** The access of a new dataset. */
+const DEFAULT_GRANT = /^roles\/bigquery\.data(Owner projectOwner|Editor projectEditor|Viewer projectViewer):/;
+
+export const spellings: Spellings = {
+  namesIn,
+  hasPolicyFields: true,
+  // Hidden datasets hold the results of queries.
+  madeBy: ({ name }) => (name.includes('/datasets/_') ? BUILT_IN : null),
+  coversGrant: ({ resource, role, member }, fields) => {
+    if (!isDataset(resource)) return false;
+    const declared = listOf(policyOfDataset(fields, resource)['bindings']).map(objectOf);
+    const isDeclared = declared.some((one) => one['role'] === role && listOf(one['members']).includes(member));
+    return isDeclared || DEFAULT_GRANT.test(`${role} ${member}`);
+  },
+};
+
+/** In the old format a create names the collection. */
+function namesIn({ name, payload }: AuditEntry): readonly string[] {
+  const data = objectOf(payload['serviceData']);
+  const sent = (request: string, key: string): JsonObject =>
+    objectOf(objectOf(objectOf(data[request])['resource'])[key]);
+  if (name.endsWith('/datasets'))
+    return [`${name}/${textAt(sent('datasetInsertRequest', 'datasetName'), 'datasetId')}`];
+  if (name.endsWith('/tables')) return [`${name}/${textAt(sent('tableInsertRequest', 'tableName'), 'tableId')}`];
+  return [name];
+}

@@ -1,0 +1,6 @@
+import type { Spellings } from '../../definition/spellings.ts';
+
+export const spellings: Spellings = {
+  containers: ['projects', 'folders', 'organizations'],
+  notInInventory: ['cloudresourcemanager.tagBindings'],
+};

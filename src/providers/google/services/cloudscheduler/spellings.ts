@@ -1,0 +1,3 @@
+import type { Spellings } from '../../definition/spellings.ts';
+
+export const spellings: Spellings = { notInInventory: ['cloudscheduler.jobs'] };

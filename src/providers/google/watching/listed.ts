@@ -1,0 +1,62 @@
+import type { UnmanagedQuery } from '../../../core/documents/inventory.ts';
+import { groupBy } from '../../../core/graph.ts';
+import { GENERIC_KINDS } from '../actions.ts';
+import { type Listed, labelsOf, type Survey, UNDECLARABLE } from '../definition/listing.ts';
+import { lastId } from '../definition/spellings.ts';
+import { GenericFinder } from '../inventory/generic-finder.ts';
+import { listedGeneric } from '../inventory/generic-steps.ts';
+import { LISTINGS, type ListedKind, type Searched } from '../inventory/inventory.ts';
+import { searchScope, type Unmanaged } from './unmanaged.ts';
+
+/** The unmanaged resources of a scope for `inventory` and `import`, without those that `known` lists. Throws ReadFailed. */
+export async function listUnmanaged(
+  scope: string,
+  survey: Survey,
+  query: UnmanagedQuery,
+  known: readonly ListedKind[],
+): Promise<Searched> {
+  const listed = known.flatMap(({ kind, resources }) => resources.map(({ id }) => ({ kind, id })));
+  const { resources, leftOut, notSearched, warnings } = await searchScope(scope, survey, query, listed);
+  const byKind = groupBy(resources, ({ kind, asset }) => kind ?? asset.type);
+  const kinds = [...byKind].map(async ([kind, group]) => ({ kind, ...(await listedOf(kind, group, survey)) }));
+  const omitted = leftOut.flatMap(({ why, what }) => what.map((name) => ({ why, what: name })));
+  return {
+    listed: [...(await Promise.all(kinds)), { kind: '', resources: [], steps: omitted }],
+    notSearched,
+    warnings,
+  };
+}
+
+async function listedOf(kind: string, group: readonly Unmanaged[], survey: Survey): Promise<Listed> {
+  const names = new Set(group.map(({ name }) => name));
+  const listing = LISTINGS.find(({ name }) => name === kind);
+  if (listing !== undefined) {
+    // Projects and folders: their steps' keys are their names.
+    const { steps } = await listing.list(survey, new GenericFinder(survey, false));
+    return {
+      resources: [],
+      steps: steps.filter((step) => names.has('key' in step ? step.key : step.what.replace(/ .*/, ''))),
+    };
+  }
+  const generic = GENERIC_KINDS.named(kind);
+  const read =
+    generic === null
+      ? { resources: [], steps: [] }
+      : listedGeneric(
+          generic,
+          group.flatMap(({ live }) => live ?? []),
+        );
+  const unread = group.filter(({ live }) => live === undefined);
+  const why = generic === null ? UNDECLARABLE : "resources that can't be read";
+  return {
+    resources: [
+      ...read.resources,
+      ...unread.map(({ name, asset }) => ({
+        id: name,
+        name: lastId(name),
+        labels: generic === null ? labelsOf({ labels: asset.labels }) : {},
+      })),
+    ],
+    steps: [...read.steps, ...unread.map(({ name }) => ({ why, what: name }))],
+  };
+}

@@ -1,0 +1,70 @@
+import type { Identified } from '../../../core/steps/resource.ts';
+import { type JsonObject, objectOf, textAt } from '../../../core/values/value.ts';
+import type { Finding } from '../../watcher.ts';
+import { definitionOf, GENERIC_KINDS } from '../actions.ts';
+import type { ResourceDefinition } from '../definition/define-resource.ts';
+import { Resource } from '../generic/model/resource.ts';
+import { splitFullName } from '../iam/requests.ts';
+import { projectOf } from '../tables/names.ts';
+import { serviceOfContainer } from './services.ts';
+
+/** A finding in the words of Google's APIs. */
+export interface Subject {
+  readonly service: string;
+  /** Its own names. Empty for a part of another resource. */
+  readonly names: readonly string[];
+  /** The names of other resources, under which its changes are logged. */
+  readonly loggedUnder: readonly string[];
+  /** The project, folder, organisation or billing account that it belongs to; '' if its name does not tell. */
+  readonly home: string;
+  /** Set for an entry of a policy. An entry that is no grant has neither role nor member. */
+  readonly inPolicy?: { readonly role: string; readonly member: string };
+}
+
+export function containerIn(name: string): string {
+  return /^(?:projects|folders|organizations|billingAccounts)\/[^/]+/.exec(name)?.[0] ?? '';
+}
+
+/** Null for a kind that this version does not know. */
+export function subjectOf(finding: Finding): Subject | null {
+  if (finding.about === 'grant') return inPolicyOf(finding.resource, finding);
+  if (finding.about === 'resource') return subjectOfFact(finding);
+  return { service: finding.type, names: [finding.id], loggedUnder: [], home: finding.scope };
+}
+
+export function subjectOfFact({ resourceType, urn, lastDesired, resourceId }: Identified): Subject | null {
+  const definition = definitionOf(resourceType, urn);
+  const desired = definition?.fromForeign(urn, objectOf(lastDesired))?.desired;
+  if (definition === null || desired === undefined) return null;
+  if (definition.policyEdit !== undefined)
+    return inPolicyOf(textAt(desired, 'resource'), {
+      role: textAt(desired, 'role'),
+      member: textAt(desired, 'member'),
+    });
+  const api = GENERIC_KINDS.named(resourceType)?.api;
+  const resource = api === undefined ? null : Resource.find(api, desired);
+  return resource === null ? writtenOut(definition, desired, resourceId) : generic(resource, resourceId);
+}
+
+function inPolicyOf(resource: string, { role, member }: { role: string; member: string }): Subject {
+  const { service, name } = splitFullName(resource) ?? { service: serviceOfContainer(resource), name: resource };
+  return { service, names: [], loggedUnder: [name], home: containerIn(name), inPolicy: { role, member } };
+}
+
+function generic(resource: Resource, resourceId: string | null): Subject {
+  const { service } = resource.collection;
+  const names = [resource.name, resourceId ?? ''].filter((name) => name.includes('/'));
+  const home = containerIn(resource.collectionName) || containerIn(resource.owner);
+  const isPart = resource.rules.naming.part !== undefined;
+  return { service, names: isPart ? [] : names, loggedUnder: isPart ? [resource.parent] : [], home };
+}
+
+/** Such a kind may be a setting of its project, as a billing link is. */
+function writtenOut(definition: ResourceDefinition, desired: JsonObject, resourceId: string | null): Subject {
+  const { service, order, policyOf } = definition;
+  const known = [policyOf?.(desired, resourceId), order.name?.(desired), resourceId];
+  const names = known.filter((name): name is string => containerIn(name ?? '') !== '');
+  const project = order.project?.(desired) || projectOf(names[0] ?? '');
+  if (project === '') return { service, names, loggedUnder: [], home: containerIn(names[0] ?? '') };
+  return { service, names, loggedUnder: [`projects/${project}`], home: `projects/${project}` };
+}

@@ -1,0 +1,179 @@
+import { type Diagnostic, diagnostic, shortList } from '../../../core/diagnostics.ts';
+import type { LeftOut, UnmanagedQuery } from '../../../core/documents/inventory.ts';
+import type { UnmanagedEntry } from '../../../core/documents/watching.ts';
+import { append, compareText, groupBy } from '../../../core/graph.ts';
+import type { Identified } from '../../../core/steps/resource.ts';
+import { objectOf, textAt } from '../../../core/values/value.ts';
+import { IGNORED } from '../../watcher.ts';
+import { definitionOf } from '../actions.ts';
+import { mapSome, type Survey } from '../definition/listing.ts';
+import { type Asset, BUILT_IN, collectionOf, HISTORY, type Surroundings } from '../definition/spellings.ts';
+import { Resource } from '../generic/model/resource.ts';
+import { lookUp } from '../generic/read/observe.ts';
+import type { Found } from '../inventory/generic-finder.ts';
+import { importedFields, withoutName } from '../inventory/generic-steps.ts';
+import { idOf, projectUrn } from '../names.ts';
+import { projectOf } from '../tables/names.ts';
+import { assetsOf, projectIds, resourceNamed, type SeenAsset } from './assets.ts';
+import { SPELLINGS, serviceOfContainer, spellingsOf } from './services.ts';
+import { subjectOfFact } from './subjects.ts';
+
+export interface Unmanaged extends UnmanagedEntry {
+  readonly asset: Asset;
+  /** Set for a generic kind, unless its read failed. */
+  readonly live?: Found;
+}
+
+export interface ScopeSearch {
+  readonly resources: readonly Unmanaged[];
+  readonly managed: number;
+  readonly leftOut: readonly LeftOut[];
+  readonly notSearched: readonly string[];
+  readonly warnings: readonly Diagnostic[];
+}
+
+/** An asset's verdict. Null: it is gone, or is not inside the scope. */
+type Verdict = Unmanaged | 'managed' | { readonly leftOut: string } | null;
+
+const HISTORY_TYPE = /\/(Revision|Execution|SecretVersion|CryptoKeyVersion|BackupRun|DockerImage|RecentQuery)$/;
+const CONTAINER = /^(projects|folders|organizations)\/[^/]+$/;
+
+/** Finds the live resources of a scope that no stack owns, and that are not `listed` already. Throws ReadFailed. */
+export async function searchScope(
+  scope: string,
+  survey: Survey,
+  query: UnmanagedQuery,
+  listed: readonly { readonly kind: string; readonly id: string }[] = [],
+): Promise<ScopeSearch> {
+  const { assets: seen, notSearched, warnings } = await assetsOf(scope, survey);
+  // Some resources are listed under two types.
+  const assets = new Map(seen.map((asset) => [keyOf(asset.service, asset.name), asset]));
+  const judge = new Judge(survey, query, assets);
+  const withId = projectIds(survey);
+  const known = new Set(listed.map(({ kind, id }) => keyOf(kind.replace(/\..*/, ''), withId(id))));
+  const sorted = [...assets]
+    .filter(([key]) => !known.has(key))
+    .sort(([a], [b]) => compareText(a, b))
+    .map(([, asset]) => asset);
+  const verdicts = await mapSome(sorted, (asset) => judge.verdictOn(asset));
+  const resources: Unmanaged[] = [];
+  const leftOut = new Map<string, string[]>();
+  for (const [at, verdict] of verdicts.entries()) {
+    if (verdict === null || verdict === 'managed') continue;
+    if ('leftOut' in verdict) append(leftOut, verdict.leftOut, sorted[at]?.name ?? '');
+    else if (query.isIgnored(verdict.urn ?? verdict.name)) append(leftOut, IGNORED, verdict.name);
+    else resources.push(verdict);
+  }
+  return {
+    resources,
+    managed: verdicts.filter((verdict) => verdict === 'managed').length,
+    leftOut: [...leftOut].map(([why, what]) => ({ why, what })),
+    notSearched,
+    warnings: [...warnings, ...judge.warnings],
+  };
+}
+
+function keyOf(service: string, name: string): string {
+  return `${service} ${name}`;
+}
+
+const MAKERS = [...SPELLINGS].flatMap(([service, { hasMade }]) => (hasMade === undefined ? [] : { service, hasMade }));
+
+/** A service puts its label on its own resources too, which people make. */
+function markedMaker(asset: Asset): string | null {
+  if (HISTORY_TYPE.test(asset.type)) return HISTORY;
+  return MAKERS.flatMap(({ service, hasMade }) => (service === asset.service ? [] : (hasMade(asset) ?? [])))[0] ?? null;
+}
+
+/** Sorts the assets of one search. Only an asset that looks unmanaged is read. */
+class Judge {
+  readonly #survey: Survey;
+  readonly #ownedByName = new Map<string, Identified>();
+  /** The names of each owned URN. */
+  readonly #ownedUrns = new Map<string, readonly string[]>();
+  readonly #deletedProjects: ReadonlySet<string>;
+  readonly #around: Surroundings;
+  readonly #unread: { readonly name: string; readonly why: Diagnostic }[] = [];
+
+  constructor(survey: Survey, { owned }: UnmanagedQuery, assets: ReadonlyMap<string, SeenAsset>) {
+    this.#survey = survey;
+    const withId = projectIds(survey);
+    for (const one of owned) {
+      const { service = '', names = [] } = subjectOfFact(one) ?? {};
+      for (const name of names) this.#ownedByName.set(keyOf(service, withId(name)), one);
+      this.#ownedUrns.set(one.urn.replace(/projects\/\d+/, withId), names);
+    }
+    const active = new Set(survey.projectIds);
+    const deleted = survey.projects.filter((project) => !active.has(textAt(project, 'projectId')));
+    this.#deletedProjects = new Set(deleted.map(({ projectId }) => `projects/${projectId}`));
+    const placeOf = ({ service, home }: Asset, collection: string) => `${service} ${home} ${collection}`;
+    const byPlace = groupBy(assets.values(), (asset) => placeOf(asset, collectionOf(asset.name)));
+    this.#around = {
+      reads: survey.reads,
+      siblings: (asset, collection) => byPlace.get(placeOf(asset, collection)) ?? [],
+      ownedFields: ({ service }, name) => objectOf(this.#ownedByName.get(keyOf(service, name))?.lastDesired),
+    };
+  }
+
+  get warnings(): readonly Diagnostic[] {
+    const [first] = this.#unread.sort((a, b) => compareText(a.name, b.name));
+    if (first === undefined) return [];
+    const names = shortList(this.#unread.map(({ name }) => name));
+    const detail = `The inventory has ${names}, which can't be read and may be gone already: ${first.why.detail}`;
+    return [diagnostic('PARTIAL_SEARCH', detail, { hint: first.why.hint })];
+  }
+
+  async verdictOn(asset: SeenAsset): Promise<Verdict> {
+    const { service, name, home } = asset;
+    if (this.#deletedProjects.has(home)) return null;
+    if (this.#ownedByName.has(keyOf(service, name))) return 'managed';
+    if (CONTAINER.test(name) && service === serviceOfContainer(name)) return this.#container(asset);
+    const maker = markedMaker(asset) ?? (await spellingsOf(service).madeBy?.(asset, this.#around)) ?? null;
+    if (maker !== null) return { leftOut: maker };
+    if (asset.listed !== undefined) return this.#live(asset, asset.listed);
+    const resource = resourceNamed(service, name, projectOf(home));
+    if (resource === null) return { urn: null, name: `//${service}.googleapis.com/${name}`, kind: null, asset };
+    const read = await lookUp(resource, this.#survey.reads);
+    if (read.kind === 'found')
+      return this.#live(asset, { name, body: read.live.body, list: resource, above: {}, home });
+    if (read.kind !== 'failed') return null;
+    this.#unread.push({ name, why: read.why });
+    return { urn: resource.urn, name, kind: `${service}.${resource.collection.kind}`, asset };
+  }
+
+  /** The survey has read the folders and projects already. */
+  #container(asset: Asset): Verdict {
+    const { name } = asset;
+    const { folders, projectIds: ids } = this.#survey;
+    if (ids.includes(idOf(name))) return { urn: projectUrn(idOf(name)), name, kind: 'project', asset };
+    const folder = folders.find((one) => one['name'] === name);
+    if (folder === undefined) return null;
+    const desired = { parent: textAt(folder, 'parent'), display_name: textAt(folder, 'displayName') };
+    const urn = definitionOf('folder', '')?.urn(desired) ?? null;
+    const isLive = (owned: string) => folders.some((one) => one['name'] === owned);
+    const standsForOwned = this.#ownedUrns.get(urn ?? '')?.some(isLive) === false;
+    return standsForOwned ? 'managed' : { urn, name, kind: 'folder', asset };
+  }
+
+  async #live(asset: Asset, live: Found): Promise<Verdict> {
+    const { name, body, list, above } = live;
+    const { collection, rules } = list;
+    const maker = spellingsOf(asset.service).liveMadeBy?.(body) ?? null;
+    if (maker !== null) return { leftOut: maker };
+    if (rules.import.isBuiltIn?.(body, above) ?? rules.naming.singleton?.(name)) return { leftOut: BUILT_IN };
+    const kind = `${collection.service}.${collection.kind}`;
+    const byKey = withoutName(live, importedFields(kind, body, list));
+    const keyed = byKey && new Resource(collection, byKey).urn;
+    if (await this.#standsForOwned(keyed, list)) return 'managed';
+    const urn = keyed !== null && !this.#ownedUrns.has(keyed) ? keyed : new Resource(collection, { name }).urn;
+    return { urn, name: asset.name, kind, asset, live };
+  }
+
+  /** A step finds such a resource by its key, once the one that the log names is gone. */
+  async #standsForOwned(urn: string | null, list: Resource): Promise<boolean> {
+    const reads = this.#ownedUrns.get(urn ?? '')?.map((name) => lookUp(list, this.#survey.reads, name));
+    return (
+      reads !== undefined && (await Promise.all(reads)).every(({ kind }) => kind === 'missing' || kind === 'deleted')
+    );
+  }
+}

@@ -1,0 +1,61 @@
+import type { Diagnostic } from '../core/diagnostics.ts';
+import type { UnmanagedQuery } from '../core/documents/inventory.ts';
+import type { Author, UnmanagedEntry, UnmanagedReport } from '../core/documents/watching.ts';
+import { groupBy } from '../core/graph.ts';
+import type { Identified } from '../core/steps/resource.ts';
+
+/** The thing whose changes are asked for. */
+export type Finding =
+  | ({ readonly about: 'resource' } & Identified)
+  | { readonly about: 'grant'; readonly resource: string; readonly role: string; readonly member: string }
+  | { readonly about: 'unmanaged'; readonly type: string; readonly id: string; readonly scope: string };
+
+export interface AuthorQuestion {
+  readonly finding: Finding;
+  /** Only later changes count, in milliseconds since the epoch. Null: all. */
+  readonly since: number | null;
+}
+
+/** The changes in any order, or why `place` has none to show. */
+export type AuthorAnswer =
+  | { readonly kind: 'read'; readonly authors: readonly Author[] }
+  | { readonly kind: 'unread'; readonly place: string; readonly why: Diagnostic };
+
+export interface UnmanagedSearch extends Omit<UnmanagedReport, 'resources'> {
+  readonly resources: readonly (UnmanagedEntry & { readonly finding: Finding })[];
+  readonly diagnostics: readonly Diagnostic[];
+}
+
+/** Where to search: in a named scope, or in the projects or folders that hold these resources. */
+export type SearchPlace = { readonly scope: string } | { readonly around: readonly Identified[] };
+
+/** The reads of `--who` and `--unmanaged`. A cloud's failure is a result, not an exception. */
+export interface Watcher {
+  /** The role that lets a caller see who changed a resource. */
+  readonly historyRole: string;
+  /** Answers in the order of the questions. */
+  findAuthors(questions: readonly AuthorQuestion[]): Promise<readonly AuthorAnswer[]>;
+  findUnmanaged(place: SearchPlace, query: UnmanagedQuery): Promise<UnmanagedSearch>;
+}
+
+export const IGNORED = 'resources that infra.yaml ignores';
+
+/** The search of a scope that can't be read. */
+export function failedSearch(scope: string, why: Diagnostic): UnmanagedSearch {
+  const diagnostics = [{ ...why, severity: 'error' as const }];
+  return { resources: [], managed: 0, leftOut: [], notSearched: [scope], diagnostics };
+}
+
+export function joinSearches(searches: readonly UnmanagedSearch[]): UnmanagedSearch {
+  const leftOut = groupBy(
+    searches.flatMap((one) => one.leftOut),
+    ({ why }) => why,
+  );
+  return {
+    resources: searches.flatMap(({ resources }) => resources),
+    managed: searches.reduce((sum, { managed }) => sum + managed, 0),
+    leftOut: [...leftOut].map(([why, groups]) => ({ why, what: groups.flatMap(({ what }) => what) })),
+    notSearched: [...new Set(searches.flatMap(({ notSearched }) => notSearched))],
+    diagnostics: searches.flatMap(({ diagnostics }) => diagnostics),
+  };
+}

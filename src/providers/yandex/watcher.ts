@@ -1,0 +1,138 @@
+import * as z from 'zod/mini';
+import { causeOf, diagnostic } from '../../core/diagnostics.ts';
+import type { LeftOut, UnmanagedQuery } from '../../core/documents/inventory.ts';
+import type { Author } from '../../core/documents/watching.ts';
+import { groupBy } from '../../core/graph.ts';
+import { once } from '../../core/values/value.ts';
+import { discovery } from '../kit/reading.ts';
+import {
+  type AuthorAnswer,
+  type AuthorQuestion,
+  failedSearch,
+  IGNORED,
+  type UnmanagedSearch,
+  type Watcher,
+} from '../watcher.ts';
+import { findKind, KINDS, kindOf } from './actions.ts';
+import { isId } from './inputs/formats.ts';
+import type { Live } from './kind.ts';
+import { urnOfLive } from './ownership.ts';
+import { operationsWords } from './yc/commands.ts';
+import { listAll, openReads, readDocument, type Yc } from './yc/reads.ts';
+
+export const OTHER_KINDS = "Yandex Cloud's kinds that infra does not know";
+export const BUILT_IN = 'resources that the cloud creates and deletes together with a network or a machine';
+
+export function yandexWatcher(yc: Yc): Watcher {
+  return {
+    historyRole: 'auditor',
+    findAuthors: (questions) => findAuthors(yc, questions),
+    // The provider is opened on one folder, whichever way the place is given.
+    findUnmanaged: (_place, query) => findUnmanaged(yc, query),
+  };
+}
+
+/** The other members hold the resource itself, with a machine's metadata. */
+const operations = z.array(
+  z.object({
+    created_by: z._default(z.string(), ''),
+    created_at: z.string(),
+    description: z._default(z.string(), ''),
+    error: z.optional(z.unknown()),
+  }),
+);
+
+const account = z.object({
+  name: z.optional(z.string()),
+  yandex_passport_user_account: z.optional(z.object({ login: z.string() })),
+  saml_user_account: z.optional(z.object({ name_id: z.string() })),
+});
+
+async function findAuthors(yc: Yc, questions: readonly AuthorQuestion[]): Promise<readonly AuthorAnswer[]> {
+  const nameOf = once((id: string) => accountName(yc, id));
+  const answers: AuthorAnswer[] = [];
+  // One at a time, because each is a process.
+  for (const question of questions) answers.push(await authorsOf(yc, question, nameOf));
+  return answers;
+}
+
+async function authorsOf(
+  yc: Yc,
+  { finding, since }: AuthorQuestion,
+  nameOf: (id: string) => Promise<string>,
+): Promise<AuthorAnswer> {
+  if (finding.about === 'grant') return { kind: 'read', authors: [] };
+  const [type, id, place] =
+    finding.about === 'resource'
+      ? [finding.resourceType, finding.resourceId, finding.urn]
+      : [finding.type, finding.id, finding.id];
+  const definition = findKind(type);
+  // The id may come from a log, and must not reach a command unchecked.
+  if (definition === null || id === null || !isId(id))
+    return { kind: 'unread', place, why: diagnostic('UNSUPPORTED', 'The event log has no id for it.') };
+  try {
+    const subject = `The operations of the ${definition.noun} ${id}`;
+    const rows = operations.safeParse((await readDocument(yc, operationsWords(definition, id), subject)) ?? []).data;
+    if (rows === undefined)
+      return { kind: 'unread', place, why: diagnostic('INVALID_RESPONSE', `${subject} are malformed.`) };
+    const counted = rows.filter(
+      (row) => !row.error && row.created_by !== '' && Date.parse(row.created_at) > (since ?? 0),
+    );
+    const authors = counted.map(async ({ created_by, created_at, description }): Promise<Author> => {
+      const time = new Date(created_at).toISOString();
+      return { who: await nameOf(created_by), via: null, time, method: description, tool: null };
+    });
+    return { kind: 'read', authors: await Promise.all(authors) };
+  } catch (error) {
+    return { kind: 'unread', place, why: causeOf(error) };
+  }
+}
+
+/** A person's login or a service account's name. The id stands in where neither can be read. */
+async function accountName(yc: Yc, id: string): Promise<string> {
+  for (const group of isId(id) ? ['user-account', 'service-account'] : []) {
+    const row = await readDocument(yc, ['iam', group, 'get', '--id', id], `The account ${id}`).catch(causeOf);
+    const {
+      name,
+      yandex_passport_user_account: person,
+      saml_user_account: federated,
+    } = account.safeParse(row).data ?? {};
+    const found = person?.login ?? federated?.name_id ?? name;
+    if (found) return found;
+  }
+  return id;
+}
+
+async function findUnmanaged(yc: Yc, query: UnmanagedQuery): Promise<UnmanagedSearch> {
+  const { folderId: scope } = yc.settings;
+  const listed = await discovery(() => listAll(openReads(yc), KINDS));
+  if (listed.kind === 'failed') return failedSearch(scope, listed.why);
+  const { unmanaged, managed, leftOut } = sortByOwner(listed.found, query);
+  const resources = unmanaged.map((live) => {
+    const finding = { about: 'unmanaged', type: live.kind, id: live.id, scope } as const;
+    return { urn: urnOf(live), name: live.name || live.id, kind: live.kind, finding };
+  });
+  return { resources, managed, leftOut, notSearched: [OTHER_KINDS], diagnostics: [] };
+}
+
+/** Without ownership labels a resource has no project, stack or logical id, so its cloud id stands for them. */
+function urnOf(live: Live): string {
+  return urnOfLive(live) ?? `yandex:${kindOf(live.kind).service}:${live.kind}:${live.folderId}/${live.id}`;
+}
+
+export function sortByOwner(lives: readonly Live[], { owned, isIgnored }: UnmanagedQuery) {
+  const liveIds = new Set(lives.map(({ id }) => id));
+  const ownedIds = new Set(owned.map(({ resourceId }) => resourceId));
+  // A step finds its resource by the labels, once the one that the log names is gone.
+  const vacant = new Set(owned.filter(({ resourceId }) => !liveIds.has(resourceId ?? '')).map(({ urn }) => urn));
+  const groups = groupBy(lives, (live): string => {
+    if (ownedIds.has(live.id) || vacant.has(urnOf(live))) return 'managed';
+    if (live.isBuiltIn) return BUILT_IN;
+    return isIgnored(urnOf(live)) ? IGNORED : 'unmanaged';
+  });
+  const leftOut = [BUILT_IN, IGNORED].flatMap((why): LeftOut | [] => {
+    const what = groups.get(why)?.map(({ kind, id, name }) => `${kind} ${id} ${name}`.trimEnd());
+    return what === undefined ? [] : { why, what };
+  });
+  return { unmanaged: groups.get('unmanaged') ?? [], managed: groups.get('managed')?.length ?? 0, leftOut };
+}

@@ -1,0 +1,165 @@
+import { type Diagnostic, diagnostic, shortList } from '../core/diagnostics.ts';
+import type { DriftEntry, DriftReport, OrphansReport, UncoveredGrant } from '../core/documents/reports.ts';
+import type { Author, Authored } from '../core/documents/watching.ts';
+import { compareText, groupBy } from '../core/graph.ts';
+import type { Playbook } from '../core/steps/step.ts';
+import { displayObject, jsonEquals } from '../core/values/value.ts';
+import { Ownership } from '../ownership/identity.ts';
+import { type OpenedReader, openReader, unknownKind } from '../ownership/readers.ts';
+import { declaredResources } from '../plan/decide/live-steps.ts';
+import type { AuthorAnswer, AuthorQuestion, Watcher } from '../providers/watcher.ts';
+import type { ReportRequest } from './owned.ts';
+
+const MOST_AUTHORS = 5;
+
+/** A question, and the provider to put it to. */
+export interface Inquiry extends AuthorQuestion {
+  readonly reader: Promise<OpenedReader>;
+}
+
+type Inquiries = ReadonlyMap<Authored, Inquiry>;
+
+/** `drift --who`. A resource that is in sync, or unchecked, is no finding. */
+export async function withDriftAuthors(
+  request: ReportRequest & { readonly playbook: Playbook | null },
+  report: DriftReport,
+): Promise<DriftReport> {
+  const ownership = new Ownership(request.catalogues, request.state.model);
+  const untracked = report.resources.some(({ drift }) => drift === 'untracked');
+  const declared =
+    request.playbook !== null && untracked ? declaredResources(request, ownership, request.playbook) : [];
+  const inquiryOf = ({ urn, stack, drift, desired }: DriftEntry): Inquiry | null => {
+    if (drift === 'missing' || drift === 'modified') return aboutOwned(request, ownership, urn);
+    if (drift !== 'untracked') return null;
+    const { item } =
+      declared.find((one) => one.urn === urn || jsonEquals(displayObject(one.item.declaration.desired), desired)) ?? {};
+    if (item === undefined) return null;
+    const finding = {
+      about: 'resource',
+      resourceType: item.spec.resourceType,
+      urn,
+      lastDesired: desired,
+      resourceId: null,
+    } as const;
+    return { finding, since: null, reader: openReader(request, stack, item.declaration, item.step) };
+  };
+  const { authored, warnings } = await ask(
+    new Map([...inquiries(report.resources, inquiryOf), ...aboutGrants(request, report.grants ?? [])]),
+  );
+  return {
+    ...report,
+    resources: report.resources.map(authored),
+    grants: report.grants?.map(authored),
+    diagnostics: [...report.diagnostics, ...warnings],
+  };
+}
+
+/** `orphans --who`. `ofUnmanaged` comes from the search. */
+export async function withOrphanAuthors(
+  request: ReportRequest,
+  report: OrphansReport,
+  ofUnmanaged: Inquiries,
+): Promise<OrphansReport> {
+  const ownership = new Ownership(request.catalogues, request.state.model);
+  const ofOrphans = inquiries(report.orphans, ({ urn }) => aboutOwned(request, ownership, urn));
+  const { authored, warnings } = await ask(
+    new Map([...ofOrphans, ...aboutGrants(request, report.grants), ...ofUnmanaged]),
+  );
+  const { unmanaged } = report;
+  return {
+    ...report,
+    orphans: report.orphans.map(authored),
+    grants: report.grants.map(authored),
+    unmanaged: unmanaged && { ...unmanaged, resources: unmanaged.resources.map(authored) },
+    diagnostics: [...report.diagnostics, ...warnings],
+  };
+}
+
+function inquiries<T extends Authored>(findings: readonly T[], inquiryOf: (finding: T) => Inquiry | null): Inquiries {
+  return new Map(
+    findings.flatMap((finding) => {
+      const inquiry = inquiryOf(finding);
+      return inquiry === null ? [] : [[finding, inquiry] as const];
+    }),
+  );
+}
+
+function lastFactOf({ state }: ReportRequest, urn: string | null): number | null {
+  return state.marks?.get(urn ?? '')?.decidedAt ?? null;
+}
+
+function aboutOwned(request: ReportRequest, ownership: Ownership, urn: string): Inquiry | null {
+  const owned = ownership.entryOf(urn);
+  if (owned === null) return null;
+  const declaration = ownership.declarationOf(owned);
+  const reader = declaration && openReader(request, owned.stack, declaration);
+  return {
+    finding: { about: 'resource', ...owned },
+    since: lastFactOf(request, owned.urn),
+    reader: reader ?? Promise.resolve({ kind: 'unusable', why: unknownKind(urn) }),
+  };
+}
+
+function aboutGrants(request: ReportRequest, grants: readonly UncoveredGrant[]): Inquiries {
+  return inquiries(grants, ({ urn, stack, holder, resource, role, member }) => {
+    const provider = urn.slice(0, urn.indexOf(':'));
+    const reader = request.readers.open({ provider, settings: null, ...request.authOf(stack, provider) });
+    return { finding: { about: 'grant', resource, role, member }, since: lastFactOf(request, holder), reader };
+  });
+}
+
+/** Puts all questions for one provider at once, so that it can share its queries. */
+async function ask(asked: Inquiries) {
+  const opened = await Promise.all(
+    [...asked].map(async ([subject, inquiry]) => {
+      const reader = await inquiry.reader;
+      return { subject, inquiry, watcher: reader.kind === 'open' ? reader.provider.watcher : undefined, reader };
+    }),
+  );
+  const groups = [...groupBy(opened, ({ watcher }) => watcher)].map(async ([watcher, group]) => {
+    const answers = await watcher?.findAuthors(group.map(({ inquiry }) => inquiry));
+    return group.map(({ subject, inquiry, reader }, at) => ({
+      subject,
+      watcher,
+      answer: answers?.[at] ?? unasked(inquiry, reader),
+    }));
+  });
+  const answered = (await Promise.all(groups)).flat();
+  const authors = new Map(
+    answered.map(({ subject, answer }) => [subject, answer.kind === 'read' ? newest(answer.authors) : null]),
+  );
+  return {
+    authored: <T extends Authored>(finding: T): T =>
+      authors.has(finding) ? { ...finding, changed_by: authors.get(finding) } : finding,
+    warnings: unreadWarning(answered),
+  };
+}
+
+function unasked({ finding }: Inquiry, reader: OpenedReader): AuthorAnswer {
+  const place = finding.about === 'resource' ? finding.urn : 'the cloud';
+  const why = reader.kind === 'unusable' ? reader.why : diagnostic('UNSUPPORTED', 'This cloud keeps no history.');
+  return { kind: 'unread', place, why };
+}
+
+function newest(authors: readonly Author[]): readonly Author[] {
+  return authors.toSorted((a, b) => compareText(b.time, a.time)).slice(0, MOST_AUTHORS);
+}
+
+/** One warning, however many logs can't be read. */
+function unreadWarning(
+  answered: readonly { readonly watcher: Watcher | undefined; readonly answer: AuthorAnswer }[],
+): readonly Diagnostic[] {
+  const unread = answered.flatMap(({ watcher, answer }) =>
+    answer.kind === 'unread' ? { ...answer, role: watcher?.historyRole } : [],
+  );
+  const [first] = unread;
+  if (first === undefined) return [];
+  const places = shortList([...new Set(unread.map(({ place }) => place))]);
+  const roles = [...new Set(unread.flatMap(({ role }) => role ?? []))].join(' or ');
+  const needs = roles === '' ? '' : `, which takes the role ${roles}`;
+  return [
+    diagnostic('AUTHORS_UNREAD', `infra can't read the history of ${places}${needs}: ${first.why.detail}`, {
+      hint: first.why.hint,
+    }),
+  ];
+}

@@ -1,0 +1,108 @@
+import { type Diagnostic, diagnostic, diagnosticsOf, isError } from '../core/diagnostics.ts';
+import type { UnmanagedQuery } from '../core/documents/inventory.ts';
+import type { DriftReport, FoundGrants } from '../core/documents/reports.ts';
+import type { UnmanagedEntry, UnmanagedReport } from '../core/documents/watching.ts';
+import { groupBy } from '../core/graph.ts';
+import { forStack, type OwnershipModel } from '../core/log/fold.ts';
+import type { JsonObject } from '../core/values/value.ts';
+import { Ownership } from '../ownership/identity.ts';
+import { type OpenedReader, providerRequest } from '../ownership/readers.ts';
+import { failedSearch, joinSearches, type SearchPlace } from '../providers/watcher.ts';
+import type { Inquiry } from './authors.ts';
+import { type DriftRequest, ignoredOf } from './drift.ts';
+import type { ReportRequest } from './owned.ts';
+
+type Ignores = Pick<DriftRequest, 'ignores' | 'now'>;
+
+export interface UnmanagedRequest extends ReportRequest, Ignores {
+  readonly stack: string;
+  /** `--from`, with the settings that open a provider on it. Null: wherever the stack owns something. */
+  readonly from: { readonly provider: string; readonly scope: string; readonly settings: JsonObject } | null;
+}
+
+export interface FoundUnmanaged {
+  readonly unmanaged: UnmanagedReport;
+  readonly diagnostics: readonly Diagnostic[];
+  /** For `--who`. */
+  readonly inquiries: ReadonlyMap<UnmanagedEntry, Inquiry>;
+}
+
+interface Search {
+  readonly provider: string;
+  readonly place: SearchPlace;
+  readonly reader: Promise<OpenedReader>;
+}
+
+export function unmanagedQuery(model: OwnershipModel, provider: string, ignores: Ignores): UnmanagedQuery {
+  const owned = [...model.owned.values()].filter((one) => one.provider === provider);
+  return { owned, isIgnored: (urn) => ignoredOf(ignores, urn, 'untracked', []).ignored !== null };
+}
+
+/** `orphans --unmanaged`: the live resources that no stack of the log owns. */
+export async function findUnmanaged(request: UnmanagedRequest): Promise<FoundUnmanaged> {
+  const inquiries = new Map<UnmanagedEntry, Inquiry>();
+  const searches = searchesOf(request).map(async ({ provider, place, reader }) => {
+    const opened = await reader;
+    if (opened.kind === 'unusable') return failedSearch(provider, opened.why);
+    const found = await opened.provider.watcher?.findUnmanaged(
+      place,
+      unmanagedQuery(request.state.model, provider, request),
+    );
+    for (const entry of found?.resources ?? []) inquiries.set(entry, { finding: entry.finding, since: null, reader });
+    return found ?? failedSearch(provider, diagnostic('UNSUPPORTED', 'This cloud has no search.'));
+  });
+  const { diagnostics, ...unmanaged } = joinSearches(await Promise.all(searches));
+  const nowhere = searches.length === 0 ? ['any place, since the stack owns nothing (--from names one)'] : [];
+  return { unmanaged: { ...unmanaged, notSearched: [...unmanaged.notSearched, ...nowhere] }, diagnostics, inquiries };
+}
+
+/** One for each cloud, or for each folder where a provider is opened on one. */
+function searchesOf(request: UnmanagedRequest): readonly Search[] {
+  const { stack, from, state, catalogues, readers } = request;
+  if (from !== null) {
+    const { provider, scope } = from;
+    const { settings = null, ...authority } = request.authOf(stack, provider);
+    const own = Object.keys(from.settings).length === 0 ? settings : { ...settings, ...from.settings };
+    return [{ provider, place: { scope }, reader: readers.open({ provider, ...authority, settings: own }) }];
+  }
+  const ownership = new Ownership(catalogues, state.model);
+  const placed = [...forStack(state.model, stack).owned.values()].flatMap((owned) => {
+    const declaration = ownership.declarationOf(owned);
+    return declaration === null
+      ? []
+      : { owned, asked: providerRequest(catalogues, declaration, request.authOf(stack, owned.provider)) };
+  });
+  return [...groupBy(placed, ({ asked }) => JSON.stringify(asked)).values()].flatMap((group) =>
+    group.slice(0, 1).map(({ asked }) => ({
+      provider: asked.provider,
+      place: { around: group.map(({ owned }) => owned) },
+      reader: readers.open(asked),
+    })),
+  );
+}
+
+/** `drift --grants`. A policy that can't be read is a warning: the identity that checks drift may lack that permission. */
+export async function withGrants(
+  request: Pick<ReportRequest, 'state'> & Ignores,
+  report: DriftReport,
+  findGrants: (stack: string, mine: OwnershipModel) => Promise<FoundGrants>,
+): Promise<DriftReport> {
+  const { model } = request.state;
+  const checked = report.resources.flatMap(({ urn }) => model.owned.get(urn) ?? []);
+  const found = await Promise.all(
+    [...groupBy(checked, ({ stack }) => stack)].map(([stack, owned]) =>
+      findGrants(stack, { ...model, owned: new Map(owned.map((one) => [one.urn, one])) }).catch(
+        (error: unknown): FoundGrants => ({ grants: [], diagnostics: diagnosticsOf(error) }),
+      ),
+    ),
+  );
+  const grants = new Map(found.flatMap((one) => one.grants).map((grant) => [grant.urn, grant]));
+  const warnings = found
+    .flatMap(({ diagnostics }) => diagnostics)
+    .map((why) => (isError(why) ? diagnostic('GRANTS_UNCHECKED', why.detail, { hint: why.hint }) : why));
+  return {
+    ...report,
+    grants: [...grants.values()].filter(({ urn }) => ignoredOf(request, urn, 'untracked', []).ignored === null),
+    diagnostics: [...report.diagnostics, ...warnings],
+  };
+}

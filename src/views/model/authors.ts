@@ -1,0 +1,32 @@
+import type { Author, Authored } from '../../core/documents/watching.ts';
+import { count, escapeText } from '../text.ts';
+
+const TOOLS: Readonly<Record<NonNullable<Author['tool']>, string>> = {
+  console: ' in the console',
+  gcloud: ' with gcloud',
+  Terraform: ' with Terraform',
+  Google: " by Google's automation",
+  infra: ' with infra',
+};
+
+const UNITS = [
+  ['day', 86_400_000],
+  ['hour', 3_600_000],
+  ['minute', 60_000],
+] as const;
+
+/** `by ann@acme.example in the console, 2 hours ago`, a line for each change. Escaped. Empty without `--who`. */
+export function authorTexts({ changed_by }: Authored, now: number): readonly string[] {
+  if (changed_by === undefined) return [];
+  if (changed_by === null) return ["by whom is unknown: the cloud's log can't be read"];
+  if (changed_by.length === 0) return ["the cloud's log has no change of it"];
+  return changed_by.map(({ who, via, tool, time, method }) => {
+    const how = `${via === null ? '' : ` as ${via}`}${tool === null ? '' : TOOLS[tool]}`;
+    return escapeText(`by ${who}${how}, ${ago(now - Date.parse(time))} (${method})`);
+  });
+}
+
+function ago(ms: number): string {
+  const [unit, length] = UNITS.find(([, one]) => ms >= one) ?? [];
+  return unit === undefined || length === undefined ? 'just now' : `${count(Math.floor(ms / length), unit)} ago`;
+}

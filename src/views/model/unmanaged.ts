@@ -1,0 +1,42 @@
+import type { UnmanagedReport } from '../../core/documents/watching.ts';
+import { count, escapeText } from '../text.ts';
+import { authorTexts } from './authors.ts';
+import { type EntrySection, entry, list } from './view.ts';
+
+/** The findings, and under `-v` the resources that were left out. */
+export function unmanagedSections(
+  { resources, leftOut }: UnmanagedReport,
+  verbose: boolean,
+  now: number,
+): readonly EntrySection[] {
+  const findings = resources.map((resource) => {
+    const { urn, name } = resource;
+    const text = urn === null ? '(infra has no kind for it)' : urn.endsWith(name) ? '' : `(${escapeText(name)})`;
+    return entry(escapeText(urn ?? name), {
+      status: 'deviates',
+      rule: 'unmanaged',
+      text,
+      details: authorTexts(resource, now),
+    });
+  });
+  const omitted = (verbose ? leftOut : []).map(({ why, what }) =>
+    list(
+      `Left out: ${why}`,
+      'dim',
+      what.map((name) => entry(escapeText(name))),
+    ),
+  );
+  return [list('Live, and owned by no stack', 'bold', findings), ...omitted];
+}
+
+/** `212 of 230 resources are managed`. */
+export function managedText({ resources, managed }: UnmanagedReport): string {
+  return `${managed} of ${managed + resources.length} resources are managed`;
+}
+
+export function leftOutLines({ leftOut }: UnmanagedReport, verbose: boolean): readonly string[] {
+  const total = leftOut.reduce((sum, { what }) => sum + what.length, 0);
+  if (total === 0 || verbose) return [];
+  const reasons = leftOut.map(({ why, what }) => `${why} (${what.length})`).join('; ');
+  return [`${count(total, 'more is', 'more are')} left out, and -v lists them: ${reasons}.`];
+}

@@ -1,0 +1,30 @@
+import { expect, test } from 'vitest';
+import { converged, ensure, NET, SUBNET } from '../yandex/support.ts';
+
+test("Yandex's operations name the author, and its lists find what no stack owns", async () => {
+  const cloud = await converged([NET, ensure('sub', 'vpc.subnet', { ...SUBNET, description: 'ours' })]);
+  const json = async (line: string) => JSON.parse((await cloud.run([...line.split(' '), '--format', 'json'])).stdout);
+  expect(await json('orphans playbook.yaml --unmanaged')).toMatchObject({
+    unmanaged: [],
+    managed: 2,
+    left_out: [{ count: 1 }],
+  });
+
+  await cloud.yc(...'vpc subnet update --name sub --description theirs'.split(' '));
+  await cloud.yc(
+    ...'vpc subnet create --name stray --network-name net --zone ru-central1-a --range 10.9.0.0/24'.split(' '),
+  );
+  const changed = async () =>
+    (await json('drift playbook.yaml --who')).resources.flatMap(
+      (one: { changed_by?: object[] }) => one.changed_by ?? [],
+    );
+  expect(await changed()).toMatchObject([
+    { who: 'ajefakeuser000000001', method: 'Update subnet', via: null, tool: null },
+  ]);
+  cloud.fake.change((state) => Object.assign(state.knobs, { logins: { ajefakeuser000000001: 'ann' } }));
+  expect(await changed()).toMatchObject([{ who: 'ann' }]);
+  const { unmanaged } = await json('orphans playbook.yaml --unmanaged --who');
+  expect(unmanaged).toMatchObject([
+    { name: 'stray', kind: 'subnet', changed_by: [{ who: 'ann', method: 'Create subnet' }] },
+  ]);
+});
