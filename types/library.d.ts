@@ -386,6 +386,12 @@ export interface DriftOptions extends CallOptions {
   readonly step?: string | readonly string[] | undefined;
   /** `--exclude <address>`: not this URN, address or step (repeatable) */
   readonly exclude?: string | readonly string[] | undefined;
+  /** `--who`: say who changed each finding, from Google's audit logs or Yandex's operations */
+  readonly who?: boolean | undefined;
+  /** `--grants`: also list IAM grants on managed resources that the log does not record */
+  readonly grants?: boolean | undefined;
+  /** `--leave-out <member>`: with --grants: members to leave out instead of Google's service agents; # is a number, * any text (repeatable) */
+  readonly leaveOut?: string | readonly string[] | undefined;
   /** `--set <path=value>`: set a workload value, such as projects[0].id=p1 (repeatable) */
   readonly set?: string | readonly string[] | undefined;
   /** `--workload <file>`: a YAML file that is merged into workload (repeatable; later files win) */
@@ -425,7 +431,13 @@ export interface DriftOptions extends CallOptions {
 export interface OrphansOptions extends CallOptions {
   /** `--stack <stack>`: the stack (default: infra.yaml's, or the only one of the playbooks) */
   readonly stack?: string | undefined;
-  /** `--grants`: also list IAM grants on managed scopes that the log does not record */
+  /** `--unmanaged`: also list the live resources that no stack owns */
+  readonly unmanaged?: boolean | undefined;
+  /** `--from <scope>`: with --unmanaged: search this organisation, folder, project or Yandex folder instead */
+  readonly from?: string | undefined;
+  /** `--who`: say who changed each finding, from Google's audit logs or Yandex's operations */
+  readonly who?: boolean | undefined;
+  /** `--grants`: also list IAM grants on managed resources that the log does not record */
   readonly grants?: boolean | undefined;
   /** `--leave-out <member>`: with --grants: members to leave out instead of Google's service agents; # is a number, * any text (repeatable) */
   readonly leaveOut?: string | readonly string[] | undefined;
@@ -833,6 +845,13 @@ export interface DriftEntry {
   ignored: string | null;
   ignored_fields: Record<string, string>;
   purge_time: string | null;
+  changed_by?: Array<{
+    who: string;
+    via: string | null;
+    time: string;
+    method: string;
+    tool: 'console' | 'gcloud' | 'Terraform' | 'Google' | 'infra' | null;
+  }> | null;
 }
 
 export interface Orphan {
@@ -843,6 +862,13 @@ export interface Orphan {
   protected: boolean;
   last_execution_id: number | string;
   since: string | null;
+  changed_by?: Array<{
+    who: string;
+    via: string | null;
+    time: string;
+    method: string;
+    tool: 'console' | 'gcloud' | 'Terraform' | 'Google' | 'infra' | null;
+  }> | null;
 }
 
 export interface DriftReport {
@@ -871,6 +897,19 @@ export interface DriftReport {
     step: string | null;
     playbook: string | null;
   }>;
+  grants?: Array<{
+    resource: string;
+    role: string;
+    member: string;
+    condition: unknown;
+    changed_by?: Array<{
+      who: string;
+      via: string | null;
+      time: string;
+      method: string;
+      tool: 'console' | 'gcloud' | 'Terraform' | 'Google' | 'infra' | null;
+    }> | null;
+  }>;
 }
 
 export interface OrphansReport {
@@ -893,7 +932,32 @@ export interface OrphansReport {
     role: string;
     member: string;
     condition: unknown;
+    changed_by?: Array<{
+      who: string;
+      via: string | null;
+      time: string;
+      method: string;
+      tool: 'console' | 'gcloud' | 'Terraform' | 'Google' | 'infra' | null;
+    }> | null;
   }>;
+  unmanaged?: Array<{
+    urn: string | null;
+    name: string;
+    kind: string | null;
+    changed_by?: Array<{
+      who: string;
+      via: string | null;
+      time: string;
+      method: string;
+      tool: 'console' | 'gcloud' | 'Terraform' | 'Google' | 'infra' | null;
+    }> | null;
+  }>;
+  managed?: number;
+  left_out?: Array<{
+    reason: string;
+    count: number;
+  }>;
+  not_searched?: Array<string>;
 }
 
 export interface OutputReport {
@@ -1015,6 +1079,39 @@ export type InfraEvent = {
   '@timestamp': string;
   '@level': 'info' | 'warn' | 'error';
   orphan: Orphan;
+} | {
+  type: 'grant_result';
+  '@timestamp': string;
+  '@level': 'info' | 'warn' | 'error';
+  grant: {
+    resource: string;
+    role: string;
+    member: string;
+    condition: unknown;
+    changed_by?: Array<{
+      who: string;
+      via: string | null;
+      time: string;
+      method: string;
+      tool: 'console' | 'gcloud' | 'Terraform' | 'Google' | 'infra' | null;
+    }> | null;
+  };
+} | {
+  type: 'unmanaged_result';
+  '@timestamp': string;
+  '@level': 'info' | 'warn' | 'error';
+  resource: {
+    urn: string | null;
+    name: string;
+    kind: string | null;
+    changed_by?: Array<{
+      who: string;
+      via: string | null;
+      time: string;
+      method: string;
+      tool: 'console' | 'gcloud' | 'Terraform' | 'Google' | 'infra' | null;
+    }> | null;
+  };
 } | {
   type: 'output_result';
   '@timestamp': string;
