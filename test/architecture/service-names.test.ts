@@ -38,6 +38,7 @@ const EXCEPTIONS: Readonly<Record<string, Readonly<Record<string, string>>>> = {
     'preflight/services.ts': 'cloudbilling cloudresourcemanager serviceusage',
     'preflight/setup.ts': 'serviceusage',
     'terraform/iam.ts': 'cloudbilling cloudresourcemanager iam',
+    'terraform/variables.ts': 'iam',
     'transport/container-failures.ts': 'serviceusage',
     'transport/failure-details.ts': 'serviceusage',
     'transport/gcloud-command.ts': 'cloudresourcemanager',
@@ -65,7 +66,6 @@ const EXCEPTIONS: Readonly<Record<string, Readonly<Record<string, string>>>> = {
     'generic/read/whole-lists.ts':
       'artifactregistry certificatemanager cloudkms cloudscheduler cloudtasks compute dns eventarc logging pubsub redis secretmanager servicedirectory storage',
     'terraform/references.ts': 'compute dns iam',
-    'terraform/variables.ts': 'iam secretmanager',
     'views/model/places.ts': 'cloudresourcemanager storage',
   },
 };

@@ -28,14 +28,15 @@ const TAKES_NAME =
 const TAKES_MEMBER = /(^|_)(members?|identities)$/;
 const NAMING = /^(|id|name|self_link|number|folder_id)$/;
 
+const ruleOf = ({ type }: Translated['instance']) => TYPES.get(type.replace(/^google_/, '')) ?? {};
+
 /** The value of the attribute `key` in a plan, given that it refers to this attribute of the target. Null: uncertain. */
 export function plannedValue(target: Translated, attribute: string, key: string, type: string): string | null {
   const { instance, position } = target;
   const [step] = target.steps;
   if (step === undefined || step.suffix !== undefined) return null;
-  // Compute answers a bare id as the name.
-  const collection = instance.type === 'google_compute_firewall_policy' ? 'locations/global/firewallPolicies/' : '';
-  const name = textAt(step.input, 'name') || collection + late(position, 'name');
+  const { beforeId = '' } = ruleOf(instance);
+  const name = textAt(step.input, 'name') || beforeId + late(position, 'name');
   if (TAKES_MEMBER.test(key) || /(service_accounts?|email)$/.test(key))
     return ['', 'email', 'member', 'writer_identity'].includes(attribute)
       ? plannedAccount(target, step, TAKES_MEMBER.test(key))
@@ -51,7 +52,7 @@ function plannedAccount(
   { action, input }: TranslatedStep,
   isMember: boolean,
 ): string | null {
-  const { memberIn } = TYPES.get(instance.type.replace(/^google_/, '')) ?? {};
+  const { memberIn } = ruleOf(instance);
   if (memberIn !== undefined) return isMember ? late(position, memberIn) : null;
   if (!/serviceAccounts|serviceIdentities/.test(action)) return null;
   const email = textAt(input, 'name').replace(/.*\//, '') || late(position, 'email');
@@ -112,7 +113,7 @@ export class References {
       if (instance.type === 'google_project') {
         this.#projects.set(textAt(step.input, 'project_id'), late(position, 'projectId'));
         add('number', 'projectNumber');
-      } else if (instance.type === 'google_compute_firewall_policy') add('name', 'name');
+      } else if (ruleOf(instance).beforeId !== undefined) add('name', 'name');
       else if (instance.type === 'google_project_service_identity') add('email', 'email');
       else if ('parent' in step.input)
         for (const key of ['id', 'name']) add(key, 'name', `${step.action.split('.').at(-2)}/`);

@@ -25,6 +25,8 @@ export interface TypeRule {
   readonly version?: string;
   /** Google makes its key, and shows it once. */
   readonly holdsSecret?: true;
+  /** Google answers a bare id as its name. This goes before that id to make a relative name. */
+  readonly beforeId?: string;
   /** The field of its result that has its own identity, as the member of a grant. */
   readonly memberIn?: string;
 }
@@ -32,6 +34,8 @@ export interface TypeRule {
 /** A type whose action has inputs of its own, not the fields of an API. Both functions throw Untranslatable. */
 export interface WrittenType {
   readonly steps: (attributes: Attributes) => TranslatedStep[];
+  /** It is nothing but its secret, so it can't come over without that. */
+  readonly needsSecret?: true;
   /** For a live import: gives the attributes that replace the stored ones, as `terraform refresh` does. */
   readonly refresh?: (stored: Attributes, reads: Reads) => Promise<Block>;
 }

@@ -7,6 +7,7 @@ import type { Instance } from '../../kit/terraform/document.ts';
 import { leaveOutSecrets } from '../inventory/without-secrets.ts';
 import { type Attributes, LATE, type TranslatedStep, Untranslatable, WHY } from './attributes.ts';
 import { snakeCase } from './locate.ts';
+import { WRITTEN_TYPES } from './types.ts';
 
 /** Their keys only look like secrets: `roles/secretmanager.secretAccessor`. */
 const TAKES_NO_SECRET = /^iam\.bindings\.|ensure_binding$/;
@@ -28,7 +29,7 @@ export class Variables {
   }
 
   /** Replaces the secrets in a step. Throws Untranslatable if the resource is nothing but a secret that is not set. */
-  fill(step: TranslatedStep, { name: owner }: Instance, attributes: Attributes): TranslatedStep {
+  fill(step: TranslatedStep, { name: owner, type }: Instance, attributes: Attributes): TranslatedStep {
     const notes = [...(step.notes ?? [])];
     const input = mapLeaves(step.input, (leaf, keys) => {
       if (leaf !== REDACTED && (TAKES_NO_SECRET.test(step.action) || !isHeldBack(leaf, step.input, keys))) return leaf;
@@ -37,7 +38,7 @@ export class Variables {
       if (this.#exposed === null) attributes.omit(WHY.sensitive, `${place} needs ${name}, listed under expose_env`);
       if (this.#exposed?.includes(name) !== false) return `${LATE}env.${name}${LATE}`;
       const remedy = `To manage it, set ${name}, list it under expose_env, and import again.`;
-      if (step.action.startsWith('secretmanager.secrets.versions')) throw new Untranslatable(WHY.secret, remedy);
+      if (WRITTEN_TYPES.get(type.replace(/^google_/, ''))?.needsSecret) throw new Untranslatable(WHY.secret, remedy);
       notes.push(`Left as it is: ${place} is secret. ${remedy}`);
       return REDACTED;
     });

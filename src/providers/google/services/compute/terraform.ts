@@ -77,6 +77,7 @@ export const terraform: TerraformRules = {
     compute_firewall_policy: within('compute.firewallPolicies', 'locations/global', {
       options: { parentId: '{parent}' },
       computed: ['firewall_policy_id'],
+      beforeId: 'locations/global/firewallPolicies/',
     }),
     compute_vpn_gateway: { kind: 'compute.targetVpnGateways' },
     compute_ha_vpn_gateway: { kind: 'compute.vpnGateways' },

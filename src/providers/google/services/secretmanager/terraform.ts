@@ -9,8 +9,8 @@ export const terraform: TerraformRules = {
     }),
   },
   writtenTypes: {
-    secret_manager_secret_version: { steps: versionSteps },
-    secret_manager_regional_secret_version: { steps: versionSteps },
+    secret_manager_secret_version: { steps: versionSteps, needsSecret: true },
+    secret_manager_regional_secret_version: { steps: versionSteps, needsSecret: true },
   },
   nameResult: { field: 'name' },
 };
