@@ -1,3 +1,4 @@
+import { advice, type Hint, hintText, infra } from '../core/advice.ts';
 import { type Diagnostic, DiagnosticError, diagnosticsOf, failure, isError } from '../core/diagnostics.ts';
 import type { TerraformResource, Translation, TranslationStep, Translator } from '../core/documents/translation.ts';
 import { type Edges, groupBy } from '../core/graph.ts';
@@ -7,7 +8,7 @@ import { DEFAULT_OPTIONS } from '../plan/ports.ts';
 import { type Prepared, prepare } from '../plan/prepare/prepare.ts';
 import { loadPlaybooks } from '../playbook/load.ts';
 import { writePlaybook } from '../playbook/syntax/write-playbook.ts';
-import { type ImportResult, leftOutLines } from './import.ts';
+import { type ImportResult, leftOutLines, THIS_FILE } from './import.ts';
 import { type Layout, layOut } from './terraform/layout.ts';
 import { loopsAmong } from './terraform/loops.ts';
 import { holdsOf, inReadingOrder, orderOf } from './terraform/order.ts';
@@ -27,7 +28,7 @@ export interface TerraformImport {
   readonly catalogues: Catalogues;
   readonly stack: string | null;
   /** Adds the run's flags to the commands in the playbook's comment. */
-  readonly completeCommands?: ((line: string) => string) | undefined;
+  readonly completeCommands?: ((line: Hint) => string) | undefined;
 }
 
 export interface TerraformResult extends ImportResult {
@@ -145,11 +146,10 @@ function removedBlocks(resources: readonly TerraformResource[], holds: Edges): s
 
 const HELD =
   'A held step is planned, and never applied or adopted. Mend what its comment says, then delete its dry_run.';
-const LET_GO =
-  'After infra adopt, replace these resources in Terraform with the blocks below, and run terraform apply.';
+const LET_GO = advice`After ${infra('adopt')}, replace these resources in Terraform with the blocks below, and run terraform apply.`;
 
 function playbookText(
-  { path, valuesFrom, stack, completeCommands = (line) => line }: TerraformImport,
+  { path, valuesFrom, stack, completeCommands = hintText }: TerraformImport,
   { leftOut, defaults, remarks }: Translation,
   layout: Layout,
   removed: string,
@@ -158,8 +158,8 @@ function playbookText(
     `Terraform's resources, with their values in the ${valuesFrom}. The desc of each step is its Terraform address.`,
     '',
     'To compare it with the cloud, and to record that the stack owns the existing resources:',
-    completeCommands('  infra plan <this file>'),
-    completeCommands('  infra adopt <this file>, and again with --confirm <digest>'),
+    completeCommands(advice`  ${infra('plan', THIS_FILE)}`),
+    completeCommands(advice`  ${infra('adopt', THIS_FILE)}, and again with --confirm <digest>`),
     ...(layout.holds.size === 0 ? [] : ['', HELD]),
     ...(remarks.length === 0 ? [] : ['', ...remarks]),
     ...leftOut.flatMap((one) => leftOutLines(one)),

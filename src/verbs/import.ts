@@ -1,3 +1,4 @@
+import { advice, type Hint, hintText, infra } from '../core/advice.ts';
 import { type Diagnostic, DiagnosticError, diagnostic, failure } from '../core/diagnostics.ts';
 import {
   type DraftedScope,
@@ -28,7 +29,7 @@ export interface ImportRequest extends InventoryRequest {
   /** `--unmanaged`: writes only the resources that no stack owns, as short steps. */
   readonly unmanaged?: UnmanagedQuery | undefined;
   /** Adds the run's flags to the commands in the playbook's comment. */
-  readonly completeCommands?: (line: string) => string;
+  readonly completeCommands?: (line: Hint) => string;
 }
 
 export interface ImportResult {
@@ -65,7 +66,7 @@ export async function runImport(request: ImportRequest): Promise<ImportResult> {
   const gaps = [...partialListLines(notSearched), ...warnings.map(({ detail }) => detail)];
   const comment = [...header(drafted.found, request), ...gaps.flatMap((line) => ['', line])];
   const text = writePlaybook({
-    comment: comment.map((line) => request.completeCommands?.(line) ?? line),
+    comment: comment.map((line) => request.completeCommands?.(line) ?? hintText(line)),
     name: `import-${scope.replaceAll(/[^A-Za-z0-9]+/g, '-')}`,
     defaults: defaultsOf(request, drafted.found),
     hasShortSteps: unmanaged !== undefined,
@@ -101,7 +102,7 @@ function defaultsOf({ auth, endpoint = null }: ImportRequest, { stack, defaults 
   };
 }
 
-function header(drafted: DraftedScope, { unmanaged }: ImportRequest): readonly string[] {
+function header(drafted: DraftedScope, { unmanaged }: ImportRequest): readonly Hint[] {
   return [
     `What is live in ${drafted.scope}${unmanaged === undefined ? '' : ' and owned by no stack'}, as infra import found it.`,
     '',
@@ -111,20 +112,24 @@ function header(drafted: DraftedScope, { unmanaged }: ImportRequest): readonly s
   ];
 }
 
+export const THIS_FILE = { placeholder: '<this file>' };
+const ADOPT = advice`  ${infra('adopt', THIS_FILE)}, review it, then run it again with --confirm <digest>`;
+const PLAN_AND_APPLY = advice`  ${infra('plan', THIS_FILE)}, then ${infra('apply', THIS_FILE, '--confirm', { placeholder: '<digest>' })}`;
+
 const RECORDED = [
   'Its plan changes nothing. To record that the stack owns these resources, run either:',
-  '  infra adopt <this file>, review it, then run it again with --confirm <digest>',
-  '  infra plan <this file>, then infra apply <this file> --confirm <digest>',
+  ADOPT,
+  PLAN_AND_APPLY,
 ];
 
-function markedLines({ unmarked }: DraftedScope): readonly string[] {
+function markedLines({ unmarked }: DraftedScope): readonly Hint[] {
   const these = unmarked === 1 ? 'One of these resources does' : `${unmarked} of these resources do`;
   return [
     'To record that the stack owns all this:',
-    '  infra adopt <this file>, review it, then run it again with --confirm <digest>',
+    ADOPT,
     `${these} not have ownership labels yet. The plan adds the labels and changes nothing else.`,
     'infra changes or deletes a resource only after its labels are applied:',
-    '  infra plan <this file>, then infra apply <this file> --confirm <digest>',
+    PLAN_AND_APPLY,
   ];
 }
 

@@ -1,3 +1,4 @@
+import { advice, infra } from '../core/advice.ts';
 import { type Diagnostic, DiagnosticError, diagnostic, throwErrors } from '../core/diagnostics.ts';
 import { FORMAT_VERSION } from '../core/documents/plan.ts';
 import type { FoundGrants, OrphansReport } from '../core/documents/reports.ts';
@@ -195,7 +196,7 @@ async function withAliases(request: OrphansRequest, logged: Ownership, declared:
     const other = urn === urns[0] ? urns[1] : urns[0];
     if (urn === undefined || (suspects.has(other) && !isProtected(other))) return [];
     const detail = `it looks orphaned, but may be or contain ${other}, which must stay. The read that would tell failed: ${why.detail}`;
-    const hint = `Use a credential that can read it, or give it up: infra forget ${urn}`;
+    const hint = advice`Use a credential that can read it, or give it up: ${infra('forget', urn)}`;
     return [diagnostic('BLOCKED', detail, { urn, hint })];
   });
   throwErrors(errors);

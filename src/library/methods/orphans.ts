@@ -1,3 +1,4 @@
+import { advice, infra } from '../../core/advice.ts';
 import { type Diagnostic, DiagnosticError, diagnosticsOf, failure } from '../../core/diagnostics.ts';
 import type { OrphansReport } from '../../core/documents/reports.ts';
 import { UNSCOPED } from '../../core/log/facts.ts';
@@ -156,7 +157,7 @@ async function openUnder(call: Call, paths: readonly string[], config: string | 
 /** The first playbook. Throws DiagnosticError (USAGE) unless all have its event log. */
 function sharedWorkspace([first, ...others]: readonly LoadedPlaybook[]): LoadedPlaybook {
   if (first === undefined) {
-    const hint = 'infra orphans <playbook...>, or playbooks: [...] in infra.yaml';
+    const hint = advice`${infra('orphans', { placeholder: '<playbook...>' })}, or playbooks: [...] in infra.yaml`;
     throw failure('USAGE', 'No playbook is given, and playbooks: of infra.yaml matches no file.', hint);
   }
   const other = others.find(({ eventlog }) => !jsonEquals(eventlog, first.eventlog));

@@ -1,4 +1,5 @@
 import { Buffer } from 'node:buffer';
+import { setMaxListeners } from 'node:events';
 import type { Readable } from 'node:stream';
 import { type CommandEnd, CommandResult, type CommandRunner, type Program } from '../../providers/command-runner.ts';
 
@@ -20,6 +21,8 @@ type Options = Program & ChildProcessOptions;
 
 /** Runs each command as a child process: no shell, no stdin, a process group of its own with a deadline, bounded output. */
 export function childProcesses(program: Program, options: ChildProcessOptions = {}): CommandRunner {
+  // Each running command listens, and beyond ten Node would print a warning.
+  if (program.signal !== undefined) setMaxListeners(0, program.signal);
   return { run: (command, timeoutSeconds) => runCommand({ ...program, ...options }, command, timeoutSeconds * 1000) };
 }
 
