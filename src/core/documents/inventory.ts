@@ -47,8 +47,8 @@ export const ALL_KINDS = 'all';
 
 /** Tells the resources that nobody manages from the others. */
 export interface UnmanagedQuery {
-  /** The provider's resources that any stack of the log owns. */
-  readonly owned: readonly Identified[];
+  /** The provider's resources that any stack of the log owns, with their steps. */
+  readonly owned: readonly (Identified & { readonly step: string | null })[];
   /** Whether `ignore` in infra.yaml covers a URN, or the name of a resource that has none. */
   isIgnored(urn: string): boolean;
 }

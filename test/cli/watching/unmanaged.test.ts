@@ -1,6 +1,11 @@
+import { cpSync } from 'node:fs';
+import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { infraInside } from '../../support/cli-host.ts';
+import { ROOT } from '../../support/cli-process.ts';
 import { type Cloud, codesOf, expectExit, ORG } from '../../support/e2e/cloud.ts';
 import { google } from '../../support/e2e/playbooks.ts';
+import { temporaryFolder } from '../../support/temporary-folder.ts';
 import { byHand, openShop, report, SHOP, STEPS, sent } from './support.ts';
 
 const ZONE = `${SHOP}/zones/us-east1-b`;
@@ -163,4 +168,27 @@ test('import --unmanaged writes exactly those resources, and after adopt none is
   for (const verb of ['inventory', 'import'])
     expect((await cloud.run([verb, ...reach.split(' ')])).stdout).toContain('covers only some kinds');
   expect((await report(cloud, `import ${reach} --kind all`)).playbook).toContain('gpu-1');
+});
+
+test('a whole service that was just applied has nothing unmanaged, and no unrecorded grant', async () => {
+  const cwd = temporaryFolder();
+  cpSync(join(ROOT, 'fixtures/playbooks/web-service'), cwd, { recursive: true });
+  const json = async (verb: string, ...flags: string[]) =>
+    JSON.parse(
+      (await infraInside([verb, 'playbook.yaml', '--emulator', '--format', 'json', ...flags], { cwd })).stdout,
+    );
+  await json('apply', '--confirm', (await json('plan')).digest);
+  const found = await json('orphans', '--unmanaged', '--grants');
+  expect(found).toMatchObject({ unmanaged: [], grants: [], diagnostics: [] });
+  expect(found.managed).toBeGreaterThan(30);
+});
+
+test('a stack that owns nothing in a project says that nothing was searched', async () => {
+  const cloud = await openShop([
+    google('team', 'cloudresourcemanager.folders.ensure', { parent: ORG, display_name: 'team' }),
+  ]);
+  expect((await report(cloud, 'orphans playbook.yaml --unmanaged')).not_searched).toEqual([
+    expect.stringContaining('--from'),
+  ]);
+  expect(names(await report(cloud, `orphans playbook.yaml --unmanaged --from ${ORG}`))).toEqual(['acme-shop']);
 });

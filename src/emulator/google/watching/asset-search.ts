@@ -37,7 +37,8 @@ export function searchAssets(
   if (query['query'] || query['assetTypes']) throw invalidArgument('The emulator searches without a query or types.');
   const isInside = (container: string) => world.lineage(container).includes(scope);
   const stored = laggingResources(world).filter(({ service, name, container }) => {
-    const isKnown = !NOT_IN_INVENTORY.test(`${service}.${collectionIn(name)}`) && !name.startsWith('tagBindings/');
+    const isKnown =
+      !NOT_IN_INVENTORY.test(`${service}.${collectionIn(name)}`) && !/^tagBindings\/|\/payload$/.test(name);
     return isKnown && isInside(container);
   });
   const items = [...containerAssets(world, isInside), ...stored.map((one) => storedAsset(one, world))];

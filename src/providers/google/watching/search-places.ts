@@ -22,7 +22,10 @@ export async function findUnmanaged(place: SearchPlace, query: UnmanagedQuery, r
     });
     return { ...found, resources, diagnostics: warnings };
   });
-  return joinSearches(searches);
+  const joined = joinSearches(searches);
+  return scopes.length > 0
+    ? joined
+    : { ...joined, notSearched: ['Google, where the stack owns nothing in a project (--from names a scope)'] };
 }
 
 /** By id, and without those pending deletion. */

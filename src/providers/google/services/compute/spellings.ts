@@ -21,7 +21,7 @@ const BY_NAME: readonly (readonly [RegExp, string])[] = [
   [/^projects\/|^instanceSettings\/|\/instanceSettings$/, BUILT_IN],
   [/^(networks|subnetworks)\/default$|^firewalls\/default-allow-(ssh|rdp|icmp|internal)$/, OF_DEFAULT_NETWORK],
   [/^routes\/(default|peering)-route-/, 'routes of networks and peerings'],
-  [/^instanceGroup(Manager)?s\/gk[e3]-.+-[0-9a-f]{8}-grp$|^instanceTemplates\/gk[e3]-.+-[0-9a-f]{8}$/, OF_GKE],
+  [/^instanceGroup(Manager)?s\/gk[e3]-.+-grp$|^instanceTemplates\/gk[e3]-.+-[0-9a-f]{8}$/, OF_GKE],
   [/^firewalls\/gk[e3]-.+-[0-9a-f]{8}-(all|vms|master|ssh|inkubelet|exkubelet)$/, OF_GKE],
   [/^(?!instances\/|disks\/|networks\/|subnetworks\/)\w+\/(k8s[12]-[0-9a-z]{8}-|gkegw1-|k8s-.*[0-9a-f]{16})/, OF_GKE],
   [/^firewalls\/aet-/, OF_PARENT],
