@@ -103,7 +103,8 @@ function aboutOwned(request: ReportRequest, ownership: Ownership, urn: string): 
 function aboutGrants(request: ReportRequest, grants: readonly UncoveredGrant[]): Inquiries {
   return inquiries(grants, ({ urn, stack, holder, resource, role, member }) => {
     const provider = urn.slice(0, urn.indexOf(':'));
-    const reader = request.readers.open({ provider, settings: null, ...request.authOf(stack, provider) });
+    const { auth, endpoint, settings = null } = request.authOf(stack, provider);
+    const reader = request.readers.open({ provider, auth, endpoint, settings });
     return { finding: { about: 'grant', resource, role, member }, since: lastFactOf(request, holder), reader };
   });
 }

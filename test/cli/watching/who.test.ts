@@ -128,6 +128,10 @@ test("--grants reads an owned bucket's policy, and --who names who gave that gra
   ];
   for (const verb of ['orphans', 'drift'])
     expect(await report(cloud, `${verb} playbook.yaml --grants --who`)).toMatchObject({ code: 2, grants });
+  await byHand(cloud, 'ann', ...OPEN);
+  await report(cloud, 'drift playbook.yaml --grants --who');
+  expect(sent(cloud, 'entries:list')).toBe(1);
+  await byHand(cloud, 'ann', OPEN[0], { sourceRanges: ['10.0.0.0/8'] });
   cloud.writeText('infra.yaml', 'ignore: [{ urn: "google:iam:binding:*/allUsers", reason: a website }]');
   expect(await report(cloud, 'drift playbook.yaml --grants')).toMatchObject({ code: 0, grants: [] });
 });
