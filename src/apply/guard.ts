@@ -70,7 +70,7 @@ export async function guardLatePlaces(execution: Execution, run: StepRun, desire
 }
 
 function existingPlaces({ item, desired, live }: StepRun, created: NewPlaces): readonly string[] {
-  const places = item.catalogue.placesOf?.(item.declaration, desired, live?.actual ?? null) ?? [];
+  const places = item.catalogue.placesOf?.(item.declaration, desired, live?.change.normalized ?? null) ?? [];
   return places.filter((place) => !created.has(place));
 }
 

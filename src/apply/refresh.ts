@@ -1,3 +1,4 @@
+import { managedFields } from '../core/changes/diff.ts';
 import { type Diagnostic, DiagnosticError, diagnostic } from '../core/diagnostics.ts';
 import type { ProviderFact } from '../core/log/facts.ts';
 import { isKnown, type JsonObject, jsonEquals, type ValueObject } from '../core/values/value.ts';
@@ -98,7 +99,9 @@ function differenceFromPlan({ deletedUrns }: Execution, run: StepRun, now: StepR
   const compared = weMovedTheEtag ? (['id', 'state'] as const) : (['id', 'state', 'etag'] as const);
   const metadata = compared.filter((key) => before[key] !== after[key]);
   const changed =
-    run.change === 'delete' ? [...changedKeys(before.actual, after.actual), ...metadata] : changedInDiff(run, now);
+    run.change === 'delete'
+      ? [...changedKeys(before.change.normalized, after.change.normalized), ...metadata]
+      : changedInDiff(run, now);
   if (changed.length > 0) return `${changed.join(', ')} changed`;
   if (run.change !== 'delete') return null;
   const reviewed = new Set(before.blockers.map(({ code, detail }) => `${code} ${detail}`));
@@ -112,8 +115,10 @@ function differenceFromPlan({ deletedUrns }: Execution, run: StepRun, now: StepR
 function changedInDiff(run: StepRun, now: StepRun): readonly string[] {
   // Marks are derived from the other fields, so the plan could not compare them while a field was unknown.
   const derived = isKnown(run.desired) ? [] : (run.item.catalogue.marks ?? []);
-  const liveSide = ({ diff }: StepRun) =>
-    Object.fromEntries(Object.entries(diff).map(([field, { actual }]) => [field, actual]));
+  const liveSide = ({ diff, live, item }: StepRun) => {
+    const differing = Object.fromEntries(Object.entries(diff).map(([field, { desired }]) => [field, desired]));
+    return managedFields(differing, live?.change.normalized ?? {}, item.declaration.fields);
+  };
   return changedKeys(liveSide(run), liveSide(now)).filter((field) => !derived.includes(field));
 }
 

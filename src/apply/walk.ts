@@ -1,5 +1,5 @@
 import { causeOf, type Diagnostic, diagnostic } from '../core/diagnostics.ts';
-import { type Change, hasPendingWrite, type Outcome } from '../core/documents/plan.ts';
+import { type ChangeKind, hasPendingWrite, type Outcome } from '../core/documents/plan.ts';
 import { append, type Edges, reversed } from '../core/graph.ts';
 import { ownFact } from '../plan/facts/step-facts.ts';
 import { batchOf } from '../plan/planner.ts';
@@ -149,7 +149,7 @@ function stillNeeded({ address, kind }: StepRun): Diagnostic {
   return diagnostic('BLOCKED', detail, { hint: `See ${address} first, then apply again.` });
 }
 
-const OUTCOMES: Partial<Record<Change, Outcome>> = { adopt: 'adopted', blocked: 'blocked' };
+const OUTCOMES: Partial<Record<ChangeKind, Outcome>> = { adopt: 'adopted', blocked: 'blocked' };
 
 /** Ends adoptions and steps that change nothing. All their facts go into one append. */
 async function recordUnwritten(execution: Execution, runs: readonly StepRun[]): Promise<void> {

@@ -1,7 +1,7 @@
 import { type Diagnostic, diagnostic } from '../core/diagnostics.ts';
 import type { FieldMemory } from '../core/log/facts.ts';
 import type { Catalogues, OwnershipCatalogue } from '../core/steps/catalogue.ts';
-import type { Declaration, Observation } from '../core/steps/resource.ts';
+import type { ComparedObservation, Declaration } from '../core/steps/resource.ts';
 import type { Step } from '../core/steps/step.ts';
 import { once } from '../core/values/value.ts';
 import type { CloudProvider, ProviderRequest, ReadSession, Target } from '../providers/lifecycle-provider.ts';
@@ -54,7 +54,7 @@ export function declaredTarget(declaration: Declaration, resourceId: string | nu
   return { declaration, desired: declaration.desired, resourceId, pending: new Set(), forDelete: false };
 }
 
-export type Unreadable = Extract<Observation, { kind: 'unreadable' }>;
+export type Unreadable = Extract<ComparedObservation, { kind: 'unreadable' }>;
 
 /** A target whose display names are replaced by ids, and the session to read it with. */
 export type ReadyToRead = { readonly kind: 'ready'; readonly session: ReadSession; readonly target: Target };
@@ -71,7 +71,11 @@ export async function resolveTarget(
   return { kind: 'ready', session, target: { ...target, desired: resolved.desired } };
 }
 
-export async function readTarget(opened: OpenedReader, target: Target, sessionOf: Sessions): Promise<Observation> {
+export async function readTarget(
+  opened: OpenedReader,
+  target: Target,
+  sessionOf: Sessions,
+): Promise<ComparedObservation> {
   const resolved = await resolveTarget(opened, target, sessionOf);
   return resolved.kind === 'ready' ? await resolved.session.observe(resolved.target) : resolved;
 }

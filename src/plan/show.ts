@@ -1,4 +1,3 @@
-import type { Comparison } from '../core/changes/comparison.ts';
 import { driftVerdict, managedFields, withCleared } from '../core/changes/diff.ts';
 import { diagnostic } from '../core/diagnostics.ts';
 import { type DigestEntry, type DigestInput, hasPendingWrite, type PlanStep } from '../core/documents/plan.ts';
@@ -19,6 +18,7 @@ import {
   type Value,
   type ValueObject,
 } from '../core/values/value.ts';
+import { type DangerContext, stepDangers } from './dangers/step-dangers.ts';
 import { requestsOf } from './decide/observe.ts';
 import type { VerbOptions } from './ports.ts';
 import type { Prepared } from './prepare/prepare.ts';
@@ -33,9 +33,9 @@ export function showStep(run: StepRun): PlanStep {
   const { step } = item;
   const recorded = run.kind === 'read' ? null : run.recorded;
   const isReport = item.reconcile === 'report' && observation !== null;
-  const comparison = run.kind === 'ensure' ? live?.comparison : undefined;
+  const change = run.kind === 'ensure' ? live?.change : undefined;
   // No spread here: with this many keys V8 would build a dictionary, which slows large plans.
-  return {
+  const shown: { -readonly [Key in keyof PlanStep]: PlanStep[Key] } = {
     address: step.address,
     step: step.name,
     action: step.action,
@@ -55,33 +55,37 @@ export function showStep(run: StepRun): PlanStep {
     desired: run.kind === 'read' ? null : displayObject(desired),
     actual: live?.actual ?? null,
     recorded,
-    diff: comparison === undefined ? run.diff : shownDiff(run.diff, comparison),
-    leaves: comparison?.leaves,
+    diff: run.diff,
+    leaves: change?.leaves,
     // Dropped fields go with the old resource.
-    dropped: run.deletion === null ? comparison?.dropped : undefined,
-    spellings: comparison?.memory.spellings,
+    dropped: run.deletion === null ? change?.dropped : undefined,
+    spellings: change?.memory.spellings,
     unknown: Object.keys(desired).filter((field) => !isKnown(desired[field] ?? null)),
     would_call: [...(run.deletion?.requests ?? []), ...run.requests].map((request) => request.call),
     converge: item.spec.converge,
     plan_digest: ownDigest(run),
     held: run.held && reasonText(run.held),
     hold: run.held,
-    losesData: (run.kind === 'delete' || run.change === 'replace') && hasData(run),
     drift: isReport ? driftVerdict(recorded, observation, item.declaration.fields) : null,
     preflight: null,
     diagnostics: run.diagnostics,
     resource_id: live?.id ?? null,
     state: live?.state ?? null,
+    kind: item.spec.resourceType,
+    dangers: [],
   };
+  shown.dangers = stepDangers(shown, dangerContextOf(run));
+  return shown;
 }
 
-function hasData({ item }: StepRun): boolean {
-  const { holdsData, losesData, takesContents } = item.catalogue.traitsOf(item.spec.resourceType);
-  return holdsData || losesData || takesContents;
-}
-
-function shownDiff(diff: PlanStep['diff'], { yielding }: Comparison): PlanStep['diff'] {
-  return Object.fromEntries(Object.entries(diff).map(([field, sides]) => [field, yielding[field] ?? sides]));
+function dangerContextOf({ item: { catalogue, spec }, live, dependencies, kind, change }: StepRun): DangerContext {
+  const traits = kind === 'delete' || change === 'replace' ? catalogue.traitsOf(spec.resourceType) : null;
+  return {
+    catalogue,
+    change: live?.change ?? null,
+    hasData: traits !== null && (traits.holdsData || traits.losesData || traits.takesContents),
+    followsReplacement: dependencies.some((other) => other.change === 'replace'),
+  };
 }
 
 export function showSkipped(step: Step, why: Skip, catalogues: Catalogues): PlanStep {
@@ -117,6 +121,8 @@ export function showSkipped(step: Step, why: Skip, catalogues: Catalogues): Plan
     diagnostics: [diagnostic('STEP_SKIPPED', reasonText(why), { address, source })],
     resource_id: null,
     state: null,
+    kind: catalogues.get(step.provider)?.findAction(step.action, null)?.resourceType ?? null,
+    dangers: [],
   };
 }
 
@@ -136,7 +142,7 @@ export function ownDigest(run: StepRun): string | null {
     id: live?.id ?? null,
     etag: live?.etag ?? null,
     state: live?.state ?? null,
-    actual: live?.actual ?? null,
+    actual: live?.change.normalized ?? null,
     requests: run.requests.map((request) => request.logical),
   });
 }
@@ -197,7 +203,9 @@ function digestedResource({ item, kind, urn, change, present, desired, live, req
   const actual =
     live === null
       ? null
-      : redactForDigest(managedFields(withCleared(desired, live), live.actual, item.declaration.fields));
+      : redactForDigest(
+          managedFields(withCleared(desired, live.change), live.change.normalized, item.declaration.fields),
+        );
   if (change === 'none') return { urn, present, fields: live?.asRecorded ? redactForDigest(live.asRecorded) : actual };
   return {
     urn,

@@ -1,11 +1,11 @@
-import type { FieldDiff } from '../core/changes/comparison.ts';
+import type { Diff } from '../core/changes/change.ts';
 import { type Diagnostic, DiagnosticError } from '../core/diagnostics.ts';
-import { CHANGE_TRAITS, type Change, type Outcome, type RecordKind } from '../core/documents/plan.ts';
+import { CHANGE_TRAITS, type ChangeKind, type Outcome, type RecordKind } from '../core/documents/plan.ts';
 import type { ProviderFact } from '../core/log/facts.ts';
 import { type Owned, stackName } from '../core/log/fold.ts';
 import { hideLike } from '../core/secrets/secret-places.ts';
 import type { Hold } from '../core/steps/hold.ts';
-import type { Observation, PlannedRequest, PresentObservation, WriteChange } from '../core/steps/resource.ts';
+import type { ComparedObservation, ComparedResource, PlannedRequest, WriteChange } from '../core/steps/resource.ts';
 import type { StepKind } from '../core/steps/step.ts';
 import { display, isKnown, type Json, type ValueObject } from '../core/values/value.ts';
 import type { OpenIntent } from '../eventlog/event-log.ts';
@@ -58,7 +58,7 @@ export class StepRun {
   // Seen: set by observe.ts, and again by apply/refresh.ts.
   /** Null offline, or without a usable auth. */
   provider: LifecycleProvider | null = null;
-  observation: Observation | null = null;
+  observation: ComparedObservation | null = null;
   history: Target['history'];
   grants: Target['grants'];
   /** Milliseconds since the epoch. */
@@ -68,9 +68,9 @@ export class StepRun {
   ownership: Ownership;
 
   // Decided: set by decide.ts. Applying does not change these.
-  change: Change = 'unknown';
+  change: ChangeKind = 'unknown';
   present: boolean | 'unknown' = 'unknown';
-  diff: Readonly<Record<string, FieldDiff>> = {};
+  diff: Diff = {};
   held: Hold | null;
   diagnostics: Diagnostic[] = [];
   requests: readonly PlannedRequest[] = [];
@@ -125,7 +125,7 @@ export class StepRun {
   }
 
   /** The live resource, if it was read and exists. */
-  get live(): PresentObservation | null {
+  get live(): ComparedResource | null {
     return this.observation?.kind === 'present' ? this.observation : null;
   }
 
@@ -180,7 +180,7 @@ export class StepRun {
     return this.end !== null && outcomes.includes(this.end.outcome);
   }
 
-  decide(change: Change, ...diagnostics: readonly Diagnostic[]): void {
+  decide(change: ChangeKind, ...diagnostics: readonly Diagnostic[]): void {
     this.change = change;
     this.diagnostics = diagnostics.map((found) => this.locate(found));
     if (change === 'blocked') this.held = null;

@@ -1,4 +1,4 @@
-import type { FieldHistory } from '../core/changes/comparison.ts';
+import type { FieldHistory } from '../core/changes/change.ts';
 import type { Diagnostic } from '../core/diagnostics.ts';
 import type {
   Discovery,
@@ -9,7 +9,7 @@ import type {
 } from '../core/documents/inventory.ts';
 import type { Translator } from '../core/documents/translation.ts';
 import type { FieldMemory, ProviderFact } from '../core/log/facts.ts';
-import type { ChangeContext, Declaration, Identified, Observation } from '../core/steps/resource.ts';
+import type { ChangeContext, ComparedObservation, Declaration, Identified } from '../core/steps/resource.ts';
 import type { AuthSpec, EndpointSpec, GuardSpec, PollSpec } from '../core/steps/step.ts';
 import type { Json, JsonObject, ValueObject } from '../core/values/value.ts';
 import type { LiveImport } from './kit/terraform/document.ts';
@@ -78,7 +78,7 @@ export type ReadResult =
 export interface ReadSession {
   /** Replaces names that only the cloud can resolve (`folders/by-display-name/X`) by ids. */
   resolve(target: Target): Promise<Resolution>;
-  observe(target: Target): Promise<Observation>;
+  observe(target: Target): Promise<ComparedObservation>;
   read(declaration: Declaration, desired: ValueObject): Promise<ReadResult>;
   /** The live pass of the guard: organisation's name, billing account's parent, ancestry of the given parents. */
   checkGuard(guard: GuardSpec, parents: readonly string[]): Promise<readonly Diagnostic[]>;

@@ -1,11 +1,11 @@
-import { driftBetween, driftVerdict } from '../core/changes/diff.ts';
+import { comparableSides, driftFrom, driftVerdict } from '../core/changes/diff.ts';
 import type { Code, Diagnostic } from '../core/diagnostics.ts';
 import { countEach, FORMAT_VERSION, VERDICTS, type Verdict } from '../core/documents/plan.ts';
 import type { DriftEntry, DriftReport } from '../core/documents/reports.ts';
 import { type Owned, stackName } from '../core/log/fold.ts';
 import { withoutMovedValues } from '../core/secrets/moved-values.ts';
 import { printAddress } from '../core/steps/address.ts';
-import type { Declaration, Observation } from '../core/steps/resource.ts';
+import type { ComparedObservation, ComparedResource, Declaration } from '../core/steps/resource.ts';
 import type { Playbook, Step } from '../core/steps/step.ts';
 import { displayObject, type Json } from '../core/values/value.ts';
 import { resolveAliases } from '../ownership/aliases.ts';
@@ -22,6 +22,7 @@ import {
   unknownKind,
 } from '../ownership/readers.ts';
 import { isNameOf, isSelected } from '../ownership/selection.ts';
+import { droppedFields } from '../plan/dangers/step-dangers.ts';
 import { type DeclaredResource, declaredResources } from '../plan/decide/live-steps.ts';
 import { findUndeclared, type Resolved } from '../plan/deletion/undeclared.ts';
 import type { EnginePorts } from '../plan/ports.ts';
@@ -56,7 +57,7 @@ interface Subject {
   readonly isOwned: boolean;
   /** Null for a kind that this version does not know. */
   readonly declaration: Declaration | null;
-  observe(peers: readonly Declaration[]): Promise<Observation>;
+  observe(peers: readonly Declaration[]): Promise<ComparedObservation>;
 }
 
 /** `infra drift`: compares the owned resources in the log with the live ones. It writes nothing. */
@@ -134,7 +135,7 @@ function ownedSubject(
   const { urn, stack, step, resourceId } = owned;
   const fromFact = ownership.declarationOf(owned);
   const declaration = fromFact && withSecretsOf(declaredBy, fromFact);
-  const observe: Subject['observe'] = async (peers): Promise<Observation> => {
+  const observe: Subject['observe'] = async (peers): Promise<ComparedObservation> => {
     if (declaration === null) return { kind: 'unreadable', why: unknownKind(urn) };
     const opened = await openReader(request, stack, declaration);
     const target = { ...recordedTarget(declaration, resourceId, owned.memory), grants: () => ownedGrants(ownership) };
@@ -188,17 +189,17 @@ function select(request: DriftRequest, ownership: Ownership, subjects: readonly 
 /** The warnings of a read that are about the resource, and not about a write. */
 const REMARKS: ReadonlySet<string> = new Set<Code>(['FIELD_DROPPED', 'FAILED_STATE', 'FIELD_MOVED']);
 
-function remarksOn({ urn, step }: Subject, seen: Observation): readonly Diagnostic[] {
+function remarksOn({ urn, step }: Subject, seen: ComparedObservation): readonly Diagnostic[] {
   const remarks = seen.kind === 'present' ? seen.warnings.filter(({ code }) => REMARKS.has(code)) : [];
   return remarks.map((remark) => ({ ...remark, urn, address: step }));
 }
 
-function compare(request: DriftRequest, subject: Subject, seen: Observation): DriftEntry {
+function compare(request: DriftRequest, subject: Subject, seen: ComparedObservation): DriftEntry {
   const { urn, stack, desired, isOwned } = subject;
   const fields = subject.declaration?.fields ?? {};
   const drift = driftVerdict(isOwned ? desired : null, seen, fields);
   const live = seen.kind === 'present' ? seen : null;
-  const diff = drift === 'modified' && live !== null ? driftBetween(desired, live.actual, fields) : {};
+  const diff = drift === 'modified' && live !== null ? driftFrom(desired, live, fields) : {};
   const entry: DriftEntry = {
     urn,
     stack,
@@ -210,12 +211,22 @@ function compare(request: DriftRequest, subject: Subject, seen: Observation): Dr
     why: 'why' in seen ? seen.why.detail : (live?.failure?.reason ?? null),
     ...ignoredOf(request, urn, drift, [...Object.keys(diff), ...(live?.failure === undefined ? [] : ['state'])]),
     purge_time: live?.purgeTime ?? null,
-    leaves: drift === 'modified' ? live?.comparison?.leaves : undefined,
-    dropped: live?.comparison?.dropped,
-    spellings: live?.comparison?.memory.spellings,
+    leaves: drift === 'modified' ? live?.change.leaves : undefined,
+    dropped: live?.change.dropped,
+    spellings: live?.change.memory.spellings,
   };
-  request.onResult(entry);
-  return entry;
+  const isUnexplained = drift === 'modified' && entry.ignored === null;
+  const dangers = [...(isUnexplained ? dangersOfDrift(request, subject, live) : []), ...droppedFields(entry)];
+  request.onResult({ ...entry, dangers });
+  return { ...entry, dangers };
+}
+
+/** Somebody has gone from the recorded values to the live ones, which is the reverse of the step's change. */
+function dangersOfDrift({ catalogues }: DriftRequest, { declaration }: Subject, live: ComparedResource | null) {
+  if (declaration === null || live === null) return [];
+  const { provider, resourceType } = declaration.action;
+  const [now, recorded] = comparableSides(live.change);
+  return catalogues.get(provider)?.dangersOf(resourceType, recorded, now) ?? [];
 }
 
 /** A known deviation that drift shows as ignored; from infra.yaml. */

@@ -1,5 +1,5 @@
 import { type Execution, hasFailed } from '../apply/execution.ts';
-import { driftBetween, driftVerdict } from '../core/changes/diff.ts';
+import { driftFrom, driftVerdict } from '../core/changes/diff.ts';
 import { type Diagnostic, diagnostic, faultOf } from '../core/diagnostics.ts';
 import { redact } from '../core/secrets/redaction.ts';
 import type { PlannedRequest } from '../core/steps/resource.ts';
@@ -125,7 +125,7 @@ function reportData(run: StepRun): Data {
   return {
     ...head,
     drift: driftOf(run, desired),
-    diff: diffOf(desired, actual),
+    diff: diffOf(desired, run.live?.change.normalized ?? {}, actual),
     desired,
     actual,
     present: 'why' in seen ? 'unknown' : seen.kind === 'present',
@@ -138,10 +138,12 @@ function adoptData(run: StepRun, { journal }: Execution): Data {
   const { item, urn, recorded: desired } = run;
   const accepted = liveValues(run);
   // The last desired may have fields that the step no longer names.
-  const formerFields = Object.entries(run.live?.actual ?? {}).filter(
+  const formerFields = Object.entries(run.live?.change.normalized ?? {}).filter(
     ([key]) => isJsonObject(desired) && key in desired,
   );
-  const actual = { ...Object.fromEntries(formerFields), ...accepted };
+  const normalized = { ...Object.fromEntries(formerFields), ...accepted };
+  const live = { ...normalized, ...run.live?.actual };
+  const actual = Object.fromEntries(Object.keys(normalized).map((key) => [key, live[key] ?? null]));
   const fact = ownFact(run.facts);
   return {
     reconcile: 'adopt',
@@ -152,7 +154,7 @@ function adoptData(run: StepRun, { journal }: Execution): Data {
     converge: item.spec.converge,
     urn,
     drift: driftOf(run, desired),
-    diff: diffOf(desired, actual),
+    diff: diffOf(desired, normalized, actual),
     desired: isDry(item) ? desired : accepted,
     actual,
     present: true,
@@ -196,14 +198,14 @@ function callOf(request: PlannedRequest | undefined): Json {
 function driftOf({ item, observation, live }: StepRun, desired: Json): JsonObject {
   const rules = item.declaration.fields;
   const drift = observation === null ? 'unchecked' : driftVerdict(desired, observation, rules);
-  const fields = drift === 'modified' && live !== null ? driftBetween(desired, live.actual, rules) : {};
+  const fields = drift === 'modified' && live !== null ? driftFrom(desired, live, rules) : {};
   return { drift, fields: Object.keys(fields).sort() };
 }
 
 /** The managed fields that differ; all live fields if nothing is managed yet. */
-function diffOf(desired: Json, actual: JsonObject): JsonObject {
+function diffOf(desired: Json, normalized: JsonObject, actual: JsonObject): JsonObject {
   const wanted = objectOf(desired);
   const fields = Object.keys(isJsonObject(desired) ? desired : actual).sort();
-  const changed = fields.filter((key) => !jsonEquals(wanted[key], actual[key]));
+  const changed = fields.filter((key) => !jsonEquals(wanted[key], normalized[key]));
   return Object.fromEntries(changed.map((key) => [key, { desired: wanted[key] ?? null, actual: actual[key] ?? null }]));
 }

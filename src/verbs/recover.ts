@@ -4,7 +4,7 @@ import { type Diagnostic, diagnostic, throwErrors } from '../core/diagnostics.ts
 import { FORMAT_VERSION } from '../core/documents/plan.ts';
 import type { RecoverEntry, RecoverReport } from '../core/documents/reports.ts';
 import type { ProviderFact } from '../core/log/facts.ts';
-import type { Observation } from '../core/steps/resource.ts';
+import type { ComparedObservation } from '../core/steps/resource.ts';
 import type { IntentBody, LogState, OpenIntent } from '../eventlog/event-log.ts';
 import type { HasHistory } from '../eventlog/history.ts';
 import { Containment } from '../ownership/containment.ts';
@@ -156,7 +156,8 @@ async function settleByReading(recovering: Recovering, open: OpenIntent): Promis
     pendingCreate: operation === 'create' ? open.operationName : null,
   };
   const finding = await findByNonce(open, access.provider, target);
-  const seen: Observation = finding === null ? await access.provider.openSession().observe(target) : { kind: 'absent' };
+  const seen: ComparedObservation =
+    finding === null ? await access.provider.openSession().observe(target) : { kind: 'absent' };
   const sight = { seen, finding, operationState };
   return [settleIntent({ item: { declaration: target.declaration, stack }, ownership }, open, sight), sight];
 }

@@ -49,6 +49,8 @@ const STEP: PlanStep = {
   resource_id: null,
   state: null,
   desc: null,
+  kind: null,
+  dangers: [],
 };
 
 const PLAN: Plan = {

@@ -1,29 +1,30 @@
 import { expect, test } from 'vitest';
 import { diagnostic } from '../../src/core/diagnostics.ts';
-import type { PlanStep } from '../../src/core/documents/plan.ts';
 import type { JsonObject } from '../../src/core/values/value.ts';
 import { applyView } from '../../src/views/model/apply.ts';
 import { planView } from '../../src/views/model/plan.ts';
-import { appliedStep, PLAIN, planOf, planStep, reportOf } from './support/plans.ts';
+import { appliedStep, PLAIN, planOf, planStep, reportOf, type StepFields } from './support/plans.ts';
 import { renderPlan } from './support/render.ts';
 
-type Fields = Partial<PlanStep>;
-const kindsOf = (...steps: Fields[]) => planView(planOf(steps.map(planStep)), PLAIN).dangers.map(({ kind }) => kind);
+const kindsOf = (...steps: StepFields[]) =>
+  planView(planOf(steps.map(planStep)), PLAIN).dangers.map(({ kind }) => kind);
 
 const DELETE = { change: 'delete', present: true } as const;
 const OPEN = { sourceRanges: ['0.0.0.0/0'] };
-const grant = (member: string): Fields => ({
+const FIREWALL = { kind: 'compute.firewalls' };
+const GROUP = { provider: 'yandex', kind: 'security_group' };
+const grant = (member: string): StepFields => ({
   action: 'google.cloudresourcemanager.projects.iam.ensure_binding',
   desired: { resource: 'projects/p', role: 'roles/owner', member },
 });
 
-function update(recorded: JsonObject, actual: JsonObject, changed: JsonObject): Fields {
+function update(recorded: JsonObject, actual: JsonObject, changed: JsonObject): StepFields {
   const sides = Object.entries(changed).map(([field, desired]) => [field, { desired, actual: actual[field] ?? null }]);
   const desired = { ...recorded, ...changed };
   return { change: 'update', present: true, recorded, actual, desired, diff: Object.fromEntries(sides) };
 }
 
-const RANKED: readonly (readonly [string, Fields])[] = [
+const RANKED: readonly (readonly [string, StepFields])[] = [
   ['data-loss', { ...DELETE, losesData: true }],
   ['data-loss', { ...DELETE, diagnostics: [diagnostic('CONTENTS_GO', '', { severity: 'warning' })] }],
   ['replacement', { change: 'replace' }],
@@ -31,14 +32,17 @@ const RANKED: readonly (readonly [string, Fields])[] = [
   ['deletion', { change: 'none', reconcile: null, present: 'unknown', record: 'tombstone' }],
   ['stopped-workload', { change: 'update', diagnostics: [diagnostic('RESTARTS', '')] }],
   ['public-access', grant('allUsers')],
-  ['public-access', { change: 'unknown', desired: OPEN }],
-  ['public-access', { desired: { rules: [{ direction: 'ingress', cidr: '0.0.0.0/0' }] } }],
-  ['public-access', { desired: { address_id: 'e9b1' } }],
-  ['public-access', { desired: { networkInterfaces: [{ accessConfigs: [{}] }] } }],
-  ['public-access', update(OPEN, OPEN, { allowed: [{ ports: ['22'] }] })],
+  ['public-access', { ...FIREWALL, change: 'unknown', desired: OPEN }],
+  ['public-access', { ...GROUP, desired: { rules: [{ direction: 'ingress', cidr: '0.0.0.0/0' }] } }],
+  ['public-access', { provider: 'yandex', kind: 'instance', desired: { address_id: 'e9b1' } }],
+  ['public-access', { kind: 'compute.instances', desired: { networkInterfaces: [{ accessConfigs: [{}] }] } }],
+  ['public-access', { ...FIREWALL, ...update(OPEN, OPEN, { allowed: [{ ports: ['22'] }] }) }],
   ['move', { ...update({}, { parent: 'folders/1' }, { parent: 'folders/2' }), change: 'move' }],
   ['role-gained', grant('user:ann@example.com')],
-  ['role-gained', update({}, {}, { access: [{ role: 'READER', userByEmail: 'ann@example.com' }] })],
+  [
+    'role-gained',
+    { kind: 'bigquery.datasets', ...update({}, {}, { access: [{ role: 'READER', userByEmail: 'ann@example.com' }] }) },
+  ],
   ['role-lost', { ...grant('allUsers'), ...DELETE }],
   ['dropped-field', { change: 'none', dropped: [{ path: 'a', actual: 1 }] }],
   ['outside-change', update({ a: 'x' }, { a: 'y' }, { a: 'x' })],
@@ -61,16 +65,16 @@ test('the gravest come first', () => {
   expect(kindsOf(...RANKED.map(([, step]) => step).reverse())).toEqual(RANKED.map(([kind]) => kind));
 });
 
-test.each<[string, Fields]>([
+test.each<[string, StepFields]>([
   ['a held deletion', { ...DELETE, held: 'dry_run' }],
   ['a blocked grant', { ...grant('allUsers'), change: 'blocked' }],
   [
     'alarming words',
     { desired: { description: 'allUsers' }, diagnostics: [diagnostic('UNDECIDED', 'deletes its data')] },
   ],
-  ['a rule that denies', { desired: { ...OPEN, denied: [{}] } }],
-  ['a way out', { desired: { rules: [{ direction: 'egress', cidr: '0.0.0.0/0' }] } }],
-  ['a rule that was as open before', update(OPEN, OPEN, { description: 'new' })],
+  ['a rule that denies', { ...FIREWALL, desired: { ...OPEN, denied: [{}] } }],
+  ['a way out', { ...GROUP, desired: { rules: [{ direction: 'egress', cidr: '0.0.0.0/0' }] } }],
+  ['a rule that was as open before', { ...FIREWALL, ...update(OPEN, OPEN, { description: 'new' }) }],
   ['an edit of the playbook', update({ a: 'x' }, { a: 'x' }, { a: 'z' })],
   ['an edit of a value that the cloud spells out', update({ a: 'x' }, { a: 'zones/b/x' }, { a: 'z' })],
 ])('%s is no danger', (_, step) => {

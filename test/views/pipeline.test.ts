@@ -128,11 +128,11 @@ describe('a long plan in Markdown', () => {
     });
   const secretGrant = (index: number) => {
     const resource = `//secretmanager.googleapis.com/projects/${id(index)}/secrets/s${index}`;
-    return { ...grant(index), desired: { ...grant(index).desired, resource } };
+    return planStep({ ...grant(index), desired: { ...grant(index).desired, resource } });
   };
   const longGrant = (index: number) => {
     const resource = `//pubsub.googleapis.com/projects/acme/topics/${id(index)}`;
-    return { ...grant(index), desired: { ...grant(index).desired, resource } };
+    return planStep({ ...grant(index), desired: { ...grant(index).desired, resource } });
   };
   const deletion = (index: number) =>
     planStep({

@@ -1,5 +1,7 @@
 // The schemas of what infra prints and logs. Later versions add keys, so no object here refuses unknown ones.
+
 import * as z from 'zod/mini';
+import { DANGER_KINDS } from '../../core/changes/dangers.ts';
 import type { StreamEvent } from '../../core/documents/events.ts';
 import { CHANGES, FORMAT_VERSION, OUTCOMES, type PlanStep, SUMMARY_KEYS, VERDICTS } from '../../core/documents/plan.ts';
 import type { ProviderFact } from '../../core/log/facts.ts';
@@ -114,7 +116,10 @@ const STEP_KEYS = {
     changeable: z.enum(['yes', 'no', 'unknown']),
   }),
   spellings,
-} satisfies Partial<Shape<keyof PlanStep | 'import'>>;
+  kind: maybeText,
+  dangers: z.array(z.enum(DANGER_KINDS)),
+  danger_details: listOf({ name: z.enum(DANGER_KINDS), path: maybeText, text }),
+} satisfies Partial<Shape<keyof PlanStep | 'import' | 'danger_details'>>;
 const OUTCOME_KEYS = {
   outcome: z.enum(OUTCOMES),
   resource: json,

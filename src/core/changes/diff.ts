@@ -1,6 +1,6 @@
 import type { Verdict } from '../documents/plan.ts';
 import type { OwnershipModel } from '../log/fold.ts';
-import type { FieldRule, Observation, PresentObservation } from '../steps/resource.ts';
+import type { ComparedObservation, ComparedResource, FieldRule } from '../steps/resource.ts';
 import {
   display,
   isJsonObject,
@@ -8,19 +8,18 @@ import {
   type Json,
   type JsonObject,
   jsonEquals,
+  objectOf,
+  omit,
   type ValueObject,
 } from '../values/value.ts';
-import type { FieldDiff } from './comparison.ts';
+import type { Change, Diff, FieldDiff } from './change.ts';
+import type { Sides } from './dangers.ts';
 
 /**
  * Compares the desired fields, except `identity` ones. An unknown value always differs. In a `merged` map, only
  * desired and dropped keys count.
  */
-export function diffFields(
-  desired: ValueObject,
-  actual: JsonObject,
-  fields: FieldRules,
-): Readonly<Record<string, FieldDiff>> {
+export function diffFields(desired: ValueObject, actual: JsonObject, fields: FieldRules): Diff {
   const diff: Record<string, FieldDiff> = {};
   for (const [field, wanted] of managedEntries(desired, fields)) {
     const rule = fields[field] ?? 'fixed';
@@ -33,9 +32,32 @@ export function diffFields(
 }
 
 /** `desired`, with `null` for each undeclared field that the update clears. */
-export function withCleared(desired: ValueObject, { comparison }: PresentObservation): ValueObject {
-  const cleared = comparison?.cleared ?? [];
+export function withCleared(desired: ValueObject, { diff }: Change): ValueObject {
+  const cleared = Object.keys(diff).filter((field) => !(field in desired) && diff[field]?.desired === null);
   return cleared.length === 0 ? desired : { ...desired, ...Object.fromEntries(cleared.map((key) => [key, null])) };
+}
+
+/** The fields after the update. Live members that the diff does not mention stay, except inside lists. */
+export function withDiff(live: JsonObject, diff: Diff): JsonObject {
+  const changed = Object.entries(diff).map(([field, sides]) => [field, updated(live[field], sides)] as const);
+  return changed.length === 0 ? live : { ...live, ...Object.fromEntries(changed) };
+}
+
+function updated(live: Json | undefined, { actual, desired }: FieldDiff): Json {
+  if (!isJsonObject(live) || !(isJsonObject(desired) || desired === null)) return desired;
+  const [managed, wanted] = [objectOf(actual), desired ?? {}];
+  const members = Object.entries(wanted).map(([key, value]) => [
+    key,
+    updated(live[key], { actual: managed[key] ?? null, desired: value }),
+  ]);
+  const others = omit(live, Object.keys(managed));
+  return desired === null && Object.keys(others).length === 0 ? null : { ...others, ...Object.fromEntries(members) };
+}
+
+/** `before` and `after` in the step's own spelling, so that the cloud's spelling of a value is no danger. */
+export function comparableSides({ before, normalized, diff }: Change): Sides {
+  const respelled = objectOf(updated(before, { actual: {}, desired: normalized }));
+  return [respelled, withDiff(respelled, diff)];
 }
 
 export type FieldRules = Readonly<Record<string, FieldRule>>;
@@ -88,30 +110,12 @@ export function managedFields(desired: ValueObject, actual: JsonObject, fields: 
   );
 }
 
-/** The change that a diff asks for; `fixed` names the fields that can't be changed in place. */
-export function changeOf(
-  diff: Readonly<Record<string, FieldDiff>>,
-  fields: FieldRules,
-): { readonly change: 'none' | 'update' | 'move'; readonly fixed: readonly string[] } {
-  const names = Object.keys(diff);
-  const fixed = names.filter((name) => isFixed(fields[name] ?? 'fixed', diff[name]));
-  if (names.some((name) => fields[name] === 'movable')) return { change: 'move', fixed };
-  return { change: names.length === 0 ? 'none' : 'update', fixed };
-}
-
-/** Whether no update can reach the desired value. An unknown `growing` value is assumed to be higher. */
-function isFixed(rule: FieldRule, difference: FieldDiff | undefined): boolean {
-  if (rule !== 'growing') return rule === 'fixed';
-  const { desired, actual } = difference ?? {};
-  return typeof desired === 'number' && typeof actual === 'number' && desired < actual;
-}
-
 /** How a live resource compares with the log. */
 export type Drift =
   | { readonly kind: 'in_sync' }
   /** Owned, and gone. */
   | { readonly kind: 'missing' }
-  | { readonly kind: 'modified'; readonly fields: Readonly<Record<string, FieldDiff>> }
+  | { readonly kind: 'modified'; readonly fields: Diff }
   /** Live, and not owned. */
   | { readonly kind: 'untracked' }
   /** Neither live nor owned. */
@@ -121,12 +125,15 @@ export type Drift =
  * The fields of `desired` that differ in `actual`, which must use the same keys. Without `rules`, maps are compared
  * whole.
  */
-export function driftBetween(
-  desired: Json,
-  actual: JsonObject,
-  rules: FieldRules = {},
-): Readonly<Record<string, FieldDiff>> {
+export function driftBetween(desired: Json, actual: JsonObject, rules: FieldRules = {}): Diff {
   return isJsonObject(desired) ? diffFields(desired, actual, rules) : {};
+}
+
+/** The fields of a recorded value that the live resource does not satisfy, each with its live value. */
+export function driftFrom(recorded: Json, { actual, change }: ComparedResource, rules: FieldRules): Diff {
+  const live = managedFields(objectOf(recorded), actual, rules);
+  const differing = Object.entries(driftBetween(recorded, change.normalized, rules));
+  return Object.fromEntries(differing.map(([field, { desired }]) => [field, { desired, actual: live[field] ?? null }]));
 }
 
 /** `actual` is null if the resource does not exist. @public */
@@ -148,9 +155,9 @@ function compareLive(recorded: Json | undefined, actual: JsonObject | null, rule
 }
 
 /** `recorded` is the last desired state, or null if the resource is not owned. */
-export function driftVerdict(recorded: Json, seen: Observation, rules: FieldRules): Verdict {
+export function driftVerdict(recorded: Json, seen: ComparedObservation, rules: FieldRules): Verdict {
   if (seen.kind === 'unreadable' || seen.kind === 'not_visible') return 'unchecked';
-  const live = seen.kind === 'present' && !seen.softDeleted ? seen.actual : null;
+  const live = seen.kind === 'present' && !seen.softDeleted ? seen.change.normalized : null;
   const { kind } = compareLive(recorded ?? undefined, live, rules);
   return kind === 'in_sync' && seen.kind === 'present' && seen.failure !== undefined ? 'modified' : kind;
 }

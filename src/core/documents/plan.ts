@@ -1,4 +1,5 @@
-import type { FieldDetails, FieldDiff } from '../changes/comparison.ts';
+import type { Diff, FieldDetails } from '../changes/change.ts';
+import type { Danger } from '../changes/dangers.ts';
 import type { Diagnostic, SourcePosition } from '../diagnostics.ts';
 import type { ExecutionId, ProviderFact } from '../log/facts.ts';
 import type { Hold } from '../steps/hold.ts';
@@ -23,7 +24,7 @@ export const CHANGES = [
   'unknown',
   'skipped',
 ] as const;
-export type Change = (typeof CHANGES)[number];
+export type ChangeKind = (typeof CHANGES)[number];
 
 interface ChangeTraits {
   /** The write that the step ends with. A replacement's delete is a node of its own. */
@@ -36,7 +37,7 @@ interface ChangeTraits {
   readonly differs: boolean;
 }
 
-export const CHANGE_TRAITS: Readonly<Record<Change, ChangeTraits>> = {
+export const CHANGE_TRAITS: Readonly<Record<ChangeKind, ChangeTraits>> = {
   create: { write: 'create', makesResource: true, isGradual: false, differs: true },
   update: { write: 'update', makesResource: false, isGradual: true, differs: true },
   move: { write: 'move', makesResource: false, isGradual: true, differs: true },
@@ -85,7 +86,7 @@ export interface PlanStep extends FieldDetails {
   readonly urn: string | null;
   readonly stack: string | null;
   readonly reconcile: Reconcile | null;
-  readonly change: Change;
+  readonly change: ChangeKind;
   /** `"unknown"`: not visible, or not read. */
   readonly present: boolean | 'unknown';
   readonly record: RecordKind | null;
@@ -95,7 +96,7 @@ export interface PlanStep extends FieldDetails {
   readonly desired: JsonObject | null;
   readonly actual: JsonObject | null;
   readonly recorded: Json;
-  readonly diff: Readonly<Record<string, FieldDiff>>;
+  readonly diff: Diff;
   /** Top-level fields of desired that are known only after another step. */
   readonly unknown: readonly string[];
   readonly would_call: readonly PlannedRequest['call'][];
@@ -122,20 +123,22 @@ export interface PlanStep extends FieldDetails {
   readonly resource_id: string | null;
   readonly state: string | null;
   readonly desc: string | null;
+  /** The type of its resource, as facts have it. Null for a skipped step without an action. */
+  readonly kind: string | null;
+  /** Gravest first. */
+  readonly dangers: readonly Danger[];
   /** For people; not part of the JSON. */
   readonly words?: Words | undefined;
-  /** The step deletes a resource of a kind that has data. Not part of the JSON. */
-  readonly losesData?: boolean;
   /** The reason behind `held`, or behind a skip by `destroy`. Not part of the JSON. */
   readonly hold?: Hold | null;
 }
 
 /** The counts of a plan's summary, in printed order. */
-export const SUMMARY_KEYS = CHANGES.flatMap<Change | 'held'>((change) =>
+export const SUMMARY_KEYS = CHANGES.flatMap<ChangeKind | 'held'>((change) =>
   change === 'blocked' ? ['held', change] : [change],
 );
 
-export type PlanSummary = Readonly<Record<Change | 'held', number>>;
+export type PlanSummary = Readonly<Record<ChangeKind | 'held', number>>;
 
 export interface PlannedBatch {
   readonly request: string;
@@ -199,7 +202,7 @@ export interface ApplyReport extends Omit<Plan, 'steps' | 'summary'> {
 
 /** A step of a plan, or the run behind it. */
 interface Decided {
-  readonly change: Change;
+  readonly change: ChangeKind;
   readonly held: Hold | string | null;
 }
 
@@ -215,6 +218,11 @@ export function isPending(step: Decided & Pick<PlanStep, 'record'>): boolean {
     (step.held === null &&
       (step.change === 'adopt' || (step.record !== null && (step.change === 'none' || step.change === 'blocked'))))
   );
+}
+
+/** A delete needs no request if this plan deletes the container. */
+export function goesWithContainer({ change, reconcile, present, record }: Omit<PlanStep, 'dangers'>): boolean {
+  return change === 'none' && reconcile === null && present === 'unknown' && record === 'tombstone';
 }
 
 /** Whether any step is pending, held, blocked or unknown. */

@@ -1,4 +1,5 @@
-import type { FieldDetails, FieldDiff } from '../changes/comparison.ts';
+import type { FieldDetails, FieldDiff } from '../changes/change.ts';
+import type { DescribedDanger } from '../changes/dangers.ts';
 import type { Diagnostic, SourcePosition } from '../diagnostics.ts';
 import type { ExecutionId, ProviderFact } from '../log/facts.ts';
 import type { WriteChange } from '../steps/resource.ts';
@@ -23,6 +24,8 @@ export interface DriftEntry extends FieldDetails, Authored {
   /** The reason for each ignored field, even if other fields are not ignored. */
   readonly ignored_fields: Readonly<Record<string, string>>;
   readonly purge_time: string | null;
+  /** Its dropped fields, and the dangers of the change that somebody has made. Not part of the JSON. */
+  readonly dangers?: readonly DescribedDanger[];
   /** The step that declares it, if a playbook was given. Not part of the JSON. */
   readonly source?: SourcePosition | undefined;
 }

@@ -1,4 +1,4 @@
-import type { FieldDanger, FieldGrant } from '../changes/field-dangers.ts';
+import type { DangerCatalogue } from '../changes/dangers.ts';
 import type { Json, JsonObject, ValueObject } from '../values/value.ts';
 import type {
   ActionSpec,
@@ -99,7 +99,7 @@ export interface OwnershipCatalogue {
 }
 
 /** The planner's part: checked inputs, and the requests that a change would send. */
-export interface PlanCatalogue {
+export interface PlanCatalogue extends DangerCatalogue {
   /** The JSON key `backend`: rest or yc. */
   readonly backend: string;
   /** The keys of a resource that no update changes. Left out: `name` and `id`. */
@@ -124,13 +124,6 @@ export interface PlanCatalogue {
   defer?(declaration: Declaration, desired: ValueObject, input: ValueObject): ValueObject;
   /** The guard's offline check: refuses references to any organisation or billing account but the pinned one. */
   checkGuard(guard: GuardSpec, declaration: Declaration, desired: ValueObject): readonly InputProblem[];
-  /**
-   * The dangers of a change of a resource's fields. `before` is empty for a create, and `after` for a delete. Otherwise
-   * both cover the same fields: one that only `before` has counts as cleared.
-   */
-  dangersOf(resourceType: string, before: JsonObject, after: JsonObject): readonly FieldDanger[];
-  /** The grant that the resource is, or those in its access lists. */
-  grantsIn(resourceType: string, fields: JsonObject): readonly FieldGrant[];
   /** The most steps of one batch key in one request. Default: all. */
   batchLimit?(declaration: Declaration, change: WriteChange): number;
   /** The writes of a change, the primary one last. `step` gives the endpoint. */

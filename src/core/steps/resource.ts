@@ -1,4 +1,4 @@
-import type { Comparison } from '../changes/comparison.ts';
+import type { Change } from '../changes/change.ts';
 import type { Code, Diagnostic } from '../diagnostics.ts';
 import type { Keys, Secrets } from '../secrets/secret.ts';
 import type { Json, JsonObject, ValueObject } from '../values/value.ts';
@@ -116,7 +116,7 @@ export type Observation =
       readonly kind: 'present';
       /** The cloud's own id: `folders/123`, `projects/123456`; null where the resource has none (a binding). */
       readonly id: string | null;
-      /** Normalised into desired's key space, managed or not. */
+      /** The live values under desired's keys, without secrets. */
       readonly actual: JsonObject;
       /** Of the resource itself; null for bindings, links and services. */
       readonly etag: string | null;
@@ -133,9 +133,8 @@ export type Observation =
       readonly blockers: readonly Diagnostic[];
       /** Read for a delete: the contents and users for which the cloud would refuse it. */
       readonly occupants?: readonly Occupant[];
-      readonly comparison?: Comparison;
-      /** The paths of differing fields that only a new resource can change. */
-      readonly fixed?: readonly string[];
+      /** A kind leaves it out if the rules in `Declaration.fields` say all. Its session then compares by them. */
+      readonly change?: Change;
       /** The paths of the declared secrets that were compared with their live values. */
       readonly comparedSecrets?: readonly string[];
       /** The update stops the resource and starts it again. `interrupted`: an earlier run left it stopped. */
@@ -165,6 +164,10 @@ export type Observation =
     };
 
 export type PresentObservation = Extract<Observation, { kind: 'present' }>;
+
+/** A live resource as a provider's session answers it. */
+export type ComparedResource = PresentObservation & { readonly change: Change };
+export type ComparedObservation = ComparedResource | Exclude<Observation, PresentObservation>;
 
 export type WriteChange = 'create' | 'update' | 'move' | 'undelete' | 'delete';
 
@@ -197,7 +200,7 @@ export interface ChangeContext {
   readonly desired: ValueObject;
   readonly change: WriteChange;
   /** Null when nothing was read or nothing is there. */
-  readonly observation: PresentObservation | null;
+  readonly observation: ComparedResource | null;
   /** `--allow-used-services`: a service is disabled without asking whether it was used lately. */
   readonly allowUsedServices?: boolean;
 }

@@ -1,8 +1,8 @@
 import { advice, type Hint, hinted, infra, quoteArgument, SOME_URN } from '../../core/advice.ts';
-import { changeOf, diffFields, withCleared } from '../../core/changes/diff.ts';
+import type { Diff } from '../../core/changes/change.ts';
+import { driftFrom } from '../../core/changes/diff.ts';
 import { type Code, type Diagnostic, diagnostic, hasErrors, isError } from '../../core/diagnostics.ts';
-import { groupBy } from '../../core/graph.ts';
-import type { Observation, PresentObservation } from '../../core/steps/resource.ts';
+import type { ComparedObservation, ComparedResource } from '../../core/steps/resource.ts';
 import { displayObject, isJsonObject, jsonEquals } from '../../core/values/value.ts';
 import { rivalsOf, twoOwnersWarning } from '../../ownership/claims.ts';
 import { namesakeOf } from '../../ownership/identity.ts';
@@ -20,7 +20,7 @@ import {
   unsettledIntent,
 } from './open-intents.ts';
 
-type Failure = NonNullable<PresentObservation['failure']>;
+type Failure = NonNullable<ComparedResource['failure']>;
 
 /** Decides a step's change from the live resource and the log. */
 export function decideStep(context: PlanContext, run: StepRun, sight: IntentEvidence): void {
@@ -54,23 +54,23 @@ export function decideStep(context: PlanContext, run: StepRun, sight: IntentEvid
 }
 
 /** Compares an ensure or delete step with the live resource, whoever owns it. */
-export function compareWithLive(run: StepRun, seen: Observation): void {
+export function compareWithLive(run: StepRun, seen: ComparedObservation): void {
   run.present = presence(seen);
   if (seen.kind === 'unreadable') run.block(seen.why);
   else if (run.kind === 'delete') compareForDelete(run, seen);
-  else if (seen.kind === 'present') compareFields(run, seen);
+  else if (seen.kind === 'present') decideUpdate(run, seen);
   else if (seen.uncreatable !== undefined) run.block(seen.uncreatable);
   else if (seen.kind === 'absent') run.decide('create', ...(seen.warnings ?? []));
   else run.decide('create', notVisible(seen.why, 'That is normal before a first apply. The create shows which it is.'));
 }
 
-function presence(seen: Observation): StepRun['present'] {
+function presence(seen: ComparedObservation): StepRun['present'] {
   if (seen.kind === 'present') return !seen.softDeleted;
   return seen.kind === 'absent' ? false : 'unknown';
 }
 
-function compareFields(run: StepRun, live: PresentObservation): void {
-  const { fields, options, hindrances = {} } = run.item.declaration;
+function decideUpdate(run: StepRun, live: ComparedResource): void {
+  const { options } = run.item.declaration;
   // A soft-deleted resource still holds its name.
   run.present = true;
   if (live.softDeleted && options['undelete'] !== true) {
@@ -78,14 +78,13 @@ function compareFields(run: StepRun, live: PresentObservation): void {
     run.block(why, ...live.warnings);
     return;
   }
-  run.diff = diffFields(withCleared(run.desired, live), live.actual, fields);
-  const cleared = live.comparison?.cleared.map((field) => [field, 'mutable'] as const) ?? [];
-  const { change, fixed } = changeOf(run.diff, { ...fields, ...Object.fromEntries(cleared) });
+  const { kind: change, diff, refusal } = live.change;
+  run.diff = diff;
   if (live.softDeleted) run.decide('undelete', ...live.warnings);
   else if (change !== 'none' && hasErrors(live.blockers)) run.block(...live.blockers.filter(isError), ...live.warnings);
-  else if (fixed.length > 0) run.block(immutableFields(fixed, hindrances), ...live.warnings);
+  else if (refusal !== null) run.block(refusal, ...live.warnings);
   else run.decide(live.restart === 'interrupted' ? 'update' : change, ...live.warnings);
-  if (run.change === 'blocked') offerReplacement(run);
+  if (run.change === 'blocked' && live.change.fixed.length > 0) offerReplacement(run);
   if (run.change === 'none' && live.failure !== undefined) decideFailed(run, live.failure, live.warnings);
 }
 
@@ -110,7 +109,7 @@ function wayOutOfFailure({ ownership, item, live, address, urn }: StepRun): Hint
 }
 
 /** The resource of a stopped container can't be read. If the playbook asks nothing new of it, other steps go on. */
-function presumeUnchanged(run: StepRun, seen: Observation): void {
+function presumeUnchanged(run: StepRun, seen: ComparedObservation): void {
   if (seen.kind !== 'unreadable' || seen.presumed === undefined) return;
   const isAsApplied = run.owned?.stack === run.stack && jsonEquals(run.recorded, displayObject(run.desired));
   if (!isAsApplied) return;
@@ -119,21 +118,14 @@ function presumeUnchanged(run: StepRun, seen: Observation): void {
   run.publish(seen.presumed);
 }
 
-/** The differing fields that only a new resource can change. */
-export function fixedFields({ item, live, diff }: StepRun): readonly string[] {
-  const { fields, changedByHand = [] } = item.declaration;
-  return [...(live?.fixed ?? []), ...changeOf(diff, fields).fixed.filter((field) => !changedByHand.includes(field))];
-}
-
 /** A change that infra merely has no method for comes with a hint of its own, which stays. */
 function offerReplacement(run: StepRun): void {
-  if (fixedFields(run).length === 0) return;
   const hint = `Keep the live value, or plan with --replace ${quoteArgument(run.address)} to delete the resource and create it again.`;
   const isOfFixedField = (found: Diagnostic) => found.code === 'UNSUPPORTED' && isError(found) && found.hint === null;
   run.diagnostics = run.diagnostics.map((found) => (isOfFixedField(found) ? { ...found, hint } : found));
 }
 
-function compareForDelete(run: StepRun, seen: Observation): void {
+function compareForDelete(run: StepRun, seen: ComparedObservation): void {
   if (seen.kind === 'present' && run.present === true) {
     const outside = liveOutsideGuard(run.item, seen);
     const found = outside.length > 0 ? outside : [...seen.blockers, ...seen.warnings];
@@ -144,15 +136,15 @@ function compareForDelete(run: StepRun, seen: Observation): void {
 }
 
 /** A delete step names only the identity, so the guard checks the live fields. apply/guard.ts checks the ancestry. */
-function liveOutsideGuard({ step, catalogue, declaration }: PreparedStep, live: PresentObservation): Diagnostic[] {
+function liveOutsideGuard({ step, catalogue, declaration }: PreparedStep, live: ComparedResource): Diagnostic[] {
   if (step.guard === null) return [];
   const guard = { ...step.guard, requireOrg: null, requireOrgDisplayName: null };
   return catalogue
-    .checkGuard(guard, declaration, live.actual)
+    .checkGuard(guard, declaration, live.change.normalized)
     .map(({ code, detail, hint }) => diagnostic(code, detail, { hint: hint ?? null }));
 }
 
-function decideEnsure(run: StepRun, seen: Observation): void {
+function decideEnsure(run: StepRun, seen: ComparedObservation): void {
   compareWithLive(run, seen);
   presumeUnchanged(run, seen);
   const namesake = namesakeWarning(run, 'which this step manages from now on');
@@ -161,7 +153,7 @@ function decideEnsure(run: StepRun, seen: Observation): void {
   if (other !== undefined) run.note(twoOwnersWarning(other.stack));
 }
 
-function decideDelete({ verb, options }: Prepared, run: StepRun, seen: Observation): void {
+function decideDelete({ verb, options }: Prepared, run: StepRun, seen: ComparedObservation): void {
   // Under exec, the step's own digest names the live id, so whoever confirms it has seen the namesake.
   const namesake = verb === 'exec' ? null : namesakeWarning(run, 'which is left alone');
   if (namesake !== null) {
@@ -187,7 +179,11 @@ function decideDelete({ verb, options }: Prepared, run: StepRun, seen: Observati
 const DENIED: ReadonlySet<string> = new Set(['PERMISSION_DENIED', 'NOT_FOUND', 'NOT_VISIBLE']);
 
 /** `destroy` meets a declared resource that the stack does not own: fine if it is absent, blocked if it exists. */
-function decideUnowned(run: StepRun, seen: Observation, { why, wasOurs }: IntendedVerdict & { kind: 'unowned' }): void {
+function decideUnowned(
+  run: StepRun,
+  seen: ComparedObservation,
+  { why, wasOurs }: IntendedVerdict & { kind: 'unowned' },
+): void {
   run.present = presence(seen);
   if (run.present === true) run.block(why);
   else if (seen.kind === 'unreadable' && !(wasOurs && DENIED.has(seen.why.code))) run.block(seen.why);
@@ -196,7 +192,7 @@ function decideUnowned(run: StepRun, seen: Observation, { why, wasOurs }: Intend
   else run.decide('none');
 }
 
-function decideAdopt(prepared: Prepared, run: StepRun, seen: Observation): void {
+function decideAdopt(prepared: Prepared, run: StepRun, seen: ComparedObservation): void {
   const { item } = run;
   const other = owningStacks(run).find((stack) => stack !== run.stack && stack !== prepared.options.takeOver);
   run.present = presence(seen);
@@ -212,12 +208,18 @@ function decideAdopt(prepared: Prepared, run: StepRun, seen: Observation): void 
     const detail = `stack ${JSON.stringify(other)} owns it. Pass --take-over ${quoteArgument(other)} to take it over.`;
     run.block(diagnostic('NOT_OURS', detail));
   } else {
-    const known = item.step.knownDesired === null ? null : run.recorded;
-    run.diff = diffFields(isJsonObject(known) ? known : run.desired, seen.actual, item.declaration.fields);
+    run.diff = diffToAdopt(run, seen);
     // An exec step keeps its change, so that its `confirm` still matches when it runs again.
     const isDone = isAdopted(run) && run.takenClaims.length === 0;
     run.decide(isDone && prepared.verb !== 'exec' ? 'none' : 'adopt', ...seen.warnings);
   }
+}
+
+/** The declared fields in which the live resource differs. `known_desired` stands in for the declaration. */
+function diffToAdopt({ item, desired, recorded }: StepRun, live: ComparedResource): Diff {
+  if (item.step.knownDesired !== null && isJsonObject(recorded))
+    return driftFrom(recorded, live, item.declaration.fields);
+  return Object.fromEntries(Object.entries(live.change.diff).filter(([field]) => field in desired));
 }
 
 function isOnlyTarget({ steps, options: { targets } }: Prepared, item: PreparedStep): boolean {
@@ -242,19 +244,12 @@ const NOTHING_TO_ADOPT = diagnostic(
   'it does not exist, so there is nothing to adopt. Create it with reconcile: enforce, or correct the step.',
 );
 
-const NEVER_REPLACED = "can't be changed in place, and infra never replaces a resource as a side effect";
-
-function immutableFields(fields: readonly string[], reasons: Readonly<Record<string, string>>): Diagnostic {
-  const byReason = [...groupBy(fields, (field) => reasons[field] ?? NEVER_REPLACED)];
-  return diagnostic('UNSUPPORTED', byReason.map(([reason, names]) => `${names.join(', ')} ${reason}.`).join(' '));
-}
-
 function notVisible({ retryable }: Diagnostic, consequence: string): Diagnostic {
   const detail = `It does not exist, or this identity may not see it: the cloud answers both alike. ${consequence}`;
   return diagnostic('NOT_VISIBLE', detail, { severity: 'note', retryable });
 }
 
-function softDeleted(code: Code, { purgeTime }: PresentObservation, consequence: string): Diagnostic {
+function softDeleted(code: Code, { purgeTime }: ComparedResource, consequence: string): Diagnostic {
   const when = purgeTime === null ? 'within about 30 days' : `on ${purgeTime}`;
   const hint = "Set undelete: true in the step's input, under reconcile: enforce, to restore it.";
   return diagnostic(code, `it was deleted and will be purged ${when}. ${consequence}`, { hint });

@@ -1,7 +1,7 @@
 import { causeOf, type Diagnostic, isError } from '../../core/diagnostics.ts';
 import type { Owned } from '../../core/log/fold.ts';
 import type { Catalogues } from '../../core/steps/catalogue.ts';
-import type { Observation } from '../../core/steps/resource.ts';
+import type { ComparedObservation } from '../../core/steps/resource.ts';
 import { BLANK_STEP, type Playbook } from '../../core/steps/step.ts';
 import { isKnown, type Json, once, referencesIn, type ValueObject } from '../../core/values/value.ts';
 import { isNameTaken, type Ownership } from '../../ownership/identity.ts';
@@ -37,7 +37,7 @@ interface LiveRequest extends Pick<Target, 'peers'> {
   readonly hiddenIsAbsent?: boolean;
 }
 
-const ABSENT: Observation = { kind: 'absent' };
+const ABSENT: ComparedObservation = { kind: 'absent' };
 
 /** Reads the resources of a playbook's steps on demand, parents first, without planning them. */
 class LiveSteps {
@@ -51,7 +51,7 @@ class LiveSteps {
   }
 
   /** Reads the resource of an ensure step. */
-  readonly observe = once(async (item: PreparedStep): Promise<Observation> => {
+  readonly observe = once(async (item: PreparedStep): Promise<ComparedObservation> => {
     const { hiddenIsAbsent } = this.#request;
     const resolved = await this.resolve(item);
     // NOT_FOUND: the parent's path of display names matches nothing.
@@ -98,7 +98,7 @@ class LiveSteps {
   }
 
   /** Publishes a step's result if it is known without an apply. Returns an ensure step's observation, or a failed read. */
-  async readReferred(address: string): Promise<Observation | null> {
+  async readReferred(address: string): Promise<ComparedObservation | null> {
     const item = this.#request.prepared.declared.get(address);
     if (item === undefined || item.spec.kind === 'delete') return null;
     if (item.spec.kind === 'ensure') return await this.observe(item);
@@ -153,7 +153,7 @@ const LIVE_STEPS = new WeakMap<Planning, LiveSteps>();
 export async function readAsDeclared(
   planning: Planning,
   address: string,
-): Promise<{ desired: ValueObject; seen: Observation }> {
+): Promise<{ desired: ValueObject; seen: ComparedObservation }> {
   const item = planning.prepared.declared.get(address);
   if (item === undefined) throw new TypeError(`${address} is not a step of the playbook`);
   const access = accessOfSteps(planning.ports);
@@ -174,7 +174,7 @@ export interface DeclaredResource {
   readonly owned: Owned | null;
   /** The same after reading the resource's parents; `why` is the read that failed. */
   locate(): Promise<{ readonly urn: string | null; readonly owned: Owned | null; readonly why: Diagnostic | null }>;
-  observe(): Promise<Observation>;
+  observe(): Promise<ComparedObservation>;
 }
 
 /** Every ensure step of a playbook, regardless of `--target`. Resources are read on demand. */

@@ -1,4 +1,4 @@
-import type { FieldHistory } from '../../core/changes/comparison.ts';
+import type { FieldHistory } from '../../core/changes/change.ts';
 import { type Diagnostic, diagnostic, diagnosticsOf, faultOf, throwErrors } from '../../core/diagnostics.ts';
 import { CHANGE_TRAITS, hasPendingWrite } from '../../core/documents/plan.ts';
 import type { Owned } from '../../core/log/fold.ts';

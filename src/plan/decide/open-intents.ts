@@ -1,7 +1,7 @@
-import { diffFields, withCleared } from '../../core/changes/diff.ts';
+import { driftFrom, withCleared } from '../../core/changes/diff.ts';
 import { type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
 import type { ProviderFact } from '../../core/log/facts.ts';
-import type { Declaration, Observation } from '../../core/steps/resource.ts';
+import type { ComparedObservation, Declaration } from '../../core/steps/resource.ts';
 import { displayObject, isJsonObject, jsonEquals } from '../../core/values/value.ts';
 import type { OpenIntent } from '../../eventlog/event-log.ts';
 import type { Ownership } from '../../ownership/identity.ts';
@@ -20,7 +20,7 @@ import type { Settlement, StepRun } from '../step-run.ts';
 
 /** The result of a read. `finding` is set if the cloud keeps a create's nonce, and then it alone counts. */
 export interface IntentEvidence {
-  readonly seen: Observation;
+  readonly seen: ComparedObservation;
   readonly finding: OperationFinding | null;
   readonly operationState?: OperationState | null;
 }
@@ -46,8 +46,8 @@ export function settleIntent(author: Author, open: OpenIntent, sight: IntentEvid
 }
 
 /** The interrupted run never saw how the cloud spells the texts that it sent. */
-function withSpellings(fact: ProviderFact, seen: Observation): ProviderFact {
-  const spellings = seen.kind === 'present' ? seen.comparison?.memory.spellings : undefined;
+function withSpellings(fact: ProviderFact, seen: ComparedObservation): ProviderFact {
+  const spellings = seen.kind === 'present' ? seen.change.memory.spellings : undefined;
   return spellings === undefined || fact.memory === undefined
     ? fact
     : { ...fact, memory: { ...fact.memory, spellings } };
@@ -79,21 +79,21 @@ export function isCertain({ verdict }: Settlement): boolean {
 }
 
 /** Null: the read does not tell. */
-function isGone(seen: Observation): boolean | null {
+function isGone(seen: ComparedObservation): boolean | null {
   if (seen.kind === 'absent') return true;
   if (seen.kind !== 'present' || seen.state === 'DELETING') return null;
   return seen.softDeleted === true;
 }
 
 /** Null: the read does not tell. */
-function isAsIntended({ fields }: Declaration, { intent }: OpenIntent, seen: Observation): boolean | null {
+function isAsIntended({ fields }: Declaration, { intent }: OpenIntent, seen: ComparedObservation): boolean | null {
   if (seen.kind === 'absent') return false;
   // "Not visible" can mean "absent" only for a resource that did not exist before.
   if (seen.kind === 'not_visible') return intent.operation === 'create' ? false : null;
   if (seen.kind === 'unreadable') return null;
   const intended = intent.provider_fact.desired;
   if (!isJsonObject(intended) || seen.softDeleted) return false;
-  return Object.keys(diffFields(withCleared(intended, seen), seen.actual, fields)).length === 0;
+  return Object.keys(driftFrom(displayObject(withCleared(intended, seen.change)), seen, fields)).length === 0;
 }
 
 /** The fact that the interrupted run would have written. */

@@ -12,7 +12,6 @@ import { linkSteps, type PreparedStep } from '../prepare/link.ts';
 import { isConverging, isNamed, type Prepared, unknownTargets } from '../prepare/prepare.ts';
 import { NO_RESULT } from '../prepare/references.ts';
 import { StepRun } from '../step-run.ts';
-import { fixedFields } from './decide.ts';
 import { readAsDeclared } from './live-steps.ts';
 import { planStep, requestsOf } from './observe.ts';
 import { secretNotes } from './secret-notes.ts';
@@ -41,7 +40,7 @@ export function wantsReplacement({ prepared, alreadyWritten }: PlanContext, run:
   if (live === null || live.softDeleted || !isReplaceable(item)) return false;
   if (!isConverging(prepared) || alreadyWritten?.has(run.address)) return false;
   if (prepared.options.replaces?.some((word) => isNamed(item, word))) return true;
-  return item.step.replace === true && fixedFields(run).some((path) => isEdited(run, path));
+  return item.step.replace === true && live.change.fixed.some((path) => isEdited(run, path));
 }
 
 /** A difference that the playbook did not cause, such as the cloud's own spelling, would come back after each replacement. */
@@ -55,7 +54,8 @@ function isEdited(run: StepRun, path: string): boolean {
   }
   if (now !== REDACTED) return !jsonEquals(before, now);
   // No fact has a secret's value. The playbook changes one by a new revision or source, which the diff shows.
-  return Object.entries(run.diff).some(([field, { desired }]) => !jsonEquals(objectOf(run.recorded)[field], desired));
+  const [recorded, desired] = [objectOf(run.recorded), displayObject(run.desired)];
+  return Object.keys(run.diff).some((field) => !jsonEquals(recorded[field], desired[field] ?? null));
 }
 
 /** Turns a planned step into a replacement, or blocks it. */

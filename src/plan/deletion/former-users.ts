@@ -5,6 +5,7 @@ import type { Owned } from '../../core/log/fold.ts';
 import { reasonText } from '../../core/steps/hold.ts';
 import type { Observation } from '../../core/steps/resource.ts';
 import {
+  display,
   displayObject,
   isJsonObject,
   isKnown,
@@ -102,7 +103,7 @@ function staysOutdated(run: StepRun, resources: StepResources): boolean {
 /** Whether the playbook has changed since the resource's last fact, or the live resource does not follow it. */
 export function isOutdated(item: PreparedStep, desired: ValueObject, owned: Owned | null, seen: Observation | null) {
   if (seen?.kind === 'absent') return false;
-  const differs = seen?.kind === 'present' && (seen.comparison?.leaves.length ?? 0) > 0;
+  const differs = seen?.kind === 'present' && (seen.change?.leaves.length ?? 0) > 0;
   return differs || !mayEqual(desired, owned?.lastDesired) || isUnfinished(item, seen);
 }
 
@@ -144,10 +145,12 @@ function userOf(
 
 /** The values that stay live although the step no longer declares them, or declares others. */
 export function leftoversOf({ item, urn, desired, live }: StepRun): readonly User[] {
-  const { dropped = [], yielding = {} } = live?.comparison ?? {};
+  const { dropped = [], diff = {} } = live?.change ?? {};
+  const yields = (field: string, wanted: Json) =>
+    field in desired && !jsonEquals(wanted, display(desired[field] ?? null));
   const values = [
     ...dropped.map(({ path, actual }) => [path, actual]),
-    ...Object.entries(yielding).map(([field, sides]) => [field, sides.desired]),
+    ...Object.entries(diff).flatMap(([field, sides]) => (yields(field, sides.desired) ? [[field, sides.desired]] : [])),
   ];
   if (urn === null || values.length === 0) return [];
   return [{ ...item.spec, urn, lastDesired: { ...displayObject(desired), ...Object.fromEntries(values) } }];

@@ -40,7 +40,7 @@ export function stepFact(run: StepRun, outcome: FactOutcome, overrides: FactOver
     step: localAddress(step),
     ...(step.auth?.credential == null ? {} : { credential: step.auth.credential }),
     ...(playbook === '' ? {} : { playbook }),
-    ...(spec.generic === undefined || run.kind === 'delete' ? {} : { memory: run.live?.comparison?.memory ?? {} }),
+    ...(spec.generic === undefined || run.kind === 'delete' ? {} : { memory: run.live?.change.memory ?? {} }),
     ...(dependsOn.length === 0 ? {} : { depends_on: dependsOn }),
   };
 }
@@ -206,9 +206,9 @@ export function isAdopted(run: StepRun): boolean {
   return ours !== null && [liveValues(run), adoptedDesired(run)].some((values) => jsonEquals(ours.lastDesired, values));
 }
 
-/** The identity, and the live values of the fields that the step manages. */
+/** The identity, and the live values of the fields that the step manages, spelled as declared where they satisfy it. */
 export function liveValues({ item, desired, live }: StepRun): JsonObject {
-  const actual = live?.actual ?? {};
+  const actual = live?.change.normalized ?? {};
   const { fields } = item.declaration;
   const managed = Object.keys(desired).filter((field) => fields[field] === 'identity' || Object.hasOwn(actual, field));
   return Object.fromEntries(managed.map((field) => [field, actual[field] ?? (desired[field] as Json)]));

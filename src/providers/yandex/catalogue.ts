@@ -166,7 +166,7 @@ function requests({ declaration, desired, change, observation }: ChangeContext):
   // Other tools' labels are sent back but not digested: a change to them does not make the plan stale.
   const base = {
     id,
-    actual: observation.actual,
+    actual: observation.change.normalized,
     labels: objectOf(objectOf(observation.resource)['labels']),
     rules: null,
   };

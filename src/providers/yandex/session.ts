@@ -3,9 +3,11 @@ import { UNKNOWN_STATUS } from '../../core/documents/inventory.ts';
 import type { Declaration, Observation, PresentObservation } from '../../core/steps/resource.ts';
 import type { GuardSpec } from '../../core/steps/step.ts';
 import { type Json, textAt, type ValueObject } from '../../core/values/value.ts';
+import { compared } from '../kit/change.ts';
 import { about } from '../kit/linking.ts';
 import type { ReadSession, Target } from '../lifecycle-provider.ts';
 import { actionNamed, KINDS, kindOf } from './actions.ts';
+import { yandexCatalogue } from './catalogue.ts';
 import { isId } from './inputs/formats.ts';
 import { canUse, type Live } from './kind.ts';
 import { lacksLabels, type Owner, ownerOf, standingOf, urnOfLive } from './ownership.ts';
@@ -18,11 +20,14 @@ export function openSession(yc: Yc): ReadSession {
   return {
     resolve: async ({ desired }) => ({ kind: 'resolved', desired }),
     observe: (target) =>
-      observe(target, reads).catch((error: unknown) => ({
-        kind: 'unreadable',
-        why: about(target.declaration, causeOf(error)),
-        ...(error instanceof NameTaken ? { takenBy: urnOfLive(error.holder) } : {}),
-      })),
+      observe(target, reads).then(
+        (seen) => compared(seen, target, yandexCatalogue),
+        (error: unknown) => ({
+          kind: 'unreadable',
+          why: about(target.declaration, causeOf(error)),
+          ...(error instanceof NameTaken ? { takenBy: urnOfLive(error.holder) } : {}),
+        }),
+      ),
     read: (declaration, desired) =>
       read(declaration, desired, reads).then(
         (resource) => ({ kind: 'done', resource }),

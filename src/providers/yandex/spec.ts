@@ -1,5 +1,5 @@
 import { diagnostic } from '../../core/diagnostics.ts';
-import type { Declaration, PresentObservation } from '../../core/steps/resource.ts';
+import type { ComparedResource, Declaration } from '../../core/steps/resource.ts';
 import type { ResultShape } from '../../core/steps/result-shape.ts';
 import {
   canonicalJson,
@@ -11,6 +11,7 @@ import {
   textAt,
   type ValueObject,
 } from '../../core/values/value.ts';
+import { changeOfFields } from '../kit/change.ts';
 import { kindOf } from './actions.ts';
 import { fieldKey, type KindDefinition, type Labels, type Live } from './kind.ts';
 import { managedLabels, SPEC_LABEL } from './ownership.ts';
@@ -48,18 +49,21 @@ export function withSpec(
   return digest === null ? desired : { ...desired, labels: { ...mapAt(desired, 'labels'), [SPEC_LABEL]: digest } };
 }
 
-/** The state of a live resource for the engine to diff, with warnings about what no diff can show. */
+/** The fields of a live resource and its change, with warnings about what no diff can show. */
 export function compare(
   live: Live,
   declaration: Declaration,
   desired: ValueObject,
-): Pick<PresentObservation, 'actual' | 'warnings' | 'fixed'> {
+): Pick<ComparedResource, 'actual' | 'change' | 'warnings'> {
   const { fields, noun, hidden, hiddenNoun } = kindOf(live.kind);
   const unset = fields.filter((field) => field.onlyIfSet && !(fieldKey(field) in desired)).map(fieldKey);
   const state = hiddenState(live, declaration, desired);
-  // Reporting the desired digest leaves the live label alone, so that later plans can still warn.
+  // The live label stays, so that later plans can still warn.
   const keepsLabel = (state === 'changed' || state === 'undeclared') && specOf(desired) !== '';
-  const labels = { ...managedLabels(live.labels), ...(keepsLabel ? { [SPEC_LABEL]: specOf(desired) } : {}) };
+  const actual = { ...omit(live.fields, unset), labels: managedLabels(live.labels) };
+  const normalized = keepsLabel ? { ...actual, labels: { ...actual.labels, [SPEC_LABEL]: specOf(desired) } } : actual;
+  const change = changeOfFields({ declaration, desired }, actual, normalized);
+  const hiddenFields = state === 'changed' ? hidden.filter((key) => key in desired) : [];
   const warnings: string[] = [];
   if (state === 'changed')
     warnings.push(
@@ -69,8 +73,8 @@ export function compare(
     warnings.push(`yc does not show the ${hiddenNoun} of this ${noun}; it is taken to be as declared.`);
   if (['STOPPED', 'STOPPING'].includes(live.status)) warnings.push(`Its status is ${live.status}.`);
   return {
-    actual: { ...omit(live.fields, unset), labels },
-    ...(state === 'changed' ? { fixed: hidden.filter((key) => key in desired) } : {}),
+    actual,
+    change: { ...change, fixed: [...hiddenFields, ...change.fixed] },
     warnings: warnings.map((detail) => diagnostic('UNSUPPORTED', detail, { severity: 'warning' })),
   };
 }

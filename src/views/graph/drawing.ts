@@ -1,6 +1,7 @@
 // The nodes and edges of a view, for DOT, Mermaid and the page.
+import type { DangerKind } from '../../core/changes/dangers.ts';
 import { groupBy } from '../../core/graph.ts';
-import { DANGERS, type DangerKind } from '../model/danger-kinds.ts';
+import { DANGERS } from '../model/danger-kinds.ts';
 import type { Entry, Ink, Resource, Section, View } from '../model/view.ts';
 import { plural } from '../model/words.ts';
 import { count, escapeText } from '../text.ts';

@@ -1,6 +1,7 @@
+import type { DangerKind } from '../../core/changes/dangers.ts';
 import { compareText, groupBy } from '../../core/graph.ts';
 import { kindNames } from '../graph/drawing.ts';
-import { DANGERS, type Danger, type DangerKind } from '../model/danger-kinds.ts';
+import { DANGERS, type DangerLine } from '../model/danger-kinds.ts';
 import type { View } from '../model/view.ts';
 import { plural } from '../model/words.ts';
 import { count } from '../text.ts';
@@ -12,8 +13,10 @@ const MEANINGS: Readonly<Record<DangerKind, string>> = {
   'data-loss': 'Deleted with their contents.',
   replacement: 'Deleted, then created again.',
   deletion: 'Not known to hold data.',
+  'data-expiry': 'The cloud deletes data later.',
   'stopped-workload': 'May stop or restart.',
   'public-access': 'Open to the whole internet.',
+  'protection-off': 'A safeguard no longer applies.',
   move: 'Other grants and policies apply.',
   'role-gained': 'Somebody gets new access.',
   'role-lost': 'Somebody loses access.',
@@ -62,8 +65,8 @@ const SMALLEST_FOLD = 3;
 const BROAD_ROLE = /owner|editor|admin|tokenCreator/i;
 
 /** The one that differs must not drown among two hundred that don't: broad roles come first, then the rare. */
-function dangerItems(dangers: readonly Danger[], rows: Rows): readonly Markup[] {
-  const item = ({ name, text }: Danger) => {
+function dangerItems(dangers: readonly DangerLine[], rows: Rows): readonly Markup[] {
+  const item = ({ name, text }: DangerLine) => {
     const row = rows.named(name);
     const link = row === undefined ? html`<code>${name}</code>` : html`<a href="#${row.id}">${name}</a>`;
     const place = row?.path.at(-1);
@@ -72,12 +75,12 @@ function dangerItems(dangers: readonly Danger[], rows: Rows): readonly Markup[] 
   };
   if (dangers.length <= LISTED) return dangers.map(item);
   const kindName = kindNames(rows.members);
-  const likenessOf = (danger: Danger) => {
+  const likenessOf = (danger: DangerLine) => {
     const member = rows.named(danger.name)?.member;
     return roleOf(danger) ?? (member ? kindName(member) : undefined);
   };
   const alike = [...groupBy(dangers, likenessOf)];
-  const isBroad = ([first]: readonly Danger[]) => Number(BROAD_ROLE.test((first && roleOf(first)) ?? ''));
+  const isBroad = ([first]: readonly DangerLine[]) => Number(BROAD_ROLE.test((first && roleOf(first)) ?? ''));
   alike.sort(([x = '', a], [y = '', b]) => isBroad(b) - isBroad(a) || a.length - b.length || compareText(x, y));
   return alike.flatMap(([likeness = 'resource', members]) =>
     members.length < SMALLEST_FOLD
@@ -87,11 +90,11 @@ function dangerItems(dangers: readonly Danger[], rows: Rows): readonly Markup[] 
 }
 
 /** A grant's parts are its member, its role and its resource. */
-function roleOf({ parts }: Danger): string | undefined {
+function roleOf({ parts }: DangerLine): string | undefined {
   return parts.length === 3 ? parts[1] : undefined;
 }
 
-function foldWords(likeness: string, members: readonly Danger[], rows: Rows): Markup {
+function foldWords(likeness: string, members: readonly DangerLine[], rows: Rows): Markup {
   if (members.every((danger) => roleOf(danger) === undefined)) {
     const places = members.map(({ name }) => rows.named(name)?.path.at(-1)?.name ?? '');
     const where = places.includes('') ? '' : ` in ${named(places, 'place')}`;

@@ -1,4 +1,4 @@
-import { type Danger, dangerGroups } from '../model/danger-kinds.ts';
+import { type DangerLine, dangerGroups } from '../model/danger-kinds.ts';
 import { entryHead, type Line, type View } from '../model/view.ts';
 import { block, hanging, truncate, wrap } from '../text.ts';
 import { renderDiagnostics } from './diagnostics.ts';
@@ -24,7 +24,7 @@ export function renderText(view: View, options: HumanOptions): string {
 
 const PLAIN_DANGERS_LISTED = 10;
 
-function dangerLines(dangers: readonly Danger[], options: HumanOptions): readonly string[] {
+function dangerLines(dangers: readonly DangerLine[], options: HumanOptions): readonly string[] {
   return dangerGroups(dangers).flatMap(({ title, isPlain, members }) => {
     const heading = paint(options, 'warning', `${title} (${members.length}):`);
     if (isPlain && !options.verbose && members.length > PLAIN_DANGERS_LISTED) return `${heading} see above`;

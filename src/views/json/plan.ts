@@ -1,4 +1,5 @@
-import type { FieldDetails } from '../../core/changes/comparison.ts';
+import type { FieldDetails } from '../../core/changes/change.ts';
+import { dangerNames } from '../../core/changes/dangers.ts';
 import {
   type AppliedStep,
   type ApplyReport,
@@ -7,6 +8,7 @@ import {
   type PlanStep,
   SUMMARY_KEYS,
 } from '../../core/documents/plan.ts';
+import { dangerWording } from '../model/dangers.ts';
 import { diagnosticDocument, envelope } from './diagnostic.ts';
 
 /** Key order is part of the output format: add new keys at the end. */
@@ -43,6 +45,13 @@ export function stepDocument(step: PlanStep): object {
     desc: step.desc,
     ...(step.reconcile === 'adopt' ? { import: step.change === 'adopt' && step.recorded === null } : {}),
     ...fieldDetails(step),
+    kind: step.kind,
+    dangers: dangerNames(step.dangers),
+    danger_details: step.dangers.map((danger) => ({
+      name: danger.kind,
+      path: 'path' in danger ? danger.path : null,
+      text: dangerWording(step, danger).text,
+    })),
   };
 }
 

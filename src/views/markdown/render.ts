@@ -2,7 +2,7 @@ import { type Diagnostic, detailWithUses, isError, shortList } from '../../core/
 import { groupBy } from '../../core/graph.ts';
 import { diagnosticKey, sortDiagnostics } from '../human/diagnostics.ts';
 import { entryLines } from '../human/sections.ts';
-import { type Danger, dangerGroups } from '../model/danger-kinds.ts';
+import { type DangerLine, dangerGroups } from '../model/danger-kinds.ts';
 import {
   type Entry,
   type EntrySection,
@@ -79,7 +79,7 @@ function closingPart(lines: readonly Line[]): Part {
   };
 }
 
-function dangerParts(dangers: readonly Danger[]): readonly Part[] {
+function dangerParts(dangers: readonly DangerLine[]): readonly Part[] {
   return dangerGroups(dangers).map(({ title, isKept, members }) => ({
     name: title,
     priority: isKept ? PRIORITY.deletionsAndGrants : PRIORITY.problems,

@@ -1,7 +1,7 @@
 import type { AppliedStep, ApplyReport, Outcome } from '../../core/documents/plan.ts';
 import { isJsonObject } from '../../core/values/value.ts';
 import { count, escapeText, nonZero } from '../text.ts';
-import { stepDangers } from './dangers.ts';
+import { stepDangerLines } from './dangers.ts';
 import { doneWords, isAbsentAdoption, isNotStarted, type OutcomeClass, outcomeClass } from './outcome.ts';
 import { outputsSection } from './outputs.ts';
 import { type PlanOptions, playbookPaths } from './plan.ts';
@@ -42,7 +42,7 @@ export function applyView(report: ApplyReport, options: ApplyOptions): View {
   const doubtOf = (step: AppliedStep) => (statusOf(step) === 'failed' ? doneWords(step) : null);
   return view({
     title: escapeText(`${title}, execution ${report.execution_id}`),
-    dangers: stepDangers(steps.filter(mayHaveHappened), doubtOf),
+    dangers: stepDangerLines(steps.filter(mayHaveHappened), doubtOf),
     sections: [
       section(DONE, 'done'),
       section('Not done', 'undone'),

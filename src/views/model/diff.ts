@@ -1,30 +1,13 @@
 import { diffArrays } from 'diff/lib/diff/array.js';
-import type { FieldDiff, Leaf } from '../../core/changes/comparison.ts';
+import { type Differing, differencesOf } from '../../core/changes/differences.ts';
 import type { Spelling } from '../../core/log/facts.ts';
 import { SOURCES } from '../../core/secrets/secret-sources.ts';
-import { isJsonObject, type Json, type JsonObject, jsonEquals, memberOf } from '../../core/values/value.ts';
+import type { Json } from '../../core/values/value.ts';
 import { count, escapeText } from '../text.ts';
 import { fieldName, sourcesByPlace, valueText } from './values.ts';
 
 /** `change`: `live → declared`. `drift`: `last applied → live`. `compare`: `declared x, live y`. */
 export type DiffStyle = 'change' | 'drift' | 'compare';
-
-/** A plan's step or a drift report's entry. */
-interface Differing {
-  readonly diff: Readonly<Record<string, FieldDiff>>;
-  readonly leaves?: readonly Leaf[] | undefined;
-}
-
-export type Difference = FieldDiff & Pick<Leaf, 'path'> & Partial<Pick<Leaf, 'changeable'>>;
-
-/** The provider's leaves for each field of the diff, else the field itself or the keys of its map. */
-export function differencesOf({ diff, leaves = [] }: Differing): readonly Difference[] {
-  return Object.entries(diff).flatMap<Difference>(([field, sides]) => {
-    if (field === SOURCES) return { path: field, ...sides };
-    const own = leaves.filter((leaf) => leaf.field === field);
-    return own.length > 0 ? own : splitMap(field, sides);
-  });
-}
 
 /** One line for each difference. A text of several lines gets one for each changed line. */
 export function diffTexts(differing: Differing, style: DiffStyle): readonly string[] {
@@ -60,7 +43,7 @@ export function spellingCount(items: readonly { readonly spellings?: readonly Sp
   return total === 0 ? [] : [`${count(total, 'learned spelling')} in use (-v lists them).`];
 }
 
-export function sidesText(from: Json, to: Json, style: DiffStyle): string {
+function sidesText(from: Json, to: Json, style: DiffStyle): string {
   const text = (value: Json, none: string) => (value === null ? none : valueText(value));
   if (style === 'compare') return `declared ${text(from, 'nothing')}, live ${text(to, 'nothing')}`;
   return `${text(from, '(not set)')} → ${text(to, '(removed)')}`;
@@ -93,21 +76,4 @@ function changedElements(from: readonly Json[], to: readonly Json[]): string[] {
   return parts.flatMap(({ added, removed, value }) =>
     added || removed ? value.map((text) => `  ${added ? '+' : '-'} ${text}`) : [],
   );
-}
-
-function splitMap(path: string, { desired, actual }: FieldDiff): readonly Difference[] {
-  const whole = [{ path, desired, actual }];
-  if (!isMapOrNull(desired) || !isMapOrNull(actual)) return whole;
-  const differing = Object.keys({ ...actual, ...desired })
-    .map((key) => ({
-      path: `${path}.${key}`,
-      desired: memberOf(desired, key) ?? null,
-      actual: memberOf(actual, key) ?? null,
-    }))
-    .filter((sides) => !jsonEquals(sides.desired, sides.actual));
-  return differing.length === 0 ? whole : differing;
-}
-
-function isMapOrNull(value: Json): value is JsonObject | null {
-  return value === null || isJsonObject(value);
 }

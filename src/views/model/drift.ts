@@ -3,7 +3,7 @@ import { type DriftEntry, type DriftReport, hasDrift } from '../../core/document
 import { groupBy } from '../../core/graph.ts';
 import { count, escapeText, nonZero } from '../text.ts';
 import { authorTexts } from './authors.ts';
-import { driftDangers } from './dangers.ts';
+import { driftDangerLines } from './dangers.ts';
 import { diffTexts, spellingCount, spellingTexts } from './diff.ts';
 import { grantsSection } from './grants.ts';
 import { urnResource } from './resources.ts';
@@ -36,7 +36,7 @@ export function driftView(report: DriftReport, { verbose }: Detail, now = 0): Vi
   return view({
     title: `Drift${stack === null ? '' : ` of stack ${stack}`} on ${targetWords(report.target)}`,
     headline: stack === null ? [verdict] : [`${verdict} in stack `, { code: stack }],
-    dangers: driftDangers(report.resources),
+    dangers: driftDangerLines(report.resources),
     sections: [grantsSection(report.grants ?? [], now), ...lists, undeclaredSection(report)],
     resources: () => report.resources.map(({ urn, desired }) => urnResource(urn, desired)),
     diagnostics: report.diagnostics,

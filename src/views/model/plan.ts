@@ -2,7 +2,7 @@ import { faultOf, shortList } from '../../core/diagnostics.ts';
 import { hasChanges, isHeldChange, isPending, type Plan, type PlanStep } from '../../core/documents/plan.ts';
 import { reasonText } from '../../core/steps/hold.ts';
 import { count, escapeText, nonZero } from '../text.ts';
-import { stepDangers } from './dangers.ts';
+import { stepDangerLines } from './dangers.ts';
 import { spellingCount } from './diff.ts';
 import { outputsSection } from './outputs.ts';
 import { preflightSummary } from './preflight.ts';
@@ -47,7 +47,7 @@ export function planView(plan: Plan, options: PlanOptions): View {
     .map((step) => stepEntry(step, options));
   return view({
     title: titleLine(plan),
-    dangers: stepDangers(plan.steps, ({ change }) => (change === 'unknown' ? 'unless it is so already' : null)),
+    dangers: stepDangerLines(plan.steps, ({ change }) => (change === 'unknown' ? 'unless it is so already' : null)),
     sections: [{ layout: 'steps', title: 'Steps', entries }, undeclaredSection(plan), outputsSection(plan.outputs)],
     resources: () => [...plan.steps.map(stepResource), ...undeclaredResources(plan)],
     diagnostics: plan.diagnostics,

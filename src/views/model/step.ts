@@ -1,4 +1,10 @@
-import { isPending, type PlanStep, type RecordKind, type Verdict } from '../../core/documents/plan.ts';
+import {
+  goesWithContainer,
+  isPending,
+  type PlanStep,
+  type RecordKind,
+  type Verdict,
+} from '../../core/documents/plan.ts';
 import { groupBy } from '../../core/graph.ts';
 import { shellCommand } from '../shell.ts';
 import { escapeText } from '../text.ts';
@@ -52,11 +58,6 @@ function statusOf(step: PlanStep): Status {
   if (step.change === 'blocked') return 'failed';
   if (doubtAbout(step) !== null) return 'skipped';
   return isPending(step) ? 'changes' : 'ok';
-}
-
-/** A delete needs no request if this plan deletes the container. */
-export function goesWithContainer({ change, reconcile, present, record }: PlanStep): boolean {
-  return change === 'none' && reconcile === null && present === 'unknown' && record === 'tombstone';
 }
 
 /** A destroy or prune leaves the resource to another stack that claims it. */

@@ -1,3 +1,4 @@
+import { isModifier } from '../../core/changes/differences.ts';
 import { SOURCES } from '../../core/secrets/secret-sources.ts';
 import { inlineValue } from '../../core/text/inline-value.ts';
 import { type Json, objectOf } from '../../core/values/value.ts';
@@ -16,11 +17,6 @@ export function fieldTexts(
   return Object.entries(fields ?? {})
     .filter(([field, value]) => !mentioned.has(field) && value !== null)
     .flatMap(([field, value]) => (field === SOURCES ? sourceTexts(value) : `${fieldName(field)}: ${valueText(value)}`));
-}
-
-/** `desired` keeps the keys beside a step's `input` under `@`, apart from the resource's own fields. */
-export function isModifier(path: string): boolean {
-  return path.startsWith('@');
 }
 
 /** A field's path in the playbook's words. */

@@ -2,7 +2,7 @@
 import type { Diagnostic, SourcePosition } from '../../core/diagnostics.ts';
 import type { PlanStep } from '../../core/documents/plan.ts';
 import type { JsonObject } from '../../core/values/value.ts';
-import type { Danger } from './danger-kinds.ts';
+import type { DangerLine } from './danger-kinds.ts';
 
 /** Colour only emphasises: the output must say the same without it. */
 export type Ink = 'add' | 'change' | 'remove' | 'error' | 'warning' | 'info' | 'dim' | 'bold';
@@ -90,7 +90,7 @@ export interface View {
   /** The verdict, for formats that start with it. */
   readonly headline: readonly (string | { readonly code: string })[] | null;
   /** Gravest first. */
-  readonly dangers: readonly Danger[];
+  readonly dangers: readonly DangerLine[];
   /** None is empty. */
   readonly sections: readonly Section[];
   /** A function, because most formats don't need them. */

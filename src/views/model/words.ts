@@ -1,4 +1,4 @@
-import type { Change, PlanStep } from '../../core/documents/plan.ts';
+import type { ChangeKind, PlanStep } from '../../core/documents/plan.ts';
 import type { Words } from '../../core/steps/resource.ts';
 import { escapeText, truncate } from '../text.ts';
 import type { Ink } from './view.ts';
@@ -135,7 +135,7 @@ export function verbOf(change: string, words: Words | undefined): Verb {
   return Object.hasOwn(VERBS, change) ? VERBS[change as keyof typeof VERBS] : VERBS.check;
 }
 
-export const MARKS: Readonly<Record<Change, { readonly sign: string; readonly ink: Ink }>> = {
+export const MARKS: Readonly<Record<ChangeKind, { readonly sign: string; readonly ink: Ink }>> = {
   create: { sign: '+', ink: 'add' },
   update: { sign: '~', ink: 'change' },
   move: { sign: '→', ink: 'change' },

@@ -1,4 +1,4 @@
-import { diffFields, withCleared } from '../../../src/core/changes/diff.ts';
+import { diffFields } from '../../../src/core/changes/diff.ts';
 import { REDACTED } from '../../../src/core/secrets/redaction.ts';
 import { Secret } from '../../../src/core/secrets/secret.ts';
 import type { WriteChange } from '../../../src/core/steps/resource.ts';
@@ -169,14 +169,7 @@ async function plan(recording: Recording, verb: string, input: JsonObject, given
       `${change}: ${result && 'why' in result ? result.why.detail : result?.kind} ${JSON.stringify(diff)}`,
     );
   };
-  return {
-    diff: diffFields(
-      observation ? withCleared(desired, observation) : desired,
-      observation?.actual ?? {},
-      declaration.fields,
-    ),
-    write,
-  };
+  return { diff: observation?.change.diff ?? diffFields(desired, {}, declaration.fields), write };
 }
 
 function secretPaths(value: Json, path: readonly string[] = []): string[] {

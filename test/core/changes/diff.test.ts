@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { changeOf, diffFields, managedFields } from '../../../src/core/changes/diff.ts';
+import { diffFields, managedFields, withDiff } from '../../../src/core/changes/diff.ts';
 import { type JsonObject, unknownOf } from '../../../src/core/values/value.ts';
 
 const rules = { id: 'identity', name: 'mutable', parent: 'movable', labels: 'merged', kind: 'fixed' } as const;
@@ -54,13 +54,11 @@ test('the managed fields are those that desired names', () => {
   });
 });
 
-test.each([
-  [[], 'none', []],
-  [['name'], 'update', []],
-  [['name', 'parent'], 'move', []],
-  [['kind'], 'update', ['kind']],
-  [['kind', 'parent', 'unheard_of'], 'move', ['kind', 'unheard_of']],
-] as const)("a diff of %j asks for %s, %j can't be changed in place", (names, change, fixed) => {
-  const diff = Object.fromEntries(names.map((name) => [name, { desired: 1, actual: 2 }]));
-  expect(changeOf(diff, rules)).toEqual({ change, fixed });
+test("an update keeps other people's members, and takes the dropped ones away", () => {
+  const live = { labels: { ours: '1', dropped: '2', theirs: '3' }, size: 1, list: [1, 2] };
+  const diff = {
+    labels: { actual: { ours: '1', dropped: '2' }, desired: { ours: '9' } },
+    list: { actual: [1, 2], desired: [3] },
+  };
+  expect(withDiff(live, diff)).toEqual({ labels: { ours: '9', theirs: '3' }, size: 1, list: [3] });
 });

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import {
   type AppliedStep,
   CHANGES,
-  type Change,
+  type ChangeKind,
   hasChanges,
   hasPendingWrite,
   isHeldChange,
@@ -16,7 +16,7 @@ import {
   summarizeOutcomes,
 } from '../../../src/core/documents/plan.ts';
 
-function step(change: Change, held: string | null = null, record: RecordKind | null = null): PlanStep {
+function step(change: ChangeKind, held: string | null = null, record: RecordKind | null = null): PlanStep {
   return {
     address: 'a',
     step: 'a',
@@ -47,6 +47,8 @@ function step(change: Change, held: string | null = null, record: RecordKind | n
     resource_id: null,
     state: null,
     desc: null,
+    kind: null,
+    dangers: [],
   };
 }
 
@@ -67,8 +69,8 @@ const planOf = (...steps: readonly PlanStep[]): Plan => ({
   diagnostics: [],
 });
 
-const WRITES: readonly Change[] = ['create', 'update', 'move', 'undelete', 'replace', 'delete'];
-const QUIET: readonly Change[] = ['none', 'read', 'skipped'];
+const WRITES: readonly ChangeKind[] = ['create', 'update', 'move', 'undelete', 'replace', 'delete'];
+const QUIET: readonly ChangeKind[] = ['none', 'read', 'skipped'];
 
 test.each(CHANGES)('classifies %s as write, pending and change', (change) => {
   expect(hasPendingWrite(step(change))).toBe(WRITES.includes(change));

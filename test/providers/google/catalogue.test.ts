@@ -6,6 +6,7 @@ import { describe, expect, it, test } from 'vitest';
 import type { ValueObject } from '../../../src/core/values/value.ts';
 import { unknownOf } from '../../../src/core/values/value.ts';
 import { googleCatalogue } from '../../../src/providers/google/catalogue.ts';
+import { changeOfFields } from '../../../src/providers/kit/change.ts';
 import { declared, linked, stepOf } from './support/steps.ts';
 
 const CRM = 'https://cloudresourcemanager.googleapis.com/v3';
@@ -757,6 +758,7 @@ describe('requests of changes', () => {
       resource: {},
       warnings: [],
       blockers: [],
+      change: changeOfFields({ declaration, desired: declaration.desired }, actual),
     } as const;
     return (change: 'update' | 'move' | 'undelete') =>
       googleCatalogue.requests({ declaration, desired: declaration.desired, change, observation }, step);

@@ -40,7 +40,7 @@ const ABORTED = {
 /** Plans a step, runs `meanwhile`, then writes the planned change. */
 async function late(cloud: Cloud, step: ReturnType<typeof stepOf>, meanwhile: () => Promise<unknown>) {
   const { declaration, desired, observation } = await see(cloud, step);
-  const change = changeFor(declaration, desired, observation);
+  const change = changeFor(declaration, observation);
   if (change === null) throw new Error('nothing to do');
   await meanwhile();
   const before = cloud.emulator.requests.length;

@@ -36,8 +36,8 @@ async function openChanges(cloud: Cloud): Promise<readonly string[]> {
   const session = cloud.provider.openSession();
   const changes = await Promise.all(
     everything.map(async (step) => {
-      const { declaration, desired, observation } = await see(cloud, step, {}, session);
-      return changeFor(declaration, desired, observation) === null ? [] : [step.address];
+      const { declaration, observation } = await see(cloud, step, {}, session);
+      return changeFor(declaration, observation) === null ? [] : [step.address];
     }),
   );
   return changes.flat();

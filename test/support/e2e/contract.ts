@@ -82,6 +82,9 @@ const step = z.looseObject({
   would_call: z.array(call),
   converge: z.string(),
   plan_digest: digest.nullable(),
+  kind: z.string().nullable(),
+  dangers: z.array(z.string()),
+  danger_details: z.array(z.strictObject({ name: z.string(), path: z.string().nullable(), text: z.string() })),
   held: z.string().nullable(),
   drift: z.enum(['in_sync', 'missing', 'modified', 'untracked', 'not_managed', 'unchecked']).nullable(),
   preflight: z

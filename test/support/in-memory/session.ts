@@ -1,7 +1,8 @@
 import { type Diagnostic, diagnostic } from '../../../src/core/diagnostics.ts';
-import type { Declaration, Observation } from '../../../src/core/steps/resource.ts';
+import type { ComparedObservation, Declaration, Observation } from '../../../src/core/steps/resource.ts';
 import type { GuardSpec } from '../../../src/core/steps/step.ts';
 import { displayObject, type JsonObject, type ValueObject } from '../../../src/core/values/value.ts';
+import { compared } from '../../../src/providers/kit/change.ts';
 import type { ReadResult, ReadSession, Resolution, Target } from '../../../src/providers/lifecycle-provider.ts';
 import { memoryCatalogue } from './catalogue.ts';
 import type { Box, MemoryCloud, Shelf } from './cloud.ts';
@@ -26,7 +27,7 @@ export class MemorySession implements ReadSession {
     return { kind: 'resolved', desired: { ...desired, parent: box.id } };
   }
 
-  async observe(target: Target): Promise<Observation> {
+  async observe(target: Target): Promise<ComparedObservation> {
     const { declaration, desired } = target;
     if (declaration.needs.some((address) => target.pending.has(address)) && declaration.action.resourceType !== 'box')
       return { kind: 'absent' };
@@ -34,7 +35,7 @@ export class MemorySession implements ReadSession {
     const asked = `${target.forDelete} ${key}`;
     const seen = this.#seen.get(asked) ?? this.#look(target, key);
     this.#seen.set(asked, seen);
-    return seen;
+    return compared(seen, target, memoryCatalogue);
   }
 
   #look(target: Target, key: string): Observation {

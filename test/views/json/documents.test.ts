@@ -40,6 +40,9 @@ const STEP = [
   'dropped',
   'leaves',
   'spellings',
+  'kind',
+  'dangers',
+  'danger_details',
 ];
 const SUMMARY = [
   'create',
@@ -147,9 +150,12 @@ test('a plan round-trips through JSON', () => {
   const document = mixedPlan();
   expect(JSON.parse(renderJson(planDocument(document)))).toEqual({
     ...document,
-    steps: document.steps.map(({ words: _words, ...step }) =>
-      step.reconcile === 'adopt' ? { ...step, import: true } : step,
-    ),
+    steps: document.steps.map(({ words: _words, dangers, ...step }) => ({
+      ...step,
+      ...(step.reconcile === 'adopt' && { import: true }),
+      dangers: dangers.map(({ kind }) => kind),
+      danger_details: dangers.map(({ kind }) => expect.objectContaining({ name: kind })),
+    })),
     summary: { ...document.summary, undeclared: 0 },
     outputs: {},
   });

@@ -61,7 +61,7 @@ test.each(EVENTS)('$type is one line that starts with type, @timestamp and @leve
 
 test("a step_outcome has the whole step, as in apply's JSON", () => {
   const step = appliedStep('changed', { words: undefined, provider_fact: FACT, duration_ms: 12 });
-  expect(JSON.parse(ndjsonLine({ type: 'step_outcome', step }, TIME)).step).toEqual(step);
+  expect(JSON.parse(ndjsonLine({ type: 'step_outcome', step }, TIME)).step).toEqual({ ...step, danger_details: [] });
 });
 
 test.each<readonly [StreamEvent, string]>([

@@ -1,3 +1,5 @@
+import { dangersBetween } from '../../../src/core/changes/dangers.ts';
+import { withDiff } from '../../../src/core/changes/diff.ts';
 import { diagnostic } from '../../../src/core/diagnostics.ts';
 import {
   type AppliedStep,
@@ -8,7 +10,10 @@ import {
   summarize,
   summarizeOutcomes,
 } from '../../../src/core/documents/plan.ts';
+import { stepDangers } from '../../../src/plan/dangers/step-dangers.ts';
 import { actionNamed } from '../../../src/providers/google/actions.ts';
+import { googleCatalogue } from '../../../src/providers/google/catalogue.ts';
+import { yandexCatalogue } from '../../../src/providers/yandex/catalogue.ts';
 
 export const DIGEST = '3f9a'.repeat(16);
 export const PLAIN = {
@@ -53,12 +58,23 @@ const BASE: PlanStep = {
   dropped: [],
   leaves: [],
   spellings: [],
+  kind: 'project',
+  dangers: [],
 };
 
 export const wordsOf = (action: string) => actionNamed(action)?.spec.words;
 
-export function planStep(fields: Partial<PlanStep> = {}): PlanStep {
-  return { ...BASE, words: wordsOf(fields.action ?? BASE.action), ...fields };
+export type StepFields = Partial<PlanStep> & { readonly losesData?: boolean };
+
+/** Its dangers are those that the planner would find. */
+export function planStep({ losesData = false, ...fields }: StepFields = {}): PlanStep {
+  const spec = actionNamed(fields.action ?? BASE.action)?.spec;
+  const step = { ...BASE, words: spec?.words, kind: spec?.resourceType ?? null, ...fields };
+  const catalogue = step.provider === 'yandex' ? yandexCatalogue : googleCatalogue;
+  const normalized = step.actual ?? {};
+  const dangers = dangersBetween(catalogue, step.kind ?? '', [normalized, withDiff(normalized, step.diff)]);
+  const context = { catalogue, change: { normalized, dangers }, hasData: losesData, followsReplacement: false };
+  return { ...step, dangers: stepDangers(step, context) };
 }
 
 export function planOf(steps: readonly PlanStep[], fields: Partial<Plan> = {}): Plan {

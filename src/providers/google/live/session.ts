@@ -2,9 +2,11 @@ import { diagnostic } from '../../../core/diagnostics.ts';
 import { hideLike } from '../../../core/secrets/secret-places.ts';
 import type { Observation } from '../../../core/steps/resource.ts';
 import { display, listAt, textAt } from '../../../core/values/value.ts';
+import { compared } from '../../kit/change.ts';
 import { about } from '../../kit/linking.ts';
 import type { ReadSession, Resolution, Target } from '../../lifecycle-provider.ts';
 import { actionNamed, kindOf } from '../actions.ts';
+import { googleCatalogue } from '../catalogue.ts';
 import { displayPath } from '../definition/inputs.ts';
 import { checkGuardLive } from '../guard.ts';
 import { noTree } from '../link/places.ts';
@@ -14,7 +16,7 @@ import type { Reads } from '../reads/reads.ts';
 export function openGoogleSession(reads: Reads): ReadSession {
   return {
     resolve: (target) => resolve(target, reads),
-    observe: (target) => observe(target, reads),
+    observe: async (target) => compared(await observe(target, reads), target, googleCatalogue),
     read: async (declaration, desired) => {
       const read = actionNamed(declaration.action.name)?.action.read;
       if (read === undefined) throw new TypeError(`${declaration.action.name} is no read`);

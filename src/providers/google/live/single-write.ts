@@ -2,6 +2,7 @@ import { diffFields, managedFields } from '../../../core/changes/diff.ts';
 import { diagnostic } from '../../../core/diagnostics.ts';
 import type { Observation } from '../../../core/steps/resource.ts';
 import { display, isJsonObject, type JsonObject, jsonEquals, omit, textAt } from '../../../core/values/value.ts';
+import { changeOfFields } from '../../kit/change.ts';
 import type { WriteOperation, WriteResult } from '../../lifecycle-provider.ts';
 import { kindOf } from '../actions.ts';
 import type { Writing } from '../definition/define-resource.ts';
@@ -89,7 +90,7 @@ export class SingleWrite {
     const operation = this.#operation;
     await backOff(this.#writing, this.#collisions);
     const seen = await this.#read();
-    const observation = seen.kind === 'present' ? seen : null;
+    const observation = seen.kind === 'present' ? { ...seen, change: changeOfFields(operation, seen.actual) } : null;
     if (isAsDesired(operation, seen))
       return this.#succeeded.length === 0 ? noop(observation ?? operation.observation) : this.#doneIfShown(seen);
     if (seen.kind === 'unreadable' || (seen.kind === 'not_visible' && operation.observation !== null))

@@ -1,4 +1,3 @@
-import { diffFields } from '../../../core/changes/diff.ts';
 import { failure } from '../../../core/diagnostics.ts';
 import type { PresentObservation } from '../../../core/steps/resource.ts';
 import type { WriteResult } from '../../lifecycle-provider.ts';
@@ -14,9 +13,10 @@ export async function update(write: Write, planned: PresentObservation | null): 
   const { yc, definition } = write;
   const { id, declaration, desired } = write.operation;
   // The id of a machine's address is taken from the plan: no answer shows it, and no update changes it.
-  const actualOf = (live: Live) =>
-    compare({ ...live, fields: { ...planned?.actual, ...live.fields } }, declaration, desired).actual;
-  const commandsFrom = (live: Live) => updateWords(declaration, desired, { ...live, actual: actualOf(live) });
+  const changeOf = (live: Live) =>
+    compare({ ...live, fields: { ...planned?.actual, ...live.fields } }, declaration, desired).change;
+  const commandsFrom = (live: Live) =>
+    updateWords(declaration, desired, { ...live, actual: changeOf(live).normalized });
 
   if (id === null) throw failure('BLOCKED', 'The id of the resource is not known.');
   const before = await readOne(yc, definition, id);
@@ -36,7 +36,7 @@ export async function update(write: Write, planned: PresentObservation | null): 
 
   const unreadable = 'yc reported success, but the resource cannot be read now.';
   const after = await write.confirm(readOne(yc, definition, id), unreadable);
-  const unchanged = Object.keys(diffFields(desired, actualOf(after), declaration.fields));
+  const unchanged = Object.keys(changeOf(after).diff);
   if (unchanged.length > 0) throw write.uncertain(`a read does not show the change of ${unchanged.join(', ')} yet.`);
   return { kind: 'done', id, resource: resourceOf(after), warnings: [] };
 }

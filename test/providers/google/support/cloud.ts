@@ -1,6 +1,5 @@
 import { onTestFinished } from 'vitest';
-import { changeOf, diffFields } from '../../../../src/core/changes/diff.ts';
-import type { Declaration, Observation, WriteChange } from '../../../../src/core/steps/resource.ts';
+import type { ComparedObservation, Declaration, WriteChange } from '../../../../src/core/steps/resource.ts';
 import type { Step } from '../../../../src/core/steps/step.ts';
 import { DEFAULT_POLL } from '../../../../src/core/steps/step.ts';
 import type { JsonObject, ValueObject } from '../../../../src/core/values/value.ts';
@@ -106,7 +105,11 @@ export async function see(
   step: Step,
   more: Partial<Target> = {},
   session: ReadSession = cloud.provider.openSession(),
-): Promise<{ readonly observation: Observation; readonly desired: ValueObject; readonly declaration: Declaration }> {
+): Promise<{
+  readonly observation: ComparedObservation;
+  readonly desired: ValueObject;
+  readonly declaration: Declaration;
+}> {
   const declaration = declared(step);
   const target = targetOf(declaration, more);
   const resolved = await session.resolve(target);
@@ -119,23 +122,19 @@ export async function see(
 }
 
 /** The change that the engine would make; null: none. */
-export function changeFor(
-  declaration: Declaration,
-  desired: ValueObject,
-  observation: Observation,
-): WriteChange | null {
+export function changeFor(declaration: Declaration, observation: ComparedObservation): WriteChange | null {
   const isPresent = observation.kind === 'present';
   if (declaration.action.kind === 'delete') return isPresent ? 'delete' : null;
   if (!isPresent) return 'create';
   if (observation.state === 'DELETE_REQUESTED') return 'undelete';
-  const { change } = changeOf(diffFields(desired, observation.actual, declaration.fields), declaration.fields);
-  return change === 'none' ? null : change;
+  const { kind } = observation.change;
+  return kind === 'none' ? null : kind;
 }
 
 export function operationOf(
   declaration: Declaration,
   desired: ValueObject,
-  observation: Observation,
+  observation: ComparedObservation,
   change: WriteChange,
   more: Partial<WriteOperation> = {},
 ): WriteOperation {
@@ -190,7 +189,7 @@ export async function apply(
   target: Partial<Target> = {},
 ): Promise<WriteResult | null> {
   const { declaration, desired, observation } = await see(cloud, step, target);
-  const change = changeFor(declaration, desired, observation);
+  const change = changeFor(declaration, observation);
   if (change === null) return null;
   const [result] = await writeAll(cloud, [operationOf(declaration, desired, observation, change, more)]);
   return result ?? null;
@@ -207,7 +206,7 @@ export async function applyBatch(
   return writeAll(
     cloud,
     seen.map(({ declaration, desired, observation }) =>
-      operationOf(declaration, desired, observation, changeFor(declaration, desired, observation) ?? 'create', more),
+      operationOf(declaration, desired, observation, changeFor(declaration, observation) ?? 'create', more),
     ),
   );
 }

@@ -33,7 +33,7 @@ export async function merging(
   const [sent = [], shown = []] = [editToSend(resource, decided, () => undefined), editToShow(resource, decided)].map(
     (edit) => updateWrites(resource, edit).map(({ build }) => build({ name, body: live })),
   );
-  const { leaves = [], dropped = [], memory = {} } = seen.comparison ?? {};
+  const { leaves, dropped, memory } = seen.change;
   const changes = Object.fromEntries(leaves.map(({ path, actual, desired }) => [path, [actual, desired]]));
   const codes = [...seen.blockers, ...seen.warnings].map(({ code }) => code);
   return { seen, leaves, changes, dropped, memory, codes, sent, shown, next: decided.merged.next };

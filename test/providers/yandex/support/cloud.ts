@@ -2,8 +2,7 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { onTestFinished } from 'vitest';
-import { changeOf, diffFields } from '../../../../src/core/changes/diff.ts';
-import type { Declaration, Observation, WriteChange } from '../../../../src/core/steps/resource.ts';
+import type { ComparedObservation, Declaration, WriteChange } from '../../../../src/core/steps/resource.ts';
 import { DEFAULT_POLL, type Step } from '../../../../src/core/steps/step.ts';
 import { isKnown, resolveValue, type ValueObject } from '../../../../src/core/values/value.ts';
 import { installFakeYc } from '../../../../src/emulator/yc/install.ts';
@@ -88,7 +87,7 @@ export interface Turn {
   readonly step: Step;
   readonly declaration: Declaration;
   readonly desired: ValueObject;
-  readonly seen: Observation;
+  readonly seen: ComparedObservation;
   readonly change: WriteChange | 'none' | 'blocked';
   readonly result: WriteResult | null;
 }
@@ -132,12 +131,12 @@ async function turn(
   const target = targetOf(declaration, { desired: known, resourceId: options.recorded?.[step.address] ?? null });
   const resolved = await session.resolve(target);
   if (resolved.kind === 'failed') {
-    const seen: Observation = { kind: 'unreadable', why: resolved.why };
+    const seen: ComparedObservation = { kind: 'unreadable', why: resolved.why };
     return { step, declaration, desired: known, seen, change: 'blocked', result: null };
   }
   const { desired } = resolved;
   const seen = await session.observe({ ...target, desired });
-  const change = changeFor(declaration, desired, seen);
+  const change = changeFor(declaration, seen);
   const base = { step, declaration, desired, seen, change };
   if (change === 'none' || change === 'blocked' || options.dry === true || !isKnown(desired))
     return { ...base, result: null };
@@ -173,13 +172,12 @@ function resourceOf(turns: readonly Turn[], address: string) {
   return found?.seen.kind === 'present' ? found.seen.resource : null;
 }
 
-function changeFor(declaration: Declaration, desired: ValueObject, seen: Observation): Turn['change'] {
+function changeFor(declaration: Declaration, seen: ComparedObservation): Turn['change'] {
   if (seen.kind === 'unreadable' || seen.kind === 'not_visible') return 'blocked';
   const isDelete = declaration.action.kind === 'delete';
   if (seen.kind === 'absent') return isDelete ? 'none' : 'create';
   if (isDelete) return seen.blockers.some(({ severity }) => severity === 'error') ? 'blocked' : 'delete';
-  const { change, fixed } = changeOf(diffFields(desired, seen.actual, declaration.fields), declaration.fields);
-  return fixed.length > 0 ? 'blocked' : change;
+  return seen.change.refusal === null ? seen.change.kind : 'blocked';
 }
 
 export function changes(turns: readonly Turn[]): Readonly<Record<string, string>> {

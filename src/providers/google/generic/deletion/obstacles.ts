@@ -1,4 +1,4 @@
-import type { Leaf } from '../../../../core/changes/comparison.ts';
+import type { Leaf } from '../../../../core/changes/change.ts';
 import { type Diagnostic, diagnostic, shortList } from '../../../../core/diagnostics.ts';
 import { isKnown, isUnknown, type Value, type ValueObject } from '../../../../core/values/value.ts';
 import { type Changed, type FieldNode, isChanged, ofKind } from '../merge/place.ts';

@@ -1,14 +1,18 @@
-import type { Comparison, FieldDiff, FieldHistory, Leaf } from '../../../../core/changes/comparison.ts';
+import type { Change, Diff, FieldHistory, Leaf } from '../../../../core/changes/change.ts';
+import { withDiff } from '../../../../core/changes/diff.ts';
 import type { FieldMemory, Spelling } from '../../../../core/log/facts.ts';
 import { hideLike } from '../../../../core/secrets/secret-places.ts';
 import { SOURCES } from '../../../../core/secrets/secret-sources.ts';
-import type { PresentObservation } from '../../../../core/steps/resource.ts';
+import type { ComparedResource, PresentObservation } from '../../../../core/steps/resource.ts';
 import {
   canonicalJson,
+  display,
   displayObject,
   isJsonObject,
+  isKnown,
   type Json,
   type JsonObject,
+  jsonEquals,
   listOf,
   objectOf,
   omit,
@@ -49,14 +53,20 @@ export interface MergeHistory {
   readonly sources?: Json | undefined;
 }
 
-/** The merges behind comparisons. They hold live secrets, so they are kept out of everything that is printed. */
-const merges = new WeakMap<Comparison, Decided & { readonly past: MergeHistory }>();
+/** The change of a generic kind. The writer builds its requests from the merge that the plan showed. */
+interface MergedChange extends Change {
+  /** A function, because the merge holds live secrets and must stay out of everything that is serialized. */
+  merge(): Decided & { readonly past: MergeHistory };
+}
 
 /** For an observation that `compareLive` made. */
-export function mergeBehind({ comparison }: PresentObservation) {
-  const decided = comparison && merges.get(comparison);
-  if (decided === undefined) throw new TypeError('the observation is not of a generic kind');
-  return decided;
+export function mergeBehind({ change }: PresentObservation): ReturnType<MergedChange['merge']> {
+  if (!isMerged(change)) throw new TypeError('the observation is not of a generic kind');
+  return change.merge();
+}
+
+function isMerged(change: Change | undefined): change is MergedChange {
+  return change !== undefined && 'merge' in change;
 }
 
 /** Merges a live resource with its declaration and its past. */
@@ -65,27 +75,44 @@ export async function compareLive(
   live: Live,
   past: MergeHistory,
   reads: Reads,
-): Promise<PresentObservation> {
-  const { input, merged, actual } = await withLookups(resource, reads, (lookupsFor) => {
+): Promise<ComparedResource> {
+  const { input, merged, former } = await withLookups(resource, reads, (lookupsFor) => {
     const input = inputOf(resource, live.body, past, lookupsFor(live.body));
-    const merged = merge(input);
-    const sources = past.sources !== undefined && !input.isWritten && { [SOURCES]: past.sources };
-    return { input, merged, actual: { ...actualOf(resource, input, merged), ...sources } };
+    return { input, merged: merge(input), former: mergeFormerFields(resource, input) };
   });
+  const besides = keysBesideFields(resource, input, past);
+  const declaredOrCleared = Object.keys({ ...resource.fields, ...objectOf(merged.normalized) });
+  const liveSide = (side: LiveSide) => ({ ...besides, ...former?.(side), ...sideOf(declaredOrCleared, merged[side]) });
+  const actual = liveSide('seen');
   const decided = { input, merged, past, isRevised: resource.isRevised(actual) };
-  const comparison = comparisonOf(resource, merged);
-  merges.set(comparison, decided);
-  return found(objectOf(input.conceal(live.body, resource.schema)), {
+  const { fixed, blockers } = findObstacles(resource, decided);
+  const before = objectOf(input.conceal(live.body, resource.schema));
+  const diff = diffOf(resource, merged, actual);
+  const change: MergedChange = {
+    kind: Object.keys(diff).length === 0 ? 'none' : 'update',
+    before,
+    after: withDiff(before, diff),
+    diff,
+    leaves: leavesOf(resource, merged),
+    dropped: ofKind(merged.findings, 'dropped').map(({ path, actual }) => ({ path, actual })),
+    fixed,
+    refusal: null,
+    dangers: [],
+    normalized: liveSide('normalized'),
+    memory: memoryOf(merged.findings),
+    merge: () => decided,
+  };
+  const seen = found(before, {
     id: live.name,
     byName: resource.name === '',
     actual,
     etag: textAt(live.body, 'etag') || textAt(live.body, 'fingerprint') || null,
-    comparison,
     comparedSecrets: [...(past.secrets?.compared ?? [])],
     warnings: remarksOn(resource, decided, past.secrets?.compared ?? []),
-    ...findObstacles(resource, decided),
+    blockers,
     ...failureOf(resource, live.body),
   });
+  return { ...seen, change };
 }
 
 /** Whether a listed resource has the declared values of the fields that find it. */
@@ -130,50 +157,57 @@ function inputOf(resource: Resource, live: JsonObject, past: MergeHistory, looku
   };
 }
 
-/** The live side of the plan: the declared fields, and those that only the fact has. */
-function actualOf({ desired, fields }: Resource, input: MergeInput, merged: Merged): JsonObject {
-  const { applied, isWritten } = input;
-  const former = omit(applied ?? {}, Object.keys(desired));
-  const formerFields = omit(
-    former,
-    Object.keys(former).filter((key) => key.startsWith(MODIFIER)),
-  );
-  const liveSide = (declared: JsonObject, { actual }: Merged) =>
-    Object.fromEntries(Object.keys(declared).map((key) => [key, objectOf(actual)[key] ?? null]));
-  const hasFormerFields = Object.keys(formerFields).length > 0;
+type LiveSide = 'seen' | 'normalized';
+
+function sideOf(keys: readonly string[], values: Json | undefined): JsonObject {
+  return Object.fromEntries(keys.map((key) => [key, objectOf(values)[key] ?? null]));
+}
+
+/** The fields that only the fact has. Null if there are none. */
+function mergeFormerFields({ desired }: Resource, input: MergeInput): ((side: LiveSide) => JsonObject) | null {
+  const former = Object.entries(input.applied ?? {}).filter(([key]) => !(key in desired || key.startsWith(MODIFIER)));
+  if (former.length === 0) return null;
+  const declared = Object.fromEntries(former);
+  const merged = merge({ ...input, declared, history: null });
+  return (side) => sideOf(Object.keys(declared), merged[side]);
+}
+
+/** The identity and the modifiers. Google has no modifiers, so their live values are the last applied ones. */
+function keysBesideFields({ desired, fields }: Resource, { applied, isWritten }: MergeInput, past: MergeHistory) {
   return {
     ...omit(displayObject(desired), Object.keys(fields)),
-    ...former,
-    ...(hasFormerFields && liveSide(formerFields, merge({ ...input, declared: formerFields, history: null }))),
-    ...liveSide({ ...fields, ...objectOf(merged.actual) }, merged),
+    ...omit(applied ?? {}, Object.keys(desired)),
     ...(REVISION in desired && applied !== undefined && !isWritten && { [REVISION]: applied[REVISION] ?? null }),
+    ...(past.sources !== undefined && !isWritten && { [SOURCES]: past.sources }),
   };
 }
 
-function comparisonOf(resource: Resource, { findings, managed, seen }: Merged): Comparison {
-  const leaves = ofKind(findings, 'changed').map((change): Leaf => {
-    const { place, after: desired, before: actual } = change;
-    return {
-      field: place.keys[0] ?? '',
-      path: place.path,
-      desired,
-      actual,
-      changeable: changeability(resource, change),
-    };
-  });
-  const fields = [...new Set(leaves.map(({ field }) => field))];
-  const yields = (key: string) => ofKind(findings, 'yielded').some(({ place }) => place.keys[0] === key);
-  const sidesOf = (key: string): FieldDiff => ({
-    desired: objectOf(managed)[key] ?? null,
-    actual: objectOf(seen)[key] ?? null,
-  });
-  return {
-    leaves,
-    dropped: ofKind(findings, 'dropped').map(({ path, actual }) => ({ path, actual })),
-    cleared: fields.filter((key) => !(key in resource.fields) && key !== 'labels'),
-    yielding: Object.fromEntries(fields.filter(yields).map((key) => [key, sidesOf(key)])),
-    memory: memoryOf(findings),
+/** The top-level fields with a changed leaf or a value that is not known yet, and the modifiers that send fields again. */
+function diffOf({ desired, fields }: Resource, { findings, managed }: Merged, actual: JsonObject): Diff {
+  const fieldsWith = (kind: 'changed' | 'yielded') => ofKind(findings, kind).map(({ place }) => place.keys[0] ?? '');
+  const [changed, yielding] = [fieldsWith('changed'), fieldsWith('yielded')];
+  const differs = (key: string) => {
+    const value = desired[key] ?? null;
+    if (key === REVISION || key === SOURCES) return !isKnown(value) || !jsonEquals(display(value), actual[key] ?? null);
+    return changed.includes(key) || (key in fields && !isKnown(value));
   };
+  const wanted = (key: string): Json => {
+    if (changed.includes(key) && yielding.includes(key)) return objectOf(managed)[key] ?? null;
+    // Of undeclared labels only the dropped keys go.
+    return key === 'labels' && !(key in desired) ? {} : display(desired[key] ?? null);
+  };
+  const keys = [...new Set([...Object.keys(desired), ...changed])].filter(differs);
+  return Object.fromEntries(keys.map((key) => [key, { desired: wanted(key), actual: actual[key] ?? null }]));
+}
+
+function leavesOf(resource: Resource, { findings }: Merged): readonly Leaf[] {
+  return ofKind(findings, 'changed').map((change) => ({
+    field: change.place.keys[0] ?? '',
+    path: change.place.path,
+    desired: change.after,
+    actual: change.before,
+    changeable: changeability(resource, change),
+  }));
 }
 
 function memoryOf(findings: readonly Finding[]): FieldMemory {

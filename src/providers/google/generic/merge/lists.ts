@@ -96,9 +96,9 @@ export class ListMerge {
     const seen = this.#live.map(
       (_, their) => byLive.get(their)?.seen ?? shownLive(this.#merger.input, this.#placeOf(their, their)) ?? null,
     );
-    const actual = seen.map((value, index) => {
+    const normalized = seen.map((value, index) => {
       const element = this.#pairs.get(index) === index ? elements[index] : undefined;
-      return element === undefined || isChanged(element) ? value : (element.actual ?? null);
+      return element === undefined || isChanged(element) ? value : (element.normalized ?? null);
     });
     const managed = elements.map((element) => element.managed ?? null);
     const inner = elements.flatMap(({ findings }, our) => (this.#pairs.has(our) ? findings : []));
@@ -109,7 +109,7 @@ export class ListMerge {
       next: [...elements.map(({ next }) => next ?? null), ...foreign],
       managed,
       seen: isLive ? seen : undefined,
-      actual: isLive ? actual : undefined,
+      normalized: isLive ? normalized : undefined,
       findings: isChanged({ findings }) ? [...findings, ...this.#doubts()] : findings,
     };
   }

@@ -63,16 +63,16 @@ function mergeValue(merger: Merger, place: FieldNode, declared: Json): Merged {
   const { input } = merger;
   const { field, live } = place;
   if (isUnspecified(declared, field) || isGuard(field))
-    return { next: live, managed: undefined, seen: live, actual: declared, findings: [] };
+    return { next: live, managed: undefined, seen: live, normalized: declared, findings: [] };
   if (input.createOnly.includes(field.path) && !place.isNew) return mergeCreateOnly(input, place, declared);
   if (declared === REDACTED || field.isSecret) return mergeSecret(input, place, declared);
 
   const merged = mergeByShape(merger, isUnanswered(place) ? asLastApplied(input, place, declared) : place, declared);
-  if (!isChanged(merged)) return { ...merged, actual: declared };
+  if (!isChanged(merged)) return { ...merged, normalized: declared };
   if (field.rules.compare.same?.[field.path]?.(declared, live, input.live, input.declared) === true) {
     const findings = merged.findings.filter(({ kind }) => kind === 'carried');
     const next = typeof live === 'object' ? sentBack(live, field) : merged.next;
-    return { next, managed: declared, seen: merged.seen, actual: declared, findings };
+    return { next, managed: declared, seen: merged.seen, normalized: declared, findings };
   }
   // A list's elements have its path, and the remaining rules are about the list.
   if (place.isElement) return merged;
@@ -111,7 +111,7 @@ function declaredPart(value: Json, declared: Json): Json {
 function mergeScalar(input: MergeInput, place: FieldNode, declared: Json): Merged {
   const { field, live } = place;
   const seen = place.isAssumed ? live : shownLive(input, place);
-  const merged = { next: declared ?? undefined, managed: declared, seen, actual: seen, findings: [] };
+  const merged = { next: declared ?? undefined, managed: declared, seen, normalized: seen, findings: [] };
   if (isSameScalar(input, place, declared)) return merged;
   const spelling = input.spellings.find(
     ({ path, sent, answered }) => path === field.path && sent === declared && answered === live,
@@ -140,7 +140,7 @@ function mergeSecret(input: MergeInput, place: FieldNode, declared: Json): Merge
   const seen = liveSecret(input, place, declared);
   const findings = seen === declared ? [] : [changed(place, seen, declared)];
   const next = input.secretAt?.(place.keys) ?? declared ?? undefined;
-  return { next, managed: declared, seen, actual: seen, findings };
+  return { next, managed: declared, seen, normalized: seen, findings };
 }
 
 /** The declared value, unless the secret is known to be missing or to differ. */
@@ -169,8 +169,8 @@ function mergeObject(merger: Merger, place: FieldNode, declared: JsonObject): Me
   const hasPresence = field.hasPresence || isNewSwitch;
   const appears = hasPresence && !isChanged(merged);
   const findings = appears ? [changed(place, null, declared)] : merged.findings;
-  const actual = hasPresence || jsonEquals(merged.actual, {}) ? undefined : merged.actual;
-  return { ...merged, seen: undefined, actual, findings };
+  const normalized = hasPresence || jsonEquals(merged.normalized, {}) ? undefined : merged.normalized;
+  return { ...merged, seen: undefined, normalized, findings };
 }
 
 /** Whether a live member that the step leaves out has to go, because of the members that it declares. */
@@ -209,7 +209,7 @@ function yielded(input: MergeInput, place: FieldNode, declared: Json, cause: str
   const findings: Finding[] = [{ kind: 'yielded', place, actual: seen ?? null, cause }];
   const next = live === undefined ? undefined : sentBack(live, field);
   const managed = seen === undefined ? undefined : declaredPart(seen, declared);
-  return { next, managed, seen: managed, actual: declared, findings };
+  return { next, managed, seen: managed, normalized: declared, findings };
 }
 
 /** A fixed field forbids every change inside it. One with `canUpdateTo` forbids them if the declared value can't be reached. */

@@ -1,4 +1,4 @@
-import type { FieldHistory } from '../../../../core/changes/comparison.ts';
+import type { FieldHistory } from '../../../../core/changes/change.ts';
 import type { Spelling } from '../../../../core/log/facts.ts';
 import { isJsonObject, type Json, type JsonObject, memberOf } from '../../../../core/values/value.ts';
 import type { Field } from '../model/field.ts';
@@ -96,8 +96,8 @@ export interface Merged {
   readonly managed: Json | undefined;
   /** The managed part of the live value, in Google's spelling. */
   readonly seen: Json | undefined;
-  /** Like `seen`, but as declared wherever nothing changes. */
-  readonly actual: Json | undefined;
+  /** Like `seen`, but as declared wherever the live value satisfies the step. */
+  readonly normalized: Json | undefined;
   readonly findings: readonly Finding[];
 }
 
@@ -133,7 +133,7 @@ export function joinMembers(members: readonly (readonly [string, Merged])[]): Me
   const side = (name: Exclude<keyof Merged, 'findings'>): JsonObject =>
     Object.fromEntries(members.flatMap(([key, { [name]: value }]) => (value === undefined ? [] : [[key, value]])));
   const findings = members.flatMap(([, member]) => member.findings);
-  return { next: side('next'), managed: side('managed'), seen: side('seen'), actual: side('actual'), findings };
+  return { next: side('next'), managed: side('managed'), seen: side('seen'), normalized: side('normalized'), findings };
 }
 
 /** The live value as a plan may show it. */

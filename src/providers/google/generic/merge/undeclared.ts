@@ -41,7 +41,7 @@ export function mergeUndeclared(merger: Merger, place: FieldNode): Merged {
 export function cleared(input: MergeInput, place: FieldNode): Merged {
   const seen = shownLive(input, place);
   const findings = [{ ...changed(place, seen, null), isImplied: true }];
-  return { next: undefined, managed: null, seen, actual: seen, findings };
+  return { next: undefined, managed: null, seen, normalized: seen, findings };
 }
 
 /** Whether the step's stack has declared this field, or one inside it, and has not let go of it. */
@@ -79,7 +79,7 @@ function isRememberedBelow(input: MergeInput, place: FieldNode): boolean {
 
 function kept({ live, field }: FieldNode, findings: readonly Finding[]): Merged {
   const next = live !== undefined && isSentBack(field) ? sentBack(live, field) : undefined;
-  return { next, managed: undefined, seen: undefined, actual: undefined, findings };
+  return { next, managed: undefined, seen: undefined, normalized: undefined, findings };
 }
 
 function byMembers(merger: Merger, place: FieldNode): Merged {

@@ -1,4 +1,4 @@
-import type { Leaf } from '../../../../core/changes/comparison.ts';
+import type { Leaf } from '../../../../core/changes/change.ts';
 import { groupBy } from '../../../../core/graph.ts';
 import type { Declaration, PresentObservation } from '../../../../core/steps/resource.ts';
 import { isJsonObject, type JsonObject, listOf, textAt } from '../../../../core/values/value.ts';
@@ -104,9 +104,9 @@ function isAnsweredByList(resource: Resource): boolean {
 }
 
 /** A declared value that a listed resource lacks may be one that the list leaves out. No list has only some labels. */
-export function mayBeSummary({ body }: Live, { comparison }: PresentObservation): boolean {
+export function mayBeSummary({ body }: Live, { change }: PresentObservation): boolean {
   const isLacking = ({ field, actual }: Leaf) => actual === null && !(field === 'labels' && field in body);
-  return comparison?.leaves.some(isLacking) === true;
+  return change?.leaves.some(isLacking) === true;
 }
 
 /** For each list of peers: by action, the declarations in each collection. */

@@ -1,6 +1,6 @@
-import type { Comparison, Leaf } from '../../../../core/changes/comparison.ts';
+import type { Change, Leaf } from '../../../../core/changes/change.ts';
 import { type Diagnostic, diagnostic, shortList } from '../../../../core/diagnostics.ts';
-import type { PresentObservation } from '../../../../core/steps/resource.ts';
+import type { ComparedResource } from '../../../../core/steps/resource.ts';
 import { jsonEquals } from '../../../../core/values/value.ts';
 import type { WriteResult } from '../../../lifecycle-provider.ts';
 import type { ApiFailure } from '../../transport/client.ts';
@@ -9,8 +9,8 @@ import { mergeBehind } from '../merge/comparison.ts';
 // Judges the reads around a write, and words its failures.
 
 /** Guesses why Google refused an update of these top-level fields. */
-export function refusalHint(updated: readonly string[], comparison: Comparison | undefined): string | null {
-  const { leaves = [], dropped = [] } = comparison ?? {};
+export function refusalHint(updated: readonly string[], change: Change | undefined): string | null {
+  const { leaves = [], dropped = [] } = change ?? {};
   const kept = dropped.map(({ path }) => path).filter((path) => !leaves.some((leaf) => leaf.path === path));
   if (kept.length > 0)
     return `The update kept ${shortList(kept)}, which left the playbook. If Google objects to that, clear it with null or --prune.`;
@@ -19,20 +19,20 @@ export function refusalHint(updated: readonly string[], comparison: Comparison |
 }
 
 /** The top-level fields that are not as declared. */
-export function differing({ comparison }: PresentObservation): string[] {
-  return [...new Set(comparison?.leaves.map(({ field }) => field))];
+export function differing({ change }: ComparedResource): string[] {
+  return [...new Set(change.leaves.map(({ field }) => field))];
 }
 
-export function isPending(seen: PresentObservation): boolean {
+export function isPending(seen: ComparedResource): boolean {
   return differing(seen).length > 0 || mergeBehind(seen).isRevised;
 }
 
 /** Whether each value that still differs has the live value that was reviewed. */
-export function isAsPlanned(then: PresentObservation, now: PresentObservation): boolean {
+export function isAsPlanned(then: ComparedResource, now: ComparedResource): boolean {
   const wasReviewed = ({ field, path, actual }: Leaf) =>
-    jsonEquals(then.actual[field], now.actual[field]) ||
-    then.comparison?.leaves.some((leaf) => leaf.path === path && jsonEquals(leaf.actual, actual));
-  return (now.comparison?.leaves ?? []).every(wasReviewed);
+    jsonEquals(then.change.normalized[field], now.change.normalized[field]) ||
+    then.change.leaves.some((leaf) => leaf.path === path && jsonEquals(leaf.actual, actual));
+  return now.change.leaves.every(wasReviewed);
 }
 
 export function isConflict({ status }: ApiFailure): boolean {

@@ -1,6 +1,6 @@
 import { backoff } from '../../../../core/backoff.ts';
 import { type Diagnostic, diagnostic } from '../../../../core/diagnostics.ts';
-import type { PresentObservation } from '../../../../core/steps/resource.ts';
+import type { ComparedResource } from '../../../../core/steps/resource.ts';
 import { displayObject, type Json, type JsonObject, jsonEquals, omit } from '../../../../core/values/value.ts';
 import { about } from '../../../kit/linking.ts';
 import type { WriteOperation, WriteResult } from '../../../lifecycle-provider.ts';
@@ -42,7 +42,8 @@ import {
 const MAX_TRIES = 4;
 
 type Read = Exclude<Lookup, { live: Live }> | { readonly kind: 'deleted'; readonly live: Live } | Found;
-type Found = { readonly kind: 'found'; readonly live: Live; readonly seen: PresentObservation };
+type Refused = Unfinished & { readonly kind: 'refused' };
+type Found = { readonly kind: 'found'; readonly live: Live; readonly seen: ComparedResource };
 
 export async function applyChange(
   resource: Resource,
@@ -51,11 +52,11 @@ export async function applyChange(
 ): Promise<WriteResult> {
   const secrets = await openSecrets(operation, writing);
   if (secrets.kind === 'failed') return failed(operation, secrets.why);
-  return new Change(resource, operation, writing, secrets.value).apply();
+  return new Writer(resource, operation, writing, secrets.value).apply();
 }
 
-/** One planned change of a generic resource, from its first request to the read that confirms it. */
-class Change {
+/** Carries out one planned change of a generic resource, from its first request to the read that confirms it. */
+class Writer {
   readonly #resource: Resource;
   readonly #operation: WriteOperation;
   readonly #writing: Writing;
@@ -63,10 +64,10 @@ class Change {
   readonly #secrets: OpenSecrets;
   /** The resource with its secrets, to build requests from. */
   readonly #toSend: Resource;
-  readonly #lessons: SpellingLearner;
+  readonly #spellings: SpellingLearner;
   /** '' until Google has given a name. */
   #name: string;
-  #lastSeen: PresentObservation | null;
+  #lastSeen: ComparedResource | null;
 
   constructor(resource: Resource, operation: WriteOperation, writing: Writing, secrets: OpenSecrets) {
     this.#secrets = secrets;
@@ -78,7 +79,7 @@ class Change {
       isLeftBehind: async () => (await this.#read()).kind === 'found',
     });
     this.#toSend = new Resource(resource.collection, secrets.fill(displayObject(resource.desired)));
-    this.#lessons = new SpellingLearner(
+    this.#spellings = new SpellingLearner(
       operation.observation === null
         ? { secrets: new DeclaredSecrets(resource, operation) }
         : mergeBehind(operation.observation).past,
@@ -102,10 +103,11 @@ class Change {
     // The intent stays open, so that the next run's read settles who owns the resource.
     if (seen === null && left?.kind === 'failed') return uncertain(this.#operation, mayBeLeft(stopped.why));
     if (seen === null || change === 'delete') return stopped;
-    const wasKept = hasFailedOperation && !jsonEquals(seen.actual, observation?.actual);
+    const { normalized, memory } = seen.change;
+    const wasKept = hasFailedOperation && !jsonEquals(normalized, observation?.change.normalized);
     if (succeeded.length === 0 && !wasKept) return stopped;
     // The stack owns a resource that it has half made.
-    return { ...partlyDone(stopped, succeeded, seen.actual), id: seen.id, memory: seen.comparison?.memory };
+    return { ...partlyDone(stopped, succeeded, normalized), id: seen.id, memory };
   }
 
   #scrub(why: Diagnostic): Diagnostic {
@@ -124,7 +126,7 @@ class Change {
     if (resumed?.kind === 'pending' || resumed?.kind === 'refused') return this.#ended(resumed);
     if (change === 'create') return resumed?.kind === 'ok' ? this.#afterCreate(resumed.body) : this.#create();
     if (observation === null) return noop();
-    if (resumed?.kind === 'ok') this.#lessons.resumed(mergeBehind(observation).merged.findings);
+    if (resumed?.kind === 'ok') this.#spellings.resumed(mergeBehind(observation).merged.findings);
     // The plan's read will do, unless it lacks the holder of a part, or the machine was stopped since.
     const isEnough =
       resumed === null && this.#resource.rules.naming.part === undefined && observation.restart === undefined;
@@ -156,28 +158,40 @@ class Change {
 
   /** Repeats a create only after a read has shown that the lost one made nothing. */
   async #sendCreate(blank: Live): Promise<WriteResult> {
-    const resource = this.#resource;
     const create = createWrite(await withProjectNumber(this.#toSend, this.#reads()));
     for (let tries = 1; ; tries += 1) {
       const sent = await this.#sender.send(create, blank, true);
+      const isRepeat = tries > 1;
       if (sent.kind === 'ok') return this.#afterCreate(sent.body);
-      if (sent.kind === 'refused' && this.#lastSeen !== null) return this.#afterFailedCreate(sent);
-      const exists = sent.kind === 'refused' && sent.failure.status === 409;
-      if (sent.kind === 'unsent' && tries > 1) return uncertain(this.#operation, sent.why);
-      if (sent.kind !== 'lost' && !exists) return this.#ended(sent);
-      const mayBeOurs = sent.kind === 'lost' || tries > 1 || this.#operation.repeat;
-      const now = await this.#readUntil(({ kind }) => kind === 'found', mayBeOurs ? SHORT_LOOKS_MS : [0]);
-      if (now.kind === 'found') return mayBeOurs ? this.#afterLostCreate(now) : this.#existing(now);
-      if (sent.kind === 'refused' && tries > 1) return uncertain(this.#operation, sent.failure.diagnostic);
-      const canRepeat = sent.kind === 'lost' && !sent.accepted && now.kind === 'missing' && resource.name !== '';
-      if (!canRepeat || tries === MAX_TRIES) return this.#ended(sent);
+      if (sent.kind === 'unsent' && isRepeat) return uncertain(this.#operation, sent.why);
+      if (sent.kind === 'refused') return this.#afterRefusedCreate(sent, isRepeat);
+      if (sent.kind !== 'lost') return this.#ended(sent);
+      const now = await this.#lookForCreated(SHORT_LOOKS_MS);
+      if (now.kind === 'found') return this.#afterLostCreate(now);
+      // Google refuses no duplicate of a resource that it names itself.
+      const isSafeToRepeat = !sent.accepted && now.kind === 'missing' && this.#resource.name !== '';
+      if (!isSafeToRepeat || tries === MAX_TRIES) return this.#ended(sent);
     }
   }
 
+  /** "Already exists" may be about somebody else's resource, or about the one that an earlier attempt made. */
+  async #afterRefusedCreate(sent: Refused, isRepeat: boolean): Promise<WriteResult> {
+    if (this.#lastSeen !== null) return this.#afterFailedCreate(sent);
+    if (sent.failure.status !== 409) return this.#ended(sent);
+    const mayBeOurs = isRepeat || this.#operation.repeat;
+    const now = await this.#lookForCreated(mayBeOurs ? SHORT_LOOKS_MS : [0]);
+    if (now.kind === 'found') return mayBeOurs ? this.#afterLostCreate(now) : this.#existing(now);
+    return isRepeat ? uncertain(this.#operation, sent.failure.diagnostic) : this.#ended(sent);
+  }
+
+  #lookForCreated(delays: readonly number[]): Promise<Read> {
+    return this.#readUntil(({ kind }) => kind === 'found', delays);
+  }
+
   /** The operation may have left the resource behind. If a recent change explains the failure, an update repairs it. */
-  async #afterFailedCreate(sent: Unfinished & { kind: 'refused' }): Promise<WriteResult> {
+  async #afterFailedCreate(sent: Refused): Promise<WriteResult> {
     if (!this.#sender.hasFailedOperation) return this.#ended(sent);
-    this.#lessons.created(omit(this.#resource.fields, setAfterCreate(this.#resource)));
+    this.#spellings.created(omit(this.#resource.fields, setAfterCreate(this.#resource)));
     const left = await this.#read();
     const request = createWrite(this.#resource).build({ name: this.#name, body: {} });
     const isRepairable = left.kind === 'found' && left.seen.failure?.isRepairable === true;
@@ -202,12 +216,12 @@ class Change {
   }
 
   #afterCreate(answer: JsonObject | null): Promise<WriteResult> {
-    this.#lessons.created(omit(this.#resource.fields, setAfterCreate(this.#resource)));
+    this.#spellings.created(omit(this.#resource.fields, setAfterCreate(this.#resource)));
     return this.#finishCreate(answer);
   }
 
   #afterLostCreate(found: Found): Promise<WriteResult> {
-    this.#lessons.past = { ...this.#lessons.past, unanswered: 'create' };
+    this.#spellings.past = { ...this.#spellings.past, unanswered: 'create' };
     return this.#update(found);
   }
 
@@ -262,9 +276,9 @@ class Change {
     const isUntouched =
       read === first && this.#operation.change === 'update' && this.#operation.pendingOperation === null;
     if (isUntouched) return noop(read.seen);
-    const { id, resource, comparison } = read.seen;
-    const located = this.#lessons.warnings.map((one) => about(this.#operation.declaration, one));
-    return { kind: 'done', id, resource, warnings: located, memory: comparison?.memory };
+    const { id, resource, change } = read.seen;
+    const located = this.#spellings.warnings.map((one) => about(this.#operation.declaration, one));
+    return { kind: 'done', id, resource, warnings: located, memory: change.memory };
   }
 
   /** Reads again, to go on only if the difference is still the planned one. */
@@ -279,7 +293,7 @@ class Change {
     const decided = mergeBehind(read.seen);
     // No read tells whether a write-only value arrived.
     if (sent !== null && (sent.kind !== 'lost' || decided.isRevised)) return this.#ended(sent, differing(read.seen));
-    if (sent === null) this.#lessons.updated(decided.merged.findings);
+    if (sent === null) this.#spellings.updated(decided.merged.findings);
     const isDone = (now: Read) => now.kind === 'found' && !isPending(now.seen);
     const isSound = (now: Read) => isDone(now) && now.kind === 'found' && now.seen.failure === undefined;
     const now = await this.#readUntil(isSound, SHORT_LOOKS_MS, true);
@@ -316,8 +330,8 @@ class Change {
       if (now.kind === 'failed' || tries === MAX_TRIES || (now.kind === 'found' && now.seen.etag === read.seen.etag))
         return this.#ended(sent);
       // Deleting its contents in this run moves a resource's etag. Any other change needs a new review.
-      if (now.kind === 'found' && !(this.#operation.freshDependencies && jsonEquals(now.seen.actual, read.seen.actual)))
-        return STALE;
+      const hasSameFields = now.kind === 'found' && jsonEquals(now.seen.change.normalized, read.seen.change.normalized);
+      if (now.kind === 'found' && !(this.#operation.freshDependencies && hasSameFields)) return STALE;
       read = now;
     }
     return noop({ id: this.#name });
@@ -362,9 +376,9 @@ class Change {
 
   async #compare(live: Live): Promise<Found> {
     this.#name = live.name;
-    const compare = () => compareLive(this.#resource, live, this.#lessons.past, this.#reads());
+    const compare = () => compareLive(this.#resource, live, this.#spellings.past, this.#reads());
     const seen = await compare();
-    this.#lastSeen = this.#lessons.learnFrom(mergeBehind(seen).merged.findings) ? await compare() : seen;
+    this.#lastSeen = this.#spellings.learnFrom(mergeBehind(seen).merged.findings) ? await compare() : seen;
     return { kind: 'found', live, seen: this.#lastSeen };
   }
 
@@ -388,6 +402,6 @@ class Change {
     if (sent.kind !== 'refused') return unfinished(this.#operation, sent);
     const { status, diagnostic: why } = sent.failure;
     if (status !== 400 || updated.length === 0 || why.hint !== null) return failed(this.#operation, why);
-    return failed(this.#operation, { ...why, hint: refusalHint(updated, this.#lastSeen?.comparison) });
+    return failed(this.#operation, { ...why, hint: refusalHint(updated, this.#lastSeen?.change) });
   }
 }

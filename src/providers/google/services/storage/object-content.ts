@@ -1,7 +1,15 @@
 // A bucket object is a generic kind, which manages its fields. This file adds its content.
+
+import type { Change } from '../../../../core/changes/change.ts';
+import { diffFields, withDiff } from '../../../../core/changes/diff.ts';
 import { OTHER_SECRET, REDACTED } from '../../../../core/secrets/redaction.ts';
 import { ResolvedSecrets, SOURCES } from '../../../../core/secrets/secret-sources.ts';
-import type { ChangeContext, Observation, PresentObservation } from '../../../../core/steps/resource.ts';
+import type {
+  ChangeContext,
+  ComparedResource,
+  Observation,
+  PresentObservation,
+} from '../../../../core/steps/resource.ts';
 import {
   displayObject,
   isJsonObject,
@@ -14,6 +22,7 @@ import {
   sha256Hex,
   textAt,
 } from '../../../../core/values/value.ts';
+import { changeOfFields } from '../../../kit/change.ts';
 import type { Target, WriteOperation, WriteResult } from '../../../lifecycle-provider.ts';
 import type { Writing } from '../../definition/define-resource.ts';
 import { mergeBehind } from '../../generic/merge/comparison.ts';
@@ -65,7 +74,7 @@ function needsUpload({ desired, observation }: Pick<ChangeContext, 'desired' | '
 }
 
 function changesFields({ observation }: ChangeContext): boolean {
-  return (observation?.comparison?.leaves.length ?? 0) > 0;
+  return (observation?.change.leaves.length ?? 0) > 0;
 }
 
 /** The checksum of a short secret gives it away. */
@@ -93,18 +102,28 @@ async function observe(
   const seen = await generic.observe({ ...ofFields(target), recorded: applied }, reads);
   if (seen.kind !== 'present' || !('content' in desired)) return seen;
   const { [REVISION]: revision = null } = isJsonObject(recorded) ? recorded : displayObject(desired);
-  const observation: PresentObservation = {
+  const uploaded = { content: liveContent(seen, target, plain), ...(REVISION in desired && { [REVISION]: revision }) };
+  const observation: ComparedResource = {
     ...withoutSecretHashes(seen, target),
-    actual: {
-      ...seen.actual,
-      content: liveContent(seen, target, plain),
-      ...(REVISION in desired && { [REVISION]: revision }),
-    },
+    actual: { ...seen.actual, ...uploaded },
+    change: withUpload(seen, target, uploaded),
     comparedSecrets: [...(seen.comparedSecrets ?? []), ...(plain === undefined ? [] : ['content'])],
   };
   if (!needsUpload({ desired, observation })) return observation;
   // The id ends in the generation, so other steps have to wait for the new one.
   return { ...observation, resource: omit(objectOf(observation.resource), ['id']) };
+}
+
+/** Adds the content and its revision to the change of the object's fields. */
+function withUpload(seen: PresentObservation, target: Target, uploaded: JsonObject): Change {
+  const { desired, declaration } = target;
+  const change = seen.change ?? changeOfFields(ofFields(target), seen.actual);
+  const normalized = { ...change.normalized, ...uploaded };
+  const ofUpload = Object.fromEntries(Object.entries(desired).filter(([key]) => key in uploaded));
+  const diff = { ...change.diff, ...diffFields(ofUpload, uploaded, declaration.fields) };
+  const before = objectOf(withoutSecretHashes(seen, target).resource);
+  const kind = Object.keys(diff).length === 0 ? 'none' : 'update';
+  return { ...change, kind, before, after: withDiff(before, diff), diff, normalized };
 }
 
 /** The declared content if the live checksum is its own. */

@@ -22,7 +22,9 @@ describe('lists', () => {
     const env = [{ name: 'MODE', value: 'theirs' }];
     const { sent, shown, seen } = await merging(RUN, running({ image: 'b' }), running({ image: 'a', env }));
     expect(sent[0]?.body).toMatchObject(running({ image: 'b', env }));
-    expect(JSON.stringify([shown, seen.actual, seen.comparison])).not.toContain('theirs');
+    expect(
+      JSON.stringify([shown, seen.actual, seen.change.diff, seen.change.leaves, seen.change.normalized]),
+    ).not.toContain('theirs');
   });
 
   it.each([
@@ -136,7 +138,7 @@ it.each([
   ['203.0.113.8', ['IPAddress']],
 ])('resolves a named address before comparing it with %s', async (IPAddress, fixed) => {
   const { seen } = await merging('compute.forwardingRules', { IPAddress: 'global/addresses/web' }, { IPAddress });
-  expect(seen).toMatchObject({ fixed });
+  expect(seen.change.fixed).toEqual(fixed);
 });
 
 it.each<[JsonObject, boolean]>([

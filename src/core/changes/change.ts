@@ -1,5 +1,7 @@
+import type { Diagnostic } from '../diagnostics.ts';
 import type { FieldMemory, Spelling } from '../log/facts.ts';
-import type { Json } from '../values/value.ts';
+import type { Json, JsonObject } from '../values/value.ts';
+import type { Danger } from './dangers.ts';
 
 export interface FieldDiff {
   readonly desired: Json;
@@ -22,14 +24,33 @@ export interface DroppedField {
   readonly actual: Json;
 }
 
-/** The result of a provider that compares last applied, declared and live values at every depth. */
-export interface Comparison {
+/** The top-level fields that differ. */
+export type Diff = Readonly<Record<string, FieldDiff>>;
+
+/**
+ * How a live resource differs from its step. The provider's read makes it, and the plan, its views, its digest and the
+ * writer all work from it. No value in it is a secret.
+ */
+export interface Change {
+  readonly kind: 'none' | 'update' | 'move';
+  /** The live fields, declared or not. */
+  readonly before: JsonObject;
+  /** `before` with the diff applied. */
+  readonly after: JsonObject;
+  readonly diff: Diff;
+  /** Empty for a kind that compares only top-level fields. */
   readonly leaves: readonly Leaf[];
   readonly dropped: readonly DroppedField[];
-  /** Undeclared top-level fields that the update clears. */
-  readonly cleared: readonly string[];
-  /** The diff of top-level fields in which a declared value yields to the live one, as under `create_only`. */
-  readonly yielding: Readonly<Record<string, FieldDiff>>;
+  /** The paths of differing fields that only a new resource can change. */
+  readonly fixed: readonly string[];
+  /** Why no update can make the change, beyond the observation's blockers. */
+  readonly refusal: Diagnostic | null;
+  readonly dangers: readonly Danger[];
+  /**
+   * The observation's `actual`, with the declared value wherever the live one satisfies the step: `eu` for `EU`, or 25
+   * for a disk that has grown to 100. Facts and digests are compared with it. It is never shown as live.
+   */
+  readonly normalized: JsonObject;
   /** For the resource's next fact. */
   readonly memory: FieldMemory;
 }
@@ -44,7 +65,7 @@ export interface FieldHistory {
   readonly prunes: boolean;
 }
 
-/** The parts of a comparison that plans and drift reports print. Other kinds, and plans of older releases, have none. */
+/** The parts of a change that plans and drift reports print. */
 export interface FieldDetails {
   readonly leaves?: readonly Leaf[] | undefined;
   readonly dropped?: readonly DroppedField[] | undefined;

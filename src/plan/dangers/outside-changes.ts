@@ -1,16 +1,17 @@
+import type { Danger } from '../../core/changes/dangers.ts';
+import { type Difference, differencesOf, isModifier } from '../../core/changes/differences.ts';
 import type { PlanStep } from '../../core/documents/plan.ts';
 import { REDACTED } from '../../core/secrets/redaction.ts';
+import { inlineValue } from '../../core/text/inline-value.ts';
 import { isJsonObject, type Json, jsonEquals, memberOf, objectOf } from '../../core/values/value.ts';
-import { escapeText } from '../text.ts';
-import { type Difference, differencesOf, sidesText } from './diff.ts';
-import { isModifier } from './values.ts';
 
-/** A line for each change that somebody made since the last apply, and that the step overwrites. */
-export function outsideChanges(step: PlanStep): readonly string[] {
+/** Each change that somebody made since the last apply, and that the step overwrites. */
+export function outsideChanges(step: Omit<PlanStep, 'dangers'>): readonly Danger[] {
   const { change, recorded, desired, diff, leaves, dropped = [] } = step;
   if (!isJsonObject(recorded) || !['create', 'undelete', 'update', 'move', 'replace'].includes(change)) return [];
-  if (change === 'undelete') return ['it was deleted outside, and is restored'];
-  if (change === 'create') return step.present === false ? ['it was removed outside, and comes back'] : [];
+  if (change === 'undelete') return [undone(null, 'it was deleted outside, and is restored')];
+  if (change === 'create')
+    return step.present === false ? [undone(null, 'it was removed outside, and comes back')] : [];
   return Object.entries(diff).flatMap(([field, sides]) => {
     const applied = memberOf(recorded, field);
     if (applied === undefined || isModifier(field)) return [];
@@ -18,12 +19,25 @@ export function outsideChanges(step: PlanStep): readonly string[] {
     return differencesOf({ diff: { [field]: sides }, leaves })
       .filter(({ path }) => !dropped.some((one) => one.path === path))
       .filter((difference) => difference.desired !== REDACTED && (isDeclaredAsBefore || movedOutside(step, difference)))
-      .map((one) => `${escapeText(one.path)}: ${sidesText(one.actual, one.desired, 'change')}`);
+      .map((one) =>
+        undone(one.path, `${one.path}: ${text(one.actual, '(not set)')} → ${text(one.desired, '(removed)')}`),
+      );
   });
 }
 
+function undone(path: string | null, text: string): Danger {
+  return { kind: 'outside-change', path, text };
+}
+
+function text(value: Json, none: string): string {
+  return value === null ? none : inlineValue(value);
+}
+
 /** For a difference in a field that the playbook changes too. */
-function movedOutside({ recorded, desired, spellings = [] }: PlanStep, { path, actual }: Difference): boolean {
+function movedOutside(
+  { recorded, desired, spellings = [] }: Omit<PlanStep, 'dangers'>,
+  { path, actual }: Difference,
+): boolean {
   const applied = valueAt(recorded, `.${path}`);
   if (applied === undefined) return false;
   if (jsonEquals(applied, valueAt(desired, `.${path}`) ?? null)) return true;

@@ -1,0 +1,42 @@
+import { SOURCES } from '../secrets/secret-sources.ts';
+import { isJsonObject, type Json, type JsonObject, jsonEquals, memberOf } from '../values/value.ts';
+import type { Diff, FieldDiff, Leaf } from './change.ts';
+
+/** A plan's step or a drift report's entry. */
+export interface Differing {
+  readonly diff: Diff;
+  readonly leaves?: readonly Leaf[] | undefined;
+}
+
+export type Difference = FieldDiff & Pick<Leaf, 'path'> & Partial<Pick<Leaf, 'changeable'>>;
+
+/** The provider's leaves for each field of the diff, else the field itself or the keys of its map. */
+export function differencesOf({ diff, leaves = [] }: Differing): readonly Difference[] {
+  return Object.entries(diff).flatMap<Difference>(([field, sides]) => {
+    if (field === SOURCES) return { path: field, ...sides };
+    const own = leaves.filter((leaf) => leaf.field === field);
+    return own.length > 0 ? own : splitMap(field, sides);
+  });
+}
+
+/** `desired` keeps the keys beside a step's `input` under `@`, apart from the resource's own fields. */
+export function isModifier(path: string): boolean {
+  return path.startsWith('@');
+}
+
+function splitMap(path: string, { desired, actual }: FieldDiff): readonly Difference[] {
+  const whole = [{ path, desired, actual }];
+  if (!isMapOrNull(desired) || !isMapOrNull(actual)) return whole;
+  const differing = Object.keys({ ...actual, ...desired })
+    .map((key) => ({
+      path: `${path}.${key}`,
+      desired: memberOf(desired, key) ?? null,
+      actual: memberOf(actual, key) ?? null,
+    }))
+    .filter((sides) => !jsonEquals(sides.desired, sides.actual));
+  return differing.length === 0 ? whole : differing;
+}
+
+function isMapOrNull(value: Json): value is JsonObject | null {
+  return value === null || isJsonObject(value);
+}

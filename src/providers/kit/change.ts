@@ -1,0 +1,58 @@
+import type { Change, Diff, FieldDiff } from '../../core/changes/change.ts';
+import { type DangerCatalogue, dangersBetween } from '../../core/changes/dangers.ts';
+import { comparableSides, diffFields, withDiff } from '../../core/changes/diff.ts';
+import { type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
+import { groupBy } from '../../core/graph.ts';
+import type { ComparedObservation, Declaration, FieldRule, Observation } from '../../core/steps/resource.ts';
+import type { JsonObject } from '../../core/values/value.ts';
+import type { Target } from '../lifecycle-provider.ts';
+
+type Declared = Pick<Target, 'declaration' | 'desired'>;
+
+/** A kind's read as a session answers it: with the change, and with the change's dangers. */
+export function compared(seen: Observation, step: Declared, catalogue: DangerCatalogue): ComparedObservation {
+  if (seen.kind !== 'present') return seen;
+  const change = seen.change ?? changeOfFields(step, seen.actual);
+  if (change.kind === 'none') return { ...seen, change };
+  const dangers = dangersBetween(catalogue, step.declaration.action.resourceType, comparableSides(change));
+  return { ...seen, change: { ...change, dangers } };
+}
+
+/** For a kind whose declaration has a rule for each top-level field. */
+export function changeOfFields({ declaration, desired }: Declared, actual: JsonObject, normalized = actual): Change {
+  const { fields, hindrances, changedByHand = [] } = declaration;
+  const diff = diffFields(desired, normalized, fields);
+  const unreachable = Object.entries(diff).flatMap(([field, sides]) => (isFixed(fields[field], sides) ? field : []));
+  return {
+    kind: kindOfChange(diff, fields),
+    before: actual,
+    after: withDiff(actual, diff),
+    diff,
+    leaves: [],
+    dropped: [],
+    fixed: unreachable.filter((field) => !changedByHand.includes(field)),
+    refusal: unreachable.length === 0 ? null : immutableFields(unreachable, hindrances),
+    dangers: [],
+    normalized,
+    memory: {},
+  };
+}
+
+function kindOfChange(diff: Diff, fields: Declaration['fields']): Change['kind'] {
+  const differing = Object.keys(diff);
+  if (differing.some((field) => fields[field] === 'movable')) return 'move';
+  return differing.length === 0 ? 'none' : 'update';
+}
+
+/** Whether no update can reach the desired value. An unknown `growing` value is assumed to be higher. */
+function isFixed(rule: FieldRule | undefined, { desired, actual }: FieldDiff): boolean {
+  if (rule === 'growing') return typeof desired === 'number' && typeof actual === 'number' && desired < actual;
+  return rule === undefined || rule === 'fixed';
+}
+
+const NEVER_REPLACED = "can't be changed in place, and infra never replaces a resource as a side effect";
+
+function immutableFields(fields: readonly string[], reasons: Declaration['hindrances']): Diagnostic {
+  const byReason = [...groupBy(fields, (field) => reasons?.[field] ?? NEVER_REPLACED)];
+  return diagnostic('UNSUPPORTED', byReason.map(([reason, names]) => `${names.join(', ')} ${reason}.`).join(' '));
+}

@@ -1,0 +1,32 @@
+import { expect, test } from 'vitest';
+import type { Declaration } from '../../../src/core/steps/resource.ts';
+import { changeOfFields } from '../../../src/providers/kit/change.ts';
+
+const fields = { name: 'mutable', parent: 'movable', kind: 'fixed', size: 'growing', zone: 'fixed' };
+const declaration = { fields, changedByHand: ['zone'] } as unknown as Declaration;
+
+function changeTo(value: number, names: readonly string[]) {
+  const all = (same: number) => Object.fromEntries(names.map((name) => [name, same]));
+  return changeOfFields({ declaration, desired: all(value) }, all(2));
+}
+
+test.each([
+  [[], 'none', []],
+  [['name'], 'update', []],
+  [['name', 'parent'], 'move', []],
+  [['kind'], 'update', ['kind']],
+  [['kind', 'parent', 'unheard_of'], 'move', ['kind', 'unheard_of']],
+] as const)("a diff of %j asks for %s, %j can't be changed in place", (names, kind, fixed) => {
+  const change = changeTo(1, names);
+  expect(change).toMatchObject({ kind, fixed });
+  expect(change.refusal !== null).toBe(fixed.length > 0);
+});
+
+test('a growing field may only rise', () => {
+  expect(changeTo(3, ['size'])).toMatchObject({ fixed: [], before: { size: 2 }, after: { size: 3 } });
+  expect(changeTo(1, ['size']).fixed).toEqual(['size']);
+});
+
+test('a field that can be changed by hand is refused, and calls for no replacement', () => {
+  expect(changeTo(1, ['zone'])).toMatchObject({ fixed: [], refusal: { code: 'UNSUPPORTED' } });
+});
