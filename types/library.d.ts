@@ -695,6 +695,13 @@ export interface PlannedStep {
     sent: string;
     answered: string;
   }>;
+  kind: string | null;
+  dangers: Array<'data-loss' | 'replacement' | 'deletion' | 'data-expiry' | 'stopped-workload' | 'public-access' | 'protection-off' | 'move' | 'role-gained' | 'role-lost' | 'dropped-field' | 'outside-change'>;
+  danger_details: Array<{
+    name: 'data-loss' | 'replacement' | 'deletion' | 'data-expiry' | 'stopped-workload' | 'public-access' | 'protection-off' | 'move' | 'role-gained' | 'role-lost' | 'dropped-field' | 'outside-change';
+    path: string | null;
+    text: string;
+  }>;
 }
 
 export interface ApplyReport {
@@ -822,6 +829,13 @@ export interface AppliedStep {
     path: string;
     sent: string;
     answered: string;
+  }>;
+  kind: string | null;
+  dangers: Array<'data-loss' | 'replacement' | 'deletion' | 'data-expiry' | 'stopped-workload' | 'public-access' | 'protection-off' | 'move' | 'role-gained' | 'role-lost' | 'dropped-field' | 'outside-change'>;
+  danger_details: Array<{
+    name: 'data-loss' | 'replacement' | 'deletion' | 'data-expiry' | 'stopped-workload' | 'public-access' | 'protection-off' | 'move' | 'role-gained' | 'role-lost' | 'dropped-field' | 'outside-change';
+    path: string | null;
+    text: string;
   }>;
   outcome: 'changed' | 'noop' | 'deleted' | 'absent' | 'adopted' | 'read' | 'held' | 'blocked' | 'failed' | 'uncertain' | 'pending' | 'refused' | 'rolled_back' | 'skipped';
   resource: unknown;

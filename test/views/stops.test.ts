@@ -11,8 +11,18 @@ function update(actual: JsonObject, changed: JsonObject): Partial<PlanStep> {
 }
 
 test.each<[JsonObject, JsonObject, string, string]>([
-  [{ settings: { activationPolicy: 'ALWAYS' } }, { settings: { activationPolicy: 'NEVER' } }, 'activationPolicy', 'sqladmin.instances'],
-  [{ scaling: { manualInstanceCount: 2 } }, { scaling: { manualInstanceCount: 0 } }, 'manualInstanceCount', 'run.services'],
+  [
+    { settings: { activationPolicy: 'ALWAYS' } },
+    { settings: { activationPolicy: 'NEVER' } },
+    'activationPolicy',
+    'sqladmin.instances',
+  ],
+  [
+    { scaling: { manualInstanceCount: 2 } },
+    { scaling: { manualInstanceCount: 0 } },
+    'manualInstanceCount',
+    'run.services',
+  ],
   [{ targetSize: 3 }, { targetSize: 0 }, 'targetSize', 'compute.instanceGroupManagers'],
   [{ initialNodeCount: 3 }, { initialNodeCount: 0 }, 'initialNodeCount', 'container.clusters.nodePools'],
 ])('an edit from %j to %j stops a workload', (running, stopped, field, kind) => {
