@@ -63,8 +63,6 @@ const EXCEPTIONS: Readonly<Record<string, Readonly<Record<string, string>>>> = {
     'writes/compute-call.ts': 'compute',
   },
   'Not moved yet': {
-    'generic/read/whole-lists.ts':
-      'artifactregistry certificatemanager cloudkms cloudscheduler cloudtasks compute dns eventarc logging pubsub redis secretmanager servicedirectory storage',
     'terraform/references.ts': 'compute dns iam',
     'views/model/places.ts': 'cloudresourcemanager storage',
   },

@@ -9,67 +9,6 @@ import { Resource } from '../model/resource.ts';
 
 // Reads many resources of one parent by its list. The list only saves requests: it never shows that one is absent.
 
-interface WholeLists {
-  readonly version: string;
-  /** The query for a large page that the API allows. */
-  readonly page: Readonly<Record<string, string>>;
-  readonly kinds: readonly string[];
-}
-
-const PAGE_SIZE = { pageSize: '500' };
-const MAX_RESULTS = { maxResults: '500' };
-
-/**
- * The kinds whose list answers each resource as a read does, by service. In Google's documents both answer the same
- * type, and neither has a `view`. That is not proof, so a kind in doubt stays out. A test checks the names.
- */
-export const WHOLE_LISTS: Readonly<Record<string, WholeLists>> = {
-  artifactregistry: { version: 'v1', page: PAGE_SIZE, kinds: ['repositories'] },
-  certificatemanager: {
-    version: 'v1',
-    page: PAGE_SIZE,
-    kinds: ['certificateMaps', 'certificateMaps.certificateMapEntries', 'dnsAuthorizations'],
-  },
-  cloudkms: { version: 'v1', page: PAGE_SIZE, kinds: ['keyRings'] },
-  cloudscheduler: { version: 'v1', page: PAGE_SIZE, kinds: ['jobs'] },
-  cloudtasks: { version: 'v2', page: PAGE_SIZE, kinds: ['queues'] },
-  compute: {
-    version: 'v1',
-    page: MAX_RESULTS,
-    kinds: [
-      'addresses',
-      'backendBuckets',
-      'backendServices',
-      'disks',
-      'firewalls',
-      'healthChecks',
-      'instanceTemplates',
-      'instances',
-      'networks',
-      'routers',
-      'routes',
-      'subnetworks',
-      'targetHttpProxies',
-      'targetHttpsProxies',
-      'urlMaps',
-    ],
-  },
-  dns: { version: 'v1', page: MAX_RESULTS, kinds: ['managedZones', 'managedZones.rrsets'] },
-  eventarc: { version: 'v1', page: PAGE_SIZE, kinds: ['triggers'] },
-  iam: {
-    version: 'v1',
-    page: { pageSize: '100' },
-    kinds: ['serviceAccounts', 'workloadIdentityPools', 'workloadIdentityPools.providers'],
-  },
-  logging: { version: 'v2', page: PAGE_SIZE, kinds: ['exclusions', 'metrics', 'sinks'] },
-  pubsub: { version: 'v1', page: PAGE_SIZE, kinds: ['subscriptions', 'topics'] },
-  redis: { version: 'v1', page: PAGE_SIZE, kinds: ['instances'] },
-  run: { version: 'v2', page: PAGE_SIZE, kinds: ['jobs', 'services'] },
-  secretmanager: { version: 'v1', page: PAGE_SIZE, kinds: ['secrets'] },
-  servicedirectory: { version: 'v1', page: PAGE_SIZE, kinds: ['namespaces'] },
-  storage: { version: 'v1', page: MAX_RESULTS, kinds: ['buckets'] },
-};
-
 /** Each page has to be earned by this many declared resources, so a huge collection costs a fifth more at worst. */
 const RESOURCES_WORTH_A_PAGE = 5;
 
@@ -79,7 +18,7 @@ const RESOURCES_WORTH_A_PAGE = 5;
  */
 export async function findInWholeList(resource: Resource, target: Target, reads: Reads): Promise<Live | null> {
   const { name, collection } = resource;
-  const lists = WHOLE_LISTS[collection.service];
+  const lists = resource.rules.service.wholeLists;
   if (lists?.version !== collection.version || !lists.kinds.includes(collection.kind)) return null;
   // A deletion, and the verdict on an interrupted write, rest on a read of the resource itself.
   if (name === '' || target.forDelete || target.interrupted !== undefined) return null;
