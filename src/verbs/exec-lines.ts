@@ -1,4 +1,5 @@
 import { type Execution, hasFailed } from '../apply/execution.ts';
+import { advice, type Hint, hintOf } from '../core/advice.ts';
 import { driftFrom, driftVerdict } from '../core/changes/diff.ts';
 import { type Diagnostic, diagnostic, faultOf } from '../core/diagnostics.ts';
 import { redact } from '../core/secrets/redaction.ts';
@@ -20,7 +21,7 @@ export interface ExecLine {
   readonly step: string;
   readonly status: 'success' | 'error';
   readonly data: Data;
-  readonly error?: { readonly kind: ErrorKind; readonly code: string; readonly message: string };
+  readonly error?: { readonly kind: ErrorKind; readonly code: string; readonly message: Hint };
 }
 
 export function isDry({ step }: PreparedStep): boolean {
@@ -42,8 +43,15 @@ export function execLine(run: StepRun, execution: Execution): ExecLine {
   const common = { provider: step.provider, action: step.action, backend: catalogue.backend };
   const why = errorOf(run);
   if (why === null) return { step: run.address, status: 'success', data: { ...common, ...dataOf(run, execution) } };
-  const message = why.hint === null ? why.detail : `${why.detail} ${why.hint}`;
+  const message = withDetail(why);
   return { step: run.address, status: 'error', data: common, error: { kind: errorKind(why), code: why.code, message } };
+}
+
+/** A text, unless its hint has a command. */
+function withDetail(why: Diagnostic): Hint {
+  const hint = hintOf(why);
+  if (hint === null) return why.detail;
+  return typeof hint === 'string' ? `${why.detail} ${hint}` : advice`${why.detail} ${hint}`;
 }
 
 /** The result that later steps can refer to. It is incomplete where only a real run would give the resource. */

@@ -1,5 +1,6 @@
 import { Journal, requireWritable } from '../apply/journal.ts';
 import { type Create, type Undone, undoCreates } from '../apply/rollback.ts';
+import { advice, type Hint, hinted, hintOf, infra } from '../core/advice.ts';
 import { type Diagnostic, diagnostic, throwErrors } from '../core/diagnostics.ts';
 import { FORMAT_VERSION } from '../core/documents/plan.ts';
 import type { RecoverEntry, RecoverReport } from '../core/documents/reports.ts';
@@ -54,7 +55,7 @@ interface Inspection extends Settlement {
 export async function recover(ports: EnginePorts, request: RecoverRequest): Promise<RecoverReport> {
   requireWritable(ports, 'recover');
   const open = openIntents(await ports.log.read(request.target), request);
-  const hint = 'infra recover lists what is open';
+  const hint = advice`${infra('recover')} lists what is open`;
   const notOpen = (urn: string) =>
     diagnostic('USAGE', `--abandon ${urn}: no interrupted request of this URN is open.`, { urn, hint });
   throwErrors(request.abandon.filter((urn) => !open.some(({ intent }) => intent.urn === urn)).map(notOpen));
@@ -77,8 +78,9 @@ async function recoverLocked(ports: EnginePorts, request: RecoverRequest, journa
     const found = await inspect(recovering, one);
     if (request.abandon.includes(one.intent.urn)) {
       await journal.abandon(one);
-      const hint = found.entry.verdict === 'found' ? 'The resource exists: infra plan shows its state.' : null;
-      abandoned.push({ ...found.entry, happened: null, hint });
+      const hint =
+        found.entry.verdict === 'found' ? advice`The resource exists: ${infra('plan')} shows its state.` : null;
+      abandoned.push({ ...found.entry, happened: null, ...hinted(hint) });
     } else {
       await journal.resolveIntents([found]);
       inspected.push(found);
@@ -111,7 +113,7 @@ async function recoverLocked(ports: EnginePorts, request: RecoverRequest, journa
 
 function nothingToRollBack({ stack }: RecoverRequest): Diagnostic {
   const detail = `There is no interrupted run${stack === null ? '' : ` of stack ${stack}`} to roll back.`;
-  return diagnostic('NOTHING_TO_ROLL_BACK', detail, { hint: 'infra destroy removes what a stack owns.' });
+  return diagnostic('NOTHING_TO_ROLL_BACK', detail, { hint: advice`${infra('destroy')} removes what a stack owns.` });
 }
 
 async function inspect(recovering: Recovering, open: OpenIntent): Promise<Inspection> {
@@ -120,7 +122,11 @@ async function inspect(recovering: Recovering, open: OpenIntent): Promise<Inspec
   const head = { urn, address, operation_id, ...lastSeen(settlement, sight) };
   if (isCertain(settlement)) {
     const hint = settledHint(settlement, recovering.request);
-    return { ...settlement, why: null, entry: { ...head, hint, operation, happened: settlement.verdict === 'done' } };
+    return {
+      ...settlement,
+      why: null,
+      entry: { ...head, ...hinted(hint), operation, happened: settlement.verdict === 'done' },
+    };
   }
   const answer = sight.finding ?? sight.seen;
   const hints: string[] = [];
@@ -129,9 +135,9 @@ async function inspect(recovering: Recovering, open: OpenIntent): Promise<Inspec
   if (sight.operationState === 'running')
     hints.push('Its operation is still running, and the next apply waits for it.');
   if (answer.kind === 'conflict') hints.push(answer.why.detail);
-  hints.push(howToCheck(recovering, open));
+  const hint = advice`${hints.map((sentence) => `${sentence} `)}${howToCheck(recovering, open)}`;
   const why = 'why' in answer ? answer.why : null;
-  return { ...settlement, why, entry: { ...head, hint: hints.join(' '), operation, happened: null } };
+  return { ...settlement, why, entry: { ...head, ...hinted(hint), operation, happened: null } };
 }
 
 /** Reads the resource of an open intent, going by the log alone. */
@@ -190,16 +196,16 @@ function lastSeen(
   return { verdict: 'unreadable', resource_id: known };
 }
 
-function settledHint({ open, verdict }: Settlement, { rollback }: RecoverRequest): string | null {
+function settledHint({ open, verdict }: Settlement, { rollback }: RecoverRequest): Hint | null {
   const { operation } = open.intent;
-  const kept = 'It is kept, and the stack owns it. The next apply uses it, and infra destroy removes it.';
+  const kept = advice`It is kept, and the stack owns it. The next apply uses it, and ${infra('destroy')} removes it.`;
   if (verdict === 'done') return operation === 'create' && !rollback ? kept : null;
   if (operation === 'delete') return 'It is still there. You can delete it again.';
   if (operation === 'create') return 'It was not created. You can apply again.';
   return 'The change is missing or incomplete. You can apply again.';
 }
 
-function howToCheck({ ports, request }: Recovering, { intent, operationName, namedOperation }: OpenIntent): string {
+function howToCheck({ ports, request }: Recovering, { intent, operationName, namedOperation }: OpenIntent): Hint {
   const { urn, operation: change, operation_id: nonce, provider_fact: fact } = intent;
   const catalogue = ports.catalogues.get(fact.provider);
   const declaration = catalogue?.declarationOf(fact.resource_type, urn, fact.desired);
@@ -208,8 +214,8 @@ function howToCheck({ ports, request }: Recovering, { intent, operationName, nam
   const lookup = declaration && catalogue?.lookupOf?.(declaration, { change, nonce, resourceId, operation });
   if (!lookup && operationName)
     return `Its operation ${operationName} may still run: apply the same digest again later.`;
-  const command = `infra recover ${request.rollback ? '--rollback ' : ''}--abandon ${urn}`;
-  return `${lookup ? `To look: ${lookup}.` : 'Look for it in the cloud.'} When you know that it was never made or is gone: ${command}`;
+  const command = infra('recover', ...(request.rollback ? ['--rollback'] : []), '--abandon', urn);
+  return advice`${lookup ? `To look: ${lookup}.` : 'Look for it in the cloud.'} When you know that it was never made or is gone: ${command}`;
 }
 
 /** A create that the log shows as done. */
@@ -289,10 +295,12 @@ async function createsOf(history: HasHistory, runs: ReadonlySet<string>): Promis
 
 function notUndone({ fact }: Create, why: Diagnostic, unresolved: readonly IntentBody[]): Undone {
   const waiting = unresolved.map(({ address }) => address).join(', ');
-  const retry = waiting === '' ? null : `infra recover --rollback goes on when ${waiting} is settled.`;
+  const retry = waiting === '' ? null : advice`${infra('recover', '--rollback')} goes on when ${waiting} is settled.`;
   const hint =
-    why.code === 'PROTECTED' ? 'The stack still owns it. Apply protect: false, then infra destroy removes it.' : retry;
-  return { kind: 'retained', why: { ...why, detail: `Not undone: ${why.detail}`, urn: fact.urn, hint } };
+    why.code === 'PROTECTED'
+      ? advice`The stack still owns it. Apply protect: false, then ${infra('destroy')} removes it.`
+      : retry;
+  return { kind: 'retained', why: { ...why, detail: `Not undone: ${why.detail}`, urn: fact.urn, ...hinted(hint) } };
 }
 
 const REFUSALS: readonly string[] = ['CONFLICT', 'NOT_OURS', 'PROTECTED', 'UNSUPPORTED'];
@@ -302,10 +310,18 @@ function entryOf({ address, nonce, fact }: Create, undone: Undone): RecoverEntry
   if (undone.kind === 'deleted') return { ...head, verdict: 'found', hint: null, operation: 'create', happened: true };
   if ('fact' in undone) return { ...head, verdict: 'not_found', hint: null, operation: 'delete', happened: true };
   if (undone.kind === 'uncertain') {
-    const hint = undone.why.hint ?? 'infra recover --rollback tries again.';
-    return { ...head, operation_id: undone.nonce, verdict: 'unreadable', hint, operation: 'delete', happened: null };
+    const hint = hintOf(undone.why) ?? advice`${infra('recover', '--rollback')} tries again.`;
+    return {
+      ...head,
+      operation_id: undone.nonce,
+      verdict: 'unreadable',
+      ...hinted(hint),
+      operation: 'delete',
+      happened: null,
+    };
   }
   const verdict = REFUSALS.includes(undone.why.code) ? 'conflict' : 'unreadable';
-  const hint = undone.why.hint ?? 'The stack still owns it. infra destroy removes it once nothing blocks that.';
-  return { ...head, verdict, hint, operation: 'delete', happened: false };
+  const hint =
+    hintOf(undone.why) ?? advice`The stack still owns it. ${infra('destroy')} removes it once nothing blocks that.`;
+  return { ...head, verdict, ...hinted(hint), operation: 'delete', happened: false };
 }

@@ -104,8 +104,8 @@ const ARGUMENT = [
 /** Any blank but that between a time and its unit. */
 const BREAKABLE_BLANK = /(?<!\d) | (?!(?:ms|s|min)\b)/;
 
-/** An `infra` command inside a sentence. Its groups are the verb and the arguments. */
-export const COMMAND = new RegExp(String.raw`\binfra (${VERB})\b((?: (?:${ARGUMENT}))*)`, 'g');
+/** An `infra` command inside a finished sentence. It serves only the layout, which keeps a command on one line. */
+const COMMAND = new RegExp(String.raw`\binfra (${VERB})\b((?: (?:${ARGUMENT}))*)`, 'g');
 const GCLOUD = String.raw`\bgcloud(?: [a-z][a-z-]+){2}(?: [^ \`;]*[^ \`;.,])*`;
 /** A command that a person may paste. */
 export const PASTED = `[(\`]?(?:${COMMAND.source}|${GCLOUD})`;

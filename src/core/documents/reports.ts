@@ -1,3 +1,4 @@
+import type { Hinted } from '../advice.ts';
 import type { FieldDetails, FieldDiff } from '../changes/change.ts';
 import type { DescribedDanger } from '../changes/dangers.ts';
 import type { Diagnostic, SourcePosition } from '../diagnostics.ts';
@@ -169,7 +170,8 @@ export interface DoctorReport {
 export type RecoverVerdict = 'found' | 'not_found' | 'unreadable' | 'conflict';
 
 /** One interrupted request, with its printed keys. */
-export interface RecoverEntry {
+/** Its hint is null if the user has nothing left to do. */
+export interface RecoverEntry extends Hinted {
   readonly urn: string;
   readonly address: string;
   /** The nonce of the request. */
@@ -177,8 +179,6 @@ export interface RecoverEntry {
   readonly verdict: RecoverVerdict;
   /** The cloud's id of the resource, from the read or from the log. */
   readonly resource_id: string | null;
-  /** Null if the user has nothing left to do. */
-  readonly hint: string | null;
   /** Not printed in JSON. */
   readonly operation: WriteChange;
   /** Whether the request took effect; null if unknown. Not printed in JSON. */

@@ -13,7 +13,6 @@ import type { EngineEvent } from '../../core/documents/events.ts';
 import type { ApplyReport, Plan, PlanStep, PlanVerb } from '../../core/documents/plan.ts';
 import { hasTexts, type PlanSource } from '../../playbook/files/playbook-files.ts';
 import { shellCommand, shellQuote } from '../../views/shell.ts';
-import { COMMAND } from '../../views/text.ts';
 import { type Flags, flagWords, OVERRIDE_FLAGS } from '../flags.ts';
 import type { LoadedPlaybook } from '../workspace/workspace.ts';
 import { emulatorHint, withoutRealCloud } from './emulator-hints.ts';
@@ -31,30 +30,7 @@ export function completeCommands(run: HintContext, hint: Hint): string {
   return run.flags.emulator ? withoutRealCloud(text) : text;
 }
 
-/** For hints whose commands are not data yet. */
-function completeByPattern(run: HintContext, text: string, urn: string | null): string {
-  if (!text.includes('infra ') && urn === null) return text;
-  let quoted = text;
-  if (urn !== null)
-    for (const before of ['infra forget', 'infra why', '--abandon'])
-      quoted = quoted.replaceAll(`${before} ${urn}`, () => `${before} ${shellQuote(urn)}`);
-  if (run.loaded != null) {
-    const playbook = [...sourceWords(run.loaded.source), ...flagWords(run.flags, 'stack')];
-    quoted = quoted.replaceAll(' <playbook>', () => ` ${shellCommand(playbook)}`);
-  }
-  return quoted.replace(COMMAND, (command, verb: string, rest: string) => {
-    const words = contextWords(run, verb, /^ [^-]/.test(rest));
-    if (words.length === 0 || COMPLETED.test(rest)) return command;
-    return command.replace(/(?= --rollback --abandon| --abandon|$)/, () => ` ${shellCommand(words)}`);
-  });
-}
-
-/** A hint may be completed twice on its way out. One of these flags shows that it already was. */
-const COMPLETED =
-  / --(emulator|eventlog|read-eventlog|config|endpoint|allow-endpoint|credential|impersonate|yc|skip-invalid|guard-org|allow-path)\b/;
-
-function withRunFlags(run: HintContext, hint: Hint, urn: string | null = null): string {
-  if (typeof hint === 'string') return completeByPattern(run, hint, urn);
+function withRunFlags(run: HintContext, hint: Hint): string {
   return hintText(hint, (command) => commandText(completeCommand(run, command), shellQuote));
 }
 
@@ -69,14 +45,14 @@ function completeCommand(run: HintContext, { verb, words: given }: Command): Com
   return { verb, words: words.includes('--abandon') ? [...context, ...words] : [...words, ...context] };
 }
 
-type Problem = Hinted & { readonly detail?: string; readonly urn: string | null };
+type Problem = Hinted & { readonly detail?: string };
 
 /** The result has no `advice`, so completing it again on its way out changes nothing. */
 function completeHint<T extends Problem>(run: HintContext, item: T): T {
   const { emulator } = run.flags;
-  if (item.hint === null && !emulator) return item;
+  if (item.advice === undefined && !emulator) return item;
   const given = hintOf(item);
-  const completed = given && withRunFlags(run, given, item.urn);
+  const completed = given && withRunFlags(run, given);
   const hint = emulator ? emulatorHint({ ...item, hint: completed }) : completed;
   // A detail may repeat the hint.
   const detail = item.hint && hint ? item.detail?.replace(item.hint, () => hint) : item.detail;

@@ -1,3 +1,4 @@
+import { advice, infra } from '../../core/advice.ts';
 import { driftFrom, withCleared } from '../../core/changes/diff.ts';
 import { type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
 import type { ProviderFact } from '../../core/log/facts.ts';
@@ -120,7 +121,7 @@ export function settledOwnership(logged: Ownership): PlanContext['ownershipAfter
 export function unsettledIntent({ settlement, kind }: StepRun): Diagnostic | null {
   if (settlement === null) return null;
   const { open, verdict } = settlement;
-  const hint = '`infra recover` shows what is known about the request, and how to check it.';
+  const hint = advice`\`${infra('recover')}\` shows what is known about the request, and how to check it.`;
   if (verdict === 'unresolved' || (verdict === 'hidden' && kind === 'delete')) {
     const detail = 'an earlier run was interrupted here, and a read does not show whether its request succeeded.';
     return diagnostic('OUTCOME_UNKNOWN', detail, { hint });
@@ -139,7 +140,7 @@ export function blockOnOtherOperation(run: StepRun): void {
   if (operation === null) return;
   const isSameWay = (intent.operation === 'delete') === (change === 'delete');
   if (isSameWay && jsonEquals(intent.provider_fact.desired, displayObject(run.desired))) return;
-  const hint = 'Plan again when it has ended, or settle it with `infra recover`.';
+  const hint = advice`Plan again when it has ended, or settle it with \`${infra('recover')}\`.`;
   const detail = `${stillRunning(settlement.open)}, and the step has changed since.`;
   run.block(diagnostic('BLOCKED', detail, { hint, operation }));
 }
