@@ -61,7 +61,7 @@ export async function startPlanning(
   return { ports, prepared, logGap, ownership, unresolved, openIntents, open, sessionOf: readSessions() };
 }
 
-/** Only a run that gives up claims needs them as its own. Other plans keep the digests of earlier releases. */
+/** Only a run that gives up claims needs them as its own. Other plans record nothing about them. */
 function olderClaimsIn({ verb, options, playbook }: Prepared): OlderClaims {
   return verb === 'destroy' || (options.prune ?? playbook.prune) ? 'own' : 'respected';
 }

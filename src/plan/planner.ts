@@ -26,13 +26,14 @@ import {
 import { deleteClashingFirst, warnOfClashes } from './deletion/delete-first.ts';
 import { awaitFormerUsers, blockNeededDeletes } from './deletion/former-users.ts';
 import { askAboutRenames, findUndeclared, isPruning } from './deletion/undeclared.ts';
+import { digestInputOf } from './digest/entries.ts';
 import { withDroppedLabels } from './facts/step-facts.ts';
 import type { PlanResult } from './ports.ts';
 import { duplicateUrns, futureGrantUrn } from './prepare/checks.ts';
 import { orderOf, type PreparedStep } from './prepare/link.ts';
 import { showOutputs } from './prepare/outputs.ts';
 import { isConverging, type Prepared } from './prepare/prepare.ts';
-import { digestInputOf, showSkipped, showStep } from './show.ts';
+import { showSkipped, showStep } from './show.ts';
 import { StepRun } from './step-run.ts';
 
 /** A plan, with the steps and sessions that applying it needs. */

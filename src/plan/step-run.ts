@@ -45,7 +45,27 @@ export interface StepEnd {
   readonly durationMs?: number;
 }
 
-/** One step's life in one run: declared, seen, decided, done. Plans, digests, reports and `exec` lines are views of it. */
+type Filled<Key extends keyof StepRun> = Readonly<Pick<StepRun, Key>>;
+
+// A step after each pass of the planner. A function that takes one of these can't read the parts of a later pass.
+
+/** After `prepare`, and once the steps that it depends on are planned. */
+export type DeclaredStep = Filled<
+  'item' | 'address' | 'kind' | 'stack' | 'desired' | 'urn' | 'dependencies' | 'isNamedByLateRead'
+>;
+
+/** After the log and the cloud were read. */
+export type ObservedStep = DeclaredStep &
+  Filled<'ownership' | 'owned' | 'recorded' | 'deletedId' | 'provider' | 'observation' | 'live' | 'liveId'>;
+
+/** After `decideStep`, or after the planner has decided without a read. */
+export type DecidedStep = ObservedStep &
+  Filled<'change' | 'present' | 'diff' | 'held' | 'diagnostics' | 'settlement' | 'takenClaims' | 'result'>;
+
+/** After `planStep`, and after `planReplacement` where one is wanted. Only `apply` fills in the rest. */
+export type PlannedStep = DecidedStep & Filled<'requests' | 'facts' | 'record' | 'deletion'>;
+
+/** One step's life in one run. Plans, digests, reports and `exec` lines are views of it. */
 export class StepRun {
   // Declared. References and names in `desired` are filled in as they become known.
   item: PreparedStep;
@@ -55,7 +75,7 @@ export class StepRun {
   /** Its name waits for a read that only the apply makes. So the plan can't tell whether the resource exists. */
   isNamedByLateRead = false;
 
-  // Seen: set by observe.ts, and again by apply/refresh.ts.
+  // Observed: set by observe.ts, and again by apply/refresh.ts.
   /** Null offline, or without a usable auth. */
   provider: LifecycleProvider | null = null;
   observation: ComparedObservation | null = null;
@@ -73,16 +93,18 @@ export class StepRun {
   diff: Diff = {};
   held: Hold | null;
   diagnostics: Diagnostic[] = [];
+  /** The other stack's claims that `--take-over` ends. */
+  takenClaims: readonly Owned[] = [];
+
+  // Planned: derived from the decision.
   requests: readonly PlannedRequest[] = [];
   /** Of a replacement: the node that deletes the old resource. `requests` create the new one. */
   deletion: StepRun | null = null;
-  /** The other stack's claims that `--take-over` ends. */
-  takenClaims: readonly Owned[] = [];
   /** Facts to record without a cloud write, and what the plan calls them. */
   facts: readonly ProviderFact[] = [];
   record: RecordKind | null = null;
 
-  // Done: set by src/apply. A step that changes nothing has its result from the plan.
+  // Applied: set by src/apply. A step that changes nothing has its result from the plan.
   result: StepResult = NO_RESULT;
   intent: LoggedIntent | null = null;
   end: StepEnd | null = null;

@@ -6,10 +6,10 @@ import { redact } from '../core/secrets/redaction.ts';
 import type { PlannedRequest } from '../core/steps/resource.ts';
 import { displayObject, isJsonObject, type Json, type JsonObject, jsonEquals, objectOf } from '../core/values/value.ts';
 import { requestsOf, wayToRead } from '../plan/decide/observe.ts';
+import { ownDigest } from '../plan/digest/entries.ts';
 import { liveValues, ownFact, stepFact } from '../plan/facts/step-facts.ts';
 import type { PreparedStep } from '../plan/prepare/link.ts';
 import { NO_RESULT, type StepResult } from '../plan/prepare/references.ts';
-import { ownDigest } from '../plan/show.ts';
 import type { StepRun } from '../plan/step-run.ts';
 
 // The view of an ended StepRun that `infra exec` prints. Scripts rely on its keys.

@@ -23,11 +23,11 @@ import { blockUnresolved, type PlanContext, type Planning, startPlanning } from 
 import { dropWarningsForLiveValues } from '../plan/decide/live-value-warnings.ts';
 import { planStep, requestsOf } from '../plan/decide/observe.ts';
 import { isCertain } from '../plan/decide/open-intents.ts';
+import { ownDigest } from '../plan/digest/entries.ts';
 import type { EnginePorts, PlanRequest } from '../plan/ports.ts';
 import type { PreparedStep } from '../plan/prepare/link.ts';
 import { checkFiles, type Prepared, prepare } from '../plan/prepare/prepare.ts';
 import { resolveReferences, type StepResult } from '../plan/prepare/references.ts';
-import { ownDigest } from '../plan/show.ts';
 import { type Settlement, type StepEnd, StepRun } from '../plan/step-run.ts';
 import { diagnosticsOfLine, type ExecLine, execLine, isDry, isPreview, onlyLooks, resultOfLine } from './exec-lines.ts';
 

@@ -1,4 +1,4 @@
-import { canonicalJson, type ExactJson, type Json, sha256Hex } from '../values/value.ts';
+import type { ExactJson, Json } from '../values/value.ts';
 import { secretWords } from './secret-words.ts';
 
 /** Replaces a secret in all printed and stored data. */
@@ -31,15 +31,6 @@ export function redactRow(row: ExactJson, text: (value: string) => string): Exac
   return replaceSecrets(row, { secret: () => REDACTED, text });
 }
 
-/** Replaces each value whose key sounds like a secret with its SHA-256. Real secrets are redacted before that. */
-export function redactForDigest(value: Json): Json {
-  return replaceSecrets(value, { secret: hashForDigest }) as Json;
-}
-
-export function hashForDigest(value: ExactJson): string {
-  return sha256Hex(canonicalJson(value));
-}
-
 interface Replacements {
   secret(value: ExactJson): string;
   text?(value: string): string;
@@ -47,7 +38,7 @@ interface Replacements {
 
 type ExactObject = Readonly<Record<string, ExactJson>>;
 
-function replaceSecrets(value: ExactJson, replace: Replacements, parentKey?: string): ExactJson {
+export function replaceSecrets(value: ExactJson, replace: Replacements, parentKey?: string): ExactJson {
   if (typeof value === 'string') return replace.text?.(value) ?? value;
   if (typeof value !== 'object' || value === null) return value;
   if (Array.isArray(value)) return value.map((item: ExactJson) => replaceSecrets(item, replace));

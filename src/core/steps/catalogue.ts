@@ -120,7 +120,7 @@ export interface PlanCatalogue extends DangerCatalogue {
   validateResolved(declaration: Declaration, desired: ValueObject): readonly InputProblem[];
   /** Normalises values that `settle` accepted, and adds the fields derived from them. Left out: nothing to do. */
   complete?(declaration: Declaration, desired: ValueObject): ValueObject;
-  /** The reverse of `complete`, for digests: `desired` while the unknown values of `input` are still to come. */
+  /** The reverse of `complete`: `desired` while the unknown values of `input` are still to come. */
   defer?(declaration: Declaration, desired: ValueObject, input: ValueObject): ValueObject;
   /** The guard's offline check: refuses references to any organisation or billing account but the pinned one. */
   checkGuard(guard: GuardSpec, declaration: Declaration, desired: ValueObject): readonly InputProblem[];

@@ -1,6 +1,5 @@
-// Why a step is held or skipped. Code asks for the `reason`; only digests and output use the words.
+// Why a step is held or skipped. Code asks for the `reason`; only output uses the words.
 
-/** These words are part of digests. Changing one invalidates stored plans. */
 const WORDS = Object.freeze({
   dry_run: 'dry_run',
   report: 'reconcile is report',

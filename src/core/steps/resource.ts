@@ -81,8 +81,8 @@ export interface Declaration {
   readonly changedByHand?: readonly string[];
   /** Dependencies that the provider inferred, in addition to the step's own. */
   readonly dependsOn: readonly string[];
-  /** Further inferred dependencies, which enter no digest. */
-  readonly undigested?: readonly string[];
+  /** Further inferred dependencies. The planner leaves out one that would close a circle. */
+  readonly softDependsOn?: readonly string[];
   /** The inferred dependencies that no fact shows, so that the log must record them. */
   readonly recordedOrder?: readonly string[];
   /** The dependencies without which this resource can't exist, such as its project. The others only set the order. */
@@ -145,7 +145,7 @@ export type Observation =
       readonly byName?: boolean;
       /** Taken from a list, which may lag. A write needs a read of the resource itself. */
       readonly isListed?: boolean;
-      /** The last applied value, if it still says all that the step says. The log and the digest then keep it. */
+      /** The last applied value, if it still says all that the step says. It then stays the recorded value. */
       readonly asRecorded?: JsonObject;
       /** The field to change first, if the usual order would cause a collision. */
       readonly first?: string;

@@ -18,7 +18,7 @@ export interface AuthSpec {
   readonly type: string;
   readonly credential: string | null;
   readonly scopes: readonly string[];
-  /** `bearer` only: the token spelt in the playbook; never printed, stored or digested. */
+  /** `bearer` only: the token spelt in the playbook; never printed, stored or hashed. */
   readonly token: string | null;
   readonly tokenEnv: string | null;
 }
@@ -101,8 +101,8 @@ export interface Step {
   readonly input: ValueObject;
   /** The bytes of `input.file`, for an action that takes a file and a verb that may upload it. */
   readonly file?: Buffer;
-  /** For the digest only: input fields that keep their references, even those whose value is already known. */
-  readonly digestedFields?: ValueObject;
+  /** Set if `input` has results that are known beforehand. Gives the input with their references left in. */
+  readonly inputWithReferences?: () => ValueObject;
   /** Generic kinds only: the tool's `MODIFIER_KEYS`. */
   readonly modifiers?: ValueObject;
   /** The values that are redacted in `input`. */

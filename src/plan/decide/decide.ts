@@ -11,7 +11,7 @@ import { guardDeletion } from '../deletion/deletion-guards.ts';
 import { isAdopted, otherClaims, owningStacks } from '../facts/step-facts.ts';
 import type { IntendedVerdict, PreparedStep } from '../prepare/link.ts';
 import { isNamed, type Prepared } from '../prepare/prepare.ts';
-import type { StepRun } from '../step-run.ts';
+import type { ObservedStep, StepRun } from '../step-run.ts';
 import {
   blockOnOtherOperation,
   type IntentEvidence,
@@ -23,13 +23,13 @@ import {
 type Failure = NonNullable<ComparedResource['failure']>;
 
 /** Decides a step's change from the live resource and the log. */
-export function decideStep(context: PlanContext, run: StepRun, sight: IntentEvidence): void {
+export function decideStep(context: PlanContext, run: StepRun, evidence: IntentEvidence): void {
   const { prepared, openIntents, ownershipAfter, logGap } = context;
   const { item } = run;
-  const { seen } = sight;
+  const { seen } = evidence;
   run.observation = seen;
   const open = openIntents.get(run.urn ?? '');
-  if (open !== undefined) run.settlement ??= settleIntent(run, open, sight);
+  if (open !== undefined) run.settlement ??= settleIntent(run, open, evidence);
   if (run.settlement !== null) run.ownership = ownershipAfter(run.settlement);
   const unsettled = unsettledIntent(run);
   if (unsettled !== null) {
@@ -216,7 +216,7 @@ function decideAdopt(prepared: Prepared, run: StepRun, seen: ComparedObservation
 }
 
 /** The declared fields in which the live resource differs. `known_desired` stands in for the declaration. */
-function diffToAdopt({ item, desired, recorded }: StepRun, live: ComparedResource): Diff {
+function diffToAdopt({ item, desired, recorded }: ObservedStep, live: ComparedResource): Diff {
   if (item.step.knownDesired !== null && isJsonObject(recorded))
     return driftFrom(recorded, live, item.declaration.fields);
   return Object.fromEntries(Object.entries(live.change.diff).filter(([field]) => field in desired));
@@ -255,7 +255,7 @@ function softDeleted(code: Code, { purgeTime }: ComparedResource, consequence: s
   return diagnostic(code, `it was deleted and will be purged ${when}. ${consequence}`, { hint });
 }
 
-function namesakeWarning({ owned, observation }: StepRun, consequence: string): Diagnostic | null {
+function namesakeWarning({ owned, observation }: ObservedStep, consequence: string): Diagnostic | null {
   const namesake = namesakeOf(owned, observation);
   // A folder whose rename is blocked does not have the name.
   if (namesake === null || namesake.blockers.some(({ code }) => code === 'FOLDER_NAME_TAKEN')) return null;

@@ -24,7 +24,7 @@ import { isPruning } from '../deletion/undeclared.ts';
 import { factsWithoutWrite, recordKind } from '../facts/step-facts.ts';
 import type { VerbOptions } from '../ports.ts';
 import { checkGuardOffline, isConverging } from '../prepare/prepare.ts';
-import type { StepRun } from '../step-run.ts';
+import type { DecidedStep, DeclaredStep, StepRun } from '../step-run.ts';
 import { decideStep } from './decide.ts';
 import { readAsDeclared } from './live-steps.ts';
 import { findByNonce, noteOpenIntent, operationStateOf } from './open-intents.ts';
@@ -129,7 +129,7 @@ function staysForOthers(text: string): Diagnostic {
 }
 
 /** A dependency that is blocked, or that is held although this step needs its resource or its result. */
-function blockingDependency({ item, kind, desired }: StepRun, dependencies: Dependencies): Diagnostic | null {
+function blockingDependency({ item, kind, desired }: DeclaredStep, dependencies: Dependencies): Diagnostic | null {
   // A delete or an adoption can't be left undecided.
   const mayStayUnread = kind !== 'delete' && item.reconcile !== 'adopt';
   for (const [address, other] of dependencies) {
@@ -146,7 +146,7 @@ function blockingDependency({ item, kind, desired }: StepRun, dependencies: Depe
 }
 
 /** A read step that was not read: offline, or without a usable auth. */
-function lacksAuth(run: StepRun | undefined): boolean {
+function lacksAuth(run: DecidedStep | undefined): boolean {
   return run?.held?.reason === 'no_auth';
 }
 
@@ -158,7 +158,7 @@ function leaveUnread(run: StepRun): void {
 }
 
 /** A plan can't show what a filter or a condition will make of a value that is known only after apply. */
-function refuseLogicOnUnknown({ desired }: StepRun, dependencies: Dependencies): void {
+function refuseLogicOnUnknown({ desired }: DeclaredStep, dependencies: Dependencies): void {
   const hint = 'pass the result on whole or inside a text, or take the value from workload';
   // A plan with credentials would know the result of a read.
   const isLate = ({ address }: Reference) => !lacksAuth(dependencies.get(address));
@@ -190,7 +190,7 @@ export function wayToRead(why: Diagnostic | null): string {
 }
 
 /** An ensure step whose credential the cloud rejects is planned like one without: shown, but with no digest. */
-function isRejectedAuth({ kind, item }: StepRun, why: Diagnostic): boolean {
+function isRejectedAuth({ kind, item }: DeclaredStep, why: Diagnostic): boolean {
   return why.code === 'AUTHENTICATION' && kind === 'ensure' && item.reconcile !== 'adopt';
 }
 
@@ -228,18 +228,18 @@ function declaredGrants({ prepared }: PlanContext): readonly JsonObject[] {
 }
 
 /** Spellings hold whoever learned them. Fields are dropped only by the stack that applied them. */
-function historyOf({ prepared }: PlanContext, run: StepRun, owned: Owned): FieldHistory {
+function historyOf({ prepared }: PlanContext, run: DeclaredStep, owned: Owned): FieldHistory {
   const isOurs = owned.stack === run.stack && run.kind === 'ensure';
   const mayPrune = isConverging(prepared) && run.item.reconcile !== 'adopt';
   return { memory: owned.memory, isOurs, prunes: mayPrune && isPruning(prepared, owned) };
 }
 
-function isNotThereYet(run: StepRun): boolean {
+function isNotThereYet(run: DecidedStep): boolean {
   return CHANGE_TRAITS[run.change].makesResource || staysAbsent(run);
 }
 
 /** `adopt` found nothing, and creates nothing. The same holds for a read that waits for such a step. */
-function staysAbsent({ present, item, kind }: StepRun): boolean {
+function staysAbsent({ present, item, kind }: DecidedStep): boolean {
   return present === false && (item.reconcile === 'adopt' || kind === 'read');
 }
 
@@ -259,7 +259,7 @@ async function planRead(run: StepRun, session: ReadSession, dependencies: Depend
 }
 
 /** The requests for a change. For `unknown`, those that a create or a delete would send. */
-export function requestsOf(run: StepRun, { allowUsedServices }: VerbOptions, planned = run.change) {
+export function requestsOf(run: DecidedStep, { allowUsedServices }: VerbOptions, planned = run.change) {
   const { catalogue, declaration, step } = run.item;
   const { desired, kind } = run;
   if (kind === 'read') return catalogue.readRequests(declaration, desired, step);

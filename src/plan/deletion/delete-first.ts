@@ -57,13 +57,13 @@ function clashes({ item: { catalogue, spec }, desired }: StepRun, old: Json): bo
   return catalogue.clashOf?.(spec.resourceType)?.(objectOf(old), displayObject(desired)) === true;
 }
 
-/** Leaves out those that would close a circle, and returns the rest. Like all scheduling, they enter no digest. */
+/** Adds them as soft dependencies, and returns those that close no circle. */
 function addDependencies(runs: readonly StepRun[], run: StepRun, wanted: readonly string[]): readonly string[] {
-  const { dependsOn, undigested = [] } = run.item;
+  const { dependsOn, soft = [] } = run.item;
   const edges = graphOf(runs.map(({ item }) => item));
   const added = [...new Set(wanted)].filter(
     (one) => !dependsOn.includes(one) && !closureOf([one], edges).has(run.address),
   );
-  run.item = { ...run.item, dependsOn: [...dependsOn, ...added].sort(), undigested: [...undigested, ...added] };
+  run.item = { ...run.item, dependsOn: [...dependsOn, ...added].sort(), soft: [...soft, ...added] };
   return added;
 }

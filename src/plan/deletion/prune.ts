@@ -27,8 +27,8 @@ import {
   reconcileOf,
 } from '../prepare/link.ts';
 import { type Prepared, targetsOfStep } from '../prepare/prepare.ts';
+import { withSoftDependencies } from '../prepare/soft-dependencies.ts';
 import type { StepRun } from '../step-run.ts';
-import { withUndigested } from '../undigested.ts';
 import { leftoversOf, outdatedUsers, PINNED, pinnedUsers } from './former-users.ts';
 import { uniqueName } from './obstacles.ts';
 import { playbookOf, type Undeclared } from './undeclared.ts';
@@ -121,7 +121,7 @@ function deleteSteps(prepared: Prepared, resources: readonly Owned[]) {
       stack: owned.stack === UNSCOPED ? null : owned.stack,
       held: linked.held ?? (mode === 'enforce' ? null : { reason: mode }),
       dependsOn: [],
-      undigested: [],
+      soft: [],
       after: [],
       isPruned: true,
     };
@@ -303,13 +303,13 @@ function dependantsFirst(
     for (const address of uses(owned).flatMap((key) => removers.get(key)?.step.address ?? [])) {
       const used = byAddress.get(address);
       if (used === undefined || !isSent(address) || used.dependsOn.includes(owned.urn)) continue;
-      if (used.declaration.undigested?.includes(owned.urn) || closureOf([owned.urn], edges).has(address)) continue;
+      if (used.declaration.softDependsOn?.includes(owned.urn) || closureOf([owned.urn], edges).has(address)) continue;
       edges.get(address)?.push(owned.urn);
       byAddress.set(address, { ...used, dependsOn: [...used.dependsOn, owned.urn].sort() });
     }
   const dependants = containment.dependantsAmong(going.map(({ owned }) => owned));
-  const ordered = withUndigested([...byAddress.values()], ({ step, declaration: { undigested = [] } }) =>
-    isSent(step.address) ? [...undigested, ...(dependants.get(step.address) ?? [])].filter(isSent) : [],
+  const ordered = withSoftDependencies([...byAddress.values()], ({ step, declaration: { softDependsOn = [] } }) =>
+    isSent(step.address) ? [...softDependsOn, ...(dependants.get(step.address) ?? [])].filter(isSent) : [],
   );
   for (const item of ordered) byAddress.set(item.step.address, item);
   return orderOf(ordered).flatMap((address) => byAddress.get(address) ?? []);

@@ -8,7 +8,7 @@ import { displayObject, isJsonObject, type Json, type JsonObject, jsonEquals } f
 import { namesakeOf, type Ownership, placeOf } from '../../ownership/identity.ts';
 import type { LinkedStep } from '../../ownership/step-resources.ts';
 import type { WriteResult } from '../../providers/lifecycle-provider.ts';
-import type { StepRun } from '../step-run.ts';
+import type { DecidedStep, ObservedStep, PlannedStep } from '../step-run.ts';
 import { recordedDependencies } from './recorded-dependencies.ts';
 
 // Builds the facts that a step leads to. apply/journal.ts adds the run's id and digest, and writes them.
@@ -19,7 +19,7 @@ interface FactOverrides extends Partial<Pick<ProviderFact, 'verb' | 'urn' | 'des
 }
 
 /** Keys without a value are left out. */
-export function stepFact(run: StepRun, outcome: FactOutcome, overrides: FactOverrides = {}): ProviderFact {
+export function stepFact(run: DecidedStep, outcome: FactOutcome, overrides: FactOverrides = {}): ProviderFact {
   const { step, spec, playbook } = run.item;
   const { desired = displayObject(run.desired), resourceId = run.liveId, origin = null } = overrides;
   const dependsOn = recordedDependencies(run);
@@ -46,7 +46,7 @@ export function stepFact(run: StepRun, outcome: FactOutcome, overrides: FactOver
 }
 
 /** Whether another stack still has, or had, a part in this very resource once the step's take-over is done. */
-function isShared(run: StepRun): boolean {
+function isShared(run: DecidedStep): boolean {
   const entries = entriesOfStep(run).filter((entry) => namesakeOf(entry, run.observation) === null);
   const staying = (entry: Owned) => claimsOn(entry).filter((claim) => !run.takenClaims.includes(claim));
   return entries.some((entry) =>
@@ -60,17 +60,17 @@ function madeOrigin(claim: Owned): Origin | null {
   return claim.origin === 'adopted' ? 'adopted' : 'created';
 }
 
-function takenOrigin({ takenClaims, observation }: StepRun): Origin | null {
+function takenOrigin({ takenClaims, observation }: DecidedStep): Origin | null {
   return takenClaims.flatMap((claim) => (namesakeOf(claim, observation) ? [] : (madeOrigin(claim) ?? [])))[0] ?? null;
 }
 
 /** The fact that a write will lead to if it succeeds. Its intent carries it, so that a later run can record it. */
-export function intendedFact(run: StepRun, resourceId = run.liveId): ProviderFact {
+export function intendedFact(run: DecidedStep, resourceId = run.liveId): ProviderFact {
   if (run.change === 'delete') return stepFact(run, 'deleted', { resourceId });
   return stepFact(run, 'changed', { resourceId, origin: originAfterWrite(run) });
 }
 
-function originAfterWrite(run: StepRun): Origin | null {
+function originAfterWrite(run: DecidedStep): Origin | null {
   if (CHANGE_TRAITS[run.change].makesResource) return 'created';
   const [taken, ours] = [takenOrigin(run), ownEntry(run)];
   if (taken !== null) return taken;
@@ -80,16 +80,16 @@ function originAfterWrite(run: StepRun): Origin | null {
 }
 
 /** The entry by which the step's stack owns this very resource, and not a former one of its name. */
-function ownEntry({ owned, stack, observation }: StepRun): Owned | null {
+function ownEntry({ owned, stack, observation }: ObservedStep): Owned | null {
   return owned?.stack === stack && namesakeOf(owned, observation) === null ? owned : null;
 }
 
-export function factsOfWrite(run: StepRun, result: WriteResult): readonly ProviderFact[] {
+export function factsOfWrite(run: DecidedStep, result: WriteResult): readonly ProviderFact[] {
   const facts = ownFactsOfWrite(run, result);
   return facts.length === 0 ? [] : [...takeOverFacts(run), ...facts];
 }
 
-function ownFactsOfWrite(run: StepRun, result: WriteResult): readonly ProviderFact[] {
+function ownFactsOfWrite(run: DecidedStep, result: WriteResult): readonly ProviderFact[] {
   if (result.kind === 'stale') return [];
   const learned = result.kind === 'noop' || result.memory === undefined ? {} : { memory: result.memory };
   // If only some of a step's requests succeeded, the next run needs their effect to find the resource.
@@ -109,14 +109,14 @@ function ownFactsOfWrite(run: StepRun, result: WriteResult): readonly ProviderFa
 }
 
 /** The write did not succeed, so the resource may still use its former dependencies. */
-function partialFact(run: StepRun, id: string | null | undefined): ProviderFact {
+function partialFact(run: DecidedStep, id: string | null | undefined): ProviderFact {
   const fact = intendedFact(run, id ?? run.liveId);
   const dependsOn = [...new Set([...(fact.depends_on ?? []), ...(ownEntry(run)?.dependsOn ?? [])])];
   return dependsOn.length === 0 ? fact : { ...fact, depends_on: dependsOn };
 }
 
 /** The facts that need no cloud write: ownership, protection, a tombstone, a new URN, or an adoption. */
-export function factsWithoutWrite(run: StepRun): readonly ProviderFact[] {
+export function factsWithoutWrite(run: DecidedStep): readonly ProviderFact[] {
   const { item, ownership } = run;
   if (run.urn === null || run.held !== null || item.held !== null) return [];
   if (run.change === 'adopt') return adoption(run);
@@ -134,7 +134,7 @@ export function factsWithoutWrite(run: StepRun): readonly ProviderFact[] {
   return altersFold(ownership.model, fact) || formerEntries(run, fact).length > 0 ? withRename(run, fact) : [];
 }
 
-export function recordKind(run: StepRun): RecordKind | null {
+export function recordKind(run: DecidedStep & Pick<PlannedStep, 'facts'>): RecordKind | null {
   const fact = ownFact(run.facts);
   if (fact === null) return null;
   if (fact.verb === 'delete') return fact.shared === true ? 'release' : 'tombstone';
@@ -150,20 +150,20 @@ export function ownFact(facts: readonly ProviderFact[]): ProviderFact | null {
 }
 
 /** The tombstone keeps the recorded id, because other facts may refer to the resource by it. */
-function tombstone(run: StepRun): readonly ProviderFact[] {
+function tombstone(run: DecidedStep): readonly ProviderFact[] {
   const { owned, live } = run;
   const liveId = namesakeOf(owned, live) === null ? run.liveId : null;
   const fact = stepFact(run, 'absent', { resourceId: liveId ?? owned?.resourceId ?? null });
   return owned !== undefined || formerEntries(run, fact).length > 0 ? withRename(run, fact) : [];
 }
 
-function adoption(run: StepRun): readonly ProviderFact[] {
+function adoption(run: DecidedStep): readonly ProviderFact[] {
   const adopted = stepFact(run, 'adopted', { verb: 'adopt', desired: adoptedDesired(run), origin: 'adopted' });
   return [...takeOverFacts(run), ...withRename(run, adopted)];
 }
 
 /** Under `--take-over`, the other stack gives the resource up first. */
-function takeOverFacts(run: StepRun): readonly ProviderFact[] {
+function takeOverFacts(run: DecidedStep): readonly ProviderFact[] {
   return run.takenClaims.map((claim) => {
     const desired = claim.urn === run.urn ? displayObject(run.desired) : claim.lastDesired;
     const hasRivals = claimsOn(run.ownership.model.owned.get(claim.urn)).length > 1;
@@ -172,19 +172,19 @@ function takeOverFacts(run: StepRun): readonly ProviderFact[] {
 }
 
 /** The stack leaves the resource to the other claimants, and says whether it was made. */
-function release(run: StepRun, claim: Owned): ProviderFact {
+function release(run: DecidedStep, claim: Owned): ProviderFact {
   const origin = madeOrigin(claim);
   return { ...givingUp(run, claim, true), ...(origin && { origin }) };
 }
 
-function givingUp(run: StepRun, { urn, stack, resourceId, lastDesired }: Owned, isShared: boolean): ProviderFact {
+function givingUp(run: DecidedStep, { urn, stack, resourceId, lastDesired }: Owned, isShared: boolean): ProviderFact {
   const ending = stepFact(run, 'absent', { verb: 'delete', urn, resourceId, desired: lastDesired });
   const { protect: _protect, shared: _shared, ...fact } = ending;
   return { ...fact, stack, forgotten: true, ...(isShared && { shared: true }) };
 }
 
 /** A resource that is adopted already gets a fact only if the step's `protect` is new. */
-function newProtection(run: StepRun): readonly ProviderFact[] {
+function newProtection(run: DecidedStep): readonly ProviderFact[] {
   const { owned, ownership } = run;
   const { protect } = run.item.step;
   if (owned === undefined || protect === null || recordedProtection(ownership.model, owned.urn) === protect) return [];
@@ -193,7 +193,7 @@ function newProtection(run: StepRun): readonly ProviderFact[] {
 }
 
 /** A failed resource blocks its step. Its new `protect` is recorded all the same, or it could never be deleted. */
-function protectionOfFailed(run: StepRun): readonly ProviderFact[] {
+function protectionOfFailed(run: DecidedStep): readonly ProviderFact[] {
   const ours = run.kind === 'ensure' && run.live?.failure !== undefined ? ownEntry(run) : null;
   const { protect } = run.item.step;
   if (ours === null || protect === null || recordedProtection(run.ownership.model, ours.urn) === protect) return [];
@@ -201,13 +201,13 @@ function protectionOfFailed(run: StepRun): readonly ProviderFact[] {
 }
 
 /** Whether the step's stack has adopted the resource with the values that it has now. */
-export function isAdopted(run: StepRun): boolean {
+export function isAdopted(run: ObservedStep): boolean {
   const ours = ownEntry(run);
   return ours !== null && [liveValues(run), adoptedDesired(run)].some((values) => jsonEquals(ours.lastDesired, values));
 }
 
 /** The identity, and the live values of the fields that the step manages, spelled as declared where they satisfy it. */
-export function liveValues({ item, desired, live }: StepRun): JsonObject {
+export function liveValues({ item, desired, live }: ObservedStep): JsonObject {
   const actual = live?.change.normalized ?? {};
   const { fields } = item.declaration;
   const managed = Object.keys(desired).filter((field) => fields[field] === 'identity' || Object.hasOwn(actual, field));
@@ -215,7 +215,7 @@ export function liveValues({ item, desired, live }: StepRun): JsonObject {
 }
 
 /** An adoption takes on the declared keys of a merged map, and leaves other people's alone. */
-function adoptedDesired(run: StepRun): JsonObject {
+function adoptedDesired(run: ObservedStep): JsonObject {
   const live = liveValues(run);
   if (run.item.catalogue.marks !== undefined) return live;
   const { desired, fields } = run.item.declaration;
@@ -230,18 +230,18 @@ export interface Author {
 }
 
 /** The stacks that own the step's resource, under any URN. */
-export function owningStacks(run: StepRun): readonly string[] {
+export function owningStacks(run: DecidedStep): readonly string[] {
   return entriesOfStep(run).map(({ stack }) => stack);
 }
 
 /** The other stacks' claims on the step's resource, newest first. */
-export function otherClaims(run: StepRun): readonly Owned[] {
+export function otherClaims(run: DecidedStep): readonly Owned[] {
   return entriesOfStep(run)
     .flatMap((entry) => claimsOn(entry).toReversed())
     .filter(({ stack }) => stack !== run.stack);
 }
 
-function entriesOfStep(run: StepRun): readonly Owned[] {
+function entriesOfStep(run: DecidedStep): readonly Owned[] {
   const { urn, desired, liveId } = run;
   return urn === null ? [] : entriesOf(run, { urn, desired: displayObject(desired), resource_id: liveId });
 }

@@ -11,8 +11,8 @@ import type { ResourceKey } from '../../ownership/identity.ts';
 import { stepNameOf } from '../../ownership/selection.ts';
 import type { LinkedStep } from '../../ownership/step-resources.ts';
 import type { VerbOptions } from '../ports.ts';
-import { withUndigested } from '../undigested.ts';
 import { cycles } from './checks.ts';
+import { withSoftDependencies } from './soft-dependencies.ts';
 
 /** A step with all that is known about it before anything is read. */
 export interface PreparedStep extends LinkedStep {
@@ -25,8 +25,8 @@ export interface PreparedStep extends LinkedStep {
   readonly held: Hold | null;
   /** Steps that must succeed first, sorted. */
   readonly dependsOn: readonly string[];
-  /** The part of `dependsOn` that enters no digest. */
-  readonly undigested?: readonly string[];
+  /** The part of `dependsOn` that is soft; see soft-dependencies.ts. */
+  readonly soft?: readonly string[];
   /** Steps that must only have ended first, sorted. */
   readonly after: readonly string[];
   /** The part of `after` that a deletion needs to have succeeded: the writes to its users and its contents. */
@@ -97,7 +97,7 @@ export function linkSteps({ catalogues, options, verb }: LinkRequest, steps: rea
       verdict: null,
     });
   }
-  for (const item of withUndigested([...items.values()])) items.set(item.step.address, item);
+  for (const item of withSoftDependencies([...items.values()])) items.set(item.step.address, item);
   return { items, diagnostics: [...linked.values()].flatMap(({ diagnostics }) => diagnostics) };
 }
 

@@ -2,7 +2,7 @@ import { brackets } from '../../core/steps/address.ts';
 import type { ExpandedInput } from '../../core/steps/resource.ts';
 import { BLANK_STEP, type GuardSpec, type Playbook, type Step } from '../../core/steps/step.ts';
 import { didYouMean } from '../../core/text/nearest.ts';
-import { display, omit, scalarText, type ValueObject } from '../../core/values/value.ts';
+import { display, lazily, omit, scalarText, type ValueObject } from '../../core/values/value.ts';
 import { tighten } from '../modules/use-step.ts';
 import { Positions } from '../render/positions.ts';
 import { Renderer } from '../render/render.ts';
@@ -133,7 +133,7 @@ export class StepBuilder {
       ...(secrets && { secrets }),
       ...fields,
       ...readModifiers(tool, action, renderer),
-      ...(renderer.usesDeclared ? digestedFields(entry, iteration, chosen) : {}),
+      ...(renderer.usesDeclared ? { inputWithReferences: withReferences(entry, iteration, chosen) } : {}),
       ...(iteration.isPositional || scope?.isPositional ? { isPositional: true } : {}),
       ...(action.inputKeys.includes('was') && !isInLoopedModule(entry) ? elementOf(iteration) : {}),
       dependsOn: [...new Set([...renderer.dependencies, ...iteration.dependencies, ...(scope?.dependencies ?? [])])],
@@ -203,17 +203,13 @@ function expand({ address }: WorkflowEntry, chosen: ChosenTool, renderer: Render
   return { parts: [{ keys: [], input }], writtenAs: {} };
 }
 
-/** Version 0.1.0 accepted references in these places, and its digests must stay valid. */
-function digestedFields({ context }: WorkflowEntry, iteration: Iteration, { action, tool }: ChosenTool) {
-  const isProject = action.name === 'google.cloudresourcemanager.projects.ensure';
-  if (!isProject && action.provider !== 'yandex' && action.kind !== 'read') return {};
-  const renderer = new Renderer(context, iteration);
-  renderer.keepsReferences = true;
-  const input = context.findings.tentatively(() => renderer.input(child(tool, 'input'), '')) ?? {};
-  if (action.provider === 'yandex') return { digestedFields: input };
-  const { labels = null, displayName = null, display_name = displayName, parent = null } = input;
-  const resource = input['folder'] ?? input['folder_id'] ?? null;
-  return { digestedFields: isProject ? { labels, display_name } : { parent, resource } };
+/** Renders the input again when it is first asked for, with a reference in place of each result of another step. */
+function withReferences({ context }: WorkflowEntry, iteration: Iteration, { tool }: ChosenTool): () => ValueObject {
+  return lazily(() => {
+    const renderer = new Renderer(context, iteration);
+    renderer.keepsReferences = true;
+    return context.findings.tentatively(() => renderer.input(child(tool, 'input'), '')) ?? {};
+  });
 }
 
 /** NoETL passes every input on, so `infra exec` refuses only keys that look like a typo, and drops the others. */

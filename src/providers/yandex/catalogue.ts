@@ -163,7 +163,7 @@ function requests({ declaration, desired, change, observation }: ChangeContext):
     return [plannedRequest(words, declaration)];
   }
   if (observation === null) return [];
-  // Other tools' labels are sent back but not digested: a change to them does not make the plan stale.
+  // Other tools' labels are sent back, but are not in the logical form: a change to them does not make the plan stale.
   const base = {
     id,
     actual: observation.change.normalized,

@@ -1,7 +1,8 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { isSensitiveKey, REDACTED, redact, redactForDigest } from '../../../src/core/secrets/redaction.ts';
+import { isSensitiveKey, REDACTED, redact } from '../../../src/core/secrets/redaction.ts';
 import { canonicalJson, type Json, sha256Hex } from '../../../src/core/values/value.ts';
+import { redactForDigest } from '../../../src/plan/digest/values.ts';
 
 const WORDS = [
   'token',

@@ -43,7 +43,7 @@ import { MODIFIER, REVISION, Resource } from './model/resource.ts';
 import type { RuleBook } from './model/rule-book.ts';
 import { listResources, lookUp, observe } from './read/observe.ts';
 import { fieldsAlong, withoutSecrets } from './secrets/live-secrets.ts';
-import { editOfFields, editToDigest, editToShow } from './write/edit.ts';
+import { editOfFields, editToShow, logicalEdit } from './write/edit.ts';
 import { lockOf } from './write/locks.ts';
 import { restartWrites } from './write/restart.ts';
 import { updateWrites } from './write/update-requests.ts';
@@ -322,10 +322,10 @@ function plannedRequests(resource: Resource, context: ChangeContext): ApiRequest
   const shown = plannedWrites(resource, context, editToShow);
   const unencoded = withoutEncoding(resource);
   const isAsShown = context.observation === null && unencoded === resource;
-  const digested = isAsShown ? shown : plannedWrites(unencoded, context, editToDigest);
+  const logical = isAsShown ? shown : plannedWrites(unencoded, context, logicalEdit);
   return shown.map((write, index) => ({
     ...write.build({ name, body }),
-    logical: { ...(digested[index] ?? write).build({ name, body: {} }) },
+    logical: { ...(logical[index] ?? write).build({ name, body: {} }) },
   }));
 }
 

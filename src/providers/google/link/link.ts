@@ -153,7 +153,7 @@ function declare(draft: Draft, urn: string | null, places: Places, order: Order)
     fields,
     secrets: draft.step.secrets,
     dependsOn: order.inferredFor(draft),
-    undigested: order.undigestedFor(draft),
+    softDependsOn: order.softFor(draft),
     needs: order.containersOf(draft),
     batchKey: spec.kind === 'read' ? null : (resource?.batchKey?.(desired) ?? null),
   };

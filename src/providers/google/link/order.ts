@@ -25,7 +25,7 @@ export class Order {
   /** For each step, one step of the previous stage in its project. */
   readonly #previous = new Map<Draft, Draft>();
   readonly #ancestors = new Map<Draft, readonly string[]>();
-  readonly #undigested = new Map<Draft, string[]>();
+  readonly #soft = new Map<Draft, string[]>();
 
   constructor(drafts: readonly Draft[], places: Places) {
     this.#places = places;
@@ -48,8 +48,8 @@ export class Order {
   }
 
   /** Further addresses that a step needs. The planner leaves out those that would close a circle. */
-  undigestedFor(draft: Draft): readonly string[] {
-    return this.#undigested.get(draft) ?? [];
+  softFor(draft: Draft): readonly string[] {
+    return this.#soft.get(draft) ?? [];
   }
 
   containersOf(draft: Draft): readonly string[] {
@@ -131,7 +131,7 @@ export class Order {
     for (const draft of ensures) {
       const used = alsoUsedBy(draft, index).filter((other) => other !== this.#parents.get(draft));
       const inUsed = used.filter(isUsedWithContents).flatMap((holder) => contents.get(holder) ?? []);
-      for (const { address } of [...used, ...inUsed]) append(this.#undigested, draft, address);
+      for (const { address } of [...used, ...inUsed]) append(this.#soft, draft, address);
     }
   }
 
@@ -140,7 +140,7 @@ export class Order {
     const siblings = groupBy(deletes, (draft) => `${draft.spec.resourceType} ${parentName(draft)}`);
     for (const draft of deletes.filter(({ resource }) => resource?.order.deletedAfter !== undefined)) {
       const earlier = siblings.get(`${draft.resource?.order.deletedAfter} ${parentName(draft)}`) ?? [];
-      for (const { address } of earlier) append(this.#undigested, draft, address);
+      for (const { address } of earlier) append(this.#soft, draft, address);
     }
   }
 
@@ -150,7 +150,7 @@ export class Order {
       const parent = parentOf(draft, index);
       if (parent !== undefined) this.#edges.addUnlessCyclic(parent, draft);
       for (const used of usedBy(draft, index)) this.#edges.addUnlessCyclic(used, draft);
-      for (const used of alsoUsedBy(draft, index)) append(this.#undigested, used, draft.address);
+      for (const used of alsoUsedBy(draft, index)) append(this.#soft, used, draft.address);
       for (const name of draft.resource?.order.dependants?.(draft.desired) ?? [])
         for (const dependant of index.get(name) ?? []) this.#edges.addUnlessCyclic(draft, dependant);
     }

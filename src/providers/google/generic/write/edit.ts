@@ -44,8 +44,8 @@ export function editToShow(resource: Resource, decided: Decided): Edit {
   return editOfValues(resource, scopeOf(resource, decided), objectOf(decided.merged.managed));
 }
 
-/** The edit that enters a digest: the declared values, and the dropped fields that are cleared. */
-export function editToDigest(resource: Resource, decided: Decided): Edit {
+/** The edit behind a request's logical form: the declared values, and the dropped fields that are cleared. */
+export function logicalEdit(resource: Resource, decided: Decided): Edit {
   const scope = scopeOf(resource, decided);
   const isPruned = ({ place }: Changed) =>
     place.list === null && ofKind(decided.merged.findings, 'dropped').some(({ path }) => path === place.path);

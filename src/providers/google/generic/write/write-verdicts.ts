@@ -2,14 +2,39 @@ import type { Change, Leaf } from '../../../../core/changes/change.ts';
 import { type Diagnostic, diagnostic, shortList } from '../../../../core/diagnostics.ts';
 import type { ComparedResource } from '../../../../core/steps/resource.ts';
 import { jsonEquals } from '../../../../core/values/value.ts';
-import type { WriteResult } from '../../../lifecycle-provider.ts';
+import type { WriteOperation, WriteResult } from '../../../lifecycle-provider.ts';
 import type { ApiFailure } from '../../transport/client.ts';
+import type { Unfinished } from '../../transport/operations.ts';
+import { failed, noop, unfinished } from '../../writes/results.ts';
 import { mergeBehind } from '../merge/comparison.ts';
 
 // Judges the reads around a write, and words its failures.
 
+/** The result of a write whose request did not succeed. `updated` has the top-level fields that it was to change. */
+export function stoppedWrite(
+  operation: WriteOperation,
+  sent: Unfinished,
+  updated: readonly string[],
+  change: Change | undefined,
+): WriteResult {
+  if (sent.kind === 'unsent' && sent.why === STALE.why) return STALE;
+  if (sent.kind !== 'refused') return unfinished(operation, sent);
+  const { status, diagnostic: why } = sent.failure;
+  if (status !== 400 || updated.length === 0 || why.hint !== null) return failed(operation, why);
+  return failed(operation, { ...why, hint: refusalHint(updated, change) });
+}
+
+/** The plan showed a create, so a resource that somebody else has made is not changed. */
+export function alreadyThere(operation: WriteOperation, seen: ComparedResource): WriteResult {
+  const fields = differing(seen);
+  if (fields.length === 0)
+    return seen.failure === undefined ? noop(seen) : failed(operation, stillFailed(seen.failure));
+  const detail = `${seen.id} exists already, with other values of ${fields.join(', ')}.`;
+  return failed(operation, diagnostic('ALREADY_EXISTS', detail, { hint: 'Plan again to see the update.' }));
+}
+
 /** Guesses why Google refused an update of these top-level fields. */
-export function refusalHint(updated: readonly string[], change: Change | undefined): string | null {
+function refusalHint(updated: readonly string[], change: Change | undefined): string | null {
   const { leaves = [], dropped = [] } = change ?? {};
   const kept = dropped.map(({ path }) => path).filter((path) => !leaves.some((leaf) => leaf.path === path));
   if (kept.length > 0)

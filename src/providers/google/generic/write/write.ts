@@ -9,7 +9,7 @@ import { LOOKS_MS, looksWithin } from '../../reads/observing.ts';
 import type { Reads } from '../../reads/reads.ts';
 import type { Unfinished } from '../../transport/operations.ts';
 import { scrub } from '../../transport/vendor-text.ts';
-import { done, failed, noop, partlyDone, uncertain, unfinished } from '../../writes/results.ts';
+import { done, failed, noop, partlyDone, uncertain } from '../../writes/results.ts';
 import { type OpenSecrets, openSecrets } from '../../writes/secrets.ts';
 import { freshReads, longestWaitSecs, patientReads, SHORT_LOOKS_MS, sleep } from '../../writes/writing.ts';
 import { compareLive, mergeBehind } from '../merge/comparison.ts';
@@ -25,6 +25,7 @@ import { withRestart } from './restart.ts';
 import { Sender } from './sender.ts';
 import { updateWrites } from './update-requests.ts';
 import {
+  alreadyThere,
   changedMeanwhile,
   differing,
   isAsPlanned,
@@ -32,9 +33,9 @@ import {
   isPending,
   mayBeLeft,
   notKept,
-  refusalHint,
   STALE,
   stillFailed,
+  stoppedWrite,
   UNCONFIRMED,
 } from './write-verdicts.ts';
 
@@ -149,7 +150,8 @@ class Writer {
       canRestore(resource) ||
       (resource.name === '' && freshDependencies);
     const read = readsFirst ? await this.#read(!canRestore(resource)) : null;
-    if (read?.kind === 'found') return resource.isSingleton ? this.#update(read) : this.#existing(read);
+    if (read?.kind === 'found')
+      return resource.isSingleton ? this.#update(read) : alreadyThere(this.#operation, read.seen);
     if (read?.kind === 'failed' && !canRestore(resource)) return failed(this.#operation, read.why);
     const blank = { name: this.#name, body: {}, holder: (read?.kind === 'missing' && read.holder) || {} };
     if (resource.isSingleton) return this.#update(await this.#compare(blank));
@@ -180,7 +182,7 @@ class Writer {
     if (sent.failure.status !== 409) return this.#ended(sent);
     const mayBeOurs = isRepeat || this.#operation.repeat;
     const now = await this.#lookForCreated(mayBeOurs ? SHORT_LOOKS_MS : [0]);
-    if (now.kind === 'found') return mayBeOurs ? this.#afterLostCreate(now) : this.#existing(now);
+    if (now.kind === 'found') return mayBeOurs ? this.#afterLostCreate(now) : alreadyThere(this.#operation, now.seen);
     return isRepeat ? uncertain(this.#operation, sent.failure.diagnostic) : this.#ended(sent);
   }
 
@@ -198,15 +200,6 @@ class Writer {
     if (!isRepairable || !(await this.#writing.patience.outlasts(sent.failure, request))) return this.#ended(sent);
     const now = await this.#read();
     return now.kind === 'found' ? this.#update(now, { repairs: true }) : this.#ended(sent);
-  }
-
-  /** The plan showed a create, so a resource that somebody else has made is not changed. */
-  #existing({ seen }: Found): WriteResult {
-    const fields = differing(seen);
-    if (fields.length === 0)
-      return seen.failure === undefined ? noop(seen) : failed(this.#operation, stillFailed(seen.failure));
-    const detail = `${seen.id} exists already, with other values of ${fields.join(', ')}.`;
-    return failed(this.#operation, diagnostic('ALREADY_EXISTS', detail, { hint: 'Plan again to see the update.' }));
   }
 
   async #restore(live: Live): Promise<WriteResult> {
@@ -398,10 +391,6 @@ class Writer {
   }
 
   #ended(sent: Unfinished, updated: readonly string[] = []): WriteResult {
-    if (sent.kind === 'unsent' && sent.why === STALE.why) return STALE;
-    if (sent.kind !== 'refused') return unfinished(this.#operation, sent);
-    const { status, diagnostic: why } = sent.failure;
-    if (status !== 400 || updated.length === 0 || why.hint !== null) return failed(this.#operation, why);
-    return failed(this.#operation, { ...why, hint: refusalHint(updated, this.#lastSeen?.change) });
+    return stoppedWrite(this.#operation, sent, updated, this.#lastSeen?.change);
   }
 }

@@ -1,11 +1,12 @@
-import type { DigestEntry, DigestInput } from '../core/documents/plan.ts';
-import { isCredentialText } from '../core/secrets/credential-texts.ts';
-import { undeclaredValues } from '../core/secrets/named-values.ts';
-import { hashForDigest, REDACTED } from '../core/secrets/redaction.ts';
-import { mapLeaves, memberAt } from '../core/secrets/secret.ts';
-import { displayObject, type Json, type JsonObject } from '../core/values/value.ts';
-import type { PlanRun } from '../plan/planner.ts';
-import type { StepRun } from '../plan/step-run.ts';
+import type { DigestEntry, DigestInput } from '../../core/documents/plan.ts';
+import { isCredentialText } from '../../core/secrets/credential-texts.ts';
+import { undeclaredValues } from '../../core/secrets/named-values.ts';
+import { REDACTED } from '../../core/secrets/redaction.ts';
+import { mapLeaves, memberAt } from '../../core/secrets/secret.ts';
+import { displayObject, type Json, type JsonObject } from '../../core/values/value.ts';
+import type { PlanRun } from '../planner.ts';
+import type { StepRun } from '../step-run.ts';
+import { hashForDigest } from './values.ts';
 
 /**
  * A plan of release 0.3.0 or before has live variables and headers in clear that are hidden today. Returns it with those

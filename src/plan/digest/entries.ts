@@ -1,0 +1,106 @@
+// Projects a plan into the form that the releases hashed. A stored plan applies only while its digest is the same, so
+// nothing in this folder may change its result, and a new key may enter only where it is set.
+
+import { managedFields, withCleared } from '../../core/changes/diff.ts';
+import type { DigestEntry, DigestInput } from '../../core/documents/plan.ts';
+import { compareText } from '../../core/graph.ts';
+import { digestOf, displayObject, type JsonObject } from '../../core/values/value.ts';
+import type { VerbOptions } from '../ports.ts';
+import type { Prepared } from '../prepare/prepare.ts';
+import { firmDependencies } from '../prepare/soft-dependencies.ts';
+import type { PlannedStep, StepRun } from '../step-run.ts';
+import { inDigestOrder } from './order.ts';
+import { asDigested } from './references.ts';
+import { reasonWords, redactForDigest } from './values.ts';
+
+/**
+ * The `plan_digest` of a delete or an adoption, which the step's `confirm` repeats under `infra exec`. It leaves out
+ * address, dry_run, confirm and auth, so that a dry step and the step that confirms it have the same one.
+ */
+export function ownDigest(run: PlannedStep): string | null {
+  const { item, live, change } = run;
+  if ((run.kind !== 'delete' && item.reconcile !== 'adopt') || run.observation === null || change === 'blocked')
+    return null;
+  return digestOf({
+    action: item.step.action,
+    urn: run.urn,
+    change,
+    present: run.present,
+    id: live?.id ?? null,
+    etag: live?.etag ?? null,
+    state: live?.state ?? null,
+    actual: live?.change.normalized ?? null,
+    requests: run.requests.map((request) => request.logical),
+  });
+}
+
+export function digestInputOf(prepared: Prepared, steps: ReadonlyMap<string, StepRun>): DigestInput {
+  const { verb, target, stacks, options } = prepared;
+  const planned = inDigestOrder([...steps.values()], sectionOf).map((run) =>
+    digestEntry(asDigested(run, steps, options), options),
+  );
+  const skipped = prepared.skipped.map(({ step: { address }, why }) => ({
+    address,
+    why: `skipped: ${reasonWords(why)}`,
+  }));
+  skipped.sort((a, b) => compareText(a.address, b.address));
+  return { verb: verb === 'plan' ? 'apply' : verb, target, stacks, steps: [...planned, ...skipped] };
+}
+
+function sectionOf({ item }: PlannedStep): string {
+  if (!item.isPruned) return 'declared';
+  return item.verdict?.kind === 'kept' ? 'kept' : 'pruned';
+}
+
+export function digestEntry(run: PlannedStep, options: VerbOptions): DigestEntry {
+  const { item, address, held } = run;
+  if (held !== null) return { address, why: `held: ${reasonWords(held)}` };
+  const { allowSelfLockout, allowUsedServices, takeOver, includeFound } = options;
+  return {
+    address,
+    action: item.step.action,
+    reconcile: item.reconcile,
+    held,
+    change: run.change,
+    record: run.record,
+    stack: item.stack,
+    protect: item.step.protect,
+    depends_on: firmDependencies(item),
+    guard: item.step.guard,
+    flags: { allowSelfLockout, takeOver, includeFound, ...(allowUsedServices ? { allowUsedServices } : {}) },
+    ...digestedResource(run),
+    ...(run.deletion === null ? {} : { replaces: digestedDeletion(run.deletion) }),
+  };
+}
+
+/** The new resource may equal the old one in every field. The run that recorded it gives each replacement its own digest. */
+function digestedDeletion({ ownership, urn, live, requests, diagnostics }: PlannedStep): JsonObject {
+  return {
+    recorded_by: ownership.entryOf(urn ?? '')?.lastExecutionId ?? null,
+    etag: live?.etag ?? null,
+    requests: redactForDigest(requests.map((request) => request.logical)),
+    lost_grants: diagnostics.find(({ code }) => code === 'GRANTS_LOST')?.detail ?? null,
+  };
+}
+
+function digestedResource({ item, kind, urn, change, present, desired, live, requests }: PlannedStep): JsonObject {
+  const logical = requests.map((request) => request.logical);
+  if (kind === 'read') return { requests: logical };
+  const actual =
+    live === null
+      ? null
+      : redactForDigest(
+          managedFields(withCleared(desired, live.change), live.change.normalized, item.declaration.fields),
+        );
+  if (change === 'none') return { urn, present, fields: live?.asRecorded ? redactForDigest(live.asRecorded) : actual };
+  return {
+    urn,
+    id: live?.id ?? null,
+    present,
+    state: live?.state ?? null,
+    desired: redactForDigest(displayObject(desired)),
+    actual,
+    requests: redactForDigest(logical),
+    ...(kind === 'delete' || change === 'adopt' ? { etag: live?.etag ?? null } : {}),
+  };
+}

@@ -1,0 +1,61 @@
+import { isSensitiveKey } from '../../core/secrets/redaction.ts';
+import {
+  display,
+  isJsonObject,
+  isKnown,
+  isUnknown,
+  type Json,
+  knownAfterApply,
+  referencesIn,
+  type Value,
+} from '../../core/values/value.ts';
+import type { PlanRun } from '../planner.ts';
+import { followPath } from '../prepare/references.ts';
+import { writtenFields } from './references.ts';
+import { hashForDigest } from './values.ts';
+
+/** Each "(known after apply: ...)" text of a step with the value that it has by now, longest text first. */
+type LateValues = readonly (readonly [placeholder: string, value: Json])[];
+
+export function lateValues({ steps }: PlanRun, address: string): LateValues {
+  const run = steps.get(address);
+  if (run === undefined) return [];
+  const declared = run.item.declaration.desired;
+  const references = referencesIn([declared, writtenFields(run.item)]).flatMap((ref) => {
+    const value = followPath(steps.get(ref.address)?.result.data ?? null, ref.path);
+    return value === undefined ? [] : [[knownAfterApply(ref), value] as const];
+  });
+  return [...resolvedFields(declared, run.desired), ...references].sort(([a], [b]) => b.length - a.length);
+}
+
+function resolvedFields(declared: Value, now: Value | undefined): LateValues {
+  if (now === undefined) return [];
+  if (isUnknown(declared)) return isKnown(now) ? [[String(display(declared)), now]] : [];
+  if (Array.isArray(declared) && Array.isArray(now))
+    return declared.flatMap((item: Value, index) => resolvedFields(item, now[index]));
+  if (!isJsonObject(declared) || !isJsonObject(now)) return [];
+  return Object.entries(declared).flatMap(([key, item]) => [
+    ...resolvedFields(item, now[key]),
+    ...resolvedHash(key, item, now[key]),
+  ]);
+}
+
+/** A digest has a hash for a field such as `secretKeyRef`, so the hash is the placeholder. */
+function resolvedHash(key: string, declared: Value, now: Value = null): LateValues {
+  return isSensitiveKey(key) && !isKnown(declared)
+    ? [[hashForDigest(display(declared)), hashForDigest(display(now))]]
+    : [];
+}
+
+export function fillIn(value: Json, late: LateValues): Json {
+  if (Array.isArray(value)) return value.map((item: Json) => fillIn(item, late));
+  if (isJsonObject(value))
+    return Object.fromEntries(Object.entries(value).map(([key, item]) => [key, fillIn(item, late)]));
+  if (typeof value !== 'string') return value;
+  let text = value;
+  for (const [placeholder, known] of late) {
+    if (text === placeholder) return known;
+    if (typeof known === 'string') text = text.replaceAll(placeholder, () => known);
+  }
+  return text;
+}

@@ -1,0 +1,33 @@
+import { closureOf } from '../../core/graph.ts';
+import type { Declaration } from '../../core/steps/resource.ts';
+
+// A dependency is firm or soft. A circle of firm ones is an error. A soft one gives way to avoid a circle.
+
+interface Dependant {
+  readonly declaration: Declaration;
+  readonly dependsOn: readonly string[];
+  readonly after: readonly string[];
+  readonly soft?: readonly string[];
+}
+
+/** Adds soft dependencies among these steps. One that would close a circle is left out. */
+export function withSoftDependencies<T extends Dependant>(
+  items: readonly T[],
+  wantedBy: (item: T) => readonly string[] = ({ declaration }) => declaration.softDependsOn ?? [],
+): readonly T[] {
+  if (items.every((item) => wantedBy(item).length === 0)) return items;
+  const edges = new Map(items.map((item) => [item.declaration.address, [...item.dependsOn, ...item.after]]));
+  return items.map((item) => {
+    const { address } = item.declaration;
+    const isNew = (other: string) => edges.has(other) && !item.dependsOn.includes(other);
+    const added = [...new Set(wantedBy(item))].filter((one) => isNew(one) && !closureOf([one], edges).has(address));
+    if (added.length === 0) return item;
+    edges.get(address)?.push(...added);
+    const soft = [...(item.soft ?? []), ...added];
+    return { ...item, dependsOn: [...item.dependsOn, ...added].sort(), soft };
+  });
+}
+
+export function firmDependencies({ dependsOn, soft }: Dependant): readonly string[] {
+  return soft === undefined ? dependsOn : dependsOn.filter((address) => !soft.includes(address));
+}

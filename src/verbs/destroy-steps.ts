@@ -1,0 +1,147 @@
+import { throwErrors } from '../core/diagnostics.ts';
+import { type Edges, reversed } from '../core/graph.ts';
+import type { ProviderFact } from '../core/log/facts.ts';
+import type { Owned } from '../core/log/fold.ts';
+import { hideLike } from '../core/secrets/secret-places.ts';
+import type { Hold, Skip } from '../core/steps/hold.ts';
+import type { ActionSpec, Declaration } from '../core/steps/resource.ts';
+import type { Step } from '../core/steps/step.ts';
+import { displayObject, isJsonObject, isKnown } from '../core/values/value.ts';
+import type { Containment } from '../ownership/containment.ts';
+import { isRenamable } from '../ownership/identity.ts';
+import {
+  type IntendedVerdict,
+  type Linked,
+  linkSteps,
+  nodeOf,
+  orderOf,
+  type PreparedStep,
+} from '../plan/prepare/link.ts';
+import type { Prepared } from '../plan/prepare/prepare.ts';
+import { firmDependencies, withSoftDependencies } from '../plan/prepare/soft-dependencies.ts';
+
+/** An ensure step, its resource in the log, and destroy's decision about it. */
+export interface Teardown {
+  readonly item: PreparedStep;
+  readonly urn: string | null;
+  readonly owned: Owned | null;
+  /** The fact that ended an earlier ownership. */
+  readonly tombstone: ProviderFact | null;
+  held: Hold | null;
+  /** How to release it, where `protect: false` would not. */
+  release?: string | undefined;
+  verdict: IntendedVerdict | null;
+}
+
+/** Keyed by step address. */
+export type Teardowns = ReadonlyMap<string, Teardown>;
+
+export function ownedOnes(all: Teardowns) {
+  return [...all.values()].filter((one): one is Teardown & { readonly owned: Owned } => one.owned !== null);
+}
+
+/** Mirrors ensure steps as delete steps under the same addresses, dependants first. */
+export function asDeleteSteps(base: Prepared, all: Teardowns, containment: Containment): Prepared {
+  const dependantsBy = (dependencies: (item: PreparedStep) => readonly string[]) =>
+    reversed(new Map([...base.steps].map(([address, item]) => [address, dependencies(item)])));
+  const firmDependants = dependantsBy(firmDependencies);
+  const allDependants = dependantsBy((item) => dependenciesThroughReads(item, base));
+  const mirrored = [...all.values()].map((one) => ({
+    ...one,
+    step: deleteStep(one, waitsFor(one, all, firmDependants)),
+  }));
+  const { items, diagnostics } = linkOwned(base, mirrored);
+  const addresses = new Set(all.keys());
+  const firm = mirrored.map((one): PreparedStep => {
+    const { item, step, urn, held, verdict } = one;
+    const linked = items.get(step.address)?.declaration;
+    const deletion = linked ?? unownedDeclaration(item, step);
+    const softDependsOn = [...waitsFor(one, all, allDependants), ...(linked?.softDependsOn ?? [])];
+    const declaration = { ...deletion, urn: urn ?? deletion.urn, softDependsOn };
+    const node = { ...nodeOf(step, linked, addresses), soft: [] };
+    return { ...item, ...node, spec: declaration.action, declaration, reconcile: null, held, verdict };
+  });
+  const logged = dependantsInLog(all, containment);
+  const deletes = withSoftDependencies(withSoftDependencies(firm), ({ step }) => logged.get(step.address) ?? []);
+  const left = [...base.steps.values()].filter(({ step }) => !all.has(step.address));
+  return {
+    ...base,
+    steps: new Map(deletes.map((item) => [item.step.address, item])),
+    order: orderOf(deletes),
+    skipped: [...base.skipped, ...left.map((item) => ({ step: item.step, why: skipReason(item) }))],
+    diagnostics: [...base.diagnostics, ...diagnostics],
+  };
+}
+
+/** A read has no delete step, so its users take over its dependencies. */
+function dependenciesThroughReads({ dependsOn }: PreparedStep, { steps }: Prepared): readonly string[] {
+  const all = new Set(dependsOn);
+  for (const address of all) {
+    const other = steps.get(address);
+    if (other?.spec.kind === 'read') for (const next of other.dependsOn) all.add(next);
+  }
+  return [...all];
+}
+
+/** By address. A step may name its container by an id, which only the log ties to the container's step. */
+function dependantsInLog(all: Teardowns, containment: Containment): Edges {
+  const going = ownedOnes(all).filter(({ verdict }) => verdict === null);
+  const addresses = new Map(going.map(({ owned, item }) => [owned.urn, item.step.address]));
+  const dependants = containment.dependantsAmong(going.map(({ owned }) => owned));
+  const stepsOf = (urns: readonly string[] = []) => urns.flatMap((urn) => addresses.get(urn) ?? []);
+  return new Map([...addresses].map(([urn, address]) => [address, stepsOf(dependants.get(urn))]));
+}
+
+/** A resource that is deleted with its container is linked alone. Otherwise the provider would order it first. */
+function linkOwned(base: Prepared, mirrored: readonly (Teardown & { readonly step: Step })[]): Linked {
+  const owned = mirrored.filter((one) => one.owned !== null);
+  const together = owned.flatMap(({ step, verdict }) => (verdict?.kind === 'within' ? [] : [step]));
+  const alone = owned.flatMap(({ step, verdict }) => (verdict?.kind === 'within' ? [[step]] : []));
+  const linked = [together, ...alone].map((steps) => linkSteps(base, steps));
+  // Format warnings were reported for the ensure steps already.
+  const diagnostics = linked.flatMap((one) => one.diagnostics).filter(({ code }) => code !== 'FORMAT_WARNING');
+  throwErrors(diagnostics);
+  return { items: new Map(linked.flatMap(({ items }) => [...items])), diagnostics };
+}
+
+/** A deletion waits for its dependants, and for the dependants of the contents that it takes along. */
+function waitsFor({ item, verdict }: Teardown, all: Teardowns, dependants: Edges): readonly string[] {
+  if (verdict?.kind === 'within') return [verdict.container];
+  const first = new Set<string>();
+  const together = new Set([item.step.address]);
+  for (const address of together)
+    for (const dependant of (dependants.get(address) ?? []).filter((other) => all.has(other)))
+      (all.get(dependant)?.verdict?.kind === 'within' ? together : first).add(dependant);
+  return [...first];
+}
+
+function deleteStep(one: Teardown, dependsOn: readonly string[]): Step {
+  const { step } = one.item;
+  const { action, input } = removalOf(one) ?? step;
+  return { ...step, action, input, dependsOn, reconcile: null, dryRun: null, confirm: null, knownDesired: null };
+}
+
+/** A resource with a pending rename is deleted under its recorded name; a mere alias is spelt as the playbook has it. */
+function removalOf({ item: { catalogue, spec, declaration }, urn, owned, tombstone }: Teardown) {
+  if (urn === null) return null;
+  const declared = displayObject(declaration.desired);
+  const recorded = hideLike(owned?.lastDesired ?? tombstone?.desired ?? declared, [declared]);
+  if (owned === null || owned.urn === urn || isRenamable(declaration) || !isJsonObject(recorded))
+    return catalogue.removalOf(spec.resourceType, owned?.urn ?? urn, recorded);
+  const identity = Object.entries(declaration.desired).filter(
+    ([field, value]) => declaration.fields[field] === 'identity' && isKnown(value),
+  );
+  return catalogue.removalOf(spec.resourceType, urn, { ...recorded, ...displayObject(Object.fromEntries(identity)) });
+}
+
+/** An unowned resource is only read, so its declaration stays as the playbook has it. */
+function unownedDeclaration({ catalogue, declaration, spec }: PreparedStep, step: Step): Declaration {
+  const removal = catalogue.findAction(step.action, null);
+  const action: ActionSpec = removal?.kind === 'delete' ? removal : { ...spec, kind: 'delete', converge: 'destroy' };
+  return { ...declaration, action, dependsOn: [] };
+}
+
+function skipReason({ spec, held }: PreparedStep): Skip {
+  if (spec.kind !== 'ensure') return { reason: 'not_destroyable' };
+  return held === null ? { reason: 'with_container' } : { reason: 'held', hold: held };
+}
