@@ -1,4 +1,5 @@
 import { type Diagnostic, diagnostic } from '../core/diagnostics.ts';
+import { uncomparedPlaces } from '../core/documents/gaps.ts';
 import { placeText, redactedPlaces } from '../core/secrets/secret.ts';
 import { hideLike } from '../core/secrets/secret-places.ts';
 import { placedSecrets } from '../core/secrets/secret-sources.ts';
@@ -22,7 +23,7 @@ export function withSecretsOf(step: Step | undefined, fromFact: Declaration): De
 /** Names the secrets of an owned resource about which its verdict says nothing. */
 export function uncomparedSecrets(urn: string, desired: Json, seen: Observation): readonly Diagnostic[] {
   if (seen.kind !== 'present') return [];
-  const places = redactedPlaces(desired).filter((keys) => !seen.comparedSecrets?.includes(keys.join('.')));
+  const places = uncomparedPlaces(desired, seen);
   if (places.length === 0) return [];
   const detail = `These secrets were not compared: ${places.map((keys) => placeText(desired, keys)).join(', ')}.`;
   return [diagnostic('SECRET_NOT_COMPARED', detail, { urn })];

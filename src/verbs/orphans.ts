@@ -1,5 +1,6 @@
 import { advice, infra } from '../core/advice.ts';
 import { type Diagnostic, DiagnosticError, diagnostic, throwErrors } from '../core/diagnostics.ts';
+import { gapsOf } from '../core/documents/gaps.ts';
 import { FORMAT_VERSION } from '../core/documents/plan.ts';
 import type { FoundGrants, OrphansReport } from '../core/documents/reports.ts';
 import { forStack, type Owned, type OwnershipModel, type StackConflict, stackConflicts } from '../core/log/fold.ts';
@@ -21,7 +22,7 @@ import { type DeclaredResource, declaredResources } from '../plan/decide/live-st
 import { logGapIn } from '../plan/deletion/deletion-guards.ts';
 import { isOutdated, type OutdatedUser } from '../plan/deletion/former-users.ts';
 import type { CleanUpRequest } from './clean-up.ts';
-import { type ReportRequest, refuseUnknown, reportEntry, stackNotice } from './owned.ts';
+import { logGaps, type ReportRequest, refuseUnknown, reportEntry, stackNotice } from './owned.ts';
 
 export interface OrphansRequest extends ReportRequest {
   readonly stack: string;
@@ -83,6 +84,7 @@ export async function findOrphans(request: OrphansRequest): Promise<FoundOrphans
     conflicts: conflictsOf(state.marks ?? new Map(), aliases, stack),
     aliases: aliases.map((group) => aliasEntry(ownership, group)),
     grants: found?.grants ?? [],
+    gaps: [...gapsOf({ unselected_resources: all.length - orphans.length }), ...logGaps(state)],
     diagnostics: [...state.diagnostics, ...notice, ...(found?.diagnostics ?? [])],
   };
   const undeclared = new Set(detectOrphans(ownership, declared));

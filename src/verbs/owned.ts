@@ -1,5 +1,6 @@
 import { advice, infra } from '../core/advice.ts';
 import { type Diagnostic, diagnostic, throwErrors } from '../core/diagnostics.ts';
+import { type Gap, gapsOf } from '../core/documents/gaps.ts';
 import { FORMAT_VERSION } from '../core/documents/plan.ts';
 import type { OrphanEntry, OwnedReport } from '../core/documents/reports.ts';
 import { forStack, type Owned, type OwnershipModel, stacksOf } from '../core/log/fold.ts';
@@ -73,6 +74,12 @@ export function stackNotice(model: OwnershipModel, stack: string | null): readon
   if (stack === null || stacks.length === 0 || wasKnown || stacks.includes(stack)) return [];
   const detail = `nothing in the log is owned by stack ${JSON.stringify(stack)}. These stacks own something: ${stacks.join(', ')}.`;
   return [diagnostic('UNKNOWN_STACK', detail)];
+}
+
+/** The part of the log that a report could not go by. */
+export function logGaps({ model, targets, diagnostics }: LogState): readonly Gap[] {
+  const isEmpty = targets.length + model.owned.size + model.tombstones.size === 0;
+  return gapsOf({ no_log: Number(isEmpty), unread_log: Number(diagnostics.some(({ hidesFacts }) => hidesFacts)) });
 }
 
 /** A mistyped `--target` would otherwise give an empty report, which reads as "all is well". */

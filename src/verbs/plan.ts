@@ -1,13 +1,16 @@
 import { infra } from '../core/advice.ts';
 import { type Diagnostic, diagnostic, throwErrors } from '../core/diagnostics.ts';
+import { type Gap, gapsOf, uncomparedPlaces } from '../core/documents/gaps.ts';
 import type { Plan, PlanVerb } from '../core/documents/plan.ts';
+import { displayObject } from '../core/values/value.ts';
 import type { OpenIntent } from '../eventlog/event-log.ts';
 import { isNameOf } from '../ownership/selection.ts';
 import { blockUnresolved, type Planning, startPlanning } from '../plan/context.ts';
 import { orderByFreedNames } from '../plan/deletion/obstacles.ts';
 import { type PlanRun, runPlan } from '../plan/planner.ts';
 import type { EnginePorts, PlanRequest, PlanResult } from '../plan/ports.ts';
-import { checkFiles, prepare, unknownTargets } from '../plan/prepare/prepare.ts';
+import { checkFiles, isConverging, prepare, unknownTargets } from '../plan/prepare/prepare.ts';
+import type { StepRun } from '../plan/step-run.ts';
 import { intendAdopt } from './adopt.ts';
 import { intendDestroy } from './destroy.ts';
 
@@ -56,7 +59,20 @@ export async function planVerb(base: Planning, verb: PlanVerb): Promise<PlanRun>
   const planning = verb === 'destroy' ? await intendDestroy(base) : base;
   const intended = verb === 'adopt' ? intendAdopt(base.prepared) : planning.prepared;
   const prepared = orderByFreedNames(blockUnresolved(intended, base), planning.ownership.model);
-  return await runPlan({ ...planning, prepared }, verb);
+  const planned = await runPlan({ ...planning, prepared }, verb);
+  return { ...planned, plan: { ...planned.plan, gaps: gapsOfPlan(base, [...planned.steps.values()]) } };
+}
+
+function gapsOfPlan({ prepared, logGap }: Planning, runs: readonly StepRun[]): readonly Gap[] {
+  const secretsOf = ({ kind, change, desired, live }: StepRun) =>
+    kind === 'ensure' && change === 'none' && live !== null ? uncomparedPlaces(displayObject(desired), live) : [];
+  const isUnread = ({ change, observation }: StepRun) => change === 'unknown' || observation?.kind === 'unreadable';
+  return gapsOf({
+    unselected_steps: prepared.skipped.filter(({ why }) => why.reason === 'unselected').length,
+    secrets: isConverging(prepared) ? runs.flatMap(secretsOf).length : 0,
+    unread: runs.filter(isUnread).length,
+    unread_log: Number(logGap !== null),
+  });
 }
 
 /** A target may name a step that has left the playbook, so this check needs the log. */

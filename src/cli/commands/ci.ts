@@ -1,6 +1,6 @@
 import { setTimeout as pause } from 'node:timers/promises';
 import { failure } from '../../core/diagnostics.ts';
-import { listAt, mapAt } from '../../core/values/value.ts';
+import { listAt, mapAt, objectOf, textAt } from '../../core/values/value.ts';
 import { trackDrift } from '../../forge/drift-issue.ts';
 import type { Clock, Forge } from '../../forge/forge.ts';
 import { openGithub } from '../../forge/github.ts';
@@ -10,6 +10,7 @@ import { HttpClient } from '../../http/client.ts';
 import { readProxy } from '../../http/proxy.ts';
 import { EXIT, type ExitCode } from '../../library/exit-codes.ts';
 import { reworded } from '../../library/flags.ts';
+import { withGapTexts } from '../../views/model/all-clear.ts';
 import { count } from '../../views/text.ts';
 import { runVerb, type VerbResult } from '../ci/run-verb.ts';
 import type { CommandSpec, Invocation } from '../command.ts';
@@ -106,7 +107,9 @@ async function drift(job: Job): Promise<ExitCode> {
   if (!isComplete(code)) return code;
   if (listAt(json, 'resources').length === 0)
     throw failure('USAGE', 'The drift check found no resource to compare.', "give --stack the playbook's own stack");
-  job.host.stderr.write(`${await trackDrift(job.forge, job.name, code === EXIT.pending ? markdown : null)}\n`);
+  const done = await trackDrift(job.forge, job.name, code === EXIT.pending ? markdown : null);
+  const gaps = listAt(json, 'not_checked').map((gap) => textAt(objectOf(gap), 'text'));
+  job.host.stderr.write(`${withGapTexts(done, gaps)}\n`);
   return EXIT.done;
 }
 

@@ -3,6 +3,7 @@
 import * as z from 'zod/mini';
 import { DANGER_KINDS } from '../../core/changes/dangers.ts';
 import type { StreamEvent } from '../../core/documents/events.ts';
+import { GAP_REASONS } from '../../core/documents/gaps.ts';
 import { CHANGES, FORMAT_VERSION, OUTCOMES, type PlanStep, SUMMARY_KEYS, VERDICTS } from '../../core/documents/plan.ts';
 import type { ProviderFact } from '../../core/log/facts.ts';
 
@@ -132,6 +133,7 @@ const appliedStep = named('appliedStep', { ...STEP_KEYS, ...OUTCOME_KEYS });
 
 const RESOURCE_KEYS = { urn: text, stack: text, resource_type: text, last_desired: json, protected: z.boolean() };
 const undeclared = listOf({ ...RESOURCE_KEYS, step: maybeText, playbook: maybeText });
+const notChecked = listOf({ reason: z.enum(GAP_REASONS), count, text });
 const playbook = z.object({ path: text, name: text, sha256: text });
 const planSummary = countsOf([...SUMMARY_KEYS, 'undeclared']);
 
@@ -149,6 +151,7 @@ const PLAN_KEYS = {
   batches: listOf({ request: text, addresses: texts }),
   undeclared,
   outputs: z.optional(object),
+  not_checked: z.optional(notChecked),
   replay: z.optional(z.object({ file: text, recorded_at: text })),
 };
 
@@ -273,10 +276,12 @@ const REPORTS: Record<string, Shape> = {
     stack: maybeText,
     resources: z.array(drifted),
     summary: countsOf([...VERDICTS, 'ignored', 'undeclared']),
+    not_checked: z.optional(notChecked),
     undeclared,
     grants: z.optional(z.array(grant)),
   },
   orphans: {
+    not_checked: z.optional(notChecked),
     target: text,
     stack: maybeText,
     orphans: z.array(orphan),

@@ -1,4 +1,5 @@
-import type { Diagnostic } from '../diagnostics.ts';
+import { redactedPlaces } from '../secrets/secret.ts';
+import type { Json } from '../values/value.ts';
 
 /** The reasons for which a run leaves something unchecked. views/model/all-clear.ts has their words. */
 export const GAP_REASONS = [
@@ -6,6 +7,9 @@ export const GAP_REASONS = [
   'unselected_resources',
   'secrets',
   'unread',
+  'unread_policies',
+  'unread_assets',
+  'not_searched',
   'no_log',
   'unread_log',
   'skipped_checks',
@@ -16,6 +20,8 @@ export type GapReason = (typeof GAP_REASONS)[number];
 export interface Gap {
   readonly reason: GapReason;
   readonly count: number;
+  /** The kinds or scopes, where people need their names. */
+  readonly names?: readonly string[];
 }
 
 /** The gaps whose count is not zero. */
@@ -23,7 +29,10 @@ export function gapsOf(counts: Readonly<Partial<Record<GapReason, number>>>): re
   return GAP_REASONS.flatMap((reason) => (counts[reason] ? [{ reason, count: counts[reason] }] : []));
 }
 
-/** `diagnostics` are those of the log's read. */
-export function logGaps(diagnostics: readonly Diagnostic[]): readonly Gap[] {
-  return gapsOf({ unread_log: Number(diagnostics.some(({ hidesFacts }) => hidesFacts)) });
+/** The places of the declared secrets that a read did not compare. */
+export function uncomparedPlaces(
+  desired: Json,
+  { comparedSecrets = [] }: { readonly comparedSecrets?: readonly string[] | undefined },
+) {
+  return redactedPlaces(desired).filter((keys) => !comparedSecrets.includes(keys.join('.')));
 }

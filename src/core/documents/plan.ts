@@ -6,6 +6,7 @@ import type { Hold } from '../steps/hold.ts';
 import type { PlannedRequest, Words, WriteChange } from '../steps/resource.ts';
 import type { Reconcile } from '../steps/step.ts';
 import type { Json, JsonObject } from '../values/value.ts';
+import type { Gap } from './gaps.ts';
 
 /** The contract's JSON keys are snake_case; a Plan carries them as they are printed. */
 export const FORMAT_VERSION = '1.0';
@@ -176,6 +177,8 @@ export interface Plan {
   readonly batches: readonly PlannedBatch[];
   /** Missing in the stored plans of earlier versions. */
   readonly outputs?: JsonObject;
+  /** Also missing in those. */
+  readonly gaps?: readonly Gap[];
   /** The recording that answered the plan's reads. */
   readonly replay?: { readonly file: string; readonly recorded_at: string; readonly target: string } | undefined;
   /** About the whole run. Each step has its own diagnostics. */

@@ -5,6 +5,7 @@ import type { Diagnostic, SourcePosition } from '../diagnostics.ts';
 import type { ExecutionId, ProviderFact } from '../log/facts.ts';
 import type { WriteChange } from '../steps/resource.ts';
 import type { ExactJson, Json, JsonObject } from '../values/value.ts';
+import { type Gap, gapsOf } from './gaps.ts';
 import type { FORMAT_VERSION, PlanStep, UndeclaredEntry, Verdict } from './plan.ts';
 import type { Authored, UnmanagedReport } from './watching.ts';
 
@@ -41,6 +42,8 @@ export interface DriftReport {
   readonly resources: readonly DriftEntry[];
   readonly undeclared: readonly UndeclaredEntry[];
   readonly summary: DriftSummary;
+  /** Those of the comparison. `driftGaps` has all. */
+  readonly gaps?: readonly Gap[];
   /** Only under `--grants`. */
   readonly grants?: readonly UncoveredGrant[] | undefined;
   readonly diagnostics: readonly Diagnostic[];
@@ -85,6 +88,8 @@ export interface FoundGrants {
 export interface OrphansReport {
   readonly format_version: typeof FORMAT_VERSION;
   readonly command: 'orphans';
+  /** Those of the log and the selection. `orphansGaps` has all. */
+  readonly gaps?: readonly Gap[];
   readonly target: string;
   readonly stack: string;
   readonly orphans: readonly OrphanEntry[];
@@ -95,6 +100,22 @@ export interface OrphansReport {
   /** Only under `--unmanaged`. */
   readonly unmanaged?: UnmanagedReport | undefined;
   readonly diagnostics: readonly Diagnostic[];
+}
+
+export function driftGaps({ gaps = [], summary, diagnostics }: DriftReport): readonly Gap[] {
+  const unread_policies = diagnostics.filter(({ code }) => code === 'GRANTS_UNCHECKED').length;
+  return [...gaps, ...gapsOf({ unread: summary.unchecked, unread_policies })];
+}
+
+/** An error in a report that was made all the same is about a policy. */
+export function orphansGaps({ gaps = [], unmanaged, diagnostics }: OrphansReport): readonly Gap[] {
+  const unread_policies = diagnostics.filter(
+    ({ code, severity }) => code === 'GRANTS_UNCHECKED' || severity === 'error',
+  ).length;
+  const names = unmanaged?.notSearched ?? [];
+  const unread_assets = Number(diagnostics.some(({ code }) => code === 'PARTIAL_SEARCH'));
+  const unsearched = gapsOf({ not_searched: names.length }).map((gap) => ({ ...gap, names }));
+  return [...gaps, ...gapsOf({ unread_policies, unread_assets }), ...unsearched];
 }
 
 export interface OwnedEntry extends OrphanEntry {

@@ -1,5 +1,6 @@
 import type { FieldDetails } from '../../core/changes/change.ts';
 import { dangerNames } from '../../core/changes/dangers.ts';
+import type { Gap } from '../../core/documents/gaps.ts';
 import {
   type AppliedStep,
   type ApplyReport,
@@ -8,6 +9,7 @@ import {
   type PlanStep,
   SUMMARY_KEYS,
 } from '../../core/documents/plan.ts';
+import { gapText } from '../model/all-clear.ts';
 import { dangerWording } from '../model/dangers.ts';
 import { diagnosticDocument, envelope } from './diagnostic.ts';
 
@@ -74,6 +76,7 @@ export function planDocument(plan: Plan): object {
     ...sharedKeys(plan, planSummary(plan), plan.steps.map(stepDocument)),
     undeclared: plan.undeclared,
     outputs: plan.outputs ?? {},
+    ...notChecked(plan.gaps),
     ...(plan.replay && { replay: { file: plan.replay.file, recorded_at: plan.replay.recorded_at } }),
   };
 }
@@ -89,7 +92,12 @@ export function applyDocument(report: ApplyReport): object {
     head,
     undeclared,
     outputs,
+    ...notChecked(report.gaps),
   };
+}
+
+export function notChecked(gaps: readonly Gap[] = []): object {
+  return { not_checked: gaps.map((gap) => ({ reason: gap.reason, count: gap.count, text: gapText(gap) })) };
 }
 
 function sharedKeys(plan: Plan | ApplyReport, summary: object, steps: readonly object[]): object {

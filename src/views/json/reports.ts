@@ -1,24 +1,26 @@
 import type { Diagnostic } from '../../core/diagnostics.ts';
 import type { Inventory, ProviderResource } from '../../core/documents/inventory.ts';
-import type {
-  DoctorReport,
-  DriftEntry,
-  DriftReport,
-  GraphReport,
-  HistoryEntry,
-  OrphanEntry,
-  OrphansReport,
-  OwnedEntry,
-  OwnedReport,
-  RecoverEntry,
-  RecoverReport,
-  UncoveredGrant,
+import {
+  type DoctorReport,
+  type DriftEntry,
+  type DriftReport,
+  driftGaps,
+  type GraphReport,
+  type HistoryEntry,
+  type OrphanEntry,
+  type OrphansReport,
+  type OwnedEntry,
+  type OwnedReport,
+  orphansGaps,
+  type RecoverEntry,
+  type RecoverReport,
+  type UncoveredGrant,
 } from '../../core/documents/reports.ts';
 import type { Authored, UnmanagedEntry, UnmanagedReport } from '../../core/documents/watching.ts';
 import type { Forgotten } from '../model/forget.ts';
 import type { VerifyReport } from '../model/log.ts';
 import { envelope } from './diagnostic.ts';
-import { fieldDetails } from './plan.ts';
+import { fieldDetails, notChecked } from './plan.ts';
 
 // The JSON of verbs without a plan. Each key is named here, so that no internal field is printed and the order stays.
 
@@ -32,6 +34,7 @@ export function driftDocument(report: DriftReport): object {
     ...envelope('drift', { target, stack, resources, summary }, diagnostics),
     undeclared,
     ...(report.grants && { grants: report.grants.map(grantDocument) }),
+    ...notChecked(driftGaps(report)),
   };
 }
 
@@ -74,13 +77,15 @@ function unmanagedKeys({ resources, managed, leftOut, notSearched }: UnmanagedRe
   return { unmanaged: resources.map(unmanagedDocument), managed, left_out, not_searched: notSearched };
 }
 
-export function orphansDocument({ target, stack, diagnostics, ...report }: OrphansReport): object {
+export function orphansDocument(report: OrphansReport): object {
+  const { target, stack, diagnostics } = report;
   const orphans = report.orphans.map(orphanDocument);
   const conflicts = report.conflicts.map(({ urn, stacks }) => ({ urn, stacks }));
   const aliases = report.aliases.map(({ resource_id, urns }) => ({ resource_id, urns }));
   const grants = report.grants.map(grantDocument);
   const searched = report.unmanaged && unmanagedKeys(report.unmanaged);
-  return envelope('orphans', { target, stack, orphans, conflicts, aliases, grants, ...searched }, diagnostics);
+  const keys = { target, stack, orphans, conflicts, aliases, grants, ...searched };
+  return { ...envelope('orphans', keys, diagnostics), ...notChecked(orphansGaps(report)) };
 }
 
 function orphanDocument(entry: OrphanEntry): object {

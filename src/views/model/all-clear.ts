@@ -1,18 +1,21 @@
 import type { Gap, GapReason } from '../../core/documents/gaps.ts';
-import { count } from '../text.ts';
+import { count, escapeText } from '../text.ts';
 
 /** Each completes "Not checked: ...". */
-const WORDS: Readonly<Record<GapReason, (number: number) => string>> = {
+const WORDS: Readonly<Record<GapReason, (number: number, names: string) => string>> = {
   unselected_steps: (number) => `${count(number, 'step')} that --target or --exclude left out`,
   unselected_resources: (number) => `${count(number, 'resource')} that --target or --exclude left out`,
   secrets: (number) => `${count(number, 'secret')} that can't be compared (a new revision sends a secret again)`,
   unread: (number) => `${count(number, 'resource')} that could not be read`,
-  no_log: () => 'anything that was applied, because there is no event log',
+  unread_policies: (number) => `the grants of ${count(number, 'resource')} whose policy could not be read`,
+  unread_assets: () => 'the resources that the search could not read',
+  not_searched: (_, names) => `what was not searched: ${names}`,
+  no_log: () => 'anything that was applied, because there is no event log or it is empty',
   unread_log: () => 'the part of the event log that could not be read',
   skipped_checks: (number) => count(number, 'skipped check'),
 };
 
-interface Verdict {
+export interface Verdict {
   /** The all-clear, for a run without gaps. */
   readonly whole: string;
   /** For a run with gaps. It claims nothing about the whole. */
@@ -22,10 +25,14 @@ interface Verdict {
 /** The line of a verdict, in every verb and format. A plain text stays the same with gaps, and is followed by them. */
 export function verdictLine(verdict: Verdict | string, gaps: readonly Gap[] = []): string {
   const { whole, partial } = typeof verdict === 'string' ? { whole: verdict, partial: verdict } : verdict;
-  if (gaps.length === 0) return whole;
-  return `${partial} Not checked: ${gaps.map(gapText).join(', and ')}.`.trim();
+  return withGapTexts(gaps.length === 0 ? whole : partial, gaps.map(gapText));
 }
 
-export function gapText({ reason, count: number }: Gap): string {
-  return WORDS[reason](number);
+/** For a caller that has the gaps from a verb's JSON. */
+export function withGapTexts(line: string, texts: readonly string[]): string {
+  return texts.length === 0 ? line : `${line} Not checked: ${texts.join(', and ')}.`;
+}
+
+export function gapText({ reason, count: number, names = [] }: Gap): string {
+  return WORDS[reason](number, escapeText(names.join(', ')));
 }

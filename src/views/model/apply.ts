@@ -1,6 +1,7 @@
 import type { AppliedStep, ApplyReport, Outcome } from '../../core/documents/plan.ts';
 import { isJsonObject } from '../../core/values/value.ts';
 import { count, escapeText, nonZero } from '../text.ts';
+import { verdictLine } from './all-clear.ts';
 import { stepDangerLines } from './dangers.ts';
 import { doneWords, isAbsentAdoption, isNotStarted, type OutcomeClass, outcomeClass } from './outcome.ts';
 import { outputsSection } from './outputs.ts';
@@ -53,7 +54,7 @@ export function applyView(report: ApplyReport, options: ApplyOptions): View {
     ],
     resources: () => [...steps.map(stepResource), ...undeclaredResources(report)],
     diagnostics: report.diagnostics,
-    summary: resultLine(report),
+    summary: verdictLine(resultLine(report), report.gaps),
     closing: [
       ...preflightSummary(report.steps),
       ...(report.head === null ? [] : [`Log head: ${escapeText(report.head)}`]),

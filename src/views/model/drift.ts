@@ -1,7 +1,8 @@
 import type { Verdict } from '../../core/documents/plan.ts';
-import { type DriftEntry, type DriftReport, hasDrift } from '../../core/documents/reports.ts';
+import { type DriftEntry, type DriftReport, driftGaps, hasDrift } from '../../core/documents/reports.ts';
 import { groupBy } from '../../core/graph.ts';
-import { count, escapeText, nonZero } from '../text.ts';
+import { escapeText, nonZero } from '../text.ts';
+import { verdictLine } from './all-clear.ts';
 import { authorTexts } from './authors.ts';
 import { driftDangerLines } from './dangers.ts';
 import { diffTexts, spellingCount, spellingTexts } from './diff.ts';
@@ -30,9 +31,7 @@ export function driftView(report: DriftReport, { verbose }: Detail, now = 0): Vi
     list(title, ink, groups.get(group)?.map((item) => resourceEntry(item, report, { verbose, now })) ?? []),
   );
   const stack = report.stack === null ? null : escapeText(report.stack);
-  const verdict = hasDrift(report) ? 'Drift' : 'No drift';
-  const { unchecked } = report.summary;
-  const isEmpty = report.resources.length === 0;
+  const verdict = verdictOf(report);
   return view({
     title: `Drift${stack === null ? '' : ` of stack ${stack}`} on ${targetWords(report.target)}`,
     headline: stack === null ? [verdict] : [`${verdict} in stack `, { code: stack }],
@@ -40,12 +39,21 @@ export function driftView(report: DriftReport, { verbose }: Detail, now = 0): Vi
     sections: [grantsSection(report.grants ?? [], now), ...lists, undeclaredSection(report)],
     resources: () => report.resources.map(({ urn, desired }) => urnResource(urn, desired)),
     diagnostics: report.diagnostics,
-    summary: isEmpty ? 'Nothing is owned here, so there is nothing to compare.' : `${verdict}: ${driftCounts(report)}.`,
-    closing: [
-      ...(unchecked === 0 ? [] : [`${count(unchecked, 'resource')} could not be checked.`]),
-      ...spellingCount(report.resources),
-    ],
+    summary: verdictLine(summaryOf(report), driftGaps(report)),
+    closing: [...spellingCount(report.resources)],
   });
+}
+
+function verdictOf(report: DriftReport): string {
+  if (hasDrift(report)) return 'Drift';
+  if (report.resources.length === 0) return 'Nothing compared';
+  return driftGaps(report).length === 0 ? 'No drift' : 'Partly checked';
+}
+
+function summaryOf(report: DriftReport): string {
+  if (report.resources.length > 0) return `${verdictOf(report)}: ${driftCounts(report)}.`;
+  const isLeftOut = report.gaps?.some(({ reason }) => reason === 'unselected_resources');
+  return isLeftOut ? 'Nothing was compared.' : 'Nothing is owned here, so there is nothing to compare.';
 }
 
 function groupOf({ ignored, drift }: DriftEntry): Group {

@@ -1,6 +1,6 @@
-import { hasErrors, isError } from '../../core/diagnostics.ts';
-import type { OrphanEntry, OrphansReport } from '../../core/documents/reports.ts';
+import { type OrphanEntry, type OrphansReport, orphansGaps } from '../../core/documents/reports.ts';
 import { count, escapeText } from '../text.ts';
+import { verdictLine } from './all-clear.ts';
 import { authorTexts } from './authors.ts';
 import { grantsSection } from './grants.ts';
 import { urnResource } from './resources.ts';
@@ -25,11 +25,7 @@ export function orphansView(
   const stack = escapeText(report.stack);
   return view({
     title: `Orphans of stack ${stack} on ${targetWords(report.target)}`,
-    headline: [
-      orphans.length === 0 ? orphanCount(report) : `Orphans (${orphans.length})`,
-      ' in stack ',
-      { code: stack },
-    ],
+    headline: [headlineOf(report), ' in stack ', { code: stack }],
     sections: [
       list(
         'Owned, and declared by no playbook',
@@ -43,7 +39,7 @@ export function orphansView(
     ],
     resources: () => orphans.map(({ urn, last_desired }) => urnResource(urn, last_desired)),
     diagnostics,
-    summary: summaryLine(report),
+    summary: verdictLine(summaryLine(report), orphansGaps(report)),
     closing: [
       ...(unmanaged === undefined ? [] : leftOutLines(unmanaged, verbose)),
       ...(removal === null ? [] : removalLines(removal)),
@@ -66,18 +62,23 @@ function aliasEntry({ resource_id, urns }: OrphansReport['aliases'][number]): En
   return entry(escapeText(resource_id), { status: 'doubtful', rule: 'several-names', details: urns.map(escapeText) });
 }
 
-function summaryLine({ orphans, conflicts, grants, unmanaged, diagnostics }: OrphansReport): string {
+function headlineOf(report: OrphansReport): string {
+  const { orphans, grants, unmanaged } = report;
+  if (orphans.length > 0) return `Orphans (${orphans.length})`;
+  if (unmanaged?.resources.length) return `Unmanaged resources (${unmanaged.resources.length})`;
+  return grants.length > 0 ? `Unrecorded grants (${grants.length})` : orphanCount(report);
+}
+
+function summaryLine(report: OrphansReport): string {
+  const { orphans, conflicts, grants, unmanaged } = report;
   const counts = [
-    orphanCount({ orphans, diagnostics }),
+    orphanCount(report),
     ...(conflicts.length === 0 ? [] : [count(conflicts.length, 'conflict')]),
     ...(grants.length === 0 ? [] : [`${count(grants.length, 'grant')} that the log does not record`]),
-    // A scope that could not be read may have more.
-    ...(hasErrors(diagnostics) ? [`${diagnostics.filter(isError).length} unchecked`] : []),
   ];
   const protectedOnes = orphans.filter((orphan) => orphan.protected).length;
   const kept = protectedOnes === 0 ? '' : `; ${protectedOnes} protected`;
-  const gaps = unmanaged?.notSearched.length ? `; not searched: ${escapeText(unmanaged.notSearched.join(', '))}` : '';
-  return `${counts.join(', ')}${kept}.${unmanaged === undefined ? '' : ` ${managedText(unmanaged)}${gaps}.`}`;
+  return `${counts.join(', ')}${kept}.${unmanaged === undefined ? '' : ` ${managedText(unmanaged)}.`}`;
 }
 
 function removalLines({ file, command, steps, kept }: WrittenRemoval): readonly Line[] {
@@ -91,7 +92,9 @@ function removalLines({ file, command, steps, kept }: WrittenRemoval): readonly 
   ];
 }
 
-function orphanCount({ orphans, diagnostics }: Pick<OrphansReport, 'orphans' | 'diagnostics'>): string {
+function orphanCount(report: OrphansReport): string {
+  const { orphans, diagnostics } = report;
   if (orphans.length > 0) return count(orphans.length, 'orphan');
-  return diagnostics.some(({ code }) => code === 'OTHER_TARGET') ? 'Nothing to check at this target' : 'No orphans';
+  if (diagnostics.some(({ code }) => code === 'OTHER_TARGET')) return 'Nothing to check at this target';
+  return orphansGaps(report).length === 0 ? 'No orphans' : 'Nothing orphaned among what was checked';
 }

@@ -2,6 +2,7 @@ import { faultOf, shortList } from '../../core/diagnostics.ts';
 import { hasChanges, isHeldChange, isPending, type Plan, type PlanStep } from '../../core/documents/plan.ts';
 import { reasonText } from '../../core/steps/hold.ts';
 import { count, escapeText, nonZero } from '../text.ts';
+import { type Verdict, verdictLine } from './all-clear.ts';
 import { stepDangerLines } from './dangers.ts';
 import { spellingCount } from './diff.ts';
 import { outputsSection } from './outputs.ts';
@@ -23,17 +24,20 @@ const WORDS = {
     title: 'Plan of',
     unchanged: 'already as declared',
     nothing: (path: string) => `Nothing to do: everything is as ${path} declares. No apply is needed.`,
+    partly: 'Nothing to do in what was checked.',
   },
   adopt: {
     title: 'Adoption of the resources in',
     unchanged: 'left as they are',
     nothing: (path: string) =>
       `Nothing to adopt: each resource in ${path} is either already owned as it is, or does not exist.`,
+    partly: 'Nothing to adopt in what was checked.',
   },
   destroy: {
     title: 'Destruction of the resources in',
     unchanged: 'already gone',
     nothing: (path: string) => `Nothing to destroy: the stack owns none of the resources in ${path}.`,
+    partly: 'Nothing to destroy in what was checked.',
   },
 };
 const confirmingVerb = ({ command }: Plan) => (command === 'plan' ? 'apply' : command);
@@ -51,7 +55,8 @@ export function planView(plan: Plan, options: PlanOptions): View {
     sections: [{ layout: 'steps', title: 'Steps', entries }, undeclaredSection(plan), outputsSection(plan.outputs)],
     resources: () => [...plan.steps.map(stepResource), ...undeclaredResources(plan)],
     diagnostics: plan.diagnostics,
-    summary: summaryLine(plan),
+    // A plan without changes has its gaps in the last line, and one without a digest explains them there.
+    summary: verdictLine(summaryLine(plan), hasChanges(plan) && plan.digest !== null ? plan.gaps : []),
     closing: [
       ...preflightSummary(plan.steps),
       ...batchLines(plan),
@@ -130,13 +135,13 @@ function batchLines(plan: Plan): readonly Line[] {
 /** The closing lines: the command that applies the plan, or why there is none. */
 function nextStepLines(plan: Plan, options: PlanOptions): readonly Line[] {
   if (plan.replay)
-    return [`No digest: this plan is replayed from ${escapeText(plan.replay.file)}, so it can't be applied.`];
-  if (!hasChanges(plan) && plan.undeclared.length > 0)
-    return ['An apply would leave the undeclared resources in place, and no step needs a change.'];
-  const doubts = nonZero(countDoubts(plan.steps)).join(', ');
-  if (!hasChanges(plan) && doubts !== '') return [`An apply would change nothing. See the warnings above: ${doubts}.`];
-  if (!hasChanges(plan))
-    return [heldDestroyLine(plan) ?? formerLine(plan) ?? wordsOf(plan).nothing(escapeText(playbookPaths(plan)))];
+    return [
+      verdictLine(
+        `No digest: this plan is replayed from ${escapeText(plan.replay.file)}, so it can't be applied.`,
+        plan.gaps,
+      ),
+    ];
+  if (!hasChanges(plan)) return [verdictLine(idleVerdict(plan), plan.gaps)];
   if (plan.digest === null) return noDigestLines(plan);
   const digest = `Digest: ${plan.digest}`;
   if (!plan.steps.some(isPending)) return [digest, ...idleLines(plan)];
@@ -144,6 +149,18 @@ function nextStepLines(plan: Plan, options: PlanOptions): readonly Line[] {
     plan.summary.blocked > 0 ? ['Blocked steps and their dependants are left out; the rest can be applied.'] : [];
   const command = `${options.applyCommand} --confirm ${plan.digest}`;
   return [digest, ...blocked, '', `To ${confirmingVerb(plan)} exactly this:`, { command }];
+}
+
+/** The verdict on a plan without changes. */
+function idleVerdict(plan: Plan): Verdict | string {
+  if (plan.undeclared.length > 0)
+    return 'An apply would leave the undeclared resources in place, and no step needs a change.';
+  const doubts = nonZero(countDoubts(plan.steps)).join(', ');
+  if (doubts !== '') return `An apply would change nothing. See the warnings above: ${doubts}.`;
+  const { nothing, partly } = wordsOf(plan);
+  return (
+    heldDestroyLine(plan) ?? formerLine(plan) ?? { whole: nothing(escapeText(playbookPaths(plan))), partial: partly }
+  );
 }
 
 function formerLine({ diagnostics }: Plan): string | null {

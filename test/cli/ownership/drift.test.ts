@@ -53,7 +53,9 @@ it('a resource that answers 403 is reported as unchecked, and the others are sti
   expectExit(found, 2);
   expect(found.document.summary).toMatchObject({ in_sync: 4, unchecked: 1, missing: 0 });
   expect(found.document.resources.find(({ drift: verdict }) => verdict === 'unchecked')?.why).toMatch(/./);
-  expect((await cloud.run(['drift', 'playbook.yaml'])).stdout).toContain('1 resource could not be checked');
+  expect((await cloud.run(['drift', 'playbook.yaml'])).stdout).toContain(
+    'Not checked: 1 resource that could not be read',
+  );
 });
 
 it('without any auth everything is unchecked, and nothing is missing', async () => {

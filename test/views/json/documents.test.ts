@@ -100,7 +100,7 @@ const differences = [{ address: 'a', field: 'f', then: 'x', now: 'y' }];
 const failure = JSON.parse(renderJson(failureDocument('apply', [trouble], differences)));
 
 test.each<readonly [string, object, readonly string[]]>([
-  ['plan', plan, [...HEAD, 'summary', 'steps', 'diagnostics', 'batches', 'undeclared', 'outputs']],
+  ['plan', plan, [...HEAD, 'summary', 'steps', 'diagnostics', 'batches', 'undeclared', 'outputs', 'not_checked']],
   ['plan.playbook', plan.playbook, ['path', 'name', 'sha256']],
   ['plan.summary', plan.summary, [...SUMMARY, 'undeclared']],
   ['plan.steps[]', plan.steps[0], STEP],
@@ -111,7 +111,18 @@ test.each<readonly [string, object, readonly string[]]>([
   [
     'apply',
     apply,
-    [...HEAD, 'summary', 'steps', 'diagnostics', 'batches', 'execution_id', 'head', 'undeclared', 'outputs'],
+    [
+      ...HEAD,
+      'summary',
+      'steps',
+      'diagnostics',
+      'batches',
+      'execution_id',
+      'head',
+      'undeclared',
+      'outputs',
+      'not_checked',
+    ],
   ],
   ['apply.summary', apply.summary, [...OUTCOMES, 'undeclared']],
   ['apply.steps[]', apply.steps[0], [...STEP, 'outcome', 'resource', 'provider_fact', 'operation', 'duration_ms']],
@@ -150,6 +161,7 @@ test('a plan round-trips through JSON', () => {
   const document = mixedPlan();
   expect(JSON.parse(renderJson(planDocument(document)))).toEqual({
     ...document,
+    not_checked: [],
     steps: document.steps.map(({ words: _words, dangers, ...step }) => ({
       ...step,
       ...(step.reconcile === 'adopt' && { import: true }),
