@@ -605,6 +605,11 @@ export interface Plan {
     playbook: string | null;
   }>;
   outputs: Record<string, unknown>;
+  not_checked?: Array<{
+    reason: 'unselected_steps' | 'unselected_resources' | 'secrets' | 'unread' | 'unread_policies' | 'unread_assets' | 'not_searched' | 'no_log' | 'unread_log' | 'skipped_checks';
+    count: number;
+    text: string;
+  }>;
   replay?: {
     file: string;
     recorded_at: string;
@@ -737,6 +742,11 @@ export interface ApplyReport {
     playbook: string | null;
   }>;
   outputs: Record<string, unknown>;
+  not_checked?: Array<{
+    reason: 'unselected_steps' | 'unselected_resources' | 'secrets' | 'unread' | 'unread_policies' | 'unread_assets' | 'not_searched' | 'no_log' | 'unread_log' | 'skipped_checks';
+    count: number;
+    text: string;
+  }>;
   replay?: {
     file: string;
     recorded_at: string;
@@ -902,6 +912,11 @@ export interface DriftReport {
     ignored: number;
     undeclared: number;
   };
+  not_checked?: Array<{
+    reason: 'unselected_steps' | 'unselected_resources' | 'secrets' | 'unread' | 'unread_policies' | 'unread_assets' | 'not_searched' | 'no_log' | 'unread_log' | 'skipped_checks';
+    count: number;
+    text: string;
+  }>;
   undeclared: Array<{
     urn: string;
     stack: string;
@@ -930,6 +945,11 @@ export interface OrphansReport {
   format_version: '1.0';
   command: 'orphans';
   diagnostics: Array<Diagnostic>;
+  not_checked?: Array<{
+    reason: 'unselected_steps' | 'unselected_resources' | 'secrets' | 'unread' | 'unread_policies' | 'unread_assets' | 'not_searched' | 'no_log' | 'unread_log' | 'skipped_checks';
+    count: number;
+    text: string;
+  }>;
   target: string;
   stack: string | null;
   orphans: Array<Orphan>;
