@@ -27,7 +27,9 @@ function compileThroughCache(loader: ModuleInternals, folder: string): void {
   loader._extensions['.js'] = (chunk, filename) => {
     const cachedData = dirname(filename) === folder ? stored(join(cache, `${basename(filename)}.bin`)) : null;
     if (cachedData === null) return load(chunk, filename);
-    const run = new Script(loader.wrap(readFileSync(filename, 'utf8')), { filename, cachedData }).runInThisContext();
+    // With an encoding, Node 20 reads a file in pieces of 8 KiB.
+    const source = readFileSync(filename).toString();
+    const run = new Script(loader.wrap(source), { filename, cachedData }).runInThisContext();
     return run.call(chunk.exports, chunk.exports, chunk.require.bind(chunk), chunk, filename, folder);
   };
 }
