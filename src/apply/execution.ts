@@ -15,6 +15,9 @@ import { firstOf, withTimeLimit } from './time-limit.ts';
 /** A write may rely on a read that is at most this old. */
 export const FRESH_MS = 5000;
 
+/** A run with fewer creates reads each new resource, which costs it less than a second. */
+const FEWEST_BULK_CREATES = 50;
+
 export function hasFailed(run: StepRun): boolean {
   return run.endedAs('blocked', 'failed', 'uncertain', 'pending', 'refused');
 }
@@ -43,6 +46,8 @@ export interface Execution extends ExecutionRequest {
   /** Stacks that will be rolled back, so that nothing new starts in them, with the reason. */
   readonly stoppedStacks: Map<string, Diagnostic>;
   readonly deletedUrns: Set<string>;
+  /** The addresses of the creates that no step waits for, if the run has many creates. */
+  readonly bulkCreates: ReadonlySet<string>;
   firstFailed: string | null;
   /** A session whose cached reads are younger than `FRESH_MS`. */
   readonly freshSession: Sessions;
@@ -78,6 +83,7 @@ export function startExecution(request: ExecutionRequest): Execution {
     recent: new RecentChanges(() => ports.clock.now(), request.log),
     stoppedStacks: new Map(),
     deletedUrns: new Set(),
+    bulkCreates: bulkCreatesOf([...request.steps.values()]),
     firstFailed: null,
     freshSession: (provider) => {
       const now = ports.clock.now();
@@ -85,6 +91,17 @@ export function startExecution(request: ExecutionRequest): Execution {
       return sessions(provider);
     },
   };
+}
+
+function bulkCreatesOf(runs: readonly StepRun[]): ReadonlySet<string> {
+  const creates = runs.filter(({ change, held }) => change === 'create' && held === null);
+  if (creates.length < FEWEST_BULK_CREATES) return new Set();
+  const awaited = new Set(runs.flatMap(({ item }) => [...item.dependsOn, ...item.after]));
+  return new Set(creates.map(({ address }) => address).filter((address) => !awaited.has(address)));
+}
+
+export function isAbsentByList({ observation }: StepRun): boolean {
+  return observation?.kind === 'absent' && observation.isListed === true;
 }
 
 export function finish(execution: Execution, run: StepRun, end: StepEnd): void {

@@ -9,7 +9,15 @@ import { factsWithoutWrite, ownFact } from '../plan/facts/step-facts.ts';
 import { checkGuardOffline } from '../plan/prepare/prepare.ts';
 import { type StepEnd, StepRun } from '../plan/step-run.ts';
 import type { ReadSession, Target } from '../providers/lifecycle-provider.ts';
-import { dependenciesOf, type Execution, ended, FRESH_MS, providerOf, waitingStep } from './execution.ts';
+import {
+  dependenciesOf,
+  type Execution,
+  ended,
+  FRESH_MS,
+  isAbsentByList,
+  providerOf,
+  waitingStep,
+} from './execution.ts';
 import { guardLatePlaces } from './guard.ts';
 
 // Reading during an apply: the last check before a write, and read steps that had to wait for one.
@@ -31,7 +39,8 @@ export async function refresh(execution: Execution, run: StepRun): Promise<StepE
   if (isFresh || isReadLater) run.desired = desired;
   else {
     const now = await observeAgain(execution, run, desired);
-    if (now.change === 'none') return await recordAlreadyDone(execution, run, now);
+    // A resource that a list hid may be older than the plan, so nobody has reviewed taking it.
+    if (now.change === 'none' && !isAbsentByList(run)) return await recordAlreadyDone(execution, run, now);
     if (now.observation?.kind === 'unreadable') return ended('failed', ...now.diagnostics);
     const difference = differenceFromPlan(execution, run, now);
     if (difference !== null) {

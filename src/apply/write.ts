@@ -11,6 +11,7 @@ import {
   failedWith,
   finish,
   hasFailed,
+  isAbsentByList,
   notStarted,
   providerOf,
   waitingStep,
@@ -187,6 +188,8 @@ function operationOf(execution: Execution, { run, nonce }: Omit<Intended, 'seque
     pendingOperation: resumed(run)?.operationName ?? null,
     // An exec step is read just before its write.
     freshDependencies: verb !== 'exec' && dependenciesOf(execution, run).some(wasWritten),
+    isAbsentByList: isAbsentByList(run),
+    isBulkCreate: execution.bulkCreates.has(run.address),
     allowSelfLockout: options.allowSelfLockout,
     allowUsedServices: options.allowUsedServices,
   };

@@ -49,6 +49,8 @@ export interface Target {
   readonly readsAlone?: boolean | undefined;
   /** All the declarations that the session is to read, in one shared array. Many in one parent are worth its list. */
   readonly peers?: readonly Declaration[] | undefined;
+  /** An apply would create the resource if it is absent, and nothing else follows from its absence. */
+  readonly createsIfAbsent?: boolean | undefined;
   /** The last desired state, if the log owns the resource. */
   readonly recorded?: Json | undefined;
   readonly history?: FieldHistory | undefined;
@@ -136,6 +138,10 @@ export interface WriteOperation extends ChangeContext, WaitingStep {
   readonly pendingOperation: string | null;
   /** This run changed a dependency, so the plan's read may be out of date. */
   readonly freshDependencies: boolean;
+  /** Only a list has shown that the resource of this create is absent, and a list may lag. */
+  readonly isAbsentByList?: boolean;
+  /** It is one of many creates, and no step waits for it. Its answer may then stand for the read after it. */
+  readonly isBulkCreate?: boolean;
   readonly allowSelfLockout: boolean;
 }
 

@@ -150,8 +150,13 @@ export type Observation =
       /** The field to change first, if the usual order would cause a collision. */
       readonly first?: string;
     }
-  /** `warnings` are about creating the resource. */
-  | { readonly kind: 'absent'; readonly warnings?: readonly Diagnostic[]; readonly uncreatable?: Diagnostic }
+  /** `warnings` are about creating the resource. `isListed`: only its parent's list, which may lag, says so. */
+  | {
+      readonly kind: 'absent';
+      readonly warnings?: readonly Diagnostic[];
+      readonly uncreatable?: Diagnostic;
+      readonly isListed?: boolean;
+    }
   /** A 403 that may also mean "does not exist". `uncreatable`: why a create would be refused anyway. */
   | { readonly kind: 'not_visible'; readonly why: Diagnostic; readonly uncreatable?: Diagnostic }
   | {

@@ -210,6 +210,7 @@ function targetOf(context: PlanContext, run: StepRun, dependencies: Dependencies
     forDelete: run.kind === 'delete',
     readsAlone,
     peers,
+    createsIfAbsent: isConverging(prepared) && run.item.reconcile === 'enforce' && run.item.held === null,
     resourceId: owned?.resourceId ?? updated?.resource_id ?? null,
     pending: new Set(pending.map(({ address }) => address)),
     recorded: owned?.lastDesired,

@@ -160,6 +160,17 @@ interface RequestRules {
   readonly encode?: ((body: Json) => Json) | undefined;
 }
 
+/** The requests that many creates of the kind can do without. A kind in doubt has neither rule. */
+interface CreateRules {
+  /**
+   * The parent's list may show that a resource is absent. Set it only if the step chooses the name, the name is unique
+   * within the listed parent alone, no deleted resource keeps it, and Google refuses a second create with 409.
+   */
+  readonly refusesDuplicate?: boolean;
+  /** A create has no operation, and answers the resource as the next read does. */
+  readonly answersAsRead?: boolean;
+}
+
 /** How changed fields become update requests. */
 interface UpdateRules {
   /** Top-level fields with a method of their own, which takes the field; or one method without a body for each value. */
@@ -271,6 +282,7 @@ export interface Rules {
   readonly secrets: SecretRules;
   readonly health: HealthRules;
   readonly requests: RequestRules;
+  readonly create: CreateRules;
   readonly update: UpdateRules;
   readonly deletion: DeletionRules;
   readonly replacement: ReplacementRules;
@@ -291,6 +303,7 @@ export const NO_RULES: Rules = {
   secrets: {},
   health: {},
   requests: {},
+  create: {},
   update: {},
   deletion: {},
   replacement: {},

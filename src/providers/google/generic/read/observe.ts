@@ -26,6 +26,8 @@ export type Lookup =
   | { readonly kind: 'missing'; readonly holder?: JsonObject }
   | Failure;
 
+type Absence = Extract<Observation, { kind: 'absent' }>;
+
 const MISSING = { kind: 'missing' } as const;
 
 export async function listResources(resource: Resource, reads: Reads): Promise<Answer<readonly JsonObject[]>> {
@@ -128,6 +130,7 @@ export async function observe(resource: Resource, target: Target, reads: Reads):
 /** Null if the parent's list can't stand in for a read of the resource. */
 async function observeInList(resource: Resource, target: Target, reads: Reads): Promise<Observation | null> {
   const listed = await findInWholeList(resource, target, reads);
+  if (listed === 'absent') return { isListed: true, ...absent(resource, target) };
   if (listed === null || isGone(resource, listed.body)) return null;
   const seen = await observeLive(resource, listed, target, reads);
   return seen.kind === 'present' && !mayBeSummary(listed, seen) ? { ...seen, isListed: true } : null;
@@ -196,7 +199,7 @@ const RESTORED = diagnostic(
   'A deleted resource still has this name. `apply` undeletes it and then sets the declared fields.',
 );
 
-function absent(resource: Resource, target: Target, warnings: readonly Diagnostic[] = []): Observation {
+function absent(resource: Resource, target: Target, warnings: readonly Diagnostic[] = []): Absence {
   const { name, collection, isSingleton } = resource;
   if (name === '' || isSingleton || collection.create?.carries !== undefined || target.forDelete)
     return { kind: 'absent', warnings: [...warnings, ...writeOnlyNotes(resource)] };

@@ -1,39 +1,76 @@
 import type { Leaf } from '../../../../core/changes/change.ts';
 import { groupBy } from '../../../../core/graph.ts';
 import type { Declaration, PresentObservation } from '../../../../core/steps/resource.ts';
-import { isJsonObject, type JsonObject, listOf, textAt } from '../../../../core/values/value.ts';
+import { type JsonObject, listOf, objectOf, textAt } from '../../../../core/values/value.ts';
 import type { Target } from '../../../lifecycle-provider.ts';
 import type { ReadRequest, Reads } from '../../reads/reads.ts';
 import { getRequest, type Live, listMember, listRequest } from '../model/requests.ts';
 import { Resource } from '../model/resource.ts';
 
-// Reads many resources of one parent by its list. The list only saves requests: it never shows that one is absent.
+// Reads many resources of one parent by its list. A list may lag, so no update or delete relies on it.
 
 /** Each page has to be earned by this many declared resources, so a huge collection costs a fifth more at worst. */
 const RESOURCES_WORTH_A_PAGE = 5;
+/** With fewer declared resources, only a resource's own read shows that it is absent. */
+const FEWEST_FOR_ABSENCE = 8;
 
 /**
  * The resource as its parent's list has it. Null: read it alone. The requests follow from the declarations and not from
  * the order of answers, so that a recorded plan replays.
  */
-export async function findInWholeList(resource: Resource, target: Target, reads: Reads): Promise<Live | null> {
+export async function findInWholeList(
+  resource: Resource,
+  target: Target,
+  reads: Reads,
+): Promise<Live | 'absent' | null> {
   const { name, collection } = resource;
   const lists = resource.rules.service.wholeLists;
   if (lists?.version !== collection.version || !lists.kinds.includes(collection.kind)) return null;
   // A deletion, and the verdict on an interrupted write, rest on a read of the resource itself.
   if (name === '' || target.forDelete || target.interrupted !== undefined) return null;
-  const mostPages = Math.floor(countSiblings(resource, target) / RESOURCES_WORTH_A_PAGE);
+  const siblings = siblingsOf(resource, target);
+  const mostPages = Math.floor(siblings.length / RESOURCES_WORTH_A_PAGE);
   if (mostPages === 0 || !isAnsweredByList(resource)) return null;
   const request = listRequest(resource);
   let query = { ...request.query, ...lists.page };
-  for (let count = 0; count < mostPages; count += 1) {
+  const pages: Page[] = [];
+  while (pages.length < mostPages && pages.at(-1)?.next !== '') {
     const page = await readPage(resource, { ...request, query }, reads);
     const body = page.byName.get(name);
     if (body !== undefined) return { name, body };
-    if (page.next === '') return null;
+    pages.push(page);
     query = { ...query, pageToken: page.next };
   }
-  return null;
+  const isComplete = pages.at(-1)?.next === '' && pages.every(({ isSound }) => isSound);
+  if (!isComplete || siblings.length < FEWEST_FOR_ABSENCE || !isSafeIfWrong(resource, target)) return null;
+  const check = () => passesSpotCheck(resource, siblings, pages, reads);
+  return (await reads.cached(`spot check ${JSON.stringify(request)}`, check)) ? 'absent' : null;
+}
+
+/**
+ * Whether a wrong "absent" can only lead to a create that Google refuses. For a resource that the log owns, a report
+ * or an adoption, the absence is itself the result.
+ */
+function isSafeIfWrong({ rules }: Resource, { createsIfAbsent, recorded, resourceId }: Target): boolean {
+  const isKnownToLog = recorded !== undefined || resourceId !== null;
+  return rules.create.refusesDuplicate === true && createsIfAbsent === true && !isKnownToLog;
+}
+
+/**
+ * Reads the first declared resource that the list lacks, and expects 404. This finds a list that shows nothing, and an
+ * identity that may list but not read.
+ */
+async function passesSpotCheck(
+  resource: Resource,
+  siblings: readonly Declaration[],
+  pages: readonly Page[],
+  reads: Reads,
+): Promise<boolean> {
+  const isUnlisted = (name: string) => name !== '' && !pages.some(({ byName }) => byName.has(name));
+  const first = siblings.find(({ desired }) => isUnlisted(textAt(desired, 'name')));
+  if (first === undefined) return false;
+  const answer = await reads.get(getRequest(resource, textAt(first.desired, 'name')));
+  return answer.kind === 'failed' && answer.status === 404;
 }
 
 /** An option such as a bucket's `projection` changes what a read answers. Buckets are listed by their project. */
@@ -49,42 +86,47 @@ export function mayBeSummary({ body }: Live, { change }: PresentObservation): bo
 }
 
 /** For each list of peers: by action, the declarations in each collection. */
-const siblings = new WeakMap<readonly Declaration[], Map<string, ReadonlyMap<string, readonly Declaration[]>>>();
+const declaredByPeers = new WeakMap<readonly Declaration[], Map<string, ReadonlyMap<string, readonly Declaration[]>>>();
 
 /** The peers that are declared in the target's collection. A parent that another step supplies counts by its reference. */
-function countSiblings({ collection }: Resource, { declaration, peers }: Target): number {
-  if (peers === undefined) return 0;
+function siblingsOf({ collection }: Resource, { declaration, peers }: Target): readonly Declaration[] {
+  if (peers === undefined) return [];
   const placeOf = ({ desired }: Declaration) => {
     const { collectionName, owner } = new Resource(collection, desired);
     return `${collectionName} ${owner}`;
   };
   const { name } = declaration.action;
-  const byAction = siblings.get(peers) ?? new Map<string, ReadonlyMap<string, readonly Declaration[]>>();
+  const byAction = declaredByPeers.get(peers) ?? new Map<string, ReadonlyMap<string, readonly Declaration[]>>();
   const byPlace =
     byAction.get(name) ??
     groupBy(
       peers.filter(({ action }) => action.name === name),
       placeOf,
     );
-  siblings.set(peers, byAction.set(name, byPlace));
-  return byPlace.get(placeOf(declaration))?.length ?? 0;
+  declaredByPeers.set(peers, byAction.set(name, byPlace));
+  return byPlace.get(placeOf(declaration)) ?? [];
 }
 
 interface Page {
   readonly byName: ReadonlyMap<string, JsonObject>;
   /** '' after the last page. */
   readonly next: string;
+  /** It is a well-formed page of this collection, so it can tell what is not there. */
+  readonly isSound: boolean;
 }
 
 /** A page that is refused, malformed or partial counts as empty, and as the last. */
 function readPage(resource: Resource, request: ReadRequest, reads: Reads): Promise<Page> {
   return reads.cached(`page ${JSON.stringify(request)}`, async () => {
     const answer = await reads.get({ ...request, hasFallback: true });
-    const page = answer.kind === 'ok' && !isPartial(answer.value) ? answer.value : {};
-    const bodies = listOf(page[listMember(resource)]).filter(isJsonObject);
+    if (answer.kind === 'failed' || isPartial(answer.value)) return { byName: new Map(), next: '', isSound: false };
+    const { [listMember(resource)]: items = [], nextPageToken = '' } = answer.value;
+    const named = listOf(items).map((item) => [resource.nameOf(objectOf(item)), objectOf(item)] as const);
+    const isOfCollection = named.every(([name]) => name.startsWith(`${resource.collectionName}/`));
     return {
-      byName: new Map(bodies.map((body) => [resource.nameOf(body), body])),
-      next: textAt(page, 'nextPageToken'),
+      byName: new Map(named),
+      next: textAt(answer.value, 'nextPageToken'),
+      isSound: Array.isArray(items) && isOfCollection && typeof nextPageToken === 'string',
     };
   });
 }

@@ -5,7 +5,7 @@ import { jsonEquals } from '../../../../core/values/value.ts';
 import type { WriteOperation, WriteResult } from '../../../lifecycle-provider.ts';
 import type { ApiFailure } from '../../transport/client.ts';
 import type { Unfinished } from '../../transport/operations.ts';
-import { failed, noop, unfinished } from '../../writes/results.ts';
+import { failed, unfinished } from '../../writes/results.ts';
 import { mergeBehind } from '../merge/comparison.ts';
 
 // Judges the reads around a write, and words its failures.
@@ -22,15 +22,6 @@ export function stoppedWrite(
   const { status, diagnostic: why } = sent.failure;
   if (status !== 400 || updated.length === 0 || why.hint !== null) return failed(operation, why);
   return failed(operation, { ...why, hint: refusalHint(updated, change) });
-}
-
-/** The plan showed a create, so a resource that somebody else has made is not changed. */
-export function alreadyThere(operation: WriteOperation, seen: ComparedResource): WriteResult {
-  const fields = differing(seen);
-  if (fields.length === 0)
-    return seen.failure === undefined ? noop(seen) : failed(operation, stillFailed(seen.failure));
-  const detail = `${seen.id} exists already, with other values of ${fields.join(', ')}.`;
-  return failed(operation, diagnostic('ALREADY_EXISTS', detail, { hint: 'Plan again to see the update.' }));
 }
 
 /** Guesses why Google refused an update of these top-level fields. */

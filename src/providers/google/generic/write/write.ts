@@ -20,12 +20,12 @@ import { Resource } from '../model/resource.ts';
 import { canRestore, inOtherProject, type Lookup, lookUp, withProjectNumber } from '../read/observe.ts';
 import { DeclaredSecrets } from '../secrets/declared-secrets.ts';
 import { carriedTexts, liveSecrets } from '../secrets/live-secrets.ts';
+import { alreadyThere, confirmByAnswer, hiddenByList } from './create-verdicts.ts';
 import { editToSend } from './edit.ts';
 import { withRestart } from './restart.ts';
 import { Sender } from './sender.ts';
 import { updateWrites } from './update-requests.ts';
 import {
-  alreadyThere,
   changedMeanwhile,
   differing,
   isAsPlanned,
@@ -208,12 +208,15 @@ class Writer {
     return sent.kind === 'ok' || sent.kind === 'lost' ? this.#finishCreate(null) : this.#ended(sent);
   }
 
-  #afterCreate(answer: JsonObject | null): Promise<WriteResult> {
+  async #afterCreate(answer: JsonObject | null): Promise<WriteResult> {
     this.#spellings.created(omit(this.#resource.fields, setAfterCreate(this.#resource)));
-    return this.#finishCreate(answer);
+    const context = { past: this.#spellings.past, reads: this.#reads() };
+    return (await confirmByAnswer(this.#resource, this.#operation, answer, context)) ?? this.#finishCreate(answer);
   }
 
-  #afterLostCreate(found: Found): Promise<WriteResult> {
+  async #afterLostCreate(found: Found): Promise<WriteResult> {
+    // The lost answer may have been a refusal.
+    if (this.#operation.isAbsentByList === true && isPending(found.seen)) return hiddenByList(found.seen);
     this.#spellings.past = { ...this.#spellings.past, unanswered: 'create' };
     return this.#update(found);
   }

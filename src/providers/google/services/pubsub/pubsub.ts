@@ -15,6 +15,7 @@ const topic = refine('pubsub.topics', {
   naming: { templates: 'projects/{project}/topics/{name}' },
   changes: { knownInDepth: true },
   lists: { sets: ['messageStoragePolicy.allowedPersistenceRegions'] },
+  create: { refusesDuplicate: true, answersAsRead: true },
   deletion: { alsoDeletes: 'its link to its subscriptions, which a new topic of that name does not get back' },
   dangers: { kmsKeyName: protects() },
 });

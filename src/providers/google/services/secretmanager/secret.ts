@@ -10,6 +10,7 @@ export const refinement = refine('secretmanager.secrets', {
   naming: {
     templates: ['projects/{project}/locations/{location}/secrets/{name}', 'projects/{project}/secrets/{name}'],
   },
+  create: { refusesDuplicate: true, answersAsRead: true },
   changes: { knownInDepth: true, fixed: ['replication'] },
   compare: { movedByGoogle: { 'rotation.nextRotationTime': rotated }, keepFalse: ['replication.automatic'] },
   deletion: { alsoDeletes: 'all its versions, at once and for good', holdsData: true },

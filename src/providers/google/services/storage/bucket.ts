@@ -15,6 +15,8 @@ export const refinement = refine('storage.buckets', {
     iamConfiguration: { uniformBucketLevelAccess: { enabled: true } },
   },
   naming: { templates: 'b/{name}', context: { project: 'projectNumber' } },
+  // A name that the project's list lacks may be another project's, so each new bucket is read before its create.
+  create: { answersAsRead: true },
   changes: {
     knownInDepth: true,
     fixed: ['location', 'hierarchicalNamespace', 'customPlacementConfig', 'objectRetention'],

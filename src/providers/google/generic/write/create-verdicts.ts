@@ -1,0 +1,43 @@
+import { diagnostic } from '../../../../core/diagnostics.ts';
+import type { ComparedResource } from '../../../../core/steps/resource.ts';
+import type { JsonObject } from '../../../../core/values/value.ts';
+import type { WriteOperation, WriteResult } from '../../../lifecycle-provider.ts';
+import type { Reads } from '../../reads/reads.ts';
+import { failed, noop } from '../../writes/results.ts';
+import { compareLive, type MergeHistory } from '../merge/comparison.ts';
+import type { Resource } from '../model/resource.ts';
+import { differing, isPending, stillFailed } from './write-verdicts.ts';
+
+// Judges Google's answer to a create, and a resource that a create finds in its place.
+
+/** Ends a create by Google's answer, if that is the declared resource. Null: a read has to confirm the create. */
+export async function confirmByAnswer(
+  resource: Resource,
+  { isBulkCreate }: WriteOperation,
+  answer: JsonObject | null,
+  { past, reads }: { readonly past: MergeHistory; readonly reads: Reads },
+): Promise<WriteResult | null> {
+  const { name, rules } = resource;
+  if (isBulkCreate !== true || rules.create.answersAsRead !== true) return null;
+  if (answer === null || resource.nameOf(answer) !== name) return null;
+  const seen = await compareLive(resource, { name, body: answer }, past, reads);
+  if (isPending(seen) || seen.failure !== undefined) return null;
+  return { kind: 'done', id: seen.id, resource: seen.resource, warnings: [], memory: seen.change.memory };
+}
+
+/** The plan showed a create, so a resource that somebody else has made is not changed. */
+export function alreadyThere(operation: WriteOperation, seen: ComparedResource): WriteResult {
+  if (operation.isAbsentByList === true) return hiddenByList(seen);
+  const fields = differing(seen);
+  if (fields.length === 0)
+    return seen.failure === undefined ? noop(seen) : failed(operation, stillFailed(seen.failure));
+  const detail = `${seen.id} exists already, with other values of ${fields.join(', ')}.`;
+  return failed(operation, diagnostic('ALREADY_EXISTS', detail, { hint: 'Plan again to see the update.' }));
+}
+
+/** The create met a resource that its parent's list did not show. It may be older than the plan, and somebody else's. */
+export function hiddenByList({ id }: ComparedResource): WriteResult {
+  const detail = `The plan wanted to create ${id}, which exists although its parent's list did not show it. It was not touched.`;
+  const hint = 'Plan again. If the list still lags, give --target with this step alone.';
+  return { kind: 'stale', why: diagnostic('STALE', detail, { hint }) };
+}
