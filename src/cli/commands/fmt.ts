@@ -1,9 +1,8 @@
-import { randomUUID } from 'node:crypto';
-import { chmod, realpath, rename, rm, stat, writeFile } from 'node:fs/promises';
 import { resolve } from 'node:path';
 import { causeOf, DiagnosticError } from '../../core/diagnostics.ts';
 import { EXIT, type ExitCode } from '../../library/exit-codes.ts';
 import { reworded } from '../../library/flags.ts';
+import { replaceFile } from '../../library/system/new-files.ts';
 import { readNonEmptyFile } from '../../playbook/files/playbook-files.ts';
 import { formatPlaybook } from '../../playbook/syntax/format.ts';
 import { Findings } from '../../playbook/yaml/findings.ts';
@@ -24,7 +23,7 @@ async function formatFiles({ host, operands, flags }: Invocation): Promise<ExitC
     const text = await changedText(fullPath, path, findings);
     if (text === null) continue;
     try {
-      if (!flags.check) await replaceFile(await realpath(fullPath), text);
+      if (!flags.check) await replaceFile(fullPath, text);
       host.stdout.write(`${escapeText(path)}\n`);
       hasChanges = true;
     } catch (error) {
@@ -45,16 +44,4 @@ async function changedText(fullPath: string, path: string, findings: Findings): 
   // Formatting would turn a JSON file into YAML.
   if (formatted === null || formatted === text || path.endsWith('.json')) return null;
   return file.bytes.includes(0x0d) ? formatted.replaceAll('\n', '\r\n') : formatted;
-}
-
-/** Renames a finished copy over the file, so that a full disk never leaves half a playbook. */
-async function replaceFile(path: string, text: string): Promise<void> {
-  const temporary = `${path}.${randomUUID()}.tmp`;
-  try {
-    await writeFile(temporary, text, { flag: 'wx', mode: 0o600 });
-    await chmod(temporary, (await stat(path)).mode);
-    await rename(temporary, path);
-  } finally {
-    await rm(temporary, { force: true });
-  }
 }

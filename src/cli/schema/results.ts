@@ -5,6 +5,7 @@ import { DANGER_KINDS } from '../../core/changes/dangers.ts';
 import type { StreamEvent } from '../../core/documents/events.ts';
 import { GAP_REASONS } from '../../core/documents/gaps.ts';
 import { CHANGES, FORMAT_VERSION, OUTCOMES, type PlanStep, SUMMARY_KEYS, VERDICTS } from '../../core/documents/plan.ts';
+import { EDIT_OBSTACLES } from '../../core/documents/playbook-edit.ts';
 import type { ProviderFact } from '../../core/log/facts.ts';
 
 type Shape<Key extends PropertyKey = string> = Record<Key, z.ZodMiniType>;
@@ -137,6 +138,21 @@ const notChecked = listOf({ reason: z.enum(GAP_REASONS), count, text });
 const playbook = z.object({ path: text, name: text, sha256: text });
 const planSummary = countsOf([...SUMMARY_KEYS, 'undeclared']);
 
+const playbookEdit = z.object({
+  values: listOf({
+    address: text,
+    path: text,
+    source: z.object({ file: text, line: z.int(), column: z.int() }),
+    declared: json,
+    accepted: json,
+    left_alone: z.nullable(z.enum(EDIT_OBSTACLES)),
+    dangers: z.array(z.enum(DANGER_KINDS)),
+  }),
+  files: texts,
+  diff: text,
+  written: z.boolean(),
+});
+
 const ENVELOPE = { format_version: z.literal(FORMAT_VERSION), command: text, diagnostics };
 const PLAN_KEYS = {
   ...ENVELOPE,
@@ -153,6 +169,7 @@ const PLAN_KEYS = {
   outputs: z.optional(object),
   not_checked: z.optional(notChecked),
   replay: z.optional(z.object({ file: text, recorded_at: text })),
+  write: z.optional(playbookEdit),
 };
 
 const failure = named('failure', { ...ENVELOPE, error: z.literal(true), differences });

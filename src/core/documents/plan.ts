@@ -269,4 +269,6 @@ export interface DigestInput {
   readonly stacks: readonly string[];
   /** In topological order, ties by address. */
   readonly steps: readonly DigestEntry[];
+  /** Only for `adopt --write`. */
+  readonly files?: Readonly<Record<string, string>>;
 }

@@ -22,6 +22,8 @@ export interface Owned {
   readonly playbook: string | null;
   readonly dependsOn?: readonly string[] | undefined;
   readonly memory?: FieldMemory | undefined;
+  /** The newest fact is an adoption. */
+  readonly isAdoption?: true | undefined;
   readonly sharing?: Sharing | undefined;
   /** The `protect` of this claim. It is kept only while there is `sharing`. */
   readonly protect?: boolean | undefined;
@@ -231,6 +233,7 @@ function claimOf(fact: ProviderFact, before: Owned | undefined): Owned {
     playbook: fact.playbook ?? null,
     dependsOn: fact.depends_on,
     memory: fact.memory,
+    isAdoption: fact.verb === 'adopt' || undefined,
   };
 }
 

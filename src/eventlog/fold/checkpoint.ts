@@ -4,7 +4,7 @@ import type { Mark } from '../event-log.ts';
 import type { Checkpoint } from './fold-log.ts';
 
 /** Raise this when the stored fields or the reading of rows change. */
-export const CHECKPOINT_FORMAT = 10;
+export const CHECKPOINT_FORMAT = 11;
 const BATCH = 512;
 
 type Resources = Pick<Checkpoint, 'model' | 'marks'>;
@@ -65,7 +65,12 @@ function unpackEntry(urn: string, { 0: own, 1: sharing }: ReturnType<typeof pack
 function packOwned(owned: Owned) {
   const identity = [owned.stack, owned.provider, owned.service, owned.resourceType, owned.resourceId] as const;
   const { lastDesired, lastExecutionId, origin, began, credential, step, playbook } = owned;
-  const optional = [owned.memory ?? null, owned.dependsOn ?? null, owned.protect ?? null] as const;
+  const optional = [
+    owned.memory ?? null,
+    owned.dependsOn ?? null,
+    owned.protect ?? null,
+    owned.isAdoption ?? null,
+  ] as const;
   return [...identity, lastDesired, lastExecutionId, origin, began, credential, step, playbook, ...optional] as const;
 }
 
@@ -87,6 +92,7 @@ function unpackOwned(urn: string, fields: ReturnType<typeof packOwned>): Owned {
     memory: fields[12] ?? undefined,
     dependsOn: fields[13] ?? undefined,
     protect: fields[14] ?? undefined,
+    isAdoption: fields[15] ?? undefined,
   };
 }
 

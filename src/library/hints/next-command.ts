@@ -130,6 +130,7 @@ export function applyCommandFor(planned: PlanVerb, { flags, loaded, host }: Appl
     ...OVERRIDE_FLAGS,
     'prune',
     'rollback',
+    'write',
   );
   return shellCommand(['infra', verb, ...sourceWords(loaded.source), ...options, ...own]);
 }

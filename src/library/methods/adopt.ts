@@ -1,23 +1,34 @@
 import type { PlanStep } from '../../core/documents/plan.ts';
 import { acceptedLines } from '../../verbs/adopt.ts';
 import { acceptedTexts } from '../../views/model/adopt.ts';
+import { withClosing } from '../../views/model/view.ts';
 import { EXIT, type ExitCode } from '../exit-codes.ts';
 import { type Flags, PLAYBOOK_FLAGS, reworded } from '../flags.ts';
 import { planOrApply } from '../run/apply-plan.ts';
-import type { Method } from '../run/call.ts';
+import type { Call, Method } from '../run/call.ts';
 import type { Appendix, PlaybookRun } from '../run/playbook-run.ts';
 
 export const method: Method = {
-  flags: [reworded('confirm', 'the digest of the reviewed adoption'), ...PLAYBOOK_FLAGS, 'preflight', 'save'],
-  run: (call) => planOrApply(call, differingLines),
+  flags: [reworded('confirm', 'the digest of the reviewed adoption'), ...PLAYBOOK_FLAGS, 'preflight', 'save', 'write'],
+  run: adopt,
 };
+
+async function adopt(call: Call): Promise<ExitCode> {
+  if (!call.flags.write) return planOrApply(call, differingLines);
+  const { editAppendix } = await import('./adopt-write.ts');
+  return planOrApply(call, (run) => editAppendix(run, differingLines(run)));
+}
 
 /** Lists the playbook lines that differ from the adopted values. */
 function differingLines({ loaded, flags, catalogues }: PlaybookRun): Appendix {
-  return ({ steps }) => {
+  return async ({ steps }) => {
     const adopted = steps.filter((step) => ('outcome' in step ? step.outcome === 'adopted' : step.change === 'adopt'));
     const differs = acceptedLines(loaded.playbook, adopted, catalogues);
-    return { lines: acceptedTexts(differs), keys: { differs }, exit: exitOfAbsent(steps, flags) };
+    return {
+      addTo: (view) => withClosing(view, acceptedTexts(differs)),
+      keys: { differs },
+      exit: exitOfAbsent(steps, flags),
+    };
   };
 }
 

@@ -1,15 +1,16 @@
 import { infra } from '../../core/advice.ts';
 import { type Diagnostic, failure } from '../../core/diagnostics.ts';
 import { isPending } from '../../core/documents/plan.ts';
+import { sha256Hex } from '../../core/values/value.ts';
 import type { ApplyRequest, PlanResult } from '../../plan/ports.ts';
 import { applyPlaybook } from '../../verbs/apply.ts';
 import { applyDocument } from '../../views/json/plan.ts';
 import { applyView } from '../../views/model/apply.ts';
-import { withClosing } from '../../views/model/view.ts';
 import { type ExitCode, exitOfApply, exitOfDiagnostics, strongest } from '../exit-codes.ts';
 import { applyCommandFor, completeCommands, completeHints, completeReport } from '../hints/next-command.ts';
 import { openPlaybook } from '../playbooks/open.ts';
 import { keepPlan, keepSharedPlan, reviewedPlan } from '../playbooks/stored-plan.ts';
+import type { LoadedPlaybook } from '../workspace/workspace.ts';
 import type { Call } from './call.ts';
 import { type Appendix, NO_APPENDIX, type PlaybookRun, printPlan, runPlaybook } from './playbook-run.ts';
 
@@ -17,10 +18,18 @@ import { type Appendix, NO_APPENDIX, type PlaybookRun, printPlan, runPlaybook } 
 export async function planOrApply(call: Call, appendixOf?: (run: PlaybookRun) => Appendix): Promise<ExitCode> {
   const { offline, confirm } = call.flags;
   if (offline) throw failure('USAGE', `--offline: infra ${call.command} has to read the live resources.`);
-  return runPlaybook(call, await openPlaybook(call), async (run) => {
+  const loaded = await openPlaybook(call);
+  return runPlaybook(call, call.flags.write ? await coveringFiles(call, loaded) : loaded, async (run) => {
     if (confirm === null) return printPlan(run, appendixOf?.(run));
     return applyPlan(run, { confirm, reviewed: await reviewedPlan(run, confirm) }, appendixOf?.(run));
   });
+}
+
+/** The edit of `--write` follows from the files and the plan, so the digest covers both. */
+async function coveringFiles({ host }: Call, loaded: LoadedPlaybook): Promise<LoadedPlaybook> {
+  const { editableFiles } = await import('../../playbook/edit/accept.ts');
+  const hashes = editableFiles(loaded.fullSource, host.cwd).map(({ path, text }) => [path, sha256Hex(text)]);
+  return { ...loaded, options: { ...loaded.options, editedFiles: Object.fromEntries(hashes) } };
 }
 
 interface Confirmed {
@@ -50,9 +59,9 @@ export async function applyPlan(run: PlaybookRun, confirmed: Confirmed, appendix
   const report = completeReport(run, { ...result.report, diagnostics });
   const applyCommand = applyCommandFor(report.command, run, true);
   const recoverCommand = completeCommands(run, infra('recover'));
-  const { lines, keys, exit } = appendix(report);
+  const { addTo, keys, exit } = await appendix(report);
   await output.result(report, {
-    view: (options) => withClosing(applyView(report, { ...options, applyCommand, recoverCommand }), lines),
+    view: (options) => addTo(applyView(report, { ...options, applyCommand, recoverCommand })),
     json: () => ({ ...applyDocument(report), ...keys }),
   });
   return strongest([exitOfApply(report, run.interruptedBy()), exit]);

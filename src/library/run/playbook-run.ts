@@ -6,7 +6,7 @@ import type { EnginePorts, PlanRequest, PlanResult } from '../../plan/ports.ts';
 import { planPlaybook } from '../../verbs/plan.ts';
 import { planDocument } from '../../views/json/plan.ts';
 import { planView } from '../../views/model/plan.ts';
-import { withClosing } from '../../views/model/view.ts';
+import type { View } from '../../views/model/view.ts';
 import { EXIT, type ExitCode, exitOfPlan, type SignalName, strongest } from '../exit-codes.ts';
 import { applyCommandFor, completeEvent, completeHints, completeReport } from '../hints/next-command.ts';
 import { keepPlan, keepSharedPlan } from '../playbooks/stored-plan.ts';
@@ -69,8 +69,8 @@ export function otherPlaybooksPort(call: Call, loaded: LoadedPlaybook | null): P
 /** A verb's own section of a plan or an apply report: text for people, keys for JSON, and an exit code. */
 export type Appendix = (
   shown: Plan | ApplyReport,
-) => Readonly<{ lines: readonly string[]; keys: object; exit: ExitCode }>;
-export const NO_APPENDIX: Appendix = () => ({ lines: [], keys: {}, exit: EXIT.done });
+) => Promise<Readonly<{ addTo: (view: View) => View; keys: object; exit: ExitCode }>>;
+export const NO_APPENDIX: Appendix = async () => ({ addTo: (view) => view, keys: {}, exit: EXIT.done });
 
 export async function makePlan({ ports, request, loaded }: PlaybookRun): Promise<PlanResult> {
   const { plan, ...rest } = await planPlaybook(ports, request);
@@ -86,13 +86,10 @@ export async function printPlan(run: PlaybookRun, appendix = NO_APPENDIX): Promi
   if (share) await keepSharedPlan(run, result, 'plan');
   if (save) await keepPlan(run.loaded, result, run.host.now());
   const plan = completeReport(run, result.plan);
-  const { lines, keys, exit } = appendix(plan);
+  const { addTo, keys, exit } = await appendix(plan);
   await run.output.result(plan, {
     view: (options) =>
-      withClosing(
-        planView(plan, { ...options, applyCommand: applyCommandFor(plan.command, run, save || share) }),
-        lines,
-      ),
+      addTo(planView(plan, { ...options, applyCommand: applyCommandFor(plan.command, run, save || share) })),
     json: () => ({ ...planDocument(plan), ...keys }),
   });
   return strongest([exitOfPlan(plan, detailedExitcode, run.interruptedBy()), exit]);

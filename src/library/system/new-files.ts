@@ -1,5 +1,6 @@
 // Files that a flag asks for.
-import { access, constants, lstat, stat, writeFile } from 'node:fs/promises';
+import { randomUUID } from 'node:crypto';
+import { access, chmod, constants, lstat, realpath, rename, rm, stat, writeFile } from 'node:fs/promises';
 import { dirname, resolve } from 'node:path';
 import { type DiagnosticError, failure, messageOf } from '../../core/diagnostics.ts';
 
@@ -29,6 +30,19 @@ export async function writeNew(cwd: string, file: string, flag: string, text: st
   } catch (error) {
     if (error instanceof Error && 'code' in error && error.code === 'EEXIST') throw alreadyExists(file, flag);
     throw failure('USAGE', `${flag} ${file} can't be written: ${messageOf(error)}.`);
+  }
+}
+
+/** Renames a finished copy over the file, so that a full disk never leaves half a playbook. A symlink stays one. */
+export async function replaceFile(given: string, content: string | Buffer): Promise<void> {
+  const path = await realpath(given);
+  const temporary = `${path}.${randomUUID()}.tmp`;
+  try {
+    await writeFile(temporary, content, { flag: 'wx', mode: 0o600 });
+    await chmod(temporary, (await stat(path)).mode);
+    await rename(temporary, path);
+  } finally {
+    await rm(temporary, { force: true });
   }
 }
 

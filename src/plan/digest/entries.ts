@@ -44,7 +44,8 @@ export function digestInputOf(prepared: Prepared, steps: ReadonlyMap<string, Ste
     why: `skipped: ${reasonWords(why)}`,
   }));
   skipped.sort((a, b) => compareText(a.address, b.address));
-  return { verb: verb === 'plan' ? 'apply' : verb, target, stacks, steps: [...planned, ...skipped] };
+  const files = options.editedFiles && { files: options.editedFiles };
+  return { verb: verb === 'plan' ? 'apply' : verb, target, stacks, steps: [...planned, ...skipped], ...files };
 }
 
 function sectionOf({ item }: PlannedStep): string {

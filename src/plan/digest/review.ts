@@ -42,10 +42,19 @@ export function compareWithReview(
   const [before, after] = [reviewedEntries(reviewed, plan, begun), byAddress(plan.digestInput.steps)];
   const progress = { plan, options, begun, affected: affectedBy(begun, plan, before) };
   const addresses = [...new Set([...before.keys(), ...after.keys()])];
-  const differences = addresses.flatMap((one) => stepDifferences(progress, one, before.get(one), after.get(one)));
+  const differences = [
+    ...addresses.flatMap((one) => stepDifferences(progress, one, before.get(one), after.get(one))),
+    ...fileDifferences(reviewed, plan.digestInput),
+  ];
   const frame = ({ verb, target, stacks }: DigestInput) => [verb, target, stacks];
   const isResumed = begun.size > 0 && jsonEquals(frame(reviewed), frame(plan.digestInput));
   return { isCovered: isResumed && differences.length === 0, differences };
+}
+
+function fileDifferences({ files: then = {} }: DigestInput, { files: now = {} }: DigestInput): readonly Difference[] {
+  const changed = Object.keys({ ...then, ...now }).filter((path) => then[path] !== now[path]);
+  const shown = (hash: string | undefined) => (hash === undefined ? '(no --write)' : `sha256 ${hash.slice(0, 12)}`);
+  return changed.map((path) => ({ address: path, field: 'file', then: shown(then[path]), now: shown(now[path]) }));
 }
 
 /** The work of earlier runs of the reviewed plan. */

@@ -4,8 +4,17 @@ import { displayObject, type ValueObject } from '../../core/values/value.ts';
 import { valueAt } from '../template/paths.ts';
 import { childrenOf, entryOf, type MapNode, nodeAt, positionOf, scalarNode, type TreeNode } from '../yaml/tree.ts';
 
+/** The variables of a step, and the uses of modules that lead to it. */
+export interface WrittenScope {
+  readonly variables: { readonly workload: TreeNode };
+  readonly scope: {
+    readonly user: { readonly written: { readonly node: MapNode }; readonly context: WrittenScope };
+  } | null;
+}
+
 export interface RenderedTool {
   readonly tool: MapNode;
+  readonly context: WrittenScope;
   readonly locate: (source: SourcePosition) => SourcePosition;
   readonly dataReads: ReadonlyMap<TreeNode, readonly TreeNode[]>;
   /** For an input that was taken out of a list or map, the key it was written under: `{ role: 'roles' }`. */
@@ -14,20 +23,20 @@ export interface RenderedTool {
 
 /** Finds where a step's values were written, in the playbook or a data file. Valid steps never ask, so it is lazy. */
 export class Positions implements StepPositions {
-  readonly #rendered: RenderedTool;
+  readonly rendered: RenderedTool;
   readonly #input: ValueObject;
 
   constructor(rendered: RenderedTool, input: ValueObject) {
-    this.#rendered = rendered;
+    this.rendered = rendered;
     this.#input = input;
   }
 
   keys(): Iterable<string> {
-    return nodesByPath(this.#rendered.tool).keys();
+    return nodesByPath(this.rendered.tool).keys();
   }
 
   get(path: string): SourcePosition | undefined {
-    const { tool, writtenAs } = this.#rendered;
+    const { tool, writtenAs } = this.rendered;
     const keys = path.split('.');
     const list = keys[0] === 'input' && keys.length === 2 ? writtenAs[keys[1] ?? ''] : undefined;
     const written = list === undefined ? keys : ['input', list];
@@ -35,25 +44,25 @@ export class Positions implements StepPositions {
     const text = typeof value === 'object' || value === undefined ? null : String(value);
     const node = nodesByPath(tool).get(written.join('.'));
     const found = node === undefined ? this.#insideTemplate(written, text) : this.#sourceOf(node, text);
-    return found === undefined ? undefined : this.#rendered.locate(positionOf(found));
+    return found === undefined ? undefined : this.rendered.locate(positionOf(found));
   }
 
   keyAt(path: readonly string[]): SourcePosition | undefined {
-    const map = nodesByPath(this.#rendered.tool).get(path.slice(0, -1).join('.'));
+    const map = nodesByPath(this.rendered.tool).get(path.slice(0, -1).join('.'));
     const entry = entryOf(map ?? null, path.at(-1) ?? '');
-    return entry && this.#rendered.locate(positionOf(entry));
+    return entry && this.rendered.locate(positionOf(entry));
   }
 
   #sourceOf(node: TreeNode, text: string | null): TreeNode {
-    if (text === null) return this.#rendered.dataReads.get(node)?.at(-1) ?? node;
-    const reads = [node, ...nodesByPath(node).values()].flatMap((item) => this.#rendered.dataReads.get(item) ?? []);
+    if (text === null) return this.rendered.dataReads.get(node)?.at(-1) ?? node;
+    const reads = [node, ...nodesByPath(node).values()].flatMap((item) => this.rendered.dataReads.get(item) ?? []);
     const isPart = (read: TreeNode) => read.kind === 'scalar' && text.includes(String(read.value));
     return findText([node, ...reads], text) ?? reads.findLast(isPart) ?? node;
   }
 
   /** The path goes on inside a map or list that a template took from a data file. */
   #insideTemplate(path: readonly string[], text: string | null): TreeNode | undefined {
-    const { tool, dataReads } = this.#rendered;
+    const { tool, dataReads } = this.rendered;
     const template = nodeAt(tool, path);
     const rest = path.slice(path.findIndex((_, length) => nodeAt(tool, path.slice(0, length)) === template));
     const reads = dataReads.get(template) ?? [];

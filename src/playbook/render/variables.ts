@@ -125,6 +125,11 @@ export class Variables implements Scope {
     return this.#tracing;
   }
 
+  /** As written, with the caller's files and `--set` merged in. */
+  get workload(): TreeNode {
+    return this.#sources.workload;
+  }
+
   forModule(sources: Omit<VariableSources, 'environment'>): Variables {
     return new Variables(
       { ...sources, environment: this.environment, root: this.#sources.root ?? this },

@@ -138,7 +138,13 @@ export class StepBuilder {
       ...(action.inputKeys.includes('was') && !isInLoopedModule(entry) ? elementOf(iteration) : {}),
       dependsOn: [...new Set([...renderer.dependencies, ...iteration.dependencies, ...(scope?.dependencies ?? [])])],
     };
-    const rendered = { tool, writtenAs, dataReads: renderer.dataReads, locate: findings.locate };
+    const rendered = {
+      tool,
+      context: entry.context,
+      writtenAs,
+      dataReads: renderer.dataReads,
+      locate: findings.locate,
+    };
     const address = entry.address + brackets(iteration.keys);
     return parts.map((part) => ({
       address: address + brackets(part.keys),
@@ -186,7 +192,12 @@ function guardOf({ written: { name, node, tool }, context: { guards, findings } 
   return addGuards(own === null ? guards : [own, ...guards], name, node, findings);
 }
 
-function expand({ address }: WorkflowEntry, chosen: ChosenTool, renderer: Renderer, input: ValueObject): ExpandedInput {
+function expand(
+  { address, context }: WorkflowEntry,
+  chosen: ChosenTool,
+  renderer: Renderer,
+  input: ValueObject,
+): ExpandedInput {
   const { catalogue, action, tool } = chosen;
   const expansion = catalogue.expandInput(action, input);
   if (expansion !== null && 'parts' in expansion) return expansion;
@@ -194,7 +205,7 @@ function expand({ address }: WorkflowEntry, chosen: ChosenTool, renderer: Render
     const { code, detail, hint = null } = expansion.problem;
     const path = ['input', ...expansion.problem.path];
     const positions = new Positions(
-      { tool, dataReads: renderer.dataReads, writtenAs: {}, locate: renderer.findings.locate },
+      { tool, context, dataReads: renderer.dataReads, writtenAs: {}, locate: renderer.findings.locate },
       input,
     );
     const source = positions.get(path.join('.')) ?? positionOf(renderer.sourceOf(nodeAt(tool, path)));

@@ -1,0 +1,30 @@
+import type { DescribedDanger } from '../changes/dangers.ts';
+import type { SourcePosition } from '../diagnostics.ts';
+import type { Json } from '../values/value.ts';
+
+/** Why `adopt --write` can't write a live value into the playbook. */
+export const EDIT_OBSTACLES = ['secret', 'template', 'shared', 'not_in_your_files', 'not_written'] as const;
+export type EditObstacle = (typeof EDIT_OBSTACLES)[number];
+
+/** A declared value that differs from the live one. Both are null for a secret. */
+export interface EditedValue {
+  readonly address: string;
+  readonly path: string;
+  /** The edited place, or the step's own place if the value is left alone. */
+  readonly source: SourcePosition;
+  readonly declared: Json;
+  readonly accepted: Json;
+  readonly leftAlone: EditObstacle | null;
+  readonly dangers: readonly DescribedDanger[];
+}
+
+export interface PlaybookEdit {
+  readonly values: readonly EditedValue[];
+  /** `texts` is null if a line may hold a secret beside an edited value. */
+  readonly files: readonly {
+    readonly path: string;
+    readonly texts: { readonly before: string; readonly after: string } | null;
+  }[];
+  /** False in a review. */
+  readonly isWritten: boolean;
+}

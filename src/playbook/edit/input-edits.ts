@@ -1,0 +1,165 @@
+// From a field that differs from the live resource to the smallest edits of the step's input.
+import { diffArrays } from 'diff/lib/diff/array.js';
+import type { SourcePosition } from '../../core/diagnostics.ts';
+import type { Step } from '../../core/steps/step.ts';
+import {
+  displayObject,
+  isJsonObject,
+  type Json,
+  type JsonObject,
+  jsonEquals,
+  memberOf,
+} from '../../core/values/value.ts';
+
+export type Keys = readonly (string | number)[];
+
+/** `keys` lead through the step's input. For a list, `insert` puts the value before the element that they name. */
+export type InputEdit = { readonly keys: Keys } & (
+  | { readonly kind: 'replace'; readonly value: Json }
+  | { readonly kind: 'insert'; readonly value: Json }
+  | { readonly kind: 'remove' }
+);
+
+export interface Difference {
+  /** As plans print it: `template.containers[app].image`. */
+  readonly path: string;
+  readonly desired: Json;
+  readonly actual: Json;
+}
+
+/** Null if the input has no such field, or writes it in another form. */
+export function inputEdits(input: JsonObject, { path, desired, actual }: Difference): readonly InputEdit[] | null {
+  const extraElement = desired === null ? /^(.*?)\[[^[]*\]$/.exec(path) : null;
+  const found = locate(input, `.${extraElement?.[1] ?? path}`, []);
+  if (found === null) return null;
+  const { keys, value } = found;
+  if (extraElement === null) return hasSameForm(value, actual) ? editsBetween(value, actual, keys) : null;
+  return Array.isArray(value) ? [{ kind: 'insert', keys: [...keys, value.length], value: actual }] : null;
+}
+
+/** The place of the field in the step, or of the nearest value around it. */
+export function placeOfField({ input, positions, source }: Step, path: string): SourcePosition {
+  const keys = ['input', ...(locate(displayObject(input), `.${path}`, [])?.keys ?? [])];
+  const places = keys.map((_, length) => positions.get(keys.slice(0, length + 1).join('.')));
+  return places.findLast((place) => place !== undefined) ?? source;
+}
+
+/** A key may hold dots and brackets itself, so the value decides where the path's parts end. */
+function locate(value: Json, path: string, keys: Keys): { readonly keys: Keys; readonly value: Json } | null {
+  if (path === '') return { keys, value };
+  for (const { key, member, length } of membersAt(value, path)) {
+    const found = locate(member, path.slice(length), [...keys, key]);
+    if (found !== null) return found;
+  }
+  return null;
+}
+
+/** The members that the start of the path may name, with the length of that name. */
+function membersAt(value: Json, path: string) {
+  if (Array.isArray(value)) {
+    const id = /^\[(.*?)\](?=$|[.[])/.exec(path)?.[1];
+    if (id === undefined) return [];
+    const elements = value.map((member, key) => ({ key, member, length: id.length + 2 }));
+    return [...elements.filter(({ member }) => hasId(member, id)), ...elements.filter(({ key }) => `${key}` === id)];
+  }
+  if (!isJsonObject(value) || !path.startsWith('.')) return [];
+  const names = [...path.matchAll(/(?<=.)(?:[.[]|$)/g)].map(({ index }) => path.slice(1, index));
+  return names.flatMap((name) => {
+    const key = name in value ? name : Object.keys(value).find((other) => unspelt(other) === unspelt(name));
+    return key === undefined ? [] : { key, member: value[key] ?? null, length: name.length + 1 };
+  });
+}
+
+/** Plans name an element by its `name`, or by another member that tells the elements apart. */
+function hasId(element: Json, id: string): boolean {
+  const name = memberOf(element, 'name');
+  return (name === undefined ? Object.values(isJsonObject(element) ? element : {}) : [name]).some(
+    (one) => `${one}` === id,
+  );
+}
+
+/** `displayName` in the input is the field `display_name`. */
+export function unspelt(name: string): string {
+  return name.replaceAll('_', '').toLowerCase();
+}
+
+/** A list in another order is reported by its elements' names alone. */
+function hasSameForm(declared: Json, live: Json): boolean {
+  if (!Array.isArray(declared) || !Array.isArray(live) || live.length === 0) return true;
+  return !declared.some(isJsonObject) || live.some(isJsonObject);
+}
+
+function editsBetween(declared: Json, live: Json, keys: Keys): readonly InputEdit[] {
+  if (isSameValue(declared, live)) return [];
+  if (Array.isArray(declared) && (live === null || Array.isArray(live))) return listEdits(declared, live ?? [], keys);
+  if (isJsonObject(declared) && isJsonObject(live)) return mapEdits(declared, live, keys);
+  // Clouds leave `false` out of their answers.
+  if (live === null && declared !== true) return [{ kind: 'remove', keys }];
+  return [{ kind: 'replace', keys, value: typedLike(declared, live ?? false) }];
+}
+
+function mapEdits(declared: JsonObject, live: JsonObject, keys: Keys): readonly InputEdit[] {
+  return Object.entries(declared).flatMap(([key, member]) => editsBetween(member, live[key] ?? null, [...keys, key]));
+}
+
+/** Equal elements stay, with their comments. A new element takes the place of one that goes. */
+function listEdits(declared: readonly Json[], live: readonly Json[], keys: Keys): readonly InputEdit[] {
+  const edits: InputEdit[] = [];
+  let position = 0;
+  const parts = diffArrays([...declared], [...live], { comparator: isSameValue });
+  for (const [index, { value: elements, removed, added }] of parts.entries()) {
+    const [previous, next] = [parts[index - 1], parts[index + 1]];
+    if (added) {
+      const fresh = elements.slice(previous?.removed ? previous.value.length : 0);
+      for (const value of fresh)
+        edits.push({ kind: 'insert', keys: [...keys, position], value: typedLike(declared[0] ?? null, value) });
+      continue;
+    }
+    const successors = next?.added ? next.value : [];
+    if (removed) edits.push(...elements.map((old, at) => elementEdit(old, successors[at], [...keys, position + at])));
+    position += elements.length;
+  }
+  return edits;
+}
+
+function elementEdit(old: Json, successor: Json | undefined, keys: Keys): InputEdit {
+  return successor === undefined
+    ? { kind: 'remove', keys }
+    : { kind: 'replace', keys, value: typedLike(old, successor) };
+}
+
+/** Google answers large numbers as text, and takes both. */
+function typedLike(declared: Json, live: Json): Json {
+  if (typeof declared === 'number' && typeof live === 'string' && `${Number(live)}` === live) return Number(live);
+  return typeof declared === 'string' && typeof live === 'number' ? `${live}` : live;
+}
+
+/** Equal, but for numbers and booleans that are written as text. */
+export function isSameValue(a: Json, b: Json): boolean {
+  return jsonEquals(asTexts(a), asTexts(b));
+}
+
+function asTexts(value: Json): Json {
+  if (Array.isArray(value)) return value.map(asTexts);
+  if (!isJsonObject(value)) return value === null ? null : `${value}`;
+  return Object.fromEntries(Object.entries(value).map(([key, member]) => [key, asTexts(member)]));
+}
+
+/** The value after the edits. Their keys all refer to the value as it is now. */
+export function edited(value: Json, edits: readonly InputEdit[], depth = 0): Json {
+  const replacement = edits.find(({ kind, keys }) => kind === 'replace' && keys.length === depth);
+  if (replacement !== undefined && replacement.kind !== 'remove') return replacement.value;
+  if (edits.length === 0) return value;
+  const membersFor = (key: string | number, old: Json | undefined): readonly Json[] => {
+    const inside = edits.filter(({ keys }) => keys[depth] === key);
+    const own = inside.filter(({ keys }) => keys.length === depth + 1);
+    const inserted = own.flatMap((edit) => (edit.kind === 'insert' ? [edit.value] : []));
+    const isGone = old === undefined || own.some(({ kind }) => kind === 'remove');
+    return isGone ? inserted : [...inserted, edited(old, inside, depth + 1)];
+  };
+  if (Array.isArray(value)) return [...value, undefined].flatMap((element, index) => membersFor(index, element));
+  if (!isJsonObject(value)) return value;
+  return Object.fromEntries(
+    Object.entries(value).flatMap(([key, old]) => membersFor(key, old).map((one) => [key, one])),
+  );
+}

@@ -1,0 +1,225 @@
+// Changes values of a YAML text in place. Every byte outside a changed value stays.
+import {
+  isCollection,
+  isMap,
+  isNode,
+  isPair,
+  isScalar,
+  isSeq,
+  type Node,
+  type Pair,
+  parseDocument,
+  type Scalar,
+  stringify,
+  visit,
+  type YAMLMap,
+  type YAMLSeq,
+} from 'yaml';
+import { groupBy } from '../../core/graph.ts';
+import { decodeText, encodingOf } from '../../core/text/text-encoding.ts';
+import { isJsonObject, type Json } from '../../core/values/value.ts';
+import type { TreeNode } from '../yaml/tree.ts';
+
+/** `node` is the value to replace, or the collection that loses or gains a member. */
+export type NodeEdit = { readonly node: TreeNode } & (
+  | { readonly kind: 'replace'; readonly value: Json }
+  | { readonly kind: 'remove'; readonly key: string | number }
+  /** In a list, the value goes before the element at `key`. */
+  | { readonly kind: 'insert'; readonly key: string | number; readonly value: Json }
+);
+
+/** Puts `text` in place of the characters from `start` up to `end`. */
+export interface Splice {
+  readonly start: number;
+  readonly end: number;
+  readonly text: string;
+}
+
+type Collection = YAMLMap | YAMLSeq;
+type Span = Pick<Splice, 'start' | 'end'>;
+
+interface Reshaping {
+  readonly members: readonly Span[];
+  readonly removed: ReadonlySet<number>;
+  /** As written in a flow collection: `value`, or `key: value`. */
+  readonly inserted: readonly { readonly before: number; readonly text: string }[];
+}
+
+export function spliced(text: string, splices: readonly Splice[]): string {
+  let [result, copied] = ['', 0];
+  for (const splice of splices.toSorted((a, b) => a.start - b.start || a.end - b.end)) {
+    result += text.slice(copied, Math.max(copied, splice.start)) + splice.text;
+    copied = Math.max(copied, splice.end);
+  }
+  return result + text.slice(copied);
+}
+
+/** Keeps the file's encoding, byte order mark and line ends. Null if the bytes do not read as `text`. */
+export function splicedBytes(bytes: Buffer, text: string, splices: readonly Splice[]): Buffer | null {
+  const decoded = decodeText(bytes);
+  if (decoded.kind !== 'text' || decoded.text !== text) return null;
+  const encoding = encodingOf(bytes);
+  const raw = new TextDecoder(encoding, { ignoreBOM: true }).decode(bytes);
+  const markLength = raw.length - text.length;
+  const result = raw.slice(0, markLength) + spliced(raw.slice(markLength), splices);
+  if (encoding === 'utf-8') return Buffer.from(result);
+  return encoding === 'utf-16le' ? Buffer.from(result, 'utf16le') : Buffer.from(result, 'utf16le').swap16();
+}
+
+export class YamlText {
+  readonly #text: string;
+  readonly #lineEnd: string;
+  /** By kind and offset, since a block mapping starts where its first key does. */
+  readonly #nodes = new Map<string, Node>();
+  readonly #pairOf = new Map<unknown, Pair>();
+
+  constructor(text: string) {
+    this.#text = text;
+    this.#lineEnd = text.includes('\r\n') ? '\r\n' : '\n';
+    visit(parseDocument(text), {
+      Pair: (_, pair) => void this.#pairOf.set(pair.value, pair),
+      Node: (role, node) => {
+        const kind = isMap(node) ? 'map' : isSeq(node) ? 'list' : 'scalar';
+        if (role !== 'key') this.#nodes.set(`${kind} ${spanOf(node).start}`, node);
+      },
+    });
+  }
+
+  /** An edit that fits no node of the text gives no splice. The caller checks the result by reading it. */
+  splicesFor(edits: readonly NodeEdit[]): readonly Splice[] {
+    return [...groupBy(edits, ({ node }) => `${node.kind} ${node.offset}`)].flatMap(([place, own]) => {
+      const node = this.#nodes.get(place);
+      const replacement = own.find((edit) => edit.kind === 'replace');
+      if (node !== undefined && replacement !== undefined) return this.#replace(node, replacement.value);
+      if (!isCollection(node)) return [];
+      const reshaping = this.#reshapingOf(node, own);
+      return node.flow ? reshapeFlow(spanOf(node), reshaping) : this.#reshapeBlock(node, reshaping);
+    });
+  }
+
+  #replace(node: Node, value: Json): readonly Splice[] {
+    const span = this.#trimmed(spanOf(node));
+    if (!isScalar(node) || typeof value !== 'string') return [{ ...span, text: flowText(value) }];
+    const isBlock = node.type === 'BLOCK_LITERAL' || node.type === 'BLOCK_FOLDED';
+    return [{ ...span, text: isBlock ? this.#blockText(span, value) : textLike(node, value) }];
+  }
+
+  /** Keeps the old block's indentation, and the comment behind its indicator. */
+  #blockText({ start, end }: Span, value: string): string {
+    const [header = '', ...body] = this.#text.slice(start, end).split(/\r?\n/);
+    const comment = header.replace(/^\S+/, '');
+    const indent = /^ +/.exec(body.find((line) => line.trim() !== '') ?? '')?.[0];
+    const content = value.replace(/\n$/, '');
+    const fitsBlock = indent !== undefined && /^\S[\P{Cc}\n\t]*$/u.test(content) && !content.endsWith('\n');
+    if (!fitsBlock) return JSON.stringify(value) + comment;
+    const lines = content.split('\n').map((line) => line && indent + line);
+    return [(content === value ? '|-' : '|') + comment, ...lines].join(this.#lineEnd);
+  }
+
+  #reshapingOf(collection: Collection, edits: readonly NodeEdit[]): Reshaping {
+    const items: readonly unknown[] = collection.items;
+    const indexOf = (key: string | number) =>
+      isSeq(collection) ? Number(key) : items.findIndex((item) => isPair(item) && String(item.key) === key);
+    const inserted = edits.flatMap((edit) => {
+      if (edit.kind !== 'insert') return [];
+      if (isSeq(collection)) return { before: Number(edit.key), text: flowText(edit.value) };
+      return { before: items.length, text: `${flowText(String(edit.key))}: ${flowText(edit.value)}` };
+    });
+    return {
+      members: items.map((item) => this.#trimmed(spanOf(item))),
+      removed: new Set(edits.flatMap((edit) => (edit.kind === 'remove' ? indexOf(edit.key) : []))),
+      inserted,
+    };
+  }
+
+  #reshapeBlock(collection: Collection, { members, removed, inserted }: Reshaping): readonly Splice[] {
+    const { start } = spanOf(collection);
+    const lead = ' '.repeat(start - this.#lineStart(start)) + (isSeq(collection) ? '- ' : '');
+    const removals = members.flatMap((member, index) => {
+      if (!removed.has(index)) return [];
+      const lineStart = this.#lineStart(member.start);
+      const next = members[index + 1];
+      // The first key of a list's element shares its line with the element's dash.
+      const followsDash = isMap(collection) && this.#text.slice(lineStart, member.start).trim() !== '';
+      if (followsDash && next !== undefined) return { start: member.start, end: next.start, text: '' };
+      return { start: this.#endOfLineBefore(lineStart), end: this.#endOfLine(member.end), text: '' };
+    });
+    const insertions = inserted.map(({ before, text }) => {
+      const next = members[before];
+      const at = next ? this.#endOfLineBefore(this.#lineStart(next.start)) : this.#endOfLine(members.at(-1)?.end ?? 0);
+      return { start: at, end: at, text: this.#lineEnd + lead + text };
+    });
+    const isEmptied = removals.length === members.length && insertions.length === 0;
+    return [...removals, ...insertions, ...(isEmptied ? this.#writeEmpty(collection) : [])];
+  }
+
+  /** A block collection without members would read as null. */
+  #writeEmpty(collection: Collection): readonly Splice[] {
+    const key = this.#pairOf.get(collection)?.key;
+    if (key === undefined) return [];
+    const at = this.#text.indexOf(':', spanOf(key).end) + 1;
+    return [{ start: at, end: at, text: isSeq(collection) ? ' []' : ' {}' }];
+  }
+
+  /** The range of a block includes the line ends behind it. */
+  #trimmed({ start, end }: Span): Span {
+    return { start, end: start + this.#text.slice(start, end).trimEnd().length };
+  }
+
+  #lineStart(offset: number): number {
+    return this.#text.lastIndexOf('\n', offset - 1) + 1;
+  }
+
+  #endOfLine(offset: number): number {
+    const next = this.#text.indexOf('\n', offset);
+    return next === -1 ? this.#text.length : this.#endOfLineBefore(next + 1);
+  }
+
+  #endOfLineBefore(lineStart: number): number {
+    return Math.max(0, lineStart - (this.#text[lineStart - 2] === '\r' ? 2 : 1));
+  }
+}
+
+function reshapeFlow(brackets: Span, { members, removed, inserted }: Reshaping): readonly Splice[] {
+  const lastKept = members.findLastIndex((_, index) => !removed.has(index));
+  const removals = members
+    .slice(0, Math.max(0, lastKept))
+    .flatMap(({ start }, index) =>
+      removed.has(index) ? { start, end: members[index + 1]?.start ?? 0, text: '' } : [],
+    );
+  const insertions = inserted.flatMap(({ before, text }) => {
+    const start = before <= lastKept ? members[before]?.start : undefined;
+    return start === undefined ? [] : { start, end: start, text: `${text}, ` };
+  });
+  // The members behind the last kept one go together with the comma before them.
+  const start = members[lastKept]?.end ?? members[0]?.start ?? brackets.start + 1;
+  const appended = inserted.filter(({ before }) => before > lastKept).map(({ text }) => text);
+  const text = (lastKept === -1 ? appended : ['', ...appended]).join(', ');
+  return [...removals, ...insertions, { start, end: members.at(-1)?.end ?? start, text }];
+}
+
+function spanOf(item: unknown): Span {
+  if (isPair(item)) return { start: spanOf(item.key).start, end: spanOf(item.value ?? item.key).end };
+  const [start = 0, end = 0] = (isNode(item) && item.range) || [];
+  return { start, end };
+}
+
+/** Keeps the old value's quotes where they can hold the new one. */
+function textLike({ type }: Scalar, value: string): string {
+  if (type === 'QUOTE_SINGLE' && !/\p{Cc}/u.test(value)) return `'${value.replaceAll("'", "''")}'`;
+  return type === 'PLAIN' ? flowText(value) : JSON.stringify(value);
+}
+
+/** One line that is valid in a block and in a flow collection. */
+function flowText(value: Json): string {
+  if (Array.isArray(value)) return `[${value.map(flowText).join(', ')}]`;
+  if (!isJsonObject(value)) return typeof value === 'string' && needsNoQuotes(value) ? value : JSON.stringify(value);
+  const members = Object.entries(value).map(([key, member]) => `${flowText(key)}: ${flowText(member)}`);
+  return members.length === 0 ? '{}' : `{ ${members.join(', ')} }`;
+}
+
+/** `on` and `1:30` get quotes too, since tools that read YAML 1.1 take them for a boolean and a number. */
+function needsNoQuotes(text: string): boolean {
+  const isPlainIn = (version: '1.1' | '1.2') => stringify(text, { version, lineWidth: 0 }) === `${text}\n`;
+  return !/[,[\]{}\n]/.test(text) && isPlainIn('1.1') && isPlainIn('1.2');
+}

@@ -1,0 +1,116 @@
+// The edit of `adopt --write`, for people and as JSON.
+import { diffArrays } from 'diff/lib/diff/array.js';
+import { dangerNames, ranked } from '../../core/changes/dangers.ts';
+import type { EditedValue, EditObstacle, PlaybookEdit } from '../../core/documents/playbook-edit.ts';
+import { count, escapeText, position } from '../text.ts';
+import { valueText } from './values.ts';
+import { type Entry, entry, type Line, type Section, type View } from './view.ts';
+
+const WHY_LEFT_ALONE: Readonly<Record<EditObstacle, string>> = {
+  secret: 'It may be a secret.',
+  template: 'A template computes it, or the live value would be read as one.',
+  shared: 'Its source is used elsewhere too, or does not take the live value.',
+  not_in_your_files: 'It comes from the command line, a package or a shipped module.',
+  not_written: 'The playbook does not write it in this form.',
+};
+
+/** `confirmation` is the command that makes the edit, where the plan's view has none because nothing is adopted. */
+export function withPlaybookEdit(shown: View, edit: PlaybookEdit, confirmation: string | null): View {
+  const listed = (title: string, values: readonly EditedValue[]): readonly Section[] =>
+    values.length === 0 ? [] : [{ layout: 'list', title, entries: values.map(valueEntry) }];
+  const details = diffLines(edit).map(escapeText);
+  const diff: Section = { layout: 'verbatim', title: 'Diff', entries: [entry('diff', { details })] };
+  const edited = edit.values.filter(({ leftAlone }) => leftAlone === null);
+  const leftAlone = edit.values.filter((value) => value.leftAlone !== null);
+  const isOnlyEdit = confirmation !== null && edit.files.length > 0;
+  return {
+    ...shown,
+    sections: [
+      ...shown.sections,
+      ...listed(edit.isWritten ? 'Edited' : 'To edit', edited),
+      ...(details.length > 0 ? [diff] : []),
+      ...listed('Left alone', leftAlone),
+    ],
+    dangers: ranked([...shown.dangers, ...edit.values.flatMap(dangerLines)]),
+    closing: [
+      ...closingLines(edit, leftAlone.length),
+      ...(isOnlyEdit ? ['', 'To make exactly this edit:', { command: confirmation }] : shown.closing),
+    ],
+  };
+}
+
+function valueEntry({ address, path, source, declared, accepted, leftAlone, dangers }: EditedValue): Entry {
+  const values = leftAlone === 'secret' ? 'differs' : `is ${valueText(accepted)} live, and ${valueText(declared)} here`;
+  return entry(position(source), {
+    text: `${escapeText(address)}: ${escapeText(path)} ${values}`,
+    sign: leftAlone === null ? '~' : '!',
+    ink: 'change',
+    status: leftAlone === null ? 'changes' : 'deviates',
+    rule: leftAlone === null ? 'edit' : 'left-alone',
+    remarks: [
+      ...(leftAlone === null ? [] : [WHY_LEFT_ALONE[leftAlone]]),
+      ...dangers.map(({ text }) => `Dangerous: ${escapeText(text)}.`),
+    ],
+    source,
+  });
+}
+
+function dangerLines({ address, source, dangers }: EditedValue): View['dangers'] {
+  const name = escapeText(address);
+  return dangers.map(({ kind, text }) => ({ kind, name, text: `accepts: ${escapeText(text)}`, parts: [name], source }));
+}
+
+function closingLines({ files, isWritten }: PlaybookEdit, leftAlone: number): readonly Line[] {
+  const paths = files.map(({ path }) => escapeText(path)).join(', ');
+  const hidesLines = files.some(({ texts }) => texts === null);
+  return [
+    ...(files.length === 0 ? [] : [isWritten ? `Edited ${paths}.` : `The confirmation edits ${paths}.`]),
+    ...(hidesLines ? ['The edited lines are not shown, because the playbook may hold a secret.'] : []),
+    ...(leftAlone === 0
+      ? []
+      : [{ warning: `${count(leftAlone, 'value')} left alone: edit by hand, or the next apply reverts the cloud.` }]),
+  ];
+}
+
+/** A unified diff without context. */
+function diffLines({ files }: PlaybookEdit): readonly string[] {
+  return files.flatMap(({ path, texts }) =>
+    texts === null ? [] : [`--- ${path}`, `+++ ${path}`, ...hunkLines(texts.before, texts.after)],
+  );
+}
+
+function hunkLines(before: string, after: string): readonly string[] {
+  const lines: string[] = [];
+  let [oldLine, newLine] = [1, 1];
+  let [removed, added]: [string[], string[]] = [[], []];
+  const range = (first: number, { length }: readonly string[]) => `${length === 0 ? first - 1 : first},${length}`;
+  const end = { value: [], removed: false, added: false };
+  for (const part of [...diffArrays(before.split(/\r?\n/), after.split(/\r?\n/)), end]) {
+    if (part.removed) removed = part.value;
+    else if (part.added) added = part.value;
+    else {
+      if (removed.length + added.length > 0) lines.push(`@@ -${range(oldLine, removed)} +${range(newLine, added)} @@`);
+      lines.push(...removed.map((line) => `-${line}`), ...added.map((line) => `+${line}`));
+      oldLine += removed.length + part.value.length;
+      newLine += added.length + part.value.length;
+      [removed, added] = [[], []];
+    }
+  }
+  return lines;
+}
+
+export function playbookEditDocument(edit: PlaybookEdit) {
+  return {
+    values: edit.values.map(({ leftAlone, dangers, source: { file, line, column }, ...value }) => ({
+      ...value,
+      source: { file, line, column },
+      left_alone: leftAlone,
+      dangers: dangerNames(dangers),
+    })),
+    files: edit.files.map(({ path }) => path),
+    diff: diffLines(edit)
+      .map((line) => `${line}\n`)
+      .join(''),
+    written: edit.isWritten,
+  };
+}

@@ -1,0 +1,233 @@
+import { expect, it } from 'vitest';
+import { ACCOUNT, type Cloud, expectExit, ORG, openCloudInside } from '../../support/e2e/cloud.ts';
+
+const BUCKET = '/storage/v1/b/acme-assets';
+const OTHER_BUCKET = '/storage/v1/b/acme-backups';
+const CANARY = 'canary-7f3a9c1d';
+
+function playbook(cloud: Cloud, steps: string, workload = '{}'): string {
+  const defaults = JSON.stringify({ ...cloud.defaults, stack: 'prod' });
+  return `# The shop's storage.
+apiVersion: infra/v1
+metadata: { name: shop }
+defaults: ${defaults}
+workload: ${workload}
+workflow:
+  - step: project
+    action: google.cloudresourcemanager.projects.ensure
+    input: { project_id: acme-shop, parent: ${ORG}, displayName: 'The shop' }  # as on the invoice
+  - step: apis
+    action: google.serviceusage.services.enable
+    input: { project_id: acme-shop, services: [storage.googleapis.com, pubsub.googleapis.com] }
+${steps}`;
+}
+
+function bucket(name: string, fields: string): string {
+  return `  - step: ${name}
+    action: google.storage.buckets.ensure
+    input: { name: acme-${name}, project: acme-shop, location: EU, ${fields} }
+`;
+}
+
+async function applied(files: (cloud: Cloud) => Record<string, string>, ...flags: string[]): Promise<Cloud> {
+  const cloud = await openCloudInside();
+  for (const [path, text] of Object.entries(files(cloud))) cloud.writeText(path, text);
+  expectExit(await cloud.converge(...flags), 0);
+  return cloud;
+}
+
+async function adopt(cloud: Cloud, ...flags: string[]) {
+  const ended = await cloud.run(['adopt', 'playbook.yaml', '--write', '--format', 'json', ...flags]);
+  return { ...ended, document: JSON.parse(ended.stdout) };
+}
+
+async function reviewAndWrite(cloud: Cloud, ...flags: string[]) {
+  const review = await adopt(cloud, ...flags);
+  const done = await adopt(cloud, ...flags, '--confirm', review.document.digest);
+  expectExit(done, 0);
+  return done.document.write;
+}
+
+it('shows the edit as a diff, makes it when confirmed, and the next plan is clean', async () => {
+  const steps = bucket('assets', 'storageClass: "STANDARD", labels: { team: web, tier: gold }');
+  const cloud = await applied((own) => ({ 'playbook.yaml': playbook(own, steps).replaceAll('\n', '\r\n') }));
+  const before = cloud.readText('playbook.yaml');
+  await cloud.outOfBand('PATCH', BUCKET, { storageClass: 'NEARLINE', labels: { team: 'data', tier: null } });
+  await cloud.outOfBand('PATCH', '/v3/projects/acme-shop?updateMask=displayName', { displayName: "Ann's shop" });
+
+  const review = await cloud.run(['adopt', 'playbook.yaml', '--write']);
+  expect(review.stdout).toMatch(/^\+ .*storageClass: "NEARLINE", labels: \{ team: data \} \}$/m);
+  expect(cloud.readText('playbook.yaml')).toBe(before);
+  const command = /infra (adopt .*--write.* --confirm \w+)/.exec(review.stdout)?.[1] ?? '';
+  expectExit(await cloud.run(command.split(' ')), 0);
+
+  expect(cloud.readText('playbook.yaml')).toBe(
+    before.replace('STANDARD', 'NEARLINE').replace('web, tier: gold', 'data').replace("The shop' }", "Ann''s shop' }"),
+  );
+  expect(cloud.writes).toEqual([]);
+  expectExit(await cloud.plan('--detailed-exitcode'), 0);
+});
+
+it('replaces a variable at its source, in a workload file and through `with`', async () => {
+  const module = `apiVersion: infra/v1
+metadata: { name: store }
+inputs: { class: { type: string } }
+workflow:
+${bucket('backups', 'storageClass: "{{ workload.class }}"')}`;
+  const steps = `${bucket('assets', 'labels: "{{ workload.labels }}"')}  - { step: store, use: ./store.yaml, with: { class: "{{ workload.cold }}" } }\n`;
+  const cloud = await applied(
+    (own) => ({
+      'playbook.yaml': playbook(own, steps, '{ labels: { team: web }, cold: STANDARD }'),
+      'store.yaml': module,
+      'prod.yaml': 'cold: NEARLINE # for prod\n',
+    }),
+    '--workload=prod.yaml',
+  );
+  await cloud.outOfBand('PATCH', BUCKET, { labels: { team: 'data' } });
+  await cloud.outOfBand('PATCH', OTHER_BUCKET, { storageClass: 'COLDLINE' });
+  const { files } = await reviewAndWrite(cloud, '--workload=prod.yaml');
+  expect(files).toEqual(['playbook.yaml', 'prod.yaml']);
+  expect(cloud.readText('playbook.yaml')).toBe(playbook(cloud, steps, '{ labels: { team: data }, cold: STANDARD }'));
+  expect(cloud.readText('prod.yaml')).toBe('cold: COLDLINE # for prod\n');
+  expect(cloud.readText('store.yaml')).toBe(module);
+  expectExit(await cloud.plan('--workload=prod.yaml', '--detailed-exitcode'), 0);
+});
+
+const LOOP = `  - step: buckets
+    loop: { in: [assets, backups], iterator: name }
+    action: google.storage.buckets.ensure
+    input: { name: "acme-{{ iter.name }}", project: acme-shop, location: EU, storageClass: STANDARD }
+`;
+const VARIABLE = 'storageClass: "{{ workload.class }}"';
+
+it.each([
+  ['a variable that another step reads', bucket('assets', VARIABLE) + bucket('backups', VARIABLE), 'shared', []],
+  ['an anchor', bucket('assets', 'storageClass: &c STANDARD') + bucket('backups', 'storageClass: *c'), 'shared', []],
+  ['a literal of a loop', LOOP, 'shared', []],
+  ['a filtered variable', bucket('assets', 'storageClass: "{{ workload.class | upper }}"'), 'template', []],
+  ['a value of --set', bucket('assets', VARIABLE), 'not_in_your_files', ['--set=class=STANDARD']],
+])('leaves %s alone, and lists it with the live value', async (_, steps, reason, flags) => {
+  const cloud = await applied((own) => ({ 'playbook.yaml': playbook(own, steps, '{ class: STANDARD }') }), ...flags);
+  const before = cloud.readText('playbook.yaml');
+  await cloud.outOfBand('PATCH', BUCKET, { storageClass: 'NEARLINE' });
+  await cloud.outOfBand('PATCH', '/v3/projects/acme-shop?updateMask=displayName', { displayName: 'Renamed' });
+  const { values } = await reviewAndWrite(cloud, ...flags);
+  expect(values).toMatchObject([
+    { address: 'project', left_alone: null },
+    { path: 'storageClass', accepted: 'NEARLINE', left_alone: reason, source: { file: 'playbook.yaml' } },
+  ]);
+  expect(cloud.readText('playbook.yaml')).toBe(before.replace("'The shop'", "'Renamed'"));
+});
+
+it("edits a loop's literal when all its resources have the same new value", async () => {
+  const cloud = await applied((own) => ({ 'playbook.yaml': playbook(own, LOOP) }));
+  for (const path of [BUCKET, OTHER_BUCKET]) await cloud.outOfBand('PATCH', path, { storageClass: 'NEARLINE' });
+  await reviewAndWrite(cloud);
+  expect(cloud.readText('playbook.yaml')).toBe(playbook(cloud, LOOP.replace('STANDARD', 'NEARLINE')));
+});
+
+it('writes and shows no credential, and no template that a live value brings', async () => {
+  const steps = `  - step: events
+    action: google.pubsub.topics.ensure
+    input: { name: projects/acme-shop/topics/events }
+  - step: push
+    action: google.pubsub.subscriptions.ensure
+    input:
+      name: projects/acme-shop/subscriptions/push
+      topic: projects/acme-shop/topics/events
+      pushConfig: { pushEndpoint: "https://shop.example/push", attributes: { note: plain } }
+`;
+  const cloud = await applied((own) => ({ 'playbook.yaml': playbook(own, steps) }));
+  const pushConfig = {
+    pushEndpoint: `https://ann:${CANARY}@shop.example/push`,
+    attributes: { note: '{{ env.HOME }}' },
+  };
+  const body = { subscription: { pushConfig }, updateMask: 'pushConfig' };
+  await cloud.outOfBand('PATCH', '/v1/projects/acme-shop/subscriptions/push', body);
+  const write = await reviewAndWrite(cloud);
+  expect(write.values).toMatchObject([{ left_alone: 'secret', accepted: null }, { left_alone: 'template' }]);
+  expect(JSON.stringify(write)).not.toContain(CANARY);
+  expect(cloud.readText('playbook.yaml')).toBe(playbook(cloud, steps));
+});
+
+it('marks a dangerous value in the review', async () => {
+  const steps = bucket('assets', 'iamConfiguration: { publicAccessPrevention: enforced }');
+  const cloud = await applied((own) => ({ 'playbook.yaml': playbook(own, steps) }));
+  await cloud.outOfBand('PATCH', BUCKET, { iamConfiguration: { publicAccessPrevention: 'inherited' } });
+  expect((await adopt(cloud)).document.write.values[0].dangers).not.toEqual([]);
+  expect((await cloud.run(['adopt', 'playbook.yaml', '--write'])).stdout).toMatch(
+    /publicAccessPrevention is .*\n +Dangerous: /,
+  );
+});
+
+it('refuses a file that changed since the review, and a review without --write', async () => {
+  const cloud = await applied((own) => ({
+    'playbook.yaml': playbook(own, bucket('assets', 'storageClass: STANDARD')),
+  }));
+  await cloud.outOfBand('PATCH', BUCKET, { storageClass: 'NEARLINE' });
+  const withoutEdit = JSON.parse((await cloud.run(['adopt', 'playbook.yaml', '--format=json'])).stdout).digest;
+  const { digest } = (await adopt(cloud)).document;
+  const [changed, rows] = [`${cloud.readText('playbook.yaml')}# a remark\n`, cloud.rows.length];
+  expectExit(await adopt(cloud, '--confirm', withoutEdit), 5);
+  cloud.writeText('playbook.yaml', changed);
+  const refused = await adopt(cloud, '--confirm', digest);
+  expectExit(refused, 5);
+  expect(refused.document.diagnostics).toMatchObject([{ code: 'DIGEST_STALE' }]);
+  expect([cloud.readText('playbook.yaml'), cloud.rows.length]).toEqual([changed, rows]);
+});
+
+it('edits the playbook after an adoption that left it as it was', async () => {
+  const cloud = await applied((own) => ({
+    'playbook.yaml': playbook(own, bucket('assets', 'storageClass: STANDARD')),
+  }));
+  await cloud.outOfBand('PATCH', BUCKET, { storageClass: 'NEARLINE' });
+  const { digest } = JSON.parse((await cloud.run(['adopt', 'playbook.yaml', '--format=json'])).stdout);
+  expectExit(await cloud.run(['adopt', 'playbook.yaml', '--confirm', digest]), 0);
+  expect((await cloud.run(['adopt', 'playbook.yaml', '--write'])).stdout).toMatch(/--write.* --confirm \w+/);
+  await reviewAndWrite(cloud);
+  expectExit(await cloud.plan('--detailed-exitcode'), 0);
+});
+
+it('keeps an edit that waits for its apply', async () => {
+  const steps = (coldClass: string) =>
+    bucket('assets', 'storageClass: STANDARD') + bucket('backups', `storageClass: ${coldClass}`);
+  const cloud = await applied((own) => ({ 'playbook.yaml': playbook(own, steps('NEARLINE')) }));
+  cloud.writeText('playbook.yaml', playbook(cloud, steps('ARCHIVE')));
+  await cloud.outOfBand('PATCH', BUCKET, { storageClass: 'COLDLINE' });
+  await reviewAndWrite(cloud);
+  expect(cloud.readText('playbook.yaml')).toBe(playbook(cloud, steps('ARCHIVE').replace('STANDARD', 'COLDLINE')));
+});
+
+it("writes a new image into a shipped module's `with`, and a new range into a list", async () => {
+  const steps = `  - step: app
+    use: infra/run-service
+    with: { project: acme-shop, region: europe-west1, name: app, image: images.acme.example/shop:v1 }
+  - { step: network, use: infra/network, with: { project: acme-shop, region: europe-west1, private_services: false } }
+  - step: ssh
+    action: google.compute.firewalls.ensure
+    input:
+      name: projects/acme-shop/global/firewalls/ssh
+      network: projects/acme-shop/global/networks/main
+      allowed: [{ IPProtocol: tcp, ports: [22] }]
+      sourceRanges:
+        - 192.0.2.0/24 # the office
+  - step: billing
+    action: google.cloudbilling.projects.link
+    input: { project_id: acme-shop, billing_account: ${ACCOUNT} }
+  - step: more_apis
+    action: google.serviceusage.services.enable
+    input: { project_id: acme-shop, services: [run.googleapis.com, iam.googleapis.com, compute.googleapis.com] }
+`;
+  const cloud = await applied((own) => ({ 'playbook.yaml': playbook(own, steps) }));
+  const url = `${cloud.emulator.url}/v2/projects/acme-shop/locations/europe-west1/services/app`;
+  const headers = { authorization: 'Bearer someone-else', 'x-forwarded-host': 'run.googleapis.com' };
+  const service = await (await fetch(url, { headers })).text();
+  await fetch(url, { method: 'PATCH', headers, body: service.replace('shop:v1', 'shop:v2') });
+  const sourceRanges = ['192.0.2.0/24', '0.0.0.0/0'];
+  await cloud.outOfBand('PATCH', '/compute/v1/projects/acme-shop/global/firewalls/ssh', { sourceRanges });
+  const { values } = await reviewAndWrite(cloud);
+  expect(values).toMatchObject([{ path: 'template.containers[app].image' }, { dangers: ['public-access'] }]);
+  const edited = steps.replace('shop:v1', 'shop:v2').replace('office\n', 'office\n        - 0.0.0.0/0\n');
+  expect(cloud.readText('playbook.yaml')).toBe(playbook(cloud, edited));
+  expectExit(await cloud.plan('--detailed-exitcode'), 0);
+});
