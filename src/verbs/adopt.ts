@@ -16,13 +16,14 @@ export function intendAdopt(base: Prepared): Prepared {
     for (const { address } of referencesIn(base.steps.get(user)?.declaration.desired ?? null))
       if (base.steps.get(address)?.spec.kind === 'read') running.add(address);
   const isRunning = (address: string) => running.has(address);
+  const isEdited = base.options.editedFiles !== undefined;
   const steps = new Map<string, PreparedStep>();
   const skipped = [...base.skipped];
   for (const [address, item] of base.steps) {
     const held = item.step.dryRun === true || base.options.reconcile === 'report' ? item.held : null;
     const reconcile = item.spec.kind === 'ensure' ? 'adopt' : null;
     if (!isRunning(address)) skipped.push({ step: item.step, why: { reason: 'not_adoptable' } });
-    else steps.set(address, { ...item, reconcile, held, dependsOn: item.dependsOn.filter(isRunning) });
+    else steps.set(address, { ...item, reconcile, held, isEdited, dependsOn: item.dependsOn.filter(isRunning) });
   }
   return { ...base, steps, order: base.order.filter(isRunning), skipped };
 }

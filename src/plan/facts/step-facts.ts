@@ -4,9 +4,17 @@ import type { FactOutcome, Origin, ProviderFact } from '../../core/log/facts.ts'
 import { altersFold, claimsOn, type Owned, originOf, recordedProtection, stackName } from '../../core/log/fold.ts';
 import type { Declaration } from '../../core/steps/resource.ts';
 import { localAddress } from '../../core/steps/step.ts';
-import { displayObject, isJsonObject, type Json, type JsonObject, jsonEquals } from '../../core/values/value.ts';
+import {
+  displayObject,
+  isJsonObject,
+  type Json,
+  type JsonObject,
+  jsonEquals,
+  objectOf,
+} from '../../core/values/value.ts';
 import { namesakeOf, type Ownership, placeOf } from '../../ownership/identity.ts';
 import type { LinkedStep } from '../../ownership/step-resources.ts';
+import { edited, inputEdits } from '../../playbook/edit/input-edits.ts';
 import type { WriteResult } from '../../providers/lifecycle-provider.ts';
 import type { DecidedStep, ObservedStep, PlannedStep } from '../step-run.ts';
 import { recordedDependencies } from './recorded-dependencies.ts';
@@ -158,7 +166,11 @@ function tombstone(run: DecidedStep): readonly ProviderFact[] {
 }
 
 function adoption(run: DecidedStep): readonly ProviderFact[] {
-  const adopted = stepFact(run, 'adopted', { verb: 'adopt', desired: adoptedDesired(run), origin: 'adopted' });
+  const adopted = stepFact(run, 'adopted', {
+    verb: 'adopt',
+    desired: editedDesired(run) ?? adoptedDesired(run),
+    origin: 'adopted',
+  });
   return [...takeOverFacts(run), ...withRename(run, adopted)];
 }
 
@@ -203,7 +215,10 @@ function protectionOfFailed(run: DecidedStep): readonly ProviderFact[] {
 /** Whether the step's stack has adopted the resource with the values that it has now. */
 export function isAdopted(run: ObservedStep): boolean {
   const ours = ownEntry(run);
-  return ours !== null && [liveValues(run), adoptedDesired(run)].some((values) => jsonEquals(ours.lastDesired, values));
+  return (
+    ours !== null &&
+    [liveValues(run), adoptedDesired(run), editedDesired(run)].some((values) => jsonEquals(ours.lastDesired, values))
+  );
 }
 
 /** The identity, and the live values of the fields that the step manages, spelled as declared where they satisfy it. */
@@ -221,6 +236,15 @@ function adoptedDesired(run: ObservedStep): JsonObject {
   const { desired, fields } = run.item.declaration;
   const maps = Object.entries(desired).filter(([field]) => fields[field] === 'merged' && field in live);
   return { ...live, ...managedFields(Object.fromEntries(maps), live, fields) };
+}
+
+/** The step as `adopt --write` leaves it. A fact in the cloud's spelling would give the next plan something to record. */
+function editedDesired({ item, desired, live }: ObservedStep): JsonObject | undefined {
+  const leaves = item.isEdited ? (live?.change.leaves ?? []) : [];
+  const declared = displayObject(desired);
+  const edits = leaves.map((leaf) => inputEdits(declared, leaf));
+  if (edits.length === 0 || !edits.every((own) => own !== null)) return undefined;
+  return objectOf(edited(declared, edits.flat()));
 }
 
 /** The step behind a fact, and the log before it. `recover` gives no catalogue, and goes by ids and URNs alone. */
