@@ -308,6 +308,8 @@ export interface AdoptOptions extends CallOptions {
   readonly save?: boolean | undefined;
   /** `--no-save`: don't keep the plan in .infra/plans */
   readonly noSave?: boolean | undefined;
+  /** `--write`: also edit the playbook, so that it declares the adopted values */
+  readonly write?: boolean | undefined;
 }
 
 export interface DestroyOptions extends CallOptions {
@@ -614,6 +616,24 @@ export interface Plan {
     file: string;
     recorded_at: string;
   };
+  write?: {
+    values: Array<{
+      address: string;
+      path: string;
+      source: {
+        file: string;
+        line: number;
+        column: number;
+      };
+      declared: unknown;
+      accepted: unknown;
+      left_alone: 'secret' | 'template' | 'shared' | 'not_in_your_files' | 'not_written' | null;
+      dangers: Array<'data-loss' | 'replacement' | 'deletion' | 'data-expiry' | 'stopped-workload' | 'public-access' | 'protection-off' | 'move' | 'role-gained' | 'role-lost' | 'dropped-field' | 'outside-change'>;
+    }>;
+    files: Array<string>;
+    diff: string;
+    written: boolean;
+  };
   summary: {
     create: number;
     update: number;
@@ -750,6 +770,24 @@ export interface ApplyReport {
   replay?: {
     file: string;
     recorded_at: string;
+  };
+  write?: {
+    values: Array<{
+      address: string;
+      path: string;
+      source: {
+        file: string;
+        line: number;
+        column: number;
+      };
+      declared: unknown;
+      accepted: unknown;
+      left_alone: 'secret' | 'template' | 'shared' | 'not_in_your_files' | 'not_written' | null;
+      dangers: Array<'data-loss' | 'replacement' | 'deletion' | 'data-expiry' | 'stopped-workload' | 'public-access' | 'protection-off' | 'move' | 'role-gained' | 'role-lost' | 'dropped-field' | 'outside-change'>;
+    }>;
+    files: Array<string>;
+    diff: string;
+    written: boolean;
   };
   summary: {
     changed: number;
