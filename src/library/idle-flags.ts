@@ -27,6 +27,11 @@ function subcommand(name: string): Condition {
 const CONFIRMED = given('confirm', '--confirm');
 const EMULATED = given('emulator', '--emulator');
 const NO_PLAYBOOK: Condition = { words: 'without a playbook', holds: ({ operands }) => operands.length === 0 };
+/** A stack of infra.yaml brings its playbooks. */
+const NO_PLAYBOOK_OR_STACK: Condition = {
+  ...NO_PLAYBOOK,
+  holds: (line) => NO_PLAYBOOK.holds(line) && line.flags.stack === null,
+};
 const FOR_A_CODE: Condition = { words: 'without a kind', holds: ({ operands }) => !operands[0]?.includes('.') };
 const FROM_FILE_ALONE: Condition = {
   words: 'with --from-terraform and without --live',
@@ -47,8 +52,8 @@ export const IDLE_FLAGS: readonly Idle[] = [
   [['exec'], ['includeFound', 'showReads']],
   [['plan', 'apply', 'adopt', 'destroy', 'exec'], ['impersonate'], EMULATED],
   [['drift', 'orphans', 'recover', 'inventory', 'doctor'], ['impersonate', 'credential', 'endpoint'], EMULATED],
-  [['drift', 'recover'], ['sets', 'workloads', 'allowPaths'], NO_PLAYBOOK],
-  [['drift'], ['guardOrg'], NO_PLAYBOOK],
+  [['recover'], ['sets', 'workloads', 'allowPaths'], NO_PLAYBOOK],
+  [['drift'], ['sets', 'workloads', 'allowPaths', 'guardOrg'], NO_PLAYBOOK_OR_STACK],
   [['drift', 'orphans'], ['leaveOut'], missing('grants', '--grants')],
   [['orphans'], ['from'], missing('unmanaged', '--unmanaged')],
   [['import'], ['eventlog', 'readEventlogs', 'skipInvalid'], missing('unmanaged', '--unmanaged')],

@@ -83,7 +83,7 @@ async function call({ host, defaults }: Instance, command: MethodName, given: un
   const { method } = await METHODS[command]();
   const own = ['playbooks', 'signal', 'onEvent', ...(command === 'output' ? ['name'] : [])];
   const values = readOptions({ name: command, flags: method.flags, own }, options);
-  const isStoredPlan = command === 'apply' && operands.length === 0;
+  const isStoredPlan = command === 'apply' && operands.length === 0 && values.stack === undefined;
   const inherited: FlagValues = isStoredPlan ? omit(defaults, PLANNED_FLAGS) : defaults;
   const flags = flagsFrom((name) => values[name] ?? inherited[name]);
 
@@ -131,7 +131,7 @@ function controlsOf({ signal, onEvent }: Options) {
 function operandsOf(command: MethodName, { playbooks, name }: Options): ReturnType<typeof givenPlaybooks> {
   const given = givenPlaybooks(playbooks);
   if (command !== 'output') return given;
-  if (given.operands.length !== 1) throw failure('USAGE', 'The option playbooks of output must have one playbook.');
+  if (given.operands.length > 1) throw failure('USAGE', 'The option playbooks of output must have one playbook.');
   if (name === undefined) return given;
   if (typeof name !== 'string') throw failure('USAGE', 'The option name must be a string.');
   return { ...given, operands: [...given.operands, name] };

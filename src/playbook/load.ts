@@ -3,6 +3,7 @@ import type { ActionCatalogue, Catalogues } from '../core/steps/catalogue.ts';
 import { type GuardSpec, NO_GUARD, type PartialPlaybook, type Playbook, type Step } from '../core/steps/step.ts';
 import type { JsonObject } from '../core/values/value.ts';
 import type { ProjectConfig } from './config/project.ts';
+import { entryOfStack } from './config/stacks.ts';
 import {
   type DataFiles,
   type ParsedFile,
@@ -22,11 +23,11 @@ import { buildDefaults, StepBuilder } from './steps/build.ts';
 import { decideFlow } from './steps/flow.ts';
 import { type PlaybookContext, type SharedSteps, StepIndex, WorkflowEntry } from './steps/instances.ts';
 import { Order } from './steps/order.ts';
-import { readGuard } from './syntax/guard.ts';
+import { addGuards, readGuard } from './syntax/guard.ts';
 import { mergeDefaults } from './syntax/keys.ts';
 import { readPlaybook } from './syntax/workflow.ts';
-import { ParserNeeded, TemplateCompiler } from './template/compiler.ts';
-import { nodeAt } from './yaml/tree.ts';
+import { isTemplate, ParserNeeded, TemplateCompiler } from './template/compiler.ts';
+import { child, type MapNode, nodeAt, scalarOf } from './yaml/tree.ts';
 
 export interface LoadSettings {
   readonly catalogues: Catalogues<ActionCatalogue>;
@@ -37,6 +38,8 @@ export interface LoadSettings {
   /** False for a verb that sends no secret, and so works without them. */
   readonly needsSecrets?: boolean;
   readonly project?: ProjectConfig | null;
+  /** The stack for steps that set none. */
+  readonly stack?: string | null;
   readonly callerGuard?: GuardSpec | null;
   /** Set only by `infra exec`. */
   readonly executionId?: number | null;
@@ -46,6 +49,8 @@ export interface LoadSettings {
   readonly isUntrusted?: boolean;
   /** Reports the keys of `--set` and `--workload` that none of these playbooks takes. */
   readonly checksOverrides?: boolean;
+  /** Renders `defaults` alone, so that no input is needed that only the steps read. */
+  readonly isDefaultsOnly?: boolean;
 }
 
 export interface LoadResult {
@@ -108,8 +113,9 @@ function renderUntilSettled(
 
 async function readSources(file: ParsedFile, source: PlanSource, settings: LoadSettings, environment: Environment) {
   const { findings } = file;
-  const written = readPlaybook(file.tree, findings);
-  if (written === null) return null;
+  const whole = readPlaybook(file.tree, findings);
+  if (whole === null) return null;
+  const written = settings.isDefaultsOnly ? { ...whole, steps: [], outputs: null } : whole;
   const { allowedFolders = [], executionId = null, isUntrusted = false } = settings;
   const workload = readWorkload(written, { ...source, isExec: executionId !== null }, findings);
   const access = { allowedFolders, isUntrusted };
@@ -125,8 +131,20 @@ async function readSources(file: ParsedFile, source: PlanSource, settings: LoadS
     data: read?.data ?? null,
     files: read?.texts,
     environment,
+    infra: infraVariable(written.defaults, settings),
   };
   return { file, written, settings, variables, used, dataFiles: read?.files };
+}
+
+/** `infra.stack` is the stack of a step that sets none. It is undefined if there is no such stack. */
+function infraVariable(defaults: MapNode | null, settings: LoadSettings): JsonObject {
+  const stated = scalarOf(child(mergeDefaults(settings.project?.defaults ?? null, defaults), 'stack'));
+  const stack = stated == null || isTemplate(String(stated)) ? (settings.stack ?? null) : String(stated);
+  return { ...(stack !== null && { stack }), ephemeral: settingsOf(settings, stack)?.isEphemeral === true };
+}
+
+function settingsOf({ project }: LoadSettings, stack: string | null = null) {
+  return project == null || stack === null ? null : entryOfStack(project.stacks, stack);
 }
 
 function hasOwnName({ file, written: { name, root } }: Unrendered, others: readonly Unrendered[]): boolean {
@@ -148,7 +166,8 @@ function render(unrendered: readonly Unrendered[], compiler: TemplateCompiler): 
     for (const step of written.steps)
       context.results.add(new WorkflowEntry(step, context, uses.get(step.name) === 1 ? '' : `${written.name}/`));
 
-  const hasWrongInput = playbooks.filter(({ inputs, context }) => !inputs.check(context)).length > 0;
+  const hasWrongInput =
+    playbooks.filter(({ inputs, context, settings }) => !settings.isDefaultsOnly && !inputs.check(context)).length > 0;
   const refused = hasWrongInput && playbooks.map(({ file }) => refusalOf(file));
   for (const { context } of playbooks) decideFlow(context.results.own, context.findings);
   for (const { context, builder } of playbooks) builder.buildAll(context);
@@ -178,6 +197,7 @@ function openPlaybook(playbook: Unrendered, compiler: TemplateCompiler, shared: 
   const guards = [
     readGuard(written.defaults, 'defaults', findings),
     readGuard(project?.defaults ?? null, 'defaults of infra.yaml', findings),
+    settingsOf(playbook.settings, playbook.settings.stack)?.guard,
     project?.guard,
     callerGuard && { source: 'the caller', spec: callerGuard, node: null },
   ];
@@ -208,11 +228,12 @@ function finish(open: OpenPlaybook, order: Order, tokens: StepTokens): LoadResul
     .map((one) => ({ ...one, value: tokens.hideIn(one.value) }));
   const built: Step[] = [];
   for (const entry of entriesOf(context)) {
+    if (entry.skip?.kind === 'disabled') continue;
     if (entry.skip !== null) built.push(builder.skipped(entry, built.length));
     else if (entry.written.tool.kind !== 'module')
       for (const step of order.stepsOf(entry, built.length)) built.push(step);
   }
-  const steps = built.map((step) => tokens.check(step, findings));
+  const steps = built.map((step) => tokens.check(withStackGuard(step, open), findings));
   context.variables.hideTokens = (value) => tokens.hideIn(value);
   for (const warning of context.variables.attributes.takeWarnings()) findings.push(warning);
   const diagnostics = findings.list().map((item) => tokens.scrub(item));
@@ -229,6 +250,14 @@ function finish(open: OpenPlaybook, order: Order, tokens: StepTokens): LoadResul
     ...(context.variables.hasWrittenSecret && { hasWrittenSecret: true }),
   };
   return { playbook, partial: null, diagnostics, data: open.dataFiles, modules: open.used?.files, scope: context };
+}
+
+/** A step that names its own stack is under that stack's guard too. */
+function withStackGuard(step: Step, { settings, file, written }: OpenPlaybook): Step {
+  const level = step.stack === settings.stack ? null : settingsOf(settings, step.stack)?.guard;
+  if (level == null) return step;
+  const own = step.guard === null ? [] : [{ source: 'the step', spec: step.guard, node: null }];
+  return { ...step, guard: addGuards([level, ...own], step.address, written.root, file.findings) };
 }
 
 function partialOf(built: readonly Step[], open: OpenPlaybook, tokens: StepTokens): PartialPlaybook {

@@ -4,7 +4,7 @@ import type { CommandSpec } from '../command.ts';
 import { withOutput } from '../run/with-output.ts';
 
 export const command: CommandSpec = {
-  operands: [['<playbook...>', 'the playbooks; every selected ensure step is taken as reconcile: adopt']],
+  operands: [['[playbook...]', "the playbooks (default: the stack's); every selected ensure step is adopted"]],
   flags: [...method.flags, ...PLAN_OUTPUT_FLAGS, 'out'],
   examples: [
     'infra adopt org.yaml',

@@ -4,7 +4,7 @@ import type { CommandSpec } from '../command.ts';
 import { withOutput } from '../run/with-output.ts';
 
 export const command: CommandSpec = {
-  operands: [['[playbook...]', 'the playbooks; without any, the stored plan of the digest is applied']],
+  operands: [['[playbook...]', 'the playbooks; without any, those of --stack, else the stored plan of the digest']],
   flags: [...method.flags, ...PLAN_OUTPUT_FLAGS, 'out'],
   examples: ['infra apply --confirm <digest>', 'infra apply org.yaml --confirm <digest>', 'infra apply org.yaml'],
   run: withOutput('apply', method.run),

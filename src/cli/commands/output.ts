@@ -5,10 +5,15 @@ import { withOutput } from '../run/with-output.ts';
 
 export const command: CommandSpec = {
   operands: [
-    ['<playbook>', 'the playbook'],
+    ['[playbook]', "the playbook (default: the stack's in infra.yaml)"],
     ['[name]', 'print only this output, as bare text'],
   ],
   flags: [...method.flags, ...OUTPUT_FLAGS, 'out'],
-  examples: ['infra output shop.yaml', 'infra output shop.yaml url', 'infra output shop.yaml --format json'],
+  examples: [
+    'infra output shop.yaml',
+    'infra output shop.yaml url',
+    'infra output --stack prod url',
+    'infra output shop.yaml --format json',
+  ],
   run: withOutput('output', method.run),
 };

@@ -5,8 +5,9 @@ import { CODES, DiagnosticError } from '../../core/diagnostics.ts';
 import { UNSCOPED } from '../../core/log/facts.ts';
 import { ProviderCatalogues } from '../../library/wiring/catalogues.ts';
 import { googleNames } from '../../library/wiring/providers.ts';
-import { readConfiguration } from '../../library/workspace/configuration.ts';
+import { readConfiguration, stackNames } from '../../library/workspace/configuration.ts';
 import { workspaceOf } from '../../library/workspace/workspace.ts';
+import { isPattern } from '../../playbook/config/stacks.ts';
 import { expandGlobs } from '../../playbook/files/globs.ts';
 import { parseFile, readPlaybookFiles, readTextFile } from '../../playbook/files/playbook-files.ts';
 import { loadPlaybooks } from '../../playbook/load.ts';
@@ -110,7 +111,8 @@ async function stacks(call: Invocation, line: Line): Promise<readonly string[]> 
   const { config, eventlog } = await workspaceFor(call, line);
   const declared = (await orNone(renderedSteps(call, line))).map(({ stack }) => stack);
   const logged = eventlog.kind === 'file' ? await orNone(stacksIn(eventlog.path)) : [];
-  const all = [config.stack, ...config.stacks.keys(), ...declared, ...logged];
+  const named = [...stackNames(config), ...config.stacks.keys()].filter((name) => !isPattern(name));
+  const all = [config.stack, ...named, ...declared, ...logged];
   return all.flatMap((stack) => (stack === null || stack === UNSCOPED ? [] : stack));
 }
 

@@ -9,6 +9,16 @@ export const COMMAND_LINE = {
     'The listener of events failed',
     'The `onEvent` that a program gave to the library threw an error. The run went on, so that no write is left without its record. To stop a run, abort its `signal`.',
   ),
+  STACK_NOT_NAMED: entry(
+    'usage',
+    'infra.yaml does not name this stack',
+    'Where infra.yaml has `stacks`, `--stack` must match one of its names or patterns, or be a stack of the event log. A typo would otherwise start a new stack.',
+  ),
+  STEP_IN_OTHER_STACK: entry(
+    'usage',
+    'A step is in another stack than the run',
+    'Where infra.yaml has `stacks`, a run stays inside its `--stack`, so that a preview never writes prod. The step, or its `defaults`, has a `stack` of its own.',
+  ),
   USAGE: entry(
     'usage',
     'The command line is not valid',

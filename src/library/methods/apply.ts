@@ -6,6 +6,7 @@ import { EXIT, type ExitCode, exitOfPlan, interruptedBy, strongest } from '../ex
 import { PLAYBOOK_FLAGS, PRUNE_FLAGS } from '../flags.ts';
 import { applyCommandFor, asPlanned, completeReport } from '../hints/next-command.ts';
 import { openPlaybook, openStoredPlan } from '../playbooks/open.ts';
+import { inStack } from '../playbooks/stacks.ts';
 import { changedPlaybookWarning, reviewedPlan } from '../playbooks/stored-plan.ts';
 import { applyPlan } from '../run/apply-plan.ts';
 import type { Call, Method } from '../run/call.ts';
@@ -13,7 +14,8 @@ import { makePlan, type PlaybookRun, runPlaybook } from '../run/playbook-run.ts'
 
 export const method: Method = {
   flags: ['confirm', ...PLAYBOOK_FLAGS, ...PRUNE_FLAGS, 'replaces', 'preflight', 'maxAgeMs'],
-  run: apply,
+  // A digest alone means its stored plan, whichever stack infra.yaml has as its default.
+  run: async (call) => apply(call.flags.confirm !== null && call.flags.stack === null ? call : await inStack(call)),
 };
 
 async function apply(call: Call): Promise<ExitCode> {

@@ -16,7 +16,8 @@ import { EXIT, type ExitCode, exitOfDiagnostics, strongest } from '../exit-codes
 import { REPORT_FLAGS, reworded, WATCH_FLAGS } from '../flags.ts';
 import { completeHints } from '../hints/next-command.ts';
 import { openPlaybook } from '../playbooks/open.ts';
-import { configuredPaths, mayNeedOtherPlaybook, requireComplete } from '../playbooks/other-playbooks.ts';
+import { mayNeedOtherPlaybook, requireComplete } from '../playbooks/other-playbooks.ts';
+import { inStack } from '../playbooks/stacks.ts';
 import type { Call, Method } from '../run/call.ts';
 import { ownedAtOtherTargets } from '../run/log-target.ts';
 import { streamCounts } from '../run/reporter.ts';
@@ -24,6 +25,7 @@ import { refuseExisting } from '../system/new-files.ts';
 import { withLogs } from '../wiring/logs.ts';
 import { withReaders } from '../wiring/providers.ts';
 import { authorityOf } from '../workspace/authority.ts';
+import { configuredPaths } from '../workspace/configured-playbooks.ts';
 import { type LoadedPlaybook, openWorkspace } from '../workspace/workspace.ts';
 import { writeRemoval } from './orphans-plan-destroy.ts';
 
@@ -40,7 +42,7 @@ export const method: Method = {
     reworded('excludes', 'not this URN (repeatable)', '--exclude <urn>'),
     ...REPORT_FLAGS,
   ],
-  run: listOrphans,
+  run: async (call) => listOrphans(await inStack(call)),
 };
 
 async function listOrphans(call: Call): Promise<ExitCode> {

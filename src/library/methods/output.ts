@@ -10,7 +10,8 @@ import { type ExitCode, exitOfDiagnostics } from '../exit-codes.ts';
 import { INPUT_FLAGS } from '../flags.ts';
 import { completeHints } from '../hints/next-command.ts';
 import { openPlaybook } from '../playbooks/open.ts';
-import type { Method } from '../run/call.ts';
+import { inStack, isPlaybookWord } from '../playbooks/stacks.ts';
+import type { Call, Method } from '../run/call.ts';
 import { type PlaybookRun, runPlaybook } from '../run/playbook-run.ts';
 import { streamCounts } from '../run/reporter.ts';
 
@@ -27,12 +28,20 @@ export const method: Method = {
     'yc',
     'allowPaths',
   ],
-  run: async (call) => runPlaybook(call, await openPlaybook(call, call.operands.slice(0, 1)), printOutputs),
+  run: showOutputs,
 };
 
-async function printOutputs(run: PlaybookRun): Promise<ExitCode> {
-  const { ports, request, operands, output, loaded } = run;
-  const name = operands[1] ?? null;
+async function showOutputs(given: Call): Promise<ExitCode> {
+  const [first, second = null] = given.operands;
+  const isName = first !== undefined && second === null && !isPlaybookWord(given.host.cwd, first);
+  const stacked = await inStack({ ...given, operands: isName ? [] : given.operands.slice(0, 1) });
+  // Without a stack's playbooks, a single word can only be a playbook.
+  const [call, name] = isName && stacked.operands.length === 0 ? [given, null] : [stacked, isName ? first : second];
+  return runPlaybook(call, await openPlaybook(call), (run) => printOutputs(run, name));
+}
+
+async function printOutputs(run: PlaybookRun, name: string | null): Promise<ExitCode> {
+  const { ports, request, output, loaded } = run;
   const { outputs, diagnostics: found } = await readOutputs(ports, request, name);
   const diagnostics = [...loaded.notices.filter(({ severity }) => severity !== 'note'), ...completeHints(run, found)];
   if (name !== null) {

@@ -1,12 +1,13 @@
 import type { ExitCode } from '../exit-codes.ts';
 import { PLAYBOOK_FLAGS, PRUNE_FLAGS } from '../flags.ts';
 import { openPlaybook } from '../playbooks/open.ts';
+import { inStack } from '../playbooks/stacks.ts';
 import type { Call, Method } from '../run/call.ts';
 import { printPlan, runPlaybook } from '../run/playbook-run.ts';
 
 export const method: Method = {
   flags: [...PLAYBOOK_FLAGS, ...PRUNE_FLAGS, 'replaces', 'preflight', 'save', 'share', 'untrusted', 'record', 'replay'],
-  run: plan,
+  run: async (call) => plan(await inStack(call)),
 };
 
 async function plan(call: Call): Promise<ExitCode> {

@@ -7,10 +7,13 @@ import { type LoadSettings, loadPlaybooks } from '../../playbook/load.ts';
 import type { TokenOf } from '../../playbook/secrets/tokens.ts';
 import type { Call, VerbName } from '../run/call.ts';
 import type { LoadedPlaybook } from '../workspace/workspace.ts';
+import { refuseOtherStacks } from './stacks.ts';
 
 export type PlaybookInputs = Pick<LoadedPlaybook, 'config' | 'source' | 'options'> & {
   /** The playbooks are not part of the run, so its `--set` and `--workload` need not suit them. */
   readonly isBystander?: boolean;
+  /** Leaves the steps out, and with them the need for their inputs. */
+  readonly isDefaultsOnly?: boolean;
 };
 
 const NEEDS_SECRETS: readonly VerbName[] = ['plan', 'apply', 'adopt', 'exec'];
@@ -18,7 +21,7 @@ const NEEDS_SECRETS: readonly VerbName[] = ['plan', 'apply', 'adopt', 'exec'];
 /** Loads the source's playbooks as one, and adds their data files to it. Throws DiagnosticError with every error. */
 export async function loadPlaybook(
   call: Call,
-  { config, source, options, isBystander }: PlaybookInputs,
+  { config, source, options, isBystander, isDefaultsOnly = false }: PlaybookInputs,
   tokenOf: TokenOf,
 ) {
   const { host, flags, command, catalogues } = call;
@@ -28,10 +31,12 @@ export async function loadPlaybook(
     env: config.env,
     needsSecrets: NEEDS_SECRETS.includes(command),
     project: config.project,
+    stack: options.stack,
     callerGuard: options.guard,
     executionId: command === 'exec' ? host.now() : null,
     tokenOf,
     isUntrusted: flags.untrusted,
+    isDefaultsOnly,
     // `orphans` loads its playbooks one by one.
     checksOverrides: !isBystander && command !== 'orphans',
   };
@@ -53,7 +58,9 @@ export async function loadPlaybook(
       data: results[index]?.data,
       modules: results[index]?.modules,
     }));
-    return { playbook: combinePlaybooks(first, others), diagnostics, scope, source: { ...source, files } };
+    const playbook = combinePlaybooks(first, others);
+    if (!isBystander) refuseOtherStacks(call, { playbook, options, config });
+    return { playbook, diagnostics, scope, source: { ...source, files } };
   }
   const verb = command === 'exec' ? 'exec' : 'plan';
   const more = results.flatMap(({ partial }) => (partial ? partialErrors({ catalogues, options, verb }, partial) : []));

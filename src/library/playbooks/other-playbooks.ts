@@ -1,40 +1,13 @@
-import { lstat } from 'node:fs/promises';
-import { dirname, join, relative, resolve } from 'node:path';
-import { type Diagnostic, diagnostic, diagnosticsOf, throwErrors } from '../../core/diagnostics.ts';
+import { resolve } from 'node:path';
+import { type Diagnostic, diagnosticsOf, throwErrors } from '../../core/diagnostics.ts';
 import type { Playbook } from '../../core/steps/step.ts';
 import { linkSteps } from '../../plan/prepare/link.ts';
-import { expandGlobs } from '../../playbook/files/globs.ts';
 import { type PlaybookFile, readPlaybookFiles } from '../../playbook/files/playbook-files.ts';
 import type { Call } from '../run/call.ts';
-import type { Configuration } from '../workspace/configuration.ts';
+import { configuredPaths, refuseMissedPlaybooks } from '../workspace/configured-playbooks.ts';
 import type { LoadedPlaybook } from '../workspace/workspace.ts';
 import { knownTokens } from './credentials.ts';
 import { loadPlaybook } from './load-playbook.ts';
-
-/** The files that `playbooks:` of infra.yaml names, relative to the current folder. */
-export async function configuredPaths(cwd: string, { file, playbooks }: Configuration): Promise<readonly string[]> {
-  if (file === null) return [];
-  const folder = dirname(file);
-  const paths = (await expandGlobs(folder, playbooks)).map((path) => join(folder, path));
-  return paths.filter((path) => path !== file).map((path) => relative(cwd, path));
-}
-
-/** A playbook that `playbooks:` misses by a typo or behind a symbolic link would have its resources pruned. */
-async function refuseMissedPlaybooks({ file, playbooks }: Configuration): Promise<void> {
-  if (file === null) return;
-  const problems: string[] = [];
-  for (const pattern of playbooks) {
-    const found = await expandGlobs(dirname(file), [pattern], (link) => {
-      if (/\.(ya?ml|json)$/.test(link)) problems.push(`${link} is a symbolic link, which is not followed`);
-      return lstat(join(dirname(file), link));
-    });
-    if (found.length === 0) problems.push(`"${pattern}" matches no file`);
-  }
-  const hint = 'Correct or remove the entry.';
-  throwErrors(
-    problems.map((problem) => diagnostic('CONFIG_INVALID', `In playbooks: of infra.yaml, ${problem}.`, { hint })),
-  );
-}
 
 /** Loads the playbooks of infra.yaml that are not part of this run. Throws DiagnosticError. */
 export async function loadOtherPlaybooks(

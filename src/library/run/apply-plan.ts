@@ -9,13 +9,15 @@ import { applyView } from '../../views/model/apply.ts';
 import { type ExitCode, exitOfApply, exitOfDiagnostics, strongest } from '../exit-codes.ts';
 import { applyCommandFor, completeCommands, completeHints, completeReport } from '../hints/next-command.ts';
 import { openPlaybook } from '../playbooks/open.ts';
+import { inStack } from '../playbooks/stacks.ts';
 import { keepPlan, keepSharedPlan, reviewedPlan } from '../playbooks/stored-plan.ts';
 import type { LoadedPlaybook } from '../workspace/workspace.ts';
 import type { Call } from './call.ts';
 import { type Appendix, NO_APPENDIX, type PlaybookRun, printPlan, runPlaybook } from './playbook-run.ts';
 
 /** Runs `adopt` or `destroy`: prints the plan, or applies it if `--confirm` is given. */
-export async function planOrApply(call: Call, appendixOf?: (run: PlaybookRun) => Appendix): Promise<ExitCode> {
+export async function planOrApply(given: Call, appendixOf?: (run: PlaybookRun) => Appendix): Promise<ExitCode> {
+  const call = await inStack(given);
   const { offline, confirm } = call.flags;
   if (offline) throw failure('USAGE', `--offline: infra ${call.command} has to read the live resources.`);
   const loaded = await openPlaybook(call);

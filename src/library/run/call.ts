@@ -49,6 +49,8 @@ export interface Call extends CallRequest {
   readonly catalogues: ProviderCatalogues;
   /** Aborts when --timeout expires. */
   readonly deadline: AbortSignal;
+  /** The operands are the playbooks of its stack in infra.yaml; nobody typed them. */
+  readonly hasStackPlaybooks?: boolean;
   /** Under `--record` and `--replay`. */
   readonly tape?: Tape;
   /** Under `--replay`, it stands in for every event log. */

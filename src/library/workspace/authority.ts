@@ -7,6 +7,7 @@ import { didYouMean } from '../../core/text/nearest.ts';
 import { isJsonObject, type JsonObject, once } from '../../core/values/value.ts';
 import type { OwnAuthority } from '../../ownership/readers.ts';
 import { prepare } from '../../plan/prepare/prepare.ts';
+import { entryOfStack } from '../../playbook/config/stacks.ts';
 import type { Call } from '../run/call.ts';
 import { endpointOrigin, literalDefault } from './configuration.ts';
 import type { LoadedPlaybook, Workspace } from './workspace.ts';
@@ -71,14 +72,16 @@ export function stackAuthority(call: Caller, workspace: Workspace, provider: str
 
 /** `stacks.<stack>.credential`, if its type suits the provider. */
 function stackCredential(workspace: Workspace, stack: string, provider: string | undefined, forOwnEndpoint: boolean) {
-  const name = workspace.config.stacks.get(stack)?.credential ?? null;
+  const name = entryOfStack(workspace.config.stacks, stack)?.credential ?? null;
   const auth = name === null ? null : credentialSpec(name, workspace, forOwnEndpoint);
   return provider === undefined || (auth?.type === 'yc_profile') === (provider === 'yandex') ? auth : null;
 }
 
 /** The caller's settings override the playbook's, which override those of infra.yaml. */
 function mergedSettings({ config }: Workspace, stack: string, declared: Step['settings']): JsonObject | null {
-  const parts = [literalDefault(config, 'settings'), declared, config.stacks.get(stack)?.settings].filter(isJsonObject);
+  const parts = [literalDefault(config, 'settings'), declared, entryOfStack(config.stacks, stack)?.settings].filter(
+    isJsonObject,
+  );
   return parts.length === 0 ? null : Object.assign({}, ...parts);
 }
 

@@ -3,6 +3,7 @@ import type { GuardSpec } from '../../core/steps/step.ts';
 import type { Json, JsonObject } from '../../core/values/value.ts';
 import { type CallerConfig, loadCallerConfig, NO_CALLER_CONFIG } from '../../playbook/config/caller.ts';
 import { type DriftIgnore, loadProjectConfig, type ProjectConfig } from '../../playbook/config/project.ts';
+import { entryOfStack, type StackSettings } from '../../playbook/config/stacks.ts';
 import { literalValue } from '../../playbook/yaml/shape.ts';
 import { child } from '../../playbook/yaml/tree.ts';
 import type { Flags } from '../flags.ts';
@@ -24,7 +25,9 @@ export interface Configuration {
   readonly guard: GuardSpec | null;
   /** Each stack's credential and settings, for verbs without a playbook. */
   readonly stacks: CallerConfig['stacks'];
-  /** Globs, relative to the folder of infra.yaml. */
+  /** The entry of `stacks` in infra.yaml for the run's stack; null if it has none. */
+  readonly selected: (StackSettings & { readonly name: string }) | null;
+  /** The selected stack's, else the top level's. Globs, relative to the folder of infra.yaml. */
   readonly playbooks: readonly string[];
   readonly ignore: readonly DriftIgnore[];
   readonly notices: readonly Diagnostic[];
@@ -46,7 +49,24 @@ export async function readConfiguration(
   ]);
   const notices = [...project.diagnostics, ...caller.diagnostics];
   throwErrors(notices);
-  return { ...combine(host.env, project.config, caller.config ?? NO_CALLER_CONFIG), notices };
+  const config = { ...combine(host.env, project.config, caller.config ?? NO_CALLER_CONFIG), notices };
+  return selectStack(config, flags.stack ?? config.stack);
+}
+
+/** The configuration of a run in this stack. */
+export function selectStack(config: Omit<Configuration, 'selected' | 'playbooks'>, name: string | null): Configuration {
+  const settings = name === null ? null : settingsOfStack(config, name);
+  const selected = name === null || settings === null ? null : { ...settings, name };
+  return { ...config, selected, playbooks: selected?.playbooks ?? config.project?.playbooks ?? [] };
+}
+
+export function settingsOfStack({ project }: Pick<Configuration, 'project'>, stack: string): StackSettings | null {
+  return project && entryOfStack(project.stacks, stack);
+}
+
+/** The names and patterns under `stacks` of infra.yaml. */
+export function stackNames({ project }: Pick<Configuration, 'project'>): readonly string[] {
+  return [...(project?.stacks.keys() ?? [])];
 }
 
 function combine(env: System['env'], project: ProjectConfig | null, caller: CallerConfig) {
@@ -64,7 +84,6 @@ function combine(env: System['env'], project: ProjectConfig | null, caller: Call
     allowedEndpoints: [...caller.allowEndpoints, ...origins],
     guard: caller.guard,
     stacks: caller.stacks,
-    playbooks: project?.playbooks ?? [],
     ignore: project?.ignore ?? [],
   };
 }

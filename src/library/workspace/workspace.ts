@@ -29,6 +29,8 @@ export interface LoadedPlaybook extends Workspace {
   readonly source: PlanSource;
   /** With its texts, even if they hold a secret. */
   readonly fullSource: PlanSource;
+  /** Without the playbooks and workload files that `--stack` stands for. Hints repeat this one. */
+  readonly typedSource?: PlanSource;
   readonly options: VerbOptions;
   /** Whether the run may change the cloud. */
   readonly mayWrite: boolean;

@@ -9,6 +9,7 @@ import { GUARD, readGuard } from '../syntax/guard.ts';
 import { optional, type ValuesOf, valueType } from '../yaml/key-table.ts';
 import { child, type MapNode, scalarOf } from '../yaml/tree.ts';
 import { ConfigFile, type ConfigResult, someText, textThat, unreadableConfig } from './config-file.ts';
+import { STACK_PATTERN, STACK_PATTERN_WORDS } from './stacks.ts';
 
 /** The credential that a step selects with `credential: NAME`. Keys are spelt as in the file; paths are absolute. */
 export type CallerCredential = Readonly<z.output<ReturnType<typeof anyCredential>>>;
@@ -25,6 +26,7 @@ export interface CallerConfig {
   readonly path: string | null;
   /** By name, without a prototype: a playbook's `credential: constructor` finds nothing. */
   readonly credentials: Readonly<Record<string, CallerCredential>>;
+  /** By name or pattern. */
   readonly stacks: ReadonlyMap<string, CallerStack>;
   readonly eventlog: string | null;
   readonly exposeEnv: readonly string[];
@@ -112,9 +114,12 @@ const stackSchema = lazily(() =>
   z.strictObject({ credential: z.optional(someText()), settings: z.optional(z.record(z.string(), z.custom<Json>())) }),
 );
 
-const NAME = /^\w[\w.-]{0,99}$/;
-const named = (value: () => z.ZodMiniType) =>
-  valueType('a mapping', () => z.record(z.string().check(z.regex(NAME)), value()));
+const NAMES = {
+  credentials: { form: /^\w[\w.-]{0,99}$/, words: 'a name of letters, digits, "_", "." and "-"' },
+  stacks: { form: STACK_PATTERN, words: STACK_PATTERN_WORDS },
+};
+const named = (key: keyof typeof NAMES, value: () => z.ZodMiniType) =>
+  valueType('a mapping', () => z.record(z.string().check(z.regex(NAMES[key].form)), value()));
 const VARIABLES = valueType('a list of names', () => z.array(variableName()));
 const LOG_URL = valueType('a path or URL', () =>
   someText().check(z.refine(hasNoPassword, 'must have no password in it: use PGPASSWORD')),
@@ -124,8 +129,14 @@ const ORIGINS = valueType('a list of origins', () =>
 );
 
 export const CALLER_KEYS = {
-  credentials: optional(named(credentialSchema), 'Your credentials by name: `{ admin: { type: gcp_adc } }`.'),
-  stacks: optional(named(stackSchema), "Each stack's `credential` and `settings`, for verbs without a playbook."),
+  credentials: optional(
+    named('credentials', credentialSchema),
+    'Your credentials by name: `{ admin: { type: gcp_adc } }`.',
+  ),
+  stacks: optional(
+    named('stacks', stackSchema),
+    "Each stack's or pattern's `credential` and `settings`, for verbs without a playbook.",
+  ),
   eventlog: optional(LOG_URL, 'The event log: a path, or a URL without a password.'),
   expose_env: optional(VARIABLES, 'The variables that templates may read as `env`.'),
   allow_endpoints: optional(ORIGINS, "The origins that a playbook's `endpoint` may name."),
@@ -158,11 +169,15 @@ function hasNoPassword(value: string): boolean {
 }
 
 /** Reads a mapping whose keys are names that the caller chose. */
-function readNamed<T>(file: CallerFile, key: string, read: (file: CallerFile, what: string, map: MapNode) => T | null) {
+function readNamed<T>(
+  file: CallerFile,
+  key: keyof typeof NAMES,
+  read: (file: CallerFile, what: string, map: MapNode) => T | null,
+) {
   const values = new Map<string, T>();
   for (const [name, entry] of file.map(child(file.root, key), key)?.entries ?? []) {
-    if (!NAME.test(name)) {
-      const detail = `${key}: ${JSON.stringify(name.slice(0, 60))} is not a name of letters, digits, "_", "." and "-".`;
+    if (!NAMES[key].form.test(name)) {
+      const detail = `${key}: ${JSON.stringify(name.slice(0, 60))} is not ${NAMES[key].words}.`;
       file.findings.add('CONFIG_INVALID', detail, entry);
     }
     const map = file.map(entry.value, `${key}.${name}`);

@@ -13,6 +13,7 @@ import { MAPPING } from '../syntax/value-types.ts';
 import { optional, type ValuesOf, valueType } from '../yaml/key-table.ts';
 import { child, entryOf, type MapNode } from '../yaml/tree.ts';
 import { ConfigFile, type ConfigResult, someText, textThat, unreadableConfig } from './config-file.ts';
+import { GLOBS, readStacks, STACKS, type StackSettings } from './stacks.ts';
 
 const CONFIG_NAME = 'infra.yaml';
 
@@ -35,6 +36,8 @@ export interface ProjectConfig {
   readonly folder: string;
   readonly playbooks: readonly string[];
   readonly stack: string | null;
+  /** By name or pattern. */
+  readonly stacks: ReadonlyMap<string, StackSettings>;
   readonly defaults: MapNode | null;
   readonly guard: GuardLevel | null;
   readonly ignore: readonly DriftIgnore[];
@@ -84,7 +87,6 @@ async function requireSameOwner(path: string, { cwd, playbook }: ProjectConfigRe
 }
 
 const TEXT = valueType('a text', someText);
-const GLOBS = valueType('a list of patterns', () => z.array(someText()));
 const PARALLELISM = valueType('a whole number', () => z.int().check(z.gte(1), z.lte(1000)));
 const IGNORES = valueType('a list', () => {
   const date = textThat((text) => readTime(text) !== null, 'must be a date such as 2030-12-31 that the calendar has');
@@ -96,6 +98,7 @@ const IGNORES = valueType('a list', () => {
 export const PROJECT_KEYS = {
   playbooks: optional(GLOBS, "The repository's playbooks: `[org/*.yaml]`."),
   stack: optional(TEXT, 'The stack for steps that set none.'),
+  stacks: optional(STACKS, 'The environments, by name or pattern: `{ prod: { workload: [envs/prod.yaml] } }`.'),
   defaults: optional(MAPPING, 'Tool keys for every playbook, except `auth` and `endpoint`.'),
   ignore: optional(IGNORES, 'Drift to ignore: `[{ urn, field, reason, until }]`.'),
   guard: optional(GUARD, 'Pins the target. A playbook can only tighten it.'),
@@ -114,6 +117,7 @@ export async function parseProjectConfig(path: string, text: string): Promise<Co
     folder: dirname(path),
     playbooks: file.setting('playbooks') ?? [],
     stack: file.setting('stack'),
+    stacks: readStacks(file),
     defaults: readDefaults(file),
     ignore: readIgnores(file),
     guard: readGuard(file.root, CONFIG_NAME, file.findings),

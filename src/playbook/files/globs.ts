@@ -54,7 +54,7 @@ async function expand(folder: string, at: string, segments: readonly string[], w
 }
 
 /** Does not backtrack, so no pattern can make it slow. */
-function matches(pattern: string, name: string): boolean {
+export function matches(pattern: string, name: string): boolean {
   // The positions in the pattern that the name so far can have reached. A `*` may match nothing.
   const skippingStars = (positions: readonly number[]): ReadonlySet<number> => {
     const all = new Set(positions);

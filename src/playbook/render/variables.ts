@@ -1,6 +1,6 @@
 import { memberAt, type Rendered, Secret } from '../../core/secrets/secret.ts';
 import { isPublicText, isSecretField } from '../../core/secrets/secret-places.ts';
-import { OMITTED } from '../../core/values/value.ts';
+import { type JsonObject, OMITTED } from '../../core/values/value.ts';
 import { type AttributeUse, AttributeUses } from '../template/attributes.ts';
 import { Budget } from '../template/budget.ts';
 import type { TemplateCompiler } from '../template/compiler.ts';
@@ -34,6 +34,8 @@ export interface VariableSources {
   /** The texts of `files` by name. */
   readonly files?: Readonly<Record<string, string>> | undefined;
   readonly environment: Environment;
+  /** The variable `infra`. A module has that of its `root`. */
+  readonly infra?: JsonObject;
   readonly inputs?: InputSource;
   /** For a module: the variables of the playbook that is run. They hold the limits, and the knowledge of secrets. */
   readonly root?: Variables;
@@ -164,9 +166,9 @@ export class Variables implements Scope {
     const standIn = name === 'env' && path.length === 1 && this.environment.standIn(String(path[0]), this.isTracing);
     if (standIn) return standIn;
     if (name === 'workload') this.#dropOmitted(path);
-    const root = this.#roots.get(name);
+    const root = name === 'infra' ? (this.#sources.root ?? this).#sources.infra : this.#roots.get(name);
     if (root !== undefined) return this.read(root, name, path);
-    const hint = 'a workload value can use workload, env, and data if the playbook has `data:`';
+    const hint = 'a workload value can use workload, env, infra, and data if the playbook has `data:`';
     throw new TemplateError('TEMPLATE_UNDEFINED', `There is no variable "${name}" in the workload's templates.`, hint);
   }
 

@@ -1,14 +1,17 @@
 import { closureOf, reversed } from '../../core/graph.ts';
 import type { Skip } from '../../core/steps/step.ts';
+import type { Json } from '../../core/values/value.ts';
 import { Renderer } from '../render/render.ts';
 import type { Route } from '../syntax/routes.ts';
+import { FLAG } from '../syntax/value-types.ts';
 import type { WrittenStep } from '../syntax/workflow.ts';
 import { isTemplate } from '../template/compiler.ts';
 import type { Known } from '../template/known.ts';
 import { conditionHolds } from '../template/operators.ts';
 import { awaitedBy } from '../template/pending.ts';
 import { Findings } from '../yaml/findings.ts';
-import { child, childrenOf, describe, type TreeNode } from '../yaml/tree.ts';
+import { parseAs, readValue } from '../yaml/key-table.ts';
+import { child, childrenOf, describe, scalarOf, type TreeNode } from '../yaml/tree.ts';
 import type { WorkflowEntry } from './instances.ts';
 
 /** `env != 'dev'` is meant for `workload.env`, and would always be true. */
@@ -22,6 +25,7 @@ const HINT =
 /** Sets each entry's `skip` and `routes`. This happens before anything runs, so every verb takes the same path. */
 export function decideFlow(entries: ReadonlyMap<string, WorkflowEntry>, findings: Findings): void {
   const steps = [...entries.values()].map(({ written }) => written);
+  for (const entry of entries.values()) if (isDisabled(entry)) entry.skip = DISABLED;
   if (steps.every(alwaysRuns)) return;
   const arcs = new Map(steps.map(({ name, routes }) => [name, routes.map(({ to }) => to)]));
   const providerSteps = steps
@@ -36,12 +40,14 @@ export function decideFlow(entries: ReadonlyMap<string, WorkflowEntry>, findings
   for (const name of reached) {
     const entry = entries.get(name);
     if (entry === undefined || !relevant.has(name)) continue;
-    const denial = denialOf(entry);
+    // A disabled step passes on to its `next`, whose steps stay as they are.
+    const denial = entry.skip?.kind === 'disabled' ? null : denialOf(entry);
     if (denial !== null) denials.set(name, denial);
     entry.routes = denial === null ? takenArcs(entry, relevant) : [];
     for (const { to } of entry.routes) reached.add(to);
   }
   for (const [name, entry] of entries) {
+    if (entry.skip?.kind === 'disabled') continue;
     const unreached = connected.has(name) ? 'no arc that leads to it is taken' : 'no `next` leads to it';
     entry.skip = skipOf(entry.written, reached.has(name) ? denials.get(name) : unreached);
     // A module's optional steps are its own business.
@@ -50,6 +56,22 @@ export function decideFlow(entries: ReadonlyMap<string, WorkflowEntry>, findings
     const detail = `The step "${name}" is skipped: ${entry.skip.detail}.`;
     findings.add('STEP_SKIPPED', detail, entry.written.node, { address: name });
   }
+}
+
+const DISABLED: Skip = { kind: 'disabled', detail: 'its `enabled` is false' };
+
+/** Unlike `when`, it takes only true or false: an empty value must not have a resource pruned. */
+function isDisabled(entry: WorkflowEntry): boolean {
+  const { node: step, tool } = entry.written;
+  const node = child(step, 'enabled');
+  if (node === null || (tool.kind !== 'provider' && tool.kind !== 'module')) return false;
+  const value = isFlagWord(node) ? scalarOf(node) : conditionValue(node, entry);
+  if (value === undefined) return false;
+  return readValue(FLAG, { key: 'enabled', value: value as Json, node, findings: entry.context.findings }) === false;
+}
+
+function isFlagWord(node: TreeNode): boolean {
+  return node.kind === 'scalar' && (node.value === null || parseAs(FLAG, node.value).success);
 }
 
 function alwaysRuns({ name, tool, when, admission, routes }: WrittenStep): boolean {
@@ -103,6 +125,12 @@ function namesStep(node: TreeNode): boolean {
 /** Whether a condition is true; a missing one is. Null: it was refused. */
 function evaluate(node: TreeNode | null, entry: WorkflowEntry): boolean | null {
   if (node === null) return true;
+  const value = conditionValue(node, entry);
+  return value === undefined ? null : conditionHolds(value);
+}
+
+/** Undefined: it was refused. */
+function conditionValue(node: TreeNode, entry: WorkflowEntry): Known | undefined {
   if (node.kind !== 'scalar') return refuse(node, entry, `It is ${describe(node)}, not a quoted expression.`);
   const written = String(node.value).trim();
   const text = isTemplate(written) ? written : `{{ ${written} }}`;
@@ -111,7 +139,7 @@ function evaluate(node: TreeNode | null, entry: WorkflowEntry): boolean | null {
   if (awaitedBy(value).length > 0) return refuse(node, entry, 'It needs the result of a step.');
   const [problem] = findings.list();
   if (problem?.code === 'SECRET_MISPLACED')
-    return entry.context.findings.add(problem.code, problem.detail, node, { hint: problem.hint });
+    return entry.context.findings.add(problem.code, problem.detail, node, { hint: problem.hint }) ?? undefined;
   if (problem !== undefined && child(entry.written.node, 'loop') !== null && ITER.test(text.replace(QUOTED, '')))
     return refuse(node, entry, "It is decided once for the whole step, so it can't read `iter`.", PER_ELEMENT);
   if (problem !== undefined) return refuse(node, entry, problem.detail, problem.hint ?? HINT);
@@ -120,10 +148,10 @@ function evaluate(node: TreeNode | null, entry: WorkflowEntry): boolean | null {
     return refuse(node, entry, 'It has text outside of {{ }}.');
   if (BARE_ENV.test(text.replace(QUOTED, '')))
     return refuse(node, entry, '`env` is the map of environment variables. Write workload.env or env.<NAME>.');
-  return conditionHolds(value as Known);
+  return (value ?? null) as Known;
 }
 
-function refuse(node: TreeNode, { written: step, context }: WorkflowEntry, why: string, hint = HINT): null {
+function refuse(node: TreeNode, { written: step, context }: WorkflowEntry, why: string, hint = HINT): undefined {
   const detail = `A condition of step "${step.name}" can't be evaluated before the run. ${why}`;
-  return context.findings.add('CONDITIONAL_ROUTE', detail, node, { address: step.name, hint });
+  context.findings.add('CONDITIONAL_ROUTE', detail, node, { address: step.name, hint });
 }

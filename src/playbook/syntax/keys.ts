@@ -54,6 +54,10 @@ export const STEP_KEYS = {
   step: required(STEP_NAME, 'a name that is unique in the playbook.'),
   desc: optional(ANYTHING, 'A description for the plan.'),
   when: optional(ANYTHING, 'Skips the step unless it is true: `"{{ workload.env == \'prod\' }}"`.'),
+  enabled: optional(
+    ANYTHING,
+    '`false` declares nothing, so a prune removes its resources: `"{{ not infra.ephemeral }}"`.',
+  ),
   depends_on: optional(STEP_NAMES, 'Steps or addresses that run first: `[folders, "projects[web]"]`.'),
   loop: optional(COLLECTION, 'One loop, or a list of nested loops.'),
   timeout: optional(DURATION, 'Used if the tool has no `timeout`.'),

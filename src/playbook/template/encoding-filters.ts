@@ -20,6 +20,24 @@ export const hash: Apply = (value, args, budget) => {
   return sha256Hex(typeof plain === 'string' ? plain : canonicalJson(plain)).slice(0, length);
 };
 
+const NAME = /^[a-z]([a-z0-9-]*[a-z0-9])?$/;
+const LONGEST_NAME = 63;
+const SLUG_DIGITS = 6;
+
+/** A name that most clouds take. A text that had to change ends in its hash, so that two texts keep two names. */
+export const slug: Apply = (value, args, budget) => {
+  const length = integerArgument(args.get('length'), LONGEST_NAME, 'slug');
+  if (length < 2) throw invalid(`slug needs room for at least 2 characters, not ${length}.`);
+  const text = toText(typeof value === 'number' ? value : textArgument(value, 'slug'), budget);
+  if (text.length <= length && NAME.test(text)) return text;
+  const digits = sha256Hex(text).slice(0, Math.min(SLUG_DIGITS, length - 1));
+  const unaccented = text.normalize('NFKD').replace(/\p{M}/gu, '');
+  const words = (unaccented.toLowerCase().match(/[a-z0-9]+/g) ?? []).join('-');
+  const stem = /^[a-z]/.test(words) ? words : `x${words}`;
+  const room = length - digits.length - 1;
+  return room < 1 ? stem.charAt(0) + digits : `${stem.slice(0, room).replace(/-$/, '')}-${digits}`;
+};
+
 export const b64encode: Apply = (value, _args, budget) =>
   toText(Buffer.from(textArgument(value, 'b64encode')).toString('base64'), budget);
 

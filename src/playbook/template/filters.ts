@@ -1,7 +1,7 @@
 import { bindArguments, integerArgument, isPosition, mapOf, shown, textArgument } from './arguments.ts';
 import type { Budget } from './budget.ts';
 import { combine } from './combine.ts';
-import { b64decode, b64encode, fromJson, hash, toYaml } from './encoding-filters.ts';
+import { b64decode, b64encode, fromJson, hash, slug, toYaml } from './encoding-filters.ts';
 import { invalid, TemplateError } from './expression.ts';
 import { format } from './format.ts';
 import { asNumber, asWritten, jsonText, type Known } from './known.ts';
@@ -79,6 +79,7 @@ export const FILTERS: ReadonlyMap<string, Filter> = new Map(
     product: filter("['a', 'b'] | product([1, 2])", product, null),
     combine: filter("{'a': 1, 'b': 1} | combine({'b': 2})", combine, ['other', 'recursive']),
     hash: filter("'web' | hash(8)", hash, ['length']),
+    slug: filter("'Feature/Login' | slug(20)", slug, ['length']),
     b64encode: filter("'web' | b64encode", b64encode),
     b64decode: filter("'d2Vi' | b64decode", b64decode),
     fromjson: filter("'[1, 2]' | fromjson", fromJson),

@@ -22,7 +22,7 @@ export function undefinedVariable(name: string, steps: Iterable<string>): Templa
   if (outOfScope !== undefined) return new TemplateError('TEMPLATE_UNDEFINED', outOfScope, HINTS.get(name));
   const hint =
     HINTS.get(name) ??
-    didYouMean(name, [...RESERVED_NAMES, 'data', ...steps]) ??
+    didYouMean(name, [...RESERVED_NAMES, 'data', 'infra', ...steps]) ??
     'variables: workload.<key>, iter.<iterator>, data.<name>, env.<NAME>, steps.<step>.<path>';
   return new TemplateError('TEMPLATE_UNDEFINED', `There is no variable "${name}".`, hint);
 }

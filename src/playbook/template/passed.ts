@@ -39,6 +39,6 @@ export class SkippedResult extends TemplateError {
 
   constructor(step: string, { kind, detail }: Skip) {
     super('UNKNOWN_STEP', `The step "${step}" has no result here: ${detail}.`);
-    this.isOptional = kind === 'unreachable';
+    this.isOptional = kind === 'unreachable' || kind === 'disabled';
   }
 }

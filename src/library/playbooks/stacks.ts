@@ -1,0 +1,133 @@
+// A stack of infra.yaml stands for its playbooks and workload, and a run stays inside it.
+import { existsSync } from 'node:fs';
+import { dirname, join, relative, resolve } from 'node:path';
+import { diagnostic, failure, shortList, throwErrors } from '../../core/diagnostics.ts';
+import { UNSCOPED } from '../../core/log/facts.ts';
+import { claimsOn, type OwnershipModel } from '../../core/log/fold.ts';
+import { type Playbook, playbooksIn, type Step } from '../../core/steps/step.ts';
+import { didYouMean } from '../../core/text/nearest.ts';
+import { expandGlobs } from '../../playbook/files/globs.ts';
+import { isObjectPath } from '../../playbook/files/playbook-files.ts';
+import type { Call } from '../run/call.ts';
+import { withLogs } from '../wiring/logs.ts';
+import { type Configuration, readConfiguration, settingsOfStack, stackNames } from '../workspace/configuration.ts';
+import { configuredPaths, refuseMissedPlaybooks } from '../workspace/configured-playbooks.ts';
+import { type LoadedPlaybook, workspaceOf } from '../workspace/workspace.ts';
+
+/**
+ * Checks `--stack` against infra.yaml. A call without playbooks gets those of its stack, if infra.yaml has `stacks`.
+ * Throws DiagnosticError.
+ */
+export async function inStack<Given extends Call>(given: Given): Promise<Given> {
+  const call = await withPlaybooks(given);
+  const own = await stackWorkloads(call.host.cwd, await readConfiguration(call, call.operands[0]));
+  return { ...call, flags: { ...call.flags, workloads: [...own, ...call.flags.workloads] } };
+}
+
+async function withPlaybooks<Given extends Call>(call: Given): Promise<Given> {
+  const { flags, operands, host, command } = call;
+  if (operands.length > 0 && flags.stack === null) return call;
+  const config = await readConfiguration(call, operands[0]);
+  if (stackNames(config).length === 0) return call;
+  await requireKnownStack(call, config);
+  if (operands.length > 0) return call;
+  const stack = chosenStack(call, config);
+  await refuseMissedPlaybooks(config);
+  const paths = await configuredPaths(host.cwd, config);
+  if (paths.length === 0 && command !== 'drift')
+    throw failure('CONFIG_INVALID', `infra.yaml has no playbook for the stack ${stack}.`, 'add playbooks: [app.yaml]');
+  // A playbook in a subfolder may have another infra.yaml nearer to it, or find none.
+  const isFound = async (path: string) => (await readConfiguration(call, path)).file === config.file;
+  const pinned = (await Promise.all(paths.map(isFound))).includes(false) ? { config: config.file } : {};
+  return { ...call, operands: paths, hasStackPlaybooks: true, flags: { ...flags, stack, ...pinned } };
+}
+
+function chosenStack({ flags, command }: Call, config: Configuration): string {
+  const stack = flags.stack ?? config.stack;
+  if (stack !== null) return stack;
+  const hint = `add --stack with one of ${shortList(stackNames(config))}`;
+  throw failure('USAGE', `infra ${command} needs a stack of infra.yaml, or a playbook.`, hint);
+}
+
+/** The log's stacks count too, so that one that has left infra.yaml can still be checked and destroyed. */
+async function requireKnownStack(call: Call, config: Configuration): Promise<void> {
+  const { stack } = call.flags;
+  if (stack === null || settingsOfStack(config, stack) !== null) return;
+  const workspace = workspaceOf(call.host, call.flags, config, false);
+  // Stdin can be read only once, and no verb that writes takes its log from there.
+  if ([workspace.eventlog, ...workspace.readEventlogs].some(({ kind }) => kind === 'stdin')) return;
+  await call.catalogues.loadAll();
+  const isLogged = await withLogs(call, workspace, async ({ log }) => {
+    for (const target of new Set(['cloud', ...(await log.read('cloud')).targets])) {
+      const { model, openIntents } = await log.read(target);
+      if (knows(model, stack) || openIntents.some(({ intent }) => intent.provider_fact.stack === stack)) return true;
+    }
+    return false;
+  });
+  if (isLogged) return;
+  const names = stackNames(config);
+  const detail = `infra.yaml has no stack ${JSON.stringify(stack)}, and the event log does not know it. Its stacks are ${shortList(names)}.`;
+  throw failure('STACK_NOT_NAMED', detail, didYouMean(stack, names) ?? 'add it to stacks: in infra.yaml');
+}
+
+function knows({ owned, tombstones }: OwnershipModel, stack: string): boolean {
+  const entries = [...[...owned.values()].flatMap(claimsOn), ...tombstones.values()];
+  return entries.some((entry) => entry.stack === stack);
+}
+
+/** `infra output url` names an output, and `infra output shop.yaml` a playbook. */
+export function isPlaybookWord(cwd: string, word: string): boolean {
+  return isObjectPath(word) || /\.(ya?ml|json)$/i.test(word) || existsSync(resolve(cwd, word));
+}
+
+/** The workload files of the selected stack, relative to the current folder. Throws DiagnosticError. */
+export async function stackWorkloads(cwd: string, { file, selected }: Configuration): Promise<readonly string[]> {
+  if (file === null || selected === null) return [];
+  const paths: string[] = [];
+  for (const pattern of selected.workloads) {
+    const found = await expandGlobs(dirname(file), [pattern]);
+    if (found.length === 0) {
+      const detail = `In the workload of stack ${selected.name} in infra.yaml, "${pattern}" matches no file.`;
+      throw failure('CONFIG_INVALID', detail, 'correct the entry; a symbolic link is not followed');
+    }
+    paths.push(...found.map((path) => relative(cwd, join(dirname(file), path))));
+  }
+  return paths;
+}
+
+type Loaded = Pick<LoadedPlaybook, 'playbook' | 'options' | 'config'>;
+
+/** The steps that run, and the `defaults`, whose stack a prune works in. */
+function stackedSteps(playbook: Playbook): readonly Step[] {
+  const steps = playbook.steps.filter(({ skip }) => skip === null);
+  return [...steps, ...playbooksIn(playbook).flatMap(({ defaults = [] }) => defaults.slice(0, 1))];
+}
+
+/** The one stack that all steps name themselves, if it is not the run's. Its settings are the ones that they need. */
+export function ownStackOf({ playbook, options, config }: Loaded): string | null {
+  if (stackNames(config).length === 0) return null;
+  const [only = null, ...others] = new Set(playbook.steps.flatMap(({ skip, stack }) => (skip ? [] : [stack])));
+  return others.length === 0 && only !== options.stack ? only : null;
+}
+
+/**
+ * Where infra.yaml has `stacks`, `--stack` admits no step of another one. Without the flag, only steps that would run
+ * with another stack's settings are refused. Throws DiagnosticError.
+ */
+export function refuseOtherStacks({ flags }: Call, { playbook, options, config }: Loaded): void {
+  if (stackNames(config).length === 0) return;
+  const { selected } = config;
+  const isAlone = flags.stack !== null || selected?.isEphemeral === true;
+  const isMisplaced = (stack: string) => isAlone || (selected !== null && settingsOfStack(config, stack) !== null);
+  const strays = stackedSteps(playbook).filter(({ stack }) => stack !== null && stack !== options.stack);
+  const firstOfStack = new Map(strays.toReversed().map((step) => [step.stack ?? UNSCOPED, step]));
+  throwErrors(
+    [...firstOfStack]
+      .filter(([stack]) => isMisplaced(stack))
+      .map(([stack, { address, source, positions }]) => {
+        const detail = `${address} is in the stack ${stack}, but this run is for ${options.stack}. Nothing was sent.`;
+        const hint = `remove stack: from the playbook, or run it with --stack ${stack}`;
+        return diagnostic('STEP_IN_OTHER_STACK', detail, { address, source: positions.get('stack') ?? source, hint });
+      }),
+  );
+}
