@@ -1,5 +1,5 @@
-// Replays recorded traffic of Google's APIs; see CONTRIBUTING.md.
-import { readdirSync, statSync } from 'node:fs';
+// Replays recorded traffic of Google's APIs, and checks yc's command lines; see CONTRIBUTING.md.
+import { existsSync, readdirSync, statSync } from 'node:fs';
 import { basename, join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
@@ -10,15 +10,24 @@ const SUBFOLDERS = ['recorded', 'recorded-more', 'transcripts'];
 const { values, positionals } = commandLine();
 const [given, ...prefixes] = positionals;
 if (given === undefined) refuse('Name the folder of the recordings.');
-const recordings = recordingsIn(resolve(process.env.INIT_CWD ?? '.', given));
+const root = resolve(process.env.INIT_CWD ?? '.', given);
+const recordings = recordingsIn(root);
 if (recordings.length === 0) refuse(`${given} has no recordings (*.json, *.log).`);
+const ycReference = join(root, 'reference/examples/yc-commands.json');
+const checksYc = prefixes.length === 0 ? existsSync(ycReference) : prefixes.includes('yc');
+if (checksYc && !existsSync(ycReference)) refuse(`There is no ${ycReference}.`);
+const google = prefixes.filter((prefix) => prefix !== 'yc');
+const chosen = prefixes.length === 0 ? recordings : [...new Set(google.flatMap(startingWith))];
 
 await startVitest('test', [], {
   root: fileURLToPath(new URL('..', import.meta.url)),
   config: false,
   watch: false,
-  include: ['test/conformance/recordings.replay.ts'],
-  provide: { recordings: prefixes.length === 0 ? recordings : [...new Set(prefixes.flatMap(startingWith))] },
+  include: [
+    ...(chosen.length > 0 ? ['test/conformance/recordings.replay.ts'] : []),
+    ...(checksYc ? ['test/conformance/yc-commands.replay.ts'] : []),
+  ],
+  provide: { recordings: chosen, ycReference },
   testTimeout: 60_000,
   reporters: values.report === undefined ? ['dot'] : ['dot', ['json', { outputFile: values.report }]],
 });
@@ -49,6 +58,8 @@ function isFolder(path) {
 }
 
 function refuse(reason) {
-  console.error(`${reason}\nUsage: npm run conformance -- <folder> [<start of a kind's name>...] [--report <file>]`);
+  console.error(
+    `${reason}\nUsage: npm run conformance -- <folder> [yc | <start of a kind's name>...] [--report <file>]`,
+  );
   process.exit(2);
 }

@@ -14,7 +14,8 @@ export { RETIRED_CODES } from './src/core/codes/retired.ts';
 export { EXIT } from './src/library/exit-codes.ts';
 export { ACTIONS, CURATED, GENERIC_KINDS } from './src/providers/google/actions.ts';
 export { showPattern } from './src/providers/google/tables/names.ts';
-export { ACTIONS as YANDEX_ACTIONS } from './src/providers/yandex/actions.ts';
+export { ACTIONS as YANDEX_ACTIONS, ALL_KINDS as YANDEX_KINDS, kindName } from './src/providers/yandex/actions.ts';
+export { explainYandex } from './src/providers/yandex/explain.ts';
 `;
 
 const code = await loadSource(ENTRY);
@@ -225,41 +226,22 @@ function table(head, rows) {
   return [head, head.map(() => '---'), ...rows].map((cells) => `| ${cells.join(' | ')} |`).join('\n');
 }
 
-function yandexText({ YANDEX_ACTIONS }) {
-  const all = [...YANDEX_ACTIONS.values()];
-  const kinds = [...new Set(all.map((item) => item.definition))].filter((definition) => definition !== null);
-  const other = all.filter((item) => item.definition === null);
+function yandexText({ YANDEX_ACTIONS, YANDEX_KINDS, kindName, explainYandex }) {
+  const other = [...YANDEX_ACTIONS.values()].filter(({ definition }) => definition === null);
   return [
     '## Yandex',
-    'Beside `input` a tool has `settings` (`folder_id`) and `identity` (`project`, `owner`), mostly from `defaults`, and may have `logical_id` and `resource_id`; see [yandex.md](yandex.md). A delete names its target by `logical_id` alone.',
-    ...kinds.flatMap((definition) => [
-      `### ${definition.service}: ${definition.kind}`,
-      kindFields(definition),
-      ...all.filter((item) => item.definition === definition).map((item) => yandexAction(item)),
-    ]),
-    '### inventory',
-    ...other.map((item) => yandexAction(item)),
+    'Beside `input` a tool has `settings` (`folder_id`) and `identity` (`project`, `owner`), mostly from `defaults`, and may have `logical_id` and `resource_id`; see [yandex.md](yandex.md). The tables have the inputs of `ensure`. A delete names its target by `logical_id` alone, and a `get` takes `id`.',
+    ...YANDEX_KINDS.flatMap((definition) => yandexKind(explainYandex(kindName(definition)))),
+    '### yandex.inventory',
+    `Actions: ${quoted(other.map(({ spec }) => spec.name))}.`,
   ];
 }
 
-function kindFields({ fieldRules, hindrances, hidden }) {
-  const words = {
-    mutable: 'changed in place',
-    merged: 'declared keys are changed in place; other keys are kept',
-  };
-  const told = (field, rule) => {
-    if (hidden.includes(field)) return 'used only at creation; `yc` never returns it';
-    return words[rule] ?? hindrances[field];
-  };
-  const rows = Object.entries(fieldRules).map(([field, rule]) => `| \`${field}\` | ${told(field, rule)} |`);
-  return ['| field | when it differs |', '|---|---|', ...rows].join('\n');
-}
-
-function yandexAction({ spec, definition, input }) {
-  const rows = input.map(({ key, required }) => {
-    const noun = definition.dependencies.find((item) => item.input === key)?.kind.noun;
-    return `| \`${key}\` | ${required ? 'yes' : ''} | ${noun === undefined ? '' : `a step that ensures the ${noun}`} |`;
-  });
-  const table = rows.length === 0 ? [] : [['| input | required | names |', '|---|---|---|', ...rows].join('\n')];
-  return [`#### ${spec.name}`, `Kind: ${spec.kind}. Converge: \`${spec.converge}\`.`, ...table].join('\n\n');
+function yandexKind({ name, facts, fields }) {
+  const rows = fields.map((field) => [
+    `\`${field.name}\``,
+    field.type.replaceAll(' | ', ', '),
+    field.traits.join('; '),
+  ]);
+  return [`### ${name}`, `Actions: ${quoted(facts.actions)}.`, table(['input', 'type', 'notes'], rows)];
 }

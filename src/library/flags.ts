@@ -142,7 +142,7 @@ export const FLAGS = {
   folder: single('--folder <id>', 'the same as --from folders/<id>, or --from <id> for Yandex'),
   kinds: repeated(
     '--kind <kind>',
-    'only this Google kind, such as project or storage.buckets (repeatable); all searches for every kind',
+    "only this kind, such as storage.buckets or Yandex's dns.zone (repeatable); all searches for every kind",
   ),
   leaveOut: repeated(
     '--leave-out <member>',

@@ -187,7 +187,7 @@ function select(request: DriftRequest, ownership: Ownership, subjects: readonly 
 }
 
 /** The warnings of a read that are about the resource, and not about a write. */
-const REMARKS: ReadonlySet<string> = new Set<Code>(['FIELD_DROPPED', 'FAILED_STATE', 'FIELD_MOVED']);
+const REMARKS: ReadonlySet<string> = new Set<Code>(['FIELD_DROPPED', 'FAILED_STATE', 'FIELD_MOVED', 'ADDRESS_LOST']);
 
 function remarksOn({ urn, step }: Subject, seen: ComparedObservation): readonly Diagnostic[] {
   const remarks = seen.kind === 'present' ? seen.warnings.filter(({ code }) => REMARKS.has(code)) : [];

@@ -1,5 +1,5 @@
 import type { ValueObject } from '../../src/core/values/value.ts';
-import { KINDS } from '../../src/providers/yandex/actions.ts';
+import { BASIC_KINDS } from '../../src/providers/yandex/actions.ts';
 import { cloudOf } from '../providers/yandex/support/cloud.ts';
 import { providersOn } from '../providers/yandex/support/house.ts';
 import { FOLDER, gateway } from '../providers/yandex/support/steps.ts';
@@ -21,7 +21,7 @@ function neededBy(input: ValueObject): readonly string[] {
     .flatMap((step) => [step.address, ...neededBy(step.input)]);
 }
 
-for (const { service, kind } of KINDS)
+for (const { service, kind } of BASIC_KINDS)
   providerContract(`Yandex ${kind}`, async () => {
     const cloud = await cloudOf();
     const providers = providersOn(cloud);

@@ -21,10 +21,10 @@ export interface YcInsideOptions extends Pick<Program, 'environment' | 'signal'>
  */
 export function createYcInside(options: YcInsideOptions): CommandRunner {
   return {
-    run: (command, timeoutSeconds) =>
+    run: (command, timeoutSeconds, secret) =>
       options.signal?.aborted === true
         ? Promise.resolve(UNTRIED)
-        : new InsideCommand(options, command).end(timeoutSeconds * 1000),
+        : new InsideCommand(options, command, secret).end(timeoutSeconds * 1000),
   };
 }
 
@@ -51,12 +51,14 @@ let pid = 2 ** 22;
 class InsideCommand {
   readonly #options: YcInsideOptions;
   readonly #command: readonly string[];
+  readonly #secret: string | undefined;
   readonly #started = Date.now();
   readonly #output = { stdout: '', stderr: '' };
   readonly #timers: NodeJS.Timeout[] = [];
   #finish: (result: CommandResult) => void = () => undefined;
 
-  constructor(options: YcInsideOptions, command: readonly string[]) {
+  constructor(options: YcInsideOptions, command: readonly string[], secret: string | undefined) {
+    this.#secret = secret;
     this.#options = options;
     this.#command = command;
   }
@@ -78,7 +80,8 @@ class InsideCommand {
       cwd: '/',
       pid,
       platform: 'linux/amd64',
-      stdin: 'null',
+      stdin: this.#secret === undefined ? 'null' : 'pipe',
+      readStdin: () => this.#secret ?? '',
       readFile: (path) => readFileSync(resolve('/', path), 'utf8'),
       write: async (stream, text) => {
         this.#output[stream] += text;

@@ -11,7 +11,7 @@ import type { CommandSpec, Invocation } from '../command.ts';
 import { printAnswer } from '../output/answer.ts';
 
 export const command: CommandSpec = {
-  operands: [['<subject>', 'an error code, a shipped module, or a Google service, kind or field']],
+  operands: [['<subject>', 'an error code, a shipped module, or a service, kind or field of Google or Yandex']],
   flags: ['apiVersion', ...ANSWER_FLAGS],
   examples: [
     'infra explain DIGEST_STALE',
@@ -19,6 +19,7 @@ export const command: CommandSpec = {
     'infra explain google.storage',
     'infra explain google.storage.buckets',
     'infra explain google.storage.buckets.lifecycle.rule',
+    'infra explain yandex.postgresql.cluster',
   ],
   run: explain,
 };
@@ -34,7 +35,7 @@ async function explain(invocation: Invocation): Promise<ExitCode> {
 function answerOn(subject: string, version: string | null) {
   if (subject === 'infra' || subject === 'infra/') return listModules();
   if (subject.startsWith('infra/')) return explainModule(subject);
-  const isKind = subject === 'google' || subject.includes('.');
+  const isKind = subject === 'google' || subject === 'yandex' || subject.includes('.');
   return isKind ? explainKind(subject, version) : explainCode(subject.toUpperCase());
 }
 
@@ -60,8 +61,10 @@ async function explainModule(name: string) {
 }
 
 async function explainKind(name: string, version: string | null) {
-  const { explainGoogle } = await import('../../library/wiring/catalogues.ts');
-  const { facts, ...kind } = await explainGoogle(name.replace(/^(?!google\b)/, 'google.'), version ?? '');
+  const { explainGoogle, explainYandex } = await import('../../library/wiring/catalogues.ts');
+  const { facts, ...kind } = await (/^yandex\b/.test(name)
+    ? explainYandex(name)
+    : explainGoogle(name.replace(/^(?!google\b)/, 'google.'), version ?? ''));
   return { text: explanationText({ ...kind, facts }), keys: { ...kind, ...facts } };
 }
 

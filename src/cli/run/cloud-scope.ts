@@ -1,5 +1,5 @@
 import { DiagnosticError, failure, throwErrors } from '../../core/diagnostics.ts';
-import { ALL_KINDS, type UnmanagedQuery } from '../../core/documents/inventory.ts';
+import type { UnmanagedQuery } from '../../core/documents/inventory.ts';
 import type { Json } from '../../core/values/value.ts';
 import { CONNECTION_FLAGS, FLAGS, type FlagList, type Flags, reworded } from '../../library/flags.ts';
 import type { Call } from '../../library/run/call.ts';
@@ -38,8 +38,6 @@ export async function withScope<T>(call: Call, body: (scope: OpenedScope) => Pro
   const { flags } = call;
   const provider = flags.provider ?? 'google';
   const kinds = flags.kinds.length === 0 ? undefined : flags.kinds.flatMap((word) => word.split(','));
-  if (kinds?.some((kind) => kind !== ALL_KINDS) && provider !== 'google')
-    throw failure('USAGE', '--kind works for Google only. A Yandex folder is listed whole.');
   const workspace = await openWorkspace(call);
   const own = stackAuthority(call, workspace, provider);
   const scope = provider === 'yandex' ? yandexScope(flags, own) : googleScope(flags);

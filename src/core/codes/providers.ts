@@ -67,6 +67,10 @@ export const PROVIDERS = {
     'The delete may be refused',
     'The cloud deletes the resource only without contents or users, and the plan could not list them.',
   ),
+  ADDRESS_LOST: warn(
+    'The machine has lost its public address',
+    'Yandex Cloud releases a dynamic address when its machine stops. DNS records and allow lists that have it are out of date.',
+  ),
   SSH_LOGIN: warn(
     'The SSH login may not work as declared',
     'Public images of Yandex Cloud give `ssh_public_key` to their default user and ignore `ssh_username`; `users` in the user data replaces that default user. `ssh_public_keys` has neither problem: cloud-init creates the user with those keys.',

@@ -5,16 +5,25 @@ import { accountCommands } from './resources/account.ts';
 import { addressCommands } from './resources/address.ts';
 import type { Command } from './resources/command.ts';
 import { diskCommands } from './resources/disk.ts';
-import { getFolder } from './resources/folder.ts';
+import { folderCommands } from './resources/folder.ts';
 import { getImage } from './resources/image.ts';
 import { instanceCommands } from './resources/instance.ts';
 import { networkCommands } from './resources/network.ts';
 import { operationCommands } from './resources/operation.ts';
 import { securityGroupCommands } from './resources/security-group.ts';
 import { subnetCommands } from './resources/subnet.ts';
+import { balancerCommands } from './services/balancers.ts';
+import { dnsCommands } from './services/dns.ts';
+import { iamCommands } from './services/iam.ts';
+import { kubernetesCommands } from './services/kubernetes.ts';
+import { postgresqlCommands } from './services/postgresql.ts';
+import { routingCommands } from './services/routing.ts';
+import { securityCommands } from './services/security.ts';
+import { serverlessCommands } from './services/serverless.ts';
+import { storageCommands } from './services/storage.ts';
 
 export const COMMANDS: readonly Command[] = [
-  getFolder,
+  ...folderCommands,
   ...networkCommands,
   ...subnetCommands,
   ...securityGroupCommands,
@@ -23,6 +32,15 @@ export const COMMANDS: readonly Command[] = [
   ...instanceCommands,
   getImage,
   ...operationCommands,
+  ...iamCommands,
+  ...routingCommands,
+  ...dnsCommands,
+  ...securityCommands,
+  ...postgresqlCommands,
+  ...storageCommands,
+  ...serverlessCommands,
+  ...kubernetesCommands,
+  ...balancerCommands,
   ...accountCommands,
 ];
 
@@ -66,7 +84,7 @@ export function parseCommand({ words, command, rest, stray }: CommandLine, knobs
   const { flags, operands } = parseFlags(rest, { ...GLOBAL_FLAGS, ...(command?.flags ?? { version: 'bool' }) });
   // A group alone shows its help.
   if (command === undefined || flags.bool('help')) throw new FakeFailure('help is not emulated');
-  checkOperands(words, operands, knobs);
+  if (!command.takesName) checkOperands(words, operands, knobs);
   const missing = (command.required ?? []).filter((name) => !flags.has(name)).map((name) => `"${name}"`);
   if (missing.length > 0) throw new FlagFailure(`required flag(s) ${missing.join(', ')} not set`);
   const format = flags.text('format') ?? 'text';

@@ -10,6 +10,8 @@ export interface FakeYcHost {
   readonly pid: number;
   readonly platform: string;
   readonly stdin: StdinKind;
+  /** Reads to its end. Left out: it is empty. */
+  readonly readStdin?: () => string;
   readonly readFile: (path: string) => string;
   /** Resolves when the reader can take more. */
   readonly write: (stream: 'stdout' | 'stderr', text: string) => Promise<void>;

@@ -18,6 +18,7 @@ export async function main({ stateFile }: { readonly stateFile: string }): Promi
     pid: process.pid,
     platform: `${process.platform}/${ARCHITECTURES[process.arch] ?? process.arch}`,
     stdin: stdinKind(),
+    readStdin: () => readFileSync(0, 'utf8'),
     readFile: (path) => readFileSync(path, 'utf8'),
     write: async (stream, text) => writeAll(stream === 'stdout' ? 1 : 2, Buffer.from(text)),
     wait: (ms) => new Promise((done) => setTimeout(done, ms)),

@@ -5,7 +5,9 @@ export interface Folder {
   readonly id: string;
   readonly cloudId: string;
   readonly createdAt: string;
-  readonly name: string;
+  name: string;
+  description?: string | undefined;
+  labels?: Record<string, string> | undefined;
   status: 'ACTIVE' | 'DELETING' | 'PENDING_DELETION';
   /** The caller has no permission on the folder or its contents. */
   forbidden: boolean;
@@ -67,8 +69,40 @@ export interface FakeYcKnobs {
   readonly reverseRules?: boolean;
   /** The logins of accounts, by id. Any other account is not found. */
   readonly logins?: Readonly<Record<string, string>>;
+  readonly services?: ServiceKnobs;
   /** Every well-formed image id is an image. */
   readonly anyImage?: boolean;
+}
+
+/** Each of these is an answer that no document or recording confirms. The first value is the default. */
+export interface ServiceKnobs {
+  /** Whether the lists of a resource's parts are arrays, or objects around one. Records default to an object. */
+  readonly partLists?: 'array' | 'object';
+  /** The refusal of a `get` of a missing resource. */
+  readonly missing?: 'named' | 'vague' | 'denied';
+  /** `cluster create` is refused without `--user` and `--database`. */
+  readonly clusterNeedsUser?: boolean;
+  /** Of several `--record` for one set, only the last counts. */
+  readonly lastRecordWins?: boolean;
+  readonly replaceSetsTtl?: boolean;
+  /** TXT values come back without their quotes. */
+  readonly bareTxt?: boolean;
+  /** A deployment keeps the variables and secrets that it leaves out. */
+  readonly deployInherits?: boolean;
+  /** Adding a grant twice, or removing an absent one, fails. */
+  readonly strictGrants?: boolean;
+  /** No grant has taken effect yet. */
+  readonly grantsAreLate?: boolean;
+  /** `--deletion-protection=false` has no effect. */
+  readonly ignoresFalse?: boolean;
+  /** `update --labels` and `--tags` add to the map. */
+  readonly mergesLabels?: boolean;
+  /** `--registry-kind` and `--registry-type` take upper case only. */
+  readonly upperCaseRegistry?: boolean;
+  /** A password's final line break is dropped. */
+  readonly trimsPassword?: boolean;
+  /** The `--async` operation of this command ends in an error, without effect. */
+  readonly failingOperation?: string;
 }
 
 /** `before`: the command has no effect. `after`: it takes effect, and the fault changes only its output. */

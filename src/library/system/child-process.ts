@@ -17,13 +17,16 @@ const MAX_BYTES = 64 * 1024 * 1024;
 /** How long to wait for output after the command exits. A process that it started may hold the pipes open. */
 const DRAIN_MS = 1_000;
 
-type Options = Program & ChildProcessOptions;
+type Options = Program & ChildProcessOptions & { readonly secret: string | undefined };
 
-/** Runs each command as a child process: no shell, no stdin, a process group of its own with a deadline, bounded output. */
+/** Runs each command as a child process: no shell, no stdin but a secret, a process group of its own with a deadline, bounded output. */
 export function childProcesses(program: Program, options: ChildProcessOptions = {}): CommandRunner {
   // Each running command listens, and beyond ten Node would print a warning.
   if (program.signal !== undefined) setMaxListeners(0, program.signal);
-  return { run: (command, timeoutSeconds) => runCommand({ ...program, ...options }, command, timeoutSeconds * 1000) };
+  return {
+    run: (command, timeoutSeconds, secret) =>
+      runCommand({ ...program, ...options, secret }, command, timeoutSeconds * 1000),
+  };
 }
 
 async function runCommand(options: Options, command: readonly string[], timeoutMs: number): Promise<CommandResult> {
@@ -35,11 +38,13 @@ async function runCommand(options: Options, command: readonly string[], timeoutM
     return unstarted('not_started');
   }
   void child.catch(() => null);
+  // A command that ends without reading breaks the pipe, and its exit code says why.
+  child.stdin?.on('error', () => undefined).end(options.secret);
   return watch(child, child.pid, options, timeoutMs);
 }
 
 /** Null if the system rejects the arguments. */
-function start(execa: Execa, { executable, environment }: Options, command: readonly string[]) {
+function start(execa: Execa, { executable, environment, secret }: Options, command: readonly string[]) {
   try {
     return execa(executable, [...command], {
       shell: false,
@@ -47,7 +52,7 @@ function start(execa: Execa, { executable, environment }: Options, command: read
       extendEnv: false,
       env: environment,
       cwd: '/',
-      stdin: 'ignore',
+      stdin: secret === undefined ? 'ignore' : 'pipe',
       stdout: 'pipe',
       stderr: 'pipe',
       buffer: false,

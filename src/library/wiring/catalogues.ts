@@ -38,6 +38,10 @@ export async function explainGoogle(name: string, version: string): Promise<Expl
   return (await import('../../providers/google/describe/explain.ts')).explain(name, version);
 }
 
+export async function explainYandex(name: string): Promise<Explanation> {
+  return (await import('../../providers/yandex/explain.ts')).explainYandex(name);
+}
+
 export async function readTerraform(text: string, path: string): Promise<TerraformDocument> {
   return (await import('../../providers/google/terraform/translate.ts')).readTerraformFile(text, path);
 }

@@ -41,6 +41,7 @@ export function yandexCloud(context: CloudContext): YandexCloud {
     readOnly,
     fence: context.fence,
     tape,
+    sleep: call.host.timing?.sleep,
   });
   const opened = new Map<string, Promise<OpenedProvider>>();
   return {

@@ -1,18 +1,40 @@
+import { compareText } from '../../core/graph.ts';
 import type { ActionSpec } from '../../core/steps/resource.ts';
 import { type InputField, inputKeysOf, textField } from '../kit/inputs.ts';
+import { ReadFailed, unknownKind } from '../kit/reading.ts';
+import { isChild } from './children/child.ts';
 import { idRule } from './inputs/formats.ts';
-import type { KindDefinition } from './kind.ts';
+import { shortName } from './kind.ts';
+import type { KindDefinition } from './model.ts';
 
 /** Each file in `kinds/` exports one kind. The bundler finds the files. */
 // With a type argument, vitest would not see the call, and would cache a stale list.
 const FILES = Object.values(import.meta.glob('./kinds/*.ts', { eager: true })) as Record<string, KindDefinition>[];
 
-export const KINDS: readonly KindDefinition[] = FILES.flatMap((file) => Object.values(file)).sort(
-  (a, b) => a.order.inventory - b.order.inventory,
+export const ALL_KINDS: readonly KindDefinition[] = FILES.flatMap((file) => Object.values(file)).sort(
+  (a, b) => a.order.inventory - b.order.inventory || compareText(kindName(a), kindName(b)),
 );
+/** The kinds that a folder lists, which all have labels. */
+export const LISTED_KINDS = ALL_KINDS.filter((definition) => !isChild(definition));
+export const CHILD_KINDS = ALL_KINDS.filter(isChild);
+/** Listing the others takes rights in a dozen services, so inventory and import read them only when asked. */
+export const BASIC_KINDS = ALL_KINDS.filter(({ isBasic }) => isBasic);
+
+/** The kinds that `--kind` names: `all`, `storage_bucket` or `storage.bucket`. Throws ReadFailed. */
+export function kindsNamed(names: readonly string[] | undefined): readonly KindDefinition[] {
+  if (names === undefined) return BASIC_KINDS;
+  const isNamed = (definition: KindDefinition, name: string) =>
+    // A cloud's other folders are not in this one.
+    name === 'all'
+      ? definition.scope !== 'cloud'
+      : [name, `yandex.${name}`].includes(kindName(definition)) || name === definition.kind;
+  const unknown = names.find((name) => !ALL_KINDS.some((definition) => isNamed(definition, name)));
+  if (unknown !== undefined) throw new ReadFailed(unknownKind(unknown, ['all', ...ALL_KINDS.map(({ kind }) => kind)]));
+  return ALL_KINDS.filter((definition) => names.some((name) => isNamed(definition, name)));
+}
 
 export function findKind(name: string): KindDefinition | null {
-  return KINDS.find(({ kind }) => kind === name) ?? null;
+  return ALL_KINDS.find(({ kind }) => kind === name) ?? null;
 }
 
 export function kindOf(name: string): KindDefinition {
@@ -29,8 +51,12 @@ export interface YandexAction {
   readonly input: readonly InputField[];
 }
 
-export function actionName({ service, kind }: KindDefinition, verb: YandexAction['verb']): string {
-  return `yandex.${service}.${kind}.${verb}`;
+export function kindName(definition: KindDefinition): string {
+  return `yandex.${definition.service}.${shortName(definition)}`;
+}
+
+export function actionName(definition: KindDefinition, verb: YandexAction['verb']): string {
+  return `${kindName(definition)}.${verb}`;
 }
 
 function defineAction(
@@ -48,22 +74,38 @@ function defineAction(
     resourceType,
     converge: { ensure: `ensure_${resourceType}`, delete: 'destroy', read: 'single' }[kind],
     inputKeys: inputKeysOf(input),
+    ...(definition !== null && kind !== 'read' ? writeTraits(definition, input) : {}),
   };
   return { spec, verb, definition, input };
 }
 
+function writeTraits(
+  { isBasic, isSlow, noun, subject, fields, hasPayload }: KindDefinition,
+  input: readonly InputField[],
+): Partial<ActionSpec> {
+  const modifiers = ['revision', 'allow_restart'].filter((key) => input.some((field) => field.key === key));
+  const secrets = fields.filter(({ secret }) => secret !== undefined).map(({ input: { key } }) => key);
+  return {
+    ...(isBasic ? {} : { words: { noun, ...(subject === undefined ? {} : { subject }) } }),
+    ...(isBasic && modifiers.length === 0 ? {} : { modifiers }),
+    ...(isSlow ? { waitsLong: true } : {}),
+    ...(secrets.length === 0 ? {} : { secrets: { inputs: secrets, hasPayload: hasPayload === true } }),
+  };
+}
+
 function actionsOf(definition: KindDefinition): readonly YandexAction[] {
-  const inputs = definition.fields.map((field) => field.input);
+  const inputs = definition.fields.flatMap(({ input, needs }) => [input, ...(needs?.byId ? [needs.byId] : [])]);
+  const writes = [defineAction(definition, 'ensure', inputs), defineAction(definition, 'delete', [])];
+  if (isChild(definition)) return writes;
   return [
-    defineAction(definition, 'ensure', inputs),
-    defineAction(definition, 'delete', []),
+    ...writes,
     defineAction(definition, 'list', []),
-    defineAction(definition, 'get', [textField('id', { required: true, rule: idRule })]),
+    defineAction(definition, 'get', [textField('id', { required: true, rule: definition.nameAsId ?? idRule })]),
   ];
 }
 
 export const ACTIONS: ReadonlyMap<string, YandexAction> = new Map(
-  [...KINDS.flatMap(actionsOf), defineAction(null, 'discover', [])].map((action) => [action.spec.name, action]),
+  [...ALL_KINDS.flatMap(actionsOf), defineAction(null, 'discover', [])].map((action) => [action.spec.name, action]),
 );
 
 export function actionNamed(name: string): YandexAction {

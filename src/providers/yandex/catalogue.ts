@@ -1,5 +1,11 @@
 import type { ProviderCatalogue } from '../../core/steps/catalogue.ts';
-import type { ChangeContext, Declaration, InputProblem, PlannedRequest } from '../../core/steps/resource.ts';
+import type {
+  ChangeContext,
+  Declaration,
+  InputProblem,
+  PlannedRequest,
+  ResourceTraits,
+} from '../../core/steps/resource.ts';
 import type { GuardSpec, Step } from '../../core/steps/step.ts';
 import {
   display,
@@ -17,12 +23,26 @@ import {
 } from '../../core/values/value.ts';
 import { fieldDangers } from '../kit/dangers.ts';
 import { type InputReading, readInput } from '../kit/inputs.ts';
-import { ACTIONS, actionName, actionNamed, findKind, KINDS } from './actions.ts';
-import { checkValues, peerIds, sendsUserData, type Words } from './kind.ts';
+import { ACTIONS, actionName, actionNamed, BASIC_KINDS, findKind } from './actions.ts';
+import { isChild, wordsOf } from './children/child.ts';
+import { childCommands } from './children/commands.ts';
+import { isReservedLabel } from './inputs/labels.ts';
+import { checkValues, peerIds, sendsUserData } from './kind.ts';
 import { link } from './link/link.ts';
+import type { Words } from './model.ts';
 import { NONCE_LABEL, ownerOf, ownerOfUrn, ownerOptions, ownershipLabels, SPEC_LABEL } from './ownership.ts';
-import { LIST_RESULT, RESULT, specLabel, withSpec } from './spec.ts';
-import { createWords, deleteWords, getWords, listWords, lookupCommands, suffix, updateWords } from './yc/commands.ts';
+import { resultShape, specLabel, withSpec } from './spec.ts';
+import {
+  asSent,
+  completionWords,
+  createWords,
+  deleteWords,
+  getWords,
+  listWords,
+  lookupCommands,
+  suffix,
+  updateWords,
+} from './yc/commands.ts';
 import { readSettings } from './yc/settings.ts';
 
 /** The offline half of the Yandex provider. Start-up depends on what this file imports. */
@@ -30,9 +50,20 @@ export const yandexCatalogue: ProviderCatalogue = {
   provider: 'yandex',
   backend: 'yc',
   marks: ['labels'],
+  withoutMarks: (desired) => ({
+    labels: Object.fromEntries(
+      Object.entries(objectOf(objectOf(desired)['labels'])).filter(([key]) => !isReservedLabel(key)),
+    ),
+  }),
+  identifiers: ['name', 'id', 'url', 'host', 'port', 'zone', 'challenge_cname'],
   findAction: (action) => ACTIONS.get(action)?.spec ?? null,
   actionNames: () => [...ACTIONS.keys()],
-  resultOf: ({ name }) => (['list', 'discover'].includes(actionNamed(name).verb) ? LIST_RESULT : RESULT),
+  resultOf: ({ name }) => {
+    const { verb, definition } = actionNamed(name);
+    const shape = resultShape(definition);
+    return verb === 'list' || verb === 'discover' ? { keys: { resources: { items: shape } } } : shape;
+  },
+  batchLimit: () => 1,
   expandInput: () => null,
   link: (steps, _strictness, stackOf) => link(steps, stackOf),
   urnOf: (declaration) => declaration.urn,
@@ -43,14 +74,17 @@ export const yandexCatalogue: ProviderCatalogue = {
   containersOf,
   uniqueName: ({ resourceType, urn, lastDesired }) => {
     const [owner, name] = [ownerOfUrn(urn, {}), textAt(objectOf(lastDesired), 'name')];
-    return owner === null || name === '' ? null : [owner.folderId, resourceType, name].join('/');
+    return owner === null || name === '' || findKind(resourceType)?.child !== undefined
+      ? null
+      : [owner.folderId, resourceType, name].join('/');
   },
-  traitsOf: (resourceType) => ({
-    protectedByDefault: false,
-    takesContents: false,
-    losesData: findKind(resourceType)?.losesData ?? false,
-    isContainer: findKind(resourceType)?.isContainer ?? false,
-    endsWithContainer: false,
+  traitsOf,
+  // An address has never had this, and a destroy's digest says why a resource stays.
+  dataStateOf: (resourceType, fields) => ({
+    deletionGuard:
+      fields['deletion_protection'] === true && !findKind(resourceType)?.isBasic ? 'deletion_protection' : null,
+    holdsData: false,
+    takesAlong: [],
   }),
   validateResolved,
   complete,
@@ -62,6 +96,24 @@ export const yandexCatalogue: ProviderCatalogue = {
   readRequests,
   fromForeign: (_resourceType, urn, desired) => ({ urn, desired }),
 };
+
+function traitsOf(resourceType: string): ResourceTraits {
+  const {
+    holdsData = false,
+    losesData = holdsData,
+    isContainer = false,
+    isGrant = false,
+  } = findKind(resourceType) ?? {};
+  return {
+    protectedByDefault: false,
+    takesContents: false,
+    endsWithContainer: false,
+    holdsData,
+    losesData,
+    isContainer,
+    isGrant,
+  };
+}
 
 /** Rebuilds a declaration from a fact. The URN and the recorded labels name the owner. */
 function declarationOf(resourceType: string, urn: string, desired: Json): Declaration | null {
@@ -89,7 +141,9 @@ function removalOf(resourceType: string, urn: string, desired: Json) {
   const found = ownerOfUrn(urn, objectOf(desired));
   if (found === null) return step;
   const { folderId, project, owner, logicalId } = found;
-  return { ...step, tool: { settings: { folder_id: folderId }, identity: { project, owner }, logical_id: logicalId } };
+  // A child has no labels, so nothing records its owner, and nothing checks it.
+  const identity = { project, owner: definition.child === undefined ? owner : project };
+  return { ...step, tool: { settings: { folder_id: folderId }, identity, logical_id: logicalId } };
 }
 
 /** Reads the inputs that were unknown when the step was linked. */
@@ -104,7 +158,8 @@ function validateResolved(declaration: Declaration, desired: ValueObject): reado
   const { definition, verb } = actionNamed(declaration.action.name);
   const { problems } = readLate(declaration, desired);
   if (problems.length > 0 || definition === null || verb !== 'ensure') return problems;
-  return checkValues(definition, { ...complete(declaration, desired), ...declaration.options });
+  const options = Object.entries(declaration.options).filter(([key]) => definition.options.includes(key));
+  return checkValues(definition, { ...complete(declaration, desired), ...Object.fromEntries(options) });
 }
 
 /** Gives late inputs the form of written ones, so that the fact of an apply equals the next plan's desired state. */
@@ -122,7 +177,9 @@ function defer({ action }: Declaration, desired: ValueObject, input: ValueObject
     key === peers?.list && listAt(values, key).some((item) => isMap(item) && peers.input in item);
   const late = Object.entries(values).filter(([key, value]) => key in desired && !isKnown(value) && !hasPeers(key));
   if (late.length === 0) return desired;
-  return { ...desired, ...Object.fromEntries(late), labels: omit(mapAt(desired, 'labels'), [SPEC_LABEL]) };
+  const deferred = { ...desired, ...Object.fromEntries(late) };
+  const isSpecKnown = late.every(([key]) => definition?.unspecified.includes(key));
+  return isSpecKnown ? deferred : { ...deferred, labels: omit(mapAt(desired, 'labels'), [SPEC_LABEL]) };
 }
 
 function containersOf(resourceType: string, _urn: string, desired: Json): readonly string[] {
@@ -133,9 +190,15 @@ function containersOf(resourceType: string, _urn: string, desired: Json): readon
 }
 
 /** The session checks the folder's cloud, which needs a read. */
-function checkGuard(guard: GuardSpec, declaration: Declaration): readonly InputProblem[] {
-  const folderId = textAt(declaration.options, 'folder_id');
-  if (guard.requireFolder === null || guard.requireFolder === folderId) return [];
+function checkGuard(guard: GuardSpec, declaration: Declaration, desired: ValueObject): readonly InputProblem[] {
+  const definition = findKind(declaration.action.resourceType);
+  const used = [
+    textAt(declaration.options, 'folder_id'),
+    ...(definition?.isGrant && 'folder_id' in desired ? [String(display(desired['folder_id'] ?? ''))] : []),
+    ...(definition?.scope === 'cloud' ? ['that it creates or deletes'] : []),
+  ];
+  const folderId = used.find((one) => one !== guard.requireFolder);
+  if (guard.requireFolder === null || folderId === undefined) return [];
   const detail = `The step uses the folder ${folderId}, but the guard pins ${guard.requireFolder}.`;
   return [{ path: [], code: 'GUARD', detail, hint: 'Correct settings.folder_id, or use the guard of that folder.' }];
 }
@@ -148,11 +211,15 @@ function plannedRequest(words: Words, { options }: Declaration, logical = words)
 }
 
 /** Texts in angle brackets stand for values that only an apply has. They are part of the digest. */
-function requests({ declaration, desired, change, observation }: ChangeContext): readonly PlannedRequest[] {
+function requests(context: ChangeContext): readonly PlannedRequest[] {
+  const { declaration, desired, change, observation } = context;
   const definition = findKind(declaration.action.resourceType);
   if (definition === null) return [];
+  const planned = (words: Words, logical = words) => plannedRequest(asSent(definition, words), declaration, logical);
+  if (isChild(definition))
+    return childCommands(definition, context, '<nonce>').map((command) => planned(wordsOf(command)));
   const id = observation?.id ?? '<resolved id>';
-  if (change === 'delete') return [plannedRequest(deleteWords(definition, id), declaration)];
+  if (change === 'delete') return [planned(deleteWords(definition, id))];
   if (change === 'create') {
     const shown = displayObject(desired);
     const words = createWords(definition, shown, {
@@ -160,7 +227,7 @@ function requests({ declaration, desired, change, observation }: ChangeContext):
       publicAddress: `<public address of ${shown['address_id']}>`,
       userDataPath: sendsUserData(desired) ? '<private copy of the user data>' : null,
     });
-    return [plannedRequest(words, declaration)];
+    return [words, ...completionWords(declaration, shown, id, {})].map((command) => planned(command));
   }
   if (observation === null) return [];
   // Other tools' labels are sent back, but are not in the logical form: a change to them does not make the plan stale.
@@ -169,16 +236,18 @@ function requests({ declaration, desired, change, observation }: ChangeContext):
     actual: observation.change.normalized,
     labels: objectOf(objectOf(observation.resource)['labels']),
     rules: null,
+    status: observation.state ?? '',
+    restarts: observation.restart !== undefined,
   };
   const logical = updateWords(declaration, desired, { ...base, labels: {} });
-  return updateWords(declaration, desired, base).map((words, at) => plannedRequest(words, declaration, logical[at]));
+  return updateWords(declaration, desired, base).map((words, at) => planned(words, logical[at]));
 }
 
 function readRequests(declaration: Declaration, desired: ValueObject, step: Step): readonly PlannedRequest[] {
   const { definition, verb } = actionNamed(declaration.action.name);
   const id = String(display(desired['id'] ?? ''));
   const { settings } = readSettings(step.settings);
-  return (definition === null ? KINDS : [definition]).map((kind) =>
+  return (definition === null ? BASIC_KINDS : [definition]).map((kind) =>
     plannedRequest(verb === 'get' ? getWords(kind, id) : listWords(kind, settings), declaration),
   );
 }

@@ -1,3 +1,4 @@
+import { setMaxListeners } from 'node:events';
 import type { Code } from '../../core/diagnostics.ts';
 import type { AuthSpec } from '../../core/steps/step.ts';
 import type { JsonObject } from '../../core/values/value.ts';
@@ -6,6 +7,7 @@ import type { InventoryProvider, LifecycleProvider } from '../lifecycle-provider
 import { checkVersion, createYandexProvider, createYandexReader, type YandexOptions } from './provider.ts';
 import type { UserDataPlace } from './user-data/file.ts';
 import {
+  fewReadsAtOnce,
   type ResolvedExecutable,
   readOnlyRunner,
   reducedEnvironment,
@@ -32,6 +34,7 @@ export interface OpenYandexRequest {
   readonly readOnly: boolean;
   readonly fence?: YandexOptions['fence'];
   readonly tape?: YandexOptions['tape'];
+  readonly sleep?: YandexOptions['sleep'];
 }
 
 type ProgramRequest = Pick<OpenYandexRequest, 'executable' | 'runnerOf' | 'environment' | 'signal'>;
@@ -63,15 +66,17 @@ async function open<T>(request: OpenYandexRequest, providerOf: (options: YandexO
     return unusable('INVALID_VALUE', problems.map(({ detail }) => `settings: ${detail}`).join(' '));
   const found = await findRunner(request);
   if ('why' in found) return found;
-  const runner = request.readOnly ? readOnlyRunner(found) : found;
-  const { userData, fence, tape } = request;
-  return { kind: 'open', provider: providerOf({ runner, settings, profile, userData, fence, tape }) };
+  const runner = fewReadsAtOnce(request.readOnly ? readOnlyRunner(found) : found);
+  const { userData, fence, tape, sleep } = request;
+  return { kind: 'open', provider: providerOf({ runner, settings, profile, userData, fence, tape, sleep }) };
 }
 
 async function findRunner(request: ProgramRequest): Promise<CommandRunner | Unusable> {
   const found = await request.executable();
   if (found.kind === 'unusable') return found;
   const environment = reducedEnvironment(request.environment);
+  // Every running command listens to it.
+  setMaxListeners(0, request.signal);
   return request.runnerOf({ executable: found.path, environment, signal: request.signal });
 }
 

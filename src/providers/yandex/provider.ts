@@ -1,37 +1,50 @@
+import { setTimeout } from 'node:timers/promises';
 import { type Code, causeOf, diagnostic, failure } from '../../core/diagnostics.ts';
 import type { Discovery, ProviderResource, ResourceReference } from '../../core/documents/inventory.ts';
-import { isKnown } from '../../core/values/value.ts';
+import { isKnown, textAt } from '../../core/values/value.ts';
 import type { CommandRunner } from '../command-runner.ts';
 import { ALL_CAPABILITIES, discovery, READ_CAPABILITIES, ReadFailed, unknownKind } from '../kit/reading.ts';
 import type {
   InventoryProvider,
   LifecycleProvider,
+  OperationFinding,
   ProviderIdentity,
   ProviderStatus,
-  WriteOperation,
+  Target,
+  WriteHooks,
   WriteResult,
 } from '../lifecycle-provider.ts';
-import { findKind, KINDS } from './actions.ts';
+import { BASIC_KINDS, findKind, kindOf, kindsNamed, LISTED_KINDS } from './actions.ts';
+import { isChild } from './children/child.ts';
+import { declaredParent, parseChildId } from './children/identity.ts';
+import { findCreatedChild } from './children/observe.ts';
+import { writeChild } from './children/write.ts';
 import { draftFolder } from './import/steps.ts';
-import { type KindDefinition, type Live, withArticle } from './kind.ts';
+import { withArticle } from './kind.ts';
+import type { KindDefinition, Live } from './model.ts';
 import { Search } from './search.ts';
 import { openSession } from './session.ts';
-import { resourceOf } from './spec.ts';
+import { summaryOf } from './spec.ts';
 import type { UserDataPlace } from './user-data/file.ts';
-import { OTHER_KINDS, yandexWatcher } from './watcher.ts';
+import { OTHER_KINDS, UNKNOWN_KINDS, yandexWatcher } from './watcher.ts';
 import { create } from './writes/create.ts';
 import { remove } from './writes/remove.ts';
+import { revealSecret } from './writes/secrets.ts';
 import { update } from './writes/update.ts';
+import { type Sleep, Turns } from './writes/waiting.ts';
 import { Write } from './writes/write.ts';
 import { failureOf, YcError } from './yc/errors.ts';
+import { readOperation } from './yc/operations.ts';
 import { listAll, openReads, readFolder, readOne, type Yc } from './yc/reads.ts';
 
 export interface YandexOptions extends Yc {
   readonly userData: UserDataPlace;
+  /** By default the system's clock. */
+  readonly sleep?: Sleep | undefined;
 }
 
 const PROVIDER_ID = 'yandex-cloud';
-const KIND_NAMES = KINDS.map(({ kind }) => kind);
+const systemSleep: Sleep = (ms, signal) => setTimeout(ms, undefined, { signal });
 
 /** For drift, inventory, import and adopt: it has no method that writes. */
 export function createYandexReader(yc: YandexOptions): InventoryProvider {
@@ -39,7 +52,7 @@ export function createYandexReader(yc: YandexOptions): InventoryProvider {
   return {
     identity,
     capabilities: READ_CAPABILITIES,
-    kinds: KIND_NAMES,
+    kinds: BASIC_KINDS.map(({ kind }) => kind),
     checkAvailability: async () => {
       const errorCode = await checkVersion(yc.runner, yc.settings.commandTimeout);
       return { identity, available: errorCode === null, authenticated: null, errorCode };
@@ -48,7 +61,15 @@ export function createYandexReader(yc: YandexOptions): InventoryProvider {
     openSession: () => openSession(yc),
     listResources: (kind) => discovery(async () => (await listAll(openReads(yc), [knownKind(kind)])).map(entryOf)),
     getResource: (reference) => discovery(() => getResource(yc, reference)),
-    discoverInventory: () => discovery(async () => (await listAll(openReads(yc), KINDS)).map(entryOf)).then(partial),
+    discoverInventory: (kinds) =>
+      discovery(async () =>
+        (
+          await listAll(
+            openReads(yc),
+            kindsNamed(kinds).filter((kind) => !isChild(kind)),
+          )
+        ).map(entryOf),
+      ).then((listed) => partial(listed, kinds)),
     draftSteps: (request) => discovery(() => draftFolder(yc, request)),
     watcher: yandexWatcher(yc),
     translateLive: (request) =>
@@ -57,36 +78,65 @@ export function createYandexReader(yc: YandexOptions): InventoryProvider {
   };
 }
 
-function partial<T>(listed: Discovery<T>): Discovery<T> {
-  return listed.kind === 'failed' ? listed : { ...listed, notSearched: [OTHER_KINDS] };
+function partial<T>(listed: Discovery<T>, kinds: readonly string[] | undefined): Discovery<T> {
+  return listed.kind === 'failed'
+    ? listed
+    : { ...listed, notSearched: [kinds?.includes('all') ? UNKNOWN_KINDS : OTHER_KINDS] };
 }
 
 /** The live half of the Yandex provider: one folder under one profile. */
 export function createYandexProvider(yc: YandexOptions): LifecycleProvider & InventoryProvider {
+  const sleep = yc.sleep ?? systemSleep;
+  const turns = new Turns();
+  const carryOut = (write: Write, hooks: Partial<WriteHooks>) =>
+    turns.take(occupiedId(write), hooks, () => write.run(() => change(write, yc.userData)));
   return {
     ...createYandexReader(yc),
     capabilities: ALL_CAPABILITIES,
-    write: (operations) => Promise.all(operations.map((operation) => writeOne(yc, operation))),
+    write: (operations, hooks) =>
+      Promise.all(
+        operations.map((one) =>
+          carryOut(new Write(yc, { ...one, id: one.observation?.id ?? null }, { hooks, sleep }), hooks),
+        ),
+      ),
+    checkSecrets: (operation, hooks) =>
+      revealSecret(new Write(yc, { ...operation, id: null }, { hooks, sleep })).then(() => null, causeOf),
     recovery: {
       findOperation: (target, nonce) =>
-        new Search(openReads(yc), target)
-          .findByNonce(nonce)
-          .catch((error: unknown) => ({ kind: 'unreadable', why: causeOf(error) })),
+        findCreated(yc, target, nonce).catch((error: unknown) => ({ kind: 'unreadable', why: causeOf(error) })),
+      stateOf: async (operation) => (await readOperation(yc, operation))?.state ?? null,
       rollBack: (target, made, timeoutMs) =>
-        new Write(yc, { ...target, ...made, change: 'delete', timeoutMs, isRollback: true }).run(remove),
+        carryOut(
+          new Write(yc, { ...target, ...made, change: 'delete', timeoutMs, isRollback: true }, { hooks: {}, sleep }),
+          {},
+        ),
     },
   };
 }
 
-function writeOne(yc: YandexOptions, operation: WriteOperation): Promise<WriteResult> {
-  const { change, desired, observation } = operation;
-  return new Write(yc, { ...operation, id: observation?.id ?? null }).run((write) => {
-    if (!isKnown(desired)) throw failure('BLOCKED', 'An input of the step is still unknown; nothing was sent.');
-    if (change === 'create') return create(write, yc.userData);
-    if (change === 'update') return update(write, observation);
-    if (change === 'delete') return remove(write);
-    throw failure('UNSUPPORTED', `Yandex Cloud has no ${change} of ${withArticle(write.definition)}.`);
-  });
+function findCreated(yc: Yc, target: Target, nonce: string): Promise<OperationFinding> {
+  const [definition, reads] = [kindOf(target.declaration.action.resourceType), openReads(yc)];
+  return isChild(definition)
+    ? findCreatedChild(definition, target, reads, nonce)
+    : new Search(reads, target).findByNonce(nonce);
+}
+
+/** The resource that must have no other write meanwhile. A static key's write adds a version to its secret. */
+function occupiedId({ definition, operation: { id, desired } }: Write): string | null {
+  if (!isChild(definition)) return definition.isBasic ? null : id;
+  const parent = parseChildId(definition, id)?.parent ?? declaredParent(definition, desired);
+  return textAt(desired, 'lockbox_id') || (parent?.id ?? null);
+}
+
+function change(write: Write, userData: UserDataPlace): Promise<WriteResult> {
+  const { definition, operation } = write;
+  if (!operation.isRollback && !isKnown(operation.desired))
+    throw failure('BLOCKED', 'An input of the step is still unknown; nothing was sent.');
+  if (operation.change === 'move' || operation.change === 'undelete')
+    throw failure('UNSUPPORTED', `Yandex Cloud has no ${operation.change} of ${withArticle(definition)}.`);
+  if (isChild(definition)) return writeChild(write, definition);
+  if (operation.change === 'create') return create(write, userData);
+  return operation.change === 'update' ? update(write) : remove(write);
 }
 
 /** Null if the program is a `yc`. Needs no profile and no network. */
@@ -115,12 +165,18 @@ async function getResource(yc: Yc, reference: ResourceReference): Promise<Provid
 }
 
 function entryOf(live: Live): ProviderResource {
-  const { kind, ...rest } = resourceOf(live);
+  const { kind, ...rest } = summaryOf(live);
   return { provider_id: PROVIDER_ID, scope_id: live.folderId, kind, ...rest };
 }
 
 function knownKind(name: string): KindDefinition {
   const definition = findKind(name);
-  if (definition === null) throw new ReadFailed(unknownKind(name, KIND_NAMES));
+  if (definition === null || isChild(definition))
+    throw new ReadFailed(
+      unknownKind(
+        name,
+        LISTED_KINDS.map(({ kind }) => kind),
+      ),
+    );
   return definition;
 }

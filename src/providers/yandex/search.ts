@@ -3,7 +3,7 @@ import { withoutKeys } from '../../core/steps/address.ts';
 import { isJsonObject, textAt, type ValueObject } from '../../core/values/value.ts';
 import type { OperationFinding, Target } from '../lifecycle-provider.ts';
 import { kindOf } from './actions.ts';
-import type { KindDefinition, Live } from './kind.ts';
+import type { KindDefinition, Live } from './model.ts';
 import {
   lacksLabels,
   mayManage,
@@ -91,7 +91,8 @@ export class Search {
       throw failure('CONFLICT', `resource_id is ${id}, but the log knows this resource as ${resourceId}.`);
     const { found } = await this.#reads.list(this.#definition);
     const live =
-      found.find((item) => item.id === id) ?? (await this.#reads.get(this.#definition, id).catch(nullIfGone));
+      found.find((item) => item.id === id && this.#definition.getFlags === undefined) ??
+      (await this.#reads.get(this.#definition, id).catch(nullIfGone));
     if (live === null && given === null) return null;
     if (live === null) throw failure('NOT_FOUND', `resource_id names ${id}, but there is no such ${kind}.`);
     if (!mayManage(live, declaration)) {
@@ -130,7 +131,7 @@ export class Search {
     const why = nameConflict(live, this.#owner);
     if (standingOf(live.labels, this.#owner) !== 'sibling') throw new NameTaken(live, why);
     if (this.#isPositional) throw new NameTaken(live, { ...why, hint: keyHint(live) });
-    const isSameSpec = specOf(this.#wanted.desired) === live.labels[SPEC_LABEL];
+    const isSameSpec = this.#definition.isBasic && specOf(this.#wanted.desired) === live.labels[SPEC_LABEL];
     const guess = isSameSpec ? 'It is exactly what this step declares: was the step renamed?' : 'Was the step renamed?';
     const isInModule = withoutKeys(this.#wanted.declaration.address).includes('/');
     const ofUse = isInModule

@@ -6,21 +6,24 @@ import { type Json, textAt, type ValueObject } from '../../core/values/value.ts'
 import { compared } from '../kit/change.ts';
 import { about } from '../kit/linking.ts';
 import type { ReadSession, Target } from '../lifecycle-provider.ts';
-import { actionNamed, KINDS, kindOf } from './actions.ts';
+import { actionNamed, BASIC_KINDS, kindOf } from './actions.ts';
 import { yandexCatalogue } from './catalogue.ts';
+import { isChild } from './children/child.ts';
+import { observeChild } from './children/observe.ts';
+import { addressIdOf, deletionBlockers } from './deletion.ts';
 import { isId } from './inputs/formats.ts';
-import { canUse, type Live } from './kind.ts';
-import { lacksLabels, type Owner, ownerOf, standingOf, urnOfLive } from './ownership.ts';
+import type { Live } from './model.ts';
+import { lacksLabels, ownerOf, urnOfLive } from './ownership.ts';
 import { NameTaken, Search } from './search.ts';
 import { compare, resourceOf } from './spec.ts';
-import { listAll, nullIfGone, openReads, type Reads, type Yc } from './yc/reads.ts';
+import { listAll, nullIfGone, openReads, type Reads, requireVersion, type Yc } from './yc/reads.ts';
 
 export function openSession(yc: Yc): ReadSession {
   const reads = openReads(yc);
   return {
     resolve: async ({ desired }) => ({ kind: 'resolved', desired }),
     observe: (target) =>
-      observe(target, reads).then(
+      observe(target, needsOwnReads(target) ? openReads(yc) : reads).then(
         (seen) => compared(seen, target, yandexCatalogue),
         (error: unknown) => ({
           kind: 'unreadable',
@@ -37,30 +40,43 @@ export function openSession(yc: Yc): ReadSession {
   };
 }
 
+/** Just before a write, a shared list may be older than this run's writes to a parent or its contents. */
+function needsOwnReads({ readsAlone, declaration }: Target): boolean {
+  return (
+    readsAlone === true && (!kindOf(declaration.action.resourceType).isBasic || 'declared_kinds' in declaration.options)
+  );
+}
+
 async function observe(target: Target, reads: Reads): Promise<Observation> {
   const { declaration, desired, forDelete } = target;
-  const { noun, createNotes } = kindOf(declaration.action.resourceType);
+  const definition = kindOf(declaration.action.resourceType);
+  const { noun, createNotes } = definition;
+  await requireVersion(reads, definition, desired);
+  if (target.pendingCreate != null && target.operationState === 'running') return { kind: 'absent' };
+  if (isChild(definition)) return await observeChild(definition, target, reads);
   const search = new Search(reads, target);
   const found = await search.find();
   if (found === null) {
     const warnings = createNotes?.(desired) ?? [];
     return warnings.length === 0 ? { kind: 'absent' } : { kind: 'absent', warnings };
   }
-  if (found.status === 'DELETING' && !forDelete)
+  if (found.status === 'DELETING' && !forDelete && !found.isDeleted)
     throw failure('CONFLICT', `The ${noun} ${found.id} is being deleted.`, 'Plan again when it is gone.');
-  const live = await withAddressId(found, desired, reads);
+  const live = await withAddressId(await reads.whole(definition, found), desired, reads);
   const owner = ownerOf(declaration);
   const seen: PresentObservation = {
     kind: 'present',
     id: live.id,
-    ...compare(live, declaration, desired),
+    ...compare(live, target),
+    ...(live.isDeleted ? { softDeleted: true } : {}),
     etag: null,
     state: live.status === UNKNOWN_STATUS ? null : live.status,
     purgeTime: null,
     resource: resourceOf(live),
-    blockers: await (forDelete ? deletionBlockers(live, owner, reads) : search.renameBlockers(live)).catch(
-      diagnosticsOf,
-    ),
+    blockers: await (forDelete && !live.isDeleted
+      ? deletionBlockers(live, declaration, reads)
+      : search.renameBlockers(live)
+    ).catch(diagnosticsOf),
     byName: lacksLabels(live, owner),
   };
   return forDelete || !Object.hasOwn(FAILED_STATUSES, live.status) ? seen : withFailure(seen, live.status);
@@ -94,51 +110,11 @@ async function withAddressId(live: Live, desired: ValueObject, reads: Reads): Pr
   return { ...live, fields: { ...live.fields, [needed.field]: addressIdOf(live, addresses) } };
 }
 
-/** The id of the first of `addresses` that a machine uses, or the empty text. */
-export function addressIdOf({ publicAddresses }: Live, addresses: readonly Live[]): string {
-  const ids = publicAddresses.flatMap((ip) => addresses.find((item) => item.publicAddresses.includes(ip))?.id ?? []);
-  return ids[0] ?? '';
-}
-
-/** The resources of the folder that use this one, and the lists that could not be read in full. */
-export async function usersOf(live: Live, reads: Reads): Promise<{ users: Live[]; problems: Diagnostic[] }> {
-  const definition = kindOf(live.kind);
-  const isUser = (other: Live) =>
-    definition.isUsedByIp ? addressIdOf(other, [live]) !== '' : other.uses.includes(live.id);
-  const users: Live[] = [];
-  const problems: Diagnostic[] = [];
-  for (const kind of KINDS.filter((other) => canUse(other, definition))) {
-    const { found, cutOff } = await reads.list(kind).catch((error: unknown) => ({ found: [], cutOff: causeOf(error) }));
-    if (cutOff !== null)
-      problems.push({ ...cutOff, detail: `infra can't tell what uses ${live.id}. ${cutOff.detail}` });
-    users.push(...found.filter((other) => other.id !== live.id && isUser(other)));
-  }
-  // A container takes its built-in contents along.
-  return { users: users.filter(({ isBuiltIn }) => !(isBuiltIn && definition.isContainer)), problems };
-}
-
-async function deletionBlockers(live: Live, owner: Owner, reads: Reads): Promise<readonly Diagnostic[]> {
-  const { users, problems } = await usersOf(live, reads);
-  const blockers: Diagnostic[] = [];
-  if (standingOf(live.labels, owner) !== 'ours') {
-    const detail = `The ${live.kind} ${live.id} lacks the ownership labels of this step.`;
-    const hint = 'Apply its ensure step under enforce first: that adds the labels.';
-    blockers.push(diagnostic('NOT_OURS', detail, { hint }));
-  }
-  const obstacle = live.deletionObstacle;
-  if (obstacle !== null && !(obstacle.isUse && users.length > 0))
-    blockers.push(diagnostic('CONFLICT', obstacle.detail));
-  for (const other of users) {
-    const detail = `The ${other.kind} ${other.name} (${other.id}) uses it.`;
-    blockers.push(diagnostic('CONFLICT', detail, { urn: urnOfLive(other), hint: 'Delete that first.' }));
-  }
-  return [...blockers, ...problems.map((why) => ({ ...why, severity: 'warning' as const }))];
-}
-
 async function read(declaration: Declaration, desired: ValueObject, reads: Reads): Promise<Json> {
   const { definition, verb } = actionNamed(declaration.action.name);
+  if (definition !== null) await requireVersion(reads, definition, {});
   if (definition !== null && verb === 'get') return resourceOf(await reads.get(definition, textAt(desired, 'id')));
-  return { resources: (await listAll(reads, definition === null ? KINDS : [definition])).map(resourceOf) };
+  return { resources: (await listAll(reads, definition === null ? BASIC_KINDS : [definition])).map(resourceOf) };
 }
 
 async function checkGuard(guard: GuardSpec, reads: Reads, folderId: string): Promise<readonly Diagnostic[]> {

@@ -1,19 +1,26 @@
-import { diagnostic } from '../../core/diagnostics.ts';
+import { droppedKeys } from '../../core/changes/diff.ts';
+import { type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
+import { OTHER_SECRET, REDACTED } from '../../core/secrets/redaction.ts';
+import { type Keys, mapLeaves, memberAt, type Rendered } from '../../core/secrets/secret.ts';
 import type { ComparedResource, Declaration } from '../../core/steps/resource.ts';
 import type { ResultShape } from '../../core/steps/result-shape.ts';
 import {
   canonicalJson,
   isKnown,
+  type JsonObject,
   jsonEquals,
   mapAt,
+  objectOf,
   omit,
   sha256Hex,
   textAt,
   type ValueObject,
 } from '../../core/values/value.ts';
 import { changeOfFields } from '../kit/change.ts';
+import type { Target } from '../lifecycle-provider.ts';
 import { kindOf } from './actions.ts';
-import { fieldKey, type KindDefinition, type Labels, type Live } from './kind.ts';
+import { fieldKey } from './kind.ts';
+import type { KindDefinition, Labels, Live } from './model.ts';
 import { managedLabels, SPEC_LABEL } from './ownership.ts';
 
 const DIGITS = 40;
@@ -24,8 +31,12 @@ const POSITIONS = 100;
  * The value of the label `infra-spec`; null while an input is unknown. Dependencies enter by their logical ids, which
  * are known before the resources exist.
  */
-export function specDigest({ kind }: KindDefinition, desired: ValueObject, logicalIds: ValueObject): string | null {
-  const spec = { kind, ...omit(desired, ['labels']), ...logicalIds };
+export function specDigest(
+  { kind, unspecified }: KindDefinition,
+  desired: ValueObject,
+  logicalIds: ValueObject,
+): string | null {
+  const spec = { kind, ...omit({ ...desired, ...logicalIds }, ['labels', ...unspecified]) };
   return isKnown(spec) ? sha256Hex(canonicalJson(spec)).slice(0, DIGITS) : null;
 }
 
@@ -44,26 +55,30 @@ export function withSpec(
   { action, options }: Pick<Declaration, 'action' | 'options'>,
   desired: ValueObject,
 ): ValueObject {
-  if (action.kind !== 'ensure' || specOf(desired) !== '') return desired;
+  if (action.kind !== 'ensure' || specOf(desired) !== '' || kindOf(action.resourceType).child !== undefined)
+    return desired;
   const digest = specDigest(kindOf(action.resourceType), desired, mapAt(options, 'dependencies'));
   return digest === null ? desired : { ...desired, labels: { ...mapAt(desired, 'labels'), [SPEC_LABEL]: digest } };
 }
 
+type Compared = Pick<Target, 'declaration' | 'desired' | 'recorded' | 'wasRestarting'>;
+
 /** The fields of a live resource and its change, with warnings about what no diff can show. */
 export function compare(
   live: Live,
-  declaration: Declaration,
-  desired: ValueObject,
-): Pick<ComparedResource, 'actual' | 'change' | 'warnings'> {
+  target: Compared,
+): Pick<ComparedResource, 'actual' | 'change' | 'warnings' | 'restart'> {
+  const { declaration, desired } = target;
   const { fields, noun, hidden, hiddenNoun } = kindOf(live.kind);
   const unset = fields.filter((field) => field.onlyIfSet && !(fieldKey(field) in desired)).map(fieldKey);
-  const state = hiddenState(live, declaration, desired);
+  const state = hiddenState(live, target);
   // The live label stays, so that later plans can still warn.
   const keepsLabel = (state === 'changed' || state === 'undeclared') && specOf(desired) !== '';
-  const actual = { ...omit(live.fields, unset), labels: managedLabels(live.labels) };
+  const actual = { ...omit(live.fields, unset), ...concealed(live, target), labels: comparedLabels(live, target) };
   const normalized = keepsLabel ? { ...actual, labels: { ...actual.labels, [SPEC_LABEL]: specOf(desired) } } : actual;
   const change = changeOfFields({ declaration, desired }, actual, normalized);
   const hiddenFields = state === 'changed' ? hidden.filter((key) => key in desired) : [];
+  const restart = restartOf(live, target, Object.keys(change.diff));
   const warnings: string[] = [];
   if (state === 'changed')
     warnings.push(
@@ -75,14 +90,59 @@ export function compare(
   return {
     actual,
     change: { ...change, fixed: [...hiddenFields, ...change.fixed] },
-    warnings: warnings.map((detail) => diagnostic('UNSUPPORTED', detail, { severity: 'warning' })),
+    warnings: [
+      ...warnings.map((detail) => diagnostic('UNSUPPORTED', detail, { severity: 'warning' })),
+      ...live.warnings,
+      ...(restart === 'needed' ? [restartWarning(live, desired)] : []),
+    ],
+    ...(restart === null ? {} : { restart }),
   };
+}
+
+/** infra's own labels without the nonce, and those that the step declares or has just dropped. */
+function comparedLabels({ labels }: Live, { declaration, desired }: Compared): JsonObject {
+  const keys = [...Object.keys(mapAt(desired, 'labels')), ...droppedKeys(declaration.fields, 'labels')];
+  return {
+    ...managedLabels(labels),
+    ...Object.fromEntries(Object.entries(labels).filter(([key]) => keys.includes(key))),
+  };
+}
+
+/** The fields that may hold secrets, with every value hidden that the step neither declares nor has last applied. */
+function concealed({ kind, fields }: Live, { desired, recorded }: Compared): JsonObject {
+  const keys = kindOf(kind)
+    .fields.filter(({ mayHoldSecrets }) => mayHoldSecrets)
+    .map(fieldKey);
+  const isDeclared = (leaf: Rendered, path: Keys) =>
+    [desired, objectOf(recorded)].some((values) => memberAt(values, path) === leaf);
+  const suspects = Object.fromEntries(Object.entries(fields).filter(([key]) => keys.includes(key)));
+  // A fact lacks the value of a variable such as TOKEN_URL, so drift can't compare it.
+  const shown = (leaf: Rendered, path: Keys) => (isDeclared(leaf, path) ? leaf : OTHER_SECRET);
+  return objectOf(
+    mapLeaves(suspects, (leaf, path) => (memberAt(desired, path) === REDACTED ? REDACTED : shown(leaf, path))),
+  );
+}
+
+function restartOf({ kind, status }: Live, { declaration, wasRestarting }: Compared, changed: readonly string[]) {
+  if (wasRestarting && ['STOPPED', 'STOPPING'].includes(status)) return 'interrupted';
+  const needsStop = kindOf(kind).fields.some(
+    (field) => field.change === 'restart' && changed.includes(fieldKey(field)),
+  );
+  return needsStop && declaration.options['allow_restart'] === true && status === 'RUNNING' ? 'needed' : null;
+}
+
+function restartWarning({ publicAddresses }: Live, desired: ValueObject): Diagnostic {
+  const losesAddress = publicAddresses.length > 0 && !('address_id' in desired);
+  return diagnostic(
+    'RESTARTS',
+    `The update stops the machine and starts it again.${losesAddress ? ' It gets another public address.' : ''}`,
+  );
 }
 
 type HiddenState = 'same' | 'changed' | 'assumed' | 'undeclared';
 
 /** Checks the `create only` inputs: hashed with the live fields, they must give the digest in the label. */
-function hiddenState(live: Live, { options }: Declaration, desired: ValueObject): HiddenState {
+function hiddenState(live: Live, { declaration: { options }, desired, recorded }: Compared): HiddenState {
   const definition = kindOf(live.kind);
   const label = live.labels[SPEC_LABEL];
   if (!definition.hidden.some((key) => key in desired)) {
@@ -97,7 +157,11 @@ function hiddenState(live: Live, { options }: Declaration, desired: ValueObject)
   const moved = Object.keys(desired).filter((key) => !jsonEquals(desired[key], shown[key]));
   const matches = (spec: ValueObject) =>
     logicalIdHistory(options).some((ids) => specDigest(definition, spec, omit(ids, moved)) === label);
-  if (matches(shown)) return 'same';
+  // An interrupted update has changed the fields, but not the label yet.
+  const applied = objectOf(recorded);
+  const isAsApplied =
+    specOf(applied) === label && definition.hidden.every((key) => jsonEquals(applied[key], desired[key]));
+  if (matches(shown) || (isAsApplied && options['allow_restart'] === true)) return 'same';
   return matches(omit(shown, definition.hidden)) ? 'assumed' : 'changed';
 }
 
@@ -116,20 +180,27 @@ function logicalIdHistory(options: ValueObject): readonly ValueObject[] {
 }
 
 /** The value of `steps.<step>.resource`. */
-export function resourceOf({ id, name, kind, status, zoneId, labels, publicAddresses }: Live) {
+export function resourceOf(live: Live) {
+  return { ...summaryOf(live), ...live.outputs };
+}
+
+/** The members that every kind with labels has. */
+export function summaryOf({ id, name, kind, status, zoneId, labels, publicAddresses }: Live) {
   return { id, name, kind, status, zone_id: zoneId, labels, public_addresses: publicAddresses };
 }
 
-export const RESULT: ResultShape = {
-  keys: {
-    id: 'value',
-    name: 'value',
-    kind: 'value',
-    status: 'value',
-    zone_id: 'value',
-    labels: 'any',
-    public_addresses: { items: 'value' },
-  } satisfies Record<keyof ReturnType<typeof resourceOf>, ResultShape>,
-};
+const SUMMARY = {
+  id: 'value',
+  name: 'value',
+  kind: 'value',
+  status: 'value',
+  zone_id: 'value',
+  labels: 'any',
+  public_addresses: { items: 'value' },
+} satisfies Record<keyof ReturnType<typeof summaryOf>, ResultShape>;
 
-export const LIST_RESULT: ResultShape = { keys: { resources: { items: RESULT } } };
+/** Null stands for an inventory's kinds. */
+export function resultShape(definition: KindDefinition | null): ResultShape {
+  const own = Object.fromEntries((definition?.outputs ?? []).map((key) => [key, 'any'] as const));
+  return { keys: { ...(definition?.child === undefined ? SUMMARY : { id: 'value', kind: 'value' }), ...own } };
+}

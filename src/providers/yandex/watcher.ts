@@ -13,14 +13,15 @@ import {
   type UnmanagedSearch,
   type Watcher,
 } from '../watcher.ts';
-import { findKind, KINDS, kindOf } from './actions.ts';
+import { BASIC_KINDS, findKind, kindOf } from './actions.ts';
 import { isId } from './inputs/formats.ts';
-import type { Live } from './kind.ts';
+import type { Live } from './model.ts';
 import { urnOfLive } from './ownership.ts';
 import { operationsWords } from './yc/commands.ts';
 import { listAll, openReads, readDocument, type Yc } from './yc/reads.ts';
 
-export const OTHER_KINDS = "Yandex Cloud's kinds that infra does not know";
+export const OTHER_KINDS = 'all kinds but networks, subnets, security groups, addresses, disks and machines';
+export const UNKNOWN_KINDS = "Yandex Cloud's kinds that infra does not know";
 export const BUILT_IN = 'resources that the cloud creates and deletes together with a network or a machine';
 
 export function yandexWatcher(yc: Yc): Watcher {
@@ -67,6 +68,8 @@ async function authorsOf(
       ? [finding.resourceType, finding.resourceId, finding.urn]
       : [finding.type, finding.id, finding.id];
   const definition = findKind(type);
+  if (definition?.child !== undefined || definition?.nameAsId !== undefined)
+    return { kind: 'unread', place, why: diagnostic('UNSUPPORTED', `yc lists no operations of ${definition.plural}.`) };
   // The id may come from a log, and must not reach a command unchecked.
   if (definition === null || id === null || !isId(id))
     return { kind: 'unread', place, why: diagnostic('UNSUPPORTED', 'The event log has no id for it.') };
@@ -105,7 +108,7 @@ async function accountName(yc: Yc, id: string): Promise<string> {
 
 async function findUnmanaged(yc: Yc, query: UnmanagedQuery): Promise<UnmanagedSearch> {
   const { folderId: scope } = yc.settings;
-  const listed = await discovery(() => listAll(openReads(yc), KINDS));
+  const listed = await discovery(() => listAll(openReads(yc), BASIC_KINDS));
   if (listed.kind === 'failed') return failedSearch(scope, listed.why);
   const { unmanaged, managed, leftOut } = sortByOwner(listed.found, query);
   const resources = unmanaged.map((live) => {

@@ -56,7 +56,7 @@ it('explains the modules', async () => {
     code: 3,
     stderr: expect.stringContaining('infra/postgres'),
   });
-  expect(lineCount((await cloud.run(['explain', 'infra'])).stdout)).toBe(7);
+  expect(lineCount((await cloud.run(['explain', 'infra'])).stdout)).toBe(9);
   const inputs = shippedModules().flatMap((name) => describeShipped(name).inputs);
   expect(inputs.filter(({ description }) => !description.endsWith('.'))).toEqual([]);
 });

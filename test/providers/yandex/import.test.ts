@@ -158,13 +158,12 @@ describe('an import', () => {
     const machine = {
       ...MACHINE,
       boot_disk: { disk_id: 'dsk1', auto_delete: true },
-      secondary_disks: [{ disk_id: 'dsk2' }],
+      secondary_disks: [{ disk_id: 'dsk2', device_name: 'data' }],
       network_interfaces: [NIC, second],
     };
     const found = await drafted({ instance: [machine] });
-    expect(found.steps.at(-1)?.notes.join('\n')).toMatch(
-      /SSH key.*ssh_public_key.*auto_delete.*1 more disk.*2 network interfaces/s,
-    );
+    expect(inputsOf(found)['instance/vm1']).toMatchObject({ secondary_disks: machine.secondary_disks });
+    expect(found.steps.at(-1)?.notes.join('\n')).toMatch(/SSH key.*ssh_public_key.*auto_delete.*2 network interfaces/s);
   });
 
   it('includes descriptions and enabled flags, but not empty or disabled values', async () => {
@@ -188,7 +187,7 @@ describe('an import', () => {
     });
     const notes = found.steps.flatMap((step) => step.notes.filter((note) => note.startsWith('Left as it is')));
     expect(notes).toHaveLength(3);
-    expect(notes[1]).toContain('"type" must be one of');
+    expect(notes[1]).toContain('a multiple of 93 GiB');
     const inputs = inputsOf(found);
     expect(inputs['network/net1']).toEqual({ name: 'web-net' });
     expect(inputs['disk/dsk1']).not.toHaveProperty('type');
@@ -232,7 +231,12 @@ describe('an undeclarable resource is omitted with a reason, as are its dependan
       'not an IPv4 network',
       1,
     ],
-    ['an empty disk', { disk: [{ ...DISK, source_image_id: undefined }] }, 'needs "image_id"', 1],
+    [
+      'a disk from a snapshot',
+      { disk: [{ ...DISK, source_image_id: undefined, source_snapshot_id: 'fd8snap' }] },
+      'needs "image_id"',
+      1,
+    ],
     [
       'a disk that is too small',
       { disk: [{ ...DISK, size: String(5 * GIB) }] },

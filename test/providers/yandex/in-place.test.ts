@@ -6,7 +6,7 @@ import { houseOn, playbook } from './support/house.ts';
 
 type Edit = readonly [from: string, to: string];
 
-const STOP = 'can only be changed while the machine is stopped, and infra never stops one';
+const STOP = 'can only be changed while the machine is stopped';
 const INTERFACE = "is a change of the machine's network interface, which infra does not make";
 const another = (noun: string) =>
   `can only be changed by replacing the ${noun}, and infra replaces nothing as a side effect`;

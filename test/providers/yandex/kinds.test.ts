@@ -1,23 +1,26 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { KINDS } from '../../../src/providers/yandex/actions.ts';
+import { ALL_KINDS } from '../../../src/providers/yandex/actions.ts';
 
 const SOURCE = new URL('../../../src/providers/yandex/', import.meta.url);
 
 test('each file in kinds/ exports the kind of its name, and nothing else', () => {
-  const files = KINDS.map(({ kind }) => `${kind.replaceAll('_', '-')}.ts`);
+  const files = ALL_KINDS.map(({ kind }) => `${kind.replaceAll('_', '-')}.ts`);
   expect(files.sort()).toEqual(readdirSync(new URL('kinds', SOURCE)).sort());
 });
 
 test("no file outside kinds/ imports or names a kind, except the table of Terraform's types", () => {
-  const mention = new RegExp(`kinds/[a-z]|'(${KINDS.map(({ kind }) => kind).join('|')})'`);
+  const mention = new RegExp(`kinds/[a-z]|'(${ALL_KINDS.map(({ kind }) => kind).join('|')})'`);
   const others = readdirSync(SOURCE, { recursive: true, encoding: 'utf8' }).filter(
     (file) => file.endsWith('.ts') && !file.startsWith('kinds/') && file !== 'import/terraform-rows.ts',
   );
-  expect(others.filter((file) => mention.test(readFileSync(new URL(file, SOURCE), 'utf8')))).toEqual([]);
+  // These two name an input and a sort of finding.
+  const codeOf = (file: string) =>
+    readFileSync(new URL(file, SOURCE), 'utf8').replace(/reference\('\w+'|about === '\w+'/g, '');
+  expect(others.filter((file) => mention.test(codeOf(file)))).toEqual([]);
 });
 
-test.each(KINDS)('$kind is imported after its dependencies, and deleted before them', ({ order, dependencies }) => {
+test.each(ALL_KINDS)('$kind is imported after its dependencies, and deleted before them', ({ order, dependencies }) => {
   for (const { kind } of dependencies) {
     expect(order.import).toBeGreaterThan(kind.order.import);
     expect(order.delete).toBeLessThan(kind.order.delete);

@@ -26,6 +26,8 @@ export interface Command {
   readonly required?: readonly string[];
   /** The state is rolled back if the command fails. */
   readonly isChange?: true;
+  /** Its `create` has no `--name`. */
+  readonly takesName?: true;
   /** The columns of a list in text format. */
   readonly columns?: readonly string[];
   readonly run: (call: Call) => Outcome;

@@ -3,6 +3,7 @@ import { ClientFailure, invalidField, RpcFailure } from '../cli/failures.ts';
 import type { FlagTypes } from '../cli/flags.ts';
 import { message } from '../cli/output.ts';
 import { checkDescription, checkLabels, checkName, KINDS, titleOf, wordOf } from '../world/kinds.ts';
+import { checkUnused } from '../world/services.ts';
 import type { KindName, Of, Resource } from '../world/state.ts';
 import type { World } from '../world/world.ts';
 import { type Call, type Command, folderOf, type Outcome, TARGET } from './command.ts';
@@ -179,6 +180,7 @@ function applyEdit<K extends KindName>(definition: Definition<K>, call: Call, ed
 
 function remove<K extends KindName>({ kind, beforeDelete, seconds }: Definition<K>, call: Call): Outcome {
   const resource = targetOf(call, kind);
+  checkUnused(call.world.state, resource.id);
   beforeDelete(call.world, resource);
   call.world.remove(kind, resource.id);
   return answerChange(call, { kind, verb: 'Delete', id: resource.id }, seconds?.delete);

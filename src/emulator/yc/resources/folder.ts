@@ -1,18 +1,82 @@
-import { ClientFailure, denied, invalid, LookupFailure, notFound } from '../cli/failures.ts';
+import { nonEmpty } from '../../json.ts';
+import { ClientFailure, denied, invalid, LookupFailure, notFound, RpcFailure } from '../cli/failures.ts';
+import type { FlagTypes } from '../cli/flags.ts';
 import { message } from '../cli/output.ts';
 import type { Folder } from '../options.ts';
-import { isWellFormed } from '../world/ids.ts';
+import { answer } from '../services/changes.ts';
+import { limited } from '../services/define.ts';
+import { grantCommands } from '../services/grants.ts';
+import { isWellFormed, newId } from '../world/ids.ts';
 import { type Call, type Command, TARGET } from './command.ts';
 
-export const getFolder: Command = {
-  words: 'resource-manager folder get',
-  flags: TARGET,
-  run(call) {
-    const { id, cloudId, createdAt, name, status, forbidden } = findFolder(call);
-    if (forbidden) throw denied();
-    return { output: message({ id, cloud_id: cloudId, created_at: createdAt, name, status }) };
+const GROUP = 'resource-manager folder';
+const COMMON: FlagTypes = { description: 'string', labels: 'map', async: 'bool' };
+
+export const folderCommands: readonly Command[] = [
+  { words: `${GROUP} get`, flags: TARGET, run: (call) => ({ output: viewOf(allowedFolder(call)) }) },
+  {
+    words: `${GROUP} list`,
+    flags: { limit: 'int' },
+    columns: ['id', 'name', 'status'],
+    run: (call) => ({ output: limited(call, inCloud(call)).map(viewOf) }),
   },
-};
+  change('create', { name: 'string', ...COMMON }, create),
+  change('update', { ...TARGET, 'new-name': 'string', ...COMMON }, (call) => set(call, allowedFolder(call))),
+  // It stays, with its contents, until the delay is over.
+  change('delete', { ...TARGET, 'delete-after': 'string', async: 'bool' }, (call) =>
+    Object.assign(allowedFolder(call), { status: 'PENDING_DELETION' }),
+  ),
+  ...grantCommands(GROUP, (call) => allowedFolder(call).id),
+];
+
+function change(verb: string, flags: FlagTypes, apply: (call: Call) => Folder): Command {
+  const words = `${GROUP} ${verb}`;
+  return {
+    words,
+    flags,
+    isChange: true,
+    run: (call) => answer(call, words, () => ({ response: viewOf(apply(call)) })),
+  };
+}
+
+function viewOf({ id, cloudId, createdAt, name, description, labels = {}, status }: Folder) {
+  return message({ id, cloud_id: cloudId, created_at: createdAt, name, description, labels: nonEmpty(labels), status });
+}
+
+function inCloud({ world, flags }: Call): readonly Folder[] {
+  if (!flags.has('cloud-id')) throw new ClientFailure('cloud id is not specified');
+  return Object.values(world.state.folders).filter(({ cloudId }) => cloudId === flags.text('cloud-id'));
+}
+
+function create(call: Call): Folder {
+  const { world, flags } = call;
+  const [name = '', cloudId = ''] = [flags.text('name'), flags.text('cloud-id')];
+  if (inCloud(call).some((other) => other.name === name))
+    throw new RpcFailure('AlreadyExists', `Folder with name ${name} already exists`);
+  const folder: Folder = {
+    id: newId('b1g'),
+    cloudId,
+    createdAt: world.now(),
+    name,
+    status: 'ACTIVE',
+    forbidden: false,
+  };
+  world.state.folders[folder.id] = folder;
+  return set(call, folder);
+}
+
+function set({ flags }: Call, folder: Folder): Folder {
+  folder.name = flags.text('new-name') ?? folder.name;
+  folder.description = flags.text('description') ?? folder.description;
+  folder.labels = flags.map('labels') ?? folder.labels;
+  return folder;
+}
+
+function allowedFolder(call: Call): Folder {
+  const folder = findFolder(call);
+  if (folder.forbidden) throw denied();
+  return folder;
+}
 
 function findFolder({ world, flags, operands }: Call): Folder {
   const id = flags.text('id');

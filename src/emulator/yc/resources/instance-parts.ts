@@ -2,6 +2,7 @@ import { randomBytes } from 'node:crypto';
 import { ClientFailure, FakeFailure, invalidField, notFound, precondition } from '../cli/failures.ts';
 import { type Flags, parseProperties } from '../cli/flags.ts';
 import type { AttachedDisk, Disk, NetworkInterface, Subnet } from '../world/state.ts';
+import type { World } from '../world/world.ts';
 import { allocatePublic, inSubnet, isUsed } from './address.ts';
 import type { Call } from './command.ts';
 import type { ZonalBase } from './define.ts';
@@ -90,18 +91,27 @@ function publicAddress({ world }: Call, base: ZonalBase, properties: Flags): str
   const asked = properties.text('nat-address');
   if (version === undefined && asked === undefined) return '';
   if (version !== 'ipv4') throw new ClientFailure(`unknown nat-ip-version "${version ?? ''}"`);
-  if (asked === undefined) {
-    // A dynamic address is listed like a reserved one, and deleted with its machine.
-    const dynamic = { ...base, name: '', description: '', labels: {}, ...allocatePublic(world, base.zoneId) };
-    world.put('address', { ...dynamic, reserved: false, deletionProtection: false });
-    return dynamic.address;
-  }
+  if (asked === undefined) return dynamicAddress(world, base);
   const { folderId, zoneId } = base;
   const address = world.inFolder('address', folderId).find((each) => each.subnetId === '' && each.address === asked);
   if (address === undefined) throw notFound(`Address ${asked} not found`);
   if (address.zoneId !== zoneId) throw invalidField('nat_address', `Address ${asked} is in zone ${address.zoneId}`);
   if (isUsed(world, address)) throw precondition('Address in use');
   return asked;
+}
+
+/** A dynamic address is listed like a reserved one, and released when its machine stops. */
+export function dynamicAddress(world: World, { folderId, zoneId }: ZonalBase): string {
+  const dynamic = {
+    folderId,
+    createdAt: world.now(),
+    name: '',
+    description: '',
+    labels: {},
+    ...allocatePublic(world, zoneId),
+  };
+  world.put('address', { ...dynamic, reserved: false, deletionProtection: false });
+  return dynamic.address;
 }
 
 const VALUE_LIMIT = 256 * 1024;

@@ -8,7 +8,7 @@ import type { AttachedDisk, Instance, NetworkInterface } from '../world/state.ts
 import type { Call } from './command.ts';
 import { type Base, commandsOf, labelEdits } from './define.ts';
 import { parseBytes } from './disk.ts';
-import { bootDisk, metadataOf, networkInterface, usedDisk } from './instance-parts.ts';
+import { bootDisk, dynamicAddress, metadataOf, networkInterface, usedDisk } from './instance-parts.ts';
 import { targetOf } from './lookup.ts';
 import { checkMachine, type MachineSize } from './platforms.ts';
 
@@ -31,6 +31,12 @@ export const instanceCommands = commandsOf({
     ...labelEdits('instance'),
     stop: { flags: {}, operation: 'Stop', lagStatus: 'STOPPING', apply: (call) => power(call, 'RUNNING', 'STOPPED') },
     start: { flags: {}, operation: 'Start', lagStatus: 'STARTING', apply: (call) => power(call, 'STOPPED', 'RUNNING') },
+    'attach-disk': {
+      flags: { 'disk-id': 'string', 'device-name': 'string' },
+      required: ['disk-id'],
+      apply: attachDisk,
+    },
+    'detach-disk': { flags: { 'disk-id': 'string' }, required: ['disk-id'], apply: detachDisk },
   },
   getFlags: { full: 'bool' },
   createFlags: {
@@ -47,7 +53,7 @@ export const instanceCommands = commandsOf({
     ...LACKED,
   },
   required: ['zone'],
-  updateFlags: { ...SIZES, ...METADATA, preemptible: 'missing', 'service-account-id': 'missing', ...LACKED },
+  updateFlags: { ...SIZES, ...METADATA, preemptible: 'bool', 'service-account-id': 'string', ...LACKED },
   view: ({ world, flags }, instance) => ({
     zone_id: instance.zoneId,
     platform_id: instance.platformId,
@@ -67,7 +73,7 @@ export const instanceCommands = commandsOf({
     boot_disk: diskJson(instance.bootDisk),
     secondary_disks: instance.secondaryDisks.map(diskJson),
     network_interfaces: instance.networkInterfaces.map(interfaceJson),
-    fqdn: instance.hostname === '' ? `${instance.id}.auto.internal` : `${instance.hostname}.ru-central1.internal`,
+    fqdn: fqdnOf(instance),
     scheduling_policy: message({ preemptible: instance.preemptible }),
     service_account_id: instance.serviceAccountId,
     network_settings: { type: 'STANDARD' },
@@ -77,9 +83,11 @@ export const instanceCommands = commandsOf({
   update(call, instance) {
     const metadata = metadataOf(call);
     if (metadata !== undefined) instance.metadata = metadata;
-    if (!Object.keys(SIZES).some((flag) => call.flags.has(flag))) return;
+    if (![...Object.keys(SIZES), 'preemptible', 'service-account-id'].some((flag) => call.flags.has(flag))) return;
     if (instance.status !== 'STOPPED') throw precondition(`Instance ${instance.id} must be stopped`);
     Object.assign(instance, machineOf(call, instance));
+    if (call.flags.has('preemptible')) instance.preemptible = call.flags.bool('preemptible');
+    instance.serviceAccountId = call.flags.text('service-account-id') ?? instance.serviceAccountId;
   },
   beforeDelete(world, instance) {
     for (const { diskId, autoDelete } of [instance.bootDisk, ...instance.secondaryDisks])
@@ -96,7 +104,7 @@ function create(call: Call, base: Base): Instance {
   const hostname = flags.text('hostname') ?? '';
   const machine = machineOf(call, { platformId: 'standard-v2', cores: 2, memory: 2 * 2 ** 30, coreFraction: 100 });
   const metadata = metadataOf(call) ?? {};
-  checkName('instance', hostname);
+  checkName('instance', hostname.split('.')[0] ?? '');
   checkZone(zoneId);
   const boot = bootDisk(call, { ...base, zoneId });
   const secondary = flags.texts('attach-disk').map((text) => usedDisk(call, 'attach-disk', text, zoneId));
@@ -143,7 +151,10 @@ function interfaceJson(nic: NetworkInterface, index: number): JsonObject {
     subnet_id: nic.subnetId,
     primary_v4_address: message({
       address: nic.address,
-      one_to_one_nat: nic.natAddress === '' ? undefined : { address: nic.natAddress, ip_version: 'IPV4' },
+      one_to_one_nat:
+        nic.natAddress === '' && !nic.awaitsAddress
+          ? undefined
+          : message({ address: nic.natAddress, ip_version: 'IPV4' }),
     }),
     security_group_ids: nic.securityGroupIds,
   });
@@ -153,5 +164,38 @@ function power(call: Call, from: Instance['status'], to: Instance['status']): In
   const instance = targetOf(call, 'instance');
   if (instance.status !== from) throw precondition(`Instance ${instance.id} is not ${from}`);
   instance.status = to;
+  for (const nic of instance.networkInterfaces) {
+    const dynamic = call.world.all('address').find(({ reserved, address }) => !reserved && address === nic.natAddress);
+    if (to === 'STOPPED' && dynamic !== undefined) {
+      call.world.remove('address', dynamic.id);
+      Object.assign(nic, { natAddress: '', awaitsAddress: true });
+    } else if (to === 'RUNNING' && nic.awaitsAddress)
+      Object.assign(nic, { natAddress: dynamicAddress(call.world, instance), awaitsAddress: false });
+  }
+  return instance;
+}
+
+function fqdnOf({ id, hostname }: Instance): string {
+  if (hostname === '') return `${id}.auto.internal`;
+  return hostname.includes('.') ? hostname : `${hostname}.ru-central1.internal`;
+}
+
+function attachDisk(call: Call): Instance {
+  const instance = targetOf(call, 'instance');
+  const properties = ['disk-id', 'device-name']
+    .filter((key) => call.flags.has(key))
+    .map((key) => `${key}=${call.flags.text(key)}`);
+  instance.secondaryDisks = [
+    ...instance.secondaryDisks,
+    usedDisk(call, 'attach-disk', properties.join(','), instance.zoneId),
+  ];
+  return instance;
+}
+
+function detachDisk(call: Call): Instance {
+  const instance = targetOf(call, 'instance');
+  const kept = instance.secondaryDisks.filter(({ diskId }) => diskId !== call.flags.text('disk-id'));
+  if (kept.length === instance.secondaryDisks.length) throw precondition('The disk is not attached');
+  instance.secondaryDisks = kept;
   return instance;
 }

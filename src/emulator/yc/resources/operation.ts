@@ -41,7 +41,7 @@ export function answerChange({ world, flags }: Call, { kind, verb, id, response 
   return isAsync ? { output: operationJson(operation, true) } : { output: response, seconds };
 }
 
-function operationJson(operation: Operation, running = operation.pollsLeft > 0): JsonObject {
+export function operationJson(operation: Operation, running = operation.pollsLeft > 0): JsonObject {
   return message({
     id: operation.id,
     description: operation.description,
@@ -96,5 +96,5 @@ function poll({ world, flags, operands }: Call, times: number): Outcome {
 
 export const operationCommands: readonly Command[] = [
   { words: 'operation get', flags: { id: 'string' }, run: (call) => poll(call, 1) },
-  { words: 'operation wait', flags: { id: 'string' }, run: (call) => poll(call, Infinity) },
+  { words: 'operation wait', flags: {}, run: (call) => poll(call, Infinity) },
 ];

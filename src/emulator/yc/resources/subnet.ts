@@ -1,28 +1,39 @@
 import { invalid, invalidField, precondition } from '../cli/failures.ts';
 import { lacking } from '../cli/flags.ts';
+import { stored } from '../services/define.ts';
+import { ROUTE_TABLE } from '../services/routing.ts';
 import { type Cidr, isPrivate, overlap, parseCidr } from '../world/cidr.ts';
 import { checkZone, newZonalId } from '../world/ids.ts';
 import type { World } from '../world/world.ts';
+import type { Call } from './command.ts';
 import { commandsOf, labelEdits } from './define.ts';
 import { dependency } from './lookup.ts';
 
 const SHORTEST_PREFIX = 16;
 const LONGEST_PREFIX = 28;
 
-const DHCP = lacking('route-table-id', 'route-table-name', 'domain-name', 'domain-name-server', 'ntp-server');
+const DHCP = lacking('route-table-name', 'domain-name', 'domain-name-server', 'ntp-server');
 
 export const subnetCommands = commandsOf({
   kind: 'subnet',
   columns: ['id', 'name', 'network_id', 'zone_id', 'v4_cidr_blocks'],
   seconds: { create: 2, update: 1, delete: 3 },
   edits: labelEdits('subnet'),
-  createFlags: { zone: 'string', 'network-id': 'string', 'network-name': 'string', range: 'list', ...DHCP },
+  createFlags: {
+    zone: 'string',
+    'network-id': 'string',
+    'network-name': 'string',
+    range: 'list',
+    'route-table-id': 'string',
+    ...DHCP,
+  },
   required: ['zone', 'range'],
-  updateFlags: { 'disassociate-route-table': 'missing', ...DHCP },
+  updateFlags: { 'disassociate-route-table': 'bool', 'route-table-id': 'string', ...DHCP },
   view: (_call, subnet) => ({
     network_id: subnet.networkId,
     zone_id: subnet.zoneId,
     v4_cidr_blocks: subnet.v4CidrBlocks,
+    route_table_id: subnet.routeTableId,
   }),
   create(call, base) {
     const { flags, world } = call;
@@ -32,7 +43,21 @@ export const subnetCommands = commandsOf({
     const ranges = flags.list('range');
     if (ranges.length === 0) throw invalidField('v4_cidr_blocks', 'Field is required');
     checkOverlap(world, network.id, ranges.map(range));
-    return { ...base, id: newZonalId('vpc', zoneId), networkId: network.id, zoneId, v4CidrBlocks: ranges };
+    return {
+      ...base,
+      id: newZonalId('vpc', zoneId),
+      networkId: network.id,
+      zoneId,
+      v4CidrBlocks: ranges,
+      routeTableId: routeTableOf(call, network.id),
+    };
+  },
+  update(call, subnet) {
+    if (call.flags.bool('disassociate-route-table')) subnet.routeTableId = undefined;
+    const tableId = routeTableOf(call, subnet.networkId);
+    if (tableId !== undefined && (subnet.routeTableId ?? tableId) !== tableId)
+      throw precondition('Subnet already has a route table');
+    subnet.routeTableId ??= tableId;
   },
   beforeDelete(world, subnet) {
     const used =
@@ -41,6 +66,13 @@ export const subnetCommands = commandsOf({
     if (used) throw precondition('Subnet has allocated internal addresses');
   },
 });
+
+function routeTableOf({ world, flags }: Call, networkId: string): string | undefined {
+  const id = flags.text('route-table-id');
+  if (id !== undefined && stored(ROUTE_TABLE, world, id).row['network_id'] !== networkId)
+    throw invalid(`Route table ${id} is in another network`);
+  return id;
+}
 
 function range(text: string): Cidr {
   const cidr = parseCidr(text);

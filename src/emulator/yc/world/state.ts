@@ -1,4 +1,4 @@
-import type { JsonObject } from '../../json.ts';
+import type { Json, JsonObject } from '../../json.ts';
 import type { FakeYcFault, FakeYcImageSeed, FakeYcKnobs, FakeYcSeed, Folder, Image } from '../options.ts';
 
 /** The members of every resource. The counters make its gets and lists lag. */
@@ -27,6 +27,7 @@ export interface Subnet extends Resource {
   readonly networkId: string;
   readonly zoneId: string;
   readonly v4CidrBlocks: readonly string[];
+  routeTableId?: string | undefined;
 }
 
 export interface Rule {
@@ -80,7 +81,9 @@ export interface NetworkInterface {
   readonly subnetId: string;
   readonly address: string;
   /** Empty without a public address. */
-  readonly natAddress: string;
+  natAddress: string;
+  /** Its dynamic address was released when the machine stopped. */
+  awaitsAddress?: boolean;
   readonly securityGroupIds: readonly string[];
 }
 
@@ -95,10 +98,10 @@ export interface Instance extends Resource {
   metadata: Record<string, string>;
   readonly hostname: string;
   readonly bootDisk: AttachedDisk;
-  readonly secondaryDisks: readonly AttachedDisk[];
+  secondaryDisks: readonly AttachedDisk[];
   readonly networkInterfaces: readonly NetworkInterface[];
-  readonly preemptible: boolean;
-  readonly serviceAccountId: string;
+  preemptible: boolean;
+  serviceAccountId: string;
 }
 
 interface Kinds {
@@ -113,6 +116,24 @@ interface Kinds {
 export type KindName = keyof Kinds;
 export type Of<K extends KindName> = Kinds[K];
 type Resources = { [K in KindName]: Record<string, Kinds[K]> };
+
+export type Row = Record<string, Json | undefined>;
+
+/** A resource beyond the six kinds above. It is kept in the form of `yc`'s own JSON. */
+export interface Stored {
+  readonly id: string;
+  readonly folderId: string;
+  readonly row: Row;
+  /** Its lists that have commands of their own, such as `users` or `versions`. */
+  readonly parts: Record<string, Row[]>;
+  /** Its latest operation. */
+  operation?: string;
+}
+
+export interface Binding {
+  readonly role: string;
+  readonly subject: string;
+}
 
 export interface Operation {
   readonly id: string;
@@ -132,6 +153,10 @@ export interface FakeYcState {
   /** Any profile when absent. */
   profiles?: readonly string[];
   resources: Resources;
+  /** By the words of a kind's commands, and by id. */
+  services: Record<string, Record<string, Stored>>;
+  /** By the resource's id. */
+  grants: Record<string, readonly Binding[]>;
   operations: Record<string, Operation>;
   /** Counts allocated addresses, to keep them unique. */
   addressesGiven: number;
@@ -145,6 +170,8 @@ export function emptyState(): FakeYcState {
     folders: {},
     images: {},
     resources: { network: {}, subnet: {}, security_group: {}, address: {}, disk: {}, instance: {} },
+    services: {},
+    grants: {},
     operations: {},
     addressesGiven: 0,
     knobs: {},

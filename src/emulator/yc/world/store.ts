@@ -44,8 +44,8 @@ export function readState(path: string): FakeYcState {
 }
 
 /** The entries of the tables are not checked. */
-function hasTables({ folders, images, resources, operations, knobs, faults }: FakeYcState): boolean {
+function hasTables({ folders, images, resources, services, grants, operations, knobs, faults }: FakeYcState): boolean {
   if (!isObject(resources) || !Array.isArray(faults)) return false;
   const byKind = Object.keys(KINDS).map((kind) => resources[kind]);
-  return [folders, images, operations, knobs, ...byKind].every(isObject);
+  return [folders, images, services, grants, operations, knobs, ...byKind].every(isObject);
 }

@@ -1,7 +1,8 @@
-import { isMap, type JsonObject, listAt, omit } from '../../../core/values/value.ts';
+import { isMap, type Json, type JsonObject, listAt, omit } from '../../../core/values/value.ts';
 import { type InputField, type LinkProblem, readInput } from '../../kit/inputs.ts';
 import { kindOf } from '../actions.ts';
-import { checkValues, type KindDefinition, type Live } from '../kind.ts';
+import { checkValues } from '../kind.ts';
+import type { KindDefinition, Live } from '../model.ts';
 import { SPEC_LABEL } from '../ownership.ts';
 import { specDigest } from '../spec.ts';
 
@@ -16,22 +17,37 @@ export function inputOf(definition: KindDefinition, { fields }: Live): ImportedI
   const inputs = visibleInputs(definition);
   const required = inputs.filter((field) => field.required).map(({ key }) => key);
   const shown = inputs.map(({ key }) => [key, fields[key] ?? ''] as const);
-  let input: JsonObject = Object.fromEntries(shown.filter(([, value]) => value !== '' && value !== false));
+  let input: JsonObject = Object.fromEntries(shown.filter(([, value]) => !isUnset(value)));
+  // A step without one of these would reset it.
+  const defaulted = Object.keys(definition.defaults?.({}) ?? {});
   const lacking = required.find((key) => !(key in input));
   if (lacking !== undefined) return `it has no ${lacking}.`;
   const notes: string[] = [];
   for (const problem of readInput(inputs, input).problems) {
     const key = String(problem.path[0] ?? '');
-    if (required.includes(key)) return detailOf(problem, input);
+    if (mayHoldSecrets(definition, key)) return `its ${key} can't be declared, and may hold a secret.`;
+    if (required.includes(key) || defaulted.includes(key)) return detailOf(problem, input);
     notes.push(`Left as it is: ${problem.detail}`);
     input = omit(input, togetherWith(definition, key));
   }
   const [misfit] = checkValues(definition, input);
   if (misfit === undefined) return { input, notes };
-  input = omit(input, definition.together?.flat() ?? []);
+  const optional = misfit.path
+    .slice(0, 1)
+    .map(String)
+    .filter((key) => !required.includes(key));
+  input = omit(input, [...optional, ...(definition.together?.flat() ?? [])]);
   const [left] = checkValues(definition, input);
   if (left !== undefined) return left.detail;
   return { input, notes: [...notes, `Left as it is: ${misfit.detail}`] };
+}
+
+function isUnset(value: Json): boolean {
+  return value === '' || value === false || (typeof value === 'object' && Object.keys(value ?? {}).length === 0);
+}
+
+function mayHoldSecrets({ fields }: KindDefinition, key: string): boolean {
+  return fields.some((field) => field.input.key === key && field.mayHoldSecrets);
 }
 
 /** The inputs whose live values `yc` shows. */
@@ -62,7 +78,9 @@ export function asSpecified(live: Live, input: JsonObject, logicalIds: JsonObjec
 
 /** Every combination of writing and omitting the optional inputs. */
 function candidates(definition: KindDefinition, { fields }: Live, input: JsonObject): readonly JsonObject[] {
-  const optional = visibleInputs(definition).filter(({ key, required }) => !required && fields[key] !== undefined);
+  const optional = visibleInputs(definition).filter(
+    ({ key, required }) => !required && fields[key] !== undefined && !definition.unspecified.includes(key),
+  );
   const groups = new Set(optional.map(({ key }) => [...new Set(togetherWith(definition, key))].sort().join(' ')));
   let all: readonly JsonObject[] = [input];
   for (const group of groups) {

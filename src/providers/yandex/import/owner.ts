@@ -4,7 +4,7 @@ import { compareText, groupBy } from '../../../core/graph.ts';
 import { objectOf, sha256Hex } from '../../../core/values/value.ts';
 import { ReadFailed } from '../../kit/reading.ts';
 import { LABEL_LENGTH, labelRule, logicalIdRule } from '../inputs/formats.ts';
-import type { Live } from '../kind.ts';
+import type { Live } from '../model.ts';
 import { claimOf, type Owner, RESOURCE_LABEL } from '../ownership.ts';
 
 export type Claim = Pick<Owner, 'project' | 'stack' | 'owner'>;
@@ -48,9 +48,13 @@ export function logicalIdsAmong(lives: readonly Live[]): (live: Live) => string 
         return { why: 'resources whose label infra-resource is not a valid logical id' };
       return byLabel.get(label)?.length === 1 ? label : { why: 'resources that share their label infra-resource' };
     }
-    if (!byLabel.has(name) && unlabelled.get(name)?.length === 1) return name;
+    // A bucket's name may have dots, or start with a digit.
+    if (logicalIdRule(name) !== null) return `${kind.replaceAll('_', '-')}-${sha256Hex(id).slice(0, HASH_DIGITS)}`;
+    const namesakes = unlabelled.get(name) ?? [];
+    if (!byLabel.has(name) && namesakes.length === 1) return name;
     const longer = `${name}-${kind.replaceAll('_', '-')}`;
-    if (longer.length <= LABEL_LENGTH && !byLabel.has(longer) && !unlabelled.has(longer)) return longer;
+    const isOnlyOfKind = namesakes.filter((other) => other.kind === kind).length === 1;
+    if (isOnlyOfKind && longer.length <= LABEL_LENGTH && !byLabel.has(longer) && !unlabelled.has(longer)) return longer;
     const end = `-${sha256Hex(id).slice(0, HASH_DIGITS)}`;
     return `${name.slice(0, LABEL_LENGTH - end.length)}${end}`;
   };

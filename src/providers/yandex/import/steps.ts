@@ -8,18 +8,21 @@ import {
 } from '../../../core/documents/inventory.ts';
 import { append } from '../../../core/graph.ts';
 import { type JsonObject, listAt, objectOf, omit, textAt } from '../../../core/values/value.ts';
-import { actionName, KINDS, kindOf } from '../actions.ts';
-import { type KindDefinition, type Live, peerIds } from '../kind.ts';
+import { actionName, kindOf, kindsNamed } from '../actions.ts';
+import { addressIdOf } from '../deletion.ts';
+import { readLabels } from '../inputs/labels.ts';
+import { peerIds, peerKind } from '../kind.ts';
+import type { KindDefinition, Live } from '../model.ts';
 import { describeOwner, type Owner, RESOURCE_LABEL, standingOf, urnOfLive } from '../ownership.ts';
-import { addressIdOf } from '../session.ts';
 import { BUILT_IN, sortByOwner } from '../watcher.ts';
-import { listAll, openReads, type Yc } from '../yc/reads.ts';
+import { openReads, type Yc } from '../yc/reads.ts';
 import { asSpecified, type ImportedInput, inputOf } from './inputs.ts';
+import { readForImport } from './lives.ts';
 import { type Claim, givenOwner, logicalIdsAmong, ownerOfFolder } from './owner.ts';
 
 const UNREAD = [
-  'Not imported, and left unchanged: route tables, DHCP options, DNS records, service accounts,',
-  'metadata, images, snapshots and whatever else is in the folder.',
+  "Not imported, and left unchanged: others' labels, DHCP options, metadata, images, snapshots, secrets' versions, keys and",
+  'whatever else is in the folder. Without --kind, only networks, machines and their parts are read; try --kind all.',
 ];
 
 /** The state of one import. */
@@ -43,7 +46,7 @@ interface Candidate extends ImportedInput {
 export async function draftFolder(yc: Yc, request: DraftRequest): Promise<DraftedScope> {
   const given = givenOwner(request);
   const nameOf = ({ kind, id, name }: Live) => `${kind.replaceAll('_', ' ')} ${id} ${name}`.trimEnd();
-  const lives = await listAll(openReads(yc), KINDS);
+  const lives = await readForImport(openReads(yc), kindsNamed(request.kinds));
   const drafted = draftLives(lives, yc.settings.folderId, given, nameOf);
   return request.unmanaged === undefined ? drafted : onlyUnmanaged(drafted, lives, request.unmanaged);
 }
@@ -121,7 +124,7 @@ function candidateOf(drafting: Drafting, live: Live): Candidate | [] {
     return skip('resources whose labels name another owner', ` (${describeOwner(live.labels)})`);
   const found = inputOf(kindOf(live.kind), live);
   if (typeof found === 'string') return skip('resources that a playbook cannot declare', `: ${found}`);
-  return { live, isOurs: standing === 'ours', ...found };
+  return { live, isOurs: standing === 'ours' || kindOf(live.kind).child !== undefined, ...found };
 }
 
 function draftStep(drafting: Drafting, { live, isOurs, input, notes }: Candidate, logicalId: string): StepDraft | [] {
@@ -130,7 +133,7 @@ function draftStep(drafting: Drafting, { live, isOurs, input, notes }: Candidate
   if (typeof needs === 'string')
     return leaveOut(drafting, live, 'resources with a dependency that is not imported', `: ${needs}`);
   const specified = isOurs ? asSpecified(live, input, needs.logicalIds) : undefined;
-  const own = specified ?? input;
+  const own = { ...(specified ?? input), ...needs.ids, ...(isOurs ? declaredLabels(live) : {}) };
   const peers = linkPeers(drafting, definition, definition.forImport?.(own, Object.keys(needs.logicalIds)) ?? own);
   const lacksInputs = definition.neededToCreate !== undefined || (definition.hidden.length > 0 && !specified);
   drafting.drafted.set(live.id, logicalId);
@@ -146,34 +149,51 @@ function draftStep(drafting: Drafting, { live, isOurs, input, notes }: Candidate
   };
 }
 
+/** A step without the labels that its stack has applied would remove them. */
+function declaredLabels(live: Live): JsonObject {
+  const own = Object.entries(live.labels).filter(
+    ([key, value]) => readLabels({ [key]: value }, []).problems.length === 0,
+  );
+  return own.length === 0 ? {} : { labels: Object.fromEntries(own) };
+}
+
 /** Links a resource to the steps of its dependencies, or says why one of them has no step. */
 function linkDependencies({ addresses, liveIds, drafted }: Drafting, live: Live) {
   const within: Record<string, DraftLink> = {};
   const logicalIds: Record<string, string> = {};
-  for (const { kind, field, input, required } of kindOf(live.kind).dependencies) {
+  const ids: Record<string, string> = {};
+  for (const { kind, field, input, required, takesId } of kindOf(live.kind).dependencies) {
     const id = kind.isUsedByIp ? addressIdOf(live, addresses) : textAt(live.fields, field);
     if (id === '' && !required) continue;
     if (id === '') return `it has no ${kind.noun}.`;
+    if (id.includes(',') && takesId && !required) continue;
     if (id.includes(',')) return `it has more than one ${kind.noun} (${id.replaceAll(',', ', ')}).`;
     const logicalId = drafted.get(id);
+    if (logicalId === undefined && takesId) {
+      ids[field] = id;
+      continue;
+    }
     if (logicalId === undefined)
       return `its ${kind.noun} ${id} is ${liveIds.has(id) ? 'left out' : 'not in this folder'}.`;
     logicalIds[field] = logicalId;
     within[input] = { key: keyOf(kind, id), by: 'step' };
   }
-  return { within, logicalIds };
+  return { within, logicalIds, ids };
 }
 
 /** Names peers by their steps. A peer without an earlier step, as in a circle, keeps its id. */
 function linkPeers({ drafted }: Drafting, definition: KindDefinition, input: JsonObject) {
   const { peers } = definition;
   const within: Record<string, DraftLink> = {};
-  if (peers === undefined) return { input, within };
+  if (peers === undefined || !(peers.list in input)) return { input, within };
   const items = listAt(input, peers.list).map(objectOf);
   for (const [index, item] of items.entries()) {
     const id = textAt(item, peers.field);
     if (!drafted.has(id)) continue;
-    within[`${peers.list}.${index}.${peers.input}`] = { key: keyOf(definition, id), by: 'step' };
+    within[`${peers.list}.${index}.${peers.input}`] = {
+      key: keyOf(peerKind(definition) ?? definition, id),
+      by: 'step',
+    };
     items[index] = omit(item, [peers.field]);
   }
   return { input: { ...input, [peers.list]: items }, within };

@@ -6,8 +6,8 @@ import { Configuration } from '../../kit/terraform/configuration.ts';
 import type { Instance, LiveImport, TerraformDocument } from '../../kit/terraform/document.ts';
 import { memberAt, objectsIn, textsIn } from '../../kit/terraform/json.ts';
 import { originOf, resourceAt, stepKey } from '../../kit/terraform/origins.ts';
-import { KINDS, kindOf } from '../actions.ts';
-import type { Live } from '../kind.ts';
+import { BASIC_KINDS, kindOf } from '../actions.ts';
+import type { Live } from '../model.ts';
 import { listAll, openReads, type Yc } from '../yc/reads.ts';
 import { givenOwner } from './owner.ts';
 import { draftLives } from './steps.ts';
@@ -32,7 +32,7 @@ interface Stored {
 const isYandexResource = ({ type, isData }: Instance) => type.startsWith('yandex_') && !isData;
 
 export async function liveTranslator(request: LiveImport, yc: Yc): Promise<Translator> {
-  return yandexTranslator(request, await listAll(openReads(yc), KINDS));
+  return yandexTranslator(request, await listAll(openReads(yc), BASIC_KINDS));
 }
 
 /** Without the folder's `listed` resources, the values are the state's. */

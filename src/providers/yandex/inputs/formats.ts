@@ -1,3 +1,4 @@
+import { isIPv4 } from 'node:net';
 import { refusedCharacter } from '../../../core/text/characters.ts';
 import { type Cidr, formatAddress, parseCidr } from '../../../core/values/cidr.ts';
 import type { Rule } from '../../kit/inputs.ts';
@@ -11,7 +12,7 @@ export function quoted(text: string): string {
 }
 
 /** `%s` in the detail stands for the value. `allowed` matches one character. */
-function matches(pattern: RegExp, detail: string, allowed: RegExp): Rule {
+export function matches(pattern: RegExp, detail: string, allowed: RegExp): Rule {
   return (value) =>
     pattern.test(value) ? null : detail.replace('%s', () => quoted(value)) + refusedCharacter(value, allowed);
 }
@@ -48,6 +49,39 @@ export const descriptionRule = matches(
   /[^\p{Cc}\p{Cf}\p{Cs}\p{Zl}\p{Zp}]/u,
 );
 export const digestRule = matches(/^[0-9a-f]{64}$/, 'A SHA-256 has 64 lower-case hexadecimal digits.', /[0-9a-f]/);
+
+export const wordRule = matches(
+  /^\w[\w.-]{0,99}$/,
+  '%s must have 1 to 100 letters, digits, "_", "." and "-".',
+  /[\w.-]/,
+);
+export const versionRule = matches(/^\d+\.\d{2}$/, '%s is not a version such as "1.30". Write it in quotes.', /[\d.]/);
+export const entryKeyRule = matches(
+  /^\w[\w./@-]{0,255}$/,
+  '%s is not a key of a secret: letters, digits and "_./@-".',
+  /[\w./@-]/,
+);
+export const variableRule = matches(/^[a-zA-Z]\w{0,255}$/, '%s is not the name of a variable.', /\w/);
+export const postgresNameRule = matches(
+  /^\w[\w-]{0,62}$/,
+  '%s must have 1 to 63 letters, digits, "_" and "-", and not start with "-".',
+  /[\w-]/,
+);
+export const domainRule = matches(
+  /^(?=.{1,254}$)(\*\.)?[a-z0-9_][-a-z0-9_]*(\.[-a-z0-9_]+)*\.?$/,
+  '%s is not a domain name such as shop.example.com.',
+  /[-a-z0-9_.*]/,
+);
+/** `yc` splits lists and maps at commas. */
+export const listItemRule = matches(
+  /^[^,"\p{Cc}]{0,4096}$/u,
+  "%s can't be passed to yc: it has a comma, a double quote or a control character, or is too long.",
+  /[^,"\p{Cc}]/u,
+);
+
+export function ipv4Rule(text: string): string | null {
+  return isIPv4(text) ? null : `${quoted(text)} is not an IPv4 address.`;
+}
 
 /** Ids are opaque, but never have a character that means something to a command line. */
 export const idRule = matches(

@@ -1,7 +1,8 @@
 import * as z from 'zod/mini';
 import { protects } from '../../kit/dangers.ts';
-import { booleanField } from '../../kit/inputs.ts';
-import { defineKind, type Live, ZONE } from '../kind.ts';
+import { DELETION_PROTECTION } from '../inputs/fields.ts';
+import { added, DESCRIPTION, defineKind, protectionObstacle, ZONE } from '../kind.ts';
+import type { Live } from '../model.ts';
 import { base, bool, ipv4, word } from '../yc/answers.ts';
 
 const row = z.object({
@@ -24,12 +25,8 @@ export const address = defineKind({
   replacesLabels: true,
   fields: [
     { ...ZONE, flag: (zone) => ['--external-ipv4', `zone=${zone}`] },
-    {
-      input: booleanField('deletion_protection', false),
-      change: 'in place',
-      flag: (isOn) => (isOn === 'true' ? ['--deletion-protection'] : []),
-      updateFlag: (isOn) => [`--deletion-protection=${isOn}`],
-    },
+    { ...DELETION_PROTECTION, updateFlag: (isOn) => [`--deletion-protection=${isOn}`] },
+    added(DESCRIPTION),
   ],
   row,
   live: (found) => {
@@ -39,13 +36,12 @@ export const address = defineKind({
       publicAddresses: ip === undefined ? [] : [ip],
       isBuiltIn: !found.reserved && found.name === '',
       deletionObstacle: obstacle(found),
-      fields: { zone_id: zone ?? '', deletion_protection: found.deletion_protection },
+      fields: { description: found.description, zone_id: zone ?? '', deletion_protection: found.deletion_protection },
     };
   },
 });
 
 function obstacle({ used, deletion_protection }: z.infer<typeof row>): Live['deletionObstacle'] {
-  const detail = 'Its deletion protection is on: set deletion_protection: false first and apply that.';
-  if (deletion_protection) return { detail, isUse: false };
+  if (deletion_protection) return protectionObstacle(true);
   return used ? { detail: 'The address is in use: delete the resource that uses it first.', isUse: true } : null;
 }

@@ -1,11 +1,15 @@
 import * as z from 'zod/mini';
 import { type JsonObject, textAt, type ValueObject } from '../../../core/values/value.ts';
-import { choiceField, numberField, problem, textField } from '../../kit/inputs.ts';
+import { booleanField, choiceField, numberField, problem, textField } from '../../kit/inputs.ts';
 import { idRule, slugRule } from '../inputs/formats.ts';
-import { defineKind, type Words, ZONE } from '../kind.ts';
+import { added, DESCRIPTION, defineKind, ZONE } from '../kind.ts';
+import type { Words } from '../model.ts';
 import { base, GIB, id, int, listOf, statusOf, word } from '../yc/answers.ts';
 
 const PUBLIC_IMAGES = 'standard-images';
+/** Their sizes are multiples of `STEP_GIB`. */
+const STEPPED_TYPES = ['network-ssd-nonreplicated', 'network-ssd-io-m3'];
+const STEP_GIB = 93;
 const ATTACHED = { detail: 'It is attached to a machine: delete the machine first.', isUse: true };
 const STATUSES = ['CREATING', 'READY', 'ERROR', 'DELETING'];
 
@@ -16,6 +20,7 @@ const row = z.object({
   size: int,
   status: z.optional(word),
   source_image_id: z.optional(id),
+  source_snapshot_id: z.optional(id),
   instance_ids: listOf(id),
 });
 
@@ -30,17 +35,20 @@ export const disk = defineKind({
   hiddenNoun: 'image family',
   fields: [
     ZONE,
-    { input: choiceField('type', ['network-ssd', 'network-hdd']), change: 'replace', flag: '--type' },
+    { input: choiceField('type', ['network-ssd', 'network-hdd', ...STEPPED_TYPES]), change: 'replace', flag: '--type' },
     {
-      input: numberField('size_gib', { required: true, min: 10, max: 1024 }),
+      input: numberField('size_gib', { required: true, min: 10, max: 8192 }),
       change: 'grow',
       flag: (size) => ['--size', `${size}G`],
     },
     { input: textField('image_id', { rule: idRule }), change: 'replace', flag: '--source-image-id' },
     { input: textField('image_family', { rule: slugRule }), change: 'create only', flag: familyFlags },
     { input: textField('image_folder_id', { rule: slugRule }), change: 'create only' },
+    // Stated, so that a forgotten image is an error.
+    added({ input: booleanField('blank'), change: 'replace' }),
+    added(DESCRIPTION),
   ],
-  check: checkImage,
+  check: (values) => [...checkImage(values), ...checkSize(values)],
   row,
   live: (found) => ({
     status: statusOf(found.status, STATUSES),
@@ -51,6 +59,8 @@ export const disk = defineKind({
       image_id: found.source_image_id ?? '',
       size_gib: found.size / GIB,
       type: found.type_id ?? '',
+      blank: (found.source_image_id ?? found.source_snapshot_id) === undefined,
+      description: found.description,
     },
   }),
 });
@@ -60,9 +70,25 @@ function familyFlags(family: string, desired: JsonObject): Words {
   return ['--source-image-family', family, '--source-image-folder-id', folder];
 }
 
-function checkImage({ image_id: image, image_family: family, image_folder_id: folder }: ValueObject) {
+function checkSize({ type, size_gib: size }: ValueObject) {
+  if (!STEPPED_TYPES.includes(String(type)) || typeof size !== 'number' || size % STEP_GIB === 0) return [];
+  return [problem(['type'], `The size of a ${type} disk is a multiple of ${STEP_GIB} GiB.`)];
+}
+
+function checkImage({ image_id: image, image_family: family, image_folder_id: folder, blank }: ValueObject) {
+  if (blank === true)
+    return (image ?? family ?? folder) === undefined
+      ? []
+      : [problem(['blank'], 'A blank disk has no image.', 'INPUT_CONFLICT', 'Keep one of them.')];
   if (image === undefined && family === undefined)
-    return [problem([], 'A disk needs "image_id" or "image_family".', 'MISSING_KEY', 'image_family: ubuntu-2404-lts')];
+    return [
+      problem(
+        [],
+        'A disk needs "image_id" or "image_family", or "blank: true".',
+        'MISSING_KEY',
+        'image_family: ubuntu-2404-lts',
+      ),
+    ];
   if (image === undefined || (family ?? folder) === undefined) return [];
   const key = family === undefined ? 'image_folder_id' : 'image_family';
   const detail = `"image_id" names one image, so "${key}" can't be set as well.`;

@@ -5,13 +5,16 @@ import { type JsonObject, listAt, omit, textAt, type ValueObject } from '../../.
 import { externalAddress } from '../../kit/dangers.ts';
 import { booleanField, choiceField, listField, numberField, problem, textField } from '../../kit/inputs.ts';
 import { stepDiagnostic } from '../../kit/linking.ts';
-import { bareSshKey, digestRule, pathRule, slugRule, sshKeyRule, usernameRule } from '../inputs/formats.ts';
+import { itemNaming, objectsAt, repeated, setField, sorted, switchField, without } from '../inputs/fields.ts';
+import { bareSshKey, digestRule, ipv4Rule, matches, pathRule, sshKeyRule, usernameRule } from '../inputs/formats.ts';
 import { genericProblem, PLATFORM_IDS, platformProblem } from '../inputs/platforms.ts';
-import { type CreateExtras, defineKind, dependency, type LinkedStep, type Words, ZONE } from '../kind.ts';
+import { added, DESCRIPTION, defineKind, dependency, reference, ZONE } from '../kind.ts';
+import type { CreateExtras, LinkedStep, Update, Words } from '../model.ts';
 import { base, bool, GIB, id, int, ipv4, listOf, statusOf, word } from '../yc/answers.ts';
 import { address } from './address.ts';
 import { disk } from './disk.ts';
 import { securityGroup } from './security-group.ts';
+import { serviceAccount } from './service-account.ts';
 import { subnet } from './subnet.ts';
 
 const DEFAULT_USER = 'ubuntu';
@@ -29,11 +32,39 @@ const STATUSES = [
 ];
 const SSH_KEY = { rule: sshKeyRule, normalize: (key: string) => bareSshKey(key) ?? key };
 
-const attached = z.object({ disk_id: id, auto_delete: bool });
+/** The cloud adds its own domain to a host name without dots. */
+const INTERNAL_DOMAIN = /^([^.]+)\.[a-z-]+\d\.internal$/;
+const withoutDomain = (name: string) => name.replace(/\.$/, '').replace(INTERNAL_DOMAIN, '$1');
+
+const hostnameRule = matches(
+  /^(?=.{1,253}$)[a-z]([-_a-z0-9]{0,61}[a-z0-9])?(\.[a-z0-9]([-_a-z0-9]{0,61}[a-z0-9])?)*$/,
+  '%s must have 1 to 63 lower-case letters, digits, "-" and "_" between its dots, start with a letter and end with a letter or digit.',
+  /[-_a-z0-9.]/,
+);
+const deviceRule = matches(
+  /^[a-z][-_a-z0-9]{0,19}$/,
+  'The device name %s must have 1 to 20 lower-case letters, digits, "-" and "_", and start with a letter.',
+  /[-_a-z0-9]/,
+);
+const SECONDARY_DISK = itemNaming('secondary_disks', 'disk', [
+  textField('device_name', { required: true, rule: deviceRule }),
+]);
+
+const ADDRESS_LOST = diagnostic(
+  'ADDRESS_LOST',
+  'The machine is stopped, and has lost its dynamic public address. It gets another one when it starts.',
+  {
+    hint: 'To keep one address, reserve it and name it by address_dependency.',
+  },
+);
+
+const attached = z.object({ disk_id: id, auto_delete: bool, device_name: z._default(word, '') });
 const nic = z.object({
   subnet_id: id,
   security_group_ids: listOf(id),
-  primary_v4_address: z.optional(z.object({ one_to_one_nat: z.optional(z.object({ address: z.optional(ipv4) })) })),
+  primary_v4_address: z.optional(
+    z.object({ address: z._default(ipv4, ''), one_to_one_nat: z.optional(z.object({ address: z.optional(ipv4) })) }),
+  ),
 });
 const row = z.object({
   ...base,
@@ -45,6 +76,8 @@ const row = z.object({
   boot_disk: z.optional(attached),
   secondary_disks: listOf(attached),
   network_interfaces: listOf(nic),
+  service_account_id: z._default(id, ''),
+  scheduling_policy: z.optional(z.object({ preemptible: bool })),
 });
 
 export const instance = defineKind({
@@ -59,13 +92,18 @@ export const instance = defineKind({
   hiddenNoun: 'SSH key, SSH user or user data',
   fields: [
     ZONE,
-    { input: textField('hostname', { rule: slugRule }), change: 'replace', flag: '--hostname', onlyIfSet: true },
-    { input: choiceField('platform_id', PLATFORM_IDS), change: 'stop', flag: '--platform' },
-    { input: numberField('core_fraction', { min: 5, max: 100 }), change: 'stop', flag: '--core-fraction' },
-    { input: numberField('cores', { required: true, min: 2, max: 288 }), change: 'stop', flag: '--cores' },
+    {
+      input: textField('hostname', { rule: hostnameRule, normalize: withoutDomain }),
+      change: 'replace',
+      flag: '--hostname',
+      onlyIfSet: true,
+    },
+    { input: choiceField('platform_id', PLATFORM_IDS), change: 'restart', flag: '--platform' },
+    { input: numberField('core_fraction', { min: 5, max: 100 }), change: 'restart', flag: '--core-fraction' },
+    { input: numberField('cores', { required: true, min: 2, max: 288 }), change: 'restart', flag: '--cores' },
     {
       input: numberField('memory_gib', { required: true, min: 0.5, max: 4608, step: 0.25 }),
-      change: 'stop',
+      change: 'restart',
       flag: (gib) => ['--memory', Number(gib) % 1 > 0 ? `${Number(gib) * 1024}M` : `${gib}G`],
     },
     {
@@ -81,7 +119,25 @@ export const instance = defineKind({
     { input: listField(textField('ssh_public_keys', SSH_KEY), { min: 1, max: 50 }), change: 'create only' },
     { input: textField('user_data_file', { isStatic: true, rule: pathRule }), change: null },
     { input: textField('user_data_sha256', { isStatic: true, rule: digestRule }), change: 'create only' },
+    added(DESCRIPTION),
+    added(reference('service_account', serviceAccount, 'restart', { flag: '--service-account-id' })),
+    added({ ...switchField('preemptible', '--preemptible'), change: 'restart' }),
+    added({ input: textField('ipv4_address', { rule: ipv4Rule }), change: 'interface' }),
+    added({
+      input: setField(SECONDARY_DISK, { min: 0, max: 3 }),
+      change: 'in place',
+      flag: (_, desired) =>
+        repeated(
+          '--attach-disk',
+          objectsAt(desired, 'secondary_disks'),
+          (one) => `disk-id=${one['disk_id']},device-name=${one['device_name']},auto-delete=false`,
+        ),
+      updateFlag: () => [],
+    }),
+    { input: booleanField('allow_restart'), change: null },
   ],
+  peers: { list: 'secondary_disks', input: 'disk_dependency', field: 'disk_id', kind: disk },
+  updateCommands,
   together: [
     ['platform_id', 'core_fraction'],
     ['user_data_file', 'user_data_sha256'],
@@ -93,21 +149,27 @@ export const instance = defineKind({
   checkLinks: (machines) => machines.flatMap(checkNetwork),
   createFlags: (desired, extras) => [...interfaceFlags(desired, extras), ...metadataFlags(desired, extras)],
   createNotes: unusedUsername,
-  forImport: (input, linked) => (linked.includes('address_id') ? omit(input, ['nat']) : input),
+  forImport: (input, linked) => omit(input, ['ipv4_address', ...(linked.includes('address_id') ? ['nat'] : [])]),
   row,
   live: (found) => {
     const interfaces = found.network_interfaces;
     const [first] = interfaces;
+    const nat = first?.primary_v4_address?.one_to_one_nat;
     const diskIds = [found.boot_disk, ...found.secondary_disks].flatMap((item) => item?.disk_id ?? []);
     return {
       status: statusOf(found.status, STATUSES),
       zoneId: found.zone_id,
       publicAddresses: interfaces.flatMap((item) => item.primary_v4_address?.one_to_one_nat?.address ?? []),
-      uses: [...diskIds, ...interfaces.flatMap((item) => [item.subnet_id, ...item.security_group_ids])],
+      warnings: found.status === 'STOPPED' && nat !== undefined && nat.address === undefined ? [ADDRESS_LOST] : [],
+      uses: [
+        ...diskIds,
+        found.service_account_id,
+        ...interfaces.flatMap((item) => [item.subnet_id, ...item.security_group_ids]),
+      ],
       importNotes: importNotes(found),
       fields: {
         zone_id: found.zone_id,
-        hostname: found.fqdn.endsWith('.auto.internal') ? '' : found.fqdn.replace(/\.[^.]+\.internal\.?$/, ''),
+        hostname: found.fqdn.endsWith('.auto.internal') ? '' : withoutDomain(found.fqdn),
         platform_id: found.platform_id,
         core_fraction: found.resources.core_fraction,
         cores: found.resources.cores,
@@ -115,15 +177,46 @@ export const instance = defineKind({
         boot_disk_id: found.boot_disk?.disk_id ?? '',
         subnet_id: first?.subnet_id ?? '',
         security_group_id: [...(first?.security_group_ids ?? [])].sort().join(','),
-        nat: first?.primary_v4_address?.one_to_one_nat !== undefined,
+        nat: nat !== undefined,
+        description: found.description,
+        service_account_id: found.service_account_id,
+        preemptible: found.scheduling_policy?.preemptible ?? false,
+        ipv4_address: first?.primary_v4_address?.address ?? '',
+        secondary_disks: sorted(found.secondary_disks.map(({ disk_id, device_name }) => ({ disk_id, device_name }))),
       },
     };
   },
 });
 
+/** Stops the machine if it must, changes it and its disks, and starts it again if this plan or an interrupted one stopped it. */
+function updateCommands({
+  id: machineId,
+  changed,
+  actual,
+  update,
+  changes,
+  status,
+  restarts,
+}: Update): readonly Words[] {
+  const command = (verb: string, ...flags: Words) => ['compute', 'instance', verb, '--id', machineId, ...flags];
+  const live = objectsAt(actual, 'secondary_disks');
+  const wanted = 'secondary_disks' in changed ? objectsAt(changed, 'secondary_disks') : live;
+  const stops = restarts && changes('restart') && status === 'RUNNING';
+  return [
+    ...(stops ? [command('stop')] : []),
+    ...update,
+    ...without(live, wanted).map((one) => command('detach-disk', '--disk-id', String(one['disk_id']))),
+    ...without(wanted, live).map((one) =>
+      command('attach-disk', '--disk-id', String(one['disk_id']), '--device-name', String(one['device_name'])),
+    ),
+    ...(stops || (restarts && status !== 'RUNNING') ? [command('start')] : []),
+  ];
+}
+
 function interfaceFlags(desired: JsonObject, { publicAddress }: CreateExtras): Words {
   const isReserved = 'address_id' in desired;
   const properties = [`subnet-id=${desired['subnet_id']}`];
+  if ('ipv4_address' in desired) properties.push(`ipv4-address=${desired['ipv4_address']}`);
   if (isReserved || desired['nat'] === true) properties.push('nat-ip-version=ipv4');
   if (isReserved) properties.push(`nat-address=${publicAddress}`);
   if ('security_group_id' in desired) properties.push(`security-group-ids=[${desired['security_group_id']}]`);
@@ -173,13 +266,12 @@ function checkNetwork({ step, needs }: LinkedStep): readonly Diagnostic[] {
   return [stepDiagnostic(step, problem(['security_group_dependency'], detail))];
 }
 
-function importNotes({ boot_disk, secondary_disks, network_interfaces }: z.infer<typeof row>): readonly string[] {
-  const [disks, interfaces] = [secondary_disks.length, network_interfaces.length];
+function importNotes({ boot_disk, network_interfaces }: z.infer<typeof row>): readonly string[] {
+  const interfaces = network_interfaces.length;
   return [
     'infra does not read SSH keys and user data, so none is declared: resource_id says which machine it is.',
     'To let infra create it again one day, add ssh_public_key and remove resource_id.',
     ...(boot_disk?.auto_delete === true ? ['Its boot disk is deleted together with it (auto_delete).'] : []),
-    ...(disks === 0 ? [] : [`It has ${disks} more disk(s) than its boot disk, which this step leaves alone.`]),
     ...(interfaces < 2 ? [] : [`It has ${interfaces} network interfaces; this step declares the first one.`]),
   ];
 }

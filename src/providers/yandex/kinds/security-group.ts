@@ -1,5 +1,4 @@
 import * as z from 'zod/mini';
-import { compareText } from '../../../core/graph.ts';
 import {
   canonicalJson,
   isJsonObject,
@@ -24,8 +23,10 @@ import {
   rejected,
   textField,
 } from '../../kit/inputs.ts';
+import { sorted } from '../inputs/fields.ts';
 import { cidrRule, idRule, ruleDescriptionRule } from '../inputs/formats.ts';
-import { DESCRIPTION, defineKind, dependency, type LiveRule, type Words } from '../kind.ts';
+import { DESCRIPTION, defineKind, dependency } from '../kind.ts';
+import type { LiveRule, Update, Words } from '../model.ts';
 import { base, bool, freeText, id, int, listOf, statusOf, word } from '../yc/answers.ts';
 import { network } from './network.ts';
 
@@ -103,7 +104,7 @@ export const securityGroup = defineKind({
   ],
   peers: { list: 'rules', input: 'security_group_dependency', field: 'security_group_id', self: { predefined: SELF } },
   createFlags: (desired) => rulesOf(desired).flatMap((rule) => ['--rule', ruleArgument(rule)]),
-  updateVerb: updateRules,
+  updateCommands: updateRules,
   row,
   live: (found) => {
     const rules = found.rules.map(liveRule);
@@ -116,7 +117,7 @@ export const securityGroup = defineKind({
       fields: {
         description: found.description,
         network_id: found.network_id,
-        rules: sortRules(rules.map(({ content }) => content)),
+        rules: sorted(rules.map(({ content }) => content)),
       },
     };
   },
@@ -153,10 +154,9 @@ function rangesOf(ranges: readonly string[]): JsonObject {
 
 function portProblems(rule: ValueObject, path: InputPath): Reading['problems'] {
   const { protocol, from_port: from, to_port: to } = rule;
-  if (protocol !== 'tcp' && protocol !== 'udp') {
-    if (typeof protocol !== 'string' || (from === undefined && to === undefined)) return [];
-    return [problem(path, `A rule for ${protocol} has no ports.`)];
-  }
+  const hasPorts = from !== undefined || to !== undefined;
+  if (typeof protocol !== 'string' || (!hasPorts && protocol !== 'tcp' && protocol !== 'udp')) return [];
+  if (protocol === 'icmp') return [problem(path, `A rule for ${protocol} has no ports.`)];
   if (from === undefined || to === undefined)
     return [problem(path, `A rule for ${protocol} needs from_port and to_port, or port.`, 'MISSING_KEY')];
   const isReversed = typeof from === 'number' && typeof to === 'number' && from > to;
@@ -166,13 +166,7 @@ function portProblems(rule: ValueObject, path: InputPath): Reading['problems'] {
 function asSet(rules: readonly Value[], path: InputPath): Reading {
   const keys = rules.map((rule) => canonicalJson(rule));
   const twice = keys.findIndex((key, index) => keys.indexOf(key) < index);
-  return twice < 0 ? accepted(sortRules(rules)) : rejected([...path, String(twice)], 'This rule stands twice.');
-}
-
-/** Rules are a set: sorting makes equal sets compare equal. */
-function sortRules<T extends Value>(rules: readonly T[]): readonly T[] {
-  const keyed = rules.map((rule) => ({ rule, key: canonicalJson(rule) }));
-  return keyed.sort((a, b) => compareText(a.key, b.key)).map(({ rule }) => rule);
+  return twice < 0 ? accepted(sorted(rules)) : rejected([...path, String(twice)], 'This rule stands twice.');
 }
 
 function rulesOf({ rules }: JsonObject): readonly JsonObject[] {
@@ -194,16 +188,17 @@ function targetArgument({ cidr, cidrs: ranges, security_group_id: group, predefi
 }
 
 /** Sends only the difference. Of several equal live rules one is kept. */
-function updateRules(changed: JsonObject, actual: JsonObject, live: readonly LiveRule[] | null): Words | null {
-  if (changed['rules'] === undefined) return null;
+function updateRules({ id: groupId, changed, actual, rules: live, update }: Update): readonly Words[] {
+  if (changed['rules'] === undefined) return update;
   const before = live ?? rulesOf(actual).map((content) => ({ id: `<id of ${describeRule(content)}>`, content }));
   const added = new Map(rulesOf(changed).map((rule) => [canonicalJson(rule), rule]));
   const removed = before.filter(({ content }) => !added.delete(canonicalJson(content)));
-  return [
-    'update-rules',
+  const words = [
+    ...['vpc', 'security-group', 'update-rules', '--id', groupId],
     ...[...added.values()].flatMap((rule) => ['--add-rule', ruleArgument(rule)]),
     ...removed.flatMap((rule) => ['--delete-rule-id', rule.id]),
   ];
+  return [...update, words];
 }
 
 function describeRule(rule: JsonObject): string {

@@ -4,14 +4,19 @@ import { textAt } from '../../../core/values/value.ts';
 import { problem, textField } from '../../kit/inputs.ts';
 import { stepDiagnostic } from '../../kit/linking.ts';
 import { ipv4Network, subnetCidrRule } from '../inputs/formats.ts';
-import { DESCRIPTION, defineKind, dependency, type LinkedStep, ZONE } from '../kind.ts';
+import { added, DESCRIPTION, defineKind, dependency, reference, ZONE } from '../kind.ts';
+import type { LinkedStep, Update, Words } from '../model.ts';
 import { base, id, listOf, word } from '../yc/answers.ts';
 import { network } from './network.ts';
+import { routeTable } from './route-table.ts';
+
+const DETACH = '--disassociate-route-table';
 
 const row = z.object({
   ...base,
   network_id: id,
   zone_id: word,
+  route_table_id: z._default(id, ''),
   v4_cidr_blocks: listOf(z.string().check(z.regex(/^[0-9./]{9,18}$/))),
 });
 
@@ -26,15 +31,26 @@ export const subnet = defineKind({
     ZONE,
     { ...dependency('network', network, 'replace'), flag: '--network-id' },
     { input: textField('ipv4_cidr', { required: true, rule: subnetCidrRule }), change: 'replace', flag: '--range' },
+    added({
+      ...reference('route_table', routeTable, 'in place', { flag: '--route-table-id', mayBeEmpty: true }),
+      updateFlag: (tableId) => (tableId === '' ? [DETACH] : ['--route-table-id', tableId]),
+    }),
   ],
+  updateCommands: detachFirst,
   checkLinks: overlappingRanges,
   row,
-  live: ({ description, zone_id, network_id, v4_cidr_blocks }) => ({
+  live: ({ description, zone_id, network_id, v4_cidr_blocks, route_table_id }) => ({
     zoneId: zone_id,
-    uses: [network_id],
-    fields: { description, zone_id, ipv4_cidr: v4_cidr_blocks.join(','), network_id },
+    uses: [network_id, route_table_id],
+    fields: { description, zone_id, ipv4_cidr: v4_cidr_blocks.join(','), network_id, route_table_id },
   }),
 });
+
+/** The cloud refuses to swap one route table for another. */
+function detachFirst({ id: subnetId, changed, actual, update }: Update): readonly Words[] {
+  const isSwap = textAt(changed, 'route_table_id') !== '' && textAt(actual, 'route_table_id') !== '';
+  return isSwap ? [['vpc', 'subnet', 'update', '--id', subnetId, DETACH], ...update] : update;
+}
 
 /** Sorted by first address, a range can only overlap the last accepted range of its network. */
 function overlappingRanges(subnets: readonly LinkedStep[]): readonly Diagnostic[] {

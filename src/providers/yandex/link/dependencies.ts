@@ -1,14 +1,15 @@
 import type { Diagnostic } from '../../../core/diagnostics.ts';
-import { closureOf, reversed } from '../../../core/graph.ts';
+import { append, closureOf, reversed } from '../../../core/graph.ts';
 import type { Declaration, InputProblem } from '../../../core/steps/resource.ts';
 import type { Step } from '../../../core/steps/step.ts';
 import { didYouMean } from '../../../core/text/nearest.ts';
 import { isMap, listAt, textAt } from '../../../core/values/value.ts';
 import { type InputPath, problem } from '../../kit/inputs.ts';
 import { stepDiagnostic } from '../../kit/linking.ts';
-import { KINDS } from '../actions.ts';
+import { ALL_KINDS } from '../actions.ts';
 import { quoted } from '../inputs/formats.ts';
-import { canUse, type KindDefinition, withArticle } from '../kind.ts';
+import { canUse, withArticle } from '../kind.ts';
+import type { KindDefinition } from '../model.ts';
 import { stackPath } from '../ownership.ts';
 import type { Draft, ResourceDraft } from './drafts.ts';
 
@@ -32,7 +33,7 @@ export function bindDependencies(drafts: readonly Draft[], steps: readonly Step[
       else draft.needs.set(named.field, target);
     }
   }
-  const ofKinds = KINDS.flatMap(
+  const ofKinds = ALL_KINDS.flatMap(
     (kind) => kind.checkLinks?.(ensures.filter((draft) => draft.definition === kind)) ?? [],
   );
   return [...diagnostics, ...ofKinds];
@@ -61,7 +62,7 @@ function namedSteps({ step, definition, values }: ResourceDraft): readonly Named
       named.push({
         address: String(item[input] ?? ''),
         path: [list, String(at), input],
-        kind: definition,
+        kind: definition.peers.kind ?? definition,
         field: null,
       });
   }
@@ -100,18 +101,38 @@ export function deleteOrder(drafts: readonly ResourceDraft[]): Map<Draft, Pick<D
     const later = closureOf([step.address], written);
     const first = deletes
       .filter((other) => other.definition.order.delete < definition.order.delete && !later.has(other.step.address))
-      .filter((other) => stackPath(other.owner) === stackPath(owner));
+      .filter((other) => stackPath(other.owner) === stackPath(owner) && goesFirst(other.definition, definition));
     const users = first.filter((other) => canUse(other.definition, definition));
     return { after: first.map(addressOf), mayUse: users.map(addressOf) };
   };
   return new Map(deletes.map((draft) => [draft, orderOf(draft)]));
 }
 
+/** A grant outlives the resources that act through an account, so its deletion is never put before theirs. */
+function goesFirst(user: KindDefinition, used: KindDefinition): boolean {
+  if (user.isBasic && used.isBasic) return true;
+  return canUse(user, used) && !(user.isGrant && used.dependencies.some(({ kind }) => kind.isAccount));
+}
+
+/** For each ensure step, the steps that it needs without naming them. The playbook's own order wins. */
+export function inferredOrder(drafts: readonly ResourceDraft[]): ReadonlyMap<Draft, readonly string[]> {
+  const ensures = drafts.filter(isEnsure);
+  const written = new Map(ensures.map(({ step }) => [step.address, step.dependsOn]));
+  const order = new Map<Draft, string[]>();
+  for (const first of ensures.filter(({ definition }) => definition.precedes !== undefined)) {
+    const earlier = closureOf([first.step.address], written);
+    for (const other of ensures)
+      if (!earlier.has(other.step.address) && first.definition.precedes?.(first, other))
+        append(order, other, first.step.address);
+  }
+  return order;
+}
+
 /** A read runs after the earlier steps that write its kind. */
 export function readOrder({ step, action, folderId }: Draft, writes: readonly ResourceDraft[]): readonly string[] {
   return writes
     .filter((other) => other.step.index < step.index && other.folderId === folderId)
-    .filter((other) => action.definition === null || other.definition === action.definition)
+    .filter((other) => (action.definition === null ? other.definition.isBasic : other.definition === action.definition))
     .map(addressOf);
 }
 

@@ -5,8 +5,9 @@ import { textAt, type ValueObject } from '../../../core/values/value.ts';
 import { type InputField, problem, readInput, textField } from '../../kit/inputs.ts';
 import { type DraftResult, stepDiagnostic } from '../../kit/linking.ts';
 import { ACTIONS, kindOf, type YandexAction } from '../actions.ts';
-import { isId, LABEL_LENGTH, labelRule, logicalIdRule } from '../inputs/formats.ts';
-import { checkValues, type KindDefinition } from '../kind.ts';
+import { idRule, LABEL_LENGTH, labelRule, logicalIdRule } from '../inputs/formats.ts';
+import { checkChoices, checkValues } from '../kind.ts';
+import type { KindDefinition } from '../model.ts';
 import { derivedLogicalId, type Owner, placeOfLogicalId } from '../ownership.ts';
 import { readSettings } from '../yc/settings.ts';
 
@@ -59,25 +60,28 @@ export function draftOf(step: Step, stack: string | null): DraftResult<Draft | R
 }
 
 function readValues(step: Step, { verb, input, definition }: YandexAction, report: Report): ValueObject {
-  const { values, problems } = readInput(input, step.input);
+  const { values, problems } = readInput(input, { ...step.input, ...(verb === 'ensure' ? step.modifiers : {}) });
   report('input', ...problems);
   if (verb !== 'ensure' || definition === null) return values;
-  if (problems.length === 0) report('input', ...checkValues(definition, values));
+  if (problems.length === 0) report('input', ...checkChoices(definition, values), ...checkValues(definition, values));
   const needed = definition.neededToCreate;
   if (step.resourceId === null && needed?.every((key) => (step.input[key] ?? '') === '')) {
     const hint = `A new ${definition.noun} needs one of ${needed.join(', ')}.`;
     report('input', problem([], `The input "${needed[0]}" is missing.`, 'MISSING_KEY', hint));
   }
-  return { ...values, ...definition.defaults?.(values) };
+  return { ...definition.defaults?.(values), ...values };
 }
 
-function readOwner({ step, folderId }: Draft, stack: string | null, report: Report): Owner {
+function readOwner({ step, folderId, action }: Draft, stack: string | null, report: Report): Owner {
   const { values, problems } = readInput(IDENTITY, step.identity ?? {}, 'identity key');
   for (const found of problems) report('identity', { hint: 'identity: { project: <name>, owner: <name> }', ...found });
   report('stack', ...stackProblems(stack));
   const logicalId = step.logicalId ?? derivedLogicalId(step);
   report('logical_id', ...logicalIdProblems(step, logicalId));
-  if (step.resourceId !== null && !isId(step.resourceId))
+  const { child, noun, nameAsId = idRule } = kindOf(action.spec.resourceType);
+  if (step.resourceId !== null && child !== undefined)
+    report('resource_id', problem([], `A ${noun} has no resource_id: its inputs identify it.`));
+  else if (step.resourceId !== null && nameAsId(step.resourceId) !== null)
     report('resource_id', problem([], 'resource_id must be the id of a resource.'));
   return {
     folderId,

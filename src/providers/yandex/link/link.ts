@@ -1,30 +1,47 @@
 import type { Diagnostic } from '../../../core/diagnostics.ts';
 import { groupBy } from '../../../core/graph.ts';
+import { SOURCES, sourcesOf } from '../../../core/secrets/secret-sources.ts';
 import type { Declaration, LinkResult } from '../../../core/steps/resource.ts';
 import type { Step } from '../../../core/steps/step.ts';
-import { isMap, listAt, omit, textAt, unknownOf, type ValueObject } from '../../../core/values/value.ts';
+import { displayObject, isMap, listAt, mapAt, omit, textAt, type ValueObject } from '../../../core/values/value.ts';
 import { problem } from '../../kit/inputs.ts';
 import { draftAll, stepDiagnostic } from '../../kit/linking.ts';
-import { fieldKey } from '../kind.ts';
+import { isChild } from '../children/child.ts';
+import { fieldKey, idOfStep } from '../kind.ts';
 import { ownerOptions, ownershipLabels, placeOfLogicalId, positionalIds, stackPath, urnFor } from '../ownership.ts';
 import { withSpec } from '../spec.ts';
-import { addressOf, bindDependencies, deleteOrder, readOrder } from './dependencies.ts';
+import { addressOf, bindDependencies, deleteOrder, inferredOrder, readOrder } from './dependencies.ts';
 import { type Draft, draftOf, hasResource, type ResourceDraft } from './drafts.ts';
 
 /** Turns the Yandex steps of a playbook into declarations, with their URNs, dependencies and order. */
 export function link(steps: readonly Step[], stackOf: (step: Step) => string | null): LinkResult {
   const { drafts, diagnostics } = draftAll('yandex', steps, (step) => draftOf(step, stackOf(step)));
   const resources = drafts.filter(hasResource);
-  diagnostics.push(...bindDependencies(drafts, steps), ...sameLogicalIds(resources), ...sameNames(resources));
+  diagnostics.push(
+    ...bindDependencies(drafts, steps),
+    ...sameLogicalIds(resources),
+    ...sameNames(resources),
+    ...sameChildren(resources),
+  );
   const deletes = deleteOrder(resources);
   const declaredIds = resources.map(({ owner }) => owner.logicalId);
+  const inferred = inferredOrder(resources);
+  const declaredKinds = [
+    ...new Set(
+      resources
+        .map(({ definition }) => definition)
+        .filter(({ isBasic }) => !isBasic)
+        .map(({ kind }) => kind),
+    ),
+  ];
   const declarations = new Map<string, Declaration>();
   for (const draft of drafts) {
     const { step, action } = draft;
     const own = hasResource(draft)
-      ? declareResource(draft, declaredIds)
+      ? declareResource(draft, declaredIds, declaredKinds)
       : { urn: null, desired: draft.values, options: { folder_id: draft.folderId }, needs: [] };
-    const earlier = hasResource(draft) ? own.needs : readOrder(draft, resources);
+    const recordedOrder = inferred.get(draft) ?? [];
+    const earlier = hasResource(draft) ? [...new Set([...own.needs, ...recordedOrder])] : readOrder(draft, resources);
     declarations.set(step.address, {
       address: step.address,
       action: action.spec,
@@ -33,6 +50,7 @@ export function link(steps: readonly Step[], stackOf: (step: Step) => string | n
       changedByHand: action.definition?.changedByHand ?? [],
       dependsOn: earlier.filter((address) => !step.dependsOn.includes(address)),
       batchKey: null,
+      ...(recordedOrder.length === 0 ? {} : { recordedOrder }),
       ...own,
       ...deletes.get(draft),
     });
@@ -40,11 +58,38 @@ export function link(steps: readonly Step[], stackOf: (step: Step) => string | n
   return { declarations, diagnostics };
 }
 
-function declareResource(draft: ResourceDraft, declaredIds: readonly string[]) {
-  const options = optionsOf(draft, declaredIds);
+function declareResource(draft: ResourceDraft, declaredIds: readonly string[], declaredKinds: readonly string[]) {
+  const { step, definition, action } = draft;
+  const mayHaveOtherUsers = action.verb === 'delete' && declaredKinds.length > 0;
+  const options = { ...optionsOf(draft, declaredIds), ...(mayHaveOtherUsers ? { declared_kinds: declaredKinds } : {}) };
   const desired = withSpec({ action: draft.action.spec, options }, desiredOf(draft));
   const targets = [...draft.needs.values(), ...draft.peers.values()].filter((target) => target !== draft);
-  return { urn: urnFor(draft.definition, draft.owner), desired, options, needs: [...new Set(targets.map(addressOf))] };
+  const parent = isChild(definition) && definition.isSlow ? parentText(draft) : null;
+  return {
+    urn: urnFor(definition, draft.owner),
+    desired,
+    options,
+    needs: [...new Set(targets.map(addressOf))],
+    fields: fieldRulesOf(draft),
+    batchKey: parent === null ? null : `yandex:${parent}`,
+    ...(step.secrets === undefined ? {} : { secrets: step.secrets }),
+  };
+}
+
+/** Under `allow_restart`, the fields that need a stopped machine change in place. */
+function fieldRulesOf({ definition: { fields, fieldRules }, values }: ResourceDraft): Declaration['fields'] {
+  if (values['allow_restart'] !== true) return fieldRules;
+  const freed = fields
+    .filter(({ change }) => change === 'restart')
+    .map((field) => [fieldKey(field), 'mutable'] as const);
+  return { ...fieldRules, ...Object.fromEntries(freed) };
+}
+
+/** The same text for all children of one parent. Null for a delete step. */
+function parentText(draft: ResourceDraft): string | null {
+  const desired = displayObject(desiredOf(draft));
+  const field = draft.definition.child?.parents.find((key) => key in desired);
+  return field === undefined ? null : String(desired[field]);
 }
 
 function optionsOf(
@@ -66,9 +111,8 @@ function optionsOf(
 }
 
 /** The inputs, with ids in place of the names of steps, and the ownership labels. */
-function desiredOf({ step, owner, definition, values, needs, peers: linked }: ResourceDraft): ValueObject {
+function desiredOf({ step, action, owner, definition, values, needs, peers: linked }: ResourceDraft): ValueObject {
   const { peers, options, dependencies, fields } = definition;
-  const idOfStep = (address: string) => unknownOf([{ address, path: 'resource.id' }]);
   const desired = omit(values, [...options, ...dependencies.map(({ input }) => input)]);
   for (const [field, target] of needs) desired[field] = idOfStep(target.step.address);
   if (peers !== undefined && Array.isArray(values[peers.list])) {
@@ -76,13 +120,16 @@ function desiredOf({ step, owner, definition, values, needs, peers: linked }: Re
       if (!isMap(item) || !(peers.input in item)) return item;
       const written = textAt(item, peers.input);
       const peer = linked.get(written)?.step.address ?? written;
-      const target = peer === step.address ? peers.self : { [peers.field]: idOfStep(peer) };
+      const target = peer === step.address && peers.self ? peers.self : { [peers.field]: idOfStep(peer) };
       return { ...omit(item, [peers.input]), ...target };
     });
     // Read again, because the list is kept sorted by content.
     desired[peers.list] = fields.find((field) => fieldKey(field) === peers.list)?.input.read(items, []).value ?? items;
   }
-  return { ...desired, labels: ownershipLabels(owner) };
+  if (!isChild(definition)) return { ...desired, labels: { ...mapAt(values, 'labels'), ...ownershipLabels(owner) } };
+  // A delete step that stands for an ensure step still has its secrets.
+  const sources = action.verb === 'ensure' ? sourcesOf(step) : [];
+  return sources.length === 0 ? desired : { ...desired, [SOURCES]: sources };
 }
 
 /** Pairs each draft with the first one of the same key. */
@@ -111,7 +158,10 @@ function sameLogicalIds(drafts: readonly ResourceDraft[]): readonly Diagnostic[]
 
 /** Names are unique for a kind in a folder, so the second create would fail. */
 function sameNames(drafts: readonly ResourceDraft[]): readonly Diagnostic[] {
-  const creates = drafts.filter(({ step, values }) => 'name' in values && !step.dryRun && step.reconcile !== 'report');
+  const creates = drafts.filter(
+    ({ step, values, definition }) =>
+      'name' in values && !isChild(definition) && !step.dryRun && step.reconcile !== 'report',
+  );
   const nameOf = ({ folderId, definition, values }: ResourceDraft) =>
     `${folderId}/${definition.kind}/${values['name']}`;
   return duplicates(creates, nameOf).flatMap(({ first, draft }) => {
@@ -119,6 +169,22 @@ function sameNames(drafts: readonly ResourceDraft[]): readonly Diagnostic[] {
     const kind = draft.definition.kind.replaceAll('_', ' ');
     const detail = `${placeOfName(first)} and ${placeOfName(draft)} both name their ${kind} "${draft.values['name']}"; names must be unique in a folder.`;
     return stepDiagnostic(draft.step, problem(['name'], detail, 'INVALID_VALUE', 'Give one of them another name.'));
+  });
+}
+
+/** Two steps for one child would undo each other's changes, and pruning one would delete the other's. */
+function sameChildren(drafts: readonly ResourceDraft[]): readonly Diagnostic[] {
+  const keyed = drafts.filter(
+    ({ action, definition }) => action.verb === 'ensure' && definition.child?.keyOf !== undefined,
+  );
+  const keyOf = (draft: ResourceDraft) =>
+    [draft.definition.kind, parentText(draft), draft.definition.child?.keyOf?.(displayObject(desiredOf(draft)))].join(
+      ' ',
+    );
+  return duplicates(keyed, keyOf).flatMap(({ first, draft }) => {
+    if (logicalPath(first) === logicalPath(draft)) return [];
+    const detail = `${first.step.address} and ${draft.step.address} declare the same ${draft.definition.noun}.`;
+    return stepDiagnostic(draft.step, problem([], detail, 'INVALID_VALUE', 'Keep one of them.'));
   });
 }
 

@@ -1,13 +1,15 @@
 import { type Diagnostic, diagnostic, failure } from '../../../core/diagnostics.ts';
 import { displayObject, mapAt, textAt } from '../../../core/values/value.ts';
 import type { WriteResult } from '../../lifecycle-provider.ts';
-import { type Live, sendsUserData } from '../kind.ts';
+import { sendsUserData } from '../kind.ts';
+import type { Live, Words } from '../model.ts';
 import { hasLabels, NONCE_LABEL, ownershipLabels, SPEC_LABEL, standingOf } from '../ownership.ts';
 import { isInOtherZone, Search } from '../search.ts';
 import { resourceOf, specOf } from '../spec.ts';
 import { privateCopy, type UserDataPlace, userDataOf } from '../user-data/file.ts';
 import { createWords } from '../yc/commands.ts';
 import { openReads, readOne } from '../yc/reads.ts';
+import { complete } from './update.ts';
 import type { Write } from './write.ts';
 
 const COPY_REMAINS = 'The private copy of the user data could not be removed.';
@@ -15,7 +17,7 @@ const COPY_REMAINS = 'The private copy of the user data could not be removed.';
 /** Re-reads the dependencies and the name, then sends at most one create command. */
 export async function create(write: Write, place: UserDataPlace): Promise<WriteResult> {
   const { declaration, desired } = write.operation;
-  if (!sendsUserData(desired)) return done(await createOnce(write, null), []);
+  if (!sendsUserData(desired)) return done(await complete(write, await createOnce(write, null)), []);
 
   const { content } = await userDataOf({ ...declaration, desired }, place);
   const copy = await privateCopy(content, place);
@@ -38,31 +40,44 @@ async function createOnce(write: Write, userDataPath: string | null): Promise<Li
   const { definition, owner } = write;
   const { declaration, desired, nonce } = write.operation;
   const publicAddress = await checkDependencies(write);
-  const existing = await new Search(openReads(write.yc), { declaration, desired, resourceId: null }).find();
+  const find = () => new Search(openReads(write.yc), { declaration, desired, resourceId: null }).find();
+  const existing = await find();
   if (existing !== null) {
     // It appeared after the plan, and is ours only if it carries this write's nonce.
     if (existing.labels[NONCE_LABEL] === nonce) return existing;
     const detail = `The ${existing.kind} ${existing.name} (${existing.id}) appeared after the plan was made; nothing was created.`;
     throw failure('STALE', detail, 'Plan again, or adopt it.');
   }
+  if (write.isResumed) throw write.uncertain('its operation has ended, but a read does not show the resource.');
   const labels = { ...ownershipLabels(owner), [SPEC_LABEL]: specOf(desired), [NONCE_LABEL]: nonce };
   const words = createWords(definition, displayObject(desired), { labels, publicAddress, userDataPath });
-  const live = await write.sendForResource(words, 'a create');
-  const isInZone = desired['zone_id'] === undefined || live.zoneId === desired['zone_id'];
+  const live = definition.isBasic
+    ? await write.sendForResource(words, 'a create')
+    : await sendAndRead(write, words, find);
+  const isInZone = !definition.isBasic || desired['zone_id'] === undefined || live.zoneId === desired['zone_id'];
   if (live.name === desired['name'] && isInZone && hasLabels(live.labels, labels)) return live;
   throw write.uncertain('the answer describes another resource (SCOPE_MISMATCH).');
 }
 
-/** Each dependency must be ours, in the same folder and zone, and ready. Returns the reserved IP address, if any. */
-async function checkDependencies({ yc, definition, owner, operation }: Write): Promise<string> {
+/** The answer may lack the labels or be no resource at all, so a read confirms the create. */
+async function sendAndRead(write: Write, words: Words, find: () => Promise<Live | null>): Promise<Live> {
+  const id = write.definition.parse(await write.send(words))?.id;
+  const read = id === undefined ? find() : readOne(write.yc, write.definition, id);
+  const live = await write.confirm(read, 'yc reported success, but the resource cannot be read now.');
+  if (live === null) throw write.uncertain('a read does not show it yet.');
+  return live;
+}
+
+/** Each dependency that a step makes must be ours, in the same folder and zone, and ready. Returns the reserved IP address, if any. */
+export async function checkDependencies({ yc, definition, owner, operation }: Write): Promise<string> {
   const { declaration, desired } = operation;
   let publicAddress = '';
-  for (const { kind, field, required } of definition.dependencies) {
+  for (const { kind, field, required, takesId } of definition.dependencies) {
     const id = textAt(desired, field);
-    if (id === '' && !required) continue;
+    const logicalId = textAt(mapAt(declaration.options, 'dependencies'), field);
+    if ((id === '' && !required) || (takesId && logicalId === '')) continue;
     const subject = `The ${kind.noun} ${id} that it needs`;
     const live = await readOne(yc, kind, id, { subject });
-    const logicalId = textAt(mapAt(declaration.options, 'dependencies'), field);
     if (standingOf(live.labels, { ...owner, logicalId }) !== 'ours')
       throw failure(
         'NOT_OURS',

@@ -1,9 +1,9 @@
-import { DiagnosticError, failure } from '../../../core/diagnostics.ts';
+import { DiagnosticError, failure, throwErrors } from '../../../core/diagnostics.ts';
 import type { WriteResult } from '../../lifecycle-provider.ts';
-import type { Live } from '../kind.ts';
+import { folderContents, usersOf } from '../deletion.ts';
+import type { Live } from '../model.ts';
 import { NONCE_LABEL, standingOf } from '../ownership.ts';
 import { kindsAndIds } from '../search.ts';
-import { usersOf } from '../session.ts';
 import { deleteWords } from '../yc/commands.ts';
 import { nullIfGone, openReads, readOne } from '../yc/reads.ts';
 import type { Write } from './write.ts';
@@ -14,9 +14,13 @@ export async function remove(write: Write): Promise<WriteResult> {
   const { id, nonce, isRollback } = write.operation;
   if (id === null) return { kind: 'noop', id, resource: null };
   // By id, because during a rollback a list may not show the new resource yet.
-  const read = () => readOne(yc, definition, id).catch(nullIfGone);
-  const live = await read();
-  if (live === null) return { kind: 'noop', id, resource: null };
+  const read = async () => {
+    const found = await readOne(yc, definition, id).catch(nullIfGone);
+    return found?.isDeleted ? null : found;
+  };
+  const live = await (definition.isSlow ? write.whenIdle(read) : read());
+  if (live === null)
+    return write.isResumed ? { kind: 'done', id, resource: null, warnings: [] } : { kind: 'noop', id, resource: null };
 
   const subject = `The ${live.kind} ${live.id}`;
   if (standingOf(live.labels, owner) !== 'ours')
@@ -25,8 +29,9 @@ export async function remove(write: Write): Promise<WriteResult> {
     throw failure('NOT_OURS', `${subject} was not made by that operation; nothing was deleted.`);
   if (live.deletionObstacle !== null) throw failure('CONFLICT', `${subject}: ${live.deletionObstacle.detail}`);
   if (isRollback) await checkUnused(write, live);
+  if (definition.scope === 'cloud') throwErrors(await folderContents(yc, live.id));
 
-  await write.send(deleteWords(definition, live.id));
+  if (!write.isResumed) await write.send(deleteWords(definition, live.id));
   const after = await write.confirm(read(), 'the read that should confirm the deletion failed.');
   if (after !== null) throw write.uncertain('it can still be read.');
   return { kind: 'done', id, resource: null, warnings: [] };

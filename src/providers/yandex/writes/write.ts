@@ -1,21 +1,46 @@
 import { advice, infra } from '../../../core/advice.ts';
-import { causeOf, DiagnosticError, diagnostic } from '../../../core/diagnostics.ts';
+import { causeOf, DiagnosticError, diagnostic, failure } from '../../../core/diagnostics.ts';
+import type { PollSpec } from '../../../core/steps/step.ts';
 import type { CommandResult } from '../../command-runner.ts';
 import { about } from '../../kit/linking.ts';
-import type { WriteOperation, WriteResult } from '../../lifecycle-provider.ts';
+import type { WriteHooks, WriteOperation, WriteResult } from '../../lifecycle-provider.ts';
 import { kindOf } from '../actions.ts';
-import type { KindDefinition, Live, Words } from '../kind.ts';
+import type { KindDefinition, Live, Words } from '../model.ts';
 import { type Owner, ownerOf } from '../ownership.ts';
 import { oneDocument, operationInAnswer } from '../yc/answers.ts';
-import { lookupCommands } from '../yc/commands.ts';
+import { asSent, lookupCommands } from '../yc/commands.ts';
 import { failureOf, operationInError, YcError } from '../yc/errors.ts';
-import { runYc, type Yc } from '../yc/reads.ts';
+import { operationOf, readOperation } from '../yc/operations.ts';
+import { runYc, withCloud, type Yc } from '../yc/reads.ts';
+import { Pauses, type Sleep } from './waiting.ts';
 
 type Operation = Pick<WriteOperation, 'declaration' | 'change' | 'desired' | 'nonce' | 'timeoutMs'> & {
   /** Null for a create. */
   readonly id: string | null;
   readonly isRollback?: true;
-};
+} & Partial<Pick<WriteOperation, 'observation' | 'poll' | 'pendingOperation'>>;
+
+/** The means to wait. A rollback has no hooks. */
+export interface Waiting {
+  readonly hooks: Partial<WriteHooks>;
+  readonly sleep: Sleep;
+}
+
+const ROLLBACK_POLL: PollSpec = { maxAttempts: Number.POSITIVE_INFINITY, intervalMs: 10_000, maxWaitSecs: 3600 };
+/** An operation that can't be read this often in a row is left to the next run. */
+const MOST_UNREAD_POLLS = 10;
+/** The statuses in which a resource takes no further operation. */
+const BUSY: readonly string[] = ['CREATING', 'UPDATING', 'PROVISIONING', 'RECONCILING', 'STARTING'];
+
+/** The wait has ended before the operation. */
+class StillRunning extends Error {
+  readonly operation: string;
+
+  constructor(operation: string) {
+    super(operation);
+    this.operation = operation;
+  }
+}
 
 const NEXT_STEP = {
   create: advice`Then run ${infra('recover')}, which keeps what was made, or ${infra('recover', '--rollback')}, which deletes what this run made.`,
@@ -29,9 +54,17 @@ export class Write {
   readonly operation: Operation;
   readonly definition: KindDefinition;
   readonly owner: Owner;
+  /** An earlier run has started this write, so its first command must not be sent. */
+  readonly isResumed: boolean;
+  readonly #hooks: Waiting['hooks'];
+  readonly #pauses: Pauses;
   #elapsedMs = 0;
+  #hasSent = false;
 
-  constructor(yc: Yc, operation: Operation) {
+  constructor(yc: Yc, operation: Operation, { hooks, sleep }: Waiting) {
+    this.isResumed = operation.pendingOperation != null;
+    this.#hooks = hooks;
+    this.#pauses = new Pauses(operation.poll ?? ROLLBACK_POLL, hooks, sleep);
     this.yc = yc;
     this.operation = operation;
     this.definition = kindOf(operation.declaration.action.resourceType);
@@ -41,29 +74,89 @@ export class Write {
   /** Turns a diagnostic that `work` throws into the write's result. */
   async run(work: (write: Write) => Promise<WriteResult>): Promise<WriteResult> {
     try {
+      const { pendingOperation } = this.operation;
+      if (pendingOperation != null) await this.#await(pendingOperation);
       return await work(this);
     } catch (error) {
-      const why = { ...about(this.operation.declaration, causeOf(error)), retryable: false };
+      if (error instanceof StillRunning) return this.#pending(error.operation);
+      const cause = causeOf(error);
+      const isHalfDone = cause.code !== 'OUTCOME_UNKNOWN' && this.#mustStayOpen();
+      const why = {
+        ...about(this.operation.declaration, isHalfDone ? causeOf(this.uncertain(cause.detail)) : cause),
+        retryable: false,
+      };
       if (why.code === 'STALE') return { kind: 'stale', why };
       return { kind: why.code === 'OUTCOME_UNKNOWN' ? 'uncertain' : 'failed', why };
     }
   }
 
+  /** A failure closes the intent. The next run would then not know of a new resource, or of a machine that it must start. */
+  #mustStayOpen(): boolean {
+    const { change, observation } = this.operation;
+    return this.isResumed || (this.#hasSent && (change === 'create' || observation?.restart !== undefined));
+  }
+
+  #pending(operation: string): WriteResult {
+    const detail = `The operation ${operation} has not been seen to end, and may still be running.`;
+    const why = diagnostic('OPERATION_PENDING', detail, {
+      operation,
+      hint: 'Apply again: infra resumes the wait, and sends nothing twice.',
+    });
+    return { kind: 'pending', operation, why: about(this.operation.declaration, why) };
+  }
+
+  /** Returns the answer; for a slow kind, that of the finished operation. `secret` goes to stdin. */
+  async send(command: Words, secret?: string): Promise<unknown> {
+    const answer = oneDocument((await this.#dispatch(asSent(this.definition, command), secret)).stdout);
+    if (!this.definition.isSlow) return answer;
+    const started = operationOf(answer);
+    if (started === null) throw this.uncertain('the answer is no operation (INVALID_RESPONSE).');
+    await this.#hooks.logOperation?.(this.operation.declaration.address, started.id);
+    return await this.#await(started.id);
+  }
+
   /** The shorter of the step's timeout and mutation_timeout applies. */
-  async send(words: Words): Promise<CommandResult> {
+  async #dispatch(command: Words, secret: string | undefined): Promise<CommandResult> {
     const seconds = Math.min(this.yc.settings.mutationTimeout, (this.operation.timeoutMs ?? Infinity) / 1000);
+    const words = await withCloud(this.yc, command);
     await this.yc.fence?.();
-    const result = await runYc(this.yc, words, seconds);
+    const result = await runYc(this.yc, words, seconds, secret);
     this.#elapsedMs += result.elapsedMs;
+    this.#hasSent ||= result.isSuccess;
     if (result.isSuccess) return result;
     const reason = failureOf(result, words);
     if (reason.isDefinite) throw new YcError('The command was not sent', reason);
     throw this.uncertain(`${reason.detail.replace(/\.$/, '')} (${reason.code}).`, operationInError(result));
   }
 
+  async #await(id: string): Promise<unknown> {
+    let unread = 0;
+    do {
+      this.#hooks.onOperation?.(this.operation.declaration.address, id, this.#pauses.attempts + 1);
+      const found = await readOperation(this.yc, id);
+      if (found?.state === 'succeeded') return found.response;
+      if (found?.state === 'failed')
+        throw this.uncertain(`its operation ended with the gRPC code ${found.code ?? 'of an error'}.`, id);
+      unread = found === null ? unread + 1 : 0;
+    } while (unread < MOST_UNREAD_POLLS && (await this.#pauses.next()));
+    throw new StillRunning(id);
+  }
+
+  /** Reads a resource until no other operation occupies it. */
+  async whenIdle<T extends Live | null>(read: () => Promise<T>): Promise<T> {
+    for (;;) {
+      const live = await read();
+      if (live === null || !BUSY.includes(live.status)) return live;
+      const state = `The ${kindOf(live.kind).noun} ${live.id} is ${live.status}`;
+      this.#hooks.onProgress?.(this.operation.declaration.address, `${state}; waiting`);
+      if (!(await this.#pauses.next()))
+        throw failure('STALE', `${state}, and takes one operation at a time.`, 'Apply again when that has ended.');
+    }
+  }
+
   /** Sends a command that answers with the resource. */
   async sendForResource(words: Words, what: 'a create' | 'an update'): Promise<Live> {
-    const answer = oneDocument((await this.send(words)).stdout);
+    const answer = await this.send(words);
     const live = this.definition.parse(answer);
     if (live?.folderId === this.yc.settings.folderId) return live;
     const flaw = live === null ? `does not fit ${what} (INVALID_RESPONSE)` : 'is about another folder (SCOPE_MISMATCH)';

@@ -26,6 +26,16 @@ export const base = {
   labels: z._default(z.record(label, label), {}),
 };
 
+/** For the kinds whose names may be any text. */
+export const anyBase = { ...base, name: freeText };
+
+export const timestamp = z.string().check(z.refine((text) => !Number.isNaN(Date.parse(text))));
+/** A duration, which `yc` prints as `90s`. */
+export const seconds = z.pipe(
+  z.string().check(z.regex(/^\d{1,12}(\.\d+)?s$/)),
+  z.transform((text) => Number.parseFloat(text)),
+);
+
 export type BaseRow = z.infer<z.ZodMiniObject<typeof base>>;
 
 /** `yc` leaves an empty list out. */

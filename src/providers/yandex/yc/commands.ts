@@ -1,16 +1,21 @@
+import { droppedKeys } from '../../../core/changes/diff.ts';
 import type { Declaration, Interrupted } from '../../../core/steps/resource.ts';
-import { displayObject, type JsonObject, jsonEquals, objectOf, type ValueObject } from '../../../core/values/value.ts';
-import { kindOf } from '../actions.ts';
-import { isId } from '../inputs/formats.ts';
 import {
-  type CreateExtras,
-  type Field,
-  fieldKey,
-  type KindDefinition,
-  type Labels,
-  type LiveRule,
-  type Words,
-} from '../kind.ts';
+  displayObject,
+  type JsonObject,
+  jsonEquals,
+  objectOf,
+  omit,
+  type ValueObject,
+} from '../../../core/values/value.ts';
+import { kindOf } from '../actions.ts';
+import type { ChildKind } from '../children/child.ts';
+import { isChild } from '../children/child.ts';
+import { declaredParent, parseChildId } from '../children/identity.ts';
+import { isId } from '../inputs/formats.ts';
+import { isReservedLabel } from '../inputs/labels.ts';
+import { fieldKey } from '../kind.ts';
+import type { CreateExtras, Field, KindDefinition, Labels, Update, Words } from '../model.ts';
 import { hasLabels, NONCE_LABEL, ownerOf, ownershipLabels, RESOURCE_LABEL } from '../ownership.ts';
 import { specLabel } from '../spec.ts';
 import { OPERATION_ID } from './answers.ts';
@@ -21,16 +26,39 @@ export function suffix(profile: string, folderId: string): Words {
   return ['--profile', profile, '--folder-id', folderId, '--format', 'json', '--no-browser', '--retry', '0'];
 }
 
-function command({ service, kind }: KindDefinition, verb: string, ...rest: Words): Words {
-  return [service, kind.replaceAll('_', '-'), verb, ...rest];
+/** Stands for the id of the folder's cloud, which takes a read. */
+export const CLOUD = '<cloud of the folder>';
+
+function command(definition: KindDefinition, verb: string, ...rest: Words): Words {
+  return [...definition.command, verb, ...rest];
+}
+
+/** A command about one resource. */
+function commandOn(definition: KindDefinition, verb: string, id: string, ...rest: Words): Words {
+  return command(definition, verb, definition.nameAsId === undefined ? '--id' : '--name', id, ...rest);
+}
+
+function scopeFlags({ scope }: KindDefinition): Words {
+  return scope === 'cloud' ? ['--cloud-id', CLOUD] : [];
+}
+
+/** A write as it is sent. */
+export function asSent({ isSlow }: KindDefinition, words: Words): Words {
+  return isSlow ? [...words, '--async'] : words;
+}
+
+export function limitFlags(settings: YandexSettings): Words {
+  return ['--limit', String(listLimit(settings))];
 }
 
 export function listWords(definition: KindDefinition, settings: YandexSettings): Words {
-  return command(definition, 'list', '--limit', String(listLimit(settings)));
+  return command(definition, 'list', ...limitFlags(settings), ...scopeFlags(definition));
 }
 
 export function getWords(definition: KindDefinition, value: string, by: 'id' | 'name' = 'id'): Words {
-  return command(definition, 'get', `--${by}`, value);
+  const { getFlags = [] } = definition;
+  if (by === 'id') return commandOn(definition, 'get', value, ...getFlags);
+  return command(definition, 'get', '--name', value, ...getFlags, ...scopeFlags(definition));
 }
 
 export function operationsWords(definition: KindDefinition, id: string): Words {
@@ -38,7 +66,7 @@ export function operationsWords(definition: KindDefinition, id: string): Words {
 }
 
 export function deleteWords(definition: KindDefinition, id: string): Words {
-  return command(definition, 'delete', '--id', id);
+  return commandOn(definition, 'delete', id, ...(definition.deleteFlags ?? []));
 }
 
 function labelText(labels: JsonObject): string {
@@ -49,50 +77,88 @@ function labelText(labels: JsonObject): string {
 }
 
 export function createWords(definition: KindDefinition, desired: JsonObject, extras: CreateExtras): Words {
-  const own = definition.fields.flatMap((field) => flagWords(field.flag, fieldKey(field), desired));
-  const combined = definition.createFlags?.(desired, extras) ?? [];
-  return command(definition, 'create', ...own, ...combined, '--labels', labelText(extras.labels));
+  const { fields, createFlags, createVerb = 'create', labelsFlag = '--labels' } = definition;
+  const given = Object.fromEntries(Object.entries(desired).filter(([, value]) => value !== ''));
+  const own = fields.flatMap((field) => flagWords(field.flag, fieldKey(field), given));
+  const labels = labelText({ ...ownLabels(desired), ...extras.labels });
+  return command(
+    definition,
+    createVerb,
+    ...own,
+    ...(createFlags?.(desired, extras) ?? []),
+    labelsFlag,
+    labels,
+    ...scopeFlags(definition),
+  );
 }
 
-/** The live resource before an update. */
-interface UpdateBase {
-  readonly id: string;
+/** The keys of the fields that no flag of `create` sets. */
+export function setAfterCreate({ fields }: KindDefinition): readonly string[] {
+  return fields.filter(({ change, isSetAfterCreate }) => isSetAfterCreate || change === 'deploy').map(fieldKey);
+}
+
+/** The commands that complete a new resource, whose live fields are `live`. */
+export function completionWords(
+  declaration: Declaration,
+  desired: JsonObject,
+  id: string,
+  live: JsonObject,
+): readonly Words[] {
+  const later = setAfterCreate(kindOf(declaration.action.resourceType));
+  if (later.length === 0) return [];
+  const actual = { ...desired, ...Object.fromEntries(later.map((key) => [key, live[key] ?? ''])) };
+  return changeWords(declaration, desired, { id, actual, labels: {}, rules: null, status: '', restarts: false });
+}
+
+/** The labels that the playbook declares. */
+function ownLabels(desired: JsonObject): Labels {
+  const own = Object.entries(objectOf(desired['labels'])).filter(([key]) => !isReservedLabel(key));
+  return Object.fromEntries(own.map(([key, value]) => [key, String(value)]));
+}
+
+/** The live resource before an update. In `actual`, `labels` has only infra's and the step's. */
+interface UpdateBase extends Pick<Update, 'id' | 'actual' | 'rules' | 'status' | 'restarts'> {
   /** Including those of other tools. */
   readonly labels: JsonObject;
-  /** The live fields; `labels` has only infra's. */
-  readonly actual: JsonObject;
-  /** Null in a plan, which does not know the rules' ids. */
-  readonly rules: readonly LiveRule[] | null;
 }
 
 /** Ownership labels come first, then the fields. `infra-spec` is last, so that it never claims an unfinished change. */
 export function updateWords(declaration: Declaration, desired: ValueObject, base: UpdateBase): readonly Words[] {
   const definition = kindOf(declaration.action.resourceType);
-  const ownership = ownershipLabels(ownerOf(declaration));
+  const { replacesLabels, labelsFlag = '--labels' } = definition;
+  const shown = displayObject(desired);
+  const declared = { ...ownLabels(shown), ...ownershipLabels(ownerOf(declaration)) };
   const spec = specLabel(desired);
   const live = { ...base.labels, ...objectOf(base.actual['labels']) };
-  const addLabels = (added: Labels): readonly Words[] => {
-    if (hasLabels(live, added)) return [];
-    const [verb, sent] = definition.replacesLabels
-      ? ['update', { ...live, ...ownership, ...added }]
-      : ['add-labels', added];
-    return [command(definition, verb, '--id', base.id, '--labels', labelText(sent))];
+  const dropped = droppedKeys(declaration.fields, 'labels').filter((key) => key in live);
+  const relabel = (added: Labels, removed: readonly string[]): readonly Words[] => {
+    const isAdded = hasLabels(live, added);
+    if (replacesLabels) {
+      const whole = labelText({ ...omit(live, dropped), ...declared, ...added });
+      return isAdded && removed.length === 0 ? [] : [commandOn(definition, 'update', base.id, labelsFlag, whole)];
+    }
+    return [
+      ...(isAdded ? [] : [commandOn(definition, 'add-labels', base.id, labelsFlag, labelText(added))]),
+      ...(removed.length === 0 ? [] : [commandOn(definition, 'remove-labels', base.id, labelsFlag, removed.join(','))]),
+    ];
   };
-  const changes = changeWords(definition, displayObject(desired), base);
-  if (changes.length === 0) return addLabels({ ...ownership, ...spec });
-  return [...addLabels(ownership), ...changes, ...addLabels(spec)];
+  const changes = changeWords(declaration, shown, base);
+  if (changes.length === 0) return relabel({ ...declared, ...spec }, dropped);
+  return [...relabel(declared, dropped), ...changes, ...relabel(spec, [])];
 }
 
-function changeWords(definition: KindDefinition, desired: JsonObject, { id, actual, rules }: UpdateBase): Words[] {
-  const { fields, fieldRules, updateVerb } = definition;
-  const canChange = (key: string) => ['mutable', 'growing'].includes(fieldRules[key] ?? '');
+function changeWords(declaration: Declaration, desired: JsonObject, base: UpdateBase): readonly Words[] {
+  const definition = kindOf(declaration.action.resourceType);
+  const { fields, updateCommands } = definition;
+  const canChange = (key: string) => ['mutable', 'growing'].includes(declaration.fields[key] ?? '');
   const changed = Object.fromEntries(
-    Object.entries(desired).filter(([key, wanted]) => canChange(key) && !jsonEquals(wanted, actual[key])),
+    Object.entries(desired).filter(([key, wanted]) => canChange(key) && !jsonEquals(wanted, base.actual[key])),
   );
   const flags = fields.flatMap((field) => flagWords(field.updateFlag ?? field.flag, fieldKey(field), changed));
-  const updates = flags.length === 0 ? [] : [command(definition, 'update', '--id', id, ...flags)];
-  const [verb, ...rest] = updateVerb?.(changed, actual, rules) ?? [];
-  return verb === undefined ? updates : [...updates, command(definition, verb, '--id', id, ...rest)];
+  const update = flags.length === 0 ? [] : [commandOn(definition, 'update', base.id, ...flags)];
+  const changes = (change: Field['change']) =>
+    fields.some((field) => field.change === change && fieldKey(field) in changed);
+  return updateCommands?.({ ...base, desired, changed, changes, update }) ?? update;
 }
 
 function flagWords(flag: Field['flag'], key: string, values: JsonObject): Words {
@@ -108,9 +174,15 @@ export function lookupCommands(declaration: Declaration, interrupted: Interrupte
   const place = `--folder-id ${owner.folderId} --format json`;
   const labels = `${RESOURCE_LABEL}: ${owner.logicalId}${change === 'create' ? `, ${NONCE_LABEL}: ${nonce}` : ''}`;
   // Both ids come from a log, so they are checked before they enter a command.
-  const look =
-    resourceId !== null && isId(resourceId)
+  const look = isChild(definition)
+    ? `yc ${childListWords(definition, declaration, resourceId).join(' ')} ${place}`
+    : resourceId !== null && isId(resourceId)
       ? `yc ${getWords(definition, resourceId).join(' ')} ${place}`
       : `yc ${command(definition, 'list').join(' ')} ${place} (by the labels ${labels})`;
   return operation !== null && OPERATION_ID.test(operation) ? `${look}; yc operation get ${operation}` : look;
+}
+
+function childListWords(definition: ChildKind, { desired }: Declaration, resourceId: string | null): Words {
+  const parent = parseChildId(definition, resourceId)?.parent ?? declaredParent(definition, desired);
+  return parent === null ? [] : definition.child.list({ ...parent, id: isId(parent.id) ? parent.id : '<id>' });
 }

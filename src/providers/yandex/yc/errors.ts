@@ -2,7 +2,7 @@ import { infra } from '../../../core/advice.ts';
 import { type Code, diagnostic } from '../../../core/diagnostics.ts';
 import type { CommandResult } from '../../command-runner.ts';
 import { ReadFailed } from '../../kit/reading.ts';
-import type { Words } from '../kind.ts';
+import type { Words } from '../model.ts';
 
 /** Why a command failed. It never quotes the output, which may hold secrets. */
 export interface YcFailure {

@@ -2,8 +2,11 @@ import { constants } from 'node:fs';
 import { access, realpath, stat } from 'node:fs/promises';
 import { delimiter, dirname, isAbsolute, join, resolve, sep } from 'node:path';
 import { type Code, diagnostic } from '../../../core/diagnostics.ts';
+import { lazily } from '../../../core/values/value.ts';
 import { CommandResult, type CommandRunner } from '../../command-runner.ts';
 import type { OpenedProvider } from '../../lifecycle-provider.ts';
+import { CHILD_KINDS, LISTED_KINDS } from '../actions.ts';
+import { parentsOf } from '../children/identity.ts';
 
 export interface ExecutableRequest {
   /** `--yc` or INFRA_YC; null searches PATH. */
@@ -106,15 +109,55 @@ export function reducedEnvironment(environment: Readonly<Record<string, string |
   return reduced;
 }
 
-/** Starts only commands that read. */
+/** The commands that the kinds declare as their reads, up to the first flag or operand. */
+const declaredReads = lazily(() => {
+  const beforeFlags = (words: readonly string[]) =>
+    words.slice(
+      0,
+      words.findIndex((word) => word.startsWith('-')),
+    );
+  const listed = LISTED_KINDS.flatMap(({ command, details }) => [
+    ...['list', 'get', 'list-operations'].map((verb) => [...command, verb]),
+    ...(details === undefined ? [] : [beforeFlags(details.words(''))]),
+  ]);
+  const children = CHILD_KINDS.flatMap((kind) =>
+    parentsOf(kind).map((parent) => beforeFlags(kind.child.list({ ...parent, id: '' }))),
+  );
+  return [...listed, ...children, ['iam', 'user-account', 'get'], ['operation', 'get']];
+});
+
+function isRead(command: readonly string[]): boolean {
+  if (command.length === 1) return command[0] === '--version';
+  return declaredReads().some((words) => words.every((word, index) => command[index] === word));
+}
+
+const READS_AT_ONCE = 8;
+
+/** A plan asks for the parts of all its resources together, and each read is a process. */
+export function fewReadsAtOnce(runner: CommandRunner): CommandRunner {
+  const waiting: (() => void)[] = [];
+  let running = 0;
+  return {
+    async run(...call) {
+      if (!isRead(call[0])) return await runner.run(...call);
+      if (running < READS_AT_ONCE) running += 1;
+      else await new Promise<void>((resolve) => waiting.push(resolve));
+      try {
+        return await runner.run(...call);
+      } finally {
+        const next = waiting.shift();
+        if (next === undefined) running -= 1;
+        else next();
+      }
+    },
+  };
+}
+
+/** Starts only commands that read. A secret's payload is not among them. */
 export function readOnlyRunner(runner: CommandRunner): CommandRunner {
   return {
     async run(command, timeoutSeconds) {
-      const isRead =
-        command.length === 1
-          ? command[0] === '--version'
-          : ['list', 'get', 'list-operations'].includes(command[2] ?? '');
-      if (isRead) return await runner.run(command, timeoutSeconds);
+      if (isRead(command)) return await runner.run(command, timeoutSeconds);
       return new CommandResult({ end: 'not_started', exitCode: null, stdout: '', stderr: '', elapsedMs: 0 });
     },
   };

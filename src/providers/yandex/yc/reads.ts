@@ -1,14 +1,16 @@
 import * as z from 'zod/mini';
 import { type Code, type Diagnostic, diagnostic } from '../../../core/diagnostics.ts';
 import { byId } from '../../../core/documents/inventory.ts';
-import { once } from '../../../core/values/value.ts';
+import { isJsonObject, once, textAt, type ValueObject } from '../../../core/values/value.ts';
 import type { CommandResult, CommandRunner } from '../../command-runner.ts';
 import { ReadFailed } from '../../kit/reading.ts';
 import type { Tape } from '../../tape.ts';
-import { nameRule } from '../inputs/formats.ts';
-import { type KindDefinition, type Live, type Words, withArticle } from '../kind.ts';
+import type { ChildKind } from '../children/child.ts';
+import { isId, nameRule } from '../inputs/formats.ts';
+import { withArticle } from '../kind.ts';
+import type { Item, KindDefinition, Live, Parent, Words } from '../model.ts';
 import { id, oneDocument, word } from './answers.ts';
-import { getWords, listWords, suffix } from './commands.ts';
+import { CLOUD, getWords, limitFlags, listWords, suffix } from './commands.ts';
 import { type Asked, failureOf, GONE, OTHER_NOT_FOUND, saysGone, YcError } from './errors.ts';
 import { API_LIMIT, listLimit, type YandexSettings } from './settings.ts';
 import { tapedRead, type YcAnswer } from './taped-read.ts';
@@ -23,8 +25,23 @@ export interface Yc {
   readonly tape?: Tape | undefined;
 }
 
-export function runYc({ runner, profile, settings }: Yc, words: Words, timeoutSeconds: number): Promise<CommandResult> {
-  return runner.run([...words, ...suffix(profile, settings.folderId)], timeoutSeconds);
+export function runYc(
+  { runner, profile, settings }: Yc,
+  words: Words,
+  timeoutSeconds: number,
+  secret?: string,
+): Promise<CommandResult> {
+  const command = [...words, ...suffix(profile, settings.folderId)];
+  return secret === undefined ? runner.run(command, timeoutSeconds) : runner.run(command, timeoutSeconds, secret);
+}
+
+/** Fills in the folder's cloud, for the commands that need it. */
+export async function withCloud(yc: Yc, words: Words): Promise<Words> {
+  const at = words.findIndex((word, index) => word === CLOUD && words[index - 1] === '--cloud-id');
+  if (at < 0) return words;
+  const { cloud_id: cloudId } = await readFolder(yc);
+  if (!isId(cloudId)) throw badAnswer(`The folder ${yc.settings.folderId}`, 'the answer names no cloud.');
+  return words.with(at, cloudId);
 }
 
 /** Throws YcError, as every read does. With `asked`, NOT_FOUND always means that very resource. */
@@ -53,7 +70,18 @@ function parseLive({ settings }: Yc, definition: KindDefinition, row: unknown, s
   const live = definition.parse(row);
   if (live === null) throw badAnswer(subject, `the answer is no ${definition.kind} of the known shape.`);
   if (live.folderId === settings.folderId) return live;
+  // A list has only the rows of its scope, and `readOne` checks the scope of a single one.
+  if (definition.scope !== undefined) return { ...live, folderId: settings.folderId };
   throw badAnswer(subject, `the answer is ${withArticle(definition)} of another folder.`, 'SCOPE_MISMATCH');
+}
+
+async function checkScope(yc: Yc, { scope, dependencies }: KindDefinition, live: Live, subject: string): Promise<void> {
+  if (scope === undefined || live.id === yc.settings.folderId) return;
+  if (scope !== 'cloud') {
+    const parent = dependencies.find(({ field }) => field === scope.through);
+    if (parent !== undefined) await readOne(yc, parent.kind, textAt(live.fields, scope.through));
+  } else if (live.outputs['cloud_id'] !== (await readFolder(yc)).cloud_id)
+    throw badAnswer(subject, 'it is in another cloud.', 'SCOPE_MISMATCH');
 }
 
 const folderRow = z.object({ id, cloud_id: z._default(z.string(), ''), status: z._default(word, '') });
@@ -75,10 +103,57 @@ export async function readOne(
   value: string,
   { by = 'id', subject = `The ${definition.noun} ${value}` }: { by?: 'id' | 'name'; subject?: string } = {},
 ): Promise<Live> {
-  const row = await readDocument(yc, getWords(definition, value, by), subject, { kind: definition.kind, by, value });
+  const words = await withCloud(yc, getWords(definition, value, by));
+  const row = await readDocument(yc, words, subject, { kind: definition.kind, by, value }).catch(
+    async (error: unknown) => {
+      // The wording of "not found" is known for the basic kinds only. For the others, their list must agree.
+      if (definition.isBasic || !(error instanceof YcError) || error.failure.detail !== OTHER_NOT_FOUND.detail)
+        throw error;
+      const { found, cutOff } = await readList(yc, definition);
+      throw cutOff === null && !found.some((one) => one[by] === value) ? new YcError(subject, GONE) : error;
+    },
+  );
   const live = parseLive(yc, definition, row, subject);
   if (live[by] !== value) throw badAnswer(subject, 'the answer is about another resource.');
+  await checkScope(yc, definition, live, subject);
   return live;
+}
+
+/** With the fields that only a further list has. */
+export async function readWhole(yc: Yc, definition: KindDefinition, value: string): Promise<Live> {
+  return await withDetails(yc, definition, await readOne(yc, definition, value));
+}
+
+async function withDetails(yc: Yc, { details, noun }: KindDefinition, live: Live): Promise<Live> {
+  if (details === undefined) return live;
+  const subject = `The details of the ${noun} ${live.id}`;
+  const rows = (await readDocument(yc, [...details.words(live.id), '--limit', String(API_LIMIT)], subject)) ?? [];
+  const more = details.read(rows);
+  if (more === null) throw badAnswer(subject, 'the answer is no list of the known shape.');
+  return { ...live, ...more, fields: { ...live.fields, ...more.fields } };
+}
+
+/** All children of a kind in one parent. Whether `yc` wraps the rows in an object is not known. */
+async function readItems(yc: Yc, { child, plural }: ChildKind, parent: Parent): Promise<readonly Item[]> {
+  const subject = `The list of ${plural} of the ${parent.kind.noun} ${parent.id}`;
+  const answer = (await readDocument(yc, [...child.list(parent), ...limitFlags(yc.settings)], subject)) ?? [];
+  const isEmpty = isJsonObject(answer) && Object.keys(answer).length === 0;
+  const rows = isJsonObject(answer) ? (answer[child.listKey] ?? (isEmpty ? [] : null)) : answer;
+  if (!Array.isArray(rows)) throw badAnswer(subject, 'the answer is not a list.');
+  if (rows.length >= listLimit(yc.settings) || (isJsonObject(answer) && answer['next_page_token']))
+    throw badAnswer(subject, `it has more than the ${rows.length} rows that were read.`, 'INCOMPLETE_INVENTORY');
+  return rows.flatMap((row) => {
+    const items = child.items(row, parent);
+    if (items === null) throw badAnswer(subject, 'a row has an unknown shape.');
+    return items;
+  });
+}
+
+/** Null if `yc` does not say, or in a replay. A flag that it lacks then stops the write. */
+async function readVersion({ runner, settings, tape }: Yc): Promise<string | null> {
+  if (tape?.isReplay) return null;
+  const { stdout } = await runner.run(['--version'], settings.commandTimeout);
+  return /Yandex Cloud CLI (\d{1,4}\.\d{1,4}\.\d{1,4})/.exec(stdout)?.[1] ?? null;
 }
 
 /** Catches the error of a read whose resource does not exist. */
@@ -96,7 +171,7 @@ interface Listing {
 
 async function readList(yc: Yc, definition: KindDefinition): Promise<Listing> {
   const subject = `The list of ${definition.plural}`;
-  const rows = (await readDocument(yc, listWords(definition, yc.settings), subject)) ?? [];
+  const rows = (await readDocument(yc, await withCloud(yc, listWords(definition, yc.settings)), subject)) ?? [];
   if (!Array.isArray(rows)) throw badAnswer(subject, 'the answer is not a list.');
   const found = rows.map((row) => parseLive(yc, definition, row, subject)).sort(byId);
   if (new Set(found.map((live) => live.id)).size < found.length) throw badAnswer(subject, 'the list has an id twice.');
@@ -113,7 +188,18 @@ async function readList(yc: Yc, definition: KindDefinition): Promise<Listing> {
 export function openReads(yc: Yc) {
   const ids = once((definition: KindDefinition) => once((value) => readOne(yc, definition, value)));
   const names = once((definition: KindDefinition) => once((value) => readOne(yc, definition, value, { by: 'name' })));
+  const wholes = new Map<string, Promise<Live>>();
+  const items = new Map<string, Promise<readonly Item[]>>();
   return {
+    yc,
+    /** A listed resource with the fields that its list lacks. */
+    whole: (definition: KindDefinition, live: Live) =>
+      remembered(wholes, `${live.kind} ${live.id}`, async () =>
+        withDetails(yc, definition, definition.getFlags === undefined ? live : await ids(definition)(live.id)),
+      ),
+    items: (definition: ChildKind, parent: Parent) =>
+      remembered(items, `${definition.kind} ${parent.id}`, () => readItems(yc, definition, parent)),
+    version: once<ReturnType<typeof readVersion>, void>(() => readVersion(yc)),
     list: once((definition: KindDefinition) => readList(yc, definition)),
     get: (definition: KindDefinition, value: string) => ids(definition)(value),
     getByName: (definition: KindDefinition, value: string) => names(definition)(value),
@@ -121,11 +207,22 @@ export function openReads(yc: Yc) {
   };
 }
 
+function remembered<T>(known: Map<string, T>, key: string, make: () => T): T {
+  const value = known.get(key) ?? make();
+  known.set(key, value);
+  return value;
+}
+
 export type Reads = ReturnType<typeof openReads>;
 
 /** Lists a kind. If the list is cut off, the resource of this name is looked up and added. */
 export async function listWithName(reads: Reads, definition: KindDefinition, name: string): Promise<Listing> {
-  const listed = await reads.list(definition);
+  const plain = await reads.list(definition);
+  // A bucket's row has no labels.
+  const labelled = (live: Live) =>
+    definition.getFlags !== undefined && live.name === name ? reads.get(definition, live.id) : live;
+  const listed =
+    definition.getFlags === undefined ? plain : { ...plain, found: await Promise.all(plain.found.map(labelled)) };
   // A name may come from a log, and must not reach a command unchecked.
   if (listed.cutOff === null || nameRule(name) !== null || listed.found.some((live) => live.name === name))
     return listed;
@@ -137,9 +234,23 @@ export async function listWithName(reads: Reads, definition: KindDefinition, nam
 export async function listAll(reads: Reads, kinds: readonly KindDefinition[]): Promise<readonly Live[]> {
   const all: Live[] = [];
   for (const definition of kinds) {
+    await requireVersion(reads, definition, {});
     const { found, cutOff } = await reads.list(definition);
     if (cutOff !== null) throw new ReadFailed(cutOff);
-    all.push(...found);
+    for (const live of found) all.push(definition.getFlags === undefined ? live : await reads.get(definition, live.id));
   }
   return all;
+}
+
+/** Throws ReadFailed if `yc` is too old for the kind and these values. */
+export async function requireVersion(
+  reads: Reads,
+  { needsVersion, plural }: KindDefinition,
+  desired: ValueObject,
+): Promise<void> {
+  const needed = needsVersion?.(desired) ?? null;
+  const installed = needed === null ? null : await reads.version();
+  if (needed === null || installed === null || installed.localeCompare(needed, 'en', { numeric: true }) >= 0) return;
+  const detail = `yc ${installed} is too old: infra needs ${needed} or later for ${plural}.`;
+  throw new ReadFailed(diagnostic('UNSUPPORTED', detail, { hint: 'yc components update', retryable: false }));
 }

@@ -4,7 +4,7 @@ import { REDACTED } from '../../../core/secrets/redaction.ts';
 import { mapLeaves } from '../../../core/secrets/secret.ts';
 import type { Json } from '../../../core/values/value.ts';
 import type { TapedRead } from '../../tape.ts';
-import type { Words } from '../kind.ts';
+import type { Words } from '../model.ts';
 import type { YcFailure } from './errors.ts';
 
 /** A read's outcome, without the text of stderr. */
@@ -15,8 +15,8 @@ export function tapedRead(words: Words, folderId: string, ask: () => Promise<YcA
     request: { service: 'yc', argv: words, folder_id: folderId },
     words: `yc ${words.join(' ')}`,
     ask,
-    // A machine's metadata has its user data.
-    hide: (body) => mapLeaves(body, (leaf, keys) => (keys.includes('metadata') ? REDACTED : leaf)) as Json,
+    // A machine's metadata has its user data, and people put secrets into variables.
+    hide: (body) => mapLeaves(body, (leaf, keys) => (mayBeSecret(keys) ? REDACTED : leaf)) as Json,
     shape: z.union([
       z.strictObject({ body: z.unknown() }),
       z.strictObject({ failure: z.object({ code: z.enum(Object.keys(CODES)), detail: z.string() }) }),
@@ -24,4 +24,8 @@ export function tapedRead(words: Words, folderId: string, ask: () => Promise<YcA
     ]),
     unanswered: ({ detail, hint }) => ({ failure: { code: 'NOT_RECORDED', detail, hint: hint ?? '' } }),
   };
+}
+
+function mayBeSecret(keys: readonly string[]): boolean {
+  return keys.includes('metadata') || ['environment', 'args'].includes(keys.at(-2) ?? '');
 }

@@ -1,0 +1,87 @@
+import { type JsonObject, objectsAt } from '../../json.ts';
+import { message } from '../cli/output.ts';
+import { allocatePublic, inSubnet } from '../resources/address.ts';
+import type { Call, Command } from '../resources/command.ts';
+import { byId } from '../resources/lookup.ts';
+import { VPC_PREFIX } from '../world/ids.ts';
+import { edit, type Service, serviceCommands } from './define.ts';
+import { choice, each, existing, PROTECTION } from './values.ts';
+
+const TARGET_GROUP: Service = {
+  words: 'load-balancer target-group',
+  noun: 'Target group',
+  idPrefix: VPC_PREFIX,
+  settings: { target: { type: 'repeat', path: 'targets', value: (_, call) => targets(call) } },
+};
+
+function targets(call: Call): readonly JsonObject[] {
+  return each(call, 'target', ['subnet-id', 'address']).map((one) => ({
+    subnet_id: existing('subnet', one.text('subnet-id'), call),
+    address: one.text('address'),
+  }));
+}
+
+const BALANCER: Service = {
+  words: 'load-balancer network-load-balancer',
+  noun: 'Network load balancer',
+  idPrefix: VPC_PREFIX,
+  statuses: ['ACTIVE'],
+  settings: {
+    type: choice('type', ['external', 'internal'], 'create'),
+    listener: { type: 'repeat', path: 'listeners', value: (_, call) => listeners(call) },
+    'target-group': { type: 'repeat', path: 'attached_target_groups', value: (_, call) => attachedGroups(call) },
+    ...PROTECTION,
+  },
+  defaults: { type: 'EXTERNAL', region_id: 'ru-central1' },
+};
+
+function listeners(call: Call): readonly JsonObject[] {
+  return each(call, 'listener', [
+    'name',
+    'port',
+    'target-port',
+    'protocol',
+    'external-ip-version',
+    'internal-subnet-id',
+  ]).map((one) => {
+    const subnetId = one.text('internal-subnet-id');
+    const subnet = subnetId === undefined ? undefined : byId(call, 'subnet', subnetId);
+    return message({
+      name: one.text('name'),
+      address: subnet ? inSubnet(call.world, subnet, undefined) : allocatePublic(call.world, '').address,
+      port: one.text('port'),
+      protocol: (one.text('protocol') ?? 'tcp').toUpperCase(),
+      target_port: one.text('target-port') ?? one.text('port'),
+      subnet_id: subnetId,
+      ip_version: 'IPV4',
+    });
+  });
+}
+
+function attachedGroups(call: Call): readonly JsonObject[] {
+  const checks = ['name', 'tcp-port', 'http-port', 'http-path'].map((key) => `healthcheck-${key}`);
+  return each(call, 'target-group', ['target-group-id', ...checks]).map((one) => {
+    const [name, tcp, http, path] = checks.map((key) => one.text(key));
+    const options = http === undefined ? { tcp_options: { port: tcp } } : { http_options: { port: http, path } };
+    return {
+      target_group_id: existing(TARGET_GROUP, one.text('target-group-id'), call),
+      health_checks: [{ name, interval: '2s', timeout: '1s', ...options }],
+    };
+  });
+}
+
+function targetEdit(verb: 'add' | 'remove'): Command {
+  return edit(TARGET_GROUP, `${verb}-targets`, { target: 'repeat' }, (call, { row }) => {
+    const given = targets(call);
+    const others = objectsAt(row, 'targets').filter(
+      (live) => !given.some((one) => JSON.stringify(one) === JSON.stringify(live)),
+    );
+    row['targets'] = verb === 'add' ? [...others, ...given] : others;
+  });
+}
+
+export const balancerCommands: readonly Command[] = [
+  ...[TARGET_GROUP, BALANCER].flatMap(serviceCommands),
+  targetEdit('add'),
+  targetEdit('remove'),
+];

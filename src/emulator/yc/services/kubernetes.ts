@@ -1,0 +1,118 @@
+import { message } from '../cli/output.ts';
+import type { Call, Command } from '../resources/command.ts';
+import { type Service, serviceCommands } from './define.ts';
+import { checkRole } from './grants.ts';
+import { ACCOUNT } from './iam.ts';
+import { KEY } from './security.ts';
+import { bytes, choice, each, existing, idOf, idsOf } from './values.ts';
+
+const STATUSES = ['RUNNING', 'PROVISIONING', 'RECONCILING'] as const;
+const AGENT_ROLES = ['k8s.clusters.agent', 'editor'];
+
+const CLUSTER: Service = {
+  words: 'managed-kubernetes cluster',
+  noun: 'Cluster',
+  idPrefix: 'cat',
+  statuses: STATUSES,
+  required: ['network-id', 'master-location', 'service-account-id', 'node-service-account-id'],
+  settings: {
+    'network-id': idOf('network', 'network_id', 'create'),
+    'master-location': {
+      type: 'repeat',
+      path: 'master.locations',
+      value: (_, call) => locations(call, 'master-location'),
+      only: 'create',
+    },
+    'public-ip': {
+      type: 'bool',
+      path: 'master.endpoints.external_v4_endpoint',
+      value: () => 'https://203.0.113.250',
+      only: 'create',
+    },
+    version: { type: 'string', path: 'master.version' },
+    'release-channel': choice('release_channel', ['rapid', 'regular', 'stable'], 'create'),
+    'service-account-id': idOf(ACCOUNT, 'service_account_id'),
+    'node-service-account-id': idOf(ACCOUNT, 'node_service_account_id'),
+    'security-group-ids': idsOf('security_group', 'master.security_group_ids'),
+    'kms-key-id': idOf(KEY, 'kms_provider.key_id', 'create'),
+    'cluster-ipv4-range': { type: 'string', path: 'ip_allocation_policy.cluster_ipv4_cidr_block', only: 'create' },
+    'service-ipv4-range': { type: 'string', path: 'ip_allocation_policy.service_ipv4_cidr_block', only: 'create' },
+  },
+  defaults: {
+    release_channel: 'REGULAR',
+    'master.version': '1.32',
+    'master.endpoints.internal_v4_endpoint': 'https://10.0.0.250',
+    ip_allocation_policy: { cluster_ipv4_cidr_block: '10.112.0.0/16', service_ipv4_cidr_block: '10.96.0.0/16' },
+  },
+  // The cluster manages its machines through its account, also while it is deleted.
+  created: ({ world }, { row, folderId }) =>
+    checkRole(world, String(row['service_account_id']), AGENT_ROLES, [folderId]),
+  beforeDelete: (world, { row, folderId }) =>
+    checkRole(world, String(row['service_account_id']), AGENT_ROLES, [folderId]),
+};
+
+function locations(call: Call, flag: string) {
+  return each(call, flag, ['zone', 'subnet-id']).map((one) =>
+    message({
+      zone_id: one.text('zone'),
+      subnet_id: one.text('subnet-id') && existing('subnet', one.text('subnet-id'), call),
+    }),
+  );
+}
+
+function interfaces(call: Call) {
+  return each(call, 'network-interface', ['subnets', 'ipv4-address', 'security-group-ids']).map((one) =>
+    message({
+      subnet_ids: one.texts('subnets').map((id) => existing('subnet', id, call)),
+      primary_v4_address_spec:
+        one.text('ipv4-address') === 'nat' ? { one_to_one_nat_spec: { ip_version: 'IPV4' } } : {},
+      security_group_ids: one.texts('security-group-ids').map((id) => existing('security_group', id, call)),
+    }),
+  );
+}
+
+function autoScale(call: Call) {
+  const [sizes] = each(call, 'auto-scale', ['min', 'max', 'initial']);
+  const size = (key: string) => (sizes?.text(key) === '0' ? undefined : sizes?.text(key));
+  return { auto_scale: message({ min_size: size('min'), max_size: size('max'), initial_size: size('initial') }) };
+}
+
+const NODE_GROUP: Service = {
+  words: 'managed-kubernetes node-group',
+  noun: 'Node group',
+  idPrefix: 'cat',
+  statuses: STATUSES,
+  required: ['cluster-id', 'location'],
+  settings: {
+    'cluster-id': idOf(CLUSTER, 'cluster_id', 'create'),
+    location: { type: 'repeat', path: 'allocation_policy.locations', value: (_, call) => locations(call, 'location') },
+    'network-interface': {
+      type: 'repeat',
+      path: 'node_template.network_interface_specs',
+      value: (_, call) => interfaces(call),
+    },
+    platform: { type: 'string', path: 'node_template.platform_id' },
+    cores: { type: 'int', path: 'node_template.resources_spec.cores' },
+    'core-fraction': { type: 'int', path: 'node_template.resources_spec.core_fraction' },
+    memory: bytes('node_template.resources_spec.memory'),
+    'disk-size': bytes('node_template.boot_disk_spec.disk_size'),
+    'disk-type': { type: 'string', path: 'node_template.boot_disk_spec.disk_type_id' },
+    preemptible: { type: 'bool', path: 'node_template.scheduling_policy.preemptible' },
+    version: { type: 'string', path: 'version_info.current_version' },
+    'fixed-size': {
+      type: 'int',
+      path: 'scale_policy',
+      value: (size) => ({ fixed_scale: size === '0' ? {} : { size } }),
+    },
+    'auto-scale': { type: 'string', path: 'scale_policy', value: (_, call) => autoScale(call) },
+  },
+  defaults: {
+    // It has a cluster instead.
+    folder_id: undefined,
+    'version_info.current_version': '1.32',
+    'node_template.platform_id': 'standard-v3',
+    'node_template.boot_disk_spec': { disk_type_id: 'network-hdd', disk_size: String(96 * 2 ** 30) },
+  },
+};
+
+export const kubernetesCommands: readonly Command[] = [CLUSTER, NODE_GROUP].flatMap(serviceCommands);

@@ -1,0 +1,188 @@
+import { createHash } from 'node:crypto';
+import { type JsonObject, objectsAt } from '../../json.ts';
+import {
+  ClientFailure,
+  FlagFailure,
+  invalid,
+  invalidField,
+  notFound,
+  precondition,
+  RpcFailure,
+} from '../cli/failures.ts';
+import type { FlagTypes } from '../cli/flags.ts';
+import { message } from '../cli/output.ts';
+import type { Call, Command } from '../resources/command.ts';
+import { byId } from '../resources/lookup.ts';
+import { partOf } from '../world/services.ts';
+import type { Row, Stored } from '../world/state.ts';
+import { answer } from './changes.ts';
+import { applySettings, idle, partList, type Service, type Setting, serviceCommands, targetIn } from './define.ts';
+import { bytes, choice, each, idOf, idsOf, PROTECTION } from './values.ts';
+
+const CLUSTER: Service = {
+  words: 'managed-postgresql cluster',
+  noun: 'Cluster',
+  idPrefix: 'c9q',
+  statuses: ['RUNNING', 'CREATING', 'UPDATING'],
+  hasAddLabels: true,
+  hasGrants: true,
+  required: ['network-id', 'host'],
+  settings: {
+    environment: choice('environment', ['production', 'prestable'], 'create'),
+    'network-id': idOf('network', 'network_id', 'create'),
+    host: { type: 'repeat', path: 'health', value: () => 'ALIVE', only: 'create' },
+    'postgresql-version': { type: 'string', path: 'config.version' },
+    'resource-preset': { type: 'string', path: 'config.resources.resource_preset_id' },
+    'disk-size': bytes('config.resources.disk_size'),
+    'disk-type': { type: 'string', path: 'config.resources.disk_type_id' },
+    'backup-retain-period-days': { type: 'int', path: 'config.backup_retain_period_days' },
+    'serverless-access': { type: 'bool', path: 'config.access.serverless' },
+    'security-group-ids': idsOf('security_group', 'security_group_ids'),
+    ...PROTECTION,
+  },
+  defaults: { 'config.resources.disk_type_id': 'network-ssd', 'config.backup_retain_period_days': '7' },
+  created(call, cluster) {
+    if (call.world.knobs.services?.clusterNeedsUser) throw invalidField('user_specs', 'At least one user is required');
+    cluster.parts['hosts'] = each(call, 'host', ['zone-id', 'subnet-id', 'assign-public-ip']).map((host, index) => {
+      const subnet = byId(call, 'subnet', host.text('subnet-id'));
+      if (subnet.zoneId !== host.text('zone-id') || subnet.networkId !== cluster.row['network_id'])
+        throw invalid(`Subnet ${subnet.id} is not in the zone and network of the host`);
+      const name = `rc1-${index}${cluster.id}.mdb.yandexcloud.net`;
+      return { name, zone_id: subnet.zoneId, subnet_id: subnet.id, assign_public_ip: host.bool('assign-public-ip') };
+    });
+  },
+};
+
+const OF_CLUSTER: FlagTypes = { 'cluster-id': 'string', 'cluster-name': 'string' };
+
+/** Users or databases. */
+interface Part {
+  readonly noun: 'user' | 'database';
+  readonly settings: Readonly<Record<string, Setting>>;
+  readonly defaults: JsonObject;
+  readonly check: (cluster: Stored, row: Row) => void;
+  readonly beforeDelete: (cluster: Stored, name: string) => void;
+  readonly view: (cluster: Stored, row: Row) => JsonObject;
+}
+
+const has = (cluster: Stored, part: string, name: unknown) => partOf(cluster, part).some((one) => one['name'] === name);
+const named = (key: string) => (text: string) =>
+  text
+    .split(',')
+    .filter(Boolean)
+    .map((name) => ({ [key]: name }));
+
+function readPassword({ host, world }: Call): string {
+  const [major = 0, minor = 0] = (world.knobs.version ?? '1.40.0').split('.').map(Number);
+  if (major < 1 || (major === 1 && minor < 35)) throw new FlagFailure('unknown flag: --password-from-stdin');
+  const text = host.readStdin?.() ?? '';
+  const password = world.knobs.services?.trimsPassword ? text.replace(/\n$/, '') : text;
+  if (password.length < 8) throw invalidField('password', 'Length must be from 8 to 128');
+  return createHash('sha256').update(password).digest('hex');
+}
+
+const USER: Part = {
+  noun: 'user',
+  settings: {
+    'password-from-stdin': { type: 'bool', path: 'password_sha256', value: (_, call) => readPassword(call) },
+    'generate-password': { type: 'bool', path: 'password_sha256', value: () => 'generated' },
+    'conn-limit': { type: 'int', path: 'conn_limit' },
+    permissions: { type: 'list', path: 'permissions', value: named('database_name') },
+    grants: { type: 'list', path: 'grants' },
+    login: { type: 'bool', path: 'login' },
+  },
+  defaults: { conn_limit: '50', login: true },
+  check(cluster, user) {
+    if (user['password_sha256'] === undefined) throw new ClientFailure('password must be specified');
+    for (const { database_name: name } of objectsAt(user, 'permissions'))
+      if (!has(cluster, 'database', name)) throw notFound(`Database ${name} not found`);
+  },
+  beforeDelete(cluster, name) {
+    if (partOf(cluster, 'database').some(({ owner }) => owner === name))
+      throw precondition(`User ${name} owns a database`);
+  },
+  // An owner has a permission on its databases without asking.
+  view(cluster, { password_sha256: _, ...user }) {
+    const owned = partOf(cluster, 'database').filter(({ owner }) => owner === user['name']);
+    const names = new Set([
+      ...objectsAt(user, 'permissions').map((one) => one['database_name']),
+      ...owned.map(({ name }) => name),
+    ]);
+    return {
+      ...message({ ...user, permissions: [...names].map((name) => ({ database_name: name })) }),
+      login: user['login'],
+    };
+  },
+};
+
+const DATABASE: Part = {
+  noun: 'database',
+  settings: {
+    owner: { type: 'string', path: 'owner' },
+    extensions: { type: 'list', path: 'extensions', value: named('name') },
+    'lc-collate': { type: 'string', path: 'lc_collate', only: 'create' },
+    'lc-type': { type: 'string', path: 'lc_ctype', only: 'create' },
+    'template-db': { type: 'string', path: 'template_db', only: 'create' },
+  },
+  defaults: { lc_collate: 'C', lc_ctype: 'C' },
+  check(cluster, { owner }) {
+    if (!has(cluster, 'user', owner)) throw notFound(`User ${owner} not found`);
+  },
+  beforeDelete(cluster, name) {
+    for (const user of partOf(cluster, 'user'))
+      user['permissions'] = objectsAt(user, 'permissions').filter((one) => one['database_name'] !== name);
+  },
+  view: (_cluster, database) => message(database),
+};
+
+function partCommands(part: Part): readonly Command[] {
+  const group = `managed-postgresql ${part.noun}`;
+  const change = (verb: 'create' | 'update' | 'delete'): Command => {
+    const settings = Object.entries(part.settings).filter(([, { only = verb }]) => verb !== 'delete' && only === verb);
+    const apply = (call: Call) => {
+      const cluster = idle(call.world, targetIn(CLUSTER, call, 'cluster-'));
+      const [name = ''] = call.operands;
+      const others = partOf(cluster, part.noun).filter((one) => one['name'] !== name);
+      const live = partOf(cluster, part.noun).find((one) => one['name'] === name);
+      if (verb === 'create' && live !== undefined)
+        throw new RpcFailure('AlreadyExists', `${part.noun} ${name} already exists`);
+      if (verb !== 'create' && live === undefined) throw notFound(`${part.noun} ${name} not found`);
+      const row: Row = live ?? { name, cluster_id: cluster.id, ...part.defaults };
+      applySettings(call, row, settings);
+      if (verb === 'delete') part.beforeDelete(cluster, name);
+      else part.check(cluster, row);
+      cluster.parts[part.noun] = verb === 'delete' ? others : [...others, row];
+      return { stored: cluster, response: verb === 'delete' ? undefined : part.view(cluster, row) };
+    };
+    return {
+      words: `${group} ${verb}`,
+      flags: { ...OF_CLUSTER, ...Object.fromEntries(settings.map(([flag, { type }]) => [flag, type])), async: 'bool' },
+      isChange: true,
+      takesName: true,
+      run: (call) => answer(call, `${group} ${verb}`, () => apply(call)),
+    };
+  };
+  const list = (call: Call) => {
+    const cluster = targetIn(CLUSTER, call, 'cluster-');
+    return partList(
+      call,
+      `${part.noun}s`,
+      partOf(cluster, part.noun).map((row) => part.view(cluster, row)),
+    );
+  };
+  return [
+    { words: `${group} list`, flags: { ...OF_CLUSTER, limit: 'int' }, columns: ['name'], run: list },
+    ...(['create', 'update', 'delete'] as const).map(change),
+  ];
+}
+
+export const postgresqlCommands: readonly Command[] = [
+  ...serviceCommands(CLUSTER),
+  ...[USER, DATABASE].flatMap(partCommands),
+  {
+    words: 'managed-postgresql hosts list',
+    flags: { ...OF_CLUSTER, limit: 'int' },
+    columns: ['name', 'zone_id'],
+    run: (call) => ({ output: partOf(targetIn(CLUSTER, call, 'cluster-'), 'hosts').map(message) }),
+  },
+];

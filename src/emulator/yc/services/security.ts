@@ -1,0 +1,116 @@
+// KMS, Lockbox and Certificate Manager.
+import { isList, isObject, type JsonObject, objectsAt } from '../../json.ts';
+import { ClientFailure, notFound, precondition } from '../cli/failures.ts';
+import { type Call, type Command, TARGET } from '../resources/command.ts';
+import { newId } from '../world/ids.ts';
+import { partOf } from '../world/services.ts';
+import type { Row, Stored } from '../world/state.ts';
+import { timeAfter } from './changes.ts';
+import { edit, partList, type Service, serviceCommands, targetIn } from './define.ts';
+import { choice, duration, idOf, NEGATABLE_PROTECTION } from './values.ts';
+
+export const KEY: Service = {
+  words: 'kms symmetric-key',
+  noun: 'Symmetric key',
+  idPrefix: 'abj',
+  statuses: ['ACTIVE'],
+  hasGrants: true,
+  allowsSameNames: true,
+  settings: {
+    'default-algorithm': choice('default_algorithm', ['aes-128', 'aes-192', 'aes-256', 'aes-256-hsm']),
+    'rotation-period': duration('rotation_period'),
+    ...NEGATABLE_PROTECTION,
+  },
+  defaults: { default_algorithm: 'AES_128' },
+};
+
+export const SECRET: Service = {
+  words: 'lockbox secret',
+  noun: 'Secret',
+  idPrefix: 'e6q',
+  statuses: ['ACTIVE'],
+  hasGrants: true,
+  allowsSameNames: true,
+  settings: { 'kms-key-id': idOf(KEY, 'kms_key_id', 'create'), ...NEGATABLE_PROTECTION },
+};
+
+const CERTIFICATE: Service = {
+  words: 'certificate-manager certificate',
+  noun: 'Certificate',
+  idPrefix: 'fpq',
+  createVerb: 'request',
+  statuses: ['VALIDATING'],
+  required: ['domains'],
+  settings: {
+    domains: { type: 'list', path: 'domains', only: 'create' },
+    challenge: { type: 'string', path: 'type', value: () => 'MANAGED', only: 'create' },
+    ...NEGATABLE_PROTECTION,
+  },
+};
+
+/** An active version; by default the current one. */
+export function versionOf(secret: Stored, id: string | undefined): Row {
+  const versions = partOf(secret, 'versions');
+  const found = id === undefined ? versions.at(-1) : versions.find((one) => one['id'] === id);
+  if (found === undefined) throw notFound(`Version ${id} not found`);
+  if (found['status'] !== 'ACTIVE') throw precondition(`Version ${id} is not active`);
+  return found;
+}
+
+function payloadOf({ flags, host }: Call): readonly JsonObject[] {
+  const text = flags.text('payload') ?? '';
+  try {
+    const entries: unknown = JSON.parse(text === '-' ? (host.readStdin?.() ?? '') : text);
+    if (isList(entries) && entries.every(isObject)) return entries;
+  } catch {
+    // Refused below.
+  }
+  throw new ClientFailure('payload must be a JSON array of entries');
+}
+
+/** The entries that the payload leaves out stay. */
+function addVersion(call: Call, secret: Stored): JsonObject {
+  const versions = partOf(secret, 'versions');
+  const given = payloadOf(call);
+  const kept = objectsAt(versions.at(-1) ?? {}, 'entries').filter(
+    ({ key }) => !given.some((entry) => entry['key'] === key),
+  );
+  const version = {
+    id: newId('e6q'),
+    secret_id: secret.id,
+    created_at: timeAfter(versions),
+    description: call.flags.text('description'),
+    status: 'ACTIVE',
+    entries: [...kept, ...given],
+  };
+  versions.push(version);
+  return withoutPayload(version);
+}
+
+function withoutPayload({ entries, ...version }: Row): JsonObject {
+  return { ...version, payload_entry_keys: objectsAt({ entries }, 'entries').map(({ key = '' }) => key) };
+}
+
+export const securityCommands: readonly Command[] = [
+  ...[KEY, SECRET, CERTIFICATE].flatMap(serviceCommands),
+  edit(SECRET, 'add-version', { description: 'string', payload: 'string' }, addVersion),
+  edit(SECRET, 'schedule-version-destruction', { 'version-id': 'string' }, ({ flags }, secret) =>
+    withoutPayload(
+      Object.assign(versionOf(secret, flags.text('version-id') ?? ''), { status: 'SCHEDULED_FOR_DESTRUCTION' }),
+    ),
+  ),
+  {
+    words: 'lockbox secret list-versions',
+    flags: { ...TARGET, limit: 'int' },
+    columns: ['id', 'status'],
+    run: (call) => partList(call, 'versions', partOf(targetIn(SECRET, call), 'versions').map(withoutPayload).reverse()),
+  },
+  {
+    words: 'lockbox payload get',
+    flags: { ...TARGET, 'version-id': 'string' },
+    run(call) {
+      const { id, entries } = versionOf(targetIn(SECRET, call), call.flags.text('version-id'));
+      return { output: { version_id: id, entries } };
+    },
+  },
+];

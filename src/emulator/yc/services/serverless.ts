@@ -1,0 +1,180 @@
+import { type JsonObject, objectsAt } from '../../json.ts';
+import { invalid } from '../cli/failures.ts';
+import { message } from '../cli/output.ts';
+import type { Call, Command } from '../resources/command.ts';
+import { newId } from '../world/ids.ts';
+import { partOf } from '../world/services.ts';
+import type { Row, Stored } from '../world/state.ts';
+import { answer, isBusy, timeAfter } from './changes.ts';
+import {
+  applySettings,
+  idle,
+  limited,
+  type Service,
+  type Setting,
+  serviceCommands,
+  stored,
+  targetIn,
+} from './define.ts';
+import { checkRole } from './grants.ts';
+import { ACCOUNT } from './iam.ts';
+import { SECRET, versionOf } from './security.ts';
+import { bytes, duration, each, idOf } from './values.ts';
+
+const CONTAINER: Service = {
+  words: 'serverless container',
+  noun: 'Container',
+  idPrefix: 'bba',
+  statuses: ['ACTIVE'],
+  hasAddLabels: true,
+  hasGrants: true,
+  created(_call, { id, row }) {
+    row['url'] = `https://${id}.containers.yandexcloud.net/`;
+  },
+};
+
+const FUNCTION: Service = {
+  words: 'serverless function',
+  noun: 'Function',
+  idPrefix: 'd4e',
+  statuses: ['ACTIVE'],
+  hasGrants: true,
+  created(_call, { id, row }) {
+    row['http_invoke_url'] = `https://functions.yandexcloud.net/${id}`;
+  },
+};
+
+const SHARED: Readonly<Record<string, Setting>> = {
+  description: { type: 'string', path: 'description' },
+  memory: bytes('resources.memory'),
+  'execution-timeout': duration('execution_timeout'),
+  concurrency: { type: 'int', path: 'concurrency' },
+  'service-account-id': idOf(ACCOUNT, 'service_account_id'),
+  'network-id': idOf('network', 'connectivity.network_id'),
+  secret: { type: 'repeat', path: 'secrets', value: (_, call) => secretsOf(call) },
+};
+
+/** The deployment's account must be able to read each secret already. */
+function secretsOf(call: Call): readonly JsonObject[] {
+  return each(call, 'secret', ['id', 'version-id', 'key', 'environment-variable']).map((given) => {
+    const secret = stored(SECRET, call.world, given.text('id') ?? '');
+    const [version, key] = [versionOf(secret, given.text('version-id')), given.text('key')];
+    if (!objectsAt(version, 'entries').some((entry) => entry['key'] === key))
+      throw invalid(`The version has no key ${key}`);
+    checkRole(
+      call.world,
+      call.flags.text('service-account-id') ?? '',
+      ['lockbox.payloadViewer'],
+      [secret.id, secret.folderId],
+    );
+    return { id: secret.id, version_id: version['id'], key, environment_variable: given.text('environment-variable') };
+  });
+}
+
+interface Deployments {
+  readonly service: Service;
+  readonly words: string;
+  readonly verb: string;
+  /** The start of the flags that name the parent. */
+  readonly parent: string;
+  readonly required: readonly string[];
+  readonly settings: Readonly<Record<string, Setting>>;
+}
+
+const unshown: Setting = { type: 'string', path: 'package', value: () => undefined };
+
+const REVISIONS: Deployments = {
+  service: CONTAINER,
+  words: 'serverless container revision',
+  verb: 'deploy',
+  parent: 'container-',
+  required: ['image'],
+  settings: {
+    ...SHARED,
+    image: { type: 'string', path: 'image.image_url' },
+    environment: { type: 'map', path: 'image.environment' },
+    command: { type: 'list', path: 'image.command.command' },
+    args: { type: 'list', path: 'image.args.args' },
+    cores: { type: 'int', path: 'resources.cores' },
+    'core-fraction': { type: 'int', path: 'resources.core_fraction' },
+    'min-instances': {
+      type: 'int',
+      path: 'provision_policy.min_instances',
+      value: (text) => (text === '0' ? undefined : text),
+    },
+  },
+};
+
+const VERSIONS: Deployments = {
+  service: FUNCTION,
+  words: 'serverless function version',
+  verb: 'create',
+  parent: 'function-',
+  required: ['runtime', 'entrypoint', 'package-bucket-name', 'package-object-name'],
+  settings: {
+    ...SHARED,
+    runtime: { type: 'string', path: 'runtime' },
+    entrypoint: { type: 'string', path: 'entrypoint' },
+    environment: { type: 'map', path: 'environment' },
+    'package-bucket-name': unshown,
+    'package-object-name': unshown,
+    'package-sha256': unshown,
+  },
+};
+
+function deploy({ service, parent, settings }: Deployments, call: Call) {
+  const owner = idle(call.world, targetIn(service, call, parent));
+  const earlier = partOf(owner, 'deployments');
+  const row: Row = {
+    ...(call.world.knobs.services?.deployInherits ? earlier.at(-1) : {}),
+    id: newId(service.idPrefix),
+    created_at: timeAfter(earlier),
+    status: 'ACTIVE',
+    resources: { memory: String(128 * 2 ** 20) },
+    execution_timeout: '3s',
+    tags: service === FUNCTION ? ['$latest'] : undefined,
+  };
+  applySettings(call, row, Object.entries(settings));
+  owner.parts['deployments'] = [...earlier.map((old) => ({ ...old, status: 'OBSOLETE', tags: undefined })), row];
+  return { stored: owner, response: message(row) };
+}
+
+/** Newest first. While a deployment runs, its predecessor still serves. */
+function listed({ words, verb }: Deployments, call: Call, owner: Stored): readonly JsonObject[] {
+  const { world } = call;
+  const isRunning =
+    isBusy(world, owner) && world.state.operations[owner.operation ?? '']?.description === `${words} ${verb}`;
+  const rows = partOf(owner, 'deployments').toReversed();
+  return limited(call, rows).map((row, index) =>
+    message(isRunning && index < 2 ? { ...row, status: ['CREATING', 'ACTIVE'][index] } : row),
+  );
+}
+
+function deploymentCommands(deployments: Deployments): readonly Command[] {
+  const { service, words, verb, parent, required, settings } = deployments;
+  const ofParent = { [`${parent}id`]: 'string', [`${parent}name`]: 'string' } as const;
+  return [
+    {
+      words: `${words} list`,
+      flags: { ...ofParent, limit: 'int' },
+      columns: ['id', 'status'],
+      run: (call) => ({ output: listed(deployments, call, targetIn(service, call, parent)) }),
+    },
+    {
+      words: `${words} ${verb}`,
+      flags: {
+        ...ofParent,
+        ...Object.fromEntries(Object.entries(settings).map(([flag, { type }]) => [flag, type])),
+        async: 'bool',
+      },
+      required,
+      isChange: true,
+      run: (call) => answer(call, `${words} ${verb}`, () => deploy(deployments, call)),
+    },
+  ];
+}
+
+export const serverlessCommands: readonly Command[] = [
+  ...[CONTAINER, FUNCTION].flatMap(serviceCommands),
+  ...[REVISIONS, VERSIONS].flatMap(deploymentCommands),
+];

@@ -1,0 +1,152 @@
+// Object Storage and Cloud Registry.
+import { objectsAt, ownEntry } from '../../json.ts';
+import { denied, invalidField, notFound, precondition, RpcFailure } from '../cli/failures.ts';
+import { type FlagTypes, parseProperties } from '../cli/flags.ts';
+import { message } from '../cli/output.ts';
+import { type Call, type Command, folderOf } from '../resources/command.ts';
+import { partOf, storedOf } from '../world/services.ts';
+import type { Stored } from '../world/state.ts';
+import { answer } from './changes.ts';
+import { applySettings, limited, type Service, type Setting, serviceCommands } from './define.ts';
+import { KEY } from './security.ts';
+import { choice, existing } from './values.ts';
+
+const BUCKET = 'storage bucket';
+
+const SETTINGS: Readonly<Record<string, Setting>> = {
+  'default-storage-class': { type: 'string', path: 'default_storage_class' },
+  'max-size': { type: 'int', path: 'max_size' },
+  'public-read': { type: 'bool', path: 'anonymous_access_flags.read' },
+  'public-list': { type: 'bool', path: 'anonymous_access_flags.list' },
+  versioning: {
+    ...choice(
+      'versioning',
+      ['disabled', 'enabled', 'suspended'].map((state) => `versioning-${state}`),
+    ),
+    only: 'update',
+  },
+  encryption: { type: 'string', path: 'encryption', value: encryption, only: 'update' },
+  'remove-encryption': { type: 'bool', path: 'encryption', value: () => undefined, only: 'update' },
+};
+
+function encryption(text: string, call: Call) {
+  const keyId = existing(KEY, parseProperties('encryption', text, ['key-id']).text('key-id'), call);
+  return { rules: [{ kms_master_key_id: keyId, sse_algorithm: 'aws:kms' }] };
+}
+
+const nameOf = ({ flags, operands }: Call) => flags.text('name') ?? operands[0] ?? '';
+
+/** A bucket's name is unique in all of Yandex Cloud. */
+function bucketOf(call: Call): Stored {
+  const found = ownEntry(call.world.state.services[BUCKET] ?? {}, nameOf(call));
+  if (found === undefined)
+    throw call.world.knobs.services?.missing === 'denied' ? denied() : notFound('The specified bucket does not exist');
+  if (call.world.state.folders[found.folderId]?.forbidden) throw denied();
+  return found;
+}
+
+function newBucket(call: Call): Stored {
+  const { state } = call.world;
+  const [name, folderId] = [nameOf(call), call.world.writableFolder(folderOf(call)).id];
+  if (!/^[a-z0-9][-.a-z0-9]{1,61}[a-z0-9]$/.test(name)) throw invalidField('name', 'The specified bucket is not valid');
+  if (ownEntry(state.services[BUCKET] ?? {}, name)) throw new RpcFailure('AlreadyExists', 'Bucket already exists');
+  const row = {
+    name,
+    folder_id: folderId,
+    created_at: call.world.now(),
+    default_storage_class: 'STANDARD',
+    versioning: 'VERSIONING_DISABLED',
+  };
+  const bucket: Stored = { id: name, folderId, row, parts: {} };
+  state.services[BUCKET] = { ...state.services[BUCKET], [name]: bucket };
+  return bucket;
+}
+
+function basicView({ row: { tags: _tags, encryption: _encryption, ...row } }: Stored) {
+  return message(row);
+}
+
+function bucketChange(verb: 'create' | 'update'): Command {
+  const settings = Object.entries(SETTINGS).filter(([, { only = verb }]) => only === verb);
+  const flags: FlagTypes = Object.fromEntries(settings.map(([flag, { type }]) => [flag, type]));
+  const apply = (call: Call) => {
+    const bucket = verb === 'create' ? newBucket(call) : bucketOf(call);
+    applySettings(call, bucket.row, settings);
+    const tags = call.flags.map('tags');
+    const kept = call.world.knobs.services?.mergesLabels
+      ? objectsAt(bucket.row, 'tags').filter(({ key }) => !(String(key) in (tags ?? {})))
+      : [];
+    if (tags !== undefined)
+      bucket.row['tags'] = [...kept, ...Object.entries(tags).map(([key, value]) => ({ key, value }))];
+    return { response: basicView(bucket) };
+  };
+  const words = `${BUCKET} ${verb}`;
+  return {
+    words,
+    flags: { name: 'string', tags: 'map', ...flags, async: 'bool' },
+    isChange: true,
+    run: (call) => answer(call, words, () => apply(call)),
+  };
+}
+
+function checkEmpty(stored: Stored): void {
+  if (partOf(stored, 'objects').length > 0) throw precondition(`${stored.id} is not empty`);
+}
+
+function spelled(path: string, choices: readonly string[]): Setting {
+  const value = (text: string, { world }: Call) => {
+    const known = world.knobs.services?.upperCaseRegistry ? choices.map((one) => one.toUpperCase()) : choices;
+    if (!known.includes(text)) throw invalidField(path, `unknown value ${text}`);
+    return text.toUpperCase();
+  };
+  return { type: 'string', path, value, only: 'create' };
+}
+
+const REGISTRY: Service = {
+  words: 'cloud-registry v0 registry',
+  noun: 'Registry',
+  idPrefix: 'cn1',
+  statuses: ['ACTIVE'],
+  hasGrants: true,
+  allowsSameNames: true,
+  required: ['registry-kind', 'registry-type'],
+  lacks: { update: ['description'] },
+  settings: {
+    'registry-kind': spelled('kind', ['docker', 'maven', 'npm', 'debian', 'nuget', 'pypi', 'binary', 'go']),
+    'registry-type': spelled('type', ['local', 'remote', 'virtual']),
+    'new-description': { type: 'string', path: 'description', only: 'update' },
+  },
+  beforeDelete: (_world, registry) => checkEmpty(registry),
+};
+
+export const storageCommands: readonly Command[] = [
+  ...serviceCommands(REGISTRY),
+  bucketChange('create'),
+  bucketChange('update'),
+  {
+    words: `${BUCKET} list`,
+    flags: { limit: 'int' },
+    columns: ['name'],
+    run(call) {
+      call.world.checkReadable(folderOf(call));
+      const buckets = storedOf(call.world.state, BUCKET).filter(({ folderId }) => folderId === folderOf(call));
+      return { output: limited(call, buckets).map(basicView) };
+    },
+  },
+  {
+    words: `${BUCKET} get`,
+    flags: { name: 'string', full: 'bool' },
+    run: (call) => ({ output: call.flags.bool('full') ? message(bucketOf(call).row) : basicView(bucketOf(call)) }),
+  },
+  {
+    words: `${BUCKET} delete`,
+    flags: { name: 'string', async: 'bool' },
+    isChange: true,
+    run: (call) =>
+      answer(call, `${BUCKET} delete`, () => {
+        checkEmpty(bucketOf(call));
+        delete call.world.state.services[BUCKET]?.[nameOf(call)];
+        return {};
+      }),
+  },
+];

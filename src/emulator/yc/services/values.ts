@@ -1,0 +1,56 @@
+// The values of flags, in the form that answers have.
+import { ClientFailure, invalidField } from '../cli/failures.ts';
+import { type Flags, parseProperties } from '../cli/flags.ts';
+import type { Call } from '../resources/command.ts';
+import { parseBytes } from '../resources/disk.ts';
+import { byId } from '../resources/lookup.ts';
+import type { KindName } from '../world/state.ts';
+import { type Service, type Setting, stored } from './define.ts';
+
+export const PROTECTION: Readonly<Record<string, Setting>> = {
+  'deletion-protection': { type: 'bool', path: 'deletion_protection' },
+};
+
+export const NEGATABLE_PROTECTION: Readonly<Record<string, Setting>> = {
+  ...PROTECTION,
+  'no-deletion-protection': { type: 'bool', path: 'deletion_protection', value: () => false, only: 'update' },
+};
+
+export function existing(kind: KindName | Service, id: string | undefined, call: Call): string {
+  return typeof kind === 'string' ? byId(call, kind, id).id : stored(kind, call.world, id ?? '').id;
+}
+
+export function idOf(kind: KindName | Service, path: string, only?: 'create'): Setting {
+  return { type: 'string', path, value: (id, call) => existing(kind, id, call), ...(only && { only }) };
+}
+
+export function idsOf(kind: KindName, path: string): Setting {
+  return { type: 'list', path, value: (text, call) => text.split(',').map((id) => existing(kind, id, call)) };
+}
+
+export function bytes(path: string): Setting {
+  return { type: 'string', path, value: (text) => String(parseBytes(text)) };
+}
+
+export function duration(path: string): Setting {
+  const seconds = (text: string) => {
+    const [, amount, unit] = /^(\d+)([smh])$/.exec(text) ?? [];
+    if (amount === undefined) throw new ClientFailure(`invalid duration "${text}"`);
+    return `${Number(amount) * (unit === 'h' ? 3600 : unit === 'm' ? 60 : 1)}s`;
+  };
+  return { type: 'string', path, value: seconds };
+}
+
+/** An enum, which flags spell in lower case with hyphens. */
+export function choice(path: string, choices: readonly string[], only?: 'create'): Setting {
+  const value = (text: string) => {
+    if (!choices.includes(text)) throw invalidField(path, `unknown value ${text}`);
+    return text.toUpperCase().replaceAll('-', '_');
+  };
+  return { type: 'string', path, value, ...(only && { only }) };
+}
+
+/** The properties of each use of a repeated flag. */
+export function each({ flags }: Call, flag: string, known: readonly string[]): readonly Flags[] {
+  return flags.texts(flag).map((text) => parseProperties(flag, text, known));
+}

@@ -1,0 +1,87 @@
+apiVersion: infra/v1
+metadata:
+  name: yandex-container
+  description: >-
+    A serverless container in Yandex Cloud with a service account of its own. By default only callers with a role may
+    invoke it. The caller's `defaults` give `settings`, `identity` and `auth`.
+inputs:
+  name: { type: string, description: The name of the container and of its service account. }
+  image: { type: string, description: The image. A new value deploys a revision. }
+  registry_id:
+    type: string
+    default: null
+    description: The Cloud Registry that has the image. The account may pull from it.
+  memory_mib: { type: integer, minimum: 128, default: 512, description: A multiple of 128. }
+  timeout_seconds: { type: integer, minimum: 1, default: 30, description: The longest request. }
+  concurrency: { type: integer, minimum: 1, default: 8, description: Requests for each instance at one time. }
+  min_instances: { type: integer, minimum: 0, default: 0, description: Instances that are kept warm and billed. }
+  env: { type: object, default: {}, description: "Variables that are no secrets: `{ LOG_LEVEL: info }`." }
+  network_id:
+    type: string
+    default: null
+    description: A network to reach, which needs a subnet in every zone. A private database needs it.
+  database:
+    type: object
+    default: null
+    description: >-
+      The output `connection` of infra/yandex-postgres. Sets `DB_HOST`, `DB_PORT`, `DB_NAME`, `DB_USER` and
+      `DB_PASSWORD`.
+    properties:
+      host: { type: string, description: The host name. }
+      name: { type: string, description: The database. }
+      user: { type: string, description: The user. }
+      lockbox_id: { type: string, description: The Lockbox secret with the entry `password`. }
+      version_id: { type: string, description: Its version. A new one deploys a revision. }
+  public: { type: boolean, default: false, description: Anybody may invoke the container. }
+workload:
+  connection:
+    DB_HOST: "{{ workload.database.host }}"
+    DB_PORT: "6432"
+    DB_NAME: "{{ workload.database.name }}"
+    DB_USER: "{{ workload.database.user }}"
+# An optional step loops once or never. With `when`, it would still declare its resource, and --prune would keep that.
+workflow:
+  - step: account
+    action: yandex.iam.service_account.ensure
+    input: { name: "{{ workload.name }}" }
+  - step: reader
+    loop: { in: "{{ [] if workload.database is none else ['password'] }}", iterator: once }
+    action: yandex.iam.grant.ensure
+    input:
+      role: lockbox.payloadViewer
+      service_account_dependency: account
+      lockbox_id: "{{ workload.database.lockbox_id }}"
+  - step: puller
+    loop: { in: "{{ [] if workload.registry_id is none else ['registry'] }}", iterator: once }
+    action: yandex.iam.grant.ensure
+    input:
+      role: cloud-registry.artifacts.puller
+      service_account_dependency: account
+      registry_id: "{{ workload.registry_id }}"
+  - step: container
+    action: yandex.serverless.container.ensure
+    input:
+      name: "{{ workload.name }}"
+      image: "{{ workload.image }}"
+      memory_mib: "{{ workload.memory_mib }}"
+      execution_timeout_seconds: "{{ workload.timeout_seconds }}"
+      concurrency: "{{ workload.concurrency }}"
+      min_instances: "{{ workload.min_instances }}"
+      service_account_dependency: account
+      network_id: "{{ omit if workload.network_id is none else workload.network_id }}"
+      environment: "{{ workload.env if workload.database is none else workload.env | combine(workload.connection) }}"
+      lockbox_variables:
+        - $when: "{{ workload.database is not none }}"
+          $value:
+            environment_variable: DB_PASSWORD
+            id: "{{ workload.database.lockbox_id }}"
+            version_id: "{{ workload.database.version_id }}"
+            key: password
+  - step: invokers
+    loop: { in: "{{ ['public'] if workload.public else [] }}", iterator: once }
+    action: yandex.iam.grant.ensure
+    input: { role: serverless-containers.containerInvoker, subject: "system:allUsers", container_dependency: container }
+outputs:
+  id: "{{ steps.container.resource.id }}"
+  url: "{{ steps.container.resource.url }}"
+  service_account_id: "{{ steps.account.resource.id }}"

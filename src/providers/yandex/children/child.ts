@@ -1,0 +1,28 @@
+// A child is a resource without labels inside another one: a grant, a record set, a database, a secret's version.
+import { completeKind } from '../kind.ts';
+import type { ChildTraits, Item, KindDefinition, KindTraits, Parent, SecretCommand, Words } from '../model.ts';
+
+export type ChildKind = KindDefinition & { readonly child: ChildTraits };
+
+export function isChild(definition: KindDefinition): definition is ChildKind {
+  return definition.child !== undefined;
+}
+
+type ChildSpec<Row> = Omit<ChildTraits, 'items'> & {
+  readonly row: { safeParse(value: unknown): { data?: Row | undefined } };
+  readonly item: (row: Row, parent: Parent) => Item | null;
+};
+
+export function defineChild<Row>(traits: KindTraits, { row, item, ...rest }: ChildSpec<Row>): KindDefinition {
+  const items: ChildTraits['items'] = (value, parent) => {
+    const { data } = row.safeParse(value);
+    return data === undefined ? null : [item(data, parent) ?? []].flat();
+  };
+  const definition = completeKind(traits, traits.fields);
+  const derived = Object.fromEntries((rest.derived ?? []).map((key) => [key, 'mutable'] as const));
+  return { ...definition, fieldRules: { ...definition.fieldRules, ...derived }, child: { ...rest, items } };
+}
+
+export function wordsOf(command: Words | SecretCommand): Words {
+  return 'words' in command ? command.words : command;
+}

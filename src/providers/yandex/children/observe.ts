@@ -1,0 +1,175 @@
+import { diffFields } from '../../../core/changes/diff.ts';
+import { type Diagnostic, diagnostic, failure } from '../../../core/diagnostics.ts';
+import { compareText } from '../../../core/graph.ts';
+import { SOURCES } from '../../../core/secrets/secret-sources.ts';
+import type { Observation, PresentObservation } from '../../../core/steps/resource.ts';
+import { displayObject, isKnown, type JsonObject, mapAt, objectOf, textAt } from '../../../core/values/value.ts';
+import type { OperationFinding, Target } from '../../lifecycle-provider.ts';
+import { CHILD_KINDS } from '../actions.ts';
+import { isId } from '../inputs/formats.ts';
+import { fieldKey } from '../kind.ts';
+import type { Item, KindDefinition, Live, Parent } from '../model.ts';
+import { RESOURCE_LABEL } from '../ownership.ts';
+import { nullIfGone, type Reads } from '../yc/reads.ts';
+import { type ChildKind, isChild } from './child.ts';
+import { childId, declaredKey, declaredParent, markerOf, parentsOf, parseChildId, shortDigest } from './identity.ts';
+
+export type ChildTarget = Pick<
+  Target,
+  'declaration' | 'desired' | 'resourceId' | 'recorded' | 'interrupted' | 'operationState'
+>;
+
+export interface Child {
+  readonly parent: Parent;
+  readonly item: Item;
+  /** The earlier items that the server issued to the step, newest first. */
+  readonly older: readonly Item[];
+}
+
+/** By the id in the log, else in the declared parent. Null if it is absent. */
+export async function findChild(definition: ChildKind, target: ChildTarget, reads: Reads): Promise<Child | null> {
+  const logged = parseChildId(definition, target.resourceId);
+  const former = logged && (await readParent(logged.parent, reads));
+  if (logged !== null && former !== null && !isBeingReplaced(former, logged.parent, target)) {
+    const found = await inParent(definition, target, reads, logged);
+    if (found !== null) return found;
+  }
+  const [parent, key] = [declaredParent(definition, target.desired), declaredKey(definition, target.desired)];
+  const live = parent !== null && isId(parent.id) ? await readParent(parent, reads) : null;
+  if (parent === null || live === null || key === null) return null;
+  const misfit = definition.child.misfit?.(live.fields, displayObject(target.desired)) ?? null;
+  if (misfit !== null) throw failure('INVALID_VALUE', misfit);
+  return await inParent(definition, target, reads, { parent, key });
+}
+
+/** The step still names the parent's step, whose id this plan does not know yet. */
+function isBeingReplaced(
+  { labels }: Pick<Live, 'labels'>,
+  { field }: Parent,
+  { declaration, desired }: ChildTarget,
+): boolean {
+  const logicalId = textAt(mapAt(declaration.options, 'dependencies'), field);
+  return !isKnown(desired[field] ?? null) && labels[RESOURCE_LABEL] === logicalId;
+}
+
+/** The read also proves that the parent is in the step's folder. Null if it is gone. */
+async function readParent({ kind, id }: Parent, reads: Reads): Promise<Pick<Live, 'labels' | 'fields'> | null> {
+  if (kind.scope === 'cloud' && id === reads.yc.settings.folderId) return { labels: {}, fields: {} };
+  // Listing a cloud's folders takes more rights than a step in one of them has.
+  const listed = kind.scope === 'cloud' ? undefined : (await reads.list(kind)).found.find((live) => live.id === id);
+  return listed ?? (await reads.get(kind, id).catch(nullIfGone));
+}
+
+async function inParent(
+  definition: ChildKind,
+  { declaration }: ChildTarget,
+  reads: Reads,
+  { parent, key }: { readonly parent: Parent; readonly key: string },
+): Promise<Child | null> {
+  const items = await reads.items(definition, parent);
+  const step = shortDigest(declaration.urn);
+  const isIssued = definition.child.keyOf === undefined;
+  const [item, ...older] = items
+    .filter((one) => (isIssued ? markerOf(one)?.step === step : one.key === key))
+    .sort((a, b) => Date.parse(b.createdAt ?? '') - Date.parse(a.createdAt ?? '') || compareText(a.key, b.key));
+  return item === undefined ? null : { parent, item, older };
+}
+
+export async function observeChild(definition: ChildKind, target: ChildTarget, reads: Reads): Promise<Observation> {
+  const found = await findChild(definition, target, reads);
+  return found === null ? { kind: 'absent' } : await describeChild(definition, target, reads, found);
+}
+
+export async function describeChild(
+  definition: ChildKind,
+  target: ChildTarget,
+  reads: Reads,
+  found: Child,
+): Promise<PresentObservation> {
+  const { parent, item, older } = found;
+  const { keyOf, inspect } = definition.child;
+  const applied = appliedValues(definition, target, item);
+  const itemsOf = (kind: KindDefinition, id: string) => itemsIn(kind, id, reads);
+  const own = (await inspect?.({ item, desired: displayObject(target.desired), applied, itemsOf })) ?? item;
+  const unreadable = [SOURCES, ...definition.fields.filter(({ change }) => change === 'unreadable').map(fieldKey)];
+  const actual = {
+    ...Object.fromEntries(Object.entries(applied).filter(([key]) => unreadable.includes(key))),
+    ...own.fields,
+    [parent.field]: parent.id,
+    ...(keyOf === undefined ? { older: older.map(({ key }) => key) } : {}),
+  };
+  const id = childId(parent, item.key);
+  // An update gets a new id from the server, so other steps must not see the present one.
+  const isSuperseded =
+    keyOf === undefined && Object.keys(diffFields(target.desired, actual, definition.fieldRules)).length > 0;
+  const resource = isSuperseded ? {} : { id, kind: definition.kind, ...own.outputs };
+  return {
+    kind: 'present',
+    id,
+    actual,
+    etag: null,
+    state: null,
+    purgeTime: null,
+    resource,
+    warnings: [],
+    blockers: [],
+  };
+}
+
+async function itemsIn(kind: KindDefinition, id: string, reads: Reads): Promise<readonly Item[]> {
+  if (!isChild(kind) || !isId(id)) return [];
+  const parents = parentsOf(kind).map((parent) => ({ ...parent, id }));
+  const [parent] = parents;
+  return parent === undefined || (await readParent(parent, reads)) === null ? [] : await reads.items(kind, parent);
+}
+
+/** The values that were last sent, for the fields that no read shows. A marker's digest says which; else the log does. */
+function appliedValues({ child }: ChildKind, target: ChildTarget, item: Item): JsonObject {
+  const { declaration, desired, recorded, interrupted, operationState } = target;
+  if (child.keyOf === undefined) {
+    const candidates = [displayObject(desired), objectOf(interrupted?.desired), objectOf(recorded)];
+    return candidates.find((values) => shortDigest(values) === markerOf(item)?.spec) ?? {};
+  }
+  if (interrupted !== undefined) return objectOf(operationState === 'succeeded' ? interrupted.desired : recorded);
+  const isFromFact = !('dependencies' in declaration.options);
+  return isFromFact ? displayObject(desired) : objectOf(recorded);
+}
+
+/** Without a marker, only the logged operation proves that this run made the child. */
+export async function findCreatedChild(
+  definition: ChildKind,
+  target: ChildTarget,
+  reads: Reads,
+  nonce: string,
+): Promise<OperationFinding> {
+  const found = await findChild(definition, { ...target, resourceId: null }, reads);
+  if (found === null) return { kind: 'not_found' };
+  const { isMarked } = definition.child;
+  if (isMarked && markerOf(found.item)?.nonce !== nonce) return { kind: 'not_found' };
+  const { resource } = await describeChild(definition, target, reads, found);
+  const isUnproven = !isMarked && target.operationState !== 'succeeded';
+  return { kind: 'found', id: childId(found.parent, found.item.key), resource, isUnproven };
+}
+
+/** The children that would go with a deleted parent. The engine drops those that the plan deletes first. */
+export async function childrenOfDeleted(live: Live, reads: Reads): Promise<readonly Diagnostic[]> {
+  const found: Diagnostic[] = [];
+  for (const definition of CHILD_KINDS) {
+    const severity = definition.child.inDeletedParent;
+    const place = parentsOf(definition).find(({ kind }) => kind.kind === live.kind);
+    if (severity === undefined || place === undefined) continue;
+    const parent = { ...place, id: live.id };
+    for (const { key } of (await reads.items(definition, parent)).filter(({ isBuiltIn }) => !isBuiltIn)) {
+      const fields = { severity, resourceId: childId(parent, key) };
+      found.push(
+        severity === 'error'
+          ? diagnostic('CONFLICT', `It contains the ${definition.noun} ${key}.`, {
+              ...fields,
+              hint: 'Delete that first.',
+            })
+          : diagnostic('CONTENTS_GO', `Deleting it also deletes the ${definition.noun} ${key}.`, fields),
+      );
+    }
+  }
+  return found;
+}

@@ -1,0 +1,90 @@
+import { diffFields } from '../../../core/changes/diff.ts';
+import { failure } from '../../../core/diagnostics.ts';
+import type { PresentObservation } from '../../../core/steps/resource.ts';
+import { displayObject } from '../../../core/values/value.ts';
+import type { WriteResult } from '../../lifecycle-provider.ts';
+import type { ChildCommands } from '../model.ts';
+import { checkDependencies } from '../writes/create.ts';
+import { revealSecret } from '../writes/secrets.ts';
+import type { Write } from '../writes/write.ts';
+import { nullIfGone, openReads, readOne } from '../yc/reads.ts';
+import { type ChildKind, wordsOf } from './child.ts';
+import { childCommands } from './commands.ts';
+import { declaredParent, markerOf, parseChildId } from './identity.ts';
+import { type Child, describeChild, findChild } from './observe.ts';
+
+type Seen = { readonly child: Child; readonly observation: PresentObservation };
+
+/** Waits for the parent to be idle, reads, sends the commands, and confirms the result by another read. */
+export async function writeChild(write: Write, definition: ChildKind): Promise<WriteResult> {
+  const { change, id, desired, declaration, observation: planned } = write.operation;
+  if (change === 'create') await checkDependencies(write);
+  const parent = parseChildId(definition, id)?.parent ?? declaredParent(definition, desired);
+  if (parent === null) return { kind: 'noop', id, resource: null };
+  if (parent.kind.isSlow) await write.whenIdle(() => readOne(write.yc, parent.kind, parent.id).catch(nullIfGone));
+
+  // The plan has compared the values that no read shows.
+  const before = await read(write, definition, planned?.actual);
+  // A slow child has one command, which the resumed operation has carried out.
+  if (!write.isResumed) {
+    const needless = withoutWrite(write, definition, before);
+    if (needless !== null) return needless;
+    const context = { declaration, desired, change, observation: before?.observation ?? null };
+    const commands = childCommands(definition, context, write.operation.nonce);
+    if (commands.length === 0) return { kind: 'noop', id, resource: before?.observation.resource ?? null };
+    await send(write, commands);
+  }
+
+  const unreadable = 'yc reported success, but the result cannot be read now.';
+  const after = await write.confirm(read(write, definition, displayObject(desired)), unreadable);
+  if (change === 'delete') {
+    if (after !== null) throw write.uncertain('it can still be read.');
+    return { kind: 'done', id, resource: null, warnings: [] };
+  }
+  if (after === null) throw write.uncertain('a read does not show it yet.');
+  const unchanged = Object.keys(diffFields(desired, after.observation.actual, declaration.fields));
+  if (unchanged.length > 0) throw write.uncertain(`a read does not show the declared ${unchanged.join(', ')}.`);
+  return { kind: 'done', id: after.observation.id, resource: after.observation.resource, warnings: [] };
+}
+
+async function read(
+  { yc, operation }: Write,
+  definition: ChildKind,
+  recorded: PresentObservation['actual'] | undefined,
+): Promise<Seen | null> {
+  const reads = openReads(yc);
+  const { declaration, change, id } = operation;
+  // A delete must not go on to a child that only the declared values lead to.
+  const target = { declaration, desired: change === 'delete' ? {} : operation.desired, resourceId: id, recorded };
+  const child = await findChild(definition, target, reads);
+  return child && { child, observation: await describeChild(definition, target, reads, child) };
+}
+
+/** The result if the fresh read leaves nothing to send. Throws if it contradicts the plan. */
+function withoutWrite({ operation }: Write, { noun, child }: ChildKind, before: Seen | null): WriteResult | null {
+  const { change, id, nonce, isRollback } = operation;
+  if (before === null) {
+    if (change === 'update') throw failure('STALE', `The ${noun} is gone by now; nothing was changed.`, 'Plan again.');
+    return change === 'delete' ? { kind: 'noop', id, resource: null } : null;
+  }
+  if (isRollback && child.isMarked && markerOf(before.child.item)?.nonce !== nonce)
+    throw failure(
+      'NOT_OURS',
+      `The ${noun} ${before.child.item.key} was not made by that operation; nothing was deleted.`,
+    );
+  if (change !== 'create') return null;
+  if (child.isIdempotent) return { kind: 'noop', id: before.observation.id, resource: before.observation.resource };
+  const detail = `The ${noun} ${before.child.item.key} appeared after the plan was made; nothing was created.`;
+  throw failure('STALE', detail, 'Plan again, or adopt it.');
+}
+
+async function send(write: Write, commands: ChildCommands): Promise<void> {
+  const needsSecret = commands.some((command) => 'stdin' in command);
+  const input = needsSecret ? await revealSecret(write) : null;
+  let answer: unknown;
+  for (const command of commands) {
+    const secret = 'stdin' in command ? command.stdin({ input, answer }) : undefined;
+    if (secret === null) throw write.uncertain('the answer lacks the new secret (INVALID_RESPONSE).');
+    answer = await write.send(wordsOf(command), secret);
+  }
+}

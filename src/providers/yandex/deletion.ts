@@ -1,0 +1,89 @@
+// The obstacles to a deletion that a read can show.
+import { causeOf, type Diagnostic, diagnostic, shortList } from '../../core/diagnostics.ts';
+import type { Declaration } from '../../core/steps/resource.ts';
+import { listAt } from '../../core/values/value.ts';
+import { kindOf, LISTED_KINDS } from './actions.ts';
+import { childrenOfDeleted } from './children/observe.ts';
+import { canUse } from './kind.ts';
+import type { Live } from './model.ts';
+import { ownerOf, standingOf, urnOfLive } from './ownership.ts';
+import { listAll, openReads, type Reads, type Yc } from './yc/reads.ts';
+
+/** The id of the first of `addresses` that a machine uses, or the empty text. */
+export function addressIdOf({ publicAddresses }: Live, addresses: readonly Live[]): string {
+  const ids = publicAddresses.flatMap((ip) => addresses.find((item) => item.publicAddresses.includes(ip))?.id ?? []);
+  return ids[0] ?? '';
+}
+
+/**
+ * The resources of the folder that use this one, and the lists that could not be read in full. A basic resource's
+ * users are looked for among the basic kinds and the `declared` ones: a profile may have no rights in other services.
+ */
+export async function usersOf(
+  live: Live,
+  reads: Reads,
+  declared: readonly unknown[] = [],
+): Promise<{ users: Live[]; problems: Diagnostic[] }> {
+  const definition = kindOf(live.kind);
+  const isUser = (other: Live) =>
+    definition.isUsedByIp ? addressIdOf(other, [live]) !== '' : other.uses.includes(live.id);
+  const users: Live[] = [];
+  const problems: Diagnostic[] = [];
+  const searched = LISTED_KINDS.filter(
+    ({ kind, isBasic }) => isBasic || !definition.isBasic || declared.includes(kind),
+  );
+  for (const kind of searched.filter((other) => canUse(other, definition))) {
+    const { found, cutOff } = await reads.list(kind).catch((error: unknown) => ({ found: [], cutOff: causeOf(error) }));
+    if (cutOff !== null)
+      problems.push({ ...cutOff, detail: `infra can't tell what uses ${live.id}. ${cutOff.detail}` });
+    users.push(...found.filter((other) => other.id !== live.id && isUser(other)));
+  }
+  // A container takes its built-in contents along.
+  return { users: users.filter(({ isBuiltIn }) => !(isBuiltIn && definition.isContainer)), problems };
+}
+
+export async function deletionBlockers(
+  live: Live,
+  declaration: Declaration,
+  reads: Reads,
+): Promise<readonly Diagnostic[]> {
+  const { users, problems } = await usersOf(live, reads, listAt(declaration.options, 'declared_kinds'));
+  const blockers = [
+    ...(await (kindOf(live.kind).scope === 'cloud'
+      ? folderContents(reads.yc, live.id)
+      : childrenOfDeleted(live, reads))),
+  ];
+  if (standingOf(live.labels, ownerOf(declaration)) !== 'ours') {
+    const detail = `The ${live.kind} ${live.id} lacks the ownership labels of this step.`;
+    const hint = 'Apply its ensure step under enforce first: that adds the labels.';
+    blockers.push(diagnostic('NOT_OURS', detail, { hint }));
+  }
+  const obstacle = live.deletionObstacle;
+  if (obstacle !== null && !(obstacle.isUse && users.length > 0))
+    blockers.push(diagnostic('CONFLICT', obstacle.detail));
+  for (const other of users) {
+    const detail = `The ${other.kind} ${other.name} (${other.id}) uses it.`;
+    blockers.push(diagnostic('CONFLICT', detail, { urn: urnOfLive(other), hint: 'Delete that first.' }));
+  }
+  return [...blockers, ...problems.map((why) => ({ ...why, severity: 'warning' as const }))];
+}
+
+/** A folder's deletion takes all its contents, so it must have none. Throws DiagnosticError if a kind can't be listed. */
+export async function folderContents(yc: Yc, folderId: string): Promise<readonly Diagnostic[]> {
+  if (folderId === yc.settings.folderId)
+    return [
+      diagnostic('CONFLICT', "It is the step's own folder.", {
+        hint: 'Set settings.folder_id to another folder of the cloud.',
+      }),
+    ];
+  const kinds = LISTED_KINDS.filter(({ scope }) => scope !== 'cloud');
+  const all = await listAll(openReads({ ...yc, settings: { ...yc.settings, folderId } }), kinds);
+  const names = all.filter(({ isBuiltIn }) => !isBuiltIn).map(({ kind, id }) => `${kind} ${id}`);
+  if (names.length > 0)
+    return [
+      diagnostic('CONFLICT', `The folder is not empty: ${shortList(names)}.`, { hint: 'Delete its contents first.' }),
+    ];
+  const detail =
+    'The folder has none of the kinds that infra knows. Resources of other services are deleted with it, after 24 hours.';
+  return [diagnostic('CONTENTS_GO', detail, { severity: 'warning', hint: 'Check the folder in the console.' })];
+}

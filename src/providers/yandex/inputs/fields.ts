@@ -1,0 +1,103 @@
+// Fields and input forms that several kinds share.
+import { compareText } from '../../../core/graph.ts';
+import { canonicalJson, type JsonObject, listAt, type Value } from '../../../core/values/value.ts';
+import {
+  accepted,
+  booleanField,
+  type InputField,
+  type InputPath,
+  listField,
+  numberField,
+  objectField,
+  type Reading,
+  rejected,
+  textField,
+} from '../../kit/inputs.ts';
+import type { Field, Words } from '../model.ts';
+import { idRule } from './formats.ts';
+
+/** A boolean that `yc` takes as a switch. `off` turns it off again. */
+export function switchField(key: string, flag: string, off = `${flag}=false`): Field {
+  return {
+    input: booleanField(key, false),
+    change: 'in place',
+    flag: (isOn) => (isOn === 'true' ? [flag] : []),
+    updateFlag: (isOn) => [isOn === 'true' ? flag : off],
+  };
+}
+
+export const DELETION_PROTECTION = switchField('deletion_protection', '--deletion-protection');
+/** For the kinds that have a flag of their own to turn it off. */
+export const NEGATABLE_PROTECTION = switchField(
+  'deletion_protection',
+  '--deletion-protection',
+  '--no-deletion-protection',
+);
+
+export function gibField(
+  key: string,
+  flag: string,
+  change: Field['change'],
+  bounds: Parameters<typeof numberField>[1],
+): Field {
+  return { input: numberField(key, bounds), change, flag: (gib) => [flag, `${gib}G`] };
+}
+
+/** `revision` beside `input`: a new value sends a secret again, or makes a new one. */
+export const REVISION: Field = { input: textField('revision', { isStatic: true }), change: 'unreadable' };
+
+/** A list whose order means nothing. */
+export function setField(item: InputField, bounds: Parameters<typeof listField>[1]): InputField {
+  return listField(item, bounds, (items, path) => {
+    const keys = items.map((one) => canonicalJson(one));
+    const twice = keys.findIndex((key, index) => keys.indexOf(key) < index);
+    return twice < 0 ? accepted(sorted(items)) : rejected([...path, String(twice)], 'This entry stands twice.');
+  });
+}
+
+/** Sorting makes equal sets compare equal. */
+export function sorted<T extends Value>(items: readonly T[]): readonly T[] {
+  const keyed = items.map((item) => ({ item, key: canonicalJson(item) }));
+  return keyed.sort((a, b) => compareText(a.key, b.key)).map(({ item }) => item);
+}
+
+/** A list's item that names a resource by `<name>_dependency` or `<name>_id`, or else has `alternative`. */
+export function itemNaming(
+  key: string,
+  name: string,
+  members: readonly InputField[],
+  alternative?: InputField,
+): InputField {
+  const ways = [
+    textField(`${name}_dependency`, { isStatic: true }),
+    textField(`${name}_id`, { rule: idRule }),
+    ...(alternative === undefined ? [] : [alternative]),
+  ];
+  return objectField(key, [...members, ...ways], (item, path: InputPath): Reading => {
+    const given = ways.filter((way) => way.key in item).length;
+    if (given === 1) return accepted(item);
+    const detail = `An entry of "${key}" needs exactly one of ${ways.map((way) => `"${way.key}"`).join(', ')}.`;
+    return rejected(path, detail, given === 0 ? 'MISSING_KEY' : 'INPUT_CONFLICT');
+  });
+}
+
+/** One argument of the form `a=1,b=2`. Properties without a value are left out. */
+export function properties(values: Readonly<Record<string, unknown>>): string {
+  const given = Object.entries(values).filter(([, value]) => value !== undefined && value !== '');
+  return given.map(([key, value]) => `${key}=${value}`).join(',');
+}
+
+/** Repeats a flag for each item. */
+export function repeated<T>(flag: string, items: readonly T[], argumentOf: (item: T) => string): Words {
+  return items.flatMap((item) => [flag, argumentOf(item)]);
+}
+
+export function objectsAt(values: JsonObject, key: string): readonly JsonObject[] {
+  return listAt(values, key).filter((item): item is JsonObject => typeof item === 'object' && item !== null);
+}
+
+/** The items of `all` that `others` lacks. */
+export function without<T>(all: readonly T[], others: readonly unknown[]): readonly T[] {
+  const keys = new Set(others.map((item) => canonicalJson(item)));
+  return all.filter((item) => !keys.has(canonicalJson(item)));
+}

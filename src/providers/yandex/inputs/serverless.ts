@@ -1,0 +1,128 @@
+// The settings that a container's revision and a function's version share.
+import * as z from 'zod/mini';
+import { isSecretLeaf } from '../../../core/secrets/secret-places.ts';
+import { isUnknown, type JsonObject, mapAt, type ValueObject } from '../../../core/values/value.ts';
+import {
+  type InputPath,
+  mapField,
+  numberField,
+  objectField,
+  problem,
+  type Reading,
+  scalar,
+  textField,
+} from '../../kit/inputs.ts';
+import { reference } from '../kind.ts';
+import type { Field, KindDefinition, Words } from '../model.ts';
+import { id, int, listOf, seconds, word } from '../yc/answers.ts';
+import { objectsAt, properties, repeated, setField, sorted } from './fields.ts';
+import { entryKeyRule, idRule, listItemRule, variableRule } from './formats.ts';
+
+const MIB = 2 ** 20;
+
+/** A deployment sends every setting, because it is not known whether `yc` inherits the others. */
+export const RUNTIME_DEFAULTS = {
+  memory_mib: 128,
+  execution_timeout_seconds: 3,
+  concurrency: 1,
+  service_account_id: '',
+  network_id: '',
+  environment: {},
+  lockbox_variables: [],
+};
+
+const SECRET = objectField('lockbox_variables', [
+  textField('environment_variable', { required: true, rule: variableRule }),
+  textField('id', { required: true, rule: idRule }),
+  textField('version_id', { required: true, rule: idRule }),
+  textField('key', { required: true, rule: entryKeyRule }),
+]);
+
+export function runtimeFields(account: KindDefinition, network: KindDefinition): readonly Field[] {
+  return [
+    { input: numberField('memory_mib', { min: 128, max: 8192, step: 128 }), change: 'deploy' },
+    { input: numberField('execution_timeout_seconds', { min: 1, max: 3600 }), change: 'deploy' },
+    { input: numberField('concurrency', { min: 1, max: 16 }), change: 'deploy' },
+    reference('service_account', account, 'deploy'),
+    reference('network', network, 'deploy'),
+    { input: mapField('environment', readEnvironment, false), change: 'deploy', mayHoldSecrets: true },
+    { input: setField(SECRET, { min: 0, max: 100 }), change: 'deploy' },
+  ];
+}
+
+/** Variables become arguments of `yc`, so none may be a secret. */
+function readEnvironment(given: ValueObject, path: InputPath): Reading {
+  const entries = Object.entries(given).map(
+    ([name, value]) => [name, isUnknown(value) ? value : scalar(value)] as const,
+  );
+  const problems = entries.flatMap(([name, value]) => {
+    const at = [...path, name];
+    if (value === null) return problem(at, `The variable ${name} must be a text, a number or a boolean.`);
+    if (typeof value === 'string' && isSecretLeaf(value, { environment: given }, ['environment', name])) {
+      const hint = 'Store it with yandex.lockbox.version.ensure, and list it under "lockbox_variables".';
+      return problem(
+        at,
+        `The variable ${name} looks like a secret, and would become an argument of yc.`,
+        'SECRET_MISPLACED',
+        hint,
+      );
+    }
+    const wrong = variableRule(name) ?? (typeof value === 'string' ? listItemRule(value) : null);
+    return wrong === null ? [] : problem(at, wrong);
+  });
+  return { value: Object.fromEntries(entries), problems };
+}
+
+export function runtimeFlags(desired: JsonObject): Words {
+  const optional = (flag: string, value: unknown) => (value === '' ? [] : [flag, String(value)]);
+  const variables = Object.entries(mapAt(desired, 'environment')).map(([name, value]) => `${name}=${value}`);
+  return [
+    ...['--memory', `${desired['memory_mib']}M`],
+    ...['--execution-timeout', `${desired['execution_timeout_seconds']}s`],
+    ...['--concurrency', String(desired['concurrency'])],
+    ...optional('--service-account-id', desired['service_account_id']),
+    ...optional('--network-id', desired['network_id']),
+    ...optional('--environment', variables.sort().join(',')),
+    ...repeated('--secret', objectsAt(desired, 'lockbox_variables'), (secret) =>
+      properties({
+        id: secret['id'],
+        'version-id': secret['version_id'],
+        key: secret['key'],
+        'environment-variable': secret['environment_variable'],
+      }),
+    ),
+  ];
+}
+
+export const variables = z._default(z.record(z.string(), z.string()), {});
+
+export const runtimeRow = {
+  id,
+  status: z._default(word, ''),
+  execution_timeout: z._default(seconds, 0),
+  concurrency: z._default(int, 1),
+  service_account_id: z._default(id, ''),
+  connectivity: z.optional(z.object({ network_id: z._default(id, '') })),
+  secrets: listOf(
+    z.object({ id, version_id: z._default(id, ''), key: z.string(), environment_variable: z._default(z.string(), '') }),
+  ),
+};
+
+type RuntimeRow = z.infer<z.ZodMiniObject<typeof runtimeRow>>;
+
+export function runtimeValues(row: RuntimeRow, memoryBytes: number, environment: JsonObject): JsonObject {
+  return {
+    memory_mib: memoryBytes / MIB,
+    execution_timeout_seconds: row.execution_timeout,
+    concurrency: row.concurrency,
+    service_account_id: row.service_account_id,
+    network_id: row.connectivity?.network_id ?? '',
+    environment,
+    lockbox_variables: sorted(row.secrets),
+  };
+}
+
+/** A resource is busy while one of its deployments is still being made. */
+export function deploying(rows: readonly RuntimeRow[]): { readonly status?: string } {
+  return rows.some(({ status }) => status === 'CREATING') ? { status: 'UPDATING' } : {};
+}

@@ -1,0 +1,61 @@
+import * as z from 'zod/mini';
+import { choiceField, problem, textField } from '../../kit/inputs.ts';
+import { DELETION_PROTECTION, sorted } from '../inputs/fields.ts';
+import { domainRule } from '../inputs/formats.ts';
+import { DESCRIPTION, defineKind, protectionObstacle, reference } from '../kind.ts';
+import { anyBase, bool, id, listOf } from '../yc/answers.ts';
+import { network } from './network.ts';
+
+const row = z.object({
+  ...anyBase,
+  zone: z.string(),
+  public_visibility: z.optional(z.object({})),
+  private_visibility: z.optional(z.object({ network_ids: listOf(id) })),
+  deletion_protection: bool,
+});
+
+export const dnsZone = defineKind({
+  kind: 'dns_zone',
+  service: 'dns',
+  noun: 'DNS zone',
+  plural: 'DNS zones',
+  isContainer: true,
+  outputs: ['zone'],
+  fields: [
+    DESCRIPTION,
+    {
+      input: textField('zone', {
+        required: true,
+        rule: domainRule,
+        normalize: (name) => name.toLowerCase().replace(/\.?$/, '.'),
+      }),
+      change: 'replace',
+      flag: '--zone',
+    },
+    {
+      input: choiceField('visibility', ['public', 'private', 'both'], { required: true, isStatic: true }),
+      change: 'replace',
+      flag: (visibility) =>
+        (visibility === 'both' ? ['public', 'private'] : [visibility]).map((one) => `--${one}-visibility`),
+    },
+    reference('network', network, 'in place', { flag: '--network-ids' }),
+    DELETION_PROTECTION,
+  ],
+  check: (values) =>
+    values['visibility'] === 'public' && ('network_id' in values || 'network_dependency' in values)
+      ? [problem(['visibility'], 'A public zone has no network.', 'INPUT_CONFLICT', 'visibility: private')]
+      : [],
+  row,
+  live: ({ description, zone, public_visibility: outside, private_visibility: inside, deletion_protection }) => ({
+    uses: inside?.network_ids ?? [],
+    deletionObstacle: protectionObstacle(deletion_protection),
+    outputs: { zone },
+    fields: {
+      description,
+      zone,
+      visibility: outside === undefined ? 'private' : inside === undefined ? 'public' : 'both',
+      network_id: sorted(inside?.network_ids ?? []).join(','),
+      deletion_protection,
+    },
+  }),
+});

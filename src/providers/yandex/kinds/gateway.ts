@@ -1,0 +1,14 @@
+import * as z from 'zod/mini';
+import { DESCRIPTION, defineKind } from '../kind.ts';
+import { anyBase } from '../yc/answers.ts';
+
+/** A shared egress gateway. It has no network: a route table leads to it. */
+export const gateway = defineKind({
+  kind: 'gateway',
+  service: 'vpc',
+  noun: 'gateway',
+  plural: 'gateways',
+  fields: [DESCRIPTION],
+  row: z.object(anyBase),
+  live: ({ description }) => ({ fields: { description } }),
+});

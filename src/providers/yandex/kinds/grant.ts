@@ -1,0 +1,111 @@
+import * as z from 'zod/mini';
+import { type JsonObject, textAt } from '../../../core/values/value.ts';
+import { textField } from '../../kit/inputs.ts';
+import { defineChild } from '../children/child.ts';
+import { matches } from '../inputs/formats.ts';
+import { isSameReference, reference } from '../kind.ts';
+import type { LinkedStep, Parent, Words } from '../model.ts';
+import { dnsZone } from './dns-zone.ts';
+import { kmsKey } from './kms-key.ts';
+import { lockboxSecret } from './lockbox-secret.ts';
+import { postgresqlCluster } from './postgresql-cluster.ts';
+import { registry } from './registry.ts';
+import { folder } from './resourcemanager-folder.ts';
+import { serverlessContainer } from './serverless-container.ts';
+import { serverlessFunction } from './serverless-function.ts';
+import { serviceAccount } from './service-account.ts';
+
+const roleRule = matches(
+  /^[a-z][\w.-]{0,63}$/,
+  '%s is not a role; expected one such as lockbox.payloadViewer.',
+  /[\w.-]/,
+);
+const subjectRule = matches(
+  /^(userAccount|serviceAccount|federatedUser|group|system):[\w:.-]{1,100}$/,
+  '%s is not a subject; expected one such as userAccount:<id>, group:<id> or system:allUsers.',
+  /[\w:.-]/,
+);
+
+/** A bucket has no commands for grants. */
+const TARGETS = [
+  reference('folder', folder, 'replace'),
+  reference('lockbox', lockboxSecret, 'replace'),
+  reference('kms_key', kmsKey, 'replace'),
+  reference('registry', registry, 'replace'),
+  reference('container', serverlessContainer, 'replace'),
+  reference('function', serverlessFunction, 'replace'),
+  reference('dns_zone', dnsZone, 'replace'),
+  reference('cluster', postgresqlCluster, 'replace'),
+  reference('target_service_account', serviceAccount, 'replace'),
+];
+const PARENTS = TARGETS.flatMap(({ needs }) => needs?.field ?? []);
+
+const text = z.string().check(z.regex(/^\w[\w:.@-]{0,199}$/));
+
+/** One role of one subject on one resource. Other people's grants are never touched. */
+export const grant = defineChild(
+  {
+    kind: 'grant',
+    service: 'iam',
+    noun: 'grant',
+    plural: 'grants',
+    subject: 'of {role}',
+    isGrant: true,
+    outputs: ['role', 'subject'],
+    fields: [
+      { input: textField('role', { required: true, rule: roleRule }), change: 'replace' },
+      reference('service_account', serviceAccount, 'replace'),
+      { input: textField('subject', { rule: subjectRule }), change: 'replace' },
+      ...TARGETS,
+    ],
+    oneOf: [['service_account_id', 'subject'], PARENTS],
+    precedes: enables,
+    forImport: ({ subject, ...rest }) =>
+      String(subject).startsWith('serviceAccount:') ? rest : { ...rest, subject: subject ?? '' },
+  },
+  {
+    parents: PARENTS,
+    list: (parent) => [...parent.kind.command, 'list-access-bindings', '--id', parent.id],
+    listKey: 'access_bindings',
+    row: z.object({ role_id: text, subject: z.object({ id: text, type: text }) }),
+    item: ({ role_id: role, subject: who }) => {
+      const subject = `${who.type}:${who.id}`;
+      const fields = { role, subject, service_account_id: who.type === 'serviceAccount' ? who.id : '' };
+      return { key: `${role}/${subject}`, fields, outputs: { role, subject } };
+    },
+    keyOf: (fields) => `${fields['role']}/${subjectOf(fields)}`,
+    isIdempotent: true,
+    create: ({ parent, desired }) => [binding('add-access-binding', parent, desired)],
+    update: () => [],
+    remove: ({ parent, actual }) => [binding('remove-access-binding', parent, actual)],
+  },
+);
+
+function subjectOf(fields: JsonObject): string {
+  return textAt(fields, 'subject') || `serviceAccount:${fields['service_account_id']}`;
+}
+
+function binding(verb: string, parent: Parent, fields: JsonObject): Words {
+  return [
+    ...parent.kind.command,
+    verb,
+    '--id',
+    parent.id,
+    '--role',
+    String(fields['role']),
+    '--subject',
+    subjectOf(fields),
+  ];
+}
+
+/** A machine, container or cluster needs the grants of its account before it starts, and until it is deleted. */
+function enables(self: LinkedStep, other: LinkedStep): boolean {
+  const accountsOf = ({ definition }: LinkedStep) =>
+    definition.child === undefined ? definition.dependencies.filter(({ kind }) => kind.isAccount) : [];
+  // A grant on such a resource can only follow it.
+  const isOnUser = TARGETS.some(({ input, needs }) => {
+    const isTarget = input.key in self.values || (needs?.field ?? '') in self.values;
+    return isTarget && needs?.kind.dependencies.some(({ kind }) => kind.isAccount);
+  });
+  return !isOnUser && accountsOf(other).some(({ field }) => isSameReference(self, 'service_account_id', other, field));
+}

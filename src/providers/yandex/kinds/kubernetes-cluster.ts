@@ -1,0 +1,105 @@
+import * as z from 'zod/mini';
+import type { JsonObject } from '../../../core/values/value.ts';
+import { choiceField, textField } from '../../kit/inputs.ts';
+import { itemNaming, objectsAt, properties, repeated, setField, sorted, switchField } from '../inputs/fields.ts';
+import { cidrRule, versionRule, zoneRule } from '../inputs/formats.ts';
+import { DESCRIPTION, defineKind, reference } from '../kind.ts';
+import type { Words } from '../model.ts';
+import { anyBase, freeText, id, listOf, statusOf, word } from '../yc/answers.ts';
+import { kmsKey } from './kms-key.ts';
+import { network } from './network.ts';
+import { securityGroup } from './security-group.ts';
+import { serviceAccount } from './service-account.ts';
+import { subnet } from './subnet.ts';
+
+const STATUSES = ['PROVISIONING', 'RUNNING', 'RECONCILING', 'STOPPING', 'STOPPED', 'DELETING', 'STARTING'];
+
+const row = z.object({
+  ...anyBase,
+  status: z.optional(word),
+  network_id: id,
+  service_account_id: id,
+  node_service_account_id: id,
+  release_channel: z._default(word, ''),
+  kms_provider: z.optional(z.object({ key_id: z._default(id, '') })),
+  ip_allocation_policy: z.optional(z.object({ cluster_ipv4_cidr_block: freeText, service_ipv4_cidr_block: freeText })),
+  master: z.object({
+    version: z._default(word, ''),
+    locations: listOf(z.object({ zone_id: word, subnet_id: z._default(id, '') })),
+    security_group_ids: listOf(id),
+    endpoints: z.optional(z.object({ internal_v4_endpoint: freeText, external_v4_endpoint: freeText })),
+  }),
+});
+
+const LOCATION = itemNaming('master_locations', 'subnet', [textField('zone_id', { required: true, rule: zoneRule })]);
+
+export const kubernetesCluster = defineKind({
+  kind: 'kubernetes_cluster',
+  service: 'kubernetes',
+  command: ['managed-kubernetes', 'cluster'],
+  noun: 'Kubernetes cluster',
+  plural: 'Kubernetes clusters',
+  holdsData: true,
+  isContainer: true,
+  isSlow: true,
+  replacesLabels: true,
+  outputs: ['internal_endpoint', 'external_endpoint'],
+  fields: [
+    DESCRIPTION,
+    reference('network', network, 'replace', { required: true, flag: '--network-id' }),
+    {
+      input: setField(LOCATION, { required: true, min: 1, max: 3 }),
+      change: 'by hand',
+      flag: (_, desired) => locationFlags(desired),
+    },
+    { ...switchField('public_ip', '--public-ip'), change: 'replace' },
+    { input: textField('version', { rule: versionRule }), change: 'in place', flag: '--version' },
+    {
+      input: choiceField('release_channel', ['rapid', 'regular', 'stable']),
+      change: 'replace',
+      flag: '--release-channel',
+    },
+    reference('service_account', serviceAccount, 'in place', { required: true, flag: '--service-account-id' }),
+    reference('node_service_account', serviceAccount, 'in place', {
+      required: true,
+      flag: '--node-service-account-id',
+    }),
+    reference('security_group', securityGroup, 'in place', { flag: '--security-group-ids' }),
+    reference('kms_key', kmsKey, 'replace', { flag: '--kms-key-id' }),
+    { input: textField('cluster_ipv4_range', { rule: cidrRule }), change: 'replace', flag: '--cluster-ipv4-range' },
+    { input: textField('service_ipv4_range', { rule: cidrRule }), change: 'replace', flag: '--service-ipv4-range' },
+  ],
+  peers: { list: 'master_locations', input: 'subnet_dependency', field: 'subnet_id', kind: subnet },
+  row,
+  live: ({ master, ip_allocation_policy: ranges, ...found }) => {
+    const { network_id, service_account_id, node_service_account_id } = found;
+    const { internal_v4_endpoint: inside = '', external_v4_endpoint: outside = '' } = master.endpoints ?? {};
+    const keyId = found.kms_provider?.key_id ?? '';
+    const subnets = master.locations.map((one) => one.subnet_id);
+    return {
+      status: statusOf(found.status, STATUSES),
+      uses: [network_id, service_account_id, node_service_account_id, keyId, ...subnets, ...master.security_group_ids],
+      outputs: { internal_endpoint: inside, external_endpoint: outside },
+      fields: {
+        description: found.description,
+        network_id,
+        master_locations: sorted(master.locations),
+        public_ip: outside !== '',
+        version: master.version,
+        release_channel: found.release_channel.toLowerCase(),
+        service_account_id,
+        node_service_account_id,
+        security_group_id: sorted(master.security_group_ids).join(','),
+        kms_key_id: keyId,
+        cluster_ipv4_range: ranges?.cluster_ipv4_cidr_block ?? '',
+        service_ipv4_range: ranges?.service_ipv4_cidr_block ?? '',
+      },
+    };
+  },
+});
+
+function locationFlags(desired: JsonObject): Words {
+  return repeated('--master-location', objectsAt(desired, 'master_locations'), (one) =>
+    properties({ zone: one['zone_id'], 'subnet-id': one['subnet_id'] }),
+  );
+}

@@ -1,0 +1,137 @@
+import * as z from 'zod/mini';
+import { type JsonObject, mapAt } from '../../../core/values/value.ts';
+import {
+  accepted,
+  booleanField,
+  choiceField,
+  numberField,
+  objectField,
+  rejected,
+  textField,
+} from '../../kit/inputs.ts';
+import { gibField, properties, sorted, switchField } from '../inputs/fields.ts';
+import { versionRule, wordRule, zoneRule } from '../inputs/formats.ts';
+import { PLATFORM_IDS } from '../inputs/platforms.ts';
+import { DESCRIPTION, defineKind, reference } from '../kind.ts';
+import type { Words } from '../model.ts';
+import { anyBase, bool, GIB, id, int, listOf, statusOf, word } from '../yc/answers.ts';
+import { kubernetesCluster } from './kubernetes-cluster.ts';
+import { securityGroup } from './security-group.ts';
+import { subnet } from './subnet.ts';
+
+const STATUSES = ['PROVISIONING', 'RUNNING', 'RECONCILING', 'STOPPING', 'STOPPED', 'DELETING', 'STARTING'];
+const SIZE = { required: true, min: 0, max: 100 };
+
+const AUTO_SCALE = objectField(
+  'auto_scale',
+  ['min', 'max', 'initial'].map((key) => numberField(key, SIZE)),
+  (sizes, path) => {
+    const { min, max, initial } = sizes;
+    const isUnordered = Number(min) > Number(initial) || Number(initial) > Number(max);
+    return isUnordered ? rejected(path, '"initial" must lie between "min" and "max".') : accepted(sizes);
+  },
+);
+
+const size = z._default(int, 0);
+const row = z.object({
+  ...anyBase,
+  folder_id: z._default(id, ''),
+  cluster_id: id,
+  status: z.optional(word),
+  node_version: z._default(word, ''),
+  version_info: z.optional(z.object({ current_version: z.optional(word) })),
+  allocation_policy: z.object({ locations: listOf(z.object({ zone_id: word })) }),
+  scale_policy: z.object({
+    fixed_scale: z.optional(z.object({ size })),
+    auto_scale: z.optional(z.object({ min_size: size, max_size: size, initial_size: size })),
+  }),
+  node_template: z.object({
+    platform_id: word,
+    resources_spec: z.object({ memory: int, cores: int, core_fraction: z._default(int, 100) }),
+    boot_disk_spec: z.object({ disk_type_id: z._default(word, ''), disk_size: int }),
+    scheduling_policy: z.optional(z.object({ preemptible: bool })),
+    network_interface_specs: listOf(
+      z.object({
+        subnet_ids: listOf(id),
+        security_group_ids: listOf(id),
+        primary_v4_address_spec: z.optional(z.object({ one_to_one_nat_spec: z.optional(z.object({})) })),
+      }),
+    ),
+  }),
+});
+
+/** The nodes of one zone. A change of their template makes the cloud recreate them one by one. */
+export const kubernetesNodeGroup = defineKind({
+  kind: 'kubernetes_node_group',
+  service: 'kubernetes',
+  command: ['managed-kubernetes', 'node-group'],
+  noun: 'node group',
+  plural: 'node groups',
+  scope: { through: 'cluster_id' },
+  isSlow: true,
+  replacesLabels: true,
+  fields: [
+    DESCRIPTION,
+    reference('cluster', kubernetesCluster, 'replace', { required: true, flag: '--cluster-id' }),
+    {
+      input: textField('zone_id', { required: true, rule: zoneRule }),
+      change: 'replace',
+      flag: (zone) => ['--location', `zone=${zone}`],
+    },
+    reference('subnet', subnet, 'replace', { required: true }),
+    reference('security_group', securityGroup, 'by hand'),
+    { input: booleanField('nat'), change: 'by hand' },
+    { input: choiceField('platform_id', PLATFORM_IDS), change: 'in place', flag: '--platform' },
+    { input: numberField('cores', { required: true, min: 2, max: 288 }), change: 'in place', flag: '--cores' },
+    { input: numberField('core_fraction', { min: 5, max: 100 }), change: 'in place', flag: '--core-fraction' },
+    gibField('memory_gib', '--memory', 'in place', { required: true, min: 1, max: 4608 }),
+    gibField('disk_size_gib', '--disk-size', 'in place', { min: 30, max: 4096 }),
+    { input: textField('disk_type_id', { rule: wordRule }), change: 'in place', flag: '--disk-type' },
+    switchField('preemptible', '--preemptible'),
+    { input: textField('version', { rule: versionRule }), change: 'in place', flag: '--version' },
+    { input: numberField('fixed_size', { min: 0, max: 100 }), change: 'in place', flag: '--fixed-size' },
+    { input: AUTO_SCALE, change: 'in place', flag: (_, desired) => autoScaleFlags(desired) },
+  ],
+  oneOf: [['fixed_size', 'auto_scale']],
+  createFlags: ({ subnet_id: subnetId, security_group_id: groupId, nat }) => [
+    '--network-interface',
+    properties({
+      subnets: `[${subnetId}]`,
+      'ipv4-address': nat === true ? 'nat' : 'auto',
+      'security-group-ids': groupId && `[${groupId}]`,
+    }),
+  ],
+  row,
+  live: ({ node_template: template, scale_policy: scale, ...found }) => {
+    const [nic] = template.network_interface_specs;
+    const [subnets, groups] = [nic?.subnet_ids ?? [], nic?.security_group_ids ?? []];
+    const auto = scale.auto_scale;
+    return {
+      status: statusOf(found.status, STATUSES),
+      uses: [found.cluster_id, ...subnets, ...groups],
+      fields: {
+        description: found.description,
+        cluster_id: found.cluster_id,
+        zone_id: sorted(found.allocation_policy.locations.map((one) => one.zone_id)).join(','),
+        subnet_id: sorted(subnets).join(','),
+        security_group_id: sorted(groups).join(','),
+        nat: nic?.primary_v4_address_spec?.one_to_one_nat_spec !== undefined,
+        platform_id: template.platform_id,
+        cores: template.resources_spec.cores,
+        core_fraction: template.resources_spec.core_fraction,
+        memory_gib: template.resources_spec.memory / GIB,
+        disk_size_gib: template.boot_disk_spec.disk_size / GIB,
+        disk_type_id: template.boot_disk_spec.disk_type_id,
+        preemptible: template.scheduling_policy?.preemptible ?? false,
+        version: found.version_info?.current_version ?? found.node_version,
+        fixed_size: scale.fixed_scale?.size ?? '',
+        auto_scale: auto === undefined ? '' : { min: auto.min_size, max: auto.max_size, initial: auto.initial_size },
+      },
+    };
+  },
+});
+
+function autoScaleFlags(desired: JsonObject): Words {
+  const { min, max, initial } = mapAt(desired, 'auto_scale');
+  return ['--auto-scale', properties({ min, max, initial })];
+}

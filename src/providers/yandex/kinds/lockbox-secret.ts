@@ -1,0 +1,23 @@
+import * as z from 'zod/mini';
+import { NEGATABLE_PROTECTION } from '../inputs/fields.ts';
+import { DESCRIPTION, defineKind, protectionObstacle, reference } from '../kind.ts';
+import { anyBase, bool, id, statusOf, word } from '../yc/answers.ts';
+import { kmsKey } from './kms-key.ts';
+
+export const lockboxSecret = defineKind({
+  kind: 'lockbox_secret',
+  service: 'lockbox',
+  noun: 'secret',
+  plural: 'secrets',
+  holdsData: true,
+  isContainer: true,
+  replacesLabels: true,
+  fields: [DESCRIPTION, reference('kms_key', kmsKey, 'replace', { flag: '--kms-key-id' }), NEGATABLE_PROTECTION],
+  row: z.object({ ...anyBase, status: z.optional(word), kms_key_id: z._default(id, ''), deletion_protection: bool }),
+  live: ({ description, status, kms_key_id, deletion_protection }) => ({
+    status: statusOf(status, ['CREATING', 'ACTIVE', 'INACTIVE']),
+    uses: [kms_key_id],
+    deletionObstacle: protectionObstacle(deletion_protection),
+    fields: { description, kms_key_id, deletion_protection },
+  }),
+});

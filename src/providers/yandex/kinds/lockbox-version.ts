@@ -1,0 +1,75 @@
+import { randomInt } from 'node:crypto';
+import * as z from 'zod/mini';
+import { listAt, mapAt, textAt } from '../../../core/values/value.ts';
+import { accepted, numberField, objectField, textField } from '../../kit/inputs.ts';
+import { defineChild } from '../children/child.ts';
+import { REVISION } from '../inputs/fields.ts';
+import { entryKeyRule } from '../inputs/formats.ts';
+import { reference } from '../kind.ts';
+import type { ChildChange, ChildCommands } from '../model.ts';
+import { freeText, id, timestamp, word } from '../yc/answers.ts';
+import { lockboxSecret } from './lockbox-secret.ts';
+
+const ALPHABET = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789';
+const DEFAULT_LENGTH = 32;
+
+const GENERATE = objectField('generate', [numberField('length', { min: 8, max: 1024, isStatic: true })], (given) =>
+  accepted({ length: DEFAULT_LENGTH, ...given }),
+);
+
+/** One entry of a secret. Each change adds a version, which keeps the secret's other entries. */
+export const lockboxVersion = defineChild(
+  {
+    kind: 'lockbox_version',
+    service: 'lockbox',
+    noun: 'secret version',
+    plural: 'secret versions',
+    subject: 'of {lockbox_id}',
+    losesData: true,
+    hasPayload: true,
+    outputs: ['name', 'lockbox_id', 'version_id', 'key'],
+    fields: [
+      reference('lockbox', lockboxSecret, 'replace', { required: true }),
+      { input: textField('key', { required: true, isStatic: true, rule: entryKeyRule }), change: 'unreadable' },
+      { input: GENERATE, change: 'unreadable' },
+      { input: textField('data'), change: 'unreadable', secret: () => null },
+      REVISION,
+    ],
+    oneOf: [['generate', 'data']],
+    defaults: () => ({ revision: '1' }),
+  },
+  {
+    parents: ['lockbox_id'],
+    list: ({ id: secretId }) => ['lockbox', 'secret', 'list-versions', '--id', secretId],
+    listKey: 'versions',
+    row: z.object({ id, created_at: timestamp, description: freeText, status: word }),
+    item: ({ id: key, created_at: createdAt, description, status }, parent) =>
+      status === 'ACTIVE' ? { key, createdAt, description, fields: {}, outputs: { lockbox_id: parent.id } } : null,
+    isMarked: true,
+    inspect: ({ item, applied }) => {
+      const [secretId, key] = [item.outputs?.['lockbox_id'] ?? '', textAt(applied, 'key')];
+      return {
+        fields: {},
+        outputs: { name: `${secretId}/${item.key}/${key}`, lockbox_id: secretId, version_id: item.key, key },
+      };
+    },
+    create: addVersion,
+    update: (change) => (Object.keys(change.changed).length === 0 ? [] : addVersion(change)),
+    remove: ({ parent, key, actual }) =>
+      [...listAt(actual, 'older'), key].map((version) => [
+        ...['lockbox', 'secret', 'schedule-version-destruction'],
+        ...['--id', parent.id, '--version-id', String(version)],
+      ]),
+  },
+);
+
+function addVersion({ parent, desired, marker }: ChildChange): ChildCommands {
+  const length = Number(mapAt(desired, 'generate')['length']);
+  const generated = () => Array.from({ length }, () => ALPHABET[randomInt(ALPHABET.length)]).join('');
+  return [
+    {
+      words: ['lockbox', 'secret', 'add-version', '--id', parent.id, '--description', marker, '--payload', '-'],
+      stdin: ({ input }) => JSON.stringify([{ key: desired['key'], text_value: input ?? generated() }]),
+    },
+  ];
+}

@@ -1,0 +1,153 @@
+import * as z from 'zod/mini';
+import { type JsonObject, listAt, objectOf } from '../../../core/values/value.ts';
+import { accepted, choiceField, numberField, objectField, problem, textField } from '../../kit/inputs.ts';
+import {
+  DELETION_PROTECTION,
+  itemNaming,
+  objectsAt,
+  properties,
+  repeated,
+  setField,
+  sorted,
+} from '../inputs/fields.ts';
+import { idRule, matches, nameRule } from '../inputs/formats.ts';
+import { DESCRIPTION, defineKind, protectionObstacle } from '../kind.ts';
+import type { Words } from '../model.ts';
+import { anyBase, bool, freeText, id, int, listOf, statusOf, word } from '../yc/answers.ts';
+import { targetGroup } from './target-group.ts';
+
+const STATUSES = ['CREATING', 'STARTING', 'ACTIVE', 'STOPPING', 'STOPPED', 'DELETING', 'INACTIVE'];
+const PORT = { min: 1, max: 65_535 };
+
+const pathRule = matches(/^\/[\w./~%?&-]{0,79}$/, '%s is not a path such as /healthz.', /[\w./~%?&-]/);
+
+const LISTENER = objectField(
+  'listeners',
+  [
+    textField('name', { required: true, rule: nameRule }),
+    numberField('port', { ...PORT, required: true }),
+    numberField('target_port', PORT),
+    choiceField('protocol', ['tcp', 'udp']),
+    textField('subnet_id', { rule: idRule }),
+  ],
+  (given) => accepted({ protocol: 'tcp', target_port: given['port'] ?? null, ...given }),
+);
+
+const GROUP = itemNaming('target_groups', 'target_group', [
+  numberField('health_check_port', { ...PORT, required: true }),
+  // Without a path, the check only connects.
+  textField('health_check_path', { rule: pathRule }),
+]);
+
+const check = z.object({
+  tcp_options: z.optional(z.object({ port: int })),
+  http_options: z.optional(z.object({ port: int, path: z._default(z.string(), '/') })),
+});
+
+const row = z.object({
+  ...anyBase,
+  status: z.optional(word),
+  type: word,
+  deletion_protection: bool,
+  listeners: listOf(
+    z.object({
+      name: freeText,
+      address: freeText,
+      port: int,
+      target_port: z.optional(int),
+      protocol: word,
+      subnet_id: z.optional(id),
+    }),
+  ),
+  attached_target_groups: listOf(z.object({ target_group_id: id, health_checks: listOf(check) })),
+});
+
+export const networkBalancer = defineKind({
+  kind: 'network_balancer',
+  service: 'loadbalancer',
+  command: ['load-balancer', 'network-load-balancer'],
+  noun: 'network balancer',
+  plural: 'network balancers',
+  replacesLabels: true,
+  outputs: ['addresses'],
+  fields: [
+    DESCRIPTION,
+    {
+      input: choiceField('type', ['external', 'internal'], { required: true, isStatic: true }),
+      change: 'replace',
+      flag: '--type',
+    },
+    // An update that leaves a listener's address out would give the address up.
+    {
+      input: setField(LISTENER, { required: true, min: 1, max: 10 }),
+      change: 'by hand',
+      flag: (_, desired) => listenerFlags(desired),
+    },
+    {
+      input: setField(GROUP, { required: true, min: 1, max: 5 }),
+      change: 'in place',
+      flag: (_, desired) => groupFlags(desired),
+    },
+    DELETION_PROTECTION,
+  ],
+  peers: { list: 'target_groups', input: 'target_group_dependency', field: 'target_group_id', kind: targetGroup },
+  check: (values) => {
+    const isInternal = values['type'] === 'internal';
+    const fits = listAt(values, 'listeners').every((one) => 'subnet_id' in objectOf(one) === isInternal);
+    return fits
+      ? []
+      : [
+          problem(
+            ['listeners'],
+            'Each listener of an internal balancer has a subnet_id, and those of an external one have none.',
+          ),
+        ];
+  },
+  row,
+  live: ({ listeners, attached_target_groups: groups, ...found }) => ({
+    status: statusOf(found.status, STATUSES),
+    uses: groups.map((one) => one.target_group_id),
+    publicAddresses: found.type === 'EXTERNAL' ? [...new Set(listeners.map(({ address }) => address))] : [],
+    deletionObstacle: protectionObstacle(found.deletion_protection),
+    outputs: { addresses: Object.fromEntries(listeners.map(({ name, address }) => [name, address])) },
+    fields: {
+      description: found.description,
+      type: found.type.toLowerCase(),
+      listeners: sorted(
+        listeners.map(({ name, port, target_port = port, protocol, subnet_id }) => ({
+          ...{ name, port, target_port, protocol: protocol.toLowerCase() },
+          ...(subnet_id === undefined ? {} : { subnet_id }),
+        })),
+      ),
+      target_groups: sorted(groups.map(liveGroup)),
+      deletion_protection: found.deletion_protection,
+    },
+  }),
+});
+
+function liveGroup({
+  target_group_id,
+  health_checks: [first],
+}: z.infer<typeof row>['attached_target_groups'][number]): JsonObject {
+  const http = first?.http_options;
+  if (http === undefined) return { target_group_id, health_check_port: first?.tcp_options?.port ?? 0 };
+  return { target_group_id, health_check_port: http.port, health_check_path: http.path };
+}
+
+function listenerFlags(desired: JsonObject): Words {
+  return repeated('--listener', objectsAt(desired, 'listeners'), ({ name, port, target_port, protocol, subnet_id }) => {
+    const side = subnet_id === undefined ? { 'external-ip-version': 'ipv4' } : { 'internal-subnet-id': subnet_id };
+    return properties({ name, port, 'target-port': target_port, protocol, ...side });
+  });
+}
+
+function groupFlags(desired: JsonObject): Words {
+  return repeated('--target-group', objectsAt(desired, 'target_groups'), (group) => {
+    const { target_group_id: groupId, health_check_port: port, health_check_path: path } = group;
+    const probe =
+      path === undefined
+        ? { 'healthcheck-tcp-port': port }
+        : { 'healthcheck-http-port': port, 'healthcheck-http-path': path };
+    return properties({ 'target-group-id': groupId, 'healthcheck-name': 'default', ...probe });
+  });
+}

@@ -1,0 +1,76 @@
+import * as z from 'zod/mini';
+import { listAt } from '../../../core/values/value.ts';
+import { textField } from '../../kit/inputs.ts';
+import { defineChild } from '../children/child.ts';
+import { setField, sorted } from '../inputs/fields.ts';
+import { postgresNameRule, wordRule } from '../inputs/formats.ts';
+import { isSameReference, reference } from '../kind.ts';
+import type { ChildChange, ChildCommands } from '../model.ts';
+import { freeText, listOf } from '../yc/answers.ts';
+import { postgresqlCluster } from './postgresql-cluster.ts';
+
+const COMMAND = ['managed-postgresql', 'database'];
+const name = z.string().check(z.regex(/^\w[\w.@-]{0,62}$/));
+
+export const postgresqlDatabase = defineChild(
+  {
+    kind: 'postgresql_database',
+    service: 'postgresql',
+    noun: 'database',
+    plural: 'databases',
+    holdsData: true,
+    isSlow: true,
+    outputs: ['name'],
+    fields: [
+      reference('cluster', postgresqlCluster, 'replace', { required: true }),
+      { input: textField('name', { required: true, isStatic: true, rule: postgresNameRule }), change: 'replace' },
+      { input: textField('owner', { required: true, rule: postgresNameRule }), change: 'in place' },
+      {
+        input: setField(textField('extensions', { rule: postgresNameRule }), { min: 0, max: 100 }),
+        change: 'in place',
+      },
+      { input: textField('lc_collate', { rule: wordRule }), change: 'replace' },
+      { input: textField('lc_ctype', { rule: wordRule }), change: 'replace' },
+      { input: textField('template_db', { rule: postgresNameRule }), change: 'replace' },
+    ],
+    precedes: (self, other) =>
+      listAt(other.values, 'permissions').includes(self.values['name'] ?? null) &&
+      isSameReference(self, 'cluster_id', other, 'cluster_id'),
+  },
+  {
+    parents: ['cluster_id'],
+    list: ({ id: clusterId }) => [...COMMAND, 'list', '--cluster-id', clusterId],
+    listKey: 'databases',
+    row: z.object({
+      name,
+      owner: name,
+      lc_collate: freeText,
+      lc_ctype: freeText,
+      template_db: freeText,
+      extensions: listOf(z.object({ name })),
+    }),
+    item: (found) => ({
+      key: found.name,
+      fields: { ...found, extensions: sorted(found.extensions.map((one) => one.name)) },
+      outputs: { name: found.name },
+    }),
+    keyOf: (fields) => String(fields['name']),
+    inDeletedParent: 'warning',
+    create: (change) => command('create', change),
+    update: (change) => (Object.keys(change.changed).length === 0 ? [] : command('update', change)),
+    remove: ({ parent, key }) => [[...COMMAND, 'delete', key, '--cluster-id', parent.id]],
+  },
+);
+
+const FLAGS = {
+  owner: '--owner',
+  extensions: '--extensions',
+  lc_collate: '--lc-collate',
+  lc_ctype: '--lc-type',
+  template_db: '--template-db',
+};
+
+function command(verb: string, { parent, desired, changed }: ChildChange): ChildCommands {
+  const flags = Object.entries(FLAGS).flatMap(([key, flag]) => (key in changed ? [flag, String(changed[key])] : []));
+  return [[...COMMAND, verb, String(desired['name']), '--cluster-id', parent.id, ...flags]];
+}

@@ -1,0 +1,103 @@
+import * as z from 'zod/mini';
+import { SOURCES } from '../../../core/secrets/secret-sources.ts';
+import { listAt, omit } from '../../../core/values/value.ts';
+import { booleanField, numberField, textField } from '../../kit/inputs.ts';
+import { defineChild } from '../children/child.ts';
+import { REVISION, setField, sorted, without } from '../inputs/fields.ts';
+import { postgresNameRule } from '../inputs/formats.ts';
+import { isSameReference, reference } from '../kind.ts';
+import type { ChildChange, ChildCommands } from '../model.ts';
+import { int, listOf } from '../yc/answers.ts';
+import { postgresqlCluster } from './postgresql-cluster.ts';
+
+const COMMAND = ['managed-postgresql', 'user'];
+const name = z.string().check(z.regex(/^\w[\w.@-]{0,62}$/));
+
+export const postgresqlUser = defineChild(
+  {
+    kind: 'postgresql_user',
+    service: 'postgresql',
+    noun: 'database user',
+    plural: 'database users',
+    isSlow: true,
+    outputs: ['name'],
+    // The first version that takes a password on stdin.
+    needsVersion: (desired) => ('password' in desired ? '1.35.0' : null),
+    fields: [
+      reference('cluster', postgresqlCluster, 'replace', { required: true }),
+      { input: textField('name', { required: true, isStatic: true, rule: postgresNameRule }), change: 'replace' },
+      { input: textField('password'), change: 'unreadable', secret: passwordProblem },
+      { input: numberField('conn_limit', { min: 1, max: 100_000 }), change: 'in place' },
+      {
+        input: setField(textField('permissions', { rule: postgresNameRule }), { min: 0, max: 100 }),
+        change: 'in place',
+      },
+      { input: setField(textField('grants', { rule: postgresNameRule }), { min: 0, max: 100 }), change: 'in place' },
+      { input: booleanField('login', false), change: 'in place' },
+      REVISION,
+    ],
+    defaults: (values) => ('password' in values ? { revision: '1' } : {}),
+    // They include the databases that the user owns, which can't exist before it.
+    forImport: (input) => omit(input, ['permissions']),
+    precedes: (self, other) =>
+      other.definition.kind === 'postgresql_database' &&
+      other.values['owner'] === self.values['name'] &&
+      isSameReference(self, 'cluster_id', other, 'cluster_id'),
+  },
+  {
+    parents: ['cluster_id'],
+    list: ({ id: clusterId }) => [...COMMAND, 'list', '--cluster-id', clusterId],
+    listKey: 'users',
+    row: z.object({
+      name,
+      conn_limit: z._default(int, 0),
+      permissions: listOf(z.object({ database_name: name })),
+      grants: listOf(name),
+      login: z._default(z.boolean(), true),
+    }),
+    item: (found) => {
+      const permissions = sorted(found.permissions.map((one) => one.database_name));
+      const fields = { ...found, permissions, grants: sorted(found.grants) };
+      return { key: found.name, fields, outputs: { name: found.name, permissions } };
+    },
+    keyOf: (fields) => String(fields['name']),
+    // The server adds the databases that a user owns, so only the permissions that the step has declared are compared.
+    inspect: ({ item, desired, applied }) => {
+      const declared = [...listAt(desired, 'permissions'), ...listAt(applied, 'permissions')];
+      const permissions = listAt(item.fields, 'permissions')
+        .map(String)
+        .filter((one) => declared.includes(one));
+      return { ...item, fields: { ...item.fields, permissions } };
+    },
+    create: (change) => command('create', change),
+    update: (change) => command('update', change),
+    remove: ({ parent, key }) => [[...COMMAND, 'delete', key, '--cluster-id', parent.id]],
+  },
+);
+
+/** It is not known whether `yc` drops a final line break, so a password has none. */
+function passwordProblem(password: string): string | null {
+  if (/[\r\n]/.test(password) || password !== password.trim())
+    return 'has a line break, or a blank at its start or end';
+  return password.length < 8 || password.length > 128 ? 'must have 8 to 128 characters' : null;
+}
+
+function command(
+  verb: 'create' | 'update',
+  { parent, desired, changed, actual, resource }: ChildChange,
+): ChildCommands {
+  const undeclared = without(listAt(resource, 'permissions'), listAt(actual, 'permissions'));
+  const permissions = sorted([...undeclared, ...without(listAt(desired, 'permissions'), undeclared)]);
+  const flags = [
+    ...('conn_limit' in changed ? ['--conn-limit', String(changed['conn_limit'])] : []),
+    ...('permissions' in changed ? ['--permissions', permissions.join(',')] : []),
+    ...('grants' in changed ? ['--grants', listAt(changed, 'grants').join(',')] : []),
+    ...('login' in changed ? [`--login=${changed['login']}`] : []),
+  ];
+  const words = [...COMMAND, verb, String(desired['name']), '--cluster-id', parent.id, ...flags];
+  if ('password' in desired && ['password', 'revision', SOURCES].some((key) => key in changed))
+    return [{ words: [...words, '--password-from-stdin'], stdin: ({ input }) => input }];
+  // Connection Manager keeps a password that the cloud generates.
+  if (verb === 'create') return [[...words, '--generate-password']];
+  return flags.length === 0 ? [] : [words];
+}

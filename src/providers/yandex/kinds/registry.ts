@@ -1,0 +1,30 @@
+import * as z from 'zod/mini';
+import { choiceField } from '../../kit/inputs.ts';
+import { DESCRIPTION, defineKind } from '../kind.ts';
+import { anyBase, statusOf, word } from '../yc/answers.ts';
+
+const FORMATS = ['docker', 'maven', 'npm', 'debian', 'nuget', 'pypi', 'binary', 'go'];
+
+/** A local registry of Cloud Registry. The cloud refuses to delete one that holds artifacts. */
+export const registry = defineKind({
+  kind: 'registry',
+  service: 'cloudregistry',
+  // The service's default tree has moved to v1, where the same words mean something else.
+  command: ['cloud-registry', 'v0', 'registry'],
+  needsVersion: () => '1.8.0',
+  noun: 'registry',
+  plural: 'registries',
+  holdsData: true,
+  replacesLabels: true,
+  fields: [
+    { ...DESCRIPTION, updateFlag: '--new-description' },
+    { input: choiceField('registry_kind', FORMATS, { required: true }), change: 'replace', flag: '--registry-kind' },
+    { input: choiceField('registry_type', ['local']), change: 'replace', flag: '--registry-type' },
+  ],
+  defaults: () => ({ registry_type: 'local' }),
+  row: z.object({ ...anyBase, status: z.optional(word), kind: z._default(word, ''), type: z._default(word, '') }),
+  live: ({ description, status, kind, type }) => ({
+    status: statusOf(status, ['CREATING', 'ACTIVE', 'DELETING']),
+    fields: { description, registry_kind: kind.toLowerCase(), registry_type: type.toLowerCase() },
+  }),
+});

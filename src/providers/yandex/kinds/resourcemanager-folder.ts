@@ -1,0 +1,26 @@
+import * as z from 'zod/mini';
+import { DESCRIPTION, defineKind } from '../kind.ts';
+import { anyBase, id, statusOf, word } from '../yc/answers.ts';
+
+/** Another folder in the cloud of `settings.folder_id`. */
+export const folder = defineKind({
+  kind: 'resourcemanager_folder',
+  service: 'resourcemanager',
+  command: ['resource-manager', 'folder'],
+  noun: 'folder',
+  plural: 'folders',
+  scope: 'cloud',
+  holdsData: true,
+  replacesLabels: true,
+  // The operation lasts as long as the delay, during which the console can still cancel the deletion.
+  deleteFlags: ['--delete-after', '24h', '--async'],
+  outputs: ['cloud_id'],
+  fields: [DESCRIPTION],
+  row: z.object({ ...anyBase, folder_id: z._default(id, ''), cloud_id: id, status: z.optional(word) }),
+  live: ({ description, status, cloud_id }) => ({
+    status: statusOf(status, ['ACTIVE', 'DELETING', 'PENDING_DELETION']),
+    isDeleted: status === 'DELETING' || status === 'PENDING_DELETION',
+    outputs: { cloud_id },
+    fields: { description },
+  }),
+});

@@ -1,0 +1,69 @@
+import * as z from 'zod/mini';
+import { type JsonObject, listAt, objectOf } from '../../../core/values/value.ts';
+import { textField } from '../../kit/inputs.ts';
+import { itemNaming, objectsAt, properties, repeated, setField, sorted } from '../inputs/fields.ts';
+import { cidrRule, ipv4Rule } from '../inputs/formats.ts';
+import { DESCRIPTION, defineKind, reference } from '../kind.ts';
+import type { Words } from '../model.ts';
+import { anyBase, id, listOf } from '../yc/answers.ts';
+import { gateway } from './gateway.ts';
+import { network } from './network.ts';
+
+const ROUTE = itemNaming(
+  'static_routes',
+  'gateway',
+  [textField('destination_prefix', { required: true, rule: cidrRule })],
+  textField('next_hop_address', { rule: ipv4Rule }),
+);
+
+const route = z.object({
+  destination_prefix: z.string(),
+  next_hop_address: z.optional(z.string()),
+  gateway_id: z.optional(id),
+});
+
+export const routeTable = defineKind({
+  kind: 'route_table',
+  service: 'vpc',
+  noun: 'route table',
+  plural: 'route tables',
+  fields: [
+    DESCRIPTION,
+    reference('network', network, 'replace', { required: true, flag: '--network-id' }),
+    {
+      input: setField(ROUTE, { min: 0, max: 256 }),
+      change: 'in place',
+      flag: (_, desired) => routeFlags(desired),
+      // An update replaces all routes.
+      updateFlag: (_, desired) =>
+        listAt(desired, 'static_routes').length === 0 ? ['--clear-routes'] : routeFlags(desired),
+    },
+  ],
+  peers: { list: 'static_routes', input: 'gateway_dependency', field: 'gateway_id', kind: gateway },
+  defaults: () => ({ static_routes: [] }),
+  row: z.object({ ...anyBase, network_id: id, static_routes: listOf(route) }),
+  live: ({ description, network_id, static_routes: routes }) => ({
+    uses: [network_id, ...routes.flatMap((one) => one.gateway_id ?? [])],
+    fields: {
+      description,
+      network_id,
+      static_routes: sorted(
+        routes.map(({ destination_prefix, gateway_id, next_hop_address = '' }) =>
+          objectOf(
+            gateway_id === undefined ? { destination_prefix, next_hop_address } : { destination_prefix, gateway_id },
+          ),
+        ),
+      ),
+    },
+  }),
+});
+
+function routeFlags(desired: JsonObject): Words {
+  return repeated('--route', objectsAt(desired, 'static_routes'), (one) =>
+    properties({
+      destination: one['destination_prefix'],
+      'gateway-id': one['gateway_id'],
+      'next-hop': one['next_hop_address'],
+    }),
+  );
+}

@@ -1,0 +1,105 @@
+import * as z from 'zod/mini';
+import { listAt } from '../../../core/values/value.ts';
+import { listField, numberField, textField } from '../../kit/inputs.ts';
+import { listItemRule, matches } from '../inputs/formats.ts';
+import {
+  deploying,
+  RUNTIME_DEFAULTS,
+  runtimeFields,
+  runtimeFlags,
+  runtimeRow,
+  runtimeValues,
+  variables,
+} from '../inputs/serverless.ts';
+import { DESCRIPTION, defineKind } from '../kind.ts';
+import type { Live, Update, Words } from '../model.ts';
+import { anyBase, freeText, int, listOf, statusOf, word } from '../yc/answers.ts';
+import { network } from './network.ts';
+import { serviceAccount } from './service-account.ts';
+
+const REVISIONS = ['serverless', 'container', 'revision'];
+const DEFAULTS = { ...RUNTIME_DEFAULTS, cores: 1, core_fraction: 100, min_instances: 0, command: [], args: [] };
+
+const imageRule = matches(
+  /^[a-z0-9][\w./:@-]{2,511}$/,
+  '%s is not an image; expected one such as cr.yandex/<registry>/app:1.',
+  /[\w./:@-]/,
+);
+
+const revisionRows = z.array(
+  z.object({
+    ...runtimeRow,
+    image: z.object({
+      image_url: z.string(),
+      environment: variables,
+      command: z.optional(z.object({ command: listOf(z.string()) })),
+      args: z.optional(z.object({ args: listOf(z.string()) })),
+    }),
+    resources: z.object({ memory: int, cores: z._default(int, 1), core_fraction: z._default(int, 100) }),
+    provision_policy: z.optional(z.object({ min_instances: z._default(int, 0) })),
+  }),
+);
+
+/** A container with its active revision. A revision can't be changed, so any difference deploys a new one. */
+export const serverlessContainer = defineKind({
+  kind: 'serverless_container',
+  service: 'serverless',
+  noun: 'container',
+  plural: 'containers',
+  isSlow: true,
+  outputs: ['url'],
+  fields: [
+    DESCRIPTION,
+    { input: textField('image', { required: true, rule: imageRule }), change: 'deploy' },
+    { input: numberField('cores', { min: 1, max: 4 }), change: 'deploy' },
+    { input: numberField('core_fraction', { min: 5, max: 100, step: 5 }), change: 'deploy' },
+    { input: numberField('min_instances', { min: 0, max: 100 }), change: 'deploy' },
+    { input: listField(textField('command', { rule: listItemRule }), { min: 0, max: 100 }), change: 'deploy' },
+    {
+      input: listField(textField('args', { rule: listItemRule }), { min: 0, max: 100 }),
+      change: 'deploy',
+      mayHoldSecrets: true,
+    },
+    ...runtimeFields(serviceAccount, network),
+  ],
+  defaults: () => DEFAULTS,
+  updateCommands: ({ update, changes, ...change }) => (changes('deploy') ? [...update, deploy(change)] : update),
+  row: z.object({ ...anyBase, status: z.optional(word), url: freeText }),
+  live: ({ description, status, url }) => ({
+    status: statusOf(status, ['CREATING', 'ACTIVE', 'DELETING', 'ERROR']),
+    outputs: { url },
+    fields: { description },
+  }),
+  details: { words: (containerId) => [...REVISIONS, 'list', '--container-id', containerId], read: activeRevision },
+});
+
+function deploy({ id: containerId, desired }: Pick<Update, 'id' | 'desired'>): Words {
+  const listed = (key: string) =>
+    listAt(desired, key).length === 0 ? [] : [`--${key}=${listAt(desired, key).join(',')}`];
+  return [
+    ...[...REVISIONS, 'deploy', '--container-id', containerId, '--image', String(desired['image'])],
+    ...['--cores', String(desired['cores']), '--core-fraction', String(desired['core_fraction'])],
+    ...['--min-instances', String(desired['min_instances'])],
+    ...listed('command'),
+    ...listed('args'),
+    ...runtimeFlags(desired),
+  ];
+}
+
+function activeRevision(rows: unknown): Partial<Live> | null {
+  const { data } = revisionRows.safeParse(rows);
+  const [active, ...more] = data?.filter(({ status }) => status === 'ACTIVE') ?? [];
+  if (data === undefined || more.length > 0) return null;
+  if (active === undefined) return deploying(data);
+  const { image, resources } = active;
+  const fields = {
+    ...runtimeValues(active, resources.memory, image.environment),
+    image: image.image_url,
+    cores: resources.cores,
+    core_fraction: resources.core_fraction,
+    min_instances: active.provision_policy?.min_instances ?? 0,
+    command: image.command?.command ?? [],
+    args: image.args?.args ?? [],
+  };
+  return { ...deploying(data), fields };
+}

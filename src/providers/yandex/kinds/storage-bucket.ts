@@ -1,0 +1,90 @@
+import * as z from 'zod/mini';
+import { choiceField, numberField } from '../../kit/inputs.ts';
+import { switchField } from '../inputs/fields.ts';
+import { matches } from '../inputs/formats.ts';
+import { defineKind, reference } from '../kind.ts';
+import { bool, GIB, id, int, listOf, word } from '../yc/answers.ts';
+import { kmsKey } from './kms-key.ts';
+
+const bucketNameRule = matches(
+  /^[a-z0-9][-.a-z0-9]{1,61}[a-z0-9]$/,
+  'The name %s must have 3 to 63 lower-case letters, digits, hyphens and dots, and start and end with a letter or digit.',
+  /[-.a-z0-9]/,
+);
+
+/** All tags are sent back in one argument, so a tag that would not survive that fails the read. */
+const tag = z.string().check(z.regex(/^[^,="\p{Cc}]{0,256}$/u));
+
+const row = z.pipe(
+  z.object({
+    name: z.string().check(z.regex(/^[a-z0-9][-.a-z0-9]{2,62}$/)),
+    folder_id: id,
+    tags: listOf(z.object({ key: tag, value: z._default(tag, '') })),
+    default_storage_class: z._default(word, ''),
+    max_size: z._default(int, 0),
+    versioning: z._default(word, 'VERSIONING_DISABLED'),
+    anonymous_access_flags: z.optional(z.object({ read: bool, list: bool })),
+    encryption: z.optional(z.object({ rules: listOf(z.object({ kms_master_key_id: z._default(id, '') })) })),
+  }),
+  z.transform(({ tags, ...found }) => {
+    const labels = Object.fromEntries(tags.map(({ key, value }) => [key, value]));
+    return { ...found, id: found.name, description: '', labels };
+  }),
+);
+
+export const storageBucket = defineKind({
+  kind: 'storage_bucket',
+  service: 'storage',
+  noun: 'bucket',
+  plural: 'buckets',
+  holdsData: true,
+  nameAsId: bucketNameRule,
+  labelsFlag: '--tags',
+  replacesLabels: true,
+  // Only this shows the tags.
+  getFlags: ['--full'],
+  fields: [
+    {
+      input: choiceField('default_storage_class', ['STANDARD', 'COLD', 'ICE'], {
+        normalize: (text) => text.toUpperCase(),
+      }),
+      change: 'in place',
+      flag: '--default-storage-class',
+    },
+    {
+      input: numberField('max_size_gib', { min: 0, max: 1_048_576 }),
+      change: 'in place',
+      flag: (gib) => ['--max-size', String(Number(gib) * GIB)],
+    },
+    switchField('public_read', '--public-read'),
+    switchField('public_list', '--public-list'),
+    {
+      input: choiceField('versioning', ['enabled', 'suspended', 'disabled']),
+      change: 'in place',
+      isSetAfterCreate: true,
+      updateFlag: (state) => ['--versioning', `versioning-${state}`],
+    },
+    {
+      ...reference('kms_key', kmsKey, 'in place', { mayBeEmpty: true }),
+      isSetAfterCreate: true,
+      updateFlag: (keyId) => (keyId === '' ? ['--remove-encryption'] : ['--encryption', `key-id=${keyId}`]),
+    },
+  ],
+  // Recorded, so that a bucket that somebody opens shows as drift.
+  defaults: () => ({ public_read: false, public_list: false }),
+  row,
+  live: (found) => {
+    const keyId = found.encryption?.rules[0]?.kms_master_key_id ?? '';
+    return {
+      uses: [keyId],
+      fields: {
+        default_storage_class: found.default_storage_class,
+        max_size_gib: found.max_size / GIB,
+        public_read: found.anonymous_access_flags?.read ?? false,
+        public_list: found.anonymous_access_flags?.list ?? false,
+        versioning: found.versioning.replace('VERSIONING_', '').toLowerCase(),
+        kms_key_id: keyId,
+      },
+    };
+  },
+});

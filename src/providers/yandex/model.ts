@@ -1,0 +1,348 @@
+// The types from which a kind is defined. kind.ts has the functions.
+import type { Diagnostic } from '../../core/diagnostics.ts';
+import type { FieldRule, InputProblem } from '../../core/steps/resource.ts';
+import type { Step } from '../../core/steps/step.ts';
+import type { JsonObject, ValueObject } from '../../core/values/value.ts';
+import type { DangerRules } from '../kit/dangers.ts';
+import type { InputField, Rule } from '../kit/inputs.ts';
+
+export type Labels = Readonly<Record<string, string>>;
+
+/** Arguments of `yc`. */
+export type Words = readonly string[];
+
+/** A live rule of a security group; `content` has the playbook's keys. */
+export interface LiveRule {
+  readonly id: string;
+  readonly content: JsonObject;
+}
+
+/** A live resource. All other output of `yc` is discarded. */
+export interface Live {
+  readonly kind: string;
+  readonly id: string;
+  readonly folderId: string;
+  readonly name: string;
+  readonly status: string;
+  readonly zoneId: string | null;
+  readonly labels: Labels;
+  readonly publicAddresses: readonly string[];
+  /** The live values of the kind's fields. */
+  readonly fields: JsonObject;
+  /** Ids of the resources that this one depends on. */
+  readonly uses: readonly string[];
+  readonly rules: readonly LiveRule[];
+  /** The cloud creates and deletes it together with another resource. */
+  readonly isBuiltIn: boolean;
+  /** Comments for its step in an imported playbook. */
+  readonly importNotes: readonly string[];
+  /** The kind's own members of a step's result. */
+  readonly outputs: JsonObject;
+  /** About its state, for plans and drift. */
+  readonly warnings: readonly Diagnostic[];
+  /** Its deletion was accepted, and it can be read until it is purged. */
+  readonly isDeleted: boolean;
+  /** Why the cloud would refuse to delete it. `isUse`: because another resource uses it. */
+  readonly deletionObstacle: { readonly detail: string; readonly isUse: boolean } | null;
+}
+
+/** The ways in which a field changes. A refusal continues a sentence that starts with the field's name. */
+export const CHANGES = {
+  'in place': { rule: 'mutable', text: 'changed in place' },
+  grow: { rule: 'growing', refusal: 'can grow in place, but not shrink: keep the live value, or make another NOUN' },
+  replace: {
+    rule: 'fixed',
+    refusal: 'can only be changed by replacing the NOUN, and infra replaces nothing as a side effect',
+  },
+  stop: {
+    rule: 'fixed',
+    refusal:
+      'can only be changed while the machine is stopped, and infra does not move it: change it by hand, or keep the live value',
+  },
+  restart: {
+    rule: 'fixed',
+    refusal:
+      'can only be changed while the machine is stopped: set allow_restart: true beside input, or keep the live value',
+  },
+  'by hand': { rule: 'fixed', refusal: 'is not changed by infra: change it with yc, or keep the live value' },
+  deploy: { rule: 'mutable', text: 'changed by a new deployment' },
+  unreadable: { rule: 'mutable', text: 'never returned by yc; a change is sent again' },
+  labels: { rule: 'merged', text: 'declared keys are changed in place; other keys are kept' },
+  interface: {
+    rule: 'fixed',
+    refusal:
+      "is a change of the machine's network interface, which infra does not make: change it by hand (yc compute instance update-network-interface), or keep the live value",
+  },
+  // `yc` never shows the value, so only the label infra-spec can tell that it changed.
+  'create only': { rule: 'identity', text: 'used only at creation; yc never returns it' },
+} as const;
+
+/** The arguments of a create that are not desired fields. */
+export interface CreateExtras {
+  readonly labels: Labels;
+  /** The IP address of the dependency that `isUsedByIp`. */
+  readonly publicAddress: string;
+  readonly userDataPath: string | null;
+}
+
+/** One field of a kind: its input, its `yc` flag, and how it changes. */
+export interface Field {
+  readonly input: InputField;
+  /** Null: an option of the step, which is neither compared nor recorded. */
+  readonly change: keyof typeof CHANGES | null;
+  /** The flag that takes the value, or a function that gives the arguments. Used only where the field is set. */
+  readonly flag?: string | ((value: string, desired: JsonObject) => Words);
+  /** For `update`, where it differs from `flag`. */
+  readonly updateFlag?: Field['flag'];
+  /** The input names a step of that kind, and the desired `field` gets the id of its resource. */
+  readonly needs?: {
+    readonly kind: KindDefinition;
+    readonly field: string;
+    readonly isRequired: boolean;
+    /** An input that gives the id instead, for a resource of another module, stack or tool. */
+    readonly byId?: InputField;
+  };
+  /** The live value is reported only to steps that set the field. A new field needs this to keep older digests. */
+  readonly onlyIfSet?: true;
+  /** It stays out of the label `infra-spec`, so that a step can gain or lose it. Implied for all but the basic kinds. */
+  readonly isUnspecified?: true;
+  /** `create` has no flag for it, so an update follows. */
+  readonly isSetAfterCreate?: true;
+  /** The input is a secret, which only stdin carries. Says what is wrong with its value, without quoting it. */
+  readonly secret?: (value: string) => string | null;
+  /** People put secrets there by hand, so live values are shown only if the step declares them. */
+  readonly mayHoldSecrets?: true;
+}
+
+/** An update of a resource with labels. */
+export interface Update {
+  readonly id: string;
+  readonly desired: JsonObject;
+  readonly actual: JsonObject;
+  /** The desired values that differ. */
+  readonly changed: JsonObject;
+  /** Whether a field of this sort is among them. */
+  readonly changes: (change: Field['change']) => boolean;
+  /** The command `update` with the fields' own flags, if there are any. */
+  readonly update: readonly Words[];
+  /** Null in a plan, which does not know the rules' ids. */
+  readonly rules: readonly LiveRule[] | null;
+  readonly status: string;
+  /** The plan has shown that the machine is stopped and started again. */
+  readonly restarts: boolean;
+}
+
+interface Dependency {
+  readonly input: string;
+  readonly required: boolean;
+  readonly kind: KindDefinition;
+  readonly field: string;
+  readonly takesId: boolean;
+}
+
+/** An ensure step with the steps that it depends on, by field. */
+export interface LinkedStep {
+  readonly step: Step;
+  readonly definition: KindDefinition;
+  readonly values: ValueObject;
+  readonly needs: ReadonlyMap<string, LinkedStep>;
+}
+
+export interface KindTraits {
+  /** The kind's name in URNs. Its actions have it without a leading `<service>_`. */
+  readonly kind: string;
+  readonly service: string;
+  /** The kind's name in messages. */
+  readonly noun: string;
+  readonly plural: string;
+  /** Follows the noun in a plan, for a kind without a name. `{field}` stands for a value. */
+  readonly subject?: string;
+  /** The words before a verb of `yc`, if they are not those of its actions. */
+  readonly command?: Words;
+  readonly createVerb?: string;
+  readonly getFlags?: Words;
+  readonly deleteFlags?: Words;
+  readonly labelsFlag?: string;
+  /** Its name is its id, and obeys this rule. */
+  readonly nameAsId?: Rule;
+  /** For a kind without a folder of its own: it is in the folder's cloud, or in the folder of that dependency. */
+  readonly scope?: 'cloud' | { readonly through: string };
+  /** A further list that has some of its fields. `read` gives null where the rows have another shape. */
+  readonly details?: { readonly words: (id: string) => Words; readonly read: (rows: unknown) => Partial<Live> | null };
+  /** The oldest `yc` that has the commands for these values. */
+  readonly needsVersion?: (desired: ValueObject) => string | null;
+  /** Its writes take minutes, so they are sent with `--async`, logged, and polled. */
+  readonly isSlow?: true;
+  /** The keys of `Live.outputs` or `Item.outputs` that other steps may use. */
+  readonly outputs?: readonly string[];
+  /** `steps.<step>.value` is its secret. */
+  readonly hasPayload?: true;
+  /** Only the six basic kinds have this, because their digests depend on it. Lower numbers come first. */
+  readonly order?: Order;
+  /** It is protected by default, and so are its contents. */
+  readonly holdsData?: true;
+  readonly isGrant?: true;
+  /** Other resources act through it. */
+  readonly isAccount?: true;
+  /** The status in which other resources can use it. */
+  readonly readyStatus?: string;
+  /** Its dependants are its contents: protecting it protects them. */
+  readonly isContainer?: true;
+  /** Deleting it destroys data. */
+  readonly losesData?: boolean;
+  /** Its dangerous values and changes, by field. */
+  readonly dangers?: DangerRules;
+  /** Its dependants refer to it by its IP address, not by its id. */
+  readonly isUsedByIp?: true;
+  /** `yc` has no `add-labels` for it, so the whole map is sent. */
+  readonly replacesLabels?: true;
+  /** Inputs that are given together or not at all. */
+  readonly together?: readonly (readonly [string, string])[];
+  /** A step needs one of these inputs, unless `resource_id` says that the resource exists. */
+  readonly neededToCreate?: readonly string[];
+  /** Names its `create only` fields in messages. */
+  readonly hiddenNoun?: string;
+  /** Groups of desired keys, of which a step has exactly one. */
+  readonly oneOf?: readonly (readonly string[])[];
+  /** Items of the input `list` may name a step of `kind`, by default this one. `self` replaces a step's own name. */
+  readonly peers?: {
+    readonly list: string;
+    readonly input: string;
+    readonly field: string;
+    readonly kind?: KindDefinition;
+    readonly self?: JsonObject;
+  };
+  /** Whether another ensure step, which does not name this one, must wait for it. */
+  readonly precedes?: (self: LinkedStep, other: LinkedStep) => boolean;
+  readonly defaults?: (values: ValueObject) => ValueObject;
+  /** Checks several inputs against each other. */
+  readonly check?: (values: ValueObject) => readonly InputProblem[];
+  /** Checks all ensure steps of the kind against each other and against their dependencies. */
+  readonly checkLinks?: (steps: readonly LinkedStep[]) => readonly Diagnostic[];
+  /** Flags of `create` that combine several fields. They follow the fields' own flags. */
+  readonly createFlags?: (desired: JsonObject, extras: CreateExtras) => Words;
+  /** Notes that a plan shows with a create. */
+  readonly createNotes?: (desired: ValueObject) => readonly Diagnostic[];
+  /** All commands of an update, for a kind with changes that `update` can't make. */
+  readonly updateCommands?: (update: Update) => readonly Words[];
+  /** Adjusts an imported input. `linked` are the dependency fields that lead to steps. */
+  readonly forImport?: (input: JsonObject, linked: readonly string[]) => JsonObject;
+  /** In the order of their flags, which is part of a plan's digest. A kind with labels has `name` and `labels` as well. */
+  readonly fields: readonly Field[];
+}
+
+/** A kind is imported after its dependencies, and deleted before them. */
+interface Order {
+  readonly inventory: number;
+  readonly import: number;
+  readonly delete: number;
+}
+
+export interface KindSpec<Row> extends KindTraits {
+  /** The members of `yc`'s JSON that are read. */
+  readonly row: { safeParse(value: unknown): { data?: Row | undefined } };
+  readonly live: (row: Row) => Partial<Live>;
+}
+
+/** A kind with the tables that follow from its fields. */
+export interface KindDefinition extends KindTraits {
+  /** One of the six kinds that an inventory and an import list unless they are asked for others. */
+  readonly isBasic: boolean;
+  /** Set for a kind without labels, which lives inside another resource. */
+  readonly child?: ChildTraits;
+  readonly command: Words;
+  readonly order: Order;
+  readonly dependencies: readonly Dependency[];
+  readonly unspecified: readonly string[];
+  /** Keys of its options, and of its `create only` fields. */
+  readonly options: readonly string[];
+  readonly hidden: readonly string[];
+  readonly changedByHand: readonly string[];
+  readonly fieldRules: Readonly<Record<string, FieldRule>>;
+  readonly hindrances: Readonly<Record<string, string>>;
+  /** Null where the object has another shape. */
+  readonly parse: (row: unknown) => Live | null;
+}
+
+/** The resource that a child is in. */
+export interface Parent {
+  readonly kind: KindDefinition;
+  /** The child's field that holds `id`. */
+  readonly field: string;
+  readonly id: string;
+}
+
+/** One row of a parent's list. */
+export interface Item {
+  /** Unique in the parent: made of the fields, or the id that the server issued. */
+  readonly key: string;
+  readonly fields: JsonObject;
+  /** May hold infra's marker. */
+  readonly description?: string;
+  readonly createdAt?: string;
+  /** Members of the step's result. */
+  readonly outputs?: JsonObject;
+  /** The cloud creates and deletes it together with its parent. */
+  readonly isBuiltIn?: boolean;
+}
+
+export interface ChildChange {
+  readonly parent: Parent;
+  readonly desired: JsonObject;
+  /** The desired values that differ from `actual`. */
+  readonly changed: JsonObject;
+  /** These three are empty for a create. `actual.older` has the keys of earlier items that the step was issued. */
+  readonly key: string;
+  readonly actual: JsonObject;
+  readonly resource: JsonObject;
+  /** The description that says which step and run wrote the item. */
+  readonly marker: string;
+}
+
+/** A command that gets a secret on stdin. It is made of the step's secret input, or of the previous command's answer. */
+export interface SecretCommand {
+  readonly words: Words;
+  /** Null if the answer lacks the secret. */
+  readonly stdin: (source: { readonly input: string | null; readonly answer: unknown }) => string | null;
+}
+
+export type ChildCommands = readonly (Words | SecretCommand)[];
+
+export interface ChildTraits {
+  /** The dependency fields that can hold the parent's id. A step has one of them. */
+  readonly parents: readonly string[];
+  /** The verb and flags that list a parent's items. */
+  readonly list: (parent: Parent) => Words;
+  /** The member that has the rows, if the answer is an object. */
+  readonly listKey: string;
+  /** Null where the row has another shape. Empty for a row that does not count, such as a destroyed version. */
+  readonly items: (row: unknown, parent: Parent) => readonly Item[] | null;
+  /** Left out: the server issues an id, and the step's item is the newest one with its marker. */
+  readonly keyOf?: (fields: JsonObject) => string;
+  /** Its description takes a marker, which proves a create. */
+  readonly isMarked?: true;
+  /** Creating it twice does no harm, so one that appeared after the plan is accepted. */
+  readonly isIdempotent?: true;
+  /** The deletion of its parent is refused (`error`) or warned of while the item is there. */
+  readonly inDeletedParent?: 'error' | 'warning';
+  /** Desired keys that `defaults` adds, and that no input sets. */
+  readonly derived?: readonly string[];
+  /** Adjusts the live values that the step is compared with. */
+  readonly inspect?: (
+    context: Inspection,
+  ) => Promise<Pick<Item, 'fields' | 'outputs'>> | Pick<Item, 'fields' | 'outputs'>;
+  /** Why the parent can't have this child, or null. */
+  readonly misfit?: (parentFields: JsonObject, desired: JsonObject) => string | null;
+  readonly create: (change: ChildChange) => ChildCommands;
+  readonly update: (change: ChildChange) => ChildCommands;
+  readonly remove: (change: ChildChange) => ChildCommands;
+}
+
+interface Inspection {
+  readonly item: Item;
+  readonly desired: JsonObject;
+  /** The values that were last applied. */
+  readonly applied: JsonObject;
+  /** The items of another child kind in the parent of this id. */
+  readonly itemsOf: (kind: KindDefinition, parentId: string) => Promise<readonly Item[]>;
+}

@@ -1,0 +1,179 @@
+import { describe, expect, test } from 'vitest';
+import type { ServiceKnobs } from '../../../../src/emulator/yc/options.ts';
+import { expectExit } from '../../../support/e2e/cloud.ts';
+import { FOLDER, OTHER_FOLDER, outcomes, type YcCloud } from '../../../support/e2e/yandex.ts';
+import {
+  applied,
+  census,
+  changes,
+  cloudWith,
+  declare,
+  destroy,
+  EVERYTHING,
+  edited,
+  only,
+  openCloud,
+  type Steps,
+  settled,
+  theOne,
+  writesOf,
+} from './support.ts';
+
+const NETWORK = only(EVERYTHING, 'net', 'gateway', 'routes', 'sub');
+const RECORDS = only(EVERYTHING, 'net', 'zone', 'web');
+const APP: Steps = {
+  app: ['serverless.container', { name: 'app', image: 'cr.yandex/x/app:1', environment: { A: '1' } }],
+};
+
+async function destroyProblems(cloud: YcCloud): Promise<string> {
+  return (await cloud.run(['destroy', 'playbook.yaml'])).stdout.replace(/\s+/g, ' ');
+}
+
+describe('an answer that no document confirms fails closed', () => {
+  const guarded = edited(only(RECORDS, 'net', 'zone'), { zone: { deletion_protection: true } });
+  const bucket: Steps = { files: ['storage.bucket', { name: 'files', labels: { a: 'b' } }] };
+  test.each<[string, ServiceKnobs, Steps, Steps]>([
+    ['pg', { clusterNeedsUser: true }, NETWORK, { ...NETWORK, ...only(EVERYTHING, 'pg') }],
+    ['web', { lastRecordWins: true }, guarded, { ...RECORDS, ...guarded }],
+    ['app', { deployInherits: true }, APP, edited(APP, { app: { environment: undefined } })],
+    ['zone', { ignoresFalse: true }, guarded, edited(guarded, { zone: { deletion_protection: false } })],
+    ['files', { mergesLabels: true }, bucket, edited(bucket, { files: { labels: undefined } })],
+    ['registry', { upperCaseRegistry: true }, APP, { ...APP, ...only(EVERYTHING, 'registry') }],
+    ['k8s', { grantsAreLate: true }, NETWORK, { ...NETWORK, ...only(EVERYTHING, 'account', 'editor', 'k8s') }],
+  ])('%s with %j', async (step, services, before, after) => {
+    const cloud = await cloudWith(before, { services });
+    declare(cloud, after);
+    expect(outcomes(await cloud.converge())[step]).toBe('uncertain');
+  });
+
+  test('a refused read does not prove a deletion', async () => {
+    const cloud = await cloudWith(only(EVERYTHING, 'account'), { services: { missing: 'denied' } });
+    expectExit(await destroy(cloud), 7);
+  });
+});
+
+describe('replacement', () => {
+  test.each([false, true])('a new TTL needs it, whether or not yc would set one (%s)', async (replaceSetsTtl) => {
+    const cloud = await cloudWith(RECORDS, { services: { replaceSetsTtl } });
+    declare(cloud, edited(RECORDS, { web: { ttl: 60 } }));
+    expect(await changes(cloud)).toEqual({ web: 'blocked' });
+    await settled(cloud, '--replace', 'web');
+  });
+
+  test('a grant with another role is not left behind', async () => {
+    const steps = only(EVERYTHING, 'account', 'editor');
+    const cloud = await cloudWith(steps);
+    declare(cloud, edited(steps, { editor: { role: 'viewer' } }));
+    expect(await changes(cloud)).toEqual({ editor: 'blocked' });
+    await settled(cloud, '--replace', 'editor');
+    expect(cloud.fake.state().grants[FOLDER]?.map(({ role }) => role)).toEqual(['viewer']);
+  });
+
+  test('a replaced container gets its grants again', async () => {
+    const cloud = await cloudWith({
+      ...APP,
+      public: ['iam.grant', { role: 'viewer', subject: 'system:allUsers', container_dependency: 'app' }],
+    });
+    await settled(cloud, '--replace', 'app');
+    expect(cloud.fake.state().grants[theOne(cloud, 'serverless container').id]).toHaveLength(1);
+  });
+});
+
+describe('deletion', () => {
+  test('kinds that hold data are protected by default', async () => {
+    const names = ['secret', 'kms', 'bucket', 'registry', 'folder'];
+    const unreleased = Object.entries(edited(only(EVERYTHING, ...names), { kms: { deletion_protection: false } }));
+    const cloud = await cloudWith(Object.fromEntries(unreleased.map(([name, [kind, input]]) => [name, [kind, input]])));
+    await destroy(cloud);
+    expect(writesOf(cloud)).toEqual([]);
+  });
+
+  test("other people's grants stay, and so does one that was there before", async () => {
+    const cloud = await openCloud();
+    const theirs = [
+      { role: 'admin', subject: 'userAccount:aje1' },
+      { role: 'viewer', subject: 'group:aje2' },
+    ];
+    cloud.fake.change(({ grants }) => Object.assign(grants, { [FOLDER]: theirs }));
+    const grant = (role: string) => ['iam.grant', { role, subject: 'group:aje2', folder_id: FOLDER }] as const;
+    declare(cloud, { found: grant('viewer'), made: grant('editor') });
+    await applied(cloud);
+    await destroy(cloud);
+    expect(cloud.fake.state().grants[FOLDER]).toEqual(theirs);
+  });
+
+  test("a zone with somebody else's record stays", async () => {
+    const cloud = await cloudWith(RECORDS);
+    await cloud.yc(
+      'dns',
+      'zone',
+      'add-records',
+      '--id',
+      theOne(cloud, 'dns zone').id,
+      '--record',
+      'mail 60 A 10.0.0.9',
+    );
+    expect(await destroyProblems(cloud)).toContain('It contains the record set mail.shop.internal./A');
+  });
+
+  test('a folder goes only when it is empty', async () => {
+    const cloud = await cloudWith(only(EVERYTHING, 'folder'));
+    const folderId = Object.values(cloud.fake.state().folders).find(({ name }) => name === 'staging')?.id ?? '';
+    const row = { name: 'theirs', folder_id: folderId };
+    cloud.fake.change(({ services }) =>
+      Object.assign(services, { 'storage bucket': { theirs: { id: 'theirs', folderId, row, parts: {} } } }),
+    );
+    expect(await destroyProblems(cloud)).toContain('The folder is not empty: storage_bucket theirs');
+  });
+});
+
+test('a child of a resource in another folder is refused', async () => {
+  const cloud = await openCloud();
+  const row = { id: 'e6qtheirs', folder_id: OTHER_FOLDER, name: 'theirs' };
+  cloud.fake.change(({ services }) =>
+    Object.assign(services, { 'lockbox secret': { [row.id]: { id: row.id, folderId: OTHER_FOLDER, row, parts: {} } } }),
+  );
+  declare(cloud, { it: ['lockbox.version', { lockbox_id: row.id, key: 'a', generate: {} }] });
+  expect((await cloud.plan()).plan.steps[0]).toMatchObject({
+    change: 'blocked',
+    diagnostics: [{ code: 'SCOPE_MISMATCH' }],
+  });
+  expect(census(cloud)).toEqual({ 'lockbox secret': 1 });
+});
+
+test.each<[string, Steps, string]>([
+  ['a grant without a target', { it: ['iam.grant', { role: 'admin', subject: 'system:allUsers' }] }, 'MISSING_KEY'],
+  ['a dependency and its id', edited(NETWORK, { routes: { network_id: 'enp123' } }), 'INPUT_CONFLICT'],
+  ['two steps for one record set', { ...RECORDS, twice: EVERYTHING['web'] ?? ['', {}] }, 'INVALID_VALUE'],
+  ["a label of infra's", edited(NETWORK, { net: { labels: { 'infra-stack': 'x' } } }), 'INVALID_VALUE'],
+  ['a comma in a variable', edited(APP, { app: { environment: { A: '1,B=2' } } }), 'INVALID_VALUE'],
+  ['a name that would be a flag', { it: ['postgresql.user', { cluster_id: 'c9q1', name: '--help' }] }, 'INVALID_VALUE'],
+  [
+    'a grant outside the guard',
+    {
+      it: [
+        'iam.grant',
+        { role: 'admin', subject: 'group:a', folder_id: OTHER_FOLDER },
+        { guard: { require_folder: FOLDER } },
+      ],
+    },
+    'GUARD',
+  ],
+])('%s is refused', async (_, steps, code) => {
+  const cloud = await openCloud();
+  declare(cloud, steps);
+  const ended = await cloud.run(['plan', 'playbook.yaml', '--format', 'json']);
+  expect([ended.code === 0, ended.stdout]).toEqual([false, expect.stringContaining(`"${code}"`)]);
+  expect(cloud.commands).toEqual([]);
+});
+
+test('explain lists the kinds, and says how each input changes', async () => {
+  const cloud = await openCloud();
+  expect((await cloud.run(['explain', 'yandex.postgresql'])).stdout).toContain('yandex.postgresql.user');
+  expect((await cloud.run(['explain', 'yandex.postgresql.cluster'])).stdout).toMatch(
+    /disk_size_gib +integer +required, can grow/,
+  );
+  expect((await cloud.run(['explain', 'yandex.postgresql.cluster.hosts'])).stdout).toContain('assign_public_ip');
+  expect((await cloud.run(['explain', 'yandex.postgresql.clustre'])).stderr).toContain('yandex.postgresql.cluster');
+  for (const [kind] of Object.values(EVERYTHING)) expectExit(await cloud.run(['explain', `yandex.${kind}`]), 0);
+});

@@ -1,0 +1,88 @@
+import { expect, test } from 'vitest';
+import { ALL_KINDS, kindName } from '../../../../src/providers/yandex/actions.ts';
+import { expectExit } from '../../../support/e2e/cloud.ts';
+import { FOLDER } from '../../../support/e2e/yandex.ts';
+import {
+  applied,
+  census,
+  changes,
+  cloudWith,
+  declare,
+  destroy,
+  EDITS,
+  EVERYTHING,
+  edited,
+  openCloud,
+  settled,
+  writesOf,
+} from './support.ts';
+
+test('the steps of these tests have every kind beyond the basic ones', () => {
+  const declared = Object.values(EVERYTHING).map(([kind]) => `yandex.${kind}`);
+  expect(ALL_KINDS.filter((kind) => !kind.isBasic && !declared.includes(kindName(kind)))).toEqual([]);
+});
+
+test.each([
+  ['the usual answers', {}],
+  [
+    'the other plausible answers',
+    {
+      operationPolls: 3,
+      freshOperationMissing: true,
+      services: { partLists: 'object', missing: 'vague', bareTxt: true, strictGrants: true, trimsPassword: true },
+    },
+  ],
+] as const)('every kind is created, changed in place and destroyed, with %s', { timeout: 60_000 }, async (_, knobs) => {
+  const cloud = await openCloud(knobs);
+  declare(cloud, EVERYTHING);
+  await settled(cloud);
+
+  declare(cloud, edited(EVERYTHING, EDITS));
+  expect(await changes(cloud)).toEqual(Object.fromEntries(Object.keys(EDITS).map((step) => [step, 'update'])));
+  await settled(cloud);
+  expect(census(cloud)).toMatchObject({ 'iam service-account: keys': 1, 'lockbox secret: versions': 4 });
+
+  expectExit(await destroy(cloud), 0);
+  expect(census(cloud)).toEqual({});
+  expect(Object.values(cloud.fake.state().folders).find(({ name }) => name === 'staging')?.status).toBe(
+    'PENDING_DELETION',
+  );
+  expectExit(await cloud.run(['destroy', 'playbook.yaml']), 0);
+});
+
+test('a plan reads each kind and each parent once, and the whole folder is imported without a change', {
+  timeout: 60_000,
+}, async () => {
+  const cloud = await cloudWith(EVERYTHING);
+  await cloud.plan();
+  const lines = cloud.fake.commands().map(({ argv }) => argv.join(' '));
+  expect(lines.filter((line, index) => lines.indexOf(line) < index)).toEqual([]);
+
+  const imported = await cloud.run([
+    'import',
+    '--provider',
+    'yandex',
+    '--folder',
+    FOLDER,
+    '--credential',
+    'sandbox',
+    '--kind',
+    'all',
+  ]);
+  expectExit(imported, 0);
+  const actions = new Set(imported.stdout.match(/yandex\.\w+\.\w+(?=\.ensure)/g));
+  const missing = ALL_KINDS.filter((kind) => !kind.isBasic && !actions.has(kindName(kind))).map(({ kind }) => kind);
+  expect(missing.sort()).toEqual(['access_key', 'lockbox_version', 'resourcemanager_folder']);
+  cloud.writeText('playbook.yaml', imported.stdout);
+  expect(await changes(cloud)).toEqual({});
+  expect(writesOf(cloud)).toEqual([]);
+});
+
+test('--prune deletes contents before their parents, and a grant after the cluster that acts through it', {
+  timeout: 60_000,
+}, async () => {
+  const cloud = await cloudWith(edited(EVERYTHING, { kms: { deletion_protection: false } }));
+  declare(cloud, { net: ['vpc.network', { name: 'net', labels: { team: 'shop' } }] });
+  await applied(cloud, '--prune');
+  expect(census(cloud)).toEqual({ network: 1 });
+});

@@ -1,0 +1,78 @@
+import { expect, test } from 'vitest';
+import { expectExit } from '../../../support/e2e/cloud.ts';
+import type { YcCloud } from '../../../support/e2e/yandex.ts';
+import {
+  census,
+  changes,
+  cloudWith,
+  declare,
+  destroy,
+  edited,
+  MACHINE,
+  MACHINE_EDITS,
+  settled,
+  writesOf,
+} from './support.ts';
+
+const machineOf = (cloud: YcCloud) => Object.values(cloud.fake.state().resources.instance)[0];
+const RESIZED = edited(MACHINE, { machine: { cores: 4, memory_gib: 8 } });
+
+test('a machine is resized under allow_restart, and its disks, routes and labels change in place', async () => {
+  const cloud = await cloudWith(MACHINE);
+  expect(await changes(cloud)).toEqual({});
+  expect(machineOf(cloud)).toMatchObject({
+    preemptible: true,
+    hostname: 'web.shop.internal',
+    serviceAccountId: expect.stringMatching(/^aje/),
+  });
+
+  declare(cloud, edited(MACHINE, MACHINE_EDITS));
+  expect((await cloud.plan()).stdout).toContain('It gets another public address.');
+  await settled(cloud);
+  const verbs = writesOf(cloud).flatMap((words) => /^compute instance (.*)/.exec(words)?.[1] ?? []);
+  expect(verbs).toEqual(['stop', 'update', 'detach-disk', 'attach-disk', 'start', 'add-labels']);
+  expect(machineOf(cloud)).toMatchObject({
+    status: 'RUNNING',
+    cores: 4,
+    preemptible: false,
+    secondaryDisks: [{ deviceName: 'logs' }],
+  });
+  expect((await cloud.plan()).plan.steps.flatMap(({ diagnostics }) => diagnostics)).toEqual([]);
+  expect(Object.values(cloud.fake.state().resources.address).flatMap(({ labels }) => labels['team'] ?? [])).toEqual([]);
+
+  declare(cloud, edited(MACHINE, { ...MACHINE_EDITS, sub: { route_table_dependency: undefined, route_table_id: '' } }));
+  await settled(cloud);
+  expect(Object.values(cloud.fake.state().resources.subnet)[0]).not.toHaveProperty('routeTableId');
+  expectExit(await destroy(cloud), 0);
+  expect(census(cloud)).toEqual({});
+});
+
+test('without allow_restart a resize is refused', async () => {
+  const cloud = await cloudWith(MACHINE);
+  declare(cloud, { ...RESIZED, machine: ['compute.instance', RESIZED['machine']?.[1] ?? {}] });
+  expect((await cloud.plan()).stdout).toContain('set allow_restart: true');
+  expect(await changes(cloud)).toEqual({ machine: 'blocked' });
+});
+
+test.each(['stop', 'update', 'start'])('a machine runs again after its %s lost the answer', async (verb) => {
+  const cloud = await cloudWith(MACHINE);
+  declare(cloud, RESIZED);
+  cloud.fake.addFaults({ match: `compute instance ${verb}`, nth: 1, action: { kind: 'exit', when: 'after' } });
+  expectExit(await cloud.converge(), 7);
+  await settled(cloud);
+  expect(machineOf(cloud)).toMatchObject({ status: 'RUNNING', cores: 4 });
+  expect((await cloud.plan()).plan.steps.flatMap(({ diagnostics }) => diagnostics)).toEqual([]);
+});
+
+test('a machine that somebody stopped has lost its address, and a resize leaves it stopped', async () => {
+  const cloud = await cloudWith(MACHINE);
+  await cloud.yc('compute', 'instance', 'stop', '--name', 'machine');
+  for (const argv of [
+    ['plan', 'playbook.yaml'],
+    ['drift', '--credential', 'sandbox'],
+  ])
+    expect((await cloud.run([...argv, '--format', 'json'])).stdout).toContain('"ADDRESS_LOST"');
+  declare(cloud, RESIZED);
+  await settled(cloud);
+  expect(machineOf(cloud)).toMatchObject({ status: 'STOPPED', cores: 4 });
+});
