@@ -1,5 +1,6 @@
 import { comparableSides, driftFrom, driftVerdict } from '../core/changes/diff.ts';
 import type { Code, Diagnostic } from '../core/diagnostics.ts';
+import { gapsOf, uncomparedPlaces } from '../core/documents/gaps.ts';
 import { countEach, FORMAT_VERSION, VERDICTS, type Verdict } from '../core/documents/plan.ts';
 import type { DriftEntry, DriftReport } from '../core/documents/reports.ts';
 import { type Owned, stackName } from '../core/log/fold.ts';
@@ -28,7 +29,7 @@ import { findUndeclared, type Resolved } from '../plan/deletion/undeclared.ts';
 import type { EnginePorts } from '../plan/ports.ts';
 import { readTime } from '../playbook/syntax/scalars.ts';
 import { uncomparedSecrets, withSecretsOf } from './drift-secrets.ts';
-import { type ReportRequest, refuseUnknown, stackNotice } from './owned.ts';
+import { logGaps, type ReportRequest, refuseUnknown, stackNotice } from './owned.ts';
 
 export interface DriftRequest extends ReportRequest, Pick<EnginePorts, 'otherPlaybooks'> {
   /** Null: every stack. */
@@ -90,12 +91,15 @@ export async function findDrift(request: DriftRequest): Promise<DriftReport> {
   const resolved = new Map<string, Resolved>(located.map(({ step, urn }) => [step ?? '', { urn, id: null }]));
   const remarks = new Map<string, readonly Diagnostic[]>();
   const sources = new Map(ensured.map(({ item }) => [item.step.address, item.step.source]));
-  const subjects = select(request, ownership, merge(ownership, owned, declared));
+  const all = merge(ownership, owned, declared);
+  const subjects = select(request, ownership, all);
+  let secrets = 0;
   const peers = subjects.flatMap(({ declaration }) => declaration ?? []);
   const checks = subjects.map(async (subject) => {
     const seen = await subject.observe(peers);
     const id = seen.kind === 'present' ? seen.id : null;
     remarks.set(subject.urn, [...remarksOn(subject, seen), ...uncomparedSecrets(subject.urn, subject.desired, seen)]);
+    if (seen.kind === 'present' && subject.isOwned) secrets += uncomparedPlaces(subject.desired, seen).length;
     const compared = () => [{ ...compare(request, subject, seen), source: sources.get(subject.step ?? '') }];
     if (subject.isOwned) return compared();
     if (subject.step !== null && !('why' in seen)) resolved.set(subject.step, { urn: subject.urn, id });
@@ -115,6 +119,7 @@ export async function findDrift(request: DriftRequest): Promise<DriftReport> {
     resources,
     undeclared: undeclared.entries.filter(isOfStack),
     summary: countEach([...VERDICTS, 'ignored'], verdicts),
+    gaps: [...gapsOf({ unselected_resources: all.length - subjects.length, secrets }), ...logGaps(state)],
     diagnostics: [
       ...state.diagnostics,
       ...undeclared.diagnostics,

@@ -38,6 +38,7 @@ test('each verb counts what --target or --exclude left out', async () => {
   const cloud = await given(topic('orders'), topic('refunds'));
   for (const verb of ['plan', 'adopt', 'destroy'])
     await expectGap(cloud, [verb, 'playbook.yaml', '--target', 'orders'], 'unselected_steps', '1 step that');
+  await expectGap(cloud, ['drift', 'playbook.yaml', '--target', 'orders'], 'unselected_resources', '1 resource that');
   await applySteps(cloud, [topic('orders')]);
   const orphan = `google:pubsub:topics:${PROJECT}/topics/refunds`;
   await expectGap(cloud, ['orphans', 'playbook.yaml', '--exclude', orphan], 'unselected_resources', '1 resource that');
@@ -55,7 +56,8 @@ test('plan and drift count a secret that they cannot compare, and name revision'
       password: '{{ steps.value.value }}',
     }),
   );
-  for (const verb of ['plan']) await expectGap(cloud, [verb, 'playbook.yaml'], 'secrets', '1 secret.*revision');
+  for (const verb of ['plan', 'drift'])
+    await expectGap(cloud, [verb, 'playbook.yaml'], 'secrets', '1 secret.*revision');
 });
 
 test('orphans without an event log says so, and keeps its exit code', async () => {
