@@ -3,7 +3,7 @@ import { causeOf, diagnostic } from '../../core/diagnostics.ts';
 import type { LeftOut, UnmanagedQuery } from '../../core/documents/inventory.ts';
 import type { Author } from '../../core/documents/watching.ts';
 import { groupBy } from '../../core/graph.ts';
-import { once } from '../../core/values/value.ts';
+import { objectOf, once, textAt } from '../../core/values/value.ts';
 import { discovery } from '../kit/reading.ts';
 import {
   type AuthorAnswer,
@@ -14,7 +14,7 @@ import {
   type Watcher,
 } from '../watcher.ts';
 import { BASIC_KINDS, findKind, kindOf } from './actions.ts';
-import { isId } from './inputs/formats.ts';
+import { isId, nameRule } from './inputs/formats.ts';
 import type { Live } from './model.ts';
 import { urnOfLive } from './ownership.ts';
 import { operationsWords } from './yc/commands.ts';
@@ -65,13 +65,13 @@ async function authorsOf(
   if (finding.about === 'grant') return { kind: 'read', authors: [] };
   const [type, id, place] =
     finding.about === 'resource'
-      ? [finding.resourceType, finding.resourceId, finding.urn]
+      ? [finding.resourceType, finding.resourceId ?? textAt(objectOf(finding.lastDesired), 'name'), finding.urn]
       : [finding.type, finding.id, finding.id];
   const definition = findKind(type);
   if (definition?.child !== undefined || definition?.nameAsId !== undefined)
     return { kind: 'unread', place, why: diagnostic('UNSUPPORTED', `yc lists no operations of ${definition.plural}.`) };
-  // The id may come from a log, and must not reach a command unchecked.
-  if (definition === null || id === null || !isId(id))
+  // The id or name may come from a log, and must not reach a command unchecked.
+  if (definition === null || (!isId(id) && nameRule(id) !== null))
     return { kind: 'unread', place, why: diagnostic('UNSUPPORTED', 'The event log has no id for it.') };
   try {
     const subject = `The operations of the ${definition.noun} ${id}`;

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { FOLDER } from '../../support/e2e/yandex.ts';
 import { converged, ensure, NET, SUBNET } from '../yandex/support.ts';
 
 test("Yandex's operations name the author, and its lists find what no stack owns", async () => {
@@ -27,4 +28,23 @@ test("Yandex's operations name the author, and its lists find what no stack owns
   expect(unmanaged).toMatchObject([
     { name: 'stray', kind: 'subnet', changed_by: [{ who: 'ann', method: 'Create subnet' }] },
   ]);
+});
+
+test('an imported step names its owned dependency by its step, and an untracked resource has authors', async () => {
+  const cloud = await converged([ensure('main_net', 'vpc.network', { name: 'net' })]);
+  const json = async (line: string) => JSON.parse((await cloud.run([...line.split(' '), '--format', 'json'])).stdout);
+  await cloud.yc(
+    ...'vpc subnet create --name stray --network-name net --zone ru-central1-a --range 10.9.0.0/24'.split(' '),
+  );
+  expect(await json(`orphans playbook.yaml --unmanaged --from ${FOLDER}`)).toMatchObject({
+    unmanaged: [{ name: 'stray' }],
+  });
+  const { playbook, steps } = await json(`import --provider yandex --from ${FOLDER} --credential sandbox --unmanaged`);
+  expect([steps, playbook]).toEqual([1, expect.stringContaining('network_dependency: main_net')]);
+  cloud.writeText('found.yaml', playbook);
+  expect((await json('plan playbook.yaml found.yaml')).summary).toMatchObject({ create: 0, blocked: 0 });
+
+  cloud.writeText('.infra/eventlog.jsonl', '');
+  const { resources } = await json('drift playbook.yaml --who');
+  expect(resources).toMatchObject([{ drift: 'untracked', changed_by: [{ method: 'Create network' }] }]);
 });

@@ -56,10 +56,11 @@ function onlyUnmanaged(drafted: DraftedScope, lives: readonly Live[], query: Unm
   const { unmanaged, leftOut } = sortByOwner(lives, query);
   const keys = new Set(unmanaged.map((live) => keyOf(live, live.id)));
   const logicalIds = new Map(drafted.steps.map(({ key, tool }) => [key, textAt(tool, 'logical_id')]));
+  const ownerStep = (key: string) => query.owned.find(({ resourceId }) => key.endsWith(`/${resourceId}`))?.step;
   const steps = drafted.steps
     .filter(({ key }) => keys.has(key))
     .map((step) => {
-      const outside = ({ key }: DraftLink) => (keys.has(key) ? undefined : logicalIds.get(key));
+      const outside = ({ key }: DraftLink) => (keys.has(key) ? undefined : (ownerStep(key) ?? logicalIds.get(key)));
       const needed = Object.values(step.within).flatMap((link) => outside(link) ?? []);
       const notes = needed.map(
         (id) => `It needs the step of ${id}: plan this playbook together with the one that has it.`,
