@@ -1,4 +1,5 @@
 import { defineConfig } from 'vitest/config';
+import { SlowFirst } from './test/support/slow-first.ts';
 
 export default defineConfig({
   test: {
@@ -6,10 +7,12 @@ export default defineConfig({
     exclude: ['test/servers/**'],
     setupFiles: ['test/support/each-file.ts'],
     env: { AWS_EC2_METADATA_DISABLED: 'true', METADATA_SERVER_DETECTION: 'none' },
-    sequence: { shuffle: true },
+    sequence: { shuffle: true, sequencer: SlowFirst },
     testTimeout: 60_000,
     hookTimeout: 60_000,
     pool: 'forks',
+    // A larger young generation saves a tenth of the time.
+    execArgv: ['--max-semi-space-size=64'],
     // A worker needs seconds to load and compile the source, so it serves the whole run.
     // Keep to one project: vitest ends a worker whenever the next file belongs to another one.
     isolate: false,

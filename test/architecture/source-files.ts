@@ -27,8 +27,15 @@ export interface SourceFile {
   readonly ambient: readonly { readonly place: string; readonly name: string }[];
 }
 
-/** Every TypeScript file below src, parsed. */
+let parsed: readonly SourceFile[] | undefined;
+
+/** Every TypeScript file below src, parsed once. */
 export function sourceFiles(): readonly SourceFile[] {
+  parsed ??= parseAll();
+  return parsed;
+}
+
+function parseAll(): readonly SourceFile[] {
   const names = readdirSync(join(ROOT, 'src'), { recursive: true, encoding: 'utf8' });
   return names
     .filter((name) => name.endsWith('.ts'))

@@ -9,6 +9,7 @@ export default defineConfig({
     testTimeout: 600_000,
     hookTimeout: 300_000,
     pool: 'forks',
-    maxWorkers: 1,
+    isolate: false,
+    maxWorkers: 2,
   },
 });

@@ -1,5 +1,5 @@
 import { subscribe, unsubscribe } from 'node:diagnostics_channel';
-import { setImmediate as nextTurn } from 'node:timers/promises';
+import { setImmediate as nextTurn, setTimeout as pause } from 'node:timers/promises';
 import { vi } from 'vitest';
 import type { Clock } from '../../src/emulator/google/world/clock.ts';
 import { SYSTEM_TIMING, type Timing } from '../../src/providers/google/transport/timing.ts';
@@ -12,6 +12,10 @@ interface Sleeper {
 }
 
 const QUIET_TURNS = 3;
+/** After so many busy turns the clock naps, since spinning would take a core from the other worker. */
+const SPINS = 12;
+/** Waiting for imports costs a real millisecond, and a run makes thousands of jumps. */
+const IMPORTS_EVERY_MS = 20;
 const HURRY = 100;
 
 /** For a client whose cloud runs on the real clock. A pause takes a hundredth of its time, and the clock skips the rest. */
@@ -34,6 +38,7 @@ export class FakeClock {
   #now = Date.now();
   #seed = 1;
   #isRunning = false;
+  #importsSettledAt = 0;
   readonly #sleepers = new Set<Sleeper>();
   readonly #requests = new Set<unknown>();
   readonly #channels = Object.entries({
@@ -103,11 +108,18 @@ export class FakeClock {
   }
 
   async #untilQuiet(): Promise<void> {
-    let quiet = 0;
+    let [quiet, busy] = [0, 0];
     while (quiet < QUIET_TURNS && this.#sleepers.size > 0) {
-      await (quiet === 1 ? vi.dynamicImportSettled() : nextTurn());
-      quiet = this.#isBusy() ? 0 : quiet + 1;
+      if (quiet === 1) await this.#untilImported();
+      await (busy > SPINS ? pause(1) : nextTurn());
+      [quiet, busy] = this.#isBusy() ? [0, busy + 1] : [quiet + 1, 0];
     }
+  }
+
+  async #untilImported(): Promise<void> {
+    if (performance.now() - this.#importsSettledAt < IMPORTS_EVERY_MS) return;
+    await vi.dynamicImportSettled();
+    this.#importsSettledAt = performance.now();
   }
 
   #isBusy(): boolean {

@@ -45,13 +45,20 @@ function build(folder: string): void {
   // The other files that the package ships. They come first: other workers start as soon as the entry exists.
   for (const name of ['package.json', 'fixtures', 'src', 'action.yml'])
     symlinkSync(join(ROOT, name), join(dirname(folder), name));
-  if (isDistFresh()) {
-    cpSync(DIST, `${folder}.next`, { recursive: true });
-    renameSync(`${folder}.next`, folder);
-    return;
-  }
+  if (isDistFresh() && copyDist(folder)) return;
   const result = spawnSync(process.execPath, [join(ROOT, 'scripts/build.mjs'), '--out', folder], { encoding: 'utf8' });
   if (result.status !== 0) throw new Error(`the build failed:\n${result.stderr}`);
+}
+
+/** False if dist/ was replaced meanwhile, as `npm pack` in another test does. */
+function copyDist(folder: string): boolean {
+  try {
+    cpSync(DIST, `${folder}.copy`, { recursive: true });
+    renameSync(`${folder}.copy`, folder);
+    return true;
+  } catch {
+    return false;
+  }
 }
 
 /** A folder's time counts too: it moves when a file is deleted. */
