@@ -33,7 +33,6 @@ const EXCEPTIONS: Readonly<Record<string, Readonly<Record<string, string>>>> = {
     'inventory/inventory.ts': 'iam',
     'live/service-write.ts': 'serviceusage',
     'names.ts': 'cloudresourcemanager',
-    'playbook/steps/build.ts': 'cloudresourcemanager',
     'preflight/needs.ts': 'cloudbilling cloudresourcemanager iam',
     'preflight/services.ts': 'cloudbilling cloudresourcemanager serviceusage',
     'preflight/setup.ts': 'serviceusage',

@@ -9,7 +9,6 @@ export default defineConfig({
     testTimeout: 600_000,
     hookTimeout: 300_000,
     pool: 'forks',
-    isolate: false,
     maxWorkers: 2,
   },
 });

@@ -1,0 +1,207 @@
+import { gunzipSync, gzipSync } from 'node:zlib';
+import { expect, test } from 'vitest';
+import { sha256Hex } from '../../../src/core/values/value.ts';
+import { checkpointName } from '../../../src/eventlog/shared/checkpoints.ts';
+import { segmentName } from '../../../src/eventlog/shared/segments.ts';
+import { SharedLog } from '../../../src/eventlog/shared/shared-log.ts';
+import type { ObjectStore } from '../../../src/eventlog/stores/object-store.ts';
+import { closeAfterwards } from '../../support/opened.ts';
+import { temporaryFolder } from '../../support/temporary-folder.ts';
+import { context, DIGEST, factRow, intentRow } from '../support/facts.ts';
+
+const TTL_MS = 600_000;
+
+/** A store in memory. Its clock and the machines' wall clock move only when a test moves them. */
+function world() {
+  const objects = new Map<string, { bytes: Buffer; at: number }>();
+  const clocks = { store: 0, wall: Date.UTC(2026, 0, 1) };
+  const gets: string[] = [];
+  const put = (name: string, bytes: Buffer | string) =>
+    objects.set(name, { bytes: Buffer.from(bytes), at: clocks.store });
+  const store: ObjectStore = {
+    url: 'memory://log',
+    endpoint: '',
+    mayIgnoreConditions: true,
+    create: async (name, bytes) => !objects.has(name) && put(name, bytes).has(name),
+    async get(name) {
+      gets.push(name);
+      return objects.get(name)?.bytes ?? null;
+    },
+    async list({ prefix, after, token }) {
+      const names = [...objects.keys()]
+        .sort()
+        .filter((name) => name.startsWith(prefix) && name > (token ?? after ?? ''));
+      const items = names.slice(0, 7).map((name) => ({ name, ageMs: clocks.store - Number(objects.get(name)?.at) }));
+      return { items, next: names[6] ?? null };
+    },
+    close: async () => undefined,
+  };
+  const open = (changes: Partial<ObjectStore> = {}, ttlMs = TTL_MS) => {
+    const options = { ttlMs, cacheFolder: temporaryFolder(), context: context(), now: () => clocks.wall };
+    return closeAfterwards(new SharedLog({ ...options, store: { ...store, ...changes } }));
+  };
+  const bytesOf = (name: string) => objects.get(name)?.bytes ?? Buffer.alloc(0);
+  const actionsIn = (segment: number) => String(bytesOf(segmentName(segment))).match(/(?<="action":")\w+/g);
+  return { objects, clocks, gets, store, put, open, bytesOf, actionsIn };
+}
+
+test('racing writers make one chain, and each learns where its rows are', async () => {
+  const { open } = world();
+  const write = async (name: string) => {
+    const log = open();
+    const rows = [];
+    for (let index = 0; index < 20; index += 1) rows.push(...(await log.append(context(), [factRow(name + index)])));
+    return rows.map((row) => row.global_sequence);
+  };
+  expect(new Set((await Promise.all([...'abcde'].map(write))).flat()).size).toBe(100);
+  expect(await open().walk(null)).toMatchObject({ rows: 100, diagnostics: [] });
+  expect((await open().read('cloud')).model.owned.size).toBe(100);
+});
+
+test('waiting appends share a segment, and leave an earlier read as it was', async () => {
+  const { open, objects } = world();
+  const log = open();
+  await log.append(context(), [factRow('first')]);
+  const before = await log.read('cloud');
+  await Promise.all([...'abc'].map((name) => log.append(context(), [factRow(name)])));
+  expect([...objects.keys()]).toEqual(['probe', segmentName(1), segmentName(2)]);
+  expect([(await log.read('cloud')).model.owned.size, before.model.owned.size]).toEqual([4, 1]);
+});
+
+test('a create that is carried out and never answered counts once', async () => {
+  const { open, store } = world();
+  const create: ObjectStore['create'] = (...request) => store.create(...request).then(() => new Promise(() => {}));
+  await open({ create, mayIgnoreConditions: false }, 3000).append(context(), [factRow('a')]);
+  expect((await open().walk(null)).rows).toBe(1);
+});
+
+test('a store that ignores the condition gets no row', async () => {
+  const { open, put, objects } = world();
+  const log = open({ create: async (name, bytes) => put(name, bytes).has(name) });
+  await expect(log.lock(['prod'], 0)).rejects.toThrow('ignores conditional writes');
+  expect([...objects.keys()]).toEqual(['probe']);
+});
+
+test('of racing takers one gets a stack, and a waiting one gets it after the release', async () => {
+  const { open } = world();
+  const results = await Promise.allSettled([...'abcd'].map((own) => open().lock([own, 'prod'], 0)));
+  const held = results.flatMap((result) => (result.status === 'fulfilled' ? [result.value] : []));
+  expect(held).toHaveLength(1);
+  await Promise.all([open().lock(['prod'], 30_000), held[0]?.release()]);
+  expect(await open().leases()).toMatchObject([{ stacks: ['prod'] }]);
+});
+
+test("only the store's clock ends a lease, and the break fences its holder", async () => {
+  const { open, clocks, actionsIn } = world();
+  const [sleeper, next] = [open(), open()];
+  await sleeper.lock(['prod'], 0);
+  clocks.wall += 2 * TTL_MS;
+  await expect(next.lock(['prod'], 0)).rejects.toThrow('LOCK_HELD');
+  clocks.store += TTL_MS + 1;
+  await next.lock(['prod'], 0);
+  expect(actionsIn(2)).toEqual(['break', 'take']);
+  expect((await next.read('cloud')).diagnostics).toMatchObject([{ code: 'LEASE_EXPIRED' }]);
+  await expect(sleeper.fence()).rejects.toThrow('LEASE_LOST');
+  await expect(sleeper.append(context(), [factRow('late')])).rejects.toThrow('LEASE_LOST');
+  expect((await open().walk(null)).rows).toBe(3);
+});
+
+test('the fence stops a holder who has seen its lease broken, though the lease is still fresh', async () => {
+  const { open } = world();
+  const [holder, other] = [open(), open()];
+  await holder.lock(['prod'], 0);
+  await holder.fence();
+  const [lease] = await other.leases();
+  await other.breakLease(lease?.id ?? '', true);
+  await expect(holder.append(context(), [factRow('late')])).rejects.toThrow('LEASE_LOST');
+  await expect(holder.fence()).rejects.toThrow('LEASE_LOST');
+});
+
+test('the fence renews after two thirds of the TTL, and a renewal beats a taker who saw the lease expired', async () => {
+  const { open, clocks, actionsIn, store } = world();
+  const holder = open();
+  await holder.lock(['prod'], 0);
+  clocks.wall += 0.6 * TTL_MS;
+  await holder.fence();
+  expect(actionsIn(2)).toBeNull();
+  clocks.wall += 0.1 * TTL_MS;
+  clocks.store += 2 * TTL_MS;
+  const taker = open({ create: (...request) => holder.fence().then(() => store.create(...request)) });
+  await expect(taker.lock(['prod'], 0)).rejects.toThrow('LOCK_HELD');
+  expect(actionsIn(2)).toEqual(['renew']);
+});
+
+test('the winner waits for the other holders', async () => {
+  const { open } = world();
+  for (const stack of 'abc') await open().lock([stack], 0);
+  const log = open();
+  const start = performance.now();
+  for (const name of 'xy') await log.append(context(), [factRow(name)]);
+  expect(performance.now() - start).toBeGreaterThan(145);
+});
+
+async function withCheckpoint() {
+  const it = world();
+  const log = it.open();
+  const held = await log.lock(['prod'], 0);
+  await log.plans.save({ digest: DIGEST, savedAt: '2026', by: 'apply', document: {} });
+  for (let index = 0; index < 96; index += 1) await log.append(context(), [factRow(`p${index}`, { digest: DIGEST })]);
+  await log.append(context({ target: 'emulator' }), [factRow('played'), intentRow('open')]);
+  await it.open().lock(['other'], 0);
+  await held.release();
+  it.gets.length = 0;
+  return { ...it, log, name: checkpointName(100) };
+}
+
+test("a checkpoint has every target's fold, the open intents and the leases", async () => {
+  const { open, log, gets, name } = await withCheckpoint();
+  const fresh = open();
+  for (const target of ['cloud', 'emulator'])
+    expect({ ...(await fresh.read(target)), factsOf: null }).toEqual({ ...(await log.read(target)), factsOf: null });
+  expect(gets).toEqual([name, segmentName(100)]);
+  await expect(fresh.lock(['other'], 0)).rejects.toThrow('LOCK_HELD');
+  expect(await (await fresh.read('cloud')).factsOf(DIGEST)).toHaveLength(96);
+  expect((await fresh.walk(null)).diagnostics).toEqual([]);
+});
+
+test('a row that causes a warning prevents no checkpoint, and later readers are still warned', async () => {
+  const { open, put, gets } = world();
+  put(segmentName(1), `${JSON.stringify({ provider_fact: { urn: 'incomplete' } })}\n`);
+  const log = open();
+  const held = await log.lock(['prod'], 0);
+  for (let index = 0; index < 97; index += 1) await log.append(context(), [factRow(`p${index}`)]);
+  await held.release();
+  gets.length = 0;
+  const fresh = open();
+  expect((await fresh.read('cloud')).diagnostics).toMatchObject([{ code: 'FACT_INVALID', hidesFacts: true }]);
+  expect(gets).toEqual([checkpointName(100), segmentName(100)]);
+  expect((await fresh.walk(null)).diagnostics).toMatchObject([{ code: 'FACT_INVALID' }]);
+});
+
+test('a damaged checkpoint is skipped, and log verify finds a false one', async () => {
+  const { open, put, bytesOf, name } = await withCheckpoint();
+  const body = String(gunzipSync(bytesOf(name)))
+    .replace(/\n.*$/, '')
+    .replace('"prod"', '"mine"');
+  put(name, bytesOf(name).subarray(0, 100));
+  expect((await open().read('cloud')).model.owned.size).toBe(96);
+  expect((await open().walk(null)).diagnostics).toMatchObject([{ severity: 'warning' }]);
+  put(name, gzipSync(`${body}\n"${sha256Hex(body)}"`));
+  expect((await open().walk(null)).diagnostics).toMatchObject([{ code: 'CHAIN_BROKEN' }]);
+});
+
+test('only log verify sees an edit before the checkpoint; every reader sees a lost end there', async () => {
+  const { open, put, bytesOf, objects } = await withCheckpoint();
+  put(segmentName(5), String(bytesOf(segmentName(5))).replace('prod', 'mine'));
+  await open().verify();
+  expect((await open().walk(null)).firstBad).toMatchObject({ sequence: 5 });
+  objects.delete(segmentName(100));
+  await expect(open().verify()).rejects.toThrow('CHAIN_BROKEN');
+});
+
+test.each(['', 'garbage\n', '{"global_sequence":2,'])('no lease is taken after the segment %j', async (text) => {
+  const { open, put } = world();
+  await open().append(context(), [factRow('a')]);
+  put(segmentName(2), text);
+  await expect(open().lock(['prod'], 0)).rejects.toThrow('CHAIN_BROKEN');
+});
