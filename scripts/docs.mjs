@@ -20,10 +20,10 @@ export { explainYandex } from './src/providers/yandex/explain.ts';
 
 const code = await loadSource(ENTRY);
 const pages = {
-  'docs/errors.md': errorsPage(code),
-  'docs/actions.md': actionsPage(code),
-  'docs/shipped-modules.md': shippedPage(code, current('docs/shipped-modules.md')),
-  'docs/playbook.md': playbookPage(code, current('docs/playbook.md')),
+  'docs/reference/errors.md': errorsPage(code),
+  'docs/reference/actions.md': actionsPage(code),
+  'docs/reference/shipped-modules.md': shippedPage(code, current('docs/reference/shipped-modules.md')),
+  'docs/reference/playbook.md': playbookPage(code, current('docs/reference/playbook.md')),
   'types/library.d.ts': await libraryTypes(code),
 };
 const stale = Object.entries(pages).filter(([path, text]) => current(path) !== text);
@@ -78,7 +78,7 @@ function errorsPage({ CODES, RETIRED_CODES, EXIT }) {
   };
   const exitMeanings = {
     done: 'Success. A plan with changes or blocked steps succeeds too.',
-    bug: 'A [bug](bug-reports.md) in `infra`.',
+    bug: 'A [bug](../guides/troubleshooting.md) in `infra`.',
     pending:
       'Something is left to do: changes under `--detailed-exitcode`, a held change after an apply, drift, orphans, or files under `fmt --check`.',
     usage: 'The command line, playbook or configuration is not valid.',

@@ -25,7 +25,7 @@ const ALWAYS_PRESENT = ['outputs'];
 /** Only verbs that the library lacks have these. */
 const OTHER_EVENTS = ['owned_result', 'inventory_result', 'import_result'];
 
-const HEAD = `// Written by \`node scripts/docs.mjs\` from the code. Do not edit. The guide is docs/library.md.
+const HEAD = `// Written by \`node scripts/docs.mjs\` from the code. Do not edit. The guide is docs/guides/library.md.
 
 declare global {
   /** Merges with the type of Node or of the DOM, so that this file needs neither. */

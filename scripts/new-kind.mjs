@@ -1,4 +1,4 @@
-// npm run new:kind -- google.<service>.<kind>: writes the kind's file, test and fixture, and updates docs/actions.md.
+// npm run new:kind -- google.<service>.<kind>: writes the kind's file, test and fixture, and updates docs/reference/actions.md.
 import { spawnSync } from 'node:child_process';
 import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';

@@ -1,4 +1,4 @@
-// Packs the schemas of a discovery document. docs/api-tables.md describes the notation.
+// Packs the schemas of a discovery document. docs/maintainers/api-tables.md describes the notation.
 import { FLAGS, WITHOUT_PRESENCE } from './corrections.mjs';
 import { hasMarker, isCredential, isFixed, isOrdered, isSensitive } from './descriptions.mjs';
 import { protoFieldsOf } from './protos.mjs';

@@ -1,4 +1,4 @@
-// Writes api-tables/ from Google's discovery documents and protos, and prints what changed. See docs/api-tables.md.
+// Writes api-tables/ from Google's discovery documents and protos, and prints what changed. See docs/maintainers/api-tables.md.
 import { execFileSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';

@@ -1,4 +1,4 @@
-// Writes preflight/roles.json from a folder of predefined roles. See docs/api-tables.md.
+// Writes preflight/roles.json from a folder of predefined roles. See docs/maintainers/api-tables.md.
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 

@@ -1,6 +1,6 @@
 // Writes what the importer needs to know of the provider, and a state does not say. See fixtures.mjs for PREFIX.
 // SOURCE is GoogleCloudPlatform/magic-modules at ccdb3b28f, of the week of the provider's release.
-// DOCUMENTS is the folder of Google's discovery documents: see docs/api-tables.md.
+// DOCUMENTS is the folder of Google's discovery documents: see docs/maintainers/api-tables.md.
 //   node scripts/terraform/traits.mjs PREFIX SOURCE DOCUMENTS
 import { writeFileSync } from 'node:fs';
 import { resolve } from 'node:path';

@@ -41,7 +41,7 @@ export type DiagnosticFields = Partial<Omit<Diagnostic, 'code' | 'summary' | 'de
   readonly hint?: Hint | null;
 };
 
-/** Every diagnostic code there is. docs/errors.md and `infra explain` are made from this table. */
+/** Every diagnostic code there is. docs/reference/errors.md and `infra explain` are made from this table. */
 export const CODES = {
   ...COMMAND_LINE,
   ...PLAYBOOK,

@@ -29,8 +29,8 @@ it('accepts a valid seed unchanged', () => {
 it.each([
   ['google', parseSeed],
   ['yc', parseYcSeed],
-] as const)('the seed that docs/emulator.md shows for %s is valid', (name, parseIt) => {
-  const docs = readFileSync(join(ROOT, 'docs/emulator.md'), 'utf8');
+] as const)('the seed that docs/reference/emulator.md shows for %s is valid', (name, parseIt) => {
+  const docs = readFileSync(join(ROOT, 'docs/reference/emulator.md'), 'utf8');
   const shown = new RegExp(`<!-- seed:${name} -->\n\`\`\`yaml\n([\\s\\S]*?)\`\`\``).exec(docs)?.[1] ?? '';
   expect(Object.keys(parseIt(parse(shown))).length).toBeGreaterThan(2);
 });

@@ -7,7 +7,7 @@ import { environment, ROOT } from '../support/cli-process.ts';
 import { builtCli } from '../support/safety/built-cli.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 
-const GUIDE = readFileSync(join(ROOT, 'docs/library.md'), 'utf8');
+const GUIDE = readFileSync(join(ROOT, 'docs/guides/library.md'), 'utf8');
 const blockOf = (language: string) => new RegExp(`\`\`\`${language}\n(.*?)\`\`\``, 's').exec(GUIDE)?.[1] ?? '';
 
 let project = '';

@@ -7,7 +7,7 @@ import { renderTemplate } from '../fuzz/templates.ts';
 
 const COUNT = Number(process.env['JINJA_EXPRESSIONS'] ?? 10_000);
 
-/** Jinja's errors where infra has a value on purpose, by their row of "Differences from Jinja" in docs/values.md. */
+/** Jinja's errors where infra has a value on purpose, by their row of "Differences from Jinja" in docs/reference/values.md. */
 const INTENDED_ERRORS = {
   decimals: /Spelt/,
   'computed numbers':

@@ -7,7 +7,7 @@ export interface CodeEntry {
   readonly summary: string;
   readonly fault: Fault;
   readonly severity: Severity;
-  /** Shown by `infra explain` and in docs/errors.md. */
+  /** Shown by `infra explain` and in docs/reference/errors.md. */
   readonly explanation: string;
 }
 

@@ -22,7 +22,7 @@ export const PLAYBOOK = {
   UNKNOWN_ACTION: entry(
     'usage',
     'The action is unknown',
-    'The provider has no such action. docs/actions.md lists the actions.',
+    'The provider has no such action. docs/reference/actions.md lists the actions.',
   ),
   UNKNOWN_PROVIDER: entry(
     'usage',
@@ -57,7 +57,7 @@ export const PLAYBOOK = {
   TEMPLATE_INVALID: entry(
     'usage',
     'A template is not valid',
-    'Only expressions with the allowed filters and tests are accepted, without statements. The only calls are dict() and range(). docs/playbook.md lists them.',
+    'Only expressions with the allowed filters and tests are accepted, without statements. The only calls are dict() and range(). docs/reference/playbook.md lists them.',
   ),
   TEMPLATE_UNDEFINED: entry(
     'usage',
@@ -101,7 +101,7 @@ export const PLAYBOOK = {
   SECRET_MISPLACED: entry(
     'usage',
     'A secret stands where it would be shown',
-    'Names, conditions, loops and the keys beside `input` are shown and recorded, and the inputs of Yandex steps reach a command line. docs/secrets.md says which values are secret.',
+    'Names, conditions, loops and the keys beside `input` are shown and recorded, and the inputs of Yandex steps reach a command line. docs/reference/secrets.md says which values are secret.',
   ),
   SECRET_USED: note(
     'A step uses a secret',

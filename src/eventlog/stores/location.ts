@@ -31,7 +31,7 @@ function bucketLocation(store: BucketLocation['store'], url: string): BucketLoca
   const folders = path.split('/').filter((name) => name !== '');
   if (bucket === undefined || folders.includes('.') || folders.includes('..')) {
     const detail = `An event log in a bucket is written ${store}://bucket/prefix, without user, port, query or "..".`;
-    throw failure('USAGE', detail, 'credentials and endpoints come from the environment: see docs/teams.md');
+    throw failure('USAGE', detail, 'credentials and endpoints come from the environment: see docs/guides/teams.md');
   }
   const prefix = folders.map((name) => `${name}/`).join('');
   return { store, url: [`${store}://${bucket}`, ...folders].join('/'), bucket, prefix };

@@ -84,5 +84,5 @@ function actionHint(name: string, service: string | null, catalogue: ActionCatal
   const completed = names.find((known) => known.endsWith(`.${name}`));
   if (service === null && completed) return `did you mean "${completed}"? The short form needs \`service:\``;
   const near = didYouMean(full, names) ?? didYouMean(name, names) ?? didYouMean(`${catalogue.provider}.${name}`, names);
-  return near ?? '`infra explain UNKNOWN_ACTION`, docs/actions.md lists all';
+  return near ?? '`infra explain UNKNOWN_ACTION`, docs/reference/actions.md lists all';
 }

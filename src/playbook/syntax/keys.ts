@@ -1,4 +1,4 @@
-// The keys of a playbook. `infra fmt` writes them in this order, and docs/playbook.md prints the descriptions.
+// The keys of a playbook. `infra fmt` writes them in this order, and docs/reference/playbook.md prints the descriptions.
 
 import * as z from 'zod/mini';
 import type { ActionSpec } from '../../core/steps/resource.ts';

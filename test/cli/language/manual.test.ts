@@ -5,7 +5,7 @@ import { runInfra } from '../../support/cli-host.ts';
 import { planSchema } from '../../support/e2e/contract.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 
-const PAGE = readFileSync(new URL('../../../docs/playbook.md', import.meta.url), 'utf8');
+const PAGE = readFileSync(new URL('../../../docs/reference/playbook.md', import.meta.url), 'utf8');
 
 /** A block that starts with a file name is that file. Steps continue org.yaml's workflow; other keys go to its root. */
 function filesOfPage(): ReadonlyMap<string, string> {
@@ -18,7 +18,7 @@ function filesOfPage(): ReadonlyMap<string, string> {
   return files;
 }
 
-test('the examples of docs/playbook.md plan with the addresses that they name, and apply', async () => {
+test('the examples of docs/reference/playbook.md plan with the addresses that they name, and apply', async () => {
   const cwd = temporaryFolder();
   for (const [name, text] of filesOfPage()) {
     mkdirSync(dirname(join(cwd, name)), { recursive: true });

@@ -213,9 +213,9 @@ it('destroys a grant that was named by a result, after its step has moved', asyn
   expect(cloud.membersOf(PROJECT, 'roles/browser')).toEqual([]);
 });
 
-it('runs the first module of docs/modules.md in three commands', async () => {
+it('runs the first module of docs/guides/modules.md in three commands', async () => {
   const cloud = await openCaller([]);
-  const page = readFileSync(new URL('../../../docs/modules.md', import.meta.url), 'utf8');
+  const page = readFileSync(new URL('../../../docs/guides/modules.md', import.meta.url), 'utf8');
   for (const [, file = '', text = ''] of page.matchAll(/```yaml\n# (\S+)\n(.*?)```/gs)) cloud.writeText(file, text);
   const { plan } = await cloud.planOf('shop.yaml', '--emulator');
   expectExit(await cloud.run(['apply', 'shop.yaml', '--emulator', '--confirm', String(plan.digest)]), 0);

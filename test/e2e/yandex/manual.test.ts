@@ -3,9 +3,12 @@ import { expect, it } from 'vitest';
 import { expectExit } from '../../support/e2e/cloud.ts';
 import { openYcCloud, outcomes } from '../../support/e2e/yandex.ts';
 
-it('the first example of docs/yandex.md creates its machine', async () => {
+it('the first example of docs/reference/yandex.md creates its machine', async () => {
   const cloud = await openYcCloud();
-  cloud.writeText('playbook.yaml', /```yaml\n(.*?)```/s.exec(readFileSync('docs/yandex.md', 'utf8'))?.[1] ?? '');
+  cloud.writeText(
+    'playbook.yaml',
+    /```yaml\n(.*?)```/s.exec(readFileSync('docs/reference/yandex.md', 'utf8'))?.[1] ?? '',
+  );
   const applied = await cloud.converge();
   expectExit(applied, 0);
   expect(outcomes(applied)['machine']).toBe('changed');

@@ -1,7 +1,7 @@
 """Evaluates expressions with the real Jinja2, and with Ansible's own code for the filters that Jinja lacks.
 
 Reads {"workload": JSON text, "expressions": [...]}, and writes one {"value"} or {"error"} for each expression.
-Each departure from those two stands for a row of "Differences from Jinja" in docs/values.md, named in its comment.
+Each departure from those two stands for a row of "Differences from Jinja" in docs/reference/values.md, named in its comment.
 """
 
 import json

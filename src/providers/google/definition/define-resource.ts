@@ -67,7 +67,7 @@ export interface ActionDefinition extends ResultSources {
 /** Inputs that take a list or a map, and make one step of each element. */
 export interface ListInputs {
   readonly keys: readonly string[];
-  /** A sentence for docs/actions.md. */
+  /** A sentence for docs/reference/actions.md. */
   readonly description: string;
   /** Null: the input is one step as it stands. */
   split(input: ValueObject): Expansion | null;

@@ -4,7 +4,7 @@ import { fileURLToPath } from 'node:url';
 import { isJsonObject, type Json, type JsonObject, once } from '../../../core/values/value.ts';
 import type { ApiCall } from '../transport/client.ts';
 
-// Reads api-tables/. docs/api-tables.md describes the format.
+// Reads api-tables/. docs/maintainers/api-tables.md describes the format.
 
 type ByName<T> = Readonly<Record<string, T>>;
 

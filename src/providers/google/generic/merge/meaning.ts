@@ -3,7 +3,7 @@ import { isJsonObject, type Json, objectOf } from '../../../../core/values/value
 import { relativeName } from '../../tables/names.ts';
 import { sameQuantity } from '../model/common-rules.ts';
 
-// Tells another spelling of a text from another text. docs/editing.md has the rules.
+// Tells another spelling of a text from another text. docs/reference/editing.md has the rules.
 
 /** Google resolves these to a value of its choice. */
 const ALIAS = /^(auto|default|latest|-)$|(^|\/)family\/[^/]+$|[/:-]latest$/i;

@@ -29,7 +29,7 @@ import { cleared, isLetGo, mergeUndeclared, wasApplied } from './undeclared.ts';
 
 /**
  * Merges last applied, declared and live values into the resource as it will be. Diff, mask, request and the check
- * after a write all come from the result. docs/editing.md has the rules.
+ * after a write all come from the result. docs/reference/editing.md has the rules.
  */
 export function merge(input: MergeInput): Merged {
   const root = { ...placeOf(input.schema, input.live), applied: input.applied };

@@ -5,7 +5,7 @@ import type { Field } from '../model/field.ts';
 import { keepsMeaning } from './meaning.ts';
 import type { FieldNode, Finding, MergeInput } from './place.ts';
 
-// The spellings that hold for every kind. docs/editing.md lists them.
+// The spellings that hold for every kind. docs/reference/editing.md lists them.
 
 const GUARD = /(^|\.)(etag|fingerprint|labelFingerprint)$/;
 const LABEL = /(^|\.)labels\./;

@@ -260,7 +260,7 @@ interface Lock {
 export interface Rules {
   /** Its name in messages. Default: the singular of the collection. */
   readonly noun?: string;
-  /** An `input`, for docs/actions.md and `infra explain`. */
+  /** An `input`, for docs/reference/actions.md and `infra explain`. */
   readonly example?: JsonObject;
   readonly permissions?: Permissions;
   readonly lock?: Lock;
