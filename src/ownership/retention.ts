@@ -101,6 +101,7 @@ export function retainedFrom(deletion: Deletion): ReadonlyMap<ResourceKey, Reaso
   rules.keepHoldersOfProtected();
   rules.keepNeedsOfKept();
   rules.keepNeedsOfBystanders();
+  rules.keepUsedByUnlisted();
   rules.keepContentsOfKeptStores();
   rules.keepPossibleParents();
   rules.keepPartsOfNeeded();
@@ -208,6 +209,18 @@ class DeletionRules {
     for (const placed of declared)
       this.retention.keepNeeded(needsOf(placed), `${placed.urn}, which a playbook declares`);
     for (const placed of excluded) this.retention.keepNeeded(needsOf(placed), this.#excludedName(placed));
+  }
+
+  /** Where no read lists the users of a resource, the log must show them: the cloud would refuse the delete. */
+  keepUsedByUnlisted(): void {
+    const { ownership } = this.#deletion;
+    const unlisted = new Set([...this.#candidates.keys()].filter((key) => this.#has(key, 'hasUnlistedUsers')));
+    if (unlisted.size === 0) return;
+    for (const owned of ownership.model.owned.values()) {
+      if (this.#candidates.has(ownership.keyOf(owned.urn))) continue;
+      const used = this.#usedBy(owned).filter((key) => unlisted.has(key));
+      this.retention.keepNeeded(used, `${owned.urn}, which stays`);
+    }
   }
 
   keepPossibleParents(): void {

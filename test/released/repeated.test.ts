@@ -14,6 +14,18 @@ const CORRECTED: Readonly<Record<string, readonly string[]>> = {
   '0.2.0/log-owned': ['owned[52].protected: false became true', 'owned[53].protected: false became true'],
 };
 
+/** The stack foundation keeps its claim on three resources that media-prod finds later, so it does not record them again. */
+const KEPT_CLAIMS: Readonly<Record<string, RegExp>> = {
+  'plan-later': /^(digest|steps\[(4|13|35)\]\.record):/,
+  'apply-later': /^((steps\[\d+\]\.provider_fact\.)?digest|steps\[(4|13|35)\]\.(record|provider_fact)):/,
+  'drift-later': /^resources\[(12|22|39)\]\.stack: "foundation" became "media-prod"/,
+  'log-owned': /^owned\[(12|22|23|39|49)\]\.stack: "foundation" became "media-prod"/,
+  'log-verify': /^rows: (153 became 150|192 became 189)/,
+};
+
+/** `actual` has the live link, where the releases repeated the declared name. */
+const LIVE_LINK = /^steps\[\d+\]\.actual\.network: "(.*)" became "https:\/\/www\.googleapis\.com\/compute\/v1\/\1"$/;
+
 const commandsIn = (folder: string) =>
   readFileSync(join(folder, 'json/commands.tsv'), 'utf8')
     .trim()
@@ -32,6 +44,8 @@ function read(text: string): unknown {
         .map((line) => JSON.parse(line));
 }
 
+const digestIn = (document: unknown) => (document as { digest?: string }).digest;
+
 test.each(['0.1.0', '0.2.0', '0.3.0'])(
   'the commands of %s give the same exit codes, digests and JSON keys, in the same order',
   async (release) => {
@@ -40,12 +54,16 @@ test.each(['0.1.0', '0.2.0', '0.3.0'])(
     for (const file of readdirSync(folder))
       if (file.endsWith('.yaml')) copyFileSync(join(folder, file), join(cwd, file));
 
+    // A script confirms the digest that its plan has just printed.
+    const digests = new Map<string | undefined, string | undefined>();
     for (const { name, code, argv } of commandsIn(folder)) {
-      const ended = await infraInside([...argv, '--format', 'json'], { cwd });
+      const ended = await infraInside([...argv.map((word) => digests.get(word) ?? word), '--format', 'json'], { cwd });
       const released = read(readFileSync(join(folder, `json/${name}.json`), 'utf8'));
+      digests.set(digestIn(released), digestIn(read(ended.stdout)));
       const corrected = CORRECTED[`${release}/${name}`] ?? [];
       const found = differences(released, read(ended.stdout)).filter(
-        (line) => !corrected.some((place) => line.startsWith(place)),
+        (line) =>
+          !corrected.some((place) => line.startsWith(place)) && !KEPT_CLAIMS[name]?.test(line) && !LIVE_LINK.test(line),
       );
       expect.soft({ name, code: ended.code, found }).toEqual({ name, code, found: [] });
     }

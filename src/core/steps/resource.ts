@@ -237,6 +237,8 @@ export interface ResourceTraits {
   readonly losesData?: boolean;
   /** The cloud has a deletion protection of its own for it. */
   readonly canBeGuarded?: boolean;
+  /** The cloud refuses its delete while it is used, and no read lists its users. */
+  readonly hasUnlistedUsers?: boolean;
   /** Deleting it also deletes its contents. */
   readonly takesContents: boolean;
   /** Resources that need it are its contents, and share its protection. */

@@ -23,3 +23,20 @@ it('a destroy keeps the tag value of a binding that stays with its protected fol
   expect(stepAt(done.document, 'value').held).toContain('needed by binding');
   expectExit(done, 2);
 });
+
+it('a destroy keeps the tag value of a binding that has left the playbook', async () => {
+  const cloud = await openProject();
+  const tags = [
+    ensure('key', 'tagKeys', { parent: ORG, shortName: 'tier' }),
+    ensure('value', 'tagValues', { parent: '{{ steps.key.resource.name }}', shortName: 'a' }),
+  ];
+  const parent = `//cloudresourcemanager.googleapis.com/${ORG}`;
+  await applySteps(cloud, [
+    ...tags,
+    ensure('binding', 'tagBindings', { parent, tagValue: '{{ steps.value.resource.name }}' }),
+  ]);
+  await applySteps(cloud, tags);
+  const { done } = await confirmed(cloud, 'destroy', 'playbook.yaml');
+  expect(stepAt(done.document, 'value').held).toMatch(/needed by .*tagBindings.*, which stays/);
+  expectExit(done, 2);
+});

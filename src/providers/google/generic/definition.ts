@@ -120,6 +120,7 @@ function define(api: ApiKind, book: RuleBook): GenericDefinition {
       protectedByDefault: rules.deletion.holdsData === true,
       holdsData: rules.deletion.holdsData === true,
       canBeGuarded: rules.deletion.guard !== undefined,
+      hasUnlistedUsers: rules.deletion.refused?.unlistedUsers !== undefined,
       takesContents: false,
       isContainer: true,
       endsWithContainer: rules.deletion.outlivesContainer !== true,
