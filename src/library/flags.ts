@@ -115,6 +115,7 @@ const COMMON_FLAGS = {
   record: single('--record <file>', 'also write the reads of the cloud and the log to a file, without secrets'),
   replay: single('--replay <file>', 'plan from such a file: offline, and without a digest'),
   grants: toggle('--grants', 'also list IAM grants on managed resources that the log does not record'),
+  strict: toggle('--strict', 'also count harmless changes of undeclared fields as drift'),
   who: toggle('--who', "say who changed each finding, from Google's audit logs or Yandex's operations"),
   unmanaged: toggle('--unmanaged', 'also list the live resources that no stack owns'),
   planDestroy: single('--plan-destroy <file>', 'write a playbook that would delete the orphans, to be reviewed'),
@@ -130,6 +131,7 @@ export const FLAGS = {
   color: toggle('--no-color', 'no colour (also with NO_COLOR, or if stdout is not a terminal)'),
   confirm: single('--confirm <digest>', 'the digest of the reviewed plan', digest),
   write: toggle('--write', 'also edit the playbook, so that it declares the adopted values'),
+  baseline: toggle('--baseline', 'only record the undeclared fields of owned resources that have no baseline yet'),
   share: toggle('--share', 'also store the plan beside the shared log, so that any machine can apply it'),
   save: toggle('--no-save', "don't keep the plan in .infra/plans"),
 

@@ -36,6 +36,8 @@ export interface EnginePorts {
 export interface VerbOptions extends Selection {
   /** `adopt --write`: the SHA-256 of each file that it may edit, by path. */
   readonly editedFiles?: Readonly<Record<string, string>> | undefined;
+  /** `adopt --baseline`. */
+  readonly baseline?: boolean | undefined;
   /** `--stack` or infra.yaml; a step or defaults win. */
   readonly stack: string | null;
   /** `--reconcile`: report always wins, the others fill in. */

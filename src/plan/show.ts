@@ -38,7 +38,8 @@ export function showStep(run: PlannedStep): PlanStep {
     actual: live?.actual ?? null,
     recorded,
     diff: run.diff,
-    leaves: change?.leaves,
+    leaves: run.acceptance?.of === 'baseline' ? [] : change?.leaves,
+    unmanaged_fields: run.acceptance?.fields,
     // Dropped fields go with the old resource.
     dropped: run.deletion === null ? change?.dropped : undefined,
     spellings: change?.memory.spellings,

@@ -1,4 +1,4 @@
-import type { Diff } from '../core/changes/change.ts';
+import type { Diff, UnmanagedField } from '../core/changes/change.ts';
 import { type Diagnostic, DiagnosticError } from '../core/diagnostics.ts';
 import { CHANGE_TRAITS, type ChangeKind, type Outcome, type RecordKind } from '../core/documents/plan.ts';
 import type { ProviderFact } from '../core/log/facts.ts';
@@ -27,6 +27,16 @@ export interface Settlement {
   readonly verdict: 'done' | 'not_applied' | 'hidden' | 'pending' | 'unresolved';
   /** The facts to record for `done`. */
   readonly facts: readonly ProviderFact[];
+}
+
+interface Acceptance {
+  /**
+   * - `resource`: the adoption takes on the declared fields too.
+   * - `changes`: only undeclared fields differ from the last fact, so its `desired` and its origin stay.
+   * - `baseline`: `--baseline`, under which those stay too.
+   */
+  readonly of: 'resource' | 'changes' | 'baseline';
+  readonly fields: readonly UnmanagedField[];
 }
 
 /** Proof that a write's intent is in the log. */
@@ -60,7 +70,9 @@ export type ObservedStep = DeclaredStep &
 
 /** After `decideStep`, or after the planner has decided without a read. */
 export type DecidedStep = ObservedStep &
-  Filled<'change' | 'present' | 'diff' | 'held' | 'diagnostics' | 'settlement' | 'takenClaims' | 'result'>;
+  Filled<
+    'change' | 'present' | 'diff' | 'held' | 'diagnostics' | 'settlement' | 'takenClaims' | 'acceptance' | 'result'
+  >;
 
 /** After `planStep`, and after `planReplacement` where one is wanted. Only `apply` fills in the rest. */
 export type PlannedStep = DecidedStep & Filled<'requests' | 'facts' | 'record' | 'deletion'>;
@@ -95,6 +107,8 @@ export class StepRun {
   diagnostics: Diagnostic[] = [];
   /** The other stack's claims that `--take-over` ends. */
   takenClaims: readonly Owned[] = [];
+  /** Null unless it is an adoption that accepts undeclared fields. */
+  acceptance: Acceptance | null = null;
 
   // Planned: derived from the decision.
   requests: readonly PlannedRequest[] = [];

@@ -1,3 +1,4 @@
+import type { FindUndeclared } from '../core/changes/baseline.ts';
 import type { FieldHistory } from '../core/changes/change.ts';
 import type { Diagnostic } from '../core/diagnostics.ts';
 import type {
@@ -154,6 +155,7 @@ export interface PartialWrite {
   /** The cloud's id of the resource that has those fields. */
   readonly id?: string | null;
   readonly memory?: FieldMemory | undefined;
+  readonly undeclared?: FindUndeclared | undefined;
 }
 
 export type WriteResult =
@@ -164,9 +166,16 @@ export type WriteResult =
       readonly warnings: readonly Diagnostic[];
       /** Replaces the memory that the plan made for the fact. */
       readonly memory?: FieldMemory | undefined;
+      /** The resource after the write, for the fact's baseline. */
+      readonly undeclared?: FindUndeclared | undefined;
     }
   /** Already as desired: nothing was sent. */
-  | { readonly kind: 'noop'; readonly id: string | null; readonly resource: Json }
+  | {
+      readonly kind: 'noop';
+      readonly id: string | null;
+      readonly resource: Json;
+      readonly undeclared?: FindUndeclared | undefined;
+    }
   | ({ readonly kind: 'failed'; readonly why: Diagnostic } & PartialWrite)
   | ({ readonly kind: 'uncertain'; readonly why: Diagnostic } & PartialWrite)
   | ({ readonly kind: 'pending'; readonly operation: string; readonly why: Diagnostic } & PartialWrite)

@@ -19,7 +19,7 @@ export interface Inquiry extends AuthorQuestion {
 
 type Inquiries = ReadonlyMap<Authored, Inquiry>;
 
-/** `drift --who`. A resource that is in sync, or unchecked, is no finding. */
+/** `drift --who`. A resource that is unchecked, or has no change at all, is no finding. */
 export async function withDriftAuthors(
   request: ReportRequest & { readonly playbook: Playbook | null },
   report: DriftReport,
@@ -28,8 +28,9 @@ export async function withDriftAuthors(
   const untracked = report.resources.some(({ drift }) => drift === 'untracked');
   const declared =
     request.playbook !== null && untracked ? declaredResources(request, ownership, request.playbook) : [];
-  const inquiryOf = ({ urn, stack, drift, desired }: DriftEntry): Inquiry | null => {
-    if (drift === 'missing' || drift === 'modified') return aboutOwned(request, ownership, urn);
+  const inquiryOf = ({ urn, stack, drift, desired, unmanaged_fields }: DriftEntry): Inquiry | null => {
+    if (drift === 'missing' || drift === 'modified' || unmanaged_fields.length > 0)
+      return aboutOwned(request, ownership, urn);
     if (drift !== 'untracked') return null;
     const { item } =
       declared.find((one) => one.urn === urn || jsonEquals(displayObject(one.item.declaration.desired), desired)) ?? {};

@@ -1,3 +1,5 @@
+import { isAtOrBelow } from '../core/changes/baseline.ts';
+import type { UnmanagedField } from '../core/changes/change.ts';
 import { comparableSides, driftFrom, driftVerdict } from '../core/changes/diff.ts';
 import type { Code, Diagnostic } from '../core/diagnostics.ts';
 import { gapsOf, uncomparedPlaces } from '../core/documents/gaps.ts';
@@ -23,12 +25,13 @@ import {
   unknownKind,
 } from '../ownership/readers.ts';
 import { isNameOf, isSelected } from '../ownership/selection.ts';
-import { droppedFields } from '../plan/dangers/step-dangers.ts';
+import { droppedFields, unmanagedDangers } from '../plan/dangers/step-dangers.ts';
 import { type DeclaredResource, declaredResources } from '../plan/decide/live-steps.ts';
 import { findUndeclared, type Resolved } from '../plan/deletion/undeclared.ts';
 import type { EnginePorts } from '../plan/ports.ts';
 import { readTime } from '../playbook/syntax/scalars.ts';
 import { uncomparedSecrets, withSecretsOf } from './drift-secrets.ts';
+import { undeclaredDrift } from './drift-undeclared.ts';
 import { logGaps, type ReportRequest, refuseUnknown, stackNotice } from './owned.ts';
 
 export interface DriftRequest extends ReportRequest, Pick<EnginePorts, 'otherPlaybooks'> {
@@ -38,6 +41,8 @@ export interface DriftRequest extends ReportRequest, Pick<EnginePorts, 'otherPla
   readonly playbook: Playbook | null;
   /** The stack's claims on resources that another stack applied last. */
   readonly overtaken?: readonly Owned[];
+  /** A harmless change of an undeclared field is drift too. */
+  readonly strict?: boolean;
   readonly ignores: readonly DriftIgnore[];
   /** Milliseconds since the epoch, for ignores that expire. */
   readonly now: number;
@@ -55,7 +60,8 @@ interface Subject {
   /** The URN that the step gives it, which differs while a rename is pending. */
   readonly declaredUrn: string | null;
   readonly desired: Json;
-  readonly isOwned: boolean;
+  /** Null if only the playbook has it. */
+  readonly owned: Owned | null;
   /** Null for a kind that this version does not know. */
   readonly declaration: Declaration | null;
   observe(peers: readonly Declaration[]): Promise<ComparedObservation>;
@@ -90,6 +96,7 @@ export async function findDrift(request: DriftRequest): Promise<DriftReport> {
 
   const resolved = new Map<string, Resolved>(located.map(({ step, urn }) => [step ?? '', { urn, id: null }]));
   const remarks = new Map<string, readonly Diagnostic[]>();
+  const withoutBaseline = new Set<Subject>();
   const sources = new Map(ensured.map(({ item }) => [item.step.address, item.step.source]));
   const all = merge(ownership, owned, declared);
   const subjects = select(request, ownership, all);
@@ -98,10 +105,21 @@ export async function findDrift(request: DriftRequest): Promise<DriftReport> {
   const checks = subjects.map(async (subject) => {
     const seen = await subject.observe(peers);
     const id = seen.kind === 'present' ? seen.id : null;
-    remarks.set(subject.urn, [...remarksOn(subject, seen), ...uncomparedSecrets(subject.urn, subject.desired, seen)]);
-    if (seen.kind === 'present' && subject.isOwned) secrets += uncomparedPlaces(subject.desired, seen).length;
-    const compared = () => [{ ...compare(request, subject, seen), source: sources.get(subject.step ?? '') }];
-    if (subject.isOwned) return compared();
+    const { changes, lacksBaseline, warnings } = undeclaredDrift(
+      request.catalogues,
+      subject.owned,
+      subject.desired,
+      seen,
+    );
+    if (lacksBaseline) withoutBaseline.add(subject);
+    remarks.set(subject.urn, [
+      ...remarksOn(subject, seen),
+      ...warnings,
+      ...uncomparedSecrets(subject.urn, subject.desired, seen),
+    ]);
+    if (seen.kind === 'present' && subject.owned !== null) secrets += uncomparedPlaces(subject.desired, seen).length;
+    const compared = () => [{ ...compare(request, subject, seen, changes), source: sources.get(subject.step ?? '') }];
+    if (subject.owned !== null) return compared();
     if (subject.step !== null && !('why' in seen)) resolved.set(subject.step, { urn: subject.urn, id });
     // A resource that turns out to be owned under another URN is reported under that one.
     return ownership.withId(id).some(isOfStack) ? [] : compared();
@@ -118,7 +136,7 @@ export async function findDrift(request: DriftRequest): Promise<DriftReport> {
     stack,
     resources,
     undeclared: undeclared.entries.filter(isOfStack),
-    summary: countEach([...VERDICTS, 'ignored'], verdicts),
+    summary: { ...countEach([...VERDICTS, 'ignored'], verdicts), no_baseline: withoutBaseline.size },
     gaps: [...gapsOf({ unselected_resources: all.length - subjects.length, secrets }), ...logGaps(state)],
     diagnostics: [
       ...state.diagnostics,
@@ -149,7 +167,7 @@ function ownedSubject(
     return isReplaced ? { kind: 'absent' } : seen;
   };
   const desired = declaration === null ? owned.lastDesired : displayObject(declaration.desired);
-  return { urn, stack, step, author: owned, declaredUrn: null, desired, isOwned: true, declaration, observe };
+  return { urn, stack, step, author: owned, declaredUrn: null, desired, owned, declaration, observe };
 }
 
 async function declaredSubject({ item, urn, owned, locate, observe }: DeclaredResource): Promise<Subject> {
@@ -163,7 +181,7 @@ async function declaredSubject({ item, urn, owned, locate, observe }: DeclaredRe
     author: { step: printAddress(step.segments), playbook: item.playbook },
     declaredUrn: urn,
     desired,
-    isOwned: false,
+    owned: null,
     declaration,
     observe,
   };
@@ -199,12 +217,22 @@ function remarksOn({ urn, step }: Subject, seen: ComparedObservation): readonly 
   return remarks.map((remark) => ({ ...remark, urn, address: step }));
 }
 
-function compare(request: DriftRequest, subject: Subject, seen: ComparedObservation): DriftEntry {
-  const { urn, stack, desired, isOwned } = subject;
+function compare(
+  request: DriftRequest,
+  subject: Subject,
+  seen: ComparedObservation,
+  unmanaged: readonly UnmanagedField[],
+): DriftEntry {
+  const { urn, stack, desired, owned } = subject;
   const fields = subject.declaration?.fields ?? {};
-  const drift = driftVerdict(isOwned ? desired : null, seen, fields);
+  const ofDeclared = driftVerdict(owned && desired, seen, fields);
+  const counted = unmanaged.filter(({ danger }) => danger !== null || request.strict === true);
+  const drift = ofDeclared === 'in_sync' && counted.length > 0 ? 'modified' : ofDeclared;
   const live = seen.kind === 'present' ? seen : null;
-  const diff = drift === 'modified' && live !== null ? driftFrom(desired, live, fields) : {};
+  const diff = ofDeclared === 'modified' && live !== null ? driftFrom(desired, live, fields) : {};
+  const differing = [...Object.keys(diff), ...(live?.failure === undefined ? [] : ['state']), ...pathsOf(counted)];
+  const { ignored, ignored_fields } = ignoredOf(request, urn, drift, differing);
+  const excused = ignoredOf(request, urn, 'modified', pathsOf(unmanaged)).ignored_fields;
   const entry: DriftEntry = {
     urn,
     stack,
@@ -214,16 +242,26 @@ function compare(request: DriftRequest, subject: Subject, seen: ComparedObservat
     desired,
     actual: live?.actual ?? null,
     why: 'why' in seen ? seen.why.detail : (live?.failure?.reason ?? null),
-    ...ignoredOf(request, urn, drift, [...Object.keys(diff), ...(live?.failure === undefined ? [] : ['state'])]),
+    ignored,
+    ignored_fields: { ...ignored_fields, ...excused },
+    unmanaged_fields: unmanaged,
     purge_time: live?.purgeTime ?? null,
-    leaves: drift === 'modified' ? live?.change.leaves : undefined,
+    leaves: ofDeclared === 'modified' ? live?.change.leaves : undefined,
     dropped: live?.change.dropped,
     spellings: live?.change.memory.spellings,
   };
-  const isUnexplained = drift === 'modified' && entry.ignored === null;
-  const dangers = [...(isUnexplained ? dangersOfDrift(request, subject, live) : []), ...droppedFields(entry)];
+  const unexcused = unmanaged.filter(({ path }) => !Object.hasOwn(excused, path));
+  const ofChanges = [
+    ...(ofDeclared === 'modified' ? dangersOfDrift(request, subject, live) : []),
+    ...unmanagedDangers(unexcused),
+  ];
+  const dangers = [...(ignored === null ? ofChanges : []), ...droppedFields(entry)];
   request.onResult({ ...entry, dangers });
   return { ...entry, dangers };
+}
+
+function pathsOf(fields: readonly UnmanagedField[]): readonly string[] {
+  return fields.map(({ path }) => path);
 }
 
 /** Somebody has gone from the recorded values to the live ones, which is the reverse of the step's change. */
@@ -238,7 +276,7 @@ function dangersOfDrift({ catalogues }: DriftRequest, { declaration }: Subject, 
 export interface DriftIgnore {
   /** A URN, `*` for any run of characters. */
   readonly urn: string;
-  /** Null: every field. */
+  /** A field or an undeclared field's path, with all that is inside it. Null: every field. */
   readonly field: string | null;
   readonly reason: string;
   /** A date (through its end, UTC) or a time; null: no end. */
@@ -257,7 +295,10 @@ export function ignoredOf(
   const valid = isDeviation ? ignores.filter((ignore) => matchesPattern(ignore.urn, urn) && isCurrent(ignore)) : [];
   const whole = valid.find(({ field }) => field === null);
   if (whole !== undefined || drift !== 'modified') return { ignored: whole?.reason ?? null, ignored_fields: {} };
-  const used = differing.flatMap((field) => valid.find((ignore) => ignore.field === field) ?? []);
+  const used = differing.flatMap((field) => {
+    const ignore = valid.find((one) => one.field !== null && isAtOrBelow(field, one.field));
+    return ignore === undefined ? [] : { field, reason: ignore.reason };
+  });
   const isCovered = used.length > 0 && used.length === differing.length;
   return {
     ignored: isCovered ? [...new Set(used.map(({ reason }) => reason))].join('; ') : null,

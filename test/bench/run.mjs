@@ -8,6 +8,7 @@ import { join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
 import { apply } from './support/apply.mjs';
+import { baselines } from './support/baselines.mjs';
 import { bindings } from './support/bindings.mjs';
 import { dataFile } from './support/data-file.mjs';
 import { fold } from './support/fold.mjs';
@@ -39,6 +40,7 @@ const SUITES = {
   'many-resources': manyResources,
   'slow-apply': slowApply,
   watching,
+  baselines,
   modules,
   'shared-log': sharedLog,
   plans,

@@ -11,14 +11,20 @@ it('the demo plans, applies and finds nothing left to do, and leaves nothing beh
   const place = temporaryFolder();
   const { code, stdout } = await infra(['demo'], { env: { TMPDIR: place, INFRA_EVENTLOG: 'https://noetl.example' } });
   expect(code).toBe(0);
-  expect(stdout.match(/^\$ infra .*$/gm)).toEqual(
-    ['org-foundation.yaml', 'web-service.yaml', 'yandex-gateway.yaml'].flatMap((playbook) => [
+  expect(stdout.match(/^\$ infra .*$/gm)).toEqual([
+    ...['org-foundation.yaml', 'web-service.yaml', 'yandex-gateway.yaml'].flatMap((playbook) => [
       `$ infra plan ${playbook} --emulator`,
       expect.stringMatching(/^\$ infra apply --emulator --confirm [0-9a-f]{64}$/),
       `$ infra plan ${playbook} --emulator --detailed-exitcode`,
     ]),
-  );
-  expect(stdout.match(/^Nothing to do/gm)).toHaveLength(3);
+    ...['plan', 'apply', 'drift', 'orphans', 'adopt', 'adopt', 'plan'].map((verb) =>
+      expect.stringContaining(`infra ${verb} `),
+    ),
+  ]);
+  const visit = stdout.slice(stdout.indexOf('In the console'));
+  expect(visit).toMatch(/sourceRanges.*0\.0\.0\.0\/0[\s\S]*by ann@acme.example in the console[\s\S]*quick-test/);
+  expect(visit).toMatch(/\+.*labels: \{ team: platform \} # who pays/);
+  expect(stdout.match(/^Nothing to do/gm)).toHaveLength(4);
   expect(readdirSync(place)).toEqual([]);
 });
 

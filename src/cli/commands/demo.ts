@@ -1,4 +1,4 @@
-import { copyFile, mkdtemp, readdir, realpath, rm } from 'node:fs/promises';
+import { copyFile, mkdtemp, readdir, realpath, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { failure, messageOf } from '../../core/diagnostics.ts';
@@ -8,6 +8,7 @@ import { ANSWER_FLAGS, flagWords } from '../../library/flags.ts';
 import { packageRoot } from '../../library/system/package-root.ts';
 import { shellCommand } from '../../views/shell.ts';
 import type { CommandSpec, Invocation } from '../command.ts';
+import { OPS_PLAYBOOK, workInConsole } from '../run/demo-visitor.ts';
 
 export const command: CommandSpec = {
   operands: [],
@@ -40,13 +41,15 @@ async function demo(invocation: Invocation): Promise<ExitCode> {
   }
   const cwd = await temporaryFolder();
   try {
-    const inside = { ...host, cwd, env: { ...host.env, INFRA_EVENTLOG: undefined } };
+    const inside = { ...invocation, host: { ...host, cwd, env: { ...host.env, INFRA_EVENTLOG: undefined } } };
     for (const { name, intro } of TOURS) {
       await copyFile(join(packageRoot(), 'fixtures/playbooks', name, 'playbook.yaml'), join(cwd, `${name}.yaml`));
       host.stdout.write(`${name === TOURS[0].name ? '' : '\n'}${intro}\n`);
-      await tour({ ...invocation, host: inside }, `${name}.yaml`);
+      await planAndApply(inside, `${name}.yaml`);
+      await show(inside, `plan ${name}.yaml --emulator --detailed-exitcode`);
     }
     host.stdout.write('\nPlanned, applied exactly that, and nothing is left to do.\n');
+    await watch(inside);
     return EXIT.done;
   } finally {
     await rm(cwd, { recursive: true, force: true });
@@ -62,16 +65,39 @@ async function temporaryFolder(): Promise<string> {
   }
 }
 
-async function tour({ host, flags, runOther }: Invocation, playbook: string): Promise<void> {
-  const infra = async (...argv: readonly string[]): Promise<void> => {
-    host.stdout.write(`\n$ ${shellCommand(['infra', ...argv])}\n`);
-    const code = await runOther([...argv, ...flagWords(flags, 'color', 'quiet', 'verbose')], host);
-    if (code !== EXIT.done) throw failure('BUG', `The demo's ${argv[0]} ended with exit code ${code}, not 0.`);
-  };
+/** Prints a command line and runs it. Returns the digest of the plan that it stored, or ''. */
+async function show(
+  { host, flags, runOther }: Invocation,
+  line: string,
+  expected: ExitCode = EXIT.done,
+): Promise<string> {
   const storedPlans = () => readdir(join(host.cwd, '.infra/emulator/plans')).catch((): string[] => []);
-  const before = await storedPlans();
-  await infra('plan', playbook, '--emulator');
-  const added = (await storedPlans()).find((name) => !before.includes(name)) ?? '';
-  await infra('apply', '--emulator', '--confirm', added.replace(/\.json$/, ''));
-  await infra('plan', playbook, '--emulator', '--detailed-exitcode');
+  const [argv, before] = [line.split(' '), await storedPlans()];
+  host.stdout.write(`\n$ ${shellCommand(['infra', ...argv])}\n`);
+  const code = await runOther([...argv, ...flagWords(flags, 'color', 'quiet', 'verbose')], host);
+  if (code !== expected) throw failure('BUG', `The demo's ${argv[0]} ended with exit code ${code}, not ${expected}.`);
+  return (await storedPlans()).find((name) => !before.includes(name))?.replace(/\.json$/, '') ?? '';
+}
+
+async function planAndApply(invocation: Invocation, playbook: string): Promise<void> {
+  const digest = await show(invocation, `plan ${playbook} --emulator`);
+  await show(invocation, `apply --emulator --confirm ${digest}`);
+}
+
+async function watch(invocation: Invocation): Promise<void> {
+  const { cwd, stdout } = invocation.host;
+  await writeFile(join(cwd, 'ops.yaml'), OPS_PLAYBOOK);
+  stdout.write('\nA small stack, to see what happens past infra.\n');
+  await planAndApply(invocation, 'ops.yaml');
+  await workInConsole(cwd);
+  stdout.write("\nIn the console, Ann opens the firewall, starts a machine and changes the bucket's label.\n");
+  await show(invocation, 'drift ops.yaml --emulator --stack ops --who', EXIT.pending);
+  await show(invocation, 'orphans ops.yaml --emulator --unmanaged --who', EXIT.pending);
+  stdout.write('\nThe label is harmless, so the playbook takes it on.\n');
+  const adopt = 'adopt ops.yaml --emulator --target logs --write';
+  await show(invocation, `${adopt} --confirm ${await show(invocation, adopt)}`);
+  await show(invocation, 'plan ops.yaml --emulator --detailed-exitcode');
+  stdout.write(
+    '\nThe plan is clean. drift reports the firewall until a step declares its sourceRanges, or adopt accepts them.\n',
+  );
 }

@@ -10,6 +10,7 @@ export const command: CommandSpec = {
     'infra drift org.yaml',
     'infra drift --stack prod --credential reader --format json',
     'infra drift org.yaml --grants --who',
+    'infra drift org.yaml --strict',
     'infra drift org.yaml --out markdown=drift.md',
   ],
   run: withOutput('drift', method.run),

@@ -39,6 +39,7 @@ const diagnostic = named('diagnostic', {
 const diagnostics = z.array(diagnostic);
 const differences = z.optional(listOf({ address: text, field: text, then: text, now: text }));
 const spellings = listOf({ path: text, sent: text, answered: text });
+const unmanagedFields = listOf({ path: text, before: json, actual: json, danger: z.nullable(z.enum(DANGER_KINDS)) });
 const diff = z.record(text, z.object({ desired: json, actual: json }));
 
 const FACT_KEYS = {
@@ -63,7 +64,11 @@ const FACT_KEYS = {
   renamed_to: z.optional(text),
   renamed_from: z.optional(text),
   depends_on: z.optional(texts),
-  memory: z.optional(z.partial(z.object({ dropped: listOf({ path: text, prunable: z.boolean() }), spellings }))),
+  memory: z.optional(
+    z.partial(
+      z.object({ dropped: listOf({ path: text, prunable: z.boolean() }), spellings, baseline: z.record(text, json) }),
+    ),
+  ),
 } satisfies Shape<keyof ProviderFact>;
 const fact = named('fact', FACT_KEYS);
 
@@ -118,6 +123,7 @@ const STEP_KEYS = {
     changeable: z.enum(['yes', 'no', 'unknown']),
   }),
   spellings,
+  unmanaged_fields: z.optional(unmanagedFields),
   kind: maybeText,
   dangers: z.array(z.enum(DANGER_KINDS)),
   danger_details: listOf({ name: z.enum(DANGER_KINDS), path: maybeText, text }),
@@ -210,6 +216,7 @@ const drifted = named('drifted', {
   ignored: maybeText,
   ignored_fields: z.record(text, text),
   purge_time: maybeText,
+  unmanaged_fields: unmanagedFields,
   ...AUTHORED,
 });
 const discovered = named('discovered', {
@@ -292,7 +299,7 @@ const REPORTS: Record<string, Shape> = {
     target: text,
     stack: maybeText,
     resources: z.array(drifted),
-    summary: countsOf([...VERDICTS, 'ignored', 'undeclared']),
+    summary: countsOf([...VERDICTS, 'ignored', 'undeclared', 'no_baseline']),
     not_checked: z.optional(notChecked),
     undeclared,
     grants: z.optional(z.array(grant)),

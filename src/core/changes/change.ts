@@ -1,7 +1,7 @@
 import type { Diagnostic } from '../diagnostics.ts';
 import type { FieldMemory, Spelling } from '../log/facts.ts';
 import type { Json, JsonObject } from '../values/value.ts';
-import type { Danger } from './dangers.ts';
+import type { Danger, DangerKind } from './dangers.ts';
 
 export interface FieldDiff {
   readonly desired: Json;
@@ -22,6 +22,19 @@ export interface Leaf extends FieldDiff {
 export interface DroppedField {
   readonly path: string;
   readonly actual: Json;
+}
+
+/** A field that no step declares, and that differs from its resource's baseline. */
+export interface UnmanagedField {
+  readonly path: string;
+  /** Null if it had no value, or the baseline has only a fingerprint. */
+  readonly before: Json;
+  readonly actual: Json;
+  readonly danger: DangerKind | null;
+  /** It had a value. Like `why`, this is not part of the JSON. */
+  readonly wasSet: boolean;
+  /** The danger in words, not escaped. */
+  readonly why: string | null;
 }
 
 /** The top-level fields that differ. */
@@ -70,4 +83,6 @@ export interface FieldDetails {
   readonly leaves?: readonly Leaf[] | undefined;
   readonly dropped?: readonly DroppedField[] | undefined;
   readonly spellings?: readonly Spelling[] | undefined;
+  /** Of a drift report, and of an adoption that accepts them. */
+  readonly unmanaged_fields?: readonly UnmanagedField[] | undefined;
 }

@@ -6,6 +6,7 @@ export const GAP_REASONS = [
   'unselected_steps',
   'unselected_resources',
   'secrets',
+  'no_baseline',
   'unread',
   'unread_policies',
   'unread_assets',

@@ -1,5 +1,5 @@
 import type { Hinted } from '../advice.ts';
-import type { FieldDetails, FieldDiff } from '../changes/change.ts';
+import type { FieldDetails, FieldDiff, UnmanagedField } from '../changes/change.ts';
 import type { DescribedDanger } from '../changes/dangers.ts';
 import type { Diagnostic, SourcePosition } from '../diagnostics.ts';
 import type { ExecutionId, ProviderFact } from '../log/facts.ts';
@@ -19,6 +19,7 @@ export interface DriftEntry extends FieldDetails, Authored {
   readonly diff: Readonly<Record<string, FieldDiff>>;
   readonly desired: Json;
   readonly actual: Json;
+  readonly unmanaged_fields: readonly UnmanagedField[];
   /** Why it is unchecked. */
   readonly why: string | null;
   /** The reason from infra.yaml, if every difference is ignored. */
@@ -32,7 +33,7 @@ export interface DriftEntry extends FieldDetails, Authored {
   readonly source?: SourcePosition | undefined;
 }
 
-export type DriftSummary = Readonly<Record<Verdict | 'ignored', number>>;
+export type DriftSummary = Readonly<Record<Verdict | 'ignored' | 'no_baseline', number>>;
 
 export interface DriftReport {
   readonly format_version: typeof FORMAT_VERSION;
@@ -104,7 +105,7 @@ export interface OrphansReport {
 
 export function driftGaps({ gaps = [], summary, diagnostics }: DriftReport): readonly Gap[] {
   const unread_policies = diagnostics.filter(({ code }) => code === 'GRANTS_UNCHECKED').length;
-  return [...gaps, ...gapsOf({ unread: summary.unchecked, unread_policies })];
+  return [...gaps, ...gapsOf({ no_baseline: summary.no_baseline, unread: summary.unchecked, unread_policies })];
 }
 
 /** An error in a report that was made all the same is about a policy. */

@@ -54,7 +54,12 @@ export type FieldMemory = {
   /** Fields that left the playbook and are still live. `prunable`: a release after 0.2.0 applied the field. */
   readonly dropped?: readonly { readonly path: string; readonly prunable: boolean; readonly secret?: true }[];
   readonly spellings?: readonly Spelling[];
+  /** Releases up to 0.3.0 wrote none. */
+  readonly baseline?: Baseline;
 };
+
+/** A mark for each settable field that the fact does not declare, by its path. */
+export type Baseline = Readonly<Record<string, Json>>;
 
 /** The text that the cloud answers for a text that it was sent. `path` names no list element. */
 export type Spelling = { readonly path: string; readonly sent: string; readonly answered: string };

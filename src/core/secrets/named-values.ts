@@ -44,7 +44,7 @@ export function namedValueAt(root: Rendered, keys: Keys): NamedValue | null {
   };
   if (TEXT_HOLDER.test(key) && keys.at(-1) !== key)
     return named(String(memberAt(root, keys)).replace(/[=:].*/s, ''), fields);
-  const isInHolder = HOLDER.test(holder) || (holder === 'items' && HOLDER.test(outer));
+  const isInHolder = holdsNamedValues([outer, holder]);
   // A project's metadata item is a resource of its own.
   if (PAIR_VALUE.test(key) && (isInHolder || keys.length === 1)) {
     const pair = memberAt(root, keys.slice(0, keys.lastIndexOf(key)));
@@ -53,6 +53,21 @@ export function namedValueAt(root: Rendered, keys: Keys): NamedValue | null {
   }
   const isEntry = isInHolder && keys.at(-2) === holder && holder !== 'header';
   return isEntry && !(holder === 'metadata' && ENVELOPE.test(key)) ? named(key, fields.slice(0, -1)) : null;
+}
+
+/** Whether the field at the end of these keys holds named values. */
+export function holdsNamedValues(fields: Keys): boolean {
+  const [key = '', outer = ''] = fields.toReversed();
+  return HOLDER.test(key) || (key === 'items' && HOLDER.test(outer));
+}
+
+/** The name of an element of such a field, if it has one. */
+export function pairName(element: Json): string | null {
+  const [name] =
+    typeof element === 'string'
+      ? (/^[\w.-]+(?=[=:]|$)/.exec(element) ?? [])
+      : PAIR_NAMES.flatMap((key) => memberAt(element, [key]) || []);
+  return typeof name === 'string' ? name : null;
 }
 
 /** `value` with `***redacted***` at each of these places. */

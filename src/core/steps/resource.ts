@@ -1,3 +1,4 @@
+import type { FindUndeclared } from '../changes/baseline.ts';
 import type { Change } from '../changes/change.ts';
 import type { Code, Diagnostic } from '../diagnostics.ts';
 import type { Keys, Secrets } from '../secrets/secret.ts';
@@ -135,6 +136,8 @@ export type Observation =
       readonly occupants?: readonly Occupant[];
       /** A kind leaves it out if the rules in `Declaration.fields` say all. Its session then compares by them. */
       readonly change?: Change;
+      /** Left out by a kind whose steps declare all its settable fields. */
+      readonly undeclared?: FindUndeclared | undefined;
       /** The paths of the declared secrets that were compared with their live values. */
       readonly comparedSecrets?: readonly string[];
       /** The update stops the resource and starts it again. `interrupted`: an earlier run left it stopped. */

@@ -142,7 +142,8 @@ function isListOfTexts(value: LosslessJson | undefined): boolean {
 function isFieldMemory(value: LosslessJson | undefined): value is LosslessObject {
   const hasPath = (entry: LosslessJson) => isLosslessObject(entry) && typeof entry['path'] === 'string';
   const isListOfFields = (list: LosslessJson = []) => Array.isArray(list) && list.every(hasPath);
-  return isLosslessObject(value) && isListOfFields(value['dropped']) && isListOfFields(value['spellings']);
+  if (!isLosslessObject(value) || !isLosslessObject(value['baseline'] ?? {})) return false;
+  return isListOfFields(value['dropped']) && isListOfFields(value['spellings']);
 }
 
 /** A plain ownership fact of ours, recognised without parsing: it has an origin, and no protection or rename. */

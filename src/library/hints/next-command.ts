@@ -131,6 +131,7 @@ export function applyCommandFor(planned: PlanVerb, { flags, loaded, host }: Appl
     'prune',
     'rollback',
     'write',
+    'baseline',
   );
   return shellCommand(['infra', verb, ...sourceWords(loaded.source), ...options, ...own]);
 }

@@ -1,3 +1,4 @@
+import { failure } from '../../core/diagnostics.ts';
 import type { PlanStep } from '../../core/documents/plan.ts';
 import { acceptedLines } from '../../verbs/adopt.ts';
 import { acceptedTexts } from '../../views/model/adopt.ts';
@@ -9,12 +10,25 @@ import type { Call, Method } from '../run/call.ts';
 import type { Appendix, PlaybookRun } from '../run/playbook-run.ts';
 
 export const method: Method = {
-  flags: [reworded('confirm', 'the digest of the reviewed adoption'), ...PLAYBOOK_FLAGS, 'preflight', 'save', 'write'],
+  flags: [
+    reworded('confirm', 'the digest of the reviewed adoption'),
+    ...PLAYBOOK_FLAGS,
+    'preflight',
+    'save',
+    'write',
+    'baseline',
+  ],
   run: adopt,
 };
 
 async function adopt(call: Call): Promise<ExitCode> {
   if (!call.flags.write) return planOrApply(call, differingLines);
+  if (call.flags.baseline)
+    throw failure(
+      'USAGE',
+      '--baseline accepts no declared field, so --write has nothing to edit.',
+      'run them one after the other',
+    );
   const { editAppendix } = await import('./adopt-write.ts');
   return planOrApply(call, (run) => editAppendix(run, differingLines(run)));
 }

@@ -25,6 +25,7 @@ export const method: Method = {
     reworded('targets', 'only this URN, or this address or step of the playbook (repeatable)'),
     'steps',
     reworded('excludes', 'not this URN, address or step (repeatable)'),
+    'strict',
     ...WATCH_FLAGS,
     ...REPORT_FLAGS,
   ],
@@ -55,6 +56,7 @@ async function drift(call: Call): Promise<ExitCode> {
       playbook: loaded?.playbook ?? null,
       options: loaded?.options ?? { ...DEFAULT_OPTIONS, emulator: flags.emulator },
       authOf,
+      strict: flags.strict,
       ignores: workspace.config.ignore,
       now: host.now(),
       onResult: (resource) => {

@@ -150,6 +150,7 @@ export function optionsOf(flags: Flags, config: Configuration): VerbOptions {
     prune: flags.prune,
     replaces: flags.replaces,
     rollback: flags.rollback,
+    ...(flags.baseline && { baseline: true }),
   };
 }
 

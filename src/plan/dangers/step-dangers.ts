@@ -35,7 +35,7 @@ const BY_CODE: ReadonlyMap<string, DangerKind> = new Map<Code, DangerKind>([
 
 /** Gravest first. */
 export function stepDangers(step: Step, context: DangerContext): readonly Danger[] {
-  if (!mayChange(step)) return droppedFields(step);
+  if (!mayChange(step)) return [...ranked(unmanagedDangers(step.unmanaged_fields)), ...droppedFields(step)];
   const isRemade = step.change === 'create' && context.followsReplacement;
   return ranked([
     ...removal(step, context),
@@ -45,6 +45,14 @@ export function stepDangers(step: Step, context: DangerContext): readonly Danger
     ...(isRemade ? [] : outsideChanges(step)),
     ...droppedFields(step),
   ]);
+}
+
+export function unmanagedDangers(fields: FieldDetails['unmanaged_fields'] = []): readonly DescribedDanger[] {
+  const dangers = fields.flatMap(({ path, danger: kind, why }) =>
+    kind === null ? [] : { kind, path, text: why ?? path },
+  );
+  // Several members of one new rule are one danger.
+  return [...new Map(dangers.map((danger) => [danger.text, danger])).values()];
 }
 
 export function droppedFields({ dropped = [], leaves = [] }: FieldDetails): readonly DescribedDanger[] {

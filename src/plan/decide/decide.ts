@@ -8,7 +8,8 @@ import { rivalsOf, twoOwnersWarning } from '../../ownership/claims.ts';
 import { namesakeOf } from '../../ownership/identity.ts';
 import type { PlanContext } from '../context.ts';
 import { guardDeletion } from '../deletion/deletion-guards.ts';
-import { isAdopted, otherClaims, owningStacks } from '../facts/step-facts.ts';
+import { changesToAccept, valuesToAccept } from '../facts/baselines.ts';
+import { isAdopted, newestEntry, otherClaims, ownEntry, owningStacks } from '../facts/step-facts.ts';
 import type { IntendedVerdict, PreparedStep } from '../prepare/link.ts';
 import { isNamed, type Prepared } from '../prepare/prepare.ts';
 import type { ObservedStep, StepRun } from '../step-run.ts';
@@ -207,12 +208,24 @@ function decideAdopt(prepared: Prepared, run: StepRun, seen: ComparedObservation
   } else if (other !== undefined) {
     const detail = `stack ${JSON.stringify(other)} owns it. Pass --take-over ${quoteArgument(other)} to take it over.`;
     run.block(diagnostic('NOT_OURS', detail));
-  } else {
+  } else if (prepared.options.baseline === true) decideBaseline(run);
+  else {
     run.diff = diffToAdopt(run, seen);
+    const isRecorded = isAdopted(run) && run.takenClaims.length === 0;
+    const fields = changesToAccept(run, newestEntry(run));
+    if (fields.length > 0) run.acceptance = { of: isRecorded ? 'changes' : 'resource', fields };
     // An exec step keeps its change, so that its `confirm` still matches when it runs again.
-    const isDone = isAdopted(run) && run.takenClaims.length === 0;
-    run.decide(isDone && prepared.verb !== 'exec' ? 'none' : 'adopt', ...seen.warnings);
+    const isDone = isRecorded && fields.length === 0 && prepared.verb !== 'exec';
+    run.decide(isDone ? 'none' : 'adopt', ...seen.warnings);
   }
+}
+
+/** `adopt --baseline` touches only the stack's own resources that have none, and accepts no declared field. */
+function decideBaseline(run: StepRun): void {
+  const ours = ownEntry(run);
+  const fields = ours && valuesToAccept(run, ours);
+  run.acceptance = fields && { of: 'baseline', fields };
+  run.decide(fields === null ? 'none' : 'adopt');
 }
 
 /** The declared fields in which the live resource differs. `known_desired` stands in for the declaration. */

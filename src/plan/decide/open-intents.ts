@@ -13,6 +13,7 @@ import type {
   Target,
 } from '../../providers/lifecycle-provider.ts';
 import type { PlanContext } from '../context.ts';
+import { withFreshBaseline } from '../facts/baselines.ts';
 import { type Author, withDroppedLabels, withRename } from '../facts/step-facts.ts';
 import type { Settlement, StepRun } from '../step-run.ts';
 
@@ -40,7 +41,10 @@ export async function findByNonce(open: OpenIntent | undefined, { recovery }: Li
 export function settleIntent(author: Author, open: OpenIntent, sight: IntentEvidence): Settlement {
   const verdict = verdictOn(author, open, sight);
   const answer = sight.finding ?? sight.seen;
-  const fulfilled = withSpellings(fulfilledFact(open, 'id' in answer ? answer.id : null), sight.seen);
+  const spelled = withSpellings(fulfilledFact(open, 'id' in answer ? answer.id : null), sight.seen);
+  // The intent of an update carries the baseline from before it.
+  const made = open.intent.operation === 'create' && sight.seen.kind === 'present' ? sight.seen : null;
+  const fulfilled = withFreshBaseline(spelled, made?.undeclared);
   const fact: ProviderFact =
     answer.kind === 'found' && answer.isUnproven ? { ...fulfilled, origin: 'found' } : fulfilled;
   return { open, verdict, facts: verdict === 'done' ? withRename(author, fact) : [] };

@@ -31,7 +31,14 @@ export function ownDigest(run: PlannedStep): string | null {
     state: live?.state ?? null,
     actual: live?.change.normalized ?? null,
     requests: run.requests.map((request) => request.logical),
+    ...digestedAcceptance(run),
   });
+}
+
+function digestedAcceptance({ acceptance }: PlannedStep): JsonObject {
+  if (acceptance === null) return {};
+  const fields = acceptance.fields.map(({ path, actual }) => [path, redactForDigest(actual)]);
+  return { accepts: acceptance.of, unmanaged_fields: Object.fromEntries(fields) };
 }
 
 export function digestInputOf(prepared: Prepared, steps: ReadonlyMap<string, StepRun>): DigestInput {
@@ -70,6 +77,7 @@ export function digestEntry(run: PlannedStep, options: VerbOptions): DigestEntry
     guard: item.step.guard,
     flags: { allowSelfLockout, takeOver, includeFound, ...(allowUsedServices ? { allowUsedServices } : {}) },
     ...digestedResource(run),
+    ...digestedAcceptance(run),
     ...(run.deletion === null ? {} : { replaces: digestedDeletion(run.deletion) }),
   };
 }

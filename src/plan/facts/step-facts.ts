@@ -1,7 +1,9 @@
+import type { FindUndeclared } from '../../core/changes/baseline.ts';
 import { managedFields, withDroppedKeys } from '../../core/changes/diff.ts';
 import { CHANGE_TRAITS, type RecordKind } from '../../core/documents/plan.ts';
 import type { FactOutcome, Origin, ProviderFact } from '../../core/log/facts.ts';
 import { altersFold, claimsOn, type Owned, originOf, recordedProtection, stackName } from '../../core/log/fold.ts';
+import { hideLike } from '../../core/secrets/secret-places.ts';
 import type { Declaration } from '../../core/steps/resource.ts';
 import { localAddress } from '../../core/steps/step.ts';
 import {
@@ -17,6 +19,7 @@ import type { LinkedStep } from '../../ownership/step-resources.ts';
 import { edited, inputEdits } from '../../playbook/edit/input-edits.ts';
 import type { WriteResult } from '../../providers/lifecycle-provider.ts';
 import type { DecidedStep, ObservedStep, PlannedStep } from '../step-run.ts';
+import { withCarriedBaseline, withFreshBaseline } from './baselines.ts';
 import { recordedDependencies } from './recorded-dependencies.ts';
 
 // Builds the facts that a step leads to. apply/journal.ts adds the run's id and digest, and writes them.
@@ -73,7 +76,11 @@ function takenOrigin({ takenClaims, observation }: DecidedStep): Origin | null {
 }
 
 /** The fact that a write will lead to if it succeeds. Its intent carries it, so that a later run can record it. */
-export function intendedFact(run: DecidedStep, resourceId = run.liveId): ProviderFact {
+export function intendedFact(run: DecidedStep): ProviderFact {
+  return carrying(run, writtenFact(run, run.liveId));
+}
+
+function writtenFact(run: DecidedStep, resourceId: string | null): ProviderFact {
   if (run.change === 'delete') return stepFact(run, 'deleted', { resourceId });
   return stepFact(run, 'changed', { resourceId, origin: originAfterWrite(run) });
 }
@@ -88,8 +95,21 @@ function originAfterWrite(run: DecidedStep): Origin | null {
 }
 
 /** The entry by which the step's stack owns this very resource, and not a former one of its name. */
-function ownEntry({ owned, stack, observation }: ObservedStep): Owned | null {
+export function ownEntry({ owned, stack, observation }: ObservedStep): Owned | null {
   return owned?.stack === stack && namesakeOf(owned, observation) === null ? owned : null;
+}
+
+/** The log's entry of this very resource, whichever stack applied it last. */
+export function newestEntry(run: DecidedStep): Owned | null {
+  const entries = entriesOfStep(run).filter((entry) => namesakeOf(entry, run.observation) === null);
+  return entries.find(({ urn }) => urn === run.urn) ?? entries[0] ?? null;
+}
+
+/** The fact with a baseline that accepts nobody's change. `written` has the resource after the step's write. */
+function carrying(run: DecidedStep, fact: ProviderFact, written?: FindUndeclared): ProviderFact {
+  if (run.kind === 'delete') return fact;
+  if (run.change === 'create' || run.change === 'replace') return withFreshBaseline(fact, written);
+  return withCarriedBaseline(run, fact, newestEntry(run), written);
 }
 
 export function factsOfWrite(run: DecidedStep, result: WriteResult): readonly ProviderFact[] {
@@ -104,9 +124,12 @@ function ownFactsOfWrite(run: DecidedStep, result: WriteResult): readonly Provid
   if (result.kind !== 'done' && result.kind !== 'noop')
     return result.reached === undefined
       ? []
-      : withRename(run, { ...partialFact(run, result.id), desired: result.reached, ...learned });
-  const fact = intendedFact(run, result.id ?? run.liveId);
-  if (result.kind === 'done') return withRename(run, { ...fact, ...learned });
+      : withRename(
+          run,
+          carrying(run, { ...partialFact(run, result.id), desired: result.reached, ...learned }, result.undeclared),
+        );
+  const fact = carrying(run, { ...writtenFact(run, result.id ?? run.liveId), ...learned }, result.undeclared);
+  if (result.kind === 'done') return withRename(run, fact);
   if (fact.verb === 'delete') return withRename(run, { ...fact, outcome: 'absent' });
   // An update that turns out needless leaves the resource as much the stack's own as it was.
   if (!CHANGE_TRAITS[run.change].makesResource) return withRename(run, { ...fact, outcome: 'noop' });
@@ -118,7 +141,7 @@ function ownFactsOfWrite(run: DecidedStep, result: WriteResult): readonly Provid
 
 /** The write did not succeed, so the resource may still use its former dependencies. */
 function partialFact(run: DecidedStep, id: string | null | undefined): ProviderFact {
-  const fact = intendedFact(run, id ?? run.liveId);
+  const fact = writtenFact(run, id ?? run.liveId);
   const dependsOn = [...new Set([...(fact.depends_on ?? []), ...(ownEntry(run)?.dependsOn ?? [])])];
   return dependsOn.length === 0 ? fact : { ...fact, depends_on: dependsOn };
 }
@@ -138,8 +161,8 @@ export function factsWithoutWrite(run: DecidedStep): readonly ProviderFact[] {
     desired,
     origin: takenOrigin(run) ?? (ownEntry(run) === null ? 'found' : null),
   });
-  if (run.takenClaims.length > 0) return [...takeOverFacts(run), ...withRename(run, fact)];
-  return altersFold(ownership.model, fact) || formerEntries(run, fact).length > 0 ? withRename(run, fact) : [];
+  const isNews = run.takenClaims.length > 0 || altersFold(ownership.model, fact) || formerEntries(run, fact).length > 0;
+  return isNews ? [...takeOverFacts(run), ...withRename(run, carrying(run, fact))] : [];
 }
 
 export function recordKind(run: DecidedStep & Pick<PlannedStep, 'facts'>): RecordKind | null {
@@ -166,12 +189,25 @@ function tombstone(run: DecidedStep): readonly ProviderFact[] {
 }
 
 function adoption(run: DecidedStep): readonly ProviderFact[] {
+  const ours = ownEntry(run);
+  if (ours !== null && run.acceptance !== null && run.acceptance.of !== 'resource')
+    return [withFreshBaseline(adoptedAgain(run, ours), run.live?.undeclared)];
   const adopted = stepFact(run, 'adopted', {
     verb: 'adopt',
     desired: editedDesired(run) ?? adoptedDesired(run),
     origin: 'adopted',
   });
-  return [...takeOverFacts(run), ...withRename(run, adopted)];
+  const fact = run.acceptance === null ? carrying(run, adopted) : withFreshBaseline(adopted, run.live?.undeclared);
+  return [...takeOverFacts(run), ...withRename(run, fact)];
+}
+
+/** It repeats the entry's values and origin, so a resource that was only found stays undeletable. */
+function adoptedAgain(run: DecidedStep, owned: Owned): ProviderFact {
+  const { lastDesired, resourceId, memory } = owned;
+  // An older fact may have in clear what the step now has as a secret.
+  const desired = hideLike(lastDesired, [displayObject(run.desired)]);
+  const fact = stepFact(run, 'adopted', { verb: 'adopt', desired, resourceId, origin: originOf(owned) });
+  return memory === undefined ? fact : { ...fact, memory };
 }
 
 /** Under `--take-over`, the other stack gives the resource up first. */
@@ -200,8 +236,7 @@ function newProtection(run: DecidedStep): readonly ProviderFact[] {
   const { owned, ownership } = run;
   const { protect } = run.item.step;
   if (owned === undefined || protect === null || recordedProtection(ownership.model, owned.urn) === protect) return [];
-  const { lastDesired: desired, resourceId } = owned;
-  return [stepFact(run, 'adopted', { verb: 'adopt', desired, resourceId, origin: originOf(owned) })];
+  return [adoptedAgain(run, owned)];
 }
 
 /** A failed resource blocks its step. Its new `protect` is recorded all the same, or it could never be deleted. */
@@ -209,7 +244,7 @@ function protectionOfFailed(run: DecidedStep): readonly ProviderFact[] {
   const ours = run.kind === 'ensure' && run.live?.failure !== undefined ? ownEntry(run) : null;
   const { protect } = run.item.step;
   if (ours === null || protect === null || recordedProtection(run.ownership.model, ours.urn) === protect) return [];
-  return [{ ...partialFact(run, ours.resourceId), outcome: 'noop', desired: ours.lastDesired }];
+  return [carrying(run, { ...partialFact(run, ours.resourceId), outcome: 'noop', desired: ours.lastDesired })];
 }
 
 /** Whether the step's stack has adopted the resource with the values that it has now. */

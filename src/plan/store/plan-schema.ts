@@ -32,6 +32,7 @@ const options = z.object({
   prune: z.optional(z.boolean()),
   replaces: z.optional(texts),
   rollback: z.boolean(),
+  baseline: z.optional(z.boolean()),
 });
 
 /** Other keys are kept unchecked. */

@@ -1,10 +1,11 @@
+import { asSet, type FindUndeclared, markOfText, type Setting } from '../../core/changes/baseline.ts';
 import type { Change, Diff, FieldDiff } from '../../core/changes/change.ts';
 import { type DangerCatalogue, dangersBetween } from '../../core/changes/dangers.ts';
 import { comparableSides, diffFields, withDiff } from '../../core/changes/diff.ts';
 import { type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
 import { groupBy } from '../../core/graph.ts';
 import type { ComparedObservation, Declaration, FieldRule, Observation } from '../../core/steps/resource.ts';
-import type { JsonObject } from '../../core/values/value.ts';
+import { isJsonObject, type Json, type JsonObject, mapMembers, memberOf } from '../../core/values/value.ts';
 import type { Target } from '../lifecycle-provider.ts';
 
 type Declared = Pick<Target, 'declaration' | 'desired'>;
@@ -35,6 +36,30 @@ export function changeOfFields({ declaration, desired }: Declared, actual: JsonO
     dangers: [],
     normalized,
     memory: {},
+  };
+}
+
+/**
+ * For such a kind. `live` has its settable fields without secrets, and `choices` are the keys of its enums. A map of
+ * `labels` is watched key by key, and any other declared field is compared whole.
+ */
+export function undeclaredAmong(live: JsonObject, choices: readonly string[] = []): FindUndeclared {
+  const markOf = (value: Json, key: string): Json => {
+    if (Array.isArray(value)) return asSet(value.map((item: Json) => markOf(item, key)));
+    if (isJsonObject(value)) return mapMembers(value, markOf);
+    return typeof value === 'string' ? markOfText(value, choices.includes(key)) : value;
+  };
+  return (desired) => {
+    const skipped = new Set(Object.keys(Object(desired)).filter((key) => key !== 'labels'));
+    for (const key of Object.keys(Object(memberOf(desired, 'labels')))) skipped.add(`labels.${key}`);
+    const settingsAt = (value: Json, keys: readonly string[]): readonly Setting[] => {
+      const path = keys.join('.');
+      if (skipped.has(path) || value === null || value === '' || (Array.isArray(value) && value.length === 0))
+        return [];
+      if (isJsonObject(value)) return Object.entries(value).flatMap(([key, item]) => settingsAt(item, [...keys, key]));
+      return [{ path, keys, value, mark: markOf(value, path) }];
+    };
+    return { live, settings: settingsAt(live, []), skipped, elements: new Map() };
   };
 }
 

@@ -15,6 +15,8 @@ export interface DangerRule {
   readonly kind: FieldDangerKind;
   /** It says nothing about a resource that is created or deleted. */
   readonly needsBothSides: boolean;
+  /** It compares the field with known words, so a baseline keeps the field's text like an enum's. */
+  readonly hasChoices?: boolean;
   /** A text for each danger that `after` has and `before` has not. */
   find(path: string, before: readonly Occurrence[], after: readonly Occurrence[]): readonly string[];
 }
@@ -35,6 +37,10 @@ export function fieldDangers(rules: DangerRules, before: JsonObject, after: Json
       );
   });
   return [...new Map(found.map((danger) => [danger.text, danger])).values()];
+}
+
+export function hasChoices(rules: DangerRules | undefined, path: string): boolean {
+  return [rules?.[path] ?? []].flat().some((rule) => rule.hasChoices === true);
 }
 
 function occurrences(value: Json, keys: readonly string[], holders: readonly JsonObject[] = []): readonly Occurrence[] {
@@ -58,7 +64,8 @@ function opening(describe: (path: string, found: Occurrence) => string | null): 
 
 /** These values let everybody in. */
 export function opensWith(...values: readonly Json[]): DangerRule {
-  return opening((path, { value }) => (values.includes(value) ? `${path} ${inlineValue(value)}` : null));
+  const rule = opening((path, { value }) => (values.includes(value) ? `${path} ${inlineValue(value)}` : null));
+  return { ...rule, hasChoices: true };
 }
 
 const ANY_ADDRESS: readonly Json[] = ['0.0.0.0/0', '::/0', '0::0/0'];
@@ -94,16 +101,16 @@ export function stopsAt(stopped: Json): DangerRule {
   };
 }
 
-type IsOn = (value: Json) => boolean;
-
 /** APIs spell large numbers, and some flags, as text. */
-const isSet: IsOn = (value) => ![false, 'false', 0, '0', ''].some((off) => off === value);
+const isSet = (value: Json) => ![false, 'false', 0, '0', '0s', ''].some((off) => off === value);
 
-function losing(kind: FieldDangerKind, isOn: IsOn, describe: (path: string) => string): DangerRule {
+function losing(kind: FieldDangerKind, values: readonly Json[], describe: (path: string) => string): DangerRule {
+  const isOn = (value: Json) => (values.length === 0 ? isSet(value) : values.includes(value));
   const isOnIn = (side: readonly Occurrence[]) => side.some(({ value }) => isOn(value));
   return {
     kind,
     needsBothSides: true,
+    hasChoices: values.length > 0,
     find: (path, before, after) => (isOnIn(before) && !isOnIn(after) ? [describe(path)] : []),
   };
 }
@@ -111,7 +118,7 @@ function losing(kind: FieldDangerKind, isOn: IsOn, describe: (path: string) => s
 /** The field turns on deletion protection, backups, encryption or logging: with these values, or else with any. */
 export function protects(...values: readonly Json[]): DangerRule {
   const [only] = values.length === 1 ? values : [];
-  return losing('protection-off', oneOf(values), (path) => `${path}${only ? ` ${only}` : ''} is turned off`);
+  return losing('protection-off', values, (path) => `${path}${only ? ` ${only}` : ''} is turned off`);
 }
 
 /** The field's `true` disables a resource that protects, such as a sink for audit logs. */
@@ -125,12 +132,28 @@ export const turnsOff: DangerRule = {
 export function restricts(...values: readonly Json[]): DangerRule {
   const describe = (path: string) =>
     values.length === 1 ? `${path.replace(/.*\./, '')} is no longer ${values[0]}` : `${path} no longer limits access`;
-  return losing('public-access', oneOf(values), describe);
+  return losing('public-access', values, describe);
 }
 
-function oneOf(values: readonly Json[]): IsOn {
-  return values.length === 0 ? isSet : (value) => values.includes(value);
-}
+/** Each new element of the list takes something out of a protection. */
+export const exempts: DangerRule = {
+  kind: 'protection-off',
+  needsBothSides: true,
+  find: (path, before, after) =>
+    after
+      .filter(({ value }) => !before.some((known) => jsonEquals(known.value, value)))
+      .map(({ value }) => `${path} gains ${inlineValue(value)}`),
+};
+
+/** Each element of the list is protected, or protects. */
+export const protectsEach: DangerRule = {
+  kind: 'protection-off',
+  needsBothSides: true,
+  find: (path, before, after) =>
+    before.some(({ value }) => !after.some((kept) => jsonEquals(kept.value, value)))
+      ? [`${path} loses an element`]
+      : [],
+};
 
 /** The field is part of a rule that refuses traffic. `nameOf` names the rule while it is in force, else gives null. */
 export function denies(nameOf: (rule: JsonObject) => string | null): DangerRule {
@@ -139,6 +162,7 @@ export function denies(nameOf: (rule: JsonObject) => string | null): DangerRule 
   return {
     kind: 'protection-off',
     needsBothSides: true,
+    hasChoices: true,
     find: (_, before, after) =>
       inForce(before)
         .filter((name) => !inForce(after).includes(name))
@@ -152,15 +176,28 @@ export const expiresAfter: DangerRule = {
   needsBothSides: true,
   find: (path, [before], [after]) => {
     if (after === undefined || !isSet(after.value)) return [];
-    const wasLater = before === undefined || !isSet(before.value) || amountOf(after.value) < amountOf(before.value);
-    return wasLater ? [`${path} becomes ${inlineValue(after.value)}, which deletes data`] : [];
+    // A baseline has only the fingerprint of a time, so an earlier limit may be unknown.
+    const isNoEarlier =
+      before !== undefined &&
+      isSet(before.value) &&
+      (before.value === after.value || amountOf(after.value) >= amountOf(before.value));
+    return isNoEarlier ? [] : [`${path} becomes ${inlineValue(after.value)}, which deletes data`];
   },
+};
+
+/** The cloud always keeps data or backups for some time, or up to some number. Only a lower limit is dangerous. */
+export const keepsFor: DangerRule = {
+  kind: 'data-expiry',
+  needsBothSides: true,
+  find: (path, before, after) =>
+    before.some(({ value }) => isSet(value)) ? expiresAfter.find(path, before, after) : [],
 };
 
 /** Of a number, a duration in seconds, or a time. */
 function amountOf(limit: Json): number {
   const text = String(limit);
-  return /^[\d.]+s?$/.test(text) ? Number.parseFloat(text) : Date.parse(text);
+  if (/^[\d.]+s?$/.test(text)) return Number.parseFloat(text);
+  return /^\d{4}-/.test(text) ? Date.parse(text) : Number.NaN;
 }
 
 /** The field has rules. `deletingIn` gives those of a value that delete data, and each new one is dangerous. */

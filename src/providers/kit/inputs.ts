@@ -27,6 +27,8 @@ export interface InputField {
   readonly isOption?: boolean;
   /** An empty text is a value. Otherwise it counts as left out. */
   readonly mayBeEmpty?: boolean;
+  /** Its value is one of a few words. */
+  readonly isChoice?: boolean;
   /** Of the value itself. The elements of a list or a map have fields of their own, because any may be unknown yet. */
   readonly schema: () => z.ZodMiniType;
   readonly item?: InputField;
@@ -205,7 +207,10 @@ export function textField(key: string, options: TextOptions = {}): InputField {
 
 export function choiceField(key: string, choices: readonly string[], options: TextOptions = {}): InputField {
   const schema = lazily(() => z.enum(choices));
-  return field(key, options, { schema, expected: `one of ${choices.join(', ')}`, ...asText(options) });
+  return {
+    ...field(key, options, { schema, expected: `one of ${choices.join(', ')}`, ...asText(options) }),
+    isChoice: true,
+  };
 }
 
 export function numberField(key: string, options: Bounds & { readonly step?: number }): InputField {

@@ -1,3 +1,4 @@
+import type { FindUndeclared } from '../../core/changes/baseline.ts';
 import { droppedKeys } from '../../core/changes/diff.ts';
 import { type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
 import { OTHER_SECRET, REDACTED } from '../../core/secrets/redaction.ts';
@@ -16,9 +17,10 @@ import {
   textAt,
   type ValueObject,
 } from '../../core/values/value.ts';
-import { changeOfFields } from '../kit/change.ts';
+import { changeOfFields, undeclaredAmong } from '../kit/change.ts';
 import type { Target } from '../lifecycle-provider.ts';
 import { kindOf } from './actions.ts';
+import { isReservedLabel } from './inputs/labels.ts';
 import { fieldKey } from './kind.ts';
 import type { KindDefinition, Labels, Live } from './model.ts';
 import { managedLabels, SPEC_LABEL } from './ownership.ts';
@@ -67,7 +69,7 @@ type Compared = Pick<Target, 'declaration' | 'desired' | 'recorded' | 'wasRestar
 export function compare(
   live: Live,
   target: Compared,
-): Pick<ComparedResource, 'actual' | 'change' | 'warnings' | 'restart'> {
+): Pick<ComparedResource, 'actual' | 'change' | 'warnings' | 'restart' | 'undeclared'> {
   const { declaration, desired } = target;
   const { fields, noun, hidden, hiddenNoun } = kindOf(live.kind);
   const unset = fields.filter((field) => field.onlyIfSet && !(fieldKey(field) in desired)).map(fieldKey);
@@ -89,6 +91,7 @@ export function compare(
   if (['STOPPED', 'STOPPING'].includes(live.status)) warnings.push(`Its status is ${live.status}.`);
   return {
     actual,
+    undeclared: undeclaredOf(live),
     change: { ...change, fixed: [...hiddenFields, ...change.fixed] },
     warnings: [
       ...warnings.map((detail) => diagnostic('UNSUPPORTED', detail, { severity: 'warning' })),
@@ -96,6 +99,20 @@ export function compare(
       ...(restart === 'needed' ? [restartWarning(live, desired)] : []),
     ],
     ...(restart === null ? {} : { restart }),
+  };
+}
+
+/** For the baseline: the fields that a step can set, and other people's labels. */
+export function undeclaredOf({ kind, fields, labels }: Pick<Live, 'kind' | 'fields' | 'labels'>): FindUndeclared {
+  return (desired) => {
+    const settable = kindOf(kind).fields.filter((field) => field.change !== null && fieldKey(field) in fields);
+    const values = settable.map((field) => {
+      const value = fields[fieldKey(field)] ?? null;
+      return [fieldKey(field), field.mayHoldSecrets || field.secret ? mapLeaves(value, () => REDACTED) : value];
+    });
+    const foreign = omit(labels, Object.keys(labels).filter(isReservedLabel));
+    const choices = settable.filter(({ input }) => input.isChoice).map(fieldKey);
+    return undeclaredAmong({ ...Object.fromEntries(values), labels: foreign }, choices)(desired);
   };
 }
 

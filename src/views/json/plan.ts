@@ -57,8 +57,15 @@ export function stepDocument(step: PlanStep): object {
   };
 }
 
-export function fieldDetails({ dropped = [], leaves = [], spellings = [] }: FieldDetails): object {
-  return { dropped, leaves, spellings };
+export function fieldDetails({
+  dropped = [],
+  leaves = [],
+  spellings = [],
+  unmanaged_fields: unmanaged,
+}: FieldDetails): object {
+  if (unmanaged === undefined) return { dropped, leaves, spellings };
+  const unmanaged_fields = unmanaged.map(({ path, before, actual, danger }) => ({ path, before, actual, danger }));
+  return { dropped, leaves, spellings, unmanaged_fields };
 }
 
 export function appliedStepDocument(step: AppliedStep): object {

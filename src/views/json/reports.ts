@@ -26,9 +26,9 @@ import { fieldDetails, notChecked } from './plan.ts';
 
 export function driftDocument(report: DriftReport): object {
   const { target, stack, undeclared, diagnostics } = report;
-  const { in_sync, missing, modified, untracked, not_managed, unchecked, ignored } = report.summary;
+  const { in_sync, missing, modified, untracked, not_managed, unchecked, ignored, no_baseline } = report.summary;
   const counts = { in_sync, missing, modified, untracked, not_managed, unchecked, ignored };
-  const summary = { ...counts, undeclared: undeclared.length };
+  const summary = { ...counts, undeclared: undeclared.length, no_baseline };
   const resources = report.resources.map(driftEntryDocument);
   return {
     ...envelope('drift', { target, stack, resources, summary }, diagnostics),

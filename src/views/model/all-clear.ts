@@ -6,6 +6,8 @@ const WORDS: Readonly<Record<GapReason, (number: number, names: string) => strin
   unselected_steps: (number) => `${count(number, 'step')} that --target or --exclude left out`,
   unselected_resources: (number) => `${count(number, 'resource')} that --target or --exclude left out`,
   secrets: (number) => `${count(number, 'secret')} that can't be compared (a new revision sends a secret again)`,
+  no_baseline: (number) =>
+    `the undeclared fields of ${count(number, 'resource')} without a baseline (adopt --baseline records one)`,
   unread: (number) => `${count(number, 'resource')} that could not be read`,
   unread_policies: (number) => `the grants of ${count(number, 'resource')} whose policy could not be read`,
   unread_assets: () => 'the resources that the search could not read',

@@ -20,10 +20,22 @@ export function authorTexts({ changed_by }: Authored, now: number): readonly str
   if (changed_by === undefined) return [];
   if (changed_by === null) return ["by whom is unknown: the cloud's log can't be read"];
   if (changed_by.length === 0) return ["the cloud's log has no change of it"];
-  return changed_by.map(({ who, via, tool, time, method }) => {
-    const how = `${via === null ? '' : ` as ${via}`}${tool === null ? '' : TOOLS[tool]}`;
-    return escapeText(`by ${who}${how}, ${ago(now - Date.parse(time))} (${method})`);
-  });
+  return changed_by.map((author) => escapeText(`${byWhom(author, now)} (${author.method})`));
+}
+
+/** Continues a danger's line. The cloud's log does not say which of several people changed which field. */
+export function lastAuthorText({ changed_by }: Authored, now: number): string {
+  const [newest, ...earlier] = changed_by ?? [];
+  if (newest === undefined) return '';
+  const others = [...new Set(earlier.map(({ who }) => who))].filter((who) => who !== newest.who);
+  return escapeText(
+    `; changed ${byWhom(newest, now)}${others.length === 0 ? '' : `, and earlier by ${others.join(', ')}`}`,
+  );
+}
+
+function byWhom({ who, via, tool, time }: Author, now: number): string {
+  const how = `${via === null ? '' : ` as ${via}`}${tool === null ? '' : TOOLS[tool]}`;
+  return `by ${who}${how}, ${ago(now - Date.parse(time))}`;
 }
 
 function ago(ms: number): string {

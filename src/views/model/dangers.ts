@@ -4,6 +4,7 @@ import type { PlanStep } from '../../core/documents/plan.ts';
 import type { DriftEntry } from '../../core/documents/reports.ts';
 import { objectOf } from '../../core/values/value.ts';
 import { escapeText } from '../text.ts';
+import { lastAuthorText } from './authors.ts';
 import type { DangerLine } from './danger-kinds.ts';
 import { valueText } from './values.ts';
 import { subjectOf, verbOf } from './words.ts';
@@ -26,12 +27,13 @@ export function stepDangerLines<Step extends PlanStep>(
   return ranked(lines);
 }
 
-export function driftDangerLines(entries: readonly DriftEntry[]): readonly DangerLine[] {
-  const lines = entries.flatMap(({ urn, dangers = [], source = null }) =>
+export function driftDangerLines(entries: readonly DriftEntry[], now: number): readonly DangerLine[] {
+  const lines = entries.flatMap(({ urn, dangers = [], source = null, changed_by }) =>
     dangers.map(({ kind, path, text }) => {
       const name = escapeText(urn);
       const detail = kind === 'dropped-field' ? (path ?? '') : text;
-      return { kind, name, text: escapeText(text), parts: [name, escapeText(detail)], source };
+      const author = kind === 'dropped-field' ? '' : lastAuthorText({ changed_by }, now);
+      return { kind, name, text: `${escapeText(text)}${author}`, parts: [name, escapeText(detail)], source };
     }),
   );
   return ranked(lines);

@@ -1,4 +1,5 @@
 import { diffArrays } from 'diff/lib/diff/array.js';
+import type { FieldDetails } from '../../core/changes/change.ts';
 import { type Differing, differencesOf } from '../../core/changes/differences.ts';
 import type { Spelling } from '../../core/log/facts.ts';
 import { SOURCES } from '../../core/secrets/secret-sources.ts';
@@ -18,6 +19,15 @@ export function diffTexts(differing: Differing, style: DiffStyle): readonly stri
     const lines = style === 'compare' ? [] : changedLines(from, to);
     if (lines.length > 0) return [`${fieldName(path)}:${doubt}`, ...lines];
     return [`${fieldName(path)}: ${sidesText(from, to, style)}${doubt}`];
+  });
+}
+
+/** One line for each field that differs from its baseline. */
+export function unmanagedTexts({ unmanaged_fields: fields = [] }: FieldDetails): readonly string[] {
+  return fields.map(({ path, before, actual, wasSet, danger }) => {
+    const from = before === null ? (wasSet ? '(another value)' : '(not set)') : valueText(before);
+    const to = actual === null ? '(removed)' : valueText(actual);
+    return `${fieldName(path)}: ${from} → ${to}  (not declared${danger === null ? '' : `; dangerous: ${danger}`})`;
   });
 }
 

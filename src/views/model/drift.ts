@@ -5,29 +5,31 @@ import { escapeText, nonZero } from '../text.ts';
 import { verdictLine } from './all-clear.ts';
 import { authorTexts } from './authors.ts';
 import { driftDangerLines } from './dangers.ts';
-import { diffTexts, spellingCount, spellingTexts } from './diff.ts';
+import { diffTexts, spellingCount, spellingTexts, unmanagedTexts } from './diff.ts';
 import { grantsSection } from './grants.ts';
 import { urnResource } from './resources.ts';
 import { undeclaredSection } from './undeclared.ts';
 import { type Detail, type Entry, entry, type Ink, list, type Status, type View, view } from './view.ts';
 import { targetWords } from './words.ts';
 
-type Group = Verdict | 'ignored';
+type Group = Verdict | 'ignored' | 'dangerous' | 'unmanaged_fields';
 
 /** Most urgent first. */
 const GROUPS: readonly (readonly [Group, string, Ink])[] = [
+  ['dangerous', 'Modified dangerously: last applied → live', 'remove'],
   ['missing', 'Missing: owned, but gone', 'remove'],
   ['modified', 'Modified: last applied → live', 'change'],
   ['unchecked', 'Unchecked: could not be read', 'warning'],
   ['untracked', 'Untracked: declared and live, but not owned', 'change'],
   ['not_managed', 'Not managed: declared, neither live nor owned', 'info'],
+  ['unmanaged_fields', 'Changed, but not declared: this counts only with --strict', 'info'],
   ['ignored', 'Ignored', 'dim'],
   ['in_sync', 'In sync', 'add'],
 ];
 
 export function driftView(report: DriftReport, { verbose }: Detail, now = 0): View {
   const groups = groupBy(report.resources, groupOf);
-  const lists = GROUPS.filter(([group]) => verbose || group !== 'in_sync').map(([group, title, ink]) =>
+  const [dangerous, ...lists] = GROUPS.filter(([group]) => verbose || group !== 'in_sync').map(([group, title, ink]) =>
     list(title, ink, groups.get(group)?.map((item) => resourceEntry(item, report, { verbose, now })) ?? []),
   );
   const stack = report.stack === null ? null : escapeText(report.stack);
@@ -35,8 +37,13 @@ export function driftView(report: DriftReport, { verbose }: Detail, now = 0): Vi
   return view({
     title: `Drift${stack === null ? '' : ` of stack ${stack}`} on ${targetWords(report.target)}`,
     headline: stack === null ? [verdict] : [`${verdict} in stack `, { code: stack }],
-    dangers: driftDangerLines(report.resources),
-    sections: [grantsSection(report.grants ?? [], now), ...lists, undeclaredSection(report)],
+    dangers: driftDangerLines(report.resources, now),
+    sections: [
+      ...(dangerous ? [dangerous] : []),
+      grantsSection(report.grants ?? [], now),
+      ...lists,
+      undeclaredSection(report),
+    ],
     resources: () => report.resources.map(({ urn, desired }) => urnResource(urn, desired)),
     diagnostics: report.diagnostics,
     summary: verdictLine(summaryOf(report), driftGaps(report)),
@@ -56,11 +63,18 @@ function summaryOf(report: DriftReport): string {
   return isLeftOut ? 'Nothing was compared.' : 'Nothing is owned here, so there is nothing to compare.';
 }
 
-function groupOf({ ignored, drift }: DriftEntry): Group {
-  return ignored === null ? drift : 'ignored';
+function groupOf({ ignored, drift, dangers = [], unmanaged_fields, ignored_fields }: DriftEntry): Group {
+  if (ignored !== null) return 'ignored';
+  if (dangers.some(({ kind }) => kind !== 'dropped-field')) return 'dangerous';
+  const hasNews = unmanaged_fields.some(({ path }) => !Object.hasOwn(ignored_fields, path));
+  return drift === 'in_sync' && hasNews ? 'unmanaged_fields' : drift;
 }
 
-const HARMLESS: Partial<Readonly<Record<Group, Status>>> = { in_sync: 'ok', ignored: 'skipped' };
+const HARMLESS: Partial<Readonly<Record<Group, Status>>> = {
+  in_sync: 'ok',
+  ignored: 'skipped',
+  unmanaged_fields: 'changes',
+};
 
 function resourceEntry(
   item: DriftEntry,
@@ -71,9 +85,10 @@ function resourceEntry(
   return entry(escapeText(item.urn), {
     text: report.stack === null ? `(stack ${escapeText(item.stack)})` : '',
     status: HARMLESS[groupOf(item)] ?? 'deviates',
-    rule: groupOf(item),
+    rule: groupOf(item) === 'dangerous' ? item.drift : groupOf(item),
     details: [
       ...diffTexts(item, 'drift'),
+      ...unmanagedTexts(item),
       ...(verbose ? spellingTexts(item.spellings) : []),
       ...authorTexts(item, now),
     ],
@@ -97,6 +112,7 @@ function driftCounts({ summary, undeclared, resources, grants = [] }: DriftRepor
     ...verdicts,
     ignored,
     'no longer declared': undeclared.length,
+    'with harmless undeclared changes': resources.filter((item) => groupOf(item) === 'unmanaged_fields').length,
     'with dropped fields': withDropped,
     [`unrecorded ${grants.length === 1 ? 'grant' : 'grants'}`]: grants.length,
   }).join(', ');

@@ -8,7 +8,7 @@ import {
 import { groupBy } from '../../core/graph.ts';
 import { shellCommand } from '../shell.ts';
 import { escapeText } from '../text.ts';
-import { diffTexts, spellingTexts } from './diff.ts';
+import { diffTexts, spellingTexts, unmanagedTexts } from './diff.ts';
 import { preflightTexts } from './preflight.ts';
 import { fieldTexts } from './values.ts';
 import type { Detail, Status, StepEntry } from './view.ts';
@@ -121,7 +121,7 @@ function fieldsOf(step: PlanStep, mentioned: ReadonlySet<string>, options: Detai
       // No update is sent, so there is none for the cloud to refuse.
       return diffTexts({ ...step, leaves: step.leaves?.map((leaf) => ({ ...leaf, changeable: 'yes' })) }, 'change');
     case 'adopt':
-      return diffTexts(step, 'compare');
+      return [...diffTexts(step, 'compare'), ...unmanagedTexts(step)];
     case 'delete':
       return fieldTexts(step.actual, mentioned);
     case 'read':

@@ -28,6 +28,8 @@ export class Recording implements GoogleClient {
   readonly writes: ApiCall[] = [];
   /** The position in the trace of the last write that was replayed. */
   position = -1;
+  /** Reads get the last answer before the next write, instead of the first. */
+  isLater = false;
 
   constructor(service: string, { trace }: Sample) {
     this.trace = withOneId(trace.filter(({ status }) => status < 300));
@@ -69,7 +71,8 @@ export class Recording implements GoogleClient {
   /** The resource after the last replayed write. */
   get live(): JsonObject | null {
     if (this.position < 0 || this.trace[this.position]?.role === 'delete') return null;
-    const read = this.trace.slice(this.position).find(({ role }) => role === 'get');
+    const later = this.isLater ? this.#following('get').at(-1) : undefined;
+    const read = later ?? this.trace.slice(this.position).find(({ role }) => role === 'get');
     return objectOf(mapLeaves(read?.answer ?? {}, new Field(this.collection), enumName));
   }
 

@@ -1,4 +1,6 @@
+import { baselineOf, changesSince } from '../../../src/core/changes/baseline.ts';
 import { diffFields } from '../../../src/core/changes/diff.ts';
+import type { Baseline } from '../../../src/core/log/facts.ts';
 import { REDACTED } from '../../../src/core/secrets/redaction.ts';
 import { Secret } from '../../../src/core/secrets/secret.ts';
 import type { WriteChange } from '../../../src/core/steps/resource.ts';
@@ -12,6 +14,7 @@ import {
   objectOf,
   omit,
 } from '../../../src/core/values/value.ts';
+import { googleCatalogue } from '../../../src/providers/google/catalogue.ts';
 import { Field } from '../../../src/providers/google/generic/model/field.ts';
 import { createGoogleProvider } from '../../../src/providers/google/live/provider.ts';
 import { mergePatch } from '../../../src/providers/google/tables/tables.ts';
@@ -65,6 +68,22 @@ async function checkCreate(recording: Recording, fields: JsonObject): Promise<vo
   const isOnlyInName = !JSON.stringify([pathOf(recorded), query, fields]).includes(id);
   if (isOnlyInName || nameIn(sent?.body) !== undefined) check('create', nameIn(sent?.body), nameIn(recorded.body));
   check('quiet', (await plan(recording, 'ensure', input, options)).diff, {});
+  await checkBaseline(recording, input, options);
+}
+
+/** No undeclared field differs among Google's answers between one write and the next. */
+async function checkBaseline(recording: Recording, input: JsonObject, options?: JsonObject): Promise<void> {
+  recording.isLater = true;
+  const { undeclared } = await plan(recording, 'ensure', input, options);
+  recording.isLater = false;
+  const baseline = baselines.get(recording);
+  if (undeclared === undefined || baseline === undefined) return;
+  const changes = changesSince(baseline, undeclared, { catalogue: googleCatalogue, resourceType: recording.kind });
+  check(
+    'baseline',
+    changes.map(({ path }) => path),
+    [],
+  );
 }
 
 async function checkChangedFields(recording: Recording, fields: JsonObject): Promise<void> {
@@ -110,6 +129,7 @@ async function checkUpdate(recording: Recording): Promise<void> {
   if (Object.keys(diff).length === 0) return;
   const before = recording.writes.length;
   await write('update');
+  await checkBaseline(recording, { ...Object.fromEntries(masked), name });
   const sent = recording.writes[before];
   check('update', sameTarget(decodeURIComponent(sent?.path ?? ''), pathOf(recorded)), true);
   if (mask.length > 0) check('update', [...new Set(maskOf(sent?.query, sent?.body))].sort(), Object.keys(diff).sort());
@@ -117,6 +137,8 @@ async function checkUpdate(recording: Recording): Promise<void> {
 
 /** The log of a replay: the fact of its last write. */
 const facts = new WeakMap<Recording, Pick<Target, 'recorded' | 'history'>>();
+
+const baselines = new WeakMap<Recording, Baseline>();
 
 /** Links a step and observes its resource with the real provider. */
 async function plan(recording: Recording, verb: string, input: JsonObject, given?: JsonObject) {
@@ -162,6 +184,7 @@ async function plan(recording: Recording, verb: string, input: JsonObject, given
     if (result?.kind === 'done') {
       const history = { memory: result.memory, isOurs: true, prunes: false };
       facts.set(recording, { recorded: displayObject(desired), history });
+      if (result.undeclared) baselines.set(recording, baselineOf(result.undeclared(displayObject(desired))));
       return;
     }
     const { diff } = await plan(recording, verb, input, given);
@@ -169,7 +192,11 @@ async function plan(recording: Recording, verb: string, input: JsonObject, given
       `${change}: ${result && 'why' in result ? result.why.detail : result?.kind} ${JSON.stringify(diff)}`,
     );
   };
-  return { diff: observation?.change.diff ?? diffFields(desired, {}, declaration.fields), write };
+  return {
+    diff: observation?.change.diff ?? diffFields(desired, {}, declaration.fields),
+    write,
+    undeclared: observation?.undeclared?.(displayObject(desired)),
+  };
 }
 
 function secretPaths(value: Json, path: readonly string[] = []): string[] {

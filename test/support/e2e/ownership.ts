@@ -21,6 +21,9 @@ const driftEntry = z.strictObject({
   why: z.string().nullable(),
   ignored: z.string().nullable(),
   ignored_fields: z.record(z.string(), z.string()),
+  unmanaged_fields: z.array(
+    z.strictObject({ path: z.string(), before: z.unknown(), actual: z.unknown(), danger: z.string().nullable() }),
+  ),
   purge_time: z.string().nullable(),
   dropped: z.array(z.object({ path: z.string(), actual: z.unknown() })),
   leaves: z.array(z.object({ path: z.string() })),
@@ -41,6 +44,7 @@ export const driftSchema = z.looseObject({
     unchecked: count,
     ignored: count,
     undeclared: count,
+    no_baseline: count,
   }),
 });
 

@@ -9,6 +9,7 @@ export function driftEntry(parts: Partial<DriftEntry> = {}): DriftEntry {
     diff: {},
     desired: { project_id: 'acme-web' },
     actual: { project_id: 'acme-web' },
+    unmanaged_fields: [],
     why: null,
     ignored: null,
     ignored_fields: {},
@@ -26,6 +27,7 @@ export function driftReport(resources: readonly DriftEntry[], parts: Partial<Dri
     not_managed: 0,
     unchecked: 0,
     ignored: 0,
+    no_baseline: 0,
   };
   for (const entry of resources) summary[entry.ignored === null ? entry.drift : 'ignored'] += 1;
   return {

@@ -1,3 +1,4 @@
+import type { FindUndeclared } from '../../../core/changes/baseline.ts';
 import type { Diagnostic } from '../../../core/diagnostics.ts';
 import type {
   ActionSpec,
@@ -202,6 +203,8 @@ export interface ResourceDefinition extends ReadDefinition {
   /** Finds resources of this kind for `inventory` and `import`. */
   readonly listing?: Listing;
   readonly observe: (target: Target, reads: Reads) => Promise<Observation>;
+  /** For a kind with optional fields and without a writer of its own. It takes Google's answer to a write. */
+  readonly undeclaredIn?: (resource: JsonObject) => FindUndeclared;
   /** The writes of a change, the primary one last. */
   readonly requests: (context: ChangeContext) => readonly ApiRequest[];
   /** Steps with the same key are written together, and never at the same time as other steps with that key. */

@@ -1,6 +1,6 @@
 import { diagnostic } from '../../../core/diagnostics.ts';
 import { append } from '../../../core/graph.ts';
-import { textAt } from '../../../core/values/value.ts';
+import { isJsonObject, textAt } from '../../../core/values/value.ts';
 import { ALL_CAPABILITIES } from '../../kit/reading.ts';
 import type {
   LifecycleProvider,
@@ -126,9 +126,18 @@ async function write(operations: readonly WriteOperation[], run: Run, turns: Tur
   }
   const written = await Promise.all([...batches].map(([key, batch]) => turns.take(key, () => writeBatch(batch, run))));
   const results = new Map(written.flatMap((batch) => [...batch]));
-  return operations.map(
-    (operation) => results.get(operation) ?? failed(operation, diagnostic('BUG', 'A write ended without a result.')),
+  return operations.map((operation) =>
+    withUndeclared(
+      operation,
+      results.get(operation) ?? failed(operation, diagnostic('BUG', 'A write ended without a result.')),
+    ),
   );
+}
+
+function withUndeclared({ declaration }: WriteOperation, result: WriteResult): WriteResult {
+  const { undeclaredIn } = kindOf(declaration);
+  if (undeclaredIn === undefined || !('resource' in result) || !isJsonObject(result.resource)) return result;
+  return { ...result, undeclared: undeclaredIn(result.resource) };
 }
 
 async function writeBatch(operations: readonly WriteOperation[], run: Run): Promise<Results> {

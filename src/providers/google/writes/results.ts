@@ -1,19 +1,20 @@
 import { type Diagnostic, diagnostic } from '../../../core/diagnostics.ts';
-import type { Json, JsonObject } from '../../../core/values/value.ts';
+import type { PresentObservation } from '../../../core/steps/resource.ts';
+import type { JsonObject } from '../../../core/values/value.ts';
 import { about } from '../../kit/linking.ts';
 import type { WriteOperation, WriteResult } from '../../lifecycle-provider.ts';
 import type { ApiRequest } from '../transport/client.ts';
 import type { Unfinished } from '../transport/operations.ts';
 
 export type Results = Map<WriteOperation, WriteResult>;
-type Written = { readonly id?: string | null; readonly resource?: Json };
+type Written = Partial<Pick<PresentObservation, 'id' | 'resource' | 'undeclared'>>;
 
 export function done({ id = null, resource = null }: Written = {}): WriteResult {
   return { kind: 'done', id, resource, warnings: [] };
 }
 
 export function noop(found: Written | null = null): WriteResult {
-  return { kind: 'noop', id: found?.id ?? null, resource: found?.resource ?? null };
+  return { kind: 'noop', id: found?.id ?? null, resource: found?.resource ?? null, undeclared: found?.undeclared };
 }
 
 export function failed(operation: WriteOperation, why: Diagnostic): WriteResult {

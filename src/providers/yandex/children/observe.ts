@@ -10,6 +10,7 @@ import { isId } from '../inputs/formats.ts';
 import { fieldKey } from '../kind.ts';
 import type { Item, KindDefinition, Live, Parent } from '../model.ts';
 import { RESOURCE_LABEL } from '../ownership.ts';
+import { undeclaredOf } from '../spec.ts';
 import { nullIfGone, type Reads } from '../yc/reads.ts';
 import { type ChildKind, isChild } from './child.ts';
 import { childId, declaredKey, declaredParent, markerOf, parentsOf, parseChildId, shortDigest } from './identity.ts';
@@ -103,6 +104,8 @@ export async function describeChild(
   const isSuperseded =
     keyOf === undefined && Object.keys(diffFields(target.desired, actual, definition.fieldRules)).length > 0;
   const resource = isSuperseded ? {} : { id, kind: definition.kind, ...own.outputs };
+  // A grant, and an item that the server issues, have no fields that anybody can edit.
+  const isSettable = keyOf !== undefined && definition.isGrant !== true;
   return {
     kind: 'present',
     id,
@@ -111,6 +114,7 @@ export async function describeChild(
     state: null,
     purgeTime: null,
     resource,
+    undeclared: isSettable ? undeclaredOf({ kind: definition.kind, fields: own.fields, labels: {} }) : undefined,
     warnings: [],
     blockers: [],
   };

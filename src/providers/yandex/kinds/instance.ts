@@ -2,7 +2,7 @@ import * as z from 'zod/mini';
 import { type Diagnostic, diagnostic } from '../../../core/diagnostics.ts';
 import type { InputProblem } from '../../../core/steps/resource.ts';
 import { type JsonObject, listAt, omit, textAt, type ValueObject } from '../../../core/values/value.ts';
-import { externalAddress } from '../../kit/dangers.ts';
+import { externalAddress, restricts } from '../../kit/dangers.ts';
 import { booleanField, choiceField, listField, numberField, problem, textField } from '../../kit/inputs.ts';
 import { stepDiagnostic } from '../../kit/linking.ts';
 import { itemNaming, objectsAt, repeated, setField, sorted, switchField, without } from '../inputs/fields.ts';
@@ -84,7 +84,7 @@ export const instance = defineKind({
   kind: 'instance',
   service: 'compute',
   noun: 'machine',
-  dangers: { nat: externalAddress, address_id: externalAddress },
+  dangers: { nat: externalAddress, address_id: externalAddress, security_group_id: restricts() },
   losesData: true,
   plural: 'machines',
   order: { inventory: 1, import: 6, delete: 1 },

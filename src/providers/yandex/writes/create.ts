@@ -5,7 +5,7 @@ import { sendsUserData } from '../kind.ts';
 import type { Live, Words } from '../model.ts';
 import { hasLabels, NONCE_LABEL, ownershipLabels, SPEC_LABEL, standingOf } from '../ownership.ts';
 import { isInOtherZone, Search } from '../search.ts';
-import { resourceOf, specOf } from '../spec.ts';
+import { resourceOf, specOf, undeclaredOf } from '../spec.ts';
 import { privateCopy, type UserDataPlace, userDataOf } from '../user-data/file.ts';
 import { createWords } from '../yc/commands.ts';
 import { openReads, readOne } from '../yc/reads.ts';
@@ -33,7 +33,7 @@ export async function create(write: Write, place: UserDataPlace): Promise<WriteR
 }
 
 function done(live: Live, warnings: readonly Diagnostic[]): WriteResult {
-  return { kind: 'done', id: live.id, resource: resourceOf(live), warnings };
+  return { kind: 'done', id: live.id, resource: resourceOf(live), warnings, undeclared: undeclaredOf(live) };
 }
 
 async function createOnce(write: Write, userDataPath: string | null): Promise<Live> {

@@ -3,7 +3,7 @@ import { displayObject, jsonEquals } from '../../../core/values/value.ts';
 import type { WriteResult } from '../../lifecycle-provider.ts';
 import type { Live, Words } from '../model.ts';
 import { mayManage } from '../ownership.ts';
-import { compare, resourceOf } from '../spec.ts';
+import { compare, resourceOf, undeclaredOf } from '../spec.ts';
 import { completionWords, setAfterCreate, updateWords } from '../yc/commands.ts';
 import { readWhole } from '../yc/reads.ts';
 import type { Write } from './write.ts';
@@ -35,7 +35,7 @@ export async function update(write: Write): Promise<WriteResult> {
   const after = definition.isBasic ? await write.confirm(read(), UNREADABLE) : answered;
   const unchanged = Object.keys(changeOf(after).diff);
   if (unchanged.length > 0) throw write.uncertain(`a read does not show the change of ${unchanged.join(', ')} yet.`);
-  return { kind: 'done', id, resource: resourceOf(after), warnings: [] };
+  return { kind: 'done', id, resource: resourceOf(after), warnings: [], undeclared: undeclaredOf(after) };
 }
 
 /** Sets the fields of a new resource that `create` has no flags for, such as a container's revision. */

@@ -33,6 +33,7 @@ import { concealer } from '../secrets/live-secrets.ts';
 import type { Decided } from '../write/edit.ts';
 import { merge } from './merge.ts';
 import { type Finding, isChanged, type Merged, type MergeInput, ofKind } from './place.ts';
+import { undeclaredFields } from './settings.ts';
 
 /** The log's side of a merge, and the lessons of the write under way. */
 export interface MergeHistory {
@@ -112,7 +113,7 @@ export async function compareLive(
     blockers,
     ...failureOf(resource, live.body),
   });
-  return { ...seen, change };
+  return { ...seen, change, undeclared: (desired) => undeclaredFields(input, desired) };
 }
 
 /** Whether a listed resource has the declared values of the fields that find it. */

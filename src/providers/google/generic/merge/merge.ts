@@ -40,6 +40,10 @@ export function merge(input: MergeInput): Merged {
   return mergeObject(mergerOf({ ...input, updated }), root, input.declared);
 }
 
+export function fitsIn(input: MergeInput): Merger['fits'] {
+  return mergerOf(input).fits;
+}
+
 function mergerOf(input: MergeInput): Merger {
   const merger: Merger = {
     input,

@@ -1,3 +1,4 @@
+import { isAtOrBelow } from '../../../../core/changes/baseline.ts';
 import { REDACTED } from '../../../../core/secrets/redaction.ts';
 import { isJsonObject, type Json, objectOf } from '../../../../core/values/value.ts';
 import { type Merger, sharedPath, splitShared } from './lists.ts';
@@ -63,10 +64,6 @@ function secretLetGo(input: MergeInput, { field, path, applied }: FieldNode): Fi
 
 function holdsSecret(applied: Json | undefined): boolean {
   return JSON.stringify(applied ?? null).includes(REDACTED);
-}
-
-function isAtOrBelow(path: string, outer: string): boolean {
-  return path === outer || path.startsWith(`${outer}.`) || path.startsWith(`${outer}[`);
 }
 
 function rememberedOf({ history }: MergeInput) {

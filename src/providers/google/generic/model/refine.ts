@@ -92,6 +92,8 @@ interface CompareRules {
   readonly resolved?: ByPath<{ readonly field: string; name(declared: string, parent: string): string | null }>;
   /** Fields that Google changes because the resource asks for it. The function names the cause, or null for none. */
   readonly movedByGoogle?: ByPath<(declared: Json, live: Json | undefined, resource: JsonObject) => string | null>;
+  /** Undeclared fields that Google or other resources change, so that no baseline has them. */
+  readonly unwatched?: Paths;
   /** Google leaves these out of its answers, so they are compared with the last applied value. */
   readonly notReturned?: Paths;
   /** Google answers a copy of its own, so these are compared with the last applied value. */

@@ -133,7 +133,7 @@ async function observeInList(resource: Resource, target: Target, reads: Reads): 
   if (listed === 'absent') return { isListed: true, ...absent(resource, target) };
   if (listed === null || isGone(resource, listed.body)) return null;
   const seen = await observeLive(resource, listed, target, reads);
-  return seen.kind === 'present' && !mayBeSummary(listed, seen) ? { ...seen, isListed: true } : null;
+  return seen.kind === 'present' && !mayBeSummary(listed, seen, target) ? { ...seen, isListed: true } : null;
 }
 
 async function observeFailure(resource: Resource, read: Failure, target: Target, reads: Reads): Promise<Observation> {

@@ -80,9 +80,10 @@ function isAnsweredByList(resource: Resource): boolean {
 }
 
 /** A declared value that a listed resource lacks may be one that the list leaves out. No list has only some labels. */
-export function mayBeSummary({ body }: Live, { change }: PresentObservation): boolean {
+export function mayBeSummary({ body }: Live, { change }: PresentObservation, { history }: Target): boolean {
   const isLacking = ({ field, actual }: Leaf) => actual === null && !(field === 'labels' && field in body);
-  return change?.leaves.some(isLacking) === true;
+  const remembered = Object.keys(history?.memory?.baseline ?? {}).map((path) => path.replace(/[.[].*/s, ''));
+  return change?.leaves.some(isLacking) === true || remembered.some((field) => !(field in body));
 }
 
 /** For each list of peers: by action, the declarations in each collection. */

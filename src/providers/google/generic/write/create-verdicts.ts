@@ -22,7 +22,8 @@ export async function confirmByAnswer(
   if (answer === null || resource.nameOf(answer) !== name) return null;
   const seen = await compareLive(resource, { name, body: answer }, past, reads);
   if (isPending(seen) || seen.failure !== undefined) return null;
-  return { kind: 'done', id: seen.id, resource: seen.resource, warnings: [], memory: seen.change.memory };
+  const { id, change, undeclared } = seen;
+  return { kind: 'done', id, resource: seen.resource, warnings: [], memory: change.memory, undeclared };
 }
 
 /** The plan showed a create, so a resource that somebody else has made is not changed. */

@@ -108,7 +108,7 @@ class Writer {
     const wasKept = hasFailedOperation && !jsonEquals(normalized, observation?.change.normalized);
     if (succeeded.length === 0 && !wasKept) return stopped;
     // The stack owns a resource that it has half made.
-    return { ...partlyDone(stopped, succeeded, normalized), id: seen.id, memory };
+    return { ...partlyDone(stopped, succeeded, normalized), id: seen.id, memory, undeclared: seen.undeclared };
   }
 
   #scrub(why: Diagnostic): Diagnostic {
@@ -272,9 +272,9 @@ class Writer {
     const isUntouched =
       read === first && this.#operation.change === 'update' && this.#operation.pendingOperation === null;
     if (isUntouched) return noop(read.seen);
-    const { id, resource, change } = read.seen;
+    const { id, resource, change, undeclared } = read.seen;
     const located = this.#spellings.warnings.map((one) => about(this.#operation.declaration, one));
-    return { kind: 'done', id, resource, warnings: located, memory: change.memory };
+    return { kind: 'done', id, resource, warnings: located, memory: change.memory, undeclared };
   }
 
   /** Reads again, to go on only if the difference is still the planned one. */

@@ -1,3 +1,4 @@
+import { exempts, opensToInternet, protects, protectsEach } from '../../../kit/dangers.ts';
 import { refine, usualPermissions } from '../../generic/model/refine.ts';
 import { describeService } from '../../generic/model/service-rules.ts';
 
@@ -32,6 +33,7 @@ const level = refine('accesscontextmanager.accessPolicies.accessLevels', {
     exact: ['basic.conditions'],
   },
   lock: { per: 'run', with: 'accessPolicies' },
+  dangers: { 'basic.conditions.ipSubnetworks': opensToInternet() },
 });
 
 const perimeter = refine('accesscontextmanager.accessPolicies.servicePerimeters', {
@@ -45,6 +47,14 @@ const perimeter = refine('accesscontextmanager.accessPolicies.servicePerimeters'
   changes: { knownInDepth: true, fixed: ['perimeterType'] },
   lists: { sets: ['status.resources', 'status.restrictedServices', 'spec.resources', 'spec.restrictedServices'] },
   lock: { per: 'run', with: 'accessPolicies' },
+  dangers: {
+    'status.resources': protectsEach,
+    'status.restrictedServices': protectsEach,
+    'status.accessLevels': exempts,
+    'status.ingressPolicies': exempts,
+    'status.egressPolicies': exempts,
+    'status.vpcAccessibleServices.enableRestriction': protects(),
+  },
 });
 
 export const refinement = [

@@ -1,4 +1,4 @@
-import { protects } from '../../../kit/dangers.ts';
+import { keepsFor, opensToInternet, opensWith, protects } from '../../../kit/dangers.ts';
 import { refine } from '../../generic/model/refine.ts';
 import { describeService } from '../../generic/model/service-rules.ts';
 
@@ -11,7 +11,11 @@ const cluster = refine('alloydb.clusters', {
     uncertain: ['databaseVersion', 'network', 'networkConfig', 'pscConfig'],
   },
   compare: { notReturned: ['displayName'] },
-  dangers: { 'automatedBackupPolicy.enabled': protects(), 'continuousBackupConfig.enabled': protects() },
+  dangers: {
+    'automatedBackupPolicy.enabled': protects(),
+    'continuousBackupConfig.enabled': protects(),
+    'continuousBackupConfig.recoveryWindowDays': keepsFor,
+  },
   deletion: { holdsData: true, refused: { contents: ['instances'], option: 'force' } },
   lock: { per: 'projects' },
 });
@@ -19,6 +23,12 @@ const cluster = refine('alloydb.clusters', {
 const instance = refine('alloydb.clusters.instances', {
   changes: { knownInDepth: true, fixed: ['instanceType', 'networkConfig.allocatedIpRangeOverride'] },
   compare: { notReturned: ['displayName'] },
+  dangers: {
+    'networkConfig.enablePublicIp': opensWith(true),
+    'networkConfig.authorizedExternalNetworks.cidrRange': opensToInternet(),
+    'clientConnectionConfig.sslConfig.sslMode': protects('ENCRYPTED_ONLY'),
+    'clientConnectionConfig.requireConnectors': protects(),
+  },
   deletion: { holdsData: true },
   lock: { per: 'clusters' },
 });

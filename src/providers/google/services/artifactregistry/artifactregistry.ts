@@ -1,5 +1,5 @@
 import { objectOf } from '../../../../core/values/value.ts';
-import { deletesData } from '../../../kit/dangers.ts';
+import { deletesData, protects } from '../../../kit/dangers.ts';
 import { refine } from '../../generic/model/refine.ts';
 import { describeService, PAGE_SIZE } from '../../generic/model/service-rules.ts';
 
@@ -35,6 +35,8 @@ export const refinement = [
       cleanupPolicies: deletesData((policies) =>
         Object.values(objectOf(policies)).filter((policy) => objectOf(policy)['action'] === 'DELETE'),
       ),
+      cleanupPolicyDryRun: protects(),
+      'dockerConfig.immutableTags': protects(),
     },
     replacement: { contents: ['packages'], needs: ['format'] },
   }),

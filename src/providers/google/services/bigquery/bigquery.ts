@@ -1,5 +1,5 @@
 import { type Json, type JsonObject, listOf, objectOf, textAt } from '../../../../core/values/value.ts';
-import { expiresAfter, protects } from '../../../kit/dangers.ts';
+import { expiresAfter, keepsFor, protects } from '../../../kit/dangers.ts';
 import { ignoreCase, refine, type Same } from '../../generic/model/refine.ts';
 import { describeService } from '../../generic/model/service-rules.ts';
 import { grantedEntries, guardingAccess, iamRole } from '../../iam/dataset-access.ts';
@@ -42,6 +42,7 @@ const dataset = refine('bigquery.datasets', {
     defaultTableExpirationMs: expiresAfter,
     defaultPartitionExpirationMs: expiresAfter,
     'defaultEncryptionConfiguration.kmsKeyName': protects(),
+    maxTimeTravelHours: keepsFor,
   },
   grants: { lists: ['access'], member: ['iamMember', 'userByEmail', 'groupByEmail', 'specialGroup', 'domain'] },
   deletion: {
@@ -134,7 +135,11 @@ const table = refine('bigquery.datasets.tables', {
     // BigQuery answers it as the table's own schema.
     notReturned: ['externalDataConfiguration.schema'],
   },
-  dangers: { expirationTime: expiresAfter, 'timePartitioning.expirationMs': expiresAfter },
+  dangers: {
+    expirationTime: expiresAfter,
+    'timePartitioning.expirationMs': expiresAfter,
+    'encryptionConfiguration.kmsKeyName': protects(),
+  },
   deletion: { holdsData: true },
 });
 

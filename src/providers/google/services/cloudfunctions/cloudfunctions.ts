@@ -1,4 +1,4 @@
-import { restricts } from '../../../kit/dangers.ts';
+import { protects, restricts } from '../../../kit/dangers.ts';
 import { sameQuantity, within } from '../../generic/model/common-rules.ts';
 import { refine } from '../../generic/model/refine.ts';
 import { describeService } from '../../generic/model/service-rules.ts';
@@ -22,6 +22,9 @@ export const refinement = refine('cloudfunctions.functions', {
   },
   lists: { sets: ['eventTrigger.eventFilters'], keyed: { 'eventTrigger.eventFilters': 'attribute' } },
   health: { repair: { fields: ['buildConfig', 'serviceConfig'] } },
-  dangers: { 'serviceConfig.ingressSettings': restricts('ALLOW_INTERNAL_ONLY', 'ALLOW_INTERNAL_AND_GCLB') },
+  dangers: {
+    'serviceConfig.ingressSettings': restricts('ALLOW_INTERNAL_ONLY', 'ALLOW_INTERNAL_AND_GCLB'),
+    kmsKeyName: protects(),
+  },
   order: { revisions: REVISIONS },
 });

@@ -1,3 +1,4 @@
+import { protects } from '../../../kit/dangers.ts';
 import { rotated } from '../../generic/model/common-rules.ts';
 import { refine, usualPermissions } from '../../generic/model/refine.ts';
 import { describeService, PAGE_SIZE } from '../../generic/model/service-rules.ts';
@@ -27,6 +28,7 @@ const key = refine('cloudkms.keyRings.cryptoKeys', {
     fixed: ['purpose', 'importOnly', 'destroyScheduledDuration', 'cryptoKeyBackend', 'versionTemplate.protectionLevel'],
   },
   compare: { movedByGoogle: { nextRotationTime: rotated } },
+  dangers: { rotationPeriod: protects() },
   deletion: {
     alsoDeletes: 'access to all data that it encrypted',
     holdsData: true,

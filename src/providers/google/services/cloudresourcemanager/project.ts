@@ -13,6 +13,7 @@ import {
   textAt,
   type ValueObject,
 } from '../../../../core/values/value.ts';
+import { undeclaredAmong } from '../../../kit/change.ts';
 import {
   booleanField,
   type FormatProblem,
@@ -148,6 +149,7 @@ export const kind: ResourceDefinition = {
   listing: { name: 'project', list },
   observe,
   requests,
+  undeclaredIn,
   onRefused,
   answerProblem: ({ desired }, resource) =>
     isProject(resource, projectIdIn(desired))
@@ -232,7 +234,13 @@ async function read(id: string, target: Target, reads: Reads): Promise<Answer<Js
 
 function foundProject(resource: JsonObject): PresentObservation {
   const { projectId = '', parent = '', displayName = '', labels = {} } = resource;
-  return foundContainer(resource, { project_id: projectId, parent, display_name: displayName, labels });
+  const seen = foundContainer(resource, { project_id: projectId, parent, display_name: displayName, labels });
+  return { ...seen, undeclared: undeclaredIn(resource) };
+}
+
+function undeclaredIn({ parent = '', displayName = '', labels = {} }: JsonObject) {
+  const generated = Object.keys(objectOf(labels)).filter(isGeneratedLabel);
+  return undeclaredAmong({ parent, display_name: displayName, labels: omit(objectOf(labels), generated) });
 }
 
 /** A lien blocks the delete. A billing link gets a note, because the delete removes it. */

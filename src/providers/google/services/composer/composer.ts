@@ -1,5 +1,5 @@
 import type { Json, JsonObject } from '../../../../core/values/value.ts';
-import { opensToInternet } from '../../../kit/dangers.ts';
+import { opensToInternet, protects, restricts } from '../../../kit/dangers.ts';
 import { within } from '../../generic/model/common-rules.ts';
 import { refine, type Same } from '../../generic/model/refine.ts';
 import { valueAt } from '../../generic/model/requests.ts';
@@ -81,7 +81,12 @@ export const refinement = refine('composer.environments', {
   update: {
     ownUpdates: [...UPDATED_ALONE.map((path) => [path]), within('config.nodeConfig', ['subnetwork', 'network'])],
   },
-  dangers: { 'config.masterAuthorizedNetworksConfig.cidrBlocks.cidrBlock': opensToInternet() },
+  dangers: {
+    'config.masterAuthorizedNetworksConfig.cidrBlocks.cidrBlock': opensToInternet(),
+    'config.masterAuthorizedNetworksConfig.enabled': restricts(),
+    'config.webServerNetworkAccessControl.allowedIpRanges.value': opensToInternet(),
+    'config.recoveryConfig.scheduledSnapshotsConfig.enabled': protects(),
+  },
   deletion: { holdsData: true },
   import: { reported: ['.state'] },
 });

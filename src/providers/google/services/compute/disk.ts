@@ -1,3 +1,4 @@
+import { protectsEach } from '../../../kit/dangers.ts';
 import { refine, type Same } from '../../generic/model/refine.ts';
 import { projectOf, relativeName } from '../../tables/names.ts';
 import { COMPUTE_LINKS } from './users.ts';
@@ -42,6 +43,7 @@ export const refinement = refine('compute.disks', {
     // The image adds its own.
     shared: { guestOsFeatures: true, licenses: true },
   },
+  dangers: { resourcePolicies: protectsEach },
   deletion: {
     alsoDeletes: 'its data',
     holdsData: true,

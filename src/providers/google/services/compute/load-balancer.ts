@@ -32,13 +32,19 @@ const backendService = refine('compute.backendServices', {
       ),
     ],
   },
-  dangers: { 'iap.enabled': restricts(), securityPolicy: protects(), 'logConfig.enable': protects() },
+  dangers: {
+    'iap.enabled': restricts(),
+    securityPolicy: protects(),
+    'logConfig.enable': protects(),
+    edgeSecurityPolicy: protects(),
+  },
   deletion: { refused: { users: usersAmong(['forwardingRules', 'targetSslProxies', 'targetTcpProxies', 'urlMaps']) } },
 });
 
 const backendBucket = refine('compute.backendBuckets', {
   changes: { knownInDepth: true },
   lists: { sets: ['customResponseHeaders'] },
+  dangers: { edgeSecurityPolicy: protects() },
   deletion: { refused: { users: usersAmong(['urlMaps']) } },
 });
 
@@ -78,11 +84,13 @@ const proxies = [
   refine('compute.targetHttpsProxies', {
     changes: { knownInDepth: true, fixed: ['description', 'proxyBind', 'tlsEarlyData'] },
     lists: { ordered: ['sslCertificates'] },
+    dangers: { sslPolicy: protects(), serverTlsPolicy: protects(), authorizationPolicy: restricts() },
     deletion: { refused: { users: usersAmong(['forwardingRules']) } },
   }),
   refine('compute.targetSslProxies', {
     changes: { knownInDepth: true },
     lists: { ordered: ['sslCertificates'] },
+    dangers: { sslPolicy: protects() },
     deletion: { refused: { users: usersAmong(['forwardingRules']) } },
   }),
   refine('compute.targetTcpProxies', {

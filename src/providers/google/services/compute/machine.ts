@@ -1,6 +1,6 @@
 import { shortList } from '../../../../core/diagnostics.ts';
 import { type JsonObject, listOf, objectOf, textAt } from '../../../../core/values/value.ts';
-import { externalAddress } from '../../../kit/dangers.ts';
+import { externalAddress, protects } from '../../../kit/dangers.ts';
 import { type CallsFor, callWithQuery, elementAt, elementChanges, type MethodCall } from '../../generic/model/calls.ts';
 import { within } from '../../generic/model/common-rules.ts';
 import { refine, type Same } from '../../generic/model/refine.ts';
@@ -137,7 +137,12 @@ const machine = refine('compute.instances', {
     sets: SETS,
   },
   update: { calls: { serviceAccounts: accountCalls, disks: diskCalls, networkInterfaces: interfaceCalls } },
-  dangers: { 'networkInterfaces.accessConfigs': externalAddress },
+  dangers: {
+    'networkInterfaces.accessConfigs': externalAddress,
+    'networkInterfaces.ipv6AccessConfigs': externalAddress,
+    'shieldedInstanceConfig.enableSecureBoot': protects(),
+    'shieldedInstanceConfig.enableIntegrityMonitoring': protects(),
+  },
   deletion: {
     guard: 'deletionProtection',
     takesAlong: { words: 'the data on its disks with autoDelete', linksIn: autoDeletedDisks },

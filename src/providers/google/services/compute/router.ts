@@ -1,3 +1,4 @@
+import { protects } from '../../../kit/dangers.ts';
 import { unless } from '../../generic/model/common-rules.ts';
 import { refine } from '../../generic/model/refine.ts';
 import { withNetworkPath } from './network.ts';
@@ -47,6 +48,7 @@ const nat = refine('compute.routers.nats', {
   },
   lock: { per: 'routers', with: 'routers' },
   permissions: { create: CHANGE, update: CHANGE, delete: CHANGE, read: ['compute.routers.get'] },
+  dangers: { 'logConfig.enable': protects() },
 });
 
 export const refinement = [router, nat];

@@ -1,4 +1,5 @@
 import { type Json, objectOf } from '../../../../core/values/value.ts';
+import { protects } from '../../../kit/dangers.ts';
 import { elementChanges, listCalls } from '../../generic/model/calls.ts';
 import { unless } from '../../generic/model/common-rules.ts';
 import { refine } from '../../generic/model/refine.ts';
@@ -44,6 +45,7 @@ export const refinement = refine('compute.securityPolicies', {
     'rules.match.config.srcIpRanges': OPEN_SOURCES,
     'rules.networkMatch.srcIpRanges': OPEN_SOURCES,
     'rules.action': DENIES_BY_PRIORITY,
+    'adaptiveProtectionConfig.layer7DdosDefenseConfig.enable': protects(),
   },
   deletion: { refused: { users: usersAmong(['backendBuckets', 'backendServices']) } },
 });

@@ -1,5 +1,13 @@
 import { type Json, objectOf } from '../../../../core/values/value.ts';
-import { opensToInternet, protects, restricts, stopsAt } from '../../../kit/dangers.ts';
+import {
+  opensToInternet,
+  opensWith,
+  protects,
+  protectsEach,
+  restricts,
+  stopsAt,
+  turnsOff,
+} from '../../../kit/dangers.ts';
 import { within } from '../../generic/model/common-rules.ts';
 import { ignoreCase, refine, type Same } from '../../generic/model/refine.ts';
 import { valueAt } from '../../generic/model/requests.ts';
@@ -124,6 +132,19 @@ const cluster = refine('container.clusters', {
     'masterAuthorizedNetworksConfig.cidrBlocks.cidrBlock': opensToInternet(),
     'controlPlaneEndpointsConfig.ipEndpointsConfig.authorizedNetworksConfig.cidrBlocks.cidrBlock': opensToInternet(),
     'databaseEncryption.keyName': protects(),
+    'privateClusterConfig.enablePrivateEndpoint': restricts(),
+    'privateClusterConfig.enablePrivateNodes': restricts(),
+    'controlPlaneEndpointsConfig.ipEndpointsConfig.enablePublicEndpoint': opensWith(true),
+    'controlPlaneEndpointsConfig.ipEndpointsConfig.authorizedNetworksConfig.enabled': restricts(),
+    'controlPlaneEndpointsConfig.dnsEndpointConfig.allowExternalTraffic': opensWith(true),
+    'legacyAbac.enabled': turnsOff,
+    'networkPolicy.enabled': protects(),
+    'shieldedNodes.enabled': protects(),
+    'binaryAuthorization.evaluationMode': protects('PROJECT_SINGLETON_POLICY_ENFORCE'),
+    'databaseEncryption.state': protects('ENCRYPTED', 'ALL_OBJECTS_ENCRYPTION_ENABLED'),
+    loggingService: protects('logging.googleapis.com/kubernetes', 'logging.googleapis.com'),
+    'loggingConfig.componentConfig.enableComponents': protectsEach,
+    'addonsConfig.gkeBackupAgentConfig.enabled': protects(),
   },
   deletion: { holdsData: true },
   lock: { per: 'clusters' },
@@ -190,7 +211,12 @@ const pool = refine('container.clusters.nodePools', {
       { method: 'setSize', slots: { initialNodeCount: 'nodeCount' }, isLast: true },
     ],
   },
-  dangers: { initialNodeCount: stopsAt(0) },
+  dangers: {
+    initialNodeCount: stopsAt(0),
+    'networkConfig.enablePrivateNodes': restricts(),
+    'config.shieldedInstanceConfig.enableSecureBoot': protects(),
+    'config.shieldedInstanceConfig.enableIntegrityMonitoring': protects(),
+  },
   lock: { per: 'clusters', with: 'clusters' },
 });
 

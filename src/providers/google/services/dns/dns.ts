@@ -1,4 +1,5 @@
 import { type JsonObject, objectOf, textAt } from '../../../../core/values/value.ts';
+import { protects } from '../../../kit/dangers.ts';
 import { ignoreCase, type Rules, refine, usualPermissions } from '../../generic/model/refine.ts';
 import type { OwnList } from '../../generic/model/refused-delete.ts';
 import { describeService, MAX_RESULTS } from '../../generic/model/service-rules.ts';
@@ -48,6 +49,7 @@ const zone = refine('dns.managedZones', {
     // Google sets these, though its document does not mark them as output only.
     omits: ['nameServers', 'creationTime', 'id'],
   },
+  dangers: { 'dnssecConfig.state': protects('on', 'transfer'), 'cloudLoggingConfig.enableLogging': protects() },
   deletion: {
     refused: {
       contents: [
@@ -92,7 +94,10 @@ export const refinement = [
   record,
   responseRule,
   change,
-  refine('dns.policies', { deletion: { refused: { listsUsers: BOUND_NETWORKS } } }),
+  refine('dns.policies', {
+    deletion: { refused: { listsUsers: BOUND_NETWORKS } },
+    dangers: { enableLogging: protects() },
+  }),
   refine('dns.responsePolicies', { deletion: { refused: { contents: ['rules'], listsUsers: BOUND_NETWORKS } } }),
 ];
 

@@ -1,4 +1,5 @@
 import { type Json, listOf, objectOf } from '../../../../core/values/value.ts';
+import { opensToInternet } from '../../../kit/dangers.ts';
 import { allocatedRange, within } from '../../generic/model/common-rules.ts';
 import { refine } from '../../generic/model/refine.ts';
 import { describeService } from '../../generic/model/service-rules.ts';
@@ -21,6 +22,7 @@ export const refinement = [
       canUpdateTo: { fileShares: keepsShares },
     },
     compare: { keptByPrune: { 'fileShares.capacityGb': true }, same: { 'networks.reservedIpRange': allocatedRange } },
+    dangers: { 'fileShares.nfsExportOptions.ipRanges': opensToInternet() },
     deletion: {
       holdsData: true,
       guard: 'deletionProtectionEnabled',

@@ -1,4 +1,5 @@
 import { canonicalJson } from '../../../../core/values/value.ts';
+import { restricts } from '../../../kit/dangers.ts';
 import { refine, usualPermissions } from '../../generic/model/refine.ts';
 
 const POOLS = 'projects/{project}/locations/global/workloadIdentityPools';
@@ -26,6 +27,7 @@ const provider = refine('iam.workloadIdentityPools.providers', {
   naming: { templates: [`${POOLS}/{pool}/providers/{name}`, '{pool}/providers/{name}'] },
   changes: { knownInDepth: true },
   compare: { same: { 'oidc.jwksJson': (declared, live) => normalJson(String(declared)) === normalJson(String(live)) } },
+  dangers: { attributeCondition: restricts() },
   deletion: { retention },
   permissions: usualPermissions('iam.googleapis.com/workloadIdentityPoolProviders'),
 });

@@ -1,5 +1,5 @@
 import type { Json } from '../../../../core/values/value.ts';
-import { expiresAfter } from '../../../kit/dangers.ts';
+import { keepsFor, protects } from '../../../kit/dangers.ts';
 import { refine } from '../../generic/model/refine.ts';
 
 const onlyOn = (declared: Json) => declared === true;
@@ -20,5 +20,5 @@ export const refinement = refine('logging.buckets', {
     same: { retentionDays: (declared, live) => declared === 0 && live === 30 },
   },
   deletion: { retention: { days: 7, undelete: true }, alsoDeletes: 'the log entries in it', holdsData: true },
-  dangers: { retentionDays: expiresAfter },
+  dangers: { retentionDays: keepsFor, 'cmekSettings.kmsKeyName': protects() },
 });

@@ -1,4 +1,4 @@
-import { turnsOff } from '../../../kit/dangers.ts';
+import { exempts, turnsOff } from '../../../kit/dangers.ts';
 import { refine, trimmed } from '../../generic/model/refine.ts';
 
 /** Google refuses a sink of an organisation or folder that has no writer of its own. */
@@ -20,5 +20,5 @@ export const refinement = refine('logging.sinks', {
   changes: { knownInDepth: true },
   compare: { same: { filter: trimmed, 'exclusions.filter': trimmed } },
   requests: { options: { create: OWN_WRITER, update: OWN_WRITER } },
-  dangers: { disabled: turnsOff },
+  dangers: { disabled: turnsOff, exclusions: exempts },
 });

@@ -1,4 +1,5 @@
 import { textAt } from '../../../../core/values/value.ts';
+import { protects, protectsEach, turnsOff } from '../../../kit/dangers.ts';
 import { refine, type Same, usualPermissions } from '../../generic/model/refine.ts';
 
 const inBothSpecs = (...paths: string[]) => paths.flatMap((path) => [`spec.${path}`, `dryRunSpec.${path}`]);
@@ -36,4 +37,10 @@ export const refinement = refine('orgpolicy.policies', {
   lock: { per: 'parent' },
   permissions: { ...usualPermissions('orgpolicy.policies'), read: ['orgpolicy.policy.get'] },
   order: { references: (desired) => [textAt(desired, 'name').replace(/.*\/policies\//, 'customConstraints/')] },
+  dangers: {
+    'spec.reset': turnsOff,
+    'spec.rules.enforce': protects(),
+    'spec.rules.denyAll': protects(),
+    'spec.rules.values.deniedValues': protectsEach,
+  },
 });

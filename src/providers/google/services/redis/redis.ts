@@ -34,7 +34,7 @@ export const refinement = [
       // Redis has no state FAILED. An instance under repair may be unusable.
       failure: ({ state }) => (state === 'REPAIRING' ? 'state is REPAIRING' : null),
     },
-    dangers: { authEnabled: protects() },
+    dangers: { authEnabled: protects(), 'persistenceConfig.persistenceMode': protects('RDB') },
     deletion: { holdsData: true },
   }),
   refine('redis.clusters', { deletion: { holdsData: true, guard: 'deletionProtectionEnabled' } }),

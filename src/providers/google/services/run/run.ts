@@ -1,5 +1,5 @@
 import { type Json, type JsonObject, listOf, objectOf } from '../../../../core/values/value.ts';
-import { opensWith, restricts, stopsAt } from '../../../kit/dangers.ts';
+import { opensWith, protects, restricts, stopsAt } from '../../../kit/dangers.ts';
 import { sameQuantity, within } from '../../generic/model/common-rules.ts';
 import { type Rules, refine, type Same } from '../../generic/model/refine.ts';
 import { valueAt } from '../../generic/model/requests.ts';
@@ -88,6 +88,9 @@ const runService = refine('run.services', {
       'INGRESS_TRAFFIC_NONE',
     ),
     'scaling.manualInstanceCount': stopsAt(0),
+    iapEnabled: restricts(),
+    'binaryAuthorization.useDefault': protects(),
+    'template.encryptionKey': protects(),
   },
   order: { revisions: PINNABLE_REVISIONS },
 });
@@ -95,6 +98,7 @@ const runService = refine('run.services', {
 const job = refine('run.jobs', {
   ...containerRules('template.template'),
   health: { repair: { fields: ['template'] } },
+  dangers: { 'binaryAuthorization.useDefault': protects(), 'template.template.encryptionKey': protects() },
 });
 
 const workerPool = refine('run.workerPools', {

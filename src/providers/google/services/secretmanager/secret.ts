@@ -1,5 +1,5 @@
 import { displayObject, type JsonObject, jsonEquals, objectOf, omit } from '../../../../core/values/value.ts';
-import { expiresAfter } from '../../../kit/dangers.ts';
+import { expiresAfter, protects } from '../../../kit/dangers.ts';
 import type { Target } from '../../../lifecycle-provider.ts';
 import { rotated } from '../../generic/model/common-rules.ts';
 import { refine } from '../../generic/model/refine.ts';
@@ -18,7 +18,11 @@ export const refinement = refine('secretmanager.secrets', {
     // Regional secrets have a host for each region, and no list across them.
     locations: [],
   },
-  dangers: { expireTime: expiresAfter },
+  dangers: {
+    expireTime: expiresAfter,
+    versionDestroyTtl: protects(),
+    'replication.automatic.customerManagedEncryption.kmsKeyName': protects(),
+  },
   replacement: { contents: ['versions'], isNoLoss: ({ state }) => state === 'DESTROYED' },
   order: {
     // A secret is of use only with its version and its grants.

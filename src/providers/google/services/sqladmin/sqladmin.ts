@@ -1,5 +1,5 @@
 import { objectOf } from '../../../../core/values/value.ts';
-import { opensToInternet, opensWith, protects, stopsAt } from '../../../kit/dangers.ts';
+import { keepsFor, opensToInternet, opensWith, protects, stopsAt } from '../../../kit/dangers.ts';
 import { isUpgrade, within } from '../../generic/model/common-rules.ts';
 import { ignoreCase, refine } from '../../generic/model/refine.ts';
 import { describeService } from '../../generic/model/service-rules.ts';
@@ -100,6 +100,13 @@ const instance = refine('sqladmin.instances', {
     'settings.backupConfiguration.enabled': protects(),
     'settings.backupConfiguration.pointInTimeRecoveryEnabled': protects(),
     'settings.backupConfiguration.binaryLogEnabled': protects(),
+    'settings.ipConfiguration.requireSsl': protects(),
+    'settings.connectorEnforcement': protects('REQUIRED'),
+    'settings.passwordValidationPolicy.enablePasswordPolicy': protects(),
+    'settings.retainBackupsOnDelete': protects(),
+    'settings.finalBackupConfig.enabled': protects(),
+    'settings.backupConfiguration.backupRetentionSettings.retainedBackups': keepsFor,
+    'settings.backupConfiguration.transactionLogRetentionDays': keepsFor,
   },
   deletion: {
     holdsData: true,

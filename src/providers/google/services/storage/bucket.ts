@@ -1,6 +1,6 @@
 import type { Occupant } from '../../../../core/steps/occupants.ts';
 import { type Json, type JsonObject, objectOf, textAt } from '../../../../core/values/value.ts';
-import { deletesData, opensWith, protects, restricts } from '../../../kit/dangers.ts';
+import { deletesData, keepsFor, opensWith, protects, restricts } from '../../../kit/dangers.ts';
 import { ignoreCase, refine } from '../../generic/model/refine.ts';
 import { occupantNamed } from '../../generic/model/refused-delete.ts';
 import type { Live } from '../../generic/model/requests.ts';
@@ -47,11 +47,13 @@ export const refinement = refine('storage.buckets', {
     'iamConfiguration.publicAccessPrevention': restricts('enforced'),
     'iamConfiguration.uniformBucketLevelAccess.enabled': protects(),
     'versioning.enabled': protects(),
-    'softDeletePolicy.retentionDurationSeconds': protects(),
-    'retentionPolicy.retentionPeriod': protects(),
+    'softDeletePolicy.retentionDurationSeconds': [protects(), keepsFor],
+    'retentionPolicy.retentionPeriod': [protects(), keepsFor],
     'encryption.defaultKmsKeyName': protects(),
     'logging.logBucket': protects(),
     'lifecycle.rule': deletesData((rule) => (objectOf(objectOf(rule)['action'])['type'] === 'Delete' ? [rule] : [])),
+    'ipFilter.mode': restricts('Enabled'),
+    defaultEventBasedHold: protects(),
   },
   grants: { lists: ['acl', 'defaultObjectAcl'], member: ['entity', 'domain'] },
   deletion: {

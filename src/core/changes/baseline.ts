@@ -1,0 +1,161 @@
+import type { Baseline } from '../log/facts.ts';
+import { REDACTED } from '../secrets/redaction.ts';
+import { type Keys, mapLeaves } from '../secrets/secret.ts';
+import { canonicalJson, isJsonObject, type Json, type JsonObject, objectOf, omit, sha256Hex } from '../values/value.ts';
+import type { UnmanagedField } from './change.ts';
+import { type DangerCatalogue, type DangerKind, dangersBetween, ranked } from './dangers.ts';
+
+// A fact remembers a mark for each settable field that its step does not declare. docs/watching.md has the rules.
+
+/** A live value that no step declares. */
+export interface Setting {
+  /** As in a leaf: `template.containers[app].resources.cpuIdle`. */
+  readonly path: string;
+  /** The way to it in `UndeclaredFields.live`. */
+  readonly keys: Keys;
+  /** Without secrets. */
+  readonly value: Json;
+  /** The value as a baseline has it: with a fingerprint for each text, and `PRESENT` for each secret. */
+  readonly mark: Json;
+}
+
+export interface UndeclaredFields {
+  /** All live fields, without secrets. */
+  readonly live: JsonObject;
+  readonly settings: readonly Setting[];
+  /** The paths that are declared or never watched, each with all that is inside it. */
+  readonly skipped: ReadonlySet<string>;
+  /** The elements of skipped lists whose undeclared members are watched all the same, with the way to each. */
+  readonly elements: ReadonlyMap<string, Keys>;
+}
+
+/** Takes the desired value of a step or a fact. */
+export type FindUndeclared = (desired: Json) => UndeclaredFields;
+
+/** The mark of a value of which only the name is remembered. */
+export const PRESENT = '*';
+const FINGERPRINT = /^#[\da-f]{8}$/;
+
+export function fingerprint(text: string): string {
+  return `#${sha256Hex(text).slice(0, 8)}`;
+}
+
+/** `isChoice`: the text is one of a few known words. */
+export function markOfText(text: string, isChoice: boolean): string {
+  if (text.includes(REDACTED)) return PRESENT;
+  return isChoice || text === '' ? text : fingerprint(text);
+}
+
+/** The order of a set is no change. */
+export function asSet(marks: readonly Json[]): Json {
+  return marks
+    .map((mark) => canonicalJson(mark))
+    .sort()
+    .map((text): Json => JSON.parse(text));
+}
+
+export function baselineOf({ settings }: UndeclaredFields): Baseline {
+  return Object.fromEntries(settings.map(({ path, mark }) => [path, mark]));
+}
+
+/** The kind whose dangers apply. */
+export interface Judge {
+  readonly catalogue: DangerCatalogue;
+  readonly resourceType: string;
+}
+
+/** The fields that differ from the baseline. */
+export function changesSince(baseline: Baseline, now: UndeclaredFields, judge: Judge): readonly UnmanagedField[] {
+  const live = new Set(now.settings.map(({ path }) => path));
+  const gone = Object.keys(baseline).flatMap((path): Setting[] => {
+    const keys = live.has(path) ? null : watchedKeys(now, path);
+    return keys === null ? [] : [{ path, keys, value: null, mark: null }];
+  });
+  return [...now.settings, ...gone].flatMap((setting) => {
+    const remembered = markAt(baseline, setting.path);
+    return isSame(remembered, setting.mark) ? [] : changeOf(setting, remembered, now, judge);
+  });
+}
+
+/** For a resource without a baseline: the values that would be dangerous if somebody had just set them. */
+export function dangerousValues(now: UndeclaredFields, judge: Judge): readonly UnmanagedField[] {
+  return changesSince({}, now, judge).filter(({ danger }) => danger !== null);
+}
+
+/** The baseline of `now`, in which these paths keep their earlier marks, so that their changes still show. */
+export function withoutAccepting(paths: readonly string[], earlier: Baseline, now: UndeclaredFields): Baseline {
+  const live = baselineOf(now);
+  const isWatched = (path: string) => Object.hasOwn(live, path) || watchedKeys(now, path) !== null;
+  const kept = Object.entries(earlier).filter(([path]) => paths.includes(path) && isWatched(path));
+  return { ...omit(live, paths), ...Object.fromEntries(kept) };
+}
+
+export function isAtOrBelow(path: string, outer: string): boolean {
+  return path === outer || path.startsWith(`${outer}.`) || path.startsWith(`${outer}[`);
+}
+
+function markAt(baseline: Baseline, path: string): Json {
+  return Object.hasOwn(baseline, path) ? (baseline[path] ?? null) : null;
+}
+
+/** Null if the path is declared by now, or lies in a list element that is gone. */
+function watchedKeys({ skipped, elements }: UndeclaredFields, path: string): Keys | null {
+  const [element = ''] = [...elements.keys()]
+    .filter((one) => isAtOrBelow(path, one))
+    .sort((a, b) => b.length - a.length);
+  if ([...skipped].some((one) => one.length > element.length && isAtOrBelow(path, one))) return null;
+  return [...(elements.get(element) ?? []), ...path.slice(element.length).split('.').filter(Boolean)];
+}
+
+/** APIs leave these out of one answer and spell them out in the next. */
+const ZEROS: readonly Json[] = [null, false, 0, '0', '0s', ''];
+
+function isSame(remembered: Json, mark: Json): boolean {
+  if (ZEROS.includes(remembered) || ZEROS.includes(mark)) return ZEROS.includes(remembered) && ZEROS.includes(mark);
+  // A copy of a declared secret is hidden only in a run that knows the secret.
+  return remembered === PRESENT || mark === PRESENT || canonicalJson(remembered) === canonicalJson(mark);
+}
+
+/** A stopped workload or a named member's role is worth a look in a plan, but lets no stranger in and loses no data. */
+const UNDECLARED_DANGERS: readonly DangerKind[] = ['data-expiry', 'public-access', 'protection-off'];
+
+/** A change is as dangerous as the step from the resource without it to the live one. */
+function changeOf(setting: Setting, remembered: Json, { live }: UndeclaredFields, judge: Judge): UnmanagedField {
+  const { path, keys, value } = setting;
+  const undone = objectOf(withValueAt(live, keys, restored(remembered, value)));
+  const dangers = dangersBetween(judge.catalogue, judge.resourceType, [undone, live]);
+  const [gravest] = ranked(dangers.filter(({ kind }) => UNDECLARED_DANGERS.includes(kind)));
+  const isHashed = textsIn(remembered).some((text) => FINGERPRINT.test(text));
+  return {
+    path,
+    before: isHashed ? null : restored(remembered, null),
+    actual: value,
+    danger: gravest?.kind ?? null,
+    wasSet: remembered !== null,
+    why: gravest === undefined ? null : wordsOf(gravest),
+  };
+}
+
+function wordsOf(danger: ReturnType<typeof dangersBetween>[number]): string {
+  if ('grant' in danger) return `${danger.grant.member} gains ${danger.grant.role}`;
+  return 'text' in danger ? danger.text : danger.contents;
+}
+
+/** The remembered value, with each text that the live value still has in place of its fingerprint. */
+function restored(mark: Json, live: Json): Json {
+  const known = new Map<unknown, string>(textsIn(live).map((text) => [fingerprint(text), text]));
+  return mapLeaves(mark, (leaf) => (leaf === PRESENT ? REDACTED : (known.get(leaf) ?? leaf))) as Json;
+}
+
+function textsIn(value: Json): readonly string[] {
+  if (typeof value === 'string') return [value];
+  return typeof value === 'object' && value !== null ? Object.values(value).flatMap(textsIn) : [];
+}
+
+function withValueAt(holder: Json, [key, ...rest]: Keys, value: Json): Json {
+  if (key === undefined) return value;
+  if (Array.isArray(holder))
+    return holder.map((item: Json, at) => (String(at) === key ? withValueAt(item, rest, value) : item));
+  const members = isJsonObject(holder) ? holder : {};
+  return { ...members, [key]: withValueAt(members[key] ?? null, rest, value) };
+}

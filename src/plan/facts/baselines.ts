@@ -1,0 +1,69 @@
+import {
+  baselineOf,
+  changesSince,
+  dangerousValues,
+  type FindUndeclared,
+  isAtOrBelow,
+  type Judge,
+  withoutAccepting,
+} from '../../core/changes/baseline.ts';
+import type { UnmanagedField } from '../../core/changes/change.ts';
+import type { Baseline, ProviderFact } from '../../core/log/facts.ts';
+import type { Owned } from '../../core/log/fold.ts';
+import type { DecidedStep, ObservedStep } from '../step-run.ts';
+
+// Only an adoption accepts a change of an undeclared field. Every other fact passes the earlier mark on.
+
+/** Stays as it is for a kind that has no undeclared fields. */
+export function withFreshBaseline(fact: ProviderFact, undeclared: FindUndeclared | undefined): ProviderFact {
+  return undeclared === undefined ? fact : withBaseline(fact, baselineOf(undeclared(fact.desired)));
+}
+
+/**
+ * `earlier` is the log's newest entry of this very resource. `written` has the resource after the step's write, whose
+ * own effects on other fields are no drift.
+ */
+export function withCarriedBaseline(
+  run: DecidedStep,
+  fact: ProviderFact,
+  earlier: Owned | null,
+  written?: FindUndeclared,
+): ProviderFact {
+  const seen = run.live?.undeclared;
+  if (earlier === null || seen === undefined) return withFreshBaseline(fact, written ?? seen);
+  const [judge, baseline] = [judgeOf(run), earlier.memory?.baseline];
+  const now = (written ?? seen)(fact.desired);
+  // Without a baseline drift warns of a dangerous value, and a first baseline would end that warning.
+  if (baseline === undefined)
+    return dangerousValues(now, judge).length > 0 ? fact : withBaseline(fact, baselineOf(now));
+  const pending = changesSince(baseline, seen(earlier.lastDesired), judge).map(({ path }) => path);
+  if (written === undefined) return withBaseline(fact, withoutAccepting(pending, baseline, now));
+
+  // A write can take minutes, in which somebody else may open the resource.
+  const before = withoutAccepting(pending, baseline, seen(fact.desired));
+  const isEdited = (path: string) => Object.keys(run.diff).some((field) => isAtOrBelow(path, field));
+  const meanwhile = changesSince(before, now, judge).filter(({ path, danger }) => danger !== null && !isEdited(path));
+  return withBaseline(fact, withoutAccepting([...pending, ...meanwhile.map(({ path }) => path)], before, now));
+}
+
+/** The changes of undeclared fields that an adoption would accept. */
+export function changesToAccept(run: ObservedStep, earlier: Owned | null): readonly UnmanagedField[] {
+  const [seen, baseline] = [run.live?.undeclared, earlier?.memory?.baseline];
+  if (seen === undefined || earlier === null || baseline === undefined) return [];
+  return changesSince(baseline, seen(earlier.lastDesired), judgeOf(run));
+}
+
+/** The dangerous values that a first baseline would accept. Null if the entry has a baseline, or its kind needs none. */
+export function valuesToAccept(run: ObservedStep, { memory }: Owned): readonly UnmanagedField[] | null {
+  const seen = run.live?.undeclared;
+  if (seen === undefined || memory?.baseline !== undefined) return null;
+  return dangerousValues(seen(run.recorded), judgeOf(run));
+}
+
+function withBaseline(fact: ProviderFact, baseline: Baseline): ProviderFact {
+  return { ...fact, memory: { ...fact.memory, baseline } };
+}
+
+function judgeOf({ item }: ObservedStep): Judge {
+  return { catalogue: item.catalogue, resourceType: item.spec.resourceType };
+}
