@@ -310,6 +310,8 @@ export interface AdoptOptions extends CallOptions {
   readonly noSave?: boolean | undefined;
   /** `--write`: also edit the playbook, so that it declares the adopted values */
   readonly write?: boolean | undefined;
+  /** `--baseline`: only record the undeclared fields of owned resources that have no baseline yet */
+  readonly baseline?: boolean | undefined;
 }
 
 export interface DestroyOptions extends CallOptions {
@@ -388,6 +390,8 @@ export interface DriftOptions extends CallOptions {
   readonly step?: string | readonly string[] | undefined;
   /** `--exclude <address>`: not this URN, address or step (repeatable) */
   readonly exclude?: string | readonly string[] | undefined;
+  /** `--strict`: also count harmless changes of undeclared fields as drift */
+  readonly strict?: boolean | undefined;
   /** `--who`: say who changed each finding, from Google's audit logs or Yandex's operations */
   readonly who?: boolean | undefined;
   /** `--grants`: also list IAM grants on managed resources that the log does not record */
@@ -571,6 +575,7 @@ export interface Fact {
       sent: string;
       answered: string;
     }>;
+    baseline?: Record<string, unknown>;
   };
 }
 
@@ -608,7 +613,7 @@ export interface Plan {
   }>;
   outputs: Record<string, unknown>;
   not_checked?: Array<{
-    reason: 'unselected_steps' | 'unselected_resources' | 'secrets' | 'unread' | 'unread_policies' | 'unread_assets' | 'not_searched' | 'no_log' | 'unread_log' | 'skipped_checks';
+    reason: 'unselected_steps' | 'unselected_resources' | 'secrets' | 'no_baseline' | 'unread' | 'unread_policies' | 'unread_assets' | 'not_searched' | 'no_log' | 'unread_log' | 'skipped_checks';
     count: number;
     text: string;
   }>;
@@ -720,6 +725,12 @@ export interface PlannedStep {
     sent: string;
     answered: string;
   }>;
+  unmanaged_fields?: Array<{
+    path: string;
+    before: unknown;
+    actual: unknown;
+    danger: 'data-loss' | 'replacement' | 'deletion' | 'data-expiry' | 'stopped-workload' | 'public-access' | 'protection-off' | 'move' | 'role-gained' | 'role-lost' | 'dropped-field' | 'outside-change' | null;
+  }>;
   kind: string | null;
   dangers: Array<'data-loss' | 'replacement' | 'deletion' | 'data-expiry' | 'stopped-workload' | 'public-access' | 'protection-off' | 'move' | 'role-gained' | 'role-lost' | 'dropped-field' | 'outside-change'>;
   danger_details: Array<{
@@ -763,7 +774,7 @@ export interface ApplyReport {
   }>;
   outputs: Record<string, unknown>;
   not_checked?: Array<{
-    reason: 'unselected_steps' | 'unselected_resources' | 'secrets' | 'unread' | 'unread_policies' | 'unread_assets' | 'not_searched' | 'no_log' | 'unread_log' | 'skipped_checks';
+    reason: 'unselected_steps' | 'unselected_resources' | 'secrets' | 'no_baseline' | 'unread' | 'unread_policies' | 'unread_assets' | 'not_searched' | 'no_log' | 'unread_log' | 'skipped_checks';
     count: number;
     text: string;
   }>;
@@ -878,6 +889,12 @@ export interface AppliedStep {
     sent: string;
     answered: string;
   }>;
+  unmanaged_fields?: Array<{
+    path: string;
+    before: unknown;
+    actual: unknown;
+    danger: 'data-loss' | 'replacement' | 'deletion' | 'data-expiry' | 'stopped-workload' | 'public-access' | 'protection-off' | 'move' | 'role-gained' | 'role-lost' | 'dropped-field' | 'outside-change' | null;
+  }>;
   kind: string | null;
   dangers: Array<'data-loss' | 'replacement' | 'deletion' | 'data-expiry' | 'stopped-workload' | 'public-access' | 'protection-off' | 'move' | 'role-gained' | 'role-lost' | 'dropped-field' | 'outside-change'>;
   danger_details: Array<{
@@ -907,6 +924,12 @@ export interface DriftEntry {
   ignored: string | null;
   ignored_fields: Record<string, string>;
   purge_time: string | null;
+  unmanaged_fields: Array<{
+    path: string;
+    before: unknown;
+    actual: unknown;
+    danger: 'data-loss' | 'replacement' | 'deletion' | 'data-expiry' | 'stopped-workload' | 'public-access' | 'protection-off' | 'move' | 'role-gained' | 'role-lost' | 'dropped-field' | 'outside-change' | null;
+  }>;
   changed_by?: Array<{
     who: string;
     via: string | null;
@@ -949,9 +972,10 @@ export interface DriftReport {
     unchecked: number;
     ignored: number;
     undeclared: number;
+    no_baseline: number;
   };
   not_checked?: Array<{
-    reason: 'unselected_steps' | 'unselected_resources' | 'secrets' | 'unread' | 'unread_policies' | 'unread_assets' | 'not_searched' | 'no_log' | 'unread_log' | 'skipped_checks';
+    reason: 'unselected_steps' | 'unselected_resources' | 'secrets' | 'no_baseline' | 'unread' | 'unread_policies' | 'unread_assets' | 'not_searched' | 'no_log' | 'unread_log' | 'skipped_checks';
     count: number;
     text: string;
   }>;
@@ -984,7 +1008,7 @@ export interface OrphansReport {
   command: 'orphans';
   diagnostics: Array<Diagnostic>;
   not_checked?: Array<{
-    reason: 'unselected_steps' | 'unselected_resources' | 'secrets' | 'unread' | 'unread_policies' | 'unread_assets' | 'not_searched' | 'no_log' | 'unread_log' | 'skipped_checks';
+    reason: 'unselected_steps' | 'unselected_resources' | 'secrets' | 'no_baseline' | 'unread' | 'unread_policies' | 'unread_assets' | 'not_searched' | 'no_log' | 'unread_log' | 'skipped_checks';
     count: number;
     text: string;
   }>;
