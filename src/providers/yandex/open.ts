@@ -1,4 +1,3 @@
-import { setMaxListeners } from 'node:events';
 import type { Code } from '../../core/diagnostics.ts';
 import type { AuthSpec } from '../../core/steps/step.ts';
 import type { JsonObject } from '../../core/values/value.ts';
@@ -75,8 +74,6 @@ async function findRunner(request: ProgramRequest): Promise<CommandRunner | Unus
   const found = await request.executable();
   if (found.kind === 'unusable') return found;
   const environment = reducedEnvironment(request.environment);
-  // Every running command listens to it.
-  setMaxListeners(0, request.signal);
   return request.runnerOf({ executable: found.path, environment, signal: request.signal });
 }
 

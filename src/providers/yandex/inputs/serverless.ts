@@ -3,12 +3,15 @@ import * as z from 'zod/mini';
 import { isSecretLeaf } from '../../../core/secrets/secret-places.ts';
 import { isUnknown, type JsonObject, mapAt, type ValueObject } from '../../../core/values/value.ts';
 import {
+  accepted,
   type InputPath,
+  listField,
   mapField,
   numberField,
   objectField,
   problem,
   type Reading,
+  rejected,
   scalar,
   textField,
 } from '../../kit/inputs.ts';
@@ -50,6 +53,18 @@ export function runtimeFields(account: KindDefinition, network: KindDefinition):
   ];
 }
 
+const STORE_IT = 'Store it with yandex.lockbox.version.ensure, and list it under "lockbox_variables".';
+
+/** A container's command or arguments. */
+export function wordsField(key: string): Field {
+  const input = listField(textField(key, { rule: listItemRule }), { min: 0, max: 100 }, (words, path) => {
+    const at = words.findIndex((word, index) => isSecretLeaf(word, { [key]: words }, [key, String(index)]));
+    const detail = `An entry of "${key}" looks like a secret, and would become an argument of yc.`;
+    return at < 0 ? accepted(words) : rejected([...path, String(at)], detail, 'SECRET_MISPLACED', STORE_IT);
+  });
+  return { input, change: 'deploy', mayHoldSecrets: true };
+}
+
 /** Variables become arguments of `yc`, so none may be a secret. */
 function readEnvironment(given: ValueObject, path: InputPath): Reading {
   const entries = Object.entries(given).map(
@@ -59,12 +74,11 @@ function readEnvironment(given: ValueObject, path: InputPath): Reading {
     const at = [...path, name];
     if (value === null) return problem(at, `The variable ${name} must be a text, a number or a boolean.`);
     if (typeof value === 'string' && isSecretLeaf(value, { environment: given }, ['environment', name])) {
-      const hint = 'Store it with yandex.lockbox.version.ensure, and list it under "lockbox_variables".';
       return problem(
         at,
         `The variable ${name} looks like a secret, and would become an argument of yc.`,
         'SECRET_MISPLACED',
-        hint,
+        STORE_IT,
       );
     }
     const wrong = variableRule(name) ?? (typeof value === 'string' ? listItemRule(value) : null);

@@ -1,7 +1,7 @@
 import * as z from 'zod/mini';
 import { listAt } from '../../../core/values/value.ts';
-import { listField, numberField, textField } from '../../kit/inputs.ts';
-import { listItemRule, matches } from '../inputs/formats.ts';
+import { numberField, textField } from '../../kit/inputs.ts';
+import { matches } from '../inputs/formats.ts';
 import {
   deploying,
   RUNTIME_DEFAULTS,
@@ -10,6 +10,7 @@ import {
   runtimeRow,
   runtimeValues,
   variables,
+  wordsField,
 } from '../inputs/serverless.ts';
 import { DESCRIPTION, defineKind } from '../kind.ts';
 import type { Live, Update, Words } from '../model.ts';
@@ -54,12 +55,8 @@ export const serverlessContainer = defineKind({
     { input: numberField('cores', { min: 1, max: 4 }), change: 'deploy' },
     { input: numberField('core_fraction', { min: 5, max: 100, step: 5 }), change: 'deploy' },
     { input: numberField('min_instances', { min: 0, max: 100 }), change: 'deploy' },
-    { input: listField(textField('command', { rule: listItemRule }), { min: 0, max: 100 }), change: 'deploy' },
-    {
-      input: listField(textField('args', { rule: listItemRule }), { min: 0, max: 100 }),
-      change: 'deploy',
-      mayHoldSecrets: true,
-    },
+    wordsField('command'),
+    wordsField('args'),
     ...runtimeFields(serviceAccount, network),
   ],
   defaults: () => DEFAULTS,

@@ -27,5 +27,5 @@ export function tapedRead(words: Words, folderId: string, ask: () => Promise<YcA
 }
 
 function mayBeSecret(keys: readonly string[]): boolean {
-  return keys.includes('metadata') || ['environment', 'args'].includes(keys.at(-2) ?? '');
+  return keys.includes('metadata') || ['environment', 'command', 'args'].includes(keys.at(-2) ?? '');
 }

@@ -91,6 +91,7 @@ test('no secret is in an argument, the environment, an output or a stored file',
 
 test.each([
   ['a variable named like a secret', { container: { environment: { DB_PASSWORD: CANARY } } }],
+  ['a password in an argument', { container: { args: [`--db-password=${CANARY}`] } }],
   ['a payload in a variable', { container: { environment: { X: '{{ steps.password.value }}' } } }],
   ['a payload in a description', { account: { description: '{{ steps.password.value }}' } }],
 ])('%s is refused before any command', async (_, edits) => {
