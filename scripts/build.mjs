@@ -45,7 +45,7 @@ const lazyChildProcess = lazily({ 'node:child_process': ['spawn', 'spawnSync', '
 /** Saves 8 ms on each start of the fake `yc`. */
 const lazyInFakeYc = lazily({
   'node:child_process': ['spawn'],
-  'node:crypto': ['randomBytes', 'randomUUID'],
+  'node:crypto': ['createHash', 'randomBytes', 'randomUUID'],
   'node:tty': ['isatty'],
 });
 

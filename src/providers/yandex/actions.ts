@@ -86,7 +86,7 @@ function writeTraits(
   const modifiers = ['revision', 'allow_restart'].filter((key) => input.some((field) => field.key === key));
   const secrets = fields.filter(({ secret }) => secret !== undefined).map(({ input: { key } }) => key);
   return {
-    ...(isBasic ? {} : { words: { noun, ...(subject === undefined ? {} : { subject }) } }),
+    ...(isBasic ? {} : { words: { noun, ...(subject === undefined || input.length === 0 ? {} : { subject }) } }),
     ...(isBasic && modifiers.length === 0 ? {} : { modifiers }),
     ...(isSlow ? { waitsLong: true } : {}),
     ...(secrets.length === 0 ? {} : { secrets: { inputs: secrets, hasPayload: hasPayload === true } }),
