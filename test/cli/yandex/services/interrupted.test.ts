@@ -58,7 +58,14 @@ async function applyThrough(cloud: YcCloud, moment: Moment): Promise<number> {
       ({ plan } = await cloud.plan());
     }
     // An operation that ends between the plan and the apply makes the digest stale, and the next round plans again.
-    const { code } = await troubled.run(['apply', 'playbook.yaml', '--confirm', plan.digest ?? '', '--parallelism', '1']);
+    const { code } = await troubled.run([
+      'apply',
+      'playbook.yaml',
+      '--confirm',
+      plan.digest ?? '',
+      '--parallelism',
+      '1',
+    ]);
     if (code === 0) return met.size;
     for (const [index, file] of files.entries()) if (atKill !== null) writeFileSync(file, atKill[index] ?? '');
     atKill = null;
