@@ -1,5 +1,13 @@
 import type { ProviderFact } from '../core/log/facts.ts';
-import { type Owned, type OwnershipFold, type OwnershipModel, startFold, urnsByResourceId } from '../core/log/fold.ts';
+import {
+  claimsOn,
+  isMade,
+  type Owned,
+  type OwnershipFold,
+  type OwnershipModel,
+  startFold,
+  urnsByResourceId,
+} from '../core/log/fold.ts';
 import type { Catalogues, OwnershipCatalogue } from '../core/steps/catalogue.ts';
 import type {
   DataState,
@@ -206,7 +214,15 @@ export class Ownership {
   isProtected(resource: Typed & Pick<Owned, 'urn'>, live?: Json): boolean {
     if (this.guardOf(resource, live) !== null) return true;
     const stated = this.model.protection.get(resource.urn);
-    return stated ?? (this.hasTrait(resource, 'protectedByDefault') || this.holdsData(resource, live));
+    if (stated !== undefined || this.isDisposable(resource.urn)) return stated === true;
+    return this.hasTrait(resource, 'protectedByDefault') || this.holdsData(resource, live);
+  }
+
+  /** An ephemeral stack created it, still is ephemeral, and is the only one to claim it. */
+  isDisposable(urn: string): boolean {
+    const { ephemeralStack } = this.model;
+    const claims = ephemeralStack === undefined ? [] : this.ownedAs(urn).flatMap(claimsOn);
+    return claims.length > 0 && claims.every((one) => one.stack === ephemeralStack && one.isEphemeral && isMade(one));
   }
 
   /** The field that has the cloud's deletion protection on, in the facts or in the `live` resource. */

@@ -46,7 +46,8 @@ export async function startPlanning(
   older = olderClaimsIn(prepared),
 ): Promise<Planning> {
   const open = providerOpener(ports, prepared);
-  const model = asSeenBy(log.model, stacksOfPlaybooks([prepared.playbook], prepared.options), older);
+  const seen = asSeenBy(log.model, stacksOfPlaybooks([prepared.playbook], prepared.options), older);
+  const model = { ...seen, ephemeralStack: prepared.playbook.ephemeralStack };
   const logged = new Ownership(ports.catalogues, withoutMovedValues(model, prepared.playbook.steps));
   const resources = new StepResources(logged, prepared.declared);
   const questions = [...prepared.steps.values()].flatMap((item) => {

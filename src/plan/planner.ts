@@ -27,6 +27,7 @@ import { deleteClashingFirst, warnOfClashes } from './deletion/delete-first.ts';
 import { awaitFormerUsers, blockNeededDeletes } from './deletion/former-users.ts';
 import { askAboutRenames, findUndeclared, isPruning } from './deletion/undeclared.ts';
 import { digestInputOf } from './digest/entries.ts';
+import { isDisposableOrNew, withoutCloudGuard } from './ephemeral.ts';
 import { withDroppedLabels } from './facts/step-facts.ts';
 import type { PlanResult } from './ports.ts';
 import { duplicateUrns, futureGrantUrn } from './prepare/checks.ts';
@@ -60,13 +61,19 @@ export async function runPlan(planning: Planning, verb: PlanVerb): Promise<PlanR
   };
   // A playbook's delete step may turn out to be blocked once the other steps are planned.
   const isProvisional = ({ kind, item }: StepRun) => isConverging(prepared) && kind === 'delete' && !item.isPruned;
-  const planOne = async (within: PlanContext, item: PreparedStep) => {
+  const planAs = async (within: PlanContext, item: PreparedStep) => {
     const run = new StepRun(item, ownership);
     const dropsLabels = item.reconcile === 'enforce' || item.reconcile === 'report';
     const declaration = dropsLabels ? withDroppedLabels(run) : item.declaration;
     if (declaration !== item.declaration) run.item = { ...item, declaration };
     run.settlement = planning.settledBefore?.get(run.address) ?? null;
     await planStep(within, run);
+    return run;
+  };
+  const planOne = async (within: PlanContext, item: PreparedStep) => {
+    const unguarded = withoutCloudGuard(item, ownership);
+    let run = await planAs(within, unguarded ?? item);
+    if (unguarded !== null && !isDisposableOrNew(run)) run = await planAs(within, item);
     if (wantsReplacement(within, run)) await planReplacement(within, run);
     for (const warning of lateWarnings(item.declaration.desired)) run.note(warning);
     if (!isProvisional(run)) announce(run);
@@ -91,7 +98,7 @@ export async function runPlan(planning: Planning, verb: PlanVerb): Promise<PlanR
   const reordered = deleteClashingFirst(runs);
   for (const run of reordered) shown.set(run, show(run));
   awaitFormerUsers(context, runs);
-  if (runs.length > own.length) {
+  if (runs.some(({ item }) => item.isPruned)) {
     pruneGrantsAfterReplacements(runs);
     (await import('./deletion/prune.ts')).schedulePruning(runs);
   }

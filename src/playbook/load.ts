@@ -240,6 +240,7 @@ function finish(open: OpenPlaybook, order: Order, tokens: StepTokens): LoadResul
   // Checking the steps below a limit would take long, and bury the one error that matters.
   if (diagnostics.some(({ code }) => code === 'YAML_LIMIT')) return { playbook: null, partial: null, diagnostics };
   if (findings.failed) return { playbook: null, partial: partialOf(built, open, tokens), diagnostics };
+  const { stack = null } = open.settings;
   const playbook = {
     path,
     name: written.name,
@@ -247,6 +248,7 @@ function finish(open: OpenPlaybook, order: Order, tokens: StepTokens): LoadResul
     steps,
     ...(outputs.length > 0 && { outputs }),
     ...defaults,
+    ...(stack !== null && settingsOf(open.settings, stack)?.isEphemeral && { ephemeralStack: stack }),
     ...(context.variables.hasWrittenSecret && { hasWrittenSecret: true }),
   };
   return { playbook, partial: null, diagnostics, data: open.dataFiles, modules: open.used?.files, scope: context };

@@ -37,7 +37,8 @@ export async function applyPlaybook(ports: EnginePorts, request: ApplyRequest): 
 
 function stacksToLock(prepared: Prepared): readonly string[] {
   const { steps, playbook, options } = prepared;
-  if (isConverging(prepared) && (options.prune ?? playbook.prune)) return [...stacksOfPlaybooks([playbook], options)];
+  const prunes = playbook.isFromLog || (isConverging(prepared) && (options.prune ?? playbook.prune));
+  if (prunes) return [...stacksOfPlaybooks([playbook], options)];
   const stacks = [...steps.values()].flatMap(({ spec, stack }) => (spec.kind === 'read' ? [] : [stackName(stack)]));
   return stacks.length === 0 ? [UNSCOPED] : stacks;
 }

@@ -22,6 +22,7 @@ import { StepResources, shiftedPosition } from '../ownership/step-resources.ts';
 import type { Planning } from '../plan/context.ts';
 import { readAsDeclared } from '../plan/decide/live-steps.ts';
 import { resolveInterruptedCreates } from '../plan/deletion/interrupted-creates.ts';
+import { followsEphemeralStack } from '../plan/ephemeral.ts';
 import type { IntendedVerdict, PreparedStep } from '../plan/prepare/link.ts';
 import type { Prepared } from '../plan/prepare/prepare.ts';
 import type { Settlement } from '../plan/step-run.ts';
@@ -155,7 +156,7 @@ async function holdRetained(planning: Planning, all: Teardowns, containment: Con
     name: one.item.step.address,
     isForeign: isForeign(one),
     isLeft: isLeft(one),
-    isProtected: declaresProtection(one.item, ownership),
+    isProtected: declaresProtection(one.item, one.owned, ownership),
     needs: ownedNeeds(one, all, ownership),
   }));
   const resources = candidates.map(({ owned }) => owned);
@@ -190,7 +191,9 @@ function underBothNames(planning: Planning, all: Teardowns, read: ReadOwned): Re
   };
 }
 
-function declaresProtection({ step, spec, declaration }: PreparedStep, ownership: Ownership): boolean {
+function declaresProtection(item: PreparedStep, owned: Owned, ownership: Ownership): boolean {
+  if (followsEphemeralStack(item) && ownership.isDisposable(owned.urn)) return false;
+  const { step, spec, declaration } = item;
   return step.protect === true || ownership.guardOf(spec, displayObject(declaration.desired)) !== null;
 }
 

@@ -56,7 +56,7 @@ function openElsewhere(open: readonly OpenIntent[], plan: Plan): readonly Diagno
 
 /** Turns a playbook's steps into those of the verb, and plans them. All verbs share the planner and the walker. */
 export async function planVerb(base: Planning, verb: PlanVerb): Promise<PlanRun> {
-  const planning = verb === 'destroy' ? await intendDestroy(base) : base;
+  const planning = verb === 'destroy' ? await intendAnyDestroy(base) : base;
   const intended = verb === 'adopt' ? intendAdopt(base.prepared) : planning.prepared;
   const prepared = orderByFreedNames(blockUnresolved(intended, base), planning.ownership.model);
   const planned = await runPlan({ ...planning, prepared }, verb);
@@ -73,6 +73,12 @@ function gapsOfPlan({ prepared, logGap }: Planning, runs: readonly StepRun[]): r
     unread: runs.filter(isUnread).length,
     unread_log: Number(logGap !== null),
   });
+}
+
+async function intendAnyDestroy(base: Planning): Promise<Planning> {
+  const { isFromLog, ephemeralStack } = base.prepared.playbook;
+  if (!isFromLog || ephemeralStack === undefined) return intendDestroy(base);
+  return (await import('./destroy-from-log.ts')).intendDestroyFromLog(base, ephemeralStack);
 }
 
 /** A target may name a step that has left the playbook, so this check needs the log. */

@@ -61,6 +61,7 @@ const FACT_KEYS = {
   credential: z.optional(text),
   forgotten: z.optional(z.boolean()),
   shared: z.optional(z.boolean()),
+  ephemeral: z.optional(z.boolean()),
   renamed_to: z.optional(text),
   renamed_from: z.optional(text),
   depends_on: z.optional(texts),

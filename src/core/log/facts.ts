@@ -41,6 +41,8 @@ export interface ProviderFact {
    * says that a destroy or prune left the resource to them, so its making still counts. Releases up to 0.3.0 wrote none.
    */
   readonly shared?: boolean;
+  /** The stack created the resource while it was ephemeral. Each later fact of that stack repeats it. */
+  readonly ephemeral?: boolean;
   readonly renamed_to?: string;
   readonly renamed_from?: string;
   /** The URNs of resources to delete only after this one. They enter no digest. */

@@ -24,6 +24,8 @@ export interface Owned {
   readonly memory?: FieldMemory | undefined;
   /** The newest fact is an adoption. */
   readonly isAdoption?: true | undefined;
+  /** The stack created it while it was ephemeral. */
+  readonly isEphemeral?: true | undefined;
   readonly sharing?: Sharing | undefined;
   /** The `protect` of this claim. It is kept only while there is `sharing`. */
   readonly protect?: boolean | undefined;
@@ -128,6 +130,8 @@ export interface OwnershipModel {
   readonly protection: ReadonlyMap<string, boolean>;
   /** URNs by cloud id, as read from the cloud. They override the ids in facts. */
   readonly learned?: ReadonlyMap<string, readonly string[]>;
+  /** The run's stack, if infra.yaml calls it ephemeral today. */
+  readonly ephemeralStack?: string | undefined;
 }
 
 /** A model that facts can be folded into. */
@@ -234,6 +238,7 @@ function claimOf(fact: ProviderFact, before: Owned | undefined): Owned {
     dependsOn: fact.depends_on,
     memory: fact.memory,
     isAdoption: fact.verb === 'adopt' || undefined,
+    isEphemeral: fact.ephemeral || undefined,
   };
 }
 

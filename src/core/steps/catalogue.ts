@@ -100,6 +100,8 @@ export interface OwnershipCatalogue {
 
 /** The planner's part: checked inputs, and the requests that a change would send. */
 export interface PlanCatalogue extends DangerCatalogue {
+  /** The desired values with the cloud's deletion protection off. Null unless they have it on. */
+  withGuardOff?(resourceType: string, desired: ValueObject): ValueObject | null;
   /** The JSON key `backend`: rest or yc. */
   readonly backend: string;
   /** The keys of a resource that no update changes. Left out: `name` and `id`. */

@@ -98,6 +98,8 @@ export interface Declaration {
   readonly alongside?: readonly ValueObject[];
   /** Of a replacement's delete. The provider's read then also reports what speaks against replacing. */
   readonly replacedBy?: Replacement;
+  /** Of a delete: an ephemeral stack made the resource, so its contents may be removed first. */
+  readonly isDisposable?: true;
   /** Writes with the same key (`iam:organizations/1`) never run at the same time, and may share a request. */
   readonly batchKey: string | null;
 }

@@ -67,6 +67,8 @@ export interface StepModule {
   readonly folder: string | null;
   /** Stands for `address` in derived logical ids. Null unless this use, or one around it, has a `logical_id`. */
   readonly logicalId: string | null;
+  /** It is one of `infra/<name>`. */
+  readonly isShipped?: true;
 }
 
 /** A step after loops are expanded. References to other steps' results are still unknown values. */
@@ -154,6 +156,10 @@ export interface Playbook {
   readonly prune?: boolean;
   /** One step without an action for each provider, carrying only the playbook's `defaults`. */
   readonly defaults?: readonly Step[];
+  /** The run's stack, if infra.yaml calls it ephemeral. */
+  readonly ephemeralStack?: string | undefined;
+  /** It has no steps, and stands for all that the log gives to `ephemeralStack`. */
+  readonly isFromLog?: true;
   /** Set by `combinePlaybooks`, in the order given. Path, name and hash are then those of the first. */
   readonly parts?: readonly Playbook[];
 }

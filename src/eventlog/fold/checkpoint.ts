@@ -4,7 +4,7 @@ import type { Mark } from '../event-log.ts';
 import type { Checkpoint } from './fold-log.ts';
 
 /** Raise this when the stored fields or the reading of rows change. */
-export const CHECKPOINT_FORMAT = 11;
+export const CHECKPOINT_FORMAT = 12;
 const BATCH = 512;
 
 type Resources = Pick<Checkpoint, 'model' | 'marks'>;
@@ -70,6 +70,7 @@ function packOwned(owned: Owned) {
     owned.dependsOn ?? null,
     owned.protect ?? null,
     owned.isAdoption ?? null,
+    owned.isEphemeral ?? null,
   ] as const;
   return [...identity, lastDesired, lastExecutionId, origin, began, credential, step, playbook, ...optional] as const;
 }
@@ -93,6 +94,7 @@ function unpackOwned(urn: string, fields: ReturnType<typeof packOwned>): Owned {
     dependsOn: fields[13] ?? undefined,
     protect: fields[14] ?? undefined,
     isAdoption: fields[15] ?? undefined,
+    isEphemeral: fields[16] ?? undefined,
   };
 }
 

@@ -21,6 +21,7 @@ const FACT_KEYS = [
   'playbook',
   'forgotten',
   'shared',
+  'ephemeral',
   'renamed_to',
   'renamed_from',
   'desired',

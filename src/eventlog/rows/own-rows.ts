@@ -95,7 +95,7 @@ function requiredWord<Word extends string>(row: LosslessObject, key: string, wor
 
 const FACT_TEXTS = ['urn', 'provider', 'service', 'resource_type', 'stack', 'verb', 'outcome'];
 const OPTIONAL_TEXTS = ['resource_id', 'step', 'playbook', 'digest', 'credential', 'renamed_to', 'renamed_from'];
-export const OPTIONAL_FLAGS = ['protect', 'forgotten', 'shared'];
+export const OPTIONAL_FLAGS = ['protect', 'forgotten', 'shared', 'ephemeral'];
 const VERBS = new Set<unknown>(['ensure', 'delete', 'adopt'] satisfies FactVerb[]);
 const OUTCOMES = new Set<unknown>([
   'planned',

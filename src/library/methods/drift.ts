@@ -12,6 +12,7 @@ import { EXIT, type ExitCode, exitOfDiagnostics, strongest } from '../exit-codes
 import { REPORT_FLAGS, reworded, WATCH_FLAGS } from '../flags.ts';
 import { completeHints } from '../hints/next-command.ts';
 import { openPlaybook } from '../playbooks/open.ts';
+import { inStack } from '../playbooks/stacks.ts';
 import type { Call, Method } from '../run/call.ts';
 import { authorityAt } from '../run/log-target.ts';
 import { otherPlaybooksPort } from '../run/playbook-run.ts';
@@ -29,7 +30,8 @@ export const method: Method = {
     ...WATCH_FLAGS,
     ...REPORT_FLAGS,
   ],
-  run: drift,
+  // Without --stack, drift checks every stack of the log.
+  run: async (call) => drift(call.flags.stack === null ? call : await inStack(call)),
 };
 
 async function drift(call: Call): Promise<ExitCode> {

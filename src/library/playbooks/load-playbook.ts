@@ -7,7 +7,6 @@ import { type LoadSettings, loadPlaybooks } from '../../playbook/load.ts';
 import type { TokenOf } from '../../playbook/secrets/tokens.ts';
 import type { Call, VerbName } from '../run/call.ts';
 import type { LoadedPlaybook } from '../workspace/workspace.ts';
-import { refuseOtherStacks } from './stacks.ts';
 
 export type PlaybookInputs = Pick<LoadedPlaybook, 'config' | 'source' | 'options'> & {
   /** The playbooks are not part of the run, so its `--set` and `--workload` need not suit them. */
@@ -58,9 +57,7 @@ export async function loadPlaybook(
       data: results[index]?.data,
       modules: results[index]?.modules,
     }));
-    const playbook = combinePlaybooks(first, others);
-    if (!isBystander) refuseOtherStacks(call, { playbook, options, config });
-    return { playbook, diagnostics, scope, source: { ...source, files } };
+    return { playbook: combinePlaybooks(first, others), diagnostics, scope, source: { ...source, files } };
   }
   const verb = command === 'exec' ? 'exec' : 'plan';
   const more = results.flatMap(({ partial }) => (partial ? partialErrors({ catalogues, options, verb }, partial) : []));

@@ -3,17 +3,24 @@ import { type Diagnostic, diagnostic, failure, throwErrors } from '../../core/di
 import { type GuardSpec, NO_GUARD } from '../../core/steps/step.ts';
 import type { VerbOptions } from '../../plan/ports.ts';
 import { unreadFileNotes, withInputFiles } from '../../playbook/files/input-files.ts';
-import { hasTexts, readNonEmptyFile, readPlaybookFiles, storableSource } from '../../playbook/files/playbook-files.ts';
+import {
+  hasTexts,
+  type PlanSource,
+  readNonEmptyFile,
+  readPlaybookFiles,
+  storableSource,
+} from '../../playbook/files/playbook-files.ts';
 import { writtenTokens } from '../../playbook/secrets/tokens.ts';
 import { type Flags, flagWords } from '../flags.ts';
 import { applyCommandFor, asPlanned } from '../hints/next-command.ts';
 import type { Call, VerbName } from '../run/call.ts';
 import type { System } from '../system/system.ts';
-import { type Configuration, readConfiguration } from '../workspace/configuration.ts';
+import { type Configuration, readConfiguration, selectStack } from '../workspace/configuration.ts';
 import { type LoadedPlaybook, localLogWarning, workspaceOf } from '../workspace/workspace.ts';
 import { checkCredentialNames, knownTokens } from './credentials.ts';
 import { loadPlaybook, type PlaybookInputs } from './load-playbook.ts';
 import { overruledByPlaybook, overruledByStoredPlan } from './overruled-flags.ts';
+import { ownStackOf, refuseOtherStacks, stackWorkloads } from './stacks.ts';
 import { asDamagedPlan, planToApply } from './stored-plan.ts';
 
 /**
@@ -29,15 +36,28 @@ export async function openPlaybook(
   const files = await readPlaybookFiles(host.cwd, paths, call.playbookTexts);
   const [first, ...others] = files.map(({ path }) => path);
   if (first === undefined) throw failure('USAGE', 'No playbook is given.');
-  const workloads = await Promise.all(
-    flags.workloads.map(async (path) => ({ path, text: await readText(host, path) })),
-  );
   const read = await sharedConfiguration(call, first, others);
   // An untrusted playbook gets neither environment variables nor credentials.
   const granted = flags.untrusted ? { ...read, env: {}, credentials: {} } : read;
+  const openIn = async (config: Configuration, stack: string | null): Promise<LoadedPlaybook> => {
+    const source = { files, sets: flags.sets, workloads: await readWorkloads(call, config) };
+    const loaded = await openSource(call, { config, source, options: { ...optionsOf(flags, config), stack } });
+    const workloads = loaded.source.workloads.slice(source.workloads.length - flags.workloads.length);
+    const typed = { ...loaded.source, workloads, ...(call.hasStackPlaybooks && { files: [] }) };
+    return { ...loaded, typedSource: typed };
+  };
   const config = { ...granted, env: variablesFor(granted.env) };
-  const source = { files, sets: flags.sets, workloads };
-  return openSource(call, { config, source, options: optionsOf(flags, config) });
+  const usual = await openIn(config, flags.stack ?? config.stack);
+  const own = flags.stack === null ? ownStackOf(usual) : null;
+  const loaded = own === null ? usual : await openIn(selectStack(config, own), own);
+  refuseOtherStacks(call, loaded);
+  return loaded;
+}
+
+/** The stack's workload files, then those of `--workload`. */
+export async function readWorkloads({ host, flags }: Call, config: Configuration): Promise<PlanSource['workloads']> {
+  const paths = [...(await stackWorkloads(host.cwd, config)), ...flags.workloads];
+  return Promise.all(paths.map(async (path) => ({ path, text: await readText(host, path) })));
 }
 
 /** A plan has one event log and one plan store, so its playbooks must have the same infra.yaml. */
@@ -57,8 +77,9 @@ async function sharedConfiguration(call: Call, first: string, others: readonly s
 export async function openStoredPlan(call: Call, digest: string): Promise<LoadedPlaybook> {
   const { flags } = call;
   refusePlaybookFlags(flags);
-  const config = await readConfiguration(call);
-  const stored = await planToApply(call, config, digest);
+  const unselected = await readConfiguration(call);
+  const stored = await planToApply(call, unselected, digest);
+  const config = selectStack(unselected, stored.options.stack);
   const { verb, source } = stored;
   const planned = { ...asPlanned(call, { options: stored.options, config }), loaded: { source, config } };
   const confirmation = `${applyCommandFor(verb, planned, false)} --confirm ${digest}`;

@@ -18,13 +18,7 @@ import { type LoadedPlaybook, workspaceOf } from '../workspace/workspace.ts';
  * Checks `--stack` against infra.yaml. A call without playbooks gets those of its stack, if infra.yaml has `stacks`.
  * Throws DiagnosticError.
  */
-export async function inStack<Given extends Call>(given: Given): Promise<Given> {
-  const call = await withPlaybooks(given);
-  const own = await stackWorkloads(call.host.cwd, await readConfiguration(call, call.operands[0]));
-  return { ...call, flags: { ...call.flags, workloads: [...own, ...call.flags.workloads] } };
-}
-
-async function withPlaybooks<Given extends Call>(call: Given): Promise<Given> {
+export async function inStack<Given extends Call>(call: Given): Promise<Given> {
   const { flags, operands, host, command } = call;
   if (operands.length > 0 && flags.stack === null) return call;
   const config = await readConfiguration(call, operands[0]);

@@ -11,16 +11,16 @@ import { applyCommandFor, completeCommands, completeHints, completeReport } from
 import { openPlaybook } from '../playbooks/open.ts';
 import { inStack } from '../playbooks/stacks.ts';
 import { keepPlan, keepSharedPlan, reviewedPlan } from '../playbooks/stored-plan.ts';
+import { readConfiguration } from '../workspace/configuration.ts';
 import type { LoadedPlaybook } from '../workspace/workspace.ts';
 import type { Call } from './call.ts';
 import { type Appendix, NO_APPENDIX, type PlaybookRun, printPlan, runPlaybook } from './playbook-run.ts';
 
 /** Runs `adopt` or `destroy`: prints the plan, or applies it if `--confirm` is given. */
 export async function planOrApply(given: Call, appendixOf?: (run: PlaybookRun) => Appendix): Promise<ExitCode> {
-  const call = await inStack(given);
-  const { offline, confirm } = call.flags;
-  if (offline) throw failure('USAGE', `--offline: infra ${call.command} has to read the live resources.`);
-  const loaded = await openPlaybook(call);
+  const { offline, confirm } = given.flags;
+  if (offline) throw failure('USAGE', `--offline: infra ${given.command} has to read the live resources.`);
+  const { call, loaded } = await open(given);
   return runPlaybook(call, call.flags.write ? await coveringFiles(call, loaded) : loaded, async (run) => {
     if (confirm === null) return printPlan(run, appendixOf?.(run));
     return applyPlan(run, { confirm, reviewed: await reviewedPlan(run, confirm) }, appendixOf?.(run));
@@ -32,6 +32,17 @@ async function coveringFiles({ host }: Call, loaded: LoadedPlaybook): Promise<Lo
   const { editableFiles } = await import('../../playbook/edit/accept.ts');
   const hashes = editableFiles(loaded.fullSource, host.cwd).map(({ path, text }) => [path, sha256Hex(text)]);
   return { ...loaded, options: { ...loaded.options, editedFiles: Object.fromEntries(hashes) } };
+}
+
+/** An ephemeral stack is destroyed from the log, unless playbooks are given: its branch may be gone. */
+async function open(given: Call) {
+  const config = given.command === 'destroy' && given.operands.length === 0 ? await readConfiguration(given) : null;
+  if (config?.selected?.isEphemeral) {
+    const call = { ...given, flags: { ...given.flags, stack: config.selected.name } };
+    return { call, loaded: await (await import('../playbooks/stack-from-log.ts')).openStackFromLog(call, config) };
+  }
+  const call = await inStack(given);
+  return { call, loaded: await openPlaybook(call) };
 }
 
 interface Confirmed {

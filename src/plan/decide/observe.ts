@@ -21,6 +21,7 @@ import { guardLog } from '../deletion/deletion-guards.ts';
 import { addDeletionRisks, clearObstacles } from '../deletion/obstacles.ts';
 import { blockIfOccupied } from '../deletion/occupants.ts';
 import { isPruning } from '../deletion/undeclared.ts';
+import { markDisposable, protectOtherStacks } from '../ephemeral.ts';
 import { factsWithoutWrite, recordKind } from '../facts/step-facts.ts';
 import type { VerbOptions } from '../ports.ts';
 import { checkGuardOffline, isConverging } from '../prepare/prepare.ts';
@@ -32,6 +33,7 @@ import { secretNotes } from './secret-notes.ts';
 
 /** Plans one step, once the steps that it depends on are planned. A problem blocks the step and is not thrown. */
 export async function planStep(context: PlanContext, run: StepRun): Promise<void> {
+  markDisposable(run);
   const { item } = run;
   const dependencies = await plannedSteps(context, item.dependsOn);
   run.dependencies = [...dependencies.values()];
@@ -98,6 +100,7 @@ async function observe(context: PlanContext, run: StepRun, { opened, dependencie
   clearObstacles(run, [...dependencies.values(), ...(await plannedSteps(context, item.after)).values()]);
   addDeletionRisks(context, run);
   decideStep(context, run, { seen: run.observation, finding, operationState });
+  protectOtherStacks(run);
   await guardLog(run, context.ports.log);
   await blockIfOccupied(context, run);
 }

@@ -48,12 +48,20 @@ export function stepFact(run: DecidedStep, outcome: FactOutcome, overrides: Fact
     ...(origin === null ? {} : { origin }),
     ...(step.protect === null || run.kind === 'delete' ? {} : { protect: step.protect }),
     ...(run.kind !== 'delete' && isShared(run) ? { shared: true } : {}),
+    ...(run.kind !== 'delete' && isMadeWhileEphemeral(run) ? { ephemeral: true } : {}),
     step: localAddress(step),
     ...(step.auth?.credential == null ? {} : { credential: step.auth.credential }),
     ...(playbook === '' ? {} : { playbook }),
     ...(spec.generic === undefined || run.kind === 'delete' ? {} : { memory: run.live?.change.memory ?? {} }),
     ...(dependsOn.length === 0 ? {} : { depends_on: dependsOn }),
   };
+}
+
+/** A restored resource is older than the stack's run, and so is one that it finds under a name that it once used. */
+function isMadeWhileEphemeral(run: DecidedStep): boolean {
+  if (CHANGE_TRAITS[run.change].write === 'create') return run.ownership.model.ephemeralStack === run.stack;
+  const own = entriesOfStep(run).filter((entry) => namesakeOf(entry, run.observation) === null);
+  return own.flatMap(claimsOn).some(({ stack, isEphemeral }) => stack === run.stack && isEphemeral === true);
 }
 
 /** Whether another stack still has, or had, a part in this very resource once the step's take-over is done. */
@@ -136,7 +144,8 @@ function ownFactsOfWrite(run: DecidedStep, result: WriteResult): readonly Provid
   // A grant whose member was not known at the plan may turn out to be one that the stack has made before.
   const earlier = run.item.spec.isGrant ? ownEntry(run) : null;
   const origin = (earlier && originOf(earlier)) ?? 'found';
-  return withRename(run, { ...fact, outcome: 'noop', origin });
+  const { ephemeral: _ephemeral, ...unmade } = fact;
+  return withRename(run, { ...(earlier?.isEphemeral ? fact : unmade), outcome: 'noop', origin });
 }
 
 /** The write did not succeed, so the resource may still use its former dependencies. */

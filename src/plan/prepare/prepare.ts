@@ -73,7 +73,7 @@ export function prepare(
     ...cycles(ordering, nodes),
   ];
   // A plan may also target a step that has left the playbook. The planner checks that against the log.
-  if (hasErrors(mistakes) || !isConverging(request))
+  if (hasErrors(mistakes) || !(isConverging(request) || playbook.isFromLog))
     mistakes.push(...unknownTargets(nodes, [...options.targets, ...options.excludes]));
   if (ordering.kind === 'cycles' || hasErrors(mistakes))
     throw new DiagnosticError(byPlace([...mistakes, ...duplicates]));
@@ -152,9 +152,11 @@ export function checkGuardOffline({ step, catalogue, declaration }: PreparedStep
   return catalogue.checkGuard(step.guard, declaration, desired).map((problem) => inputDiagnostic(step, problem));
 }
 
-function targetOf(items: Prepared['steps'], { defaults = [] }: Playbook, options: VerbOptions): string {
+function targetOf(items: Prepared['steps'], { defaults = [], isFromLog }: Playbook, options: VerbOptions): string {
   if (options.emulator) return 'emulator';
-  const steps = items.size === 0 ? defaults.slice(0, 1) : [...items.values()].map(({ step }) => step);
+  // The `defaults` of a destroy from the log are real steps, for the providers that the checkout uses.
+  const real = isFromLog ? defaults.filter(({ action }) => action !== '') : [...items.values()].map(({ step }) => step);
+  const steps = real.length === 0 ? defaults.slice(0, 1) : real;
   return [...new Set(steps.flatMap(targetsOfStep))].sort().join(' ') || 'cloud';
 }
 

@@ -109,7 +109,7 @@ function merged(under: MapNode | null, over: MapNode | null): MapNode | null {
   return result;
 }
 
-function scopeOf({ entry, iteration, module }: Call, inherited: MapNode): PlaybookContext['scope'] {
+function scopeOf({ entry, iteration, module, tool }: Call, inherited: MapNode): PlaybookContext['scope'] {
   const { scope: outer, findings } = entry.context;
   const address = entry.addressOf(iteration.keys);
   const written = onlyKeys(inherited, ['dry_run', 'reconcile', 'protect']) as MapNode;
@@ -124,6 +124,7 @@ function scopeOf({ entry, iteration, module }: Call, inherited: MapNode): Playbo
       address: entry.prefix + printAddress(address),
       folder: module.folder ?? outer?.module.folder ?? null,
       logicalId: ownId ?? (outerId && `${outerId}/${printAddress(address.slice(-1))}`),
+      ...(tool.use.startsWith('infra/') && { isShipped: true }),
     },
     safeguards: outer ? tighten(outer.safeguards, safeguards, written, findings) : safeguards,
     isPositional: ownId === null && (iteration.isPositional || outer?.isPositional === true),

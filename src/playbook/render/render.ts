@@ -186,7 +186,7 @@ export class Renderer implements Scope {
       for (const found of error.diagnostics) this.findings.push(found);
       return;
     }
-    this.readsSkipped ||= error instanceof SkippedResult;
+    this.readsSkipped ||= error instanceof SkippedResult && !error.isDisabled;
     const wrongType = error.code === 'TEMPLATE_INVALID' ? [...this.#reads].at(-1) : undefined;
     const place = error.place ?? wrongType ?? node;
     const reader = place.origin === node.origin ? '' : ` The template at ${positionText(node)} reads it.`;

@@ -36,9 +36,12 @@ export class PassedError extends TemplateError {
 export class SkippedResult extends TemplateError {
   /** False for a step that infra never runs: a default would hide that. */
   readonly isOptional: boolean;
+  /** An output that reads a skipped step is left out. One that reads a disabled step needs a default. */
+  readonly isDisabled: boolean;
 
   constructor(step: string, { kind, detail }: Skip) {
     super('UNKNOWN_STEP', `The step "${step}" has no result here: ${detail}.`);
-    this.isOptional = kind === 'unreachable' || kind === 'disabled';
+    this.isDisabled = kind === 'disabled';
+    this.isOptional = kind === 'unreachable' || this.isDisabled;
   }
 }

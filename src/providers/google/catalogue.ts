@@ -32,7 +32,7 @@ import {
 } from './actions.ts';
 import type { LinkedStep, ResourceDefinition } from './definition/define-resource.ts';
 import { displayPath } from './definition/inputs.ts';
-import { dataStateOf } from './generic/deletion/data-state.ts';
+import { dataStateOf, withGuardOff } from './generic/deletion/data-state.ts';
 import { checkGuardOffline, placesOf } from './guard.ts';
 import { fieldGrants } from './iam/field-grants.ts';
 import { link } from './link/link.ts';
@@ -90,6 +90,7 @@ export const googleCatalogue: ProviderCatalogue = {
   namedWithin,
   traitsOf: (resourceType) => ({ ...USUAL_TRAITS, ...definitionOf(resourceType, '')?.traits }),
   dataStateOf: (resourceType, fields) => dataStateOf(RULE_BOOK.ofKind(resourceType), fields),
+  withGuardOff: (resourceType, desired) => withGuardOff(RULE_BOOK.ofKind(resourceType), desired),
   titleOf,
   validateResolved: (declaration, desired) =>
     reparsed(declaration, desired)?.problems.filter(({ isDoubt }) => !isDoubt) ?? lateProblems(declaration, desired),

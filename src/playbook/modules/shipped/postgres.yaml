@@ -28,7 +28,10 @@ inputs:
     default: 1
     description: Raise it to generate a new password. The old one stops working at once.
   flags: { type: object, default: {}, description: "Database flags: `{ max_connections: 200 }`." }
-  deletion_protection: { type: boolean, default: true, description: Google refuses to delete the instance. }
+  deletion_protection:
+    type: boolean
+    default: true
+    description: Google refuses to delete the instance. It is off for one that an ephemeral stack makes.
   alert_channels:
     type: array
     items: { type: string }
@@ -39,7 +42,7 @@ workload:
   instance: "{{ workload.parent }}/instances/{{ workload.name }}"
   secret_name: "{{ workload.parent }}/secrets/{{ workload.name }}-db-password"
   switches: { "true": "on", "false": "off" } # Cloud SQL takes no other spelling.
-# An optional step loops once or never. With `when`, it would still declare its resource, and --prune would keep that.
+# The optional step loops once or never, as it was released: `enabled` would change its address.
 workflow:
   - step: instance
     action: google.sqladmin.instances.ensure

@@ -71,7 +71,7 @@ workflow:
     input: { name: "{{ workload.name }}", zone_id: "{{ workload.zone }}" }
   - step: disk
     action: yandex.compute.disk.ensure
-    protect: "{{ workload.protect_disk }}"
+    protect: "{{ omit if infra.ephemeral and workload.protect_disk else workload.protect_disk }}"
     input:
       name: "{{ workload.name }}"
       zone_id: "{{ workload.zone }}"

@@ -46,8 +46,9 @@ export async function replacementBlockers(
   const rules = next.rules.replacement;
   if (rules.reservesName ?? (canRestore(next) && next.name !== '')) return [reservedName(kind.noun, 'afterwards')];
   const replacing = { next, rules, name: seen.id ?? next.name, live: objectOf(seen.resource), reads };
+  const isEmptiedFirst = declaration.isDisposable === true && next.rules.deletion.refused?.isMereContainer === true;
   const read = await Promise.all([
-    ...contentCollections(replacing).map((collection) => contentsIn(collection, replacing)),
+    ...(isEmptiedFirst ? [] : contentCollections(replacing)).map((collection) => contentsIn(collection, replacing)),
     lostGrants(replacing, grants),
   ]);
   return [...whyNotCreatable(replacing), ...kindsOwnRefusal(replacing), ...liveUsers(replacing), ...read.flat()];

@@ -1,5 +1,11 @@
 import type { DataState } from '../../../../core/steps/resource.ts';
-import { type Json, type JsonObject, objectOf } from '../../../../core/values/value.ts';
+import {
+  displayObject,
+  type Json,
+  type JsonObject,
+  objectOf,
+  type ValueObject,
+} from '../../../../core/values/value.ts';
 import { relativeName } from '../../tables/names.ts';
 import type { Rules } from '../model/refine.ts';
 
@@ -15,4 +21,13 @@ export function dataStateOf({ deletion: { guard, takesAlong } }: Rules, fields: 
     holdsData: links.length > 0,
     takesAlong: links.map(relativeName).filter((name) => name !== ''),
   };
+}
+
+export function withGuardOff(rules: Rules, desired: ValueObject): ValueObject | null {
+  const guard = dataStateOf(rules, displayObject(desired)).deletionGuard;
+  const turnedOff = (fields: ValueObject, [key = '', ...rest]: readonly string[]): ValueObject => ({
+    ...fields,
+    [key]: rest.length === 0 ? false : turnedOff(fields[key] as ValueObject, rest),
+  });
+  return guard === null ? null : turnedOff(desired, guard.split('.'));
 }

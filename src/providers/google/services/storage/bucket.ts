@@ -4,6 +4,7 @@ import { deletesData, keepsFor, opensWith, protects, restricts } from '../../../
 import { ignoreCase, refine } from '../../generic/model/refine.ts';
 import { occupantNamed } from '../../generic/model/refused-delete.ts';
 import type { Live } from '../../generic/model/requests.ts';
+import { withEmptying } from './bucket-emptying.ts';
 
 export const PUBLIC_ACL = opensWith('publicRead', 'publicReadWrite', 'authenticatedRead');
 
@@ -64,6 +65,7 @@ export const refinement = refine('storage.buckets', {
     },
   },
   lock: { per: 'b' },
+  extend: withEmptying,
   replacement: { contents: ['o', 'managedFolders', 'notificationConfigs'] },
   import: {
     reported: [

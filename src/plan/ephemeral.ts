@@ -1,0 +1,61 @@
+// An ephemeral stack disposes of what it made, and leaves other stacks' resources alone.
+import { diagnostic, shortList } from '../core/diagnostics.ts';
+import { hasPendingWrite } from '../core/documents/plan.ts';
+import { claimsOn } from '../core/log/fold.ts';
+import { stackWords } from '../ownership/claims.ts';
+import { namesakeOf, type Ownership } from '../ownership/identity.ts';
+import { contentsOf } from './deletion/deletion-guards.ts';
+import { otherClaims } from './facts/step-facts.ts';
+import type { PreparedStep } from './prepare/link.ts';
+import type { StepRun } from './step-run.ts';
+
+function isInEphemeralStack({ ownership, stack }: StepRun): boolean {
+  return ownership.model.ephemeralStack === stack;
+}
+
+function hasDisposableResource({ ownership, urn }: StepRun): boolean {
+  return urn !== null && ownership.isDisposable(urn);
+}
+
+/** A shipped module leaves the cloud's deletion protection off for a disposable resource, unless `protect` is true. */
+export function followsEphemeralStack({ step, spec }: PreparedStep): boolean {
+  return spec.kind === 'ensure' && step.module?.isShipped === true && step.protect !== true;
+}
+
+/**
+ * The step with the cloud's deletion protection off, for an ephemeral stack. It stands only if the read then shows
+ * `isDisposableOrNew`.
+ */
+export function withoutCloudGuard(item: PreparedStep, { model }: Ownership): PreparedStep | null {
+  if (model.ephemeralStack !== item.stack || !followsEphemeralStack(item)) return null;
+  const desired = item.catalogue.withGuardOff?.(item.spec.resourceType, item.declaration.desired) ?? null;
+  return desired && { ...item, declaration: { ...item.declaration, desired } };
+}
+
+export function isDisposableOrNew(run: StepRun): boolean {
+  return run.live === null || (hasDisposableResource(run) && namesakeOf(run.owned, run.live) === null);
+}
+
+/** Lets the provider remove the contents that would keep a disposable resource from being deleted. */
+export function markDisposable(run: StepRun): void {
+  if (run.kind !== 'delete' || !isInEphemeralStack(run) || !hasDisposableResource(run)) return;
+  run.item = { ...run.item, declaration: { ...run.item.declaration, isDisposable: true } };
+}
+
+/** Other stacks get a warning when they overwrite each other. An ephemeral one is refused, also under `--take-over`. */
+export function protectOtherStacks(run: StepRun): void {
+  if (run.kind === 'read' || !isInEphemeralStack(run)) return;
+  const hint = 'Give it a name of its own, such as "{{ infra.stack }}-web", or read it with a describe step.';
+  const claims = otherClaims(run);
+  if (claims.length > 0 && (hasPendingWrite(run) || run.change === 'adopt' || run.takenClaims.length > 0)) {
+    const detail = `It is claimed by ${stackWords(claims)}, and an ephemeral stack never changes or takes another stack's resource.`;
+    run.block(diagnostic('NOT_OURS', detail, { hint }));
+  } else if (run.change === 'delete' && run.held === null) {
+    const theirs = contentsOf(run)
+      .flatMap(claimsOn)
+      .filter(({ stack }) => stack !== run.stack);
+    if (theirs.length === 0) return;
+    const detail = `It contains ${shortList(theirs.map(({ urn }) => urn))} of ${stackWords(theirs)}, and an ephemeral stack never deletes another stack's resource.`;
+    run.block(diagnostic('NOT_OURS', detail, { hint: 'Remove those resources in their own stack first.' }));
+  }
+}

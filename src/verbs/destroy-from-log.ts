@@ -1,0 +1,100 @@
+// `infra destroy --stack` of an ephemeral stack: a prune of all that the log gives to it.
+import { advice, infra } from '../core/advice.ts';
+import { type Diagnostic, diagnostic, failure } from '../core/diagnostics.ts';
+import { foldFacts, isMade, type Owned } from '../core/log/fold.ts';
+import type { OpenIntent } from '../eventlog/event-log.ts';
+import { underEachUrn } from '../ownership/claims.ts';
+import type { Ownership } from '../ownership/identity.ts';
+import { readOwned } from '../ownership/live-guards.ts';
+import { readSessions } from '../ownership/readers.ts';
+import type { Planning } from '../plan/context.ts';
+import { findByNonce, fulfilledFact, settleIntent } from '../plan/decide/open-intents.ts';
+import { pruneSteps } from '../plan/deletion/prune.ts';
+import { findUndeclared } from '../plan/deletion/undeclared.ts';
+import { linkRemovals, type PreparedStep } from '../plan/prepare/link.ts';
+import { type Settlement, StepRun } from '../plan/step-run.ts';
+
+export async function intendDestroyFromLog(base: Planning, stack: string): Promise<Planning> {
+  const { ports, prepared } = base;
+  const settledBefore = await settleInterruptedWrites(base, stack);
+  const ownership = base.ownership.withFacts([...settledBefore.values()].flatMap(({ facts }) => facts));
+  // The playbook has no steps and no name, so each fact is taken as one of its own.
+  const names = new Set([...ownership.model.owned.values()].map(({ playbook }) => playbook ?? ''));
+  const playbooks = [...names].map((name) => ({ ...prepared.playbook, name }));
+  const query = { playbooks, resolved: new Map(), options: prepared.options };
+  const all = await findUndeclared({ catalogues: ports.catalogues }, ownership, query);
+  const planning = { ...base, ownership, settledBefore };
+  const { steps, diagnostics } = await pruneSteps(planning, all, []);
+  const items = new Map(steps.map((item) => [item.step.address, releasedIfFound(item, ownership, planning)]));
+  const notes = [...diagnostics.map(asError), ...(await ownedElsewhere(base, stack))];
+  return {
+    ...planning,
+    prepared: {
+      ...prepared,
+      stacks: [stack],
+      steps: items,
+      declared: items,
+      order: [...items.keys()],
+      diagnostics: [...prepared.diagnostics, ...notes],
+    },
+  };
+}
+
+/** A resource without a step would stay behind a destroy that reports success. */
+function asError(found: Diagnostic): Diagnostic {
+  return { ...found, severity: 'error' };
+}
+
+/** A resource that the stack only found stays as it is. The stack gives it up, so that nothing of it is left in the log. */
+function releasedIfFound(item: PreparedStep, ownership: Ownership, { prepared }: Planning): PreparedStep {
+  const owned = ownership.entryOf(item.step.address);
+  const { includeFound, reconcile } = prepared.options;
+  if (owned === null || isMade(owned) || includeFound || reconcile === 'report') return item;
+  if (item.verdict?.kind !== 'kept' || item.step.protect === true || ownership.model.protection.get(owned.urn))
+    return item;
+  const text = 'one that the stack found, and did not make';
+  return { ...item, held: null, verdict: { kind: 'shared', claims: underEachUrn(ownership, owned), text } };
+}
+
+/** A cancelled job may have made a resource without recording it. Returns settlements by URN. */
+async function settleInterruptedWrites(planning: Planning, stack: string): Promise<ReadonlyMap<string, Settlement>> {
+  const open = [...planning.openIntents.values()].filter(
+    ({ intent }) => intent.provider_fact.stack === stack && intent.operation !== 'delete',
+  );
+  const settlements = await Promise.all(open.map((one) => settle(planning, one)));
+  return new Map(settlements.map((settlement) => [settlement.open.intent.urn, settlement]));
+}
+
+async function settle(planning: Planning, open: OpenIntent): Promise<Settlement> {
+  const intended = [...foldFacts([fulfilledFact(open, null)]).owned.values()];
+  const lenderOf = ({ provider }: Owned) =>
+    planning.prepared.playbook.defaults?.find((one) => one.provider === provider);
+  const [removal] = linkRemovals(planning.prepared, intended, (owned) => lenderOf(owned) ?? {}).removals;
+  const declaration = removal && planning.ownership.declarationOf(removal.owned);
+  if (removal === undefined || declaration == null) throw unsettled(open);
+  const opened = await planning.open(removal.item);
+  if (opened.kind === 'unusable') throw unsettled(open);
+  const run = new StepRun({ ...removal.item, spec: declaration.action, declaration }, planning.ownership);
+  const finding = await findByNonce(open, opened.provider, run.target);
+  const seen = await readOwned(planning.ownership, { owned: removal.owned, open: async () => opened }, readSessions());
+  const settlement = seen && settleIntent(run, open, { seen, finding });
+  if (settlement === null || settlement.verdict === 'pending' || settlement.verdict === 'unresolved')
+    throw unsettled(open);
+  return settlement;
+}
+
+function unsettled({ intent }: OpenIntent) {
+  const detail = `An earlier run was interrupted while trying to ${intent.operation} ${intent.urn}, and no read tells yet what became of it. Nothing was sent.`;
+  return failure('BLOCKED', detail, advice`Run ${infra('recover')}, then destroy again.`);
+}
+
+/** Without a playbook's endpoint, the run may look at another cloud than the stack's. */
+async function ownedElsewhere({ ports, prepared }: Planning, stack: string): Promise<readonly Diagnostic[]> {
+  const found: Diagnostic[] = [];
+  for (const target of (await ports.log.read(prepared.target)).targets.filter((one) => one !== prepared.target)) {
+    const { owned } = (await ports.log.read(target)).model;
+    if ([...owned.values()].some((one) => one.stack === stack))
+      found.push(diagnostic('OTHER_TARGET', `Stack ${stack} also owns resources at ${target}, which stay.`));
+  }
+  return found;
+}
