@@ -562,6 +562,7 @@ export interface Fact {
   credential?: string;
   forgotten?: boolean;
   shared?: boolean;
+  ephemeral?: boolean;
   renamed_to?: string;
   renamed_from?: string;
   depends_on?: Array<string>;
