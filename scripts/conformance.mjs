@@ -1,4 +1,4 @@
-// Replays recorded traffic of Google's APIs, and checks yc's command lines; see CONTRIBUTING.md.
+// Replays recorded traffic of Google's APIs, checks yc's command lines, and loads Google's policies; see CONTRIBUTING.md.
 import { existsSync, readdirSync, statSync } from 'node:fs';
 import { basename, join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -16,7 +16,10 @@ if (recordings.length === 0) refuse(`${given} has no recordings (*.json, *.log).
 const ycReference = join(root, 'reference/examples/yc-commands.json');
 const checksYc = prefixes.length === 0 ? existsSync(ycReference) : prefixes.includes('yc');
 if (checksYc && !existsSync(ycReference)) refuse(`There is no ${ycReference}.`);
-const google = prefixes.filter((prefix) => prefix !== 'yc');
+const policies = join(root, 'policies');
+const checksPolicies = prefixes.length === 0 ? isFolder(policies) : prefixes.includes('policies');
+if (checksPolicies && !isFolder(policies)) refuse(`There is no ${policies}.`);
+const google = prefixes.filter((prefix) => prefix !== 'yc' && prefix !== 'policies');
 const chosen = prefixes.length === 0 ? recordings : [...new Set(google.flatMap(startingWith))];
 
 await startVitest('test', [], {
@@ -26,8 +29,9 @@ await startVitest('test', [], {
   include: [
     ...(chosen.length > 0 ? ['test/conformance/recordings.replay.ts'] : []),
     ...(checksYc ? ['test/conformance/yc-commands.replay.ts'] : []),
+    ...(checksPolicies ? ['test/conformance/policies.replay.ts'] : []),
   ],
-  provide: { recordings: chosen, ycReference },
+  provide: { recordings: chosen, ycReference, policies },
   testTimeout: 60_000,
   reporters: values.report === undefined ? ['dot'] : ['dot', ['json', { outputFile: values.report }]],
 });
@@ -59,7 +63,7 @@ function isFolder(path) {
 
 function refuse(reason) {
   console.error(
-    `${reason}\nUsage: npm run conformance -- <folder> [yc | <start of a kind's name>...] [--report <file>]`,
+    `${reason}\nUsage: npm run conformance -- <folder> [yc | policies | <start of a kind's name>...] [--report <file>]`,
   );
   process.exit(2);
 }

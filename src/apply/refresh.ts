@@ -6,6 +6,7 @@ import { compareWithLive } from '../plan/decide/decide.ts';
 import { fulfilledFact, isCertain, settleIntent } from '../plan/decide/open-intents.ts';
 import { clearObstacles } from '../plan/deletion/obstacles.ts';
 import { factsWithoutWrite, ownFact } from '../plan/facts/step-facts.ts';
+import { forbiddenWrite } from '../plan/policies.ts';
 import { checkGuardOffline } from '../plan/prepare/prepare.ts';
 import { type StepEnd, StepRun } from '../plan/step-run.ts';
 import type { ReadSession, Target } from '../providers/lifecycle-provider.ts';
@@ -51,8 +52,10 @@ export async function refresh(execution: Execution, run: StepRun): Promise<StepE
     run.desired = now.desired;
     run.observation = now.observation;
   }
-  if (run.urn !== null && isKnown(run.desired)) return null;
-  return ended('blocked', diagnostic('BLOCKED', 'a value that it needs is still not known.'));
+  if (run.urn === null || !isKnown(run.desired))
+    return ended('blocked', diagnostic('BLOCKED', 'a value that it needs is still not known.'));
+  const forbidden = forbiddenWrite(execution.ports.policies, run);
+  return forbidden.length > 0 ? ended('refused', ...forbidden) : null;
 }
 
 /** Runs a read step that had to wait for a write. Throws DiagnosticError. */

@@ -3,6 +3,7 @@ import { causeOf, type Diagnostic, diagnostic } from '../core/diagnostics.ts';
 import { closureOf } from '../core/graph.ts';
 import type { ProviderFact } from '../core/log/facts.ts';
 import { Retention } from '../ownership/retention.ts';
+import { forbiddenRollback } from '../plan/policies.ts';
 import type { LoggedIntent, StepRun } from '../plan/step-run.ts';
 import type { LifecycleProvider, Target, WriteResult } from '../providers/lifecycle-provider.ts';
 import { type Execution, finish } from './execution.ts';
@@ -35,7 +36,8 @@ async function undoSteps(execution: Execution, created: readonly StepRun[]): Pro
     const { address, item, end, intent, provider, target } = run;
     if (end?.fact == null || intent === null || provider === null) return [];
     const isProtected = item.step.protect ?? run.ownership.isProtected({ ...item.spec, urn: end.fact.urn });
-    const access = async () => ({ provider, target, timeoutMs: item.step.timeoutMs });
+    const access = async () =>
+      forbiddenRollback(execution.ports.policies, run) ?? { provider, target, timeoutMs: item.step.timeoutMs };
     return [{ run, end, key: address, address, fact: end.fact, nonce: intent.nonce, isProtected, access }];
   });
   const unsettled = runs.filter((run) => run.kind === 'ensure' && run.endedAs('uncertain', 'pending'));

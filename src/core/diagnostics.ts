@@ -7,6 +7,7 @@ import { LOG } from './codes/log.ts';
 import { OUTCOMES } from './codes/outcomes.ts';
 import { PLANS } from './codes/plans.ts';
 import { PLAYBOOK } from './codes/playbook.ts';
+import { POLICIES } from './codes/policies.ts';
 import { PROVIDERS } from './codes/providers.ts';
 import { REFUSALS } from './codes/refusals.ts';
 import { groupBy } from './graph.ts';
@@ -47,6 +48,7 @@ export const CODES = {
   ...PLAYBOOK,
   ...CREDENTIALS,
   ...REFUSALS,
+  ...POLICIES,
   ...PROVIDERS,
   ...GOOGLE,
   ...OUTCOMES,

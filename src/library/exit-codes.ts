@@ -8,6 +8,7 @@ import {
   type Plan,
   type PlanStep,
 } from '../core/documents/plan.ts';
+import { isPolicyError } from '../core/policies/findings.ts';
 import type { ExecReport } from '../verbs/exec.ts';
 import type { ExecLine } from '../verbs/exec-lines.ts';
 
@@ -67,11 +68,11 @@ export function exitOfPlan(plan: Plan, detailed: boolean, signal: SignalName | n
 
 /**
  * Whether the diagnostic means that planning failed. Obstacles that a read found (a lien, a folder's contents, an open
- * request) do not. A refusal before any read (a `yc` in an unsafe folder) does.
+ * request) do not. A refusal before any read (a `yc` in an unsafe folder) does, and so does a policy's.
  */
 function isPlanningFailure(step: PlanStep, item: Diagnostic): boolean {
   const fault = faultOf(item);
-  if (fault === 'refused') return step.change === 'unknown';
+  if (fault === 'refused') return step.change === 'unknown' || isPolicyError(item);
   if (item.code === 'OUTCOME_UNKNOWN') return false;
   // A missing, ambiguous or foreign resource blocks the step. Only `apply` fails on it.
   if (item.code === 'NOT_FOUND' || item.code === 'CONFLICT') return step.change !== 'blocked';

@@ -103,6 +103,11 @@ const COMMON_FLAGS = {
   takeOver: single('--take-over <stack>', 'take over resources that this other stack owns'),
   includeFound: toggle('--include-found', 'also delete resources that existed before the stack declared them'),
   guardOrg: single('--guard-org <org>', 'refuse any other organisation, whatever the playbook says'),
+  policies: repeated('--policy <file|folder>', 'also hold to these policies, without exemptions (repeatable)'),
+  rulesFrom: single(
+    '--rules-from <file>',
+    "take policies, exempt and ephemeral from this infra.yaml, such as the main branch's",
+  ),
   maxAgeMs: single('--max-age <duration>', 'refuse a plan older than this', parseDuration),
 
   out: repeated(
@@ -220,6 +225,7 @@ export const INPUT_FLAGS: FlagList = ['sets', 'workloads', ...LOG_FLAGS];
 const ACCESS_FLAGS: FlagList = ['allowEndpoints', 'impersonate', 'yc'];
 const STEP_FLAGS: FlagList = ['stack', 'reconcile', 'targets', 'steps', 'excludes'];
 const RUN_FLAGS: FlagList = ['timeoutMs', 'offline', 'emulator', 'parallelism', 'failFast', 'lockTimeoutMs'];
+export const POLICY_FLAGS: FlagList = ['policies', 'rulesFrom'];
 /** Each lifts a safety check. A stored plan keeps them. */
 export const OVERRIDE_FLAGS = ['allowSelfLockout', 'allowUsedServices', 'takeOver', 'includeFound'] as const;
 
@@ -236,6 +242,7 @@ export const PLAYBOOK_FLAGS: FlagList = [
   ...ACCESS_FLAGS,
   'allowPaths',
   'guardOrg',
+  ...POLICY_FLAGS,
   ...OVERRIDE_FLAGS,
 ];
 

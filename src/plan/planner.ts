@@ -29,6 +29,7 @@ import { askAboutRenames, findUndeclared, isPruning } from './deletion/undeclare
 import { digestInputOf } from './digest/entries.ts';
 import { isDisposableOrNew, withoutCloudGuard } from './ephemeral.ts';
 import { withDroppedLabels } from './facts/step-facts.ts';
+import { judgeStep } from './policies.ts';
 import type { PlanResult } from './ports.ts';
 import { duplicateUrns, futureGrantUrn } from './prepare/checks.ts';
 import { orderOf, type PreparedStep } from './prepare/link.ts';
@@ -55,6 +56,7 @@ export async function runPlan(planning: Planning, verb: PlanVerb): Promise<PlanR
   const show = (run: StepRun): PlanStep => (replay ? { ...showStep(run), plan_digest: null } : showStep(run));
   const shown = new Map<StepRun, PlanStep>();
   const announce = (run: StepRun) => {
+    for (const found of judgeStep(ports.policies, run)) run.note(found);
     const step = show(run);
     shown.set(run, step);
     ports.emit({ type: 'step_planned', step });

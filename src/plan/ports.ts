@@ -1,6 +1,7 @@
 import type { Diagnostic } from '../core/diagnostics.ts';
 import type { Difference, EngineEvent } from '../core/documents/events.ts';
 import type { ApplyReport, DigestInput, Plan, PlanVerb } from '../core/documents/plan.ts';
+import type { Policies } from '../core/policies/findings.ts';
 import type { Catalogues } from '../core/steps/catalogue.ts';
 import type { Declaration, InputProblem } from '../core/steps/resource.ts';
 import type { GuardSpec, Playbook, Reconcile } from '../core/steps/step.ts';
@@ -24,6 +25,8 @@ export interface EnginePorts {
   emit(event: EngineEvent): void;
   /** Loads `playbooks:` of infra.yaml, without those of this run. Left out where infra.yaml names none. */
   otherPlaybooks?(): Promise<readonly Playbook[]>;
+  /** Left out: the run has none. */
+  readonly policies?: Policies | undefined;
   /** Checks the local files that a step would send. Left out: no step sends one. */
   checkFiles?(declaration: Declaration): Promise<readonly InputProblem[]>;
   /** Set if the providers and the log answer from a recording. The plan then has no digest. */

@@ -8,6 +8,7 @@ import { hasErrors } from '../core/diagnostics.ts';
 import { type AppliedStep, type ApplyReport, type PlanStep, summarizeOutcomes } from '../core/documents/plan.ts';
 import { UNSCOPED } from '../core/log/facts.ts';
 import { stackName } from '../core/log/fold.ts';
+import { policyErrorsOf } from '../core/policies/findings.ts';
 import { hideAt, namedValuesIn } from '../core/secrets/named-values.ts';
 import { hasOlderClaims } from '../ownership/claims.ts';
 import { startPlanning } from '../plan/context.ts';
@@ -77,6 +78,8 @@ async function applyLocked(ports: EnginePorts, request: ApplyRequest, prepared: 
   const stale = checkConfirmation(request, planned, begun);
   const brokenLeases = log.diagnostics.filter(({ code }) => code === 'LEASE_EXPIRED');
   if (stale !== null) return refusal([...stale.diagnostics, ...brokenLeases], stale.differences);
+  const forbidden = policyErrorsOf(runs);
+  if (forbidden.length > 0) return refusal([...forbidden, ...brokenLeases]);
   const created = newPlaces(runs);
   const outside = await guardPlan(planned, created);
   if (hasErrors(outside)) return refusal([...outside, ...brokenLeases]);

@@ -6,10 +6,12 @@ import { gapsOf, uncomparedPlaces } from '../core/documents/gaps.ts';
 import { countEach, FORMAT_VERSION, VERDICTS, type Verdict } from '../core/documents/plan.ts';
 import type { DriftEntry, DriftReport } from '../core/documents/reports.ts';
 import { type Owned, stackName } from '../core/log/fold.ts';
+import type { Violation } from '../core/policies/findings.ts';
 import { withoutMovedValues } from '../core/secrets/moved-values.ts';
 import { printAddress } from '../core/steps/address.ts';
 import type { ComparedObservation, ComparedResource, Declaration } from '../core/steps/resource.ts';
 import type { Playbook, Step } from '../core/steps/step.ts';
+import { matchesPattern } from '../core/text/pattern.ts';
 import { displayObject, type Json } from '../core/values/value.ts';
 import { resolveAliases } from '../ownership/aliases.ts';
 import { contestedWarning } from '../ownership/claims.ts';
@@ -32,9 +34,10 @@ import type { EnginePorts } from '../plan/ports.ts';
 import { readTime } from '../playbook/syntax/scalars.ts';
 import { uncomparedSecrets, withSecretsOf } from './drift-secrets.ts';
 import { undeclaredDrift } from './drift-undeclared.ts';
+import { violationsOf } from './drift-violations.ts';
 import { logGaps, type ReportRequest, refuseUnknown, stackNotice } from './owned.ts';
 
-export interface DriftRequest extends ReportRequest, Pick<EnginePorts, 'otherPlaybooks'> {
+export interface DriftRequest extends ReportRequest, Pick<EnginePorts, 'otherPlaybooks' | 'policies'> {
   /** Null: every stack. */
   readonly stack: string | null;
   /** Its resources are checked too, even where no stack owns them. */
@@ -96,6 +99,7 @@ export async function findDrift(request: DriftRequest): Promise<DriftReport> {
 
   const resolved = new Map<string, Resolved>(located.map(({ step, urn }) => [step ?? '', { urn, id: null }]));
   const remarks = new Map<string, readonly Diagnostic[]>();
+  const violations = new Map<Subject, readonly Violation[]>();
   const withoutBaseline = new Set<Subject>();
   const sources = new Map(ensured.map(({ item }) => [item.step.address, item.step.source]));
   const all = merge(ownership, owned, declared);
@@ -118,7 +122,10 @@ export async function findDrift(request: DriftRequest): Promise<DriftReport> {
       ...uncomparedSecrets(subject.urn, subject.desired, seen),
     ]);
     if (seen.kind === 'present' && subject.owned !== null) secrets += uncomparedPlaces(subject.desired, seen).length;
-    const compared = () => [{ ...compare(request, subject, seen, changes), source: sources.get(subject.step ?? '') }];
+    const compared = () => {
+      if (request.policies !== undefined) violations.set(subject, violationsOf(request.policies, subject, seen));
+      return [{ ...compare(request, subject, seen, changes), source: sources.get(subject.step ?? '') }];
+    };
     if (subject.owned !== null) return compared();
     if (subject.step !== null && !('why' in seen)) resolved.set(subject.step, { urn: subject.urn, id });
     // A resource that turns out to be owned under another URN is reported under that one.
@@ -136,6 +143,7 @@ export async function findDrift(request: DriftRequest): Promise<DriftReport> {
     stack,
     resources,
     undeclared: undeclared.entries.filter(isOfStack),
+    violations: request.policies && subjects.flatMap((subject) => violations.get(subject) ?? []),
     summary: { ...countEach([...VERDICTS, 'ignored'], verdicts), no_baseline: withoutBaseline.size },
     gaps: [...gapsOf({ unselected_resources: all.length - subjects.length, secrets }), ...logGaps(state)],
     diagnostics: [
@@ -304,17 +312,4 @@ export function ignoredOf(
     ignored: isCovered ? [...new Set(used.map(({ reason }) => reason))].join('; ') : null,
     ignored_fields: Object.fromEntries(used.map(({ field, reason }) => [field, reason])),
   };
-}
-
-function matchesPattern(pattern: string, urn: string): boolean {
-  const [first = '', ...middle] = pattern.split('*');
-  const last = middle.pop();
-  if (last === undefined) return pattern === urn;
-  let at = first.length;
-  for (const part of middle) {
-    const found = urn.indexOf(part, at);
-    if (found < 0) return false;
-    at = found + part.length;
-  }
-  return urn.startsWith(first) && urn.slice(at).endsWith(last);
 }

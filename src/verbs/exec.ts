@@ -24,6 +24,7 @@ import { dropWarningsForLiveValues } from '../plan/decide/live-value-warnings.ts
 import { planStep, requestsOf } from '../plan/decide/observe.ts';
 import { isCertain } from '../plan/decide/open-intents.ts';
 import { ownDigest } from '../plan/digest/entries.ts';
+import { judgeStep } from '../plan/policies.ts';
 import type { EnginePorts, PlanRequest } from '../plan/ports.ts';
 import type { PreparedStep } from '../plan/prepare/link.ts';
 import { checkFiles, type Prepared, prepare } from '../plan/prepare/prepare.ts';
@@ -95,6 +96,10 @@ async function execSteps(exec: Exec, onLine: OnLine): Promise<ExecReport> {
   const diagnostics = [
     ...dropWarningsForLiveValues(exec.prepared.diagnostics, exec.steps),
     ...runs.flatMap(diagnosticsOfLine),
+    // A step that writes is judged by the walker.
+    ...runs
+      .filter((run) => run.endedAs('held'))
+      .flatMap((run) => judgeStep(exec.ports.policies, run, true).map((one) => run.locate(one))),
     ...(await rollBackAndTell(exec)),
   ];
   const endedAs = (outcome: Outcome) => new Set(runs.filter((run) => run.endedAs(outcome)).map((run) => run.address));

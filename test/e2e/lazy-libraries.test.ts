@@ -59,3 +59,21 @@ test('an offline plan loads two chunks, and the full YAML reader only for a rare
   expect(await chunksFor(`"{{ 'acme_web' | replace('_', '-') }}"`)).not.toContain('re2js');
   expect(await chunksFor(`"{{ 'acme_web' | regex_replace('_', '-') }}"`)).toContain('re2js');
 });
+
+test('a run without policies loads no CEL', async () => {
+  const cwd = temporaryFolder();
+  const step = '  - { step: news, action: google.pubsub.topics.ensure, input: { project: acme-web, name: news } }\n';
+  writeFileSync(join(cwd, 'p.yaml'), `apiVersion: infra/v1\nmetadata: { name: p }\nworkflow:\n${step}`);
+  writeFileSync(join(cwd, 'infra.yaml'), 'policies: []\n');
+  writeFileSync(join(cwd, 'list.cjs'), LIST_FILES);
+  const loadsCel = async (...flags: readonly string[]) => {
+    const { code } = await infra(['plan', 'p.yaml', '--offline', ...flags], {
+      cwd,
+      env: { NODE_OPTIONS: '-r ./list.cjs' },
+    });
+    expect(code).toBe(0);
+    const files = readFileSync(join(cwd, 'loaded'), 'utf8').split('\n');
+    return files.some((file) => readFileSync(file, 'latin1').includes('@bufbuild/cel'));
+  };
+  expect([await loadsCel(), await loadsCel('--policy', 'infra/baseline')]).toEqual([false, true]);
+});

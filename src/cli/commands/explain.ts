@@ -11,11 +11,15 @@ import type { CommandSpec, Invocation } from '../command.ts';
 import { printAnswer } from '../output/answer.ts';
 
 export const command: CommandSpec = {
-  operands: [['<subject>', 'an error code, a shipped module, or a service, kind or field of Google or Yandex']],
+  operands: [
+    ['<subject>', 'an error code, a shipped module, a policy, or a service, kind or field of Google or Yandex'],
+  ],
   flags: ['apiVersion', ...ANSWER_FLAGS],
   examples: [
     'infra explain DIGEST_STALE',
     'infra explain infra/postgres',
+    'infra explain infra/baseline',
+    'infra explain policies/eu-only.yaml',
     'infra explain google.storage',
     'infra explain google.storage.buckets',
     'infra explain google.storage.buckets.lifecycle.rule',
@@ -28,15 +32,26 @@ async function explain(invocation: Invocation): Promise<ExitCode> {
   const { format, apiVersion } = invocation.flags;
   const [subject = ''] = invocation.operands;
   parseFormat(format);
-  printAnswer(invocation, 'explain', await answerOn(subject, apiVersion));
+  printAnswer(invocation, 'explain', await answerOn(invocation.host.cwd, subject, apiVersion));
   return EXIT.done;
 }
 
-function answerOn(subject: string, version: string | null) {
+async function answerOn(cwd: string, subject: string, version: string | null) {
   if (subject === 'infra' || subject === 'infra/') return listModules();
-  if (subject.startsWith('infra/')) return explainModule(subject);
+  if (/^infra\/(?!baseline$)[^/.]*$/.test(subject)) return explainModule(subject);
+  const policies = mayBePolicy(subject)
+    ? await (await import('../run/explain-policies.ts')).explainPolicies(cwd, subject)
+    : null;
+  if (policies !== null) return policies;
   const isKind = subject === 'google' || subject === 'yandex' || subject.includes('.');
   return isKind ? explainKind(subject, version) : explainCode(subject.toUpperCase());
+}
+
+/** A path, or a name that is no code and no kind. */
+function mayBePolicy(subject: string): boolean {
+  if (/\/|\.(ya?ml|json)$|^custom\./.test(subject)) return true;
+  const isCode = Object.hasOwn({ ...RETIRED_CODES, ...CODES }, subject.toUpperCase()) || /^[A-Z_]*$/.test(subject);
+  return !(isCode || subject.includes('.') || subject === 'google' || subject === 'yandex');
 }
 
 async function listModules() {

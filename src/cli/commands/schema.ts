@@ -10,6 +10,7 @@ import { RESULT_SCHEMAS } from '../schema/results.ts';
 const SUBJECTS = new Map<string, (services: readonly string[]) => string | Promise<string>>([
   ['playbook', playbookSchemaText],
   ['config', configSchemaText],
+  ['policy', async () => (await import('../schema/policy.ts')).policySchemaText()],
   ...Object.entries(RESULT_SCHEMAS).map(
     ([name, schema]) => [name, () => schemaText(`infra ${name}`, convert(schema))] as const,
   ),

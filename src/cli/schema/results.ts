@@ -220,6 +220,17 @@ const drifted = named('drifted', {
   unmanaged_fields: unmanagedFields,
   ...AUTHORED,
 });
+const violation = named('violation', {
+  urn: text,
+  stack: text,
+  address: maybeText,
+  code: z.enum(['POLICY_VIOLATED', 'POLICY_UNDECIDED']),
+  policy: text,
+  description: text,
+  severity: z.enum(['error', 'warning']),
+  why: maybeText,
+  exempted: maybeText,
+});
 const discovered = named('discovered', {
   provider_id: text,
   scope_id: text,
@@ -247,6 +258,7 @@ const STREAM: Record<StreamEvent['type'], Shape> = {
   drift_result: { resource: drifted },
   orphan_result: { orphan },
   grant_result: { grant },
+  violation: { violation },
   unmanaged_result: { resource: unmanaged },
   owned_result: { resource: owned },
   inventory_result: { resource: discovered },
@@ -304,6 +316,7 @@ const REPORTS: Record<string, Shape> = {
     not_checked: z.optional(notChecked),
     undeclared,
     grants: z.optional(z.array(grant)),
+    violations: z.optional(z.array(violation)),
   },
   orphans: {
     not_checked: z.optional(notChecked),

@@ -1,5 +1,6 @@
 import type { Diagnostic } from '../diagnostics.ts';
 import type { ProviderFact } from '../log/facts.ts';
+import type { Violation } from '../policies/findings.ts';
 import type { Words } from '../steps/resource.ts';
 import type { JsonObject } from '../values/value.ts';
 import type { ProviderResource } from './inventory.ts';
@@ -48,6 +49,7 @@ export type StreamEvent =
   | { readonly type: 'version'; readonly infra: string; readonly format_version: string }
   | { readonly type: 'drift_result'; readonly resource: DriftEntry }
   | { readonly type: 'orphan_result'; readonly orphan: OrphanEntry }
+  | { readonly type: 'violation'; readonly violation: Violation }
   | { readonly type: 'grant_result'; readonly grant: UncoveredGrant }
   | { readonly type: 'unmanaged_result'; readonly resource: UnmanagedEntry }
   | { readonly type: 'owned_result'; readonly resource: OwnedEntry }

@@ -224,7 +224,8 @@ export function isPending(step: Decided & Pick<PlanStep, 'record'>): boolean {
 }
 
 /** A delete needs no request if this plan deletes the container. */
-export function goesWithContainer({ change, reconcile, present, record }: Omit<PlanStep, 'dangers'>): boolean {
+export function goesWithContainer(step: Pick<PlanStep, 'change' | 'reconcile' | 'present' | 'record'>): boolean {
+  const { change, reconcile, present, record } = step;
   return change === 'none' && reconcile === null && present === 'unknown' && record === 'tombstone';
 }
 

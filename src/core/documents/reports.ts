@@ -3,6 +3,7 @@ import type { FieldDetails, FieldDiff, UnmanagedField } from '../changes/change.
 import type { DescribedDanger } from '../changes/dangers.ts';
 import type { Diagnostic, SourcePosition } from '../diagnostics.ts';
 import type { ExecutionId, ProviderFact } from '../log/facts.ts';
+import { forbids, type Violation } from '../policies/findings.ts';
 import type { WriteChange } from '../steps/resource.ts';
 import type { ExactJson, Json, JsonObject } from '../values/value.ts';
 import { type Gap, gapsOf } from './gaps.ts';
@@ -45,15 +46,21 @@ export interface DriftReport {
   readonly summary: DriftSummary;
   /** Those of the comparison. `driftGaps` has all. */
   readonly gaps?: readonly Gap[];
+  /** Only with policies. */
+  readonly violations?: readonly Violation[] | undefined;
   /** Only under `--grants`. */
   readonly grants?: readonly UncoveredGrant[] | undefined;
   readonly diagnostics: readonly Diagnostic[];
 }
 
-/** Whether any resource is neither in sync nor ignored, or has a grant that no stack owns. */
+/** Whether any resource is neither in sync nor ignored, breaks a policy, or has a grant that no stack owns. */
 export function hasDrift(report: DriftReport): boolean {
-  const { resources, grants = [] } = report;
-  return grants.length > 0 || resources.some((entry) => entry.drift !== 'in_sync' && entry.ignored === null);
+  const { resources, grants = [], violations = [] } = report;
+  return (
+    grants.length > 0 ||
+    violations.some(forbids) ||
+    resources.some((entry) => entry.drift !== 'in_sync' && entry.ignored === null)
+  );
 }
 
 export interface OrphanEntry extends Authored {

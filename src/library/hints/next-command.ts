@@ -139,7 +139,7 @@ export function applyCommandFor(planned: PlanVerb, { flags, loaded, host }: Appl
 /** Flags that a stored plan never keeps, because only the caller may set them. */
 function callerWords(flags: Flags): readonly string[] {
   const logs = flagWords(flags, 'emulator', 'config', 'eventlog', 'readEventlogs', 'skipInvalid');
-  return [...logs, ...flagWords(flags, 'guardOrg', 'allowEndpoints', 'impersonate', 'yc', 'allowPaths')];
+  return [...logs, ...flagWords(flags, 'guardOrg', 'policies', 'allowEndpoints', 'impersonate', 'yc', 'allowPaths')];
 }
 
 /** The playbooks and their workload. */

@@ -1,6 +1,7 @@
 import { advice, infra } from '../../core/advice.ts';
 import { type Diagnostic, diagnostic, failure } from '../../core/diagnostics.ts';
 import { hasChanges, isPending, type PlanStep } from '../../core/documents/plan.ts';
+import { policyErrorsOf } from '../../core/policies/findings.ts';
 import { planView } from '../../views/model/plan.ts';
 import { EXIT, type ExitCode, exitOfPlan, interruptedBy, strongest } from '../exit-codes.ts';
 import { PLAYBOOK_FLAGS, PRUNE_FLAGS } from '../flags.ts';
@@ -68,7 +69,7 @@ async function askAndApply(run: PlaybookRun): Promise<ExitCode> {
   run.output.preview((options) => planView(completeReport(run, plan), { ...options, applyCommand }));
   if (plan.digest === null) return run.output.failure(plan.steps.flatMap(whyUnread));
   const isRefused = plan.steps.some(({ preflight }) => preflight?.answer === 'no');
-  if (isRefused || !hasChanges(plan)) return exitOfPlan(plan, false);
+  if (isRefused || policyErrorsOf(plan.steps).length > 0 || !hasChanges(plan)) return exitOfPlan(plan, false);
   if (plan.steps.some(isPending) && !(await agreed(run, 'Apply exactly this?'))) return declined(run);
   return applyPlan(run, { confirm: plan.digest, reviewed });
 }

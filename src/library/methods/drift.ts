@@ -1,4 +1,5 @@
 import { type DriftReport, hasDrift } from '../../core/documents/reports.ts';
+import { stackName } from '../../core/log/fold.ts';
 import { overtakenClaims } from '../../ownership/claims.ts';
 import { dependenciesOfOwned } from '../../ownership/dependencies.ts';
 import { DEFAULT_OPTIONS } from '../../plan/ports.ts';
@@ -9,13 +10,14 @@ import { driftDocument } from '../../views/json/reports.ts';
 import { driftView } from '../../views/model/drift.ts';
 import { withOwned } from '../../views/model/resources.ts';
 import { EXIT, type ExitCode, exitOfDiagnostics, strongest } from '../exit-codes.ts';
-import { REPORT_FLAGS, reworded, WATCH_FLAGS } from '../flags.ts';
+import { POLICY_FLAGS, REPORT_FLAGS, reworded, WATCH_FLAGS } from '../flags.ts';
 import { completeHints } from '../hints/next-command.ts';
 import { openPlaybook } from '../playbooks/open.ts';
 import { inStack } from '../playbooks/stacks.ts';
 import type { Call, Method } from '../run/call.ts';
 import { authorityAt } from '../run/log-target.ts';
 import { otherPlaybooksPort } from '../run/playbook-run.ts';
+import { openPolicies } from '../run/policies.ts';
 import { requireSomeLog, withLogs } from '../wiring/logs.ts';
 import { type Readers, withReaders } from '../wiring/providers.ts';
 import { openWorkspace } from '../workspace/workspace.ts';
@@ -28,6 +30,7 @@ export const method: Method = {
     reworded('excludes', 'not this URN, address or step (repeatable)'),
     'strict',
     ...WATCH_FLAGS,
+    ...POLICY_FLAGS,
     ...REPORT_FLAGS,
   ],
   // Without --stack, drift checks every stack of the log.
@@ -44,6 +47,10 @@ async function drift(call: Call): Promise<ExitCode> {
     const authority = await authorityAt(call, workspace, loaded, log);
     return { ...authority, overtaken: stack === null ? [] : await overtakenClaims(parts, { ...authority, stack }) };
   });
+  const steps = [...(loaded?.playbook.steps ?? []), { stack: loaded?.options.stack ?? null }];
+  const stacks =
+    stack === null ? [...state.model.owned.values(), ...steps].map((one) => stackName(one.stack)) : [stack];
+  const opened = await openPolicies(call, workspace.config, [...new Set(stacks)]);
   const found = await withReaders(call, workspace, loaded === null ? [] : [loaded], (readers) =>
     checkDrift(call, readers, {
       ...otherPlaybooksPort(call, loaded),
@@ -58,6 +65,7 @@ async function drift(call: Call): Promise<ExitCode> {
       playbook: loaded?.playbook ?? null,
       options: loaded?.options ?? { ...DEFAULT_OPTIONS, emulator: flags.emulator },
       authOf,
+      policies: opened.policies,
       strict: flags.strict,
       ignores: workspace.config.ignore,
       now: host.now(),
@@ -67,10 +75,11 @@ async function drift(call: Call): Promise<ExitCode> {
     }),
   );
   if (stack !== null && found.resources.length === 0) await requireSomeLog(workspace, stack);
-  const { notices } = loaded ?? workspace.config;
+  const notices = [...(loaded ?? workspace.config).notices, ...opened.notices];
   const report = { ...found, diagnostics: [...notices, ...completeHints({ ...call, loaded }, found.diagnostics)] };
   for (const resource of flags.who ? report.resources : []) output.stream({ type: 'drift_result', resource });
   for (const grant of report.grants ?? []) output.stream({ type: 'grant_result', grant });
+  for (const violation of report.violations ?? []) output.stream({ type: 'violation', violation });
   output.stream({ type: 'summary', summary: { ...report.summary, undeclared: report.undeclared.length } });
   await output.result(report, {
     view: (options) =>

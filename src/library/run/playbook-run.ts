@@ -1,6 +1,7 @@
 import { DiagnosticError, diagnosticsOf, failure } from '../../core/diagnostics.ts';
 import type { EngineEvent } from '../../core/documents/events.ts';
 import type { ApplyReport, Plan } from '../../core/documents/plan.ts';
+import { stackName } from '../../core/log/fold.ts';
 import type { SharedPlans } from '../../eventlog/shared/plans.ts';
 import type { EnginePorts, PlanRequest, PlanResult } from '../../plan/ports.ts';
 import { planPlaybook } from '../../verbs/plan.ts';
@@ -13,6 +14,7 @@ import { keepPlan, keepSharedPlan } from '../playbooks/stored-plan.ts';
 import { withPorts } from '../wiring/providers.ts';
 import type { LoadedPlaybook } from '../workspace/workspace.ts';
 import { type Call, runSettings } from './call.ts';
+import { openPolicies } from './policies.ts';
 
 /** A playbook verb with its providers and log open. */
 export interface PlaybookRun extends Call {
@@ -28,11 +30,14 @@ export interface PlaybookRun extends Call {
 /** Opens providers and logs, runs `body`, and closes them. */
 export async function runPlaybook(
   call: Call,
-  loaded: LoadedPlaybook,
+  opened: LoadedPlaybook,
   body: (run: PlaybookRun) => Promise<ExitCode>,
 ): Promise<ExitCode> {
   const { command, output } = call;
-  const { playbook, options, mayWrite } = loaded;
+  const { playbook, options, mayWrite } = opened;
+  const stacks = [options.stack, ...[...playbook.steps, ...(playbook.defaults ?? [])].map(({ stack }) => stack)];
+  const { policies, notices } = await openPolicies(call, opened.config, [...new Set(stacks)].map(stackName));
+  const loaded = { ...opened, notices: [...opened.notices, ...notices] };
   // The last step of a provider may have left the playbook.
   if (options.prune ?? playbook.prune) await call.catalogues.loadAll();
   const inFlight = new Set<string>();
@@ -49,7 +54,7 @@ export async function runPlaybook(
   };
   const access = { mayWrite, readOnly: verb === 'adopt', signal: settings.abort };
   return withPorts({ call, workspace: loaded, playbooks: [loaded], ...access }, (ports, sharedPlans) =>
-    body({ ...run, sharedPlans, ports: { ...ports, emit, ...otherPlaybooksPort(call, loaded) } }).catch(
+    body({ ...run, sharedPlans, ports: { ...ports, emit, policies, ...otherPlaybooksPort(call, loaded) } }).catch(
       (error: unknown) => {
         // A look-alike character is often the cause of the error.
         const causes = loaded.notices.filter(({ code }) => code === 'LOOK_ALIKE');

@@ -1,6 +1,7 @@
 import type { Explanation } from '../../core/documents/reports.ts';
 import type { Translator } from '../../core/documents/translation.ts';
 import type { ProviderFact } from '../../core/log/facts.ts';
+import type { PolicyCatalogue } from '../../core/policies/catalogue.ts';
 import type { ProviderCatalogue } from '../../core/steps/catalogue.ts';
 import { isJsonObject, type Json } from '../../core/values/value.ts';
 import { googleCatalogue } from '../../providers/google/catalogue.ts';
@@ -50,4 +51,13 @@ export async function offlineTranslator(provider: string, request: LiveImport): 
   if (provider === 'yandex')
     return (await import('../../providers/yandex/import/terraform.ts')).yandexTranslator(request);
   return (await import('../../providers/google/terraform/translate.ts')).googleTranslator(request.document);
+}
+
+/** By provider, for policies with these `resourceTypes`. Google's own types and kinds don't need Yandex's. */
+export async function policyCatalogues(types: readonly string[]): Promise<ReadonlyMap<string, PolicyCatalogue>> {
+  const catalogues = new Map([
+    ['google', (await import('../../providers/google/policies/catalogue.ts')).googlePolicies],
+  ]);
+  if (types.every((type) => /^google\.|\//.test(type))) return catalogues;
+  return catalogues.set('yandex', (await import('../../providers/yandex/policies.ts')).yandexPolicies);
 }

@@ -1,7 +1,10 @@
-import { type Diagnostic, failure, throwErrors } from '../../core/diagnostics.ts';
+import { existsSync } from 'node:fs';
+import { dirname, resolve } from 'node:path';
+import { type Diagnostic, diagnostic, failure, throwErrors } from '../../core/diagnostics.ts';
 import type { GuardSpec } from '../../core/steps/step.ts';
 import type { Json, JsonObject } from '../../core/values/value.ts';
 import { type CallerConfig, loadCallerConfig, NO_CALLER_CONFIG } from '../../playbook/config/caller.ts';
+import type { ConfigResult } from '../../playbook/config/config-file.ts';
 import { type DriftIgnore, loadProjectConfig, type ProjectConfig } from '../../playbook/config/project.ts';
 import { entryOfStack, type StackSettings } from '../../playbook/config/stacks.ts';
 import { literalValue } from '../../playbook/yaml/shape.ts';
@@ -17,6 +20,8 @@ export interface Configuration {
   readonly parallelism: number | null;
   readonly eventlog: string | null;
   readonly project: ProjectConfig | null;
+  /** The infra.yaml whose `policies` and `exempt` hold: that of `--rules-from`, else `project`. */
+  readonly rules: ProjectConfig | null;
   readonly credentials: CallerConfig['credentials'];
   /** Environment variables that playbooks may see, with their values. */
   readonly env: JsonObject;
@@ -49,8 +54,40 @@ export async function readConfiguration(
   ]);
   const notices = [...project.diagnostics, ...caller.diagnostics];
   throwErrors(notices);
-  const config = { ...combine(host.env, project.config, caller.config ?? NO_CALLER_CONFIG), notices };
+  const { config: rules, diagnostics } =
+    flags.rulesFrom === null ? { ...project, diagnostics: [] } : await readRules(host, flags.rulesFrom);
+  const own = project.config === rules ? rules : project.config && withEphemeralOf(rules, project.config);
+  const combined = combine(host.env, own, caller.config ?? NO_CALLER_CONFIG);
+  const config = { ...combined, rules, notices: [...notices, ...diagnostics] };
   return selectStack(config, flags.stack ?? config.stack);
+}
+
+/** The change that brings the first infra.yaml finds none in the protected branch. */
+async function readRules({ cwd }: System, path: string): Promise<ConfigResult<ProjectConfig>> {
+  const full = resolve(cwd, path);
+  if (!existsSync(full) && existsSync(dirname(full))) {
+    const detail = `--rules-from ${path} does not exist, so no policy of infra.yaml holds, and no stack is ephemeral.`;
+    return { config: null, diagnostics: [diagnostic('POLICY_UNUSED', detail)] };
+  }
+  const rules = await loadProjectConfig({ cwd, playbook: null, override: path });
+  throwErrors(rules.diagnostics);
+  return rules;
+}
+
+/** A stack is ephemeral only if both files say so. */
+function withEphemeralOf(rules: ProjectConfig | null, project: ProjectConfig): ProjectConfig {
+  const stacks = new Map<string, StackSettings>();
+  for (const [name, settings] of project.stacks) {
+    const before = rules && (rules.stacks.get(name) ?? entryOfStack(rules.stacks, name));
+    stacks.set(name, { ...settings, isEphemeral: settings.isEphemeral && before?.isEphemeral === true });
+  }
+  // Without its own entry, a stack would fall to an ephemeral pattern.
+  for (const [name, before] of rules?.stacks ?? []) {
+    const fallback =
+      stacks.has(name) || before.isEphemeral ? null : entryOfStack(project.stacks, name.replaceAll('*', '0'));
+    if (fallback?.isEphemeral === true) stacks.set(name, { ...fallback, isEphemeral: false });
+  }
+  return { ...project, stacks };
 }
 
 /** The configuration of a run in this stack. */

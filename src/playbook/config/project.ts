@@ -28,6 +28,11 @@ export interface DriftIgnore {
   readonly until: string | null;
 }
 
+/** Lets the resources that match `urn` break one policy. */
+export interface Exemption extends Omit<DriftIgnore, 'field'> {
+  readonly policy: string;
+}
+
 /** infra.yaml. It may be untrusted, so it can't choose credentials. */
 export interface ProjectConfig {
   /** Absolute. */
@@ -41,6 +46,9 @@ export interface ProjectConfig {
   readonly defaults: MapNode | null;
   readonly guard: GuardLevel | null;
   readonly ignore: readonly DriftIgnore[];
+  /** Patterns of files, and `infra/baseline`. */
+  readonly policies: readonly string[];
+  readonly exempt: readonly Exemption[];
   readonly parallelism: number | null;
   /** An absolute path inside the folder. */
   readonly eventlog: string | null;
@@ -88,12 +96,12 @@ async function requireSameOwner(path: string, { cwd, playbook }: ProjectConfigRe
 
 const TEXT = valueType('a text', someText);
 const PARALLELISM = valueType('a whole number', () => z.int().check(z.gte(1), z.lte(1000)));
-const IGNORES = valueType('a list', () => {
+const exception = () => {
   const date = textThat((text) => readTime(text) !== null, 'must be a date such as 2030-12-31 that the calendar has');
-  return z.array(
-    z.strictObject({ urn: someText(), field: z.optional(someText()), reason: someText(), until: z.optional(date) }),
-  );
-});
+  return { urn: someText(), reason: someText(), until: z.optional(date) };
+};
+const IGNORES = valueType('a list', () => z.array(z.strictObject({ ...exception(), field: z.optional(someText()) })));
+const EXEMPTIONS = valueType('a list', () => z.array(z.strictObject({ policy: someText(), ...exception() })));
 
 export const PROJECT_KEYS = {
   playbooks: optional(GLOBS, "The repository's playbooks: `[org/*.yaml]`."),
@@ -101,6 +109,8 @@ export const PROJECT_KEYS = {
   stacks: optional(STACKS, 'The environments, by name or pattern: `{ prod: { workload: [envs/prod.yaml] } }`.'),
   defaults: optional(MAPPING, 'Tool keys for every playbook, except `auth` and `endpoint`.'),
   ignore: optional(IGNORES, 'Drift to ignore: `[{ urn, field, reason, until }]`.'),
+  policies: optional(GLOBS, 'The rules that no write may break: `[infra/baseline, policies/*.yaml]`.'),
+  exempt: optional(EXEMPTIONS, 'Resources that may break a policy: `[{ policy, urn, reason, until }]`.'),
   guard: optional(GUARD, 'Pins the target. A playbook can only tighten it.'),
   parallelism: optional(PARALLELISM, 'The number of requests at once.'),
   eventlog: optional(TEXT, 'The event log: a file inside this folder, or a `gs://` or `s3://` bucket.'),
@@ -120,6 +130,8 @@ export async function parseProjectConfig(path: string, text: string): Promise<Co
     stacks: readStacks(file),
     defaults: readDefaults(file),
     ignore: readIgnores(file),
+    policies: file.setting('policies') ?? [],
+    exempt: (file.setting('exempt') ?? []).map(({ until = null, ...exemption }) => ({ ...exemption, until })),
     guard: readGuard(file.root, CONFIG_NAME, file.findings),
     parallelism: file.setting('parallelism'),
     eventlog: await readEventlog(file, dirname(path)),

@@ -12,6 +12,8 @@ export interface StackSettings {
   /** Null: those of the top level. */
   readonly playbooks: readonly string[] | null;
   readonly workloads: readonly string[];
+  /** Hold beside the top level's. */
+  readonly policies: readonly string[];
   /** Holds beside the top level's. */
   readonly guard: GuardLevel | null;
   readonly isEphemeral: boolean;
@@ -26,6 +28,7 @@ const SWITCH = valueType('true or false', () => z.boolean());
 export const STACK_KEYS = {
   playbooks: optional(GLOBS, "The stack's playbooks, in place of the top level's."),
   workload: optional(GLOBS, 'Its workload files, in order: `[envs/prod.yaml]`.'),
+  policies: optional(GLOBS, "Its policies, beside the top level's."),
   guard: optional(GUARD, "Pins its target, beside the top level's guard."),
   ephemeral: optional(SWITCH, '`true`: the resources that it creates are not protected by default.'),
 };
@@ -70,6 +73,7 @@ function readStack(file: ConfigFile<unknown>, what: string, map: MapNode): Stack
   return {
     playbooks: read('playbooks', GLOBS.schema()),
     workloads: read('workload', GLOBS.schema()) ?? [],
+    policies: read('policies', GLOBS.schema()) ?? [],
     guard: readGuard(map, `${what} of infra.yaml`, file.findings),
     isEphemeral: read('ephemeral', SWITCH.schema()) ?? false,
   };

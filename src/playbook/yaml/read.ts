@@ -16,7 +16,20 @@ export function readYaml(text: string, file: string, findings: Findings): TreeNo
   return readDocument(text, openText(text, file, findings), findings);
 }
 
-/** The same for a file of `data`, which may be a large export. */
+/** Reads a file of several documents, without the empty ones and those that can't be read. */
+export function readDocuments(text: string, file: string, findings: Findings): readonly TreeNode[] {
+  const read = pieceReader(openText(text, file, findings), findings);
+  let offset = 0;
+  // At the start of a line, the marker ends a document even inside a text.
+  return text.split(/^---(?=\s|$)/m).flatMap((piece) => {
+    const start = offset;
+    offset += piece.length + '---'.length;
+    const isEmpty = piece.split('\n').every((line) => /^\s*(#|$)/.test(line));
+    return isEmpty ? [] : (read(piece, start) ?? []);
+  });
+}
+
+/** The same as `readYaml` for a file of `data`, which may be a large export. */
 export function readDataFile(text: string, file: string, findings: Findings): TreeNode | null {
   const origin = openText(text, file, findings);
   const json = text.length >= LARGE_JSON_FROM_LENGTH ? readLargeJson(text, origin, findings) : undefined;

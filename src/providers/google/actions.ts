@@ -18,11 +18,18 @@ interface ServiceFile {
   readonly refinement?: Refinement | Refinement[];
 }
 
-// The bundler finds the files. Those of Terraform and the preflight load only with their commands.
+// The bundler finds the files. Those of Terraform, the preflight and policies load only when they are needed.
 // With a type argument, vitest would not see the call, and would cache a stale list.
 const FILES = Object.values(
   import.meta.glob(
-    ['./services/*/*.ts', '!**/terraform.ts', '!**/terraform-*.ts', '!**/preflight.ts', '!**/spellings.ts'],
+    [
+      './services/*/*.ts',
+      '!**/terraform.ts',
+      '!**/terraform-*.ts',
+      '!**/preflight.ts',
+      '!**/spellings.ts',
+      '!**/policies.ts',
+    ],
     {
       eager: true,
     },

@@ -34,6 +34,7 @@ export function driftDocument(report: DriftReport): object {
     ...envelope('drift', { target, stack, resources, summary }, diagnostics),
     undeclared,
     ...(report.grants && { grants: report.grants.map(grantDocument) }),
+    ...(report.violations && { violations: report.violations }),
     ...notChecked(driftGaps(report)),
   };
 }

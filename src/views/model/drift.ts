@@ -10,6 +10,7 @@ import { grantsSection } from './grants.ts';
 import { urnResource } from './resources.ts';
 import { undeclaredSection } from './undeclared.ts';
 import { type Detail, type Entry, entry, type Ink, list, type Status, type View, view } from './view.ts';
+import { violationsSection } from './violations.ts';
 import { targetWords } from './words.ts';
 
 type Group = Verdict | 'ignored' | 'dangerous' | 'unmanaged_fields';
@@ -40,6 +41,7 @@ export function driftView(report: DriftReport, { verbose }: Detail, now = 0): Vi
     dangers: driftDangerLines(report.resources, now),
     sections: [
       ...(dangerous ? [dangerous] : []),
+      violationsSection(report.violations ?? []),
       grantsSection(report.grants ?? [], now),
       ...lists,
       undeclaredSection(report),
@@ -104,7 +106,7 @@ function ignoredTexts({ drift, ignored, ignored_fields }: DriftEntry): readonly 
 }
 
 /** `2 in sync, 1 missing`. */
-function driftCounts({ summary, undeclared, resources, grants = [] }: DriftReport): string {
+function driftCounts({ summary, undeclared, resources, grants = [], violations = [] }: DriftReport): string {
   const withDropped = resources.filter(({ dropped = [] }) => dropped.length > 0).length;
   const { in_sync, missing, modified, untracked, not_managed, unchecked, ignored } = summary;
   const verdicts = { 'in sync': in_sync, missing, modified, untracked, 'not managed': not_managed, unchecked };
@@ -115,5 +117,6 @@ function driftCounts({ summary, undeclared, resources, grants = [] }: DriftRepor
     'with harmless undeclared changes': resources.filter((item) => groupOf(item) === 'unmanaged_fields').length,
     'with dropped fields': withDropped,
     [`unrecorded ${grants.length === 1 ? 'grant' : 'grants'}`]: grants.length,
+    [`policy ${violations.length === 1 ? 'violation' : 'violations'}`]: violations.length,
   }).join(', ');
 }

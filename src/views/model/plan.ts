@@ -1,5 +1,6 @@
 import { faultOf, shortList } from '../../core/diagnostics.ts';
 import { hasChanges, isHeldChange, isPending, type Plan, type PlanStep } from '../../core/documents/plan.ts';
+import { policyErrorsOf } from '../../core/policies/findings.ts';
 import { reasonText } from '../../core/steps/hold.ts';
 import { count, escapeText, nonZero } from '../text.ts';
 import { type Verdict, verdictLine } from './all-clear.ts';
@@ -141,6 +142,9 @@ function nextStepLines(plan: Plan, options: PlanOptions): readonly Line[] {
         plan.gaps,
       ),
     ];
+  const forbidden = new Set(policyErrorsOf(plan.steps).map(({ address }) => address)).size;
+  if (forbidden > 0)
+    return [{ warning: `Policies forbid ${count(forbidden, 'step')}, so this plan can't be applied.` }];
   if (!hasChanges(plan)) return [verdictLine(idleVerdict(plan), plan.gaps)];
   if (plan.digest === null) return noDigestLines(plan);
   const digest = `Digest: ${plan.digest}`;

@@ -14,7 +14,7 @@ const PROTOCOLS: Readonly<Record<string, string>> = {
   132: 'sctp',
 };
 
-const protocolName = (protocol: string) => PROTOCOLS[protocol] ?? protocol.toLowerCase();
+export const protocolName = (protocol: string) => PROTOCOLS[protocol] ?? protocol.toLowerCase();
 export const sameProtocol: Same = (declared, live) => protocolName(String(declared)) === protocolName(String(live));
 
 const SOURCES = ['sourceRanges', 'sourceTags', 'sourceServiceAccounts'];
@@ -23,15 +23,19 @@ function lacks(rule: ValueObject, lists: readonly string[]): boolean {
   return lists.map((list) => rule[list] ?? []).every((list) => Array.isArray(list) && list.length === 0);
 }
 
+export function hasNoSource(rule: ValueObject): boolean {
+  return lacks(rule, SOURCES);
+}
+
 function warnIfOpen(rule: ValueObject): LinkProblem[] {
-  if (rule['direction'] === 'EGRESS' || lacks(rule, ['allowed']) || !lacks(rule, SOURCES)) return [];
+  if (rule['direction'] === 'EGRESS' || lacks(rule, ['allowed']) || !hasNoSource(rule)) return [];
   const detail = 'This ingress rule declares no source. Without one, it is open to everybody (0.0.0.0/0).';
   const hint =
     'Declare sourceRanges, sourceTags or sourceServiceAccounts. For everybody, write sourceRanges: [0.0.0.0/0].';
   return [{ ...problem([], detail, 'OPEN_TO_EVERYBODY', hint), isFormat: true, isDoubt: true }];
 }
 
-const openedByGoogle: Same = (_, live, __, rule) => lacks(rule, SOURCES) && jsonEquals(live, ['0.0.0.0/0']);
+const openedByGoogle: Same = (_, live, __, rule) => hasNoSource(rule) && jsonEquals(live, ['0.0.0.0/0']);
 
 /** A rule that loses the last of these lists applies to everything. */
 function keptIfLast(lists: readonly string[]) {

@@ -1,0 +1,81 @@
+// The policies of a run: those of `--policy`, of infra.yaml, and of its stacks.
+import { dirname } from 'node:path';
+import { type Diagnostic, diagnostic, throwErrors } from '../../core/diagnostics.ts';
+import type { Policies } from '../../core/policies/findings.ts';
+import type { Exemption, ProjectConfig } from '../../playbook/config/project.ts';
+import { entryOfStack } from '../../playbook/config/stacks.ts';
+import { readTime } from '../../playbook/syntax/scalars.ts';
+import type { Policy } from '../../policy/policy-file.ts';
+import type { PolicySources } from '../../policy/sources.ts';
+import { policyCatalogues } from '../wiring/catalogues.ts';
+import type { Configuration } from '../workspace/configuration.ts';
+import type { Call } from './call.ts';
+
+export interface OpenedPolicies {
+  /** Undefined if the run has none. */
+  readonly policies: Policies | undefined;
+  readonly notices: readonly Diagnostic[];
+}
+
+/** Reads the policies for resources in these stacks. Without any, no CEL is loaded. Throws DiagnosticError. */
+export async function openPolicies(
+  call: Call,
+  config: Configuration,
+  stacks: readonly string[],
+): Promise<OpenedPolicies> {
+  const { host, flags } = call;
+  const { project, rules } = config;
+  const hasPolicies = (one: ProjectConfig | null) =>
+    [null, ...stacks].some((stack) => patternsOf(one, stack).length > 0);
+  if (flags.policies.length === 0 && !hasPolicies(rules) && !hasPolicies(project))
+    return { policies: undefined, notices: [] };
+
+  const [{ PolicySources }, { Judge }] = await Promise.all([
+    import('../../policy/sources.ts'),
+    import('../../policy/judge.ts'),
+  ]);
+  const sources = new PolicySources(host.cwd, flags.untrusted);
+  const ofCaller: Policy[] = [];
+  for (const path of flags.policies) ofCaller.push(...(await sources.ofPath(path)));
+  const inForce = await readProject(sources, rules, stacks);
+  sources.requireValid();
+  // Under `--rules-from`, a broken policy must fail now: once it is merged, it would fail the change that mends it.
+  const ownSources = project === rules ? sources : new PolicySources(host.cwd, flags.untrusted);
+  const proposed = await readProject(ownSources, project, stacks);
+  ownSources.requireValid();
+
+  const all = [...ofCaller, ...inForce.all, ...proposed.all];
+  const isCurrent = ({ until }: Exemption) =>
+    until === null || (readTime(until)?.getTime() ?? Number.NaN) >= host.now();
+  const exempt = rules?.exempt ?? [];
+  const catalogues = await policyCatalogues(all.flatMap(({ resourceTypes }) => resourceTypes));
+  const judge = new Judge({ ofCaller, ...inForce, exemptions: exempt.filter(isCurrent), catalogues });
+  const problems = judge.problemsOf(all);
+  throwErrors(problems);
+  const ended = exempt.filter((one) => !isCurrent(one)).map(endedWarning);
+  return { policies: judge, notices: [...problems, ...ended] };
+}
+
+/** Null: those of the top level. */
+function patternsOf(project: ProjectConfig | null, stack: string | null): readonly string[] {
+  if (project === null) return [];
+  return stack === null ? project.policies : (entryOfStack(project.stacks, stack)?.policies ?? []);
+}
+
+async function readProject(sources: PolicySources, project: ProjectConfig | null, stacks: readonly string[]) {
+  const read = async (stack: string | null) => {
+    const policies: Policy[] = [];
+    for (const pattern of patternsOf(project, stack))
+      policies.push(...(await sources.ofPattern(pattern, dirname(project?.path ?? ''))));
+    return policies;
+  };
+  const ofProject = await read(null);
+  const ofStacks = new Map<string, readonly Policy[]>();
+  for (const stack of new Set(stacks)) ofStacks.set(stack, await read(stack));
+  return { ofProject, ofStacks, all: [...ofProject, ...[...ofStacks.values()].flat()] };
+}
+
+function endedWarning({ policy, urn, until }: Exemption): Diagnostic {
+  const detail = `The exemption of ${urn} from ${policy} ended on ${until}.`;
+  return diagnostic('POLICY_UNUSED', detail, { hint: 'Remove it from infra.yaml, or give it a later date.' });
+}

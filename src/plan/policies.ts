@@ -1,0 +1,110 @@
+// Asks the policies about a step: once when it is planned, and again just before its write.
+import { dangerNames, dangersBetween } from '../core/changes/dangers.ts';
+import type { Diagnostic } from '../core/diagnostics.ts';
+import { type ChangeKind, goesWithContainer } from '../core/documents/plan.ts';
+import {
+  findingDiagnostic,
+  isPolicyError,
+  type Method,
+  type Policies,
+  type PolicySubject,
+} from '../core/policies/findings.ts';
+import { displayObject, isKnown, objectOf } from '../core/values/value.ts';
+import { showStep } from './show.ts';
+import type { StepRun } from './step-run.ts';
+
+const METHODS: Readonly<Record<ChangeKind, readonly Method[]>> = {
+  create: ['CREATE'],
+  update: ['UPDATE'],
+  move: ['UPDATE'],
+  undelete: ['CREATE', 'UPDATE'],
+  replace: ['CREATE'],
+  delete: ['DELETE'],
+  unknown: ['CREATE', 'UPDATE'],
+  adopt: ['CREATE', 'UPDATE'],
+  none: [],
+  read: [],
+  blocked: [],
+  skipped: [],
+};
+
+/** The findings of a planned step. They are only warnings if it writes nothing: it is held, or adopts. */
+export function judgeStep(
+  policies: Policies | undefined,
+  run: StepRun,
+  isHeld = run.held !== null,
+): readonly Diagnostic[] {
+  if (policies === undefined || run.kind === 'read') return [];
+  const found = distinct(subjectsOf(run).flatMap((subject) => policies.judge(subject).map(findingDiagnostic)));
+  if (!isHeld && run.change !== 'adopt') return found;
+  return found.map((one) => (isPolicyError(one) ? { ...one, severity: 'warning' } : one));
+}
+
+/** The errors that forbid the write, now that all its values are known. New warnings are noted on the step. */
+export function forbiddenWrite(policies: Policies | undefined, run: StepRun): readonly Diagnostic[] {
+  // A replacement's own step has been judged for both halves.
+  if (run.item.declaration.replacedBy !== undefined) return [];
+  const found = judgeStep(policies, run, false);
+  const isNew = (one: Diagnostic) => !run.diagnostics.some((known) => keyOf(known) === keyOf(one));
+  for (const one of found) if (one.severity === 'warning' && isNew(one)) run.note(one);
+  return found.filter(isPolicyError).map((one) => run.locate(one));
+}
+
+/** The error that forbids deleting a resource that this run has created. */
+export function forbiddenRollback(policies: Policies | undefined, run: StepRun): Diagnostic | undefined {
+  const subject = {
+    ...subjectOf(run),
+    live: null,
+    change: 'delete',
+    methods: METHODS.delete,
+    dangers: () => ['deletion'],
+  };
+  return policies?.judge(subject).map(findingDiagnostic).find(isPolicyError);
+}
+
+function subjectsOf(run: StepRun): readonly PolicySubject[] {
+  if (run.kind === 'delete') return deletes(run);
+  if (METHODS[run.change].length === 0) return [];
+  const subject = subjectOf(run);
+  if (run.deletion === null) return [subject];
+  return [{ ...subject, methods: METHODS.delete }, subject];
+}
+
+function deletes(run: StepRun): readonly PolicySubject[] {
+  const { change, item, present, observation } = run;
+  if (item.verdict?.kind === 'kept' || item.verdict?.kind === 'unowned') return [];
+  const isOffline = run.provider === null && item.verdict === null && observation === null;
+  const isDeleted =
+    change === 'delete' ||
+    isOffline ||
+    goesWithContainer({ change, present, record: run.record, reconcile: item.reconcile });
+  if (!isDeleted) return [];
+  // Without a read, the last applied values are all that is known. Those of a deleted container's contents are complete.
+  const desired = run.live === null ? { ...objectOf(run.recorded), ...run.desired } : run.desired;
+  return [{ ...subjectOf(run), desired, change: 'delete', methods: METHODS.delete, isUnread: isOffline }];
+}
+
+function subjectOf(run: StepRun): PolicySubject {
+  const { item, desired, live, address, stack, change } = run;
+  const { declaration, catalogue, spec } = item;
+  // A new grant is an update of its resource's policy.
+  const methods = spec.isGrant === true && change === 'create' ? METHODS.unknown : METHODS[change];
+  const urn = run.urn ?? address;
+  const dangers = () => {
+    // The read compared a placeholder where a value was not known yet.
+    const isLate = live !== null && run.kind === 'ensure' && !isKnown(declaration.desired);
+    const late = isLate
+      ? dangersBetween(catalogue, spec.resourceType, [live.change.normalized, displayObject(desired)])
+      : [];
+    return dangerNames([...showStep(run).dangers, ...late]);
+  };
+  return { declaration, desired, live, address, stack, urn, change, methods, isUnread: change === 'unknown', dangers };
+}
+
+function distinct(found: readonly Diagnostic[]): readonly Diagnostic[] {
+  return [...new Map(found.map((one) => [keyOf(one), one])).values()];
+}
+
+function keyOf({ code, detail }: Diagnostic): string {
+  return `${code} ${detail}`;
+}

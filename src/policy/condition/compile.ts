@@ -1,0 +1,165 @@
+// Turns an expression into a function. The CEL library's own interpreter has no unknown values and no limit on work.
+import { CelScalar, isCelMap } from '@bufbuild/cel';
+import type { Budget } from './budget.ts';
+import type { Functions } from './functions.ts';
+import { type Expression, type Loop, RESULT } from './syntax.ts';
+import { Failure, Fields, UNKNOWN, type Value } from './values.ts';
+
+/** Gives the value of `resource`, `oldResource` or `step`. */
+export type Variables = (name: string) => Value | undefined;
+/** Throws OverBudget. */
+export type Evaluate = (variables: Variables) => Value;
+
+/** A loop's variables, by name. A condition runs for one resource at a time, so each has one cell. */
+type Scope = ReadonlyMap<string, { value: Value }>;
+
+export const TYPE_NAMES: ReadonlyMap<string, Value> = new Map<string, Value>([
+  ['int', CelScalar.INT],
+  ['double', CelScalar.DOUBLE],
+  ['bool', CelScalar.BOOL],
+  ['string', CelScalar.STRING],
+]);
+
+const NO_BOOLEAN = new Failure('a part of it must be true or false, and is not.');
+
+export class Compiler {
+  readonly #budget: Budget;
+  readonly #functions: Functions;
+
+  constructor(budget: Budget, functions: Functions) {
+    this.#budget = budget;
+    this.#functions = functions;
+  }
+
+  compile(node: Expression, scope: Scope = new Map()): Evaluate {
+    switch (node.kind) {
+      case 'literal':
+        return () => node.value;
+      case 'name':
+        return variable(node.name, scope);
+      case 'field': {
+        const of = this.compile(node.of, scope);
+        return (variables) =>
+          node.isTest ? hasMember(of(variables), node.key) : this.#member(of(variables), node.key);
+      }
+      case 'list': {
+        // An unknown element leaves the others of use.
+        const items = this.#all(node.items, scope);
+        return (variables) => {
+          const values = items(variables);
+          return values.find((value) => value instanceof Failure && value !== UNKNOWN) ?? values;
+        };
+      }
+      case 'map':
+        return strict(this.#all(node.entries.flat(), scope), (values) => this.#functions.mapOf(values));
+      case 'loop':
+        return this.#loop(node, scope);
+      case 'call':
+        return this.#call(node, scope);
+    }
+  }
+
+  #all(nodes: readonly Expression[], scope: Scope): (variables: Variables) => Value[] {
+    const parts = nodes.map((node) => this.compile(node, scope));
+    return (variables) => {
+      this.#budget.spend(1 + parts.length);
+      return parts.map((part) => part(variables));
+    };
+  }
+
+  #call({ name, args, isMethod }: Expression & { kind: 'call' }, scope: Scope): Evaluate {
+    const compiled = () => args.map((arg) => this.compile(arg, scope));
+    if (name === '_&&_' || name === '_||_') return this.#logic(compiled(), name === '_||_');
+    if (name === '_?_:_') return choice(compiled());
+    const values = this.#all(args, scope);
+    if (name === '@not_strictly_false') return (variables) => values(variables)[0] !== false;
+    if (name === '!_') return strict(values, ([value]) => (typeof value === 'boolean' ? !value : NO_BOOLEAN));
+    if (name === '_[_]') return strict(values, ([of = null, key = null]) => this.#member(of, key));
+    return strict(values, this.#functions.named(name, isMethod));
+  }
+
+  /** One side that has the deciding value is enough, whatever becomes of the others. */
+  #logic(sides: readonly Evaluate[], deciding: boolean): Evaluate {
+    return (variables) => {
+      this.#budget.spend(sides.length);
+      let result: Value = !deciding;
+      for (const side of sides) {
+        const value = side(variables);
+        if (value === deciding) return deciding;
+        // An unknown side may still decide, so it outweighs a failure.
+        if (value !== !deciding && result !== UNKNOWN) result = value instanceof Failure ? value : NO_BOOLEAN;
+      }
+      return result;
+    };
+  }
+
+  #loop(loop: Loop, outer: Scope): Evaluate {
+    const [item, soFar] = [{ value: null as Value }, { value: null as Value }];
+    const scope = new Map([...outer, [loop.name, item], [RESULT, soFar]]);
+    const [over, start] = [this.compile(loop.over, outer), this.compile(loop.start, outer)];
+    const [goesOn, step] = [this.compile(loop.goesOn, scope), this.compile(loop.step, scope)];
+    const result = this.compile(loop.result, scope);
+    return (variables) => {
+      const items = itemsOf(over(variables));
+      if (items instanceof Failure) return items;
+      this.#budget.spend(1 + items.length);
+      soFar.value = start(variables);
+      for (const value of items) {
+        item.value = value;
+        if (goesOn(variables) !== true) break;
+        soFar.value = step(variables);
+      }
+      return result(variables);
+    };
+  }
+
+  #member(of: Value, key: Value): Value {
+    this.#budget.spend(1);
+    if (of instanceof Failure) return of;
+    if (of instanceof Fields && typeof key === 'string') return of.get(key);
+    const found = isCelMap(of) ? of.get(key as string) : undefined;
+    if (found !== undefined) return this.#functions.fromLibrary(found);
+    if (!Array.isArray(of))
+      return new Failure(of === null ? 'it reads a field of null.' : 'it reads a field that is not there.');
+    const item = typeof key === 'bigint' ? of[Number(key)] : undefined;
+    return item === undefined ? new Failure('it reads an element that the list lacks.') : item;
+  }
+}
+
+function variable(name: string, scope: Scope): Evaluate {
+  const cell = scope.get(name);
+  if (cell !== undefined) return () => cell.value;
+  const otherwise = TYPE_NAMES.get(name) ?? new Failure(`there is no variable ${name}.`);
+  return (variables) => {
+    const value = variables(name);
+    return value === undefined ? otherwise : value;
+  };
+}
+
+function strict(args: (variables: Variables) => Value[], operation: (values: Value[]) => Value): Evaluate {
+  return (variables) => {
+    const values = args(variables);
+    for (const value of values) if (value instanceof Failure) return value;
+    return operation(values);
+  };
+}
+
+function choice([test, then, otherwise]: readonly Evaluate[]): Evaluate {
+  return (variables) => {
+    const value = test?.(variables);
+    if (typeof value !== 'boolean') return value instanceof Failure ? value : NO_BOOLEAN;
+    return (value ? then : otherwise)?.(variables) ?? null;
+  };
+}
+
+function hasMember(of: Value, key: string): Value {
+  if (of instanceof Fields || isCelMap(of)) return of.has(key);
+  if (of === null) return false;
+  return of instanceof Failure ? of : new Failure(`it tests for "${key}" in a value that has no fields.`);
+}
+
+function itemsOf(value: Value): readonly Value[] | Failure {
+  if (value instanceof Failure || Array.isArray(value)) return value;
+  if (value instanceof Fields || isCelMap(value)) return [...value.keys()];
+  return new Failure('it loops over a value that is no list and no map.');
+}

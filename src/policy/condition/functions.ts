@@ -1,0 +1,244 @@
+// Calls into CEL's standard functions and the providers' own, within the budget.
+import {
+  CelScalar,
+  type CelValue,
+  celEnv,
+  celFunc,
+  celList,
+  celMap,
+  isCelError,
+  isCelList,
+  isCelMap,
+  parse,
+  plan,
+} from '@bufbuild/cel';
+import { strings } from '@bufbuild/cel/ext';
+import { RE2JS } from 're2js';
+import { messageOf } from '../../core/diagnostics.ts';
+import type { PolicyFunction } from '../../core/policies/catalogue.ts';
+import { type Json, lazily } from '../../core/values/value.ts';
+import { type Budget, OverBudget } from './budget.ts';
+import { Failure, Fields, UNKNOWN, type Value } from './values.ts';
+
+/** No argument is a Failure, but one may be inside an argument. */
+export type Operation = (args: readonly Value[]) => Value;
+
+const LONGEST_TEXT = 1024 * 1024;
+const LONGEST_PATTERN = 1000;
+const LARGEST_PROGRAM = 10_000;
+/** Their work, or their result, can be as large as the product of their arguments. */
+const QUADRATIC: ReadonlySet<string> = new Set(['replace', 'join', 'indexOf', 'lastIndexOf']);
+
+// The size of a result of `format` can't be told beforehand.
+const standard = lazily(() => celEnv({ funcs: strings.filter(({ name }) => name !== 'format') }).funcs);
+
+/** Durations and times need a registry, which the library has at hand only while it evaluates an expression. */
+const inLibrary = lazily(() => {
+  let work = (): void => undefined;
+  const enter = celFunc('enter', [], CelScalar.BOOL, () => {
+    work();
+    return true;
+  });
+  const evaluate = plan(celEnv({ funcs: [enter] }), parse('enter()'));
+  return <T>(call: () => T): T | undefined => {
+    let result: T | undefined;
+    work = () => {
+      result = call();
+    };
+    evaluate();
+    return result;
+  };
+});
+
+export class Functions {
+  readonly #budget: Budget;
+  readonly #own: Readonly<Record<string, PolicyFunction>>;
+  readonly #patterns = new Map<string, RE2JS>();
+
+  constructor(budget: Budget, own: Readonly<Record<string, PolicyFunction>>) {
+    this.#budget = budget;
+    this.#own = own;
+  }
+
+  named(name: string, isMethod: boolean): Operation {
+    const own = Object.hasOwn(this.#own, name) ? this.#own[name] : undefined;
+    if (own !== undefined) return (args) => this.#callOwn(name, own, args);
+    const usual: Operation = (args) => this.#callStandard(name, isMethod, args);
+    const shortcut = this.#shortcut(name);
+    if (shortcut === null) return usual;
+    return (args) => (args.length === 2 ? shortcut(args[0] ?? null, args[1] ?? null) : undefined) ?? usual(args);
+  }
+
+  convert(type: 'duration' | 'timestamp', text: string): Value {
+    return this.#callStandard(type, false, [text]);
+  }
+
+  /** A map literal. */
+  mapOf(keysAndValues: readonly Value[]): Value {
+    const converted = this.#allToLibrary(keysAndValues);
+    if (converted instanceof Failure) return converted;
+    const entries = converted.flatMap((key, at) =>
+      at % 2 === 0 ? [[key as string, converted[at + 1] ?? null] as const] : [],
+    );
+    return celMap(new Map(entries));
+  }
+
+  /** The common cases, and those in which a part may be unknown. Undefined leaves the call to the library. */
+  #shortcut(name: string): ((a: Value, b: Value) => Value | undefined) | null {
+    const ofTexts = (test: (a: string, b: string) => Value) => (a: Value, b: Value) => {
+      if (typeof a !== 'string' || typeof b !== 'string') return undefined;
+      this.#budget.spendOnText(a.length + b.length);
+      return test(a, b);
+    };
+    switch (name) {
+      case '_==_':
+        return (a, b) => this.#quickEquals(a, b);
+      case '_!=_':
+        return (a, b) => {
+          const isEqual = this.#quickEquals(a, b);
+          return isEqual === undefined ? undefined : !isEqual;
+        };
+      case '@in':
+        return (a, b) => this.#isIn(a, b);
+      case '_+_':
+        return (a, b) => {
+          if (!Array.isArray(a) || !Array.isArray(b)) return undefined;
+          this.#budget.spend((a.length + b.length) / 4);
+          return a.concat(b);
+        };
+      case 'startsWith':
+        return ofTexts((text, start) => text.startsWith(start));
+      case 'endsWith':
+        return ofTexts((text, end) => text.endsWith(end));
+      case 'contains':
+        return ofTexts((text, part) => text.includes(part));
+      case 'matches':
+        return ofTexts((text, pattern) => this.#matches(text, pattern));
+      default:
+        return null;
+    }
+  }
+
+  #quickEquals(a: Value, b: Value): boolean | undefined {
+    if (typeof a === 'string') this.#budget.spendOnText(a.length);
+    return a === null || b === null || (typeof a === typeof b && typeof a !== 'object') ? a === b : undefined;
+  }
+
+  #isIn(wanted: Value, within: Value): Value | undefined {
+    if (within instanceof Fields) return typeof wanted === 'string' ? within.has(wanted) : false;
+    if (!Array.isArray(within)) return undefined;
+    this.#budget.spend(within.length);
+    let found: Value = false;
+    for (const item of within) {
+      const isEqual =
+        item instanceof Failure
+          ? item
+          : (this.#quickEquals(wanted, item) ?? this.#callStandard('_==_', false, [wanted, item]));
+      if (isEqual === true) return true;
+      if (isEqual !== false) found = isEqual;
+    }
+    return found;
+  }
+
+  /** The library would compile the pattern for every call, and does not tell its size. */
+  #matches(text: string, pattern: string): Value {
+    if (/^[\w-]*$/.test(pattern)) return text.includes(pattern);
+    if (pattern.length > LONGEST_PATTERN) return new Failure('a pattern has more than 1,000 characters.');
+    let compiled = this.#patterns.get(pattern);
+    if (compiled === undefined) {
+      this.#budget.spend(1000);
+      try {
+        compiled = RE2JS.compile(pattern);
+      } catch (error) {
+        return new Failure(`${messageOf(error)}.`);
+      }
+      this.#budget.spend(100 * compiled.programSize());
+      if (this.#patterns.size >= 200) this.#patterns.clear();
+      if (compiled.programSize() > LARGEST_PROGRAM) return new Failure('a pattern repeats too much.');
+      this.#patterns.set(pattern, compiled);
+    }
+    this.#budget.spendOnText(text.length * compiled.programSize());
+    return compiled.test(text);
+  }
+
+  #callStandard(name: string, isMethod: boolean, args: readonly Value[]): Value {
+    const group = standard().find(name);
+    if (group === undefined) return new Failure(`there is no function ${name}.`);
+    if (name === 'size' && args.length === 1 && Array.isArray(args[0])) return BigInt(args[0].length);
+    const given = this.#allToLibrary(args);
+    if (given instanceof Failure) return given;
+    if (QUADRATIC.has(name)) this.#budget.spendOnText(lengthOf(args[0]) * Math.max(...args.slice(1).map(lengthOf), 1));
+    // A call takes far longer than a step, above all one that fails or looks up a time zone.
+    this.#budget.spend(name.startsWith('get') ? 2000 : 10);
+    const call = () => (isMethod ? group.call(0, given[0], given.slice(1)) : group.call(0, undefined, given));
+    const result = inLibrary()(call);
+    if (result === undefined)
+      return new Failure(`${name.replace(/^[_@]|_$/g, '')} does not take values of these types.`);
+    if (isCelError(result)) {
+      this.#budget.spend(200);
+      // The library's message may quote a value, which may be a secret.
+      return new Failure(`${name.replace(/^[_@]|_$/g, '')} failed on its values.`);
+    }
+    if (lengthOf(result) > LONGEST_TEXT) throw new OverBudget('it makes a text of more than 1 MiB.');
+    this.#budget.spendOnText(lengthOf(result));
+    return this.fromLibrary(result);
+  }
+
+  fromLibrary(value: CelValue): Value {
+    if (!isCelList(value)) return value;
+    this.#budget.spend(value.size);
+    return Array.from(value, (item) => this.fromLibrary(item));
+  }
+
+  #allToLibrary(values: readonly Value[]): CelValue[] | Failure {
+    const converted = values.map((value) => this.#toLibrary(value));
+    return converted.find((value) => value instanceof Failure) ?? (converted as CelValue[]);
+  }
+
+  #toLibrary(value: Value): CelValue | Failure {
+    this.#budget.spend(this.#weightOf(value));
+    if (value instanceof Fields) {
+      if (!value.isKnown) return UNKNOWN;
+      const map = this.mapOf(value.keys().flatMap((key) => [key, value.get(key)]));
+      return map as CelValue | Failure;
+    }
+    if (!Array.isArray(value)) return value as CelValue | Failure;
+    const items = this.#allToLibrary(value);
+    return items instanceof Failure ? items : celList(items);
+  }
+
+  /** A map of the library is compared as a whole, so each use costs as much as all that is in it. */
+  #weightOf(value: Value): number {
+    if (isCelMap(value)) for (const inner of value.values()) this.#toLibrary(this.fromLibrary(inner));
+    return 5 + (Array.isArray(value) ? 0 : lengthOf(value) / 16);
+  }
+
+  #callOwn(name: string, own: PolicyFunction, args: readonly Value[]): Value {
+    const given = this.#toJson(args);
+    if (given === undefined) return UNKNOWN;
+    try {
+      return own(...(given as readonly Json[]));
+    } catch (error) {
+      this.#budget.spend(200);
+      return new Failure(`${name}: ${messageOf(error)}`);
+    }
+  }
+
+  /** Undefined if a part is not known. */
+  #toJson(value: Value): Json | undefined {
+    this.#budget.spend(typeof value === 'string' ? 1 + value.length / 16 : 1);
+    if (value instanceof Fields) {
+      this.#budget.spendOnText(value.length);
+      return value.isKnown ? value.json : undefined;
+    }
+    if (value instanceof Failure) return undefined;
+    if (typeof value === 'bigint') return Number(value);
+    if (!Array.isArray(value)) return typeof value === 'object' ? null : value;
+    const items = value.map((item) => this.#toJson(item));
+    return items.includes(undefined) ? undefined : (items as Json[]);
+  }
+}
+
+function lengthOf(value: Value | undefined): number {
+  return typeof value === 'string' || Array.isArray(value) || value instanceof Uint8Array ? value.length : 0;
+}

@@ -1,0 +1,156 @@
+// The values of a condition, and a resource's JSON as such values.
+import type { CelValue } from '@bufbuild/cel';
+import type { FieldDefaults, FieldShape } from '../../core/policies/catalogue.ts';
+import { REDACTED } from '../../core/secrets/redaction.ts';
+import { isJsonObject, type Json, type JsonObject, memberOf } from '../../core/values/value.ts';
+
+/** A value that the library's functions take as it is. */
+export type Scalar = CelValue;
+export type Value = Scalar | readonly Value[] | Fields | Failure;
+
+/** CEL's error value. `&&` and `||` drop it if their other side decides. */
+export class Failure {
+  readonly why: string;
+
+  constructor(why: string) {
+    this.why = why;
+  }
+}
+
+/** Stands for a value that is not known yet. */
+export const UNKNOWN = new Failure('a value is not known yet.');
+
+const PLACEHOLDER = '(known after apply';
+
+export interface Reading {
+  readonly defaults: FieldDefaults;
+  /** Texts with a placeholder are unknown. */
+  readonly hasUnknowns: boolean;
+  /** Top-level fields that are not set are unknown. */
+  readonly isPartial: boolean;
+  convert(type: 'duration' | 'timestamp', text: string): Value;
+}
+
+/** An object or a map. Its members are converted when they are first read. */
+export class Fields {
+  readonly json: JsonObject;
+  readonly #shape: FieldShape;
+  readonly #reading: Reading;
+  readonly #members = new Map<string, Value>();
+  #serialized: string | undefined;
+
+  constructor(json: JsonObject, shape: FieldShape, reading: Reading) {
+    this.json = json;
+    this.#shape = shape;
+    this.#reading = reading;
+  }
+
+  /** Of its JSON. */
+  get length(): number {
+    return this.#text.length;
+  }
+
+  get isKnown(): boolean {
+    return !this.#isPartial && !(this.#reading.hasUnknowns && this.#text.includes(PLACEHOLDER));
+  }
+
+  get #text(): string {
+    this.#serialized ??= JSON.stringify(this.json);
+    return this.#serialized;
+  }
+
+  get #isPartial(): boolean {
+    return this.#reading.isPartial && this.#shape.path === '';
+  }
+
+  keys(): readonly string[] {
+    return Object.keys(this.json).filter((key) => this.#own(key) !== undefined);
+  }
+
+  has(key: string): boolean | Failure {
+    if (this.#own(key) === undefined) return this.#isPartial && this.#shape.has(key) ? UNKNOWN : false;
+    // A field may turn out to be empty. A map has its key either way.
+    return this.#shape.type === 'object' && this.get(key) === UNKNOWN ? UNKNOWN : true;
+  }
+
+  get(key: string): Value {
+    const known = this.#members.get(key);
+    if (known !== undefined) return known;
+    const value = this.#read(key);
+    this.#members.set(key, value);
+    return value;
+  }
+
+  /** As in Google's APIs, an empty text or list is no value. */
+  #own(key: string): Json | undefined {
+    const value = memberOf(this.json, key) ?? undefined;
+    const isEmpty = value === '' || (Array.isArray(value) && value.length === 0);
+    return isEmpty && this.#shape.type === 'object' ? undefined : value;
+  }
+
+  #read(key: string): Value {
+    const [shape, reading] = [this.#shape, this.#reading];
+    if (!shape.has(key)) return new Failure(`${shape.path || 'the kind'} has no field "${key}".`);
+    const [own, member] = [this.#own(key), shape.at(key)];
+    if (own !== undefined) return fromJson(own, member, reading);
+    if (shape.type !== 'object')
+      return new Failure(`${shape.path} has no key "${key}". Test for it with has() or "in".`);
+    if (this.#isPartial) return UNKNOWN;
+    const rule = Object.hasOwn(reading.defaults, member.path) ? reading.defaults[member.path] : undefined;
+    return fromJson((typeof rule === 'function' ? rule(this.json) : rule) ?? zeroOf(member), member, reading);
+  }
+}
+
+const ZEROS: Readonly<Record<FieldShape['type'], Json>> = {
+  text: '',
+  bytes: '',
+  enum: '',
+  integer: 0,
+  int64: 0,
+  number: 0,
+  boolean: false,
+  duration: '0s',
+  time: '1970-01-01T00:00:00Z',
+  object: {},
+  map: {},
+  list: [],
+  any: null,
+};
+
+function zeroOf({ zero, type }: FieldShape): Json {
+  return zero ?? ZEROS[type];
+}
+
+function fromJson(json: Json, shape: FieldShape, reading: Reading): Value {
+  if (json === REDACTED) return shape.type === 'any' ? '' : fromJson(zeroOf(shape), shape, reading);
+  if (Array.isArray(json)) {
+    const { item } = shape;
+    return json.map((element) => fromJson(element, item, reading));
+  }
+  if (isJsonObject(json)) return new Fields(json, shape, reading);
+  if (typeof json === 'string' && reading.hasUnknowns && json.includes(PLACEHOLDER)) return UNKNOWN;
+  return json === null ? null : scalarOf(json as string | number | boolean, shape, reading);
+}
+
+/** JSON has large integers, durations and times as texts. */
+function scalarOf(json: string | number | boolean, { type, path }: FieldShape, reading: Reading): Value {
+  const text = String(json);
+  switch (type) {
+    case 'integer':
+    case 'int64':
+      return /^-?\d{1,20}$/.test(text) ? BigInt(text) : new Failure(`${path} is no whole number.`);
+    case 'number':
+      return Number(json);
+    case 'boolean':
+      return text === 'true' || (text !== 'false' && new Failure(`${path} is neither true nor false.`));
+    case 'duration':
+      return reading.convert('duration', text);
+    case 'time':
+      return reading.convert('timestamp', text);
+    case 'text':
+    case 'enum':
+      return text;
+    default:
+      return Number.isSafeInteger(json) ? BigInt(json) : json;
+  }
+}

@@ -1,0 +1,208 @@
+// Judges resources by the policies of one run.
+import { type Diagnostic, failure } from '../core/diagnostics.ts';
+import type { Holder, KindFields, PolicyCatalogue, ResourceView } from '../core/policies/catalogue.ts';
+import type { Method, Policies, PolicyFinding, PolicySubject } from '../core/policies/findings.ts';
+import { matchesPattern } from '../core/text/pattern.ts';
+import { isKnown, type JsonObject, once } from '../core/values/value.ts';
+import type { Exemption } from '../playbook/config/project.ts';
+import { Budget, OverBudget } from './condition/budget.ts';
+import { Compiler, type Evaluate, type Variables } from './condition/compile.ts';
+import { STEP_SHAPE } from './condition/field-check.ts';
+import { Functions } from './condition/functions.ts';
+import { Failure, Fields, UNKNOWN, type Value } from './condition/values.ts';
+import type { Policy } from './policy-file.ts';
+import { Targets } from './targets.ts';
+
+export interface RunPolicies {
+  /** Those of `--policy`. No exemption holds for them. */
+  readonly ofCaller: readonly Policy[];
+  readonly ofProject: readonly Policy[];
+  /** Further policies, by stack. */
+  readonly ofStacks: ReadonlyMap<string, readonly Policy[]>;
+  /** Only those that have not ended. */
+  readonly exemptions: readonly Exemption[];
+  /** By provider. */
+  readonly catalogues: ReadonlyMap<string, PolicyCatalogue>;
+}
+
+type Answer = Pick<PolicyFinding, 'verdict' | 'why'>;
+
+/** Bounds the memory that findings take. */
+const STEPS_PER_FINDING = 500;
+/** Makes `step.dangers` incomplete. */
+const MORE_DANGERS = '(known after apply)';
+
+export class Judge implements Policies {
+  readonly #run: RunPolicies;
+  readonly #budget = new Budget();
+  readonly #functions: Functions;
+  readonly #targets = once((policy: Policy) => new Targets(policy, [...this.#run.catalogues.values()]));
+  readonly #compiled = once<Evaluate, Policy>(({ expression }) =>
+    new Compiler(this.#budget, this.#functions).compile(expression),
+  );
+  readonly #ofStack = once((stack: string) => {
+    const { ofCaller, ofProject, ofStacks } = this.#run;
+    const all = [...new Set([...ofCaller, ...ofProject, ...(ofStacks.get(stack) ?? [])])];
+    return {
+      forKinds: once((kinds: string) =>
+        all.filter((one) => kinds.split(' ').some((kind) => this.#targets(one).includes(kind))),
+      ),
+      naming: once((kind: string) => all.filter((one) => this.#targets(one).named.has(kind))),
+    };
+  });
+
+  constructor(run: RunPolicies) {
+    this.#run = run;
+    const functions = Object.assign({}, ...[...run.catalogues.values()].map((catalogue) => catalogue.functions));
+    this.#functions = new Functions(this.#budget, functions);
+  }
+
+  /** The wrong kinds and fields of these policies. */
+  problemsOf(policies: readonly Policy[]): readonly Diagnostic[] {
+    return [...new Set(policies)].flatMap((policy) => this.#targets(policy).problems());
+  }
+
+  judge(subject: PolicySubject): readonly PolicyFinding[] {
+    const catalogue = this.#run.catalogues.get(subject.declaration.action.provider);
+    if (catalogue === undefined) return [];
+    const kinds = catalogue.kindsOf(subject.declaration);
+    const { forKinds, naming } = this.#ofStack(subject.stack);
+    const own = forKinds(kinds.join(' ')).filter((policy) => appliesTo(policy, subject.methods));
+    const holder = subject.methods.includes('DELETE') ? null : (catalogue.holderOf?.(subject) ?? null);
+    const ofHolder = (holder === null ? [] : naming(holder.kind)).filter(
+      (policy) =>
+        !own.includes(policy) &&
+        appliesTo(policy, ['CREATE', 'UPDATE']) &&
+        this.#targets(policy).readsField(holder?.list ?? ''),
+    );
+    if (own.length + ofHolder.length === 0) return [];
+
+    const view = catalogue.viewOf(subject, subject.change === 'replace');
+    const values = new SubjectValues(subject, kinds[0], view, this.#functions);
+    const findings: PolicyFinding[] = [];
+    for (const policy of own)
+      findings.push(...this.#finding(policy, subject, this.#answer(policy, view, values.variables(policy))));
+    for (const policy of ofHolder) {
+      const answer = holder && this.#answer(policy, holder, values.inHolder(holder));
+      // The holder's other fields are for its own step to answer for.
+      if (answer?.verdict !== 'deferred' || values.hasUnknowns)
+        findings.push(...this.#finding(policy, subject, answer));
+    }
+    return findings;
+  }
+
+  /** Null if the policy passes. */
+  #answer(policy: Policy, { shape }: KindFields, variables: Variables): Answer | null {
+    this.#budget.startCondition();
+    if (this.#budget.isUsedUp) {
+      const detail = 'The policies need more than 100,000,000 steps of work for this run, so it is refused.';
+      throw failure('POLICY_UNDECIDED', detail, 'simplify the conditions, or plan fewer steps at once');
+    }
+    const mismatch = this.#targets(policy).mismatchWith(shape);
+    const value = mismatch === null ? this.#evaluate(policy, variables) : new Failure(mismatch);
+    if (value === UNKNOWN) return { verdict: 'deferred', why: null };
+    if (typeof value === 'boolean')
+      return value === (policy.actionType === 'DENY') ? { verdict: 'violated', why: null } : null;
+    return {
+      verdict: 'undecided',
+      why: value instanceof Failure ? value.why : 'its result is neither true nor false.',
+    };
+  }
+
+  #evaluate(policy: Policy, variables: Variables): Value {
+    try {
+      return this.#compiled(policy)(variables);
+    } catch (error) {
+      if (error instanceof OverBudget) return new Failure(error.message);
+      if (error instanceof RangeError) return new Failure('it nests too deep.');
+      throw error;
+    }
+  }
+
+  #finding(policy: Policy, { urn }: PolicySubject, answer: Answer | null): readonly PolicyFinding[] {
+    if (answer === null) return [];
+    const { name, description, severity, places } = policy;
+    const exemptions = this.#run.ofCaller.includes(policy) ? [] : this.#run.exemptions;
+    this.#budget.spendOfRun(STEPS_PER_FINDING + description.length + exemptions.length);
+    const exempted = exemptions.find((one) => one.policy === name && matchesPattern(one.urn, urn))?.reason ?? null;
+    if (exempted !== null && answer.verdict === 'deferred') return [];
+    return [
+      { policy: name, description, severity, ...answer, exempted, place: `${places.name.file}:${places.name.line}` },
+    ];
+  }
+}
+
+function appliesTo(policy: Policy, methods: readonly Method[]): boolean {
+  return methods.some((method) => policy.methods.includes(method));
+}
+
+/** The variables for one subject. Each is made when a condition first reads it, and all policies share it. */
+class SubjectValues {
+  readonly hasUnknowns: boolean;
+  readonly #subject: PolicySubject;
+  readonly #kind: string;
+  readonly #view: ResourceView;
+  readonly #functions: Functions;
+  readonly #shared: Variables = once((name: string) => this.#variable(name));
+
+  constructor(subject: PolicySubject, kind: string, view: ResourceView, functions: Functions) {
+    this.hasUnknowns = !isKnown(subject.desired);
+    this.#subject = subject;
+    this.#kind = kind;
+    this.#view = view;
+    this.#functions = functions;
+  }
+
+  /** A step that was not read counts as a create. For a policy of updates alone, its old resource is unknown. */
+  variables({ methods }: Policy): Variables {
+    if (this.#subject.change !== 'unknown' || methods.includes('CREATE')) return this.#shared;
+    return (name) => {
+      if (name === 'oldResource') return UNKNOWN;
+      return name === 'step' ? this.#step('update') : this.#shared(name);
+    };
+  }
+
+  /** The holder, as if the resource were the only element of its list. */
+  inHolder(holder: Holder): Variables {
+    const around = (element: JsonObject | null) =>
+      this.#fields({ [holder.list]: element ? [element] : [] }, holder, true);
+    const { before, after } = this.#view;
+    const held = new Map([
+      ['resource', around(after)],
+      ['oldResource', around(before)],
+    ]);
+    return (name) => held.get(name) ?? this.#shared(name);
+  }
+
+  #variable(name: string): Value | undefined {
+    const { methods, change, isUnread } = this.#subject;
+    const view = this.#view;
+    const isDelete = methods.includes('DELETE');
+    switch (name) {
+      case 'step':
+        return this.#step(change === 'unknown' ? 'create' : change);
+      case 'oldResource':
+        if (view.before !== null) return this.#fields(view.before, view, false);
+        return isDelete ? this.#shared('resource') : null;
+      case 'resource':
+        if (isDelete || change === 'none')
+          return this.#fields(view.before ?? view.after, view, view.before === null && isUnread);
+        return this.#fields(view.after, view, false);
+      default:
+        return undefined;
+    }
+  }
+
+  #step(change: string): Fields {
+    const { address, stack, dangers } = this.#subject;
+    const { project, location } = this.#view;
+    const more = this.hasUnknowns ? [MORE_DANGERS] : [];
+    const json = { address, stack, kind: this.#kind, change, project, location, dangers: [...dangers(), ...more] };
+    return this.#fields(json, { shape: STEP_SHAPE, defaults: {} }, false);
+  }
+
+  #fields(json: JsonObject, { shape, defaults }: KindFields, isPartial: boolean): Fields {
+    const convert = this.#functions.convert.bind(this.#functions);
+    return new Fields(json, shape, { defaults, hasUnknowns: this.hasUnknowns, isPartial, convert });
+  }
+}

@@ -1,0 +1,107 @@
+// Google's kinds as policies name them. Only a run with policies loads this folder.
+import { type FieldShape, kindOfAction, type PolicyCatalogue } from '../../../core/policies/catalogue.ts';
+import type { Declaration } from '../../../core/steps/resource.ts';
+import { nearest } from '../../../core/text/nearest.ts';
+import { matchesPattern } from '../../../core/text/pattern.ts';
+import { once } from '../../../core/values/value.ts';
+import { ACTIONS, actionOf, CURATED, definitionOf, GENERIC_KINDS, RULE_BOOK } from '../actions.ts';
+import { Field } from '../generic/model/field.ts';
+import { kindsOfPath, singular } from '../tables/names.ts';
+import { isStable, serviceNames, tableOf, versionsOf } from '../tables/tables.ts';
+import { SERVICE_POLICIES } from './service-policies.ts';
+import { apiKindOf, shapeOfWritten, viewOf } from './view.ts';
+
+const PREFIX = 'google.';
+const ALLOW_POLICY = 'iam.googleapis.com/AllowPolicy';
+const ANY_GRANT = 'google.iam.bindings';
+
+/** The kinds that `services/` writes out. */
+const WRITTEN = new Map(
+  [...ACTIONS].flatMap(([name, { spec, resource }]) =>
+    spec.kind === 'ensure' && resource !== null ? [[kindOfAction(name), resource] as const] : [],
+  ),
+);
+
+export const googlePolicies: PolicyCatalogue = {
+  kindsOf,
+  kindsNamed: (type) => {
+    if (type.includes('/')) return kindsOfType(type);
+    return type.includes('*') ? kindsMatching(type) : kindNamed(type);
+  },
+  kindsNear: (type) => [...WRITTEN.keys(), ...kindsOfService(nearest(type.split('.')[1] ?? '', serviceNames()) ?? '')],
+  shapesOf,
+  viewOf,
+  holderOf: ({ declaration }) => {
+    const { part } = RULE_BOOK.ofKind(declaration.action.resourceType).naming;
+    const [shape] = part === undefined ? [] : shapesOf(PREFIX + part.of);
+    if (part === undefined || shape === undefined) return null;
+    return { kind: PREFIX + part.of, list: part.list, shape, defaults: SERVICE_POLICIES.defaults[part.of] ?? {} };
+  },
+  functions: SERVICE_POLICIES.functions,
+};
+
+/** A step may reach a kind under another name, and two actions can make the same grant. */
+function kindsOf({ action, urn }: Declaration): readonly [string, ...string[]] {
+  const kind = kindOfAction(action.name);
+  if (action.isGrant !== true || !isGrant(kind)) return [kindNamed(kind)[0] ?? kind];
+  const ofUrn = urn === null ? null : definitionOf(action.resourceType, urn);
+  return [kind, ANY_GRANT, kindOfAction((ofUrn && actionOf(ofUrn, 'ensure')?.name) ?? action.name)];
+}
+
+function isGrant(kind: string): boolean {
+  return WRITTEN.get(kind)?.type === WRITTEN.get(ANY_GRANT)?.type;
+}
+
+const kindNamed = once((kind: string): readonly string[] => {
+  if (WRITTEN.has(kind)) return [kind];
+  const [collection] = kind.startsWith(PREFIX) ? apiKindOf(kind.slice(PREFIX.length)).collections() : [];
+  return collection === undefined ? [] : [`${PREFIX}${collection.service}.${collection.kind}`];
+});
+
+const kindsOfService = once((service: string) => GENERIC_KINDS.kindsOf(service).map((kind) => PREFIX + kind));
+
+/** The usual kinds come first, so that most searches end before they read every table. */
+function* kindsMatching(pattern: string): Generator<string> {
+  const matches = (kind: string) => matchesPattern(pattern, kind);
+  yield* [...CURATED.map((kind) => PREFIX + kind), ...WRITTEN.keys()].filter(matches);
+  const start = pattern.slice(0, pattern.indexOf('*'));
+  for (const service of serviceNames()) {
+    const prefix = `${PREFIX}${service}.`;
+    if (prefix.startsWith(start) || start.startsWith(prefix)) yield* kindsOfService(service).filter(matches);
+  }
+}
+
+/** Google names a type after its message or its collection: `BuildTrigger` is in `triggers`, and SQL's `Instance` is a `DatabaseInstance`. */
+function kindsOfType(type: string): readonly string[] {
+  if (type === ALLOW_POLICY) return [ANY_GRANT];
+  const [, service = '', name = ''] = /^(\w+)\.googleapis\.com\/(\w+)$/.exec(type) ?? [];
+  return typesOfService(service).get(name.toLowerCase()) ?? [];
+}
+
+const typesOfService = once((service: string): ReadonlyMap<string, readonly string[]> => {
+  const types = new Map<string, string[]>();
+  const add = (name: string, kind: string) => {
+    const key = name.toLowerCase();
+    types.set(key, [...new Set([...(types.get(key) ?? []), kind])]);
+  };
+  const versions = versionsOf(service);
+  for (const version of versions.some(isStable) ? versions.filter(isStable) : versions)
+    for (const [path, { type }] of Object.entries(tableOf(service, version).collections)) {
+      const [kind = ''] = kindsOfPath(path);
+      if (type === undefined) continue;
+      for (const name of [type.replace(/^Google\w*?V\d+/, ''), singular(kind.replace(/.*\./, ''))])
+        add(name, `${PREFIX}${service}.${kind}`);
+    }
+  for (const kind of WRITTEN.keys())
+    if (kind.startsWith(`${PREFIX}${service}.`) && !isGrant(kind)) add(singular(kind.replace(/.*\./, '')), kind);
+  return types;
+});
+
+function* shapesOf(kind: string): Generator<FieldShape> {
+  const written = WRITTEN.get(kind);
+  if (written !== undefined) return yield shapeOfWritten(written);
+  if (!kind.startsWith(PREFIX)) return;
+  const api = apiKindOf(kind.slice(PREFIX.length));
+  for (const collection of api.collections()) yield Field.of(collection);
+  for (const version of api.versions) for (const collection of api.collections(version)) yield Field.of(collection);
+}

@@ -1,0 +1,3 @@
+import type { ServicePolicies } from '../../definition/service-policies.ts';
+
+export const policies: ServicePolicies = { defaults: { 'bigquery.datasets': { location: 'US' } } };

@@ -1,0 +1,73 @@
+// Yandex's kinds as policies see them: with the keys of a step's input, and ids in place of dependencies.
+import { kindOfAction, type PolicyCatalogue, type ShapeSpec, shapeOf } from '../../core/policies/catalogue.ts';
+import { matchesPattern } from '../../core/text/pattern.ts';
+import { displayObject, isKnown, type JsonObject, objectOf, omit, once, textAt } from '../../core/values/value.ts';
+import type { InputField } from '../kit/inputs.ts';
+import { ALL_KINDS, kindName, kindOf } from './actions.ts';
+import { fieldKey } from './kind.ts';
+import type { KindDefinition } from './model.ts';
+
+const KINDS = new Map(ALL_KINDS.map((definition) => [kindName(definition), definition]));
+
+export const yandexPolicies: PolicyCatalogue = {
+  kindsOf: ({ action }) => [kindOfAction(action.name)],
+  kindsNamed: (type) => [...KINDS.keys()].filter((kind) => matchesPattern(type, kind)),
+  kindsNear: () => KINDS.keys(),
+  shapesOf: (kind) => [KINDS.get(kind) ?? []].flat().map(shapeOfKind),
+  viewOf: ({ declaration, desired, live }, isNew) => {
+    const shown = displayObject(desired);
+    const before = live && {
+      ...live.actual,
+      labels: objectOf(objectOf(live.resource)['labels'] ?? live.actual['labels']),
+    };
+    const isWritten = (key: string) =>
+      live === null || isNew || key in live.change.diff || !isKnown(declaration.desired[key] ?? null);
+    const written = omit(
+      shown,
+      Object.keys(shown).filter((key) => !isWritten(key)),
+    );
+    const kept: JsonObject = (isNew ? null : before) ?? {};
+    const after = {
+      ...shown,
+      ...kept,
+      ...written,
+      labels: { ...objectOf(kept['labels']), ...objectOf(shown['labels']) },
+    };
+    return {
+      shape: shapeOfKind(kindOf(declaration.action.resourceType)),
+      defaults: {},
+      project: textAt(declaration.options, 'folder_id'),
+      location: textAt({ ...before, ...after }, 'zone_id'),
+      before,
+      after:
+        isKnown(desired['labels'] ?? null) || typeof shown['labels'] !== 'string'
+          ? after
+          : { ...after, labels: shown['labels'] },
+    };
+  },
+};
+
+const shapeOfKind = once(({ fields, peers }: KindDefinition) => {
+  const specs = fields
+    .filter(({ change }) => change !== null)
+    .map((field) => [fieldKey(field), specOf(field.input, field.input.key === peers?.list ? peers.field : null)]);
+  return shapeOf(Object.fromEntries(specs));
+});
+
+const TYPES: Readonly<Record<string, ShapeSpec>> = {
+  string: 'text',
+  enum: 'text',
+  boolean: 'boolean',
+  number: 'integer',
+};
+
+/** `peer`: the member that has the id of the step which an element names. */
+function specOf({ key, item, members, schema }: InputField, peer: string | null): ShapeSpec {
+  if (key === 'labels') return 'map';
+  if (item !== undefined) return [specOf(item, peer)];
+  if (members === undefined) return TYPES[schema().type] ?? 'any';
+  return {
+    ...Object.fromEntries(members.map((member) => [member.key, specOf(member, null)])),
+    ...(peer && { [peer]: 'text' }),
+  };
+}

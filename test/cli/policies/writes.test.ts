@@ -1,0 +1,163 @@
+// No write that a policy forbids is sent, whichever way leads to it.
+import { expect, it } from 'vitest';
+import { type Cloud, expectExit, stepAt } from '../../support/e2e/cloud.ts';
+import { google, grant } from '../../support/e2e/playbooks.ts';
+import { EMPTY, openYcCloudInside, outcomes } from '../../support/e2e/yandex.ts';
+import { bucket, EU_ONLY, ensure, findings, openProject, PROJECT, policy, setPolicies } from './support.ts';
+
+const KEEP = policy('keep', 'google.storage.buckets', "resource.location == 'US'", { methodTypes: ['DELETE'] });
+const topic = (step: string, input: object = {}) => ensure(step, 'pubsub.topics', input);
+
+async function expectRefused(cloud: Cloud, argv: readonly string[]) {
+  cloud.resetRequests();
+  const refused = await cloud.fail(argv);
+  expectExit(refused, 5);
+  expect(refused.stdout).toContain('POLICY_VIOLATED');
+  expect(cloud.writes).toEqual([]);
+}
+
+async function expectPlanRefused(cloud: Cloud, expected: readonly string[], ...flags: readonly string[]) {
+  const planned = await cloud.plan(...flags);
+  expectExit(planned, 5);
+  expect(findings(planned.plan)).toEqual(expected);
+  await expectRefused(cloud, ['apply', 'playbook.yaml', '--confirm', planned.plan.digest ?? '', ...flags]);
+}
+
+it("refuses a stored plan by today's policies, which enter no digest", async () => {
+  const cloud = await openProject();
+  cloud.write({ steps: [topic('news'), bucket('logs')] });
+  const { digest } = (await cloud.plan()).plan;
+  setPolicies(cloud, [EU_ONLY]);
+  await expectRefused(cloud, ['apply', '--confirm', digest ?? '']);
+  expect((await cloud.plan()).plan.digest).toBe(digest);
+});
+
+it('refuses the rest of a run that is resumed', async () => {
+  const cloud = await openProject();
+  cloud.write({ steps: [topic('news'), bucket('logs')] });
+  const { digest } = (await cloud.plan()).plan;
+  const body = { error: { code: 400, status: 'INVALID_ARGUMENT', message: 'no' } };
+  cloud.emulator.addFault({ method: 'POST', path: '/storage/v1/b', action: { kind: 'respond', status: 400, body } });
+  expectExit(await cloud.apply(digest), 7);
+  setPolicies(cloud, [EU_ONLY]);
+  await expectRefused(cloud, ['apply', '--confirm', digest ?? '']);
+});
+
+it('refuses a prune and a destroy', async () => {
+  const cloud = await openProject();
+  setPolicies(cloud, [KEEP]);
+  cloud.write({ steps: [topic('news'), bucket('logs')] });
+  expectExit(await cloud.converge(), 0);
+  const destroy = await cloud.run(['destroy', 'playbook.yaml', '--format', 'json']);
+  expectExit(destroy, 5);
+  await expectRefused(cloud, ['destroy', 'playbook.yaml', '--confirm', JSON.parse(destroy.stdout).digest]);
+  cloud.write({ steps: [topic('news')] });
+  await expectPlanRefused(cloud, ['google:storage:buckets:b/acme-logs VIOLATED keep'], '--prune');
+});
+
+it.each([
+  ['delete', KEEP, 'keep'],
+  [
+    'create',
+    policy('no-asia', 'google.storage.buckets', "resource.location == 'ASIA' && !has(resource.labels)", {
+      methodTypes: ['CREATE'],
+    }),
+    'no-asia',
+  ],
+])('refuses a replacement whose %s is forbidden', async (_, forbidding, name) => {
+  const cloud = await openProject();
+  cloud.write({ steps: [bucket('logs', { labels: { a: 'b' } })] });
+  await cloud.converge();
+  setPolicies(cloud, [forbidding]);
+  cloud.write({ steps: [bucket('logs', { location: 'ASIA' })] });
+  await expectPlanRefused(cloud, [`logs VIOLATED ${name}`], '--replace', 'logs');
+});
+
+const ACCOUNT = google('robot', 'iam.serviceAccounts.ensure', { project: PROJECT, account_id: 'robot-one' });
+const LATE_LABEL = { labels: { owner: '{{ steps.robot.resource.uniqueId }}' } };
+const NO_NUMBER = policy(
+  'no-number',
+  'google.storage.buckets',
+  "has(resource.labels.owner) && resource.labels.owner.matches('^[0-9]+$')",
+);
+
+it.each([
+  ['create', null, []],
+  ['update', {}, []],
+  ['replacement', { location: 'EU' }, ['--replace', 'logs']],
+])('checks a late value just before the %s', async (_, before, flags) => {
+  const cloud = await openProject();
+  setPolicies(cloud, [NO_NUMBER]);
+  cloud.write({ steps: [before === null ? topic('news') : bucket('logs', before)] });
+  await cloud.converge();
+  cloud.write({ steps: [ACCOUNT, bucket('logs', LATE_LABEL)] });
+  const planned = await cloud.plan(...flags);
+  expectExit(planned, 0);
+  expect(findings(planned.plan)).toEqual(['logs deferred no-number']);
+  cloud.resetRequests();
+  const applied = await cloud.apply(planned.plan.digest, ...flags);
+  expectExit(applied, 5);
+  expect(stepAt(applied.report, 'logs').outcome).toBe('refused');
+  expect(findings(applied.report)).toContain('logs VIOLATED no-number');
+  expect(cloud.writes.filter((write) => write.includes('/storage/'))).toEqual([]);
+});
+
+it('sends a write whose late value passes', async () => {
+  const cloud = await openProject();
+  setPolicies(cloud, [policy('owned', 'google.storage.buckets', "resource.labels.owner == ''")]);
+  cloud.write({ steps: [ACCOUNT, bucket('logs', LATE_LABEL)] });
+  expectExit(await cloud.converge(), 0);
+});
+
+it('judges an update with the live values that stay, and leaves unchanged steps alone', async () => {
+  const cloud = await openProject();
+  cloud.write({ steps: [bucket('logs', { labels: { a: '1' } })] });
+  await cloud.converge();
+  await cloud.outOfBand('PATCH', '/storage/v1/b/acme-logs', { labels: { legal: 'hold' } });
+  const condition =
+    "resource.labels.legal == 'hold' && resource.labels.a != oldResource.labels.a && resource.name == 'acme-logs'";
+  setPolicies(cloud, [
+    EU_ONLY.replace('DENY', 'DENY\nmethodTypes: [CREATE]'),
+    policy('held', 'storage.googleapis.com/Bucket', condition),
+  ]);
+  expectExit(await cloud.plan(), 0);
+  cloud.write({ steps: [bucket('logs', { labels: { a: '2' } })] });
+  await expectPlanRefused(cloud, ['logs VIOLATED held']);
+});
+
+it('refuses a step of exec, and warns of a dry one', async () => {
+  const cloud = await openProject();
+  setPolicies(cloud, [EU_ONLY]);
+  cloud.write({ steps: [bucket('logs', {}, { dry_run: false })] });
+  const refused = await cloud.exec();
+  expectExit(refused, 5);
+  expect(refused.lines[0]?.error?.code).toBe('POLICY_VIOLATED');
+  cloud.write({ steps: [bucket('logs', {}, { dry_run: true })] });
+  expect(await cloud.exec()).toMatchObject({ code: 0, stderr: expect.stringContaining('eu-only') });
+  expect(cloud.writes).toEqual([]);
+});
+
+it('warns of an adoption, which writes nothing', async () => {
+  const cloud = await openProject();
+  await cloud.outOfBand('POST', `/storage/v1/b?project=${PROJECT}`, { name: 'acme-logs', location: 'US' });
+  setPolicies(cloud, [EU_ONLY]);
+  cloud.write({ steps: [bucket('logs')] });
+  const adopted = await cloud.run(['adopt', 'playbook.yaml', '--format', 'json']);
+  expectExit(adopted, 0);
+  expect(findings(JSON.parse(adopted.stdout))).toEqual(['logs violated eu-only']);
+});
+
+it('refuses one grant of a batch, and so all', async () => {
+  const cloud = await openProject();
+  const to = (step: string, role: string) => grant(step, { project_id: PROJECT, role, member: 'user:eve@gmail.com' });
+  cloud.write({ steps: [to('fine', 'roles/browser'), to('owner', 'roles/owner')] });
+  await expectPlanRefused(cloud, ['owner VIOLATED no-basic-role'], '--policy', 'infra/baseline');
+});
+
+it('keeps a resource that a rollback may not delete', async () => {
+  const cloud = await openYcCloudInside();
+  setPolicies(cloud, [policy('keep', 'yandex.vpc.network', 'true', { methodTypes: ['DELETE'] })]);
+  cloud.fake.addFaults({ match: 'vpc security-group create', action: { kind: 'fail', failure: 'unknown_flag' } });
+  expect(outcomes(await cloud.converge())).toMatchObject({ firewall: 'failed', network: 'changed' });
+  expect(cloud.counts).toEqual({ ...EMPTY, network: 1 });
+});
