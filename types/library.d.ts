@@ -142,6 +142,10 @@ export interface PlanOptions extends CallOptions {
   readonly allowPath?: string | readonly string[] | undefined;
   /** `--guard-org <org>`: refuse any other organisation, whatever the playbook says */
   readonly guardOrg?: string | undefined;
+  /** `--policy <file|folder>`: also hold to these policies, without exemptions (repeatable) */
+  readonly policy?: string | readonly string[] | undefined;
+  /** `--rules-from <file>`: take policies, exempt and ephemeral from this infra.yaml, such as the main branch's */
+  readonly rulesFrom?: string | undefined;
   /** `--allow-self-lockout`: allow removing your own last grant on a policy */
   readonly allowSelfLockout?: boolean | undefined;
   /** `--allow-used-services`: disable services without the check for recent use */
@@ -223,6 +227,10 @@ export interface ApplyOptions extends CallOptions {
   readonly allowPath?: string | readonly string[] | undefined;
   /** `--guard-org <org>`: refuse any other organisation, whatever the playbook says */
   readonly guardOrg?: string | undefined;
+  /** `--policy <file|folder>`: also hold to these policies, without exemptions (repeatable) */
+  readonly policy?: string | readonly string[] | undefined;
+  /** `--rules-from <file>`: take policies, exempt and ephemeral from this infra.yaml, such as the main branch's */
+  readonly rulesFrom?: string | undefined;
   /** `--allow-self-lockout`: allow removing your own last grant on a policy */
   readonly allowSelfLockout?: boolean | undefined;
   /** `--allow-used-services`: disable services without the check for recent use */
@@ -294,6 +302,10 @@ export interface AdoptOptions extends CallOptions {
   readonly allowPath?: string | readonly string[] | undefined;
   /** `--guard-org <org>`: refuse any other organisation, whatever the playbook says */
   readonly guardOrg?: string | undefined;
+  /** `--policy <file|folder>`: also hold to these policies, without exemptions (repeatable) */
+  readonly policy?: string | readonly string[] | undefined;
+  /** `--rules-from <file>`: take policies, exempt and ephemeral from this infra.yaml, such as the main branch's */
+  readonly rulesFrom?: string | undefined;
   /** `--allow-self-lockout`: allow removing your own last grant on a policy */
   readonly allowSelfLockout?: boolean | undefined;
   /** `--allow-used-services`: disable services without the check for recent use */
@@ -365,6 +377,10 @@ export interface DestroyOptions extends CallOptions {
   readonly allowPath?: string | readonly string[] | undefined;
   /** `--guard-org <org>`: refuse any other organisation, whatever the playbook says */
   readonly guardOrg?: string | undefined;
+  /** `--policy <file|folder>`: also hold to these policies, without exemptions (repeatable) */
+  readonly policy?: string | readonly string[] | undefined;
+  /** `--rules-from <file>`: take policies, exempt and ephemeral from this infra.yaml, such as the main branch's */
+  readonly rulesFrom?: string | undefined;
   /** `--allow-self-lockout`: allow removing your own last grant on a policy */
   readonly allowSelfLockout?: boolean | undefined;
   /** `--allow-used-services`: disable services without the check for recent use */
@@ -398,6 +414,10 @@ export interface DriftOptions extends CallOptions {
   readonly grants?: boolean | undefined;
   /** `--leave-out <member>`: with --grants: members to leave out instead of Google's service agents; # is a number, * any text (repeatable) */
   readonly leaveOut?: string | readonly string[] | undefined;
+  /** `--policy <file|folder>`: also hold to these policies, without exemptions (repeatable) */
+  readonly policy?: string | readonly string[] | undefined;
+  /** `--rules-from <file>`: take policies, exempt and ephemeral from this infra.yaml, such as the main branch's */
+  readonly rulesFrom?: string | undefined;
   /** `--set <path=value>`: set a workload value, such as projects[0].id=p1 (repeatable) */
   readonly set?: string | readonly string[] | undefined;
   /** `--workload <file>`: a YAML file that is merged into workload (repeatable; later files win) */
@@ -1002,6 +1022,17 @@ export interface DriftReport {
       tool: 'console' | 'gcloud' | 'Terraform' | 'Google' | 'infra' | null;
     }> | null;
   }>;
+  violations?: Array<{
+    urn: string;
+    stack: string;
+    address: string | null;
+    code: 'POLICY_VIOLATED' | 'POLICY_UNDECIDED';
+    policy: string;
+    description: string;
+    severity: 'error' | 'warning';
+    why: string | null;
+    exempted: string | null;
+  }>;
 }
 
 export interface OrphansReport {
@@ -1192,6 +1223,21 @@ export type InfraEvent = {
       method: string;
       tool: 'console' | 'gcloud' | 'Terraform' | 'Google' | 'infra' | null;
     }> | null;
+  };
+} | {
+  type: 'violation';
+  '@timestamp': string;
+  '@level': 'info' | 'warn' | 'error';
+  violation: {
+    urn: string;
+    stack: string;
+    address: string | null;
+    code: 'POLICY_VIOLATED' | 'POLICY_UNDECIDED';
+    policy: string;
+    description: string;
+    severity: 'error' | 'warning';
+    why: string | null;
+    exempted: string | null;
   };
 } | {
   type: 'unmanaged_result';
