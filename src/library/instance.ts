@@ -79,7 +79,7 @@ async function folderOf(system: System, cwd: unknown = '.'): Promise<string> {
 async function call({ host, defaults }: Instance, command: MethodName, given: unknown): Promise<object> {
   const options = optionsObject(command, given);
   const { signal, onEvent } = controlsOf(options);
-  const { operands, playbookTexts } = operandsOf(command, options);
+  const { operands, ...named } = operandsOf(command, options);
   const { method } = await METHODS[command]();
   const own = ['playbooks', 'signal', 'onEvent', ...(command === 'output' ? ['name'] : [])];
   const values = readOptions({ name: command, flags: method.flags, own }, options);
@@ -96,7 +96,7 @@ async function call({ host, defaults }: Instance, command: MethodName, given: un
     command,
     host,
     operands,
-    playbookTexts,
+    ...named,
     flags,
     output,
     listenForInterrupts: abort.listen,
@@ -128,13 +128,12 @@ function controlsOf({ signal, onEvent }: Options) {
   return { signal, onEvent: onEvent && ((event: object): unknown => onEvent(event)) };
 }
 
-function operandsOf(command: MethodName, { playbooks, name }: Options): ReturnType<typeof givenPlaybooks> {
+function operandsOf(command: MethodName, { playbooks, name }: Options) {
   const given = givenPlaybooks(playbooks);
   if (command !== 'output') return given;
   if (given.operands.length > 1) throw failure('USAGE', 'The option playbooks of output must have one playbook.');
-  if (name === undefined) return given;
-  if (typeof name !== 'string') throw failure('USAGE', 'The option name must be a string.');
-  return { ...given, operands: [...given.operands, name] };
+  if (name !== undefined && typeof name !== 'string') throw failure('USAGE', 'The option name must be a string.');
+  return { ...given, outputName: name };
 }
 
 function rejectWithInfraError(error: unknown): never {

@@ -40,6 +40,8 @@ export const INSTANCE_FLAGS: FlagList = [
   'guardOrg',
 ];
 
+const SELECTING_FLAGS: readonly FlagName[] = ['targets', 'steps'];
+
 /** These shape only what the command line prints, or its exit code. */
 const PRINTING_FLAGS: readonly FlagName[] = [
   'format',
@@ -125,8 +127,12 @@ function readValue({ name, flag, type, isNegated }: Option, written: unknown): u
   if (!items.every((item) => typeof item === (type === 'strings' ? 'string' : type)))
     throw failure('USAGE', `The option ${name} must be ${TYPE_WORDS[type]}.`, `as in ${FLAGS[flag].syntax}`);
   if (type === 'boolean') return isNegated ? !written : written;
+  if (items.length === 0 && SELECTING_FLAGS.includes(flag)) {
+    const hint = 'skip the call if there is nothing to select, or leave the option out for all steps';
+    throw failure('USAGE', `The option ${name} is empty, which would select everything.`, hint);
+  }
   try {
-    return items.reduce((previous, item) => parseValue(FLAGS[flag], String(item), previous), undefined);
+    return items.reduce((previous, item) => parseValue(FLAGS[flag], String(item), previous), FLAGS[flag].unset);
   } catch (error) {
     throw error instanceof InvalidFlagValue
       ? failure('USAGE', `The option ${name} is invalid. ${error.message}`)

@@ -1,3 +1,4 @@
+import { getEventListeners } from 'node:events';
 import { existsSync, mkdirSync, readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
@@ -119,6 +120,20 @@ describe('options', () => {
     expect((await infra.apply({ confirm: digest })).stacks).toEqual(['one']);
   });
 
+  it('an empty list replaces the default, too', async () => {
+    const { infra } = await open({ workload: 'missing.yaml' });
+    expect((await infra.plan({ playbooks: [SHOP], workload: [] })).summary.create).toBe(2);
+  });
+
+  it("output's name is never taken for a playbook", async () => {
+    const { cwd, infra } = await open();
+    expect((await rejection(infra.output({ name: 'orders' }))).message).toMatch(/No playbook is given/);
+    writeFileSync(join(cwd, 'infra.yaml'), 'playbooks: [shop.json]\nstacks: { prod: {} }\n');
+    mkdirSync(join(cwd, 'orders'));
+    await infra.apply({ confirm: (await infra.plan({ stack: 'prod' })).digest });
+    expect(Object.keys((await infra.output({ stack: 'prod', name: 'orders' })).outputs)).toEqual(['orders']);
+  });
+
   it.each([
     [{ targets: ['orders'] }, /plan has no option targets.*did you mean.*target/i],
     [{ format: 'json' }, /prints nothing/],
@@ -129,6 +144,8 @@ describe('options', () => {
     [{ parallelism: 0 }, /from 1 to 1000/],
     [{ reconcile: 'always' }, /one of report, enforce, adopt/],
     [{ target: [null] }, /array of strings/],
+    [{ target: [] }, /target is empty/],
+    [{ step: [] }, /step is empty/],
     [{ playbooks: 'shop.json' }, /must be an array/],
     [{ playbooks: [] }, /No playbook is given/],
     [{ signal: new AbortController() }, /must be an AbortSignal/],
@@ -179,6 +196,18 @@ describe('an aborted signal', () => {
     const error = await rejection(infra.plan({ playbooks: [SHOP], signal: abort.signal, onEvent }));
     expect(error).toMatchObject({ exitCode: 130, diagnostics: [{ code: 'INTERRUPTED' }] });
   });
+});
+
+it("adds no listener to the program's signal, because Node prints a warning from the eleventh on", async () => {
+  const { infra } = await open();
+  const { signal } = new AbortController();
+  const listeners = new Set<number>();
+  await infra.plan({
+    playbooks: [SHOP],
+    signal,
+    onEvent: () => listeners.add(getEventListeners(signal, 'abort').length),
+  });
+  expect([...listeners]).toEqual([0]);
 });
 
 it('an onEvent that throws costs one warning, and no write', async () => {

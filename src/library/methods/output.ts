@@ -32,12 +32,17 @@ export const method: Method = {
 };
 
 async function showOutputs(given: Call): Promise<ExitCode> {
+  const [call, name] = await playbookAndName(given);
+  return runPlaybook(call, await openPlaybook(call), (run) => printOutputs(run, name));
+}
+
+async function playbookAndName(given: Call): Promise<readonly [Call, string | null]> {
+  if (given.outputName !== undefined) return [await inStack(given), given.outputName];
   const [first, second = null] = given.operands;
   const isName = first !== undefined && second === null && !isPlaybookWord(given.host.cwd, first);
   const stacked = await inStack({ ...given, operands: isName ? [] : given.operands.slice(0, 1) });
   // Without a stack's playbooks, a single word can only be a playbook.
-  const [call, name] = isName && stacked.operands.length === 0 ? [given, null] : [stacked, isName ? first : second];
-  return runPlaybook(call, await openPlaybook(call), (run) => printOutputs(run, name));
+  return isName && stacked.operands.length === 0 ? [given, null] : [stacked, isName ? first : second];
 }
 
 async function printOutputs(run: PlaybookRun, name: string | null): Promise<ExitCode> {

@@ -3,11 +3,15 @@ import type { CallRequest } from './call.ts';
 
 /** Makes a program's `signal` act as the first Ctrl-C does on the command line. Throws DiagnosticError (INTERRUPTED). */
 export class AbortListener {
+  /** Kept, because Node 20 may garbage-collect a timeout signal that only `AbortSignal.any` refers to. */
   readonly #signal: AbortSignal;
+  /** Takes the listeners. On a signal that eleven calls share, they would make Node print a warning. */
+  readonly #follower: AbortSignal;
   #mayHaveWritten = false;
 
   constructor(signal = new AbortController().signal) {
     this.#signal = signal;
+    this.#follower = AbortSignal.any([signal]);
     this.requireWholeResult();
   }
 
@@ -20,12 +24,12 @@ export class AbortListener {
       // A write that is abandoned would be uncertain. A read leaves nothing to settle.
       if (!settles) abort.abort();
     };
-    this.#signal.addEventListener('abort', interrupt, { once: true });
+    this.#follower.addEventListener('abort', interrupt, { once: true });
     return {
       stop: stop.signal,
       abort: abort.signal,
       received: () => (stop.signal.aborted ? 'SIGINT' : null),
-      dispose: () => this.#signal.removeEventListener('abort', interrupt),
+      dispose: () => this.#follower.removeEventListener('abort', interrupt),
     };
   };
 

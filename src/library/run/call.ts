@@ -35,6 +35,8 @@ export interface CallRequest {
   readonly operands: readonly string[];
   /** The texts of playbooks that were given as objects, by the operands that stand for them. */
   readonly playbookTexts?: ReadonlyMap<string, string>;
+  /** The option `name` of `output`. On the command line it is an operand. */
+  readonly outputName?: string | undefined;
   readonly flags: Flags;
   readonly output: Reporter;
   /** With `settles`, an interrupted run waits for its running steps, which `waitingFor` lists. Otherwise it just ends. */
