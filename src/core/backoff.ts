@@ -13,8 +13,13 @@ const HTTP_RETRIES: BackoffCurve = { firstMs: 500, longestMs: 30_000 };
 
 /** The next pause in milliseconds, after `earlier` ones. */
 export function backoff(earlier: number, random: () => number, curve = HTTP_RETRIES): number {
-  const { firstMs, longestMs, growth = 2, jitter: [least, most] = [0, 1], shortestMs = 0 } = curve;
-  const bound = Math.min(longestMs, firstMs * growth ** earlier);
+  const { jitter: [least, most] = [0, 1], shortestMs = 0 } = curve;
+  const bound = steadyBackoff(earlier, curve);
   const shortest = Math.max(shortestMs, least * bound);
   return shortest + random() * (most * bound - shortest);
+}
+
+/** The same without jitter, for a wait on one resource. */
+export function steadyBackoff(earlier: number, { firstMs, longestMs, growth = 2 }: BackoffCurve): number {
+  return Math.min(longestMs, firstMs * growth ** earlier);
 }

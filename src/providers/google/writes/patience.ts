@@ -1,3 +1,4 @@
+import { type BackoffCurve, steadyBackoff } from '../../../core/backoff.ts';
 import { displayObject } from '../../../core/values/value.ts';
 import type { WaitingStep } from '../../lifecycle-provider.ts';
 import type { Patience, Writing } from '../definition/define-resource.ts';
@@ -6,8 +7,7 @@ import { isAwaitedByExec, lateChange, type Refused } from './late-effects.ts';
 
 /** Google's bound for a grant to spread ("Access change propagation"). APIs, accounts and agents are faster. */
 const PATIENCE_MS = 7 * 60_000;
-const FIRST_PAUSES_MS = [1_000, 2_000, 4_000, 8_000, 15_000];
-const LONGEST_PAUSE_MS = 30_000;
+const PAUSES: BackoffCurve = { firstMs: 1_000, longestMs: 30_000 };
 /** The same reason is repeated this seldom. */
 const REMINDER_MS = 60_000;
 
@@ -53,7 +53,7 @@ export class StepPatience implements Patience {
     const leftMs = this.#since + Math.min(PATIENCE_MS, limitMs, ...timeouts) - timing.now();
     if (leftMs <= 0 || stop.aborted) return false;
     this.#tell(reason, leftMs);
-    const ms = Math.min(leftMs, FIRST_PAUSES_MS[this.#pauses] ?? LONGEST_PAUSE_MS);
+    const ms = Math.min(leftMs, steadyBackoff(this.#pauses, PAUSES));
     this.#pauses += 1;
     const sleep = () => timing.sleep(ms, stop);
     await (hooks.idle?.(sleep) ?? sleep());

@@ -1,3 +1,4 @@
+import { steadyBackoff } from '../../../core/backoff.ts';
 import type { PollSpec } from '../../../core/steps/step.ts';
 import type { WriteHooks } from '../../lifecycle-provider.ts';
 
@@ -23,7 +24,8 @@ export class Pauses {
   async next(): Promise<boolean> {
     const { maxAttempts, intervalMs, maxWaitSecs } = this.#limits;
     const { stop, idle } = this.#hooks;
-    const ms = Math.min(intervalMs, FIRST_PAUSE_MS * 2 ** this.attempts, maxWaitSecs * 1000 - this.#sleptMs);
+    const grown = steadyBackoff(this.attempts, { firstMs: FIRST_PAUSE_MS, longestMs: intervalMs });
+    const ms = Math.min(grown, maxWaitSecs * 1000 - this.#sleptMs);
     this.attempts += 1;
     if (this.attempts >= maxAttempts || this.#sleptMs >= maxWaitSecs * 1000 || stop?.aborted) return false;
     this.#sleptMs += ms;
