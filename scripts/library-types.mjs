@@ -101,7 +101,7 @@ async function optionTypes({ FLAGS, METHODS, INSTANCE_FLAGS, optionsOfFlags }) {
 function optionMember({ name, type, isNegated }, { syntax, help, choices }) {
   const written = choices?.map(literal).join(' | ') ?? (type === 'strings' ? 'string | readonly string[]' : type);
   const isOpposite = isNegated !== syntax.startsWith('--no-');
-  const about = isOpposite ? `False is \`${syntax}\`` : `\`${syntax}\``;
+  const about = isOpposite ? `The opposite of \`${syntax}\`` : `\`${syntax}\``;
   return `  /** ${about}: ${help.replaceAll('*/', '*\\/')} */\n  readonly ${name}?: ${written} | undefined;\n`;
 }
 

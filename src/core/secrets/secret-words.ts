@@ -1,5 +1,5 @@
 /** Where a word tells of a secret. Names are read as words: `dbPassword` and `DB_PASSWORD` are `db password`. */
-type Place =
+type WordPosition =
   /** Anywhere in a key of a step's input or a log row. Digests hash these keys' values, so a change here changes digests. */
   | 'key'
   /** A word of a name, or its end: `dbpassword`. */
@@ -14,7 +14,7 @@ type Place =
 const KEY_KINDS = 'api|private|secret|access|signing|encryption|license|service|account|master|auth';
 
 /** Each word is a regular expression in lower case. */
-const SECRET_WORDS: Readonly<Record<string, readonly Place[]>> = {
+const SECRET_WORDS: Readonly<Record<string, readonly WordPosition[]>> = {
   password: ['key', 'word ending', 'query'],
   passwd: ['key', 'word ending'],
   passphrase: ['word ending'],
@@ -38,7 +38,7 @@ const SECRET_WORDS: Readonly<Record<string, readonly Place[]>> = {
 };
 
 /** The words of these places, as one group of a regular expression. */
-export function secretWords(...places: readonly Place[]): string {
+export function secretWords(...places: readonly WordPosition[]): string {
   const words = Object.entries(SECRET_WORDS).filter(([, own]) => own.some((place) => places.includes(place)));
   return `(?:${words.map(([word]) => word).join('|')})`;
 }
