@@ -128,7 +128,7 @@ export interface PlanOptions extends CallOptions {
   readonly lockTimeout?: string | undefined;
   /** `--actor <name>`: the name to record in the log */
   readonly actor?: string | undefined;
-  /** False is `--no-rollback`: after a failure, keep the resources that this run created */
+  /** The opposite of `--no-rollback`: after a failure, keep the resources that this run created */
   readonly rollback?: boolean | undefined;
   /** `--no-rollback`: after a failure, keep the resources that this run created */
   readonly noRollback?: boolean | undefined;
@@ -156,13 +156,13 @@ export interface PlanOptions extends CallOptions {
   readonly includeFound?: boolean | undefined;
   /** `--prune`: also delete owned resources that the playbook no longer declares */
   readonly prune?: boolean | undefined;
-  /** False is `--prune`: also delete owned resources that the playbook no longer declares */
+  /** The opposite of `--prune`: also delete owned resources that the playbook no longer declares */
   readonly noPrune?: boolean | undefined;
   /** `--replace <address>`: delete this step's resource and create it again (repeatable) */
   readonly replace?: string | readonly string[] | undefined;
   /** `--preflight`: ask the cloud first whether it would take each write; a "no" exits with 4 */
   readonly preflight?: boolean | undefined;
-  /** False is `--no-save`: don't keep the plan in .infra/plans */
+  /** The opposite of `--no-save`: don't keep the plan in .infra/plans */
   readonly save?: boolean | undefined;
   /** `--no-save`: don't keep the plan in .infra/plans */
   readonly noSave?: boolean | undefined;
@@ -213,7 +213,7 @@ export interface ApplyOptions extends CallOptions {
   readonly lockTimeout?: string | undefined;
   /** `--actor <name>`: the name to record in the log */
   readonly actor?: string | undefined;
-  /** False is `--no-rollback`: after a failure, keep the resources that this run created */
+  /** The opposite of `--no-rollback`: after a failure, keep the resources that this run created */
   readonly rollback?: boolean | undefined;
   /** `--no-rollback`: after a failure, keep the resources that this run created */
   readonly noRollback?: boolean | undefined;
@@ -241,7 +241,7 @@ export interface ApplyOptions extends CallOptions {
   readonly includeFound?: boolean | undefined;
   /** `--prune`: also delete owned resources that the playbook no longer declares */
   readonly prune?: boolean | undefined;
-  /** False is `--prune`: also delete owned resources that the playbook no longer declares */
+  /** The opposite of `--prune`: also delete owned resources that the playbook no longer declares */
   readonly noPrune?: boolean | undefined;
   /** `--replace <address>`: delete this step's resource and create it again (repeatable) */
   readonly replace?: string | readonly string[] | undefined;
@@ -288,7 +288,7 @@ export interface AdoptOptions extends CallOptions {
   readonly lockTimeout?: string | undefined;
   /** `--actor <name>`: the name to record in the log */
   readonly actor?: string | undefined;
-  /** False is `--no-rollback`: after a failure, keep the resources that this run created */
+  /** The opposite of `--no-rollback`: after a failure, keep the resources that this run created */
   readonly rollback?: boolean | undefined;
   /** `--no-rollback`: after a failure, keep the resources that this run created */
   readonly noRollback?: boolean | undefined;
@@ -316,7 +316,7 @@ export interface AdoptOptions extends CallOptions {
   readonly includeFound?: boolean | undefined;
   /** `--preflight`: ask the cloud first whether it would take each write; a "no" exits with 4 */
   readonly preflight?: boolean | undefined;
-  /** False is `--no-save`: don't keep the plan in .infra/plans */
+  /** The opposite of `--no-save`: don't keep the plan in .infra/plans */
   readonly save?: boolean | undefined;
   /** `--no-save`: don't keep the plan in .infra/plans */
   readonly noSave?: boolean | undefined;
@@ -363,7 +363,7 @@ export interface DestroyOptions extends CallOptions {
   readonly lockTimeout?: string | undefined;
   /** `--actor <name>`: the name to record in the log */
   readonly actor?: string | undefined;
-  /** False is `--no-rollback`: after a failure, keep the resources that this run created */
+  /** The opposite of `--no-rollback`: after a failure, keep the resources that this run created */
   readonly rollback?: boolean | undefined;
   /** `--no-rollback`: after a failure, keep the resources that this run created */
   readonly noRollback?: boolean | undefined;
@@ -391,7 +391,7 @@ export interface DestroyOptions extends CallOptions {
   readonly includeFound?: boolean | undefined;
   /** `--preflight`: ask the cloud first whether it would take each write; a "no" exits with 4 */
   readonly preflight?: boolean | undefined;
-  /** False is `--no-save`: don't keep the plan in .infra/plans */
+  /** The opposite of `--no-save`: don't keep the plan in .infra/plans */
   readonly save?: boolean | undefined;
   /** `--no-save`: don't keep the plan in .infra/plans */
   readonly noSave?: boolean | undefined;
