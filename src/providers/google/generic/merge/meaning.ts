@@ -12,6 +12,9 @@ const NAME_BY_PROJECT = /^projects\/([^/]+)\/(.+)$/;
 const OPERATOR = /\b(not|or|and)\b|[!<>=&|*,~+]|(?<=^|\s)-(?=\w)/g;
 const IPV4 = /^\d{1,3}(\.\d{1,3}){3}$/;
 const CRON = /^[\d*][\d*/,-]*( +[\w*/,-]+){4}$/;
+const HOST_OR_MAIL = /^([\w.+-]+@)?([\w-]+\.)+[a-z]{2,}\.?$/i;
+const LATEST = /[/:]latest$/;
+const CONNECTIVE = /\b(or|and)\b|&&|\|\|/;
 const WEB_ADDRESS = /^[a-z][a-z\d+.-]*:\/\/\S+$/i;
 /** Paths, quoted strings and compared values: `/Admin` is not `/admin`. */
 const CASE_MATTERS = /"[^"]*"|'[^']*'|(?<!\S)[^\s/]*\/\S*|(?<==) *[^\s"']+/g;
@@ -37,10 +40,29 @@ export function keepsMeaning(spelling: Spelling): boolean {
   if (CRON.test(sent) && CRON.test(answered)) return fieldsOf(sent) === fieldsOf(answered);
   const [name, answeredName] = [relativeName(sent), relativeName(answered)];
   if (WEB_ADDRESS.test(name)) return plainUrl(name) === plainUrl(answered);
+  if (name.startsWith('/') && !name.startsWith('//')) return name.replace(/\/$/, '') === answered.replace(/\/$/, '');
+  if (LATEST.test(name) && name.includes('/')) return isSameName(name.replace(LATEST, ''), answeredName);
+  if (/^\d+$/.test(sent) && /^\d+-\d+$/.test(answered)) return answered === `${sent}-${sent}`;
+  if (HOST_OR_MAIL.test(sent)) return termsOf(answered, /[^\w.@+-]/).includes(sent.toLowerCase().replace(/\.$/, ''));
   if (ALIAS.test(sent) || sameQuantity(sent, answered, {}, {}) || secondsOf(sent) === secondsOf(answered)) return true;
   if (!/\s/.test(sent) && name.includes('/')) return isSameName(name, answeredName);
   if (!keepsCase(sent, answered)) return false;
-  return hasAllWords(sent.toLowerCase(), answered.toLowerCase());
+  const [lower, answeredLower] = [sent.toLowerCase(), answered.toLowerCase()];
+  return hasAllWords(lower, answeredLower) && keepsCondition(lower, answeredLower);
+}
+
+/** A filter gains no term, not even one without `AND`, and its terms stay in their brackets. */
+function keepsCondition(sent: string, answered: string): boolean {
+  if (!/[<>=]/.test(sent)) return true;
+  const groupingOf = (text: string) => String(text.match(new RegExp(`[()]|${CONNECTIVE.source}`, 'g')));
+  const isRegrouped = sent.includes('(') && CONNECTIVE.test(sent) && groupingOf(sent) !== groupingOf(answered);
+  return !isRegrouped && wordsOf(sent).length === wordsOf(answered).length;
+}
+
+/** The whole ids, hosts and addresses in a text, in lower case and without a final dot. */
+function termsOf(text: string, separator: RegExp): readonly string[] {
+  const terms = text.toLowerCase().split(separator);
+  return terms.map((term) => term.replace(/\.$/, '')).filter((term) => term !== '');
 }
 
 /** The value of a JSON object or list in a text. */
@@ -107,11 +129,12 @@ function isSameName(sent: string, answered: string): boolean {
   if (/^(projects|global|regions|zones)\//.test(sent) && sent.endsWith(`/${answered}`)) return true;
   const [, project = '', rest = sent] = NAME_BY_PROJECT.exec(sent) ?? [];
   const [, answeredProject = '', answeredRest = answered] = NAME_BY_PROJECT.exec(answered) ?? [];
-  const isOtherProject = project !== answeredProject && [project, answeredProject].every((id) => /^[a-z]/.test(id));
+  const areBoth = (form: RegExp) => form.test(project) && form.test(answeredProject);
+  if (project !== answeredProject && (areBoth(/^[a-z]/) || areBoth(/^\d/))) return false;
   const [path = '', answeredPath = ''] = [rest, answeredRest].map((one) => one.replace(/^global\//, ''));
-  return (
-    !isOtherProject && keepsCase(path, answeredPath) && hasAllWords(path.toLowerCase(), answeredPath.toLowerCase())
-  );
+  const [ids = [], answeredIds = []] = [path, answeredPath].map((one) => termsOf(one, /[^\w.+-]/));
+  const keepsIds = ids.every((id) => answeredIds.includes(id));
+  return keepsIds && keepsCase(path, answeredPath) && hasAllWords(path.toLowerCase(), answeredPath.toLowerCase());
 }
 
 /** Each word is still there and in order, perhaps written out: `mins` as `minutes`. */

@@ -29,6 +29,13 @@ it.each([
   ['gs://files/In', 'gs://files/In/'],
   ['projects/p/locations/EU/keyRings/Main', 'projects/7/locations/eu/keyRings/Main'],
   ['10 Mail.Example.', '10 mail.example.'],
+  ['app@p.iam.gserviceaccount.com', 'projects/p/serviceAccounts/app@p.iam.gserviceaccount.com'],
+  ['projects/p/cryptoKeys/k', 'projects/p/cryptoKeys/k/cryptoKeyVersions/1'],
+  ['projects/p/secrets/s/versions/latest', 'projects/7/secrets/s/versions/3'],
+  ['shop/app:latest', 'docker.io/shop/app@sha256:0a1b'],
+  ['shop/app', 'shop/app:latest'],
+  ['/in', '/in/'],
+  ['a=b', '(a = b)'],
 ])('%j may be spelt %j', (sent, answered) => expect(keepsMeaning({ path: 'x', sent, answered })).toBe(true));
 
 it.each([
@@ -64,4 +71,16 @@ it.each([
   ['GET https://shop.example/Hook', 'GET https://shop.example/hook'],
   ['labels.tier = "Gold"', 'labels.tier = "gold"'],
   ['tier=Gold', 'tier = "gold"'],
+  ['80', '80-90'],
+  ['www.shop.example', 'www.shop.example.shop.example.'],
+  ['shop.example.', 'mail.shop.example.'],
+  ['ann@shop.example', 'jo.ann@shop.example'],
+  ['projects/p/topics/t', 'projects/p/topics/t-dead'],
+  ['projects/p/topics/a-b', 'projects/p/topics/a_b'],
+  ['projects/7/topics/t', 'projects/8/topics/t'],
+  ['shop/app:1', 'shop/app:1-debug'],
+  ['shop/app:latest', 'shop/other:2'],
+  ['/api', '/api/v2'],
+  ['severity>=ERROR', 'severity>=ERROR resource.type:gce'],
+  ['(a=1 OR b=2) AND c=3', 'a=1 OR (b=2 AND c=3)'],
 ])('%j does not mean %j', (sent, answered) => expect(keepsMeaning({ path: 'x', sent, answered })).toBe(false));
