@@ -13,14 +13,14 @@ import { resolveAliases } from '../ownership/aliases.ts';
 import { ownedReader, type ReadOwned } from '../ownership/gone.ts';
 import { isRenamable, Ownership, type Placed } from '../ownership/identity.ts';
 import { readLiveGuards } from '../ownership/live-guards.ts';
-import { type Needs, needsAmong } from '../ownership/needs.ts';
+import { needsAmong } from '../ownership/needs.ts';
 import { byUrn, detectAliases, detectOrphans, detectOrphansScoped } from '../ownership/orphans.ts';
 import { openReader, readSessions } from '../ownership/readers.ts';
 import { isNameOf, isSelected } from '../ownership/selection.ts';
 import { shiftedPosition } from '../ownership/step-resources.ts';
 import { type DeclaredResource, declaredResources } from '../plan/decide/live-steps.ts';
 import { logGapIn } from '../plan/deletion/deletion-guards.ts';
-import { isOutdated, type OutdatedUser } from '../plan/deletion/former-users.ts';
+import { isOutdated, type OutdatedUser, PINNED } from '../plan/deletion/former-users.ts';
 import type { CleanUpRequest } from './clean-up.ts';
 import { logGaps, type ReportRequest, refuseUnknown, reportEntry, stackNotice } from './owned.ts';
 
@@ -98,7 +98,7 @@ export async function findOrphans(request: OrphansRequest): Promise<FoundOrphans
     orphans,
     excluded,
     declared: staying,
-    outdated: request.forCleanUp ? await outdatedAmong(resources, needsAmong(ownership, orphans)) : [],
+    outdated: request.forCleanUp ? await outdatedAmong(resources, ownership, orphans) : [],
     live: await readLiveGuards(ownership, deletions, sessionOf),
     read: await readProtected(ownership, orphans, ownedReader(ownership, deletions, sessionOf)),
     logGap: logGapIn(state.diagnostics),
@@ -112,14 +112,18 @@ async function readProtected(ownership: Ownership, orphans: readonly Owned[], re
   return async (owned) => seen.get(owned) ?? null;
 }
 
-/** The declared resources that need an orphan until their playbook is applied. */
-async function outdatedAmong(resources: readonly DeclaredResource[], needs: Needs): Promise<readonly OutdatedUser[]> {
-  const reads = resources.map(async ({ item, owned, observe }) => {
-    if (owned === null || needs(owned).length === 0) return [];
+/** The declared resources that need an orphan until their playbook is applied, or while they pin an earlier revision. */
+async function outdatedAmong(resources: readonly DeclaredResource[], ownership: Ownership, orphans: readonly Owned[]) {
+  const needs = needsAmong(ownership, orphans);
+  const reads = resources.map(async ({ item, owned, observe }): Promise<readonly OutdatedUser[]> => {
+    const { catalogue, declaration, spec, step } = item;
+    if (owned === null || (needs(owned).length === 0 && !catalogue.pinnedMayNeed?.(owned, orphans).length)) return [];
     const seen = await observe();
-    if (!isOutdated(item, item.declaration.desired, owned, seen)) return [];
-    const live = seen.kind === 'present' ? seen.resource : undefined;
-    return { user: { ...owned, live }, name: `${item.step.address} until its update, which is not applied yet` };
+    const user = { ...owned, live: seen.kind === 'present' ? seen.resource : undefined };
+    if (isOutdated(item, declaration.desired, owned, seen))
+      return [{ user, name: `${step.address} until its update, which is not applied yet` }];
+    const isPinned = catalogue.pinsRevision?.(spec.resourceType, displayObject(declaration.desired), user.live, false);
+    return isPinned && seen.kind !== 'absent' ? [{ user, name: `${step.address}, ${PINNED}` }] : [];
   });
   return (await Promise.all(reads)).flat();
 }

@@ -147,6 +147,44 @@ it('holds what a pinned revision may use, until all traffic goes to the latest o
   expect(liveNames(cloud)).not.toContain('secrets/old');
 });
 
+const PINS_OLD = { traffic: [{ type: 'TRAFFIC_TARGET_ALLOCATION_TYPE_REVISION', revision: 'app-old', percent: 100 }] };
+
+/** The last part of each URN that the plan would really delete. */
+function deletedBy({ plan }: Awaited<ReturnType<Cloud['plan']>>): string[] {
+  const deletions = plan.steps.filter(({ change, held }) => change === 'delete' && !held);
+  return deletions.map(({ urn }) => urn?.split('/').at(-1) ?? '').sort();
+}
+
+async function pinnedToOld(tool = {}): Promise<Cloud> {
+  const cloud = await given(...STAYING, ...NEEDED, role('browser', 'user:ann@acme.example'), service('old'));
+  declare(cloud, ...STAYING, service('new', tool, {}, PINS_OLD));
+  expectExit(await cloud.converge(), 0);
+  return cloud;
+}
+
+it("holds the grants of a pinned service's accounts in other projects, and no others", async () => {
+  const elsewhere = (step: string, email: string) =>
+    grant(step, { project_id: 'their-project', role: 'roles/cloudsql.client', member: `serviceAccount:${email}` });
+  const stranger = 'job-run@their-project.iam.gserviceaccount.com';
+  const theirs = google('theirs', 'iam.serviceAccounts.ensure', { project: 'their-project', account_id: 'job-run' });
+  const cloud = await given(...STAYING, theirs, elsewhere('ours', EMAIL), elsewhere('other', stranger), service('new'));
+  declare(cloud, ...STAYING, theirs, service('new', {}, {}, PINS_OLD));
+  expect(deletedBy(await cloud.plan('--prune'))).toEqual([`serviceAccount:${stranger}`]);
+});
+
+it('leaves what a pinned revision may use out of a clean-up', async () => {
+  const cloud = await pinnedToOld();
+  const { stdout } = await cloud.run(['orphans', 'playbook.yaml', '--plan-destroy', 'clean.yaml']);
+  expect(stdout.replace(/\s+/g, ' ')).toContain('needed by app, whose pinned revision may use it');
+  expect(deletedBy(await cloud.planOf('clean.yaml'))).toEqual(['user:ann@acme.example']);
+});
+
+it('holds what the pinned revision of a protected service may use, when the service leaves the playbook', async () => {
+  const cloud = await pinnedToOld({ protect: true });
+  declare(cloud, ...STAYING);
+  expect(deletedBy(await cloud.plan('--prune'))).toEqual(['user:ann@acme.example']);
+});
+
 it('keeps the grants of a pruned service that could not be deleted, or that is protected', async () => {
   const cloud = await given(...STAYING, role('viewer'), service('new'));
   declare(cloud, ...STAYING);

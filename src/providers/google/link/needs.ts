@@ -29,6 +29,8 @@ const NOT_NEEDS = ['name', 'parent', 'selfLink', 'users', 'usedBy', 'subnetworks
 const IDENTITY_FIELD = /service_?account|identity/i;
 const ACCOUNT = /[\w.-]+@[\w.-]+\.gserviceaccount\.com/g;
 const SERVICE_AGENT = /^service-|@(cloudservices|gcp-sa-[\w.-]+)\./;
+/** The default account of a revision, and the agent that fetches its image and joins its subnet. */
+const REVISION_ACCOUNT = /-compute@developer\.|@serverless-robot-prod\./;
 const LOCATION = /^(projects|folders|organizations)\/[^/]+(\/global|\/(locations|regions|zones)\/[^/]+)?$/;
 const ADDRESS = /\b\d{1,3}(?:\.\d{1,3}){3}\b|https:\/\/[\w.-]+\.run\.app/g;
 
@@ -47,7 +49,8 @@ export function needsIndex(candidates: readonly Known[]): (user: Known) => reado
     ]);
     const found = [...views.flatMap(usedBy), ...keys.flatMap((key) => index.get(key) ?? [])];
     const ofRevision = servesEarlierRevision(user) ? candidates.filter((one) => revisionMayNeed(user, one)) : [];
-    return [...new Set([...found, ...ofRevision])].filter(({ urn }) => urn !== user.urn);
+    const ofPinned = pinsRevision(user) ? candidates.filter((one) => pinnedMayNeed(user, one)) : [];
+    return [...new Set([...found, ...ofRevision, ...ofPinned])].filter(({ urn }) => urn !== user.urn);
   };
 }
 
@@ -108,13 +111,27 @@ function servesEarlierRevision({ resource, live }: Known): boolean {
   return live !== undefined && revisions !== undefined && (isRollingOut(live) || revisions.hasFailed(objectOf(live)));
 }
 
+function pinsRevision({ resource, desired, live }: Known): boolean {
+  return resource?.order.revisions?.pinning?.pinsEarlier(desired, live, false) === true;
+}
+
 const projectOf = ({ resource, desired }: Known) => resource?.order.project?.(desired);
 
 /** A revision can name anything in a variable. */
 export function pinnedMayNeed(user: Known, other: Known): boolean {
-  if (other.resource?.traits?.isGrant && memberAccount(other) === null) return false;
-  const isOftenShared = user.resource?.order.revisions?.pinning?.mayNameElsewhere.test(other.resource?.type ?? '');
-  return isOftenShared || projectOf(user) === projectOf(other);
+  const isInProject = projectOf(user) === projectOf(other);
+  if (other.resource?.traits?.isGrant) {
+    const email = memberAccount(other);
+    return email !== null && (isInProject || mayActAs(user, email));
+  }
+  const shared = user.resource?.order.revisions?.pinning?.mayNameElsewhere;
+  return isInProject || shared?.test(other.resource?.type ?? '') === true;
+}
+
+/** An earlier revision may have run as another account of the project. Google's own accounts show only a number. */
+function mayActAs(user: Known, email: string): boolean {
+  const isOfProject = email.endsWith(`@${projectOf(user)}.iam.gserviceaccount.com`);
+  return isOfProject || REVISION_ACCOUNT.test(email) || accountsOf(user).includes(email);
 }
 
 /** Neither the fact nor the live fields need show what that revision names. */

@@ -11,17 +11,20 @@ export const REVISIONS: Revisions = {
 
 export const PINNABLE_REVISIONS: Revisions = {
   ...REVISIONS,
-  // Secrets, keys and images often lie in a project of their own.
-  pinning: { pinsEarlier, mayNameElsewhere: /^(artifactregistry|cloudkms|secretmanager)\./ },
+  // Secrets, keys, images and networks often lie in a project of their own.
+  pinning: {
+    pinsEarlier,
+    mayNameElsewhere: /^(artifactregistry\.|cloudkms\.|compute\.(sub)?networks|secretmanager\.|vpcaccess\.)/,
+  },
 };
 
-/** A tag gives a revision an address of its own, so it serves even with no share of the traffic. */
+/** A tag gives a revision an address of its own, so it serves even with no share of the traffic. A worker pool splits its instances. */
 function pinsEarlier(desired: JsonObject, live: Json | undefined, isOutdated: boolean): boolean {
   const revisionOf = (fields: Json | undefined) => textAt(objectOf(objectOf(fields)['template']), 'revision');
   const created = textAt(objectOf(live), 'latestCreatedRevision') || revisionOf(live);
   const latest = (revisionOf(desired) || (isOutdated ? '' : created)).split('/').at(-1);
   return [desired, objectOf(live)]
-    .flatMap(({ traffic }) => listOf(traffic).map(objectOf))
-    .filter(({ type, percent, tag }) => type !== 'TRAFFIC_TARGET_ALLOCATION_TYPE_LATEST' && (percent || tag))
+    .flatMap(({ traffic, instanceSplits }) => listOf(traffic ?? instanceSplits).map(objectOf))
+    .filter(({ type, percent, tag }) => !String(type).endsWith('_TYPE_LATEST') && (percent || tag))
     .some(({ revision }) => revision && String(revision).split('/').at(-1) !== latest);
 }
