@@ -26,6 +26,7 @@ describe('Cloud Storage', () => {
     [400, 'cloudKmsDisabledKey', '', 6, /enable each version of the key/],
     [403, 'quotaExceeded', '', 4, /quota/],
     [403, 'vpcServiceControls', '', 4, /perimeter/],
+    [403, 'forbidden', 'There is an IP filtering condition that is preventing access to the resource.', 4, /IP filter/],
     [403, 'insufficientPermissions', 'Provided scope(s) are not authorized', 4, /scope/],
     [400, 'userProjectMissing', '', 6, /requester-pays/],
     [401, 'authError', '', 4, /GOOGLE_OAUTH_ACCESS_TOKEN/],

@@ -46,6 +46,12 @@ const CAUSES: readonly Cause[] = [
     hint: 'run inside the perimeter, or add an ingress rule for this identity',
   },
   {
+    codes: [],
+    message: /IP filtering condition/i,
+    means: "the bucket's IP filter keeps this address out",
+    hint: "run from an allowed network, or add this machine's address to the bucket's IP filter",
+  },
+  {
     codes: ['orgPolicyConstraintFailed'],
     message: /violates constraint/i,
     means: 'an organisation policy forbids the request',
