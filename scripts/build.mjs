@@ -199,6 +199,7 @@ function warmCodeCache() {
   infra(preload, 'apply', ...emulated, '--confirm', digest);
   infra(preload, 'drift', '--emulator');
   infra(preload, 'plan', join(root, 'fixtures/playbooks/yandex-gateway/playbook.yaml'), '--emulator', '--no-save');
+  infra(preload, 'plan', playbook, '--offline', '--no-save', '--policy', 'infra/baseline');
   infra(preload, 'explain', 'BUG');
   rmSync(cwd, { recursive: true, force: true });
 }

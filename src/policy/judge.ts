@@ -114,6 +114,7 @@ export class Judge implements Policies {
       return this.#compiled(policy)(variables);
     } catch (error) {
       if (error instanceof OverBudget) return new Failure(error.message);
+      // A loop can build a value that is deeper than the call stack.
       if (error instanceof RangeError) return new Failure('it nests too deep.');
       throw error;
     }

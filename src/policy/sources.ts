@@ -11,6 +11,7 @@ import { type Policy, readPolicyFile } from './policy-file.ts';
 export const BASELINE = 'infra/baseline';
 const MOST_POLICIES = 1000;
 const MOST_BYTES = 1024 * 1024;
+const FILES_AT_ONCE = 16;
 const IN_FOLDER = ['**/*.yaml', '**/*.yml', '**/*.json'];
 
 /** Reads each file once, and all of them within the limits of one run. Its methods throw DiagnosticError. */
@@ -65,18 +66,25 @@ export class PolicySources {
 
   async #ofFiles(paths: readonly string[]): Promise<readonly Policy[]> {
     const policies: Policy[] = [];
-    for (const path of paths) {
-      const shown = relative(this.#cwd, path);
-      policies.push(...(this.#read.get(path) ?? this.#parse(path, shown, (await readTextFile(path, shown)).text)));
+    for (let start = 0; start < paths.length; start += FILES_AT_ONCE) {
+      const texts = await Promise.all(paths.slice(start, start + FILES_AT_ONCE).map((path) => this.#text(path)));
+      for (const { path, shown, text } of texts) policies.push(...this.#parse(path, shown, text));
     }
     return policies;
+  }
+
+  async #text(path: string) {
+    const shown = relative(this.#cwd, path);
+    if (this.#read.has(path)) return { path, shown, text: '' };
+    if (((await stat(path).catch(() => null))?.size ?? 0) > MOST_BYTES) throw tooLarge(shown);
+    return { path, shown, text: (await readTextFile(path, shown)).text };
   }
 
   #parse(key: string, shown: string, text: string): readonly Policy[] {
     const known = this.#read.get(key);
     if (known !== undefined) return known;
     this.#bytes += text.length;
-    if (this.#bytes > MOST_BYTES) throw failure('POLICY_INVALID', `With ${shown}, the policies are larger than 1 MiB.`);
+    if (this.#bytes > MOST_BYTES) throw tooLarge(shown);
     const policies = readPolicyFile(text, shown, this.#findings);
     this.#policies += Math.max(policies.length, 1);
     if (this.#policies > MOST_POLICIES)
@@ -90,4 +98,8 @@ function followed(link: string) {
   return stat(link).catch(() => {
     throw failure('FILE_UNREADABLE', `${link} is a symbolic link that leads nowhere.`);
   });
+}
+
+function tooLarge(file: string) {
+  return failure('POLICY_INVALID', `With ${file}, the policies are larger than 1 MiB.`);
 }

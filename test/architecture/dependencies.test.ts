@@ -23,7 +23,7 @@ test('every package has a permissive licence', () => {
     licence
       .replace(/[()]/g, '')
       .split(' OR ')
-      .some((one) => PERMISSIVE.test(one));
+      .some((choice) => choice.split(' AND ').every((one) => PERMISSIVE.test(one)));
   expect(locked.filter(([path, { license }]) => !isPermissive(license) && !NEVER_BUNDLED.test(path))).toEqual([]);
 });
 

@@ -7,21 +7,20 @@ import { GAP_REASONS } from '../../core/documents/gaps.ts';
 import { CHANGES, FORMAT_VERSION, OUTCOMES, type PlanStep, SUMMARY_KEYS, VERDICTS } from '../../core/documents/plan.ts';
 import { EDIT_OBSTACLES } from '../../core/documents/playbook-edit.ts';
 import type { ProviderFact } from '../../core/log/facts.ts';
-
-type Shape<Key extends PropertyKey = string> = Record<Key, z.ZodMiniType>;
-
-const text = z.string();
-const texts = z.array(text);
-const maybeText = z.nullable(text);
-const count = z.int().check(z.gte(0));
-const json = z.unknown();
-const object = z.record(text, json);
-const digest = text.check(z.regex(/^[0-9a-f]{64}$/));
-/** Other tools' ids have 64 bits, which is beyond `z.int()`. */
-const executionId = z.union([z.number(), text]);
-const listOf = (shape: Shape) => z.array(z.object(shape));
-const countsOf = (keys: readonly string[]) => z.object(Object.fromEntries(keys.map((key) => [key, count])));
-const named = (id: string, shape: Shape) => z.object(shape).check(z.meta({ id }));
+import {
+  count,
+  countsOf,
+  digest,
+  executionId,
+  json,
+  listOf,
+  maybeText,
+  named,
+  object,
+  type Shape,
+  text,
+  texts,
+} from './parts.ts';
 
 const source = z.object({ file: text, line: count, column: count });
 const diagnostic = named('diagnostic', {

@@ -26,14 +26,19 @@ export interface Loop {
 
 export const RESULT = '@result';
 
+/** Keeps every walk of the tree within the call stack. */
+const DEEPEST = 250;
+
 type Parsed = ReturnType<typeof parse>['expr'];
 
 /** Throws an Error that says where the text is wrong. */
 export function parseExpression(text: string): Expression {
-  return fromLibrary(parse(text).expr);
+  return fromLibrary(parse(text).expr, 0);
 }
 
-function fromLibrary(parsed: Parsed | undefined): Expression {
+function fromLibrary(parsed: Parsed | undefined, depth: number): Expression {
+  if (depth > DEEPEST) throw new Error('it nests too deep');
+  const inner = (part: Parsed | undefined) => fromLibrary(part, depth + 1);
   const node = parsed?.exprKind;
   switch (node?.case) {
     case 'constExpr': {
@@ -44,19 +49,18 @@ function fromLibrary(parsed: Parsed | undefined): Expression {
     case 'identExpr':
       return { kind: 'name', name: node.value.name };
     case 'selectExpr':
-      return { kind: 'field', of: fromLibrary(node.value.operand), key: node.value.field, isTest: node.value.testOnly };
+      return { kind: 'field', of: inner(node.value.operand), key: node.value.field, isTest: node.value.testOnly };
     case 'callExpr': {
       const { function: name, target, args } = node.value;
       const isMethod = target !== undefined;
-      return { kind: 'call', name, args: (isMethod ? [target, ...args] : args).map(fromLibrary), isMethod };
+      return { kind: 'call', name, args: (isMethod ? [target, ...args] : args).map(inner), isMethod };
     }
     case 'listExpr':
-      return { kind: 'list', items: node.value.elements.map(fromLibrary) };
+      return { kind: 'list', items: node.value.elements.map(inner) };
     case 'structExpr': {
       if (node.value.messageName !== '') throw new Error(`there is no type ${node.value.messageName}`);
       const entries = node.value.entries.map(
-        ({ keyKind, value }) =>
-          [fromLibrary(keyKind.case === 'mapKey' ? keyKind.value : undefined), fromLibrary(value)] as const,
+        ({ keyKind, value }) => [inner(keyKind.case === 'mapKey' ? keyKind.value : undefined), inner(value)] as const,
       );
       return { kind: 'map', entries };
     }
@@ -65,11 +69,11 @@ function fromLibrary(parsed: Parsed | undefined): Expression {
       return {
         kind: 'loop',
         name: iterVar,
-        over: fromLibrary(iterRange),
-        start: fromLibrary(accuInit),
-        goesOn: fromLibrary(loopCondition),
-        step: fromLibrary(loopStep),
-        result: fromLibrary(result),
+        over: inner(iterRange),
+        start: inner(accuInit),
+        goesOn: inner(loopCondition),
+        step: inner(loopStep),
+        result: inner(result),
       };
     }
     default:

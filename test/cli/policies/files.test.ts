@@ -58,12 +58,13 @@ it.each([
   [policy('a', '*', `${'('.repeat(40)}true${')'.repeat(40)}`), 'nest more than'],
   [policy('a', '*', `${'true || '.repeat(2000)}true`), 'condition'],
   [`${EU_ONLY}# ${'x'.repeat(1024 * 1024)}`, 'larger than 1 MiB'],
+  [policy('a', '*', `${'1 + '.repeat(2000)}1 == 0`), 'too deep'],
   ['# nothing\n', 'has no policy'],
 ])('refuses the invalid policy %#', async (text, message) => {
   const cloud = await withBucket([text]);
   expect(await cloud.run(['plan', 'playbook.yaml', '--untrusted'])).toMatchObject({
     code: 3,
-    stderr: expect.stringContaining(message),
+    stderr: expect.stringMatching(new RegExp(`POLICY_INVALID.*${message}`, 's')),
   });
 });
 
@@ -89,6 +90,7 @@ it('never passes a policy that fails, has another shape, or needs too much work'
   });
   const { plan, code } = await cloud.plan('--untrusted');
   expect(code).toBe(5);
+  expect(plan.steps[0]?.diagnostics.map(({ code }) => code)).toContain('POLICY_UNDECIDED');
   expect(findings(plan)).toEqual([
     'logs UNDECIDED fails',
     'logs UNDECIDED shape',
@@ -124,7 +126,7 @@ it('shows an exemption, which ends, and never holds against --policy', async () 
   const cloud = await withBucket([EU_ONLY], { exempt: [exemption] });
   expect(await cloud.run(['plan', 'playbook.yaml'])).toMatchObject({
     code: 0,
-    stdout: expect.stringContaining('It moves in May.'),
+    stdout: expect.stringMatching(/POLICY_EXEMPTED.*It moves in May/s),
   });
   expectExit(await cloud.plan('--policy', 'policies/all.yaml'), 5);
   for (const other of [{ until: '2020-01-01' }, { urn: '*:b/other' }, { policy: 'other' }]) {

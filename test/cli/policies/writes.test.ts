@@ -94,6 +94,7 @@ it.each([
   const planned = await cloud.plan(...flags);
   expectExit(planned, 0);
   expect(findings(planned.plan)).toEqual(['logs deferred no-number']);
+  expect((await cloud.run(['plan', 'playbook.yaml', ...flags])).stdout).toContain('POLICY_DEFERRED');
   cloud.resetRequests();
   const applied = await cloud.apply(planned.plan.digest, ...flags);
   expectExit(applied, 5);

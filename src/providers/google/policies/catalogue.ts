@@ -1,4 +1,5 @@
 // Google's kinds as policies name them. Only a run with policies loads this folder.
+
 import { type FieldShape, kindOfAction, type PolicyCatalogue } from '../../../core/policies/catalogue.ts';
 import type { Declaration } from '../../../core/steps/resource.ts';
 import { nearest } from '../../../core/text/nearest.ts';
@@ -6,14 +7,13 @@ import { matchesPattern } from '../../../core/text/pattern.ts';
 import { once } from '../../../core/values/value.ts';
 import { ACTIONS, actionOf, CURATED, definitionOf, GENERIC_KINDS, RULE_BOOK } from '../actions.ts';
 import { Field } from '../generic/model/field.ts';
+import { ALLOW_POLICY, ANY_GRANT } from '../services/iam/policies.ts';
 import { kindsOfPath, singular } from '../tables/names.ts';
 import { isStable, serviceNames, tableOf, versionsOf } from '../tables/tables.ts';
 import { SERVICE_POLICIES } from './service-policies.ts';
 import { apiKindOf, shapeOfWritten, viewOf } from './view.ts';
 
 const PREFIX = 'google.';
-const ALLOW_POLICY = 'iam.googleapis.com/AllowPolicy';
-const ANY_GRANT = 'google.iam.bindings';
 
 /** The kinds that `services/` writes out. */
 const WRITTEN = new Map(

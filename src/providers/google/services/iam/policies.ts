@@ -2,6 +2,10 @@ import type { PolicyFunction } from '../../../../core/policies/catalogue.ts';
 import type { ServicePolicies } from '../../definition/service-policies.ts';
 import { normalizeMember, PUBLIC_MEMBERS } from '../../iam/members.ts';
 
+/** Google's type for grants, and the kind that can make any of them. */
+export const ALLOW_POLICY = 'iam.googleapis.com/AllowPolicy';
+export const ANY_GRANT = 'google.iam.bindings';
+
 /** A function of a text and a list, which is true if the test holds for any element. */
 function anyOf(test: (text: string, other: string) => boolean): PolicyFunction {
   return (text, others) => {

@@ -1,0 +1,17 @@
+// The building blocks of the schemas in results.ts.
+import * as z from 'zod/mini';
+
+export type Shape<Key extends PropertyKey = string> = Record<Key, z.ZodMiniType>;
+
+export const text = z.string();
+export const texts = z.array(text);
+export const maybeText = z.nullable(text);
+export const count = z.int().check(z.gte(0));
+export const json = z.unknown();
+export const object = z.record(text, json);
+export const digest = text.check(z.regex(/^[0-9a-f]{64}$/));
+/** Other tools' ids have 64 bits, which is beyond `z.int()`. */
+export const executionId = z.union([z.number(), text]);
+export const listOf = (shape: Shape) => z.array(z.object(shape));
+export const countsOf = (keys: readonly string[]) => z.object(Object.fromEntries(keys.map((key) => [key, count])));
+export const named = (id: string, shape: Shape) => z.object(shape).check(z.meta({ id }));
