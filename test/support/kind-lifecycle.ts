@@ -18,7 +18,7 @@ export async function expectLifecycle(name: string): Promise<void> {
   const applied = await run('apply', 'kind.yaml', '--confirm', plan.digest);
   expect(applied.summary.changed).toBeGreaterThan(0);
   await run('plan', 'kind.yaml', '--detailed-exitcode');
-  await run('drift', 'kind.yaml');
+  await run('drift', 'kind.yaml', '--strict');
   await run(
     'destroy',
     'kind.yaml',

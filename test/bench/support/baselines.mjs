@@ -10,7 +10,7 @@ const EACH = 25;
 const KINDS = {
   'pubsub.topics': { name: 'projects/$project/topics/$id' },
   'storage.buckets': { name: '$id', project: '$project' },
-  'compute.addresses': { name: 'projects/$project/regions/us-east1/addresses/$id' },
+  'secretmanager.secrets': { name: 'projects/$project/secrets/$id', replication: { automatic: {} } },
   'compute.firewalls': {
     name: 'projects/$project/global/firewalls/$id',
     allowed: [{ IPProtocol: 'tcp' }],
@@ -42,7 +42,7 @@ async function driftRequests({ folder, cli }) {
       name: 'drift of 2,000 resources with undeclared fields',
       value: sent,
       unit: 'requests',
-      atMost: { ratio: 1 },
+      atMost: { ofOther: 1 },
       note: `${round(ms / 1000, 1)} s`,
     };
   });

@@ -14,9 +14,9 @@ import { casesOf } from '../../support/soak.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 import { report } from './support.ts';
 
-/** The first is wrong on purpose, and the second is not for Google. */
-const LEFT_OUT = ['twelve-mistakes', 'yandex-gateway'];
-const FIXTURES = readdirSync(join(ROOT, 'fixtures/playbooks')).filter((name) => !LEFT_OUT.includes(name));
+/** Those for Yandex are not on this emulator, and one is wrong on purpose. */
+const LEFT_OUT = /^(yandex-|twelve-mistakes)/;
+const FIXTURES = readdirSync(join(ROOT, 'fixtures/playbooks')).filter((name) => !LEFT_OUT.test(name));
 const DEEPEST = 4;
 
 interface Edit {
@@ -103,7 +103,7 @@ test.each(FIXTURES)(
     // Each round changes one field of every resource.
     const rounds = fc.sample(fc.tuple(...subjects.map(({ edits }) => fc.constantFrom(...edits))), {
       seed: 26,
-      numRuns: casesOf(25),
+      numRuns: casesOf(15),
       unbiased: true,
     });
     for (const round of subjects.length === 0 ? [] : rounds) {

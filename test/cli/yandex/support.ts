@@ -38,6 +38,6 @@ export async function converged(steps: readonly object[], given?: YcCloud): Prom
   expectExit(await cloud.converge(), 0);
   const { plan } = await cloud.plan();
   for (const step of plan.steps) expect(step).toMatchObject({ change: 'none', record: null, diagnostics: [] });
-  expectExit(await cloud.run(['drift']), 0);
+  expectExit(await cloud.run(['drift', '--strict']), 0);
   return cloud;
 }

@@ -107,3 +107,15 @@ it.each<[string, JsonObject, string | null]>([
     { member: 'allUsers', role: 'READER', resource, condition: null, isPublic: true },
   ]);
 });
+
+it.each([
+  ['logging.buckets', { retentionDays: 30 }, { retentionDays: 7 }, ['data-expiry']],
+  ['logging.buckets', { retentionDays: 30 }, { retentionDays: 90 }, []],
+  ['logging.buckets', { locked: false }, { retentionDays: 30 }, []],
+  ['logging.sinks', { filter: 'x' }, { exclusions: [{ name: 'audit', filter: 'y' }] }, ['protection-off']],
+  ['compute.disks', { resourcePolicies: ['daily', 'weekly'] }, { resourcePolicies: ['weekly'] }, ['protection-off']],
+  ['compute.disks', { resourcePolicies: ['daily'] }, { resourcePolicies: ['weekly', 'daily'] }, []],
+  ['secretmanager.secrets', { expireTime: '#0a1b2c3d' }, { expireTime: '2030-01-01T00:00:00Z' }, ['data-expiry']],
+])('%s from %j to %j is %j', (kind, before, after, kinds) => {
+  expect(googleCatalogue.dangersOf(kind, before, after).map((danger) => danger.kind)).toEqual(kinds);
+});

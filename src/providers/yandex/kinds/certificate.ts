@@ -1,4 +1,5 @@
 import * as z from 'zod/mini';
+import { protects } from '../../kit/dangers.ts';
 import { choiceField, textField } from '../../kit/inputs.ts';
 import { NEGATABLE_PROTECTION, setField, sorted } from '../inputs/fields.ts';
 import { domainRule } from '../inputs/formats.ts';
@@ -16,6 +17,7 @@ export const certificate = defineKind({
   command: ['certificate-manager', 'certificate'],
   createVerb: 'request',
   noun: 'certificate',
+  dangers: { deletion_protection: protects() },
   plural: 'certificates',
   replacesLabels: true,
   hiddenNoun: 'challenge type',

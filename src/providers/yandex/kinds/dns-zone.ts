@@ -1,4 +1,5 @@
 import * as z from 'zod/mini';
+import { protects } from '../../kit/dangers.ts';
 import { choiceField, problem, textField } from '../../kit/inputs.ts';
 import { DELETION_PROTECTION, sorted } from '../inputs/fields.ts';
 import { domainRule } from '../inputs/formats.ts';
@@ -18,6 +19,7 @@ export const dnsZone = defineKind({
   kind: 'dns_zone',
   service: 'dns',
   noun: 'DNS zone',
+  dangers: { deletion_protection: protects() },
   plural: 'DNS zones',
   isContainer: true,
   outputs: ['zone'],

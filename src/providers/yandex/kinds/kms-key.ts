@@ -1,4 +1,5 @@
 import * as z from 'zod/mini';
+import { protects } from '../../kit/dangers.ts';
 import { choiceField, numberField } from '../../kit/inputs.ts';
 import { NEGATABLE_PROTECTION } from '../inputs/fields.ts';
 import { DESCRIPTION, defineKind, protectionObstacle } from '../kind.ts';
@@ -11,6 +12,7 @@ export const kmsKey = defineKind({
   service: 'kms',
   command: ['kms', 'symmetric-key'],
   noun: 'KMS key',
+  dangers: { deletion_protection: protects(), rotation_period_hours: protects() },
   plural: 'KMS keys',
   holdsData: true,
   replacesLabels: true,

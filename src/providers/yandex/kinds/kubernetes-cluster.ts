@@ -1,5 +1,6 @@
 import * as z from 'zod/mini';
 import type { JsonObject } from '../../../core/values/value.ts';
+import { externalAddress, restricts } from '../../kit/dangers.ts';
 import { choiceField, textField } from '../../kit/inputs.ts';
 import { itemNaming, objectsAt, properties, repeated, setField, sorted, switchField } from '../inputs/fields.ts';
 import { cidrRule, versionRule, zoneRule } from '../inputs/formats.ts';
@@ -38,6 +39,7 @@ export const kubernetesCluster = defineKind({
   service: 'kubernetes',
   command: ['managed-kubernetes', 'cluster'],
   noun: 'Kubernetes cluster',
+  dangers: { public_ip: externalAddress, security_group_id: restricts() },
   plural: 'Kubernetes clusters',
   holdsData: true,
   isContainer: true,

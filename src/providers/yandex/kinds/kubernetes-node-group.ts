@@ -1,5 +1,6 @@
 import * as z from 'zod/mini';
 import { type JsonObject, mapAt } from '../../../core/values/value.ts';
+import { externalAddress, restricts } from '../../kit/dangers.ts';
 import {
   accepted,
   booleanField,
@@ -66,6 +67,7 @@ export const kubernetesNodeGroup = defineKind({
   service: 'kubernetes',
   command: ['managed-kubernetes', 'node-group'],
   noun: 'node group',
+  dangers: { nat: externalAddress, security_group_id: restricts() },
   plural: 'node groups',
   scope: { through: 'cluster_id' },
   isSlow: true,

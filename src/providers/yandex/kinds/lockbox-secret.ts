@@ -1,4 +1,5 @@
 import * as z from 'zod/mini';
+import { protects } from '../../kit/dangers.ts';
 import { NEGATABLE_PROTECTION } from '../inputs/fields.ts';
 import { DESCRIPTION, defineKind, protectionObstacle, reference } from '../kind.ts';
 import { anyBase, bool, id, statusOf, word } from '../yc/answers.ts';
@@ -8,6 +9,7 @@ export const lockboxSecret = defineKind({
   kind: 'lockbox_secret',
   service: 'lockbox',
   noun: 'secret',
+  dangers: { deletion_protection: protects() },
   plural: 'secrets',
   holdsData: true,
   isContainer: true,

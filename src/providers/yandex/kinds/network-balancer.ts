@@ -1,5 +1,6 @@
 import * as z from 'zod/mini';
 import { type JsonObject, listAt, objectOf } from '../../../core/values/value.ts';
+import { protects } from '../../kit/dangers.ts';
 import { accepted, choiceField, numberField, objectField, problem, textField } from '../../kit/inputs.ts';
 import {
   DELETION_PROTECTION,
@@ -67,6 +68,7 @@ export const networkBalancer = defineKind({
   service: 'loadbalancer',
   command: ['load-balancer', 'network-load-balancer'],
   noun: 'network balancer',
+  dangers: { deletion_protection: protects() },
   plural: 'network balancers',
   replacesLabels: true,
   outputs: ['addresses'],

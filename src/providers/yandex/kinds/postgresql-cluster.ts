@@ -1,5 +1,6 @@
 import * as z from 'zod/mini';
 import { type JsonObject, objectOf } from '../../../core/values/value.ts';
+import { externalAddress, keepsFor, protects, restricts } from '../../kit/dangers.ts';
 import { accepted, booleanField, choiceField, listField, numberField, textField } from '../../kit/inputs.ts';
 import {
   DELETION_PROTECTION,
@@ -54,6 +55,12 @@ export const postgresqlCluster = defineKind({
   service: 'postgresql',
   command: ['managed-postgresql', 'cluster'],
   noun: 'PostgreSQL cluster',
+  dangers: {
+    deletion_protection: protects(),
+    assign_public_ip: externalAddress,
+    security_group_id: restricts(),
+    backup_retain_period_days: keepsFor,
+  },
   plural: 'PostgreSQL clusters',
   holdsData: true,
   isContainer: true,

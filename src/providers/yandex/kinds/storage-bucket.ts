@@ -1,4 +1,5 @@
 import * as z from 'zod/mini';
+import { opensWith, protects } from '../../kit/dangers.ts';
 import { choiceField, numberField } from '../../kit/inputs.ts';
 import { switchField } from '../inputs/fields.ts';
 import { matches } from '../inputs/formats.ts';
@@ -36,6 +37,12 @@ export const storageBucket = defineKind({
   kind: 'storage_bucket',
   service: 'storage',
   noun: 'bucket',
+  dangers: {
+    public_read: opensWith(true),
+    public_list: opensWith(true),
+    versioning: protects('enabled'),
+    kms_key_id: protects(),
+  },
   plural: 'buckets',
   holdsData: true,
   nameAsId: bucketNameRule,

@@ -104,6 +104,8 @@ const withoutFinalDot = (domain: string) => domain.replace(/\.$/, '');
 const certificate = refine('compute.sslCertificates', {
   changes: { knownInDepth: true },
   compare: {
+    // Google issues and renews a managed certificate.
+    unwatched: ['certificate'],
     same: {
       'managed.domains': (declared, live) =>
         typeof declared === 'string' && withoutFinalDot(declared) === withoutFinalDot(String(live)),

@@ -125,6 +125,8 @@ const machine = refine('compute.instances', {
     ],
   },
   compare: {
+    // A machine gets other ephemeral addresses at each start.
+    unwatched: ['networkInterfaces.accessConfigs.natIP', 'networkInterfaces.ipv6AccessConfigs.externalIpv6'],
     same: { 'serviceAccounts.email': defaultAccount },
     // A machine can't be without these.
     keptByPrune: { machineType: true, disks: true, networkInterfaces: true },

@@ -90,6 +90,8 @@ const cluster = refine('container.clusters', {
     changedElsewhere: { nodePools: POOL_HINT, nodeConfig: POOL_HINT },
   },
   compare: {
+    // It mirrors the first node pool, which is a resource of its own.
+    unwatched: ['nodeConfig'],
     same: {
       initialClusterVersion: (declared, live, { currentMasterVersion = live }) =>
         meansVersion(declared, currentMasterVersion),

@@ -39,6 +39,7 @@ it('finds every path of every refinement in its API table', () => {
       rules.naming.foundBy,
       rules.choices.alternatives?.flat(),
       rules.update.ownUpdates?.flat(),
+      rules.compare.unwatched,
     ];
     const maps = [
       rules.dangers,
