@@ -1,12 +1,12 @@
 name: infra
-description: Plan a pull request, apply the reviewed digest, or report drift.
+description: Plan a pull request, apply the reviewed digest, report drift, or run a preview.
 
 inputs:
   command:
-    description: plan, apply or drift.
+    description: plan, apply, drift, preview or destroy.
     required: true
   args:
-    description: The playbooks and flags, separated by white space. Quotes and patterns have no meaning.
+    description: The stack or playbooks and the flags, separated by white space. Quotes and patterns have no meaning.
     required: true
   name:
     description: Names the comment and the drift issue. Give each stack its own.

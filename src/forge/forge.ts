@@ -37,6 +37,8 @@ export interface Forge {
   readonly actor: string;
   /** The pull request that the job checked out; null in other jobs. */
   readonly pullRequest: PullRequest | null;
+  /** That pull request's branch is in another repository. */
+  readonly isFromFork: boolean;
   /** The number of the pull request that a merge queue is trying; null in other jobs. */
   readonly queued: number | null;
   /** Null once the pull request is closed or merged. */

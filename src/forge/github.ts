@@ -25,6 +25,7 @@ export async function openGithub(env: Environment, http: HttpClient, clock: Cloc
   return {
     actor: env['GITHUB_ACTOR'] || BOT,
     pullRequest: 'pull_request' in event ? pullRequestOf(objectOf(event['pull_request'])) : null,
+    isFromFork: mapAt(mapAt(mapAt(event, 'pull_request'), 'head'), 'repo')['full_name'] !== env['GITHUB_REPOSITORY'],
     queued: queued === undefined ? null : Number(queued),
     openHead: async (number) => {
       const pull = await api.get(`/pulls/${number}`);

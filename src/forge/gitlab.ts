@@ -36,6 +36,7 @@ export async function openGitlab(env: Environment, http: HttpClient, clock: Cloc
   return {
     actor: env['GITLAB_USER_LOGIN'] || textAt(self, 'username'),
     pullRequest: mergeRequestOfJob(env, commit),
+    isFromFork: env['CI_MERGE_REQUEST_SOURCE_PROJECT_ID'] !== env['CI_MERGE_REQUEST_PROJECT_ID'],
     queued: null,
     openHead: async (number) => {
       const request = await api.get(`${project}/merge_requests/${number}`);

@@ -170,6 +170,7 @@ export const FLAGS = {
   location: single('--location <location>', "the location of the log's bucket (default US)"),
   branch: single('--branch <name>', 'the branch whose merges are applied (default main)'),
   source: single('--source <tarball>', 'the path or URL from which jobs install infra (default ./vendor/infra.tgz)'),
+  previews: toggle('--previews', 'also apply a stack for each pull request, and destroy it on close'),
   issuer: single('--issuer <url>', 'the issuer of ID tokens, for a forge that you host'),
   yes: toggle('-y, --yes', 'ask nothing, and take the defaults'),
   name: single('--name <name>', 'names the comment and the drift issue; give each stack its own'),

@@ -16,6 +16,7 @@ const read = (path: string) => readFileSync(join(cwd, path), 'utf8');
 test.each([
   ['init', 'playbook.yaml'],
   ['init --ci github', 'bootstrap.yaml'],
+  ['init --ci github --previews', 'bootstrap.yaml'],
   ['init --ci gitlab --billing-account 0A1B2C-3D4E5F-6A7B8C', 'bootstrap.yaml'],
 ])('after %s, %s is formatted, applies on the emulator and then has no changes', async (line, playbook) => {
   const { written, placeholders } = JSON.parse(await succeed(`${line} --format json`, { cwd }));
@@ -67,6 +68,7 @@ test('the end of input writes nothing, and --yes asks nothing', async () => {
 test.each([
   ['--ci', 'jenkins'],
   ['--repository-id', '4711'],
+  ['--previews', '--yes'],
   ['--stack', 'bootstrap'],
   ['--ci', 'github', '--repository-id', 'acme/shop'],
   ['--ci', 'github', '--branch', "ann's branch"],
@@ -190,4 +192,27 @@ test("a pipeline is not written below the repository's root, where no forge woul
 test('the advice about placeholders names only the new files for deletion', async () => {
   await succeed('init --project acme-shop --parent folders/7', { cwd });
   expect(await succeed('init --ci gitlab', { cwd })).toContain('delete bootstrap.yaml, .gitlab-ci.yml and run');
+});
+
+test('dev and prod stand side by side, and share no resource', async () => {
+  await succeed('init', { cwd });
+  for (const stack of ['dev', 'prod']) await planAndApply(`--stack ${stack} --emulator`, { cwd });
+  for (const stack of ['dev', 'prod'])
+    expect(await succeed(`plan --stack ${stack} --emulator --detailed-exitcode`, { cwd })).not.toContain('OTHER_STACK');
+});
+
+test("the pipeline's matrix has the lasting stacks of infra.yaml", async () => {
+  const stacks = '{ eu: {}, us: { playbooks: [us.yaml] }, "pr-*": {}, demo: { ephemeral: true }, bootstrap: {} }';
+  writeFileSync(join(cwd, 'infra.yaml'), `stacks: ${stacks}\n`);
+  await succeed('init --ci github', { cwd });
+  const { jobs } = parse(read('.github/workflows/infra.yml'));
+  for (const name of Object.keys(jobs))
+    expect(jobs[name].strategy.matrix.include).toEqual([{ stack: 'eu' }, { stack: 'us' }]);
+  expect(readdirSync(cwd)).not.toContain('envs');
+});
+
+test('previews are refused for a bootstrap that has no identity for them', async () => {
+  await succeed('init --ci github', { cwd });
+  expect(await runInfra(['init', '--ci', 'github', '--previews'], { cwd })).toMatchObject({ code: 3 });
+  expect(readdirSync(join(cwd, '.github/workflows'))).toEqual(['infra.yml']);
 });

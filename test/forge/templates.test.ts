@@ -5,7 +5,7 @@ import { expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { type CiEvent, FakeForge, FORGES } from '../support/ci/forge.ts';
 import { openPull } from '../support/ci/pull.ts';
-import { edit, initialised, succeed } from '../support/ci/repository.ts';
+import { initialised, succeed } from '../support/ci/repository.ts';
 import { argumentsOf, jobFor } from '../support/ci/runner.ts';
 import { infraInside } from '../support/cli-host.ts';
 import { environment, ROOT } from '../support/cli-process.ts';
@@ -13,9 +13,8 @@ import { temporaryFolder } from '../support/temporary-folder.ts';
 
 const WORKFLOW = '.github/workflows/infra.yml';
 
-test('the required check keeps its name with a new playbook, and reports in a merge queue too', async () => {
+test("the required check has its stack's name, and reports in a merge queue too", async () => {
   const { cwd } = await initialised('github');
-  edit(cwd, WORKFLOW, /playbook\.yaml/g, 'playbook.yaml dns.yaml');
   const forge = new FakeForge('github');
   for (const name of ['pull_request', 'merge_group'] as const)
     expect(jobFor(cwd, forge, { name, pull: forge.open() }).name).toBe('plan (prod)');

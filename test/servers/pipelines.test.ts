@@ -3,7 +3,7 @@ import { cpSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { FakeForge, FORGES } from '../support/ci/forge.ts';
-import { initialised } from '../support/ci/repository.ts';
+import { initialised, succeed } from '../support/ci/repository.ts';
 import { jobFor } from '../support/ci/runner.ts';
 import { environment, ROOT } from '../support/cli-process.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
@@ -15,7 +15,8 @@ function expectNoFindings(linter: string, args: readonly string[], cwd: string, 
 }
 
 test('the workflow passes actionlint, and the scripts of the Action pass shellcheck', async () => {
-  const { cwd } = await initialised('github');
+  const cwd = temporaryFolder();
+  await succeed('init --ci github --previews', { cwd });
   // actionlint checks the inputs of a local Action only inside a repository.
   execFileSync('git', ['init', '--quiet'], { cwd });
   expectNoFindings('actionlint', [], cwd);

@@ -12,20 +12,30 @@ import { EXIT, type ExitCode } from '../../library/exit-codes.ts';
 import { reworded } from '../../library/flags.ts';
 import { withGapTexts } from '../../views/model/all-clear.ts';
 import { count } from '../../views/text.ts';
+import { applyPreview, destroyPreview } from '../ci/previews.ts';
 import { runVerb, type VerbResult } from '../ci/run-verb.ts';
 import type { CommandSpec, Invocation } from '../command.ts';
 
 export const command: CommandSpec = {
   operands: [
-    ['<verb>', 'comment on the pull request, apply its digest, or keep a drift issue', ['plan', 'apply', 'drift']],
-    ['<argument...>', "after --, the verb's playbooks and flags"],
+    [
+      '<verb>',
+      'comment on the pull request, apply its digest, keep a drift issue, or apply or destroy its preview',
+      ['plan', 'apply', 'drift', 'preview', 'destroy'],
+    ],
+    ['[argument...]', "after --, the verb's playbooks and flags"],
   ],
   flags: [
+    reworded('stack', 'a stack of infra.yaml, which also names the comment and the issue'),
     'name',
     reworded('confirm', 'apply: this digest, instead of the one on the merged pull request'),
     reworded('color', 'no colour'),
   ],
-  examples: ['infra ci plan --name prod -- prod.yaml --prune', 'infra ci apply --name prod -- prod.yaml --prune'],
+  examples: [
+    'infra ci plan --stack prod -- --prune',
+    'infra ci apply --name prod -- prod.yaml --prune',
+    'infra ci preview',
+  ],
   run: runJob,
 };
 
@@ -36,17 +46,28 @@ interface Job extends Invocation {
   readonly words: readonly string[];
 }
 
+const JOBS: Readonly<Record<string, (job: Job) => Promise<ExitCode>>> = {
+  plan,
+  apply,
+  drift,
+  preview: applyPreview,
+  destroy: destroyPreview,
+};
+
 async function runJob(invocation: Invocation): Promise<ExitCode> {
   const { env } = invocation.host;
-  const [verb = '', ...words] = invocation.operands;
-  const name = invocation.flags.name ?? 'default';
+  const { stack } = invocation.flags;
+  const [verb = '', ...given] = invocation.operands;
+  const words = stack === null ? given : [...given, '--stack', stack];
+  const name = invocation.flags.name ?? stack ?? 'default';
   if (!/^\w[\w./-]{0,99}$/.test(name))
     throw failure('USAGE', '--name takes letters, digits, dots, slashes and hyphens.');
   if (words.some((word) => /^--confirm(=|$)/.test(word)))
     throw failure('USAGE', '--confirm after -- would replace the reviewed digest.', 'put it before --');
   if (invocation.flags.confirm !== null && verb !== 'apply')
     throw failure('USAGE', `--confirm is for infra ci apply, not for ${verb}.`);
-  if (words.includes('--untrusted')) return exitOfPlanJob(await runVerb(invocation, verb, words));
+  if (words.includes('--untrusted') && verb !== 'preview' && verb !== 'destroy')
+    return exitOfPlanJob(await runVerb(invocation, verb, words));
   if (!env['GITHUB_ACTIONS'] && !env['GITLAB_CI'])
     throw failure('USAGE', 'infra ci runs in a job of GitHub Actions or GitLab CI.', `elsewhere, run infra ${verb}`);
 
@@ -54,8 +75,7 @@ async function runJob(invocation: Invocation): Promise<ExitCode> {
   try {
     const forge = await (env['GITHUB_ACTIONS'] ? openGithub : openGitlab)(env, http, clockOf(invocation.host));
     const job = { ...invocation, forge, name, words };
-    if (verb === 'plan') return await plan(job);
-    return await (verb === 'apply' ? apply(job) : drift(job));
+    return await (JOBS[verb] ?? plan)(job);
   } finally {
     await http.close();
   }

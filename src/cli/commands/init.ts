@@ -19,8 +19,9 @@ export const command: CommandSpec = {
   operands: [],
   flags: [
     'project',
-    reworded('stack', 'the stack that owns the resources (default prod)'),
+    reworded('stack', 'the main stack, beside dev (default prod)'),
     'ci',
+    'previews',
     'repositoryId',
     'parent',
     'billingAccount',
@@ -34,6 +35,7 @@ export const command: CommandSpec = {
   examples: [
     'infra init',
     'infra init --ci github --project acme-ci --parent organizations/123456789012 --repository-id 4711',
+    'infra init --ci gitlab --previews',
   ],
   run: init,
 };
@@ -52,11 +54,19 @@ async function init(invocation: Invocation): Promise<ExitCode> {
     return EXIT.declined;
   }
   const { answers } = collected;
+  if (flags.previews && answers.ci === 'none')
+    throw failure('USAGE', '--previews is for a pipeline.', 'add --ci github or --ci gitlab');
   if (answers.ci !== 'none') await requireRepositoryRoot(host.cwd);
-  const { files: filled, nextSteps } = await scaffoldOf(host.cwd, answers, {
-    playbooks: config === null ? [] : await configuredPaths(host.cwd, config),
-    hasOtherStack: config !== null && config.stack !== answers.stack,
-    eventlog: presentLog(host, config),
+  const { files: filled, nextSteps } = await scaffoldOf({
+    cwd: host.cwd,
+    answers,
+    hasPreviews: flags.previews,
+    existing: {
+      stacks: config?.project?.stacks ?? null,
+      playbooks: config === null ? [] : await configuredPaths(host.cwd, config),
+      hasOtherStack: config !== null && config.stack !== answers.stack,
+      eventlog: presentLog(host, config),
+    },
   });
   const files = { ...filled, 'infra.schema.json': await schemaText() };
   const written = await writeMissing(host.cwd, files);

@@ -6,7 +6,7 @@ interface Pipeline {
   readonly files: Readonly<Record<string, string>>;
   /** For the bootstrap playbook. The claims are those of a job's ID token. */
   readonly trust: Readonly<
-    Record<'issuer' | 'idClaim' | 'runClaim' | 'planCondition' | 'applyCondition' | 'watchCondition', string>
+    Record<'issuer' | 'idClaim' | 'runClaim' | `${'plan' | 'apply' | 'watch' | 'preview'}Condition`, string>
   >;
   /** What a person must set in the forge. */
   readonly settings: readonly string[];
@@ -23,10 +23,11 @@ const INCLUDE_STEPS = [
 /** Starts another item of `conditions` in the bootstrap playbook. */
 const NEXT_CONDITION = '\n        - ';
 
-export function githubPipeline({ branch, issuer, stack }: Answers): Pipeline {
+export function githubPipeline({ branch, issuer }: Answers, stacks: readonly string[], hasPreviews: boolean): Pipeline {
   return {
     files: {
       '.github/workflows/infra.yml': 'src/cli/init/templates/github.yml',
+      ...(hasPreviews && { '.github/workflows/infra-previews.yml': 'src/cli/init/templates/github-previews.yml' }),
       '.github/actions/infra/action.yml': 'action.yml',
     },
     trust: {
@@ -36,6 +37,7 @@ export function githubPipeline({ branch, issuer, stack }: Answers): Pipeline {
       // A stranger can start other events, such as pull_request_target and issue_comment.
       // The last two are for workflows of earlier releases, whose drift check signs in as the planner.
       planCondition: "assertion.event_name in ['pull_request', 'merge_group', 'schedule', 'workflow_dispatch']",
+      previewCondition: "assertion.event_name == 'pull_request'",
       applyCondition: [
         "assertion.environment == 'infra-apply'",
         `assertion.ref == 'refs/heads/${branch}'`,
@@ -46,7 +48,7 @@ export function githubPipeline({ branch, issuer, stack }: Answers): Pipeline {
       ),
     },
     settings: [
-      `Protect the branch ${branch}, and require the check "plan (${stack})". The nightly job runs only if it is the default branch.`,
+      `Protect the branch ${branch}, and require ${stacks.map((stack) => `the check "plan (${stack})"`).join(' and ')}. The nightly job runs only if it is the default branch.`,
       'Create the environment infra-apply with required reviewers. In a private repository they need GitHub Enterprise; without them, the merge is the approval.',
       'For a private repository on GitHub Free, delete the condition on assertion.environment from bootstrap.yaml. Everyone who can push can then apply.',
     ],
@@ -63,6 +65,7 @@ export function gitlabPipeline({ branch, issuer }: Answers, hasOtherJobs: boolea
       idClaim: 'project_id',
       runClaim: 'job_id',
       planCondition: "assertion.pipeline_source in ['merge_request_event', 'schedule']",
+      previewCondition: "assertion.pipeline_source == 'merge_request_event'",
       applyCondition: [
         "assertion.environment == 'infra-apply'",
         "assertion.environment_protected == 'true'",

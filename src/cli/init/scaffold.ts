@@ -2,9 +2,11 @@ import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { failure } from '../../core/diagnostics.ts';
 import { packageRoot } from '../../library/system/package-root.ts';
+import { entryOfStack, isPattern, type StackSettings } from '../../playbook/config/stacks.ts';
 import { shellQuote } from '../../views/shell.ts';
 import type { Answers } from './answers.ts';
 import { GITLAB_FILE, githubPipeline, gitlabPipeline } from './pipelines.ts';
+import { lastingStacks, matrixValues, previewStack, stackLine, yamlText } from './stacks.ts';
 
 export interface Scaffold {
   /** The text of each file, by its path. */
@@ -14,6 +16,8 @@ export interface Scaffold {
 
 /** The state of the folder before `init` writes to it. */
 interface Existing {
+  /** Null without an infra.yaml. */
+  readonly stacks: ReadonlyMap<string, StackSettings> | null;
   /** The playbooks of its infra.yaml, which take the example's place. */
   readonly playbooks: readonly string[];
   /** Its infra.yaml names no stack, or another one than the answers. */
@@ -21,49 +25,82 @@ interface Existing {
   readonly eventlog: string;
 }
 
+interface Request {
+  readonly cwd: string;
+  readonly answers: Answers;
+  readonly hasPreviews: boolean;
+  readonly existing: Existing;
+}
+
+const TEMPLATES = 'src/cli/init/templates';
 const STARTER = 'playbook.yaml';
 const BOOTSTRAP = 'bootstrap.yaml';
 
-export async function scaffoldOf(cwd: string, answers: Answers, existing: Existing): Promise<Scaffold> {
+export async function scaffoldOf(request: Request): Promise<Scaffold> {
+  const { answers, existing } = request;
   const own = existing.playbooks.filter((path) => path !== BOOTSTRAP);
-  const playbooks = own.length === 0 ? [STARTER] : own;
-  const basics = {
-    ...(playbooks.includes(STARTER) && { [STARTER]: 'src/cli/init/templates/playbook.yaml' }),
-    'infra.yaml': 'src/cli/init/templates/config.yaml',
+  const playbooks = own.length === 0 && !existing.stacks?.size ? [STARTER] : own;
+  const stackValue = yamlText(answers.stack);
+  const newStacks = [
+    ...(existing.stacks === null ? lastingStacks(answers) : []),
+    ...(request.hasPreviews ? [previewStack(answers)] : []),
+  ];
+  const part =
+    answers.ci === 'none' ? await withoutPipeline(answers, playbooks) : await withPipeline(request, playbooks);
+  const templates = {
+    ...(playbooks.includes(STARTER) && { [STARTER]: `${TEMPLATES}/playbook.yaml` }),
+    'infra.yaml': `${TEMPLATES}/config.yaml`,
+    ...part.templates,
   };
-  const stackValue = isPlainText(answers.stack) ? answers.stack : `"${answers.stack}"`;
-  const setStack = existing.hasOtherStack
-    ? [`Set stack: ${stackValue} in infra.yaml, unless the playbooks name it in defaults.stack.`]
-    : [];
-  if (answers.ci === 'none') {
-    const steps = await fill({ projectSteps: 'src/cli/init/templates/project-steps.yaml' }, answers);
-    return {
-      files: await fill(basics, { ...answers, ...steps, stackValue, bucket: 'BUCKET' }),
-      nextSteps: [...setStack, tryOut(playbooks)],
-    };
-  }
+  const stackLines = newStacks.map((stack) => `  ${stackLine(stack)}`).join('\n');
+  const files = { ...(await fill(templates, { ...answers, ...part.values, stackValue, stackLines })) };
+  for (const { key, file, project } of newStacks)
+    Object.assign(files, await fill({ [file]: `${TEMPLATES}/workload.yaml` }, { name: key, project }));
+  const setStack =
+    existing.hasOtherStack && existing.stacks?.size === 0
+      ? [`Set stack: ${stackValue} in infra.yaml, unless the playbooks name it in defaults.stack.`]
+      : [];
+  return { files, nextSteps: [...setStack, ...part.nextSteps] };
+}
 
-  playbooks.forEach(requirePlainPath);
+interface Part extends Pick<Scaffold, 'nextSteps'> {
+  readonly templates: Texts;
+  readonly values: Texts;
+}
+
+async function withoutPipeline(answers: Answers, playbooks: readonly string[]): Promise<Part> {
+  const steps = await fill({ projectSteps: `${TEMPLATES}/project-steps.yaml` }, answers);
+  return { templates: {}, values: { ...steps, bucket: 'BUCKET' }, nextSteps: [tryOut(playbooks)] };
+}
+
+async function withPipeline(request: Request, playbooks: readonly string[]): Promise<Part> {
+  const { cwd, answers, existing, hasPreviews } = request;
+  const named = pipelineStacks(request);
+  const stacks = named.length === 0 ? [answers.stack] : named;
+  if (named.length === 0) playbooks.forEach(requirePlainPath);
   const { files, trust, settings, variable } =
-    answers.ci === 'github' ? githubPipeline(answers) : gitlabPipeline(answers, await hasOtherGitlabJobs(cwd));
+    answers.ci === 'github'
+      ? githubPipeline(answers, stacks, hasPreviews)
+      : gitlabPipeline(answers, await hasOtherGitlabJobs(cwd));
   const bucket = `${answers.project}-infra-${answers.repositoryId}`;
-  const billingAccount = answers.billingAccount || 'null';
+  const previews = await previewPart(request, trust);
   const projectSteps = `  # ${BOOTSTRAP} declares the project and its APIs. Apply it first, also on the emulator.\n  # Use the module infra/project only for other projects.`;
   const handOver = `If your playbooks declare the project ${answers.project} or its APIs, as infra/project does, remove those steps, and apply ${BOOTSTRAP} with --take-over ${answers.stack}. Or delete the new files, and give the pipeline a --project of its own.`;
-  const values = {
-    ...answers,
-    ...trust,
-    stackValue,
-    bucket,
-    billingAccount,
-    projectSteps,
-    playbooks: playbooks.join(' '),
-  };
+  const otherProjects = `The identities have roles only in ${answers.project}. Give them the same in the project of each other stack.`;
   return {
-    files: await fill({ ...basics, [BOOTSTRAP]: 'src/cli/init/templates/bootstrap.yaml', ...files }, values),
+    templates: { [BOOTSTRAP]: `${TEMPLATES}/bootstrap.yaml`, ...files },
+    values: {
+      ...trust,
+      ...previews.values,
+      ...matrixValues(stacks, named.length === 0 ? playbooks : null),
+      bucket,
+      billingAccount: answers.billingAccount || 'null',
+      projectSteps,
+    },
     nextSteps: [
-      ...setStack,
-      ...(own.length === 0 ? [] : [handOver]),
+      ...(existing.playbooks.some((path) => path !== BOOTSTRAP) ? [handOver] : []),
+      ...(existing.stacks !== null && stacks.length > 1 ? [otherProjects] : []),
+      ...previews.nextSteps,
       tryOut([BOOTSTRAP, ...playbooks]),
       ...settings,
       `As an administrator: infra apply ${BOOTSTRAP}`,
@@ -79,9 +116,40 @@ export async function scaffoldOf(cwd: string, answers: Answers, existing: Existi
   };
 }
 
-/** Whether YAML reads the word as text without quotes. */
-function isPlainText(word: string): boolean {
-  return /^(?!(true|false|null)$)[a-z]/i.test(word);
+/** The lasting stacks of infra.yaml. The pipeline never applies its own bootstrap. */
+function pipelineStacks({ answers, existing: { stacks } }: Request): readonly string[] {
+  if (stacks === null) return lastingStacks(answers).map(({ key }) => key);
+  return [...stacks].flatMap(([key, { isEphemeral }]) =>
+    isPattern(key) || isEphemeral || key === 'bootstrap' ? [] : key,
+  );
+}
+
+async function previewPart(
+  { cwd, answers, existing, hasPreviews }: Request,
+  trust: Texts,
+): Promise<Omit<Part, 'templates'>> {
+  if (!hasPreviews) return { values: { previewValues: '', previewSteps: '', previewJobs: '' }, nextSteps: [] };
+  const stack = previewStack(answers);
+  const names = { previewProject: stack.project, previewBucket: `${answers.project}-previews-${answers.repositoryId}` };
+  const fragments = {
+    previewValues: `${TEMPLATES}/preview-values.yaml`,
+    previewSteps: `${TEMPLATES}/preview-steps.yaml`,
+    previewJobs: `${TEMPLATES}/gitlab-previews.yml`,
+  };
+  const bootstrap = await readFile(join(cwd, BOOTSTRAP), 'utf8').catch(() => null);
+  if (bootstrap !== null && !bootstrap.includes('preview')) {
+    const hint = "move it and the pipeline's file away, run this again, and bring your own changes back";
+    throw failure('USAGE', `${BOOTSTRAP} has no identity for previews, and init never changes a file.`, hint);
+  }
+  const lacksStack = existing.stacks !== null && entryOfStack(existing.stacks, 'pr-1')?.isEphemeral !== true;
+  return {
+    values: { ...names, ...(await fill(fragments, { ...answers, ...trust, ...names })) },
+    nextSteps: lacksStack
+      ? [
+          `List your stacks under stacks: in infra.yaml, with ${stackLine(stack)}. docs/guides/environments.md of infra shows how.`,
+        ]
+      : [],
+  };
 }
 
 function tryOut(playbooks: readonly string[]): string {

@@ -35,11 +35,16 @@ function withRunFlags(run: HintContext, hint: Hint): string {
 }
 
 function completeCommand(run: HintContext, { verb, words: given }: Command): Command {
-  const playbook = run.loaded && [...sourceWords(run.loaded.source), ...flagWords(run.flags, 'stack')];
+  const playbook = run.loaded && [
+    ...sourceWords(run.loaded.typedSource ?? run.loaded.source),
+    ...flagWords(run.flags, 'stack'),
+  ];
   const isPlaybook = (word: Word) => typeof word !== 'string' && word.placeholder === PLAYBOOK.placeholder;
   const words = given.flatMap<Word>((word) => (isPlaybook(word) ? (playbook ?? word) : word));
   const [first] = words;
-  const hasOperand = first !== undefined && !(typeof first === 'string' && first.startsWith('-'));
+  // A stack of infra.yaml stands for its playbooks.
+  const hasOperand =
+    given.some(isPlaybook) || (first !== undefined && !(typeof first === 'string' && first.startsWith('-')));
   const context = contextWords(run, verb, hasOperand);
   // The URN to abandon stays last, where its reader looks for it.
   return { verb, words: words.includes('--abandon') ? [...context, ...words] : [...words, ...context] };
@@ -84,10 +89,11 @@ export function contextWords(run: HintContext, verb: string, hasOperand = true):
   const { host, loaded } = run;
   const file = loaded?.config.file ?? null;
   const flags = { ...run.flags, config: run.flags.config ?? (isFoundFrom(file, host.cwd) ? null : file) };
-  const playbook = loaded == null || hasOperand ? [] : sourceWords(loaded.source);
+  const typed = loaded == null || hasOperand ? null : (loaded.typedSource ?? loaded.source);
+  const playbook = typed === null ? [] : sourceWords(typed);
   if (['plan', 'apply', 'adopt', 'destroy'].includes(verb)) {
     const allowEndpoints = [...new Set([...flags.allowEndpoints, ...originsOf([flags.endpoint])])];
-    const stack = playbook.length === 0 ? [] : flagWords(flags, 'stack');
+    const stack = typed === null ? [] : flagWords(flags, 'stack');
     return [...playbook, ...stack, ...callerWords({ ...flags, allowEndpoints })];
   }
   if (verb === 'log copy') return flagWords(flags, 'impersonate');
@@ -98,8 +104,14 @@ export function contextWords(run: HintContext, verb: string, hasOperand = true):
   const [declaredEndpoint = null] = originsOf(Object.values(step?.endpoint ?? {}));
   if (['forget', 'log owned'].includes(verb))
     return [...logs, ...flagWords({ ...flags, endpoint: flags.endpoint ?? declaredEndpoint }, 'endpoint')];
+  const stack = typed !== null && loaded?.config.selected ? flagWords(flags, 'stack') : [];
+  // `recover` does not take its playbooks from a stack.
+  const named =
+    verb === 'recover' && typed !== null && loaded && !loaded.playbook.isFromLog
+      ? sourceWords(loaded.source)
+      : [...playbook, ...stack];
   // `--endpoint` would send the caller's own token to a playbook's endpoint, so the playbook is named instead.
-  const operands = verb === 'orphans' || (declaredEndpoint !== null && verb !== 'doctor') ? playbook : [];
+  const operands = verb === 'orphans' || (declaredEndpoint !== null && verb !== 'doctor') ? named : [];
   const access = flagWords(flags, 'endpoint', 'allowEndpoints', 'credential', 'impersonate', 'yc');
   const dataFolders = operands.length === 0 ? [] : flagWords(flags, 'allowPaths');
   return [...operands, ...logs, ...access, ...dataFolders];
@@ -110,7 +122,9 @@ function originsOf(urls: readonly unknown[]): readonly string[] {
 }
 
 interface ApplyContext extends Omit<HintContext, 'loaded'> {
-  readonly loaded: { readonly source: PlanSource; readonly config: { readonly file: string | null } };
+  readonly loaded: Pick<LoadedPlaybook, 'source' | 'typedSource'> & {
+    readonly config: { readonly file: string | null };
+  };
 }
 
 /** The command that applies a plan, without ` --confirm <digest>`. */
@@ -133,7 +147,7 @@ export function applyCommandFor(planned: PlanVerb, { flags, loaded, host }: Appl
     'write',
     'baseline',
   );
-  return shellCommand(['infra', verb, ...sourceWords(loaded.source), ...options, ...own]);
+  return shellCommand(['infra', verb, ...sourceWords(loaded.typedSource ?? loaded.source), ...options, ...own]);
 }
 
 /** Flags that a stored plan never keeps, because only the caller may set them. */

@@ -35,6 +35,9 @@ const READS: Readonly<Record<string, readonly string[]>> = {
     'secretmanager.secrets',
   ].map((kind) => `${kind}.getIamPolicy`),
   'roles/logging.viewer': ['logging.logEntries.list'],
+  'roles/pubsub.editor': ['topics.get', 'topics.list', 'subscriptions.get', 'subscriptions.list'].map(
+    (name) => `pubsub.${name}`,
+  ),
   'roles/secretmanager.admin': ['secretmanager.versions.access'],
   'roles/storage.objectViewer': ['storage.objects.get', 'storage.objects.list'],
 };

@@ -6,7 +6,7 @@ import { runInNewContext } from 'node:vm';
 import { expect } from 'vitest';
 import { parse } from 'yaml';
 import { temporaryFolder } from '../temporary-folder.ts';
-import { type CiEvent, type FakeForge, FORGE_TOKEN, githubPayload } from './forge.ts';
+import { type CiEvent, type FakeForge, FORGE_TOKEN, githubPayload, type Pull } from './forge.ts';
 
 type Texts = Readonly<Record<string, string>>;
 
@@ -21,8 +21,21 @@ export interface Job {
 
 const REPOSITORY_VARIABLES = { INFRA_PROJECT_NUMBER: '1234567890' };
 
+/** The job that plans, applies or checks the last stack of the matrix. */
 export function jobFor(repository: string, forge: FakeForge, event: CiEvent): Job {
-  return (forge.kind === 'github' ? githubJob : gitlabJob)(repository, forge, event);
+  const jobs = forge.kind === 'github' ? githubJobs(repository, forge, event) : gitlabJobs(repository, forge, event);
+  const others = jobs.filter(({ name }) => !name.includes('preview'));
+  expect(others).toHaveLength(1);
+  return others[0] as Job;
+}
+
+/** The jobs that a push to the pull request starts, or its close. */
+export function previewJobs(repository: string, forge: FakeForge, pull: Pull, action: 'synchronize' | 'closed') {
+  const event = { name: 'pull_request', pull } as const;
+  if (forge.kind === 'github') return githubJobs(repository, forge, event, 'infra-previews.yml', action);
+  const jobs = gitlabJobs(repository, forge, event);
+  const stop = readYaml(repository, '.gitlab-ci.yml')['infra-preview'].environment.on_stop;
+  return jobs.filter(({ name }) => name === (action === 'closed' ? stop : 'infra-preview'));
 }
 
 function readYaml(...path: string[]) {
@@ -33,16 +46,22 @@ function mapTexts(texts: Texts, change: (text: string) => string): Texts {
   return Object.fromEntries(Object.entries(texts).map(([name, text]) => [name, change(text)]));
 }
 
-function only(names: readonly string[]): string {
-  expect(names).toHaveLength(1);
-  return names[0] ?? '';
-}
-
-function githubJob(repository: string, forge: FakeForge, event: CiEvent): Job {
-  const { on, env, jobs } = readYaml(repository, '.github/workflows/infra.yml');
+function githubJobs(
+  repository: string,
+  forge: FakeForge,
+  event: CiEvent,
+  file = 'infra.yml',
+  action = 'opened',
+): Job[] {
+  const { on, env, jobs } = readYaml(repository, '.github/workflows', file);
   expect(on).toHaveProperty(event.name);
   const context: Record<string, unknown> = {
-    github: { event_name: event.name, event: githubPayload(event), repository: 'acme/shop', token: FORGE_TOKEN },
+    github: {
+      event_name: event.name,
+      event: { ...githubPayload(event), action },
+      repository: 'acme/shop',
+      token: FORGE_TOKEN,
+    },
     vars: REPOSITORY_VARIABLES,
     contains: (text: string, part: string) => text.includes(part),
   };
@@ -51,49 +70,55 @@ function githubJob(repository: string, forge: FakeForge, event: CiEvent): Job {
   const expand = (texts: Texts) =>
     mapTexts(texts, (text) => text.replace(/\$\{\{(.*?)\}\}/g, (_all, expression) => evaluate(expression) ?? ''));
 
-  const job = jobs[only(Object.keys(jobs).filter((name) => evaluate(jobs[name].if)))];
-  const step = job.steps.at(-1);
-  Object.assign(context, { env: expand(env), matrix: job.strategy.matrix.include[0] });
-  Object.assign(context, { inputs: expand(step.with) });
-  const [install, run] = readYaml(repository, step.uses, 'action.yml').runs.steps;
-  const idToken = {
-    ACTIONS_ID_TOKEN_REQUEST_URL: `${forge.url}/id?v=2`,
-    ACTIONS_ID_TOKEN_REQUEST_TOKEN: 'token-for-id',
-  };
-  return {
-    name: expand({ name: job.name ?? '' })['name'] ?? '',
-    install: install.run,
-    script: run.run,
-    environment: job.environment,
-    env: {
-      ...forge.variables(event),
-      ...(job.permissions['id-token'] === 'write' && idToken),
-      ...expand({ ...env, ...install.env, ...run.env }),
-    },
-  };
+  const started = Object.keys(jobs).filter((name) => evaluate(jobs[name].if));
+  return started.map((key) => {
+    const job = jobs[key];
+    const step = job.steps.at(-1);
+    Object.assign(context, { env: expand(env), matrix: job.strategy?.matrix.include.at(-1) });
+    const action = readYaml(repository, step.uses, 'action.yml');
+    Object.assign(context, { inputs: { name: action.inputs.name.default, ...expand(step.with) } });
+    const [install, run] = action.runs.steps;
+    const idToken = {
+      ACTIONS_ID_TOKEN_REQUEST_URL: `${forge.url}/id?v=2`,
+      ACTIONS_ID_TOKEN_REQUEST_TOKEN: 'token-for-id',
+    };
+    return {
+      name: expand({ name: job.name ?? '' })['name'] ?? '',
+      install: install.run,
+      script: run.run,
+      environment: job.environment,
+      env: {
+        ...forge.variables(event),
+        ...(job.permissions['id-token'] === 'write' && idToken),
+        ...expand({ ...env, ...install.env, ...run.env }),
+      },
+    };
+  });
 }
 
-function gitlabJob(repository: string, forge: FakeForge, event: CiEvent): Job {
+function gitlabJobs(repository: string, forge: FakeForge, event: CiEvent): Job[] {
   const jobs = readYaml(repository, '.gitlab-ci.yml');
   const given: Texts = { ...forge.variables(event), ...REPOSITORY_VARIABLES };
   const holds = (rule: { if: string }) => runInNewContext(rule.if.replaceAll('$', 'given.'), { given });
-  const name = only(Object.keys(jobs).filter((key) => key !== 'workflow' && jobs[key].rules?.some(holds)));
-  let job = jobs[name];
-  for (let base = jobs[job.extends]; base !== undefined; base = jobs[base.extends])
-    job = { ...base, ...job, variables: { ...base.variables, ...job.variables } };
-  return {
-    name,
-    install: job.before_script.join('\n'),
-    script: job.script.join('\n'),
-    environment: job.environment?.name,
-    env: {
-      ...given,
-      ...job.parallel.matrix[0],
-      ...mapTexts(job.variables, (text) => text.replace(/\$(\w+)/g, (_all, variable) => given[variable] ?? '')),
-      ...mapTexts(job.id_tokens ?? {}, () => 'token-for-id'),
-      ...(job.environment?.name.startsWith('infra-') && { GITLAB_TOKEN: FORGE_TOKEN }),
-    },
-  };
+  const started = Object.keys(jobs).filter((key) => key !== 'workflow' && jobs[key].rules?.some(holds));
+  return started.map((name) => {
+    let job = jobs[name];
+    for (let base = jobs[job.extends]; base !== undefined; base = jobs[base.extends])
+      job = { ...base, ...job, variables: { ...base.variables, ...job.variables } };
+    return {
+      name,
+      install: job.before_script.join('\n'),
+      script: job.script.join('\n'),
+      environment: job.environment?.name,
+      env: {
+        ...given,
+        ...job.parallel?.matrix.at(-1),
+        ...mapTexts(job.variables, (text) => text.replace(/\$(\w+)/g, (_all, variable) => given[variable] ?? '')),
+        ...mapTexts(job.id_tokens ?? {}, () => 'token-for-id'),
+        ...(job.environment?.name.startsWith('infra-') && { GITLAB_TOKEN: FORGE_TOKEN }),
+      },
+    };
+  });
 }
 
 /** The command line that the job's script gives to `infra`. */

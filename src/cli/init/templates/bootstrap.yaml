@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=./infra.schema.json
-# What the pipeline needs: the log's bucket, keyless sign-in and three identities.
+# What the pipeline needs: the log's bucket, keyless sign-in and its identities.
 # An administrator applies this playbook. The pipeline can't, so it can't widen its own access.
 apiVersion: infra/v1
 metadata: { name: bootstrap }
@@ -42,7 +42,7 @@ workload:
       log_roles: [roles/storage.objectViewer]
       conditions:
         - __watchCondition__
-
+__previewValues__
 defaults:
   stack: bootstrap
   reconcile: enforce
@@ -122,7 +122,7 @@ workflow:
       project_id: "{{ workload.project }}"
       roles: "{{ iter.identity.value.project_roles }}"
       member: serviceAccount:{{ steps.accounts[iter.identity.key].resource.email }}
-
+__previewSteps__
 outputs:
   # The value of the repository's variable INFRA_PROJECT_NUMBER.
   project_number: "{{ steps.project.resource.projectNumber }}"

@@ -1,10 +1,14 @@
 # Settings for the playbooks in this folder and below. Credentials never go here.
 
-# The stack owns what its playbooks create.
+# A stack is an environment. It owns what the playbooks create with its values: infra plan --stack dev
+stacks:
+__stackLines__
+
+# The stack of a command without --stack.
 stack: __stackValue__
 
-# List every playbook of the stack, so that --prune keeps what the others declare.
+# List every playbook, so that --prune keeps what the others declare.
 playbooks: [playbook.yaml]
 
-# The event log records what the stack owns. It is .infra/eventlog.jsonl until you share it:
+# The event log records what each stack owns. It is .infra/eventlog.jsonl until you share it:
 # eventlog: gs://__bucket__/infra

@@ -1,6 +1,6 @@
 # Plans each pull request, applies the reviewed digest after the merge, and looks for drift every night.
 # bootstrap.yaml creates the bucket and the identities.
-# Each job's matrix has one line for each stack: keep the four lists alike. A further stack's playbooks must name it in defaults.stack.
+# Each job's matrix has one line for each stack: keep the four lists alike. __matrixNote__
 name: infra
 
 on:
@@ -31,7 +31,7 @@ jobs:
       fail-fast: false
       matrix:
         include:
-          - { stack: "__stack__", playbooks: __playbooks__ }
+          __githubMatrix__
     timeout-minutes: 10
     runs-on: ubuntu-latest
     steps:
@@ -40,7 +40,7 @@ jobs:
       - uses: ./.github/actions/infra
         with:
           command: plan
-          args: ${{ matrix.playbooks }} --untrusted
+          args: __githubToPlan__ --untrusted
           name: ${{ matrix.stack }}
           source: ${{ env.INFRA_SOURCE }}
 
@@ -54,7 +54,7 @@ jobs:
       fail-fast: false
       matrix:
         include:
-          - { stack: "__stack__", playbooks: __playbooks__ }
+          __githubMatrix__
     concurrency:
       group: infra-plan-${{ matrix.stack }}-${{ github.ref }}
       cancel-in-progress: true
@@ -66,7 +66,7 @@ jobs:
       - uses: ./.github/actions/infra
         with:
           command: plan
-          args: ${{ matrix.playbooks }} --prune
+          args: __githubToPlan__ --prune
           name: ${{ matrix.stack }}
           source: ${{ env.INFRA_SOURCE }}
           identity-provider: ${{ env.INFRA_POOL }}/providers/plan
@@ -83,7 +83,7 @@ jobs:
       fail-fast: false
       matrix:
         include:
-          - { stack: "__stack__", playbooks: __playbooks__ }
+          __githubMatrix__
     timeout-minutes: 180
     runs-on: ubuntu-latest
     steps:
@@ -92,7 +92,7 @@ jobs:
       - uses: ./.github/actions/infra
         with:
           command: apply
-          args: ${{ matrix.playbooks }} --prune --lock-timeout 30m
+          args: __githubToPlan__ --prune --lock-timeout 30m
           name: ${{ matrix.stack }}
           source: ${{ env.INFRA_SOURCE }}
           identity-provider: ${{ env.INFRA_POOL }}/providers/apply
@@ -108,7 +108,7 @@ jobs:
       fail-fast: false
       matrix:
         include:
-          - { stack: "__stack__", playbooks: __playbooks__ }
+          __githubMatrix__
     concurrency: infra-drift-${{ matrix.stack }}
     timeout-minutes: 30
     runs-on: ubuntu-latest
@@ -118,7 +118,7 @@ jobs:
       - uses: ./.github/actions/infra
         with:
           command: drift
-          args: ${{ matrix.playbooks }} --stack ${{ matrix.stack }} --who
+          args: __githubToCheck__ --who
           name: ${{ matrix.stack }}
           source: ${{ env.INFRA_SOURCE }}
           identity-provider: ${{ env.INFRA_POOL }}/providers/watch

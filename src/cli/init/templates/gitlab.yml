@@ -12,9 +12,9 @@ workflow:
   image: node:22
   parallel:
     # One line for each stack.
-    # A further stack's playbooks must name it in defaults.stack.
+    # __matrixNote__
     matrix:
-      - { STACK: "__stack__", PLAYBOOKS: __playbooks__ }
+      __gitlabMatrix__
   variables:
     # This overrides infra.yaml, so that a change there can't choose another log.
     INFRA_EVENTLOG: gs://__bucket__/infra
@@ -35,7 +35,7 @@ infra-fork:
     - if: $CI_PIPELINE_SOURCE == "merge_request_event" && $CI_MERGE_REQUEST_SOURCE_PROJECT_ID != $CI_MERGE_REQUEST_PROJECT_ID
   timeout: 10m
   script:
-    - infra ci plan --name "$STACK" -- $PLAYBOOKS --untrusted
+    - infra ci plan --name "$STACK" -- __gitlabToPlan__ --untrusted
 
 # infra plan, by the read-only identity. The result is one comment, updated in place.
 infra-plan:
@@ -53,7 +53,7 @@ infra-plan:
     - if: $CI_PIPELINE_SOURCE == "merge_request_event" && $CI_MERGE_REQUEST_SOURCE_PROJECT_ID == $CI_MERGE_REQUEST_PROJECT_ID
   interruptible: true
   script:
-    - infra ci plan --name "$STACK" -- $PLAYBOOKS --prune
+    - infra ci plan --name "$STACK" -- __gitlabToPlan__ --prune
 
 # infra apply --confirm, with the digest of that comment. The log's lease keeps two applies apart.
 infra-apply:
@@ -72,7 +72,7 @@ infra-apply:
     INFRA_SERVICE_ACCOUNT: infra-apply-__repositoryId__@__project__.iam.gserviceaccount.com
   timeout: 3h
   script:
-    - infra ci apply --name "$STACK" -- $PLAYBOOKS --prune --lock-timeout 30m
+    - infra ci apply --name "$STACK" -- __gitlabToPlan__ --prune --lock-timeout 30m
 
 # infra drift, by the watcher. It opens an issue with the changes and their authors, and closes it when the drift is gone.
 # Only a schedule for the protected branch can act as the watcher.
@@ -90,4 +90,5 @@ infra-drift:
     - if: $CI_PIPELINE_SOURCE == "schedule"
   resource_group: infra-drift-$STACK
   script:
-    - infra ci drift --name "$STACK" -- $PLAYBOOKS --stack "$STACK" --who
+    - infra ci drift --name "$STACK" -- __gitlabToCheck__ --who
+__previewJobs__

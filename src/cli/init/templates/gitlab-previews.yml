@@ -1,0 +1,37 @@
+
+# The stack pr-<number> for each merge request of this project. GitLab stops its environment at the merge or the close.
+# Nobody has reviewed what these jobs run. So they have their own identity, project and log, from bootstrap.yaml.
+.infra-preview:
+  extends: .infra
+  parallel: null
+  stage: deploy
+  needs: []
+  resource_group: infra-preview-$CI_MERGE_REQUEST_IID
+  id_tokens:
+    GITLAB_ID_TOKEN:
+      aud: https://iam.googleapis.com/projects/$INFRA_PROJECT_NUMBER/locations/global/workloadIdentityPools/infra-__repositoryId__/providers/preview
+  variables:
+    # A preview can write any fact to this log, so no other job reads it.
+    INFRA_EVENTLOG: gs://__previewBucket__/infra
+    INFRA_IDENTITY_PROVIDER: projects/$INFRA_PROJECT_NUMBER/locations/global/workloadIdentityPools/infra-__repositoryId__/providers/preview
+    INFRA_SERVICE_ACCOUNT: infra-preview-__repositoryId__@__project__.iam.gserviceaccount.com
+  timeout: 3h
+
+infra-preview:
+  extends: .infra-preview
+  environment: { name: infra-preview/$CI_MERGE_REQUEST_IID, on_stop: infra-preview-destroy }
+  rules:
+    - if: $CI_PIPELINE_SOURCE == "merge_request_event" && $CI_MERGE_REQUEST_SOURCE_PROJECT_ID == $CI_MERGE_REQUEST_PROJECT_ID && $CI_MERGE_REQUEST_EVENT_TYPE != "merge_train"
+  script:
+    - infra ci preview -- --lock-timeout 30m
+
+# The log says what to delete, so the branch may be gone by now.
+infra-preview-destroy:
+  extends: .infra-preview
+  environment: { name: infra-preview/$CI_MERGE_REQUEST_IID, action: stop }
+  rules:
+    - if: $CI_PIPELINE_SOURCE == "merge_request_event" && $CI_MERGE_REQUEST_SOURCE_PROJECT_ID == $CI_MERGE_REQUEST_PROJECT_ID && $CI_MERGE_REQUEST_EVENT_TYPE != "merge_train"
+      when: manual
+      allow_failure: true
+  script:
+    - infra ci destroy -- --lock-timeout 30m

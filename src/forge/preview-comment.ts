@@ -1,0 +1,12 @@
+// One comment on a pull request shows its preview. It carries no digest: nothing is applied from it.
+import type { Forge } from './forge.ts';
+
+const MARKER = '<!-- infra preview -->';
+
+/** With `onlyUpdate`, a pull request that never had a preview gets no comment. */
+export async function publishPreview(forge: Forge, pullRequest: number, markdown: string, { onlyUpdate = false } = {}) {
+  const body = `${MARKER}\n\n${markdown.trim()}`;
+  const comment = (await forge.ownComments(pullRequest)).find((one) => one.body.startsWith(MARKER));
+  if (comment !== undefined) await forge.editComment(pullRequest, comment.id, body);
+  else if (!onlyUpdate) await forge.addComment(pullRequest, body);
+}
