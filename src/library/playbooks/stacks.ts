@@ -24,7 +24,8 @@ export async function inStack<Given extends Call>(call: Given): Promise<Given> {
   const config = await readConfiguration(call, operands[0]);
   if (stackNames(config).length === 0) return call;
   await requireKnownStack(call, config);
-  if (operands.length > 0) return call;
+  // The playbooks may say nothing of a stack that only the log knows, such as the bootstrap.
+  if (operands.length > 0 || (command === 'drift' && config.selected === null)) return call;
   const stack = chosenStack(call, config);
   await refuseMissedPlaybooks(config);
   const paths = await configuredPaths(host.cwd, config);

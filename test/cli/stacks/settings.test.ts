@@ -34,11 +34,13 @@ test.each(['plan', 'apply --confirm DIGEST', 'adopt', 'destroy', 'drift', 'orpha
   },
 );
 
-test('a stack that has left infra.yaml can still be destroyed', async () => {
+test('a stack that has left infra.yaml can still be checked and destroyed', async () => {
   const stacks = await openStacks();
   stacks.write([topic('events')]);
   await stacks.confirm('apply --stack dev');
   stacks.cloud.writeText('infra.yaml', STACKS.replace(/ {2}dev.*\n/, ''));
+  stacks.write([topic('events'), bucket('acme-of-others')], { workload: { project: 'acme-dev' } });
+  expect((await stacks.json('drift --stack dev')).resources).toHaveLength(1);
   expect(await stacks.confirm('destroy --stack dev')).toContain('1 deleted');
 });
 
@@ -136,6 +138,6 @@ test('the library needs only the stack', async () => {
   expect(applied.summary).toMatchObject({ changed: 4 });
   expect((await infra.output({ stack })).outputs).toEqual({});
   await infra.destroy({ stack, confirm: (await infra.destroy({ stack })).digest ?? '' });
-  expect((await infra.drift({ stack })).resources).toEqual([]);
+  expect((await infra.drift({ stack })).resources.map(({ drift }) => drift)).toEqual(Array(4).fill('not_managed'));
   await infra.close();
 });
