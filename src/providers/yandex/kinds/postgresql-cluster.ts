@@ -57,7 +57,7 @@ export const postgresqlCluster = defineKind({
   noun: 'PostgreSQL cluster',
   dangers: {
     deletion_protection: protects(),
-    assign_public_ip: externalAddress,
+    'hosts.assign_public_ip': externalAddress,
     security_group_id: restricts(),
     backup_retain_period_days: keepsFor,
   },
