@@ -10,9 +10,9 @@ import { UNSCOPED } from '../core/log/facts.ts';
 import { stackName } from '../core/log/fold.ts';
 import { policyErrorsOf } from '../core/policies/findings.ts';
 import { hideAt, namedValuesIn } from '../core/secrets/named-values.ts';
-import { hasOlderClaims } from '../ownership/claims.ts';
 import { startPlanning } from '../plan/context.ts';
 import { stacksOfPlaybooks } from '../plan/deletion/undeclared.ts';
+import { planAsConfirmed } from '../plan/digest/older-plans.ts';
 import type { ApplyRequest, ApplyResult, EnginePorts } from '../plan/ports.ts';
 import { showOutputs } from '../plan/prepare/outputs.ts';
 import { checkFiles, isConverging, type Prepared, prepare } from '../plan/prepare/prepare.ts';
@@ -56,16 +56,9 @@ async function applyLocked(ports: EnginePorts, request: ApplyRequest, prepared: 
   );
   const creating = log.openIntents.filter(({ intent }) => intent.digest === confirm && intent.operation === 'create');
   const alreadyWritten = new Set([...recorded, ...creating.map(({ intent }) => intent.address)]);
-  let planned = await planVerb({ ...planning, alreadyWritten }, request.verb);
-  // An earlier release planned as if only the last stack to write had a claim.
-  if (planned.plan.digest !== confirm && hasOlderClaims(log.model)) {
-    const older = await startPlanning(ports, prepared, log, 'ignored');
-    const asReleased = await planVerb(
-      { ...older, ports: { ...ports, emit: () => undefined }, alreadyWritten },
-      request.verb,
-    );
-    if (asReleased.plan.digest === confirm) planned = asReleased;
-  }
+  const planned = await planAsConfirmed(confirm, planning, log, (from) =>
+    planVerb({ ...from, alreadyWritten }, request.verb),
+  );
   const { digestInput, steps } = planned;
   const runs = [...steps.values()];
   const settlements = runs.flatMap(({ settlement }) => settlement ?? []);

@@ -11,11 +11,11 @@ const matching = (test: (text: string) => boolean) =>
 test('other code only asks for a digest, or has a reviewed plan compared', () => {
   const targets = OUTSIDE.flatMap(({ imports }) => imports.map(({ target }) => target));
   const entered = new Set(targets.filter((target) => target.startsWith(FOLDER)));
-  expect([...entered].sort()).toEqual([`${FOLDER}entries.ts`, `${FOLDER}review.ts`]);
+  expect([...entered].sort()).toEqual(['entries.ts', 'older-plans.ts', 'review.ts'].map((file) => FOLDER + file));
 });
 
 test('no other code keeps a value or a dependency apart for the digest', () => {
-  expect(matching((text) => /[dD]igested|[a-z]ForDigest\b|\bdigestEntry\b/.test(text))).toEqual([]);
+  expect(matching((text) => /[dD]igested|[a-z]ForDigest\b|\bdigestEntry\b|\basReleased\b/.test(text))).toEqual([]);
 });
 
 test("no other code knows of a release's digests", () => {

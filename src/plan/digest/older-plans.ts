@@ -4,9 +4,30 @@ import { undeclaredValues } from '../../core/secrets/named-values.ts';
 import { REDACTED } from '../../core/secrets/redaction.ts';
 import { mapLeaves, memberAt } from '../../core/secrets/secret.ts';
 import { displayObject, type Json, type JsonObject } from '../../core/values/value.ts';
+import type { LogState } from '../../eventlog/event-log.ts';
+import { hasOlderClaims } from '../../ownership/claims.ts';
+import { type Planning, startPlanning } from '../context.ts';
 import type { PlanRun } from '../planner.ts';
 import type { StepRun } from '../step-run.ts';
 import { hashForDigest } from './values.ts';
+
+/**
+ * Releases up to 0.3.0 planned as if only the last stack to write had a claim. Returns such a plan if it alone has the
+ * confirmed digest, and else today's.
+ */
+export async function planAsConfirmed(
+  confirm: string,
+  planning: Planning,
+  log: LogState,
+  plan: (from: Planning) => Promise<PlanRun>,
+): Promise<PlanRun> {
+  const today = await plan(planning);
+  if (today.plan.digest === confirm || !hasOlderClaims(log.model)) return today;
+  const { ports, prepared } = planning;
+  const older = await startPlanning(ports, prepared, log, 'ignored');
+  const asReleased = await plan({ ...older, ports: { ...ports, emit: () => undefined } });
+  return asReleased.plan.digest === confirm ? asReleased : today;
+}
 
 /**
  * A plan of release 0.3.0 or before has live variables and headers in clear that are hidden today. Returns it with those
