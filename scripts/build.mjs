@@ -151,6 +151,8 @@ async function bundle() {
   cpSync(join(root, 'src/playbook/modules/shipped'), join(next, 'shipped'), { recursive: true });
   // Both ways to load the library give the same InfraError.
   writeFileSync(join(next, 'library.mjs'), "export { InfraError, openInfra } from './library.cjs';\n");
+  // TypeScript lets a CommonJS file import only the types of a CommonJS file.
+  cpSync(join(root, 'types/library.d.ts'), join(next, 'library.d.cts'));
   writeFileSync(join(next, 'THIRD-PARTY-LICENCES.txt'), thirdPartyLicences(bundled));
   rmSync(dist, { recursive: true, force: true });
   renameSync(next, dist);

@@ -53,13 +53,14 @@ await infra.apply({ playbooks: ['org.yaml'] });
 it("compiles the guide's example, which prints what the guide says and nothing else", () => {
   writeFileSync(join(project, 'example.ts'), blockOf('ts'));
   writeFileSync(join(project, 'mistakes.ts'), MISTAKES);
+  writeFileSync(join(project, 'common.cts'), "export { openInfra } from '@stateless-infra/infra';");
   const strict = {
     strict: true,
     exactOptionalPropertyTypes: true,
     noUncheckedIndexedAccess: true,
     skipLibCheck: false,
   };
-  const node = { module: 'nodenext', lib: ['ES2023'], types: ['node'], typeRoots: [join(ROOT, 'node_modules/@types')] };
+  const node = { module: 'node16', lib: ['ES2023'], types: ['node'], typeRoots: [join(ROOT, 'node_modules/@types')] };
   writeFileSync(join(project, 'tsconfig.json'), JSON.stringify({ compilerOptions: { ...strict, ...node } }));
   expect(run(join(ROOT, 'node_modules/.bin/tsc'), ['-p', '.'])).toEqual({ status: 0, stdout: '', stderr: '' });
   expect(run(process.execPath, ['example.js'])).toEqual({ status: 0, stdout: blockOf('text'), stderr: '' });
