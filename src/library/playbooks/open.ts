@@ -35,7 +35,8 @@ export async function openPlaybook(
   const { host, flags } = call;
   const files = await readPlaybookFiles(host.cwd, paths, call.playbookTexts);
   const [first, ...others] = files.map(({ path }) => path);
-  if (first === undefined) throw failure('USAGE', 'No playbook is given.');
+  if (first === undefined)
+    throw failure('USAGE', 'No playbook is given.', 'name its file, or list it under stacks in infra.yaml');
   const read = await sharedConfiguration(call, first, others);
   // An untrusted playbook gets neither environment variables nor credentials.
   const granted = flags.untrusted ? { ...read, env: {}, credentials: {} } : read;
