@@ -13,7 +13,7 @@ it("names the source's functions, files and lines in the stack trace of the buil
   const env = { NODE_OPTIONS: `--require ${sabotage}` };
   const { code, stderr } = await infra(['plan', playbook, '--offline'], { cwd, env });
   expect(code).toBe(1);
-  const [, line] = /at sha256Hex \(src\/core\/value\.ts:(\d+):\d+\)/.exec(stderr) ?? [];
+  const [, line] = /at sha256Hex \(src\/core\/values\/value\.ts:(\d+):\d+\)/.exec(stderr) ?? [];
   expect(readFileSync(join(ROOT, 'src/core/values/value.ts'), 'utf8').split('\n')[Number(line) - 1], stderr).toContain(
     'createHash',
   );

@@ -56,7 +56,7 @@ async function bootstrappedTeam(kind: ForgeKind) {
     const output = stdout + stderr;
     expect(code, output).toBe(expected);
     expect(output).not.toMatch(TOKENS);
-    const writes = cloud.requests.filter(({ method }) => method !== 'GET');
+    const writes = cloud.requests.filter(({ method, path }) => method !== 'GET' && !path.endsWith('/entries:list'));
     const isApplier = job.env['INFRA_SERVICE_ACCOUNT']?.startsWith('infra-apply-') === true;
     expect(isApplier).toBe(job.environment === 'infra-apply');
     if (!isApplier) expect(writes).toEqual([]);
