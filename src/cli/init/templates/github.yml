@@ -1,6 +1,7 @@
 # Plans each pull request, applies the reviewed digest after the merge, and looks for drift every night.
 # bootstrap.yaml creates the bucket and the identities.
 # Each job's matrix has one line for each stack: keep the four lists alike. __matrixNote__
+# The second checkout is the protected branch before the merge: policies, exempt and ephemeral come from there. Protect this file too.
 name: infra
 
 on:
@@ -37,10 +38,12 @@ jobs:
     steps:
       - uses: actions/checkout@v5
         with: { persist-credentials: false }
+      - uses: actions/checkout@v5
+        with: { ref: "${{ github.base_ref }}", path: .infra-rules, persist-credentials: false }
       - uses: ./.github/actions/infra
         with:
           command: plan
-          args: __githubToPlan__ --untrusted
+          args: __githubToPlan__ --untrusted --rules-from .infra-rules/infra.yaml
           name: ${{ matrix.stack }}
           source: ${{ env.INFRA_SOURCE }}
 
@@ -63,10 +66,12 @@ jobs:
     steps:
       - uses: actions/checkout@v5
         with: { persist-credentials: false }
+      - uses: actions/checkout@v5
+        with: { ref: "${{ github.event.merge_group.base_sha || github.base_ref }}", path: .infra-rules, persist-credentials: false }
       - uses: ./.github/actions/infra
         with:
           command: plan
-          args: __githubToPlan__ --prune
+          args: __githubToPlan__ --prune --rules-from .infra-rules/infra.yaml
           name: ${{ matrix.stack }}
           source: ${{ env.INFRA_SOURCE }}
           identity-provider: ${{ env.INFRA_POOL }}/providers/plan
@@ -89,10 +94,12 @@ jobs:
     steps:
       - uses: actions/checkout@v5
         with: { persist-credentials: false }
+      - uses: actions/checkout@v5
+        with: { ref: "${{ github.event.before }}", path: .infra-rules, persist-credentials: false }
       - uses: ./.github/actions/infra
         with:
           command: apply
-          args: __githubToPlan__ --prune --lock-timeout 30m
+          args: __githubToPlan__ --prune --lock-timeout 30m --rules-from .infra-rules/infra.yaml
           name: ${{ matrix.stack }}
           source: ${{ env.INFRA_SOURCE }}
           identity-provider: ${{ env.INFRA_POOL }}/providers/apply

@@ -27,15 +27,24 @@ workflow:
       fi
     # npm 12 installs from a URL only when told to.
     - npm_config_allow_remote=all npm install --global --ignore-scripts -- "$INFRA_SOURCE"
+    # Policies, exemptions and `ephemeral` come from the protected branch as it was before the merge. Protect this file too.
+    - |
+      if [ -n "$INFRA_RULES_REF" ]; then
+        git fetch --quiet --depth 1 origin "$INFRA_RULES_REF"
+        rm -rf .infra-rules
+        git worktree add --quiet --force --detach .infra-rules FETCH_HEAD
+      fi
 
 # A fork's merge request is planned offline, without sign-in. The plan is in the job's log.
 infra-fork:
   extends: .infra
+  variables:
+    INFRA_RULES_REF: "refs/heads/__branch__"
   rules:
     - if: $CI_PIPELINE_SOURCE == "merge_request_event" && $CI_MERGE_REQUEST_SOURCE_PROJECT_ID != $CI_MERGE_REQUEST_PROJECT_ID
   timeout: 10m
   script:
-    - infra ci plan --name "$STACK" -- __gitlabToPlan__ --untrusted
+    - infra ci plan --name "$STACK" -- __gitlabToPlan__ --untrusted --rules-from .infra-rules/infra.yaml
 
 # infra plan, by the read-only identity. The result is one comment, updated in place.
 infra-plan:
@@ -48,12 +57,13 @@ infra-plan:
   variables:
     INFRA_IDENTITY_PROVIDER: projects/$INFRA_PROJECT_NUMBER/locations/global/workloadIdentityPools/infra-__repositoryId__/providers/plan
     INFRA_SERVICE_ACCOUNT: infra-plan-__repositoryId__@__project__.iam.gserviceaccount.com
+    INFRA_RULES_REF: "refs/heads/__branch__"
   timeout: 30m
   rules:
     - if: $CI_PIPELINE_SOURCE == "merge_request_event" && $CI_MERGE_REQUEST_SOURCE_PROJECT_ID == $CI_MERGE_REQUEST_PROJECT_ID
   interruptible: true
   script:
-    - infra ci plan --name "$STACK" -- __gitlabToPlan__ --prune
+    - infra ci plan --name "$STACK" -- __gitlabToPlan__ --prune --rules-from .infra-rules/infra.yaml
 
 # infra apply --confirm, with the digest of that comment. The log's lease keeps two applies apart.
 infra-apply:
@@ -70,9 +80,10 @@ infra-apply:
   variables:
     INFRA_IDENTITY_PROVIDER: projects/$INFRA_PROJECT_NUMBER/locations/global/workloadIdentityPools/infra-__repositoryId__/providers/apply
     INFRA_SERVICE_ACCOUNT: infra-apply-__repositoryId__@__project__.iam.gserviceaccount.com
+    INFRA_RULES_REF: $CI_COMMIT_BEFORE_SHA
   timeout: 3h
   script:
-    - infra ci apply --name "$STACK" -- __gitlabToPlan__ --prune --lock-timeout 30m
+    - infra ci apply --name "$STACK" -- __gitlabToPlan__ --prune --lock-timeout 30m --rules-from .infra-rules/infra.yaml
 
 # infra drift, by the watcher. It opens an issue with the changes and their authors, and closes it when the drift is gone.
 # Only a schedule for the protected branch can act as the watcher.

@@ -1,0 +1,59 @@
+import { execFileSync } from 'node:child_process';
+import { appendFileSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, it } from 'vitest';
+import { parse } from 'yaml';
+import { FakeForge } from '../support/ci/forge.ts';
+import { initialised } from '../support/ci/repository.ts';
+import { argumentsOf, jobFor } from '../support/ci/runner.ts';
+import { infraInside } from '../support/cli-host.ts';
+import { temporaryFolder } from '../support/temporary-folder.ts';
+
+const FORBIDS = 'name: nothing\nresourceTypes: ["*"]\ncondition: "true"\nactionType: DENY\n';
+
+it("GitLab's jobs hold a merge to the policies that it removes", async () => {
+  const { cwd } = await initialised('gitlab');
+  const gitEnv = { PATH: process.env['PATH'], HOME: temporaryFolder() };
+  const git = (...words: string[]) =>
+    execFileSync('git', ['-c', 'user.name=t', '-c', 'user.email=t@acme.example', ...words], {
+      cwd,
+      env: gitEnv,
+      encoding: 'utf8',
+    });
+  rmSync(join(cwd, '.infra-rules'), { recursive: true });
+  const lax = readFileSync(join(cwd, 'infra.yaml'));
+  mkdirSync(join(cwd, 'rules'));
+  writeFileSync(join(cwd, 'rules/nothing.yaml'), FORBIDS);
+  appendFileSync(join(cwd, 'infra.yaml'), '\npolicies: [rules]\n');
+  for (const line of ['init -q -b main', 'add -A', 'commit -qm strict', 'remote add origin .']) git(...line.split(' '));
+  const before = git('rev-parse', 'HEAD').trim();
+  writeFileSync(join(cwd, 'infra.yaml'), lax);
+  rmSync(join(cwd, 'rules'), { recursive: true });
+  git('commit', '-qam', 'lax');
+
+  const forge = new FakeForge('gitlab');
+  const job = jobFor(cwd, forge, forge.merge(forge.open()));
+  expect(parse(readFileSync(join(cwd, '.gitlab-ci.yml'), 'utf8'))['infra-apply'].variables.INFRA_RULES_REF).toBe(
+    '$CI_COMMIT_BEFORE_SHA',
+  );
+  const fetching = job.install.slice(job.install.indexOf('if [ -n "$INFRA_RULES_REF"'));
+  execFileSync('bash', ['--norc', '-ec', fetching], { cwd, env: { ...gitEnv, INFRA_RULES_REF: before } });
+  const words = argumentsOf(job);
+  const planned = await infraInside(['plan', ...words.slice(words.indexOf('--') + 1), '--offline'], { cwd });
+  expect(planned).toMatchObject({ code: 5, stdout: expect.stringContaining('.infra-rules/rules/nothing.yaml') });
+});
+
+it("GitHub's jobs check out the protected branch as it was before the merge", async () => {
+  const { cwd } = await initialised('github');
+  const { jobs } = parse(readFileSync(join(cwd, '.github/workflows/infra.yml'), 'utf8'));
+  const refs = {
+    fork: 'github.base_ref',
+    plan: 'github.event.merge_group.base_sha || github.base_ref',
+    apply: 'github.event.before',
+  };
+  for (const [name, ref] of Object.entries(refs)) {
+    const [checkout, run] = jobs[name].steps.slice(-2);
+    expect(checkout.with).toEqual({ ref: `\${{ ${ref} }}`, path: '.infra-rules', 'persist-credentials': false });
+    expect(run.with.args).toContain('--rules-from .infra-rules/infra.yaml');
+  }
+});
