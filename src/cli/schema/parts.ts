@@ -15,3 +15,18 @@ export const executionId = z.union([z.number(), text]);
 export const listOf = (shape: Shape) => z.array(z.object(shape));
 export const countsOf = (keys: readonly string[]) => z.object(Object.fromEntries(keys.map((key) => [key, count])));
 export const named = (id: string, shape: Shape) => z.object(shape).check(z.meta({ id }));
+
+export const source = z.object({ file: text, line: count, column: count });
+export const diagnostic = named('diagnostic', {
+  code: text,
+  severity: z.enum(['error', 'warning', 'note']),
+  summary: text,
+  detail: text,
+  address: maybeText,
+  urn: maybeText,
+  source: z.nullable(source),
+  hint: maybeText,
+  operation: maybeText,
+  retryable: z.nullable(z.boolean()),
+});
+export const diagnostics = z.array(diagnostic);

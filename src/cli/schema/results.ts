@@ -10,6 +10,8 @@ import type { ProviderFact } from '../../core/log/facts.ts';
 import {
   count,
   countsOf,
+  diagnostic,
+  diagnostics,
   digest,
   executionId,
   json,
@@ -18,24 +20,11 @@ import {
   named,
   object,
   type Shape,
+  source,
   text,
   texts,
 } from './parts.ts';
 
-const source = z.object({ file: text, line: count, column: count });
-const diagnostic = named('diagnostic', {
-  code: text,
-  severity: z.enum(['error', 'warning', 'note']),
-  summary: text,
-  detail: text,
-  address: maybeText,
-  urn: maybeText,
-  source: z.nullable(source),
-  hint: maybeText,
-  operation: maybeText,
-  retryable: z.nullable(z.boolean()),
-});
-const diagnostics = z.array(diagnostic);
 const differences = z.optional(listOf({ address: text, field: text, then: text, now: text }));
 const spellings = listOf({ path: text, sent: text, answered: text });
 const unmanagedFields = listOf({ path: text, before: json, actual: json, danger: z.nullable(z.enum(DANGER_KINDS)) });
