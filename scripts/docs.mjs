@@ -10,6 +10,7 @@ const NOTICE = '<!-- Written by `node scripts/docs.mjs` from the code. Do not ed
 const ENTRY = `${PLAYBOOK_EXPORTS}${LIBRARY_EXPORTS}
 export { describeShipped, shippedModules } from './src/playbook/modules/describe-shipped.ts';
 export { CODES } from './src/core/diagnostics.ts';
+export { REMEDIES } from './src/core/codes/remedies.ts';
 export { RETIRED_CODES } from './src/core/codes/retired.ts';
 export { EXIT } from './src/library/exit-codes.ts';
 export { ACTIONS, CURATED, GENERIC_KINDS } from './src/providers/google/actions.ts';
@@ -67,7 +68,9 @@ function shippedPage({ shippedModules, describeShipped }, text) {
   return `${text.split(NOTICE)[0]}${[NOTICE, ...sections].join('\n\n')}\n`;
 }
 
-function errorsPage({ CODES, RETIRED_CODES, EXIT }) {
+function errorsPage({ CODES, REMEDIES, RETIRED_CODES, EXIT }) {
+  const codeText = ([name, { summary, explanation }]) =>
+    `### ${name}\n\n**${summary}${summary.endsWith('?') ? '' : '.'}** ${explanation}\n\nRemedy: ${REMEDIES[name]}`;
   const titles = {
     usage: 'Usage, playbook or configuration',
     auth: 'Authentication and permission',
@@ -114,10 +117,6 @@ function errorsPage({ CODES, RETIRED_CODES, EXIT }) {
   ];
   const retired = ['## Codes of earlier releases', ...Object.entries(RETIRED_CODES).map(codeText)].join('\n\n');
   return page('Error codes', intro, [...sections, ...milder, retired]);
-}
-
-function codeText([name, { summary, explanation }]) {
-  return `### ${name}\n\n**${summary}${summary.endsWith('?') ? '' : '.'}** ${explanation}`;
 }
 
 function actionsPage(code) {

@@ -3,11 +3,12 @@ import { type Command, InvalidArgumentError, Option } from 'commander';
 import { type Diagnostic, diagnostic } from '../core/diagnostics.ts';
 import { InvalidFlagValue } from '../library/flag-values.ts';
 import { FLAGS, type Flag, type FlagList, type Flags, flagsFrom, longName } from '../library/flags.ts';
+import { inGroups } from './flag-groups.ts';
 
 export function addFlags(command: Command, flags: FlagList): void {
-  for (const flag of flags) {
-    const { syntax, help, unset, choices, parse }: Flag = typeof flag === 'string' ? FLAGS[flag] : flag;
-    const option = new Option(syntax, help);
+  for (const { flag, heading } of inGroups(flags.map((one): Flag => (typeof one === 'string' ? FLAGS[one] : one)))) {
+    const { syntax, help, unset, choices, parse } = flag;
+    const option = new Option(syntax, help).helpGroup(`${heading}:`);
     if (choices !== undefined) option.choices(choices);
     if (parse !== undefined) option.argParser(forCommander(parse));
     if (typeof unset === 'string') option.default(unset);

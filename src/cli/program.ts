@@ -9,6 +9,7 @@ import type { CommandSpec, Verb } from './command.ts';
 import type { Host } from './host/host.ts';
 import { reportFailure } from './output/failure.ts';
 import { addFlags, readFlags, watchRepeats } from './parse-flags.ts';
+import { pointerFor } from './pointers.ts';
 
 /** By the headings of `--help`. Only the verb that is called is loaded. */
 const VERB_GROUPS: Readonly<Record<string, readonly Verb[]>> = {
@@ -64,10 +65,11 @@ const EXAMPLES = ['infra plan org.yaml', 'infra apply org.yaml --confirm <digest
 export async function runCli(given: readonly string[], host: Host): Promise<ExitCode> {
   const argv = given[0] === 'help' ? [...given.slice(1), '--help'] : given;
   const verb = VERBS.find(([name]) => name === argv.find((word) => !word.startsWith('-')))?.[0];
+  const program = rootCommand(host);
   try {
     let code: ExitCode = EXIT.done;
-    const program = rootCommand(host);
-    if (argv.includes('--help') || argv.includes('-h')) (await import('./help.ts')).fitHelp(program, host);
+    if (argv.length === 0 || argv.includes('--help') || argv.includes('-h'))
+      (await import('./help.ts')).fitHelp(program, host);
     for (const [name, summary, load] of VERBS) {
       const parser = program
         .command(name)
@@ -93,8 +95,10 @@ export async function runCli(given: readonly string[], host: Host): Promise<Exit
   } catch (error) {
     // Commander also throws after it has printed the help or the version.
     if (error instanceof CommanderError && error.exitCode === 0) return EXIT.done;
-    const cause = error instanceof CommanderError ? usageError(error, verb) : error;
-    return reportFailure(host, argv, verb ?? 'infra', cause);
+    if (!(error instanceof CommanderError)) return reportFailure(host, argv, verb ?? 'infra', error);
+    if (argv.length === 0) host.stderr.write(`${program.helpInformation()}\n`);
+    const pointer = error.code.startsWith('commander.unknown') ? pointerFor(wordOf(error.message)) : undefined;
+    return reportFailure(host, argv, verb ?? 'infra', usageError(error, verb), pointer);
   }
 }
 
@@ -134,10 +138,15 @@ function examplesText(examples: readonly string[]): string {
 
 const QUOTED_URL = /[a-z][a-z0-9]+:\/\/.*(?=')/gi;
 
+/** The verb or flag that a message of commander's is about. */
+function wordOf(message: string): string {
+  return /'([^'=]+)/.exec(message)?.[1] ?? '';
+}
+
 /** Commander's message becomes the detail, and its suggestion the hint. */
 function usageError({ code, message }: CommanderError, verb: string | undefined): DiagnosticError {
   const help = verb === undefined ? 'infra --help' : `infra ${verb} --help`;
-  const word = /'([^'=]+)/.exec(message)?.[1] ?? '';
+  const word = wordOf(message);
   if (code === 'commander.help') return failure('USAGE', `A command is missing. \`${help}\` lists them.`);
   if (code === 'commander.unknownOption' && verb !== undefined && isCommonFlag(word))
     return failure('USAGE', `${word} has no meaning for infra ${verb}.`, `see ${help}`);

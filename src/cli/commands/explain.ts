@@ -83,12 +83,14 @@ async function explainKind(name: string, version: string | null) {
   return { text: explanationText({ ...kind, facts }), keys: { ...kind, ...facts } };
 }
 
-function explainCode(code: string) {
+async function explainCode(code: string) {
   const entry = new Map<string, CodeEntry>(Object.entries({ ...RETIRED_CODES, ...CODES })).get(code);
   if (entry === undefined) throw failure('USAGE', `There is no code ${code}.`, didYouMean(code, Object.keys(CODES)));
   const { severity, summary, explanation, fault } = entry;
   const exit = severity === 'error' ? EXIT[fault] : null;
   const effect = exit === null ? `A ${severity}; it does not change the exit code.` : `Exit code ${exit}.`;
+  const { REMEDIES } = await import('../../core/codes/remedies.ts');
+  const remedy = new Map(Object.entries(REMEDIES)).get(code);
   const keys = { code, severity, summary, explanation, exit_code: exit };
-  return { text: `${code}: ${summary}\n\n${explanation}\n\n${effect}\n`, keys };
+  return { text: `${code}: ${summary}\n\n${explanation}\n\nRemedy: ${remedy}\n\n${effect}\n`, keys };
 }

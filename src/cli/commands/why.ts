@@ -1,5 +1,6 @@
 import { infra } from '../../core/advice.ts';
-import { historyOf } from '../../eventlog/history.ts';
+import { isWithin, withoutKeys } from '../../core/steps/address.ts';
+import { type HasHistory, historyOf } from '../../eventlog/history.ts';
 import { EXIT, type ExitCode } from '../../library/exit-codes.ts';
 import { LOG_FLAGS, OUTPUT_FLAGS, reworded } from '../../library/flags.ts';
 import { completeCommands } from '../../library/hints/next-command.ts';
@@ -15,7 +16,7 @@ import { withOutput } from '../run/with-output.ts';
 import { historyEntries } from './log-show.ts';
 
 export const command: CommandSpec = {
-  operands: [['<urn>', 'the URN of the resource, current or former']],
+  operands: [['<resource>', "a step's name or address, or the resource's URN, current or former"]],
   flags: [
     reworded('emulator', "in the emulator's log"),
     ...LOG_FLAGS,
@@ -25,29 +26,45 @@ export const command: CommandSpec = {
     ...OUTPUT_FLAGS,
     'out',
   ],
-  examples: ['infra why google:cloudresourcemanager:project:acme-dns-prod'],
+  examples: ['infra why db/instance', 'infra why google:cloudresourcemanager:project:acme-dns-prod'],
   run: withOutput('why', why),
 };
 
 async function why(call: Call): Promise<ExitCode> {
-  const [urn = ''] = call.operands;
+  const [subject = ''] = call.operands;
   const workspace = await openWorkspace(call);
   const report = await withLogs(call, workspace, async ({ log, parts }) => {
     const likeliest = targetOf(call);
     const first = await log.read(likeliest);
     const others = await Promise.all(first.targets.filter((name) => name !== likeliest).map((name) => log.read(name)));
-    const aliases = [first, ...others].flatMap(({ model }) => new Ownership(call.catalogues, model).spellingsOf(urn));
-    const rows = await historyOf(parts, [urn, ...aliases]);
+    const urns = /^[a-z]+:/.test(subject) ? [subject] : [subject, ...(await urnsOfStep(parts, subject))];
+    const owners = [first, ...others].map(({ model }) => new Ownership(call.catalogues, model));
+    const aliases = owners.flatMap((ownership) => urns.flatMap((urn) => ownership.spellingsOf(urn)));
+    const rows = await historyOf(parts, [...urns, ...aliases]);
     return { entries: historyEntries(rows, workspace.config.env), diagnostics: first.diagnostics };
   });
   const { entries, diagnostics } = report;
   for (const { item } of entries)
     if (item.kind === 'fact') call.output.stream({ type: 'fact', provider_fact: item.fact });
-  const unknown = `The log knows nothing about ${urn}. \`${completeCommands(call, infra('log owned'))}\` lists the owned resources.`;
-  const title = entries.length === 0 ? unknown : urn;
+  const unknown = `The log knows nothing about ${subject}. \`${completeCommands(call, infra('log owned'))}\` lists the owned resources.`;
+  const title = entries.length === 0 ? unknown : subject;
   await call.output.result(report, {
     view: () => historyView(title, entries, diagnostics),
-    json: () => whyDocument(urn, entries, diagnostics),
+    json: () => whyDocument(subject, entries, diagnostics),
   });
   return EXIT.done;
+}
+
+/** All resources that a step, the instances of its loop or the steps of its module have ever written. */
+async function urnsOfStep(logs: readonly HasHistory[], name: string): Promise<ReadonlySet<string>> {
+  const urns = new Set<string>();
+  const note = (urn: string, address = '') => {
+    if (address !== '' && (isWithin(address, name) || withoutKeys(address) === name)) urns.add(urn);
+  };
+  for (const log of logs)
+    await log.history(({ entry: { item } }) => {
+      if (item.kind === 'fact') note(item.fact.urn, item.fact.step);
+      if (item.kind === 'intent') note(item.intent.urn, item.intent.address);
+    });
+  return urns;
 }

@@ -5,13 +5,14 @@ import { type Host, styleOf } from '../host/host.ts';
 
 /**
  * Reports a failure that happened outside of a verb's Output, such as a usage error or a bug. It reads argv directly,
- * because parsing the command line may have failed.
+ * because parsing the command line may have failed. A person gets `pointer` in place of the hint.
  */
 export async function reportFailure(
   host: Host,
   argv: readonly string[],
   command: string,
   error: unknown,
+  pointer?: string,
 ): Promise<ExitCode> {
   const message = error instanceof Error ? `${error.name}: ${error.message}` : String(error);
   const diagnostics = error instanceof DiagnosticError ? error.diagnostics : [diagnostic('BUG', message)];
@@ -35,7 +36,8 @@ export async function reportFailure(
   if (error instanceof DiagnosticError) {
     const { renderDiagnostics } = await import('../../views/human/diagnostics.ts');
     const style = styleOf(host.stderr, host.env, { color: !argv.includes('--no-color') });
-    host.stderr.write(renderDiagnostics(diagnostics, style));
+    const shown = diagnostics.map((item) => ({ ...item, hint: pointer ?? item.hint }));
+    host.stderr.write(renderDiagnostics(shown, style));
     return exitOfDiagnostics(diagnostics);
   }
   host.stderr.write((await import('./crash.ts')).crashReport(command, message, error));

@@ -6,6 +6,7 @@ import {
   diagnostic,
   type SourcePosition,
 } from '../../core/diagnostics.ts';
+import { textOf, withText } from '../../core/text/source-text.ts';
 import { describe, positionOf, type SourceLocation, type TreeNode } from './tree.ts';
 
 /** More than anyone reads. Keeps a broken file from filling the memory. */
@@ -24,7 +25,8 @@ export class Findings {
     view.#state = this.#state;
     view.locate = (source) => {
       const { file, line, column } = source;
-      return isInModule(file) ? { file, line, column, usedAt: source.usedAt ?? usedAt } : this.locate(source);
+      if (!isInModule(file)) return this.locate(source);
+      return withText({ file, line, column, usedAt: source.usedAt ?? usedAt }, textOf(source));
     };
     return view;
   }

@@ -1,14 +1,17 @@
 import type { SourcePosition } from '../../core/diagnostics.ts';
+import { withText } from '../../core/text/source-text.ts';
 import { Decimal } from '../../core/values/decimal.ts';
 import type { Json } from '../../core/values/value.ts';
 
 /** The file that nodes come from. Turns offsets into lines and columns (UTF-16 units), both from 1. */
 export class Origin {
   readonly file: string;
+  readonly #text: string;
   readonly #starts: number[] = [0];
 
   constructor(file: string, text: string) {
     this.file = file;
+    this.#text = text;
     for (let at = text.indexOf('\n'); at !== -1; at = text.indexOf('\n', at + 1)) this.#starts.push(at + 1);
   }
 
@@ -20,7 +23,7 @@ export class Origin {
       if ((this.#starts[middle] ?? 0) <= offset) low = middle;
       else high = middle - 1;
     }
-    return { file: this.file, line: low + 1, column: offset - (this.#starts[low] ?? 0) + 1 };
+    return withText({ file: this.file, line: low + 1, column: offset - (this.#starts[low] ?? 0) + 1 }, this.#text);
   }
 }
 

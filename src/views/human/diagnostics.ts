@@ -5,6 +5,7 @@ import { groupBy } from '../../core/graph.ts';
 import { jsonEquals } from '../../core/values/value.ts';
 import type { Ink } from '../model/view.ts';
 import { alignColumns, block, count, escapeText, paragraph, position } from '../text.ts';
+import { excerptLines, pointerLines } from './excerpt.ts';
 import { fitted } from './fit.ts';
 import { paint, type Style } from './style.ts';
 
@@ -51,7 +52,7 @@ function diagnosticLines([item, ...repeats]: readonly Diagnostic[], indent: stri
   const inner = `${indent}  `;
   const label = paint(style, INKS[item.severity], `${item.severity}[${escapeText(item.code)}]`);
   const lines = [`${indent}${label}: ${escapeText(item.summary)}`];
-  if (item.source !== null) lines.push(`${inner}--> ${position(item.source)}`);
+  if (item.source !== null) lines.push(`${inner}--> ${position(item.source)}`, ...excerptLines(item, inner, style));
   const subject = item.address ?? item.urn;
   if (subject !== null) lines.push(`${inner}at ${escapeText(subject)}`);
   if (repeats.length > 0) lines.push(`${inner}and ${placesOf(repeats, item.source)}`);
@@ -61,6 +62,7 @@ function diagnosticLines([item, ...repeats]: readonly Diagnostic[], indent: stri
   const [hint, ...toCopy] = item.code === 'MAYBE_RENAMED' ? (item.hint ?? '').split('\n') : [item.hint];
   if (hint !== null) lines.push(...paragraph(`hint: ${hint}`, inner, width));
   lines.push(...toCopy.map((line) => `${inner}  ${escapeText(line ?? '')}`));
+  lines.push(...pointerLines(item, inner, style));
   if (item.retryable === true) lines.push(`${inner}It may work when tried again.`);
   return lines;
 }

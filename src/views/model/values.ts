@@ -1,22 +1,52 @@
 import { isModifier } from '../../core/changes/differences.ts';
 import { SOURCES } from '../../core/secrets/secret-sources.ts';
 import { inlineValue } from '../../core/text/inline-value.ts';
-import { type Json, objectOf } from '../../core/values/value.ts';
+import { isJsonObject, type Json, objectOf } from '../../core/values/value.ts';
 import { escapeText } from '../text.ts';
+
+export const FOREIGN_TEMPLATE_POINTER =
+  // biome-ignore lint/suspicious/noTemplateCurlyInString: this is Terraform's syntax
+  '`${…}` is plain text in a playbook. A template is written "{{ workload.name }}".';
 
 /** One value on one line, escaped. */
 export function valueText(value: Json): string {
   return escapeText(inlineValue(value));
 }
 
-/** One `field: value` line per field that the subject does not already mention. */
+/** The fields that the subject does not already mention, one a line. */
 export function fieldTexts(
   fields: Readonly<Record<string, Json>> | null,
   mentioned: ReadonlySet<string>,
 ): readonly string[] {
   return Object.entries(fields ?? {})
     .filter(([field, value]) => !mentioned.has(field) && value !== null)
-    .flatMap(([field, value]) => (field === SOURCES ? sourceTexts(value) : `${fieldName(field)}: ${valueText(value)}`));
+    .flatMap(([field, value]) => (field === SOURCES ? sourceTexts(value) : memberLines(fieldName(field), value)));
+}
+
+/** A longer list of plain values gets a line for each. */
+const WIDEST_LIST = 48;
+
+export function isNested(value: Json): boolean {
+  if (!Array.isArray(value)) return isJsonObject(value) && Object.keys(value).length > 0;
+  return value.some(isNested) || (value.length > 1 && inlineValue(value).length > WIDEST_LIST);
+}
+
+function memberLines(name: string, value: Json): readonly string[] {
+  if (!isNested(value)) return [`${name}: ${valueText(value)}`];
+  return [`${name}:`, ...valueLines(value).map((line) => `  ${line}`)];
+}
+
+/** Like YAML, but an element starts with a bullet: in a plan, a dash means a removal. */
+export function valueLines(value: Json): readonly string[] {
+  if (!isNested(value)) return [valueText(value)];
+  if (!Array.isArray(value))
+    return Object.entries(objectOf(value)).flatMap(([key, item]) => memberLines(escapeText(key), item));
+  return value.flatMap((item) => valueLines(item).map((line, index) => `${index === 0 ? '•' : ' '} ${line}`));
+}
+
+/** A line of the same length, in which no quoted text has a colon or an arrow. */
+export function unquoted(line: string): string {
+  return line.replace(/"(?:[^"\\]|\\.)*"/g, (text) => '"'.repeat(text.length));
 }
 
 /** A field's path in the playbook's words. */

@@ -1,0 +1,144 @@
+// A template can make a secret of any value, and a file with an error is not understood. So a quoted line keeps only
+// the parts that are known to be public.
+import { isCredentialText } from './credential-texts.ts';
+import { isNamedLikeSecret } from './secret-places.ts';
+import { secretWords } from './secret-words.ts';
+
+/** A line, cut where its caret stands. Not escaped. */
+export interface SourceLine {
+  readonly before: string;
+  readonly after: string;
+}
+
+const HIDDEN = '…';
+/** A longer line is a whole file of JSON. */
+const LONGEST_LINE = 4000;
+
+const ROOT_KEYS = [/^apiVersion:/m, /^workflow:/m];
+/** The value of `auth` says whether it has a secret. A module of the user's may declare any input secret. */
+const SIGN_OF_SECRETS = new RegExp(
+  String.raw`${secretWords('key', 'word ending')}|key|\b(pass|pwd?|cookie)\b|[_-](pass|pwd?)\b|-----BEGIN|\buse["']?:(?! *["']?infra/)`,
+  'i',
+);
+const CAMEL_CASE_SIGN = /[a-z](Pass|Pwd?)\b|auth[A-Z_]/;
+/** A playbook shows the values of these keys in every plan. */
+const PUBLIC_KEYS = /^(apiVersion|step|kind|action|use|stack|reconcile)$/;
+
+/** Below these, `action` and `stack` are names that the user chose. */
+const OPENS_DATA = /\b(workload|inputs?|with)\W?:/;
+
+const KEY = String.raw`(?:[\w$@][\w./$@-]*(?=:(?:\s|$))|"[\w./$@-]+"(?=\s*:)|'[\w./$@-]+'(?=\s*:))\s*:\s*`;
+const BLOCK_START = new RegExp(String.raw`^(\s*(?:-(?:\s+|$))*)(${KEY})?`);
+const TEMPLATE = String.raw`\{\{.*?\}\}`;
+const QUOTED = String.raw`"(?:[^"\\]|\\.)*"?|'(?:[^']|'')*'?`;
+const FLOW_TOKEN = new RegExp(
+  String.raw`(?<key>${KEY})|(?<value>${QUOTED}|(?:${TEMPLATE}|[^\s,[\]{}])(?:${TEMPLATE}|\s*[^\s,[\]{}])*)|.`,
+  'g',
+);
+/** A block scalar, or a quoted text that goes on in the next line. */
+const OPENS_TEXT = /(^|[:-]\s)\s*([!&]\S*\s+)*([|>][\d+-]*\s*(#.*)?|"([^"\\]|\\.)*\\?|'([^']|'')*)$/;
+
+interface WrittenValue {
+  readonly key: string;
+  /** Without its quotes. */
+  readonly text: string;
+  /** Its line up to here. */
+  readonly before: string;
+}
+
+interface Piece {
+  readonly written: string;
+  readonly shown: string;
+}
+
+/** `said` is the error's own text: a value that it quotes is public. Null if the line can't be shown. */
+export function sourceLine(text: string, at: { line: number; column: number }, said: string): SourceLine | null {
+  const lines = text.split('\n', at.line);
+  const line = lines[at.line - 1]?.trimEnd() ?? '';
+  if (line === '' || line.length > LONGEST_LINE) return null;
+  const isPlaybook = ROOT_KEYS.every((key) => key.test(text));
+  if (isPlaybook && !mayHaveSecrets(text)) return cutAt([kept(line)], at.column - 1);
+  if (isInsideText(lines)) return null;
+  const outer = outerLines(lines).join('\n');
+  const isStructure = ({ key, text: value, before }: WrittenValue) =>
+    isPlaybook && PUBLIC_KEYS.test(key) && /^[\w./-]+$/.test(value) && !OPENS_DATA.test(`${outer}\n${before}`);
+  const isPublic = (value: WrittenValue) =>
+    !isNamedLikeSecret(value.key) && !isCredentialText(value.text) && (isStructure(value) || quotes(said, value.text));
+  return cutAt(piecesOf(line, isPublic), at.column - 1);
+}
+
+function mayHaveSecrets(text: string): boolean {
+  return SIGN_OF_SECRETS.test(text) || CAMEL_CASE_SIGN.test(text) || text.split(/\s+/).some(isCredentialText);
+}
+
+/** The lines that the last one is indented under, innermost first. */
+function outerLines(lines: readonly string[]): readonly string[] {
+  let depth = (lines.at(-1) ?? '').search(/\S/);
+  return lines.toReversed().filter((line) => {
+    const indent = line.search(/\S/);
+    const isOuter = indent !== -1 && indent < depth && line[indent] !== '#';
+    if (isOuter) depth = indent;
+    return isOuter;
+  });
+}
+
+/** There even a word before a colon may be part of a secret. */
+function isInsideText(lines: readonly string[]): boolean {
+  return [...outerLines(lines), lines.at(-2) ?? ''].some(
+    (line) => line.length > LONGEST_LINE || OPENS_TEXT.test(line.trimEnd()),
+  );
+}
+
+function quotes(said: string, value: string): boolean {
+  return said.includes(`"${value}"`) || said.split(/[.,:;]?(?:\s|$)/).includes(value);
+}
+
+const kept = (written: string): Piece => ({ written, shown: written });
+const nameOf = (key: string) => key.replace(/["':\s]/g, '');
+
+function piecesOf(line: string, isPublic: (value: WrittenValue) => boolean): readonly Piece[] {
+  const [start = '', , firstKey = ''] = BLOCK_START.exec(line) ?? [];
+  const rest = line.slice(start.length);
+  let key = nameOf(firstKey);
+  const value = (written: string, at: number) => {
+    const text = written.replace(/^["']|["',]+$/g, '');
+    return valuePieces(written, isPublic({ key, text, before: start + rest.slice(0, at) }));
+  };
+  const isFlow = /^(\[|\{(?!\{))/.test(rest);
+  if (!isFlow) return [kept(start), ...value(rest.replace(/\s+#.*/, ''), 0)];
+  const pieces = [kept(start)];
+  for (const { 0: written, index, groups = {} } of rest.matchAll(FLOW_TOKEN)) {
+    // A secret that lacks its quotes may have commas and colons, and a comment may have anything.
+    if (isNamedLikeSecret(key) || /(^|\s)#/.test(written)) return [...pieces, ...valuePieces(rest.slice(index), false)];
+    pieces.push(...(groups['value'] === undefined ? [kept(written)] : value(written, index)));
+    if (groups['key'] !== undefined) key = nameOf(written);
+  }
+  return pieces;
+}
+
+/** A template keeps its names and filters, and loses its literals. */
+function valuePieces(written: string, isPublic: boolean): readonly Piece[] {
+  if (isPublic) return [kept(written)];
+  const [, quote = '', inner = ''] = /^(["']?)(.*)\1$/s.exec(written) ?? [];
+  const parts = inner.split(/(\{\{ .*? \}\})/).flatMap((part, index) => {
+    if (index % 2 === 0) return { written: part, shown: /^[\s,]*$/.test(part) ? part : HIDDEN };
+    const [names = '', literals = ''] = part.split(/(\\?["'].*["']|(?<![\w[])\d.*\d)/s);
+    const tail = part.slice(names.length + literals.length);
+    if (/["']/.test(tail) || /["']/.test(names)) return { written: part, shown: HIDDEN };
+    return [kept(names), { written: literals, shown: literals && HIDDEN }, kept(tail)];
+  });
+  return [kept(quote), ...parts, kept(quote)];
+}
+
+/** A caret inside a hidden piece stands at its start. */
+function cutAt(pieces: readonly Piece[], offset: number): SourceLine {
+  let [passed, caret] = [0, 0];
+  for (const { written, shown } of pieces) {
+    const inside = offset - passed;
+    if (inside >= written.length) caret += shown.length;
+    else if (inside > 0 && shown === written) caret += inside;
+    passed += written.length;
+  }
+  const line = pieces.map(({ shown }) => shown).join('');
+  return { before: line.slice(0, caret), after: line.slice(caret) };
+}

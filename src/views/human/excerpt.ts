@@ -1,0 +1,46 @@
+import type { Diagnostic } from '../../core/diagnostics.ts';
+import { sourceLine } from '../../core/secrets/source-line.ts';
+import { textOf } from '../../core/text/source-text.ts';
+import { FOREIGN_TEMPLATE_POINTER } from '../model/values.ts';
+import { displayWidth, escapeText, hanging, truncate } from '../text.ts';
+import { paint, type Style } from './style.ts';
+
+/** Columns that stay for the text after the caret, where a line is cut. */
+const AFTER_CARET = 30;
+
+/** An error's line of its file, and a caret under its column. */
+export function excerptLines(
+  { severity, source, detail }: Diagnostic,
+  indent: string,
+  style: Style,
+): readonly string[] {
+  // The text of a `--set` is a bare value: no key tells whether it is secret.
+  const text = severity === 'error' && source !== null && source.file !== '--set' ? textOf(source) : undefined;
+  const line = source === null || text === undefined ? null : sourceLine(text, source, detail);
+  if (source === null || line === null) return [];
+  const number = String(source.line);
+  const room = style.width - indent.length - number.length - ' | '.length;
+  const after = escapeText(line.after);
+  const before = lastColumns(escapeText(line.before), room - Math.min(AFTER_CARET, room >> 1, after.length + 1));
+  const gutter = (label: string) => `${indent}${paint(style, 'dim', `${label.padStart(number.length)} |`)} `;
+  return [
+    gutter(number) + truncate(before + after, room),
+    gutter('') + ' '.repeat(displayWidth(before)) + paint(style, 'error', '^'),
+  ];
+}
+
+function lastColumns(text: string, width: number): string {
+  const reversed = (one: string) => [...one].reverse().join('');
+  return reversed(truncate(reversed(text), width));
+}
+
+/** For an error at a line that has Terraform's or a shell's `${name}`. */
+export function pointerLines(
+  { severity, source, detail }: Diagnostic,
+  indent: string,
+  style: Style,
+): readonly string[] {
+  if (severity !== 'error' || source === null) return [];
+  const line = textOf(source)?.split('\n', source.line)[source.line - 1] ?? '';
+  return /\$\{\s*[a-z_]/i.test(`${detail} ${line}`) ? hanging(FOREIGN_TEMPLATE_POINTER, indent, style.width) : [];
+}
