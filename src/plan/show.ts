@@ -9,6 +9,7 @@ import { displayObject, isKnown, type JsonObject } from '../core/values/value.ts
 import { type DangerContext, stepDangers } from './dangers/step-dangers.ts';
 import { ownDigest } from './digest/entries.ts';
 import type { PlannedStep } from './step-run.ts';
+import { onlyWaits } from './waiting.ts';
 
 export function showStep(run: PlannedStep): PlanStep {
   const { item, desired, urn, live, observation } = run;
@@ -56,8 +57,10 @@ export function showStep(run: PlannedStep): PlanStep {
     state: live?.state ?? null,
     kind: item.spec.resourceType,
     dangers: [],
+    onlyWaits: false,
   };
   shown.dangers = stepDangers(shown, dangerContextOf(run));
+  shown.onlyWaits = onlyWaits(shown, run.dependencies);
   return shown;
 }
 

@@ -37,6 +37,7 @@ const EXCEPTIONS: Readonly<Record<string, Readonly<Record<string, string>>>> = {
     'preflight/services.ts': 'cloudbilling cloudresourcemanager serviceusage',
     'preflight/setup.ts': 'serviceusage',
     'terraform/iam.ts': 'cloudbilling cloudresourcemanager iam',
+    'terraform/references.ts': 'iam',
     'terraform/variables.ts': 'iam',
     'transport/container-failures.ts': 'serviceusage',
     'transport/failure-details.ts': 'serviceusage',
@@ -60,10 +61,6 @@ const EXCEPTIONS: Readonly<Record<string, Readonly<Record<string, string>>>> = {
     'tables/names.ts':
       'aiplatform assuredworkloads dialogflow discoveryengine documentai parametermanager pubsublite secretmanager',
     'writes/compute-call.ts': 'compute',
-  },
-  'Not moved yet': {
-    'terraform/references.ts': 'compute dns iam',
-    'views/model/places.ts': 'cloudresourcemanager storage',
   },
 };
 

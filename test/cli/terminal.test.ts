@@ -109,9 +109,9 @@ it('starts the answer to Ctrl-C on a line of its own, and fits it to the window'
 
 describe.each([60, 80, 140])('in %i columns', (columns) => {
   const env = { COLUMNS: String(columns) };
-  /** A digest and a command's argument are never broken, but stand alone. */
+  /** A name, a digest and a command's argument are never broken, but stand alone. */
   const tooWide = (text: string) =>
-    text.split('\n').filter((line) => displayWidth(line) > columns && !/^ *([0-9a-f]{64}\.?|yandex:\S+)$/.test(line));
+    text.split('\n').filter((line) => displayWidth(line) > columns && !/^ *\S+$/.test(line));
 
   it('every help fits', async () => {
     for (const argv of [[], ...VERBS.map(([name]) => [name])])
@@ -121,7 +121,7 @@ describe.each([60, 80, 140])('in %i columns', (columns) => {
   it('plans, reports and errors fit, and lose no character', async () => {
     const cwd = temporaryFolder();
     copyFileSync('fixtures/playbooks/small-service/playbook.yaml', `${cwd}/shop.yaml`);
-    const bare = (text: string) => text.replace(/ \\\n|\s/g, '').replace(/Senttogether.*?Digest/, '');
+    const bare = (text: string) => text.replace(/ \\\n|\s/g, '');
     const commands = [
       ['plan', 'shop.yaml', '--emulator', '-v'],
       ['plan', 'shop.yaml', '--offline', '--target', 'x'.repeat(200)],

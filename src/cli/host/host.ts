@@ -16,6 +16,8 @@ export interface Host extends System {
   readonly stdinIsTTY: boolean;
   readonly stdout: OutputStream;
   readonly stderr: OutputStream;
+  /** Both streams end in one file, pipe or job log. */
+  readonly areStreamsMerged?: boolean;
   /** Asks on stderr and reads one line of stdin; null when stdin ends or the question is aborted. */
   ask(question: string, signal: AbortSignal): Promise<string | null>;
   /** Calls back on each SIGINT and SIGTERM until the returned function is called. */

@@ -22,6 +22,9 @@ export function processHost(): ProcessHost {
     },
     stdout: openStream(1),
     stderr: openStream(2),
+    get areStreamsMerged() {
+      return areStreamsMerged();
+    },
     ask,
     onSignal,
     quit: (code) => process.exit(code),
@@ -69,6 +72,18 @@ function openStream(fd: 1 | 2): ProcessStream {
     },
     failure: () => (CLOSED_BY_READER.includes(errorCode) ? null : errorCode),
   };
+}
+
+function areStreamsMerged(): boolean {
+  try {
+    const [out, err] = [fstatSync(1), fstatSync(2)];
+    // Windows gives every pipe the number 0.
+    if (out.ino !== 0 && out.ino === err.ino && out.dev === err.dev) return true;
+    // GitHub's runner reads two pipes into one log.
+    return process.env['GITHUB_ACTIONS'] === 'true' && out.isFIFO() && err.isFIFO();
+  } catch {
+    return false;
+  }
 }
 
 function isDevice(fd: number): boolean {

@@ -2,7 +2,7 @@ import type { AppliedStep } from '../../core/documents/plan.ts';
 import { type Activity, FRAME_MS } from '../../views/human/activity.ts';
 import { fitted, visibleWidth } from '../../views/human/fit.ts';
 import { progressLine } from '../../views/human/progress.ts';
-import { entryLines } from '../../views/human/sections.ts';
+import { outcomeRow } from '../../views/human/sections.ts';
 import { finishedEntry, withoutSteps } from '../../views/model/apply.ts';
 import { outcomeClass } from '../../views/model/outcome.ts';
 import { block } from '../../views/text.ts';
@@ -30,7 +30,7 @@ export async function liveProgress({ host: outer, flags }: Invocation, activity:
     const entry = finishedEntry(step);
     const options = { ...style(), verbose: false, showReads: false };
     finished.add(entry.name);
-    host.stderr.write(fitted(block(entryLines({ layout: 'outcomes', title: '', entries: [entry] }, options)), options));
+    host.stderr.write(fitted(block([outcomeRow(entry, options)]), options));
   };
   area.start();
   return {

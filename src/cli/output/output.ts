@@ -118,7 +118,7 @@ export class Output implements Reporter {
     for (const diagnostic of report.diagnostics) this.stream({ type: 'diagnostic', diagnostic });
     if (format !== 'ndjson') host.stdout.write(await this.#render(result, format, host.stdout));
     // Nobody may be reading a result that goes to a program or a file, so its problems go to stderr too.
-    if (format !== 'human' || !host.stdout.isTTY) {
+    if (format !== 'human' || !(host.stdout.isTTY || host.areStreamsMerged)) {
       const repeated = format === 'human' ? ['warning'] : ['warning', 'error'];
       const all = [report, ...(report.steps ?? [])].flatMap(({ diagnostics }) => diagnostics);
       this.log.diagnostics(all.filter(({ severity }) => repeated.includes(severity)));

@@ -1,7 +1,9 @@
 import { relative, resolve, sep } from 'node:path';
 import type { ViewFormat } from '../../library/flag-values.ts';
 import { VERSION } from '../../library/version.ts';
+import { locate } from '../../library/wiring/places.ts';
 import { renderMarkdown } from '../../views/markdown/render.ts';
+import { withPlaces } from '../../views/model/resources.ts';
 import type { View } from '../../views/model/view.ts';
 import type { RunContext } from '../../views/pipeline/findings.ts';
 import { renderGithub } from '../../views/pipeline/github.ts';
@@ -34,7 +36,7 @@ export async function renderForPipeline(
   const checkout = host.env['GITHUB_WORKSPACE'] || host.env['CI_PROJECT_DIR'] || host.cwd;
   const root = relative(checkout, host.cwd).split(sep)[0] === '..' ? host.cwd : checkout;
   const render = await RENDERERS[format]();
-  return render(view, {
+  return render(withPlaces(view, locate), {
     command,
     version: VERSION,
     playbook: operands.find((operand) => /^[^:]*\.(ya?ml|json)$/i.test(operand)) ?? null,

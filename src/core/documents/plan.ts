@@ -130,6 +130,8 @@ export interface PlanStep extends FieldDetails {
   readonly dangers: readonly Danger[];
   /** For people; not part of the JSON. */
   readonly words?: Words | undefined;
+  /** Its update differs only in results that will stay as they are. Not part of the JSON. */
+  readonly onlyWaits?: boolean;
   /** The reason behind `held`, or behind a skip by `destroy`. Not part of the JSON. */
   readonly hold?: Hold | null;
 }

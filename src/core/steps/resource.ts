@@ -46,6 +46,8 @@ export interface ActionSpec extends ResultSources {
     /** `steps.<step>.value` is the payload of the secret version `resource.name`. */
     readonly hasPayload?: boolean;
   };
+  /** The results that an update leaves as they are, unless it changes one of the fields listed with them. */
+  readonly stableResults?: Readonly<Record<string, readonly string[]>> | undefined;
 }
 
 /** `path` is relative to the step's `input`. */
@@ -291,9 +293,24 @@ export interface MappedForeign {
   readonly dropped?: readonly string[];
 }
 
+/** `words` come before the field's value. Without `isAlwaysTold`, they only stand in for a missing name. */
+export interface PlaceKey {
+  readonly key: string;
+  readonly words: string;
+  readonly isAlwaysTold?: boolean;
+}
+
 /** A plan's words for a kind. */
 export interface Words {
   readonly noun: string;
+  /** The noun with its product: `Cloud SQL instance`. Left out: the noun says enough. */
+  readonly title?: string | undefined;
+  /** The fields that may have the resource's name for people, the best first. */
+  readonly nameKeys?: readonly string[];
+  /** The fields that may say where it lies, the best first. */
+  readonly placeKeys?: readonly PlaceKey[];
+  /** A warning about its deletion names no data. */
+  readonly hasNoData?: boolean;
   /** Follows the noun; `{field}` stands for a desired value. Default: the resource's id and name. */
   readonly subject?: string;
   /** Replace "create" and "delete". */

@@ -8,6 +8,7 @@ import { GenericKinds } from './generic/definition.ts';
 import type { Refinement } from './generic/model/refine.ts';
 import { RuleBook } from './generic/model/rule-book.ts';
 import type { Service } from './generic/model/service-rules.ts';
+import { wordsOf } from './words.ts';
 
 type Kind = ReadDefinition | ResourceDefinition;
 
@@ -77,7 +78,8 @@ function actionsOf(definition: Kind): readonly (readonly [string, GoogleAction])
       waitsLong: typeof resource?.write === 'function' && resource.traits?.isGrant !== true,
       ...(action.generic === undefined ? {} : { generic: action.generic }),
       ...(action.secrets === undefined ? {} : { secrets: action.secrets }),
-      words: action.words ?? { noun: definition.noun, ...(action.kind === 'read' ? {} : definition.words) },
+      words: wordsOf(definition, action, RULE_BOOK),
+      stableResults: RULE_BOOK.ofService(definition.service).stableResults,
       inputKeys: [...new Set([...inputKeysOf(action.input), ...(action.expand?.keys ?? [])])],
       takesFile: action.takesFile,
       listKeys: action.expand?.keys,

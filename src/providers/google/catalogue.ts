@@ -41,6 +41,7 @@ import { isRollingOut, needsIndex, pinnedMayNeed } from './link/needs.ts';
 import { projectIdOf, projectUrn, type UrnsOf } from './names.ts';
 import { kind as projectKind } from './services/cloudresourcemanager/project.ts';
 import type { ApiRequest } from './transport/client.ts';
+import { titleOf } from './words.ts';
 
 /** The offline half of the Google provider. Start-up depends on what this file imports. */
 export const googleCatalogue: ProviderCatalogue = {
@@ -91,7 +92,10 @@ export const googleCatalogue: ProviderCatalogue = {
   traitsOf: (resourceType) => ({ ...USUAL_TRAITS, ...definitionOf(resourceType, '')?.traits }),
   dataStateOf: (resourceType, fields) => dataStateOf(RULE_BOOK.ofKind(resourceType), fields),
   withGuardOff: (resourceType, desired) => withGuardOff(RULE_BOOK.ofKind(resourceType), desired),
-  titleOf,
+  titleOf: (resourceType) => {
+    const kind = definitionOf(resourceType, '');
+    return kind && titleOf(kind, RULE_BOOK);
+  },
   validateResolved: (declaration, desired) =>
     reparsed(declaration, desired)?.problems.filter(({ isDoubt }) => !isDoubt) ?? lateProblems(declaration, desired),
   complete: (declaration, desired) => reparsed(declaration, desired)?.desired ?? desired,
@@ -129,16 +133,6 @@ const USUAL_TRAITS: ResourceTraits = {
 
 function pinningOf(resourceType: string) {
   return RULE_BOOK.ofKind(resourceType).order?.revisions?.pinning;
-}
-
-function titleOf(resourceType: string): string | null {
-  const kind = definitionOf(resourceType, '');
-  if (kind === null) return null;
-  const product = RULE_BOOK.ofService(kind.service).product ?? kind.service;
-  // A noun may start with the product's last word: Cloud DNS has DNS zones.
-  const [first = '', ...rest] = kind.noun.split(' ');
-  const isRepeated = rest.length > 0 && product.toLowerCase().split(' ').at(-1) === first.toLowerCase();
-  return [product, ...(isRepeated ? [] : [first]), ...rest].join(' ');
 }
 
 function reparsed({ action }: Declaration, desired: ValueObject) {

@@ -1,5 +1,5 @@
 import { compareText } from '../../core/graph.ts';
-import type { ActionSpec } from '../../core/steps/resource.ts';
+import type { ActionSpec, Words } from '../../core/steps/resource.ts';
 import { type InputField, inputKeysOf, textField } from '../kit/inputs.ts';
 import { ReadFailed, unknownKind } from '../kit/reading.ts';
 import { isChild } from './children/child.ts';
@@ -74,19 +74,43 @@ function defineAction(
     resourceType,
     converge: { ensure: `ensure_${resourceType}`, delete: 'destroy', read: 'single' }[kind],
     inputKeys: inputKeysOf(input),
+    ...(definition === null ? {} : { words: wordsOf(definition, verb === 'ensure') }),
     ...(definition !== null && kind !== 'read' ? writeTraits(definition, input) : {}),
   };
   return { spec, verb, definition, input };
 }
 
+/** By service. The nouns of the others name their product already. */
+const PRODUCTS: Readonly<Record<string, string>> = {
+  certificatemanager: 'Certificate Manager',
+  compute: 'Compute Cloud',
+  iam: 'IAM',
+  lockbox: 'Lockbox',
+  postgresql: 'PostgreSQL',
+  serverless: 'Serverless',
+  storage: 'Object Storage',
+  vpc: 'VPC',
+};
+
+function wordsOf(definition: KindDefinition, hasFields: boolean): Words {
+  const { isBasic, isGrant, service, subject } = definition;
+  const noun = isBasic ? shortName(definition).replaceAll('_', ' ') : definition.noun;
+  const product = PRODUCTS[service];
+  return {
+    noun,
+    title: product === undefined || isGrant || noun.startsWith(product) ? undefined : `${product} ${noun}`,
+    placeKeys: [{ key: 'folder_id', words: 'of' }],
+    ...(subject === undefined || !hasFields ? {} : { subject }),
+  };
+}
+
 function writeTraits(
-  { isBasic, isSlow, noun, subject, fields, hasPayload }: KindDefinition,
+  { isBasic, isSlow, fields, hasPayload }: KindDefinition,
   input: readonly InputField[],
 ): Partial<ActionSpec> {
   const modifiers = ['revision', 'allow_restart'].filter((key) => input.some((field) => field.key === key));
   const secrets = fields.filter(({ secret }) => secret !== undefined).map(({ input: { key } }) => key);
   return {
-    ...(isBasic ? {} : { words: { noun, ...(subject === undefined || input.length === 0 ? {} : { subject }) } }),
     ...(isBasic && modifiers.length === 0 ? {} : { modifiers }),
     ...(isSlow ? { waitsLong: true } : {}),
     ...(secrets.length === 0 ? {} : { secrets: { inputs: secrets, hasPayload: hasPayload === true } }),

@@ -71,8 +71,8 @@ export function toneOf({ ink, status }: Entry, section: Section): Tone {
 }
 
 /** One for each resource that has an entry. The first entry counts, except in a log. */
-export function membersOf(view: View, resources: readonly Resource[] = view.resources()): readonly Member[] {
-  const byKey = new Map(resources.map((resource) => [resource.key, resource]));
+export function membersOf(view: View): readonly Member[] {
+  const byKey = new Map(view.resources().map((resource) => [resource.key, resource]));
   const dangers = groupBy(view.dangers, ({ name }) => name);
   const members = new Map<Resource, Member>();
   for (const section of view.sections) {

@@ -1,5 +1,6 @@
 // A row that opens to its diff, and the sections that are not part of the tree.
 import { ruleWords } from '../graph/drawing.ts';
+import { unquoted } from '../model/values.ts';
 import type { Section } from '../model/view.ts';
 import { position } from '../text.ts';
 import { dangerFlag } from './dangers.ts';
@@ -49,16 +50,15 @@ function bodyOf({ entry, section, member }: Row, rows: Rows): Content {
   ];
 }
 
-const QUOTED = /"[^"\\]*(?:\\.[^"\\]*)*"/g;
 const ARROW = ' → ';
 
 /** Colours the two sides of `field: old → new`, and the lines of a text's diff. The words stay as they are. */
 function detailLine(line: string): Markup {
   if (line.startsWith('  + ')) return html`<div><ins>${line}</ins></div>`;
   if (line.startsWith('  - ')) return html`<div><del>${line}</del></div>`;
-  const unquoted = line.replace(QUOTED, (text) => '"'.repeat(text.length));
-  const colon = unquoted.search(/:( |$)/);
-  const arrow = unquoted.indexOf(ARROW);
+  const bare = unquoted(line);
+  const colon = bare.search(/:( |$)/);
+  const arrow = bare.indexOf(ARROW);
   if (colon < 0) return html`<div>${line}</div>`;
   const field = html`<span class="field">${line.slice(0, colon + 2)}</span>`;
   if (arrow < colon + 2) return html`<div>${field}${line.slice(colon + 2)}</div>`;

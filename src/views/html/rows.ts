@@ -1,7 +1,7 @@
 // Every entry of a view as a row of the page, with the links between rows.
+import type { Place } from '../../core/documents/places.ts';
 import { append } from '../../core/graph.ts';
 import { type Member, membersOf, type Tone, toneOf } from '../graph/drawing.ts';
-import { type Place, Places } from '../model/places.ts';
 import type { Entry, Section, StepEntry, View } from '../model/view.ts';
 
 export interface Row {
@@ -36,9 +36,7 @@ export class Rows {
   readonly #dependants = new Map<string, Row[]>();
 
   constructor(view: View) {
-    const resources = view.resources();
-    const places = new Places(resources);
-    this.members = membersOf(view, resources);
+    this.members = membersOf(view);
     const members = new Map(this.members.map((member) => [member.entry, member]));
     this.all = view.sections.flatMap((section, at) =>
       section.entries.map((entry, index) => {
@@ -49,7 +47,7 @@ export class Rows {
           section,
           tone: toneOf(entry, section),
           member,
-          path: member === null ? [] : places.pathOf(member.resource),
+          path: member?.resource.path ?? [],
           isQuiet: isQuiet(entry, section) && entry.status !== 'changes' && !member?.dangers.length,
         };
       }),

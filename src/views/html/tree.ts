@@ -1,7 +1,8 @@
 // Organisations, folders and projects, each with what changes in it.
+
+import type { Place } from '../../core/documents/places.ts';
 import { groupBy } from '../../core/graph.ts';
 import { dangersAmong, TONES, tally } from '../graph/drawing.ts';
-import type { Place } from '../model/places.ts';
 import { dangerFlag } from './dangers.ts';
 import { rowElement } from './entries.ts';
 import { type Content, html, type Markup } from './markup.ts';

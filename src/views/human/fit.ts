@@ -3,10 +3,6 @@ import type { Style } from './style.ts';
 
 // biome-ignore lint/suspicious/noControlCharactersInRegex: colour codes start with ESC
 const COLOUR = /\u001b\[[\d;]*m/g;
-const UNIT = new RegExp(`${COLOUR.source}|.`, 'gsu');
-/** People copy a digest or a hash by a double click. */
-const HASH = /[0-9a-f]{64}/;
-const AFTER_PUNCTUATION = /(?<=[/,:.=&[_-])(?![/\]])/;
 const SHELL_WORD = /(?:\$'(?:[^'\\]|\\.)*'|'[^']*'|\\.|[^ ])+/g;
 const STARTS_WITH_COMMAND = new RegExp(String.raw`^ *(?:\$ infra |${PASTED})`);
 const CONTINUATION = ' \\';
@@ -15,7 +11,7 @@ export function visibleWidth(text: string): number {
   return displayWidth(text.includes('\u001b') ? text.replace(COLOUR, '') : text);
 }
 
-/** Breaks the lines that are wider than the window. Without a window they stay whole, for `grep`. */
+/** Breaks the lines that are wider than the window, at blanks. Without a window they stay whole, for `grep`. */
 export function fitted(text: string, { hasWindow, width }: Style): string {
   if (!hasWindow) return text;
   const fit = (line: string) => {
@@ -37,16 +33,13 @@ export function foldCommand(line: string, width: number): readonly string[] {
 function foldLine(line: string, width: number): readonly string[] {
   const indent = indentOf(line);
   const hanging = ' '.repeat(Math.min(indent.length + 4, width >> 1));
-  const pieces = (line.match(/ *[^ ]+/g) ?? []).flatMap((word) => piecesOf(word, width - hanging.length));
-  return fill(pieces, indent, hanging, width);
+  return fill(line.match(/ *[^ ]+/g) ?? [], indent, hanging, width).map((one) => pulledLeft(one, width));
 }
 
-/** A word that is wider than `room` is cut after punctuation, and else anywhere. */
-function piecesOf(word: string, room: number): readonly string[] {
-  const isWhole = (text: string) => visibleWidth(text.trimStart()) <= room || HASH.test(text);
-  if (visibleWidth(word.trimStart()) <= room) return [word];
-  const parts = word.includes('\u001b') ? [word] : word.split(AFTER_PUNCTUATION);
-  return parts.flatMap((part) => (isWhole(part) ? part : (part.match(UNIT) ?? [])));
+/** A name is never broken, so that it can be copied. A long one gives up its indent, or is left to the terminal. */
+function pulledLeft(line: string, width: number): string {
+  const room = width - visibleWidth(line.trimStart());
+  return room > 0 && room < indentOf(line).length ? ' '.repeat(room) + line.trimStart() : line;
 }
 
 /** Each piece has its leading blanks, which are dropped at the start of a line. */

@@ -1,5 +1,6 @@
 import type { Entry, EntrySection, Section } from '../model/view.ts';
 import { alignColumns, columnWidth, displayWidth, hanging, pad } from '../text.ts';
+import { detailLines } from './details.ts';
 import { stepDiagnostics } from './diagnostics.ts';
 import { groupSteps } from './step-groups.ts';
 import { groupLines } from './step-layout.ts';
@@ -55,29 +56,25 @@ export function entryLines(section: Section, options: HumanOptions): readonly st
 
 function bodyLines(item: Entry, indent: string, options: HumanOptions): readonly string[] {
   return [
-    ...item.details.map((detail) => `${indent}${detail}`),
+    ...detailLines(item.details, indent, options.width),
     ...item.remarks.flatMap((remark) => hanging(remark, indent, options.width)),
     ...stepDiagnostics({ address: item.name, source: item.source }, item.diagnostics, indent, options),
   ];
 }
 
-/** Finished steps beyond this limit are only counted. Unfinished steps are always listed. */
-const DONE_LISTED = 50;
 const ADDRESS_COLUMN = 32;
 
 function outcomeLines(entries: readonly Entry[], options: HumanOptions): readonly string[] {
-  const listed = entries.filter(({ status }, index) => options.verbose || status !== 'changes' || index < DONE_LISTED);
-  const names = listed.map(({ name }) => name);
+  const names = entries.map(({ name }) => name);
   const column = columnWidth(names, ADDRESS_COLUMN);
-  const lines = listed.flatMap((item) => {
-    const sign = `  ${paint(options, item.ink, item.sign)}`;
-    const words = `${pad(item.name, column)}  ${item.text}`;
-    const fits = displayWidth(`    ${words}`) <= options.width;
-    const head = fits ? [`${sign} ${words}`] : [`${sign} ${item.name}`, ...hanging(item.text, INDENT, options.width)];
-    return [...head, ...bodyLines(item, INDENT, options)];
-  });
-  const hidden = entries.length - listed.length;
-  return hidden === 0 ? lines : [...lines, `  … and ${hidden} more (-v lists them all)`];
+  return entries.flatMap((item) => [outcomeRow(item, options, column), ...bodyLines(item, INDENT, options)]);
+}
+
+/** One row, with as much of the text as the window takes. A log gets all of it. */
+export function outcomeRow(item: Entry, options: HumanOptions, column = ADDRESS_COLUMN): string {
+  const rows = [item.text, ...(item.briefs ?? [])].map((text) => `${pad(item.name, column)}  ${text}`);
+  const fits = (row: string) => !options.hasWindow || displayWidth(`    ${row}`) <= options.width;
+  return `  ${paint(options, item.ink, item.sign)} ${rows.find(fits) ?? `${item.name}  ${item.briefs?.at(-1) ?? item.text}`}`;
 }
 
 const STATUS_COLUMN = 8;

@@ -2,14 +2,15 @@ import type { Diagnostic } from '../../core/diagnostics.ts';
 import { groupBy } from '../../core/graph.ts';
 import { stopsWorkloads } from '../model/step.ts';
 import type { StepEntry } from '../model/view.ts';
-import { kindOf } from '../model/words.ts';
+import { namingKeys } from '../model/words.ts';
 import { isUnsafe } from '../text.ts';
+import { fieldBlocks } from './details.ts';
 import { diagnosticKey } from './diagnostics.ts';
 
 /** Instances of one loop that have the same change. */
 export interface StepGroup {
   readonly steps: readonly StepEntry[];
-  /** Details that all of them share. */
+  /** The blocks of details that all of them share. */
   readonly common: ReadonlySet<string>;
   /** Keys of the diagnostics that all of them share. */
   readonly commonDiagnostics: ReadonlySet<string>;
@@ -31,7 +32,7 @@ export function groupSteps(steps: readonly StepEntry[]): readonly StepGroup[] {
   }
   return groups.map((members) => ({
     steps: members,
-    common: shared(members, (item) => item.details),
+    common: shared(members, (item) => fieldBlocks(item.details)),
     commonDiagnostics: shared(members, (item) => item.step.diagnostics.map(diagnosticKey)),
   }));
 }
@@ -83,7 +84,8 @@ export function listedSteps(group: StepGroup, verbose: boolean): readonly StepEn
 /** Everything about a step but its name. Null for grants, services and links, which have no name of their own. */
 function likeness({ step, details }: StepEntry): string | null {
   if (!FOLDABLE.has(step.change) || !step.action.endsWith('.ensure') || isUnsafe(step.address)) return null;
-  const names = ['name', 'display_name', `${kindOf(step)}_id`];
+  const { idKeys, nameKeys } = namingKeys(step);
+  const names = [...idKeys, ...nameKeys];
   // A name with a slash also says where the resource is.
   const fields = Object.entries(step.desired ?? step.input).filter(
     ([field, value]) => !names.includes(field) || String(value).includes('/'),

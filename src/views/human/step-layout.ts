@@ -3,8 +3,10 @@ import { withoutKeys } from '../../core/steps/address.ts';
 import { stopsWorkloads } from '../model/step.ts';
 import type { StepEntry } from '../model/view.ts';
 import { kindOf, plural } from '../model/words.ts';
-import { columnWidth, displayWidth, escapeText, hanging, pad, position } from '../text.ts';
+import { columnWidth, displayWidth, escapeText, hanging, pad, position, wrap } from '../text.ts';
+import { detailLines, fieldBlocks } from './details.ts';
 import { diagnosticKey, stepDiagnostics } from './diagnostics.ts';
+import { visibleWidth } from './fit.ts';
 import { listedSteps, ownDiagnostics, type StepGroup } from './step-groups.ts';
 import { type HumanOptions, paint } from './style.ts';
 
@@ -25,11 +27,19 @@ function singleLines(item: StepEntry, options: HumanOptions): readonly string[] 
   const head = `${paint(options, item.ink, item.sign)} ${paint(options, 'bold', address)}:`;
   const fits = displayWidth(`${item.sign} ${address}: ${words}`) <= options.width;
   return [
-    ...(fits ? [`${head} ${words}`] : [head, ...hanging(words, '    ', options.width)]),
+    ...(fits ? [`${head} ${words}`] : foldedHead(head, words, options.width)),
     ...placeLines(step, options),
-    ...item.details.map((detail) => `    ${detail}`),
+    ...detailLines(item.details, '    ', options.width),
     ...stepDiagnostics(step, step.diagnostics, '    ', options),
   ];
+}
+
+/** The verb and the kind stay beside the address, and a name goes to the next line. */
+function foldedHead(head: string, words: string, width: number): readonly string[] {
+  const [first = '', ...rest] = wrap(words, width - visibleWidth(head) - 1);
+  const cutsName = first.split('"').length % 2 === 0;
+  if (cutsName || visibleWidth(`${head} ${first}`) > width) return [head, ...hanging(words, '    ', width)];
+  return [`${head} ${first}`, ...hanging(rest.join(' '), '    ', width)];
 }
 
 function stopWarning(step: PlanStep): string {
@@ -46,8 +56,8 @@ function loopLines(first: StepEntry, group: StepGroup, options: HumanOptions): r
   const name = step.address === step.urn ? step.step : withoutKeys(step.address);
   const head = `${paint(options, first.ink, first.sign)} ${paint(options, 'bold', escapeText(name))}: ${first.act} ${group.steps.length} ${plural(kindOf(step))}${stopWarning(step)}`;
   const shared = step.diagnostics.filter((item) => group.commonDiagnostics.has(diagnosticKey(item)));
-  const details = first.details.filter((detail) => group.common.has(detail)).map((detail) => `    ${detail}`);
-  const common = [...details, ...stepDiagnostics(step, shared, '    ', options)];
+  const details = fieldBlocks(first.details).filter((block) => group.common.has(block));
+  const common = [...detailLines(details, '    ', options.width), ...stepDiagnostics(step, shared, '    ', options)];
   const listed = listedSteps(group, options.verbose);
   const column = columnOf(listed, options.width);
   const lines = listed.flatMap((item) => instanceLines(item, group, column, options));
@@ -72,12 +82,12 @@ function instanceLines(
 ): readonly string[] {
   const address = escapeText(item.step.address);
   const sign = `    ${paint(options, item.ink, item.sign)}`;
-  const own = item.details.filter((detail) => !group.common.has(detail));
+  const own = fieldBlocks(item.details).filter((block) => !group.common.has(block));
   const head = column === null ? `${sign} ${address}` : `${sign} ${pad(address, column)}  ${item.subject}`;
   const subject = column === null ? hanging(item.subject, '        ', options.width) : [];
   const [only] = own;
   const room = options.width - 10 - displayWidth(item.subject) - (column ?? options.width);
-  const inline = only !== undefined && own.length === 1 && displayWidth(only) <= room;
-  const lines = inline ? [`${head}  ${only}`] : [head, ...subject, ...own.map((detail) => `        ${detail}`)];
+  const inline = only !== undefined && own.length === 1 && !only.includes('\n') && displayWidth(only) <= room;
+  const lines = inline ? [`${head}  ${only}`] : [head, ...subject, ...detailLines(own, '        ', options.width)];
   return [...lines, ...stepDiagnostics(item.step, ownDiagnostics(group, item), '        ', options)];
 }

@@ -147,7 +147,7 @@ type Body = Pick<Part, 'lines' | 'shorter' | 'frame'>;
 
 /** Laid out as on a terminal, with every entry listed. */
 function listingBody(section: Section): Body {
-  const linesOf = (shown: Section) => entryLines(shown, { color: false, width: 160, verbose: true, showReads: true });
+  const linesOf = (shown: Section) => entryLines(shown, { color: false, width: 100, verbose: true, showReads: true });
   const heads = (words: (item: Entry) => string) => section.entries.map((item) => `${item.sign} ${words(item)}`);
   const forms = () => [linesOf(withFewDetails(section)), heads(entryHead), heads(({ name }) => name)];
   return {

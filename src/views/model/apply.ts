@@ -21,7 +21,7 @@ import {
   type View,
   view,
 } from './view.ts';
-import { duration, MARKS, subjectOf, targetWords } from './words.ts';
+import { duration, kindOf, MARKS, subjectOf, targetWords } from './words.ts';
 
 const INKS: Readonly<Record<OutcomeClass, Ink>> = { done: 'add', idle: 'dim', undone: 'error', open: 'warning' };
 
@@ -95,6 +95,7 @@ function outcomeEntry(step: AppliedStep, { verbose }: Detail): Entry {
   const took = step.duration_ms > 0 ? `, ${duration(step.duration_ms)}` : '';
   return entry(escapeText(step.address), {
     text: `${doneWords(step)}: ${subjectOf(step).text}${took}`,
+    briefs: [`${doneWords(step)}: ${kindOf(step)}${took}`, `${doneWords(step)}${took}`],
     sign: signOf(step),
     ink: INKS[kind],
     status: statusOf(step),

@@ -21,7 +21,15 @@ export function stepDangerLines<Step extends PlanStep>(
       const { text, parts } = dangerWording(step, danger);
       const doubt = doubtOf(step);
       const line = doubt === null ? text : `${text} (${doubt})`;
-      return { kind: danger.kind, name: escapeText(step.address), text: line, parts, source: step.source };
+      const heading = danger.kind === 'data-loss' && step.words?.hasNoData ? 'deletion' : danger.kind;
+      return {
+        kind: heading,
+        rule: danger.kind,
+        name: escapeText(step.address),
+        text: line,
+        parts,
+        source: step.source,
+      };
     }),
   );
   return ranked(lines);

@@ -5,7 +5,7 @@ import type { Spelling } from '../../core/log/facts.ts';
 import { SOURCES } from '../../core/secrets/secret-sources.ts';
 import type { Json } from '../../core/values/value.ts';
 import { count, escapeText } from '../text.ts';
-import { fieldName, sourcesByPlace, valueText } from './values.ts';
+import { fieldName, isNested, sourcesByPlace, valueLines, valueText } from './values.ts';
 
 /** `change`: `live → declared`. `drift`: `last applied → live`. `compare`: `declared x, live y`. */
 export type DiffStyle = 'change' | 'drift' | 'compare';
@@ -18,6 +18,8 @@ export function diffTexts(differing: Differing, style: DiffStyle): readonly stri
     if (path === SOURCES) return changedSources(from, to);
     const lines = style === 'compare' ? [] : changedLines(from, to);
     if (lines.length > 0) return [`${fieldName(path)}:${doubt}`, ...lines];
+    if (style !== 'compare' && [from, to].some(hasFields))
+      return [`${fieldName(path)}:${doubt}`, ...signedLines('-', from), ...signedLines('+', to)];
     return [`${fieldName(path)}: ${sidesText(from, to, style)}${doubt}`];
   });
 }
@@ -29,6 +31,14 @@ export function unmanagedTexts({ unmanaged_fields: fields = [] }: FieldDetails):
     const to = actual === null ? '(removed)' : valueText(actual);
     return `${fieldName(path)}: ${from} → ${to}  (not declared${danger === null ? '' : `; dangerous: ${danger}`})`;
   });
+}
+
+function hasFields(value: Json): boolean {
+  return Array.isArray(value) ? value.some(hasFields) : isNested(value);
+}
+
+function signedLines(sign: '+' | '-', value: Json): readonly string[] {
+  return value === null ? [] : valueLines(value).map((line) => `  ${sign} ${line}`);
 }
 
 function changedSources(from: Json, to: Json): readonly string[] {
@@ -81,9 +91,11 @@ function changedLines(from: Json, to: Json): string[] {
 }
 
 function changedElements(from: readonly Json[], to: readonly Json[]): string[] {
-  if (Math.max(from.length, to.length) <= LONGEST_INLINE_LIST) return [];
-  const parts = diffArrays(from.map(valueText), to.map(valueText), { maxEditLength: MOST_EDITS }) ?? [];
+  if (Math.max(from.length, to.length) <= LONGEST_INLINE_LIST && ![from, to].some(hasFields)) return [];
+  const written = (items: readonly Json[]) =>
+    items.map((item) => valueLines(hasFields(item) ? [item] : item).join('\n'));
+  const parts = diffArrays(written(from), written(to), { maxEditLength: MOST_EDITS }) ?? [];
   return parts.flatMap(({ added, removed, value }) =>
-    added || removed ? value.map((text) => `  ${added ? '+' : '-'} ${text}`) : [],
+    added || removed ? value.flatMap((text) => text.split('\n')).map((line) => `  ${added ? '+' : '-'} ${line}`) : [],
   );
 }

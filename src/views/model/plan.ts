@@ -1,4 +1,4 @@
-import { faultOf, shortList } from '../../core/diagnostics.ts';
+import { type Diagnostic, faultOf, shortList } from '../../core/diagnostics.ts';
 import { hasChanges, isHeldChange, isPending, type Plan, type PlanStep } from '../../core/documents/plan.ts';
 import { policyErrorsOf } from '../../core/policies/findings.ts';
 import { reasonText } from '../../core/steps/hold.ts';
@@ -11,7 +11,9 @@ import { preflightSummary } from './preflight.ts';
 import { stepResource } from './resources.ts';
 import { countDoubts, doubtAbout, staysForOthers, stepEntry, stopsWorkloads } from './step.ts';
 import { undeclaredResources, undeclaredSection } from './undeclared.ts';
-import { type Detail, type Line, type View, view } from './view.ts';
+import { FOREIGN_TEMPLATE_POINTER } from './values.ts';
+import { type Detail, type Line, type StepEntry, type View, view } from './view.ts';
+import { isOnlyWaiting, waitingSection } from './waiting.ts';
 import { targetWords } from './words.ts';
 
 export interface PlanOptions extends Detail {
@@ -49,18 +51,26 @@ const MODES = { live: 'read live', offline: 'offline, nothing was read', mixed: 
 export function planView(plan: Plan, options: PlanOptions): View {
   const entries = plan.steps
     .filter((step) => isShown(step, plan.command, options))
-    .map((step) => stepEntry(step, options));
+    .map((step) => stepEntry(step, options))
+    .map((item) => (options.verbose ? item : withoutRoutineNotes(item)));
+  const waiting = options.verbose ? [] : plan.steps.filter(isOnlyWaiting);
   return view({
     title: titleLine(plan),
     dangers: stepDangerLines(plan.steps, ({ change }) => (change === 'unknown' ? 'unless it is so already' : null)),
-    sections: [{ layout: 'steps', title: 'Steps', entries }, undeclaredSection(plan), outputsSection(plan.outputs)],
+    sections: [
+      { layout: 'steps', title: 'Steps', entries },
+      waitingSection(waiting),
+      undeclaredSection(plan),
+      outputsSection(plan.outputs),
+    ],
     resources: () => [...plan.steps.map(stepResource), ...undeclaredResources(plan)],
     diagnostics: plan.diagnostics,
-    // A plan without changes has its gaps in the last line, and one without a digest explains them there.
-    summary: verdictLine(summaryLine(plan), hasChanges(plan) && plan.digest !== null ? plan.gaps : []),
+    summary: summaryLine(plan),
     closing: [
+      ...gapLines(plan),
       ...preflightSummary(plan.steps),
-      ...batchLines(plan),
+      ...(options.verbose ? batchLines(plan) : []),
+      ...foreignTemplateLines(entries),
       ...stoppingLines(plan),
       ...spellingCount(plan.steps),
       ...nextStepLines(plan, options),
@@ -72,9 +82,27 @@ export function planView(plan: Plan, options: PlanOptions): View {
 function isShown(step: PlanStep, verb: Plan['command'], options: Detail): boolean {
   if (options.verbose || step.diagnostics.some((item) => item.severity !== 'note')) return true;
   if (step.diagnostics.some(({ code }) => code === 'FIELD_MOVED')) return true;
+  if (isOnlyWaiting(step)) return false;
   if (step.change === 'read') return options.showReads;
   if (step.change === 'none') return step.record !== null || verb === 'adopt';
   return step.change !== 'skipped';
+}
+
+/** Hides the notes that most first plans have from the listing of steps. Findings for pipelines keep them. */
+function withoutRoutineNotes(item: StepEntry): StepEntry {
+  const { step } = item;
+  const isRoutine = ({ code, severity }: Diagnostic) =>
+    severity === 'note' && (code === 'WRITE_ONLY' || (code === 'NOT_VISIBLE' && step.change === 'create'));
+  if (!step.diagnostics.some(isRoutine)) return item;
+  return { ...item, step: { ...step, diagnostics: step.diagnostics.filter((one) => !isRoutine(one)) } };
+}
+
+/** A script may mean its `${HOME}`, so only the names of Terraform's and our own variables count. */
+const FOREIGN_TEMPLATE = /\$\{ ?(var|local|module|workload|steps|iter|data|google_\w+|yandex_\w+)\./;
+
+function foreignTemplateLines(entries: readonly StepEntry[]): readonly Line[] {
+  const found = entries.some(({ text, details }) => [text, ...details].some((line) => FOREIGN_TEMPLATE.test(line)));
+  return found ? [{ warning: FOREIGN_TEMPLATE_POINTER }] : [];
 }
 
 export function playbookPaths({ playbook, playbooks }: Pick<Plan, 'playbook' | 'playbooks'>): string {
@@ -96,14 +124,16 @@ function summaryLine(plan: Plan): string {
   const recorded = plan.steps.filter((step) => step.change === 'none' && isPending(step)).length;
   const doubted = plan.steps.filter((step) => doubtAbout(step) !== null && !isPending(step));
   const left = plan.steps.filter((step) => staysForOthers(step) && !isPending(step)).length;
+  const waiting = plan.steps.filter(isOnlyWaiting).length;
   const changes = [
     `${create} to create`,
-    `${update} to change`,
+    `${update - waiting} to change`,
     ...nonZero({ 'to move': move, 'to undelete': undelete, 'to replace': replace }),
     `${plan.summary.delete} to delete`,
     ...nonZero({ 'to adopt': adopt, 'to record in the log only': recorded }),
   ];
   const rest = nonZero({
+    'waiting for a result': waiting,
     [wordsOf(plan).unchanged]: none - recorded - doubted.length - left,
     'left to another stack': left,
     ...countDoubts(doubted),
@@ -115,6 +145,12 @@ function summaryLine(plan: Plan): string {
     'no longer declared': plan.undeclared.length,
   });
   return `Plan: ${changes.join(', ')}${rest.length === 0 ? '' : `; ${rest.join(', ')}`}.`;
+}
+
+/** A plan without changes has its gaps in the last line, and one without a digest explains them there. */
+function gapLines(plan: Plan): readonly Line[] {
+  const line = hasChanges(plan) && plan.digest !== null ? verdictLine('', plan.gaps).trim() : '';
+  return line === '' ? [] : [line];
 }
 
 function stoppingLines(plan: Plan): readonly Line[] {
@@ -130,7 +166,7 @@ function batchLines(plan: Plan): readonly Line[] {
   const steps = shared.reduce((sum, batch) => sum + batch.addresses.length, 0);
   const requests = shared.map((batch) => `${escapeText(batch.request)} (${batch.addresses.length})`).join('; ');
   const text = `Sent together: ${count(steps, 'step')} in ${count(shared.length, 'request')}: ${requests}`;
-  return [{ aside: text }];
+  return [text];
 }
 
 /** The closing lines: the command that applies the plan, or why there is none. */

@@ -1,11 +1,13 @@
 // The resources behind a view's entries. The tree and the drawings are made from them.
 
+import type { Locator } from '../../core/documents/places.ts';
 import type { PlanStep } from '../../core/documents/plan.ts';
 import type { GraphStep } from '../../core/documents/reports.ts';
 import type { Edges } from '../../core/graph.ts';
 import type { OwnershipModel } from '../../core/log/fold.ts';
 import { withoutKeys } from '../../core/steps/address.ts';
 import { type Json, objectOf } from '../../core/values/value.ts';
+import { escapeText } from '../text.ts';
 import type { Resource, View } from './view.ts';
 import { kindOf } from './words.ts';
 
@@ -41,6 +43,19 @@ export function withOwned(shown: View, { owned }: OwnershipModel, dependencies: 
       needs: needs.get(urn) ?? [],
     }));
     return [...recorded, ...shown.resources().filter(({ key }) => !owned.has(key))];
+  };
+  return { ...shown, resources };
+}
+
+/** Adds where each resource lies, which only the providers know. */
+export function withPlaces(shown: View, locate: Locator): View {
+  const resources = () => {
+    const all = shown.resources();
+    const pathOf = locate(all);
+    return all.map((one) => ({
+      ...one,
+      path: pathOf(one).map((place) => ({ ...place, name: escapeText(place.name) })),
+    }));
   };
   return { ...shown, resources };
 }

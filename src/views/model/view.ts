@@ -1,7 +1,7 @@
 // What a verb has to tell, apart from any format. Every text in a view has passed `escapeText`; diagnostics have not.
 import type { Diagnostic, SourcePosition } from '../../core/diagnostics.ts';
+import type { Locatable, Place } from '../../core/documents/places.ts';
 import type { PlanStep } from '../../core/documents/plan.ts';
-import type { JsonObject } from '../../core/values/value.ts';
 import type { DangerLine } from './danger-kinds.ts';
 
 /** Colour only emphasises: the output must say the same without it. */
@@ -22,6 +22,8 @@ export interface Entry {
   /** An address, a URN or an id. */
   readonly name: string;
   readonly text: string;
+  /** Ever shorter forms of the text, for a row that must fit a window. */
+  readonly briefs?: readonly string[] | undefined;
   /** A mark before the name: `+`, `fail`. */
   readonly sign: string;
   readonly ink: Ink;
@@ -38,17 +40,13 @@ export interface Entry {
   readonly resource?: string | undefined;
 }
 
-/** A step or an owned resource, as the tree and the drawings show it. Only `kind` is escaped. */
-export interface Resource {
-  /** A step's address, else a URN. */
-  readonly key: string;
-  readonly urn: string | null;
-  readonly id: string | null;
+/** A step or an owned resource, as the tree and the drawings show it. Only `kind` and `path` are escaped. */
+export interface Resource extends Locatable {
   readonly kind: string;
   /** The same for all instances of a loop. */
   readonly loop: string;
-  /** They say where it is, and are never shown. */
-  readonly fields: JsonObject;
+  /** Its containers, outermost first. `withPlaces` adds them. */
+  readonly path?: readonly Place[];
   /** The keys of those that must succeed first, and of those that must only have ended. */
   readonly needs: readonly string[];
   readonly after: readonly string[];
@@ -82,8 +80,8 @@ interface StepSection extends Pick<EntrySection, 'title' | 'note'> {
 
 export type Section = EntrySection | StepSection;
 
-/** A sentence, a command to copy, or an aside that a narrow terminal may cut. An empty text starts a paragraph. */
-export type Line = string | { readonly command: string } | { readonly aside: string } | { readonly warning: string };
+/** A sentence, a command to copy, or a warning. An empty text starts a paragraph. */
+export type Line = string | { readonly command: string } | { readonly warning: string };
 
 export interface View {
   readonly title: string | null;
@@ -109,8 +107,8 @@ export function view({ sections = [], resources = () => [], ...parts }: Partial<
 
 export function entry(name: string, parts: Partial<Entry> = {}): Entry {
   const { text = '', sign = '', ink = 'info', status = 'ok', rule = status } = parts;
-  const { details = [], remarks = [], diagnostics = [], source = null, resource } = parts;
-  return { name, text, sign, ink, status, rule, details, remarks, diagnostics, source, resource };
+  const { details = [], remarks = [], diagnostics = [], source = null, resource, briefs } = parts;
+  return { name, text, briefs, sign, ink, status, rule, details, remarks, diagnostics, source, resource };
 }
 
 export function list(title: string, ink: Ink, entries: readonly Entry[]): EntrySection {
@@ -127,8 +125,7 @@ export function headlineText({ headline }: View): string | null {
 
 export function lineText(line: Line): string {
   if (typeof line === 'string') return line;
-  if ('command' in line) return line.command;
-  return 'aside' in line ? line.aside : line.warning;
+  return 'command' in line ? line.command : line.warning;
 }
 
 /** An entry on one line, without its details. */

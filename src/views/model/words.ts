@@ -25,11 +25,16 @@ export function plural(noun: string): string {
   return /[^aeiou]y$/.test(noun) ? `${noun.slice(0, -1)}ies` : `${noun}s`;
 }
 
-/** The kind of thing that a step manages, in words: `project`, `grant`, `billing link`, `security group`. */
+/** The kind of thing that a step manages, in words: `project`, `grant`, `Cloud SQL instance`. */
 export function kindOf(step: Pick<PlanStep, 'action' | 'words'>): string {
-  const [collection = '', verb = ''] = step.action.split('.').slice(-2);
-  const noun = step.words?.noun ?? singular(collection);
-  return escapeText(verb.startsWith('list') ? plural(noun) : noun);
+  const title = step.words?.title ?? nounOf(step);
+  return escapeText(isList(step) ? plural(title) : title);
+}
+
+const isList = ({ action }: Pick<PlanStep, 'action'>) => /\.list[^.]*$/.test(action);
+
+function nounOf({ action, words }: Pick<PlanStep, 'action' | 'words'>): string {
+  return words?.noun ?? singular(action.split('.').at(-2) ?? '');
 }
 
 /** The step's string fields. A Map, because a field may be called `constructor`. */
@@ -48,14 +53,12 @@ function quoted(text: string): string {
   return `"${short(text.replace(/["\\]/g, '\\$&'))}"`;
 }
 
-const SCOPES = ['resource', 'organization', 'folder', 'folder_id', 'project_id', 'project', 'billing_account'] as const;
-
 /** Kind, id, display name and location, such as `project p1 "Shop"`. */
 export function subjectOf(step: Described): Subject {
   const kind = kindOf(step);
   const values = texts(step);
   if (step.words?.subject !== undefined) return filledSubject(`${kind} ${step.words.subject}`, values);
-  const name = ownName(kind.replaceAll(' ', '_'), values);
+  const name = ownName(step, values);
   const place = placeOf(step, values, name);
   const text = [kind, name?.text, place?.text].filter((part) => part !== undefined).join(' ');
   return { text, mentioned: new Set([...(name?.keys ?? []), ...(place?.keys ?? [])]) };
@@ -68,15 +71,11 @@ interface Named {
 }
 
 function placeOf(step: Described, values: Texts, name: Named | null): Named | null {
-  const project = values.get('project_id');
-  if (project !== undefined && name?.keys.includes('project_id') !== true) {
-    return { text: `of project ${short(project)}`, keys: ['project_id'] };
-  }
+  const place = step.words?.placeKeys?.find(
+    ({ key, isAlwaysTold }) => values.has(key) && (name === null || (isAlwaysTold && !name.keys.includes(key))),
+  );
+  if (place !== undefined) return { text: `${place.words} ${short(values.get(place.key) ?? '')}`, keys: [place.key] };
   if (name !== null) return null;
-  const parent = values.get('parent');
-  if (parent !== undefined) return { text: `in ${short(parent)}`, keys: ['parent'] };
-  const scope = SCOPES.find((key) => values.has(key));
-  if (scope !== undefined) return { text: `of ${short(values.get(scope) ?? '')}`, keys: [scope] };
   const id = step.resource_id ?? step.urn;
   return id === null ? null : { text: short(id), keys: [] };
 }
@@ -86,9 +85,14 @@ function filledSubject(template: string, values: Texts): Subject {
   return { text, mentioned: new Set(template.match(/(?<=\{)\w+/g)) };
 }
 
-function ownName(noun: string, values: Texts): Named | null {
-  const idKeys = [`${noun}_id`, `${noun}_name`, noun];
-  const nameKeys = ['display_name', 'name', 'displayName', 'shortName', 'title', 'email'];
+/** The fields that may have the resource's id, and those that may have its name. */
+export function namingKeys(step: Pick<PlanStep, 'action' | 'words'>) {
+  const noun = nounOf(step).replaceAll(' ', '_');
+  return { idKeys: [`${noun}_id`, `${noun}_name`, noun], nameKeys: step.words?.nameKeys ?? ['name'] };
+}
+
+function ownName(step: Described, values: Texts): Named | null {
+  const { idKeys, nameKeys } = isList(step) ? { ...namingKeys(step), idKeys: [] } : namingKeys(step);
   const id = firstText(idKeys, values);
   const name = firstText(nameKeys, values);
   const shownName = name === null || name === id ? [] : [quoted(name)];

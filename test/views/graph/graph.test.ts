@@ -53,7 +53,7 @@ it('keeps kinds of two APIs apart, though they have one name', () => {
   const databases = [step('c', 'sqladmin', 'instances'), step('d', 'sqladmin', 'instances')];
   const topics = [step('e', 'pubsub', 'topics'), step('f', 'pubsub', 'topics')];
   const { nodes } = drawn([...machines, ...databases, ...topics], ({ nodes }) => nodes.length <= 3);
-  expect(nodes.map(({ name }) => name)).toEqual(['compute instances', 'sqladmin instances', 'topics']);
+  expect(nodes.map(({ name }) => name)).toEqual(['Compute Engine instances', 'Cloud SQL instances', 'Pub/Sub topics']);
 });
 
 it('leaves skipped steps out, and keeps unchanged and held ones', () => {
@@ -75,7 +75,7 @@ it("stays within Mermaid's limits and says how, while DOT has every step", () =>
   const chart = renderMermaid(view);
   expect(chart.length).toBeLessThan(50_000);
   expect(chart).toContain('Resources of one kind share a box.');
-  expect(renderDot(view).match(/\[label=/g)).toHaveLength(1000);
+  expect(renderDot(view).match(/n_\w+ \[label=/g)).toHaveLength(1000);
 });
 
 describe.each(MARKUP_NAMES.map((name) => [name.slice(0, 60), name]))('the name %j', (_, name) => {

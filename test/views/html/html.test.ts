@@ -98,7 +98,7 @@ it('does not fold the deletion of a database into those of machines', () => {
     });
   const machines = Array.from({ length: 9 }, (_, at) => deletion('compute', at));
   const { text } = readPage(pageOf(fullView(planOf([...machines, deletion('sqladmin', 0)]))));
-  expect(text).toMatch(/sqladmin0.*9 compute instances/s);
+  expect(text).toMatch(/sqladmin0.*9 Compute Engine instances/s);
 });
 
 it('says that it found no danger only where something changes', () => {

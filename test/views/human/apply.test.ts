@@ -132,9 +132,9 @@ test("the run's warnings come before the result", () => {
   expect(text).not.toContain('Log head');
 });
 
-test('more than 50 finished steps are counted', () => {
+test('every finished step has its row', () => {
   const steps = Array.from({ length: 60 }, (_, index) => appliedStep('changed', { address: `s${index}` }));
-  expect(renderApply(reportOf(steps), PLAIN)).toContain('  … and 10 more (-v lists them all)');
+  expect(renderApply(reportOf(steps), PLAIN).match(/^ {2}\+ s\d+ /gm)).toHaveLength(60);
 });
 
 test('an empty report', () => {
@@ -190,7 +190,7 @@ describe('a refusal', () => {
   });
 });
 
-test('a finished step omits its notes, and long words get their own line', () => {
+test('a finished step omits its notes, and stays on one row', () => {
   const member = `group:${'x'.repeat(60)}@example.com`;
   const step = appliedStep('changed', {
     address: 'admins',
@@ -198,7 +198,7 @@ test('a finished step omits its notes, and long words get their own line', () =>
     desired: { folder: 'folders/1', role: 'roles/viewer', member },
     diagnostics: [diagnostic('RECORD_MISMATCH', 'told before')],
   });
-  expect(renderApply(reportOf([step]), PLAIN)).toContain(`  + admins\n      added: grant of roles/viewer to\n`);
+  expect(renderApply(reportOf([step]), PLAIN)).toContain(`  + admins  added: grant of roles/viewer to `);
   expect(renderApply(reportOf([step]), PLAIN)).not.toContain('told before');
   expect(renderApply(reportOf([step]), { ...PLAIN, verbose: true })).toContain('told before');
 });

@@ -10,14 +10,14 @@ import { escapeText } from '../../../src/views/text.ts';
 
 const window = (width: number) => ({ width, color: true, hasWindow: true });
 
-test('any line fits, and keeps its characters and colours', () => {
+test('any line fits unless it is one name, and keeps its characters and colours', () => {
   const word = fc.string({ unit: 'grapheme', maxLength: 90 }).map(escapeText);
   fc.assert(
     fc.property(fc.array(word), fc.integer({ min: 40, max: 140 }), (words, width) => {
       const line = words.map((text, index) => (index % 3 === 0 ? paint(window(width), 'add', text) : text)).join(' ');
       const folded = fitted(`  + ${line}`, window(width));
-      for (const one of folded.split('\n')) expect(visibleWidth(one)).toBeLessThanOrEqual(width);
-      expect(folded.replace(/\s/g, '')).toBe(`+${line}`.replace(/\s/g, ''));
+      expect(folded.split('\n').filter((one) => visibleWidth(one) > width && one.trim().includes(' '))).toEqual([]);
+      expect(folded.match(/\S+/g)).toEqual(`+ ${line}`.match(/\S+/g));
     }),
     { seed: 21 },
   );

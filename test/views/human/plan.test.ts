@@ -64,7 +64,6 @@ test('a whole foundation to be created', () => {
           roles/serviceusage.serviceUsageAdmin on organizations/123456789012
 
     Plan: 14 to create, 0 to change, 0 to delete.
-    Sent together: 2 steps in 1 request: add 2 members to the policy of organizations/123456789012 (2)
     Digest: 3f9a3f9a3f9a3f9a3f9a3f9a3f9a3f9a3f9a3f9a3f9a3f9a3f9a3f9a3f9a3f9a
 
     To apply exactly this:
@@ -349,10 +348,14 @@ describe('loops', () => {
     const steps = instances('create', 40).map((step) => ({
       ...step,
       present: 'unknown' as const,
-      diagnostics: [{ ...note, address: step.address }],
+      diagnostics: [note, diagnostic('RECORD_MISMATCH', 'By the log.')].map((one) => ({
+        ...one,
+        address: step.address,
+      })),
     }));
     const text = body(steps);
-    expect(text.match(/It does not exist/g)).toHaveLength(1);
+    expect(text.match(/By the log/g)).toHaveLength(1);
+    expect(text).not.toContain('It does not exist');
     expect(text).toContain('… and 15 more');
     expect(text).not.toContain('the create will fail');
   });
@@ -461,7 +464,7 @@ describe('fields', () => {
       }),
     ]);
     expect(text).toContain(
-      'condition: { title: expires, expression: "request.time < timestamp(\\"2027-01-01T00:00:00Z\\")" }',
+      'condition:\n      title: expires\n      expression: "request.time < timestamp(\\"2027-01-01T00:00:00Z\\")"\n',
     );
     expect(text).toContain(`note: ${'x'.repeat(500)}\n`);
     expect(text).toContain('size: 10\n    on: "true"\n    tags: [a, "b c"]\n');

@@ -1,6 +1,8 @@
 import type { Plan, PlanStep } from '../../../src/core/documents/plan.ts';
+import { locate } from '../../../src/library/wiring/places.ts';
 import { renderHtml } from '../../../src/views/html/render.ts';
 import { planView } from '../../../src/views/model/plan.ts';
+import { withPlaces } from '../../../src/views/model/resources.ts';
 import type { View } from '../../../src/views/model/view.ts';
 import { HOSTILE_NAMES } from './hostile.ts';
 import { PLAIN, planOf, planStep } from './plans.ts';
@@ -21,8 +23,9 @@ export const MARKUP_NAMES = [
   '1. `code` *a* _b_ [c](d) www.example.com me@example.com',
 ] as const;
 
-export const fullView = (plan: Plan): View => planView(plan, { ...PLAIN, verbose: true });
-export const pageOf = (view: View): string => renderHtml(view, { command: 'plan', version: '0.0.0' });
+export const fullView = (plan: Plan): View => withPlaces(planView(plan, { ...PLAIN, verbose: true }), locate);
+export const pageOf = (view: View): string =>
+  renderHtml(withPlaces(view, locate), { command: 'plan', version: '0.0.0' });
 
 /** Two steps and one arrow. The name is in an address, a place, a value and the title. */
 export function namedPlan(name: string): Plan {

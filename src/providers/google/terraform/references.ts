@@ -43,7 +43,7 @@ export function plannedValue(target: Translated, attribute: string, key: string,
       : null;
   if (key === 'project')
     return textAt(step.input, 'project_id') || (attribute === key && /^projects\/([^/]+)/.exec(name)?.[1]) || null;
-  if (!NAMING.test(attribute) || /^(display|short|friendly|dns)_name$/.test(key)) return null;
+  if (!NAMING.test(attribute) || /^(display_name|short_name|friendly_name|dns_name)$/.test(key)) return null;
   return plannedName(target, step, name, { key, type });
 }
 
@@ -128,8 +128,9 @@ export class References {
     const key = path.at(-1) ?? '';
     const [target, other] = this.#named.get(/bucket(Name)?$/i.test(key) ? `b/${value}` : value) ?? [];
     if (target === undefined || other !== undefined || IDENTIFYING.test(path[0] ?? '')) return null;
-    // Other APIs don't all take Compute's links.
-    if (target.field === 'selfLink' && !action.startsWith('compute.')) return null;
+    const named = terraformRulesOf(this.#all.get(target.position)?.steps[0]?.action ?? '').nameResult;
+    if (named?.isForOwnApi && named.field === target.field && named !== terraformRulesOf(action).nameResult)
+      return null;
     const isOwnPart = value.startsWith(`${input['name']}/`);
     if (isOwnPart || closureOf([String(target.position)], this.#edges).has(String(position))) return null;
     append(this.#edges, String(position), String(target.position));

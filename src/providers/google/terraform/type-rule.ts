@@ -76,7 +76,12 @@ export interface TerraformRules {
   /** Its API table does not mark every field that has presence. */
   readonly hidesPresence?: true;
   /** The field of a result that has the resource's name in full: in all kinds, or in these. */
-  readonly nameResult?: { readonly field: string; readonly kinds?: RegExp };
+  readonly nameResult?: {
+    readonly field: string;
+    readonly kinds?: RegExp;
+    /** Other APIs don't all take it. */
+    readonly isForOwnApi?: boolean;
+  };
   /** By kind: the live fields without those of other resources, which Google shows inside this one. */
   readonly ownParts?: Readonly<
     Record<string, (fields: JsonObject, read: LiveRead) => JsonObject | Promise<JsonObject>>

@@ -210,6 +210,8 @@ interface DeletionRules {
   readonly refused?: RefusedDelete;
   /** The contents that a delete destroys, for the plan's warning: `all its versions`. */
   readonly alsoDeletes?: string;
+  /** `alsoDeletes` names data, although the kind is no data store. */
+  readonly losesData?: boolean;
   readonly retention?: { readonly days: number; readonly undelete: boolean };
   /** It needs a delete of its own before its project's. */
   readonly outlivesContainer?: boolean;

@@ -19,6 +19,8 @@ export const MAX_RESULTS = { maxResults: '500' };
 export interface ServiceRules {
   /** The name by which people know it: `Cloud SQL`. */
   readonly product?: string;
+  /** The results that an update leaves as they are, unless it changes one of the fields listed with them. */
+  readonly stableResults?: Readonly<Record<string, readonly string[]>>;
   readonly wholeLists?: WholeLists;
   /** The ways in which fields of any kind refer to its resources, other than by their names. */
   readonly referredTo?: References;

@@ -6,6 +6,7 @@ import { REVISIONS } from '../run/revisions.ts';
 
 export const service = describeService('cloudfunctions', {
   product: 'Cloud Run',
+  stableResults: { url: [] },
   agent: /gcf-admin-robot/,
   referredTo: { byField: [[/\.cloudFunction\.function$/, 'locations/{region}/functions']] },
 });

@@ -156,7 +156,7 @@ export const terraform: TerraformRules = {
     'compute.subnetworks': { defaults: { purpose: 'PRIVATE', privateIpv6GoogleAccess: 'DISABLE_GOOGLE_ACCESS' } },
   },
   hidesPresence: true,
-  nameResult: { field: 'selfLink', kinds: /^compute\.\w+$/ },
+  nameResult: { field: 'selfLink', kinds: /^compute\.\w+$/, isForOwnApi: true },
   ownParts: {
     'compute.instances': withDisksAsCreated,
     'compute.sslCertificates': (fields) => (fields['type'] === 'MANAGED' ? omit(fields, ['certificate']) : fields),

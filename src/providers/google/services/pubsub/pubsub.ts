@@ -41,7 +41,7 @@ const subscription = refine('pubsub.subscriptions', {
     same: { 'pushConfig.attributes.x-goog-version': (declared, live = 'v1') => declared === live },
   },
   choices: { alternatives: [['pushConfig', 'bigqueryConfig', 'bigtableConfig', 'cloudStorageConfig']] },
-  deletion: { alsoDeletes: 'the messages that it has not delivered' },
+  deletion: { alsoDeletes: 'the messages that it has not delivered', losesData: true },
 });
 
 export const refinement = [topic, subscription, refine('pubsub.snapshots', { import: { reported: ['.expireTime'] } })];

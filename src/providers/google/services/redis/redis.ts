@@ -5,6 +5,7 @@ import { describeService, PAGE_SIZE } from '../../generic/model/service-rules.ts
 
 export const service = describeService('redis', {
   product: 'Memorystore for Redis',
+  stableResults: { host: [], port: [] },
   wholeLists: { version: 'v1', page: PAGE_SIZE, kinds: ['instances'] },
   reported: ['maintenanceVersion', 'availableMaintenanceVersions'],
 });

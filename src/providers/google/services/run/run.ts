@@ -8,6 +8,7 @@ import { PINNABLE_REVISIONS } from './revisions.ts';
 
 export const service = describeService('run', {
   product: 'Cloud Run',
+  stableResults: { uri: ['defaultUriDisabled'], urls: ['defaultUriDisabled'], uid: [] },
   wholeLists: { version: 'v2', page: PAGE_SIZE, kinds: ['jobs', 'services'] },
   reported: ['.status'],
   agent: /serverless-robot/,

@@ -7,6 +7,7 @@ import { projectOf } from '../../tables/names.ts';
 
 export const service = describeService('sqladmin', {
   product: 'Cloud SQL',
+  stableResults: { connectionName: [], serviceAccountEmailAddress: [], ipAddresses: ['settings.ipConfiguration'] },
   reported: [
     '.project',
     '.instance',

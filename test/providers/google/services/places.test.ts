@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { Places } from '../../../src/views/model/places.ts';
-import { urnResource } from '../../../src/views/model/resources.ts';
+import { locate } from '../../../../src/library/wiring/places.ts';
+import { urnResource } from '../../../../src/views/model/resources.ts';
 
 const FOLDER = 'google:cloudresourcemanager:folder:';
 const PROJECT = 'google:cloudresourcemanager:project:';
@@ -33,6 +33,6 @@ it.each([
   [`${PROJECT}p`, { parent: 'folders/10' }, 'folder 10 > folder b > folder a > project p'],
 ])('%s with %j lies in %j', (urn, fields, expected) => {
   const resource = urnResource(urn, fields);
-  const path = new Places([...KNOWN, resource]).pathOf(resource);
+  const path = locate([...KNOWN, resource])(resource);
   expect(path.map(({ kind, name }) => `${kind} ${name}`).join(' > ')).toBe(expected);
 });

@@ -1,20 +1,12 @@
-// Where a resource lies, as far as the names in a view tell. Nothing is read for it.
-import { objectOf } from '../../core/values/value.ts';
-import { escapeText } from '../text.ts';
-import type { Resource } from './view.ts';
-
-export interface Place {
-  readonly kind: 'organisation' | 'folder' | 'project' | 'billing account';
-  /** Escaped. */
-  readonly name: string;
-}
+// Where a resource lies in the hierarchy, as far as the names in a report tell.
+import type { Locatable, Locator, Place } from '../../../../core/documents/places.ts';
+import { objectOf } from '../../../../core/values/value.ts';
 
 /** Outermost first. Empty if nothing is known. */
 type Path = readonly Place[];
 
 const FOLDER = /^google:cloudresourcemanager:folder:(.*)/s;
 const PROJECT = /^google:cloudresourcemanager:project:(.*)/s;
-const YANDEX_FOLDER = /^yandex:[^:]*:[^:]*:([^/]+)\//;
 /** A container's id, and the display names of the folders below it. */
 const PARENT = /^((?:organizations|folders)\/\d+|)((?:\/[^/]+)*)$/;
 const BY_DISPLAY_NAME = 'folders/by-display-name/';
@@ -28,18 +20,22 @@ const KINDS: Readonly<Record<string, Place['kind']>> = {
   billingAccounts: 'billing account',
 };
 
-const place = (kind: Place['kind'], name: string): Place => ({ kind, name: escapeText(name) });
+const place = (kind: Place['kind'], name: string): Place => ({ kind, name, isHome: kind === 'project' });
 const isText = (value: unknown) => typeof value === 'string';
 
-/** The path of a folder or a project ends with itself. */
-export class Places {
-  readonly #byKey = new Map<string, Resource>();
-  /** Folders and projects by their cloud ids, and all resources by their URNs. */
-  readonly #byName = new Map<string, Resource>();
-  readonly #organisations = new Set<string>();
-  readonly #paths = new Map<Resource, Path>();
+export const locateGoogle: Locator = (all) => {
+  const places = new Places(all);
+  return (resource) => places.pathOf(resource);
+};
 
-  constructor(resources: readonly Resource[]) {
+class Places {
+  readonly #byKey = new Map<string, Locatable>();
+  /** Folders and projects by their cloud ids, and all resources by their URNs. */
+  readonly #byName = new Map<string, Locatable>();
+  readonly #organisations = new Set<string>();
+  readonly #paths = new Map<Locatable, Path>();
+
+  constructor(resources: readonly Locatable[]) {
     for (const resource of resources) {
       const { key, urn, id } = resource;
       this.#byKey.set(key, resource);
@@ -53,7 +49,7 @@ export class Places {
     }
   }
 
-  pathOf(resource: Resource): Path {
+  pathOf(resource: Locatable): Path {
     const known = this.#paths.get(resource);
     if (known !== undefined) return known;
     // Ends the search where folders name each other as parents.
@@ -63,11 +59,9 @@ export class Places {
     return path;
   }
 
-  #find(resource: Resource): Path {
+  #find(resource: Locatable): Path {
     const { fields } = resource;
     const urn = resource.urn ?? '';
-    const [, yandexFolder] = YANDEX_FOLDER.exec(urn) ?? [];
-    if (yandexFolder !== undefined) return [place('folder', yandexFolder)];
     const [, folder] = FOLDER.exec(urn) ?? [];
     if (folder !== undefined) return this.#ofParent(folder);
     const [, project] = PROJECT.exec(urn) ?? [];
