@@ -73,6 +73,8 @@ const instance = refine('sqladmin.instances', {
     },
   },
   compare: {
+    // A failover swaps the zones.
+    unwatched: ['settings.locationPreference'],
     movedByGoogle: {
       [DISK_SIZE]: (declared, live, { settings }) => {
         const resizesItself = objectOf(settings)['storageAutoResize'] !== false;
