@@ -18,7 +18,7 @@ export function describePolicy(policy: Policy, catalogues: readonly PolicyCatalo
     method_types: methods,
     action_type: actionType,
     condition,
-    /** Why it can never be decided. */
+    /** Why it can't be decided. */
     undecided: targets.mismatch,
     source: places.name,
   };

@@ -47,15 +47,15 @@ export class Targets {
     return wrongEnum(this.#allReads, shape) ?? wrongRead(this.#allReads, () => this.#shapes());
   });
 
-  /** Why it can't be decided for any of the kinds that it names, in their usual versions. */
+  /** Why it can't be decided for the kinds that it names: in their newest version, or for an enum in any version. */
   get mismatch(): string | null {
-    const usual = [...this.named].flatMap((kind) =>
-      this.#catalogues.flatMap((catalogue) => {
-        const [shape] = catalogue.shapesOf(kind);
-        return shape ?? [];
-      }),
-    );
-    const found = usual.map(this.mismatchWith);
+    const found = [...this.named].map((kind) => {
+      const shapes = this.#catalogues.flatMap((catalogue) => [...catalogue.shapesOf(kind)]);
+      const reasons = shapes.map((shape, at) =>
+        at === 0 ? this.mismatchWith(shape) : wrongEnum(this.#allReads, shape),
+      );
+      return reasons.find((reason) => reason !== null) ?? null;
+    });
     return found.includes(null) ? null : (found[0] ?? null);
   }
 

@@ -133,7 +133,8 @@ function fromJson(json: Json, shape: FieldShape, reading: Reading): Value {
 }
 
 /** JSON has large integers, durations and times as texts. */
-function scalarOf(json: string | number | boolean, { type, path }: FieldShape, reading: Reading): Value {
+function scalarOf(json: string | number | boolean, shape: FieldShape, reading: Reading): Value {
+  const { type, path } = shape;
   const text = String(json);
   switch (type) {
     case 'integer':
@@ -148,8 +149,10 @@ function scalarOf(json: string | number | boolean, { type, path }: FieldShape, r
     case 'time':
       return reading.convert('timestamp', text);
     case 'text':
-    case 'enum':
       return text;
+    case 'enum':
+      // Versions of one API may differ in case, and a kind has one default for all.
+      return shape.values.find((value) => value.toLowerCase() === text.toLowerCase()) ?? text;
     default:
       return Number.isSafeInteger(json) ? BigInt(json) : json;
   }

@@ -100,6 +100,17 @@ it('never passes a policy that fails, has another shape, or needs too much work'
   ]);
 });
 
+it("spells a default as the step's version of the API does", async () => {
+  const cloud = await withBucket([policy('case', 'dns.googleapis.com/ManagedZone', "resource.visibility == 'PUBLIC'")]);
+  const input = {
+    name: 'projects/acme-shop/locations/global/managedZones/a',
+    dnsName: 'acme.example.',
+    description: 'a',
+  };
+  cloud.write({ steps: [google('zone', 'dns.managedZones.ensure', input, { version: 'v2' })] });
+  expect(findings((await cloud.plan('--offline')).plan)).toEqual(['zone VIOLATED case']);
+});
+
 it('gives every kind the same step', async () => {
   const is = (kind: string, location: string) => `step.kind == 'google.${kind}' && step.location == '${location}'`;
   const kinds = [
