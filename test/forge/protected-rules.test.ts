@@ -20,7 +20,6 @@ it("GitLab's jobs hold a merge to the policies that it removes", async () => {
       env: gitEnv,
       encoding: 'utf8',
     });
-  rmSync(join(cwd, '.infra-rules'), { recursive: true });
   const lax = readFileSync(join(cwd, 'infra.yaml'));
   mkdirSync(join(cwd, 'rules'));
   writeFileSync(join(cwd, 'rules/nothing.yaml'), FORBIDS);

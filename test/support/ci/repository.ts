@@ -1,4 +1,4 @@
-import { cpSync, readFileSync, writeFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect } from 'vitest';
 import { infraInside } from '../cli-host.ts';
@@ -10,10 +10,7 @@ import type { ForgeKind } from './forge.ts';
 export async function initialised(kind: ForgeKind): Promise<{ cwd: string; printed: string }> {
   const cwd = temporaryFolder();
   const line = `init --ci ${kind} --project acme-shop --parent organizations/42 --repository-id 4711`;
-  const printed = await succeed(line, { cwd });
-  // The jobs' checkout of the protected branch.
-  cpSync(join(cwd, 'infra.yaml'), join(cwd, '.infra-rules/infra.yaml'));
-  return { cwd, printed };
+  return { cwd, printed: await succeed(line, { cwd }) };
 }
 
 /** Returns stdout. */
