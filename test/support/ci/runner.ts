@@ -1,6 +1,6 @@
 // Reads the pipeline that `init` wrote, as a runner does: picks the event's job, and works out its script and variables.
 import { execFileSync } from 'node:child_process';
-import { cpSync, readFileSync, writeFileSync } from 'node:fs';
+import { cpSync, existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { runInNewContext } from 'node:vm';
 import { expect } from 'vitest';
@@ -24,7 +24,8 @@ const REPOSITORY_VARIABLES = { INFRA_PROJECT_NUMBER: '1234567890' };
 /** The job that plans, applies or checks the last stack of the matrix. */
 export function jobFor(repository: string, forge: FakeForge, event: CiEvent): Job {
   // Stands for the job's checkout of the protected branch.
-  cpSync(join(repository, 'infra.yaml'), join(repository, '.infra-rules/infra.yaml'));
+  const config = join(repository, 'infra.yaml');
+  if (existsSync(config)) cpSync(config, join(repository, '.infra-rules/infra.yaml'));
   const jobs = forge.kind === 'github' ? githubJobs(repository, forge, event) : gitlabJobs(repository, forge, event);
   const others = jobs.filter(({ name }) => !name.includes('preview'));
   expect(others).toHaveLength(1);
