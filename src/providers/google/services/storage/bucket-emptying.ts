@@ -8,7 +8,6 @@ import { mapSome } from '../../definition/listing.ts';
 import type { BuiltKind } from '../../generic/model/refine.ts';
 import type { ApiRequest } from '../../transport/client.ts';
 import { failed, unfinished } from '../../writes/results.ts';
-import { freshReads, sendOnce } from '../../writes/writing.ts';
 
 const EMPTIED = diagnostic(
   'CONTENTS_GO',
@@ -53,6 +52,7 @@ function asEmptied(seen: Observation): Observation {
 
 /** Null once the bucket is empty or gone. */
 async function empty(bucket: ApiRequest, operation: WriteOperation, writing: Writing): Promise<WriteResult | null> {
+  const { freshReads, sendOnce } = await import('../../writes/writing.ts');
   const list = {
     service: bucket.service,
     path: `${bucket.path}/o`,
