@@ -172,6 +172,18 @@ it("holds the grants of a pinned service's accounts in other projects, and no ot
   expect(deletedBy(await cloud.plan('--prune'))).toEqual([`serviceAccount:${stranger}`]);
 });
 
+it('holds what the pinned revision of a worker pool may use', async () => {
+  const name = `${PROJECT}/locations/europe-west1/workerPools/worker`;
+  const pool = (image: string, fields = {}) =>
+    google('worker', 'run.workerPools.ensure', { name, template: { containers: [{ image }] }, ...fields });
+  const cloud = await given(secret('old'), pool('shop/worker:1'));
+  const split = { type: 'INSTANCE_SPLIT_ALLOCATION_TYPE_REVISION', revision: 'worker-old', percent: 100 };
+  declare(cloud, pool('shop/worker:2', { instanceSplits: [split] }));
+  expect(deletedBy(await cloud.plan('--prune'))).toEqual([]);
+  declare(cloud, pool('shop/worker:2'));
+  expect(deletedBy(await cloud.plan('--prune'))).toEqual(['old']);
+});
+
 it('leaves what a pinned revision may use out of a clean-up', async () => {
   const cloud = await pinnedToOld();
   const { stdout } = await cloud.run(['orphans', 'playbook.yaml', '--plan-destroy', 'clean.yaml']);

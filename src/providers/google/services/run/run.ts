@@ -105,6 +105,7 @@ const job = refine('run.jobs', {
 const workerPool = refine('run.workerPools', {
   health: { repair: NEW_REVISION },
   dangers: { 'scaling.manualInstanceCount': stopsAt(0) },
+  order: { revisions: PINNABLE_REVISIONS },
 });
 
 export const refinement = [
