@@ -11,7 +11,7 @@ export const COMMAND_LINE = {
   ),
   STACK_NOT_NAMED: entry(
     'usage',
-    'infra.yaml does not name this stack',
+    'The stack is not named in infra.yaml',
     'Where infra.yaml has `stacks`, `--stack` must match one of its names or patterns, or be a stack of the event log. A typo would otherwise start a new stack.',
   ),
   STEP_IN_OTHER_STACK: entry(
