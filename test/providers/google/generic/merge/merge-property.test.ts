@@ -117,7 +117,7 @@ async function checkEdit(collection: Collection, author: Author): Promise<boolea
   const prunes = author.chance(0.5);
   const { seen, leaves, sent, shown, memory } = await merging(collection, declared, live, applied(before, { prunes }));
   const context = JSON.stringify({ kind: `${collection.service}.${collection.kind}`, live, before, declared, prunes });
-  const inDiff = Object.keys(declared).filter((key) => !jsonEquals(declared[key], seen.actual[key]));
+  const inDiff = Object.keys(declared).filter((key) => !jsonEquals(declared[key], seen.change?.normalized[key]));
   expect(inDiff, context).toEqual(Object.keys(declared).filter((key) => leaves.some(({ field }) => field === key)));
   if (seen.blockers.length > 0 || sent.length !== 1 || sent[0] === undefined) return false;
 
