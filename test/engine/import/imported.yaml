@@ -13,6 +13,8 @@
 #
 # Left out: grants to deleted members (1)
 #   roles/resourcemanager.folderAdmin for deleted:user:gone@example.com?uid=1 on organizations/123456789012
+#
+# This covers only some kinds. Not searched: all other kinds (--kind all searches for them).
 apiVersion: noetl.io/v2
 kind: Playbook
 metadata:
