@@ -120,7 +120,7 @@ export interface PlanCatalogue extends DangerCatalogue {
   ): LinkResult;
   /** Checks values that were unknown when linked, once they are known. */
   validateResolved(declaration: Declaration, desired: ValueObject): readonly InputProblem[];
-  /** Normalises values that `settle` accepted, and adds the fields derived from them. Left out: nothing to do. */
+  /** Normalises values that `validateResolved` accepted, and adds the fields derived from them. Left out: nothing to do. */
   complete?(declaration: Declaration, desired: ValueObject): ValueObject;
   /** The reverse of `complete`: `desired` while the unknown values of `input` are still to come. */
   defer?(declaration: Declaration, desired: ValueObject, input: ValueObject): ValueObject;
