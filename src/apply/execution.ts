@@ -132,6 +132,15 @@ export function whyStopped({ journal, settings, abort, firstFailed }: Execution)
   return diagnostic('BLOCKED', `${firstFailed} failed and --fail-fast was given: nothing new was started.`);
 }
 
+/** An error if `--timeout` kept steps from starting. No step failed, so the run would otherwise count as a success. */
+export function unfinishedInTime(runs: readonly StepRun[]): readonly Diagnostic[] {
+  const isLate = ({ end }: StepRun) =>
+    end?.outcome === 'skipped' && end.diagnostics.some(({ code }) => code === 'TIMEOUT');
+  if (!runs.some(isLate)) return [];
+  const hint = 'Run the same command again, with a longer --timeout.';
+  return [diagnostic('TIMEOUT', 'The time given by --timeout was over before every step had started.', { hint })];
+}
+
 export function dependenciesOf({ steps }: Execution, run: StepRun): readonly StepRun[] {
   return run.item.dependsOn.flatMap((address) => steps.get(address) ?? []);
 }

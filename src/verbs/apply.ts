@@ -1,5 +1,5 @@
 import { checkConfirmation, refusal } from '../apply/confirmation.ts';
-import { ended, startExecution } from '../apply/execution.ts';
+import { ended, startExecution, unfinishedInTime } from '../apply/execution.ts';
 import { guardPlan, newPlaces } from '../apply/guard.ts';
 import { Journal, requireWritable } from '../apply/journal.ts';
 import { rollBack } from '../apply/rollback.ts';
@@ -105,7 +105,7 @@ async function applyLocked(ports: EnginePorts, request: ApplyRequest, prepared: 
     command: plan.command === 'plan' ? 'apply' : plan.command,
     // A partial apply is resumed with the confirmed digest, whatever is left of its plan.
     digest: confirm,
-    diagnostics: [...plan.diagnostics, ...log.diagnostics, ...incomplete, ...newWarnings],
+    diagnostics: [...plan.diagnostics, ...log.diagnostics, ...incomplete, ...unfinishedInTime(runs), ...newWarnings],
     outputs,
     steps: applied,
     summary: summarizeOutcomes(applied),

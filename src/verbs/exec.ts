@@ -6,6 +6,7 @@ import {
   hasFailed,
   notStarted,
   startExecution,
+  unfinishedInTime,
   whyStopped,
 } from '../apply/execution.ts';
 import { guardStep } from '../apply/guard.ts';
@@ -101,6 +102,7 @@ async function execSteps(exec: Exec, onLine: OnLine): Promise<ExecReport> {
       .filter((run) => run.endedAs('held'))
       .flatMap((run) => judgeStep(exec.ports.policies, run, true).map((one) => run.locate(one))),
     ...(await rollBackAndTell(exec)),
+    ...unfinishedInTime(runs),
   ];
   const endedAs = (outcome: Outcome) => new Set(runs.filter((run) => run.endedAs(outcome)).map((run) => run.address));
   return { lines, diagnostics, notStarted: endedAs('skipped'), rolledBack: endedAs('rolled_back') };

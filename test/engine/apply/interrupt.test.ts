@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { exitOfApply } from '../../../src/library/exit-codes.ts';
 import { at, codesOf, digestOf, House, outcomesOf } from '../../support/in-memory/house.ts';
 import { box, boxUrn, playbookOf, readBox } from '../../support/in-memory/playbooks.ts';
 
@@ -71,4 +72,5 @@ test('nothing new starts after the run times out', async () => {
   const report = await house.applied(playbookOf([box('a')]), { settings: { abort } });
   expect(outcomesOf(report)).toEqual({ a: 'skipped' });
   expect(codesOf(at(report, 'a').diagnostics)).toEqual(['TIMEOUT']);
+  expect(exitOfApply(report)).toBe(6);
 });
