@@ -1,4 +1,5 @@
 // A stack's comment on a pull request shows its plan, and carries the digest from the review to the apply.
+import { steadyBackoff } from '../core/backoff.ts';
 import { failure } from '../core/diagnostics.ts';
 import type { Clock, Comment, Forge, MergedPullRequest } from './forge.ts';
 
@@ -11,8 +12,9 @@ export interface ShownPlan {
 /** Reviewers see this line. It is the last one, so no text of a playbook can stand in for it. */
 const FOOTER = /\nMerging commit `([0-9a-f]+)` applies the digest `([0-9a-f]{64})`\.\s*$/;
 
-/** The pauses after which the forge is asked again for a commit's pull request. */
-const INDEX_PAUSES_S = [1, 2, 4, 8];
+/** A forge indexes a merge late, so it is asked again for a commit's pull request. */
+const INDEX_RETRIES = 4;
+const INDEX_BACKOFF = { firstMs: 1000, longestMs: 8000 };
 const NEW_REVIEW = 'open a pull request from a branch of this repository, and merge it once its plan is reviewed';
 
 function footerOf(head: string, digest: string | null): string {
@@ -68,8 +70,8 @@ export async function reviewedDigest(forge: Forge, name: string, clock: Clock): 
 
 async function waitForMerge(forge: Forge, clock: Clock): Promise<MergedPullRequest> {
   let merged = await forge.mergedPullRequest();
-  for (const seconds of INDEX_PAUSES_S) {
-    if (merged !== null) break;
+  for (let retry = 0; merged === null && retry < INDEX_RETRIES; retry += 1) {
+    const seconds = steadyBackoff(retry, INDEX_BACKOFF) / 1000;
     await clock.wait(seconds, 'the forge knows no merged pull request for this commit yet');
     merged = await forge.mergedPullRequest();
   }
