@@ -83,11 +83,13 @@ function isPlanningFailure(step: PlanStep, item: Diagnostic): boolean {
 export function exitOfApply(report: ApplyReport, signal: SignalName | null = null): ExitCode {
   const { steps } = report;
   const partial = steps.some(({ outcome }) => outcome === 'failed') && steps.some(({ outcome }) => DONE.has(outcome));
-  return strongest([
+  const code = strongest([
     exitOfDiagnostics(report.diagnostics, signal),
     partial ? EXIT.uncertain : EXIT.done,
     ...steps.map((step) => exitOfStep(step, signal)),
   ]);
+  // A step can also be blocked during the run without any failure: a value stays unknown, or a successor is missing.
+  return code === EXIT.done && steps.some(({ outcome }) => outcome === 'blocked') ? EXIT.refused : code;
 }
 
 function exitOfStep(step: AppliedStep, signal: SignalName | null): ExitCode {

@@ -214,7 +214,8 @@ export interface LifecycleProvider extends CloudProvider {
 export type OperationFinding =
   /** `isUnproven`: the resource can't carry a nonce, so somebody else may have made it. */
   | { readonly kind: 'found'; readonly id: string; readonly resource: Json; readonly isUnproven?: boolean }
-  | { readonly kind: 'not_found' }
+  /** `isRepeatable`: a second create does no harm, even if the first one still arrives. */
+  | { readonly kind: 'not_found'; readonly isRepeatable?: boolean }
   | { readonly kind: 'unreadable'; readonly why: Diagnostic }
   /** Several resources carry the nonce, or one of another owner does. */
   | { readonly kind: 'conflict'; readonly why: Diagnostic };

@@ -17,12 +17,14 @@ import { livePlan } from './support/live-plan.mjs';
 import { manyResources } from './support/many-resources.mjs';
 import { modules } from './support/modules.mjs';
 import { largePlan, plans, smallPlan } from './support/plans.mjs';
+import { policies } from './support/policies.mjs';
 import { judge, linesOf, summaryOf } from './support/report.mjs';
 import { sharedLog } from './support/shared-log.mjs';
 import { slowApply, slowApplyOfBoth } from './support/slow-apply.mjs';
 import { startUp } from './support/start-up.mjs';
 import { createThreeHundred, readThreeHundred } from './support/ten-projects.mjs';
 import { watching } from './support/watching.mjs';
+import { yandex } from './support/yandex.mjs';
 
 /** The suites of `npm run bench -- targets`. Together they take under five minutes, also with `--against`. */
 const TARGET_SUITES = {
@@ -40,8 +42,10 @@ const SUITES = {
   'many-resources': manyResources,
   'slow-apply': slowApply,
   watching,
+  yandex,
   baselines,
   modules,
+  policies,
   'shared-log': sharedLog,
   plans,
   'generic-step': genericStep,

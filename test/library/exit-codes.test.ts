@@ -173,6 +173,7 @@ describe('an apply', () => {
       [{ outcome: 'blocked', change: 'blocked', diagnostics: [diagnostic('OUTCOME_UNKNOWN', 'x')] }],
       7,
     ],
+    ['a step blocked during the run, without a failure', [{ outcome: 'blocked', change: 'delete' }], 5],
     ['a stale step', [{ outcome: 'refused', change: 'update' }], 5],
     [
       'a definite failure, nothing done',

@@ -14,7 +14,7 @@ export class Commands {
   #child = null;
   #lastSignalAt = 0;
 
-  /** @param {{ infra: string, folder: string, emulator?: boolean, endpoint?: string }} options */
+  /** @param {{ infra: string, folder: string, emulator?: boolean, endpoint?: string, yc?: string }} options */
   constructor(options) {
     this.#options = options;
     for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.on(signal, () => this.#interrupt(signal));
@@ -31,9 +31,10 @@ export class Commands {
 
   /** The caller's own settings may name a shared log, so every command names the run's. */
   words(verb, log = 'eventlog.jsonl') {
-    const { emulator, endpoint } = this.#options;
+    const { emulator, endpoint, yc } = this.#options;
     const cloud = endpoint === undefined ? [] : [verb[0] === 'log' ? '--endpoint' : '--allow-endpoint', endpoint];
-    return [...verb, '--eventlog', log, ...(emulator ? ['--emulator'] : cloud)];
+    const program = yc === undefined || verb[0] === 'log' ? [] : ['--yc', yc];
+    return [...verb, '--eventlog', log, ...(emulator ? ['--emulator'] : cloud), ...program];
   }
 
   /** Returns the exit code and the JSON result. Progress goes to stderr as it comes. */

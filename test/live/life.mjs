@@ -64,17 +64,10 @@ export class Life {
     },
   };
 
-  /** Destroys what the run's stack owns, and returns the URNs that are left; null if that can't be told. */
   async cleanUp() {
     // The first version declares every resource of the later ones.
     this.#write(FIRST);
-    const { digest } = (await this.#commands.run(['destroy', PLAYBOOK])).result;
-    const destroyed = digest ? await this.#commands.run(['destroy', PLAYBOOK, '--confirm', digest]) : null;
-    const { owned } = (await this.#commands.run(['log', 'owned'])).result;
-    if (owned === undefined || (destroyed?.result.steps === undefined && owned.length === 0)) return null;
-    // A create without an answer may have made a resource that the log does not own.
-    const undone = (destroyed?.result.steps ?? []).filter(({ outcome }) => !GONE.includes(outcome));
-    return [...new Set([...owned, ...undone].map(({ urn, address }) => urn ?? address))];
+    return await destroyAll(this.#commands);
   }
 
   #write(version) {
@@ -106,8 +99,19 @@ export class Life {
   }
 }
 
+/** Destroys what the run's stack owns, and returns the URNs that are left; null if that can't be told. */
+export async function destroyAll(commands) {
+  const { digest } = (await commands.run(['destroy', PLAYBOOK])).result;
+  const destroyed = digest ? await commands.run(['destroy', PLAYBOOK, '--confirm', digest]) : null;
+  const { owned } = (await commands.run(['log', 'owned'])).result;
+  if (owned === undefined || (destroyed?.result.steps === undefined && owned.length === 0)) return null;
+  // A create without an answer may have made a resource that the log does not own.
+  const undone = (destroyed?.result.steps ?? []).filter(({ outcome }) => !GONE.includes(outcome));
+  return [...new Set([...owned, ...undone].map(({ urn, address }) => urn ?? address))];
+}
+
 const GONE = ['deleted', 'absent', 'skipped'];
 
-function listed(steps) {
+export function listed(steps) {
   return steps.map(({ address, change }) => `${change} ${address}`).join(', ');
 }

@@ -1,4 +1,4 @@
-// npm run test:live: the life of the README's service in an existing project. See CONTRIBUTING.md.
+// npm run test:live: the README's service in a Google project, or the open questions in a Yandex folder. See CONTRIBUTING.md.
 import { randomBytes } from 'node:crypto';
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
@@ -8,9 +8,10 @@ import { parseArgs } from 'node:util';
 import { Commands } from './commands.mjs';
 import { Life, PLAYBOOK } from './life.mjs';
 import { APIS } from './playbooks.mjs';
+import { YandexLife, yandexNotice } from './yandex.mjs';
 
-const USAGE =
-  'npm run test:live -- --project ID [--region REGION] [--yes] [--out FOLDER] [--emulator | --endpoint URL] [--infra FILE]';
+const USAGE = `npm run test:live -- --project ID [--region REGION] [--yes] [--out FOLDER] [--emulator | --endpoint URL] [--infra FILE]
+       npm run test:live -- --folder ID [--image IMAGE] [--yes] [--out FOLDER] [--yc FILE] [--infra FILE]`;
 const EXIT = { passed: 0, failed: 1, usage: 3, declined: 8, SIGINT: 130, SIGTERM: 143, SIGHUP: 129 };
 const beside = (path) => fileURLToPath(new URL(path, import.meta.url));
 
@@ -18,8 +19,10 @@ const options = readOptions();
 const name = `live-${randomBytes(4).toString('hex')}`;
 const run = { ...options, name, folder: join(options.out, name) };
 const target = options.emulator ? 'emulator' : (options.endpoint ?? 'cloud');
+const isYandex = run.folderId !== undefined;
+const [placeNoun, placeId] = isYandex ? ['folder', run.folderId] : ['project', run.project];
 
-console.log(notice());
+console.log(isYandex ? yandexNotice(run) : notice());
 if (!options.yes && !process.stdin.isTTY) refuse('There is no terminal to ask on. Pass --yes to accept the cost.');
 if (!options.yes && !(await isConfirmed())) {
   console.log('Nothing was done.');
@@ -30,7 +33,7 @@ mkdirSync(run.folder, { recursive: true });
 // Hides the settings of an infra.yaml further up.
 writeFileSync(join(run.folder, 'infra.yaml'), `playbooks: [${PLAYBOOK}]\n`);
 const commands = new Commands(run);
-const life = new Life(run, commands);
+const life = new (isYandex ? YandexLife : Life)(run, commands);
 const started = new Date().toISOString();
 const stages = [];
 for (const [stage, body] of Object.entries(life.stages)) if (!(await attempt(stage, body))) break;
@@ -48,20 +51,34 @@ process.exitCode = isPassed ? EXIT.passed : EXIT[commands.interruptedBy ?? 'fail
 function readOptions() {
   const [text, flag] = [{ type: 'string' }, { type: 'boolean' }];
   const known = { project: text, region: text, out: text, endpoint: text, infra: text, yes: flag, emulator: flag };
+  const ofYandex = { folder: text, image: text, yc: text };
   let values;
   try {
-    ({ values } = parseArgs({ options: known }));
+    ({ values } = parseArgs({ options: { ...known, ...ofYandex } }));
   } catch (error) {
     refuse(error.message);
   }
   const { project = '', region = 'europe-west1', out = beside('runs'), infra = beside('../../bin/infra.js') } = values;
+  const foreign = values.folder === undefined ? Object.keys(ofYandex) : ['project', 'region', 'endpoint', 'emulator'];
+  const stray = foreign.find((key) => key in values);
+  if (stray !== undefined) refuse(`--${stray} is for the other cloud.`);
+  if (values.folder !== undefined) return { ...yandexOptions(values), out: fromCaller(out), infra: fromCaller(infra) };
   if (!/^[a-z][a-z0-9-]{4,28}[a-z0-9]$/.test(project)) refuse('--project needs the id of an existing project.');
   if (!/^[a-z]+-[a-z]+\d+$/.test(region)) refuse('--region needs a region, such as europe-west1.');
   if (values.endpoint !== undefined && (values.emulator || !/^http:\/\/127\.0\.0\.1:\d+$/.test(values.endpoint)))
     refuse('--endpoint takes the place of --emulator, and needs an address such as http://127.0.0.1:8089.');
-  // npm runs scripts in the package's folder.
-  const fromCaller = (path) => resolve(process.env.INIT_CWD ?? '.', path);
   return { ...values, project, region, out: fromCaller(out), infra: fromCaller(infra) };
+}
+
+function yandexOptions({ folder: folderId, image, yc = process.env.INFRA_YC || undefined, yes }) {
+  if (!/^[a-z0-9]{20}$/.test(folderId)) refuse('--folder needs the id of an existing folder.');
+  if (image !== undefined && !/^[a-z0-9][\w./:@-]+$/.test(image)) refuse('--image needs a public image on cr.yandex.');
+  return { folderId, image, yc: yc && fromCaller(yc), yes };
+}
+
+/** npm runs scripts in the package's folder. */
+function fromCaller(path) {
+  return resolve(process.env.INIT_CWD ?? '.', path);
 }
 
 function refuse(reason) {
@@ -84,11 +101,11 @@ Google may hold the subnet for two hours and the private connection for four day
 
 async function isConfirmed() {
   const lines = createInterface({ input: process.stdin, output: process.stdout });
-  lines.setPrompt("Type the project's id to start: ");
+  lines.setPrompt(`Type the ${placeNoun}'s id to start: `);
   lines.prompt();
   for await (const line of lines) {
     lines.close();
-    return line.trim() === run.project;
+    return line.trim() === placeId;
   }
   return false;
 }
@@ -107,15 +124,16 @@ async function attempt(stage, body) {
 
 function writeReport() {
   const { version } = JSON.parse(readFileSync(beside('../../package.json'), 'utf8'));
-  const { project, region, folder } = run;
-  const report = { infra: version, target, project, region, name, started, passed: isPassed, left, stages };
+  const { project, region, folderId, folder } = run;
+  const where = isYandex ? { folder: folderId, answers: life.answers } : { target, project, region };
+  const report = { infra: version, ...where, name, started, passed: isPassed, left, stages };
   const file = join(folder, 'report.json');
   writeFileSync(file, `${JSON.stringify(report, null, 2)}\n`);
-  if (left?.length === 0) console.log('\nNothing is left in the project.');
+  if (left?.length === 0) console.log(`\nNothing is left in the ${placeNoun}.`);
   else {
     const quoted = (word) => (/^[\w./:-]+$/.test(word) ? word : `'${word.replaceAll("'", "'\\''")}'`);
     const destroy = ['node', run.infra, ...commands.words(['destroy', PLAYBOOK])].map(quoted).join(' ');
-    console.log(`\nLeft in project ${project}:`);
+    console.log(`\nLeft in ${placeNoun} ${placeId}:`);
     for (const urn of left ?? [`not known: look for resources named ${name}`]) console.log(`  ${urn}`);
     console.log(`Keep the run's folder. To plan their deletion:\n  cd ${quoted(folder)} && ${destroy}`);
   }

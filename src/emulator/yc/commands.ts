@@ -16,6 +16,7 @@ import { balancerCommands } from './services/balancers.ts';
 import { dnsCommands } from './services/dns.ts';
 import { iamCommands } from './services/iam.ts';
 import { kubernetesCommands } from './services/kubernetes.ts';
+import { otherCommands } from './services/others.ts';
 import { postgresqlCommands } from './services/postgresql.ts';
 import { routingCommands } from './services/routing.ts';
 import { securityCommands } from './services/security.ts';
@@ -42,6 +43,7 @@ export const COMMANDS: readonly Command[] = [
   ...kubernetesCommands,
   ...balancerCommands,
   ...accountCommands,
+  ...otherCommands,
 ];
 
 export interface CommandLine {

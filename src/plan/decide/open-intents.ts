@@ -75,7 +75,7 @@ function verdictOn(author: Author, open: OpenIntent, sight: IntentEvidence): Set
 function verdictOnCreate(finding: OperationFinding, state: OperationState | null): Settlement['verdict'] {
   if (state === 'running') return 'pending';
   if (finding.kind === 'found') return 'done';
-  return finding.kind === 'not_found' && state === 'failed' ? 'not_applied' : 'unresolved';
+  return finding.kind === 'not_found' && (state === 'failed' || finding.isRepeatable) ? 'not_applied' : 'unresolved';
 }
 
 /** Whether the settlement closes its intent. */

@@ -26,6 +26,7 @@ import { type InputReading, readInput } from '../kit/inputs.ts';
 import { ACTIONS, actionName, actionNamed, BASIC_KINDS, findKind } from './actions.ts';
 import { isChild, wordsOf } from './children/child.ts';
 import { childCommands } from './children/commands.ts';
+import { grantsOf } from './grants.ts';
 import { isReservedLabel } from './inputs/labels.ts';
 import { checkValues, peerIds, sendsUserData } from './kind.ts';
 import { link } from './link/link.ts';
@@ -91,7 +92,7 @@ export const yandexCatalogue: ProviderCatalogue = {
   defer,
   checkGuard,
   dangersOf: (resourceType, before, after) => fieldDangers(findKind(resourceType)?.dangers ?? {}, before, after),
-  grantsIn: () => [],
+  grantsIn: (resourceType, fields) => (findKind(resourceType)?.isGrant ? grantsOf(fields) : []),
   requests,
   readRequests,
   fromForeign: (_resourceType, urn, desired) => ({ urn, desired }),

@@ -7,6 +7,7 @@ import { childrenOfDeleted } from './children/observe.ts';
 import { canUse } from './kind.ts';
 import type { Live } from './model.ts';
 import { ownerOf, standingOf, urnOfLive } from './ownership.ts';
+import { OTHER_SERVICES, otherContents } from './yc/other-services.ts';
 import { listAll, openReads, type Reads, type Yc } from './yc/reads.ts';
 
 /** The id of the first of `addresses` that a machine uses, or the empty text. */
@@ -77,13 +78,13 @@ export async function folderContents(yc: Yc, folderId: string): Promise<readonly
       }),
     ];
   const kinds = LISTED_KINDS.filter(({ scope }) => scope !== 'cloud');
-  const all = await listAll(openReads({ ...yc, settings: { ...yc.settings, folderId } }), kinds);
-  const names = all.filter(({ isBuiltIn }) => !isBuiltIn).map(({ kind, id }) => `${kind} ${id}`);
+  const inside = { ...yc, settings: { ...yc.settings, folderId } };
+  const known = (await listAll(openReads(inside), kinds)).filter(({ isBuiltIn }) => !isBuiltIn);
+  const names = known.length > 0 ? known.map(({ kind, id }) => `${kind} ${id}`) : await otherContents(inside);
   if (names.length > 0)
     return [
       diagnostic('CONFLICT', `The folder is not empty: ${shortList(names)}.`, { hint: 'Delete its contents first.' }),
     ];
-  const detail =
-    'The folder has none of the kinds that infra knows. Resources of other services are deleted with it, after 24 hours.';
+  const detail = `The folder has none of the ${kinds.length + OTHER_SERVICES.length} kinds that infra lists. Any other resource, such as a queue or a backup, is deleted with it after 24 hours.`;
   return [diagnostic('CONTENTS_GO', detail, { severity: 'warning', hint: 'Check the folder in the console.' })];
 }

@@ -194,6 +194,8 @@ export interface KindTraits {
   readonly dangers?: DangerRules;
   /** Its dependants refer to it by its IP address, not by its id. */
   readonly isUsedByIp?: true;
+  /** `yc` has no `list-operations` for it. */
+  readonly lacksOperations?: true;
   /** `yc` has no `add-labels` for it, so the whole map is sent. */
   readonly replacesLabels?: true;
   /** Inputs that are given together or not at all. */
@@ -308,6 +310,9 @@ export interface SecretCommand {
 
 export type ChildCommands = readonly (Words | SecretCommand)[];
 
+/** An operation's `metadata`: its `@type`, and the ids and names of its subject. */
+export type OperationMetadata = Readonly<Record<string, unknown>>;
+
 export interface ChildTraits {
   /** The dependency fields that can hold the parent's id. A step has one of them. */
   readonly parents: readonly string[];
@@ -323,6 +328,10 @@ export interface ChildTraits {
   readonly isMarked?: true;
   /** Creating it twice does no harm, so one that appeared after the plan is accepted. */
   readonly isIdempotent?: true;
+  /** The cloud takes the same create again without effect, so one that a read does not show may be planned anew. */
+  readonly isRepeatable?: true;
+  /** Whether an operation of the parent may have written the item with this key. */
+  readonly isWrittenBy?: (metadata: OperationMetadata, key: string) => boolean;
   /** The deletion of its parent is refused (`error`) or warned of while the item is there. */
   readonly inDeletedParent?: 'error' | 'warning';
   /** Desired keys that `defaults` adds, and that no input sets. */

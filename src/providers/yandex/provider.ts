@@ -14,11 +14,12 @@ import type {
   WriteHooks,
   WriteResult,
 } from '../lifecycle-provider.ts';
-import { BASIC_KINDS, findKind, kindOf, kindsNamed, LISTED_KINDS } from './actions.ts';
+import { BASIC_KINDS, findKind, kindOf, LISTED_KINDS } from './actions.ts';
 import { isChild } from './children/child.ts';
 import { declaredParent, parseChildId } from './children/identity.ts';
 import { findCreatedChild } from './children/observe.ts';
 import { writeChild } from './children/write.ts';
+import { surveyNamed } from './import/lives.ts';
 import { draftFolder } from './import/steps.ts';
 import { withArticle } from './kind.ts';
 import type { KindDefinition, Live } from './model.ts';
@@ -26,7 +27,7 @@ import { Search } from './search.ts';
 import { openSession } from './session.ts';
 import { summaryOf } from './spec.ts';
 import type { UserDataPlace } from './user-data/file.ts';
-import { OTHER_KINDS, UNKNOWN_KINDS, yandexWatcher } from './watcher.ts';
+import { yandexWatcher } from './watcher.ts';
 import { create } from './writes/create.ts';
 import { remove } from './writes/remove.ts';
 import { revealSecret } from './writes/secrets.ts';
@@ -62,15 +63,11 @@ export function createYandexReader(yc: YandexOptions): InventoryProvider {
     listResources: (kind) => discovery(async () => (await listAll(openReads(yc), [knownKind(kind)])).map(entryOf)),
     getResource: (reference) => discovery(() => getResource(yc, reference)),
     discoverInventory: (kinds) =>
-      discovery(async () =>
-        (
-          await listAll(
-            openReads(yc),
-            kindsNamed(kinds).filter((kind) => !isChild(kind)),
-          )
-        ).map(entryOf),
-      ).then((listed) => partial(listed, kinds)),
-    draftSteps: (request) => discovery(() => draftFolder(yc, request)),
+      partial(async () => {
+        const { lives, notSearched } = await surveyNamed(openReads(yc), kinds);
+        return { found: lives.map(entryOf), notSearched };
+      }),
+    draftSteps: (request) => partial(() => draftFolder(yc, request)),
     watcher: yandexWatcher(yc),
     translateLive: (request) =>
       discovery(async () => (await import('./import/terraform.ts')).liveTranslator(request, yc)),
@@ -78,10 +75,10 @@ export function createYandexReader(yc: YandexOptions): InventoryProvider {
   };
 }
 
-function partial<T>(listed: Discovery<T>, kinds: readonly string[] | undefined): Discovery<T> {
-  return listed.kind === 'failed'
-    ? listed
-    : { ...listed, notSearched: [kinds?.includes('all') ? UNKNOWN_KINDS : OTHER_KINDS] };
+/** A discovery that says which kinds it leaves out. */
+async function partial<T>(search: () => Promise<{ found: T; notSearched: readonly string[] }>): Promise<Discovery<T>> {
+  const result = await discovery(search);
+  return result.kind === 'failed' ? result : { ...result, ...result.found };
 }
 
 /** The live half of the Yandex provider: one folder under one profile. */

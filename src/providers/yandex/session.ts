@@ -1,6 +1,6 @@
 import { causeOf, type Diagnostic, diagnostic, diagnosticsOf, failure } from '../../core/diagnostics.ts';
 import { UNKNOWN_STATUS } from '../../core/documents/inventory.ts';
-import type { Declaration, Observation, PresentObservation } from '../../core/steps/resource.ts';
+import type { ComparedObservation, Declaration, Observation, PresentObservation } from '../../core/steps/resource.ts';
 import type { GuardSpec } from '../../core/steps/step.ts';
 import { type Json, textAt, type ValueObject } from '../../core/values/value.ts';
 import { compared } from '../kit/change.ts';
@@ -12,6 +12,7 @@ import { isChild } from './children/child.ts';
 import { observeChild } from './children/observe.ts';
 import { addressIdOf, deletionBlockers } from './deletion.ts';
 import { isId } from './inputs/formats.ts';
+import { leavesOf } from './leaves.ts';
 import type { Live } from './model.ts';
 import { lacksLabels, ownerOf, urnOfLive } from './ownership.ts';
 import { NameTaken, Search } from './search.ts';
@@ -24,7 +25,7 @@ export function openSession(yc: Yc): ReadSession {
     resolve: async ({ desired }) => ({ kind: 'resolved', desired }),
     observe: (target) =>
       observe(target, needsOwnReads(target) ? openReads(yc) : reads).then(
-        (seen) => compared(seen, target, yandexCatalogue),
+        (seen) => withLeaves(compared(seen, target, yandexCatalogue), target),
         (error: unknown) => ({
           kind: 'unreadable',
           why: about(target.declaration, causeOf(error)),
@@ -38,6 +39,13 @@ export function openSession(yc: Yc): ReadSession {
       ),
     checkGuard: (guard) => checkGuard(guard, reads, yc.settings.folderId),
   };
+}
+
+/** The basic kinds' plans keep the form that they were released with. */
+function withLeaves(seen: ComparedObservation, { declaration }: Target): ComparedObservation {
+  const definition = kindOf(declaration.action.resourceType);
+  if (seen.kind !== 'present' || definition.isBasic) return seen;
+  return { ...seen, change: { ...seen.change, leaves: leavesOf(definition, seen.change) } };
 }
 
 /** Just before a write, a shared list may be older than this run's writes to a parent or its contents. */

@@ -13,16 +13,19 @@ import {
   type UnmanagedSearch,
   type Watcher,
 } from '../watcher.ts';
-import { BASIC_KINDS, findKind, kindOf } from './actions.ts';
+import { findKind, kindOf } from './actions.ts';
+import { isChild } from './children/child.ts';
+import { parseChildId } from './children/identity.ts';
+import { surveyReadable } from './import/lives.ts';
 import { isId, nameRule } from './inputs/formats.ts';
-import type { Live } from './model.ts';
+import type { KindDefinition, Live, OperationMetadata } from './model.ts';
 import { urnOfLive } from './ownership.ts';
 import { operationsWords } from './yc/commands.ts';
-import { listAll, openReads, readDocument, type Yc } from './yc/reads.ts';
+import { openReads, readDocument, type Yc } from './yc/reads.ts';
 
-export const OTHER_KINDS = 'all kinds but networks, subnets, security groups, addresses, disks and machines';
-export const UNKNOWN_KINDS = "Yandex Cloud's kinds that infra does not know";
 export const BUILT_IN = 'resources that the cloud creates and deletes together with a network or a machine';
+const NODES = 'nodes of Kubernetes clusters, with their boot disks';
+const NODE_LABEL = 'managed-kubernetes-node-group-id';
 
 export function yandexWatcher(yc: Yc): Watcher {
   return {
@@ -40,6 +43,7 @@ const operations = z.array(
     created_at: z.string(),
     description: z._default(z.string(), ''),
     error: z.optional(z.unknown()),
+    metadata: z._default(z.record(z.string(), z.unknown()), {}),
   }),
 );
 
@@ -67,19 +71,20 @@ async function authorsOf(
     finding.about === 'resource'
       ? [finding.resourceType, finding.resourceId ?? textAt(objectOf(finding.lastDesired), 'name'), finding.urn]
       : [finding.type, finding.id, finding.id];
-  const definition = findKind(type);
-  if (definition?.child !== undefined || definition?.nameAsId !== undefined)
-    return { kind: 'unread', place, why: diagnostic('UNSUPPORTED', `yc lists no operations of ${definition.plural}.`) };
-  // The id or name may come from a log, and must not reach a command unchecked.
-  if (definition === null || (!isId(id) && nameRule(id) !== null))
-    return { kind: 'unread', place, why: diagnostic('UNSUPPORTED', 'The event log has no id for it.') };
+  const history = historyOf(findKind(type), id);
+  if (typeof history === 'string') return { kind: 'unread', place, why: diagnostic('UNSUPPORTED', history) };
   try {
-    const subject = `The operations of the ${definition.noun} ${id}`;
-    const rows = operations.safeParse((await readDocument(yc, operationsWords(definition, id), subject)) ?? []).data;
+    const subject = `The operations of the ${history.kind.noun} ${history.id}`;
+    const words = operationsWords(history.kind, history.id);
+    const rows = operations.safeParse((await readDocument(yc, words, subject)) ?? []).data;
     if (rows === undefined)
       return { kind: 'unread', place, why: diagnostic('INVALID_RESPONSE', `${subject} are malformed.`) };
     const counted = rows.filter(
-      (row) => !row.error && row.created_by !== '' && Date.parse(row.created_at) > (since ?? 0),
+      (row) =>
+        history.counts(row.metadata) &&
+        !row.error &&
+        row.created_by !== '' &&
+        Date.parse(row.created_at) > (since ?? 0),
     );
     const authors = counted.map(async ({ created_by, created_at, description }): Promise<Author> => {
       const time = new Date(created_at).toISOString();
@@ -89,6 +94,32 @@ async function authorsOf(
   } catch (error) {
     return { kind: 'unread', place, why: causeOf(error) };
   }
+}
+
+/** The resource whose operations are read, and those of them that count. */
+interface History {
+  readonly kind: KindDefinition;
+  readonly id: string;
+  readonly counts: (metadata: OperationMetadata) => boolean;
+}
+
+/** A child's operations are among its parent's. A text says why there are none. */
+function historyOf(definition: KindDefinition | null, id: string): History | string {
+  const noId = 'The event log has no id for it.';
+  const unlisted = ({ plural }: KindDefinition) => `yc lists no operations of ${plural}.`;
+  if (definition === null) return noId;
+  if (!isChild(definition)) {
+    if (definition.lacksOperations || definition.nameAsId !== undefined) return unlisted(definition);
+    // The id or name may come from a log, and must not reach a command unchecked.
+    return isId(id) || nameRule(id) === null ? { kind: definition, id, counts: () => true } : noId;
+  }
+  const [child, { isWrittenBy }] = [parseChildId(definition, id), definition.child];
+  if (isWrittenBy === undefined) return unlisted(definition);
+  if (child === null) return noId;
+  const { parent, key } = child;
+  return parent.kind.lacksOperations
+    ? unlisted(parent.kind)
+    : { ...parent, counts: (about) => isWrittenBy(about, key) };
 }
 
 /** A person's login or a service account's name. The id stands in where neither can be read. */
@@ -108,14 +139,14 @@ async function accountName(yc: Yc, id: string): Promise<string> {
 
 async function findUnmanaged(yc: Yc, query: UnmanagedQuery): Promise<UnmanagedSearch> {
   const { folderId: scope } = yc.settings;
-  const listed = await discovery(() => listAll(openReads(yc), BASIC_KINDS));
+  const listed = await discovery(() => surveyReadable(openReads(yc)));
   if (listed.kind === 'failed') return failedSearch(scope, listed.why);
-  const { unmanaged, managed, leftOut } = sortByOwner(listed.found, query);
+  const { unmanaged, managed, leftOut } = sortByOwner(listed.found.lives, query);
   const resources = unmanaged.map((live) => {
     const finding = { about: 'unmanaged', type: live.kind, id: live.id, scope } as const;
     return { urn: urnOf(live), name: live.name || live.id, kind: live.kind, finding };
   });
-  return { resources, managed, leftOut, notSearched: [OTHER_KINDS], diagnostics: [] };
+  return { resources, managed, leftOut, notSearched: listed.found.notSearched, diagnostics: [] };
 }
 
 /** Without ownership labels a resource has no project, stack or logical id, so its cloud id stands for them. */
@@ -128,12 +159,16 @@ export function sortByOwner(lives: readonly Live[], { owned, isIgnored }: Unmana
   const ownedIds = new Set(owned.map(({ resourceId }) => resourceId));
   // A step finds its resource by the labels, once the one that the log names is gone.
   const vacant = new Set(owned.filter(({ resourceId }) => !liveIds.has(resourceId ?? '')).map(({ urn }) => urn));
+  const nodes = lives.filter(({ kind, labels }) => kind === 'instance' && NODE_LABEL in labels);
+  const isOfNode = ({ id, kind }: Live) =>
+    nodes.some((node) => node.id === id || (kind === 'disk' && node.uses[0] === id));
   const groups = groupBy(lives, (live): string => {
     if (ownedIds.has(live.id) || vacant.has(urnOf(live))) return 'managed';
     if (live.isBuiltIn) return BUILT_IN;
+    if (isOfNode(live)) return NODES;
     return isIgnored(urnOf(live)) ? IGNORED : 'unmanaged';
   });
-  const leftOut = [BUILT_IN, IGNORED].flatMap((why): LeftOut | [] => {
+  const leftOut = [BUILT_IN, NODES, IGNORED].flatMap((why): LeftOut | [] => {
     const what = groups.get(why)?.map(({ kind, id, name }) => `${kind} ${id} ${name}`.trimEnd());
     return what === undefined ? [] : { why, what };
   });

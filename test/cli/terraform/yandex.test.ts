@@ -34,11 +34,12 @@ async function madeByTerraform(cloud: YcCloud): Promise<string> {
       name: 'vm',
       zone,
       resources: [{ cores: 2, memory: 2 }],
+      scheduling_policy: [{ preemptible: false }],
       metadata: { 'user-data': 'canary' },
       boot_disk: [{ disk_id: disk, initialize_params: [{ name: '', size: 20, image_id: IMAGE }] }],
       network_interface: [{ subnet_id: subnet, nat: true, nat_ip_address: ip, security_group_ids: [group] }],
     },
-    dns_zone: { id: 'zone' },
+    ydb_database_serverless: { id: 'ydb' },
   }).map(([type, values]) => ({
     mode: 'managed',
     type: `yandex_${type}`,
@@ -83,7 +84,7 @@ const yandex = (type: string, name: string, values: object) =>
   );
 
 test('beside Google, Yandex steps have their own auth, and a lost setting holds one', async () => {
-  const subnet = { zone, network_id: 'main', v4_cidr_blocks: ['10.0.0.0/24'], route_table_id: 'routes' };
+  const subnet = { zone, network_id: 'main', v4_cidr_blocks: ['10.0.0.0/24'], dhcp_options: [{ domain_name: 'shop' }] };
   const { playbook, held } = await translate(
     state(yandex('vpc_network', 'main', {}), yandex('vpc_subnet', 'apps', subnet)),
   );

@@ -3,7 +3,7 @@ import { ClientFailure, denied, invalid, LookupFailure, notFound, RpcFailure } f
 import type { FlagTypes } from '../cli/flags.ts';
 import { message } from '../cli/output.ts';
 import type { Folder } from '../options.ts';
-import { answer } from '../services/changes.ts';
+import { answer, operationsCommand } from '../services/changes.ts';
 import { limited } from '../services/define.ts';
 import { grantCommands } from '../services/grants.ts';
 import { isWellFormed, newId } from '../world/ids.ts';
@@ -26,6 +26,7 @@ export const folderCommands: readonly Command[] = [
   change('delete', { ...TARGET, 'delete-after': 'string', async: 'bool' }, (call) =>
     Object.assign(allowedFolder(call), { status: 'PENDING_DELETION' }),
   ),
+  operationsCommand(GROUP, (call) => allowedFolder(call).id),
   ...grantCommands(GROUP, (call) => allowedFolder(call).id),
 ];
 
@@ -35,7 +36,11 @@ function change(verb: string, flags: FlagTypes, apply: (call: Call) => Folder): 
     words,
     flags,
     isChange: true,
-    run: (call) => answer(call, words, () => ({ response: viewOf(apply(call)) })),
+    run: (call) =>
+      answer(call, words, () => {
+        const folder = apply(call);
+        return { id: folder.id, response: viewOf(folder) };
+      }),
   };
 }
 

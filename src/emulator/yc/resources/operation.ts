@@ -23,7 +23,7 @@ interface Change {
 
 /** Records the operation of a finished change. Returns the operation with `--async`, otherwise its result. */
 export function answerChange({ world, flags }: Call, { kind, verb, id, response }: Change, seconds = 0): Outcome {
-  const { knobs, operations } = world.state;
+  const { knobs } = world.state;
   const { service, type } = KINDS[kind];
   const isAsync = flags.bool('async');
   const types = `type.googleapis.com/yandex.cloud.${service}.v1.`;
@@ -36,9 +36,13 @@ export function answerChange({ world, flags }: Call, { kind, verb, id, response 
     pollsLeft: isAsync ? (knobs.operationPolls ?? 1) : 0,
     missingReads: isAsync && knobs.freshOperationMissing ? 1 : 0,
   };
+  recordOperation(world, operation);
+  return isAsync ? { output: operationJson(operation, true) } : { output: response, seconds };
+}
+
+export function recordOperation({ state: { operations } }: World, operation: Operation): void {
   operations[operation.id] = operation;
   for (const old of Object.keys(operations).slice(0, -RETAINED)) delete operations[old];
-  return isAsync ? { output: operationJson(operation, true) } : { output: response, seconds };
 }
 
 export function operationJson(operation: Operation, running = operation.pollsLeft > 0): JsonObject {

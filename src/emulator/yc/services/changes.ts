@@ -1,6 +1,7 @@
 import type { JsonObject } from '../../json.ts';
-import type { Call, Outcome } from '../resources/command.ts';
-import { operationJson } from '../resources/operation.ts';
+import { message } from '../cli/output.ts';
+import { type Call, type Command, type Outcome, TARGET } from '../resources/command.ts';
+import { operationJson, recordOperation } from '../resources/operation.ts';
 import { newId, VPC_PREFIX } from '../world/ids.ts';
 import type { Operation, Stored } from '../world/state.ts';
 import type { World } from '../world/world.ts';
@@ -8,28 +9,61 @@ import type { World } from '../world/world.ts';
 interface Change {
   /** The resource that the operation occupies. */
   readonly stored?: Stored;
+  /** For a resource that is not stored as a service's. */
+  readonly id?: string;
   readonly response?: JsonObject | undefined;
 }
 
 /** Makes a change. With `--async` it takes effect at once, but its operation runs for some more reads. */
-export function answer({ world, flags }: Call, words: string, change: () => Change): Outcome {
-  if (!flags.bool('async')) return { output: change().response, seconds: 1 };
+export function answer(call: Call, words: string, change: () => Change): Outcome {
+  const { world, flags } = call;
+  const isAsync = flags.bool('async');
   const { operationPolls = 1, freshOperationMissing, services } = world.knobs;
-  const fails = services?.failingOperation === words;
-  const { stored, response = {} }: Change = fails ? {} : change();
+  const fails = isAsync && services?.failingOperation === words;
+  const { stored, id = stored?.id, response }: Change = fails ? {} : change();
   const operation: Operation = {
     id: newId(VPC_PREFIX),
     description: words,
-    createdAt: world.now(),
-    metadata: { '@type': 'type.googleapis.com/yandex.cloud.operation.Metadata' },
-    response,
+    createdAt: new Date().toISOString(),
+    resourceId: id,
+    metadata: metadataOf(call, words, response),
+    response: isAsync ? (response ?? {}) : {},
     ...(fails ? { error: { code: 13, message: 'Internal error' } } : {}),
-    pollsLeft: operationPolls,
-    missingReads: freshOperationMissing ? 1 : 0,
+    pollsLeft: isAsync ? operationPolls : 0,
+    missingReads: isAsync && freshOperationMissing ? 1 : 0,
   };
-  world.state.operations[operation.id] = operation;
+  recordOperation(world, operation);
+  if (!isAsync) return { output: response, seconds: 1 };
   if (stored !== undefined) stored.operation = operation.id;
   return { output: operationJson(operation, true) };
+}
+
+/** Only an operation on a part of a resource has more than a type. */
+function metadataOf({ flags, operands: [name] }: Call, words: string, response: JsonObject = {}): JsonObject {
+  const typed = (type: string, members = {}) =>
+    message({ '@type': `type.googleapis.com/yandex.cloud.${type}Metadata`, ...members });
+  const part = /^managed-postgresql (user|database) /.exec(words)?.[1];
+  if (part !== undefined) return typed('mdb.postgresql.v1.', { [`${part}_name`]: name });
+  if (words.endsWith('-records')) return typed('dns.v1.UpsertRecordSets');
+  if (words.endsWith('-access-binding')) return typed('access.UpdateAccessBindings');
+  if (words.endsWith('add-version')) return typed('lockbox.v1.AddVersion', { version_id: response['id'] });
+  if (!words.endsWith('version-destruction')) return typed('operation.');
+  return typed('lockbox.v1.ScheduleVersionDestruction', { version_id: flags.text('version-id') });
+}
+
+/** Lists the operations of the resource that `idOf` finds, newest first. A deleted one's are found by its id. */
+export function operationsCommand(words: string, idOf: (call: Call) => string): Command {
+  return {
+    words: `${words} list-operations`,
+    flags: { ...TARGET, limit: 'int' },
+    columns: ['id', 'description'],
+    run(call) {
+      const all = Object.values(call.world.state.operations).reverse();
+      const given = call.flags.text('id') ?? call.operands[0];
+      const id = given !== undefined && all.some(({ resourceId }) => resourceId === given) ? given : idOf(call);
+      return { output: all.filter(({ resourceId }) => resourceId === id).map((one) => operationJson(one)) };
+    },
+  };
 }
 
 export function isBusy({ state }: World, { operation = '' }: Stored): boolean {

@@ -16,7 +16,7 @@ import { checkDescription, checkLabels } from '../world/kinds.ts';
 import { checkUnused, storedOf } from '../world/services.ts';
 import type { Row, Stored } from '../world/state.ts';
 import type { World } from '../world/world.ts';
-import { answer, isBusy, passTime } from './changes.ts';
+import { answer, isBusy, operationsCommand, passTime } from './changes.ts';
 import { grantCommands } from './grants.ts';
 
 const MAX_PAGE = 1000;
@@ -45,6 +45,7 @@ export interface Service {
   readonly required?: readonly string[];
   readonly hasAddLabels?: true;
   readonly hasGrants?: true;
+  readonly lacksOperations?: true;
   readonly allowsSameNames?: true;
   /** Flags that most kinds have and this one lacks, by verb. */
   readonly lacks?: Readonly<Record<string, readonly string[]>>;
@@ -72,6 +73,7 @@ export function serviceCommands(service: Service): readonly Command[] {
       set(service, call, stored, 'update'),
     ),
     edit(service, 'delete', {}, ({ world }, stored) => remove(service, world, stored)),
+    ...(service.lacksOperations ? [] : [operationsCommand(words, (call) => targetIn(service, call).id)]),
     ...(hasAddLabels ? labelCommands(service) : []),
     ...(hasGrants ? grantCommands(words, (call) => targetIn(service, call).id) : []),
   ];

@@ -2,6 +2,7 @@ import { denied, invalidField, notFound, RpcFailure } from '../cli/failures.ts';
 import type { FlagTypes } from '../cli/flags.ts';
 import { type Call, type Command, TARGET } from '../resources/command.ts';
 import type { World } from '../world/world.ts';
+import { answer } from './changes.ts';
 
 const FLAGS: FlagTypes = { ...TARGET, role: 'string', subject: 'string', async: 'bool' };
 
@@ -24,7 +25,7 @@ export function grantCommands(words: string, idOf: (call: Call) => string): read
           ? new RpcFailure('AlreadyExists', 'Access binding already exists')
           : notFound('Access binding not found');
       state.grants[id] = verb === 'add' ? [...others, { role, subject }] : others;
-      return { output: undefined, seconds: 2 };
+      return answer(call, `${words} ${verb}-access-binding`, () => ({ id }));
     },
   });
   const list: Command = {

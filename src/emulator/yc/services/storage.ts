@@ -104,6 +104,7 @@ function spelled(path: string, choices: readonly string[]): Setting {
 
 const REGISTRY: Service = {
   words: 'cloud-registry v0 registry',
+  lacksOperations: true,
   noun: 'Registry',
   idPrefix: 'cn1',
   statuses: ['ACTIVE'],

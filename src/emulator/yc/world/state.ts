@@ -139,6 +139,8 @@ export interface Operation {
   readonly id: string;
   readonly description: string;
   readonly createdAt: string;
+  /** The resource of a service among whose operations it is listed. */
+  readonly resourceId?: string | undefined;
   readonly metadata: JsonObject;
   readonly response: JsonObject;
   readonly error?: { readonly code: number; readonly message: string };

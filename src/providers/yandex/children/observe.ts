@@ -139,7 +139,7 @@ function appliedValues({ child }: ChildKind, target: ChildTarget, item: Item): J
   return isFromFact ? displayObject(desired) : objectOf(recorded);
 }
 
-/** Without a marker, only the logged operation proves that this run made the child. */
+/** Without a marker, only the logged operation proves that this run made a user or a database. A grant is all in its key. */
 export async function findCreatedChild(
   definition: ChildKind,
   target: ChildTarget,
@@ -147,11 +147,11 @@ export async function findCreatedChild(
   nonce: string,
 ): Promise<OperationFinding> {
   const found = await findChild(definition, { ...target, resourceId: null }, reads);
-  if (found === null) return { kind: 'not_found' };
-  const { isMarked } = definition.child;
+  const { isMarked, isIdempotent, isRepeatable = false } = definition.child;
+  if (found === null) return { kind: 'not_found', isRepeatable };
   if (isMarked && markerOf(found.item)?.nonce !== nonce) return { kind: 'not_found' };
   const { resource } = await describeChild(definition, target, reads, found);
-  const isUnproven = !isMarked && target.operationState !== 'succeeded';
+  const isUnproven = !isMarked && !isIdempotent && target.operationState !== 'succeeded';
   return { kind: 'found', id: childId(found.parent, found.item.key), resource, isUnproven };
 }
 

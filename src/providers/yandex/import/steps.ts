@@ -8,7 +8,7 @@ import {
 } from '../../../core/documents/inventory.ts';
 import { append } from '../../../core/graph.ts';
 import { type JsonObject, listAt, objectOf, omit, textAt } from '../../../core/values/value.ts';
-import { actionName, kindOf, kindsNamed } from '../actions.ts';
+import { actionName, kindOf } from '../actions.ts';
 import { addressIdOf } from '../deletion.ts';
 import { readLabels } from '../inputs/labels.ts';
 import { peerIds, peerKind } from '../kind.ts';
@@ -17,12 +17,12 @@ import { describeOwner, type Owner, RESOURCE_LABEL, standingOf, urnOfLive } from
 import { BUILT_IN, sortByOwner } from '../watcher.ts';
 import { openReads, type Yc } from '../yc/reads.ts';
 import { asSpecified, type ImportedInput, inputOf } from './inputs.ts';
-import { readForImport } from './lives.ts';
+import { surveyNamed, surveyReadable, wholeLives } from './lives.ts';
 import { type Claim, givenOwner, logicalIdsAmong, ownerOfFolder } from './owner.ts';
 
 const UNREAD = [
   "Not imported, and left unchanged: others' labels, DHCP options, metadata, images, snapshots, secrets' versions, keys and",
-  'whatever else is in the folder. Without --kind, only networks, machines and their parts are read; try --kind all.',
+  'whatever else is in the folder. --kind all reads every kind that infra knows.',
 ];
 
 /** The state of one import. */
@@ -43,12 +43,18 @@ interface Candidate extends ImportedInput {
   readonly isOurs: boolean;
 }
 
-export async function draftFolder(yc: Yc, request: DraftRequest): Promise<DraftedScope> {
+export async function draftFolder(yc: Yc, request: DraftRequest) {
   const given = givenOwner(request);
   const nameOf = ({ kind, id, name }: Live) => `${kind.replaceAll('_', ' ')} ${id} ${name}`.trimEnd();
-  const lives = await readForImport(openReads(yc), kindsNamed(request.kinds));
+  const { unmanaged, kinds } = request;
+  const reads = openReads(yc);
+  const survey = await (unmanaged !== undefined && kinds === undefined
+    ? surveyReadable(reads)
+    : surveyNamed(reads, kinds));
+  const lives = await wholeLives(reads, survey.lives);
   const drafted = draftLives(lives, yc.settings.folderId, given, nameOf);
-  return request.unmanaged === undefined ? drafted : onlyUnmanaged(drafted, lives, request.unmanaged);
+  const found = unmanaged === undefined ? drafted : onlyUnmanaged(drafted, lives, unmanaged);
+  return { found, notSearched: survey.notSearched };
 }
 
 /** A step names its dependencies by their steps, so the playbook must be planned beside the one that has those. */

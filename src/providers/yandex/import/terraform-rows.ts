@@ -2,84 +2,82 @@ import { type Json, type JsonObject, listOf, objectOf, textAt } from '../../../c
 import { objectsIn } from '../../kit/terraform/json.ts';
 import { GIB } from '../yc/answers.ts';
 
-interface TerraformType {
+export interface TerraformType {
   readonly kind: string;
   /** The members of `yc`'s JSON that Terraform spells differently. */
   readonly row?: (values: JsonObject) => JsonObject;
+  /** The rows of the kind's further list. */
+  readonly details?: (values: JsonObject) => Json;
+  /** Fields that no read shows for a resource that Terraform made, so that they always come from the state. */
+  readonly fromState?: readonly string[];
   /** Settings that no input declares. */
   readonly undeclarable?: readonly string[];
 }
 
 /** The values that Terraform stores for those settings where nobody chose them. */
-export const USUAL: JsonObject = { block_size: 4096, network_acceleration_type: 'standard' };
+export const USUAL: JsonObject = {
+  block_size: 4096,
+  network_acceleration_type: 'standard',
+  acl: 'private',
+  'managed.0.challenge_type': 'DNS_CNAME',
+  'runtime.0.type': 'http',
+  node_ipv4_cidr_mask_size: 24,
+};
 
 export const RULE_TYPE = 'yandex_vpc_security_group_rule';
 export const DISK_TYPE = 'yandex_compute_disk';
 
-export const TYPES = new Map(
-  Object.entries<TerraformType>({
-    yandex_vpc_network: { kind: 'network' },
-    yandex_vpc_subnet: { kind: 'subnet', undeclarable: ['route_table_id', 'dhcp_options'] },
-    yandex_vpc_security_group: {
-      kind: 'security_group',
-      row: (group) => ({
-        rules: ['ingress', 'egress'].flatMap((direction) =>
-          objectsIn(group[direction]).map((rule) => ruleRow(rule, direction)),
-        ),
-      }),
-    },
-    yandex_vpc_address: {
-      kind: 'address',
-      row: ({ external_ipv4_address: external }) => ({
-        external_ipv4_address: blockOf(external),
-        internal_ipv4_address: null,
-        reserved: true,
-      }),
-      undeclarable: [
-        'description',
-        'dns_record',
-        'external_ipv4_address.0.ddos_protection_provider',
-        'external_ipv4_address.0.outgoing_smtp_capability',
-      ],
-    },
-    [DISK_TYPE]: {
-      kind: 'disk',
-      row: ({ type = null, size, image_id: image = null }) => ({
-        type_id: type,
-        size: Number(size) * GIB,
-        source_image_id: image,
-      }),
-      undeclarable: [
-        'description',
-        'kms_key_id',
-        'snapshot_id',
-        'block_size',
-        'disk_placement_policy.0.disk_placement_group_id',
-      ],
-    },
-    yandex_compute_instance: {
-      kind: 'instance',
-      row: machineRow,
-      undeclarable: [
-        'description',
-        'service_account_id',
-        'secondary_disk',
-        'local_disk',
-        'filesystem',
-        'network_interface.1',
-        'network_interface.0.ipv6',
-        'network_interface.0.dns_record',
-        'network_interface.0.nat_dns_record',
-        'network_acceleration_type',
-        'gpu_cluster_id',
-        'placement_policy.0.host_affinity_rules',
-        'resources.0.gpus',
-        'scheduling_policy.0.preemptible',
-        'placement_policy.0.placement_group_id',
-      ],
-    },
-  }),
-);
+export const BASIC_TYPES: Readonly<Record<string, TerraformType>> = {
+  yandex_vpc_network: { kind: 'network' },
+  yandex_vpc_subnet: { kind: 'subnet', undeclarable: ['dhcp_options'] },
+  yandex_vpc_security_group: {
+    kind: 'security_group',
+    row: (group) => ({
+      rules: ['ingress', 'egress'].flatMap((direction) =>
+        objectsIn(group[direction]).map((rule) => ruleRow(rule, direction)),
+      ),
+    }),
+  },
+  yandex_vpc_address: {
+    kind: 'address',
+    row: ({ external_ipv4_address: external }) => ({
+      external_ipv4_address: blockOf(external),
+      internal_ipv4_address: null,
+      reserved: true,
+    }),
+    undeclarable: [
+      'dns_record',
+      'external_ipv4_address.0.ddos_protection_provider',
+      'external_ipv4_address.0.outgoing_smtp_capability',
+    ],
+  },
+  [DISK_TYPE]: {
+    kind: 'disk',
+    row: ({ type = null, size, image_id: image = null }) => ({
+      type_id: type,
+      size: Number(size) * GIB,
+      source_image_id: image,
+    }),
+    undeclarable: ['kms_key_id', 'snapshot_id', 'block_size', 'disk_placement_policy.0.disk_placement_group_id'],
+  },
+  yandex_compute_instance: {
+    kind: 'instance',
+    row: machineRow,
+    undeclarable: [
+      'local_disk',
+      'filesystem',
+      'network_interface.1',
+      'network_interface.0.ipv6',
+      'network_interface.0.dns_record',
+      'network_interface.0.nat_dns_record',
+      'network_acceleration_type',
+      'gpu_cluster_id',
+      'placement_policy.0.host_affinity_rules',
+      'resources.0.gpus',
+      'placement_policy.0.placement_group_id',
+    ],
+  },
+};
 
 export function blockOf(blocks: Json | undefined): JsonObject {
   return objectOf([blocks].flat()[0]);
@@ -95,7 +93,7 @@ export function rowOf({ row }: TerraformType, values: JsonObject): Json {
   });
 }
 
-function withoutUnset(value: Json): Json {
+export function withoutUnset(value: Json): Json {
   if (Array.isArray(value)) return value.map(withoutUnset);
   if (typeof value !== 'object' || value === null) return value;
   const members = Object.entries(value).filter(([, member]) => member !== null && member !== '');
@@ -123,6 +121,7 @@ function machineRow(machine: JsonObject): JsonObject {
     resources: { ...resources, memory: Number(resources['memory']) * GIB },
     fqdn: machine['fqdn'] ?? machine['hostname'] ?? null,
     boot_disk: blockOf(machine['boot_disk']),
+    scheduling_policy: blockOf(machine['scheduling_policy']),
     secondary_disks: listOf(machine['secondary_disk']),
     network_interfaces: objectsIn(machine['network_interface']).map((nic) => ({
       ...nic,

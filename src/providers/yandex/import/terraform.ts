@@ -1,45 +1,72 @@
 import { type DraftedScope, linkedInput, type StepDraft } from '../../../core/documents/inventory.ts';
 import type { Translation, TranslationStep, Translator } from '../../../core/documents/translation.ts';
 import { append, groupBy } from '../../../core/graph.ts';
-import { type JsonObject, jsonEquals, objectOf, textAt, unknownOf } from '../../../core/values/value.ts';
+import { type JsonObject, unknownOf } from '../../../core/values/value.ts';
 import { Configuration } from '../../kit/terraform/configuration.ts';
 import type { Instance, LiveImport, TerraformDocument } from '../../kit/terraform/document.ts';
-import { memberAt, objectsIn, textsIn } from '../../kit/terraform/json.ts';
+import { textsIn } from '../../kit/terraform/json.ts';
 import { originOf, resourceAt, stepKey } from '../../kit/terraform/origins.ts';
 import { BASIC_KINDS, kindOf } from '../actions.ts';
+import { isChild } from '../children/child.ts';
 import type { Live } from '../model.ts';
 import { listAll, openReads, type Yc } from '../yc/reads.ts';
+import { asLive, wholeLives } from './lives.ts';
 import { givenOwner } from './owner.ts';
 import { draftLives } from './steps.ts';
-import { blockOf, DISK_TYPE, RULE_TYPE, rowOf, TYPES, USUAL } from './terraform-rows.ts';
+import { RULE_TYPE } from './terraform-rows.ts';
+import { BOOT_DISK, hasCounterpart, type Stored, storedIn } from './terraform-state.ts';
 
 const NO_KIND = 'Yandex resources that have no counterpart';
 const NO_STEP = 'Yandex resources that a playbook cannot declare';
+const NO_SECRET = "Yandex secrets' versions and static keys, of which a step would make new ones";
+const SECRET_TYPE = /^yandex_(lockbox_secret_version|iam_service_account_static_access_key)/;
 const NO_FIELD = 'Yandex settings that have no counterpart';
 /** An apply leaves these alone, so they hold no step. */
-const UNMANAGED = ['labels', 'metadata'];
-const BOOT_DISK = 'boot disk';
-
-/** A resource of the state, or the boot disk that a machine's block made. */
-interface Stored {
-  readonly instance: Instance;
-  readonly suffix?: string;
-  readonly type: string;
-  readonly id: string;
-  readonly values: JsonObject;
-}
+const UNMANAGED = ['labels', 'tags', 'metadata', 'password', 'permission'];
 
 const isYandexResource = ({ type, isData }: Instance) => type.startsWith('yandex_') && !isData;
 
+function storedOf(document: TerraformDocument): readonly Stored[] {
+  const instances = document.instances.filter(isYandexResource);
+  return instances.filter(hasCounterpart).flatMap((one) => storedIn(one, instances));
+}
+
+/** Reads the basic kinds, and of the others only those that the state has. */
 export async function liveTranslator(request: LiveImport, yc: Yc): Promise<Translator> {
-  return yandexTranslator(request, await listAll(openReads(yc), BASIC_KINDS));
+  const [stored, reads] = [storedOf(request.document), openReads(yc)];
+  const { folderId } = yc.settings;
+  const parents = stored.flatMap(({ parent }) => (parent?.kind.scope === 'cloud' ? [] : (parent?.kind ?? [])));
+  const kinds = new Set([...BASIC_KINDS, ...stored.map(({ kind }) => kindOf(kind)), ...parents]);
+  const listed = await listAll(
+    reads,
+    [...kinds].filter((kind) => !isChild(kind)),
+  );
+  const keys = new Set(stored.map(draftKey));
+  const lives = [
+    ...(await wholeLives(
+      reads,
+      listed.filter(({ kind, id }) => keys.has(`${kind}/${id}`)),
+    )),
+  ];
+  for (const { kind, parent } of stored) {
+    const definition = kindOf(kind);
+    const name = parent?.id === folderId ? 'here' : listed.find(({ id }) => id === parent?.id)?.name;
+    if (parent === undefined || name === undefined || !isChild(definition)) continue;
+    const items = await reads.items(definition, parent);
+    lives.push(...items.map((item) => asLive(definition, item, { parent, name, folderId })));
+  }
+  return yandexTranslator(request, lives);
 }
 
 /** Without the folder's `listed` resources, the values are the state's. */
 export function yandexTranslator(request: LiveImport, listed: readonly Live[] | null = null): Translator {
   const { document } = request;
   const instances = document.instances.filter(isYandexResource);
-  const stored = instances.filter(({ type }) => TYPES.has(type)).flatMap((one) => storedIn(one, instances));
+  const all = storedOf(document);
+  // A member and a binding may be the same grant.
+  const stored = [
+    ...groupBy(all, (one) => (one.id === '' ? stepKey(one.instance, one.suffix) : draftKey(one))).values(),
+  ].flatMap((same) => same.slice(0, 1));
   const configuration = new Configuration(document);
   const keys = new Map(stored.map((one) => [draftKey(one), stepKey(one.instance, one.suffix)]));
 
@@ -63,8 +90,13 @@ export function yandexTranslator(request: LiveImport, listed: readonly Live[] | 
       const holder =
         stored.find(({ id }) => instance.type === RULE_TYPE && id === instance.values['security_group_binding'])
           ?.instance ?? instance;
-      if (!TYPES.has(holder.type)) append(leftOut, NO_KIND, instance.address);
-      return resourceAt(instance.address, steps.some(({ key }) => key === holder.address) ? [holder.address] : null);
+      if (!hasCounterpart(holder))
+        append(leftOut, SECRET_TYPE.test(holder.type) ? NO_SECRET : NO_KIND, instance.address);
+      const own = all
+        .filter((one) => one.instance === holder && one.suffix !== BOOT_DISK)
+        .map((one) => keys.get(draftKey(one)) ?? '');
+      const isWhole = own.length > 0 && own.every((key) => steps.some((step) => step.key === key));
+      return resourceAt(instance.address, isWhole ? own : null);
     });
     const reasons = [
       ...[...leftOut].map(([why, what]) => ({ why, what })),
@@ -83,9 +115,9 @@ export function yandexTranslator(request: LiveImport, listed: readonly Live[] | 
     const source = stored.find((one) => draftKey(one) === draft.key);
     if (source === undefined) return [];
     const input = linkedInput(draft, ({ key }) => unknownOf([{ address: keys.get(key) ?? key, path: '' }]));
-    const undeclared = undeclaredIn(source);
+    const { undeclared, values } = source;
     const isLive = listed !== null;
-    const untouched = UNMANAGED.filter((key) => Object.keys(objectOf(source.values[key])).length > 0);
+    const untouched = UNMANAGED.filter((key) => textsIn(values[key] ?? null).length > 0);
     return {
       ...originOf(source.instance, document, source.suffix),
       tool: { action: draft.action, ...settings, ...draft.tool, input },
@@ -100,59 +132,23 @@ function settingsOf({ stack, defaults }: DraftedScope): JsonObject {
   return { stack, ...defaults };
 }
 
-function draftKey({ type, id }: Stored): string {
-  return `${TYPES.get(type)?.kind}/${id}`;
-}
-
-function storedIn(instance: Instance, all: readonly Instance[]): Stored[] {
-  const { type, values } = instance;
-  const own = { instance, type, id: textAt(values, 'id'), values: withSeparateRules(values, all) };
-  const boot = blockOf(values['boot_disk']);
-  const id = textAt(boot, 'disk_id');
-  if (id === '' || all.some((other) => !other.isData && other.values['id'] === id)) return [own];
-  const disk = {
-    ...blockOf(boot['initialize_params']),
-    id,
-    zone: textAt(values, 'zone'),
-    folder_id: textAt(values, 'folder_id'),
-  };
-  return [{ instance, suffix: BOOT_DISK, type: DISK_TYPE, id, values: disk }, own];
-}
-
-/** A group's own lists lack the rules that were added after Terraform last read it. */
-function withSeparateRules(group: JsonObject, all: readonly Instance[]): JsonObject {
-  const rules = all
-    .filter(({ type, values }) => type === RULE_TYPE && values['security_group_binding'] === group['id'])
-    .map(({ values }) => values);
-  const merged = (direction: string) => [
-    ...objectsIn(group[direction]).filter(({ id }) => !rules.some((rule) => rule['id'] === id)),
-    ...rules.filter((rule) => textAt(rule, 'direction').toLowerCase() === direction),
-  ];
-  return rules.length === 0 ? group : { ...group, ingress: merged('ingress'), egress: merged('egress') };
+function draftKey({ kind, id }: Stored): string {
+  return `${kind}/${id}`;
 }
 
 /** The resource, or the reason why there is none. */
-function liveOf(
-  { type, id, values, instance }: Stored,
-  listed: readonly Live[] | null,
-  { secrets }: TerraformDocument,
-): Live | string {
-  const rule = TYPES.get(type);
-  if (rule === undefined || id === '') return 'it does not exist yet; import the state after terraform apply';
-  const live = listed === null ? kindOf(rule.kind).parse(rowOf(rule, values)) : listed.find((one) => one.id === id);
-  if (live === null) return "its attributes are not those of Terraform's Yandex provider";
-  if (live === undefined) return 'it is not in the folder that was read';
+function liveOf(stored: Stored, listed: readonly Live[] | null, { secrets }: TerraformDocument): Live | string {
+  const { kind, id, instance } = stored;
+  if (id === '') return 'it does not exist yet; import the state after terraform apply';
+  const found = listed === null ? stored.live : listed.find((one) => one.kind === kind && one.id === id);
+  if (found === null) return "its attributes are not those of Terraform's Yandex provider";
+  if (found === undefined) return 'it is not in the folder that was read';
+  const unshown = stored.fromState.map((key) => [key, found.fields[key] || (stored.live?.fields[key] ?? '')]);
+  const live = { ...found, fields: { ...found.fields, ...Object.fromEntries(unshown) } };
   if (textsIn(live.fields).some((text) => secrets.areIn(text, instance)))
     return 'a Yandex step takes no sensitive value';
   if (live.name !== '') return live;
-  const name = `${rule.kind.replace('_', '-')}-${id}`;
+  const name = `${kind.replaceAll('_', '-')}-${id}`;
   const importNotes = [...live.importNotes, 'It has no name, and a step needs one. The first apply gives it this one.'];
   return { ...live, name, fields: { ...live.fields, name }, importNotes };
-}
-
-function undeclaredIn({ type, values }: Stored): readonly string[] {
-  return (TYPES.get(type)?.undeclarable ?? []).filter((path) => {
-    const value = memberAt(values, ...path.split('.'));
-    return Boolean(value) && !jsonEquals(value, USUAL[path] ?? []);
-  });
 }

@@ -72,6 +72,9 @@ export const dnsRecordSet = defineChild(
     }),
     keyOf: ({ name, type }) => `${name}/${type}`,
     isMarked: true,
+    isRepeatable: true,
+    // An operation does not say which set it changed.
+    isWrittenBy: (metadata) => /RecordSets/.test(String(metadata['@type'])),
     inDeletedParent: 'error',
     misfit: ({ zone }, { name }) =>
       `.${name}`.endsWith(`.${zone}`) || zone === '.'

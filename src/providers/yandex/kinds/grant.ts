@@ -1,7 +1,8 @@
 import * as z from 'zod/mini';
-import { type JsonObject, textAt } from '../../../core/values/value.ts';
+import type { JsonObject } from '../../../core/values/value.ts';
 import { textField } from '../../kit/inputs.ts';
 import { defineChild } from '../children/child.ts';
+import { subjectOf } from '../grants.ts';
 import { matches } from '../inputs/formats.ts';
 import { isSameReference, reference } from '../kind.ts';
 import type { LinkedStep, Parent, Words } from '../model.ts';
@@ -75,15 +76,14 @@ export const grant = defineChild(
     },
     keyOf: (fields) => `${fields['role']}/${subjectOf(fields)}`,
     isIdempotent: true,
+    isRepeatable: true,
+    // An operation does not say which grant it changed.
+    isWrittenBy: (metadata) => /AccessBindings/.test(String(metadata['@type'])),
     create: ({ parent, desired }) => [binding('add-access-binding', parent, desired)],
     update: () => [],
     remove: ({ parent, actual }) => [binding('remove-access-binding', parent, actual)],
   },
 );
-
-function subjectOf(fields: JsonObject): string {
-  return textAt(fields, 'subject') || `serviceAccount:${fields['service_account_id']}`;
-}
 
 function binding(verb: string, parent: Parent, fields: JsonObject): Words {
   return [

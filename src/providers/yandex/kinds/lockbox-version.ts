@@ -46,6 +46,7 @@ export const lockboxVersion = defineChild(
     item: ({ id: key, created_at: createdAt, description, status }, parent) =>
       status === 'ACTIVE' ? { key, createdAt, description, fields: {}, outputs: { lockbox_id: parent.id } } : null,
     isMarked: true,
+    isWrittenBy: (metadata, key) => metadata['version_id'] === key,
     inspect: ({ item, applied }) => {
       const [secretId, key] = [item.outputs?.['lockbox_id'] ?? '', textAt(applied, 'key')];
       return {

@@ -55,6 +55,7 @@ export const postgresqlDatabase = defineChild(
       outputs: { name: found.name },
     }),
     keyOf: (fields) => String(fields['name']),
+    isWrittenBy: (metadata, key) => metadata['database_name'] === key,
     inDeletedParent: 'warning',
     create: (change) => command('create', change),
     update: (change) => (Object.keys(change.changed).length === 0 ? [] : command('update', change)),

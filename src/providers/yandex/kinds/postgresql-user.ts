@@ -61,6 +61,7 @@ export const postgresqlUser = defineChild(
       return { key: found.name, fields, outputs: { name: found.name, permissions } };
     },
     keyOf: (fields) => String(fields['name']),
+    isWrittenBy: (metadata, key) => metadata['user_name'] === key,
     // The server adds the databases that a user owns, so only the permissions that the step has declared are compared.
     inspect: ({ item, desired, applied }) => {
       const declared = [...listAt(desired, 'permissions'), ...listAt(applied, 'permissions')];

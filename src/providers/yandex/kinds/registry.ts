@@ -16,6 +16,7 @@ export const registry = defineKind({
   plural: 'registries',
   holdsData: true,
   replacesLabels: true,
+  lacksOperations: true,
   fields: [
     { ...DESCRIPTION, updateFlag: '--new-description' },
     { input: choiceField('registry_kind', FORMATS, { required: true }), change: 'replace', flag: '--registry-kind' },

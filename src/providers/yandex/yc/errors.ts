@@ -90,6 +90,8 @@ const STATUS = /rpc error: code = ([A-Za-z_]{1,40}) desc = /;
 /** Strict, because the match is shown to the user and other text might be a secret. */
 const QUOTA_NAME = /Quota limit ((?:vpc|compute)(?:\.[a-z][a-zA-Z]{0,40}){1,3}) exceeded/;
 const UNKNOWN_FLAG = /^ERROR: (?:execute command: )?unknown flag: (--[a-z0-9-]+)$/;
+const UNKNOWN_COMMAND = /^ERROR: (?:execute command: )?unknown command ["']([a-z0-9 -]{1,200})["']/im;
+const UPDATE = 'yc components update';
 const MISSING_PORT = 'ERROR: execute command: run command: for rule spec port or [from/to]-port fields is required';
 const RULE_FLAGS: readonly string[] = ['--rule', '--add-rule'];
 /** The error is at the start of stderr. */
@@ -125,8 +127,15 @@ function exitFailure(result: CommandResult, words: Words): YcFailure {
   if (result.isSuccess)
     return { code: 'INVALID_RESPONSE', detail: 'the answer of yc is not one JSON document of the expected shape.' };
   const refusal = parserRefusal(result, words);
-  if (refusal !== null) return notSent(refusal);
+  if (refusal !== null) return refusal;
   const stderr = result.stderr.slice(0, MAX_SEARCHED);
+  const lacked = lackedCommand(stderr, words);
+  if (lacked !== null)
+    return {
+      code: 'UNSUPPORTED',
+      detail: `this version of yc has no command "yc ${lacked}", and may be too old.`,
+      hint: UPDATE,
+    };
   const status = (STATUS.exec(stderr)?.[1] ?? '').toLowerCase().replaceAll('_', '');
   const marker = MARKERS.find(
     (each) => (each.status?.includes(status) ?? true) && (each.pattern?.test(stderr) ?? true),
@@ -140,13 +149,27 @@ function exitFailure(result: CommandResult, words: Words): YcFailure {
 }
 
 /** Only an exact match proves that the local parser refused the command and nothing was sent. */
-function parserRefusal({ exitCode, stdout, stderr }: CommandResult, words: Words): string | null {
+function parserRefusal({ exitCode, stdout, stderr }: CommandResult, words: Words): YcFailure | null {
   if (exitCode !== 1 || stdout !== '') return null;
   const text = stderr.trim();
   const unknown = UNKNOWN_FLAG.exec(text)?.[1];
-  if (unknown !== undefined && words.includes(unknown)) return `this version of yc does not know ${unknown}`;
+  if (unknown !== undefined && words.includes(unknown))
+    return { ...notSent(`this version of yc does not know ${unknown}`), hint: UPDATE };
   const hasRule = words.some((word) => RULE_FLAGS.includes(word));
-  return hasRule && text === MISSING_PORT ? 'yc asks for a port in a rule that has none' : null;
+  return hasRule && text === MISSING_PORT ? notSent('yc asks for a port in a rule that has none') : null;
+}
+
+/** The command's words up to the one that `yc` does not know. Old versions quote several words, in single quotes. */
+function lackedCommand(stderr: string, words: Words): string | null {
+  const unknown = UNKNOWN_COMMAND.exec(stderr)?.[1]?.split(' ') ?? [];
+  const command = beforeFlags(words);
+  const end = command.findLastIndex((word) => unknown.includes(word));
+  return end < 0 ? null : command.slice(0, end + 1).join(' ');
+}
+
+export function beforeFlags(words: Words): Words {
+  const first = words.findIndex((word) => word.startsWith('-'));
+  return first < 0 ? words : words.slice(0, first);
 }
 
 export function operationInError({ end, stderr }: CommandResult): string | null {

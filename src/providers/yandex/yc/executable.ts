@@ -7,6 +7,8 @@ import { CommandResult, type CommandRunner } from '../../command-runner.ts';
 import type { OpenedProvider } from '../../lifecycle-provider.ts';
 import { CHILD_KINDS, LISTED_KINDS } from '../actions.ts';
 import { parentsOf } from '../children/identity.ts';
+import { beforeFlags } from './errors.ts';
+import { OTHER_SERVICES } from './other-services.ts';
 
 export interface ExecutableRequest {
   /** `--yc` or INFRA_YC; null searches PATH. */
@@ -111,11 +113,6 @@ export function reducedEnvironment(environment: Readonly<Record<string, string |
 
 /** The commands that the kinds declare as their reads, up to the first flag or operand. */
 const declaredReads = lazily(() => {
-  const beforeFlags = (words: readonly string[]) =>
-    words.slice(
-      0,
-      words.findIndex((word) => word.startsWith('-')),
-    );
   const listed = LISTED_KINDS.flatMap(({ command, details }) => [
     ...['list', 'get', 'list-operations'].map((verb) => [...command, verb]),
     ...(details === undefined ? [] : [beforeFlags(details.words(''))]),
@@ -123,7 +120,8 @@ const declaredReads = lazily(() => {
   const children = CHILD_KINDS.flatMap((kind) =>
     parentsOf(kind).map((parent) => beforeFlags(kind.child.list({ ...parent, id: '' }))),
   );
-  return [...listed, ...children, ['iam', 'user-account', 'get'], ['operation', 'get']];
+  const others = OTHER_SERVICES.map(({ command }) => [...command, 'list']);
+  return [...listed, ...children, ...others, ['iam', 'user-account', 'get'], ['operation', 'get']];
 });
 
 function isRead(command: readonly string[]): boolean {

@@ -124,6 +124,18 @@ describe('deletion', () => {
       Object.assign(services, { 'storage bucket': { theirs: { id: 'theirs', folderId, row, parts: {} } } }),
     );
     expect(await destroyProblems(cloud)).toContain('The folder is not empty: storage_bucket theirs');
+    cloud.fake.change(({ services }) => {
+      delete services['storage bucket'];
+      services['ydb database'] = { etn1: { id: 'etn1', folderId, row: { id: 'etn1' }, parts: {} } };
+    });
+    expect(await destroyProblems(cloud)).toContain('The folder is not empty: ydb database etn1');
+  });
+
+  test('a folder stays while one of its services cannot be listed', async () => {
+    const cloud = await cloudWith(only(EVERYTHING, 'folder'));
+    cloud.fake.addFaults({ match: 'compute snapshot list', action: { kind: 'exit' } });
+    expect((await destroy(cloud)).code).not.toBe(0);
+    expect(writesOf(cloud)).toEqual([]);
   });
 });
 
@@ -176,4 +188,25 @@ test('explain lists the kinds, and says how each input changes', async () => {
   expect((await cloud.run(['explain', 'yandex.postgresql.cluster.hosts'])).stdout).toContain('assign_public_ip');
   expect((await cloud.run(['explain', 'yandex.postgresql.clustre'])).stderr).toContain('yandex.postgresql.cluster');
   for (const [kind] of Object.values(EVERYTHING)) expectExit(await cloud.run(['explain', `yandex.${kind}`]), 0);
+});
+
+test.each([
+  ['ERROR: unknown command "lockbox" for "yc"', 'yc lockbox'],
+  ["ERROR: Unknown command 'lockbox secret list'", 'yc lockbox secret list'],
+])('a yc that says %s is called too old', async (stderr, command) => {
+  const cloud = await openCloud();
+  declare(cloud, { it: ['lockbox.secret', { name: 'app' }] });
+  cloud.fake.addFaults({ match: 'lockbox', action: { kind: 'exit', stderr } });
+  const detail = expect.stringContaining(`has no command "${command}"`);
+  expect((await cloud.plan()).plan.steps[0]).toMatchObject({
+    change: 'blocked',
+    diagnostics: [{ code: 'UNSUPPORTED', detail, hint: 'yc components update' }],
+  });
+});
+
+test('a plan names the role that a grant gives, and a grant to everybody', async () => {
+  const cloud = await openCloud();
+  const grant = (subject: string) => ['iam.grant', { role: 'viewer', subject, folder_id: FOLDER }] as const;
+  declare(cloud, { group: grant('group:aje2'), world: grant('system:allUsers') });
+  expect((await cloud.plan()).plan.steps).toMatchObject([{ dangers: ['role-gained'] }, { dangers: ['public-access'] }]);
 });

@@ -10,6 +10,7 @@ import {
   changes,
   cloudWith,
   declare,
+  destroy,
   EVERYTHING,
   edited,
   intercepted,
@@ -177,4 +178,27 @@ test('a static key whose secret was lost is deleted, and another takes its place
   const [key, ...more] = theOne(cloud, 'iam service-account').parts['keys'] ?? [];
   expect(more).toEqual([]);
   expect(JSON.stringify(theOne(cloud, 'lockbox secret').parts['versions'])).toContain(key?.['key_id']);
+});
+
+test.each(['before', 'after'] as const)(
+  'a grant and a record set that fail %s they take effect need no person',
+  async (when) => {
+    const cloud = await openCloud();
+    declare(cloud, only(EVERYTHING, 'net', 'account', 'editor', 'zone', 'web'));
+    for (const match of ['resource-manager folder add-access-binding', 'dns zone add-records'])
+      cloud.fake.addFaults({ match, nth: 1, action: { kind: 'exit', when } });
+    expect(outcomes(await cloud.converge())).toMatchObject({ editor: 'uncertain' });
+    await cloud.converge();
+    await settled(cloud);
+    expectExit(await destroy(cloud), 0);
+    expect(census(cloud)).toEqual({});
+  },
+);
+
+test('a destroy whose steps are blocked at run time does not exit with 0', async () => {
+  const cloud = await cloudWith(only(EVERYTHING, 'net', 'zone', 'web'));
+  cloud.fake.addFaults({ match: 'dns zone delete-records', action: { kind: 'fail', failure: 'unknown_flag' } });
+  const { code, stdout } = await destroy(cloud);
+  expect(outcomes({ report: JSON.parse(stdout) })).toMatchObject({ zone: 'blocked', net: 'blocked' });
+  expect(code).toBe(6);
 });

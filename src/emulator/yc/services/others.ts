@@ -1,0 +1,53 @@
+import { type Command, folderOf } from '../resources/command.ts';
+import { storedOf } from '../world/services.ts';
+
+/** The fake only lists these. A test puts their rows into the state. */
+const GROUPS = [
+  'application-load-balancer backend-group',
+  'application-load-balancer http-router',
+  'application-load-balancer load-balancer',
+  'application-load-balancer target-group',
+  'audit-trails trail',
+  'cdn resource',
+  'compute filesystem',
+  'compute image',
+  'compute instance-group',
+  'compute snapshot',
+  'container registry',
+  'dataproc cluster',
+  'datatransfer endpoint',
+  'datatransfer transfer',
+  'iot registry',
+  'kms asymmetric-encryption-key',
+  'kms asymmetric-signature-key',
+  'logging group',
+  'managed-airflow cluster',
+  'managed-clickhouse cluster',
+  'managed-gitlab instance',
+  'managed-greenplum cluster',
+  'managed-kafka cluster',
+  'managed-metastore cluster',
+  'managed-mongodb cluster',
+  'managed-mysql cluster',
+  'managed-opensearch cluster',
+  'managed-redis cluster',
+  'managed-sharded-postgresql cluster',
+  'managed-spark cluster',
+  'managed-trino cluster',
+  'managed-ytsaurus cluster',
+  'serverless api-gateway',
+  'serverless trigger',
+  'ydb database',
+];
+
+export const otherCommands: readonly Command[] = GROUPS.map((group) => ({
+  words: `${group} list`,
+  flags: {},
+  columns: ['id', 'name'],
+  run(call) {
+    const folderId = folderOf(call);
+    call.world.checkReadable(folderId);
+    const own = storedOf(call.world.state, group).filter((one) => one.folderId === folderId);
+    return { output: own.map(({ row }) => row) };
+  },
+}));

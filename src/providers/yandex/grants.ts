@@ -1,0 +1,16 @@
+import type { FieldGrant } from '../../core/changes/field-dangers.ts';
+import { type JsonObject, textAt } from '../../core/values/value.ts';
+
+const EVERYBODY = ['system:allUsers', 'system:allAuthenticatedUsers'];
+
+export function subjectOf(fields: JsonObject): string {
+  return textAt(fields, 'subject') || `serviceAccount:${fields['service_account_id']}`;
+}
+
+/** None for the empty side of a create or a delete. */
+export function grantsOf(fields: JsonObject): readonly FieldGrant[] {
+  const [role, member] = [textAt(fields, 'role'), subjectOf(fields)];
+  const parent = Object.keys(fields).find((key) => key.endsWith('_id') && key !== 'service_account_id');
+  const resource = parent === undefined ? null : textAt(fields, parent);
+  return role === '' ? [] : [{ member, role, resource, condition: null, isPublic: EVERYBODY.includes(member) }];
+}

@@ -1,0 +1,268 @@
+// Terraform's resources of the kinds beyond the basic ones, as `yc` would show them.
+import { type Json, type JsonObject, listOf, objectOf, textAt } from '../../../core/values/value.ts';
+import { memberAt, objectsIn } from '../../kit/terraform/json.ts';
+import { GIB } from '../yc/answers.ts';
+import { blockOf, type TerraformType } from './terraform-rows.ts';
+
+const MIB = 2 ** 20;
+const RUNTIME_SETTINGS = ['async_invocation', 'mounts', 'storage_mounts', 'log_options'];
+
+export const SERVICE_TYPES: Readonly<Record<string, TerraformType>> = {
+  yandex_iam_service_account: { kind: 'service_account', undeclarable: ['expires_at'] },
+  yandex_vpc_gateway: { kind: 'gateway' },
+  yandex_vpc_route_table: { kind: 'route_table', row: (table) => ({ static_routes: listOf(table['static_route']) }) },
+  yandex_dns_zone: {
+    kind: 'dns_zone',
+    row: (zone) => {
+      const [isPublic, network_ids] = [zone['public'] === true, listOf(zone['private_networks'])];
+      return {
+        public_visibility: isPublic ? {} : null,
+        private_visibility: isPublic && network_ids.length === 0 ? null : { network_ids },
+      };
+    },
+  },
+  yandex_mdb_postgresql_cluster: {
+    kind: 'postgresql_cluster',
+    row: (cluster) => {
+      const config = blockOf(cluster['config']);
+      const resources = blockOf(config['resources']);
+      const sized = { ...resources, disk_size: Number(resources['disk_size']) * GIB };
+      return { config: { ...config, resources: sized, access: blockOf(config['access']) } };
+    },
+    details: (cluster) => objectsIn(cluster['host']).map(inZone),
+    undeclarable: [
+      'user',
+      'database',
+      'disk_encryption_key_id',
+      'host_group_ids',
+      'maintenance_window.0.day',
+      'config.0.postgresql_config',
+      'config.0.pooler_config.0.pooling_mode',
+      'config.0.disk_size_autoscaling.0.disk_size_limit',
+      ...['data_lens', 'data_transfer', 'web_sql', 'yandex_query'].map((service) => `config.0.access.0.${service}`),
+    ],
+  },
+  yandex_lockbox_secret: { kind: 'lockbox_secret', undeclarable: ['password_payload_specification'] },
+  yandex_kms_symmetric_key: {
+    kind: 'kms_key',
+    row: (key) => ({ rotation_period: inSeconds(key['rotation_period']) }),
+  },
+  yandex_storage_bucket: {
+    kind: 'storage_bucket',
+    row: (bucket) => ({
+      name: textAt(bucket, 'bucket'),
+      tags: Object.entries(objectOf(bucket['tags'])).map(([key, value]) => ({ key, value })),
+      // Terraform can't tell a suspended versioning from none, so a step declares neither.
+      versioning: blockOf(bucket['versioning'])['enabled'] === true ? 'VERSIONING_ENABLED' : 'VERSIONING_',
+      anonymous_access_flags: blockOf(bucket['anonymous_access_flags']),
+      encryption: {
+        rules: objectsIn(blockOf(bucket['server_side_encryption_configuration'])['rule']).map((rule) =>
+          blockOf(rule['apply_server_side_encryption_by_default']),
+        ),
+      },
+    }),
+    undeclarable: [
+      ...['acl', 'grant', 'policy', 'cors_rule', 'lifecycle_rule', 'logging', 'website', 'https'],
+      ...['object_lock_configuration', 'disabled_statickey_auth', 'anonymous_access_flags.0.config_read'],
+    ],
+  },
+  yandex_cloudregistry_registry: { kind: 'registry', undeclarable: ['properties', 'pattern_filter'] },
+  yandex_cm_certificate: { kind: 'certificate', undeclarable: ['managed.0.challenge_type'] },
+  yandex_resourcemanager_folder: { kind: 'resourcemanager_folder', row: ({ id = null }) => ({ folder_id: id }) },
+  yandex_serverless_container: {
+    kind: 'serverless_container',
+    details: (container) => {
+      const { url = null, environment = null, command = null, args = null } = blockOf(container['image']);
+      const image = { image_url: url, environment, command: { command }, args: { args } };
+      return [{ ...deployment(container), image, provision_policy: blockOf(container['provision_policy']) }];
+    },
+    undeclarable: [...RUNTIME_SETTINGS, 'runtime.0.type', 'image.0.work_dir'],
+  },
+  yandex_function: {
+    kind: 'serverless_function',
+    details: (source) => {
+      const { bucket_name: bucket, object_name: object, sha_256: digest } = blockOf(source['package']);
+      const description = `infra package=${bucket}/${object} sha256=${digest}`;
+      return [{ ...deployment(source), description, tags: ['$latest'] }];
+    },
+    fromState: ['package_bucket_name', 'package_object_name', 'package_sha256'],
+    undeclarable: [...RUNTIME_SETTINGS, 'tmpfs_size'],
+  },
+  yandex_kubernetes_cluster: {
+    kind: 'kubernetes_cluster',
+    row: clusterRow,
+    undeclarable: [
+      ...['network_policy_provider', 'network_implementation', 'cluster_ipv6_range', 'node_ipv4_cidr_mask_size'],
+      ...['master.0.master_logging.0.enabled', 'master.0.maintenance_policy.0.maintenance_window'],
+    ],
+  },
+  yandex_kubernetes_node_group: {
+    kind: 'kubernetes_node_group',
+    row: nodeGroupRow,
+    undeclarable: [
+      ...['node_labels', 'node_taints', 'allowed_unsafe_sysctls', 'maintenance_policy.0.maintenance_window'],
+      ...['metadata', 'labels', 'resources.0.gpus', 'network_interface.1'].map((key) => `instance_template.0.${key}`),
+    ],
+  },
+  yandex_lb_target_group: { kind: 'target_group', row: (group) => ({ targets: listOf(group['target']) }) },
+  yandex_lb_network_load_balancer: { kind: 'network_balancer', row: balancerRow, undeclarable: ['allow_zonal_shift'] },
+};
+
+/** A resource that is one or more items of another one. */
+export interface ChildType {
+  readonly kind: string;
+  /** The child's field and Terraform's attribute that have the parent's id. */
+  readonly parent: readonly [field: string, attribute: string];
+  /** Its rows in the parent's list. `parent` is empty unless the state has it. */
+  readonly rows: (values: JsonObject, parent: JsonObject) => readonly JsonObject[];
+  readonly undeclarable?: readonly string[];
+}
+
+/** Terraform's types that have `_iam_member` and `_iam_binding`. */
+const GRANTED: Readonly<Record<string, ChildType['parent']>> = {
+  resourcemanager_folder: ['folder_id', 'folder_id'],
+  lockbox_secret: ['lockbox_id', 'secret_id'],
+  kms_symmetric_key: ['kms_key_id', 'symmetric_key_id'],
+  cloudregistry_registry: ['registry_id', 'registry_id'],
+  serverless_container: ['container_id', 'container_id'],
+  function: ['function_id', 'function_id'],
+  dns_zone: ['dns_zone_id', 'dns_zone_id'],
+  mdb_postgresql_cluster: ['cluster_id', 'cluster_id'],
+  iam_service_account: ['target_service_account_id', 'service_account_id'],
+};
+
+export const CHILD_TYPES: ReadonlyMap<string, ChildType> = new Map<string, ChildType>([
+  [
+    'yandex_dns_recordset',
+    {
+      kind: 'dns_record_set',
+      parent: ['dns_zone_id', 'zone_id'],
+      rows: (set, zone) => [{ ...set, name: fullName(textAt(set, 'name'), textAt(zone, 'zone')) }],
+    },
+  ],
+  [
+    'yandex_mdb_postgresql_user',
+    {
+      kind: 'postgresql_user',
+      parent: ['cluster_id', 'cluster_id'],
+      rows: (user) => [user],
+      undeclarable: ['settings'],
+    },
+  ],
+  [
+    'yandex_mdb_postgresql_database',
+    {
+      kind: 'postgresql_database',
+      parent: ['cluster_id', 'cluster_id'],
+      rows: (database) => [
+        { ...database, lc_ctype: textAt(database, 'lc_type'), extensions: listOf(database['extension']) },
+      ],
+    },
+  ],
+  ...Object.entries(GRANTED).flatMap(([type, parent]) =>
+    ['member', 'binding'].map(
+      (way) => [`yandex_${type}_iam_${way}`, { kind: 'grant', parent, rows: grantRows }] as const,
+    ),
+  ),
+]);
+
+/** Null for a relative name in a zone that the state lacks. */
+function fullName(name: string, zone: string): string | null {
+  if (name.endsWith('.')) return name;
+  if (zone === '') return null;
+  return name === '@' ? zone : `${name}.${zone}`;
+}
+
+function grantRows({ role = null, member, members }: JsonObject): readonly JsonObject[] {
+  return [member ?? listOf(members)].flat().map((subject) => {
+    const [type = '', ...id] = String(subject).split(':');
+    return { role_id: role, subject: { type, id: id.join(':') } };
+  });
+}
+
+function inZone(place: JsonObject): JsonObject {
+  return { ...place, zone_id: textAt(place, 'zone') };
+}
+
+const UNIT_SECONDS: Readonly<Record<string, number>> = { h: 3600, m: 60 };
+
+/** From `8760h0m0s`, `90s` or `90`. */
+function inSeconds(duration: Json | undefined): string | null {
+  const parts = [...String(duration ?? '').matchAll(/([\d.]+)([hms]?)/g)];
+  const total = parts.reduce((sum, [, amount, unit = '']) => sum + Number(amount) * (UNIT_SECONDS[unit] ?? 1), 0);
+  return total === 0 ? null : `${total}s`;
+}
+
+/** Terraform has 0 for a number that is not set. */
+function deployment(values: JsonObject): JsonObject {
+  const { memory, cores, core_fraction, concurrency } = values;
+  return {
+    ...values,
+    status: 'ACTIVE',
+    concurrency: concurrency || null,
+    execution_timeout: inSeconds(values['execution_timeout']),
+    connectivity: blockOf(values['connectivity']),
+    resources: { memory: Number(memory) * MIB, cores: cores || null, core_fraction: core_fraction || null },
+  };
+}
+
+function clusterRow(cluster: JsonObject): JsonObject {
+  const master = blockOf(cluster['master']);
+  const spellings = [master['master_location'], memberAt(master, 'regional', '0', 'location'), master['zonal']];
+  const locations = spellings.map(objectsIn).find(({ length }) => length > 0) ?? [];
+  return {
+    kms_provider: blockOf(cluster['kms_provider']),
+    ip_allocation_policy: {
+      cluster_ipv4_cidr_block: textAt(cluster, 'cluster_ipv4_range'),
+      service_ipv4_cidr_block: textAt(cluster, 'service_ipv4_range'),
+    },
+    master: { ...master, locations: locations.map(inZone), endpoints: master },
+  };
+}
+
+function nodeGroupRow(group: JsonObject): JsonObject {
+  const template = blockOf(group['instance_template']);
+  const [resources, disk] = [blockOf(template['resources']), blockOf(template['boot_disk'])];
+  const [fixed = null] = objectsIn(blockOf(group['scale_policy'])['fixed_scale']);
+  const [auto] = objectsIn(blockOf(group['scale_policy'])['auto_scale']);
+  const { min = 0, max = 0, initial = 0 } = auto ?? {};
+  return {
+    node_version: textAt(group, 'version'),
+    version_info: blockOf(group['version_info']),
+    allocation_policy: { locations: objectsIn(blockOf(group['allocation_policy'])['location']).map(inZone) },
+    scale_policy: {
+      fixed_scale: fixed,
+      auto_scale: auto ? { min_size: min, max_size: max, initial_size: initial } : null,
+    },
+    node_template: {
+      platform_id: textAt(template, 'platform_id'),
+      resources_spec: { ...resources, memory: Number(resources['memory']) * GIB },
+      boot_disk_spec: { disk_type_id: textAt(disk, 'type'), disk_size: Number(disk['size']) * GIB },
+      scheduling_policy: blockOf(template['scheduling_policy']),
+      network_interface_specs: objectsIn(template['network_interface']).map((nic) => ({
+        ...nic,
+        primary_v4_address_spec: { one_to_one_nat_spec: nic['nat'] === true ? {} : null },
+      })),
+    },
+  };
+}
+
+function balancerRow(balancer: JsonObject): JsonObject {
+  const first = (blocks: Json | undefined) => objectsIn(blocks)[0] ?? null;
+  return {
+    type: textAt(balancer, 'type').toUpperCase(),
+    listeners: objectsIn(balancer['listener']).map((listener) => ({
+      ...listener,
+      target_port: listener['target_port'] || null,
+      ...first(listener['external_address_spec']),
+      ...first(listener['internal_address_spec']),
+    })),
+    attached_target_groups: objectsIn(balancer['attached_target_group']).map((group) => ({
+      ...group,
+      health_checks: objectsIn(group['healthcheck']).map((check) => ({
+        tcp_options: first(check['tcp_options']),
+        http_options: first(check['http_options']),
+      })),
+    })),
+  };
+}

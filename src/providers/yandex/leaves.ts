@@ -1,0 +1,48 @@
+import type { Change, FieldDiff, Leaf } from '../../core/changes/change.ts';
+import { isJsonObject, type Json, type JsonObject, jsonEquals, memberOf } from '../../core/values/value.ts';
+import { fieldKey } from './kind.ts';
+import type { Field, KindDefinition } from './model.ts';
+
+type Difference = FieldDiff & { readonly path: string };
+
+/** The changed values inside each field. Labels stay one field, because infra's own are among them. */
+export function leavesOf({ fields }: KindDefinition, { diff, fixed }: Change): readonly Leaf[] {
+  return fields.flatMap((one) => {
+    const field = fieldKey(one);
+    const sides = diff[field];
+    if (sides === undefined || one.change === 'labels') return [];
+    const changeable = fixed.includes(field) || one.change === 'by hand' ? 'no' : 'yes';
+    return differences({ ...sides, path: field }, one).map((leaf): Leaf => ({ field, ...leaf, changeable }));
+  });
+}
+
+function differences(whole: Difference, field: Field): readonly Difference[] {
+  const { path, desired, actual } = whole;
+  if (jsonEquals(desired, actual)) return [];
+  const inside = (wanted: JsonObject, live: JsonObject, pathOf: (key: string) => string) =>
+    Object.keys({ ...wanted, ...live }).flatMap((key) =>
+      differences(
+        { path: pathOf(key), desired: memberOf(wanted, key) ?? null, actual: memberOf(live, key) ?? null },
+        field,
+      ),
+    );
+  if (isJsonObject(desired) && isJsonObject(actual)) return inside(desired, actual, (key) => `${path}.${key}`);
+  for (const member of namingMembers(field)) {
+    const [wanted, live] = [byMember(desired, member), byMember(actual, member)];
+    if (wanted !== null && live !== null) return inside(wanted, live, (key) => `${path}[${key}]`);
+  }
+  return [whole];
+}
+
+/** The members that may tell a list's elements apart, best first. */
+function namingMembers({ input }: Field): readonly string[] {
+  return input.item?.members?.map(({ key }) => key) ?? [];
+}
+
+/** Null unless each element of the list has a text of its own there. */
+function byMember(list: Json, member: string): JsonObject | null {
+  if (!Array.isArray(list)) return null;
+  const names = list.map((element: Json) => memberOf(element, member));
+  const isDistinct = names.every((name) => typeof name === 'string') && new Set(names).size === names.length;
+  return isDistinct ? Object.fromEntries(names.map((name, index) => [name, list[index]])) : null;
+}

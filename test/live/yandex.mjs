@@ -1,0 +1,254 @@
+// Asks a real `yc` the questions that no document answers. `infra` makes and deletes the resources.
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { text } from 'node:stream/consumers';
+import { destroyAll, listed, PLAYBOOK } from './life.mjs';
+
+const ZONE = 'ru-central1-a';
+const YC_TIMEOUT_MS = 300_000;
+
+/** For each kind: its command, and the prefix of an id to make up if the run does not create one. */
+const KINDS = {
+  account: ['iam service-account'],
+  gateway: ['vpc gateway'],
+  routes: ['vpc route-table'],
+  zone: ['dns zone'],
+  secret: ['lockbox secret'],
+  key: ['kms symmetric-key'],
+  registry: ['cloud-registry v0 registry'],
+  targets: ['load-balancer target-group'],
+  bucket: ['storage bucket'],
+  cluster: ['managed-postgresql cluster', 'c9q'],
+  container: ['serverless container', 'bba'],
+  function: ['serverless function', 'd4e'],
+  certificate: ['certificate-manager certificate', 'fpq'],
+  kubernetes: ['managed-kubernetes cluster', 'cat'],
+  nodes: ['managed-kubernetes node-group', 'cat'],
+  balancer: ['load-balancer network-load-balancer', 'enp'],
+  folder: ['resource-manager folder', 'b1g'],
+};
+
+export function yandexNotice({ folderId, name, image, yc = 'yc' }) {
+  return `This test runs ${yc} in the folder ${folderId} of Yandex Cloud, with the profile "default".
+It creates and deletes a network with a subnet, gateway and route table, a PostgreSQL cluster, a private DNS zone, a
+secret, a KMS key, a bucket, a registry, a target group${image ? ', a container' : ''} and a service account, all named ${name}.
+It changes nothing that the folder has.${image ? '' : ' Without --image it leaves out the question about containers.'}
+
+Cost, as a rough estimate: less than 20 RUB, for about half an hour. Nearly all of it is the cluster (2 vCPU, 8 GB,
+10 GB of SSD), which costs about 200 RUB a day if it is left behind.
+`;
+}
+
+function playbook({ name, folderId, image }, hasCluster) {
+  const step = (address, kind, input = {}) => ({
+    step: address,
+    action: `yandex.${kind}.ensure`,
+    input: { name, ...input },
+  });
+  const released = (...args) => ({ ...step(...args), protect: false });
+  const inNetwork = { network_dependency: 'network' };
+  const hosts = [{ zone_id: ZONE, subnet_dependency: 'subnet' }];
+  const size = { version: 17, resource_preset_id: 's3-c2-m8', disk_size_gib: 10, disk_type_id: 'network-ssd' };
+  const workflow = [
+    step('network', 'vpc.network'),
+    step('subnet', 'vpc.subnet', { ...inNetwork, zone_id: ZONE, ipv4_cidr: '10.0.0.0/24' }),
+    step('gateway', 'vpc.gateway'),
+    step('routes', 'vpc.route_table', inNetwork),
+    step('account', 'iam.service_account'),
+    step('zone', 'dns.zone', { ...inNetwork, zone: `${name}.internal`, visibility: 'private' }),
+    step('targets', 'loadbalancer.target_group'),
+    released('secret', 'lockbox.secret'),
+    { ...step('version', 'lockbox.version'), input: { lockbox_dependency: 'secret', key: 'probe', generate: {} } },
+    released('key', 'kms.key'),
+    released('bucket', 'storage.bucket'),
+    released('registry', 'cloudregistry.registry', { registry_kind: 'docker' }),
+    ...(image
+      ? [step('container', 'serverless.container', { image, memory_mib: 256, environment: { PROBE: 'yes' } })]
+      : []),
+    ...(hasCluster ? [released('cluster', 'postgresql.cluster', { ...inNetwork, hosts, ...size })] : []),
+  ];
+  const defaults = {
+    provider: 'yandex',
+    stack: name,
+    reconcile: 'enforce',
+    auth: { type: 'yc_profile' },
+    settings: { folder_id: folderId },
+    identity: { project: 'infra-live', owner: 'test' },
+  };
+  return JSON.stringify({ apiVersion: 'infra/v1', metadata: { name }, defaults, workflow }, null, 2);
+}
+
+/** The keys and types of a document, without its values. A list is shown by its first element. */
+function shapeOf(value) {
+  if (Array.isArray(value)) return value.slice(0, 1).map(shapeOf);
+  if (typeof value !== 'object' || value === null) return typeof value;
+  return Object.fromEntries(Object.entries(value).map(([key, member]) => [key, shapeOf(member)]));
+}
+
+/** Each stage after `apply` is one question. Any answer passes; a stage throws only if it could not ask. */
+export class YandexLife {
+  hasWritten = false;
+  /** By question. */
+  answers = {};
+  #run;
+  #commands;
+  /** The ids of the run's resources, by step. */
+  #ids = {};
+
+  constructor(run, commands) {
+    this.#run = run;
+    this.#commands = commands;
+  }
+
+  stages = {
+    apply: async () => {
+      const { exit } = await this.#converge(false);
+      if (exit !== 0) throw new Error(`infra apply ended with exit code ${exit}`);
+    },
+    grants: async () => {
+      const { account } = this.#ids;
+      const binding = ['--id', account, '--role', 'iam.serviceAccounts.user', '--subject', `serviceAccount:${account}`];
+      const [add, remove] = ['add', 'remove'].map((verb) => `iam service-account ${verb}-access-binding`);
+      await this.#must(add, ...binding);
+      this.#answer(
+        'list-access-bindings',
+        shapeOf(await this.#must('iam service-account list-access-bindings', '--id', account)),
+      );
+      this.#answer('a grant added twice', (await this.#yc(add, ...binding)).error ?? 'accepted');
+      await this.#must(remove, ...binding);
+      this.#answer('an absent grant removed', (await this.#yc(remove, ...binding)).error ?? 'accepted');
+    },
+    lists: async () => {
+      const { zone, secret, bucket } = this.#ids;
+      this.#answer('list-records', shapeOf(await this.#must('dns zone list-records', '--id', zone)));
+      this.#answer('list-versions', shapeOf(await this.#must('lockbox secret list-versions', '--id', secret)));
+      this.#answer('bucket get --full', shapeOf(await this.#must('storage bucket get', '--name', bucket, '--full')));
+    },
+    records: async () => {
+      const stored = async (verb, name, ...records) => {
+        const full = `${name}.${this.#run.name}.internal.`;
+        const flags = records.flatMap((record) => ['--record', `${full} ${record}`]);
+        await this.#must(`dns zone ${verb}`, '--id', this.#ids.zone, ...flags);
+        return (await this.#probeRecords()).find((set) => set.name === full) ?? {};
+      };
+      this.#answer(
+        'two values in one command',
+        (await stored('add-records', 'a', '60 A 10.0.0.1', '60 A 10.0.0.2')).data,
+      );
+      this.#answer('the TTL after replacing 60 by 120', (await stored('replace-records', 'a', '120 A 10.0.0.3')).ttl);
+      this.#answer('a quoted TXT value', (await stored('add-records', 'txt', '60 TXT "a b; c"')).data);
+    },
+    revision: async () => {
+      const question = 'a deployment that omits 256 MB and a variable';
+      if (this.#run.image === undefined) return this.#answer(question, 'not asked: it needs --image');
+      const container = ['--container-id', this.#ids.container];
+      await this.#must('serverless container revision deploy', ...container, '--image', this.#run.image);
+      const revisions = await this.#must('serverless container revision list', ...container);
+      const { resources, image } = revisions.find(({ status }) => status === 'ACTIVE');
+      return this.#answer(question, { memory: resources.memory, environment: image.environment ?? {} });
+    },
+    cluster: async () => {
+      const { steps = [] } = (await this.#converge(true)).result;
+      const { outcome, urn, diagnostics = [] } = steps.find(({ address }) => address === 'cluster') ?? {};
+      const question = 'a cluster without --user and --database';
+      if (outcome === 'changed') return this.#answer(question, 'created');
+      const clusters = (await this.#must('managed-postgresql cluster list')) ?? [];
+      if (outcome !== 'uncertain' || clusters.some(({ name }) => name === this.#run.name))
+        throw new Error(`the cluster's step ended as ${outcome}`);
+      await this.#commands.run(['recover', PLAYBOOK, '--abandon', urn]);
+      this.#write(false);
+      return this.#answer(question, `not created: ${diagnostics.map(({ detail }) => detail).join(' ')}`);
+    },
+    destroy: async () => {
+      const left = await this.cleanUp();
+      if (left?.length !== 0) throw new Error('not everything was deleted');
+      this.hasWritten = false;
+    },
+    'not found': async () => {
+      for (const [step, [command, prefix]] of Object.entries(KINDS)) {
+        const id = this.#ids[step] ?? prefix.padEnd(20, '0');
+        const { error } = await this.#yc(`${command} get`, step === 'bucket' ? '--name' : '--id', id);
+        this.#answer(`a missing ${command}`, error ?? 'it is still returned');
+      }
+    },
+  };
+
+  /** The probes' records would keep the zone. */
+  async cleanUp() {
+    const sets = this.#ids.zone === undefined ? [] : await this.#probeRecords().catch(() => []);
+    for (const { name, ttl, type, data } of sets)
+      for (const value of data)
+        await this.#yc(
+          'dns zone delete-records',
+          '--id',
+          this.#ids.zone,
+          '--record',
+          `${name} ${ttl} ${type} ${value}`,
+        );
+    return await destroyAll(this.#commands);
+  }
+
+  async #probeRecords() {
+    const { answer, error } = await this.#yc('dns zone list-records', '--id', this.#ids.zone);
+    if (error !== null) throw new Error(`yc dns zone list-records: ${error}`);
+    return (answer.record_sets ?? answer).filter(({ type }) => type === 'A' || type === 'TXT');
+  }
+
+  #answer(question, answer = null) {
+    this.answers[question] = answer;
+    console.log(`  ${question}: ${JSON.stringify(answer)}`);
+  }
+
+  #write(hasCluster) {
+    writeFileSync(join(this.#run.folder, PLAYBOOK), playbook(this.#run, hasCluster));
+  }
+
+  /** Applies a plan that touches only new resources, or those that the run has made. */
+  async #converge(hasCluster) {
+    this.#write(hasCluster);
+    const { exit, result: plan } = await this.#commands.run(['plan', PLAYBOOK]);
+    this.#checkInterrupt();
+    if (exit !== 0) throw new Error(`infra plan ended with exit code ${exit}`);
+    const others = plan.steps.filter(({ address, change }) => change !== 'create' && !(address in this.#ids));
+    if (others.length > 0) throw new Error(`the plan has more than the run's new resources: ${listed(others)}`);
+    this.hasWritten = true;
+    const applied = await this.#commands.run(['apply', '--confirm', plan.digest, '--no-rollback']);
+    for (const { address, resource } of applied.result.steps ?? []) if (resource?.id) this.#ids[address] = resource.id;
+    this.#checkInterrupt();
+    return applied;
+  }
+
+  #checkInterrupt() {
+    if (this.#commands.interruptedBy !== null) throw new Error('interrupted');
+  }
+
+  async #must(command, ...flags) {
+    this.#checkInterrupt();
+    const { answer, error } = await this.#yc(command, ...flags);
+    if (error !== null) throw new Error(`yc ${command}: ${error}`);
+    return answer;
+  }
+
+  /** In a process group of its own, a command is not cut short by Ctrl-C. */
+  async #yc(command, ...flags) {
+    const { yc = 'yc', folderId } = this.#run;
+    const common = [
+      '--profile',
+      'default',
+      '--folder-id',
+      folderId,
+      '--format',
+      'json',
+      '--no-browser',
+      '--retry',
+      '0',
+    ];
+    const options = { detached: true, stdio: ['ignore', 'pipe', 'pipe'], timeout: YC_TIMEOUT_MS };
+    const child = spawn(yc, [...command.split(' '), ...flags, ...common], options);
+    const [[exit], stdout, stderr] = await Promise.all([once(child, 'close'), text(child.stdout), text(child.stderr)]);
+    if (exit !== 0) return { answer: null, error: /^ERROR: .*/m.exec(stderr)?.[0] ?? `exit code ${exit}` };
+    return { answer: stdout.trim() === '' ? null : JSON.parse(stdout), error: null };
+  }
+}
