@@ -25,6 +25,7 @@ const pages = {
   'docs/reference/actions.md': actionsPage(code),
   'docs/reference/shipped-modules.md': shippedPage(code, current('docs/reference/shipped-modules.md')),
   'docs/reference/playbook.md': playbookPage(code, current('docs/reference/playbook.md')),
+  'docs/reference/values.md': playbookPage(code, current('docs/reference/values.md')),
   'types/library.d.ts': await libraryTypes(code),
 };
 const stale = Object.entries(pages).filter(([path, text]) => current(path) !== text);

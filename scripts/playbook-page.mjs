@@ -1,4 +1,4 @@
-// Fills the generated parts of docs/reference/playbook.md. The values of the examples come from the real evaluator.
+// Fills the generated parts of docs/reference/playbook.md and values.md. The examples' values come from the real evaluator.
 
 export const PLAYBOOK_EXPORTS = `
 export { LOOP_KEYS, ROOT_KEYS, STEP_KEYS, TOOL_KEYS } from './src/playbook/syntax/keys.ts';

@@ -5,7 +5,7 @@ import { canonicalJson, isJsonObject, type Json, type JsonObject, objectOf, omit
 import type { UnmanagedField } from './change.ts';
 import { type DangerCatalogue, type DangerKind, dangersBetween, ranked } from './dangers.ts';
 
-// A fact remembers a mark for each settable field that its step does not declare. docs/watching.md has the rules.
+// A fact remembers a mark for each settable field that its step does not declare. docs/guides/drift.md has the rules.
 
 /** A live value that no step declares. */
 export interface Setting {

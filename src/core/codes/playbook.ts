@@ -57,7 +57,7 @@ export const PLAYBOOK = {
   TEMPLATE_INVALID: entry(
     'usage',
     'A template is not valid',
-    'Only expressions with the allowed filters and tests are accepted, without statements. The only calls are dict() and range(). docs/reference/playbook.md lists them.',
+    'Only expressions with the allowed filters and tests are accepted, without statements. The only calls are dict() and range(). docs/reference/values.md lists them.',
   ),
   TEMPLATE_UNDEFINED: entry(
     'usage',

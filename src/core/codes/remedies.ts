@@ -5,7 +5,7 @@ const NOTHING = 'Nothing needs to be done.';
 const AGAIN = 'Run the same command again.';
 const NEW_PLAN = 'Plan again, review the plan, and confirm its digest.';
 
-/** The next thing to do about each code, for `infra explain` and docs/errors.md. A run never loads this table. */
+/** The next thing to do about each code, for `infra explain` and docs/reference/errors.md. A run never loads this table. */
 // biome-ignore format: one row for each code
 export const REMEDIES: Readonly<Record<Code | keyof typeof RETIRED_CODES, string>> = {
   // The command line

@@ -37,7 +37,7 @@ const INPUTS = valueType('a mapping', () => z.record(z.string(), inputSchema()))
 const WORKFLOW = valueType('a list of steps', () => z.array(z.unknown()).check(z.minLength(1)));
 
 export const ROOT_KEYS = {
-  apiVersion: required(choice('noetl.io/v2', 'infra/v1'), '`infra/v1` or `noetl.io/v2`..'),
+  apiVersion: required(choice('noetl.io/v2', 'infra/v1'), '`infra/v1` or `noetl.io/v2`.'),
   kind: optional(choice('Playbook'), '`Playbook`. Required with `noetl.io/v2`.'),
   metadata: required(METADATA, '`{ name: org }`. The event log knows the playbook by this name.'),
   inputs: optional(INPUTS, 'Checked keys of the workload: `{ tier: { type: string, default: dev } }`.'),
@@ -70,8 +70,8 @@ export const STEP_KEYS = {
 } satisfies KeyTable;
 
 export const LOOP_KEYS = {
-  in: required(COLLECTION, 'a list or a map, such as `"{{ workload.teams }}"`..'),
-  iterator: required(ITERATOR, 'a name. With `team`, templates read the element as `iter.team`..'),
+  in: required(COLLECTION, 'a list or a map, such as `"{{ workload.teams }}"`.'),
+  iterator: required(ITERATOR, 'a name. With `team`, templates read the element as `iter.team`.'),
   ...ignored('mode', 'spec'),
 } satisfies KeyTable;
 
@@ -90,7 +90,7 @@ export const TOOL_KEYS = {
   protect: optional(FLAG, '`true` refuses to delete the resource.'),
   replace: optional(FLAG, '`true` deletes the resource and creates it again when the playbook changes a fixed field.'),
   auth: optional(AUTH, "How to sign in: `{ type: gcp_adc }`, or a credential's name."),
-  guard: optional(GUARD, 'Pins the target: `{ require_org: "123456789012" }`..'),
+  guard: optional(GUARD, 'Pins the target: `{ require_org: "123456789012" }`.'),
   endpoint: optional(ENDPOINT, 'Google: another base URL, such as `http://127.0.0.1:8089`. Needs `--allow-endpoint`.'),
   settings: optional(MAPPING, 'Yandex: `{ folder_id: b1gexample }`.'),
   identity: optional(MAPPING, 'Yandex: the ownership labels, `{ project: acme, owner: platform }`.'),
@@ -99,7 +99,7 @@ export const TOOL_KEYS = {
   timeout: optional(DURATION, 'The time limit of the step: `30s`, `5m`.'),
   poll: optional(
     POLL,
-    'Limits on waiting for an operation: `{ max_attempts: 30, interval_ms: 2000, max_wait_secs: 120 }`. That is the default for folders, projects, services, billing and grants; other kinds wait two hours.',
+    'Limits the wait for an operation, which is two hours by default: `{ max_attempts: 30, interval_ms: 2000, max_wait_secs: 120 }`.',
   ),
   confirm: optional(ANYTHING, '`infra exec`: the digest that confirms a delete or an adoption.'),
   known_desired: optional(ANYTHING, '`infra exec`: the recorded state that a report compares with.'),

@@ -15,7 +15,7 @@ import { regexReplace, regexSearch } from './regex-filters.ts';
 import { range, slice } from './sequences.ts';
 
 export interface Filter {
-  /** docs/reference/playbook.md prints the example and its value. */
+  /** docs/reference/values.md prints the example and its value. */
   readonly example: string;
   /** Parameter names in positional order. Null: any arguments, the positional ones named by their index. */
   readonly parameters: readonly string[] | null;

@@ -24,7 +24,7 @@ interface Edit {
   readonly value: Json;
 }
 
-/** The exceptions of docs/watching.md, and the fields that say which resource it is or whether it is deleted. */
+/** The exceptions of docs/guides/drift.md, and the fields that say which resource it is or whether it is deleted. */
 function isExcepted(field: Field): boolean {
   const { path, rules } = field;
   const isNamesOnly =

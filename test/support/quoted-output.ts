@@ -1,0 +1,13 @@
+import { expect } from 'vitest';
+
+/** Each line that a page quotes is in the output, in that order. A line `…` stands for lines left out. */
+export function expectQuoted(output: string, quote: string): void {
+  const lines = quote.split('\n').filter((line) => line.trim() !== '' && line.trim() !== '…');
+  expect(lines).not.toEqual([]);
+  let from = 0;
+  for (const line of lines) {
+    const at = output.indexOf(line, from);
+    expect(at, `"${line}" is not in:\n${output.slice(from)}`).toBeGreaterThanOrEqual(0);
+    from = at + line.length;
+  }
+}
