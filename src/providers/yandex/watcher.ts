@@ -159,13 +159,12 @@ export function sortByOwner(lives: readonly Live[], { owned, isIgnored }: Unmana
   const ownedIds = new Set(owned.map(({ resourceId }) => resourceId));
   // A step finds its resource by the labels, once the one that the log names is gone.
   const vacant = new Set(owned.filter(({ resourceId }) => !liveIds.has(resourceId ?? '')).map(({ urn }) => urn));
-  const nodes = lives.filter(({ kind, labels }) => kind === 'instance' && NODE_LABEL in labels);
-  const isOfNode = ({ id, kind }: Live) =>
-    nodes.some((node) => node.id === id || (kind === 'disk' && node.uses[0] === id));
+  const nodes = lives.filter(({ labels }) => NODE_LABEL in labels);
+  const ofNodes = new Set(nodes.flatMap(({ id, fields }) => [id, textAt(fields, 'boot_disk_id')]));
   const groups = groupBy(lives, (live): string => {
     if (ownedIds.has(live.id) || vacant.has(urnOf(live))) return 'managed';
     if (live.isBuiltIn) return BUILT_IN;
-    if (isOfNode(live)) return NODES;
+    if (ofNodes.has(live.id)) return NODES;
     return isIgnored(urnOf(live)) ? IGNORED : 'unmanaged';
   });
   const leftOut = [BUILT_IN, NODES, IGNORED].flatMap((why): LeftOut | [] => {
