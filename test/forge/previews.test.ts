@@ -1,9 +1,10 @@
 // The pipeline of `init --previews`, with each job as the identity that the bootstrap gives it.
-import { rmSync } from 'node:fs';
+import { cpSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import type { Principal } from '../../src/emulator/google/options.ts';
 import { startGoogleEmulator } from '../../src/emulator/google/server.ts';
+import { policy } from '../cli/policies/support.ts';
 import { FakeForge, FORGES, type ForgeKind, type Pull } from '../support/ci/forge.ts';
 import { admits, type Declared, principalOf, signedIn } from '../support/ci/identities.ts';
 import { ended } from '../support/ci/pull.ts';
@@ -44,6 +45,9 @@ async function bootstrapped(kind: ForgeKind) {
   tokens[PREVIEWER] = principalOf(PREVIEWER, [...declared.values()]);
   await succeed(`log copy .infra/eventlog.jsonl gs://${PROD_LOG}/infra`, admin);
   rmSync(join(cwd, '.infra'), { recursive: true });
+
+  // Stands for the jobs' checkout of the protected branch.
+  cpSync(join(cwd, 'infra.yaml'), join(cwd, '.infra-rules/infra.yaml'));
 
   const run = async (job: Job | undefined) => {
     if (job === undefined) throw new Error('The event starts no job.');
@@ -108,20 +112,31 @@ test.each(FORGES)('%s: a fork gets nothing, and no other job has the identity or
   expect(admits(provider, claims('4711', 'pull_request_target', 'trigger'))).toBe(false);
 });
 
+test.each(FORGES)('%s: a preview takes policies and ephemeral from the protected branch', async (kind) => {
+  const { forge, cwd, push, status } = await bootstrapped(kind);
+  const pull = forge.open();
+  writeFileSync(join(cwd, '.infra-rules/nothing.yaml'), policy('nothing', '*', 'true'));
+  edit(cwd, '.infra-rules/infra.yaml', /$/, '\npolicies: [nothing.yaml]\n');
+  expect(await push(pull)).toMatchObject(ended(5, 'POLICY_VIOLATED'));
+  edit(cwd, '.infra-rules/infra.yaml', ', ephemeral: true', '');
+  expect(await push(pull)).toMatchObject(ended(3, 'ephemeral'));
+  expect(await status('admin', 'GET', '/v1/projects/acme-shop-preview/topics/events-pr-1')).toBe(404);
+});
+
 test("the previews' identity is refused on prod's project, log and accounts", async () => {
   const { forge, cwd, push, status } = await bootstrapped('github');
   const applier = '/v1/projects/acme-shop/serviceAccounts/infra-apply-4711@acme-shop.iam.gserviceaccount.com';
-  const policy = { policy: { bindings: [{ role: 'roles/owner', members: [`serviceAccount:${PREVIEWER}`] }] } };
+  const ownership = { policy: { bindings: [{ role: 'roles/owner', members: [`serviceAccount:${PREVIEWER}`] }] } };
   const requests: readonly (readonly [string, string, object?])[] = [
     ['GET', '/v1/projects/acme-shop/topics/events-prod'],
     ['PUT', '/v1/projects/acme-shop/topics/planted', {}],
     ['DELETE', '/v1/projects/acme-shop/subscriptions/worker-prod'],
-    ['POST', '/v3/projects/acme-shop:setIamPolicy', policy],
+    ['POST', '/v3/projects/acme-shop:setIamPolicy', ownership],
     ['GET', `/storage/v1/b/${PROD_LOG}/o`],
     ['POST', `/upload/storage/v1/b/${PROD_LOG}/o?uploadType=media&name=infra/planted`, {}],
     ['POST', `${applier}/keys`, {}],
-    ['POST', `${applier}:setIamPolicy`, policy],
-    ['POST', `${applier.replace('apply', 'preview')}:setIamPolicy`, policy],
+    ['POST', `${applier}:setIamPolicy`, ownership],
+    ['POST', `${applier.replace('apply', 'preview')}:setIamPolicy`, ownership],
   ];
   for (const request of requests) expect([request[1], await status(PREVIEWER, ...request)]).toEqual([request[1], 403]);
 

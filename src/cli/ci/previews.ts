@@ -68,8 +68,15 @@ async function previewOf(job: PreviewJob): Promise<{ readonly pull: PullRequest;
       `A preview is the stack ${stack} of this folder's infra.yaml.`,
       'remove --stack and --config',
     );
-  const { selected } = await readConfiguration({ ...job, flags: { ...flags, stack } });
+  const rulesFrom = rulesFileIn(words);
+  const { selected } = await readConfiguration({ ...job, flags: { ...flags, stack, rulesFrom } });
   if (selected?.isEphemeral) return { pull, stack };
-  const detail = `infra.yaml does not call the stack ${stack} ephemeral, so it is neither applied nor destroyed without a review.`;
-  throw failure('USAGE', detail, 'add to its stacks: "pr-*": { ephemeral: true }');
+  const files = rulesFrom === null ? 'infra.yaml' : `infra.yaml or ${rulesFrom}`;
+  const detail = `${files} does not call the stack ${stack} ephemeral, so it is neither applied nor destroyed without a review.`;
+  throw failure('USAGE', detail, 'add "pr-*": { ephemeral: true } to its stacks, and merge that first');
+}
+
+function rulesFileIn(words: readonly string[]): string | null {
+  const separate = words.flatMap((word) => word.split(/(?<=^--rules-from)=/));
+  return separate.findLast((_, at) => separate[at - 1] === '--rules-from') ?? null;
 }

@@ -27,10 +27,13 @@ jobs:
     steps:
       - uses: actions/checkout@v5
         with: { persist-credentials: false }
+      # Policies, exempt and ephemeral come from the protected branch.
+      - uses: actions/checkout@v5
+        with: { ref: "${{ github.base_ref }}", path: .infra-rules, persist-credentials: false }
       - uses: ./.github/actions/infra
         with:
           command: preview
-          args: --lock-timeout 30m
+          args: --lock-timeout 30m --rules-from .infra-rules/infra.yaml
           source: ${{ env.INFRA_SOURCE }}
           identity-provider: ${{ env.INFRA_POOL }}/providers/preview
           service-account: infra-preview-__repositoryId__@__project__.iam.gserviceaccount.com

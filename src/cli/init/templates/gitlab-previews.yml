@@ -15,6 +15,7 @@
     INFRA_EVENTLOG: gs://__previewBucket__/infra
     INFRA_IDENTITY_PROVIDER: projects/$INFRA_PROJECT_NUMBER/locations/global/workloadIdentityPools/infra-__repositoryId__/providers/preview
     INFRA_SERVICE_ACCOUNT: infra-preview-__repositoryId__@__project__.iam.gserviceaccount.com
+    INFRA_RULES_REF: "refs/heads/__branch__"
   timeout: 3h
 
 infra-preview:
@@ -23,7 +24,7 @@ infra-preview:
   rules:
     - if: $CI_PIPELINE_SOURCE == "merge_request_event" && $CI_MERGE_REQUEST_SOURCE_PROJECT_ID == $CI_MERGE_REQUEST_PROJECT_ID && $CI_MERGE_REQUEST_EVENT_TYPE != "merge_train"
   script:
-    - infra ci preview -- --lock-timeout 30m
+    - infra ci preview -- --lock-timeout 30m --rules-from .infra-rules/infra.yaml
 
 # The log says what to delete, so the branch may be gone by now.
 infra-preview-destroy:
@@ -34,4 +35,4 @@ infra-preview-destroy:
       when: manual
       allow_failure: true
   script:
-    - infra ci destroy -- --lock-timeout 30m
+    - infra ci destroy -- --lock-timeout 30m --rules-from .infra-rules/infra.yaml
