@@ -1,4 +1,5 @@
 # infra/baseline. A rule that needs another condition for another kind repeats its name, so that one exemption fits.
+# Two ranges that end in /1 cover every address, so each counts as open.
 name: no-public-bucket
 resourceTypes: [google.storage.buckets]
 condition: (resource.acl + resource.defaultObjectAcl).exists(entry, entry.entity in ['allUsers', 'allAuthenticatedUsers'])
@@ -59,7 +60,7 @@ name: no-open-ports
 resourceTypes: [google.compute.firewalls]
 condition: |-
   resource.direction == 'INGRESS' && !resource.disabled &&
-  resource.sourceRanges.exists(range, range.endsWith('/0')) &&
+  resource.sourceRanges.exists(range, range.endsWith('/0') || range.endsWith('/1')) &&
   [22, 3389, 1433, 1521, 3306, 5432, 6379, 6432, 8123, 9042, 9200, 11211, 27017].exists(port,
     resource.allowed.containsFirewallPort('tcp', port))
 actionType: DENY
@@ -69,7 +70,7 @@ name: no-open-ports
 resourceTypes: [google.compute.firewallPolicies]
 condition: |-
   resource.rules.exists(rule, rule.direction == 'INGRESS' && rule.action == 'allow' && !rule.disabled &&
-    rule.match.srcIpRanges.exists(range, range.endsWith('/0')) &&
+    rule.match.srcIpRanges.exists(range, range.endsWith('/0') || range.endsWith('/1')) &&
     [22, 3389, 1433, 1521, 3306, 5432, 6379, 6432, 8123, 9042, 9200, 11211, 27017].exists(port,
       rule.match.layer4Configs.containsIpProtocolAndPort('tcp', port)))
 actionType: DENY
@@ -79,7 +80,7 @@ name: no-open-ports
 resourceTypes: [yandex.vpc.security_group]
 condition: |-
   resource.rules.exists(rule, rule.direction == 'ingress' && rule.protocol in ['tcp', 'any'] &&
-    (rule.cidrs + [rule.cidr]).exists(range, range.endsWith('/0')) &&
+    (rule.cidrs + [rule.cidr]).exists(range, range.endsWith('/0') || range.endsWith('/1')) &&
     [22, 3389, 1433, 1521, 3306, 5432, 6379, 6432, 8123, 9042, 9200, 11211, 27017].exists(port,
       !has(rule.to_port) || rule.from_port <= port && port <= rule.to_port))
 actionType: DENY
@@ -87,7 +88,9 @@ description: No SSH, RDP or database port is open to everybody.
 ---
 name: no-public-sql
 resourceTypes: [google.sqladmin.instances]
-condition: resource.settings.ipConfiguration.authorizedNetworks.exists(network, network.value.endsWith('/0'))
+condition: |-
+  resource.settings.ipConfiguration.authorizedNetworks.exists(network,
+    network.value.endsWith('/0') || network.value.endsWith('/1'))
 actionType: DENY
 description: No SQL instance is open to everybody.
 ---
@@ -105,7 +108,7 @@ actionType: ALLOW
 description: Every SQL instance has backups.
 ---
 name: no-service-account-key
-resourceTypes: [google.iam.serviceAccounts.keys, yandex.iam.access_key]
+resourceTypes: [google.iam.serviceAccounts.keys, google.storage.hmacKeys, yandex.iam.access_key]
 condition: "true"
 actionType: DENY
 description: No service account gets a key. Attach the account to the workload, or use federation.

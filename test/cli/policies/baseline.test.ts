@@ -48,6 +48,7 @@ it("finds each of its dangers in Google's kinds, and nothing else", async () => 
     }),
     firewall('no_source', { name: 'a', ...tcp('22') }),
     firewall('range', { sourceRanges: ['::/0'], ...tcp('5000-6000') }),
+    firewall('halves', { sourceRanges: ['0.0.0.0/1', '128.0.0.0/1'], ...tcp('22') }),
     firewall('web', { sourceRanges: ['0.0.0.0/0'], ...tcp('443') }),
     firewall('tagged', { sourceTags: ['bastion'], ...tcp('22') }),
     policyRule('rdp', 1, 'allow'),
@@ -58,6 +59,10 @@ it("finds each of its dangers in Google's kinds, and nothing else", async () => 
       backupConfiguration: { enabled: true },
       ipConfiguration: { authorizedNetworks: [{ value: '0.0.0.0/0' }] },
     }),
+    google('hmac', 'storage.hmacKeys.ensure', {
+      parent: `projects/${PROJECT}`,
+      serviceAccountEmail: `robot@${PROJECT}.iam.gserviceaccount.com`,
+    }),
     google('key', 'iam.serviceAccounts.keys.ensure', {
       parent: `projects/${PROJECT}/serviceAccounts/robot@${PROJECT}.iam.gserviceaccount.com`,
       keyAlgorithm: 'KEY_ALG_RSA_2048',
@@ -67,6 +72,8 @@ it("finds each of its dangers in Google's kinds, and nothing else", async () => 
     'acl no-public-bucket',
     'dataset no-public-dataset',
     'editor no-basic-role',
+    'halves no-open-ports',
+    'hmac no-service-account-key',
     'key no-service-account-key',
     'no_source no-open-ports',
     'open no-public-sql',
