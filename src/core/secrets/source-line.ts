@@ -1,5 +1,6 @@
 // A template can make a secret of any value, and a file with an error is not understood. So a quoted line keeps only
 // the parts that are known to be public.
+import { once } from '../values/value.ts';
 import { isCredentialText } from './credential-texts.ts';
 import { isNamedLikeSecret } from './secret-places.ts';
 import { secretWords } from './secret-words.ts';
@@ -67,9 +68,11 @@ export function sourceLine(text: string, at: { line: number; column: number }, s
   return cutAt(piecesOf(line, isPublic), at.column - 1);
 }
 
-function mayHaveSecrets(text: string): boolean {
-  return SIGN_OF_SECRETS.test(text) || CAMEL_CASE_SIGN.test(text) || text.split(/\s+/).some(isCredentialText);
-}
+/** All errors of a file share one search of its text. */
+const mayHaveSecrets = once(
+  (text: string) =>
+    SIGN_OF_SECRETS.test(text) || CAMEL_CASE_SIGN.test(text) || [...new Set(text.split(/\s+/))].some(isCredentialText),
+);
 
 /** The lines that the last one is indented under, innermost first. */
 function outerLines(lines: readonly string[]): readonly string[] {
