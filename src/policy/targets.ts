@@ -4,7 +4,7 @@ import type { FieldShape, PolicyCatalogue } from '../core/policies/catalogue.ts'
 import { didYouMean } from '../core/text/nearest.ts';
 import { matchesPattern } from '../core/text/pattern.ts';
 import { once } from '../core/values/value.ts';
-import { type Read, readsOf, wrongEnum, wrongRead } from './condition/field-check.ts';
+import { type Read, readsOf, wrongLiteral, wrongRead } from './condition/field-check.ts';
 import type { Policy } from './policy-file.ts';
 
 /** A cloud's own name for a type has a slash. A kind of infra has none. */
@@ -44,15 +44,15 @@ export class Targets {
     const { resourceTypes } = this.#policy;
     const isForOneShape = this.#patterns.length === 0 && resourceTypes.length === 1;
     if (isForOneShape) return wrongRead(this.#allReads, () => [shape]);
-    return wrongEnum(this.#allReads, shape) ?? wrongRead(this.#allReads, () => this.#shapes());
+    return wrongLiteral(this.#allReads, shape) ?? wrongRead(this.#allReads, () => this.#shapes());
   });
 
-  /** Why it can't be decided for the kinds that it names: in their newest version, or for an enum in any version. */
+  /** Why it can't be decided for the kinds that it names: in their newest version, or for a literal in any version. */
   get mismatch(): string | null {
     const found = [...this.named].map((kind) => {
       const shapes = this.#catalogues.flatMap((catalogue) => [...catalogue.shapesOf(kind)]);
       const reasons = shapes.map((shape, at) =>
-        at === 0 ? this.mismatchWith(shape) : wrongEnum(this.#allReads, shape),
+        at === 0 ? this.mismatchWith(shape) : wrongLiteral(this.#allReads, shape),
       );
       return reasons.find((reason) => reason !== null) ?? null;
     });

@@ -3,6 +3,7 @@ import { type FieldShape, shapeOf } from '../../core/policies/catalogue.ts';
 import { didYouMean } from '../../core/text/nearest.ts';
 import { TYPE_NAMES } from './compile.ts';
 import { type Expression, RESULT } from './syntax.ts';
+import type { Scalar } from './values.ts';
 
 export const STEP_SHAPE = shapeOf({
   address: 'text',
@@ -14,14 +15,29 @@ export const STEP_SHAPE = shapeOf({
   dangers: ['text'],
 });
 
+const PLAIN_TYPES = ['string', 'boolean', 'bigint', 'number'];
+const TEXT = { types: ['string'], words: 'a text' };
+const NUMBER = { types: ['bigint', 'number'], words: 'a number' };
+/** The literals that can equal a field, by its type. */
+const LITERALS: Partial<Record<FieldShape['type'], typeof TEXT>> = {
+  text: TEXT,
+  enum: TEXT,
+  integer: NUMBER,
+  int64: NUMBER,
+  number: NUMBER,
+  boolean: { types: ['boolean'], words: 'true or false, without quotes' },
+  duration: { types: [], words: "a duration, such as duration('60s')" },
+  time: { types: [], words: "a time, such as timestamp('2031-06-30T00:00:00Z')" },
+};
+
 /** A variable's name, then keys. `ELEMENT` goes into a list. */
 type Path = readonly string[];
 const ELEMENT = '[]';
 
-/** A field that a condition reads, with the texts that it compares the field to. */
+/** A field that a condition reads, with the literals that it compares the field to. */
 export interface Read {
   readonly path: Path;
-  readonly texts: readonly string[];
+  readonly literals: readonly Scalar[];
 }
 
 /** A loop's variable is null if it is no field. */
@@ -29,15 +45,16 @@ type Scope = ReadonlyMap<string, Path | null>;
 
 export function readsOf(root: Expression): readonly Read[] {
   const reads: Read[] = [];
-  const visit = (node: Expression, scope: Scope, texts: readonly string[] = []): void => {
+  const visit = (node: Expression, scope: Scope, literals: readonly Scalar[] = []): void => {
     const path = pathOf(node, scope);
-    if (path !== null) reads.push({ path, texts });
+    const isTest = node.kind === 'field' && node.isTest;
+    if (path !== null) reads.push({ path, literals: isTest ? [] : literals });
     if (node.kind === 'loop') {
       const over = pathOf(node.over, scope);
       visit(node.over, scope);
       visit(node.step, new Map([...scope, [node.name, over && [...over, ELEMENT]], [RESULT, null]]));
     } else if (node.kind === 'call') {
-      const compared = ['_==_', '_!=_', '@in'].includes(node.name) ? node.args.flatMap(textsIn) : [];
+      const compared = ['_==_', '_!=_', '@in'].includes(node.name) ? node.args.flatMap(literalsIn) : [];
       for (const arg of node.args) visit(arg, scope, compared);
     } else if (node.kind === 'field' && (path === null || node.of.kind !== 'field')) visit(node.of, scope);
     else if (node.kind === 'list') for (const item of node.items) visit(item, scope);
@@ -68,9 +85,9 @@ function isFilter(step: Expression, element: string): boolean {
   return item?.kind === 'name' && item.name === element;
 }
 
-function textsIn(node: Expression): readonly string[] {
-  if (node.kind === 'list') return node.items.flatMap(textsIn);
-  return node.kind === 'literal' && typeof node.value === 'string' ? [node.value] : [];
+function literalsIn(node: Expression): readonly Scalar[] {
+  if (node.kind === 'list') return node.items.flatMap(literalsIn);
+  return node.kind === 'literal' && PLAIN_TYPES.includes(typeof node.value) ? [node.value] : [];
 }
 
 /** The problem of the first read that fits none of the shapes, as a sentence. */
@@ -86,10 +103,10 @@ export function wrongRead(reads: readonly Read[], shapes: () => Iterable<FieldSh
   return null;
 }
 
-/** Like `wrongRead`, but only for texts that are compared with an enum of this shape. */
-export function wrongEnum(reads: readonly Read[], shape: FieldShape): string | null {
+/** Like `wrongRead`, but only for literals that are compared with a field of this shape. */
+export function wrongLiteral(reads: readonly Read[], shape: FieldShape): string | null {
   return wrongRead(
-    reads.filter(({ path }) => problemIn({ path, texts: [] }, shape) === null),
+    reads.filter(({ path }) => problemIn({ path, literals: [] }, shape) === null),
     () => [shape],
   );
 }
@@ -104,7 +121,7 @@ function problemInAll(read: Read, shapes: Iterable<FieldShape>): string | null {
   return first?.() ?? null;
 }
 
-function problemIn({ path, texts }: Read, root: FieldShape): (() => string) | null {
+function problemIn({ path, literals }: Read, root: FieldShape): (() => string) | null {
   let shape = root;
   const shown = (length: number) => path.slice(0, length).join('.').replaceAll(`.${ELEMENT}`, ELEMENT);
   for (const [at, key] of path.entries()) {
@@ -115,14 +132,20 @@ function problemIn({ path, texts }: Read, root: FieldShape): (() => string) | nu
       return () => `${shown(at)} has no field "${key}"${suggestion(key, keys)}`;
     shape = key === ELEMENT ? shape.item : shape.at(key);
   }
-  if (shape.type !== 'enum') return null;
-  // A table may lack a new value. One that differs only in case would never be equal.
-  const { values } = shape;
+  const never = whyNeverEqual(shape, literals);
+  return never === null ? null : () => `${shown(path.length)} is never ${never}`;
+}
+
+/** CEL calls values of two types unequal, so a `DENY` with a wrong literal would always pass. */
+function whyNeverEqual({ type, values }: FieldShape, literals: readonly Scalar[]): string | null {
+  const [wanted, [first]] = [LITERALS[type], literals];
+  if (wanted === undefined || first === undefined) return null;
+  if (!literals.some((literal) => wanted.types.includes(typeof literal)))
+    return `${typeof first === 'string' ? `"${first}"` : first}: it is ${wanted.words}.`;
+  // A table may lack an enum's new value. One that differs only in case would never be equal.
   const spelled = (text: string) => values.find((value) => value.toLowerCase() === text.toLowerCase());
-  const wrong = texts.find((text) => !values.includes(text) && spelled(text) !== undefined);
-  return wrong === undefined
-    ? null
-    : () => `${shown(path.length)} is never "${wrong}": the API writes "${spelled(wrong)}".`;
+  const wrong = literals.map(String).find((text) => !values.includes(text) && spelled(text) !== undefined);
+  return wrong === undefined ? null : `"${wrong}": the API writes "${spelled(wrong)}".`;
 }
 
 function suggestion(key: string, keys: readonly string[]): string {

@@ -60,6 +60,9 @@ it.each([
   [`${EU_ONLY}# ${'x'.repeat(1024 * 1024)}`, 'larger than 1 MiB'],
   [policy('a', '*', `${'1 + '.repeat(2000)}1 == 0`), 'too deep'],
   ['# nothing\n', 'has no policy'],
+  [policy('a', 'google.storage.buckets', "resource.versioning.enabled == 'false'"), 'is never "false"'],
+  [policy('a', 'google.compute.disks', "resource.sizeGb in ['10', '20']"), 'is never "10"'],
+  [policy('a', 'google.storage.buckets', 'resource.labels.tier == 1'), 'is never 1'],
 ])('refuses the invalid policy %#', async (text, message) => {
   const cloud = await withBucket([text]);
   expect(await cloud.run(['plan', 'playbook.yaml', '--untrusted'])).toMatchObject({
@@ -82,6 +85,8 @@ it('never passes a policy that fails, has another shape, or needs too much work'
     policy('fails', '*', "step.kind == 'google.storage.buckets' && resource.labels.env == 'prod'"),
     policy('shape', 'storage.googleapis.com/Bucket', 'has(resource.spec.template)'),
     policy('case', 'dns.googleapis.com/ManagedZone', "resource.visibility == 'PUBLIC'"),
+    policy('type', 'storage.googleapis.com/Bucket', "resource.versioning.enabled == 'false'"),
+    policy('passes', 'google.storage.buckets', 'has(resource.location) == false'),
     policy('slow', 'google.storage.buckets', `!${loops}`),
     policy('text', 'google.storage.buckets', 'resource.name', { severity: 'warning' }),
   ]);
@@ -95,6 +100,7 @@ it('never passes a policy that fails, has another shape, or needs too much work'
     'logs UNDECIDED fails',
     'logs UNDECIDED shape',
     'logs UNDECIDED slow',
+    'logs UNDECIDED type',
     'logs undecided text',
     'zone UNDECIDED case',
   ]);
