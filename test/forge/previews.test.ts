@@ -119,7 +119,7 @@ test.each(FORGES)('%s: a preview takes policies and ephemeral from the protected
   edit(cwd, '.infra-rules/infra.yaml', /$/, '\npolicies: [nothing.yaml]\n');
   expect(await push(pull)).toMatchObject(ended(5, 'POLICY_VIOLATED'));
   edit(cwd, '.infra-rules/infra.yaml', ', ephemeral: true', '');
-  expect(await push(pull)).toMatchObject(ended(3, 'ephemeral'));
+  expect(await push(pull)).toMatchObject(ended(0, 'Previews start once'));
   expect(await status('admin', 'GET', '/v1/projects/acme-shop-preview/topics/events-pr-1')).toBe(404);
 });
 

@@ -14,6 +14,11 @@ interface PreviewJob extends Invocation {
 
 export async function applyPreview(job: PreviewJob): Promise<ExitCode> {
   const { pull, stack } = await previewOf(job);
+  // The pull request that brings previews must be able to pass.
+  if (!(await isEphemeral(job, stack, rulesFileIn(job.words)))) {
+    job.host.stderr.write(`Nothing is applied. Previews start once the protected branch calls ${stack} ephemeral.\n`);
+    return EXIT.done;
+  }
   // A late job would bring back a preview that was destroyed, or undo a newer one.
   if ((await job.forge.openHead(pull.number)) !== pull.head) {
     job.host.stderr.write(`Pull request ${pull.number} is closed or has a newer commit, so nothing is applied.\n`);
@@ -31,6 +36,7 @@ export async function applyPreview(job: PreviewJob): Promise<ExitCode> {
 
 export async function destroyPreview(job: PreviewJob): Promise<ExitCode> {
   const { pull, stack } = await previewOf(job);
+  if (!(await isEphemeral(job, stack, rulesFileIn(job.words)))) throw notEphemeral('The protected branch', stack);
   const { code, markdown } = await planAndConfirm(job, ['destroy', 'destroy'], [...job.words, '--stack', stack]);
   const isGone = code === EXIT.done;
   const text = `The preview \`${stack}\` ${isGone ? 'is destroyed' : 'is not wholly destroyed'}.\n\n${markdown}`;
@@ -57,7 +63,7 @@ function withoutLockTimeout(words: readonly string[]): readonly string[] {
 
 /** Throws DiagnosticError unless the job is for a pull request of the repository itself, whose stack is ephemeral. */
 async function previewOf(job: PreviewJob): Promise<{ readonly pull: PullRequest; readonly stack: string }> {
-  const { forge, words, flags } = job;
+  const { forge, words } = job;
   const { pullRequest: pull } = forge;
   if (pull === null) throw failure('USAGE', 'A preview belongs to a pull request, and this job has none.');
   if (forge.isFromFork) throw failure('USAGE', `Pull request ${pull.number} comes from a fork, which gets no preview.`);
@@ -68,12 +74,18 @@ async function previewOf(job: PreviewJob): Promise<{ readonly pull: PullRequest;
       `A preview is the stack ${stack} of this folder's infra.yaml.`,
       'remove --stack and --config',
     );
-  const rulesFrom = rulesFileIn(words);
-  const { selected } = await readConfiguration({ ...job, flags: { ...flags, stack, rulesFrom } });
-  if (selected?.isEphemeral) return { pull, stack };
-  const files = rulesFrom === null ? 'infra.yaml' : `infra.yaml or ${rulesFrom}`;
-  const detail = `${files} does not call the stack ${stack} ephemeral, so it is neither applied nor destroyed without a review.`;
-  throw failure('USAGE', detail, 'add "pr-*": { ephemeral: true } to its stacks, and merge that first');
+  if (await isEphemeral(job, stack, null)) return { pull, stack };
+  throw notEphemeral('infra.yaml', stack);
+}
+
+async function isEphemeral(job: PreviewJob, stack: string, rulesFrom: string | null): Promise<boolean> {
+  const { selected } = await readConfiguration({ ...job, flags: { ...job.flags, stack, rulesFrom } });
+  return selected?.isEphemeral === true;
+}
+
+function notEphemeral(file: string, stack: string) {
+  const detail = `${file} does not call the stack ${stack} ephemeral, so it is neither applied nor destroyed without a review.`;
+  return failure('USAGE', detail, 'add to its stacks: "pr-*": { ephemeral: true }');
 }
 
 function rulesFileIn(words: readonly string[]): string | null {
