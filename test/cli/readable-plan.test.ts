@@ -87,7 +87,7 @@ workflow:
   - { step: project, use: infra/project, with: { project: acme-shop, parent: organizations/123456789012, billing_account: 0A1B2C-3D4E5F-6A7B8C, services: [iam] } }
   - { step: robot, action: google.iam.serviceAccounts.ensure, input: { project: acme-shop, account_id: shop-robot } }
 `;
-  const { cwd, apply, write } = shop(account);
+  const { cwd, apply, plan, write } = shop(account);
   await apply();
   write(account.replace(/.*robot.*\n/, ''));
   const host = { ...fakeHost({ cwd, home: cwd }), areStreamsMerged: true };
@@ -96,6 +96,12 @@ workflow:
   expect(printed).toContain('Deletions (1):');
   expect(printed).not.toContain('Data lost');
   expect(printed.match(/Deleting\s+it\s+also\s+deletes/g)).toHaveLength(1);
+  expect(printed).not.toMatch(/"\.$/m);
+  for (const format of ['json', 'sarif']) {
+    const document = await plan('--prune', '--format', format);
+    expect(document).toContain('"deletion"');
+    expect(document).not.toContain('data-loss');
+  }
 });
 
 test('DOT has a cluster for each project', async () => {

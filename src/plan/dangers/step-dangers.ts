@@ -79,7 +79,8 @@ function removal(step: Step, { hasData }: DangerContext): readonly Danger[] {
   if (!(isReplaced || isDeletion(step)) || step.words?.noun === 'grant') return [];
   const notes = step.diagnostics.filter(({ code }) => code === 'CONTENTS_GO');
   const contents = notes.map(({ detail }) => detail).join(' ');
-  const losesData = hasData || notes.some(({ severity }) => severity !== 'note');
+  const isDataNamed = !step.words?.hasNoData && notes.some(({ severity }) => severity !== 'note');
+  const losesData = hasData || isDataNamed;
   if (!isReplaced) return [{ kind: losesData ? 'data-loss' : 'deletion', contents }];
   const replacement = { kind: 'replacement', contents: '' } as const;
   return losesData ? [{ kind: 'data-loss', contents }, replacement] : [replacement];

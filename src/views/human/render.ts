@@ -32,7 +32,7 @@ function withoutWarnings({ dangers, sections }: View): readonly DangerLine[] {
   return dangers.map((danger) => {
     const warnings = (printed.get(danger.name) ?? []).filter(({ severity }) => severity === 'warning');
     const rest = warnings.reduce((text, { detail }) => text.replace(` ${escapeText(detail)}`, ''), danger.text);
-    return rest === danger.text ? danger : { ...danger, text: rest.replace(/:$/, '') };
+    return rest === danger.text ? danger : { ...danger, text: rest.replace(/[:.]$/, '') };
   });
 }
 

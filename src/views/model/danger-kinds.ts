@@ -24,8 +24,6 @@ export const DANGERS = {
 /** A danger in words, escaped. */
 export interface DangerLine {
   readonly kind: DangerKind;
-  /** Its name in JSON, where people see it under another heading. */
-  readonly rule?: DangerKind;
   /** The step's address, or the resource's URN. */
   readonly name: string;
   readonly text: string;

@@ -21,15 +21,7 @@ export function stepDangerLines<Step extends PlanStep>(
       const { text, parts } = dangerWording(step, danger);
       const doubt = doubtOf(step);
       const line = doubt === null ? text : `${text} (${doubt})`;
-      const heading = danger.kind === 'data-loss' && step.words?.hasNoData ? 'deletion' : danger.kind;
-      return {
-        kind: heading,
-        rule: danger.kind,
-        name: escapeText(step.address),
-        text: line,
-        parts,
-        source: step.source,
-      };
+      return { kind: danger.kind, name: escapeText(step.address), text: line, parts, source: step.source };
     }),
   );
   return ranked(lines);

@@ -39,7 +39,7 @@ const ORDER: readonly Severity[] = ['error', 'warning', 'note'];
 /** Most severe first, because a forge shows only the first few. */
 export function findingsOf({ dangers, diagnostics, sections }: View): readonly Finding[] {
   const ofDangers = dangers.map((danger): Finding => {
-    const { name, source, rule: kind = danger.kind } = danger;
+    const { kind, name, source } = danger;
     const { title } = DANGERS[kind];
     return { rule: kind, title, severity: 'warning', name, lines: [entryHead(danger)], source };
   });
