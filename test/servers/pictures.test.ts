@@ -67,7 +67,7 @@ it('tells on the first screen what a plan of 1,000 steps endangers', async () =>
   const { y = 0, height = Number.NaN } = (await dangers.boundingBox()) ?? {};
   expect(y + height).toBeLessThan(720);
   expect((await dangers.allInnerTexts()).join().replace(/\s+/g, ' ')).toMatch(
-    /2 Data lost.*topics\/orders.*acme-invoices" in project acme-shop-1.*1 Public access.*allUsers.*81 Roles gained.*contractor@example.com gains roles\/owner.*80 × roles\/pubsub.viewer/,
+    /1 Data lost.*acme-invoices" in project acme-shop-1.*1 Deletions.*topics\/orders.*1 Public access.*allUsers.*81 Roles gained.*contractor@example.com gains roles\/owner.*80 × roles\/pubsub.viewer/,
   );
   expect(await page.locator('.node').count()).toBeLessThan(15);
   await page.locator('#n_viewers').click();
