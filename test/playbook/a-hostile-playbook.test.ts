@@ -57,7 +57,7 @@ describe('a hostile playbook', () => {
   });
 
   it('does not hold an alias inside its own anchor', async () => {
-    expect((await errors('a: &a [*a]\n'))[0]).toContain('YAML_INVALID: The alias *a refers to no anchor');
+    expect((await errors('a: &a [*a]\n'))[0]).toContain('YAML_INVALID: This alias refers to no anchor');
   });
 
   it.each([

@@ -82,7 +82,10 @@ export class FullReader {
   }
 
   #syntaxError(text: string, offset: number, code: string, message: string): null {
-    const [summary = ''] = message.split('\n', 1);
+    if (code === 'TAG_RESOLVE_FAILED')
+      return this.#invalid('This tag is not accepted.', this.#at(offset), quoteHint('!'));
+    // After a colon the library repeats the text, which may be a password that lacks its quotes.
+    const [summary = ''] = message.split(/\n|(?<=\w): /, 1);
     const detail = /[.!?]$/.test(summary) ? summary : `${summary}.`;
     if (code === 'TAB_AS_INDENT') return this.#invalid(detail, this.#at(offset), 'indent with spaces');
     if (code === 'BAD_SCALAR_START' && text[offset] === '@')
@@ -140,7 +143,7 @@ export class FullReader {
 
   #resolveAlias(name: string, place: SourceLocation): TreeNode | null {
     const target = this.#anchors.get(name);
-    if (!target) return this.#invalid(`The alias *${name} refers to no anchor that ends before it.`, place);
+    if (!target) return this.#invalid('This alias refers to no anchor that ends before it.', place, quoteHint('*'));
     this.#aliasNodes += target.size;
     if (this.#aliasNodes <= MAX_ALIAS_NODES) return target;
     return this.#limit(`Aliases expand to more than ${MAX_ALIAS_NODES} nodes.`, place);
@@ -170,6 +173,10 @@ export class FullReader {
     this.#reportedLimits.add(detail);
     return this.#findings.add('YAML_LIMIT', detail, place);
   }
+}
+
+function quoteHint(sign: string): string {
+  return `put a text that starts with ${sign} in quotes`;
 }
 
 function scalarValue(value: unknown, source = String(value)): ScalarNode['value'] | Decimal {

@@ -12,12 +12,21 @@ describe('YAML is never guessed:', () => {
     ['a binary tag', 'a: !!binary aGVsbG8=\n', '1:13 YAML_INVALID: The tag !!binary'],
     ['a map as a key', '{ a: 1 }: x\n', '1:1 YAML_INVALID: A key must be a plain text'],
     ['no key', '? \n: x\n', 'YAML_INVALID: A key must be a plain text'],
-    ['an alias to nothing', 'a: *b\n', '1:4 YAML_INVALID: The alias *b'],
+    ['an alias to nothing', 'a: *b\n', '1:4 YAML_INVALID: This alias'],
     ['an open bracket', 'a: [1, 2\nb: 3\n', 'YAML_INVALID'],
     ['bad indentation', 'a:\n  b: 1\n c: 2\n', '3:'],
   ])('%s', async (_name, text, expected) => {
     expect((await errors(text)).join('\n')).toContain(expected);
   });
+
+  it.each(['!', '!!', '!a!', '!<', '*', '|', '>', '| ', '] ', '"a"', '@', '%'])(
+    'a password that starts with %j and lacks its quotes is not repeated',
+    async (start) => {
+      const found = (await errors(`password: ${start}hunter2\n`)).join('\n');
+      expect(found).toContain('YAML_INVALID');
+      expect(found).not.toContain('hunter2');
+    },
+  );
 
   it('only the first error at a position is reported', async () => {
     const found = await errors('{[}:::');
