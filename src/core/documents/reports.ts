@@ -80,9 +80,11 @@ export interface UncoveredGrant extends Authored {
   readonly role: string;
   readonly member: string;
   readonly condition: JsonObject | null;
-  /** The URN that a step would give it. Like the next two, it is not part of the JSON. */
+  /** The URN that a step would give it. Like the next three, it is not part of the JSON. */
   readonly urn: string;
   readonly stack: string;
+  /** The member stands for everybody. */
+  readonly isPublic: boolean;
   /** The URN of its resource, if the stack owns that. */
   readonly holder: string | null;
 }

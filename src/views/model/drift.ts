@@ -1,3 +1,4 @@
+import { ranked } from '../../core/changes/dangers.ts';
 import type { Verdict } from '../../core/documents/plan.ts';
 import { type DriftEntry, type DriftReport, driftGaps, hasDrift } from '../../core/documents/reports.ts';
 import { groupBy } from '../../core/graph.ts';
@@ -6,7 +7,7 @@ import { verdictLine } from './all-clear.ts';
 import { authorTexts } from './authors.ts';
 import { driftDangerLines } from './dangers.ts';
 import { diffTexts, spellingCount, spellingTexts, unmanagedTexts } from './diff.ts';
-import { grantsSection } from './grants.ts';
+import { grantsSection, publicGrantLines } from './grants.ts';
 import { urnResource } from './resources.ts';
 import { undeclaredSection } from './undeclared.ts';
 import { type Detail, type Entry, entry, type Ink, list, type Status, type View, view } from './view.ts';
@@ -38,7 +39,7 @@ export function driftView(report: DriftReport, { verbose }: Detail, now = 0): Vi
   return view({
     title: `Drift${stack === null ? '' : ` of stack ${stack}`} on ${targetWords(report.target)}`,
     headline: stack === null ? [verdict] : [`${verdict} in stack `, { code: stack }],
-    dangers: driftDangerLines(report.resources, now),
+    dangers: ranked([...driftDangerLines(report.resources, now), ...publicGrantLines(report.grants ?? [], now)]),
     sections: [
       ...(dangerous ? [dangerous] : []),
       violationsSection(report.violations ?? []),

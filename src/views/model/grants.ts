@@ -1,6 +1,7 @@
 import type { UncoveredGrant } from '../../core/documents/reports.ts';
 import { escapeText } from '../text.ts';
-import { authorTexts } from './authors.ts';
+import { authorTexts, lastAuthorText } from './authors.ts';
+import type { DangerLine } from './danger-kinds.ts';
 import { valueText } from './values.ts';
 import { type EntrySection, entry, list } from './view.ts';
 
@@ -17,4 +18,14 @@ export function grantsSection(grants: readonly UncoveredGrant[], now: number): E
     });
   });
   return { ...list('Grants that the log does not record', 'bold', entries), separator: ': ' };
+}
+
+export function publicGrantLines(grants: readonly UncoveredGrant[], now: number): readonly DangerLine[] {
+  return grants
+    .filter(({ isPublic }) => isPublic)
+    .map((grant) => {
+      const [name, member, role] = [escapeText(grant.resource), escapeText(grant.member), escapeText(grant.role)];
+      const text = `${member} has ${role}${lastAuthorText(grant, now)}`;
+      return { kind: 'public-access', name, text, parts: [member, role, `on ${name}`], source: null };
+    });
 }

@@ -2,7 +2,7 @@ import { type OrphanEntry, type OrphansReport, orphansGaps } from '../../core/do
 import { count, escapeText } from '../text.ts';
 import { verdictLine } from './all-clear.ts';
 import { authorTexts } from './authors.ts';
-import { grantsSection } from './grants.ts';
+import { grantsSection, publicGrantLines } from './grants.ts';
 import { urnResource } from './resources.ts';
 import { leftOutLines, managedText, unmanagedSections } from './unmanaged.ts';
 import { type Entry, entry, type Line, list, type View, view } from './view.ts';
@@ -26,6 +26,7 @@ export function orphansView(
   return view({
     title: `Orphans of stack ${stack} on ${targetWords(report.target)}`,
     headline: [headlineOf(report), ' in stack ', { code: stack }],
+    dangers: publicGrantLines(grants, now),
     sections: [
       list(
         'Owned, and declared by no playbook',

@@ -136,6 +136,20 @@ test("--grants reads an owned bucket's policy, and --who names who gave that gra
   expect(await report(cloud, 'drift playbook.yaml --grants')).toMatchObject({ code: 0, grants: [] });
 });
 
+test('a grant to everybody leads the report as a danger, and an edit of its bucket is not its author', async () => {
+  const cloud = await openShop();
+  const named = { role: 'roles/storage.objectAdmin', members: ['user:eve@acme.example'] };
+  await byHand(cloud, 'bob', 'PUT storage storage/v1/b/acme-files/iam', { bindings: [named, ...PUBLIC.bindings] });
+  await byHand(cloud, 'ann', 'PATCH storage storage/v1/b/acme-files', { labels: { cost: 'low' } });
+  for (const verb of ['drift', 'orphans']) {
+    const { stdout } = await cloud.run([verb, 'playbook.yaml', '--grants', '--who', '--format', 'markdown']);
+    const [, lead] = stdout.split('\n#### ');
+    expect(lead).toContain('Public access (1)');
+    expect(lead).toContain('acme-files: allUsers has roles/storage.objectViewer; changed by bob@acme.example');
+    expect(lead).not.toContain('ann@');
+  }
+});
+
 test("a resource's policy that can't be read is a warning, and a resource that is gone has none", async () => {
   const cloud = await openShop();
   await byHand(cloud, 'bob', `DELETE secretmanager v1/${SHOP}/secrets/key`);

@@ -51,8 +51,8 @@ export interface Spellings {
   readonly logsIds?: boolean;
   /** Methods that are logged as admin activity, and change nothing. */
   readonly harmlessMethods?: readonly string[];
-  /** A write of a resource's policy can change its fields too. */
-  readonly hasPolicyFields?: boolean;
+  /** The roles that are fields of a resource too. A write of its policy can change those fields, and the reverse. */
+  readonly rolesInFields?: RegExp;
 
   /** The API's name for an asset whose `name` is still the search's path. `all` are the service's assets of a type. */
   readonly nameOfAsset?: (asset: Asset, all: (type: string) => readonly Asset[]) => string;

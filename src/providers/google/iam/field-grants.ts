@@ -9,7 +9,7 @@ export interface GrantFields {
   readonly member: readonly string[];
 }
 
-const EVERYBODY = ['allUsers', 'allAuthenticatedUsers'];
+export const EVERYBODY = ['allUsers', 'allAuthenticatedUsers'];
 
 export function fieldGrants({ lists, member: keys }: GrantFields, fields: JsonObject): readonly FieldGrant[] {
   const entries = lists?.flatMap((list) => listOf(fields[list]).map(objectOf)) ?? [fields];

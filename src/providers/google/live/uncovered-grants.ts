@@ -7,6 +7,7 @@ import { discovery } from '../../kit/reading.ts';
 import { definitionOf, GENERIC_KINDS } from '../actions.ts';
 import { mapSome } from '../definition/listing.ts';
 import { isDataset } from '../iam/dataset-access.ts';
+import { EVERYBODY } from '../iam/field-grants.ts';
 import { memberMatcher, SERVICE_AGENTS } from '../iam/members.ts';
 import { grantKey } from '../iam/policy.ts';
 import { hasPolicy, policyResource, readPolicy, splitFullName } from '../iam/requests.ts';
@@ -104,6 +105,7 @@ async function liveGrants({ resource, stack, holder, isRequired }: Policy, reads
         ...grant,
         urn: bindingUrn({ ...grant }) ?? '',
         stack,
+        isPublic: EVERYBODY.includes(grant.member),
         holder: holder?.urn ?? null,
       }),
     );

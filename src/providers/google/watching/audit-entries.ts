@@ -136,10 +136,11 @@ export function explains({ service, names, method, grants }: Logged, subject: Su
   const isDeletion = /(^|\.)(delete$|Delete)/.test(method);
   if (isDeletion && (isNamed || names.some(hasHeld))) return true;
   if (!isNamed) return false;
-  const { hasPolicyFields = false } = spellingsOf(service);
+  const { rolesInFields } = spellingsOf(service);
   const isPolicyWrite = POLICY_WRITE.test(method);
-  if (subject.inPolicy === undefined) return !isPolicyWrite || hasPolicyFields;
+  if (subject.inPolicy === undefined) return !isPolicyWrite || rolesInFields !== undefined;
   const { role, member } = subject.inPolicy;
-  if (grants === null) return isPolicyWrite || (hasPolicyFields && /(patch|update)(Dataset)?$/i.test(method));
+  const isFieldWrite = rolesInFields?.test(role) === true && /(patch|update)(Dataset)?$/i.test(method);
+  if (grants === null) return isPolicyWrite || isFieldWrite;
   return role === '' ? grants.length === 0 : grants.includes(grantText(role, member));
 }

@@ -7,7 +7,7 @@ const DEFAULT_GRANT = /^roles\/bigquery\.data(Owner projectOwner|Editor projectE
 
 export const spellings: Spellings = {
   namesIn,
-  hasPolicyFields: true,
+  rolesInFields: /./,
   // Hidden datasets hold the results of queries.
   madeBy: ({ name }) => (name.includes('/datasets/_') ? BUILT_IN : null),
   coversGrant: ({ resource, role, member }, fields) => {

@@ -3,7 +3,7 @@ import { OF_FUNCTIONS, type Spellings } from '../../definition/spellings.ts';
 export const spellings: Spellings = {
   namesIn: ({ name }) => [name.replace(/^projects\/_\/buckets\//, 'b/').replace(/^(b\/[^/]+)\/objects\//, '$1/o/')],
   logsIds: true,
-  hasPolicyFields: true,
+  rolesInFields: /^roles\/storage\.legacy/,
   nameOfAsset: ({ name, type }) => (type.endsWith('/Bucket') ? `b/${name}` : name),
   madeBy: ({ name }) => (/^b\/gcf-(v2-)?(sources|uploads)-\d+[-.]/.test(name) ? OF_FUNCTIONS : null),
   notInInventory: ['storage.buckets.objects'],
