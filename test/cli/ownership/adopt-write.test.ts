@@ -231,3 +231,20 @@ it("writes a new image into a shipped module's `with`, and a new range into a li
   expect(cloud.readText('playbook.yaml')).toBe(playbook(cloud, edited));
   expectExit(await cloud.plan('--detailed-exitcode'), 0);
 });
+
+it('moves no line of a set that the cloud answers in another order', async () => {
+  const steps = `  - step: ssh
+    action: google.compute.firewalls.ensure
+    input:
+      name: projects/acme-shop/global/firewalls/ssh
+      allowed: [{ IPProtocol: tcp }]
+      sourceRanges:
+        - 192.0.2.0/24 # the office
+        - 10.9.0.0/16 # the VPN
+`;
+  const cloud = await applied((own) => ({ 'playbook.yaml': playbook(own, steps) }));
+  const sourceRanges = ['10.9.0.0/16', '192.0.2.0/24', '198.51.100.0/24'];
+  await cloud.outOfBand('PATCH', '/compute/v1/projects/acme-shop/global/firewalls/ssh', { sourceRanges });
+  await reviewAndWrite(cloud);
+  expect(cloud.readText('playbook.yaml')).toBe(playbook(cloud, `${steps}        - 198.51.100.0/24\n`));
+});

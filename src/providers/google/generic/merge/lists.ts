@@ -144,7 +144,8 @@ export class ListMerge {
     const isReordered = this.#place.field.isOrdered && positions.some((their, at) => their < (positions[at - 1] ?? 0));
     if (added.length + theirs.length === 0 && !isReordered) return [];
     const names = (list: readonly Json[]) => list.map((element) => idOf(element, this.#key) ?? element);
-    const whole = changed(this.#place, this.#place.live && names(seen), names(managed));
+    const live = this.#place.field.isOrdered ? seen : inDeclaredOrder(seen, positions);
+    const whole = changed(this.#place, this.#place.live && names(live), names(managed));
     if (![...seen, ...managed].some(isJsonObject)) return [whole];
     return [
       ...theirs.map((their) => changed(this.#placeOf(their, their), seen[their], null)),
@@ -201,6 +202,13 @@ export class ListMerge {
     const members = carried.map(({ path }) => path.slice(this.#place.path.length).replace(/^\[.*?\]\./, ''));
     return members.length === 0 ? [] : [{ kind: 'doubtful', path: this.#place.path, carried: [...new Set(members)] }];
   }
+}
+
+/** The elements at `positions` swap places to come in that order, so that `adopt --write` moves no line of a set. */
+function inDeclaredOrder(live: readonly Json[], positions: readonly number[]): readonly Json[] {
+  const slots = positions.toSorted((a, b) => a - b);
+  const moved = new Map(slots.map((slot, at) => [slot, positions[at] ?? slot]));
+  return live.map((_, their) => live[moved.get(their) ?? their] ?? null);
 }
 
 function combinations(ours: readonly number[], theirs: readonly number[]): (readonly [number, number])[] {
