@@ -19,7 +19,8 @@ export interface AuthorQuestion {
 /** The changes in any order, or why `place` has none to show. */
 export type AuthorAnswer =
   | { readonly kind: 'read'; readonly authors: readonly Author[] }
-  | { readonly kind: 'unread'; readonly place: string; readonly why: Diagnostic };
+  /** `hasNoHistory`: no role would help. */
+  | { readonly kind: 'unread'; readonly place: string; readonly why: Diagnostic; readonly hasNoHistory?: boolean };
 
 export interface UnmanagedSearch extends Omit<UnmanagedReport, 'resources'> {
   readonly resources: readonly (UnmanagedEntry & { readonly finding: Finding })[];

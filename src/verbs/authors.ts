@@ -152,7 +152,7 @@ function unreadWarning(
   answered: readonly { readonly watcher: Watcher | undefined; readonly answer: AuthorAnswer }[],
 ): readonly Diagnostic[] {
   const unread = answered.flatMap(({ watcher, answer }) =>
-    answer.kind === 'unread' ? { ...answer, role: watcher?.historyRole } : [],
+    answer.kind === 'unread' ? { ...answer, role: answer.hasNoHistory ? undefined : watcher?.historyRole } : [],
   );
   const [first] = unread;
   if (first === undefined) return [];

@@ -72,7 +72,8 @@ async function authorsOf(
       ? [finding.resourceType, finding.resourceId ?? textAt(objectOf(finding.lastDesired), 'name'), finding.urn]
       : [finding.type, finding.id, finding.id];
   const history = historyOf(findKind(type), id);
-  if (typeof history === 'string') return { kind: 'unread', place, why: diagnostic('UNSUPPORTED', history) };
+  if (typeof history === 'string')
+    return { kind: 'unread', place, why: diagnostic('UNSUPPORTED', history), hasNoHistory: true };
   try {
     const subject = `The operations of the ${history.kind.noun} ${history.id}`;
     const words = operationsWords(history.kind, history.id);

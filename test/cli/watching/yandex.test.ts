@@ -48,3 +48,12 @@ test('an imported step names its owned dependency by its step, and an untracked 
   const { resources } = await json('drift playbook.yaml --who');
   expect(resources).toMatchObject([{ drift: 'untracked', changed_by: [{ method: 'Create network' }] }]);
 });
+
+test('no role is asked for a bucket, whose operations yc does not list', async () => {
+  const cloud = await converged([ensure('files', 'storage.bucket', { name: 'acme-files' })]);
+  await cloud.yc(...'storage bucket update --name acme-files --public-read'.split(' '));
+  const { stdout } = await cloud.run('drift playbook.yaml --who --format json'.split(' '));
+  expect(JSON.parse(stdout).diagnostics).toMatchObject([
+    { code: 'AUTHORS_UNREAD', detail: expect.not.stringContaining('role') },
+  ]);
+});
