@@ -1,5 +1,6 @@
 import type { FieldDanger, FieldDangerKind } from '../../core/changes/field-dangers.ts';
 import { inlineValue } from '../../core/text/inline-value.ts';
+import { parseCidr } from '../../core/values/cidr.ts';
 import { isJsonObject, type Json, type JsonObject, jsonEquals, objectOf } from '../../core/values/value.ts';
 
 // The rules from which a kind says which of its values and changes are dangerous.
@@ -68,7 +69,10 @@ export function opensWith(...values: readonly Json[]): DangerRule {
   return { ...rule, hasChoices: true };
 }
 
-const ANY_ADDRESS: readonly Json[] = ['0.0.0.0/0', '::/0', '0::0/0'];
+/** Where `0.0.0.0/0` is forbidden, people write its two halves. */
+export function isInternet(range: Json): boolean {
+  return /\/[01]$/.test(String(range)) && parseCidr(String(range)) !== null;
+}
 
 interface AddressRule {
   /** The fields beside the range that name ports. A rule that is open already lets more in when they change. */
@@ -80,7 +84,7 @@ interface AddressRule {
 /** The field has the ranges of addresses that may connect. */
 export function opensToInternet({ ports = [], letsNothingIn = () => false }: AddressRule = {}): DangerRule {
   return opening((path, { value, holders }) => {
-    if (!ANY_ADDRESS.includes(value) || holders.some(letsNothingIn)) return null;
+    if (!isInternet(value) || holders.some(letsNothingIn)) return null;
     const rule = objectOf(holders.at(-1));
     const named = ports.flatMap((key) => (rule[key] == null ? [] : `${key} ${inlineValue(rule[key])}`));
     return [`${path} ${inlineValue(value)}`, ...named].join(', ');

@@ -21,6 +21,30 @@ describe('an update', () => {
       { sourceRanges: ANY, allowed: SSH },
       'public-access: sourceRanges "0.0.0.0/0", allowed [{ IPProtocol: tcp, ports: ["22"] }]',
     ],
+    [
+      'compute.firewalls',
+      { sourceRanges: ['10.0.0.0/8'] },
+      { sourceRanges: ['128.0.0.0/1', '::0/0'] },
+      'public-access: sourceRanges "128.0.0.0/1"',
+      'public-access: sourceRanges "::0/0"',
+    ],
+    [
+      'compute.firewalls',
+      { sourceRanges: ANY, allowed: SSH, targetTags: ['bastion'] },
+      { sourceRanges: ANY, allowed: SSH },
+      'public-access: it opens every machine of the network',
+    ],
+    [
+      'compute.firewalls',
+      { sourceRanges: ANY, allowed: SSH, targetTags: ['bastion'] },
+      { sourceRanges: ANY, allowed: SSH, targetServiceAccounts: ['bastion@acme.example'] },
+    ],
+    [
+      'pubsub.subscriptions',
+      { expirationPolicy: {} },
+      { expirationPolicy: { ttl: '86400s' } },
+      'data-expiry: expirationPolicy.ttl becomes "86400s", which deletes data',
+    ],
     ['compute.firewalls', {}, { sourceRanges: ANY, denied: SSH }],
     ['compute.firewalls', {}, { sourceRanges: ANY, disabled: true }],
     [

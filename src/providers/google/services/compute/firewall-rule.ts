@@ -1,9 +1,9 @@
-import { jsonEquals, type ValueObject } from '../../../../core/values/value.ts';
-import { protects } from '../../../kit/dangers.ts';
+import { jsonEquals, listOf, objectOf, type ValueObject } from '../../../../core/values/value.ts';
+import { type DangerRule, isInternet, protects } from '../../../kit/dangers.ts';
 import { type LinkProblem, problem } from '../../../kit/inputs.ts';
 import { refine, type Same } from '../../generic/model/refine.ts';
 import { withNetworkPath } from './network.ts';
-import { DENIES, OPEN_SOURCES } from './traffic-rules.ts';
+import { DENIES, letsNothingIn, OPEN_SOURCES } from './traffic-rules.ts';
 
 const PROTOCOLS: Readonly<Record<string, string>> = {
   1: 'icmp',
@@ -42,6 +42,19 @@ function keptIfLast(lists: readonly string[]) {
   return Object.fromEntries(lists.map((list) => [list, (declared: ValueObject) => lacks(declared, lists)]));
 }
 
+const TARGETS = ['targetTags', 'targetServiceAccounts', 'destinationRanges'];
+
+/** Set on `allowed`, which both sides have. */
+const LOSES_TARGETS: DangerRule = {
+  kind: 'public-access',
+  needsBothSides: true,
+  find: (_, [before], [after]) => {
+    const [had, has] = [objectOf(before?.holders[0]), objectOf(after?.holders[0])];
+    const isOpen = listOf(has['sourceRanges']).some(isInternet) && !letsNothingIn(has);
+    return isOpen && !lacks(had, TARGETS) && lacks(has, TARGETS) ? ['it opens every machine of the network'] : [];
+  },
+};
+
 export const refinement = refine('compute.firewalls', {
   noun: 'firewall rule',
   example: {
@@ -76,5 +89,5 @@ export const refinement = refine('compute.firewalls', {
       ['targetTags', 'targetServiceAccounts'],
     ],
   },
-  dangers: { sourceRanges: OPEN_SOURCES, denied: DENIES, 'logConfig.enable': protects() },
+  dangers: { sourceRanges: OPEN_SOURCES, allowed: LOSES_TARGETS, denied: DENIES, 'logConfig.enable': protects() },
 });

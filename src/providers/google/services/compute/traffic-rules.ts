@@ -8,7 +8,7 @@ function isDeny({ action, denied }: JsonObject): boolean {
   return listOf(denied).length > 0 || String(action).startsWith('deny');
 }
 
-function letsNothingIn(rule: JsonObject): boolean {
+export function letsNothingIn(rule: JsonObject): boolean {
   const { direction, action, disabled } = rule;
   return isDeny(rule) || action === 'goto_next' || disabled === true || direction === 'EGRESS';
 }

@@ -1,5 +1,5 @@
 import { textAt } from '../../../../core/values/value.ts';
-import { protects } from '../../../kit/dangers.ts';
+import { expiresAfter, protects } from '../../../kit/dangers.ts';
 import { refine } from '../../generic/model/refine.ts';
 import { describeService, PAGE_SIZE } from '../../generic/model/service-rules.ts';
 import { projectOf } from '../../tables/names.ts';
@@ -42,6 +42,7 @@ const subscription = refine('pubsub.subscriptions', {
   },
   choices: { alternatives: [['pushConfig', 'bigqueryConfig', 'bigtableConfig', 'cloudStorageConfig']] },
   deletion: { alsoDeletes: 'the messages that it has not delivered', losesData: true },
+  dangers: { 'expirationPolicy.ttl': expiresAfter },
 });
 
 export const refinement = [topic, subscription, refine('pubsub.snapshots', { import: { reported: ['.expireTime'] } })];
