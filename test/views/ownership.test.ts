@@ -50,6 +50,7 @@ function hostileOrphans(name: string) {
         urn: '',
         stack: 'prod',
         holder: null,
+        isPublic: false,
         resource: name,
         role: name,
         member: name,

@@ -25,7 +25,16 @@ const VIEWS: Readonly<Record<string, (name: string) => View>> = {
   },
   orphans: (name) => {
     const grants = [
-      { urn: '', stack: 'prod', holder: null, resource: name, role: name, member: name, condition: null },
+      {
+        urn: '',
+        stack: 'prod',
+        holder: null,
+        isPublic: false,
+        resource: name,
+        role: name,
+        member: name,
+        condition: null,
+      },
     ];
     const removal = { file: name, command: 'infra plan x', steps: 1, kept: [{ urn: name, why: name }] };
     return orphansView(orphansReport({ orphans: [orphanEntry({ urn: name })], grants }), removal);
