@@ -84,7 +84,11 @@ export async function findOrphans(request: OrphansRequest): Promise<FoundOrphans
     conflicts: conflictsOf(state.marks ?? new Map(), aliases, stack),
     aliases: aliases.map((group) => aliasEntry(ownership, group)),
     grants: found?.grants ?? [],
-    gaps: [...gapsOf({ unselected_resources: all.length - orphans.length }), ...logGaps(state)],
+    gaps: [
+      ...gapsOf({ unselected_resources: all.length - orphans.length }),
+      ...logGaps(state),
+      ...gapsOf({ unread_policies: found?.diagnostics.length ?? 0 }),
+    ],
     diagnostics: [...state.diagnostics, ...notice, ...(found?.diagnostics ?? [])],
   };
   const undeclared = new Set(detectOrphans(ownership, declared));

@@ -98,7 +98,7 @@ export interface FoundGrants {
 export interface OrphansReport {
   readonly format_version: typeof FORMAT_VERSION;
   readonly command: 'orphans';
-  /** Those of the log and the selection. `orphansGaps` has all. */
+  /** Those of the log, the selection and the policies. `orphansGaps` has all. */
   readonly gaps?: readonly Gap[];
   readonly target: string;
   readonly stack: string;
@@ -117,15 +117,11 @@ export function driftGaps({ gaps = [], summary, diagnostics }: DriftReport): rea
   return [...gaps, ...gapsOf({ no_baseline: summary.no_baseline, unread: summary.unchecked, unread_policies })];
 }
 
-/** An error in a report that was made all the same is about a policy. */
 export function orphansGaps({ gaps = [], unmanaged, diagnostics }: OrphansReport): readonly Gap[] {
-  const unread_policies = diagnostics.filter(
-    ({ code, severity }) => code === 'GRANTS_UNCHECKED' || severity === 'error',
-  ).length;
   const names = unmanaged?.notSearched ?? [];
   const unread_assets = Number(diagnostics.some(({ code }) => code === 'PARTIAL_SEARCH'));
   const unsearched = gapsOf({ not_searched: names.length }).map((gap) => ({ ...gap, names }));
-  return [...gaps, ...gapsOf({ unread_policies, unread_assets }), ...unsearched];
+  return [...gaps, ...gapsOf({ unread_assets }), ...unsearched];
 }
 
 export interface OwnedEntry extends OrphanEntry {

@@ -31,6 +31,7 @@ export function unmanagedSections(
 
 /** `212 of 230 resources are managed`. */
 export function managedText({ resources, managed }: UnmanagedReport): string {
+  if (managed + resources.length === 0) return 'The search gave no resources';
   return `${managed} of ${managed + resources.length} resources are managed`;
 }
 

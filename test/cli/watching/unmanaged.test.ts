@@ -90,6 +90,17 @@ test('without the asset API, the kinds known in depth are listed, and the report
   expect(found.not_searched).toEqual(['the kinds that infra does not know in depth']);
 });
 
+test('a search that fails is named as not searched, and no policy is blamed', async () => {
+  const cloud = await openShop();
+  cloud.emulator.addFault({
+    path: 'searchAllResources',
+    action: { kind: 'respond', status: 200, body: { results: 5 } },
+  });
+  const { code, stdout } = await cloud.run(['orphans', 'playbook.yaml', '--unmanaged']);
+  expect(code).toBe(6);
+  expect(stdout).toContain('The search gave no resources. Not checked: what was not searched: projects/acme-shop.');
+});
+
 test("a resource that was made again under its step's key is not unmanaged, but a second one is", async () => {
   const cloud = await openShop([
     ...STEPS.slice(0, 1),
