@@ -104,6 +104,12 @@ workflow:
   }
 });
 
+test("an apply's report leaves out the normal notes of a held step", async () => {
+  const { stdout } = await shop(SERVICE.replace('step: db,', 'step: db, dry_run: true,')).apply();
+  expect(stdout).toContain('held: dry_run');
+  expect(stdout).not.toContain('WRITE_ONLY');
+});
+
 test('DOT has a cluster for each project', async () => {
   const { cwd } = shop(SERVICE + callers('https://example.com').replaceAll('acme-shop', 'acme-events'));
   const { stdout } = await infraInside(['graph', 'shop.yaml'], { cwd });

@@ -90,6 +90,8 @@ function mayHaveHappened(step: AppliedStep): boolean {
 
 const TITLES = { plan: 'Apply of', apply: 'Apply of', adopt: 'Adoption of', destroy: 'Destruction of' } as const;
 
+const ROUTINE_NOTES: ReadonlySet<string> = new Set(['NOT_VISIBLE', 'WRITE_ONLY']);
+
 function outcomeEntry(step: AppliedStep, { verbose }: Detail): Entry {
   const kind = outcomeClass(step);
   const took = step.duration_ms > 0 ? `, ${duration(step.duration_ms)}` : '';
@@ -102,7 +104,7 @@ function outcomeEntry(step: AppliedStep, { verbose }: Detail): Entry {
     rule: step.outcome,
     details: reasonLines(step),
     diagnostics: step.diagnostics.filter(
-      (item) => verbose || item.severity !== 'note' || (kind !== 'done' && item.code !== 'NOT_VISIBLE'),
+      (item) => verbose || item.severity !== 'note' || (kind !== 'done' && !ROUTINE_NOTES.has(item.code)),
     ),
     source: step.source,
     resource: step.address,
