@@ -1,6 +1,7 @@
 import { isAtOrBelow } from '../core/changes/baseline.ts';
 import type { UnmanagedField } from '../core/changes/change.ts';
 import { comparableSides, driftFrom, driftVerdict } from '../core/changes/diff.ts';
+import { type Differing, differencesOf } from '../core/changes/differences.ts';
 import type { Code, Diagnostic } from '../core/diagnostics.ts';
 import { gapsOf, uncomparedPlaces } from '../core/documents/gaps.ts';
 import { countEach, FORMAT_VERSION, VERDICTS, type Verdict } from '../core/documents/plan.ts';
@@ -238,7 +239,8 @@ function compare(
   const drift = ofDeclared === 'in_sync' && counted.length > 0 ? 'modified' : ofDeclared;
   const live = seen.kind === 'present' ? seen : null;
   const diff = ofDeclared === 'modified' && live !== null ? driftFrom(desired, live, fields) : {};
-  const differing = [...Object.keys(diff), ...(live?.failure === undefined ? [] : ['state']), ...pathsOf(counted)];
+  const declared = differingPaths(request, urn, { diff, leaves: live?.change.leaves });
+  const differing = [...declared, ...(live?.failure === undefined ? [] : ['state']), ...pathsOf(counted)];
   const { ignored, ignored_fields } = ignoredOf(request, urn, drift, differing);
   const excused = ignoredOf(request, urn, 'modified', pathsOf(unmanaged)).ignored_fields;
   const entry: DriftEntry = {
@@ -268,6 +270,15 @@ function compare(
   return { ...entry, dangers };
 }
 
+/** The fields that differ. Where an ignore names a part of one, each of its differences counts by itself. */
+function differingPaths({ ignores }: DriftRequest, urn: string, { diff, leaves }: Differing): readonly string[] {
+  const named = ignores.flatMap((ignore) => (matchesPattern(ignore.urn, urn) ? (ignore.field ?? []) : []));
+  return Object.entries(diff).flatMap(([field, sides]) => {
+    const isPartNamed = !named.includes(field) && named.some((path) => isAtOrBelow(path, field));
+    return isPartNamed ? differencesOf({ diff: { [field]: sides }, leaves }).map(({ path }) => path) : field;
+  });
+}
+
 function pathsOf(fields: readonly UnmanagedField[]): readonly string[] {
   return fields.map(({ path }) => path);
 }
@@ -284,7 +295,7 @@ function dangersOfDrift({ catalogues }: DriftRequest, { declaration }: Subject, 
 export interface DriftIgnore {
   /** A URN, `*` for any run of characters. */
   readonly urn: string;
-  /** A field or an undeclared field's path, with all that is inside it. Null: every field. */
+  /** A field's path, with all that is inside it. Null: every field. */
   readonly field: string | null;
   readonly reason: string;
   /** A date (through its end, UTC) or a time; null: no end. */
