@@ -82,7 +82,8 @@ function isPlanningFailure(step: PlanStep, item: Diagnostic): boolean {
 /** For an apply whose digest was accepted. */
 export function exitOfApply(report: ApplyReport, signal: SignalName | null = null): ExitCode {
   const { steps } = report;
-  const partial = steps.some(({ outcome }) => outcome === 'failed') && steps.some(({ outcome }) => DONE.has(outcome));
+  const isCutShort = steps.some(({ outcome }) => outcome === 'failed') || report.diagnostics.some(isTimeout);
+  const partial = isCutShort && steps.some(({ outcome }) => DONE.has(outcome));
   const code = strongest([
     exitOfDiagnostics(report.diagnostics, signal),
     partial ? EXIT.uncertain : EXIT.done,
@@ -90,6 +91,10 @@ export function exitOfApply(report: ApplyReport, signal: SignalName | null = nul
   ]);
   // A step can also be blocked during the run without any failure: a value stays unknown, or a successor is missing.
   return code === EXIT.done && steps.some(({ outcome }) => outcome === 'blocked') ? EXIT.refused : code;
+}
+
+function isTimeout(item: Diagnostic): boolean {
+  return item.code === 'TIMEOUT' && item.severity === 'error';
 }
 
 function exitOfStep(step: AppliedStep, signal: SignalName | null): ExitCode {
@@ -127,7 +132,8 @@ export function exitOfExec(report: ExecReport, signal: SignalName | null = null)
   const failed = report.lines.filter((line) => line.status === 'error' && !report.notStarted.has(line.step));
   const isChanged = ({ step, data }: ExecLine) =>
     data['changed'] === true && data['dry_run'] !== true && !report.rolledBack.has(step);
-  const partial = failed.some((line) => exitOfLine(line, null) === EXIT.provider) && report.lines.some(isChanged);
+  const hasFailure = failed.some((line) => exitOfLine(line, null) === EXIT.provider);
+  const partial = (hasFailure || report.diagnostics.some(isTimeout)) && report.lines.some(isChanged);
   return strongest([
     exitOfDiagnostics(report.diagnostics, signal),
     partial ? EXIT.uncertain : EXIT.done,

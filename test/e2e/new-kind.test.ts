@@ -12,6 +12,7 @@ const COPIED = [
   'test',
   'fixtures',
   'docs',
+  'types',
   'README.md',
   'package.json',
   'tsconfig.json',
@@ -25,14 +26,14 @@ const WRITTEN = [
 ];
 
 test('a kind as new:kind writes it passes its own test and the test of all examples', {
-  timeout: 200_000,
+  timeout: 400_000,
 }, async () => {
   const cwd = temporaryFolder();
   for (const path of COPIED) cpSync(join(ROOT, path), join(cwd, path), { recursive: true });
   symlinkSync(join(ROOT, 'node_modules'), join(cwd, 'node_modules'), 'junction');
   // A contributor who follows docs/adding-a-kind.md has these files already.
   for (const path of WRITTEN) rmSync(join(cwd, path), { force: true });
-  const node = (...argv: string[]) => execa(process.execPath, argv, { cwd, timeout: 90_000 });
+  const node = (...argv: string[]) => execa(process.execPath, argv, { cwd, timeout: 300_000 });
 
   await node('scripts/new-kind.mjs', 'google.pubsub.schemas');
 

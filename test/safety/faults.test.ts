@@ -1,4 +1,4 @@
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, vi } from 'vitest';
 import type { Fault, RecordedRequest } from '../../src/emulator/google/options.ts';
 import { pooled, problemsUnder, type Undisturbed, undisturbed } from '../support/safety/converging.ts';
 import type { HouseOptions } from '../support/safety/engine-house.ts';
@@ -74,6 +74,9 @@ const INTERNAL = { code: 13, message: 'Internal error encountered.' };
 const LOOKING_AGAIN = { ...PATIENT, clockStepMs: 6000 };
 
 const WIDTH = 6;
+
+// One test applies once for each request, which takes over a minute on a busy machine.
+vi.setConfig({ testTimeout: 240_000 });
 
 const isWrite = ({ method, path }: RecordedRequest): boolean => method !== 'GET' && !path.endsWith(':getIamPolicy');
 

@@ -60,10 +60,10 @@ export interface InputProblem {
 
 /**
  * How a field is compared and changed. `identity`: never compared. `mutable`: updated. `movable`: moved. `merged`: a
- * map, compared by its desired keys. `fixed`: can't change in place. `growing`: a number that can only rise.
+ * map, compared by its desired keys. `fixed`: can't change in place. `growOnly`: a number that can only rise.
  * `dropped`: set on `map.key`, removes that key from a merged map.
  */
-export type FieldRule = 'identity' | 'mutable' | 'movable' | 'merged' | 'fixed' | 'growing' | 'dropped';
+export type FieldRule = 'identity' | 'mutable' | 'movable' | 'merged' | 'fixed' | 'growOnly' | 'dropped';
 
 /** A step's input, checked and normalised by its kind. */
 export interface Declaration {

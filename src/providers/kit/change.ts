@@ -69,9 +69,9 @@ function kindOfChange(diff: Diff, fields: Declaration['fields']): Change['kind']
   return differing.length === 0 ? 'none' : 'update';
 }
 
-/** Whether no update can reach the desired value. An unknown `growing` value is assumed to be higher. */
+/** Whether no update can reach the desired value. An unknown `growOnly` value is assumed to be higher. */
 function isFixed(rule: FieldRule | undefined, { desired, actual }: FieldDiff): boolean {
-  if (rule === 'growing') return typeof desired === 'number' && typeof actual === 'number' && desired < actual;
+  if (rule === 'growOnly') return typeof desired === 'number' && typeof actual === 'number' && desired < actual;
   return rule === undefined || rule === 'fixed';
 }
 

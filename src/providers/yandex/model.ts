@@ -49,7 +49,7 @@ export interface Live {
 /** The ways in which a field changes. A refusal continues a sentence that starts with the field's name. */
 export const CHANGES = {
   'in place': { rule: 'mutable', text: 'changed in place' },
-  grow: { rule: 'growing', refusal: 'can grow in place, but not shrink: keep the live value, or make another NOUN' },
+  grow: { rule: 'growOnly', refusal: 'can grow in place, but not shrink: keep the live value, or make another NOUN' },
   replace: {
     rule: 'fixed',
     refusal: 'can only be changed by replacing the NOUN, and infra replaces nothing as a side effect',

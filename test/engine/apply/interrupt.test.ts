@@ -66,6 +66,21 @@ test('an interrupt during the refresh prevents the write', async () => {
   expect(house.cloud.written).toEqual([boxUrn('a')]);
 });
 
+test('a run that times out after a change is partial', async () => {
+  const house = new House();
+  const timeout = new AbortController();
+  house.cloud.addBox('b', { title: 'x' });
+  const gate = house.cloud.hold(boxUrn('a'));
+  const playbook = playbookOf([box('a'), box('b', { title: 'y' }, { dependsOn: ['a'] })]);
+  const running = house.applied(playbook, { settings: { abort: timeout.signal } });
+  await gate.reached;
+  timeout.abort();
+  gate.open();
+  const report = await running;
+  expect(outcomesOf(report)).toEqual({ a: 'changed', b: 'skipped' });
+  expect(exitOfApply(report)).toBe(7);
+});
+
 test('nothing new starts after the run times out', async () => {
   const house = new House();
   const abort = AbortSignal.abort();

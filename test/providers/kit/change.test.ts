@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import type { Declaration } from '../../../src/core/steps/resource.ts';
 import { changeOfFields } from '../../../src/providers/kit/change.ts';
 
-const fields = { name: 'mutable', parent: 'movable', kind: 'fixed', size: 'growing', zone: 'fixed' };
+const fields = { name: 'mutable', parent: 'movable', kind: 'fixed', size: 'growOnly', zone: 'fixed' };
 const declaration = { fields, changedByHand: ['zone'] } as unknown as Declaration;
 
 function changeTo(value: number, names: readonly string[]) {

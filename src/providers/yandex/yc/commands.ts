@@ -150,7 +150,7 @@ export function updateWords(declaration: Declaration, desired: ValueObject, base
 function changeWords(declaration: Declaration, desired: JsonObject, base: UpdateBase): readonly Words[] {
   const definition = kindOf(declaration.action.resourceType);
   const { fields, updateCommands } = definition;
-  const canChange = (key: string) => ['mutable', 'growing'].includes(declaration.fields[key] ?? '');
+  const canChange = (key: string) => ['mutable', 'growOnly'].includes(declaration.fields[key] ?? '');
   const changed = Object.fromEntries(
     Object.entries(desired).filter(([key, wanted]) => canChange(key) && !jsonEquals(wanted, base.actual[key])),
   );
