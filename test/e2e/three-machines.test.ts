@@ -64,7 +64,7 @@ async function bootstrappedTeam(kind: ForgeKind) {
     return { job, output, changes: changes.map(({ method, path }) => `${method} ${path.split('/').at(-1)}`) };
   };
   const relabel = (team: string) =>
-    fetch(`${cloud.url}/v1/projects/acme-shop/topics/events`, {
+    fetch(`${cloud.url}/v1/projects/acme-shop/topics/events-prod`, {
       method: 'PATCH',
       headers: { authorization: 'Bearer by-hand', 'x-forwarded-host': 'pubsub.googleapis.com' },
       body: JSON.stringify({ topic: { labels: { team } }, updateMask: 'labels' }),
@@ -86,7 +86,7 @@ test.each(FORGES)(
     const first = forge.open();
     await run({ name: 'pull_request', pull: first });
     expect(first.comments).toMatchObject([{ body: expect.stringContaining('2 to create') }]);
-    expect((await run(forge.merge(first))).changes).toEqual(['PUT events', 'PUT worker']);
+    expect((await run(forge.merge(first))).changes).toEqual(['PUT events-prod', 'PUT worker-prod']);
 
     await relabel('by-hand');
     await run({ name: 'schedule' });
@@ -108,10 +108,10 @@ test.each(FORGES)(
     await expect.poll(() => cloud.requests.some(({ method }) => method === 'PUT'), { timeout: 60_000 }).toBe(true);
     doomed.kill();
     await doomed.ended;
-    expect((await run(merged)).changes.filter((change) => change !== 'DELETE worker')).toEqual([]);
+    expect((await run(merged)).changes.filter((change) => change !== 'DELETE worker-prod')).toEqual([]);
 
     const laptop = { cwd, env: { ...env, INFRA_EVENTLOG: LOG } };
-    await succeed('plan playbook.yaml --prune --detailed-exitcode', laptop);
+    await succeed('plan --stack prod --prune --detailed-exitcode', laptop);
     await succeed('log verify', laptop);
     await succeed(`log copy ${LOG} all.jsonl`, laptop);
     const rows = readFileSync(join(cwd, 'all.jsonl'), 'utf8');

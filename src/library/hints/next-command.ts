@@ -153,7 +153,8 @@ export function applyCommandFor(planned: PlanVerb, { flags, loaded, host }: Appl
 /** Flags that a stored plan never keeps, because only the caller may set them. */
 function callerWords(flags: Flags): readonly string[] {
   const logs = flagWords(flags, 'emulator', 'config', 'eventlog', 'readEventlogs', 'skipInvalid');
-  return [...logs, ...flagWords(flags, 'guardOrg', 'policies', 'allowEndpoints', 'impersonate', 'yc', 'allowPaths')];
+  const rules = flagWords(flags, 'guardOrg', 'policies', 'rulesFrom');
+  return [...logs, ...rules, ...flagWords(flags, 'allowEndpoints', 'impersonate', 'yc', 'allowPaths')];
 }
 
 /** The playbooks and their workload. */

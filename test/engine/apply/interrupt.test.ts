@@ -74,7 +74,10 @@ test('a run that times out after a change is partial', async () => {
   const playbook = playbookOf([box('a'), box('b', { title: 'y' }, { dependsOn: ['a'] })]);
   const running = house.applied(playbook, { settings: { abort: timeout.signal } });
   await gate.reached;
-  timeout.abort();
+  house.clock.advance(6000);
+  house.cloud.onObserve = (urn) => {
+    if (urn === boxUrn('b')) timeout.abort();
+  };
   gate.open();
   const report = await running;
   expect(outcomesOf(report)).toEqual({ a: 'changed', b: 'skipped' });
