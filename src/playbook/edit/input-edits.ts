@@ -33,7 +33,7 @@ export function inputEdits(input: JsonObject, { path, desired, actual }: Differe
   const found = locate(input, `.${extraElement?.[1] ?? path}`, []);
   if (found === null) return null;
   const { keys, value } = found;
-  if (extraElement === null) return hasSameForm(value, actual) ? editsBetween(value, actual, keys) : null;
+  if (extraElement === null) return hasSameForm(value, desired) ? editsBetween(value, actual, keys) : null;
   return Array.isArray(value) ? [{ kind: 'insert', keys: [...keys, value.length], value: actual }] : null;
 }
 
@@ -83,10 +83,9 @@ export function unspelt(name: string): string {
   return name.replaceAll('_', '').toLowerCase();
 }
 
-/** A list in another order is reported by its elements' names alone. */
-function hasSameForm(declared: Json, live: Json): boolean {
-  if (!Array.isArray(declared) || !Array.isArray(live) || live.length === 0) return true;
-  return !declared.some(isJsonObject) || live.some(isJsonObject);
+/** A provider may report a list of objects in a form of its own, or by its elements' names alone. */
+function hasSameForm(written: Json, reported: Json): boolean {
+  return !(Array.isArray(written) && written.some(isJsonObject)) || isSameValue(written, reported);
 }
 
 function editsBetween(declared: Json, live: Json, keys: Keys): readonly InputEdit[] {

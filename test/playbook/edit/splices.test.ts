@@ -49,6 +49,12 @@ it('appends an element that only the live list has', () => {
   expect(spliced(text, splices)).toBe('rules:\n  - { name: a }\n  - { name: b, ports: ["22"] }');
 });
 
+it('leaves a list alone that the provider reports in another form', () => {
+  const desired = [{ from_port: 80, to_port: 80 }];
+  const actual = [...desired, { from_port: 22, to_port: 22 }];
+  expect(inputEdits({ rules: [{ port: 80 }] }, { path: 'rules', desired, actual })).toBeNull();
+});
+
 it('makes any list of texts read as any other, in every style', () => {
   const list = fc.array(fc.oneof(fc.constantFrom('a', 'b', 'no', '1.0'), fc.string()), { maxLength: 5 });
   const style = fc.record({ collectionStyle: fc.constantFrom('any', 'flow'), indentSeq: fc.boolean() });
