@@ -178,7 +178,9 @@ describe('hostile names', () => {
   it('are text in Graphviz', async () => {
     const { objects } = JSON.parse((await execa('dot', ['-Tjson'], { input: renderDot(view) })).stdout);
     const drawn = objects.flatMap((node: { _ldraw_: { text?: string }[] }) => node._ldraw_.map(({ text }) => text));
-    expect(objects).toHaveLength(MARKUP_NAMES.length);
+    expect(objects.filter(({ name }: { name: string }) => !name.startsWith('cluster_'))).toHaveLength(
+      MARKUP_NAMES.length,
+    );
     expect(shortNames.filter((name) => !drawn.includes(`+ ${name}`))).toEqual([]);
   });
 });
