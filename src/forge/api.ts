@@ -12,7 +12,7 @@ interface ApiSettings {
   readonly graphql: string | undefined;
   readonly token: string;
   readonly headers: Readonly<Record<string, string>>;
-  /** What to do if the token is refused. */
+  /** The remedy if the token is refused. */
   readonly accessHint: string;
 }
 
@@ -33,7 +33,7 @@ const ATTEMPTS = 4;
 /** For all pauses of one request. A runner is paid by the minute, and the job can be run again. */
 const PATIENCE_S = 120;
 
-/** What the REST APIs of GitHub and GitLab have in common. Its errors never quote an answer, which could echo the token. */
+/** The client for GitHub's and GitLab's REST APIs. Its errors never quote an answer, which could echo the token. */
 export class ForgeApi {
   readonly #http: HttpClient;
   readonly #clock: Clock;

@@ -1,6 +1,6 @@
 import type { Answers } from './answers.ts';
 
-/** What differs between the forges. */
+/** The parts that differ between the forges. */
 interface Pipeline {
   /** The template of each file. */
   readonly files: Readonly<Record<string, string>>;
@@ -8,7 +8,7 @@ interface Pipeline {
   readonly trust: Readonly<
     Record<'issuer' | 'idClaim' | 'runClaim' | `${'plan' | 'apply' | 'watch' | 'preview'}Condition`, string>
   >;
-  /** What a person must set in the forge. */
+  /** The settings that a person must make in the forge. */
   readonly settings: readonly string[];
   /** Where the project's number goes. */
   readonly variable: string;

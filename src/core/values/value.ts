@@ -224,7 +224,7 @@ export type ReferenceLookup = (ref: Reference) => Json | undefined;
 /** Evaluates a template whose result depends on results; undefined while those are not known. */
 export type TemplateEvaluator = (template: DeferredTemplate) => Json | undefined;
 
-/** What a template gives for `omit`. Recognised by identity: its key or element is left out. */
+/** A template's value for `omit`. Recognised by identity: its key or element is left out. */
 export const OMITTED: JsonObject = Object.freeze({});
 
 /** Fills in the references that are known by now. */

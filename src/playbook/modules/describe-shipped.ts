@@ -1,4 +1,4 @@
-// What `infra explain infra/<name>` and docs/reference/shipped-modules.md say of a module.
+// Describes a module for `infra explain infra/<name>` and docs/reference/shipped-modules.md.
 import { parse } from 'yaml';
 import { failure } from '../../core/diagnostics.ts';
 import { didYouMean } from '../../core/text/nearest.ts';

@@ -50,7 +50,7 @@ export function refuseStrayForm({ entries }: MapNode): void {
   throw wrong(`${entry.key} works only on an element of a list.`, entry, hint);
 }
 
-/** What one written element stands for. Throws TemplateError. */
+/** The elements that one written element stands for. Throws TemplateError. */
 export function expandElement(element: ListElement, scope: ElementScope): readonly ListElement[] {
   const { node } = element;
   if (node.kind !== 'map' || !isForm(node)) return [element];

@@ -36,7 +36,7 @@ export interface PlaybookContext extends RenderContext {
   readonly openModule: (entry: WorkflowEntry, iteration: Iteration) => ModuleUse | null;
 }
 
-/** What the steps of a module take from the step that uses it, and from those around that. */
+/** The settings that the steps of a module take from the step that uses it, and from those around that. */
 interface ModuleScope extends Pick<Iteration, 'isPositional' | 'dependencies'> {
   readonly user: WorkflowEntry;
   readonly address: Address;

@@ -1,4 +1,4 @@
-// What a verb has to tell, apart from any format. Every text in a view has passed `escapeText`; diagnostics have not.
+// A verb's result, apart from any format. Every text in a view has passed `escapeText`; diagnostics have not.
 import type { Diagnostic, SourcePosition } from '../../core/diagnostics.ts';
 import type { Locatable, Place } from '../../core/documents/places.ts';
 import type { PlanStep } from '../../core/documents/plan.ts';
@@ -14,7 +14,7 @@ export interface Detail {
   readonly showReads: boolean;
 }
 
-/** What an entry means to a pipeline. `deviates`: the run worked, and found something that should not be. */
+/** An entry's meaning for a pipeline. `deviates`: the run worked, and found something that should not be. */
 export type Status = 'ok' | 'skipped' | 'changes' | 'doubtful' | 'deviates' | 'failed';
 
 /** One step, resource, check or row. */

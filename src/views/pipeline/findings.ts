@@ -4,7 +4,7 @@ import { DANGERS } from '../model/danger-kinds.ts';
 import { type Entry, entryHead, lineText, type Section, type Status, type View } from '../model/view.ts';
 import { escapeText } from '../text.ts';
 
-/** What the formats for pipelines know of the run. */
+/** The facts about the run that the formats for pipelines use. */
 export interface RunContext {
   readonly command: string;
   readonly version: string;

@@ -36,7 +36,7 @@ export interface TerraformDocument {
   readonly secrets: Secrets;
 }
 
-/** What a provider needs to read a document's resources from its cloud. */
+/** A provider's means to read a document's resources from its cloud. */
 export interface LiveImport extends Pick<DraftRequest, 'stack' | 'identity'> {
   readonly document: TerraformDocument;
   /** The names of the environment variables that playbooks may read. */

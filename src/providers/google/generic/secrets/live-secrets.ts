@@ -9,7 +9,7 @@ import type { Field } from '../model/field.ts';
 /** Output-only fields that hold a credential. */
 const ISSUED_SECRET = /(^|\.)(secret|token|clientSecret|clientKey|keyString|credentials|\w+(Password|Token))$/;
 
-/** What a step and its facts know about the secrets of a resource. */
+/** A resource's secrets, as its step and its facts know them. */
 interface KnownSecrets {
   /** Declared and recorded fields, with `***redacted***` for each secret. */
   readonly models?: readonly Json[];
