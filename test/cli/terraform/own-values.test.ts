@@ -86,10 +86,11 @@ test('a webhook in a state becomes a variable', async () => {
   expect([text, held]).toEqual([expect.stringContaining('{{ env.IT_URI'), ['it']]);
 });
 
-test("a Yandex disk's description, which no input declares, holds its step", async () => {
+test("a Yandex disk's description is declared, and holds nothing", async () => {
   const values = { id: 'fhm00000000000000001', folder_id: FOLDER, name: 'boot', zone: 'ru-central1-a', size: 20 };
   const attributes = { ...values, type: 'network-hdd', image_id: IMAGE, description: 'Do not resize' };
   const disk = { mode: 'managed', type: 'yandex_compute_disk', name: 'it', instances: [{ attributes }] };
   const { stdout } = await run(JSON.stringify({ version: 4, resources: [disk] }), '--stack', 'prod');
-  expect(stdout).toMatch(/no input declares description[\s\S]*dry_run: true/);
+  expect(stdout).toContain('description: Do not resize');
+  expect(stdout).not.toContain('dry_run');
 });

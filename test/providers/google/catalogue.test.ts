@@ -703,6 +703,7 @@ it('starts up without loading the network client, auth or response schemas', () 
   follow(fileURLToPath(new URL('../../../src/providers/google/catalogue.ts', import.meta.url)));
   expect([...seen].filter((name) => !name.endsWith('.ts'))).toEqual([
     'node:crypto',
+    'ipaddr.js',
     'zod/mini',
     'node:fs',
     'node:path',

@@ -9,14 +9,15 @@ test('each file in kinds/ exports the kind of its name, and nothing else', () =>
   expect(files.sort()).toEqual(readdirSync(new URL('kinds', SOURCE)).sort());
 });
 
-test("no file outside kinds/ imports or names a kind, except the table of Terraform's types", () => {
+test("no file outside kinds/ imports or names a kind, except the tables of Terraform's types", () => {
   const mention = new RegExp(`kinds/[a-z]|'(${ALL_KINDS.map(({ kind }) => kind).join('|')})'`);
   const others = readdirSync(SOURCE, { recursive: true, encoding: 'utf8' }).filter(
-    (file) => file.endsWith('.ts') && !file.startsWith('kinds/') && file !== 'import/terraform-rows.ts',
+    (file) =>
+      file.endsWith('.ts') && !file.startsWith('kinds/') && !/^import\/terraform-(rows|services)\.ts$/.test(file),
   );
-  // These two name an input and a sort of finding.
+  // These name an input, a sort of finding, and the commands of services that have no kind.
   const codeOf = (file: string) =>
-    readFileSync(new URL(file, SOURCE), 'utf8').replace(/reference\('\w+'|about === '\w+'/g, '');
+    readFileSync(new URL(file, SOURCE), 'utf8').replace(/reference\('\w+'|about === '\w+'|command: \[.*?\]/g, '');
   expect(others.filter((file) => mention.test(codeOf(file)))).toEqual([]);
 });
 
