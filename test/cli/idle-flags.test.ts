@@ -1,9 +1,12 @@
+import { mkdirSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { FLAGS } from '../../src/library/flags.ts';
 import { IDLE_FLAGS } from '../../src/library/idle-flags.ts';
 import { infraInside } from '../support/cli-host.ts';
 import { expectExit, ORG, openCloudInside } from '../support/e2e/cloud.ts';
 import { folder } from '../support/e2e/playbooks.ts';
+import { temporaryFolder } from '../support/temporary-folder.ts';
 
 async function run(line: string) {
   const cloud = await openCloudInside();
@@ -39,6 +42,26 @@ test.each([
 test.each(['json', 'ndjson'])('the warning is part of the %s result', async (format) => {
   expect((await run(`plan p.yaml --fail-fast --format ${format}`)).stdout.match(/FLAG_UNUSED/g)).toHaveLength(1);
 });
+
+test.each(['inventory --from projects/acme-shop', 'drift', 'recover'])(
+  '%s on the emulator has one error for an unknown credential, and one warning for a known one',
+  async (line) => {
+    const home = temporaryFolder();
+    mkdirSync(join(home, '.config/infra'), { recursive: true });
+    writeFileSync(join(home, '.config/infra/config.yaml'), 'credentials: { reader: { type: gcp_adc } }', {
+      mode: 0o600,
+    });
+    const codes = async (name: string) => {
+      const { stderr } = await infraInside([...line.split(' '), '--emulator', '--credential', name], {
+        cwd: home,
+        home,
+      });
+      return stderr.match(/FLAG_UNUSED|UNKNOWN_CREDENTIAL/g);
+    };
+    expect(await codes('raeder')).toEqual(['UNKNOWN_CREDENTIAL']);
+    expect(await codes('reader')).toEqual(['FLAG_UNUSED']);
+  },
+);
 
 test('the table names only flags that the verb has', async () => {
   for (const [verbs, names] of IDLE_FLAGS)

@@ -31,6 +31,8 @@ test("the README's service plans in short lines, with its image, its database's 
     expect(format).toContain('Roles gained (1)');
     expect(format).not.toMatch(/NOT_VISIBLE|WRITE_ONLY|Sent together/);
   }
+  const markdown = await plan('--format', 'markdown');
+  expect(widerThan(100, markdown.replace(/<\/?pre.*?>/g, '').replace(/&#?\w+;/g, '_'))).toEqual([]);
   expect(await plan('-v')).toMatch(/NOT_VISIBLE.*WRITE_ONLY.*Sent together/s);
 
   const narrow = (await run(['plan', 'shop.yaml'], { COLUMNS: '80' })).stdout;
@@ -76,6 +78,9 @@ test('an apply leaves a row for each resource, and a new image plans as one chan
   expect(await history('push')).toEqual(
     await history('google:pubsub:subscriptions:projects/acme-shop/subscriptions/push'),
   );
+  expect(await history('app/service')).not.toEqual([]);
+  expect(await history('service')).toEqual(await history('app/service'));
+  expect(await history('reads')).toEqual(await history('app/reads[main-db-password]'));
   expect((await run(['why', 'db'])).stdout).toMatch(/step db\/instance.*step db\/user/s);
 });
 
@@ -102,6 +107,23 @@ workflow:
     expect(document).toContain('"deletion"');
     expect(document).not.toContain('data-loss');
   }
+});
+
+test("a project's destroy warns once that its workloads stop, in every format", async () => {
+  const project = SERVICE.replace(/ {2}- \{ step: network.*/s, '').replace(
+    'use: infra/project',
+    '$&\n    protect: false',
+  );
+  const { apply, run } = shop(project);
+  await apply();
+  const destroy = async (...flags: string[]) => (await run(['destroy', 'shop.yaml', ...flags])).stdout;
+  const expectOnce = (text: string) => {
+    expect(text.match(/stops\s+(all|running)|can\s+stop/g)).toHaveLength(1);
+    expect(text.match(/STOPS.{1,6}WORKLOADS/g)).toHaveLength(1);
+  };
+  for (const format of ['human', 'markdown', 'html', 'github', 'sarif', 'junit'])
+    expectOnce(await destroy('--format', format));
+  expectOnce(await destroy('--confirm', /^Digest: (.*)/m.exec(await destroy())?.[1] ?? ''));
 });
 
 test("an apply's report leaves out the normal notes of a held step", async () => {

@@ -1,5 +1,5 @@
 import { infra } from '../../core/advice.ts';
-import { isWithin, withoutKeys } from '../../core/steps/address.ts';
+import { innerAddresses, isWithin, withoutKeys } from '../../core/steps/address.ts';
 import { type HasHistory, historyOf } from '../../eventlog/history.ts';
 import { EXIT, type ExitCode } from '../../library/exit-codes.ts';
 import { LOG_FLAGS, OUTPUT_FLAGS, reworded } from '../../library/flags.ts';
@@ -55,16 +55,23 @@ async function why(call: Call): Promise<ExitCode> {
   return EXIT.done;
 }
 
-/** All resources that a step, the instances of its loop or the steps of its module have ever written. */
+/**
+ * All resources that a step, the instances of its loop or the steps of its module have ever written. If no playbook
+ * has such a step, the name means those inside modules.
+ */
 async function urnsOfStep(logs: readonly HasHistory[], name: string): Promise<ReadonlySet<string>> {
-  const urns = new Set<string>();
+  const [outer, inner] = [new Set<string>(), new Set<string>()];
+  const isMeant = (address: string) => isWithin(address, name) || isWithin(withoutKeys(address), name);
   const note = (urn: string, address = '') => {
-    if (address !== '' && (isWithin(address, name) || withoutKeys(address) === name)) urns.add(urn);
+    // The address of a prune is the URN.
+    if (address === '' || address === urn) return;
+    if (isMeant(address)) outer.add(urn);
+    else if (innerAddresses(address).some(isMeant)) inner.add(urn);
   };
   for (const log of logs)
     await log.history(({ entry: { item } }) => {
       if (item.kind === 'fact') note(item.fact.urn, item.fact.step);
       if (item.kind === 'intent') note(item.intent.urn, item.intent.address);
     });
-  return urns;
+  return outer.size > 0 ? outer : inner;
 }

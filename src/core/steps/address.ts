@@ -36,3 +36,9 @@ export function isWithin(printed: string | null | undefined, outer: string): boo
 export function withoutKeys(printed: string): string {
   return printed.replace(/\[.*?\](?=\/|$)/g, '');
 }
+
+/** The address as each module around the step would write it: `app/db[eu]/user` gives `db[eu]/user` and `user`. */
+export function innerAddresses(printed: string): readonly string[] {
+  const slashes = [...printed.matchAll(/\[.*?\](?=\/|$)|\//g)].filter(([text]) => text === '/');
+  return slashes.map(({ index }) => printed.slice(index + 1));
+}

@@ -1,6 +1,5 @@
 import type { Diagnostic } from '../../core/diagnostics.ts';
 import { groupBy } from '../../core/graph.ts';
-import { stopsWorkloads } from '../model/step.ts';
 import type { StepEntry } from '../model/view.ts';
 import { namingKeys } from '../model/words.ts';
 import { isUnsafe } from '../text.ts';
@@ -38,7 +37,7 @@ export function groupSteps(steps: readonly StepEntry[]): readonly StepGroup[] {
 }
 
 function loopKey({ step, sign, act }: StepEntry): string {
-  return JSON.stringify([step.step, step.action, sign, act, step.held, step.source, stopsWorkloads(step)]);
+  return JSON.stringify([step.step, step.action, sign, act, step.held, step.source]);
 }
 
 /** Keeps the given order, but pulls each dependency in front of the first item that needs it. */

@@ -1,6 +1,5 @@
 import type { PlanStep } from '../../core/documents/plan.ts';
 import { withoutKeys } from '../../core/steps/address.ts';
-import { stopsWorkloads } from '../model/step.ts';
 import type { StepEntry } from '../model/view.ts';
 import { kindOf, plural } from '../model/words.ts';
 import { columnWidth, displayWidth, escapeText, hanging, pad, position, wrap } from '../text.ts';
@@ -23,7 +22,7 @@ export function groupLines(group: StepGroup, options: HumanOptions): readonly st
 function singleLines(item: StepEntry, options: HumanOptions): readonly string[] {
   const { step } = item;
   const address = escapeText(step.address);
-  const words = `${item.text}${stopWarning(step)}`;
+  const words = item.text;
   const head = `${paint(options, item.ink, item.sign)} ${paint(options, 'bold', address)}:`;
   const fits = displayWidth(`${item.sign} ${address}: ${words}`) <= options.width;
   return [
@@ -42,10 +41,6 @@ function foldedHead(head: string, words: string, width: number): readonly string
   return [`${head} ${first}`, ...hanging(rest.join(' '), '    ', width)];
 }
 
-function stopWarning(step: PlanStep): string {
-  return stopsWorkloads(step) ? ' [stops running workloads]' : '';
-}
-
 function placeLines(step: PlanStep, options: HumanOptions): readonly string[] {
   const desc = step.desc === null ? '' : `  ${escapeText(step.desc)}`;
   return [`    ${paint(options, 'dim', `${position(step.source)}${desc}`)}`];
@@ -54,7 +49,7 @@ function placeLines(step: PlanStep, options: HumanOptions): readonly string[] {
 function loopLines(first: StepEntry, group: StepGroup, options: HumanOptions): readonly string[] {
   const { step } = first;
   const name = step.address === step.urn ? step.step : withoutKeys(step.address);
-  const head = `${paint(options, first.ink, first.sign)} ${paint(options, 'bold', escapeText(name))}: ${first.act} ${group.steps.length} ${plural(kindOf(step))}${stopWarning(step)}`;
+  const head = `${paint(options, first.ink, first.sign)} ${paint(options, 'bold', escapeText(name))}: ${first.act} ${group.steps.length} ${plural(kindOf(step))}`;
   const shared = step.diagnostics.filter((item) => group.commonDiagnostics.has(diagnosticKey(item)));
   const details = fieldBlocks(first.details).filter((block) => group.common.has(block));
   const common = [...detailLines(details, '    ', options.width), ...stepDiagnostics(step, shared, '    ', options)];

@@ -1,6 +1,7 @@
 import { type Diagnostic, detailWithUses, isError, shortList } from '../../core/diagnostics.ts';
 import { groupBy } from '../../core/graph.ts';
 import { diagnosticKey, sortDiagnostics } from '../human/diagnostics.ts';
+import { wrappedDanger } from '../human/render.ts';
 import { entryLines } from '../human/sections.ts';
 import { type DangerLine, dangerGroups } from '../model/danger-kinds.ts';
 import {
@@ -20,6 +21,8 @@ const PRIORITY = { verdict: 0, deletionsAndGrants: 1, problems: 2, entries: 3, r
 /** In a shortened report, a text has at most this many columns, and an entry this many details. */
 const CLIPPED_WIDTH = 300;
 const CLIPPED_DETAILS = 12;
+/** A comment does not wrap preformatted lines. */
+const WIDTH = 100;
 /** A longer table is folded. */
 const OPEN_ROWS = 20;
 
@@ -83,7 +86,7 @@ function dangerParts(dangers: readonly DangerLine[]): readonly Part[] {
   return dangerGroups(dangers).map(({ title, isKept, members }) => ({
     name: title,
     priority: isKept ? PRIORITY.deletionsAndGrants : PRIORITY.problems,
-    lines: members.map((danger) => preformatted(entryHead(danger))),
+    lines: members.flatMap((danger) => wrappedDanger(danger, '', WIDTH)).map(preformatted),
     shorter: () => [
       members.map(({ text, parts }) =>
         preformatted(parts.every((part) => text.includes(part)) ? text : parts.join(' ')),
@@ -147,7 +150,7 @@ type Body = Pick<Part, 'lines' | 'shorter' | 'frame'>;
 
 /** Laid out as on a terminal, with every entry listed. */
 function listingBody(section: Section): Body {
-  const linesOf = (shown: Section) => entryLines(shown, { color: false, width: 100, verbose: true, showReads: true });
+  const linesOf = (shown: Section) => entryLines(shown, { color: false, width: WIDTH, verbose: true, showReads: true });
   const heads = (words: (item: Entry) => string) => section.entries.map((item) => `${item.sign} ${words(item)}`);
   const forms = () => [linesOf(withFewDetails(section)), heads(entryHead), heads(({ name }) => name)];
   return {

@@ -2,7 +2,7 @@ import type { AppliedStep, ApplyReport, Outcome } from '../../core/documents/pla
 import { isJsonObject } from '../../core/values/value.ts';
 import { count, escapeText, nonZero } from '../text.ts';
 import { verdictLine } from './all-clear.ts';
-import { stepDangerLines } from './dangers.ts';
+import { stepDangerLines, withoutQuoted } from './dangers.ts';
 import { doneWords, isAbsentAdoption, isNotStarted, type OutcomeClass, outcomeClass } from './outcome.ts';
 import { outputsSection } from './outputs.ts';
 import { type PlanOptions, playbookPaths } from './plan.ts';
@@ -34,16 +34,18 @@ interface ApplyOptions extends PlanOptions {
 
 export function applyView(report: ApplyReport, options: ApplyOptions): View {
   const title = `${TITLES[report.command]} ${playbookPaths(report)} on ${targetWords(report.target)}`;
-  const steps = report.steps.map(withKnownValues);
+  const known = report.steps.map(withKnownValues);
+  const doubtOf = (step: AppliedStep) => (statusOf(step) === 'failed' ? doneWords(step) : null);
+  const dangers = stepDangerLines(known.filter(mayHaveHappened), doubtOf);
+  const steps = withoutQuoted(known, dangers);
   const section = (heading: string, wanted: OutcomeClass): Section => ({
     layout: 'outcomes',
     title: heading,
     entries: steps.filter((step) => outcomeClass(step) === wanted).map((step) => outcomeEntry(step, options)),
   });
-  const doubtOf = (step: AppliedStep) => (statusOf(step) === 'failed' ? doneWords(step) : null);
   return view({
     title: escapeText(`${title}, execution ${report.execution_id}`),
-    dangers: stepDangerLines(steps.filter(mayHaveHappened), doubtOf),
+    dangers,
     sections: [
       section(DONE, 'done'),
       section('Not done', 'undone'),
@@ -78,7 +80,8 @@ export function withoutSteps(report: View, names: ReadonlySet<string>): View {
     if (section.layout !== 'outcomes' || section.title !== DONE) return section;
     return { ...section, title: 'Done, with remarks', entries: section.entries.filter(({ name }) => !told.has(name)) };
   });
-  return view({ ...report, sections, dangers: report.dangers.filter(({ name }) => !told.has(name)) });
+  const dangers = report.dangers.filter(({ name, quotes }) => quotes?.length || !told.has(name));
+  return view({ ...report, sections, dangers });
 }
 
 /** A replacement that failed may have deleted the old resource. */

@@ -1,5 +1,5 @@
 import type { DangerKind } from '../../core/changes/dangers.ts';
-import type { SourcePosition } from '../../core/diagnostics.ts';
+import type { Diagnostic, SourcePosition } from '../../core/diagnostics.ts';
 import { groupBy } from '../../core/graph.ts';
 
 /**
@@ -30,6 +30,8 @@ export interface DangerLine {
   /** The least that identifies it, in parts that many dangers may share: member, role, resource. */
   readonly parts: readonly string[];
   readonly source: SourcePosition | null;
+  /** The step's warnings that the text has, with their codes and hints. The step does not repeat them. */
+  readonly quotes?: readonly Diagnostic[];
 }
 
 export function dangerGroups(dangers: readonly DangerLine[]) {

@@ -1,7 +1,9 @@
 import { type Danger, ranked } from '../../core/changes/dangers.ts';
 import type { FieldGrant } from '../../core/changes/field-dangers.ts';
+import type { Diagnostic } from '../../core/diagnostics.ts';
 import type { PlanStep } from '../../core/documents/plan.ts';
 import type { DriftEntry } from '../../core/documents/reports.ts';
+import { groupBy } from '../../core/graph.ts';
 import { objectOf } from '../../core/values/value.ts';
 import { escapeText } from '../text.ts';
 import { lastAuthorText } from './authors.ts';
@@ -21,10 +23,39 @@ export function stepDangerLines<Step extends PlanStep>(
       const { text, parts } = dangerWording(step, danger);
       const doubt = doubtOf(step);
       const line = doubt === null ? text : `${text} (${doubt})`;
-      return { kind: danger.kind, name: escapeText(step.address), text: line, parts, source: step.source };
+      const quotes = step.diagnostics.filter((item) => isQuotedBy(danger, item));
+      const name = escapeText(step.address);
+      return { kind: danger.kind, name, text: line + codesAndHints(quotes), parts, source: step.source, quotes };
     }),
   );
   return ranked(lines);
+}
+
+function isQuotedBy(danger: Danger, { severity, detail }: Diagnostic): boolean {
+  if (severity === 'error' || detail === '' || 'grant' in danger) return false;
+  return 'contents' in danger ? danger.contents.includes(detail) : danger.text === detail;
+}
+
+function codesAndHints(quotes: readonly Diagnostic[]): string {
+  const codes = new Set(quotes.map(({ code }) => ` [${code}]`));
+  const hints = new Set(quotes.flatMap(({ hint }) => (hint === null ? [] : ` Hint: ${hint}`)));
+  return escapeText([...codes, ...hints].join(''));
+}
+
+/** The steps without the warnings that `dangers` print. */
+export function withoutQuoted<Step extends PlanStep>(
+  steps: readonly Step[],
+  dangers: readonly DangerLine[],
+): readonly Step[] {
+  const quoting = groupBy(
+    dangers.filter(({ quotes }) => quotes?.length),
+    ({ name }) => name,
+  );
+  if (quoting.size === 0) return steps;
+  return steps.map((step) => {
+    const quoted = quoting.get(escapeText(step.address))?.flatMap(({ quotes = [] }) => quotes);
+    return quoted ? { ...step, diagnostics: step.diagnostics.filter((item) => !quoted.includes(item)) } : step;
+  });
 }
 
 export function driftDangerLines(entries: readonly DriftEntry[], now: number): readonly DangerLine[] {

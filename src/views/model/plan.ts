@@ -4,12 +4,12 @@ import { policyErrorsOf } from '../../core/policies/findings.ts';
 import { reasonText } from '../../core/steps/hold.ts';
 import { count, escapeText, nonZero } from '../text.ts';
 import { type Verdict, verdictLine } from './all-clear.ts';
-import { stepDangerLines } from './dangers.ts';
+import { stepDangerLines, withoutQuoted } from './dangers.ts';
 import { spellingCount } from './diff.ts';
 import { outputsSection } from './outputs.ts';
 import { preflightSummary } from './preflight.ts';
 import { stepResource } from './resources.ts';
-import { countDoubts, doubtAbout, staysForOthers, stepEntry, stopsWorkloads } from './step.ts';
+import { countDoubts, doubtAbout, staysForOthers, stepEntry } from './step.ts';
 import { undeclaredResources, undeclaredSection } from './undeclared.ts';
 import { FOREIGN_TEMPLATE_POINTER } from './values.ts';
 import { type Detail, type Line, type StepEntry, type View, view } from './view.ts';
@@ -49,14 +49,17 @@ const wordsOf = (plan: Plan) => WORDS[confirmingVerb(plan)];
 const MODES = { live: 'read live', offline: 'offline, nothing was read', mixed: 'partly read live' } as const;
 
 export function planView(plan: Plan, options: PlanOptions): View {
-  const entries = plan.steps
-    .filter((step) => isShown(step, plan.command, options))
+  const dangers = stepDangerLines(plan.steps, ({ change }) =>
+    change === 'unknown' ? 'unless it is so already' : null,
+  );
+  const shown = plan.steps.filter((step) => isShown(step, plan.command, options));
+  const entries = withoutQuoted(shown, dangers)
     .map((step) => stepEntry(step, options))
     .map((item) => (options.verbose ? item : withoutRoutineNotes(item)));
   const waiting = options.verbose ? [] : plan.steps.filter(isOnlyWaiting);
   return view({
     title: titleLine(plan),
-    dangers: stepDangerLines(plan.steps, ({ change }) => (change === 'unknown' ? 'unless it is so already' : null)),
+    dangers,
     sections: [
       { layout: 'steps', title: 'Steps', entries },
       waitingSection(waiting),
@@ -71,7 +74,6 @@ export function planView(plan: Plan, options: PlanOptions): View {
       ...preflightSummary(plan.steps),
       ...(options.verbose ? batchLines(plan) : []),
       ...foreignTemplateLines(entries),
-      ...stoppingLines(plan),
       ...spellingCount(plan.steps),
       ...nextStepLines(plan, options),
     ],
@@ -151,13 +153,6 @@ function summaryLine(plan: Plan): string {
 function gapLines(plan: Plan): readonly Line[] {
   const line = hasChanges(plan) && plan.digest !== null ? verdictLine('', plan.gaps).trim() : '';
   return line === '' ? [] : [line];
-}
-
-function stoppingLines(plan: Plan): readonly Line[] {
-  const stopping = plan.steps.filter((step) => isPending(step) && stopsWorkloads(step));
-  if (stopping.length === 0) return [];
-  const names = escapeText([...new Set(stopping.map(({ step }) => step))].join(', '));
-  return [{ warning: `${count(stopping.length, 'step')} can stop running workloads: ${names}` }];
 }
 
 function batchLines(plan: Plan): readonly Line[] {

@@ -81,10 +81,6 @@ export function countDoubts(steps: readonly PlanStep[]): Readonly<Record<string,
   return Object.fromEntries([...groups].map(([words, { length }]) => [words, length]));
 }
 
-export function stopsWorkloads(step: PlanStep): boolean {
-  return step.diagnostics.some((item) => item.code === 'STOPS_WORKLOADS');
-}
-
 function actOf(step: PlanStep): string {
   const { change, held } = step;
   if (change === 'none') return `${unchangedWords(step)}:`;

@@ -47,9 +47,14 @@ test('long members and long lists are printed whole', () => {
   expect(printed([planStep({ desired: { rules } })])).toContain('0.0.0.0/0');
 });
 
-test('steps that stop workloads are marked, and counted beside the digest', () => {
-  const diagnostics = [{ ...diagnostic('USAGE', 'Billing ends.', { severity: 'warning' }), code: 'STOPS_WORKLOADS' }];
-  const text = printed(loop(2, () => ({ change: 'delete', present: true, diagnostics }) as Partial<PlanStep>));
-  expect(text).toMatch(/^- p: delete 2 projects \[stops running workloads\]$/m);
-  expect(text).toMatch(/^2 steps can stop running workloads: p\nDigest/m);
+test('a long list of dangers keeps those that are warnings', () => {
+  const diagnostics = [diagnostic('GRANTS_LOST', 'Ann loses her role.', { hint: 'Declare it.' })];
+  const action = 'google.cloudresourcemanager.projects.iam.ensure_binding';
+  const desired = { project_id: 'p', role: 'roles/viewer', member: 'user:bo@acme.example' };
+  const removals = loop(11, () => ({ action, desired, change: 'delete', present: true }));
+  const text = printed([...removals, planStep({ change: 'replace', present: true, diagnostics })]);
+  expect(text).toMatch(
+    /^Roles lost \(12\):\n.*Ann loses her role\.\s+\[GRANTS_LOST\]\s+Hint:\s+Declare\s+it\.\n {2}… and 11 more/m,
+  );
+  expect(text.match(/Ann loses/g)).toHaveLength(1);
 });
